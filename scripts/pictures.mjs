@@ -15,10 +15,9 @@ const CHINESE = 'zh-CN.light.1366';
 const SCREENS = {
   overview: 'views-overview',
   znode: 'node-data',
-  cluster: 'views-cluster',
   watches: 'views-watches',
   connection: 'dialogs-connection',
-  acl: 'acl-subtree',
+  acl: 'acl-lockout',
   create: 'dialogs-create',
   value: 'node-packed',
   'key-value': 'views-configuration',

@@ -91,7 +91,8 @@ export const SCREEN_NAVIGATION_STEPS: Readonly<Record<string, Readonly<Record<st
     watches: [
       clickButton(englishMessages.watches.add.open),
       clickButton(englishMessages.watches.add.title),
-      waitForVisibleText(/^\d+ znodes$/),
+      waitForVisibleText(/^\/queue\/job-/),
+      waitForVisibleText('/config/app/rate-limit'),
     ],
     watchRemoved: [clickButton('Remove watch on /'), waitForVisibleText(englishMessages.watches.none)],
     cluster: [runCommand(view.cluster.show), waitForVisibleText('zk_server_state')],
@@ -169,6 +170,7 @@ export const SCREEN_NAVIGATION_STEPS: Readonly<Record<string, Readonly<Record<st
     sharing: openDialog(command.importConnections),
     settings: openDialog(command.settings),
     palette: [pressKey('F1')],
+    synonyms: [pressKey('F1'), ({ page }) => page.getByRole('dialog').getByRole('combobox').fill('restore')],
     path: [pressKey('ControlOrMeta+k')],
     split: [openNode(SAMPLE_NODE_PATH), runCommand(command.splitEditor)],
     joined: [runCommand(command.joinGroups)],
@@ -233,11 +235,11 @@ export const SCREEN_NAVIGATION_STEPS: Readonly<Record<string, Readonly<Record<st
     ],
     locks: [
       runCommand(englishMessages.coordination.view.locks.show),
-      waitForVisibleText(englishMessages.coordination.locks.title.noneUsual),
+      waitForVisibleText(englishMessages.coordination.locks.title.none),
     ],
     services: [
       runCommand(englishMessages.coordination.view.services.show),
-      waitForVisibleText(englishMessages.coordination.services.title.noneUsual),
+      waitForVisibleText(englishMessages.coordination.services.title.none),
     ],
     configuration: [runCommand(englishMessages.configuration.view.configuration.show)],
     space: [runCommand(englishMessages.search.view.space.show)],
