@@ -53,14 +53,14 @@ test('keeps the old document when a save fails, and stays usable', async () => {
 });
 
 test.each([
-  ['half a document', '{"schema":1,"na'],
-  ['nothing', ''],
-  ['bytes', '\u0000\u0001'],
-])('reports a file that contains %s as damaged', async (_what, text) => {
+  ['half a document', '{"schema":1,"na', 'the JSON is truncated'],
+  ['nothing', '', 'the file is empty'],
+  ['bytes', '\u0000\u0001', 'the file is not valid JSON'],
+])('reports a file that contains %s as damaged', async (_what, text, reason) => {
   const store = createJsonFileStore(file);
   await store.save({});
   writeFileSync(file, text);
-  expect(await store.load()).toMatchObject({ kind: 'damaged', reason: expect.stringMatching(/./) });
+  expect(await store.load()).toMatchObject({ kind: 'damaged', reason: { text: reason } });
 });
 
 test('reports an unreadable file as damaged', async () => {

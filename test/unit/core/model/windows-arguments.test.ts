@@ -36,8 +36,8 @@ test('a lab script on Windows keeps the backslashes of paths, but not those of o
 });
 
 test('a lab script on Windows rejects a folder whose last backslash would join two arguments', () => {
-  expect(parseLabScriptLeniently(raw`exec copy D:\a\ D:\b`, [], 'win32').mistakes[0]?.why).toContain(
-    'joins two arguments',
-  );
+  expect(parseLabScriptLeniently(raw`exec copy D:\a\ D:\b`, [], 'win32').mistakes[0]?.why).toMatchObject({
+    text: expect.stringContaining('joins two arguments'),
+  });
   expect(parseLabScriptLeniently(raw`exec type D:\my\ file "D:\a\ -b"`, [], 'win32').mistakes).toEqual([]);
 });

@@ -48,7 +48,7 @@ test('a conversion of line endings is detected, but an added line is not', () =>
 });
 
 test('a lab script and alert rules in GBK are rejected with the line number, unless only their comments are affected', () => {
-  expect(() => decodeLabScriptFile(gbk('# 订单服务\ncreate /a 订单服务'))).toThrow('line 2 is not UTF-8');
+  expect(() => decodeLabScriptFile(gbk('# 订单服务\ncreate /a 订单服务'))).toThrow('line 2 is not valid UTF-8');
   expect(decodeLabScriptFile(gbk('create /a 1 # 订单服务'))).toContain('create /a 1');
   expect(decodeLabScriptFile(latin1('create /a Größe'))).toBe('create /a Größe');
   expect(parseAlertRulesFile(gbk('# 订单服务\nin /订单服务 at least 3')).problems).toEqual([
@@ -59,5 +59,5 @@ test('a lab script and alert rules in GBK are rejected with the line number, unl
 test('a connection file in GBK is imported with its names, and a note names the encoding', () => {
   const file = gbk(JSON.stringify({ servers: [{ alias: '订单服务', url: 'zk1.test:2181' }] }));
   const [entry] = planConnectionImport(file, [], undefined).entries;
-  expect(entry).toMatchObject({ name: '订单服务', notes: [expect.stringContaining('was read as GBK')] });
+  expect(entry).toMatchObject({ name: '订单服务', notes: [{ text: expect.stringContaining('was read as GBK') }] });
 });

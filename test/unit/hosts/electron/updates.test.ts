@@ -104,5 +104,5 @@ test('a failed update check is logged', async () => {
     ...createFakeUpdater(null),
     checkForUpdates: () => Promise.reject(new TypeError('no network')),
   }));
-  expect(logged).toEqual(['warn: no update: no network']);
+  expect(logged).toEqual(['warn: update failed: no network']);
 });

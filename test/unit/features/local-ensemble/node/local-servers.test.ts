@@ -209,7 +209,7 @@ describe('local servers', () => {
     await expect(manager.start(dir, 1, START_OPTIONS, () => undefined)).rejects.toMatchObject({
       kind: 'usage',
       code: 'LocalServerFailed',
-      message: expect.stringMatching(/exit code 2: zooscope: the data directory is damaged$/),
+      message: expect.stringMatching(/exited with code 2: zooscope: the data directory is damaged$/),
       reason: { key: 'reason.startCode', params: { id: 1, code: 2, cause: 'the data directory is damaged' } },
     });
     mkdirSync(join(folder, 'empty'));

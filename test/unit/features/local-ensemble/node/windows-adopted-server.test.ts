@@ -79,7 +79,7 @@ test('one PowerShell query finds a server under a Chinese path, and monitoring i
 test('a timeout is not an exit and sends no signal, and a later stop works', async () => {
   const { onExit, server } = await adopt();
   powerShell.mockReturnValueOnce(null);
-  await expect(server.stop()).rejects.toThrow(`PowerShell gave no information about process ${pid}`);
+  await expect(server.stop()).rejects.toThrow(`PowerShell returned no information about process ${pid}`);
   expect(onExit).not.toHaveBeenCalled();
   expect(child.signalCode).toBeNull();
   await server.stop();

@@ -8,7 +8,7 @@ import {
 
 test('counts, byte sizes and durations are formatted for display', () => {
   expect([0, 999, 1000, 1234567].map(formatCount)).toStrictEqual(['0', '999', '1,000', '1,234,567']);
-  expect([0, 1, 2].map(formatNodeCount)).toStrictEqual(['0 nodes', '1 node', '2 nodes']);
+  expect([0, 1, 2].map(formatNodeCount)).toStrictEqual(['0 znodes', '1 znode', '2 znodes']);
   expect([0, 999, 1000, 1_048_575, 2.5e12].map(formatByteSize)).toStrictEqual([
     '0 bytes',
     '999 bytes',

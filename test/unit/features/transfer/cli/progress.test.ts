@@ -50,7 +50,7 @@ test('an unresponsive ensemble is reported within two seconds, and its reason as
     state: 'waiting',
     ...(ms < 5_000 ? {} : { trouble: 'a:1: refused' }),
   }));
-  expect(lines).toEqual(['2 zooscope: 0 nodes, 0/s, waiting for the ensemble', '5 zooscope: waiting: a:1: refused']);
+  expect(lines).toEqual(['2 zooscope: 0 znodes, 0/s, waiting for the ensemble', '5 zooscope: waiting: a:1: refused']);
 });
 
 test('a refused connection is reported after one second', () => {
