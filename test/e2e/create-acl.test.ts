@@ -63,8 +63,8 @@ describeWithPrerequisites(['java', 'zookeeper', 'kazoo', 'chromium'], 'creating 
     expect(await submit(dialog).isEnabled()).toBe(true);
     await captureScreenshotVariants(app, page, 'create-widens');
     await selectDropdownOption(dialog, 'ACL', 'Creator only (auth::cdrwa)');
-    await dialog.getByText('will not have the same access to the missing parents: digest:alice').waitFor();
-    await dialog.getByText('No client will have ADMIN permission on the missing parents').waitFor();
+    await dialog.getByText('will not have the same access to the new parent znodes: digest:alice').waitFor();
+    await dialog.getByText('No client will have ADMIN permission on the new parent znodes').waitFor();
     await captureScreenshotVariants(app, page, 'create-drops-admin');
 
     await path.fill('/vault/a/b');
@@ -91,7 +91,7 @@ describeWithPrerequisites(['java', 'zookeeper', 'kazoo', 'chromium'], 'creating 
     await suite.other.delete('/gone');
     await getZnodeDetailPane(page, '/gone/item').getByRole('button', { name: 'Recreate with this data' }).click();
     const dialog = page.getByRole('dialog', { name: 'Recreate /gone/item' });
-    await dialog.getByText('This is the ACL that Zooscope last read').waitFor();
+    await dialog.getByText('Zooscope read this ACL before the znode was deleted').waitFor();
     await captureScreenshotVariants(app, page, 'create-again');
     await submit(dialog).click();
     await dialog.waitFor({ state: 'detached' });

@@ -32,7 +32,7 @@ describeWithPrerequisites(['java', 'zookeeper', 'kazoo', 'chromium', 'sqlite', '
     const matchingTexts = (...patterns: RegExp[]) => patterns.map((pattern): unknown => expect.stringMatching(pattern));
     expect(await runScenario('Holder crashes')).toEqual(
       matchingTexts(
-        /SQLite 3[^]*does not detect the crash/,
+        /SQLite 3[^]*does not detect that client A crashed/,
         /Redis \d[^]*The key expired/,
         /expired client A’s session/,
       ),
@@ -40,12 +40,12 @@ describeWithPrerequisites(['java', 'zookeeper', 'kazoo', 'chromium', 'sqlite', '
     expect(await runScenario('Holder exceeds lease')).toEqual(
       matchingTexts(
         /Client A released the lock/,
-        /Both clients act as the lock holder, and client A is never notified/,
+        /Both clients act as the lock holder\. Client A is never told/,
         /Client A released the lock/,
       ),
     );
     expect(await runScenario('Holder is paused')).toEqual(
-      matchingTexts(/Client A released the lock/, /client A is never notified/, /lock holder until client A learns/),
+      matchingTexts(/Client A released the lock/, /Client A is never told/, /lock holder until client A learns/),
     );
     await captureScreenshotVariants(app, page, 'comparisons-locks');
     expect(await findAxeViolations(page)).toEqual([]);

@@ -169,7 +169,7 @@ describeWithPrerequisites(['java', 'zookeeper', 'kazoo', 'chromium'], 'the Locks
       .getByRole('button', { name: '/jobs/export-lock' })
       .click();
     const detail = page.getByRole('complementary', { name: 'export-lock' });
-    await detail.getByText('The type was inferred from the znode names').waitFor();
+    await detail.getByText('Zooscope inferred the recipe type').waitFor();
     expect(await detail.getByRole('button', { name: 'Force release…' }).count()).toBe(0);
     await captureScreenshotVariants(app, page, 'locks-inferred');
   });

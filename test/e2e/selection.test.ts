@@ -110,7 +110,9 @@ describeWithPrerequisites(['java', 'zookeeper', 'kazoo', 'chromium'], 'actions o
     await deleteDialog.getByText('There is nothing to delete.').waitFor();
     await captureScreenshotVariants(app, page, 'selection-delete-nothing');
     await deleteDialog.getByRole('checkbox', { name: 'Also delete descendants that are not selected' }).click();
-    await deleteDialog.getByText(/^This includes 3 descendants that are not selected: \S+, \S+, \S+$/).waitFor();
+    await deleteDialog
+      .getByText(/^The deletion includes 3 descendants that are not selected: \S+, \S+, \S+$/)
+      .waitFor();
     await captureScreenshotVariants(app, page, 'selection-delete-descendants');
     await deleteDialog.getByRole('button', { name: 'Delete 4 znodes' }).click();
     await getToast(page, 'Deleted 4 znodes under /jobs').waitFor();

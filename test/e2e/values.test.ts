@@ -185,11 +185,13 @@ describeWithPrerequisites(
         await openAndExpectText(page, path, `"name": "${words}"`);
         await expectLayerChips(page, `${chips} › JSON`);
         if (/zstd|gzip/.test(encodings))
-          expect(await page.getByText('differ from the original encoder').count()).toBe(chips === 'zstd' ? 1 : 0);
+          expect(await page.getByText('different bytes than the original encoder').count()).toBe(
+            chips === 'zstd' ? 1 : 0,
+          );
         await pressInEditor(page, path, 'ControlOrMeta+Home', 'ArrowDown', 'End', 'ArrowLeft', 'Backspace', '1');
         if (encodings === 'zstd') await captureScreenshotVariants(app, page, 'value-layers');
         await getSaveButton(page, path).click();
-        await page.getByRole('dialog').getByText(`The data is shown decoded from ${chips},`).waitFor();
+        await page.getByRole('dialog').getByText(`encode the data as ${chips} again`).waitFor();
         await page.getByRole('dialog').getByText('31', { exact: true }).first().waitFor();
         if (encodings.includes(',')) await captureScreenshotVariants(app, page, 'value-review');
         await page.getByRole('dialog').getByRole('button', { name: 'Save' }).click();

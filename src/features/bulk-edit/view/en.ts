@@ -5,7 +5,7 @@ export const bulkEditMessages = {
   changeAcls: 'Set ACL…',
   values: {
     title: 'Change the value of {n} znode on {name} | Change the values of {n} znodes on {name}',
-    text: 'A znode is written only if it has not changed since this preview. The changes use one transaction if they fit, and can be undone in one step.',
+    text: 'A znode is written only if it has not changed since this preview. Zooscope writes all changes in one transaction if the size limit allows. You can undo them in one step.',
   },
   acls: {
     title: 'Set the ACL of {n} znode on {name} | Set the ACL of {n} znodes on {name}',
@@ -31,7 +31,7 @@ export const bulkEditMessages = {
     value: 'New value',
     option: 'Add field if missing',
   },
-  newText: 'Enter text, or press Delete to remove the matches',
+  newText: 'Enter text, or press the Delete key to remove the matches',
   noPath: 'Enter a field path such as db.host, hosts[0] or ["a.b"]',
   noExpression: 'Invalid regular expression. Backreferences and lookaround are not supported.',
   differences: 'Differences',
@@ -55,17 +55,17 @@ export const bulkEditMessages = {
   lateText: 'The preview has been updated. The changes below have not been written yet.',
   refused:
     'The server rejected the change to {n} znode, which is now excluded. The selected changes below have not been written yet | The server rejected the changes to {n} znodes, which are now excluded. The selected changes below have not been written yet',
-  failed: 'The change stopped early. Activity lists the znodes that were written',
+  failed: 'The bulk edit stopped early. The Activity view lists the znodes that were written',
   tooMany:
     'You can change at most {n} znode at a time. Select fewer znodes. | You can change at most {n} znodes at a time. Select fewer znodes.',
   apply: 'Change {n} znode | Change {n} znodes',
   done: 'Changed {n} znode | Changed {n} znodes',
   unconfirmed:
-    'The reply was lost, so {n} znode may have been written | The reply was lost, so {n} znodes may have been written',
+    '{n} znode may have been written, but the server’s reply was lost | {n} znodes may have been written, but the server’s reply was lost',
   unconfirmedText:
     'Try again after the connection is restored. Znodes that already have the change are not changed twice.',
   uncertain:
     '{n} znode may already have this change, and is excluded | {n} znodes may already have this change, and are excluded',
   uncertainText:
-    'The reply was lost, and another client has changed these znodes since then. Check each value before you select it.',
+    'The server’s reply to your change was lost. Another client has changed these znodes since then. Check the value of each znode before you select it again.',
 };

@@ -34,7 +34,7 @@ export const bulkEditMessages: TranslationOf<typeof en.bulkEditMessages> = {
     value: '新值',
     option: '字段不存在时添加',
   },
-  newText: '输入替换文本，或按 Delete 删除匹配内容',
+  newText: '输入替换文本，或按 Delete 键删除匹配内容',
   noPath: '请输入字段路径，例如 db.host、hosts[0] 或 ["a.b"]',
   noExpression: '正则表达式无效。不支持反向引用和零宽断言。',
   differences: '差异',

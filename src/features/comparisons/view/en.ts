@@ -16,7 +16,7 @@ export const comparisonMessages = {
     name: 'Locks',
     title: 'Client A holds a lock. When does client B acquire it?',
     about:
-      'The comparison uses real locks and takes a few seconds. If SQLite or Redis is not installed, a simplified model is used and labelled.',
+      'The comparison uses real locks and takes a few seconds. If SQLite or Redis is not installed, Zooscope simulates that lock and labels it “Simplified model”.',
   },
   names: {
     twoPhase: 'Two-phase commit',
@@ -33,14 +33,14 @@ export const comparisonMessages = {
     threePhase:
       'An extra pre-commit phase lets the participants decide without the coordinator. This is safe only if a machine that does not respond has really crashed.',
     paxos:
-      'Any two of the three machines can decide. If one of those two machines has already accepted a value, a later proposer must adopt that value.',
-    zab: 'ZAB is ZooKeeper’s protocol. Any two of the three machines can elect the machine with the newest log as the leader. The proposals in that log are committed, and all others are discarded.',
+      'Any two of the three machines can decide. If one of those two machines has already accepted a value, any later proposal must use that value.',
+    zab: 'ZAB is ZooKeeper’s protocol. Any two of the three machines can elect the machine with the newest log as the leader. The new leader commits the proposals in its log. All other proposals are discarded.',
     table:
       'The client that inserts the row holds the lock until the row is deleted. Client B polls four times per second.',
     redis:
       'The lock is a key that expires after a lease (SET NX PX). The lease is not renewed. Client B polls four times per second.',
     zookeeper:
-      'The lock is an ephemeral znode, which exists as long as client A sends heartbeats. Client B sets a watch.',
+      'The lock is an ephemeral znode, which exists as long as client A sends heartbeats. Client B sets a watch to learn when the lock is released.',
   },
   fault: 'Leader failure',
   faults: {
@@ -56,7 +56,8 @@ export const comparisonMessages = {
   },
   outcomes: {
     disagrees: 'The write is committed on {commit} but aborted on {abort}. The inconsistency is permanent.',
-    blocks: 'The decision of machine 3 is unknown, so {blocked} must wait until machine 3 recovers.',
+    blocks:
+      'The other machines do not know whether machine 3 committed the write, so {blocked} must wait until machine 3 recovers.',
     dropped: 'Machines 1 and 2 continue without machine 3. No machine had committed the write, so it is discarded.',
     kept: 'Machines 1 and 2 continue without machine 3. The write is eventually committed on all three machines.',
     calm: 'All three machines commit the write, using {n} messages.',
@@ -89,7 +90,7 @@ export const comparisonMessages = {
   stop: 'Stop',
   guess: 'Before you run the comparison, predict which of the three locks client B will acquire.',
   lease: 'Lease and session timeout: {time}',
-  install: 'Install {program} to run the real program instead of the model.',
+  install: 'Install {program} to run this comparison with a real lock instead of a simplified model.',
   bars: {
     dies: 'Client A has crashed',
     slow: 'Client A is working',
@@ -100,7 +101,7 @@ export const comparisonMessages = {
   entry: {
     waiting: 'Client B is waiting (requests sent: {requests}).',
     never:
-      'The database does not detect the crash. Client B is still waiting after {time} (requests sent: {requests}). It stays blocked until the row is deleted manually.',
+      'The database does not detect that client A crashed. Client B is still waiting after {time} (requests sent: {requests}). It stays blocked until the lock row is deleted manually.',
     notYet: 'Client B has not acquired the lock after {time} (requests sent: {requests}).',
     released: 'Client A released the lock. Client B acquired it after {time} (requests sent: {requests}).',
     redis:
@@ -108,7 +109,7 @@ export const comparisonMessages = {
     zookeeper:
       'The leader received no heartbeats and expired client A’s session. A watch notified client B, which acquired the lock after {time} (requests sent: {requests}).',
   },
-  twoHolders: 'Both clients act as the lock holder, and client A is never notified.',
+  twoHolders: 'Both clients act as the lock holder. Client A is never told that it has lost the lock.',
   twoHoldersTold:
     'Both clients act as the lock holder until client A learns that its session has expired. The protected resource should check a fencing token.',
   name: 'Protocol comparison',

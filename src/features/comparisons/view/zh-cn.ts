@@ -17,7 +17,7 @@ export const comparisonMessages: TranslationOf<typeof en.comparisonMessages> = {
   locks: {
     name: '锁',
     title: '客户端 A 持有锁时，客户端 B 何时能获得锁？',
-    about: '对比使用真实的锁，需要运行数秒。未安装 SQLite 或 Redis 时会改用简化模型，并加以标注。',
+    about: '对比使用真实的锁，需要运行数秒。未安装 SQLite 或 Redis 时会改用简化模型，并标注为“简化模型”。',
   },
   names: {
     twoPhase: '两阶段提交',
@@ -36,7 +36,7 @@ export const comparisonMessages: TranslationOf<typeof en.comparisonMessages> = {
     zab: 'ZAB 是 ZooKeeper 使用的协议。任意两台机器即可选出日志最新的一台作为 Leader。新 Leader 日志中的提议会被提交，其余提议则被丢弃。',
     table: '成功插入记录的客户端持有锁，直到该记录被删除。客户端 B 每秒轮询 4 次。',
     redis: '锁是一个带过期时间的 key（SET NX PX），且不会续期。客户端 B 每秒轮询 4 次。',
-    zookeeper: '锁是一个临时节点，只要客户端 A 持续发送心跳就一直存在。客户端 B 通过监听等待。',
+    zookeeper: '锁是一个临时节点，只要客户端 A 持续发送心跳就一直存在。客户端 B 通过监听等待锁释放。',
   },
   fault: 'Leader 故障类型',
   faults: {
@@ -103,7 +103,7 @@ export const comparisonMessages: TranslationOf<typeof en.comparisonMessages> = {
     zookeeper:
       'Leader 收不到心跳，判定客户端 A 的会话过期。客户端 B 收到监听通知后获得锁，耗时 {time}，共发送 {requests} 个请求。',
   },
-  twoHolders: '两个客户端同时认为自己持有锁，且客户端 A 不会收到任何通知。',
+  twoHolders: '两个客户端同时认为自己持有锁，且客户端 A 不会收到锁已失效的通知。',
   twoHoldersTold: '在客户端 A 得知会话过期之前，两个客户端都认为自己持有锁。受保护的资源应校验 fencing token。',
   name: '协议对比',
   summary: '对比 ZAB 与 2PC、Paxos，以及 ZooKeeper 锁与其他锁。',

@@ -51,7 +51,7 @@ export const configurationViewMessages = {
   },
   change: {
     title: 'Change {n} value on {name}? | Change {n} values on {name}?',
-    text: 'The values are written together. You can undo them all in one step in Activity.',
+    text: 'The values are written together. You can undo them all in one step in the Activity view.',
     before: 'Before',
     after: 'After',
     hidden: 'The value is hidden',
@@ -61,7 +61,7 @@ export const configurationViewMessages = {
     gone: 'Another client deleted this znode.',
     leaveOut: 'Revert {path}',
     open: 'Resolve the conflicts before saving.',
-    late: 'Another client changed one of these znodes before you saved. Its change was not overwritten.',
+    late: 'Another client changed one of these znodes before you saved. Zooscope did not overwrite that client’s change.',
     failed: 'The values could not be written',
     apply: 'Change {n} value | Change {n} values',
     done: 'Changed {n} value | Changed {n} values',

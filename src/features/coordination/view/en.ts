@@ -19,7 +19,8 @@ export const lockMessages = {
   unreadable: '{n} znode could not be read | {n} znodes could not be read',
   more: 'The list may be incomplete',
   wholeTree: 'Scanned the whole tree',
-  allEphemerals: 'Checked all ephemeral znodes. Queues and persistent lock znodes may be missing from the list.',
+  allEphemerals:
+    'Zooscope checked all ephemeral znodes. Queues and locks that use persistent znodes may be missing from the list.',
   further: 'Scan more paths…',
   back: 'Show common paths only',
   searching: 'Znodes scanned: {nodes}. Matches: {found}.',
@@ -84,17 +85,17 @@ export const lockMessages = {
     until: 'Expires',
     ifUrgent: 'Force release',
     breakNext:
-      '{next} will acquire the lock immediately. If {who} is still running, it will assume that it still holds the lock, so both clients will run at the same time.',
+      '{next} will acquire the lock immediately. If {who} is still running, it will not know that it has lost the lock. Both clients will then act as the lock holder.',
     breakNone:
-      'The next client that requests the lock will acquire it. If {who} is still running, it will assume that it still holds the lock, so both clients will run at the same time.',
+      'The next client that requests the lock will acquire it. If {who} is still running, it will not know that it has lost the lock. Both clients will then act as the lock holder.',
     breakReader:
       'This releases only the read lock of {who}, and does not notify that client. A writer acquires the lock after the other readers have released it.',
     break: 'Force release…',
     product: 'Managed by {name}',
     productText:
-      'These znodes belong to this application. Open the application’s report for details and suggested fixes.',
+      'These znodes are managed by a detected application. Open the application’s report for details and suggested fixes.',
     inferred:
-      'The type was inferred from the znode names. The roles and the order shown here may not match how the application uses these znodes.',
+      'Zooscope inferred the recipe type, such as lock or queue, from the znode names. The roles and the order shown here may not match how the application uses these znodes.',
   },
   ring: {
     title: 'Possible deadlock',
@@ -102,7 +103,7 @@ export const lockMessages = {
     waitsFor: 'waits for {path}',
     toEnd: 'Resolution',
     howToEnd:
-      'The deadlock may resolve itself, because threads can share a session and a waiter can time out. Confirm the deadlock with a thread dump. Then restart one of the clients to release its locks.',
+      'The wait may end by itself if a waiter times out, or if different threads of one session hold and request the locks. Confirm the deadlock with a thread dump. Then restart one of the clients to release its locks.',
     showLock: 'Show {name}',
     again: 'Prevention',
     howNotAgain: 'Make all clients acquire the locks in the same order, or acquire them with a timeout.',
@@ -154,7 +155,8 @@ export const serviceRegistryMessages = {
     springCloud: 'By default, Spring Cloud LoadBalancer uses round robin among the instances whose status is UP.',
     dubbo:
       'Dubbo uses the “{rule}” strategy among providers with the same version, group and tag. A consumer or a governance rule can override the strategy.',
-    dubboApplication: 'Dubbo balances the calls to each interface separately, among the instances that export it.',
+    dubboApplication:
+      'Dubbo balances the load separately for each interface. Calls go only to the instances that export that interface.',
     unmeasured:
       'Service calls do not pass through ZooKeeper, so the traffic share is estimated from the registration data.',
   },
@@ -172,7 +174,7 @@ export const serviceRegistryMessages = {
     node: 'Znode',
     value: 'Data',
     afterwards:
-      'Clients will start calling this address immediately. Zooscope does not check whether the address is reachable.',
+      'After you register the instance, clients will start calling its address immediately. Zooscope does not check whether the address is reachable.',
     submit: 'Register',
   },
   detail: {
@@ -188,7 +190,7 @@ export const serviceRegistryMessages = {
     show: 'Show',
     takeOut: 'Deregister…',
     afterwards:
-      'Deregistering deletes only this znode. A running instance may not detect the deletion. Dubbo 3 consumers can still find the instance if it has a second registration.',
+      'Deregistering deletes only this znode. A running instance may not detect the deletion. If a Dubbo 3 instance is registered at both interface and application level, consumers can still find it.',
   },
 };
 
@@ -215,12 +217,12 @@ export const coordinationFindingMessages = {
   },
   heldLong: {
     title: '{name} has been held much longer than usual',
-    text: 'The holder, {who}, requested the lock {held} ago. On average, the lock gets a new holder every {usual}.',
+    text: 'The holder, {who}, requested the lock {held} ago. On average, the holder of this lock changes every {usual}.',
   },
   deadlock: {
     title: 'Possible deadlock: {who} and {other} are waiting for each other',
     more: 'Possible deadlock: {n} clients are waiting for each other',
-    text: 'Each session holds a lock that another session is waiting for. If several threads share these sessions, the deadlock may resolve itself.',
+    text: 'Each session holds a lock that another session is waiting for. If different threads of one session hold and request the locks, the wait may end by itself.',
   },
   emptyFolders: {
     title:
@@ -239,11 +241,11 @@ export const coordinationFindingMessages = {
     title: '{name} has {n} consumer without a provider | {name} has {n} consumers without a provider',
     text: 'No enabled provider in this registry has the version, group and protocol that {who} requests.',
     interfaceOnly:
-      'Consumer {who} needs a provider URL (interface-level discovery), but only application instances are available.',
+      'Consumer {who} needs a provider URL (interface-level discovery), but the providers are registered only as application instances (application-level discovery).',
   },
   unverifiedProvider: {
     title: 'Cannot determine whether {name} has a provider | Cannot determine whether {n} interfaces have a provider',
-    text: 'An application instance may provide the interface, but the list of exported interfaces is not stored in ZooKeeper, or was not read.',
+    text: 'A registered Dubbo application may provide the interface. Zooscope cannot confirm this, because the application’s interface list is not in ZooKeeper or was not read.',
   },
   registeredTwice: {
     title: '{address} is registered {count} times for {name}',
@@ -251,7 +253,7 @@ export const coordinationFindingMessages = {
   },
   twoLeaders: {
     title: '{name} may have two leaders: {who} and {other}',
-    text: 'Both members claim the leader role in their znode data. The two members may lead different shards, or the data of one znode may be out of date.',
+    text: 'The znode data of both group members says that they are the leader. The two members may lead different shards, or the data of one znode may be out of date.',
   },
   repair: { delete: 'Delete…', open: 'Show details' },
 };

@@ -94,7 +94,7 @@ const lockMessages: TranslationOf<typeof enLocks> = {
     break: '强制释放锁…',
     product: '由 {name} 管理',
     productText: '这些节点由该应用自行管理。请打开该应用的报告，查看说明和处理建议。',
-    inferred: '类型是根据节点名称推测的，显示的角色和顺序可能与实际用途不符。',
+    inferred: '类型（如锁、队列）是根据节点名称推测的，显示的角色和顺序可能与实际用途不符。',
   },
   ring: {
     title: '疑似死锁',
@@ -102,7 +102,7 @@ const lockMessages: TranslationOf<typeof enLocks> = {
     waitsFor: '等待 {path}',
     toEnd: '解决方法',
     howToEnd:
-      '多个线程可能共用一个会话，等待者也可能超时，因此循环等待有可能自行解除。请先通过线程堆栈（thread dump）确认死锁，再重启任一相关客户端来释放锁。',
+      '如果等待者超时，或持锁与等锁的是同一会话中的不同线程，循环等待有可能自行解除。请先通过线程堆栈（thread dump）确认死锁，再重启任一相关客户端来释放锁。',
     showLock: '显示 {name}',
     again: '预防措施',
     howNotAgain: '让所有客户端按相同的顺序加锁，或在加锁时设置超时。',
@@ -173,7 +173,7 @@ const serviceRegistryMessages: TranslationOf<typeof enServices> = {
     show: '显示',
     takeOut: '注销…',
     afterwards:
-      '注销只会删除这一个节点，运行中的实例可能不会察觉。如果该实例采用了双注册，Dubbo 3 消费者仍可能发现该实例。',
+      '注销只会删除这一个节点，运行中的实例可能不会察觉。如果该实例采用了接口级和应用级双注册，Dubbo 3 消费者仍可能发现该实例。',
   },
 };
 
@@ -203,7 +203,7 @@ const coordinationFindingMessages: TranslationOf<typeof enFinding> = {
   deadlock: {
     title: '疑似死锁：{who} 和 {other} 互相等待',
     more: '疑似死锁：{n} 个客户端互相等待',
-    text: '每个会话都持有另一个会话正在等待的锁。如果这些会话由多个线程共用，循环等待有可能自行解除。',
+    text: '每个会话都持有另一个会话正在等待的锁。如果持锁与等锁的是同一会话中的不同线程，循环等待有可能自行解除。',
   },
   emptyFolders: {
     title: '{path} 下有 {n} 个空节点，可能是锁释放后的残留',

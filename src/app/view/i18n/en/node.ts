@@ -20,7 +20,8 @@ export const nodeMessages = {
     empty: 'Empty',
     version: 'Version {version}',
     modified: 'Modified {time}',
-    persistentHint: 'The Stat does not distinguish container and TTL znodes from other persistent znodes.',
+    persistentHint:
+      'This may be a container or TTL znode. The Stat does not distinguish those types from ordinary persistent znodes.',
   },
   inspector: {
     label: 'Inspector for {path}',
@@ -59,7 +60,7 @@ export const nodeMessages = {
     listAll: 'List children',
     byNumber: 'Sequential znodes are sorted by their sequence numbers.',
     notSortable:
-      'Sorting by this column requires reading every child, so it is available only for up to {most} children.',
+      'You can sort by this column only if there are at most {most} children, because every child must be read.',
     long: 'too large to preview',
     binary: 'binary',
     denied: 'no READ permission',
@@ -70,7 +71,7 @@ export const nodeMessages = {
   staleInfo: 'Not connected. Last read at {time} from {server}',
   newest: {
     done: '{server} is in sync with the leader. {path} is at version {version}.',
-    noLeader: 'The server has no quorum, so it cannot sync with a leader. Its data may be outdated.',
+    noLeader: 'The server has no quorum, so it cannot sync with a leader. The data on this server may be outdated.',
   },
   failedTitle: 'The znode could not be read',
   gone: {
@@ -82,7 +83,7 @@ export const nodeMessages = {
     title: 'No permission to read the data',
     text: 'This session lacks READ permission on the znode (NoAuth). The ACL shows who has that permission.',
     password:
-      'You are authenticated as {users}. ZooKeeper accepts any digest password, so check that yours is correct.',
+      'You are authenticated as {users}. ZooKeeper does not report a wrong digest password, so check that yours is correct.',
     textLocked: 'This session can read neither the data nor the ACL. Add credentials with READ permission.',
     showAcl: 'Show ACL',
   },
@@ -117,7 +118,7 @@ export const nodeMessages = {
     mine: 'Mine: not saved',
     theirs: 'Theirs: version {version}',
     asHex: 'The data is compared in hexadecimal.',
-    hexCut: 'Only the first {size} of each side are compared, in hexadecimal.',
+    hexCut: 'The comparison covers only the first {size} of each value. The bytes are shown in hexadecimal.',
     same: 'Both sides are identical.',
     nulls: { null: '(null)', empty: '(empty)' },
     editable: 'You can edit the right side before you save.',
@@ -179,7 +180,7 @@ export const nodeMessages = {
     hash: 'Replace with hash',
     templates: 'Templates',
     manyLogins:
-      'The auth entry grants its permissions to every identity of this session, including any with a mistyped password: {logins}',
+      'The auth entry grants its permissions to every identity of this session, even if you mistyped a password. The identities are: {logins}',
     parentMasked: 'The parent’s ACL cannot be copied, because the server hides its digest hashes from this session.',
     template: {
       parent: 'Same as parent',
@@ -201,15 +202,16 @@ export const nodeMessages = {
     problem: {
       scheme: 'Select a scheme.',
       worldId: 'The ID for the world scheme must be “anyone”.',
-      digestId: 'A digest ID has the form user:hash. “Add user” computes it from a password.',
+      digestId: 'A digest ID has the form user:hash. Click “Add user” to compute the ID from a password.',
       digestPassword:
         'This ID looks like a plaintext password, which every client with READ permission could see. Enter a hash instead.',
-      digestMasked: 'The server has masked this hash. Saving the entry would lock the user out.',
+      digestMasked:
+        'The server has masked this hash. If you save the masked hash, the user in this entry will lose access.',
       ipId: 'Enter an IP address or a CIDR range, such as 10.0.0.0/8.',
       emptyId: 'Enter an ID.',
       noPerms: 'This entry grants no permissions.',
       double: 'This entry is a duplicate. The server stores it only once.',
-      authUnknown: 'This session has not authenticated, so the server would reject this entry.',
+      authUnknown: 'This session has not authenticated, so the server will reject an auth entry.',
     },
     empty: 'Add at least one entry.',
     masked:
@@ -258,7 +260,7 @@ export const nodeMessages = {
         'The znode is deleted when this session ends. The server appends a ten-digit sequence number to the name.',
       container: 'The server deletes the znode some time after its last child is deleted.',
       ttl: 'The server deletes the znode if it has no children and is not modified within the TTL. The servers must run with extendedTypesEnabled=true.',
-      ttlSequential: 'A TTL znode. The server appends a ten-digit sequence number to the name.',
+      ttlSequential: 'The server creates a TTL znode and appends a ten-digit sequence number to its name.',
     },
     preview: 'Creates {path} with the parent’s next sequence number.',
     ttl: 'Time to live',
@@ -281,8 +283,9 @@ export const nodeMessages = {
     parentsHint: 'Missing parents are created as persistent znodes with the ACL of their nearest existing ancestor.',
     aclOf: { node: 'New znode', parents: 'Missing parent | {n} missing parents' },
     aclSource: {
-      inherit: 'This ACL is copied from {path}. Later changes to the original do not affect the new znode.',
-      previous: 'This is the ACL that Zooscope last read. It may have changed before the deletion.',
+      inherit: 'This ACL is copied from {path}. Later changes to the ACL of {path} do not affect the new znode.',
+      previous:
+        'Zooscope read this ACL before the znode was deleted. The ACL may have changed between that read and the deletion.',
     },
     aclNotes: {
       masked:
@@ -291,27 +294,29 @@ export const nodeMessages = {
       previousUnknown:
         'The complete ACL of the deleted znode is unknown. Select “Same as the parent” to copy the ACL of {path}, or select another ACL.',
       parentsUnknown:
-        'The missing parents cannot inherit the ACL of {path}. Add credentials, or create the parents one at a time.',
+        'This session cannot see the whole ACL of {path}, so it cannot copy that ACL to the missing parents. Add credentials, or create the parents one at a time.',
       widens: 'This ACL grants access that {path} does not: {acl}',
       widensPrevious: 'This ACL grants access that the deleted znode did not: {acl}',
-      losesRead: 'This session will not be able to read the znode, so it may be unable to undo the creation.',
+      losesRead: 'With this ACL, this session will not be able to read the new znode. Undoing the creation may fail.',
       losesAdmin: 'This session will not be able to change the ACL of the znode afterwards.',
-      deletable: 'Any client can delete this znode, because the ACL of its parent controls deletion.',
+      deletable:
+        'Any client can delete this znode, because the ACL of its parent grants DELETE permission to everyone.',
       parentsDropUsers:
-        'These users have access to {path}, but will not have the same access to the missing parents: {users}',
-      parentsLackAdmin: 'No client will have ADMIN permission on the missing parents, so their ACL cannot be changed.',
+        'These users have access to {path}, but will not have the same access to the new parent znodes: {users}',
+      parentsLackAdmin:
+        'No client will have ADMIN permission on the new parent znodes, so their ACL cannot be changed.',
       parentsLackDelete:
-        'No client will have DELETE permission on the missing parents, so the new znode cannot be deleted. To avoid that, create the parents one at a time.',
+        'No client will have DELETE permission on the new parent znodes, so the znode below them cannot be deleted. To avoid that, create the parents one at a time.',
       notUndoable: 'This session lacks DELETE permission on {path}, so it cannot undo the creation.',
     },
     acceptParents: 'Accept the ACL shown for the missing parents',
     acceptParentsHint:
-      'This session cannot see the whole ACL of {path}, so other users may have no access to the parents.',
+      'This session cannot see the whole ACL of {path}, so it cannot copy that ACL. Other users may have no access to the new parent znodes.',
     planFailed: 'The ACL of the parent could not be read',
     unconfirmed: 'The znode may or may not have been created',
     recovered: 'The reply was lost, but {path} now exists as requested',
     mayDuplicate:
-      'Check the children of {path} first. A retry may create a duplicate znode with the next sequence number.',
+      'Check the children of {path} before you retry. A retry may create a duplicate znode with the next sequence number.',
     submitAnyway: 'Create anyway',
     againTitle: 'Recreate {path}',
     againText: 'Creates a persistent znode with the data in the editor. Its children are not restored.',
@@ -335,7 +340,7 @@ export const nodeMessages = {
       '{n} of these znodes is ephemeral and belongs to a client session. | {n} of these znodes are ephemeral and belong to client sessions.',
     whatUnseen: 'Deletes {n} znode. | Deletes {n} znodes.',
     unseen:
-      '{n} of these znodes is unreadable. It is deleted without a version check, unless it has children. | {n} of these znodes are unreadable. They are deleted without a version check, unless they have children.',
+      '{n} of these znodes is unreadable. If it has no children, it will be deleted without a version check. | {n} of these znodes are unreadable. Those that have no children will be deleted without a version check.',
     staying:
       '{n} znode is skipped, because this session cannot list all its descendants. | {n} znodes are skipped, because this session cannot list all their descendants.',
     truncated:

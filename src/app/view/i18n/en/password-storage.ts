@@ -11,7 +11,7 @@ export const passwordStorageMessages = {
   },
   change: 'Change…',
   title: 'Password storage',
-  text: 'This setting applies to all connections. Saved passwords are moved to the new storage.',
+  text: 'This setting applies to all connections. When you change it, Zooscope moves your saved passwords to the new storage.',
   kinds: {
     keychain: 'System keychain',
     passphrase: 'Encrypted file',
@@ -19,8 +19,9 @@ export const passwordStorageMessages = {
   },
   hints: {
     keychain: 'The keychain unlocks automatically while you are logged in.',
-    passphrase: 'Zooscope asks for the passphrase once after each start.',
-    memory: 'You must enter passwords again after Zooscope restarts. All saved passwords are deleted.',
+    passphrase: 'You enter the passphrase once each time you start Zooscope.',
+    memory:
+      'Switching to this option deletes all saved passwords. You must enter your passwords again each time you start Zooscope.',
   },
   noKeychain: 'The system keychain is unavailable: {why}',
   passphrase: 'Passphrase',
@@ -29,7 +30,7 @@ export const passwordStorageMessages = {
   repeat: 'Confirm passphrase',
   differs: 'The passphrases do not match.',
   anew: 'I forgot my passphrase',
-  anewHint: 'All saved passwords will be lost. Your connections are kept.',
+  anewHint: 'If you reset the passphrase, all saved passwords will be lost. Your connections are kept.',
   keepFailed: 'Failed to change the password storage',
   unlockTitle: 'Unlock saved passwords',
   unlockText: 'Enter your passphrase to decrypt the saved passwords. They stay unlocked until Zooscope exits.',

@@ -13,7 +13,7 @@ export const renameNodeMessages = {
   ephemeralsStay:
     '{n} descendant is ephemeral. It will remain at the old path, together with its ancestors. | {n} descendants are ephemeral. They will remain at the old path, together with their ancestors.',
   others:
-    'Clients that use or watch the old path will see a deletion. Versions, zxids and timestamps are reset. Container and TTL znodes become persistent.',
+    'Clients that use or watch the old path will see the znode as deleted. Renaming resets versions, zxids and timestamps. Container and TTL znodes become persistent.',
   itself: 'An ephemeral znode cannot be renamed, because it belongs to a client session.',
   unreadable:
     '{n} znode in this subtree cannot be copied, because this session cannot read it. | {n} znodes in this subtree cannot be copied, because this session cannot read them.',

@@ -9,8 +9,8 @@ export const multipleZnodeActionMessages = {
     withDescendants: 'Also delete descendants that are not selected',
     nothing: 'There is nothing to delete.',
     unselected:
-      'This includes {n} descendant that is not selected: {paths} | ' +
-      'This includes {n} descendants that are not selected: {paths}',
+      'The deletion includes {n} descendant that is not selected: {paths} | ' +
+      'The deletion includes {n} descendants that are not selected: {paths}',
     blocked:
       '{n} selected znode is skipped because it has descendants that are not being deleted: {paths} | {n} selected znodes are skipped because they have descendants that are not being deleted: {paths}',
     changed:
@@ -24,6 +24,6 @@ export const multipleZnodeActionMessages = {
     alreadyGone:
       '{n} znode had already been deleted by another client. | {n} znodes had already been deleted by another client.',
     unconfirmed:
-      'The reply for {n} znode was lost, so it may have been deleted. Click Refresh after the connection is restored. | The replies for {n} znodes were lost, so they may have been deleted. Click Refresh after the connection is restored.',
+      '{n} znode may have been deleted, but the server’s reply was lost. Click Refresh after the connection is restored. | {n} znodes may have been deleted, but the server’s replies were lost. Click Refresh after the connection is restored.',
   },
 };

@@ -6,10 +6,11 @@ export const settingsMessages = {
   liveRefresh: 'Auto-refresh',
   liveRefreshHint: 'Sets one-time watches on the visible znodes, and reloads them when they change.',
   wideNodeChildren: 'Maximum children to list without confirmation',
-  wideNodeChildrenHint: 'Listing the children takes one request, but the response can be large.',
+  wideNodeChildrenHint:
+    'If a znode has more children than this limit, Zooscope asks before listing them, because the response can be large.',
   clusterPollMs: 'Server polling interval (ms)',
   clusterPollHint:
-    'Applies while Overview or Cluster is visible. At other times, servers are polled a few times a minute. Enter 0 to refresh only manually.',
+    'This interval applies while the Overview or Cluster view is visible. At other times, servers are polled a few times a minute. Enter 0 to refresh only manually.',
   number: 'Enter a whole number of at least {min}.',
   failed: 'The settings could not be saved',
 };

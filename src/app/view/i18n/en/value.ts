@@ -25,23 +25,23 @@ export const valueFormatMessages = {
     around: 'Add outer layer',
   },
   inexact:
-    'Your changes will be re-encoded as {form}. The stored bytes will differ from the original encoder’s output, but decoding them gives exactly the data that you saved.',
+    'When you save, Zooscope encodes the data as {form} again. Its encoder produces different bytes than the original encoder, but the decoded data will be exactly what you saved.',
   untried:
-    'Your changes will be re-encoded as {form}. The stored bytes may differ from the original encoder’s output, but decoding them gives exactly the data that you saved.',
+    'When you save, Zooscope encodes the data as {form} again. Its encoder may produce different bytes than the original encoder, but the decoded data will be exactly what you saved.',
   inexactEncoding:
-    'The data uses two different {form} codes for the same character. If you save a change, the first code is used for both.',
+    'In {form}, some characters have two valid byte sequences. If you save a change, Zooscope writes the first sequence for such characters, so unedited bytes will also change.',
   unwritable:
-    'Remove the character before you save. Store as UTF-8 only if the applications that read this znode expect UTF-8.',
+    'Remove the unsupported character before you save. If the applications that read this znode expect UTF-8, you can store the data as UTF-8 instead.',
   shownAsBytes: 'The raw bytes are shown. To export them, use “Save to file” in the data menu.',
   reading: 'The decoded {form} data is read-only. To edit the data, click “Show bytes”.',
   readingOf: 'Data of {path}, read-only',
   showBytes: 'Show bytes',
   loadContent: 'Load decoded content from file…',
   saveContent: 'Save decoded content to file',
-  within: 'The data is shown decoded from {layers}, and is saved in the same format.',
+  within: 'This preview shows the decoded data. Zooscope will encode the data as {layers} again when you save.',
   layersChange: 'The data will be stored as {to} instead of {from}.',
   noLayers: 'plain bytes',
-  many: 'Values stored as {layers} are decoded, changed and encoded again. The new bytes may differ from the original encoder’s output.',
+  many: 'Values stored as {layers} are decoded, changed and encoded again. Zooscope’s encoder may produce different bytes than the original encoder.',
   unreached:
     '{n} value in the list below cannot be changed here. Open its znode to edit it. | {n} values in the list below cannot be changed here. Open their znodes to edit them.',
   faults: {
@@ -56,7 +56,7 @@ export const valueFormatMessages = {
   table: { label: 'Objects of {path}', which: 'List', filter: 'Filter rows', rows: '{n} row | {n} rows' },
   secrets: {
     hidden: 'Possible secrets are hidden.',
-    hiddenLocked: 'Possible secrets are hidden. Show them to edit the data.',
+    hiddenLocked: 'Possible secrets are hidden. To edit the data, click “Show secrets”.',
     shown: 'Secrets are shown.',
     change: 'Edit with secrets hidden…',
     show: 'Show secrets',

@@ -48,9 +48,9 @@ export const watchMessages = {
   },
   warnings: {
     incomplete:
-      'Some znodes are unreadable or exceed the baseline limit ({limit} znodes, 4 MiB). No old value is shown for their first change.',
+      'Zooscope did not load the initial values of znodes that are unreadable or beyond the limit ({limit} znodes, 4 MiB). The first change to such a znode shows no old value.',
     partlyWatched:
-      'This server does not support persistent watches. Znodes that are unreadable or exceed the limit ({limit} znodes, 4 MiB) are not watched.',
+      'This server does not support persistent watches. Zooscope watches only readable znodes instead, up to a limit of {limit} znodes or 4 MiB of data.',
     unread:
       'This session lacks READ permission. Since ZooKeeper 3.8.4 and 3.9.2, servers send no events for unreadable znodes.',
     unreadRecursive:
@@ -58,7 +58,7 @@ export const watchMessages = {
   },
   resume: {
     offer:
-      '{n} watch was active when this connection was last open. | {n} watches were active when this connection was last open.',
+      '{n} watch was active the last time you used this connection. | {n} watches were active the last time you used this connection.',
     action: 'Resume watches',
     failed: 'Could not resume all watches',
   },
@@ -78,7 +78,8 @@ export const watchMessages = {
     undock: 'Open in Watches',
     empty: 'Waiting for changes',
     none: 'No events yet.',
-    about: 'Values are read after each event. A value that was replaced before it could be read is not shown.',
+    about:
+      'Zooscope reads the znode’s value after each event. If the znode changes again before that read, the intermediate value is not shown.',
     paused: 'Paused, {n} new event. | Paused, {n} new events.',
     skippedValues:
       '{n} value was not read, to limit the load on the server. | {n} values were not read, to limit the load on the server.',
@@ -146,10 +147,11 @@ export const watchMessages = {
   },
   missingHints: {
     replaced: 'The znode was changed or deleted again before its new value could be read.',
-    unconfirmed: 'The value that was read may come from a later write, so it is not shown.',
+    unconfirmed:
+      'Zooscope read a value after this event, but that value may come from a later write, so it is not shown.',
     skipped: 'The value was not read, because events arrived faster than the read rate limit allows.',
     denied: 'This session lacks READ permission on the znode.',
-    failed: 'The connection was lost, or the server returned an error.',
+    failed: 'The value could not be read, because the connection was lost or the server returned an error.',
   },
   diff: {
     label: 'Differences',
@@ -164,8 +166,8 @@ export const watchMessages = {
   restore: {
     open: 'Restore old value…',
     title: 'Restore old value of {path}',
-    text: 'The current value will be replaced. You can undo this in Activity.',
-    createText: 'The znode will be created again as a persistent znode. You can undo this in Activity.',
+    text: 'The current value will be replaced with the old value. You can undo this in the Activity view.',
+    createText: 'The znode will be created again as a persistent znode. You can undo this in the Activity view.',
     current: 'Current',
     restored: 'After restore',
     changedSince: 'The znode may have changed since this event. Restoring also replaces any later changes.',

@@ -7,7 +7,7 @@ export const workbenchMessages = {
   productionBand: 'Production: {name}',
   productionAliasTitle: 'These servers are marked as production in the connection “{name}”',
   productionAliasText:
-    'This connection can write to those servers. To prevent changes, edit the connection and turn on Read-only.',
+    'This connection can write to the production servers. To prevent changes, edit the connection and turn on Read-only.',
   closeConnectionTitle: 'Close “{name}”?',
   ending: {
     edits: '{n} unsaved edit will be lost: | {n} unsaved edits will be lost:',
@@ -92,14 +92,14 @@ export const workbenchMessages = {
   lostTitle: 'Not connected',
   lostText: '{reason}. Zooscope keeps retrying. Your edits are kept, and the data shown may be stale.',
   behindText:
-    'The servers reject this session because it has seen a zxid that is newer than their latest zxid. The servers may have lost data. Reopen the connection to see their current state. Your edits are kept.',
+    'The servers reject this session because their latest zxid is older than the last zxid that the session saw. The servers may have lost data. Reopen the connection to see their current state. Your edits are kept.',
   waitingTitle: 'Not connected yet',
   waitingText: '{reason}. Zooscope keeps retrying.',
   waitingSince: '{reason}. Zooscope has been retrying since {time}.',
   noAnswerYet: 'No response yet',
   chrootMissingTitle: 'The chroot {chroot} does not exist',
   chrootMissingText:
-    'Correct the connection string, or create the chroot. The new znode gets the ACL of its nearest existing ancestor. Creating it cannot be undone.',
+    'Correct the connection string, or create the chroot. The chroot znode will get the ACL of its nearest existing ancestor. You cannot undo its creation.',
   chrootMissingReadOnly: 'This connection is read-only and cannot create the chroot. Correct the connection string.',
   makeChroot: 'Create chroot',
   chrootFailed: '{chroot} could not be created',
@@ -118,7 +118,7 @@ export const workbenchMessages = {
   closeFailed: 'The connection could not be closed',
   readOnlyServerTitle: 'This server has lost its quorum',
   readOnlyServerText:
-    'Only reads work, and the data may be stale. Zooscope reconnects automatically when a server accepts writes.',
+    'Only reads work, and the data may be stale. Zooscope reconnects automatically as soon as any server accepts writes again.',
   writesAgain: '{name}: the ensemble accepts writes again.',
   hostLostTitle: 'Lost the connection to the Zooscope backend',
   hostLostRetry: 'Reconnecting…',

@@ -22,7 +22,7 @@ export const nodeMessages: TranslationOf<typeof en> = {
     empty: '空',
     version: '版本 {version}',
     modified: '修改于 {time}',
-    persistentHint: '仅凭 Stat 无法区分容器节点、TTL 节点和普通持久节点。',
+    persistentHint: '该节点也可能是容器节点或 TTL 节点。仅凭 Stat 无法区分容器节点、TTL 节点和普通持久节点。',
   },
   inspector: {
     label: '{path} 的详情面板',
@@ -205,7 +205,7 @@ export const nodeMessages: TranslationOf<typeof en> = {
       emptyId: '请输入授权对象。',
       noPerms: '此条目未授予任何权限。',
       double: '此条目重复，服务器只会保存一条。',
-      authUnknown: '当前会话尚未认证，服务器会拒绝此条目。',
+      authUnknown: '当前会话尚未认证，服务器会拒绝 auth 条目。',
     },
     empty: '请至少添加一个条目。',
     masked: '当前会话没有 ADMIN 权限，服务器隐藏了 digest 哈希值。保存会覆盖真实的哈希值，因此已禁止编辑。',
@@ -273,7 +273,7 @@ export const nodeMessages: TranslationOf<typeof en> = {
     parentsHint: '不存在的父节点将创建为持久节点，并沿用最近一级已有祖先节点的 ACL。',
     aclOf: { node: '新节点', parents: '{n} 个待创建的父节点' },
     aclSource: {
-      inherit: '此 ACL 复制自 {path}。之后修改原 ACL 不会影响新节点。',
+      inherit: '此 ACL 复制自 {path}。之后修改 {path} 的 ACL 不会影响新节点。',
       previous: '这是 Zooscope 最后一次读取到的 ACL，节点删除前 ACL 可能又被修改过。',
     },
     aclNotes: {
@@ -281,12 +281,13 @@ export const nodeMessages: TranslationOf<typeof en> = {
         '服务器对当前会话隐藏了 {path} 的 digest 哈希值，因此无法复制该节点的 ACL。请另选 ACL，或添加具有 ADMIN 权限的凭据。',
       unreadable: '当前会话无权读取 {path} 的 ACL。请另选 ACL，或添加凭据。',
       previousUnknown: '无法确定已删除节点的完整 ACL。请选择“与父节点相同”以复制 {path} 的 ACL，或另选 ACL。',
-      parentsUnknown: '待创建的父节点无法沿用 {path} 的 ACL。请添加凭据，或逐级创建父节点。',
+      parentsUnknown:
+        '当前会话无法查看 {path} 的完整 ACL，因此待创建的父节点无法沿用该 ACL。请添加凭据，或逐级创建父节点。',
       widens: '与 {path} 相比，此 ACL 额外授予了以下权限：{acl}',
       widensPrevious: '与已删除的节点相比，此 ACL 额外授予了以下权限：{acl}',
-      losesRead: '当前会话将无法读取该节点，因此可能无法撤销此次创建。',
+      losesRead: '使用此 ACL 后，当前会话将无法读取新节点，因此可能无法撤销此次创建。',
       losesAdmin: '创建后，当前会话将无法修改该节点的 ACL。',
-      deletable: '任何客户端都可以删除该节点，因为删除权限由父节点的 ACL 决定。',
+      deletable: '任何客户端都可以删除该节点，因为父节点的 ACL 向所有人授予了 DELETE 权限。',
       parentsDropUsers: '以下用户可以访问 {path}，但在待创建的父节点上将没有相应权限：{users}',
       parentsLackAdmin: '任何客户端都不会拥有新建父节点的 ADMIN 权限，因此之后无法修改这些父节点的 ACL。',
       parentsLackDelete:
@@ -294,7 +295,7 @@ export const nodeMessages: TranslationOf<typeof en> = {
       notUndoable: '当前会话没有 {path} 的 DELETE 权限，因此无法撤销此次创建。',
     },
     acceptParents: '接受上面所示的父节点 ACL',
-    acceptParentsHint: '当前会话无法查看 {path} 的完整 ACL，因此其他用户可能无法访问这些父节点。',
+    acceptParentsHint: '当前会话无法查看 {path} 的完整 ACL，因此无法沿用该 ACL。其他用户可能无法访问新建的父节点。',
     planFailed: '无法读取父节点的 ACL',
     unconfirmed: '无法确定节点是否已创建',
     recovered: '未收到响应，但 {path} 已按请求创建',

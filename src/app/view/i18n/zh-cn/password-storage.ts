@@ -14,7 +14,7 @@ export const passwordStorageMessages: TranslationOf<typeof en> = {
   },
   change: '修改…',
   title: '密码存储方式',
-  text: '此设置对所有连接生效。已保存的密码会迁移到新的存储位置。',
+  text: '此设置对所有连接生效。更改后，已保存的密码会迁移到新的存储位置。',
   kinds: {
     keychain: '系统钥匙串',
     passphrase: '加密文件',
@@ -23,7 +23,7 @@ export const passwordStorageMessages: TranslationOf<typeof en> = {
   hints: {
     keychain: '登录系统后自动解锁。',
     passphrase: '每次启动 Zooscope 后需输入一次口令。',
-    memory: '重启 Zooscope 后需重新输入密码。已保存的密码将全部删除。',
+    memory: '切换到此选项会删除所有已保存的密码。之后每次启动 Zooscope 都需重新输入密码。',
   },
   noKeychain: '系统钥匙串不可用：{why}',
   passphrase: '口令',
@@ -32,7 +32,7 @@ export const passwordStorageMessages: TranslationOf<typeof en> = {
   repeat: '确认口令',
   differs: '两次输入的口令不一致。',
   anew: '我忘记了口令',
-  anewHint: '已保存的密码将全部丢失，连接不受影响。',
+  anewHint: '重置口令后，已保存的密码将全部丢失，连接不受影响。',
   keepFailed: '修改密码存储方式失败',
   unlockTitle: '解锁已保存的密码',
   unlockText: '请输入口令以解锁已保存的密码。退出 Zooscope 前无需再次输入。',

@@ -26,8 +26,9 @@ export const valueFormatMessages: TranslationOf<typeof en> = {
   },
   inexact: '修改后仍以 {form} 格式保存。存储的字节会与原编码器的输出不同，但解码后除您的修改外完全一致。',
   untried: '修改后仍以 {form} 格式保存。存储的字节可能与原编码器的输出不同，但解码后除您的修改外完全一致。',
-  inexactEncoding: '数据中同一个字符使用了两种 {form} 码值。保存修改时将统一使用第一种。',
-  unwritable: '请删除该字符后再保存。只有读取此节点的应用支持 UTF-8 时，才应改用 UTF-8 存储。',
+  inexactEncoding:
+    '在 {form} 中，部分字符有两种合法的字节序列。保存修改时将统一使用第一种，因此未编辑部分的字节也会变化。',
+  unwritable: '请删除无法编码的字符后再保存。只有读取此节点的应用支持 UTF-8 时，才应改用 UTF-8 存储。',
   shownAsBytes: '当前显示原始字节。如需导出，请使用数据菜单中的“保存到文件”。',
   reading: '解码后的 {form} 数据为只读。如需编辑，请点击“显示字节”。',
   readingOf: '{path} 的数据（只读）',

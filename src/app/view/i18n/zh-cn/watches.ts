@@ -45,7 +45,7 @@ export const watchMessages: TranslationOf<typeof en> = {
   ended: { fired: '{mode}，已触发', expired: '{mode}，会话已过期' },
   baseline: { reading: '{n} 个节点，读取中', complete: '{n} 个节点', incomplete: '{n} 个节点，不完整' },
   warnings: {
-    incomplete: '部分节点无法读取或超出基线上限（{limit} 个节点、4 MiB），这些节点首次变更时无法显示旧值。',
+    incomplete: '部分节点无法读取或超出基线上限（{limit} 个节点、4 MiB），未加载初始值，因此首次变更时无法显示旧值。',
     partlyWatched: '该服务器不支持持久监听。不可读或超出上限（{limit} 个节点、4 MiB）的节点未被监听。',
     unread: '当前会话没有 READ 权限。自 ZooKeeper 3.8.4 和 3.9.2 起，服务器不再发送不可读节点的事件。',
     unreadRecursive: '当前会话没有 READ 权限。自 ZooKeeper 3.8.4 和 3.9.2 起，服务器只发送可读后代节点的事件。',
@@ -136,7 +136,7 @@ export const watchMessages: TranslationOf<typeof en> = {
     unconfirmed: '读取到的值可能来自之后的写入，因此不显示。',
     skipped: '事件过于频繁，超出了读取限速，因此未读取此值。',
     denied: '当前会话没有该节点的 READ 权限。',
-    failed: '连接已中断，或服务器返回了错误。',
+    failed: '连接已中断或服务器返回了错误，未能读取该值。',
   },
   diff: {
     label: '差异',
@@ -151,7 +151,7 @@ export const watchMessages: TranslationOf<typeof en> = {
   restore: {
     open: '恢复旧值…',
     title: '恢复 {path} 的旧值',
-    text: '当前值将被替换。此操作可在“操作记录”中撤销。',
+    text: '当前值将被替换为旧值。此操作可在“操作记录”中撤销。',
     createText: '该节点将重新创建为持久节点。此操作可在“操作记录”中撤销。',
     current: '当前',
     restored: '恢复后',

@@ -9,7 +9,7 @@ export const workbenchMessages: TranslationOf<typeof en> = {
   closeConnection: '关闭 {name}',
   productionBand: '生产环境：{name}',
   productionAliasTitle: '这些服务器已在连接“{name}”中标记为生产环境',
-  productionAliasText: '当前连接可以写入这些服务器。如需防止误修改，请编辑此连接并启用“只读”。',
+  productionAliasText: '当前连接可以写入生产环境的服务器。如需防止误修改，请编辑此连接并启用“只读”。',
   closeConnectionTitle: '关闭“{name}”？',
   ending: {
     edits: '{n} 处未保存的修改将丢失：',
