@@ -29,7 +29,7 @@ const model = defineModel<Value>({ required: true });
 <style scoped>
 .setting {
   display: grid;
-  grid-template-columns: 84px minmax(0, 1fr);
+  grid-template-columns: 112px minmax(0, 1fr);
   gap: var(--s-2);
   padding-top: var(--s-3);
   border-top: 1px solid var(--line);
