@@ -33,14 +33,14 @@ export const dataDirMessages = {
   notStarted: 'Could not start the local server',
   precision: {
     about:
-      'This tree is approximate, because it cannot be verified from the files. The snapshot may contain partly applied transactions.',
+      'This tree may be inaccurate, because the available files are not enough to verify it. The tree is based on a snapshot that may contain only part of some transactions.',
     partial:
       'No snapshot is available for this point in time. The tree contains only the znodes that appear in the transaction logs.',
   },
   since: {
     gone: 'now deleted',
     changed: 'now modified',
-    text: 'Current status of this znode on the target ensemble',
+    text: 'Current status of this znode on the ensemble that you are restoring to',
   },
   time: {
     label: 'Point in time',
@@ -58,7 +58,7 @@ export const dataDirMessages = {
       minute: 'Minute',
       node: 'Znode change',
     },
-    noStep: 'You have reached the start or the end of the transaction logs.',
+    noStep: 'There are no more changes in this direction.',
     noNode: 'Open a znode to step through its changes.',
     failed: 'Could not load the tree at this point in time',
     zoomIn: 'Zoom in',
@@ -137,7 +137,7 @@ export const dataDirMessages = {
   life: {
     tab: 'Znode history',
     none: 'The transaction logs contain no changes to this znode.',
-    older: 'The creation of this znode is not in the transaction logs.',
+    older: 'The transaction logs do not show when this znode was created.',
     deletedWith: 'Deleted with {n} other znode | Deleted with {n} other znodes',
     fields: 'Data updated: {fields}',
     before: 'Before',
@@ -156,16 +156,16 @@ export const dataDirMessages = {
     nodeBefore: 'Restore previous version…',
     subtree: 'Restore subtree…',
     change: 'Undo this change…',
-    nodeText: 'Restores the data and the ACL.',
+    nodeText: 'Restores the znode’s data and ACL.',
     sessionSince: 'Undo this and later changes by this session…',
     session: 'Undo all changes by this session…',
     sessionText:
-      'Only the znodes that the session changed are restored. Later writes to these znodes by other clients are overwritten.',
+      'Only the znodes that the session changed are restored. If other clients changed these znodes later, their changes are overwritten.',
     within: 'Only {path} and its descendants are restored.',
     didMoreText:
-      'The session also made other changes. Restoring the deleted znodes skips any that were recreated. Undoing all of the session’s changes also overwrites later writes by other clients.',
+      'The session that deleted these znodes also made other changes. If you restore only the deleted znodes, any znode that exists again is skipped. If you undo all of the session’s changes, later writes by other clients are overwritten.',
     deletionText:
-      'Restores only the znodes from this deletion. The session’s other changes are not undone, and recreated znodes are skipped.',
+      'Restores only the znodes from this deletion, and skips any znode that exists again. Other changes by the same session are not undone.',
   },
   health: {
     title: 'File integrity',
@@ -183,7 +183,7 @@ export const dataDirMessages = {
     folder: 'Output folder',
     repair: 'Write repaired copy',
     written:
-      'The repaired copy was written to {folder}. Stop the server, make the server’s user the owner of this folder, set dataDir and dataLogDir to this folder, and start the server. Keep the old files.',
+      'The repaired copy was written to {folder}. Stop the server, and make the user that runs ZooKeeper the owner of this folder. Then set dataDir and dataLogDir to this folder, and start the server. Keep the old files.',
     notWritten: 'Could not write the repaired copy',
     problems: fileProblemMessages,
   },

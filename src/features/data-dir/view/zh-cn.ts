@@ -46,7 +46,7 @@ export const dataDirMessages: TranslationOf<typeof en> = {
       minute: '分钟',
       node: '节点变更',
     },
-    noStep: '已到达事务日志的开头或末尾。',
+    noStep: '该方向上没有更多变更。',
     noNode: '请先打开一个节点，再逐步查看节点的变更。',
     failed: '无法加载该时间点的节点树',
     zoomIn: '放大',
@@ -150,7 +150,7 @@ export const dataDirMessages: TranslationOf<typeof en> = {
     sessionText: '仅恢复该会话修改过的节点。其他客户端此后对这些节点的写入会被覆盖。',
     within: '恢复范围仅限于 {path} 及其后代节点。',
     didMoreText:
-      '该会话还有其他变更。恢复被删除的节点时，会跳过已重新创建的节点；撤销该会话的全部变更时，还会覆盖其他客户端此后的写入。',
+      '删除这些节点的会话还有其他变更。如果只恢复被删除的节点，会跳过已重新创建的节点；如果撤销该会话的全部变更，则会覆盖其他客户端此后的写入。',
     deletionText: '仅恢复本次删除的节点，不撤销该会话的其他变更。已重新创建的节点会被跳过。',
   },
   health: {

@@ -88,7 +88,7 @@ export const healthMessages = {
     running: 'Running checks',
     failed: 'The checks did not finish',
     about:
-      'Checks the voting members, settings, ACLs, limits and known vulnerabilities. The checks are read-only. They send about ten requests per server and one request per top-level znode.',
+      'Zooscope checks the voting members, settings, ACLs and limits, and looks for known vulnerabilities. The checks are read-only. They send about ten requests per server and one request per top-level znode.',
     summary: '{all} checks. Errors: {wrong}, warnings: {risky}, not checked: {unknown}.',
     time: 'Checked at {time}',
     repair: 'Show fix',
@@ -133,13 +133,13 @@ export const healthMessages = {
     tooLarge: 'This file is too large to be a rules file.',
     paths: 'Path rules, one per line',
     pathsHint:
-      'Start with “in PATH” (children) or “below PATH” (all descendants). Add “only”, “never”, “at least N” or “at most N”, then a search filter. To change the default duration of 1 minute, append a duration such as “for 5 min”.',
+      'Start each rule with “in PATH” (children) or “below PATH” (all descendants). Add “only”, “never”, “at least N” or “at most N”, then a search filter. An alert fires when the rule is violated for 1 minute. To change this time, append a duration such as “for 5 min”.',
     probe: 'Allow the probe to write',
     probeHint:
-      'The probe detects a server that appears healthy but does not deliver watch events. It opens a session on each server, writes to an ephemeral znode at most every 10 seconds, and waits for the watch event.',
+      'The probe detects a server that appears healthy but does not deliver watch events. The probe opens a session on each server. At most once every 10 seconds, it writes to an ephemeral znode and waits for the watch event.',
     probeReadOnly: 'This connection is read-only, so the probe does not run.',
     probeOff: 'The probe is off',
-    untold: 'Not measured on servers that allow only the srvr command',
+    untold: 'This metric is unavailable if a server allows only the srvr command',
     probePath: 'Parent znode',
     desktop: 'Show desktop notifications',
     desktopDenied: 'This browser does not allow notifications from this page.',
@@ -149,7 +149,7 @@ export const healthMessages = {
       'Alerts are sent as JSON by default. For a chat bot, add dingtalk, feishu, wecom or teams after the URL. If the bot requires a signature, also add “secret KEY”.',
     commands: 'Programs, one per line',
     commandsHint:
-      'Enter the names of programs in the alarm-commands folder of Zooscope’s settings directory. Each program receives the alert as JSON on standard input.',
+      'Enter the names of the programs to run for each alert. The programs must be in the alarm-commands folder of Zooscope’s settings directory. Each program receives the alert as JSON on standard input.',
     test: 'Send test alert',
     tested: 'The test alert was delivered.',
     files: 'Import and export',

@@ -209,13 +209,13 @@ export const healthMessages: TranslationOf<typeof en> = {
     tooLarge: '文件过大，不是有效的规则文件。',
     paths: '路径规则，每行一条',
     pathsHint:
-      '以“in 路径”（子节点）或“below 路径”（所有后代节点）开头，后跟 only、never、at least N 或 at most N，再加上搜索条件。持续时间默认为 1 分钟，如需修改，可在末尾加上时长，例如“for 5 min”。',
+      '每条规则以“in 路径”（子节点）或“below 路径”（所有后代节点）开头，后跟 only、never、at least N 或 at most N，再加上搜索条件。默认在违反规则 1 分钟后触发告警，如需修改，可在末尾加上时长，例如“for 5 min”。',
     probe: '允许探针写入',
     probeHint:
       '探针用于发现看似正常却不推送监听事件的服务器。探针会在每台服务器上建立会话，最多每 10 秒写入一次临时节点，并等待监听事件。',
     probeReadOnly: '此连接为只读，探针不会运行。',
     probeOff: '探针未开启',
-    untold: '服务器只允许 srvr 命令时无法采集',
+    untold: '服务器只允许 srvr 命令时，无法采集此指标',
     probePath: '父节点',
     desktop: '显示桌面通知',
     desktopDenied: '浏览器不允许此页面发送通知。',
@@ -225,7 +225,7 @@ export const healthMessages: TranslationOf<typeof en> = {
       '默认以 JSON 发送。钉钉、飞书、企业微信或 Teams 请在 URL 后加 dingtalk、feishu、wecom 或 teams；机器人开启加签时再加“secret 密钥”。',
     commands: '程序，每行一个',
     commandsHint:
-      '填写程序名，程序须位于 Zooscope 设置目录下的 alarm-commands 文件夹中。告警以 JSON 格式通过标准输入传给程序。',
+      '填写告警时要运行的程序名，程序须位于 Zooscope 设置目录下的 alarm-commands 文件夹中。告警以 JSON 格式通过标准输入传给程序。',
     test: '发送测试告警',
     tested: '测试告警已送达。',
     files: '导入和导出',

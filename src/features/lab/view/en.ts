@@ -45,7 +45,7 @@ export const labMessages = {
   zxid: 'zxid',
   unapplied: 'applied {applied}, logged {logged}',
   unappliedAbout:
-    'This server has logged a proposal that is not committed, so it has not applied the proposal to its tree. In an election, it votes with the logged zxid.',
+    'This server has logged a proposal that is not committed, so it has not applied the proposal to its tree. In an election, the server’s vote contains the last logged zxid.',
   epoch: 'epoch {n}',
   kill: 'Kill',
   stop: 'Stop gracefully',
@@ -54,7 +54,7 @@ export const labMessages = {
   resume: 'Resume',
   more: 'More…',
   write: 'Write',
-  writeAbout: 'The client writer{id} creates a znode under /lab through this server',
+  writeAbout: 'A client named “writer{id}” creates a znode under /lab through this server',
   slow: 'Add {ms} ms delay',
   lose: 'Drop 20% of packets',
   isolate: 'Isolate',
@@ -70,7 +70,7 @@ export const labMessages = {
   unnamed: 'other clients: {n}',
   lanes: 'Message flow',
   apache:
-    'For Apache servers, only their roles and their responses to the Lab’s clients are visible. Votes, proposals and synchronisation are not shown.',
+    'With Apache ZooKeeper servers, the Lab shows only each server’s role and its responses to the Lab’s clients. Votes, proposals and synchronisation are not shown.',
   PROPOSAL: 'proposal',
   ACK: 'ACK',
   COMMIT: 'commit',
@@ -100,7 +100,7 @@ export const labMessages = {
   script: 'Script…',
   scriptTitle: 'Script',
   scriptAbout:
-    'This script records your manual actions, and refers to the servers by role. You can edit it, run it again, or save it for “zooscope lab run FILE”.',
+    'This script records your actions in the Lab. It refers to each server by its role, such as leader. You can edit the script, run it here, or save it and run it with “zooscope lab run FILE”.',
   openScript: 'Open…',
   forms: 'Script syntax',
   run: 'Run',
@@ -125,12 +125,13 @@ export const labMessages = {
     tick: 'Tick: the servers’ unit of time (tickTime), usually two seconds.',
     multi: 'Multi: several writes that are applied atomically.',
     quorum: 'Quorum: more than half of the voting members.',
-    epoch: 'Epoch: the number of a leader’s term. Servers reject a leader with an older epoch.',
+    epoch:
+      'Epoch: a number that increases each time a new leader is elected. Servers reject a leader with an older epoch.',
     zxid: 'Zxid: a transaction ID. The high 32 bits are the epoch, and the low 32 bits are a counter.',
     proposal:
       'Proposal, ACK, commit: the leader sends each write to the followers as a proposal. Each server logs the proposal and replies with an ACK. The leader commits the write when it has ACKs from a quorum.',
     catchUp:
-      'DIFF, TRUNC, SNAP: the three methods that synchronise a rejoining server. It receives the missing transactions (DIFF), discards uncommitted proposals (TRUNC), or receives a full snapshot (SNAP).',
+      'DIFF, TRUNC, SNAP: the three ways to synchronise a server that rejoins the ensemble. The server receives the missing transactions (DIFF), discards uncommitted proposals (TRUNC), or receives a full snapshot (SNAP).',
     sync: 'Sync: a request that completes when the client’s server has caught up with the leader.',
     watch: 'Watch: a one-time notification of a znode’s next change.',
     session:

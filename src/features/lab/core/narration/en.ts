@@ -15,7 +15,7 @@ export const timelineMessagesEn = {
 
   started: '{server} has started.',
   crashed: '{server} has exited unexpectedly ({how}). The Lab did not stop it.',
-  dropped: '{server} dropped events because they were not read fast enough (dropped: {count}).',
+  dropped: '{server} dropped some timeline events, because the Lab did not read them fast enough (dropped: {count}).',
   'vote.own': '{server} votes for itself in round {round}, with epoch {epoch} and its last logged zxid, {zxid}.',
   'vote.epoch':
     '{server} changes its vote to Server {leader}, which has a higher epoch ({epoch}) than Server {overLeader} ({overEpoch}).',
@@ -36,7 +36,7 @@ export const timelineMessagesEn = {
   'catchUp.TRUNC':
     'Server {peer} has uncommitted proposals up to zxid {from}. {server} tells it to truncate its log to {zxid} (TRUNC).',
   'catchUp.SNAP':
-    'Server {peer} is at zxid {from}, and the log of {server} cannot be used to synchronise from that zxid. Server {peer} receives a full snapshot at {zxid} (SNAP).',
+    'Server {peer} is at zxid {from}, but {server} cannot send the transactions after that zxid from its log. Server {peer} receives a full snapshot at {zxid} instead (SNAP).',
   'catchUp.astray':
     'Server {peer} has logged transaction {from}, which {server} never received. A log cannot be truncated across epochs, so Server {peer} receives a full snapshot at {zxid} (SNAP).',
   missed: ' Missed transactions: {list}.',
@@ -48,7 +48,7 @@ export const timelineMessagesEn = {
   logged: '{server} has logged all transactions up to {zxid} to disk.',
   quorum: '{server} commits {change} with zxid {zxid}, after ACKs from servers {acks} ({n} of {voters}).',
   enough:
-    ' A quorum needs only {needed} servers, but on the embedded server, the leader also waits for its own disk write.',
+    ' A quorum needs only {needed} servers. However, Zooscope’s embedded leader always waits for its own disk write before it commits.',
   request: '{server} receives a request from {client}: {change}.',
   reply: '{server} replies to {client} after {ms} ms: {change}, {result}.',
   attached: '{server} accepts a connection from {client}.',

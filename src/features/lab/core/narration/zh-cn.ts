@@ -14,7 +14,7 @@ export const timelineMessagesZhCn: TimelineMessages = {
 
   started: '{server} 已启动。',
   crashed: '{server} 意外退出（{how}），并非由实验室操作引起。',
-  dropped: '事件读取不及时，{server} 丢弃了 {count} 个事件。',
+  dropped: '实验室未能及时读取，{server} 丢弃了 {count} 个时间线事件。',
   'vote.own': '{server} 在第 {round} 轮选举中投票给自己（epoch {epoch}，日志中最新的 zxid 为 {zxid}）。',
   'vote.epoch':
     '{server} 改投服务器 {leader}：该服务器的 epoch（{epoch}）大于服务器 {overLeader} 的 epoch（{overEpoch}）。',

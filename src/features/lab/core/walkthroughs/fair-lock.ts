@@ -61,13 +61,13 @@ export const fairLockWalkthrough: Walkthrough = {
           'In a fair lock, clients A, B and C each create an ephemeral sequential znode. Each waiter watches the znode just before its own. Client A releases the lock.',
         question: 'Which clients are notified?',
         answers: ['Only client B', 'Only client C', 'Both clients'],
-        why: 'The client with the lowest sequence number holds the lock. Client B lists the children and finds that its number, 1, is now the lowest. Each znode has one watcher, so a release causes one event, regardless of the number of waiters.',
+        why: 'The client with the lowest sequence number holds the lock. Client B lists the children and finds that its number, 1, is now the lowest. Each znode has one watcher, so releasing the lock wakes only one waiter.',
       },
       'zh-CN': {
         action: '在公平锁中，客户端 A、B、C 各创建一个临时顺序节点，每个等待者只监听前一个节点。随后客户端 A 释放锁。',
         question: '哪些客户端会收到通知？',
         answers: ['只有客户端 B', '只有客户端 C', '两个客户端都会收到'],
-        why: '序号最小的客户端持有锁。客户端 B 获取子节点列表，发现自己的序号 1 已是最小。每个节点只有一个监听者，因此无论有多少等待者，释放锁都只产生一个事件。',
+        why: '序号最小的客户端持有锁。客户端 B 获取子节点列表，发现自己的序号 1 已是最小。每个节点只有一个监听者，因此无论有多少等待者，释放锁都只唤醒一个。',
       },
     },
     {
@@ -79,7 +79,7 @@ export const fairLockWalkthrough: Walkthrough = {
       ],
       right: 1,
       en: {
-        action: 'Client B’s session ends while it holds the lock.',
+        action: 'Client B holds the lock, and its session ends.',
         question: 'What happens to client C?',
         answers: ['Client C waits forever', 'Client C acquires the lock'],
         why: 'The lock znodes are ephemeral, so the end of a session releases the lock. Client C is notified and finds that its sequence number, 2, is now the lowest.',

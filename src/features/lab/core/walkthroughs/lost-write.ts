@@ -24,7 +24,7 @@ export const lostWriteWalkthrough: Walkthrough = {
         action: 'Isolate the leader, Server {old}, and write the value 2 through it. Kill the leader one second later.',
         question: 'Where is the value 2 stored afterwards?',
         answers: ['Nowhere', 'On all three servers', 'Only in the transaction log of Server {old}'],
-        why: 'A leader logs a proposal while it sends the proposal to the followers. This proposal reached no follower, so the client got no confirmation. The new leader, Server {new}, does not have the proposal.',
+        why: 'A leader writes each proposal to its own log and sends it to the followers at the same time. This proposal reached no follower, so the client got no confirmation. The new leader, Server {new}, does not have the proposal.',
       },
       'zh-CN': {
         action: '隔离 Leader（服务器 {old}），通过该服务器写入 2，并在 1 秒后强制终止该服务器。',
@@ -50,7 +50,7 @@ export const lostWriteWalkthrough: Walkthrough = {
           'The proposal is discarded',
           'The proposal remains on this server only',
         ],
-        why: 'The value is still 1. The new leader tells the former leader to truncate its log (TRUNC). If the new epoch already has transactions, it sends a full snapshot instead (SNAP). No guarantee is violated, because the write was never confirmed to the client.',
+        why: 'The value is still 1. The new leader tells the former leader to truncate its log (TRUNC). If the new epoch already has transactions, the new leader sends a full snapshot instead (SNAP). No guarantee is violated, because the write was never confirmed to the client.',
       },
       'zh-CN': {
         action: '启动服务器 {old}，并从该服务器读取节点。',

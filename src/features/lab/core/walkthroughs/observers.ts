@@ -11,7 +11,7 @@ export const observersWalkthrough: Walkthrough = {
       script: ['add observer as guest', 'client A on guest', 'A create /walkthrough/x 1', 'A close'],
       right: 2,
       en: {
-        action: 'Add an observer, and write through it.',
+        action: 'Add an observer, and send a write request to it.',
         question: 'What does the observer do with the write?',
         answers: [
           'The observer rejects the write, because observers are read-only',
@@ -58,13 +58,13 @@ export const observersWalkthrough: Walkthrough = {
         action: 'Start both followers. When all servers are online again, remove the observer.',
         question: 'Does removing the observer cause another election?',
         answers: ['No', 'Yes, because the quorum size changes'],
-        why: 'The only election took place when the followers restarted. The quorum never depends on an observer, so observers are suitable for remote data centres and unreliable networks.',
+        why: 'An election took place when the followers restarted, but not when the observer was removed. The quorum never depends on an observer, so observers are suitable for remote data centres and unreliable networks.',
       },
       'zh-CN': {
         action: '启动两台 Follower。待所有服务器恢复服务后，移除 Observer。',
         question: '移除 Observer 会触发重新选举吗？',
         answers: ['不会', '会，因为过半所需的票数变了'],
-        why: '只有 Follower 重启时发生了一次选举。Observer 不计入过半统计，因此适合部署在异地机房或网络不稳定的环境中。',
+        why: 'Follower 重启时发生了一次选举，移除 Observer 则没有触发选举。Observer 不计入过半统计，因此适合部署在异地机房或网络不稳定的环境中。',
       },
     },
   ],

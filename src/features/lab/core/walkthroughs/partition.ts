@@ -25,7 +25,7 @@ export const partitionWalkthrough: Walkthrough = {
           'The leader sends a proposal, gets no ACK and steps down',
           'The leader rejects the write immediately',
         ],
-        why: 'The leader cannot know yet that it is isolated, so it sends a proposal as usual. It cannot commit the write without an ACK from a follower. After syncLimit, the leader steps down and enters the LOOKING state.',
+        why: 'The leader does not know yet that it is isolated, so it sends a proposal as usual. It cannot commit the write without an ACK from a follower. After syncLimit, the leader steps down and enters the LOOKING state.',
       },
       'zh-CN': {
         action: '隔离 Leader（服务器 {old}），并通过该服务器写入 2。',
@@ -38,13 +38,13 @@ export const partitionWalkthrough: Walkthrough = {
       script: ['expect leader as new', 'client B on new', 'B set /walkthrough/x 3'],
       right: 0,
       en: {
-        action: 'Write the value 3 on the other side of the partition.',
+        action: 'Write the value 3 on the majority side of the partition.',
         question: 'Can the other two servers commit a write without Server {old}?',
         answers: ['Yes, after they elect a new leader', 'No, because the old leader might still commit writes'],
-        why: 'The two servers elected Server {new}. They do not need to know the state of Server {old}. Any two quorums share a server, so only one side of a partition can have a quorum. This prevents split brain.',
+        why: 'The two connected servers elected Server {new} as their leader. They do not need to know the state of Server {old}. Any two quorums share a server, so only one side of a partition can have a quorum. This prevents split brain.',
       },
       'zh-CN': {
-        action: '在分区的另一侧写入 3。',
+        action: '在分区中服务器过半的一侧写入 3。',
         question: '缺少服务器 {old}，另外两台服务器能提交写入吗？',
         answers: ['能，选出新 Leader 后即可提交', '不能，因为原 Leader 可能仍在提交写入'],
         why: '两台服务器选出服务器 {new} 作为 Leader，无需了解服务器 {old} 的状态。任意两个过半集合必有交集，所以最多只有一侧能过半，从而避免脑裂。',

@@ -43,13 +43,13 @@ export const queueWalkthrough: Walkthrough = {
         action: 'Clients B and C both read the first job, and both try to delete its znode.',
         question: 'Is the job processed twice?',
         answers: ['No, only one delete succeeds', 'Yes, both clients have read the job'],
-        why: 'The client whose delete succeeds owns the job. Client C gets NoNode and moves on to the next job.',
+        why: 'The job belongs to the client that deletes the znode first. Client C is too late, so it gets a NoNode error and tries the next job.',
       },
       'zh-CN': {
         action: '客户端 B 和 C 都读到了第一个任务，并且都尝试删除对应的节点。',
         question: '该任务会被执行两次吗？',
         answers: ['不会，只有一次删除能成功', '会，两个客户端都读到了任务'],
-        why: '删除成功的客户端获得该任务。客户端 C 收到 NoNode，转而处理下一个任务。',
+        why: '删除成功的客户端获得该任务。客户端 C 晚了一步，收到 NoNode 错误，转而处理下一个任务。',
       },
     },
     {
@@ -65,7 +65,7 @@ export const queueWalkthrough: Walkthrough = {
         action: 'Client C takes the next job from the queue, and exits before it has processed the job.',
         question: 'Does the job return to the queue?',
         answers: ['Yes, when the session ends', 'No, the job is lost'],
-        why: 'The job’s znode was deleted permanently. A safer queue marks a job as taken with an ephemeral znode, and deletes the job only after it has been processed.',
+        why: 'The job’s znode was deleted permanently. In a safer design, a client claims a job by creating an ephemeral znode. The client deletes the job’s znode only after it has processed the job.',
       },
       'zh-CN': {
         action: '客户端 C 从队列中取出下一个任务，但还没处理完就退出了。',

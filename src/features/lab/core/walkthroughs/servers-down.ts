@@ -61,20 +61,20 @@ export const serversDownWalkthrough: Walkthrough = {
       right: 2,
       en: {
         action:
-          'While client B sends a write to the leader, disconnect Server {second} from the leader and kill that server too.',
+          'While client B sends a write to the leader, disconnect Server {second} from the leader. Then kill Server {second}.',
         question: 'What result does client B get?',
         answers: [
           'Success, because the leader has logged the write',
-          'An error confirming that nothing was written',
+          'An error that means nothing was written',
           'ConnectionLoss, so the outcome is unknown',
         ],
-        why: 'One server out of three is not a quorum. The leader steps down and closes all client connections. ConnectionLoss does not mean that the write failed, because the proposal may be in the leader’s transaction log.',
+        why: 'One server out of three is not a quorum. The leader steps down and closes all client connections. ConnectionLoss does not mean that the write failed. The proposal may be in the leader’s transaction log, and may be committed later.',
       },
       'zh-CN': {
-        action: '在客户端 B 向 Leader 写入的同时，断开服务器 {second} 与 Leader 的链路，并强制终止该服务器。',
+        action: '在客户端 B 向 Leader 写入的同时，断开服务器 {second} 与 Leader 的链路，然后强制终止服务器 {second}。',
         question: '客户端 B 会得到什么结果？',
         answers: ['成功，因为 Leader 已写入日志', '报错，并明确告知未写入', 'ConnectionLoss，写入结果未知'],
-        why: '三台中只剩一台，不满足过半要求。Leader 退位并关闭所有客户端连接。ConnectionLoss 不代表写入失败，因为该提议可能已写入 Leader 的事务日志。',
+        why: '三台中只剩一台，不满足过半要求。Leader 退位并关闭所有客户端连接。ConnectionLoss 不代表写入失败：该提议可能已写入 Leader 的事务日志，之后仍可能被提交。',
       },
     },
     {
@@ -97,7 +97,7 @@ export const serversDownWalkthrough: Walkthrough = {
           '3, the last confirmed value',
           '2, the last value that Server {first} saw',
         ],
-        why: 'Server {head} had the highest zxid, so it won the election. A new leader commits every proposal in its log. After ConnectionLoss, a client must check whether its write was applied before it retries.',
+        why: 'Server {head} had the highest zxid, so it won the election. A new leader commits every proposal in its log. After ConnectionLoss, a client must not simply retry. It must first check whether its write was applied.',
       },
       'zh-CN': {
         action: '先后启动服务器 {first} 和服务器 {second}。',

@@ -44,7 +44,7 @@ export const staleReadWalkthrough: Walkthrough = {
         action: 'Client A sets x to 3. This time, client B calls sync before it reads.',
         question: 'Which value does client B read?',
         answers: ['2, immediately', '3, immediately', '3, after about four seconds'],
-        why: 'The follower forwards the sync request to the leader. The leader’s reply arrives after all earlier commits, so the follower is then up to date. An up-to-date read costs one round trip to the leader.',
+        why: 'The follower forwards the sync request to the leader. The leader sends all earlier commits before its reply, so the follower is up to date when the reply arrives. An up-to-date read costs one round trip to the leader.',
       },
       'zh-CN': {
         action: '客户端 A 将 x 改为 3。这一次，客户端 B 先调用 sync 再读取。',

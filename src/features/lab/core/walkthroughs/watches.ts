@@ -20,7 +20,11 @@ export const watchesWalkthrough: Walkthrough = {
         action:
           'Client B reads a znode and sets a watch. Client A writes 2, then 3. Client B calls sync to wait until its server has both writes.',
         question: 'How many watch events does client B receive?',
-        answers: ['Two events, with the new values', 'One event, without a value', 'No events, until it polls'],
+        answers: [
+          'Two events, with the new values',
+          'One event, without a value',
+          'No events, because the client must poll',
+        ],
         why: 'A standard watch is triggered only once. The event identifies the znode that changed, but does not contain the new data.',
       },
       'zh-CN': {
@@ -38,13 +42,13 @@ export const watchesWalkthrough: Walkthrough = {
         action: 'Client B reads the znode again and sets a new watch.',
         question: 'Does client B ever see the value 2?',
         answers: ['No, it reads 3', 'Yes, the server queues all changes'],
-        why: 'A client misses the changes between a watch event and its next read. Watches help a client to keep up with the latest state. They are not a change log.',
+        why: 'A znode can change several times between a watch event and the client’s next read. The client sees only the last value. Watches help a client to keep up with the latest state. They are not a change log.',
       },
       'zh-CN': {
         action: '客户端 B 再次读取节点，并重新注册监听。',
         question: '客户端 B 还能读到 2 吗？',
         answers: ['不能，读到的是 3', '能，服务器会缓存所有变更'],
-        why: '客户端会错过从收到事件到再次读取之间发生的变更。监听用于跟踪最新状态，不能当作变更日志使用。',
+        why: '从收到事件到再次读取之间，节点可能变更多次，客户端只能读到最后的值。监听用于跟踪最新状态，不能当作变更日志使用。',
       },
     },
     {
@@ -76,7 +80,7 @@ export const watchesWalkthrough: Walkthrough = {
         action: 'Client B adds a persistent watch. Client A writes twice.',
         question: 'How many watch events does client B receive this time?',
         answers: ['Two events', 'One event'],
-        why: 'A persistent watch (addWatch, since ZooKeeper 3.6) stays active after it is triggered. Its events contain no data either. It does not report changes that happened while the client was disconnected.',
+        why: 'A persistent watch (addWatch, since ZooKeeper 3.6) stays active after it is triggered. As with a standard watch, the events contain no data. A persistent watch does not report changes that happened while the client was disconnected.',
       },
       'zh-CN': {
         action: '客户端 B 注册持久监听，客户端 A 写入两次。',

@@ -49,19 +49,19 @@ export const CLICKHOUSE_FINDING_TEXTS = {
     confidence: 'confirmed',
     title: ['The metadata of {names} is missing from ZooKeeper', '{names} 在 ZooKeeper 中的元数据缺失'],
     text: [
-      'These znodes are missing under {path}: {lacks}. Unless the table is being dropped, it will be read-only or fail to load after a restart. The data on disk is not affected. Do not create the znodes manually.',
-      '{path} 下缺少节点 {lacks}。除非该表正在删除，否则重启后表会变为只读或无法加载。磁盘上的数据不受影响。请勿手动创建这些节点。',
+      'These znodes are missing under {path}: {lacks}. This is normal while the table is being dropped. Otherwise, the table will be read-only or fail to load after ClickHouse restarts. The data on disk is not affected. Do not create the znodes manually.',
+      '{path} 下缺少节点 {lacks}。如果该表正在删除，这属于正常现象；否则 ClickHouse 重启后，该表会变为只读或无法加载。磁盘上的数据不受影响。请勿手动创建这些节点。',
     ],
     steps: [
       [
-        'On the server that hosts {replica}, delete the replica’s remaining znodes. If the missing znodes belong to the table and not to one replica, do this for every replica. Pending replication tasks are lost.',
+        'On the server that hosts {replica}, delete the replica’s remaining znodes. If the table’s shared znodes are missing, do this for every replica. Pending replication tasks are lost.',
         '在 {replica} 所在的服务器上删除该副本残留的节点。如果缺失的是表本身的节点，请对每个副本都执行一次。尚未完成的复制任务会丢失。',
         'DETACH TABLE {database:id}.{table:id}; SYSTEM DROP REPLICA {replica:string} FROM ZKPATH {zkPath:string}',
         'destructive',
       ],
       [
-        'Then run this statement on the same servers to recreate the znodes (ClickHouse 21.7 or later). Start with the replica that has the most complete data. The other replicas move their data parts to detached/ and copy the data from that replica.',
-        '然后在这些服务器上重建节点（需要 ClickHouse 21.7 及以上版本）。请从数据最完整的副本开始，因为其他副本会把本地的 part 移到 detached/，再从该副本同步数据。',
+        'After you have deleted a replica’s znodes, run this statement on its server to recreate them (ClickHouse 21.7 or later). Start with the replica that has the most complete data. The other replicas move their data parts to detached/ and copy the data from that replica.',
+        '删除副本的节点后，在该副本所在的服务器上执行以下语句重建节点（需要 ClickHouse 21.7 及以上版本）。请从数据最完整的副本开始，因为其他副本会把本地的 part 移到 detached/，再从该副本同步数据。',
         'ATTACH TABLE {database:id}.{table:id}; SYSTEM RESTORE REPLICA {database:id}.{table:id}',
         'destructive',
       ],
@@ -95,7 +95,7 @@ export const CLICKHOUSE_FINDING_TEXTS = {
       '副本 {names} 正在重启或已宕机',
     ],
     text: [
-      'The znodes do not show how long replica {replica} has been inactive. This finding becomes an error if a write does not reach the replica within 5 minutes.',
+      'The znodes do not show how long replica {replica} has been inactive. Zooscope will report an error if a write to the table has not reached this replica after 5 minutes.',
       '无法从节点判断副本 {replica} 已离线多久。如果有写入超过 5 分钟仍未同步到该副本，此项会升级为错误。',
     ],
     steps: [RESTART_REPLICA],
@@ -158,7 +158,7 @@ export const CLICKHOUSE_FINDING_TEXTS = {
       '{names} 的复制日志过长（{log} 条）',
     ],
     text: [
-      'Each log entry is a znode. ClickHouse keeps an entry until every replica has copied it. For an inactive replica, ClickHouse keeps at most max_replicated_logs_to_keep entries.',
+      'Each log entry is a znode. ClickHouse keeps an entry until every replica has copied it. If a replica is inactive, ClickHouse keeps at most max_replicated_logs_to_keep entries.',
       '每条日志都是一个节点。ClickHouse 会保留副本尚未拉取的日志；对于非活跃副本，最多保留 max_replicated_logs_to_keep 条。',
     ],
     steps: [
@@ -218,13 +218,13 @@ export const CLICKHOUSE_FINDING_TEXTS = {
       '{n} 个 ON CLUSTER 查询正在等待 {waits}',
     ],
     text: [
-      '{name} has not finished after {age}. The host is down, is still running this query or an earlier query, or does not recognise the listed address as its own.',
-      '{name} 已提交 {age}，仍未完成。原因是该主机已宕机、仍在执行此查询或更早的查询，或未能将该地址识别为本机地址。',
+      '{name} has not finished after {age}. A host may be down, or may still be running this query or an earlier query. The host may also not recognise its own address in the query’s host list.',
+      '{name} 已提交 {age}，仍未完成。可能是主机已宕机、仍在执行此查询或更早的查询，或未能在查询的主机列表中识别出本机地址。',
     ],
     steps: [
       [
-        'If the host is running, run this query on it. The row for that host must have is_local = 1.',
-        '如果该主机在运行，请在该主机上执行以下查询，确认本机对应行的 is_local 为 1。',
+        'If the host that has not finished is online, run this query on it. The row for that host must have is_local = 1.',
+        '如果尚未完成的主机在线，请在该主机上执行以下查询，确认本机对应行的 is_local 为 1。',
         'SELECT cluster, host_name, port, is_local FROM system.clusters',
       ],
     ],

@@ -21,8 +21,8 @@ export const CLICKHOUSE_NODE_DESCRIPTIONS: readonly LensNodeDescription[] = [
   [
     '**/query-*/finished/*',
     [
-      'The result of the query on this host. The data is 0 on success, and otherwise the error code and message.',
-      '查询在该主机上的执行结果。成功时为 0，失败时为错误码和错误信息。',
+      'The result of an ON CLUSTER query on this host. The data is 0 on success, and otherwise the error code and message.',
+      'ON CLUSTER 查询在该主机上的执行结果。成功时为 0，失败时为错误码和错误信息。',
     ],
   ],
   ['**/query-*/finished', ['The hosts that have finished this query.', '已执行完此查询的主机。']],
@@ -92,14 +92,14 @@ export const CLICKHOUSE_NODE_DESCRIPTIONS: readonly LensNodeDescription[] = [
   [
     '**/replicas/{replica}/parts/{part}',
     [
-      'Records that replica {replica} has the data part {part} on disk.',
+      'This znode shows that replica {replica} has the data part {part} on disk.',
       '表示副本 {replica} 的磁盘上存有 part {part}。',
     ],
   ],
   [
     '**/parts/{part}/{checksums,columns}',
     [
-      'Metadata that the replicas compare to verify that their copies of data part {part} are identical.',
+      'The metadata of data part {part}. The replicas compare this metadata to verify that their copies are identical.',
       '用于校验各副本上的 part {part} 是否一致的元数据。',
     ],
   ],
@@ -144,7 +144,7 @@ export const CLICKHOUSE_NODE_DESCRIPTIONS: readonly LensNodeDescription[] = [
   [
     '**/log',
     [
-      'The replication log. ClickHouse keeps each entry until all replicas have copied it, except replicas that are marked as lost.',
+      'The replication log. ClickHouse keeps each entry until all replicas have copied it. ClickHouse does not wait for replicas that are marked as lost.',
       '复制日志。所有未标记为丢失的副本都拉取之后，日志才会被清理。',
     ],
   ],

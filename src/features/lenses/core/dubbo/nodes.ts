@@ -28,7 +28,7 @@ export const DUBBO_NODE_DESCRIPTIONS: readonly LensNodeDescription[] = [
   [
     'metadata/**',
     [
-      'Service metadata, such as methods and parameters, that applications publish. The metadata remains after an application stops.',
+      'Applications publish their service metadata here, such as methods and parameters. The metadata remains after an application stops.',
       '应用上报的服务元数据（方法和参数），应用停止后仍会保留。',
     ],
   ],
@@ -42,7 +42,7 @@ export const DUBBO_NODE_DESCRIPTIONS: readonly LensNodeDescription[] = [
   [
     '{service}/providers/*',
     [
-      'A provider of {service}. If you delete this znode, the provider does not notice, and only consumers that use application-level discovery can still call the provider.',
+      'A provider of {service}. If you delete this znode, the provider does not detect the deletion. Consumers can then call the provider only through application-level discovery.',
       '{service} 的一个提供者。提供者不会察觉该节点被删除。删除后，只有使用应用级服务发现的消费者还能调用该提供者。',
     ],
     getUrlFields,

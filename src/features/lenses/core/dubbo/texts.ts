@@ -97,8 +97,8 @@ export const DUBBO_FINDING_TEXTS = {
         '请确认提供者正在运行、未被禁用，且使用的是当前注册中心和分组。',
       ],
       [
-        'If the provider is running, restart it. A provider does not detect that its znode was deleted.',
-        '如果提供者仍在运行，请重启提供者。提供者不会察觉注册节点已被删除。',
+        'If the provider is running, restart it. Its znode may have been deleted, and a running provider does not detect this.',
+        '如果提供者仍在运行，请重启提供者。注册节点可能已被删除，而运行中的提供者不会察觉。',
       ],
     ],
   },
@@ -146,8 +146,8 @@ export const DUBBO_FINDING_TEXTS = {
       '无法从 ZooKeeper 判断 {names} 是否仍在对外暴露',
     ],
     text: [
-      '{name} is mapped to {applications}, which has running instances. Dubbo keeps a mapping after the application stops exporting the interface.',
-      '{name} 映射到应用 {applications}，该应用有运行中的实例。但应用停止暴露接口后，Dubbo 仍会保留映射关系。',
+      '{name} is mapped to {applications}, which has running instances. However, the mapping may be outdated. Dubbo keeps it even after the application stops exporting the interface.',
+      '{name} 映射到应用 {applications}，该应用有运行中的实例。但映射关系可能已过时：应用停止暴露接口后，Dubbo 仍会保留映射。',
     ],
     steps: [
       [
@@ -164,8 +164,8 @@ export const DUBBO_FINDING_TEXTS = {
       '{n} 个提供者宕机后不会自动注销',
     ],
     text: [
-      'The provider registered {name} at {address} with a persistent znode {age} ago. A persistent znode does not show whether the provider is running.',
-      '{address} 在 {age}前以持久节点注册了 {name}。无法根据持久节点判断提供者是否仍在运行。',
+      'Provider {address} registered {name} {age} ago, using a persistent znode. The znode remains if the provider crashes, so it does not show whether the provider is running.',
+      '{address} 在 {age}前以持久节点注册了 {name}。提供者崩溃后持久节点仍会保留，因此无法据此判断提供者是否仍在运行。',
     ],
     steps: [
       [
@@ -179,7 +179,7 @@ export const DUBBO_FINDING_TEXTS = {
     confidence: 'confirmed',
     title: ['Provider {address} is registered twice | {n} providers are registered twice', '{n} 个提供者重复注册'],
     text: [
-      '{name} also has an older znode for {address}, with the same protocol, version and group. If the older znode is ephemeral, it disappears when its session expires. If it is persistent, it remains.',
+      'Provider {address} has two znodes for {name}, with the same protocol, version and group. If the older znode is ephemeral, it disappears when its session expires. If it is persistent, it remains.',
       '{name} 下还有一个 {address} 的旧节点，协议、版本和分组都相同。旧节点若是临时节点，会在会话过期后消失；若是持久节点，则会一直保留。',
     ],
   },
@@ -196,8 +196,8 @@ export const DUBBO_FINDING_TEXTS = {
     confidence: 'confirmed',
     title: ['Provider {address} is disabled | {n} providers are disabled', '{n} 个提供者被禁用'],
     text: [
-      'Provider {address} receives no calls for {name}. An override rule under the configurators znode remains in effect after a restart.',
-      '{address} 不会收到 {name} 的调用。configurators 下的动态配置在重启后依然生效。',
+      'Provider {address} receives no calls for {name}. If an override rule under the configurators znode disables the provider, a restart does not enable it again.',
+      '{address} 不会收到 {name} 的调用。如果提供者是被 configurators 下的动态配置禁用的，重启后仍会保持禁用。',
     ],
     steps: [REMOVE_OVERRIDE],
   },

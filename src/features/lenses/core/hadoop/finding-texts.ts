@@ -14,7 +14,7 @@ const START_ZKFC = [
   'hdfs --daemon start zkfc',
 ] as const;
 const FIX_FENCING = [
-  'If the ZKFC log contains “Unable to fence”, all fencing methods have failed. The sshfence method always fails when the host is down. Continue only if the edit log is stored on JournalNodes. In that case, add shell(/bin/true) as the last line of dfs.ha.fencing.methods, and restart the ZKFC. With a shared edits directory, this change lets two NameNodes write at the same time and corrupts the namespace.',
+  'If the ZKFC log contains “Unable to fence”, all fencing methods have failed. The sshfence method always fails when the host is down. Use the following fix only if the edit log is stored on JournalNodes. Add shell(/bin/true) as the last line of dfs.ha.fencing.methods, and restart the ZKFC. Never do this with a shared edits directory, because two NameNodes could then write at the same time and corrupt the namespace.',
   '如果 ZKFC 日志中出现“Unable to fence”，说明所有隔离（fencing）方法都失败了；主机宕机时 sshfence 必定失败。仅当 EditLog 存放在 JournalNode 上时，才可在 dfs.ha.fencing.methods 末尾添加一行 shell(/bin/true) 并重启 ZKFC。如果使用的是共享 edits 目录，这样做会导致两个 NameNode 同时写入，损坏元数据。',
   undefined,
   'destructive',
@@ -25,7 +25,7 @@ const CHECK_MANAGERS = [
   'yarn rmadmin -getAllServiceState',
 ] as const;
 const READ_RECOVERY_LOG = [
-  'If a ResourceManager is running but stays in standby, search its log for “RM could not transition to Active”. The following lines give the cause.',
+  'If a ResourceManager is running but stays in standby, search its log for “RM could not transition to Active”. The log lines after that message give the cause.',
   '如果 ResourceManager 正在运行却一直处于 Standby 状态，请在日志中搜索“RM could not transition to Active”，该行之后就是失败原因。',
 ] as const;
 
@@ -38,7 +38,7 @@ export const HADOOP_FINDING_TEXTS = {
       '没有 ZKFC 持有 nameservice {names} 的选举锁',
     ],
     text: [
-      'Automatic failover is not working. The last active NameNode was {last}. If only the failover controllers (ZKFCs) have stopped, that NameNode is still active. If that NameNode is down, the standby NameNode has not taken over. In that case, the standby NameNode or its ZKFC is down, or fencing is failing.',
+      'Automatic failover is not working. The last active NameNode was {last}. If only the failover controllers (ZKFCs) have stopped, that NameNode is still active. If that NameNode is down, the standby NameNode has failed to take over. The possible causes are a stopped standby NameNode, a stopped ZKFC or failed fencing.',
       '自动故障转移不可用。上一个 Active NameNode 是 {last}。如果只是 ZKFC 停止了，该 NameNode 仍是 Active。如果该 NameNode 已宕机，则说明 Standby NameNode 未能接管，原因是 Standby NameNode 或对应的 ZKFC 已宕机，或隔离（fencing）失败。',
     ],
     steps: [CHECK_NAME_NODES, START_ZKFC, FIX_FENCING],
@@ -91,8 +91,8 @@ export const HADOOP_FINDING_TEXTS = {
     confidence: 'confirmed',
     title: ['No ResourceManager holds the election lock of {names}', '没有 ResourceManager 持有 {names} 的选举锁'],
     text: [
-      'If this cluster ID is still in use with automatic failover, YARN accepts no applications. Either the ResourceManagers are down, or they keep releasing the lock. A ResourceManager releases the lock if its scheduler configuration is invalid or it cannot load the state store.',
-      '如果该集群 ID 仍在使用且启用了自动故障转移，则 YARN 无法接收新应用。原因是 ResourceManager 已宕机，或因调度器配置无效、状态存储加载失败而释放了锁。',
+      'If this YARN cluster is still in use and has automatic failover enabled, it cannot accept applications. Either the ResourceManagers are down, or they keep releasing the lock. A ResourceManager releases the lock if its scheduler configuration is invalid or it cannot load the state store.',
+      '如果该 YARN 集群仍在使用且启用了自动故障转移，则当前无法接收新应用。原因是 ResourceManager 已宕机，或因调度器配置无效、状态存储加载失败而释放了锁。',
     ],
     steps: [
       CHECK_MANAGERS,
@@ -144,15 +144,15 @@ export const HADOOP_FINDING_TEXTS = {
     confidence: 'confirmed',
     title: ['The ResourceManagers cannot load the state store', 'ResourceManager 无法加载状态存储'],
     text: [
-      'The ResourceManagers have tried to load the state store repeatedly, or for more than 10 minutes. No ResourceManager is active until loading succeeds, even if a ResourceManager holds the election lock.',
+      'Loading the state store has been attempted several times, or has taken more than 10 minutes. No ResourceManager is active until loading succeeds, even if a ResourceManager holds the election lock.',
       'ResourceManager 已多次尝试加载，或加载已超过 10 分钟。加载成功之前，即使有 ResourceManager 持有选举锁，也不会切换为 Active。',
     ],
     steps: [
       CHECK_MANAGERS,
       READ_RECOVERY_LOG,
       [
-        'If a single application causes the failure, stop all ResourceManagers, remove that application from the state store, and start the ResourceManagers again. Replace APPLICATION_ID with the application’s ID. The removed application is lost.',
-        '如果是某个应用导致的，请停止所有 ResourceManager，从状态存储中移除该应用后再启动。请将 APPLICATION_ID 替换为该应用的 ID。被移除的应用无法恢复。',
+        'If one application prevents the state store from loading, stop all ResourceManagers. Run this command with that application’s ID as APPLICATION_ID, and start the ResourceManagers again. The removed application is lost.',
+        '如果是某个应用导致状态存储无法加载，请停止所有 ResourceManager，从状态存储中移除该应用后再启动。请将 APPLICATION_ID 替换为该应用的 ID。被移除的应用无法恢复。',
         'yarn resourcemanager -remove-application-from-state-store APPLICATION_ID',
         'destructive',
       ],
@@ -166,7 +166,7 @@ export const HADOOP_FINDING_TEXTS = {
       'ResourceManager 已当选，但未能切换为 Active',
     ],
     text: [
-      'The ResourceManagers have acquired the election lock repeatedly, but have not started to load the state store. A ResourceManager reloads its configuration first, so an invalid scheduler configuration is a likely cause.',
+      'The ResourceManagers have acquired the election lock repeatedly, but have not started to load the state store. A ResourceManager reloads its configuration before it loads the state store, so an invalid scheduler configuration is a likely cause.',
       'ResourceManager 多次获得选举锁，却始终没有开始加载状态存储。由于加载前会先重新读取配置，原因很可能是调度器配置无效。',
     ],
     steps: [CHECK_MANAGERS, READ_RECOVERY_LOG],
@@ -179,13 +179,13 @@ export const HADOOP_FINDING_TEXTS = {
       '{names} 在状态存储中占用空间较大（最大 {size}）',
     ],
     text: [
-      'This size is close to the default limit of 1 MiB (yarn.resourcemanager.zk-max-znode-size.bytes). The stored application is not affected, but YARN rejects the submission of an application that exceeds the limit.',
-      '该大小已接近 yarn.resourcemanager.zk-max-znode-size.bytes 的默认上限 1 MiB。已保存的应用不受影响，但超过上限的应用会在提交时被拒绝。',
+      'The application’s znode is close to the default size limit of 1 MiB (yarn.resourcemanager.zk-max-znode-size.bytes). The stored application is not affected, but YARN rejects the submission of an application that exceeds the limit.',
+      '该应用的节点大小已接近 yarn.resourcemanager.zk-max-znode-size.bytes 的默认上限 1 MiB。已保存的应用不受影响，但超过上限的应用会在提交时被拒绝。',
     ],
     steps: [
       [
-        'The znode contains the launch context of the ApplicationMaster. Submit such applications with fewer environment variables and local resources.',
-        '该节点包含 ApplicationMaster 的启动上下文。提交此类应用时，请精简环境变量并减少本地资源。',
+        'An application’s znode contains the launch context of its ApplicationMaster. To make the znode smaller, submit the application with fewer environment variables and local resources.',
+        '应用的节点中包含 ApplicationMaster 的启动上下文。如需减小节点，请在提交应用时精简环境变量并减少本地资源。',
       ],
     ],
   },
@@ -194,7 +194,7 @@ export const HADOOP_FINDING_TEXTS = {
     confidence: 'inferred',
     title: ['The state store holds {count} applications under one znode', '状态存储在一个节点下保存了 {count} 个应用'],
     text: [
-      'At about 30,000 applications, the list of child znodes exceeds the default jute.maxbuffer of 1 MB. After the next failover or restart, no ResourceManager can then load the state store.',
+      'At about 30,000 applications, the list of child znodes exceeds the default jute.maxbuffer of 1 MB. If that happens, no ResourceManager can load the state store after a failover or restart.',
       '应用数达到约 30,000 个时，子节点列表会超过 jute.maxbuffer 的默认值 1 MB。此后一旦发生故障转移或重启，ResourceManager 将无法加载状态存储。',
     ],
     steps: [

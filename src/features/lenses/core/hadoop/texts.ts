@@ -51,7 +51,7 @@ export const HADOOP_NODE_TEXTS = {
     'HDFS 的 ZKFC（故障转移控制器）在此选举 Active NameNode。',
   ],
   nameservice: [
-    'The election znode of nameservice {name}, which hdfs zkfc -formatZK creates.',
+    'The election znode of nameservice {name}. The command “hdfs zkfc -formatZK” creates this znode.',
     'nameservice {name} 的选举节点，由 hdfs zkfc -formatZK 创建。',
   ],
   lock: [
@@ -59,7 +59,7 @@ export const HADOOP_NODE_TEXTS = {
     '{name} 的选举锁。持有者处于 Active 状态，或正在切换为 Active。删除该节点会触发重新选举。',
   ],
   crumb: [
-    'The NameNode that was last active in {name}. Do not delete this znode unless that NameNode is stopped. Otherwise, it would not be fenced during the next failover, and two NameNodes could be active.',
+    'The NameNode that was last active in {name}. Delete this znode only if that NameNode is stopped. Without this znode, the next failover does not fence that NameNode, so two NameNodes could be active.',
     '记录 {name} 最近一次的 Active NameNode。除非该 NameNode 已停止，否则请勿删除此节点：删除后，下次故障转移时不会隔离该 NameNode，可能出现两个 Active（脑裂）。',
   ],
   lastManager: [

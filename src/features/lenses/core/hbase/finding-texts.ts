@@ -4,7 +4,7 @@
  */
 
 const START_MASTER = [
-  'Start a master without --backup. A master that was started with --backup cannot become active until another master has been active first.',
+  'Start a master without --backup. With --backup, a master can only take over from a previously active master.',
   '启动一个不带 --backup 参数的 Master。带 --backup 启动的 Master 必须等集群中先出现过 Active Master，才会参与选举。',
   'hbase-daemon.sh start master',
 ] as const;
@@ -39,7 +39,7 @@ export const HBASE_FINDING_TEXTS = {
     confidence: 'confirmed',
     title: ['The cluster is not marked as running', '集群未标记为运行中'],
     text: [
-      'The znode named “running” is missing, so the cluster is starting, shutting down or stopped. The masters and region servers were not checked.',
+      'The znode named “running” is missing, so the cluster is starting, shutting down or stopped. Zooscope did not check the masters and region servers.',
       'running 节点不存在，说明集群正在启动、正在关闭或已经关闭。本次未检查 Master 和 RegionServer。',
     ],
   },
@@ -88,7 +88,7 @@ export const HBASE_FINDING_TEXTS = {
     confidence: 'confirmed',
     title: ['All region servers are draining', '所有 RegionServer 都处于 draining 状态'],
     text: [
-      'The master cannot assign regions. New tables stay offline, and so do the regions of any region server that stops.',
+      'The master cannot assign regions. New tables stay offline. If a region server stops, its regions also stay offline.',
       'Master 无法分配 Region。新建的表无法上线；RegionServer 停止后，原有的 Region 也无法重新上线。',
     ],
     steps: [RECOMMISSION],
@@ -124,8 +124,8 @@ export const HBASE_FINDING_TEXTS = {
     confidence: 'unknown',
     title: ['The location of hbase:meta has not been published yet', 'hbase:meta 的位置尚未写入 ZooKeeper'],
     text: [
-      'The master publishes the location during its startup, as soon as a region server has opened hbase:meta.',
-      'Master 在启动过程中，要等 RegionServer 打开 hbase:meta 后才会写入位置信息。',
+      'During startup, the master writes the location of hbase:meta to ZooKeeper as soon as a region server has opened that table.',
+      'Master 在启动过程中，要等 RegionServer 打开 hbase:meta 后才会把该表的位置写入 ZooKeeper。',
     ],
   },
   metaMissing: {
@@ -133,13 +133,13 @@ export const HBASE_FINDING_TEXTS = {
     confidence: 'confirmed',
     title: ['The location of hbase:meta is missing from ZooKeeper', 'ZooKeeper 中缺少 hbase:meta 的位置'],
     text: [
-      'Clients that connect through ZooKeeper cannot look up regions. The znode was deleted, or hbase:meta was never assigned.',
-      '通过 ZooKeeper 连接的客户端无法定位 Region。原因是该节点已被删除，或 hbase:meta 从未分配过。',
+      'Clients that connect through ZooKeeper cannot look up regions. Either the znode with the location of hbase:meta was deleted, or hbase:meta was never assigned.',
+      '通过 ZooKeeper 连接的客户端无法定位 Region。原因是记录 hbase:meta 位置的节点已被删除，或 hbase:meta 从未分配过。',
     ],
     steps: [
       [
-        'If the znode was deleted, restart the active master. A master publishes the location when it becomes active.',
-        '如果该节点已被删除，请重启 Active Master。Master 切换为 Active 时会重新写入该位置。',
+        'If the znode with the location of hbase:meta was deleted, restart the active master. A master recreates the znode when it becomes active.',
+        '如果记录 hbase:meta 位置的节点已被删除，请重启 Active Master。Master 切换为 Active 时会重新创建该节点。',
         'hbase-daemon.sh restart master',
       ],
       CHECK_ASSIGNMENT,
@@ -150,13 +150,13 @@ export const HBASE_FINDING_TEXTS = {
     confidence: 'confirmed',
     title: ['The balancer has been disabled for {duration}', 'Balancer 已关闭 {duration}'],
     text: [
-      'Regions are not moved to new or restarted servers. This is normal during a rolling restart.',
-      'Region 不会迁移到新加入或重启后的服务器，这在滚动重启期间属于正常现象。',
+      'While the balancer is disabled, HBase does not move regions to new or restarted servers. It is normal to disable the balancer during a rolling restart.',
+      'Balancer 关闭期间，Region 不会迁移到新加入或重启后的服务器。滚动重启时关闭 Balancer 属于正常做法。',
     ],
     steps: [
       [
-        'After the maintenance, enable the balancer in the HBase shell.',
-        '维护结束后，请在 HBase Shell 中重新开启 Balancer。',
+        'If no maintenance is in progress, enable the balancer in the HBase shell.',
+        '如果当前没有维护操作，请在 HBase Shell 中重新开启 Balancer。',
         'balance_switch true',
       ],
     ],
@@ -179,7 +179,7 @@ export const HBASE_FINDING_TEXTS = {
         'enable_peer {name:string}',
       ],
       [
-        'If the peer is no longer needed, remove it instead. The peer cluster will never receive the queued edits.',
+        'If you no longer need the replication peer, remove it with this command. The peer cluster will then never receive the queued edits.',
         '如果不再需要该 Peer，也可以直接移除。队列中的数据将不会再复制到对端集群。',
         'remove_peer {name:string}',
         'destructive',

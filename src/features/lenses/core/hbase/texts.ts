@@ -129,7 +129,7 @@ export const HBASE_NODE_TEXTS = {
     '{server} 待复制的 WAL 及当前复制位点。删除该节点可能导致对端集群丢失数据。',
   ],
   replication: [
-    'The replication peers and queues. HBase cannot rebuild these znodes. If you delete them, you lose the peers, and pending edits are never replicated.',
+    'The replication peers and queues. HBase cannot rebuild these znodes. If you delete them, the peer configuration is lost, and pending edits are never replicated.',
     'Replication Peer 和复制队列。HBase 无法重建这些节点，删除后 Peer 配置会丢失，尚未复制的数据也不会再复制。',
   ],
   mirror: [
