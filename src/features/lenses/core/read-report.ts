@@ -33,8 +33,8 @@ const createFindings = createLensFindingFactory({
       '无权读取 {n} 个节点（NoAuth）',
     ],
     text: [
-      'The report treats unreadable znodes as unknown. Connect with credentials that have the READ permission on these znodes.',
-      '报告将这些节点的内容视为未知。请使用具有 READ 权限的凭据重新连接。',
+      'The report cannot take unreadable znodes into account. To include them, connect with credentials that have the READ permission on these znodes.',
+      '报告未涵盖无权读取的节点。如需包含这些节点，请使用具有 READ 权限的凭据重新连接。',
     ],
   },
   noEphemerals: {
@@ -42,8 +42,8 @@ const createFindings = createLensFindingFactory({
     confidence: 'unknown',
     title: ['This file contains no ephemeral znodes', '此文件不含临时节点'],
     text: [
-      'The file does not show which processes were running. To include ephemeral znodes, export with --ephemerals.',
-      '无法得知导出时哪些进程在线。如需包含临时节点，请在导出时加上 --ephemerals。',
+      'Without ephemeral znodes, the file cannot show which of the application’s processes were running. To include ephemeral znodes, export with --ephemerals.',
+      '文件中没有临时节点，因此无法得知导出时该应用有哪些进程在线。如需包含临时节点，请在导出时加上 --ephemerals。',
     ],
   },
   partial: {
@@ -54,8 +54,8 @@ const createFindings = createLensFindingFactory({
       '当前节点树只包含事务日志中出现过的节点',
     ],
     text: [
-      'No snapshot is available for this point in time, so znodes that appear to be missing may have existed. {product} was therefore not checked.',
-      '该时间点没有可用的快照，未显示的节点当时也可能存在，因此未对 {product} 进行诊断。',
+      'No snapshot is available for this point in time, so the tree may be incomplete. {product} was not checked, because the check needs a complete tree.',
+      '该时间点没有可用的快照，节点树可能不完整，因此未对 {product} 进行诊断。',
     ],
   },
   uncertain: {
@@ -63,8 +63,8 @@ const createFindings = createLensFindingFactory({
     confidence: 'inferred',
     title: ['These znodes may belong to {product}', '这些节点疑似属于 {product}'],
     text: [
-      'The znode names match, but the znodes that would confirm the match are missing, empty or unreadable.',
-      '节点名称匹配，但无法通过数据确认：用于识别的节点不存在、为空或无权读取。',
+      'The znode names are typical of this application. However, the znodes that would confirm its identity are missing, empty or unreadable.',
+      '节点名称符合该应用的特征，但无法通过数据确认：用于识别的节点不存在、为空或无权读取。',
     ],
   },
 });

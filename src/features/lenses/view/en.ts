@@ -6,11 +6,13 @@ export const lensesMessages = {
   reading: 'Loading…',
   failed: 'Cannot load the {name} report',
   gone: '{name} was not detected at {path}',
-  goneText: 'The application’s znodes were deleted or cannot be read, or its lens is no longer loaded.',
+  goneText:
+    'The application’s znodes were deleted or cannot be read, or the lens that detects the application is no longer loaded.',
   partly: 'At least {n} znode has not been read | At least {n} znodes have not been read',
   partlyText:
-    'The findings and counts cover only the znodes that were read. Reading the remaining znodes takes one request each, and you can cancel at any time.',
-  beyond: 'The request limit was reached. The findings and counts cover only the znodes that were read.',
+    'The findings and counts cover only the znodes that were read. Reading the rest takes one request per znode. You can cancel at any time.',
+  beyond:
+    'Zooscope reached its request limit before it could read all znodes. The findings and counts cover only the znodes that were read.',
   readAll: 'Read all znodes',
   filter: 'Filter tables',
   findings: 'Findings',

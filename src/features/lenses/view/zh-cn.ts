@@ -12,7 +12,7 @@ export const lensesMessages: TranslationOf<typeof en.lensesMessages> = {
   goneText: '该应用的节点已被删除或无权读取，或对应的解析器未加载。',
   partly: '至少还有 {n} 个节点未读取',
   partlyText: '诊断结果和统计数据仅涵盖已读取的节点。读取剩余节点时，每个节点需要一次请求，可随时取消。',
-  beyond: '已达到请求数上限，诊断结果和统计数据仅涵盖已读取的节点。',
+  beyond: '请求数已达上限，部分节点未能读取。诊断结果和统计数据仅涵盖已读取的节点。',
   readAll: '读取全部节点',
   filter: '筛选表格',
   findings: '诊断结果',

@@ -13,7 +13,7 @@ export const localEnsembleMessages = {
   withOptions: 'Start with options…',
   useFreePorts: 'Start on free ports',
   standardPortsTaken: 'Ports 2181–2183 are not available',
-  standardPortsHint: 'Three servers on the ports that most clients and examples use',
+  standardPortsHint: 'Three servers on the standard ports, which most clients and examples use',
   standardPorts: 'Start on ports 2181–2183',
   state: {
     stopped: 'Stopped',
@@ -85,7 +85,7 @@ export const localEnsembleMessages = {
   embeddedHint: 'Zooscope’s embedded server starts quickly and does not need Java.',
   engineTitle: 'Engine for “{name}”',
   engineText:
-    'Both engines use the same data directory and zoo.cfg, so nothing is converted or copied. The change takes effect at the next start.',
+    'Both engines use the same data directory and zoo.cfg, so nothing is converted or copied. The new engine is used the next time the servers start.',
   engineSave: 'Save',
   folder: 'Apache ZooKeeper directory',
   folderPlaceholder: 'Auto-detect',
@@ -112,7 +112,8 @@ export const localEnsembleMessages = {
   clientPort: 'Client port of the first server',
   useStandardPorts: 'Use standard port {last} | Use standard ports 2181–{last}',
   anyPort: 'Auto',
-  portHintAny: 'Zooscope selects free ports. If a port is in use at a later start, Zooscope selects another one.',
+  portHintAny:
+    'Zooscope selects free ports. If one of these ports is in use when you start the servers again, Zooscope selects another port.',
   portHintOne: 'The port is fixed. The server cannot start while another program uses this port.',
   portHintLast:
     'The other servers use the next ports, up to {last}. A server cannot start while another program uses its port.',
@@ -122,7 +123,7 @@ export const localEnsembleMessages = {
   staysOn: 'Keep servers running',
   endsHint: 'The servers stop when Zooscope exits, even if Zooscope crashes or is killed.',
   staysHint:
-    'The servers keep running until you stop them or the computer shuts down. Zooscope finds them again when it starts.',
+    'The servers keep running until you stop them or the computer shuts down. The next time you start Zooscope, it detects the running servers.',
   sampleTree: 'Load sample data',
   sampleTreeHint: 'Creates an example of every type of znode.',
   create: 'Start',
@@ -135,7 +136,8 @@ export const localEnsembleMessages = {
   pauseFailed: 'The server could not be paused',
   resumeFailed: 'The server could not be resumed',
   stopTitle: 'Stop “{name}”?',
-  stopText: 'Client sessions will expire after their timeout. The data is kept, and you can start the servers again.',
+  stopText:
+    'After the servers stop, client sessions expire when their timeout elapses. The data is kept, and you can start the servers again.',
   stopConfirm: 'Stop',
   deleteTitle: 'Delete “{name}”?',
   deleteText:

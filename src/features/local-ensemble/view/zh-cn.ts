@@ -127,7 +127,7 @@ export const localEnsembleMessages: TranslationOf<typeof en> = {
   pauseFailed: '无法暂停服务器',
   resumeFailed: '无法恢复服务器',
   stopTitle: '停止“{name}”？',
-  stopText: '客户端会话将在超时后过期。数据会保留，之后可以再次启动。',
+  stopText: '服务器停止后，客户端会话将在超时后过期。数据会保留，之后可以再次启动。',
   stopConfirm: '停止',
   deleteTitle: '删除“{name}”？',
   deleteText: '将停止服务器、关闭连接，并删除 {dir} 中的全部内容。此操作无法撤销。',

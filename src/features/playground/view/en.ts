@@ -4,7 +4,8 @@ export const playgroundMessages = {
   label: 'Playground for locks, elections, queues, counters and services',
   what: 'Recipe',
   path: 'Path',
-  pathHint: 'New znodes inherit their parent’s ACL. These writes are not recorded in Activity and cannot be undone.',
+  pathHint:
+    'New znodes inherit their parent’s ACL. Changes made in the playground are not recorded in Activity and cannot be undone.',
   tryLock: 'Try locks…',
   tryService: 'Try service registration…',
   failed: 'The playground action failed',
@@ -51,20 +52,20 @@ export const playgroundMessages = {
       alone:
         'The client whose znode has the lowest sequence number holds the lock. Now request the lock with the other client.',
       waits:
-        'Each client has a sequential znode, and the waiter watches the znode before its own. Release the lock or simulate a crash to see when the waiter acquires the lock.',
+        'Each client has a sequential znode, and the waiting client watches the znode with the next lower sequence number. Release the lock or simulate a crash to see when the waiting client acquires the lock.',
       crashed:
-        'The client crashed without closing its session. The client keeps the lock until the session expires, after {timeout} without a heartbeat.',
+        'The client crashed without closing its session. The client keeps the lock until the session expires. That happens after {timeout} without a heartbeat.',
       tookOver:
-        'The session expired and its znode was deleted, so the next client holds the lock. A process that was only paused would still assume that it holds the lock. Other systems can reject that process because its fencing token is lower.',
+        'The session expired and its znode was deleted, so the next client holds the lock. If the previous holder was only paused, it may act as if it still held the lock. Other systems can reject its requests, because its fencing token is lower than the new holder’s.',
     },
     election: {
       idle: 'An election selects one leader among the candidates. Join the election with one client, then with the other client.',
       alone:
         'The client whose znode has the lowest sequence number is the leader. Now join the election with the other client.',
       waits:
-        'The other candidates are on standby. To see when the next candidate takes over, let the leader leave the election, or simulate a crash.',
+        'One client is the leader, and the other candidates are on standby. To see when the next candidate takes over, let the leader leave the election, or simulate a crash.',
       crashed:
-        'The leader crashed without closing its session. There is no active leader until the session expires, after {timeout} without a heartbeat.',
+        'The leader crashed without closing its session. There is no active leader until the session expires. That happens after {timeout} without a heartbeat.',
       tookOver: 'The session expired and its znode was deleted, so the next candidate is now the leader.',
     },
     queue: {
@@ -73,7 +74,7 @@ export const playgroundMessages = {
         'The item stays in the queue, marked as taken, until the client completes it. Simulate a crash now to see which client gets the item.',
       waits: 'A client is waiting because no item is available. Add an item, and the client takes it immediately.',
       crashed:
-        'The item is still marked as taken. After {timeout} without a heartbeat, the session expires and another client can take the item.',
+        'The crashed client’s item is still marked as taken. After {timeout} without a heartbeat, the session expires and another client can take the item.',
       tookOver:
         'The item was released when the session expired, and the other client is now processing the item. No item is lost, but an item may be processed twice.',
     },
@@ -82,7 +83,7 @@ export const playgroundMessages = {
       alone:
         'Consumers discover the instance through its znode. If you delete the znode, the instance registers again.',
       crashed:
-        'Consumers still discover the crashed instance, and their calls fail. The znode is deleted when the session expires, after {timeout} without a heartbeat.',
+        'Consumers still discover the crashed instance, and their calls fail. After {timeout} without a heartbeat, the session expires and the instance’s znode is deleted.',
     },
     counter:
       'Both clients can increment the counter concurrently. After a version conflict, a client reads the counter again and retries, so no increment is lost or applied twice.',

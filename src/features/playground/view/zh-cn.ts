@@ -7,7 +7,7 @@ export const playgroundMessages: TranslationOf<typeof en> = {
   label: '演练场：锁、选举、队列、计数器和服务注册',
   what: '场景',
   path: '路径',
-  pathHint: '新节点会继承父节点的 ACL。这些写入不会记入操作记录，因此无法撤销。',
+  pathHint: '新节点会继承父节点的 ACL。演练场中的写入不会记入操作记录，因此无法撤销。',
   tryLock: '体验分布式锁…',
   tryService: '体验服务注册…',
   failed: '演练场操作失败',
@@ -54,7 +54,7 @@ export const playgroundMessages: TranslationOf<typeof en> = {
     election: {
       idle: '选举会从所有候选者中选出一个 Leader。请依次让两个客户端参加选举。',
       alone: '节点序号最小的客户端成为 Leader。现在让另一个客户端也参加选举。',
-      waits: '其他候选者处于备用状态。让 Leader 退出选举或模拟崩溃，观察下一个候选者何时接替。',
+      waits: '一个客户端是 Leader，其他候选者处于备用状态。让 Leader 退出选举或模拟崩溃，观察下一个候选者何时接替。',
       crashed: 'Leader 崩溃时没有关闭会话。在会话超时（{timeout}）之前，没有可用的 Leader。',
       tookOver: '会话过期后节点被删除，下一个候选者成为 Leader。',
     },
@@ -62,7 +62,7 @@ export const playgroundMessages: TranslationOf<typeof en> = {
       idle: '队列中的每条消息只由一个客户端处理。请先添加几条消息，再领取消息。',
       alone: '处理完成之前，消息仍留在队列中，并标记为已领取。此时模拟崩溃，观察消息会由哪个客户端接手。',
       waits: '队列中没有可领取的消息，客户端正在等待。添加一条消息后，客户端会立即领取。',
-      crashed: '消息仍标记为已领取。会话超时（{timeout}）后标记会被删除，其他客户端即可领取该消息。',
+      crashed: '客户端已崩溃，但消息仍标记为已领取。会话超时（{timeout}）后标记会被删除，其他客户端即可领取该消息。',
       tookOver: '会话过期后标记被删除，另一个客户端正在处理该消息。消息不会丢失，但可能被重复处理。',
     },
     service: {

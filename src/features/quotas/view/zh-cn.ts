@@ -31,7 +31,7 @@ export const quotasMessages: TranslationOf<typeof en.quotasMessages> = {
   },
   exceeded: '当前用量已超过此值',
   effect:
-    '超过软限制时，服务器会记录警告日志；超过硬限制时，服务器会拒绝写入。硬限制优先。自 ZooKeeper 3.7 起，两种限制都需设置 zookeeper.enforceQuota=true 才生效；更早的版本不支持硬限制。',
+    '超过软限制时，服务器会记录警告日志；超过硬限制时，服务器会拒绝写入。同时设置时，以硬限制为准。自 ZooKeeper 3.7 起，两种限制都需设置 zookeeper.enforceQuota=true 才生效；更早的版本不支持硬限制。',
   other: '{path} 已有配额',
   otherText: '配额不能嵌套。',
   show: '查看配额',

@@ -19,7 +19,7 @@ export const treeScanMessages = {
   waiting: 'Waiting for a connection: {far}',
   done: 'Scanned {n} znode at {time} | Scanned {n} znodes at {time}',
   ownerUnknown:
-    '{n} znode was skipped because no server lists its owner session | {n} znodes were skipped because no server lists their owner sessions',
+    '{n} znode was skipped because its owner session was not found on any server | {n} znodes were skipped because their owner sessions were not found on any server',
   unopened:
     'The compressed data of {n} znode was not searched because it is corrupt or too large | The compressed data of {n} znodes was not searched because it is corrupt or too large',
   unreadable:
@@ -90,11 +90,11 @@ export const searchMessages = {
   },
   none: 'No matching znodes',
   noneText:
-    'Text without a keyword is matched against znode names. The = operator requires an exact match. Quoted text is case-sensitive.',
+    'If you enter text without a filter keyword, only znode names are searched. The = operator requires an exact match. Quoted text is case-sensitive.',
   noValueText:
-    'The = operator must match the znode’s entire data. Quoted text is case-sensitive. Compressed data is searched if it decompresses to at most 4 MiB.',
+    'With the = operator, your text must equal the znode’s entire data. Quoted text is case-sensitive. Compressed data is searched only if its uncompressed size is at most 4 MiB.',
   noName: 'No znodes with a matching name',
-  noNameText: 'Only names were searched.',
+  noNameText: 'Only znode names were searched, not znode data.',
   inValues: 'Search in data',
   failed: 'The search failed',
   more: 'Only the first {n} result is shown | Only the first {n} results are shown',
@@ -115,7 +115,7 @@ export const searchMessages = {
   },
   failures: {
     error: {
-      KindsUnknown: 'Container and TTL znodes cannot be distinguished from persistent znodes in this source',
+      KindsUnknown: 'This ensemble or file does not report which znodes are container or TTL znodes',
       ClientsUnknown: 'Cannot determine which sessions belong to this host',
     },
   },

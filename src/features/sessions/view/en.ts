@@ -39,8 +39,8 @@ export const sessionsMessages = {
   setting: {
     title: 'These servers do not list their clients',
     some: 'Some servers reject the required four-letter commands',
-    text: 'Request counts, watches and clients without ephemeral znodes cannot be shown.',
-    line: 'To see the missing information, add this line to each server’s zoo.cfg:',
+    text: 'Zooscope cannot show request counts or watches. It also cannot show clients that have no ephemeral znodes.',
+    line: 'To allow the four-letter commands that this view needs, add this line to each server’s zoo.cfg:',
   },
   gap: {
     title: 'Sessions that are not listed by any server may still be connected',
@@ -50,7 +50,7 @@ export const sessionsMessages = {
     membersUnknown:
       'The member list could not be read, so the ensemble may have servers that are not in the connection string.',
     membersMissing:
-      'An ensemble member is missing from the connection string, or could not be identified by its address or its conf output.',
+      'An ensemble member could not be matched to any server in the connection string, either by address or by the output of the conf command. The member may be missing from the connection string.',
   },
   many: {
     title: 'The ensemble has a large number of ephemeral znodes',
@@ -58,7 +58,8 @@ export const sessionsMessages = {
     ask: 'Load owners',
   },
   looked: 'These sessions were found by scanning for ephemeral znodes under {paths}',
-  lookedNowhere: 'The scan found no sessions, because the usual paths for ephemeral znodes do not exist',
+  lookedNowhere:
+    'No sessions were found. Zooscope looks for ephemeral znodes under commonly used paths, but none of those paths exist',
   further: 'Scan more paths',
   furtherCost: 'Reads up to 5,000 znodes',
   more: '{n} more session is not shown | {n} more sessions are not shown',
@@ -76,13 +77,14 @@ export const sessionsMessages = {
     was: 'Last seen',
     wasAt: '{address}, connected to {server} until {time}',
     nodes: 'Ephemeral znodes',
-    nameInferred: 'This name is inferred from the znodes that the session created.',
+    nameInferred: 'The client’s name is inferred from the znodes that the session created.',
     nodesPartial: 'Only part of the tree was scanned, so this session may own more znodes.',
     noNodes: 'None',
     nodesUnknown: 'Unknown',
     watches: 'Data watches',
     list: 'List all watches',
-    warning: 'This queries every server for all of its watches, which can slow down servers that have many watches.',
+    warning:
+      'To list the watches, Zooscope requests all watches from every server. This can slow down a server that has many watches.',
     noWatches: 'None',
     cannotEnd: 'ZooKeeper does not allow a client to close another client’s session.',
     ended: 'This session has ended',
@@ -91,7 +93,7 @@ export const sessionsMessages = {
       'No server lists this session. The session may still exist, because the servers’ lists may be incomplete.',
   },
   someWatchers: 'Some servers did not list their watches, so there may be other watchers.',
-  dataWatchesOnly: 'Servers list only data watches, not child watches.',
+  dataWatchesOnly: 'ZooKeeper servers report only data watches, so child watches are not shown.',
   owner: 'Show client',
   view: {
     sessions: { name: 'Sessions', show: 'Show sessions' },

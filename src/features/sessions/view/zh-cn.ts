@@ -43,7 +43,7 @@ export const sessionsMessages: TranslationOf<typeof en> = {
     title: '这些服务器未列出客户端',
     some: '部分服务器拒绝了所需的四字命令',
     text: '无法显示请求数、监听，以及没有临时节点的客户端。',
-    line: '要查看完整信息，请在每台服务器的 zoo.cfg 中添加以下配置：',
+    line: '如需启用此视图所需的四字命令，请在每台服务器的 zoo.cfg 中添加以下配置：',
   },
   gap: {
     title: '服务器未列出的会话可能仍处于连接状态',
@@ -76,7 +76,7 @@ export const sessionsMessages: TranslationOf<typeof en> = {
     was: '最近一次连接',
     wasAt: '{address}，曾连接到 {server}（截至 {time}）',
     nodes: '临时节点',
-    nameInferred: '此名称是根据该会话创建的节点推断的。',
+    nameInferred: '客户端名称是根据该会话创建的节点推断的。',
     nodesPartial: '只扫描了部分节点，此会话可能还拥有其他节点。',
     noNodes: '无',
     nodesUnknown: '未知',
@@ -90,7 +90,7 @@ export const sessionsMessages: TranslationOf<typeof en> = {
     endedUnknown: '没有服务器列出该会话。由于列表可能不完整，该会话可能仍然存在。',
   },
   someWatchers: '部分服务器未列出监听，因此可能还有其他监听者。',
-  dataWatchesOnly: '服务器只列出数据监听，不列出子节点监听。',
+  dataWatchesOnly: '服务器只报告数据监听，因此无法显示子节点监听。',
   owner: '查看客户端',
   view: {
     sessions: { name: '会话', show: '显示会话' },

@@ -16,15 +16,15 @@ export const transferMessages = {
     format: 'Format',
     exportFormats: { zooscope: 'JSON Lines (full)', zkui: 'zkui text' },
     zkuiLimits:
-      'The zkui format does not store ACLs or create modes, and stores null data as empty. A znode is skipped and reported if its path contains =, or if its data is binary or contains a carriage return or a literal \\n.',
+      'The zkui format does not store ACLs or create modes, and stores null data as empty. A znode is skipped and reported if its path contains =, or if its data is binary. The same applies if the data contains a carriage return or a literal \\n.',
     compression: 'Compression',
     compressions: { gzip: 'gzip', zstd: 'zstd (smaller and faster)', none: 'None' },
     overwriteFile: 'Overwrite existing file',
     acl: 'Include ACLs',
     aclHint:
-      'If ACLs are not included, new znodes inherit their parent’s ACL, which may be more permissive than the source’s.',
+      'If ACLs are not included, new znodes inherit their parent’s ACL, which may be more permissive than their original ACL.',
     ephemerals: 'Include ephemeral znodes',
-    ephemeralsHint: 'Ephemeral znodes are always skipped on import.',
+    ephemeralsHint: 'Even if you export ephemeral znodes, an import always skips them.',
     connection: 'Connection',
     path: 'Path',
     becomes: 'Import as {path}',
@@ -45,7 +45,8 @@ export const transferMessages = {
     infoForeign: '{format}, {size}',
     badFile: 'This file cannot be imported',
     withDescendants: 'Include unselected descendants',
-    parentsIncluded: 'Missing parents of the selected znodes are included automatically.',
+    parentsIncluded:
+      'If the parent of a selected znode is missing from the target, the parent is included automatically.',
     advanced: 'Advanced',
   },
   preview: {

@@ -26,7 +26,7 @@ export const transferMessages: TranslationOf<typeof en.transferMessages> = {
     acl: '包含 ACL',
     aclHint: '不包含 ACL 时，新节点继承父节点的 ACL，权限可能比源节点更宽松。',
     ephemerals: '包含临时节点',
-    ephemeralsHint: '导入时始终跳过临时节点。',
+    ephemeralsHint: '即使导出了临时节点，导入时也会始终跳过。',
     connection: '连接',
     path: '路径',
     becomes: '导入为 {path}',
@@ -42,7 +42,7 @@ export const transferMessages: TranslationOf<typeof en.transferMessages> = {
     infoForeign: '{format}，{size}',
     badFile: '无法导入此文件',
     withDescendants: '包含未选中的后代节点',
-    parentsIncluded: '缺少的父节点会自动包含在内。',
+    parentsIncluded: '目标中缺少的父节点会自动包含在内。',
     advanced: '高级',
   },
   preview: {

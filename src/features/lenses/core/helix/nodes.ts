@@ -24,7 +24,10 @@ export const HELIX_NODE_DESCRIPTIONS: readonly LensNodeDescription[] = [
   ],
   [
     'CONTROLLER/**',
-    ['The leader election, history and messages of the Helix controllers.', 'Controller 的选举信息、历史记录和消息。'],
+    [
+      'Contains the znodes that the Helix controllers use for leader election, history and messages.',
+      'Controller 的选举信息、历史记录和消息。',
+    ],
   ],
   [
     'LIVEINSTANCES/{instance}',
@@ -37,7 +40,7 @@ export const HELIX_NODE_DESCRIPTIONS: readonly LensNodeDescription[] = [
   [
     'IDEALSTATES/{resource}/**',
     [
-      'The ideal state of resource {resource}, which defines its partitions and replicas. If you delete this znode, the instances drop those replicas.',
+      'The ideal state of resource {resource}, which defines its partitions and replicas. If you delete this znode, the Helix instances drop all replicas of the resource.',
       '资源 {resource} 的 Ideal State，定义应有的分区和副本。删除该节点会导致各实例丢弃这些副本。',
     ],
   ],

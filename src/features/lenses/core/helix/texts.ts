@@ -66,7 +66,7 @@ export const HELIX_TABLE_TEXTS = {
 } as const;
 
 const RESTORE_REPLICAS = [
-  'Start or enable the instances that should host the partition. Then fix any replicas in the ERROR state and any pending state transitions.',
+  'Start or enable the instances that should host the partition. Then check for replicas in the ERROR state and for unfinished state transitions, and fix them.',
   '启动或启用应承载该分区的实例，并处理 ERROR 状态的副本和未完成的状态转换。',
 ] as const;
 
@@ -76,8 +76,8 @@ export const HELIX_FINDING_TEXTS = {
     confidence: 'confirmed',
     title: ['Cluster {name} has no leader controller', '集群 {name} 没有 Leader Controller'],
     text: [
-      'The replicas keep their current states, but Helix performs no failover and does not update the external view.',
-      '副本会保持当前状态，但不会进行故障转移，External View 也不再更新。',
+      'Without a leader controller, Helix performs no failover and does not update the external view. The replicas keep their current states.',
+      '没有 Leader Controller 时，Helix 不会进行故障转移，也不会更新 External View。副本会保持当前状态。',
     ],
     steps: [['Start a controller for this cluster.', '请为此集群启动一个 Controller。']],
   },
@@ -99,7 +99,7 @@ export const HELIX_FINDING_TEXTS = {
     confidence: 'confirmed',
     title: ['Cluster {cluster} has been paused for {age}', '集群 {cluster} 已暂停 {age}'],
     text: [
-      'Helix performs no failover and does not update the external view. Reason for the pause: {reason}.',
+      'While the cluster is paused, Helix performs no failover and does not update the external view. Reason for the pause: {reason}.',
       '暂停期间不会进行故障转移，External View 也不再更新。暂停原因：{reason}。',
     ],
     steps: [
@@ -115,8 +115,8 @@ export const HELIX_FINDING_TEXTS = {
     confidence: 'confirmed',
     title: ['Cluster {cluster} has been in maintenance mode for {age}', '集群 {cluster} 进入维护模式已有 {age}'],
     text: [
-      'Top-state replicas still fail over, but Helix does not replace lost replicas of FULL_AUTO resources. Reason for the maintenance: {reason}.',
-      'Top State 副本仍可故障转移，但 FULL_AUTO 资源丢失的副本不会补齐。维护原因：{reason}。',
+      'In maintenance mode, Helix does not replace lost replicas of FULL_AUTO resources. Replicas in the top state (such as MASTER) still fail over. Reason for the maintenance: {reason}.',
+      '维护模式下，Helix 不会补齐 FULL_AUTO 资源丢失的副本，但 Top State（如 MASTER）副本仍可故障转移。维护原因：{reason}。',
     ],
     steps: [
       [
@@ -167,8 +167,8 @@ export const HELIX_FINDING_TEXTS = {
     confidence: 'confirmed',
     title: ['Partition {names} is under-replicated | {n} partitions are under-replicated', '{n} 个分区副本不足'],
     text: [
-      '{name} has {active} of {expected} active replicas, and {resource} has not changed for at least 5 minutes.',
-      '{name} 应有 {expected} 个活跃副本，现有 {active} 个，且 {resource} 至少 5 分钟没有变化。',
+      '{name} has {active} of {expected} active replicas. Resource {resource} has not changed for at least 5 minutes, so a recent change is unlikely to be the cause.',
+      '{name} 应有 {expected} 个活跃副本，现有 {active} 个，且资源 {resource} 已至少 5 分钟没有变化，不太可能是近期变更所致。',
     ],
     steps: [RESTORE_REPLICAS],
   },
@@ -179,10 +179,15 @@ export const HELIX_FINDING_TEXTS = {
       '{names} 上的状态转换可能卡住了',
     ],
     text: [
-      'Instance {name} has not completed the transition of {partition} from {from} to {to} after {age}. Loading a large partition can also take this long.',
-      '实例 {name} 将 {partition} 从 {from} 转换到 {to} 已耗时 {age}，仍未完成。也可能只是分区较大，加载较慢。',
+      'Instance {name} has not completed the transition of {partition} from {from} to {to} after {age}. The transition may be stuck, or the instance may still be loading a large partition.',
+      '实例 {name} 将 {partition} 从 {from} 转换到 {to} 已耗时 {age}，仍未完成。转换可能已卡住，也可能只是分区较大，仍在加载。',
     ],
-    steps: [['Check the log and a thread dump of {name}.', '请查看 {name} 的日志和线程堆栈（thread dump）。']],
+    steps: [
+      [
+        'Check the log of {name}, and take a thread dump of that instance.',
+        '请查看 {name} 的日志和线程堆栈（thread dump）。',
+      ],
+    ],
   },
   instanceOffline: {
     tone: 'note',

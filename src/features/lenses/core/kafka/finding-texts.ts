@@ -36,8 +36,8 @@ export const KAFKA_FINDING_TEXTS = {
     confidence: 'inferred',
     title: ['Broker {names} may be restarting | Brokers {names} may be restarting', 'Broker {names} 可能正在重启'],
     text: [
-      'The broker is not registered. It hosts replicas of {held}, whose state changed less than {grace} ago. ZooKeeper cannot distinguish a restart from a crash, so this finding becomes an error after {grace}. | The brokers are not registered. They host replicas of {held}, whose state changed less than {grace} ago. ZooKeeper cannot distinguish a restart from a crash, so this finding becomes an error after {grace}.',
-      '该 Broker 当前未注册，所承载的 {held}的状态在最近 {grace}内有过变化。仅凭 ZooKeeper 无法区分重启和崩溃，因此 {grace}后此项会升级为错误。',
+      'The broker is not registered. It hosts replicas of {held}, and the partition state changed less than {grace} ago. In ZooKeeper, a restart looks the same as a crash. If the broker is still missing after {grace}, this finding becomes an error. | The brokers are not registered. They host replicas of {held}, and the partition state changed less than {grace} ago. In ZooKeeper, a restart looks the same as a crash. If the brokers are still missing after {grace}, this finding becomes an error.',
+      '该 Broker 当前未注册。该 Broker 上有 {held}的副本，分区状态在最近 {grace}内有过变化。仅凭 ZooKeeper 无法区分重启和崩溃。如果 {grace}后仍未注册，此项会升级为错误。',
     ],
   },
   staleSession: {
@@ -66,7 +66,7 @@ export const KAFKA_FINDING_TEXTS = {
       '{names} 应为临时节点，实际却是持久节点',
     ],
     text: [
-      'Kafka did not create this znode, and the znode never expires. A persistent znode under brokers/ids prevents that broker from starting (NodeExists). A persistent /controller znode prevents the controller election.',
+      'Kafka did not create this znode, and the znode never expires. A persistent znode under brokers/ids prevents the broker with that ID from starting (NodeExists). A persistent /controller znode prevents the brokers from electing a controller.',
       '该节点不是 Kafka 创建的，且不会过期。Broker 的注册节点若是持久节点，该 Broker 启动时会报 NodeExists；/controller 若是持久节点，则无法选举 Controller。',
     ],
     steps: [
@@ -112,12 +112,12 @@ export const KAFKA_FINDING_TEXTS = {
     ],
     steps: [
       [
-        'Start a broker from the last ISR, with its data intact. No committed messages are lost.',
+        'Start a broker that was in the partition’s last ISR and still has its data. This recovers the partition without losing committed messages.',
         '从最后的 ISR 中选择一个数据完好的 Broker 并启动。这样不会丢失已提交的消息。',
       ],
       [
-        'If that broker’s disks are lost, run an unclean leader election. Messages that the new leader has not replicated are lost permanently.',
-        '如果该 Broker 的磁盘数据已丢失，可执行 Unclean Leader 选举。新 Leader 尚未同步的消息将永久丢失。',
+        'If no broker from the last ISR still has its data, run an unclean leader election. Messages that the new leader has not replicated are lost permanently.',
+        '如果最后的 ISR 中所有 Broker 的数据都已丢失，可执行 Unclean Leader 选举。新 Leader 尚未同步的消息将永久丢失。',
         'kafka-leader-election.sh --bootstrap-server {server} --election-type UNCLEAN --topic {topic} --partition {index}',
         'destructive',
       ],
@@ -136,7 +136,7 @@ export const KAFKA_FINDING_TEXTS = {
     ],
     steps: [
       [
-        'List the affected partitions, and start or repair the brokers that are missing from their ISR.',
+        'List the affected partitions. Then start or repair each broker that has dropped out of a partition’s ISR.',
         '列出受影响的分区，然后启动或修复已脱离 ISR 的 Broker。',
         'kafka-topics.sh --bootstrap-server {server} --describe --under-min-isr-partitions',
       ],
@@ -178,8 +178,8 @@ export const KAFKA_FINDING_TEXTS = {
       '{n} 个分区的 ISR 缺少一个副本',
     ],
     text: [
-      'The state of {names} changed less than {grace} ago. This is normal while a broker restarts. If the replica stays out of sync, this finding becomes a warning. A min.insync.replicas setting in server.properties is not visible in ZooKeeper.',
-      '{names} 的状态在最近 {grace}内有过变化，这在 Broker 重启期间属于正常现象。如果一直未恢复，此项会升级为警告。server.properties 中配置的 min.insync.replicas 无法从 ZooKeeper 读取。',
+      'The state of {names} changed less than {grace} ago. This is normal while a broker restarts. If a replica stays out of sync, this finding becomes a warning. If min.insync.replicas is set in server.properties, Zooscope cannot check whether enough replicas are still in sync.',
+      '{names} 的状态在最近 {grace}内有过变化，这在 Broker 重启期间属于正常现象。如果一直未恢复，此项会升级为警告。如果 min.insync.replicas 配置在 server.properties 中，Zooscope 无法判断 ISR 副本数是否仍满足要求。',
     ],
   },
   deletionBlocked: {
@@ -202,8 +202,8 @@ export const KAFKA_FINDING_TEXTS = {
     confidence: 'confirmed',
     title: MARKED_FOR_DELETION,
     text: [
-      'All brokers that host {name} are registered. Kafka also postpones a topic deletion while a replica is in a failed log directory, or while the topic’s partitions are being reassigned.',
-      '{name} 所在的 Broker 均已注册。如果有副本位于故障的日志目录中，或该 Topic 正在进行分区重分配，Kafka 也会推迟删除。',
+      'All brokers that host {name} are registered, so the deletion is not waiting for a broker. A replica may be in a failed log directory, or a partition reassignment may be in progress. Kafka postpones the deletion in both cases.',
+      '{name} 所在的 Broker 均已注册，可以排除 Broker 离线的原因。可能有副本位于故障的日志目录中，或该 Topic 正在进行分区重分配。这两种情况下，Kafka 都会推迟删除。',
     ],
     steps: [
       [
@@ -259,7 +259,7 @@ export const KAFKA_FINDING_TEXTS = {
       '{n} 个分区的 Leader 不是优先副本',
     ],
     text: [
-      'The preferred replica is in sync. The load may be unbalanced until that replica becomes the leader again. Kafka moves the leadership back automatically if auto.leader.rebalance.enable is true.',
+      'The preferred replica is in sync, but is not the partition’s leader. Until it becomes the leader again, the load on the brokers may be unbalanced. Kafka moves the leadership back automatically if auto.leader.rebalance.enable is true.',
       '优先副本已在 ISR 中，但在重新成为 Leader 之前，负载可能不均衡。如果开启了 auto.leader.rebalance.enable，Kafka 会自动切回。',
     ],
     steps: [
@@ -278,8 +278,8 @@ export const KAFKA_FINDING_TEXTS = {
       'Broker {names} 对外公布的地址只有回环地址',
     ],
     text: [
-      'Clients on other hosts or in other containers cannot connect. To allow remote clients, set advertised.listeners.',
-      '其他主机或容器中的客户端无法连接。如有需要，请设置 advertised.listeners。',
+      'Clients on other hosts or in other containers cannot connect to the broker’s loopback address. To allow remote clients, set advertised.listeners.',
+      '其他主机或容器中的客户端无法通过回环地址连接该 Broker。如需允许远程连接，请设置 advertised.listeners。',
     ],
   },
   migrated: {
@@ -287,8 +287,8 @@ export const KAFKA_FINDING_TEXTS = {
     confidence: 'confirmed',
     title: ['A KRaft controller manages this cluster', '此集群由 KRaft Controller 管理'],
     text: [
-      'The /controller znode is persistent by design. Deleting it is one of the steps that roll back the migration. Brokers in KRaft mode do not register in ZooKeeper. After the migration is finalised, Kafka no longer updates these znodes.',
-      '此时 /controller 是持久节点，属于正常现象；删除该节点是回滚迁移的步骤之一。KRaft 模式的 Broker 不会注册到 ZooKeeper。迁移完成后，Kafka 不再更新这些节点。',
+      'The migration to KRaft makes the /controller znode persistent. Deleting that znode is one of the steps that roll back the migration. Brokers in KRaft mode do not register in ZooKeeper. After the migration is finalised, Kafka no longer updates its znodes.',
+      '迁移到 KRaft 时，/controller 会变为持久节点，属于正常现象；删除该节点是回滚迁移的步骤之一。KRaft 模式的 Broker 不会注册到 ZooKeeper。迁移完成后，Kafka 不再更新 ZooKeeper 中的节点。',
     ],
   },
 } as const;

@@ -54,7 +54,7 @@ export const KAFKA_NODE_DESCRIPTIONS: readonly LensNodeDescription[] = [
   [
     'brokers/topics/{topic}',
     [
-      'The replica assignment of topic {topic}. The first broker of each partition is the preferred leader. To change the assignment, use kafka-reassign-partitions.sh.',
+      'The replica assignment of topic {topic}. The first broker in each partition’s replica list is the preferred leader. To change the assignment, use kafka-reassign-partitions.sh.',
       'Topic {topic} 的副本分配方案，每个分区的第一个副本为优先副本。如需修改，请使用 kafka-reassign-partitions.sh。',
     ],
   ],
@@ -172,7 +172,7 @@ export const KAFKA_NODE_DESCRIPTIONS: readonly LensNodeDescription[] = [
   [
     'latest_producer_id_block',
     [
-      'The most recently allocated block of producer IDs. Lowering these numbers causes duplicate producer IDs.',
+      'The most recently allocated block of producer IDs. If you lower the numbers in this znode, Kafka assigns duplicate producer IDs.',
       '最近分配的 Producer ID 号段。调小该值会导致 ID 重复。',
     ],
   ],

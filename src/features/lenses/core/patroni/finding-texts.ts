@@ -16,7 +16,7 @@ const READ_LOGS: RemediationStepTexts = [
   '在 {name} 的 Patroni 和 PostgreSQL 日志中查找原因。',
 ];
 const REINITIALIZE: RemediationStepTexts = [
-  'Reinitialise the replica if its data is corrupt or has diverged, or if the WAL that it needs is no longer available. This erases the data directory of {name}.',
+  'Reinitialise the replica if its data is corrupt or has diverged from the leader’s data. Also do so if the replica needs WAL files that are no longer available. Reinitialising erases the data directory of {name}.',
   '如果备库的数据已损坏或分叉，或所需的 WAL 已被清理，请重建该备库。此操作会清空 {name} 的数据目录。',
   'patronictl reinit {cluster} {name}',
   'destructive',
@@ -28,7 +28,7 @@ const FINDINGS = {
     confidence: 'confirmed',
     title: ['No member of {scope} is registered', '{scope} 没有已注册的成员'],
     text: [
-      'Patroni is stopped on every host, or cannot reach ZooKeeper. Start Patroni on the previous leader first.',
+      'On every host, Patroni is either stopped or unable to reach ZooKeeper. Start Patroni on the previous leader before you start the other members.',
       '所有主机上的 Patroni 都已停止，或无法连接 ZooKeeper。请先在原主库上启动 Patroni。',
     ],
   },
@@ -37,7 +37,7 @@ const FINDINGS = {
     confidence: 'confirmed',
     title: ['The cluster is being bootstrapped', '集群正在初始化'],
     text: [
-      'One member creates the database while the other members wait.',
+      'During the bootstrap, one member creates the database while the other members wait.',
       '由一个成员创建数据库，其他成员等待初始化完成。',
     ],
   },
@@ -58,7 +58,7 @@ const FINDINGS = {
         '如需保留数据，请启动仍有数据的成员，或在某个成员上恢复备份。',
       ],
       [
-        'To start with an empty database, delete the cluster’s znodes. Members that have the old data can then no longer join.',
+        'To start with an empty database, delete the cluster’s znodes. After that, members that still have the old data cannot join the cluster.',
         '如需从空数据库重新开始，请删除该集群在 ZooKeeper 中的节点。此后，带有旧数据的成员将无法再加入集群。',
         'patronictl remove {cluster}',
         'destructive',
@@ -103,7 +103,7 @@ const FINDINGS = {
     confidence: 'confirmed',
     title: ['No member holds the leader lock', '没有成员持有 Leader 锁'],
     text: [
-      'An election normally takes a few seconds. If no leader is elected, check the Patroni logs for a cause that is not visible in ZooKeeper, such as an unavailable watchdog.',
+      'An election normally takes a few seconds. If no leader is elected, check the Patroni logs. Some causes, such as an unavailable watchdog device, are not visible in ZooKeeper.',
       '选举通常只需几秒。如果一直没有选出主库，请查看 Patroni 日志，排查 ZooKeeper 中看不到的原因，例如 watchdog 不可用。',
     ],
   },
@@ -169,7 +169,10 @@ const FINDINGS = {
     tone: 'risky',
     confidence: 'confirmed',
     title: ['The cluster is paused', '集群已暂停'],
-    text: ['If the leader fails, there is no automatic failover.', '主库宕机时不会自动进行故障转移。'],
+    text: [
+      'While the cluster is paused, Patroni does not fail over automatically if the leader fails.',
+      '集群暂停期间，即使主库宕机，Patroni 也不会自动进行故障转移。',
+    ],
     steps: [RESUME],
   },
   oldTimeline: {

@@ -26,7 +26,10 @@ export const REPLICA_PROMOTION_BLOCKER_TEXTS = {
     '{name} 被 nofailover 或 failover_priority 标签排除',
   ],
   notSync: ['{name} is not a synchronous standby', '{name} 不是同步备库'],
-  quorum: ['{name} cannot reach enough quorum standbys', '{name} 无法连接足够数量的 Quorum 同步备库'],
+  quorum: [
+    '{name} cannot reach enough synchronous standbys to form a quorum',
+    '{name} 无法连接足够数量的 Quorum 同步备库',
+  ],
   timeline: [
     '{name} is on an old timeline, and check_timeline is on',
     '{name} 仍在旧的时间线上，且 check_timeline 已开启',
@@ -148,7 +151,7 @@ export const PATRONI_NODE_DESCRIPTIONS: readonly LensNodeDescription[] = [
   [
     'failsafe',
     [
-      'The members for failsafe mode. While ZooKeeper is unavailable, the leader stays primary only if it can reach these members.',
+      'The member list that Patroni’s failsafe mode uses. While ZooKeeper is unavailable, the leader stays primary only if it can reach these members.',
       'ZooKeeper 不可用时，主库必须能连通这些成员，才会继续作为主库运行。',
     ],
   ],

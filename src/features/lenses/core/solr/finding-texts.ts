@@ -26,7 +26,7 @@ export const SOLR_FINDING_TEXTS = {
         'curl {addUrl}',
       ],
       [
-        'When the new replica is active, delete the old replica. Solr will not use the old replica’s data, even if the Solr node comes back.',
+        'When the new replica is active, delete the old replica. After that, Solr will not use the old replica’s data, even if the Solr node comes back.',
         '新副本变为 active 后，删除旧副本。此后即使该 Solr 节点恢复，旧副本的数据也不会再被使用。',
         'curl {deleteUrl}',
         'destructive',
@@ -55,7 +55,7 @@ export const SOLR_FINDING_TEXTS = {
     ],
     steps: [
       [
-        'First start the Solr node that hosted the last leader. If only an outdated replica is running, Solr elects that replica after one or two leaderVoteWait periods (3 minutes each by default). Updates that the outdated replica has not received are then lost.',
+        'First start the Solr node that hosted the last leader. If only an outdated replica is running, Solr makes that replica the leader after one or two leaderVoteWait periods (3 minutes each by default). Updates that the outdated replica has not received are then lost.',
         '请先启动原 Leader 所在的 Solr 节点。如果只有数据落后的副本在运行，Solr 会在等待一到两个 leaderVoteWait（默认 3 分钟）后将该副本选为 Leader，尚未同步到该副本的更新将会丢失。',
       ],
       [
@@ -74,7 +74,7 @@ export const SOLR_FINDING_TEXTS = {
       '分片 {names} 可能正在选举 Leader',
     ],
     text: [
-      'A replica has just stopped, or the collection is new. Updates wait until a leader is elected, which normally takes a few seconds.',
+      'A replica has just stopped, or the collection is new. Updates to the shard are delayed until a leader is elected, which normally takes a few seconds.',
       '有副本刚刚停止，或 Collection 刚刚创建。选出 Leader 之前写入会等待，通常只需几秒。',
     ],
   },
@@ -83,12 +83,12 @@ export const SOLR_FINDING_TEXTS = {
     confidence: 'confirmed',
     title: ['The cluster has no Overseer', '集群没有 Overseer'],
     text: [
-      'Unless distributed state updates are enabled, Solr cannot update the cluster state or process Collections API requests.',
-      '除非启用了分布式状态更新，否则 Solr 无法更新集群状态，也无法处理 Collections API 请求。',
+      'Without an Overseer, Solr cannot update the cluster state or process Collections API requests. This does not apply if distributed state updates are enabled.',
+      '没有 Overseer 时，Solr 无法更新集群状态，也无法处理 Collections API 请求。启用了分布式状态更新的集群不受此影响。',
     ],
     steps: [
       [
-        'Restart the Solr node that has the lowest sequence number under overseer_elect/election. If that znode has no children, start a Solr node.',
+        'Restart the Solr node that has the lowest sequence number under overseer_elect/election. If the election znode has no children, start a Solr node.',
         '请重启 overseer_elect/election 下序号最小的 Solr 节点。如果该路径下没有子节点，请启动一个 Solr 节点。',
       ],
     ],
@@ -110,7 +110,7 @@ export const SOLR_FINDING_TEXTS = {
       'Collection {names} 的配置集不存在',
     ],
     text: [
-      'Configset {config} does not exist under {configs}, so the collection’s cores will fail the next time they load. The configset may have been uploaded without Solr’s chroot. Ignore this finding if Solr stores its configsets on disk.',
+      'Configset {config} does not exist under {configs}, so the collection’s cores will fail the next time they load. The configset may have been uploaded to the wrong path, using a ZooKeeper address without Solr’s chroot. Ignore this finding if Solr stores its configsets on disk.',
       '{configs} 下没有配置集 {config}，相关 Core 下次加载时会失败。可能是上传配置集时漏掉了 Solr 的 chroot。如果 Solr 的配置集存放在本地磁盘上，可忽略此项。',
     ],
     steps: [
@@ -187,10 +187,13 @@ export const SOLR_FINDING_TEXTS = {
       'Shard {names} has two replicas on the same Solr node | Shards {names} have two replicas on the same Solr node',
       '分片 {names} 有两个副本位于同一个 Solr 节点',
     ],
-    text: ['If that Solr node fails, both replicas become unavailable.', '该 Solr 节点故障时，两个副本会同时不可用。'],
+    text: [
+      'Two replicas of the shard are on one Solr node. If that Solr node fails, both replicas become unavailable.',
+      '分片的两个副本位于同一个 Solr 节点。该 Solr 节点故障时，两个副本会同时不可用。',
+    ],
     steps: [
       [
-        'Move one replica of {name}. Replace NODE with the name of a live node that has no replica of this shard.',
+        'Move one replica of {name}. In the command, replace NODE with the name of a live node that has no replica of this shard.',
         '迁移 {name} 的一个副本。请将 NODE 替换为一个在线且没有该分片副本的 Solr 节点名称。',
         'curl {url}',
       ],

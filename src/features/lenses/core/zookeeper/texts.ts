@@ -54,8 +54,8 @@ export const ZOOKEEPER_LENS_FINDING_TEXTS = {
     confidence: 'confirmed',
     title: ['The hard quota of {names} has been reached', '{names} 已达到硬配额上限'],
     text: [
-      '{name} uses {use}. If enforceQuota is true, the servers reject writes that exceed the quota with QuotaExceeded. Otherwise, they only log a warning.',
-      '{name} 已使用 {use}。enforceQuota=true 时，服务器会拒绝超额写入并返回 QuotaExceeded，否则只记录日志。',
+      '{name} uses {use}. If enforceQuota is true, writes that exceed the quota fail with QuotaExceeded. Otherwise, the servers accept those writes.',
+      '{name} 已使用 {use}。enforceQuota=true 时，服务器会拒绝超额写入并返回 QuotaExceeded，否则仍会接受写入。',
     ],
   },
   softLimit: {
@@ -63,8 +63,8 @@ export const ZOOKEEPER_LENS_FINDING_TEXTS = {
     confidence: 'confirmed',
     title: ['The soft quota of {names} is exceeded', '{names} 已超出软配额'],
     text: [
-      '{name} uses {use}. The servers only log a warning. To reject writes, set a hard quota (ZooKeeper 3.7 or later) and enforceQuota=true.',
-      '{name} 已使用 {use}。超出软配额时，服务器只记录警告日志。如需拒绝写入，请设置硬配额（ZooKeeper 3.7 及以上）并配置 enforceQuota=true。',
+      '{name} uses {use}. Exceeding a soft quota causes at most a warning in the server log. To make the servers reject writes, set a hard quota (ZooKeeper 3.7 or later) and enforceQuota=true.',
+      '{name} 已使用 {use}。超出软配额时，服务器最多只会记录警告日志。如需拒绝写入，请设置硬配额（ZooKeeper 3.7 及以上）并配置 enforceQuota=true。',
     ],
   },
   nearLimit: {
@@ -78,8 +78,8 @@ export const ZOOKEEPER_LENS_FINDING_TEXTS = {
     confidence: 'confirmed',
     title: ['A quota is still set on {names}, which no longer exists', '{names} 已不存在，但配额尚未删除'],
     text: [
-      'The quota applies again if a znode is created at that path. You also cannot set a quota on an ancestor or descendant of that path.',
-      '在该路径重新创建节点后，配额会再次生效。此外，该路径的祖先节点和子孙节点都无法再设置配额。',
+      'If the deleted znode is created again, its old quota still applies. Until you delete the quota, you cannot set a quota on an ancestor or descendant of that znode.',
+      '在该路径重新创建节点后，配额会再次生效。删除该配额之前，无法为该路径的祖先节点或后代节点设置配额。',
     ],
     steps: [
       [
@@ -106,7 +106,10 @@ export const ZOOKEEPER_LENS_FINDING_TEXTS = {
       '{voters} voting members provide the same fault tolerance as {fewer}',
       '{voters} 个投票成员的容错能力与 {fewer} 个相同',
     ],
-    text: ['A quorum requires more than half of the voting members.', '集群需要过半的投票成员在线才能工作。'],
+    text: [
+      'A quorum requires more than half of the voting members. An even number of voting members therefore tolerates no more failures than the next lower odd number.',
+      '集群需要过半的投票成员在线才能工作，因此投票成员从奇数个增加一个变为偶数个，并不能提高容错能力。',
+    ],
   },
   // The confidence of this finding is "inferred", not "confirmed". The problem occurs only if reconfig is enabled, and
   // the config znode does not show whether it is.
@@ -117,7 +120,7 @@ export const ZOOKEEPER_LENS_FINDING_TEXTS = {
       '服务器 {names} 配置的是通配地址',
     ],
     text: [
-      'If reconfigEnabled is true, the other servers adopt the address 0.0.0.0 and cannot reach this server. Use the server’s host name instead, and set quorumListenOnAllIPs=true.',
+      'If reconfigEnabled is true, the other servers use 0.0.0.0 as this server’s address and cannot reach it. Replace 0.0.0.0 with the server’s host name, and set quorumListenOnAllIPs=true.',
       '开启 reconfigEnabled 后，其他服务器会沿用 0.0.0.0 这个地址，从而无法连接该服务器。请改用主机名，并设置 quorumListenOnAllIPs=true。',
     ],
   },
