@@ -154,7 +154,7 @@ describeWithPrerequisites(['java', 'zookeeper', 'kazoo', 'chromium'], 'search an
     await getPathField(page).and(page.locator(':focus')).fill('db-7');
     await page.keyboard.press('Enter');
     await view(page, 'Search').getByText('No znodes with a matching name').waitFor({ timeout: 60_000 });
-    await view(page, 'Search').getByText('Only names were searched.', { exact: true }).waitFor();
+    await view(page, 'Search').getByText('Only znode names were searched, not znode data.', { exact: true }).waitFor();
     await captureScreenshotVariants(app, page, 'search-none');
     await page.getByRole('button', { name: 'Search in data' }).click();
     await view(page, 'Search')

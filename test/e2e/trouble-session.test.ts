@@ -195,7 +195,7 @@ describeWithPrerequisites(['chromium', 'java', 'zookeeper', 'kazoo'], 'network f
     expect(await getSaveButton(page, path).isDisabled()).toBe(true);
     await captureScreenshot(page, 'trouble-app-ended');
     await page.getByRole('navigation', { name: 'Views' }).getByRole('button', { name: 'Overview' }).click();
-    await page.getByText('Findings are unknown, because the servers could not be queried.').waitFor();
+    await page.getByText('Zooscope cannot check for problems, because the servers could not be queried.').waitFor();
     await page.getByText('Status unknown: not connected to the Zooscope backend').waitFor();
   });
 });

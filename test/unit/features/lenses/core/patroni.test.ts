@@ -205,7 +205,7 @@ describe('a cluster without a leader', () => {
       synchronous({ synchronous_mode: 'quorum' }, { sync_standby: 'pg2,pg9', quorum: count });
     expect((await read(LEADERLESS, quorum(0), member('pg2'), member('pg3'))).answers[1]?.answer).toBe('pg2, pg3');
     expect((await read(LEADERLESS, quorum(1), member('pg2'), member('pg3'))).says['nobodyFit']).toContain(
-      'pg2 cannot reach enough quorum standbys',
+      'pg2 cannot reach enough synchronous standbys to form a quorum',
     );
   });
 

@@ -11,7 +11,11 @@ import { readLensReportSummary } from './support.ts';
 
 describe('the /zookeeper lens', () => {
   test.each([
-    ['apache/zookeeper 934: a quota stops nobody', 'softLimit', /\/app uses 6 of 4 znodes\. The servers only log/],
+    [
+      'apache/zookeeper 934: a quota stops nobody',
+      'softLimit',
+      /\/app uses 6 of 4 znodes\. Exceeding a soft quota causes at most a warning/,
+    ],
     ['apache/zookeeper 938: a quota outlives its node', 'orphanQuota', /still set on \/old.*delquota \/old/],
     [
       'bitnami/bitnami-docker-zookeeper 34: no quorum with 0.0.0.0',
