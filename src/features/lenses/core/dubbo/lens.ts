@@ -8,6 +8,7 @@ import type { Lens } from '../kit/lens.ts';
 import {
   formatLocalizedCounts,
   renderBilingualTemplate,
+  renderCellLabel,
   formatNameList,
   formatLocalizedDuration,
 } from '../kit/phrases.ts';
@@ -234,7 +235,9 @@ function checkProviders({ services, providers }: Registry): LensFinding[] {
 }
 
 function describeState({ state, node }: ProviderZnode): LensCell {
-  if (state !== 'enabled') return createHighlightedCell('risky', DUBBO_LABELS[state]);
+  if (state === 'partlyDisabled')
+    return { tone: 'risky', text: renderCellLabel(DUBBO_LABELS[state], 'partly disabled') };
+  if (state === 'disabled') return createHighlightedCell('risky', DUBBO_LABELS[state]);
   return node?.session === null
     ? createHighlightedCell('risky', DUBBO_LABELS.static)
     : renderBilingualTemplate(DUBBO_LABELS.registered);
@@ -255,7 +258,11 @@ function buildTables({ services, providers, ruleFiles }: Registry): LensTable[] 
   const instances = new Map(services.flatMap((service) => service.instances.map((each) => [each.path, each])));
   const rules = [
     ...services.flatMap((service) => service.rules).map((rule) => ({ ...rule, effect: describeEffect(rule) })),
-    ...ruleFiles.map((file) => ({ ...file, address: null, effect: renderBilingualTemplate(DUBBO_LABELS.inNode) })),
+    ...ruleFiles.map((file) => ({
+      ...file,
+      address: null,
+      effect: renderCellLabel(DUBBO_LABELS.inNode, 'YAML: see the node'),
+    })),
   ];
   const buildCells = (entry: DubboRegistryEntry) => ({
     interface: entry.name,

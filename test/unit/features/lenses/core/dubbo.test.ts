@@ -1,6 +1,7 @@
 /** Tests the Dubbo lens on synthetic znode trees. The tests of the Services view cover trees recorded from Dubbo. */
 
 import { describe, expect, test } from 'vitest';
+import { formatFullLensTable, toLensRowsJson } from '../../../../../src/features/lenses/cli/format-lens.ts';
 import { dubboLens } from '../../../../../src/features/lenses/core/dubbo/lens.ts';
 import { LENS_READ_BUDGETS, LensReader } from '../../../../../src/features/lenses/core/kit/reader.ts';
 import { readLensReport } from '../../../../../src/features/lenses/core/read-report.ts';
@@ -56,6 +57,20 @@ test.each([
     [buildDubboUrlPath('OrderService', folder, address, query)]: createEphemeralZnodeFixture(),
   };
   expect((await readLensReportSummary('dubbo', tree)).codes).toEqual(codes);
+});
+
+test.each([
+  ['providers', 'state', 'partly disabled', 'disabled for some consumers'],
+  ['rules', 'effect', 'YAML: see the node', 'YAML rule (open the znode to read it)'],
+])('the table "%s" keeps its released JSON %s beside the displayed label', async (key, column, json, shown) => {
+  const tree = {
+    ...loadProductRecording('dubbo-all-disabled').scene,
+    '/dubbo/config/dubbo/orders.tag-router': createPersistentZnodeFixture(),
+  };
+  const reader = new LensReader(createFixtureLensSource(tree), LENS_READ_BUDGETS.first);
+  const table = (await readLensReport(reader, dubboLens, '/dubbo'))!.tables.find((each) => each.key === key)!;
+  expect(toLensRowsJson(table).map(({ cells }) => cells[column])).toContain(json);
+  expect(formatFullLensTable(table)).toContain(shown);
 });
 
 describe('application-level registration', () => {
