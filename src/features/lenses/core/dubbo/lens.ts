@@ -258,11 +258,7 @@ function buildTables({ services, providers, ruleFiles }: Registry): LensTable[] 
   const instances = new Map(services.flatMap((service) => service.instances.map((each) => [each.path, each])));
   const rules = [
     ...services.flatMap((service) => service.rules).map((rule) => ({ ...rule, effect: describeEffect(rule) })),
-    ...ruleFiles.map((file) => ({
-      ...file,
-      address: null,
-      effect: renderCellLabel(DUBBO_LABELS.inNode, 'YAML: see the node'),
-    })),
+    ...ruleFiles.map((file) => ({ ...file, address: null, effect: renderBilingualTemplate(DUBBO_LABELS.inNode) })),
   ];
   const buildCells = (entry: DubboRegistryEntry) => ({
     interface: entry.name,

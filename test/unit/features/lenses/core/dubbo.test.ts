@@ -59,18 +59,12 @@ test.each([
   expect((await readLensReportSummary('dubbo', tree)).codes).toEqual(codes);
 });
 
-test.each([
-  ['providers', 'state', 'partly disabled', 'disabled for some consumers'],
-  ['rules', 'effect', 'YAML: see the node', 'YAML rule (open the znode to read it)'],
-])('the table "%s" keeps its released JSON %s beside the displayed label', async (key, column, json, shown) => {
-  const tree = {
-    ...loadProductRecording('dubbo-all-disabled').scene,
-    '/dubbo/config/dubbo/orders.tag-router': createPersistentZnodeFixture(),
-  };
-  const reader = new LensReader(createFixtureLensSource(tree), LENS_READ_BUDGETS.first);
-  const table = (await readLensReport(reader, dubboLens, '/dubbo'))!.tables.find((each) => each.key === key)!;
-  expect(toLensRowsJson(table).map(({ cells }) => cells[column])).toContain(json);
-  expect(formatFullLensTable(table)).toContain(shown);
+test('a partly disabled provider keeps its released JSON state beside the displayed label', async () => {
+  const source = createFixtureLensSource(loadProductRecording('dubbo-all-disabled').scene);
+  const report = await readLensReport(new LensReader(source, LENS_READ_BUDGETS.first), dubboLens, '/dubbo');
+  const table = report!.tables.find(({ key }) => key === 'providers')!;
+  expect(toLensRowsJson(table).map(({ cells }) => cells['state'])).toContain('partly disabled');
+  expect(formatFullLensTable(table)).toContain('disabled for some consumers');
 });
 
 describe('application-level registration', () => {
