@@ -84,7 +84,7 @@ export const connectionAccessMessages: TranslationOf<typeof en> = {
     nobody: '无',
     fingerprint: 'SHA-256',
     accept: '为 {server} 接受此证书',
-    acceptHint: '例外仅对这台服务器的这张证书生效。请先与服务器管理员核对指纹。',
+    acceptHint: '接受后，仅在连接这台服务器时信任这张证书。请先与服务器管理员核对指纹。',
     copy: '复制证书',
     title: '{host} 的证书',
   },

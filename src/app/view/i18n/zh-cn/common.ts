@@ -34,7 +34,7 @@ export const commonMessages: TranslationOf<typeof en> = {
   confidence: { inferred: '推断', unknown: '未知' },
   confidenceHint: {
     inferred: '此结论由现有数据推断得出，也可能有其他解释。请先核实再操作。',
-    unknown: '作出判断所需的数据未能完整读取。',
+    unknown: 'Zooscope 未能读取到全部所需数据，因此无法得出结论。',
   },
   readAt: '读取于 {time}',
   requestCount: '已发送 {n} 个请求',
@@ -50,5 +50,5 @@ export const commonMessages: TranslationOf<typeof en> = {
   sentences: '。',
   between: '；',
   copyAsCommand: '复制为命令',
-  copiedWithFile: '已复制。数据较长，命令将从文件读取数据，运行命令前，请先将数据保存到该文件。',
+  copiedWithFile: '已复制。数据较长，因此命令会从文件中读取数据。运行命令前，请先将数据保存到命令中指定的文件。',
 };

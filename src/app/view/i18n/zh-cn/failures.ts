@@ -26,7 +26,7 @@ export const errorTitleMessages: TranslationOf<typeof enError> = {
   TooManyKeys: '尝试的 SSH 密钥过多',
   NoCommonAlgorithm: 'SSH 客户端与主机没有共同支持的算法',
   BadConfiguration: 'SSH 配置无效',
-  NobodyToAsk: 'SSH 需要用户输入，但无法显示提示',
+  NobodyToAsk: 'SSH 需要交互输入，但当前环境不支持',
   ForwardingForbidden: 'SSH 主机不允许端口转发',
   ServerRefused: '服务器拒绝了来自 SSH 主机的连接',
   ServerUnknown: 'SSH 主机无法解析服务器的主机名',
@@ -162,7 +162,7 @@ export const errorTitleMessages: TranslationOf<typeof enError> = {
   UnknownWatch: '该监听已不存在',
   UnknownJob: '该任务已不存在',
   JobRuns: '任务仍在运行',
-  NotUndoable: '此节点已无法读取，保存后将无法撤销，因此未写入任何内容。如仍需覆盖，请使用控制台',
+  NotUndoable: '未保存任何内容。此节点已无法读取，一旦写入就无法撤销。如仍需覆盖数据，请使用控制台',
 };
 
 export const errorHintMessages: TranslationOf<typeof enHint> = {
@@ -171,7 +171,7 @@ export const errorHintMessages: TranslationOf<typeof enHint> = {
   clientPort: '请使用客户端端口（zoo.cfg 中的 clientPort），通常为 2181。',
   checkServer: '请检查该端口是否为 ZooKeeper 客户端端口、是否要求 TLS，以及集群中是否有过半服务器可用。',
   checkConnectString: '请使用 host1:2181,host2:2181/chroot 格式。',
-  trust: '请先与服务器管理员核对证书指纹，然后接受该证书，或将签发者加入 CA 证书。',
+  trust: '请先与服务器管理员核对证书指纹，然后接受该证书，或将签发者的证书加入 CA 证书文件。',
   certificateName: '请使用证书中列出的主机名连接，或针对此服务器接受该证书。',
   certificateDates: '请更新服务器证书。如果证书有效期无误，请检查本机时钟。',
   clientCertificate: '请选择您的客户端证书。该证书必须由服务器信任的 CA 签发。',
@@ -181,7 +181,7 @@ export const errorHintMessages: TranslationOf<typeof enHint> = {
   serverTls: '请检查服务器的 TLS 设置和日志。',
   checkCredentials: '请检查此连接的用户名和密码。',
   addAuth:
-    '请添加该节点 ACL 允许的凭据。如果已经添加，请在连接设置中重新输入密码。digest 密码错误时，ZooKeeper 不会报错。',
+    '请添加有权访问该节点的凭据。如果已经添加，请在连接设置中重新输入密码。digest 密码错误时，ZooKeeper 不会报错。',
   reopen: '请重新打开连接以获得新会话。',
   lookThenRetry: '操作可能已生效，也可能未生效。连接恢复后，请先确认结果再重试。',
   retry: '未做任何变更，可以放心重试。',
@@ -258,7 +258,7 @@ export const errorReasonMessages: TranslationOf<typeof enReason> = {
     files: '最多只能打开 {most} 个文件。请先关闭一个文件。',
     watches: '每个连接最多只能设置 {most} 个监听。请先停止一个监听。',
     jobs: '最多只能同时运行 {most} 个任务。请等待任务完成，或取消一个任务。',
-    items: '每个任务只列出前 {most} 个节点，但总数按全部节点统计。',
+    items: '每个任务只列出前 {most} 个节点，但统计数字包含全部节点。',
   },
   noParent: '父节点 {path} 不存在（NoNode）',
   existsData: '{path} 已存在，且数据不同。',

@@ -28,7 +28,7 @@ export const historyMessages: TranslationOf<typeof enHistory> = {
   undoOne: '恢复节点…',
   undoTitle: '撤销：{path}',
   undoText: '将 {n} 个节点恢复到之前的状态。',
-  undoCreated: '删除本次创建的 {n} 个节点。此后新增了子节点的节点会保留。',
+  undoCreated: '将删除此次操作创建的 {n} 个节点。如果某个节点下后来新增了子节点，则保留该节点。',
   undoMixed: '撤销 {n} 项变更：恢复被覆盖或删除的节点，并删除新建的节点。',
   obstacles: {
     notRecorded: '{action}（没有备份，无法撤销）',
@@ -39,7 +39,7 @@ export const historyMessages: TranslationOf<typeof enHistory> = {
   conflicts: '与后续变更冲突时',
   conflictChoices: { leave: '跳过', overwrite: '覆盖', delete: '仍然删除' },
   readOnly: '此连接为只读。',
-  limits: '重建节点的版本号、zxid 和时间戳会重置。临时节点不会恢复。容器节点和 TTL 节点会恢复为持久节点。',
+  limits: '节点重建后，版本号、zxid 和时间戳都会重新生成。临时节点不会恢复。容器节点和 TTL 节点会恢复为持久节点。',
   notConnected: '请先连接到 {name}，再撤销此变更。',
   failed: '无法加载历史记录',
   undoFailed: '无法开始撤销',

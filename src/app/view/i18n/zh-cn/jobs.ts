@@ -58,8 +58,9 @@ export const transferMessages: TranslationOf<typeof enTransfer> = {
       '{n} 个节点的 ACL 会使当前会话失去访问权限：{paths}。如需保留访问权限并能够撤销，请使用 ACL 中的用户进行认证。',
     possibleLockout: '{n} 个节点的 ACL 可能使当前会话失去访问权限：{paths}。请确认 ACL 中包含您的身份。',
     widensAccess: '{n} 个已有节点的访问权限将被放宽：{paths}。',
-    temporaryAcl: '{n} 个节点上可能残留任务为创建子节点而设置的临时 ACL：{paths}。继续执行任务即可设置最终的 ACL。',
-    notUndoable: '当前会话无权读取 {n} 个节点的数据或完整 ACL，撤销时无法恢复：{paths}。',
+    temporaryAcl:
+      '任务为了创建子节点而设置过临时 ACL，{n} 个节点可能仍在使用临时 ACL：{paths}。继续执行任务即可设置最终的 ACL。',
+    notUndoable: '当前会话无权读取 {n} 个节点的数据或完整 ACL，因此撤销时无法恢复这些节点：{paths}。',
     undoLimit: '任务过大，无法完整记录。撤销时无法删除最后创建的 {n} 个节点：{paths}。',
   },
   itemWarnings: {
@@ -75,12 +76,12 @@ export const transferMessages: TranslationOf<typeof enTransfer> = {
     needsLogin: '该节点的 ACL 不允许当前会话创建子节点，请先添加凭据',
     parentAclUnknown: '无法完整读取父节点的 ACL，请添加对父节点有 ADMIN 权限的凭据',
     parentAclDisjoint:
-      '该节点是所选节点的祖先节点，但源 ACL 与目标父节点的 ACL 没有共同的权限，因此无法自动创建。如需复制，请同时选中该节点',
-    wouldExpose: '未写入数据：目标节点的读权限比源节点更宽，且无法修改 ACL',
+      '该节点是所选节点的祖先节点，无法自动创建，因为它在源端的 ACL 与目标端父节点的 ACL 没有共同的权限。如需复制，请同时选中该节点',
+    wouldExpose: '目标节点的 ACL 允许更多用户读取，且无法修改。为避免泄露，未写入数据',
     unconfirmed: '创建请求的响应丢失，无法确定该节点由本任务还是其他客户端创建',
     parentMissing: '父节点不存在，请先恢复父节点',
     sourceNotRestored: '原节点未能恢复，因此撤销时保留了此副本',
-    notRecorded: '当时无法读取该节点，因此没有备份',
+    notRecorded: '执行变更时无法读取该节点，因此没有备份',
     ephemeral: '临时节点',
     system: '系统节点',
     unreadable: '没有 READ 权限',
@@ -164,7 +165,7 @@ export const transferMessages: TranslationOf<typeof enTransfer> = {
     leftOut: '已跳过：{list}',
     incomplete: '部分节点未处理',
     interruptedText:
-      'Zooscope 在任务运行期间退出，您可以继续执行该任务。继续之前，节点上可能残留临时 ACL；撤销时可能遗漏最后创建的节点。',
+      'Zooscope 在任务运行期间退出。继续执行任务之前，部分节点可能仍在使用临时 ACL。如果不继续执行而直接撤销，最后创建的节点可能不会被删除。',
     report: '已跳过和失败的节点',
     copyReport: '复制报告',
     saveReport: '保存报告',

@@ -84,7 +84,7 @@ export const nodeDataMessages: TranslationOf<typeof en> = {
   notConnected: '未连接。您的修改会保留，连接恢复后即可保存。',
   locked: '编辑会改变换行符，因此文本为只读。',
   size: '{size} / {max}',
-  sizeTitle: '此路径的单个请求最多可写入 {max} 字节数据（jute.maxbuffer 为 {limit}）',
+  sizeTitle: '单个请求最多可向此节点写入 {max} 字节数据（jute.maxbuffer 为 {limit}）',
   tooLarge:
     '数据过大，无法保存：共 {size} 字节，比单个请求的上限多 {over} 字节。请将所有服务器的 jute.maxbuffer 设为 {needed} 或更大并重启，再在此连接的设置中填入相同的值（当前为 {limit}）。您的修改仍保留在编辑器中。',
   settings: '连接设置…',

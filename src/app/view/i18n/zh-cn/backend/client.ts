@@ -16,7 +16,7 @@ export const client: BackendTranslations<typeof clientMessages> = {
     serversChanged: '服务器列表已变更',
     writableServerFound: '正在切换到可写入的服务器',
     readTimedOut: '已有 {ms} 毫秒未收到服务器的数据',
-    noServerReachable: '已有 {ms} 毫秒无法连接任何服务器',
+    noServerReachable: '连续 {ms} 毫秒未能连接到任何服务器',
     handshakeTimedOut: '会话握手在 {ms} 毫秒内未收到响应',
     authTimedOut: '认证请求在 {ms} 毫秒内未收到响应',
     sessionUnknown: '服务器上已不存在该会话',

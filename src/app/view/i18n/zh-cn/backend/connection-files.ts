@@ -26,7 +26,8 @@ export const connectionFile: BackendTranslations<typeof connectionFileMessages> 
     unsupportedScheme: '服务器不支持用 {scheme} 模式认证，已跳过相应的凭据',
     incompleteCredentials: '已跳过格式不是 digest:user:password 的凭据',
     noSshHost: 'SSH 隧道未配置主机',
-    sshKeyNotImported: '未导入 SSH 私钥 {file}。请在 ~/.ssh/config 中用 IdentityFile 指定该私钥，或加入 ssh-agent',
+    sshKeyNotImported:
+      '未导入 SSH 私钥 {file}。请在 ~/.ssh/config 中用 IdentityFile 指定该私钥，或将私钥添加到 ssh-agent',
     encryptionManager: 'Zooscope 无法运行 ZooInspector 的加密管理器，节点数据将按原样显示，不做解密',
     unresolvedServers: '文件中没有连接字符串的实际值。请在 ZooNavigator 容器中运行 env，并导入输出内容',
     jaasNotImported: '凭据位于 jaas.conf 中，未导入。请编辑连接，并将该文件的内容粘贴到“连接字符串”输入框',

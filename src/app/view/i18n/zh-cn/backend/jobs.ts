@@ -26,7 +26,7 @@ export const job: BackendTranslations<typeof jobMessages> = {
     unknownEntry: '该变更中没有第 {index} 条记录',
     otherConnection: '此变更是在 {name} 上执行的，请打开该连接后再撤销',
     corruptHistory: '此变更的撤销记录已损坏',
-    notUndoable: '无法读取 {path}，因此无法为撤销操作备份数据',
+    notUndoable: '无法读取 {path}，因此无法备份撤销所需的数据',
     summary: '{kind}：{n} 个节点，{requests} 个请求，{state}',
     preview: '{kind}（预览）',
     export: '导出',

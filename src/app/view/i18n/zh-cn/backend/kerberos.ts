@@ -8,7 +8,7 @@ export const kerberos: BackendTranslations<typeof kerberosMessages> = {
     windowsSettings: '在 Windows 上，Kerberos 始终以当前 Windows 用户身份认证。请将主体、keytab 和 krb5.conf 留空',
     unreadableConfig: '无法读取 Kerberos 配置文件 {file}：{cause}',
     unreadableKeytab: '无法读取 keytab 文件 {file}：{cause}',
-    invalidKeytab: '{file} 不是有效的 keytab 文件。请以二进制方式重新复制',
+    invalidKeytab: '{file} 不是有效的 keytab 文件。请以二进制模式重新传输该文件',
     principalNotInKeytab: 'keytab 中没有 {principal} 的密钥，现有主体：{others}',
     ticketIgnored:
       '服务器忽略了 Kerberos 票据。原因是服务器的 jaas.conf 中没有 Server 段，或票据被拒绝且服务器启用了 allowSaslFailedClients',
@@ -24,7 +24,7 @@ export const kerberos: BackendTranslations<typeof kerberosMessages> = {
     kdcUnreachable: 'KDC 无响应。即使通过隧道连接服务器，本机也必须能直接访问 KDC（端口 88）',
     unknownRealm: 'Kerberos realm“{realm}”未知或不受信任。请检查 krb5.conf 和 realm 的拼写（区分大小写）',
     unknownServer:
-      'Kerberos 数据库中没有服务端主体 {server}。请使用服务端主体中的主机名连接，或按服务器的 jaas.conf 填写服务端主体',
+      'Kerberos 数据库中没有服务端主体 {server}。请改用服务器实际主体中的主机名连接，或将“服务端主体”设为服务器 jaas.conf 中配置的值',
     unknownClient: 'Kerberos 数据库中没有 {user}。请检查主体名称和 realm',
     outdatedKeytab: 'keytab 中 {user} 的密钥已失效，被 KDC 拒绝。请获取新的 keytab',
     failed: 'Kerberos 认证失败：{detail}',

@@ -47,7 +47,7 @@ export const ssh: BackendTranslations<typeof sshMessages> = {
     serverUnreachable: 'SSH 主机无法连接 {server}（{cause}）',
     loginCancelled: '登录已取消。如需再次登录，请重新打开连接',
     passphraseWithheld:
-      '主机要求输入密码，但提供的是私钥口令，因此未发送。请将公钥加入主机的 authorized_keys。如果私钥口令同时也是登录密码，请为该主机设置 PubkeyAuthentication no',
+      '主机要求输入登录密码，而您提供的是私钥口令，因此 Zooscope 没有将口令发送给主机。请将公钥加入主机的 authorized_keys。如果私钥口令同时也是登录密码，请为该主机设置 PubkeyAuthentication no',
     cannotPromptForHostKey:
       '{host} 的主机密钥未知，且当前无法交互确认。请先在终端中运行一次“ssh {destination}”并核对指纹',
     cannotPromptForPassphrase:
