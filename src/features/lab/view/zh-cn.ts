@@ -48,7 +48,8 @@ export const labMessages: TranslationOf<typeof en> = {
   current: '已同步',
   zxid: 'zxid',
   unapplied: '已应用 {applied}，已落盘 {logged}',
-  unappliedAbout: '该服务器的事务日志中有未提交的提议，尚未应用到内存数据。选举时以日志中的 zxid 参与投票。',
+  unappliedAbout:
+    '该服务器的事务日志中有未提交的提议，尚未应用到内存数据。选举时，该服务器的选票会携带日志中最新的 zxid。',
   epoch: 'epoch {n}',
   kill: '强制终止',
   stop: '正常停止',
@@ -71,7 +72,8 @@ export const labMessages: TranslationOf<typeof en> = {
   others: '其他客户端',
   unnamed: '其他客户端：{n}',
   lanes: '消息时序',
-  apache: '对于 Apache 服务器，只能看到角色以及对实验室客户端的响应，无法显示投票、提议和数据同步过程。',
+  apache:
+    '使用 Apache ZooKeeper 服务器时，实验室只显示各服务器的角色和返回给实验室客户端的响应，不显示投票、提议和数据同步过程。',
   PROPOSAL: '提议',
   ACK: 'ACK',
   COMMIT: '提交',
@@ -101,7 +103,7 @@ export const labMessages: TranslationOf<typeof en> = {
   script: '脚本…',
   scriptTitle: '脚本',
   scriptAbout:
-    '该脚本记录了您的手动操作，其中的服务器按角色命名。您可以编辑脚本、再次运行，或保存后用“zooscope lab run FILE”执行。',
+    '该脚本记录了您的手动操作，并用角色（如 leader）指代服务器。您可以编辑脚本、再次运行，或保存后用“zooscope lab run FILE”执行。',
   openScript: '打开…',
   forms: '脚本语法',
   run: '运行',

@@ -15,7 +15,7 @@ export const localEnsembleMessages: TranslationOf<typeof en> = {
   withOptions: '自定义启动…',
   useFreePorts: '使用空闲端口启动',
   standardPortsTaken: '2181–2183 端口不可用',
-  standardPortsHint: '三台服务器，使用多数客户端和示例默认的端口',
+  standardPortsHint: '三台服务器，使用标准端口（大多数客户端和示例的默认端口）',
   standardPorts: '使用 2181–2183 端口启动',
   state: {
     stopped: '已停止',

@@ -42,7 +42,7 @@ export const sessionsMessages: TranslationOf<typeof en> = {
   setting: {
     title: '这些服务器未列出客户端',
     some: '部分服务器拒绝了所需的四字命令',
-    text: '无法显示请求数、监听，以及没有临时节点的客户端。',
+    text: '无法显示请求数和监听，也无法显示未创建临时节点的客户端。',
     line: '如需启用此视图所需的四字命令，请在每台服务器的 zoo.cfg 中添加以下配置：',
   },
   gap: {
@@ -50,7 +50,8 @@ export const sessionsMessages: TranslationOf<typeof en> = {
     noList: '有服务器未返回有效的连接列表。',
     otherPort: 'cons 只列出所查询端口上的连接。服务器的另一个端口（TLS 或明文）上可能还有客户端。',
     membersUnknown: '无法读取成员列表，集群中可能还有连接字符串未包含的服务器。',
-    membersMissing: '连接字符串缺少某个集群成员，或无法通过地址和 conf 的输出识别该成员。',
+    membersMissing:
+      '根据地址和 conf 命令的输出，有一个集群成员无法与连接字符串中的服务器对应。连接字符串可能遗漏了该成员。',
   },
   many: {
     title: '集群中的临时节点数量很多',
@@ -58,7 +59,7 @@ export const sessionsMessages: TranslationOf<typeof en> = {
     ask: '查询所属会话',
   },
   looked: '以下会话是通过扫描 {paths} 下的临时节点发现的',
-  lookedNowhere: '通常存放临时节点的路径均不存在，扫描未发现会话',
+  lookedNowhere: '未发现会话。Zooscope 会在常用路径下查找临时节点，但这些路径均不存在',
   further: '扫描更多路径',
   furtherCost: '最多读取 5,000 个节点',
   more: '还有 {n} 个会话未显示',

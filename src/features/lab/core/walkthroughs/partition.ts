@@ -44,8 +44,8 @@ export const partitionWalkthrough: Walkthrough = {
         why: 'The two connected servers elected Server {new} as their leader. They do not need to know the state of Server {old}. Any two quorums share a server, so only one side of a partition can have a quorum. This prevents split brain.',
       },
       'zh-CN': {
-        action: '在分区中服务器过半的一侧写入 3。',
-        question: '缺少服务器 {old}，另外两台服务器能提交写入吗？',
+        action: '在拥有过半服务器的一侧写入 3。',
+        question: '服务器 {old} 被隔离后，另外两台服务器还能提交写入吗？',
         answers: ['能，选出新 Leader 后即可提交', '不能，因为原 Leader 可能仍在提交写入'],
         why: '两台服务器选出服务器 {new} 作为 Leader，无需了解服务器 {old} 的状态。任意两个过半集合必有交集，所以最多只有一侧能过半，从而避免脑裂。',
       },

@@ -224,7 +224,7 @@ export const CLICKHOUSE_FINDING_TEXTS = {
     steps: [
       [
         'If the host that has not finished is online, run this query on it. The row for that host must have is_local = 1.',
-        '如果尚未完成的主机在线，请在该主机上执行以下查询，确认本机对应行的 is_local 为 1。',
+        '如果尚未完成 DDL 的主机在线，请在该主机上执行以下查询，确认结果中该主机所在行的 is_local 为 1。',
         'SELECT cluster, host_name, port, is_local FROM system.clusters',
       ],
     ],

@@ -196,7 +196,7 @@ export const CLICKHOUSE_NODE_DESCRIPTIONS: readonly LensNodeDescription[] = [
     'tables/**',
     [
       'This znode is part of the ZooKeeper path that CREATE TABLE specifies for a ReplicatedMergeTree table.',
-      '该节点是 ReplicatedMergeTree 表的 ZooKeeper 路径中的一级，该路径在建表时指定。',
+      '创建 ReplicatedMergeTree 表时需要指定 ZooKeeper 路径，该节点是路径中的一级。',
     ],
   ],
 ];

@@ -43,7 +43,7 @@ export const DUBBO_NODE_DESCRIPTIONS: readonly LensNodeDescription[] = [
     '{service}/providers/*',
     [
       'A provider of {service}. If you delete this znode, the provider does not detect the deletion. Consumers can then call the provider only through application-level discovery.',
-      '{service} 的一个提供者。提供者不会察觉该节点被删除。删除后，只有使用应用级服务发现的消费者还能调用该提供者。',
+      '{service} 的一个提供者。如果删除该节点，提供者不会感知，消费者此后只能通过应用级服务发现调用该提供者。',
     ],
     getUrlFields,
   ],

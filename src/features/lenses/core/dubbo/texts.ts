@@ -9,7 +9,7 @@ export const DUBBO_LABELS = {
   offered: ['{n} interface has a provider | {n} interfaces have a provider', '{n} 个接口有提供者'],
   possiblyOffered: [
     '{n} interface is mapped to a running application | {n} interfaces are mapped to a running application',
-    '{n} 个接口映射到运行中的应用',
+    '{n} 个接口对应的应用正在运行',
   ],
   overProtocol: ['{variant} over {protocol}', '{variant}（{protocol} 协议）'],
   partlyDisabled: ['disabled for some consumers', '对部分消费者禁用'],
@@ -98,7 +98,7 @@ export const DUBBO_FINDING_TEXTS = {
       ],
       [
         'If the provider is running, restart it. Its znode may have been deleted, and a running provider does not detect this.',
-        '如果提供者仍在运行，请重启提供者。注册节点可能已被删除，而运行中的提供者不会察觉。',
+        '如果提供者仍在运行，请重启提供者。注册节点可能已被删除，而运行中的提供者无法感知。',
       ],
     ],
   },

@@ -39,7 +39,7 @@ export const HADOOP_FINDING_TEXTS = {
     ],
     text: [
       'Automatic failover is not working. The last active NameNode was {last}. If only the failover controllers (ZKFCs) have stopped, that NameNode is still active. If that NameNode is down, the standby NameNode has failed to take over. The possible causes are a stopped standby NameNode, a stopped ZKFC or failed fencing.',
-      '自动故障转移不可用。上一个 Active NameNode 是 {last}。如果只是 ZKFC 停止了，该 NameNode 仍是 Active。如果该 NameNode 已宕机，则说明 Standby NameNode 未能接管，原因是 Standby NameNode 或对应的 ZKFC 已宕机，或隔离（fencing）失败。',
+      '自动故障转移不可用。上一个 Active NameNode 是 {last}。如果只是 ZKFC 停止了，该 NameNode 仍是 Active。如果该 NameNode 已宕机，则说明 Standby NameNode 未能接管，可能的原因有：Standby NameNode 已停止、ZKFC 已停止或隔离（fencing）失败。',
     ],
     steps: [CHECK_NAME_NODES, START_ZKFC, FIX_FENCING],
   },
@@ -145,14 +145,14 @@ export const HADOOP_FINDING_TEXTS = {
     title: ['The ResourceManagers cannot load the state store', 'ResourceManager 无法加载状态存储'],
     text: [
       'Loading the state store has been attempted several times, or has taken more than 10 minutes. No ResourceManager is active until loading succeeds, even if a ResourceManager holds the election lock.',
-      'ResourceManager 已多次尝试加载，或加载已超过 10 分钟。加载成功之前，即使有 ResourceManager 持有选举锁，也不会切换为 Active。',
+      'ResourceManager 已多次尝试加载状态存储，或加载耗时已超过 10 分钟。加载成功之前，即使有 ResourceManager 持有选举锁，也不会切换为 Active。',
     ],
     steps: [
       CHECK_MANAGERS,
       READ_RECOVERY_LOG,
       [
         'If one application prevents the state store from loading, stop all ResourceManagers. Run this command with that application’s ID as APPLICATION_ID, and start the ResourceManagers again. The removed application is lost.',
-        '如果是某个应用导致状态存储无法加载，请停止所有 ResourceManager，从状态存储中移除该应用后再启动。请将 APPLICATION_ID 替换为该应用的 ID。被移除的应用无法恢复。',
+        '如果是某个应用导致状态存储无法加载，请先停止所有 ResourceManager，从状态存储中移除该应用，再启动 ResourceManager。请将 APPLICATION_ID 替换为该应用的 ID。被移除的应用无法恢复。',
         'yarn resourcemanager -remove-application-from-state-store APPLICATION_ID',
         'destructive',
       ],
@@ -192,7 +192,10 @@ export const HADOOP_FINDING_TEXTS = {
   manyApplications: {
     tone: 'risky',
     confidence: 'inferred',
-    title: ['The state store holds {count} applications under one znode', '状态存储在一个节点下保存了 {count} 个应用'],
+    title: [
+      'The state store holds {count} applications under one znode',
+      '状态存储中有 {count} 个应用保存在同一个节点下',
+    ],
     text: [
       'At about 30,000 applications, the list of child znodes exceeds the default jute.maxbuffer of 1 MB. If that happens, no ResourceManager can load the state store after a failover or restart.',
       '应用数达到约 30,000 个时，子节点列表会超过 jute.maxbuffer 的默认值 1 MB。此后一旦发生故障转移或重启，ResourceManager 将无法加载状态存储。',

@@ -30,7 +30,7 @@ export const HBASE_FINDING_TEXTS = {
     title: ['The cluster is shut down', '集群已关闭'],
     text: [
       'No master is active, and the znode named “running” is missing. This is the normal state after stop-hbase.sh.',
-      '没有 Active Master，且 running 节点不存在，与执行 stop-hbase.sh 之后的状态一致。',
+      '没有 Active Master，且 running 节点不存在。这是执行 stop-hbase.sh 之后的正常状态。',
     ],
     steps: [START_MASTER, START_REGION_SERVER],
   },

@@ -168,7 +168,7 @@ export const HELIX_FINDING_TEXTS = {
     title: ['Partition {names} is under-replicated | {n} partitions are under-replicated', '{n} 个分区副本不足'],
     text: [
       '{name} has {active} of {expected} active replicas. Resource {resource} has not changed for at least 5 minutes, so a recent change is unlikely to be the cause.',
-      '{name} 应有 {expected} 个活跃副本，现有 {active} 个，且资源 {resource} 已至少 5 分钟没有变化，不太可能是近期变更所致。',
+      '{name} 应有 {expected} 个活跃副本，目前只有 {active} 个。资源 {resource} 已至少 5 分钟没有变化，因此副本不足不太可能是近期变更所致。',
     ],
     steps: [RESTORE_REPLICAS],
   },

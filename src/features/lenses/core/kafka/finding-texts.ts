@@ -37,7 +37,7 @@ export const KAFKA_FINDING_TEXTS = {
     title: ['Broker {names} may be restarting | Brokers {names} may be restarting', 'Broker {names} 可能正在重启'],
     text: [
       'The broker is not registered. It hosts replicas of {held}, and the partition state changed less than {grace} ago. In ZooKeeper, a restart looks the same as a crash. If the broker is still missing after {grace}, this finding becomes an error. | The brokers are not registered. They host replicas of {held}, and the partition state changed less than {grace} ago. In ZooKeeper, a restart looks the same as a crash. If the brokers are still missing after {grace}, this finding becomes an error.',
-      '该 Broker 当前未注册。该 Broker 上有 {held}的副本，分区状态在最近 {grace}内有过变化。仅凭 ZooKeeper 无法区分重启和崩溃。如果 {grace}后仍未注册，此项会升级为错误。',
+      '该 Broker 上有 {held}的副本，但当前未注册。分区状态在最近 {grace}内有过变化。仅凭 ZooKeeper 无法区分重启和崩溃。如果 {grace}后仍未注册，此项会升级为错误。',
     ],
   },
   staleSession: {
@@ -203,7 +203,7 @@ export const KAFKA_FINDING_TEXTS = {
     title: MARKED_FOR_DELETION,
     text: [
       'All brokers that host {name} are registered, so the deletion is not waiting for a broker. A replica may be in a failed log directory, or a partition reassignment may be in progress. Kafka postpones the deletion in both cases.',
-      '{name} 所在的 Broker 均已注册，可以排除 Broker 离线的原因。可能有副本位于故障的日志目录中，或该 Topic 正在进行分区重分配。这两种情况下，Kafka 都会推迟删除。',
+      '{name} 所在的 Broker 均已注册，因此删除未完成与 Broker 离线无关。可能有副本位于故障的日志目录中，或该 Topic 正在进行分区重分配。这两种情况下，Kafka 都会推迟删除。',
     ],
     steps: [
       [
@@ -275,7 +275,7 @@ export const KAFKA_FINDING_TEXTS = {
     confidence: 'confirmed',
     title: [
       'Broker {names} advertises only a loopback address | Brokers {names} advertise only loopback addresses',
-      'Broker {names} 对外公布的地址只有回环地址',
+      'Broker {names} 只对外公布了回环地址',
     ],
     text: [
       'Clients on other hosts or in other containers cannot connect to the broker’s loopback address. To allow remote clients, set advertised.listeners.',

@@ -46,7 +46,7 @@ const FINDINGS = {
     confidence: 'confirmed',
     title: [
       'Members that have no data are stuck in the state “waiting for leader to bootstrap”',
-      '没有数据的成员处于“waiting for leader to bootstrap”状态',
+      '尚无数据的成员卡在“waiting for leader to bootstrap”状态',
     ],
     text: [
       'PostgreSQL is not running on any member. The “initialize” znode indicates that cluster {scope} already exists, so no member runs initdb.',

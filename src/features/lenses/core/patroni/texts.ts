@@ -152,7 +152,7 @@ export const PATRONI_NODE_DESCRIPTIONS: readonly LensNodeDescription[] = [
     'failsafe',
     [
       'The member list that Patroni’s failsafe mode uses. While ZooKeeper is unavailable, the leader stays primary only if it can reach these members.',
-      'ZooKeeper 不可用时，主库必须能连通这些成员，才会继续作为主库运行。',
+      'Patroni failsafe 模式使用的成员列表。ZooKeeper 不可用时，主库必须能连通这些成员，才会继续作为主库运行。',
     ],
   ],
 ];

@@ -13,7 +13,7 @@ export const SOLR_FINDING_TEXTS = {
     ],
     text: [
       'The replicas on an offline Solr node are unavailable, even if their published state is still “active”. Replicas that are still published as active: {active} of {replicas}.',
-      '离线 Solr 节点上的 {replicas} 个副本均不可用，尽管有 {active} 个副本记录的状态仍为 active。',
+      '离线 Solr 节点上的 {replicas} 个副本均不可用。其中 {active} 个在集群状态中仍显示为 active。',
     ],
     steps: [
       [
@@ -22,7 +22,7 @@ export const SOLR_FINDING_TEXTS = {
       ],
       [
         'If the Solr node is permanently lost, add a new replica to each affected shard that has a leader. Start by replacing {name}.',
-        '如果该 Solr 节点已永久下线，请为受影响且仍有 Leader 的分片逐一添加新副本。可先从 {name} 开始替换。',
+        '如果该 Solr 节点已永久下线，请为受影响且仍有 Leader 的分片逐一添加新副本。请先替换 {name}。',
         'curl {addUrl}',
       ],
       [

@@ -64,7 +64,7 @@ export const ZOOKEEPER_LENS_FINDING_TEXTS = {
     title: ['The soft quota of {names} is exceeded', '{names} 已超出软配额'],
     text: [
       '{name} uses {use}. Exceeding a soft quota causes at most a warning in the server log. To make the servers reject writes, set a hard quota (ZooKeeper 3.7 or later) and enforceQuota=true.',
-      '{name} 已使用 {use}。超出软配额时，服务器最多只会记录警告日志。如需拒绝写入，请设置硬配额（ZooKeeper 3.7 及以上）并配置 enforceQuota=true。',
+      '{name} 已使用 {use}。超出软配额不影响写入，服务器至多记录警告日志。如需拒绝写入，请设置硬配额（ZooKeeper 3.7 及以上）并配置 enforceQuota=true。',
     ],
   },
   nearLimit: {
@@ -108,7 +108,7 @@ export const ZOOKEEPER_LENS_FINDING_TEXTS = {
     ],
     text: [
       'A quorum requires more than half of the voting members. An even number of voting members therefore tolerates no more failures than the next lower odd number.',
-      '集群需要过半的投票成员在线才能工作，因此投票成员从奇数个增加一个变为偶数个，并不能提高容错能力。',
+      '集群需要过半的投票成员在线才能工作，因此 2n 个投票成员的容错能力与 2n-1 个相同。',
     ],
   },
   // The confidence of this finding is "inferred", not "confirmed". The problem occurs only if reconfig is enabled, and
