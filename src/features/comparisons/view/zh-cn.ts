@@ -33,7 +33,7 @@ export const comparisonMessages: TranslationOf<typeof en.comparisonMessages> = {
     threePhase:
       '增加预提交阶段后，参与者可以在没有协调者时自行决定。只有在无响应的机器确实已宕机时，这样做才是安全的。',
     paxos: '三台机器中任意两台即可做出决定。如果其中一台已接受某个值，后来的提议者必须沿用该值。',
-    zab: 'ZAB 是 ZooKeeper 使用的协议。任意两台机器即可选出日志最新的一台作为 Leader。新 Leader 日志中的提议会被提交，其余提议则被丢弃。',
+    zab: 'ZAB 是 ZooKeeper 使用的协议。三台机器中只要有两台可用，就能选出日志最新的一台作为 Leader。新 Leader 日志中的提议会被提交，其余提议则被丢弃。',
     table: '成功插入记录的客户端持有锁，直到该记录被删除。客户端 B 每秒轮询 4 次。',
     redis: '锁是一个带过期时间的 key（SET NX PX），且不会续期。客户端 B 每秒轮询 4 次。',
     zookeeper: '锁是一个临时节点，只要客户端 A 持续发送心跳就一直存在。客户端 B 通过监听等待锁释放。',

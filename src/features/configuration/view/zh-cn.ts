@@ -9,7 +9,7 @@ export const configurationViewMessages: TranslationOf<typeof en> = {
   readAt: '读取于 {time}',
   title: {
     values: '{path} 下有 {n} 个值',
-    differ: '与 {name} 有 {n} 个值不同',
+    differ: '有 {n} 个值与 {name} 不同',
   },
   none: '打开节点，选择“子节点”标签页，然后切换到“键值”。',
   failed: '无法读取 {path}',

@@ -90,7 +90,7 @@ const lockMessages: TranslationOf<typeof enLocks> = {
     ifUrgent: '强制释放',
     breakNext: '{next} 会立即获得锁。如果 {who} 仍在运行，会误以为自己仍持有锁，导致两个客户端同时执行。',
     breakNone: '下一个申请的客户端会获得锁。如果 {who} 仍在运行，会误以为自己仍持有锁，导致两个客户端同时执行。',
-    breakReader: '此操作只释放 {who} 的读锁，且不会通知该客户端。其他读锁全部释放后，才能获取写锁。',
+    breakReader: '此操作只释放 {who} 的读锁，且不会通知该客户端。其他读锁全部释放后，等待写锁的客户端才能获得锁。',
     break: '强制释放锁…',
     product: '由 {name} 管理',
     productText: '这些节点由该应用自行管理。请打开该应用的报告，查看说明和处理建议。',
@@ -141,7 +141,7 @@ const serviceRegistryMessages: TranslationOf<typeof enServices> = {
     curator: 'Curator 默认在已启用的实例中轮询。',
     springCloud: 'Spring Cloud LoadBalancer 默认在状态为 UP 的实例中轮询。',
     dubbo: 'Dubbo 在版本、分组和标签相同的提供者之间使用“{rule}”负载均衡策略。消费者配置或治理规则可以覆盖该策略。',
-    dubboApplication: 'Dubbo 按接口分别进行负载均衡，只在暴露了该接口的实例中选择。',
+    dubboApplication: 'Dubbo 对每个接口单独进行负载均衡，请求只会发往暴露了该接口的实例。',
     unmeasured: '服务调用不经过 ZooKeeper，流量占比是根据注册信息估算的。',
   },
   register: {
@@ -173,7 +173,7 @@ const serviceRegistryMessages: TranslationOf<typeof enServices> = {
     show: '显示',
     takeOut: '注销…',
     afterwards:
-      '注销只会删除这一个节点，运行中的实例可能不会察觉。如果该实例采用了接口级和应用级双注册，Dubbo 3 消费者仍可能发现该实例。',
+      '注销只会删除这一个节点，运行中的实例可能感知不到节点已被删除。如果该实例采用了接口级和应用级双注册，Dubbo 3 消费者仍可能发现该实例。',
   },
 };
 

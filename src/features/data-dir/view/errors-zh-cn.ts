@@ -10,7 +10,7 @@ export const dataDirTranslations: BackendTranslations<typeof dataDirErrors> = {
     zxidNotFound: '快照和事务日志中没有 zxid {zxid}',
     zxidNotFoundAfter: '快照和事务日志中没有 zxid {zxid}，在此之前最近的 zxid 是 {nearest}',
     partialTree: 'zxid {zxid} 没有可用的快照，因此缺少数据和 ACL。请补充更早的快照及对应的事务日志',
-    noSessionChanges: '事务日志中没有会话 {session} 对子树 {path} 中持久节点的变更',
+    noSessionChanges: '根据事务日志，会话 {session} 未修改过子树 {path} 中的持久节点',
     gapInSession: '日志中缺少 zxid {zxid} 之后的部分事务，无法撤销该会话的变更',
     noDataDirSetting: '{file} 中没有配置 dataDir',
     tooManyFiles: '{archive} 中的文件数超过了 {limit} 个的上限',
@@ -27,6 +27,6 @@ export const dataDirTranslations: BackendTranslations<typeof dataDirErrors> = {
     noZnode: '在 zxid {zxid} 时，节点 {path} 不存在',
     outsideChroot: '{path} 不在目标连接的 chroot（{chroot}）之内，请使用不带 chroot 的连接',
     tooManyZnodes:
-      '该会话修改的节点超过 {limit} 个，超出了界面中恢复操作的上限。请改用不限数量的 zooscope copy --undo-session',
+      '该会话修改的节点过多，界面中一次最多只能恢复 {limit} 个。请改用不限数量的 zooscope copy --undo-session',
   },
 };

@@ -150,7 +150,7 @@ export const dataDirMessages: TranslationOf<typeof en> = {
     sessionText: '仅恢复该会话修改过的节点。其他客户端此后对这些节点的写入会被覆盖。',
     within: '恢复范围仅限于 {path} 及其后代节点。',
     didMoreText:
-      '删除这些节点的会话还有其他变更。如果只恢复被删除的节点，会跳过已重新创建的节点；如果撤销该会话的全部变更，则会覆盖其他客户端此后的写入。',
+      '该会话除了删除这些节点，还做过其他变更。如果只恢复被删除的节点，会跳过已重新创建的节点；如果撤销该会话的全部变更，则会覆盖其他客户端此后的写入。',
     deletionText: '仅恢复本次删除的节点，不撤销该会话的其他变更。已重新创建的节点会被跳过。',
   },
   health: {
@@ -168,7 +168,7 @@ export const dataDirMessages: TranslationOf<typeof en> = {
     remedies: {
       resync:
         '如果除本服务器之外仍有过半的服务器正常运行，可以从 Leader 重新同步：停止本服务器，移走 dataDir 和 dataLogDir 中的 version-2，保留 myid，然后重新启动。',
-      restoreSnapshot: '如果其余正常的服务器未过半，请从备份或其他服务器复制有效的快照及对应的事务日志。',
+      restoreSnapshot: '如果正常运行的服务器未过半，请从备份或其他服务器复制有效的快照及对应的事务日志。',
       repairedCopy:
         '如果是单机部署，或其他服务器都没有这些数据，可以根据最后一个可恢复的状态生成修复副本。原文件不会被修改。',
     },
@@ -202,7 +202,7 @@ export const dataDirMessages: TranslationOf<typeof en> = {
         '打开的文件中没有快照，而 ZooKeeper 3.5 及以上版本需要快照才能启动。如果 dataDir 位于其他位置，请打开 zoo.cfg，或 dataDir 与 dataLogDir 的共同上级文件夹',
       noLogs:
         '打开的文件中没有事务日志。如果 dataLogDir 位于其他位置，请打开 zoo.cfg，或 dataDir 与 dataLogDir 的共同上级文件夹',
-      logsEndEarly: '{file} 中有只应用了一部分的事务，而日志中缺少这些事务',
+      logsEndEarly: '快照 {file} 只包含某些事务的部分修改，而日志中缺少这些事务，无法补全',
       digestMismatch:
         '根据 {file} 和日志重建的节点树与最后一个事务的摘要（digest）不一致。服务器仍能启动，但数据可能有误，请与其他服务器的数据进行比较',
       unverified: '无法根据现有文件验证 {file} 中的节点树是否完整',
@@ -210,11 +210,12 @@ export const dataDirMessages: TranslationOf<typeof en> = {
       epochInterrupted: '{file} 的更新曾被中断。大多数 ZooKeeper 版本会在启动时完成更新',
       myid: '{file} 只能包含服务器 ID，不能有空格或其他内容',
       misplaced: '{file} 的存放位置有误：事务日志应放在 dataLogDir，快照应放在 dataDir。请移动文件或修改 zoo.cfg',
-      notRead: '服务器需要 {file}，但无法识别该文件名。请重命名该文件',
+      notRead: '服务器启动时需要读取 {file}，但无法识别该文件名。请重命名该文件',
       originalNameNeeded:
         '服务器不会加载名为 {file} 的快照，请恢复原来的文件名。文件名中的 zxid 决定了日志重放的起点，zxid 有误可能导致数据丢失，请勿猜测文件名',
-      misnamed: '{file} 的文件名与第一个事务的 zxid 不一致',
-      shadowed: '服务器需要 {file}，却会跳过该文件：根据后一个日志的文件名，服务器会误认为快照已包含这些事务',
+      misnamed: '{file} 的文件名与文件中第一个事务的 zxid 不一致',
+      shadowed:
+        '服务器启动时需要重放 {file}，却会跳过该文件。原因是后一个日志的文件名会使服务器误认为快照已包含该文件中的事务',
       conflictRead: '服务器会重放 {file}，但该文件与另一个事务日志冲突。启动前请先确认哪个日志属于该服务器',
       duplicateRead:
         '{file} 中的事务也存在于另一个更长的日志中，服务器可能重复重放或读错文件。请在 version-2 中只保留较长的日志',
@@ -224,7 +225,7 @@ export const dataDirMessages: TranslationOf<typeof en> = {
   },
   suspect: {
     reason:
-      '{name}（{first} 至 {last}）可能来自其他服务器或集群：与 {other} 相比，根节点的 cversion 出现了回退。该文件仍会被读取。如需排除，请复制一份不含该文件的文件夹再打开',
+      '{name}（{first} 至 {last}）可能来自其他服务器或集群：与 {other} 相比，根节点的 cversion 出现了回退。该文件仍会被读取。如需排除，请复制文件夹，从副本中删除该文件，再打开副本',
     tree: '当前节点树包含 {name} 中的事务，该文件可能来自其他服务器或集群（推断）。',
     restore: '此变更记录在 {name} 中，该文件可能来自其他服务器或集群（推断）。恢复前请先确认文件来源。',
   },
@@ -232,7 +233,7 @@ export const dataDirMessages: TranslationOf<typeof en> = {
     title: '已跳过 {n} 个文件',
     reasons: {
       conflict:
-        '已跳过 {name}：在相同的 zxid 上，该文件的事务与 {other} 不同，且与其余文件的吻合度较低，可能来自其他集群。如需查看，请单独打开该文件',
+        '已跳过 {name}：在相同的 zxid 上，该文件与 {other} 记录的事务不同，而 {other} 与其余文件更吻合。被跳过的文件可能来自其他集群。如需查看，请单独打开该文件',
       duplicate: '已跳过 {name}：{other} 中有相同的事务',
       extraSnapshot: '已跳过 {name}：服务器不会从此文件夹加载该快照。如需查看，请单独打开该文件',
       compressedLog: '已跳过 {name}：该事务日志已压缩，请先解压',

@@ -12,7 +12,7 @@ export const nodeSelectionMessages: TranslationOf<typeof en> = {
     withDescendants: '同时删除未选中的后代节点',
     nothing: '没有可删除的节点。',
     unselected: '其中包含 {n} 个未选中的后代节点：{paths}',
-    blocked: '{n} 个所选节点的后代节点不在删除范围内，将跳过这些节点：{paths}',
+    blocked: '将跳过 {n} 个所选节点，因为它们还有不在删除范围内的后代节点：{paths}',
     changed: '{n} 个所选节点在搜索后被修改，将被跳过。请重新搜索确认：{paths}',
     missing: '{n} 个所选节点已不存在。',
     unrecorded: '其中 {n} 个节点无法读取，撤销时无法恢复。',

@@ -18,7 +18,8 @@ export const connectionSharingMessages: TranslationOf<typeof en> = {
   import: '导入 {n} 个连接',
   imported: '已导入 {n} 个连接',
   exportTitle: '导出连接',
-  exportText: '生成可与团队共享的文件，内容包括服务器地址、用户名和文件路径。密码、密钥和证书例外不会导出。',
+  exportText:
+    '生成可与团队共享的文件，内容包括服务器地址、用户名和文件路径。不会导出密码、密钥以及为证书添加的信任例外。',
   exported: '已将连接导出到“{name}”',
   all: '全部',
   export: '导出 {n} 个连接',

@@ -45,7 +45,7 @@ export const watchMessages: TranslationOf<typeof en> = {
   ended: { fired: '{mode}，已触发', expired: '{mode}，会话已过期' },
   baseline: { reading: '{n} 个节点，读取中', complete: '{n} 个节点', incomplete: '{n} 个节点，不完整' },
   warnings: {
-    incomplete: '部分节点无法读取或超出基线上限（{limit} 个节点、4 MiB），未加载初始值，因此首次变更时无法显示旧值。',
+    incomplete: '部分节点不可读或超出上限（{limit} 个节点、4 MiB），未加载初始值。这些节点首次变更时无法显示旧值。',
     partlyWatched: '该服务器不支持持久监听。不可读或超出上限（{limit} 个节点、4 MiB）的节点未被监听。',
     unread: '当前会话没有 READ 权限。自 ZooKeeper 3.8.4 和 3.9.2 起，服务器不再发送不可读节点的事件。',
     unreadRecursive: '当前会话没有 READ 权限。自 ZooKeeper 3.8.4 和 3.9.2 起，服务器只发送可读后代节点的事件。',
@@ -67,7 +67,7 @@ export const watchMessages: TranslationOf<typeof en> = {
     undock: '在监听视图中打开',
     empty: '正在等待变更',
     none: '暂无事件。',
-    about: '值在事件发生后读取。读取前已被覆盖的值不会显示。',
+    about: 'Zooscope 收到事件后才读取节点的值。如果节点在读取前再次变更，中间值不会显示。',
     paused: '已暂停，有 {n} 个新事件。',
     skippedValues: '为减轻服务器负载，有 {n} 个值未读取。',
     showValues: '显示值',

@@ -8,7 +8,7 @@ export const CONSOLE_UNDO_TEXTS_ZH_CN: Record<keyof typeof CONSOLE_UNDO_TEXTS_EN
   undoUnconfirmed:
     '未收到服务器响应，无法确定上述 {nodes} 个节点是否由此命令创建。请先检查，再执行“undo --overwrite {id}”删除。',
   undoUnnamed:
-    '未收到服务器响应，无法确定上述 {nodes} 个节点是否由此命令创建，节点序号也未知。请先用“ls”检查，再用“delete”删除。',
+    '未收到服务器响应，无法确定上述 {nodes} 个节点是否由此命令创建，节点序号也未知。请先用“ls”检查，必要时再用“delete”删除。',
   'cannotUndo.notRecorded': '无法读取 {path}，因此本次变更无法撤销。',
   'cannotUndo.aclMasked': '当前会话无法读取 {path} 的完整 ACL，因此本次变更无法撤销。',
   'cannotUndo.ephemeral': '{path} 是临时节点，删除后无法撤销。',

@@ -54,7 +54,7 @@ export const CONSOLE_HELP_TEXTS_ZH_CN: Readonly<Record<keyof typeof CONSOLE_HELP
   'help.grep': '查找数据与正则表达式匹配的节点。\n  -i  不区分大小写',
   'help.igrep': '查找数据与正则表达式匹配的节点，不区分大小写，等同于“grep -i”。',
   'help.child_matches':
-    '查找子节点名称中包含指定文本的节点。inverse 为 true 时，查找所有子节点名称都不含该文本的节点。',
+    '按子节点名称查找父节点：只要有一个子节点的名称包含指定文本即匹配。inverse 为 true 时，查找有子节点、但子节点名称都不含该文本的父节点。',
   'help.tree': '以树形结构输出子树，可限定深度。',
   'help.summary': '以表格列出子节点的创建时间、修改时间、所属会话、数据大小和子节点数。',
   'help.child_count': '统计每个子节点的后代节点数，可限定显示深度。',
@@ -91,7 +91,8 @@ export const CONSOLE_HELP_TEXTS_ZH_CN: Readonly<Record<keyof typeof CONSOLE_HELP
   'help.config': '输出集群成员配置。\n  -c  仅输出版本和客户端地址\n  -w  设置监听\n  -s  同时输出 Stat',
   'help.reconfig':
     '修改集群成员配置。\n  -v  仅当配置版本匹配时执行\n示例：reconfig -add server.4=主机:2888:3888;2181 -remove 2',
-  'help.who': '输出临时节点或会话（0x…）对应的会话 ID、客户端地址和服务器。\n  -R  包含子树中的所有临时节点',
+  'help.who':
+    '输出临时节点所属会话的 ID、客户端地址和服务器。也可以直接指定会话 ID（0x…）。\n  -R  包含子树中的所有临时节点',
   'help.connect': '连接指定主机并建立新会话；未指定时使用当前主机。',
   'help.close': '关闭会话，同时删除该会话的临时节点和监听。',
   'help.reconnect': '断开并重新连接，会话保持不变。',

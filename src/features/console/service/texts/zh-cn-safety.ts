@@ -7,7 +7,7 @@ import type { CONSOLE_SAFETY_TEXTS_EN } from './en-safety.ts';
 export const CONSOLE_SAFETY_TEXTS_ZH_CN: Readonly<Record<keyof typeof CONSOLE_SAFETY_TEXTS_EN, string>> = {
   'help.quoting':
     '查看或设置命令行参数的拆分规则。\n  default  使用 Shell 规则，与 zkCli 不一致时给出警告\n  shell    使用 Shell 规则，不给出警告\n  zkcli    使用与 zkCli 完全相同的规则',
-  zkcliValue: 'zkCli 写入 {path} 的数据会有所不同（{theirs} 字节，而非 {ours} 字节）。',
+  zkcliValue: '如果用 zkCli 执行此命令，写入 {path} 的数据会不同（{theirs} 字节，而非 {ours} 字节）。',
   zkcliLines: '引号或行尾的反斜杠将 {lines} 行合并为一条命令，而 zkCli 会逐行执行。',
   zkcliArguments: 'zkCli 会以不同的方式解析“{command}”的参数。',
   zkcliWarning: '警告：{difference}如需使用 zkCli 的规则，请使用 --zkcli 或输入“quoting zkcli”。',
@@ -20,7 +20,7 @@ export const CONSOLE_SAFETY_TEXTS_ZH_CN: Readonly<Record<keyof typeof CONSOLE_SA
     '\'$.config["retention.ms"]\'。',
   jsonPathNotUnique: '{keys} 可能匹配多个字段，而此命令只修改一个。请勿使用通配符 * 或“..”。名为 * 的键请写成 ["*"]。',
   dottedKeyExists:
-    '警告：虽然键 {key} 已存在，{keys} 仍会创建嵌套对象。要修改该键，请在路径中写 [{key}]，并给路径加单引号。',
+    '警告：{keys} 中的点号会创建嵌套对象，而不会修改已有的键 {key}。要修改该键，请在路径中写 [{key}]，并给路径加单引号。',
   encodingGuessed: '警告：{path} 的数据不是 UTF-8，疑似 {encoding} 编码，因此新文本将以 {encoding} 写入。',
   encodingNotExact:
     '{path} 的数据疑似 {encoding} 编码，写回时会改变未编辑的字节。请改用“get -o 文件”和“set 路径 @文件”。',
@@ -34,7 +34,7 @@ export const CONSOLE_SAFETY_TEXTS_ZH_CN: Readonly<Record<keyof typeof CONSOLE_SA
     '警告：{parent} 受 ACL 保护，但 {path} 使用默认 ACL world:anyone:cdrwa。ACL 不会继承；如需限制访问，请使用 ' +
     '--acl。',
   parentsAcl: '新建的父节点将使用 ACL {acl}。',
-  parentsStayOpen: '警告：虽然 {path} 的 ACL 限制了访问，但新建父节点的 ACL 仍允许其他客户端删除该节点。',
+  parentsStayOpen: '警告：新建父节点的 ACL 较宽松，即使 {path} 自身的 ACL 限制了访问，其他客户端仍可将它删除。',
   parentsDropUsers: '警告：以下用户可以访问 {parent}，但对新建的父节点没有相应权限：{users}',
   parentsLackAdmin: '警告：所有客户端对新建的父节点都没有 ADMIN 权限，之后将无法修改这些节点的 ACL。',
   parentsLackDelete:
@@ -50,7 +50,7 @@ export const CONSOLE_SAFETY_TEXTS_ZH_CN: Readonly<Record<keyof typeof CONSOLE_SA
   'warning.widensAccess': '{paths} 的访问权限会扩大（共 {nodes} 个节点）。',
   'warning.temporaryAcl': '{paths} 上可能留有临时 ACL（共 {nodes} 个节点）。再次运行该命令即可替换。',
   'warning.notUndoable': '当前会话无法完整读取 {paths}（共 {nodes} 个节点），撤销时无法恢复。',
-  'warning.undoLimit': '任务过大，未能完整记录，撤销时无法删除 {paths}（共 {nodes} 个节点）。',
+  'warning.undoLimit': '任务涉及的节点过多，未能全部记录，因此撤销时无法删除 {paths}（共 {nodes} 个节点）。',
   deleteNotUndoable: '警告：当前会话无法读取完整的 ACL，撤销时将有 {nodes} 个节点无法恢复，例如 {path}。',
   deleteUnconfirmed: '未收到服务器响应，无法确定 {path} 是否已删除。',
   deleteEphemerals: '警告：撤销时无法恢复 {ephemerals} 个临时节点。',

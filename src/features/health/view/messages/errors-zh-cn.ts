@@ -25,7 +25,7 @@ export const healthErrorTranslations: BackendTranslations<typeof healthErrors> =
     probeParentMissing: '{path} 不存在（NoNode）',
     probeRejected: '服务器拒绝在 {path} 下写入（{code}）',
     tooManyZnodes: '规则涉及的节点超过 {limit} 个',
-    ownerUnknown: '没有服务器列出 {path} 的所属会话',
+    ownerUnknown: '在各服务器上均未找到 {path} 的所属会话',
     unreadable: '当前连接无法读取 {path}',
   },
 };

@@ -62,13 +62,13 @@ export const healthFindingMessages: TranslationOf<typeof HEALTH_FINDING_TEXTS> =
   },
   observers: {
     title: 'Observer {server} 不可用',
-    why: 'Observer 不参与投票，但原先连接该服务器的客户端会加重其他服务器的负载。',
+    why: 'Quorum 不受影响，但该 Observer 的客户端会改连其他服务器，加重这些服务器的负载。',
     next: '请查看该 Observer 的最新日志，然后重新启动。',
   },
   missing: {
     title: '有 Follower 未与 Leader 同步',
     why: '{all} 个投票成员中有 {up} 个已同步。已同步的成员不过半时，集群将停止服务。',
-    next: '请在连接字符串中列出所有服务器并运行 zooscope check，以确定是哪个 Follower。',
+    next: '请在连接字符串中列出所有服务器并运行 zooscope check，以确定哪个 Follower 未同步。',
   },
   elections: {
     title: '15 分钟内发生了 {value} 次 Leader 选举',
@@ -87,7 +87,7 @@ export const healthFindingMessages: TranslationOf<typeof HEALTH_FINDING_TEXTS> =
   },
   fsync: {
     title: '{server} 写盘缓慢',
-    why: 'fsync 平均耗时 {value}（阈值 {limit}）。当过半确认依赖这台服务器时，所有写入都会变慢。',
+    why: 'fsync 平均耗时 {value}（阈值 {limit}）。如果需要这台服务器的 ACK 才能过半，所有写入都会变慢。',
     next: '请检查是否有其他进程在使用该磁盘，并将 dataLogDir 放在独立磁盘上。',
   },
   flood: {
@@ -178,7 +178,7 @@ export const healthFindingMessages: TranslationOf<typeof HEALTH_FINDING_TEXTS> =
   tooFew: {
     title: '{path} 下的节点过少：至少应有 {limit} 个，实际为 {value} 个',
     why: '违反了路径规则“{rule}”。',
-    next: '请检查应当注册到该路径下的应用。',
+    next: '请检查相关应用是否已正常注册到该路径下。',
   },
   tooMany: {
     title: '{path} 下的节点过多：共 {value} 个',
@@ -227,8 +227,8 @@ export const healthFindingMessages: TranslationOf<typeof HEALTH_FINDING_TEXTS> =
   },
   openAcl: {
     title: '任何人都可以修改 {paths}',
-    why: '这些节点的 ACL 向 world:anyone 授予了 READ 以外的权限。共检查根节点及一级子节点 {all} 个，{value} 个存在此问题。',
-    next: '请设置只授权给特定用户的 ACL。搜索“acl world can write”可以找出其他任何人都可写的节点。',
+    why: '这些节点的 ACL 向 world:anyone 授予了 READ 以外的权限。共检查了 {all} 个节点（根节点及一级子节点），其中 {value} 个存在此问题。',
+    next: '请设置只授权给特定用户的 ACL。搜索“acl world can write”可以找出还有哪些节点对所有人开放了写权限。',
   },
   quota: {
     title: '{path} 的配额使用率达到 {value}',
@@ -273,7 +273,7 @@ export const healthFindingMessages: TranslationOf<typeof HEALTH_FINDING_TEXTS> =
   words: {
     title: '{server} 未启用部分四字命令',
     why: 'ZooKeeper 默认只允许 srvr。获取 fsync 耗时、监听数、数据大小、文件描述符、堆内存、配置和客户端信息需要启用其他四字命令。',
-    next: '请在 zoo.cfg 中添加以下配置，确认所有服务器在线后再逐台重启：{setting}',
+    next: '请修改 zoo.cfg，确认所有服务器在线后再逐台重启。需要添加的配置：{setting}',
   },
   test: {
     title: '来自 Zooscope 的测试告警',

@@ -14,12 +14,14 @@ export const timelineMessagesZhCn: TimelineMessages = {
 
   started: '{server} 已启动。',
   crashed: '{server} 意外退出（{how}），并非由实验室操作引起。',
-  dropped: '实验室未能及时读取，{server} 丢弃了 {count} 个时间线事件。',
+  dropped: '{server} 的 {count} 个时间线事件因实验室未及时读取而被丢弃。',
   'vote.own': '{server} 在第 {round} 轮选举中投票给自己（epoch {epoch}，日志中最新的 zxid 为 {zxid}）。',
   'vote.epoch':
-    '{server} 改投服务器 {leader}：该服务器的 epoch（{epoch}）大于服务器 {overLeader} 的 epoch（{overEpoch}）。',
-  'vote.zxid': '{server} 改投服务器 {leader}：该服务器的 zxid（{zxid}）大于服务器 {overLeader} 的 zxid（{overZxid}）。',
-  'vote.id': '{server} 改投服务器 {leader}：该服务器与服务器 {overLeader} 的 zxid 相同（{zxid}），但 myid 更大。',
+    '{server} 改投服务器 {leader}：服务器 {leader} 的 epoch（{epoch}）大于服务器 {overLeader} 的 epoch（{overEpoch}）。',
+  'vote.zxid':
+    '{server} 改投服务器 {leader}：服务器 {leader} 的 zxid（{zxid}）大于服务器 {overLeader} 的 zxid（{overZxid}）。',
+  'vote.id':
+    '{server} 改投服务器 {leader}：服务器 {leader} 与服务器 {overLeader} 的 zxid 相同（{zxid}），但 myid 更大。',
   elected: '{server} 确认服务器 {leader} 当选 Leader，选票来自服务器 {supporters}。',
   'elected.late': '{server} 得知选举已结束：服务器 {supporters} 已选出服务器 {leader}。',
   'elected.self': '{server} 当选 Leader，选票来自服务器 {supporters}。',
@@ -39,7 +41,7 @@ export const timelineMessagesZhCn: TimelineMessages = {
   missed: '缺失的事务：{list}。',
   missedAmong: '实验室记录到的缺失事务：{list}。',
   discarded: '丢弃的提议：{list}。',
-  lostForGood: '这些写入已丢失，但客户端也从未收到过成功响应。',
+  lostForGood: '被丢弃的写入已丢失，不过客户端从未收到这些写入的成功响应。',
   proposed: '{server} 发起提议 {change}，zxid 为 {zxid}。',
   unconfirmed: '该提议未收到过半 ACK，因此没有提交。',
   logged: '{server} 已将 {zxid} 及之前的事务落盘。',
