@@ -94,7 +94,7 @@ describeWithPrerequisites(['chromium', 'java', 'zookeeper', 'kazoo'], 'denied ac
     await dialog.getByRole('button', { name: 'Test' }).click();
     await dialog.getByText(/^Connection failed at step/).waitFor();
     const region = dialog.getByRole('region', { name: 'Test' });
-    expect(await region.getByText('Host name not found').count()).toBe(1);
+    expect(await region.getByText('Host name not found', { exact: true }).count()).toBe(1);
     expect(await region.getByText('Cannot connect to this address').count()).toBe(1);
     await captureScreenshot(page, 'trouble-unreachable-test');
   });

@@ -108,7 +108,7 @@ describeWithPrerequisites(['chromium', 'java', 'zookeeper', 'kazoo'], 'edge case
       .getByRole('alert')
       .filter({ hasText: 'Too large to save: 2,000,000 bytes' });
     await tooLargeAlert.waitFor({ timeout: 30_000 });
-    expect(await tooLargeAlert.textContent()).toContain('where it is 1048575');
+    expect(await tooLargeAlert.textContent()).toContain('(currently 1048575)');
     expect(await getSaveButton(page, path).isDisabled()).toBe(true);
     await captureScreenshot(page, 'trouble-too-large');
     expect(await readValue(path)).toBe('small');

@@ -110,7 +110,7 @@ export const workbenchMessages = {
     'Reopen the connection to start a new session and restore your watches. Your edits are kept, and the data shown may be stale.',
   outdatedTitle: 'The settings of this connection were changed',
   outdatedText: 'The new settings apply to the next session.',
-  authFailedTitle: 'The server refused the credentials',
+  authFailedTitle: 'Authentication failed (AuthFailed)',
   authFailedText: 'The session has ended. Correct the credentials, then reopen the connection.',
   closedTitle: 'The connection is closed',
   reopen: 'Reopen',

@@ -106,7 +106,7 @@ export const workbenchMessages: TranslationOf<typeof en> = {
   expiredText: '请重新打开连接，以建立新会话并恢复监听。未保存的修改会保留，当前显示的数据可能不是最新的。',
   outdatedTitle: '此连接的设置已修改',
   outdatedText: '新设置将在下一个会话中生效。',
-  authFailedTitle: '凭据被服务器拒绝',
+  authFailedTitle: '认证失败（AuthFailed）',
   authFailedText: '会话已结束。请更正凭据后重新打开连接。',
   closedTitle: '连接已关闭',
   reopen: '重新打开',
