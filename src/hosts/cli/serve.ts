@@ -54,7 +54,7 @@ export interface ServeCommandOptions {
 export const DEFAULT_WEB_PORT = 7181;
 
 const FIRST_RUN_MESSAGE =
-  'zooscope: first run: starting a local ensemble of three servers with sample data. The ensemble stops when Zooscope exits, and starts again only when you open it\n';
+  'zooscope: first run: starting a local ensemble of three servers with sample data. The ensemble stops when Zooscope exits. To start the ensemble again, open it in the app\n';
 
 const LISTEN_ERROR_MESSAGES: Readonly<Record<string, string>> = {
   EADDRINUSE: 'the port is already in use (EADDRINUSE). Choose another port with --port',

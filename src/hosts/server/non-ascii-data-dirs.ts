@@ -38,7 +38,7 @@ async function chooseDirectory(key: string, ownPath: string, apachePath: string,
   const warn = (detail: string, used: string): void => {
     logger.log(
       'warn',
-      `${key} contains non-ASCII characters, which Apache ZooKeeper decodes differently. ${detail}. To make both servers use ${resolve(used)}, set ${key}=${escapePathForJavaProperties(used)}`,
+      `${key} contains non-ASCII characters, which Apache ZooKeeper decodes differently. ${detail}. To make both the embedded server and Apache ZooKeeper use ${resolve(used)}, set ${key}=${escapePathForJavaProperties(used)}`,
     );
   };
   if (!(await containsDataFiles(apachePath))) {

@@ -149,7 +149,7 @@ function warnAboutRelativeDirs({ dataDir, dataLogDir }: ZooCfg, logger: Logger):
     if (isAbsolute(path) || /^\.([\\/]|$)/.test(path)) continue;
     logger.log(
       'warn',
-      `${key} is a relative path, so it depends on the working directory. If this is intended, start the path with ./`,
+      `${key} is a relative path, so it depends on the working directory. If this is intended, start the path with ./ to turn off this warning`,
       { [key]: path, leadsTo: resolve(path) },
     );
   }

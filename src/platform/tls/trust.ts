@@ -30,7 +30,7 @@ export function findPeerTrustProblem(socket: TLSSocket, { ca }: Pick<SecureConte
   const authorities = [ca ?? []].flat().map((text) => new X509Certificate(text));
   const now = Date.now();
   if (!authorities.some((authority) => hasSigned(authority, peerCertificate, now)))
-    return 'the signature does not match any trusted CA with the issuer’s name';
+    return 'the certificate’s signature does not match any trusted CA that has the same name as its issuer';
   if (!isValidAt(peerCertificate, now)) return 'CERT_HAS_EXPIRED';
   // Accept only version 1 certificates, which have no extensions. Extensions can restrict the use of a certificate, and
   // this code does not evaluate them as OpenSSL would.

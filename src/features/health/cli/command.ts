@@ -128,7 +128,7 @@ const createMonitorOptions = (): Option[] => [
     '--exec <command>',
     'run this shell command when an alert fires or is resolved; the command receives JSON on standard input and a summary in $ZOOSCOPE_ALERT_TEXT',
   ),
-  new Option('--test', 'send a test alert to all webhooks and commands, then exit'),
+  new Option('--test', 'send a test alert to each configured webhook and command, then exit'),
   new Option(
     '--listen <[host:]port>',
     'serve Prometheus metrics at /metrics on this address (default host: 127.0.0.1)',
@@ -209,7 +209,7 @@ export function addHealthCommands(
     'monitor',
     'monitor the health of an ensemble continuously and send alerts',
     createMonitorOptions(),
-    'This command is read-only unless the probe is enabled.\nExit codes: 0 success, 1 a test alert was not delivered, 2 usage error.\nDocumentation: docs/health.md',
+    'This command is read-only unless you enable the watch probe (see --probe).\nExit codes: 0 success, 1 a test alert was not delivered, 2 usage error.\nDocumentation: docs/health.md',
   );
   add(
     'rules',

@@ -30,8 +30,8 @@ WHO is a server ID, leader, follower, observer, a name, or "server of NAME" (the
 connected to). "cut NAME" disconnects a program or client from all servers. Programs get the connection string in
 $ZOOKEEPER_CONNECT. Quote a TEXT or VALUE that contains spaces.
 
-"says" searches the output since the previous match, or since a fault was last injected or removed. "does not say"
-searches all output since a fault was last injected or removed, or since SUCCESSOR printed the same text.
+The "says" and "does not say" steps ignore output from before a fault was last injected or removed. "says" also ignores
+output up to its previous match. With "after SUCCESSOR", "does not say" starts when SUCCESSOR prints the same text.
 
 Sample script:
   spawn svc python3 -u service.py

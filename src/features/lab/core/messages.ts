@@ -19,7 +19,7 @@ export const labErrors = defineMessages('lab', {
   curlyQuotes: 'curly quotes are not supported. Use straight quotes, as in "a b"',
   unterminated: 'the line has an unclosed quote or a trailing backslash ({open})',
   mergedArguments:
-    'a backslash before a space joins two arguments. Remove the backslash at the end of the directory name',
+    'a directory name ends with a backslash, which escapes the next space and joins two arguments. Remove the backslash',
   misplacedSetting: 'ensemble settings must come before the first step',
   notUtf8: 'line {line} is not valid UTF-8. Save the script as UTF-8',
   scriptTooLong: 'the script exceeds the limit of {n} characters',
@@ -74,9 +74,9 @@ export const labErrors = defineMessages('lab', {
   znodeMissing: 'znode {path} does not exist',
   znodeExists: 'znode {path} exists, with the data “{data}”',
   childCount: 'znode {path} has {n} {n|child|children}',
-  notPrinted: '{name} has not printed the text',
+  notPrinted: '{name} has not printed the expected text',
   printedEarlier:
-    '{name} printed the text earlier, but not since the previous match or since a fault was last injected or removed',
+    '{name} printed the text earlier, but not recently enough. Only output after the previous match and after the last fault injection or removal counts',
   printedTimes: '{name} printed the text {n} {n|time|times}',
   printedAfterAction: '{name} printed “{text}” {seconds} s after a fault was last injected or removed',
   printedAfterStart: '{name} printed “{text}” {seconds} s after it started',

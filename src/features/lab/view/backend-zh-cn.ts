@@ -69,7 +69,7 @@ export const labErrorsZhCn: BackendTranslations<typeof labErrors> = {
     znodeMissing: '节点 {path} 不存在',
     znodeExists: '节点 {path} 存在，数据为“{data}”',
     childCount: '节点 {path} 有 {n} 个子节点',
-    notPrinted: '{name} 未输出该文本',
+    notPrinted: '{name} 未输出预期的文本',
     printedEarlier: '{name} 曾输出过该文本，但在上一次匹配、注入故障或解除故障之后没有再输出',
     printedTimes: '{name} 输出了该文本 {n} 次',
     printedAfterAction: '上一次注入或解除故障 {seconds} 秒后，{name} 输出了“{text}”',

@@ -15,7 +15,7 @@ export const localEnsembleErrors = defineMessages('localEnsemble', {
   noFreePorts: 'cannot find {n} free {n|port|ports} between {min} and {max}',
   noFreePortRange: 'cannot find {n} consecutive free {n|port|ports} between {min} and {max}',
   portsTooHigh: 'the client ports {first} to {last} exceed the maximum of 65535. Choose a lower client port',
-  signalNotSent: '{cause}, so no signal was sent. Try again, or stop the process manually',
+  signalNotSent: '{cause}, so no signal was sent to the process. Try again, or stop the process manually',
   processStuck: 'process {pid} did not exit after it was killed',
 
   zooKeeperNotFound: 'Apache ZooKeeper was not found: {searched}',

@@ -51,11 +51,11 @@ export function addSessionsCommands(
     onParsed({ kind: 'look', task, at });
   const everything = new Option(
     '--all-ephemerals',
-    'list the owners of ephemeral znodes even if there are more than 20,000 (adds load to the leader)',
+    'list the owners of ephemeral znodes even if the ensemble has more than 20,000 such znodes (adds load to the leader)',
   );
   const further = new Option(
     '--deep',
-    'if the servers do not list ephemeral znodes, scan up to 5,000 znodes to find them instead of only commonly used paths',
+    'if the servers do not list their ephemeral znodes, scan up to 5,000 znodes to find them (default: scan only common paths)',
   );
   addReadOnlySubcommand<RawOptions, SessionsOrWhoArguments>(program, chooseTask, argv, env, {
     name: 'sessions',

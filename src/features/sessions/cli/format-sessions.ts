@@ -81,7 +81,7 @@ const GAP_REASONS: Readonly<Record<IncompleteConnectionListReason, string>> = {
  * empty if `gap` is null, which means that the servers listed all their connections.
  */
 export const explainIncompleteConnectionList = (gap: IncompleteConnectionListReason | null): string[] =>
-  gap === null ? [] : [`sessions that no server lists may still be connected, because ${GAP_REASONS[gap]}`];
+  gap === null ? [] : [`a session may be connected even if no server lists it, because ${GAP_REASONS[gap]}`];
 
 /** Formats notes for standard error that say what the table lacks and how to get it. */
 export function formatSessionTableNotes({

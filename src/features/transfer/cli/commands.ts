@@ -326,7 +326,7 @@ function createSharedOptions({ hasTwoEnsembles, isResumable }: CommandSpec): Opt
     new Option('--no-acl', 'do not read, write or compare ACLs (new znodes get world:anyone:cdrwa)'),
     new Option(
       '--timeout <seconds>',
-      'request this ZooKeeper session timeout, which does not limit the run time (default: 30)',
+      'ZooKeeper session timeout to request; it does not limit how long the command runs (default: 30)',
     ).argParser(parseSecondsToMs),
     new Option('--jute-maxbuffer <bytes>', "specify the servers' jute.maxbuffer setting (default: 1048575)").argParser(
       parseByteLimitArgument,

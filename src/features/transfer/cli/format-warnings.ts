@@ -32,7 +32,8 @@ export function formatCliJobWarning(warning: JobWarning): string {
 export function listWarningsBeforeTransferWrites({ task, settings }: TransferCommand): string[] {
   if (task.verb === 'export' || task.verb === 'diff') return [];
   const notices: string[] = [];
-  if (!settings.dryRun) notices.push(`this ${task.verb} is not recorded in Activity and cannot be undone`);
+  if (!settings.dryRun)
+    notices.push(`this ${task.verb} is not recorded in the app's Activity view and cannot be undone`);
   if (!settings.acl && !settings.inheritAcl && task.verb !== 'delete') {
     notices.push(
       "with --no-acl, new znodes are open to everyone (world:anyone:cdrwa). Use --inherit-acl to give them their parent's ACL",

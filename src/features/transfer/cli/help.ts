@@ -28,8 +28,8 @@ const EXAMPLES: Readonly<Record<string, readonly HelpExample[]>> = {
 };
 
 const TWO_ENSEMBLES_NOTE = `
-Connection options (--tls to --connection) apply to both ensembles. To set an
-option for only one ensemble, append -from or -to, as in --ca-to.
+The options listed above from --tls to --connection apply to both ensembles. To
+set an option for only one ensemble, append -from or -to, as in --ca-to.
 `;
 
 const EXIT_CODES = `Exit codes: 0 success, 1 some znodes failed or were skipped unexpectedly,

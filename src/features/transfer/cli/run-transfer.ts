@@ -109,7 +109,10 @@ async function confirmIfDeleting({ command: { task, settings }, terminal }: Tran
     );
   const { connect, path } = task.at;
   if (!(await confirmSubtreeDeletion(terminal, connect, path)))
-    throw new UsageError('NotConfirmed', 'the name does not match, so nothing was deleted');
+    throw new UsageError(
+      'NotConfirmed',
+      'the name that you typed is not the name of the znode, so nothing was deleted',
+    );
 }
 
 /** Warns about what the zkui format cannot store, before anything is written. */

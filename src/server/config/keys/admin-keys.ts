@@ -54,7 +54,7 @@ export const ADMIN_CONFIG_KEYS: readonly ConfigKeyDefinition[] = [
   defineRejectedConfigKey(
     'audit.impl.class',
     'org.apache.zookeeper.audit.Slf4jAuditLogger',
-    'Must be the default class.',
+    'Custom audit logger classes are not supported.',
   ),
   defineIgnoredConfigKeyWithWarning('pathStats.enabled', 'false', 'Per-path request statistics are not collected.'),
   defineIgnoredConfigKey('pathStats.slotCapacity', null, ''),

@@ -72,7 +72,7 @@ export const LIMIT_CONFIG_KEYS: readonly ConfigKeyDefinition[] = [
   defineIgnoredConfigKey(
     'jute.maxbuffer.extrasize',
     null,
-    'Log entries may always exceed `jute.maxbuffer` by the size of their metadata.',
+    'Transaction log entries can always exceed `jute.maxbuffer` by the size of their metadata.',
   ),
   defineHexIntegerConfigKey(
     'globalOutstandingLimit',
@@ -147,7 +147,11 @@ export const LIMIT_CONFIG_KEYS: readonly ConfigKeyDefinition[] = [
   defineIgnoredConfigKey('nio.numWorkerThreads', null, ''),
   defineIgnoredConfigKey('nio.directBufferBytes', null, ''),
   defineIgnoredConfigKey('nio.shutdownTimeout', null, ''),
-  defineIgnoredConfigKey('serverCnxnFactory', null, 'One implementation handles TLS and plaintext clients.'),
+  defineIgnoredConfigKey(
+    'serverCnxnFactory',
+    null,
+    'The server has one built-in listener for both TLS and plaintext clients.',
+  ),
   defineIntegerConfigKey(
     'netty.server.outstandingHandshake.limit',
     '0',

@@ -16,7 +16,7 @@ export const STORAGE_CONFIG_KEYS: readonly ConfigKeyDefinition[] = [
   defineHexIntegerConfigKey(
     'snapCount',
     '100000',
-    'Transactions per snapshot, randomised between 50% and 100% of this value.',
+    'Number of transactions between snapshots. The server picks a random number from 50% to 100% of this value.',
     {
       min: 0,
     },
@@ -24,7 +24,7 @@ export const STORAGE_CONFIG_KEYS: readonly ConfigKeyDefinition[] = [
   defineHexIntegerConfigKey(
     'snapSizeLimitInKb',
     '4194304',
-    'Like `snapCount`, but measured in log size. 0 or less disables this limit.',
+    'Amount of transaction log data between snapshots, randomised like `snapCount`. 0 or less disables this limit.',
     {
       min: -1024,
     },
@@ -39,13 +39,18 @@ export const STORAGE_CONFIG_KEYS: readonly ConfigKeyDefinition[] = [
   defineHexIntegerConfigKey(
     'fsync.warningthresholdms',
     '1000',
-    'An fsync that takes longer is logged and counted. The `zookeeper.` prefix is optional.',
+    'The server logs and counts each fsync that takes longer than this value. The `zookeeper.` prefix is optional.',
     { min: 0, named: 'both' },
   ),
   defineIgnoredConfigKey('flushDelay', null, 'Each fsync starts as soon as the previous one finishes.'),
   defineIgnoredConfigKey('maxWriteQueuePollTime', null, ''),
   defineIgnoredConfigKey('maxBatchSize', null, 'Each fsync covers at most 1,000 transactions.'),
-  defineIntegerConfigKey('autopurge.snapRetainCount', '3', 'The minimum is 3.', { named: 'in file' }),
+  defineIntegerConfigKey(
+    'autopurge.snapRetainCount',
+    '3',
+    'Number of snapshots that a purge keeps. The minimum is 3.',
+    { named: 'in file' },
+  ),
   defineTextConfigKey(
     'autopurge.purgeInterval',
     '0',
@@ -59,7 +64,7 @@ export const STORAGE_CONFIG_KEYS: readonly ConfigKeyDefinition[] = [
   defineBooleanConfigKey(
     'serializeLastProcessedZxid.enabled',
     'true',
-    'Appends the last zxid to snapshots. Servers before 3.9 ignore that zxid. `false` also disables `snapshot` and `restore`.',
+    'Appends the last zxid to snapshots. Servers before 3.9 ignore that zxid. `false` also disables the AdminServer’s `snapshot` and `restore` commands.',
   ),
   defineBooleanConfigKey('digest.enabled', 'true', 'Records and verifies digests of the tree.'),
   defineBooleanConfigKey(
@@ -89,7 +94,7 @@ export const ZNODE_CONFIG_KEYS: readonly ConfigKeyDefinition[] = [
   defineHexIntegerConfigKey(
     'znode.container.maxNeverUsedIntervalMs',
     '0',
-    'With 0, containers that never had a child are kept. ZooKeeper 3.10 deletes them after 5 minutes.',
+    'With 0, containers that never had a child are kept. ZooKeeper 3.10 deletes such containers after 5 minutes.',
     { min: 0, named: 'both' },
   ),
   defineBooleanConfigKey('enforceQuota', 'false', 'Enforces hard quotas.'),
@@ -103,16 +108,16 @@ export const ZNODE_CONFIG_KEYS: readonly ConfigKeyDefinition[] = [
   defineBooleanConfigKey(
     'zooscope.existsNeedsRead',
     'true',
-    '`false` allows `exists` without READ permission, as before 3.8.4.',
+    '`false` allows `exists` without READ permission, as in ZooKeeper before 3.8.4.',
   ),
   defineBooleanConfigKey(
     'zooscope.eventsNeedRead',
     'true',
-    '`false` delivers watch events without READ permission, as before 3.8.4.',
+    '`false` delivers watch events to clients without READ permission, as in ZooKeeper before 3.8.4.',
   ),
   defineBooleanConfigKey(
     'zooscope.replayedEventsNeedRead',
     'true',
-    '`false` skips the READ check for events replayed after a reconnect, as before 3.8.7 and 3.9.6.',
+    '`false` skips the READ check for events replayed after a reconnect, as in ZooKeeper before 3.8.7 and 3.9.6.',
   ),
 ];

@@ -20,10 +20,15 @@ export const ENSEMBLE_CONFIG_KEYS: readonly ConfigKeyDefinition[] = [
     '`host:port:port[:role][;[host:]clientPort][;[host:]secureClientPort]`. Hierarchical quorums (`group.N`, `weight.N`) are also supported.',
     { of: 'ensemble', named: 'in file' },
   ),
-  defineTextConfigKey('dynamicConfigFile', null, 'If set, `server.N`, `group.N` and `weight.N` must be in this file.', {
-    of: 'ensemble',
-    named: 'in file',
-  }),
+  defineTextConfigKey(
+    'dynamicConfigFile',
+    null,
+    'If set, the `server.N`, `group.N` and `weight.N` lines must be in the dynamic configuration file.',
+    {
+      of: 'ensemble',
+      named: 'in file',
+    },
+  ),
   defineIntegerConfigKey('initLimit', null, 'In ticks.', { min: 0, of: 'ensemble', named: 'in file' }),
   defineIntegerConfigKey('syncLimit', null, 'In ticks.', { min: 0, of: 'ensemble', named: 'in file' }),
   defineTextConfigKey('peerType', 'participant', '', { of: 'ensemble', named: 'in file' }),
@@ -69,7 +74,7 @@ export const ENSEMBLE_CONFIG_KEYS: readonly ConfigKeyDefinition[] = [
   defineConfigKeyRejectedIfEnabled(
     'oraclePath',
     null,
-    'Oracle quorums are unsafe, because both servers could commit independently.',
+    'Oracle quorums are unsafe, because the two servers of such an ensemble could commit writes independently.',
     { named: 'in file' },
   ),
   defineIgnoredConfigKey('tcpKeepAlive', null, 'Members use pings to detect dead connections.'),
@@ -113,7 +118,7 @@ export const REPLICATION_CONFIG_KEYS: readonly ConfigKeyDefinition[] = [
   defineHexIntegerConfigKey(
     'leader.maxTimeToWaitForEpoch',
     '-1',
-    'Milliseconds after which a leader without a quorum steps down if one of its voters starts a new election. Negative values use `initLimit`.',
+    'Milliseconds that a new leader waits for a quorum. After that, the leader steps down if one of its voters starts a new election. Negative values use `initLimit`.',
     { min: -1, of: 'ensemble' },
   ),
   defineHexIntegerConfigKey(
@@ -134,13 +139,13 @@ export const REPLICATION_CONFIG_KEYS: readonly ConfigKeyDefinition[] = [
   defineHexIntegerConfigKey(
     'leader.maxConcurrentSnapSyncs',
     '10',
-    'The leader rejects observers above this many concurrent SNAP syncs.',
+    'When this many SNAP syncs are in progress, the leader rejects further observers.',
     { min: 1, of: 'ensemble' },
   ),
   defineHexIntegerConfigKey(
     'leader.maxConcurrentDiffSyncs',
     '100',
-    'The leader rejects observers above this many concurrent DIFF syncs.',
+    'When this many DIFF syncs are in progress, the leader rejects further observers.',
     {
       min: 1,
       of: 'ensemble',
@@ -158,7 +163,7 @@ export const REPLICATION_CONFIG_KEYS: readonly ConfigKeyDefinition[] = [
   defineDecimalConfigKey(
     'snapshotSizeFactor',
     '0.33',
-    'Maximum log size to read for a DIFF sync, relative to the latest snapshot. Negative values disable reading the log, and values above 1 use the default. If unset, the limit is at least 4 MiB.',
+    'Maximum log size to read for a DIFF sync, as a fraction of the latest snapshot’s size. Negative values disable reading the log, and values above 1 use the default. If unset, the limit is at least 4 MiB.',
     { of: 'ensemble' },
   ),
   defineBooleanConfigKey('forceSnapshotSync', 'false', 'Always syncs learners with a snapshot. Intended for tests.', {
@@ -189,11 +194,11 @@ export const REPLICATION_CONFIG_KEYS: readonly ConfigKeyDefinition[] = [
   defineIgnoredConfigKey('follower.nodelay', null, ''),
   defineIgnoredConfigKey('leader.closeSocketAsync', null, 'Sockets are always closed asynchronously.'),
   defineIgnoredConfigKey('learner.closeSocketAsync', null, ''),
-  defineIgnoredConfigKey('learner.asyncSending', null, 'Sending is always asynchronous.'),
+  defineIgnoredConfigKey('learner.asyncSending', null, 'Learners always send packets asynchronously.'),
   defineIgnoredConfigKey(
     'follower.skipLearnerRequestToNextProcessor',
     null,
-    'Learner requests always skip unnecessary processors.',
+    'Requests from learners always skip the request processors that they do not need.',
   ),
   defineIgnoredConfigKey('forward_learner_requests_to_commit_processor_disabled', null, ''),
   defineIgnoredConfigKey('leader.ackLoggingFrequency', null, 'Acknowledgements are not logged.'),

@@ -35,7 +35,7 @@ export const QUORUM_SECURITY_CONFIG_KEYS: readonly ConfigKeyDefinition[] = [
   defineIntegerConfigKey(
     'ssl.quorum.handshakeDetectionTimeoutMillis',
     '5000',
-    'Peers that send nothing for this long are disconnected.',
+    'A peer is disconnected if it sends nothing for this long after it connects.',
   ),
   defineBooleanConfigKey(
     'ssl.quorum.hostnameVerification',
@@ -45,7 +45,7 @@ export const QUORUM_SECURITY_CONFIG_KEYS: readonly ConfigKeyDefinition[] = [
   defineBooleanConfigKey(
     'ssl.quorum.clientHostnameVerification',
     'true',
-    'Also verifies incoming connections. Requires `ssl.quorum.hostnameVerification`.',
+    'Also verifies the host names of members that connect to this server. Requires `ssl.quorum.hostnameVerification`.',
   ),
   defineBooleanConfigKey(
     'ssl.quorum.allowReverseDnsLookup',

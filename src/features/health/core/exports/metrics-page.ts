@@ -66,10 +66,14 @@ export function formatHealthMetricsPage(
       'Whether the last probe write produced a watch event.',
       [...probes].map(([server, { kind }]) => [{ server }, kind === 'refused' ? NaN : Number(kind === 'delivered')]),
     ),
-    formatGauge('probe_seconds', 'Time from the probe write to its event.', perServer('probe', MS_PER_SECOND)),
+    formatGauge(
+      'probe_seconds',
+      'Time between the test write of the probe and the resulting watch event.',
+      perServer('probe', MS_PER_SECOND),
+    ),
     formatGauge(
       'busiest_client_requests_per_second',
-      'Request rate of the busiest client. Reported only while a server exceeds the threshold of the flood rule.',
+      'Request rate of the busiest client. Reported only while a server exceeds the threshold of the alert rule named flood.',
       busiest === null ? [] : [[{ server: busiest.server, client: busiest.client }, busiest.perSecond]],
     ),
     formatGauge(
@@ -82,7 +86,7 @@ export function formatHealthMetricsPage(
     ),
     formatGauge(
       'path_rule_nodes',
-      'Number of matching znodes (at least, at most) or violating znodes (only, never) for the path rule.',
+      'Number of znodes that match an "at least" or "at most" path rule, or that violate an "only" or "never" path rule.',
       [...current].map(([rule, { found }]) => [{ rule }, found]),
     ),
     formatGauge('alarms', 'Number of firing alerts.', [[{}, alerts.length]]),

@@ -16,7 +16,7 @@ export const HEALTH_FINDING_TEXTS = {
   },
   loginFailed: {
     title: 'Authentication failed',
-    why: 'No znode could be read. Other clients that authenticate in the same way are also rejected.',
+    why: 'No znode could be read, because authentication failed. Other clients that authenticate in the same way are also rejected.',
     next: 'Check the credentials. For Kerberos, also check the ticket and the system clocks. The server log shows why authentication failed.',
   },
   noLeader: {
@@ -86,13 +86,13 @@ export const HEALTH_FINDING_TEXTS = {
   },
   fsync: {
     title: 'Slow disk writes on {server}',
-    why: 'The average fsync takes {value} (threshold: {limit}). When the quorum depends on this server, every write is delayed.',
+    why: 'The average fsync takes {value} (threshold: {limit}). Writes are delayed whenever the leader has to wait for this server.',
     next: 'Check whether other processes use the same disk, and put dataLogDir on a dedicated device.',
   },
   flood: {
     title: '{client} is sending {value} requests per second',
-    why: 'These requests delay the other clients of {server} (threshold: {limit} per second).',
-    next: 'Look up the address in the session list to identify the application. A common cause is polling or retrying without a delay.',
+    why: 'A very busy client slows down the other clients of {server}. The alert threshold is {limit} requests per second.',
+    next: 'Look up the client’s address in the session list to identify the application. A common cause is polling or retrying without a delay.',
   },
   outstanding: {
     title: '{server} has {value} outstanding requests',
@@ -101,18 +101,18 @@ export const HEALTH_FINDING_TEXTS = {
   },
   latency: {
     title: 'Average latency on {server} is {value}',
-    why: 'High latency slows down the clients’ locks and leader elections (threshold: {limit}).',
+    why: 'High latency slows down the clients’ locks and leader elections. The alert threshold is {limit}.',
     next: 'Check for a slow disk, long GC pauses or a busy client.',
   },
   lag: {
     title: '{server} is {value} transactions behind the leader',
-    why: 'Clients of this server read stale data. The leader disconnects a follower that exceeds syncLimit.',
+    why: 'Clients of this server read stale data. The leader disconnects a follower that lags for longer than syncLimit.',
     next: 'Check the server’s load and its network connection to the leader.',
   },
   probeFailed: {
     title: '{server} appears to be online but does not deliver watch events',
     why: 'A test write through this server produced no watch event, so its clients may be missing changes.',
-    next: 'Check that the server still accepts new sessions (see maxClientCnxns). If it does, take a thread dump and check its log.',
+    next: 'Check that the server still accepts new sessions (see maxClientCnxns). If it does, take a thread dump and check the server’s log.',
   },
   probeSlow: {
     title: '{server} takes {value} to deliver a watch event',
@@ -122,11 +122,11 @@ export const HEALTH_FINDING_TEXTS = {
   probeRefused: {
     title: 'The probe cannot write its test znode',
     why: 'Watch event delivery cannot be tested: {reason}.',
-    next: 'Set the probe’s parent to an existing znode on which this connection has CREATE permission.',
+    next: 'Set the probe’s path to an existing znode on which this connection has CREATE permission.',
   },
   packet: {
     title: 'A write or response has reached {value} of jute.maxbuffer',
-    why: 'Data or a child list that exceeds jute.maxbuffer cannot be written or read, and the client is disconnected.',
+    why: 'If a request or response exceeds jute.maxbuffer, the operation fails and the client is disconnected.',
     next: 'Check that this connection’s jute.maxbuffer setting matches the servers’. Then use Size analysis or zooscope du to find the largest znodes and child lists.',
   },
   expired: {
@@ -146,27 +146,27 @@ export const HEALTH_FINDING_TEXTS = {
   },
   connections: {
     title: '{server} has {value} connections',
-    why: 'If this server fails, all of its clients reconnect to the other servers at the same time (threshold: {limit}).',
+    why: 'If this server fails, all of its clients reconnect to the other servers at the same time. The alert threshold is {limit} connections.',
     next: 'Check for a client that leaks connections, or add observers.',
   },
   watches: {
     title: '{server} has {value} watches',
-    why: 'Watches use memory, and clients must register them all again after a leader election (threshold: {limit}).',
+    why: 'Watches use memory, and clients must register them all again after a leader election. The alert threshold is {limit} watches.',
     next: 'Find the sessions with the most watches.',
   },
   nodes: {
     title: 'The ensemble has {value} znodes',
-    why: 'A large number of znodes slows down snapshots, server startup and leader elections (threshold: {limit}).',
+    why: 'A large number of znodes slows down snapshots, server startup and leader elections. The alert threshold is {limit} znodes.',
     next: 'Use Size analysis or zooscope du to find the largest subtrees.',
   },
   data: {
     title: 'The ensemble stores {value} of data',
-    why: 'Every server keeps all data in memory, and a follower must load the data within initLimit (threshold: {limit}).',
+    why: 'Every server keeps all data in memory, and a follower must load the data within initLimit. The alert threshold is {limit}.',
     next: 'Use Size analysis or zooscope du to find the largest subtrees.',
   },
   disk: {
     title: 'Transaction logs and snapshots on {server} use {value}',
-    why: 'The server stops if its disk fills up (threshold: {limit}).',
+    why: 'The server stops if its disk fills up. The alert threshold for disk usage is {limit}.',
     next: 'Check that zoo.cfg sets autopurge.purgeInterval, which deletes old snapshots and transaction logs.',
   },
   forbidden: {
@@ -206,12 +206,12 @@ export const HEALTH_FINDING_TEXTS = {
   },
   manyVoters: {
     title: 'The ensemble has too many voting members ({value})',
-    why: 'Every write must be acknowledged by more than half of the voting members.',
+    why: 'Every write must be acknowledged by more than half of the voting members, so additional members slow down writes.',
     next: 'Keep five voting members, and change the others to observers.',
   },
   sameHost: {
     title: '{value} voting members run on the same host, {host}',
-    why: 'If that host fails, the ensemble is left with {left} of {all} voting members.',
+    why: 'If the shared host fails, the ensemble is left with {left} of {all} voting members.',
     next: 'Run each voting member on a separate host.',
   },
   differs: {
@@ -237,7 +237,7 @@ export const HEALTH_FINDING_TEXTS = {
   clientLimit: {
     title: '{client} is using {value} of {limit} allowed connections to {server}',
     why: 'When a host reaches maxClientCnxns, the server closes its new connections without an error message.',
-    next: 'Make the applications on that host share sessions, or raise maxClientCnxns.',
+    next: 'Make the applications on the client host share sessions, or raise maxClientCnxns.',
   },
   flapping: {
     title: 'Sessions expire frequently',
@@ -247,11 +247,11 @@ export const HEALTH_FINDING_TEXTS = {
   reconnecting: {
     title: 'Clients of {server} reconnect frequently',
     why: '{value} of the server’s {all} connections are less than a minute old.',
-    next: 'Unless the clients have just started, check for responses that exceed jute.maxbuffer, and for clients that open a new session for each request.',
+    next: 'New connections are normal if the clients have just started. Otherwise, check for responses that exceed jute.maxbuffer, and for clients that open a new session for each request.',
   },
   noPurge: {
     title: 'Old transaction logs on {server} do not appear to be purged',
-    why: 'The server’s files use {value}, far more than three snapshots and their transaction logs need. The server stops if its disk fills up.',
+    why: 'The server’s files use {value}. Three snapshots and their transaction logs would need far less space. The server stops if its disk fills up.',
     next: 'Check that zoo.cfg sets autopurge.purgeInterval, or that a cleanup job is running.',
   },
   oldSnapshot: {
@@ -261,12 +261,12 @@ export const HEALTH_FINDING_TEXTS = {
   },
   sharedLog: {
     title: 'dataLogDir is not separate from dataDir on {server}',
-    why: 'Transaction log writes compete for the disk while the server writes a snapshot.',
+    why: 'Writing a snapshot to the same disk can delay writes to the transaction log.',
     next: 'Set dataLogDir to a directory on a dedicated device. Stop the server before you move the transaction logs to that directory.',
   },
   unlisted: {
     title: 'The connection string lists only {value} of {all} ensemble members',
-    why: 'The other members are not checked, so their failures may go unnoticed.',
+    why: 'Members that are missing from the connection string are not checked, so their failures may go unnoticed.',
     next: 'Add all servers to the connection string.',
   },
   words: {
@@ -276,7 +276,7 @@ export const HEALTH_FINDING_TEXTS = {
   },
   test: {
     title: 'Test alert from Zooscope',
-    why: 'Real alerts will be delivered in the same way.',
+    why: 'Real alerts will be delivered in the same way as this test alert.',
     next: 'No action is required.',
   },
 };

@@ -48,7 +48,7 @@ export const HEALTH_CHECK_UNKNOWN_REASON_TEXTS = {
   idle: 'a server has not performed an fsync since it started',
   epoch: 'this check requires the leader and its followers to report zxids from the same epoch',
   zxid: 'this check requires all servers to be at the same zxid. Retry when there are fewer writes',
-  otherPort: 'a server has two client ports, and cons lists the connections of only one',
+  otherPort: 'a server has two client ports, but the cons command lists the connections on only one port',
   advisories: 'Zooscope’s list of advisories does not cover this version. See zookeeper.apache.org/security.html',
 };
 

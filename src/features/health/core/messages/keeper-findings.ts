@@ -32,13 +32,13 @@ export const KEEPER_FINDING_TEXT_OVERRIDES = {
     next: 'Check that the server still accepts new sessions, and check its log.',
   },
   data: {
-    why: 'Every server keeps all data in memory (threshold: {limit}).',
+    why: 'Every server keeps all data in memory. The alert threshold is {limit}.',
   },
   disk: {
     next: 'Check snapshots_to_keep and reserved_log_items in coordination_settings.',
   },
   words: {
-    why: 'The disabled commands are needed to read replication lag, watches, data size, file descriptors and settings.',
+    why: 'The disabled four-letter commands are needed to read replication lag, watches, data size, file descriptors and settings.',
     next: 'Add these commands to four_letter_word_white_list: {setting}',
   },
 };

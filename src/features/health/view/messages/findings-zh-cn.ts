@@ -17,7 +17,7 @@ export const healthFindingMessages: TranslationOf<typeof HEALTH_FINDING_TEXTS> =
   },
   loginFailed: {
     title: '认证失败',
-    why: '无法读取任何节点。使用相同认证方式的其他客户端也会被拒绝。',
+    why: '由于认证失败，无法读取任何节点。使用相同认证方式的其他客户端也会被拒绝。',
     next: '请检查凭据；使用 Kerberos 时还需检查票据和系统时钟。失败原因可在服务器日志中查看。',
   },
   noLeader: {
@@ -207,7 +207,7 @@ export const healthFindingMessages: TranslationOf<typeof HEALTH_FINDING_TEXTS> =
   },
   manyVoters: {
     title: '投票成员过多（{value} 个）',
-    why: '每次写入都需要过半的投票成员确认。',
+    why: '每次写入都需要过半的投票成员确认，因此成员越多，写入越慢。',
     next: '建议保留五个投票成员，其余改为 Observer。',
   },
   sameHost: {
@@ -267,7 +267,7 @@ export const healthFindingMessages: TranslationOf<typeof HEALTH_FINDING_TEXTS> =
   },
   unlisted: {
     title: '连接字符串只包含 {all} 个成员中的 {value} 个',
-    why: '其余成员不在检查范围内，发生故障时可能无法发现。',
+    why: '未列入连接字符串的成员不在检查范围内，发生故障时可能无法发现。',
     next: '请在连接字符串中列出所有服务器。',
   },
   words: {

@@ -103,7 +103,7 @@ test('with a successor, the expectation starts at the successor’s first matchi
   );
   expect(await runToLastStep(script, [])).toMatchObject({
     ok: false,
-    note: 'timed out after 30 s: a has not printed the text (no output)',
+    note: 'timed out after 30 s: a has not printed the expected text (no output)',
   });
 });
 

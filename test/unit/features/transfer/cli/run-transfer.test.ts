@@ -449,7 +449,7 @@ test('progress overwrites one line on a terminal, is sparse elsewhere, and is of
   expect(onTerminal.err).toContain('verifying');
   expect(onTerminal.err.endsWith('\r\u001b[K')).toBe(true);
   expect((await run(COPY, runJob)).err).toBe(
-    'zooscope: this copy is not recorded in Activity and cannot be undone\n' +
+    "zooscope: this copy is not recorded in the app's Activity view and cannot be undone\n" +
       'zooscope: verifying, 1,234 znodes of 5,000 (24%), 800/s, 1.5 MB, 1:01 remaining, waiting for the ensemble\n',
   );
   expect((await run([...COPY, '--quiet'], runJob, { columns: 80 })).err).not.toContain('nodes');
