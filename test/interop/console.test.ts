@@ -106,7 +106,7 @@ describeWithPrerequisites(['java', 'zookeeper'], 'the console', () => {
     await ok('create -p -s /line/n-; create -s /line/n- password=x');
     expect((await type('cp -r /line /line2', 'y')).notes).not.toContain('Sequence');
     expect((await type('delete /line/n-0000000000; cp -r /line /line3', 'y')).notes).toContain(
-      'New sequential znodes under /line3',
+      'Under parents such as /line3',
     );
     expect((await type('create -s /line3/n-')).error).toContain('already exists');
     expect((await type(`cp -r /line json://${folder}/line.jsonl`)).notes).toContain('secrets in /line/n-0000000001.');

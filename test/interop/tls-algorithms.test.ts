@@ -197,7 +197,9 @@ describeWithPrerequisites(
       onTestFinished(() => group.stopAll());
       await waitForOpenPort('127.0.0.1', port);
       const offersDhe = getCiphers().includes('dhe-rsa-aes128-gcm-sha256');
-      const explanation = USES_BORINGSSL ? /desktop app does not support:? DHE suites/ : /no cipher suite .* in common/;
+      const explanation = USES_BORINGSSL
+        ? /desktop app does not support(?:\. These algorithms are)? DHE suites/
+        : /no cipher suite .* in common/;
       expect(await sendRuok(port, ca)).toMatch(offersDhe ? 'imok' : explanation);
     });
   },

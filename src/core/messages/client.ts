@@ -20,8 +20,7 @@ export const clientMessages = defineMessages('client', {
   authTimedOut: 'no response to the authentication request within {ms} ms',
   sessionUnknown: 'the server no longer recognises the session',
   sessionReplaced: 'the server created a new session instead of resuming the old session',
-  serverMayBeBehind:
-    "the session is still valid, but the server's data may be older than the last zxid that this client saw",
+  serverMayBeBehind: 'the session is still valid, but the server may be behind the last zxid that this client saw',
   sessionRejected: 'the server refused to create a session: {cause}',
   keeperHasNoLeader: 'ClickHouse Keeper refused the session because it has no leader',
   keeperHasNoSasl: 'ClickHouse Keeper does not support SASL authentication',

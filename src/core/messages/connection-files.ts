@@ -17,7 +17,7 @@ export const connectionFileMessages = defineMessages('connectionFile', {
   guessedEncoding: 'the file is not UTF-8 and was read as {encoding}. Check the names and passwords',
   alreadySaved: 'already saved as {name}',
   notMarkedAsProduction:
-    'the saved connection is not marked as production. Edit the connection to change its environment',
+    'the saved connection is not marked as production, although the file marks it as production. Edit the connection to change its environment',
   invalidEntry: 'the connection entry is invalid',
   invalidSetting: 'the setting {name} is missing or invalid',
   invalidChoice: 'the setting {name} must be one of: {choices}',

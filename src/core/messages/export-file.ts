@@ -18,7 +18,8 @@ export const exportFileMessages = defineMessages('exportFile', {
   truncatedJson: 'the file is truncated: unexpected end of JSON',
   notUtf8: 'the text is not valid UTF-8',
   lineTooLong: 'the line exceeds the limit of {bytes} bytes',
-  tooLargeToSort: 'the file exceeds the limit of {bytes} bytes for unsorted exports and exports from other tools',
+  tooLargeToSort:
+    'the file exceeds the limit of {bytes} bytes. This limit applies to unsorted exports and to exports from other tools',
   missingField: 'the field "{name}" is missing',
   notString: '"{name}" must be a string',
   notStringOrNull: '"{name}" must be a string or null',

@@ -14,7 +14,7 @@ export const kerberosMessages = defineMessages('kerberos', {
     'the server ignored the Kerberos ticket. Either its jaas.conf has no Server section, or it rejected the ticket and allowSaslFailedClients is enabled',
   serverUsesDigest: 'the server expects a user name and password (SASL DIGEST-MD5), not Kerberos',
   ticketRejected:
-    "the server rejected a valid ticket for {server}. Either the server's clock is off by more than 5 minutes, the server runs as a different principal, or its keytab is outdated. Check the server log for the cause",
+    "the server rejected a valid ticket for {server}. The server's clock may be off by more than 5 minutes. The server may also use a different principal or an outdated keytab. Check the server log for the cause",
   clockAhead:
     'the clock of {server} is {minutes} minutes ahead of this computer, but Kerberos allows a difference of only 5 minutes. Synchronise the clocks with NTP',
   clockBehind:

@@ -16,7 +16,7 @@ export const sshMessages = defineMessages('ssh', {
   invalidCharacters: 'the value contains characters that are not allowed in a user name or host name',
   invalidHost: 'the host name is missing or contains invalid characters',
   noPrivateFolder: 'cannot create a private temporary directory for ssh: {cause}',
-  socketPathTooLong: 'the directory paths are too long for a Unix socket',
+  socketPathTooLong: 'the path of every available temporary directory is too long for a Unix socket',
   hostKeyMismatch:
     'the host key has changed and does not match the {type} key in {location}. Either the host was reinstalled, or an attacker is intercepting the connection. If you are sure that the host was reinstalled, remove the old key',
   hostKeyChanged: 'the host key of {host} has changed since the last connection',
@@ -46,7 +46,7 @@ export const sshMessages = defineMessages('ssh', {
   serverUnreachable: 'the SSH host cannot reach {server} ({cause})',
   loginCancelled: 'the login was cancelled. Reopen the connection to log in again',
   passphraseWithheld:
-    "the host asks for a password, but the value that you provided is a key's passphrase, so it was not sent. Add the key to authorized_keys on the host. If the passphrase is also the login password, set PubkeyAuthentication no for the host",
+    'the host asks for a password, but you provided the passphrase of an SSH key. Zooscope did not send the passphrase. Add the key to authorized_keys on the host. If the passphrase is also the login password, set PubkeyAuthentication no for the host',
   cannotPromptForHostKey:
     'the host key of {host} is unknown, and Zooscope cannot prompt for confirmation. Run "ssh {destination}" once in a terminal, and verify the fingerprint',
   cannotPromptForPassphrase:

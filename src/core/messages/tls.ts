@@ -18,7 +18,8 @@ export const tlsMessages = defineMessages('tls', {
   alertCertificateUnknown:
     'the server rejected the client certificate because its issuer is not trusted (certificate_unknown)',
   alertUnknownCa: 'the server rejected the client certificate because its CA is unknown (unknown_ca)',
-  alertAccessDenied: 'the server rejected the client certificate because it does not grant access (access_denied)',
+  alertAccessDenied:
+    "the server rejected the client certificate because the certificate's owner is not allowed to connect (access_denied)",
   alertCertificateRequired:
     'the server rejected the client certificate and requires a different one (certificate_required)',
   noCommonVersion:
@@ -26,12 +27,12 @@ export const tlsMessages = defineMessages('tls', {
   noCommonCipher:
     'the server and Zooscope have no cipher suite or certificate type in common. Enable an ECDHE suite with GCM (ssl.ciphersuites) and use an RSA, ECDSA or Ed25519 certificate',
   noCommonCipherOnDesktop:
-    'the server and the desktop app have no cipher suite or certificate type in common. The desktop app does not support DHE suites, most CBC suites with SHA-2, or RSA-PSS, Ed448 and DSA keys. Enable an ECDHE suite with GCM (ssl.ciphersuites) and use an RSA, ECDSA or Ed25519 certificate, or run Zooscope on Node',
+    'the server and the desktop app have no cipher suite or certificate type in common. The desktop app does not support DHE suites or most CBC suites with SHA-2. It also does not support RSA-PSS, Ed448 or DSA keys. On the server, enable an ECDHE suite with GCM (ssl.ciphersuites) and use an RSA, ECDSA or Ed25519 certificate. Alternatively, run Zooscope on Node',
   handshakeTimedOut: 'the TLS handshake timed out. Try again, and check the load on the server',
   handshakeClosed:
     'the server closed the connection during the TLS handshake. The server may have no cipher suite or certificate type in common with Zooscope. Check the server log',
   handshakeClosedOnDesktop:
-    'the server closed the connection during the TLS handshake. The server may need an algorithm that the desktop app does not support: DHE suites, most CBC suites with SHA-2, or RSA-PSS, Ed448 and DSA keys. Check the server log',
+    'the server closed the connection during the TLS handshake. The server may need an algorithm that the desktop app does not support. These algorithms are DHE suites, most CBC suites with SHA-2, and the key types RSA-PSS, Ed448 and DSA. Check the server log',
   handshakeFailed: 'the TLS handshake failed: {cause}',
   unverifiableChain:
     "the desktop app cannot verify the server's certificate, because its chain uses {algorithm}. Compare the fingerprint and accept the certificate, or run Zooscope on Node",

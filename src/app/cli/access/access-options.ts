@@ -63,7 +63,7 @@ const OPTION_DEFINITIONS: readonly (readonly [flags: string, what: string])[] = 
   ],
   ['--krb5-conf <file>', "use this file instead of the system's krb5.conf (implies --kerberos)"],
   ['--ssh <[user@]host>', 'connect through an SSH tunnel to this host'],
-  ['--kubernetes', 'connect with kubectl port-forward, treating the server names as Kubernetes services or pods'],
+  ['--kubernetes', 'connect with kubectl port-forward; each server name must be a Kubernetes service or pod'],
   ['--kube-context <name>', 'use this kubectl context (default: the current context; implies --kubernetes)'],
   ['--kube-namespace <name>', "use this namespace (default: the context's namespace; implies --kubernetes)"],
   ['--kubeconfig <file>', "use this kubeconfig file instead of kubectl's default (implies --kubernetes)"],

@@ -47,13 +47,13 @@ const UNKNOWN_ACL: NodeWriteRefusal = {
 const NEEDS_LOGIN: NodeWriteRefusal = {
   reason: 'needsLogin',
   message:
-    "the znode's ACL would not allow this session to create children. Add credentials for any digest user and retry",
+    "the znode's ACL would not allow this session to create children. Authenticate as any digest user and retry. The job then gives that user temporary access",
 };
 
 export const DATA_EXPOSURE_REFUSAL: NodeWriteRefusal = {
   reason: 'wouldExpose',
   message:
-    'the data was not written, because the target ACL allows more readers than the source ACL and cannot be changed',
+    'the data was not written, because more clients could read it in the target than in the source. The target ACL cannot be changed',
 };
 
 /**

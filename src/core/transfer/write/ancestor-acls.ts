@@ -29,7 +29,7 @@ const UNKNOWN_PARENT_ACL: NodeWriteRefusal = {
 const DISJOINT_ACLS: NodeWriteRefusal = {
   reason: 'parentAclDisjoint',
   message:
-    'cannot create this ancestor of the selected znodes, because its source ACL and the ACL of the target parent have no permissions in common. Select this znode explicitly',
+    "cannot create this ancestor of the selected znodes. Its ACL in the source and its parent's ACL in the target have no permissions in common. Add this ancestor to the selection",
 };
 
 /** During a depth-first tree walk, tracks the ACLs of the current znode's ancestors. All paths are absolute. */

@@ -94,7 +94,7 @@ function decideUnreadableRemoval(
   const removalMessage =
     head === undefined
       ? 'the znode is unreadable, so it is deleted without a version check'
-      : 'the znode is deleted although its data is unreadable';
+      : 'the job deletes the znode even though it cannot read the data';
   return { ...createDecision('remove'), reason: left, message: removalMessage };
 }
 

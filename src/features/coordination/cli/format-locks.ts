@@ -193,7 +193,7 @@ const FINDING_FORMATTERS: Readonly<Record<string, (facts: FindingValues, finding
     deadlock: (facts, { paths }) =>
       `possible deadlock: ${formatValue(facts, 'who')}${Number(facts['clients'] ?? 2) > 2 ? `, ${formatValue(facts, 'other')} and other clients` : ` and ${formatValue(facts, 'other')}`} are waiting for each other on the locks ${paths.map(escapeForDisplay).join(', ')}`,
     emptyFolders: (facts) =>
-      `${formatCount(Number(facts['count'] ?? 0))} empty znodes under ${formatValue(facts, 'path')} may be left over from locks`,
+      `${formatCount(Number(facts['count'] ?? 0))} empty znodes under ${formatValue(facts, 'path')} may be left over from locks that were released`,
     twoLeaders: (facts) =>
       `${formatValue(facts, 'path')}: ${formatValue(facts, 'who')} and ${formatValue(facts, 'other')} both claim to be the leader`,
     registeredTwice: (facts) =>
@@ -201,11 +201,11 @@ const FINDING_FORMATTERS: Readonly<Record<string, (facts: FindingValues, finding
     noProvider: (facts) => {
       const who = `${formatValue(facts, 'who')}${Number(facts['count']) > 1 ? ' and others' : ''}`;
       return facts['reason'] === 'interfaceOnly'
-        ? `${formatValue(facts, 'path')}: no provider URL is available for ${who}. Only application instances are available, and interface-level discovery cannot use them`
+        ? `${formatValue(facts, 'path')}: no provider URL is available for ${who}. The providers are registered only as application instances, which Dubbo's interface-level discovery cannot use`
         : `${formatValue(facts, 'path')}: no provider has the version, group and protocol requested by ${who}`;
     },
     unverifiedProvider: (facts) =>
-      `${formatValue(facts, 'path')}${Number(facts['count']) > 1 ? ` and ${formatCount(Number(facts['count']) - 1)} more` : ''}: cannot determine whether an application instance exports the interface`,
+      `${formatValue(facts, 'path')}${Number(facts['count']) > 1 ? ` and ${formatCount(Number(facts['count']) - 1)} more` : ''}: cannot determine whether an application instance exports this Dubbo interface`,
     noInstance: (facts) => `${formatValue(facts, 'path')}: the service has no registered instances`,
     noServingInstance: (facts) => `${formatValue(facts, 'path')}: all instances are out of service`,
   };

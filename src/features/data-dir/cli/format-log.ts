@@ -70,11 +70,11 @@ export function formatRestoreHint(
 ): string {
   const args = `${quoteFileArgument(files)} ${quoteZnodePath(path)} HOST:PORT ${quoteZnodePath(path)} --undo-session ${formatHexId(session)} --at ${formatHexId(firstZxid - 1n)}`;
   const restore = `
-To restore the znodes of the first deletion in the table, run this command as a preview, then again without --dry-run:
+To restore the znodes of the first deletion in the table, run this command to see a preview. Then run it again without --dry-run:
   zooscope copy ${args} --policy skip --dry-run
 `;
   if (!mayOverwrite) return restore;
-  return `${restore}To undo all changes by the session, overwriting later writes by other clients:
+  return `${restore}To undo all changes by that session, use this command instead. It overwrites later writes by other clients:
   zooscope copy ${quoteFileArgument(files)} / HOST:PORT / --undo-session ${formatHexId(session)} --policy overwrite --remove-extra --dry-run
 `;
 }

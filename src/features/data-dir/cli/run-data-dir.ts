@@ -185,7 +185,7 @@ async function inspect(
     dir.files.path,
   );
   stderr(
-    `\nThe repaired copy was written to ${escapeForDisplay(repairTo)}. Stop the server, make the server's user the owner of this folder, set dataDir and dataLogDir to this folder, and start the server. Keep the old files.\n`,
+    `\nThe repaired copy was written to ${escapeForDisplay(repairTo)}. Stop the server. Give ownership of this folder to the user that runs ZooKeeper. Set dataDir and dataLogDir to this folder, and start the server. Keep the old files.\n`,
   );
   if (report.confidence === 'unknown' || report.skipped.some(({ reason }) => reason === 'conflict'))
     stderr('warning: the repaired copy does not include changes from files that were skipped or not opened\n');

@@ -5,7 +5,7 @@ import { defineMessages } from '../../../core/base/keyed-message.ts';
 export const dataDirErrors = defineMessages('dataDir', {
   changedSinceIndexed: '{file} has changed since it was indexed. Open the data directory again',
   beforeFirstTxn:
-    'the transaction logs begin after that time. To see which period they cover, check the timeline or run zooscope inspect',
+    'the transaction logs begin after the requested time. To see which period they cover, check the timeline or run zooscope inspect',
   nothingReadable:
     '{path} contains no valid snapshot and no readable transaction. Run zooscope inspect to check each file',
   zxidNotFound: 'zxid {zxid} was not found in the snapshots or transaction logs',

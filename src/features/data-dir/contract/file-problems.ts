@@ -8,7 +8,7 @@ export const DATA_DIR_PROBLEM_MESSAGES = {
   logDamaged: { code: 'logDamaged', text: 'Transaction log {file} is corrupt' },
   logUnknownEntry: {
     code: 'logDamaged',
-    text: '{file} contains an entry that has a valid checksum but that Zooscope cannot decode. If a newer ZooKeeper release or a fork wrote the file, start the server with that version',
+    text: 'Zooscope cannot decode an entry in {file}, although its checksum is valid. If a newer ZooKeeper release or a fork wrote the file, start the server with that version',
   },
   notALog: {
     code: 'logDamaged',
@@ -17,7 +17,7 @@ export const DATA_DIR_PROBLEM_MESSAGES = {
   logEmpty: { code: 'logEmpty', text: '{file} has no header and no transactions. Move the file out of version-2' },
   lastLogEmpty: {
     code: 'logEmpty',
-    text: '{file} has no header and no transactions, which can happen when the disk is full. Recent ZooKeeper releases delete such a file. Older releases do not start until you move it out of version-2',
+    text: '{file} has no header and no transactions, which can happen when the disk is full. Recent ZooKeeper releases delete such a file. Older releases do not start until you move the file out of version-2',
   },
   logTorn: {
     code: 'logTorn',
@@ -57,7 +57,10 @@ export const DATA_DIR_PROBLEM_MESSAGES = {
     code: 'noLogs',
     text: 'The opened files include no transaction log. If dataLogDir is in another location, open zoo.cfg or the common parent folder of dataDir and dataLogDir',
   },
-  logsEndEarly: { code: 'inexact', text: '{file} contains partly applied transactions that are missing from the logs' },
+  logsEndEarly: {
+    code: 'inexact',
+    text: '{file} contains only part of the changes from some transactions. These transactions are missing from the logs, so the tree cannot be completed',
+  },
   digestMismatch: {
     code: 'inexact',
     text: 'The tree rebuilt from {file} and the logs does not match the digest of the last transaction. A server still starts, but its data may be wrong. Compare its data with the other servers',
@@ -73,23 +76,26 @@ export const DATA_DIR_PROBLEM_MESSAGES = {
     code: 'misplaced',
     text: '{file} is in the wrong folder. Transaction logs belong in dataLogDir, and snapshots belong in dataDir. Move the files, or correct zoo.cfg',
   },
-  notRead: { code: 'fileName', text: 'A server needs {file}, but does not recognise the file name. Rename the file' },
+  notRead: {
+    code: 'fileName',
+    text: 'A server needs {file} at startup, but does not recognise the file name. Rename the file',
+  },
   originalNameNeeded: {
     code: 'fileName',
-    text: 'A server does not load a snapshot named {file}. Restore the original file name. Do not guess it, because the zxid in the name determines where log replay starts, and a wrong zxid can lose data',
+    text: 'A server does not load a snapshot named {file}. Restore the original file name. Do not guess the name. The zxid in the name determines where log replay starts, so a wrong zxid can cause data loss',
   },
   misnamed: { code: 'fileName', text: 'The name of {file} does not match the zxid of its first transaction' },
   shadowed: {
     code: 'fileName',
-    text: 'A server needs {file} but would skip it. The name of a later log wrongly implies that the snapshot already contains the transactions in this file',
+    text: 'At startup, a server would skip {file}, although it needs the transactions in this log. The name of a later log makes the server assume that the snapshot already contains these transactions',
   },
   conflictRead: {
     code: 'strayLog',
-    text: 'A server would replay {file}, which conflicts with another transaction log. Before you start the server, find out which log belongs to it',
+    text: 'A server would replay {file}, which conflicts with another transaction log. Before you start the server, find out which of the two logs belongs to this server',
   },
   duplicateRead: {
     code: 'strayLog',
-    text: 'The transactions in {file} are also in a longer log, so a server may replay them twice or replay the wrong file. Keep only the longer log in version-2',
+    text: 'The transactions in {file} are also in a longer log. At startup, a server may replay them twice or replay the wrong file. Keep only the longer log in version-2',
   },
   otherHistory: {
     code: 'strayLog',
@@ -105,7 +111,7 @@ export type DataDirProblemReason = keyof typeof DATA_DIR_PROBLEM_MESSAGES;
 /** The messages that explain why a file in a data directory was skipped. */
 export const SKIPPED_FILE_MESSAGES = {
   conflict:
-    'Skipped {name}, because it has different transactions from {other} at the same zxids, and {other} matches the remaining files better. The skipped file may be from another ensemble. To read it, open it separately',
+    'Skipped {name}, because this log and {other} have different transactions at the same zxids. Zooscope reads {other}, which matches the remaining files better. The skipped file may be from another ensemble. To read it, open it separately',
   duplicate: 'Skipped {name}, because {other} contains the same transactions',
   extraSnapshot:
     'Skipped {name}, because a server would not load this snapshot from this folder. To read the snapshot, open it separately',
@@ -129,4 +135,4 @@ export const RECOVERY_ADVICE_MESSAGES = {
 export type RecoveryAdvice = keyof typeof RECOVERY_ADVICE_MESSAGES;
 
 export const STARTUP_PREDICTION_DISCLAIMER =
-  'This result assumes that the server uses the same ZooKeeper release and settings as when it wrote the files. File permissions and other settings were not checked.';
+  'This result assumes that the server uses the same ZooKeeper release and settings as when it wrote the files. File permissions and the rest of the server configuration were not checked.';

@@ -19,7 +19,7 @@ export const CONSOLE_HELP_TEXTS_EN = {
     'Lists the children of a znode.\n  -s  also print the stat\n  -w  set a watch\n  -R  list recursively\n  -l  print a table\n  -1  print one name per line',
   'help.ls2': 'Lists the children of a znode and prints its stat, like "ls -s".',
   'help.get':
-    'Prints the data of a znode. A pipe or a file receives the exact bytes.\n  -s        also print the stat\n  -w        set a watch\n  -o        write the data to a file\n  -b        print as Base64\n  -x        print as hexadecimal\n  --decode  decompress and decode the data as text',
+    'Prints the data of a znode. When the output goes to a pipe or a file, the bytes are written unchanged.\n  -s        also print the stat\n  -w        set a watch\n  -o        write the data to a file\n  -b        print as Base64\n  -x        print as hexadecimal\n  --decode  decompress and decode the data as text',
   'help.stat': 'Prints the stat of a znode.\n  -w  set a watch, even if the znode does not exist yet',
   'help.cd':
     'Changes the current path, which is the base for relative paths. Use ".." for the parent and "-" for the previous path.',
@@ -28,7 +28,7 @@ export const CONSOLE_HELP_TEXTS_EN = {
   'help.getAllChildrenNumber': 'Counts all descendants of a znode in one request.',
   'help.getEphemerals': "Lists this session's ephemeral znodes, optionally filtered by a path prefix.",
   'help.create':
-    "Creates a znode. Use @FILE to read the data from a file.\n  -s  create a sequential znode\n  -e  create an ephemeral znode\n  -c  create a container znode\n  -t  set a TTL in milliseconds\n  -p  create missing parents, with an ACL no more permissive than their nearest existing ancestor's\n  -b  decode the data from Base64",
+    'Creates a znode. Use @FILE to read the data from a file.\n  -s  create a sequential znode\n  -e  create an ephemeral znode\n  -c  create a container znode\n  -t  set a TTL in milliseconds\n  -p  create missing parents (their ACL grants no more access than the ACL of the nearest existing ancestor)\n  -b  decode the data from Base64',
   'help.set':
     'Sets the data of a znode. Use @FILE to read the data from a file, or @- for standard input.\n  -v        write only if the znode has this version\n  -s        print the stat\n  -b        decode the data from Base64\n  -p        create the znode and its parents if they are missing\n  --encode  compress and encode the data in the same way as the stored data',
   'help.zero': 'Sets the data of a znode to null.',
@@ -50,13 +50,13 @@ export const CONSOLE_HELP_TEXTS_EN = {
   'help.diff':
     'Compares two subtrees. In the output, -- means only in src, ++ means only in dst, and +- means different.',
   'help.find':
-    'Finds znodes under a path, using options or the filter syntax of the Search view. A single argument is a regular expression for the path.\nExample: find /app name *.json value db-7\nExample: find / lock',
+    'Finds znodes under a path, using options or the filter syntax of the Search view. If the filter is a single argument, it is matched against each path as a regular expression.\nExample: find /app name *.json value db-7\nExample: find / lock',
   'help.ifind': 'Works like "find", but the regular expression is case-insensitive.',
   'help.grep': 'Finds znodes with data that matches a regular expression.\n  -i  ignore case',
   'help.igrep': 'Finds znodes with data that matches a case-insensitive regular expression, like "grep -i".',
   'help.child_matches':
-    'Finds znodes that have a child with the given text in its name. If inverse is true, finds znodes that have children but no matching child.',
-  'help.tree': 'Prints a subtree as a tree, optionally limited to a depth.',
+    'Finds znodes that have a child with the given text in its name. If the "inverse" argument is true, finds znodes that have children but no matching child.',
+  'help.tree': 'Prints a znode and its descendants as a tree. You can limit the depth.',
   'help.summary':
     'Lists the children of a znode with their creation time, modification time, owner, size and child count.',
   'help.child_count': 'Prints the number of descendants of each child znode, down to the given depth.',
@@ -71,7 +71,8 @@ export const CONSOLE_HELP_TEXTS_EN = {
   'help.json_append': 'Appends an item to a JSON array.',
   'help.json_remove': 'Removes an item from a JSON array.',
   'help.json_count_values': 'Counts how often each value of a JSON field occurs among the children of a znode.',
-  'help.json_dupes_for_keys': 'Lists the children that have the same value in a JSON field as an earlier child.',
+  'help.json_dupes_for_keys':
+    'Finds duplicate values of a JSON field among the children of a znode. Lists each child that repeats an earlier value.',
   'help.getAcl': 'Prints the ACL of a znode.\n  -s  also print the stat\n  -R  include all descendants',
   'help.setAcl':
     'Sets the ACL of a znode, for example world:anyone:r,auth::cdrwa.\n  -v  write only if the znode has this aclVersion\n  -R  show a preview, then apply the ACL recursively',
@@ -88,7 +89,7 @@ export const CONSOLE_HELP_TEXTS_EN = {
     'Removes watches from a znode.\n  -c  child watches\n  -d  data watches\n  -p  persistent watches\n  -r  persistent recursive watches\n  -a  all watches\n  -l  remove the watches locally if no server is connected',
   'help.printwatches': 'Turns the printing of watch events on or off.',
   'help.watch':
-    'Counts the changes in a subtree between "watch start" and "watch stop". "watch stats" prints the counts. If debug is true, each change is printed.',
+    'Counts the changes in a subtree between "watch start" and "watch stop". "watch stats" prints the counts. If the "debug" argument is true, each change is printed.',
   'help.child_watch': 'Prints the number of children whenever the children change. Run the command again to stop.',
   'help.flwc':
     'Sends a four-letter command to the connected server, or to the given hosts.\n  --all    send the command to all servers\n  --match  print only the lines that contain this text',

@@ -31,7 +31,8 @@ export const CONSOLE_SAFETY_TEXTS_EN = {
     'The new text for {path} is not UTF-8 or UTF-16, and its encoding cannot be determined. Convert the file to ' +
     'UTF-8, or omit --encode to store its bytes unchanged.',
   assumedEncoding: 'The new text is not UTF-8 and is read as {encoding}. If that is wrong, convert the file to UTF-8.',
-  editingLayers: 'The data was decoded from {layers} and will be saved with the same encoding.',
+  editingLayers:
+    'The stored data is encoded as {layers}. It was decoded for editing and will be encoded again when you save.',
   lineEndingsChanged: 'The editor changed the line endings of {path}.',
   openUnderProtected:
     'Warning: {path} gets the default ACL world:anyone:cdrwa, although {parent} is protected. ACLs are not inherited. Use --acl to restrict access to the new znode.',
@@ -47,7 +48,7 @@ export const CONSOLE_SAFETY_TEXTS_EN = {
   parentAclUnknown:
     'The missing parents of {path} cannot inherit the ACL of {parent}, because this session cannot read the full ACL. Authenticate as a user with ADMIN permission on that znode, or create each parent with --acl.',
   willCreateParents:
-    'This will create {path}. This session cannot read the full ACL of {parent}, so the new parent znodes get the ACL {acl}, which may lock out other users.',
+    'This will create {path}. This session cannot read the full ACL of {parent}, so the new parent znodes get the ACL {acl}. That ACL may lock out other users.',
   createRecovered:
     "The server's reply was lost, but {path} was created with the requested data and ACL. The request was not repeated.",
   sequentialUnknown: 'Repeating this command may create a duplicate. Check the children of {path} first.',
@@ -59,7 +60,7 @@ export const CONSOLE_SAFETY_TEXTS_EN = {
   'warning.notUndoable':
     'Undo cannot restore {paths} ({nodes} in total), because this session lacks permission to read them completely.',
   'warning.undoLimit':
-    'The job is too large to be recorded completely, so undo cannot delete {paths} ({nodes} in total).',
+    'The job is too large to be recorded completely, so undo cannot delete the newly created znodes {paths} ({nodes} in total).',
   deleteNotUndoable:
     'Warning: undo cannot restore {nodes:znode}, starting with {path}, because this session cannot read the full ACL.',
   deleteUnconfirmed: "The server's reply was lost, so {path} may or may not have been deleted.",

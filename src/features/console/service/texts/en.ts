@@ -120,7 +120,7 @@ export const CONSOLE_TEXTS_EN = {
     'Nothing was written. This session cannot read the full ACL of {path}, so a copy would lock out the znode\'s owners. Run "addauth" first, or use "zooscope copy --inherit-acl".',
   notAll: 'The operation failed for {nodes:znode}.',
   nothingToDo: 'No changes are needed.',
-  allThere: 'Nothing was written. Use "-f" to overwrite existing znodes.',
+  allThere: 'Nothing was written. Existing znodes are skipped by default. Use "-f" to overwrite existing znodes.',
   moreThanAllowed: 'Nothing was written. The command affects {nodes:znode}, which exceeds max_items ({most}).',
   tooManyToDelete:
     'The console cannot delete more than {most:znode} in one command. Use "zooscope delete", which has no limit.',
@@ -160,7 +160,7 @@ export const CONSOLE_TEXTS_EN = {
   different: 'The subtrees differ in {nodes:znode}.',
   noDifference: 'The subtrees are identical.',
   oneValueInFile:
-    'file:// can only copy the data of a single znode to or from the current ensemble. For a subtree, use json://.',
+    'With file://, you can only copy the data of one znode between a file and the current ensemble. For a subtree, use json://.',
   wholeExport:
     'To write an export file, the source must be a znode on an ensemble, and the destination must be json://FILE without a znode path.',
   fileExists: '{file} already exists. Use "-f" to overwrite the file.',
@@ -199,5 +199,5 @@ export const CONSOLE_TEXTS_EN = {
   took: 'Took {seconds} seconds',
   differsLs: '"ls" uses zkCli\'s list format. Use "ls -1" to print one name per line, as zk_shell does.',
   differsStat: '"stat" prints the znode\'s stat, as in zkCli. To send the four-letter command, use "flwc stat".',
-  differsReconfig: 'The version is parsed as hexadecimal, as in zkCli. zk_shell uses decimal.',
+  differsReconfig: 'The configuration version is parsed as hexadecimal, as in zkCli. zk_shell uses decimal.',
 };

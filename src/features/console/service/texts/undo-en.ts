@@ -6,7 +6,7 @@ export const CONSOLE_UNDO_TEXTS_EN = {
   undoUnconfirmed:
     'A reply from the server was lost, so it is unknown whether this command created the {nodes:znode} listed above. Check the listed paths, then run "undo --overwrite {id}" to delete them.',
   undoUnnamed:
-    'A reply from the server was lost, so it is unknown whether this command created the {nodes:znode} listed above. The sequence number is also unknown. Check with "ls", and use "delete" if needed.',
+    'A reply from the server was lost, so it is unknown whether this command created the {nodes:znode} listed above. The sequence number that the server may have assigned is also unknown. Check with "ls", and use "delete" if needed.',
   'cannotUndo.notRecorded': '{path} cannot be read, so this change cannot be undone.',
   'cannotUndo.aclMasked': 'The full ACL of {path} is hidden from this session, so this change cannot be undone.',
   'cannotUndo.ephemeral': '{path} is ephemeral, so its deletion cannot be undone.',

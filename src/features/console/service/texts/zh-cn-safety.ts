@@ -50,7 +50,7 @@ export const CONSOLE_SAFETY_TEXTS_ZH_CN: Readonly<Record<keyof typeof CONSOLE_SA
   'warning.widensAccess': '{paths} 的访问权限会扩大（共 {nodes} 个节点）。',
   'warning.temporaryAcl': '{paths} 上可能留有临时 ACL（共 {nodes} 个节点）。再次运行该命令即可替换。',
   'warning.notUndoable': '当前会话无法完整读取 {paths}（共 {nodes} 个节点），撤销时无法恢复。',
-  'warning.undoLimit': '任务涉及的节点过多，未能全部记录，因此撤销时无法删除 {paths}（共 {nodes} 个节点）。',
+  'warning.undoLimit': '任务涉及的节点过多，未能全部记录，因此撤销时无法删除新建的 {paths}（共 {nodes} 个节点）。',
   deleteNotUndoable: '警告：当前会话无法读取完整的 ACL，撤销时将有 {nodes} 个节点无法恢复，例如 {path}。',
   deleteUnconfirmed: '未收到服务器响应，无法确定 {path} 是否已删除。',
   deleteEphemerals: '警告：撤销时无法恢复 {ephemerals} 个临时节点。',

@@ -41,7 +41,7 @@ test('a saved password that does not unlock the key of a jump host still reaches
 test('a secret that was saved as a passphrase is not sent when the password prompt comes first', async () => {
   const { answer, errors } = startLogin('saved\npassphrase');
   expect(await answer(PASSWORD, TARGET)).toBeNull();
-  expect(errors[0]).toContain("is a key's passphrase, so it was not sent");
+  expect(errors[0]).toContain('the passphrase of an SSH key. Zooscope did not send the passphrase');
   expect(await answer(PASSPHRASE, TARGET)).toBe('saved');
 });
 

@@ -17,7 +17,7 @@ export const connectionFile: BackendTranslations<typeof connectionFileMessages> 
     invalidUnicodeEscape: '文件包含无效的 Unicode 转义。转义必须由四位十六进制数字组成',
     guessedEncoding: '文件不是 UTF-8 编码，已按 {encoding} 读取。请检查名称和密码是否正确',
     alreadySaved: '已存在，名称为 {name}',
-    notMarkedAsProduction: '已保存的连接未标记为生产环境。如需修改，请编辑该连接',
+    notMarkedAsProduction: '已保存的连接未标记为生产环境，但文件将其标记为生产环境。如需修改，请编辑该连接',
     invalidEntry: '连接条目无效',
     invalidSetting: '配置项 {name} 缺失或无效',
     invalidChoice: '配置项 {name} 必须是以下值之一：{choices}',

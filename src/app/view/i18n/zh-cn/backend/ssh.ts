@@ -17,7 +17,7 @@ export const ssh: BackendTranslations<typeof sshMessages> = {
     invalidCharacters: '包含用户名或主机名中不允许的字符',
     invalidHost: '缺少主机名，或主机名包含无效字符',
     noPrivateFolder: '无法为 ssh 创建私有临时目录：{cause}',
-    socketPathTooLong: '目录路径过长，无法创建 Unix 套接字',
+    socketPathTooLong: '所有可用临时目录的路径都过长，无法创建 Unix 套接字',
     hostKeyMismatch:
       '主机密钥已变化，与 {location} 中的 {type} 密钥不一致。可能是主机重装过，也可能是连接遭到中间人攻击。确认主机重装过之后，请删除旧密钥',
     hostKeyChanged: '{host} 的主机密钥与上次连接时不同',
