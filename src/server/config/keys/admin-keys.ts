@@ -81,6 +81,6 @@ export const ADMIN_CONFIG_KEYS: readonly ConfigKeyDefinition[] = [
   defineIgnoredConfigKey('console.threshold', null, ''),
   defineIgnoredConfigKey('tracelog.dir', null, ''),
   defineIgnoredConfigKey('tracelog.file', null, ''),
-  defineIgnoredConfigKey('configuration', null, 'Used only by Apache’s test controller.'),
+  defineIgnoredConfigKey('configuration', null, 'Used only by the test controller of Apache ZooKeeper.'),
   defineIgnoredConfigKey('controllerPort', null, ''),
 ];

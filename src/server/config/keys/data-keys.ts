@@ -74,7 +74,7 @@ export const STORAGE_CONFIG_KEYS: readonly ConfigKeyDefinition[] = [
   ),
   defineRejectedConfigKey('datadir.autocreate', 'true', 'Must be `true`.'),
   defineRejectedConfigKey('db.autocreate', 'true', 'Must be `true`.'),
-  defineRejectedConfigKey('testingonly.initialZxid', null, 'Used only by Apache’s tests.'),
+  defineRejectedConfigKey('testingonly.initialZxid', null, 'Used only by Apache ZooKeeper’s own tests.'),
 ];
 
 export const ZNODE_CONFIG_KEYS: readonly ConfigKeyDefinition[] = [

@@ -204,5 +204,5 @@ export const REPLICATION_CONFIG_KEYS: readonly ConfigKeyDefinition[] = [
   defineIgnoredConfigKey('leader.ackLoggingFrequency', null, 'Acknowledgements are not logged.'),
   defineIgnoredConfigKey('messageTracker.Enabled', null, 'Message tracking is not implemented.'),
   defineIgnoredConfigKey('messageTracker.BufferSize', null, ''),
-  defineIgnoredConfigKey('test.allowDiscontinuousProposals', null, 'Used only by Apache’s tests.'),
+  defineIgnoredConfigKey('test.allowDiscontinuousProposals', null, 'Used only by Apache ZooKeeper’s own tests.'),
 ];

@@ -15,7 +15,7 @@ export const QUORUM_SECURITY_CONFIG_KEYS: readonly ConfigKeyDefinition[] = [
   defineTextConfigKey(
     'ssl.quorum.keyStore.location',
     null,
-    'A PEM, PKCS#12 or JKS file. Unlike Apache’s server, the embedded server does not start without a key store and a trust store.',
+    'A PEM, PKCS#12 or JKS file. Unlike Apache ZooKeeper, the embedded server does not start without a key store and a trust store.',
   ),
   defineTextConfigKey('ssl.quorum.keyStore.type', null, ''),
   defineTextConfigKey('ssl.quorum.keyStore.password', null, ''),
@@ -29,7 +29,7 @@ export const QUORUM_SECURITY_CONFIG_KEYS: readonly ConfigKeyDefinition[] = [
   defineTextConfigKey(
     'ssl.quorum.enabledProtocols',
     null,
-    'Defaults to TLSv1.2 and TLSv1.3. Apache’s server up to 3.8.1 defaults to TLSv1.2 only.',
+    'Defaults to TLSv1.2 and TLSv1.3. Apache ZooKeeper up to 3.8.1 defaults to TLSv1.2 only.',
   ),
   defineTextConfigKey('ssl.quorum.ciphersuites', null, 'Uses Java’s cipher suite names.'),
   defineIntegerConfigKey(
@@ -50,7 +50,7 @@ export const QUORUM_SECURITY_CONFIG_KEYS: readonly ConfigKeyDefinition[] = [
   defineBooleanConfigKey(
     'ssl.quorum.allowReverseDnsLookup',
     'true',
-    'With `false`, a connecting member’s certificate must contain its IP address. Apache’s default is `false` since 3.8.6.',
+    'If set to `false`, a connecting member’s certificate must contain its IP address. Apache ZooKeeper has defaulted to `false` since 3.8.6.',
   ),
   defineConfigKeyRejectedIfEnabled('ssl.quorum.context.supplier.class', null, 'Java classes cannot be loaded.'),
   defineConfigKeyRejectedIfEnabled('ssl.quorum.crl', 'false', 'Must be `false`.'),

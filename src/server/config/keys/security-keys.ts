@@ -14,7 +14,7 @@ export const AUTH_CONFIG_KEYS: readonly ConfigKeyDefinition[] = [
   defineTextConfigKey(
     'authProvider.N',
     null,
-    'Supports Apache’s ip, digest, sasl and x509 providers. Other classes are ignored with a warning, and their schemes are unavailable.',
+    'Supports the standard ip, digest, sasl and x509 providers. Other classes are ignored with a warning, and their schemes are unavailable.',
   ),
   defineBooleanConfigKey('DigestAuthenticationProvider.enabled', 'true', ''),
   defineTextConfigKey('DigestAuthenticationProvider.digestAlg', 'SHA1', ''),
