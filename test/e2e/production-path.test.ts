@@ -212,7 +212,7 @@ describeWithPrerequisites(
       const banner = page
         .getByRole('alert')
         .filter({ hasText: 'is not signed by a trusted CA' })
-        .or(page.getByRole('alert').filter({ hasText: 'is not trusted' }));
+        .or(page.getByRole('alert').filter({ hasText: 'which is not a trusted CA' }));
       await banner.getByRole('button', { name: 'Reopen' }).waitFor();
       expect(await banner.textContent()).not.toMatch(/cannot be reached|unreachable/);
       await captureScreenshotVariants(app, page, 'mistake-opened');

@@ -164,7 +164,7 @@ describeWithPrerequisites(['chromium', 'java', 'zookeeper', 'kazoo'], 'network f
       .getByText(/^Connecting since/)
       .waitFor();
     const notConnectedView = page.getByRole('region', { name: 'Not connected yet' });
-    await notConnectedView.getByText(/connection refused .* has been retrying since/).waitFor();
+    await notConnectedView.getByText(/connection refused.*\. Zooscope has been retrying since/).waitFor();
     // The connection test runs automatically and shows the failing step.
     await notConnectedView.getByText('Connection failed at step “Connect”.').waitFor();
     await notConnectedView.getByRole('button', { name: 'Test again' }).waitFor();

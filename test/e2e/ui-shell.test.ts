@@ -262,8 +262,10 @@ describeWithPrerequisites(['chromium'], 'the shell', () => {
     await page.getByRole('menuitem', { name: 'Edit…' }).click();
     const dialog = page.getByRole('dialog', { name: 'Edit connection' });
     expect(await dialog.getByLabel('User').inputValue()).toBe('ann');
-    expect(await dialog.getByLabel('Password').inputValue()).toBe('');
-    expect(await dialog.getByLabel('Password').getAttribute('placeholder')).toBe('Saved (type to replace)');
+    expect(await dialog.getByLabel('Password', { exact: true }).inputValue()).toBe('');
+    expect(await dialog.getByLabel('Password', { exact: true }).getAttribute('placeholder')).toBe(
+      'Saved (type to replace)',
+    );
     await page.keyboard.press('Escape');
     await dialog.waitFor({ state: 'detached' });
   });

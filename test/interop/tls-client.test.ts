@@ -368,7 +368,7 @@ describeWithPrerequisites(['openssl'], 'the TLS client', () => {
         transport.connect({ host: '127.0.0.1', port }, { onOpen, onData: () => undefined, onClose: resolve });
       });
     await open(close);
-    expect(await open(() => undefined)).toBe('Zooscope closed the connection');
+    expect(await open(() => undefined)).toMatchObject({ text: 'Zooscope closed the connection' });
   });
 
   test('reports a connection reset immediately', async () => {
@@ -385,7 +385,7 @@ describeWithPrerequisites(['openssl'], 'the TLS client', () => {
         { onOpen: () => undefined, onData: () => reset(), onClose: resolve },
       );
     });
-    expect(reason).toBe('connection reset');
+    expect(reason).toMatchObject({ text: 'connection reset' });
   });
 
   test('uses a changed trust file for the next connection', async () => {

@@ -4,6 +4,7 @@
  */
 
 import type { Clock } from '../../src/core/base/clock.ts';
+import { prefixMessage } from '../../src/core/base/keyed-message.ts';
 import { ConnectionLostError, WireError } from '../../src/core/model/errors.ts';
 import { encodeFrame, FrameDecoder, toFramePart } from '../../src/core/wire/framing.ts';
 import { CLOSE_SESSION_OPERATION } from '../../src/core/wire/operations/session.ts';
@@ -71,7 +72,7 @@ export function probeHandshake(
       }
       const handshake = readHandshake(payload);
       if (handshake.kind === 'refused') {
-        fail(new ConnectionLostError(`${formatServer(address)}: ${handshake.reason}`, true));
+        fail(new ConnectionLostError(prefixMessage(formatServer(address), handshake.reason), true));
         return;
       }
       const { response } = handshake;
@@ -98,7 +99,10 @@ export function probeHandshake(
         if (probe !== null) succeed(probe);
         else
           fail(
-            new ConnectionLostError(`${formatServer(address)}: ${reason ?? 'the server closed the connection'}`, true),
+            new ConnectionLostError(
+              prefixMessage(formatServer(address), reason ?? 'the server closed the connection'),
+              true,
+            ),
           );
       },
     };
