@@ -8,7 +8,7 @@ export const bulkEditMessages: TranslationOf<typeof en.bulkEditMessages> = {
   changeAcls: '设置 ACL…',
   values: {
     title: '修改 {name} 上 {n} 个节点的值',
-    text: '只写入预览后未被修改的节点。所有修改尽量在一个事务中完成，并可一次性撤销。',
+    text: '只写入预览后未被修改的节点。如果未超出大小限制，所有修改将在一个事务中写入。这些修改可一次性撤销。',
   },
   acls: {
     title: '设置 {name} 上 {n} 个节点的 ACL',
@@ -64,5 +64,6 @@ export const bulkEditMessages: TranslationOf<typeof en.bulkEditMessages> = {
   unconfirmed: '未收到响应，{n} 个节点可能已写入',
   unconfirmedText: '请在连接恢复后重试。已包含此修改的节点不会被重复修改。',
   uncertain: '{n} 个节点可能已包含此修改，已排除',
-  uncertainText: '响应丢失后，其他客户端又写入过这些节点。请先检查各节点的值，再决定是否勾选。',
+  uncertainText:
+    '未收到服务器对此次修改的响应，此后其他客户端又修改过这些节点。请先检查各节点的值，再决定是否重新勾选。',
 };

@@ -32,7 +32,7 @@ export const comparisonMessages: TranslationOf<typeof en.comparisonMessages> = {
     twoPhase: '只有协调者（Leader）能做决定。参与者投出赞成票后，不能自行提交或中止。',
     threePhase:
       '增加预提交阶段后，参与者可以在没有协调者时自行决定。只有在无响应的机器确实已宕机时，这样做才是安全的。',
-    paxos: '三台机器中任意两台即可做出决定。如果其中一台已接受某个值，后来的提议者必须沿用该值。',
+    paxos: '三台机器中任意两台即可做出决定。如果这两台中有一台已接受某个值，后来的提议者必须沿用该值。',
     zab: 'ZAB 是 ZooKeeper 使用的协议。三台机器中只要有两台可用，就能选出日志最新的一台作为 Leader。新 Leader 日志中的提议会被提交，其余提议则被丢弃。',
     table: '成功插入记录的客户端持有锁，直到该记录被删除。客户端 B 每秒轮询 4 次。',
     redis: '锁是一个带过期时间的 key（SET NX PX），且不会续期。客户端 B 每秒轮询 4 次。',
@@ -51,10 +51,10 @@ export const comparisonMessages: TranslationOf<typeof en.comparisonMessages> = {
     kept: '仍然可用。',
   },
   outcomes: {
-    disagrees: '{commit} 已提交这次写入，{abort} 却已中止，数据将永久不一致。',
-    blocks: '{blocked} 无法得知机器 3 的决定，只能等待机器 3 恢复。',
-    dropped: '机器 1 和机器 2 无需等待机器 3。这次写入尚未在任何机器上提交，因此被丢弃。',
-    kept: '机器 1 和机器 2 无需等待机器 3。这次写入最终在三台机器上都已提交。',
+    disagrees: '这次写入在{commit} 上已提交，在{abort} 上却被中止，数据将永久不一致。',
+    blocks: '{blocked} 无法得知机器 3 是否已提交这次写入，只能等待机器 3 恢复。',
+    dropped: '机器 1 和机器 2 继续运行，无需等待机器 3。这次写入尚未在任何机器上提交，因此被丢弃。',
+    kept: '机器 1 和机器 2 继续运行，无需等待机器 3。三台机器最终都提交了这次写入。',
     calm: '三台机器都已提交，共发送 {n} 条消息。',
   },
   moment: '机器 3 在第 {n} 步（共 {of} 步）后发生故障',
@@ -78,14 +78,14 @@ export const comparisonMessages: TranslationOf<typeof en.comparisonMessages> = {
   fate: '持有者故障类型',
   fates: {
     dies: '持有者崩溃',
-    slow: '持有者执行超时',
+    slow: '持有者超出租期',
     paused: '持有者停顿',
   },
   run: '运行',
   stop: '停止',
   guess: '运行之前先预测一下：客户端 B 能获得哪几种锁？',
   lease: '租期与会话超时：{time}',
-  install: '安装 {program} 后即可用真实程序代替模型。',
+  install: '安装 {program} 后，对比将使用真实的锁，而不是简化模型。',
   bars: {
     dies: '客户端 A 已崩溃',
     slow: '客户端 A 正在执行任务',
@@ -96,7 +96,7 @@ export const comparisonMessages: TranslationOf<typeof en.comparisonMessages> = {
   entry: {
     waiting: '客户端 B 正在等待，已发送 {requests} 个请求。',
     never:
-      '数据库无法感知持有者崩溃。客户端 B 已等待 {time}（发送了 {requests} 个请求），只有手动删除该记录才能解除阻塞。',
+      '数据库无法感知持有者崩溃。客户端 B 已等待 {time}（发送了 {requests} 个请求），只有手动删除表中的锁记录才能解除阻塞。',
     notYet: '客户端 B 已等待 {time}（发送了 {requests} 个请求），仍未获得锁。',
     released: '客户端 A 释放了锁。客户端 B 获得锁，耗时 {time}，共发送 {requests} 个请求。',
     redis: 'key 到期失效，Redis 并不感知客户端 A 的状态。客户端 B 获得锁，耗时 {time}，共发送 {requests} 个请求。',
@@ -106,7 +106,7 @@ export const comparisonMessages: TranslationOf<typeof en.comparisonMessages> = {
   twoHolders: '两个客户端同时认为自己持有锁，且客户端 A 不会收到锁已失效的通知。',
   twoHoldersTold: '在客户端 A 得知会话过期之前，两个客户端都认为自己持有锁。受保护的资源应校验 fencing token。',
   name: '协议对比',
-  summary: '对比 ZAB 与 2PC、Paxos，以及 ZooKeeper 锁与其他锁。',
+  summary: '将 ZAB 与 2PC、Paxos 对比，将 ZooKeeper 锁与其他锁对比。',
   oneMachine: '机器 {a}',
   twoMachines: '机器 {a} 和机器 {b}',
 };

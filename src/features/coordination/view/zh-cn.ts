@@ -27,7 +27,7 @@ const lockMessages: TranslationOf<typeof enLocks> = {
   unreadable: '{n} 个节点无法读取',
   more: '列表可能不完整',
   wholeTree: '已扫描整棵树',
-  allEphemerals: '已检查全部临时节点，列表中可能缺少队列以及使用持久节点的锁。',
+  allEphemerals: '已检查全部临时节点。使用持久节点的队列和锁可能未列出。',
   further: '扫描更多路径…',
   back: '仅显示常用路径',
   searching: '已扫描 {nodes} 个节点，找到 {found} 项',
@@ -88,12 +88,13 @@ const lockMessages: TranslationOf<typeof enLocks> = {
     madeBy: '实现方式',
     until: '过期时间',
     ifUrgent: '强制释放',
-    breakNext: '{next} 会立即获得锁。如果 {who} 仍在运行，会误以为自己仍持有锁，导致两个客户端同时执行。',
-    breakNone: '下一个申请的客户端会获得锁。如果 {who} 仍在运行，会误以为自己仍持有锁，导致两个客户端同时执行。',
+    breakNext: '{next} 会立即获得锁。如果 {who} 仍在运行，它不会知道锁已被释放，届时两个客户端都会认为自己持有锁。',
+    breakNone:
+      '下一个申请的客户端会获得锁。如果 {who} 仍在运行，它不会知道锁已被释放，届时两个客户端都会认为自己持有锁。',
     breakReader: '此操作只释放 {who} 的读锁，且不会通知该客户端。其他读锁全部释放后，等待写锁的客户端才能获得锁。',
     break: '强制释放锁…',
     product: '由 {name} 管理',
-    productText: '这些节点由该应用自行管理。请打开该应用的报告，查看说明和处理建议。',
+    productText: '这些节点由已识别的应用管理。请打开该应用的报告，查看说明和处理建议。',
     inferred: '类型（如锁、队列）是根据节点名称推测的，显示的角色和顺序可能与实际用途不符。',
   },
   ring: {
@@ -102,7 +103,7 @@ const lockMessages: TranslationOf<typeof enLocks> = {
     waitsFor: '等待 {path}',
     toEnd: '解决方法',
     howToEnd:
-      '如果等待者超时，或持锁与等锁的是同一会话中的不同线程，循环等待有可能自行解除。请先通过线程堆栈（thread dump）确认死锁，再重启任一相关客户端来释放锁。',
+      '如果某个等待者超时，或者持有锁和等待锁的是同一会话中的不同线程，等待可能会自行结束。请先通过线程堆栈（thread dump）确认死锁，再重启任一相关客户端来释放锁。',
     showLock: '显示 {name}',
     again: '预防措施',
     howNotAgain: '让所有客户端按相同的顺序加锁，或在加锁时设置超时。',
@@ -149,7 +150,7 @@ const serviceRegistryMessages: TranslationOf<typeof enServices> = {
     title: '在 {name} 上注册服务实例',
     folder: '服务路径',
     needsName: '请在路径中加上服务名称，例如 /services/payment。',
-    foreign: '该服务使用自定义的注册格式，请改为复制现有实例的节点。',
+    foreign: '该服务使用自定义的注册格式，请通过复制现有实例的节点来注册。',
     address: '地址',
     likeCurator: '请输入主机和端口，例如 10.0.3.17:8443。',
     likeDubbo: '请输入提供者 URL，例如 dubbo://10.0.3.17:20880?version=1.0。',
@@ -203,11 +204,11 @@ const coordinationFindingMessages: TranslationOf<typeof enFinding> = {
   deadlock: {
     title: '疑似死锁：{who} 和 {other} 互相等待',
     more: '疑似死锁：{n} 个客户端互相等待',
-    text: '每个会话都持有另一个会话正在等待的锁。如果持锁与等锁的是同一会话中的不同线程，循环等待有可能自行解除。',
+    text: '每个会话都持有另一个会话正在等待的锁。如果持有锁和等待锁的是同一会话中的不同线程，等待可能会自行结束。',
   },
   emptyFolders: {
     title: '{path} 下有 {n} 个空节点，可能是锁释放后的残留',
-    text: '锁的父节点若不是容器节点就会一直保留。服务器默认每分钟清理一次空的容器节点。',
+    text: '如果锁的父节点不是容器节点，锁释放后该父节点仍会保留。服务器默认每分钟清理一次空的容器节点。',
   },
   noInstance: { title: '{name} 没有实例', text: '该服务节点下没有子节点，客户端无法发现任何实例。' },
   noServingInstance: {
@@ -217,19 +218,19 @@ const coordinationFindingMessages: TranslationOf<typeof enFinding> = {
   noProvider: {
     title: '{name} 有 {n} 个消费者找不到提供者',
     text: '此注册中心内已启用的提供者均不符合 {who} 要求的版本、分组和协议。',
-    interfaceOnly: '消费者 {who} 需要提供者 URL（接口级服务发现），但目前只有应用级实例可用。',
+    interfaceOnly: '消费者 {who} 需要提供者 URL（接口级服务发现），但提供者只注册了应用实例（应用级服务发现）。',
   },
   unverifiedProvider: {
     title: '无法确定 {n} 个接口（包括 {name}）是否有提供者',
-    text: '可能有应用实例提供该接口，但应用暴露的接口列表未保存在 ZooKeeper 中，或尚未读取。',
+    text: '某个已注册的 Dubbo 应用可能提供该接口。但该应用的接口列表未保存在 ZooKeeper 中或未被读取，因此 Zooscope 无法确认。',
   },
   registeredTwice: {
     title: '{address} 在 {name} 下重复注册了 {count} 次',
-    text: '该实例可能分到更多流量。如果是崩溃后重启造成的，旧的临时节点会在会话过期后消失。',
+    text: '该实例可能分到更多流量。如果重复注册是实例崩溃后重启造成的，旧的临时节点会在旧会话过期后消失。',
   },
   twoLeaders: {
     title: '{name} 可能有两个 Leader：{who} 和 {other}',
-    text: '两个节点的数据都标明自己是 Leader。可能是各自负责不同的分片，也可能是某个节点的数据已过时。',
+    text: '根据节点数据，这两个成员都是 Leader。它们可能各自负责不同的分片，也可能其中一个节点的数据已过时。',
   },
   repair: { delete: '删除…', open: '查看详情' },
 };

@@ -103,7 +103,7 @@ export const dataDirMessages = {
     by: {
       log: 'Audit log or server log',
       seen: 'Zooscope’s session history',
-      node: 'An ephemeral znode of the session',
+      node: 'Inferred from an ephemeral znode that the session owns',
     },
     session: 'Session',
     server: 'Created on server',

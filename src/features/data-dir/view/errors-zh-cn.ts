@@ -27,6 +27,6 @@ export const dataDirTranslations: BackendTranslations<typeof dataDirErrors> = {
     noZnode: '在 zxid {zxid} 时，节点 {path} 不存在',
     outsideChroot: '{path} 不在目标连接的 chroot（{chroot}）之内，请使用不带 chroot 的连接',
     tooManyZnodes:
-      '该会话修改的节点过多，界面中一次最多只能恢复 {limit} 个。请改用不限数量的 zooscope copy --undo-session',
+      '该会话修改的节点过多，界面中一次最多只能恢复 {limit} 个。请改用 zooscope copy --undo-session，该命令没有数量限制',
   },
 };

@@ -21,7 +21,7 @@ export const healthMessages: TranslationOf<typeof en> = {
     descriptors: { name: '文件描述符', unit: '占上限的比例' },
     memory: { name: '堆内存', unit: '占上限的比例' },
     disk: { name: '磁盘占用', unit: '日志和快照' },
-    packet: { name: '最大数据包', unit: '占 jute.maxbuffer 比例' },
+    packet: { name: '最大数据包', unit: '占 jute.maxbuffer 的比例' },
     expired: { name: '过期会话数', unit: '个' },
     elections: { name: '选举次数', unit: '次' },
     leaderless: { name: '无 Leader 时长', unit: '单次选举期间' },
@@ -62,7 +62,7 @@ export const healthMessages: TranslationOf<typeof en> = {
   notKnown: '无法确认“{point}”：{reason}',
   reasons: {
     noSession: '尚未建立会话，无法读取节点',
-    nodes: '当前连接无法读取所需的全部节点',
+    nodes: '当前连接无法读取检查所需的部分节点',
     tooLarge: '节点过多，无法全部检查（已检查的节点均正常）',
     members: '集群的成员列表为空或无法读取',
     noServer: '没有服务器报告自己处于服务状态',
@@ -79,7 +79,7 @@ export const healthMessages: TranslationOf<typeof en> = {
     advisories: '内置的安全公告列表未涵盖此版本，请查看 zookeeper.apache.org/security.html',
   },
   problems: {
-    encoding: '使用 UTF-8 编码的文本，请将文件另存为 UTF-8',
+    encoding: '采用 UTF-8 编码的文本。请以 UTF-8 编码重新保存文件',
     rule: '规则名称（参见 zooscope rules）或以下关键字之一：in、below、probe、webhook、command、desktop',
     limit: '阈值（如 > 200 ms）、持续时间（如 for 5 min）或 off',
     duration: '持续时间（如 for 5 min）或 off，此规则没有阈值',
@@ -94,7 +94,7 @@ export const healthMessages: TranslationOf<typeof en> = {
       '消息格式 dingtalk、feishu、wecom 或 teams，写在 URL 之后（仅 dingtalk 和 feishu 支持“secret 密钥”）',
     command: '程序名（位于 alarm-commands 文件夹中，不带路径和参数）',
     fewer: '不超过 50 条路径规则、10 个 Webhook 和 10 个命令',
-    version: '版本 1 或 2，这些规则由更高版本的 Zooscope 生成',
+    version: '版本 1 或 2。这些规则由更高版本的 Zooscope 生成',
   },
   headings: { wrong: '错误', risky: '警告', note: '提示', unknown: '未检查', fine: '通过' },
   durationUnits: { ms: '毫秒', s: '秒', min: '分钟', h: '小时', d: '天' },
@@ -148,7 +148,7 @@ export const healthMessages: TranslationOf<typeof en> = {
     unmeasured: '服务器未提供所需指标，以下告警规则不会触发',
     pending: '{time} 起处于待触发状态。如果问题持续，将触发告警。',
     silence: '静默 1 小时',
-    silent: '取消静默（已静默至 {time}）',
+    silent: '取消静默（{time} 到期）',
     show: '查看告警',
   },
   open: {
@@ -212,7 +212,7 @@ export const healthMessages: TranslationOf<typeof en> = {
       '每条规则以“in 路径”（子节点）或“below 路径”（所有后代节点）开头，后跟 only、never、at least N 或 at most N，再加上搜索条件。默认在违反规则 1 分钟后触发告警，如需修改，可在末尾加上时长，例如“for 5 min”。',
     probe: '允许探针写入',
     probeHint:
-      '探针用于发现看似正常却不推送监听事件的服务器。探针会在每台服务器上建立会话，最多每 10 秒写入一次临时节点，并等待监听事件。',
+      '探针用于发现看似正常却不推送监听事件的服务器。探针会在每台服务器上建立会话，定期写入一个临时节点（间隔不少于 10 秒），并等待监听事件。',
     probeReadOnly: '此连接为只读，探针不会运行。',
     probeOff: '探针未开启',
     untold: '服务器只允许 srvr 命令时，无法采集此指标',

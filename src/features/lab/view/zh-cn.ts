@@ -10,7 +10,7 @@ export const labMessages: TranslationOf<typeof en> = {
   notRunning: '实验室未运行',
   intro:
     '您可以跟随导览学习，也可以手动强制终止、暂停或隔离服务器，观察每一次投票和提议。打开或关闭实验室都会重启服务器，数据不受影响。',
-  samplesRest: '实验室打开期间，示例客户端会停止运行，相应的锁和服务也会消失。',
+  samplesRest: '实验室打开期间，示例客户端会停止运行，它们持有的锁和注册的服务也会消失。',
   learn: '了解原理',
   alone: '故障注入需要多台服务器。请在起始页启动一个本地集群。',
   open: '打开实验室',
@@ -47,7 +47,7 @@ export const labMessages: TranslationOf<typeof en> = {
   behind: '落后 {n} 个事务',
   current: '已同步',
   zxid: 'zxid',
-  unapplied: '已应用 {applied}，已落盘 {logged}',
+  unapplied: '已应用至 {applied}，已落盘至 {logged}',
   unappliedAbout:
     '该服务器的事务日志中有未提交的提议，尚未应用到内存数据。选举时，该服务器的选票会携带日志中最新的 zxid。',
   epoch: 'epoch {n}',
@@ -73,7 +73,7 @@ export const labMessages: TranslationOf<typeof en> = {
   unnamed: '其他客户端：{n}',
   lanes: '消息时序',
   apache:
-    '使用 Apache ZooKeeper 服务器时，实验室只显示各服务器的角色和返回给实验室客户端的响应，不显示投票、提议和数据同步过程。',
+    '使用 Apache ZooKeeper 服务器时，实验室只显示各服务器的角色，以及实验室客户端收到的响应，不显示投票、提议和数据同步过程。',
   PROPOSAL: '提议',
   ACK: 'ACK',
   COMMIT: '提交',
@@ -97,7 +97,7 @@ export const labMessages: TranslationOf<typeof en> = {
   savedTitle: '事件记录 {name}',
   closeSaved: '返回实验室',
   events: '{n} 个事件',
-  passedOver: '已跳过 {n} 行无效内容，首次出现在第 {line} 行',
+  passedOver: '已跳过 {n} 行无效内容（第一处在第 {line} 行）',
   gist: '摘要',
   story: '事件（最新在前）',
   script: '脚本…',
@@ -133,7 +133,7 @@ export const labMessages: TranslationOf<typeof en> = {
     proposal:
       '提议、ACK、提交：Leader 将每个写请求作为提议（Proposal）发给 Follower，各服务器落盘后返回 ACK，收到过半 ACK 后 Leader 提交事务。',
     catchUp: 'DIFF、TRUNC、SNAP：服务器重新加入集群时的三种同步方式，分别是增量同步、截断未提交的提议和全量快照同步。',
-    sync: 'sync：等待客户端所连的服务器追平 Leader 的数据后才返回的请求。',
+    sync: 'sync：一种请求，等到客户端所连服务器的数据追上 Leader 后才返回。',
     watch: '监听（Watch）：节点下一次发生变更时触发的一次性通知。',
     session: '会话：客户端在集群中的状态。重连后会话仍然有效，直到主动关闭或超时。',
     ephemeral: '临时节点：创建者的会话结束时会被自动删除的节点。',

@@ -22,7 +22,7 @@ const createFindings = createLensFindingFactory({
     ],
     text: [
       'The data was edited manually, or written by a release that this lens does not support. The report ignores this data.',
-      '数据可能被手动修改过，或由解析器尚不支持的版本写入。诊断时已忽略这些数据。',
+      '数据可能被手动修改过，也可能是该应用的某个版本写入的，而解析器尚不支持该版本。诊断时已忽略这些数据。',
     ],
   },
   denied: {

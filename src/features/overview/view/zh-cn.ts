@@ -7,7 +7,7 @@ export const overviewMessages: TranslationOf<typeof en> = {
   localEnsemble: '由 Zooscope 在本机运行',
   servers: '服务器',
   openServer: '在集群视图中打开 {server}',
-  sparkline: '最近几次轮询的延迟，最高 {max}',
+  sparkline: '最近几次轮询测得的延迟，最高 {max}',
   stopLeader: '停止 Leader',
   startServer: '启动服务器',
   totals: {
@@ -31,7 +31,7 @@ export const overviewMessages: TranslationOf<typeof en> = {
   election: '{time} 发生 Leader 选举',
   electedServer: '{server} 当选 Leader。',
   newEpoch: 'epoch 变为 {epoch}。',
-  persistentHolder: '{path} 由持久节点持有',
+  persistentHolder: '{path} 的持有者是持久节点',
   persistentHolderText: '客户端崩溃后，持久节点不会被删除，因此锁或 Leader 身份不会自动释放。',
   unreadable: '没有 {paths} 的 READ 权限',
   unreadableText: '添加凭据后，Zooscope 才能读取并显示这些子树。',

@@ -7,7 +7,7 @@ import type * as en from './en.ts';
 
 export const quotasMessages: TranslationOf<typeof en.quotasMessages> = {
   all: '配额',
-  none: '此处未设置配额。选择子树后即可设置。',
+  none: '此处未设置配额。如需设置配额，请先选择一个子树。',
   more: '配额过多，未全部列出。可通过节点的右键菜单查看单个节点的配额。',
   edit: '{path} 的配额…',
   title: '{path} 的配额',
@@ -31,7 +31,7 @@ export const quotasMessages: TranslationOf<typeof en.quotasMessages> = {
   },
   exceeded: '当前用量已超过此值',
   effect:
-    '超过软限制时，服务器会记录警告日志；超过硬限制时，服务器会拒绝写入。同时设置时，以硬限制为准。自 ZooKeeper 3.7 起，两种限制都需设置 zookeeper.enforceQuota=true 才生效；更早的版本不支持硬限制。',
+    '超过软限制时，服务器会记录警告日志；超过硬限制时，服务器会拒绝写入。如果两种限制都已设置，则只有硬限制生效。自 ZooKeeper 3.7 起，两种限制都需设置 zookeeper.enforceQuota=true 才生效；更早的版本不支持硬限制。',
   other: '{path} 已有配额',
   otherText: '配额不能嵌套。',
   show: '查看配额',

@@ -22,7 +22,7 @@ const treeScanMessages: TranslationOf<typeof en.treeScanMessages> = {
   done: '已于 {time} 扫描 {n} 个节点',
   ownerUnknown: '已跳过 {n} 个节点，因为服务器未列出这些节点的所属会话',
   unopened: '有 {n} 个节点的压缩数据已损坏或过大，未能搜索',
-  unreadable: '有 {n} 个节点无法读取，结果中可能缺少对应的子树',
+  unreadable: '有 {n} 个节点无法读取，结果中可能缺少这些节点的子树',
 };
 
 export const searchMessages: TranslationOf<typeof en.searchMessages> = {
@@ -31,13 +31,13 @@ export const searchMessages: TranslationOf<typeof en.searchMessages> = {
   placeholder: '输入名称或筛选条件，例如：below /config value db-7',
   start: '搜索',
   offers: '建议',
-  offersText: '按 Tab 键补全。多个条件须同时满足，也可以使用 or 和 not。',
+  offersText: '按 Tab 键补全。多个条件默认须同时满足，也可以用 or 和 not 组合条件。',
   lately: '最近的搜索',
   oftenAsked: '示例',
   allWords: '语法',
   often: {
     odd: '名称不符合指定模式的节点',
-    large: '数据超过 jute.maxbuffer 的一半',
+    large: '数据大小超过 jute.maxbuffer 一半的节点',
     open: '任何人都可写的节点',
     wide: '包含大量子节点的节点',
     fresh: '最近修改的节点',
@@ -88,10 +88,10 @@ export const searchMessages: TranslationOf<typeof en.searchMessages> = {
     version: '版本',
   },
   none: '没有符合条件的节点',
-  noneText: '不带关键字的文本只匹配节点名称。= 表示完全匹配。加引号的文本区分大小写。',
+  noneText: '如果输入的文本不含筛选关键字，则只搜索节点名称。运算符 = 表示完全匹配。加引号的文本区分大小写。',
   noValueText:
     '使用 = 时，输入的文本必须与节点数据完全一致。加引号的文本区分大小写。对于压缩数据，只搜索解压后不超过 4 MiB 的节点。',
-  noName: '没有名称匹配的节点',
+  noName: '未找到名称匹配的节点',
   noNameText: '本次只搜索了节点名称。',
   inValues: '改为搜索数据',
   failed: '搜索失败',
@@ -113,7 +113,7 @@ export const searchMessages: TranslationOf<typeof en.searchMessages> = {
   },
   failures: {
     error: {
-      KindsUnknown: '当前数据源无法区分容器节点、TTL 节点与持久节点',
+      KindsUnknown: '当前集群或文件未标明哪些节点是容器节点或 TTL 节点',
       ClientsUnknown: '无法确定该主机有哪些会话',
     },
   },

@@ -19,7 +19,7 @@ export const transferMessages: TranslationOf<typeof en.transferMessages> = {
     format: '格式',
     exportFormats: { zooscope: 'JSON Lines（完整）', zkui: 'zkui 文本' },
     zkuiLimits:
-      'zkui 格式不保存 ACL 和节点类型，null 数据会保存为空字符串。如果节点路径包含 =，或数据为二进制、包含回车符或字面量 \\n，该节点会被跳过并列入报告。',
+      'zkui 格式不保存 ACL 和节点类型，null 数据会保存为空字符串。以下节点会被跳过并列入报告：路径包含 = 的节点、数据为二进制的节点，以及数据包含回车符或字面量 \\n 的节点。',
     compression: '压缩',
     compressions: { gzip: 'gzip', zstd: 'zstd（体积更小，速度更快）', none: '不压缩' },
     overwriteFile: '覆盖已有文件',
@@ -42,7 +42,7 @@ export const transferMessages: TranslationOf<typeof en.transferMessages> = {
     infoForeign: '{format}，{size}',
     badFile: '无法导入此文件',
     withDescendants: '包含未选中的后代节点',
-    parentsIncluded: '目标中缺少的父节点会自动包含在内。',
+    parentsIncluded: '如果目标中缺少所选节点的父节点，会自动包含该父节点。',
     advanced: '高级',
   },
   preview: {
@@ -65,7 +65,7 @@ export const transferMessages: TranslationOf<typeof en.transferMessages> = {
     failed: '预览失败',
     wouldStop: '任务将中止',
     undoable: '可在操作记录中撤销此任务。',
-    partlyUndoable: '此任务会保存到操作记录，但对于上方警告中列出的节点，撤销可能会失败。',
+    partlyUndoable: '此任务会记入操作记录，但对于上方警告中列出的节点，撤销可能会失败。',
     andDelete: '{label}并删除 {n} 个节点',
     deleteExtra: '删除仅存在于 {name} 的 {n} 个已选节点',
   },

@@ -11,7 +11,7 @@ export const aclEditorMessages: TranslationOf<typeof en.aclEditorMessages> = {
   modeHints: {
     replace: '每个节点的 ACL 都将替换为这些条目。',
     add: '把勾选的权限添加到每个节点现有的 ACL 中。',
-    remove: '从授权对象相同的条目中移除勾选的权限。',
+    remove: '在每个节点现有的 ACL 中，移除对应授权对象的已勾选权限。',
   },
   preview: '预览',
   scanning: '正在扫描：已扫描 {n} 个节点',
@@ -91,7 +91,7 @@ export const aclEditorMessages: TranslationOf<typeof en.aclEditorMessages> = {
       possible: '您可能失去 {n} 个节点的 READ 权限。',
       text: '没有 READ 权限，就无法读取数据或列出子节点。',
     },
-    unknown: 'Zooscope 无法确定此会话是否匹配新的条目。',
+    unknown: 'Zooscope 无法确定新的 ACL 条目是否适用于当前会话。',
   },
   acceptLockout: '我了解自己可能失去访问权限，并且无法撤销此变更',
   keepsAdmin: '变更后，您仍拥有这 {n} 个节点的 ADMIN 权限。',
@@ -99,7 +99,7 @@ export const aclEditorMessages: TranslationOf<typeof en.aclEditorMessages> = {
   notUndoable: '此变更不是原子操作。撤销时可能需要使用其他凭据。',
   apply: '应用到 {n} 个节点…',
   confirmTitle: '要修改 {connection} 上 {n} 个节点的 ACL 吗？',
-  confirmText: '将逐个修改 {path} 子树中的节点。只有当节点当前的 ACL 在预览中已被勾选时，才会修改该节点。',
+  confirmText: '将逐个修改 {path} 子树中的节点。如果节点当前的 ACL 不在预览中已勾选的行内，则不修改该节点。',
   confirm: '应用到 {n} 个节点',
   applying: '正在应用：已修改 {n} 个节点',
   applyFailed: '无法启动 ACL 变更任务',
@@ -111,5 +111,5 @@ export const aclEditorMessages: TranslationOf<typeof en.aclEditorMessages> = {
   saveAnyway: '仍然保存',
   saveUnconfirmed: '服务器未确认此次保存，无法确定 ACL 是否已修改。您的修改仍保留在编辑器中。',
   differentAcls: '所选节点的 ACL 不一致，请添加要统一设置的条目。',
-  maskedSelection: '您对部分节点（如 {path}）没有 ADMIN 权限，ACL 中的哈希值已被隐藏，将跳过这些节点。',
+  maskedSelection: '将跳过部分节点（如 {path}）：您没有这些节点的 ADMIN 权限，服务器隐藏了其 ACL 中的哈希值。',
 };

@@ -4,7 +4,7 @@ import type { clusterMessages as en } from '../en/cluster.ts';
 import type { TranslationOf } from '../message-types.ts';
 
 export const clusterMessages: TranslationOf<typeof en> = {
-  failed: '无法查询服务器',
+  failed: '无法查询服务器状态',
   pollInterval: '每 {time}刷新一次',
   manualPolling: '自动刷新已关闭',
   members: '成员',
@@ -53,7 +53,7 @@ export const clusterMessages: TranslationOf<typeof en> = {
   process: { stopped: '已停止', starting: '启动中', paused: '已暂停', killed: '已强制终止', failed: '异常退出' },
   connected: '当前连接',
   connectedHelp: 'Zooscope 的会话当前连接到此服务器',
-  lastKnown: '最后一次获取的数据（{time}）',
+  lastKnown: '最近一次获取的指标（{time}）',
   milliseconds: '{value} 毫秒',
   transactions: '{n} 个事务',
   epochValue: 'epoch {epoch}',
@@ -63,7 +63,7 @@ export const clusterMessages: TranslationOf<typeof en> = {
     unconfirmed: '未知',
     note: '选举后尚无写入，因此 Follower 仍报告旧 epoch 的 zxid。',
     syncedHelp: 'Leader 报告 Follower 已同步。',
-    unconfirmedHelp: 'Leader 的 mntr 输出尚未确认 Follower 已同步，同步延迟要到下次写入后才能得知。',
+    unconfirmedHelp: '目前无法根据 Leader 的 mntr 输出确认 Follower 是否已同步。同步延迟要到下次写入后才能得知。',
   },
   outlier: {
     lag: '落后于其他服务器',
@@ -85,10 +85,10 @@ export const clusterMessages: TranslationOf<typeof en> = {
     copy: '复制配置项',
   },
   report: {
-    label: '{server} 的 {command}',
+    label: '{server} 的 {command} 输出',
     showAll: '显示全部',
     showLess: '收起',
-    filter: '筛选 {command}',
+    filter: '筛选 {command} 输出',
     copy: '复制 {command} 输出',
     unavailable: '服务器未返回 {command} 输出。',
     omitted: '另有 {n} 项未显示。',
@@ -108,7 +108,7 @@ export const clusterMessages: TranslationOf<typeof en> = {
     title: '动态配置',
     open: '打开节点',
     standalone: '单机服务器没有动态配置。',
-    unavailable: '无法读取配置节点。需要 READ 权限，且 ZooKeeper 版本不低于 3.5。',
+    unavailable: '无法读取配置节点。读取该节点需要 READ 权限，且 ZooKeeper 版本不低于 3.5。',
   },
   membership: {
     differs: '集群的实际成员与此连接保存的服务器列表不一致。',

@@ -56,7 +56,7 @@ export const errorTitleMessages: TranslationOf<typeof enError> = {
   SocketFailed: '无法连接该地址',
   SocketTimeout: '连接超时',
   NoSession: '无法建立会话',
-  NotServing: '服务器没有 Leader，当前不提供服务',
+  NotServing: '服务器尚未找到 Leader，当前不提供服务',
   ServerSilent: '服务器接受连接，但没有响应',
   BadConnectString: '连接字符串无效',
   BadPath: '路径无效',
@@ -162,7 +162,7 @@ export const errorTitleMessages: TranslationOf<typeof enError> = {
   UnknownWatch: '该监听已不存在',
   UnknownJob: '该任务已不存在',
   JobRuns: '任务仍在运行',
-  NotUndoable: '未保存任何内容。此节点已无法读取，一旦写入就无法撤销。如仍需覆盖数据，请使用控制台',
+  NotUndoable: '修改未保存，因为此节点已无法读取，保存后将无法撤销。如仍需覆盖数据，请使用控制台',
 };
 
 export const errorHintMessages: TranslationOf<typeof enHint> = {
@@ -176,7 +176,7 @@ export const errorHintMessages: TranslationOf<typeof enHint> = {
   certificateDates: '请更新服务器证书。如果证书有效期无误，请检查本机时钟。',
   clientCertificate: '请选择您的客户端证书。该证书必须由服务器信任的 CA 签发。',
   otherKind: '请修改此连接的 TLS 设置，或改用与该设置匹配的端口。',
-  tlsFields: '请检查连接设置中的 TLS 文件。如果私钥是单独的文件，请将私钥路径填入客户端证书下方的输入框。',
+  tlsFields: '请检查连接设置中的 TLS 文件。如果私钥是单独的文件，请在“客户端证书”下方的“私钥”栏中填写其路径。',
   tlsFile: '请重新输入文件密码，或选择其他文件。',
   serverTls: '请检查服务器的 TLS 设置和日志。',
   checkCredentials: '请检查此连接的用户名和密码。',
@@ -202,7 +202,7 @@ export const errorHintMessages: TranslationOf<typeof enHint> = {
   checkPath: '请检查路径。',
   dataDir: '请选择一台服务器的 dataDir、zoo.cfg，或包含快照和事务日志的压缩包。',
   checkFile: '请选择其他文件，或重新导出。',
-  otherPolicy: '请修改冲突处理方式，或先将源和目标中冲突的节点改为一致。',
+  otherPolicy: '请修改冲突处理方式，或先修改冲突的节点，使源和目标一致。',
   otherFile: '请检查路径，或选择其他文件。',
   fileRights: '请检查该文件及所在文件夹的权限。',
   makeParent: '请先创建父节点，或使用其他路径。',
@@ -218,9 +218,9 @@ export const errorHintMessages: TranslationOf<typeof enHint> = {
 export const errorReasonMessages: TranslationOf<typeof enReason> = {
   unsupported: {
     create2: '{server} 不支持 create2。',
-    containers: '{server} 不支持容器节点。所有服务器都需要 ZooKeeper 3.5 或更高版本。',
-    ttl: '{server} 不支持 TTL 节点。所有服务器都需要 ZooKeeper 3.5 或更高版本；ClickHouse Keeper 则需启用特性开关 create_ttl。',
-    reconfig: '{server} 不支持 reconfig。所有服务器都需要 ZooKeeper 3.5 或更高版本。',
+    containers: '{server} 不支持容器节点。此功能要求所有服务器都运行 ZooKeeper 3.5 或更高版本。',
+    ttl: '{server} 不支持 TTL 节点。此功能要求所有服务器都运行 ZooKeeper 3.5 或更高版本；ClickHouse Keeper 则需启用特性开关 create_ttl。',
+    reconfig: '{server} 不支持 reconfig。此操作要求所有服务器都运行 ZooKeeper 3.5 或更高版本。',
     removeWatches: '{server} 不支持移除监听。',
     multiRead: '{server} 不支持 multiRead。',
     persistentWatches:
@@ -236,7 +236,7 @@ export const errorReasonMessages: TranslationOf<typeof enReason> = {
     restrictedWorldAcl:
       '{server} 不支持权限受限的 world:anyone 条目，会将该条目丢弃。此类条目需要 ClickHouse Keeper 25.7 或更高版本。',
     combinedOpenAcl:
-      '{server} 会从含有其他条目的 ACL 中丢弃 world:anyone:cdrwa。请移除 world:anyone:cdrwa，或移除其余所有条目。',
+      '如果 ACL 中还有其他条目，{server} 会丢弃 world:anyone:cdrwa。请移除 world:anyone:cdrwa，或移除其余所有条目。',
   },
   exportEncoding: {
     codePage:
@@ -265,7 +265,8 @@ export const errorReasonMessages: TranslationOf<typeof enReason> = {
   existsAcl: '{path} 已存在，且 ACL 不同。',
   existsBoth: '{path} 已存在，且数据和 ACL 都不同。',
   moveIncomplete: '目标中有 {nodes} 个节点缺失或与源不一致（第一个是 {path}），因此本次移动未删除源节点。',
-  moveWouldNot: '目标中将有 {nodes} 个节点缺失或与源不一致（第一个是 {path}），因此本次移动不会删除源节点。',
+  moveWouldNot:
+    '复制完成后，目标中仍会有 {nodes} 个节点缺失或与源不一致（第一个是 {path}），因此本次移动不会删除源节点。',
   secretsMissing: '需要先提供以下凭据才能打开 {name}：{what}',
   ancestorAclUnknown: '当前会话无法读取 {path} 的完整 ACL，因此新节点无法继承该 ACL',
 };

@@ -11,7 +11,7 @@ export const exportFileMessages: TranslationOf<typeof en> = {
   begin: '打开',
   reading: '已读取 {n} 个节点',
   failed: '无法打开此文件',
-  about: '从 {source} 导出的 {root}，导出时间为 {time}。',
+  about: '此文件于 {time} 从 {source} 导出，导出的子树为 {root}。',
   aboutForeign: '由其他工具导出（{format}）。',
   limits: '文件中的节点无法编辑或监听。',
   copy: '复制到集群…',

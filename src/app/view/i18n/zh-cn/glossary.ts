@@ -9,7 +9,7 @@ export const glossaryMessages: TranslationOf<typeof en> = {
   session: '会话是集群为每个客户端维护的状态。只要断连时间不超过会话超时时间，会话就仍然有效。',
   zxid: 'zxid 是事务 ID，随每次变更递增，数值越大表示变更越新。',
   epoch: 'epoch 是 Leader 的任期编号，每次选举都会开始新的 epoch。',
-  quorum: 'Quorum 指过半数有投票权的服务器。可用的服务器未过半时，集群无法写入。',
+  quorum: 'Quorum 由半数以上的投票成员组成。可用的投票成员未过半时，集群无法写入。',
   leader: 'Leader 负责为所有写请求排序，并同步给其他服务器。',
   follower: 'Follower 处理读请求，将写请求转发给 Leader，并参与投票。',
   observer: 'Observer 与 Follower 一样处理客户端请求，但不参与投票，因此不会拖慢写入。',

@@ -19,7 +19,7 @@ export const transferMessages: TranslationOf<typeof enTransfer> = {
   form: {
     to: '目标',
     file: '本机文件',
-    fileHintDownload: '请输入 Zooscope 所在机器上的路径。保存到默认文件夹的文件可以下载。',
+    fileHintDownload: '请输入 Zooscope 所在机器上的路径。如果将文件保存到默认文件夹，之后可以下载该文件。',
     fileHint: '请输入 Zooscope 所在机器上的路径。',
     browse: '浏览…',
     upload: '上传…',
@@ -40,7 +40,7 @@ export const transferMessages: TranslationOf<typeof enTransfer> = {
   },
   preview: {
     looked: '已扫描 {n} 个节点',
-    takeEdited: '使用已编辑的文件',
+    takeEdited: '仍然使用此文件',
   },
   actions: { create: '创建', change: '更新', remove: '删除', same: '相同', leave: '跳过', fail: '失败' },
   done: { create: '已创建', change: '已更新', remove: '已删除', same: '相同', leave: '已跳过', fail: '失败' },
@@ -58,8 +58,7 @@ export const transferMessages: TranslationOf<typeof enTransfer> = {
       '{n} 个节点的 ACL 会使当前会话失去访问权限：{paths}。如需保留访问权限并能够撤销，请使用 ACL 中的用户进行认证。',
     possibleLockout: '{n} 个节点的 ACL 可能使当前会话失去访问权限：{paths}。请确认 ACL 中包含您的身份。',
     widensAccess: '{n} 个已有节点的访问权限将被放宽：{paths}。',
-    temporaryAcl:
-      '任务为了创建子节点而设置过临时 ACL，{n} 个节点可能仍在使用临时 ACL：{paths}。继续执行任务即可设置最终的 ACL。',
+    temporaryAcl: '{n} 个节点可能仍在使用任务为创建子节点而临时设置的 ACL：{paths}。继续执行任务即可设置最终的 ACL。',
     notUndoable: '当前会话无权读取 {n} 个节点的数据或完整 ACL，因此撤销时无法恢复这些节点：{paths}。',
     undoLimit: '任务过大，无法完整记录。撤销时无法删除最后创建的 {n} 个节点：{paths}。',
   },
@@ -72,12 +71,12 @@ export const transferMessages: TranslationOf<typeof enTransfer> = {
     undoLimit: '无法撤销',
   },
   reasons: {
-    aclRepaired: '替换任务中断后残留的临时 ACL',
+    aclRepaired: '替换临时 ACL（由中断的任务遗留）',
     needsLogin: '该节点的 ACL 不允许当前会话创建子节点，请先添加凭据',
     parentAclUnknown: '无法完整读取父节点的 ACL，请添加对父节点有 ADMIN 权限的凭据',
     parentAclDisjoint:
-      '该节点是所选节点的祖先节点，无法自动创建，因为它在源端的 ACL 与目标端父节点的 ACL 没有共同的权限。如需复制，请同时选中该节点',
-    wouldExpose: '目标节点的 ACL 允许更多用户读取，且无法修改。为避免泄露，未写入数据',
+      '无法自动创建所选节点的这个祖先节点：它在源端的 ACL 与它在目标端的父节点的 ACL 没有共同的权限。如需复制该节点，请将其一并选中',
+    wouldExpose: '与源节点相比，目标节点允许更多用户读取，且其 ACL 无法修改。为避免泄露，未写入数据',
     unconfirmed: '创建请求的响应丢失，无法确定该节点由本任务还是其他客户端创建',
     parentMissing: '父节点不存在，请先恢复父节点',
     sourceNotRestored: '原节点未能恢复，因此撤销时保留了此副本',
@@ -134,8 +133,8 @@ export const transferMessages: TranslationOf<typeof enTransfer> = {
     started: '开始时间',
     pause: '暂停',
     resume: '继续',
-    leaveOthers: '跳过冲突…',
-    overwriteOthers: '覆盖冲突…',
+    leaveOthers: '跳过冲突节点…',
+    overwriteOthers: '覆盖冲突节点…',
     cancel: '取消',
     forget: '移除任务',
     download: '下载',
@@ -151,7 +150,7 @@ export const transferMessages: TranslationOf<typeof enTransfer> = {
       undo: '已撤销 {n} 项变更',
       compare: '已比较 {n} 个节点',
     },
-    controlFailed: '无法更新任务',
+    controlFailed: '无法对任务执行此操作',
     noLimit: '自动',
     changed: '扫描期间有 {n} 个节点发生变化',
     changedText: {

@@ -12,6 +12,6 @@ export const addCredentialsDialogMessages: TranslationOf<typeof en> = {
   add: '添加',
   failed: '添加凭据失败',
   still:
-    '仍然无权访问 {path}（NoAuth）。digest 密码错误时 ZooKeeper 不会报错，请检查密码或换一个用户。SASL 或 Kerberos 用户请在连接设置的“认证”中配置。',
+    '仍然无权访问 {path}（NoAuth）。digest 密码错误时 ZooKeeper 不会报错，请检查密码或换一个用户。如需使用 SASL 或 Kerberos 登录，请在连接设置的“认证”中配置。',
   notKept: '凭据已生效，但未能保存到连接',
 };

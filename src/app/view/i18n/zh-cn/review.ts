@@ -11,7 +11,7 @@ export const saveReviewMessages: TranslationOf<typeof en> = {
   after: '保存后：{size}',
   aclNow: '当前',
   aclAfter: '保存后',
-  laidOut: '两侧内容仅为便于阅读而格式化，实际保存的数据不受影响。',
+  laidOut: '为便于阅读，两侧内容均以格式化后的形式显示，实际保存的数据不受影响。',
   lineEnding: '换行符将从 {from} 改为 {to}。',
   bom: { added: '将添加字节顺序标记（BOM）。', removed: '将移除字节顺序标记（BOM）。' },
   sameText: '文本内容不变。',

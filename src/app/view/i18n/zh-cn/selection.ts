@@ -13,7 +13,7 @@ export const nodeSelectionMessages: TranslationOf<typeof en> = {
     nothing: '没有可删除的节点。',
     unselected: '其中包含 {n} 个未选中的后代节点：{paths}',
     blocked: '将跳过 {n} 个所选节点，因为它们还有不在删除范围内的后代节点：{paths}',
-    changed: '{n} 个所选节点在搜索后被修改，将被跳过。请重新搜索确认：{paths}',
+    changed: '{n} 个所选节点在搜索后发生了变化，将被跳过。请重新搜索以检查这些节点：{paths}',
     missing: '{n} 个所选节点已不存在。',
     unrecorded: '其中 {n} 个节点无法读取，撤销时无法恢复。',
     maskedAcls: '由于没有 ADMIN 权限，{n} 个节点的 ACL 中的 digest 哈希值被隐藏，撤销时无法恢复这些节点。',

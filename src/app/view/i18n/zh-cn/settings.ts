@@ -11,7 +11,7 @@ export const settingsMessages: TranslationOf<typeof en> = {
   wideNodeChildren: '无需确认即可列出的子节点数上限',
   wideNodeChildrenHint: '子节点数超过此值时，响应可能很大，因此 Zooscope 会先请您确认再列出。',
   clusterPollMs: '服务器轮询间隔（毫秒）',
-  clusterPollHint: '在显示“概览”或“集群”时生效，其他时候每分钟轮询几次。设为 0 则仅手动刷新。',
+  clusterPollHint: '此间隔在显示“概览”或“集群”视图时生效，其他时候每分钟轮询几次。设为 0 则仅手动刷新。',
   number: '请输入不小于 {min} 的整数。',
   failed: '设置保存失败',
 };

@@ -5,7 +5,8 @@ import type { connectionSharingMessages as en } from '../en/sharing.ts';
 
 export const connectionSharingMessages: TranslationOf<typeof en> = {
   importTitle: '导入连接',
-  importText: '从 PrettyZoo、ZooInspector、ZooNavigator 或 Zooscope 导出的文件中导入连接。现有连接保持不变。',
+  importText:
+    '从 PrettyZoo、ZooInspector 或 ZooNavigator 的配置中导入连接，也可以使用 Zooscope 的导出文件。现有连接保持不变。',
   choose: '选择文件…',
   installed: '本机的 {tool}',
   paste: '或粘贴文件内容',

@@ -29,7 +29,7 @@ export const startPageMessages: TranslationOf<typeof en> = {
   },
   emptyTitle: '暂无连接',
   emptyText: '连接已有的集群，或启动一个带示例数据的本地集群（无需 Java）。',
-  emptyTextLocal: '保存的连接会显示在这里，本地集群显示在旁边。',
+  emptyTextLocal: '您保存的连接会显示在这里，位于本地集群旁边。',
   openFailed: '打开连接失败',
   saveFailed: '保存连接失败',
   removeFailed: '移除连接失败',

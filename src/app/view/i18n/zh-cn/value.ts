@@ -14,7 +14,7 @@ export const valueFormatMessages: TranslationOf<typeof en> = {
   readAsTitle: '用其他格式解码数据，不改变存储的字节。',
   storeAs: '存储方式…',
   storeAsTitle: '转换数据的压缩方式或编码，保存后才会写入。',
-  leave: '不解码 {form}，直接显示',
+  leave: '直接显示（不进行 {form} 解码）',
   storeWithout: '存储时不使用 {form}',
   storeAsUtf8: '以 UTF-8 存储',
   headings: {
@@ -52,13 +52,13 @@ export const valueFormatMessages: TranslationOf<typeof en> = {
   table: { label: '{path} 中的对象', which: '列表', filter: '筛选行', rows: '{n} 行' },
   secrets: {
     hidden: '疑似敏感信息已隐藏。',
-    hiddenLocked: '疑似敏感信息已隐藏，显示后才能编辑数据。',
+    hiddenLocked: '疑似敏感信息已隐藏。如需编辑数据，请点击“显示敏感信息”。',
     shown: '敏感信息已显示。',
-    change: '在隐藏状态下修改…',
+    change: '修改（不显示敏感信息）…',
     show: '显示敏感信息',
     hide: '隐藏敏感信息',
     brief: '已隐藏（疑似敏感信息）',
     setting: '默认隐藏敏感信息',
-    settingHint: '隐藏节点数据、子节点列表、比较和监听事件中的密码、令牌与密钥。',
+    settingHint: '在节点数据、子节点列表、比较结果和监听事件中，隐藏密码、令牌和密钥。',
   },
 };

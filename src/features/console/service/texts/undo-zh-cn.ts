@@ -6,9 +6,9 @@ export const CONSOLE_UNDO_TEXTS_ZH_CN: Record<keyof typeof CONSOLE_UNDO_TEXTS_EN
   notRestored: '未撤销：{path}（{reason}）',
   undoInterrupted: '撤销已中断，请执行“undo {id}”继续。',
   undoUnconfirmed:
-    '未收到服务器响应，无法确定上述 {nodes} 个节点是否由此命令创建。请先检查，再执行“undo --overwrite {id}”删除。',
+    '未收到服务器响应，无法确定上述 {nodes} 个节点是否由此命令创建。请先检查上述路径，再执行“undo --overwrite {id}”删除这些节点。',
   undoUnnamed:
-    '未收到服务器响应，无法确定上述 {nodes} 个节点是否由此命令创建，节点序号也未知。请先用“ls”检查，必要时再用“delete”删除。',
+    '未收到服务器响应，无法确定上述 {nodes} 个节点是否由此命令创建，也无法得知服务器可能分配的序号。请先用“ls”检查，必要时再用“delete”删除。',
   'cannotUndo.notRecorded': '无法读取 {path}，因此本次变更无法撤销。',
   'cannotUndo.aclMasked': '当前会话无法读取 {path} 的完整 ACL，因此本次变更无法撤销。',
   'cannotUndo.ephemeral': '{path} 是临时节点，删除后无法撤销。',
@@ -16,7 +16,7 @@ export const CONSOLE_UNDO_TEXTS_ZH_CN: Record<keyof typeof CONSOLE_UNDO_TEXTS_EN
   'undoReason.changed': '节点在该操作之后已被修改',
   'undoReason.exists': '该路径上已存在另一个节点',
   'undoReason.vanished': '节点在该操作之后已被删除',
-  'undoReason.hasChildren': '存在子节点',
+  'undoReason.hasChildren': '该节点有子节点',
   'undoReason.ephemeral': '该节点是临时节点',
   'undoReason.aclMasked': '操作时无法读取完整的 ACL',
   'undoReason.kindDiffers': '该路径上已存在临时节点',

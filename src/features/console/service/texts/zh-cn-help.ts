@@ -29,9 +29,9 @@ export const CONSOLE_HELP_TEXTS_ZH_CN: Readonly<Record<keyof typeof CONSOLE_HELP
   'help.getAllChildrenNumber': '通过一次请求统计所有后代节点的数量。',
   'help.getEphemerals': '列出当前会话的临时节点，可按路径前缀筛选。',
   'help.create':
-    '创建节点。使用“@文件”可从文件读取数据。\n  -s  创建顺序节点\n  -e  创建临时节点\n  -c  创建容器节点\n  -t  设置 TTL（毫秒）\n  -p  自动创建父节点（权限不会比最近的已有祖先节点更宽松）\n  -b  数据为 Base64 编码',
+    '创建节点。使用“@文件”可从文件读取数据。\n  -s  创建顺序节点\n  -e  创建临时节点\n  -c  创建容器节点\n  -t  设置 TTL（毫秒）\n  -p  自动创建父节点（其 ACL 不会比现有祖先节点中最近一级的 ACL 更宽松）\n  -b  数据为 Base64 编码',
   'help.set':
-    '设置节点数据。使用“@文件”可从文件读取，使用“@-”可从标准输入读取。\n  -v        仅当版本匹配时写入\n  -s        输出 Stat\n  -b        数据为 Base64 编码\n  -p        节点或父节点不存在时自动创建\n  --encode  按现有数据的方式压缩和编码',
+    '设置节点数据。使用“@文件”可从文件读取，使用“@-”可从标准输入读取。\n  -v        仅当版本匹配时写入\n  -s        输出 Stat\n  -b        数据为 Base64 编码\n  -p        节点或父节点不存在时自动创建\n  --encode  沿用现有数据的压缩和编码方式',
   'help.zero': '将节点数据设为 null。',
   'help.fill': '将指定字符重复若干次后写入节点。',
   'help.edit': '使用 $VISUAL 或 $EDITOR 编辑解码后的节点数据，如有修改则写回。',
@@ -49,7 +49,7 @@ export const CONSOLE_HELP_TEXTS_ZH_CN: Readonly<Record<keyof typeof CONSOLE_HELP
   'help.mv': '预览后将子树从 src 移动到 dst。\n  -f  覆盖已有节点',
   'help.diff': '比较两棵子树。输出中，-- 表示仅 src 中存在，++ 表示仅 dst 中存在，+- 表示内容不同。',
   'help.find':
-    '按选项或搜索语法在子树中查找节点。如果只指定一个条件，则将该条件视为匹配路径的正则表达式。\n示例：find /app name *.json value db-7\n示例：find / lock',
+    '使用选项或“搜索”视图的筛选语法，在子树中查找节点。如果筛选条件只有一个参数，该参数将作为正则表达式匹配路径。\n示例：find /app name *.json value db-7\n示例：find / lock',
   'help.ifind': '与“find”相同，但正则表达式不区分大小写。',
   'help.grep': '查找数据与正则表达式匹配的节点。\n  -i  不区分大小写',
   'help.igrep': '查找数据与正则表达式匹配的节点，不区分大小写，等同于“grep -i”。',
@@ -64,11 +64,11 @@ export const CONSOLE_HELP_TEXTS_ZH_CN: Readonly<Record<keyof typeof CONSOLE_HELP
   'help.json_get':
     '输出 JSON 字段（如 db.hosts.0 或 \'$.config["retention.ms"]\'），或填充模板（如 "#{host}:#{port}"）。',
   'help.json_set': '设置一个 JSON 字段，其余内容保持不变。类型可以是 str、int、float、bool 或 json。',
-  'help.json_set_many': '一次写入多个 JSON 字段，每个字段需依次指定键、值和类型。',
+  'help.json_set_many': '在一次写入中设置多个 JSON 字段，每个字段需依次指定键、值和类型。',
   'help.json_append': '向 JSON 数组追加元素。',
   'help.json_remove': '从 JSON 数组中移除元素。',
   'help.json_count_values': '统计子节点中某个 JSON 字段各取值的出现次数。',
-  'help.json_dupes_for_keys': '列出指定 JSON 字段取值重复的子节点。',
+  'help.json_dupes_for_keys': '在子节点中查找某个 JSON 字段的重复值，并列出与之前的子节点取值相同的子节点。',
   'help.getAcl': '输出节点的 ACL。\n  -s  同时输出 Stat\n  -R  包含所有后代节点',
   'help.setAcl':
     '设置节点的 ACL，例如 world:anyone:r,auth::cdrwa。\n  -v  仅当 aclVersion 匹配时写入\n  -R  预览后递归设置',
@@ -104,7 +104,7 @@ export const CONSOLE_HELP_TEXTS_ZH_CN: Readonly<Record<keyof typeof CONSOLE_HELP
   'help.loop': '按指定间隔（秒）重复执行命令。次数为 0 时持续执行，按 Ctrl+C 停止。\n示例：loop 3 1 "get /a"',
   'help.time': '执行命令并显示耗时。',
   'help.sleep': '等待指定秒数，期间仍会输出监听事件。',
-  'help.echo': '输出文本，并将每个 %s 替换为对应命令的结果。',
+  'help.echo': '输出文本，其中的每个 %s 会替换为对应命令的输出。',
   'help.clear': '清屏。',
   'help.help': '列出全部命令，或显示指定命令的用法。',
 };

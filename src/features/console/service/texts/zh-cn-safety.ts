@@ -20,10 +20,10 @@ export const CONSOLE_SAFETY_TEXTS_ZH_CN: Readonly<Record<keyof typeof CONSOLE_SA
     '\'$.config["retention.ms"]\'。',
   jsonPathNotUnique: '{keys} 可能匹配多个字段，而此命令只修改一个。请勿使用通配符 * 或“..”。名为 * 的键请写成 ["*"]。',
   dottedKeyExists:
-    '警告：{keys} 中的点号会创建嵌套对象，而不会修改已有的键 {key}。要修改该键，请在路径中写 [{key}]，并给路径加单引号。',
+    '警告：{keys} 含有点号，因此命令会创建嵌套对象，而不会修改已有的键 {key}。要修改该键，请在路径中写 [{key}]，并给路径加单引号。',
   encodingGuessed: '警告：{path} 的数据不是 UTF-8，疑似 {encoding} 编码，因此新文本将以 {encoding} 写入。',
   encodingNotExact:
-    '{path} 的数据疑似 {encoding} 编码，写回时会改变未编辑的字节。请改用“get -o 文件”和“set 路径 @文件”。',
+    '{path} 的数据疑似 {encoding} 编码，但保存时连未编辑部分的字节也会改变。请改用“get -o 文件”和“set 路径 @文件”。',
   fileFailed: '{message}',
   unknownEncoding:
     '要写入 {path} 的文本不是 UTF-8 或 UTF-16，且无法识别编码。请将文件转换为 UTF-8，或去掉 --encode 以写入原始字节。',
@@ -47,7 +47,7 @@ export const CONSOLE_SAFETY_TEXTS_ZH_CN: Readonly<Record<keyof typeof CONSOLE_SA
   sequentialUnknown: '再次执行此命令可能会重复创建节点。请先检查 {path} 的子节点。',
   'warning.lockout': '新的 ACL 会使当前会话无法访问 {paths}（共 {nodes} 个节点）。',
   'warning.possibleLockout': '新的 ACL 可能使当前会话无法访问 {paths}（共 {nodes} 个节点）。',
-  'warning.widensAccess': '{paths} 的访问权限会扩大（共 {nodes} 个节点）。',
+  'warning.widensAccess': '{paths} 的 ACL 将变得更宽松（共 {nodes} 个节点）。',
   'warning.temporaryAcl': '{paths} 上可能留有临时 ACL（共 {nodes} 个节点）。再次运行该命令即可替换。',
   'warning.notUndoable': '当前会话无法完整读取 {paths}（共 {nodes} 个节点），撤销时无法恢复。',
   'warning.undoLimit': '任务涉及的节点过多，未能全部记录，因此撤销时无法删除新建的 {paths}（共 {nodes} 个节点）。',

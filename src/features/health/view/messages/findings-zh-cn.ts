@@ -46,18 +46,18 @@ export const healthFindingMessages: TranslationOf<typeof HEALTH_FINDING_TEXTS> =
     next: '请排查进程暂停、GC 停顿过长、使用 swap 或磁盘卡顿等问题。',
   },
   closes: {
-    title: '{server} 未响应就关闭了连接',
+    title: '{server} 直接关闭了连接，未返回响应',
     why: '可能是代理后端的服务器已宕机，也可能是服务器只拒绝本机的连接。{all} 个投票成员中已确认 {up} 个在线。',
     next: '请检查服务器是否在运行、端口是否要求 TLS，以及本机连接数是否已达到 maxClientCnxns。',
   },
   outside: {
     title: '{server} 正在运行，但未加入集群',
-    why: '该服务器不接受写入，也不计入过半所需的成员数。{all} 个投票成员中有 {up} 个在线。',
+    why: '该服务器不接受写入，判断是否过半时也不算作在线成员。{all} 个投票成员中有 {up} 个在线。',
     next: '请查看该服务器的日志。常见原因是 Quorum 端口不通，或 initLimit 过小导致数据来不及加载。',
   },
   unseen: {
     title: '本机无法访问 {server}',
-    why: 'Leader 显示该服务器仍处于同步状态，因此可能只有客户端连接受到影响。',
+    why: 'Leader 报告该服务器仍与其保持同步，因此可能只有客户端连接受到影响。',
     next: '请检查该服务器的客户端端口、防火墙和 maxClientCnxns。',
   },
   observers: {
@@ -87,17 +87,17 @@ export const healthFindingMessages: TranslationOf<typeof HEALTH_FINDING_TEXTS> =
   },
   fsync: {
     title: '{server} 写盘缓慢',
-    why: 'fsync 平均耗时 {value}（阈值 {limit}）。如果需要这台服务器的 ACK 才能过半，所有写入都会变慢。',
+    why: 'fsync 平均耗时 {value}（阈值 {limit}）。当 Leader 必须等待该服务器确认时，写入就会变慢。',
     next: '请检查是否有其他进程在使用该磁盘，并将 dataLogDir 放在独立磁盘上。',
   },
   flood: {
     title: '{client} 每秒发送 {value} 个请求',
     why: '这些请求会拖慢 {server} 上的其他客户端（阈值为每秒 {limit} 个）。',
-    next: '请在会话列表中找到该地址对应的应用。常见原因是无间隔地轮询或重试。',
+    next: '请在会话列表中找到该地址对应的应用。常见原因是轮询或重试时没有设置间隔。',
   },
   outstanding: {
     title: '{server} 的排队请求数达到 {value}',
-    why: '请求到达的速度超过了服务器的处理速度（阈值 {limit}）。达到 globalOutstandingLimit 后，服务器会暂停读取客户端请求。',
+    why: '请求到达的速度超过了服务器的处理速度（告警阈值为 {limit}）。排队请求数达到 globalOutstandingLimit 后，服务器会暂停读取客户端请求。',
     next: '请先在会话列表中找出请求最多的客户端，再检查 Leader 的磁盘。',
   },
   latency: {
@@ -147,27 +147,27 @@ export const healthFindingMessages: TranslationOf<typeof HEALTH_FINDING_TEXTS> =
   },
   connections: {
     title: '{server} 的连接数达到 {value}',
-    why: '该服务器一旦故障，这些客户端会同时重连到其他服务器（阈值 {limit}）。',
+    why: '该服务器一旦故障，其所有客户端会同时重连到其他服务器。告警阈值为 {limit} 个连接。',
     next: '请排查客户端连接泄漏，或增加 Observer。',
   },
   watches: {
     title: '{server} 的监听数达到 {value}',
-    why: '监听会占用内存，而且每次选举后客户端都要重新注册（阈值 {limit}）。',
+    why: '监听会占用内存，而且每次选举后客户端都要重新注册所有监听。告警阈值为 {limit} 个监听。',
     next: '请找出注册监听最多的会话。',
   },
   nodes: {
     title: '集群的节点数达到 {value}',
-    why: '节点越多，生成快照、启动和选举就越慢（阈值 {limit}）。',
+    why: '节点越多，生成快照、启动和选举就越慢。告警阈值为 {limit} 个节点。',
     next: '请通过“空间分析”或 zooscope du 找出最大的子树。',
   },
   data: {
     title: '集群的数据大小达到 {value}',
-    why: '每台服务器都在内存中保存全量数据，Follower 必须在 initLimit 内完成加载（阈值 {limit}）。',
+    why: '每台服务器都在内存中保存全量数据，Follower 必须在 initLimit 内完成加载。数据大小的告警阈值为 {limit}。',
     next: '请通过“空间分析”或 zooscope du 找出最大的子树。',
   },
   disk: {
     title: '{server} 的事务日志和快照占用 {value}',
-    why: '磁盘写满后，服务器会停止运行（阈值 {limit}）。',
+    why: '磁盘写满后，服务器会停止运行。磁盘占用的告警阈值为 {limit}。',
     next: '请检查 zoo.cfg 是否设置了 autopurge.purgeInterval，该配置用于自动清理旧的快照和事务日志。',
   },
   forbidden: {
@@ -256,7 +256,7 @@ export const healthFindingMessages: TranslationOf<typeof HEALTH_FINDING_TEXTS> =
     next: '请检查 zoo.cfg 是否设置了 autopurge.purgeInterval，或是否配置了清理任务。',
   },
   oldSnapshot: {
-    title: '{server} 长达 {value}未生成快照',
+    title: '{server} 长时间未生成快照（{value}）',
     why: '如果只备份快照，备份中会缺少上次快照之后的所有变更。',
     next: '请同时备份事务日志，或调低 snapCount。',
   },
@@ -273,7 +273,7 @@ export const healthFindingMessages: TranslationOf<typeof HEALTH_FINDING_TEXTS> =
   words: {
     title: '{server} 未启用部分四字命令',
     why: 'ZooKeeper 默认只允许 srvr。获取 fsync 耗时、监听数、数据大小、文件描述符、堆内存、配置和客户端信息需要启用其他四字命令。',
-    next: '请修改 zoo.cfg，确认所有服务器在线后再逐台重启。需要添加的配置：{setting}',
+    next: '请在 zoo.cfg 中添加以下配置，确认所有服务器在线后再逐台重启：{setting}',
   },
   test: {
     title: '来自 Zooscope 的测试告警',
@@ -314,7 +314,7 @@ export const keeperFindingMessages: TranslationOf<typeof KEEPER_FINDING_TEXT_OVE
     next: '请确认该服务器仍能建立新会话，并查看日志。',
   },
   data: {
-    why: '每台服务器都在内存中保存全量数据（阈值 {limit}）。',
+    why: '每台服务器都在内存中保存全量数据。数据大小的告警阈值为 {limit}。',
   },
   disk: {
     next: '请检查 coordination_settings 中的 snapshots_to_keep 和 reserved_log_items。',

@@ -25,7 +25,7 @@ export const ephemeralNodeWalkthrough: Walkthrough = {
         why: 'Sessions are replicated to all servers. Client A reconnected within its session timeout, so the other clients saw no change.',
       },
       'zh-CN': {
-        action: '客户端 A 连接到服务器 {spot}，并创建了一个临时节点。强制终止该服务器，然后重新启动。',
+        action: '客户端 A 连接到服务器 {spot}，并创建了一个临时节点。强制终止该服务器，再将其重新启动。',
         question: '客户端 A 断连期间，临时节点还存在吗？',
         answers: ['不存在，连接断开时即被删除', '存在，临时节点属于会话'],
         why: '会话信息会同步到所有服务器。客户端 A 在会话超时之前完成了重连，因此其他客户端毫无感知。',

@@ -85,7 +85,7 @@ export const fairLockWalkthrough: Walkthrough = {
         why: 'The lock znodes are ephemeral, so the end of a session releases the lock. Client C is notified and finds that its sequence number, 2, is now the lowest.',
       },
       'zh-CN': {
-        action: '客户端 B 还没有释放锁，会话就结束了。',
+        action: '客户端 B 持有锁期间，其会话结束。',
         question: '客户端 C 会怎样？',
         answers: ['一直等待', '获得锁'],
         why: '锁节点是临时节点，会话结束时锁会自动释放。客户端 C 收到通知，发现自己的序号 2 已是最小。',

@@ -27,7 +27,7 @@ export const introductionWalkthrough: Walkthrough = {
           '客户端 A 在服务器 {first} 上创建节点“boss”，数据为“Ann”。客户端 B 调用 sync，再从服务器 {second} 读取该节点。',
         question: '客户端 B 会读到什么？',
         answers: ['读不到，因为每台服务器只保存部分数据', '读到该节点，数据为“Ann”'],
-        why: 'ZooKeeper 维护一棵由所有客户端共享的小型节点树，每台服务器都保存完整的副本。侧边栏中也能看到新建的节点。',
+        why: 'ZooKeeper 维护一棵规模不大的节点树，供所有客户端共享。每台服务器都保存完整的副本。侧边栏中也能看到新建的节点。',
       },
     },
     {

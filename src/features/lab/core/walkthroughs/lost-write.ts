@@ -28,7 +28,7 @@ export const lostWriteWalkthrough: Walkthrough = {
       },
       'zh-CN': {
         action: '隔离 Leader（服务器 {old}），通过该服务器写入 2，并在 1 秒后强制终止该服务器。',
-        question: '写入的 2 最终保存在哪里？',
+        question: '此时，写入的值 2 保存在哪里？',
         answers: ['任何服务器上都没有', '三台服务器上都有', '只在服务器 {old} 的事务日志中'],
         why: 'Leader 在发送提议的同时将提议写入事务日志。这条提议没有送达任何 Follower，客户端也没有收到成功响应。新 Leader（服务器 {new}）上没有这条提议。',
       },
@@ -56,7 +56,7 @@ export const lostWriteWalkthrough: Walkthrough = {
         action: '启动服务器 {old}，并从该服务器读取节点。',
         question: '原 Leader 日志中未提交的提议会如何处理？',
         answers: ['由其他服务器接受并提交', '被丢弃', '只保留在这台服务器上'],
-        why: '读到的值仍是 1。新 Leader 会要求原 Leader 截断日志（TRUNC）；如果新 epoch 中已有事务，则改为发送全量快照（SNAP）。这次写入从未向客户端确认，因此不违反一致性保证。',
+        why: '读到的值仍是 1。新 Leader 会要求原 Leader 截断日志（TRUNC）；如果新 epoch 中已有事务，则改为发送全量快照（SNAP）。客户端从未收到这次写入的成功响应，因此不违反一致性保证。',
       },
     },
   ],

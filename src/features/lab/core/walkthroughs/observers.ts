@@ -64,7 +64,7 @@ export const observersWalkthrough: Walkthrough = {
         action: '启动两台 Follower。待所有服务器恢复服务后，移除 Observer。',
         question: '移除 Observer 会触发重新选举吗？',
         answers: ['不会', '会，因为过半所需的票数变了'],
-        why: 'Follower 重启时发生了一次选举，移除 Observer 则没有触发选举。Observer 不计入过半统计，因此适合部署在异地机房或网络不稳定的环境中。',
+        why: 'Follower 重启时发生了一次选举，移除 Observer 则没有触发选举。判断是否过半时不计入 Observer，因此 Observer 适合部署在异地机房或网络不稳定的环境中。',
       },
     },
   ],

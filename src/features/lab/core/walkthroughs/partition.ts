@@ -29,7 +29,7 @@ export const partitionWalkthrough: Walkthrough = {
       },
       'zh-CN': {
         action: '隔离 Leader（服务器 {old}），并通过该服务器写入 2。',
-        question: 'Leader 仍在运行，数据也完整，会如何处理这次写入？此步骤约需 10 秒（syncLimit）。',
+        question: 'Leader 仍在运行，数据也完整。它会如何处理这次写入？此步骤约需 10 秒（syncLimit）。',
         answers: ['先提交，稍后再同步给其他服务器', '发出提议，但收不到 ACK，最终退位', '立即拒绝写入'],
         why: 'Leader 此时还不知道自己已被隔离，因此照常发出提议。收不到 Follower 的 ACK，事务就无法提交。超过 syncLimit 后，Leader 退位并进入 LOOKING 状态。',
       },
@@ -47,7 +47,7 @@ export const partitionWalkthrough: Walkthrough = {
         action: '在拥有过半服务器的一侧写入 3。',
         question: '服务器 {old} 被隔离后，另外两台服务器还能提交写入吗？',
         answers: ['能，选出新 Leader 后即可提交', '不能，因为原 Leader 可能仍在提交写入'],
-        why: '两台服务器选出服务器 {new} 作为 Leader，无需了解服务器 {old} 的状态。任意两个过半集合必有交集，所以最多只有一侧能过半，从而避免脑裂。',
+        why: '仍然互通的两台服务器选出服务器 {new} 作为 Leader，无需了解服务器 {old} 的状态。任意两组过半的服务器中至少有一台是相同的，所以分区后最多只有一侧能过半，从而避免脑裂。',
       },
     },
     {

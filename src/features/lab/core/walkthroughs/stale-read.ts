@@ -28,7 +28,7 @@ export const staleReadWalkthrough: Walkthrough = {
           '为 Leader 与服务器 {late} 之间的链路增加 2 秒延迟。客户端 A 将 x 从 1 改为 2。写入成功后，客户端 B 从服务器 {late} 读取 x。',
         question: '客户端 B 会读到什么值？',
         answers: ['立即读到 1', '立即读到 2', '2 秒后读到 2'],
-        why: '服务器直接用本地内存中的数据响应读请求，不经过 Leader。这次写入在服务器 {late} 收到之前就已获得过半确认，所以客户端 B 读到了旧数据（stale read）。',
+        why: '服务器直接用本地内存中的数据响应读请求，不经过 Leader。服务器 {late} 还没收到这次写入，写入就已获得过半确认，所以客户端 B 读到了旧数据（stale read）。',
       },
     },
     {
@@ -50,7 +50,7 @@ export const staleReadWalkthrough: Walkthrough = {
         action: '客户端 A 将 x 改为 3。这一次，客户端 B 先调用 sync 再读取。',
         question: '客户端 B 会读到什么值？',
         answers: ['立即读到 2', '立即读到 3', '约 4 秒后读到 3'],
-        why: 'Follower 将 sync 请求转发给 Leader。Leader 的响应排在此前所有提交之后，因此 sync 返回时 Follower 已追平数据。读到最新数据的代价是与 Leader 的一次网络往返。',
+        why: 'Follower 将 sync 请求转发给 Leader。Leader 先发送此前所有的 COMMIT 消息，再发送响应，因此 sync 返回时 Follower 已追平数据。读到最新数据的代价是与 Leader 的一次网络往返。',
       },
     },
   ],

@@ -55,7 +55,7 @@ export const CLICKHOUSE_FINDING_TEXTS = {
     steps: [
       [
         'On the server that hosts {replica}, delete the replica’s remaining znodes. If the table’s shared znodes are missing, do this for every replica. Pending replication tasks are lost.',
-        '在 {replica} 所在的服务器上删除该副本残留的节点。如果缺失的是表本身的节点，请对每个副本都执行一次。尚未完成的复制任务会丢失。',
+        '在 {replica} 所在的服务器上删除该副本残留的节点。如果缺失的是该表各副本共用的节点，请对每个副本都执行一次。尚未完成的复制任务会丢失。',
         'DETACH TABLE {database:id}.{table:id}; SYSTEM DROP REPLICA {replica:string} FROM ZKPATH {zkPath:string}',
         'destructive',
       ],
@@ -96,7 +96,7 @@ export const CLICKHOUSE_FINDING_TEXTS = {
     ],
     text: [
       'The znodes do not show how long replica {replica} has been inactive. Zooscope will report an error if a write to the table has not reached this replica after 5 minutes.',
-      '无法从节点判断副本 {replica} 已离线多久。如果有写入超过 5 分钟仍未同步到该副本，此项会升级为错误。',
+      '仅凭 ZooKeeper 中的节点无法判断副本 {replica} 已离线多久。如果有写入超过 5 分钟仍未同步到该副本，此项会升级为错误。',
     ],
     steps: [RESTART_REPLICA],
   },
@@ -159,7 +159,7 @@ export const CLICKHOUSE_FINDING_TEXTS = {
     ],
     text: [
       'Each log entry is a znode. ClickHouse keeps an entry until every replica has copied it. If a replica is inactive, ClickHouse keeps at most max_replicated_logs_to_keep entries.',
-      '每条日志都是一个节点。ClickHouse 会保留副本尚未拉取的日志；对于非活跃副本，最多保留 max_replicated_logs_to_keep 条。',
+      '每条日志都是一个节点。ClickHouse 会保留副本尚未拉取的日志；如果有副本处于非活跃状态，则最多保留 max_replicated_logs_to_keep 条日志。',
     ],
     steps: [
       [
@@ -215,11 +215,11 @@ export const CLICKHOUSE_FINDING_TEXTS = {
     confidence: 'confirmed',
     title: [
       'An ON CLUSTER query is waiting for {waits} | {n} ON CLUSTER queries are pending, and the oldest is waiting for {waits}',
-      '{n} 个 ON CLUSTER 查询正在等待 {waits}',
+      '{n} 个 ON CLUSTER 查询尚未完成，最早提交的查询正在等待 {waits}',
     ],
     text: [
       '{name} has not finished after {age}. A host may be down, or may still be running this query or an earlier query. The host may also not recognise its own address in the query’s host list.',
-      '{name} 已提交 {age}，仍未完成。可能是主机已宕机、仍在执行此查询或更早的查询，或未能在查询的主机列表中识别出本机地址。',
+      '{name} 已提交 {age}，仍未完成。可能的原因：某台主机已宕机；该主机仍在执行此查询或更早的查询；该主机未能在查询的主机列表中识别出自己的地址。',
     ],
     steps: [
       [

@@ -100,7 +100,7 @@ export const CLICKHOUSE_NODE_DESCRIPTIONS: readonly LensNodeDescription[] = [
     '**/parts/{part}/{checksums,columns}',
     [
       'The metadata of data part {part}. The replicas compare this metadata to verify that their copies are identical.',
-      '用于校验各副本上的 part {part} 是否一致的元数据。',
+      'part {part} 的元数据，用于校验各副本上的该 part 是否一致。',
     ],
   ],
   [
@@ -184,12 +184,12 @@ export const CLICKHOUSE_NODE_DESCRIPTIONS: readonly LensNodeDescription[] = [
   ],
   ['**/quorum/*', ['The status of inserts that use insert_quorum.', '启用了 insert_quorum 的写入操作的状态。']],
   ['**/quorum', ['The status of inserts that use insert_quorum.', '启用了 insert_quorum 的写入操作的状态。']],
-  ['**/temp', ['Ephemeral znodes for inserts that are in progress.', '正在进行的写入所用的临时节点。']],
+  ['**/temp', ['Ephemeral znodes for inserts that are in progress.', '存放写入过程中使用的临时节点。']],
   [
     '**/{metadata,columns}',
     [
       'The table schema, which must be the same on all replicas. Change the schema only with ALTER TABLE.',
-      '表结构，所有副本必须保持一致。只能通过 ALTER TABLE 修改。',
+      '表结构，所有副本必须保持一致。如需修改，请务必使用 ALTER TABLE。',
     ],
   ],
   [

@@ -59,7 +59,7 @@ export const DUBBO_NODE_DESCRIPTIONS: readonly LensNodeDescription[] = [
     '{service}/configurators/*',
     [
       'An override rule that changes the parameters of {service}. The rule applies until this znode is deleted.',
-      '{service} 的动态配置，用于覆盖服务参数，删除前一直生效。',
+      '{service} 的动态配置，用于覆盖服务参数。只要该节点存在，配置就一直生效。',
     ],
     getUrlFields,
   ],
@@ -80,7 +80,7 @@ export const DUBBO_NODE_DESCRIPTIONS: readonly LensNodeDescription[] = [
     '{service}/{configurators,routers}',
     [
       'The override or routing rules of {service}. This znode usually has no children.',
-      '{service} 的服务治理规则，通常为空。',
+      '存放 {service} 的动态配置或路由规则。该节点通常没有子节点。',
     ],
   ],
   [

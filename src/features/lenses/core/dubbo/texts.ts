@@ -98,7 +98,7 @@ export const DUBBO_FINDING_TEXTS = {
       ],
       [
         'If the provider is running, restart it. Its znode may have been deleted, and a running provider does not detect this.',
-        '如果提供者仍在运行，请重启提供者。注册节点可能已被删除，而运行中的提供者无法感知。',
+        '如果提供者仍在运行，请重启提供者。提供者注册的节点可能已被删除，而提供者在运行期间不会发现节点丢失。',
       ],
     ],
   },
@@ -129,7 +129,7 @@ export const DUBBO_FINDING_TEXTS = {
     ],
     text: [
       'Application instances are running, but no matching provider URL is enabled. These consumers need a provider URL, because they use Dubbo 2 or FORCE_INTERFACE: {consumers}.',
-      '应用实例正在运行，但没有匹配且已启用的提供者 URL。以下消费者使用 Dubbo 2 或 FORCE_INTERFACE，必须依赖提供者 URL：{consumers}。',
+      '应用实例正在运行，但没有匹配且已启用的提供者 URL。以下消费者使用 Dubbo 2 或 FORCE_INTERFACE 模式，只能通过提供者 URL 发现服务：{consumers}。',
     ],
     steps: [
       [
@@ -180,7 +180,7 @@ export const DUBBO_FINDING_TEXTS = {
     title: ['Provider {address} is registered twice | {n} providers are registered twice', '{n} 个提供者重复注册'],
     text: [
       'Provider {address} has two znodes for {name}, with the same protocol, version and group. If the older znode is ephemeral, it disappears when its session expires. If it is persistent, it remains.',
-      '{name} 下还有一个 {address} 的旧节点，协议、版本和分组都相同。旧节点若是临时节点，会在会话过期后消失；若是持久节点，则会一直保留。',
+      '提供者 {address} 为 {name} 注册了新旧两个节点，两者的协议、版本和分组都相同。旧节点若是临时节点，会在会话过期后消失；若是持久节点，则会一直保留。',
     ],
   },
   restarted: {

@@ -15,7 +15,7 @@ const START_ZKFC = [
 ] as const;
 const FIX_FENCING = [
   'If the ZKFC log contains “Unable to fence”, all fencing methods have failed. The sshfence method always fails when the host is down. Use the following fix only if the edit log is stored on JournalNodes. Add shell(/bin/true) as the last line of dfs.ha.fencing.methods, and restart the ZKFC. Never do this with a shared edits directory, because two NameNodes could then write at the same time and corrupt the namespace.',
-  '如果 ZKFC 日志中出现“Unable to fence”，说明所有隔离（fencing）方法都失败了；主机宕机时 sshfence 必定失败。仅当 EditLog 存放在 JournalNode 上时，才可在 dfs.ha.fencing.methods 末尾添加一行 shell(/bin/true) 并重启 ZKFC。如果使用的是共享 edits 目录，这样做会导致两个 NameNode 同时写入，损坏元数据。',
+  '如果 ZKFC 日志中出现“Unable to fence”，说明所有隔离（fencing）方法都失败了；主机宕机时 sshfence 必定失败。仅当 EditLog 存放在 JournalNode 上时，才可在 dfs.ha.fencing.methods 末尾添加一行 shell(/bin/true) 并重启 ZKFC。如果使用的是共享 edits 目录，切勿这样做，否则两个 NameNode 可能同时写入，损坏元数据。',
   undefined,
   'destructive',
 ] as const;
@@ -92,7 +92,7 @@ export const HADOOP_FINDING_TEXTS = {
     title: ['No ResourceManager holds the election lock of {names}', '没有 ResourceManager 持有 {names} 的选举锁'],
     text: [
       'If this YARN cluster is still in use and has automatic failover enabled, it cannot accept applications. Either the ResourceManagers are down, or they keep releasing the lock. A ResourceManager releases the lock if its scheduler configuration is invalid or it cannot load the state store.',
-      '如果该 YARN 集群仍在使用且启用了自动故障转移，则当前无法接收新应用。原因是 ResourceManager 已宕机，或因调度器配置无效、状态存储加载失败而释放了锁。',
+      '如果该 YARN 集群仍在使用且启用了自动故障转移，则当前无法接收新应用。原因是各 ResourceManager 已宕机，或在反复释放选举锁。调度器配置无效或状态存储加载失败时，ResourceManager 都会释放选举锁。',
     ],
     steps: [
       CHECK_MANAGERS,
@@ -152,7 +152,7 @@ export const HADOOP_FINDING_TEXTS = {
       READ_RECOVERY_LOG,
       [
         'If one application prevents the state store from loading, stop all ResourceManagers. Run this command with that application’s ID as APPLICATION_ID, and start the ResourceManagers again. The removed application is lost.',
-        '如果是某个应用导致状态存储无法加载，请先停止所有 ResourceManager，从状态存储中移除该应用，再启动 ResourceManager。请将 APPLICATION_ID 替换为该应用的 ID。被移除的应用无法恢复。',
+        '如果是某个应用导致状态存储无法加载，请先停止所有 ResourceManager，然后执行以下命令移除该应用（将 APPLICATION_ID 替换为应用 ID），最后重新启动 ResourceManager。被移除的应用无法恢复。',
         'yarn resourcemanager -remove-application-from-state-store APPLICATION_ID',
         'destructive',
       ],
@@ -167,7 +167,7 @@ export const HADOOP_FINDING_TEXTS = {
     ],
     text: [
       'The ResourceManagers have acquired the election lock repeatedly, but have not started to load the state store. A ResourceManager reloads its configuration before it loads the state store, so an invalid scheduler configuration is a likely cause.',
-      'ResourceManager 多次获得选举锁，却始终没有开始加载状态存储。由于加载前会先重新读取配置，原因很可能是调度器配置无效。',
+      'ResourceManager 多次获得选举锁，却始终没有开始加载状态存储。ResourceManager 在加载状态存储之前会先重新读取配置，因此很可能是调度器配置无效。',
     ],
     steps: [CHECK_MANAGERS, READ_RECOVERY_LOG],
   },
@@ -185,7 +185,7 @@ export const HADOOP_FINDING_TEXTS = {
     steps: [
       [
         'An application’s znode contains the launch context of its ApplicationMaster. To make the znode smaller, submit the application with fewer environment variables and local resources.',
-        '应用的节点中包含 ApplicationMaster 的启动上下文。如需减小节点，请在提交应用时精简环境变量并减少本地资源。',
+        '应用的节点中包含 ApplicationMaster 的启动上下文。如需减少节点的数据量，请在提交应用时精简环境变量并减少本地资源。',
       ],
     ],
   },

@@ -29,7 +29,7 @@ export const HADOOP_ELECTION_TABLE_TEXTS = {
     name: ['Name', '名称', 'mono'],
     holder: ['Lock holder', '锁持有者', 'text'],
     address: ['Address', '地址', 'mono'],
-    lastActive: ['Last active server', '上一个 Active', 'text'],
+    lastActive: ['Last active server', '上一台 Active 服务器', 'text'],
     ageMs: ['Lock age', '持有时长', 'span'],
   },
 } as const;
@@ -60,7 +60,7 @@ export const HADOOP_NODE_TEXTS = {
   ],
   crumb: [
     'The NameNode that was last active in {name}. Delete this znode only if that NameNode is stopped. Without this znode, the next failover does not fence that NameNode, so two NameNodes could be active.',
-    '记录 {name} 最近一次的 Active NameNode。除非该 NameNode 已停止，否则请勿删除此节点：删除后，下次故障转移时不会隔离该 NameNode，可能出现两个 Active（脑裂）。',
+    '记录 {name} 中最近一次处于 Active 状态的 NameNode。除非该 NameNode 已停止，否则请勿删除此节点：删除后，下次故障转移时不会隔离该 NameNode，可能出现两个 Active（脑裂）。',
   ],
   lastManager: [
     'The ResourceManager that last won the election in {name}. That ResourceManager deletes this znode when it shuts down cleanly.',

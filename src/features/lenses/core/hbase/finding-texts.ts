@@ -49,7 +49,7 @@ export const HBASE_FINDING_TEXTS = {
     title: ['No master is active', '没有 Active Master'],
     text: [
       'The region servers keep serving their regions. However, you cannot alter tables, and the regions of a failed server are not reassigned.',
-      'RegionServer 仍可提供读写服务，但无法变更表结构，故障服务器上的 Region 也不会重新分配。',
+      'RegionServer 仍可提供读写服务。但此时不能变更表结构，故障服务器上的 Region 也不会重新分配。',
     ],
     steps: [START_MASTER],
   },
@@ -96,7 +96,10 @@ export const HBASE_FINDING_TEXTS = {
   metaOnDeadServer: {
     tone: 'wrong',
     confidence: 'confirmed',
-    title: ['hbase:meta is assigned to {server}, which is not registered', 'hbase:meta 所在的 {server} 未注册'],
+    title: [
+      'hbase:meta is assigned to {server}, which is not registered',
+      'hbase:meta 所在的服务器 {server} 当前未注册',
+    ],
     text: [
       'Clients cannot look up regions. The active master normally reassigns hbase:meta soon after a region server stops. Refresh the report to see the new location.',
       '客户端无法定位 Region。RegionServer 停止后，Active Master 通常很快会重新分配 hbase:meta，请刷新后确认。',
@@ -180,7 +183,7 @@ export const HBASE_FINDING_TEXTS = {
       ],
       [
         'If you no longer need the replication peer, remove it with this command. The peer cluster will then never receive the queued edits.',
-        '如果不再需要该 Peer，也可以直接移除。队列中的数据将不会再复制到对端集群。',
+        '如果不再需要该 Peer，可执行以下命令将其移除。移除后，队列中的数据将不再复制到对端集群。',
         'remove_peer {name:string}',
         'destructive',
       ],

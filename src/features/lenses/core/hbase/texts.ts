@@ -140,7 +140,10 @@ export const HBASE_NODE_TEXTS = {
     'Tasks for splitting the WALs of crashed region servers. HBase uses these znodes only if ZooKeeper coordinates WAL splitting.',
     '宕机 RegionServer 的 WAL 切分任务，仅在由 ZooKeeper 协调切分时使用。',
   ],
-  maintenance: ['The hbck tool registers here while it repairs the cluster.', 'hbck 修复集群期间在此注册。'],
+  maintenance: [
+    'The hbck tool registers here while it repairs the cluster.',
+    'hbck 工具在修复集群期间会在此节点下注册。',
+  ],
   procedures: [
     'Coordinates table flushes or snapshots across region servers.',
     '用于在各 RegionServer 之间协调表的 flush 或快照操作。',

@@ -69,7 +69,7 @@ export const HELIX_NODE_DESCRIPTIONS: readonly LensNodeDescription[] = [
     'INSTANCES/{instance}/MESSAGES/**',
     [
       'State transitions and other messages that {instance} has not completed.',
-      '{instance} 尚未完成的状态转换和其他消息。',
+      '实例 {instance} 尚未处理完的消息，包括状态转换消息。',
     ],
   ],
   [

@@ -105,7 +105,7 @@ export const HELIX_FINDING_TEXTS = {
     steps: [
       [
         'When the pause is no longer needed, resume the cluster.',
-        '相关操作完成后，请恢复集群。',
+        '不再需要暂停时，请恢复集群运行。',
         'helix-admin.sh --zkSvr {zk} --enableCluster {cluster} true',
       ],
     ],
@@ -153,7 +153,7 @@ export const HELIX_FINDING_TEXTS = {
     title: ['Instance {names} is down | {n} instances are down', '{n} 个实例已宕机'],
     text: [
       'Instance {name} is enabled, but has had no ZooKeeper session for {age}.',
-      '实例 {name} 处于启用状态，但已有 {age}没有 ZooKeeper 会话。',
+      '实例 {name} 处于启用状态，但没有 ZooKeeper 会话，这种情况已持续 {age}。',
     ],
     steps: [
       [

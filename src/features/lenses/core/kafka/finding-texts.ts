@@ -16,7 +16,7 @@ export const KAFKA_FINDING_TEXTS = {
     title: ['Broker {names} is not registered | Brokers {names} are not registered', 'Broker {names} 未注册'],
     text: [
       'The broker hosts replicas of {held}, but has no znode under brokers/ids. | The brokers host replicas of {held}, but have no znodes under brokers/ids.',
-      '该 Broker 上有 {held}的副本，但 brokers/ids 下没有对应的节点。',
+      '该 Broker 上有 {held}的副本，但 brokers/ids 下没有该 Broker 的注册节点。',
     ],
     steps: [
       [
@@ -25,7 +25,7 @@ export const KAFKA_FINDING_TEXTS = {
       ],
       [
         'If the broker’s disks are lost, start an empty broker with broker.id={name}. The new broker copies each partition from its leader. Do this only while no partition is offline. If you replace the last in-sync replica of a partition, all messages in that partition are lost.',
-        '如果该 Broker 的磁盘数据已丢失，请用 broker.id={name} 启动一个空的 Broker，新 Broker 会从 Leader 同步各分区。务必先确认没有离线分区：如果替换的是某个分区 ISR 中的最后一个副本，该分区的消息将全部丢失。',
+        '如果该 Broker 的磁盘数据已丢失，请用 broker.id={name} 启动一个空的 Broker，新 Broker 会从 Leader 同步各分区。务必先确认没有离线分区：如果被替换的副本是某个分区 ISR 中仅剩的副本，该分区的消息将全部丢失。',
         undefined,
         'destructive',
       ],
@@ -117,7 +117,7 @@ export const KAFKA_FINDING_TEXTS = {
       ],
       [
         'If no broker from the last ISR still has its data, run an unclean leader election. Messages that the new leader has not replicated are lost permanently.',
-        '如果最后的 ISR 中所有 Broker 的数据都已丢失，可执行 Unclean Leader 选举。新 Leader 尚未同步的消息将永久丢失。',
+        '如果最后的 ISR 中所有 Broker 的数据都已丢失，可执行 Unclean Leader 选举。尚未同步到新 Leader 的消息将永久丢失。',
         'kafka-leader-election.sh --bootstrap-server {server} --election-type UNCLEAN --topic {topic} --partition {index}',
         'destructive',
       ],
@@ -179,7 +179,7 @@ export const KAFKA_FINDING_TEXTS = {
     ],
     text: [
       'The state of {names} changed less than {grace} ago. This is normal while a broker restarts. If a replica stays out of sync, this finding becomes a warning. If min.insync.replicas is set in server.properties, Zooscope cannot check whether enough replicas are still in sync.',
-      '{names} 的状态在最近 {grace}内有过变化，这在 Broker 重启期间属于正常现象。如果一直未恢复，此项会升级为警告。如果 min.insync.replicas 配置在 server.properties 中，Zooscope 无法判断 ISR 副本数是否仍满足要求。',
+      '{names} 的状态在最近 {grace}内有过变化，这在 Broker 重启期间属于正常现象。如果副本一直未重新加入 ISR，此项会升级为警告。如果 min.insync.replicas 配置在 server.properties 中，Zooscope 无法判断 ISR 副本数是否仍满足要求。',
     ],
   },
   deletionBlocked: {
@@ -260,7 +260,7 @@ export const KAFKA_FINDING_TEXTS = {
     ],
     text: [
       'The preferred replica is in sync, but is not the partition’s leader. Until it becomes the leader again, the load on the brokers may be unbalanced. Kafka moves the leadership back automatically if auto.leader.rebalance.enable is true.',
-      '优先副本已在 ISR 中，但在重新成为 Leader 之前，负载可能不均衡。如果开启了 auto.leader.rebalance.enable，Kafka 会自动切回。',
+      '优先副本已在 ISR 中，但不是分区的 Leader，因此各 Broker 的负载可能不均衡。如果开启了 auto.leader.rebalance.enable，Kafka 会自动把 Leader 切回优先副本。',
     ],
     steps: [
       [

@@ -173,7 +173,7 @@ export const KAFKA_NODE_DESCRIPTIONS: readonly LensNodeDescription[] = [
     'latest_producer_id_block',
     [
       'The most recently allocated block of producer IDs. If you lower the numbers in this znode, Kafka assigns duplicate producer IDs.',
-      '最近分配的 Producer ID 号段。调小该值会导致 ID 重复。',
+      '最近分配的 Producer ID 号段。调小该节点中的数值会导致 Kafka 分配重复的 Producer ID。',
     ],
   ],
   ['delegation_token/**', ['Kafka’s delegation tokens.', 'Kafka 的委托令牌（Delegation Token）。'], 'secret'],

@@ -17,7 +17,7 @@ const READ_LOGS: RemediationStepTexts = [
 ];
 const REINITIALIZE: RemediationStepTexts = [
   'Reinitialise the replica if its data is corrupt or has diverged from the leader’s data. Also do so if the replica needs WAL files that are no longer available. Reinitialising erases the data directory of {name}.',
-  '如果备库的数据已损坏或分叉，或所需的 WAL 已被清理，请重建该备库。此操作会清空 {name} 的数据目录。',
+  '出现以下任一情况时，请重建该备库：数据已损坏、数据已与主库分叉、所需的 WAL 已被清理。此操作会清空 {name} 的数据目录。',
   'patronictl reinit {cluster} {name}',
   'destructive',
 ];
@@ -29,7 +29,7 @@ const FINDINGS = {
     title: ['No member of {scope} is registered', '{scope} 没有已注册的成员'],
     text: [
       'On every host, Patroni is either stopped or unable to reach ZooKeeper. Start Patroni on the previous leader before you start the other members.',
-      '所有主机上的 Patroni 都已停止，或无法连接 ZooKeeper。请先在原主库上启动 Patroni。',
+      '每台主机上的 Patroni 要么已停止，要么无法连接 ZooKeeper。请先在原主库上启动 Patroni，再启动其他成员。',
     ],
   },
   bootstrapping: {
@@ -104,7 +104,7 @@ const FINDINGS = {
     title: ['No member holds the leader lock', '没有成员持有 Leader 锁'],
     text: [
       'An election normally takes a few seconds. If no leader is elected, check the Patroni logs. Some causes, such as an unavailable watchdog device, are not visible in ZooKeeper.',
-      '选举通常只需几秒。如果一直没有选出主库，请查看 Patroni 日志，排查 ZooKeeper 中看不到的原因，例如 watchdog 不可用。',
+      '选举通常只需几秒。如果一直没有选出主库，请查看 Patroni 日志。有些原因（例如 watchdog 设备不可用）无法从 ZooKeeper 中看出。',
     ],
   },
   persistentLeader: {
@@ -201,7 +201,7 @@ const FINDINGS = {
     title: ['{names} may be behind the leader', '{names} 可能落后于主库'],
     text: [
       'The last WAL position that {name} reported is {lag} behind the leader. That position may be out of date, or the replica may be catching up after a restart or a switchover. Check again in {ttl}.',
-      '{name} 最近上报的 WAL 位置落后主库 {lag}。该位置可能已过时，也可能是备库在重启或切换后正在追赶。请在 {ttl}后再次检查。',
+      '{name} 最近上报的 WAL 位置落后主库 {lag}。可能是上报的位置已过时，也可能是该备库在重启或主备切换后尚未追上主库。请在 {ttl}后再次检查。',
     ],
   },
   noSuccessor: {
@@ -213,7 +213,7 @@ const FINDINGS = {
   scheduled: {
     tone: 'note',
     confidence: 'confirmed',
-    title: ['A switchover to {to} is scheduled', '已计划切换到 {to}'],
+    title: ['A switchover to {to} is scheduled', '已计划将主库切换为 {to}'],
     text: ['The scheduled time is {at}.', '计划切换时间为 {at}。'],
     steps: [
       [

@@ -23,7 +23,7 @@ export const REPLICA_PROMOTION_BLOCKER_TEXTS = {
   state: ['{name} reports the state “{state}”', '{name} 的状态为“{state}”'],
   tag: [
     '{name} is excluded by its nofailover or failover_priority tag',
-    '{name} 被 nofailover 或 failover_priority 标签排除',
+    '{name} 的 nofailover 或 failover_priority 标签禁止将其提升为主库',
   ],
   notSync: ['{name} is not a synchronous standby', '{name} 不是同步备库'],
   quorum: [
@@ -44,7 +44,7 @@ export const PATRONI_DIAGNOSTIC_QUESTIONS = {
   leader: ['Which member is the leader?', '哪个成员是主库？'],
   successors: ['Which replicas could be promoted?', '哪些备库可以提升为主库？'],
   automatic: ['Is automatic failover enabled?', '是否启用了自动故障转移？'],
-  promoted: ['When was the last promotion?', '上次切换是什么时候？'],
+  promoted: ['When was the last promotion?', '上次主备切换是什么时候？'],
 } as const;
 
 export const PATRONI_TABLE_TEXTS = {
@@ -131,7 +131,7 @@ export const PATRONI_NODE_DESCRIPTIONS: readonly LensNodeDescription[] = [
     'sync',
     [
       'The leader and its synchronous standbys. If synchronous_mode is on, Patroni promotes only these members automatically.',
-      '记录主库和同步备库。开启 synchronous_mode 后，Patroni 只会自动提升这些成员。',
+      '记录主库和同步备库。开启 synchronous_mode 后，只有这些成员才能被 Patroni 自动提升为主库。',
     ],
   ],
   [

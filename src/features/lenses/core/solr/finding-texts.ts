@@ -22,7 +22,7 @@ export const SOLR_FINDING_TEXTS = {
       ],
       [
         'If the Solr node is permanently lost, add a new replica to each affected shard that has a leader. Start by replacing {name}.',
-        '如果该 Solr 节点已永久下线，请为受影响且仍有 Leader 的分片逐一添加新副本。请先替换 {name}。',
+        '如果该 Solr 节点已永久下线，请为受影响且仍有 Leader 的分片逐一添加新副本。首先添加一个新副本来接替 {name}。',
         'curl {addUrl}',
       ],
       [
@@ -56,11 +56,11 @@ export const SOLR_FINDING_TEXTS = {
     steps: [
       [
         'First start the Solr node that hosted the last leader. If only an outdated replica is running, Solr makes that replica the leader after one or two leaderVoteWait periods (3 minutes each by default). Updates that the outdated replica has not received are then lost.',
-        '请先启动原 Leader 所在的 Solr 节点。如果只有数据落后的副本在运行，Solr 会在等待一到两个 leaderVoteWait（默认 3 分钟）后将该副本选为 Leader，尚未同步到该副本的更新将会丢失。',
+        '请先启动原 Leader 所在的 Solr 节点。如果只有数据落后的副本在运行，Solr 会在等待一到两个 leaderVoteWait 周期（每个周期默认 3 分钟）后将该副本选为 Leader，尚未同步到该副本的更新将会丢失。',
       ],
       [
         'If the last leader’s Solr node is permanently lost, force an outdated replica to become the leader. The election can still take one leaderVoteWait period. Updates that the replica has not received are lost.',
-        '如果原 Leader 所在的 Solr 节点已永久下线，可强制让数据落后的副本成为 Leader，选举仍可能需要等待一个 leaderVoteWait。尚未同步到该副本的更新将会丢失。',
+        '如果原 Leader 所在的 Solr 节点已永久下线，可强制让数据落后的副本成为 Leader，但选举仍可能需要等待一个 leaderVoteWait 周期。尚未同步到该副本的更新将会丢失。',
         'curl {url}',
         'destructive',
       ],
@@ -75,7 +75,7 @@ export const SOLR_FINDING_TEXTS = {
     ],
     text: [
       'A replica has just stopped, or the collection is new. Updates to the shard are delayed until a leader is elected, which normally takes a few seconds.',
-      '有副本刚刚停止，或 Collection 刚刚创建。选出 Leader 之前写入会等待，通常只需几秒。',
+      '有副本刚刚停止，或 Collection 刚刚创建。写入请求要等选出 Leader 后才会处理，选举通常只需几秒。',
     ],
   },
   noOverseer: {
@@ -111,7 +111,7 @@ export const SOLR_FINDING_TEXTS = {
     ],
     text: [
       'Configset {config} does not exist under {configs}, so the collection’s cores will fail the next time they load. The configset may have been uploaded to the wrong path, using a ZooKeeper address without Solr’s chroot. Ignore this finding if Solr stores its configsets on disk.',
-      '{configs} 下没有配置集 {config}，相关 Core 下次加载时会失败。可能是上传配置集时漏掉了 Solr 的 chroot。如果 Solr 的配置集存放在本地磁盘上，可忽略此项。',
+      '{configs} 下没有配置集 {config}，相关 Core 下次加载时会失败。可能是上传配置集时，ZooKeeper 地址中漏掉了 Solr 的 chroot，导致上传到了错误的路径。如果 Solr 的配置集存放在本地磁盘上，可忽略此项。',
     ],
     steps: [
       [

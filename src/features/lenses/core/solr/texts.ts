@@ -179,7 +179,7 @@ export const SOLR_ZNODE_DESCRIPTIONS: readonly LensNodeDescription[] = [
     'overseer/**',
     [
       'The Overseer’s tasks and the results of asynchronous requests. The DELETESTATUS command clears those results.',
-      'Overseer 的任务和异步请求的结果。异步请求的结果可用 DELETESTATUS 命令清除。',
+      '存放 Overseer 的任务，以及异步请求的结果。这些结果可用 DELETESTATUS 命令清除。',
     ],
   ],
   [
@@ -203,7 +203,7 @@ export const SOLR_ZNODE_DESCRIPTIONS: readonly LensNodeDescription[] = [
     '{roles.json,node_roles}/**',
     [
       'The roles of the Solr nodes, which determine where data is stored and which Solr nodes are preferred as the Overseer.',
-      'Solr 节点的角色配置，决定哪些节点存放数据、哪些节点优先担任 Overseer。',
+      'Solr 节点的角色配置，决定哪些 Solr 节点存放数据、哪些 Solr 节点优先担任 Overseer。',
     ],
   ],
 ];

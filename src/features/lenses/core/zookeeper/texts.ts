@@ -19,7 +19,7 @@ export const ZOOKEEPER_LENS_LABELS = {
 } as const;
 
 export const ZOOKEEPER_LENS_QUESTIONS = {
-  spare: ['How many voting members can fail?', '可容忍几个投票成员故障？'],
+  spare: ['How many voting members can fail?', '最多允许几个投票成员发生故障？'],
   fullest: ['Which quota is closest to its limit?', '哪个配额的使用率最高？'],
 } as const;
 
@@ -93,10 +93,10 @@ export const ZOOKEEPER_LENS_FINDING_TEXTS = {
   noSpare: {
     tone: 'risky',
     confidence: 'confirmed',
-    title: ['The ensemble cannot tolerate the failure of any voting member', '集群无法容忍任何投票成员故障'],
+    title: ['The ensemble cannot tolerate the failure of any voting member', '任一投票成员发生故障都会导致集群不可用'],
     text: [
       'The ensemble has {total} members, of which {voters} can vote. Tolerating one failure requires three voting members. Observers do not count.',
-      '集群共有 {total} 个成员，其中 {voters} 个参与投票。至少需要 3 个投票成员才能容忍 1 个故障，Observer 不计入。',
+      '集群共有 {total} 个成员，其中 {voters} 个参与投票。要容忍 1 个成员发生故障，至少需要 3 个投票成员（不含 Observer）。',
     ],
   },
   evenVoters: {
@@ -104,7 +104,7 @@ export const ZOOKEEPER_LENS_FINDING_TEXTS = {
     confidence: 'confirmed',
     title: [
       '{voters} voting members provide the same fault tolerance as {fewer}',
-      '{voters} 个投票成员的容错能力与 {fewer} 个相同',
+      '{voters} 个投票成员与 {fewer} 个投票成员的容错能力相同',
     ],
     text: [
       'A quorum requires more than half of the voting members. An even number of voting members therefore tolerates no more failures than the next lower odd number.',
@@ -121,7 +121,7 @@ export const ZOOKEEPER_LENS_FINDING_TEXTS = {
     ],
     text: [
       'If reconfigEnabled is true, the other servers use 0.0.0.0 as this server’s address and cannot reach it. Replace 0.0.0.0 with the server’s host name, and set quorumListenOnAllIPs=true.',
-      '开启 reconfigEnabled 后，其他服务器会沿用 0.0.0.0 这个地址，从而无法连接该服务器。请改用主机名，并设置 quorumListenOnAllIPs=true。',
+      '开启 reconfigEnabled 后，其他服务器会把 0.0.0.0 当作该服务器的地址，因而无法连接该服务器。请将 0.0.0.0 改为该服务器的主机名，并设置 quorumListenOnAllIPs=true。',
     ],
   },
 } as const;

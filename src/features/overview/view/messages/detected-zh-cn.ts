@@ -18,7 +18,7 @@ export const detectedMessages: TranslationOf<typeof en> = {
   entries: '{n} 项',
   byName: '按节点名称识别',
   showAll: '查看全部',
-  sessions: '{n} 个已连接会话',
+  sessions: '{n} 个已连接的会话',
   none: '在常见路径下未识别到应用。',
   noneReadable: '在当前会话可读的节点中未识别到应用。',
 };

@@ -5,7 +5,7 @@ export const job: BackendTranslations<typeof jobMessages> = {
   area: 'job',
   messages: {
     notConnected: '未连接到集群',
-    noResponse: '没有服务器响应',
+    noResponse: '未收到任何服务器的响应',
     unreachable: '{seconds} 秒内未能连接到 {name}：{cause}',
     invalidLog: '进度文件无效，无法继续任务。请重新开始',
     otherJobLog: '进度文件属于另一个任务，无法继续。请重新开始',

@@ -17,7 +17,7 @@ export const secret: BackendTranslations<typeof secretMessages> = {
     fileFailed: '无法访问密码文件：{cause}',
     fileBusy: '其他进程正在反复修改密码文件，无法保存。请重试',
     fileUnreadable:
-      '无法读取已保存的密码：{file} 已损坏，或由较新版本的 Zooscope 写入。如需放弃这些密码并重新开始，请移走该文件',
+      '无法读取已保存的密码：{file} 已损坏，或由较新版本的 Zooscope 写入。如果不再需要这些密码，请将该文件移到其他位置',
     memoryOnly: '此版本的 Zooscope 不支持保存密码',
     notSaved: '保存密码失败：{cause}',
   },

@@ -6,7 +6,7 @@ export const serverError: BackendTranslations<typeof serverErrorMessages> = {
   messages: {
     Ok: '没有错误',
     SystemError: '服务器报告系统错误（SystemError）',
-    RuntimeInconsistency: '事务中前面的操作失败，因此未执行（RuntimeInconsistency）',
+    RuntimeInconsistency: '同一事务中靠前的操作失败，因此未执行此操作（RuntimeInconsistency）',
     DataInconsistency: '服务器报告数据不一致（DataInconsistency）',
     ConnectionLoss: '服务器响应前连接已断开（ConnectionLoss）',
     MarshallingError: '服务器无法解析请求（MarshallingError）',

@@ -4,7 +4,7 @@ import type { BackendTranslations } from '../../backend-messages.ts';
 export const ssh: BackendTranslations<typeof sshMessages> = {
   area: 'ssh',
   messages: {
-    tunnelFailed: 'SSH 连接 {destination}：{cause}',
+    tunnelFailed: '到 {destination} 的 SSH 连接出错：{cause}',
     unavailable: '此版本的 Zooscope 不支持 SSH 隧道',
     startFailed: '无法启动 ssh（{cause}）',
     notInstalled: '本机未找到 ssh。{advice}',
@@ -41,7 +41,7 @@ export const ssh: BackendTranslations<typeof sshMessages> = {
     closedDuringLogin: '主机在认证完成前关闭了连接',
     exitedSilently: 'ssh 已退出，未输出错误信息',
     forwardingForbidden:
-      'SSH 主机不允许到 {server} 的端口转发。请检查 sshd_config 中的 AllowTcpForwarding 和 PermitOpen，以及 authorized_keys 中该密钥的选项',
+      'SSH 主机不允许将端口转发到 {server}。请检查 sshd_config 中的 AllowTcpForwarding 和 PermitOpen，以及 authorized_keys 中该密钥的选项',
     serverRefused: '{server} 拒绝了来自 SSH 主机的连接',
     serverNotFound: 'SSH 主机无法解析 {server}（{cause}）',
     serverUnreachable: 'SSH 主机无法连接 {server}（{cause}）',

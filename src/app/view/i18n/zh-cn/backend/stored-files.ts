@@ -11,7 +11,7 @@ export const storedFile: BackendTranslations<typeof storedFileMessages> = {
     readFailed: '无法读取已保存的{title}：{cause}',
     saveFailed: '无法保存{title}：{cause}',
     updateAdvice: '文件未被修改。请升级 Zooscope',
-    repairAdvice: '文件未被修改。请修复该文件，或移走文件后重新开始',
+    repairAdvice: '文件未被修改。请修复该文件，或将其移到其他位置后重新配置',
     setAside: '无法读取已保存的{title}：{cause}。原文件已重命名为 {copy}。',
     setAsideForRepair:
       '无法读取已保存的{title}：{cause}。原文件已重命名为 {copy}。如需恢复，请退出 Zooscope，修复该文件后重命名为 {file}。',

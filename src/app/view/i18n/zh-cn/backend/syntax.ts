@@ -8,7 +8,7 @@ export const syntax: BackendTranslations<typeof syntaxMessages> = {
     pathNoSlash: '路径必须以 / 开头',
     pathSlashAtEnd: '路径不能以 / 结尾',
     pathEmptyName: '路径中不能有空的节点名（//）',
-    pathDots: '路径中不能有相对路径名“{name}”',
+    pathDots: '路径中不能用“{name}”作为节点名（不支持相对路径）',
     pathCharacter: '路径中不能有字符 {character}（位置 {index}）',
     noServer: '连接字符串至少要包含一台服务器（host:port）',
     tooLong: '连接字符串有 {length} 个字符，超过了 {max} 个字符的上限',

@@ -18,11 +18,11 @@ export const tls: BackendTranslations<typeof tlsMessages> = {
     alertUnknownCa: '服务器无法识别签发客户端证书的 CA（unknown_ca）',
     alertAccessDenied: '该客户端证书无权访问此服务器（access_denied）',
     alertCertificateRequired: '服务器未接受此客户端证书，请更换证书（certificate_required）',
-    noCommonVersion: '服务器不支持 TLS 1.2 和 TLS 1.3。请在服务器上至少启用一个版本（ssl.enabledProtocols）',
+    noCommonVersion: '服务器不支持 TLS 1.2 和 TLS 1.3。请在服务器上至少启用其中一个版本（ssl.enabledProtocols）',
     noCommonCipher:
       '服务器与 Zooscope 没有共同支持的加密套件或证书类型。请启用 ECDHE + GCM 套件（ssl.ciphersuites），并使用 RSA、ECDSA 或 Ed25519 证书',
     noCommonCipherOnDesktop:
-      '服务器与桌面应用没有共同支持的加密套件或证书类型。桌面应用不支持 DHE 套件、大多数使用 SHA-2 的 CBC 套件，以及 RSA-PSS、Ed448 和 DSA 密钥。请启用 ECDHE + GCM 套件（ssl.ciphersuites）并使用 RSA、ECDSA 或 Ed25519 证书，或在 Node 上运行 Zooscope',
+      '服务器与桌面应用没有共同支持的加密套件或证书类型。桌面应用不支持 DHE 套件、大多数使用 SHA-2 的 CBC 套件，以及 RSA-PSS、Ed448 和 DSA 密钥。请在服务器上启用 ECDHE + GCM 套件（ssl.ciphersuites），并使用 RSA、ECDSA 或 Ed25519 证书。也可以改用 Node.js 运行 Zooscope',
     handshakeTimedOut: 'TLS 握手超时。请重试，并检查服务器负载',
     handshakeClosed: '服务器在 TLS 握手期间关闭了连接，可能是双方没有共同支持的加密套件或证书类型。请查看服务器日志',
     handshakeClosedOnDesktop:
@@ -44,6 +44,6 @@ export const tls: BackendTranslations<typeof tlsMessages> = {
     incompleteChain:
       '证书 {subject} 的签发者 {issuer} 不是受信任的 CA，服务器也未发送签发者的证书。如果签发者是中间 CA，请将中间证书加入服务器的密钥库',
     addToCaFile: '如需信任该 CA，请将该 CA 的证书加入 CA 证书文件',
-    specifyCaFile: '如需信任该 CA，请将该 CA 的证书指定为 CA 证书文件',
+    specifyCaFile: '如需信任该 CA，请将其证书文件指定为此连接的 CA 证书',
   },
 };
