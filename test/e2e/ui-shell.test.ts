@@ -182,8 +182,11 @@ describeWithPrerequisites(['chromium'], 'the shell', () => {
 
   test('a reload restores the tabs, the panel and the expanded rows', async () => {
     const { page } = opened;
-    await expandTreeRow(page, '/queue');
     await getTreeRow(page, '/readme').dblclick();
+    await expandTreeRow(page, '/queue');
+    // Return through the tab, because the row of /readme moves whenever the children of /queue load or change.
+    await page.getByRole('tablist', { name: 'Open tabs' }).getByRole('tab', { name: 'readme' }).click();
+    await getZnodeDetailPane(page, '/readme').waitFor();
     await openBottomPanel(page, 'Requests');
     const readLocalStorage = (): Promise<string> => page.evaluate(() => Object.values(localStorage).join());
     await retryUntilPasses(async () =>

@@ -88,7 +88,7 @@ for (const topology of SERVER_TOPOLOGIES) {
       const reason = await new Promise<string | null>((resolve) =>
         unresolvable.stateChanges.on((change) => resolve(change.reason)),
       );
-      expect(reason).toMatch(/^no-such-host\.invalid:2181: the name/);
+      expect(reason).toMatch(/^no-such-host\.invalid:2181: host name not found/);
     });
 
     if (topology.serverCount === 1) return;

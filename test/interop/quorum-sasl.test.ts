@@ -198,7 +198,7 @@ describeWithPrerequisites(['java', 'zookeeper', 'openssl'], 'SASL between member
       'no such section',
       { ...SASL_REQUIRED, 'quorum.auth.server.saslLoginContext': 'Other' },
       null,
-      /there is no section Other in the JAAS file/,
+      /the JAAS file has no section Other/,
     ],
     [
       'Kerberos',
