@@ -208,7 +208,7 @@ describeWithPrerequisites(
 
     test('the console stores the values that its table of examples shows', async () => {
       const sandbox = createUserManualTestSandbox(fixtures);
-      const lines = listCodeSpansInColumn('docs/console.md', 'type').filter((line) => !line.startsWith('zooscope'));
+      const lines = listCodeSpansInColumn('docs/console.md', 'command');
       sandbox.write('file', 'of a file');
       sandbox.write('a.zk', ['quoting shell', 'create /a', ...lines.flatMap((line) => [line, 'get /a'])].join('\n'));
       await sandbox.run('echo piped | zooscope sh zk9 -f a.zk', {
