@@ -49,7 +49,7 @@ describeWithPrerequisites(['openssl'], 'encrypted private keys', () => {
   function expectReadable(file: Uint8Array, owner = alice): void {
     expect(read(file, PASSWORD, owner)).toBe(owner.key);
     expect(read(file, 'wrong', owner)).toBe('password: the password is incorrect');
-    expect(read(file, null, owner)).toMatch(/^password: .* needs (a|its) password$/);
+    expect(read(file, null, owner)).toMatch(/^password: the (file|private key) requires a password$/);
   }
 
   test.each([
