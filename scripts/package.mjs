@@ -11,6 +11,8 @@
  */
 import { spawnSync } from 'node:child_process';
 import {
+  rmSync,
+  readdirSync,
   existsSync,
   lstatSync,
   mkdirSync,
@@ -22,7 +24,7 @@ import {
   utimesSync,
   writeFileSync,
 } from 'node:fs';
-import { basename, join } from 'node:path';
+import { basename, dirname, join } from 'node:path';
 import { buildAppIfStale } from './build-where-stale.mjs';
 
 const { env, platform, execPath } = process;
@@ -75,6 +77,22 @@ function writeClientTypes() {
     stdio: 'inherit',
   });
   if (status !== 0) process.exit(1);
+  removeUnreachableTypes(join(root, 'out', 'client-types'));
+}
+
+/**
+ * Deletes the declaration files that the library's entry point does not import, directly or indirectly. The compiler
+ * also writes declarations for modules that only the implementation uses.
+ *
+ * @param {string} directory
+ */
+function removeUnreachableTypes(directory) {
+  const reachable = new Set([join(directory, 'hosts', 'library', 'client.d.ts')]);
+  for (const file of reachable)
+    for (const [, path = ''] of readFileSync(file, 'utf8').matchAll(/(?:from |import[ (])['"](\.[^'"]*)\.[jt]s['"]/g))
+      reachable.add(join(dirname(file), `${path}.d.ts`));
+  for (const name of readdirSync(directory, { recursive: true, encoding: 'utf8' }))
+    if (name.endsWith('.d.ts') && !reachable.has(join(directory, name))) rmSync(join(directory, name));
 }
 
 async function prepareClone() {

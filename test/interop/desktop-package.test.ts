@@ -86,6 +86,7 @@ describeWithPrerequisites(['registry'], 'a desktop package', () => {
     expect(readdirSync(archive).sort()).toEqual([
       'LICENSE',
       'README.md',
+      'README.zh-CN.md',
       'bin',
       'docs',
       'node_modules',

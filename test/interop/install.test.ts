@@ -134,6 +134,7 @@ describeWithPrerequisites(['registry'], 'installation with npm', () => {
       expect(readdirSync(getPackageDir(prefix)).sort()).toEqual([
         'LICENSE',
         'README.md',
+        'README.zh-CN.md',
         'bin',
         'docs',
         'node_modules',
