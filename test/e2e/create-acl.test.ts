@@ -57,7 +57,7 @@ describeWithPrerequisites(['java', 'zookeeper', 'kazoo', 'chromium'], 'creating 
     expect(await submit(dialog).isDisabled()).toBe(true);
     await captureScreenshotVariants(app, page, 'create-masked');
     await selectDropdownOption(dialog, 'ACL', 'Open (world:anyone:cdrwa)');
-    await dialog.getByText('This ACL grants access that /shared does not').waitFor();
+    await dialog.getByText('This ACL grants permissions that the ACL of /shared does not grant').waitFor();
     expect(await submit(dialog).isDisabled()).toBe(true);
     await dialog.getByRole('checkbox', { name: 'Accept the ACL shown for the missing parents' }).click();
     expect(await submit(dialog).isEnabled()).toBe(true);

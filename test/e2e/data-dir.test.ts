@@ -70,7 +70,7 @@ describeWithPrerequisites(['chromium', 'java', 'zookeeper', 'kazoo'], 'a data di
     await captureScreenshotVariants(app, page, 'data-dir-overview');
     expect(await findAxeViolations(page)).toEqual([]);
     await clickButton(page, 'Show tree before change');
-    await getTreeRow(page, '/catalogue').getByText('now deleted').waitFor();
+    await getTreeRow(page, '/catalogue').getByText('deleted since then').waitFor();
     await navigateToNode(page, '/catalogue/7');
     await waitForEditorText(page, '/catalogue/7', '"price": 11');
     await page.getByRole('region', { name: 'Point in time' }).getByText('Znode change', { exact: true }).click();

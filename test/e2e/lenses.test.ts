@@ -67,7 +67,7 @@ const EXPECTED_FINDINGS = {
   ],
   YARN: ['No ResourceManager holds the election lock', 'uses 950 kB in the state store'],
   HBase: ['you cannot alter tables', 'which is not registered', 'Replication peer dr is disabled'],
-  Patroni: ['No member is healthy enough to be promoted', 'but maximum_lag_on_failover is'],
+  Patroni: ['No member is healthy enough to be promoted', 'which exceeds maximum_lag_on_failover'],
   Helix: ['stock_0 has a replica in the ERROR state'],
   ZooKeeper: ['The soft quota of /app is exceeded', 'A quota is still set on /old'],
 };

@@ -83,7 +83,9 @@ describeWithPrerequisites(['java', 'zookeeper', 'kazoo', 'chromium'], 'search an
     const dialog = page.getByRole('dialog');
     await suite.other.set(PATHS[2]!, ORIGINAL_VALUE);
     await search.getByRole('listbox', { name: 'Search results' }).press('Delete');
-    await dialog.getByText(`is skipped. Search again to check it: ${PATHS[2]}`).waitFor();
+    await dialog
+      .getByText(`is skipped because it changed after the search. Run the search again to review it: ${PATHS[2]}`)
+      .waitFor();
     await dialog.getByText('app-00/db.properties').waitFor();
     await captureScreenshotVariants(app, page, 'search-delete');
     await dialog.getByRole('button', { name: 'Cancel' }).click();

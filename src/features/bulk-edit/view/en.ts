@@ -41,7 +41,7 @@ export const bulkEditMessages = {
   stays: {
     gone: 'no longer exists',
     denied: 'skipped: no READ permission',
-    beyond: 'skipped: exceeds the 16 MiB limit of a bulk edit',
+    beyond: 'skipped: the total data exceeds the 16 MiB limit of a bulk edit',
     binary: 'skipped: binary data or unknown encoding',
     unwritable: 'skipped: the new text has a character that the encoding does not support',
     packed: 'skipped: too large to decompress',
@@ -65,7 +65,7 @@ export const bulkEditMessages = {
   unconfirmedText:
     'Try again after the connection is restored. Znodes that already have the change are not changed twice.',
   uncertain:
-    '{n} znode may already have this change, and is excluded | {n} znodes may already have this change, and are excluded',
+    '{n} znode is excluded because it may already have this change | {n} znodes are excluded because they may already have this change',
   uncertainText:
     'The server’s reply to your change was lost. Another client has changed these znodes since then. Check the value of each znode before you select it again.',
 };

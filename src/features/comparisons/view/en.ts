@@ -33,8 +33,8 @@ export const comparisonMessages = {
     threePhase:
       'An extra pre-commit phase lets the participants decide without the coordinator. This is safe only if a machine that does not respond has really crashed.',
     paxos:
-      'Any two of the three machines can decide. If one of those two machines has already accepted a value, any later proposal must use that value.',
-    zab: 'ZAB is ZooKeeper’s protocol. Any two of the three machines can elect the machine with the newest log as the leader. The new leader commits the proposals in its log. All other proposals are discarded.',
+      'Any two of the three machines can decide on a value. If one of those two machines has already accepted a value, any later proposal must use that value.',
+    zab: 'ZAB is ZooKeeper’s protocol. Any two of the three machines can elect the machine with the newest log as the leader. The new leader commits the proposals that are in its own log. All other proposals are discarded.',
     table:
       'The client that inserts the row holds the lock until the row is deleted. Client B polls four times per second.',
     redis:
@@ -60,7 +60,7 @@ export const comparisonMessages = {
       'The other machines do not know whether machine 3 committed the write, so {blocked} must wait until machine 3 recovers.',
     dropped: 'Machines 1 and 2 continue without machine 3. No machine had committed the write, so it is discarded.',
     kept: 'Machines 1 and 2 continue without machine 3. The write is eventually committed on all three machines.',
-    calm: 'All three machines commit the write, using {n} messages.',
+    calm: 'All three machines commit the write. They exchange {n} messages in total.',
   },
   moment: 'Machine 3 fails after step {n} of {of}',
   worstMoment: 'Machine 3 fails after step {n} of {of} (worst case)',
@@ -88,7 +88,7 @@ export const comparisonMessages = {
   },
   run: 'Run',
   stop: 'Stop',
-  guess: 'Before you run the comparison, predict which of the three locks client B will acquire.',
+  guess: 'Before you run the comparison, predict for each of the three locks whether client B will acquire it.',
   lease: 'Lease and session timeout: {time}',
   install: 'Install {program} to run this comparison with a real lock instead of a simplified model.',
   bars: {

@@ -20,7 +20,7 @@ export const lockMessages = {
   more: 'The list may be incomplete',
   wholeTree: 'Scanned the whole tree',
   allEphemerals:
-    'Zooscope checked all ephemeral znodes. Queues and locks that use persistent znodes may be missing from the list.',
+    'Zooscope checked all ephemeral znodes. If a queue or lock uses persistent znodes, it may be missing from the list.',
   further: 'Scan more paths…',
   back: 'Show common paths only',
   searching: 'Znodes scanned: {nodes}. Matches: {found}.',
@@ -103,7 +103,7 @@ export const lockMessages = {
     waitsFor: 'waits for {path}',
     toEnd: 'Resolution',
     howToEnd:
-      'The wait may end by itself if a waiter times out, or if different threads of one session hold and request the locks. Confirm the deadlock with a thread dump. Then restart one of the clients to release its locks.',
+      'The wait may end by itself if a waiter times out, or if one thread holds a lock while a different thread of the same session waits for another lock. Confirm the deadlock with a thread dump. Then restart one of the clients to release its locks.',
     showLock: 'Show {name}',
     again: 'Prevention',
     howNotAgain: 'Make all clients acquire the locks in the same order, or acquire them with a timeout.',
@@ -190,7 +190,7 @@ export const serviceRegistryMessages = {
     show: 'Show',
     takeOut: 'Deregister…',
     afterwards:
-      'Deregistering deletes only this znode. A running instance may not detect the deletion. If a Dubbo 3 instance is registered at both interface and application level, consumers can still find it.',
+      'Deregistering deletes only this znode. A running instance may not detect the deletion. If a Dubbo 3 instance is registered at both the interface level and the application level, consumers can still find it through its other registration.',
   },
 };
 
@@ -222,7 +222,7 @@ export const coordinationFindingMessages = {
   deadlock: {
     title: 'Possible deadlock: {who} and {other} are waiting for each other',
     more: 'Possible deadlock: {n} clients are waiting for each other',
-    text: 'Each session holds a lock that another session is waiting for. If different threads of one session hold and request the locks, the wait may end by itself.',
+    text: 'Each session holds a lock that another session is waiting for. The wait may end by itself if one thread holds a lock while a different thread of the same session waits for another lock.',
   },
   emptyFolders: {
     title:
@@ -238,7 +238,7 @@ export const coordinationFindingMessages = {
     text: 'The instances are registered, but clients skip them because of their status.',
   },
   noProvider: {
-    title: '{name} has {n} consumer without a provider | {name} has {n} consumers without a provider',
+    title: '{name} has {n} consumer with no matching provider | {name} has {n} consumers with no matching provider',
     text: 'No enabled provider in this registry has the version, group and protocol that {who} requests.',
     interfaceOnly:
       'Consumer {who} needs a provider URL (interface-level discovery), but the providers are registered only as application instances (application-level discovery).',
@@ -253,7 +253,7 @@ export const coordinationFindingMessages = {
   },
   twoLeaders: {
     title: '{name} may have two leaders: {who} and {other}',
-    text: 'The znode data of both group members says that they are the leader. The two members may lead different shards, or the data of one znode may be out of date.',
+    text: 'According to their znode data, both group members are leaders. The two members may lead different shards, or the data of one znode may be out of date.',
   },
   repair: { delete: 'Delete…', open: 'Show details' },
 };

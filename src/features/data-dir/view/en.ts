@@ -33,13 +33,13 @@ export const dataDirMessages = {
   notStarted: 'Could not start the local server',
   precision: {
     about:
-      'This tree may be inaccurate, because the available files are not enough to verify it. The tree is based on a snapshot that may contain only part of some transactions.',
+      'This tree may be inaccurate, because the available files are not enough to verify it. The tree is based on a snapshot in which some transactions may be only partially applied.',
     partial:
       'No snapshot is available for this point in time. The tree contains only the znodes that appear in the transaction logs.',
   },
   since: {
-    gone: 'now deleted',
-    changed: 'now modified',
+    gone: 'deleted since then',
+    changed: 'modified since then',
     text: 'Current status of this znode on the ensemble that you are restoring to',
   },
   time: {
@@ -112,7 +112,7 @@ export const dataDirMessages = {
     all: 'Show all changes by this session',
     did: 'Transactions',
     didLast: 'Latest transactions',
-    hint: 'Transaction logs do not record client addresses, but the audit log does (audit.enable=true, ZooKeeper 3.6 and later). Since 3.5, the regular server log does not list every session. To identify clients, copy the audit log to a folder named “logs” next to dataDir, then click Refresh.',
+    hint: 'Transaction logs do not record client addresses, but the audit log does (audit.enable=true, ZooKeeper 3.6 and later). In 3.5 and later, the regular server log does not list every session. To identify clients, copy the audit log to a folder named “logs” next to dataDir, then click Refresh.',
   },
   deletions: {
     title: 'Largest deletions',
@@ -163,9 +163,9 @@ export const dataDirMessages = {
       'Only the znodes that the session changed are restored. If other clients changed these znodes later, their changes are overwritten.',
     within: 'Only {path} and its descendants are restored.',
     didMoreText:
-      'The session that deleted these znodes also made other changes. If you restore only the deleted znodes, any znode that exists again is skipped. If you undo all of the session’s changes, later writes by other clients are overwritten.',
+      'The session that deleted these znodes also made other changes. If you restore only the deleted znodes, any znode that has been recreated is skipped. If you undo all of the session’s changes, later writes by other clients are overwritten.',
     deletionText:
-      'Restores only the znodes from this deletion, and skips any znode that exists again. Other changes by the same session are not undone.',
+      'Restores only the znodes from this deletion, and skips any znode that has been recreated. Other changes by the same session are not undone.',
   },
   health: {
     title: 'File integrity',
@@ -183,7 +183,7 @@ export const dataDirMessages = {
     folder: 'Output folder',
     repair: 'Write repaired copy',
     written:
-      'The repaired copy was written to {folder}. Stop the server, and make the user that runs ZooKeeper the owner of this folder. Then set dataDir and dataLogDir to this folder, and start the server. Keep the old files.',
+      'The repaired copy was written to {folder}. Stop the server, and change the owner of this folder to the user that runs ZooKeeper. Then set dataDir and dataLogDir to this folder, and start the server. Keep the old files.',
     notWritten: 'Could not write the repaired copy',
     problems: fileProblemMessages,
   },

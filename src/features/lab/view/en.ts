@@ -13,9 +13,9 @@ export const labMessages = {
   isOpen: 'Lab is open',
   isOpenAbout:
     'The servers communicate through the Lab’s proxy. Injected faults stay active until you click “Close Lab”.',
-  leads: 'Server {id} is the leader, {n} of {all} online',
+  leads: 'Server {id} is the leader, {n} of {all} servers online',
   leadsNobody: 'Server {id} still acts as the leader, but has no quorum',
-  leadsWithout: 'Server {id} is the leader, Server {apart} is isolated',
+  leadsWithout: 'Server {id} is the leader, and Server {apart} is isolated',
   nobody: 'No leader: writes are unavailable',
   quorum: 'Quorum: {n} of {all} voting members',
   tooFew: 'Too few servers are running to form a quorum',
@@ -45,7 +45,7 @@ export const labMessages = {
   zxid: 'zxid',
   unapplied: 'applied {applied}, logged {logged}',
   unappliedAbout:
-    'This server has logged a proposal that is not committed, so it has not applied the proposal to its tree. In an election, the server’s vote contains the last logged zxid.',
+    'This server has logged a proposal but has not applied it to its tree, because the proposal is not committed. In an election, the server’s vote contains the last logged zxid.',
   epoch: 'epoch {n}',
   kill: 'Kill',
   stop: 'Stop gracefully',

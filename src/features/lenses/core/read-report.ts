@@ -63,7 +63,7 @@ const createFindings = createLensFindingFactory({
     confidence: 'inferred',
     title: ['These znodes may belong to {product}', '这些节点疑似属于 {product}'],
     text: [
-      'The znode names are typical of this application. However, the znodes that would confirm its identity are missing, empty or unreadable.',
+      'The znode names are typical of this application. However, the znodes that are needed to identify the application are missing, empty or unreadable.',
       '节点名称符合该应用的特征，但无法通过数据确认：用于识别的节点不存在、为空或无权读取。',
     ],
   },

@@ -43,7 +43,8 @@ export const localEnsembleMessages = {
     stopped: 'You stopped this server.',
     killed: 'You killed this server.',
     paused: 'You paused this server. It does not respond until you resume it.',
-    failed: 'The process exited unexpectedly. Open its log from the server’s menu.',
+    failed:
+      'The server process exited unexpectedly. To see the log, select “Show log and configuration” in the server’s menu.',
   },
   roles: {
     leader: 'leader',
@@ -198,7 +199,7 @@ export const localEnsembleMessages = {
       portElection:
         'Election port {port} of server {id} is in use by another program. Stop that program, or change the port in the server.{id} line of every zoo.cfg, such as {file}.',
       portChosen:
-        'Port {port} is in use by another program, such as another ZooKeeper. Stop that program, or choose other ports.',
+        'Port {port} is in use by another program, such as another ZooKeeper server. Stop that program, or choose other ports.',
       portForbidden: 'Port {port} requires administrator rights. Choose a client port above 1023.',
       portsTooHigh: 'The client ports {first} to {last} exceed the maximum of 65535. Choose a lower client port.',
       limit: {

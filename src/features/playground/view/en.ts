@@ -52,18 +52,18 @@ export const playgroundMessages = {
       alone:
         'The client whose znode has the lowest sequence number holds the lock. Now request the lock with the other client.',
       waits:
-        'Each client has a sequential znode, and the waiting client watches the znode with the next lower sequence number. Release the lock or simulate a crash to see when the waiting client acquires the lock.',
+        'Each client has a sequential znode, and the waiting client watches the znode just before its own in the sequence. Release the lock or simulate a crash to see when the waiting client acquires the lock.',
       crashed:
         'The client crashed without closing its session. The client keeps the lock until the session expires. That happens after {timeout} without a heartbeat.',
       tookOver:
-        'The session expired and its znode was deleted, so the next client holds the lock. If the previous holder was only paused, it may act as if it still held the lock. Other systems can reject its requests, because its fencing token is lower than the new holder’s.',
+        'The session expired and its znode was deleted, so the next client holds the lock. If the previous holder was only paused, it may act as if it still held the lock. The previous holder has a lower fencing token than the new holder, so other systems can reject its requests.',
     },
     election: {
       idle: 'An election selects one leader among the candidates. Join the election with one client, then with the other client.',
       alone:
         'The client whose znode has the lowest sequence number is the leader. Now join the election with the other client.',
       waits:
-        'One client is the leader, and the other candidates are on standby. To see when the next candidate takes over, let the leader leave the election, or simulate a crash.',
+        'One client is the leader, and the other candidates are on standby. To see when the next candidate takes over, click “Leave election” or “Simulate crash” on the leader.',
       crashed:
         'The leader crashed without closing its session. There is no active leader until the session expires. That happens after {timeout} without a heartbeat.',
       tookOver: 'The session expired and its znode was deleted, so the next candidate is now the leader.',

@@ -27,7 +27,7 @@ export const quotasMessages = {
   },
   exceeded: 'Current usage already exceeds this limit',
   effect:
-    'Servers log a warning when a soft limit is exceeded, and reject writes that exceed a hard limit. If both limits are set, only the hard limit applies. Since ZooKeeper 3.7, limits take effect only with zookeeper.enforceQuota=true. Older servers have no hard limits.',
+    'Servers log a warning when a soft limit is exceeded, and reject writes that exceed a hard limit. If both limits are set, only the hard limit applies. In ZooKeeper 3.7 and later, both kinds of limit take effect only if zookeeper.enforceQuota=true. Earlier versions do not support hard limits.',
   other: '{path} already has a quota',
   otherText: 'Quotas cannot be nested.',
   show: 'Show quota',

@@ -116,7 +116,7 @@ export const searchMessages = {
   failures: {
     error: {
       KindsUnknown: 'This ensemble or file does not report which znodes are container or TTL znodes',
-      ClientsUnknown: 'Cannot determine which sessions belong to this host',
+      ClientsUnknown: 'Cannot determine which sessions belong to the host specified in the filter',
     },
   },
 };

@@ -43,7 +43,7 @@ export const sessionsMessages = {
     line: 'To allow the four-letter commands that this view needs, add this line to each server’s zoo.cfg:',
   },
   gap: {
-    title: 'Sessions that are not listed by any server may still be connected',
+    title: 'A session may still be connected even if no server lists it',
     noList: 'A server did not return a valid list of its connections.',
     otherPort:
       'The cons command lists only the connections on the queried port. A server may have more clients on its other port (TLS or plaintext).',

@@ -16,7 +16,7 @@ export const transferMessages = {
     format: 'Format',
     exportFormats: { zooscope: 'JSON Lines (full)', zkui: 'zkui text' },
     zkuiLimits:
-      'The zkui format does not store ACLs or create modes, and stores null data as empty. A znode is skipped and reported if its path contains =, or if its data is binary. The same applies if the data contains a carriage return or a literal \\n.',
+      'The zkui format does not store ACLs or create modes, and stores null data as empty. A znode is skipped and reported if its path contains “=” or its data is binary. A znode is also skipped and reported if its data contains a carriage return or a literal \\n.',
     compression: 'Compression',
     compressions: { gzip: 'gzip', zstd: 'zstd (smaller and faster)', none: 'None' },
     overwriteFile: 'Overwrite existing file',

@@ -8,7 +8,7 @@ export const connectionAccessMessages = {
   takenLeft:
     'Ignored {n} pasted line that is not a connection setting. | Ignored {n} pasted lines that are not connection settings.',
   jaasUnused:
-    'No credentials were found in the JAAS configuration. It must have one valid Client section with a user name or Kerberos settings.',
+    'No credentials were found in the JAAS configuration. It must have one valid Client section that contains a user name or Kerberos settings.',
   jaasUnresolved:
     'The JAAS configuration uses Java system properties that the pasted text does not define: {names}. Enter their values manually.',
   takenUndo: 'Undo',
@@ -29,7 +29,7 @@ export const connectionAccessMessages = {
     keytab: 'Keytab',
     keytabHint: 'The file must be on the computer that runs Zooscope. Leave empty to use the ticket from kinit.',
     principal: 'Principal',
-    usualServer: 'Using the service name “zookeeper” and the realm from the system’s krb5.conf',
+    usualServer: 'Using the service name “zookeeper”. The realm is read from the system’s krb5.conf.',
     change: 'Change',
     server: 'Server principal',
     serverHint: "Format: service/host{'@'}REALM. The host and realm are optional.",
@@ -68,13 +68,13 @@ export const connectionAccessMessages = {
   sshDestinationHint: "Enter user{'@'}host or a host alias from ~/.ssh/config.",
   sshPort: 'Port',
   sshPassword: 'Password or passphrase',
-  sshPasswordHint: 'Leave empty to be prompted when you connect.',
+  sshPasswordHint: 'If you leave this empty, Zooscope prompts you when you connect.',
   addresses: 'Host overrides',
   addressesHint:
     'If this computer cannot resolve a server’s host name, map the name to an address. Enter one mapping per line. For example: zk-1 = 10.0.3.11 or zk-1:2181 = localhost:32181.',
   certificate: {
     problem: {
-      name: 'The certificate is not valid for {host}. It was issued for {names}.',
+      name: 'The certificate is not valid for {host}. Names in the certificate: {names}.',
       expired: 'The certificate {subject} expired on {until}.',
       notYetValid: 'The certificate {subject} is not valid until {from}.',
       untrusted:
@@ -84,7 +84,7 @@ export const connectionAccessMessages = {
     },
     signedBy: 'issued by {issuer}',
     until: 'valid until {date}',
-    nobody: 'no host name',
+    nobody: 'none',
     fingerprint: 'SHA-256',
     accept: 'Accept for {server}',
     acceptHint:

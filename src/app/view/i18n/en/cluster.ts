@@ -42,8 +42,8 @@ export const clusterMessages = {
     uptime: 'Time since the server started or changed its role (needs mntr)',
     version: 'The software version of the server',
     latency: 'Average request latency inside the server since its statistics were reset',
-    roundTrip: 'Response time of srvr, measured from this machine',
-    connections: 'Open client connections, including this query',
+    roundTrip: 'Response time of the srvr command, measured from this computer',
+    connections: 'Number of open client connections, including the one used for this query',
     outstanding: 'Requests that the server has received but not yet processed',
     nodes: 'Znodes in the server’s data tree',
     watches: 'Watches that clients have set on this server (needs mntr)',
@@ -91,7 +91,7 @@ export const clusterMessages = {
     copy: 'Copy setting',
   },
   report: {
-    label: '{command} of {server}',
+    label: '{command} output of {server}',
     showAll: 'Show all',
     showLess: 'Show less',
     filter: 'Filter {command}',
@@ -126,7 +126,8 @@ export const clusterMessages = {
     updateFailed: 'Could not update the connection',
     unresolved:
       'This machine cannot resolve the member host name {names}. | This machine cannot resolve the member host names {names}.',
-    unresolvedNote: '{unknown} Add host overrides so that the connection can follow membership changes.',
+    unresolvedNote:
+      '{unknown} Add host overrides so that Zooscope can connect to the members when the membership changes.',
     addOverrides: 'Add host overrides…',
     lookupFailed: 'Could not query the servers for their addresses',
   },

@@ -49,5 +49,5 @@ export const commonMessages = {
   between: '; ',
   copyAsCommand: 'Copy as command',
   copiedWithFile:
-    'Copied. The data is too long for a command line, so the command reads it from a file. Before you run the command, save the data to that file.',
+    'Copied. The data is too long for a command line, so the command reads it from a file. Before you run the command, save the data to the file named in the command.',
 };

@@ -56,7 +56,7 @@ export const connectionMessages = {
     secret: 'Enter a password.',
   },
   readOnly: 'Read-only',
-  readOnlyHint: 'Zooscope blocks all writes unless you allow them temporarily.',
+  readOnlyHint: 'Zooscope blocks all writes on this connection. You can allow writes temporarily.',
   permit: {
     offer: 'Allow writes…',
     title: 'Allow writes on {name}?',
@@ -106,7 +106,8 @@ export const connectionMessages = {
   sessionTimeoutHint: 'The server may negotiate a shorter or longer timeout.',
   connectTimeout: 'Connection timeout (ms)',
   juteMaxBuffer: 'jute.maxbuffer (bytes)',
-  juteMaxBufferHint: 'Use the same value as the servers. Zooscope does not send requests that exceed this size.',
+  juteMaxBufferHint:
+    'Enter the value that is configured on the servers. Zooscope does not send requests that exceed this size.',
   test: 'Test',
   testStop: 'Stop',
   testTitle: 'Test',

@@ -86,7 +86,7 @@ export const errorTitleMessages = {
   NotResumable: 'This job cannot be resumed',
   UnknownOperation: 'This change is no longer in the undo history',
   OtherEnsemble: 'This change was made on another ensemble',
-  HistoryDamaged: 'The undo data of this change cannot be read',
+  HistoryDamaged: 'The undo data for this change cannot be read',
   Cancelled: 'Cancelled',
   Bug: 'Internal error in Zooscope',
   CertificateUntrusted: 'The server certificate is not trusted',
@@ -180,7 +180,7 @@ export const errorHintMessages = {
   serverTls: 'Check the server’s TLS settings and log.',
   checkCredentials: 'Check the user name and password of this connection.',
   addAuth:
-    'Add credentials that the znode’s ACL allows. If you have already added them, re-enter the password in the connection settings. ZooKeeper does not report an incorrect digest password.',
+    'Add credentials that have permission in the znode’s ACL. If you have already added them, re-enter the password in the connection settings. It may be wrong, and ZooKeeper accepts an incorrect digest password without an error.',
   reopen: 'Reopen the connection to get a new session.',
   lookThenRetry:
     'The operation may or may not have been applied. After reconnecting, check the result before you retry.',
@@ -202,18 +202,20 @@ export const errorHintMessages = {
   checkPath: 'Check the path.',
   dataDir: 'Select one server’s dataDir, its zoo.cfg, or an archive of its snapshots and transaction logs.',
   checkFile: 'Select another file, or export the data again.',
-  otherPolicy: 'Change how conflicts are handled, or make the conflicting znodes identical on both sides.',
+  otherPolicy:
+    'Change how conflicts are handled, or make the conflicting znodes identical in the source and the target.',
   otherFile: 'Check the path, or select another file.',
   fileRights: 'Check the permissions of the file and its folder.',
   makeParent: 'Create the parent znode first, or use another path.',
   checkDisk: 'Check the free disk space and your write permission.',
-  keepOtherwise: 'To store passwords in another way, click “Change…” below the credentials or on the start page.',
+  keepOtherwise:
+    'To use a different password storage method, click “Change…” below the credentials or on the start page.',
   localServer: 'To see the cause, select “Show log and configuration” in the server’s menu.',
   notServing: 'A leader election is in progress, or too few servers are running to form a quorum.',
   appLost: 'Zooscope reconnects automatically. If the problem persists, restart Zooscope.',
   report: 'This is a bug in Zooscope. Please copy this error and report it.',
   chooseAcl:
-    'To read a znode’s complete ACL, add credentials with ADMIN permission on it. Alternatively, create the new znodes one at a time and set their ACLs yourself.',
+    'To read the complete ACL, add credentials that have ADMIN permission on the znode. Alternatively, create the new znodes one at a time and set their ACLs yourself.',
 };
 
 /** Detailed error messages for failures that carry a message key and parameters. */
@@ -240,7 +242,7 @@ export const errorReasonMessages = {
     files: 'You can open at most {most} files. Close a file first.',
     watches: 'A connection can have at most {most} watches. Stop a watch first.',
     jobs: 'At most {most} jobs can run at the same time. Wait for a job to finish, or cancel one.',
-    items: 'A job lists only its first {most} znodes. The totals include all znodes.',
+    items: 'Only the first {most} znodes of a job are listed. The totals include all znodes.',
   },
   unsupported: {
     create2: '{server} does not support create2.',
@@ -262,7 +264,7 @@ export const errorReasonMessages = {
     hardQuotas: '{server} does not support hard quotas. This feature requires ZooKeeper 3.7 or later.',
     otherAclSchemes: '{server} supports only the ACL schemes world, auth and digest.',
     restrictedWorldAcl:
-      '{server} does not support a world:anyone ACL entry with limited permissions and would discard it. Such an entry requires ClickHouse Keeper 25.7 or later.',
+      '{server} does not support a world:anyone ACL entry with limited permissions. The server would discard the entry. Such an entry requires ClickHouse Keeper 25.7 or later.',
     combinedOpenAcl:
       '{server} discards world:anyone:cdrwa if an ACL also has other entries. Remove either world:anyone:cdrwa or the other entries.',
   },
@@ -271,9 +273,9 @@ export const errorReasonMessages = {
   existsAcl: '{path} already exists with a different ACL.',
   existsBoth: '{path} already exists with different data and a different ACL.',
   moveIncomplete:
-    'The move did not delete the source, because the target does not match it. Missing or different znodes: {nodes} (the first is {path}).',
+    'The source was not deleted, because the target does not match the source. Missing or different znodes: {nodes} (the first is {path}).',
   moveWouldNot:
-    'This move would not delete the source, because the target would still differ from it after copying. Missing or different znodes: {nodes} (the first is {path}).',
+    'This move would not delete the source, because the source and the target would still differ after the znodes are copied. Missing or different znodes: {nodes} (the first is {path}).',
   secretsMissing: 'Cannot open {name} without these credentials: {what}',
   ancestorAclUnknown: 'This session cannot read the complete ACL of {path}, so new znodes cannot inherit that ACL',
 };

@@ -68,13 +68,13 @@ export const transferMessages = {
   },
   warnings: {
     lockout:
-      'The ACL of {n} znode locks this session out: {paths}. To keep access and be able to undo, authenticate as a user listed in the ACL. | The ACLs of {n} znodes lock this session out: {paths}. To keep access and be able to undo, authenticate as a user listed in the ACLs.',
+      'The ACL of {n} znode locks this session out: {paths}. To keep access and be able to undo the job, authenticate as a user listed in the ACL. | The ACLs of {n} znodes lock this session out: {paths}. To keep access and be able to undo the job, authenticate as a user listed in the ACLs.',
     possibleLockout:
       'The ACL of {n} znode may lock this session out: {paths}. Check that the ACL lists one of your identities. | The ACLs of {n} znodes may lock this session out: {paths}. Check that the ACLs list one of your identities.',
     widensAccess:
       '{n} existing znode gets a more permissive ACL: {paths}. | {n} existing znodes get a more permissive ACL: {paths}.',
     temporaryAcl:
-      '{n} znode may still have a temporary ACL that let the job create children: {paths}. Resume the job to set the final ACL. | {n} znodes may still have a temporary ACL that let the job create children: {paths}. Resume the job to set the final ACLs.',
+      '{n} znode may still have the temporary ACL that the job set in order to create children: {paths}. Resume the job to set the final ACL. | {n} znodes may still have the temporary ACL that the job set in order to create children: {paths}. Resume the job to set the final ACLs.',
     notUndoable:
       'Undo cannot restore {n} znode, because this session has no permission to read its data or its full ACL: {paths}. | Undo cannot restore {n} znodes, because this session has no permission to read their data or their full ACLs: {paths}.',
     undoLimit:
@@ -93,9 +93,9 @@ export const transferMessages = {
     needsLogin: 'The znode’s ACL would not allow this session to create children. Add credentials first.',
     parentAclUnknown: 'The parent’s ACL cannot be read in full. Add credentials with ADMIN permission on the parent.',
     parentAclDisjoint:
-      'This ancestor of the selected znodes cannot be created automatically. Its source ACL shares no permissions with the ACL of its parent in the target. To copy this znode, select it too.',
+      'This ancestor of the selected znodes cannot be created automatically. Its ACL in the source and its parent’s ACL in the target have no permissions in common. To copy this znode, select it too.',
     wouldExpose:
-      'The data was not written, to avoid exposing it. The target’s ACL allows more readers than the source’s ACL and cannot be changed.',
+      'The data was not written, because more clients could read it in the target than in the source. The target’s ACL cannot be changed.',
     unconfirmed:
       'The reply to the create request was lost. It is unknown whether this job or another client created the znode.',
     parentMissing: 'The parent does not exist. Restore the parent first.',
@@ -112,7 +112,7 @@ export const transferMessages = {
     aclNotSet: 'the server rejected the ACL',
     kindDiffers: 'the create mode cannot be changed',
     hasChildren: 'has children',
-    equalsSign: 'the zkui format does not support = in paths',
+    equalsSign: 'the zkui format does not support paths that contain “=”',
     notText: 'binary data',
     lineEnds: 'the zkui format would change the line endings',
     redactedValue: 'the data equals zkui’s placeholder for hidden values',
@@ -171,7 +171,7 @@ export const transferMessages = {
       undo: 'Undid {n} change | Undid {n} changes',
       compare: 'Compared {n} znode | Compared {n} znodes',
     },
-    controlFailed: 'Could not update the job',
+    controlFailed: 'Could not perform this action on the job',
     noLimit: 'Adaptive',
     changed: '{n} znode changed during the scan | {n} znodes changed during the scan',
     changedText: {
@@ -182,7 +182,7 @@ export const transferMessages = {
     },
     consistent: 'The result is a consistent snapshot.',
     consistentBoth: 'No concurrent changes detected',
-    zxids: 'Read between zxid {before} and {after}',
+    zxids: 'Data was read between zxid {before} and zxid {after}',
     leftOut: 'Skipped: {list}',
     incomplete: 'Incomplete',
     interruptedText:

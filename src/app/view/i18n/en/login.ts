@@ -9,6 +9,6 @@ export const addCredentialsMessages = {
   add: 'Add',
   failed: 'Failed to add the credentials',
   still:
-    'Access to {path} is still denied (NoAuth). ZooKeeper does not report a wrong digest password, so check the password or try another user. To log in with SASL or Kerberos, use the Authentication field in the connection settings.',
+    'Access to {path} is still denied (NoAuth). ZooKeeper accepts an incorrect digest password without an error, so check the password or try another user. To log in with SASL or Kerberos, use the Authentication field in the connection settings.',
   notKept: 'The credentials work, but could not be saved with the connection',
 };

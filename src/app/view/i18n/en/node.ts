@@ -60,7 +60,7 @@ export const nodeMessages = {
     listAll: 'List children',
     byNumber: 'Sequential znodes are sorted by their sequence numbers.',
     notSortable:
-      'You can sort by this column only if there are at most {most} children, because every child must be read.',
+      'You can sort by this column only if there are at most {most} children, because sorting requires reading every child.',
     long: 'too large to preview',
     binary: 'binary',
     denied: 'no READ permission',
@@ -83,7 +83,7 @@ export const nodeMessages = {
     title: 'No permission to read the data',
     text: 'This session lacks READ permission on the znode (NoAuth). The ACL shows who has that permission.',
     password:
-      'You are authenticated as {users}. ZooKeeper does not report a wrong digest password, so check that yours is correct.',
+      'You are authenticated as {users}. ZooKeeper does not return an error for a wrong digest password, so check that your password is correct.',
     textLocked: 'This session can read neither the data nor the ACL. Add credentials with READ permission.',
     showAcl: 'Show ACL',
   },
@@ -180,7 +180,7 @@ export const nodeMessages = {
     hash: 'Replace with hash',
     templates: 'Templates',
     manyLogins:
-      'The auth entry grants its permissions to every identity of this session, even if you mistyped a password. The identities are: {logins}',
+      'The auth entry grants its permissions to every identity of this session, including any identity that resulted from a mistyped password. The identities are: {logins}',
     parentMasked: 'The parent’s ACL cannot be copied, because the server hides its digest hashes from this session.',
     template: {
       parent: 'Same as parent',
@@ -204,7 +204,7 @@ export const nodeMessages = {
       worldId: 'The ID for the world scheme must be “anyone”.',
       digestId: 'A digest ID has the form user:hash. Click “Add user” to compute the ID from a password.',
       digestPassword:
-        'This ID looks like a plaintext password, which every client with READ permission could see. Enter a hash instead.',
+        'This ID looks like a plaintext password, which other clients could read from the ACL. Enter a hash instead.',
       digestMasked:
         'The server has masked this hash. If you save the masked hash, the user in this entry will lose access.',
       ipId: 'Enter an IP address or a CIDR range, such as 10.0.0.0/8.',
@@ -262,7 +262,7 @@ export const nodeMessages = {
       ttl: 'The server deletes the znode if it has no children and is not modified within the TTL. The servers must run with extendedTypesEnabled=true.',
       ttlSequential: 'The server creates a TTL znode and appends a ten-digit sequence number to its name.',
     },
-    preview: 'Creates {path} with the parent’s next sequence number.',
+    preview: 'Creates {path}. The sequence number comes from the parent’s counter.',
     ttl: 'Time to live',
     ttlUnit: 'Unit',
     units: { ms: 'ms', s: 'seconds', min: 'minutes', h: 'hours', d: 'days' },
@@ -295,8 +295,8 @@ export const nodeMessages = {
         'The complete ACL of the deleted znode is unknown. Select “Same as the parent” to copy the ACL of {path}, or select another ACL.',
       parentsUnknown:
         'This session cannot see the whole ACL of {path}, so it cannot copy that ACL to the missing parents. Add credentials, or create the parents one at a time.',
-      widens: 'This ACL grants access that {path} does not: {acl}',
-      widensPrevious: 'This ACL grants access that the deleted znode did not: {acl}',
+      widens: 'This ACL grants permissions that the ACL of {path} does not grant: {acl}',
+      widensPrevious: 'This ACL grants permissions that the ACL of the deleted znode did not grant: {acl}',
       losesRead: 'With this ACL, this session will not be able to read the new znode. Undoing the creation may fail.',
       losesAdmin: 'This session will not be able to change the ACL of the znode afterwards.',
       deletable:
@@ -306,7 +306,7 @@ export const nodeMessages = {
       parentsLackAdmin:
         'No client will have ADMIN permission on the new parent znodes, so their ACL cannot be changed.',
       parentsLackDelete:
-        'No client will have DELETE permission on the new parent znodes, so the znode below them cannot be deleted. To avoid that, create the parents one at a time.',
+        'No client will have DELETE permission on the new parent znodes, so their children cannot be deleted. To avoid this, create the parents one at a time.',
       notUndoable: 'This session lacks DELETE permission on {path}, so it cannot undo the creation.',
     },
     acceptParents: 'Accept the ACL shown for the missing parents',
@@ -319,14 +319,15 @@ export const nodeMessages = {
       'Check the children of {path} before you retry. A retry may create a duplicate znode with the next sequence number.',
     submitAnyway: 'Create anyway',
     againTitle: 'Recreate {path}',
-    againText: 'Creates a persistent znode with the data in the editor. Its children are not restored.',
+    againText:
+      'Creates a persistent znode with the data from the editor. The children of the deleted znode are not restored.',
     submit: 'Create',
     failed: 'The znode was not created',
     created: 'Created {path}',
     needsName: 'Enter a name.',
     noParent: '{path} does not exist. Select “Create missing parents”, or correct the path.',
     tooLarge:
-      'The data exceeds the request limit by {over} bytes. Raise jute.maxbuffer on every server and in this connection’s settings.',
+      'The data exceeds the request size limit by {over} bytes. Raise jute.maxbuffer on every server and in this connection’s settings.',
     jsonInvalid: 'Not valid JSON: {what}',
     problemPath: 'Not a valid path: {why}.',
   },
@@ -352,7 +353,7 @@ export const nodeMessages = {
     ephemeral: 'ephemeral',
     titleLock: 'Force {who} to release {name}?',
     forGood: 'This cannot be undone, because only the owning client can recreate an ephemeral znode.',
-    noUndo: 'You can undo this deletion, except for ephemeral and unreadable znodes.',
+    noUndo: 'You can undo this deletion, but ephemeral znodes and unreadable znodes will not be restored.',
     notKept: 'This cannot be undone, because the znode is unreadable.',
     confirm: 'Delete {n} znode | Delete {n} znodes',
     deleting: 'Deleting…',

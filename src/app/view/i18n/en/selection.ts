@@ -14,7 +14,7 @@ export const multipleZnodeActionMessages = {
     blocked:
       '{n} selected znode is skipped because it has descendants that are not being deleted: {paths} | {n} selected znodes are skipped because they have descendants that are not being deleted: {paths}',
     changed:
-      '{n} selected znode changed after the search and is skipped. Search again to check it: {paths} | {n} selected znodes changed after the search and are skipped. Search again to check them: {paths}',
+      '{n} selected znode is skipped because it changed after the search. Run the search again to review it: {paths} | {n} selected znodes are skipped because they changed after the search. Run the search again to review them: {paths}',
     missing: '{n} selected znode no longer exists. | {n} selected znodes no longer exist.',
     unrecorded:
       '{n} of these znodes cannot be read, so undo cannot restore it. | {n} of these znodes cannot be read, so undo cannot restore them.',

@@ -8,7 +8,7 @@ export const connectionSharingMessages = {
   installed: '{tool} on this computer',
   paste: 'Or paste the file’s contents',
   pasteHint:
-    'You can paste prettyZoo.cfg, ZooInspector’s defaultConnectionSettings.cfg, or ZooNavigator’s CONNECTION_ variables from a Compose file, env file, Kubernetes manifest or docker run command.',
+    'You can paste prettyZoo.cfg or ZooInspector’s defaultConnectionSettings.cfg. You can also paste ZooNavigator’s CONNECTION_ variables from a Compose file, env file, Kubernetes manifest or docker run command.',
   found: '{n} connection from {tool} | {n} connections from {tool}',
   careful:
     'Connections to remote servers are imported as read-only production connections. You can edit them after the import.',

@@ -20,7 +20,7 @@ export const sshPromptMessages = {
   refused: 'Authentication failed. Try again.',
   hostKeyNew: '{about} is not a known host on this computer. Its {keyType} key has this fingerprint:',
   hostKeyMeaning:
-    'Compare this fingerprint with the one from the host’s administrator. If the fingerprints differ, do not connect. An attacker may be intercepting the connection.',
+    'Compare this fingerprint with the one from the host’s administrator. If the fingerprints differ, do not connect, because an attacker may be intercepting the connection.',
   hostKeyKept: 'If you trust the host, ssh saves its key and warns you if the key changes.',
   trust: 'Trust and connect',
   yes: 'Yes',

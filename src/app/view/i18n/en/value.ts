@@ -7,7 +7,7 @@ export const valueFormatMessages = {
   layers: 'Layers',
   showLayers: 'Compression and encoding…',
   sizes: '{stored} stored, {content} decoded',
-  guessed: 'Encoding guessed from the bytes',
+  guessed: 'Character encoding guessed from the data',
   chosenFor: 'Format selected manually for {kind}',
   recognise: 'Detect automatically',
   readAs: 'Read as…',
@@ -25,11 +25,11 @@ export const valueFormatMessages = {
     around: 'Add outer layer',
   },
   inexact:
-    'When you save, Zooscope encodes the data as {form} again. Its encoder produces different bytes than the original encoder, but the decoded data will be exactly what you saved.',
+    'When you save, Zooscope encodes the data as {form} again. The encoded bytes will differ from the original encoder’s output, but the decoded data will be exactly what you saved.',
   untried:
-    'When you save, Zooscope encodes the data as {form} again. Its encoder may produce different bytes than the original encoder, but the decoded data will be exactly what you saved.',
+    'When you save, Zooscope encodes the data as {form} again. The encoded bytes may differ from the original encoder’s output, but the decoded data will be exactly what you saved.',
   inexactEncoding:
-    'In {form}, some characters have two valid byte sequences. If you save a change, Zooscope writes the first sequence for such characters, so unedited bytes will also change.',
+    'Encoding this text as {form} again does not give the original bytes. If you save a change, the bytes of unedited characters may also change.',
   unwritable:
     'Remove the unsupported character before you save. If the applications that read this znode expect UTF-8, you can store the data as UTF-8 instead.',
   shownAsBytes: 'The raw bytes are shown. To export them, use “Save to file” in the data menu.',

@@ -48,9 +48,9 @@ export const watchMessages = {
   },
   warnings: {
     incomplete:
-      'Zooscope did not load the initial values of znodes that are unreadable or beyond the limit ({limit} znodes, 4 MiB). The first change to such a znode shows no old value.',
+      'Zooscope did not load the initial values of znodes that are unreadable or beyond the loading limit ({limit} znodes or 4 MiB of data). The first change to such a znode shows no old value.',
     partlyWatched:
-      'This server does not support persistent watches. Zooscope watches only readable znodes instead, up to a limit of {limit} znodes or 4 MiB of data.',
+      'This server does not support persistent watches. Instead, Zooscope watches each readable znode separately, up to a limit of {limit} znodes or 4 MiB of data.',
     unread:
       'This session lacks READ permission. Since ZooKeeper 3.8.4 and 3.9.2, servers send no events for unreadable znodes.',
     unreadRecursive:
@@ -82,7 +82,7 @@ export const watchMessages = {
       'Zooscope reads the znode’s value after each event. If the znode changes again before that read, the intermediate value is not shown.',
     paused: 'Paused, {n} new event. | Paused, {n} new events.',
     skippedValues:
-      '{n} value was not read, to limit the load on the server. | {n} values were not read, to limit the load on the server.',
+      'To limit the load on the server, Zooscope did not read {n} value. | To limit the load on the server, Zooscope did not read {n} values.',
     showValues: 'Show values',
     openPath: 'Open {path}',
     changedTo: 'changed to',

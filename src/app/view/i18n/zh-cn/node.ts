@@ -199,7 +199,7 @@ export const nodeMessages: TranslationOf<typeof en> = {
       scheme: '请选择权限模式。',
       worldId: 'world 模式的授权对象只能是“anyone”。',
       digestId: 'digest 授权对象的格式为 user:hash，可通过“添加用户”根据密码生成。',
-      digestPassword: '输入的内容疑似明文密码，保存后，所有具有 READ 权限的客户端都能看到。请改填哈希值。',
+      digestPassword: '此授权对象像是明文密码，其他客户端可能从 ACL 中读到它。请改为输入哈希值。',
       digestMasked: '服务器隐藏了真实的哈希值。如果按原样保存，此条目中的用户将失去访问权限。',
       ipId: '请输入 IP 地址或 CIDR 网段，例如 10.0.0.0/8。',
       emptyId: '请输入授权对象。',

@@ -26,8 +26,7 @@ export const valueFormatMessages: TranslationOf<typeof en> = {
   },
   inexact: '修改后仍以 {form} 格式保存。重新编码得到的字节与原编码器的输出不同，但解码后与您保存的内容完全一致。',
   untried: '修改后仍以 {form} 格式保存。重新编码得到的字节可能与原编码器的输出不同，但解码后与您保存的内容完全一致。',
-  inexactEncoding:
-    '在 {form} 中，部分字符有两种合法的字节序列。保存修改时将统一使用第一种，因此未编辑部分的字节也会变化。',
+  inexactEncoding: '将此文本重新编码为 {form} 后，得到的字节与原数据不同。保存修改时，未编辑字符的字节也可能变化。',
   unwritable: '请删除无法编码的字符后再保存。只有读取此节点的应用支持 UTF-8 时，才应改用 UTF-8 存储。',
   shownAsBytes: '当前显示原始字节。如需导出，请使用数据菜单中的“保存到文件”。',
   reading: '解码后的 {form} 数据为只读。如需编辑，请点击“显示字节”。',

@@ -36,16 +36,16 @@ export const timelineMessagesEn = {
   'catchUp.TRUNC':
     'Server {peer} has uncommitted proposals up to zxid {from}. {server} tells it to truncate its log to {zxid} (TRUNC).',
   'catchUp.SNAP':
-    'Server {peer} is at zxid {from}, but {server} cannot send the transactions after that zxid from its log. Server {peer} receives a full snapshot at {zxid} instead (SNAP).',
+    'Server {peer} is at zxid {from}, but {server} cannot use its log to send the missing transactions. Server {peer} receives a full snapshot at {zxid} instead (SNAP).',
   'catchUp.astray':
     'Server {peer} has logged transaction {from}, which {server} never received. A log cannot be truncated across epochs, so Server {peer} receives a full snapshot at {zxid} (SNAP).',
   missed: ' Missed transactions: {list}.',
-  missedAmong: ' Missed transactions that the Lab recorded: {list}.',
+  missedAmong: ' Missed transactions (only those that the Lab recorded): {list}.',
   discarded: ' Discarded proposals: {list}.',
   lostForGood: ' The discarded writes are lost, but they were never confirmed to a client.',
   proposed: '{server} proposes {change} with zxid {zxid}.',
   unconfirmed: ' The proposal is not committed, because no quorum has acknowledged it.',
-  logged: '{server} has logged all transactions up to {zxid} to disk.',
+  logged: '{server} has written all transactions up to {zxid} to its log on disk.',
   quorum: '{server} commits {change} with zxid {zxid}, after ACKs from servers {acks} ({n} of {voters}).',
   enough:
     ' A quorum needs only {needed} servers. However, Zooscope’s embedded leader always waits for its own disk write before it commits.',
@@ -90,7 +90,7 @@ export const timelineMessagesEn = {
   'packet.LEADERINFO': 'This is the new epoch.',
   'packet.ACKEPOCH': 'I accept the new epoch and will reject older ones. This is my last zxid.',
   'packet.DIFF': 'I will now send the transactions that you are missing.',
-  'packet.TRUNC': 'Truncate your log after this zxid.',
+  'packet.TRUNC': 'Remove all transactions after this zxid from your log.',
   'packet.SNAP': 'Replace your data with this snapshot.',
   'packet.NEWLEADER': 'I have sent all the data. Write it to disk.',
   'packet.UPTODATE': 'You are up to date and can serve clients.',

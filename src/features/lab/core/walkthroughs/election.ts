@@ -42,7 +42,7 @@ export const leaderElectionWalkthrough: Walkthrough = {
           'All three servers hold a new election',
           'It becomes a follower of Server {new}',
         ],
-        why: 'Server {old} voted for itself, and the other servers replied that they already have a leader. A joining server never replaces a leader that has a quorum. A higher server ID makes no difference.',
+        why: 'Server {old} voted for itself, and the other servers replied that they already have a leader. A joining server never replaces a leader that has a quorum. This is true even if the joining server has a higher server ID.',
       },
       'zh-CN': {
         action: '重新启动服务器 {old}。',

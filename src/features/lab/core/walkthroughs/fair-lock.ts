@@ -79,7 +79,7 @@ export const fairLockWalkthrough: Walkthrough = {
       ],
       right: 1,
       en: {
-        action: 'Client B holds the lock, and its session ends.',
+        action: 'While client B holds the lock, its session ends.',
         question: 'What happens to client C?',
         answers: ['Client C waits forever', 'Client C acquires the lock'],
         why: 'The lock znodes are ephemeral, so the end of a session releases the lock. Client C is notified and finds that its sequence number, 2, is now the lowest.',

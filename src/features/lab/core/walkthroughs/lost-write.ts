@@ -21,7 +21,7 @@ export const lostWriteWalkthrough: Walkthrough = {
       ],
       right: 2,
       en: {
-        action: 'Isolate the leader, Server {old}, and write the value 2 through it. Kill the leader one second later.',
+        action: 'Isolate the leader, Server {old}, and ask it to write the value 2. Kill the leader one second later.',
         question: 'Where is the value 2 stored afterwards?',
         answers: ['Nowhere', 'On all three servers', 'Only in the transaction log of Server {old}'],
         why: 'A leader writes each proposal to its own log and sends it to the followers at the same time. This proposal reached no follower, so the client got no confirmation. The new leader, Server {new}, does not have the proposal.',

@@ -17,7 +17,7 @@ export const partitionWalkthrough: Walkthrough = {
       ],
       right: 1,
       en: {
-        action: 'Isolate the leader, Server {old}, and write the value 2 through it.',
+        action: 'Isolate the leader, Server {old}, and ask it to write the value 2.',
         question:
           'The leader is still running and has all the data. What does it do with the write? This step takes about ten seconds (syncLimit).',
         answers: [
@@ -41,7 +41,7 @@ export const partitionWalkthrough: Walkthrough = {
         action: 'Write the value 3 on the majority side of the partition.',
         question: 'Can the other two servers commit a write without Server {old}?',
         answers: ['Yes, after they elect a new leader', 'No, because the old leader might still commit writes'],
-        why: 'The two connected servers elected Server {new} as their leader. They do not need to know the state of Server {old}. Any two quorums share a server, so only one side of a partition can have a quorum. This prevents split brain.',
+        why: 'The two connected servers elected Server {new} as their leader. They do not need to know the state of Server {old}. Any two quorums have at least one server in common, so only one side of a partition can have a quorum. This prevents split brain.',
       },
       'zh-CN': {
         action: '在拥有过半服务器的一侧写入 3。',

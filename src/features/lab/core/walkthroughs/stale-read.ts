@@ -21,7 +21,7 @@ export const staleReadWalkthrough: Walkthrough = {
           'Add a two-second delay between the leader and Server {late}. Client A changes x from 1 to 2. After the write succeeds, client B reads x from Server {late}.',
         question: 'Which value does client B read?',
         answers: ['1, immediately', '2, immediately', '2, after two seconds'],
-        why: 'A server serves reads from its own memory, without contacting the leader. The write reached a quorum without Server {late}, so client B got the old value. This is a stale read.',
+        why: 'A server serves reads from its own memory, without contacting the leader. A quorum acknowledged the write before it reached Server {late}, so client B got the old value. This is a stale read.',
       },
       'zh-CN': {
         action:

@@ -18,7 +18,7 @@ export const watchesWalkthrough: Walkthrough = {
       right: 1,
       en: {
         action:
-          'Client B reads a znode and sets a watch. Client A writes 2, then 3. Client B calls sync to wait until its server has both writes.',
+          'Client B reads a znode and sets a watch. Client A sets the znode’s value to 2, then to 3. Client B calls sync to wait until its server has both writes.',
         question: 'How many watch events does client B receive?',
         answers: [
           'Two events, with the new values',
@@ -55,7 +55,7 @@ export const watchesWalkthrough: Walkthrough = {
       script: ['kill spot', 'A set /walkthrough/x 4', 'start spot', 'expect B says NodeDataChanged'],
       right: 1,
       en: {
-        action: 'Kill the server that client B is connected to, write 4, and start the server again.',
+        action: 'Kill the server that client B is connected to, write the value 4, and start the server again.',
         question: 'The server lost its watches when it was killed. Is client B notified of the change?',
         answers: ['No', 'Yes, after it reconnects'],
         why: 'When a client reconnects, it registers its watches again and sends the last zxid that it has seen. The server triggers each watch whose znode has changed since that zxid.',

@@ -39,7 +39,7 @@ export const CLICKHOUSE_FINDING_TEXTS = {
         'SELECT database, table, zookeeper_path FROM system.replicas WHERE is_readonly',
       ],
       [
-        'If ClickHouse is connected to the correct ensemble and a table’s path is missing, SYSTEM RESTORE REPLICA recreates the znodes from the local data (ClickHouse 21.7 or later).',
+        'If ClickHouse is connected to the correct ensemble and a table’s path is missing, use SYSTEM RESTORE REPLICA to recreate the znodes from the local data (ClickHouse 21.7 or later).',
         '如果 ClickHouse 连接的 ZooKeeper 集群无误，而表的路径已不存在，可用 SYSTEM RESTORE REPLICA 根据本地数据重建元数据（需要 ClickHouse 21.7 及以上版本）。',
       ],
     ],
@@ -49,12 +49,12 @@ export const CLICKHOUSE_FINDING_TEXTS = {
     confidence: 'confirmed',
     title: ['The metadata of {names} is missing from ZooKeeper', '{names} 在 ZooKeeper 中的元数据缺失'],
     text: [
-      'These znodes are missing under {path}: {lacks}. This is normal while the table is being dropped. Otherwise, the table will be read-only or fail to load after ClickHouse restarts. The data on disk is not affected. Do not create the znodes manually.',
+      'These znodes are missing under {path}: {lacks}. This is normal while the table is being dropped. Otherwise, after ClickHouse restarts, the table will be read-only or will fail to load. The data on disk is not affected. Do not create the znodes manually.',
       '{path} 下缺少节点 {lacks}。如果该表正在删除，这属于正常现象；否则 ClickHouse 重启后，该表会变为只读或无法加载。磁盘上的数据不受影响。请勿手动创建这些节点。',
     ],
     steps: [
       [
-        'On the server that hosts {replica}, delete the replica’s remaining znodes. If the table’s shared znodes are missing, do this for every replica. Pending replication tasks are lost.',
+        'On the server that hosts {replica}, run these statements to delete the replica’s remaining znodes. If the znodes that all replicas share are missing, do this for every replica. Pending replication tasks will be lost.',
         '在 {replica} 所在的服务器上删除该副本残留的节点。如果缺失的是该表各副本共用的节点，请对每个副本都执行一次。尚未完成的复制任务会丢失。',
         'DETACH TABLE {database:id}.{table:id}; SYSTEM DROP REPLICA {replica:string} FROM ZKPATH {zkPath:string}',
         'destructive',
@@ -188,7 +188,7 @@ export const CLICKHOUSE_FINDING_TEXTS = {
       '{names} 累计创建的分区过多（{partitions} 个）',
     ],
     text: [
-      'Each partition has a znode under block_numbers, which remains after the partition is dropped. Consider a coarser partition key, such as one partition per month.',
+      'Each partition has a znode under block_numbers. This znode remains after the partition is dropped. Consider a coarser partition key, such as one partition per month.',
       '每个分区在 block_numbers 下都有一个节点，删除分区后该节点仍会保留。建议使用粒度更粗的分区键，例如按月分区。',
     ],
   },
@@ -218,12 +218,12 @@ export const CLICKHOUSE_FINDING_TEXTS = {
       '{n} 个 ON CLUSTER 查询尚未完成，最早提交的查询正在等待 {waits}',
     ],
     text: [
-      '{name} has not finished after {age}. A host may be down, or may still be running this query or an earlier query. The host may also not recognise its own address in the query’s host list.',
+      '{name} has not finished after {age}. A host may be down, or may still be running this query or an earlier query. It is also possible that the host does not recognise its own address in the query’s host list.',
       '{name} 已提交 {age}，仍未完成。可能的原因：某台主机已宕机；该主机仍在执行此查询或更早的查询；该主机未能在查询的主机列表中识别出自己的地址。',
     ],
     steps: [
       [
-        'If the host that has not finished is online, run this query on it. The row for that host must have is_local = 1.',
+        'If a host is online but has not finished the ON CLUSTER query, run the following query on it. Check that the row for that host has is_local = 1.',
         '如果尚未完成 DDL 的主机在线，请在该主机上执行以下查询，确认结果中该主机所在行的 is_local 为 1。',
         'SELECT cluster, host_name, port, is_local FROM system.clusters',
       ],

@@ -195,7 +195,7 @@ export const CLICKHOUSE_NODE_DESCRIPTIONS: readonly LensNodeDescription[] = [
   [
     'tables/**',
     [
-      'This znode is part of the ZooKeeper path that CREATE TABLE specifies for a ReplicatedMergeTree table.',
+      'This znode is one level of the ZooKeeper path of a ReplicatedMergeTree table. The path is specified in CREATE TABLE.',
       '创建 ReplicatedMergeTree 表时需要指定 ZooKeeper 路径，该节点是路径中的一级。',
     ],
   ],

@@ -75,7 +75,7 @@ export const DUBBO_TABLE_TEXTS = {
 } as const;
 
 const REMOVE_OVERRIDE = [
-  'To enable the provider again, delete the override rule with disabled=true under the configurators znode.',
+  'To enable the provider again, open the configurators znode and delete the override rule that contains disabled=true.',
   '如需重新启用该提供者，请删除 configurators 下带有 disabled=true 的动态配置。',
 ] as const;
 
@@ -128,7 +128,7 @@ export const DUBBO_FINDING_TEXTS = {
       '使用接口级服务发现的消费者找不到 {names} 的提供者',
     ],
     text: [
-      'Application instances are running, but no matching provider URL is enabled. These consumers need a provider URL, because they use Dubbo 2 or FORCE_INTERFACE: {consumers}.',
+      'Application instances are running, but matching provider URLs are missing or disabled. The following consumers need a provider URL, because they use Dubbo 2 or FORCE_INTERFACE mode: {consumers}.',
       '应用实例正在运行，但没有匹配且已启用的提供者 URL。以下消费者使用 Dubbo 2 或 FORCE_INTERFACE 模式，只能通过提供者 URL 发现服务：{consumers}。',
     ],
     steps: [
@@ -164,7 +164,7 @@ export const DUBBO_FINDING_TEXTS = {
       '{n} 个提供者宕机后不会自动注销',
     ],
     text: [
-      'Provider {address} registered {name} {age} ago, using a persistent znode. The znode remains if the provider crashes, so it does not show whether the provider is running.',
+      'Provider {address} registered {name} in a persistent znode {age} ago. The znode remains if the provider crashes, so it does not show whether the provider is running.',
       '{address} 在 {age}前以持久节点注册了 {name}。提供者崩溃后持久节点仍会保留，因此无法据此判断提供者是否仍在运行。',
     ],
     steps: [

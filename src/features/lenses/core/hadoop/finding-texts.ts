@@ -14,7 +14,7 @@ const START_ZKFC = [
   'hdfs --daemon start zkfc',
 ] as const;
 const FIX_FENCING = [
-  'If the ZKFC log contains “Unable to fence”, all fencing methods have failed. The sshfence method always fails when the host is down. Use the following fix only if the edit log is stored on JournalNodes. Add shell(/bin/true) as the last line of dfs.ha.fencing.methods, and restart the ZKFC. Never do this with a shared edits directory, because two NameNodes could then write at the same time and corrupt the namespace.',
+  'If the ZKFC log contains “Unable to fence”, all fencing methods have failed. The sshfence method always fails when the host is down. Use this fix only if the edit log is stored on JournalNodes: add shell(/bin/true) as the last line of dfs.ha.fencing.methods, and restart the ZKFC. Never do this with a shared edits directory, because two NameNodes could then write at the same time and corrupt the namespace.',
   '如果 ZKFC 日志中出现“Unable to fence”，说明所有隔离（fencing）方法都失败了；主机宕机时 sshfence 必定失败。仅当 EditLog 存放在 JournalNode 上时，才可在 dfs.ha.fencing.methods 末尾添加一行 shell(/bin/true) 并重启 ZKFC。如果使用的是共享 edits 目录，切勿这样做，否则两个 NameNode 可能同时写入，损坏元数据。',
   undefined,
   'destructive',
@@ -144,14 +144,14 @@ export const HADOOP_FINDING_TEXTS = {
     confidence: 'confirmed',
     title: ['The ResourceManagers cannot load the state store', 'ResourceManager 无法加载状态存储'],
     text: [
-      'Loading the state store has been attempted several times, or has taken more than 10 minutes. No ResourceManager is active until loading succeeds, even if a ResourceManager holds the election lock.',
+      'The ResourceManagers have tried to load the state store several times, or loading has taken more than 10 minutes. No ResourceManager is active until loading succeeds, even if a ResourceManager holds the election lock.',
       'ResourceManager 已多次尝试加载状态存储，或加载耗时已超过 10 分钟。加载成功之前，即使有 ResourceManager 持有选举锁，也不会切换为 Active。',
     ],
     steps: [
       CHECK_MANAGERS,
       READ_RECOVERY_LOG,
       [
-        'If one application prevents the state store from loading, stop all ResourceManagers. Run this command with that application’s ID as APPLICATION_ID, and start the ResourceManagers again. The removed application is lost.',
+        'If one application prevents the state store from loading, stop all ResourceManagers. Run this command to remove the application (replace APPLICATION_ID with its ID). Then start the ResourceManagers again. The removed application is lost.',
         '如果是某个应用导致状态存储无法加载，请先停止所有 ResourceManager，然后执行以下命令移除该应用（将 APPLICATION_ID 替换为应用 ID），最后重新启动 ResourceManager。被移除的应用无法恢复。',
         'yarn resourcemanager -remove-application-from-state-store APPLICATION_ID',
         'destructive',
@@ -179,7 +179,7 @@ export const HADOOP_FINDING_TEXTS = {
       '{names} 在状态存储中占用空间较大（最大 {size}）',
     ],
     text: [
-      'The application’s znode is close to the default size limit of 1 MiB (yarn.resourcemanager.zk-max-znode-size.bytes). The stored application is not affected, but YARN rejects the submission of an application that exceeds the limit.',
+      'The application’s znode is close to the default size limit of 1 MiB (yarn.resourcemanager.zk-max-znode-size.bytes). This application is not affected, but YARN rejects any new application that exceeds the limit.',
       '该应用的节点大小已接近 yarn.resourcemanager.zk-max-znode-size.bytes 的默认上限 1 MiB。已保存的应用不受影响，但超过上限的应用会在提交时被拒绝。',
     ],
     steps: [

@@ -4,7 +4,7 @@
  */
 
 const START_MASTER = [
-  'Start a master without --backup. With --backup, a master can only take over from a previously active master.',
+  'Start a master without --backup. A master that is started with --backup cannot become active until another master has been active.',
   '启动一个不带 --backup 参数的 Master。带 --backup 启动的 Master 必须等集群中先出现过 Active Master，才会参与选举。',
   'hbase-daemon.sh start master',
 ] as const;

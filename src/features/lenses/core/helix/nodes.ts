@@ -18,7 +18,7 @@ export const HELIX_NODE_DESCRIPTIONS: readonly LensNodeDescription[] = [
   [
     'CONTROLLER/MAINTENANCE',
     [
-      'While this znode exists, the controller does not place FULL_AUTO replicas on other instances.',
+      'While this znode exists, the cluster is in maintenance mode and the controller does not move replicas of FULL_AUTO resources to other instances.',
       '该节点存在期间，Controller 不会把 FULL_AUTO 资源的副本分配到其他实例。',
     ],
   ],
@@ -68,7 +68,7 @@ export const HELIX_NODE_DESCRIPTIONS: readonly LensNodeDescription[] = [
   [
     'INSTANCES/{instance}/MESSAGES/**',
     [
-      'State transitions and other messages that {instance} has not completed.',
+      'The messages that instance {instance} has not finished processing, such as state transition requests.',
       '实例 {instance} 尚未处理完的消息，包括状态转换消息。',
     ],
   ],

@@ -24,7 +24,7 @@ export const KAFKA_FINDING_TEXTS = {
         '查看该 Broker 的 server.log，然后重新启动该 Broker。',
       ],
       [
-        'If the broker’s disks are lost, start an empty broker with broker.id={name}. The new broker copies each partition from its leader. Do this only while no partition is offline. If you replace the last in-sync replica of a partition, all messages in that partition are lost.',
+        'If the broker’s disks are lost, start an empty broker with broker.id={name}. The new broker copies each partition from its leader. Do this only if all partitions are online. If the old broker held the last in-sync replica of a partition, replacing the broker loses all messages in that partition.',
         '如果该 Broker 的磁盘数据已丢失，请用 broker.id={name} 启动一个空的 Broker，新 Broker 会从 Leader 同步各分区。务必先确认没有离线分区：如果被替换的副本是某个分区 ISR 中仅剩的副本，该分区的消息将全部丢失。',
         undefined,
         'destructive',
@@ -178,7 +178,7 @@ export const KAFKA_FINDING_TEXTS = {
       '{n} 个分区的 ISR 缺少一个副本',
     ],
     text: [
-      'The state of {names} changed less than {grace} ago. This is normal while a broker restarts. If a replica stays out of sync, this finding becomes a warning. If min.insync.replicas is set in server.properties, Zooscope cannot check whether enough replicas are still in sync.',
+      'The state of {names} changed less than {grace} ago. This is normal while a broker restarts. If a replica stays out of sync, this finding becomes a warning. Zooscope cannot read server.properties. If min.insync.replicas is set in that file, Zooscope cannot check whether enough replicas are still in sync.',
       '{names} 的状态在最近 {grace}内有过变化，这在 Broker 重启期间属于正常现象。如果副本一直未重新加入 ISR，此项会升级为警告。如果 min.insync.replicas 配置在 server.properties 中，Zooscope 无法判断 ISR 副本数是否仍满足要求。',
     ],
   },

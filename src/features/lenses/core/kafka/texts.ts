@@ -13,7 +13,7 @@ export const KAFKA_LABELS = {
   ],
   allLed: ['The only partition has a leader | All {n} partitions have a leader', '全部 {n} 个分区都有 Leader'],
   someLed: [
-    'A leader is recorded for {n} scanned partition | A leader is recorded for {n} scanned partitions',
+    '{n} of the scanned partitions has a leader recorded in ZooKeeper | {n} of the scanned partitions have a leader recorded in ZooKeeper',
     '已读取的分区中有 {n} 个记录了 Leader',
   ],
   outdated: ['The cluster state in ZooKeeper may be out of date', 'ZooKeeper 中的集群状态可能已过时'],

@@ -16,7 +16,7 @@ const READ_LOGS: RemediationStepTexts = [
   '在 {name} 的 Patroni 和 PostgreSQL 日志中查找原因。',
 ];
 const REINITIALIZE: RemediationStepTexts = [
-  'Reinitialise the replica if its data is corrupt or has diverged from the leader’s data. Also do so if the replica needs WAL files that are no longer available. Reinitialising erases the data directory of {name}.',
+  'Reinitialise the replica if its data is corrupt, if its data has diverged from the leader’s, or if it needs WAL files that are no longer available. Reinitialising erases the data directory of {name}.',
   '出现以下任一情况时，请重建该备库：数据已损坏、数据已与主库分叉、所需的 WAL 已被清理。此操作会清空 {name} 的数据目录。',
   'patronictl reinit {cluster} {name}',
   'destructive',

@@ -35,7 +35,7 @@ export const REPLICA_PROMOTION_BLOCKER_TEXTS = {
     '{name} 仍在旧的时间线上，且 check_timeline 已开启',
   ],
   lag: [
-    '{name} is {lag} behind the leader, but maximum_lag_on_failover is {maxLag}',
+    '{name} is {lag} behind the leader, which exceeds maximum_lag_on_failover ({maxLag})',
     '{name} 落后主库 {lag}，超过了 maximum_lag_on_failover（{maxLag}）',
   ],
 } as const;
@@ -130,7 +130,7 @@ export const PATRONI_NODE_DESCRIPTIONS: readonly LensNodeDescription[] = [
   [
     'sync',
     [
-      'The leader and its synchronous standbys. If synchronous_mode is on, Patroni promotes only these members automatically.',
+      'The leader and its synchronous standbys. If synchronous_mode is on, only these members are eligible for automatic promotion.',
       '记录主库和同步备库。开启 synchronous_mode 后，只有这些成员才能被 Patroni 自动提升为主库。',
     ],
   ],

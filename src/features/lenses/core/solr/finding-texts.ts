@@ -21,7 +21,7 @@ export const SOLR_FINDING_TEXTS = {
         '使用原来的主机名和端口启动该 Solr 节点，副本会自动恢复。',
       ],
       [
-        'If the Solr node is permanently lost, add a new replica to each affected shard that has a leader. Start by replacing {name}.',
+        'If the Solr node is permanently lost, add a new replica to each affected shard that has a leader. Start with a replacement for replica {name}.',
         '如果该 Solr 节点已永久下线，请为受影响且仍有 Leader 的分片逐一添加新副本。首先添加一个新副本来接替 {name}。',
         'curl {addUrl}',
       ],
@@ -83,12 +83,12 @@ export const SOLR_FINDING_TEXTS = {
     confidence: 'confirmed',
     title: ['The cluster has no Overseer', '集群没有 Overseer'],
     text: [
-      'Without an Overseer, Solr cannot update the cluster state or process Collections API requests. This does not apply if distributed state updates are enabled.',
+      'Without an Overseer, Solr cannot update the cluster state or process Collections API requests. Clusters that use distributed state updates are not affected.',
       '没有 Overseer 时，Solr 无法更新集群状态，也无法处理 Collections API 请求。启用了分布式状态更新的集群不受此影响。',
     ],
     steps: [
       [
-        'Restart the Solr node that has the lowest sequence number under overseer_elect/election. If the election znode has no children, start a Solr node.',
+        'Restart the Solr node that has the lowest sequence number under overseer_elect/election. If overseer_elect/election has no children, start a Solr node.',
         '请重启 overseer_elect/election 下序号最小的 Solr 节点。如果该路径下没有子节点，请启动一个 Solr 节点。',
       ],
     ],
@@ -110,7 +110,7 @@ export const SOLR_FINDING_TEXTS = {
       'Collection {names} 的配置集不存在',
     ],
     text: [
-      'Configset {config} does not exist under {configs}, so the collection’s cores will fail the next time they load. The configset may have been uploaded to the wrong path, using a ZooKeeper address without Solr’s chroot. Ignore this finding if Solr stores its configsets on disk.',
+      'Configset {config} does not exist under {configs}, so the collection’s cores will fail the next time they load. The configset may have been uploaded to the wrong path because the ZooKeeper address did not include Solr’s chroot. Ignore this finding if Solr stores its configsets on disk.',
       '{configs} 下没有配置集 {config}，相关 Core 下次加载时会失败。可能是上传配置集时，ZooKeeper 地址中漏掉了 Solr 的 chroot，导致上传到了错误的路径。如果 Solr 的配置集存放在本地磁盘上，可忽略此项。',
     ],
     steps: [

@@ -107,7 +107,7 @@ export const SOLR_ZNODE_DESCRIPTIONS: readonly LensNodeDescription[] = [
   [
     'collections/*/state.json/*',
     [
-      'The state of one replica, which overrides the state in state.json. The znode’s name contains the replica, a version and the state: A (active), D (down), R (recovering) or F (failed). L marks the leader.',
+      'The state of one replica, which overrides the state in state.json. The znode’s name contains the replica’s name, a version and the state: A (active), D (down), R (recovering) or F (recovery failed). L marks the leader.',
       '单个副本的状态，优先于 state.json。节点名称包含副本名、版本和状态：A 为 active，D 为 down，R 为 recovering，F 为恢复失败；L 表示 Leader。',
     ],
   ],

@@ -103,7 +103,7 @@ export const ZOOKEEPER_LENS_FINDING_TEXTS = {
     tone: 'note',
     confidence: 'confirmed',
     title: [
-      '{voters} voting members provide the same fault tolerance as {fewer}',
+      '{voters} voting members provide the same fault tolerance as {fewer} voting members',
       '{voters} 个投票成员与 {fewer} 个投票成员的容错能力相同',
     ],
     text: [

@@ -90,7 +90,7 @@ describe('the Patroni lens on recordings', () => {
 
   it('explains why no replica is promoted (patroni/patroni#2151)', async () => {
     expect((await readRecording('behind')).says['nobodyFit']).toMatch(
-      /pg1 is [\d.]+ MB behind the leader, but maximum_lag_on_failover is 1.05 MB.*start pg2.*patronictl failover orders --candidate pg1/,
+      /pg1 is [\d.]+ MB behind the leader, which exceeds maximum_lag_on_failover \(1.05 MB\).*start pg2.*patronictl failover orders --candidate pg1/,
     );
   });
 
