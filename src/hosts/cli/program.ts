@@ -37,6 +37,7 @@ export function parseCommandLineArguments<Parsed extends ParsedCommand>(
   groupCommandsInHelp(program, syntaxes);
   for (const each of [program, ...program.commands.flatMap((verb) => [verb, ...verb.commands])]) {
     addDeprecatedOptions(each);
+    reportUnknownOptionsFirst(each);
     each.exitOverride().configureOutput({
       writeOut: (text) => {
         printed.out += text;
@@ -55,6 +56,20 @@ export function parseCommandLineArguments<Parsed extends ParsedCommand>(
     return { kind: 'end', exitCode: error.exitCode === 0 ? 0 : EXIT_USAGE, ...printed };
   }
   return command;
+}
+
+/**
+ * Checks for missing required options after the check for unknown options. Commander checks in the opposite order, so
+ * it would report `--ouput` as a missing `--output` instead of naming the typo.
+ */
+function reportUnknownOptionsFirst(command: Command): void {
+  for (const option of command.options.filter(({ mandatory }) => mandatory)) {
+    option.makeOptionMandatory(false);
+    command.hook('preAction', () => {
+      if (command.getOptionValue(option.attributeName()) === undefined)
+        command.error(`error: required option '${option.flags}' not specified`);
+    });
+  }
 }
 
 function createProgram(version: string): Command {

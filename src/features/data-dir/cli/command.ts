@@ -77,11 +77,11 @@ export function addDataDirCommands(program: Command, onParsed: (command: DataDir
         .conflicts(['path', 'deletions']),
     )
     .option(
-      '--since <moment>',
+      '--since <zxid|time>',
       "show only changes since this zxid or time, such as '2026-01-31 14:05', 14:05, yesterday, '2h ago'",
       parsePointInTimeArgument,
     )
-    .option('--until <moment>', 'show only changes up to this zxid or time', parsePointInTimeArgument)
+    .option('--until <zxid|time>', 'show only changes up to this zxid or time', parsePointInTimeArgument)
     .option('--session <id>', 'show only changes by this session', parseSessionIdArgument)
     .addOption(
       new Option('--kind <kinds>', `show only these comma-separated transaction types: ${TXN_CHANGE_KINDS.join(', ')}`)

@@ -270,7 +270,7 @@ function addDeleteCommand(add: AddCommand): void {
 const createDataDirOption = (): Option =>
   new Option('--data-dir <folder>', "read a source server's data directory to identify container and TTL znodes");
 const createAtToOption = (): Option =>
-  new Option('--at-to <moment>', 'read the second data directory as of this zxid or time').argParser(
+  new Option('--at-to <zxid|time>', 'read the second data directory as of this zxid or time').argParser(
     parsePointInTimeArgument,
   );
 const createUndoSessionOption = (): Option =>

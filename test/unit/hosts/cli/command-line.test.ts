@@ -63,6 +63,8 @@ describe('a usage error', () => {
     [['delete', 'zk1', '/a', '--force'], /Did you mean --yes\?/],
     [['export', 'zk1', '/a', '-o', 'a', '--force=1'], /Did you mean --overwrite-file\?/],
     [['export', 'zk1', '/a', '-o', 'a', '--anev'], /^(?!.*--anew)/],
+    [['export', 'zk1', '/a', '--ouput', 'a'], /'--ouput'\. Did you mean --output\?/],
+    [['export', 'zk1', '/a'], /required option '-o, --output <file>' not specified/],
     [['connections', 'lst'], /'lst'\. Did you mean list\?/],
     [['backup'], /'backup'\. Did you mean "export"\?/],
     [['Restore'], /Did you mean "import"\?/],

@@ -142,7 +142,11 @@ ul {
   background: var(--bg-selected);
 }
 
-.choice[aria-disabled],
+.choice[aria-disabled] {
+  color: var(--text-faint);
+  font-style: italic;
+}
+
 .chosen kbd {
   color: var(--text-muted);
 }

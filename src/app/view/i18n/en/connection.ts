@@ -56,7 +56,7 @@ export const connectionMessages = {
     secret: 'Enter a password.',
   },
   readOnly: 'Read-only',
-  readOnlyHint: 'Zooscope blocks all writes on this connection. You can allow writes temporarily.',
+  readOnlyHint: 'On a read-only connection, Zooscope blocks all writes. You can allow writes temporarily.',
   permit: {
     offer: 'Allow writes…',
     title: 'Allow writes on {name}?',

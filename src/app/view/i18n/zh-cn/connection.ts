@@ -56,7 +56,7 @@ export const connectionMessages: TranslationOf<typeof en> = {
     secret: '请填写密码。',
   },
   readOnly: '只读',
-  readOnlyHint: 'Zooscope 会阻止所有写操作，除非您临时允许写入。',
+  readOnlyHint: '启用后，Zooscope 会阻止所有写操作，除非您临时允许写入。',
   permit: {
     offer: '允许写入…',
     title: '允许写入 {name}？',
