@@ -8,11 +8,11 @@ export const bulkEditMessages: TranslationOf<typeof en.bulkEditMessages> = {
   changeAcls: '设置 ACL…',
   values: {
     title: '修改 {name} 上 {n} 个节点的值',
-    text: '只写入预览后未被修改的节点。如果未超出大小限制，所有修改将在一个事务中写入。这些修改可一次性撤销。',
+    text: '如果节点在预览后发生了变更，则不会写入该节点。如果未超出大小限制，所有修改将在一个事务中写入。这些修改可一次性撤销。',
   },
   acls: {
     title: '设置 {name} 上 {n} 个节点的 ACL',
-    text: '后代节点的 ACL 保持不变。节点将逐个写入，且只写入预览后未被修改的节点。所有修改可一次性撤销。',
+    text: '后代节点的 ACL 保持不变。Zooscope 会逐个设置所选节点的 ACL。如果节点在预览后发生了变更，则不会写入该节点。所有修改可一次性撤销。',
     label: '新的 ACL',
   },
   way: '修改方式',
@@ -44,7 +44,7 @@ export const bulkEditMessages: TranslationOf<typeof en.bulkEditMessages> = {
   stays: {
     gone: '已不存在',
     denied: '已跳过：没有 READ 权限',
-    beyond: '已跳过：超出单次批量修改 16 MiB 的上限',
+    beyond: '已跳过：数据总量超出单次批量修改的上限（16 MiB）',
     binary: '已跳过：二进制数据或未知编码',
     unwritable: '已跳过：原编码不支持新内容中的字符',
     packed: '已跳过：解压后过大',
@@ -56,7 +56,7 @@ export const bulkEditMessages: TranslationOf<typeof en.bulkEditMessages> = {
   },
   late: '有 {n} 个节点在预览后被修改',
   lateText: '预览已更新，下列修改均尚未写入。',
-  refused: '服务器拒绝修改 {n} 个节点，已将这些节点排除。下方勾选的修改尚未写入',
+  refused: '服务器拒绝修改 {n} 个节点，Zooscope 已排除这些节点。下方勾选的修改尚未写入',
   failed: '修改提前终止，已写入的节点可在“操作记录”中查看',
   tooMany: '一次最多修改 {n} 个节点，请减少所选节点。',
   apply: '修改 {n} 个节点',

@@ -6,7 +6,7 @@ import type { comparisonErrors } from '../core/messages.ts';
 export const comparisonErrorsZhCn: BackendTranslations<typeof comparisonErrors> = {
   area: 'comparisons',
   messages: {
-    notLocal: '锁对比只能用于环境为“本地”的连接',
+    notLocal: '只有连接的环境设为“本地”时，才能运行锁对比',
     notConnected: '尚未连接到集群。请在连接成功后重新运行对比',
   },
 };

@@ -17,7 +17,7 @@ export const comparisonMessages: TranslationOf<typeof en.comparisonMessages> = {
   locks: {
     name: '锁',
     title: '客户端 A 持有锁时，客户端 B 何时能获得锁？',
-    about: '对比使用真实的锁，需要运行数秒。未安装 SQLite 或 Redis 时会改用简化模型，并标注为“简化模型”。',
+    about: '对比使用真实的锁，需要运行数秒。如果未安装 SQLite 或 Redis，Zooscope 会模拟对应的锁，并标注为“简化模型”。',
   },
   names: {
     twoPhase: '两阶段提交',
@@ -78,7 +78,7 @@ export const comparisonMessages: TranslationOf<typeof en.comparisonMessages> = {
   fate: '持有者故障类型',
   fates: {
     dies: '持有者崩溃',
-    slow: '持有者超出租期',
+    slow: '持锁时间超过租期',
     paused: '持有者停顿',
   },
   run: '运行',
@@ -99,7 +99,8 @@ export const comparisonMessages: TranslationOf<typeof en.comparisonMessages> = {
       '数据库无法感知持有者崩溃。客户端 B 已等待 {time}（发送了 {requests} 个请求），只有手动删除表中的锁记录才能解除阻塞。',
     notYet: '客户端 B 已等待 {time}（发送了 {requests} 个请求），仍未获得锁。',
     released: '客户端 A 释放了锁。客户端 B 获得锁，耗时 {time}，共发送 {requests} 个请求。',
-    redis: 'key 到期失效，Redis 并不感知客户端 A 的状态。客户端 B 获得锁，耗时 {time}，共发送 {requests} 个请求。',
+    redis:
+      'key 已过期（无论客户端 A 处于何种状态，key 都会按时过期）。客户端 B 获得锁，耗时 {time}，共发送 {requests} 个请求。',
     zookeeper:
       'Leader 收不到心跳，判定客户端 A 的会话过期。客户端 B 收到监听通知后获得锁，耗时 {time}，共发送 {requests} 个请求。',
   },

@@ -10,7 +10,7 @@ import type {
 
 const lockMessages: TranslationOf<typeof enLocks> = {
   title: {
-    held: '{n} 把锁被持有',
+    held: '{n} 把锁已占用',
     others: '选举、队列和成员组',
     atLeast: '{found}（扫描不完整）',
     waits: '{held}，{n} 个客户端在等待',
@@ -27,7 +27,7 @@ const lockMessages: TranslationOf<typeof enLocks> = {
   unreadable: '{n} 个节点无法读取',
   more: '列表可能不完整',
   wholeTree: '已扫描整棵树',
-  allEphemerals: '已检查全部临时节点。使用持久节点的队列和锁可能未列出。',
+  allEphemerals: '已检查全部临时节点。如果队列或锁使用的是持久节点，则可能不在列表中。',
   further: '扫描更多路径…',
   back: '仅显示常用路径',
   searching: '已扫描 {nodes} 个节点，找到 {found} 项',
@@ -80,7 +80,7 @@ const lockMessages: TranslationOf<typeof enLocks> = {
     noConnection: '未连接到任何服务器',
     connectionUnknown: '连接状态未知',
     endsIn: '会话将在 {time}后过期',
-    lasting: '这是持久节点，在被删除之前会一直存在。',
+    lasting: '这是持久节点，不删除就会一直存在。',
     moreWait: '另有 {n} 个等待者',
     about: '详情',
     usually: '持有者变更间隔',
@@ -103,7 +103,7 @@ const lockMessages: TranslationOf<typeof enLocks> = {
     waitsFor: '等待 {path}',
     toEnd: '解决方法',
     howToEnd:
-      '如果某个等待者超时，或者持有锁和等待锁的是同一会话中的不同线程，等待可能会自行结束。请先通过线程堆栈（thread dump）确认死锁，再重启任一相关客户端来释放锁。',
+      '如果某个等待者超时，等待可能会自行结束。如果同一会话中是一个线程持有锁、另一个线程等待其他锁，等待也可能自行结束。请先通过线程堆栈（thread dump）确认死锁，再重启任一相关客户端来释放锁。',
     showLock: '显示 {name}',
     again: '预防措施',
     howNotAgain: '让所有客户端按相同的顺序加锁，或在加锁时设置超时。',
@@ -127,7 +127,7 @@ const serviceRegistryMessages: TranslationOf<typeof enServices> = {
   },
   filter: '按服务、地址或版本筛选',
   where: '通过 Curator、Spring Cloud 或 Dubbo 注册的服务会显示在这里。',
-  column: { instance: '实例', version: '版本', share: '预估流量占比', since: '注册时长', state: '状态' },
+  column: { instance: '实例', version: '版本', share: '预估流量占比', since: '已注册时长', state: '状态' },
   state: { alive: '已连接', gone: '已断开', lasting: '持久节点', unknown: '未知', off: '已停用' },
   none: '没有实例',
   noProviderUrl: '没有提供者 URL',
@@ -174,7 +174,7 @@ const serviceRegistryMessages: TranslationOf<typeof enServices> = {
     show: '显示',
     takeOut: '注销…',
     afterwards:
-      '注销只会删除这一个节点，运行中的实例可能感知不到节点已被删除。如果该实例采用了接口级和应用级双注册，Dubbo 3 消费者仍可能发现该实例。',
+      '注销只会删除这一个节点，运行中的实例可能感知不到节点已被删除。如果该实例采用了接口级和应用级双注册，Dubbo 3 消费者仍可通过另一条注册记录发现该实例。',
   },
 };
 
@@ -191,7 +191,7 @@ const coordinationFindingMessages: TranslationOf<typeof enFinding> = {
   },
   lastingInstance: {
     title: '{name} 有实例以持久节点注册',
-    text: '实例停止后，{who} 的节点仍会保留，因此无法据此判断实例是否在运行。',
+    text: '实例停止后，{who} 的节点仍会保留，因此无法根据注册信息判断实例是否在运行。',
   },
   twoHolders: {
     title: '{name} 可能有两个持有者：{who} 和 {other}',
@@ -204,7 +204,7 @@ const coordinationFindingMessages: TranslationOf<typeof enFinding> = {
   deadlock: {
     title: '疑似死锁：{who} 和 {other} 互相等待',
     more: '疑似死锁：{n} 个客户端互相等待',
-    text: '每个会话都持有另一个会话正在等待的锁。如果持有锁和等待锁的是同一会话中的不同线程，等待可能会自行结束。',
+    text: '每个会话都持有另一个会话正在等待的锁。如果同一会话中是一个线程持有锁、另一个线程等待其他锁，等待可能会自行结束。',
   },
   emptyFolders: {
     title: '{path} 下有 {n} 个空节点，可能是锁释放后的残留',
@@ -217,12 +217,12 @@ const coordinationFindingMessages: TranslationOf<typeof enFinding> = {
   },
   noProvider: {
     title: '{name} 有 {n} 个消费者找不到提供者',
-    text: '此注册中心内已启用的提供者均不符合 {who} 要求的版本、分组和协议。',
+    text: '此注册中心内，没有任何已启用的提供者同时满足 {who} 对版本、分组和协议的要求。',
     interfaceOnly: '消费者 {who} 需要提供者 URL（接口级服务发现），但提供者只注册了应用实例（应用级服务发现）。',
   },
   unverifiedProvider: {
     title: '无法确定 {n} 个接口（包括 {name}）是否有提供者',
-    text: '某个已注册的 Dubbo 应用可能提供该接口。但该应用的接口列表未保存在 ZooKeeper 中或未被读取，因此 Zooscope 无法确认。',
+    text: '某个已注册的 Dubbo 应用可能提供该接口。但 Zooscope 无法确认，因为该应用的接口列表不在 ZooKeeper 中，或者 Zooscope 没有读取该列表。',
   },
   registeredTwice: {
     title: '{address} 在 {name} 下重复注册了 {count} 次',

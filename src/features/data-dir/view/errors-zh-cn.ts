@@ -9,7 +9,7 @@ export const dataDirTranslations: BackendTranslations<typeof dataDirErrors> = {
     nothingReadable: '{path} 中没有有效的快照，也没有可读取的事务。请运行 zooscope inspect 检查各个文件',
     zxidNotFound: '快照和事务日志中没有 zxid {zxid}',
     zxidNotFoundAfter: '快照和事务日志中没有 zxid {zxid}，在此之前最近的 zxid 是 {nearest}',
-    partialTree: 'zxid {zxid} 没有可用的快照，因此缺少数据和 ACL。请补充更早的快照及对应的事务日志',
+    partialTree: '没有可用于重建 zxid {zxid} 时状态的快照，因此节点树缺少数据和 ACL。请补充更早的快照及对应的事务日志',
     noSessionChanges: '根据事务日志，会话 {session} 未修改过子树 {path} 中的持久节点',
     gapInSession: '日志中缺少 zxid {zxid} 之后的部分事务，无法撤销该会话的变更',
     noDataDirSetting: '{file} 中没有配置 dataDir',

@@ -22,13 +22,13 @@ export const dataDirMessages: TranslationOf<typeof en> = {
   startLocalText: '使用所选时间点的数据副本启动本地服务器',
   notStarted: '无法启动本地服务器',
   precision: {
-    about: '现有文件不足以验证当前节点树，因此节点树可能不准确。在它所依据的快照中，某些事务可能只生效了一部分。',
+    about: '当前节点树可能不准确，且无法用现有文件验证。该节点树根据快照重建，而某些事务可能只有部分修改写入了该快照。',
     partial: '该时间点没有可用的快照，节点树中只包含事务日志中出现过的节点。',
   },
   since: {
     gone: '现已删除',
     changed: '现已修改',
-    text: '该节点在目标集群（要恢复到的集群）中的当前状态',
+    text: '该节点在恢复操作的目标集群中的当前状态',
   },
   time: {
     label: '时间点',
@@ -53,7 +53,7 @@ export const dataDirMessages: TranslationOf<typeof en> = {
     zoomOut: '缩小',
     hole: '日志中缺少这段时间的事务',
     marks: {
-      deleted: '删除 {n} 个',
+      deleted: '删除了 {n} 个节点',
       election: '新 Leader',
       closed: '{n} 个会话关闭',
       dense: '{n} 次变更',
@@ -168,7 +168,7 @@ export const dataDirMessages: TranslationOf<typeof en> = {
     damaged: '已损坏',
     remedies: {
       resync:
-        '如果其他正常运行的服务器已超过集群的半数，可以让本服务器从 Leader 重新同步：停止本服务器，移走 dataDir 和 dataLogDir 中的 version-2，保留 myid，然后重新启动。',
+        '如果除本服务器外，集群中仍有过半的服务器正常运行，可以让本服务器从 Leader 重新同步：停止本服务器，移走 dataDir 和 dataLogDir 中的 version-2，保留 myid，然后重新启动。',
       restoreSnapshot: '如果正常运行的服务器未过半，请从备份或其他服务器复制有效的快照及对应的事务日志。',
       repairedCopy:
         '如果是单机部署，或其他服务器都没有这些数据，可以根据最后一个可恢复的状态生成修复副本。原文件不会被修改。',
@@ -182,7 +182,7 @@ export const dataDirMessages: TranslationOf<typeof en> = {
       snapshotDamaged: '快照 {file} 已损坏',
       logDamaged: '事务日志 {file} 已损坏',
       logUnknownEntry:
-        '{file} 中有一条记录校验和正确，但 Zooscope 无法解码。如果该文件由更新的 ZooKeeper 版本或衍生版本写入，请使用该版本启动服务器',
+        '{file} 中有一条记录校验和正确，但 Zooscope 无法解码。如果该文件是由较新版本的 ZooKeeper 或其衍生版本写入的，请使用该版本启动服务器',
       notALog: '{file} 的文件名符合事务日志的命名格式，但实际是压缩文件或快照，服务器无法读取',
       logEmpty: '{file} 没有文件头，也没有事务。请将该文件移出 version-2',
       lastLogEmpty:
@@ -193,17 +193,17 @@ export const dataDirMessages: TranslationOf<typeof en> = {
       tooLarge:
         '{file} 中有一条 {bytes} 字节的记录。如果不调大 jute.maxbuffer，服务器会报“Unreasonable length”并退出。请使用 -Djute.maxbuffer={bytes} 或更大的值启动每台服务器',
       mayBeTooLarge:
-        '{file} 中有一条 {bytes} 字节的记录，服务器能否读取取决于版本和 jute.maxbuffer。设置 -Djute.maxbuffer={bytes} 或更大的值即可确保读取',
+        '{file} 中有一条 {bytes} 字节的记录，服务器能否读取取决于版本和 jute.maxbuffer。设置 -Djute.maxbuffer={bytes} 或更大的值即可确保服务器能读取该记录',
       gap: '事务日志中有事务缺失',
       gapBeforeSnapshot: '日志中缺少部分较早的事务，不影响服务器启动',
       noSnapshot: '未找到有效的快照',
       noSnapshotFullLog:
-        '未找到快照，但日志从第一个事务开始记录。ZooKeeper 3.4 可以直接启动；更高版本需要加上 -Dzookeeper.snapshot.trust.empty=true 启动一次',
+        '未找到快照，但日志从第一个事务开始记录。ZooKeeper 3.4 可以直接用这些日志启动；更高版本首次用这些日志启动时，需要加上 -Dzookeeper.snapshot.trust.empty=true',
       snapshotsElsewhere:
         '打开的文件中没有快照，而 ZooKeeper 3.5 及以上版本需要快照才能启动。如果 dataDir 位于其他位置，请打开 zoo.cfg，或 dataDir 与 dataLogDir 的共同上级文件夹',
       noLogs:
         '打开的文件中没有事务日志。如果 dataLogDir 位于其他位置，请打开 zoo.cfg，或 dataDir 与 dataLogDir 的共同上级文件夹',
-      logsEndEarly: '在快照 {file} 中，有些事务只生效了一部分。日志中缺少这些事务，因此无法重建完整的节点树',
+      logsEndEarly: '有些事务只有部分修改写入了快照 {file}，而日志中又缺少这些事务，因此无法重建完整的节点树',
       digestMismatch:
         '根据 {file} 和日志重建的节点树与最后一个事务的摘要（digest）不一致。服务器仍能启动，但数据可能有误，请与其他服务器的数据进行比较',
       unverified: '无法根据现有文件验证 {file} 中的节点树是否完整',
@@ -216,7 +216,7 @@ export const dataDirMessages: TranslationOf<typeof en> = {
         '服务器不会加载名为 {file} 的快照，请恢复原来的文件名，不要凭猜测命名。文件名中的 zxid 决定日志重放的起点，如果有误，可能导致数据丢失',
       misnamed: '{file} 的文件名与文件中第一个事务的 zxid 不一致',
       shadowed:
-        '服务器启动时需要 {file} 中的事务，却会跳过该文件，因为后续某个日志的文件名会使服务器误认为快照已包含这些事务',
+        '服务器启动时需要 {file} 中的事务，却会跳过该文件。原因是服务器会根据后面某个日志的文件名，误认为快照已包含这些事务',
       conflictRead: '服务器会重放 {file}，但该文件与另一个事务日志冲突。启动前请先确认哪个日志属于该服务器',
       duplicateRead:
         '{file} 中的事务也存在于另一个更长的日志中，服务器可能重复重放或读错文件。请在 version-2 中只保留较长的日志',
@@ -226,9 +226,9 @@ export const dataDirMessages: TranslationOf<typeof en> = {
   },
   suspect: {
     reason:
-      '{name}（{first} 至 {last}）可能来自其他服务器或集群：根节点的 cversion 在该日志与 {other} 之间出现了回退。该文件仍会被读取。如需排除，请复制文件夹，从副本中删除该文件，再打开副本',
-    tree: '当前节点树包含 {name} 中的事务，该文件可能来自其他服务器或集群（推断）。',
-    restore: '此变更记录在 {name} 中，该文件可能来自其他服务器或集群（推断）。恢复前请先确认文件来源。',
+      '{name}（{first} 至 {last}）可能来自其他服务器或集群：根节点的 cversion 在该日志与 {other} 之间出现了回退。Zooscope 仍会读取该文件。如需排除该文件，请复制文件夹，从副本中删除该文件，再打开副本',
+    tree: '当前节点树包含 {name} 中的事务。据推断，该文件可能来自其他服务器或集群。',
+    restore: '此变更来自 {name}。据推断，该文件可能来自其他服务器或集群。恢复前请先确认文件来源。',
   },
   skipped: {
     title: '已跳过 {n} 个文件',

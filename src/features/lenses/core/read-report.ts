@@ -22,7 +22,7 @@ const createFindings = createLensFindingFactory({
     ],
     text: [
       'The data was edited manually, or written by a release that this lens does not support. The report ignores this data.',
-      '数据可能被手动修改过，也可能是该应用的某个版本写入的，而解析器尚不支持该版本。诊断时已忽略这些数据。',
+      '数据可能被手动修改过，也可能来自解析器尚不支持的应用版本。诊断时已忽略这些数据。',
     ],
   },
   denied: {
@@ -64,7 +64,7 @@ const createFindings = createLensFindingFactory({
     title: ['These znodes may belong to {product}', '这些节点疑似属于 {product}'],
     text: [
       'The znode names are typical of this application. However, the znodes that are needed to identify the application are missing, empty or unreadable.',
-      '节点名称符合该应用的特征，但无法通过数据确认：用于识别的节点不存在、为空或无权读取。',
+      '节点名称符合该应用的特征，但识别该应用所需的节点不存在、为空或不可读，因此无法确认。',
     ],
   },
 });

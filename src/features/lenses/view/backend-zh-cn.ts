@@ -31,7 +31,7 @@ export const lensFileTranslations: BackendTranslations<typeof lensFileMessages> 
     notPlainPath: '{field} 必须是普通路径，不能包含通配符或占位符',
     notChildName: '{field} 必须是子节点的名称，不能包含斜杠',
     invalidShow: '{field} 必须是 {keywords} 之一、JSON 路径（如 $.host）或带占位符的文本',
-    unsupportedFilter: '{field} 中的筛选条件不支持按 ACL 筛选，也不支持按临时节点所有者的地址筛选',
+    unsupportedFilter: '{field} 不能使用 ACL 或临时节点所有者的地址作为筛选条件',
     invalidFilter: '{field} 中的筛选条件在第 {position} 个字符处有误：{cause}',
     unsupportedVersion: '{field} 必须为 1。如需加载采用新版格式的解析器文件，请升级 Zooscope',
     invalidSeverity: '{field} 必须是 error、warning 或 info',

@@ -11,7 +11,8 @@ export const lensesMessages: TranslationOf<typeof en.lensesMessages> = {
   gone: '在 {path} 下未识别到 {name}',
   goneText: '可能的原因有：该应用的节点已被删除、节点无法读取，或对应的解析器未加载。',
   partly: '至少还有 {n} 个节点未读取',
-  partlyText: '诊断结果和统计数据仅涵盖已读取的节点。读取剩余节点时，每个节点需要发送一次请求。您可以随时取消读取。',
+  partlyText:
+    '诊断结果和统计数据仅涵盖已读取的节点。继续读取时，Zooscope 需要为剩余的每个节点发送一次请求。您可以随时取消读取。',
   beyond: '请求数已达上限，部分节点未能读取。诊断结果和统计数据仅涵盖已读取的节点。',
   readAll: '读取全部节点',
   filter: '筛选表格',

@@ -55,7 +55,8 @@ export const playgroundMessages: TranslationOf<typeof en> = {
     election: {
       idle: '选举会从所有候选者中选出一个 Leader。请依次让两个客户端参加选举。',
       alone: '节点序号最小的客户端成为 Leader。现在让另一个客户端也参加选举。',
-      waits: '一个客户端是 Leader，其他候选者处于备用状态。让 Leader 退出选举或模拟崩溃，观察下一个候选者何时接替。',
+      waits:
+        '一个客户端是 Leader，其他候选者处于备用状态。请点击 Leader 的“退出选举”或“模拟崩溃”，观察下一个候选者何时接替。',
       crashed: 'Leader 崩溃时没有关闭会话。在会话超时（{timeout}）之前，没有可用的 Leader。',
       tookOver: '会话过期后节点被删除，下一个候选者成为 Leader。',
     },
@@ -69,7 +70,7 @@ export const playgroundMessages: TranslationOf<typeof en> = {
     service: {
       idle: '服务实例通过临时节点发布自己的地址。请注册一个实例，然后打开“服务”视图查看。',
       alone: '消费者通过节点发现服务实例。如果删除该节点，实例会自动重新注册。',
-      crashed: '在会话超时（{timeout}）之前，消费者仍能发现已崩溃的实例，但调用都会失败。',
+      crashed: '在会话超时（{timeout}）之前，消费者仍能发现已崩溃的实例，但对该实例的调用都会失败。',
     },
     counter:
       '两个客户端可以并发递增计数器。发生版本冲突时，客户端会重新读取并重试，因此递增操作不会丢失，也不会重复计数。',

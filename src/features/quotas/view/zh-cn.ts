@@ -17,7 +17,7 @@ export const quotasMessages: TranslationOf<typeof en.quotasMessages> = {
   ofHard: '{used} / {limit}（硬限制）',
   ofSoft: '{used} / {limit}（软限制）',
   used: '已使用：{n} 个节点，{size}',
-  usedNodes: '已使用：{n} 个节点。数据大小请查看“空间分析”。',
+  usedNodes: '已使用：{n} 个节点。数据大小可在“空间分析”中查看。',
   limits: {
     count: '节点数软限制',
     countHardLimit: '节点数硬限制',

@@ -18,10 +18,10 @@ const treeScanMessages: TranslationOf<typeof en.treeScanMessages> = {
   toGo: '{far}，预计还需 {time}',
   paused: '已暂停：{far}',
   stopped: '已提前停止：{far}',
-  waiting: '正在等待连接：{far}',
-  done: '已于 {time} 扫描 {n} 个节点',
+  waiting: '{far}，正在等待连接',
+  done: '已扫描 {n} 个节点（扫描时间：{time}）',
   ownerUnknown: '已跳过 {n} 个节点，因为服务器未列出这些节点的所属会话',
-  unopened: '有 {n} 个节点的压缩数据已损坏或过大，未能搜索',
+  unopened: '未能搜索 {n} 个节点的压缩数据，因为数据已损坏或过大',
   unreadable: '有 {n} 个节点无法读取，结果中可能缺少这些节点的子树',
 };
 
@@ -114,7 +114,7 @@ export const searchMessages: TranslationOf<typeof en.searchMessages> = {
   failures: {
     error: {
       KindsUnknown: '当前集群或文件未标明哪些节点是容器节点或 TTL 节点',
-      ClientsUnknown: '无法确定该主机有哪些会话',
+      ClientsUnknown: '无法确定哪些会话来自筛选条件中指定的主机',
     },
   },
 };

@@ -41,17 +41,17 @@ export const sessionsMessages: TranslationOf<typeof en> = {
   endsSoon: '将在会话超时后过期',
   setting: {
     title: '这些服务器未返回客户端列表',
-    some: '部分服务器拒绝了所需的四字命令',
+    some: '部分服务器拒绝执行所需的四字命令',
     text: '无法显示请求数和监听，也无法显示未创建临时节点的客户端。',
     line: '如需启用此视图所需的四字命令，请在每台服务器的 zoo.cfg 中添加以下配置：',
   },
   gap: {
-    title: '服务器未列出的会话可能仍处于连接状态',
+    title: '即使会话不在服务器返回的列表中，也可能仍处于连接状态',
     noList: '有服务器未返回有效的连接列表。',
     otherPort: 'cons 只列出所查询端口上的连接。服务器的另一个端口（TLS 或明文）上可能还有客户端。',
     membersUnknown: '无法读取成员列表，集群中可能还有连接字符串未包含的服务器。',
     membersMissing:
-      '无论按地址还是按 conf 命令的输出比对，都有一个集群成员与连接字符串中的任何服务器均不匹配。连接字符串可能遗漏了该成员。',
+      '连接字符串可能遗漏了一个集群成员：按地址和 conf 命令的输出比对后，均未在连接字符串中找到与该成员对应的服务器。',
   },
   many: {
     title: '集群中的临时节点数量很多',
@@ -75,7 +75,7 @@ export const sessionsMessages: TranslationOf<typeof en> = {
     requests: '请求数',
     says: '节点数据中的主机',
     was: '最近一次连接',
-    wasAt: '{address}，曾连接到 {server}（截至 {time}）',
+    wasAt: '曾从 {address} 连接到 {server}（截至 {time}）',
     nodes: '临时节点',
     nameInferred: '客户端名称是根据该会话创建的节点推断的。',
     nodesPartial: '只扫描了部分节点，此会话可能还拥有其他节点。',

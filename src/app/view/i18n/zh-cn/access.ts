@@ -69,7 +69,7 @@ export const connectionAccessMessages: TranslationOf<typeof en> = {
   sshPasswordHint: '留空则在连接时按提示输入。',
   addresses: '主机映射',
   addressesHint:
-    '为本机无法解析的服务器主机名指定地址，每行一条。例如 zk-1 = 10.0.3.11 或 zk-1:2181 = localhost:32181。',
+    '如果本机无法解析服务器的主机名，请在此指定对应的地址，每行一条。例如 zk-1 = 10.0.3.11 或 zk-1:2181 = localhost:32181。',
   certificate: {
     problem: {
       name: '证书与主机 {host} 不匹配。证书中的主机名：{names}。',
@@ -83,8 +83,8 @@ export const connectionAccessMessages: TranslationOf<typeof en> = {
     until: '有效期至 {date}',
     nobody: '无',
     fingerprint: 'SHA-256',
-    accept: '为 {server} 接受此证书',
-    acceptHint: '接受后，此证书仅在连接这台服务器时受信任。请先与服务器管理员核对指纹。',
+    accept: '连接 {server} 时信任此证书',
+    acceptHint: 'Zooscope 只会在连接这台服务器时信任此证书。请先与服务器管理员核对指纹。',
     copy: '复制证书',
     title: '{host} 的证书',
   },

@@ -11,7 +11,7 @@ export const aclEditorMessages: TranslationOf<typeof en.aclEditorMessages> = {
   modeHints: {
     replace: '每个节点的 ACL 都将替换为这些条目。',
     add: '把勾选的权限添加到每个节点现有的 ACL 中。',
-    remove: '在每个节点现有的 ACL 中，移除对应授权对象的已勾选权限。',
+    remove: '在每个节点现有的 ACL 中，从授权对象相同的条目里移除勾选的权限。',
   },
   preview: '预览',
   scanning: '正在扫描：已扫描 {n} 个节点',
@@ -22,7 +22,7 @@ export const aclEditorMessages: TranslationOf<typeof en.aclEditorMessages> = {
   incompleteEntries: '填写完上面的条目后才能预览变更。',
   exceeded: {
     nodes: '此子树的节点超过 {limit} 个。请选择较小的子树，或在控制台中使用 setAcl -R。',
-    groups: '此子树中不同的 ACL 超过 {limit} 种。请选择较小的子树，或在控制台中使用 setAcl -R。',
+    groups: '此子树包含超过 {limit} 种不同的 ACL。请选择较小的子树，或在控制台中使用 setAcl -R。',
   },
   summary: {
     scanned: '已扫描 {n} 个节点：{parts}',
@@ -71,7 +71,7 @@ export const aclEditorMessages: TranslationOf<typeof en.aclEditorMessages> = {
     gains: '{id} 获得{perms}权限。',
     loses: '{id} 失去{perms}权限。',
     everyoneGains: '所有人获得{perms}权限。',
-    othersLose: '未被其他 ACL 条目授权的客户端将失去{perms}权限。',
+    othersLose: '客户端将失去{perms}权限，除非其他 ACL 条目授予了相同的权限。',
     othersLoseAll: '不匹配新 ACL 中任何条目的客户端将失去全部权限。',
     separator: ' ',
   },
@@ -99,7 +99,7 @@ export const aclEditorMessages: TranslationOf<typeof en.aclEditorMessages> = {
   notUndoable: '此变更不是原子操作。撤销时可能需要使用其他凭据。',
   apply: '应用到 {n} 个节点…',
   confirmTitle: '要修改 {connection} 上 {n} 个节点的 ACL 吗？',
-  confirmText: '将逐个修改 {path} 子树中的节点。如果节点当前的 ACL 不在预览中已勾选的行内，则不修改该节点。',
+  confirmText: '将逐个修改 {path} 子树中的节点。只有当节点的当前 ACL 与预览中勾选的某一行一致时，才会修改该节点。',
   confirm: '应用到 {n} 个节点',
   applying: '正在应用：已修改 {n} 个节点',
   applyFailed: '无法启动 ACL 变更任务',
@@ -110,6 +110,6 @@ export const aclEditorMessages: TranslationOf<typeof en.aclEditorMessages> = {
   lockoutTitle: '保存此 ACL 可能使您失去访问权限，仍要保存吗？',
   saveAnyway: '仍然保存',
   saveUnconfirmed: '服务器未确认此次保存，无法确定 ACL 是否已修改。您的修改仍保留在编辑器中。',
-  differentAcls: '所选节点的 ACL 不一致，请添加要统一设置的条目。',
+  differentAcls: '所选节点的 ACL 不一致。请填写要应用到所有这些节点的 ACL。',
   maskedSelection: '将跳过部分节点（如 {path}）：您没有这些节点的 ADMIN 权限，服务器隐藏了其 ACL 中的哈希值。',
 };

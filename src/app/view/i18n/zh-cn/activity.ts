@@ -51,7 +51,7 @@ export const activityMessages: TranslationOf<typeof en.activityMessages> = {
   changesOn: '{name} 上的变更',
   showChanges: '查看变更',
   more: '还有 {n} 项',
-  parts: '此任务的变更分成了 {n} 条记录。如需完全撤销，请从上到下逐个撤销。',
+  parts: '此任务的变更分成了 {n} 条记录。如需完全撤销，请从上到下依次撤销这些记录。',
   clear: '清空历史…',
   clearTitle: '清空历史？',
   clearText: '将移除 {name} 的变更记录和已结束的任务，这些变更将无法再撤销。运行中和已中断的任务会保留。',

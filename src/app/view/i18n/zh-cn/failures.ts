@@ -57,7 +57,7 @@ export const errorTitleMessages: TranslationOf<typeof enError> = {
   SocketTimeout: '连接超时',
   NoSession: '无法建立会话',
   NotServing: '服务器尚未找到 Leader，当前不提供服务',
-  ServerSilent: '服务器接受连接，但没有响应',
+  ServerSilent: '服务器已接受连接，但没有响应',
   BadConnectString: '连接字符串无效',
   BadPath: '路径无效',
   RequestTooLarge: '请求大小超过上限（jute.maxbuffer）',
@@ -125,7 +125,7 @@ export const errorTitleMessages: TranslationOf<typeof enError> = {
   NoMd5: '本机无法使用 DIGEST-MD5 认证',
   DataInconsistency: '服务器报告数据不一致（DataInconsistency）',
   SystemError: '服务器报告系统错误（SystemError）',
-  RuntimeInconsistency: '前面的操作失败，因此未执行（RuntimeInconsistency）',
+  RuntimeInconsistency: '前面的操作失败，因此未执行此操作（RuntimeInconsistency）',
   MarshallingError: '服务器无法解析请求（MarshallingError）',
   BadArguments: '参数无效（BadArguments）',
   UnknownSession: '服务器无法识别此会话（UnknownSession）',
@@ -162,7 +162,7 @@ export const errorTitleMessages: TranslationOf<typeof enError> = {
   UnknownWatch: '该监听已不存在',
   UnknownJob: '该任务已不存在',
   JobRuns: '任务仍在运行',
-  NotUndoable: '修改未保存，因为此节点已无法读取，保存后将无法撤销。如仍需覆盖数据，请使用控制台',
+  NotUndoable: '修改未保存。此节点已无法读取，如果保存，将无法撤销这次修改。如仍需覆盖数据，请使用控制台',
 };
 
 export const errorHintMessages: TranslationOf<typeof enHint> = {
@@ -171,7 +171,7 @@ export const errorHintMessages: TranslationOf<typeof enHint> = {
   clientPort: '请使用客户端端口（zoo.cfg 中的 clientPort），通常为 2181。',
   checkServer: '请检查该端口是否为 ZooKeeper 客户端端口、是否要求 TLS，以及集群中是否有过半服务器可用。',
   checkConnectString: '请使用 host1:2181,host2:2181/chroot 格式。',
-  trust: '请先与服务器管理员核对证书指纹，然后接受该证书，或将签发者的证书加入 CA 证书文件。',
+  trust: '请先与服务器管理员核对证书指纹。确认无误后，再接受该证书或将签发者的证书加入 CA 证书文件。',
   certificateName: '请使用证书中列出的主机名连接，或针对此服务器接受该证书。',
   certificateDates: '请更新服务器证书。如果证书有效期无误，请检查本机时钟。',
   clientCertificate: '请选择您的客户端证书。该证书必须由服务器信任的 CA 签发。',
@@ -181,7 +181,7 @@ export const errorHintMessages: TranslationOf<typeof enHint> = {
   serverTls: '请检查服务器的 TLS 设置和日志。',
   checkCredentials: '请检查此连接的用户名和密码。',
   addAuth:
-    '请添加有权访问该节点的凭据。如果已经添加，请在连接设置中重新输入密码。digest 密码错误时，ZooKeeper 不会报错。',
+    '请添加有权访问该节点的凭据。如果已经添加，请在连接设置中重新输入密码：密码可能有误，而 ZooKeeper 在 digest 认证时不会提示密码错误。',
   reopen: '请重新打开连接以获得新会话。',
   lookThenRetry: '操作可能已生效，也可能未生效。连接恢复后，请先确认结果再重试。',
   retry: '未做任何变更，可以放心重试。',
@@ -192,7 +192,7 @@ export const errorHintMessages: TranslationOf<typeof enHint> = {
   children: '请先删除子节点，或重新预览以包含新增的子节点。',
   newPreview: '请重新预览。',
   checkAcl: '请检查每个 ACL 条目的权限模式和授权对象。',
-  tooBig: '请减小数据量，或在每台服务器和连接设置中调大 jute.maxbuffer。',
+  tooBig: '请减小数据量，或调大 jute.maxbuffer（每台服务器的配置和此连接的设置都需修改）。',
   quota: '请提高该子树的配额，或删除子树中的部分数据。',
   olderServer: '服务器版本不支持此功能，或此功能已被禁用。',
   noQuorum: '请启动已停止的服务器。过半服务器运行后即可恢复写入。',
@@ -200,7 +200,7 @@ export const errorHintMessages: TranslationOf<typeof enHint> = {
   chroot: '请修正连接字符串中的 chroot，或先连接，再按提示创建 chroot。',
   openPath: '您仍可打开有读取权限的节点，在路径栏中输入路径即可。',
   checkPath: '请检查路径。',
-  dataDir: '请选择一台服务器的 dataDir、zoo.cfg，或包含快照和事务日志的压缩包。',
+  dataDir: '请选择某台服务器的以下任意一项：dataDir、zoo.cfg、包含快照和事务日志的压缩包。',
   checkFile: '请选择其他文件，或重新导出。',
   otherPolicy: '请修改冲突处理方式，或先修改冲突的节点，使源和目标一致。',
   otherFile: '请检查路径，或选择其他文件。',
@@ -234,7 +234,7 @@ export const errorReasonMessages: TranslationOf<typeof enReason> = {
     hardQuotas: '{server} 不支持硬配额。需要 ZooKeeper 3.7 或更高版本。',
     otherAclSchemes: '{server} 只支持 world、auth 和 digest 这三种 ACL 权限模式。',
     restrictedWorldAcl:
-      '{server} 不支持权限受限的 world:anyone 条目，会将该条目丢弃。此类条目需要 ClickHouse Keeper 25.7 或更高版本。',
+      '{server} 不支持只授予部分权限的 world:anyone ACL 条目，会将该条目丢弃。此类条目需要 ClickHouse Keeper 25.7 或更高版本。',
     combinedOpenAcl:
       '如果 ACL 中还有其他条目，{server} 会丢弃 world:anyone:cdrwa。请移除 world:anyone:cdrwa，或移除其余所有条目。',
   },
@@ -242,7 +242,7 @@ export const errorReasonMessages: TranslationOf<typeof enReason> = {
     codePage:
       '第 {line} 行：文本因转换为 Windows 代码页而变成乱码，常见于 PowerShell 的管道或重定向。请使用 -o FILE 重新导出',
     questionMarks: '第 {line} 行：非 ASCII 字符似乎已被替换为问号，常见于 PowerShell 的管道。请使用 -o FILE 重新导出',
-    notUtf8: '第 {line} 行不是 UTF-8。请将文件另存为 UTF-8，或重新导出',
+    notUtf8: '第 {line} 行不是 UTF-8 编码。请将文件另存为 UTF-8，或重新导出',
   },
   editedExport: '文件在导出后被修改过，节点顺序、计数或校验和不匹配（第 {line} 行）',
   file: {

@@ -36,7 +36,7 @@ export const ensembleStatusMessages: TranslationOf<typeof en> = {
     stands: '还可容忍 {n} 台故障',
     brittle: '无容错能力',
     last: '已无容错余量',
-    weighted: '再有一台故障就可能失去 Quorum',
+    weighted: '再有一台服务器故障，集群就可能失去 Quorum',
   },
   brief: {
     count: '{up}/{all}',
@@ -48,7 +48,7 @@ export const ensembleStatusMessages: TranslationOf<typeof en> = {
     single: '在线',
   },
   note: {
-    unseen: '无法连接 {servers}，但 Leader 报告其已同步',
+    unseen: 'Leader 报告 {servers} 已同步，但本机无法与之连接',
     observers: 'Observer {servers} 离线',
     outside: '{servers} 未加入 Quorum',
     hangs: '{servers} 无响应',

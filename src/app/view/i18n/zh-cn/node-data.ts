@@ -82,7 +82,7 @@ export const nodeDataMessages: TranslationOf<typeof en> = {
   readOnlyConnection: '此连接为只读。',
   readOnlyServer: '服务器未加入 Quorum，不接受写入。',
   notConnected: '未连接。您的修改会保留，连接恢复后即可保存。',
-  locked: '为避免编辑时改变原有的换行符，文本已设为只读。',
+  locked: '编辑会改变原有的换行符，因此文本已设为只读。',
   size: '{size} / {max}',
   sizeTitle: '单个请求最多可向此节点写入 {max} 字节数据（jute.maxbuffer 为 {limit}）',
   tooLarge:

@@ -5,7 +5,7 @@ import type { panelMessages as en } from '../en/panels.ts';
 
 export const panelMessages: TranslationOf<typeof en> = {
   requests: '请求',
-  missing: '有 {n} 条记录在显示前已被丢弃',
+  missing: '已丢弃 {n} 条尚未显示的记录',
   newer: '{n} 条新记录',
   historyFailed: '无法加载更早的记录',
   requestsPanel: {

@@ -8,7 +8,7 @@ export const passwordStorageMessages: TranslationOf<typeof en> = {
     macKeychain: '密码由 macOS 钥匙串保护。',
     windowsKeychain: '密码由 Windows 凭据管理器保护。',
     linuxKeychain: '密码由系统钥匙串保护。',
-    desktopKeychain: '密码由系统钥匙串保护，仅桌面应用可用。',
+    desktopKeychain: '密码由系统钥匙串保护，只能在桌面应用中使用。',
     passphraseFile: '密码保存在用口令加密的文件中。',
     memory: '密码不会保存，退出 Zooscope 后需重新输入。',
   },

@@ -8,10 +8,10 @@ export const connectionSharingMessages: TranslationOf<typeof en> = {
   importText:
     '从 PrettyZoo、ZooInspector 或 ZooNavigator 的配置中导入连接，也可以使用 Zooscope 的导出文件。现有连接保持不变。',
   choose: '选择文件…',
-  installed: '本机的 {tool}',
+  installed: '本机上的 {tool}',
   paste: '或粘贴文件内容',
   pasteHint:
-    '支持 prettyZoo.cfg、ZooInspector 的 defaultConnectionSettings.cfg，以及包含 ZooNavigator CONNECTION_ 变量的 Compose 文件、env 文件、Kubernetes 清单或 docker run 命令。',
+    '支持 prettyZoo.cfg，以及 ZooInspector 的 defaultConnectionSettings.cfg。也可以从 Compose 文件、env 文件、Kubernetes 清单或 docker run 命令中复制 ZooNavigator 的 CONNECTION_ 变量并粘贴到此处。',
   found: '来自 {tool} 的 {n} 个连接',
   careful: '指向远程服务器的连接会标记为生产环境并设为只读，导入后可以修改。',
   passwords: '同时导入 {n} 个密码',

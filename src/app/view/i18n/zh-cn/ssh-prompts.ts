@@ -10,7 +10,7 @@ export const sshPromptMessages = {
     confirm: 'SSH 确认',
     notice: 'SSH 正在等待您操作',
   },
-  forWhom: '{connection} 通过 {through} 连接。',
+  forWhom: '连接“{connection}”需要经由 {through} 建立。',
   password: '{about} 的密码',
   passphrase: '{about} 的口令',
   pin: '{about} 的 PIN',

@@ -18,7 +18,7 @@ export const startPageMessages: TranslationOf<typeof en> = {
   copyConnectString: '复制连接字符串',
   copyOf: '{name}（副本）',
   removeTitle: '移除“{name}”？',
-  removeText: '将从 Zooscope 中删除该连接及已保存的密码。服务器上的数据不受影响。',
+  removeText: '将从 Zooscope 中删除该连接，以及为该连接保存的密码。服务器上的数据不受影响。',
   never: '从未打开',
   starting: '正在启动 {n} 台服务器',
   steps: {
@@ -29,7 +29,7 @@ export const startPageMessages: TranslationOf<typeof en> = {
   },
   emptyTitle: '暂无连接',
   emptyText: '连接已有的集群，或启动一个带示例数据的本地集群（无需 Java）。',
-  emptyTextLocal: '您保存的连接会显示在这里，位于本地集群旁边。',
+  emptyTextLocal: '您保存的连接将与本地集群一起显示在这里。',
   openFailed: '打开连接失败',
   saveFailed: '保存连接失败',
   removeFailed: '移除连接失败',

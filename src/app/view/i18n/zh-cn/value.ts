@@ -8,7 +8,7 @@ export const valueFormatMessages: TranslationOf<typeof en> = {
   showLayers: '压缩与编码…',
   sizes: '存储大小 {stored}，解码后 {content}',
   guessed: '字符编码为推测结果',
-  chosenFor: '已为 {kind} 手动指定格式',
+  chosenFor: '已为匹配 {kind} 的节点手动指定格式',
   recognise: '自动识别',
   readAs: '读取方式…',
   readAsTitle: '用其他格式解码数据，不改变存储的字节。',
@@ -26,7 +26,8 @@ export const valueFormatMessages: TranslationOf<typeof en> = {
   },
   inexact: '修改后仍以 {form} 格式保存。重新编码得到的字节与原编码器的输出不同，但解码后与您保存的内容完全一致。',
   untried: '修改后仍以 {form} 格式保存。重新编码得到的字节可能与原编码器的输出不同，但解码后与您保存的内容完全一致。',
-  inexactEncoding: '将此文本重新编码为 {form} 后，得到的字节与原数据不同。保存修改时，未编辑字符的字节也可能变化。',
+  inexactEncoding:
+    '将此文本重新编码为 {form} 后，得到的字节与原数据不同。保存时，即使是未改动的字符，对应的字节也可能变化。',
   unwritable: '请删除无法编码的字符后再保存。只有读取此节点的应用支持 UTF-8 时，才应改用 UTF-8 存储。',
   shownAsBytes: '当前显示原始字节。如需导出，请使用数据菜单中的“保存到文件”。',
   reading: '解码后的 {form} 数据为只读。如需编辑，请点击“显示字节”。',
@@ -42,7 +43,7 @@ export const valueFormatMessages: TranslationOf<typeof en> = {
   faults: {
     malformed: '数据不是有效的 {form} 格式，可能已损坏或被截断。',
     tooLarge: '{form} 数据解码后超过 {detail} 的上限。',
-    tooDeep: '编码嵌套超过 {detail} 层的上限，未解码 {form} 层。',
+    tooDeep: '编码嵌套层数超过上限（{detail} 层），因此未解码 {form} 层。',
     dictionary: '缺少压缩时使用的字典，无法解码此 {form} 数据。',
     character: '{form} 无法编码字符“{detail}”。',
     notText: '只有文本才能以 {form} 编码存储。',

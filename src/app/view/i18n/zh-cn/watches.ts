@@ -41,12 +41,13 @@ export const watchMessages: TranslationOf<typeof en> = {
     exists: '节点被创建、修改或删除时触发一次。',
   },
   emulated: '{mode}（模拟）',
-  emulatedHint: '该服务器不支持持久监听，Zooscope 会在每次事件后重新注册一次性监听。连续的快速变更会合并为一个事件。',
+  emulatedHint:
+    '该服务器不支持持久监听，Zooscope 会在每次事件后重新注册一次性监听。短时间内的多次变更会合并为一个事件。',
   ended: { fired: '{mode}，已触发', expired: '{mode}，会话已过期' },
   baseline: { reading: '{n} 个节点，读取中', complete: '{n} 个节点', incomplete: '{n} 个节点，不完整' },
   warnings: {
     incomplete:
-      '部分节点因不可读或超出加载上限（{limit} 个节点或 4 MiB 数据）而未加载初始值。这些节点首次变更时无法显示旧值。',
+      '部分节点不可读，或超出了加载上限（{limit} 个节点或 4 MiB 数据），因此 Zooscope 未加载其初始值。这些节点首次变更时无法显示旧值。',
     partlyWatched: '该服务器不支持持久监听。Zooscope 改为逐个监听可读的节点，上限为 {limit} 个节点或 4 MiB 数据。',
     unread: '当前会话没有 READ 权限。自 ZooKeeper 3.8.4 和 3.9.2 起，服务器不再发送不可读节点的事件。',
     unreadRecursive: '当前会话没有 READ 权限。自 ZooKeeper 3.8.4 和 3.9.2 起，服务器只发送可读后代节点的事件。',

@@ -8,7 +8,7 @@ export const workbenchMessages: TranslationOf<typeof en> = {
   home: '起始页',
   closeConnection: '关闭 {name}',
   productionBand: '生产环境：{name}',
-  productionAliasTitle: '连接“{name}”已将这些服务器标记为生产环境',
+  productionAliasTitle: '这些服务器已在连接“{name}”中标记为生产环境',
   productionAliasText: '当前连接可以修改生产环境的数据。如需防止误修改，请编辑此连接并启用“只读”。',
   closeConnectionTitle: '关闭“{name}”？',
   ending: {
@@ -98,7 +98,7 @@ export const workbenchMessages: TranslationOf<typeof en> = {
   noAnswerYet: '尚无响应',
   chrootMissingTitle: 'chroot {chroot} 不存在',
   chrootMissingText:
-    '请更正连接字符串，或创建该 chroot。chroot 节点将沿用现有祖先节点中最近一级的 ACL。创建操作无法撤销。',
+    '请更正连接字符串，或创建该 chroot。创建时，Zooscope 会向上查找最近一个已存在的祖先节点，并沿用其 ACL。创建操作无法撤销。',
   chrootMissingReadOnly: '此连接为只读，无法创建 chroot。请更正连接字符串。',
   makeChroot: '创建 chroot',
   chrootFailed: '无法创建 {chroot}',
@@ -142,7 +142,7 @@ export const workbenchMessages: TranslationOf<typeof en> = {
   sessionTimeout: '超时时间 {time}',
   link: {
     follow: '打开链接',
-    matches: '此链接指向连接“{name}”所用的服务器。',
+    matches: '此链接中的服务器与连接“{name}”的服务器相同。',
     open: '在 {name} 中打开',
     notOpen: '此 URL 中的连接已关闭或不存在。',
     copied: '已复制链接',

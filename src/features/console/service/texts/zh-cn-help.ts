@@ -29,9 +29,9 @@ export const CONSOLE_HELP_TEXTS_ZH_CN: Readonly<Record<keyof typeof CONSOLE_HELP
   'help.getAllChildrenNumber': '通过一次请求统计所有后代节点的数量。',
   'help.getEphemerals': '列出当前会话的临时节点，可按路径前缀筛选。',
   'help.create':
-    '创建节点。使用“@文件”可从文件读取数据。\n  -s  创建顺序节点\n  -e  创建临时节点\n  -c  创建容器节点\n  -t  设置 TTL（毫秒）\n  -p  自动创建父节点（其 ACL 不会比现有祖先节点中最近一级的 ACL 更宽松）\n  -b  数据为 Base64 编码',
+    '创建节点。使用“@文件”可从文件读取数据。\n  -s  创建顺序节点\n  -e  创建临时节点\n  -c  创建容器节点\n  -t  设置 TTL（毫秒）\n  -p  自动创建父节点（其 ACL 不会比最近一级现有祖先节点的 ACL 更宽松）\n  -b  数据为 Base64 编码',
   'help.set':
-    '设置节点数据。使用“@文件”可从文件读取，使用“@-”可从标准输入读取。\n  -v        仅当版本匹配时写入\n  -s        输出 Stat\n  -b        数据为 Base64 编码\n  -p        节点或父节点不存在时自动创建\n  --encode  沿用现有数据的压缩和编码方式',
+    '设置节点数据。使用“@文件”可从文件读取数据，使用“@-”可从标准输入读取。\n  -v        仅当版本匹配时写入\n  -s        输出 Stat\n  -b        数据为 Base64 编码\n  -p        节点或父节点不存在时自动创建\n  --encode  沿用现有数据的压缩和编码方式',
   'help.zero': '将节点数据设为 null。',
   'help.fill': '将指定字符重复若干次后写入节点。',
   'help.edit': '使用 $VISUAL 或 $EDITOR 编辑解码后的节点数据，如有修改则写回。',
@@ -49,7 +49,7 @@ export const CONSOLE_HELP_TEXTS_ZH_CN: Readonly<Record<keyof typeof CONSOLE_HELP
   'help.mv': '预览后将子树从 src 移动到 dst。\n  -f  覆盖已有节点',
   'help.diff': '比较两棵子树。输出中，-- 表示仅 src 中存在，++ 表示仅 dst 中存在，+- 表示内容不同。',
   'help.find':
-    '使用选项或“搜索”视图的筛选语法，在子树中查找节点。如果筛选条件只有一个参数，该参数将作为正则表达式匹配路径。\n示例：find /app name *.json value db-7\n示例：find / lock',
+    '使用选项或“搜索”视图的筛选语法，在子树中查找节点。如果筛选条件只有一个参数，则将其视为正则表达式，用于匹配节点路径。\n示例：find /app name *.json value db-7\n示例：find / lock',
   'help.ifind': '与“find”相同，但正则表达式不区分大小写。',
   'help.grep': '查找数据与正则表达式匹配的节点。\n  -i  不区分大小写',
   'help.igrep': '查找数据与正则表达式匹配的节点，不区分大小写，等同于“grep -i”。',
@@ -67,8 +67,8 @@ export const CONSOLE_HELP_TEXTS_ZH_CN: Readonly<Record<keyof typeof CONSOLE_HELP
   'help.json_set_many': '在一次写入中设置多个 JSON 字段，每个字段需依次指定键、值和类型。',
   'help.json_append': '向 JSON 数组追加元素。',
   'help.json_remove': '从 JSON 数组中移除元素。',
-  'help.json_count_values': '统计子节点中某个 JSON 字段各取值的出现次数。',
-  'help.json_dupes_for_keys': '在子节点中查找某个 JSON 字段的重复值，并列出与之前的子节点取值相同的子节点。',
+  'help.json_count_values': '读取各子节点的指定 JSON 字段，统计每个值出现的次数。',
+  'help.json_dupes_for_keys': '比较各子节点的指定 JSON 字段，列出字段值重复的子节点（不含每个值首次出现的节点）。',
   'help.getAcl': '输出节点的 ACL。\n  -s  同时输出 Stat\n  -R  包含所有后代节点',
   'help.setAcl':
     '设置节点的 ACL，例如 world:anyone:r,auth::cdrwa。\n  -v  仅当 aclVersion 匹配时写入\n  -R  预览后递归设置',
@@ -92,7 +92,7 @@ export const CONSOLE_HELP_TEXTS_ZH_CN: Readonly<Record<keyof typeof CONSOLE_HELP
   'help.reconfig':
     '修改集群成员配置。\n  -v  仅当配置版本匹配时执行\n示例：reconfig -add server.4=主机:2888:3888;2181 -remove 2',
   'help.who':
-    '输出临时节点所属会话的 ID、客户端地址和服务器。也可以直接指定会话 ID（0x…）。\n  -R  包含子树中的所有临时节点',
+    '输出临时节点所属会话的信息：会话 ID、客户端地址和所连接的服务器。也可以直接指定会话 ID（0x…）。\n  -R  包含子树中的所有临时节点',
   'help.connect': '连接指定主机并建立新会话；未指定时使用当前主机。',
   'help.close': '关闭会话，同时删除该会话的临时节点和监听。',
   'help.reconnect': '断开并重新连接，会话保持不变。',

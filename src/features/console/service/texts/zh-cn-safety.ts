@@ -23,12 +23,12 @@ export const CONSOLE_SAFETY_TEXTS_ZH_CN: Readonly<Record<keyof typeof CONSOLE_SA
     '警告：{keys} 含有点号，因此命令会创建嵌套对象，而不会修改已有的键 {key}。要修改该键，请在路径中写 [{key}]，并给路径加单引号。',
   encodingGuessed: '警告：{path} 的数据不是 UTF-8，疑似 {encoding} 编码，因此新文本将以 {encoding} 写入。',
   encodingNotExact:
-    '{path} 的数据疑似 {encoding} 编码，但保存时连未编辑部分的字节也会改变。请改用“get -o 文件”和“set 路径 @文件”。',
+    '{path} 的数据疑似 {encoding} 编码，但按此编码保存会改变未编辑部分的字节。请改用“get -o 文件”和“set 路径 @文件”。',
   fileFailed: '{message}',
   unknownEncoding:
     '要写入 {path} 的文本不是 UTF-8 或 UTF-16，且无法识别编码。请将文件转换为 UTF-8，或去掉 --encode 以写入原始字节。',
   assumedEncoding: '新文本不是 UTF-8，将按 {encoding} 读取。如果编码有误，请将文件转换为 UTF-8。',
-  editingLayers: '数据已按 {layers} 解码，保存时将使用相同的编码。',
+  editingLayers: '原始数据的编码为 {layers}，已解码以便编辑，保存时将按相同方式重新编码。',
   lineEndingsChanged: '编辑器修改了 {path} 的换行符。',
   openUnderProtected:
     '警告：{parent} 受 ACL 保护，但 {path} 使用默认 ACL world:anyone:cdrwa。ACL 不会继承；如需限制访问，请使用 ' +
@@ -40,7 +40,7 @@ export const CONSOLE_SAFETY_TEXTS_ZH_CN: Readonly<Record<keyof typeof CONSOLE_SA
   parentsLackDelete:
     '警告：所有客户端对新建的父节点都没有 DELETE 权限，之后将无法删除 {path}。建议使用 --acl 逐个创建父节点。',
   parentAclUnknown:
-    '当前会话无法读取 {parent} 的完整 ACL，因此创建 {path} 的父节点时无法继承该 ACL。请使用具有 ADMIN 权限的身份认证，或使用 --acl 逐个创建父节点。',
+    '当前会话无法读取 {parent} 的完整 ACL，因此创建 {path} 的父节点时无法继承该 ACL。请以对该节点具有 ADMIN 权限的身份进行认证，或使用 --acl 逐个创建父节点。',
   willCreateParents:
     '将创建 {path}。当前会话无法读取 {parent} 的完整 ACL，因此新建的父节点将使用 {acl}，其他用户可能无法访问。',
   createRecovered: '未收到服务器响应，但 {path} 已按请求的数据和 ACL 创建，因此没有重试。',
@@ -48,10 +48,10 @@ export const CONSOLE_SAFETY_TEXTS_ZH_CN: Readonly<Record<keyof typeof CONSOLE_SA
   'warning.lockout': '新的 ACL 会使当前会话无法访问 {paths}（共 {nodes} 个节点）。',
   'warning.possibleLockout': '新的 ACL 可能使当前会话无法访问 {paths}（共 {nodes} 个节点）。',
   'warning.widensAccess': '{paths} 的 ACL 将变得更宽松（共 {nodes} 个节点）。',
-  'warning.temporaryAcl': '{paths} 上可能留有临时 ACL（共 {nodes} 个节点）。再次运行该命令即可替换。',
+  'warning.temporaryAcl': '{paths} 上可能留有临时 ACL（共 {nodes} 个节点）。再次执行该命令即可替换临时 ACL。',
   'warning.notUndoable': '当前会话无法完整读取 {paths}（共 {nodes} 个节点），撤销时无法恢复。',
   'warning.undoLimit': '任务涉及的节点过多，未能全部记录，因此撤销时无法删除新建的 {paths}（共 {nodes} 个节点）。',
-  deleteNotUndoable: '警告：当前会话无法读取完整的 ACL，撤销时将有 {nodes} 个节点无法恢复，例如 {path}。',
+  deleteNotUndoable: '警告：当前会话无法读取 {nodes} 个节点（例如 {path}）的完整 ACL，撤销时无法恢复这些节点。',
   deleteUnconfirmed: '未收到服务器响应，无法确定 {path} 是否已删除。',
   deleteEphemerals: '警告：撤销时无法恢复 {ephemerals} 个临时节点。',
   createsNotRecorded: '脚本中只有前 {count} 次创建操作会被记录，其余创建操作在脚本结束后无法撤销。',

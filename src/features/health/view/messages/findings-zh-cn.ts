@@ -32,27 +32,27 @@ export const healthFindingMessages: TranslationOf<typeof HEALTH_FINDING_TEXTS> =
   },
   down: {
     title: '{server} 已宕机',
-    why: '{all} 个投票成员中有 {up} 个在线。在线成员不过半时，集群将停止服务。',
-    next: '请查看该服务器的最新日志，然后重新启动。在此期间请勿重启其他服务器。',
+    why: '{all} 个投票成员中有 {up} 个在线。一旦在线成员不再过半，集群将停止服务。',
+    next: '请查看该服务器的最新日志，然后启动该服务器。在此期间请勿重启其他服务器。',
   },
   noAnswer: {
     title: '{server} 无响应',
-    why: '连接既未建立也未被拒绝，该服务器可能仍在运行。{all} 个投票成员中有 {up} 个在线。',
+    why: '该服务器既没有接受连接，也没有拒绝连接，因此可能仍在运行。{all} 个投票成员中有 {up} 个在线。',
     next: '请先检查进程是否暂停或卡死，再检查主机和网络。',
   },
   hangs: {
     title: '{server} 可以连接，但无响应',
     why: 'TCP 健康检查仍能通过，但客户端收不到该服务器的响应。{all} 个投票成员中有 {up} 个在线。',
-    next: '请排查进程暂停、GC 停顿过长、使用 swap 或磁盘卡顿等问题。',
+    next: '请检查进程是否暂停、GC 停顿是否过长、主机是否在使用 swap，以及磁盘是否卡顿。',
   },
   closes: {
     title: '{server} 直接关闭了连接，未返回响应',
-    why: '可能是代理后端的服务器已宕机，也可能是服务器只拒绝本机的连接。{all} 个投票成员中已确认 {up} 个在线。',
+    why: '可能是该服务器已宕机，而它前面的代理仍在运行；也可能是该服务器只拒绝来自本机的连接。{all} 个投票成员中已确认 {up} 个在线。',
     next: '请检查服务器是否在运行、端口是否要求 TLS，以及本机连接数是否已达到 maxClientCnxns。',
   },
   outside: {
     title: '{server} 正在运行，但未加入集群',
-    why: '该服务器不接受写入，判断是否过半时也不算作在线成员。{all} 个投票成员中有 {up} 个在线。',
+    why: '该服务器不接受写入，也不计入 Quorum。{all} 个投票成员中有 {up} 个在线。',
     next: '请查看该服务器的日志。常见原因是 Quorum 端口不通，或 initLimit 过小导致数据来不及加载。',
   },
   unseen: {
@@ -67,7 +67,7 @@ export const healthFindingMessages: TranslationOf<typeof HEALTH_FINDING_TEXTS> =
   },
   missing: {
     title: '有 Follower 未与 Leader 同步',
-    why: '{all} 个投票成员中有 {up} 个已同步。已同步的成员不过半时，集群将停止服务。',
+    why: '{all} 个投票成员中有 {up} 个已同步。一旦已同步的成员不再过半，集群将停止服务。',
     next: '请在连接字符串中列出所有服务器并运行 zooscope check，以确定哪个 Follower 未同步。',
   },
   elections: {
@@ -92,17 +92,17 @@ export const healthFindingMessages: TranslationOf<typeof HEALTH_FINDING_TEXTS> =
   },
   flood: {
     title: '{client} 每秒发送 {value} 个请求',
-    why: '这些请求会拖慢 {server} 上的其他客户端（阈值为每秒 {limit} 个）。',
+    why: '这些请求会拖慢 {server} 上的其他客户端。告警阈值为每秒 {limit} 个请求。',
     next: '请在会话列表中找到该地址对应的应用。常见原因是轮询或重试时没有设置间隔。',
   },
   outstanding: {
     title: '{server} 的排队请求数达到 {value}',
-    why: '请求到达的速度超过了服务器的处理速度（告警阈值为 {limit}）。排队请求数达到 globalOutstandingLimit 后，服务器会暂停读取客户端请求。',
+    why: '请求到达的速度超过了服务器的处理速度。告警阈值为 {limit} 个排队请求。排队请求数达到 globalOutstandingLimit 后，服务器会暂停读取客户端请求。',
     next: '请先在会话列表中找出请求最多的客户端，再检查 Leader 的磁盘。',
   },
   latency: {
     title: '{server} 的平均延迟达到 {value}',
-    why: '高延迟会拖慢客户端的加锁和选主操作（阈值 {limit}）。',
+    why: '高延迟会拖慢客户端的加锁和选主操作。告警阈值为 {limit}。',
     next: '请排查磁盘缓慢、GC 停顿过长或客户端请求过多等问题。',
   },
   lag: {
@@ -117,13 +117,13 @@ export const healthFindingMessages: TranslationOf<typeof HEALTH_FINDING_TEXTS> =
   },
   probeSlow: {
     title: '{server} 推送监听事件耗时 {value}',
-    why: '该服务器的客户端无法及时收到变更通知（阈值 {limit}）。',
+    why: '该服务器的客户端无法及时收到变更通知。告警阈值为 {limit}。',
     next: '请检查该服务器的延迟和 Leader 的磁盘。',
   },
   probeRefused: {
     title: '探针无法写入测试节点',
     why: '无法测试监听事件的推送：{reason}。',
-    next: '请将探针的父节点设为已存在、且当前连接拥有 CREATE 权限的节点。',
+    next: '请将探针的父节点设为一个已存在的节点，并确保当前连接对该节点有 CREATE 权限。',
   },
   packet: {
     title: '写请求或响应的大小已达到 jute.maxbuffer 的 {value}',
@@ -272,7 +272,7 @@ export const healthFindingMessages: TranslationOf<typeof HEALTH_FINDING_TEXTS> =
   },
   words: {
     title: '{server} 未启用部分四字命令',
-    why: 'ZooKeeper 默认只允许 srvr。获取 fsync 耗时、监听数、数据大小、文件描述符、堆内存、配置和客户端信息需要启用其他四字命令。',
+    why: 'ZooKeeper 默认只允许 srvr。启用其他四字命令后，才能获取 fsync 耗时、监听数、数据大小、文件描述符、堆内存、配置和客户端信息。',
     next: '请在 zoo.cfg 中添加以下配置，确认所有服务器在线后再逐台重启：{setting}',
   },
   test: {
@@ -290,7 +290,7 @@ export const keeperFindingMessages: TranslationOf<typeof KEEPER_FINDING_TEXT_OVE
     next: '请对比各服务器的 raft_configuration，并确认连接字符串中的服务器属于同一个集群。',
   },
   hangs: {
-    next: '请排查进程暂停、使用 swap 或磁盘卡顿等问题。',
+    next: '请检查进程是否暂停、主机是否在使用 swap，以及磁盘是否卡顿。',
   },
   closes: {
     next: '请检查服务器是否在运行、端口是否要求 TLS，以及 four_letter_word_white_list 是否包含 srvr。',
@@ -302,7 +302,7 @@ export const keeperFindingMessages: TranslationOf<typeof KEEPER_FINDING_TEXT_OVE
     next: '请在前几任 Leader 的日志中排查写盘缓慢和连接中断。',
   },
   outstanding: {
-    why: '请求到达的速度超过了服务器的处理速度（阈值 {limit}）。',
+    why: '请求到达的速度超过了服务器的处理速度。告警阈值为 {limit} 个排队请求。',
   },
   latency: {
     next: '请排查磁盘缓慢或客户端请求过多等问题。',
@@ -320,7 +320,7 @@ export const keeperFindingMessages: TranslationOf<typeof KEEPER_FINDING_TEXT_OVE
     next: '请检查 coordination_settings 中的 snapshots_to_keep 和 reserved_log_items。',
   },
   words: {
-    why: '获取同步延迟、监听数、数据大小、文件描述符和配置需要启用更多四字命令。',
+    why: '启用这些四字命令后，才能获取同步延迟、监听数、数据大小、文件描述符和配置。',
     next: '请将以下命令加入 four_letter_word_white_list：{setting}',
   },
 };

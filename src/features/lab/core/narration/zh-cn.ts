@@ -9,12 +9,12 @@ export const timelineMessagesZhCn: TimelineMessages = {
   list: '、',
   more: '{list}，以及另外 {n} 个',
   multi: 'multi 事务（首个路径：{path}）',
-  refusal: 'error 事务（{client} 的写请求被拒绝）',
+  refusal: 'error 事务（服务器拒绝了 {client} 的写请求）',
   ofSession: '{client} 的 {op}',
 
   started: '{server} 已启动。',
   crashed: '{server} 意外退出（{how}），并非由实验室操作引起。',
-  dropped: '{server} 的 {count} 个时间线事件因实验室未及时读取而被丢弃。',
+  dropped: '{server} 丢弃了 {count} 个时间线事件，因为实验室未能及时读取。',
   'vote.own': '{server} 在第 {round} 轮选举中投票给自己（epoch {epoch}，日志中最新的 zxid 为 {zxid}）。',
   'vote.epoch':
     '{server} 改投服务器 {leader}：服务器 {leader} 的 epoch（{epoch}）大于服务器 {overLeader} 的 epoch（{overEpoch}）。',
@@ -39,14 +39,15 @@ export const timelineMessagesZhCn: TimelineMessages = {
   'catchUp.astray':
     '服务器 {peer} 的日志中有事务 {from}，但{server} 从未收到该事务。日志不能跨 epoch 截断，因此改为向服务器 {peer} 发送截至 zxid {zxid} 的全量快照（SNAP）。',
   missed: '缺失的事务：{list}。',
-  missedAmong: '实验室记录到的缺失事务：{list}。',
+  missedAmong: '缺失的事务（仅列出实验室记录到的部分）：{list}。',
   discarded: '丢弃的提议：{list}。',
-  lostForGood: '这些写入就此丢失，不过客户端从未收到过它们的成功响应。',
+  lostForGood: '这些写入已丢失，但客户端从未收到写入成功的响应。',
   proposed: '{server} 发起提议 {change}，zxid 为 {zxid}。',
   unconfirmed: '该提议未收到过半 ACK，因此没有提交。',
   logged: '{server} 已将 {zxid} 及之前的事务落盘。',
   quorum: '{server} 收到服务器 {acks} 的 ACK（{n}/{voters}）后，提交 {change}（zxid {zxid}）。',
-  enough: '{needed} 台服务器确认即可过半，但 Zooscope 内置服务器担任 Leader 时，总是等自己也落盘后才提交。',
+  enough:
+    '只需 {needed} 台服务器确认即可过半，但 Zooscope 内置服务器担任 Leader 时，总是先将事务写入自己的磁盘，然后才提交。',
   request: '{server} 收到 {client} 的请求：{change}。',
   reply: '{server} 在 {ms} 毫秒后响应 {client}：{change}，{result}。',
   attached: '{client} 已连接到{server}。',
@@ -102,7 +103,7 @@ export const timelineMessagesZhCn: TimelineMessages = {
   'packet.REVALIDATE': '校验重连客户端的会话是否仍然有效。',
 
   'reason.connectionClosed': '与 Leader 的连接已断开',
-  'reason.quorumLost': '保持同步的 Follower 太少，无法过半',
+  'reason.quorumLost': '保持同步的 Follower 太少，不满足过半要求',
   'reason.leaderSilent': '连续 {n} 个 tick 未收到 Leader 的消息',
   'reason.noQuorum': '{n} 个 tick 内未能获得过半支持',
   'reason.leaderUnreachable': '无法连接 Leader',

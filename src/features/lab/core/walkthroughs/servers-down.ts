@@ -101,7 +101,7 @@ export const serversDownWalkthrough: Walkthrough = {
       },
       'zh-CN': {
         action: '先后启动服务器 {first} 和服务器 {second}。',
-        question: '客户端 B 写入 4 后始终没有收到确认。现在读到的值是多少？',
+        question: '客户端 B 请求写入 4，但始终没有收到确认。现在读取该节点会得到什么值？',
         answers: ['4，未经确认的值', '3，最后一次确认的值', '2，服务器 {first} 宕机前的值'],
         why: '服务器 {head} 的 zxid 最大，因此当选。新 Leader 会提交自己日志中的全部提议。遇到 ConnectionLoss 时，客户端应先确认写入是否已生效，再决定是否重试。',
       },

@@ -28,7 +28,7 @@ export const staleReadWalkthrough: Walkthrough = {
           '为 Leader 与服务器 {late} 之间的链路增加 2 秒延迟。客户端 A 将 x 从 1 改为 2。写入成功后，客户端 B 从服务器 {late} 读取 x。',
         question: '客户端 B 会读到什么值？',
         answers: ['立即读到 1', '立即读到 2', '2 秒后读到 2'],
-        why: '服务器直接用本地内存中的数据响应读请求，不经过 Leader。服务器 {late} 还没收到这次写入，写入就已获得过半确认，所以客户端 B 读到了旧数据（stale read）。',
+        why: '服务器直接用本地内存中的数据响应读请求，不经过 Leader。这次写入获得过半确认时，还未同步到服务器 {late}，所以客户端 B 读到了旧数据（stale read）。',
       },
     },
     {

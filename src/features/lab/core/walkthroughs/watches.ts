@@ -46,7 +46,7 @@ export const watchesWalkthrough: Walkthrough = {
       },
       'zh-CN': {
         action: '客户端 B 再次读取节点，并重新注册监听。',
-        question: '客户端 B 还能读到 2 吗？',
+        question: '客户端 B 还能读到中间值 2 吗？',
         answers: ['不能，读到的是 3', '能，服务器会缓存所有变更'],
         why: '从收到事件到再次读取之间，节点可能变更多次，客户端只能读到最后的值。监听用于跟踪最新状态，不能当作变更日志使用。',
       },

@@ -40,7 +40,7 @@ export const CLICKHOUSE_FINDING_TEXTS = {
       ],
       [
         'If ClickHouse is connected to the correct ensemble and a table’s path is missing, use SYSTEM RESTORE REPLICA to recreate the znodes from the local data (ClickHouse 21.7 or later).',
-        '如果 ClickHouse 连接的 ZooKeeper 集群无误，而表的路径已不存在，可用 SYSTEM RESTORE REPLICA 根据本地数据重建元数据（需要 ClickHouse 21.7 及以上版本）。',
+        '如果 ClickHouse 连接的是正确的 ZooKeeper 集群，但表的路径已不存在，可用 SYSTEM RESTORE REPLICA 根据本地数据重建元数据（需要 ClickHouse 21.7 及以上版本）。',
       ],
     ],
   },
@@ -96,7 +96,7 @@ export const CLICKHOUSE_FINDING_TEXTS = {
     ],
     text: [
       'The znodes do not show how long replica {replica} has been inactive. Zooscope will report an error if a write to the table has not reached this replica after 5 minutes.',
-      '仅凭 ZooKeeper 中的节点无法判断副本 {replica} 已离线多久。如果有写入超过 5 分钟仍未同步到该副本，此项会升级为错误。',
+      '仅凭 ZooKeeper 中的节点无法判断副本 {replica} 已离线多久。如果写入该表的数据在 5 分钟后仍未同步到该副本，此诊断结果会升级为错误。',
     ],
     steps: [RESTART_REPLICA],
   },
@@ -200,7 +200,7 @@ export const CLICKHOUSE_FINDING_TEXTS = {
     ],
     text: [
       'Mutation {name} has not finished on {waits}, and delays later mutations of {database}.{table}. The mutation may be failing or very large, or the replica may be down.',
-      'Mutation {name} 在 {waits} 上尚未完成，会阻塞 {database}.{table} 后续的 mutation。可能的原因有：执行反复失败、数据量很大或副本已宕机。',
+      'Mutation {name} 在副本 {waits} 上尚未完成，会阻塞 {database}.{table} 后续的 mutation。可能的原因有：执行反复失败、数据量很大或副本已宕机。',
     ],
     steps: [
       [
@@ -215,11 +215,11 @@ export const CLICKHOUSE_FINDING_TEXTS = {
     confidence: 'confirmed',
     title: [
       'An ON CLUSTER query is waiting for {waits} | {n} ON CLUSTER queries are pending, and the oldest is waiting for {waits}',
-      '{n} 个 ON CLUSTER 查询尚未完成，最早提交的查询正在等待 {waits}',
+      '{n} 个 ON CLUSTER 查询尚未完成，最早提交的查询正在等待主机 {waits} 完成执行',
     ],
     text: [
       '{name} has not finished after {age}. A host may be down, or may still be running this query or an earlier query. It is also possible that the host does not recognise its own address in the query’s host list.',
-      '{name} 已提交 {age}，仍未完成。可能的原因：某台主机已宕机；该主机仍在执行此查询或更早的查询；该主机未能在查询的主机列表中识别出自己的地址。',
+      '查询 {name} 于 {age}前提交，至今仍未完成。可能的原因：某台主机已宕机；该主机仍在执行此查询或更早的查询；该主机未能在查询的主机列表中识别出自己的地址。',
     ],
     steps: [
       [

@@ -11,7 +11,7 @@ export const CLICKHOUSE_LABELS = {
   behindBy: ['{name}, with {n} pending entry | {name}, with {n} pending entries', '{name}，积压 {n} 个任务'],
   nodes: [
     '{name}, with {n} znode (log, blocks, partitions, parts and queues) | {name}, with {n} znodes (log, blocks, partitions, parts and queues)',
-    '{name}，日志、去重块、分区、part 和队列共占用 {n} 个节点',
+    '{name}，共占用 {n} 个节点（日志、去重块、分区、part 和队列）',
   ],
   oldest: [' The oldest entry, “{action}”, has been waiting for {age}.', '最早的任务“{action}”已等待 {age}。'],
   active: ['active', '活跃'],
@@ -30,7 +30,7 @@ export const CLICKHOUSE_DIAGNOSTIC_QUESTIONS = {
 
 const table = ['Table', '表', 'mono'] as const;
 const waitsFor = ['Pending on', '尚未完成的主机', 'mono'] as const;
-const ageMs = ['Age', '已提交时长', 'span'] as const;
+const ageMs = ['Age', '存在时长', 'span'] as const;
 
 export const CLICKHOUSE_UI_TABLE_HEADINGS = {
   tables: {

@@ -57,7 +57,7 @@ export const DUBBO_TABLE_TEXTS = {
       address,
       version,
       state: ['State', '状态', 'text'],
-      ageMs: ['Age', '注册时长', 'span'],
+      ageMs: ['Age', '存在时长', 'span'],
     },
   },
   consumers: {
@@ -89,7 +89,7 @@ export const DUBBO_FINDING_TEXTS = {
     ],
     text: [
       'Calls from {consumers} fail with “No provider available”, unless another registry has a provider.',
-      '除非其他注册中心有可用的提供者，否则 {consumers} 的调用会报“No provider available”。',
+      '除非其他注册中心有可用的提供者，否则消费者 {consumers} 发起的调用会报“No provider available”。',
     ],
     steps: [
       [
@@ -197,7 +197,7 @@ export const DUBBO_FINDING_TEXTS = {
     title: ['Provider {address} is disabled | {n} providers are disabled', '{n} 个提供者被禁用'],
     text: [
       'Provider {address} receives no calls for {name}. If an override rule under the configurators znode disables the provider, a restart does not enable it again.',
-      '{address} 不会收到 {name} 的调用。如果提供者是被 configurators 下的动态配置禁用的，重启后仍会保持禁用。',
+      '提供者 {address} 不会收到对 {name} 的调用。如果是 configurators 下的动态配置禁用了该提供者，重启提供者也不会解除禁用。',
     ],
     steps: [REMOVE_OVERRIDE],
   },

@@ -180,7 +180,7 @@ export const HADOOP_FINDING_TEXTS = {
     ],
     text: [
       'The application’s znode is close to the default size limit of 1 MiB (yarn.resourcemanager.zk-max-znode-size.bytes). This application is not affected, but YARN rejects any new application that exceeds the limit.',
-      '该应用的节点大小已接近 yarn.resourcemanager.zk-max-znode-size.bytes 的默认上限 1 MiB。已保存的应用不受影响，但超过上限的应用会在提交时被拒绝。',
+      '该应用的节点大小已接近 yarn.resourcemanager.zk-max-znode-size.bytes 的默认上限 1 MiB。已保存的应用不受影响，但 YARN 会拒绝超过上限的新应用。',
     ],
     steps: [
       [

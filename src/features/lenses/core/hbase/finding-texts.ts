@@ -89,7 +89,7 @@ export const HBASE_FINDING_TEXTS = {
     title: ['All region servers are draining', '所有 RegionServer 都处于 draining 状态'],
     text: [
       'The master cannot assign regions. New tables stay offline. If a region server stops, its regions also stay offline.',
-      'Master 无法分配 Region。新建的表无法上线；RegionServer 停止后，原有的 Region 也无法重新上线。',
+      'Master 无法分配 Region。新建的表无法上线；如果某个 RegionServer 停止，其上的 Region 也无法重新上线。',
     ],
     steps: [RECOMMISSION],
   },
@@ -195,7 +195,7 @@ export const HBASE_FINDING_TEXTS = {
     title: ['Replication to peer {names} has a backlog', 'Peer {names} 存在复制积压'],
     text: [
       'The longest replication queue is on {server} and contains {wals} write-ahead logs (WALs). The peer cluster is unreachable or too slow, so HBase cannot delete these WALs.',
-      '最长的复制队列位于 {server}，积压了 {wals} 个 WAL。对端集群无法访问或写入过慢，导致 HBase 无法清理这些 WAL。',
+      '最长的复制队列位于 {server}，积压了 {wals} 个 WAL。对端集群不可达或处理速度过慢，导致 HBase 无法清理这些 WAL。',
     ],
     steps: [
       [

@@ -11,7 +11,7 @@ export const HBASE_LABELS = {
   noMaster: ['No master is active', '没有 Active Master'],
   metaUnavailable: ['hbase:meta is not available', 'hbase:meta 不可用'],
   location: ['{server} ({state})', '{server}（{state}）'],
-  lastLocation: ['last assigned to {server}, which is no longer registered', '最后位于 {server}，该服务器已下线'],
+  lastLocation: ['last assigned to {server}, which is no longer registered', '上次分配到 {server}，该服务器已不在线'],
   notStored: [
     'not stored in ZooKeeper (run balancer_enabled in the HBase shell)',
     'ZooKeeper 中未保存此开关（可在 HBase Shell 中执行 balancer_enabled 查看）',
@@ -116,14 +116,14 @@ export const HBASE_NODE_TEXTS = {
   ],
   draining: [
     'Decommissioned region servers, which receive no new regions.',
-    '已标记下线的 RegionServer，不再接收新的 Region。',
+    '已标记为下线的 RegionServer。这些服务器不再接收新的 Region。',
   ],
   switch: [
     'A feature switch that you set in the HBase shell. HBase 2.6 stores these switches outside ZooKeeper.',
     '通过 HBase Shell 设置的功能开关。HBase 2.6 不再将这些开关保存在 ZooKeeper 中。',
   ],
   peer: ['The configuration of replication peer {peer}.', 'Replication Peer {peer} 的配置。'],
-  peerState: ['Records whether replication to peer {peer} is enabled.', '记录 Peer {peer} 的复制是否已启用。'],
+  peerState: ['Records whether replication to peer {peer} is enabled.', '记录是否已启用向 Peer {peer} 的复制。'],
   wal: [
     'A write-ahead log (WAL) that {server} must replicate, and the current replication position. If you delete this znode, the peer cluster can miss edits.',
     '{server} 待复制的 WAL 及当前复制位点。删除该节点可能导致对端集群丢失数据。',
@@ -138,7 +138,7 @@ export const HBASE_NODE_TEXTS = {
   ],
   splitWal: [
     'Tasks for splitting the WALs of crashed region servers. HBase uses these znodes only if ZooKeeper coordinates WAL splitting.',
-    '宕机 RegionServer 的 WAL 切分任务，仅在由 ZooKeeper 协调切分时使用。',
+    '宕机 RegionServer 的 WAL 切分任务，仅在通过 ZooKeeper 协调 WAL 切分时使用。',
   ],
   maintenance: [
     'The hbck tool registers here while it repairs the cluster.',

@@ -44,7 +44,7 @@ export const HELIX_TABLE_TEXTS = {
       model: ['State model', '状态模型', 'text'],
       mode: ['Rebalance mode', '再平衡模式', 'text'],
       partitions: ['Partitions', '分区', 'bar'],
-      differing: ['Not in ideal state', '未达到 Ideal State', 'bar'],
+      differing: ['Not in ideal state', '未达到 Ideal State 的分区', 'bar'],
     },
   },
   partitions: {
@@ -168,7 +168,7 @@ export const HELIX_FINDING_TEXTS = {
     title: ['Partition {names} is under-replicated | {n} partitions are under-replicated', '{n} 个分区副本不足'],
     text: [
       '{name} has {active} of {expected} active replicas. Resource {resource} has not changed for at least 5 minutes, so a recent change is unlikely to be the cause.',
-      '{name} 应有 {expected} 个活跃副本，目前只有 {active} 个。资源 {resource} 已至少 5 分钟没有变化，因此副本不足不太可能是近期变更所致。',
+      '{name} 应有 {expected} 个活跃副本，目前只有 {active} 个。资源 {resource} 已至少 5 分钟没有变化，因此该问题不太可能由近期变更引起。',
     ],
     steps: [RESTORE_REPLICAS],
   },
@@ -176,11 +176,11 @@ export const HELIX_FINDING_TEXTS = {
     tone: 'risky',
     title: [
       'A state transition on {names} may be stuck | State transitions on {names} may be stuck',
-      '{names} 上的状态转换可能卡住了',
+      '{names} 上的状态转换可能已卡住',
     ],
     text: [
       'Instance {name} has not completed the transition of {partition} from {from} to {to} after {age}. The transition may be stuck, or the instance may still be loading a large partition.',
-      '实例 {name} 将 {partition} 从 {from} 转换到 {to} 已耗时 {age}，仍未完成。转换可能已卡住，也可能只是分区较大，仍在加载。',
+      '实例 {name} 正在将分区 {partition} 的状态从 {from} 转换为 {to}，已耗时 {age}，仍未完成。转换可能已卡住，也可能只是分区较大，仍在加载。',
     ],
     steps: [
       [

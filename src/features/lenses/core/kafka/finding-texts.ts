@@ -37,7 +37,7 @@ export const KAFKA_FINDING_TEXTS = {
     title: ['Broker {names} may be restarting | Brokers {names} may be restarting', 'Broker {names} 可能正在重启'],
     text: [
       'The broker is not registered. It hosts replicas of {held}, and the partition state changed less than {grace} ago. In ZooKeeper, a restart looks the same as a crash. If the broker is still missing after {grace}, this finding becomes an error. | The brokers are not registered. They host replicas of {held}, and the partition state changed less than {grace} ago. In ZooKeeper, a restart looks the same as a crash. If the brokers are still missing after {grace}, this finding becomes an error.',
-      '该 Broker 上有 {held}的副本，但当前未注册。分区状态在最近 {grace}内有过变化。仅凭 ZooKeeper 无法区分重启和崩溃。如果 {grace}后仍未注册，此项会升级为错误。',
+      '该 Broker 当前未注册，它承载着 {held}的副本。分区状态在最近 {grace}内有过变化。仅凭 ZooKeeper 无法区分重启和崩溃。如果该 Broker 在 {grace}后仍未注册，此项会升级为错误。',
     ],
   },
   staleSession: {
@@ -54,7 +54,7 @@ export const KAFKA_FINDING_TEXTS = {
     steps: [
       [
         'If the broker has crashed, wait until the session expires, and then start the broker. You do not need to delete any znodes.',
-        '如果 Broker 已崩溃，请等会话过期后再启动，无需删除任何节点。',
+        '如果 Broker 已崩溃，请等会话过期后再启动该 Broker，无需删除任何节点。',
       ],
     ],
   },
@@ -132,7 +132,7 @@ export const KAFKA_FINDING_TEXTS = {
     ],
     text: [
       'Writes to {names} with acks=all fail with NOT_ENOUGH_REPLICAS.',
-      '以 acks=all 写入 {names} 会因 NOT_ENOUGH_REPLICAS 失败。',
+      '以 acks=all 向 {names} 写入消息时会失败，错误为 NOT_ENOUGH_REPLICAS。',
     ],
     steps: [
       [
@@ -179,7 +179,7 @@ export const KAFKA_FINDING_TEXTS = {
     ],
     text: [
       'The state of {names} changed less than {grace} ago. This is normal while a broker restarts. If a replica stays out of sync, this finding becomes a warning. Zooscope cannot read server.properties. If min.insync.replicas is set in that file, Zooscope cannot check whether enough replicas are still in sync.',
-      '{names} 的状态在最近 {grace}内有过变化，这在 Broker 重启期间属于正常现象。如果副本一直未重新加入 ISR，此项会升级为警告。如果 min.insync.replicas 配置在 server.properties 中，Zooscope 无法判断 ISR 副本数是否仍满足要求。',
+      '{names} 的状态在最近 {grace}内有过变化，这在 Broker 重启期间属于正常现象。如果副本一直未重新加入 ISR，此项会升级为警告。Zooscope 无法读取 server.properties，如果 min.insync.replicas 配置在该文件中，则无法判断 ISR 副本数是否仍满足要求。',
     ],
   },
   deletionBlocked: {
@@ -203,7 +203,7 @@ export const KAFKA_FINDING_TEXTS = {
     title: MARKED_FOR_DELETION,
     text: [
       'All brokers that host {name} are registered, so the deletion is not waiting for a broker. A replica may be in a failed log directory, or a partition reassignment may be in progress. Kafka postpones the deletion in both cases.',
-      '{name} 所在的 Broker 均已注册，因此删除未完成与 Broker 离线无关。可能有副本位于故障的日志目录中，或该 Topic 正在进行分区重分配。这两种情况下，Kafka 都会推迟删除。',
+      '{name} 所在的 Broker 均已注册，因此可以排除 Broker 离线这一原因。可能有副本位于故障的日志目录中，或该 Topic 正在进行分区重分配。这两种情况下，Kafka 都会推迟删除。',
     ],
     steps: [
       [
@@ -224,7 +224,7 @@ export const KAFKA_FINDING_TEXTS = {
     title: MARKED_FOR_DELETION,
     text: [
       'Kafka deletes a topic only when all brokers that host it are running. The state of those brokers could not be determined from ZooKeeper.',
-      'Topic 所在的 Broker 全部在线时，删除才能完成。根据已读取的节点，无法判断这些 Broker 是否在线。',
+      '只有 Topic 所在的 Broker 全部在线，Kafka 才能删除该 Topic。根据已读取的节点，无法判断这些 Broker 是否在线。',
     ],
   },
   moveStuck: {
@@ -279,7 +279,7 @@ export const KAFKA_FINDING_TEXTS = {
     ],
     text: [
       'Clients on other hosts or in other containers cannot connect to the broker’s loopback address. To allow remote clients, set advertised.listeners.',
-      '其他主机或容器中的客户端无法通过回环地址连接该 Broker。如需允许远程连接，请设置 advertised.listeners。',
+      '其他主机上或其他容器中的客户端无法通过回环地址连接该 Broker。如需允许远程连接，请设置 advertised.listeners。',
     ],
   },
   migrated: {

@@ -14,7 +14,7 @@ export const KAFKA_NODE_DESCRIPTIONS: readonly LensNodeDescription[] = [
     'controller',
     [
       'Identifies the active controller. If this znode is ephemeral, deleting it starts a new controller election. During a migration to KRaft, this znode is persistent, and deleting it is one of the rollback steps.',
-      '记录当前的 Controller。该节点为临时节点时，删除会触发重新选举。迁移到 KRaft 期间，该节点是持久节点，回滚迁移时需要删除。',
+      '记录当前的 Controller。如果该节点是临时节点，删除它会触发 Controller 重新选举。迁移到 KRaft 期间，该节点是持久节点，回滚迁移时需要将其删除。',
     ],
   ],
   [

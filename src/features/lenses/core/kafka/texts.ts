@@ -14,7 +14,7 @@ export const KAFKA_LABELS = {
   allLed: ['The only partition has a leader | All {n} partitions have a leader', '全部 {n} 个分区都有 Leader'],
   someLed: [
     '{n} of the scanned partitions has a leader recorded in ZooKeeper | {n} of the scanned partitions have a leader recorded in ZooKeeper',
-    '已读取的分区中有 {n} 个记录了 Leader',
+    '已读取的分区中，有 {n} 个分区在 ZooKeeper 中记录了 Leader',
   ],
   outdated: ['The cluster state in ZooKeeper may be out of date', 'ZooKeeper 中的集群状态可能已过时'],
   kraftController: ['KRaft controller {id}, registered {age} ago', 'KRaft Controller {id}，注册于 {age}前'],

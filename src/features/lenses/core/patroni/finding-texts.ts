@@ -70,7 +70,7 @@ const FINDINGS = {
     title: ['A leader election is in progress', '正在选举主库'],
     text: [
       'The leader lock was released less than {ttl} ago, which is normal during a switchover. Writes fail until a replica is promoted.',
-      'Leader 锁在最近 {ttl}内被释放，主备切换时会出现这种情况。备库提升为主库之前，写入会失败。',
+      'Leader 锁释放至今不足 {ttl}，这在主备切换期间属于正常现象。备库提升为主库之前，写入会失败。',
     ],
   },
   pausedWithoutLeader: {
@@ -92,7 +92,7 @@ const FINDINGS = {
       ['To recover without losing data, start {last}.', '如需在不丢失数据的情况下恢复，请启动 {last}。'],
       [
         'If you cannot start {last}, make sure that PostgreSQL is stopped on that host. Then promote the most up-to-date eligible replica. Transactions that {best} has not received are lost.',
-        '如果 {last} 无法启动，请先确认该主机上的 PostgreSQL 已停止，再提升数据最新且符合条件的备库。{best} 尚未收到的事务将会丢失。',
+        '如果 {last} 无法启动，请先确认该主机上的 PostgreSQL 已停止，再从符合条件的备库中选择数据最新的一个，将其提升为主库。{best} 尚未收到的事务将会丢失。',
         'patronictl failover {cluster} --candidate {best}',
         'destructive',
       ],
@@ -143,7 +143,7 @@ const FINDINGS = {
   noSyncStandby: {
     tone: 'wrong',
     confidence: 'confirmed',
-    title: ['Commits are waiting for a synchronous standby', '事务提交正在等待同步备库'],
+    title: ['Commits are waiting for a synchronous standby', '事务正在等待同步备库，暂时无法完成提交'],
     text: [
       'synchronous_mode_strict is on, and no synchronous standby is connected. Start a replica.',
       'synchronous_mode_strict 已开启，但没有同步备库在线。请启动一个备库。',
@@ -191,7 +191,7 @@ const FINDINGS = {
     title: ['{name} is {lag} behind the leader | {names} are behind the leader', '{names} 落后于主库'],
     text: [
       'The replication lag of {name} exceeds maximum_lag_on_failover. Patroni will not promote this replica automatically until it has caught up.',
-      '{name} 的复制延迟超过了 maximum_lag_on_failover。追上主库之前，Patroni 不会自动提升该备库。',
+      '{name} 的复制延迟超过了 maximum_lag_on_failover。在该备库追上主库之前，Patroni 不会自动将其提升为主库。',
     ],
     steps: [READ_LOGS, REINITIALIZE],
   },
@@ -229,7 +229,7 @@ const FINDINGS = {
     title: ['{names} needs a restart | {names} need a restart', '{names} 需要重启'],
     text: [
       'A changed PostgreSQL setting takes effect only after a restart.',
-      '有 PostgreSQL 配置已修改，重启后才会生效。',
+      '部分 PostgreSQL 配置已修改，重启后才会生效。',
     ],
     steps: [
       [

@@ -131,7 +131,7 @@ export const PATRONI_NODE_DESCRIPTIONS: readonly LensNodeDescription[] = [
     'sync',
     [
       'The leader and its synchronous standbys. If synchronous_mode is on, only these members are eligible for automatic promotion.',
-      '记录主库和同步备库。开启 synchronous_mode 后，只有这些成员才能被 Patroni 自动提升为主库。',
+      '记录主库和同步备库。开启 synchronous_mode 后，Patroni 只会从这些成员中自动选出主库。',
     ],
   ],
   [

@@ -22,7 +22,7 @@ export const SOLR_FINDING_TEXTS = {
       ],
       [
         'If the Solr node is permanently lost, add a new replica to each affected shard that has a leader. Start with a replacement for replica {name}.',
-        '如果该 Solr 节点已永久下线，请为受影响且仍有 Leader 的分片逐一添加新副本。首先添加一个新副本来接替 {name}。',
+        '如果该 Solr 节点已永久下线，请为受影响且仍有 Leader 的分片逐一添加新副本。请先添加用于替换副本 {name} 的新副本。',
         'curl {addUrl}',
       ],
       [
@@ -121,7 +121,7 @@ export const SOLR_FINDING_TEXTS = {
       ],
       [
         'Restart each Solr node on which a core has failed to load. Reloading the collection does not start a failed core.',
-        '重启所有出现 Core 加载失败的 Solr 节点。仅重新加载 Collection 无法启动这些 Core。',
+        '如果某个 Solr 节点上有 Core 加载失败，请重启该 Solr 节点。仅重新加载 Collection 无法启动这些 Core。',
       ],
     ],
   },
@@ -194,7 +194,7 @@ export const SOLR_FINDING_TEXTS = {
     steps: [
       [
         'Move one replica of {name}. In the command, replace NODE with the name of a live node that has no replica of this shard.',
-        '迁移 {name} 的一个副本。请将 NODE 替换为一个在线且没有该分片副本的 Solr 节点名称。',
+        '迁移 {name} 的一个副本。请将命令中的 NODE 替换为目标 Solr 节点的名称。目标 Solr 节点必须在线，且没有该分片的副本。',
         'curl {url}',
       ],
     ],

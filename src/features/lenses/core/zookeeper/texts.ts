@@ -55,7 +55,7 @@ export const ZOOKEEPER_LENS_FINDING_TEXTS = {
     title: ['The hard quota of {names} has been reached', '{names} 已达到硬配额上限'],
     text: [
       '{name} uses {use}. If enforceQuota is true, writes that exceed the quota fail with QuotaExceeded. Otherwise, the servers accept those writes.',
-      '{name} 已使用 {use}。enforceQuota=true 时，服务器会拒绝超额写入并返回 QuotaExceeded，否则仍会接受写入。',
+      '{name} 已使用 {use}。如果配置了 enforceQuota=true，服务器会拒绝超额写入并返回 QuotaExceeded；未配置时仍会接受写入。',
     ],
   },
   softLimit: {

@@ -4,9 +4,9 @@ import type { TranslationOf } from '../../../../app/view/i18n/message-types.ts';
 import type { detectedMessages as en } from './detected-en.ts';
 
 export const detectedMessages: TranslationOf<typeof en> = {
-  held: '{n} 把锁被持有',
-  heldBy: '1 把锁被 {holder} 持有',
-  noneHeld: '没有锁被持有',
+  held: '{n} 把锁已有持有者',
+  heldBy: '{holder} 持有 1 把锁',
+  noneHeld: '没有客户端持有锁',
   waiting: '{n} 个客户端在等待',
   leader: 'Leader：{leader} | Leader：{leader}，{n} 个候补 | Leader：{leader}，{n} 个候补',
   locksUncounted: '锁、选举、队列或组',

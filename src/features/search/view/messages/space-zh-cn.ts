@@ -37,7 +37,7 @@ export const spaceUsageMessages: TranslationOf<typeof en.spaceUsageMessages> = {
     values: '{path} 的数据大小为 {size}，占 jute.maxbuffer 的 {percent}%',
     valuesText: '客户端写入的数据超过 jute.maxbuffer 时，服务器会断开连接。',
     lists: '{path} 有 {n} 个子节点，子节点列表占 jute.maxbuffer 的 {percent}%',
-    listsText: '子节点列表超过 jute.maxbuffer 后，Java 客户端将无法读取，但 Zooscope 仍可读取。',
+    listsText: '子节点列表超过 jute.maxbuffer 后，Java 客户端将无法读取该列表，但 Zooscope 仍可读取。',
   },
   listBytes: '子节点列表大小',
 };

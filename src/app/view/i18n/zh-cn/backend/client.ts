@@ -4,7 +4,7 @@ import type { BackendTranslations } from '../../backend-messages.ts';
 export const client: BackendTranslations<typeof clientMessages> = {
   area: 'client',
   messages: {
-    lostAfterSend: '服务器响应前连接已断开（ConnectionLoss）：{cause}',
+    lostAfterSend: '连接在收到服务器响应之前断开（ConnectionLoss）：{cause}',
     lostBeforeSend: '请求发出前连接已断开（ConnectionLoss）：{cause}',
     expired: '会话已过期（SessionExpired）：{cause}',
     authEnded: '认证失败（AuthFailed）：{cause}',
@@ -25,10 +25,10 @@ export const client: BackendTranslations<typeof clientMessages> = {
     sessionRejected: '服务器拒绝建立会话：{cause}',
     keeperHasNoLeader: 'ClickHouse Keeper 没有 Leader，拒绝建立会话',
     keeperHasNoSasl: 'ClickHouse Keeper 不支持 SASL 认证',
-    credentialsRejected: '{server} 拒绝了凭据',
-    schemeRejected: '服务器拒绝了权限模式为 {scheme} 的凭据（AuthFailed）',
+    credentialsRejected: '凭据未通过 {server} 的认证',
+    schemeRejected: '{scheme} 凭据未通过服务器的认证（AuthFailed）',
     saslFailed: '用户 {user} 的 SASL 认证失败：{cause}',
-    saslBadCredentials: '服务器拒绝了 SASL 用户 {user}（{mechanism}）。请检查用户名和密码',
+    saslBadCredentials: '用户 {user} 未通过服务器的 SASL 认证（{mechanism}）。请检查用户名和密码',
     digestMd5Unavailable:
       '服务器不接受 DIGEST-MD5 认证。可能是服务器的 jaas.conf 中没有 Server 段，也可能是服务器开启了 FIPS 模式（较新版本默认开启）。设置 zookeeper.fips-mode=false 可关闭 FIPS 模式',
     md5Disabled: 'DIGEST-MD5 认证需要 MD5，但本机已禁用 MD5（FIPS 模式）',

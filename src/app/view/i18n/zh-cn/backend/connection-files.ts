@@ -16,7 +16,7 @@ export const connectionFile: BackendTranslations<typeof connectionFileMessages> 
     invalidJsonAtLine: '文件第 {line} 行的 JSON 无效',
     invalidUnicodeEscape: '文件包含无效的 Unicode 转义序列。每个转义序列必须包含四位十六进制数字',
     guessedEncoding: '文件不是 UTF-8 编码，已按 {encoding} 读取。请检查名称和密码是否正确',
-    alreadySaved: '已存在，名称为 {name}',
+    alreadySaved: '该连接已存在，名称为 {name}',
     notMarkedAsProduction: '该连接在文件中标记为生产环境，但已保存的连接没有此标记。如需修改环境，请编辑已保存的连接',
     invalidEntry: '连接条目无效',
     invalidSetting: '配置项 {name} 缺失或无效',
@@ -24,7 +24,7 @@ export const connectionFile: BackendTranslations<typeof connectionFileMessages> 
     unknownSetting: '已忽略未知的配置项 {name}',
     conflictingSettings: '同一个连接不能同时使用 SASL 和 Kerberos，也不能同时使用 SSH 和 Kubernetes',
     unsupportedScheme: '服务器不支持用 {scheme} 模式认证，已跳过相应的凭据',
-    incompleteCredentials: '已跳过格式不是 digest:user:password 的凭据',
+    incompleteCredentials: '已跳过不符合 digest:user:password 格式的凭据',
     noSshHost: 'SSH 隧道未配置主机',
     sshKeyNotImported:
       '未导入 SSH 私钥 {file}。请在 ~/.ssh/config 中用 IdentityFile 指定该私钥，或将私钥添加到 ssh-agent',

@@ -6,7 +6,7 @@ export const feed: BackendTranslations<typeof feedMessages> = {
   messages: {
     outage: '连接中断了 {ms} 毫秒',
     newSession: '已建立新会话，上一个会话的监听已失效',
-    secretMissing: '缺少 {entry} 的密码，连接时未使用该凭据',
+    secretMissing: '凭据 {entry} 缺少密码，因此连接时未使用该凭据',
     dataWritten: '版本 {version}，{bytes} 字节',
     aclWritten: 'ACL 版本 {version}',
     missingParent: '自动创建的父节点',

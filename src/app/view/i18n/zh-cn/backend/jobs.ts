@@ -14,7 +14,7 @@ export const job: BackendTranslations<typeof jobMessages> = {
     moveRoot: '不能移动根节点，请改为移动根节点的子节点',
     targetIsSource: '目标 {target} 与源是同一个节点，请选择其他目标',
     targetInSource: '目标 {target} 位于源 {source} 之内，请选择源子树之外的目标',
-    sourceInTarget: '源 {source} 位于目标 {target} 之内，而任务会删除目标中的节点。请选择其他目标',
+    sourceInTarget: '源 {source} 位于目标 {target} 之内，而此任务会删除目标中的节点，可能误删源节点。请选择其他目标',
     tooManyJobs: '已有 {n} 个任务正在运行。请等待任务完成，或取消其中一个',
     resultNotSaved: '无法保存任务结果：{cause}',
     notResumable: '此任务无法继续，请新建任务',

@@ -24,9 +24,9 @@ export const kerberos: BackendTranslations<typeof kerberosMessages> = {
     kdcUnreachable: 'KDC 无响应。即使通过隧道连接服务器，本机也必须能直接访问 KDC（端口 88）',
     unknownRealm: 'Kerberos realm“{realm}”未知或不受信任。请检查 krb5.conf 和 realm 的拼写（区分大小写）',
     unknownServer:
-      'Kerberos 数据库中没有服务端主体 {server}。请在连接时使用服务器的 Kerberos 主体所含的主机名，或将“服务端主体”设为服务器 jaas.conf 中配置的值',
+      'Kerberos 数据库中没有服务端主体 {server}。请改用服务端主体中的主机名连接，或将“服务端主体”设为服务器 jaas.conf 中配置的值',
     unknownClient: 'Kerberos 数据库中没有 {user}。请检查主体名称和 realm',
-    outdatedKeytab: 'keytab 中 {user} 的密钥已失效，被 KDC 拒绝。请获取新的 keytab',
+    outdatedKeytab: 'keytab 已失效，KDC 不接受其中 {user} 的密钥。请获取新的 keytab',
     failed: 'Kerberos 认证失败：{detail}',
     libraryMissing:
       '未找到系统的 Kerberos 库。请安装 libgssapi-krb5-2（Debian、Ubuntu）或 krb5-libs（Fedora、Red Hat）',

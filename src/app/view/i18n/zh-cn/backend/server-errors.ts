@@ -34,7 +34,7 @@ export const serverError: BackendTranslations<typeof serverErrorMessages> = {
     RequestTimeout: '请求超时（RequestTimeout）',
     ReconfigDisabled: '服务器未开启 reconfigEnabled，不能动态变更配置（ReconfigDisabled）',
     SessionClosedRequireSaslAuth:
-      '服务器要求先通过 SASL 或 Kerberos 等认证才能发送请求（SessionClosedRequireSaslAuth）',
+      '服务器要求客户端先完成认证（如 SASL 或 Kerberos），再发送请求（SessionClosedRequireSaslAuth）',
     QuotaExceeded: '超出配额（QuotaExceeded）',
     ThrottledOp: '服务器过载，请求被限流（ThrottledOp）',
     unknown: '服务器返回了未知错误码 {code}',

@@ -12,9 +12,11 @@ export const service: BackendTranslations<typeof serviceMessages> = {
     tooManyFiles: '最多只能打开 {max} 个文件。请先关闭一个文件',
     tooManyWatches: '每个连接最多只能设置 {max} 个监听。请先停止一个监听',
     tooManyAclScans: '已有 {max} 个 ACL 扫描正在运行。请先取消一个扫描',
-    watchConflict: '{path} 上已有 {existing} 监听，无法再添加 {added} 监听。ZooKeeper 3.9 之前的服务器只能保留其中一个',
+    watchConflict:
+      '{path} 上已有 {existing} 监听，无法再添加 {added} 监听。版本低于 3.9 的 ZooKeeper 服务器只会保留这两个监听中的一个',
     watchNotFound: '监听 {id} 不存在',
-    maskedDigests: 'ACL 中有 digest 授权对象的哈希值被隐藏（显示为 user:x）。保存此 ACL 后，这些用户将失去访问权限',
+    maskedDigests:
+      'ACL 中的某些 digest 授权对象不含真实的哈希值（已隐藏，显示为 user:x）。如果保存此 ACL，这些用户将失去访问权限',
     rootExists: '根节点始终存在',
     previewExpired: '{path} 的删除预览已失效。请重新预览',
     childrenUnlistable: '节点下有无法列出的子节点（NotEmpty）',
@@ -30,7 +32,7 @@ export const service: BackendTranslations<typeof serviceMessages> = {
     notAbsolute: '{file} 不是绝对路径。请输入完整路径',
     notOwnServer: '{server} 不是此连接的服务器',
     srvrNotAllowed: '服务器不允许执行四字命令 srvr',
-    notServing: '服务器没有 Leader，当前不提供服务',
+    notServing: '服务器未连接到 Leader，当前不提供服务',
     emptyResponse: '服务器返回了空响应',
     unexpectedResponse: '服务器返回了意外的响应：{response}',
     downloadOutsideFolder: '无法下载 {file}。只能下载 {folder} 中的导出文件',

@@ -19,12 +19,12 @@ export const ssh: BackendTranslations<typeof sshMessages> = {
     noPrivateFolder: '无法为 ssh 创建私有临时目录：{cause}',
     socketPathTooLong: '所有可用临时目录的路径都过长，无法创建 Unix 套接字',
     hostKeyMismatch:
-      '主机密钥已变化，与 {location} 中的 {type} 密钥不一致。可能是主机重装过，也可能是连接遭到中间人攻击。确认主机重装过之后，请删除旧密钥',
+      '主机密钥已变化，与 {location} 中的 {type} 密钥不一致。可能是主机重装过，也可能是连接遭到中间人攻击。如果您确定主机重装过，请删除旧密钥',
     hostKeyChanged: '{host} 的主机密钥与上次连接时不同',
     hostKeyUnknown:
       '没有 {host} 的 {type} 主机密钥记录，而 ssh 配置中的 StrictHostKeyChecking 不允许连接未知主机。请将主机密钥加入 known_hosts',
     hostKeyVerificationFailed: '主机密钥验证失败',
-    hostKeyRejected: '未接受 {host} 的主机密钥',
+    hostKeyRejected: '您未接受 {host} 的主机密钥',
     hostNotFound: '无法解析主机名 {host}（{cause}）',
     connectTimedOut: '连接 {host} 的 {port} 端口超时',
     connectionRefused: '{host} 拒绝了连接。请确认 SSH 服务正在监听 {port} 端口',
@@ -58,6 +58,6 @@ export const ssh: BackendTranslations<typeof sshMessages> = {
     jumpHostNeedsPassword:
       '跳板机 {jumpHost} 要求输入密码，但已保存的密码和 ZOOSCOPE_SSH_PASSWORD 只会发送给 {destination}。请为跳板机配置密钥，或在终端中运行命令',
     wrongPassphrase: '私钥 {key} 的口令不正确',
-    wrongPassword: '{user} 的密码被拒绝',
+    wrongPassword: '{user} 的密码未通过验证',
   },
 };

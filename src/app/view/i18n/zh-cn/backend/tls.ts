@@ -31,8 +31,8 @@ export const tls: BackendTranslations<typeof tlsMessages> = {
     unverifiableChain:
       '服务器的证书链使用了 {algorithm}，桌面应用无法验证。请核对指纹后接受该证书，或在 Node 上运行 Zooscope',
     noServerCertificate: '服务器未提供证书',
-    wrongHost: '服务器证书适用于 {names}，与 {host} 不匹配。请使用证书中的主机名连接，或针对此服务器接受该证书',
-    noHostNames: '服务器证书不含任何主机名，无法匹配 {host}。请重新签发证书，或针对此服务器接受该证书',
+    wrongHost: '服务器证书适用于 {names}，与 {host} 不匹配。请使用证书中的主机名连接，或接受该证书（仅对此服务器生效）',
+    noHostNames: '服务器证书不含任何主机名，无法匹配 {host}。请重新签发证书，或接受该证书（仅对此服务器生效）',
     moreNames: '{names} 及另外 {n} 个主机名',
     expired: '服务器证书已于 {day} 过期。请在服务器上更新证书',
     caExpired: 'CA 证书 {subject} 已于 {day} 过期。请在服务器上更新证书',
