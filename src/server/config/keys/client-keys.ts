@@ -22,7 +22,7 @@ export const BASIC_CONFIG_KEYS: readonly ConfigKeyDefinition[] = [
   definePortConfigKey(
     'clientPort',
     null,
-    '0 selects a free port. A client address in this server’s `server.N` line takes precedence, and a conflicting `clientPort` is an error.',
+    '0 selects a free port. If this server’s `server.N` line includes a client address, that address is used. `clientPort` must then be omitted or match it.',
     { named: 'in file' },
   ),
   defineTextConfigKey('clientPortAddress', null, 'Defaults to all addresses.', { named: 'in file' }),

@@ -78,7 +78,7 @@ export const clusterMessages = {
     roundTrip: 'Longer round trip than the other servers',
     outstanding: 'Outstanding requests are piling up',
     version: 'Different version than most servers',
-    nodes: 'Different znode count than the leader',
+    nodes: 'Znode count differs from the leader’s',
   },
   disabled: {
     title: '{command} is disabled on {servers}',

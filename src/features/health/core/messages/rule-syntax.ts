@@ -3,7 +3,7 @@
 export const RULE_SYNTAX_ERROR_TEXTS = {
   rule: 'a rule name (see "zooscope rules") or one of these keywords: in, below, probe, webhook, command, desktop',
   limit: 'a threshold such as "> 200 ms", a duration such as "for 5 min", or "off"',
-  duration: 'a duration such as "for 5 min", or "off" (this rule has no threshold)',
+  duration: 'a duration such as "for 5 min", or "off". This rule does not accept a threshold',
   demand: 'a path followed by "only", "never", "at least" or "at most", such as "in /brokers/ids at least 3"',
   ms: 'a duration with a unit, such as 200 ms, 30 s or 5 min',
   count: 'a number, such as 1000',
