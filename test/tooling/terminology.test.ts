@@ -32,6 +32,13 @@ const AVOIDED_WORD = new RegExp(
   'iu',
 );
 
+const PRODUCT_TEXTS = readdirSync(join(REPOSITORY_ROOT, 'src'), { recursive: true, encoding: 'utf8' })
+  .filter((file) => file.endsWith('.ts'))
+  .map((file) => `src/${file.replaceAll(sep, '/')}`)
+  .flatMap((file) =>
+    listProseLiterals(readFileSync(join(REPOSITORY_ROOT, file), 'utf8')).map((text) => ({ file, text })),
+  );
+
 function findAvoidedWords(texts: readonly Text[]): string[] {
   return texts.flatMap(({ file, text }) => {
     const prose = EXCEPTIONS.filter(({ files }) => files.test(file)).reduce(
@@ -49,15 +56,8 @@ test('an avoided word is found in prose, but not in a name', () => {
 });
 
 test('the UI, the command line, the errors and the logs use the listed terms', () => {
-  const texts = readdirSync(join(REPOSITORY_ROOT, 'src'), { recursive: true, encoding: 'utf8' })
-    .filter((file) => file.endsWith('.ts'))
-    .map((file) => `src/${file.replaceAll(sep, '/')}`)
-    .flatMap((file) => {
-      const source = readFileSync(join(REPOSITORY_ROOT, file), 'utf8');
-      return listProseLiterals(source).map((text) => ({ file, text }));
-    });
-  expect(texts.length).toBeGreaterThan(5000);
-  expect(findAvoidedWords(texts)).toEqual([]);
+  expect(PRODUCT_TEXTS.length).toBeGreaterThan(5000);
+  expect(findAvoidedWords(PRODUCT_TEXTS)).toEqual([]);
 });
 
 test('the manual uses the listed terms', () => {

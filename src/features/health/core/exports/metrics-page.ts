@@ -23,6 +23,15 @@ function formatGauge(name: string, help: string, rows: readonly GaugeSample[]): 
   return lines.length === 0 ? '' : `# HELP zooscope_${name} ${help}\n# TYPE zooscope_${name} gauge\n${lines.join('')}`;
 }
 
+const formatAlertGauges = (alerts: readonly HealthAlert[]): string[] => [
+  formatGauge('alarms', 'Number of firing alerts.', [[{}, alerts.length]]),
+  formatGauge(
+    'alarm',
+    'One series with the value 1 for each firing alert.',
+    alerts.map(({ key, rule, tone }) => [{ key, rule, tone }, 1]),
+  ),
+];
+
 /** Formats the latest sample for a Prometheus scrape. Unknown values are omitted. */
 export function formatHealthMetricsPage(
   rules: AlertRulesConfig,
@@ -89,11 +98,6 @@ export function formatHealthMetricsPage(
       'Number of znodes that match an "at least" or "at most" path rule, or that violate an "only" or "never" path rule.',
       [...current].map(([rule, { found }]) => [{ rule }, found]),
     ),
-    formatGauge('alarms', 'Number of firing alerts.', [[{}, alerts.length]]),
-    formatGauge(
-      'alarm',
-      'One series with the value 1 for each firing alert.',
-      alerts.map(({ key, rule, tone }) => [{ key, rule, tone }, 1]),
-    ),
+    ...formatAlertGauges(alerts),
   ].join('');
 }

@@ -194,6 +194,6 @@ test('a failed step is translated into Chinese, including the state of each serv
   const servers = joinMessages('comma', [labErrors.killed({ id: 1 }), labErrors.looking({ id: 2 })]);
   const cause = labErrors.timedOut({ seconds: 1, cause: labErrors.noLeader({ servers }) });
   expect(translateBackendMessage('zh-CN', labErrors.atLine({ line: 3, text: 'expect leader', cause }))).toBe(
-    '第 3 行：“expect leader”：等待 1 秒后超时：没有获得过半支持的 Leader（服务器 1 已被强制终止，服务器 2 处于 LOOKING 状态）',
+    '第 3 行：“expect leader”：等待 1 秒后超时：当前没有任何 Leader 获得过半支持（服务器 1 已被强制终止，服务器 2 处于 LOOKING 状态）',
   );
 });
