@@ -145,7 +145,7 @@ describeWithPrerequisites(['electron', 'desktop'], 'the page in Electron', () =>
         }),
     );
     expect(reason).toBe('malformed frame');
-    await page.getByRole('button', { name: 'Try now' }).click();
+    await page.getByRole('button', { name: 'Retry now' }).click();
     await navigateToNode(page, '/zookeeper');
   });
 

@@ -106,7 +106,7 @@ describeWithPrerequisites(['chromium', 'kazoo'], 'history on the embedded server
     expect(await dialog.getByRole('button', { name: 'Undo 0 changes' }).isDisabled()).toBe(true);
     await captureScreenshot(page, 'history-conflict');
     expect(await readValue('/kept')).toBe('theirs');
-    await selectDropdownOption(dialog, 'On conflict with later changes', 'Overwrite');
+    await selectDropdownOption(dialog, 'If a znode was changed later', 'Overwrite');
     await dialog.getByRole('button', { name: 'Undo 1 change' }).click();
     await waitForJobAndOpenDetail(page, 'Undo');
     expect(await readValue('/kept')).toBe('first');

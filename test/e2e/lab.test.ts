@@ -160,7 +160,7 @@ describeWithPrerequisites(['chromium'], 'the Lab', () => {
       await clickButton('Restore link between 1 and 2');
       await clickServerMenuItem(1, 'Reconnect');
       await clickButton('Cut link between 1 and 3');
-      await clickEnsembleMenuItem('Partition: 1 and 2,3');
+      await clickEnsembleMenuItem('Partition servers into (1) and (2,3)');
       await clickButton('Heal all links');
       await clickButton('Script…');
       const script = page.getByRole('textbox', { name: 'Script' });
@@ -209,7 +209,7 @@ describeWithPrerequisites(['chromium'], 'the Lab', () => {
         )
         .toBe(true);
       await uploadFile('Open trace…', 'kept.ndjson', readFileSync(await download.path()));
-      await getViewSummary(page, 'Trace kept.ndjson').waitFor();
+      await getViewSummary(page, 'Trace: kept.ndjson').waitFor();
       await waitForEvent(/commits createSession for writer2/);
       await waitForSummary('All network links are healed.');
       expect(await page.getByText('invalid').count()).toBe(0);

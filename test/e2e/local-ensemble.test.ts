@@ -227,7 +227,7 @@ describeWithPrerequisites(['chromium'], 'a local ensemble', () => {
     await page.getByRole('note').getByText('This local ensemble is not running.').waitFor();
     await (await openClusterView(page)).locator('.health').getByText('Stopped', { exact: true }).waitFor();
     await page
-      .getByRole('table', { name: /^Servers of/ })
+      .getByRole('table', { name: /^Servers in/ })
       .getByText('You stopped this server.')
       .first()
       .waitFor();
@@ -259,7 +259,7 @@ describeWithPrerequisites(['chromium'], 'a local ensemble', () => {
     await clickEnsembleAction(page, 'Local ensemble', 'Start');
     await ensembleItem(page).getByRole('status').getByText('Waiting for a quorum…').waitFor();
     await captureScreenshotVariants(app, page, 'lab-start-long');
-    await ensembleItem(page).getByRole('button', { name: 'Cancel starting Local ensemble' }).click();
+    await ensembleItem(page).getByRole('button', { name: 'Cancel startup of Local ensemble' }).click();
     await ensembleItem(page).getByRole('status').getByText('Stopped', { exact: true }).waitFor();
     for (const container of [localServersSection(page), page.getByRole('list', { name: 'Notifications' })])
       expect(await container.getByRole('alert').count()).toBe(0);
@@ -371,7 +371,7 @@ describeWithPrerequisites(['chromium'], 'a local ensemble', () => {
     await waitUntilConnected(page);
     await goToStartPage(page);
     await ensembleItem(page, 'mine').getByText('keeps running after Zooscope exits').waitFor();
-    await ensembleItem(page).getByText('stops with Zooscope').waitFor();
+    await ensembleItem(page).getByText('stops when Zooscope exits').waitFor();
     await captureScreenshotVariants(app, page, 'lab-stays');
   });
 
@@ -411,7 +411,7 @@ describeWithPrerequisites(['chromium'], 'a local ensemble', () => {
     await captureScreenshotVariants(app, page, 'lab-found');
     await page.getByRole('button', { name: 'Actions for mine', exact: true }).click();
     await page.getByRole('menuitemcheckbox', { name: 'Keep running after exit', checked: true }).click();
-    await ensembleItem(page, 'mine').getByText('stops with Zooscope').waitFor();
+    await ensembleItem(page, 'mine').getByText('stops when Zooscope exits').waitFor();
     await ensembleItem(page).getByRole('button', { name: 'Start Local ensemble' }).click();
     await ensembleItem(page).getByRole('status').getByText('Running', { exact: true }).waitFor();
   });
@@ -459,7 +459,7 @@ async function readPortsFromStartPage(page: Page): Promise<number[]> {
 
 async function readPortsFromClusterView(page: Page): Promise<number[]> {
   const headers = await page
-    .getByRole('table', { name: /^Servers of/ })
+    .getByRole('table', { name: /^Servers in/ })
     .getByRole('rowheader')
     .allTextContents();
   return headers.map((text) => Number(/127\.0\.0\.1:(\d{5})/.exec(text)?.[1]));

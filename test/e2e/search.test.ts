@@ -172,7 +172,7 @@ describeWithPrerequisites(['java', 'zookeeper', 'kazoo', 'chromium'], 'search an
     await space.getByText('The data of /blobs/catalogue is 900 kB, which is 86% of jute.maxbuffer').waitFor();
     await space.getByRole('button', { name: '/blobs', exact: true }).click();
     await captureScreenshotVariants(app, page, 'space');
-    await space.getByRole('button', { name: 'Quota of /blobs…' }).click();
+    await space.getByRole('button', { name: 'Set quota for /blobs…' }).click();
     await dialog.getByLabel('Hard limit (bytes)').fill('1 MB');
     await captureScreenshotVariants(app, page, 'quota');
     await dialog.getByRole('button', { name: 'Save' }).click();

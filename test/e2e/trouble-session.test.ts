@@ -171,7 +171,7 @@ describeWithPrerequisites(['chromium', 'java', 'zookeeper', 'kazoo'], 'network f
     await captureScreenshot(page, 'trouble-connecting');
     await notConnectedView.getByRole('button', { name: 'Edit connection…' }).click();
     await page.getByRole('dialog', { name: 'Edit connection' }).getByRole('button', { name: 'Cancel' }).click();
-    const tryNow = notConnectedView.getByRole('button', { name: 'Try now' });
+    const tryNow = notConnectedView.getByRole('button', { name: 'Retry now' });
     await tryNow.click({ trial: true });
     await network.heal();
     // An automatic retry may connect first and remove the button. So click the button only if it is still there,

@@ -13,7 +13,7 @@ export async function openClusterView(page: Page): Promise<Locator> {
 /** Locates a server's values in the member table, including the line that explains why it is not online. */
 export const getClusterServerRow = (page: Page, server: string): Locator =>
   page
-    .getByRole('table', { name: /^Servers of/ })
+    .getByRole('table', { name: /^Servers in/ })
     .getByRole('rowgroup')
     .filter({ has: page.getByRole('button', { name: server, exact: true }) });
 

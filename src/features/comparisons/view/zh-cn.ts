@@ -5,7 +5,7 @@ import type { TranslationOf } from '../../../app/view/i18n/message-types.ts';
 
 export const comparisonMessages: TranslationOf<typeof en.comparisonMessages> = {
   subject: '对比类型',
-  failed: '无法运行对比',
+  failed: '无法进行对比',
   model: '简化模型',
   ownCode: '真实实现',
   thisEnsemble: '当前集群',
@@ -64,7 +64,7 @@ export const comparisonMessages: TranslationOf<typeof en.comparisonMessages> = {
   lost: '机器 {from} 发给机器 {to} 的 {label} 消息丢失',
   happenings: {
     commit: '提交',
-    abort: '中止 x=1',
+    abort: '中止写入 x=1',
     logged: 'x=1 写入日志',
     precommitted: '预提交',
     accepted: '接受',
@@ -84,7 +84,7 @@ export const comparisonMessages: TranslationOf<typeof en.comparisonMessages> = {
   run: '运行',
   stop: '停止',
   guess: '运行之前先预测一下：客户端 B 能获得哪几种锁？',
-  lease: '租期与会话超时：{time}',
+  lease: '租期和会话超时时间均为 {time}',
   install: '安装 {program} 后，对比将使用真实的锁，而不是简化模型。',
   bars: {
     dies: '客户端 A 已崩溃',

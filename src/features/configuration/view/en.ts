@@ -3,7 +3,7 @@
 export const configurationViewMessages = {
   mode: 'Key/value',
   label: 'Key/value table',
-  readAt: 'Read at {time}',
+  readAt: 'Loaded at {time}',
   title: {
     values: '{n} value below {path} | {n} values below {path}',
     differ: '{n} value differs from {name} | {n} values differ from {name}',
@@ -12,7 +12,7 @@ export const configurationViewMessages = {
   failed: '{path} could not be read',
   nothing: 'No znode below {path} has data',
   more: 'Incomplete: stopped after {n} znodes',
-  further: 'Read up to {n} znodes',
+  further: 'Load up to {n} znodes',
   filter: 'Filter by name or value',
   column: { path: 'Path', value: 'Value', size: 'Size', changed: 'Modified' },
   line: { none: 'empty', binary: 'binary', long: 'too large', denied: 'not readable', hidden: 'hidden' },
@@ -59,7 +59,7 @@ export const configurationViewMessages = {
     lines: '{n} more line | {n} more lines',
     theirs: 'Another client changed this znode at {time}. Its current value is:',
     gone: 'Another client deleted this znode.',
-    leaveOut: 'Revert {path}',
+    leaveOut: 'Discard change to {path}',
     open: 'Resolve the conflicts before saving.',
     late: 'Another client changed one of these znodes before you saved. Zooscope did not overwrite that client’s change.',
     failed: 'The values could not be written',

@@ -41,7 +41,7 @@ export const configurationViewMessages: TranslationOf<typeof en> = {
     size: '大小',
     changed: '修改时间',
     version: '版本',
-    there: '在 {name} 中',
+    there: '{name} 中的值',
     takeOver: '采用此值',
     copyNode: '将节点复制到此处…',
     missing: '节点不存在。',

@@ -79,7 +79,7 @@ export const lockMessages = {
     lasting: 'This znode is persistent, so it remains until it is deleted.',
     moreWait: '{n} more waiter | {n} more waiters',
     about: 'Details',
-    usually: 'Holder change interval',
+    usually: 'Time between holder changes',
     usual: '{time} on average',
     madeBy: 'Recipe',
     until: 'Expires',

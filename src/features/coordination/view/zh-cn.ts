@@ -166,7 +166,7 @@ const serviceRegistryMessages: TranslationOf<typeof enServices> = {
     session: '会话',
     registered: '注册时间',
     kind: '节点类型',
-    madeBy: '注册框架',
+    madeBy: '所用框架',
     dynamic: '临时',
     lasting: '持久',
     says: '元数据',

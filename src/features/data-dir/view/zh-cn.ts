@@ -18,7 +18,7 @@ export const dataDirMessages: TranslationOf<typeof en> = {
   older: '加载更早的记录',
   treeBefore: '查看变更前的节点树',
   treeAfter: '查看变更后的节点树',
-  startLocal: '作为本地服务器启动',
+  startLocal: '用此数据启动本地服务器',
   startLocalText: '使用所选时间点的数据副本启动本地服务器',
   notStarted: '无法启动本地服务器',
   precision: {
@@ -55,7 +55,7 @@ export const dataDirMessages: TranslationOf<typeof en> = {
     marks: {
       deleted: '删除了 {n} 个节点',
       election: '新 Leader',
-      closed: '{n} 个会话关闭',
+      closed: '{n} 个会话已关闭',
       dense: '{n} 次变更',
     },
   },
@@ -106,7 +106,7 @@ export const dataDirMessages: TranslationOf<typeof en> = {
     title: '规模最大的删除操作',
     none: '事务日志中没有删除持久节点的记录。',
     one: '{span}内删除了 {n} 个节点',
-    search: '搜索全部删除操作',
+    search: '搜索所有删除操作',
     list: '列出被删除的节点',
   },
   changes: {
@@ -160,7 +160,7 @@ export const dataDirMessages: TranslationOf<typeof en> = {
     unknown: '可能缺少服务器的部分文件',
     assumption:
       '此结论假定服务器的 ZooKeeper 版本和设置与写入这些文件时相同。Zooscope 未检查文件权限和服务器的其余配置。',
-    check: '校验文件（{size}）',
+    check: '开始校验文件（共 {size}）',
     checking: '正在校验：{part}%',
     whole: '最后一个可恢复的状态位于 zxid {zxid}（{time}），共 {n} 个节点。',
     lost: '之后的 {n} 个事务无法应用。',

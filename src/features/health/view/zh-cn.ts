@@ -100,7 +100,7 @@ export const healthMessages: TranslationOf<typeof en> = {
   durationUnits: { ms: '毫秒', s: '秒', min: '分钟', h: '小时', d: '天' },
   reading: '正在读取指标',
   pollingOff: '轮询已关闭',
-  sections: '监控页签',
+  sections: '“监控”视图的标签页',
   metricsTitle: '指标',
   quiet: '暂无告警',
   recovered: '已恢复',
@@ -114,7 +114,7 @@ export const healthMessages: TranslationOf<typeof en> = {
   span: '时间范围',
   spans: { hour: '1 小时', hours: '6 小时', day: '1 天', week: '1 周', month: '1 个月' },
   zoomOut: '取消缩放',
-  compare: '对比昨天',
+  compare: '与昨天对比',
   notCompared: '没有昨天的采样数据',
   save: { menu: '导出', png: 'PNG 图片', csv: 'CSV', json: 'JSON' },
   chart: {
@@ -166,7 +166,7 @@ export const healthMessages: TranslationOf<typeof en> = {
     about:
       '检查投票成员、配置、ACL、各项限制和已知漏洞。检查过程不会写入数据，只会向每台服务器发送约 10 个请求，并为每个一级节点额外发送 1 个请求。',
     summary: '共 {all} 项检查。错误：{wrong}，警告：{risky}，未检查：{unknown}。',
-    time: '检查于 {time}',
+    time: '检查时间：{time}',
     repair: '查看处理建议',
     report: '保存报告',
     group: '{heading}：{count} 项',
@@ -223,7 +223,7 @@ export const healthMessages: TranslationOf<typeof en> = {
     webhooks: 'Webhook，每行一个',
     webhooksHint:
       '默认以 JSON 发送。如需发送到钉钉、飞书、企业微信或 Teams，请在 URL 后加 dingtalk、feishu、wecom 或 teams；如果机器人开启了加签，请再加上“secret KEY”（KEY 为加签密钥）。',
-    commands: '程序，每行一个',
+    commands: '要运行的程序，每行一个',
     commandsHint:
       '填写告警时要运行的程序名，程序须位于 Zooscope 设置目录下的 alarm-commands 文件夹中。告警以 JSON 格式通过标准输入传给程序。',
     test: '发送测试告警',

@@ -51,7 +51,7 @@ export const lensesMessages: TranslationOf<typeof en.lensesMessages> = {
   missingText:
     '可在任意路径下识别 Kafka、ClickHouse、Dubbo、Solr、HDFS、YARN、HBase、Patroni 和 Helix，每次扫描最多发送 2,000 个轻量请求。',
   below: '要扫描的路径',
-  search: '扫描路径',
+  search: '扫描此路径',
   own: '自定义解析器',
   ownText:
     '解析器用于解读某个应用的节点。如需识别您自己的应用，请在 {path} 中添加 JSON 格式的解析器文件，详见手册中的“Writing a lens”。',

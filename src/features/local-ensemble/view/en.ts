@@ -65,7 +65,7 @@ export const localEnsembleMessages = {
   delete: 'Delete…',
   copyConnectString: 'Copy connection string',
   copyDirectory: 'Copy directory path',
-  cancelStart: 'Cancel starting {name}',
+  cancelStart: 'Cancel startup of {name}',
 
   actionsOf: 'Actions for {name}',
   actionsOfServer: 'Actions for server {id} of {name}',
@@ -76,7 +76,7 @@ export const localEnsembleMessages = {
   resumeServerAction: 'Resume (SIGCONT)',
   killServerAction: 'Kill (kill -9)',
   filesAction: 'Show log and configuration',
-  ends: 'stops with Zooscope',
+  ends: 'stops when Zooscope exits',
   stays: 'keeps running after Zooscope exits',
   staysAction: 'Keep running after exit',
   staysFailed: 'The setting could not be saved',

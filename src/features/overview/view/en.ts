@@ -1,9 +1,9 @@
 /** Messages for a connection's Overview. */
 
 export const overviewMessages = {
-  localEnsemble: 'Run locally by Zooscope',
+  localEnsemble: 'Managed locally by Zooscope',
   servers: 'Servers',
-  openServer: 'Open {server} in Cluster',
+  openServer: 'Open {server} in Cluster view',
   sparkline: 'Latency in recent polls (maximum {max})',
   stopLeader: 'Stop leader',
   startServer: 'Start server',
@@ -20,8 +20,8 @@ export const overviewMessages = {
   noFindings: 'No findings. To also check configuration and security, open the checks in the Health view.',
   findingsUnknown: 'Zooscope cannot check for problems, because the servers could not be queried.',
   openChecks: 'Open checks',
-  openCluster: 'Open Cluster',
-  openHealth: 'Open Health',
+  openCluster: 'Open Cluster view',
+  openHealth: 'Open Health view',
   openZnode: 'Open znode',
   openApplication: 'Open {name}',
   checkedAt: 'Checked at {time}',
@@ -34,6 +34,6 @@ export const overviewMessages = {
   unreadable: 'No READ permission on {paths}',
   unreadableText: 'Add credentials so that Zooscope can read and show these subtrees.',
   activity: 'Recent activity',
-  openActivity: 'Open Activity',
+  openActivity: 'Open Activity view',
   recover: 'Recover from transaction logs…',
 };

@@ -27,7 +27,7 @@ export const overviewMessages: TranslationOf<typeof en> = {
   openHealth: '查看监控',
   openZnode: '打开节点',
   openApplication: '查看 {name}',
-  checkedAt: '检查于 {time}',
+  checkedAt: '检查时间：{time}',
   election: '{time} 发生 Leader 选举',
   electedServer: '{server} 当选 Leader。',
   newEpoch: 'epoch 变为 {epoch}。',

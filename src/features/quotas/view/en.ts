@@ -4,8 +4,8 @@ export const quotasMessages = {
   all: 'Quotas',
   none: 'No quotas are set here. Select a subtree to set a quota.',
   more: 'There are too many quotas to list them all. To see the quota of a znode, use its context menu.',
-  edit: 'Quota of {path}…',
-  title: 'Quota of {path}',
+  edit: 'Set quota for {path}…',
+  title: 'Quota for {path}',
   text: 'A quota applies to the znode and all its descendants.',
   count: 'Znodes',
   bytes: 'Size',
@@ -34,8 +34,8 @@ export const quotasMessages = {
   chroot:
     'Quotas are stored in /zookeeper/quota, outside the chroot of this connection. Connect without a chroot to manage quotas.',
   remove: 'Remove quota',
-  saved: 'Saved the quota of {path}',
-  removed: 'Removed the quota of {path}',
+  saved: 'Saved the quota for {path}',
+  removed: 'Removed the quota for {path}',
   notRead: 'Quotas could not be read',
   failed: 'The quota was not saved',
   command: {

@@ -82,7 +82,7 @@ export const searchMessages = {
   asPaths: 'Paths, one per line',
   columns: {
     path: 'Path',
-    found: 'Match in data',
+    found: 'Matching data',
     dataLength: 'Size',
     numChildren: 'Children',
     mtime: 'Modified',

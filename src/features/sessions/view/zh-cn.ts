@@ -31,7 +31,7 @@ export const sessionsMessages: TranslationOf<typeof en> = {
     total: '请求数',
     ephemerals: '临时节点数',
     watches: '监听数',
-    among: '示例节点',
+    among: '临时节点示例',
   },
   unknownWho: '未知客户端',
   thisWindow: '本窗口',
@@ -67,7 +67,7 @@ export const sessionsMessages: TranslationOf<typeof en> = {
   none: '未发现已连接的客户端。',
   detail: {
     session: '会话',
-    connected: '连接到',
+    connected: '所连服务器',
     since: '{server}（{time} 起）',
     began: '创建会话的服务器',
     timeout: '超时时间',

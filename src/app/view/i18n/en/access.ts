@@ -90,7 +90,7 @@ export const connectionAccessMessages = {
     acceptHint:
       'The exception applies only to this certificate on this server. Verify the fingerprint with the server’s administrator first.',
     copy: 'Copy certificate',
-    title: 'Certificate of {host}',
+    title: 'Certificate for {host}',
   },
   problem: {
     sshDestination: "Enter the SSH host, for example user{'@'}host.",

@@ -83,7 +83,7 @@ export const compareMessages = {
   leftPath: 'Left path',
   rightPath: 'Right path',
   closed: 'Closed',
-  otherSource: 'Select file or other subtree…',
+  otherSource: 'Select another subtree or file…',
   swap: 'Swap sides',
   acls: 'Compare ACLs',
   ephemerals: 'Include ephemeral znodes',

@@ -9,7 +9,7 @@ export const commonMessages = {
   refresh: 'Refresh',
   copy: 'Copy',
   copied: 'Copied',
-  copyError: 'Copy error',
+  copyError: 'Copy error details',
   dismiss: 'Dismiss',
   loading: 'Loading…',
   more: 'More actions',

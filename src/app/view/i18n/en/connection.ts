@@ -116,7 +116,7 @@ export const connectionMessages = {
   steps: {
     tunnel: 'SSH',
     kubernetes: 'Kubernetes',
-    name: 'Resolve DNS',
+    name: 'Resolve host name',
     socket: 'Connect',
     tls: 'TLS',
     session: 'Create session',

@@ -15,7 +15,7 @@ export const exportFileMessages = {
   compare: 'Compare…',
   nodes: '{n} znode | {n} znodes',
   readOnly: 'Files are read-only. To edit these znodes, copy them to an ensemble.',
-  readInfo: 'Version {version}, modified {time}, from {file}',
+  readInfo: 'Version {version}, modified {time} (read from {file})',
   readInfoForeign: 'From {file}',
   noStatTitle: 'No Stat fields',
   noStatText: 'This file contains only the data of the znodes, without versions, zxids or timestamps.',

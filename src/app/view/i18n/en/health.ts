@@ -64,7 +64,7 @@ export const ensembleStatusMessages = {
     noQuorum: 'Not in a quorum',
     unknown: 'State unknown',
     unresponsive: 'Not responding',
-    closing: 'Closing connections',
+    closing: 'Drops connections',
     down: 'Down',
     unreachable: 'Unreachable',
     pending: 'Not queried',

@@ -37,7 +37,7 @@ export const historyMessages = {
   },
   damaged:
     '{n} change cannot be undone, because its record is corrupt. | {n} changes cannot be undone, because their records are corrupt.',
-  conflicts: 'On conflict with later changes',
+  conflicts: 'If a znode was changed later',
   conflictChoices: { leave: 'Skip', overwrite: 'Overwrite', delete: 'Delete anyway' },
   readOnly: 'This connection is read-only.',
   limits:

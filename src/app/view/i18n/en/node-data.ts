@@ -26,7 +26,7 @@ export const nodeDataMessages = {
     snappy: 'Snappy-compressed data',
     java: 'Java serialisation',
     protobuf: 'Protocol Buffers with a PBUF prefix',
-    hbase: 'HBase metadata with Protocol Buffers',
+    hbase: 'HBase metadata in Protocol Buffers format',
     thrift: 'Thrift',
     counter: 'the {bits}-bit integer {value}',
   },

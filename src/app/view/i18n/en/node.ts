@@ -46,7 +46,7 @@ export const nodeMessages = {
     history: 'History',
   },
   children: {
-    mode: 'Children view',
+    mode: 'Show children as',
     list: 'List',
     label: 'Children of {path}',
     name: 'Name',
@@ -348,7 +348,7 @@ export const nodeMessages = {
       'The subtree has more than {max} znodes, so it must be deleted by a background job. The job shows a preview first.',
     truncatedMany:
       'The selection has more than {max} znodes. Select fewer znodes, or delete the subtrees one at a time.',
-    asJob: 'Delete with a job…',
+    asJob: 'Delete in background job…',
     sample: 'Znodes to delete',
     ephemeral: 'ephemeral',
     titleLock: 'Force {who} to release {name}?',

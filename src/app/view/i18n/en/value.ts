@@ -53,7 +53,7 @@ export const valueFormatMessages = {
     notText: 'Only text can be stored as {form}.',
     unknownLayer: 'Unknown compression or encoding: {form}.',
   },
-  table: { label: 'Objects of {path}', which: 'List', filter: 'Filter rows', rows: '{n} row | {n} rows' },
+  table: { label: 'Objects in {path}', which: 'List', filter: 'Filter rows', rows: '{n} row | {n} rows' },
   secrets: {
     hidden: 'Possible secrets are hidden.',
     hiddenLocked: 'Possible secrets are hidden. To edit the data, click “Show secrets”.',

@@ -75,7 +75,7 @@ export const watchMessages = {
     clear: 'Clear',
     export: 'Export',
     dock: 'Dock',
-    undock: 'Open in Watches',
+    undock: 'Open in Watches view',
     empty: 'Waiting for changes',
     none: 'No events yet.',
     about:
@@ -116,7 +116,7 @@ export const watchMessages = {
     transfer: 'Job',
   },
   writeTypes: {
-    setData: 'You set data',
+    setData: 'You wrote data',
     create: 'You created',
     delete: 'You deleted',
     deleteBelow: 'You deleted descendants',

@@ -123,7 +123,7 @@ export const workbenchMessages = {
   hostLostTitle: 'Lost the connection to the Zooscope backend',
   hostLostRetry: 'Reconnecting…',
   hostClosedText: 'Open Zooscope again, or reload this page.',
-  reconnectNow: 'Try now',
+  reconnectNow: 'Retry now',
   mainMenu: 'Menu',
   ownSession: 'Session',
   favourite: 'Favourite',
@@ -142,7 +142,7 @@ export const workbenchMessages = {
   resize: { sidebar: 'Resize sidebar', panel: 'Resize panel', groups: 'Resize editor groups' },
   toServer: 'to',
   stopped: 'Stopped',
-  identity: 'Credentials of this connection',
+  identity: 'Credentials for this connection',
   sessionTimeout: 'Timeout {time}',
   link: {
     follow: 'Open link',

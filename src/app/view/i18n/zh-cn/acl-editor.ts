@@ -26,10 +26,10 @@ export const aclEditorMessages: TranslationOf<typeof en.aclEditorMessages> = {
   },
   summary: {
     scanned: '已扫描 {n} 个节点：{parts}',
-    changing: '{n} 个将修改',
+    changing: '{n} 个将被修改',
     unchanged: '{n} 个不变',
     excluded: '{n} 个已排除',
-    skipped: '{n} 个将跳过',
+    skipped: '{n} 个将被跳过',
   },
   columns: { include: '包含', count: '节点数', before: '变更前', after: '变更后', effect: '影响', paths: '路径' },
   includeGroup: '包含 {path} 等 {n} 个节点',

@@ -47,8 +47,8 @@ export const historyMessages: TranslationOf<typeof enHistory> = {
   now: '当前',
   undoAsks: '撤销…',
   undoCount: '撤销 {n} 项变更',
-  preview: '撤销预览',
+  preview: '撤销结果预览',
   previewActions: { create: '重建', change: '恢复', remove: '删除', same: '无需变更', leave: '跳过', fail: '失败' },
   previewCut: '已预览 {total} 项变更中的 {checked} 项，其余将在撤销时检查。',
-  previewFailed: '无法生成撤销预览',
+  previewFailed: '无法预览撤销结果',
 };

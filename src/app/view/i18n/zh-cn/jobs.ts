@@ -66,7 +66,7 @@ export const transferMessages: TranslationOf<typeof enTransfer> = {
   itemWarnings: {
     lockout: '您将失去访问权限',
     possibleLockout: '您可能失去访问权限',
-    widensAccess: '权限被放宽',
+    widensAccess: '权限放宽',
     temporaryAcl: '临时 ACL',
     notUndoable: '无法撤销',
     undoLimit: '无法撤销',

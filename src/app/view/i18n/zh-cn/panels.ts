@@ -24,7 +24,7 @@ export const panelMessages: TranslationOf<typeof en> = {
     },
     emptyTitle: '暂无请求',
     emptyText: 'Zooscope 在该连接上发出的每个请求都会列在这里，包括耗时和大小。',
-    totals: '显示 {n} 个请求',
+    totals: '已显示 {n} 个请求',
     failed: '{n} 个失败',
     bytes: '发送 {out}，接收 {in}',
     average: '平均 {time}',

@@ -8,7 +8,7 @@ export const settingsMessages: TranslationOf<typeof en> = {
   comfortable: '加大节点树的行距',
   liveRefresh: '自动刷新',
   liveRefreshHint: '对当前显示的节点注册一次性监听，节点变更时自动重新读取。',
-  wideNodeChildren: '列出子节点的确认阈值',
+  wideNodeChildren: '无需确认即可列出的子节点数上限',
   wideNodeChildrenHint: '子节点数超过此值时，响应可能很大，因此 Zooscope 会先请您确认再列出。',
   clusterPollMs: '服务器轮询间隔（毫秒）',
   clusterPollHint: '此间隔在显示“概览”或“集群”视图时生效，其余时间每分钟轮询数次。设为 0 可关闭自动轮询。',

@@ -44,7 +44,7 @@ export const watchMessages: TranslationOf<typeof en> = {
   emulatedHint:
     '该服务器不支持持久监听，Zooscope 会在每次事件后重新注册一次性监听。短时间内的多次变更会合并为一个事件。',
   ended: { fired: '{mode}，已触发', expired: '{mode}，会话已过期' },
-  baseline: { reading: '{n} 个节点，读取中', complete: '{n} 个节点', incomplete: '{n} 个节点，不完整' },
+  baseline: { reading: '{n} 个节点，读取中', complete: '{n} 个节点', incomplete: '{n} 个节点，未全部读取' },
   warnings: {
     incomplete:
       '部分节点不可读，或超出了加载上限（{limit} 个节点或 4 MiB 数据），因此 Zooscope 未加载其初始值。这些节点首次变更时无法显示旧值。',

@@ -84,7 +84,7 @@ export const workbenchMessages: TranslationOf<typeof en> = {
   connectingSince: '正在连接（开始于 {time}）',
   requests: '{n} 个请求',
   traffic: '发送 {out}，接收 {in}',
-  inFlight: '{n} 个等待响应',
+  inFlight: '{n} 个正在等待响应',
   queued: '{n} 个排队中',
   watches: '{n} 个监听',
   copySession: '点击复制会话 ID',

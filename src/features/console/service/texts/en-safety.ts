@@ -21,7 +21,7 @@ export const CONSOLE_SAFETY_TEXTS_EN = {
     '{keys} can match several fields, but this command changes only one. Specify a path without the wildcards * and "..". For a key that is named *, write ["*"].',
   dottedKeyExists:
     'Warning: the dots in {keys} create nested objects, although a key named {key} exists. To change that key instead, write [{key}] in ' +
-    'the path and put the path in single quotes.',
+    'the JSON path, and put the JSON path in single quotes.',
   encodingGuessed:
     'Warning: the data of {path} is not UTF-8. The encoding appears to be {encoding}, so the new text is written in {encoding}.',
   encodingNotExact:

@@ -1,7 +1,7 @@
 /** The labels of the ClickHouse lens. */
 
 export const CLICKHOUSE_LABELS = {
-  hasTables: ['replicated tables', '复制表'],
+  hasTables: ['replicated tables', '包含复制表'],
   hasQueue: ['distributed DDL queue', '分布式 DDL 队列'],
   away: [
     '{n} of {total} replicas is inactive | {n} of {total} replicas are inactive',
@@ -29,7 +29,7 @@ export const CLICKHOUSE_DIAGNOSTIC_QUESTIONS = {
 } as const;
 
 const table = ['Table', '表', 'mono'] as const;
-const waitsFor = ['Pending on', '尚未完成的主机', 'mono'] as const;
+const waitsFor = ['Waiting for', '尚未完成的主机', 'mono'] as const;
 const ageMs = ['Age', '存在时长', 'span'] as const;
 
 export const CLICKHOUSE_UI_TABLE_HEADINGS = {
@@ -52,7 +52,7 @@ export const CLICKHOUSE_UI_TABLE_HEADINGS = {
       replica: ['Replica', '副本', 'mono'],
       state: ['State', '状态', 'text'],
       host: ['Host', '主机', 'mono'],
-      toCopy: ['Log lag', '未拉取日志数', 'number'],
+      toCopy: ['Log lag (entries)', '未拉取日志数', 'number'],
       queued: ['Queue size', '队列长度', 'number'],
       oldestMs: ['Oldest entry age', '最长等待时间', 'span'],
       parts: ['Parts', 'Part 数', 'number'],

@@ -31,7 +31,7 @@ export const HBASE_DIAGNOSTIC_QUESTIONS = {
 const SERVER = ['Server', '服务器', 'mono'] as const;
 const STATE = ['State', '状态', 'text'] as const;
 const INFO_PORT = ['Web UI port', 'Web UI 端口', 'mono'] as const;
-const REGISTERED = ['Registration age', '注册时长', 'span'] as const;
+const REGISTERED = ['Registration age', '已注册时长', 'span'] as const;
 const UNCHANGED = ['Time since last change', '距上次变更', 'span'] as const;
 const PEER = ['Peer', 'Peer', 'mono'] as const;
 
@@ -73,14 +73,14 @@ export const HBASE_PEER_TABLE_TEXTS = {
 
 export const HBASE_QUEUE_TABLE_TEXTS = {
   key: 'queues',
-  title: ['Replication queues', '复制队列'],
+  title: ['Replication queues', 'WAL 复制队列'],
   columns: {
     peer: PEER,
     server: SERVER,
     wals: ['WALs', 'WAL 数', 'bar'],
     previousServers: ['Previous servers', '原服务器', 'mono'],
   },
-  subsets: { backlog: ['Backlog', '积压'], unclaimed: ['Unclaimed', '未接管'] },
+  subsets: { backlog: ['Backlog', '积压'], unclaimed: ['Unclaimed', '待接管'] },
 } as const;
 
 export const HBASE_NODE_TEXTS = {

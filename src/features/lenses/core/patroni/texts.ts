@@ -62,7 +62,7 @@ export const PATRONI_TABLE_TEXTS = {
   },
   history: {
     key: 'history',
-    title: ['Promotion history', '切换历史'],
+    title: ['Promotion history', '主备切换历史'],
     columns: {
       time: ['Time', '时间', 'mono'],
       leader: ['New leader', '新主库', 'mono'],

@@ -35,7 +35,7 @@ export const SOLR_TABLE_TEXTS = {
     columns: {
       name: ['Name', '名称', 'mono'],
       state,
-      ageMs: ['Registration age', '注册时长', 'span'],
+      ageMs: ['Registration age', '已注册时长', 'span'],
       leads: ['Leader count', 'Leader 数', 'bar'],
       holds: ['Replicas', '副本数', 'bar'],
     },

@@ -72,7 +72,7 @@ export async function runDemoCommand({
     throw error;
   }
   stderr(
-    `Sample clients are running on ${connect} until you press Ctrl-C. They use the znodes ${[...new Set(DEMO_PARTICIPANTS.map(({ folder }) => folder)), DEMO_QUEUE.folder, DEMO_RATE_LIMIT_SETTING.path].join(', ')}.\n`,
+    `Sample clients are running against ${connect}. To stop them, press Ctrl-C. They use the znodes ${[...new Set(DEMO_PARTICIPANTS.map(({ folder }) => folder)), DEMO_QUEUE.folder, DEMO_RATE_LIMIT_SETTING.path].join(', ')}.\n`,
   );
   const clientRuns = [
     ...DEMO_PARTICIPANTS.map((participant) =>

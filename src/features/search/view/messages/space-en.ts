@@ -31,7 +31,7 @@ export const spaceUsageMessages = {
     lists: 'Most children',
   },
   ofLimit: '% of jute.maxbuffer ({limit})',
-  nearLimit: 'Znodes close to jute.maxbuffer',
+  nearLimit: 'Znodes close to the jute.maxbuffer limit',
   near: {
     values: 'The data of {path} is {size}, which is {percent}% of jute.maxbuffer',
     valuesText: 'The server disconnects a client that writes data larger than jute.maxbuffer.',

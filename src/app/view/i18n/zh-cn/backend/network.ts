@@ -12,7 +12,7 @@ export const network: BackendTranslations<typeof networkMessages> = {
     networkUnreachable: '网络不可达',
     networkDown: '网络已断开',
     addressUnavailable: '该地址在本机不可用',
-    forbidden: '连接被操作系统阻止',
+    forbidden: '操作系统阻止了连接',
     hostNotFound: '无法解析主机名',
     dnsNoResponse: 'DNS 服务器无响应',
     hostHasNoAddress: '主机名没有对应的 IP 地址',
