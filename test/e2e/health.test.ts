@@ -72,7 +72,7 @@ describeWithPrerequisites(['java', 'zookeeper', 'chromium'], 'the Health view', 
     expect(String(await downloadFromMenu('Import and export', 'Export Prometheus rules'))).toMatch(
       /readlatency_sum.* > 2000'/,
     );
-    await page.getByText('Paths and probe').click();
+    await page.getByText('Path rules and test writes').click();
     await page.getByLabel('Path rules').fill('in /zookeeper at least three');
     await page.getByText('Line 1: expected a number').waitFor();
     await page.getByLabel('Path rules').fill('in /zookeeper at least 3 for 0 s');

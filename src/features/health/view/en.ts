@@ -100,7 +100,7 @@ export const healthMessages = {
     open: 'Alert rules…',
     title: 'Alert rules for {name}',
     about: 'An alert fires when a metric stays above its threshold for the specified duration.',
-    parts: { limits: 'Thresholds', paths: 'Paths and probe', receivers: 'Notifications' },
+    parts: { limits: 'Thresholds', paths: 'Path rules and test writes', receivers: 'Notifications' },
     rule: 'Rule',
     limit: 'Threshold',
     duration: 'Duration',

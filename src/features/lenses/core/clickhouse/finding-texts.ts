@@ -195,7 +195,7 @@ export const CLICKHOUSE_FINDING_TEXTS = {
   oldMutation: {
     tone: 'risky',
     title: [
-      'A mutation of {database}.{table} is unfinished after {age} | {n} mutations are unfinished after more than a day',
+      'A mutation of {database}.{table} has not finished after {age} | {n} mutations have not finished after more than a day',
       '{n} 个 mutation 超过一天仍未完成',
     ],
     text: [
