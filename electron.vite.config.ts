@@ -30,12 +30,12 @@ const external = [
 
 const comments = { legal: true, annotation: false, jsdoc: false };
 /**
- * Keeps the desktop archive small by removing whitespace and shortening local variables and #private members. Stack
+ * Keeps the packages small by removing whitespace and shortening variables, imports and #private members. Stack
  * traces keep the names of functions, classes and public methods.
  */
 const shortenLocals = {
   compress: false,
-  mangle: { toplevel: false, keepNames: true },
+  mangle: { toplevel: true, keepNames: true },
   codegen: { removeWhitespace: true },
 };
 const license = { fileName: 'licences.md' };
