@@ -52,7 +52,7 @@ const pureGlobals = Object.entries(insteadOf).flatMap(([message, names]) =>
 
 const bareError = {
   selector: 'NewExpression[callee.name="Error"]',
-  message: 'Never a bare Error: use an answer, a weather error or a broken invariant by its own class.',
+  message: 'Do not use a bare Error. Use a subclass of ZooError, or InvariantError for a bug.',
 };
 
 const packedDeclaration = {

@@ -3,6 +3,7 @@
  * It saves data for undo before overwriting it, and can be resumed after an app restart.
  */
 
+import { InvariantError } from '../../../core/base/invariant.ts';
 import { getErrorText } from '../../../core/base/keyed-message.ts';
 import { jobMessages } from '../../../core/messages/jobs.ts';
 import type {
@@ -239,7 +240,7 @@ export class JobService {
     if (end.state === 'stopped' && end.failure === null)
       entry.record = {
         ...entry.record,
-        failure: toFailure(new Error('the job failed unexpectedly. See the Zooscope log for details')),
+        failure: toFailure(new InvariantError('the job failed unexpectedly. See the Zooscope log for details')),
       };
     try {
       await this.#recordResult(entry);

@@ -176,7 +176,7 @@ export const healthMessages: TranslationOf<typeof en> = {
     open: '告警规则…',
     title: '{name} 的告警规则',
     about: '指标超过阈值并持续指定时间后，将触发告警。',
-    parts: { limits: '阈值', paths: '路径和探针', receivers: '通知' },
+    parts: { limits: '阈值', paths: '路径规则和写入探测', receivers: '通知' },
     rule: '规则',
     limit: '阈值',
     duration: '持续时间',
