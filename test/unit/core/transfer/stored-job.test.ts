@@ -20,6 +20,14 @@ test('a stored setAcl job keeps its excluded paths', () => {
   });
 });
 
+test('a stored job keeps its failure in English and with its message key', () => {
+  expect(parseStoredJob(readFixture('job.json', '8297b212'))?.record.failure).toMatchObject({
+    code: 'NoAuth',
+    message: 'permission denied by the ACL (NoAuth): /a',
+    messageKeyed: { key: expect.any(String), text: 'permission denied by the ACL (NoAuth): /a' },
+  });
+});
+
 test('a stored copy job keeps the profile IDs of its connections', () => {
   const profiles = parseStoredJob(readFixture('job.json', 'c5ef2939'))?.record.profiles;
   expect(Object.values(profiles ?? {}).sort()).toEqual(['f7669ffed002c36c', 'fc954a6ec6e6270a']);

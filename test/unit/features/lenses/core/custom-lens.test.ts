@@ -40,6 +40,11 @@ async function readWithLens(text: string, tree: TreeFixture, root: string, optio
 test.each([
   ['the manual', EXAMPLE, 'No server is running destination stock'],
   ['version 1', readFileSync('test/vectors/stored/b32e56d/lenses/canal.json', 'utf8'), 'Nobody runs stock'],
+  [
+    'version 1 with severity',
+    readFileSync('test/vectors/stored/9a668fcc/lenses/canal.json', 'utf8'),
+    'Nobody runs stock',
+  ],
 ])('the lens from %s produces its table, answer and finding', async (_name, text, title) => {
   expect(await readWithLens(text, CANAL_TREE, '/otter/canal')).toMatchObject({
     name: 'Canal',
