@@ -74,7 +74,9 @@ describeWithPrerequisites(['java', 'zookeeper', 'chromium', 'kazoo'], 'the ACL e
     await clickTreeRowMenuItem(page, '/secrets', 'Set ACL recursively…');
     await page.getByText('8 znodes scanned: 5 will change, 2 are skipped, 1 is unchanged').waitFor();
     expect(await page.getByRole('textbox', { name: 'ID of entry 1' }).inputValue()).toMatch(/^keeper:/);
-    await page.getByText('digest:deploy would gain permissions on /secrets/payments and 2 more.').waitFor();
+    await page
+      .getByText('digest:deploy would gain permissions on /secrets/payments and on other znodes (2 more).')
+      .waitFor();
     await page.getByText('digest:deploy loses DELETE and ADMIN.').waitFor();
     await page.getByRole('button', { name: 'Show paths' }).first().click();
     await page.getByText('/secrets/payments/card').waitFor();

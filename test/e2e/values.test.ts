@@ -185,9 +185,7 @@ describeWithPrerequisites(
         await openAndExpectText(page, path, `"name": "${words}"`);
         await expectLayerChips(page, `${chips} › JSON`);
         if (/zstd|gzip/.test(encodings))
-          expect(await page.getByText('different bytes than the original encoder').count()).toBe(
-            chips === 'zstd' ? 1 : 0,
-          );
+          expect(await page.getByText('will differ from the original encoder').count()).toBe(chips === 'zstd' ? 1 : 0);
         await pressInEditor(page, path, 'ControlOrMeta+Home', 'ArrowDown', 'End', 'ArrowLeft', 'Backspace', '1');
         if (encodings === 'zstd') await captureScreenshotVariants(app, page, 'value-layers');
         await getSaveButton(page, path).click();

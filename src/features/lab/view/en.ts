@@ -13,7 +13,7 @@ export const labMessages = {
   isOpen: 'Lab is open',
   isOpenAbout:
     'The servers communicate through the Lab’s proxy. Injected faults stay active until you click “Close Lab”.',
-  leads: 'Server {id} is the leader, {n} of {all} servers online',
+  leads: 'Server {id} is the leader, {n} of {all} online',
   leadsNobody: 'Server {id} still acts as the leader, but has no quorum',
   leadsWithout: 'Server {id} is the leader, and Server {apart} is isolated',
   nobody: 'No leader: writes are unavailable',
