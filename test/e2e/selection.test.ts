@@ -97,7 +97,7 @@ describeWithPrerequisites(['java', 'zookeeper', 'kazoo', 'chromium'], 'actions o
     const deleteDialog = page.getByRole('dialog', { name: /^Delete/ });
     await page.getByRole('dialog', { name: 'Delete 3 znodes under jobs?' }).waitFor();
     await deleteDialog.getByText(/has descendants that are not being deleted: \/jobs\/done$/).waitFor();
-    await deleteDialog.getByText(/changed after the search .*: \/jobs\/done\/3$/).waitFor();
+    await deleteDialog.getByText(/changed after the search\. .*: \/jobs\/done\/3$/).waitFor();
     await captureScreenshotVariants(app, page, 'selection-delete');
     await deleteDialog.getByRole('button', { name: 'Delete 3 znodes' }).click();
     await getToast(page, 'Deleted 3 znodes under /jobs').waitFor();

@@ -166,7 +166,7 @@ describeWithPrerequisites(['java', 'zookeeper', 'sshd'], 'servers behind a basti
   });
 
   test('when the host disconnects during a prompt, uses the late response for the next login', async () => {
-    await using shortGraceBastion = Object.assign(await startBastion('LoginGraceTime 2'), {
+    await using shortGraceBastion = Object.assign(await startBastion('LoginGraceTime 8'), {
       [Symbol.asyncDispose]: () => shortGraceBastion.stop(),
     });
     const openTunnel = createSshTunnelOpener({
@@ -183,8 +183,9 @@ describeWithPrerequisites(['java', 'zookeeper', 'sshd'], 'servers behind a basti
     );
     await openThrough(shortGraceBastion.addHost('late', { key: 'locked' }));
     const question = await waitForQuestion();
-    // Wait for a fixed time, because sshd logs nothing when it closes the connection.
-    await delay(3_000);
+    // Wait for a fixed time, because sshd logs nothing when it closes the connection. The grace time also applies to
+    // the second login, so it must be long enough for a login on a busy machine.
+    await delay(9_000);
     await app.call('questions.answer', { id: question.id, answer: BASTION_KEY_PASSPHRASE, keep: false });
     await waitForConnected();
     expect(await app.call('questions.list', {})).toEqual([]);
