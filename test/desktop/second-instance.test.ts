@@ -109,7 +109,7 @@ describeWithPrerequisites(['electron', 'desktop'], 'links, files and a second la
     await session.run('mkfifo', [windowState]);
     const launching = launchApp(session, { dataDirectory });
     const log = join(dataDirectory, 'logs/zooscope.log');
-    await retryUntilPasses(() => expect(existsSync(log) && readFileSync(log, 'utf8')).toContain('starts'), 60_000);
+    await retryUntilPasses(() => expect(existsSync(log) && readFileSync(log, 'utf8')).toContain('starting'), 60_000);
     await launchAgain(copyExport('early.jsonl'));
     await session.run('sh', ['-c', 'echo null > "$0"', windowState]);
     app = await launching;
