@@ -101,7 +101,7 @@ describeWithPrerequisites(['java', 'zookeeper', 'openssl'], 'TLS between members
     );
     // Members that have a leader open no election connections, so restart one to make it connect to all others.
     await second!.restart();
-    await pollUntil('the one in the clear says it', () => /started a TLS handshake/.test(plain!.log()));
+    await pollUntil('the plaintext server logs the TLS handshake', () => /started a TLS handshake/.test(plain!.log()));
     expect(await plain!.mode()).toBeUndefined();
     for (const server of servers.servers) {
       expect(server.running).toBe(true);

@@ -351,7 +351,7 @@ function toTransferSettings(
     ...(options.inheritAcl === true ? { inheritAcl: true } : {}),
     ephemerals: options.ephemerals === true,
     rate: options.rate ?? null,
-    resume: options.resume === true ? 'go-on' : options.restart === true ? 'anew' : 'none',
+    resume: options.resume === true ? 'resume' : options.restart === true ? 'restart' : 'none',
     auth: readAuth('ZOOSCOPE_AUTH', '--auth', options.auth),
     authFrom: readAuth('ZOOSCOPE_AUTH_FROM', '--auth-from', options.authFrom),
     authTo: readAuth('ZOOSCOPE_AUTH_TO', '--auth-to', options.authTo),

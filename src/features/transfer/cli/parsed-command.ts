@@ -71,7 +71,7 @@ export interface TransferCommandSettings {
   /** The maximum number of znodes per second, or null for no limit. */
   readonly rate: number | null;
   /** How to treat an interrupted run: `go-on` resumes it, `anew` discards it, and `none` reports an error. */
-  readonly resume: 'none' | 'go-on' | 'anew';
+  readonly resume: 'none' | 'resume' | 'restart';
   /** The credentials for both ensembles. `authFrom` and `authTo` each apply to one ensemble only. */
   readonly auth: readonly AuthArgument[];
   readonly authFrom: readonly AuthArgument[];

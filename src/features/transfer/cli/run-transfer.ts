@@ -139,9 +139,9 @@ async function applyResumeOption(
   { command: { settings }, stderr }: TransferCliRunOptions,
   folder: TransferJobFolder,
 ): Promise<void> {
-  if (settings.resume === 'go-on' && !folder.interrupted)
+  if (settings.resume === 'resume' && !folder.interrupted)
     stderr('zooscope: no interrupted run of this command was found. Starting from the beginning\n');
-  if (!folder.interrupted || settings.resume === 'go-on') return;
+  if (!folder.interrupted || settings.resume === 'resume') return;
   if (settings.resume === 'none') {
     throw new UsageError(
       'Interrupted',
@@ -282,7 +282,7 @@ async function runJob(
 ): Promise<JobRunResult> {
   const { command, createJob, stdout, stderr, writeRawStderr, columns } = options;
   const { task, settings } = command;
-  const isResuming = folder !== null && folder.interrupted && settings.resume === 'go-on';
+  const isResuming = folder !== null && folder.interrupted && settings.resume === 'resume';
   // This step reads the input files and has no request in flight. A signal can therefore end the process directly, so
   // pass an abort signal that never fires.
   const jobSpec = await prepareTransferJobSpec(sides, isResuming, { ...options, signal: new AbortController().signal });

@@ -83,7 +83,7 @@ async function save(): Promise<void> {
           :label="t('passwords.current')"
           :disabled="busy || startOver"
         />
-        <Checkbox v-model="startOver" :label="t('passwords.anew')" :hint="t('passwords.anewHint')" />
+        <Checkbox v-model="startOver" :label="t('passwords.startOver')" :hint="t('passwords.startOverHint')" />
       </template>
       <div v-if="kind === 'passphrase'" class="pair">
         <TextField v-model="passphrase" type="password" :label="t('passwords.new')" :disabled="busy" />

@@ -119,7 +119,7 @@ test('the optional flags of the transfer commands are parsed', () => {
       dryRun: true,
       acl: false,
       rate: 500,
-      resume: 'go-on',
+      resume: 'resume',
       sessionTimeoutMs: 2500,
       requestBytesMax: 4_194_304,
       json: true,
@@ -139,7 +139,7 @@ test('the optional flags of the transfer commands are parsed', () => {
   expect(parseTask('import', 'f', 'a', '/', '--part', '/app')).toMatchObject({ from: file('f', 'app') });
   expect(parse(['delete', 'a', '/x', '--recursive', '--yes', '--anew', '--ephemerals'])).toMatchObject({
     task: { yes: true },
-    settings: { resume: 'anew', ephemerals: true },
+    settings: { resume: 'restart', ephemerals: true },
   });
 });
 
