@@ -1,36 +1,11 @@
-/**
- * Runs Chromium with one tab and without Playwright. Playwright makes the page send it a Base64 copy of every WebSocket
- * message, which would distort the measurements.
- */
+/** Runs Chromium with one tab and without Playwright. */
 import { spawn } from 'node:child_process';
-import { EventEmitter, once } from 'node:events';
+import { once } from 'node:events';
 import { mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { getBrowserCommand } from './app.mjs';
-
-/**
- * Returns a function that sends DevTools protocol calls over the pipes of a browser process.
- * @param {import('node:child_process').ChildProcess} browser
- */
-function createDevToolsClient(browser) {
-  const [toBrowser, fromBrowser] = /** @type {import('node:stream').Duplex[]} */ (browser.stdio.slice(3));
-  const replies = new EventEmitter();
-  let lastId = 0;
-  let buffered = '';
-  fromBrowser?.setEncoding('utf8').on('data', (text) => {
-    const messages = (buffered + text).split('\0');
-    buffered = messages.pop() ?? '';
-    for (const message of messages.map((each) => JSON.parse(each))) replies.emit(String(message.id), message);
-  });
-  /** @param {string} method @param {object} params @param {string} [sessionId] */
-  return async (method, params, sessionId) => {
-    toBrowser?.write(`${JSON.stringify({ id: ++lastId, method, params, sessionId })}\0`);
-    const [{ result, error }] = await once(replies, String(lastId));
-    if (error !== undefined) throw new Error(`${method}: ${error.message}`);
-    return result;
-  };
-}
+import { attachToPage, createDevToolsClient } from './devtools.mjs';
 
 /** Launches headless Chromium with a new profile. The browser can reach only the local machine. */
 export async function launchUninstrumentedTab() {
@@ -52,26 +27,10 @@ export async function launchUninstrumentedTab() {
   });
   const send = createDevToolsClient(browser);
   const { targetId } = await send('Target.createTarget', { url: 'about:blank' });
-  const { sessionId } = await send('Target.attachToTarget', { targetId, flatten: true });
-  /** @param {string} method @param {object} params */
-  const call = (method, params) => send(method, params, sessionId);
+  const page = await attachToPage(send, targetId);
   return {
-    call,
-    goto: (/** @type {string} */ url) => call('Page.navigate', { url }),
-    /**
-     * Runs a function in the page.
-     * @template Given, Made
-     * @param {(given: Given) => Made} work @param {Given} given @returns {Promise<Awaited<Made>>}
-     */
-    async evaluate(work, given) {
-      const { result, exceptionDetails } = await call('Runtime.evaluate', {
-        expression: `(${work.toString()})(${JSON.stringify(given)})`,
-        awaitPromise: true,
-        returnByValue: true,
-      });
-      if (exceptionDetails !== undefined) throw new Error(result.description);
-      return result.value;
-    },
+    ...page,
+    goto: (/** @type {string} */ url) => page.call('Page.navigate', { url }),
     async close() {
       const exited = once(browser, 'exit');
       void send('Browser.close', {});
