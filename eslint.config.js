@@ -1,7 +1,7 @@
 /**
- * Lint rules by layer. Directions between layers are held by scripts/check-layers.mjs, sizes and names by
- * scripts/check-tidy.mjs, types by the compiler: here is what none of those sees. The rules that need
- * type information are in .oxlintrc.json, because Oxlint runs them many times faster.
+ * The lint rules for each layer. scripts/check-layers.mjs checks the imports between layers, and scripts/check-tidy.mjs
+ * checks lengths and file names. The rules that need type information are in .oxlintrc.json, because Oxlint runs them
+ * many times faster.
  */
 import tseslint from 'typescript-eslint';
 import vue from 'eslint-plugin-vue';
@@ -13,7 +13,7 @@ const pureFiles = [
   'src/features/*/contract.ts',
 ];
 
-const insteadOf = {
+const bannedGlobalsByAdvice = {
   'take a Clock (src/core/base/clock.ts)': [
     'Date',
     'performance',
@@ -28,8 +28,8 @@ const insteadOf = {
   ],
   'take a Random (src/core/base/random.ts)': ['crypto'],
   'take a Logger (src/core/base/logger.ts)': ['console'],
-  'use Uint8Array and the routines of src/core/base': ['Buffer', 'TextEncoder', 'TextDecoder', 'atob', 'btoa'],
-  'let the host hand it in': [
+  'use Uint8Array and the functions in src/core/base': ['Buffer', 'TextEncoder', 'TextDecoder', 'atob', 'btoa'],
+  'receive it from the host as a port': [
     'process',
     'globalThis',
     'global',
@@ -46,21 +46,21 @@ const insteadOf = {
   ],
 };
 
-const pureGlobals = Object.entries(insteadOf).flatMap(([message, names]) =>
+const pureGlobals = Object.entries(bannedGlobalsByAdvice).flatMap(([message, names]) =>
   names.map((name) => ({ name, message: `Pure layer: ${message}.` })),
 );
 
-const bareError = {
+const bareErrorRule = {
   selector: 'NewExpression[callee.name="Error"]',
   message: 'Do not use a bare Error. Use a subclass of ZooError, or InvariantError for a bug.',
 };
 
-const packedDeclaration = {
+const packedDeclarationRule = {
   selector: 'VariableDeclarator[id.type="ArrayPattern"] > ArrayExpression.init:not(:has(> SpreadElement))',
   message: 'Declare each variable in its own statement instead of writing `const [a, b] = [x, y]`.',
 };
 
-const everywhere = {
+const commonRules = {
   'array-callback-return': 'error',
   eqeqeq: ['error', 'always', { null: 'ignore' }],
   'no-async-promise-executor': 'error',
@@ -80,7 +80,7 @@ const everywhere = {
   'no-loss-of-precision': 'error',
   'no-new-func': 'error',
   'no-param-reassign': 'error',
-  'no-restricted-syntax': ['error', packedDeclaration],
+  'no-restricted-syntax': ['error', packedDeclarationRule],
   'no-self-assign': 'error',
   'no-self-compare': 'error',
   'no-sparse-arrays': 'error',
@@ -99,7 +99,7 @@ const everywhere = {
   radix: 'error',
 };
 
-const inTypeScript = {
+const typeScriptRules = {
   '@typescript-eslint/ban-ts-comment': 'error',
   '@typescript-eslint/consistent-type-imports': [
     'error',
@@ -128,11 +128,11 @@ export default tseslint.config(
     files: ['**/*.ts', '**/*.mjs', '**/*.js', '**/*.vue'],
     plugins: { '@typescript-eslint': tseslint.plugin },
     languageOptions: { parser: tseslint.parser, ecmaVersion: 2023, sourceType: 'module' },
-    rules: { ...everywhere, ...inTypeScript },
+    rules: { ...commonRules, ...typeScriptRules },
   },
   {
     files: ['src/**/*.ts', 'src/**/*.vue'],
-    rules: { 'no-console': 'error', 'no-restricted-syntax': ['error', packedDeclaration, bareError] },
+    rules: { 'no-console': 'error', 'no-restricted-syntax': ['error', packedDeclarationRule, bareErrorRule] },
   },
   {
     files: pureFiles,
@@ -149,7 +149,11 @@ export default tseslint.config(
     rules: {
       'no-restricted-globals': [
         'error',
-        { name: 'Buffer', message: 'Use Uint8Array: a Buffer shares its pool and lies to deep equality.' },
+        {
+          name: 'Buffer',
+          message:
+            'Use Uint8Array. A Buffer may share its memory with others, and is not deeply equal to a Uint8Array.',
+        },
       ],
     },
   },

@@ -98,7 +98,7 @@ try {
   ];
   const headers = [...names, 'ours to node-zookeeper-client'];
   const rateRows = [['operations a second', ...headers]];
-  const timeRows = [['processor time for each, µs', ...headers]];
+  const timeRows = [['CPU time for each, µs', ...headers]];
   for (const load of loads) {
     console.error(`${load.label} …`);
     const { rates, micros } = await measureInTurns(clients, load);

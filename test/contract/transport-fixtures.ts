@@ -59,7 +59,7 @@ const webSocket: TestTransportFactory = {
   async start(createDispatcher, logger = silentLogger) {
     const folder = await mkdtemp(join(tmpdir(), 'zooscope-view-'));
     await writeFile(join(folder, 'index.html'), '<!doctype html><title>view</title>');
-    const host = await startWebHost({ openDoor: createDispatcher, folder, host: '127.0.0.1', port: 0, logger });
+    const host = await startWebHost({ createDispatcher, folder, host: '127.0.0.1', port: 0, logger });
     const page = await logInToWebHost(host.url);
     const links: BackendConnection[] = [];
     return {

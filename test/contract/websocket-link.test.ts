@@ -26,7 +26,13 @@ let states: BackendConnectionState[];
 let accepted: () => Promise<boolean>;
 
 const serve = (port: number): Promise<WebHost> =>
-  startWebHost({ openDoor: createFakeDispatchers().open, folder, host: '127.0.0.1', port, logger: silentLogger });
+  startWebHost({
+    createDispatcher: createFakeDispatchers().open,
+    folder,
+    host: '127.0.0.1',
+    port,
+    logger: silentLogger,
+  });
 
 beforeEach(async () => {
   folder = mkdtempSync(join(tmpdir(), 'zooscope-view-'));

@@ -152,7 +152,7 @@ export function waitForProcessesToExit(directory: string): Promise<void> {
 /** Waits until a server reports the mode leader or standalone, and returns that server. */
 export async function waitForLaunchedLeader({ servers }: EnsembleReadyJsonOutput): Promise<LaunchedServerDescription> {
   let leader: LaunchedServerDescription | undefined;
-  await pollUntil('somebody leads', async () => {
+  await pollUntil('a server leads', async () => {
     for (const server of servers) {
       const { host, port } = parseClientAddress(server);
       const text = await sendFourLetterCommand(host, port, 'srvr', 1_000).catch(() => '');

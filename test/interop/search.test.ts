@@ -125,7 +125,9 @@ describeWithPrerequisites(['java', 'zookeeper', 'kazoo'], 'search and bulk edit 
   test('cancels a search when its connection closes', async () => {
     const otherId = await app.open(group.connectString, { name: 'other' });
     const running = app.callExpectingFailure('search.run', { ...searchParams('slow', 10), connectionId: otherId });
-    await pollUntilValueAvailable('under way', () => getProgressEvents('slow').some(({ counts }) => counts.nodes > 0));
+    await pollUntilValueAvailable('the search is in progress', () =>
+      getProgressEvents('slow').some(({ counts }) => counts.nodes > 0),
+    );
     await app.call('connections.close', { connectionId: otherId });
     expect((await running).kind).toBe('cancelled');
   });

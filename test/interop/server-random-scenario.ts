@@ -129,7 +129,7 @@ async function pingAll(clients: readonly RecordingClient[]): Promise<void> {
 /** Creates a scenario of random requests. After each request, both clients send a ping to record their watch events. */
 export function createRandomRequestScenario(seed: number, requests: number): ServerScenario {
   return {
-    name: `by chance, seed ${seed}`,
+    name: `random requests, seed ${seed}`,
     async run(recorder: ScenarioRecorder) {
       const generator = new RandomRequestGenerator(seed);
       const clients = [await recorder.openSession('a'), await recorder.openSession('b')];

@@ -277,7 +277,7 @@ class RandomSessionDriver {
 
 export function createRandomSessionScenario(seed: number, steps: number): ServerScenario {
   return {
-    name: `sessions by chance, seed ${seed}`,
+    name: `random sessions, seed ${seed}`,
     async run(recorder: ScenarioRecorder) {
       const driver = new RandomSessionDriver(recorder, seed);
       await driver.start();

@@ -127,7 +127,7 @@ export async function connectEnsembleWithoutLoginCheck(
 ): Promise<CliEnsembleConnection> {
   const { logger, stderr, signal } = deps;
   const { connect, profile, options } = await resolveEnsembleTarget(target, deps);
-  const { way, settings, requestBytesMax } = options;
+  const { route, settings, requestBytesMax } = options;
   const source = await createCliSessionProvider({ ...options, connect }, logger);
   const openSession = async (to: string): Promise<ZooKeeper> =>
     (await createCliSessionProvider({ ...options, connect: to }, logger)).open();
@@ -145,7 +145,7 @@ export async function connectEnsembleWithoutLoginCheck(
     stopReporting();
     removeCancelListener();
     await client.close();
-    way.close();
+    route.close();
   };
   try {
     const hasSession = await withTimeout(
@@ -164,7 +164,7 @@ export async function connectEnsembleWithoutLoginCheck(
       client.state === 'authFailed'
         ? toEnglish(
             await explainLoginFailure(
-              { transport: way.transport, clock: nodeJsClock, random: cryptoRandomGenerator },
+              { transport: route.transport, clock: nodeJsClock, random: cryptoRandomGenerator },
               client,
               signal,
             ),
@@ -177,7 +177,7 @@ export async function connectEnsembleWithoutLoginCheck(
       client,
       isSessionEstablished: hasSession,
       requestBytesMax,
-      serverQueries: createServerQueryContext(way.transport, connect, hasSession ? client : null),
+      serverQueries: createServerQueryContext(route.transport, connect, hasSession ? client : null),
       describeFailure: () =>
         source.getPermanentFailure() ??
         loginFailure ??
@@ -198,7 +198,7 @@ interface ResolvedTarget {
   readonly options: Omit<CliSessionProviderOptions, 'connect'>;
 }
 
-/** Combines the command's options with the saved connection, if any. The caller must close `options.way`. */
+/** Combines the command's options with the saved connection, if any. The caller must close `options.route`. */
 export async function resolveEnsembleTarget(
   target: EnsembleConnectionArguments,
   { dataDirectory, env, terminal, logger }: OpenEnsembleDeps,
@@ -218,7 +218,7 @@ export async function resolveEnsembleTarget(
     ...(resolvedAccess?.route ?? { name: connect, access: createPlainTcpAccessSettings(), secrets: {} }),
     ...(ask === undefined ? {} : { ask }),
   };
-  const way = createNodeJsRouteFactory({
+  const route = createNodeJsRouteFactory({
     random: cryptoRandomGenerator,
     openTunnel: createSshTunnelOpener(createLocalSshEnvironment(dataDirectory)),
   })(settings);
@@ -230,7 +230,7 @@ export async function resolveEnsembleTarget(
   const options = {
     auth: [...(resolvedAccess?.auth ?? []), ...target.auth],
     ...limits,
-    way,
+    route,
     settings,
     isFromCommandLine: resolvedAccess?.profile == null,
   };

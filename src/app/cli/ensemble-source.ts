@@ -43,7 +43,7 @@ export interface CliSessionProviderOptions {
   readonly waitMs?: number;
   readonly requestBytesMax: number;
   /** The route to the servers, opened with `settings`. The caller must close it. */
-  readonly way: ConnectionRoute;
+  readonly route: ConnectionRoute;
   readonly settings: RouteSettings;
   /** Whether the settings come from command-line options, not from a saved connection. */
   readonly isFromCommandLine: boolean;
@@ -69,10 +69,10 @@ export async function createCliSessionProvider(
   options: CliSessionProviderOptions,
   logger: Logger,
 ): Promise<CliSessionProvider> {
-  const { connect, auth, sessionTimeoutMs, requestBytesMax, way, settings, isFromCommandLine } = options;
+  const { connect, auth, sessionTimeoutMs, requestBytesMax, route, settings, isFromCommandLine } = options;
   const { servers } = parseConnectString(connect);
   const diagnostics = createTransportDiagnostics(
-    way.transport,
+    route.transport,
     new Set(servers.map(formatServer)).size,
     isFromCommandLine,
   );

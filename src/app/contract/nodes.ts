@@ -117,7 +117,6 @@ export const RenamePreview = v.object({
 });
 export type RenamePreview = v.InferOutput<typeof RenamePreview>;
 
-export const NODE_PERMISSION_NAMES = ['create', 'delete', 'read', 'write', 'admin'] as const;
 /**
  * This session's permissions on a znode, derived from its known identities. Null means that a permission cannot be
  * determined.

@@ -42,7 +42,7 @@ export interface BackendHandlerDeps {
   readonly askAdmin: MonitoringCommandSender;
   readonly emit: ServiceEventEmitFn;
   readonly start: () => StartupConnectionOrFile | Promise<StartupConnectionOrFile>;
-  readonly identityParts: SessionIdentityLookupDeps;
+  readonly identityDeps: SessionIdentityLookupDeps;
   readonly notices: UserNotificationService;
   readonly settings: SettingsService;
   readonly needs: ConnectionSecretsProvider;
@@ -83,7 +83,7 @@ export function createAllHandlers(deps: BackendHandlerDeps): CommandHandlersFor<
       journal,
     ),
     ...createNodeHandlers(deps),
-    ...createAclHandlers(connections, deps.identityParts, recorder, ports.clock),
+    ...createAclHandlers(connections, deps.identityDeps, recorder, ports.clock),
     ...createAclEditorHandlers(deps),
     ...createJobHandlers(deps.transfers, connections, sources, ports),
     ...createHistoryHandlers(deps),

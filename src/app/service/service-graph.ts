@@ -72,7 +72,7 @@ export function createServiceGraph(ports: PlatformAdapters, events: Emitter<Serv
   const identityDeps: SessionIdentityLookupDeps = { hash: ports.hash, logger: ports.logger };
   const sources = new NodeSourceRegistry({ ...identityDeps, ports, connections, emit });
   const registry = new ServiceRegistry();
-  return { ...core, ...jobDeps, identityParts: identityDeps, sources, transfers, cluster, events, hooks, registry };
+  return { ...core, ...jobDeps, identityDeps, sources, transfers, cluster, events, hooks, registry };
 }
 
 function createCoreServices(ports: PlatformAdapters, emit: ServiceEventEmitFn, hooks: AppLifecycleHooks): CoreServices {

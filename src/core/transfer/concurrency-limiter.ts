@@ -50,7 +50,6 @@ export class AdaptiveConcurrencyLimiter {
   readonly #clock: Clock;
   readonly #latencies: Record<RequestLatencyClass, LatencyStats | null> = { read: null, bulk: null, write: null };
   #window = INITIAL_WINDOW;
-  #maxWindow = MAX_CONCURRENT_REQUEST_LIMIT;
   #inFlight = 0;
   #shrunkAtMs = 0;
   #waiting: (() => void)[] = [];
@@ -61,7 +60,7 @@ export class AdaptiveConcurrencyLimiter {
 
   /** The number of requests that may currently be in flight. */
   get window(): number {
-    return Math.max(1, Math.floor(Math.min(this.#window, this.#maxWindow)));
+    return Math.max(1, Math.floor(Math.min(this.#window, MAX_CONCURRENT_REQUEST_LIMIT)));
   }
 
   get inFlight(): number {
@@ -71,14 +70,6 @@ export class AdaptiveConcurrencyLimiter {
   /** Whether another request may be sent. */
   get hasRoom(): boolean {
     return this.#inFlight < this.window;
-  }
-
-  /**
-   * Sets an upper limit on the number of requests in flight, which applies even if the server is fast. Null restores
-   * the default limit.
-   */
-  setMaxWindow(requestsMax: number | null): void {
-    this.#maxWindow = Math.max(1, Math.min(requestsMax ?? MAX_CONCURRENT_REQUEST_LIMIT, MAX_CONCURRENT_REQUEST_LIMIT));
   }
 
   /** Runs a request immediately. The caller must check `hasRoom` first, unless the request cannot wait. */

@@ -142,7 +142,7 @@ async function listen(
   const fixedPort = options.port ?? (publicUrl === undefined ? null : DEFAULT_WEB_PORT);
   const start = (port: number): Promise<WebHost> =>
     startWebHost({
-      openDoor: createDispatcher,
+      createDispatcher,
       folder: files.view,
       exports: exportFolder,
       icon,

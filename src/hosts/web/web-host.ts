@@ -36,7 +36,7 @@ import { toReachableHost } from './reachable-host.ts';
 import { DEFAULT_SOCKET_CHANNEL_LIMITS, createWebSocketChannel, type SocketChannelLimits } from './socket-channel.ts';
 
 export interface WebHostOptions {
-  readonly openDoor: RendererDispatcherFactory;
+  readonly createDispatcher: RendererDispatcherFactory;
   /** The directory of the built renderer. */
   readonly folder: string;
   /** The folder for uploads and downloads. If omitted, file transfers are disabled. */
@@ -114,7 +114,7 @@ export async function startWebHost(options: WebHostOptions): Promise<WebHost> {
       return;
     }
     sockets.handleUpgrade(message, stream, head, (socket) => {
-      serveRendererRpc(createWebSocketChannel(socket, limits), options.openDoor, options.logger);
+      serveRendererRpc(createWebSocketChannel(socket, limits), options.createDispatcher, options.logger);
     });
   });
 

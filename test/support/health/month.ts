@@ -52,6 +52,4 @@ const points = Object.values(stored.timeline.getTimeSeries(0, Infinity, Infinity
   .filter((value) => value !== null).length;
 const cpu = process.cpuUsage();
 await new StoredHealthTimeline(createLogFolderOnDisk(folder), key).load();
-console.log(
-  `${points} points are kept; read back in ${Math.round(process.cpuUsage(cpu).user / 1000)} ms of processor time`,
-);
+console.log(`${points} points are kept; read back in ${Math.round(process.cpuUsage(cpu).user / 1000)} ms of CPU time`);

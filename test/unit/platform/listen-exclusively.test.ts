@@ -170,7 +170,7 @@ describe.each(['darwin', 'win32'] as const)('on emulated %s', (platform) => {
     const folder = mkdtempSync(join(tmpdir(), 'zooscope-listen-'));
     onTestFinished(() => rmSync(folder, { recursive: true }));
     writeFileSync(join(folder, 'index.html'), '');
-    const options = { ...address, folder, logger: silentLogger, openDoor: vi.fn() };
+    const options = { ...address, folder, logger: silentLogger, createDispatcher: vi.fn() };
     await expect(startWebHost(options)).rejects.toMatchObject(IN_USE);
     await expect(startMetricsServer(address, {} as HealthMonitor, vi.fn())).rejects.toThrow('(EADDRINUSE)');
   });

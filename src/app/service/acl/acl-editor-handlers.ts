@@ -20,7 +20,7 @@ const PROGRESS_INTERVAL_MS = 150;
 
 export interface AclEditorDeps extends JobSessionDeps {
   readonly connections: ConnectionsService;
-  readonly identityParts: SessionIdentityLookupDeps;
+  readonly identityDeps: SessionIdentityLookupDeps;
   readonly emit: ServiceEventEmitFn;
 }
 
@@ -75,7 +75,7 @@ export function createAclEditorHandlers(deps: AclEditorDeps): CommandHandlersFor
       }
     },
     async 'acl.identities'({ connectionId }) {
-      const { own, reported } = await getSessionIdentities(deps.identityParts, deps.connections.get(connectionId));
+      const { own, reported } = await getSessionIdentities(deps.identityDeps, deps.connections.get(connectionId));
       return { own: [...own], reported: reported === null ? null : [...reported] };
     },
   };

@@ -273,7 +273,7 @@ class Connections implements ConnectionsService {
         ports,
         emit,
         openRoute: (route, onFailure) => this.#openRoute(profileId, route, onFailure),
-        openSession: (transport, { profile, credentials, way: route }) => {
+        openSession: (transport, { profile, credentials, route }) => {
           const client = openClient({
             ...toClientOptions({ ...ports, transport }, profile, credentials),
             sasl: createSaslLogin(ports, route),
@@ -361,7 +361,7 @@ class Connections implements ConnectionsService {
       secrets: accessSecrets,
       ...createRoutePromptCallbacks({ profiles, questions }, id, name),
     };
-    return { settings: { profile, credentials, way: route }, leftOut: skippedCredentials };
+    return { settings: { profile, credentials, route }, leftOut: skippedCredentials };
   }
 }
 

@@ -54,7 +54,7 @@ export interface OpenConnectionDeps {
 export interface SessionSettings {
   readonly profile: ConnectionProfile;
   readonly credentials: readonly AuthCredentials[];
-  readonly way: RouteSettings;
+  readonly route: RouteSettings;
 }
 
 export class ActiveEnsembleConnection {
@@ -97,7 +97,7 @@ export class ActiveEnsembleConnection {
   /** The ephemeral znodes that were lost when the session expired. */
   #lostEphemerals: readonly string[] = [];
 
-  constructor(deps: OpenConnectionDeps, { profile, credentials, way: route }: SessionSettings) {
+  constructor(deps: OpenConnectionDeps, { profile, credentials, route }: SessionSettings) {
     const { id, ports, emit } = deps;
     const { clock } = ports;
     this.id = id;
@@ -232,7 +232,7 @@ export class ActiveEnsembleConnection {
    * colour, have their latest saved values.
    */
   get settings(): SessionSettings {
-    return { profile: this.#profile, credentials: this.#credentials, way: this.#routeSettings };
+    return { profile: this.#profile, credentials: this.#credentials, route: this.#routeSettings };
   }
 
   setOutdated(outdated: boolean): void {
@@ -272,7 +272,7 @@ export class ActiveEnsembleConnection {
    *   has the same user.
    * @throws UsageError UnknownConnection if the connection was closed in the meantime.
    */
-  async reopen({ profile, credentials, way: route }: SessionSettings): Promise<void> {
+  async reopen({ profile, credentials, route }: SessionSettings): Promise<void> {
     await this.#endSession();
     if (this.#closed) throw new UsageError('UnknownConnection', serviceMessages.connectionClosed({ id: this.id }));
     this.#profile = profile;
@@ -328,7 +328,7 @@ export class ActiveEnsembleConnection {
     const client = this.#deps.openSession(this.#route.transport, {
       profile: this.#profile,
       credentials: this.credentials,
-      way: this.#routeSettings,
+      route: this.#routeSettings,
     });
     this.#unsubscribes = [
       client.stateChanges.on((change) => this.#onStateChange(change)),

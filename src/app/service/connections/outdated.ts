@@ -30,7 +30,7 @@ export function haveSessionSettingsChanged(
     sessionCredentials.some((other) => isSameAuthUser(entry, other) && entry.secret === other.secret);
   return (
     !secrets.credentials.every(isInSession) ||
-    JSON.stringify(open.way.secrets) !== JSON.stringify(secrets.accessSecrets)
+    JSON.stringify(open.route.secrets) !== JSON.stringify(secrets.accessSecrets)
   );
 }
 

@@ -36,7 +36,7 @@ type CreateParams = CommandParams<'node.create'>;
 interface CreateDeps {
   readonly ports: Pick<PlatformAdapters, 'clock' | 'transfer'>;
   readonly connections: ConnectionsService;
-  readonly identityParts: SessionIdentityLookupDeps;
+  readonly identityDeps: SessionIdentityLookupDeps;
   readonly journal: UndoJournal;
 }
 
@@ -64,7 +64,7 @@ async function planCreate(
 ): Promise<NodeCreatePlan> {
   const connection = deps.connections.get(connectionId);
   const { path, acl, missing } = await readNearestAncestor(connection.client, parent, signal);
-  const { own, reported } = await getSessionIdentities(deps.identityParts, connection);
+  const { own, reported } = await getSessionIdentities(deps.identityDeps, connection);
   const lastKnown = deleted === undefined ? undefined : connection.notes.acls.get(deleted);
   const previousParents = missing.flatMap((each) => {
     const known = connection.notes.acls.get(each);
@@ -104,7 +104,7 @@ async function createNode(
   const ancestor = await readNearestAncestor(client, getParentPath(`${path}0`) ?? '/', signal);
   if (ancestor.missing.length > 0 && !params.parents) throw new KeeperError(ErrorCode.NoNode, path);
   const identities = needsIdentities(params, ancestor)
-    ? listConfirmedSessionIdentities(await getSessionIdentities(deps.identityParts, connection))
+    ? listConfirmedSessionIdentities(await getSessionIdentities(deps.identityDeps, connection))
     : [];
   const acls = chooseAcls(params, ancestor, identities);
 

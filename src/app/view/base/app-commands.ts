@@ -239,9 +239,9 @@ export const BUILT_IN_COMMANDS = defineCommandTable({
   },
   copyLink: { menu: 'go:path', keywords: ['url', 'share', '分享'] },
   toggleFavourite: { icon: Star, menu: 'go:path', keywords: ['favorite', 'bookmark', 'star', '书签'] },
-  back: { keys: ['Alt+ArrowLeft'], menu: 'go:way' },
-  forward: { keys: ['Alt+ArrowRight'], menu: 'go:way' },
-  goToParent: { keys: ['Alt+ArrowUp'], menu: 'go:way' },
+  back: { keys: ['Alt+ArrowLeft'], menu: 'go:navigation' },
+  forward: { keys: ['Alt+ArrowRight'], menu: 'go:navigation' },
+  goToParent: { keys: ['Alt+ArrowUp'], menu: 'go:navigation' },
   focusTree: { keys: ['Mod+Shift+E'], menu: 'go:focus' },
   filterTree: { keys: ['Mod+Alt+F'], menu: 'go:focus', keywords: ['find', '过滤', '查找'] },
   focusNode: {

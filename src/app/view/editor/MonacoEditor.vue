@@ -222,7 +222,7 @@ defineExpose({
     <template v-else>
       <div ref="host" class="surface" :aria-busy="instance === null" />
       <pre v-if="instance === null" class="early mono" aria-hidden="true">{{ text.slice(0, MAX_PREVIEW_LENGTH) }}</pre>
-      <p :id="tabHintId" hidden>{{ readOnly ? '' : t('node.data.wayOut') }}</p>
+      <p :id="tabHintId" hidden>{{ readOnly ? '' : t('node.data.exitHint') }}</p>
       <p class="sr-only" role="status">{{ tabMovesFocus && !readOnly ? t('node.data.leaving') : '' }}</p>
     </template>
   </div>

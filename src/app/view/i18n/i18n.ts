@@ -10,7 +10,6 @@ import { createI18n } from 'vue-i18n';
 import { messageCatalogs, type Messages } from './messages.ts';
 import type { Language, MessageKeyPaths } from './message-types.ts';
 
-export const SUPPORTED_LANGUAGES = ['en', 'zh-CN'] as const satisfies readonly Language[];
 export type { Language };
 export type LanguageChoice = Language | 'system';
 

@@ -22,8 +22,6 @@ export const QUORUM_PACKET_TYPE = {
   informAndActivate: 19,
 } as const;
 
-export type QuorumPacketType = (typeof QUORUM_PACKET_TYPE)[keyof typeof QUORUM_PACKET_TYPE];
-
 /** The protocol version that both sides announce, which is ZAB 1.0 (LearnerInfo.protocolVersion, LEADERINFO). */
 export const LEARNER_PROTOCOL_VERSION = 0x1_0000;
 

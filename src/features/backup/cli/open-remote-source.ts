@@ -54,14 +54,14 @@ export function openRemoteSource(
   };
   if (address.kind === 'admin') return createAdminSource(address, { ...settings, routeOptions });
   const { connect } = address;
-  const way = createNodeJsRouteFactory(routeOptions)(route);
+  const openRoute = createNodeJsRouteFactory(routeOptions)(route);
   const limits = { sessionTimeoutMs: SESSION_TIMEOUT_MS, waitMs: timeoutMs, requestBytesMax };
-  const sessionOptions = { connect, auth, way, settings: route, isFromCommandLine: true, ...limits };
+  const sessionOptions = { connect, auth, route: openRoute, settings: route, isFromCommandLine: true, ...limits };
   return createExportSource({
     ...settings,
     connect,
     timeoutMs,
     createSessions: () => createCliSessionProvider(sessionOptions, settings.logger),
-    closeRoute: () => way.close(),
+    closeRoute: () => openRoute.close(),
   });
 }

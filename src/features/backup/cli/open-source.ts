@@ -17,7 +17,7 @@ export async function openSourceFromArguments(
   if (address?.kind === 'local') return createLocalSource(address.path, sourceOptions.logDir);
   const { connect, profile, options } = await resolveEnsembleTarget(connection, deps);
   const { settings, auth, requestBytesMax } = options;
-  options.way.close();
+  options.route.close();
   if (address?.kind === 'kubectl' && profile !== undefined && settings.access.kubernetes === undefined)
     throw new UsageError(
       'BadOptions',

@@ -87,7 +87,6 @@ export const GAP_REASONS = ['purged', 'snapshotSync', 'damaged'] as const;
 export type GapReason = (typeof GAP_REASONS)[number];
 
 const GapRecordSchema = v.object({ afterZxid: StoredZxid, reason: v.picklist(GAP_REASONS), recordedMs: StoredTime });
-export type GapRecord = v.InferOutput<typeof GapRecordSchema>;
 
 export const BACKUP_SOURCE_KINDS = ['local', 'ssh', 'kubectl', 'admin', 'export'] as const;
 export type BackupSourceKind = (typeof BACKUP_SOURCE_KINDS)[number];

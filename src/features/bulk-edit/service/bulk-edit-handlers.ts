@@ -19,7 +19,7 @@ export interface BulkEditDeps {
   readonly connections: ConnectionsService;
   readonly sources: NodeSourceRegistry;
   readonly journal: UndoJournal;
-  readonly identityParts: SessionIdentityLookupDeps;
+  readonly identityDeps: SessionIdentityLookupDeps;
 }
 
 export const createBulkEditHandlers = ({
@@ -27,7 +27,7 @@ export const createBulkEditHandlers = ({
   connections,
   sources,
   journal,
-  identityParts: identityDeps,
+  identityDeps,
 }: BulkEditDeps): CommandHandlersFor<'bulkEdit.read' | 'bulkEdit.writeValues' | 'bulkEdit.writeAcl'> => ({
   async 'bulkEdit.read'({ connectionId, paths, part }, { signal }) {
     const source = sources.get(connectionId);
@@ -61,7 +61,7 @@ export const createBulkEditHandlers = ({
     ),
   'bulkEdit.writeAcl': (params, { signal }) =>
     writeAcls(connections.get(params.connectionId), journal, params, signal, {
-      identityParts: identityDeps,
+      identityDeps,
       tools: ports.transfer.tools,
       clock: ports.clock,
     }),

@@ -38,7 +38,7 @@ type AclTarget = CommandParams<'bulkEdit.writeAcl'>['nodes'][number];
 type WriteAclsResult = CommandResult<'bulkEdit.writeAcl'>;
 
 export interface WriteAclsDeps {
-  readonly identityParts: SessionIdentityLookupDeps;
+  readonly identityDeps: SessionIdentityLookupDeps;
   readonly tools: TransferPlatformUtils;
   readonly clock: Clock;
 }
@@ -67,7 +67,7 @@ export async function writeAcls(
   journal: UndoJournal,
   { acl, nodes }: CommandParams<'bulkEdit.writeAcl'>,
   signal: CancelSignal,
-  { identityParts: identityDeps, tools, clock }: WriteAclsDeps,
+  { identityDeps, tools, clock }: WriteAclsDeps,
 ): Promise<WriteAclsResult> {
   if (hasMaskedDigest(acl)) {
     throw new UsageError('MaskedAcl', serviceMessages.maskedDigests());

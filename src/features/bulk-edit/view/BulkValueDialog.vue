@@ -92,10 +92,10 @@ const uneditableNodes = computed(() =>
     :write="writeValues"
     @close="emit('close')"
   >
-    <div class="way">
+    <div class="operation">
       <SegmentedSwitch
         v-model="mode"
-        :label="t('bulkEdit.way')"
+        :label="t('bulkEdit.operation')"
         :options="EDIT_MODES.map((value) => ({ value, label: t(`bulkEdit.${value}.name`) }))"
       />
       <Checkbox v-model="form.option" :label="t(`bulkEdit.${mode}.option`)" />
@@ -121,7 +121,7 @@ const uneditableNodes = computed(() =>
 </template>
 
 <style scoped>
-.way {
+.operation {
   display: flex;
   align-items: center;
   justify-content: space-between;

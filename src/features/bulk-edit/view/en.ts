@@ -12,7 +12,7 @@ export const bulkEditMessages = {
     text: 'Descendants keep their ACLs. Each znode is written separately, and only if it has not changed since this preview. You can undo all changes in one step.',
     label: 'New ACL',
   },
-  way: 'Operation',
+  operation: 'Operation',
   replace: {
     name: 'Replace text',
     what: 'Find',

@@ -15,7 +15,7 @@ export const bulkEditMessages: TranslationOf<typeof en.bulkEditMessages> = {
     text: '后代节点的 ACL 保持不变。Zooscope 会逐个设置所选节点的 ACL。如果节点在预览后发生了变更，则不会写入该节点。所有修改可一次性撤销。',
     label: '新的 ACL',
   },
-  way: '修改方式',
+  operation: '修改方式',
   replace: {
     name: '替换文本',
     what: '查找',

@@ -121,7 +121,6 @@ export const SKIPPED_FILE_MESSAGES = {
   empty: 'Skipped {name}, because the file is empty',
   unreadable: 'Skipped {name}, because the file cannot be opened. Check its permissions',
 } as const;
-export type FileSkipReason = keyof typeof SKIPPED_FILE_MESSAGES;
 
 /** The recovery steps that may be recommended when a server cannot start. */
 export const RECOVERY_ADVICE_MESSAGES = {
@@ -132,7 +131,6 @@ export const RECOVERY_ADVICE_MESSAGES = {
   repairedCopy:
     'If the server is standalone, or no other server has the data, write a repaired copy of the last recoverable state. The original files are not modified.',
 } as const;
-export type RecoveryAdvice = keyof typeof RECOVERY_ADVICE_MESSAGES;
 
 export const STARTUP_PREDICTION_DISCLAIMER =
   'This result assumes that the server uses the same ZooKeeper release and settings as when it wrote the files. File permissions and the rest of the server configuration were not checked.';

@@ -28,7 +28,7 @@ export async function openCounterSource(
   { windowMs, adminPorts }: { windowMs?: number | undefined; adminPorts?: readonly number[] | undefined } = {},
 ): Promise<OpenedCounterSource> {
   const { connect, options } = await resolveEnsembleTarget(target, deps);
-  const { way: route } = options;
+  const { route } = options;
   try {
     const queries = { ...createServerQueryContext(route.transport, connect, null), adminPorts };
     const { servers } = queries;

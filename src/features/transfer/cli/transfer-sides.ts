@@ -121,7 +121,7 @@ export async function openTransferSourceAndTarget(
         requestBytesMax: resolveMaxRequestBytes(settings, side),
       };
       const source = await createCliSessionProvider(
-        { connect, auth, ...limits, way: route, settings: routeSettings, isFromCommandLine: side?.profile == null },
+        { connect, auth, ...limits, route, settings: routeSettings, isFromCommandLine: side?.profile == null },
         logger,
       );
       sources[which] = source;

@@ -78,11 +78,11 @@ describe('after a lost reply, the recheck decides correctly', () => {
   test.each([
     ['the write came through', setData, createRecord('ours', 4, 1), null],
     ['it did not', setData, createRecord('old', 3, 1), true],
-    ['somebody else wrote instead', setData, createRecord('theirs', 4, 1), false],
-    ['somebody else set the ACL', setData, createRecord('old', 3, 2, READ_ONLY), false],
-    ['data came through, the ACL did not', setDataAndAcl, createRecord('ours', 4, 1), true],
-    ['data came through, somebody else set the ACL', setDataAndAcl, createRecord('ours', 4, 2), false],
-    ['somebody else wrote behind it', setData, createRecord('theirs', 5, 1), false],
+    ['another client wrote instead', setData, createRecord('theirs', 4, 1), false],
+    ['another client set the ACL', setData, createRecord('old', 3, 2, READ_ONLY), false],
+    ['the data was written, the ACL did not', setDataAndAcl, createRecord('ours', 4, 1), true],
+    ['the data was written, another client set the ACL', setDataAndAcl, createRecord('ours', 4, 2), false],
+    ['another client wrote afterwards', setData, createRecord('theirs', 5, 1), false],
     ['another node is there', setData, createRecord('old', 3, 1, OPEN_ACL, 6n), false],
   ])('when %s', (_name, action, current, expected) => {
     expect(isTreatedAsOwnWrite(action, true, current)).toBe(expected);

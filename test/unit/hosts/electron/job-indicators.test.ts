@@ -100,7 +100,7 @@ describe('the job indicators', () => {
   });
 
   test.each<[string, boolean, Partial<TransferJob>]>([
-    ['somebody looks', true, { state: 'done', elapsedMs: 60_000 }],
+    ['the window has the focus', true, { state: 'done', elapsedMs: 60_000 }],
     ['it was short', false, { state: 'done', elapsedMs: 900 }],
     ['a person cancelled it', false, { state: 'cancelled', elapsedMs: 60_000 }],
   ])('show no notification when %s', (_why, focused, end) => {

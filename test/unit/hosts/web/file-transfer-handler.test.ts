@@ -24,7 +24,7 @@ beforeEach(async () => {
   mkdirSync(view);
   writeFileSync(join(view, 'index.html'), '<!doctype html>');
   host = await startWebHost({
-    openDoor: createFakeDispatchers().open,
+    createDispatcher: createFakeDispatchers().open,
     folder: view,
     exports,
     host: '127.0.0.1',

@@ -20,8 +20,15 @@ async function signIn(url: string) {
   writeFileSync(join(folder, 'index.html'), 'the page');
   writeFileSync(join(folder, 'assets', 'a.js'), 'the script');
   const publicUrl = parsePublicUrl(url) as PublicUrl;
-  const openDoor = createFakeDispatchers().open;
-  const host = await startWebHost({ openDoor, folder, host: '127.0.0.1', port: 0, publicUrl, logger: silentLogger });
+  const createDispatcher = createFakeDispatchers().open;
+  const host = await startWebHost({
+    createDispatcher,
+    folder,
+    host: '127.0.0.1',
+    port: 0,
+    publicUrl,
+    logger: silentLogger,
+  });
   onTestFinished(() => host.close().then(() => removeTemporaryDirectory(folder)));
   const common: Headers = { host: new URL(url).host, authorization: 'Basic dXNlcjpwYXNz' };
   const get = (path: string, headers: Headers = {}) =>

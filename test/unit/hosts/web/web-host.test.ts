@@ -38,7 +38,13 @@ beforeEach(async () => {
   writeFileSync(join(view, 'icon.svg'), '<svg xmlns="http://www.w3.org/2000/svg"/>');
   symlinkSync(join(folder, 'secret.txt'), join(view, 'link.txt'));
   backend = createFakeDispatchers();
-  host = await startWebHost({ openDoor: backend.open, folder: view, host: '127.0.0.1', port: 0, logger: silentLogger });
+  host = await startWebHost({
+    createDispatcher: backend.open,
+    folder: view,
+    host: '127.0.0.1',
+    port: 0,
+    logger: silentLogger,
+  });
   ({ cookie, key } = await logInToWebHost(host.url));
 });
 afterEach(async () => {
@@ -382,7 +388,7 @@ describe('the WebSocket endpoint', () => {
       await host.close();
       slowBackend = createFakeDispatchers({ mega: new Uint8Array(MEGA) });
       host = await startWebHost({
-        openDoor: slowBackend.open,
+        createDispatcher: slowBackend.open,
         folder: join(folder, 'view'),
         host: '127.0.0.1',
         port: 0,
@@ -429,7 +435,12 @@ describe('the WebSocket endpoint', () => {
 });
 
 test('startWebHost fails with the error code when the port is in use or the UI is not built', async () => {
-  const options = { openDoor: backend.open, folder: join(folder, 'view'), host: '127.0.0.1', logger: silentLogger };
+  const options = {
+    createDispatcher: backend.open,
+    folder: join(folder, 'view'),
+    host: '127.0.0.1',
+    logger: silentLogger,
+  };
   await expect(startWebHost({ ...options, port: host.port })).rejects.toMatchObject({ code: 'EADDRINUSE' });
   await expect(startWebHost({ ...options, port: 0, folder: join(folder, 'none') })).rejects.toMatchObject({
     code: 'ENOENT',

@@ -27,12 +27,12 @@ const LEADER = 3n;
 test.each([
   ['a follower that is removed goes on without a vote', 1n, '1 2 3', '2 3', false],
   ['a follower without a vote gets one', 4n, '1 2 3', '1 2 3 4', false],
-  ['a follower that becomes an observer begins anew', 1n, '1 2 3', '1o 2 3', true],
-  ['an observer that gets a vote begins anew', 4n, '1 2 3 4o', '1 2 3 4', true],
-  ['an observer that is removed begins anew, as a follower without a vote', 4n, '1 2 3 4o', '1 2 3', true],
-  ['a follower without a vote that becomes an observer begins anew', 4n, '1 2 3', '1 2 3 4o', true],
-  ['whoever follows a leader that is removed begins anew', 1n, '1 2 3', '1 2', true],
-  ['whoever follows a leader that moves begins anew', 1n, '1 2 3', "1 2 3'", true],
+  ['a follower that becomes an observer restarts the election', 1n, '1 2 3', '1o 2 3', true],
+  ['an observer that gets a vote restarts the election', 4n, '1 2 3 4o', '1 2 3 4', true],
+  ['an observer that is removed restarts the election, as a follower without a vote', 4n, '1 2 3 4o', '1 2 3', true],
+  ['a follower without a vote that becomes an observer restarts the election', 4n, '1 2 3', '1 2 3 4o', true],
+  ['a server that follows a leader that is removed restarts the election', 1n, '1 2 3', '1 2', true],
+  ['a server that follows a leader that moves restarts the election', 1n, '1 2 3', "1 2 3'", true],
   ['others that come and go change nothing', 1n, '1 2 3', '1 3 4', false],
 ])('activating a configuration: %s', (_name, sid, before, after, major) => {
   const configurations = new QuorumConfigTracker(

@@ -79,7 +79,7 @@ describe('checkACL', () => {
     ['open to anyone', [entry(31, anyone)], Perms.DELETE, [], true],
     ['the bit is missing', [entry(1, anyone)], Perms.WRITE, [localhostId, bob], false],
     ['another entry has it', [entry(1, anyone), entry(2, bob)], Perms.WRITE, [localhostId, bob], true],
-    ['somebody else', [entry(31, bob)], Perms.READ, [localhostId], false],
+    ['another user', [entry(31, bob)], Perms.READ, [localhostId], false],
     ['by address', [entry(31, { scheme: 'ip', id: '127.0.0.0/8' })], Perms.READ, [localhostId], true],
     ['super may all', [entry(1, bob)], Perms.ADMIN, [{ scheme: 'super', id: '' }], true],
     [

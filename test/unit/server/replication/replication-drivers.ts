@@ -15,7 +15,6 @@ import {
 import type { LeaderMessage, LearnerMessage } from '../../../../src/server/replication/messages.ts';
 import { createMajorityVerifier } from '../../../../src/core/model/quorum.ts';
 import type { Transaction } from '../../../../src/server/txn/transaction.ts';
-import { makeZxid } from '../../../../src/core/model/zxid.ts';
 import {
   formatReplicationEvent,
   formatLeaderMessage,
@@ -345,6 +344,3 @@ export const leaderMessageBuilders = {
   sync: (): LeaderMessage => ({ kind: 'sync' }),
   ping: (zxidText: string): LeaderMessage => ({ kind: 'ping', zxid: parseZxidFromEpochAndCounter(zxidText) }),
 };
-
-/** Formats the first zxid of an epoch, which the ACK of NEWLEADER carries. */
-export const formatEpochStartZxid = (epoch: number): string => formatZxidAsEpochAndCounter(makeZxid(epoch, 0));

@@ -107,18 +107,18 @@ const getHint = (name: TlsFileField): string | undefined => {
     <slot />
   </ConnectionSettingRow>
   <ConnectionSettingRow
-    v-model="form.way"
-    :label="t('access.way')"
+    v-model="form.route"
+    :label="t('access.route')"
     :options="routes.map((value) => ({ value, label: t(`access.ways.${value}`) }))"
   >
     <KubernetesFields
-      v-if="form.way === 'kubernetes'"
+      v-if="form.route === 'kubernetes'"
       v-model="form.kubernetes"
       :problem="problem('namespace')"
       @blur="emit('blur', 'namespace')"
       @servers="emit('servers', $event)"
     />
-    <template v-if="form.way === 'ssh'">
+    <template v-if="form.route === 'ssh'">
       <div class="host">
         <TextField
           v-model="form.sshDestination"

@@ -32,7 +32,7 @@ export interface AccessSettingsForm {
   login: 'none' | 'sasl' | 'kerberos';
   kerberos: KerberosForm;
   saslUser: string;
-  way: 'direct' | 'ssh' | 'kubernetes';
+  route: 'direct' | 'ssh' | 'kubernetes';
   kubernetes: KubernetesForm;
   sshDestination: string;
   sshPort: string;
@@ -62,7 +62,7 @@ export function toAccessForm({ tls, sasl, ssh, addresses, kerberos, kubernetes }
       configFile: kerberos?.configFile ?? '',
     },
     saslUser: sasl?.user ?? '',
-    way: (kubernetes && 'kubernetes') ?? (ssh === null ? 'direct' : 'ssh'),
+    route: (kubernetes && 'kubernetes') ?? (ssh === null ? 'direct' : 'ssh'),
     kubernetes: {
       context: kubernetes?.context ?? '',
       namespace: kubernetes?.namespace ?? '',
@@ -103,7 +103,7 @@ export const toKubernetesAccessSettings = ({
 
 /** Converts the form to access settings. The form must be valid. */
 export function accessFormToSettings(form: AccessSettingsForm): AccessSettings {
-  const { encryption, login, way: route } = form;
+  const { encryption, login, route } = form;
   return {
     tls:
       encryption === 'none'
@@ -182,9 +182,9 @@ export function validateAccessForm(form: AccessSettingsForm): Map<string, FieldP
   const isInvalid = (text: string, pattern: RegExp): boolean => text.trim() !== '' && !pattern.test(text.trim());
   if (form.login === 'kerberos' && isInvalid(form.kerberos.serverPrincipal, SERVER_PRINCIPAL_PATTERN))
     problems.set('serverPrincipal', { key: 'access.problem.serverPrincipal' });
-  if (form.way === 'kubernetes' && isInvalid(form.kubernetes.namespace, DNS_LABEL_PATTERN))
+  if (form.route === 'kubernetes' && isInvalid(form.kubernetes.namespace, DNS_LABEL_PATTERN))
     problems.set('namespace', { key: 'access.problem.namespace' });
-  if (form.way === 'ssh') {
+  if (form.route === 'ssh') {
     if (!/^[^\s-]\S*$/.test(form.sshDestination.trim()))
       problems.set('sshDestination', { key: 'access.problem.sshDestination' });
     const port = form.sshPort.trim();

@@ -61,7 +61,7 @@ export function useAutoConnectionTest(
       return t(isPrefilled ? 'connection.testManual' : 'connection.testIdle');
     }),
     planned: computed(() => {
-      const { way: route, encryption } = form.access;
+      const { route, encryption } = form.access;
       return [
         FIRST_STEP_BY_ROUTE[route],
         'socket',

@@ -108,13 +108,15 @@ function describePaste(pasted: PastedConnectionSettings): string {
   const servers = validateConnectString(pasted.connectString ?? '');
   const parts = [
     ...(servers.ok ? [count('connection.servers', servers.servers.length)] : []),
-    ...(pasted.tls === null ? [] : [t(pasted.tls ? 'access.takenParts.tls' : 'access.takenParts.plain')]),
+    ...(pasted.tls === null
+      ? []
+      : [t(pasted.tls ? 'access.pastedSettingNames.tls' : 'access.pastedSettingNames.plain')]),
     ...(['trustFile', 'certificateFile'] as const)
       .filter((name) => pasted[name] !== null)
-      .map((name) => t(`access.takenParts.${name}`)),
-    ...(pasted.sasl === null ? [] : [t('access.takenParts.login', { user: pasted.sasl.user })]),
+      .map((name) => t(`access.pastedSettingNames.${name}`)),
+    ...(pasted.sasl === null ? [] : [t('access.pastedSettingNames.login', { user: pasted.sasl.user })]),
     ...(pasted.kerberos === null ? [] : [t('access.logins.kerberos')]),
-    ...(passwords === 0 ? [] : [count('access.takenParts.passwords', passwords)]),
+    ...(passwords === 0 ? [] : [count('access.pastedSettingNames.passwords', passwords)]),
   ];
   const sentences = [
     ...(parts.length === 0 ? [] : [t('access.taken', { what: parts.join(', ') })]),

@@ -21,7 +21,7 @@ const { view, data, access, encoding } = defineProps<{
   tooLarge: boolean;
   problem: DisplayedSyntaxError | null;
   /** A hint on how to leave the editor with the keyboard. It is empty while the editor does not have the focus. */
-  wayOut: string;
+  exitHint: string;
 }>();
 const emit = defineEmits<{ goTo: [line: number, column: number] }>();
 const { t } = useText();
@@ -54,7 +54,7 @@ const sizeTitle = computed(() =>
     </button>
     <slot />
     <span class="fill" />
-    <span v-if="wayOut" aria-hidden="true">{{ wayOut }}</span>
+    <span v-if="exitHint" aria-hidden="true">{{ exitHint }}</span>
     <span v-if="cursor" class="numeric">{{ cursor }}</span>
     <span v-if="!access.capabilities.write" class="numeric">{{ bytes(size) }}</span>
     <Tooltip v-else side="top" :text="sizeTitle">

@@ -121,7 +121,7 @@ const keyboard = ref<EditorKeyboardState>('away');
 const exitHint = computed(() =>
   keyboard.value === 'away' || textReadOnly.value
     ? ''
-    : t(keyboard.value === 'leaving' ? 'node.data.leaving' : 'node.data.wayOut'),
+    : t(keyboard.value === 'leaving' ? 'node.data.leaving' : 'node.data.exitHint'),
 );
 
 const dirty = computed(() => hasUnsavedData(latestDoc.value));
@@ -317,7 +317,7 @@ useNodeSaveAction({
       :cursor="cursorText"
       :too-large="tooLarge"
       :problem="problem"
-      :way-out="exitHint"
+      :exit-hint="exitHint"
       :encoding="encoding ? VALUE_LAYER_CODECS[encoding].label : null"
       @go-to="(line, column) => editor?.goTo(line, column)"
     >

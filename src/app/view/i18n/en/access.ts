@@ -12,7 +12,7 @@ export const connectionAccessMessages = {
   jaasUnresolved:
     'The JAAS configuration uses Java system properties that the pasted text does not define: {names}. Enter their values manually.',
   takenUndo: 'Undo',
-  takenParts: {
+  pastedSettingNames: {
     tls: 'TLS',
     plain: 'TLS disabled',
     trustFile: 'CA certificate',
@@ -62,7 +62,7 @@ export const connectionAccessMessages = {
   login: 'Authentication',
   logins: { none: 'None', sasl: 'SASL', kerberos: 'Kerberos' },
   loginHint: 'Enter a SASL DIGEST-MD5 user that is defined in the servers’ jaas.conf.',
-  way: 'Connect through',
+  route: 'Connect through',
   ways: { direct: 'Direct', ssh: 'SSH tunnel', kubernetes: 'Kubernetes' },
   sshDestination: 'SSH host',
   sshDestinationHint: "Enter user{'@'}host or a host alias from ~/.ssh/config.",

@@ -12,7 +12,7 @@ export const connectionAccessMessages: TranslationOf<typeof en> = {
   jaasUnused: '未在 JAAS 配置中找到认证信息。配置中必须有一个有效的 Client 段，且包含用户名或 Kerberos 设置。',
   jaasUnresolved: 'JAAS 配置引用了粘贴内容中未定义的 Java 系统属性：{names}。请手动填写这些值。',
   takenUndo: '撤销',
-  takenParts: {
+  pastedSettingNames: {
     tls: 'TLS',
     plain: '不使用 TLS',
     trustFile: 'CA 证书',
@@ -60,7 +60,7 @@ export const connectionAccessMessages: TranslationOf<typeof en> = {
   login: '认证',
   logins: { none: '无', sasl: 'SASL', kerberos: 'Kerberos' },
   loginHint: '服务器 jaas.conf 中定义的 SASL DIGEST-MD5 用户。',
-  way: '连接方式',
+  route: '连接方式',
   ways: { direct: '直连', ssh: 'SSH 隧道', kubernetes: 'Kubernetes' },
   sshDestination: 'SSH 主机',
   sshDestinationHint: "填写 user{'@'}host，或 ~/.ssh/config 中的主机别名。",

@@ -89,7 +89,7 @@ export const nodeDataMessages: TranslationOf<typeof en> = {
     '数据过大，无法保存：共 {size} 字节，比单个请求的上限多 {over} 字节。请将所有服务器的 jute.maxbuffer 设为 {needed} 或更大并重启，再在此连接的设置中填入相同的值（当前为 {limit}）。您的修改仍保留在编辑器中。',
   settings: '连接设置…',
   more: '更多数据操作',
-  wayOut: '先按 Esc 再按 Tab 可离开编辑器',
+  exitHint: '先按 Esc 再按 Tab 可离开编辑器',
   leaving: '按 Tab 离开编辑器',
   cursor: '第 {line} 行，第 {column} 列',
   offset: '偏移量 {offset}',
