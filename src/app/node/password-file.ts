@@ -27,7 +27,7 @@ export function readPasswordFileLines(file: string, label: string): readonly str
       `zooscope: warning: ${toSingleLine(file)} is not UTF-8 and is read as Latin-1. Save the file as UTF-8\n`,
     );
   }
-  return text.split(/\r?\n/);
+  return text.split(/\r\n?|\n/);
 }
 
 /**

@@ -76,7 +76,7 @@ async function indexZooscopeExport(
 ): Promise<IndexedExportFile> {
   const index = new ExportNodeIndex();
   const reader = new ExportReader(tools, input.edited);
-  let fileBytes = 0;
+  let isFileNormalized = true;
   const indexParts = (parts: readonly ExportStreamItem[]): void => {
     throwIfCancelled(signal);
     for (const part of parts) {
@@ -91,15 +91,14 @@ async function indexZooscopeExport(
       onNodes(index.size);
     }
   };
-  for await (const chunk of normalizeTextStream(countBytes(input.chunks(), (bytes) => (fileBytes += bytes))))
+  for await (const chunk of normalizeTextStream(input.chunks(), () => (isFileNormalized = false)))
     indexParts(reader.push(chunk));
   indexParts(reader.end());
   index.end();
-  // The index holds offsets in the normalized text. If an editor changed the file's encoding or line endings, they
-  // differ from the offsets in the file. Each read must then normalize the file from its start.
-  const offsetsMatchFile = reader.position === fileBytes;
+  // The index holds offsets in the normalized text. If an editor changed the file's encoding or line endings, each
+  // read must normalize the file from its start.
   const chunksFrom: ChunksFrom = (position) =>
-    offsetsMatchFile ? input.chunks(position) : skipLeadingBytes(position, normalizeTextStream(input.chunks()));
+    isFileNormalized ? input.chunks(position) : skipLeadingBytes(position, normalizeTextStream(input.chunks()));
   // The file was read to its end without an error, so it has a header.
   return createIndexedFile(toExportFileInfo(reader.header as ExportHeader), index, (path, position, until) =>
     readLineAt(input.name, chunksFrom(position), tools, path, until),
@@ -107,16 +106,6 @@ async function indexZooscopeExport(
 }
 
 type ChunksFrom = (position: number) => AsyncIterable<Uint8Array>;
-
-async function* countBytes(
-  chunks: AsyncIterable<Uint8Array>,
-  onBytes: (bytes: number) => void,
-): AsyncGenerator<Uint8Array> {
-  for await (const chunk of chunks) {
-    onBytes(chunk.length);
-    yield chunk;
-  }
-}
 
 /**
  * Loads the whole export into memory. This is needed for exports from other tools and for exports that must be sorted.

@@ -1,5 +1,5 @@
 /**
- * Undoes the changes that Windows tools make when they save a text file. Editors add a byte order mark and CRLF line
+ * Undoes the changes that tools make when they save a text file. Editors add a byte order mark and CRLF or CR line
  * endings, and PowerShell's `>` converts to UTF-16. No supported format has a raw line break inside a value, so this
  * never changes znode data.
  */
@@ -13,20 +13,28 @@ const UTF8_BOM = [0xef, 0xbb, 0xbf];
 /** The number of bytes needed to detect the encoding. */
 const SNIFFED_BYTES = 4;
 
-/** Converts decompressed chunks to UTF-8 with LF line endings and no byte order mark. */
-export async function* normalizeTextStream(chunks: AsyncIterable<Uint8Array>): AsyncGenerator<Uint8Array> {
+/**
+ * Converts decompressed chunks to UTF-8 with LF line endings and no byte order mark.
+ *
+ * @param onChange Called at least once if the output differs from the input.
+ */
+export async function* normalizeTextStream(
+  chunks: AsyncIterable<Uint8Array>,
+  onChange?: () => void,
+): AsyncGenerator<Uint8Array> {
   let pendingCr = false;
-  for await (const chunk of transcodeToUtf8(chunks)) {
+  for await (const chunk of transcodeToUtf8(chunks, onChange)) {
     // A carriage return at the end of a chunk is held back until the next byte is known.
     const whole: Uint8Array = pendingCr ? concatBytes([Uint8Array.of(CARRIAGE_RETURN), chunk]) : chunk;
     pendingCr = whole.at(-1) === CARRIAGE_RETURN;
-    const out = convertCrlfToLf(pendingCr ? whole.subarray(0, -1) : whole);
+    const out = convertLineEndingsToLf(pendingCr ? whole.subarray(0, -1) : whole);
+    if (out !== whole) onChange?.();
     if (out.length > 0) yield out;
   }
-  if (pendingCr) yield Uint8Array.of(CARRIAGE_RETURN);
+  if (pendingCr) yield Uint8Array.of(LINE_FEED);
 }
 
-async function* transcodeToUtf8(chunks: AsyncIterable<Uint8Array>): AsyncGenerator<Uint8Array> {
+async function* transcodeToUtf8(chunks: AsyncIterable<Uint8Array>, onChange?: () => void): AsyncGenerator<Uint8Array> {
   let utf16: Utf16Transcoder | null = null;
   let first: Uint8Array | null = new Uint8Array(0);
   for await (const chunk of chunks) {
@@ -37,7 +45,9 @@ async function* transcodeToUtf8(chunks: AsyncIterable<Uint8Array>): AsyncGenerat
     first = first.length === 0 ? chunk : concatBytes([first, chunk]);
     if (first.length < SNIFFED_BYTES) continue;
     utf16 = detectUtf16(first);
-    yield utf16?.transcode(first.subarray(utf16.markBytes)) ?? stripBom(first);
+    const converted = utf16?.transcode(first.subarray(utf16.markBytes)) ?? stripBom(first);
+    if (converted !== first) onChange?.();
+    yield converted;
     first = null;
   }
   if (first !== null && first.length > 0) yield stripBom(first);
@@ -78,16 +88,17 @@ const isHighSurrogate = (unit: number): boolean => unit >= 0xd800 && unit < 0xdc
 const stripBom = (bytes: Uint8Array): Uint8Array =>
   UTF8_BOM.every((byte, i) => bytes[i] === byte) ? bytes.subarray(UTF8_BOM.length) : bytes;
 
-function convertCrlfToLf(bytes: Uint8Array): Uint8Array {
+/** Returns the same array if it has no carriage return. */
+function convertLineEndingsToLf(bytes: Uint8Array): Uint8Array {
   let from = bytes.indexOf(CARRIAGE_RETURN);
   if (from < 0) return bytes;
   const out = new Uint8Array(bytes.length);
   let length = 0;
   let start = 0;
   for (; from >= 0; from = bytes.indexOf(CARRIAGE_RETURN, from + 1)) {
-    if (bytes[from + 1] !== LINE_FEED) continue;
     out.set(bytes.subarray(start, from), length);
     length += from - start;
+    if (bytes[from + 1] !== LINE_FEED) out[length++] = LINE_FEED;
     start = from + 1;
   }
   out.set(bytes.subarray(start), length);

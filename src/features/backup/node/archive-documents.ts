@@ -1,13 +1,13 @@
 /** Reads the JSON documents of an archive. Reading needs neither the lock nor a key. */
 
 import { createHash } from 'node:crypto';
-import { readFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import * as v from 'valibot';
 import { getSystemErrorCode } from '../../../core/base/error-info.ts';
 import { UsageError } from '../../../core/model/errors.ts';
 import { formatJsonLine } from '../../../core/model/report-json.ts';
 import { toFileError } from '../../../platform/files/file-error.ts';
+import { readTextFile } from '../../../platform/files/text-files.ts';
 import { backupArchiveErrors as errors } from '../contract/archive-errors.ts';
 import { ManifestSchema, type Manifest } from '../core/manifest.ts';
 import { RunStatusSchema, type RunStatus } from '../core/run-status.ts';
@@ -43,7 +43,7 @@ async function readDocument<Output>(
 ): Promise<Output | null> {
   let fields: Record<string, unknown> = {};
   try {
-    fields = { ...(JSON.parse(await readFile(file, 'utf8')) as object) };
+    fields = { ...(JSON.parse(await readTextFile(file)) as object) };
   } catch (error) {
     if (['ENOENT', 'ENOTDIR'].includes(getSystemErrorCode(error))) return null;
     if (!(error instanceof SyntaxError)) throw toFileError(file, error);

@@ -5,6 +5,7 @@
 
 import { InvalidArgumentError } from 'commander';
 import { CONFLICT_POLICIES, type ConflictPolicy } from '../../../core/transfer/api.ts';
+import { inferExportCompression } from '../../../core/transfer/export-compression.ts';
 import type { ExportCompression } from '../../../core/transfer/ports.ts';
 import { parsePathArgument, parseSourceArgument } from '../../../app/cli/arguments.ts';
 import { looksLikeDataDirPath } from '../../../app/cli/server-files/data-dir-arguments.ts';
@@ -84,6 +85,6 @@ export function parseDiffOperands(
 
 /** Returns the compression that the options request, or otherwise the one that the file's extension implies. */
 export function selectExportCompression(file: string, gzip = false, zstd = false): ExportCompression {
-  if (zstd || (!gzip && file.endsWith('.zst'))) return 'zstd';
-  return gzip || file.endsWith('.gz') ? 'gzip' : 'none';
+  if (zstd) return 'zstd';
+  return gzip ? 'gzip' : inferExportCompression(file);
 }

@@ -74,7 +74,7 @@ const startsWithSlash = (argument: string | undefined): boolean => argument?.sta
 
 /** Whether an argument that looks like a znode path is really a local export file. */
 function isExportFile(argument: string): boolean {
-  if (!/\.(?:jsonl?|gz|zst)$/.test(argument)) return false;
+  if (!/\.(?:jsonl?|gz|zst)$/i.test(argument)) return false;
   try {
     return statSync(argument).isFile();
   } catch {

@@ -95,6 +95,8 @@ describe('an export that another program has saved again', () => {
   test.each([
     ['with a byte order mark', encodeUtf8(`\ufeff${text}`)],
     ['with CR LF', encodeUtf8(text.replaceAll('\n', '\r\n'))],
+    ['with CR', encodeUtf8(text.replaceAll('\n', '\r'))],
+    ['with CR CR LF after two conversions', encodeUtf8(text.replaceAll('\n', '\r\r\n'))],
     ['without its last line end', encodeUtf8(text.trimEnd())],
     ['with empty lines behind it', encodeUtf8(`${text}\n  \n`)],
     ['UTF-16 as PowerShell has it', utf16(`\ufeff${text.replaceAll('\n', '\r\n')}`, true)],

@@ -84,11 +84,14 @@ test('a file that another program compressed can be read', async () => {
   await expectSameRecords(await open(createFileExportInput(name)), records);
 });
 
-test("a file with an editor's byte order mark, CRLF or blank lines can be read", async () => {
+test("a file with an editor's byte order mark, CRLF, CR or blank lines can be read", async () => {
   const records = generateRandomNodeRecords(createSeededRandom(6), 30);
   const { text } = buildExportText(records);
   const name = join(folder, 'saved.jsonl');
   writeFileSync(name, `\ufeff${text.replaceAll('\n', '\r\n\r\n')}`);
+  await expectSameRecords(await open(createFileExportInput(name)), records);
+  // This file has the same length as its normalized text.
+  writeFileSync(name, text.replaceAll('\n', '\r'));
   await expectSameRecords(await open(createFileExportInput(name)), records);
   writeFileSync(name, text.replaceAll('\n', '\n\n'));
   await expectSameRecords(await open(createFileExportInput(name)), records);

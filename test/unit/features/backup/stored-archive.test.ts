@@ -1,9 +1,11 @@
+import { readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { expect, test } from 'vitest';
+import { expect, onTestFinished, test } from 'vitest';
 import { computeRecoveryOverview } from '../../../../src/features/backup/core/recovery-windows.ts';
 import { readArchiveState, readManifest } from '../../../../src/features/backup/node/archive-documents.ts';
 import { openArchive } from '../../../../src/features/backup/node/archive-reader.ts';
 import { parseInMemoryLog } from '../../../../src/server/log/log-format.ts';
+import { createTemporaryDirectory, removeTemporaryDirectory } from '../../../support/process-guard.ts';
 
 const ARCHIVE = join(import.meta.dirname, '../../../vectors/stored/cf5cd78b/archive');
 
@@ -26,6 +28,19 @@ test('an archive of version 1 opens with its status, its verification and its tr
   );
   expect(paths).toEqual(['/config', '/config']);
 });
+
+test.each(['utf8', 'utf16le'] as const)(
+  'a manifest that an editor saved as %s with a byte order mark is intact',
+  async (encoding) => {
+    const folder = createTemporaryDirectory();
+    onTestFinished(() => removeTemporaryDirectory(folder));
+    const text = `\ufeff${readFileSync(join(ARCHIVE, 'manifest.json'), 'utf8').replaceAll('\n', '\r\n')}`;
+    writeFileSync(join(folder, 'manifest.json'), text, encoding);
+    expect(await readManifest(folder)).toStrictEqual(await readManifest(ARCHIVE));
+    writeFileSync(join(folder, 'manifest.json'), text.replace('"serial":', '"serial":1'), encoding);
+    await expect(readManifest(folder)).rejects.toThrow('is damaged');
+  },
+);
 
 test('a manifest records which files were encrypted to earlier keys', async () => {
   expect(await readManifest(join(ARCHIVE, '../../a56422d2'))).toMatchObject({ serial: 3, oldKeysSerial: 2 });

@@ -300,6 +300,12 @@ test('files that had the same name give lanes that are named by myid', () => {
   expect(lanes.map(({ name }) => name)).toEqual(['server 1', 'server 2', 'server 3']);
 });
 
+test('rotated files with upper-case extensions make one lane, which is named without them', () => {
+  const older = { ...server(1, ...elect(1, FOLLOWING)), name: 'ZK.2026-01-01.LOG.GZ' };
+  const newer = { name: 'ZK.LOG', entries: [[50, 'Expiring session 0x1a, timeout of 6000ms exceeded']] } as const;
+  expect(analyse(older, newer).lanes.map(({ name }) => name)).toEqual(['ZK']);
+});
+
 test('rotated files and copies of them make one lane in any order', () => {
   const older = { ...server(1, ...elect(1, FOLLOWING)), name: 'zookeeper.log.2026-01-01.gz' };
   const middle = {

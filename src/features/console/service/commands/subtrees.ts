@@ -16,6 +16,7 @@ import { joinPath, getZnodeName, listPathsFromRoot, findCommonAncestor } from '.
 import { mapWithConcurrency } from '../../../../core/tasks/pool.ts';
 import { wrapOutputToIgnorePartialExport } from '../../../../core/transfer/restart-export.ts';
 import type { TransferZnodeAction, LiveSubtreeRef, SubtreeRef } from '../../../../core/transfer/api.ts';
+import { inferExportCompression } from '../../../../core/transfer/export-compression.ts';
 import { toRelativePath } from '../../../../core/transfer/relative-path.ts';
 import { scanForDeletion } from '../../../../app/service/nodes/delete-scan.ts';
 import { isUndeletableSystemPath } from '../../../../app/service/nodes/system-paths.ts';
@@ -226,7 +227,7 @@ async function copy(call: CommandInvocation, from: CopyLocation, to: CopyLocatio
     host.exports.output({
       file,
       overwrite,
-      compression: file.endsWith('.gz') ? 'gzip' : file.endsWith('.zst') ? 'zstd' : 'none',
+      compression: inferExportCompression(file),
     }),
   );
   const { counts, check, warn } = await runConsoleJob(

@@ -30,9 +30,9 @@ function getStem({ input, prefix }: EventStream): string {
   if (prefix !== null) return prefix;
   return input
     .replaceAll('\\', '/')
-    .replace(/\.(?:gz|zst|lz4|bz2|xz)$/, '')
-    .replace(/[._-]\d{4}-?\d\d-?\d\d(?:[._-]\d{1,6}){0,3}(?=(?:\.[a-z]+)?$)/, '')
-    .replace(/\.(?:log|out|txt)(?:\.\d+)?$/, '');
+    .replace(/\.(?:gz|zst|lz4|bz2|xz)$/i, '')
+    .replace(/[._-]\d{4}-?\d\d-?\d\d(?:[._-]\d{1,6}){0,3}(?=(?:\.[a-z]+)?$)/i, '')
+    .replace(/\.(?:log|out|txt)(?:\.\d+)?$/i, '');
 }
 
 const listEvents = (stream: EventStream): LogEvent[] => [...stream.buckets.values()].flat();
@@ -70,7 +70,7 @@ function createUniquenessTest(
 function nameGroups(groups: readonly StreamGroup[]): string[] {
   // Files with the same name are numbered, as in `zookeeper.log (2)`. That number does not identify a server.
   const getFileName = ({ stem }: StreamGroup): string =>
-    stem.slice(stem.lastIndexOf('/') + 1).replace(/(?:\.(?:log|out|txt))? \(\d+\)$/, '');
+    stem.slice(stem.lastIndexOf('/') + 1).replace(/(?:\.(?:log|out|txt))? \(\d+\)$/i, '');
   const hasOwnFileName = createUniquenessTest(groups, getFileName);
   const hasOwnId = createUniquenessTest(groups, ({ serverId }) => serverId);
   const hasOwnPath = createUniquenessTest(groups, ({ stem }) => (/\p{L}/u.test(stem) ? stem : null));

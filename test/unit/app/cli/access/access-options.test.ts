@@ -76,14 +76,14 @@ describe('a diff argument that could be a znode path or an export file', () => {
   let folder: string;
   beforeAll(() => {
     folder = createTemporaryDirectory();
-    for (const name of ['a.jsonl', 'a.jsonl.gz', 'a.jsonl.zst', 'a.gz', 'a.zst', 'a.json', 'plain'])
+    for (const name of ['a.jsonl', 'a.jsonl.gz', 'a.jsonl.zst', 'a.gz', 'a.zst', 'a.json', 'B.JSONL', 'plain'])
       writeFileSync(join(folder, name), '');
     mkdirSync(join(folder, 'folder.json'));
   });
   afterAll(() => removeTemporaryDirectory(folder));
   const saved = (path: string) => ({ connect: '(saved)', path });
 
-  test.each(['a.jsonl', 'a.jsonl.gz', 'a.jsonl.zst', 'a.gz', 'a.zst', 'a.json'])(
+  test.each(['a.jsonl', 'a.jsonl.gz', 'a.jsonl.zst', 'a.gz', 'a.zst', 'a.json', 'B.JSONL'])(
     'is a file when the other side is a saved connection and a file named %s exists',
     (name) => {
       const file = join(folder, name);

@@ -49,6 +49,7 @@ test.each([
   ['as Notepad saves it', '\ufeffpass word \r\n'],
   ['as big-endian UTF-16', Buffer.from('\ufeffpass word \r\n', 'utf16le').swap16()],
   ['as PowerShell writes it', Buffer.from('\ufeffpass word \r\n', 'utf16le')],
+  ['with CR line endings', 'pass word \rsecond line\r'],
   ['without an end of line', 'pass word '],
 ])('a password file is read correctly %s', (name, bytes) => {
   expect(

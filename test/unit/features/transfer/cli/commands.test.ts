@@ -136,6 +136,7 @@ test('the optional flags of the transfer commands are parsed', () => {
     compression: 'gzip',
     overwriteFile: true,
   });
+  expect(parseTask('export', 'a', '/x', '-o', 'F.JSONL.GZ')).toMatchObject({ compression: 'gzip' });
   expect(parseTask('import', 'f', 'a', '/', '--part', '/app')).toMatchObject({ from: file('f', 'app') });
   expect(parse(['delete', 'a', '/x', '--recursive', '--yes', '--anew', '--ephemerals'])).toMatchObject({
     task: { yes: true },
