@@ -143,9 +143,16 @@ export function listNativeZooCfgKeys(): readonly string[] {
   return [...reader.seen, ...UNSUPPORTED_KEYS, ...UNSUPPORTED_FLAGS];
 }
 
+function describeMissingDataDir(reader: ZooCfgReader): string {
+  const [misspelt] = [...reader.unreadEntries()].find(([key]) => key.toLowerCase() === 'datadir') ?? [];
+  return misspelt === undefined
+    ? 'dataDir is not set'
+    : `dataDir is not set. Keys are case-sensitive, so rename ${misspelt} to dataDir`;
+}
+
 function readKeys(reader: ZooCfgReader): Omit<ZooCfg, 'properties'> {
   const dataDir = reader.string('dataDir');
-  if (dataDir === null) throw new ConfigError('dataDir is not set');
+  if (dataDir === null) throw new ConfigError(describeMissingDataDir(reader));
   const tickMs = reader.integer('tickTime');
   const minSessionTimeoutMs = orDefault(reader.integer('minSessionTimeout'), tickMs * 2);
   const maxSessionTimeoutMs = orDefault(reader.integer('maxSessionTimeout'), tickMs * 20);

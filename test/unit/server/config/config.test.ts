@@ -119,6 +119,7 @@ snapCount=7
 
   test.each([
     ['clientPort=1', 'dataDir is not set'],
+    ['datadir=/d\nclientPort=1', 'dataDir is not set. Keys are case-sensitive, so rename datadir to dataDir'],
     [`${base}autopurge.purgeInterval=2x`, 'autopurge.purgeInterval=2x: must be an integer with an optional unit'],
     ['dataDir=/d', 'clientPort is not set'],
     [`${base}tickTime=x`, 'tickTime=x: must be an integer'],
