@@ -1,23 +1,26 @@
 /// <reference lib="dom" />
 /**
- * Measures opening and scrolling a znode with very many children, in the whole app in Chromium against an Apache
+ * Measures opening and scrolling a znode with very many children, in the desktop app against an Apache
  * server. Each run also measures the same listing over a plain socket for comparison.
  *
- * node bench/wide-node.mjs [--sizes 10000,100000,1000000] [--runs 3] [--round-trip MS]
+ * node bench/wide-node.mjs [--sizes 10000,100000,1000000] [--runs 3] [--round-trip MS] [--port PORT]
+ *
+ * With `--port`, it uses a server on the loopback interface that already has the znodes, such as /wide10000.
  *
  * For each size, prints:
  * - The milliseconds from the click (or from the confirmation, if the app asks for one) to the first frame with rows.
  * - The longest frame while opening, scrolling from end to end, filtering the tree, and listing and filtering the table
  *   of children.
- * - The resident memory of the renderer process and of the app.
+ * - The resident memory of the renderer process and of the main process.
  * - The number of requests that the server counted for the opening, excluding those for the visible rows.
  */
 import { setTimeout as delay } from 'node:timers/promises';
 import { parseArgs } from 'node:util';
 import { cleanUpProcessesAndFiles, sendFourLetterCommand, startApacheServer } from '../scripts/golden/launch.mjs';
-import { readLargestRendererRssBytes, startWebHost } from './lib/app.mjs';
+import { readLargestRendererRssBytes, readProcessRssBytes } from './lib/app.mjs';
+import { launchConnectedApp } from './lib/connected-app.mjs';
 import { startDelayProxy } from './lib/delay-proxy.mjs';
-import { launchUninstrumentedTab } from './lib/plain-tab.mjs';
+import { startDesktop } from './lib/desktop.mjs';
 import { measureRawGetChildrenMs, createZnodeWithManyChildren } from './lib/populate.mjs';
 import { computeMedian, printTable, formatRatio } from './lib/table.mjs';
 
@@ -26,13 +29,14 @@ const { values } = parseArgs({
     sizes: { type: 'string', default: '10000,100000,1000000' },
     runs: { type: 'string', default: '3' },
     'round-trip': { type: 'string' },
+    port: { type: 'string' },
   },
 });
 const sizes = values.sizes.split(',').map(Number);
 const runs = Number(values.runs);
 
 /** How long to wait for the page to become idle. In this time, the page loads the stats of its rows and the editor. */
-const SETTLE_MS = 4_000;
+const SETTLE_MS = 3_000;
 
 const queryReceivedCount = async (/** @type {number} */ port) =>
   Number(/Received: (\d+)/.exec(await sendFourLetterCommand(port, 'srvr'))?.[1] ?? NaN);
@@ -116,7 +120,7 @@ function measureLongestFrame({ selector, text, until }) {
 
 /**
  * Filters the tree, then lists and filters the table of the znode's children.
- * @param {Awaited<ReturnType<typeof launchUninstrumentedTab>>} page @param {string} path
+ * @param {Awaited<ReturnType<typeof launchConnectedApp>>['page']} page @param {string} path
  */
 async function measureFilterAndTable(page, path) {
   const field = '.pane .filter input';
@@ -146,15 +150,15 @@ async function measureFilterAndTable(page, path) {
 }
 
 /**
- * Performs one run with a new app and a new browser.
+ * Performs one run with a new app.
  * @param {number} port @param {string} path
  */
 async function measure(port, path) {
-  const [app, page] = await Promise.all([startWebHost(`127.0.0.1:${port}`), launchUninstrumentedTab()]);
+  const { page, pid, quit } = await launchConnectedApp(desktop, port);
   try {
-    await page.goto(app.url);
     await delay(SETTLE_MS);
-    const bare = await measureRawGetChildrenMs(port, path);
+    const bareSamples = [];
+    for (let n = 0; n < 3; n++) bareSamples.push(await measureRawGetChildrenMs(port, path));
     const before = await queryReceivedCount(port);
     let seen = await page.evaluate(measureClickToRows, {
       path,
@@ -170,9 +174,9 @@ async function measure(port, path) {
     const requests = (await queryReceivedCount(port)) - before - 1;
     const opened = readLargestRendererRssBytes();
     const scrolling = Math.max(...(await page.evaluate(scrollThrough, 120)));
-    const memory = { page: Math.max(opened, readLargestRendererRssBytes()) / 1e6, app: app.hostBytes() / 1e6 };
+    const memory = { page: Math.max(opened, readLargestRendererRssBytes()) / 1e6, app: readProcessRssBytes(pid) / 1e6 };
     return {
-      bare,
+      bare: computeMedian(bareSamples),
       rows: seen.ms,
       opening: seen.longest,
       scrolling,
@@ -181,12 +185,19 @@ async function measure(port, path) {
       ...(await measureFilterAndTable(page, path)),
     };
   } finally {
-    await Promise.all([page.close(), app.stop()]);
+    await quit();
   }
 }
 
-const server = await startApacheServer({ name: 'wide', options: ['-Dzookeeper.forceSync=no', '-Xmx3g'] });
-for (const children of sizes) await createZnodeWithManyChildren(server.port, `/wide${children}`, children);
+async function startPopulatedServer() {
+  const { port } = await startApacheServer({ name: 'wide', options: ['-Dzookeeper.forceSync=no', '-Xmx3g'] });
+  for (const children of sizes) await createZnodeWithManyChildren(port, `/wide${children}`, children);
+  return { port };
+}
+
+process.once('exit', cleanUpProcessesAndFiles);
+const desktop = await startDesktop();
+const server = values.port === undefined ? await startPopulatedServer() : { port: Number(values.port) };
 const proxy =
   values['round-trip'] === undefined ? null : await startDelayProxy(server.port, Number(values['round-trip']) / 2);
 const table = [
@@ -200,7 +211,7 @@ const table = [
     'filtering',
     'table',
     'page, MB',
-    'app, MB',
+    'main, MB',
     'requests',
   ],
 ];
