@@ -7,6 +7,7 @@
 
 import type { IpcMain, IpcMainEvent, WebContents } from 'electron';
 import type { Logger } from '../../core/base/logger.ts';
+import { sendFrameInChunks } from '../../app/contract/frame-chunks.ts';
 import {
   serveRendererRpc,
   type RendererDispatcherFactory,
@@ -116,7 +117,7 @@ function createWindowChannel(
 
   const channel: RendererChannel = {
     send(frame) {
-      if (open && !contents.isDestroyed()) contents.send(IPC_FRAME_CHANNEL, frame);
+      if (open && !contents.isDestroyed()) sendFrameInChunks(frame, (part) => contents.send(IPC_FRAME_CHANNEL, part));
     },
     onFrame(listener) {
       receive = listener;

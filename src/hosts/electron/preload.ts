@@ -4,6 +4,7 @@
  */
 
 import { contextBridge, ipcRenderer, webUtils, type IpcRendererEvent } from 'electron';
+import { releaseChunk } from '../../app/contract/frame-chunks.ts';
 import { PRELOAD_BRIDGE_NAME, type PreloadBridge } from '../../app/contract/wire-api.ts';
 import { IPC_CLOSED_CHANNEL, IPC_FRAME_CHANNEL, IPC_OPEN_CHANNEL } from './channels.ts';
 
@@ -14,6 +15,13 @@ function listen(channel: string, listener: (value: unknown) => void): () => void
     ipcRenderer.off(channel, wrapper);
   };
 }
+
+// The page gets a copy of each frame. When the next frame arrives, every listener has received the previous one.
+let previousFrame: unknown;
+listen(IPC_FRAME_CHANNEL, (frame) => {
+  releaseChunk(previousFrame);
+  previousFrame = frame;
+});
 
 const bridge: PreloadBridge = {
   open: () => ipcRenderer.send(IPC_OPEN_CHANNEL),

@@ -3,6 +3,7 @@
  * open until the main process closes it.
  */
 
+import { createFrameAssembler } from '../../contract/frame-chunks.ts';
 import type { PreloadBridge } from '../../contract/wire-api.ts';
 import { LinkSendError, ListenerSet, type BackendConnection, type BackendConnectionState } from './link.ts';
 
@@ -17,7 +18,7 @@ export function createElectronHostLink(bridge: PreloadBridge): BackendConnection
   };
 
   const unsubscribers = [
-    bridge.onFrame((frame) => frameListeners.emit(frame)),
+    bridge.onFrame(createFrameAssembler((frame) => frameListeners.emit(frame))),
     bridge.onClose((reason) => {
       if (state.kind === 'open') setState({ kind: 'lost', reason });
     }),

@@ -3,9 +3,12 @@
  * blocks these cases before they reach the IPC server.
  */
 
+import { randomBytes } from 'node:crypto';
 import { EventEmitter } from 'node:events';
+import { serialize } from 'node:v8';
 import type { IpcMain } from 'electron';
-import { afterEach, beforeEach, expect, test } from 'vitest';
+import { afterEach, beforeEach, expect, test, vi } from 'vitest';
+import { createFrameAssembler, sendFrameInChunks } from '../../../../src/app/contract/frame-chunks.ts';
 import { silentLogger } from '../../../../src/core/base/logger.ts';
 import { isAppPageUrl, RENDERER_START_URL } from '../../../../src/hosts/electron/app-scheme.ts';
 import { IPC_FRAME_CHANNEL, IPC_OPEN_CHANNEL } from '../../../../src/hosts/electron/channels.ts';
@@ -71,4 +74,28 @@ test.each<[string, unknown[]]>([
   sender.emit(event, ...args);
   expect(await reachesBackend()).toBe(false);
   expect(sender.eventNames()).toEqual([]);
+});
+
+test('sends a large byte array in small messages, which the page reassembles', async () => {
+  const names = new Uint8Array(randomBytes(1_300_001));
+  const sent: unknown[] = [];
+  Object.assign(sender, { send: (_channel: string, frame: unknown) => sent.push(structuredClone(frame)) });
+  const request = { t: 'q', m: 'call', a: ['c1', 'echo', { names, count: 3 }], i: 'r1' };
+  ipcMain.emit(IPC_FRAME_CHANNEL, { sender, senderFrame: sender.mainFrame }, request);
+  await vi.waitUntil(() => sent.length > 0, { interval: 1 });
+  expect(Math.max(...sent.map((frame) => serialize(frame).length))).toBeLessThan(300_000);
+
+  const received: { r: { value: { names: Uint8Array; count: number } } }[] = [];
+  sent.forEach(createFrameAssembler((frame) => received.push(frame as never)));
+  expect(received.map(({ r }) => [r.value.count, Buffer.compare(r.value.names, names)])).toEqual([[3, 0]]);
+});
+
+test('does not add the chunks that were meant for a previous page to a response', () => {
+  const sent: unknown[] = [];
+  const createResponse = (i: string, value: object): object => ({ t: 's', i, r: { ok: true, value } });
+  for (const frame of [createResponse('old', { names: new Uint8Array(1_300_001) }), createResponse('new', { n: 1 })])
+    sendFrameInChunks(frame, (part) => sent.push(structuredClone(part)));
+  const received: unknown[] = [];
+  sent.slice(1).forEach(createFrameAssembler((frame) => received.push(frame)));
+  expect(received).toEqual([createResponse('old', {}), createResponse('new', { n: 1 })]);
 });
