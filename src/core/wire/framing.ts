@@ -17,6 +17,9 @@ const MAX_FRAME_BYTES = 0x7fff_ffff;
  * is untrusted.
  */
 const GROWTH_BYTES = 64 * 1024;
+/** A peer that has sent this much of one frame is likely to send the rest, so the buffer then grows in larger steps. */
+const LARGE_FRAME_BYTES = 1024 * 1024;
+const LARGE_FRAME_GROWTH_FACTOR = 32;
 
 export class FrameDecoder {
   #limit: number;
@@ -95,7 +98,8 @@ export class FrameDecoder {
   #appendToBody(chunk: Uint8Array): void {
     const length = this.#receivedBytes + chunk.length;
     if (length > this.#body.length) {
-      const capacity = Math.min(this.#payloadLength, Math.max(length, this.#body.length * 2, GROWTH_BYTES));
+      const factor = length > LARGE_FRAME_BYTES ? LARGE_FRAME_GROWTH_FACTOR : 2;
+      const capacity = Math.min(this.#payloadLength, Math.max(length, this.#body.length * factor, GROWTH_BYTES));
       const body = new Uint8Array(capacity);
       body.set(this.#body.subarray(0, this.#receivedBytes));
       this.#body = body;

@@ -1,4 +1,4 @@
-import { describe, expect, test } from 'vitest';
+import { describe, expect, test, vi } from 'vitest';
 import { randomIntBelow, createSeededRandom } from '../../../../src/core/base/random.ts';
 import { WireError } from '../../../../src/core/model/errors.ts';
 import {
@@ -86,6 +86,19 @@ describe('framing', () => {
     decoder.push(new Uint8Array([0x7f, 0xff, 0xff, 0xff, 1, 2, 3]), () => undefined);
     expect(process.memoryUsage().arrayBuffers - before).toBeLessThan(1_000_000);
     expect(decoder.pendingBytes).toBe(7);
+  });
+
+  test('copies little of a large frame again while its buffer grows', () => {
+    const bytes = frame(new Uint8Array(9_000_000).fill(7, -1));
+    const decoder = new FrameDecoder();
+    const lastBytes: unknown[] = [];
+    const set = vi.spyOn(Uint8Array.prototype, 'set');
+    for (let at = 0; at < bytes.length; at += 65_536)
+      decoder.push(bytes.subarray(at, at + 65_536), (payload) => lastBytes.push(payload.at(-1)));
+    const copiedBytes = set.mock.calls.reduce((sum, [source]) => sum + source.length, 0);
+    set.mockRestore();
+    expect(lastBytes).toEqual([7]);
+    expect(copiedBytes).toBeLessThan(1.5 * bytes.length);
   });
 
   test('rejects negative lengths and lengths above the limit, but accepts the limit itself', () => {
