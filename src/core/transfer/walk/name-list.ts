@@ -28,21 +28,42 @@ export function sortChildNames(names: readonly string[]): SortedChildNames {
   };
 }
 
+const FIRST_NAME_OFFSET = 8;
+/** A range of up to this many names is sorted completely instead of being partitioned. */
+const MAX_NAMES_SORTED_TOGETHER = 64;
+/** Only unusually bad pivots need this many partitions. The rest of the range is then sorted completely. */
+const MAX_PARTITIONS = 48;
+
+/**
+ * Sorts the names incrementally, as they are read. Sorting a million names in one step would block the event loop, and
+ * with it the heartbeats of every session, for seconds.
+ */
 export class RawChildNameList implements SortedChildNames {
   readonly #bytes: Uint8Array;
-  /** The offset of each name, in sorted order. The four bytes before a name hold its length. */
+  /** The offset of each name. The four bytes before a name hold its length. */
   readonly #starts: Uint32Array;
+  /** Holds 1 at each index whose name is in its final position. No other name can move past such a name. */
+  readonly #isPlaced: Uint8Array;
+  /** The length of the prefix that all names share, which comparisons skip. */
+  readonly #prefixBytes: number;
 
   /** @param bytes A jute vector: a count, followed by the length and UTF-8 bytes of each name. */
   constructor(bytes: Uint8Array, count: number) {
-    this.#bytes = bytes;
     const starts = new Uint32Array(count);
-    let at = 4;
-    for (let i = 0; i < count; i++) {
-      starts[i] = at + 4;
-      at += 4 + readInt32(bytes, at);
+    let prefixBytes = bytes.length;
+    for (let i = 0, start = FIRST_NAME_OFFSET; i < count; i++) {
+      const length = readInt32(bytes, start - 4);
+      const limit = Math.min(prefixBytes, length);
+      prefixBytes = 0;
+      while (prefixBytes < limit && bytes[start + prefixBytes] === bytes[FIRST_NAME_OFFSET + prefixBytes])
+        prefixBytes++;
+      starts[i] = start;
+      start += length + 4;
     }
-    this.#starts = starts.sort((a, b) => compareNames(bytes, a, b));
+    this.#bytes = bytes;
+    this.#starts = starts;
+    this.#isPlaced = new Uint8Array(count);
+    this.#prefixBytes = prefixBytes;
   }
 
   get count(): number {
@@ -50,6 +71,7 @@ export class RawChildNameList implements SortedChildNames {
   }
 
   at(index: number): string {
+    if (this.#isPlaced[index] === 0) this.#place(index);
     const start = this.#starts[index] as number;
     return decodeUtf8(this.#bytes, start, start + readInt32(this.#bytes, start - 4));
   }
@@ -64,6 +86,43 @@ export class RawChildNameList implements SortedChildNames {
     }
     return low;
   }
+
+  /** Moves the name that belongs at an index there, by quickselect within the unsorted range around that index. */
+  #place(index: number): void {
+    const isPlaced = this.#isPlaced;
+    let from = isPlaced.lastIndexOf(1, index) + 1;
+    let to = isPlaced.indexOf(1, index);
+    if (to === -1) to = this.count;
+    for (let round = 0; to - from > MAX_NAMES_SORTED_TOGETHER && round < MAX_PARTITIONS; round++) {
+      const pivot = this.#partition(from, to);
+      isPlaced[pivot] = 1;
+      if (pivot === index) return;
+      if (pivot < index) from = pivot + 1;
+      else to = pivot;
+    }
+    this.#starts.subarray(from, to).sort((a, b) => compareNames(this.#bytes, a, b, this.#prefixBytes));
+    isPlaced.fill(1, from, to);
+  }
+
+  /** Moves the names of a range that are less than a pivot before that pivot, and returns the pivot's index. */
+  #partition(from: number, to: number): number {
+    const [bytes, starts, prefixBytes] = [this.#bytes, this.#starts, this.#prefixBytes];
+    const [, median = from] = [1, 2, 3]
+      .map((quarter) => from + Math.floor(((to - from) * quarter) / 4))
+      .sort((a, b) => compareNames(bytes, starts[a] as number, starts[b] as number, prefixBytes));
+    const pivot = starts[median] as number;
+    starts[median] = starts[from] as number;
+    let lastLess = from;
+    for (let i = from + 1; i < to; i++) {
+      const start = starts[i] as number;
+      if (compareNames(bytes, start, pivot, prefixBytes) >= 0) continue;
+      starts[i] = starts[++lastLess] as number;
+      starts[lastLess] = start;
+    }
+    starts[from] = starts[lastLess] as number;
+    starts[lastLess] = pivot;
+    return lastLess;
+  }
 }
 
 function readInt32(bytes: Uint8Array, at: number): number {
@@ -75,11 +134,11 @@ function readInt32(bytes: Uint8Array, at: number): number {
   );
 }
 
-function compareNames(bytes: Uint8Array, a: number, b: number): number {
+function compareNames(bytes: Uint8Array, a: number, b: number, prefixBytes: number): number {
   const lengthA = readInt32(bytes, a - 4);
   const lengthB = readInt32(bytes, b - 4);
   const shorter = Math.min(lengthA, lengthB);
-  for (let i = 0; i < shorter; i++) {
+  for (let i = prefixBytes; i < shorter; i++) {
     const difference = (bytes[a + i] as number) - (bytes[b + i] as number);
     if (difference !== 0) return difference;
   }

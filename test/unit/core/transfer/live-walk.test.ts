@@ -6,6 +6,9 @@ import { TransferEnsembleConnection } from '../../../../src/core/transfer/endpoi
 import { compareInTraversalOrder } from '../../../../src/core/transfer/relative-path.ts';
 import { isSkippedEntry, type ZnodeRecordOrSkippedEntry } from '../../../../src/core/transfer/source.ts';
 import { LiveSubtreeWalker, type LiveWalkOptions } from '../../../../src/core/transfer/walk/live-walk.ts';
+import { RawChildNameList } from '../../../../src/core/transfer/walk/name-list.ts';
+import { ustringVectorCodec } from '../../../../src/core/wire/jute/codec.ts';
+import { encodeFrame, toFramePart } from '../../../../src/core/wire/framing.ts';
 import { createCancelSource } from '../../../../src/core/tasks/cancel.ts';
 import { flushAsyncWork } from '../../app/service/fake-clock.ts';
 import { FakeTransferEnsemble, createFakeEnsembleWithRandomTree, createSeededRandom } from './engine-helpers.ts';
@@ -203,4 +206,40 @@ test('falls back to single reads if batches make the server close the connection
   ensemble.fault = (operation) => (operation === 'multiRead' ? 'cut' : null);
   const found = pathsOf(await readEntries(await createWalk(ensemble)));
   expect(found).toEqual([...ensemble.dump('/src').keys()].sort(compareInTraversalOrder));
+});
+
+const encodeNames = (names: readonly string[]): Uint8Array =>
+  encodeFrame(toFramePart(ustringVectorCodec, [...names])).subarray(4);
+const createShuffledNames = (prefix: string, count: number): string[] =>
+  Array.from({ length: count }, (_, i) => `${prefix}${(i * 7_919) % count}`);
+
+test.each([
+  ['no names', []],
+  ['a common prefix that is also a name', [...createShuffledNames('child-', 1_000), 'child-']],
+  ['no common prefix', [...createShuffledNames('节点', 300), ...createShuffledNames('', 300)]],
+  ['equal names', Array.from({ length: 300 }, () => 'same')],
+])('a raw child list with %s is sorted in whichever order it is read', (_title, names) => {
+  const sorted = names.toSorted();
+  const list = new RawChildNameList(encodeNames(names), names.length);
+  expect(list.firstFrom('child-5')).toBe(sorted.filter((name) => name < 'child-5').length);
+  const indices = names.map((_, i) => (i * 17) % names.length);
+  expect(indices.map((index) => list.at(index))).toEqual(indices.map((index) => sorted[index]));
+  expect(names.map((_, index) => list.at(index))).toEqual(sorted);
+});
+
+test('a raw child list does less than half of its sorting before it returns the first name', () => {
+  const names = createShuffledNames('child-', 2_000);
+  let readCount = 0;
+  const bytes = new Proxy(encodeNames(names), {
+    get(target, key) {
+      readCount++;
+      const value: unknown = Reflect.get(target, key);
+      return typeof value === 'function' ? (value.bind(target) as unknown) : value;
+    },
+  });
+  const list = new RawChildNameList(bytes, names.length);
+  expect(list.at(0)).toBe('child-0');
+  const firstReadCount = readCount;
+  for (let index = 1; index < list.count; index++) list.at(index);
+  expect(firstReadCount).toBeLessThan(readCount / 2);
 });
