@@ -159,16 +159,40 @@ describe('sorting siblings', () => {
     },
   );
 
-  test.each(['n-7', 'n-007', 'n-', 'n', 'm-99', 'n-0000000001', 'n-0000000000000001'])(
-    'places %s correctly among names that differ only in their number',
-    (extraName) => {
-      const names = [...Array.from({ length: 40 }, (_, i) => `n-${String((i * 7) % 40).padStart(2, '0')}`), extraName];
-      for (const input of [names, names.toReversed()])
-        expect(sortNames(input, NATURAL_NAME_ORDER)).toEqual(
-          names.toSorted((a, b) => compareNames(a, b, NATURAL_NAME_ORDER)),
-        );
-    },
-  );
+  test.each([
+    'n-7',
+    'n-007',
+    'n-',
+    'n',
+    'm-99',
+    'n-0000000001',
+    'n-0000000000000001',
+    'n-40',
+    'n-150',
+    'n-9999',
+    'n-1x',
+  ])('places %s correctly among names that differ only in their number', (extraName) => {
+    const names = [...Array.from({ length: 40 }, (_, i) => `n-${String((i * 7) % 40).padStart(2, '0')}`), extraName];
+    for (const input of [names, names.toReversed()])
+      expect(sortNames(input, NATURAL_NAME_ORDER)).toEqual(
+        names.toSorted((a, b) => compareNames(a, b, NATURAL_NAME_ORDER)),
+      );
+  });
+
+  test('handles a common prefix that ends in a digit', () => {
+    const names = ['x1000000000000002', 'x1000000000000001', 'x13', 'x1000000000000000'];
+    expect(sortNames(names, NATURAL_NAME_ORDER)).toEqual(
+      names.toSorted((a, b) => compareNames(a, b, NATURAL_NAME_ORDER)),
+    );
+  });
+
+  test('sorts 10,000 sequential znodes with gaps in a single step', () => {
+    const nameOf = (n: number): string => `item-${String(5_000_000_000 + Math.floor(1.5 * n))}`;
+    const vector = encodeVector(Array.from({ length: 10_000 }, (_, i) => nameOf((i * 7_919) % 10_000)));
+    const { done, value } = sortJuteNameVector(vector, NATURAL_NAME_ORDER).next();
+    expect(done).toBe(true);
+    expect([...(value ?? [])].findIndex((name, at) => name !== nameOf(at))).toBe(-1);
+  });
 
   test('splits a large listing into many steps', async () => {
     const count = 70_000;

@@ -4,6 +4,7 @@ import type { ChildNames } from '../../../../src/app/view/base/tree/child-names.
 import { FlatTree, STATUS_NOTE_ROW_INDEX, type TreeNodeRef } from '../../../../src/app/view/base/tree/flat-tree.ts';
 import type { ChildListingStatusRow } from '../../../../src/app/view/base/tree/listing.ts';
 import { compareNames, NATURAL_NAME_ORDER } from '../../../../src/app/view/base/tree/name-order.ts';
+import { TreeRowList } from '../../../../src/app/view/base/tree/row-list.ts';
 
 /** A simple reference implementation of the tree, which uses objects and recomputes all rows on every call. */
 class ReferenceTree {
@@ -72,6 +73,17 @@ function createSampleTree(): FlatTree {
   listChildren(tree, '/b', ['n-10', 'n-9']);
   return tree;
 }
+
+test('the row list stores consecutive children without allocating for each row', () => {
+  const siblings = 2 ** 40;
+  const rows = new TreeRowList();
+  rows.push(1, 0, siblings);
+  rows.push(2, STATUS_NOTE_ROW_INDEX);
+  const tail = new TreeRowList();
+  tail.pushRows(rows, 5, rows.length);
+  expect([tail.length, tail.index(0), tail.owner(siblings - 5)]).toEqual([siblings - 4, 5, 2]);
+  expect([tail.find(1, 4), tail.find(1, 7), tail.find(1, siblings)]).toEqual([-1, 2, -1]);
+});
 
 describe('the flat tree', () => {
   test('shows the expanded znodes in sorted depth-first order', () => {

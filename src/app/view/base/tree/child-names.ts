@@ -32,7 +32,7 @@ export function createChildNamesView(all: ChildNames, length: number, indexOf: (
   };
 }
 
-const INT_BYTES = 4;
+export const INT_BYTES = 4;
 const utf8 = new TextDecoder('utf-8', { ignoreBOM: true });
 /** Decodes every byte to exactly one character, so that byte offsets equal string offsets. */
 const latin1 = new TextDecoder('latin1');
@@ -62,11 +62,15 @@ export function* readChildNameOffsets(raw: Uint8Array): TimeSlicedTask<Int32Arra
   const starts = new Int32Array(count);
   let end = INT_BYTES;
   yield* processIndexRangeInChunks(0, count, (from, to) => {
+    const { length } = raw;
+    let at = end;
     for (let i = from; i < to; i++) {
-      starts[i] = end + INT_BYTES;
-      end = getChildNameEndOffset(raw, end + INT_BYTES);
-      if (end > raw.length) throw new NamesError(`invalid child list: name ${i} of ${count} is truncated`);
+      const nameBytes = intAt(raw, at);
+      starts[i] = at += INT_BYTES;
+      if (nameBytes > 0) at += nameBytes;
+      if (at > length) throw new NamesError(`invalid child list: name ${i} of ${count} is truncated`);
     }
+    end = at;
   });
   if (end !== raw.length)
     throw new NamesError(`invalid child list: ${raw.length - end} unexpected bytes after the last name`);

@@ -1,7 +1,7 @@
 /**
  * A znode tree flattened into numbered rows, in depth-first order, for virtual scrolling. A listing is the child list
- * of one node. Its status note, if any, is a row before the children. Without a filter, the cost of a change is the
- * added or removed rows plus one memory move.
+ * of one node. Its status note, if any, is a row before the children. Without a filter, the cost of a change depends
+ * on the number of expanded znodes, and not on the number of rows.
  */
 
 import { isInSubtree, joinPath } from '../../../../core/model/znode-path.ts';
@@ -35,7 +35,7 @@ export const STATUS_NOTE_ROW_INDEX = -1;
 
 export class FlatTree {
   readonly roots: ChildListing = createChildListing(0, '', null, 0);
-  readonly #rows = new TreeRowList();
+  #rows = new TreeRowList();
   readonly #listings = new Map<number, ChildListing>([[0, this.roots]]);
   #lastId = 0;
   #order: NameSortOrder;
@@ -274,12 +274,11 @@ export class FlatTree {
 
   /** Rebuilds all rows from scratch. */
   rebuild(): void {
-    this.#rows.clear();
+    this.#rows = new TreeRowList();
     const { roots } = this;
     if (this.query === '') {
       roots.rows = countRows(roots);
-      this.#rows.insertGap(0, roots.rows);
-      this.#fill(roots, 0);
+      this.#fill(roots);
       return;
     }
     this.#fillMatching(roots);
@@ -299,9 +298,11 @@ export class FlatTree {
     change();
     listing.rows = countRows(listing);
     const after = listing.expanded ? listing.rows : 0;
-    this.#rows.remove(row + 1, before);
-    this.#rows.insertGap(row + 1, after);
-    if (listing.expanded) this.#fill(listing, row + 1);
+    const previous = this.#rows;
+    this.#rows = new TreeRowList();
+    this.#rows.pushRows(previous, 0, row + 1);
+    if (listing.expanded) this.#fill(listing);
+    this.#rows.pushRows(previous, row + 1 + before, previous.length);
     addToAncestors(listing, after - before);
   }
 
@@ -315,18 +316,16 @@ export class FlatTree {
     return listing.parent === null ? -1 : this.#rows.find(listing.parent.id, listing.index);
   }
 
-  /** Writes the rows of an expanded listing, beginning at `start`. Returns the row after the last one written. */
-  #fill(listing: ChildListing, start: number): number {
-    let row = start;
-    if (listing.note !== null) this.#rows.set(row++, listing.id, STATUS_NOTE_ROW_INDEX);
+  /** Appends the rows of an expanded listing. */
+  #fill(listing: ChildListing): void {
+    if (listing.note !== null) this.#rows.push(listing.id, STATUS_NOTE_ROW_INDEX);
     let from = 0;
     for (const index of getExpandedIndices(listing)) {
-      this.#rows.setRange(row, listing.id, from, index + 1);
-      row = this.#fill(listing.open.get(index) as ChildListing, row + index + 1 - from);
+      this.#rows.push(listing.id, from, index + 1 - from);
+      this.#fill(listing.open.get(index) as ChildListing);
       from = index + 1;
     }
-    this.#rows.setRange(row, listing.id, from, listing.names.length);
-    return row + listing.names.length - from;
+    this.#rows.push(listing.id, from, listing.names.length - from);
   }
 
   /** Appends the rows of a listing that match the filter. Returns whether any row was added. */

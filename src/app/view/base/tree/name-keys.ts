@@ -6,7 +6,7 @@
  */
 
 import { MAX_SUFFIX_DIGITS, SEQUENCE_DIGITS, type NameSortOrder } from './name-order.ts';
-import { isAscii, decodePackedName, getChildNameEndOffset } from './child-names.ts';
+import { INT_BYTES, isAscii, decodePackedName, getChildNameEndOffset } from './child-names.ts';
 
 /**
  * A znode name has several sort keys, and a stage says which one is meant. A stage of 0 or more means the text that
@@ -74,26 +74,36 @@ export class NameSortKeyCalculator {
   }
 
   /**
-   * Creates a fast sort-key function for names that share a prefix and end in a number, such as the entries of a queue.
-   * `model` is the offset of one such name. The function returns the trailing number of a name, or NaN if the name does
-   * not have the same form.
+   * Reads the trailing numbers of the names from `from` up to `to` into `keys`. This is the fast path for names that
+   * share a prefix and end in a number, such as the entries of a queue.
+   *
+   * @param starts The offsets of all names, still in the server's order.
+   * @returns False if a name does not have the same form as the first name in `starts`.
    */
-  createSuffixKeyReader(model: number): (start: number) => number {
+  readSuffixKeys(starts: Int32Array, keys: Float64Array, from: number, to: number): boolean {
     const raw = this.#raw;
-    const textBytes = this.#textEnd(model, getChildNameEndOffset(raw, model)) - model;
-    const isSequential = getChildNameEndOffset(raw, model) - model - textBytes === SEQUENCE_DIGITS;
-    return (start) => {
-      const end = getChildNameEndOffset(raw, start);
-      const textEnd = start + textBytes;
-      if (
-        textEnd === end ||
-        this.#textEnd(start, end) !== textEnd ||
-        (end - textEnd === SEQUENCE_DIGITS) !== isSequential
-      )
-        return NaN;
-      for (let at = 0; at < textBytes; at++) if (raw[start + at] !== raw[model + at]) return NaN;
-      return parseDigits(raw, textEnd, end);
-    };
+    const model = starts[0] as number;
+    const modelEnd = getChildNameEndOffset(raw, model);
+    const textEnd = this.#textEnd(model, modelEnd);
+    const isSequential = modelEnd - textEnd === SEQUENCE_DIGITS;
+    const maxDigits = this.#digitsMax;
+    // The text can end in a digit only if the number has the maximum length.
+    const minDigits = textEnd > model && ((raw[textEnd - 1] as number) ^ ZERO) < 10 ? Math.max(1, maxDigits) : 1;
+    for (let i = from; i < to; i++) {
+      let at = starts[i] as number;
+      const end = i + 1 < starts.length ? (starts[i + 1] as number) - INT_BYTES : raw.length;
+      const digits = end - at - (textEnd - model);
+      if (digits < minDigits || digits > maxDigits || (digits === SEQUENCE_DIGITS) !== isSequential) return false;
+      for (let inModel = model; inModel < textEnd; inModel++) if (raw[at++] !== raw[inModel]) return false;
+      let key = 0;
+      for (; at < end; at++) {
+        const digit = (raw[at] as number) ^ ZERO;
+        if (digit > 9) return false;
+        key = key * 10 + digit;
+      }
+      keys[i] = key;
+    }
+    return true;
   }
 
   #textEnd(start: number, end: number): number {

@@ -1,12 +1,13 @@
 /**
- * A growable list of tree rows, stored in two typed arrays. For each row, one array holds the id of the parent's child
- * list. The other holds the row's index in that list, or -1 for a status row such as "empty". Inserting 100,000 rows
- * moves memory, but allocates nothing per row.
+ * A list of tree rows. A row is the ID of a child listing and an index in that listing, or -1 for a status row such as
+ * "empty". Consecutive children are stored as one run, so a million siblings cost as little as one.
  */
 
 export class TreeRowList {
-  #owners = new Int32Array(256);
-  #indices = new Int32Array(256);
+  /** The listing ID, the first child index and the first row of each run. */
+  readonly #owners: number[] = [];
+  readonly #firstIndices: number[] = [];
+  readonly #firstRows: number[] = [];
   #length = 0;
 
   get length(): number {
@@ -14,79 +15,70 @@ export class TreeRowList {
   }
 
   owner(row: number): number {
-    return this.#owners[row] as number;
+    return this.#owners[this.#findRun(row)] as number;
   }
 
   index(row: number): number {
-    return this.#indices[row] as number;
+    return this.#getIndexInRun(this.#findRun(row), row);
   }
 
-  clear(): void {
-    this.#length = 0;
+  /** Appends `count` consecutive children of the listing `owner`, beginning with the child at `index`. */
+  push(owner: number, index: number, count = 1): void {
+    if (count <= 0) return;
+    const last = this.#owners.length - 1;
+    if (last === -1 || this.#owners[last] !== owner || this.#getIndexInRun(last, this.#length) !== index) {
+      this.#owners.push(owner);
+      this.#firstIndices.push(index);
+      this.#firstRows.push(this.#length);
+    }
+    this.#length += count;
   }
 
-  push(owner: number, index: number): void {
-    this.#reserve(this.#length + 1);
-    this.#owners[this.#length] = owner;
-    this.#indices[this.#length] = index;
-    this.#length++;
+  /** Appends the rows of another list from the row `from` up to, but not including, the row `to`. */
+  pushRows(source: TreeRowList, from: number, to: number): void {
+    for (let row = from, run = source.#findRun(from); row < to; run++) {
+      const end = Math.min(to, source.#getRunEnd(run));
+      this.push(source.#owners[run] as number, source.#getIndexInRun(run, row), end - row);
+      row = end;
+    }
   }
 
   /** Removes the last row. */
   pop(): void {
-    this.#length--;
+    if (this.#firstRows.at(-1) !== --this.#length) return;
+    this.#owners.pop();
+    this.#firstIndices.pop();
+    this.#firstRows.pop();
   }
 
-  /** Inserts `count` uninitialized rows at `at`. The caller must set them next. */
-  insertGap(at: number, count: number): void {
-    this.#reserve(this.#length + count);
-    this.#owners.copyWithin(at + count, at, this.#length);
-    this.#indices.copyWithin(at + count, at, this.#length);
-    this.#length += count;
-  }
-
-  remove(at: number, count: number): void {
-    this.#owners.copyWithin(at, at + count, this.#length);
-    this.#indices.copyWithin(at, at + count, this.#length);
-    this.#length -= count;
-  }
-
-  set(row: number, owner: number, index: number): void {
-    this.#owners[row] = owner;
-    this.#indices[row] = index;
-  }
-
-  /**
-   * Fills the rows from `row` on with a range of one znode's children. The range starts at the child index `from` and
-   * ends before `to`. `owner` is the id of that znode's child list.
-   */
-  setRange(row: number, owner: number, from: number, to: number): void {
-    this.#owners.fill(owner, row, row + to - from);
-    const indices = this.#indices;
-    for (let index = from, at = row; index < to; index++, at++) indices[at] = index;
-  }
-
-  /**
-   * Returns the row number of the child at `index` in the child list with the id `owner`. Returns -1 if no row shows
-   * that child.
-   */
+  /** Returns the row of the child at `index` in the listing `owner`, or -1 if no row shows that child. */
   find(owner: number, index: number): number {
-    const owners = this.#owners;
-    const indices = this.#indices;
-    for (let row = 0; row < this.#length; row++) {
-      if (indices[row] === index && owners[row] === owner) return row;
+    for (let run = 0; run < this.#owners.length; run++) {
+      if (this.#owners[run] !== owner) continue;
+      const offset = index - (this.#firstIndices[run] as number);
+      const row = (this.#firstRows[run] as number) + offset;
+      if (offset >= 0 && row < this.#getRunEnd(run)) return row;
     }
     return -1;
   }
 
-  #reserve(length: number): void {
-    if (length <= this.#owners.length) return;
-    const capacity = Math.max(length, this.#owners.length * 2);
-    const owners = new Int32Array(capacity);
-    const indices = new Int32Array(capacity);
-    owners.set(this.#owners.subarray(0, this.#length));
-    indices.set(this.#indices.subarray(0, this.#length));
-    this.#owners = owners;
-    this.#indices = indices;
+  #getIndexInRun(run: number, row: number): number {
+    return (this.#firstIndices[run] as number) + row - (this.#firstRows[run] as number);
+  }
+
+  #getRunEnd(run: number): number {
+    return this.#firstRows[run + 1] ?? this.#length;
+  }
+
+  /** Returns the last run that begins at or before a row. */
+  #findRun(row: number): number {
+    let low = 0;
+    let high = this.#firstRows.length - 1;
+    while (low < high) {
+      const middle = (low + high + 1) >>> 1;
+      if ((this.#firstRows[middle] as number) <= row) low = middle;
+      else high = middle - 1;
+    }
+    return low;
   }
 }

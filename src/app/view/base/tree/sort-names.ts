@@ -21,6 +21,8 @@ import {
 const MAX_BUCKETS = 1_024;
 /** Insertion sort is faster for ranges up to this size. */
 const INSERTION_SORT_THRESHOLD = 16;
+/** Numbered names are sorted through a table if it needs at most this many slots for each name. */
+const MAX_SLOTS_PER_NAME = 4;
 
 class SortedNames extends PackedChildNames {
   readonly order: NameSortOrder;
@@ -89,6 +91,7 @@ class NameSorter {
 
   *run(): TimeSlicedTask {
     const hasCommonPrefix = yield* this.#readNumbers();
+    if (hasCommonPrefix && (yield* this.#sortDenseNumbers())) return;
     this.#add(
       0,
       this.#starts.length,
@@ -120,13 +123,38 @@ class NameSorter {
    * key alone decides the order. That is the usual case for a znode with many children.
    */
   *#readNumbers(): TimeSlicedTask<boolean> {
-    const numberOf = this.#reader.createSuffixKeyReader(this.#starts[0] ?? 0);
-    let hasCommonPrefix = true;
+    let hasCommonPrefix = this.#starts.length > 0;
     yield* processIndexRangeInChunks(0, this.#starts.length, (from, to) => {
-      for (let i = from; hasCommonPrefix && i < to; i++)
-        hasCommonPrefix = !Number.isNaN((this.#keys[i] = numberOf(this.#starts[i] as number)));
+      hasCommonPrefix &&= this.#reader.readSuffixKeys(this.#starts, this.#keys, from, to);
     });
     return hasCommonPrefix;
+  }
+
+  /**
+   * Sorts names whose numbers have few gaps, as those of sequential znodes usually do. Each name is written to the slot
+   * of its number. Returns false, without changing the order, if there are many gaps or a number occurs twice.
+   */
+  *#sortDenseNumbers(): TimeSlicedTask<boolean> {
+    const starts = this.#starts;
+    const keys = this.#keys;
+    const range = { lowest: Infinity, highest: -Infinity };
+    yield* processIndexRangeInChunks(0, starts.length, (from, to) => extendKeyRange(range, keys, from, to));
+    const { lowest, highest } = range;
+    if (highest - lowest >= MAX_SLOTS_PER_NAME * starts.length) return false;
+    // No name starts at offset 0, so 0 marks an empty slot.
+    const slots = new Int32Array(highest - lowest + 1);
+    yield* processIndexRangeInChunks(0, starts.length, (from, to) => {
+      for (let i = from; i < to; i++) slots[((keys[i] as number) - lowest) | 0] = starts[i] as number;
+    });
+    let count = 0;
+    yield* processIndexRangeInChunks(0, slots.length, (from, to) => {
+      let next = count;
+      for (let slot = from; slot < to; slot++) if (slots[slot] !== 0) slots[next++] = slots[slot] as number;
+      count = next;
+    });
+    if (count < starts.length) return false;
+    starts.set(slots.subarray(0, count));
+    return true;
   }
 
   #readKeys(from: number, to: number, stage: number): void {
@@ -213,9 +241,11 @@ function extendKeyRange(
   from: number,
   to: number,
 ): void {
+  let { lowest, highest } = range;
   for (let i = from; i < to; i++) {
     const key = keys[i] as number;
-    if (key < range.lowest) range.lowest = key;
-    if (key > range.highest) range.highest = key;
+    if (key < lowest) lowest = key;
+    if (key > highest) highest = key;
   }
+  Object.assign(range, { lowest, highest });
 }

@@ -145,9 +145,13 @@ const menu = computed<MenuItem[]>(() => {
   ]);
 });
 
-const options = computed<MenuItem[]>(() => {
+/** This is computed separately from the menu, so that a change to the rows does not render the whole pane again. */
+const sortOrder = computed(() => {
   void tree.version.value;
-  const { order } = tree.model;
+  return tree.model.order;
+});
+const options = computed<MenuItem[]>(() => {
+  const order = sortOrder.value;
   return [
     {
       id: 'natural',

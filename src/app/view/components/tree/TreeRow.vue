@@ -3,7 +3,7 @@
  * One row of the tree, with its expand arrow, name, status icons and child count. A status row shows a message, such as
  * "access denied", in place of a znode's children.
  */
-import { ChevronRight, CircleAlert, Eye, Lock, RefreshCw, Zap } from '@lucide/vue';
+import { CircleAlert, Eye, Lock, RefreshCw, Zap } from '@lucide/vue';
 import { computed } from 'vue';
 import { escapeForDisplay } from '../../../../core/model/display-escape.ts';
 import { maskSecretsInPath } from '../../../../core/values/secrets.ts';
@@ -59,12 +59,15 @@ const action = computed(() => {
     <template v-if="view.note === null">
       <span class="twisty" aria-hidden="true" @click.stop="emit('toggle')" @dblclick.stop>
         <Spinner v-if="view.loading" :size="11" />
-        <ChevronRight
+        <!-- This is Lucide's ChevronRight. Its component would add two component instances to every row. -->
+        <svg
           v-else-if="view.expandable"
           class="chevron"
           :class="{ open: view.expanded, unknown: view.count === null }"
-          :size="14"
-        />
+          viewBox="0 0 24 24"
+        >
+          <path d="m9 18 6-6-6-6" />
+        </svg>
       </span>
       <span class="name" :title="title">
         <span v-if="view.path === '/' && chroot" class="chroot mono truncate">{{ escapeForDisplay(chroot) }}</span>
@@ -128,6 +131,14 @@ const action = computed(() => {
 }
 
 .chevron {
+  flex: none;
+  width: 14px;
+  height: 14px;
+  fill: none;
+  stroke: currentColor;
+  stroke-width: 2;
+  stroke-linecap: round;
+  stroke-linejoin: round;
   transition: transform 0.08s;
 }
 
