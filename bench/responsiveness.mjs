@@ -45,7 +45,7 @@ function startSampling() {
     const sentMs = performance.now();
     await page.callBackend('settings.get', {});
     longest.callMs = Math.max(longest.callMs, performance.now() - sentMs);
-    if (isRunning) setTimeout(ping, 10);
+    if (isRunning) setTimeout(() => void ping(), 10);
   };
   requestAnimationFrame(onFrame);
   void ping();
@@ -76,7 +76,8 @@ async function startPopulatedServer() {
 /** Writes a data directory and its backup archive, and returns a directory with the desktop user's copies of both. */
 function prepareFiles() {
   const staged = desktop.createDirectory();
-  const [source, archive] = [join(staged, 'version-2'), join(staged, 'archive')];
+  const source = join(staged, 'version-2');
+  const archive = join(staged, 'archive');
   writeLargeDataDir(source, znodes, znodes * LOG_BYTES_PER_ZNODE);
   const env = { ...process.env, ZOOSCOPE_HOME: join(tempWorkDirectory, 'home') };
   execFileSync(process.execPath, [CLI, 'backup', 'run', source, '--to', archive], { env, stdio: 'pipe' });

@@ -106,7 +106,9 @@ export class RawChildNameList implements SortedChildNames {
 
   /** Moves the names of a range that are less than a pivot before that pivot, and returns the pivot's index. */
   #partition(from: number, to: number): number {
-    const [bytes, starts, prefixBytes] = [this.#bytes, this.#starts, this.#prefixBytes];
+    const bytes = this.#bytes;
+    const starts = this.#starts;
+    const prefixBytes = this.#prefixBytes;
     const [, median = from] = [1, 2, 3]
       .map((quarter) => from + Math.floor(((to - from) * quarter) / 4))
       .sort((a, b) => compareNames(bytes, starts[a] as number, starts[b] as number, prefixBytes));
