@@ -7,17 +7,54 @@ import { encodeUtf8 } from './utf8.ts';
 const ADLER_MODULUS = 65521;
 /** The maximum number of bytes that can be summed between two modulo operations while the sums stay below 2^31. */
 const ADLER_BLOCK_BYTES = 3800;
+/** The maximum number of bytes whose sums fit in the 16-bit halves of an integer. */
+const ADLER_RUN_BYTES = 64;
+/** For a shorter input, creating a DataView costs more than it saves. */
+const MIN_ADLER_VIEW_BYTES = 256;
 
 /**
  * Computes the Adler-32 checksum (RFC 1950) of bytes[from, to), continuing from the checksum `start`.
  *
+ * @param view A view of `bytes`. Pass it when many short ranges of the same array are checked.
  * @returns An unsigned 32-bit integer.
  */
-export function adler32(bytes: Uint8Array, start = 1, from = 0, to = bytes.length): number {
+export function adler32(
+  bytes: Uint8Array,
+  start = 1,
+  from = 0,
+  to = bytes.length,
+  view = to - from < MIN_ADLER_VIEW_BYTES ? null : new DataView(bytes.buffer, bytes.byteOffset, bytes.byteLength),
+): number {
+  // The mask is declared here because V8 does not fold module-level constants in the bundled code.
+  const evenBytes = 0x00ff_00ff;
   let a = start & 0xffff;
   let b = start >>> 16;
   for (let at = from; at < to;) {
     const end = Math.min(at + ADLER_BLOCK_BYTES, to);
+    while (view !== null && at + 16 <= end) {
+      // Each variable holds two 16-bit sums, so one addition handles two bytes. The lower half covers bytes 0 and 1 of
+      // each 32-bit word, and the upper half covers bytes 2 and 3.
+      const length = Math.min(ADLER_RUN_BYTES, (end - at) & ~15);
+      let sums = 0;
+      let evenSums = 0;
+      let earlierSums = 0;
+      for (const runEnd = at + length; at < runEnd; at = (at + 16) | 0) {
+        const w0 = view.getInt32(at, true);
+        const w1 = view.getInt32((at + 4) | 0, true);
+        const w2 = view.getInt32((at + 8) | 0, true);
+        const w3 = view.getInt32((at + 12) | 0, true);
+        const s0 = (sums + (w0 & evenBytes) + ((w0 >> 8) & evenBytes)) | 0;
+        const s1 = (s0 + (w1 & evenBytes) + ((w1 >> 8) & evenBytes)) | 0;
+        const s2 = (s1 + (w2 & evenBytes) + ((w2 >> 8) & evenBytes)) | 0;
+        earlierSums = (earlierSums + sums + s0 + s1 + s2) | 0;
+        sums = (s2 + (w3 & evenBytes) + ((w3 >> 8) & evenBytes)) | 0;
+        evenSums = (evenSums + (w0 & evenBytes) + (w1 & evenBytes) + (w2 & evenBytes) + (w3 & evenBytes)) | 0;
+      }
+      // A byte counts four times for each later word, and 4, 3, 2 or 1 times for its own word.
+      const ownWord = 3 * (sums & 0xffff) + (sums >>> 16) + (evenSums & 0xffff) + (evenSums >>> 16);
+      b = (b + Math.imul(length, a) + 4 * ((earlierSums & 0xffff) + (earlierSums >>> 16)) + ownWord) | 0;
+      a = (a + (sums & 0xffff) + (sums >>> 16)) | 0;
+    }
     for (; at + 4 <= end; at += 4) {
       const first = (a + (bytes[at] as number)) | 0;
       const second = (first + (bytes[at + 1] as number)) | 0;

@@ -110,6 +110,22 @@ export interface LogParseStop {
 }
 
 /**
+ * Handles a log entry without decoding it. It is called after the checksum has been verified, with the transaction in
+ * bytes[from, to).
+ *
+ * @param offset The file offset of the entry.
+ * @returns True if the entry was handled, which is allowed only for a well-formed transaction. Otherwise the entry is
+ *   decoded as usual.
+ */
+export type EncodedEntryHandler = (
+  bytes: Uint8Array,
+  view: DataView,
+  from: number,
+  to: number,
+  offset: number,
+) => boolean;
+
+/**
  * Yields the complete entries in a section of a log. An entry with length zero or without its end-of-record byte is
  * reported as a problem, because an acknowledged transaction may have been lost there. Apache's server instead treats
  * both cases as the normal end of the file.
@@ -117,11 +133,13 @@ export interface LogParseStop {
  * @param bytes A section of the file that starts at an entry boundary.
  * @param base The file offset of that section.
  * @param fileBytes The size of the whole file.
+ * @param handleEncoded The entries that this function handles are not yielded.
  */
 export function* parseLogEntries(
   bytes: Uint8Array,
   base: number,
   fileBytes: number,
+  handleEncoded?: EncodedEntryHandler,
 ): Generator<TxnLogEntry, LogParseStop, undefined> {
   const view = new DataView(bytes.buffer, bytes.byteOffset, bytes.byteLength);
   let at = 0;
@@ -134,13 +152,15 @@ export function* parseLogEntries(
     if (length < 0 || base + end > fileBytes) return stop(`unreasonable length of an entry (${length} bytes)`);
     need = end - at;
     if (end > bytes.length) return stop(null);
-    const txn = bytes.subarray(at + 12, end - 1);
-    if (view.getUint32(at) !== 0 || view.getUint32(at + 4) !== adler32(txn))
+    if (view.getUint32(at) !== 0 || view.getUint32(at + 4) !== adler32(bytes, 1, at + 12, end - 1, view))
       return stop('CRC check failed for an entry');
     if (bytes[end - 1] !== END_OF_RECORD) return stop('an entry has no end-of-record marker');
-    const decoded = decodeEntry(txn);
-    if (typeof decoded === 'string') return stop(`cannot decode an entry: ${decoded}`, true);
-    yield { txn: decoded, bytes: txn, offset: base + at, end: base + end };
+    if (handleEncoded?.(bytes, view, at + 12, end - 1, base + at) !== true) {
+      const txn = bytes.subarray(at + 12, end - 1);
+      const decoded = decodeEntry(txn);
+      if (typeof decoded === 'string') return stop(`cannot decode an entry: ${decoded}`, true);
+      yield { txn: decoded, bytes: txn, offset: base + at, end: base + end };
+    }
     at = end;
   }
   return stop(null);

@@ -16,6 +16,10 @@ export class SessionTable {
     return this.#timeouts.has(id);
   }
 
+  getTimeoutMs(id: bigint): number | undefined {
+    return this.#timeouts.get(id);
+  }
+
   /** Returns each session's id and timeout in milliseconds, oldest first. */
   entries(): IterableIterator<[bigint, number]> {
     return this.#timeouts.entries();

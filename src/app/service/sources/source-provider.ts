@@ -31,7 +31,7 @@ export interface OfflineSourceProvider {
   open(file: string, options: OpenFileOptions): Promise<ConnectionState>;
   /**
    * Returns the tree as it was at a zxid, or as it was before a given session made its changes. `file` does not have to
-   * be open.
+   * be open. Cancelling the signal releases the tree, which must not be read after that.
    */
   readTreeAt(file: string, at: bigint | SessionChangeSelector, signal: CancelSignal): Promise<HistoricalTree>;
 }

@@ -21,9 +21,10 @@ export interface DataDirFile {
   /**
    * Streams the bytes from offset `from` (inclusive) to `to` (exclusive).
    *
+   * @param mayReuseBuffers If true, each chunk is valid only until the next one is requested.
    * @throws UsageError FileFailed if the file cannot be read.
    */
-  chunks(from?: number, to?: number): AsyncIterable<Uint8Array>;
+  chunks(from?: number, to?: number, mayReuseBuffers?: boolean): AsyncIterable<Uint8Array>;
   /** Whether a server has written to the file since it was listed. */
   hasChanged(): Promise<boolean>;
   /** Returns the index that `saveCachedIndex` stored for this version of the file, or null if there is none. */

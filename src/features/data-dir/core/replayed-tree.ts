@@ -12,11 +12,15 @@ import type { Transaction } from '../../../server/txn/transaction.ts';
 import { findSuspectLogInZxidRange, type SuspectTxnLog } from './suspect-logs.ts';
 import { CONFIG_NODE_PATH, listPathsFromRoot } from '../../../core/model/znode-path.ts';
 import { getZxidCounter, getZxidEpoch } from '../../../core/model/zxid.ts';
+import { OpCode } from '../../../core/wire/operations.ts';
 import type { SnapshotFile } from './catalog.ts';
 import { MAX_ZXID, type DataDir } from './data-dir.ts';
+import type { TxnLogBlock } from './log/index-format.ts';
+import type { IndexedTxnLog } from './log/indexed-log.ts';
 import { listTxnOperations } from './log/txn-operations.ts';
 import type { DataDirReadOptions } from './ports.ts';
 import { parseZxidFromFileName } from './data-file-names.ts';
+import { MAX_UNDO_TXNS, UndoJournal } from './undo-journal.ts';
 
 /**
  * The assumed upper limit on the time that a server needs to write a snapshot. Before 3.6, a snapshot does not record
@@ -28,6 +32,28 @@ const MAX_SNAPSHOT_DURATION_MS = 10 * 60_000;
 const CONFIG_PATH_BYTES = encodeUtf8(CONFIG_NODE_PATH);
 
 const maxBigInt = (a: bigint, b: bigint): bigint => (a > b ? a : b);
+
+/** The fields of a `ReplayedTree` that change with each transaction. */
+interface ReplayPosition {
+  readonly atMs: number;
+  readonly firstMs: number | null;
+  readonly lastDigest: bigint | null | undefined;
+  readonly isExact: boolean;
+}
+
+/**
+ * Returns the zxid from which a replay up to `target` records the transactions of one log for undoing. Earlier records
+ * would be dropped from the journal anyway. The end of every log is recorded, because the replay may stop there.
+ */
+function findFirstZxidToRecord(blocks: readonly TxnLogBlock[], target: bigint): bigint {
+  let remaining = BigInt(MAX_UNDO_TXNS);
+  for (const { firstZxid, lastZxid } of blocks.toReversed()) {
+    if (firstZxid > target) continue;
+    remaining -= (lastZxid < target ? lastZxid : target) - firstZxid + 1n;
+    if (remaining <= 0n) return firstZxid - remaining;
+  }
+  return 0n;
+}
 
 export class ReplayedTree {
   readonly database = new ZkDatabase({ extendedTypes: true, digestEnabled: true });
@@ -51,7 +77,15 @@ export class ReplayedTree {
   #mayLackChanges = false;
   #snapshotHasDigest = false;
   #firstMs: number | null = null;
-  #last: Transaction | null = null;
+  /** The digest in the last replayed transaction. It is null if that has none, and undefined before the first one. */
+  #lastDigest: bigint | null | undefined;
+  readonly #journal = new UndoJournal<ReplayPosition>(this.database);
+  #rewoundFromZxid = 0n;
+  /**
+   * Whether a closeSession without a list of znodes was replayed, as servers write it before 3.6. If a fuzzy snapshot
+   * already lacks those znodes, the replay cannot notice that, and misses their parents' new pzxid.
+   */
+  #hasUnlistedDeletes = false;
 
   /**
    * Loads a tree from a snapshot. Returns null if the snapshot is damaged. Throws the same errors as
@@ -118,17 +152,22 @@ export class ReplayedTree {
     return this.tree.lastZxid;
   }
 
+  /** The highest zxid from which `rewind` has moved this tree back, or 0. */
+  get rewoundFromZxid(): bigint {
+    return this.#rewoundFromZxid;
+  }
+
   get nodes(): number {
     return this.tree.allChildrenNumber('/') + 1;
   }
 
   /** Whether the files contain tree digests. Servers write digests since 3.6, unless digests are disabled. */
   get hasDigests(): boolean {
-    return this.#last === null ? this.#snapshotHasDigest : this.#last.digest !== null;
+    return this.#lastDigest === undefined ? this.#snapshotHasDigest : this.#lastDigest !== null;
   }
 
   get hasDigestMismatch(): boolean {
-    return this.#last?.digest != null && this.#last.digest !== this.tree.digest;
+    return this.#lastDigest != null && this.#lastDigest !== this.tree.digest;
   }
 
   /**
@@ -138,7 +177,7 @@ export class ReplayedTree {
   get precision(): RebuiltTreeAccuracy {
     if (this.#partial) return 'partial';
     if (this.zxid < this.horizon) return 'about';
-    if (this.#last?.digest != null) return this.#last.digest === this.tree.digest ? 'exact' : 'about';
+    if (this.#lastDigest != null) return this.#lastDigest === this.tree.digest ? 'exact' : 'about';
     if (this.#mayLackChanges) return 'about';
     return this.#bounded || this.atMs - (this.#firstMs ?? this.atMs) > MAX_SNAPSHOT_DURATION_MS ? 'exact' : 'about';
   }
@@ -167,16 +206,24 @@ export class ReplayedTree {
     readOptions: DataDirReadOptions,
     onBeforeApply?: (txn: Transaction) => void,
   ): Promise<void> {
+    let currentLog: IndexedTxnLog | null = null;
+    let firstZxidToRecord = 0n;
     for await (const [block, log] of dir.blocks(this.zxid, zxid, false, readOptions)) {
       if (!dir.hasNoGapBetween(this.zxid, block.firstZxid)) return;
+      if (log !== currentLog)
+        firstZxidToRecord = findFirstZxidToRecord((await log.index(readOptions.signal)).blocks, zxid);
+      currentLog = log;
       for (const txn of await log.read(block)) {
         if (txn.header.zxid < this.zxid || txn.header.zxid > zxid) continue;
         if (txn.header.zxid > this.zxid) {
           onBeforeApply?.(txn);
           if (this.#partial) this.#createMissingNodes(txn);
+          if (this.#partial || txn.header.zxid < firstZxidToRecord) this.#journal.clear();
+          else this.#journal.record(txn, this.#getPosition());
           this.database.replay(txn);
+          this.#hasUnlistedDeletes ||= txn.body.type === OpCode.closeSession && txn.body.paths === null;
         }
-        this.#last = txn;
+        this.#lastDigest = txn.digest;
         this.atMs = Number(txn.header.timeMs);
         this.#firstMs ??= this.atMs;
       }
@@ -186,8 +233,51 @@ export class ReplayedTree {
     // at a time. In the second, the replay has reached the end of the logs.
     const base = this.snapshot?.zxid ?? 0n;
     this.#bounded ||=
-      dir.snapshots.some((next) => next.zxid > base && next.zxid <= this.zxid) ||
+      this.#hasLaterSnapshotUpTo(dir, this.zxid) ||
       (this.zxid > base && (await dir.blocks(this.zxid + 1n, MAX_ZXID, false, readOptions).next()).done === true);
+  }
+
+  /**
+   * Moves the tree back to an earlier zxid by undoing the newest transactions.
+   *
+   * @returns False, with the tree unchanged, if the journal does not reach that zxid or the result might not be exact.
+   *   An older snapshot may then give an exact tree.
+   */
+  rewind(dir: DataDir, zxid: bigint): boolean {
+    const records = this.#journal.listRecordsSince(zxid);
+    const position = records[0]?.position;
+    if (position === undefined) return false;
+    if (!position.isExact) {
+      // Without digests, the end of a fuzzy snapshot's changes is unknown during the replay. The earlier tree is still
+      // exact if the current one is, and the snapshot contained none of the transactions between them.
+      if (position.lastDigest != null || this.#mayLackChanges || zxid < this.horizon) return false;
+      const isAfterSnapshot =
+        this.#hasLaterSnapshotUpTo(dir, zxid) ||
+        (this.precision === 'exact' &&
+          !this.#hasUnlistedDeletes &&
+          !records.some(({ mayBeInSnapshot }) => mayBeInSnapshot));
+      if (!isAfterSnapshot) return false;
+    }
+    this.#rewoundFromZxid = maxBigInt(this.#rewoundFromZxid, this.zxid);
+    this.#journal.undo(records.length);
+    this.atMs = position.atMs;
+    this.#firstMs = position.firstMs;
+    this.#lastDigest = position.lastDigest;
+    this.#bounded = true;
+    return true;
+  }
+
+  #getPosition(): ReplayPosition {
+    return {
+      atMs: this.atMs,
+      firstMs: this.#firstMs,
+      lastDigest: this.#lastDigest,
+      isExact: this.precision === 'exact',
+    };
+  }
+
+  #hasLaterSnapshotUpTo({ snapshots }: DataDir, zxid: bigint): boolean {
+    return snapshots.some((next) => next.zxid > (this.snapshot?.zxid ?? 0n) && next.zxid <= zxid);
   }
 
   /** Creates empty placeholders for the znodes that must have existed for this transaction to succeed. */

@@ -4,7 +4,7 @@
  */
 
 import { createReadStream } from 'node:fs';
-import { readdir, rm, rmdir, stat } from 'node:fs/promises';
+import { open, readdir, rm, rmdir, stat } from 'node:fs/promises';
 import { basename, dirname, join, relative, resolve } from 'node:path';
 import { dataDirErrors } from '../contract/errors.ts';
 import { UsageError, ZooError } from '../../../core/model/errors.ts';
@@ -126,6 +126,36 @@ export function createLocalDataDirFileSystem(
   };
 }
 
+/**
+ * Reads the next chunk while the caller processes the current one. A new buffer for each chunk would cause a full
+ * garbage collection every few chunks.
+ */
+async function* readIntoAlternatingBuffers(file: string, from: number, to: number): AsyncGenerator<Uint8Array> {
+  const size = Math.min(CHUNK_BYTES, to - from);
+  let current = new Uint8Array(size);
+  let spare = new Uint8Array(size);
+  const handle = await open(file);
+  const startRead = (buffer: Uint8Array, at: number): Promise<{ bytesRead: number }> => {
+    const read = handle.read(buffer, 0, Math.min(size, to - at), at);
+    // The read is awaited later, or never if the caller stops early.
+    read.catch(() => undefined);
+    return read;
+  };
+  try {
+    let pending = startRead(current, from);
+    for (let at = from; at < to; [current, spare] = [spare, current]) {
+      const { bytesRead } = await pending;
+      if (bytesRead === 0) return;
+      at += bytesRead;
+      if (at < to) pending = startRead(spare, at);
+      yield current.subarray(0, bytesRead);
+    }
+  } finally {
+    // Closing waits for a read that is still in flight.
+    await handle.close();
+  }
+}
+
 function toDataFile(
   { displayPath, file, bytes, modifiedMs, content }: DataDirFileEntry,
   cacheFolder: string,
@@ -136,9 +166,13 @@ function toDataFile(
     bytes,
     content: content ?? { kind: 'other', compression: null },
     ...createFileIndexCache(cacheFolder, displayPath, stamp),
-    async *chunks(from = 0, to = bytes) {
+    async *chunks(from = 0, to = bytes, mayReuseBuffers = false) {
       if (from >= to) return;
       try {
+        if (mayReuseBuffers) {
+          yield* readIntoAlternatingBuffers(file, from, to);
+          return;
+        }
         for await (const chunk of createReadStream(file, {
           start: from,
           end: to - 1,

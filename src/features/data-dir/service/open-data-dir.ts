@@ -6,11 +6,12 @@
 import type { PointInTimeRequest } from '../contract.ts';
 import type { SessionChangeSelector } from '../../../app/contract/jobs.ts';
 import { findFirstTransaction } from '../core/log-search.ts';
-import { MAX_ZXID, type DataDir } from '../core/data-dir.ts';
+import type { DataDir } from '../core/data-dir.ts';
 import { rebuildLatestTree, rebuildTreeAtZxid, findZxidAtTime } from '../core/point-in-time.ts';
 import type { ReplayedTree } from '../core/replayed-tree.ts';
 import type { DataDirReadOptions } from '../core/ports.ts';
 import { rebuildStateBeforeSessionChanges, type StateBeforeSessionChanges } from '../core/undo-session.ts';
+import type { CancelSignal } from '../../../core/base/signal.ts';
 import { createCancelSource, throwIfCancelled } from '../../../core/tasks/cancel.ts';
 import type { PastSessionResolver } from './past-sessions.ts';
 
@@ -25,8 +26,11 @@ export class OpenedDataDir {
   readonly dir: DataDir;
   readonly sessions: PastSessionResolver;
   readonly openedMs: number;
+  /** The zxid of the latest tree that the files can reproduce. */
+  readonly #newestZxid: bigint;
   #shown: ReplayedTree;
-  #isTreeShared = false;
+  /** The signals of the jobs that have borrowed the shown tree. A job reads the tree until its signal is cancelled. */
+  #borrowers: CancelSignal[] = [];
   #queue: Promise<unknown> = Promise.resolve();
   /**
    * The tree that was last loaded for a restore job. It is cached because the job's preview, the diffs in the preview,
@@ -34,9 +38,10 @@ export class OpenedDataDir {
    */
   #cachedTree: { readonly key: string; readonly found: StateBeforeSessionChanges } | null = null;
 
-  constructor(dir: DataDir, shown: ReplayedTree, sessions: PastSessionResolver, openedMs: number) {
+  constructor(dir: DataDir, latest: ReplayedTree, sessions: PastSessionResolver, openedMs: number) {
     this.dir = dir;
-    this.#shown = shown;
+    this.#shown = latest;
+    this.#newestZxid = latest.zxid;
     this.sessions = sessions;
     this.openedMs = openedMs;
   }
@@ -70,27 +75,28 @@ export class OpenedDataDir {
       throwIfCancelled(readOptions.signal);
       const zxid = await this.#resolveZxid(target, readOptions);
       if (zxid === null) return false;
-      if (await this.#canReplayInPlace(zxid, readOptions))
+      if (zxid < shown.zxid) this.#rewindInPlace(zxid);
+      else if (await this.#canReplayInPlace(zxid, readOptions))
         await shown.advance(this.dir, zxid, { signal: createCancelSource().signal });
       if (shown.zxid === zxid) return true;
       this.#shown = await (target.to === 'newest'
         ? rebuildLatestTree(this.dir, readOptions)
         : rebuildTreeAtZxid(this.dir, zxid, readOptions));
-      this.#isTreeShared = false;
+      this.#borrowers = [];
       return true;
     });
   }
 
   /**
    * Returns a past state of the tree for a job to read. The returned tree does not change when the user later selects
-   * another point in time.
+   * another point in time, until `readOptions.signal` is cancelled.
    *
    * @throws The same errors as `loadHistoricalTreeForJob`.
    */
   borrowTree(at: bigint | SessionChangeSelector, readOptions: DataDirReadOptions): Promise<StateBeforeSessionChanges> {
     return this.runExclusive(async (shown) => {
       if (at === shown.zxid) {
-        this.#isTreeShared = true;
+        this.#borrowers = [...this.#borrowers.filter(({ aborted }) => !aborted), readOptions.signal];
         return { past: shown, touched: new Set<string>() };
       }
       const key =
@@ -101,10 +107,27 @@ export class OpenedDataDir {
     });
   }
 
+  get #isTreeShared(): boolean {
+    return this.#borrowers.some(({ aborted }) => !aborted);
+  }
+
+  /** Undoes the transactions after `zxid` if that is possible. Otherwise the tree is unchanged. */
+  #rewindInPlace(zxid: bigint): void {
+    const shown = this.#shown;
+    if (this.#isTreeShared) return;
+    const point = this.dir.files.history?.findPoint(zxid);
+    if (point !== undefined && (point.zxid !== zxid || !point.snapshots.includes(shown.snapshot?.file.name ?? '')))
+      return;
+    if (shown.rewind(this.dir, zxid)) shown.atMs = point?.atMs ?? shown.atMs;
+  }
+
   async #canReplayInPlace(zxid: bigint, readOptions: DataDirReadOptions): Promise<boolean> {
     const ahead = zxid - this.#shown.zxid;
-    if (this.#isTreeShared || this.#shown.precision !== 'exact' || ahead <= 0n || ahead > MAX_IN_PLACE_REPLAY_TXNS)
-      return false;
+    if (this.#isTreeShared || this.#shown.precision !== 'exact' || ahead <= 0n) return false;
+    // Transactions that were undone can be replayed again, even across an election.
+    if (zxid <= this.#shown.rewoundFromZxid)
+      return (await this.dir.blocks(zxid, zxid, false, readOptions).next()).done !== true;
+    if (ahead > MAX_IN_PLACE_REPLAY_TXNS) return false;
     let reached = this.#shown.zxid;
     for await (const [block] of this.dir.blocks(reached, zxid, false, readOptions))
       if (block.firstZxid <= reached + 1n) reached = block.lastZxid;
@@ -112,7 +135,7 @@ export class OpenedDataDir {
   }
 
   async #resolveZxid(target: PointInTimeRequest, readOptions: DataDirReadOptions): Promise<bigint | null> {
-    if (target.to === 'newest') return MAX_ZXID;
+    if (target.to === 'newest') return this.#newestZxid;
     if (target.to === 'zxid') return target.zxid;
     if (target.to === 'time') return findZxidAtTime(this.dir, target.atMs, readOptions);
     const { back, path } = target;

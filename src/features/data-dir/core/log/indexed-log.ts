@@ -6,7 +6,13 @@
 import { dataDirErrors } from '../../contract/errors.ts';
 import { concatBytes, EMPTY_BYTES } from '../../../../core/base/bytes.ts';
 import type { CancelSignal } from '../../../../core/base/signal.ts';
-import { parseLogEntries, type LogCorruption } from '../../../../server/log/log-format.ts';
+import {
+  LOG_ENTRY_OVERHEAD_BYTES,
+  parseLogEntries,
+  type EncodedEntryHandler,
+  type LogCorruption,
+  type TxnLogEntry,
+} from '../../../../server/log/log-format.ts';
 import { readLogFile } from '../../../../server/log/log-reader.ts';
 import { StorageError } from '../../../../server/log/storage-error.ts';
 import type { Transaction } from '../../../../server/txn/transaction.ts';
@@ -16,6 +22,7 @@ import type { DataDirFile } from '../ports.ts';
 import { LogIndexBuilder } from './index-builder.ts';
 import { decodeLogIndex, encodeLogIndex, type TxnLogBlock, type TxnLogIndex } from './index-format.ts';
 import { TxnLogStatistics } from './log-statistics.ts';
+import { TxnOutline } from './txn-outline.ts';
 
 /**
  * Reads a byte range into memory, so the range must be small.
@@ -124,15 +131,30 @@ export class IndexedTxnLog {
     const { file } = this;
     const storage = {
       size: () => Promise.resolve(file.bytes),
-      stream: (_name: string, from?: number) => file.chunks(from),
+      async *stream(_name: string, from?: number) {
+        for await (const chunk of file.chunks(from, file.bytes, true)) {
+          if (signal.aborted) return;
+          yield chunk;
+        }
+      },
+    };
+    const outline = new TxnOutline();
+    const addDecoded = (entry: TxnLogEntry): void => {
+      builder.add(entry);
+      statistics.add(entry);
+    };
+    const addEncoded: EncodedEntryHandler = (bytes, view, from, to, offset) => {
+      if (!outline.read(view, from, to) || statistics.isNewMaximum(to - from, outline.valueBytes)) return false;
+      builder.addOutline(outline, bytes, view, from, offset, offset + to - from + LOG_ENTRY_OVERHEAD_BYTES);
+      return true;
     };
     try {
-      return await readLogFile(storage, file.name, (entry) => {
-        throwIfCancelled(signal);
-        builder.add(entry);
-        statistics.add(entry);
-      });
+      const damage = await readLogFile(storage, file.name, addDecoded, addEncoded);
+      // After a cancellation, the stream has ended early, so the result is meaningless.
+      throwIfCancelled(signal);
+      return damage;
     } catch (error) {
+      throwIfCancelled(signal);
       if (!(error instanceof StorageError)) throw error;
       if (error.code !== 'LogCorrupt')
         throw new UsageError('FileFailed', error.message.replace(/^.*?UsageError: /, ''));

@@ -22,6 +22,11 @@ export class TxnLogStatistics {
   /** The zxid of the first `check` transaction that is not part of a multi, or null if there is none. */
   checkZxid: bigint | null = null;
 
+  /** Whether a transaction of this size, with this much znode data, would set a new maximum. */
+  isNewMaximum(txnBytes: number, valueBytes: number): boolean {
+    return txnBytes > (this.largest?.bytes ?? 0) || valueBytes > this.valueBytes;
+  }
+
   add({ txn: { header, body }, bytes }: TxnLogEntry): void {
     if (body.type === OpCode.check) this.checkZxid ??= header.zxid;
     if (bytes.length > this.valueBytes) this.valueBytes = Math.max(this.valueBytes, countValueBytes(body));

@@ -10,7 +10,7 @@ export interface TxnOperation {
   readonly body: TxnBody;
 }
 
-const KINDS: Readonly<Record<Exclude<TxnBody['type'], 13 | 14>, TxnChangeKind>> = {
+export const CHANGE_KIND_BY_TXN_TYPE: Readonly<Record<Exclude<TxnBody['type'], 13 | 14>, TxnChangeKind>> = {
   [OpCode.create]: 'create',
   [OpCode.create2]: 'create',
   [OpCode.createContainer]: 'create',
@@ -35,7 +35,7 @@ export function listTxnOperations(body: TxnBody): readonly TxnOperation[] {
     const failed = body.parts.find(({ type }) => type === OpCode.error);
     return failed === undefined ? body.parts.flatMap(listTxnOperations) : listTxnOperations(failed);
   }
-  const kind = KINDS[body.type];
+  const kind = CHANGE_KIND_BY_TXN_TYPE[body.type];
   if (body.type === OpCode.closeSession && body.paths?.length) return body.paths.map((path) => ({ kind, path, body }));
   return [{ kind, path: 'path' in body ? body.path : null, body }];
 }

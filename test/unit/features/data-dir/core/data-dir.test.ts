@@ -4,18 +4,18 @@
  */
 
 import { readFile } from 'node:fs/promises';
-import { expect, it } from 'vitest';
-import { concatBytes, EMPTY_BYTES } from '../../../../../src/core/base/bytes.ts';
+import { expect, it, onTestFinished, vi } from 'vitest';
+import { concatBytes, EMPTY_BYTES, toDataView } from '../../../../../src/core/base/bytes.ts';
 import { encodeUtf8 } from '../../../../../src/core/base/utf8.ts';
 import { formatLogFileName, formatSnapshotFileName } from '../../../../../src/server/log/file-names.ts';
-import { encodeLogEntry, encodeLogHeader } from '../../../../../src/server/log/log-format.ts';
+import { encodeLogEntry, encodeLogHeader, parseInMemoryLog } from '../../../../../src/server/log/log-format.ts';
 import { serializeSnapshotFile } from '../../../../../src/server/log/snapshot-writer.ts';
 import type { DataTree } from '../../../../../src/server/tree/data-tree.ts';
 import { ZkDatabase } from '../../../../../src/server/tree/zk-database.ts';
-import { encodeTransaction } from '../../../../../src/server/txn/transaction-codec.ts';
+import { decodeTransaction, encodeTransaction } from '../../../../../src/server/txn/transaction-codec.ts';
 import type { Transaction, TxnBody } from '../../../../../src/server/txn/transaction.ts';
 import { WORLD_ANYONE_ID, OPEN_ACL } from '../../../../../src/core/model/acl.ts';
-import { getParentPath } from '../../../../../src/core/model/znode-path.ts';
+import { getParentPath, joinPath } from '../../../../../src/core/model/znode-path.ts';
 import { searchTxnLogs, type MatchedTransaction } from '../../../../../src/features/data-dir/core/log-search.ts';
 import { DataDir, MAX_ZXID } from '../../../../../src/features/data-dir/core/data-dir.ts';
 import { inspectDataDir } from '../../../../../src/features/data-dir/core/inspect.ts';
@@ -24,6 +24,7 @@ import {
   BloomFilterKeyKind,
   bloomMayContain,
   toPathBloomKey,
+  toSessionBloomKey,
 } from '../../../../../src/features/data-dir/core/log/bloom.ts';
 import { decodeLogIndex } from '../../../../../src/features/data-dir/core/log/index-format.ts';
 import {
@@ -41,6 +42,13 @@ import {
 } from '../../../../../src/features/data-dir/core/summary.ts';
 import { nodeGzip } from '../../../../../src/platform/runtime/node-gzip.ts';
 import { computeHistogramMarkers } from '../../../../../src/features/data-dir/view/histogram-labels.ts';
+import { LogIndexBuilder } from '../../../../../src/features/data-dir/core/log/index-builder.ts';
+import { IndexedTxnLog } from '../../../../../src/features/data-dir/core/log/indexed-log.ts';
+import { TxnOutline } from '../../../../../src/features/data-dir/core/log/txn-outline.ts';
+import { OpenedDataDir } from '../../../../../src/features/data-dir/service/open-data-dir.ts';
+import type { PastSessionResolver } from '../../../../../src/features/data-dir/service/past-sessions.ts';
+import { encodeTxnLog } from '../../../../support/data-dir-files.ts';
+import { RandomHistory } from '../../../../support/random-history.ts';
 
 const cancelOptions = { signal: new AbortController().signal };
 let state = 7;
@@ -248,4 +256,114 @@ it('indexing continues for one reader when another cancels', async () => {
   ]);
   abortedReader.abort();
   expect(await both).toMatchObject([{ reason: { code: 'Cancelled' } }, { value: [{ count: 0xc00 }] }]);
+});
+
+it('indexing decodes few transactions, and builds the same index as from decoded ones', async () => {
+  const history = new RandomHistory(1, true);
+  history.run(1_100);
+  history.startEpoch();
+  history.run(100);
+  const content = encodeTxnLog(history.txns, 0);
+  const expected = new LogIndexBuilder();
+  for (const entry of parseInMemoryLog('log.1', content)) expected.add(entry);
+  const add = vi.spyOn(LogIndexBuilder.prototype, 'add');
+  onTestFinished(() => add.mockRestore());
+  const buffer = new Uint8Array(211);
+  const file: DataDirFile = {
+    ...createMemoryFile('log.1', [content]),
+    async *chunks(from = 0) {
+      for (let at = from; at < content.length; at += buffer.length)
+        yield await Promise.resolve(buffer.subarray(0, content.copy(buffer, 0, at)));
+    },
+  };
+  const index = await new IndexedTxnLog(file, 1n, true).index(cancelOptions.signal);
+  expect(index).toEqual(expected.finish(null));
+  expect(index.blocks.map(({ count }) => count)).toEqual([1_024, 79, 100]);
+  expect(add.mock.calls.length).toBeLessThan(250);
+  const keys = history.txns.map(({ header }) => toSessionBloomKey(header.sessionId, BloomFilterKeyKind.acted));
+  expect(keys.filter((key) => !bloomMayContain(index.blocks[0]?.bloom ?? EMPTY_BYTES, key))).toEqual([]);
+});
+
+it('an outline never accepts a damaged transaction that the decoder rejects', () => {
+  const history = new RandomHistory(2, true);
+  history.run(200);
+  const outline = new TxnOutline();
+  let accepted = 0;
+  for (const txn of history.txns) {
+    for (let round = 0; round < 30; round++) {
+      const intact = encodeTransaction(txn);
+      const bytes = intact.slice(0, intact.length - (round % 3 === 0 ? history.below(24) : 0));
+      bytes[28 + history.below(bytes.length - 28)] = [0, 1, 2, 13, 14, 0x7f, 0xff][history.below(7)] ?? 0;
+      if (!outline.read(toDataView(bytes), 0, bytes.length)) continue;
+      decodeTransaction(bytes);
+      accepted++;
+    }
+  }
+  expect(accepted).toBeGreaterThan(1_000);
+});
+
+function describeTree({ tree, database: { sessions }, zxid, atMs, precision }: ReplayedTree): string {
+  const paths = ['/'];
+  for (const path of paths) paths.push(...(tree.children(path) ?? []).map((name) => joinPath(path, name)).sort());
+  const nodes = paths.map((path) => [
+    path,
+    tree.stat(path),
+    { ...tree.node(path), data: tree.node(path)?.data?.join() },
+  ]);
+  const ephemerals = tree.sessionsWithEphemerals().flatMap((owner) => tree.ephemeralsOf(owner));
+  const lists = [ephemerals, tree.containers(), tree.ttlNodes(), sessions.entries()];
+  return JSON.stringify(
+    [zxid, atMs, precision, tree.digest, lists.map((list) => Array.from<unknown>(list).map(String).sort()), nodes],
+    (_key, value: unknown) => (typeof value === 'bigint' ? String(value) : value),
+  );
+}
+
+async function openHistory({ txns: all, snapshots }: RandomHistory): Promise<OpenedDataDir> {
+  const dir = await open([
+    createMemoryFile('log.100000001', [encodeTxnLog(all.slice(0, -5), 0)]),
+    createMemoryFile(formatLogFileName(all.at(-5)?.header.zxid ?? 0n), [encodeTxnLog(all.slice(-5), 0)]),
+    ...[...snapshots].map(([name, content]) => createMemoryFile(name, [content])),
+  ]);
+  return new OpenedDataDir(dir, await rebuildLatestTree(dir, cancelOptions), {} as PastSessionResolver, 0);
+}
+
+it.each([1, 2, 3])('a tree that steps in both directions equals a rebuilt tree (seed %i)', async (seed) => {
+  const history = new RandomHistory(seed, seed % 3 === 2, seed % 3 !== 0);
+  history.run(30);
+  history.writeSnapshot(1);
+  history.run(10);
+  history.startEpoch();
+  history.run(15);
+  const opened = await openHistory(history);
+  const trees = new Set([opened.shown]);
+  for (let at = history.txns.length - 1; at >= 12;) {
+    at = Math.min(at + history.below(10) - 7, history.txns.length - 1);
+    const zxid = history.txns[at]?.header.zxid ?? 0n;
+    await opened.seek({ to: 'zxid', zxid }, cancelOptions);
+    expect(describeTree(opened.shown)).toBe(describeTree(await rebuildTreeAtZxid(opened.dir, zxid, cancelOptions)));
+    trees.add(opened.shown);
+  }
+  // The tree is rebuilt from the older snapshot when a step enters the fuzzy one.
+  expect(trees.size).toBeLessThanOrEqual(3);
+});
+
+it('stepping reuses the loaded tree, unless a job is reading it', async () => {
+  const history = new RandomHistory(5, true);
+  history.run(10);
+  history.startEpoch();
+  history.run(2);
+  const opened = await openHistory(history);
+  const loaded = opened.shown;
+  const newest = describeTree(loaded);
+  const finishedJob = new AbortController();
+  await opened.borrowTree(loaded.zxid, finishedJob);
+  finishedJob.abort();
+  for (const back of [true, true, true, false, false, true]) await opened.seek({ to: 'step', back }, cancelOptions);
+  expect(loaded.zxid).toBe(history.txns.at(-3)?.header.zxid);
+  await expect(opened.seek({ to: 'zxid', zxid: loaded.zxid + 1n }, cancelOptions)).rejects.toThrow('closest earlier');
+  await opened.seek({ to: 'newest' }, cancelOptions);
+  expect(opened.shown).toBe(loaded);
+  await opened.borrowTree(loaded.zxid, cancelOptions);
+  await opened.seek({ to: 'step', back: true }, cancelOptions);
+  expect([describeTree(loaded), opened.shown.zxid]).toEqual([newest, history.txns.at(-2)?.header.zxid]);
 });
