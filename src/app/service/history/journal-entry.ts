@@ -64,12 +64,15 @@ export interface JournalEntry extends ZnodeBeforeImage {
 /** Formats an entry as one line, without a line ending. */
 export function formatJournalEntry(image: JournalEntry, base64: Base64Codec): string {
   const { stat, data, ttlMs, ...rest } = image;
-  const plain = Object.fromEntries(
-    Object.entries(stat).map(([name, value]) => [
-      name,
-      typeof value === 'bigint' ? value.toString() : (value as number),
-    ]),
-  );
+  const plain = {
+    ...stat,
+    czxid: stat.czxid.toString(),
+    mzxid: stat.mzxid.toString(),
+    ctime: stat.ctime.toString(),
+    mtime: stat.mtime.toString(),
+    ephemeralOwner: stat.ephemeralOwner.toString(),
+    pzxid: stat.pzxid.toString(),
+  };
   const fields = JSON.stringify({
     ...rest,
     data: data === null ? null : base64.encode(data),

@@ -1,7 +1,7 @@
 /**
  * Deletes the znodes that the user saw in a preview, children before parents. Each znode is first saved in the undo
  * journal, and is then deleted with the version from the preview. A znode that has changed or gained children since the
- * preview is skipped and reported.
+ * preview is skipped and reported. A large deletion sends each batch as one multi, and meanwhile saves the next batch.
  *
  * If the connection is lost, the run finds out which of the outstanding deletes were applied, and then stops.
  */
@@ -17,12 +17,13 @@ import type { DeleteOutcome } from '../../contract/deletion.ts';
 import { ErrorCode } from '../../../core/model/error-code.ts';
 import { KeeperError, ZooError, isKeeperError } from '../../../core/model/errors.ts';
 import { getParentPath } from '../../../core/model/znode-path.ts';
-import { readBeforeImageOrPlaceholder, isPlaceholderBeforeImage } from '../history/read-before-image.ts';
+import { isPlaceholderBeforeImage } from '../history/read-before-image.ts';
 import type { InProgressJournalOperation } from '../history/journal.ts';
 import { toFailure, createFailure } from '../failure.ts';
 import { mapWithConcurrency } from '../../../core/tasks/pool.ts';
 import type { ZnodeBeforeImage } from '../../../core/transfer/api.ts';
 import { readAfterLostReply } from './after-lost-reply.ts';
+import { readImagesBeforeDelete } from './delete-images.ts';
 import type { NodeToDelete } from './delete-scan.ts';
 
 /** The ZooKeeper session that deletes the znodes. `notes` is a cache that must be notified of each deleted znode. */
@@ -33,11 +34,11 @@ export interface ZnodeDeletionDeps {
 }
 
 const MAX_CONCURRENCY = 32;
-/** Recording a znode in the journal takes one request for its data and one for its ACL. */
-const REQUESTS_PER_IMAGE = 2;
 /** The limits, in znodes and in bytes of data, for one batch that is written to the journal. */
 const MAX_BATCH_NODES = 256;
 const MAX_BATCH_BYTES = 4 * 1024 * 1024;
+/** The limit for the paths in a batch of a large deletion. It keeps the requests far below the default jute.maxbuffer. */
+const MAX_BATCH_PATH_LENGTH = 32 * 1024;
 /** The maximum number of znodes that `DeleteOutcome.left` lists as not deleted. */
 const MAX_REPORTED_SKIPS = 1_000;
 
@@ -115,11 +116,16 @@ class DeleteRun {
     // ZooKeeper executes a session's requests in order. Going through the plan backwards therefore deletes every child
     // before its parent, even with many requests in flight.
     let end = this.#planned.length;
-    while (end > 0 && this.#stopped === null && !this.#signal.aborted) {
-      const start = this.#findBatchStart(end);
-      if (!(await this.#recordBatch(this.#planned.slice(start, end)))) continue;
-      const isSingleBatch = end - start === this.#planned.length;
-      end = preferAtomic && isSingleBatch && (await this.#deleteAtomically()) ? 0 : await this.#deleteBatch(start, end);
+    let start = await this.#recordBatchBefore(end);
+    while (start < end && this.#canContinue) {
+      const batch = this.#planned.slice(start, end).reverse();
+      const isAtomic = preferAtomic && batch.length === this.#planned.length && this.#skipped.size === 0;
+      const [nextStart, untouched] = await Promise.all([
+        this.#recordBatchBefore(start),
+        this.#deleteBatch(batch, isAtomic || this.#isLarge),
+      ]);
+      end = start + untouched;
+      start = nextStart;
     }
     await this.#resolveLostReplies();
     // If every planned znode is known to be deleted, report the run as complete, even if the connection was lost.
@@ -138,100 +144,113 @@ class DeleteRun {
     };
   }
 
+  get #canContinue(): boolean {
+    return this.#stopped === null && !this.#signal.aborted;
+  }
+
+  /** A small deletion uses one request per znode, so that the request log shows every path. */
+  get #isLarge(): boolean {
+    return this.#planned.length > MAX_BATCH_NODES;
+  }
+
   /** Returns the start index of the batch that ends at `end`. */
   #findBatchStart(end: number): number {
     let start = end;
     let bytes = 0;
-    do bytes += (this.#planned[--start] as NodeToDelete).dataLength;
-    while (start > 0 && end - start < MAX_BATCH_NODES && bytes < MAX_BATCH_BYTES);
+    let pathRoom = this.#isLarge ? MAX_BATCH_PATH_LENGTH : Infinity;
+    while (start > 0 && end - start < MAX_BATCH_NODES && bytes < MAX_BATCH_BYTES && pathRoom > 0) {
+      const { path, dataLength } = this.#planned[--start] as NodeToDelete;
+      bytes += dataLength;
+      pathRoom -= path.length;
+    }
     return start;
   }
 
   /**
-   * Reads the znodes of a batch, and saves their current state in the undo journal.
+   * Reads the batch that ends at `end`, checks that its znodes still match the plan, and saves them in the undo journal.
    *
-   * @returns false if that fails. The batch must not be deleted in that case.
+   * @returns The start index of the batch, or `end` if nothing was saved. Only a saved batch may be deleted.
    */
-  async #recordBatch(nodes: readonly NodeToDelete[]): Promise<boolean> {
-    const read = (node: NodeToDelete) => this.#readBeforeDelete(node);
+  async #recordBatchBefore(end: number): Promise<number> {
+    if (end === 0) return end;
+    const start = this.#findBatchStart(end);
+    const nodes = this.#planned.slice(start, end);
     try {
-      const found = await mapWithConcurrency(nodes, MAX_CONCURRENCY / REQUESTS_PER_IMAGE, this.#signal, read);
-      const images = found.filter((image) => image !== null);
+      const found = await readImagesBeforeDelete(this.#connection.client, nodes, this.#isLarge, this.#signal);
+      const images: ZnodeBeforeImage[] = [];
+      nodes.forEach((node, index) => {
+        const image = found[index] ?? null;
+        const reason = findSkipReason(node, image);
+        if (reason !== null) this.#skipped.set(node.path, reason);
+        else if (image !== null) images.push(image);
+      });
       await this.#journal.save(images);
       for (const { path, stat } of images) this.#recorded.set(path, stat.czxid);
-      return true;
+      return start;
     } catch (error) {
       if (!(error instanceof ZooError)) throw error;
       if (error.kind !== 'cancelled') this.#stopped ??= toFailure(error);
-      return false;
+      return end;
     }
   }
 
   /**
-   * Reads a znode and checks that it still matches the plan.
+   * Deletes a saved batch, whose children come before their parents.
    *
-   * @returns The state to record in the journal, or null if the znode must be skipped.
+   * @returns The number of its znodes that were not attempted, because the run was stopped or cancelled.
    */
-  async #readBeforeDelete(node: NodeToDelete): Promise<ZnodeBeforeImage | null> {
-    const image = await readBeforeImageOrPlaceholder(this.#connection.client, node.path, 'delete', this.#signal);
-    const reason = findSkipReason(node, image);
-    if (reason === null) return image;
-    this.#skipped.set(node.path, reason);
-    return null;
+  async #deleteBatch(batch: readonly NodeToDelete[], useMulti: boolean): Promise<number> {
+    const nodes = useMulti ? batch.filter((node) => !this.#skipIfNecessary(node)) : batch;
+    let next = useMulti && nodes.length > 0 && (await this.#deleteInMulti(nodes)) ? nodes.length : 0;
+    this.#reportProgress(batch.length - nodes.length + next);
+    const worker = async (): Promise<void> => {
+      while (next < nodes.length && this.#canContinue) {
+        await this.#deleteOne(nodes[next++] as NodeToDelete);
+        this.#reportProgress(1);
+      }
+    };
+    await Promise.all(Array.from({ length: Math.min(MAX_CONCURRENCY, nodes.length - next) }, worker));
+    return nodes.length - next;
+  }
+
+  #reportProgress(count: number): void {
+    this.#processed += count;
+    this.#onProgress(this.#processed);
   }
 
   /**
-   * Deletes all planned znodes in one multi.
+   * Deletes znodes in one multi.
    *
    * @returns false if nothing was deleted. The caller then deletes them one by one, which reveals the znode that caused
    *   the failure.
    */
-  async #deleteAtomically(): Promise<boolean> {
-    if (this.#skipped.size > 0 || this.#signal.aborted) return false;
+  async #deleteInMulti(nodes: readonly NodeToDelete[]): Promise<boolean> {
     try {
-      await this.#connection.client.multi(
-        this.#planned.toReversed().map(({ path, version }) => Op.delete(path, version)),
-      );
-      for (const { path } of this.#planned) this.#countDeleted(path);
+      await this.#connection.client.multi(nodes.map(({ path, version }) => Op.delete(path, version)));
+      for (const { path } of nodes) this.#countDeleted(path);
     } catch (error) {
       if (!(error instanceof ZooError)) throw error;
       if (error.kind !== 'weather' || error.retrySafe) return false;
-      await this.#resolveLostMulti(error);
+      await this.#resolveLostMulti(nodes, error);
     }
-    this.#onProgress(this.#planned.length);
     return true;
   }
 
-  /** Deletes one batch of the plan. Returns the number of planned znodes that have not been attempted yet. */
-  async #deleteBatch(start: number, end: number): Promise<number> {
-    let next = end - 1;
-    const worker = async (): Promise<void> => {
-      while (next >= start && this.#stopped === null && !this.#signal.aborted) {
-        const node = this.#planned[next--] as NodeToDelete;
-        await this.#deleteOne(node);
-        this.#processed++;
-        this.#onProgress(this.#processed);
-      }
-    };
-    await Promise.all(Array.from({ length: Math.min(MAX_CONCURRENCY, end - start) }, worker));
-    return next + 1;
+  /** Counts or reports a znode that must not be deleted. Returns false for any other znode. */
+  #skipIfNecessary({ path }: NodeToDelete): boolean {
+    const reason = this.#skipped.get(path);
+    if (reason === 'gone') this.#alreadyGone++;
+    else if (reason !== undefined) this.#reportNotDeleted(path, toSkipFailure(path, reason));
+    else if (this.#blocked.has(path))
+      this.#reportNotDeleted(path, createFailure('answer', 'NotEmpty', serviceMessages.descendantSkipped(), path));
+    else return false;
+    return true;
   }
 
   /** Deletes one znode. The request has no cancel signal, because cancelling it would leave its outcome unknown. */
   async #deleteOne(node: NodeToDelete): Promise<void> {
+    if (this.#skipIfNecessary(node)) return;
     const { path, version } = node;
-    const reason = this.#skipped.get(path);
-    if (reason === 'gone') {
-      this.#alreadyGone++;
-      return;
-    }
-    if (reason !== undefined) return this.#reportNotDeleted(path, toSkipFailure(path, reason));
-    if (this.#blocked.has(path)) {
-      return this.#reportNotDeleted(
-        path,
-        createFailure('answer', 'NotEmpty', serviceMessages.descendantSkipped(), path),
-      );
-    }
     try {
       await this.#connection.client.delete(path, version);
       this.#countDeleted(path);
@@ -274,10 +293,10 @@ class DeleteRun {
   }
 
   /** Determines the outcome of a multi whose reply was lost. If any znode still exists, the multi was not applied. */
-  async #resolveLostMulti(error: ZooError): Promise<void> {
-    const survivors = await this.#findSurvivors(this.#planned);
-    if (survivors?.size !== 0) this.#stopped = toFailure(error);
-    for (const { path } of this.#planned) {
+  async #resolveLostMulti(nodes: readonly NodeToDelete[], error: ZooError): Promise<void> {
+    this.#stopped = toFailure(error);
+    const survivors = await this.#findSurvivors(nodes);
+    for (const { path } of nodes) {
       if (survivors === null) this.#countUnconfirmed(path);
       else if (survivors.size === 0) this.#countDeleted(path);
       else if (survivors.has(path)) this.#reportNotDeleted(path, toFailure(error, path));

@@ -1,12 +1,12 @@
 /**
- * Scans a subtree breadth first to find what a deletion would remove. It sends one getChildren2 per znode, which
- * returns the stat but no data. Both the requests in flight and the number of znodes are limited.
+ * Scans a subtree breadth first to find what a deletion would remove. It reads no data, and most znodes cost one
+ * request. Both the requests in flight and the number of znodes are limited.
  */
 
 import { isKeeperError } from '../../../core/model/errors.ts';
 import type { CancelSignal } from '../../../core/base/signal.ts';
 import { getStatWithAclFallback, isNoAuthError } from '../../../core/client/znode-existence.ts';
-import { hasMaskedDigest } from '../../../core/model/acl.ts';
+import { equalAcls, hasMaskedDigest, type Acl } from '../../../core/model/acl.ts';
 import type { Stat } from '../../../core/model/stat.ts';
 import { joinPath } from '../../../core/model/znode-path.ts';
 import type { ActiveEnsembleConnection } from '../connections/open-connection.ts';
@@ -15,6 +15,8 @@ import { createCancelSource, throwIfCancelled } from '../../../core/tasks/cancel
 const MAX_CONCURRENCY = 32;
 /** The hard limit on scanned znodes, regardless of the limit that the UI requests. */
 const MAX_NODES = 500_000;
+/** The number of distinct ACLs that the scan remembers as readable. */
+const MAX_READABLE_ACLS = 64;
 
 export interface NodeToDelete {
   readonly path: string;
@@ -37,6 +39,8 @@ export interface NodeToDelete {
   readonly mustRecord?: boolean;
   /** Whether the session sees masked digest hashes in the ACL. Set only if `checkAcls` is true. */
   readonly aclMasked?: boolean;
+  /** The complete ACL at `czxid` and `aversion`, if the scan has read it. */
+  readonly acl?: readonly Acl[] | undefined;
 }
 
 export interface DeleteScanOptions {
@@ -86,6 +90,7 @@ interface NodeInspection {
   readonly children: readonly string[];
   readonly readable: boolean;
   readonly aclMasked?: boolean;
+  readonly acl?: readonly Acl[] | undefined;
 }
 
 class DeleteScanner {
@@ -97,6 +102,7 @@ class DeleteScanner {
   readonly #planned: NodeToDelete[] = [];
   readonly #unreadable: string[] = [];
   readonly #closed: string[] = [];
+  readonly #readableAcls: (readonly Acl[])[] = [];
   #found = 0;
   #done = 0;
   #truncated = false;
@@ -156,14 +162,11 @@ class DeleteScanner {
     if (inspection === null) {
       this.#found--;
     } else {
-      const { stat, readable, aclMasked = false } = inspection;
+      const { stat, readable } = inspection;
       const children = this.#options.descend === false ? [] : inspection.children;
       if (!readable) this.#unreadable.push(path);
       if (!readable && stat !== null && stat.numChildren > 0) this.#closed.push(path);
-      else
-        this.#planned.push(
-          stat === null ? toUnreadableNode(path) : { ...toNodeToDelete(path, stat), mustRecord: readable, aclMasked },
-        );
+      else this.#planned.push(stat === null ? toUnreadableNode(path) : toNodeToDelete(path, stat, inspection));
       this.#found += children.length;
       if (this.#found > this.#limit) this.#truncated = true;
       else for (const name of children) below.push(joinPath(path, name));
@@ -174,14 +177,35 @@ class DeleteScanner {
   /** Reads a znode's stat and children. Returns null if it does not exist, except that a missing root throws NoNode. */
   async #inspect(path: string, isRoot: boolean, signal: CancelSignal): Promise<NodeInspection | null> {
     try {
+      if (this.#options.checkAcls === true) return await this.#inspectWithAcl(path, signal);
       const { children, stat } = await this.#connection.client.getChildren(path, { signal });
-      const acl = this.#options.checkAcls === true ? (await this.#connection.client.getACL(path, { signal })).acl : [];
-      return { stat, children, readable: true, aclMasked: hasMaskedDigest(acl) };
+      return { stat, children, readable: true };
     } catch (error) {
       if (isKeeperError(error, 'NoNode') && !isRoot) return null;
       if (!isNoAuthError(error)) throw error;
     }
     return this.#inspectUnreadable(path, signal);
+  }
+
+  /**
+   * getACL also succeeds without READ permission, so only getChildren proves that a znode is readable. A leaf needs no
+   * such proof if a readable znode had the same ACL.
+   */
+  async #inspectWithAcl(path: string, signal: CancelSignal): Promise<NodeInspection> {
+    const { client } = this.#connection;
+    const first = await client.getACL(path, { signal });
+    const findKnownAcl = () => this.#readableAcls.find((acl) => equalAcls(acl, first.acl));
+    const known = findKnownAcl();
+    const { stat, children } =
+      known !== undefined && first.stat.numChildren === 0
+        ? { stat: first.stat, children: [] }
+        : await client.getChildren(path, { signal });
+    const isAclCurrent = stat.czxid === first.stat.czxid && stat.aversion === first.stat.aversion;
+    if (isAclCurrent && (known ?? findKnownAcl()) === undefined && this.#readableAcls.length < MAX_READABLE_ACLS)
+      this.#readableAcls.push(first.acl);
+    const aclMasked = hasMaskedDigest(first.acl);
+    const acl = isAclCurrent && !aclMasked ? (known ?? first.acl) : undefined;
+    return { stat, children, readable: true, aclMasked, acl };
   }
 
   /**
@@ -202,8 +226,10 @@ class DeleteScanner {
 function toNodeToDelete(
   path: string,
   { version, aversion, czxid, ephemeralOwner, dataLength, numChildren }: Stat,
+  { readable, aclMasked = false, acl }: NodeInspection,
 ): NodeToDelete {
-  return { path, version, aversion, czxid, ephemeral: ephemeralOwner !== 0n, dataLength, numChildren };
+  const ephemeral = ephemeralOwner !== 0n;
+  return { path, version, aversion, czxid, ephemeral, dataLength, numChildren, mustRecord: readable, aclMasked, acl };
 }
 
 const toUnreadableNode = (path: string): NodeToDelete => ({

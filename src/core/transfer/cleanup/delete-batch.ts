@@ -12,6 +12,7 @@ import { cancellableSleep } from '../../tasks/cancel.ts';
 import { mapWithConcurrency } from '../../tasks/pool.ts';
 import { isRetryableError } from '../endpoint.ts';
 import { splitRelativePath, toAbsolutePath } from '../relative-path.ts';
+import { tryReadSmallStats } from '../walk/stat-batcher.ts';
 import type { PlannedDeletion } from './checkpoint.ts';
 import { isSameZnodeVersion, MATCH_SKIP_MESSAGES } from './deletion-planner.ts';
 import type { ChildRankingDeps } from './newest-children.ts';
@@ -99,8 +100,13 @@ export class BatchDeleter {
   /** Reads the current stats, reports the znodes that are gone or have changed, and returns the others. */
   async #selectUnchanged(chunk: readonly PlannedDeletion[], mayBeApplied: boolean): Promise<PlannedDeletion[]> {
     const { endpoint, root } = this.#deps;
-    const stats = await mapWithConcurrency(chunk, endpoint.pace.window, undefined, ({ path }) =>
-      endpoint.read('read', (client) => getStatIfReadable(client, toAbsolutePath(root, path))),
+    const znodes = chunk.map(({ path, dataLength }) => ({ path: toAbsolutePath(root, path), dataLength }));
+    const found = await tryReadSmallStats(endpoint, znodes);
+    const stats = await mapWithConcurrency(
+      znodes,
+      endpoint.pace.window,
+      undefined,
+      async ({ path }) => found.get(path)?.stat ?? endpoint.read('read', (client) => getStatIfReadable(client, path)),
     );
     return chunk.filter((deletion, index) => {
       const reason = findSkipReason(deletion, stats[index]);

@@ -15,6 +15,7 @@ import type { Stat } from '../../model/stat.ts';
 import { isConnectionFailure, type TransferEnsembleConnection } from '../endpoint.ts';
 import type { SkippedNodeMetadata } from '../source.ts';
 import { RawChildNameList, sortChildNames, type SortedChildNames } from './name-list.ts';
+import { TraversalStatReader } from './stat-batcher.ts';
 
 /** A znode that was deleted or cannot be read. */
 export interface UnavailableNode {
@@ -65,12 +66,17 @@ const GETCHILDREN = 8;
 export class NodeReader {
   readonly #endpoint: TransferEnsembleConnection;
   readonly #acls: boolean;
+  readonly #stats: TraversalStatReader;
   #multiReadFailed = false;
 
   /** @param acls Whether ACLs are read. */
   constructor(endpoint: TransferEnsembleConnection, acls: boolean) {
     this.#endpoint = endpoint;
     this.#acls = acls;
+    this.#stats = new TraversalStatReader(
+      endpoint,
+      async (path) => (await endpoint.read('read', (client) => getStatWithAclFallback(client, path))).stat,
+    );
   }
 
   /** Reads a znode's Stat and, if enabled, its ACL. */
@@ -80,7 +86,7 @@ export class NodeReader {
         const { stat, acl } = await this.#endpoint.read('read', (client) => client.getACL(path));
         return { absent: null, stat, acl, masked: hasMaskedDigest(acl) };
       }
-      const { stat } = await this.#endpoint.read('read', (client) => getStatWithAclFallback(client, path));
+      const stat = await this.#stats.read(path);
       return stat === null ? VANISHED : { absent: null, stat, acl: null, masked: false };
     } catch (error) {
       return toUnavailableNode(error);

@@ -6,7 +6,7 @@
 
 import { Op } from '../../client/op.ts';
 import { isRetryableError, type TransferEnsembleConnection } from '../endpoint.ts';
-import type { WriteStep } from './plan.ts';
+import type { WriteBatcher, WriteStep } from './plan.ts';
 import {
   buildNewZnodeStat,
   createOutcomeForNewZnode,
@@ -42,7 +42,9 @@ interface BatchedCreate {
   readonly resolve: (outcome: JobWriteOutcome | Promise<JobWriteOutcome>) => void;
 }
 
-export class CreateBatcher {
+export class CreateBatcher implements WriteBatcher {
+  /** The limit on concurrent requests already bounds the batched creates. */
+  readonly hasRoom = true;
   readonly #endpoint: TransferEnsembleConnection;
   readonly #maxBytes: number;
   #batch: BatchedCreate[] = [];

@@ -12,6 +12,7 @@ import type { ZnodeEntryPair } from '../walk/pairs.ts';
 import { AncestorAclTracker } from './ancestor-acls.ts';
 import { CreateBatcher } from './create-batcher.ts';
 import { CreatedZnodeJournalWriter } from './created-journal.ts';
+import { DeleteBatcher } from './delete-batcher.ts';
 import { createWritePipelineHooks } from './hooks.ts';
 import { WritePipeline } from './pipeline.ts';
 import type { WritePlanStep } from './plan.ts';
@@ -72,7 +73,8 @@ export async function executeWritePlan(
   const temporary = new TemporaryAclTracker();
   if (from !== null) temporary.restore(target.path, from.at, from.postponed);
   const hooks = createWritePipelineHooks({ run, root: target.path, planner, created, temporary });
-  const pipeline = new WritePipeline(endpoint, hooks, new CreateBatcher(endpoint));
+  const batcher = strategy.childrenFirst ? new DeleteBatcher(endpoint) : new CreateBatcher(endpoint);
+  const pipeline = new WritePipeline(endpoint, hooks, batcher);
   try {
     for await (const steps of prefetchBatches(planner.steps(pairs))) {
       await pushAll(run, pipeline, steps, counters);

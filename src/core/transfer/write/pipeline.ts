@@ -10,9 +10,8 @@ import { isRetryableError, isConnectionFailure, type TransferEnsembleConnection 
 import { isInRelativeSubtree, getRelativeParent } from '../relative-path.ts';
 import { cancellableSleep } from '../../tasks/cancel.ts';
 import { mapWithConcurrency } from '../../tasks/pool.ts';
-import type { CreateBatcher } from './create-batcher.ts';
 import { createConflictError } from './decide.ts';
-import type { ZnodeRereadResult, NodeWriteReport, WritePlanStep, WriteStep } from './plan.ts';
+import type { ZnodeRereadResult, NodeWriteReport, WriteBatcher, WritePlanStep, WriteStep } from './plan.ts';
 import { performNodeWrite, computeWriteRequestBytes, type JobWriteOutcome } from './perform-write.ts';
 
 /** The maximum number of queued steps, including finished ones that wait for earlier steps. */
@@ -77,7 +76,7 @@ export interface WritePipelineHooks {
 export class WritePipeline {
   readonly #endpoint: TransferEnsembleConnection;
   readonly #hooks: WritePipelineHooks;
-  readonly #batcher: CreateBatcher | null;
+  readonly #batcher: WriteBatcher | null;
   #pending: PendingStep[] = [];
   #first = 0;
   #bytes = 0;
@@ -93,7 +92,7 @@ export class WritePipeline {
   readonly #waitingFollowUps = new Map<string, PendingStep>();
 
   /** @param batcher If null, each znode gets its own request. */
-  constructor(endpoint: TransferEnsembleConnection, hooks: WritePipelineHooks, batcher: CreateBatcher | null) {
+  constructor(endpoint: TransferEnsembleConnection, hooks: WritePipelineHooks, batcher: WriteBatcher | null) {
     this.#endpoint = endpoint;
     this.#hooks = hooks;
     this.#batcher = batcher;
@@ -182,6 +181,7 @@ export class WritePipeline {
   #hasRoom(step: WriteStep): boolean {
     if (this.#fatal !== null) return true;
     if (this.#needsRecovery || this.#endpoint.ready === null || !this.#endpoint.pace.hasRoom) return false;
+    if (this.#batcher?.hasRoom === false) return false;
     return this.#length < MAX_PENDING_STEPS && (this.#bytes === 0 || this.#bytes + step.bytes <= MAX_IN_FLIGHT_BYTES);
   }
 

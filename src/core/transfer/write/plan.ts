@@ -95,4 +95,12 @@ export interface WriteStep {
   recheck(lost: boolean): Promise<ZnodeRereadResult>;
 }
 
+/** Sends the first attempts of write steps, and may combine several steps into one request. */
+export interface WriteBatcher {
+  /** Whether the batcher accepts another step. If not, it has room again after one of its steps has finished. */
+  readonly hasRoom: boolean;
+  /** The promise never rejects. */
+  perform(step: WriteStep): Promise<JobWriteOutcome>;
+}
+
 export type WritePlanStep = NoRequestPlanStep | ResumeCheckpointStep | WriteStep;

@@ -1,5 +1,6 @@
 import { describe, expect, test } from 'vitest';
 import { Perms, type Acl } from '../../../../src/core/model/acl.ts';
+import { deriveCapabilities } from '../../../../src/core/model/capabilities.ts';
 import { ConnectionLostError } from '../../../../src/core/model/errors.ts';
 import { flushAsyncWork } from './fake-clock.ts';
 import { createServiceHarness, type ServiceHarness } from './service-harness.ts';
@@ -20,7 +21,7 @@ const remainingPaths = (h: ServiceHarness): string[] =>
   [...h.ensemble.nodes.keys()].filter((path) => path.startsWith('/t')).sort();
 
 describe('the delete preview', () => {
-  test('counts znodes, bytes and ephemerals with one request per znode, without reading data', async () => {
+  test('counts znodes, bytes and ephemerals without listing the leaves or reading data', async () => {
     const h = createServiceHarness();
     const connectionId = await setUpSubtree(h);
     await h.call('node.create', {
@@ -32,12 +33,13 @@ describe('the delete preview', () => {
       ttlMs: null,
       parents: false,
     });
-    const before = h.client.count('getChildren2');
+    const before = { lists: h.client.count('getChildren2'), acls: h.client.count('getACL') };
     const result = await preview(h, connectionId);
     expect(result).toMatchObject({ path: '/t', nodes: 8, bytes: 22, ephemerals: 1, unreadable: [], truncated: false });
     expect(result.sample.map(({ path }) => path)[0]).toBe('/t');
     expect(result.token).not.toBe('');
-    expect(h.client.count('getChildren2') - before).toBe(8);
+    expect(h.client.count('getChildren2') - before.lists).toBe(3);
+    expect(h.client.count('getACL') - before.acls).toBe(8);
     expect(h.client.count('getData')).toBe(0);
     expect(h.emitted('node.progress').at(-1)).toEqual({ jobId: 'look', done: 8, total: 8 });
   });
@@ -85,6 +87,13 @@ describe('the delete preview', () => {
       staying: 0,
       unseen: 1,
     });
+  });
+
+  test('reports a leaf as unreadable if the session may read only its ACL', async () => {
+    const h = createServiceHarness();
+    const connectionId = await setUpSubtree(h);
+    h.ensemble.put('/t/a/admin', 'x', [{ perms: Perms.ADMIN, id: { scheme: 'world', id: 'anyone' } }]);
+    expect(await preview(h, connectionId)).toMatchObject({ unreadable: ['/t/a/admin'], unrecorded: 1 });
   });
 
   test("can be cancelled, and rejects ZooKeeper's system znodes", async () => {
@@ -260,5 +269,65 @@ describe('a deletion', () => {
     expect(outcome.left.length).toBeGreaterThan(0);
     expect(201 - outcome.deleted).toBe(remainingPaths(h).length);
     expect(outcome.deleted + outcome.left.length + (outcome.untouched ?? 0)).toBe(201);
+  });
+});
+
+describe('a large deletion', () => {
+  /** Previews 600 znodes, which take three batches. */
+  async function previewLargeSubtree() {
+    const h = createServiceHarness();
+    const connectionId = await h.open();
+    h.client.capabilities = deriveCapabilities({ product: 'zookeeper', version: '3.9.3' });
+    for (let i = 0; i < 597; i++) h.ensemble.put(`/t/${i % 2}/n${i}`, `value ${i}`);
+    const { token } = await preview(h, connectionId);
+    const countJournaled = async () =>
+      (await h.call('history.list', { profileId: null, path: null, below: false, from: 0, count: 1 })).operations[0]
+        ?.nodes;
+    const start = () => h.dispatcher.call('d', 'node.delete', { connectionId, path: '/t', token, jobId: 'x' });
+    return { h, countJournaled, start, remove: () => run(h, connectionId, token) };
+  }
+
+  test('takes one read and one write per batch, and saves every znode for undo', async () => {
+    const { h, countJournaled, remove } = await previewLargeSubtree();
+    const requests: string[] = [];
+    h.ensemble.before = (operation) => void requests.push(operation);
+    expect(await remove()).toMatchObject({ deleted: 600, left: [], untouched: 0 });
+    expect(requests.sort()).toEqual(['multi', 'multi', 'multi', 'multiRead', 'multiRead', 'multiRead']);
+    expect(await countJournaled()).toBe(600);
+  });
+
+  test('skips a znode that is recreated, gets another ACL, or changes between its read and its batch', async () => {
+    const { h, countJournaled, remove } = await previewLargeSubtree();
+    h.ensemble.remove('/t/0/n2');
+    h.ensemble.put('/t/0/n2', 'recreated');
+    await h.client.setACL('/t/0/n4', [{ perms: Perms.READ, id: { scheme: 'world', id: 'anyone' } }], -1);
+    h.ensemble.before = (operation) => {
+      if (operation === 'multi' && h.client.count('multi') === 1) h.ensemble.put('/t/1/n595', 'changed');
+    };
+    expect(await remove()).toMatchObject({ deleted: 594, leftCount: 6 });
+    expect(remainingPaths(h)).toEqual(['/t', '/t/0', '/t/0/n2', '/t/0/n4', '/t/1', '/t/1/n595']);
+    expect(await countJournaled()).toBe(594);
+  });
+
+  test.each([false, true])('stops after a lost reply, and counts the batch once (applied: %s)', async (applied) => {
+    const { h, countJournaled, remove } = await previewLargeSubtree();
+    const multi = h.client.multi;
+    h.client.multi = async (ops) => {
+      if (applied) await multi(ops);
+      throw new ConnectionLostError('the connection was lost', true);
+    };
+    const deleted = applied ? 256 : 0;
+    const stopped = { code: 'ConnectionLoss' };
+    expect(await remove()).toMatchObject({ deleted, leftCount: 256 - deleted, untouched: 344, stopped });
+    expect(remainingPaths(h)).toHaveLength(600 - deleted);
+    expect((await countJournaled()) ?? 0).toBe(deleted);
+  });
+
+  test('finishes only the batch in flight when it is cancelled', async () => {
+    const { h, countJournaled, start } = await previewLargeSubtree();
+    h.ensemble.before = (operation) => void (operation === 'multi' && h.dispatcher.cancel('d'));
+    expect(await start()).toMatchObject({ value: { cancelled: true, deleted: 256, untouched: 344 } });
+    expect(remainingPaths(h)).toHaveLength(344);
+    expect(await countJournaled()).toBe(256);
   });
 });

@@ -391,7 +391,20 @@ export class FakeZooKeeper implements ZooKeeper {
       return { results: ops.map(() => ({ type: 13 as const })) };
     });
   };
-  multiRead: ZooKeeper['multiRead'] = () => this.#unsupported();
+  multiRead: ZooKeeper['multiRead'] = (ops, options = {}) => {
+    if (ops.some(({ type }) => type !== 4)) return this.#unsupported();
+    return this.#request('multiRead', null, options, () => ({
+      results: ops.map(({ request: { path } }) => {
+        try {
+          this.#requirePermission(path, Perms.READ);
+          const { data, stat } = this.ensemble.node(path);
+          return { type: 4 as const, data, stat };
+        } catch (error) {
+          return { type: -1 as const, err: (error as KeeperError).number };
+        }
+      }),
+    }));
+  };
   getEphemerals: ZooKeeper['getEphemerals'] = async (prefix, options = {}) => {
     const { paths } = await this.#request('getEphemerals', prefix, options, () => ({
       paths: [...this.ensemble.nodes]

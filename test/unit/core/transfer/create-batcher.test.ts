@@ -1,12 +1,13 @@
 /**
- * Tests that many small creates are batched into multi requests. Each znode must end up the same as with a single
- * create.
+ * Tests that many small creates and deletes are batched into multi requests. Each znode must end up the same as with a
+ * single request.
  */
 
-import { expect, test } from 'vitest';
+import { describe, expect, test } from 'vitest';
 import { OPEN_ACL, Perms, type Acl } from '../../../../src/core/model/acl.ts';
 import { MAX_CONCURRENT_REQUEST_LIMIT } from '../../../../src/core/transfer/concurrency-limiter.ts';
 import { SUCCESSFUL_CREATES_BEFORE_BATCHING } from '../../../../src/core/transfer/write/create-batcher.ts';
+import { SUCCESSFUL_DELETES_BEFORE_BATCHING } from '../../../../src/core/transfer/write/delete-batcher.ts';
 import {
   FakeTransferEnsemble,
   listJobOutcomesForPath,
@@ -83,4 +84,57 @@ test('znodes are not batched below a parent whose final ACL denies creates', asy
   await copy();
   expect(to.dump('/a')).toEqual(from.dump('/a'));
   expect(to.requests.has('multi')).toBe(false);
+});
+
+describe('a recursive delete', () => {
+  const isLeaf = (path: string): boolean => /^\/a\/.+\//.test(path);
+  const remove = (ensemble: FakeTransferEnsemble) =>
+    runTransferJob({ kind: 'delete', at: createLiveEnsembleSubtreeRef(ensemble.source(), '/a') });
+
+  test('batches its reads and deletes after the first znodes', async () => {
+    const { from } = setUp();
+    await remove(from);
+    expect(from.nodes.has('/a')).toBe(false);
+    expect(from.requests.get('delete')).toBeLessThan(SUCCESSFUL_DELETES_BEFORE_BATCHING + 250);
+    expect(from.requests.get('exists')).toBeLessThan(LEAVES);
+  });
+
+  test('skips a znode that is recreated after the traversal or modified after the check', async () => {
+    const { from } = setUp();
+    const contested: string[] = [];
+    const leaves = [...from.nodes.keys()].filter(isLeaf).sort();
+    const findNextLeaf = () => leaves.find((leaf) => from.nodes.has(leaf) && !contested.includes(leaf));
+    from.fault = (operation, path) => {
+      if (!isLeaf(path)) return null;
+      if (operation === 'multi' && contested.length === 0) {
+        from.set(path, null);
+        contested.push(path);
+      } else if (operation === 'multiRead' && contested.length === 1 && path === findNextLeaf()) {
+        // The traversal is further ahead, so this read is the check before a batch.
+        from.put(path, 'recreated');
+        contested.push(path);
+      }
+      return null;
+    };
+    const { items } = await remove(from);
+    const outcomes = contested.map((path) => listJobOutcomesForPath(items, path.slice('/a/'.length)));
+    expect(outcomes).toEqual([['leave changed'], ['leave changed']]);
+    expect([...from.nodes.keys()].filter(isLeaf).sort()).toEqual(contested.sort());
+  });
+
+  test.each([
+    ['cut', 1],
+    ['cut', 2],
+    ['drop', 3],
+    ['expire', 4],
+  ] as const)('deletes and counts each znode once if a batch meets the fault "%s" (seed %i)', async (fault, seed) => {
+    const { from } = setUp({ seed });
+    const expected = Array.from(from.dump('/a'), () => 'remove');
+    let faults = 0;
+    from.fault = (operation) => (operation === 'multi' && ++faults === 1 ? fault : null);
+    const { end, items } = await remove(from);
+    expect({ state: end.state, hadFault: faults > 0 }).toEqual({ state: 'done', hadFault: true });
+    expect(from.nodes.has('/a')).toBe(false);
+    expect(items.map(({ action }) => action)).toEqual(expected);
+  });
 });
