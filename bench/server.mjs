@@ -7,6 +7,7 @@
  * - Only some loads and connection counts: `node bench/server.mjs --loads=set --at=1,64`
  * - Larger values: `node bench/server.mjs --loads=set --bytes=1000`
  * - Only start, memory and restart, with a given tree size: `node bench/server.mjs --loads= --nodes=100000`
+ * - Another built checkout instead of Apache's server: `node bench/server.mjs --against=../zooscope-1.0.0-rc.1`
  * - CPU profile of Zooscope's server under one load: `node bench/server.mjs --profile=set`
  *
  * Latencies are in ms. CPU is the CPU time per request in µs, which other programs on the machine do not affect. Each
@@ -14,7 +15,7 @@
  * servers write to the same disk with fsync enabled. The benchmark only reports results and asserts nothing.
  */
 import { cleanUpProcessesAndFiles } from '../scripts/golden/launch.mjs';
-import { SERVER_KINDS, restartBenchServer, startBenchServer } from './lib/bench-servers.mjs';
+import { restartBenchServer, startBenchServer } from './lib/bench-servers.mjs';
 import { createLoadTestNodes, runLoadTest } from './lib/load-run.mjs';
 import { LOAD_TEST_REQUEST_KINDS } from './lib/loads.mjs';
 import { computeMedian, printTable, formatRatio } from './lib/table.mjs';
@@ -31,6 +32,11 @@ const getListOption = (name) =>
     ?.split('=')[1]
     ?.split(',');
 const [profiled] = getListOption('profile') ?? [];
+const [checkout] = getListOption('against') ?? [];
+/** @type {import('./lib/bench-servers.mjs').BenchServerKind[]} */
+const kinds = [checkout === undefined ? 'apache' : { checkout }, 'ours'];
+const baselineName = checkout === undefined ? 'Apache' : 'other';
+const toRole = (/** @type {unknown} */ kind) => (kind === 'ours' ? 'ours' : 'baseline');
 const onlyLoads = getListOption('loads');
 const rounds = getNumberOption('rounds', 3);
 const seconds = getNumberOption('seconds', 1);
@@ -64,26 +70,26 @@ const prepareNodes = (server) => createLoadTestNodes({ ...server, ports: [server
 
 async function measureStarts() {
   /** @type {Record<string, number[]>} */
-  const times = { apache: [], ours: [] };
+  const times = { baseline: [], ours: [] };
   /** @type {Record<string, number[]>} */
-  const memory = { apache: [], ours: [] };
+  const memory = { baseline: [], ours: [] };
   for (let i = 0; i < STARTS; i++) {
-    for (const kind of SERVER_KINDS) {
-      const server = await startBenchServer(kind, `start-${kind}`);
-      times[kind]?.push(server.firstAnswerMs);
-      memory[kind]?.push(server.memory());
+    for (const kind of kinds) {
+      const server = await startBenchServer(kind, `start-${toRole(kind)}`);
+      times[toRole(kind)]?.push(server.firstAnswerMs);
+      memory[toRole(kind)]?.push(server.memory());
       await server.stop();
     }
   }
-  const [apache, ours] = SERVER_KINDS.map((kind) => computeMedian(times[kind] ?? []));
-  const [apacheMemory, oursMemory] = SERVER_KINDS.map((kind) => computeMedian(memory[kind] ?? []));
+  const [baseline, ours] = kinds.map((kind) => computeMedian(times[toRole(kind)] ?? []));
+  const [baselineMemory, oursMemory] = kinds.map((kind) => computeMedian(memory[toRole(kind)] ?? []));
   return [
-    ['start to first answer, ms', apache?.toFixed(0) ?? '', ours?.toFixed(0) ?? '', formatRatio(ours, apache)],
+    ['start to first answer, ms', baseline?.toFixed(0) ?? '', ours?.toFixed(0) ?? '', formatRatio(ours, baseline)],
     [
       'resident memory after it, MiB',
-      formatMib(apacheMemory ?? 0),
+      formatMib(baselineMemory ?? 0),
       formatMib(oursMemory ?? 0),
-      formatRatio(oursMemory, apacheMemory),
+      formatRatio(oursMemory, baselineMemory),
     ],
   ];
 }
@@ -93,14 +99,14 @@ async function measureLoads(servers) {
   const rows = [
     [
       'load, connections',
-      'Apache /s',
+      `${baselineName} /s`,
       'ours /s',
       'ratio',
-      'Apache p50',
+      `${baselineName} p50`,
       'ours p50',
-      'Apache p99',
+      `${baselineName} p99`,
       'ours p99',
-      'Apache CPU',
+      `${baselineName} CPU`,
       'ours CPU',
     ],
   ];
@@ -108,22 +114,22 @@ async function measureLoads(servers) {
     for (const server of servers) await run(server, { kind, connections: 64, seconds: warmUpSeconds });
     for (const connections of connectionCounts) {
       /** @type {Record<string, Awaited<ReturnType<typeof run>>[]>} */
-      const results = { apache: [], ours: [] };
+      const results = { baseline: [], ours: [] };
       for (let round = 0; round < rounds; round++) {
-        for (const server of servers) results[server.kind]?.push(await run(server, { kind, connections }));
+        for (const server of servers) results[toRole(server.kind)]?.push(await run(server, { kind, connections }));
       }
       const medianOf = (/** @type {string} */ server, /** @type {'perSecond' | 'p50' | 'p99' | 'cpu'} */ loadOptions) =>
         computeMedian((results[server] ?? []).map((result) => result[loadOptions]));
       rows.push([
         `${kind}, ${connections}`,
-        medianOf('apache', 'perSecond').toFixed(0),
+        medianOf('baseline', 'perSecond').toFixed(0),
         medianOf('ours', 'perSecond').toFixed(0),
-        formatRatio(medianOf('ours', 'perSecond'), medianOf('apache', 'perSecond')),
-        medianOf('apache', 'p50').toFixed(2),
+        formatRatio(medianOf('ours', 'perSecond'), medianOf('baseline', 'perSecond')),
+        medianOf('baseline', 'p50').toFixed(2),
         medianOf('ours', 'p50').toFixed(2),
-        medianOf('apache', 'p99').toFixed(2),
+        medianOf('baseline', 'p99').toFixed(2),
         medianOf('ours', 'p99').toFixed(2),
-        medianOf('apache', 'cpu').toFixed(0),
+        medianOf('baseline', 'cpu').toFixed(0),
         medianOf('ours', 'cpu').toFixed(0),
       ]);
     }
@@ -141,8 +147,8 @@ async function measureLoads(servers) {
 async function measureMemory() {
   /** @type {{ nodes: number, restartMs: number, restarted: number }[]} */
   const seen = [];
-  for (const kind of SERVER_KINDS) {
-    const server = await startBenchServer(kind, `memory-${kind}`);
+  for (const kind of kinds) {
+    const server = await startBenchServer(kind, `memory-${toRole(kind)}`);
     await prepareNodes(server);
     await (
       await run(server, { kind: 'create', connections: 8, inFlight: 64, nodes: treeNodes, seconds: 0, prefix: 'n' })
@@ -155,25 +161,25 @@ async function measureMemory() {
     seen.push({ nodes: filled, restartMs: restartedServer.firstAnswerMs, restarted: restartedServer.memory() });
     await restartedServer.stop();
   }
-  const [apache, ours] = seen;
+  const [baseline, ours] = seen;
   return [
     [
       `resident memory with ${treeNodes} nodes, MiB`,
-      formatMib(apache?.nodes ?? 0),
+      formatMib(baseline?.nodes ?? 0),
       formatMib(ours?.nodes ?? 0),
-      formatRatio(ours?.nodes, apache?.nodes),
+      formatRatio(ours?.nodes, baseline?.nodes),
     ],
     [
       'start with them after kill -9, ms',
-      apache?.restartMs.toFixed(0) ?? '',
+      baseline?.restartMs.toFixed(0) ?? '',
       ours?.restartMs.toFixed(0) ?? '',
-      formatRatio(ours?.restartMs, apache?.restartMs),
+      formatRatio(ours?.restartMs, baseline?.restartMs),
     ],
     [
       'resident memory after it, MiB',
-      formatMib(apache?.restarted ?? 0),
+      formatMib(baseline?.restarted ?? 0),
       formatMib(ours?.restarted ?? 0),
-      formatRatio(ours?.restarted, apache?.restarted),
+      formatRatio(ours?.restarted, baseline?.restarted),
     ],
   ];
 }
@@ -198,11 +204,11 @@ async function profile(kind) {
 if (profiled !== undefined) {
   await profile(profiled);
 } else {
-  const head = ['', 'Apache', 'ours', 'ratio'];
+  const head = ['', baselineName, 'ours', 'ratio'];
   const beyondLoads = onlyLoads === undefined || loads.length === 0;
   const starts = beyondLoads ? await measureStarts() : [];
   const servers = [];
-  for (const kind of SERVER_KINDS) servers.push(await startBenchServer(kind, `load-${kind}`));
+  for (const kind of kinds) servers.push(await startBenchServer(kind, `load-${toRole(kind)}`));
   for (const server of servers) await prepareNodes(server);
   const afterLoads = await measureLoads(servers);
   for (const server of servers) await server.stop();

@@ -26,7 +26,9 @@ const REPLY_TIMEOUT_MS = 250;
 
 export const SERVER_KINDS = /** @type {const} */ (['apache', 'ours']);
 
-/** @param {typeof SERVER_KINDS[number]} kind @param {string} configFile @param {readonly string[]} nodeOptions @returns {[string, string[]]} */
+/** @typedef {typeof SERVER_KINDS[number] | { checkout: string }} BenchServerKind `checkout` names another build. */
+
+/** @param {BenchServerKind} kind @param {string} configFile @param {readonly string[]} nodeOptions @returns {[string, string[]]} */
 function buildCommandLine(kind, configFile, nodeOptions) {
   if (kind === 'apache') {
     return [
@@ -40,8 +42,9 @@ function buildCommandLine(kind, configFile, nodeOptions) {
       ],
     ];
   }
-  if (!existsSync(SERVER_ENTRY)) throw new Error(`${SERVER_ENTRY} is not there: npm run build first`);
-  return [process.execPath, [...nodeOptions, SERVER_ENTRY, configFile]];
+  const entry = kind === 'ours' ? SERVER_ENTRY : join(kind.checkout, 'out/main/server.js');
+  if (!existsSync(entry)) throw new Error(`${entry} does not exist. Run npm run build in its checkout.`);
+  return [process.execPath, [...nodeOptions, entry, configFile]];
 }
 
 /**
@@ -52,7 +55,7 @@ export const readServerLog = (home) => readFileSync(join(home, 'server.log'), 'u
 
 /**
  * Starts a server in a directory that contains its zoo.cfg. Does not wait until the server is ready.
- * @param {typeof SERVER_KINDS[number]} kind
+ * @param {BenchServerKind} kind
  * @param {string} home
  * @param {readonly string[]} [nodeOptions] Node.js options for a Zooscope server.
  */
@@ -102,7 +105,7 @@ export function queryServerMode(port) {
 
 /**
  * Starts a server on an empty data directory.
- * @param {typeof SERVER_KINDS[number]} kind
+ * @param {BenchServerKind} kind
  * @param {string} name The name of the server's directory.
  * @param {readonly string[]} [nodeOptions] Node.js options for a Zooscope server.
  */
@@ -129,7 +132,7 @@ export async function startBenchServer(kind, name, nodeOptions = []) {
 
 /**
  * Starts a server on the existing contents of its directory, and waits for its first reply.
- * @param {{ kind: typeof SERVER_KINDS[number], home: string, port: number }} stopped
+ * @param {{ kind: BenchServerKind, home: string, port: number }} stopped
  * @param {readonly string[]} [nodeOptions] Node.js options for a Zooscope server.
  */
 export async function restartBenchServer({ kind, home, port }, nodeOptions = []) {
