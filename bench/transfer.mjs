@@ -149,7 +149,8 @@ async function measureWindow(connect, record) {
   const window = await openConnectedWindow(connect);
   const recordStep = (/** @type {string} */ name, /** @type {() => Promise<unknown>} */ work) =>
     record(`window ${name}`, async () => {
-      const [startMs, startMicros] = [performance.now(), readCpuMicros(window.pid)];
+      const startMs = performance.now();
+      const startMicros = readCpuMicros(window.pid);
       await work();
       const micros = readCpuMicros(window.pid) - startMicros;
       return { ms: performance.now() - startMs, peak: readPeakBytes(window.pid), micros };
@@ -159,7 +160,7 @@ async function measureWindow(connect, record) {
     await recordStep('preview', async () => (preview = await window.preview(`/copy-${n}`)));
     await recordStep('delete', () => window.delete(`/copy-${n}`, preview));
   }
-  await recordStep('undo', window.undoLastOperation);
+  await recordStep('undo', () => window.undoLastOperation());
   await window.quit();
 }
 

@@ -18,6 +18,8 @@ export interface OpenedSubtree {
 export interface SubtreeReadOptions {
   readonly data: boolean;
   readonly acl: boolean;
+  /** See `LiveWalkOptions.batchStats`. */
+  readonly batchStats?: boolean;
   readonly ephemerals: boolean;
   /** If true, the subtree's root must exist and be readable. If 'unread', the root must exist but may be unreadable. */
   readonly needsRoot: boolean | 'unread';
@@ -54,9 +56,10 @@ async function openLive(
   const last = await endpoint.getSyncedZxid(subtree.path);
   run.zxidBefore ??= last;
   const since = options.since ?? last;
-  const { acl, data, ephemerals } = options;
+  const { acl, batchStats, data, ephemerals } = options;
   const walk = new LiveSubtreeWalker(endpoint, subtree.path, {
     acl,
+    batchStats,
     data,
     ephemerals,
     within: options.within ?? null,

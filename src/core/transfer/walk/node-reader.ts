@@ -66,17 +66,17 @@ const GETCHILDREN = 8;
 export class NodeReader {
   readonly #endpoint: TransferEnsembleConnection;
   readonly #acls: boolean;
-  readonly #stats: TraversalStatReader;
+  readonly #statBatcher: TraversalStatReader | null;
   #multiReadFailed = false;
 
-  /** @param acls Whether ACLs are read. */
-  constructor(endpoint: TransferEnsembleConnection, acls: boolean) {
+  /**
+   * @param acls Whether ACLs are read.
+   * @param batchStats Whether stats may be read in batches, which also transfers the data of small znodes.
+   */
+  constructor(endpoint: TransferEnsembleConnection, acls: boolean, batchStats = false) {
     this.#endpoint = endpoint;
     this.#acls = acls;
-    this.#stats = new TraversalStatReader(
-      endpoint,
-      async (path) => (await endpoint.read('read', (client) => getStatWithAclFallback(client, path))).stat,
-    );
+    this.#statBatcher = batchStats ? new TraversalStatReader(endpoint, (path) => this.#readStat(path)) : null;
   }
 
   /** Reads a znode's Stat and, if enabled, its ACL. */
@@ -86,11 +86,15 @@ export class NodeReader {
         const { stat, acl } = await this.#endpoint.read('read', (client) => client.getACL(path));
         return { absent: null, stat, acl, masked: hasMaskedDigest(acl) };
       }
-      const stat = await this.#stats.read(path);
+      const stat = await (this.#statBatcher?.read(path) ?? this.#readStat(path));
       return stat === null ? VANISHED : { absent: null, stat, acl: null, masked: false };
     } catch (error) {
       return toUnavailableNode(error);
     }
+  }
+
+  async #readStat(path: string): Promise<Stat | null> {
+    return (await this.#endpoint.read('read', (client) => getStatWithAclFallback(client, path))).stat;
   }
 
   /** Reads the names of a znode's children. */
