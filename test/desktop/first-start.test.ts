@@ -1,6 +1,7 @@
 /** Tests the first start of the app, in a real Electron process. */
 
-import { readFileSync } from 'node:fs';
+import { readdirSync, readFileSync } from 'node:fs';
+import { dirname, join } from 'node:path';
 import { afterAll, beforeAll, expect, test } from 'vitest';
 import { retryUntilPasses } from '../e2e/support/workbench.ts';
 import { describeWithPrerequisites } from '../support/requirements.ts';
@@ -16,13 +17,29 @@ async function readRendererStatuses({ page }: DesktopApp): Promise<string[]> {
     .map(({ id }) => readFileSync(`/proc/${id}/status`, 'utf8'));
 }
 
+const BUILT_MAIN = join(import.meta.dirname, '../../out/main');
+
+/** Returns the code of a built file and of everything that it imports statically. */
+function readWithStaticImports(entry: string): string {
+  const files = new Set([entry]);
+  let code = '';
+  for (const file of files) {
+    const text = readFileSync(file, 'utf8');
+    code += text;
+    for (const [, name = ''] of text.matchAll(/(?:from|import)"(\.[^"]+)"/g)) files.add(join(dirname(file), name));
+  }
+  return code;
+}
+
 describeWithPrerequisites(['electron', 'desktop'], 'the first start in Electron', () => {
   let session: DesktopSession;
   let app: DesktopApp;
+  let dataDirectory: string;
 
   beforeAll(async () => {
     session = await DesktopSession.start();
-    app = await launchApp(session, { dataDirectory: session.createDirectory('data') });
+    dataDirectory = session.createDirectory('data');
+    app = await launchApp(session, { dataDirectory });
   });
   afterAll(() => session.stop());
 
@@ -32,6 +49,10 @@ describeWithPrerequisites(['electron', 'desktop'], 'the first start in Electron'
     await clickWithMouse(session, row);
     await retryUntilPasses(async () => expect(await row.getAttribute('aria-selected')).toBe('true'));
     await session.screenshot('first-start');
+  });
+
+  test('loads little code before it creates the window', () => {
+    expect(readWithStaticImports(join(BUILT_MAIN, 'main.js')).length).toBeLessThan(100_000);
   });
 
   test('runs the renderer without root, in a PID namespace and under a seccomp filter', async () => {
@@ -47,5 +68,10 @@ describeWithPrerequisites(['electron', 'desktop'], 'the first start in Electron'
   test('exits with code 0 when the window manager closes the window', async () => {
     await session.run('wmctrl', ['-i', '-c', await session.waitForWindow(/Zooscope/)]);
     expect(await app.exited).toBe(0);
+  });
+
+  test('leaves the compiled backend in a cache for the next start', () => {
+    const cache = join(dataDirectory, 'desktop', 'compile-cache');
+    expect(readdirSync(cache, { recursive: true }).length).toBeGreaterThan(10);
   });
 });

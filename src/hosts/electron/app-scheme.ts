@@ -1,6 +1,6 @@
 /** Serves the renderer under a custom URL scheme. Only the built files are served, each with the security headers. */
 
-import type { CustomScheme } from 'electron';
+import type { CustomScheme, ProtocolRequest, ProtocolResponse } from 'electron';
 import { SECURITY_HEADERS } from '../../app/node/security-headers.ts';
 import { readStaticFile, type StaticFilesByUrlPath } from '../../app/node/static-files.ts';
 
@@ -25,13 +25,26 @@ export function isAppPageUrl(url: string): boolean {
   return parsed?.protocol === `${APP_SCHEME_NAME}:` && parsed.host === HOST;
 }
 
-/** Creates the protocol handler for the app's scheme. */
-export function createAppSchemeHandler(files: StaticFilesByUrlPath): (request: Request) => Promise<Response> {
+/** Chromium's error code for a request that failed for no more specific reason. */
+const ERR_FAILED = -2;
+
+function createResponse(statusCode: number, type: string, content: Uint8Array): ProtocolResponse {
+  const headers = { ...SECURITY_HEADERS, 'Content-Type': type, 'Cache-Control': 'no-store' };
+  return { statusCode, headers, data: Buffer.from(content.buffer, content.byteOffset, content.length) };
+}
+
+/** Creates the protocol handler for the app's scheme. The handler never rejects. */
+export function createAppSchemeHandler(
+  files: StaticFilesByUrlPath,
+): (request: Pick<ProtocolRequest, 'url' | 'method'>) => Promise<ProtocolResponse> {
   return async ({ url, method }) => {
     const file =
       isAppPageUrl(url) && (method === 'GET' || method === 'HEAD') ? files.get(new URL(url).pathname) : undefined;
-    if (file === undefined) return new Response('Not found.', { status: 404, headers: { ...SECURITY_HEADERS } });
-    const headers = { ...SECURITY_HEADERS, 'Content-Type': file.type, 'Cache-Control': 'no-store' };
-    return new Response(method === 'HEAD' ? null : Uint8Array.from(await readStaticFile(file)), { headers });
+    if (file === undefined) return createResponse(404, 'text/plain; charset=utf-8', Buffer.from('Not found.'));
+    try {
+      return createResponse(200, file.type, method === 'HEAD' ? new Uint8Array() : await readStaticFile(file));
+    } catch {
+      return { error: ERR_FAILED };
+    }
   };
 }

@@ -1,68 +1,27 @@
 /**
- * Runs the desktop app from Electron's `ready` event onwards: composes the app, starts the IPC server and shows the
- * window. Sessions and local servers are always closed before the process exits.
+ * Runs the desktop app from Electron's `ready` event onwards. The window is created first, so that its renderer process
+ * starts while this process loads the backend. For that reason, this file must not import the backend statically.
  */
 
+import { existsSync } from 'node:fs';
 import { join } from 'node:path';
-import {
-  app,
-  dialog,
-  ipcMain,
-  Menu,
-  nativeTheme,
-  powerMonitor,
-  protocol,
-  safeStorage,
-  session,
-  shell,
-  type BrowserWindow,
-} from 'electron';
-import type { Logger } from '../../core/base/logger.ts';
+import { app, dialog, ipcMain, protocol, session, shell } from 'electron';
 import { getErrorMessage } from '../../core/base/error-info.ts';
-import type { WindowActivationRequest, NativeMenuDefinition } from '../../app/contract/window.ts';
 import { createJsonFileStore } from '../../platform/files/json-file-store.ts';
-import type { RendererWindowBridge } from '../../app/service/shell/window-bridge.ts';
-import type { AppFilePaths } from '../../app/node/app-files.ts';
-import { openAppSecrets } from '../../app/node/app-secrets.ts';
-import { composeApp, type ComposedApp } from '../../app/node/compose.ts';
-import { EXIT_DESKTOP_FAILED } from '../../app/node/exit-codes.ts';
 import { listStaticFiles } from '../../app/node/static-files.ts';
-import type { RendererDispatcher } from '../../app/node/renderer-session.ts';
-import { createWindowFocusCallback } from './activation.ts';
-import { createAppSchemeHandler, isAppPageUrl, APP_SCHEME_NAME } from './app-scheme.ts';
-import { buildRelaunchArguments, parseLinksAndFilesToOpen } from './open-requests.ts';
-import { createFileDialogs } from './choose-file.ts';
-import { guardWindowClose } from './close-guard.ts';
-import { createHostWindow } from './host-window.ts';
-import { startIpcServer } from './ipc-server.ts';
-import { createTaskbarJobIndicators } from './job-indicators.ts';
-import { listActiveJobs } from './job-status.ts';
+import { createAppSchemeHandler, APP_SCHEME_NAME } from './app-scheme.ts';
+import type { StartDesktopOptions } from './desktop-backend.ts';
+import { importQuickly } from './import-quickly.ts';
+import { holdIpcMessages } from './ipc-backlog.ts';
 import { lockDownPages, lockDownElectronSession } from './lock-down.ts';
-import { createAppMenuTemplate } from './menu.ts';
-import { subscribeToJobs, subscribeToSettings } from './app-subscriptions.ts';
-import { installRendererCrashRecovery } from './renderer-recovery.ts';
-import { openLegacyDesktopSecrets, createSafeStorageKeychain } from './safe-storage.ts';
-import { getMainProcessTexts, type MainProcessTexts } from './texts.ts';
-import { offerUpdate } from './updates.ts';
-import { attachWindowMenus } from './window-menus.ts';
+import { watchFirstLoad } from './renderer-recovery.ts';
 import { createMainWindow, loadStartPage } from './window.ts';
-import { BACKEND_FEATURES } from '../features.ts';
 
-export interface StartDesktopOptions {
-  readonly files: AppFilePaths;
-  readonly dataDirectory: string;
-  readonly logger: Logger;
-  /** The path of the log file. */
-  readonly logFile: string;
-  /**
-   * Registers the callback for the links and files that the operating system asks the app to open. The callback also
-   * receives the requests that arrived earlier during startup.
-   */
-  readonly onOpenRequest: (deliver: (request: WindowActivationRequest) => void) => void;
-}
+/** The backend starts after this time even if the page has not loaded its script. */
+const MAX_SCRIPT_WAIT_MS = 1_000;
 
 /**
- * Starts the desktop app. Resolves once the window exists, or when startup has failed and the process is about to exit.
+ * Starts the desktop app. Resolves once the backend runs, or when startup has failed and the process is about to exit.
  */
 export async function startDesktopApp(options: StartDesktopOptions): Promise<void> {
   try {
@@ -80,188 +39,45 @@ async function launch(options: StartDesktopOptions): Promise<void> {
   logger.log('info', `starting Zooscope ${files.version}`);
   lockDownPages(app, shell, logger);
   lockDownElectronSession(session.defaultSession);
-  protocol.handle(APP_SCHEME_NAME, createAppSchemeHandler(await listStaticFiles(files.view)));
+  const handleRequest = createAppSchemeHandler(await listStaticFiles(files.view));
+  // `protocol.handle` would load Node's whole fetch implementation, which delays the first page by 100 ms.
+  protocol.registerBufferProtocol(APP_SCHEME_NAME, (request, respond) => void handleRequest(request).then(respond));
 
-  // The callback refers to `texts`, which is assigned further down. That is safe, because it is called only when a
-  // window opens a file dialog, which happens much later.
-  const composed = await compose(options, () => texts());
-  const stopIpcServer = startIpcServer({
-    ipcMain,
-    createDispatcher: composed.createDispatcher,
-    logger,
-    isAppPage: isAppPageUrl,
-  });
   const windowStore = createJsonFileStore(join(dataDirectory, 'window.json'));
-  closeBeforeQuit(async () => {
-    stopIpcServer();
-    await composed.close();
-    // Wait until the window's position is saved. The store runs its operations in order, so this load finishes after
-    // any pending save.
-    await windowStore.load();
-  });
-  const dispatcher = composed.createDispatcher();
-  const texts: () => MainProcessTexts = await syncNativeUiWithSettings(dispatcher, composed.window);
-
-  await composed.selectStartupTarget(null);
-  const window = await createMainWindow({
+  const { window, showWhenReady } = await createMainWindow({
     preload: files.preload,
     icon: join(files.resources, 'icon.png'),
     store: windowStore,
     logger,
   });
-  const activate = createWindowFocusCallback(window);
-  attachWindowHandlers(window, composed, dispatcher, { texts, logger, activate });
-  options.onOpenRequest((request) => {
-    composed.window.queueOpenRequest(request);
-    activate();
-  });
-  await loadStartPage(window);
-  void offerUpdate(window, { texts, logger });
-}
-
-interface WindowDeps {
-  readonly texts: () => MainProcessTexts;
-  readonly logger: Logger;
-  readonly activate: () => void;
-}
-
-function attachWindowHandlers(
-  window: BrowserWindow,
-  composed: ComposedApp,
-  dispatcher: RendererDispatcher,
-  deps: WindowDeps,
-): void {
-  const { texts, logger, activate } = deps;
-  const bridge = composed.window;
-  bridge.onActivate(activate);
-  const jobs = subscribeToJobs(
-    dispatcher,
-    createTaskbarJobIndicators(window, {
-      texts,
-      onNotificationClick(jobId) {
-        bridge.queueOpenRequest({ kind: 'job', jobId });
-        activate();
-      },
-    }),
+  const releaseIpcMessages = holdIpcMessages(ipcMain);
+  const firstLoad = watchFirstLoad(window);
+  void loadStartPage(window);
+  // Loading the backend blocks this thread, which also serves the page. So let the page get its script first,
+  // except on the first launch, where starting the local servers takes longer than starting the page.
+  if (existsSync(join(dataDirectory, 'profiles.json'))) await waitForPageScript();
+  const { startDesktopBackend } = await importQuickly(
+    () => import('./desktop-backend.ts'),
+    join(app.getPath('userData'), 'compile-cache'),
   );
-  const closeGuard = guardWindowClose(window, {
-    app,
-    powerMonitor,
-    windowBridge: bridge,
-    texts,
-    activate,
-    jobs: () => listActiveJobs(jobs()).length + bridge.backgroundTasks.size,
-  });
-  installRendererCrashRecovery(window, {
-    texts,
-    logger,
-    activate,
-    onNeverShown(reason) {
-      logger.log('error', `cannot open the window: ${reason}`);
-      void composed.close().finally(() => app.exit(EXIT_DESKTOP_FAILED));
-    },
-    onCrashed() {
-      if (bridge.unsaved > 0) bridge.queueOpenRequest({ kind: 'crash', edits: bridge.unsaved });
-      bridge.handleRendererLost();
-    },
-    quit: closeGuard.forceClose,
-  });
-  attachWindowMenus(window, texts);
-  app.on('second-instance', (_event, args, folder) => {
-    if (!window.isDestroyed()) return activate();
-    // The user started a second instance while this instance was quitting. The second instance has handed over its
-    // arguments and exited. Relaunch the app, so that the links and files in those arguments are still opened.
-    app.relaunch({
-      args: buildRelaunchArguments(process.argv.slice(1), parseLinksAndFilesToOpen(args.slice(1), folder)),
-    });
-  });
+  await startDesktopBackend(options, { window, windowStore, firstLoad });
+  releaseIpcMessages();
+  showWhenReady();
 }
 
-function compose(
-  { files, dataDirectory, logger, logFile }: StartDesktopOptions,
-  texts: () => MainProcessTexts,
-): Promise<ComposedApp> {
-  const { platform } = process;
-  const legacyOptions = {
-    safeStorage,
-    platform,
-    store: createJsonFileStore(join(dataDirectory, 'secrets.json')),
-    logger,
-  };
-  const secrets = openAppSecrets({
-    dataDirectory,
-    logger,
-    otherKeychain: createSafeStorageKeychain({ safeStorage, platform }),
-    former: openLegacyDesktopSecrets(legacyOptions),
-  });
-  const dialogs = createFileDialogs(texts);
-  const window = createHostWindow({
-    shell,
-    logFile,
-    version: files.version,
-    language: app.getLocale(),
-    manualDirectory: join(files.root, 'docs'),
-    dialogs,
-  });
-  return composeApp({
-    chooseFile: dialogs.chooseExportFile,
-    window,
-    host: 'electron',
-    features: BACKEND_FEATURES,
-    files,
-    dataDirectory,
-    secrets,
-    logger,
-    serverEnv: { ELECTRON_RUN_AS_NODE: '1' },
-  });
-}
-
-/**
- * Keeps the native menus and dialogs in the app's language, and the window frame in the app's theme.
- *
- * @returns A function that returns the current texts.
- */
-async function syncNativeUiWithSettings(
-  dispatcher: RendererDispatcher,
-  bridge: RendererWindowBridge,
-): Promise<() => MainProcessTexts> {
-  let texts = getMainProcessTexts('system', app.getPreferredSystemLanguages());
-  let menus: readonly NativeMenuDefinition[] = [];
-  const showMenus = (): void =>
-    Menu.setApplicationMenu(
-      Menu.buildFromTemplate(
-        createAppMenuTemplate({
-          platform: process.platform,
-          texts,
-          menus,
-          choose: (command) => bridge.runMenuCommand(command),
-          sendNativeAction: (action) => Menu.sendActionToFirstResponder(action),
-        }),
-      ),
-    );
-  bridge.onMenus((now) => {
-    menus = now;
-    showMenus();
-  });
-  await subscribeToSettings(dispatcher, ({ language, theme }) => {
-    texts = getMainProcessTexts(language, app.getPreferredSystemLanguages());
-    nativeTheme.themeSource = theme;
-    showMenus();
-  });
-  return () => texts;
-}
-
-/** Delays quitting until `close` has finished. */
-function closeBeforeQuit(close: () => Promise<void>): void {
-  let closed = false;
-  app.on('window-all-closed', () => app.quit());
-  for (const name of ['SIGINT', 'SIGTERM'] as const) process.on(name, () => app.quit());
-  app.on('will-quit', (event) => {
-    if (closed) return;
-    event.preventDefault();
-    void close().finally(() => {
-      closed = true;
-      app.quit();
+function waitForPageScript(): Promise<void> {
+  const { webRequest } = session.defaultSession;
+  return new Promise((resolve) => {
+    const finish = (): void => {
+      webRequest.onCompleted(null);
+      resolve();
+    };
+    let timer = setTimeout(finish, MAX_SCRIPT_WAIT_MS);
+    webRequest.onCompleted(({ resourceType }) => {
+      if (resourceType !== 'script') return;
+      clearTimeout(timer);
+      // Chromium notifies the page only after this listener has returned.
+      timer = setTimeout(finish);
     });
   });
 }

@@ -16,6 +16,8 @@ const RELOAD_WINDOW_MS = 60_000;
 export interface RendererRecoveryOptions {
   readonly texts: () => MainProcessTexts;
   readonly logger: Logger;
+  /** The result of `watchFirstLoad`. */
+  readonly firstLoad: Promise<string | null>;
   /** Called if the very first load of the page fails. */
   readonly onNeverShown: (reason: string) => void;
   /**
@@ -29,7 +31,18 @@ export interface RendererRecoveryOptions {
   readonly quit: () => void;
 }
 
-/** Handles crashes, hangs and load failures of the window's renderer. Call this before loading the page. */
+/** Resolves to null when the page has loaded, or to the reason why it could not. Call this before loading the page. */
+export function watchFirstLoad({ webContents }: BrowserWindow): Promise<string | null> {
+  return new Promise((resolve) => {
+    webContents.once('did-finish-load', () => resolve(null));
+    webContents.on('did-fail-load', (_event, code, description, _url, isMainFrame) => {
+      if (isMainFrame && code !== ERR_ABORTED) resolve(`${description} (${code})`);
+    });
+    webContents.once('render-process-gone', (_event, { reason }) => resolve(`the renderer process exited: ${reason}`));
+  });
+}
+
+/** Handles crashes, hangs and load failures of the window's renderer. */
 export function installRendererCrashRecovery(window: BrowserWindow, options: RendererRecoveryOptions): void {
   const { webContents } = window;
   const { logger, onNeverShown } = options;
@@ -55,18 +68,17 @@ export function installRendererCrashRecovery(window: BrowserWindow, options: Ren
     return loadAgain();
   };
 
-  webContents.on('did-finish-load', () => {
-    wasShown = true;
+  void options.firstLoad.then((failure) => {
+    if (window.isDestroyed()) return;
+    wasShown = failure === null;
+    if (failure !== null) onNeverShown(failure);
+    else if (webContents.isCrashed()) void recover('the renderer process exited during startup');
   });
   webContents.on('did-fail-load', (_event, code, description, _url, isMainFrame) => {
-    if (!isMainFrame || code === ERR_ABORTED) return;
-    const reason = `${description} (${code})`;
-    if (wasShown) void recover(reason);
-    else onNeverShown(reason);
+    if (wasShown && isMainFrame && code !== ERR_ABORTED) void recover(`${description} (${code})`);
   });
   webContents.on('render-process-gone', (_event, { reason }) => {
-    if (window.isDestroyed()) return;
-    if (!wasShown) return onNeverShown(`the renderer process exited: ${reason}`);
+    if (window.isDestroyed() || !wasShown) return;
     options.onCrashed();
     void recover(`the renderer process exited: ${reason}`);
   });

@@ -14,8 +14,17 @@ export interface MainWindowOptions {
   readonly logger: Logger;
 }
 
-/** Creates the main window. It stays hidden until the page from `loadStartPage` is ready to show. */
-export async function createMainWindow({ preload, icon, store, logger }: MainWindowOptions): Promise<BrowserWindow> {
+export interface HiddenWindow {
+  readonly window: BrowserWindow;
+  /** Shows the window as soon as its page has painted. Call this after the theme and the menu bar are set. */
+  readonly showWhenReady: () => void;
+}
+
+/** The theme's background. It is visible wherever the page has not painted yet. */
+const getBackgroundColour = (): string => (nativeTheme.shouldUseDarkColors ? '#16181d' : '#ffffff');
+
+/** Creates the main window, which is hidden at first. */
+export async function createMainWindow({ preload, icon, store, logger }: MainWindowOptions): Promise<HiddenWindow> {
   const placement = await loadWindowPlacement(
     store,
     screen.getAllDisplays().map((display) => display.workArea),
@@ -27,8 +36,7 @@ export async function createMainWindow({ preload, icon, store, logger }: MainWin
     show: false,
     title: 'Zooscope',
     icon,
-    // Match the theme's background, because this colour is visible until the page has painted.
-    backgroundColor: nativeTheme.shouldUseDarkColors ? '#16181d' : '#ffffff',
+    backgroundColor: getBackgroundColour(),
     webPreferences: {
       preload,
       sandbox: true,
@@ -41,19 +49,24 @@ export async function createMainWindow({ preload, icon, store, logger }: MainWin
       webviewTag: false,
       spellcheck: false,
       navigateOnDragDrop: false,
+      // By default, Chromium caches a script's code only when it loads the script for the second time.
+      v8CacheOptions: 'bypassHeatCheck',
     },
   });
-  window.once('ready-to-show', () => {
+  const painted = new Promise<void>((resolve) => window.once('ready-to-show', () => resolve()));
+  const show = (): void => {
+    if (window.isDestroyed()) return;
+    window.setBackgroundColor(getBackgroundColour());
     // Call maximize() only now, because it also shows the window.
     if (placement.maximized) window.maximize();
     window.show();
-  });
+  };
   window.on('close', () => {
     void saveWindowPlacement(store, window.getNormalBounds(), window.isMaximized()).catch((error: unknown) => {
       logger.log('warn', `failed to save the window position: ${String(error)}`);
     });
   });
-  return window;
+  return { window, showWhenReady: () => void painted.then(show) };
 }
 
 /** Loads the renderer. Failures are reported through the window's events, so the promise never rejects. */

@@ -4,9 +4,9 @@
  */
 
 import { EventEmitter } from 'node:events';
-import { mkdirSync, writeFileSync } from 'node:fs';
+import { mkdirSync, rmSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import type { App, MenuItemConstructorOptions, SafeStorage, Shell } from 'electron';
+import type { App, IpcMain, MenuItemConstructorOptions, SafeStorage, Shell } from 'electron';
 import { afterEach, beforeEach, describe, expect, test, vi } from 'vitest';
 import { silentLogger } from '../../../../src/core/base/logger.ts';
 import { createAppSchemeHandler, isAppPageUrl, RENDERER_START_URL } from '../../../../src/hosts/electron/app-scheme.ts';
@@ -15,6 +15,9 @@ import {
   parseLinksAndFilesToOpen,
   collectOpenRequests,
 } from '../../../../src/hosts/electron/open-requests.ts';
+import { IPC_FRAME_CHANNEL, IPC_OPEN_CHANNEL } from '../../../../src/hosts/electron/channels.ts';
+import { resolveBuiltChunk } from '../../../../src/hosts/electron/import-quickly.ts';
+import { holdIpcMessages } from '../../../../src/hosts/electron/ipc-backlog.ts';
 import { lockDownPages, isAllowedExternalUrl } from '../../../../src/hosts/electron/lock-down.ts';
 import type { NativeMenuDefinition } from '../../../../src/app/contract/window.ts';
 import { createAppMenuTemplate } from '../../../../src/hosts/electron/menu.ts';
@@ -53,7 +56,7 @@ describe('isAppPageUrl', () => {
 });
 
 describe('the app scheme', () => {
-  const handler = async (): Promise<(request: Request) => Promise<Response>> => {
+  const handler = async (): Promise<ReturnType<typeof createAppSchemeHandler>> => {
     const view = join(folder, 'view');
     mkdirSync(view);
     writeFileSync(join(folder, 'secret.txt'), 'outside');
@@ -62,11 +65,11 @@ describe('the app scheme', () => {
   };
 
   test('serves the renderer with the security headers', async () => {
-    const response = await (await handler())(new Request(RENDERER_START_URL));
-    expect(response.status).toBe(200);
-    expect(await response.text()).toBe('<title>view</title>');
-    expect(response.headers.get('content-type')).toBe('text/html; charset=utf-8');
-    expect(response.headers.get('content-security-policy')).toBe(CONTENT_SECURITY_POLICY);
+    const response = await (await handler())({ url: RENDERER_START_URL, method: 'GET' });
+    expect(response.statusCode).toBe(200);
+    expect(response.data).toEqual(Buffer.from('<title>view</title>'));
+    expect(response.headers?.['Content-Type']).toBe('text/html; charset=utf-8');
+    expect(response.headers?.['Content-Security-Policy']).toBe(CONTENT_SECURITY_POLICY);
   });
 
   test.each([
@@ -75,13 +78,43 @@ describe('the app scheme', () => {
     'app://zooscope/missing',
     'app://other/index.html',
   ])('returns 404 for %s', async (url) => {
-    const response = await (await handler())(new Request(url));
-    expect(response.status).toBe(404);
-    expect(response.headers.get('content-security-policy')).toBe(CONTENT_SECURITY_POLICY);
+    const response = await (await handler())({ url, method: 'GET' });
+    expect(response.statusCode).toBe(404);
+    expect(response.headers?.['Content-Security-Policy']).toBe(CONTENT_SECURITY_POLICY);
+  });
+
+  test('fails the request if the file cannot be read', async () => {
+    const handleRequest = await handler();
+    rmSync(join(folder, 'view', 'index.html'));
+    expect(await handleRequest({ url: RENDERER_START_URL, method: 'GET' })).toEqual({ error: -2 });
   });
 
   test('rejects a POST request', async () => {
-    expect((await (await handler())(new Request(RENDERER_START_URL, { method: 'POST' }))).status).toBe(404);
+    expect((await (await handler())({ url: RENDERER_START_URL, method: 'POST' })).statusCode).toBe(404);
+  });
+});
+
+describe('loading the backend', () => {
+  test('delivers the IPC messages that arrived earlier once and in order', () => {
+    const ipcMain = new EventEmitter();
+    const release = holdIpcMessages(ipcMain as IpcMain);
+    ipcMain.emit(IPC_OPEN_CHANNEL, 'event');
+    ipcMain.emit(IPC_FRAME_CHANNEL, 'event', 1);
+    const received: unknown[] = [];
+    for (const channel of [IPC_OPEN_CHANNEL, IPC_FRAME_CHANNEL]) ipcMain.on(channel, (...args) => received.push(args));
+    release();
+    ipcMain.emit(IPC_FRAME_CHANNEL, 'event', 2);
+    release();
+    expect(received).toEqual([['event'], ['event', 1], ['event', 2]]);
+  });
+
+  test('resolves only the imports between built chunks without Node', () => {
+    const next = vi.fn(() => ({}));
+    const parentURL = 'file:///app.asar/out/main/chunks/a.js';
+    expect(resolveBuiltChunk('./b.js', { parentURL }, next)).toMatchObject({ url: parentURL.replace('a.js', 'b.js') });
+    resolveBuiltChunk('node:fs', { parentURL }, next);
+    resolveBuiltChunk('./b.js', { parentURL: 'file:///app.asar/node_modules/other/a.js' }, next);
+    expect(next).toHaveBeenCalledTimes(2);
   });
 });
 
