@@ -47,17 +47,23 @@ const definitions = new Map<string, CommandDefinition & Partial<Pick<NodeCommand
   ]),
 );
 
+type CommandGroups = readonly (readonly [menu: string, ids: readonly RegisteredCommandId[]])[];
+/** The cached result of `groupCommands`, which every menu update and key press needs. */
+let commandGroups: CommandGroups | null = null;
+
 /**
  * Registers a command. The command is enabled only while a mounted component provides a handler for it with
  * `useCommandHandler`.
  */
 export function registerCommand(id: keyof FeatureCommands, definition: CommandDefinition): void {
   definitions.set(id, definition);
+  commandGroups = null;
 }
 
 /** Adds a command to the menu of every znode. */
 export function registerNodeCommand(id: keyof FeatureNodeCommands, definition: NodeCommandDefinition): void {
   definitions.set(id, definition);
+  commandGroups = null;
 }
 
 /** The definition of a command, or undefined if it is not registered. */
@@ -72,7 +78,7 @@ export const isCommandAvailableOffline = (id: RegisteredCommandId, format?: stri
   getCommandDefinition(id)?.live !== true || getCommandDefinition(id)?.fileFormats?.includes(format ?? '') === true;
 
 /** Groups the command IDs by their `menu` value, and sorts each group by `order`. */
-function groupCommands(): readonly (readonly [place: string, ids: readonly RegisteredCommandId[]])[] {
+function groupCommands(): CommandGroups {
   const groups = new Map<string, RegisteredCommandId[]>();
   for (const [id, { menu = '' }] of definitions)
     groups.set(menu, [...(groups.get(menu) ?? []), id as RegisteredCommandId]);
@@ -80,15 +86,17 @@ function groupCommands(): readonly (readonly [place: string, ids: readonly Regis
   return [...groups].map(([menuGroup, ids]) => [menuGroup, ids.sort((a, b) => orderOf(a) - orderOf(b))]);
 }
 
-export const listCommandIds = (): readonly RegisteredCommandId[] => groupCommands().flatMap(([, ids]) => ids);
+const getCommandGroups = (): CommandGroups => (commandGroups ??= groupCommands());
+
+export const listCommandIds = (): readonly RegisteredCommandId[] => getCommandGroups().flatMap(([, ids]) => ids);
 
 /** Returns the commands of a menu in display order, split into groups. */
 export const getMenuGroups = (menu: MenuName): readonly (readonly RegisteredCommandId[])[] =>
-  groupCommands().flatMap(([menuGroup, ids]) => (menuGroup.startsWith(`${menu}:`) ? [ids] : []));
+  getCommandGroups().flatMap(([menuGroup, ids]) => (menuGroup.startsWith(`${menu}:`) ? [ids] : []));
 
 /** Returns the commands of one menu group, such as `view:theme`, in display order. */
 export const getMenuGroup = (name: `${MenuName}:${string}`): readonly RegisteredCommandId[] =>
-  groupCommands().flatMap(([menuGroup, ids]) => (menuGroup === name ? ids : []));
+  getCommandGroups().flatMap(([menuGroup, ids]) => (menuGroup === name ? ids : []));
 
 /** Returns the ids of the commands that act on one znode, in the order in which menus show them. */
 export const listZnodeCommandIds = (): readonly NodeCommandId[] =>

@@ -5,6 +5,7 @@ import type { MessageText } from '../../../core/base/keyed-message.ts';
 import { escapeControlCharacters, escapeForDisplay } from '../../../core/model/display-escape.ts';
 import { translateBackendMessage } from './backend-messages.ts';
 import { i18n, type Language, type MessageKey } from './i18n.ts';
+import { messageCatalogs } from './messages.ts';
 
 export type MessageParams = Readonly<Record<string, string | number>>;
 
@@ -36,10 +37,21 @@ const sanitizeParams = (params: MessageParams): MessageParams =>
     ]),
   );
 
+/** The characters that have a meaning in vue-i18n's message syntax. */
+const MESSAGE_SYNTAX_PATTERN = /[{}@|\\]/;
+
+/** Most messages are plain text. They are returned directly, because vue-i18n would parse each one before its first use. */
+function translate(key: MessageKey): string {
+  let found: unknown = messageCatalogs[language.value];
+  for (const name of key.split('.')) found = (found as Readonly<Record<string, unknown>> | undefined)?.[name];
+  return typeof found === 'string' && !MESSAGE_SYNTAX_PATTERN.test(found) ? found : global.t(key);
+}
+
+const numberFormat = computed(() => new Intl.NumberFormat(language.value));
+
 const translator: Translator = {
-  t: (key, params) => (params === undefined ? global.t(key) : global.t(key, sanitizeParams(params))),
-  count: (key, n, params = {}) =>
-    global.t(key, { ...sanitizeParams(params), n: new Intl.NumberFormat(language.value).format(n) }, n),
+  t: (key, params) => (params === undefined ? translate(key) : global.t(key, sanitizeParams(params))),
+  count: (key, n, params = {}) => global.t(key, { ...sanitizeParams(params), n: numberFormat.value.format(n) }, n),
   any: (key, params = {}) => (global.te(key, 'en') ? global.t(key, sanitizeParams(params)) : undefined),
   cause: (message) => escapeControlCharacters(translateBackendMessage(language.value, message)),
   language,

@@ -83,21 +83,21 @@ export const useMenusStore = defineStore('menus', () => {
   const toEntryGroups = (groups: CommandGroups): NativeMenuItem[][] =>
     groups.map((group) => group.filter(isOffered).map(toMenuEntry)).filter((group) => group.length > 0);
 
-  const menus = computed((): readonly NativeMenuDefinition[] =>
-    MENUS.map((name) => {
-      const submenus = listSubmenus(name);
-      const nested = new Set<CommandId>(submenus.flatMap(({ groups }) => groups.flat()));
-      return {
-        name,
-        label: t(`workbench.menus.${name}`),
-        groups: toEntryGroups(getMenuGroups(name).map((group) => group.filter((id) => !nested.has(id)))),
-        submenus: submenus.map((submenu) => ({
-          label: t(`workbench.submenus.${submenu.name}`),
-          groups: toEntryGroups(submenu.groups),
-        })),
-      };
-    }),
-  );
+  function buildMenu(name: (typeof MENUS)[number]): NativeMenuDefinition {
+    const submenus = listSubmenus(name);
+    const nested = new Set<CommandId>(submenus.flatMap(({ groups }) => groups.flat()));
+    return {
+      name,
+      label: t(`workbench.menus.${name}`),
+      groups: toEntryGroups(getMenuGroups(name).map((group) => group.filter((id) => !nested.has(id)))),
+      submenus: submenus.map((submenu) => ({
+        label: t(`workbench.submenus.${submenu.name}`),
+        groups: toEntryGroups(submenu.groups),
+      })),
+    };
+  }
+
+  const menus = computed((): readonly NativeMenuDefinition[] => MENUS.map(buildMenu));
 
   function run(command: string): void {
     // Edit commands, such as Undo, also run while a dialog is open, so that they work in its fields.
@@ -124,5 +124,5 @@ export const useMenusStore = defineStore('menus', () => {
     );
   }
 
-  return { menus, toMenuEntry, run, start };
+  return { menus, buildMenu, toMenuEntry, run, start };
 });

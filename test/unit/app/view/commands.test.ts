@@ -17,6 +17,10 @@ import { findRegisteredDialog } from '../../../../src/app/view/stores/dialogs.ts
 import './load-features.ts';
 
 describe('commands', () => {
+  test('are grouped into menus only once', () => {
+    expect(getMenuGroups('file')[0]).toBe(getMenuGroups('file')[0]);
+  });
+
   test('each appear in exactly one menu, except for the command that opens the menu', () => {
     const inMenus = (['file', 'node', 'view', 'go', 'help'] as const).flatMap((menu) => getMenuGroups(menu).flat());
     expect(inMenus.toSorted()).toEqual(

@@ -7,8 +7,9 @@ import { createI18n } from 'vue-i18n';
 import { describe, expect, onTestFinished, test, vi } from 'vitest';
 import { FAILURE_HINT_KEYS } from '../../../../src/app/contract/hints.ts';
 import { FAILURE_REASON_NAMES } from '../../../../src/app/contract/reasons.ts';
-import { i18n, pickSupportedLanguage } from '../../../../src/app/view/i18n/i18n.ts';
+import { i18n, pickSupportedLanguage, type MessageKey } from '../../../../src/app/view/i18n/i18n.ts';
 import { registerMessages } from '../../../../src/app/view/i18n/messages.ts';
+import { useText } from '../../../../src/app/view/i18n/use-text.ts';
 import { englishMessages, chineseMessages } from '../../../support/messages.ts';
 import { flattenMessages } from './message-texts.ts';
 
@@ -45,6 +46,20 @@ describe('messages', () => {
         if (text !== '') expect(i18n.global.t(key, {}, { plural: 2 }), key).not.toBe(key);
       }
     }
+  });
+
+  test('without parameters read as in vue-i18n, which is not called for plain text', () => {
+    onTestFinished(() => void (i18n.global.locale.value = 'en'));
+    const { t } = useText();
+    const keys = [...english.keys()] as MessageKey[];
+    for (const language of ['zh-CN', 'en'] as const) {
+      i18n.global.locale.value = language;
+      expect(keys.filter((key) => t(key) !== i18n.global.t(key))).toEqual([]);
+    }
+    const spy = vi.spyOn(i18n.global, 't');
+    onTestFinished(() => spy.mockRestore());
+    expect(t('common.appName')).toBe('Zooscope');
+    expect(spy).not.toHaveBeenCalled();
   });
 
   test('all compile, so special characters that are meant as text are quoted', () => {

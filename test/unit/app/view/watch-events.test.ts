@@ -4,7 +4,7 @@ import type { ConnectionState } from '../../../../src/app/contract/connections.t
 import type { EventFeedEntry, UserWatchStatus } from '../../../../src/app/contract/watches.ts';
 import { summarizeText, summarizeTextChange } from '../../../../src/app/view/base/watches/change-summary.ts';
 import { buildDiffRows, MAX_DIFF_ROWS } from '../../../../src/app/view/base/watches/diff-rows.ts';
-import { containsText } from '../../../../src/app/view/base/watches/event-filter.ts';
+import { containsText } from '../../../../src/app/view/base/watches/event-search.ts';
 import { formatWatchEventsAsCsv } from '../../../../src/app/view/base/watches/export-events.ts';
 import { provideBackend } from '../../../../src/app/view/stores/backend.ts';
 import { useConnectionsStore } from '../../../../src/app/view/stores/connections.ts';

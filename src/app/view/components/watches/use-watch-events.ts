@@ -1,7 +1,8 @@
 /** Provides the rows and the actions of a connection's Watch events list. */
 
 import { computed, type ComputedRef } from 'vue';
-import { containsText, isFromSelectedSource } from '../../base/watches/event-filter.ts';
+import { isFromSelectedSource } from '../../base/watches/event-filter.ts';
+import { containsText } from '../../base/watches/event-search.ts';
 import { formatWatchEventsAsCsv } from '../../base/watches/export-events.ts';
 import type { MaskingMode } from '../../base/watches/value-text.ts';
 import { useText } from '../../i18n/use-text.ts';

@@ -58,7 +58,7 @@ const settings = computed(() =>
   toMenuItems([THEMES, LANGUAGES, ['settings', 'showPalette'] as const].map((group) => group.map(menus.toMenuEntry))),
 );
 
-const help = computed(() => toMenuItems(menus.menus.find(({ name }) => name === 'help')?.groups ?? []));
+const help = computed(() => toMenuItems(menus.buildMenu('help').groups));
 
 const menuTarget = ref<string>('');
 const tabMenu = computed((): MenuItem[] => [
