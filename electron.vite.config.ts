@@ -1,9 +1,12 @@
 /**
- * The build. main: the Electron process, the command and the server process, as ES modules with shared chunks and
- * every package inside, so that out/ runs without node_modules. preload: one CommonJS file, as a sandboxed preload
- * must be. renderer: the view, served by Electron and by the web host alike.
- * Each leaves the licences of the packages that went into it beside its files.
- * Must hold: only what src/hosts/electron imports reaches `electron`.
+ * Builds three parts into out/. Each part lists the licences of its bundled packages next to its files.
+ *
+ * - main: the Electron main process, the CLI, the library and the server. They are ES modules with shared chunks and
+ *   include every dependency, so that out/ runs without node_modules.
+ * - preload: a single CommonJS file, which Electron requires of a sandboxed preload script.
+ * - renderer: the UI, which both Electron and the web host serve.
+ *
+ * Only code that src/hosts/electron imports may depend on `electron`. scripts/check-build.mjs verifies that.
  */
 import { readFileSync } from 'node:fs';
 import { builtinModules } from 'node:module';
@@ -18,7 +21,7 @@ const at = (path: string): string => join(import.meta.dirname, path);
 
 /** ws tries these native helpers and works without them. */
 const optionalNatives = ['bufferutil', 'utf-8-validate'];
-/** Loaded from node_modules on first use, where they are installed. */
+/** These packages are loaded from node_modules on first use, if they are installed. */
 const optionalPackages = ['@napi-rs/keyring', 'kerberos', 'electron-updater'];
 const external = [
   'electron',
@@ -40,7 +43,7 @@ const shortenLocals = {
 };
 const license = { fileName: 'licences.md' };
 
-/** What the list of licences does not know: the projects inside the editor, and the fonts, which styles bring in. */
+/** Adds the licences that Vite cannot detect: those of the projects bundled in Monaco, and those of the fonts. */
 const notices: Plugin = {
   name: 'notices',
   generateBundle() {
@@ -93,19 +96,22 @@ async function buildOneFile(
   });
 }
 
-/** Every function of it, so that the very first start compiles nothing. */
-function compileAhead(file: string): void {
+/** Writes a V8 code cache with every function of a file, so that even the first start compiles nothing. */
+function writeCodeCache(file: string): void {
   setFlagsFromString('--no-lazy');
   const program = new CodeCachedScript(file, null);
-  // A cache fits only the flags under which it is written.
+  // V8 accepts a cache only under the flags with which it was written, so restore the default first.
   setFlagsFromString('--lazy');
   program.saveCache(getBuildCodeCachePath(file));
 }
 
 const lazyRe2js: Alias = { find: /^re2js$/, replacement: at('src/hosts/lazy-re2js.ts') };
 
-/** What has to start quickly, each as one file with its starter: loading and compiling chunks is half of a start. */
-const quickStarts: Plugin = {
+/**
+ * Builds the programs that must start quickly as single files, with launchers that use a code cache. Loading and
+ * compiling separate chunks would take half of their start-up time.
+ */
+const singleFilePrograms: Plugin = {
   name: 'quick-starts',
   async closeBundle() {
     const lazyDataDir = { find: /^\.\/open-data-dir\.ts$/, replacement: at('src/hosts/cli/sh/open-data-dir.ts') };
@@ -115,7 +121,7 @@ const quickStarts: Plugin = {
     await buildOneFile('import-module.cjs', 'src/hosts/cli/sh/import-module.ts', true, { keepsImport: true });
     await buildOneFile('app.cjs', 'src/hosts/cli/main.ts', false);
     await buildOneFile('server.cjs', 'src/hosts/server/main.ts', 'locals');
-    for (const name of ['app.cjs', 'server.cjs']) compileAhead(at(`out/main/${name}`));
+    for (const name of ['app.cjs', 'server.cjs']) writeCodeCache(at(`out/main/${name}`));
     await buildOneFile('app-start.cjs', 'src/hosts/cli/cached-start.ts', true);
     await buildOneFile('sh-start.cjs', 'src/hosts/cli/sh/cached-start.ts', true);
   },
@@ -123,7 +129,7 @@ const quickStarts: Plugin = {
 
 export default defineConfig({
   main: {
-    plugins: [quickStarts],
+    plugins: [singleFilePrograms],
     resolve: { alias: [lazyRe2js] },
     build: {
       outDir: at('out/main'),
@@ -183,7 +189,7 @@ export default defineConfig({
       chunkSizeWarningLimit: 6000,
       rolldownOptions: {
         input: at('src/hosts/renderer/index.html'),
-        // What the page needs to begin is one script and one style sheet: each request costs browser and host some ms.
+        // The page starts with one script and one style sheet, because each further request takes several milliseconds.
         output: { codeSplitting: { groups: [{ name: 'window', tags: ['$initial'] }] } },
       },
     },
