@@ -17,7 +17,7 @@
 import { setTimeout as delay } from 'node:timers/promises';
 import { parseArgs } from 'node:util';
 import { cleanUpProcessesAndFiles, sendFourLetterCommand, startApacheServer } from '../scripts/golden/launch.mjs';
-import { readLargestRendererRssBytes, readProcessRssBytes } from './lib/app.mjs';
+import { readProcessRssBytes } from './lib/app.mjs';
 import { launchConnectedApp } from './lib/connected-app.mjs';
 import { startDelayProxy } from './lib/delay-proxy.mjs';
 import { startDesktop } from './lib/desktop.mjs';
@@ -154,7 +154,10 @@ async function measureFilterAndTable(page, path) {
  * @param {number} port @param {string} path
  */
 async function measure(port, path) {
-  const { page, pid, quit } = await launchConnectedApp(desktop, port);
+  const { page, pid, listProcesses, quit } = await launchConnectedApp(desktop, port);
+  // A sandboxed renderer has the command line of its zygote, so only its size identifies it.
+  const readRendererBytes = () =>
+    Math.max(...listProcesses().map((each) => (each.pid === pid ? 0 : readProcessRssBytes(each.pid))));
   try {
     await delay(SETTLE_MS);
     const bareSamples = [];
@@ -172,9 +175,9 @@ async function measure(port, path) {
         mayAsk: false,
       });
     const requests = (await queryReceivedCount(port)) - before - 1;
-    const opened = readLargestRendererRssBytes();
+    const opened = readRendererBytes();
     const scrolling = Math.max(...(await page.evaluate(scrollThrough, 120)));
-    const memory = { page: Math.max(opened, readLargestRendererRssBytes()) / 1e6, app: readProcessRssBytes(pid) / 1e6 };
+    const memory = { page: Math.max(opened, readRendererBytes()) / 1e6, app: readProcessRssBytes(pid) / 1e6 };
     return {
       bare: computeMedian(bareSamples),
       rows: seen.ms,

@@ -6,7 +6,6 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { createInterface } from 'node:readline';
 import { chromium } from 'playwright-core';
-import { listDescendantProcesses } from './process-tree.mjs';
 
 const bin = new URL('../../bin/zooscope.js', import.meta.url).pathname;
 
@@ -72,14 +71,4 @@ export const launchBrowser = () => chromium.launch(getBrowserCommand());
 export function readProcessRssBytes(pid) {
   const match = /VmRSS:\s+(\d+) kB/.exec(readFileSync(`/proc/${pid}/status`, 'utf8'));
   return match === null ? 0 : Number(match[1]) * 1024;
-}
-
-/** Returns the resident memory, in bytes, of the largest renderer process that this benchmark started. */
-export function readLargestRendererRssBytes() {
-  return Math.max(
-    0,
-    ...listDescendantProcesses()
-      .filter(({ command }) => command.includes('--type=renderer'))
-      .map(({ pid }) => readProcessRssBytes(pid)),
-  );
 }
