@@ -278,12 +278,12 @@ describeWithPrerequisites(['chromium', 'kazoo'], 'the first run on the embedded 
         .textContent()) ?? '',
     )?.[1];
     const clients = findPidsByCommand('--exit-with-parent').filter((pid) => readCommandLine(pid).includes(`:${port}`));
-    expect([servers.length, clients.length]).toEqual([3, 1]);
-    const pids = [...servers, ...clients];
+    // The sample clients run inside the app.
+    expect([servers.length, clients.length]).toEqual([3, 0]);
     expect(opened.complaints).toEqual([]);
     expect(await app.end()).toBe(0);
     await retryUntilPasses(() => expect(findServerPids(app.home)).toEqual([]));
-    for (const pid of pids) expect(existsSync(`/proc/${pid}`)).toBe(false);
+    for (const pid of servers) expect(existsSync(`/proc/${pid}`)).toBe(false);
   });
 });
 

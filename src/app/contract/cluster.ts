@@ -146,11 +146,17 @@ export const clusterCommands = {
   'cluster.status': defineCommand('read', ConnectionRefSchema, ClusterStatus),
   /**
    * Starts or stops polling, and emits the results as `cluster.changed`. By default it reads all metrics at the
-   * interval in the settings. With `seldom`, it only checks which servers are up, a few times a minute.
+   * interval in the settings. With `seldom`, it only checks which servers are up, a few times a minute. With `idle`,
+   * it reads all metrics, but at most every six seconds while no server changes its state.
    */
   'cluster.watch': defineCommand(
     'read',
-    v.object({ connectionId: v.string(), on: v.boolean(), seldom: v.optional(v.boolean()) }),
+    v.object({
+      connectionId: v.string(),
+      on: v.boolean(),
+      seldom: v.optional(v.boolean()),
+      idle: v.optional(v.boolean()),
+    }),
     v.null(),
   ),
 };

@@ -33,6 +33,8 @@ import { readServerReports } from './server-reports.ts';
 const REPOLL_DELAY_MS = 50;
 /** The poll interval for subscribers that only need to know which servers are up. */
 const SLOW_POLL_INTERVAL_MS = 12_000;
+/** The poll interval for subscribers that show all metrics in a window that receives no input. */
+const IDLE_POLL_INTERVAL_MS = 6_000;
 /**
  * After a poll has found a change, the next poll follows after this short delay. More changes are likely, because a
  * leader needs a moment to notice that it has lost its quorum.
@@ -41,7 +43,9 @@ const FOLLOW_UP_POLL_MS = 2_000;
 /** Every status carries the dynamic configuration, so its length is limited. This is enough for hundreds of members. */
 const MAX_CONFIG_LENGTH = 32_000;
 
-type PollRate = 'often' | 'seldom';
+/** The fastest rate comes first. `seldom` reads no metrics, and only checks which servers are up. */
+const POLL_RATES = ['often', 'idle', 'seldom'] as const;
+type PollRate = (typeof POLL_RATES)[number];
 
 interface Subscription {
   rate: PollRate;
@@ -80,12 +84,8 @@ interface PolledConnection extends ClusterPollState {
 
 export interface ClusterService {
   status(connectionId: string): Promise<ClusterStatus>;
-  /**
-   * Subscribes a caller to status updates, or unsubscribes it.
-   *
-   * @param seldom If true, slow polling is enough, because the caller only needs to know which servers are up.
-   */
-  watch(connectionId: string, on: boolean, seldom: boolean, caller: CallingRenderer): void;
+  /** Subscribes a caller to status updates, or unsubscribes it. */
+  watch(connectionId: string, on: boolean, rate: PollRate, caller: CallingRenderer): void;
   /** Sends the connection's metrics to a consumer until the connection is closed. */
   monitor(connectionId: string, consumer: ClusterMetricsConsumer): void;
   /**
@@ -139,7 +139,7 @@ class ClusterPoller implements ClusterService {
     return status;
   }
 
-  watch(connectionId: string, on: boolean, seldom: boolean, caller: CallingRenderer): void {
+  watch(connectionId: string, on: boolean, rate: PollRate, caller: CallingRenderer): void {
     this.#deps.connections.get(connectionId);
     if (!on) {
       this.#unwatch(connectionId, caller);
@@ -149,7 +149,7 @@ class ClusterPoller implements ClusterService {
     const before = getPollRate(entry);
     const existing = entry.callers.get(caller);
     const subscription: Subscription = existing ?? { rate: 'seldom', stopListening: () => undefined };
-    subscription.rate = seldom ? 'seldom' : 'often';
+    subscription.rate = rate;
     if (existing === undefined) {
       entry.callers.set(caller, subscription);
       subscription.stopListening = caller.onGone(() => this.#unwatch(connectionId, caller));
@@ -157,7 +157,7 @@ class ClusterPoller implements ClusterService {
       if (!entry.callers.has(caller)) return;
     }
     const now = getPollRate(entry);
-    if (before === null || (before === 'seldom' && now === 'often')) void this.#poll(connectionId);
+    if (before === null || (before === 'seldom' && now !== 'seldom')) void this.#poll(connectionId);
     else if (before !== now) void this.#schedule(connectionId);
   }
 
@@ -284,8 +284,9 @@ class ClusterPoller implements ClusterService {
       entry.reader !== null &&
       (entry.needsRepoll || getConsumerDelayMs(entry, ports.clock.monotonicMs()) <= FOLLOW_UP_POLL_MS);
     entry.needsRepoll = false;
+    const isShown = (getPollRate(entry) ?? 'seldom') !== 'seldom';
     try {
-      emit('cluster.changed', await this.#joinOrStartPoll(connection, needsMetrics || getPollRate(entry) === 'often'));
+      emit('cluster.changed', await this.#joinOrStartPoll(connection, needsMetrics || isShown));
     } catch (error) {
       ports.logger.log('debug', 'polling the server status was interrupted', {
         connectionId,
@@ -329,8 +330,7 @@ class ClusterPoller implements ClusterService {
 
 /** Returns the fastest rate that any subscriber requested, or null if there are no subscribers. */
 function getPollRate({ callers }: PolledConnection): PollRate | null {
-  if (callers.size === 0) return null;
-  return [...callers.values()].some(({ rate }) => rate === 'often') ? 'often' : 'seldom';
+  return POLL_RATES.find((each) => [...callers.values()].some(({ rate }) => rate === each)) ?? null;
 }
 
 /**
@@ -339,10 +339,11 @@ function getPollRate({ callers }: PolledConnection): PollRate | null {
  * @param pollMs The poll interval from the settings. 0 means manual refresh only.
  */
 function getPollDelayMs(entry: PolledConnection, pollMs: number): number {
-  if (pollMs === 0 || getPollRate(entry) === 'often') return pollMs;
-  return entry.callers.size === 0
-    ? Infinity
-    : Math.max(pollMs, entry.hasChanged ? FOLLOW_UP_POLL_MS : SLOW_POLL_INTERVAL_MS);
+  const rate = getPollRate(entry);
+  if (pollMs === 0 || rate === 'often') return pollMs;
+  if (rate === null) return Infinity;
+  if (entry.hasChanged) return Math.max(pollMs, FOLLOW_UP_POLL_MS);
+  return Math.max(pollMs, rate === 'idle' ? IDLE_POLL_INTERVAL_MS : SLOW_POLL_INTERVAL_MS);
 }
 
 const hasSubscribers = ({ callers, reader: consumer }: PolledConnection): boolean =>
@@ -368,8 +369,8 @@ export function createClusterHandlers(
     'cluster.places': ({ connectionId }) => cluster.findMemberAddresses(connectionId),
     'cluster.serverReports': ({ connectionId, server }, { signal }) =>
       cluster.readReports(connectionId, server, signal),
-    'cluster.watch': ({ connectionId, on, seldom }, { caller }) => {
-      cluster.watch(connectionId, on, seldom === true, caller);
+    'cluster.watch': ({ connectionId, on, seldom, idle }, { caller }) => {
+      cluster.watch(connectionId, on, seldom === true ? 'seldom' : idle === true ? 'idle' : 'often', caller);
       return null;
     },
   };

@@ -8,6 +8,7 @@ import { watch } from 'vue';
 import type { AddressOverride } from '../../contract/access.ts';
 import type { ClusterStatus, ServerReports } from '../../contract/cluster.ts';
 import type { Failure } from '../../contract/shapes.ts';
+import { isUserIdle } from '../base/user-activity.ts';
 import { isWindowVisible } from '../base/window-visibility.ts';
 import { getBackend, toUiFailure, isCallCancelledError } from './backend.ts';
 import { onConnectionClosed, usePerConnectionState } from './connection-state.ts';
@@ -28,6 +29,15 @@ export interface ClusterStatusLoadState {
   readonly selectedServer?: string | null;
 }
 
+/** A `summary`, such as the Overview, is polled less often while the user is idle. */
+type ViewerKind = 'details' | 'summary';
+type PollRate = 'often' | 'idle' | 'seldom';
+
+function choosePollRate(viewers: readonly ViewerKind[]): PollRate {
+  if (viewers.length === 0) return 'seldom';
+  return isUserIdle.value && !viewers.includes('details') ? 'idle' : 'often';
+}
+
 /** A status older than this is hidden while the servers are queried again. */
 const STALE_AFTER_MS = 15_000;
 const EMPTY_STATE: ClusterStatusLoadState = { status: null, receivedAtMs: 0, busy: false, failure: null };
@@ -35,27 +45,31 @@ const EMPTY_STATE: ClusterStatusLoadState = { status: null, receivedAtMs: 0, bus
 /**
  * Tells the backend how often to poll the servers of each open connection.
  *
- * @returns A function that updates the poll rates. Call it when the first view subscribes to a connection's status, and
- *   when the last view unsubscribes.
+ * @returns A function that updates the poll rates. Call it whenever a view subscribes or unsubscribes.
  */
 function createPollingControl(
-  hasViewers: (connectionId: string) => boolean,
+  getViewers: (connectionId: string) => readonly ViewerKind[],
   onError: (connectionId: string, error: unknown) => void,
 ): () => void {
   const connections = useConnectionsStore();
   /** For each connection, the poll rate that was last requested from the backend. */
-  const pollRates = new Map<string, 'often' | 'seldom'>();
+  const pollRates = new Map<string, PollRate>();
 
   function syncPolling(): void {
     for (const state of connections.list) {
       const { connectionId } = state;
       if (!getSourceCapabilities(state).servers) continue;
-      const rate = !isWindowVisible.value ? undefined : hasViewers(connectionId) ? 'often' : 'seldom';
+      const rate = isWindowVisible.value ? choosePollRate(getViewers(connectionId)) : undefined;
       if (pollRates.get(connectionId) === rate) continue;
       if (rate === undefined) pollRates.delete(connectionId);
       else pollRates.set(connectionId, rate);
       void getBackend()
-        .call('cluster.watch', { connectionId, on: rate !== undefined, seldom: rate === 'seldom' })
+        .call('cluster.watch', {
+          connectionId,
+          on: rate !== undefined,
+          seldom: rate === 'seldom',
+          ...(rate === 'idle' && { idle: true }),
+        })
         .catch((error: unknown) => {
           if (rate !== undefined && !isCallCancelledError(error)) onError(connectionId, error);
         });
@@ -69,30 +83,34 @@ function createPollingControl(
     syncPolling();
   });
   onConnectionClosed((connectionId) => pollRates.delete(connectionId));
-  watch([() => connections.list.map(({ connectionId }) => connectionId).join(), isWindowVisible], syncPolling, {
-    immediate: true,
-  });
+  watch(
+    [() => connections.list.map(({ connectionId }) => connectionId).join(), isWindowVisible, isUserIdle],
+    syncPolling,
+    {
+      immediate: true,
+    },
+  );
   return syncPolling;
 }
 
 export const useClusterStore = defineStore('cluster', () => {
-  const viewers = new Map<string, number>();
+  const viewers = new Map<string, readonly ViewerKind[]>();
+  const getViewers = (connectionId: string): readonly ViewerKind[] => viewers.get(connectionId) ?? [];
   const { byConnection, of, put } = usePerConnectionState(EMPTY_STATE, (connectionId) => viewers.delete(connectionId));
 
   getBackend().on('cluster.changed', (status) =>
     put(status.connectionId, { status, receivedAtMs: Date.now(), failure: null }),
   );
 
-  const syncPolling = createPollingControl(
-    (connectionId) => viewers.has(connectionId),
-    (connectionId, error) => put(connectionId, { failure: toUiFailure(error) }),
+  const syncPolling = createPollingControl(getViewers, (connectionId, error) =>
+    put(connectionId, { failure: toUiFailure(error) }),
   );
 
   /** Queries every server immediately, and then polls frequently until `unsubscribe` is called. */
-  function subscribe(connectionId: string): void {
-    const count = viewers.get(connectionId) ?? 0;
-    viewers.set(connectionId, count + 1);
-    if (count > 0) return;
+  function subscribe(connectionId: string, kind: ViewerKind = 'details'): void {
+    const others = getViewers(connectionId);
+    viewers.set(connectionId, [...others, kind]);
+    if (others.length > 0) return syncPolling();
     const { status, receivedAtMs } = of(connectionId);
     if (status !== null && Date.now() - receivedAtMs > STALE_AFTER_MS) put(connectionId, { status: null });
     syncPolling();
@@ -100,10 +118,11 @@ export const useClusterStore = defineStore('cluster', () => {
   }
 
   /** Cancels one subscription that `subscribe` made. */
-  function unsubscribe(connectionId: string): void {
-    const count = viewers.get(connectionId) ?? 0;
-    if (count > 1) viewers.set(connectionId, count - 1);
-    else if (viewers.delete(connectionId)) syncPolling();
+  function unsubscribe(connectionId: string, kind: ViewerKind = 'details'): void {
+    const index = getViewers(connectionId).indexOf(kind);
+    if (index < 0) return;
+    viewers.set(connectionId, getViewers(connectionId).toSpliced(index, 1));
+    syncPolling();
   }
 
   /** Queries every server once, immediately. */

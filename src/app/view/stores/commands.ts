@@ -55,8 +55,11 @@ export const useCommandsStore = defineStore('commands', () => {
     return handler !== undefined;
   }
 
-  /** The commands that currently have an enabled handler. */
-  const available = computed(() => [...handlers.value.keys()].filter((id) => findHandler(id) !== undefined));
+  /** The commands that currently have an enabled handler. An unchanged list is reused, so no menu is built again. */
+  const available = computed<readonly CommandId[]>((before) => {
+    const now = [...handlers.value.keys()].filter((id) => findHandler(id) !== undefined);
+    return before?.length === now.length && now.every((id, index) => id === before[index]) ? before : now;
+  });
 
   const getHandlerShortcuts = (id: CommandId): readonly string[] =>
     adaptShortcutsToPlatform(handlers.value.get(id)?.at(-1)?.keys ?? [], isMac);

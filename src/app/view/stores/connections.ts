@@ -4,7 +4,7 @@
  */
 
 import { defineStore } from 'pinia';
-import { computed, shallowRef, watch, type Ref } from 'vue';
+import { computed, shallowReactive, shallowRef, toRaw, watch, type Ref } from 'vue';
 import type { ConnectionState, SessionCloseImpact } from '../../contract/connections.ts';
 import { LIVE_ENSEMBLE_CAPABILITIES, type ZnodeSourceCapabilities } from '../../contract/sources.ts';
 import { withTranslatedLocalName } from '../i18n/default-local-names.ts';
@@ -102,13 +102,30 @@ async function readFile(
 const getCloseImpact = (connectionId: string): Promise<SessionCloseImpact> =>
   getBackend().call('connections.ending', { connectionId });
 
+const toComparableText = (value: unknown): string =>
+  JSON.stringify(value, (_key, each: unknown) => (typeof each === 'bigint' ? `${each}n` : each));
+
+/**
+ * Copies the counters of `next` into `shown` and returns true, unless another field differs too. The counters change
+ * with every request. Replacing the whole state that often would render the entire workbench again.
+ */
+function tryUpdateCounters(shown: ConnectionState, next: ConnectionState): boolean {
+  const { lastZxid, load, totals } = next;
+  if (toComparableText({ ...toRaw(shown), lastZxid, load, totals }) !== toComparableText(next)) return false;
+  Object.assign(shown, { lastZxid, load, totals });
+  return true;
+}
+
 /** Creates a reactive copy of the backend's list of open connections, and keeps the copy up to date. */
 function createConnectionRegistry() {
   const byId = shallowRef<ReadonlyMap<string, ConnectionState>>(new Map());
   const closedListeners = new Set<(connectionId: string) => void>();
 
   function upsert(state: ConnectionState): ConnectionState {
-    const shown = withTranslatedLocalName(state);
+    const next = withTranslatedLocalName(state);
+    const previous = byId.value.get(state.connectionId);
+    if (previous !== undefined && tryUpdateCounters(previous, next)) return previous;
+    const shown = shallowReactive({ ...next });
     setInMapRef(byId, state.connectionId, shown);
     return shown;
   }

@@ -23,7 +23,7 @@ registerNodeFeature(({ files, dataDirectory, logger, serverEnv }) => {
           'cannot start the cleanup process. If Zooscope is killed, the local servers may keep running',
         ),
     }),
-    startSampleClients: (connectString) => startSampleClients(files.cliEntry, localEnv, connectString),
+    startSampleClients: (connectString) => startSampleClients(connectString, logger),
     readResource: (name) => readFile(join(files.resources, name), 'utf8'),
   });
 });

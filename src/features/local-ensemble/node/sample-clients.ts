@@ -1,68 +1,85 @@
 /**
- * Runs the demo clients that use a local ensemble's sample znodes. They run in a `zooscope demo` child process, which
- * exits when its standard input closes.
+ * Runs the demo clients that use a local ensemble's sample znodes, each with its own session. The app runs them in its
+ * own process, because another process would need about 30 MB.
  */
 
-import { spawn } from 'node:child_process';
-import type { Socket } from 'node:net';
-import type { SampleClientsProcess } from '../service/ports.ts';
+import { getErrorMessage } from '../../../core/base/error-info.ts';
+import { silentLogger, type Logger } from '../../../core/base/logger.ts';
+import { onCancel, type CancelSignal } from '../../../core/base/signal.ts';
+import { connectZooKeeper } from '../../../core/client/connect-zookeeper.ts';
+import { cancellableSleep, createCancelSource } from '../../../core/tasks/cancel.ts';
+import { createPlainTcpAccessSettings } from '../../../app/contract/access.ts';
+import { createNodeJsRouteFactory } from '../../../platform/routes/node-route.ts';
+import { nodeJsClock } from '../../../platform/runtime/node-clock.ts';
+import { cryptoRandomGenerator } from '../../../platform/runtime/node-random.ts';
+import { runDemoClient, type DemoClientDeps } from '../service/demo/client-loop.ts';
+import { DEMO_PARTICIPANTS } from '../service/demo/fixtures.ts';
+import { deleteDemoPlaceholderZnodes, runDemoParticipantCycle } from '../service/demo/participant.ts';
+import { dequeueDemoJob, enqueueDemoJob, updateDemoSetting } from '../service/demo/tasks.ts';
+import type { SampleClients } from '../service/ports.ts';
 
-/**
- * How long to wait for the demo process to exit before killing it. It exceeds the time that the demo allows for closing
- * its sessions.
- */
-const STOP_TIMEOUT_MS = 4_000;
+/** A shorter session timeout would mean more pings, which are most of the work of an idle ensemble. */
+const SESSION_TIMEOUT_MS = 30_000;
+/** The time allowed for closing the sessions. It is limited because the servers may already be gone. */
+const CLOSE_TIMEOUT_MS = 2_000;
 /**
  * The delay before the demo clients start. It leaves the CPU to the app's window, which is connecting to the new
  * servers at the same time.
  */
 const START_DELAY_MS = 600;
 
-/**
- * Starts the demo clients after a short delay.
- *
- * @param cliEntry The path of the built `zooscope` script.
- * @param env The variables that make Electron run as plain Node.
- */
-export function startSampleClients(
-  cliEntry: string,
-  env: Readonly<Record<string, string>>,
-  connectString: string,
-): SampleClientsProcess {
-  let started: SampleClientsProcess | undefined;
-  const timer = setTimeout(() => (started = spawnClients(cliEntry, env, connectString)), START_DELAY_MS).unref();
+export function createDemoClientDeps(connectString: string, signal: CancelSignal): DemoClientDeps {
+  const runtime = { clock: nodeJsClock, random: cryptoRandomGenerator };
+  const { transport } = createNodeJsRouteFactory({ random: runtime.random })({
+    name: connectString,
+    access: createPlainTcpAccessSettings(),
+    secrets: {},
+  });
+  const options = { ...runtime, connectString, sessionTimeoutMs: SESSION_TIMEOUT_MS, transport, logger: silentLogger };
+  return { ...runtime, signal, openClient: () => connectZooKeeper(options) };
+}
+
+/** Runs all demo clients until the signal is aborted, and resolves when their sessions are closed. */
+export async function runDemoClients(deps: DemoClientDeps): Promise<void> {
+  const runs = [
+    ...DEMO_PARTICIPANTS.map((participant) =>
+      runDemoClient(deps, (context) => runDemoParticipantCycle(context, participant)),
+    ),
+    ...[updateDemoSetting, enqueueDemoJob, dequeueDemoJob].map((task) => runDemoClient(deps, task)),
+  ];
+  const closeTimeout = new Promise<void>((resolve) =>
+    onCancel(deps.signal, () => void setTimeout(resolve, CLOSE_TIMEOUT_MS).unref()),
+  );
+  await Promise.race([Promise.all(runs), closeTimeout]);
+}
+
+/** Starts the demo clients after a short delay. A failure stops them, and is only logged. */
+export function startSampleClients(connectString: string, logger: Logger): SampleClients {
+  const end = createCancelSource();
+  const ended = prepareAndRun(connectString, end.signal).catch((error: unknown) => {
+    if (!end.signal.aborted) logger.log('warn', `the sample clients have stopped: ${getErrorMessage(error)}`);
+    end.cancel();
+  });
   return {
     async stop() {
-      clearTimeout(timer);
-      await started?.stop();
+      end.cancel();
+      await ended;
     },
   };
 }
 
-function spawnClients(
-  cliEntry: string,
-  env: Readonly<Record<string, string>>,
-  connectString: string,
-): SampleClientsProcess {
-  const child = spawn(process.execPath, [cliEntry, 'demo', '--exit-with-parent', connectString], {
-    env: { ...process.env, ...env },
-    stdio: ['pipe', 'ignore', 'ignore'],
-    windowsHide: true,
-  });
-  const exited = new Promise<void>((resolve) => child.once('exit', () => resolve()).once('error', () => resolve()));
-  child.stdin.on('error', () => undefined);
-  // The child must not keep the app alive. It exits by itself when the app does.
-  child.unref();
-  (child.stdin as Socket).unref();
-  return {
-    async stop() {
-      // Close standard input instead of sending a signal. On Windows a signal kills the process, and its ephemeral
-      // znodes would remain until the sessions expire.
-      child.stdin.end();
-      const timer = setTimeout(() => child.kill('SIGKILL'), STOP_TIMEOUT_MS);
-      child.ref();
-      await exited;
-      clearTimeout(timer);
-    },
-  };
+async function prepareAndRun(connectString: string, signal: CancelSignal): Promise<void> {
+  await cancellableSleep(nodeJsClock, START_DELAY_MS, signal);
+  const deps = createDemoClientDeps(connectString, signal);
+  const client = deps.openClient();
+  // Closing the client also ends its outstanding requests, so paused servers cannot delay `stop` for long.
+  const stopListening = onCancel(signal, () => void client.close());
+  try {
+    await client.ready({ signal });
+    await deleteDemoPlaceholderZnodes(client, DEMO_PARTICIPANTS);
+  } finally {
+    stopListening();
+    await client.close();
+  }
+  await runDemoClients(deps);
 }

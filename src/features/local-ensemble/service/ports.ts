@@ -125,19 +125,16 @@ export interface LocalServerManager {
   close(): Promise<void>;
 }
 
-/** A process with demo clients for the sample tree. They hold a lock, join an election and register services. */
-export interface SampleClientsProcess {
-  /** Closes the clients' sessions if possible, and resolves when the process has exited. Safe to call twice. */
+/** The demo clients for the sample tree. They hold a lock, join an election and register services. */
+export interface SampleClients {
+  /** Closes the clients' sessions if possible. Safe to call twice. */
   stop(): Promise<void>;
 }
 
 export interface LocalEnsemblePlatformDeps {
   readonly localServers: LocalServerManager;
-  /**
-   * Starts the sample clients in a child process that exits with the app. A failure of that process is ignored. If this
-   * function is omitted, no sample clients run.
-   */
-  readonly startSampleClients?: (connectString: string) => SampleClientsProcess;
+  /** Starts the sample clients. If this function is omitted, no sample clients run. */
+  readonly startSampleClients?: (connectString: string) => SampleClients;
   /** Reads a text file from the app's resources. */
   readonly readResource: (name: 'sample-tree.json') => Promise<string>;
 }

@@ -3,11 +3,11 @@
  * started twice.
  */
 
-import type { SampleClientsProcess, LocalEnsemblePlatformDeps } from './ports.ts';
+import type { SampleClients, LocalEnsemblePlatformDeps } from './ports.ts';
 
 export class SampleClientsRunner {
   readonly #start: LocalEnsemblePlatformDeps['startSampleClients'];
-  #running: SampleClientsProcess | null = null;
+  #running: SampleClients | null = null;
 
   /** @param start Starts the clients. If it is undefined, no clients run. */
   constructor(start: LocalEnsemblePlatformDeps['startSampleClients']) {

@@ -61,11 +61,13 @@ function refresh(): void {
 const onScreen = useIsOnScreen();
 runWhileOnScreen(
   () => {
-    for (const store of [cluster, overview]) store.subscribe(connectionId);
+    cluster.subscribe(connectionId, 'summary');
+    overview.subscribe(connectionId);
     if (isConnected.value) lenses.findIfStale(connectionId);
   },
   () => {
-    for (const store of [cluster, overview]) store.unsubscribe(connectionId);
+    cluster.unsubscribe(connectionId, 'summary');
+    overview.unsubscribe(connectionId);
   },
 );
 watch(isConnected, (connected) => {

@@ -4,8 +4,10 @@
  */
 
 import { defineStore } from 'pinia';
+import { watch } from 'vue';
 import type { DetectedUsage } from '../contract.ts';
 import type { Failure } from '../../../app/contract/shapes.ts';
+import { isUserIdle } from '../../../app/view/base/user-activity.ts';
 import { isWindowVisible } from '../../../app/view/base/window-visibility.ts';
 import { getBackend, toUiFailure, isCallCancelledError } from '../../../app/view/stores/backend.ts';
 import { usePerConnectionState } from '../../../app/view/stores/connection-state.ts';
@@ -27,6 +29,7 @@ const EMPTY_STATE: OverviewState = { inhabitants: null, atMs: 0, failure: null }
  * a real workload.
  */
 const LOCAL_POLL_INTERVAL_MS = 3_000;
+const LOCAL_IDLE_POLL_INTERVAL_MS = 12_000;
 /** The second poll comes early, because the demo clients start shortly after their servers. */
 const LOCAL_SECOND_POLL_DELAY_MS = 1_200;
 const POLL_INTERVAL_MS = 60_000;
@@ -54,6 +57,9 @@ export const useOverviewStore = defineStore('overview', () => {
   const timers = new Map<string, ReturnType<typeof setTimeout>>();
   const { of, put: update } = usePerConnectionState(EMPTY_STATE, unsubscribe);
 
+  const isLocalConnection = (connectionId: string): boolean =>
+    connections.byId.get(connectionId)?.environment === 'local';
+
   function unsubscribe(connectionId: string): void {
     clearTimeout(timers.get(connectionId));
     timers.delete(connectionId);
@@ -69,17 +75,26 @@ export const useOverviewStore = defineStore('overview', () => {
     }
   }
 
-  /** Polls until `unsubscribe` is called. Polls are skipped while the window is hidden. */
+  /** Polls until `unsubscribe` is called. Polling pauses while the window is hidden. */
   function subscribe(connectionId: string): void {
     unsubscribe(connectionId);
-    const isLocal = connections.byId.get(connectionId)?.environment === 'local';
+    const isLocal = isLocalConnection(connectionId);
     const poll = (): void => {
-      timers.set(connectionId, setTimeout(poll, isLocal ? LOCAL_POLL_INTERVAL_MS : POLL_INTERVAL_MS));
-      if (isWindowVisible.value) void refresh(connectionId);
+      const localIntervalMs = isUserIdle.value ? LOCAL_IDLE_POLL_INTERVAL_MS : LOCAL_POLL_INTERVAL_MS;
+      if (!isWindowVisible.value) return;
+      timers.set(connectionId, setTimeout(poll, isLocal ? localIntervalMs : POLL_INTERVAL_MS));
+      void refresh(connectionId);
     };
     timers.set(connectionId, setTimeout(poll, isLocal ? LOCAL_SECOND_POLL_DELAY_MS : POLL_INTERVAL_MS));
     void refresh(connectionId);
   }
+
+  // Refresh immediately when the window is restored. Local servers are also queried when the user returns.
+  watch([isWindowVisible, isUserIdle], ([isVisible, isIdle], [wasVisible]) => {
+    if (!isVisible) return;
+    for (const connectionId of [...timers.keys()])
+      if (!wasVisible || (!isIdle && isLocalConnection(connectionId))) subscribe(connectionId);
+  });
 
   return { of, subscribe, unsubscribe, refresh };
 });

@@ -377,6 +377,19 @@ describe('cluster.watch', () => {
     expect(h.emitted('cluster.changed').length).toBe(5);
   });
 
+  test('reads all metrics every six seconds for an idle window', async () => {
+    const h = createServiceHarness();
+    stubServers(h, [['zk1:2181', 'standalone', '0x1']]);
+    let polls = 0;
+    h.commandReplies.set('zk1:2181 mntr', () => Promise.resolve(`zk_znode_count\t${++polls}\n`));
+    const connectionId = await h.open({ connectString: 'zk1:2181' });
+    await h.call('cluster.watch', { connectionId, on: true, idle: true });
+    await flushAsyncWork();
+    const before = polls;
+    await h.clock.advance(30_000);
+    expect(polls - before).toBe(5);
+  });
+
   test('starts a full poll right after the running one when a view leaves slow mode', async () => {
     const h = createServiceHarness();
     stubServers(h, [['zk1:2181', 'standalone', '0x1']]);

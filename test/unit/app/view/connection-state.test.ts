@@ -20,6 +20,23 @@ beforeEach(async () => {
   await useConnectionsStore().start();
 });
 
+describe('the connections store', () => {
+  it('updates only the readers of the counters after a request, and all readers after any other change', () => {
+    const connections = useConnectionsStore();
+    const publish = (fields: Partial<ConnectionState>): void =>
+      api.emit('connections.changed', { connectionId: 'a', sessionId: 1n, lastZxid: 1n, ...fields } as ConnectionState);
+    publish({});
+    let evaluations = 0;
+    const session = computed(() => ++evaluations && connections.byId.get('a')?.sessionId);
+    const zxid = computed(() => connections.byId.get('a')?.lastZxid);
+    expect([session.value, zxid.value, evaluations]).toEqual([1n, 1n, 1]);
+    publish({ lastZxid: 2n });
+    expect([session.value, zxid.value, evaluations]).toEqual([1n, 2n, 1]);
+    publish({ sessionId: 2n, lastZxid: 3n });
+    expect([session.value, zxid.value, evaluations]).toEqual([2n, 3n, 2]);
+  });
+});
+
 describe('usePerConnectionState', () => {
   it('returns the initial state for an unknown connection without storing it', () => {
     const { byConnection, of } = usePerConnectionState(INITIAL);

@@ -1,11 +1,12 @@
 import { createPinia, setActivePinia } from 'pinia';
-import { beforeEach, describe, expect, it, vi } from 'vitest';
+import { beforeEach, describe, expect, it, onTestFinished, vi } from 'vitest';
 import { nextTick, ref, type Ref } from 'vue';
 import type { ClusterStatus, ServerStatus } from '../../../../src/app/contract/cluster.ts';
 import type { ConnectionState } from '../../../../src/app/contract/connections.ts';
 import type { HealthAlert, HealthMonitorState } from '../../../../src/features/health/contract.ts';
 import type { LocalEnsembleStatus } from '../../../../src/features/local-ensemble/contract.ts';
 import { createHealthFinding } from '../../../../src/features/health/core/rules/create-finding.ts';
+import { recordUserActivity } from '../../../../src/app/view/base/user-activity.ts';
 import { isWindowVisible } from '../../../../src/app/view/base/window-visibility.ts';
 import { useHealthTextFormatter } from '../../../../src/app/view/components/status/use-health-text.ts';
 import { useAppStore } from '../../../../src/app/view/stores/app.ts';
@@ -14,6 +15,7 @@ import { useClusterStore } from '../../../../src/app/view/stores/cluster.ts';
 import { useConnectionsStore } from '../../../../src/app/view/stores/connections.ts';
 import { useEnsembleStatusStore } from '../../../../src/app/view/stores/status-store.ts';
 import { useHealthStore } from '../../../../src/features/health/view/store.ts';
+import { useOverviewStore } from '../../../../src/features/overview/view/store.ts';
 import { useLocalEnsemblesStore } from '../../../../src/features/local-ensemble/view/store.ts';
 import { createFakeClusterStatus } from '../../../support/fake-cluster.ts';
 import { createFakeApi, flushMicrotasks, type FakeApi } from './fake-api.ts';
@@ -61,6 +63,38 @@ describe('polling the servers of an open connection', () => {
     expect(listWatchCalls().slice(3)).toEqual([watchParams(false, false), watchParams(true, true)]);
     api.simulateReconnect();
     expect(listWatchCalls().slice(5)).toEqual([watchParams(true, true)]);
+  });
+
+  it('slows down for the Overview while the user is idle, and refreshes when the window is restored', async () => {
+    const state = { connectionId: 'c', profileId: 'p', name: 'orders', state: 'connected', environment: 'local' };
+    api.emit('connections.changed', state as ConnectionState);
+    api.stub('cluster.status', () => createFakeClusterStatus('c'));
+    api.stub('overview.inhabitants', () => ({ inhabitants: [], children: 0, unreadable: [] }));
+    const countUsageReads = () => api.calls.filter(({ name }) => name === 'overview.inhabitants').length;
+    vi.useFakeTimers();
+    onTestFinished(() => {
+      useOverviewStore().unsubscribe('c');
+      recordUserActivity();
+      vi.useRealTimers();
+    });
+    recordUserActivity();
+    useClusterStore().subscribe('c', 'summary');
+    useOverviewStore().subscribe('c');
+    await vi.advanceTimersByTimeAsync(11_000);
+    expect(listWatchCalls().at(-1)).toEqual({ connectionId: 'c', on: true, seldom: false, idle: true });
+    const readsBefore = countUsageReads();
+    await vi.advanceTimersByTimeAsync(60_000);
+    expect(countUsageReads() - readsBefore).toBe(5);
+
+    useClusterStore().subscribe('c');
+    expect(listWatchCalls().at(-1)).toEqual({ connectionId: 'c', on: true, seldom: false });
+
+    page.show(false);
+    await vi.advanceTimersByTimeAsync(60_000);
+    expect(countUsageReads() - readsBefore).toBe(5);
+    page.show(true);
+    await nextTick();
+    expect(countUsageReads() - readsBefore).toBe(6);
   });
 
   it('also pauses for the roles of local servers while the window is hidden', async () => {

@@ -10,7 +10,7 @@ export const settingsMessages = {
     'If a znode has more children than this limit, Zooscope asks before listing them, because the response can be large.',
   clusterPollMs: 'Server polling interval (ms)',
   clusterPollHint:
-    'This interval applies while the Overview or Cluster view is visible. At other times, servers are polled a few times a minute. Enter 0 to turn off automatic polling.',
+    'This interval applies while the Overview or Cluster view is visible. At other times, and while the Overview is left idle, servers are polled a few times a minute. Enter 0 to turn off automatic polling.',
   number: 'Enter a whole number of at least {min}.',
   failed: 'The settings could not be saved',
 };

@@ -8,18 +8,18 @@ import {
   DEMO_QUEUE,
   DEMO_RATE_LIMIT_SETTING,
   DEMO_PARTICIPANTS,
-} from '../../../../../src/features/local-ensemble/cli/demo/fixtures.ts';
+} from '../../../../../src/features/local-ensemble/service/demo/fixtures.ts';
 import {
   dequeueDemoJob,
   enqueueDemoJob,
   updateDemoSetting,
-} from '../../../../../src/features/local-ensemble/cli/demo/tasks.ts';
-import type { DemoClientContext } from '../../../../../src/features/local-ensemble/cli/demo/context.ts';
-import { runDemoClient } from '../../../../../src/features/local-ensemble/cli/demo/client-loop.ts';
+} from '../../../../../src/features/local-ensemble/service/demo/tasks.ts';
+import type { DemoClientContext } from '../../../../../src/features/local-ensemble/service/demo/context.ts';
+import { runDemoClient } from '../../../../../src/features/local-ensemble/service/demo/client-loop.ts';
 import {
   runDemoParticipantCycle,
   deleteDemoPlaceholderZnodes,
-} from '../../../../../src/features/local-ensemble/cli/demo/participant.ts';
+} from '../../../../../src/features/local-ensemble/service/demo/participant.ts';
 import { ConnectionLostError } from '../../../../../src/core/model/errors.ts';
 import { sortBySequenceNumber } from '../../../../../src/core/model/znode-path.ts';
 import { nodeSha1Hasher } from '../../../../../src/platform/runtime/node-hash.ts';
