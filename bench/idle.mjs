@@ -4,7 +4,8 @@
  *
  *   node bench/idle.mjs [--settle SECONDS] [--seconds SECONDS] [--no-baseline]
  */
-import { readdirSync, readFileSync } from 'node:fs';
+import { spawnSync } from 'node:child_process';
+import { readFileSync } from 'node:fs';
 import { setTimeout as delay } from 'node:timers/promises';
 import { parseArgs } from 'node:util';
 import { startDesktop } from './lib/desktop.mjs';
@@ -12,7 +13,7 @@ import { formatRatio, printTable } from './lib/table.mjs';
 
 const { values: options } = parseArgs({
   options: {
-    settle: { type: 'string', default: '30' },
+    settle: { type: 'string', default: '40' },
     seconds: { type: 'string', default: '30' },
     'no-baseline': { type: 'boolean', default: false },
   },
@@ -27,20 +28,19 @@ const BASELINE_MS = 5_000;
 /** @param {App} app @param {{ pid: number, command: string }} process */
 function nameProcess(app, { pid, command }) {
   if (pid === app.pid) return 'main';
-  return /--type=(\S+)/.exec(command)?.[1] ?? /\b(guard|demo|server)\b/.exec(command)?.[1] ?? 'other';
+  // A child of a zygote can keep the zygote's command line, so it is recognised by its threads.
+  const { stdout: threads } = spawnSync('sh', ['-c', `cat /proc/${pid}/task/*/comm`], { encoding: 'utf8' });
+  if (/^VizCompositor/m.test(threads)) return 'gpu-process';
+  if (/^Compositor$/m.test(threads)) return 'renderer';
+  return /--type=(\S+)/.exec(command)?.[1] ?? /\b(guard|server)\b/.exec(command)?.[1] ?? 'other';
 }
 
-/** Returns the CPU time of all threads. `stat` would round it to 10 ms, which is too coarse here. @param {number} pid */
+/** Returns the user and system time, which Linux counts in ticks of 10 ms. @param {number} pid */
 function readCpuMs(pid) {
-  let totalNs = 0;
-  for (const thread of readdirSync(`/proc/${pid}/task`)) {
-    try {
-      totalNs += Number.parseInt(readFileSync(`/proc/${pid}/task/${thread}/schedstat`, 'utf8'));
-    } catch {
-      // The thread exited during the scan.
-    }
-  }
-  return totalNs / 1e6;
+  const fields = readFileSync(`/proc/${pid}/stat`, 'utf8')
+    .replace(/^.*\) /s, '')
+    .split(' ');
+  return (Number(fields[11]) + Number(fields[12])) * 10;
 }
 
 /** @param {number} pid */

@@ -23,6 +23,11 @@ if (platform === 'win32') app.setAppUserModelId('example.zooscope.Zooscope');
 // Put Chromium's files in the data directory, so that everything is in one place and ZOOSCOPE_HOME moves all of it.
 app.setPath('userData', join(directory, 'desktop'));
 app.enableSandbox();
+// The window loads nothing from the network, so a separate process for Chromium's network service would waste 15 MB.
+app.commandLine.appendSwitch(
+  'enable-features',
+  [app.commandLine.getSwitchValue('enable-features'), 'NetworkServiceInProcess2'].filter(Boolean).join(),
+);
 applyGtkTheme(platform, env, directory);
 protocol.registerSchemesAsPrivileged([APP_SCHEME]);
 // Ignore write errors on stderr. Otherwise the app would crash after the terminal that started it is closed.

@@ -3,7 +3,7 @@
  * outlive the app are never registered with the guard.
  */
 
-import { startProcessGuard, type GuardProcessCommandLine, type ServerProcessGuard } from './guard.ts';
+import { startDormantProcessGuard, startProcessGuard, type GuardProcessCommandLine } from './guard.ts';
 
 export interface OrphanedServerGuard {
   /** Tracks a server that the app has just started or found running. `outlivesApp` can be changed later. */
@@ -31,9 +31,9 @@ export function createOrphanedServerGuard(
   directory: string,
   onLost: () => void,
 ): OrphanedServerGuard {
-  let guard: ServerProcessGuard | null = null;
+  let guard: ReturnType<typeof startDormantProcessGuard> | null = null;
+  let previousGuardExited: Promise<void> | null = null;
   const guarded = new Set<number>();
-  const ensureStarted = (): ServerProcessGuard => (guard ??= startProcessGuard(command, directory, onLost));
   const setOutlivesApp = (pid: number, outlivesApp: boolean): void => {
     if (outlivesApp === !guarded.has(pid)) return;
     if (outlivesApp) {
@@ -41,16 +41,14 @@ export function createOrphanedServerGuard(
       guard?.remove(pid);
     } else {
       guarded.add(pid);
-      ensureStarted().add(pid);
+      (guard ??= startDormantProcessGuard(command, directory, onLost)).add(pid);
     }
   };
   return {
     add: setOutlivesApp,
     setOutlivesApp,
     remove: (pid) => setOutlivesApp(pid, true),
-    async waitForPreviousGuard() {
-      await ensureStarted().alone;
-    },
+    waitForPreviousGuard: () => (previousGuardExited ??= waitForGuardLock(command, directory)),
     async close() {
       const last = guard;
       guard = null;
@@ -58,4 +56,14 @@ export function createOrphanedServerGuard(
       await last?.release();
     },
   };
+}
+
+/**
+ * Waits for the lock in a temporary guard process. The guard of a killed app needs a moment to start and take the lock.
+ * This process runs the same program but starts later, so it does not get there first.
+ */
+async function waitForGuardLock(command: GuardProcessCommandLine, directory: string): Promise<void> {
+  const guard = startProcessGuard(command, directory, () => undefined);
+  await guard.alone;
+  await guard.release();
 }

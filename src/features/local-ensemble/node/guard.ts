@@ -53,6 +53,38 @@ export function startProcessGuard(
   return guard;
 }
 
+/**
+ * Returns a shell script that collects the process IDs until its input ends, and only then runs the guard. If the guard
+ * cannot run, for example because the app has been uninstalled, the script signals the processes itself.
+ *
+ * @param argumentCount The number of arguments before the initial process IDs.
+ */
+function buildDormantGuardScript(argumentCount: number): string {
+  const guard = Array.from({ length: argumentCount + 1 }, (_, index) => `"\${${index}}"`).join(' ');
+  return `trap '' TERM INT HUP
+pids=$(shift ${argumentCount}; echo "$@")
+while read -r verb pid; do
+  others=
+  for each in $pids; do [ "$each" = "$pid" ] || others="$others $each"; done
+  if [ "$verb" = add ]; then pids="$others $pid"; else pids=$others; fi
+done
+[ -z "$pids" ] || ${guard} $pids || { kill -TERM $pids; kill -CONT $pids; }`;
+}
+
+/**
+ * Starts a guard that waits in a shell, which needs about 20 MB less than Node. It locks the directory only while it
+ * stops the servers. Windows has no such shell, and gets an ordinary guard.
+ */
+export function startDormantProcessGuard(
+  guard: GuardProcessCommandLine,
+  directory: string,
+  onLost: () => void,
+): Omit<ServerProcessGuard, 'alone'> {
+  if (process.platform === 'win32') return startProcessGuard(guard, directory, onLost);
+  const args = ['-c', buildDormantGuardScript(guard.args.length + 1), guard.command, ...guard.args];
+  return startProcessGuard({ ...guard, command: '/bin/sh', args }, directory, onLost);
+}
+
 class Guard implements ServerProcessGuard {
   readonly alone: Promise<boolean>;
   readonly #command: GuardProcessCommandLine;

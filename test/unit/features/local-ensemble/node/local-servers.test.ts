@@ -4,6 +4,7 @@ import { mkdirSync, readdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { createServer } from 'node:net';
 import { join } from 'node:path';
 import { afterEach, beforeEach, describe, expect, test, vi } from 'vitest';
+import { createOrphanedServerGuard } from '../../../../../src/features/local-ensemble/node/app-guard.ts';
 import { createLocalServerManager } from '../../../../../src/features/local-ensemble/node/local-servers.ts';
 import { acquireInstanceLock } from '../../../../../src/platform/files/instance-lock.ts';
 import type {
@@ -34,6 +35,20 @@ const FAKE_SERVER_SCRIPT = `
 const FAKE_GUARD = { command: process.execPath, args: ['-e', 'console.log("ready"); process.stdin.resume()'] };
 const START_OPTIONS: LocalServerStartOptions = { engine: 'embedded', zookeeper: null, stays: false, movesPort: true };
 const ensembleOfSize = (servers: number) => ({ servers, observers: 0, clientPort: null });
+
+test.skipIf(process.platform === 'win32')('the guard program starts only when servers are left to stop', async () => {
+  const calls = join(folder, 'calls');
+  const command = { command: '/bin/sh', args: ['-c', 'echo "$@" >> "$0"', calls] };
+  const first = 99_999_991;
+  const second = 999_999_912;
+  for (const left of [[], [second]]) {
+    const guard = createOrphanedServerGuard(command, 'a b', () => undefined);
+    for (const pid of [first, ...left]) guard.add(pid, false);
+    guard.remove(first);
+    await guard.close();
+  }
+  expect(readFileSync(calls, 'utf8')).toBe(`a b ${second}\n`);
+});
 
 describe('local servers', () => {
   const managers: LocalServerManager[] = [];
