@@ -94,8 +94,15 @@ describeWithPrerequisites(['electron', 'desktop'], 'links, files and a second la
   });
 
   test('an export that is dragged from another program opens as a tab', async () => {
-    await app.page.evaluate(() => addEventListener('dragover', () => (document.body.dataset['dragged'] = 'yes')));
-    const isOverPage = (): Promise<boolean> => app.page.evaluate(() => document.body.dataset['dragged'] === 'yes');
+    await app.page.evaluate(() => {
+      const positions = new Set<number>();
+      addEventListener('dragover', ({ clientX }) => {
+        document.body.dataset['dragged'] = String(positions.add(clientX).size);
+      });
+    });
+    // X11 drops only after the target has accepted the drag. Chromium reports the page's answer with the next mouse
+    // move, and the source sends a third move only after it has received that report.
+    const isOverPage = (): Promise<boolean> => app.page.evaluate(() => Number(document.body.dataset['dragged']) >= 3);
     await dropFile(session, copyExport('dropped 导出.jsonl'), { x: 900, y: 600 }, isOverPage);
     await waitForTab('dropped 导出.jsonl');
   });
