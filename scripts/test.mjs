@@ -57,7 +57,8 @@ async function runStaticChecks() {
   const runInOrder = async (scripts) => {
     for (const script of scripts) await runStage(script, `npm run --silent ${script}`, { lowPriority: true });
   };
-  await Promise.all([runInOrder(['check', 'typecheck']), runInOrder(['lint', 'format:check'])]);
+  // Formatting has its own sequence. After the linter, it would run last and use only one core.
+  await Promise.all([runInOrder(['check', 'typecheck']), runInOrder(['lint']), runInOrder(['format:check'])]);
   if (spawnSync('actionlint', ['-version']).status === 0) await runStage('actionlint', ['actionlint']);
   else console.log('\n--- actionlint is not installed, so the GitHub workflows were not checked.');
 }
