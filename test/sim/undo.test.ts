@@ -7,7 +7,7 @@
 import { expect, test } from 'vitest';
 import { pickValueForRegularOrSoakRun } from '../support/soak.ts';
 import { WRITE_OPERATION_FACTORIES } from './undo/operations.ts';
-import { runUndoScenario } from './undo/scenario.ts';
+import { BATCHED_OPERATIONS, runUndoScenario } from './undo/scenario.ts';
 
 const only = process.env['ZOOSCOPE_SEED'];
 const count = Number(process.env['ZOOSCOPE_SEEDS'] ?? pickValueForRegularOrSoakRun({ regular: 40, soak: 600 }));
@@ -21,6 +21,7 @@ test(
     if (seeds.length < 40) return;
     const expected = [
       ...Object.keys(WRITE_OPERATION_FACTORIES),
+      ...BATCHED_OPERATIONS.flatMap((name) => [`${name} batch`, `${name} batch lost`]),
       'loseReply',
       'loseRequest',
       'changed',

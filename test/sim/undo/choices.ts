@@ -36,6 +36,8 @@ const RESTRICTIVE_ACLS = [
 export const parseAclList = (text: string): Acl[] => text.split(',').map((entry) => parseAcl(entry) as Acl);
 
 export class RandomScenarioGenerator {
+  /** Whether this scenario lowers the thresholds for batched deletes, and deletes larger subtrees more often. */
+  readonly isBatching: boolean;
   readonly #random: Random;
   /**
    * Whether this scenario uses ACLs that deny the app some permissions. Only one scenario in three does. With such
@@ -47,6 +49,7 @@ export class RandomScenarioGenerator {
   constructor(seed: number) {
     this.#random = createSeededRandom(seed);
     this.#restrictive = seed % 3 === 0;
+    this.isBatching = seed % 4 === 0;
   }
 
   chance(percent: number): boolean {
@@ -81,6 +84,12 @@ export class RandomScenarioGenerator {
   path(tree: ZnodeStatesByPath): string {
     const paths = [...tree.keys()].filter((path) => path.startsWith('/t/'));
     return paths.length === 0 ? '/t/missing' : this.pick(paths);
+  }
+
+  /** Returns the root of a subtree to delete. */
+  subtreeToDelete(tree: ZnodeStatesByPath): string {
+    const path = this.path(tree);
+    return this.isBatching ? path.split('/', 3).join('/') : path;
   }
 
   paths(tree: ZnodeStatesByPath): string[] {

@@ -114,7 +114,7 @@ const UI_OPERATIONS: Record<string, OperationFactory> = {
   delete(simulation, choices) {
     const target = {
       connectionId: simulation.connectionId,
-      path: choices.path(simulation.tree),
+      path: choices.subtreeToDelete(simulation.tree),
       jobId: choices.value(),
     };
     return createUiOperation(`delete ${target.path}`, expectDeleted(simulation.tree, target.path), async () => {
@@ -220,7 +220,7 @@ const JOB_OPERATIONS: Record<string, OperationFactory> = {
     );
   },
   deleteJob(simulation, choices) {
-    const path = choices.path(simulation.tree);
+    const path = choices.subtreeToDelete(simulation.tree);
     const work = { kind: 'delete', connectionId: simulation.connectionId, path, ...JOB_OPTIONS } as const;
     return createJobOperation(simulation, `delete ${path}`, expectDeleted(simulation.tree, path), work);
   },

@@ -9,6 +9,7 @@ import { buildActivityEntries, type ActivityEntry } from '../../../src/app/view/
 import { CreateMode } from '../../../src/core/model/create-mode.ts';
 import { KeeperError } from '../../../src/core/model/errors.ts';
 import { joinPath } from '../../../src/core/model/znode-path.ts';
+import { BATCHING_THRESHOLDS } from '../../../src/core/transfer/batching-thresholds.ts';
 import { formatConsoleText, isConsoleTextKey } from '../../../src/features/console/service/texts/texts.ts';
 import { RandomScenarioGenerator, OPEN_ACL_TEXT, parseAclList } from './choices.ts';
 import { formatZnodeState, UndoInvariantChecker, type ObservedOperation } from './model.ts';
@@ -17,6 +18,15 @@ import { UNDO_SCENARIO_EXPORT_FILE, WRITE_OPERATION_FACTORIES } from './operatio
 import { CallFailed, UndoSimulation, type ZnodeChange, type InjectedWriteFault } from './world.ts';
 
 const ROUNDS = 8;
+/** The tree is far too small for the real thresholds, so every fourth seed uses these. */
+const LOW_BATCHING_THRESHOLDS: typeof BATCHING_THRESHOLDS = {
+  interactiveBatchNodes: 2,
+  deletesBeforeBatching: 0,
+  smallNodesBeforeBatching: 0,
+  minStatBatchNodes: 1,
+};
+/** The operations whose deletes are batched above a threshold. */
+export const BATCHED_OPERATIONS = ['delete', 'deleteJob'];
 const REASONS = ['unconfirmed', 'sourceNotRestored', 'hasChildren', 'parentMissing', 'ephemeral'];
 type Interference = 'setData' | 'setAcl' | 'createChild' | 'delete' | 'recreate';
 
@@ -47,12 +57,17 @@ function addReason({ reported }: UndoReport, path: string, reason: string): void
  * @param counts Receives the number of times that the run covered each operation, fault and skip reason.
  */
 export async function runUndoScenario(seed: number, counts: Map<string, number>): Promise<void> {
-  const scenario = new Scenario(await UndoSimulation.start(), new RandomScenarioGenerator(seed), counts);
+  const choices = new RandomScenarioGenerator(seed);
+  const scenario = new Scenario(await UndoSimulation.start(), choices, counts);
+  const thresholds = { ...BATCHING_THRESHOLDS };
+  if (choices.isBatching) Object.assign(BATCHING_THRESHOLDS, LOW_BATCHING_THRESHOLDS);
   try {
     await scenario.run();
   } catch (error) {
     const message = error instanceof Error ? error.message : String(error);
     throw new Error(`seed ${seed}: ${message}\n${scenario.describeRound()}`, { cause: error });
+  } finally {
+    Object.assign(BATCHING_THRESHOLDS, thresholds);
   }
 }
 
@@ -64,6 +79,7 @@ class Scenario {
   #trace: string[] = [];
   #traced = 0;
   #faults = 0;
+  #operationName = '';
 
   constructor(simulation: UndoSimulation, choices: RandomScenarioGenerator, counts: Map<string, number>) {
     this.#simulation = simulation;
@@ -126,7 +142,12 @@ class Scenario {
 
   async #perform(): Promise<PerformedOperation> {
     const simulation = this.#simulation;
-    const [name, makeOperation] = this.#choices.pick(Object.entries(WRITE_OPERATION_FACTORIES));
+    const factories = Object.entries(WRITE_OPERATION_FACTORIES);
+    const prefersDeletes = this.#choices.isBatching && this.#choices.chance(50);
+    const [name, makeOperation] = this.#choices.pick(
+      prefersDeletes ? factories.filter(([each]) => BATCHED_OPERATIONS.includes(each)) : factories,
+    );
+    this.#operationName = name;
     const operation = makeOperation(simulation, this.#choices);
     const known = new Set((await this.#listHistory()).map(({ operationId }) => operationId));
     const listed = await this.#listActivity();
@@ -138,6 +159,7 @@ class Scenario {
       if (error.failure.kind === 'bug' || error.failure.code === 'InvalidParams') throw error;
       return { succeeded: false, output: error.message };
     });
+    this.#operationName = '';
     this.#log(`${succeeded ? 'succeeded' : 'failed'} ${output}`);
     const log = { changes: simulation.changes.slice(start), hadFaults: this.#faults > faults };
     this.#model.checkOperation(log, succeeded ? operation.promised : null, simulation.tree);
@@ -217,7 +239,10 @@ class Scenario {
       const kinds: Interference[] = type === 'setAcl' ? ['setAcl', 'setData'] : ['setData', 'createChild'];
       await this.#interfere(choices.pick(kinds), path);
     }
+    const isBatch = type === 'multi' && choices.isBatching && BATCHED_OPERATIONS.includes(this.#operationName);
+    if (isBatch) this.#count(`${this.#operationName} batch`);
     if (!choices.chance(faultPercent)) return 'none';
+    if (isBatch) this.#count(`${this.#operationName} batch lost`);
     const fault = choices.chance(65) ? 'loseReply' : 'loseRequest';
     this.#faults++;
     this.#count(fault);

@@ -22,6 +22,7 @@ import type { InProgressJournalOperation } from '../history/journal.ts';
 import { toFailure, createFailure } from '../failure.ts';
 import { mapWithConcurrency } from '../../../core/tasks/pool.ts';
 import type { ZnodeBeforeImage } from '../../../core/transfer/api.ts';
+import { BATCHING_THRESHOLDS } from '../../../core/transfer/batching-thresholds.ts';
 import { readAfterLostReply } from './after-lost-reply.ts';
 import { readImagesBeforeDelete } from './delete-images.ts';
 import type { NodeToDelete } from './delete-scan.ts';
@@ -34,8 +35,7 @@ export interface ZnodeDeletionDeps {
 }
 
 const MAX_CONCURRENCY = 32;
-/** The limits, in znodes and in bytes of data, for one batch that is written to the journal. */
-const MAX_BATCH_NODES = 256;
+/** The limit for the data in one batch that is written to the journal. */
 const MAX_BATCH_BYTES = 4 * 1024 * 1024;
 /** The limit for the paths in a batch of a large deletion. It keeps the requests far below the default jute.maxbuffer. */
 const MAX_BATCH_PATH_LENGTH = 32 * 1024;
@@ -150,15 +150,16 @@ class DeleteRun {
 
   /** A small deletion uses one request per znode, so that the request log shows every path. */
   get #isLarge(): boolean {
-    return this.#planned.length > MAX_BATCH_NODES;
+    return this.#planned.length > BATCHING_THRESHOLDS.interactiveBatchNodes;
   }
 
   /** Returns the start index of the batch that ends at `end`. */
   #findBatchStart(end: number): number {
+    const maxNodes = BATCHING_THRESHOLDS.interactiveBatchNodes;
     let start = end;
     let bytes = 0;
     let pathRoom = this.#isLarge ? MAX_BATCH_PATH_LENGTH : Infinity;
-    while (start > 0 && end - start < MAX_BATCH_NODES && bytes < MAX_BATCH_BYTES && pathRoom > 0) {
+    while (start > 0 && end - start < maxNodes && bytes < MAX_BATCH_BYTES && pathRoom > 0) {
       const { path, dataLength } = this.#planned[--start] as NodeToDelete;
       bytes += dataLength;
       pathRoom -= path.length;
@@ -292,34 +293,41 @@ class DeleteRun {
     }
   }
 
-  /** Determines the outcome of a multi whose reply was lost. If any znode still exists, the multi was not applied. */
+  /**
+   * Determines the outcome of a multi whose reply was lost. If one of its znodes still has the same czxid, the multi was
+   * not applied. A znode whose czxid is unknown proves nothing, because another client may have recreated it.
+   */
   async #resolveLostMulti(nodes: readonly NodeToDelete[], error: ZooError): Promise<void> {
     this.#stopped = toFailure(error);
     const survivors = await this.#findSurvivors(nodes);
+    const isNotApplied = [...(survivors?.values() ?? [])].includes(true);
     for (const { path } of nodes) {
       if (survivors === null) this.#countUnconfirmed(path);
       else if (survivors.size === 0) this.#countDeleted(path);
       else if (survivors.has(path)) this.#reportNotDeleted(path, toFailure(error, path));
-      else this.#alreadyGone++;
+      else if (isNotApplied) this.#alreadyGone++;
+      else this.#countUnconfirmed(path);
     }
   }
 
   /**
    * Finds the znodes that still exist. A znode that another client has recreated has a new czxid and does not count.
    *
-   * @returns null if the server could not be read in time.
+   * @returns For each path, whether its czxid could be compared. The result is null if the server could not be read in
+   *   time.
    */
-  async #findSurvivors(nodes: readonly NodeToDelete[]): Promise<Set<string> | null> {
+  async #findSurvivors(nodes: readonly NodeToDelete[]): Promise<Map<string, boolean> | null> {
     const { client, ended } = this.#connection;
     if (ended) return null;
     return readAfterLostReply(client, this.#clock, async (signal) => {
       const survivors = await mapWithConcurrency(nodes, MAX_CONCURRENCY, signal, async ({ path, czxid }) => {
         const stat = await getStatIfReadable(client, path, { signal });
         const original = czxid ?? this.#recorded.get(path);
-        const recreated = stat != null && original !== undefined && original !== 0n && stat.czxid !== original;
-        return stat === null || recreated ? [] : [path];
+        const isComparable = stat != null && original !== undefined && original !== 0n;
+        const isGone = stat === null || (isComparable && stat.czxid !== original);
+        return isGone ? [] : [[path, isComparable] as const];
       });
-      return new Set(survivors.flat());
+      return new Map(survivors.flat());
     });
   }
 }

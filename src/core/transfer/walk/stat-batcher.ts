@@ -6,12 +6,10 @@
 import { readDataInBatch } from '../../client/batch-read.ts';
 import { ZooError } from '../../model/errors.ts';
 import type { Stat } from '../../model/stat.ts';
+import { BATCHING_THRESHOLDS } from '../batching-thresholds.ts';
 import type { TransferEnsembleConnection } from '../endpoint.ts';
 
 const MAX_SMALL_DATA_BYTES = 1_024;
-const MIN_BATCH_NODES = 8;
-/** A traversal starts to batch after this many consecutive small znodes. A large znode doubles the number. */
-export const SMALL_NODES_BEFORE_BATCHING = 500;
 /** A traversal does not know the sizes in advance, so its batches are short. */
 const MAX_TRAVERSAL_BATCH_NODES = 32;
 const MAX_TRAVERSAL_REQUEST_BYTES = 32 * 1024;
@@ -26,9 +24,8 @@ export async function tryReadSmallStats(
   znodes: readonly { readonly path: string; readonly dataLength: number }[],
 ): Promise<StatsByPath> {
   const paths = znodes.filter(({ dataLength }) => dataLength <= MAX_SMALL_DATA_BYTES).map(({ path }) => path);
-  return (
-    (endpoint.multiRead && paths.length >= MIN_BATCH_NODES ? await tryReadStats(endpoint, paths) : null) ?? new Map()
-  );
+  if (!endpoint.multiRead || paths.length < BATCHING_THRESHOLDS.minStatBatchNodes) return new Map();
+  return (await tryReadStats(endpoint, paths)) ?? new Map();
 }
 
 /** Returns null if the request fails. */
@@ -58,7 +55,7 @@ export class TraversalStatReader {
   #queue: QueuedRead[] = [];
   #requestBytes = 0;
   #smallNodes = 0;
-  #requiredSmallNodes = SMALL_NODES_BEFORE_BATCHING;
+  #requiredSmallNodes = BATCHING_THRESHOLDS.smallNodesBeforeBatching;
 
   /** @param readSingle Reads one stat, and returns null if the znode does not exist. */
   constructor(endpoint: TransferEnsembleConnection, readSingle: (path: string) => Promise<Stat | null>) {

@@ -8,20 +8,19 @@ import { getErrorText } from '../../base/keyed-message.ts';
 import { Op } from '../../client/op.ts';
 import { ConnectionLostError } from '../../model/errors.ts';
 import { mapWithConcurrency } from '../../tasks/pool.ts';
+import { BATCHING_THRESHOLDS } from '../batching-thresholds.ts';
 import { isRetryableError, type TransferEnsembleConnection } from '../endpoint.ts';
 import { tryReadSmallStats } from '../walk/stat-batcher.ts';
 import { getStatIfReadable } from '../../client/znode-existence.ts';
 import { classifyWriteError, performNodeWrite, WRITE_SUCCEEDED, type JobWriteOutcome } from './perform-write.ts';
 import type { WriteBatcher, WriteStep } from './plan.ts';
 
-export const MAX_DELETES_PER_BATCH = 256;
+const MAX_DELETES_PER_BATCH = 256;
 const MAX_BATCH_BYTES = 64 * 1024;
 /** The size of one delete in a multi, without its path. */
 const DELETE_OVERHEAD_BYTES = 17;
 /** A batch has at most this many deletes for each request that the concurrency limit allows. */
 const DELETES_PER_WINDOW_SLOT = 4;
-/** Batching starts after this many consecutive single deletes have succeeded. A lost batch doubles the number. */
-export const SUCCESSFUL_DELETES_BEFORE_BATCHING = 500;
 
 interface QueuedDelete {
   readonly step: WriteStep;
@@ -37,7 +36,7 @@ export class DeleteBatcher implements WriteBatcher {
   readonly #queue: QueuedDelete[] = [];
   #isDraining = false;
   #successes = 0;
-  #requiredSuccesses = SUCCESSFUL_DELETES_BEFORE_BATCHING;
+  #requiredSuccesses = BATCHING_THRESHOLDS.deletesBeforeBatching;
 
   constructor(endpoint: TransferEnsembleConnection) {
     this.#endpoint = endpoint;

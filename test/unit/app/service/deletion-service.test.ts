@@ -323,6 +323,19 @@ describe('a large deletion', () => {
     expect((await countJournaled()) ?? 0).toBe(deleted);
   });
 
+  test('keeps a lost batch for undo if one of its paths was recreated with an unreadable ACL', async () => {
+    const { h, countJournaled, remove } = await previewLargeSubtree();
+    const multi = h.client.multi;
+    h.ensemble.existsNeedsRead = true;
+    h.client.multi = async (ops) => {
+      await multi(ops);
+      h.ensemble.put('/t/1/n595', 'recreated', inaccessibleAcl);
+      throw new ConnectionLostError('the connection was lost', true);
+    };
+    expect((await remove()).unconfirmed).toHaveLength(255);
+    expect(await countJournaled()).toBe(255);
+  });
+
   test('finishes only the batch in flight when it is cancelled', async () => {
     const { h, countJournaled, start } = await previewLargeSubtree();
     h.ensemble.before = (operation) => void (operation === 'multi' && h.dispatcher.cancel('d'));

@@ -5,9 +5,9 @@
 
 import { describe, expect, test } from 'vitest';
 import { OPEN_ACL, Perms, type Acl } from '../../../../src/core/model/acl.ts';
+import { BATCHING_THRESHOLDS } from '../../../../src/core/transfer/batching-thresholds.ts';
 import { MAX_CONCURRENT_REQUEST_LIMIT } from '../../../../src/core/transfer/concurrency-limiter.ts';
 import { SUCCESSFUL_CREATES_BEFORE_BATCHING } from '../../../../src/core/transfer/write/create-batcher.ts';
-import { SUCCESSFUL_DELETES_BEFORE_BATCHING } from '../../../../src/core/transfer/write/delete-batcher.ts';
 import {
   FakeTransferEnsemble,
   listJobOutcomesForPath,
@@ -95,7 +95,7 @@ describe('a recursive delete', () => {
     const { from } = setUp();
     await remove(from);
     expect(from.nodes.has('/a')).toBe(false);
-    expect(from.requests.get('delete')).toBeLessThan(SUCCESSFUL_DELETES_BEFORE_BATCHING + 250);
+    expect(from.requests.get('delete')).toBeLessThan(BATCHING_THRESHOLDS.deletesBeforeBatching + 250);
     expect(from.requests.get('exists')).toBeLessThan(LEAVES);
   });
 

@@ -1,0 +1,14 @@
+/**
+ * The sizes from which a deletion combines its requests. They are properties of an object, so that the undo simulation
+ * can lower them and reach the batched code with a small tree.
+ */
+export const BATCHING_THRESHOLDS = {
+  /** The maximum number of znodes in one batch of an interactive deletion. A larger deletion sends multis. */
+  interactiveBatchNodes: 256,
+  /** A job starts to batch after this many consecutive single deletes have succeeded. A lost batch doubles the number. */
+  deletesBeforeBatching: 500,
+  /** A traversal starts to batch after this many consecutive small znodes. A large znode doubles the number. */
+  smallNodesBeforeBatching: 500,
+  /** Fewer stats than this are read with single requests. */
+  minStatBatchNodes: 8,
+};
