@@ -1,10 +1,10 @@
-"""What somebody would write who needs an export and an import by tonight, and knows that requests can be pipelined.
+"""The baseline for the transfer benchmark: a simple export and import script that pipelines its requests.
 
     kazoo_transfer.py export HOSTS ROOT FILE
     kazoo_transfer.py import FILE HOSTS ROOT
 
-One JSON line for each node: path, data in base64, ACL. get, get_acls and get_children are asked for together, a window
-of nodes is under way at a time.
+Each znode is one JSON line with its path, its data in Base64 and its ACL. The script sends get, get_acls and
+get_children together, and keeps the requests of WINDOW znodes in flight.
 """
 
 import base64
@@ -27,13 +27,13 @@ def start(hosts):
 def export(hosts, root, name):
     zk = start(hosts)
     waiting = deque([root])
-    asked = deque()
+    pending = deque()
     with open(name, "w", encoding="utf-8") as out:
-        while waiting or asked:
-            while waiting and len(asked) < WINDOW:
+        while waiting or pending:
+            while waiting and len(pending) < WINDOW:
                 path = waiting.popleft()
-                asked.append((path, zk.get_async(path), zk.get_acls_async(path), zk.get_children_async(path)))
-            path, got, acls, children = asked.popleft()
+                pending.append((path, zk.get_async(path), zk.get_acls_async(path), zk.get_children_async(path)))
+            path, got, acls, children = pending.popleft()
             data, _ = got.get()
             out.write(json.dumps({
                 "path": path[len(root):],
@@ -47,17 +47,17 @@ def export(hosts, root, name):
 
 def import_(name, hosts, root):
     zk = start(hosts)
-    asked = deque()
+    pending = deque()
     with open(name, encoding="utf-8") as lines:
         for line in lines:
             node = json.loads(line)
             data = None if node["data"] is None else base64.b64decode(node["data"])
             acl = [ACL(perms, Id(scheme, id)) for perms, scheme, id in node["acl"]]
-            asked.append(zk.create_async(root + node["path"], data, acl))
-            if len(asked) >= WINDOW:
-                asked.popleft().get()
-    while asked:
-        asked.popleft().get()
+            pending.append(zk.create_async(root + node["path"], data, acl))
+            if len(pending) >= WINDOW:
+                pending.popleft().get()
+    while pending:
+        pending.popleft().get()
     zk.stop()
     zk.close()
 

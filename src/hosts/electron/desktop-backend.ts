@@ -16,6 +16,7 @@ import { composeApp, type ComposedApp } from '../../app/node/compose.ts';
 import { EXIT_DESKTOP_FAILED } from '../../app/node/exit-codes.ts';
 import type { RendererDispatcher } from '../../app/node/renderer-session.ts';
 import { createWindowFocusCallback } from './activation.ts';
+import { createAppMenuUpdater } from './app-menu.ts';
 import { isAppPageUrl } from './app-scheme.ts';
 import { buildRelaunchArguments, parseLinksAndFilesToOpen } from './open-requests.ts';
 import { createFileDialogs } from './choose-file.ts';
@@ -206,17 +207,20 @@ async function syncNativeUiWithSettings(
 ): Promise<() => MainProcessTexts> {
   let texts = getMainProcessTexts('system', app.getPreferredSystemLanguages());
   let menus: readonly NativeMenuDefinition[] = [];
+  const updateMenu = createAppMenuUpdater((template) => {
+    const menu = Menu.buildFromTemplate([...template]);
+    Menu.setApplicationMenu(menu);
+    return menu;
+  });
   const showMenus = (): void =>
-    Menu.setApplicationMenu(
-      Menu.buildFromTemplate(
-        createAppMenuTemplate({
-          platform: process.platform,
-          texts,
-          menus,
-          choose: (command) => bridge.runMenuCommand(command),
-          sendNativeAction: (action) => Menu.sendActionToFirstResponder(action),
-        }),
-      ),
+    updateMenu(
+      createAppMenuTemplate({
+        platform: process.platform,
+        texts,
+        menus,
+        choose: (command) => bridge.runMenuCommand(command),
+        sendNativeAction: (action) => Menu.sendActionToFirstResponder(action),
+      }),
     );
   bridge.onMenus((now) => {
     menus = now;

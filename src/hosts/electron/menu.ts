@@ -148,6 +148,7 @@ function toMenuItem(
   runCommand: (command: string) => void,
 ): MenuItemConstructorOptions {
   return {
+    id: command,
     label: label.replaceAll('&', '&&'),
     enabled,
     ...(keys === null ? {} : { accelerator: toAccelerator(keys), registerAccelerator: false }),

@@ -336,9 +336,15 @@ describe('the menus', () => {
     for (const item of items) (item.click as (() => void) | undefined)?.();
     expect(chosenCommands).toStrictEqual(['save', 'themeDark']);
     expect(items.map(({ click: _click, ...item }) => item)).toStrictEqual([
-      { label: 'Save && close', enabled: false, accelerator: 'CommandOrControl+Alt+Left', registerAccelerator: false },
+      {
+        id: 'save',
+        label: 'Save && close',
+        enabled: false,
+        accelerator: 'CommandOrControl+Alt+Left',
+        registerAccelerator: false,
+      },
       { type: 'separator' },
-      { label: 'Dark', enabled: true, type: 'radio', checked: true },
+      { id: 'themeDark', label: 'Dark', enabled: true, type: 'radio', checked: true },
       { type: 'separator' },
       { role: 'quit', label: 'Quit' },
     ]);

@@ -2,6 +2,7 @@
 
 import type { MenuItemConstructorOptions } from 'electron';
 import { describe, expect, test } from 'vitest';
+import { createAppMenuUpdater, type InstalledMenu } from '../../../../src/hosts/electron/app-menu.ts';
 import { createAppMenuTemplate } from '../../../../src/hosts/electron/menu.ts';
 import { doesSaveDialogConfirmReplace } from '../../../../src/hosts/electron/replace-prompt.ts';
 import { getMainProcessTexts } from '../../../../src/hosts/electron/texts.ts';
@@ -43,6 +44,32 @@ describe('the menu bar', () => {
     ['darwin', 'en', ['Zooscope', 'Edit', 'View', 'Window']],
   ] as const)('has mnemonics except on macOS: %s, %s', (platform, language, labels) => {
     expect(build(platform, language).map(({ label }) => label)).toEqual(labels);
+  });
+
+  test('is rebuilt when a label changes, but not when a command is enabled or disabled', () => {
+    const toMenu = (template: readonly MenuItemConstructorOptions[]): InstalledMenu => ({
+      items: template.map(({ enabled = true, submenu }) => ({
+        enabled,
+        submenu: Array.isArray(submenu) ? toMenu(submenu) : null,
+      })),
+    });
+    const installed: InstalledMenu[] = [];
+    const update = createAppMenuUpdater((template) => {
+      const menu = toMenu(template);
+      installed.push(menu);
+      return menu;
+    });
+    const show = (label: string, enabled: boolean): void =>
+      update([{ label: 'File', submenu: [{ type: 'separator' }, { id: 'save', label, enabled }] }]);
+    const listStates = () => installed.map(({ items }) => items[0]?.submenu?.items[1]?.enabled);
+
+    show('Save', false);
+    show('Save', true);
+    expect(listStates()).toEqual([true]);
+    show('Save', false);
+    expect(listStates()).toEqual([false]);
+    show('保存', true);
+    expect(listStates()).toEqual([false, true]);
   });
 
   test('sends Select All on macOS to the page, or to a native dialog while no window has the focus', () => {
