@@ -116,7 +116,7 @@ async function stepInPage({ file, path, steps }) {
   for (let step = 0; step < 2 * steps; step++) {
     const back = step < steps;
     from = performance.now();
-    await call('dataDir.move', { connectionId, wish: { to: 'step', back } });
+    await call('dataDir.move', { connectionId, target: { to: 'step', back } });
     const { read } = await call('node.stat', { connectionId, path });
     stepMs.push(Math.round(performance.now() - from));
     zxid += back ? -1n : 1n;

@@ -41,7 +41,7 @@ const TRANSLATED = ['overview', 'znode', 'watches', 'connection'];
 
 /** Runs a command, and exits this script if it fails. @param {string} command @param {string[]} args */
 function run(command, args) {
-  const env = { ...process.env, CI: 'true', ZOOSCOPE_LOOKS: `${ENGLISH},${CHINESE}` };
+  const env = { ...process.env, CI: 'true', ZOOSCOPE_VARIANTS: `${ENGLISH},${CHINESE}` };
   const { status, error } = spawnSync(command, args, { cwd: root, stdio: 'inherit', env });
   if (status === 0) return;
   console.error(`pictures: ${command} ${error === undefined ? 'failed' : 'is not installed'}`);

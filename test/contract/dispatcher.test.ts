@@ -29,7 +29,7 @@ const createWriteParams = (connectionId: string): Partial<Record<CommandName, un
     work: { kind: 'delete', connectionId, path: '/a', ephemerals: false, acl: true },
   },
   'history.undo': { connectionId, operationId: 'o', indexes: null, conflicts: 'leave' },
-  'connections.makeChroot': { connectionId },
+  'connections.createChroot': { connectionId },
   'node.rename': { connectionId, path: '/a', to: '/b' },
   'bulkEdit.writeAcl': {
     connectionId,
@@ -52,7 +52,7 @@ const createWriteParams = (connectionId: string): Partial<Record<CommandName, un
     resume: false,
   },
   'maintenance.reconfigure': { connectionId, change: { kind: 'remove', id: 3n }, configuration: '' },
-  'comparisons.locks': { connectionId, raceId: 'r', fate: 'dies' },
+  'comparisons.locks': { connectionId, raceId: 'r', holderFault: 'dies' },
   'playground.begin': { connectionId, who: PLAYGROUND_CLIENT_IDS[0], recipe: 'lock', path: '/a', name: 'n' },
   'playground.end': { connectionId, who: PLAYGROUND_CLIENT_IDS[0], recipe: 'lock' },
   'playground.crash': { connectionId, who: PLAYGROUND_CLIENT_IDS[0], recipe: 'lock' },
@@ -204,7 +204,7 @@ describe('calls', () => {
   test('rejects a duplicate call id and calls above the concurrency limit', async () => {
     const release: (() => void)[] = [];
     const services = createServicesWithStatHandler(() => new Promise((resolve) => release.push(() => resolve(null))));
-    const dispatcher = createCallDispatcher(services, { callsAtOnceMax: 2 });
+    const dispatcher = createCallDispatcher(services, { maxConcurrentCalls: 2 });
     const firstCall = dispatcher.call('1', 'node.stat', statParams);
     void dispatcher.call('2', 'node.stat', statParams);
     expect(failureOf(await dispatcher.call('1', 'node.stat', statParams))).toMatchObject({ code: 'DuplicateCall' });
@@ -230,7 +230,7 @@ describe('events', () => {
     await harness.call('node.read', { connectionId, path: '/a', watch: true });
     harness.ensemble.put('/a', 'two');
     await harness.call('settings.set', { theme: 'dark' });
-    await harness.call('secrets.keep', { kind: 'memory' });
+    await harness.call('secrets.changeStorage', { kind: 'memory' });
     await harness.call('profiles.test', { testId: 't', draft: createProfileDraft() });
     const { labId, name: typedName } = await harness.call('localEnsemble.create', createLocalEnsembleOptions());
     await harness.call('localEnsemble.remove', { labId, typedName });
@@ -275,8 +275,8 @@ describe('events', () => {
       'console.output',
       'coordination.progress',
       'dataDir.progress',
+      'health.alertChanged',
       'health.changed',
-      'health.news',
       'lenses.progress',
       'logAnalysis.progress',
       'maintenance.restartChanged',
@@ -284,9 +284,9 @@ describe('events', () => {
       'questions.changed',
       'search.progress',
       'traffic.progress',
-      'window.arrived',
-      'window.chosen',
       'window.closing',
+      'window.menuCommand',
+      'window.openRequested',
     ]);
     unsubscribe();
     const count = seen.length;

@@ -79,7 +79,7 @@ describeWithPrerequisites(['java', 'zookeeper', 'chromium'], 'the status of an e
     expect(await card.innerText()).toMatch(/Not responding.*Follower.*0x[0-9a-f]+.*Last known values, from \d/s);
     // The announcement for screen readers follows after a short delay. The screenshots change the language, which
     // would cancel it.
-    await page.locator('[data-health-news]').getByText('2 of 3 servers online').waitFor({ state: 'attached' });
+    await page.locator('[data-health-announcement]').getByText('2 of 3 servers online').waitFor({ state: 'attached' });
     await captureScreenshotVariants(app, page, 'status-paused-overview');
     const cluster = await openClusterView(page);
     await getClusterServerRow(page, paused.connectString)

@@ -177,7 +177,7 @@ describeWithPrerequisites(
 
     test('with the Cluster view hidden, shows server failures in the tab, status line and start page, and announces each once', async () => {
       const { page } = opened;
-      const liveRegion = page.locator('[data-health-news]');
+      const liveRegion = page.locator('[data-health-announcement]');
       await liveRegion
         .getByText('orders: 2 of 3 servers online. No fault tolerance left')
         .waitFor({ state: 'attached' });

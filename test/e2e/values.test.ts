@@ -295,7 +295,7 @@ describeWithPrerequisites(
         expect(
           await app.call('search.run', {
             connectionId,
-            walkId: words,
+            scanId: words,
             filter: `below /token value ${words}`,
             zoneMinutes: 0,
             nodesPerSecondMax: null,

@@ -88,8 +88,8 @@ describeWithPrerequisites(['java', 'zookeeper', 'openssl', 'sshd', 'kazoo'], 'CL
   async function saveConnection(draft: Partial<ProfileDraft>): Promise<void> {
     const vault = openAppSecrets({ dataDirectory: home, logger: silentLogger });
     if (!existsSync(join(home, 'secrets')))
-      await vault.keeping.changeStorage({ kind: 'passphrase', passphrase: VAULT_PASSPHRASE });
-    else await vault.keeping.unlock(VAULT_PASSPHRASE);
+      await vault.storage.changeStorage({ kind: 'passphrase', passphrase: VAULT_PASSPHRASE });
+    else await vault.storage.unlock(VAULT_PASSPHRASE);
     const profiles = createProfilesService(
       createJsonFileStore(join(home, 'profiles.json')),
       vault,

@@ -195,10 +195,10 @@ function defineReadingTests(context: SuiteContext): void {
     expect(await app.call('tree.stats', { connectionId, paths: [path] })).toMatchObject([
       { locked: false, error: null },
     ]);
-    expect((await app.call('connections.ending', { connectionId })).ephemerals.first).toEqual([path]);
+    expect((await app.call('connections.closeImpact', { connectionId })).ephemerals.first).toEqual([path]);
     const nodes = target.lacks.includes('getAllChildrenNumber') ? null : 4;
     expect(await app.call('tree.countNodes', user.at('/find'))).toEqual({ nodes });
-    const walk = { connectionId, walkId: 'walk', nodesPerSecondMax: null };
+    const walk = { connectionId, scanId: 'walk', nodesPerSecondMax: null };
     await app.call('search.run', { ...walk, filter: 'value needle', zoneMinutes: 0 });
     expect(app.getEvents('search.progress').flatMap(({ hits }) => hits.map((hit) => hit.path))).toEqual(['/find/a/b']);
     expect((await app.call('search.measure', { ...walk, path: '/find', sample: false })).total.nodes).toBe(4);

@@ -91,10 +91,10 @@ describeWithPrerequisites(['java', 'zookeeper', 'kazoo'], "a server's data direc
     owner = await connectTestClient(group.connectString);
     const targetId = await app.open(`${group.connectString}/app`);
     const { connectionId } = await app.call('connections.openFile', { file: dataCopy });
-    const work = await app.call('dataDir.planPutBack', {
+    const work = await app.call('dataDir.planRestore', {
       connectionId,
       targetId,
-      wish: { what: 'deeds', deeds: { session, path: '/', onlyDeletions: false } },
+      request: { what: 'sessionChanges', sessionChanges: { session, path: '/', onlyDeletions: false } },
     });
     await app.call('connections.close', { connectionId });
     await app.call('jobs.write', { connectionId: targetId, work, previewId: null, nodesPerSecondMax: null });

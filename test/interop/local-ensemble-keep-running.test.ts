@@ -137,13 +137,13 @@ test.each([
 test('changing the keep-running setting takes effect immediately, also for a rediscovered ensemble', async () => {
   const api = await launchApp();
   const ensemble = await createEnsemble(api, { name: 'later' });
-  expect(await api.call('localEnsemble.setStays', { labId: ensemble.labId, stays: true })).toMatchObject({
+  expect(await api.call('localEnsemble.setKeepRunning', { labId: ensemble.labId, stays: true })).toMatchObject({
     stays: true,
   });
   await killApp();
   const again = await launchApp();
   expect(listPids(await findEnsemble(again, ensemble.labId))).toEqual(listPids(ensemble));
-  await again.call('localEnsemble.setStays', { labId: ensemble.labId, stays: false });
+  await again.call('localEnsemble.setKeepRunning', { labId: ensemble.labId, stays: false });
   await killApp();
   await pollUntilValueAvailable('it has ended', async () => (await countAlive(listPids(ensemble))) === 0);
   expect(await findEnsemble(await launchApp(), ensemble.labId)).toMatchObject({ state: 'stopped', stays: false });
@@ -248,13 +248,13 @@ describeWithPrerequisites(['java', 'zookeeper'], 'Apache ZooKeeper', () => {
       await api.call('tree.children', { connectionId, path: '/samples/wide', wideAbove: 20_000, watch: false }),
     ).toMatchObject({ count: 200 });
     expect((await api.call('localEnsemble.files', { labId, serverId: 1 })).log).toContain('QuorumPeer');
-    await api.call('localEnsemble.setStays', { labId, stays: true });
+    await api.call('localEnsemble.setKeepRunning', { labId, stays: true });
     await killApp();
     expect(await countAlive(listPids(java))).toBe(3);
 
     const again = await launchApp();
     expect(listPids(await findEnsemble(again, labId))).toEqual(listPids(java));
-    await again.call('localEnsemble.setStays', { labId, stays: false });
+    await again.call('localEnsemble.setKeepRunning', { labId, stays: false });
     await killApp();
     await pollUntilValueAvailable('they have ended', async () => (await countAlive(listPids(java))) === 0);
 

@@ -320,7 +320,7 @@ wait_for_children('/jobs/stock/1', 2); wait_for_children('/jobs/orders/1', 2)
         }),
       );
       const { path = '', value = '' } =
-        buildServiceInstanceNode({ folder: '/c/pay', address: 'legacy:8080', lasting: true }, Date.now()) ?? {};
+        buildServiceInstanceNode({ folder: '/c/pay', address: 'legacy:8080', persistent: true }, Date.now()) ?? {};
       await kazoo.create(path, value);
       expect(await curator.send('instances', 'b', '/c')).toStrictEqual(['a:1', 'legacy:8080']);
     });

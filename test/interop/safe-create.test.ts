@@ -125,7 +125,7 @@ describeWithPrerequisites(['java', 'zookeeper'], 'creating znodes', () => {
     test('a chroot inherits the ACL of its nearest existing ancestor', async () => {
       const chrooted = await app.open(`${apache.connectString}/limited/x/y`, { name: 'chroot' });
       await app.call('connections.addAuth', { connectionId: chrooted, scheme: 'digest', user: 'bob', secret: 'b' });
-      await app.call('connections.makeChroot', { connectionId: chrooted });
+      await app.call('connections.createChroot', { connectionId: chrooted });
       expect((await admin.ok('getAcl /limited/x/y')).join()).toContain('bob:x');
     });
 

@@ -56,19 +56,19 @@ describeWithPrerequisites(['java', 'zookeeper', 'kazoo'], 'search and bulk edit 
 
   const searchParams = (filter: string, nodesPerSecondMax: number | null = null) => ({
     connectionId,
-    walkId: filter,
+    scanId: filter,
     filter,
     zoneMinutes: 0,
     nodesPerSecondMax,
   });
-  const getProgressEvents = (walkId: string) =>
-    app.getEvents('search.progress').filter((event) => event.walkId === walkId);
+  const getProgressEvents = (scanId: string) =>
+    app.getEvents('search.progress').filter((event) => event.scanId === scanId);
   const search = async (filter: string) => ({
     ...(await app.call('search.run', searchParams(filter))),
     paths: getProgressEvents(filter).flatMap(({ hits }) => hits.map(({ path }) => path)),
   });
   const measure = (path: string, sample: boolean) =>
-    app.call('search.measure', { connectionId, walkId: 'space', nodesPerSecondMax: null, path, sample });
+    app.call('search.measure', { connectionId, scanId: 'space', nodesPerSecondMax: null, path, sample });
   async function runCli(...argv: string[]): Promise<{ code: number | string; out: string; err: string }> {
     const run = spawnCli(home, argv);
     return { code: await run.ended, out: run.out(), err: run.err() };
@@ -110,14 +110,14 @@ describeWithPrerequisites(['java', 'zookeeper', 'kazoo'], 'search and bulk edit 
   });
 
   test('pauses, resumes at another rate, and emits no more hits than the UI keeps', async () => {
-    const walkId = 'below /big';
-    const running = app.call('search.run', searchParams(walkId, 100));
-    await pollUntilValueAvailable('a first hit', () => getProgressEvents(walkId).some(({ hits }) => hits.length > 0));
-    await app.call('search.steer', { walkId, paused: true, nodesPerSecondMax: null });
+    const scanId = 'below /big';
+    const running = app.call('search.run', searchParams(scanId, 100));
+    await pollUntilValueAvailable('a first hit', () => getProgressEvents(scanId).some(({ hits }) => hits.length > 0));
+    await app.call('search.control', { scanId, paused: true, nodesPerSecondMax: null });
     await delay(700);
-    expect(getProgressEvents(walkId).at(-1)?.counts.nodes).toBeLessThan(1_000);
-    await app.call('search.steer', { walkId, paused: false, nodesPerSecondMax: null });
-    expect([(await running).found, getProgressEvents(walkId).flatMap(({ hits }) => hits).length]).toEqual([
+    expect(getProgressEvents(scanId).at(-1)?.counts.nodes).toBeLessThan(1_000);
+    await app.call('search.control', { scanId, paused: false, nodesPerSecondMax: null });
+    expect([(await running).found, getProgressEvents(scanId).flatMap(({ hits }) => hits).length]).toEqual([
       12_031, 10_000,
     ]);
   });

@@ -283,8 +283,8 @@ describeWithPrerequisites(['java', 'zookeeper', 'kazoo'], 'services on Apache st
     // One of the unreadable znodes has children. The preview sees that only if the server allows `exists` without READ.
     expect(shown).toMatchObject(
       installedApacheHasChange('existsNeedsRead')
-        ? { nodes: 3, staying: 0, unseen: 2 }
-        : { nodes: 1, staying: 2, unseen: 0 },
+        ? { nodes: 3, undeletable: 0, unseen: 2 }
+        : { nodes: 1, undeletable: 2, unseen: 0 },
     );
     const outcome = await app.call('node.delete', { connectionId, path: '/hidden', token, jobId: 'd' });
     expect(outcome).toMatchObject({ deleted: 1, leftCount: 2 });

@@ -141,7 +141,7 @@ test('a connection that commit 9dc9b09 stored opens with its route and passwords
   const home = createTemporaryDirectory();
   cpSync(getSampleDir('9dc9b09'), home, { recursive: true });
   const vault = openAppSecrets({ dataDirectory: home, logger: silentLogger });
-  await vault.keeping.unlock('opens the sample');
+  await vault.storage.unlock('opens the sample');
   const notices = { add: () => undefined, list: () => [] };
   const [profile] = await createProfilesService(
     createJsonFileStore(join(home, 'profiles.json')),
@@ -178,7 +178,7 @@ test('an SSH secret that commit 3950f027 stored opens with its kind', async () =
   const home = createTemporaryDirectory();
   cpSync(getSampleDir('3950f027'), home, { recursive: true });
   const vault = openAppSecrets({ dataDirectory: home, logger: silentLogger });
-  await vault.keeping.unlock('opens the sample');
+  await vault.storage.unlock('opens the sample');
   const notices = { add: () => undefined, list: () => [] };
   const store = createJsonFileStore(join(home, 'profiles.json'));
   const [profile] = await createProfilesService(store, vault, cryptoRandomGenerator, notices, () => undefined).list();

@@ -145,7 +145,10 @@ export const SCREEN_NAVIGATION_STEPS: Readonly<Record<string, Readonly<Record<st
     ],
   },
   search: {
-    start: [runCommand(englishMessages.search.view.search.show), waitForVisibleText(englishMessages.search.oftenAsked)],
+    start: [
+      runCommand(englishMessages.search.view.search.show),
+      waitForVisibleText(englishMessages.search.examplesTitle),
+    ],
     nothing: search('nowhere'),
     hits: [...search('value true'), selectAll],
     change: [clickButton(englishMessages.bulkEdit.changeValues), fill(englishMessages.bulkEdit.replace.value, 'false')],

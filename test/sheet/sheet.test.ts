@@ -3,7 +3,7 @@
  * out/sheet/index.html. The page is for visual review and is not part of `.ci/run`. A test fails if its screen cannot
  * be reached.
  *
- * `-- -t NAME` selects groups of screens, and `ZOOSCOPE_LOOKS=en.light.1366,zh-CN.dark.2560` selects variants.
+ * `-- -t NAME` selects groups of screens, and `ZOOSCOPE_VARIANTS=en.light.1366,zh-CN.dark.2560` selects variants.
  */
 
 import { existsSync, mkdirSync, readdirSync, writeFileSync } from 'node:fs';
@@ -39,7 +39,7 @@ const VARIANTS = SIZES.flatMap((size) =>
 /** The combination of language, theme and window size that is used while the test navigates to a screen. */
 const DEFAULT_VARIANT = VARIANTS.at(-1)!;
 const SELECTED_VARIANTS = VARIANTS.filter(
-  ({ name }) => process.env['ZOOSCOPE_LOOKS']?.split(',').includes(name) ?? true,
+  ({ name }) => process.env['ZOOSCOPE_VARIANTS']?.split(',').includes(name) ?? true,
 );
 /** The time for a screen to load its data after it appears. */
 const SETTLE_MS = 500;

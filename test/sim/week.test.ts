@@ -41,14 +41,14 @@ async function expectConnected(window: SimulatedUiWindow, connectionId: string):
 }
 
 async function useReadFeatures(window: SimulatedUiWindow, connectionId: string, path: string): Promise<void> {
-  const scan = { connectionId, walkId: path, nodesPerSecondMax: null };
-  await window.call('cluster.watch', { connectionId, on: true, seldom: true });
+  const scan = { connectionId, scanId: path, nodesPerSecondMax: null };
+  await window.call('cluster.watch', { connectionId, on: true, slow: true });
   await window.call('tree.children', { connectionId, path, wideAbove: null, watch: true });
   expect((await window.call('search.run', { ...scan, filter: `below ${path} value two`, zoneMinutes: 0 })).found).toBe(
     1,
   );
   await window.call('search.measure', { ...scan, path, sample: false });
-  await window.call('sessions.list', { connectionId, anew: true });
+  await window.call('sessions.list', { connectionId, rescan: true });
   await window.call('coordination.find', { connectionId, path });
   await window.call('lenses.find', { connectionId, below: null });
   await window.call('health.check', { connectionId });

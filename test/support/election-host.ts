@@ -90,7 +90,7 @@ export async function startElectionOnlyPeer(options: ElectionOnlyPeerOptions): P
     close,
     startElection(candidateState) {
       expected = outcomes.length + 1;
-      step({ kind: 'look', standing: candidateState });
+      step({ kind: 'look', history: candidateState });
     },
     async waitForOutcome(timeoutMs = 30_000) {
       const deadline = Date.now() + timeoutMs;

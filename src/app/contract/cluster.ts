@@ -131,7 +131,7 @@ export const clusterCommands = {
    * Queries each server once to find the addresses of members whose names do not resolve on this machine. An address is
    * empty if no server reports it.
    */
-  'cluster.places': defineCommand(
+  'cluster.memberAddresses': defineCommand(
     'read',
     ConnectionRefSchema,
     v.array(v.object({ name: v.string(), address: v.string() })),
@@ -146,7 +146,7 @@ export const clusterCommands = {
   'cluster.status': defineCommand('read', ConnectionRefSchema, ClusterStatus),
   /**
    * Starts or stops polling, and emits the results as `cluster.changed`. By default it reads all metrics at the
-   * interval in the settings. With `seldom`, it only checks which servers are up, a few times a minute. With `idle`,
+   * interval in the settings. With `slow`, it only checks which servers are up, a few times a minute. With `idle`,
    * it reads all metrics, but at most every six seconds while no server changes its state.
    */
   'cluster.watch': defineCommand(
@@ -154,7 +154,7 @@ export const clusterCommands = {
     v.object({
       connectionId: v.string(),
       on: v.boolean(),
-      seldom: v.optional(v.boolean()),
+      slow: v.optional(v.boolean()),
       idle: v.optional(v.boolean()),
     }),
     v.null(),

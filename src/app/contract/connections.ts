@@ -162,7 +162,7 @@ export const ConnectionState = v.object({
    * Whether the user must act before the connection can succeed, for example by changing the settings or answering a
    * prompt.
    */
-  needsPerson: v.boolean(),
+  needsUserAction: v.boolean(),
   /** The ephemeral znodes that were created through this connection and deleted when its session expired. */
   lostEphemerals: v.optional(EphemeralSampleSchema),
   load: v.object({ inFlight: CountSchema, queued: CountSchema, watches: CountSchema }),
@@ -270,12 +270,12 @@ export const connectionCommands = {
     v.array(ConnectionTestStep),
   ),
   /** Lists the secrets that the profile needs but does not store. */
-  'connections.needs': defineCommand('read', v.object({ profileId: v.string() }), v.array(RequiredSecret)),
+  'connections.requiredSecrets': defineCommand('read', v.object({ profileId: v.string() }), v.array(RequiredSecret)),
   /**
-   * Supplies the secrets that `connections.needs` listed. A null secret is skipped. Secrets are held in memory only:
-   * until the app exits if `keep` is true, and otherwise until the connection is closed.
+   * Supplies the secrets that `connections.requiredSecrets` listed. A null secret is skipped. Secrets are held in
+   * memory only: until the app exits if `keep` is true, and otherwise until the connection is closed.
    */
-  'connections.give': defineCommand(
+  'connections.provideSecrets': defineCommand(
     'admin',
     v.object({
       profileId: v.string(),
@@ -296,7 +296,7 @@ export const connectionCommands = {
    */
   'connections.reopen': defineCommand('admin', ConnectionRefSchema, ConnectionState),
   /** Creates the chroot znode and its missing ancestors, then opens a new session. */
-  'connections.makeChroot': defineCommand('write', ConnectionRefSchema, ConnectionState),
+  'connections.createChroot': defineCommand('write', ConnectionRefSchema, ConnectionState),
   /**
    * Grants or revokes write access on a read-only connection. Access lasts for TEMPORARY_WRITE_ACCESS_MINUTES, and the
    * saved profile does not change.
@@ -307,7 +307,7 @@ export const connectionCommands = {
     ConnectionState,
   ),
   /** Reports what would be lost if the session were closed. */
-  'connections.ending': defineCommand('read', ConnectionRefSchema, SessionCloseImpact),
+  'connections.closeImpact': defineCommand('read', ConnectionRefSchema, SessionCloseImpact),
   'connections.list': defineCommand('read', v.object({}), v.array(ConnectionState)),
   /**
    * Opens an export file for browsing, as if it were a connection. If the file is already open, its existing connection

@@ -53,7 +53,7 @@ export const DeletePreview = v.object({
   bytes: CountSchema,
   ephemerals: CountSchema,
   /** The number of znodes that will not be deleted, because the session cannot list their whole subtree. */
-  staying: CountSchema,
+  undeletable: CountSchema,
   /**
    * The number of znodes to delete whose version cannot be read. Without a version check, these znodes are deleted even
    * if they change after the preview.

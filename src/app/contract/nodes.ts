@@ -113,7 +113,7 @@ export const RenamePreview = v.object({
   /** The number of znodes that this session cannot read, and therefore cannot copy. */
   unreadable: CountSchema,
   /** Whether the rename fits in one transaction. Otherwise it needs a transfer job. */
-  atOnce: v.boolean(),
+  isAtomic: v.boolean(),
 });
 export type RenamePreview = v.InferOutput<typeof RenamePreview>;
 
@@ -207,7 +207,7 @@ export const nodeCommands = {
     v.array(TreeRowStat),
   ),
   /** Reads the Stats and short values of up to 100 znodes. */
-  'node.briefs': defineCommand(
+  'node.summaries': defineCommand(
     'read',
     v.object({ connectionId: v.string(), paths: v.pipe(v.array(NodePathSchema), v.maxLength(100)) }),
     v.array(NodeRowSummary),

@@ -42,7 +42,7 @@ export const routePromptCommands = {
    * Reserves a prompt for the UI window that calls this. Returns false if another window is showing the prompt, or if
    * the prompt is no longer pending.
    */
-  'questions.take': defineCommand('admin', PromptRefSchema, v.boolean()),
+  'questions.claim': defineCommand('admin', PromptRefSchema, v.boolean()),
   /**
    * Answers a prompt. A null answer cancels the connection attempt. The call is ignored if the prompt is no longer
    * pending.

@@ -56,7 +56,7 @@ export const SecretStorageRequest = v.object({
    * If true, the passwords that are encrypted with the current passphrase are deleted. This option is for a user who
    * has forgotten the passphrase.
    */
-  anew: v.optional(v.boolean()),
+  discardExisting: v.optional(v.boolean()),
 });
 export type SecretStorageRequest = v.InferOutput<typeof SecretStorageRequest>;
 
@@ -67,7 +67,7 @@ export const secretCommands = {
    * waiting for them continue without passwords.
    */
   'secrets.unlock': defineCommand('admin', v.object({ passphrase: v.nullable(PassphraseSchema) }), SecretStorageState),
-  'secrets.keep': defineCommand('admin', SecretStorageRequest, SecretStorageState),
+  'secrets.changeStorage': defineCommand('admin', SecretStorageRequest, SecretStorageState),
 };
 
 export const secretEvents = { 'secrets.changed': SecretStorageState };

@@ -20,8 +20,8 @@ export const WindowActivationRequest = v.variant('kind', [
 ]);
 export type WindowActivationRequest = v.InferOutput<typeof WindowActivationRequest>;
 
-/** The renderer's response to `window.closing`. `asking` means that it is prompting the user and will respond again. */
-export const WindowCloseResponse = v.picklist(['asking', 'stay', 'leave']);
+/** The renderer's response to `window.closing`. With `prompting`, it is waiting for the user and will respond again. */
+export const WindowCloseResponse = v.picklist(['prompting', 'stay', 'leave']);
 export type WindowCloseResponse = v.InferOutput<typeof WindowCloseResponse>;
 
 /** A UI command as it appears in the native menu. */
@@ -62,11 +62,11 @@ export const windowCommands = {
    * Returns the queued requests to show something in the window, such as a `zk://` link or a file, oldest first. The
    * queue is then cleared.
    */
-  'window.arrivals': defineCommand('admin', v.object({}), v.array(WindowActivationRequest)),
+  'window.takeOpenRequests': defineCommand('admin', v.object({}), v.array(WindowActivationRequest)),
   /** Restores and focuses the desktop app's window. The call does nothing if the app runs in a browser. */
   'window.activate': defineCommand('read', v.object({}), v.object({})),
   /** Responds to `window.closing`. */
-  'window.leave': defineCommand('admin', v.object({ answer: WindowCloseResponse }), v.object({})),
+  'window.respondToClose': defineCommand('admin', v.object({ answer: WindowCloseResponse }), v.object({})),
   /** Reveals the app's log file in the system's file manager. `shown` is false if this host has no log file. */
   'window.showLogs': defineCommand('read', v.object({}), v.object({ shown: v.boolean() })),
   /**
@@ -104,11 +104,11 @@ export const windowCommands = {
 export const windowEvents = {
   /**
    * Signals that a new request to show something, such as a link or a file, is waiting. The renderer fetches it with
-   * `window.arrivals`.
+   * `window.takeOpenRequests`.
    */
-  'window.arrived': v.object({}),
-  /** Signals that the user is closing the window. The window stays open until the renderer calls `window.leave`. */
+  'window.openRequested': v.object({}),
+  /** Signals that the user is closing the window, which stays open until the renderer calls `window.respondToClose`. */
   'window.closing': v.object({}),
   /** Signals that the user selected a command in a native menu. */
-  'window.chosen': v.object({ command: v.string() }),
+  'window.menuCommand': v.object({ command: v.string() }),
 };

@@ -34,14 +34,14 @@ export interface CallDispatcher {
 }
 
 export interface CallDispatcherOptions {
-  readonly callsAtOnceMax?: number;
+  readonly maxConcurrentCalls?: number;
 }
 
 /**
  * Creates the dispatcher for one renderer. Resources that its calls acquire are released when the dispatcher closes.
  */
 export function createCallDispatcher(services: AppServices, options: CallDispatcherOptions = {}): CallDispatcher {
-  const maxConcurrentCalls = options.callsAtOnceMax ?? MAX_CONCURRENT_CALLS;
+  const maxConcurrentCalls = options.maxConcurrentCalls ?? MAX_CONCURRENT_CALLS;
   const running = new Map<string, AbortController>();
   const stopListening = new Set<() => void>();
   const { caller, gone: notifyGone } = createCaller();

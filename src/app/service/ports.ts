@@ -62,7 +62,7 @@ export interface SecretStore {
   /** Deletes a secret. A missing key is ignored. */
   remove(key: string): Promise<void>;
   /** Controls where secrets are stored. Omitted if they are only held in memory. */
-  readonly keeping?: SecretStorageControl;
+  readonly storage?: SecretStorageControl;
 }
 
 /** Lets the user unlock the saved secrets and choose where they are stored. */

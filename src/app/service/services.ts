@@ -105,7 +105,7 @@ export function createServices(ports: PlatformAdapters, features: readonly Backe
     setStartupTarget: (target) => void (start = target),
     async close() {
       // Decline any pending passphrase prompt, so that the code waiting for it can continue.
-      await secrets.keeping?.unlock(null).catch((error: unknown) => logger.log('warn', String(error)));
+      await secrets.storage?.unlock(null).catch((error: unknown) => logger.log('warn', String(error)));
       cluster.stop();
       logins.closeAll();
       await Promise.all([transfers.close(), hooks.runShutdown('beforeConnections')]);

@@ -263,7 +263,7 @@ export class ClientEngine {
   #connect(server: ServerAddress): void {
     const connection = new FramedConnection(this.#transport, server, {
       onOpen: () => this.#step({ kind: 'opened' }),
-      onTunnelWait: (waits) => this.#step({ kind: 'wayWaits', waits }),
+      onTunnelWait: (waits) => this.#step({ kind: 'tunnelWaiting', waits }),
       onChunkStart: () => {
         const nowMs = this.#clock.monotonicMs();
         this.session.markReceived(nowMs);

@@ -50,7 +50,7 @@ export interface SessionSettings {
 
 export type SessionStateMachineInput =
   /** The tunnel began or ended a wait that has its own timeout, such as a password prompt. */
-  | { readonly kind: 'wayWaits'; readonly waits: boolean }
+  | { readonly kind: 'tunnelWaiting'; readonly waits: boolean }
   /** The socket is connected. */
   | { readonly kind: 'opened' }
   | { readonly kind: 'welcomed'; readonly response: ConnectResponse }
@@ -182,7 +182,7 @@ export class SessionStateMachine {
   step(input: SessionStateMachineInput, nowMs: number): SessionStateMachineActions {
     if (isFinalPhase(this.#phase)) return NO_EFFECTS;
     switch (input.kind) {
-      case 'wayWaits':
+      case 'tunnelWaiting':
         if (this.#phase === 'opening') this.#phaseUntilMs = input.waits ? Infinity : nowMs + this.#attemptMs();
         return NO_EFFECTS;
       case 'opened':

@@ -87,7 +87,7 @@ export const LockBackendTestResult = v.object({
   /** Whether the first holder kept working as if it held the lock after the second client had acquired it. */
   twoHolders: v.boolean(),
   /** Whether the first holder was notified that it had lost the lock. */
-  holderTold: v.boolean(),
+  holderNotified: v.boolean(),
 });
 export type LockBackendTestResult = v.InferOutput<typeof LockBackendTestResult>;
 
@@ -120,7 +120,7 @@ export const comparisonCommands = {
    */
   'comparisons.locks': defineCommand(
     'write',
-    v.object({ connectionId: v.string(), raceId: v.string(), fate: LockHolderFault }),
+    v.object({ connectionId: v.string(), raceId: v.string(), holderFault: LockHolderFault }),
     LockComparisonResult,
   ),
 };

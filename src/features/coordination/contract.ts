@@ -19,7 +19,7 @@ export const RecipeParticipantDetails = v.object({
   /** The session that owns the znode. */
   session: v.nullable(Int64Schema),
   /** Whether the znode is persistent, and so outlives the client that created it. */
-  lasting: v.nullable(v.boolean()),
+  persistent: v.nullable(v.boolean()),
   /** The client's address, as `host:port`. */
   address: v.nullable(v.string()),
   /** The server to which the client is connected. */

@@ -201,7 +201,7 @@ export type PointInTimeRequest = v.InferOutput<typeof PointInTimeRequest>;
 
 export const RestoreRequest = v.variant('what', [
   v.object({ what: v.literal('node'), path: NodePathSchema, below: v.boolean(), zxid: Int64Schema }),
-  v.object({ what: v.literal('deeds'), deeds: SessionChangeSelector }),
+  v.object({ what: v.literal('sessionChanges'), sessionChanges: SessionChangeSelector }),
 ]);
 export type RestoreRequest = v.InferOutput<typeof RestoreRequest>;
 
@@ -211,7 +211,7 @@ export const dataDirCommands = {
   /** Summarizes the logs. Any log that is not yet indexed is indexed first, which emits `dataDir.progress`. */
   'dataDir.summary': defineCommand('read', ConnectionRefSchema, TxnLogSummary),
   'dataDir.skipped': defineCommand('read', ConnectionRefSchema, v.array(SkippedFile)),
-  'dataDir.bars': defineCommand(
+  'dataDir.histogram': defineCommand(
     'read',
     v.object({ ...connectionRefFields, sinceMs: v.number(), untilMs: v.number() }),
     v.array(TxnHistogramBucket),
@@ -220,7 +220,7 @@ export const dataDirCommands = {
    * Moves to another point in time and emits `connections.changed`. Returns false if there is no further transaction to
    * step to.
    */
-  'dataDir.move': defineCommand('read', v.object({ ...connectionRefFields, wish: PointInTimeRequest }), v.boolean()),
+  'dataDir.move': defineCommand('read', v.object({ ...connectionRefFields, target: PointInTimeRequest }), v.boolean()),
   /** Returns one page of the matching transactions, newest first. */
   'dataDir.changes': defineCommand(
     'read',
@@ -228,7 +228,7 @@ export const dataDirCommands = {
     v.object({ changes: v.array(LoggedTransaction), more: v.boolean() }),
   ),
   /** Returns one page of a znode's history, newest first. */
-  'dataDir.life': defineCommand(
+  'dataDir.nodeHistory': defineCommand(
     'read',
     v.object({ ...connectionRefFields, path: NodePathSchema, lastZxid: v.optional(Int64Schema) }),
     v.object({ events: v.array(NodeHistoryEvent), more: v.boolean() }),
@@ -247,16 +247,16 @@ export const dataDirCommands = {
     v.object({ ...connectionRefFields, session: Int64Schema }),
     LoggedSessionDetails,
   ),
-  'dataDir.tally': defineCommand(
+  'dataDir.countSessionChanges': defineCommand(
     'read',
     v.object({ ...connectionRefFields, session: Int64Schema }),
     SessionChangeCounts,
   ),
   'dataDir.inspect': defineCommand('read', ConnectionRefSchema, DataDirInspection),
   /** Plans the job that restores the requested znodes to the ensemble of connection `targetId`. */
-  'dataDir.planPutBack': defineCommand(
+  'dataDir.planRestore': defineCommand(
     'read',
-    v.object({ ...connectionRefFields, targetId: v.string(), wish: RestoreRequest }),
+    v.object({ ...connectionRefFields, targetId: v.string(), request: RestoreRequest }),
     WriteJobSpecSchema,
   ),
   /** Rebuilds the latest consistent tree from the files, and writes it as a data directory to a new or empty folder. */

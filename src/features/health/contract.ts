@@ -100,7 +100,7 @@ export const HealthMonitorState = v.object({
   /** The alerts whose threshold is exceeded, but not yet for the required duration. */
   pending: v.array(HealthAlert),
   /** The servers that do not report their metrics. */
-  withoutFigures: v.array(v.string()),
+  serversWithoutMetrics: v.array(v.string()),
   /** Enabled rules that cannot fire, because no server reports their metric. */
   unmeasured: v.array(v.string()),
   /** The alert rules, in the format of a rules file. */
@@ -224,7 +224,7 @@ export const healthCommands = {
 
 export const healthEvents = {
   'health.changed': HealthMonitorState,
-  'health.news': v.object({ connectionId, desktop: v.boolean(), news: AlertTransition }),
+  'health.alertChanged': v.object({ connectionId, desktop: v.boolean(), transition: AlertTransition }),
 };
 
 declare module '../../app/contract/contract.ts' {

@@ -43,7 +43,7 @@ export const LabSessionState = v.object({
   /** Maps the server aliases that scripts have defined to server IDs. */
   names: v.record(v.string(), v.number()),
   /** The script line that is currently running. */
-  doing: v.nullable(v.string()),
+  currentLine: v.nullable(v.string()),
   /** The one-based number of the running step, and the total number of steps in the script. */
   step: v.optional(v.object({ n: v.number(), all: v.number() })),
 });

@@ -50,7 +50,7 @@ export const LocalEnsembleStatus = v.object({
    */
   clients: v.optional(v.boolean()),
   /** Whether the Lab feature, which injects faults, is currently using this ensemble. */
-  onStage: v.optional(v.boolean()),
+  usedByLab: v.optional(v.boolean()),
   /** `noQuorum` means that some servers are running, but too few to accept writes. */
   state: v.picklist(['stopped', 'starting', 'running', 'noQuorum', 'failed']),
   /** The current startup phase: starting the processes, making the first write, or creating the sample tree. */
@@ -90,10 +90,10 @@ export const ApacheInstallationSearchReport = v.object({
   zookeeper: v.nullable(v.object({ folder: v.string(), version: v.nullable(v.string()) })),
   /**
    * For each location that was searched for Java, the reason why Java was not found there. Each reason is a
-   * message such as `JAVA_HOME is not set`. `zookeeperLooked` is the same list for ZooKeeper.
+   * message such as `JAVA_HOME is not set`. `zookeeperSearchFailures` is the same list for ZooKeeper.
    */
-  javaLooked: v.array(v.union([v.string(), KeyedMessageSchema])),
-  zookeeperLooked: v.array(v.union([v.string(), KeyedMessageSchema])),
+  javaSearchFailures: v.array(v.union([v.string(), KeyedMessageSchema])),
+  zookeeperSearchFailures: v.array(v.union([v.string(), KeyedMessageSchema])),
 });
 export type ApacheInstallationSearchReport = v.InferOutput<typeof ApacheInstallationSearchReport>;
 
@@ -126,7 +126,7 @@ export const localEnsembleCommands = {
     ApacheInstallationSearchReport,
   ),
   /** Sets whether the servers keep running after the app exits. It also applies to servers that are already running. */
-  'localEnsemble.setStays': defineCommand(
+  'localEnsemble.setKeepRunning': defineCommand(
     'admin',
     v.object({ labId: v.string(), stays: v.boolean() }),
     LocalEnsembleStatus,

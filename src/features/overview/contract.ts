@@ -49,11 +49,11 @@ export const overviewCommands = {
    * Detects what the ensemble is used for, such as locks, elections or Kafka. It reads only a limited number of
    * well-known paths, and sets no watches.
    */
-  'overview.inhabitants': defineCommand(
+  'overview.detectUsages': defineCommand(
     'read',
     ConnectionRefSchema,
     v.object({
-      inhabitants: v.array(DetectedUsage),
+      usages: v.array(DetectedUsage),
       /** The number of children of the root. */
       children: CountSchema,
       /** The inspected paths that this session may not read. */

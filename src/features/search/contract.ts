@@ -50,16 +50,16 @@ export type SpaceUsageReport = v.InferOutput<typeof SpaceUsageReport>;
 
 const RateLimitSchema = v.nullable(v.pipe(v.number(), v.minValue(1)));
 /**
- * The parameters that all scans share. `walkId` is a scan id that the UI chooses, so that it can recognise the scan's
+ * The parameters that all scans share. `scanId` is a scan id that the UI chooses, so that it can recognise the scan's
  * events.
  */
-const scanFields = { connectionId: v.string(), walkId: v.string(), nodesPerSecondMax: RateLimitSchema };
+const scanFields = { connectionId: v.string(), scanId: v.string(), nodesPerSecondMax: RateLimitSchema };
 
 export const searchCommands = {
   /** Pauses, resumes or rate-limits a scan. It has no effect on a scan that has finished. */
-  'search.steer': defineCommand(
+  'search.control': defineCommand(
     'read',
-    v.object({ walkId: v.string(), paused: v.boolean(), nodesPerSecondMax: RateLimitSchema }),
+    v.object({ scanId: v.string(), paused: v.boolean(), nodesPerSecondMax: RateLimitSchema }),
     v.null(),
   ),
   /** Runs a search. All hits are emitted as events before the call resolves. The call can be cancelled. */
@@ -85,7 +85,7 @@ export const searchEvents = {
    * for a connection.
    */
   'search.progress': v.object({
-    walkId: v.string(),
+    scanId: v.string(),
     counts: SubtreeScanCounters,
     hits: v.array(SearchHit),
     waiting: v.boolean(),

@@ -93,7 +93,7 @@ export const ServerConnectionSummary = v.object({
    * How the server's list of connections was obtained: with the `cons` command or from the AdminServer. Null if the
    * server provided no list.
    */
-  toldBy: v.nullable(v.picklist(['cons', 'adminServer'])),
+  listSource: v.nullable(v.picklist(['cons', 'adminServer'])),
   /** The number of data watches on the server, or null if it does not report them. */
   watches: v.nullable(CountSchema),
   /** The four-letter commands that the server does not allow. */
@@ -112,12 +112,12 @@ export const SessionsReport = v.object({
   /**
    * How the owners of ephemeral znodes were determined.
    * - `servers`: from the `dump` command, which lists all ephemeral znodes.
-   * - `reading`: by reading the znodes below the paths in `looked`.
-   * - null: the owners are unknown. Either no server reports them, or `dump` was skipped as too expensive (`dumpLeft`).
+   * - `reading`: by reading the znodes below the paths in `scannedPaths`.
+   * - null: the owners are unknown. Either no server reports them, or `dump` was skipped as too expensive (`dumpSkipped`).
    */
   nodesBy: v.nullable(v.picklist(['servers', 'reading'])),
-  looked: v.array(NodePathSchema),
-  dumpLeft: v.boolean(),
+  scannedPaths: v.array(NodePathSchema),
+  dumpSkipped: v.boolean(),
   gap: v.nullable(IncompleteConnectionListReason),
   /** Whether `sessions` is complete. If it is, a session that is missing from it has ended. */
   listsAllSessions: v.boolean(),
@@ -150,18 +150,18 @@ export const sessionsCommands = {
    * Lists the sessions by querying every server once.
    *
    * If no server reports the owners of ephemeral znodes, the call finds the owners by reading up to a few hundred
-   * znodes below well-known paths. The result of that scan is cached, and the scan is repeated only if `anew` is true.
+   * znodes below well-known paths. The result of that scan is cached, and the scan is repeated only if `rescan` is true.
    *
-   * @property everything Sends `dump` even if its output is expected to be large.
-   * @property further Extends the scan beyond the well-known paths, to a few thousand znodes.
+   * @property forceDump Sends `dump` even if its output is expected to be large.
+   * @property deepScan Extends the scan beyond the well-known paths, to a few thousand znodes.
    */
   'sessions.list': defineCommand(
     'read',
     v.object({
       connectionId: v.string(),
-      anew: v.optional(v.boolean()),
-      everything: v.optional(v.boolean()),
-      further: v.optional(v.boolean()),
+      rescan: v.optional(v.boolean()),
+      forceDump: v.optional(v.boolean()),
+      deepScan: v.optional(v.boolean()),
     }),
     SessionsReport,
   ),
@@ -175,7 +175,7 @@ export const sessionsCommands = {
     v.nullable(v.object({ atMs: v.number(), watches: CountSchema })),
   ),
   /** Returns up to 1,000 ephemeral znodes and 1,000 watched paths of a session, from the last poll. */
-  'sessions.belongings': defineCommand(
+  'sessions.paths': defineCommand(
     'read',
     v.object({ connectionId: v.string(), session: Int64Schema }),
     v.object({

@@ -42,7 +42,7 @@ export interface SecretVaultOptions {
   readonly cost?: ScryptCost | undefined;
 }
 
-export type SecretVault = SecretStore & { readonly keeping: SecretStorageControl };
+export type SecretVault = SecretStore & { readonly storage: SecretStorageControl };
 
 /** Creates the vault. No file or keychain is accessed until the first call. */
 export function openSecretVault(options: SecretVaultOptions): SecretVault {
@@ -55,7 +55,7 @@ interface CreatedMasterKey {
 }
 
 class EncryptedVault implements SecretVault, SecretStorageControl {
-  readonly keeping = this;
+  readonly storage = this;
   readonly changed = new Emitter<SecretStorageState>();
   readonly #options: SecretVaultOptions;
   readonly #file: SecretsFile;
@@ -161,7 +161,7 @@ class EncryptedVault implements SecretVault, SecretStorageControl {
    * @param created The new key, or null to keep the secrets in memory only.
    */
   async #moveAll(
-    { anew: discardExisting = false, current }: SecretStorageRequest,
+    { discardExisting = false, current }: SecretStorageRequest,
     created: CreatedMasterKey | null,
   ): Promise<void> {
     const legacy = (await this.#legacy?.load()) ?? new Map<string, string>();

@@ -44,9 +44,11 @@ export interface IgnoredSetting {
 
 /** Returns the settings for optional features that this server lacks. These settings do not prevent startup. */
 export function findIgnoredSettings(properties: JavaProperties): IgnoredSetting[] {
-  const rows = CONFIG_KEY_GROUPS.flat().flatMap(({ key, standard, told, does }): IgnoredSetting[] => {
+  const rows = CONFIG_KEY_GROUPS.flat().flatMap(({ key, standard, warnsIfSet, does }): IgnoredSetting[] => {
     const value = properties.get(PREFIX + key)?.trim();
-    return told !== true || value === undefined || value.toLowerCase() === standard ? [] : [{ key, value, so: does }];
+    return warnsIfSet !== true || value === undefined || value.toLowerCase() === standard
+      ? []
+      : [{ key, value, so: does }];
   });
   const providers = [...properties].flatMap(([name, value]): IgnoredSetting[] => {
     if (!AUTH_PROVIDER_KEY_PATTERN.test(name) || SUPPORTED_AUTH_PROVIDER_CLASSES.has(value.trim())) return [];

@@ -85,7 +85,7 @@ export class ElectionRunner {
 
   /** Starts an election with this server's last zxid and current epoch. */
   start(progress: LastZxidAndEpoch): void {
-    this.#step({ kind: 'look', standing: progress });
+    this.#step({ kind: 'look', history: progress });
   }
 
   setMemberships(memberships: ActiveAndPendingConfigs): void {

@@ -92,7 +92,7 @@ export class SimElectionPeer {
 
   startElection(candidateState: LastZxidAndEpoch): void {
     this.#options.witness?.onCandidacy(candidateState);
-    this.#step({ kind: 'look', standing: candidateState });
+    this.#step({ kind: 'look', history: candidateState });
   }
 
   /** Simulates a crash. Pending timers and network callbacks have no effect afterwards. */

@@ -118,9 +118,9 @@ const UI_OPERATIONS: Record<string, OperationFactory> = {
       jobId: choices.value(),
     };
     return createUiOperation(`delete ${target.path}`, expectDeleted(simulation.tree, target.path), async () => {
-      const { token, staying } = await simulation.call('node.deletePreview', { ...target, limit: 1_000 });
+      const { token, undeletable } = await simulation.call('node.deletePreview', { ...target, limit: 1_000 });
       const { left, untouched = 0, unconfirmed = [] } = await simulation.call('node.delete', { ...target, token });
-      return staying + left.length + untouched + unconfirmed.length === 0;
+      return undeletable + left.length + untouched + unconfirmed.length === 0;
     });
   },
   rename(simulation, choices) {

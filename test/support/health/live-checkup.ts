@@ -32,7 +32,7 @@ export async function runLiveHealthCheck(connectString: string): Promise<Record<
   const target = {
     name: '',
     client,
-    asking: queryContext,
+    serverQueries: queryContext,
     readOnly: true,
     packetBytesMax: DEFAULT_JUTE_MAX_BUFFER,
     openSession: unused,

@@ -77,16 +77,16 @@ export async function simulateHealthCheck(servers: SimulatedHealthEnsemble, scen
     },
   };
   const queryContext: ServerQueryDeps = {
-    ...base.asking,
+    ...base.serverQueries,
     clock,
-    servers: base.asking.servers.filter((_server, index) => scenario.listed?.includes(index + 1) ?? true),
+    servers: base.serverQueries.servers.filter((_server, index) => scenario.listed?.includes(index + 1) ?? true),
     config: async () => scenario.config ?? THREE_VOTERS,
     async ask({ host }, command) {
       sent.add(command);
       return servers.answer(Number(host.slice(3)), command, nowMs);
     },
   };
-  const target = { ...base, asking: queryContext, client: createClient(scenario) };
+  const target = { ...base, serverQueries: queryContext, client: createClient(scenario) };
   const cancel = createCancelSource();
   const pollState = createClusterPollState(cancel);
   const connection = { ...queryContext, id: '', client: target.client, profile: { connectString: '' } };

@@ -158,7 +158,7 @@ export function createSimulatedHealthMonitor(
     readOnly: true,
     packetBytesMax: 1_000_000,
     openSession: refuse,
-    asking: {
+    serverQueries: {
       clock,
       refused: new Map(),
       config: async () => '',
@@ -176,8 +176,8 @@ export function createSimulatedHealthMonitor(
     for (const timer of timers) if (timer.atMs <= nowMs && timers.delete(timer)) timer.fn();
     return monitor.processPoll(
       await pollAllServers(
-        { clock, askServer: target.asking.ask },
-        { ...target.asking, id: '', client: target.client, profile: { connectString: '' } },
+        { clock, askServer: target.serverQueries.ask },
+        { ...target.serverQueries, id: '', client: target.client, profile: { connectString: '' } },
         pollState,
         true,
       ),

@@ -10,7 +10,7 @@ const MAX_ATTEMPTS = 3;
 export function withPassphrasePrompt(terminal: Terminal, vault: SecretVault): SecretVault {
   if (!terminal.isTty) return vault;
   let isPrompting = false;
-  vault.keeping.changed.on(({ asked }) => {
+  vault.storage.changed.on(({ asked }) => {
     if (!asked || isPrompting) return;
     isPrompting = true;
     void promptForPassphrase(terminal, vault).finally(() => (isPrompting = false));
@@ -23,12 +23,12 @@ async function promptForPassphrase(terminal: Terminal, vault: SecretVault): Prom
     const passphrase = await terminal.askHidden('Passphrase for the saved passwords: ');
     if (passphrase === null || passphrase === '') break;
     try {
-      await vault.keeping.unlock(passphrase);
+      await vault.storage.unlock(passphrase);
       return;
     } catch (error) {
       if (!(error instanceof UsageError)) throw error;
       terminal.print(`${error.message}\n`);
     }
   }
-  await vault.keeping.unlock(null);
+  await vault.storage.unlock(null);
 }

@@ -174,7 +174,7 @@ async function obtainSecret(
 
 /** Whether the missing secrets could be in a store that is still locked by its passphrase. */
 const isSecretStoreLocked = async (secrets: SecretStore, missing: readonly RequiredSecret[]): Promise<boolean> =>
-  missing.length > 0 && (await secrets.keeping?.state())?.locked === true;
+  missing.length > 0 && (await secrets.storage?.state())?.locked === true;
 
 function toMissingPassword({ kind, scheme, user }: RequiredSecret, { name }: ConnectionProfile): MissingPassword {
   const what = kind === 'auth' ? scheme : kind === 'sasl' ? 'SASL user' : `the ${SECRET_LABELS[kind]}`;

@@ -162,7 +162,7 @@ async function importFile(
   const { tool, entries } = planConnectionImport(bytes, await profiles.list(), localHomeDirectoryAccess);
   const hasPasswordsToImport =
     !dryRun && passwords && entries.some((entry) => entry.state === 'new' && entry.passwords > 0);
-  const storesPasswords = hasPasswordsToImport && (await vault.keeping.state()).kind !== 'memory';
+  const storesPasswords = hasPasswordsToImport && (await vault.storage.state()).kind !== 'memory';
   if (!dryRun) await profiles.addAll(selectDraftsToSave(entries, storesPasswords));
   const stateLabels = { new: dryRun ? 'would add' : 'added', saved: 'skipped', unusable: 'invalid' };
   stdout(`${toSingleLine(file)} (${tool})\n`);

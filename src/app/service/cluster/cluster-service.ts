@@ -43,8 +43,8 @@ const FOLLOW_UP_POLL_MS = 2_000;
 /** Every status carries the dynamic configuration, so its length is limited. This is enough for hundreds of members. */
 const MAX_CONFIG_LENGTH = 32_000;
 
-/** The fastest rate comes first. `seldom` reads no metrics, and only checks which servers are up. */
-const POLL_RATES = ['often', 'idle', 'seldom'] as const;
+/** The fastest rate comes first. `slow` reads no metrics, and only checks which servers are up. */
+const POLL_RATES = ['fast', 'idle', 'slow'] as const;
 type PollRate = (typeof POLL_RATES)[number];
 
 interface Subscription {
@@ -148,7 +148,7 @@ class ClusterPoller implements ClusterService {
     const entry = this.#getOrCreateEntry(connectionId);
     const before = getPollRate(entry);
     const existing = entry.callers.get(caller);
-    const subscription: Subscription = existing ?? { rate: 'seldom', stopListening: () => undefined };
+    const subscription: Subscription = existing ?? { rate: 'slow', stopListening: () => undefined };
     subscription.rate = rate;
     if (existing === undefined) {
       entry.callers.set(caller, subscription);
@@ -157,7 +157,7 @@ class ClusterPoller implements ClusterService {
       if (!entry.callers.has(caller)) return;
     }
     const now = getPollRate(entry);
-    if (before === null || (before === 'seldom' && now !== 'seldom')) void this.#poll(connectionId);
+    if (before === null || (before === 'slow' && now !== 'slow')) void this.#poll(connectionId);
     else if (before !== now) void this.#schedule(connectionId);
   }
 
@@ -284,7 +284,7 @@ class ClusterPoller implements ClusterService {
       entry.reader !== null &&
       (entry.needsRepoll || getConsumerDelayMs(entry, ports.clock.monotonicMs()) <= FOLLOW_UP_POLL_MS);
     entry.needsRepoll = false;
-    const isShown = (getPollRate(entry) ?? 'seldom') !== 'seldom';
+    const isShown = (getPollRate(entry) ?? 'slow') !== 'slow';
     try {
       emit('cluster.changed', await this.#joinOrStartPoll(connection, needsMetrics || isShown));
     } catch (error) {
@@ -340,7 +340,7 @@ function getPollRate({ callers }: PolledConnection): PollRate | null {
  */
 function getPollDelayMs(entry: PolledConnection, pollMs: number): number {
   const rate = getPollRate(entry);
-  if (pollMs === 0 || rate === 'often') return pollMs;
+  if (pollMs === 0 || rate === 'fast') return pollMs;
   if (rate === null) return Infinity;
   if (entry.hasChanged) return Math.max(pollMs, FOLLOW_UP_POLL_MS);
   return Math.max(pollMs, rate === 'idle' ? IDLE_POLL_INTERVAL_MS : SLOW_POLL_INTERVAL_MS);
@@ -363,14 +363,14 @@ function getConsumerDelayMs(
 /** Creates the handlers for the `cluster.*` calls. */
 export function createClusterHandlers(
   cluster: ClusterService,
-): CommandHandlersFor<'cluster.status' | 'cluster.watch' | 'cluster.places' | 'cluster.serverReports'> {
+): CommandHandlersFor<'cluster.status' | 'cluster.watch' | 'cluster.memberAddresses' | 'cluster.serverReports'> {
   return {
     'cluster.status': ({ connectionId }) => cluster.status(connectionId),
-    'cluster.places': ({ connectionId }) => cluster.findMemberAddresses(connectionId),
+    'cluster.memberAddresses': ({ connectionId }) => cluster.findMemberAddresses(connectionId),
     'cluster.serverReports': ({ connectionId, server }, { signal }) =>
       cluster.readReports(connectionId, server, signal),
-    'cluster.watch': ({ connectionId, on, seldom, idle }, { caller }) => {
-      cluster.watch(connectionId, on, seldom === true ? 'seldom' : idle === true ? 'idle' : 'often', caller);
+    'cluster.watch': ({ connectionId, on, slow, idle }, { caller }) => {
+      cluster.watch(connectionId, on, slow === true ? 'slow' : idle === true ? 'idle' : 'fast', caller);
       return null;
     },
   };

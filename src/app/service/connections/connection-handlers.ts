@@ -9,8 +9,8 @@ export function createConnectionHandlers(
 ): CommandHandlersFor<
   | 'connections.open'
   | 'connections.reopen'
-  | 'connections.makeChroot'
-  | 'connections.ending'
+  | 'connections.createChroot'
+  | 'connections.closeImpact'
   | 'connections.addAuth'
   | 'connections.allowWrites'
 > {
@@ -22,8 +22,8 @@ export function createConnectionHandlers(
     },
     'connections.open': ({ profileId }) => connections.open(profileId),
     'connections.reopen': ({ connectionId }) => connections.reopen(connectionId),
-    'connections.makeChroot': ({ connectionId }, { signal }) => connections.createChroot(connectionId, signal),
-    'connections.ending': ({ connectionId }, { signal }) => connections.previewSessionEnd(connectionId, signal),
+    'connections.createChroot': ({ connectionId }, { signal }) => connections.createChroot(connectionId, signal),
+    'connections.closeImpact': ({ connectionId }, { signal }) => connections.previewSessionEnd(connectionId, signal),
     'connections.addAuth': async ({ connectionId, scheme, user, secret }, { signal }) => {
       await connections.addAuth(connectionId, { scheme, user, secret }, signal);
       return null;

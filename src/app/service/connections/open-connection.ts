@@ -220,7 +220,7 @@ export class ActiveEnsembleConnection {
       sinceMs: this.#sinceMs,
       juteMaxBuffer: profile.juteMaxBuffer,
       outdated: this.#outdated,
-      needsPerson: this.#needsUserAction && client.state === 'connecting',
+      needsUserAction: this.#needsUserAction && client.state === 'connecting',
       ...(this.#lostEphemerals.length === 0 ? {} : { lostEphemerals: summarizeEphemeralPaths(this.#lostEphemerals) }),
       load: { ...client.load },
       totals: { ...this.requests.totals },

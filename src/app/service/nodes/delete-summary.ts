@@ -13,7 +13,7 @@ export function summarizeDeletePlan(plan: DeletePlan, scan: DeleteScanResult): O
   const maskedAcls = nodes.filter((node) => node.aclMasked === true && !node.ephemeral).length;
   return {
     nodes: scan.truncated ? scan.found : nodes.length,
-    staying: plan.undeletable.length,
+    undeletable: plan.undeletable.length,
     unseen: nodes.filter((node) => node.version < 0).length,
     bytes: nodes.reduce((total, node) => total + node.dataLength, 0),
     ephemerals: nodes.filter((node) => node.ephemeral).length,

@@ -44,7 +44,7 @@ export async function previewRename(
     ephemerals: ephemeral.length,
     itself: ephemeral.some((node) => node.path === path),
     unreadable: scan.unreadable.length,
-    atOnce: fitsInOneTransaction(scan),
+    isAtomic: fitsInOneTransaction(scan),
   };
 }
 

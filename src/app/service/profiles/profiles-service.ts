@@ -257,7 +257,7 @@ export function createProfileHandlers(
   profiles: ProfilesService,
   needs: ConnectionSecretsProvider,
 ): CommandHandlersFor<
-  'profiles.list' | 'profiles.save' | 'profiles.remove' | 'connections.needs' | 'connections.give'
+  'profiles.list' | 'profiles.save' | 'profiles.remove' | 'connections.requiredSecrets' | 'connections.provideSecrets'
 > {
   return {
     'profiles.list': async () => [...(await profiles.list())],
@@ -266,8 +266,8 @@ export function createProfileHandlers(
       await profiles.remove(id);
       return null;
     },
-    'connections.needs': async ({ profileId }) => needs.missing(await profiles.get(profileId)),
-    'connections.give': async ({ profileId, secrets, keep }) => {
+    'connections.requiredSecrets': async ({ profileId }) => needs.missing(await profiles.get(profileId)),
+    'connections.provideSecrets': async ({ profileId, secrets, keep }) => {
       await needs.provide(await profiles.get(profileId), secrets, keep);
       return null;
     },

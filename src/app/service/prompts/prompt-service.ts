@@ -70,10 +70,10 @@ export function createRoutePromptService(random: Random, emit: ServiceEventEmitF
 /** Creates the handlers for the `questions.*` calls. */
 export function createRoutePromptHandlers(
   questions: RoutePromptService,
-): CommandHandlersFor<'questions.list' | 'questions.take' | 'questions.answer'> {
+): CommandHandlersFor<'questions.list' | 'questions.claim' | 'questions.answer'> {
   return {
     'questions.list': () => questions.list(),
-    'questions.take': ({ id }, { caller }) => questions.claim(id, caller),
+    'questions.claim': ({ id }, { caller }) => questions.claim(id, caller),
     'questions.answer': ({ id, answer, keep }) => {
       questions.answer(id, answer === null ? null : { text: answer, keep });
       return null;

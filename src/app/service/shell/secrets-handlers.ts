@@ -21,17 +21,17 @@ const IN_MEMORY_STATE: SecretStorageState = {
  * changes or a passphrase is needed.
  */
 export function createSecretsHandlers(
-  { keeping }: SecretStore,
+  { storage }: SecretStore,
   emit: ServiceEventEmitFn,
-): CommandHandlersFor<'secrets.state' | 'secrets.unlock' | 'secrets.keep'> {
-  keeping?.changed.on((state) => emit('secrets.changed', state));
+): CommandHandlersFor<'secrets.state' | 'secrets.unlock' | 'secrets.changeStorage'> {
+  storage?.changed.on((state) => emit('secrets.changed', state));
   const requireStorage = (): SecretStorageControl => {
-    if (keeping === undefined) throw new UsageError('SecretsLocked', secretMessages.memoryOnly());
-    return keeping;
+    if (storage === undefined) throw new UsageError('SecretsLocked', secretMessages.memoryOnly());
+    return storage;
   };
   return {
-    'secrets.state': () => keeping?.state() ?? IN_MEMORY_STATE,
+    'secrets.state': () => storage?.state() ?? IN_MEMORY_STATE,
     'secrets.unlock': ({ passphrase }) => requireStorage().unlock(passphrase),
-    'secrets.keep': (request) => requireStorage().changeStorage(request),
+    'secrets.changeStorage': (request) => requireStorage().changeStorage(request),
   };
 }

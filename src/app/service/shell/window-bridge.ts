@@ -49,7 +49,7 @@ const MAX_QUEUED_OPEN_REQUESTS = 100;
 
 type HostCall = 'window.showLogs' | 'window.details' | 'window.choosePath' | 'window.saveFile' | 'window.manualPage';
 type WindowHandlers = CommandHandlersFor<
-  'window.activate' | 'window.arrivals' | 'window.leave' | 'window.unsaved' | 'window.menus' | HostCall
+  'window.activate' | 'window.takeOpenRequests' | 'window.respondToClose' | 'window.unsaved' | 'window.menus' | HostCall
 >;
 
 /**
@@ -83,7 +83,7 @@ export function createWindowBridge(
     backgroundTasks: new Set(),
     queueOpenRequest(request) {
       openRequests = [...openRequests, request].slice(-MAX_QUEUED_OPEN_REQUESTS);
-      emit('window.arrived', {});
+      emit('window.openRequested', {});
     },
     requestClose() {
       stopTimer();
@@ -95,7 +95,7 @@ export function createWindowBridge(
       return answer;
     },
     onMenus: (listener) => void (showMenus = listener),
-    runMenuCommand: (command) => emit('window.chosen', { command }),
+    runMenuCommand: (command) => emit('window.menuCommand', { command }),
     onActivate: (listener) => void (activate = listener),
     handleRendererLost() {
       unsaved = 0;
@@ -106,9 +106,9 @@ export function createWindowBridge(
         activate();
         return {};
       },
-      'window.arrivals': () => openRequests.splice(0),
-      'window.leave': ({ answer }) => {
-        if (answer === 'asking') stopTimer();
+      'window.takeOpenRequests': () => openRequests.splice(0),
+      'window.respondToClose': ({ answer }) => {
+        if (answer === 'prompting') stopTimer();
         else settle(answer);
         return {};
       },

@@ -210,7 +210,7 @@ function toConnectionState(
     sinceMs: nowMs,
     juteMaxBuffer: PROFILE_DEFAULTS.juteMaxBuffer,
     outdated: false,
-    needsPerson: false,
+    needsUserAction: false,
     load: { inFlight: 0, queued: 0, watches: 0 },
     totals: { requests: 0, bytesOut: 0, bytesIn: 0 },
   };

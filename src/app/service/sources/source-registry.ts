@@ -62,7 +62,7 @@ type SourceCommandName =
   | 'tree.children'
   | 'tree.stats'
   | 'tree.countNodes'
-  | 'node.briefs'
+  | 'node.summaries'
   | 'node.read'
   | 'node.stat'
   | 'acl.read'
@@ -82,7 +82,7 @@ export function createSourceHandlers(
     'tree.countNodes': async ({ connectionId, path }, { signal }) => ({
       nodes: await countSubtreeNodes(files, connections, connectionId, path, signal),
     }),
-    'node.briefs': ({ connectionId, paths }, { signal }) =>
+    'node.summaries': ({ connectionId, paths }, { signal }) =>
       readZnodeDataSummaries(sources.get(connectionId), paths, signal),
     'node.read': ({ connectionId, path, watch, newest }, { signal }) =>
       sources.get(connectionId).read(path, watch, signal, newest),

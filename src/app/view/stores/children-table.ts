@@ -48,9 +48,9 @@ export interface ChildrenTable {
   readonly count: ShallowRef<number>;
   readonly isWide: ShallowRef<boolean>;
   readonly failure: ShallowRef<Failure | null>;
-  briefOf(name: string): NodeRowSummary | undefined;
+  summaryOf(name: string): NodeRowSummary | undefined;
   /** Loads the details of the given children, unless they are cached. Call this whenever the visible rows change. */
-  loadBriefs(names: ChildNames): void;
+  loadSummaries(names: ChildNames): void;
   /**
    * Reloads the list of children.
    *
@@ -75,10 +75,10 @@ function* filterNames(filter: string, listed: ChildNames): TimeSlicedTask<ChildN
 function sortChildren(
   found: ChildNames,
   { by, descending }: ChildrenSortOrder,
-  briefOf: ChildrenTable['briefOf'],
+  summaryOf: ChildrenTable['summaryOf'],
 ): ChildNames {
   const getSortValue = (name: string): number => {
-    const stat = briefOf(name)?.stat;
+    const stat = summaryOf(name)?.stat;
     if (stat == null) return -1;
     return by === 'size' ? stat.dataLength : Number(stat.mtime);
   };
@@ -144,8 +144,8 @@ function useChildrenChanges(
 }
 
 /** Caches the stat and value preview of each child. An invalidated entry stays visible until it is loaded again. */
-function createBriefCache(connectionId: string, path: string, onError: (error: unknown) => void) {
-  const briefs = shallowRef<ReadonlyMap<string, NodeRowSummary>>(new Map());
+function createSummaryCache(connectionId: string, path: string, onError: (error: unknown) => void) {
+  const summaries = shallowRef<ReadonlyMap<string, NodeRowSummary>>(new Map());
   const requested = new Set<string>();
 
   async function load(wanted: ChildNames): Promise<void> {
@@ -154,12 +154,12 @@ function createBriefCache(connectionId: string, path: string, onError: (error: u
     for (let at = 0; at < missing.length; at += BATCH_SIZE) {
       const batch = missing.slice(at, at + BATCH_SIZE);
       try {
-        const found = await getBackend().call('node.briefs', {
+        const found = await getBackend().call('node.summaries', {
           connectionId,
           paths: batch.map((name) => joinPath(path, name)),
         });
-        briefs.value = new Map([
-          ...briefs.value,
+        summaries.value = new Map([
+          ...summaries.value,
           ...batch.map((name, index) => [name, found[index] as NodeRowSummary] as const),
         ]);
       } catch (error) {
@@ -172,7 +172,7 @@ function createBriefCache(connectionId: string, path: string, onError: (error: u
 
   return {
     load,
-    get: (name: string): NodeRowSummary | undefined => briefs.value.get(name),
+    get: (name: string): NodeRowSummary | undefined => summaries.value.get(name),
     /**
      * Reloads the stat and value preview of one child after a watch on it has fired. This table sets no such watch, but
      * the tree and the child's own tab do.
@@ -204,20 +204,20 @@ export function useChildrenTable(connectionId: string, path: string, isShown: Re
   const count = shallowRef(0);
   const isWide = shallowRef(false);
   const failure = shallowRef<Failure | null>(null);
-  const briefs = createBriefCache(connectionId, path, (error) => (failure.value = toUiFailure(error)));
+  const summaries = createSummaryCache(connectionId, path, (error) => (failure.value = toUiFailure(error)));
   const sorting = new LatestOnlyTaskRunner();
   onScopeDispose(() => sorting.stop());
   const filtered = useFiltered(listed, filter);
-  const briefOf = briefs.get;
-  const names = computed(() => (filtered.value === null ? null : sortChildren(filtered.value, order.value, briefOf)));
+  const summaryOf = summaries.get;
+  const names = computed(() => (filtered.value === null ? null : sortChildren(filtered.value, order.value, summaryOf)));
 
   /**
    * Lists the children and sorts them.
    *
-   * @param reloadBriefs Whether to reload the cached details too. Otherwise only the details of new children are
+   * @param reloadSummaries Whether to reload the cached details too. Otherwise only the details of new children are
    *   loaded.
    */
-  async function read(all: boolean, reloadBriefs: boolean): Promise<void> {
+  async function read(all: boolean, reloadSummaries: boolean): Promise<void> {
     try {
       const wideAbove = all ? null : app.settings.wideNodeChildren;
       const found = await getBackend().call('tree.children', {
@@ -232,20 +232,20 @@ export function useChildrenTable(connectionId: string, path: string, isShown: Re
         order.value = { by: 'name', descending: false };
       failure.value = null;
       if (found.kind !== 'listed') return;
-      if (reloadBriefs) briefs.invalidateAll();
+      if (reloadSummaries) summaries.invalidateAll();
       await sorting.run(sortJuteNameVector(found.names, NATURAL_NAME_ORDER), (sorted) => {
         listed.value = sorted;
-        briefs.invalidateMissing(sorted);
+        summaries.invalidateMissing(sorted);
         // Sorting by size or time needs the details of every child. When sorting by name, the view requests only the
         // visible rows.
-        if (order.value.by !== 'name') void briefs.load(sorted);
+        if (order.value.by !== 'name') void summaries.load(sorted);
       });
     } catch (error) {
       if (!isCallCancelledError(error)) failure.value = toUiFailure(error);
     }
   }
 
-  useChildrenChanges(connectionId, path, isShown, () => void read(false, false), briefs.reload);
+  useChildrenChanges(connectionId, path, isShown, () => void read(false, false), summaries.reload);
   // No watch reports changes to a child's data or child count, so reload these details when the table becomes visible
   // again.
   watch(isShown, (shown) => {
@@ -261,7 +261,7 @@ export function useChildrenTable(connectionId: string, path: string, isShown: Re
     isWide,
     failure,
     list,
-    briefOf,
-    loadBriefs: (shown) => void briefs.load(shown),
+    summaryOf,
+    loadSummaries: (shown) => void summaries.load(shown),
   };
 }

@@ -31,11 +31,11 @@ export interface ClusterStatusLoadState {
 
 /** A `summary`, such as the Overview, is polled less often while the user is idle. */
 type ViewerKind = 'details' | 'summary';
-type PollRate = 'often' | 'idle' | 'seldom';
+type PollRate = 'fast' | 'idle' | 'slow';
 
 function choosePollRate(viewers: readonly ViewerKind[]): PollRate {
-  if (viewers.length === 0) return 'seldom';
-  return isUserIdle.value && !viewers.includes('details') ? 'idle' : 'often';
+  if (viewers.length === 0) return 'slow';
+  return isUserIdle.value && !viewers.includes('details') ? 'idle' : 'fast';
 }
 
 /** A status older than this is hidden while the servers are queried again. */
@@ -67,7 +67,7 @@ function createPollingControl(
         .call('cluster.watch', {
           connectionId,
           on: rate !== undefined,
-          seldom: rate === 'seldom',
+          slow: rate === 'slow',
           ...(rate === 'idle' && { idle: true }),
         })
         .catch((error: unknown) => {
@@ -147,7 +147,7 @@ export const useClusterStore = defineStore('cluster', () => {
    * @throws ApiError if the call fails.
    */
   const findMemberAddresses = (connectionId: string): Promise<readonly AddressOverride[]> =>
-    getBackend().call('cluster.places', { connectionId });
+    getBackend().call('cluster.memberAddresses', { connectionId });
 
   /**
    * Reads the `conf` and `mntr` output of one server.

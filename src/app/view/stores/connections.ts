@@ -100,7 +100,7 @@ async function readFile(
  * @throws ApiError if the call fails.
  */
 const getCloseImpact = (connectionId: string): Promise<SessionCloseImpact> =>
-  getBackend().call('connections.ending', { connectionId });
+  getBackend().call('connections.closeImpact', { connectionId });
 
 const toComparableText = (value: unknown): string =>
   JSON.stringify(value, (_key, each: unknown) => (typeof each === 'bigint' ? `${each}n` : each));
@@ -211,7 +211,7 @@ export const useConnectionsStore = defineStore('connections', () => {
    * @throws ApiError if the call fails.
    */
   const createChroot = async (connectionId: string): Promise<void> =>
-    void upsert(await getBackend().call('connections.makeChroot', { connectionId }));
+    void upsert(await getBackend().call('connections.createChroot', { connectionId }));
 
   /**
    * Allows writes on a read-only connection for a few minutes, or revokes that permission.

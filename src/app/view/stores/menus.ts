@@ -110,7 +110,7 @@ export const useMenusStore = defineStore('menus', () => {
    * desktop app.
    */
   function start(): void {
-    getBackend().on('window.chosen', ({ command }) => run(command));
+    getBackend().on('window.menuCommand', ({ command }) => run(command));
     const serializedMenus = computed(() => (app.info?.host === 'electron' ? JSON.stringify(menus.value) : null));
     watch(
       serializedMenus,

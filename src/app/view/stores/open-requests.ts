@@ -22,7 +22,7 @@ export const useRequestsToOpenStore = defineStore('arrivals', () => {
     pending.value = pending.value.filter((other) => other !== request);
   }
 
-  const fetchRequests = async (): Promise<void> => add(...(await getBackend().call('window.arrivals', {})));
+  const fetchRequests = async (): Promise<void> => add(...(await getBackend().call('window.takeOpenRequests', {})));
 
   /**
    * Fetches the pending requests and subscribes to new ones.
@@ -30,7 +30,7 @@ export const useRequestsToOpenStore = defineStore('arrivals', () => {
    * @throws ApiError if the call fails.
    */
   async function start(): Promise<void> {
-    getBackend().on('window.arrived', () => void fetchRequests().catch(() => undefined));
+    getBackend().on('window.openRequested', () => void fetchRequests().catch(() => undefined));
     await fetchRequests();
   }
 

@@ -41,7 +41,7 @@ export const usePasswordStorageStore = defineStore('keeping', () => {
    * @throws ApiError if the call fails.
    */
   async function changeStorage(request: SecretStorageRequest): Promise<void> {
-    setState(await getBackend().call('secrets.keep', request));
+    setState(await getBackend().call('secrets.changeStorage', request));
   }
 
   return { state, isChoosingStorage, isUnlockRequested, start, unlock, changeStorage };

@@ -29,7 +29,7 @@ export const useRoutePromptsStore = defineStore('questions', () => {
       if (shown.value !== null) return;
       // Once this window has claimed a prompt, no other window will show it. So always show it here, even if the
       // replies to concurrent claims arrive out of order.
-      if (await getBackend().call('questions.take', { id })) {
+      if (await getBackend().call('questions.claim', { id })) {
         shownId.value = id;
         return;
       }

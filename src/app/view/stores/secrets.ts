@@ -69,7 +69,7 @@ export const useSecretsStore = defineStore('secrets', () => {
    * @throws ApiError if the call fails.
    */
   const getRequiredSecrets = (profileId: string): Promise<readonly RequiredSecret[]> =>
-    getBackend().call('connections.needs', { profileId });
+    getBackend().call('connections.requiredSecrets', { profileId });
 
   async function showPrompt(profileId: string, name: string): Promise<boolean> {
     const needs = (await getRequiredSecrets(profileId)).filter(({ answered }) => !answered);
@@ -108,7 +108,7 @@ export const useSecretsStore = defineStore('secrets', () => {
     const { value: currentPrompt } = prompt;
     if (currentPrompt === null) return;
     const secrets = currentPrompt.needs.map(({ id }) => ({ id, secret: typed.get(id) ?? null }));
-    await getBackend().call('connections.give', { profileId: currentPrompt.profileId, secrets, keep });
+    await getBackend().call('connections.provideSecrets', { profileId: currentPrompt.profileId, secrets, keep });
     settle(true);
   }
 

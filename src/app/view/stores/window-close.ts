@@ -42,7 +42,7 @@ export interface WorkLostOnWindowClose {
  */
 const respond = (response: WindowCloseResponse): Promise<unknown> =>
   getBackend()
-    .call('window.leave', { answer: response })
+    .call('window.respondToClose', { answer: response })
     .catch(() => undefined);
 
 export const useWindowCloseStore = defineStore('leaving', () => {
@@ -69,7 +69,7 @@ export const useWindowCloseStore = defineStore('leaving', () => {
   }
 
   async function handleCloseRequest(): Promise<void> {
-    await respond('asking');
+    await respond('prompting');
     if (losses.value !== null) activateWindow();
     if (isChecking || losses.value !== null) return;
     isChecking = true;

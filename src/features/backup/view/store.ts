@@ -63,8 +63,8 @@ export const useBackupStore = defineStore('backup', () => {
   async function browse(fromId: string, archive: string, at: RestorePreviewRequest['at'], signal: AbortSignal) {
     const opened = await open(archive, signal);
     const { connectionId } = opened;
-    const wish = 'zxid' in at ? { to: 'zxid' as const, ...at } : { to: 'time' as const, ...at };
-    await getBackend().call('dataDir.move', { connectionId, wish }, { signal });
+    const target = 'zxid' in at ? { to: 'zxid' as const, ...at } : { to: 'time' as const, ...at };
+    await getBackend().call('dataDir.move', { connectionId, target }, { signal });
     const from = connections.byId.get(fromId);
     if (from === undefined || from.source !== undefined) return workbench.openNode(connectionId, '/');
     for (const listener of fileOpenedListeners.items) listener(opened, from);

@@ -61,7 +61,7 @@ async function removeLock({ client }: ActiveEnsembleConnection, clock: Clock, pa
 
 async function compareLocks(
   deps: ComparisonDeps,
-  { connectionId, raceId, fate }: CommandParams<'comparisons.locks'>,
+  { connectionId, raceId, holderFault }: CommandParams<'comparisons.locks'>,
   signal: CancelSignal,
 ): Promise<LockComparisonResult> {
   const {
@@ -104,7 +104,7 @@ async function compareLocks(
         acl,
         onProgress: (race) => emit('comparisons.race', { raceId, race }),
       },
-      fate,
+      holderFault,
       signal,
     );
   } finally {

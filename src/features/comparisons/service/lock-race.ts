@@ -43,7 +43,7 @@ export interface LockComparisonDeps {
 }
 
 interface RaceContext extends LockComparisonDeps {
-  readonly fate: LockHolderFault;
+  readonly holderFault: LockHolderFault;
   readonly race: LockComparisonResult;
   /** Aborts when the race ends. */
   readonly signal: CancelSignal;
@@ -51,12 +51,12 @@ interface RaceContext extends LockComparisonDeps {
 }
 
 async function raceInStore(
-  { clock, fate, race, signal, elapsedMs }: RaceContext,
+  { clock, holderFault, race, signal, elapsedMs }: RaceContext,
   store: DatabaseLockStore,
   trial: LockBackendTestResult,
 ): Promise<void> {
   async function hold(): Promise<void> {
-    if (fate === 'dies') return;
+    if (holderFault === 'dies') return;
     await cancellableSleep(clock, race.holderUntilMs, signal);
     trial.twoHolders = trial.enteredMs !== null;
     await store.release('A');
@@ -76,22 +76,22 @@ interface ZooKeeperContenders {
 }
 
 async function raceInZooKeeper(
-  { clock, random, openSession, path, acl, fate, race, signal, elapsedMs }: RaceContext,
+  { clock, random, openSession, path, acl, holderFault, race, signal, elapsedMs }: RaceContext,
   { holder, held, waiter }: ZooKeeperContenders,
   trial: LockBackendTestResult,
 ): Promise<void> {
   async function hold(): Promise<void> {
     const session = { id: holder.sessionId, password: holder.sessionPassword };
     // The servers cannot distinguish a dead process from a paused one: both stop sending pings.
-    if (fate !== 'slow') holder.abandon();
-    if (fate === 'dies') return;
+    if (holderFault !== 'slow') holder.abandon();
+    if (holderFault === 'dies') return;
     await cancellableSleep(clock, race.holderUntilMs, signal);
     trial.twoHolders = trial.enteredMs !== null;
-    if (fate === 'slow') return held.release();
+    if (holderFault === 'slow') return held.release();
     const resumedClient = await openSession(session);
     await resumedClient.ready({ signal }).catch((error: unknown) => {
       if (!(error instanceof SessionExpiredError)) throw error;
-      trial.holderTold = true;
+      trial.holderNotified = true;
     });
     await resumedClient.close();
   }
@@ -112,7 +112,7 @@ async function raceInZooKeeper(
  */
 export async function runLockComparison(
   deps: LockComparisonDeps,
-  fate: LockHolderFault,
+  holderFault: LockHolderFault,
   signal: CancelSignal,
 ): Promise<LockComparisonResult> {
   const { clock, random, openSession, stores, path, acl, onProgress } = deps;
@@ -134,7 +134,7 @@ export async function runLockComparison(
     requests: 0,
     enteredMs: null,
     twoHolders: false,
-    holderTold: false,
+    holderNotified: false,
   });
   const table = createTrial('table', stores.table.program);
   const redis = createTrial('redis', stores.redis.program);
@@ -147,7 +147,13 @@ export async function runLockComparison(
     trials: [table, redis, zookeeper],
   };
   const raceEnd = createCancelSource(signal);
-  const context = { ...deps, fate, race, signal: raceEnd.signal, elapsedMs: () => clock.monotonicMs() - startMs };
+  const context = {
+    ...deps,
+    holderFault,
+    race,
+    signal: raceEnd.signal,
+    elapsedMs: () => clock.monotonicMs() - startMs,
+  };
   const takeSnapshot = (): LockComparisonResult => ({
     ...race,
     elapsedMs: Math.min(race.totalMs, context.elapsedMs()),

@@ -53,7 +53,7 @@ function describeOutcome(
 <template>
   <div class="selectable">
     <div class="choice">
-      <SegmentedSwitch v-model="holderScenario" :label="t('comparisons.fate')" :options="scenarioOptions" />
+      <SegmentedSwitch v-model="holderScenario" :label="t('comparisons.holderFault')" :options="scenarioOptions" />
       <Button
         size="small"
         :variant="state.running ? 'secondary' : 'primary'"
@@ -97,7 +97,7 @@ function describeOutcome(
         <p role="status" :aria-busy="state.running !== null">
           {{ describeOutcome(state.race, trial) }}
           <strong v-if="trial.twoHolders && !state.running">{{
-            t(trial.holderTold ? 'comparisons.twoHoldersTold' : 'comparisons.twoHolders')
+            t(trial.holderNotified ? 'comparisons.twoHoldersUntilNotified' : 'comparisons.twoHolders')
           }}</strong>
         </p>
       </div>

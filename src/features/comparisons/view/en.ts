@@ -80,7 +80,7 @@ export const comparisonMessages = {
     cut: 'is isolated',
     back: 'recovers',
   },
-  fate: 'Lock holder failure',
+  holderFault: 'Lock holder failure',
   fates: {
     dies: 'Holder crashes',
     slow: 'Holder exceeds lease',
@@ -110,7 +110,7 @@ export const comparisonMessages = {
       'The leader received no heartbeats and expired client A’s session. A watch notified client B, which acquired the lock after {time} (requests sent: {requests}).',
   },
   twoHolders: 'Both clients act as the lock holder. Client A is never told that it has lost the lock.',
-  twoHoldersTold:
+  twoHoldersUntilNotified:
     'Both clients act as the lock holder until client A learns that its session has expired. The protected resource should check a fencing token.',
   name: 'Protocol comparison',
   summary: 'Compare ZAB with 2PC and Paxos, and ZooKeeper locks with other locks.',

@@ -59,7 +59,7 @@ export function useLockSafetyComparison(connectionId: string) {
     Object.assign(state, { race: null, running: null, failure: null });
   }
 
-  async function run(fate: LockHolderFault): Promise<void> {
+  async function run(holderFault: LockHolderFault): Promise<void> {
     reset();
     const running = (state.running = new AbortController());
     const raceId = randomId();
@@ -67,7 +67,7 @@ export function useLockSafetyComparison(connectionId: string) {
       if (event.raceId === raceId && state.running === running) state.race = event.race;
     });
     const outcome = await getBackend()
-      .call('comparisons.locks', { connectionId, raceId, fate }, { signal: running.signal })
+      .call('comparisons.locks', { connectionId, raceId, holderFault }, { signal: running.signal })
       .then(
         (race) => ({ race }),
         (thrown: unknown) => ({ race: null, failure: toUiFailure(thrown) }),

@@ -75,7 +75,7 @@ export const comparisonMessages: TranslationOf<typeof en.comparisonMessages> = {
     cut: '被隔离',
     back: '恢复',
   },
-  fate: '持有者故障类型',
+  holderFault: '持有者故障类型',
   fates: {
     dies: '持有者崩溃',
     slow: '持锁时间超过租期',
@@ -105,7 +105,8 @@ export const comparisonMessages: TranslationOf<typeof en.comparisonMessages> = {
       'Leader 收不到心跳，判定客户端 A 的会话过期。客户端 B 收到监听通知后获得锁，耗时 {time}，共发送 {requests} 个请求。',
   },
   twoHolders: '两个客户端同时认为自己持有锁，且客户端 A 不会收到锁已失效的通知。',
-  twoHoldersTold: '在客户端 A 得知会话过期之前，两个客户端都认为自己持有锁。受保护的资源应校验 fencing token。',
+  twoHoldersUntilNotified:
+    '在客户端 A 得知会话过期之前，两个客户端都认为自己持有锁。受保护的资源应校验 fencing token。',
   name: '协议对比',
   summary: '将 ZAB 与 2PC、Paxos 对比，将 ZooKeeper 锁与其他锁对比。',
   oneMachine: '机器 {a}',

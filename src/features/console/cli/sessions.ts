@@ -72,7 +72,7 @@ export function createConsoleSessionOpener(
     const isProduction = profile === undefined ? isTunneled || isRemote : profile.environment === 'production';
     return {
       client,
-      asking: serverQueries,
+      serverQueries,
       source,
       close: () => ensemble.close(),
       name: profile?.name ?? connect,

@@ -18,7 +18,7 @@ export interface ConsoleSession {
   readonly production: boolean;
   readonly readOnly: boolean;
   readonly client: ZooKeeper;
-  readonly asking: ServerQueryDeps;
+  readonly serverQueries: ServerQueryDeps;
   /** Lets subtree jobs, such as copy and move, run on this session. */
   readonly source: JobSessionProvider;
   /** Returns the reason why the initial connection attempt failed, or null if no failure is known yet. */

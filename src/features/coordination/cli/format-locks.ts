@@ -108,8 +108,8 @@ const formatApplications = ({ dubbo }: DetectedRecipe): string =>
   dubbo?.instances
     ? `${formatCount(dubbo.instances)} ${dubbo.instances === 1 ? 'instance' : 'instances'} of ${escapeForDisplay(dubbo.applications.join(', '))}${formatConfidenceLabel(dubbo.exportConfidence)}`
     : '';
-const formatClientAddress = ({ connected, address, lasting }: RecipeParticipantDetails): string =>
-  address ?? (connected === false ? 'disconnected' : lasting === true ? 'persistent znode' : '');
+const formatClientAddress = ({ connected, address, persistent }: RecipeParticipantDetails): string =>
+  address ?? (connected === false ? 'disconnected' : persistent === true ? 'persistent znode' : '');
 const formatKind = ({ kind, confidence, product }: DetectedRecipe): string =>
   `${KIND_LABELS[kind]}${product === null || kind === 'service' ? '' : ` (${escapeForDisplay(product.name)})`}${formatConfidenceLabel(confidence)}`;
 const formatParticipantAge = ({ sinceMs }: RecipeParticipantDetails, nowMs: number): string =>

@@ -31,7 +31,7 @@ export async function markRecipesOwnedByProducts(
 }
 
 const isDoubtful = ({ coordination: { confidence, holders, waiting } }: RecipeMatch): boolean =>
-  confidence !== 'confirmed' || [...holders, ...waiting].some(({ lasting }) => lasting === true);
+  confidence !== 'confirmed' || [...holders, ...waiting].some(({ persistent }) => persistent === true);
 
 /**
  * Handles an uncertain recipe when it is unknown whether a product, such as Kafka, owns its znodes. Such a product may
@@ -51,7 +51,7 @@ function assignProduct(found: RecipeMatch, { lens, name, root, certain }: Detect
     return { ...found, coordination: { ...coordination, confidence } };
   // A product's own processes, such as Kafka's brokers, look like service instances because their znodes hold a host
   // and a port. Report them as the members of a group instead.
-  const isGroup = (kind === 'group' || kind === 'service') && holders.some(({ lasting }) => lasting === false);
+  const isGroup = (kind === 'group' || kind === 'service') && holders.some(({ persistent }) => persistent === false);
   if (!isGroup) return null;
   return {
     ...found,

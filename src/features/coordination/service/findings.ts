@@ -116,10 +116,10 @@ function findPersistentParticipants({ recipe, coordination }: RecipeMatch): Find
   const { path, kind, confidence, holders, waiting, waitingTotal } = coordination;
   if (!recipe.ephemeral || kind === 'service') return [];
   const blocks =
-    confidence === 'confirmed' && EXCLUSIVE_KINDS.includes(kind) && holders.some((each) => each.lasting === true);
+    confidence === 'confirmed' && EXCLUSIVE_KINDS.includes(kind) && holders.some((each) => each.persistent === true);
   const repair = isCertainEnoughForDestructiveAdvice(confidence) ? 'delete' : 'open';
   return [...holders, ...waiting]
-    .filter((each) => each.lasting === true)
+    .filter((each) => each.persistent === true)
     .slice(0, MAX_PATHS)
     .map((each) => {
       const facts = {

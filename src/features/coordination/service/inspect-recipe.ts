@@ -261,7 +261,7 @@ const createParticipantMapper =
       mode,
       who: node === '' || read.has(node) ? who : null,
       session: stat === null || stat.ephemeralOwner === 0n ? null : stat.ephemeralOwner,
-      lasting: stat === null ? null : stat.ephemeralOwner === 0n,
+      persistent: stat === null ? null : stat.ephemeralOwner === 0n,
       sinceMs: stat === null ? null : Number(stat.ctime),
       address: null,
       server: null,

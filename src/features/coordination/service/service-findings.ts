@@ -48,7 +48,7 @@ export function collectServiceFindings(found: readonly RecipeMatch[], nowMs: num
 
 function findPersistentInstances(service: DetectedRecipe): Finding[] {
   return service.holders
-    .filter(({ lasting }) => lasting === true)
+    .filter(({ persistent }) => persistent === true)
     .slice(0, MAX_PATHS)
     .map(({ node, instance, who, sinceMs }) => ({
       ...createFinding('lastingInstance', 'risky', service, {
@@ -94,7 +94,7 @@ function findDuplicates(service: DetectedRecipe, nowMs: number): Finding[] {
     .toSorted((a, b) => (a.sinceMs ?? 0) - (b.sinceMs ?? 0));
   const isExpiring = (same: readonly RecipeParticipantDetails[]): boolean =>
     nowMs - (same.at(-1)?.sinceMs ?? 0) < SESSION_EXPIRY_GRACE_MS &&
-    same.slice(0, -1).every(({ lasting }) => lasting === false);
+    same.slice(0, -1).every(({ persistent }) => persistent === false);
   return [...groupByKeys(serving, ({ instance }) => instance?.address ?? '')]
     .filter(([, same]) => same.length > 1)
     .map(([address, same]) =>

@@ -65,15 +65,15 @@ export function createDataDirHandlers(deps: DataDirDeps): CommandHandlersFor<key
     'dataDir.summary': ({ connectionId }, { signal }) =>
       summarizeTxnLogs(getOpenDataDir(connectionId).dir, withProgress(connectionId, signal)),
     'dataDir.skipped': ({ connectionId }) => [...getOpenDataDir(connectionId).dir.skipped],
-    'dataDir.bars': ({ connectionId, sinceMs, untilMs }, call) =>
+    'dataDir.histogram': ({ connectionId, sinceMs, untilMs }, call) =>
       buildActivityHistogram(getOpenDataDir(connectionId).dir, sinceMs, untilMs, call),
-    'dataDir.move': ({ connectionId, wish: request }, call) =>
+    'dataDir.move': ({ connectionId, target: request }, call) =>
       getOpenDataDir(connectionId)
         .seek(request, call)
         .finally(() => provider.showDataDir(connectionId, getOpenDataDir(connectionId))),
     'dataDir.changes': ({ connectionId, query }, call) =>
       readChangesPage(searchTxnLogs(getOpenDataDir(connectionId).dir, { ...query, back: true }, call)),
-    async 'dataDir.life'({ connectionId, path, lastZxid = MAX_ZXID }, call) {
+    async 'dataDir.nodeHistory'({ connectionId, path, lastZxid = MAX_ZXID }, call) {
       const { dir } = getOpenDataDir(connectionId);
       return readNodeHistoryPage(
         searchNodeChanges(dir, path, lastZxid, call),
@@ -90,11 +90,11 @@ export function createDataDirHandlers(deps: DataDirDeps): CommandHandlersFor<key
     },
     'dataDir.session': ({ connectionId, session }, call) =>
       getOpenDataDir(connectionId).sessions.describe(session, call),
-    'dataDir.tally': ({ connectionId, session }, call) =>
+    'dataDir.countSessionChanges': ({ connectionId, session }, call) =>
       summarizeSessionChanges(getOpenDataDir(connectionId).dir, session, call),
     'dataDir.inspect': ({ connectionId }, { signal }) =>
       inspectDataDir(getOpenDataDir(connectionId).dir.withoutIndexes(), withProgress(connectionId, signal)),
-    'dataDir.planPutBack': ({ connectionId, targetId, wish: request }, call) =>
+    'dataDir.planRestore': ({ connectionId, targetId, request }, call) =>
       planRestoreFromDataDir(
         getOpenDataDir(connectionId),
         request,

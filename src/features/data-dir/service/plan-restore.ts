@@ -29,8 +29,8 @@ export async function planRestoreFromDataDir(
   request: RestoreRequest,
   target: { readonly connectionId: string; readonly client: ZooKeeper },
   readOptions: DataDirReadOptions,
-): Promise<CommandResult<'dataDir.planPutBack'>> {
-  const at = request.what === 'node' ? request.zxid : request.deeds;
+): Promise<CommandResult<'dataDir.planRestore'>> {
+  const at = request.what === 'node' ? request.zxid : request.sessionChanges;
   const { past, touched } = await open.borrowTree(at, readOptions);
   throwIfPartialTree(past);
   if (request.what === 'node' && !past.tree.has(request.path))
@@ -75,7 +75,7 @@ export async function planRestoreFromDataDir(
   const only = toRestoreSelections(root, paths, false);
   // When only deletions are undone, the rebuilt tree contains just the deleted znodes and their ancestors. Skip znodes
   // that exist again on the ensemble, because they are newer than the deleted ones.
-  if (request.deeds.onlyDeletions)
+  if (request.sessionChanges.onlyDeletions)
     return {
       ...jobSpec,
       policy: 'skip',

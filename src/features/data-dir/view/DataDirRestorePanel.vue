@@ -20,7 +20,7 @@ import DetailSection from '../../../app/view/components/patterns/DetailSection.v
 const { connectionId, offers } = defineProps<{
   connectionId: string;
   text: string;
-  offers: readonly { readonly label: string; readonly wish: RestoreRequest }[];
+  offers: readonly { readonly label: string; readonly request: RestoreRequest }[];
 }>();
 const { t } = useText();
 const dataDirs = useDataDirStore();
@@ -35,7 +35,7 @@ const connections = useConnectionsStore();
 const suspectLog = computed(() => {
   const logs = connections.byId.get(connectionId)?.source?.dataDir?.suspectLogs ?? [];
   return offers
-    .map(({ wish: request }) => (request.what === 'node' ? request.zxid : request.deeds.firstZxid))
+    .map(({ request }) => (request.what === 'node' ? request.zxid : request.sessionChanges.firstZxid))
     .map((zxid) => (zxid === undefined ? undefined : findSuspectLogInZxidRange(logs, zxid)))
     .find((log) => log !== undefined);
 });
@@ -62,19 +62,19 @@ async function openPreview(request: RestoreRequest, at: number): Promise<void> {
 </script>
 
 <template>
-  <DetailSection :title="t('dataDir.putBack.title')">
+  <DetailSection :title="t('dataDir.restore.title')">
     <div class="put-back">
       <NoticeBar
         v-if="suspectLog"
         tone="warning"
         :text="t('dataDir.suspect.restore', { name: escapeForDisplay(suspectLog.name) })"
       />
-      <p>{{ text }} {{ t(options.length > 0 ? 'dataDir.putBack.preview' : 'dataDir.putBack.noTarget') }}</p>
+      <p>{{ text }} {{ t(options.length > 0 ? 'dataDir.restore.preview' : 'dataDir.restore.noTarget') }}</p>
       <Select
         v-if="options.length > 0"
         v-model="target"
         size="small"
-        :label="t('dataDir.putBack.into')"
+        :label="t('dataDir.restore.into')"
         :options="options"
       />
       <div class="buttons">
@@ -82,7 +82,7 @@ async function openPreview(request: RestoreRequest, at: number): Promise<void> {
           t('command.newConnection')
         }}</Button>
         <Button
-          v-for="({ label, wish: request }, at) in offers"
+          v-for="({ label, request }, at) in offers"
           :key="label"
           size="small"
           :variant="at === 0 && !suspectLog ? 'primary' : 'secondary'"
@@ -93,7 +93,7 @@ async function openPreview(request: RestoreRequest, at: number): Promise<void> {
           {{ label }}
         </Button>
       </div>
-      <ErrorNote v-if="failure" :failure="failure" :title="t('dataDir.putBack.failed')" />
+      <ErrorNote v-if="failure" :failure="failure" :title="t('dataDir.restore.failed')" />
     </div>
   </DetailSection>
 </template>

@@ -60,10 +60,10 @@ watch(selected, () => (sessionChangeCount.value = 0));
  */
 const canOfferSessionUndo = ({ session, nodes }: DeletionBurst): boolean =>
   source.dataDir?.suspectLogs.length === 0 && session !== 0n && sessionChangeCount.value > nodes;
-const getRestoreOptions = (deletion: DeletionBurst): { label: string; wish: RestoreRequest }[] => [
-  { label: count('dataDir.putBack.all', deletion.nodes), wish: createRequestToRestoreDeletedZnodes(deletion) },
+const getRestoreOptions = (deletion: DeletionBurst): { label: string; request: RestoreRequest }[] => [
+  { label: count('dataDir.restore.all', deletion.nodes), request: createRequestToRestoreDeletedZnodes(deletion) },
   ...(canOfferSessionUndo(deletion)
-    ? [{ label: t('dataDir.putBack.session'), wish: createRequestToUndoSessionChanges(deletion.session) }]
+    ? [{ label: t('dataDir.restore.session'), request: createRequestToUndoSessionChanges(deletion.session) }]
     : []),
 ];
 const verdict = computed(() => {
@@ -171,7 +171,7 @@ async function showTreeBeforeDeletion({ firstZxid, path }: DeletionBurst): Promi
       >
         <template #who="{ row }"><TxnLogSessionInfo :connection-id="connectionId" :session="row.session" /></template>
         <template #act
-          ><span class="link">{{ t('dataDir.putBack.open') }}</span></template
+          ><span class="link">{{ t('dataDir.restore.open') }}</span></template
         >
       </DataTable>
       <p class="line">
@@ -237,7 +237,7 @@ async function showTreeBeforeDeletion({ firstZxid, path }: DeletionBurst): Promi
         <DataDirRestorePanel
           :connection-id="connectionId"
           :text="
-            t(canOfferSessionUndo(selectedDeletion) ? 'dataDir.putBack.didMoreText' : 'dataDir.putBack.deletionText')
+            t(canOfferSessionUndo(selectedDeletion) ? 'dataDir.restore.didMoreText' : 'dataDir.restore.deletionText')
           "
           :offers="getRestoreOptions(selectedDeletion)"
         />

@@ -25,7 +25,7 @@ const connections = useConnectionsStore();
 const nodes = useNodeStore();
 
 const lastZxid = ref<bigint>();
-const history = useDataDirQuery('dataDir.life', () => ({ connectionId, path, lastZxid: lastZxid.value }));
+const history = useDataDirQuery('dataDir.nodeHistory', () => ({ connectionId, path, lastZxid: lastZxid.value }));
 const events = computed(() => history.value?.events ?? []);
 const currentZxid = computed(() => connections.byId.get(connectionId)?.lastZxid ?? 0n);
 const selectedZxid = ref<bigint | null>(null);
@@ -48,8 +48,10 @@ const restoreZxid = computed(() =>
 );
 
 function formatEventTitle({ kind, fields, deletion }: NodeHistoryEvent): string {
-  if (deletion !== null && deletion.nodes > 1) return count('dataDir.life.deletedWith', deletion.nodes - 1);
-  return fields.length > 0 ? t('dataDir.life.fields', { fields: fields.join(', ') }) : t(`dataDir.kinds.${kind}`);
+  if (deletion !== null && deletion.nodes > 1) return count('dataDir.nodeHistory.deletedWith', deletion.nodes - 1);
+  return fields.length > 0
+    ? t('dataDir.nodeHistory.fields', { fields: fields.join(', ') })
+    : t(`dataDir.kinds.${kind}`);
 }
 
 const restoreOptions = computed(() => {
@@ -57,17 +59,17 @@ const restoreOptions = computed(() => {
   const doc = nodes.doc(connectionId, path);
   const children = doc?.gone === false ? doc.base?.stat.numChildren : undefined;
   const createRequest = (zxid: bigint, below: boolean): RestoreRequest => ({ what: 'node', path, below, zxid });
-  const options: { label: string; wish: RestoreRequest }[] = [];
+  const options: { label: string; request: RestoreRequest }[] = [];
   if (deletion && deletion.nodes > 1)
     options.push({
-      label: count('dataDir.putBack.all', deletion.nodes),
-      wish: createRequestToRestoreDeletedZnodes(deletion),
+      label: count('dataDir.restore.all', deletion.nodes),
+      request: createRequestToRestoreDeletedZnodes(deletion),
     });
   if (selectedEvent.value !== undefined || children !== undefined)
-    options.push({ label: t('dataDir.putBack.node'), wish: createRequest(restoreZxid.value, false) });
+    options.push({ label: t('dataDir.restore.node'), request: createRequest(restoreZxid.value, false) });
   if (selectedEvent.value?.kind === 'setData' || selectedEvent.value?.kind === 'setACL')
-    options.push({ label: t('dataDir.putBack.nodeBefore'), wish: createRequest(restoreZxid.value - 1n, false) });
-  if (children) options.push({ label: t('dataDir.putBack.subtree'), wish: createRequest(currentZxid.value, true) });
+    options.push({ label: t('dataDir.restore.nodeBefore'), request: createRequest(restoreZxid.value - 1n, false) });
+  if (children) options.push({ label: t('dataDir.restore.subtree'), request: createRequest(currentZxid.value, true) });
   return options;
 });
 </script>
@@ -77,8 +79,8 @@ const restoreOptions = computed(() => {
     <div class="story">
       <ErrorNote v-if="history.failure" :failure="history.failure" :title="t('dataDir.failed')" />
       <p v-else-if="history.busy" class="muted">{{ t('dataDir.searching') }}</p>
-      <p v-else-if="events.length === 0" class="muted">{{ t('dataDir.life.none') }}</p>
-      <ul v-else :aria-label="t('dataDir.life.tab')">
+      <p v-else-if="events.length === 0" class="muted">{{ t('dataDir.nodeHistory.none') }}</p>
+      <ul v-else :aria-label="t('dataDir.nodeHistory.tab')">
         <li v-if="lastZxid !== undefined">
           <button type="button" class="link" @click="lastZxid = undefined">{{ t('dataDir.newest') }}</button>
         </li>
@@ -103,12 +105,12 @@ const restoreOptions = computed(() => {
             {{ t('dataDir.older') }}
           </button>
         </li>
-        <li v-else-if="events.at(-1)?.kind !== 'create'" class="muted">{{ t('dataDir.life.older') }}</li>
+        <li v-else-if="events.at(-1)?.kind !== 'create'" class="muted">{{ t('dataDir.nodeHistory.older') }}</li>
       </ul>
       <DataDirRestorePanel
         v-if="restoreOptions.length > 0"
         :connection-id="connectionId"
-        :text="t('dataDir.putBack.nodeText')"
+        :text="t('dataDir.restore.nodeText')"
         :offers="restoreOptions"
       />
     </div>
@@ -139,15 +141,15 @@ const restoreOptions = computed(() => {
       <LoadingIndicator v-else-if="diff.busy || !diff.value" />
       <template v-else>
         <p v-if="diff.value.before === null && selectedEvent.kind !== 'create'" class="muted">
-          {{ t('dataDir.life.unknownBefore') }}
+          {{ t('dataDir.nodeHistory.unknownBefore') }}
         </p>
         <NodeDiff
           class="both"
           :path="path"
           :a="diff.value.before"
           :b="diff.value.after"
-          :label-a="t('dataDir.life.before')"
-          :label-b="t('dataDir.life.after')"
+          :label-a="t('dataDir.nodeHistory.before')"
+          :label-b="t('dataDir.nodeHistory.after')"
         />
       </template>
     </div>

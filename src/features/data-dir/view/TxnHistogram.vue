@@ -34,7 +34,7 @@ const fullRange = computed<TimeRange>(() => {
 const zoomed = shallowRef<TimeRange | null>(null);
 const range = computed(() => zoomed.value ?? fullRange.value);
 const widthMs = computed(() => range.value.untilMs - range.value.sinceMs);
-const barsQuery = useDataDirQuery('dataDir.bars', () => ({ connectionId, ...range.value }));
+const barsQuery = useDataDirQuery('dataDir.histogram', () => ({ connectionId, ...range.value }));
 const bars = computed(() => barsQuery.value ?? []);
 const maxima = computed(() => ({
   count: Math.max(1, ...bars.value.map((bar) => bar.count)),

@@ -60,7 +60,7 @@ const diff = useDataDirQuery('dataDir.difference', () =>
 );
 const undoText = computed(
   () =>
-    `${t('dataDir.putBack.sessionText')} ${query.value.path === undefined ? '' : t('dataDir.putBack.within', { path: query.value.path })}`,
+    `${t('dataDir.restore.sessionText')} ${query.value.path === undefined ? '' : t('dataDir.restore.within', { path: query.value.path })}`,
 );
 const kindOptions = computed(() =>
   (['all', ...TXN_CHANGE_KINDS] as const).map((value) => ({ value, label: t(`dataDir.kinds.${value}`) })),
@@ -129,16 +129,16 @@ const title = computed(() =>
     : count(searchResult.value?.more === true ? 'dataDir.changes.more' : 'dataDir.changes.found', rows.value.length),
 );
 
-const getRestoreOptions = ({ session, zxid }: LoggedTransaction): { label: string; wish: RestoreRequest }[] => [
+const getRestoreOptions = ({ session, zxid }: LoggedTransaction): { label: string; request: RestoreRequest }[] => [
   {
-    label: t('dataDir.putBack.change'),
-    wish: createRequestToUndoSessionChanges(session, query.value.path, zxid, zxid),
+    label: t('dataDir.restore.change'),
+    request: createRequestToUndoSessionChanges(session, query.value.path, zxid, zxid),
   },
   {
-    label: t('dataDir.putBack.sessionSince'),
-    wish: createRequestToUndoSessionChanges(session, query.value.path, zxid),
+    label: t('dataDir.restore.sessionSince'),
+    request: createRequestToUndoSessionChanges(session, query.value.path, zxid),
   },
-  { label: t('dataDir.putBack.session'), wish: createRequestToUndoSessionChanges(session, query.value.path) },
+  { label: t('dataDir.restore.session'), request: createRequestToUndoSessionChanges(session, query.value.path) },
 ];
 
 function openNodeHistory(path: string): void {
@@ -188,8 +188,8 @@ function openNodeHistory(path: string): void {
         :path="changedPath"
         :a="diff.value.before"
         :b="diff.value.after"
-        :label-a="t('dataDir.life.before')"
-        :label-b="t('dataDir.life.after')"
+        :label-a="t('dataDir.nodeHistory.before')"
+        :label-b="t('dataDir.nodeHistory.after')"
       />
     </div>
     <template #detail>

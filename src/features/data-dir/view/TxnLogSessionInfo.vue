@@ -27,7 +27,7 @@ const client = computed(() =>
     : escapeForDisplay([sessionInfo.value?.who, sessionInfo.value?.address].filter(Boolean).join(', ')),
 );
 const sessionToCount = computed(() => (whole ? session : null));
-const tally = useDataDirQuery('dataDir.tally', () =>
+const tally = useDataDirQuery('dataDir.countSessionChanges', () =>
   sessionToCount.value === null ? null : { connectionId, session: sessionToCount.value },
 );
 watch(
@@ -41,7 +41,7 @@ const details = computed(() => {
   const { openedMs, closedMs, toldBy } = sessionInfo.value ?? {};
   return [
     { label: t('dataDir.who.client'), text: client.value || (toldBy === null ? t('dataDir.who.unknown') : '') },
-    { label: t('dataDir.who.toldBy'), text: toldBy ? t(`dataDir.who.by.${toldBy}`) : '' },
+    { label: t('dataDir.who.identifiedFrom'), text: toldBy ? t(`dataDir.who.by.${toldBy}`) : '' },
     { label: t('dataDir.who.session'), text: formatHexId(session), mono: true },
     { label: t('dataDir.who.server'), text: session === 0n ? '' : String(BigInt.asUintN(64, session) >> 56n) },
     { label: t('dataDir.who.opened'), text: openedMs ? dateTime(openedMs) : '' },

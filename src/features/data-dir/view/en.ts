@@ -100,7 +100,7 @@ export const dataDirMessages = {
     client: 'Client',
     unknown: 'Unknown host',
     itself: 'ZooKeeper server',
-    toldBy: 'Identified from',
+    identifiedFrom: 'Identified from',
     by: {
       log: 'Audit log or server log',
       seen: 'Zooscope’s session history',
@@ -135,7 +135,7 @@ export const dataDirMessages = {
     badPath: 'Enter a path, such as /app/config',
     badSession: 'Enter a session ID, such as 0x1000a1f3c5e0003',
   },
-  life: {
+  nodeHistory: {
     tab: 'Znode history',
     none: 'The transaction logs contain no changes to this znode.',
     older: 'The transaction logs do not show when this znode was created.',
@@ -145,7 +145,7 @@ export const dataDirMessages = {
     after: 'After',
     unknownBefore: 'The previous data is not available in the snapshots or logs.',
   },
-  putBack: {
+  restore: {
     title: 'Restore',
     open: 'Restore…',
     into: 'Restore to',

@@ -23,7 +23,7 @@ declare module '../../../app/view/base/views.ts' {
 
 znodeViewTabExtensions.add({
   id: 'life',
-  label: 'dataDir.life.tab',
+  label: 'dataDir.nodeHistory.tab',
   component: defineAsyncComponent(() => import('./NodeHistoryTab.vue')),
   when: ({ source }) => source?.dataDir !== undefined,
   isPreferred: true,

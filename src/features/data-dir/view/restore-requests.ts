@@ -9,8 +9,8 @@ export const createRequestToRestoreDeletedZnodes = ({
   firstZxid,
   lastZxid,
 }: DeletionBurst): RestoreRequest => ({
-  what: 'deeds',
-  deeds: { session, path, firstZxid, lastZxid, onlyDeletions: true },
+  what: 'sessionChanges',
+  sessionChanges: { session, path, firstZxid, lastZxid, onlyDeletions: true },
 });
 
 /** Creates a request to undo all changes of a session at or below a path, optionally limited to a zxid range. */
@@ -20,6 +20,6 @@ export const createRequestToUndoSessionChanges = (
   firstZxid?: bigint,
   lastZxid?: bigint,
 ): RestoreRequest => ({
-  what: 'deeds',
-  deeds: { session, path, firstZxid, lastZxid, onlyDeletions: false },
+  what: 'sessionChanges',
+  sessionChanges: { session, path, firstZxid, lastZxid, onlyDeletions: false },
 });

@@ -194,7 +194,7 @@ export const useDataDirStore = defineStore('dataDir', () => {
     state.moving?.abort();
     state.moving = abort;
     try {
-      if (!(await getBackend().call('dataDir.move', { connectionId, wish: request }, { signal: abort.signal })))
+      if (!(await getBackend().call('dataDir.move', { connectionId, target: request }, { signal: abort.signal })))
         toasts.show(t('dataDir.time.noStep'), 'info', undefined, connectionId);
     } catch (thrown) {
       if (!isCallCancelledError(thrown)) toasts.showError(t('dataDir.time.failed'), thrown, connectionId);
@@ -225,7 +225,7 @@ export const useDataDirStore = defineStore('dataDir', () => {
     const targetId =
       getTargetConnection(connectionId)?.connectionId ??
       (await connections.open(targetProfileId(connectionId) ?? '')).connectionId;
-    const ready = await getBackend().call('dataDir.planPutBack', { connectionId, targetId, wish: request }, { signal });
+    const ready = await getBackend().call('dataDir.planRestore', { connectionId, targetId, request }, { signal });
     useDialogsStore().open({ kind: 'transfer', what: 'copy', connectionId: targetId, path: ready.path, ready });
   }
 

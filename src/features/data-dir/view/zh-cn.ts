@@ -88,7 +88,7 @@ export const dataDirMessages: TranslationOf<typeof en> = {
     client: '客户端',
     unknown: '未知主机',
     itself: 'ZooKeeper 服务器',
-    toldBy: '识别依据',
+    identifiedFrom: '识别依据',
     by: {
       log: '审计日志或服务器日志',
       seen: 'Zooscope 的会话历史',
@@ -123,7 +123,7 @@ export const dataDirMessages: TranslationOf<typeof en> = {
     badPath: '请输入路径，例如 /app/config',
     badSession: '请输入会话 ID，例如 0x1000a1f3c5e0003',
   },
-  life: {
+  nodeHistory: {
     tab: '节点历史',
     none: '事务日志中没有此节点的变更。',
     older: '事务日志中没有此节点的创建记录。',
@@ -133,7 +133,7 @@ export const dataDirMessages: TranslationOf<typeof en> = {
     after: '变更后',
     unknownBefore: '快照和事务日志中没有变更前的数据。',
   },
-  putBack: {
+  restore: {
     title: '恢复',
     open: '恢复…',
     into: '恢复到',

@@ -115,7 +115,7 @@ export class HealthMonitorOutput {
   readonly #json: boolean;
   readonly #ensemble: { readonly name: string; readonly requests: number };
   #lineOpen = false;
-  #lastPrinted = { standing: '', atMs: 0 };
+  #lastPrinted = { summary: '', atMs: 0 };
 
   constructor(
     stdout: NodeJS.WriteStream,
@@ -134,7 +134,7 @@ export class HealthMonitorOutput {
    */
   print(outcome: HealthPollResult, alerts: AlertTracker, printEverySample: boolean): void {
     if (this.#stdout.writableLength > MAX_BUFFERED_OUTPUT_BYTES) return;
-    const messages = outcome.news.map((change) => toAlertMessage(this.#ensemble.name, change));
+    const messages = outcome.notifications.map((change) => toAlertMessage(this.#ensemble.name, change));
     this.#stdout.write(
       this.#json
         ? this.#formatJson(outcome, messages, alerts)
@@ -169,11 +169,11 @@ export class HealthMonitorOutput {
     }
     if (
       !printEverySample &&
-      stateSummary === this.#lastPrinted.standing &&
+      stateSummary === this.#lastPrinted.summary &&
       Math.abs(atMs - this.#lastPrinted.atMs) < MS_PER_MINUTE
     )
       return lines;
-    this.#lastPrinted = { standing: stateSummary, atMs };
+    this.#lastPrinted = { summary: stateSummary, atMs };
     return `${lines}${status}\n`;
   }
 

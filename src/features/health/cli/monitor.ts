@@ -116,7 +116,8 @@ export async function runHealthMonitor(ensemble: MonitoredEnsemble, deps: Health
           `these alert rules cannot fire, because no server reports the required metrics: ${unmeasured.join(', ')}`,
         );
       for (const rule of unmeasured) reportedUnmeasuredRules.add(rule);
-      for (const change of outcome.news) outbox.send(createReceivers(deps), toAlertMessage(ensemble.name, change));
+      for (const change of outcome.notifications)
+        outbox.send(createReceivers(deps), toAlertMessage(ensemble.name, change));
       output.print(outcome, monitor.alarms, count !== Infinity);
       if (sampleNumber >= count || output.isClosed) return 0;
       await cancellableSleep(nodeJsClock, interval, signal);

@@ -25,7 +25,7 @@ import type { HealthCommandOptions } from './command.ts';
 
 export class MonitoredEnsemble implements HealthMonitorTarget {
   readonly name: string;
-  readonly asking: ServerQueryDeps;
+  readonly serverQueries: ServerQueryDeps;
   readonly readOnly: boolean;
   readonly lacksLogin: boolean;
   readonly packetBytesMax: number;
@@ -60,7 +60,7 @@ export class MonitoredEnsemble implements HealthMonitorTarget {
     this.packetBytesMax = juteMaxbuffer ?? ensemble.requestBytesMax;
     this.backup = { findArchive: () => Promise.resolve(backup ?? null), readDocuments: readArchiveState };
     this.client = this.#countRequests(ensemble.client);
-    this.asking = {
+    this.serverQueries = {
       ...serverQueries,
       ask: withRequestCount(serverQueries.ask),
       askAdmin: withRequestCount(serverQueries.askAdmin),
@@ -80,7 +80,7 @@ export class MonitoredEnsemble implements HealthMonitorTarget {
    * @throws CancelledError if the signal is aborted.
    */
   async round(): Promise<ClusterStatus> {
-    const { clock, ask: query, servers, config } = this.asking;
+    const { clock, ask: query, servers, config } = this.serverQueries;
     const { connect } = this.#ensemble;
     if (isClientConnected(this.client)) this.#connectedMs = clock.monotonicMs();
     // Open a new session if the old one has expired, or has had no connection for a minute. The time limit is needed
@@ -118,7 +118,7 @@ export class MonitoredEnsemble implements HealthMonitorTarget {
    * Reads the ensemble's configuration at most once a minute. Returns the last known configuration if the read fails.
    */
   async #readConfig(): Promise<string> {
-    const nowMs = this.asking.clock.monotonicMs();
+    const nowMs = this.serverQueries.clock.monotonicMs();
     if (!isClientConnected(this.client) || nowMs - this.#configReadMs < MS_PER_MINUTE) return this.#config;
     this.#configReadMs = nowMs;
     try {

@@ -57,11 +57,11 @@ export class BackgroundHealthChecks {
 
   /** Starts the checks that are due, without waiting for them. */
   startDueChecks(rules: AlertRulesConfig, status: ClusterStatus, sample: HealthSample): void {
-    const { asking, client } = this.#target();
+    const { serverQueries, client } = this.#target();
     if (!isClientConnected(client))
       for (const [rule, result] of this.paths) this.paths.set(rule, { ...result, stale: true });
     this.#runIfDue('resources', async (signal) => {
-      this.#resources = await queryServingServers(asking, status, signal, (query, serverStatus) =>
+      this.#resources = await queryServingServers(serverQueries, status, signal, (query, serverStatus) =>
         query.fetchResourceUsage(serverStatus),
       );
     });
@@ -85,7 +85,7 @@ export class BackgroundHealthChecks {
   }
 
   #runIfDue(name: keyof typeof CHECK_INTERVAL_MS, work: (signal: CancelSignal) => Promise<void>): void {
-    const nowMs = this.#target().asking.clock.monotonicMs();
+    const nowMs = this.#target().serverQueries.clock.monotonicMs();
     const { signal } = this.#cancel;
     if (nowMs < (this.#dueMs.get(name) ?? -Infinity)) return;
     this.#dueMs.set(name, Infinity);
@@ -98,17 +98,17 @@ export class BackgroundHealthChecks {
   }
 
   async #runProbe({ probe }: AlertRulesConfig, status: ClusterStatus, signal: CancelSignal): Promise<void> {
-    const { asking, readOnly } = this.#target();
+    const { serverQueries, readOnly } = this.#target();
     const members = probe === null || readOnly ? [] : status.servers;
     await this.#probe.closeAllExcept(members.map(({ server }) => server));
     const servers = members.filter(({ role }) => role !== 'read-only');
-    this.probes = await queryServingServers(asking, { ...status, servers }, signal, ({ address }) =>
+    this.probes = await queryServingServers(serverQueries, { ...status, servers }, signal, ({ address }) =>
       this.#probe.run(address, probe ?? '/', signal),
     );
   }
 
   async #checkPaths({ paths, probe }: AlertRulesConfig, signal: CancelSignal): Promise<void> {
-    const { clock } = this.#target().asking;
+    const { clock } = this.#target().serverQueries;
     for (const known of this.paths.keys()) if (!paths.some(({ text }) => text === known)) this.paths.delete(known);
     for (const rule of paths) {
       if (clock.monotonicMs() < (this.paths.get(rule.text)?.dueMs ?? -Infinity)) continue;
@@ -122,21 +122,21 @@ export class BackgroundHealthChecks {
   }
 
   async #findBusiest(status: ClusterStatus, signal: CancelSignal): Promise<void> {
-    const { asking } = this.#target();
+    const { serverQueries } = this.#target();
     const measureClientRates = async (query: ServerDetailsReader, server: string): Promise<BusiestClient[]> => {
       const before = new Map((await query.fetchClients())?.map(({ address, received }) => [address, received]));
       if (before.size === 0) return [];
-      const startedMs = asking.clock.monotonicMs();
-      await cancellableSleep(asking.clock, CLIENT_RATE_WINDOW_MS, signal);
+      const startedMs = serverQueries.clock.monotonicMs();
+      await cancellableSleep(serverQueries.clock, CLIENT_RATE_WINDOW_MS, signal);
       const clients = (await query.fetchClients()) ?? [];
-      const seconds = (asking.clock.monotonicMs() - startedMs) / MS_PER_SECOND;
+      const seconds = (serverQueries.clock.monotonicMs() - startedMs) / MS_PER_SECOND;
       return clients.map(({ address, received }) => ({
         server,
         client: address,
         perSecond: ((received ?? 0) - (before.get(address) ?? 0)) / seconds,
       }));
     };
-    const rates = await queryServingServers(asking, status, signal, (query, { server }) =>
+    const rates = await queryServingServers(serverQueries, status, signal, (query, { server }) =>
       measureClientRates(query, server),
     );
     this.busiest = [...rates.values()].flat().sort((a, b) => b.perSecond - a.perSecond)[0] ?? null;

@@ -50,7 +50,7 @@ export class WatchDeliveryProbe {
     this.#sessions.set(server, session);
     const work = async (timeoutSignal: CancelSignal): Promise<WriteProbeResult> =>
       this.#writeAndWait(await session, parent, timeoutSignal);
-    const result = await withTimeout(this.#target().asking.clock, TIMEOUT_MS, signal, work, FAILED).catch(
+    const result = await withTimeout(this.#target().serverQueries.clock, TIMEOUT_MS, signal, work, FAILED).catch(
       (error: unknown): WriteProbeResult => {
         if (error instanceof CancelledError || !(error instanceof ZooError)) throw error;
         if (isKeeperError(error, 'NoNode'))
@@ -85,7 +85,7 @@ export class WatchDeliveryProbe {
   }
 
   async #writeAndWait(client: ZooKeeper, parent: string, signal: CancelSignal): Promise<WriteProbeResult> {
-    const { clock } = this.#target().asking;
+    const { clock } = this.#target().serverQueries;
     await client.ready({ signal });
     const path = joinPath(parent, PROBE_NODE_PREFIX + formatHexId(client.sessionId));
     let notify = (): void => undefined;

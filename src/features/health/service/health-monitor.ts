@@ -27,7 +27,7 @@ export interface HealthPollResult {
   /** The events of this poll, including alerts that fired or were resolved. */
   readonly events: readonly HealthEvent[];
   /** The alert transitions that users should be notified of. */
-  readonly news: readonly AlertTransition[];
+  readonly notifications: readonly AlertTransition[];
 }
 
 /** Evaluates the status polls of one ensemble. Calls to `processPoll` must not overlap. */
@@ -86,13 +86,13 @@ export class HealthMonitor {
    * @throws CancelledError after `close`.
    */
   async processPoll(rawStatus: ClusterStatus): Promise<HealthPollResult> {
-    const { asking, packetBytesMax, backup, inLab = false, stopped = false } = this.#target();
+    const { serverQueries, packetBytesMax, backup, inLab = false, stopped = false } = this.#target();
     const backgroundChecks = this.#backgroundChecks;
     for (const each of rawStatus.servers)
-      if (mayHaveRestarted(each, this.#last?.status.servers ?? [])) asking.refused.delete(each.server);
-    const status = await addAdminServerMetrics(asking, rawStatus, this.#cancel.signal);
+      if (mayHaveRestarted(each, this.#last?.status.servers ?? [])) serverQueries.refused.delete(each.server);
+    const status = await addAdminServerMetrics(serverQueries, rawStatus, this.#cancel.signal);
     this.#backupReader.observe(status);
-    const backupReading = await this.#backupReader.read(backup, asking.clock, this.#cancel.signal);
+    const backupReading = await this.#backupReader.read(backup, serverQueries.clock, this.#cancel.signal);
     throwIfCancelled(this.#cancel.signal);
     const { health, states } = deriveEnsembleStatus(toEnsemblePollResult(status, undefined));
     const serving = status.servers.filter(({ reach }) => reach === 'up').map(({ server }) => server);
@@ -123,7 +123,10 @@ export class HealthMonitor {
     };
     this.#last = ruleInput;
     this.#hasResources = serving.some((server) => 'memory' in backgroundChecks.getMetrics(server));
-    const { changes, news } = this.alarms.evaluate(stopped ? keepOnlyBackupRules(this.#rules) : this.#rules, ruleInput);
+    const { changes, notifications } = this.alarms.evaluate(
+      stopped ? keepOnlyBackupRules(this.#rules) : this.#rules,
+      ruleInput,
+    );
     for (const {
       state,
       atMs,
@@ -131,7 +134,7 @@ export class HealthMonitor {
     } of changes)
       events.push({ kind: state, atMs, finding: { code, tone, confidence, servers, facts, paths } });
     backgroundChecks.startDueChecks(this.#rules, status, sample);
-    return { evidence: ruleInput, events, news };
+    return { evidence: ruleInput, events, notifications };
   }
 
   async close(): Promise<void> {

@@ -197,7 +197,7 @@ export class HealthService {
       client,
       readOnly: profile.readOnly,
       packetBytesMax: profile.juteMaxBuffer,
-      asking: { ...createServerQueryDeps(connection, askServer, ports.clock, askAdmin), refused },
+      serverQueries: { ...createServerQueryDeps(connection, askServer, ports.clock, askAdmin), refused },
       backup: readDocuments && { findArchive: () => getArchivePath(profile.id), readDocuments },
       openSession(server) {
         const connectString = formatConnectString({ servers: [server], chroot: client.chroot });

@@ -18,7 +18,7 @@ export interface HealthMonitorTarget {
   /** The name of the ensemble in alert messages. */
   readonly name: string;
   readonly client: ZooKeeper;
-  readonly asking: ServerQueryDeps;
+  readonly serverQueries: ServerQueryDeps;
   readonly readOnly: boolean;
   /** Whether the servers are already known to require a login that the session does not have. */
   readonly lacksLogin?: boolean;

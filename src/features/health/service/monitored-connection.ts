@@ -89,7 +89,7 @@ export class MonitoredConnection implements ClusterMetricsConsumer {
       atMs: last?.sample.atMs ?? null,
       alarms: firing,
       pending,
-      withoutFigures: serversWithoutMetrics,
+      serversWithoutMetrics,
       unmeasured,
       quietSinceMs: last === null || firing.length > 0 ? null : this.stored.timeline.quietSinceMs(),
       rules: formatAlertRules(rules, false),
@@ -113,14 +113,14 @@ export class MonitoredConnection implements ClusterMetricsConsumer {
     this.#busy = true;
     try {
       await this.loaded;
-      const { evidence, events, news } = await this.monitor.processPoll(status);
+      const { evidence, events, notifications } = await this.monitor.processPoll(status);
       void this.stored
         .add(evidence.sample, events)
         .then((written) => written && this.#problems.delete('history'), this.#recordProblem('history'));
       this.#recordGrowthIfDue(status);
       this.emitState();
-      for (const each of news) {
-        emit('health.news', { connectionId, desktop: this.monitor.rules.desktop, news: each });
+      for (const each of notifications) {
+        emit('health.alertChanged', { connectionId, desktop: this.monitor.rules.desktop, transition: each });
         this.#outbox.send(
           createAlertReceivers(this.monitor.rules, messenger, clock),
           toAlertMessage(target().name, each),

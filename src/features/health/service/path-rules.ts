@@ -69,8 +69,8 @@ async function scanForRule(
   result: { found: number; paths: string[]; unchecked: MessageText | null; nodes: number },
   signal: CancelSignal,
 ): Promise<void> {
-  const { client, asking, name, packetBytesMax } = target;
-  const control = new JobController(asking.clock, NODES_PER_SECOND, () => undefined);
+  const { client, serverQueries, name, packetBytesMax } = target;
+  const control = new JobController(serverQueries.clock, NODES_PER_SECOND, () => undefined);
   const release = onCancel(signal, () => control.cancel());
   // Read znodes one at a time. A batched read has one large reply, which would raise the server's packet size metric.
   // That would look like a znode whose size is close to jute.maxbuffer.
@@ -95,15 +95,15 @@ async function scanForRule(
         healthErrors.tooManyZnodes({ limit: formatMetricValue(MAX_NODES_PER_PATH_RULE, 'count') }),
       );
   };
-  const endpoint = new TransferEnsembleConnection(source, asking.clock, control.signal, {
+  const endpoint = new TransferEnsembleConnection(source, serverQueries.clock, control.signal, {
     patienceMs: RECONNECT_TIMEOUT_MS,
   });
   try {
     const scanSource = restrictToRule(await openLiveScanSource(endpoint), rule);
     const filterContext = {
-      nowMs: asking.clock.wallMs(),
+      nowMs: serverQueries.clock.wallMs(),
       zoneMinutes: 0,
-      ...(await findSessionIdsForFilteredHosts(filter, asking, signal)),
+      ...(await findSessionIdsForFilteredHosts(filter, serverQueries, signal)),
     };
     await findMatchingNodes({ source: scanSource, control, counts, onStep }, filter, filterContext, ({ path }) => {
       if (path !== rule.path && result.found++ < MAX_REPORTED_PATHS) result.paths.push(path);

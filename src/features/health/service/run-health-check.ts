@@ -65,10 +65,10 @@ export async function runHealthCheck(
   { target, rules, round: pollServers, requests, skip = [], history }: HealthCheckDeps,
   signal: CancelSignal,
 ): Promise<HealthCheckReport> {
-  const { asking, client, packetBytesMax } = target;
+  const { serverQueries, client, packetBytesMax } = target;
   const requestsBefore = requests();
   const read = async (): Promise<HealthSamplerInput> => {
-    const status = await addAdminServerMetrics(asking, await pollServers(), signal);
+    const status = await addAdminServerMetrics(serverQueries, await pollServers(), signal);
     return {
       status,
       ...deriveEnsembleStatus(toEnsemblePollResult(status, undefined)),
@@ -83,21 +83,21 @@ export async function runHealthCheck(
   };
   const readIfConnected = async <T>(work: (own: CancelSignal) => Promise<T>): Promise<T | null> =>
     isClientConnected(client)
-      ? withTimeout(asking.clock, READ_TIMEOUT_MS, signal, work, null).catch(handleReadError)
+      ? withTimeout(serverQueries.clock, READ_TIMEOUT_MS, signal, work, null).catch(handleReadError)
       : null;
 
   const sampler = new HealthSampler();
   const first = await read();
   sampler.takeSample(first);
-  await cancellableSleep(asking.clock, POLL_GAP_MS, signal);
+  await cancellableSleep(serverQueries.clock, POLL_GAP_MS, signal);
   const { status, health, states } = await read();
   const isKeeper = status.isKeeper === true;
-  const resourceUsage = await queryServingServers(asking, status, signal, (query, own) =>
+  const resourceUsage = await queryServingServers(serverQueries, status, signal, (query, own) =>
     query.fetchResourceUsage(own),
   );
   const { sample: recent } = sampler.takeSample({ status, health, states, packetBytesMax, beside: resourceUsage });
   const values = fillMissingValues(recent, status, packetBytesMax);
-  const details = await queryServingServers(asking, status, signal, (query, own) =>
+  const details = await queryServingServers(serverQueries, status, signal, (query, own) =>
     fetchServerDetails(target, query, own),
   );
   const paths = new Map<string, PathRuleResult>();
@@ -118,7 +118,7 @@ export async function runHealthCheck(
     probes: new Map(),
     busiest: null,
     details: [...details.values()],
-    members: parseMemberList((await readIfConnected(() => asking.config())) ?? ''),
+    members: parseMemberList((await readIfConnected(() => serverQueries.config())) ?? ''),
     acls: await readIfConnected((own) => readTopAcls(client, isKeeper, own)),
     quotas: isKeeper || client.chroot.length > 1 ? null : await readIfConnected((own) => listQuotas(client, '/', own)),
     growth: forecastGrowth(first.status, status, scan, history),
@@ -129,24 +129,24 @@ export async function runHealthCheck(
 }
 
 const toScanDeps = (
-  { client, asking, packetBytesMax }: HealthMonitorTarget,
+  { client, serverQueries, packetBytesMax }: HealthMonitorTarget,
   history?: GrowthStore,
 ): GrowthScanDeps => ({
   client,
-  clock: asking.clock,
+  clock: serverQueries.clock,
   juteMaxBuffer: packetBytesMax,
   knownPaths: history?.growth.latest?.measurements.flatMap(({ path }) => path || []) ?? [],
 });
 
 async function readBackup(
-  { backup, asking }: HealthMonitorTarget,
+  { backup, serverQueries }: HealthMonitorTarget,
   status: ClusterStatus,
   scan: GrowthScanResult | null,
   signal: CancelSignal,
 ): Promise<HealthCheckInput['backup']> {
   const reader = new BackupArchiveReader();
   reader.observe(status);
-  const reading = await reader.readWhenCaughtUp(backup, asking.clock, signal);
+  const reading = await reader.readWhenCaughtUp(backup, serverQueries.clock, signal);
   // The last single run ended before this check began, so only the times in stats can show what that run has missed.
   return reading?.documents?.status?.follow === false ? { ...reading, committed: scan?.transactions ?? [] } : reading;
 }
@@ -187,7 +187,7 @@ function getSessionState(client: ZooKeeper, lacksLogin: boolean): HealthCheckInp
 }
 
 async function fetchServerDetails(
-  { asking }: HealthMonitorTarget,
+  { serverQueries }: HealthMonitorTarget,
   query: ServerDetailsReader,
   status: ServerStatus,
 ): Promise<HealthCheckServerDetails> {
@@ -201,7 +201,7 @@ async function fetchServerDetails(
     clients:
       clients?.map(({ address, sinceMs }) => ({ host: splitAddress(address)?.host ?? address, sinceMs })) ?? null,
     snapshotAtMs: isKeeper ? null : await query.fetchLastSnapshotTime(),
-    refused: [...status.refused, ...getRefusedCommands(asking, query.address)],
+    refused: [...status.refused, ...getRefusedCommands(serverQueries, query.address)],
   };
 }
 

@@ -72,7 +72,8 @@ const getFieldProblem = (field: 'paths' | 'webhooks' | 'commands'): string | und
 /** Returns the reason why a rule cannot fire with the current setup, or undefined if it can. */
 function getInactiveRuleHint(name: AlertRuleName): string | undefined {
   if (name === 'delivery') return form.probe ? undefined : t('health.rules.probeOff');
-  return RULES_NEEDING_MORE_THAN_SRVR.includes(name) && healthStore.of(connection.connectionId)?.withoutFigures.length
+  return RULES_NEEDING_MORE_THAN_SRVR.includes(name) &&
+    healthStore.of(connection.connectionId)?.serversWithoutMetrics.length
     ? t('health.rules.untold')
     : undefined;
 }

@@ -57,9 +57,12 @@ const rangeOptions = computed(() =>
 const events = computed(() => chartData.value?.span.events.toReversed() ?? []);
 const isKeeper = computed(() => cluster.of(connectionId).status?.isKeeper === true);
 const missingMetricsText = computed(() => {
-  if (!state.value?.withoutFigures.length) return null;
+  if (!state.value?.serversWithoutMetrics.length) return null;
   const facts = isKeeper.value ? { product: 'keeper', setting: CLICKHOUSE_KEEPER_4LW_COMMANDS } : {};
-  return localizeHealthFinding(createHealthFinding('words', 'note', state.value.withoutFigures, facts), servers.value);
+  return localizeHealthFinding(
+    createHealthFinding('words', 'note', state.value.serversWithoutMetrics, facts),
+    servers.value,
+  );
 });
 
 async function save(kind: 'png' | 'csv' | 'json'): Promise<void> {

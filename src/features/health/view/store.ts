@@ -26,7 +26,11 @@ import { useWorkbenchStore } from '../../../app/view/stores/workbench.ts';
 export const getNotificationPermission = (): NotificationPermission =>
   'Notification' in globalThis ? Notification.permission : 'denied';
 
-function notifyAboutAlert({ connectionId, desktop, news: { state, alarm: alert } }: EventPayload<'health.news'>): void {
+function notifyAboutAlert({
+  connectionId,
+  desktop,
+  transition: { state, alarm: alert },
+}: EventPayload<'health.alertChanged'>): void {
   const { t } = useText();
   const workbench = useWorkbenchStore();
   const connection = useConnectionsStore().byId.get(connectionId);
@@ -45,7 +49,7 @@ function notifyAboutAlert({ connectionId, desktop, news: { state, alarm: alert }
       tag: `${connectionId} ${alert.key} ${alert.sinceMs}`,
     }).onclick = show;
   } else if (state === 'firing') {
-    useToastsStore().show(t('status.news', { name: connection.name, text: title }), 'info', {
+    useToastsStore().show(t('status.announcement', { name: connection.name, text: title }), 'info', {
       label: t('health.alarms.show'),
       run: show,
     });
@@ -59,7 +63,7 @@ export const useHealthStore = defineStore('monitoring', () => {
   const sections = shallowReactive(new Map<string, HealthSection>());
 
   getBackend().on('health.changed', (state) => states.set(state.connectionId, state));
-  getBackend().on('health.news', notifyAboutAlert);
+  getBackend().on('health.alertChanged', notifyAboutAlert);
   onConnectionClosed((connectionId) => {
     states.delete(connectionId);
     checkReports.delete(connectionId);

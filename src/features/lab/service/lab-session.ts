@@ -71,7 +71,7 @@ export class LabSession {
   readonly names = new Map<string, number>();
   /** Maps session ids to client names. */
   readonly sessions = new Map<string, string>();
-  doing: string | null = null;
+  currentLine: string | null = null;
   /** The ids of the servers that existed when the current walkthrough started, or null if none is running. */
   beforeWalkthrough: readonly number[] | null = null;
   readonly #network: LabNetwork;
@@ -115,7 +115,7 @@ export class LabSession {
       servers: this.observer.servers,
       lines: this.links.faulty,
       clients,
-      doing: this.doing,
+      currentLine: this.currentLine,
       sessions: Object.fromEntries(this.sessions),
       names: Object.fromEntries(this.names),
     };

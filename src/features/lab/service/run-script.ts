@@ -64,7 +64,7 @@ export async function* runLabScript(
       ms: Math.round(clock.monotonicMs() - startMs),
       ...toTextFields('note', note),
     });
-    lab.doing = step.text;
+    lab.currentLine = step.text;
     try {
       yield result(true, await STEP_HANDLERS[step.form as RunnableForm](step, { labSession: lab, signal, steps }));
     } catch (error) {
@@ -72,7 +72,7 @@ export async function* runLabScript(
       yield result(false, getErrorText(error));
       return;
     } finally {
-      lab.doing = null;
+      lab.currentLine = null;
     }
   }
 }

@@ -62,7 +62,7 @@ const linkArcs = computed(() => {
       const note = [delayMs > 0 && milliseconds(delayMs), lossPercent > 0 && `${lossPercent}%`]
         .filter(Boolean)
         .join(' ');
-      const label = t(cut ? 'lab.mendLine' : 'lab.cutLine', { a, b });
+      const label = t(cut ? 'lab.healLink' : 'lab.cutLine', { a, b });
       return {
         ends: `${a} ${b}`,
         cut,

@@ -94,7 +94,7 @@ const title = computed(() => {
   const { state } = viewState;
   const id = leader.value;
   if (state === null || id === null) return t('lab.nobody');
-  if (!canReachQuorum(state, id)) return t('lab.leadsNobody', { id });
+  if (!canReachQuorum(state, id)) return t('lab.leaderWithoutQuorum', { id });
   const isolatedIds = state.servers.filter((server) => isServerIsolated(state, server.id)).map((server) => server.id);
   if (isolatedIds.length > 0) return t('lab.leadsWithout', { id, apart: isolatedIds.join(t('common.list')) });
   const n = servers.value.filter(({ role }) => role !== 'looking').length;
@@ -103,8 +103,10 @@ const title = computed(() => {
 const progress = computed(() => {
   const { played, state } = viewState;
   if (played !== null && played !== 'running') return t(`lab.played.${played}`);
-  if (!state?.doing) return isWalkthroughActive.value ? t('lab.guided') : '';
-  return played === 'running' && state.step ? t('lab.stepOf', { ...state.step, line: state.doing }) : state.doing;
+  if (!state?.currentLine) return isWalkthroughActive.value ? t('lab.guided') : '';
+  return played === 'running' && state.step
+    ? t('lab.stepOf', { ...state.step, line: state.currentLine })
+    : state.currentLine;
 });
 /** The status text. It must fit on one line, so that the controls below it do not move under the pointer. */
 const statusLine = computed(() => {
@@ -170,12 +172,14 @@ const menuItems = computed<MenuItem[]>(() => {
     <template #about>
       <span class="notes">
         <span class="truncate" :title="statusLine">{{ statusLine }}</span>
-        <Button v-if="viewState.state.doing" size="small" @click="labSession.cancel()">{{ t('common.cancel') }}</Button>
+        <Button v-if="viewState.state.currentLine" size="small" @click="labSession.cancel()">{{
+          t('common.cancel')
+        }}</Button>
         <Button
           v-if="viewState.state.lines.length > 0 && !isWalkthroughActive"
           size="small"
           @click="labSession.runManualAction('heal')"
-          >{{ t('lab.mend') }}</Button
+          >{{ t('lab.healAll') }}</Button
         >
       </span>
     </template>

@@ -14,7 +14,7 @@ export const labMessages = {
   isOpenAbout:
     'The servers communicate through the Lab’s proxy. Injected faults stay active until you click “Close Lab”.',
   leads: 'Server {id} is the leader, {n} of {all} online',
-  leadsNobody: 'Server {id} still acts as the leader, but has no quorum',
+  leaderWithoutQuorum: 'Server {id} still acts as the leader, but has no quorum',
   leadsWithout: 'Server {id} is the leader, and Server {apart} is isolated',
   nobody: 'No leader: writes are unavailable',
   quorum: 'Quorum: {n} of {all} voting members',
@@ -23,7 +23,7 @@ export const labMessages = {
   electSoon: 'The other servers will elect a new leader',
   waiting: 'Waiting for a response: {names}',
   guided: 'The walkthrough controls the servers',
-  mend: 'Heal all links',
+  healAll: 'Heal all links',
   ensemble: 'Ensemble…',
   addServer: 'Add server (restarts all servers)',
   addObserver: 'Add observer',
@@ -64,7 +64,7 @@ export const labMessages = {
   removeText:
     'The server’s files will be deleted. The other servers keep the data. If the server is a voting member, all servers will restart.',
   cutLine: 'Cut link between {a} and {b}',
-  mendLine: 'Restore link between {a} and {b}',
+  healLink: 'Restore link between {a} and {b}',
   you: 'this window',
   others: 'other clients',
   unnamed: 'other clients: {n}',

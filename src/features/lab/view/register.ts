@@ -31,7 +31,7 @@ registerView('lab', {
 });
 
 statusBarWarningProviders.add((connection) => {
-  if (findWritableLocalEnsemble(connection)?.onStage !== true) return undefined;
+  if (findWritableLocalEnsemble(connection)?.usedByLab !== true) return undefined;
   const { t } = useText();
   const run = (): void => useWorkbenchStore().openView(connection.connectionId, 'lab');
   return { icon: Microscope, label: t('lab.isOpen'), tooltip: t('lab.isOpenAbout'), run };

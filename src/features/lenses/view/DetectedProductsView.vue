@@ -80,7 +80,9 @@ onMounted(() => void lenses.find(connectionId));
     </template>
     <template #about>
       <span v-if="state.search">{{
-        state.search.below === null ? t('lenses.lookedUsual') : t('lenses.lookedBelow', { path: state.search.below })
+        state.search.below === null
+          ? t('lenses.scannedCommonPaths')
+          : t('lenses.scannedSubtree', { path: state.search.below })
       }}</span>
     </template>
     <DataTable

@@ -42,8 +42,8 @@ export const lensesMessages = {
   seen: 'Summary',
   open: 'Open {name}',
   recognised: 'No applications detected | {n} application detected | {n} applications detected',
-  lookedUsual: 'Scanned common paths',
-  lookedBelow: 'Scanned {path}',
+  scannedCommonPaths: 'Scanned common paths',
+  scannedSubtree: 'Scanned {path}',
   notEverywhere: 'Some znodes were not scanned',
   notEverywhereText:
     'The subtree is too large, or some znodes cannot be read. Scan a path that is closer to the application’s root znode.',

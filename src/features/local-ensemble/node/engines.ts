@@ -85,7 +85,7 @@ export async function createApacheLaunchSpec(
     throw new UsageError(
       'NoZooKeeper',
       joinMessages('sentence', [
-        localEnsembleErrors.zooKeeperNotFound({ searched: joinMessages('semicolon', zookeeper.looked) }),
+        localEnsembleErrors.zooKeeperNotFound({ searched: joinMessages('semicolon', zookeeper.failures) }),
         localEnsembleErrors.zooKeeperAdvice(),
       ]),
     );
@@ -95,7 +95,7 @@ export async function createApacheLaunchSpec(
     throw new UsageError(
       'NoJava',
       joinMessages('sentence', [
-        localEnsembleErrors.javaNotFound({ searched: joinMessages('semicolon', java.looked) }),
+        localEnsembleErrors.javaNotFound({ searched: joinMessages('semicolon', java.failures) }),
         localEnsembleErrors.javaAdvice(),
       ]),
     );
@@ -111,9 +111,9 @@ export async function createApacheLaunchSpec(
   ];
   const warnings = [
     ...(userFolder === null
-      ? warnAboutIgnoredVariable(hostEnv, 'ZOOKEEPER_HOME', zookeeper.looked, zookeeper.found.folder)
+      ? warnAboutIgnoredVariable(hostEnv, 'ZOOKEEPER_HOME', zookeeper.failures, zookeeper.found.folder)
       : []),
-    ...warnAboutIgnoredVariable(hostEnv, 'JAVA_HOME', java.looked, java.found.file),
+    ...warnAboutIgnoredVariable(hostEnv, 'JAVA_HOME', java.failures, java.found.file),
   ];
   return {
     name: 'apache',

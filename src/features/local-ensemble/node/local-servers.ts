@@ -210,9 +210,9 @@ class NodeLocalServerManager implements LocalServerManager {
     const java = await findJava(this.#hostEnv);
     return {
       java: java.found,
-      javaLooked: [...java.looked],
+      javaSearchFailures: [...java.failures],
       zookeeper: jars.found === null ? null : { folder: jars.found.folder, version: jars.found.version },
-      zookeeperLooked: [...jars.looked],
+      zookeeperSearchFailures: [...jars.failures],
     };
   }
 

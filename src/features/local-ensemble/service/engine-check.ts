@@ -17,8 +17,8 @@ export async function checkEngineInstalled(
   folder: string | null,
 ): Promise<string | null> {
   if (engine === 'embedded') return null;
-  const { java, javaLooked, zookeeper, zookeeperLooked } = await localServers.findApache(folder);
-  const searched = joinMessages('semicolon', zookeeper === null ? zookeeperLooked : javaLooked);
+  const { java, javaSearchFailures, zookeeper, zookeeperSearchFailures } = await localServers.findApache(folder);
+  const searched = joinMessages('semicolon', zookeeper === null ? zookeeperSearchFailures : javaSearchFailures);
   if (zookeeper === null) throw new UsageError('NoZooKeeper', localEnsembleErrors.zooKeeperNotFound({ searched }));
   if (java === null) throw new UsageError('NoJava', localEnsembleErrors.javaNotFound({ searched }));
   return folder;

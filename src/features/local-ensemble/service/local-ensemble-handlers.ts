@@ -17,7 +17,7 @@ export function createLocalEnsembleHandlers(ensembles: LocalEnsembleService): Co
     'localEnsemble.list': () => ensembles.list(),
     'localEnsemble.create': (options) => ensembles.create(options),
     'localEnsemble.findApache': ({ zookeeper }) => ensembles.findApache(zookeeper),
-    'localEnsemble.setStays': ({ labId, stays }) => ensembles.setKeepRunning(labId, stays),
+    'localEnsemble.setKeepRunning': ({ labId, stays }) => ensembles.setKeepRunning(labId, stays),
     'localEnsemble.setEngine': ({ labId, engine, zookeeper }) => ensembles.setEngine(labId, engine, zookeeper),
     'localEnsemble.start': ({ labId }) => ensembles.start(labId),
     'localEnsemble.stop': ({ labId }) => ensembles.stop(labId),

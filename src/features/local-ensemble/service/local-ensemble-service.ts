@@ -356,7 +356,7 @@ class EnsembleManager implements LocalEnsembleService {
   }
 
   #describe(entry: EnsembleEntry): LocalEnsembleStatus {
-    return { ...toEnsembleInfo(entry), ...(this.#controller.has(entry.stored.labId) && { onStage: true }) };
+    return { ...toEnsembleInfo(entry), ...(this.#controller.has(entry.stored.labId) && { usedByLab: true }) };
   }
 
   #publish(entry: EnsembleEntry): LocalEnsembleStatus {

@@ -22,9 +22,9 @@ import NewLocalEnsembleDialog from './NewLocalEnsembleDialog.vue';
 import RemoveLocalEnsembleDialog from './RemoveLocalEnsembleDialog.vue';
 import StandardPortsButton from './StandardPortsButton.vue';
 
-const { asksAtOnce = false } = defineProps<{
+const { opensDialogInitially = false } = defineProps<{
   /** Whether to open the options dialog immediately. */
-  asksAtOnce?: boolean;
+  opensDialogInitially?: boolean;
 }>();
 const emit = defineEmits<{ create: [servers: 1 | 3] }>();
 const { t } = useText();
@@ -36,7 +36,7 @@ const ensembleToStop = ref<LocalEnsembleStatus | null>(null);
 const ensembleToRemove = ref<LocalEnsembleStatus | null>(null);
 const ensembleToSwitch = ref<LocalEnsembleStatus | null>(null);
 /** The initial server count for the options dialog, or null while the dialog is closed. */
-const dialogServerCount = ref<number | null>(asksAtOnce ? DEFAULT_LOCAL_ENSEMBLE_OPTIONS.servers : null);
+const dialogServerCount = ref<number | null>(opensDialogInitially ? DEFAULT_LOCAL_ENSEMBLE_OPTIONS.servers : null);
 const createFailure = shallowRef<Failure | null>(null);
 const knownFolder = computed(() => store.ensembles.find(({ zookeeper }) => zookeeper !== null)?.zookeeper ?? null);
 /** Whether an ensemble is being created but does not appear in the list yet. */

@@ -38,7 +38,7 @@ const ready = computed(
 );
 const requirements = computed(() => {
   if (installation.value === null) return [];
-  const { java, javaLooked, zookeeper, zookeeperLooked } = installation.value;
+  const { java, javaSearchFailures, zookeeper, zookeeperSearchFailures } = installation.value;
   const version = (text: string | null): string => text ?? t('common.unknown');
   return [
     {
@@ -48,7 +48,7 @@ const requirements = computed(() => {
         zookeeper === null
           ? t('localEnsemble.noZooKeeper')
           : t('localEnsemble.foundZooKeeper', { version: version(zookeeper.version) }),
-      places: zookeeper === null ? zookeeperLooked.map(cause) : [zookeeper.folder],
+      places: zookeeper === null ? zookeeperSearchFailures.map(cause) : [zookeeper.folder],
       help: zookeeper === null ? t('localEnsemble.noZooKeeperHelp') : '',
     },
     {
@@ -56,7 +56,7 @@ const requirements = computed(() => {
       there: java !== null,
       title:
         java === null ? t('localEnsemble.noJava') : t('localEnsemble.foundJava', { version: version(java.version) }),
-      places: java === null ? javaLooked.map(cause) : [java.file],
+      places: java === null ? javaSearchFailures.map(cause) : [java.file],
       help: java === null ? t('localEnsemble.noJavaHelp') : '',
     },
   ];

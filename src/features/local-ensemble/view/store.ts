@@ -99,7 +99,7 @@ function createEnsembleActions(
      * @throws ApiError
      */
     setKeepRunning: async (ensembleId: string, stays: boolean): Promise<LocalEnsembleStatus> =>
-      storeEnsemble(await getBackend().call('localEnsemble.setStays', { labId: ensembleId, stays })),
+      storeEnsemble(await getBackend().call('localEnsemble.setKeepRunning', { labId: ensembleId, stays })),
     /**
      * Sets the server implementation.
      *

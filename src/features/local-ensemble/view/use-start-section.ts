@@ -68,7 +68,7 @@ export function useStartPageSectionForLocalEnsembles(): ComputedRef<StartPageSec
   return computed(() => ({
     content: bindComponentProps(LocalEnsembleSection, {
       ref: setSection,
-      asksAtOnce: opensOptionsDialog.value,
+      opensDialogInitially: opensOptionsDialog.value,
       onCreate: (servers: 1 | 3) => void createAndOpen(servers),
     }),
     isEmpty: store.ensembles.length === 0 && store.creating === null && !opensOptionsDialog.value,

@@ -238,10 +238,10 @@ class AttemptMonitor {
     for (;;) {
       const { observation, evidence, checks } = await this.#observe();
       const nowMs = clock.monotonicMs();
-      const isNews = evidence === 'restarted' && step.postChecks[0]?.state !== 'passed';
+      const isNewRestart = evidence === 'restarted' && step.postChecks[0]?.state !== 'passed';
       if (settings.method !== 'manual' || evidence !== 'unchanged') step.phase = 'verifying';
       step.postChecks = checks;
-      await this.#record(isNews ? restartMessages.logRestarted() : undefined);
+      await this.#record(isNewRestart ? restartMessages.logRestarted() : undefined);
       const pending = checks.filter(({ state }) => state !== 'passed');
       passingSinceMs = pending.length === 0 ? (passingSinceMs ?? nowMs) : null;
       if (passingSinceMs !== null && nowMs - passingSinceMs >= settings.settleMs) break;

@@ -88,7 +88,7 @@ export async function detectEnsembleUseCases(
   source: ZnodeTreeSource,
   signal: CancelSignal,
   isOwnedByProduct: OwnershipCheck = () => Promise.resolve(false),
-): Promise<{ inhabitants: DetectedUsage[]; children: number; unreadable: string[] }> {
+): Promise<{ usages: DetectedUsage[]; children: number; unreadable: string[] }> {
   const reader = new BoundedReader(source, signal, isOwnedByProduct);
   const root = await reader.list('/');
   const names = new Set(root?.names);
@@ -109,7 +109,7 @@ export async function detectEnsembleUseCases(
     }
   }
   return {
-    inhabitants: found.filter((one) => one !== null),
+    usages: found.filter((one) => one !== null),
     children: root?.count ?? 0,
     unreadable: reader.unreadable,
   };

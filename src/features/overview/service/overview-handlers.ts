@@ -14,8 +14,8 @@ import { detectEnsembleUseCases } from './detect-usage.ts';
 export const createOverviewHandlers = (
   sources: NodeSourceRegistry,
   lensFolder: CustomLensFolder | undefined,
-): CommandHandlersFor<'overview.inhabitants'> => ({
-  'overview.inhabitants'({ connectionId }, { signal }) {
+): CommandHandlersFor<'overview.detectUsages'> => ({
+  'overview.detectUsages'({ connectionId }, { signal }) {
     const source = sources.get(connectionId);
     let ownership: OwningProductFinder | undefined;
     return detectEnsembleUseCases(source, signal, async (path, holder) => {

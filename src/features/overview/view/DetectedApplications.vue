@@ -25,7 +25,7 @@ const applications = useDetectedApplications(() => connectionId);
 const state = computed(() => overview.of(connectionId));
 const isConnected = computed(() => connections.byId.get(connectionId)?.state === 'connected');
 const emptyText = computed(() => {
-  if (state.value.inhabitants === null) return t(isConnected.value ? 'common.loading' : 'lenses.unread');
+  if (state.value.usages === null) return t(isConnected.value ? 'common.loading' : 'lenses.unread');
   return t(state.value.unreadable?.length ? 'detected.noneReadable' : 'detected.none');
 });
 const formatPaths = (paths: readonly string[]): string => paths.map(escapeForDisplay).join(', ');
@@ -42,7 +42,7 @@ const formatPaths = (paths: readonly string[]): string => paths.map(escapeForDis
       <ScanApplicationsButton v-if="isConnected" :connection-id="connectionId" link />
     </div>
     <ErrorNote
-      v-if="state.failure && !state.inhabitants"
+      v-if="state.failure && !state.usages"
       compact
       :failure="state.failure"
       :title="t('lenses.livesFailed')"
@@ -65,7 +65,7 @@ const formatPaths = (paths: readonly string[]): string => paths.map(escapeForDis
         </button>
       </li>
     </ul>
-    <p v-else-if="!state.failure || state.inhabitants" class="card muted empty">{{ emptyText }}</p>
+    <p v-else-if="!state.failure || state.usages" class="card muted empty">{{ emptyText }}</p>
   </section>
 </template>
 

@@ -18,8 +18,8 @@ import './messages.ts';
 
 bulkZnodeChangeListeners.add((connectionId) => void useOverviewStore().refresh(connectionId));
 configRootPathProviders.add((connectionId) => {
-  const { inhabitants } = useOverviewStore().of(connectionId);
-  return (inhabitants ?? []).filter(({ kind }) => kind === 'config').map(({ path }) => path);
+  const { usages } = useOverviewStore().of(connectionId);
+  return (usages ?? []).filter(({ kind }) => kind === 'config').map(({ path }) => path);
 });
 
 const OverviewView = defineAsyncComponent(() => import('./OverviewView.vue'));

@@ -16,14 +16,14 @@ import { useConnectionsStore } from '../../../app/view/stores/connections.ts';
 export type { DetectedUsage } from '../contract.ts';
 
 export interface OverviewState {
-  readonly inhabitants: readonly DetectedUsage[] | null;
+  readonly usages: readonly DetectedUsage[] | null;
   readonly unreadable?: readonly string[];
   /** The wall-clock time of the last read in milliseconds, or 0 before the first read. */
   readonly atMs: number;
   readonly failure: Failure | null;
 }
 
-const EMPTY_STATE: OverviewState = { inhabitants: null, atMs: 0, failure: null };
+const EMPTY_STATE: OverviewState = { usages: null, atMs: 0, failure: null };
 /**
  * The poll interval for local servers. It is short because they are used for experiments, while other servers may carry
  * a real workload.
@@ -68,8 +68,8 @@ export const useOverviewStore = defineStore('overview', () => {
   async function refresh(connectionId: string): Promise<void> {
     if (connections.byId.get(connectionId)?.state !== 'connected') return;
     try {
-      const { inhabitants, unreadable } = await getBackend().call('overview.inhabitants', { connectionId });
-      update(connectionId, { inhabitants, unreadable, atMs: Date.now(), failure: null });
+      const { usages, unreadable } = await getBackend().call('overview.detectUsages', { connectionId });
+      update(connectionId, { usages, unreadable, atMs: Date.now(), failure: null });
     } catch (thrown) {
       if (!isCallCancelledError(thrown)) update(connectionId, { failure: toUiFailure(thrown) });
     }

@@ -96,9 +96,9 @@ export function listUsageApplications(
   products: readonly Pick<DetectedProduct, 'lens' | 'root'>[],
 ): DetectedApplication[] {
   const { t } = useText();
-  const usages = selectUnownedUsages(state.inhabitants ?? [], products);
+  const usages = selectUnownedUsages(state.usages ?? [], products);
   const found = selectUnownedRecipes(report?.found ?? [], products);
-  const counts = computeViewBadgeCounts({ ...state, inhabitants: usages }, report && { ...report, found });
+  const counts = computeViewBadgeCounts({ ...state, usages }, report && { ...report, found });
   const entries: DetectedApplication[] = [];
 
   const locks = locate(

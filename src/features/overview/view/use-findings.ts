@@ -106,7 +106,7 @@ function listAlertFindings(connectionId: string, addresses: readonly string[]): 
 }
 
 function listZnodeFindings(connectionId: string, passwordHint: string): OverviewFinding[] {
-  const { inhabitants: usages, unreadable = [] } = useOverviewStore().of(connectionId);
+  const { usages, unreadable = [] } = useOverviewStore().of(connectionId);
   const createAction = (path: string): Pick<OverviewFinding, 'actionLabel' | 'run'> => ({
     actionLabel: t('overview.openZnode'),
     run: () => useWorkbenchStore().openNode(connectionId, path),

@@ -29,11 +29,11 @@ function countRecipes(found: RecipeReport['found']): ViewBadgeCounts {
  * determined completely is reported as 0.
  */
 export function computeViewBadgeCounts(
-  { inhabitants, atMs }: OverviewState,
+  { usages: detected, atMs }: OverviewState,
   report: Pick<RecipeReport, 'found' | 'more' | 'atMs'> | null,
 ): ViewBadgeCounts {
   if (report !== null && !report.more && report.atMs >= atMs) return countRecipes(report.found);
-  const usages = inhabitants ?? [];
+  const usages = detected ?? [];
   const lockFolders = usages.filter((item) => item.kind === 'locks');
   // The Overview scans fewer paths than the Locks view. For paths that the Overview did not scan, take the counts from
   // the Locks view's report.

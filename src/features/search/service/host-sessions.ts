@@ -30,7 +30,7 @@ export async function findSessionIdsForFilteredHosts(
   if (hosts.length === 0) return { sessionsOf: new Map() };
   if (queryContext === null) throw new UsageError('ClientsUnknown', searchErrors.noAddressesInFile());
   const snapshot = await queryEnsembleClients(queryContext, false, signal);
-  const unlistedServers = snapshot.servers.filter(({ toldBy }) => toldBy === null);
+  const unlistedServers = snapshot.servers.filter(({ listSource }) => listSource === null);
   if (
     unlistedServers.length === snapshot.servers.length ||
     unlistedServers.some(({ connections }) => connections !== null)

@@ -45,7 +45,7 @@ export interface TreeScanServiceDeps extends JobSessionDeps {
   readonly emit: ServiceEventEmitFn;
 }
 
-type ScanRequest = Pick<CommandParams<'search.run'>, 'connectionId' | 'walkId' | 'nodesPerSecondMax'>;
+type ScanRequest = Pick<CommandParams<'search.run'>, 'connectionId' | 'scanId' | 'nodesPerSecondMax'>;
 
 export class TreeScanService {
   readonly #deps: TreeScanServiceDeps;
@@ -58,9 +58,9 @@ export class TreeScanService {
     });
   }
 
-  readonly handlers: CommandHandlersFor<'search.steer' | 'search.run' | 'search.measure'> = {
-    'search.steer': ({ walkId, paused, nodesPerSecondMax }) => {
-      const [control] = [...this.#running].find(([, request]) => request.walkId === walkId) ?? [];
+  readonly handlers: CommandHandlersFor<'search.control' | 'search.run' | 'search.measure'> = {
+    'search.control': ({ scanId, paused, nodesPerSecondMax }) => {
+      const [control] = [...this.#running].find(([, request]) => request.scanId === scanId) ?? [];
       control?.setNodesPerSecondMax(nodesPerSecondMax);
       if (paused) control?.pause();
       else control?.resume();
@@ -138,7 +138,7 @@ export class TreeScanService {
     const hits: SearchHit[] = [];
     let waiting = false;
     const send = (): void =>
-      emit('search.progress', { walkId: request.walkId, counts: { ...counts }, hits: hits.splice(0), waiting });
+      emit('search.progress', { scanId: request.scanId, counts: { ...counts }, hits: hits.splice(0), waiting });
     const throttle = createThrottle(clock, PROGRESS_INTERVAL_MS, send);
     const onWaiting = (now: boolean): void => {
       waiting = now;

@@ -25,7 +25,7 @@ const columns = computed(() => [
   [
     { title: t('search.lately'), rows: lately.map((filter) => ({ filter, meaning: '' })) },
     {
-      title: t('search.oftenAsked'),
+      title: t('search.examplesTitle'),
       rows: (Object.keys(EXAMPLE_FILTERS) as (keyof typeof EXAMPLE_FILTERS)[]).map((key) => ({
         filter: EXAMPLE_FILTERS[key],
         meaning: t(`search.often.${key}`),

@@ -154,14 +154,14 @@ function fill(filter: string): void {
  * the search manually, after seeing how much load it will cause.
  */
 function handlePendingRequest(): void {
-  if (search.wish === 'run' && !access.value.production) start();
-  search.wish = null;
+  if (search.pendingAction === 'run' && !access.value.production) start();
+  search.pendingAction = null;
   field.value?.focus();
 }
 onMounted(handlePendingRequest);
 onActivated(handlePendingRequest);
 watch(
-  () => search.wish,
+  () => search.pendingAction,
   (request) => request === null || handlePendingRequest(),
   { flush: 'post' },
 );

@@ -34,7 +34,7 @@ export const searchMessages = {
   offers: 'Suggestions',
   offersText: 'Press Tab to accept a suggestion. All conditions must match, unless you use “or” or “not”.',
   lately: 'Recent searches',
-  oftenAsked: 'Examples',
+  examplesTitle: 'Examples',
   allWords: 'Syntax',
   often: {
     odd: 'Names that do not match a pattern',

@@ -29,7 +29,7 @@ export interface ScanProgressState {
 
 interface ScanParams {
   readonly connectionId: string;
-  readonly walkId: string;
+  readonly scanId: string;
   readonly nodesPerSecondMax: number | null;
 }
 
@@ -39,7 +39,7 @@ const RATE_WINDOW_MS = 1_000;
 export class ScanController {
   readonly state: ScanProgressState;
   readonly #connectionId: string;
-  #current: { readonly walkId: string; readonly abort: AbortController } | null = null;
+  #current: { readonly scanId: string; readonly abort: AbortController } | null = null;
   #cachedCount: { readonly path: string; readonly atMs: number; readonly nodes: number | null } | null = null;
   #rateSample = { atMs: 0, nodes: 0 };
 
@@ -91,7 +91,7 @@ export class ScanController {
     onHits?: (hits: readonly SearchHit[]) => void,
   ): Promise<T | null> {
     this.stop();
-    const scan = { walkId: randomId(), abort: new AbortController() };
+    const scan = { scanId: randomId(), abort: new AbortController() };
     this.#current = scan;
     const update = (change: Partial<ScanProgressState>): void =>
       void (this.#current === scan && Object.assign(this.state, change));
@@ -105,7 +105,7 @@ export class ScanController {
     });
     this.#rateSample = { atMs: Date.now(), nodes: 0 };
     const unsubscribe = getBackend().on('search.progress', (progress) => {
-      if (progress.walkId !== scan.walkId || this.#current !== scan) return;
+      if (progress.scanId !== scan.scanId || this.#current !== scan) return;
       this.#applyProgress(progress);
       if (progress.hits.length > 0) onHits?.(progress.hits);
     });
@@ -118,7 +118,7 @@ export class ScanController {
       );
     try {
       const result = await call(
-        { connectionId: this.#connectionId, walkId: scan.walkId, nodesPerSecondMax: this.#rate },
+        { connectionId: this.#connectionId, scanId: scan.scanId, nodesPerSecondMax: this.#rate },
         scan.abort.signal,
       );
       update({ phase: 'done', endedAtMs: Date.now() });
@@ -151,7 +151,7 @@ export class ScanController {
     this.state.phase = paused ? 'paused' : 'running';
     this.#rateSample = { atMs: Date.now(), nodes: this.state.counts.nodes };
     getBackend()
-      .call('search.steer', { walkId: this.#current.walkId, paused, nodesPerSecondMax: this.#rate })
+      .call('search.control', { scanId: this.#current.scanId, paused, nodesPerSecondMax: this.#rate })
       .catch(() => this.stop());
   }
 

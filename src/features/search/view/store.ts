@@ -22,7 +22,7 @@ export interface SearchViewState {
   ran: string;
   hits: readonly SearchHit[];
   /** An action that another part of the UI has requested. The view resets it to null after handling it. */
-  wish: 'focus' | 'run' | null;
+  pendingAction: 'focus' | 'run' | null;
 }
 
 export interface SpaceUsageViewState {
@@ -41,7 +41,7 @@ interface ViewStates {
 function createViewStates(connectionId: string, isProduction: boolean): ViewStates {
   const createScan = (): ScanController => markRaw(new ScanController(connectionId, isProduction ? 'gentle' : 'quick'));
   return {
-    search: shallowReactive<SearchViewState>({ walk: createScan(), typed: '', ran: '', hits: [], wish: null }),
+    search: shallowReactive<SearchViewState>({ walk: createScan(), typed: '', ran: '', hits: [], pendingAction: null }),
     space: shallowReactive<SpaceUsageViewState>({ walk: createScan(), path: '/', report: null }),
   };
 }
@@ -131,10 +131,10 @@ export const useSearchStore = defineStore('search', () => {
     of,
     run,
     measure,
-    showSearch(connectionId: string, filterText: string, action: SearchViewState['wish']): void {
+    showSearch(connectionId: string, filterText: string, action: SearchViewState['pendingAction']): void {
       const { search } = of(connectionId);
       search.walk.stop('idle');
-      Object.assign(search, { typed: filterText, wish: action, hits: [] });
+      Object.assign(search, { typed: filterText, pendingAction: action, hits: [] });
       workbench.openView(connectionId, 'search');
     },
     showSpace(connectionId: string, path: string): void {

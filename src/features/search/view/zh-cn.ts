@@ -33,7 +33,7 @@ export const searchMessages: TranslationOf<typeof en.searchMessages> = {
   offers: '建议',
   offersText: '按 Tab 键补全。多个条件默认须同时满足，也可以用 or 和 not 组合条件。',
   lately: '最近的搜索',
-  oftenAsked: '示例',
+  examplesTitle: '示例',
   allWords: '语法',
   often: {
     odd: '名称不符合指定模式的节点',

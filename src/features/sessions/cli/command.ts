@@ -14,7 +14,7 @@ import type {
 import { addReadOnlySubcommand } from '../../../app/cli/query-command.ts';
 
 export type SessionsOrWhoArguments =
-  | { readonly verb: 'sessions'; readonly watches: boolean; readonly everything: boolean; readonly further: boolean }
+  | { readonly verb: 'sessions'; readonly watches: boolean; readonly forceDump: boolean; readonly deepScan: boolean }
   | {
       readonly verb: 'who';
       readonly of: { readonly path: string } | { readonly session: bigint };
@@ -49,11 +49,11 @@ export function addSessionsCommands(
 ): void {
   const chooseTask = (task: SessionsOrWhoArguments, at: EnsembleConnectionArguments): void =>
     onParsed({ kind: 'look', task, at });
-  const everything = new Option(
+  const forceDump = new Option(
     '--all-ephemerals',
     'list the owners of ephemeral znodes even if the ensemble has more than 20,000 such znodes (adds load to the leader)',
   );
-  const further = new Option(
+  const deepScan = new Option(
     '--deep',
     'if the servers do not list their ephemeral znodes, scan up to 5,000 znodes to find them (default: scan only common paths)',
   );
@@ -62,12 +62,12 @@ export function addSessionsCommands(
     examples: [['List the sessions of an ensemble', 'zooscope sessions zk-1:2181,zk-2:2181,zk-3:2181']],
     description: 'list the client sessions on all servers',
     page: 'sessions.md',
-    options: [createWatchesOption(), everything, further],
+    options: [createWatchesOption(), forceDump, deepScan],
     readTask: (_argument, options) => ({
       verb: 'sessions',
       watches: options.watches === true,
-      everything: options.allEphemerals === true,
-      further: options.deep === true,
+      forceDump: options.allEphemerals === true,
+      deepScan: options.deep === true,
     }),
   });
   addReadOnlySubcommand<RawOptions, SessionsOrWhoArguments>(program, chooseTask, argv, env, {

@@ -88,12 +88,12 @@ export function formatSessionTableNotes({
   servers,
   more,
   nodesBy,
-  looked,
-  dumpLeft,
+  scannedPaths,
+  dumpSkipped,
   gap,
   setting,
 }: Omit<SessionsReport, 'connectionId'>): string {
-  const unlistedServers = servers.filter(({ toldBy }) => toldBy === null);
+  const unlistedServers = servers.filter(({ listSource }) => listSource === null);
   const known = servers.flatMap(({ server, connections }) =>
     connections === null ? [] : [`${server} ${formatCount(connections)}`],
   );
@@ -105,10 +105,10 @@ export function formatSessionTableNotes({
     ...(unlistedServers.length === 0 ? explainIncompleteConnectionList(gap) : []),
     ...(nodesBy === 'reading'
       ? [
-          `${looked.length === 0 ? 'no sessions were found by scanning, because the usual paths for ephemeral znodes do not exist' : `sessions were found by scanning for ephemeral znodes under ${looked.map(escapeForDisplay).join(', ')}`}. Use --deep to scan more paths`,
+          `${scannedPaths.length === 0 ? 'no sessions were found by scanning, because the usual paths for ephemeral znodes do not exist' : `sessions were found by scanning for ephemeral znodes under ${scannedPaths.map(escapeForDisplay).join(', ')}`}. Use --deep to scan more paths`,
         ]
       : []),
-    ...(dumpLeft
+    ...(dumpSkipped
       ? ['ephemeral znodes are not listed, because there are too many. Use --all-ephemerals to list them']
       : []),
     ...(more > 0 ? [`${formatCount(more)} more ${more === 1 ? 'session is' : 'sessions are'} not shown`] : []),

@@ -63,7 +63,7 @@ function queryAndPrint(
     logger: options.logger,
   });
   const registry = new EnsembleSessionCollector({
-    asking: () => ensemble.serverQueries,
+    serverQueries: () => ensemble.serverQueries,
     client: () => ensemble.client,
     // The CLI reads the session history but does not add to it. Only the app records sessions.
     memory: {
@@ -85,14 +85,14 @@ const isUnreachable = ({ isSessionEstablished }: CliEnsembleConnection, { server
   !isSessionEstablished && servers.every(({ connections }) => connections === null);
 
 async function printSessions(
-  { watches, everything, further }: SessionsOrWhoArguments & { verb: 'sessions' },
+  { watches, forceDump, deepScan }: SessionsOrWhoArguments & { verb: 'sessions' },
   registry: EnsembleSessionCollector,
   ensemble: CliEnsembleConnection,
   { command, stdout, stderr, signal }: RunSessionsCommandOptions,
   printMessage: MessagePrinter,
 ): Promise<number> {
   if (watches) await registry.listWatches(signal);
-  const report = await registry.list({ everything, further }, signal);
+  const report = await registry.list({ forceDump, deepScan }, signal);
   if (isUnreachable(ensemble, report)) {
     printMessage(describeSessionFailure(ensemble));
     return EXIT_QUERY_FAILED;

@@ -39,7 +39,7 @@ export type SessionCollectorZooKeeperClient = Pick<
 
 export interface ClientRegistryDeps {
   /** Returns a query context for the ensemble's current servers. */
-  readonly asking: () => ServerQueryDeps;
+  readonly serverQueries: () => ServerQueryDeps;
   readonly client: () => SessionCollectorZooKeeperClient;
   /** The stored history of sessions from recent days. */
   readonly memory: Pick<SessionHistory, 'recordConnected' | 'find'>;
@@ -49,9 +49,9 @@ export interface SessionListOptions {
   /**
    * Whether to discard the cached results, including the list of four-letter commands that the servers do not allow.
    */
-  readonly anew?: boolean | undefined;
-  readonly everything?: boolean | undefined;
-  readonly further?: boolean | undefined;
+  readonly rescan?: boolean | undefined;
+  readonly forceDump?: boolean | undefined;
+  readonly deepScan?: boolean | undefined;
 }
 
 export class EnsembleSessionCollector {
@@ -72,16 +72,16 @@ export class EnsembleSessionCollector {
    * @throws CancelledError if `signal` aborts.
    */
   async list(
-    { anew: refresh, everything: forceDump, further: deepScan }: SessionListOptions,
+    { rescan, forceDump, deepScan }: SessionListOptions,
     signal?: CancelSignal,
   ): Promise<Omit<SessionsReport, 'connectionId'>> {
-    const context = this.#deps.asking();
-    if (refresh === true) context.refused.clear();
+    const context = this.#deps.serverQueries();
+    if (rescan === true) context.refused.clear();
     // On a refresh, look up the missing client names again. The user may have added credentials that make those
     // sessions' znodes readable.
-    if (refresh === true) for (const [session, { name }] of this.#hints) if (name === null) this.#hints.delete(session);
+    if (rescan === true) for (const [session, { name }] of this.#hints) if (name === null) this.#hints.delete(session);
     const snapshot = await queryEnsembleClients(context, forceDump === true, signal);
-    const owned = await this.#findOwners(snapshot, refresh === true || deepScan === true, deepScan === true, signal);
+    const owned = await this.#findOwners(snapshot, rescan === true || deepScan === true, deepScan === true, signal);
     await this.#readClientNames(owned, signal);
     const inputs = this.#buildInputs(snapshot, owned);
     this.#snapshot = snapshot;
@@ -97,7 +97,7 @@ export class EnsembleSessionCollector {
 
   /** Returns the record of when and where a session was last seen connected. The session may have ended since then. */
   findLastSeen(session: bigint): Promise<SessionLastSeen | null> {
-    return this.#deps.memory.find(session, listServerNames(this.#deps.asking()));
+    return this.#deps.memory.find(session, listServerNames(this.#deps.serverQueries()));
   }
 
   /**
@@ -107,7 +107,7 @@ export class EnsembleSessionCollector {
    * @throws CancelledError if `signal` aborts.
    */
   async listWatches(signal?: CancelSignal): Promise<{ atMs: number; watches: number } | null> {
-    const context = this.#deps.asking();
+    const context = this.#deps.serverQueries();
     const list = await queryWatchesBySession(context, signal);
     if (list === null) return null;
     const atMs = context.clock.wallMs();
@@ -138,12 +138,12 @@ export class EnsembleSessionCollector {
   async getOwnerAndWatchers(path: string, watchers: boolean, signal?: CancelSignal): Promise<ZnodeOwnerAndWatchers> {
     const client = this.#deps.client();
     const { stat, data } = await client.getData(path, { signal });
-    const context = this.#deps.asking();
+    const context = this.#deps.serverQueries();
     const owner = stat.ephemeralOwner;
     const snapshot = await queryEnsembleClients(context, false, signal);
     const ids = watchers ? await queryWatchersOfPath(context, prependChroot(path, client.chroot), signal) : null;
     const known = getOwnersFromDump(snapshot, client.chroot);
-    const owned = known ?? { ephemerals: owner === 0n ? new Map() : new Map([[owner, [path]]]), looked: [] };
+    const owned = known ?? { ephemerals: owner === 0n ? new Map() : new Map([[owner, [path]]]), scannedPaths: [] };
     if (owner !== 0n) this.#hints.set(owner, parseClientIdentityHint(data));
     await this.#readClientNames(owned, signal);
     const inputs = this.#buildInputs(snapshot, owned);
@@ -178,7 +178,7 @@ export class EnsembleSessionCollector {
       before: this.#snapshot,
       owned,
       watches: this.#watches,
-      sayings: this.#hints,
+      hints: this.#hints,
       own: sessionId,
       chroot,
     };
@@ -193,15 +193,15 @@ export class EnsembleSessionCollector {
   ): Promise<EphemeralOwnership | null> {
     const client = this.#deps.client();
     const fromDump = getOwnersFromDump(snapshot, client.chroot);
-    if (fromDump !== null || snapshot.dumpLeft) {
+    if (fromDump !== null || snapshot.dumpSkipped) {
       this.#scannedOwners = null;
       return fromDump;
     }
     if (this.#scannedOwners !== null && !rescan) return this.#scannedOwners;
     if (!isConnected(client)) return this.#scannedOwners;
-    const { ephemerals, sayings: hints, looked } = await scanEphemeralOwners(client, deepScan, signal);
+    const { ephemerals, hints, scannedPaths } = await scanEphemeralOwners(client, deepScan, signal);
     for (const [session, hint] of hints) this.#hints.set(session, hint);
-    this.#scannedOwners = { ephemerals, looked };
+    this.#scannedOwners = { ephemerals, scannedPaths };
     return this.#scannedOwners;
   }
 
@@ -269,6 +269,6 @@ function getOwnersFromDump({ dump }: EnsembleClientsSnapshot, chroot: string): E
   if (dump === null) return null;
   return {
     ephemerals: new Map([...dump.ephemerals].map(([session, paths]) => [session, toClientPaths(paths, chroot)])),
-    looked: null,
+    scannedPaths: null,
   };
 }

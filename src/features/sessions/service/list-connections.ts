@@ -17,13 +17,13 @@ import {
 } from '../../../app/service/server-queries/parse-cons.ts';
 
 export interface ClientConnectionList {
-  readonly toldBy: ServerConnectionSummary['toldBy'];
+  readonly listSource: ServerConnectionSummary['listSource'];
   readonly clients: readonly ParsedConsConnection[];
   /** The reason why `clients` may be missing some of the server's connections. Null if the list is complete. */
   readonly gap: IncompleteConnectionListReason | null;
 }
 
-export const UNAVAILABLE_CONNECTION_LIST: ClientConnectionList = { toldBy: null, clients: [], gap: 'noList' };
+export const UNAVAILABLE_CONNECTION_LIST: ClientConnectionList = { listSource: null, clients: [], gap: 'noList' };
 
 /**
  * Lists a server's connections with `cons`, or with the AdminServer if `cons` is unavailable or incomplete.
@@ -41,7 +41,7 @@ export async function listClientConnections(
   if (list.gap === null) return list;
   const fields = await queryAdminServer(context, server, 'connections', signal);
   if (fields === null || !Array.isArray(fields['connections'])) return list;
-  return { toldBy: 'adminServer', clients: parseAdminConnectionsReply(fields), gap: null };
+  return { listSource: 'adminServer', clients: parseAdminConnectionsReply(fields), gap: null };
 }
 
 async function listWithCons(
@@ -56,14 +56,14 @@ async function listWithCons(
   // ClickHouse Keeper does not list the connection that sent `cons`, so its reply is empty when it has no clients.
   const clients = isKeeper && report.connections === 0 && reply.trim() === '' ? [] : parseCons(reply);
   if (clients === null) return UNAVAILABLE_CONNECTION_LIST;
-  if (hasUnreadableConsLine(reply)) return { toldBy: 'cons', clients, gap: 'noList' };
+  if (hasUnreadableConsLine(reply)) return { listSource: 'cons', clients, gap: 'noList' };
   // ZooKeeper lists only the connections on the port that was queried (ConsCommand). ClickHouse Keeper lists those on
   // all ports.
   const isComplete =
     isKeeper ||
     accountsForAllConnections(clients, report) ||
     hasOneClientPort(await queryFourLetterCommand(context, server, 'conf', signal));
-  return { toldBy: 'cons', clients, gap: isComplete ? null : 'otherPort' };
+  return { listSource: 'cons', clients, gap: isComplete ? null : 'otherPort' };
 }
 
 /**

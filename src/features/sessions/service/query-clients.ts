@@ -38,7 +38,7 @@ export interface EnsembleClientsSnapshot {
   readonly servers: readonly ServerClientList[];
   readonly dump: SessionDump | null;
   /** Whether `dump` was skipped because its reply would be large. */
-  readonly dumpLeft: boolean;
+  readonly dumpSkipped: boolean;
   /**
    * The reason why the connection lists are incomplete, or null if they are complete. If they are incomplete, a session
    * that is missing from them may still be connected.
@@ -74,7 +74,7 @@ export async function queryEnsembleClients(
   const first = await mapWithConcurrency(context.servers, MAX_CONCURRENT_SERVER_QUERIES, signal, (server) =>
     queryServerClients(context, server, signal),
   );
-  const { dump, dumpLeft } = await queryDump(context, first.find(isLeader), forceDump, signal);
+  const { dump, dumpSkipped } = await queryDump(context, first.find(isLeader), forceDump, signal);
   const members = await readMembers(context, first, signal);
   const mustRecheck = findIncompleteListReason(first, members) === null && hasUnlistedSession(first, dump);
   const servers = mustRecheck ? await listAgain(context, first, signal) : first;
@@ -82,7 +82,7 @@ export async function queryEnsembleClients(
     atMs: context.clock.wallMs(),
     servers,
     dump,
-    dumpLeft,
+    dumpSkipped,
     gap: findIncompleteListReason(servers, members),
     listsAllMembers: findMissingMemberReason(servers, members) === null,
     members: mapServerIds(servers, members),
@@ -219,21 +219,21 @@ async function queryDump(
   leader: ServerState | undefined,
   forceDump: boolean,
   signal: CancelSignal | undefined,
-): Promise<Pick<EnsembleClientsSnapshot, 'dump' | 'dumpLeft'>> {
-  if (leader?.report == null) return { dump: null, dumpLeft: false };
+): Promise<Pick<EnsembleClientsSnapshot, 'dump' | 'dumpSkipped'>> {
+  if (leader?.report == null) return { dump: null, dumpSkipped: false };
   const { address, report } = leader;
-  if (!forceDump && (await isDumpLarge(context, address, report, signal))) return { dump: null, dumpLeft: true };
+  if (!forceDump && (await isDumpLarge(context, address, report, signal))) return { dump: null, dumpSkipped: true };
   const text = await queryFourLetterCommand(context, address, 'dump', signal);
-  if (text !== null) return { dump: parseSessionDump(text, context.clock.wallMs()), dumpLeft: false };
+  if (text !== null) return { dump: parseSessionDump(text, context.clock.wallMs()), dumpSkipped: false };
   const fields = await queryAdminServer(context, address, 'dump', signal);
-  if (fields?.['session_id_to_ephemeral_paths'] == null) return { dump: null, dumpLeft: false };
+  if (fields?.['session_id_to_ephemeral_paths'] == null) return { dump: null, dumpSkipped: false };
   const dump = {
     sessions: null,
     expiresAtMs: new Map(),
     timeoutMs: new Map(),
     ephemerals: parseAdminDumpEphemerals(fields),
   };
-  return { dump, dumpLeft: false };
+  return { dump, dumpSkipped: false };
 }
 
 /**

@@ -20,7 +20,7 @@ export interface EphemeralOwnership {
    * The subtrees that were scanned to find the ephemeral znodes. Null if no scan was needed, because the servers listed
    * all ephemeral znodes.
    */
-  readonly looked: readonly string[] | null;
+  readonly scannedPaths: readonly string[] | null;
 }
 
 export interface SessionReportInputs {
@@ -28,7 +28,7 @@ export interface SessionReportInputs {
   readonly before: EnsembleClientsSnapshot | null;
   readonly owned: EphemeralOwnership | null;
   readonly watches: (WatchQueryResult<ReadonlyMap<bigint, readonly string[]>> & { readonly atMs: number }) | null;
-  readonly sayings: ReadonlyMap<bigint, ClientIdentityHint>;
+  readonly hints: ReadonlyMap<bigint, ClientIdentityHint>;
   /** The id of the app's own session. */
   readonly own: bigint;
   readonly chroot: string;
@@ -44,18 +44,18 @@ export function buildSessionsReport(inputs: SessionReportInputs): Omit<SessionsR
     .sort(compareSessions);
   return {
     atMs: round.atMs,
-    servers: round.servers.map(({ server, connections, watches: watchCount, toldBy, refused }) => ({
+    servers: round.servers.map(({ server, connections, watches: watchCount, listSource, refused }) => ({
       server,
       connections,
       watches: watchCount,
-      toldBy,
+      listSource,
       refused: [...refused],
     })),
     sessions: sessions.slice(0, MAX_REPORTED_SESSIONS),
     more: Math.max(0, sessions.length - MAX_REPORTED_SESSIONS),
-    nodesBy: owned === null ? null : owned.looked === null ? 'servers' : 'reading',
-    looked: [...(owned?.looked ?? [])],
-    dumpLeft: round.dumpLeft,
+    nodesBy: owned === null ? null : owned.scannedPaths === null ? 'servers' : 'reading',
+    scannedPaths: [...(owned?.scannedPaths ?? [])],
+    dumpSkipped: round.dumpSkipped,
     gap: round.gap,
     // The session list is complete only if both `dump` and `cons` replied in full. Only `dump` lists disconnected
     // sessions, and only `cons` lists local sessions.
@@ -77,13 +77,13 @@ function compareSessions(one: ClientSession, other: ClientSession): number {
 /** Collects everything that is known about one session, which may already have ended. */
 export function buildClientSessionSummary(
   session: bigint,
-  { round, before: previousSnapshot, owned, watches, sayings, own }: SessionReportInputs,
+  { round, before: previousSnapshot, owned, watches, hints, own }: SessionReportInputs,
   connected = indexConnectionsBySession(round),
   before = previousSnapshot === null ? null : indexConnectionsBySession(previousSnapshot),
 ): ClientSession {
   const connection = connected.get(session);
   const nodes = owned?.ephemerals.get(session) ?? [];
-  const hint = sayings.get(session);
+  const hint = hints.get(session);
   return {
     ...toSessionConnectionStatus(session, connection, round),
     who: guessClientName(nodes, hint),
@@ -97,8 +97,8 @@ export function buildClientSessionSummary(
     timeoutMs: connection?.timeoutMs ?? round.dump?.timeoutMs.get(session) ?? null,
     // If only part of the tree was scanned, finding no ephemeral znode of this session proves nothing. The count is
     // then unknown (null), and not 0.
-    ephemerals: owned === null || (owned.looked !== null && nodes.length === 0) ? null : nodes.length,
-    countsAllEphemerals: owned?.looked === null,
+    ephemerals: owned === null || (owned.scannedPaths !== null && nodes.length === 0) ? null : nodes.length,
+    countsAllEphemerals: owned?.scannedPaths === null,
     nodes: nodes.slice(0, MAX_NODES_SHOWN),
     watches: findWatchedPaths(session, connection, watches)?.length ?? null,
     last: null,

@@ -29,9 +29,9 @@ export type EphemeralOwnerScanClient = Pick<ZooKeeper, 'getData' | 'getChildren'
 
 export interface EphemeralOwnerScanResult {
   readonly ephemerals: ReadonlyMap<bigint, readonly string[]>;
-  readonly sayings: ReadonlyMap<bigint, ClientIdentityHint>;
+  readonly hints: ReadonlyMap<bigint, ClientIdentityHint>;
   /** The paths of the subtrees that were scanned. */
-  readonly looked: readonly string[];
+  readonly scannedPaths: readonly string[];
 }
 
 /**
@@ -77,7 +77,7 @@ export async function scanEphemeralOwners(
     });
     level = below.flat();
   }
-  return { ephemerals, sayings: hints, looked: roots };
+  return { ephemerals, hints, scannedPaths: roots };
 }
 
 const APPLICATION_NAMES = [

@@ -22,7 +22,7 @@ export interface SessionsDeps {
 export function createSessionHandlers(
   deps: SessionsDeps,
 ): CommandHandlersFor<
-  'sessions.list' | 'sessions.watches' | 'sessions.belongings' | 'sessions.remembered' | 'sessions.who'
+  'sessions.list' | 'sessions.watches' | 'sessions.paths' | 'sessions.remembered' | 'sessions.who'
 > {
   const {
     ports: { clock, random, logger },
@@ -39,7 +39,7 @@ export function createSessionHandlers(
     const registry =
       registries.get(connectionId) ??
       new EnsembleSessionCollector({
-        asking: () => createServerQueryDeps(connection, askServer, clock, askAdmin),
+        serverQueries: () => createServerQueryDeps(connection, askServer, clock, askAdmin),
         client: () => connection.client,
         memory: sessionHistory,
       });
@@ -52,7 +52,7 @@ export function createSessionHandlers(
       ...(await getRegistry(connectionId).list(options, signal)),
     }),
     'sessions.watches': ({ connectionId }, { signal }) => getRegistry(connectionId).listWatches(signal),
-    'sessions.belongings': ({ connectionId, session }) => getRegistry(connectionId).getSessionPaths(session),
+    'sessions.paths': ({ connectionId, session }) => getRegistry(connectionId).getSessionPaths(session),
     'sessions.remembered': ({ connectionId, session }) => getRegistry(connectionId).findLastSeen(session),
     'sessions.who': ({ connectionId, path, watchers }, { signal }) =>
       getRegistry(connectionId).getOwnerAndWatchers(path, watchers, signal),

@@ -14,8 +14,8 @@ const WATCH_COMMANDS = ['wchc', 'wchp'];
  */
 export function suggestFourLetterWhitelistLine({ servers }: EnsembleClientsSnapshot, watches: boolean): string | null {
   const isIncomplete = servers.some(
-    ({ toldBy, refused }) =>
-      (toldBy === null && refused.includes('cons')) || (toldBy === 'cons' && refused.includes('dump')),
+    ({ listSource, refused }) =>
+      (listSource === null && refused.includes('cons')) || (listSource === 'cons' && refused.includes('dump')),
   );
   if (!isIncomplete && !watches) return null;
   return [FOUR_LETTER_WHITELIST_CONFIG_LINE, ...(watches ? WATCH_COMMANDS : [])].join(',');

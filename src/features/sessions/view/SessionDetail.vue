@@ -82,8 +82,8 @@ const open = (path: string): void => workbench.openNode(connectionId, path);
         :title="t('sessions.detail.nodes')"
         :note="client.ephemerals === null ? undefined : number(client.ephemerals)"
       >
-        <ul v-if="state.belongings && state.belongings.nodes.length > 0" class="paths">
-          <li v-for="path in state.belongings.nodes" :key="path">
+        <ul v-if="state.paths && state.paths.nodes.length > 0" class="paths">
+          <li v-for="path in state.paths.nodes" :key="path">
             <button type="button" class="mono truncate" :title="escapeForDisplay(path)" @click="open(path)">
               {{ escapeForDisplay(path) }}
             </button>
@@ -100,14 +100,14 @@ const open = (path: string): void => workbench.openNode(connectionId, path);
         :title="t('sessions.detail.watches')"
         :note="client.watches === null ? undefined : number(client.watches)"
       >
-        <ul v-if="state.belongings?.watched && state.belongings.watched.length > 0" class="paths">
-          <li v-for="path in state.belongings.watched" :key="path">
+        <ul v-if="state.paths?.watched && state.paths.watched.length > 0" class="paths">
+          <li v-for="path in state.paths.watched" :key="path">
             <button type="button" class="mono truncate" :title="escapeForDisplay(path)" @click="open(path)">
               {{ escapeForDisplay(path) }}
             </button>
           </li>
         </ul>
-        <p v-else-if="state.belongings?.watched" class="muted">{{ t('sessions.detail.noWatches') }}</p>
+        <p v-else-if="state.paths?.watched" class="muted">{{ t('sessions.detail.noWatches') }}</p>
         <template v-else>
           <p class="muted">{{ t('sessions.detail.warning') }}</p>
           <Button

@@ -20,19 +20,23 @@ const sessions = useSessionsStore();
     v-if="report.setting"
     :connection-id="report.connectionId"
     :title="
-      t(report.servers.some(({ toldBy }) => toldBy !== null) ? 'sessions.setting.some' : 'sessions.setting.title')
+      t(
+        report.servers.some(({ listSource }) => listSource !== null)
+          ? 'sessions.setting.some'
+          : 'sessions.setting.title',
+      )
     "
     :text="t('sessions.setting.text')"
     :setting="report.setting"
   />
   <SessionListGapNote v-if="report.gap && !(report.setting && report.gap === 'noList')" :gap="report.gap" />
-  <ul v-if="report.dumpLeft" class="notes">
+  <ul v-if="report.dumpSkipped" class="notes">
     <FindingRow
       tone="note"
       :title="t('sessions.many.title')"
       :text="t('sessions.many.text')"
       :repair="t('sessions.many.ask')"
-      @repair="sessions.refresh(report.connectionId, { everything: true })"
+      @repair="sessions.refresh(report.connectionId, { forceDump: true })"
     />
   </ul>
 </template>

@@ -49,7 +49,9 @@ const rows = computed(() =>
     : allSessions.value.filter((clientSession) => matchesSessionFilter(clientSession, filterText.value)),
 );
 const columns = useSessionTableColumns(() => report.value);
-const reportingServerCount = computed(() => report.value?.servers.filter(({ toldBy }) => toldBy !== null).length ?? 0);
+const reportingServerCount = computed(
+  () => report.value?.servers.filter(({ listSource }) => listSource !== null).length ?? 0,
+);
 const maxLoad = computed(() => Math.max(1, ...allSessions.value.map(getSessionRequestLoad)));
 const loadShareByHost = computed(() => computeLoadShareByHost(allSessions.value));
 const groupings = computed(
@@ -62,7 +64,7 @@ const groupings = computed(
 );
 
 const title = computed(() => {
-  if (report.value === null) return t('sessions.asking');
+  if (report.value === null) return t('sessions.loading');
   const { servers, more } = report.value;
   const known = allSessions.value.length + more;
   if (reportingServerCount.value > 0)
@@ -80,8 +82,8 @@ const coverageText = computed(() => {
   const servers = report.value?.servers.length ?? 0;
   if (reportingServerCount.value === servers) return count('sessions.answered', servers);
   return reportingServerCount.value === 0
-    ? count('sessions.noneTells', servers)
-    : count('sessions.tell', servers, { told: reportingServerCount.value });
+    ? count('sessions.noServerListed', servers)
+    : count('sessions.serversListed', servers, { listed: reportingServerCount.value });
 });
 
 const groupOf = computed(() => {
@@ -109,7 +111,7 @@ const client = computed(() => allSessions.value.find(({ session }) => session ==
 const formatExpiry = ({ expiresAtMs }: ClientSession): string =>
   expiresAtMs === null ? t('sessions.endsSoon') : t('sessions.endsIn', { span: span(expiresAtMs - nowMs.value) });
 
-const refresh = (): void => void sessions.refresh(connectionId, { anew: true });
+const refresh = (): void => void sessions.refresh(connectionId, { rescan: true });
 
 runWhileOnScreen(
   () => sessions.subscribe(connectionId),
@@ -143,20 +145,20 @@ runWhileOnScreen(
 
     <template v-if="report">
       <SessionListNotes :report="report" />
-      <p v-if="report.nodesBy === 'reading'" class="looked">
+      <p v-if="report.nodesBy === 'reading'" class="scan-note">
         <span>{{
-          report.looked.length === 0
-            ? t('sessions.lookedNowhere')
-            : t('sessions.looked', { paths: report.looked.map(escapeForDisplay).join(', ') })
+          report.scannedPaths.length === 0
+            ? t('sessions.noPathsToScan')
+            : t('sessions.scannedPaths', { paths: report.scannedPaths.map(escapeForDisplay).join(', ') })
         }}</span>
         <button
           type="button"
           class="link"
           :title="t('sessions.furtherCost')"
           :disabled="state.busy !== null"
-          @click="sessions.refresh(connectionId, { further: true })"
+          @click="sessions.refresh(connectionId, { deepScan: true })"
         >
-          {{ t('sessions.further') }}
+          {{ t('sessions.deepScan') }}
         </button>
       </p>
       <EmptyState v-if="allSessions.length === 0" compact drawing="empty" :text="t('sessions.none')" />
@@ -195,7 +197,7 @@ runWhileOnScreen(
           </span>
         </template>
       </DataTable>
-      <p v-if="report.more > 0" class="looked">{{ count('sessions.more', report.more) }}</p>
+      <p v-if="report.more > 0" class="scan-note">{{ count('sessions.more', report.more) }}</p>
     </template>
     <template #detail
       ><SessionDetail
@@ -220,11 +222,11 @@ strong {
 }
 
 .muted,
-.looked {
+.scan-note {
   color: var(--text-muted);
 }
 
-.looked {
+.scan-note {
   display: flex;
   gap: var(--s-3);
   padding: var(--s-1) 0;

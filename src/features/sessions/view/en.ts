@@ -1,14 +1,14 @@
 /** Messages for the Sessions view, which lists the clients of an ensemble. */
 
 export const sessionsMessages = {
-  asking: 'Loading sessions',
+  loading: 'Loading sessions',
   title: '{n} session from {machines} | {n} sessions from {machines}',
   machines: '{n} host | {n} hosts',
   partly: '{n} connection, {known} identified | {n} connections, {known} identified',
   known: '{n} session | {n} sessions',
   answered: 'The server responded | All {n} servers responded',
-  tell: '{told} of {n} servers listed their clients | {told} of {n} servers listed their clients',
-  noneTells: 'The server did not list its clients | None of the {n} servers listed its clients',
+  serversListed: '{listed} of {n} servers listed their clients | {listed} of {n} servers listed their clients',
+  noServerListed: 'The server did not list its clients | None of the {n} servers listed its clients',
   filter: 'Filter by host, session or path',
   by: 'Group by',
   byLoad: 'By load',
@@ -57,10 +57,10 @@ export const sessionsMessages = {
     text: 'Listing the owners of all ephemeral znodes produces a large response and adds load to the leader.',
     ask: 'Load owners',
   },
-  looked: 'These sessions were found by scanning for ephemeral znodes under {paths}',
-  lookedNowhere:
+  scannedPaths: 'These sessions were found by scanning for ephemeral znodes under {paths}',
+  noPathsToScan:
     'No sessions were found. Zooscope looks for ephemeral znodes under commonly used paths, but none of those paths exist',
-  further: 'Scan more paths',
+  deepScan: 'Scan more paths',
   furtherCost: 'Reads up to 5,000 znodes',
   more: '{n} more session is not shown | {n} more sessions are not shown',
   failed: 'Failed to load the sessions',

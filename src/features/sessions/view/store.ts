@@ -22,7 +22,7 @@ export interface SessionsViewState {
   readonly busy: 'list' | 'watches' | null;
   readonly selected: bigint | null;
   /** The ephemeral znodes and the watches of the selected session. */
-  readonly belongings: CommandResult<'sessions.belongings'> | null;
+  readonly paths: CommandResult<'sessions.paths'> | null;
   /**
    * The server and time at which the selected session was last seen. It is set only if the session is no longer in the
    * session list.
@@ -37,7 +37,7 @@ const EMPTY_STATE: SessionsViewState = {
   failure: null,
   busy: null,
   selected: null,
-  belongings: null,
+  paths: null,
   last: null,
 };
 const POLL_INTERVAL_MS = 10_000;
@@ -47,11 +47,11 @@ async function fetchSessionDetails(
   connectionId: string,
   session: bigint,
   report: SessionsReport | null,
-): Promise<Pick<SessionsViewState, 'belongings' | 'last'>> {
+): Promise<Pick<SessionsViewState, 'paths' | 'last'>> {
   const params = { connectionId, session };
   if (report?.sessions.some((each) => each.session === session) === true)
-    return { belongings: await getBackend().call('sessions.belongings', params), last: null };
-  return { belongings: null, last: await getBackend().call('sessions.remembered', params) };
+    return { paths: await getBackend().call('sessions.paths', params), last: null };
+  return { paths: null, last: await getBackend().call('sessions.remembered', params) };
 }
 
 /**
@@ -117,7 +117,7 @@ export const useSessionsStore = defineStore('sessions', () => {
   }
 
   async function select(connectionId: string, session: bigint | null): Promise<void> {
-    update(connectionId, { selected: session, belongings: null, last: null });
+    update(connectionId, { selected: session, paths: null, last: null });
     await loadSelectedSession(connectionId).catch((thrown: unknown) =>
       update(connectionId, { failure: toUiFailure(thrown) }),
     );

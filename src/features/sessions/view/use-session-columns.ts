@@ -140,7 +140,7 @@ export function useSessionTableColumns(report: () => SessionsReport | null): Com
   return computed(() => {
     const sessionsReport = report();
     if (sessionsReport === null) return [];
-    return sessionsReport.servers.some(({ toldBy }) => toldBy !== null)
+    return sessionsReport.servers.some(({ listSource }) => listSource !== null)
       ? createFullColumns(sessionsReport)
       : createLimitedColumns(sessionsReport);
   });

@@ -66,14 +66,14 @@ export class ServerSampler {
     const list = srvr.isHopeless
       ? UNAVAILABLE_CONNECTION_LIST
       : await listClientConnections(context, this.#address, report, signal);
-    if (metrics?.command === 'AdminServer monitor' || list.toldBy === 'adminServer') this.#hasAdminServer = true;
+    if (metrics?.command === 'AdminServer monitor' || list.listSource === 'adminServer') this.#hasAdminServer = true;
     const values = metrics?.values ?? new Map<string, string>();
     const packets = parseReportNumber(values.get('packets_received'));
-    const hasReplied = report !== null || metrics !== null || list.toldBy !== null || isWhitelistRefusal(srvr.text);
+    const hasReplied = report !== null || metrics !== null || list.listSource !== null || isWhitelistRefusal(srvr.text);
     return {
       ...parseTrafficMetrics(values),
       server: this.#server,
-      atMs: list.toldBy === null ? metricsAtMs : (metricsAtMs + clock.monotonicMs()) / 2,
+      atMs: list.listSource === null ? metricsAtMs : (metricsAtMs + clock.monotonicMs()) / 2,
       failure: hasReplied ? null : srvr.failure,
       isKeeper,
       version: report?.version ?? /^[\d.]+/.exec(values.get('version') ?? '')?.[0] ?? null,
@@ -86,14 +86,14 @@ export class ServerSampler {
           : packets - metrics.probes,
       connectionCount: report?.connections ?? parseReportNumber(values.get('num_alive_connections')),
       metricsCommand: metrics?.command ?? null,
-      connectionsCommand: list.toldBy === 'adminServer' ? 'AdminServer connections' : list.toldBy,
+      connectionsCommand: list.listSource === 'adminServer' ? 'AdminServer connections' : list.listSource,
       connections:
-        list.toldBy === null
+        list.listSource === null
           ? null
           : list.clients.flatMap(({ session, address, sinceMs, received }) =>
               session === null || received === null ? [] : [{ session, address, sinceMs, received }],
             ),
-      isListPartial: list.toldBy !== null && list.gap !== null,
+      isListPartial: list.listSource !== null && list.gap !== null,
       refused: [...this.#refused],
     };
   }

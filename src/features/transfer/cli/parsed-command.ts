@@ -94,7 +94,7 @@ export interface TransferCommandSettings {
   readonly ephemerals: boolean;
   /** The maximum number of znodes per second, or null for no limit. */
   readonly rate: number | null;
-  /** How to treat an interrupted run: `go-on` resumes it, `anew` discards it, and `none` reports an error. */
+  /** How to treat an interrupted run: `resume` continues it, `restart` discards it, and `none` reports an error. */
   readonly resume: 'none' | 'resume' | 'restart';
   /** The credentials for both ensembles. `authFrom` and `authTo` each apply to one ensemble only. */
   readonly auth: readonly AuthArgument[];

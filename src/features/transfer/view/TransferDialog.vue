@@ -138,7 +138,7 @@ const submitLabel = computed(() => {
 const title = computed(() => {
   if (isRestore) return t('jobs.kinds.putBack');
   if (comparison !== undefined) return t('transfer.titles.copyTo', { name: comparison.targetName });
-  const subject = only === undefined ? escapeForDisplay(name.value) : count('transfer.chosenNodes', only.length);
+  const subject = only === undefined ? escapeForDisplay(name.value) : count('transfer.selectedNodes', only.length);
   return t(`transfer.titles.${kind}`, { name: subject });
 });
 const deletesExtra = computed(() => writeSpec.value?.kind === 'write' && writeSpec.value.removeExtra);

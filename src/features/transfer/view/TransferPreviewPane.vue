@@ -59,7 +59,7 @@ watch(
     <div v-if="isBuilding" class="making" role="status">
       <Spinner />
       <span>{{ t(job.work.kind === 'deleteMatches' ? 'transfer.matches.scanning' : 'transfer.preview.making') }}</span>
-      <span class="numeric muted">{{ count('jobs.preview.looked', job.nodes) }}</span>
+      <span class="numeric muted">{{ count('jobs.preview.scanned', job.nodes) }}</span>
     </div>
     <template v-else>
       <ErrorNote

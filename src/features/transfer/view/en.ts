@@ -12,7 +12,7 @@ export const transferMessages = {
     copyTo: 'Copy to {name}',
   },
   /** Replaces the znode name in a dialog title when several znodes are selected. */
-  chosenNodes: '{n} selected znode | {n} selected znodes',
+  selectedNodes: '{n} selected znode | {n} selected znodes',
   form: {
     format: 'Format',
     exportFormats: { zooscope: 'JSON Lines (full)', zkui: 'zkui text' },

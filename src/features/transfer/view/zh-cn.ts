@@ -15,7 +15,7 @@ export const transferMessages: TranslationOf<typeof en.transferMessages> = {
     copyTo: '复制到 {name}',
   },
   /** Replaces the znode name in a dialog title when several znodes are selected. */
-  chosenNodes: '已选的 {n} 个节点',
+  selectedNodes: '已选的 {n} 个节点',
   form: {
     format: '格式',
     exportFormats: { zooscope: 'JSON Lines（完整）', zkui: 'zkui 文本' },

@@ -33,7 +33,7 @@ export interface ConfigKeyDefinition {
    */
   readonly named?: 'alone' | 'both' | 'in file';
   /** If true, setting this ignored key logs a warning, because the operator may be relying on it. */
-  readonly told?: true;
+  readonly warnsIfSet?: true;
   /**
    * If true, this key belongs to a feature that this server does not support, and it is rejected only if that feature
    * is enabled. The code that reads the feature's settings performs this check.
@@ -78,7 +78,7 @@ export const defineIgnoredConfigKey = defineUnsupportedKey('ignored');
 /** Defines a key for an optional feature that this server does not implement. Setting it logs a warning. */
 export const defineIgnoredConfigKeyWithWarning: KeyDefinitionFactory = (key, standard, does) => ({
   ...defineIgnoredConfigKey(key, standard, does),
-  told: true,
+  warnsIfSet: true,
 });
 export const defineRejectedConfigKey = defineUnsupportedKey('rejected');
 export const defineConfigKeyRejectedIfEnabled: KeyDefinitionFactory = (key, standard, does, { named } = {}) => ({

@@ -29,7 +29,7 @@ export interface ElectionStateMachineOptions extends ElectionOptions {
 }
 
 export type ElectionStateMachineInput =
-  ElectionNetworkEvent | { readonly kind: 'look'; readonly standing: LastZxidAndEpoch } | { readonly kind: 'tick' };
+  ElectionNetworkEvent | { readonly kind: 'look'; readonly history: LastZxidAndEpoch } | { readonly kind: 'tick' };
 
 export interface ElectionStepResult {
   readonly network: readonly ElectionNetworkEffect[];
@@ -113,7 +113,7 @@ export class ElectionStateMachine {
     const out: MutableStepResult = { network: [], adopted: null, outcome: null, looking: [], turned: [] };
     switch (input.kind) {
       case 'look':
-        this.#collectElectionEffects(this.#election.lookForLeader(input.standing, nowMs), out);
+        this.#collectElectionEffects(this.#election.lookForLeader(input.history, nowMs), out);
         break;
       case 'tick':
         this.#collectConnectionEffects(this.#connections.tick(nowMs), out, nowMs);

@@ -35,7 +35,7 @@ const NO_ROUND = -1n;
 const NO_ZXID = -1n;
 
 interface ActiveElection {
-  readonly standing: LastZxidAndEpoch;
+  readonly history: LastZxidAndEpoch;
   readonly received: Map<bigint, Vote>;
   readonly outOfElection: Map<bigint, Vote>;
   intervalMs: number;
@@ -155,7 +155,7 @@ export class FastLeaderElection {
     this.#state = PEER_STATE.looking;
     this.#round += 1n;
     this.#looking = {
-      standing: history,
+      history,
       received: new Map(),
       outOfElection: new Map(),
       intervalMs: minIntervalMs,
@@ -226,7 +226,7 @@ export class FastLeaderElection {
       sid,
       version: received.version,
     });
-    this.#begin(looking.standing, nowMs);
+    this.#begin(looking.history, nowMs);
     return true;
   }
 
@@ -251,7 +251,7 @@ export class FastLeaderElection {
 
   /** Handles a notification from a server that is also LOOKING. */
   #considerLooking(sid: bigint, message: ElectionNotification, looking: ActiveElection, nowMs: number): void {
-    const own = this.#ownCandidate(looking.standing);
+    const own = this.#ownCandidate(looking.history);
     if (own.zxid === NO_ZXID || message.zxid === NO_ZXID || (message.round < this.#round && !this.#hasNoCandidate))
       return;
     if (message.round !== this.#round) {

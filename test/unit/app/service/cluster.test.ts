@@ -354,7 +354,7 @@ describe('cluster.watch', () => {
       ['zk3:2181', 'follower', '0x1'],
     ]);
     const connectionId = await h.open({ connectString: THREE_SERVERS });
-    await h.call('cluster.watch', { connectionId, on: true, seldom: true });
+    await h.call('cluster.watch', { connectionId, on: true, slow: true });
     await h.clock.advance(24_000);
     expect(h.emitted('cluster.changed').length).toBe(3);
     expect(h.sentCommands).toHaveLength(9);
@@ -399,9 +399,9 @@ describe('cluster.watch', () => {
       () => new Promise((resolve) => waiting.push(() => resolve(srvrOutput('standalone', '0x1')))),
     );
     const connectionId = await h.open({ connectString: 'zk1:2181' });
-    await h.call('cluster.watch', { connectionId, on: true, seldom: true });
+    await h.call('cluster.watch', { connectionId, on: true, slow: true });
     await flushAsyncWork();
-    await h.call('cluster.watch', { connectionId, on: true, seldom: false });
+    await h.call('cluster.watch', { connectionId, on: true, slow: false });
     const manualPoll = h.call('cluster.status', { connectionId });
     await flushAsyncWork();
     expect(waiting.length).toBe(1);
@@ -410,7 +410,7 @@ describe('cluster.watch', () => {
     expect(waiting.length).toBe(1);
     waiting.pop()?.();
     expect((await manualPoll).servers[0]?.watchCount).toBe(7);
-    await h.call('cluster.watch', { connectionId, on: true, seldom: true });
+    await h.call('cluster.watch', { connectionId, on: true, slow: true });
     await flushAsyncWork();
     await h.clock.advance(11_000);
     expect(waiting.length).toBe(0);
@@ -423,7 +423,7 @@ describe('cluster.watch', () => {
       ['zk2:2181', 'leader', '0x1'],
     ]);
     const connectionId = await h.open({ connectString: 'zk1:2181,zk2:2181' });
-    await h.call('cluster.watch', { connectionId, on: true, seldom: true });
+    await h.call('cluster.watch', { connectionId, on: true, slow: true });
     await h.clock.advance(1_000);
     const polls = async (action: () => void): Promise<number> => {
       const before = h.emitted('cluster.changed').length;

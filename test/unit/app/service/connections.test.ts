@@ -79,7 +79,7 @@ describe('a missing chroot', () => {
     expect(await h.fail('node.read', { connectionId, path: '/', watch: false })).toMatchObject({ code: 'NoNode' });
     expect((await h.call('connections.list', {}))[0]?.chrootMissing).toBe(true);
 
-    const state = await h.call('connections.makeChroot', { connectionId });
+    const state = await h.call('connections.createChroot', { connectionId });
     expect(state.chrootMissing).toBeUndefined();
     expect([...h.ensemble.nodes.keys()]).toEqual(expect.arrayContaining(['/team', '/team/app']));
     expect(h.clients.map(({ chroot, closed }) => [chroot, closed])).toEqual([
@@ -92,7 +92,7 @@ describe('a missing chroot', () => {
   test('cannot be created on a read-only connection', async () => {
     const h = createServiceHarness();
     const connectionId = await h.open({ connectString: 'zk1:2181/app', readOnly: true });
-    expect(await h.fail('connections.makeChroot', { connectionId })).toMatchObject({ code: 'ReadOnlyConnection' });
+    expect(await h.fail('connections.createChroot', { connectionId })).toMatchObject({ code: 'ReadOnlyConnection' });
     expect(h.clients).toHaveLength(1);
   });
 });
@@ -113,7 +113,7 @@ describe('writes on a read-only connection', () => {
       if (trigger === 'on demand') await h.call('connections.allowWrites', { connectionId, allowed: false });
       await h.clock.advance(trigger === 'on demand' ? 300 : 1_300);
       expect(h.emitted('connections.changed').at(-1)?.readOnly).toBe(true);
-      expect(await h.fail('connections.makeChroot', { connectionId })).toMatchObject({ code: 'ReadOnlyConnection' });
+      expect(await h.fail('connections.createChroot', { connectionId })).toMatchObject({ code: 'ReadOnlyConnection' });
     },
   );
 });

@@ -69,7 +69,7 @@ describe('the delete preview', () => {
     expect(await preview(h, connectionId)).toMatchObject({
       nodes: 8,
       unreadable: ['/t/locked'],
-      staying: 0,
+      undeletable: 0,
       unseen: 0,
     });
     // The children of an unreadable znode cannot be listed, so that znode and its ancestors will not be deleted.
@@ -77,14 +77,14 @@ describe('the delete preview', () => {
     expect(await preview(h, connectionId)).toMatchObject({
       nodes: 6,
       unreadable: ['/t/locked'],
-      staying: 2,
+      undeletable: 2,
       unseen: 0,
     });
     h.ensemble.existsNeedsRead = true;
     expect(await preview(h, connectionId)).toMatchObject({
       nodes: 8,
       unreadable: ['/t/locked'],
-      staying: 0,
+      undeletable: 0,
       unseen: 1,
     });
   });
@@ -144,7 +144,7 @@ describe('a deletion', () => {
       limit: 1_000,
       jobId: 'look',
     });
-    expect(result).toMatchObject({ path: '/t', nodes: 4, staying: 0 });
+    expect(result).toMatchObject({ path: '/t', nodes: 4, undeletable: 0 });
     expect(await run(h, connectionId, result.token)).toMatchObject({ deleted: 4, left: [] });
     expect(remainingPaths(h)).toEqual(['/t', '/t/b', '/t/b/1']);
     const { operations } = await h.call('history.list', {

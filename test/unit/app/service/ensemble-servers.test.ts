@@ -176,7 +176,7 @@ describe('an open connection', () => {
     });
     h.commandReplies.set('10.0.0.1:2181 conf', 'clientPort=2181\nserverId=1\n');
     h.commandReplies.set('localhost:32182 conf', 'clientPort=2181\nserverId=2\n');
-    expect(await h.call('cluster.places', { connectionId })).toEqual([
+    expect(await h.call('cluster.memberAddresses', { connectionId })).toEqual([
       { name: 'zk1', address: '10.0.0.1' },
       { name: 'zk2:2181', address: 'localhost:32182' },
       { name: 'zk3', address: '' },

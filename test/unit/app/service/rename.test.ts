@@ -30,7 +30,7 @@ test('a rename moves values, ACLs and descendants, and History lists it under th
     ephemerals: 0,
     itself: false,
     unreadable: 0,
-    atOnce: true,
+    isAtomic: true,
   });
   expect(await rename('/t/new')).toEqual({ nodes: 5 });
   expect(listPaths(h)).toEqual(['/t/b', '/t/new', '/t/new/1', '/t/new/2', '/t/new/2/x', '/t/new/closed']);
@@ -94,6 +94,6 @@ test('a rename is rejected for an invalid target, an unreadable descendant or a 
   h.ensemble.put('/t/a/secret', 's', inaccessibleAcl);
   expect(await getErrorCode('/t/a', '/t/new')).toBe('NotCopied');
   for (let i = 0; i < 600; i++) h.ensemble.put(`/t/wide/n${i}`);
-  expect(await h.call('node.renamePreview', { connectionId, path: '/t/wide' })).toMatchObject({ atOnce: false });
+  expect(await h.call('node.renamePreview', { connectionId, path: '/t/wide' })).toMatchObject({ isAtomic: false });
   expect(await getErrorCode('/t/wide', '/t/new')).toBe('TooLargeAtOnce');
 });

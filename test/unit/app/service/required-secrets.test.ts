@@ -19,7 +19,7 @@ async function afterRestart(): Promise<{ h: ServiceHarness; profileId: string }>
 const sentCredentials = (h: ServiceHarness): string[] =>
   (h.client.options.auth ?? []).map(({ auth }) => new TextDecoder().decode(auth));
 const listMissingIds = async (h: ServiceHarness, profileId: string): Promise<string[]> =>
-  (await h.call('connections.needs', { profileId })).map(({ id }) => id);
+  (await h.call('connections.requiredSecrets', { profileId })).map(({ id }) => id);
 
 describe('secrets that are not stored', () => {
   test('prevent opening a session, with an error that names the profile and each user', async () => {
@@ -31,7 +31,7 @@ describe('secrets that are not stored', () => {
       reason: { params: { profileId, name: 'orders', what: 'digest:ann, digest:bob' } },
     });
     expect(h.clients).toEqual([]);
-    expect(await h.call('connections.needs', { profileId })).toMatchObject([
+    expect(await h.call('connections.requiredSecrets', { profileId })).toMatchObject([
       { user: 'ann', answered: false },
       { user: 'bob', answered: false },
     ]);
@@ -40,7 +40,7 @@ describe('secrets that are not stored', () => {
   test('are reused by later sessions of the connection once entered, but are never stored', async () => {
     const { h, profileId } = await afterRestart();
     const [ann, bob] = (await listMissingIds(h, profileId)) as [string, string];
-    await h.call('connections.give', {
+    await h.call('connections.provideSecrets', {
       profileId,
       secrets: [
         { id: ann, secret: 'new' },
@@ -67,7 +67,7 @@ describe('secrets that are not stored', () => {
   test('are remembered until the app exits if the user chooses so, except for skipped ones', async () => {
     const { h, profileId } = await afterRestart();
     const [ann, bob] = (await listMissingIds(h, profileId)) as [string, string];
-    await h.call('connections.give', {
+    await h.call('connections.provideSecrets', {
       profileId,
       secrets: [
         { id: ann, secret: 'new' },
@@ -77,7 +77,7 @@ describe('secrets that are not stored', () => {
     });
     const { connectionId } = await h.call('connections.open', { profileId });
     await h.call('connections.close', { connectionId });
-    expect(await h.call('connections.needs', { profileId })).toMatchObject([
+    expect(await h.call('connections.requiredSecrets', { profileId })).toMatchObject([
       { user: 'ann', answered: true },
       { user: 'bob', answered: false },
     ]);
@@ -90,7 +90,9 @@ describe('secrets that are not stored', () => {
       { id: null, scheme: 'ip', user: '' },
     ];
     const { id } = await h.call('profiles.save', createProfileDraft({ auth }));
-    expect(await h.call('connections.needs', { profileId: id })).toMatchObject([{ scheme: 'digest', user: 'ann' }]);
+    expect(await h.call('connections.requiredSecrets', { profileId: id })).toMatchObject([
+      { scheme: 'digest', user: 'ann' },
+    ]);
   });
 
   test('are requested again if the entered value is wrong', async () => {
@@ -111,8 +113,10 @@ describe('secrets that are not stored', () => {
     );
     h.secrets.map.clear();
     const listUnanswered = async (): Promise<string[]> =>
-      (await h.call('connections.needs', { profileId })).filter(({ answered }) => !answered).map(({ kind }) => kind);
-    await h.call('connections.give', {
+      (await h.call('connections.requiredSecrets', { profileId }))
+        .filter(({ answered }) => !answered)
+        .map(({ kind }) => kind);
+    await h.call('connections.provideSecrets', {
       profileId,
       secrets: (await listMissingIds(h, profileId)).map((id) => ({ id, secret: 'mistyped' })),
       keep: true,
@@ -126,7 +130,8 @@ describe('secrets that are not stored', () => {
     expect(await listUnanswered()).toEqual(['keyFile']);
     // A connection failure needs the user's attention only if the connection has never succeeded. After one success,
     // the connection settings are known to work.
-    const needsUser = async (): Promise<boolean | undefined> => (await h.call('connections.list', {}))[0]?.needsPerson;
+    const needsUser = async (): Promise<boolean | undefined> =>
+      (await h.call('connections.list', {}))[0]?.needsUserAction;
     h.client.change('connecting', 'refused');
     expect(await needsUser()).toBe(true);
     h.client.change('connected', null);
@@ -144,12 +149,12 @@ describe('secrets that are not stored', () => {
       'profiles.save',
       createProfileDraft({ access, accessSecrets: { keyFile: 'k', sasl: 's', ssh: 'left over' } }),
     );
-    expect(await h.call('connections.needs', { profileId: id })).toEqual([]);
+    expect(await h.call('connections.requiredSecrets', { profileId: id })).toEqual([]);
     h.secrets.map.clear();
-    const needs = await h.call('connections.needs', { profileId: id });
+    const needs = await h.call('connections.requiredSecrets', { profileId: id });
     expect(needs).toMatchObject([{ kind: 'keyFile' }, { kind: 'sasl', user: 'sue' }]);
     expect(await h.fail('connections.open', { profileId: id })).toMatchObject({ code: 'SecretsMissing' });
-    await h.call('connections.give', {
+    await h.call('connections.provideSecrets', {
       profileId: id,
       secrets: needs.map((need) => ({ id: need.id, secret: need.kind })),
       keep: true,
@@ -161,7 +166,11 @@ describe('secrets that are not stored', () => {
   test('prevent resuming a job after a restart, and the job stays resumable', async () => {
     const { h, profileId } = await afterRestart();
     const ids = await listMissingIds(h, profileId);
-    await h.call('connections.give', { profileId, secrets: ids.map((id) => ({ id, secret: 'x' })), keep: false });
+    await h.call('connections.provideSecrets', {
+      profileId,
+      secrets: ids.map((id) => ({ id, secret: 'x' })),
+      keep: false,
+    });
     const { connectionId } = await h.call('connections.open', { profileId });
     await flushAsyncWork();
     h.client.change('connecting', 'the cable is out');

@@ -91,7 +91,7 @@ export function createMemorySecretStore(): SecretStore & { readonly map: Map<str
   };
   return {
     map,
-    keeping: { changed, state: async () => state, unlock: emitState, changeStorage: emitState },
+    storage: { changed, state: async () => state, unlock: emitState, changeStorage: emitState },
     get: async (key) => map.get(key) ?? null,
     set: async (key, secret) => void map.set(key, secret),
     remove: async (key) => void map.delete(key),
@@ -155,8 +155,8 @@ export function createFakeLocalServers(): FakeLocalServers {
     apache: {
       java: null,
       zookeeper: null,
-      javaLooked: ['JAVA_HOME is not set'],
-      zookeeperLooked: ['ZOOKEEPER_HOME is not set'],
+      javaSearchFailures: ['JAVA_HOME is not set'],
+      zookeeperSearchFailures: ['ZOOKEEPER_HOME is not set'],
     },
     elect(leader) {
       for (const server of servers.running.values()) server.role = server === leader ? 'leader' : 'follower';

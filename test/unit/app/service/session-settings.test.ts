@@ -25,7 +25,7 @@ describe('saving settings while a session is open', () => {
     const connectionId = await h.open({ auth: [ANN] });
     await updateProfile(h, { name: 'other', colour: 'red', group: 'shop', environment: 'production', readOnly: true });
     expect((await h.call('connections.list', {}))[0]).toMatchObject({ name: 'other', readOnly: true, outdated: false });
-    expect(await h.call('connections.ending', { connectionId })).toMatchObject({ outdated: false });
+    expect(await h.call('connections.closeImpact', { connectionId })).toMatchObject({ outdated: false });
   });
 
   test.each<[string, Partial<ProfileDraft>]>([
@@ -102,10 +102,10 @@ describe('saving settings while a session is open', () => {
         parents: false,
       });
     }
-    expect(await h.call('connections.ending', { connectionId })).toMatchObject({
+    expect(await h.call('connections.closeImpact', { connectionId })).toMatchObject({
       ephemerals: { count: 1, first: ['/ephemeral'] },
     });
     h.client.expire();
-    expect(await h.call('connections.ending', { connectionId })).toMatchObject({ ephemerals: { count: 0 } });
+    expect(await h.call('connections.closeImpact', { connectionId })).toMatchObject({ ephemerals: { count: 0 } });
   });
 });

@@ -50,7 +50,7 @@ async function openConnection(): Promise<void> {
 describe('polling the servers of an open connection', () => {
   it('is slow by default, fast while a view shows them, and off while the window is hidden', async () => {
     await openConnection();
-    const watchParams = (on: boolean, seldom: boolean) => ({ connectionId: 'c', on, seldom });
+    const watchParams = (on: boolean, slow: boolean) => ({ connectionId: 'c', on, slow });
     expect(listWatchCalls()).toEqual([watchParams(true, true)]);
     api.stub('cluster.status', () => createFakeClusterStatus('c'));
     useClusterStore().subscribe('c');
@@ -69,8 +69,8 @@ describe('polling the servers of an open connection', () => {
     const state = { connectionId: 'c', profileId: 'p', name: 'orders', state: 'connected', environment: 'local' };
     api.emit('connections.changed', state as ConnectionState);
     api.stub('cluster.status', () => createFakeClusterStatus('c'));
-    api.stub('overview.inhabitants', () => ({ inhabitants: [], children: 0, unreadable: [] }));
-    const countUsageReads = () => api.calls.filter(({ name }) => name === 'overview.inhabitants').length;
+    api.stub('overview.detectUsages', () => ({ usages: [], children: 0, unreadable: [] }));
+    const countUsageReads = () => api.calls.filter(({ name }) => name === 'overview.detectUsages').length;
     vi.useFakeTimers();
     onTestFinished(() => {
       useOverviewStore().unsubscribe('c');
@@ -81,13 +81,13 @@ describe('polling the servers of an open connection', () => {
     useClusterStore().subscribe('c', 'summary');
     useOverviewStore().subscribe('c');
     await vi.advanceTimersByTimeAsync(11_000);
-    expect(listWatchCalls().at(-1)).toEqual({ connectionId: 'c', on: true, seldom: false, idle: true });
+    expect(listWatchCalls().at(-1)).toEqual({ connectionId: 'c', on: true, slow: false, idle: true });
     const readsBefore = countUsageReads();
     await vi.advanceTimersByTimeAsync(60_000);
     expect(countUsageReads() - readsBefore).toBe(5);
 
     useClusterStore().subscribe('c');
-    expect(listWatchCalls().at(-1)).toEqual({ connectionId: 'c', on: true, seldom: false });
+    expect(listWatchCalls().at(-1)).toEqual({ connectionId: 'c', on: true, slow: false });
 
     page.show(false);
     await vi.advanceTimersByTimeAsync(60_000);

@@ -27,8 +27,10 @@ function setUpMissingSecrets(...profiles: string[]): {
   const missing = new Set(profiles);
   const promptingApi = withSecretPrompts(api, (profileId, name) => useSecretsStore().ask(profileId, name));
   provideBackend(promptingApi);
-  api.stub('connections.needs', ({ profileId }) => (missing.has(profileId) ? [createRequiredSecret('ann')] : []));
-  api.stub('connections.give', ({ profileId }) => {
+  api.stub('connections.requiredSecrets', ({ profileId }) =>
+    missing.has(profileId) ? [createRequiredSecret('ann')] : [],
+  );
+  api.stub('connections.provideSecrets', ({ profileId }) => {
     missing.delete(profileId);
     return null;
   });
@@ -63,7 +65,7 @@ test('a job between two ensembles prompts for each password in turn, then runs',
   await vi.waitFor(() => expect(store.prompt).toMatchObject({ profileId: 'shop' }));
   await store.submit(new Map(), false);
   expect(await resumed).toEqual({});
-  const submitted = api.calls.filter(({ name }) => name === 'connections.give').map(({ params }) => params);
+  const submitted = api.calls.filter(({ name }) => name === 'connections.provideSecrets').map(({ params }) => params);
   expect(submitted).toEqual([
     { profileId: 'orders', secrets: [{ id: 'ann', secret: 'x' }], keep: true },
     { profileId: 'shop', secrets: [{ id: 'ann', secret: null }], keep: false },
@@ -79,5 +81,5 @@ test('two calls for one profile share one prompt, and dismissing it cancels both
   await flushMicrotasks();
   store.cancel();
   expect(await Promise.all(outcomes)).toEqual(['cancelled', 'cancelled']);
-  expect(api.calls.filter(({ name }) => name === 'connections.needs').length).toBe(1);
+  expect(api.calls.filter(({ name }) => name === 'connections.requiredSecrets').length).toBe(1);
 });

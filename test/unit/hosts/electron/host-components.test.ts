@@ -211,7 +211,7 @@ describe('stored passwords', () => {
     expect(await openStore().load()).toStrictEqual({ kind: 'document', value: { schema: 1, secrets: {} } });
     const reopened = vault(new FakeSafeStorage(), 'darwin');
     expect(await reopened.get('b')).toBe('密码');
-    expect(await reopened.keeping.state()).toMatchObject({ kind: 'keychain', place: 'desktopKeychain' });
+    expect(await reopened.storage.state()).toMatchObject({ kind: 'keychain', place: 'desktopKeychain' });
   });
 
   test.each(['basic_text', 'unknown'])(
@@ -221,10 +221,10 @@ describe('stored passwords', () => {
       const fake = Object.assign(new FakeSafeStorage(), { backend });
       const secrets = vault(fake, 'linux');
       expect(await secrets.get('a')).toBe('x');
-      expect(await secrets.keeping.state()).toMatchObject({ kind: 'memory', chosen: false });
+      expect(await secrets.storage.state()).toMatchObject({ kind: 'memory', chosen: false });
       await secrets.set('b', 'y');
       expect(JSON.stringify(await openStore().load())).not.toContain('"b"');
-      await secrets.keeping.changeStorage({ kind: 'passphrase', passphrase: 'p' });
+      await secrets.storage.changeStorage({ kind: 'passphrase', passphrase: 'p' });
       expect(await openStore().load()).toStrictEqual({ kind: 'document', value: { schema: 1, secrets: {} } });
       expect([await secrets.get('a'), await secrets.get('b')]).toStrictEqual(['x', 'y']);
     },
@@ -233,7 +233,7 @@ describe('stored passwords', () => {
   test('stay in memory when encryption is unavailable', async () => {
     const secrets = vault(Object.assign(new FakeSafeStorage(), { available: false }), 'darwin');
     await secrets.set('a', 'x');
-    expect(await secrets.keeping.state()).toMatchObject({ kind: 'memory' });
+    expect(await secrets.storage.state()).toMatchObject({ kind: 'memory' });
     expect(await openStore().load()).toStrictEqual({ kind: 'none' });
   });
 

@@ -63,10 +63,10 @@ function answerPrompts(vault: SecretVault, ...answers: (string | null)[]): { ask
   const answer = async (): Promise<void> => {
     const next = answers.shift() ?? null;
     isUnlocking = next !== null;
-    await vault.keeping.unlock(next).catch(answer);
+    await vault.storage.unlock(next).catch(answer);
     isUnlocking = false;
   };
-  vault.keeping.changed.on((state) => {
+  vault.storage.changed.on((state) => {
     if (!state.asked || isUnlocking) return;
     count.asked++;
     void answer();
@@ -87,7 +87,7 @@ describe('the vault with a keychain', () => {
     const other = open({ keychains: [keychain] });
     expect(await other.get('profile/a')).toBe('swordfish 密码');
     expect(await other.get('profile/b')).toBeNull();
-    expect(await other.keeping.state()).toMatchObject({
+    expect(await other.storage.state()).toMatchObject({
       kind: 'keychain',
       place: 'linuxKeychain',
       chosen: true,
@@ -147,7 +147,7 @@ describe('the vault with a keychain', () => {
     const vault = open({ keychains: [keychain] });
     await vault.set('a', 'x');
     expect(await vault.get('a')).toBe('x');
-    expect(await vault.keeping.state()).toMatchObject({
+    expect(await vault.storage.state()).toMatchObject({
       kind: 'memory',
       chosen: false,
       keychainProblem: expect.stringContaining('@napi-rs/keyring'),
@@ -159,17 +159,17 @@ describe('the vault without a keychain', () => {
   test('keeps passwords in memory until the user chooses a storage, then moves them there', async () => {
     const vault = open();
     await vault.set('a', 'x');
-    expect(await vault.keeping.state()).toMatchObject({ kind: 'memory', chosen: false });
+    expect(await vault.storage.state()).toMatchObject({ kind: 'memory', chosen: false });
     expect(await open().get('a')).toBeNull();
-    await vault.keeping.changeStorage({ kind: 'passphrase', passphrase: 'open sesame' });
-    expect(await vault.keeping.state()).toMatchObject({
+    await vault.storage.changeStorage({ kind: 'passphrase', passphrase: 'open sesame' });
+    expect(await vault.storage.state()).toMatchObject({
       kind: 'passphrase',
       place: 'passphraseFile',
       chosen: true,
       locked: false,
     });
     const next = open();
-    expect(await next.keeping.state()).toMatchObject({ kind: 'passphrase', locked: true });
+    expect(await next.storage.state()).toMatchObject({ kind: 'passphrase', locked: true });
     const prompts = answerPrompts(next, 'open sesame');
     expect(await Promise.all([next.get('a'), next.get('a')])).toStrictEqual(['x', 'x']);
     await next.set('b', 'y');
@@ -178,10 +178,10 @@ describe('the vault without a keychain', () => {
   });
 
   test('remembers that the user chose memory storage', async () => {
-    await open().keeping.changeStorage({ kind: 'memory' });
+    await open().storage.changeStorage({ kind: 'memory' });
     const vault = open({ keychains: [new FakeKeychain()] });
     await vault.set('a', 'x');
-    expect(await vault.keeping.state()).toMatchObject({ kind: 'memory', chosen: true });
+    expect(await vault.storage.state()).toMatchObject({ kind: 'memory', chosen: true });
     expect(await open().get('a')).toBeNull();
   });
 });
@@ -189,19 +189,19 @@ describe('the vault without a keychain', () => {
 describe('the vault with a passphrase', () => {
   beforeEach(async () => {
     const vault = open();
-    await vault.keeping.changeStorage({ kind: 'passphrase', passphrase: 'first' });
+    await vault.storage.changeStorage({ kind: 'passphrase', passphrase: 'first' });
     await vault.set('a', 'x');
   });
 
   test('rejects a wrong passphrase and keeps the prompt open', async () => {
     const vault = open();
     const seen: boolean[] = [];
-    vault.keeping.changed.on(({ asked }) => seen.push(asked));
+    vault.storage.changed.on(({ asked }) => seen.push(asked));
     const found = vault.get('a');
     await vi.waitFor(() => expect(seen).toContain(true));
-    await expect(vault.keeping.unlock('second')).rejects.toMatchObject({ code: 'WrongPassphrase' });
-    expect(await vault.keeping.state()).toMatchObject({ asked: true, locked: true });
-    await vault.keeping.unlock('first');
+    await expect(vault.storage.unlock('second')).rejects.toMatchObject({ code: 'WrongPassphrase' });
+    expect(await vault.storage.state()).toMatchObject({ asked: true, locked: true });
+    await vault.storage.unlock('first');
     expect(await found).toBe('x');
   });
 
@@ -237,7 +237,7 @@ describe('the vault with a passphrase', () => {
     const options = { folder: join(folder, 'new'), readPassphrase: () => Promise.resolve('given') };
     await open(options).set('a', 'x');
     expect(await open(options).get('a')).toBe('x');
-    expect(await open(options).keeping.state()).toMatchObject({ kind: 'passphrase' });
+    expect(await open(options).storage.state()).toMatchObject({ kind: 'passphrase' });
   });
 
   test('requires the current passphrase to change it, and prompts other processes for the new one', async () => {
@@ -245,13 +245,13 @@ describe('the vault with a passphrase', () => {
     const prompts = answerPrompts(running, 'first', 'second');
     expect(await running.get('a')).toBe('x');
     const vault = open();
-    await expect(vault.keeping.changeStorage({ kind: 'passphrase', passphrase: 'second' })).rejects.toMatchObject({
+    await expect(vault.storage.changeStorage({ kind: 'passphrase', passphrase: 'second' })).rejects.toMatchObject({
       code: 'SecretsLocked',
     });
     await expect(
-      vault.keeping.changeStorage({ kind: 'passphrase', passphrase: 'second', current: 'wrong' }),
+      vault.storage.changeStorage({ kind: 'passphrase', passphrase: 'second', current: 'wrong' }),
     ).rejects.toMatchObject({ code: 'WrongPassphrase' });
-    await vault.keeping.changeStorage({ kind: 'passphrase', passphrase: 'second', current: 'first' });
+    await vault.storage.changeStorage({ kind: 'passphrase', passphrase: 'second', current: 'first' });
     expect(await vault.get('a')).toBe('x');
     await running.set('b', 'y');
     expect(prompts.asked).toBe(2);
@@ -261,7 +261,7 @@ describe('the vault with a passphrase', () => {
 
   test('can replace a forgotten passphrase by discarding the stored passwords', async () => {
     const vault = open();
-    await vault.keeping.changeStorage({ kind: 'passphrase', passphrase: 'third', anew: true });
+    await vault.storage.changeStorage({ kind: 'passphrase', passphrase: 'third', discardExisting: true });
     expect(await vault.get('a')).toBeNull();
     await vault.set('a', 'z');
     expect(await open({ readPassphrase: () => Promise.resolve('third') }).get('a')).toBe('z');
@@ -311,7 +311,7 @@ describe('passwords from an earlier release', () => {
     const vault = open({ former: formerSecretsIn(old) });
     expect(await vault.get('a')).toBe('x');
     expect(old.size).toBe(1);
-    await vault.keeping.changeStorage({ kind: 'passphrase', passphrase: 'p' });
+    await vault.storage.changeStorage({ kind: 'passphrase', passphrase: 'p' });
     expect(old.size).toBe(0);
     expect(await vault.get('a')).toBe('x');
     expect(await open({ readPassphrase: () => Promise.resolve('p') }).get('a')).toBe('x');

@@ -1,7 +1,7 @@
 <script setup lang="ts" generic="Value extends string | number">
 /**
- * A labelled form field that shows its options as a row of radio buttons. The CSS variables `--chosen-ground` and
- * `--chosen-text` set the background and text colour of the selected option.
+ * A labelled form field that shows its options as a row of radio buttons. The CSS variables `--selected-background` and
+ * `--selected-text` set the background and text colour of the selected option.
  */
 import { RadioGroupItem, RadioGroupRoot } from 'reka-ui';
 import FormField from './FormField.vue';
@@ -73,8 +73,8 @@ const model = defineModel<Value>({ required: true });
 }
 
 .choice[data-state='checked'] {
-  background: var(--chosen-ground, var(--accent-soft));
-  color: var(--chosen-text, var(--text));
+  background: var(--selected-background, var(--accent-soft));
+  color: var(--selected-text, var(--text));
   font-weight: var(--weight-medium);
 }
 

@@ -46,7 +46,7 @@ const profile = computed(() => profiles.byId(connection.profileId));
  * from the user.
  */
 const title = computed(() => {
-  const view = connection.needsPerson ? null : healthStore.of(connection.connectionId);
+  const view = connection.needsUserAction ? null : healthStore.of(connection.connectionId);
   return view?.health.tone === 'bad' ? formatHealthLine(view) : t('workbench.waitingTitle');
 });
 const reason = computed(() =>

@@ -22,21 +22,21 @@ const { t } = useText();
 
 <style scoped>
 .production {
-  --chosen-ground: var(--env-production-solid);
-  --chosen-text: white;
+  --selected-background: var(--env-production-solid);
+  --selected-text: white;
 }
 
 .staging {
-  --chosen-ground: var(--env-staging-soft);
-  --chosen-text: var(--env-staging);
+  --selected-background: var(--env-staging-soft);
+  --selected-text: var(--env-staging);
 }
 
 .development {
-  --chosen-ground: var(--env-development-soft);
-  --chosen-text: var(--env-development);
+  --selected-background: var(--env-development-soft);
+  --selected-text: var(--env-development);
 }
 
 .local {
-  --chosen-ground: var(--env-local-soft);
+  --selected-background: var(--env-local-soft);
 }
 </style>

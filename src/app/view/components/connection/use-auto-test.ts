@@ -56,7 +56,7 @@ export function useAutoConnectionTest(
 
   return {
     idle: computed(() => {
-      if (!isConnectionSafeToAutoTest(formToProfileDraft(form))) return t('connection.testAsked');
+      if (!isConnectionSafeToAutoTest(formToProfileDraft(form))) return t('connection.testNeedsClick');
       const isPrefilled = initialConnectString !== '' && form.connectString === initialConnectString;
       return t(isPrefilled ? 'connection.testManual' : 'connection.testIdle');
     }),

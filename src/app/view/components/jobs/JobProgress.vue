@@ -19,7 +19,7 @@ const statistics = computed(() => {
   const done =
     job.nodesTotal === null || !running.value
       ? count(
-          getDisplayedJobNodeCount(job) === job.nodes ? 'jobs.job.progressUnknown' : 'jobs.preview.looked',
+          getDisplayedJobNodeCount(job) === job.nodes ? 'jobs.job.progressUnknown' : 'jobs.preview.scanned',
           job.nodes,
         )
       : t('jobs.job.progress', { done: number(job.nodes), total: number(job.nodesTotal) });

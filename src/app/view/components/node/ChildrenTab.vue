@@ -101,14 +101,14 @@ const selectionCommands = computed(() =>
  * watcher below also depends on `names`.
  */
 const visibleRange = shallowRef<readonly [number, number]>([0, -1]);
-watch([names, visibleRange], () => table.loadBriefs(getNamesInRange(...visibleRange.value)));
+watch([names, visibleRange], () => table.loadSummaries(getNamesInRange(...visibleRange.value)));
 const sortable = computed(() => table.count.value <= MAX_CHILDREN_FOR_SORT_BY_STAT);
 
 function sort(by: ChildrenSortKey): void {
   // Size and time sort in descending order first, because users usually look for the largest or newest child.
   const descending = order.value.by === by ? !order.value.descending : by !== 'name';
   order.value = { by, descending };
-  if (by !== 'name') table.loadBriefs(names.value);
+  if (by !== 'name') table.loadSummaries(names.value);
   list.value?.scrollTo(0);
 }
 
@@ -224,16 +224,16 @@ watch(
             @dblclick.stop
             ><RowCheckbox :state="selection.getState([item])"
           /></span>
-          <ChildNameCell class="name" :name="item" :brief="table.briefOf(item)" />
-          <ChildValueCell class="value" :path="joinPath(path, item)" :brief="table.briefOf(item)" />
+          <ChildNameCell class="name" :name="item" :brief="table.summaryOf(item)" />
+          <ChildValueCell class="value" :path="joinPath(path, item)" :brief="table.summaryOf(item)" />
           <span class="size numeric">{{
-            table.briefOf(item)?.stat?.dataLength ? bytes(table.briefOf(item)?.stat?.dataLength ?? 0) : ''
+            table.summaryOf(item)?.stat?.dataLength ? bytes(table.summaryOf(item)?.stat?.dataLength ?? 0) : ''
           }}</span>
           <span
             class="changed numeric"
-            :title="table.briefOf(item)?.stat ? dateTime(Number(table.briefOf(item)?.stat?.mtime)) : undefined"
+            :title="table.summaryOf(item)?.stat ? dateTime(Number(table.summaryOf(item)?.stat?.mtime)) : undefined"
           >
-            {{ table.briefOf(item)?.stat ? shortTime(Number(table.briefOf(item)?.stat?.mtime), app.nowMs) : '' }}
+            {{ table.summaryOf(item)?.stat ? shortTime(Number(table.summaryOf(item)?.stat?.mtime), app.nowMs) : '' }}
           </span>
         </span>
       </VirtualList>

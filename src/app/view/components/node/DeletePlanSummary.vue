@@ -25,7 +25,7 @@ const summary = computed(() => {
 });
 
 const warnings = computed(() => {
-  const { ephemerals, unseen, staying, unrecorded = 0, maskedAcls = 0, nodes, selection } = preview;
+  const { ephemerals, unseen, undeletable, unrecorded = 0, maskedAcls = 0, nodes, selection } = preview;
   const { changed = [], blocked = [], missing = 0, unselected = 0, unselectedSample = [] } = selection ?? {};
   return [
     unselected > 0 && count('selection.delete.unselected', unselected, formatExamples(unselectedSample, unselected)),
@@ -36,7 +36,7 @@ const warnings = computed(() => {
     blocked.length > 0 && count('selection.delete.blocked', blocked.length, formatExamples(blocked)),
     changed.length > 0 && count('selection.delete.changed', changed.length, formatExamples(changed)),
     missing > 0 && count('selection.delete.missing', missing),
-    staying > 0 && count('node.delete.staying', staying),
+    undeletable > 0 && count('node.delete.undeletable', undeletable),
   ].filter((text) => text !== false);
 });
 

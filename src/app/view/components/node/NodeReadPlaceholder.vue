@@ -43,7 +43,7 @@ const getPasswordHint = useWrongPasswordHint();
     <Button
       v-if="!connections.byId.get(connectionId)?.source"
       @click="dialogs.open({ kind: 'openFile', file: null })"
-      >{{ t('file.lookBack') }}</Button
+      >{{ t('file.recoverFromLogs') }}</Button
     >
     <Button @click="emit('retry')">{{ t('common.retry') }}</Button>
   </EmptyState>

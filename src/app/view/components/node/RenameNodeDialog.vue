@@ -59,7 +59,7 @@ const canRename = computed(
     target.value.kind === 'fits' &&
     access.value.canWrite &&
     !busy.value &&
-    (!access.value.production || !preview.value.atOnce || matchesTypedConfirmation(typedName.value, oldName)),
+    (!access.value.production || !preview.value.isAtomic || matchesTypedConfirmation(typedName.value, oldName)),
 );
 
 async function loadPreview(): Promise<void> {
@@ -73,7 +73,7 @@ async function loadPreview(): Promise<void> {
 async function submit(): Promise<void> {
   if (!canRename.value || preview.value === null) return;
   const { path: to } = target.value;
-  if (!preview.value.atOnce) {
+  if (!preview.value.isAtomic) {
     const from = { kind: 'live' as const, connectionId, path };
     dialogs.open({
       kind: 'transfer',
@@ -108,14 +108,14 @@ const open = computed({ get: () => true, set: (next) => next || emit('close') })
       <TextField ref="field" v-model="name" mono :label="t('common.name')" :problem="problem" />
       <p v-if="blockedReason" class="warn" role="status">{{ blockedReason }}</p>
       <template v-else-if="preview">
-        <p>{{ preview.atOnce ? count('rename.atOnce', preview.nodes) : t('rename.byJob') }}</p>
+        <p>{{ preview.isAtomic ? count('rename.atomic', preview.nodes) : t('rename.byJob') }}</p>
         <p v-if="preview.ephemerals > 0" class="warn">
-          {{ count(preview.atOnce ? 'rename.ephemerals' : 'rename.ephemeralsStay', preview.ephemerals) }}
+          {{ count(preview.isAtomic ? 'rename.ephemerals' : 'rename.ephemeralsStay', preview.ephemerals) }}
         </p>
         <p class="muted">{{ t('rename.others') }}</p>
       </template>
       <TextField
-        v-if="access.production && preview?.atOnce && !blockedReason"
+        v-if="access.production && preview?.isAtomic && !blockedReason"
         v-model="typedName"
         mono
         :label="t('common.typeName', { name: escapeForDisplay(oldName), connection: access.connectionName })"
@@ -126,7 +126,7 @@ const open = computed({ get: () => true, set: (next) => next || emit('close') })
       <Button @click="emit('close')">{{ t('common.cancel') }}</Button>
       <button type="submit" form="rename-node" hidden />
       <Button variant="primary" :busy="busy" :disabled="!canRename" @click="submit">{{
-        t(preview?.atOnce === false ? 'jobs.form.start.preview' : 'rename.submit')
+        t(preview?.isAtomic === false ? 'jobs.form.start.preview' : 'rename.submit')
       }}</Button>
     </template>
   </Dialog>

@@ -16,7 +16,7 @@ const { t } = useText();
 const options = computed(() =>
   layouts.map((value) => {
     const key = decodes && value === 'formatted' ? 'decoded' : value;
-    return { value, label: t(`node.data.looks.${key}`), title: t(`node.data.lookTexts.${key}`) };
+    return { value, label: t(`node.data.layouts.${key}`), title: t(`node.data.layoutHints.${key}`) };
   }),
 );
 </script>

@@ -43,7 +43,7 @@ async function save(): Promise<void> {
       kind: kind.value,
       ...(kind.value === 'passphrase' ? { passphrase: passphrase.value } : {}),
       ...(hasPassphrase.value && !startOver.value ? { current: currentPassphrase.value } : {}),
-      anew: startOver.value,
+      discardExisting: startOver.value,
     });
     emit('close');
   });

@@ -38,7 +38,7 @@ for (const id of narrow ? [] : (['exportNode', 'copyNode', 'deleteNode'] as cons
 </script>
 
 <template>
-  <div class="chosen" role="toolbar" :aria-label="text.t('common.chosenActions')">
+  <div class="chosen" role="toolbar" :aria-label="text.t('common.selectionActions')">
     <span class="count numeric" role="status">{{ text.count('common.chosen', count) }}</span>
     <DropdownMenu v-if="narrow" :items="ordered"
       ><Button size="small" :icon="Ellipsis">{{ text.t('common.more') }}</Button></DropdownMenu

@@ -27,12 +27,13 @@ const currentTexts = computed<ReadonlyMap<string, string>>(() => {
   const texts = new Map<string, string>();
   for (const ensemble of listLocalEnsembles()) {
     const view = ensembleStatus.ofLocalEnsemble(ensemble);
-    if (view !== null) texts.set(ensemble.profileId, t('status.news', { name: ensemble.name, text: formatLine(view) }));
+    if (view !== null)
+      texts.set(ensemble.profileId, t('status.announcement', { name: ensemble.name, text: formatLine(view) }));
   }
   for (const { connectionId, profileId, name } of connections.list) {
     const view = ensembleStatus.of(connectionId);
     if (view !== null)
-      texts.set(profileId, t('status.news', { name, text: formatLine({ ...view, oldSinceMs: null }) }));
+      texts.set(profileId, t('status.announcement', { name, text: formatLine({ ...view, oldSinceMs: null }) }));
   }
   return texts;
 });
@@ -71,5 +72,5 @@ onBeforeUnmount(() => clearTimeout(timer));
 </script>
 
 <template>
-  <p class="sr-only" role="status" data-health-news>{{ announcement }}</p>
+  <p class="sr-only" role="status" data-health-announcement>{{ announcement }}</p>
 </template>

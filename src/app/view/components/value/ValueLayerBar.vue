@@ -146,7 +146,9 @@ const storeMenu = computed<MenuItem[]>(() => [
     }}</span>
     <span v-if="!isManual && names.some(isTextEncodingLayer)">{{ t('value.guessed') }}</span>
     <template v-if="isManual">
-      <span class="truncate">{{ t('value.chosenFor', { kind: escapeForDisplay(toWildcardPathPattern(path)) }) }}</span>
+      <span class="truncate">{{
+        t('value.selectedFor', { kind: escapeForDisplay(toWildcardPathPattern(path)) })
+      }}</span>
       <button type="button" class="link" @click="readAs(undefined)">{{ t('value.recognise') }}</button>
     </template>
     <span class="menus">

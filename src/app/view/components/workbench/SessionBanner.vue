@@ -172,7 +172,7 @@ const banner = computed<{ icon: Component; tone: 'note' | 'warning' | 'danger'; 
  */
 const ensembleHealthText = computed(() => {
   const view =
-    connection.state === 'connecting' && !connection.needsPerson && managed.value === undefined
+    connection.state === 'connecting' && !connection.needsUserAction && managed.value === undefined
       ? healthStore.of(connection.connectionId)
       : null;
   return view?.health.tone === 'bad' ? formatHealthLine(view) : null;
@@ -209,7 +209,7 @@ async function reopen(): Promise<void> {
   }
 }
 
-const canReopen = computed(() => ended.value || outdated.value || connection.needsPerson || areServersBehind.value);
+const canReopen = computed(() => ended.value || outdated.value || connection.needsUserAction || areServersBehind.value);
 useCommandHandler(
   'reopenConnection',
   () => void reopen(),
@@ -231,7 +231,7 @@ useCommandHandler(
     >{{ banner.text }}
     <template #actions>
       <Button
-        v-if="connection.state === 'authFailed' || connection.needsPerson || chrootMissing"
+        v-if="connection.state === 'authFailed' || connection.needsUserAction || chrootMissing"
         size="small"
         @click="emit('edit')"
         >{{ t('command.editConnection') }}</Button

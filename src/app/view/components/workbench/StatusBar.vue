@@ -53,7 +53,7 @@ const stateSinceText = computed(() => {
 // Show no ensemble health while the connection waits for user input, because it is unknown then. A banner elsewhere
 // explains what input is needed.
 const ensemble = computed(() =>
-  connection.needsPerson || health.value === 'stopped' ? null : healthStore.of(connection.connectionId),
+  connection.needsUserAction || health.value === 'stopped' ? null : healthStore.of(connection.connectionId),
 );
 const warnings = computed(() =>
   statusBarWarningProviders.items.flatMap((findWarning) => findWarning(connection) ?? []),

@@ -46,7 +46,7 @@ export function useEndSession(): EndSessionActions {
         if (
           !outdated &&
           !refused &&
-          (state === undefined || (getConnectionHealth(state) !== 'ended' && !state.needsPerson))
+          (state === undefined || (getConnectionHealth(state) !== 'ended' && !state.needsUserAction))
         )
           return;
         if (ephemerals.count > 0) dialogs.open({ kind: 'endSession', connectionId, renew: true, ephemerals });

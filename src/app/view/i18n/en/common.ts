@@ -21,7 +21,7 @@ export const commonMessages = {
   path: 'Path',
   resize: 'Resize panes',
   chosen: '{n} selected | {n} selected',
-  chosenActions: 'Actions for selected rows',
+  selectionActions: 'Actions for selected rows',
   chooseAll: 'Select all',
   chooseNone: 'Clear selection',
   appName: 'Zooscope',

@@ -151,7 +151,7 @@ export const connectionMessages = {
   reached: 'reachable',
   testIdle: 'The test starts automatically after you enter the servers and their ports.',
   testManual: 'Click Test to check this connection.',
-  testAsked:
+  testNeedsClick:
     'Click Test to check this connection. The test does not start automatically because it sends your credentials.',
   testPassed: 'Connection successful.',
   testWithout: 'Connected, but the test failed for {server}.',

@@ -79,6 +79,6 @@ export const ensembleStatusMessages = {
   failureHint: '{message}. {hint}',
   observers: '1 observer online | {n} observers online',
   asOf: '{text} (at {time})',
-  news: '{name}: {text}',
+  announcement: '{name}: {text}',
   alarmCount: '1 alert | {n} alerts',
 };

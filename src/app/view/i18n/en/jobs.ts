@@ -38,7 +38,7 @@ export const transferMessages = {
     failed: 'Could not start the job',
   },
   preview: {
-    looked: '{n} znode scanned | {n} znodes scanned',
+    scanned: '{n} znode scanned | {n} znodes scanned',
     takeEdited: 'Accept edited file',
   },
   actions: { create: 'create', change: 'update', remove: 'delete', same: 'identical', leave: 'skip', fail: 'fail' },

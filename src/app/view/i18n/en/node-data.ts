@@ -33,13 +33,13 @@ export const nodeDataMessages = {
   looksLike: 'Looks like {what}.',
   wrap: 'Wrap long lines',
   look: 'Layout',
-  looks: {
+  layouts: {
     decoded: 'Decoded',
     stored: 'Raw',
     formatted: 'Formatted',
     table: 'Table',
   },
-  lookTexts: {
+  layoutHints: {
     decoded: 'Show Unicode escapes as characters, without changing the data',
     stored: 'Show the data as it is stored',
     formatted: 'Pretty-print the data without changing it',

@@ -342,7 +342,7 @@ export const nodeMessages = {
     whatUnseen: 'Deletes {n} znode. | Deletes {n} znodes.',
     unseen:
       '{n} of these znodes is unreadable. If it has no children, it will be deleted without a version check. | {n} of these znodes are unreadable. Those that have no children will be deleted without a version check.',
-    staying:
+    undeletable:
       '{n} znode is skipped, because this session cannot list all its descendants. | {n} znodes are skipped, because this session cannot list all their descendants.',
     truncated:
       'The subtree has more than {max} znodes, so it must be deleted by a background job. The job shows a preview first.',

@@ -4,7 +4,7 @@ export const renameNodeMessages = {
   title: 'Rename {name}',
   submit: 'Rename',
   slash: 'A name cannot contain a slash. To change the parent, move the znode instead.',
-  atOnce:
+  atomic:
     'Copies {n} znode and deletes the original in one transaction. | Copies {n} znodes and deletes the originals in one transaction.',
   byJob:
     'The subtree is too large for one transaction. A job will copy it, verify the copy and delete the original znodes. You will see a preview first.',

@@ -8,7 +8,7 @@ export const valueFormatMessages = {
   showLayers: 'Compression and encoding…',
   sizes: '{stored} stored, {content} decoded',
   guessed: 'Character encoding guessed from the data',
-  chosenFor: 'Format selected manually for {kind}',
+  selectedFor: 'Format selected manually for {kind}',
   recognise: 'Detect automatically',
   readAs: 'Read as…',
   readAsTitle: 'Decode the data in another format. The stored bytes do not change.',

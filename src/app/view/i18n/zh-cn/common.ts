@@ -24,7 +24,7 @@ export const commonMessages: TranslationOf<typeof en> = {
   path: '路径',
   resize: '调整面板大小',
   chosen: '已选 {n} 项',
-  chosenActions: '批量操作',
+  selectionActions: '批量操作',
   chooseAll: '全选',
   chooseNone: '取消选择',
   appName: 'Zooscope',

@@ -150,7 +150,7 @@ export const connectionMessages: TranslationOf<typeof en> = {
   reached: '可连接',
   testIdle: '输入服务器地址和端口后将自动开始测试。',
   testManual: '点击“测试”以检查此连接。',
-  testAsked: '点击“测试”以检查此连接。测试会发送您的凭据，因此不会自动开始。',
+  testNeedsClick: '点击“测试”以检查此连接。测试会发送您的凭据，因此不会自动开始。',
   testPassed: '连接成功。',
   testWithout: '已连接，但 {server} 未通过测试。',
   testWithoutSome: '已连接，但有 {n} 台服务器未通过测试。',

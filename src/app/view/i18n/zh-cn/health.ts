@@ -75,6 +75,6 @@ export const ensembleStatusMessages: TranslationOf<typeof en> = {
   failureHint: '{message}。{hint}',
   observers: '{n} 台 Observer 在线',
   asOf: '{text}（{time}）',
-  news: '{name}：{text}',
+  announcement: '{name}：{text}',
   alarmCount: '{n} 个告警',
 };

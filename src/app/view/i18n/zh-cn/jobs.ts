@@ -40,7 +40,7 @@ export const transferMessages: TranslationOf<typeof enTransfer> = {
     failed: '无法启动任务',
   },
   preview: {
-    looked: '已扫描 {n} 个节点',
+    scanned: '已扫描 {n} 个节点',
     takeEdited: '仍然使用此文件',
   },
   actions: { create: '创建', change: '更新', remove: '删除', same: '相同', leave: '跳过', fail: '失败' },

@@ -44,13 +44,13 @@ export const nodeDataMessages: TranslationOf<typeof en> = {
   looksLike: '推测的数据格式：{what}。',
   wrap: '长行自动换行',
   look: '显示格式',
-  looks: {
+  layouts: {
     decoded: '已解码',
     stored: '原始',
     formatted: '格式化',
     table: '表格',
   },
-  lookTexts: {
+  layoutHints: {
     decoded: '将 Unicode 转义显示为字符，不改变数据',
     stored: '按存储的原样显示数据',
     formatted: '格式化显示，不改变数据',

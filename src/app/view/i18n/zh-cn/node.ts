@@ -321,7 +321,7 @@ export const nodeMessages: TranslationOf<typeof en> = {
     ephemerals: '其中 {n} 个是客户端会话持有的临时节点。',
     whatUnseen: '将删除 {n} 个节点。',
     unseen: '其中 {n} 个节点无法读取。如果它们没有子节点，将直接删除，不校验版本。',
-    staying: '将跳过 {n} 个节点，因为当前会话无权完整列出它们的后代节点。',
+    undeletable: '将跳过 {n} 个节点，因为当前会话无权完整列出它们的后代节点。',
     truncated: '子树的节点超过 {max} 个，需通过后台任务删除。任务开始前会显示预览。',
     truncatedMany: '所选范围的节点超过 {max} 个。请减少所选节点，或逐个删除子树。',
     asJob: '通过后台任务删除…',

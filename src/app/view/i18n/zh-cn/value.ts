@@ -8,7 +8,7 @@ export const valueFormatMessages: TranslationOf<typeof en> = {
   showLayers: '压缩与编码…',
   sizes: '存储大小 {stored}，解码后 {content}',
   guessed: '字符编码是根据数据推测的',
-  chosenFor: '已为匹配 {kind} 的节点手动指定格式',
+  selectedFor: '已为匹配 {kind} 的节点手动指定格式',
   recognise: '自动识别',
   readAs: '读取方式…',
   readAsTitle: '用其他格式解码数据，不改变存储的字节。',

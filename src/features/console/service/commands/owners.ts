@@ -20,10 +20,11 @@ async function printOwners(
   call: CommandInvocation,
   owned: readonly { readonly path?: string; readonly session: bigint }[],
 ): Promise<void> {
-  const { asking } = call.session;
-  const servers = call.args.text('hosts') === '' ? asking.servers : parseConnectString(call.args.text('hosts')).servers;
+  const { serverQueries } = call.session;
+  const servers =
+    call.args.text('hosts') === '' ? serverQueries.servers : parseConnectString(call.args.text('hosts')).servers;
   const { at, setting } = await lookUpSessions(
-    { ...asking, servers },
+    { ...serverQueries, servers },
     [...new Set(owned.map(({ session }) => session))],
     call.signal,
   );

@@ -49,7 +49,7 @@ async function search(
   const filterContext = {
     nowMs: clock.wallMs(),
     zoneMinutes: machine.zoneMinutes(),
-    ...(await findSessionIdsForFilteredHosts(filter, call.session.asking, call.signal)),
+    ...(await findSessionIdsForFilteredHosts(filter, call.session.serverQueries, call.signal)),
   };
   const { found, nodes, unopened, ownerUnknown } = await runConsoleScan(call, (context) =>
     findMatchingNodes(context, filter, filterContext, ({ path, stat, excerpt }) => {

@@ -66,7 +66,7 @@ const MAX_CONFIG_BYTES = 1_000_000;
 function selectServers({ args, client, session }: CommandInvocation, all = false): readonly ServerAddress[] {
   if (args.text('hosts') !== '') return parseConnectString(args.text('hosts')).servers;
   return all || args.isEnabled('--all') || client.state !== 'connected' || client.server === null
-    ? session.asking.servers
+    ? session.serverQueries.servers
     : [client.server];
 }
 
@@ -82,7 +82,7 @@ function queryServers(
   return mapWithConcurrency(servers, MAX_CONCURRENT_READS, call.signal, async (address) => {
     const server = formatAddress(address);
     try {
-      const text = await call.session.asking.ask(address, commandName, {
+      const text = await call.session.serverQueries.ask(address, commandName, {
         timeoutMs: REPLY_TIMEOUT_MS,
         signal: call.signal,
       });

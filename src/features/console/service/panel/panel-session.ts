@@ -60,7 +60,7 @@ export async function openConsolePanelSession(
     get readOnly() {
       return connection.readOnly;
     },
-    get asking() {
+    get serverQueries() {
       return createServerQueryDeps(connection, askServer, ports.clock, askAdmin);
     },
   };

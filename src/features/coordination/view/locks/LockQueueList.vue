@@ -80,10 +80,10 @@ function describeParticipant(participant: RecipeParticipantDetails, at: number, 
           >
         </p>
         <p
-          v-else-if="participant.lasting && lock.product === null && lock.kind !== 'queue' && lock.kind !== 'lease'"
+          v-else-if="participant.persistent && lock.product === null && lock.kind !== 'queue' && lock.kind !== 'lease'"
           class="gone"
         >
-          {{ t('coordination.locks.detail.lasting') }}
+          {{ t('coordination.locks.detail.persistent') }}
         </p>
         <p
           v-else-if="

@@ -76,7 +76,7 @@ const node = computed(() => {
   const instanceNode =
     folderProblem.value === undefined
       ? buildServiceInstanceNode(
-          { folder: folder.value, address: address.value, lasting: persistent.value },
+          { folder: folder.value, address: address.value, persistent: persistent.value },
           Date.now(),
         )
       : null;
@@ -160,8 +160,8 @@ async function register(): Promise<void> {
       />
       <Checkbox
         v-model="persistent"
-        :label="t('coordination.services.register.lasting')"
-        :hint="t('coordination.services.register.lastingHint')"
+        :label="t('coordination.services.register.persistent')"
+        :hint="t('coordination.services.register.persistentHint')"
       />
       <DetailSection v-if="node" :facts="preview" />
       <NewNodeAclFields v-if="node" :form="aclForm" />

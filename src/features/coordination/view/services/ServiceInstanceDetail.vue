@@ -60,12 +60,14 @@ const details = computed(() => [
   ...(instance.sinceMs === null
     ? []
     : [{ label: t('coordination.services.detail.registered'), text: dateTime(instance.sinceMs) }]),
-  ...(instance.lasting === null
+  ...(instance.persistent === null
     ? []
     : [
         {
           label: t('coordination.services.detail.kind'),
-          text: t(instance.lasting ? 'coordination.services.detail.lasting' : 'coordination.services.detail.dynamic'),
+          text: t(
+            instance.persistent ? 'coordination.services.detail.persistent' : 'coordination.services.detail.dynamic',
+          ),
         },
       ]),
   ...(service.madeBy === null

@@ -277,7 +277,7 @@ runWhileOnScreen(
   background: var(--danger);
 }
 
-.lasting::before,
+.persistent::before,
 .off::before {
   background: var(--warning);
 }

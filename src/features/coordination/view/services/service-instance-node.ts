@@ -10,7 +10,7 @@ export interface ServiceRegistrationForm {
   /** The instance's `host:port`, or the provider URL for Dubbo. */
   readonly address: string;
   /** Whether the znode is persistent, and so remains after this session ends. */
-  readonly lasting: boolean;
+  readonly persistent: boolean;
 }
 
 export interface ServiceInstanceNode {
@@ -29,7 +29,7 @@ const MAX_PORT = 65_535;
  * @returns Null if the address is invalid.
  */
 export function buildServiceInstanceNode(
-  { folder, address, lasting }: ServiceRegistrationForm,
+  { folder, address, persistent }: ServiceRegistrationForm,
   nowMs: number,
 ): ServiceInstanceNode | null {
   const [, scheme, host, digits, urlPath, query] = ADDRESS_PATTERN.exec(address.trim()) ?? [];
@@ -38,7 +38,7 @@ export function buildServiceInstanceNode(
   if (scheme !== undefined) {
     const servicePath = folder.replace(/(?<=.)\/providers$/, '');
     const pairs = (query ?? '').split('&').filter((pair) => pair !== '' && !pair.startsWith('dynamic='));
-    const url = `${scheme}://${host}:${port}${urlPath === undefined || urlPath === '/' ? `/${getZnodeName(servicePath)}` : urlPath}?${[...pairs, `dynamic=${!lasting}`].join('&')}`;
+    const url = `${scheme}://${host}:${port}${urlPath === undefined || urlPath === '/' ? `/${getZnodeName(servicePath)}` : urlPath}?${[...pairs, `dynamic=${!persistent}`].join('&')}`;
     return { madeBy: 'Dubbo', path: joinPath(servicePath, `providers/${encodeURIComponent(url)}`), value: '' };
   }
   if (urlPath !== undefined || query !== undefined) return null;
@@ -52,7 +52,7 @@ export function buildServiceInstanceNode(
     sslPort: null,
     payload: null,
     registrationTimeUTC: nowMs,
-    serviceType: lasting ? 'PERMANENT' : 'DYNAMIC',
+    serviceType: persistent ? 'PERMANENT' : 'DYNAMIC',
     uriSpec: null,
   };
   return { madeBy: 'Curator', path: joinPath(folder, id), value: JSON.stringify(fields) };

@@ -88,15 +88,15 @@ export function estimateInstanceCallShare(
   return total > 0 ? weightOf(one) / total : null;
 }
 
-export type ServiceInstanceState = 'alive' | 'gone' | 'lasting' | 'unknown' | 'off';
+export type ServiceInstanceState = 'alive' | 'gone' | 'persistent' | 'unknown' | 'off';
 
 export function getServiceInstanceState({
-  lasting,
+  persistent,
   connected,
   instance,
 }: RecipeParticipantDetails): ServiceInstanceState {
   if (instance?.enabled === false) return 'off';
-  if (lasting === true) return 'lasting';
+  if (persistent === true) return 'persistent';
   return connected === null ? 'unknown' : connected ? 'alive' : 'gone';
 }
 

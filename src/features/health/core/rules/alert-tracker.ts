@@ -46,7 +46,7 @@ export interface AlertTransitionsAndNotifications {
   /** The alerts that fired or resolved. */
   readonly changes: AlertTransition[];
   /** The transitions for which notifications must be sent now. */
-  readonly news: AlertTransition[];
+  readonly notifications: AlertTransition[];
 }
 
 const getRuleDefinition = ({ rule }: AlertRuleViolation): Partial<AlertRuleDefinition> =>
@@ -90,7 +90,7 @@ export class AlertTracker {
   evaluate(rules: AlertRulesConfig, input: AlertRuleInput): AlertTransitionsAndNotifications {
     const { atMs, joined, leader } = input.sample;
     this.#leader = leader;
-    const result: AlertTransitionsAndNotifications = { changes: [], news: [] };
+    const result: AlertTransitionsAndNotifications = { changes: [], notifications: [] };
     const violations = findRuleViolations(rules, input);
     for (const [key, untilMs] of this.#silences) if (untilMs <= atMs) this.#silences.delete(key);
     for (const [key, tracked] of this.#tracked) {
@@ -114,7 +114,7 @@ export class AlertTracker {
       tracked.firing = true;
       if (tracked.notifiedAlert || this.#silences.has(violation.key)) continue;
       tracked.notifiedAlert = firingTransition.alarm;
-      result.news.push(firingTransition);
+      result.notifications.push(firingTransition);
     }
     return result;
   }
@@ -123,7 +123,7 @@ export class AlertTracker {
     this.#tracked.delete(tracked.breach.key);
     const end: AlertTransition = { state: 'resolved', atMs, alarm: tracked.notifiedAlert ?? this.#toAlert(tracked) };
     if (tracked.firing) result.changes.push(end);
-    if (tracked.notifiedAlert) result.news.push(end);
+    if (tracked.notifiedAlert) result.notifications.push(end);
   }
 
   /**

@@ -84,7 +84,7 @@ export const timelineMessagesEn = {
 
   'packet.NOTIFICATION': 'I vote for Server {leader}.',
   'packet.settled': 'Server {leader} is already the leader.',
-  'packet.asking': 'I have no leader. Which server is the leader?',
+  'packet.looking': 'I have no leader. Which server is the leader?',
   'packet.FOLLOWERINFO': 'I want to join as a follower. This is my last accepted epoch.',
   'packet.OBSERVERINFO': 'I want to join as an observer.',
   'packet.LEADERINFO': 'This is the new epoch.',

@@ -125,7 +125,7 @@ export class TimelineNarrator {
       event.packet !== 'NOTIFICATION'
         ? event.packet
         : event.leader === undefined
-          ? 'asking'
+          ? 'looking'
           : event.settled === true
             ? 'settled'
             : event.packet;

@@ -82,7 +82,7 @@ export const timelineMessagesZhCn: TimelineMessages = {
 
   'packet.NOTIFICATION': '我投票给服务器 {leader}。',
   'packet.settled': '服务器 {leader} 已经是 Leader。',
-  'packet.asking': '我还没有找到 Leader，哪台服务器是 Leader？',
+  'packet.looking': '我还没有找到 Leader，哪台服务器是 Leader？',
   'packet.FOLLOWERINFO': '请求以 Follower 身份加入，这是我最近接受的 epoch。',
   'packet.OBSERVERINFO': '请求以 Observer 身份加入。',
   'packet.LEADERINFO': '这是新的 epoch。',

@@ -32,26 +32,26 @@ export interface JavaRuntime {
  * download Java.
  */
 export async function findJava(hostEnv: ProcessEnvAndPlatform): Promise<InstallationSearchResult<JavaRuntime>> {
-  const looked: KeyedMessage[] = [];
+  const failures: KeyedMessage[] = [];
   const name = hostEnv.platform === 'win32' ? 'java.exe' : 'java';
   const home = readEnvVariable(hostEnv, 'JAVA_HOME');
   const candidates: string[] = [];
-  if (home === null) looked.push(localEnsembleErrors.variableNotSet({ name: 'JAVA_HOME' }));
+  if (home === null) failures.push(localEnsembleErrors.variableNotSet({ name: 'JAVA_HOME' }));
   else candidates.push(resolve(home, 'bin', name));
   const pathMatches = findFilesOnPath(hostEnv, name);
-  if (pathMatches.length === 0) looked.push(localEnsembleErrors.notOnPath({ name }));
+  if (pathMatches.length === 0) failures.push(localEnsembleErrors.notOnPath({ name }));
   candidates.push(...pathMatches, ...(DEFAULT_JAVA_PATHS[hostEnv.platform] ?? []));
   for (const file of candidates) {
     if (!isExecutable(file)) {
-      looked.push(localEnsembleErrors.notExecutable({ path: file }));
+      failures.push(localEnsembleErrors.notExecutable({ path: file }));
       continue;
     }
     const versionOutput = await runJavaVersion(file);
     if (versionOutput !== null)
-      return { found: { file, version: /version "([^"]{1,60})"/.exec(versionOutput)?.[1] ?? null }, looked };
-    looked.push(localEnsembleErrors.failedToRun({ path: file }));
+      return { found: { file, version: /version "([^"]{1,60})"/.exec(versionOutput)?.[1] ?? null }, failures };
+    failures.push(localEnsembleErrors.failedToRun({ path: file }));
   }
-  return { found: null, looked };
+  return { found: null, failures };
 }
 
 /** Returns the output of `java -version`, or null if the command fails. */

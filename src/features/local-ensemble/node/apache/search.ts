@@ -12,12 +12,12 @@ export interface ProcessEnvAndPlatform {
 }
 
 /**
- * The result of a search. `found` is null if nothing was found. `looked` has one message for each location that was
+ * The result of a search. `found` is null if nothing was found. `failures` has one message for each location that was
  * tried without success.
  */
 export type InstallationSearchResult<T> =
-  | { readonly found: T; readonly looked: readonly KeyedMessage[] }
-  | { readonly found: null; readonly looked: readonly KeyedMessage[] };
+  | { readonly found: T; readonly failures: readonly KeyedMessage[] }
+  | { readonly found: null; readonly failures: readonly KeyedMessage[] };
 
 /** Returns the value of an environment variable, or null if it is unset or empty. */
 export function readEnvVariable({ env }: ProcessEnvAndPlatform, name: string): string | null {

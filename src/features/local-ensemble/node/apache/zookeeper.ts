@@ -38,30 +38,30 @@ export function findZooKeeperJars(
   userFolder: string | null,
 ): InstallationSearchResult<ZooKeeperJars> {
   if (userFolder !== null) return findFirstInstallation([userFolder], []);
-  const looked: KeyedMessage[] = [];
+  const failures: KeyedMessage[] = [];
   const home = readEnvVariable(hostEnv, 'ZOOKEEPER_HOME');
-  if (home === null) looked.push(localEnsembleErrors.variableNotSet({ name: 'ZOOKEEPER_HOME' }));
+  if (home === null) failures.push(localEnsembleErrors.variableNotSet({ name: 'ZOOKEEPER_HOME' }));
   const scripts = findFilesOnPath(hostEnv, hostEnv.platform === 'win32' ? 'zkServer.cmd' : 'zkServer.sh');
-  if (scripts.length === 0) looked.push(localEnsembleErrors.notOnPath({ name: 'zkServer.sh' }));
+  if (scripts.length === 0) failures.push(localEnsembleErrors.notOnPath({ name: 'zkServer.sh' }));
   const homes = [...(home === null ? [] : [home]), ...scripts.map((script) => dirname(dirname(script)))];
   const defaultFolders =
     hostEnv.platform === 'darwin' ? HOMEBREW_FOLDERS : hostEnv.platform === 'linux' ? [DEBIAN_JARS] : [];
-  return findFirstInstallation([...homes, ...defaultFolders], looked);
+  return findFirstInstallation([...homes, ...defaultFolders], failures);
 }
 
 function findFirstInstallation(
   folders: readonly string[],
   earlierFailures: readonly KeyedMessage[],
 ): InstallationSearchResult<ZooKeeperJars> {
-  const looked = [...earlierFailures];
+  const failures = [...earlierFailures];
   for (const folder of folders) {
     // The classpath must be absolute, because each server runs in its own working directory.
     const classpath = buildClasspath(resolve(folder));
     if (classpath !== null)
-      return { found: { classpath: classpath.join(delimiter), folder, version: detectVersion(folder) }, looked };
-    looked.push(localEnsembleErrors[existsSync(folder) ? 'noJar' : 'missing']({ path: folder }));
+      return { found: { classpath: classpath.join(delimiter), folder, version: detectVersion(folder) }, failures };
+    failures.push(localEnsembleErrors[existsSync(folder) ? 'noJar' : 'missing']({ path: folder }));
   }
-  return { found: null, looked };
+  return { found: null, failures };
 }
 
 /**

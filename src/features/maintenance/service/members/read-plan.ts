@@ -76,7 +76,7 @@ async function listClients(
   const clients = list.clients.flatMap(({ address, session }) => (session === null ? [] : [{ address, session }]));
   // `srvr` counts the connection that sent it. `cons` omits the clients on the server's other port.
   const count = list.gap === null ? clients.length : Math.max(clients.length, report.connections - 1);
-  if (list.toldBy === null) return { message: memberMessages.clientsCounted({ id, count }), count, clients: null };
+  if (list.listSource === null) return { message: memberMessages.clientsCounted({ id, count }), count, clients: null };
   return { message: memberMessages.clientsListed({ id, count }), count, clients: clients.slice(0, MAX_LISTED_CLIENTS) };
 }
 

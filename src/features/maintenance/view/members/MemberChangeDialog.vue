@@ -157,7 +157,7 @@ function previewOnEnter({ target }: KeyboardEvent): void {
   gap: var(--s-2);
   padding: var(--s-3);
   border-radius: var(--radius-m);
-  background: var(--ground);
+  background: var(--badge-background);
 }
 
 .status > svg {
@@ -175,22 +175,22 @@ function previewOnEnter({ target }: KeyboardEvent): void {
 
 .accent {
   --tone: var(--accent);
-  --ground: var(--accent-soft);
+  --badge-background: var(--accent-soft);
 }
 
 .success {
   --tone: var(--success);
-  --ground: var(--success-soft);
+  --badge-background: var(--success-soft);
 }
 
 .warning {
   --tone: var(--warning);
-  --ground: var(--warning-soft);
+  --badge-background: var(--warning-soft);
 }
 
 .danger {
   --tone: var(--danger);
-  --ground: var(--danger-soft);
+  --badge-background: var(--danger-soft);
 }
 
 .muted {

@@ -18,7 +18,7 @@ import {
 const createParticipant = (who: string, sinceMs: number): RecipeParticipantDetails => ({
   node: '/x',
   session: 1n,
-  lasting: false,
+  persistent: false,
   address: '10.0.0.1:5',
   server: null,
   connected: true,
@@ -140,7 +140,7 @@ test('two services with the same name are shown by their full paths', () => {
 
 test('a manually added instance needs a host and a port, and a URL creates a Dubbo provider', () => {
   const pathOf = (address: string): unknown =>
-    buildServiceInstanceNode({ folder: '/d/a.Tax', address, lasting: true }, 0)?.path;
+    buildServiceInstanceNode({ folder: '/d/a.Tax', address, persistent: true }, 0)?.path;
   for (const bad of ['', 'h', 'h:0', 'h:65536', 'h:1/x', 'a b:1', '../h:1']) expect(pathOf(bad), bad).toBeUndefined();
   expect(pathOf('[fd00::3]:80')).toBe('/d/a.Tax/[fd00::3]:80');
   expect(pathOf('dubbo://h:1?dynamic=true&version=2')).toBe(

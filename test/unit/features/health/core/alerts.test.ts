@@ -15,7 +15,7 @@ async function createMonitoredEnsemble(count = 3) {
   async function reported(seconds: number, step = 5): Promise<string[]> {
     const lines: string[] = [];
     for (let second = step; second <= seconds; second += step) {
-      for (const { state, alarm } of (await simulated.read(step * 1000)).news)
+      for (const { state, alarm } of (await simulated.read(step * 1000)).notifications)
         lines.push(`${second} ${state}: ${formatHealthFinding(alarm).title}`);
     }
     return lines;
@@ -146,7 +146,7 @@ test('the alert for a single leaderless server says that it is running', async (
   const { read, set } = await createMonitoredEnsemble(1);
   set(1, { state: 'looking' });
   await read(5_000);
-  expect((await read(20_000)).news.map(({ alarm }) => formatHealthFinding(alarm).why)).toEqual([
+  expect((await read(20_000)).notifications.map(({ alarm }) => formatHealthFinding(alarm).why)).toEqual([
     expect.stringMatching(/^Servers running: 1 of 1\./),
   ]);
 });
@@ -178,10 +178,14 @@ test('after the machine sleeps, the history has a gap, no rate spans it, and ale
   set(1, { state: 'down' });
   await reported(10);
   const {
-    news,
+    notifications,
     evidence: { sample },
   } = await read(8 * MS_PER_HOUR);
-  expect([news, sample.joined, getMetricValueFromSample(sample, 'zk-2:2181', 'requests')]).toEqual([[], false, NaN]);
+  expect([notifications, sample.joined, getMetricValueFromSample(sample, 'zk-2:2181', 'requests')]).toEqual([
+    [],
+    false,
+    NaN,
+  ]);
 });
 
 test('a silenced alert that recurs fires when the silence ends, and disabling its rule resolves it', async () => {

@@ -53,9 +53,10 @@ function monitorBackup() {
   Object.assign(target, { backup: { findArchive: async () => '/backups/orders', readDocuments } });
   /** Skips `afterMs`, polls for two minutes, and returns the notifications about the backup. */
   async function poll(afterMs = 0): Promise<string[]> {
-    const news = [];
-    for (const stepMs of [afterMs || 1, 30_000, MS_PER_MINUTE, 30_000]) news.push(...(await read(stepMs)).news);
-    return news
+    const notifications = [];
+    for (const stepMs of [afterMs || 1, 30_000, MS_PER_MINUTE, 30_000])
+      notifications.push(...(await read(stepMs)).notifications);
+    return notifications
       .filter(({ alarm }) => alarm.rule.startsWith('backup'))
       .map(({ state, alarm }) => `${state} ${alarm.code}`);
   }

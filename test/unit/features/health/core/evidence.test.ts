@@ -58,7 +58,7 @@ describe('servers with different znode counts', () => {
     const servers = diverged();
     const { read } = createSimulatedHealthMonitor(servers);
     const next = async (): Promise<string[]> =>
-      (await read(60_000)).news.map(({ state, alarm }) => `${state} ${alarm.code} ${alarm.confidence}`);
+      (await read(60_000)).notifications.map(({ state, alarm }) => `${state} ${alarm.code} ${alarm.confidence}`);
     expect([await next(), await next()]).toEqual([[], ['firing diverged confirmed']]);
     servers.at(2).counter = 2;
     expect(await next()).toEqual([]);

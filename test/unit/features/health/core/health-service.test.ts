@@ -61,7 +61,7 @@ test('the service sends four commands a minute per server in the background, sha
   expect(await countPerMinute()).toEqual([1, 1, 4]);
   await harness.call('cluster.watch', { connectionId, on: true });
   expect(await countPerMinute()).toEqual([30, 30, 62]);
-  await harness.call('cluster.watch', { connectionId, on: true, seldom: true });
+  await harness.call('cluster.watch', { connectionId, on: true, slow: true });
   expect(await countPerMinute()).toEqual([5, 1, 8]);
   await harness.call('cluster.watch', { connectionId, on: false });
   expect(await countPerMinute()).toEqual([1, 1, 4]);
@@ -137,7 +137,7 @@ test('when mntr is refused, the AdminServer is used if it belongs to the same se
     harness.commandReplies.set(`zk-${id}:8080 monitor`, JSON.stringify({ command: 'monitor', watch_count: 7 }));
   }
   await harness.clock.advance(5 * MS_PER_MINUTE);
-  expect((await state()).withoutFigures).toEqual(['zk-2:2181', 'zk-3:2181']);
+  expect((await state()).serversWithoutMetrics).toEqual(['zk-2:2181', 'zk-3:2181']);
   expect(harness.sentCommands.filter((each) => each.startsWith('zk-3:8080'))).toHaveLength(1);
 });
 

@@ -81,7 +81,7 @@ test('lag comes from lgif, zxids have no epoch, and a new leader is an election'
   servers.leader = 2;
   useKeeperReplies(servers).at(1).answers['lgif'] = 'last_committed_log_idx\t100\nleader_committed_log_idx\t600\n';
   expect((await read(5_000)).events).toMatchObject([{ kind: 'election', server: 'zk-2:2181' }]);
-  expect((await read(120_000)).news.map(({ alarm }) => formatHealthFinding(alarm))).toMatchObject([
+  expect((await read(120_000)).notifications.map(({ alarm }) => formatHealthFinding(alarm))).toMatchObject([
     { title: 'zk-1:2181 is 500 transactions behind the leader', why: 'Clients of this server read stale data.' },
   ]);
 });

@@ -48,18 +48,18 @@ describe('finding Java', () => {
     createProgram('jdk/bin/java', 1);
     expect(await findJava(unknownSystem(env))).toEqual({
       found: { file: pathBinary, version: null },
-      looked: withTexts(`${javaHomeBinary} failed to run`),
+      failures: withTexts(`${javaHomeBinary} failed to run`),
     });
   });
 
   test('lists the locations it tried when it finds nothing', async () => {
     expect(await findJava(unknownSystem())).toEqual({
       found: null,
-      looked: withTexts('JAVA_HOME is not set', 'java is not on PATH'),
+      failures: withTexts('JAVA_HOME is not set', 'java is not on PATH'),
     });
     expect(await findJava(unknownSystem({ JAVA_HOME: home }))).toEqual({
       found: null,
-      looked: withTexts('java is not on PATH', `${join(home, 'bin', 'java')} does not exist or is not executable`),
+      failures: withTexts('java is not on PATH', `${join(home, 'bin', 'java')} does not exist or is not executable`),
     });
   });
 });
@@ -100,11 +100,11 @@ describe('finding the ZooKeeper jars', () => {
     const missingFolder = join(home, 'gone');
     expect(findZooKeeperJars(unknownSystem({ ZOOKEEPER_HOME: join(home, 'zk') }), missingFolder)).toEqual({
       found: null,
-      looked: withTexts(`${missingFolder} does not exist`),
+      failures: withTexts(`${missingFolder} does not exist`),
     });
     expect(findZooKeeperJars(unknownSystem(), home)).toEqual({
       found: null,
-      looked: withTexts(`${home} and its lib directory contain no ZooKeeper JAR file`),
+      failures: withTexts(`${home} and its lib directory contain no ZooKeeper JAR file`),
     });
   });
 });

@@ -65,11 +65,11 @@ describe('when the app exits', () => {
     const { labId, stays } = await h.call('localEnsemble.create', THREE_SERVERS);
     expect([stays, runningServers(h).map((server) => server.stays)]).toEqual([false, [false, false, false]]);
     await h.call('localEnsemble.killServer', { labId, serverId: 1 });
-    expect(await h.call('localEnsemble.setStays', { labId, stays: true })).toMatchObject({ stays: true });
+    expect(await h.call('localEnsemble.setKeepRunning', { labId, stays: true })).toMatchObject({ stays: true });
     expect(h.emitted('localEnsemble.changed').at(-1)?.stays).toBe(true);
     await h.call('localEnsemble.startServer', { labId, serverId: 1 });
     expect(runningServers(h).map((server) => server.stays)).toEqual([true, true, true]);
-    await h.call('localEnsemble.setStays', { labId, stays: false });
+    await h.call('localEnsemble.setKeepRunning', { labId, stays: false });
     await h.services.close();
     expect(runningServers(h)).toHaveLength(0);
   });
@@ -148,8 +148,8 @@ describe('the server engine', () => {
   const installedApache: ApacheInstallationSearchReport = {
     java: { file: '/bin/java', version: '17' },
     zookeeper: { folder: '/zk', version: '3.9.2' },
-    javaLooked: [],
-    zookeeperLooked: [],
+    javaSearchFailures: [],
+    zookeeperSearchFailures: [],
   };
 
   test('can be Apache ZooKeeper if it is installed, and nothing is created if it is not', async () => {

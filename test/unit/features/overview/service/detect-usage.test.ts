@@ -74,7 +74,7 @@ test('the lowest sequence number holds a lock, whatever the name prefix is', asy
     },
     ['/locks/nightly/z-lock-0000000002'],
   );
-  const { inhabitants: usages, children } = await detectEnsembleUseCases(source, signal);
+  const { usages, children } = await detectEnsembleUseCases(source, signal);
   expect(children).toBe(2);
   expect(usages).toStrictEqual([
     {
@@ -95,13 +95,13 @@ test('the lowest sequence number holds a lock, whatever the name prefix is', asy
 
 test('the number of held locks is unknown if a child has a further level', async () => {
   const { source } = createSource({ '/locks/invoices/4711/lock-0000000001': 'worker-1' });
-  expect((await detectEnsembleUseCases(source, signal)).inhabitants).toMatchObject([{ locks: [], held: null }]);
+  expect((await detectEnsembleUseCases(source, signal)).usages).toMatchObject([{ locks: [], held: null }]);
 });
 
 test('a persistent holder is not reported if a product owns it', async () => {
   const { source } = createSource({ '/election/n_0000000001': 'a' });
-  expect((await detectEnsembleUseCases(source, signal)).inhabitants).toHaveLength(1);
-  expect((await detectEnsembleUseCases(source, signal, () => Promise.resolve(true))).inhabitants).toEqual([]);
+  expect((await detectEnsembleUseCases(source, signal)).usages).toHaveLength(1);
+  expect((await detectEnsembleUseCases(source, signal, () => Promise.resolve(true))).usages).toEqual([]);
 });
 
 test('services and products are detected by their znodes, and unreadable znodes are skipped', async () => {
@@ -119,7 +119,7 @@ test('services and products are detected by their znodes, and unreadable znodes 
     '/services/d': '',
     '/queue': '',
   });
-  expect((await detectEnsembleUseCases(source, signal)).inhabitants).toStrictEqual([
+  expect((await detectEnsembleUseCases(source, signal)).usages).toStrictEqual([
     { kind: 'product', path: '/storm', product: 'Storm' },
     {
       kind: 'services',
@@ -142,7 +142,7 @@ test("usage below an application's own znode is found, within a limit of twelve 
     '/shop/config/db': '',
     '/kafka/config/topics': '',
   });
-  expect((await detectEnsembleUseCases(source, signal)).inhabitants.map(({ path }) => path)).toStrictEqual([
+  expect((await detectEnsembleUseCases(source, signal)).usages.map(({ path }) => path)).toStrictEqual([
     '/shop/locks',
     '/shop/config',
   ]);
@@ -154,7 +154,7 @@ test('a large ensemble takes no more requests than a small one, and unrelated zn
     Array.from({ length: 3_000 }, (_, index) => [`/locks/l${index}/x-0000000001`, 'w']),
   );
   const { source, asked: requestedPaths } = createSource({ ...manyLocks, '/secret/below': 'x', '/config/a': '' });
-  const { inhabitants: usages } = await detectEnsembleUseCases(source, signal);
+  const { usages } = await detectEnsembleUseCases(source, signal);
   expect(requestedPaths).toStrictEqual(['/', '/secret', '/locks', '/config']);
   expect(usages).toStrictEqual([
     { kind: 'locks', path: '/locks', locks: [], held: null },
@@ -168,6 +168,6 @@ test.each([
 ])('a service whose payload is a %s is marked as Dubbo: %s', async (payloadClass, isDubbo) => {
   const instance = { name: 'cart', id: 'a:1', address: 'a', port: 1, payload: { '@class': payloadClass } };
   const { source } = createSource({ '/services/cart/a:1': JSON.stringify(instance) });
-  const [usage] = (await detectEnsembleUseCases(source, signal)).inhabitants;
+  const [usage] = (await detectEnsembleUseCases(source, signal)).usages;
   expect(usage?.kind === 'services' && usage.isDubbo).toBe(isDubbo);
 });

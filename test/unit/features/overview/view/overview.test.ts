@@ -17,7 +17,7 @@ const locks = (held: number | null, ephemeral = true): DetectedUsage => ({
   held,
   locks: [{ name: 'a', holder: { who: 'w', ephemeral, confidence: 'confirmed' }, waiting: 2 }],
 });
-const overviewOf = (...usages: DetectedUsage[]) => ({ inhabitants: usages, atMs: 10, failure: null });
+const overviewOf = (...usages: DetectedUsage[]) => ({ usages, atMs: 10, failure: null });
 
 test('the status sentence names a missing server, and the details give the fault tolerance', () => {
   const { formatSentence, formatDetails } = useHealthTextFormatter();

@@ -30,11 +30,7 @@ const recipe = (path: string, fields: Partial<DetectedRecipe>): DetectedRecipe =
     ...fields,
   }) as DetectedRecipe;
 const list = (usages: DetectedUsage[], found: DetectedRecipe[], products: (typeof DUBBO)[] = []) =>
-  listUsageApplications(
-    { inhabitants: usages, atMs: 10 } as unknown as OverviewState,
-    { found, more: false, atMs: 5 },
-    products,
-  );
+  listUsageApplications({ usages, atMs: 10 } as unknown as OverviewState, { found, more: false, atMs: 5 }, products);
 
 test('locks and elections at several paths share one entry', () => {
   const election: DetectedUsage = { kind: 'election', path: '/leader', leader: holder, standby: 1 };

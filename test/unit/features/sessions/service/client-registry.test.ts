@@ -34,8 +34,8 @@ test("the session list merges all servers, with each client's name, server, znod
   stubServers(h, FOUR_LETTER_COMMANDS);
   const connectionId = await h.open();
   const first = await h.call('sessions.list', { connectionId });
-  expect(first).toMatchObject({ nodesBy: 'servers', setting: null, more: 0, dumpLeft: false, watchesAtMs: null });
-  expect(first.servers.map(({ toldBy, connections }) => [toldBy, connections])).toEqual([
+  expect(first).toMatchObject({ nodesBy: 'servers', setting: null, more: 0, dumpSkipped: false, watchesAtMs: null });
+  expect(first.servers.map(({ listSource, connections }) => [listSource, connections])).toEqual([
     ['cons', 2],
     ['cons', 2],
   ]);
@@ -54,7 +54,7 @@ test("the session list merges all servers, with each client's name, server, znod
     ]),
   );
   const broker = first.sessions.find(({ who }) => who !== null);
-  expect(await h.call('sessions.belongings', { connectionId, session: broker?.session ?? 0n })).toEqual({
+  expect(await h.call('sessions.paths', { connectionId, session: broker?.session ?? 0n })).toEqual({
     nodes: ['/brokers/ids/2'],
     watched: null,
   });
@@ -85,7 +85,7 @@ test("with Apache's default whitelist, sessions are derived from znodes and sess
   h.ensemble.add('/other/x', toUtf8Bytes('worker-3'), OPEN_ACL, 0x100000000000042n);
   const connectionId = await h.open();
   const report = await h.call('sessions.list', { connectionId });
-  expect(report).toMatchObject({ nodesBy: 'reading', looked: ['/locks'], setting: WHITELIST_SETTING });
+  expect(report).toMatchObject({ nodesBy: 'reading', scannedPaths: ['/locks'], setting: WHITELIST_SETTING });
   expect(report.sessions).toMatchObject([
     {
       session: 0x200000000000041n,
@@ -101,7 +101,7 @@ test("with Apache's default whitelist, sessions are derived from znodes and sess
   await h.call('sessions.list', { connectionId });
   expect(h.sentCommands.slice(commandCount)).toEqual(['zk1:2181 srvr', 'zk2:2181 srvr']);
   expect(h.client.counts.get('getData')).toBe(reads);
-  const deepReport = await h.call('sessions.list', { connectionId, further: true });
+  const deepReport = await h.call('sessions.list', { connectionId, deepScan: true });
   expect(deepReport.sessions.map(({ who }) => who)).toContain('worker-3');
 });
 
@@ -120,7 +120,7 @@ test('the AdminServer provides the same information when four-letter commands ar
   expect(report).toMatchObject({
     nodesBy: 'servers',
     setting: null,
-    servers: [{ toldBy: 'adminServer' }, { toldBy: 'adminServer' }],
+    servers: [{ listSource: 'adminServer' }, { listSource: 'adminServer' }],
   });
   expect(report.sessions.map(({ ephemerals }) => ephemerals).toSorted()).toEqual([1, 2]);
   expect(await h.call('sessions.watches', { connectionId })).toMatchObject({ watches: 4 });
@@ -172,7 +172,7 @@ test('a refused command is tried again after 30 seconds', async () => {
   stubServers(h, []);
   const connectionId = await h.open();
   const listSources = async (): Promise<unknown[]> =>
-    (await h.call('sessions.list', { connectionId })).servers.map(({ toldBy }) => toldBy);
+    (await h.call('sessions.list', { connectionId })).servers.map(({ listSource }) => listSource);
   expect(await listSources()).toEqual([null, null]);
   stubServers(h, FOUR_LETTER_COMMANDS);
   await h.clock.advance(29_000);

@@ -21,5 +21,5 @@ test('a frozen server causes only one timeout per poll, and its clients count as
     },
     false,
   );
-  expect(result).toMatchObject({ atMs: 3_000, gap: 'noList', servers: [{ toldBy: null }] });
+  expect(result).toMatchObject({ atMs: 3_000, gap: 'noList', servers: [{ listSource: null }] });
 });
