@@ -18,7 +18,7 @@ import {
   tempWorkDirectory,
 } from '../scripts/golden/launch.mjs';
 import { startBenchEnsemble } from './lib/bench-ensemble.mjs';
-import { CLI_PATH, toConnectString, openSession, startHealthMonitor } from './lib/watching.mjs';
+import { CLI_PATH, toConnectString, openSession, startHealthMonitor } from './lib/health-monitor.mjs';
 
 const kind = process.argv.includes('ours') ? 'ours' : 'apache';
 const withPrometheus = process.argv.includes('--prometheus');

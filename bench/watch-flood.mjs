@@ -17,7 +17,7 @@ import { startWebHost } from './lib/app.mjs';
 import { readCpuMicros } from './lib/measured-run.mjs';
 import { launchUninstrumentedTab } from './lib/plain-tab.mjs';
 import { computeMedian, printTable } from './lib/table.mjs';
-import { openSession, toConnectString } from './lib/watching.mjs';
+import { openSession, toConnectString } from './lib/health-monitor.mjs';
 
 const { values } = parseArgs({
   options: {

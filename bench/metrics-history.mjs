@@ -1,79 +1,17 @@
 /**
- * Measures the overhead of health monitoring.
+ * Measures the memory and disk usage of the stored metrics after a simulated month, and the time to draw the charts.
  *
- * `live` measures requests, CPU time and another client's latency on three Apache servers, alternating between minutes
- * with and without `zooscope watch`. `month` measures memory and disk usage after a simulated month, and the time to
- * draw the charts.
- *
- * node bench/monitoring-cost.mjs live|month
+ * node bench/metrics-history.mjs
  */
 import { execFileSync } from 'node:child_process';
 import { readdirSync, readFileSync, statSync } from 'node:fs';
 import { join } from 'node:path';
 import { build } from 'vite';
-import { sleep, tempWorkDirectory } from '../scripts/golden/launch.mjs';
-import { launchBrowser, readProcessRssBytes, startWebHost } from './lib/app.mjs';
-import { startBenchEnsemble } from './lib/bench-ensemble.mjs';
+import { tempWorkDirectory } from '../scripts/golden/launch.mjs';
+import { launchBrowser, startWebHost } from './lib/app.mjs';
 import { startBenchServer } from './lib/bench-servers.mjs';
 import { computeMedian, printTable } from './lib/table.mjs';
-import { toConnectString, openSession, startHealthMonitor } from './lib/watching.mjs';
-
-const TURNS = 2;
-
-async function measureLive() {
-  const ensemble = await startBenchEnsemble('apache', 'cost');
-  const hosts = toConnectString(ensemble.ports);
-  const zk = await openSession(hosts);
-  await zk.create('/other', null);
-
-  /**
-   * Runs a client for one minute. The client writes and reads 20 times per second.
-   * @param {boolean} watched Whether the health monitor runs at the same time.
-   */
-  async function measureMinute(watched) {
-    let sent = 0;
-    const watch = watched
-      ? startHealthMonitor([hosts, '--probe'], (line) => (sent = Number(line['requestsSent'] ?? sent)))
-      : null;
-    await sleep(8_000);
-    const counters = () => [sent, watch?.cpuMs() ?? 0, ensemble.cpuMicros() / 1000];
-    const before = counters();
-    /** @type {number[]} */
-    const latencies = [];
-    for (const endMs = Date.now() + 60_000; Date.now() < endMs;) {
-      const beganMs = performance.now();
-      await Promise.all([
-        sleep(50),
-        zk
-          .setData('/other', null, -1)
-          .then(() => zk.getData('/other'))
-          .then(() => latencies.push(performance.now() - beganMs)),
-      ]);
-    }
-    const used = [
-      ...counters().map((count, index) => count - (before[index] ?? 0)),
-      watch === null ? 0 : readProcessRssBytes(watch.pid) / 1e6,
-    ];
-    await watch?.stop();
-    return [
-      ...used,
-      computeMedian(latencies),
-      latencies.sort((a, b) => b - a)[Math.floor(latencies.length / 100)] ?? NaN,
-    ];
-  }
-
-  await measureMinute(true);
-  const rows = [
-    ['', 'requests', 'its processor ms', "servers' processor ms", 'its MB', 'client median ms', 'client p99 ms'],
-  ];
-  for (let turn = 0; turn < 2 * TURNS; turn++)
-    rows.push([
-      turn % 2 ? 'with' : 'without',
-      ...(await measureMinute(turn % 2 === 1)).map((value) => value.toFixed(1)),
-    ]);
-  printTable(rows);
-  await ensemble.stop();
-}
+import { toConnectString } from './lib/health-monitor.mjs';
 
 /**
  * Returns a script for the page that measures the milliseconds from a click on a time range until the frame after the
@@ -135,5 +73,5 @@ async function measureMonth() {
   await Promise.all([app.stop(), server.stop()]);
 }
 
-await (process.argv.includes('month') ? measureMonth() : measureLive());
+await measureMonth();
 process.exit(0);

@@ -1,6 +1,5 @@
-/** Starts `zooscope watch` and the built client for the health monitoring benchmarks. */
+/** Starts `zooscope monitor` and the built client for the health monitoring benchmarks. */
 import { once } from 'node:events';
-import { readFileSync } from 'node:fs';
 import { createInterface } from 'node:readline';
 import { fileURLToPath } from 'node:url';
 import { cleanUpProcessesAndFiles, LOOPBACK_HOST, spawnTrackedProcess } from '../../scripts/golden/launch.mjs';
@@ -24,18 +23,13 @@ export const openSession = async (hosts) =>
 export function startHealthMonitor(args, onLine) {
   const child = spawnTrackedProcess(
     process.execPath,
-    [CLI_PATH, 'watch', ...args, '--json'],
+    [CLI_PATH, 'monitor', ...args, '--json'],
     ['ignore', 'pipe', 'inherit'],
   );
   createInterface({ input: /** @type {import('node:stream').Readable} */ (child.stdout) }).on('line', (line) =>
     onLine(JSON.parse(line)),
   );
   return {
-    pid: child.pid ?? 0,
-    cpuMs() {
-      const fields = readFileSync(`/proc/${child.pid}/stat`, 'utf8').split(') ')[1]?.split(' ') ?? [];
-      return (Number(fields[11]) + Number(fields[12])) * 10;
-    },
     async stop() {
       child.kill('SIGTERM');
       await once(child, 'exit');
