@@ -26,7 +26,7 @@ const { values } = parseArgs({ options: { znodes: { type: 'string', default: '10
 const znodes = Number(values.znodes);
 const path = `/wide${znodes}`;
 const CLI = join(import.meta.dirname, '../out/main/cli.js');
-const REST_MS = 3_000;
+const IDLE_MS = 3_000;
 const POLL_MS = 200;
 const LOG_BYTES_PER_ZNODE = 500;
 
@@ -115,9 +115,9 @@ async function runExport() {
 /** Opens the Search view, and types a filter that reads every znode's data and matches every name. */
 async function typeSearch() {
   desktop.run('xdotool', ['key', 'ctrl+shift+f']);
-  await delay(REST_MS / 2);
+  await delay(IDLE_MS / 2);
   await page.call('Input.insertText', { text: `below ${path} not value secret` });
-  await delay(REST_MS / 3);
+  await delay(IDLE_MS / 3);
 }
 
 async function runSearch() {
@@ -154,8 +154,8 @@ async function measure(name, work) {
   return { name, seconds, ...stalls };
 }
 
-await delay(REST_MS);
-const rest = await measure('at rest', () => delay(REST_MS));
+await delay(IDLE_MS);
+const rest = await measure('at rest', () => delay(IDLE_MS));
 const results = [rest, await measure('export', runExport)];
 await typeSearch();
 results.push(await measure('search', runSearch));

@@ -128,14 +128,14 @@ test('each command keeps its exit code, its JSON keys and their types', async ()
     ['CLOSED', `127.0.0.1:${await pickFreePort()}`],
   ]);
 
-  const facts: string[] = [];
+  const entries: string[] = [];
   for (const [index, command] of COMMANDS.entries()) {
     const args = [...command.matchAll(/`([^`]*)`|\S+/g)].map(([arg, quoted]) => quoted ?? arg);
     const { exitCode, stdout } = await runCli(args.map((arg) => addresses.get(arg) ?? arg));
     const keys = args.includes('--json') ? parseDocuments(stdout).flatMap((value) => listJsonShapeEntries(value)) : [];
-    facts.push(`#${index} ${command} exits with ${exitCode}`, ...keys.map((key) => `#${index} ${args[0]} ${key}`));
+    entries.push(`#${index} ${command} exits with ${exitCode}`, ...keys.map((key) => `#${index} ${args[0]} ${key}`));
   }
-  expect(findReleasedApiEntriesNowMissing('commands', facts)).toEqual([]);
+  expect(findReleasedApiEntriesNowMissing('commands', entries)).toEqual([]);
 });
 
 function listMembers(name: string, value: object): string[] {
@@ -162,6 +162,6 @@ test('the objects of zooscope/client keep their members', async () => {
     error: await zk.getData('/missing').catch((error: unknown) => error as object),
   };
   const lock = await library.takeLock(zk, '/lock');
-  const facts = Object.entries(objects).flatMap(([name, value]) => listMembers(name, value));
-  expect(findReleasedApiEntriesNowMissing('objects', [...facts, ...listMembers('lock', lock)])).toEqual([]);
+  const entries = Object.entries(objects).flatMap(([name, value]) => listMembers(name, value));
+  expect(findReleasedApiEntriesNowMissing('objects', [...entries, ...listMembers('lock', lock)])).toEqual([]);
 });

@@ -218,7 +218,7 @@ export const SCREEN_NAVIGATION_STEPS: Readonly<Record<string, Readonly<Record<st
       pressKey('Enter'),
     ],
     practice: [
-      runCommand(englishMessages.playground.view.practice.show),
+      runCommand(englishMessages.playground.view.playground.show),
       clickButton(englishMessages.playground.begin.lock),
     ],
     closed: [runCommand(command.togglePanel)],

@@ -70,7 +70,7 @@ export class DurabilityOracle {
     const zxid = tree.lastZxid;
     if (zxid < this.lastAcknowledgedZxid)
       throw new InvariantViolation(
-        `a client was told of ${formatHexId(this.lastAcknowledgedZxid)}, but only ${formatHexId(zxid)} came back`,
+        `the server acknowledged ${formatHexId(this.lastAcknowledgedZxid)}, but recovered only ${formatHexId(zxid)}`,
       );
     if (zxid > BigInt(this.#transactions.length))
       throw new InvariantViolation(`${formatHexId(zxid)} came back, which was never written`);

@@ -6,8 +6,8 @@ import { runStandaloneSimulation } from './world.ts';
 
 describe('the simulation detects', () => {
   test('a server that acknowledges writes without fsync (forceSync=no)', async () => {
-    const violations = await findViolationsBySeed(30, { config: { forceSync: 'no' } }, /a client was told of/);
-    expect([...violations.values()].some((message) => message.includes('a client was told of'))).toBe(true);
+    const violations = await findViolationsBySeed(30, { config: { forceSync: 'no' } }, /the server acknowledged/);
+    expect([...violations.values()].some((message) => message.includes('the server acknowledged'))).toBe(true);
   });
 
   test('a disk whose fsync does nothing', async () => {

@@ -124,7 +124,7 @@ class StandaloneSimulation {
     this.disk.badSyncs = 0;
     const answersBefore = this.#answers;
     for (let i = 0; i < MAX_RECOVERY_STEPS && this.#answers < answersBefore + 20; i++) await this.#stepAndSettle();
-    if (this.#answers < answersBefore + 20) throw new InvariantViolation('the server does not come to life again');
+    if (this.#answers < answersBefore + 20) throw new InvariantViolation('the server does not recover');
     this.#crash(true);
     for (let i = 0; i < MAX_RECOVERY_STEPS && this.#process?.accept == null; i++) await this.#stepAndSettle();
     return {

@@ -15,43 +15,43 @@ import org.msgpack.core.MessagePack;
 import org.xerial.snappy.*;
 
 /**
- * Writes and reads nodes as Java programs do. Lines in: `write PATH WAYS BASE64`, `read PATH WAYS`, `sample PATH NAME`.
- * WAYS are names in `way` or of charsets, the outermost first, with commas between them.
+ * Writes and reads nodes as Java programs do. Lines in: `write PATH CODECS BASE64`, `read PATH CODECS`, `sample PATH NAME`.
+ * CODECS are names in `codec` or of charsets, the outermost first, with commas between them.
  */
 public class JavaValues {
   interface Step<T> { T apply(T given) throws Exception; }
-  record Way(Step<byte[]> write, Step<byte[]> read) {}
+  record Codec(Step<byte[]> write, Step<byte[]> read) {}
 
-  static Way streams(Step<OutputStream> writer, Step<InputStream> reader) {
-    return new Way(content -> {
+  static Codec streams(Step<OutputStream> writer, Step<InputStream> reader) {
+    return new Codec(content -> {
       var bytes = new ByteArrayOutputStream();
       try (var out = writer.apply(bytes)) { out.write(content); }
       return bytes.toByteArray();
     }, stored -> reader.apply(new ByteArrayInputStream(stored)).readAllBytes());
   }
 
-  static Way way(String name) {
+  static Codec codec(String name) {
     var lz4 = LZ4Factory.safeInstance();
     return switch (name) {
       case "gzip" -> streams(GZIPOutputStream::new, GZIPInputStream::new);
-      case "curator" -> new Way(b -> new GzipCompressionProvider().compress("/", b), b -> new GzipCompressionProvider().decompress("/", b));
+      case "curator" -> new Codec(b -> new GzipCompressionProvider().compress("/", b), b -> new GzipCompressionProvider().decompress("/", b));
       case "deflate" -> streams(out -> new DeflaterOutputStream(out, new Deflater(Deflater.BEST_SPEED)), InflaterInputStream::new);
       case "deflate-raw" -> streams(out -> new DeflaterOutputStream(out, new Deflater(9, true)), in -> new InflaterInputStream(in, new Inflater(true)));
-      case "zstd" -> new Way(Zstd::compress, b -> Zstd.decompress(b, (int) Zstd.decompressedSize(b)));
+      case "zstd" -> new Codec(Zstd::compress, b -> Zstd.decompress(b, (int) Zstd.decompressedSize(b)));
       case "zstd-stream" -> streams(out -> new ZstdOutputStream(out, 12).setChecksum(true), ZstdInputStream::new);
       case "lz4" -> streams(LZ4FrameOutputStream::new, LZ4FrameInputStream::new);
       case "lz4-checked" -> streams(out -> new LZ4FrameOutputStream(out, LZ4FrameOutputStream.BLOCKSIZE.SIZE_64KB, LZ4FrameOutputStream.FLG.Bits.BLOCK_INDEPENDENCE,
           LZ4FrameOutputStream.FLG.Bits.BLOCK_CHECKSUM, LZ4FrameOutputStream.FLG.Bits.CONTENT_CHECKSUM), LZ4FrameInputStream::new);
       case "lz4-java" -> streams(LZ4BlockOutputStream::new, LZ4BlockInputStream::new);
-      case "lz4-sized" -> new Way(new LZ4CompressorWithLength(lz4.highCompressor())::compress, new LZ4DecompressorWithLength(lz4.fastDecompressor())::decompress);
-      case "lz4-raw" -> new Way(lz4.fastCompressor()::compress, b -> lz4.safeDecompressor().decompress(b, 1 << 20));
-      case "snappy" -> new Way(Snappy::compress, Snappy::uncompress);
+      case "lz4-sized" -> new Codec(new LZ4CompressorWithLength(lz4.highCompressor())::compress, new LZ4DecompressorWithLength(lz4.fastDecompressor())::decompress);
+      case "lz4-raw" -> new Codec(lz4.fastCompressor()::compress, b -> lz4.safeDecompressor().decompress(b, 1 << 20));
+      case "snappy" -> new Codec(Snappy::compress, Snappy::uncompress);
       case "snappy-java" -> streams(SnappyOutputStream::new, SnappyInputStream::new);
       case "snappy-framed" -> streams(SnappyFramedOutputStream::new, SnappyFramedInputStream::new);
-      case "base64" -> new Way(Base64.getEncoder()::encode, Base64.getDecoder()::decode);
-      case "base64-mime" -> new Way(Base64.getMimeEncoder()::encode, Base64.getMimeDecoder()::decode);
-      case "base64-url" -> new Way(Base64.getUrlEncoder().withoutPadding()::encode, Base64.getUrlDecoder()::decode);
-      default -> new Way(b -> new String(b, UTF_8).getBytes(name), b -> new String(b, name).getBytes(UTF_8));
+      case "base64" -> new Codec(Base64.getEncoder()::encode, Base64.getDecoder()::decode);
+      case "base64-mime" -> new Codec(Base64.getMimeEncoder()::encode, Base64.getMimeDecoder()::decode);
+      case "base64-url" -> new Codec(Base64.getUrlEncoder().withoutPadding()::encode, Base64.getUrlDecoder()::decode);
+      default -> new Codec(b -> new String(b, UTF_8).getBytes(name), b -> new String(b, name).getBytes(UTF_8));
     };
   }
 
@@ -88,15 +88,15 @@ public class JavaValues {
     client.start();
     var lines = new BufferedReader(new InputStreamReader(System.in));
     for (String line; (line = lines.readLine()) != null; ) {
-      String[] words = line.split(" ", -1), ways = words[2].split(",");
+      String[] words = line.split(" ", -1), codecs = words[2].split(",");
       byte[] bytes;
       if (words[0].equals("read")) {
         bytes = client.getData().forPath(words[1]);
-        for (String name : ways) bytes = way(name).read().apply(bytes);
+        for (String name : codecs) bytes = codec(name).read().apply(bytes);
       } else {
         boolean given = words[0].equals("write");
         bytes = given ? Base64.getDecoder().decode(words[3]) : sample(words[2]);
-        for (int at = ways.length - 1; given && at >= 0; at--) bytes = way(ways[at]).write().apply(bytes);
+        for (int at = codecs.length - 1; given && at >= 0; at--) bytes = codec(codecs[at]).write().apply(bytes);
         client.create().orSetData().creatingParentsIfNeeded().forPath(words[1], bytes);
       }
       System.out.println("= " + Base64.getEncoder().encodeToString(bytes));

@@ -51,7 +51,7 @@ describe('the linearizability checker accepts', () => {
       ],
     ],
     [
-      'overlapping, answered the other way round',
+      'overlapping, with replies in reverse order',
       [
         op('a', 0, 10, successfulWrite('x', 2)),
         op('b', 1, 9, successfulWrite('y', 1)),
@@ -83,7 +83,7 @@ describe('the linearizability checker accepts', () => {
       ],
     ],
     [
-      'two that nobody saw, and a version that shows one of them',
+      'two unobserved writes, and a version that reveals one of them',
       [
         op('a', 0, Infinity, indeterminateWrite('x')),
         op('b', 1, Infinity, indeterminateWrite('y')),
@@ -109,7 +109,7 @@ describe('the linearizability checker rejects', () => {
     ],
     ['a lost write', [op('a', 0, 1, successfulWrite('x', 1)), op('b', 2, 3, successfulWrite('y', 1))]],
     [
-      'a lost write, told by a later read',
+      'a lost write, revealed by a later read',
       [
         op('a', 0, 1, successfulWrite('x', 1)),
         op('b', 2, 3, successfulWrite('y', 2)),
@@ -129,7 +129,7 @@ describe('the linearizability checker rejects', () => {
         op('b', 4, 5, readResult(2, 'x')),
       ],
     ],
-    ['a value that nobody wrote', [op('b', 2, 3, readResult(1, 'ghost'))]],
+    ['a value that no client wrote', [op('b', 2, 3, readResult(1, 'ghost'))]],
     [
       'an unknown write before it was called',
       [op('b', 0, 1, readResult(1, 'x')), op('a', 2, Infinity, indeterminateWrite('x'))],

@@ -47,12 +47,12 @@ export const connectionFileCommands = {
     ConnectionImportPreview,
   ),
   /**
-   * Saves the selected connections that are not saved yet. `chosen` holds their indexes in the preview. Existing
+   * Saves the selected connections that are not saved yet. `indexes` holds their indexes in the preview. Existing
    * profiles are not changed, and no connection is opened.
    */
   'connectionFiles.import': defineCommand(
     'admin',
-    v.object({ source: ConnectionImportSource, chosen: v.array(CountSchema), passwords: v.boolean() }),
+    v.object({ source: ConnectionImportSource, indexes: v.array(CountSchema), passwords: v.boolean() }),
     v.array(ConnectionProfile),
   ),
   /** Returns the content of a file that holds these connections without their secrets. */

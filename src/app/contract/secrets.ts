@@ -27,16 +27,16 @@ export const SECRET_STORAGE_LOCATIONS = [
 
 export const SecretStorageState = v.object({
   kind: v.picklist(SECRET_STORAGE_KINDS),
-  place: v.picklist(SECRET_STORAGE_LOCATIONS),
+  location: v.picklist(SECRET_STORAGE_LOCATIONS),
   /**
    * Whether it has been decided where passwords are stored. It is false if there is no keychain and the user has not
    * chosen an alternative yet. Until then, passwords are held in memory.
    */
-  chosen: v.boolean(),
+  isConfigured: v.boolean(),
   /** Whether the store is still waiting to be unlocked with its passphrase. */
   locked: v.boolean(),
   /** Whether an operation is waiting for the passphrase. */
-  asked: v.boolean(),
+  isPromptOpen: v.boolean(),
   /** Why the system keychain is unavailable, or null if it is available. */
   keychainProblem: v.nullable(v.string()),
   keychainProblemKeyed: v.optional(KeyedMessageSchema),

@@ -32,7 +32,7 @@ export const NativeMenuItem = v.object({
   keys: v.nullable(v.string()),
   enabled: v.boolean(),
   /** Whether this radio item is selected. Null for a normal menu item. */
-  chosen: v.nullable(v.boolean()),
+  checked: v.nullable(v.boolean()),
 });
 export type NativeMenuItem = v.InferOutput<typeof NativeMenuItem>;
 

@@ -13,7 +13,7 @@ registerView('overview', {
   keywords: ['home', 'dashboard', 'status', 'ruok', '首页', '总览', '状态'],
   order: 10,
   icon: Gauge,
-  place: 'tab',
+  location: 'tab',
   isAvailable: (state) => hasLiveServers(state) || isDataDirConnection(state),
   component: defineAsyncComponent(() => import('./components/workbench/ConnectionHomeView.vue')),
 });
@@ -24,7 +24,7 @@ registerView('requests', {
   keywords: ['trace', 'traffic', 'latency', 'debug', '流量', '延迟'],
   order: 140,
   icon: ScrollText,
-  place: 'panel',
+  location: 'panel',
   isAvailable: hasLiveServers,
   component: defineAsyncComponent(() => import('./components/panels/RequestsPanel.vue')),
 });

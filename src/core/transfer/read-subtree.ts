@@ -84,7 +84,7 @@ async function openFile(run: TransferJobRun, subtree: ExportFileSubtreeRef): Pro
     run.scheduleProgress();
     if (run.control.cancelled) throw new CancelledError();
   });
-  const { kinds, acls } = checked.facts;
+  const { kinds, acls } = checked.metadata;
   const source: NodeRecordSource = {
     kinds,
     acls,

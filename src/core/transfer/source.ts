@@ -91,7 +91,7 @@ export interface ExportFileMetadata {
 
 /** An export file that has been read completely and conforms to its format. */
 export interface ValidatedExportFile {
-  readonly facts: ExportFileMetadata;
+  readonly metadata: ExportFileMetadata;
   readonly nodes: number;
   readonly bytes: number;
   /**

@@ -128,7 +128,7 @@ export const RecipeReport = v.object({
   found: v.array(DetectedRecipe),
   findings: v.array(Finding),
   /** The roots of the subtrees that were searched. */
-  places: v.array(NodePathSchema),
+  scannedPaths: v.array(NodePathSchema),
   /** The znodes that this session is not allowed to read. */
   unreadable: v.array(NodePathSchema),
   unreadableTotal: CountSchema,
@@ -143,11 +143,11 @@ export const RecipeReport = v.object({
    */
   gap: v.nullable(IncompleteConnectionListReason),
   /**
-   * How much of the tree was searched in addition to the subtrees in `places`. Null if the search was limited to one
+   * How much of the tree was searched in addition to the subtrees in `scannedPaths`. Null if the search was limited to one
    * path.
    * - `tree`: every znode.
    * - `ephemerals`: every ephemeral znode that `dump` lists. Queues and persistent lock znodes may be missing.
-   * - `partial`: only a part of the tree. Any recipe outside `places` may be missing.
+   * - `partial`: only a part of the tree. Any recipe outside `scannedPaths` may be missing.
    */
   coverage: v.nullable(v.picklist(['tree', 'ephemerals', 'partial'])),
   /** The number of requests that the search sent. */

@@ -144,7 +144,7 @@ function toMenuItems(
  * handles the keys itself.
  */
 function toMenuItem(
-  { command, label, keys, enabled, chosen }: NativeMenuItem,
+  { command, label, keys, enabled, checked }: NativeMenuItem,
   runCommand: (command: string) => void,
 ): MenuItemConstructorOptions {
   return {
@@ -152,7 +152,7 @@ function toMenuItem(
     label: label.replaceAll('&', '&&'),
     enabled,
     ...(keys === null ? {} : { accelerator: toAccelerator(keys), registerAccelerator: false }),
-    ...(chosen === null ? {} : { type: 'radio', checked: chosen }),
+    ...(checked === null ? {} : { type: 'radio', checked }),
     click: () => runCommand(command),
   };
 }

@@ -100,19 +100,21 @@ export class MasterKeyProvider {
   }
 
   /** Generates a master key and stores it in the first usable keychain. Returns null if no keychain is usable. */
-  async createInKeychain(): Promise<{ readonly place: MasterKeyLocation; readonly key: Buffer } | null> {
+  async createInKeychain(): Promise<{ readonly location: MasterKeyLocation; readonly key: Buffer } | null> {
     const { keychain } = await this.findUsableKeychain();
     if (keychain === null) return null;
     const key = generateMasterKey();
     const held = await withKeychainErrors(keychain, () => keychain.storeKey(key.toString('base64')));
-    return { place: { by: keychain.by, held }, key };
+    return { location: { by: keychain.by, held }, key };
   }
 
   /** Generates a master key and encrypts it with a passphrase. */
-  async createWithPassphrase(passphrase: string): Promise<{ readonly place: MasterKeyLocation; readonly key: Buffer }> {
+  async createWithPassphrase(
+    passphrase: string,
+  ): Promise<{ readonly location: MasterKeyLocation; readonly key: Buffer }> {
     const key = generateMasterKey();
     return {
-      place: { by: 'passphrase', lock: await encryptKeyWithPassphrase(key, passphrase, this.#options.cost) },
+      location: { by: 'passphrase', lock: await encryptKeyWithPassphrase(key, passphrase, this.#options.cost) },
       key,
     };
   }

@@ -50,7 +50,7 @@ export function openSecretVault(options: SecretVaultOptions): SecretVault {
 }
 
 interface CreatedMasterKey {
-  readonly place: MasterKeyLocation;
+  readonly location: MasterKeyLocation;
   readonly key: Buffer;
 }
 
@@ -119,7 +119,7 @@ class EncryptedVault implements SecretVault, SecretStorageControl {
     const document = await this.#file.load();
     const { keychain, problem } = await this.#keys.findUsableKeychain();
     const by = document?.key.by ?? (await this.#getDefaultLocation(keychain));
-    const place =
+    const location =
       by === 'passphrase'
         ? 'passphraseFile'
         : by === 'keychain'
@@ -129,10 +129,10 @@ class EncryptedVault implements SecretVault, SecretStorageControl {
             : 'memory';
     return {
       kind: by === 'desktop' ? 'keychain' : by,
-      place,
-      chosen: document !== null || by !== 'memory',
+      location,
+      isConfigured: document !== null || by !== 'memory',
       locked: document?.key.by === 'passphrase' && !this.#keys.isCached(document.key),
-      asked: this.#keys.isPromptOpen,
+      isPromptOpen: this.#keys.isPromptOpen,
       ...toTextFields('keychainProblem', keychain === null ? problem : null),
     };
   }
@@ -148,7 +148,7 @@ class EncryptedVault implements SecretVault, SecretStorageControl {
     try {
       await this.#moveAll(request, created);
     } catch (error) {
-      if (created !== null) await this.#keys.deleteFromKeychain(created.place);
+      if (created !== null) await this.#keys.deleteFromKeychain(created.location);
       throw error;
     }
     await this.#emitState();
@@ -176,10 +176,10 @@ class EncryptedVault implements SecretVault, SecretStorageControl {
       ]);
       return created === null
         ? { key: { by: 'memory' }, secrets: {} }
-        : { key: created.place, secrets: encryptAll(created.key, secretsByName) };
+        : { key: created.location, secrets: encryptAll(created.key, secretsByName) };
     });
     this.#memory = created === null ? secretsByName : new Map();
-    if (created !== null) this.#keys.cacheKey(created.place, created.key);
+    if (created !== null) this.#keys.cacheKey(created.location, created.key);
     await this.#legacy?.remove([...legacy.keys()]);
     await this.#keys.deleteFromKeychain(before);
   }
@@ -227,28 +227,29 @@ class EncryptedVault implements SecretVault, SecretStorageControl {
   async #store(entries: readonly (readonly [string, string])[], forcePrompt: boolean): Promise<boolean> {
     let stored = false;
     const edit = async (document: SecretsDocument | null): Promise<SecretsDocument | null> => {
-      const place = document?.key ?? (await (this.#firstKey ??= this.#createFirstKey()))?.place ?? { by: 'memory' };
-      const key = await this.#keys.getKey(place, forcePrompt);
+      const location = document?.key ??
+        (await (this.#firstKey ??= this.#createFirstKey()))?.location ?? { by: 'memory' };
+      const key = await this.#keys.getKey(location, forcePrompt);
       stored = key !== null;
-      if (key !== null) return { key: place, secrets: { ...document?.secrets, ...encryptAll(key, entries) } };
-      if (place.by === 'passphrase' && forcePrompt) throw new UsageError('SecretsLocked', secretMessages.locked());
-      if (place.by === 'passphrase' || place.by === 'memory') return null;
+      if (key !== null) return { key: location, secrets: { ...document?.secrets, ...encryptAll(key, entries) } };
+      if (location.by === 'passphrase' && forcePrompt) throw new UsageError('SecretsLocked', secretMessages.locked());
+      if (location.by === 'passphrase' || location.by === 'memory') return null;
       // The keychain has lost the master key, so the stored secrets cannot be decrypted. Back up the file and start
       // with a new key.
       await this.#backUpUnreadableFile();
       const created = await this.#keys.createInKeychain();
       stored = created !== null;
       if (created === null) return null;
-      this.#keys.cacheKey(created.place, created.key);
-      return { key: created.place, secrets: encryptAll(created.key, entries) };
+      this.#keys.cacheKey(created.location, created.key);
+      return { key: created.location, secrets: encryptAll(created.key, entries) };
     };
     try {
       const now = await this.#file.change(edit);
       const first = await this.#firstKey;
       // If another process stored its own first master key at the same time, the key created here is unused. Delete
       // that key from the keychain.
-      if (first !== null && now !== null && getMasterKeyId(first.place) !== getMasterKeyId(now.key))
-        await this.#keys.deleteFromKeychain(first.place);
+      if (first !== null && now !== null && getMasterKeyId(first.location) !== getMasterKeyId(now.key))
+        await this.#keys.deleteFromKeychain(first.location);
     } finally {
       this.#firstKey = null;
     }
@@ -261,7 +262,7 @@ class EncryptedVault implements SecretVault, SecretStorageControl {
       readPassphrase === null
         ? await this.#keys.createInKeychain()
         : await this.#keys.createWithPassphrase(readPassphrase);
-    if (created !== null) this.#keys.cacheKey(created.place, created.key);
+    if (created !== null) this.#keys.cacheKey(created.location, created.key);
     return created;
   }
 
@@ -307,13 +308,13 @@ class EncryptedVault implements SecretVault, SecretStorageControl {
   async #emitState(): Promise<void> {
     const state = await this.state().catch((error: unknown) => this.#warn(error));
     // Read `isPromptOpen` again, because the passphrase prompt may have opened or closed while the state was loading.
-    if (state !== null) this.changed.emit({ ...state, asked: this.#keys.isPromptOpen });
+    if (state !== null) this.changed.emit({ ...state, isPromptOpen: this.#keys.isPromptOpen });
   }
 }
 
 const encryptAll = (key: Buffer, entries: Iterable<readonly [string, string]>): Record<string, string> =>
   Object.fromEntries([...entries].map(([name, secret]) => [name, encryptSecret(key, name, secret)]));
 
-function getKeychainName(platform: string): SecretStorageState['place'] {
+function getKeychainName(platform: string): SecretStorageState['location'] {
   return platform === 'darwin' ? 'macKeychain' : platform === 'win32' ? 'windowsKeychain' : 'linuxKeychain';
 }

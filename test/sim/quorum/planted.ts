@@ -150,7 +150,7 @@ export const INJECTED_BUGS: readonly InjectedBug[] = [
     seeds: 100,
   },
   {
-    name: 'a late joiner is not told of outstanding proposals',
+    name: 'a late joiner does not receive the outstanding proposals',
     changes: [
       {
         file: 'src/server/replication/leader/leader.ts',
@@ -243,7 +243,7 @@ export const INJECTED_BUGS: readonly InjectedBug[] = [
     firstSeed: 16,
   },
   {
-    name: 'a read-only server lets in whoever may not read only',
+    name: 'a read-only server accepts clients that do not allow read-only mode',
     changes: [
       {
         file: 'src/server/processors/connect-decision.ts',

@@ -10,8 +10,8 @@ const MAX_ATTEMPTS = 3;
 export function withPassphrasePrompt(terminal: Terminal, vault: SecretVault): SecretVault {
   if (!terminal.isTty) return vault;
   let isPrompting = false;
-  vault.storage.changed.on(({ asked }) => {
-    if (!asked || isPrompting) return;
+  vault.storage.changed.on(({ isPromptOpen }) => {
+    if (!isPromptOpen || isPrompting) return;
     isPrompting = true;
     void promptForPassphrase(terminal, vault).finally(() => (isPrompting = false));
   });

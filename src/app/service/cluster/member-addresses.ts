@@ -52,11 +52,11 @@ export async function findMemberAddresses(
         : serversWithId.length === 1
           ? serversWithId[0]
           : undefined;
-      return memberAddress === undefined ? [] : { place: memberAddress, port: client?.port ?? memberAddress.port };
+      return memberAddress === undefined ? [] : { address: memberAddress, port: client?.port ?? memberAddress.port };
     });
     const [only] = matches;
     if (only === undefined || matches.length > 1) return { name, address: '' };
-    const { place: memberAddress, port } = only;
+    const { address: memberAddress, port } = only;
     if (memberAddress.port !== port) return { name: `${name}:${port}`, address: formatServer(memberAddress) };
     return { name, address: memberAddress.host };
   });

@@ -85,12 +85,12 @@ export function reconcileServerList(
   for (const secure of kinds) {
     const clientAddresses = members.map((member) => getClientAddress(member, secure));
     if (clientAddresses.some((address) => address === null)) continue;
-    const matches = (clientAddresses as ServerAddress[]).map((address) => ({ place: address, present: find(address) }));
+    const matches = (clientAddresses as ServerAddress[]).map((address) => ({ address, present: find(address) }));
     const known = matches.flatMap(({ present }) => present ?? []);
     if (known.length === 0) continue;
     const isReachableFromHere = ({ host }: ServerAddress): boolean =>
       isLoopback(host) ? known.every((each) => isLoopback(mapAddress(each).host)) : !unknownNames.has(host);
-    const added = matches.flatMap(({ place: address, present }) =>
+    const added = matches.flatMap(({ address, present }) =>
       present === undefined && isReachableFromHere(mapAddress(address)) ? address : [],
     );
     const isKnown = (server: ServerAddress): boolean => known.includes(server);

@@ -40,7 +40,7 @@ export async function readExportFileMetadata(
     // The file is in another format or is damaged. The full check below determines which.
     if (!(error instanceof UsageError) || error.code !== 'BadExport') throw error;
   }
-  const { format, source, root, atMs, zxid } = (await validateExportFile(input, tools, () => undefined)).facts;
+  const { format, source, root, atMs, zxid } = (await validateExportFile(input, tools, () => undefined)).metadata;
   return { file, bytes, format, source, root, atMs, zxid };
 }
 

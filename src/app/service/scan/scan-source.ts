@@ -69,8 +69,8 @@ export async function openFileScanSource(
   const checked = await validateExportFile(input, tools, () => throwIfCancelled(signal));
   return {
     endpoint: null,
-    kinds: checked.facts.kinds,
-    acls: checked.facts.acls,
+    kinds: checked.metadata.kinds,
+    acls: checked.metadata.acls,
     async *entries(root) {
       try {
         for await (const batch of extractSubtreeEntries(checked.records(), toRelativePath('/', root), null)) {
@@ -78,9 +78,12 @@ export async function openFileScanSource(
           await tools.yieldToEventLoop();
         }
       } catch (error) {
-        if (!(error instanceof UsageError) || error.code !== 'NotInFile' || (checked.facts.root ?? '/') === '/')
+        if (!(error instanceof UsageError) || error.code !== 'NotInFile' || (checked.metadata.root ?? '/') === '/')
           throw error;
-        throw new UsageError('NotInFile', serviceMessages.notInExport({ path: root, root: checked.facts.root ?? '/' }));
+        throw new UsageError(
+          'NotInFile',
+          serviceMessages.notInExport({ path: root, root: checked.metadata.root ?? '/' }),
+        );
       }
     },
   };

@@ -9,10 +9,10 @@ import type { SecretStorageControl, SecretStore } from '../ports.ts';
 
 const IN_MEMORY_STATE: SecretStorageState = {
   kind: 'memory',
-  place: 'memory',
-  chosen: true,
+  location: 'memory',
+  isConfigured: true,
   locked: false,
-  asked: false,
+  isPromptOpen: false,
   ...toTextFields('keychainProblem', secretMessages.memoryOnly()),
 };
 

@@ -47,7 +47,7 @@ export function createExportFileSource(
     return { node, record: await indexed.read(toRelativePath('/', path), node, signal) };
   };
   return {
-    lacksEphemerals: indexed.facts.ephemerals !== true,
+    lacksEphemerals: indexed.metadata.ephemerals !== true,
     children(path, { wideAbove }) {
       const node = find(path);
       const { stat, childCount: count } = node;

@@ -150,7 +150,7 @@ export class OpenFileRegistry {
 
   #addExport({ file, edited }: ExportFileRef, bytes: number, indexed: IndexedExportFile): ConnectionState {
     const nowMs = this.#ports.clock.wallMs();
-    const { format, source: from, root, atMs, zxid, acls } = indexed.facts;
+    const { format, source: from, root, atMs, zxid, acls } = indexed.metadata;
     const can = { write: false, watch: false, acls, servers: false };
     const sourceInfo: OfflineSourceMetadata = {
       kind: 'file',

@@ -49,7 +49,7 @@ function parseTabParameter(parameters: URLSearchParams): string | null {
   const path = parameters.get('path');
   if (path !== null) return describeInvalidPath(path) === null ? path : null;
   const view = parameters.get('view') ?? '';
-  return findView(parseViewTabId(view).name)?.place === 'tab' ? view : null;
+  return findView(parseViewTabId(view).name)?.location === 'tab' ? view : null;
 }
 
 /** Returns a URL fragment such as `#connection=ID&path=/app`. It is empty for the start page. */

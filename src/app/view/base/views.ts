@@ -34,7 +34,7 @@ export interface ViewDefinition {
   readonly order: number;
   readonly icon: Component;
   /** Whether the view appears in the bottom panel or as a tab next to the znodes. */
-  readonly place: 'panel' | 'tab';
+  readonly location: 'panel' | 'tab';
   /**
    * The sidebar group that lists a tab view: the fixed views (the default), the Detected group, or neither.
    */
@@ -115,15 +115,15 @@ export function getView(name: ViewName): RegisteredView {
 }
 
 /**
- * Returns the views that are available for a connection, in display order. Pass `place` to get only the panel views or
+ * Returns the views that are available for a connection, in display order. Pass `location` to get only the panel views or
  * only the tab views.
  */
 export const listConnectionViews = (
   connection: ConnectionState | undefined,
-  place?: ViewDefinition['place'],
+  location?: ViewDefinition['location'],
 ): readonly RegisteredView[] =>
   views.items.filter(
     (view) =>
-      (place === undefined || view.place === place) &&
+      (location === undefined || view.location === location) &&
       (connection === undefined || (view.isAvailable?.(connection) ?? true)),
   );

@@ -220,7 +220,7 @@ defineExpose({ focus: () => scroller.value?.focus() });
             :class="{
               zero: byteAt(at) === 0,
               half: at % HEX_ROW_BYTES === 8,
-              chosen:
+              selected:
                 at >= cursor.selection.value.from &&
                 at < cursor.selection.value.from + cursor.selection.value.count &&
                 cursor.selection.value.count > 1,
@@ -312,7 +312,7 @@ defineExpose({ focus: () => scroller.value?.focus() });
   width: 1ch;
 }
 
-.chosen {
+.selected {
   border-radius: 0;
   background: var(--bg-selected);
 }

@@ -27,7 +27,7 @@ export const connectionImportExportApi = {
   installed: () => getBackend().call('connectionFiles.installed', {}),
   preview: (source: ConnectionImportSource, signal: AbortSignal) =>
     getBackend().call('connectionFiles.preview', { source }, { signal }),
-  import: (source: ConnectionImportSource, chosen: number[], passwords: boolean) =>
-    getBackend().call('connectionFiles.import', { source, chosen, passwords }),
+  import: (source: ConnectionImportSource, indexes: number[], passwords: boolean) =>
+    getBackend().call('connectionFiles.import', { source, indexes, passwords }),
   export: (ids: string[]) => getBackend().call('connectionFiles.export', { ids }),
 };

@@ -95,7 +95,7 @@ function upgradeLayout(stored: Record<string, unknown>): Record<string, unknown>
   const tabs = Array.isArray(stored['tabs']) ? stored['tabs'].map(rename) : [];
   const renamed = { ...stored, tabs, active: rename(stored['active']) };
   const view = findView(stored['panel']);
-  if (view?.place !== 'tab' || stored['panelOpen'] !== true) return renamed;
+  if (view?.location !== 'tab' || stored['panelOpen'] !== true) return renamed;
   return { ...renamed, tabs: [...tabs.slice(0, MAX_TABS - 1), view.name], panelOpen: false };
 }
 
@@ -104,7 +104,7 @@ function isRestorableTab(tab: string): boolean {
   if (!isNonZnodeTabPath(tab)) return true;
   const { name, subject } = parseViewTabId(tab);
   const view = findView(name);
-  return view?.place === 'tab' && (subject === '' || view.each?.isTransient !== true);
+  return view?.location === 'tab' && (subject === '' || view.each?.isTransient !== true);
 }
 
 function parseLayout(stored: Record<string, unknown>): WorkbenchLayout {
@@ -131,7 +131,7 @@ function parseLayout(stored: Record<string, unknown>): WorkbenchLayout {
     treePx: parseTreeWidth(stored),
     panelShare: share(stored['panelShare'], DEFAULT_WORKBENCH_LAYOUT.panelShare),
     panelOpen: typeof stored['panelOpen'] === 'boolean' ? stored['panelOpen'] : DEFAULT_WORKBENCH_LAYOUT.panelOpen,
-    panel: panel?.place === 'panel' ? panel.name : null,
+    panel: panel?.location === 'panel' ? panel.name : null,
     expanded: expanded.length === 0 ? DEFAULT_WORKBENCH_LAYOUT.expanded : expanded,
     roots: paths(stored['roots'], MAX_PATHS, []),
     order: parseNameOrder(stored['order']),

@@ -23,8 +23,8 @@ const MENUS = ['file', 'node', 'view', 'go', 'help'] as const;
 
 type CommandGroups = readonly (readonly CommandId[])[];
 
-const listViewCommands = (place: 'tab' | 'panel'): CommandId[] =>
-  listConnectionViews(undefined, place)
+const listViewCommands = (location: 'tab' | 'panel'): CommandId[] =>
+  listConnectionViews(undefined, location)
     .filter(({ sidebar = 'main' }) => sidebar === 'main')
     .map(({ command }) => command);
 
@@ -74,7 +74,7 @@ export const useMenusStore = defineStore('menus', () => {
     // shows, so these shortcuts would then fire anywhere in the app.
     keys: isMac && getCommandDefinition(id)?.treeKeys !== undefined ? null : (commands.getShortcut(id) ?? null),
     enabled: isIdle.value && commands.available.includes(id),
-    chosen: getCheckedState(id, app.settings),
+    checked: getCheckedState(id, app.settings),
   });
 
   const isOffered = (id: CommandId): boolean =>

@@ -11,7 +11,7 @@ import { getBackend } from './backend.ts';
 
 export type { WindowActivationRequest } from '../../contract/window.ts';
 
-export const useRequestsToOpenStore = defineStore('arrivals', () => {
+export const useRequestsToOpenStore = defineStore('openRequests', () => {
   const pending = shallowRef<readonly WindowActivationRequest[]>([]);
 
   function add(...requests: readonly WindowActivationRequest[]): void {

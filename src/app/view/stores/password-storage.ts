@@ -5,7 +5,7 @@ import { ref, shallowRef } from 'vue';
 import type { SecretStorageState, SecretStorageRequest } from '../../contract/secrets.ts';
 import { getBackend } from './backend.ts';
 
-export const usePasswordStorageStore = defineStore('keeping', () => {
+export const usePasswordStorageStore = defineStore('passwordStorage', () => {
   const state = shallowRef<SecretStorageState | null>(null);
   /**
    * Whether the dialog is open in which the user chooses where passwords are stored. It can open on top of another

@@ -29,7 +29,7 @@ import { isExportOrderError } from './unordered.ts';
 export const MAX_INDEXED_NODES = 4_000_000;
 
 export interface IndexedExportFile {
-  readonly facts: ExportFileMetadata;
+  readonly metadata: ExportFileMetadata;
   readonly nodes: number;
   /** Looks up a znode by its relative path. Returns null if the file does not contain it. */
   find(path: string): IndexedExportNode | null;
@@ -117,7 +117,7 @@ async function indexInMemory(
   signal: CancelSignal | undefined,
   onNodes: (nodes: number) => void,
 ): Promise<IndexedExportFile> {
-  const { facts, records } = await loadExportIntoMemory(input, tools, format, (nodes) => {
+  const { metadata, records } = await loadExportIntoMemory(input, tools, format, (nodes) => {
     throwIfCancelled(signal);
     onNodes(nodes);
   });
@@ -128,14 +128,14 @@ async function indexInMemory(
   }
   index.end();
   onNodes(index.size);
-  return createIndexedFile(facts, index, (_path, position) => Promise.resolve(records[position] as NodeRecord));
+  return createIndexedFile(metadata, index, (_path, position) => Promise.resolve(records[position] as NodeRecord));
 }
 
 type ReadAt = (path: string, position: number, signal: CancelSignal | undefined) => Promise<NodeRecord>;
 
-function createIndexedFile(facts: ExportFileMetadata, index: ExportNodeIndex, readAt: ReadAt): IndexedExportFile {
+function createIndexedFile(metadata: ExportFileMetadata, index: ExportNodeIndex, readAt: ReadAt): IndexedExportFile {
   return {
-    facts,
+    metadata,
     nodes: index.size,
     find: (path) => index.find(path),
     childNames: (node) => index.childNames(node),

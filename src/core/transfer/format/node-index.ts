@@ -22,7 +22,7 @@ const INITIAL_CAPACITY = 1024;
 
 /** The information about a znode that is available without reading the file. */
 export interface IndexedExportNode {
-  readonly place: number;
+  readonly slot: number;
   /**
    * The znode's Stat. `dataLength` and `numChildren` are always set, but the other fields are 0 if `hasStat` is false.
    */
@@ -51,11 +51,11 @@ export class ExportNodeIndex {
    * The most recently added znode and its ancestors, as a stack with the root at the bottom. The parent of the next
    * znode is one of them.
    */
-  #openAncestors: { readonly place: number; readonly path: string }[] = [];
+  #openAncestors: { readonly slot: number; readonly path: string }[] = [];
   /**
    * Caches the children of the most recently queried parent, because the tree view looks up siblings one after another.
    */
-  #cachedChildren: { readonly parent: number; readonly places: Uint32Array } | null = null;
+  #cachedChildren: { readonly parent: number; readonly slots: Uint32Array } | null = null;
 
   get size(): number {
     return this.#names.length;
@@ -76,8 +76,8 @@ export class ExportNodeIndex {
     )
       this.#close(slot);
     const parent = this.#openAncestors.at(-1);
-    if (parent !== undefined) this.#childCounts[parent.place] = (this.#childCounts[parent.place] as number) + 1;
-    this.#openAncestors.push({ place: slot, path });
+    if (parent !== undefined) this.#childCounts[parent.slot] = (this.#childCounts[parent.slot] as number) + 1;
+    this.#openAncestors.push({ slot, path });
     this.#names.push(path.slice(path.lastIndexOf('/') + 1));
     this.#positions[slot] = position;
     this.#storeStat(slot, record);
@@ -100,11 +100,11 @@ export class ExportNodeIndex {
   }
 
   /** Returns the sorted names of a znode's children. */
-  childNames({ place: slot }: IndexedExportNode): string[] {
+  childNames({ slot }: IndexedExportNode): string[] {
     return Array.from(this.#children(slot), (child) => this.#names[child] as string);
   }
 
-  positionOf({ place: slot }: IndexedExportNode): number {
+  positionOf({ slot }: IndexedExportNode): number {
     return this.#positions[slot] as number;
   }
 
@@ -113,7 +113,7 @@ export class ExportNodeIndex {
     const short = (i: number): number => this.#shorts[slot * INT32_ROW_WIDTH + i] as number;
     const flags = short(INT32_FIELDS.length);
     return {
-      place: slot,
+      slot,
       stat: {
         czxid: long(0),
         mzxid: long(1),
@@ -148,7 +148,7 @@ export class ExportNodeIndex {
    * ends.
    */
   #close(end: number): void {
-    const { place: slot } = this.#openAncestors.pop() as { place: number };
+    const { slot } = this.#openAncestors.pop() as { slot: number };
     this.#subtreeEnds[slot] = end;
     const at = slot * INT32_ROW_WIDTH;
     // If the file has no Stat for the znode, use the number of children that the file contains.
@@ -157,11 +157,11 @@ export class ExportNodeIndex {
   }
 
   #children(parent: number): Uint32Array {
-    if (this.#cachedChildren?.parent === parent) return this.#cachedChildren.places;
+    if (this.#cachedChildren?.parent === parent) return this.#cachedChildren.slots;
     const slots = new Uint32Array(this.#childCounts[parent] as number);
     for (let child = parent + 1, i = 0; i < slots.length; child = this.#subtreeEnds[child] as number)
       slots[i++] = child;
-    this.#cachedChildren = { parent, places: slots };
+    this.#cachedChildren = { parent, slots };
     return slots;
   }
 

@@ -30,10 +30,10 @@ export const validateExportFile: ExportFileValidator = async (input, tools, onNo
       if (!isExportOrderError(input, error)) throw error;
     }
   }
-  const { facts: info, records } = await loadExportIntoMemory(input, tools, format, onNodes);
+  const { metadata: info, records } = await loadExportIntoMemory(input, tools, format, onNodes);
   onNodes(records.length);
   const bytes = records.reduce((sum, { data }) => sum + (data?.length ?? 0), 0);
-  return { facts: info, nodes: records.length, bytes, records: () => toBatches(records) };
+  return { metadata: info, nodes: records.length, bytes, records: () => toBatches(records) };
 };
 
 /**
@@ -46,10 +46,10 @@ export async function loadExportIntoMemory(
   tools: TransferPlatformUtils,
   format: ExportFileMetadata['format'],
   onNodes: (nodes: number) => void,
-): Promise<{ readonly facts: ExportFileMetadata; readonly records: readonly NodeRecord[] }> {
+): Promise<{ readonly metadata: ExportFileMetadata; readonly records: readonly NodeRecord[] }> {
   if (format !== 'zooscope') return readThirdPartyExport(normalizeTextStream(input.chunks()), tools, format, onNodes);
   const { header, records } = await readUnsortedExport(input, tools, onNodes);
-  return { facts: toExportFileInfo(header), records };
+  return { metadata: toExportFileInfo(header), records };
 }
 
 /** Extracts the file's metadata from the header of a Zooscope export. */
@@ -110,7 +110,7 @@ async function validateZooscopeExport(
     }
   }
   if (info === null) throw createBadExportError(0, exportFileMessages.empty());
-  return { facts: info, nodes, bytes, records: () => readZooscopeRecords(input, tools) };
+  return { metadata: info, nodes, bytes, records: () => readZooscopeRecords(input, tools) };
 }
 
 /**

@@ -251,7 +251,7 @@ export class LiveSubtreeWalker implements NodeRecordSource {
   }
 
   #requestMetadata(slot: PrefetchedZnode): void {
-    slot.headPart = 'asked';
+    slot.headPart = 'requested';
     this.#track(this.#reader.readMetadata(slot.path), (head) => this.#onMetadata(slot, head));
   }
 
@@ -276,7 +276,7 @@ export class LiveSubtreeWalker implements NodeRecordSource {
   }
 
   #queueDataRead(slot: PrefetchedZnode, dataLength: number): void {
-    slot.dataPart = 'asked';
+    slot.dataPart = 'requested';
     slot.wantsData = true;
     this.#dataBytes += dataLength;
     this.#batch.add({ slot, part: 'data' }, dataLength);
@@ -322,7 +322,7 @@ export class LiveSubtreeWalker implements NodeRecordSource {
   }
 
   #requestChildren(slot: PrefetchedZnode, numChildren: number): void {
-    slot.namesPart = 'asked';
+    slot.namesPart = 'requested';
     if (this.#reader.canBatch && numChildren <= MAX_BATCHED_CHILDREN) {
       this.#batch.add({ slot, part: 'names' }, numChildren * ESTIMATED_NAME_BYTES);
       return;

@@ -31,7 +31,7 @@ export class ChildListCursor {
   }
 }
 
-export type PrefetchRequestState = 'none' | 'asked' | 'have';
+export type PrefetchRequestState = 'none' | 'requested' | 'have';
 
 /** A znode that the tree walk is reading in advance, with the replies that have arrived for it so far. */
 export class PrefetchedZnode {

@@ -37,7 +37,7 @@ interface Query {
   readonly path: string;
   readonly existence: NodeExistence;
   readonly parent: NodeExistence | null;
-  state: 'new' | 'asked' | 'headed' | 'wanted' | 'done';
+  state: 'new' | 'requested' | 'headed' | 'wanted' | 'done';
   head: NodeMetadataResult | null;
   b: ZnodeRecordOrSkippedEntry | null;
 }
@@ -194,7 +194,7 @@ export class DestinationZnodeLookup {
   }
 
   #requestMetadata(query: Query): void {
-    query.state = 'asked';
+    query.state = 'requested';
     this.#track(this.#reader.readMetadata(query.path), (head) => {
       if (head.absent !== null) this.#onUnavailable(query, head);
       else {

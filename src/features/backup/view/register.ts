@@ -38,7 +38,7 @@ registerView('backups', {
   keywords: ['backup', 'restore', 'verify', 'point in time', 'disaster', 'pitr', '备份', '恢复', '时间点', '灾备'],
   order: 70,
   icon: DatabaseBackup,
-  place: 'tab',
+  location: 'tab',
   worksDisconnected: true,
   isAvailable: ({ source }) => source === undefined || source.dataDir?.isArchive === true,
   component: defineAsyncComponent(() => import('./BackupsView.vue')),

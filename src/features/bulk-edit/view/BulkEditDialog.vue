@@ -33,7 +33,7 @@ const {
   connectionId: string;
   of: 'values' | 'acls';
   /** The number of selected znodes. */
-  chosen: number;
+  selectedCount: number;
   state: BulkEditState;
   nodes: readonly (Node | SkippedNodePreview)[];
   write: (nodes: readonly Node[]) => Promise<BulkWriteResult | null>;
@@ -97,10 +97,10 @@ async function apply(): Promise<void> {
     v-model:open="open"
     persistent
     :width="900"
-    :title="count(`bulkEdit.${of}.title`, chosen, { name: access.connectionName })"
+    :title="count(`bulkEdit.${of}.title`, selectedCount, { name: access.connectionName })"
     :description="t(`bulkEdit.${of}.text`)"
   >
-    <p v-if="chosen > MAX_BULK_EDIT_NODES" role="alert">{{ count('bulkEdit.tooMany', MAX_BULK_EDIT_NODES) }}</p>
+    <p v-if="selectedCount > MAX_BULK_EDIT_NODES" role="alert">{{ count('bulkEdit.tooMany', MAX_BULK_EDIT_NODES) }}</p>
     <div v-else class="many">
       <slot />
       <div v-if="state.late.length > 0" role="alert">

@@ -33,7 +33,7 @@ interface PreviewRow {
 /** For each znode, the index of the first list row that follows the znode's own rows. */
 const rowEnds = computed(() => {
   let rows = 0;
-  return nodes.map((node) => (rows += isPreviewOfChangedZnode(node) ? 1 + 2 * node.places : 1));
+  return nodes.map((node) => (rows += isPreviewOfChangedZnode(node) ? 1 + 2 * node.changeCount : 1));
 });
 
 function rowAt(at: number): PreviewRow {
@@ -80,7 +80,7 @@ function toggle(at: number): void {
       }}</span>
       <span v-else-if="item.node.stays" class="why">{{ t(`bulkEdit.stays.${item.node.stays}`) }}</span>
     </span>
-    <span v-else-if="isPreviewOfChangedZnode(item.node)" class="line place">
+    <span v-else-if="isPreviewOfChangedZnode(item.node)" class="line change">
       <span class="mono why">{{ sideOf(item) === 'goes' ? '-' : '+' }}</span>
       <HighlightedText
         :tone="sideOf(item)"
@@ -113,7 +113,7 @@ function toggle(at: number): void {
   border-top: 1px solid var(--line);
 }
 
-.place {
+.change {
   padding-inline-start: 22px;
 }
 

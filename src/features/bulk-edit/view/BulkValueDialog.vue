@@ -86,7 +86,7 @@ const uneditableNodes = computed(() =>
   <BulkEditDialog
     of="values"
     :connection-id="connectionId"
-    :chosen="paths.length"
+    :selected-count="paths.length"
     :state="state"
     :nodes="nodes"
     :write="writeValues"

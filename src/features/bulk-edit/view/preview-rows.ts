@@ -27,7 +27,7 @@ export interface NodeChangePreview {
   readonly path: string;
   readonly stat: Stat;
   /** The number of changed places in this znode. The diff for each place is computed only when it scrolls into view. */
-  readonly places: number;
+  readonly changeCount: number;
   readonly getDiff: (index: number) => { readonly goes: HighlightedSnippet; readonly comes: HighlightedSnippet };
 }
 
@@ -54,7 +54,7 @@ export interface SkippedNodePreview {
 }
 
 export const isPreviewOfChangedZnode = <C extends NodeChangePreview>(node: C | SkippedNodePreview): node is C =>
-  'places' in node;
+  'changeCount' in node;
 
 type ValueNode = Extract<BulkEditNode, { kind: 'value' }>;
 
@@ -159,7 +159,7 @@ function previewContentEdit(
   return {
     path,
     stat,
-    places: splices.length,
+    changeCount: splices.length,
     get data() {
       return stored();
     },
@@ -194,7 +194,7 @@ export function previewAclChange(node: BulkEditNode, acl: readonly Acl[]): NodeC
   return {
     path,
     stat: node.stat,
-    places: 1,
+    changeCount: 1,
     getDiff: () => ({ goes: markDifferences(old, next), comes: markDifferences(next, old) }),
   };
 }

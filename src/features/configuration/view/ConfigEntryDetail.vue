@@ -175,7 +175,7 @@ const metadata = computed(() => {
       }}</Button>
       <Button v-if="canCopy" size="small" @click="copyFromCompared">{{ t('configuration.detail.copyNode') }}</Button>
     </DetailSection>
-    <DetailSection v-if="metadata.length > 0" :facts="metadata" />
+    <DetailSection v-if="metadata.length > 0" :fields="metadata" />
     <ConfigEntryWatchers v-if="row.here && access.capabilities.servers" :connection-id="connectionId" :path="path" />
   </DetailPane>
 </template>

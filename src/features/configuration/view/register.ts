@@ -46,7 +46,7 @@ registerView('configuration', {
   keywords: ['properties', '键值', '属性'],
   order: 90,
   icon: Table2,
-  place: 'tab',
+  location: 'tab',
   sidebar: 'none',
   component: defineAsyncComponent(() => import('./ConfigurationRedirect.vue')),
 });

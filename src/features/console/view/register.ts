@@ -39,7 +39,7 @@ registerView('console', {
   ],
   order: 130,
   icon: Terminal,
-  place: 'panel',
+  location: 'panel',
   keys: ['Mod+Shift+Y'],
   isAvailable: hasLiveServers,
   component: defineAsyncComponent(() => import('./ConsolePanel.vue')),

@@ -211,7 +211,7 @@ const FINDING_FORMATTERS: Readonly<Record<string, (facts: FindingValues, finding
   };
 
 /** Returns the warnings to print if a search of the whole tree could not visit every znode. */
-function describeCoverage({ coverage, places: searchedPaths }: RecipeReport): string[] {
+function describeCoverage({ coverage, scannedPaths: searchedPaths }: RecipeReport): string[] {
   if (coverage === null || coverage === 'tree') return [];
   const searched = [
     ...(searchedPaths.length === 0 ? [] : [searchedPaths.map(escapeForDisplay).join(', ')]),

@@ -80,7 +80,7 @@ export async function findRecipesWithinRequestLimit(
   const roots =
     path === null ? [...new Set([...(await findWellKnownRecipePaths(reader)), ...(hints.also ?? [])])] : [path];
   const known = await findRecipesBelow(reader, roots, createInspectOptions(context.nowMs), MAX_DEPTH, context.signal);
-  if (path !== null) return buildRecipeReport(known, { ...context, reader, places: roots });
+  if (path !== null) return buildRecipeReport(known, { ...context, reader, scannedPaths: roots });
   const { found, coverage } = await findElsewhere(reader, roots, context, hints);
   return buildRecipeReport(
     { ...known, found: [...known.found, ...found] },
@@ -88,7 +88,7 @@ export async function findRecipesWithinRequestLimit(
       ...context,
       reader,
       coverage: known.more || reader.unreadableTotal > 0 ? 'partial' : coverage,
-      places: [...roots, ...found.map(({ coordination }) => coordination.path)],
+      scannedPaths: [...roots, ...found.map(({ coordination }) => coordination.path)],
     },
   );
 }
@@ -152,7 +152,7 @@ export async function readRecipeAtPath(
   if (inspection?.kind !== 'found') return null;
   const report = await buildRecipeReport(
     { found: [inspection.found], empty: [], more: false },
-    { ...context, reader, places: [path] },
+    { ...context, reader, scannedPaths: [path] },
   );
   return report.found.length === 0 ? null : report;
 }
@@ -169,7 +169,7 @@ export async function findAllRecipesInMemory(
     {
       ...context,
       reader,
-      places: [path],
+      scannedPaths: [path],
     },
   );
 }
@@ -199,7 +199,10 @@ export async function scanForAllRecipes(
       { endpoint, reader, inspectOptions: createInspectOptions(context.nowMs), control, onProgress },
       context.signal,
     );
-    return { ...(await buildRecipeReport(found, { ...context, reader, places: [path] })), requests: endpoint.requests };
+    return {
+      ...(await buildRecipeReport(found, { ...context, reader, scannedPaths: [path] })),
+      requests: endpoint.requests,
+    };
   } finally {
     stop();
   }

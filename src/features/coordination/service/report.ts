@@ -45,7 +45,7 @@ const MAX_CONCURRENCY = 16;
 
 export interface RecipeReportDeps {
   readonly reader: BudgetedNodeReader;
-  readonly places: readonly string[];
+  readonly scannedPaths: readonly string[];
   readonly coverage?: RecipeReport['coverage'];
   readonly findSessionLocations: SessionLocationLookupFn;
   /** The lenses that identify the znodes of known products. The default is the built-in lenses. */
@@ -59,7 +59,7 @@ export async function buildRecipeReport(
   { found: all, empty, more }: RecipeScanResult,
   deps: RecipeReportDeps,
 ): Promise<RecipeReport> {
-  const { reader, places, coverage = null, lenses = BUILT_IN_LENSES, nowMs } = deps;
+  const { reader, scannedPaths, coverage = null, lenses = BUILT_IN_LENSES, nowMs } = deps;
   const covered = new Set(all.flatMap(({ coveredPaths }) => coveredPaths));
   const outermost = all.filter(({ coordination }) => !covered.has(coordination.path));
   const unspent = reader.remaining;
@@ -89,7 +89,7 @@ export async function buildRecipeReport(
       empty: empty.filter((path) => !idle.has(path) && !covered.has(path)),
       nowMs,
     }),
-    places: [...places],
+    scannedPaths: [...scannedPaths],
     unreadable: [...reader.unreadable],
     unreadableTotal: reader.unreadableTotal,
     setting,

@@ -34,7 +34,7 @@ registerView('locks', {
   keywords: ['mutex', 'election', 'curator', 'holder', '分布式锁', '选举', '持有者'],
   order: 100,
   icon: Lock,
-  place: 'tab',
+  location: 'tab',
   sidebar: 'none',
   component: defineAsyncComponent(() => locksAndServicesToolbarSlot.loadWith(import('./locks/LocksView.vue'))),
 });
@@ -45,7 +45,7 @@ registerView('services', {
   keywords: ['registry', 'discovery', 'dubbo', 'provider', 'consumer', '注册中心', '服务发现', '提供者', '消费者'],
   order: 105,
   icon: Server,
-  place: 'tab',
+  location: 'tab',
   sidebar: 'none',
   component: defineAsyncComponent(() => locksAndServicesToolbarSlot.loadWith(import('./services/ServicesView.vue'))),
 });

@@ -113,10 +113,10 @@ async function goTo(ms: number | null): Promise<void> {
     />
     <span
       v-for="mark in marks"
-      :key="`${mark.kind} ${mark.place}`"
+      :key="`${mark.kind} ${mark.position}`"
       class="mark"
-      :class="[mark.kind, { last: mark.place > 0.9 }]"
-      :style="{ left: `${100 * mark.place}%` }"
+      :class="[mark.kind, { last: mark.position > 0.9 }]"
+      :style="{ left: `${100 * mark.position}%` }"
     >
       {{ count(`dataDir.time.marks.${mark.kind}`, mark.count) }}
     </span>

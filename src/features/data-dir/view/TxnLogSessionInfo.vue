@@ -51,7 +51,7 @@ const details = computed(() => {
 </script>
 
 <template>
-  <DetailSection v-if="whole" :title="t('dataDir.who.title')" :facts="details">
+  <DetailSection v-if="whole" :title="t('dataDir.who.title')" :fields="details">
     <p v-if="sessionInfo?.toldBy === null" class="hint">{{ t('dataDir.who.hint') }}</p>
   </DetailSection>
   <DetailSection v-if="whole" :title="t(tally.value?.more ? 'dataDir.who.didLast' : 'dataDir.who.did')">

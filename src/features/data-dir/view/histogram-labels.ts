@@ -9,7 +9,7 @@ export interface TimeRange {
 
 export interface TxnHistogramMarker {
   readonly kind: 'deleted' | 'election' | 'closed' | 'dense';
-  readonly place: number;
+  readonly position: number;
   readonly count: number;
 }
 
@@ -53,7 +53,7 @@ export function computeHistogramMarkers(
   const findPeaks = (kind: TxnHistogramMarker['kind'], counts: readonly number[]): TxnHistogramMarker[] => {
     const threshold = PEAK_FACTOR * Math.max(1, counts.reduce((sum, count) => sum + count, 0) / counts.length);
     return counts
-      .map((count, at) => ({ kind, count, place: (at + 0.5) / counts.length }))
+      .map((count, at) => ({ kind, count, position: (at + 0.5) / counts.length }))
       .filter(({ count }) => count >= threshold)
       .sort((a, b) => b.count - a.count)
       .slice(0, 2);
@@ -64,9 +64,13 @@ export function computeHistogramMarkers(
       .map(({ nodes, lastMs }) => ({
         kind: 'deleted' as const,
         count: nodes,
-        place: toFractionOfTimeRange(lastMs, range),
+        position: toFractionOfTimeRange(lastMs, range),
       })),
-    ...electionsMs.map((atMs) => ({ kind: 'election' as const, count: 1, place: toFractionOfTimeRange(atMs, range) })),
+    ...electionsMs.map((atMs) => ({
+      kind: 'election' as const,
+      count: 1,
+      position: toFractionOfTimeRange(atMs, range),
+    })),
     ...findPeaks(
       'closed',
       bars.map(({ closed }) => closed),
@@ -77,11 +81,12 @@ export function computeHistogramMarkers(
     ),
   ];
   const marks: TxnHistogramMarker[] = [];
-  for (const mark of candidates.filter(({ place: position }) => position >= 0 && position <= 1)) {
+  for (const mark of candidates.filter(({ position }) => position >= 0 && position <= 1)) {
     if (
       !marks.some(
-        ({ kind, place: position }) =>
-          (kind === 'deleted') === (mark.kind === 'deleted') && Math.abs(position - mark.place) < MIN_MARKER_DISTANCE,
+        ({ kind, position }) =>
+          (kind === 'deleted') === (mark.kind === 'deleted') &&
+          Math.abs(position - mark.position) < MIN_MARKER_DISTANCE,
       )
     )
       marks.push(mark);

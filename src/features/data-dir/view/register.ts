@@ -42,7 +42,7 @@ registerView('changes', {
   keywords: ['zxid', 'txnlog', 'transaction', 'log', 'audit', 'restore', 'recover', '事务日志', '审计', '恢复'],
   order: 45,
   icon: Clock,
-  place: 'tab',
+  location: 'tab',
   isAvailable: isDataDirConnection,
   component: defineAsyncComponent(() => import('./TxnLogSearchView.vue')),
 });

@@ -43,7 +43,7 @@ registerView('health', {
   ],
   order: 50,
   icon: ChartLine,
-  place: 'tab',
+  location: 'tab',
   isAvailable: hasLiveServers,
   component: defineAsyncComponent(() => import('./HealthView.vue')),
 });

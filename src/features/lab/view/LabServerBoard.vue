@@ -168,14 +168,14 @@ function remove(): void {
           <p>
             <strong>{{ t('lab.server', { id: server.id }) }}</strong><span class="role">{{ formatRole(server) }}</span>
           </p>
-          <p class="facts">
+          <p class="details">
             <span class="mono selectable">{{ addressOf(server) }}</span>
             <span v-if="server.epoch !== null">{{ t('lab.epoch', { n: server.epoch }) }}</span>
           </p>
-          <p v-if="getUnappliedZxids(server)" class="facts" :title="t('lab.unappliedAbout')">
+          <p v-if="getUnappliedZxids(server)" class="details" :title="t('lab.unappliedAbout')">
             {{ t('lab.unapplied', getUnappliedZxids(server) ?? {}) }}
           </p>
-          <p v-else class="facts">
+          <p v-else class="details">
             <span v-if="server.zxid !== null" :title="t('lab.term.zxid')"
               >{{ t('lab.zxid') }} <span class="mono">{{ formatHexId(server.zxid) }}</span></span
             >
@@ -305,7 +305,7 @@ function remove(): void {
   color: var(--danger);
 }
 
-.facts,
+.details,
 .clients {
   color: var(--text-muted);
   font-size: var(--text-sm);

@@ -17,10 +17,10 @@ const CLIENT_LANE_PX = 26;
 /** The width of the area at the left edge in which the drawing fades out. */
 const FADE_WIDTH_PX = 14;
 const LEGEND_STROKES = ['PROPOSAL', 'ACK', 'COMMIT', 'NOTIFICATION', 'message'] as const;
-const { layout, lanes, chosen, deciding, servers } = defineProps<{
+const { layout, lanes, selected, deciding, servers } = defineProps<{
   layout: TimelineLayout;
   lanes: readonly string[];
-  chosen: TimelineMark | undefined;
+  selected: TimelineMark | undefined;
   /** The event on the timeline that the chart scrolls to while the user has not selected one. */
   deciding: TimelineMark | undefined;
   legend: boolean;
@@ -70,11 +70,11 @@ const classOf = ({ event, arrival }: TimelineMark): string[] =>
   event.kind === 'sent' ? [event.packet, arrival === undefined ? 'lost' : ''] : [event.kind];
 
 function scrollToFocusedMark(): void {
-  const x = layout.placed.find(({ mark }) => mark === (chosen ?? deciding))?.x ?? layout.width;
+  const x = layout.placed.find(({ mark }) => mark === (selected ?? deciding))?.x ?? layout.width;
   scroller.value?.scrollTo({ left: x - scroller.value.clientWidth / 2 });
 }
 onMounted(scrollToFocusedMark);
-watch([() => chosen ?? deciding, () => layout.width], scrollToFocusedMark, { flush: 'post' });
+watch([() => selected ?? deciding, () => layout.width], scrollToFocusedMark, { flush: 'post' });
 </script>
 
 <template>
@@ -127,7 +127,7 @@ watch([() => chosen ?? deciding, () => layout.width], scrollToFocusedMark, { flu
           v-for="each in layout.placed"
           :key="each.mark.event.seq"
           class="mark"
-          :class="[classOf(each.mark), { chosen: each.mark === chosen }]"
+          :class="[classOf(each.mark), { selected: each.mark === selected }]"
           @click="emit('choose', each.mark)"
         >
           <path class="target" :d="buildMarkPath(each)" />
@@ -265,7 +265,7 @@ path[d$='z'] {
   opacity: 0;
 }
 
-.chosen .target,
+.selected .target,
 .mark:hover .target {
   opacity: 0.3;
 }

@@ -127,7 +127,7 @@ function selectMark(mark: TimelineMark | undefined): void {
 // When a saved recording opens, select its last important event, and not the program output that follows that event.
 onBeforeMount(() => selectMark(live === undefined ? keyMarks.value.at(-1) : undefined));
 const list = useTemplateRef<HTMLElement>('list');
-onMounted(() => list.value?.scrollTo({ top: list.value.querySelector<HTMLElement>('.chosen')?.offsetTop ?? 0 }));
+onMounted(() => list.value?.scrollTo({ top: list.value.querySelector<HTMLElement>('.selected')?.offsetTop ?? 0 }));
 const onSliderInput = ({ target }: Event): void => selectMark(marks.value[(target as HTMLInputElement).valueAsNumber]);
 const save = (name: string, text: string): void => saveLocalFileOrShowError(name, new TextEncoder().encode(text));
 const exportMenuItems = computed(() => [
@@ -155,7 +155,7 @@ const exportMenuItems = computed(() => [
       <li v-for="mark in keyMarks" :key="mark.event.seq">
         <button
           type="button"
-          :class="{ action: mark.lane === '', chosen: paused && mark === selectedMark }"
+          :class="{ action: mark.lane === '', selected: paused && mark === selectedMark }"
           @click="selectMark(mark)"
         >
           <span class="muted numeric">{{ time(mark.event.at) }}</span><span>{{ describeMark(mark) }}</span>
@@ -180,7 +180,7 @@ const exportMenuItems = computed(() => [
     <LabTimelineChart
       :layout="layout"
       :lanes="lanes"
-      :chosen="paused ? selectedMark : undefined"
+      :selected="paused ? selectedMark : undefined"
       :deciding="decisiveMark"
       :legend="!outside"
       :servers="servers"
@@ -212,7 +212,7 @@ const exportMenuItems = computed(() => [
       <li v-for="{ mark, at, text } in logEntries" :key="mark.event.seq">
         <button
           type="button"
-          :class="{ action: mark.lane === '', chosen: paused && mark === selectedMark }"
+          :class="{ action: mark.lane === '', selected: paused && mark === selectedMark }"
           @click="selectMark(mark)"
         >
           <span class="muted numeric">{{ at }}</span><span>{{ text }}</span>
@@ -280,7 +280,7 @@ li button:hover {
   background: var(--bg-hover);
 }
 
-li .chosen {
+li .selected {
   background: var(--bg-selected);
 }
 

@@ -23,7 +23,7 @@ registerView('lab', {
   keywords: ['tutorial', 'walkthrough', 'partition', 'fault', 'zab', '教程', '导览', '故障'],
   order: 90,
   icon: Microscope,
-  place: 'tab',
+  location: 'tab',
   // Any writable local connection can run the protocol comparison, but only a local ensemble gets a row in the sidebar.
   isAvailable: (state) => findWritableLocalEnsemble(state) !== undefined || canUsePlayground(state),
   hasContent: (connectionId) => findWritableLocalEnsemble(useConnectionsStore().byId.get(connectionId)) !== undefined,

@@ -185,7 +185,7 @@ watch(
     <template #detail>
       <LensFindingDetail v-if="finding" :connection-id="connectionId" :finding="finding" @close="selection = null" />
       <DetailPane v-else-if="selectedRow" :title="rowTitle" @close="selection = null">
-        <DetailSection :facts="cells" />
+        <DetailSection :fields="cells" />
         <LensSourceLinks
           :connection-id="connectionId"
           :paths="selectedRow.row.path ? [selectedRow.row.path] : []"

@@ -36,7 +36,7 @@ registerView('products', {
   keywords: ['lens', 'kafka', 'clickhouse', 'dubbo', 'solr', 'hadoop', 'hbase', 'helix', 'patroni', '解析器', '组件'],
   order: 110,
   icon: Share2,
-  place: 'tab',
+  location: 'tab',
   // The Detected group has a row for each application instead.
   sidebar: 'none',
   each: {

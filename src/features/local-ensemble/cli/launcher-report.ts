@@ -13,14 +13,14 @@ import type { LaunchedServer, LaunchedServerExit, ServerProcessGroup } from './s
 
 /** Formats the connect string and the running servers as one line of JSON. */
 export function formatEnsembleReadyJson(servers: ServerProcessGroup, engine: LocalServerEngineName): string {
-  const entries = servers.all.map(({ place, pid }) => ({
-    id: place.id,
+  const entries = servers.all.map(({ layout, pid }) => ({
+    id: layout.id,
     pid,
-    client: formatLocalClientAddress(place),
-    config: place.configFile,
+    client: formatLocalClientAddress(layout),
+    config: layout.configFile,
     engine,
   }));
-  return `${JSON.stringify({ connect: formatLocalConnectString(servers.all.map(({ place }) => place)), servers: entries })}\n`;
+  return `${JSON.stringify({ connect: formatLocalConnectString(servers.all.map(({ layout }) => layout)), servers: entries })}\n`;
 }
 
 /** Formats a summary for the user, with one line for each server. */
@@ -31,23 +31,23 @@ export function formatEnsembleReadyText(
   directory: string,
   howToStop = 'press Ctrl-C',
 ): string {
-  const formatServer = ({ place, pid }: LaunchedServer): string =>
-    `  ${place.id}  ${formatLocalClientAddress(place)}  pid ${pid}${place.observer ? '  observer' : ''}\n`;
+  const formatServer = ({ layout, pid }: LaunchedServer): string =>
+    `  ${layout.id}  ${formatLocalClientAddress(layout)}  pid ${pid}${layout.observer ? '  observer' : ''}\n`;
   return `zooscope: started ${formatEnsembleSize(size)} (${engine}) in ${directory}. To stop, ${howToStop}\n${servers.all.map(formatServer).join('')}`;
 }
 
 /** Formats the message for a server that exited before the ensemble was ready. */
-export function formatServerStartFailure({ place, exit }: LaunchedServerExit): string {
-  return `server ${place.id} failed to start: ${formatExitStatus(exit)}${formatExitCause(exit)}. See ${place.logFile}`;
+export function formatServerStartFailure({ layout, exit }: LaunchedServerExit): string {
+  return `server ${layout.id} failed to start: ${formatExitStatus(exit)}${formatExitCause(exit)}. See ${layout.logFile}`;
 }
 
 /** Formats the message for a server that exited after start-up, including the effect on the quorum. */
 export function formatUnexpectedServerExit(
-  { place, pid, exit }: LaunchedServerExit,
+  { layout, pid, exit }: LaunchedServerExit,
   servers: ServerProcessGroup,
   size: EnsembleSize,
 ): string {
-  const description = `server ${place.id} (pid ${pid}) exited unexpectedly: ${formatExitStatus(exit)}${formatExitCause(exit)}. See ${place.logFile}`;
+  const description = `server ${layout.id} (pid ${pid}) exited unexpectedly: ${formatExitStatus(exit)}${formatExitCause(exit)}. See ${layout.logFile}`;
   const running = servers.countRunning();
   if (running === 0) return `${description}. No servers are running`;
   const remaining = `The server will not be restarted (${running} of ${size.servers + size.observers} servers still running)`;

@@ -116,9 +116,9 @@ async function launchInDirectory(
       );
     }
     await checkForServersLeftByApp(opened);
-    if (!opened.fresh) await checkMyidFiles(opened.places);
-    await checkForUnmanagedServers(directory, opened.places);
-    await checkEnsemblePortsFree(opened.places);
+    if (!opened.fresh) await checkMyidFiles(opened.layouts);
+    await checkForUnmanagedServers(directory, opened.layouts);
+    await checkEnsemblePortsFree(opened.layouts);
     await opened.write();
     return await new EnsembleLaunch(directory, opened, engine, guard, options).run();
   } finally {
@@ -131,8 +131,8 @@ async function launchInDirectory(
  *
  * @throws UsageError with code AlreadyRunning if there is one.
  */
-async function checkForServersLeftByApp({ places }: OpenedEnsembleDirectory): Promise<void> {
-  for (const { id, configFile } of places) {
+async function checkForServersLeftByApp({ layouts }: OpenedEnsembleDirectory): Promise<void> {
+  for (const { id, configFile } of layouts) {
     const found = await findRunningServer(configFile);
     if (found !== null)
       throw new UsageError(
@@ -170,7 +170,7 @@ class EnsembleLaunch {
     this.#engine = engine;
     this.#options = options;
     const listenWithinMs = options.startWithinMs ?? START_TIMEOUT_MS;
-    this.#servers = startServerProcesses(opened.places, {
+    this.#servers = startServerProcesses(opened.layouts, {
       engine,
       guard,
       listenWithinMs,
@@ -187,7 +187,7 @@ class EnsembleLaunch {
       await this.#start();
       const { mode } = this.#options.command;
       if (mode?.kind === 'exec')
-        return await runShellCommandWithConnectString(mode.line, formatLocalConnectString(this.#ensemble.places));
+        return await runShellCommandWithConnectString(mode.line, formatLocalConnectString(this.#ensemble.layouts));
       this.#reportReady();
       await Promise.race([waitForAbort(signal), this.#allExited]);
       return signal.aborted ? EXIT_OK : EXIT_FAILED;
@@ -204,11 +204,11 @@ class EnsembleLaunch {
 
   async #start(): Promise<void> {
     const { command, startWithinMs = START_TIMEOUT_MS } = this.#options;
-    const { places } = this.#ensemble;
+    const { layouts } = this.#ensemble;
     const { signal } = this.#startAbort;
     await raceWithAbort(
       signal,
-      Promise.all([this.#servers.waitUntilListening(), waitUntilEnsembleAcceptsWrites(places, startWithinMs, signal)]),
+      Promise.all([this.#servers.waitUntilListening(), waitUntilEnsembleAcceptsWrites(layouts, startWithinMs, signal)]),
     );
     if (command.sample) await raceWithAbort(signal, this.#seedSampleTree());
     signal.throwIfAborted();
@@ -218,7 +218,7 @@ class EnsembleLaunch {
   async #seedSampleTree(): Promise<void> {
     const { readSample, stderr } = this.#options;
     try {
-      const wasCreated = await seedSampleTreeOnServers(this.#ensemble.places, await readSample());
+      const wasCreated = await seedSampleTreeOnServers(this.#ensemble.layouts, await readSample());
       if (!wasCreated) stderr('zooscope: the sample data is already loaded\n');
     } catch (error) {
       if (!(error instanceof ZooError) || this.#startAbort.signal.aborted) throw error;
@@ -228,7 +228,7 @@ class EnsembleLaunch {
 
   #reportReady(): void {
     const { command, stdout, stderr } = this.#options;
-    const { shape, places } = this.#ensemble;
+    const { shape, layouts } = this.#ensemble;
     if (command.json) {
       stdout(formatEnsembleReadyJson(this.#servers, this.#engine.name));
       return;
@@ -236,7 +236,7 @@ class EnsembleLaunch {
     const howToStop =
       command.mode?.kind === 'detach' ? `run: ${formatEnsembleStopCommand(this.#directory)}` : 'press Ctrl-C';
     stderr(formatEnsembleReadyText(this.#servers, shape, this.#engine.name, this.#directory, howToStop));
-    stdout(`${formatLocalConnectString(places)}\n`);
+    stdout(`${formatLocalConnectString(layouts)}\n`);
   }
 
   #onServerExit(serverExit: LaunchedServerExit): void {

@@ -15,12 +15,12 @@ import type { LocalServerLayout } from '../node/layout.ts';
 import type { ServerLaunchSpec } from '../node/engines.ts';
 
 export interface LaunchedServer {
-  readonly place: LocalServerLayout;
+  readonly layout: LocalServerLayout;
   readonly pid: number;
 }
 
 export interface LaunchedServerExit {
-  readonly place: LocalServerLayout;
+  readonly layout: LocalServerLayout;
   readonly pid: number;
   readonly exit: ServerProcessExit;
 }
@@ -59,19 +59,19 @@ export function startServerProcesses(
   const restartingIds = new Set<number>();
   let isStopping = false;
   const onExit = (end: LaunchedServerExit): void => {
-    if (!restartingIds.has(end.place.id)) options.onExit(end);
+    if (!restartingIds.has(end.layout.id)) options.onExit(end);
   };
-  const start = (place: LocalServerLayout) => startServer(place, runningById, { ...options, onExit });
-  const restart = async (place: LocalServerLayout): Promise<void> => {
-    restartingIds.add(place.id);
-    await runningById.get(place.id)?.stop();
-    restartingIds.delete(place.id);
-    if (!isStopping) await start(place).process.waitUntilListening();
+  const start = (layout: LocalServerLayout) => startServer(layout, runningById, { ...options, onExit });
+  const restart = async (layout: LocalServerLayout): Promise<void> => {
+    restartingIds.add(layout.id);
+    await runningById.get(layout.id)?.stop();
+    restartingIds.delete(layout.id);
+    if (!isStopping) await start(layout).process.waitUntilListening();
   };
   const all = servers.map(start);
-  const restartListeners = servers.map((place) => acceptRestartRequests(place.clientPort, () => restart(place)));
+  const restartListeners = servers.map((layout) => acceptRestartRequests(layout.clientPort, () => restart(layout)));
   return {
-    all: all.map(({ place, process }) => ({ place, pid: process.pid })),
+    all: all.map(({ layout, process }) => ({ layout, pid: process.pid })),
     countRunningVoters: () => servers.filter(({ id, observer }) => !observer && runningById.has(id)).length,
     countRunning: () => new Set([...runningById.keys(), ...restartingIds]).size,
     async waitUntilListening() {
@@ -86,32 +86,32 @@ export function startServerProcesses(
 }
 
 function startServer(
-  place: LocalServerLayout,
+  layout: LocalServerLayout,
   runningById: Map<number, SpawnedServerProcess>,
   options: StartServerProcessesOptions,
-): { place: LocalServerLayout; process: SpawnedServerProcess } {
+): { layout: LocalServerLayout; process: SpawnedServerProcess } {
   const { engine, guard, listenWithinMs, onExit } = options;
   const process = spawnServerProcess(
     {
       command: engine.command,
-      args: engine.buildArgs(place.configFile),
+      args: engine.buildArgs(layout.configFile),
       env: engine.env ?? {},
-      cwd: place.directory,
-      logFile: place.logFile,
-      port: place.clientPort,
+      cwd: layout.directory,
+      logFile: layout.logFile,
+      port: layout.clientPort,
       listenWithinMs,
       ownGroup: true,
     },
     (exit) => {
       guard.remove(process.pid);
-      runningById.delete(place.id);
-      onExit({ place, pid: process.pid, exit });
+      runningById.delete(layout.id);
+      onExit({ layout, pid: process.pid, exit });
     },
   );
   guard.add(process.pid);
   if (engine.waitsForLine) process.writeLine('go');
-  runningById.set(place.id, process);
-  return { place, process };
+  runningById.set(layout.id, process);
+  return { layout, process };
 }
 
 /** Ignores ProcessFailedError, because the exit is already reported through the exit callback. */

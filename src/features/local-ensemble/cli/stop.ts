@@ -68,7 +68,7 @@ async function readServers(directory: string): Promise<readonly LocalServerLayou
       clientPort: null,
       readConfig: readLocalServerConfig,
     });
-    return opened.fresh ? [] : opened.places;
+    return opened.fresh ? [] : opened.layouts;
   } catch (error) {
     if (error instanceof UsageError) return [];
     throw error;

@@ -70,7 +70,7 @@ export async function readLocalServers(dir: string): Promise<readonly Configured
     }
     // `openEnsembleDirectory` would create a missing directory, but here a missing directory is an error.
     if (!existsSync(dir)) throw createLocalServerError(localEnsembleErrors.directoryMissing());
-    const { places, fresh } = await openEnsembleDirectory({
+    const { layouts, fresh } = await openEnsembleDirectory({
       directory: dir,
       servers: null,
       observers: null,
@@ -78,7 +78,7 @@ export async function readLocalServers(dir: string): Promise<readonly Configured
       readConfig: readLocalServerConfig,
     });
     if (fresh) throw createLocalServerError(localEnsembleErrors.directoryEmpty());
-    return places;
+    return layouts;
   } catch (error) {
     throw createLocalServerError(localEnsembleErrors.cannotReadEnsemble({ dir, cause: getErrorText(error) }));
   }

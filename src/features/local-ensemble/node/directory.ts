@@ -63,7 +63,7 @@ export interface OpenEnsembleDirectoryOptions {
 export interface OpenedEnsembleDirectory {
   readonly shape: EnsembleSize;
   /** The servers, sorted by id. */
-  readonly places: readonly LocalServerLayout[];
+  readonly layouts: readonly LocalServerLayout[];
   /** True if the directory did not contain an ensemble before. */
   readonly fresh: boolean;
   /**
@@ -177,7 +177,7 @@ async function planNewEnsemble(
     for (const id of leftovers) await rm(getLocalServerPaths(directory, id).directory, { recursive: true });
     await writeServerFiles(serverLayouts);
   };
-  return { shape: size, places: serverLayouts, fresh: true, write };
+  return { shape: size, layouts: serverLayouts, fresh: true, write };
 }
 
 async function writeServerFiles(serverLayouts: readonly LocalServerLayout[]): Promise<void> {
@@ -216,13 +216,13 @@ async function openExistingEnsemble(
       `${directory} contains an ensemble of ${formatEnsembleSize(size)}, but you requested ${formatEnsembleSize(requested)}. Choose another directory`,
     );
   }
-  if (clientPort === null) return { shape: size, places: serverLayouts, fresh: false, write: () => Promise.resolve() };
+  if (clientPort === null) return { shape: size, layouts: serverLayouts, fresh: false, write: () => Promise.resolve() };
   const first = await resolveFirstClientPort(clientPort, serverLayouts.length);
   const moved = serverLayouts.map((server, index) => ({ ...server, clientPort: first + index }));
   const write = async (): Promise<void> => {
     for (const server of moved) await writeClientPort(server);
   };
-  return { shape: size, places: moved, fresh: false, write };
+  return { shape: size, layouts: moved, fresh: false, write };
 }
 
 async function readServerLayout(

@@ -171,9 +171,9 @@ class EnsembleManager implements LocalEnsembleService {
     zookeeper: string | null,
   ): Promise<LocalEnsembleStatus> {
     const entry = await this.#find(labId);
-    const chosen = await checkEngineInstalled(this.#deps.ports.localServers, engine, zookeeper);
+    const folder = await checkEngineInstalled(this.#deps.ports.localServers, engine, zookeeper);
     if (entry.run.isActive) throw new UsageError('LabRuns', localEnsembleErrors.stillRunning());
-    await this.#store(entry, { engine, zookeeper: chosen });
+    await this.#store(entry, { engine, zookeeper: folder });
     return this.#publish(entry);
   }
 

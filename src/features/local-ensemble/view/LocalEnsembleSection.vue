@@ -175,7 +175,7 @@ onBeforeUnmount(store.unsubscribe);
     />
     <NewLocalEnsembleDialog
       v-if="dialogServerCount !== null"
-      :asked="dialogServerCount"
+      :initial-server-count="dialogServerCount"
       :busy="store.creating !== null"
       :failure="createFailure"
       :known-folder="knownFolder"

@@ -18,13 +18,13 @@ import TextField from '../../../app/view/components/base/TextField.vue';
 import ServerEnginePicker from './ServerEnginePicker.vue';
 import KeepRunningOnExitField from './KeepRunningOnExitField.vue';
 
-const { busy, failure, knownFolder, asked } = defineProps<{
+const { busy, failure, knownFolder, initialServerCount } = defineProps<{
   busy: boolean;
   failure: Failure | null;
   /** The Apache ZooKeeper directory that another local ensemble already uses, if any. */
   knownFolder: string | null;
   /** The initially selected number of servers. */
-  asked: number;
+  initialServerCount: number;
 }>();
 const emit = defineEmits<{ create: [options: LocalEnsembleOptions]; close: [] }>();
 const { t, count } = useText();
@@ -32,7 +32,7 @@ const { t, count } = useText();
 const MAX_NAME_LENGTH = 200;
 const open = computed({ get: () => true, set: (next) => next || emit('close') });
 const name = ref<string>('');
-const servers = ref<number>(asked);
+const servers = ref<number>(initialServerCount);
 const observers = ref<number>(DEFAULT_LOCAL_ENSEMBLE_OPTIONS.observers);
 const port = ref<string>('');
 const engine = ref<LocalServerEngineName>(DEFAULT_LOCAL_ENSEMBLE_OPTIONS.engine);

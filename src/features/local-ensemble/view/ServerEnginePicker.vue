@@ -48,7 +48,7 @@ const requirements = computed(() => {
         zookeeper === null
           ? t('localEnsemble.noZooKeeper')
           : t('localEnsemble.foundZooKeeper', { version: version(zookeeper.version) }),
-      places: zookeeper === null ? zookeeperSearchFailures.map(cause) : [zookeeper.folder],
+      locations: zookeeper === null ? zookeeperSearchFailures.map(cause) : [zookeeper.folder],
       help: zookeeper === null ? t('localEnsemble.noZooKeeperHelp') : '',
     },
     {
@@ -56,7 +56,7 @@ const requirements = computed(() => {
       there: java !== null,
       title:
         java === null ? t('localEnsemble.noJava') : t('localEnsemble.foundJava', { version: version(java.version) }),
-      places: java === null ? javaSearchFailures.map(cause) : [java.file],
+      locations: java === null ? javaSearchFailures.map(cause) : [java.file],
       help: java === null ? t('localEnsemble.noJavaHelp') : '',
     },
   ];
@@ -127,8 +127,13 @@ async function detectInstallation(folderPath: string, requestId: number): Promis
           <CircleX v-else class="missing" :size="14" aria-hidden="true" />
           <div class="words selectable">
             <p class="title">{{ requirement.title }}</p>
-            <p v-for="place in requirement.places" :key="place" class="place" :class="{ mono: requirement.there }">
-              {{ place }}
+            <p
+              v-for="location in requirement.locations"
+              :key="location"
+              class="location"
+              :class="{ mono: requirement.there }"
+            >
+              {{ location }}
             </p>
             <p v-if="requirement.help" class="help">{{ requirement.help }}</p>
           </div>
@@ -171,7 +176,7 @@ async function detectInstallation(folderPath: string, requestId: number): Promis
   overflow-wrap: anywhere;
 }
 
-.place,
+.location,
 .help {
   color: var(--text-muted);
   font-size: var(--text-sm);

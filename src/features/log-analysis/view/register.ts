@@ -36,7 +36,7 @@ registerView('logAnalysis', {
   ],
   order: 75,
   icon: FileSearch,
-  place: 'tab',
+  location: 'tab',
   sidebar: 'none',
   worksDisconnected: true,
   standaloneLabel: 'logAnalysisEntry.open',

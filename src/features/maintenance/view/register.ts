@@ -31,7 +31,7 @@ registerView('rollingRestart', {
   keywords: ['reboot', 'upgrade', 'maintenance', 'servers', '重启', '升级', '维护'],
   order: 22,
   icon: ListRestart,
-  place: 'tab',
+  location: 'tab',
   sidebar: 'none',
   worksDisconnected: true,
   isAvailable: hasLiveServers,

@@ -98,7 +98,7 @@ const enqueueEntry = (): Promise<void> =>
       }}</span>
     </p>
     <p class="state" role="status">{{ statusText }}</p>
-    <p v-if="nodeName || fencingToken" class="facts">
+    <p v-if="nodeName || fencingToken" class="details">
       <span v-if="client?.node" class="truncate"
         >{{ t('playground.node') }}
         <button type="button" class="link mono" @click="workbench.openNode(connectionId, client.node)">
@@ -161,7 +161,7 @@ const enqueueEntry = (): Promise<void> =>
 }
 
 .head,
-.facts {
+.details {
   display: flex;
   gap: var(--s-4);
   min-width: 0;
@@ -176,7 +176,7 @@ const enqueueEntry = (): Promise<void> =>
 }
 
 .session,
-.facts {
+.details {
   color: var(--text-muted);
   font-size: var(--text-sm);
 }

@@ -53,7 +53,7 @@ onMounted(() => void playground.load(connectionId).catch(() => undefined));
 </script>
 
 <template>
-  <section class="practice" :aria-label="t('playground.label')">
+  <section class="playground" :aria-label="t('playground.label')">
     <div class="choice">
       <Select v-model="recipe" :label="t('playground.what')" :options="options" />
       <TextField
@@ -82,7 +82,7 @@ onMounted(() => void playground.load(connectionId).catch(() => undefined));
 </template>
 
 <style scoped>
-.practice {
+.playground {
   display: grid;
   grid-template-columns: 200px minmax(0, 1fr);
   gap: var(--s-5);

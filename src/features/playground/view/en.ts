@@ -89,7 +89,7 @@ export const playgroundMessages = {
       'Both clients can increment the counter concurrently. After a version conflict, a client reads the counter again and retries, so no increment is lost or applied twice.',
   },
   view: {
-    practice: { name: 'Playground', show: 'Show playground: try locks, elections, queues and services' },
+    playground: { name: 'Playground', show: 'Show playground: try locks, elections, queues and services' },
   },
   failures: {
     error: {

@@ -16,12 +16,12 @@ declare module '../../../app/view/base/views.ts' {
 locksAndServicesToolbarSlot.addLazy(() => import('./OpenPlaygroundButton.vue'));
 
 registerView('practice', {
-  title: 'playground.view.practice.name',
-  commandTitle: 'playground.view.practice.show',
+  title: 'playground.view.playground.name',
+  commandTitle: 'playground.view.playground.show',
   keywords: ['playground', 'demo', 'try', '演练', '体验'],
   order: 170,
   icon: FlaskConical,
-  place: 'panel',
+  location: 'panel',
   isAvailable: canUsePlayground,
   component: defineAsyncComponent(() => import('./PlaygroundPanel.vue')),
 });

@@ -38,7 +38,7 @@ export interface PlaygroundState {
 
 const INITIAL_STATE: PlaygroundState = { recipe: PLAYGROUND_RECIPES[0], paths: DEFAULT_PATHS, clients: [] };
 
-export const usePlaygroundStore = defineStore('practice', () => {
+export const usePlaygroundStore = defineStore('playground', () => {
   const { of, put: update } = usePerConnectionState(INITIAL_STATE);
 
   getBackend().on('playground.changed', ({ connectionId, clients }) => update(connectionId, { clients }));

@@ -76,7 +76,7 @@ export const playgroundMessages: TranslationOf<typeof en> = {
       '两个客户端可以并发递增计数器。发生版本冲突时，客户端会重新读取并重试，因此递增操作不会丢失，也不会重复计数。',
   },
   view: {
-    practice: { name: '演练场', show: '显示演练场：体验锁、选举、队列和服务注册' },
+    playground: { name: '演练场', show: '显示演练场：体验锁、选举、队列和服务注册' },
   },
   failures: {
     error: {

@@ -34,7 +34,7 @@ const { hits, grouped, actions } = defineProps<{
   excerpts: boolean;
   actions: readonly MenuAction[];
 }>();
-const chosen = defineModel<RowSelection>('chosen', { required: true });
+const selection = defineModel<RowSelection>('selection', { required: true });
 const emit = defineEmits<{ open: [path: string] }>();
 const { t } = useText();
 const { bytes, number, shortTime } = useFormat();
@@ -59,7 +59,7 @@ const { getState, toggle, ...choice } = useRowSelection(
       getVisibleNames: () => rows.value.flatMap((row) => ('rows' in row ? [] : row.path)),
     },
   },
-  chosen,
+  selection,
 );
 
 function open(row: SearchHitRow): void {
@@ -70,7 +70,7 @@ function open(row: SearchHitRow): void {
 function onKey(event: KeyboardEvent): void {
   const row = rows.value[activeIndex.value];
   if (event.key === 'Enter' && row !== undefined) open(row);
-  else if (!choice.handleKey(event) && !(chosen.value.names.size > 0 && runBulkActionForShortcut(event, actions)))
+  else if (!choice.handleKey(event) && !(selection.value.names.size > 0 && runBulkActionForShortcut(event, actions)))
     return;
   event.preventDefault();
   event.stopPropagation();

@@ -232,7 +232,7 @@ watch(
     <template v-else>
       <SearchHitTable
         v-if="search.hits.length > 0"
-        v-model:chosen="selection"
+        v-model:selection="selection"
         :hits="search.hits"
         :actions="selectionActions"
         :grouped="layout === 'parents'"

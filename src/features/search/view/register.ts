@@ -45,7 +45,7 @@ registerView('search', {
   keywords: ['find', 'grep', 'query', 'znode', 'node', '查找', '查询'],
   order: 40,
   icon: Search,
-  place: 'tab',
+  location: 'tab',
   // The second shortcut is an alternative for users of the Microsoft Pinyin input method, which intercepts
   // Ctrl+Shift+F.
   keys: ['Mod+Shift+F', 'Mod+Alt+S'],
@@ -58,7 +58,7 @@ registerView('space', {
   keywords: ['du', 'size', 'largest', 'count', 'getAllChildrenNumber', '大小', '容量'],
   order: 120,
   icon: ChartPie,
-  place: 'tab',
+  location: 'tab',
   sidebar: 'none',
   component: defineAsyncComponent(() => import('./space/SpaceUsageView.vue')),
 });

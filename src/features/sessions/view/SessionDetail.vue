@@ -76,7 +76,7 @@ const open = (path: string): void => workbench.openNode(connectionId, path);
   <DetailPane :title="title" :address="client?.address ?? undefined" @close="sessions.select(connectionId, null)">
     <p v-if="!client && !hasEnded" class="muted">{{ t('sessions.detail.endedUnknown') }}</p>
     <p v-if="isNameInferred" class="muted">{{ t('sessions.detail.nameInferred') }}</p>
-    <DetailSection :facts="rows" />
+    <DetailSection :fields="rows" />
     <template v-if="client">
       <DetailSection
         :title="t('sessions.detail.nodes')"

@@ -24,7 +24,7 @@ registerView('sessions', {
   keywords: ['clients', 'connections', 'ephemeral', 'cons', 'dump', 'wchc', 'getEphemerals', '客户端', '临时节点'],
   order: 60,
   icon: Users,
-  place: 'tab',
+  location: 'tab',
   isAvailable: hasLiveServers,
   component: defineAsyncComponent(() => import('./SessionsView.vue')),
 });

@@ -23,7 +23,7 @@ const { listActions } = useTrafficLinks(connectionId);
 const actions = computed(() =>
   listActions(row.client?.sessionId ?? null, row.path && row.path.kind !== 'pattern' ? row.path.path : null),
 );
-const facts = computed(() => {
+const fields = computed(() => {
   const { client, figures } = row;
   const { latency, errors } = figures;
   const errorTexts = Object.entries(errors ?? {}).map(([name, count]) => `${name} (${number(count)})`);
@@ -58,7 +58,7 @@ const operations = computed(() => (row.client ?? row.path)?.operations ?? []);
       <IconButton :icon="X" size="small" :label="t('common.close')" @click="emit('close')" />
     </header>
     <div class="parts">
-      <DetailSection :facts="facts" />
+      <DetailSection :fields="fields" />
       <DetailSection v-if="operations.length > 0" :title="t('traffic.operations.title')">
         <p v-for="{ operation, requests } in operations" :key="operation" class="count">
           <span>{{ operation }}</span><span class="numeric">{{ number(Math.round(requests)) }}</span>

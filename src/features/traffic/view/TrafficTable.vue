@@ -37,8 +37,8 @@ const shown = shallowRef<readonly TrafficRow[]>([]);
 watch(
   () => [rows, isHeld, isExpanded.value] as const,
   ([, , expanded], before) => {
-    const keepsPlaces = isHeld && expanded === before?.[2] && shown.value.length > 0;
-    shown.value = keepsPlaces
+    const keepsOrder = isHeld && expanded === before?.[2] && shown.value.length > 0;
+    shown.value = keepsOrder
       ? updateRowsInPlace(shown.value, rows)
       : rows.slice(0, expanded ? undefined : COLLAPSED_ROW_COUNT);
   },

@@ -60,7 +60,7 @@ registerView('traffic', {
   keywords,
   order: 55,
   icon: Activity,
-  place: 'tab',
+  location: 'tab',
   isAvailable: isDataDirConnection,
   component: defineAsyncComponent(() => import('./DataDirTrafficView.vue')),
 });

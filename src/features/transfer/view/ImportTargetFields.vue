@@ -9,17 +9,17 @@ import Button from '../../../app/view/components/base/Button.vue';
 import ConnectionPathFields from './ConnectionPathFields.vue';
 import type { ImportPathSuggestions } from './transfer-form.ts';
 
-const { places } = defineProps<{
+const { importPaths } = defineProps<{
   /** The suggested target paths, or null until a file has been read. */
-  places: ImportPathSuggestions | null;
+  importPaths: ImportPathSuggestions | null;
 }>();
 const connectionId = defineModel<string>('connectionId', { required: true });
 const path = defineModel<string>('path', { required: true });
 const { t } = useText();
 
 const suggestions = computed(() => {
-  if (places === null) return [];
-  const { original, below } = places;
+  if (importPaths === null) return [];
+  const { original, below } = importPaths;
   const all = [
     { what: 'original' as const, to: original },
     { what: 'below' as const, to: below },
@@ -34,7 +34,7 @@ const suggestions = computed(() => {
     <p class="note">{{ t('transfer.form.becomes', { path }) }}</p>
     <div v-if="suggestions.length > 0" class="others">
       <Button v-for="{ what, to } in suggestions" :key="what" size="small" @click="path = to">{{
-        t(`transfer.form.places.${what}`, { path: to })
+        t(`transfer.form.suggestions.${what}`, { path: to })
       }}</Button>
     </div>
   </div>

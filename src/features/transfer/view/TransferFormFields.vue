@@ -176,7 +176,7 @@ async function loadFileInfo(file: string): Promise<void> {
       v-if="kind === 'import'"
       v-model:connection-id="form.otherId"
       v-model:path="form.otherPath"
-      :places="importPaths"
+      :import-paths="importPaths"
     />
     <ConnectionPathFields
       v-if="kind === 'copy' || kind === 'move' || (kind === 'compare' && form.against === 'live')"
@@ -185,13 +185,13 @@ async function loadFileInfo(file: string): Promise<void> {
       :writing="isWriteJob"
     />
     <p v-if="many && kind === 'copy'" class="info">{{ t('transfer.form.manyBelow') }}</p>
-    <div v-if="suggestedPaths.length > 0" class="places">
+    <div v-if="suggestedPaths.length > 0" class="suggestions">
       <Button
         v-for="suggestedPath in suggestedPaths"
         :key="suggestedPath"
         size="small"
         @click="form.otherPath = suggestedPath"
-        >{{ t('transfer.form.placeAt', { path: suggestedPath }) }}</Button
+        >{{ t('transfer.form.usePath', { path: suggestedPath }) }}</Button
       >
     </div>
     <Select
@@ -255,7 +255,7 @@ async function loadFileInfo(file: string): Promise<void> {
   overflow-wrap: anywhere;
 }
 
-.places {
+.suggestions {
   display: flex;
   flex-wrap: wrap;
   gap: var(--s-2);

@@ -84,7 +84,7 @@ watch(
         </p>
         <div class="panes" :class="{ split: selectedPath !== null }" :style="{ '--rows': changeCount + skippedCount }">
           <JobItemList
-            v-model:chosen="selectedPath"
+            v-model:selected-path="selectedPath"
             choose-first
             class="list"
             :job-id="job.jobId"

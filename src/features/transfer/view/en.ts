@@ -29,9 +29,9 @@ export const transferMessages = {
     connection: 'Connection',
     path: 'Path',
     becomes: 'Import as {path}',
-    placeAt: 'Use path {path}',
+    usePath: 'Use path {path}',
     manyBelow: 'The selected znodes become children of this path and keep their names.',
-    places: { original: 'Original path: {path}', below: 'Under the selected znode: {path}' },
+    suggestions: { original: 'Original path: {path}', below: 'Under the selected znode: {path}' },
     policy: 'On conflict',
     policies: {
       skip: 'Skip',

@@ -22,7 +22,7 @@ export interface RecordedClientCall {
   readonly connection: ClientConnectionRecord;
   readonly sessionId: bigint;
   readonly xid: number;
-  readonly asked: WorkloadRequest;
+  readonly request: WorkloadRequest;
   /**
    * The position of the reply in the global order of all clients' requests and replies, or null if no reply has
    * arrived.
@@ -166,7 +166,7 @@ export class SimEnsembleClient {
       connection: record,
       sessionId: session.id,
       xid: ++this.#xid,
-      asked: request,
+      request,
       answered: null,
       zxid: 0n,
       err: 0,
@@ -345,7 +345,7 @@ export class SimEnsembleClient {
       if (!watch.fired) watch.seenBefore = reply.zxid;
       else watch.seenAfter ??= reply.zxid;
     }
-    if ('asked' in expected) this.#completeCall(expected, reply);
+    if ('request' in expected) this.#completeCall(expected, reply);
   }
 
   #completeCall(
@@ -354,7 +354,7 @@ export class SimEnsembleClient {
   ): void {
     Object.assign(call, { answered: this.#deps.count(), zxid: reply.zxid, err: reply.err, body: reply.body });
     const {
-      asked: { watch, path, writes, type },
+      request: { watch, path, writes, type },
     } = call;
     if (writes === true) this.answeredWrites++;
     if (reply.err === SESSION_MOVED)

@@ -255,7 +255,7 @@ class EnsembleSimulation {
     );
     if (!done)
       this.#fail(
-        `not alike: ${this.#members.map(({ sid, mode, life: serverProcess }) => `${sid} ${mode} ${formatHexId(serverProcess?.stored?.database.tree.lastZxid ?? -1n)} ${serverProcess?.stored?.database.sessions.size}`).join(', ')}`,
+        `not alike: ${this.#members.map(({ sid, mode, serverProcess }) => `${sid} ${mode} ${formatHexId(serverProcess?.stored?.database.tree.lastZxid ?? -1n)} ${serverProcess?.stored?.database.sessions.size}`).join(', ')}`,
       );
   }
 
@@ -275,7 +275,7 @@ class EnsembleSimulation {
     );
     this.#reader?.verifyHistory(this.#history);
     const expected = tree.walk();
-    for (const { sid, life: serverProcess } of this.#members) {
+    for (const { sid, serverProcess } of this.#members) {
       const database = serverProcess?.stored?.database;
       if (database === undefined) continue;
       if (database.digestMismatches > 0) this.#fail(`${sid} counts ${database.digestMismatches} wrong digests`);
@@ -392,11 +392,11 @@ class EnsembleSimulation {
     const modes = this.#members.map(({ mode }) => mode);
     if (modes.filter((mode) => mode === 'leader').length !== 1) return false;
     if (modes.some((mode) => mode === 'down' || mode === 'looking')) return false;
-    return new Set(this.#members.map(({ life: serverProcess }) => serverProcess?.member?.state.epoch)).size === 1;
+    return new Set(this.#members.map(({ serverProcess }) => serverProcess?.member?.state.epoch)).size === 1;
   }
 
   #lastZxid(): bigint {
-    return this.#members.find(({ mode }) => mode === 'leader')?.life?.member?.state.lastZxid ?? 0n;
+    return this.#members.find(({ mode }) => mode === 'leader')?.serverProcess?.member?.state.lastZxid ?? 0n;
   }
 
   /** Whether every server has applied all transactions, and all abandoned sessions have expired. */
@@ -405,7 +405,7 @@ class EnsembleSimulation {
     const last = this.#lastZxid();
     const heldSessions = new Set(this.#clients.flatMap(({ session }) => (session === null ? [] : [session.id])));
     if (!this.#clients.every(({ serving }) => serving)) return false;
-    return this.#members.every(({ life: serverProcess }) => {
+    return this.#members.every(({ serverProcess }) => {
       const database = serverProcess?.stored?.database;
       // If the epoch has no transaction yet, a follower's last zxid is still from an earlier epoch.
       const isUpToDate = database?.tree.lastZxid === last || (last & 0xffff_ffffn) === 0n;

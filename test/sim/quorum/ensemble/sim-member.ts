@@ -63,7 +63,7 @@ export class SimEnsembleMember {
   readonly disk: SimDisk;
   /** The periods in which the server was stalled, as [from, to] in simulated time. */
   readonly stalls: [number, number][] = [];
-  life: SimServerProcess | null = null;
+  serverProcess: SimServerProcess | null = null;
   /** Disk operations are slow until this simulated time. */
   slowUntilMs = 0;
   /** The offset of this server's wall clock. */
@@ -94,11 +94,11 @@ export class SimEnsembleMember {
   }
 
   get mode(): string {
-    return this.life?.member?.state.mode ?? 'down';
+    return this.serverProcess?.member?.state.mode ?? 'down';
   }
 
   start(): void {
-    if (this.life !== null) return;
+    if (this.serverProcess !== null) return;
     const serverProcess: SimServerProcess = {
       of: this,
       over: false,
@@ -107,7 +107,7 @@ export class SimEnsembleMember {
       stored: null,
       environment: null,
     };
-    this.life = serverProcess;
+    this.serverProcess = serverProcess;
     this.starts++;
     this.#deps.note(`${this.sid} starts`);
     const { standaloneEnabled, initLimit, syncLimit, onBroken, onEnter } = this.#deps;
@@ -157,10 +157,10 @@ export class SimEnsembleMember {
    * @param silently If true, the other servers are not notified that their connections to this server have closed.
    */
   crash(isPowerCut: boolean, silently: boolean): void {
-    const { life: serverProcess } = this;
+    const { serverProcess } = this;
     if (serverProcess === null) return;
     serverProcess.over = true;
-    this.life = null;
+    this.serverProcess = null;
     this.#backlog = [];
     this.#stalledUntilMs = 0;
     this.#deps.network.crash(this.host, silently);
@@ -192,7 +192,7 @@ export class SimEnsembleMember {
   /** Gives the process no CPU time for `ms` milliseconds. Events that arrive in the meantime are queued. */
   stall(ms: number): void {
     const { scheduler } = this.#deps;
-    const { life: serverProcess } = this;
+    const { serverProcess } = this;
     if (serverProcess === null || this.#stalledUntilMs > scheduler.nowMs) return;
     this.#stalledUntilMs = scheduler.nowMs + ms;
     this.stalls.push([scheduler.nowMs, this.#stalledUntilMs]);
@@ -241,7 +241,7 @@ export class SimEnsembleMember {
 
   #scheduleDiskStep(): void {
     const { scheduler, random } = this.#deps;
-    const { life: serverProcess } = this;
+    const { serverProcess } = this;
     const slow = this.slowUntilMs > scheduler.nowMs;
     scheduler.after(randomIntBelow(random, slow ? SLOW_SYNC_MS : 4), () => {
       if (serverProcess !== null) this.#enter(serverProcess, () => this.disk.step());

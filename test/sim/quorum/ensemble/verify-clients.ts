@@ -63,8 +63,8 @@ export function verifyClientResultsAgainstCommits(
  * its client sent it.
  */
 function verifyWrites({ committed, clients }: SimulatedRunToVerify, fail: (message: string) => void): void {
-  const asked = new Map<string, RecordedClientCall>();
-  for (const { calls } of clients) for (const call of calls) asked.set(`${call.sessionId} ${call.xid}`, call);
+  const callsByKey = new Map<string, RecordedClientCall>();
+  for (const { calls } of clients) for (const call of calls) callsByKey.set(`${call.sessionId} ${call.xid}`, call);
   const last = new Map<bigint, number>();
   const done = new Set<string>();
   for (const {
@@ -73,12 +73,12 @@ function verifyWrites({ committed, clients }: SimulatedRunToVerify, fail: (messa
     const { sessionId, cxid, zxid } = header;
     if (cxid === 0 || body.type === -10) continue;
     const key = `${sessionId} ${cxid}`;
-    const call = asked.get(key);
-    if (call?.asked.writes !== true) fail(`${formatHexId(zxid)} is a write that nobody asked for`);
+    const call = callsByKey.get(key);
+    if (call?.request.writes !== true) fail(`${formatHexId(zxid)} is a write that no client requested`);
     if (done.has(key)) fail(`${formatHexId(zxid)} repeats a write`);
     done.add(key);
     if (call !== undefined && !matchesRequest(call, body))
-      fail(`${formatHexId(zxid)} is not what ${call.asked.kind} ${call.asked.path} asked for`);
+      fail(`${formatHexId(zxid)} is not what ${call.request.kind} ${call.request.path} asked for`);
     if (takesEffect(body) && cxid < (last.get(sessionId) ?? 0))
       fail(
         `${formatHexId(zxid)} is request ${cxid} of session ${formatHexId(sessionId)}, behind request ${last.get(sessionId) ?? 0}`,
@@ -89,7 +89,7 @@ function verifyWrites({ committed, clients }: SimulatedRunToVerify, fail: (messa
     // If a write was committed, all earlier writes on the same connection must have been committed too.
     const missing = new Set<number>();
     for (const {
-      asked: { writes },
+      request: { writes },
       connection: { wire },
       sessionId,
       xid,
@@ -106,7 +106,7 @@ function verifyWrites({ committed, clients }: SimulatedRunToVerify, fail: (messa
  * Whether the call must produce a transaction. If local sessions are enabled, a close need not: closing a local session
  * produces none, and a client cannot tell whether its session is local.
  */
-function isTransaction({ asked: { writes, kind } }: RecordedClientCall, localSessions: boolean): boolean {
+function isTransaction({ request: { writes, kind } }: RecordedClientCall, localSessions: boolean): boolean {
   return writes === true && !(localSessions && kind === 'close');
 }
 
@@ -121,29 +121,31 @@ function takesEffect(body: TxnBody): boolean {
   );
 }
 
-function matchesRequest({ asked }: RecordedClientCall, body: TxnBody): boolean {
+function matchesRequest({ request }: RecordedClientCall, body: TxnBody): boolean {
   switch (body.type) {
     case -1:
       return true;
     case 1:
     case 15:
       return (
-        asked.kind === 'create' &&
-        (asked.sequential === true ? body.path.startsWith(asked.path) : body.path === asked.path) &&
-        String(Buffer.from(body.data ?? [])) === asked.data
+        request.kind === 'create' &&
+        (request.sequential === true ? body.path.startsWith(request.path) : body.path === request.path) &&
+        String(Buffer.from(body.data ?? [])) === request.data
       );
     case 2:
-      return asked.kind === 'delete' && body.path === asked.path;
+      return request.kind === 'delete' && body.path === request.path;
     case 5:
       return (
-        asked.kind === 'setData' && body.path === asked.path && String(Buffer.from(body.data ?? [])) === asked.data
+        request.kind === 'setData' &&
+        body.path === request.path &&
+        String(Buffer.from(body.data ?? [])) === request.data
       );
     case 14:
-      return asked.kind === 'multi';
+      return request.kind === 'multi';
     case 16:
-      return asked.kind === 'reconfig';
+      return request.kind === 'reconfig';
     case -11:
-      return asked.kind === 'close';
+      return request.kind === 'close';
     default:
       return false;
   }
@@ -171,7 +173,7 @@ function verifyOrder(
     zxid,
     sessionId,
     xid,
-    asked: { kind, path },
+    request: { kind, path },
   } of acked) {
     const header = byZxid.get(zxid)?.txn.header;
     if (header?.sessionId !== sessionId || header.cxid !== xid)
@@ -187,12 +189,12 @@ function verifyOrder(
       const epoch = Number(zxid >> 32n);
       if (zxid > (newestOfEpoch.get(epoch) ?? 0n)) newestOfEpoch.set(epoch, zxid);
     }
-    const own = call.asked.writes === true ? zxidOf.get(`${call.sessionId} ${call.xid}`) : undefined;
+    const own = call.request.writes === true ? zxidOf.get(`${call.sessionId} ${call.xid}`) : undefined;
     if (own !== undefined && own < newest)
       fail(
-        `${call.asked.kind} ${call.asked.path} is ${formatHexId(own)}, and ${formatHexId(newest)} was acknowledged before it was asked for`,
+        `${call.request.kind} ${call.request.path} is ${formatHexId(own)}, and ${formatHexId(newest)} was acknowledged before it was asked for`,
       );
-    if (call.asked.kind !== 'sync' || call.answered === null) continue;
+    if (call.request.kind !== 'sync' || call.answered === null) continue;
     // Compare the sync only with writes from the server's own epoch or earlier. A former leader that has not yet
     // noticed a new election may reply with outdated state.
     const epoch = epochOf(call.connection.wire);
@@ -240,7 +242,7 @@ class Replay {
     this.#fail = fail;
     const answered = calls.filter((call) => call.answered !== null);
     this.#reads = answered
-      .filter(({ asked: { kind } }) => kind === 'read' || kind === 'children' || kind === 'exists')
+      .filter(({ request: { kind } }) => kind === 'read' || kind === 'children' || kind === 'exists')
       .sort((a, b) => (a.zxid < b.zxid ? -1 : a.zxid > b.zxid ? 1 : 0));
     for (const call of answered) if (isTransaction(call, input.localSessions)) this.#writes.set(call.zxid, call);
   }
@@ -292,7 +294,7 @@ class Replay {
 
   /** Checks a write's error code against the state of the reference tree just before the write. */
   #verifyErrorCode(
-    { asked: { kind, path, version, sequential } }: RecordedClientCall,
+    { request: { kind, path, version, sequential } }: RecordedClientCall,
     { header: { zxid }, body }: Transaction,
   ): void {
     const err = body.type === -1 ? body.err : 0;
@@ -309,7 +311,7 @@ class Replay {
     if (wrong) this.#fail(`${kind} ${path} at ${formatHexId(zxid)} was decided ${err}, and ${expected} was due`);
   }
 
-  #verifyWriteReply({ err, body, asked: { kind } }: RecordedClientCall, result: TxnApplyResult): void {
+  #verifyWriteReply({ err, body, request: { kind } }: RecordedClientCall, result: TxnApplyResult): void {
     const expected = result.type === 14 ? 0 : result.err;
     if (err !== expected) this.#fail(`a ${kind} was answered ${err}, and ${expected} was due`);
     if (err !== 0) return;
@@ -320,7 +322,7 @@ class Replay {
 
   #verifyRead(call: RecordedClientCall): void {
     const {
-      asked: { kind, path },
+      request: { kind, path },
       zxid,
       err,
       body,

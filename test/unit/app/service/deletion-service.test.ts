@@ -201,7 +201,7 @@ describe('a deletion', () => {
     h.ensemble.put('/t/c/new', 'new');
     h.ensemble.remove('/t/b/1');
     h.ensemble.remove('/t/a/2');
-    h.ensemble.put('/t/a/2', 'made anew');
+    h.ensemble.put('/t/a/2', 'recreated');
     const outcome = await run(h, connectionId, token);
     const reasons = new Map(outcome.left.map(({ path, failure }) => [path, failure.code]));
     expect(reasons.get('/t/a/1')).toBe('BadVersion');

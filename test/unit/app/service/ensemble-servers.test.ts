@@ -114,7 +114,7 @@ describe('reconcileServerList', () => {
     ],
     ['TLS on ports that are not named', 'zk1:2281', config(serverLine(1), serverLine(2)), { access: { tls } }, null],
     [
-      'TLS on the port for everybody',
+      'TLS on the regular client port',
       'zk1:2181',
       config(serverLine(1), serverLine(2)),
       { access: { tls } },

@@ -79,10 +79,10 @@ export function createMemorySecretStore(): SecretStore & { readonly map: Map<str
   const changed = new Emitter<SecretStorageState>();
   const state: SecretStorageState = {
     kind: 'memory',
-    place: 'memory',
-    chosen: true,
+    location: 'memory',
+    isConfigured: true,
     locked: false,
-    asked: false,
+    isPromptOpen: false,
     keychainProblem: null,
   };
   const emitState = async (): Promise<SecretStorageState> => {

@@ -18,19 +18,19 @@ const findJob = (kind: string) => {
 describe('the description of a job', () => {
   test('names both ends of a copy with their ensembles, so that a preview shows where it writes', () => {
     expect(listJobSourceAndTarget(findJob('copy'))).toEqual([
-      { name: 'orders-prod', place: '/config' },
-      { name: 'orders-staging', place: '/config' },
+      { name: 'orders-prod', location: '/config' },
+      { name: 'orders-staging', location: '/config' },
     ]);
   });
 
   test('names the file as the target of an export and as the source of an import', () => {
     expect(listJobSourceAndTarget(findJob('export'))).toEqual([
-      { name: 'orders-prod', place: '/services' },
-      { name: null, place: 'orders-services-2026-11-21.jsonl.gz' },
+      { name: 'orders-prod', location: '/services' },
+      { name: null, location: 'orders-services-2026-11-21.jsonl.gz' },
     ]);
     expect(listJobSourceAndTarget(findJob('import'))[0]).toEqual({
       name: null,
-      place: 'orders-services-2026-11-18.jsonl.gz',
+      location: 'orders-services-2026-11-18.jsonl.gz',
     });
     expect(formatJobPaths(findJob('import'))).toBe('orders-services-2026-11-18.jsonl.gz → /services');
   });
@@ -60,7 +60,7 @@ describe('the description of a job', () => {
       fromName: null,
       work: { kind: 'delete', connectionId: 'c2', path: '/old', acl: true, ephemerals: true },
     } as const;
-    expect(listJobSourceAndTarget(deletion)).toEqual([{ name: 'orders-staging', place: '/old' }]);
+    expect(listJobSourceAndTarget(deletion)).toEqual([{ name: 'orders-staging', location: '/old' }]);
   });
 });
 

@@ -8,13 +8,13 @@ interface FakePage {
   readonly stored: Map<string, string>;
   /** The URLs that the page has written to the address bar. */
   readonly shown: string[];
-  readonly asked: string[];
+  readonly requests: string[];
 }
 
 function createPage(hash: string, respond: () => Promise<Response>, isStorageFull = false): FakePage {
   const stored = new Map<string, string>();
   const shown: string[] = [];
-  const asked: string[] = [];
+  const requests: string[] = [];
   const page: BrowserApisForAccessKey = {
     location: { hash, origin: 'http://127.0.0.1:1', pathname: '/' },
     history: { replaceState: (_data, _unused, url) => void shown.push(url) },
@@ -26,22 +26,22 @@ function createPage(hash: string, respond: () => Promise<Response>, isStorageFul
       },
     },
     fetch(url, { headers }) {
-      asked.push(`${url} ${JSON.stringify(headers)}`);
+      requests.push(`${url} ${JSON.stringify(headers)}`);
       return respond();
     },
   };
-  return { page, stored, shown, asked };
+  return { page, stored, shown, requests };
 }
 
 test('exchanges the code in the URL for the key, and stores the key for other tabs', async () => {
-  const { page, shown, asked } = createPage('#entry=abc', () => Promise.resolve(new Response('secret')));
+  const { page, shown, requests } = createPage('#entry=abc', () => Promise.resolve(new Response('secret')));
   const key = new PageAccessKey(page);
   expect(key.current).toBeNull();
   await key.redeemEntryCode();
   expect(key.current).toBe('secret');
   expect(new PageAccessKey(page).current).toBe('secret');
   expect(shown).toStrictEqual(['/']);
-  expect(asked).toStrictEqual(['http://127.0.0.1:1/key {"x-zooscope-key":"abc"}']);
+  expect(requests).toStrictEqual(['http://127.0.0.1:1/key {"x-zooscope-key":"abc"}']);
 });
 
 test.each([
@@ -63,5 +63,5 @@ test('keeps the key in memory if the storage is full, and ignores URLs without a
   expect(key.current).toBe('secret');
   const other = createPage('#/config', () => Promise.resolve(new Response('secret')));
   await new PageAccessKey(other.page).redeemEntryCode();
-  expect([other.asked, other.shown]).toStrictEqual([[], []]);
+  expect([other.requests, other.shown]).toStrictEqual([[], []]);
 });

@@ -12,9 +12,9 @@ const THREE_SERVERS = 'zk1.example:2181,zk2.example:2181,zk3.example:2181';
 describe('pasted servers', () => {
   test.each([
     ['a connect string', `${THREE_SERVERS}/kafka`, `${THREE_SERVERS}/kafka`],
-    ['with blanks behind commas', 'zk1:2181, zk2:2181', 'zk1:2181,zk2:2181'],
+    ['with spaces after commas', 'zk1:2181, zk2:2181', 'zk1:2181,zk2:2181'],
     ['below each other, as from a table', '\uFEFFzk1:2181\r\nzk2:2181\r\n', 'zk1:2181,zk2:2181'],
-    ['between blanks or semicolons', 'zk1:2181 zk2:2181;zk3:2181', 'zk1:2181,zk2:2181,zk3:2181'],
+    ['separated by spaces or semicolons', 'zk1:2181 zk2:2181;zk3:2181', 'zk1:2181,zk2:2181,zk3:2181'],
     ['in quotes', `"${THREE_SERVERS}"`, THREE_SERVERS],
     ['an address', '10.0.3.11', '10.0.3.11'],
     ['IPv6', '[fd00::3]:2181/app', '[fd00::3]:2181/app'],

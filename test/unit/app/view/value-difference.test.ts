@@ -52,9 +52,16 @@ it('reports the first differing offset for binary values and huge texts', () => 
   const old = Uint8Array.from({ length: 40 }, (_, i) => i);
   const next = old.with(20, 0xff);
   const found = computeValueDifference(old, next);
-  expect(found).toMatchObject({ kind: 'place', at: 20 });
-  expect(found.kind === 'place' && found.after).toMatch(/^00000010 {2}10 11 12 13 ff /);
-  expect(computeValueDifference(old, old.subarray(0, 16))).toMatchObject({ kind: 'place', at: 16, after: '' });
+  expect(found).toMatchObject({ kind: 'firstDifference', at: 20 });
+  expect(found.kind === 'firstDifference' && found.after).toMatch(/^00000010 {2}10 11 12 13 ff /);
+  expect(computeValueDifference(old, old.subarray(0, 16))).toMatchObject({
+    kind: 'firstDifference',
+    at: 16,
+    after: '',
+  });
   const huge = 'x'.repeat(3_000_000);
-  expect(computeValueDifference(bytes(huge), bytes(`${huge}y`))).toMatchObject({ kind: 'place', at: 3_000_000 });
+  expect(computeValueDifference(bytes(huge), bytes(`${huge}y`))).toMatchObject({
+    kind: 'firstDifference',
+    at: 3_000_000,
+  });
 });

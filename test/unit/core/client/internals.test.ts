@@ -45,7 +45,7 @@ describe('HostProvider', () => {
     expect(hosts.next()).toEqual({ address: servers[0], delayMs: 0 });
   });
 
-  test('shuffles the servers unless told to keep the order, and continues after a selected server', () => {
+  test('shuffles the servers unless the order must be kept, and continues after a selected server', () => {
     const firsts = new Set(
       Array.from(
         { length: 50 },

@@ -48,7 +48,7 @@ class SimulationRun {
   readonly clock = new FakeClock();
   readonly net = new FakeClientTransport();
   readonly server = new SimulatedZooKeeperServer(this.net, TIMEOUT_MS);
-  readonly asked: TrackedRequest[] = [];
+  readonly requests: TrackedRequest[] = [];
   readonly watches: Watch[] = [];
   readonly zk: ZooKeeper;
   lastAnswered = -1;
@@ -77,14 +77,14 @@ class SimulationRun {
 
   sendRequest(kind: TrackedRequest['kind'], watched: boolean): void {
     const request: TrackedRequest = {
-      index: this.asked.length,
+      index: this.requests.length,
       kind,
       path: this.pickPath(),
       control: new AbortController(),
       settled: 0,
       error: null,
     };
-    this.asked.push(request);
+    this.requests.push(request);
     const { signal } = request.control;
     const promise = kind === 'set' ? this.#set(request, signal) : this.#get(request, signal, watched);
     promise.then(
@@ -123,7 +123,7 @@ class SimulationRun {
     watch.fired++;
     if (watch.fired > 1) this.fail(`a one-shot watch on ${watch.path} fired ${watch.fired} times`);
     if (watch.version < 0)
-      this.fail(`a watch on ${watch.path} fired before its read was told, or although it was cancelled`);
+      this.fail(`a watch on ${watch.path} fired before its read completed, or although it was cancelled`);
     if (this.server.nodes.get(watch.path)!.version === watch.version)
       this.fail(`a watch on ${watch.path} fired without a change`);
   }
@@ -143,7 +143,7 @@ class SimulationRun {
   async step(): Promise<void> {
     const roll = randomIntBelow(this.random, 100);
     if (roll < 30) this.sendRequest(roll < 12 ? 'set' : 'get', roll >= 20);
-    else if (roll < 33) this.asked[randomIntBelow(this.random, this.asked.length + 1)]?.control.abort();
+    else if (roll < 33) this.requests[randomIntBelow(this.random, this.requests.length + 1)]?.control.abort();
     else if (roll < 40) this.server.touch(this.pickPath());
     else if (roll < 60) this.server.processRequests(1 + randomIntBelow(this.random, 6));
     else if (roll < 84) this.server.deliver(1 + randomIntBelow(this.random, roll < 72 ? 40 : 1_000));
@@ -167,7 +167,7 @@ class SimulationRun {
       await this.clock.advance(100);
       const ended = this.zk.state === 'expired';
       if (
-        this.asked.every((request) => request.settled > 0) &&
+        this.requests.every((request) => request.settled > 0) &&
         (ended || (this.server.idle && this.zk.state === 'connected'))
       )
         return;
@@ -175,7 +175,7 @@ class SimulationRun {
   }
 
   checkInvariants(): void {
-    for (const request of this.asked) {
+    for (const request of this.requests) {
       if (request.settled !== 1) this.fail(`request ${request.index} was settled ${request.settled} times`);
       if (request.kind !== 'set') continue;
       const times = this.server.applied.get(`w${request.index}`) ?? 0;
@@ -184,7 +184,7 @@ class SimulationRun {
       if (request.error?.retrySafe === true && times !== 0)
         this.fail(`write ${request.index} was carried out, and said: ${request.error.message}`);
       if (request.error instanceof CancelledError && !request.control.signal.aborted)
-        this.fail(`nobody cancelled ${request.index}`);
+        this.fail(`request ${request.index} was cancelled unexpectedly`);
     }
     const expired = this.zk.state === 'expired';
     if (!expired && this.zk.state !== 'connected') this.fail(`in the end the session is ${this.zk.state}`);
@@ -193,7 +193,8 @@ class SimulationRun {
       const changed = this.server.nodes.get(watch.path)!.version > watch.version;
       if (!expired && changed && watch.fired === 0)
         this.fail(`the watch on ${watch.path} at ${watch.version} never fired`);
-      if (expired && watch.fired === 0 && !watch.ended) this.fail(`the watch on ${watch.path} was not told of the end`);
+      if (expired && watch.fired === 0 && !watch.ended)
+        this.fail(`the watch on ${watch.path} was not notified of the session expiry`);
       if (!expired && watch.fired === 0) waiting++;
     }
     const { load } = this.zk;
@@ -223,10 +224,10 @@ test('a session keeps its guarantees in random runs with faults', { timeout: 120
   for (const seed of seeds) {
     const run = await runSimulation(seed);
     if (run.problem !== null) expect.fail(`seed ${seed}: ${run.problem}`);
-    totals.requests += run.asked.length;
-    totals.answered += run.asked.filter((request) => request.error === null).length;
-    totals.lost += run.asked.filter((request) => request.error?.code === 'ConnectionLoss').length;
-    totals.cancelled += run.asked.filter((request) => request.error?.code === 'Cancelled').length;
+    totals.requests += run.requests.length;
+    totals.answered += run.requests.filter((request) => request.error === null).length;
+    totals.lost += run.requests.filter((request) => request.error?.code === 'ConnectionLoss').length;
+    totals.cancelled += run.requests.filter((request) => request.error?.code === 'Cancelled').length;
     totals.expired += run.zk.failure === null ? 0 : 1;
     totals.connections += run.net.links.length;
     totals.fired += run.watches.filter((watch) => watch.fired === 1).length;

@@ -17,7 +17,7 @@ const normalize = (typed: string): string => {
 describe('a typed connect string', () => {
   test.each([
     ['semicolons', 'a:1;b:2', 'a:1,b:2'],
-    ['blanks', 'a:1 b:2\tc.example', 'a:1,b:2,c.example'],
+    ['whitespace', 'a:1 b:2\tc.example', 'a:1,b:2,c.example'],
     ['line ends', 'a\r\nb:2\n', 'a,b:2'],
     ['a Chinese keyboard', 'a：2181，b：2182；c、d。example／app／x', 'a:2181,b:2182,c,d.example/app/x'],
     ['full-width letters and digits', 'ｚｋ１：２１８１', 'zk1:2181'],
@@ -30,10 +30,10 @@ describe('a typed connect string', () => {
     ['the chroot after each', 'a:1/app,b:2/app/; c/app', 'a:1,b:2,c/app'],
     ['quotes', ` 'a:1,b/x' `, 'a:1,b/x'],
     ['quotes of a text', '“a:1”', 'a:1'],
-    ['signs that nobody sees', '\u200Ba\u200B:1\uFEFF', 'a:1'],
+    ['invisible characters', '\u200Ba\u200B:1\uFEFF', 'a:1'],
     ['one server twice', 'a:2181,A,b', 'a:2181,b'],
     ['names with commas in the chroot', 'a/hbase/rs/host,16020,17', 'a/hbase/rs/host,16020,17'],
-    ['names with blanks in the chroot', 'a/my app', 'a/my app'],
+    ['names with spaces in the chroot', 'a/my app', 'a/my app'],
     ['Chinese names', 'a/应用，一', 'a/应用，一'],
     ['a comma at the end', 'a:1/app,', 'a:1/app'],
     ['IPv6', '[::1]:1,[fe80::1%eth0]', '[::1]:1,[fe80::1%eth0]'],

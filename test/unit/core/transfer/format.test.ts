@@ -127,7 +127,7 @@ describe('a deliberately edited export', () => {
       [lines[0], lines[1], lines[2], '', '{"path":"b","text":"new"}', lines[3], ''].join('\n'),
       3,
     ],
-    ["by Python's json, which writes blanks", text.replaceAll('":', '": '), 2],
+    ["by Python's json, which adds spaces", text.replaceAll('":', '": '), 2],
     [
       'by jq -S, and without a last line end',
       text.replace('"end":true,"nodes":2', '"nodes":2,"end":true').trimEnd(),
@@ -190,7 +190,7 @@ describe('a deliberately edited export', () => {
       const paths: string[] = [];
       for await (const batch of file.records()) paths.push(...batch.map(({ path }) => path));
       expect(paths).toEqual(['', 'db2', 'db2/port', 'pg1', 'pg1/port']);
-      expect(file).toMatchObject({ nodes: 5, facts: { format: 'zooscope', root: SAMPLE_EXPORT_HEADER.root } });
+      expect(file).toMatchObject({ nodes: 5, metadata: { format: 'zooscope', root: SAMPLE_EXPORT_HEADER.root } });
     });
 
     test.each([
@@ -416,7 +416,7 @@ test('checkFile reports progress, and its result yields the same znodes on every
   expect(file).toMatchObject({
     nodes: 50,
     bytes: trailer.bytes,
-    facts: {
+    metadata: {
       format: 'zooscope',
       source: SAMPLE_EXPORT_HEADER.source,
       root: '/app',

@@ -101,7 +101,7 @@ test('a third-party export has no stats, and its parents are implied by their ch
   const file = await open(
     createInMemoryExportInput(encodeUtf8('#App Config\n/app/db=host=db1\n/app/db=port=5432\n/other=x=1\n')),
   );
-  expect(file.facts.format).toBe('zkui');
+  expect(file.metadata.format).toBe('zkui');
   const root = file.find('');
   expect(root !== null && file.childNames(root)).toEqual(['app', 'other']);
   const db = file.find('app/db');

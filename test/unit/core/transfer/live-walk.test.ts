@@ -154,7 +154,7 @@ test('reads a znode that exceeds every read-ahead limit when its turn comes', as
 test('reports znodes that are deleted, recreated or changed while they are read', async () => {
   const ensemble = new FakeTransferEnsemble(createSeededRandom(1));
   ensemble.put('/src');
-  for (const name of ['anew', 'gone', 'guarded', 'plain', 'set']) ensemble.put(`/src/${name}`, 'v');
+  for (const name of ['added-again', 'gone', 'guarded', 'plain', 'set']) ensemble.put(`/src/${name}`, 'v');
   const done = new Set<string>();
   ensemble.after = (operation, path) => {
     if (operation !== 'getACL' || done.has(path)) return;
@@ -162,7 +162,7 @@ test('reports znodes that are deleted, recreated or changed while they are read'
     if (path === '/src/gone') ensemble.remove(path);
     if (path === '/src/set') ensemble.set(path, new Uint8Array([1]));
     if (path === '/src/guarded') ensemble.setAcl(path, [{ perms: 31, id: ALICE }]);
-    if (path !== '/src/anew') return;
+    if (path !== '/src/added-again') return;
     ensemble.remove(path);
     ensemble.put(path, 'second', [{ perms: 31, id: ALICE }]);
   };
@@ -173,7 +173,7 @@ test('reports znodes that are deleted, recreated or changed while they are read'
       : `${entry.path} ${String(entry.changed)} ${entry.data?.length ?? 'null'} ${entry.acl?.[0]?.id.scheme ?? ''}`;
   expect(entries.map(formatEntry)).toEqual([
     ' false null world',
-    'anew true 6 digest',
+    'added-again true 6 digest',
     'gone vanished',
     'guarded true 1 digest',
     'plain false 1 world',

@@ -36,7 +36,7 @@ describe('a zk_shell file', () => {
     expect(await open(text)).toMatchObject({
       nodes: 5,
       bytes: 2,
-      facts: { format: 'zk_shell', source: null, root: '/', kinds: false, acls: true },
+      metadata: { format: 'zk_shell', source: null, root: '/', kinds: false, acls: true },
     });
     expect(await readRecords(text)).toStrictEqual([
       impliedRecord(''),
@@ -92,7 +92,9 @@ describe('a ZooNavigator file', () => {
       },
       { h: navigatorNode('/zoo', ''), t: [] },
     ]);
-    expect(await open(text)).toMatchObject({ facts: { format: 'zoonavigator', source: null, root: '/', acls: true } });
+    expect(await open(text)).toMatchObject({
+      metadata: { format: 'zoonavigator', source: null, root: '/', acls: true },
+    });
     expect(await readRecords(text)).toStrictEqual([
       impliedRecord(''),
       createNodeRecord('app', { acl: OPEN_ACL }),
@@ -150,7 +152,7 @@ describe('the zkui format', () => {
       '/appconfig/db=password=SOPA/PIPA BLACKLISTED VALUE',
       '',
     ].join('\n');
-    expect(await open(text)).toMatchObject({ facts: { format: 'zkui', root: '/', kinds: false, acls: false } });
+    expect(await open(text)).toMatchObject({ metadata: { format: 'zkui', root: '/', kinds: false, acls: false } });
     expect(await readRecords(text)).toStrictEqual([
       impliedRecord(''),
       impliedRecord('appconfig'),
@@ -197,7 +199,7 @@ test.each([
     new Uint8Array(Buffer.from(`\ufeff${text}`, 'utf16le').swap16()),
   ]) {
     const file = await open(bytes);
-    expect(file.facts.format).toBe(format);
+    expect(file.metadata.format).toBe(format);
     const found: NodeRecord[] = [];
     for await (const batch of file.records()) found.push(...batch);
     expect(found).toStrictEqual(plain);

@@ -211,7 +211,7 @@ describe('stored passwords', () => {
     expect(await openStore().load()).toStrictEqual({ kind: 'document', value: { schema: 1, secrets: {} } });
     const reopened = vault(new FakeSafeStorage(), 'darwin');
     expect(await reopened.get('b')).toBe('密码');
-    expect(await reopened.storage.state()).toMatchObject({ kind: 'keychain', place: 'desktopKeychain' });
+    expect(await reopened.storage.state()).toMatchObject({ kind: 'keychain', location: 'desktopKeychain' });
   });
 
   test.each(['basic_text', 'unknown'])(
@@ -221,7 +221,7 @@ describe('stored passwords', () => {
       const fake = Object.assign(new FakeSafeStorage(), { backend });
       const secrets = vault(fake, 'linux');
       expect(await secrets.get('a')).toBe('x');
-      expect(await secrets.storage.state()).toMatchObject({ kind: 'memory', chosen: false });
+      expect(await secrets.storage.state()).toMatchObject({ kind: 'memory', isConfigured: false });
       await secrets.set('b', 'y');
       expect(JSON.stringify(await openStore().load())).not.toContain('"b"');
       await secrets.storage.changeStorage({ kind: 'passphrase', passphrase: 'p' });
@@ -318,9 +318,9 @@ describe('the menus', () => {
   );
 
   test("show the renderer's commands and shortcuts without registering the shortcuts", () => {
-    const chosenCommands: string[] = [];
-    const save = { command: 'save', label: 'Save & close', keys: 'Mod+Alt+ArrowLeft', enabled: false, chosen: null };
-    const dark = { command: 'themeDark', label: 'Dark', keys: null, enabled: true, chosen: true };
+    const runCommands: string[] = [];
+    const save = { command: 'save', label: 'Save & close', keys: 'Mod+Alt+ArrowLeft', enabled: false, checked: null };
+    const dark = { command: 'themeDark', label: 'Dark', keys: null, enabled: true, checked: true };
     const menus: NativeMenuDefinition[] = [
       { name: 'file', label: 'File', groups: [[save], [dark]] },
       { name: 'go', label: 'Go', groups: [] },
@@ -329,12 +329,12 @@ describe('the menus', () => {
       platform: 'linux',
       texts: getMainProcessTexts('en', []),
       menus,
-      choose: (command) => chosenCommands.push(command),
+      choose: (command) => runCommands.push(command),
       sendNativeAction: () => undefined,
     });
     const items = file?.submenu as MenuItemConstructorOptions[];
     for (const item of items) (item.click as (() => void) | undefined)?.();
-    expect(chosenCommands).toStrictEqual(['save', 'themeDark']);
+    expect(runCommands).toStrictEqual(['save', 'themeDark']);
     expect(items.map(({ click: _click, ...item }) => item)).toStrictEqual([
       {
         id: 'save',

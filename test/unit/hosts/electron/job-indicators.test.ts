@@ -13,7 +13,7 @@ import { createLogFileWriter } from '../../../../src/hosts/electron/log-file.ts'
 import { getMainProcessTexts } from '../../../../src/hosts/electron/texts.ts';
 import { removeTemporaryDirectory, createTemporaryDirectory } from '../../../support/process-guard.ts';
 
-const system = vi.hoisted(() => ({ told: [] as unknown[], shown: [] as unknown[] }));
+const system = vi.hoisted(() => ({ calls: [] as unknown[], shown: [] as unknown[] }));
 vi.mock('electron', async () => {
   const events = await import('node:events');
   class Notification extends events.EventEmitter {
@@ -24,18 +24,18 @@ vi.mock('electron', async () => {
       this.options = options;
     }
     show(): void {
-      system.told.push(this.options);
+      system.calls.push(this.options);
       system.shown.push(this);
     }
   }
   return {
     Notification,
-    powerSaveBlocker: { start: () => system.told.push('awake'), stop: () => system.told.push('may sleep') },
+    powerSaveBlocker: { start: () => system.calls.push('awake'), stop: () => system.calls.push('may sleep') },
   };
 });
 
 beforeEach(() => {
-  system.told.length = system.shown.length = 0;
+  system.calls.length = system.shown.length = 0;
 });
 
 describe('the job indicators', () => {
@@ -55,16 +55,16 @@ describe('the job indicators', () => {
         } as TransferJob,
       ],
     ]);
-  const chosen: string[] = [];
+  const clickedJobIds: string[] = [];
   const createIndicators = (focused: boolean): ((...steps: JobsById[]) => unknown[]) => {
     const window = {
       isDestroyed: () => false,
       isFocused: () => focused,
-      setProgressBar: (fraction: number) => system.told.push(fraction),
+      setProgressBar: (fraction: number) => system.calls.push(fraction),
     };
     const update = createTaskbarJobIndicators(window as unknown as BrowserWindow, {
       texts: () => getMainProcessTexts('en', []),
-      onNotificationClick: (id) => chosen.push(id),
+      onNotificationClick: (id) => clickedJobIds.push(id),
     });
     let before: JobsById = new Map();
     return (...steps) => {
@@ -72,7 +72,7 @@ describe('the job indicators', () => {
         update(now, before);
         before = now;
       }
-      return system.told;
+      return system.calls;
     };
   };
 
@@ -96,13 +96,13 @@ describe('the job indicators', () => {
       { title: 'Job completed', body: '/orders' },
     ]);
     (system.shown[0] as EventEmitter).emit('click');
-    expect(chosen).toStrictEqual(['j']);
+    expect(clickedJobIds).toStrictEqual(['j']);
   });
 
   test.each<[string, boolean, Partial<TransferJob>]>([
     ['the window has the focus', true, { state: 'done', elapsedMs: 60_000 }],
     ['it was short', false, { state: 'done', elapsedMs: 900 }],
-    ['a person cancelled it', false, { state: 'cancelled', elapsedMs: 60_000 }],
+    ['the user cancelled it', false, { state: 'cancelled', elapsedMs: 60_000 }],
   ])('show no notification when %s', (_why, focused, end) => {
     expect(createIndicators(focused)(job({}), job(end))).toStrictEqual(['awake', 2, 'may sleep', -1]);
   });

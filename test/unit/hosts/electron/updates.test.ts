@@ -8,11 +8,14 @@ import { getMainProcessTexts } from '../../../../src/hosts/electron/texts.ts';
 import { offerUpdate, type AutoUpdater } from '../../../../src/hosts/electron/updates.ts';
 import { removeTemporaryDirectory, createTemporaryDirectory } from '../../../support/process-guard.ts';
 
-const dialog = vi.hoisted(() => ({ answer: 0, asked: [] as { message: string; detail: string; buttons: string[] }[] }));
+const dialog = vi.hoisted(() => ({
+  answer: 0,
+  prompts: [] as { message: string; detail: string; buttons: string[] }[],
+}));
 vi.mock('electron', () => ({
   dialog: {
-    showMessageBox: (_window: unknown, question: (typeof dialog.asked)[number]) => {
-      dialog.asked.push(question);
+    showMessageBox: (_window: unknown, question: (typeof dialog.prompts)[number]) => {
+      dialog.prompts.push(question);
       return Promise.resolve({ response: dialog.answer });
     },
   },
@@ -26,7 +29,7 @@ let logged: string[];
 beforeEach(() => {
   resources = createTemporaryDirectory();
   logged = [];
-  Object.assign(dialog, { answer: 0, asked: [] });
+  Object.assign(dialog, { answer: 0, prompts: [] });
 });
 afterEach(() => {
   vi.unstubAllGlobals();
@@ -66,7 +69,7 @@ test('a package without an update URL loads no updater and shows no prompt', asy
   const load = vi.fn(() => createFakeUpdater('9.0.0'));
   await offer(load);
   expect(load).not.toHaveBeenCalled();
-  expect(dialog.asked).toEqual([]);
+  expect(dialog.prompts).toEqual([]);
 });
 
 test.each([
@@ -77,7 +80,7 @@ test.each([
   dialog.answer = answer;
   const updater = createFakeUpdater('9.0.0');
   await offer(() => updater);
-  expect(dialog.asked).toMatchObject([{ message: 'Zooscope 9.0.0 is available', buttons: ['Install', 'Not Now'] }]);
+  expect(dialog.prompts).toMatchObject([{ message: 'Zooscope 9.0.0 is available', buttons: ['Install', 'Not Now'] }]);
   expect(updater.calls).toEqual(calls);
   expect(updater.allowPrerelease).toBe(false);
 });
@@ -89,13 +92,13 @@ test.each([
   writeUpdateConfig();
   vi.stubGlobal('process', Object.create(process, { platform: { value: platform } }) as unknown);
   await offer(() => createFakeUpdater('9.0.0'));
-  expect(dialog.asked).toMatchObject([{ detail }]);
+  expect(dialog.prompts).toMatchObject([{ detail }]);
 });
 
 test('no prompt is shown when there is no update', async () => {
   writeUpdateConfig();
   await offer(() => createFakeUpdater(null));
-  expect(dialog.asked).toEqual([]);
+  expect(dialog.prompts).toEqual([]);
 });
 
 test('a failed update check is logged', async () => {

@@ -57,8 +57,8 @@ const open = (options: Partial<SecretVaultOptions> = {}): SecretVault =>
  * Simulates a user who answers each passphrase prompt with the next entry of `answers`. If the vault repeats a prompt
  * while it is still checking an answer, the repeated prompt is ignored.
  */
-function answerPrompts(vault: SecretVault, ...answers: (string | null)[]): { asked: number } {
-  const count = { asked: 0 };
+function answerPrompts(vault: SecretVault, ...answers: (string | null)[]): { shown: number } {
+  const count = { shown: 0 };
   let isUnlocking = false;
   const answer = async (): Promise<void> => {
     const next = answers.shift() ?? null;
@@ -67,8 +67,8 @@ function answerPrompts(vault: SecretVault, ...answers: (string | null)[]): { ask
     isUnlocking = false;
   };
   vault.storage.changed.on((state) => {
-    if (!state.asked || isUnlocking) return;
-    count.asked++;
+    if (!state.isPromptOpen || isUnlocking) return;
+    count.shown++;
     void answer();
   });
   return count;
@@ -89,8 +89,8 @@ describe('the vault with a keychain', () => {
     expect(await other.get('profile/b')).toBeNull();
     expect(await other.storage.state()).toMatchObject({
       kind: 'keychain',
-      place: 'linuxKeychain',
-      chosen: true,
+      location: 'linuxKeychain',
+      isConfigured: true,
       locked: false,
     });
     expect(readAllFiles()).not.toContain('swordfish');
@@ -149,7 +149,7 @@ describe('the vault with a keychain', () => {
     expect(await vault.get('a')).toBe('x');
     expect(await vault.storage.state()).toMatchObject({
       kind: 'memory',
-      chosen: false,
+      isConfigured: false,
       keychainProblem: expect.stringContaining('@napi-rs/keyring'),
     });
   });
@@ -159,13 +159,13 @@ describe('the vault without a keychain', () => {
   test('keeps passwords in memory until the user chooses a storage, then moves them there', async () => {
     const vault = open();
     await vault.set('a', 'x');
-    expect(await vault.storage.state()).toMatchObject({ kind: 'memory', chosen: false });
+    expect(await vault.storage.state()).toMatchObject({ kind: 'memory', isConfigured: false });
     expect(await open().get('a')).toBeNull();
     await vault.storage.changeStorage({ kind: 'passphrase', passphrase: 'open sesame' });
     expect(await vault.storage.state()).toMatchObject({
       kind: 'passphrase',
-      place: 'passphraseFile',
-      chosen: true,
+      location: 'passphraseFile',
+      isConfigured: true,
       locked: false,
     });
     const next = open();
@@ -173,7 +173,7 @@ describe('the vault without a keychain', () => {
     const prompts = answerPrompts(next, 'open sesame');
     expect(await Promise.all([next.get('a'), next.get('a')])).toStrictEqual(['x', 'x']);
     await next.set('b', 'y');
-    expect(prompts.asked).toBe(1);
+    expect(prompts.shown).toBe(1);
     expect(readAllFiles()).not.toContain('sesame');
   });
 
@@ -181,7 +181,7 @@ describe('the vault without a keychain', () => {
     await open().storage.changeStorage({ kind: 'memory' });
     const vault = open({ keychains: [new FakeKeychain()] });
     await vault.set('a', 'x');
-    expect(await vault.storage.state()).toMatchObject({ kind: 'memory', chosen: true });
+    expect(await vault.storage.state()).toMatchObject({ kind: 'memory', isConfigured: true });
     expect(await open().get('a')).toBeNull();
   });
 });
@@ -196,11 +196,11 @@ describe('the vault with a passphrase', () => {
   test('rejects a wrong passphrase and keeps the prompt open', async () => {
     const vault = open();
     const seen: boolean[] = [];
-    vault.storage.changed.on(({ asked }) => seen.push(asked));
+    vault.storage.changed.on(({ isPromptOpen }) => seen.push(isPromptOpen));
     const found = vault.get('a');
     await vi.waitFor(() => expect(seen).toContain(true));
     await expect(vault.storage.unlock('second')).rejects.toMatchObject({ code: 'WrongPassphrase' });
-    expect(await vault.storage.state()).toMatchObject({ asked: true, locked: true });
+    expect(await vault.storage.state()).toMatchObject({ isPromptOpen: true, locked: true });
     await vault.storage.unlock('first');
     expect(await found).toBe('x');
   });
@@ -210,7 +210,7 @@ describe('the vault with a passphrase', () => {
     const prompts = answerPrompts(vault, null, null, 'first');
     expect(await vault.get('a')).toBeNull();
     expect(await vault.get('a')).toBeNull();
-    expect(prompts.asked).toBe(1);
+    expect(prompts.shown).toBe(1);
     await expect(vault.set('b', 'y')).rejects.toMatchObject({ code: 'SecretsLocked' });
     await vault.set('b', 'y');
     expect(await vault.get('a')).toBe('x');
@@ -254,7 +254,7 @@ describe('the vault with a passphrase', () => {
     await vault.storage.changeStorage({ kind: 'passphrase', passphrase: 'second', current: 'first' });
     expect(await vault.get('a')).toBe('x');
     await running.set('b', 'y');
-    expect(prompts.asked).toBe(2);
+    expect(prompts.shown).toBe(2);
     expect(await vault.get('b')).toBe('y');
     expect(await open({ readPassphrase: () => Promise.resolve('first') }).get('a')).toBeNull();
   });

@@ -24,7 +24,7 @@ import { parseZooCfg, listNativeZooCfgKeys } from '../../../../src/server/config
 interface DocRow {
   readonly key: string;
   readonly standard: string | null;
-  readonly standing: string;
+  readonly status: string;
 }
 
 const page = readFileSync(new URL('../../../../docs/reference/server-configuration.md', import.meta.url), 'utf8');
@@ -35,11 +35,10 @@ const rows: readonly DocRow[] = page.split('\n').flatMap((line) => {
   const keys = (cells[1] ?? '').replaceAll('`', '').split(', ');
   const hasDefaultColumn = cells.length > 4;
   const [, standard = null] = (hasDefaultColumn && /^`([^`]+)`$/.exec(cells[2] ?? '')) || [];
-  return keys.map((key) => ({ key, standard, standing: cells[hasDefaultColumn ? 3 : 2] ?? '' }));
+  return keys.map((key) => ({ key, standard, status: cells[hasDefaultColumn ? 3 : 2] ?? '' }));
 });
 
-const keysWithStatus = (standing: string): string[] =>
-  rows.filter((row) => row.standing === standing).map(({ key }) => key);
+const keysWithStatus = (status: string): string[] => rows.filter((row) => row.status === status).map(({ key }) => key);
 const STORES = ['ssl.', 'ssl.quorum.']
   .map((prefix) => `${prefix}keyStore.location=key.pem\n${prefix}trustStore.location=trust.pem\n`)
   .join('');
@@ -158,7 +157,7 @@ describe('docs/reference/server-configuration.md', () => {
     const keys = rows.map(({ key }) => key);
     expect(keys.filter((key, at) => keys.indexOf(key) !== at)).toEqual([]);
     expect(keys.length).toBeGreaterThan(200);
-    expect(new Set(rows.map(({ standing }) => standing))).toEqual(
+    expect(new Set(rows.map(({ status }) => status))).toEqual(
       new Set(['supported', 'ensemble', 'ignored', 'rejected']),
     );
   });

@@ -93,7 +93,7 @@ describe('the last seen configuration at startup', () => {
     ['a later one that was kept beside zoo.cfg, and not logged yet', serialize(5), serialize(9), 8n, 9n],
     ['one that the log has gone past without it', serialize(5), serialize(9), 9n, 5n],
     ['one that is no configuration', serialize(5), 'x', 5n, 5n],
-    ['the first one, of which no log tells', null, serialize(9), 0n, 9n],
+    ['the first configuration, which is in no log', null, serialize(9), 0n, 9n],
     ['nothing', null, null, 0n, undefined],
   ])('is chosen correctly given %s', (_name, logged, next, lastZxid, version) => {
     expect(findLastSeenConfig(logged, next, lastZxid)?.version).toBe(version);

@@ -22,8 +22,8 @@ const MEMBERSHIP_TEXT = [1, 2, 3].map((sid) => `server.${sid}=h${sid}:1:2:partic
 
 const unreachableNetwork: QuorumNetwork = {
   election: () => ({ listen: () => Promise.resolve(), perform: () => undefined, close: () => Promise.resolve() }),
-  listen: () => Promise.reject(new Error('nobody is led here')),
-  connect: (_options, _onOpen, onFail) => onFail('nobody'),
+  listen: () => Promise.reject(new Error('this test accepts no learners')),
+  connect: (_options, _onOpen, onFail) => onFail('connection refused'),
 };
 
 class IsolatedMember {

@@ -117,7 +117,7 @@ describe('fixupACL', () => {
   test.each([
     ['null', null],
     ['empty', []],
-    ['auth for nobody', [entry(31, { scheme: 'auth', id: '' })]],
+    ['the auth scheme without authentication', [entry(31, { scheme: 'auth', id: '' })]],
     ['an unknown scheme', [entry(31, { scheme: 'sasl', id: 'bob' })]],
     ['a bad address', [entry(31, { scheme: 'ip', id: 'x' })]],
     ['world for someone', [entry(31, { scheme: 'world', id: 'bob' })]],

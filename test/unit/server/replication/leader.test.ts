@@ -557,7 +557,7 @@ describe('an epoch', () => {
 describe('the synced set after a reconfiguration', () => {
   test.each([
     ['itself: a further one is counted', 1n, [1n, 2n]],
-    ['another: nobody counts for a further one, which would never be committed', 2n, []],
+    ['another one, in which case a further transaction would never be committed', 2n, []],
   ] as const)('depends on the designated leader, here %s', (_by, designated, counted) => {
     const leader = new LeaderTestDriver({ designated });
     leader.info(2).completeDiskTask().ackEpoch(2, 0, '0:0').ack(2, '1:0').completeDiskTask();

@@ -43,8 +43,8 @@ export function createProfileImportExportHandlers(
         entries: entries.map((entry) => ({ ...entry, draft: entry.draft && stripDraftSecrets(entry.draft) })),
       };
     },
-    'connectionFiles.import': async ({ source, chosen, passwords }) => {
-      const wanted = new Set(chosen);
+    'connectionFiles.import': async ({ source, indexes, passwords }) => {
+      const wanted = new Set(indexes);
       const { entries } = await plan(source);
       return profiles.addAll(
         selectDraftsToSave(

@@ -24,7 +24,7 @@ const activity = useActivityStore();
 const download = useExportDownload();
 
 const command = computed(() => (entry.job === null ? null : jobToConsoleCommand(entry.job.work)));
-const facts = computed(() => {
+const fields = computed(() => {
   const { job } = entry;
   const work = job?.work;
   const source = work?.kind === 'write' && work.from.kind === 'file' ? work.from.file : '';
@@ -40,7 +40,7 @@ const facts = computed(() => {
 
 <template>
   <DetailPane class="activity-detail" :title="text.action" :address="text.target" @close="emit('close')">
-    <DetailSection :facts="facts" />
+    <DetailSection :fields="fields" />
     <ErrorNote v-if="entry.job?.failure" :failure="entry.job.failure" />
     <div v-if="entry.job" class="buttons">
       <Button size="small" @click="activity.showJob(entry.key)">{{

@@ -40,7 +40,7 @@ registerView('activity', {
   keywords: ['undo', 'rollback', 'revert', 'history', 'jobs', '撤销', '回滚', '历史', '任务'],
   order: 80,
   icon: History,
-  place: 'tab',
+  location: 'tab',
   worksDisconnected: true,
   component: defineAsyncComponent(() => import('./ActivityView.vue')),
   each: {
@@ -58,7 +58,7 @@ registerView('compare', {
   keywords: ['diff', 'compare', '对比', '差异'],
   order: 85,
   icon: GitCompare,
-  place: 'tab',
+  location: 'tab',
   sidebar: 'none',
   component: CompareView,
   each: {

@@ -4,10 +4,10 @@ import { useFormat } from '../../i18n/use-format.ts';
 
 const { share = null } = defineProps<{
   kind: string;
-  place: string;
+  location: string;
   atMs: number;
   nowMs: number;
-  chosen: boolean;
+  selected: boolean;
   undone?: boolean;
   /** The progress in percent, or null for no progress bar. */
   share?: number | null;
@@ -16,10 +16,10 @@ const { dateTime, shortTime } = useFormat();
 </script>
 
 <template>
-  <button type="button" class="work" :class="{ chosen, undone }" :aria-current="chosen || undefined">
+  <button type="button" class="work" :class="{ selected, undone }" :aria-current="selected || undefined">
     <span class="line">
       <span class="kind">{{ kind }}</span>
-      <span class="path mono truncate">{{ place }}</span>
+      <span class="path mono truncate">{{ location }}</span>
     </span>
     <span class="line small">
       <slot />
@@ -45,7 +45,7 @@ const { dateTime, shortTime } = useFormat();
   background: var(--bg-hover);
 }
 
-.work.chosen {
+.work.selected {
   background: var(--bg-selected);
 }
 

@@ -30,7 +30,7 @@ registerView('cluster', {
   ],
   order: 20,
   icon: Network,
-  place: 'tab',
+  location: 'tab',
   isAvailable: hasLiveServers,
   component: defineAsyncComponent(() => import('./ClusterView.vue')),
 });

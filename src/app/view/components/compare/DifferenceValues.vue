@@ -84,7 +84,7 @@ const columns = computed(() => {
     <div v-for="({ side, node, lines, acl }, at) in columns" :key="side.key" class="column">
       <div class="about">
         <CompareSideName :side="side" />
-        <span class="facts truncate">{{ node ? describeNode(node) : '' }}</span>
+        <span class="details truncate">{{ node ? describeNode(node) : '' }}</span>
         <IconButton
           v-if="node && side.source.kind === 'live'"
           size="small"
@@ -143,7 +143,7 @@ const columns = computed(() => {
   background: var(--bg-sunken);
 }
 
-.facts {
+.details {
   flex: 1;
   color: var(--text-muted);
 }

@@ -23,9 +23,9 @@ export function describeComparisonSides(
 ): [ComparisonSide, ComparisonSide] {
   const isOneConnection = a.kind === 'live' && b.kind === 'live' && a.connectionId === b.connectionId;
   const describe = (key: ComparisonSideKey, source: TransferSourceOrTarget, name: string | null): ComparisonSide => {
-    const place = escapeForDisplay(formatTransferSide(source));
+    const location = escapeForDisplay(formatTransferSide(source));
     if (source.kind === 'file' || isOneConnection || name === null)
-      return { key, source, name: place, badgeId: undefined };
+      return { key, source, name: location, badgeId: undefined };
     return { key, source, name, badgeId: source.connectionId };
   };
   const sides = [describe('a', a, fromName), describe('b', b, toName)] as const;

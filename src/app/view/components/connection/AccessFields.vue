@@ -109,7 +109,7 @@ const getHint = (name: TlsFileField): string | undefined => {
   <ConnectionSettingRow
     v-model="form.route"
     :label="t('access.route')"
-    :options="routes.map((value) => ({ value, label: t(`access.ways.${value}`) }))"
+    :options="routes.map((value) => ({ value, label: t(`access.routes.${value}`) }))"
   >
     <KubernetesFields
       v-if="form.route === 'kubernetes'"

@@ -134,7 +134,7 @@ const getBaseName = (path: string): string => path.slice(Math.max(path.lastIndex
         :key="entry.file"
         type="button"
         class="entry"
-        :class="{ chosen: entry.file === file }"
+        :class="{ selected: entry.file === file }"
         @click="file = entry.file"
       >
         <span class="mono truncate">{{ getBaseName(entry.file) }}</span>
@@ -190,7 +190,7 @@ const getBaseName = (path: string): string => path.slice(Math.max(path.lastIndex
   background: var(--bg-hover);
 }
 
-.entry.chosen {
+.entry.selected {
   background: var(--bg-selected);
   color: var(--text);
 }

@@ -155,7 +155,7 @@ function undo(indexes: readonly number[] | null): void {
         type="button"
         class="entry"
         role="option"
-        :class="{ chosen: each.index === selectedIndex, undone: each.undone }"
+        :class="{ selected: each.index === selectedIndex, undone: each.undone }"
         :aria-selected="each.index === selectedIndex"
         @click="selectedIndex = each.index"
       >
@@ -257,7 +257,7 @@ h2 {
   background: var(--bg-hover);
 }
 
-.entry.chosen {
+.entry.selected {
   background: var(--bg-selected);
 }
 

@@ -6,7 +6,7 @@ import type { HistoryOperation } from '../../stores/history.ts';
 import ActivityRow from '../base/ActivityRow.vue';
 import { formatOperationName, formatOperationPath } from './operation-text.ts';
 
-const { operation, chosen } = defineProps<{ operation: HistoryOperation; chosen: boolean }>();
+const { operation, selected } = defineProps<{ operation: HistoryOperation; selected: boolean }>();
 const { t, count } = useText();
 const app = useAppStore();
 </script>
@@ -14,10 +14,10 @@ const app = useAppStore();
 <template>
   <ActivityRow
     :kind="formatOperationName(operation)"
-    :place="formatOperationPath(operation)"
+    :location="formatOperationPath(operation)"
     :at-ms="operation.atMs"
     :now-ms="app.nowMs"
-    :chosen="chosen"
+    :selected="selected"
     :undone="operation.state === 'undone'"
   >
     <span class="numeric nodes">{{ count('history.nodes', operation.nodes) }}</span>

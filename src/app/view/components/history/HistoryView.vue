@@ -44,7 +44,7 @@ const selected = computed(
         <li v-for="operation in operations" :key="operation.operationId">
           <HistoryOperationRow
             :operation="operation"
-            :chosen="operation === selected"
+            :selected="operation === selected"
             @click="selectedId = operation.operationId"
           />
         </li>

@@ -35,7 +35,7 @@ function toggleFilter(action: TransferAction): void {
       :key="action"
       type="button"
       class="count"
-      :class="[action, { chosen: filter === action }]"
+      :class="[action, { selected: filter === action }]"
       :disabled="!filterableActions.has(action)"
       :aria-pressed="filter === action"
       @click="toggleFilter(action)"
@@ -80,7 +80,7 @@ function toggleFilter(action: TransferAction): void {
   padding-inline-start: 0;
 }
 
-.count.chosen {
+.count.selected {
   border-color: var(--accent);
   background: var(--bg-selected);
 }

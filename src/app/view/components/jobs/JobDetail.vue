@@ -163,7 +163,7 @@ async function exportReport(to: 'clipboard' | 'file'): Promise<void> {
         {{ t('jobs.job.showInActivity') }}
       </button>
     </template>
-    <div class="facts">
+    <div class="details">
       <JobRoute :job="job" />
       <JobFilter
         v-if="job.work.kind === 'deleteMatches'"
@@ -203,7 +203,7 @@ async function exportReport(to: 'clipboard' | 'file'): Promise<void> {
         }}</Button>
       </div>
       <JobItemList
-        v-model:chosen="selectedPath"
+        v-model:selected-path="selectedPath"
         class="list"
         :job-id="job.jobId"
         :actions="actions"
@@ -228,7 +228,7 @@ async function exportReport(to: 'clipboard' | 'file'): Promise<void> {
   color: var(--danger);
 }
 
-.facts {
+.details {
   display: flex;
   flex-direction: column;
   gap: var(--s-3);

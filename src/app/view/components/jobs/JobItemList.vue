@@ -36,7 +36,7 @@ const {
   /** Whether to select the first znode automatically, so that the detail pane is not empty. */
   chooseFirst?: boolean | undefined;
 }>();
-const selectedPath = defineModel<string | null>('chosen', { required: true });
+const selectedPath = defineModel<string | null>('selectedPath', { required: true });
 const emit = defineEmits<{ open: [item: TransferZnodeResult] }>();
 const { t } = useText();
 const { number } = useFormat();

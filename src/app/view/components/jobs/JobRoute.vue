@@ -21,22 +21,26 @@ const ends = computed(() => {
       : work.kind === 'write' || work.kind === 'move'
         ? [work.from, work]
         : [work];
-  return listJobSourceAndTarget(job).map(({ name, place }, at) => {
+  return listJobSourceAndTarget(job).map(({ name, location }, at) => {
     const side = sides[at];
     const profileId = side !== undefined && 'connectionId' in side ? profiles?.[side.connectionId] : undefined;
     const connectionId = connections.list.find((each) => each.profileId === profileId)?.connectionId;
-    return { name, connectionId, place: work.kind === 'export' && at === 1 ? work.file : escapeForDisplay(place) };
+    return {
+      name,
+      connectionId,
+      location: work.kind === 'export' && at === 1 ? work.file : escapeForDisplay(location),
+    };
   });
 });
 </script>
 
 <template>
   <p class="route selectable">
-    <span v-for="({ name, connectionId, place }, at) in ends" :key="at" class="end">
+    <span v-for="({ name, connectionId, location }, at) in ends" :key="at" class="end">
       <ArrowRight v-if="at > 0" :size="14" role="img" :aria-label="t('jobs.form.to')" />
       <ConnectionBadge v-if="connectionId" :connection-id="connectionId" />
       <strong v-else-if="name">{{ name }}</strong>
-      <span class="mono">{{ place }}</span>
+      <span class="mono">{{ location }}</span>
     </span>
   </p>
 </template>

@@ -40,7 +40,7 @@ export function formatTransferSide(side: TransferSourceOrTarget): string {
 
 /** Formats a job's source and target for display, as paths or file names. */
 export function formatJobPaths(job: TransferJob): string {
-  const locations = listJobSourceAndTarget(job).map(({ place }) => escapeForDisplay(place));
+  const locations = listJobSourceAndTarget(job).map(({ location }) => escapeForDisplay(location));
   if (job.work.kind === 'deleteMatches') return `${locations.join()} (${escapeControlCharacters(job.work.filter)})`;
   return (isRestoreJobSpec(job.work) ? [...new Set(locations)] : locations).join(
     job.work.kind === 'compare' ? ' ↔ ' : ' → ',
@@ -52,32 +52,32 @@ export function listJobSourceAndTarget({
   work,
   fromName,
   toName,
-}: TransferJob): { readonly name: string | null; readonly place: string }[] {
+}: TransferJob): { readonly name: string | null; readonly location: string }[] {
   switch (work.kind) {
     case 'write':
     case 'move':
       return [
         {
           name: work.from.kind === 'file' && !isRestoreJobSpec(work) ? null : fromName,
-          place: formatTransferSide(work.from),
+          location: formatTransferSide(work.from),
         },
-        { name: toName, place: work.path },
+        { name: toName, location: work.path },
       ];
     case 'export':
       return [
-        { name: fromName, place: work.path },
-        { name: null, place: getBaseName(work.file) },
+        { name: fromName, location: work.path },
+        { name: null, location: getBaseName(work.file) },
       ];
     case 'compare':
       return [
-        { name: fromName, place: formatTransferSide(work.a) },
-        { name: toName, place: formatTransferSide(work.b) },
+        { name: fromName, location: formatTransferSide(work.a) },
+        { name: toName, location: formatTransferSide(work.b) },
       ];
     case 'delete':
     case 'deleteMatches':
     case 'setAcl':
     case 'undo':
-      return [{ name: toName ?? fromName, place: work.path }];
+      return [{ name: toName ?? fromName, location: work.path }];
   }
 }
 

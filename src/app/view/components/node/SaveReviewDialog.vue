@@ -81,7 +81,7 @@ function describeInvisibleChanges({ lineEnding, bom }: InvisibleTextChange): str
 const notes = computed<readonly string[]>(() => {
   const diff = difference.value;
   if (diff.kind === 'none') return [t(after === null ? 'review.nothing.toNull' : 'review.nothing.toEmpty')];
-  if (diff.kind === 'place') return [t('review.place', { at: number(diff.at) })];
+  if (diff.kind === 'firstDifference') return [t('review.firstDifference', { at: number(diff.at) })];
   const isReformatted = diff.kind === 'text' && diff.laidOut;
   return [
     ...(diff.kind === 'form' ? [t('review.sameText')] : []),
@@ -122,7 +122,7 @@ const notes = computed<readonly string[]>(() => {
     <dl v-else class="sides">
       <template v-for="side in ['before', 'after'] as const" :key="side">
         <dt>{{ side === 'before' ? beforeLabel : afterLabel }}</dt>
-        <dd v-if="difference.kind === 'place'">
+        <dd v-if="difference.kind === 'firstDifference'">
           <pre class="mono selectable">{{ difference[side] || t('review.ends') }}</pre>
         </dd>
       </template>

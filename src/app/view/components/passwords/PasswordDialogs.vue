@@ -8,7 +8,7 @@ const passwordStorage = usePasswordStorageStore();
 </script>
 
 <template>
-  <UnlockPasswordsDialog v-if="passwordStorage.state?.asked || passwordStorage.isUnlockRequested" />
+  <UnlockPasswordsDialog v-if="passwordStorage.state?.isPromptOpen || passwordStorage.isUnlockRequested" />
   <PasswordStorageDialog
     v-else-if="passwordStorage.isChoosingStorage && passwordStorage.state"
     :state="passwordStorage.state"

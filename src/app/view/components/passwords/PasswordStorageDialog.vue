@@ -20,14 +20,14 @@ const emit = defineEmits<{ close: [] }>();
 const { t, cause } = useText();
 const passwordStorage = usePasswordStorageStore();
 const kinds = ['keychain', 'passphrase', 'memory'] as const;
-const kind = ref<SecretStorageState['kind']>(state.chosen ? state.kind : 'passphrase');
+const kind = ref<SecretStorageState['kind']>(state.isConfigured ? state.kind : 'passphrase');
 const currentPassphrase = ref<string>('');
 const passphrase = ref<string>('');
 const repeated = ref<string>('');
 const startOver = ref<boolean>(false);
 const { busy, failure, attempt } = useAsyncActionState();
 
-const hasPassphrase = computed(() => state.kind === 'passphrase' && state.chosen);
+const hasPassphrase = computed(() => state.kind === 'passphrase' && state.isConfigured);
 const isMismatch = computed(
   () => kind.value === 'passphrase' && repeated.value !== '' && repeated.value !== passphrase.value,
 );

@@ -6,18 +6,18 @@ import { usePasswordStorageStore } from '../../stores/password-storage.ts';
 
 const { t } = useText();
 const passwordStorage = usePasswordStorageStore();
-const location = computed(() => passwordStorage.state?.place);
+const location = computed(() => passwordStorage.state?.location);
 </script>
 
 <template>
-  <p v-if="location" class="place">
+  <p v-if="location" class="location">
     {{ t(`passwords.kept.${location}`) }}
     <button type="button" @click="passwordStorage.isChoosingStorage = true">{{ t('passwords.change') }}</button>
   </p>
 </template>
 
 <style scoped>
-.place {
+.location {
   color: var(--text-muted);
   font-size: var(--text-sm);
 }

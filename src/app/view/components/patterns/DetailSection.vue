@@ -3,11 +3,12 @@
 const {
   title = undefined,
   note = undefined,
-  facts = [],
+  fields = [],
 } = defineProps<{
   title?: string | undefined;
   note?: string | undefined;
-  facts?: readonly { readonly label: string; readonly text: string; readonly mono?: boolean | undefined }[] | undefined;
+  fields?:
+    readonly { readonly label: string; readonly text: string; readonly mono?: boolean | undefined }[] | undefined;
 }>();
 </script>
 
@@ -16,10 +17,10 @@ const {
     <h4 v-if="title" class="part-title">
       <span>{{ title }}</span><span v-if="note" class="note numeric">{{ note }}</span>
     </h4>
-    <dl v-if="facts.length > 0">
-      <template v-for="fact in facts" :key="fact.label">
-        <dt>{{ fact.label }}</dt>
-        <dd class="selectable" :class="{ mono: fact.mono }">{{ fact.text }}</dd>
+    <dl v-if="fields.length > 0">
+      <template v-for="field in fields" :key="field.label">
+        <dt>{{ field.label }}</dt>
+        <dd class="selectable" :class="{ mono: field.mono }">{{ field.text }}</dd>
       </template>
     </dl>
     <slot />

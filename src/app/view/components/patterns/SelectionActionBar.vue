@@ -38,8 +38,8 @@ for (const id of narrow ? [] : (['exportNode', 'copyNode', 'deleteNode'] as cons
 </script>
 
 <template>
-  <div class="chosen" role="toolbar" :aria-label="text.t('common.selectionActions')">
-    <span class="count numeric" role="status">{{ text.count('common.chosen', count) }}</span>
+  <div class="selection-bar" role="toolbar" :aria-label="text.t('common.selectionActions')">
+    <span class="count numeric" role="status">{{ text.count('common.selectedCount', count) }}</span>
     <DropdownMenu v-if="narrow" :items="ordered"
       ><Button size="small" :icon="Ellipsis">{{ text.t('common.more') }}</Button></DropdownMenu
     >
@@ -61,7 +61,7 @@ for (const id of narrow ? [] : (['exportNode', 'copyNode', 'deleteNode'] as cons
 </template>
 
 <style scoped>
-.chosen {
+.selection-bar {
   display: flex;
   flex: none;
   flex-wrap: wrap;

@@ -29,7 +29,7 @@ const { tree, selected, watched, decorations, chroot } = defineProps<{
   decorations: Required<TreeDecorations>;
   chroot: string;
 }>();
-const selection = defineModel<RowSelection>('chosen', { required: true });
+const selection = defineModel<RowSelection>('selection', { required: true });
 const emit = defineEmits<{ open: [path: string, keep: boolean]; note: [path: string]; menu: [path: string | null] }>();
 
 const { t, count } = useText();

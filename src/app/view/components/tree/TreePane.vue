@@ -231,7 +231,7 @@ useCommandHandler('filterTree', () => filterInput.value?.select());
         <TreeList
           v-else
           ref="list"
-          v-model:chosen="selection"
+          v-model:selection="selection"
           :decorations="decorations"
           :tree="tree"
           :label="t('tree.label', { name: connection.name })"

@@ -19,7 +19,7 @@ registerView('watches', {
   keywords: ['addWatch', 'removewatches', 'watcher', 'events', '订阅', '事件'],
   order: 30,
   icon: Eye,
-  place: 'tab',
+  location: 'tab',
   isAvailable: hasLiveServers,
   component: defineAsyncComponent(() => import('./WatchesView.vue')),
 });
@@ -30,7 +30,7 @@ registerView('feed', {
   keywords: ['printwatches', 'notifications', '通知'],
   order: 160,
   icon: Eye,
-  place: 'panel',
+  location: 'panel',
   isAvailable: hasLiveServers,
   component: defineAsyncComponent(() => import('./WatchEventsPanel.vue')),
 });

@@ -91,7 +91,7 @@ function onKey(event: KeyboardEvent): void {
         :key="entry.command"
         role="option"
         class="choice"
-        :class="{ chosen: at === activeIndex }"
+        :class="{ selected: at === activeIndex }"
         :aria-selected="at === activeIndex"
         :aria-disabled="entry.unavailableReason === undefined ? undefined : true"
         @click="run(entry)"
@@ -138,7 +138,7 @@ ul {
   background: var(--bg-hover);
 }
 
-.choice.chosen {
+.choice.selected {
   background: var(--bg-selected);
 }
 
@@ -147,7 +147,7 @@ ul {
   font-style: italic;
 }
 
-.chosen kbd {
+.selected kbd {
   color: var(--text-muted);
 }
 

@@ -232,7 +232,7 @@ defineExpose({ focus });
           :key="getChoiceKey(suggestion)"
           class="choice"
           role="option"
-          :class="{ chosen: at === activeIndex }"
+          :class="{ selected: at === activeIndex }"
           :aria-selected="at === activeIndex"
           :aria-disabled="isDisabled(suggestion) || undefined"
           @click="go(suggestion)"
@@ -334,7 +334,7 @@ ul {
   background: var(--bg-hover);
 }
 
-.choice.chosen {
+.choice.selected {
   background: var(--bg-selected);
 }
 

@@ -151,7 +151,7 @@ function onKey(event: KeyboardEvent): void {
           <span class="name truncate" :class="getConnectionHealth(connection)" :title="connection.name">{{
             connection.name
           }}</span>
-          <span v-if="getDisambiguator(connection)" class="place truncate" :title="getLocation(connection)">{{
+          <span v-if="getDisambiguator(connection)" class="location truncate" :title="getLocation(connection)">{{
             getDisambiguator(connection)
           }}</span>
           <ConnectionTabHealth :view="healthStore.of(connection.connectionId)" />
@@ -334,7 +334,7 @@ function onKey(event: KeyboardEvent): void {
   flex: 1;
 }
 
-.place {
+.location {
   color: var(--text-muted);
   font-size: var(--text-xs);
 }

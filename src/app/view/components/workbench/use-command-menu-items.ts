@@ -9,12 +9,12 @@ import type { MenuItem } from '../base/menu-item.ts';
 export function useCommandMenuItems(): (groups: readonly (readonly NativeMenuItem[])[]) => MenuItem[] {
   const commands = useCommandsStore();
   const menus = useMenusStore();
-  const toMenuItem = ({ command, label, enabled, chosen }: NativeMenuItem): MenuItem => ({
+  const toMenuItem = ({ command, label, enabled, checked }: NativeMenuItem): MenuItem => ({
     id: command,
     label,
     keys: commands.getShortcutLabel(command as CommandId),
     disabled: !enabled,
-    checked: chosen ?? undefined,
+    checked: checked ?? undefined,
     run: () => menus.run(command),
   });
   return (groups) =>

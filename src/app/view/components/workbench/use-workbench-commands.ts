@@ -54,8 +54,8 @@ function useConnectionCommands(): void {
   );
   handle('togglePanel', getLiveWorkspace, (workspace) => (workspace.panelOpen = !workspace.panelOpen));
   handle('refresh', getId, (id) => tree.of(id).refreshAll());
-  for (const { name, command, place, isAvailable, keys, standaloneLabel } of listConnectionViews(undefined)) {
-    const show = place === 'panel' ? workbench.showPanel : workbench.openView;
+  for (const { name, command, location, isAvailable, keys, standaloneLabel } of listConnectionViews(undefined)) {
+    const show = location === 'panel' ? workbench.showPanel : workbench.openView;
     const getTarget = () => workbench.shown && (isAvailable?.(workbench.shown) ?? true) && getId();
     if (standaloneLabel !== undefined) handle(command, () => getId() === null && name, showStandalone, keys);
     handle(command, getTarget, (id) => show(id, name), keys);

@@ -32,7 +32,7 @@ export type ValueDifference =
   /** The text is the same, apart from its line endings or byte order mark. */
   | { readonly kind: 'form'; readonly unseen: InvisibleTextChange }
   | {
-      readonly kind: 'place';
+      readonly kind: 'firstDifference';
       /** The offset of the first differing byte. */
       readonly at: number;
       /** A hex dump of the old value. It starts at the row that contains the offset `at`. */
@@ -110,7 +110,7 @@ function findFirstByteDifference(before: Uint8Array, after: Uint8Array): ValueDi
   while (at < before.length && at < after.length && before[at] === after[at]) at++;
   const from = at - (at % HEX_ROW_BYTES);
   return {
-    kind: 'place',
+    kind: 'firstDifference',
     at,
     before: formatHexDump(before, SHOWN_BYTES, from),
     after: formatHexDump(after, SHOWN_BYTES, from),

@@ -63,7 +63,7 @@ export const connectionAccessMessages = {
   logins: { none: 'None', sasl: 'SASL', kerberos: 'Kerberos' },
   loginHint: 'Enter a SASL DIGEST-MD5 user that is defined in the servers’ jaas.conf.',
   route: 'Connect through',
-  ways: { direct: 'Direct', ssh: 'SSH tunnel', kubernetes: 'Kubernetes' },
+  routes: { direct: 'Direct', ssh: 'SSH tunnel', kubernetes: 'Kubernetes' },
   sshDestination: 'SSH host',
   sshDestinationHint: "Enter user{'@'}host or a host alias from ~/.ssh/config.",
   sshPort: 'Port',

@@ -20,7 +20,7 @@ export const commonMessages = {
   name: 'Name',
   path: 'Path',
   resize: 'Resize panes',
-  chosen: '{n} selected | {n} selected',
+  selectedCount: '{n} selected | {n} selected',
   selectionActions: 'Actions for selected rows',
   chooseAll: 'Select all',
   chooseNone: 'Clear selection',

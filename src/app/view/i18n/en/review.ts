@@ -16,7 +16,7 @@ export const saveReviewMessages = {
     toNull: 'The data changes from empty (0 bytes) to null.',
     toEmpty: 'The data changes from null to empty (0 bytes).',
   },
-  place: 'The first difference is at byte {at}.',
+  firstDifference: 'The first difference is at byte {at}.',
   ends: '(end of data)',
   problem: 'The new data has a syntax error. {problem}',
   keys: 'Press Enter to save, or Escape to keep editing',

@@ -61,7 +61,7 @@ export const connectionAccessMessages: TranslationOf<typeof en> = {
   logins: { none: '无', sasl: 'SASL', kerberos: 'Kerberos' },
   loginHint: '服务器 jaas.conf 中定义的 SASL DIGEST-MD5 用户。',
   route: '连接方式',
-  ways: { direct: '直连', ssh: 'SSH 隧道', kubernetes: 'Kubernetes' },
+  routes: { direct: '直连', ssh: 'SSH 隧道', kubernetes: 'Kubernetes' },
   sshDestination: 'SSH 主机',
   sshDestinationHint: "填写 user{'@'}host，或 ~/.ssh/config 中的主机别名。",
   sshPort: '端口',

@@ -23,7 +23,7 @@ export const commonMessages: TranslationOf<typeof en> = {
   name: '名称',
   path: '路径',
   resize: '调整面板大小',
-  chosen: '已选 {n} 项',
+  selectedCount: '已选 {n} 项',
   selectionActions: '批量操作',
   chooseAll: '全选',
   chooseNone: '取消选择',

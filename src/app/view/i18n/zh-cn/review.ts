@@ -16,7 +16,7 @@ export const saveReviewMessages: TranslationOf<typeof en> = {
   bom: { added: '将添加字节顺序标记（BOM）。', removed: '将移除字节顺序标记（BOM）。' },
   sameText: '文本内容不变。',
   nothing: { toNull: '数据将从空（0 字节）变为 null。', toEmpty: '数据将从 null 变为空（0 字节）。' },
-  place: '第一处差异位于字节偏移量 {at}。',
+  firstDifference: '第一处差异位于字节偏移量 {at}。',
   ends: '（数据末尾）',
   problem: '新数据存在语法错误。{problem}',
   keys: '按 Enter 保存，按 Esc 返回编辑',

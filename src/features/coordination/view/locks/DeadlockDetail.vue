@@ -13,11 +13,11 @@ import DetailSection from '../../../../app/view/components/patterns/DetailSectio
 import DetailPane from '../../../../app/view/components/patterns/DetailPane.vue';
 import { getLockDisplayName, getParticipantHost, getParticipantName } from './lock-rows.ts';
 
-const { connectionId, finding, found, places } = defineProps<{
+const { connectionId, finding, found, scannedPaths } = defineProps<{
   connectionId: string;
   finding: Finding;
   found: readonly DetectedRecipe[];
-  places: readonly string[];
+  scannedPaths: readonly string[];
 }>();
 const emit = defineEmits<{ close: []; show: [path: string] }>();
 const { t } = useText();
@@ -38,7 +38,7 @@ const cycle = computed(() =>
     return holder === undefined ? [] : [{ holder, path, next }];
   }),
 );
-const formatLockName = (path: string): string => escapeForDisplay(getLockDisplayName(path, places));
+const formatLockName = (path: string): string => escapeForDisplay(getLockDisplayName(path, scannedPaths));
 </script>
 
 <template>

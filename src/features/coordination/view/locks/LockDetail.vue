@@ -21,11 +21,11 @@ import DetailPane from '../../../../app/view/components/patterns/DetailPane.vue'
 import { getLockTableGroup, canOfferToBreakLock, getLockDisplayName, getParticipantName } from './lock-rows.ts';
 import LockQueueList from './LockQueueList.vue';
 
-const { connectionId, listed, places, nowMs } = defineProps<{
+const { connectionId, listed, scannedPaths, nowMs } = defineProps<{
   connectionId: string;
   /** The lock's entry in the locks table. The entry includes only the first few waiters. */
   listed: DetectedRecipe;
-  places: readonly string[];
+  scannedPaths: readonly string[];
   nowMs: number;
 }>();
 const emit = defineEmits<{ close: [] }>();
@@ -91,7 +91,7 @@ function breakLock(): void {
 
 <template>
   <DetailPane
-    :title="escapeForDisplay(getLockDisplayName(listed.path, places))"
+    :title="escapeForDisplay(getLockDisplayName(listed.path, scannedPaths))"
     :address="escapeForDisplay(listed.path)"
     @close="emit('close')"
   >
@@ -106,7 +106,7 @@ function breakLock(): void {
         @open="open"
         @client="sessions.show(connectionId, $event)"
     /></DetailSection>
-    <DetailSection v-if="metadata.length > 0" :title="t('coordination.locks.detail.about')" :facts="metadata" />
+    <DetailSection v-if="metadata.length > 0" :title="t('coordination.locks.detail.about')" :fields="metadata" />
     <DetailSection v-if="lock.product" :title="t('coordination.locks.detail.product', { name: lock.product.name })">
       <p class="consequence">{{ t('coordination.locks.detail.productText') }}</p>
       <Button size="small" @click="lenses.show(connectionId, lock.product)">{{

@@ -58,7 +58,7 @@ const deadlockPaths = ref<readonly string[]>([]);
 const searching = ref<boolean>(false);
 
 const state = computed(() => store.of(connectionId));
-const scannedPaths = computed(() => state.value.report?.places ?? []);
+const scannedPaths = computed(() => state.value.report?.scannedPaths ?? []);
 const findings = computed(() => (state.value.report === null ? [] : selectRecipeFindings(state.value.report, false)));
 const recipes = computed(() =>
   (state.value.report?.found ?? []).filter((recipe) => getLockTableGroup(recipe) !== null),
@@ -220,7 +220,7 @@ runWhileOnScreen(
       v-if="findings.length > 0"
       :connection-id="connectionId"
       :findings="findings"
-      :places="scannedPaths"
+      :scanned-paths="scannedPaths"
       :now-ms="nowMs"
       :can-write="access.canWrite"
       @show="showFinding"
@@ -268,7 +268,7 @@ runWhileOnScreen(
         :connection-id="connectionId"
         :finding="selectedDeadlock"
         :found="recipes"
-        :places="scannedPaths"
+        :scanned-paths="scannedPaths"
         @close="deadlockPaths = []"
         @show="select"
       />
@@ -277,7 +277,7 @@ runWhileOnScreen(
         :key="selectedRecipe.path"
         :connection-id="connectionId"
         :listed="selectedRecipe"
-        :places="scannedPaths"
+        :scanned-paths="scannedPaths"
         :now-ms="nowMs"
         @close="selected = null"
       />

@@ -15,10 +15,10 @@ import { useRecipeFindingText } from './use-recipe-finding-text.ts';
 const INITIAL_ROW_COUNT = 5;
 const ROW_COUNT_STEP = 50;
 
-const { connectionId, findings, places, nowMs, canWrite } = defineProps<{
+const { connectionId, findings, scannedPaths, nowMs, canWrite } = defineProps<{
   connectionId: string;
   findings: readonly Finding[];
-  places: readonly string[];
+  scannedPaths: readonly string[];
   nowMs: number;
   canWrite: boolean;
 }>();
@@ -44,7 +44,7 @@ function repair(finding: Finding): void {
       :key="`${finding.code} ${JSON.stringify(finding.paths)} ${finding.subject.kind === 'node' ? finding.subject.path : ''}`"
       :tone="finding.tone"
       :confidence="finding.confidence"
-      v-bind="formatFinding(finding, places, nowMs)"
+      v-bind="formatFinding(finding, scannedPaths, nowMs)"
       :repair="t(canDeleteSubject(finding) ? 'coordination.finding.repair.delete' : 'coordination.finding.repair.open')"
       @repair="repair(finding)"
     />

@@ -28,7 +28,7 @@ const isLive = computed(
     state.value.failure === null,
 );
 const scannedPathsText = computed(() => {
-  const all = state.value.report?.places ?? [];
+  const all = state.value.report?.scannedPaths ?? [];
   return [...all.slice(0, MAX_PATHS_SHOWN).map(escapeForDisplay), ...(all.length > MAX_PATHS_SHOWN ? ['…'] : [])].join(
     t('common.list'),
   );
@@ -49,8 +49,8 @@ const scannedPathsText = computed(() => {
     <span v-if="!isLive">{{ t('coordination.locks.asOf', { time: time(state.report.atMs) }) }}</span>
     <span v-if="state.searched !== null">{{ t('coordination.locks.searched', { path: state.searched }) }}</span>
     <span v-else-if="state.report.coverage === 'tree'">{{ t('coordination.locks.wholeTree') }}</span>
-    <span v-else-if="scannedPathsText === ''">{{ t('coordination.locks.noPlaces') }}</span>
-    <span v-else>{{ t('coordination.locks.places', { places: scannedPathsText }) }}</span>
+    <span v-else-if="scannedPathsText === ''">{{ t('coordination.locks.noPathsToScan') }}</span>
+    <span v-else>{{ t('coordination.locks.scannedPaths', { scannedPaths: scannedPathsText }) }}</span>
     <span v-if="state.report.unreadableTotal > 0" :title="state.report.unreadable.map(escapeForDisplay).join('\n')">{{
       count('coordination.locks.unreadable', state.report.unreadableTotal)
     }}</span>

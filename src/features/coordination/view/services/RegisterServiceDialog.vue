@@ -163,7 +163,7 @@ async function register(): Promise<void> {
         :label="t('coordination.services.register.persistent')"
         :hint="t('coordination.services.register.persistentHint')"
       />
-      <DetailSection v-if="node" :facts="preview" />
+      <DetailSection v-if="node" :fields="preview" />
       <NewNodeAclFields v-if="node" :form="aclForm" />
       <p>{{ t('coordination.services.register.afterwards') }}</p>
       <button type="submit" hidden />

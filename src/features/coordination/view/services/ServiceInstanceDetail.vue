@@ -101,7 +101,7 @@ const isHidden = (name: string): boolean => isSecretName(name) && !revealedSecre
         {{ t('common.openNode') }}
       </button></template
     >
-    <DetailSection :facts="details" />
+    <DetailSection :fields="details" />
     <DetailSection v-if="metadata.length > 0" :title="t('coordination.services.detail.says')">
       <dl>
         <template v-for="{ name, value } in metadata" :key="name">

@@ -176,7 +176,7 @@ runWhileOnScreen(
       v-if="findings.length > 0"
       :connection-id="connectionId"
       :findings="findings"
-      :places="state.report?.places ?? []"
+      :scanned-paths="state.report?.scannedPaths ?? []"
       :now-ms="nowMs"
       :can-write="access.canWrite"
       @show="showFinding"

@@ -20,7 +20,7 @@ export const spaceUsageMessages = {
   ephemerals: 'Ephemeral',
   children: 'Children',
   share: '% of total',
-  ways: 'Actions',
+  actions: 'Actions',
   enter: 'Drill down',
   map: 'Treemap of subtree sizes. The table below shows the same data.',
   rest: 'Other',

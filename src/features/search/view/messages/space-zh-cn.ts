@@ -21,7 +21,7 @@ export const spaceUsageMessages: TranslationOf<typeof en.spaceUsageMessages> = {
   ephemerals: '临时节点',
   children: '子节点数',
   share: '占比',
-  ways: '操作',
+  actions: '操作',
   enter: '下钻',
   map: '展示各子树大小的矩形树图，数据与下方表格相同。',
   rest: '其他',

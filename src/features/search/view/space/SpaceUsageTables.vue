@@ -52,7 +52,7 @@ const subtreeColumns = computed<TableColumn<SubtreeSize>[]>(() => [
   createNumericColumn('bytes'),
   createNumericColumn('nodes'),
   createNumericColumn('ephemerals'),
-  { key: 'ways', label: t('search.space.ways'), width: '160px', numeric: true },
+  { key: 'actions', label: t('search.space.actions'), width: '160px', numeric: true },
 ]);
 const replySizeColumns = computed<TableColumn<ZnodeDataOrChildListSize>[]>(() => [
   pathColumn.value,
@@ -85,7 +85,7 @@ const replySizes = computed(() =>
       <template #share="{ row }"
         ><ProportionBar :share="row[by] / whole[by]" :tone="row.path === selected ? 'accent' : null"
       /></template>
-      <template #ways="{ row }">
+      <template #actions="{ row }">
         <button v-if="row.nodes > 1" type="button" class="link" @click.stop="emit('enter', row.path)">
           {{ t('search.space.enter') }}
         </button>

@@ -16,7 +16,7 @@ function createFixture() {
   };
   const diagnostics = createTransportDiagnostics(transport, 3, true);
   return {
-    news: diagnostics,
+    diagnostics,
     begin(host: string): { readonly connection: Connection; readonly events: ConnectionEvents } {
       const connection = diagnostics.transport.connect(
         { host, port: 1 },
@@ -30,7 +30,7 @@ const BASTION = 'SSH to bastion: the connection was refused';
 const DATA = new Uint8Array(1);
 
 test("the failure text has each server's last reason, and groups servers with the same reason", () => {
-  const { news: diagnostics, begin } = createFixture();
+  const { diagnostics, begin } = createFixture();
   expect(diagnostics.describeFailure()).toBeNull();
   begin('a').events.onClose('refused');
   begin('b').events.onClose('refused');
@@ -42,7 +42,7 @@ test("the failure text has each server's last reason, and groups servers with th
 });
 
 test('the failure text is cleared when a server responds, and returns when that connection is lost', () => {
-  const { news: diagnostics, begin } = createFixture();
+  const { diagnostics, begin } = createFixture();
   begin('a').events.onClose('refused');
   const session = begin('b');
   session.events.onData(DATA);

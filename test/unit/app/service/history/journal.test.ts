@@ -52,7 +52,7 @@ interface JournalEvents {
 function openJournal(
   folder: InMemoryLogFolder,
   bytesMax?: number,
-): { readonly journal: UndoJournal; readonly told: JournalEvents } {
+): { readonly journal: UndoJournal; readonly events: JournalEvents } {
   const events: JournalEvents = { changed: [], forgotten: [] };
   const journal = new UndoJournal({
     folder,
@@ -64,7 +64,7 @@ function openJournal(
     onForgotten: (ids) => events.forgotten.push(ids),
     ...(bytesMax === undefined ? {} : { bytesMax }),
   });
-  return { journal, told: events };
+  return { journal, events };
 }
 
 async function readEntries(journal: UndoJournal, operationId: string): Promise<JournalEntry[]> {
@@ -91,7 +91,7 @@ test('an entry round-trips with every byte and all 64 bits of its ids, and an in
 
 test('operations are listed newest first with their entries, and an empty operation is not stored', async () => {
   const folder = createInMemoryLogFolder();
-  const { journal, told: events } = openJournal(folder);
+  const { journal, events } = openJournal(folder);
   const first = await journal.begin(operationInfo);
   await first.save([createImage('/a'), createImage('/a/b')]);
   await first.save([createImage('/a/c')]);
@@ -142,7 +142,7 @@ test('acknowledged entries survive a crash at any later write, and the operation
 
 test('the oldest operations are evicted when the journal is full, but never a running one', async () => {
   const folder = createInMemoryLogFolder();
-  const { journal, told: events } = openJournal(folder, 2_000);
+  const { journal, events } = openJournal(folder, 2_000);
   const big = new Uint8Array(400);
   const running = await journal.begin({ ...operationInfo, path: '/running' });
   await running.save([createImage('/running', big)]);

@@ -240,23 +240,20 @@ test('undo reports a damaged entry and restores the others', async () => {
 test('undoing a restore deletes the created znodes, unless another client changed, recreated or added children to them', async () => {
   const { keeper, run, undo } = setUp();
   const past = new FakeTransferEnsemble(createSeededRandom(5));
-  for (const path of ['/a', '/a/anew', '/a/changed', '/a/ours', '/a/ours/deep', '/a/parent']) past.put(path, 'then');
+  for (const path of ['/a', '/a/added-again', '/a/changed', '/a/ours', '/a/ours/deep', '/a/parent'])
+    past.put(path, 'then');
   const from = createLiveEnsembleSubtreeRef({ ...past.source(), asOfMs: 1 }, '/a');
   const to = createLiveEnsembleSubtreeRef(keeper.source(), '/a');
   const operationId = await run({ kind: 'write', from, to, policy: 'skip', removeExtra: false, only: null });
   const other = await keeper.source().open();
   await other.setData('/a/changed', encodeUtf8('theirs'), -1);
-  await other.delete('/a/anew', -1);
-  keeper.put('/a/anew', 'then');
+  await other.delete('/a/added-again', -1);
+  keeper.put('/a/added-again', 'then');
   keeper.put('/a/parent/theirs', '');
   const { items, ownId } = await undo(operationId);
-  expect(['', 'anew', 'changed', 'ours', 'parent'].flatMap((path) => listJobOutcomesForPath(items, path))).toEqual([
-    'leave hasChildren',
-    'leave changed',
-    'leave changed',
-    'remove',
-    'leave hasChildren',
-  ]);
+  expect(
+    ['', 'added-again', 'changed', 'ours', 'parent'].flatMap((path) => listJobOutcomesForPath(items, path)),
+  ).toEqual(['leave hasChildren', 'leave changed', 'leave changed', 'remove', 'leave hasChildren']);
   expect(keeper.nodes.has('/a/ours')).toBe(false);
   await undo(ownId);
   expect(readText(keeper, '/a/ours/deep')).toBe('then');

@@ -215,8 +215,8 @@ it('the histogram marks an election and a burst of closed sessions', async () =>
       { sinceMs: 0, untilMs: 1_000 },
     ),
   ).toEqual([
-    { kind: 'election', count: 1, place: 0.25 },
-    { kind: 'closed', count: 8, place: 0.7525 },
+    { kind: 'election', count: 1, position: 0.25 },
+    { kind: 'closed', count: 8, position: 0.7525 },
   ]);
 });
 

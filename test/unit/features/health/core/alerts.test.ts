@@ -24,13 +24,13 @@ async function createMonitoredEnsemble(count = 3) {
   return {
     ...simulated,
     servers,
-    told: reported,
+    reported,
     set: (id: number, changes: object) => Object.assign(servers.at(id), changes),
   };
 }
 
 test('a killed leader gives an election event immediately, and an alert after a minute', async () => {
-  const { servers, told: reported, read, set } = await createMonitoredEnsemble();
+  const { servers, reported, read, set } = await createMonitoredEnsemble();
   set(3, { state: 'down' });
   servers.elect(2);
   expect((await read(5_000)).events).toMatchObject([
@@ -70,13 +70,13 @@ test.each([
   [{ figures: { open_file_descriptor_count: 4_000 } }, '65 firing: zk-1:2181 is using 98% of its file descriptors'],
   [{ figures: { stale_sessions_expired: 80 } }, '5 firing: Frequent session expiry: 80 in 15 minutes'],
 ])('the server condition %j fires exactly one alert', async (changes, alarm) => {
-  const { told: reported, set } = await createMonitoredEnsemble();
+  const { reported, set } = await createMonitoredEnsemble();
   set(1, changes);
   expect(await reported(600)).toEqual([alarm]);
 });
 
 test('with only srvr allowed, a slow disk shows as latency, and mntr is retried after a restart', async () => {
-  const { servers, told: reported, set, monitor } = await createMonitoredEnsemble();
+  const { servers, reported, set, monitor } = await createMonitoredEnsemble();
   servers.allowed = ['srvr'];
   set(3, { fsyncMs: 400, latencyMs: 500 });
   expect(await reported(200)).toEqual(['185 firing: Average latency on zk-3:2181 is 500 ms']);
@@ -87,7 +87,7 @@ test('with only srvr allowed, a slow disk shows as latency, and mntr is retried 
 });
 
 test('a growing znode fires an alert, but a single large write does not', async () => {
-  const { told: reported, set } = await createMonitoredEnsemble();
+  const { reported, set } = await createMonitoredEnsemble();
   set(3, { figures: { max_client_response_size: 780_000, last_client_response_size: 780_000 } });
   expect(await reported(1_200)).toEqual([]);
   set(3, { figures: { max_client_response_size: 800_000 } });
@@ -97,7 +97,7 @@ test('a growing znode fires an alert, but a single large write does not', async 
 });
 
 test('a day with a rolling restart, snapshots and a nightly batch fires no alert', async () => {
-  const { servers, told: reported, set } = await createMonitoredEnsemble(5);
+  const { servers, reported, set } = await createMonitoredEnsemble(5);
   const lines: string[] = [];
   const runWithLoad = async (seconds: number, changes: object): Promise<void> => {
     for (const server of servers.all)
@@ -118,7 +118,7 @@ test('a day with a rolling restart, snapshots and a nightly batch fires no alert
 }, 120_000);
 
 test('an error alert resolves after the server recovers, and the next error fires again', async () => {
-  const { told: reported, set } = await createMonitoredEnsemble();
+  const { reported, set } = await createMonitoredEnsemble();
   for (const count of [1, 2]) {
     set(1, { figures: { unrecoverable_error_count: count } });
     expect((await reported(1_200, 60)).map((line) => line.split(':')[0])).toEqual(['60 firing', '900 resolved']);
@@ -126,14 +126,14 @@ test('an error alert resolves after the server recovers, and the next error fire
 });
 
 test("a leader's slow disk suppresses the latency alerts of its followers", async () => {
-  const { told: reported, set } = await createMonitoredEnsemble();
+  const { reported, set } = await createMonitoredEnsemble();
   set(3, { fsyncMs: 300 });
   set(1, { latencyMs: 300 });
   expect(await reported(300)).toEqual(['125 firing: Slow disk writes on zk-3:2181']);
 });
 
 test('a lost quorum fires within seconds, without an alert for the remaining server', async () => {
-  const { told: reported, set } = await createMonitoredEnsemble();
+  const { reported, set } = await createMonitoredEnsemble();
   ['looking', 'down', 'down'].forEach((state, index) => set(index + 1, { state }));
   expect(await reported(300)).toEqual([
     '20 firing: The ensemble has no leader',
@@ -152,7 +152,7 @@ test('the alert for a single leaderless server says that it is running', async (
 });
 
 test('an alert does not resolve while its server is unreachable', async () => {
-  const { told: reported, set } = await createMonitoredEnsemble();
+  const { reported, set } = await createMonitoredEnsemble();
   set(1, { fsyncMs: 400 });
   await reported(130);
   set(1, { fsyncMs: 0 });
@@ -162,7 +162,7 @@ test('an alert does not resolve while its server is unreachable', async () => {
 });
 
 test('a stopped local ensemble fires no alert and resolves its existing ones', async () => {
-  const { told: reported, set, target, monitor } = await createMonitoredEnsemble();
+  const { reported, set, target, monitor } = await createMonitoredEnsemble();
   set(1, { state: 'down' });
   await reported(70);
   for (const id of [2, 3]) set(id, { state: 'down' });
@@ -174,7 +174,7 @@ test('a stopped local ensemble fires no alert and resolves its existing ones', a
 });
 
 test('after the machine sleeps, the history has a gap, no rate spans it, and alert durations restart', async () => {
-  const { told: reported, set, read } = await createMonitoredEnsemble();
+  const { reported, set, read } = await createMonitoredEnsemble();
   set(1, { state: 'down' });
   await reported(10);
   const {
@@ -189,7 +189,7 @@ test('after the machine sleeps, the history has a gap, no rate spans it, and ale
 });
 
 test('a silenced alert that recurs fires when the silence ends, and disabling its rule resolves it', async () => {
-  const { told: reported, set, monitor, clock } = await createMonitoredEnsemble();
+  const { reported, set, monitor, clock } = await createMonitoredEnsemble();
   set(1, { state: 'down' });
   await reported(70);
   monitor.alarms.silence('down zk-1:2181', clock.wallMs() + 10 * MS_PER_MINUTE);

@@ -116,7 +116,7 @@ describe('a child list at 60% of the limit', () => {
     expect(describeOutcome(forecast)).toBe('risky: The child list of /a will reach jute.maxbuffer in about 20 d');
   });
 
-  test('that was loaded at once yesterday has no growth', () => {
+  test('that was loaded in one step yesterday has no growth', () => {
     const children = sampleChildren(30_000, MS_PER_DAY, MS_PER_DAY - MS_PER_MINUTE);
     const forecast = forecastZnode('childList', MS_PER_DAY, [full], children);
     expect([forecast.trend, forecast.remainingMs, describeOutcome(forecast)]).toEqual(['flat', null, 'passed']);

@@ -4,7 +4,7 @@ import {
   getDefaultEnsembleName,
 } from '../../../../../src/features/local-ensemble/cli/launcher-report.ts';
 
-const place = {
+const layout = {
   id: 2,
   observer: false,
   directory: '/d/server-2',
@@ -15,7 +15,7 @@ const place = {
   peers: null,
 };
 const formatFailure = (logTail: string, code: number | null = 1, signal: string | null = null): string =>
-  formatServerStartFailure({ place, pid: 7, exit: { code, signal, logTail } });
+  formatServerStartFailure({ layout, pid: 7, exit: { code, signal, logTail } });
 
 test.each([
   ['serving on 127.0.0.1:1\nzooscope: warn: a first\nzooscope: the disk is full.\n', 'exit code 1: the disk is full'],

@@ -36,12 +36,12 @@ async function createEnsemble(request: Partial<OpenEnsembleDirectoryOptions> = {
 test('a new directory defaults to three servers from port 2181, and stays empty until write() is called', async () => {
   const opened = await open();
   expect(opened).toMatchObject({ shape: { servers: 3, observers: 0 }, fresh: true });
-  expect(opened.places.map(({ id, clientPort, observer }) => [id, clientPort, observer])).toEqual([
+  expect(opened.layouts.map(({ id, clientPort, observer }) => [id, clientPort, observer])).toEqual([
     [1, 2181, false],
     [2, 2182, false],
     [3, 2183, false],
   ]);
-  expect(new Set(opened.places.flatMap(({ peers }) => [peers?.quorumPort, peers?.electionPort])).size).toBe(6);
+  expect(new Set(opened.layouts.flatMap(({ peers }) => [peers?.quorumPort, peers?.electionPort])).size).toBe(6);
   expect(readdirSync(directory)).toEqual([]);
   await opened.write();
   expect(readFileSync(join(directory, 'server-3', 'data', 'myid'), 'utf8')).toBe('3\n');
@@ -52,7 +52,7 @@ test('a directory reads back as it was written, even with special characters in 
   await created.write();
   const reopened = await open();
   expect(reopened).toMatchObject({ shape: created.shape, fresh: false });
-  expect(reopened.places).toMatchObject(created.places);
+  expect(reopened.layouts).toMatchObject(created.layouts);
 });
 
 test('changing the client ports preserves every other line that the user wrote', async () => {
@@ -63,7 +63,7 @@ test('changing the client ports preserves every other line that the user wrote',
   expect(readFileSync(configFileOf(2), 'utf8')).toBe(text);
   await moved.write();
   expect(readFileSync(configFileOf(2), 'utf8')).toBe(text.replace('clientPort=2182', 'clientPort=5001'));
-  expect((await open()).places.map(({ clientPort }) => clientPort)).toEqual([5000, 5001, 5002]);
+  expect((await open()).layouts.map(({ clientPort }) => clientPort)).toEqual([5000, 5001, 5002]);
 });
 
 test('a directory whose membership is in a dynamic configuration file can be opened', async () => {
@@ -78,7 +78,7 @@ test('a directory whose membership is in a dynamic configuration file can be ope
     const dynamicFile = `${configFileOf(id)}.dynamic.100000000`.replaceAll('\\', '\\\\').replaceAll('ü', '\\u00fc');
     writeFileSync(configFileOf(id), [...lines.filter(isStatic), `dynamicConfigFile=${dynamicFile}`, ''].join('\n'));
   }
-  expect((await open()).places.map(({ clientPort }) => clientPort)).toEqual([6000, 6001]);
+  expect((await open()).layouts.map(({ clientPort }) => clientPort)).toEqual([6000, 6001]);
   await expect(open({ clientPort: 7000 })).rejects.toThrow(
     'cannot change the client port, because it is set in the server.1 line of every member',
   );
@@ -105,15 +105,15 @@ test('a directory is rejected if dataDir is a relative path', async () => {
 
 test('a wrong or missing myid file is detected, except for standalone servers', async () => {
   await createEnsemble();
-  const { places } = await open();
+  const { layouts } = await open();
   const myid = join(directory, 'server-2', 'data', 'myid');
   writeFileSync(myid, ' 02\n\n');
-  await checkMyidFiles(places);
+  await checkMyidFiles(layouts);
   writeFileSync(myid, '3\n');
-  await expect(checkMyidFiles(places)).rejects.toThrow(`${myid} contains "3", but must contain the server ID 2`);
+  await expect(checkMyidFiles(layouts)).rejects.toThrow(`${myid} contains "3", but must contain the server ID 2`);
   rmSync(myid);
-  await expect(checkMyidFiles(places)).rejects.toThrow(`${myid} does not exist. Create it with the server ID 2`);
-  await checkMyidFiles(places.map((server) => ({ ...server, peers: null })));
+  await expect(checkMyidFiles(layouts)).rejects.toThrow(`${myid} does not exist. Create it with the server ID 2`);
+  await checkMyidFiles(layouts.map((server) => ({ ...server, peers: null })));
 });
 
 test('a directory is rejected if its server folders do not match the configured members', async () => {

@@ -17,7 +17,7 @@ const signal = { aborted: false, addEventListener: () => undefined, removeEventL
 function createSource(
   nodes: Readonly<Record<string, string>>,
   ephemerals: readonly string[] = [],
-): { source: ZnodeTreeSource; asked: string[] } {
+): { source: ZnodeTreeSource; requestedPaths: string[] } {
   const requestedPaths: string[] = [];
   const paths = Object.keys(nodes);
   const stat = { ephemeralOwner: 0n } as NodeReadResult['stat'];
@@ -59,7 +59,7 @@ function createSource(
       });
     },
   };
-  return { source: source as unknown as ZnodeTreeSource, asked: requestedPaths };
+  return { source: source as unknown as ZnodeTreeSource, requestedPaths };
 }
 
 test('the lowest sequence number holds a lock, whatever the name prefix is', async () => {
@@ -136,7 +136,7 @@ test('services and products are detected by their znodes, and unreadable znodes 
 
 test("usage below an application's own znode is found, within a limit of twelve parents", async () => {
   const others = Object.fromEntries(Array.from({ length: 500 }, (_, index) => [`/tenant-${index}/x`, '']));
-  const { source, asked: requestedPaths } = createSource({
+  const { source, requestedPaths } = createSource({
     ...others,
     '/shop/locks/invoice/x-lock-0000000001': 'worker-4',
     '/shop/config/db': '',
@@ -153,7 +153,7 @@ test('a large ensemble takes no more requests than a small one, and unrelated zn
   const manyLocks = Object.fromEntries(
     Array.from({ length: 3_000 }, (_, index) => [`/locks/l${index}/x-0000000001`, 'w']),
   );
-  const { source, asked: requestedPaths } = createSource({ ...manyLocks, '/secret/below': 'x', '/config/a': '' });
+  const { source, requestedPaths } = createSource({ ...manyLocks, '/secret/below': 'x', '/config/a': '' });
   const { usages } = await detectEnsembleUseCases(source, signal);
   expect(requestedPaths).toStrictEqual(['/', '/secret', '/locks', '/config']);
   expect(usages).toStrictEqual([

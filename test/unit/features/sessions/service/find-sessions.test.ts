@@ -21,11 +21,11 @@ const MEMBERS = 'server.1=zk-1:2888:3888;2181\nserver.3=zk-3:2888:3888;2181';
 function createQueryContext(allowed: readonly string[], config = MEMBERS) {
   const sentCommands: string[] = [];
   return {
-    asked: sentCommands,
+    sentCommands,
     clock: createFakeClock(),
     servers,
     refused: new Map<string, Set<string>>(),
-    askAdmin: () => Promise.reject(new ConnectionLostError('nobody there', false)),
+    askAdmin: () => Promise.reject(new ConnectionLostError('connection refused', false)),
     config: () => Promise.resolve(config),
     ask(server: ServerAddress, command: string): Promise<string> {
       sentCommands.push(`${server.host} ${command}`);
@@ -56,7 +56,7 @@ test('finds the address, server and expiry of each session with one cons per ser
     connected: false,
     expiresAtMs: null,
   });
-  expect(context.asked.filter((sent) => !/(srvr|wchs)$/.test(sent)).toSorted()).toEqual([
+  expect(context.sentCommands.filter((sent) => !/(srvr|wchs)$/.test(sent)).toSorted()).toEqual([
     'zk-1 cons',
     'zk-3 cons',
     'zk-3 dump',

@@ -152,7 +152,7 @@ describe('the exit code', () => {
     ['diff: differs', ['diff', 'a', '/x', 'b', '/y'], createJobResult(counts({ same: 4, remove: 1 })), 1],
     ['a bad file', COPY, failed(new UsageError('BadExport', 'line 3: out of order'), { resumable: false }), 2],
     [
-      'a file that went bad on the way',
+      'a file that was corrupted during the run',
       COPY,
       failed(new UsageError('BadExport', 'edited'), { resumable: false, ...counts({ create: 5 }) }),
       4,
