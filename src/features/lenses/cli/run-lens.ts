@@ -116,7 +116,7 @@ async function withSource(
         createExportFileSource({ file, edited }, indexed, {
           server: file,
           zxid: 0n,
-          atMs: indexed.facts.atMs ?? nodeJsClock.wallMs(),
+          atMs: indexed.metadata.atMs ?? nodeJsClock.wallMs(),
         }),
         signal,
       ),
