@@ -6,12 +6,12 @@ copyright: Licensed under the Apache License 2.0
 directories:
   output: dist
   buildResources: build
-# Of the packages for both processors only its own comes into each.
+# Each package includes only the keyring binary for its own CPU architecture.
 files:
   - '**/*'
   - '!**/*.map'
   - '!node_modules/@napi-rs/keyring-!(*-${arch}*){,/**/*}'
-  # The updater requires js-yaml, and reaches neither its command nor its bundles for browsers and ES modules.
+  # The updater needs js-yaml, but not its command or its bundles for browsers and ES modules.
   - '!node_modules/js-yaml/{bin,dist}{,/**/*}'
   - '!node_modules/argparse{,/**/*}'
 asar: true
@@ -20,9 +20,9 @@ asarUnpack:
   - node_modules/kerberos/build/**
 npmRebuild: false
 artifactName: ${productName}-${version}-${os}-${arch}.${ext}
-# Without an address there is nothing to update from: the app looks for none. The release workflow names one.
+# Without a publish target, the app does not check for updates. The release workflow sets one.
 publish: null
-# A release candidate would look into rc.yml, where the release never appears.
+# Otherwise a release candidate would check rc.yml, which never lists the final release.
 detectUpdateChannel: false
 electronFuses:
   # Local servers and the `zooscope` command are this same program run as plain Node.
@@ -115,7 +115,7 @@ mac:
       name: Zooscope export
       role: Editor
       rank: Alternate
-  # The dmg is for people, the zip for updates.
+  # Users install the dmg, and the updater downloads the zip.
   target: [dmg, zip]
 win:
   icon: build/icon.ico
@@ -127,6 +127,6 @@ nsis:
   oneClick: false
   perMachine: false
   allowToChangeInstallationDirectory: true
-  # One for both processors would be twice as large.
+  # An installer for both CPU architectures would be twice as large.
   buildUniversalInstaller: false
   include: build/installer.nsh

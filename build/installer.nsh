@@ -1,5 +1,5 @@
-; What electron-builder's installer for Windows does not do itself: links of the scheme zk open the app, and it stands in the
-; list "Open with" of exports. No other program loses its files to it.
+; Extends electron-builder's Windows installer. It registers the app for zk:// links, and adds it to the "Open with" list
+; of exports. It does not change the default program for any file type.
 !macro customInstall
   WriteRegStr SHELL_CONTEXT "Software\Classes\zk" "" "URL:ZooKeeper"
   WriteRegStr SHELL_CONTEXT "Software\Classes\zk" "URL Protocol" ""

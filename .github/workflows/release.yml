@@ -23,7 +23,7 @@ jobs:
       - uses: actions/setup-node@v4
         with:
           node-version: 22
-      - name: The tag names the version
+      - name: Check that the tag matches the version
         run: test "$GITHUB_REF_NAME" = "v$(node -p 'require("./package.json").version')"
       # scripts/install-prerequisites.sh installs Node for Windows, kubectl and actionlint with micromamba.
       - uses: mamba-org/setup-micromamba@v2
@@ -62,7 +62,7 @@ jobs:
       - name: Package
         run: npm run package -- --publish never -c.publish.provider=github "-c.publish.owner=$GITHUB_REPOSITORY_OWNER" "-c.publish.repo=${GITHUB_REPOSITORY#*/}"
         env:
-          # Without them the packages are not signed, and the log says so. docs/install.md
+          # Without these secrets, the packages are not signed, and the log says so. See docs/install.md.
           CSC_LINK: ${{ runner.os == 'macOS' && secrets.MAC_CERTIFICATE || '' }}
           CSC_KEY_PASSWORD: ${{ runner.os == 'macOS' && secrets.MAC_CERTIFICATE_PASSWORD || '' }}
           APPLE_ID: ${{ runner.os == 'macOS' && secrets.APPLE_ID || '' }}

@@ -8,15 +8,15 @@ by, hosts, root, text = sys.argv[1:]
 zk = KazooClient(hosts=hosts, timeout=30)
 zk.start()
 if by == 'name':
-    # A list of children for every node, all asked for as soon as their names are known.
-    asked = deque([(root, zk.get_children_async(root))])
-    while asked:
-        path, answer = asked.popleft()
+    # Request the children of each znode as soon as its name is known.
+    pending = deque([(root, zk.get_children_async(root))])
+    while pending:
+        path, answer = pending.popleft()
         if text in path:
             print(path)
-        asked.extend((f'{path}/{name}', zk.get_children_async(f'{path}/{name}')) for name in answer.get())
+        pending.extend((f'{path}/{name}', zk.get_children_async(f'{path}/{name}')) for name in answer.get())
 else:
-    # Value and children of every node, one request after the other.
+    # Read the data and the children of each znode, one request at a time.
     waiting = [root]
     while waiting:
         path = waiting.pop()

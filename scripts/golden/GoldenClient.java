@@ -31,7 +31,7 @@ public final class GoldenClient {
         step("java: connect", () -> {
             handle[0] = new ZooKeeper(arguments[0], 30000, GoldenClient::onEvent, false);
             connected.await(20, TimeUnit.SECONDS);
-            Thread.sleep(300); // SASL goes on by itself
+            Thread.sleep(300); // The SASL exchange continues in the background.
         });
         ZooKeeper zk = handle[0];
         if (arguments.length > 1 && arguments[1].equals("sasl")) {

@@ -230,11 +230,11 @@ describe.each(TEST_TRANSPORTS)('$name', (kind) => {
     ['text', 'hello'],
     ['another function', { t: 'q', m: 'toString', a: [], i: '1' }],
     ['a function of the constructor', { t: 'q', m: 'constructor', a: ['x'], i: '1' }],
-    ['an answer nobody asked for', { t: 's', i: '1', r: 1 }],
+    ['an unsolicited response', { t: 's', i: '1', r: 1 }],
     ['too few arguments', { t: 'q', m: 'call', a: ['c1'], i: '1' }],
-    ['a call id that is no text', { t: 'q', m: 'call', a: [7, 'echo', {}], i: '1' }],
-    ['a call id without end', { t: 'q', m: 'call', a: ['x'.repeat(1_000), 'echo', {}], i: '1' }],
-    ['more than was asked for', { t: 'q', m: 'call', a: ['c1', 'echo', {}], i: '1', o: true }],
+    ['a call ID that is not a string', { t: 'q', m: 'call', a: [7, 'echo', {}], i: '1' }],
+    ['a call ID that is too long', { t: 'q', m: 'call', a: ['x'.repeat(1_000), 'echo', {}], i: '1' }],
+    ['a call with an unexpected field', { t: 'q', m: 'call', a: ['c1', 'echo', {}], i: '1', o: true }],
   ])('disconnects only the renderer that sends %s', async (_what, frame) => {
     const bad = await openApi();
     const good = await openApi();

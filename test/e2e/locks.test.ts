@@ -219,14 +219,14 @@ zk.create('/dubbo/mapping/com.shop.Cart', b'catalogue', makepath=True)`);
     const { page } = opened;
     await kazoo.run(`
 from kazoo.security import make_acl
-zk.create('/mend', acl=[make_acl('ip', '127.0.0.1', all=True)])
-zk.create('/mend/open')`);
-    await navigateToNode(page, '/mend/open');
+zk.create('/repair', acl=[make_acl('ip', '127.0.0.1', all=True)])
+zk.create('/repair/open')`);
+    await navigateToNode(page, '/repair/open');
     await selectNodeTab(page, 'ACL');
     await page.getByRole('button', { name: 'Templates' }).click();
     await page.getByRole('menuitem', { name: 'Same as parent' }).click();
     await page.getByRole('button', { name: /^Save/ }).click();
-    await retryUntilPasses(() => kazoo.run("assert zk.get_acls('/mend/open')[0] == zk.get_acls('/mend')[0]"));
+    await retryUntilPasses(() => kazoo.run("assert zk.get_acls('/repair/open')[0] == zk.get_acls('/repair')[0]"));
     await fillConnectionDialog(page, { name: 'prod', connectString: server.connectString });
     await captureScreenshotVariants(app, page, 'connection-filled');
     await page.getByRole('button', { name: 'Cancel' }).click();

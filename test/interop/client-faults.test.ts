@@ -96,7 +96,7 @@ for (const topology of SERVER_TOPOLOGIES.filter((each) => each.serverCount === 1
       proxy.blackhole('toClient');
       const sent = zk.setData(path, toUtf8Bytes('perhaps'), -1);
       const unsent = zk.getData(path);
-      await waitForCondition('the request is on its way', () => zk.load.inFlight === 1);
+      await waitForCondition('the request is in flight', () => zk.load.inFlight === 1);
       // Wait until the server has applied the write. Otherwise it could be applied after the other client's write
       // below.
       await expect
@@ -210,7 +210,7 @@ for (const topology of SERVER_TOPOLOGIES.filter((each) => each.serverCount === 1
         async () => !(await servers.server(1).fourLetterWord('dump')).includes(zk.sessionId.toString(16)),
       );
       await proxy.heal();
-      await waitForCondition('the watcher is told', () => watched.lines.length === 1);
+      await waitForCondition('the watcher is notified', () => watched.lines.length === 1);
       expect(zk.state).toBe('expired');
       expect(watched.lines).toEqual(['None -']);
     });

@@ -44,7 +44,7 @@ const REQUESTS: readonly (readonly [string, number, Uint8Array])[] = [
   ['below nothing', CREATE, requestBodyEncoders.create('/none/x', 'x')],
   ['an ACL that is none', CREATE, requestBodyEncoders.create('/open/x', 'x', 0, UNKNOWN_SCHEME_ACL)],
   ['an empty ACL', CREATE, requestBodyEncoders.create('/open/x', 'x', 0, EMPTY_ACL)],
-  ['an ACL of whoever it is, who is nobody', CREATE, requestBodyEncoders.create('/open/x', 'x', 0, AUTH_ACL)],
+  ['an auth ACL from an unauthenticated session', CREATE, requestBodyEncoders.create('/open/x', 'x', 0, AUTH_ACL)],
   ['an unknown flag', CREATE, requestBodyEncoders.create('/closed/x', 'x', 99)],
   ['no path', CREATE, requestBodyEncoders.create('x', 'x')],
   ['no path and no ACL', CREATE, requestBodyEncoders.create('x', 'x', 0, EMPTY_ACL)],

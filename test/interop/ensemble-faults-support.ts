@@ -408,7 +408,7 @@ async function verifySequentialNodes(reader: ZooKeeper, { sequentialCreates }: O
   const pendingReads = new Set(sequentialCreates.map(({ id }) => id));
   expect(
     [...created.keys()].filter((id) => !pendingReads.has(id)),
-    'nobody asked for them',
+    'znodes that no client created',
   ).toEqual([]);
 }
 

@@ -152,7 +152,9 @@ describeWithPrerequisites(['kazoo'], 'three servers under contending clients', (
           );
         if (which !== 'both') await workload.waitForProgress();
         workload.startSyncedReads(pinnedClients);
-        await pollUntil('they have asked', () => pinnedClients.every((zk) => zk.load.queued === 0));
+        await pollUntil('the clients have sent their requests', () =>
+          pinnedClients.every((zk) => zk.load.queued === 0),
+        );
         for (const server of paused) server.resume();
         await waitForSyncedFollowers(servers);
       }

@@ -53,7 +53,7 @@ describeWithPrerequisites(['kazoo'], 'a tree of more than 64 MB', () => {
     });
     const [victim] = await servers.followers();
     const leader = await servers.leader();
-    if (victim === undefined) throw new Error('nobody follows');
+    if (victim === undefined) throw new Error('there is no follower');
     await victim.kill();
     await using kazoo = await startKazoo(leader.connectString, { timeoutSeconds: 60 });
     await kazoo.run(

@@ -49,7 +49,7 @@ describeWithPrerequisites(['kazoo'], 'a dynamic configuration file', () => {
     expect(restarted.connect).toBe(ready.connect);
     const third = restarted.servers[2];
     process.kill(third?.pid ?? 0, 'SIGKILL');
-    await pollUntil('it is told', () => launcher.err().includes('exited unexpectedly'));
+    await pollUntil('the launcher reports the exit', () => launcher.err().includes('exited unexpectedly'));
     await writeSampleZnodes(
       restarted.servers
         .slice(0, 2)

@@ -258,7 +258,7 @@ describeWithPrerequisites(['kazoo'], 'a full disk', () => {
     for (const id of [1, 2, 3]) appendFileSync(join(dir, `server-${id}`, 'zoo.cfg'), 'preAllocSize=64\n');
     const limited = launchEnsemble(['--dir', dir, '--json'], { before: `ulimit -f ${MAX_FILE_KB}` });
     const acknowledged = await writeUntilDisconnected(await limited.ready());
-    await pollUntil('it is told', () => limited.err().endsWith('\n'));
+    await pollUntil('the launcher reports it', () => limited.err().endsWith('\n'));
     const { err } = await limited.stop();
     expect(err).toMatch(
       /^(zooscope: server \d \(pid \d+\) exited unexpectedly: exit code 1: [^\n]*cannot write [^\n]*EFBIG[^\n]*\n)+$/,

@@ -168,7 +168,7 @@ describeWithPrerequisites(['kazoo'], 'zooscope ensemble', () => {
     await using kazoo = await startKazoo(ready.connect);
     await kazoo.create('/mine', 'x', { ephemeral: true });
     process.kill(leader.pid, 'SIGKILL');
-    await pollUntil('it is told', () => launcher.err().endsWith('\n'));
+    await pollUntil('the launcher reports it', () => launcher.err().endsWith('\n'));
     expect(launcher.err()).toBe(
       `zooscope: server ${leader.id} (pid ${leader.pid}) exited unexpectedly: signal SIGKILL. See ${join(dir, `server-${leader.id}`, 'server.log')}. ` +
         'The server will not be restarted (2 of 3 servers still running)\n',
@@ -180,7 +180,7 @@ describeWithPrerequisites(['kazoo'], 'zooscope ensemble', () => {
         .join(','),
       '/after',
     );
-    await pollUntil('the session goes on', async () => (await kazoo.exists('/mine').catch(() => null)) !== null);
+    await pollUntil('the session reconnects', async () => (await kazoo.exists('/mine').catch(() => null)) !== null);
     expect((await kazoo.get('/mine')).stat.ephemeralOwner).toBe(String(kazoo.sessionId));
 
     for (const { pid } of ready.servers) if (isProcessRunning(pid)) process.kill(pid, 'SIGKILL');

@@ -18,8 +18,8 @@ zk.delete('/load/w0/c/' + name)`,
     /^\/load\/w0\/c\/n\d+ was acknowledged as b'0\.\d+' and is None$/,
   ],
   ["zk.create('/load/w0/c/n000004', b'0.4')", /^\/load\/w0\/c\/n000004 was acknowledged as None and is b'0\.4'$/],
-  ["zk.create('/load/w0/c/invented', b'')", /^\/load\/w0\/c\/invented was never asked for$/],
-  ["zk.create('/load/numbered/n-', b'more', sequence=True)", /^b'more' is there, but nobody waits to hear of it$/],
+  ["zk.create('/load/w0/c/invented', b'')", /^\/load\/w0\/c\/invented was never requested$/],
+  ["zk.create('/load/numbered/n-', b'more', sequence=True)", /^b'more' is there, but matches no request$/],
   [
     `
 name = sorted(zk.get_children('/load/numbered'))[0]

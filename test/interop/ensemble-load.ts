@@ -59,7 +59,7 @@ export async function startKazooWorkload(connectString: string, clients = 4): Pr
     async waitForProgress(replies = 30) {
       const before = await readReplyCounts();
       await pollUntil(
-        'every client goes on',
+        'every client makes progress',
         async () => (await readReplyCounts()).every((count, index) => count >= (before[index] ?? 0) + replies),
         60_000,
       );

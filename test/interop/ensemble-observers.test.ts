@@ -32,7 +32,7 @@ describeWithPrerequisites(['java', 'zookeeper', 'kazoo'], 'an observer', () => {
       await observerClient.run("zk.sync('/watched')");
       await observerClient.watch('/watched', 'data');
       await leaderClient.set('/watched', '2');
-      await pollUntil('the observer tells of it', () =>
+      await pollUntil('the observer reports it', () =>
         observerClient.events.some(({ type, path }) => type === 'CHANGED' && path === '/watched'),
       );
       await observerClient.create('/mine', '', { ephemeral: true });

@@ -55,7 +55,7 @@ describeWithPrerequisites(['java', 'zookeeper', 'kazoo'], 'the app on an ensembl
     await reconfigureWithKazoo(leader, '', String(leaving.id));
     await pollUntil('it is gone', async () => (await readState())?.servers.length === 2);
     await leaving.kill();
-    await pollUntil('the session goes on', async () => (await readState())?.state === 'connected');
+    await pollUntil('the session reconnects', async () => (await readState())?.state === 'connected');
     const after = await readState();
     expect(after).toMatchObject({ sessionId: before?.sessionId, servers: toConnectStrings(leader, staying) });
     expect(after?.ensemble).toMatchObject({
@@ -92,7 +92,7 @@ describeWithPrerequisites(['java', 'zookeeper', 'kazoo'], 'a reconfiguration', (
     await pollUntil('the newcomer is in step', async () => (await fourth.mode()) === 'follower');
     const joined = await reconfigureWithKazoo(first, formatServerLine(4), '');
     expect(joined).toContain(formatServerLine(4));
-    await pollUntil('everybody has it', async () =>
+    await pollUntil('every server has the change', async () =>
       (await Promise.all(servers.map(readConfig))).every((config) => config === joined),
     );
     await createZnodesOnServer(fourth, '/with-four', 20);

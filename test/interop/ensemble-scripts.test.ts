@@ -38,10 +38,10 @@ describeWithPrerequisites(['kazoo'], 'zooscope ensemble in a script', () => {
       '--client-port',
       '0',
       '--exec',
-      'trap "echo told; exit 5" TERM; echo runs >&2; while :; do sleep 0.1; done',
+      'trap "echo signalled; exit 5" TERM; echo runs >&2; while :; do sleep 0.1; done',
     ]);
     await pollUntil('the command runs', () => launcher.err().includes('runs'));
-    expect(await launcher.stop()).toMatchObject({ code: 5, out: 'told\n' });
+    expect(await launcher.stop()).toMatchObject({ code: 5, out: 'signalled\n' });
     expect(findProcessesUsingDirectory(dir)).toEqual([]);
   });
 

@@ -159,7 +159,8 @@ describeWithPrerequisites(['java', 'zookeeper'], 'a returning member', () => {
     // In the following cases, the leader must choose SNAP instead of TRUNC. The regular suite runs only the case with
     // an embedded leader. The test above already covers an embedded learner that receives a SNAP.
     ...pickValueForRegularOrSoakRun({ regular: [OURS_LEADS], soak: CASES }).map(
-      ([name, kinds]) => [`${name}: what only a lost leader had gives way to what came after`, kinds, true] as const,
+      ([name, kinds]) =>
+        [`${name}: later transactions replace those that only a lost leader had`, kinds, true] as const,
     ),
   ])('%s', async (_name, kinds, writeMeanwhile) => {
     await using servers = await startEnsemble(kinds);

@@ -1,9 +1,9 @@
-"""Continuous load on an ensemble, with a journal of everything that was asked and answered.
+"""Continuous load on an ensemble, with a journal of every request and reply.
 
-Executed within kazoo_driver.py, where it leaves `Load` behind. Several clients, each in a thread of its own, create,
-set with versions, delete, number, bundle and watch nodes without a retry: what was acknowledged must be there in the
-end, what was refused must not, and what was interrupted (no answer) may be either, but nothing else. `problems`
-lists every breach. Reads on the way are held to the order of versions within one session, whichever server answers.
+kazoo_driver.py runs this file, which defines `Load`. Several clients, each in its own thread, create, set, delete and
+watch znodes, including sequential znodes and multis, and never retry. At the end, every acknowledged write must be
+present and every rejected write absent. A write without a reply may be either. `problems` lists the violations. Within
+one session, reads must never return an older version, whichever server replies.
 """
 
 import threading
@@ -57,7 +57,7 @@ class Worker(object):
             self.newest = -1
 
     def ask(self, handle):
-        """The answer, or None when the connection was gone before it came."""
+        """Returns the reply, or None if the connection was lost first."""
         try:
             answer = handle.get(ANSWER_SECONDS)
             self.answered += 1
@@ -74,7 +74,7 @@ class Worker(object):
                 turn += 1
                 self.one_turn(turn)
                 time.sleep(self.load.pause)
-        except Exception:  # a thread has nobody else to tell
+        except Exception:  # A thread cannot pass the exception to a caller.
             if not self.load.over:
                 self.problems.append('client %d stopped: %s' % (self.number, traceback.format_exc()))
 
@@ -122,7 +122,7 @@ class Worker(object):
             self.unsure[path] = {text, None}
 
     def set_own(self, turn):
-        """Nobody else sets this node: each set that is acknowledged adds one to the version it was asked with."""
+        """Only this client sets this znode, so each acknowledged set increments the version that it was sent with."""
         version, before = self.own
         text = b'%d' % turn
         self.counter = {(version, before), (version + 1, text)}
@@ -177,7 +177,7 @@ class Worker(object):
             self.numbered_unsure.add(text)
 
     def bundle(self, text):
-        """Both or neither: the two nodes are always equal."""
+        """Sets two znodes in one multi, so they must always be equal."""
         bundle = self.client.transaction()
         bundle.check(self.home + '/c', 0)
         bundle.set_data(self.home + '/a', text)
@@ -200,7 +200,7 @@ class Worker(object):
         self.journal[path] = None
 
     def look(self, path):
-        """One session never sees a node go back, whichever server it is connected to."""
+        """A session never sees an older version of a znode, whichever server it is connected to."""
         session = session_of(self.client)
         read, answer = self.ask(self.client.get_async(path))
         if not read or session_of(self.client) != session:
@@ -225,7 +225,7 @@ class Worker(object):
 
 
 class Load(object):
-    """Several clients at once."""
+    """Runs several clients concurrently."""
 
     def __init__(self, hosts, size, timeout, pause):
         """Each client sleeps for `pause` seconds between rounds, which leaves CPU time for servers that restart."""
@@ -242,7 +242,7 @@ class Load(object):
             worker.thread.start()
 
     def answered(self):
-        """How many requests had an answer, by client."""
+        """Returns the number of requests that got a reply, for each client."""
         return [worker.answered for worker in self.workers]
 
     def found(self):
@@ -257,7 +257,7 @@ class Load(object):
                 worker.problems.append('client %d hangs' % worker.number)
 
     def compare(self):
-        """What is there beside what was said, once the work has ended."""
+        """Compares the tree with the journals after the clients have stopped."""
         reader = KazooClient(hosts=self.hosts)
         reader.start(60)
         try:
@@ -284,7 +284,7 @@ class Load(object):
             found.append('two sequential nodes had the same number')
         found += ['%s was acknowledged with %r and is %r' % (path, text, here.get(path)) for path, text in said if here.get(path) != text]
         others = [text for path, text in here.items() if path not in dict(said)]
-        found += ['%r is there, but nobody waits to hear of it' % text for text in others if text not in maybe]
+        found += ['%r is there, but matches no request' % text for text in others if text not in maybe]
         if len(set(others)) != len(others):
             found.append('one request made two sequential nodes')
         return found
@@ -342,7 +342,7 @@ class Load(object):
 
 def check_worker(reader, worker):
     found = []
-    # Only what came last of each path counts; a path that was never answered may be either.
+    # Only the last write to each path counts. A write without a reply may or may not be applied.
     for path, text in worker.journal.items():
         here = data_of(reader, path)
         if here != text:
@@ -353,7 +353,7 @@ def check_worker(reader, worker):
     known = set(worker.journal) | set(worker.unsure)
     for name in reader.get_children(worker.home + '/c'):
         if '%s/c/%s' % (worker.home, name) not in known:
-            found.append('%s/c/%s was never asked for' % (worker.home, name))
+            found.append('%s/c/%s was never requested' % (worker.home, name))
     a, b = (reader.get(worker.home + '/' + name)[0] for name in 'ab')
     if a != b or a not in worker.pair:
         found.append('client %d: a multi left %r and %r, of %r' % (worker.number, a, b, worker.pair))

@@ -1,7 +1,7 @@
 """Runs kazoo's own test suite (the package kazoo.tests) against servers which the parent process starts.
 
 In: argv = module names such as test_lock (all when none is given), or ids such as
-test_lock.KazooLockTests.test_lock. On standard input, one JSON answer per line to what was asked.
+test_lock.KazooLockTests.test_lock. On standard input, one JSON reply per line for each request.
 Out: on standard output, one JSON message per line: {"ask": ...} for the parent to answer,
 {"test": id, "outcome": passed|failed|skipped, "seconds": n, "detail": text}, and {"done": true} at the end.
 
@@ -34,12 +34,12 @@ class Parent(object):
         self._output = os.fdopen(os.dup(1), "w")
         os.dup2(2, 1)
 
-    def tell(self, message):
+    def send(self, message):
         self._output.write(json.dumps(message) + "\n")
         self._output.flush()
 
     def ask(self, what, **details):
-        self.tell(dict(details, ask=what))
+        self.send(dict(details, ask=what))
         line = sys.stdin.readline()
         if not line:
             os._exit(1)
@@ -103,7 +103,7 @@ class SuiteCluster(object):
             server.stop()
 
     def terminate(self):
-        """The parent ends one cluster when the next is asked for, and the last one with us."""
+        """The parent stops a cluster when the next one is requested, and the last one when this process exits."""
 
 
 class Raises(object):
@@ -150,7 +150,7 @@ def too_long(_signal, _frame):
 
 
 class Reporter(unittest.TestResult):
-    """Tells the parent of every test."""
+    """Reports the result of each test to the parent process."""
 
     def startTest(self, test):
         super(Reporter, self).startTest(test)
@@ -160,7 +160,7 @@ class Reporter(unittest.TestResult):
     def stopTest(self, test):
         signal.alarm(0)
         super(Reporter, self).stopTest(test)
-        PARENT.tell({
+        PARENT.send({
             "test": short_id(test),
             "outcome": self._outcome,
             "seconds": round(time.monotonic() - self._since, 2),
@@ -176,7 +176,7 @@ class Reporter(unittest.TestResult):
         if isinstance(test, unittest.TestCase):
             self._note("failed", "".join(traceback.format_exception(*err))[-4000:])
         else:
-            PARENT.tell({"test": str(test), "outcome": "failed", "seconds": 0, "detail": str(err[1])})
+            PARENT.send({"test": str(test), "outcome": "failed", "seconds": 0, "detail": str(err[1])})
 
     def addFailure(self, test, err):
         self.addError(test, err)
@@ -216,14 +216,14 @@ def main():
     import kazoo.testing.harness
     import kazoo.version
     kazoo.testing.harness.ZookeeperCluster = SuiteCluster
-    PARENT.tell({"kazoo": kazoo.version.__version__})
+    PARENT.send({"kazoo": kazoo.version.__version__})
     arguments = sys.argv[1:]
     if arguments == ["--list"]:
-        PARENT.tell({"tests": [short_id(test) for test in load([])]})
+        PARENT.send({"tests": [short_id(test) for test in load([])]})
     else:
         signal.signal(signal.SIGALRM, too_long)
         unittest.TestSuite(load(arguments)).run(Reporter())
-    PARENT.tell({"done": True})
+    PARENT.send({"done": True})
     # Threads of a test that failed must not keep us alive.
     os._exit(0)
 

@@ -84,7 +84,7 @@ export async function startMembershipFixture(
 
 /**
  * Runs a change to its end, but kills Zooscope during every step and then runs the same command again. The `--exec`
- * commands that are running at that moment alternately complete, fail at once, or fail after they stopped their server.
+ * commands that are running at that moment alternately complete, fail immediately, or fail after they stopped their server.
  *
  * @returns The number of kills.
  */

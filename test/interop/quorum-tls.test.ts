@@ -147,7 +147,7 @@ describeWithPrerequisites(['java', 'zookeeper', 'openssl'], 'TLS between members
   });
 
   test('rejects a member whose certificate is from another CA, for another host, or expired', async () => {
-    const otherCa = new TestCertificateAuthority('/CN=Somebody else');
+    const otherCa = new TestCertificateAuthority('/CN=Other CA');
     const good = { ...QUORUM_TLS_ON, ...createQuorumTlsConfig(ca) };
     const bad: readonly (readonly [string, Record<string, string>, RegExp])[] = [
       [

@@ -115,7 +115,7 @@ describeWithPrerequisites(['java', 'zookeeper', 'sshd'], 'servers behind a basti
         refused: false,
       });
       await app.call('questions.answer', { id: question.id, answer: 'wrong', keep: false });
-      const again = await pollUntilValueAvailable('asked again', async () =>
+      const again = await pollUntilValueAvailable('the prompt is repeated', async () =>
         (await app.call('questions.list', {})).find(({ id }) => id !== question.id),
       );
       expect(again.refused).toBe(true);
@@ -150,14 +150,14 @@ describeWithPrerequisites(['java', 'zookeeper', 'sshd'], 'servers behind a basti
     await openThrough(bastion.addHost('slow', { key: 'locked' }));
     const first = await waitForQuestion();
     await app.call('questions.answer', { id: first.id, answer: 'wrong', keep: false });
-    const second = await pollUntilValueAvailable('asked again', async () =>
+    const second = await pollUntilValueAvailable('the prompt is repeated', async () =>
       (await app.call('questions.list', {})).find(({ id }) => id !== first.id),
     );
     // Kill ssh to simulate a host that closes the connection because the login took too long (LoginGraceTime).
     for (const line of listTunnelProcesses())
       if (line.includes('ControlMaster')) process.kill(Number.parseInt(line, 10), 'SIGKILL');
     const third = await pollUntilValueAvailable(
-      'asked anew',
+      'a new prompt',
       async () => (await app.call('questions.list', {})).find(({ id }) => id !== second.id),
       30_000,
     );

@@ -44,7 +44,7 @@ describeWithPrerequisites(['java', 'zookeeper', 'openssl'], 'the TLS route to a 
 
   beforeAll(async () => {
     ca = new TestCertificateAuthority();
-    otherCa = new TestCertificateAuthority('/CN=Somebody else');
+    otherCa = new TestCertificateAuthority('/CN=Other CA');
     alice = ca.issue({ subject: '/CN=alice', password: 'open sesame' });
     const server = ca.issue({ subject: '/CN=server', names: 'DNS:localhost,DNS:zk1.example,IP:127.0.0.1' });
     securePort = await pickFreePort();
@@ -177,7 +177,7 @@ describeWithPrerequisites(['java', 'zookeeper', 'openssl'], 'the TLS route to a 
       'ClientCertificateRefused',
     ],
     ['a wrong password', () => ({ secrets: { certificateFile: 'close sesame' } }), 'TlsFilePassword'],
-    ['TLS on the port in the clear', () => ({ port: plainPort }), 'SpeaksPlain'],
+    ['TLS on the plaintext port', () => ({ port: plainPort }), 'SpeaksPlain'],
     ['no TLS on the port for it', () => ({ tls: null }), 'SpeaksTls'],
   ])('fails quickly with a specific code for %s', async (_name, options, code) => {
     expect(await outcome(options())).toBe(code);

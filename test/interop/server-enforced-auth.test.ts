@@ -104,7 +104,7 @@ const variants: readonly { name: string; config: Record<string, string>; jvm?: s
     config: { ...sasl, sessionRequireClientSASLAuth: 'true', allowSaslFailedClients: 'true' },
     withJaas: true,
   },
-  { name: 'ip, which everybody has', config: { 'enforce.auth.enabled': 'true', 'enforce.auth.schemes': 'ip' } },
+  { name: 'ip, which every client has', config: { 'enforce.auth.enabled': 'true', 'enforce.auth.schemes': 'ip' } },
 ];
 
 describeWithPrerequisites(

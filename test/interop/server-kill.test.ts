@@ -113,7 +113,7 @@ async function expectAcknowledgedWrites(server: ServerHandle, states: readonly W
       ).toEqual([]);
       expect(
         [...names].filter((name) => !state.requested.has(name)),
-        `nobody asked for them below ${state.path}`,
+        `znodes that no client created below ${state.path}`,
       ).toEqual([]);
     }
   });

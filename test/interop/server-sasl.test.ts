@@ -85,7 +85,7 @@ const attempts: readonly LoginAttempt[] = [
   { name: 'an unknown directive', ...bob, change: (fields) => ({ ...fields, extra: 'x' }) },
   { name: 'maxbuf', ...bob, change: (fields) => ({ ...fields, maxbuf: '65536' }) },
   { name: 'a quoted count', ...bob, change: (fields) => ({ ...fields, qop: '"auth"' }) },
-  { name: 'blanks and commas', ...bob, raw: (fields) => `, ${joinDirectives(fields, ' ,\t')} ,` },
+  { name: 'whitespace and commas', ...bob, raw: (fields) => `, ${joinDirectives(fields, ' ,\t')} ,` },
   { name: 'a directive twice', ...bob, raw: (fields) => `${joinDirectives(fields)},username="bob"` },
   { name: 'an open quote', ...bob, raw: (fields) => `${joinDirectives(fields)},extra="x` },
   { name: 'nonsense', ...bob, raw: () => 'nonsense' },

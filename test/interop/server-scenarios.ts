@@ -121,7 +121,7 @@ export const PREDEFINED_SERVER_SCENARIOS: readonly ServerScenario[] = [
     },
   },
   {
-    name: 'odd paths',
+    name: 'unusual paths',
     async run(recorder) {
       const a = await recorder.openSession('a');
       await a.request(1, requestBodyEncoders.create('/a', null));
@@ -546,7 +546,7 @@ export const PREDEFINED_SERVER_SCENARIOS: readonly ServerScenario[] = [
     },
   },
   {
-    name: 'many requests at once are answered in order',
+    name: 'pipelined requests get their replies in order',
     async run(recorder) {
       const a = await recorder.openSession('a');
       a.send(1, requestBodyEncoders.create('/p', ''));
@@ -591,7 +591,7 @@ export const PREDEFINED_SERVER_SCENARIOS: readonly ServerScenario[] = [
     },
   },
   {
-    name: 'quotas that nobody enforces',
+    name: 'quotas that are not enforced',
     async run(recorder) {
       const a = await recorder.openSession('a');
       await a.request(1, requestBodyEncoders.create('/q', 'abc'));

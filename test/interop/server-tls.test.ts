@@ -203,7 +203,7 @@ describeWithPrerequisites(
         'out of date': toTlsClientOptions(issue({ subject: '/CN=old', days: -1 })),
         'made for servers': toTlsClientOptions(issue({ subject: '/CN=server', usage: 'serverAuth' })),
         'made for clients': toTlsClientOptions(issue({ subject: '/CN=client', usage: 'clientAuth' })),
-        'in the clear': null,
+        plaintext: null,
       };
       const [apache, ours] = await runOnApacheAndEmbedded(pair, async (server) => {
         const out: string[] = [];

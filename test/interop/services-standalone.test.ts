@@ -414,7 +414,7 @@ describeWithPrerequisites(['java', 'zookeeper', 'kazoo'], 'services on Apache st
         return feed.filter((entry) => entry.watchId === watchId).length === round * 2;
       });
     }
-    await pollUntilValueAvailable('both told as stale', () => {
+    await pollUntilValueAvailable('both are reported as stale', () => {
       const staleKinds = new Set(
         app
           .getEvents('tree.stale')

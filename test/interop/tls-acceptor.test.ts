@@ -39,7 +39,7 @@ describeWithPrerequisites(['openssl'], 'the TLS acceptor', () => {
     readonly port: number;
     /** The failure reason of each finished handshake, or null for a success. */
     readonly handshakeResults: (string | null)[];
-    /** For each accepted client, its certificate subject, `anonymous` or `in the clear`. */
+    /** For each accepted client, its certificate subject, `anonymous` or `plaintext`. */
     readonly acceptedClients: string[];
     readonly received: string[];
     readonly reloads: (string | null)[];
@@ -75,7 +75,7 @@ describeWithPrerequisites(['openssl'], 'the TLS acceptor', () => {
         const certificate = socket.tls?.certificate;
         acceptor.acceptedClients.push(
           socket.tls === undefined
-            ? 'in the clear'
+            ? 'plaintext'
             : certificate == null
               ? 'anonymous'
               : (readCertificateSubject(certificate) ?? '?'),
@@ -336,10 +336,10 @@ describeWithPrerequisites(['openssl'], 'the TLS acceptor', () => {
       { 'ssl.handshakeDetectionTimeoutMillis': '300', 'ssl.clientAuth': 'want' },
       { plainToo: true },
     );
-    expect(await echo(connectClient(acceptor.port, null), 'in the clear')).toBe('in the clear');
+    expect(await echo(connectClient(acceptor.port, null), 'plaintext')).toBe('plaintext');
     expect(await echo(connectClient(acceptor.port, keys(alice)), 'over TLS')).toBe('over TLS');
     expect(await echo(connectClient(acceptor.port, {}), 'nameless')).toBe('nameless');
-    expect(acceptor.acceptedClients).toEqual(['in the clear', 'CN=alice', 'anonymous']);
+    expect(acceptor.acceptedClients).toEqual(['plaintext', 'CN=alice', 'anonymous']);
     await waitForClose(connectClient(acceptor.port, null));
     await expect
       .poll(() => acceptor.handshakeResults)

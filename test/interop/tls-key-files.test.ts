@@ -88,7 +88,7 @@ describeWithPrerequisites(['openssl'], 'readKeyFile', () => {
     ["today's", []],
     ['of triple DES', ['-keypbe', 'PBE-SHA1-3DES', '-certpbe', 'PBE-SHA1-3DES']],
     ['of older releases, with RC2', ['-legacy']],
-    ['in the clear', ['-keypbe', 'NONE', '-certpbe', 'NONE']],
+    ['plaintext', ['-keypbe', 'NONE', '-certpbe', 'NONE']],
   ])('reads PKCS#12 (%s)', (_name, extraArgs) => {
     const file = ca.pkcs12(alice, PASSWORD, 'key', ['-certfile', ca.own.certificateFile, ...extraArgs]);
     expect(summarize(readBytes(file), PASSWORD)).toEqual(full);

@@ -79,7 +79,7 @@ describeWithPrerequisites(['openssl'], 'key stores and trust stores', () => {
 
   test('do not trust the CA in the key store, because Java trusts only the trust store', async () => {
     const store = p12(serverCertificate, 'secret', 'key', ['-certfile', ca.own.certificateFile]);
-    const trust = new TestCertificateAuthority('/CN=Somebody else').own.certificateFile;
+    const trust = new TestCertificateAuthority('/CN=Other CA').own.certificateFile;
     const options = await load({
       'ssl.keyStore.location': store,
       'ssl.keyStore.password': 'secret',

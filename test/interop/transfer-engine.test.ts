@@ -340,7 +340,7 @@ for (const topology of SERVER_TOPOLOGIES.filter(({ name, kind }) => kind === 'em
         { nodesPerSecondMax: 100 },
       );
       const running = job.run();
-      await waitForCondition('it is on its way', () => job.progress.nodes > 50);
+      await waitForCondition('the job is in progress', () => job.progress.nodes > 50);
       await opened[0]?.create(marker, null, { mode: CreateMode.EPHEMERAL });
       const sessions = proxy.counters().accepted;
       await proxy.refuse();

@@ -173,7 +173,7 @@ export class SimClient {
     const id = payload.readBigInt64BE(8);
     if (timeoutMs > 0) {
       if (this.#session !== null && this.#session.id !== id)
-        throw new InvariantViolation('another session than asked for');
+        throw new InvariantViolation('the server returned a different session than the requested one');
       this.#oracle.recordAcknowledgedSession(id);
       if (id !== this.#session?.id) this.#hasSentClose = false;
       this.#session = { id, password: Buffer.from(payload.subarray(20, 36)) };
@@ -190,7 +190,9 @@ export class SimClient {
       silentMs < SESSION_TIMEOUT_MS &&
       !this.#oracle.wasClosed(this.#session.id)
     ) {
-      throw new InvariantViolation(`session 0x${this.#session.id.toString(16)} is gone, and nobody closed it`);
+      throw new InvariantViolation(
+        `session 0x${this.#session.id.toString(16)} has ended, although no client closed it`,
+      );
     }
     this.#session = null;
   }

@@ -1,4 +1,4 @@
-// Apache Curator's own recipes, a session for each client. In: lines of `recipe client path`. Out: a line for each.
+// Runs Apache Curator's recipes, with one session for each client. It replies to each input line `recipe client path`.
 
 import java.util.*;
 import java.util.concurrent.*;
@@ -12,7 +12,7 @@ import org.apache.curator.retry.RetryOneTime;
 import org.apache.curator.x.discovery.*;
 
 public class CuratorClients {
-  /** Those who believe that they have it, by path and name, each with what makes it let go. */
+  /** The clients that believe they hold a recipe, by path and name, each with the action that releases it. */
   static final Map<String, Map<String, CountDownLatch>> holders = new ConcurrentHashMap<>();
 
   public static void main(String[] args) throws Exception {

@@ -15,8 +15,9 @@ import org.msgpack.core.MessagePack;
 import org.xerial.snappy.*;
 
 /**
- * Writes and reads nodes as Java programs do. Lines in: `write PATH CODECS BASE64`, `read PATH CODECS`, `sample PATH NAME`.
- * CODECS are names in `codec` or of charsets, the outermost first, with commas between them.
+ * Writes and reads znodes as Java programs do. The input lines are
+ * `write PATH CODECS BASE64`, `read PATH CODECS`, `sample PATH NAME`.
+ * CODECS is a comma-separated list of names from `codec` or charset names, outermost first.
  */
 public class JavaValues {
   interface Step<T> { T apply(T given) throws Exception; }

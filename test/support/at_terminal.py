@@ -1,7 +1,7 @@
-"""Runs a command at a terminal of its own and answers its questions.
+"""Runs a command in a pseudo-terminal and answers its prompts.
 
-In: a JSON list of [pattern, answer] as the first argument, then the command. Each pattern is looked for behind what was
-answered last. Out: everything the terminal showed, and the command's exit code.
+The arguments are a JSON list of [pattern, answer] pairs, followed by the command. Each pattern is searched for in the
+output after the previous answer. The script prints the terminal's output, and reports the command's exit code.
 """
 
 import json

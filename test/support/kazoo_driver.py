@@ -141,7 +141,7 @@ def main():
         try:
             operation = getattr(driver, request["op"])
             write({"id": request["id"], "ok": encode(operation(**decode(request.get("args", {}))))})
-        except BaseException as error:  # every failure is an answer
+        except BaseException as error:  # Every failure is returned as a reply.
             write({"id": request["id"], "error": {"type": type(error).__name__, "message": str(error),
                                                   "trace": traceback.format_exc()}})
     os._exit(0)

@@ -1,8 +1,8 @@
-"""Every node of a subtree as another client sees it: one JSON line each, sorted by path.
+"""Prints each znode of a subtree as one JSON line, sorted by path.
 
-In: hosts, root, then credentials as scheme:credential. Out: path relative to the root, length and SHA-256 of the
-data (null for null), ACL, whether it is ephemeral, number of children. Requests are pipelined for a window of nodes.
-Children are listed only for nodes that have some.
+The arguments are the hosts, the root, and credentials as scheme:credential. A line has the relative path, the length
+and SHA-256 of the data (null if the data is null), the ACL, whether the znode is ephemeral, and its child count.
+Requests are pipelined for WINDOW znodes. Only znodes that have children are listed.
 """
 
 import hashlib
@@ -32,12 +32,12 @@ def main(hosts, root, *auth):
     zk.start(timeout=30)
     out = []
     waiting = deque([root])
-    asked = deque()
-    while waiting or asked:
-        while waiting and len(asked) < WINDOW:
+    pending = deque()
+    while waiting or pending:
+        while waiting and len(pending) < WINDOW:
             path = waiting.popleft()
-            asked.append((path, zk.get_async(path), zk.get_acls_async(path)))
-        path, got, acls = asked.popleft()
+            pending.append((path, zk.get_async(path), zk.get_acls_async(path)))
+        path, got, acls = pending.popleft()
         data, stat = got.get()
         out.append(line_of(root, path, data, stat, acls.get()[0]))
         if stat.numChildren > 0:

@@ -97,7 +97,7 @@ export class ElectionSimulation {
       this.scheduler.run(this.scheduler.nowMs + STABLE_PERIOD_MS);
       if (this.#hasConverged() && this.elections === before) return;
     }
-    this.violations.push(`no lasting leader for everybody ${RECOVERY_TIMEOUT_MS} ms after the faults stopped`);
+    this.violations.push(`the servers have no stable common leader ${RECOVERY_TIMEOUT_MS} ms after the faults stopped`);
   }
 
   #planFaults(): void {

@@ -101,10 +101,10 @@ export const INJECTED_BUGS: readonly InjectedBug[] = [
         replace: 'this.#out.persist(txn); proposals.ack(this.#options.sid, txn.header.zxid);',
       },
     ],
-    // "which nobody proposed" occurs in a one-server ensemble. There, the bug commits a transaction before the
+    // "which no leader proposed" occurs in a one-server ensemble. There, the bug commits a transaction before the
     // simulation has recorded its proposal.
     finds:
-      /which nobody proposed|no quorum has it|without the committed|is lost|not part of the history|began at|after 0x/,
+      /which no leader proposed|no quorum has it|without the committed|is lost|not part of the history|began at|after 0x/,
     seeds: 600,
   },
   {
@@ -182,7 +182,7 @@ export const INJECTED_BUGS: readonly InjectedBug[] = [
     seeds: 60,
   },
   {
-    name: 'a follower does not tell its leader of whom it has heard',
+    name: 'a follower does not report its active sessions to the leader',
     changes: [
       {
         file: 'src/server/peer/learner-epoch.ts',

@@ -75,7 +75,7 @@ const restoreOptions = computed(() => {
 </script>
 
 <template>
-  <div class="life">
+  <div class="node-history">
     <div class="story">
       <ErrorNote v-if="history.failure" :failure="history.failure" :title="t('dataDir.failed')" />
       <p v-else-if="history.busy" class="muted">{{ t('dataDir.searching') }}</p>
@@ -157,7 +157,7 @@ const restoreOptions = computed(() => {
 </template>
 
 <style scoped>
-.life {
+.node-history {
   display: grid;
   grid-template: minmax(0, 1fr) / minmax(340px, 2fr) 3fr;
   height: 100%;
@@ -251,7 +251,7 @@ h3 {
 }
 
 @container znode (max-width: 720px) {
-  .life {
+  .node-history {
     display: block;
     overflow: auto;
   }

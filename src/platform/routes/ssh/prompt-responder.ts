@@ -194,15 +194,15 @@ export class SshPromptResponder {
   /**
    * Shows a prompt through the first consumer that can prompt.
    *
-   * @returns The answer, null if the prompt was cancelled, or `nobody` if no consumer can prompt.
+   * @returns The answer, null if the prompt was cancelled, or `noConsumer` if no consumer can prompt.
    */
   async promptUser(
     question: RoutePromptRequest,
     signal: AbortSignal,
-  ): Promise<(RoutePromptAnswer & { readonly user: SshTunnelConsumer }) | 'nobody' | null> {
+  ): Promise<(RoutePromptAnswer & { readonly user: SshTunnelConsumer }) | 'noConsumer' | null> {
     for (;;) {
       const found = [...this.#consumers].find(([{ promptUser }]) => promptUser !== undefined);
-      if (found === undefined) return 'nobody';
+      if (found === undefined) return 'noConsumer';
       const [consumer, removal] = found;
       const canKeep = question.canKeep && consumer.keepSecret !== undefined;
       const answer = await consumer.promptUser?.({ ...question, canKeep }, AbortSignal.any([signal, removal.signal]));
@@ -248,12 +248,12 @@ export class SshLoginResponder {
       canKeep: allowsSavedSecret(prompt),
     };
     const answer = await this.#responder.promptUser(question, signal);
-    if (answer === 'nobody') this.#onAbandoned(this.#explainMissingAnswer(prompt, last !== undefined));
+    if (answer === 'noConsumer') this.#onAbandoned(this.#explainMissingAnswer(prompt, last !== undefined));
     // Abandon the login only if the user cancelled the prompt. If `signal` is aborted, the prompt closed because ssh no
     // longer needs an answer, and the login continues.
     else if (answer === null && !signal.aborted)
       this.#onAbandoned(createCancelledLoginError(prompt, this.#destination));
-    if (answer === null || answer === 'nobody') return null;
+    if (answer === null || answer === 'noConsumer') return null;
     this.hasUserAnswered = true;
     this.#lastAnswers.set(key, { prompt, text: answer.text, saveFor: answer.keep ? answer.user : null });
     return answer.text;

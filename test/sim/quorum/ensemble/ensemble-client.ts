@@ -358,7 +358,7 @@ export class SimEnsembleClient {
     } = call;
     if (writes === true) this.answeredWrites++;
     if (reply.err === SESSION_MOVED)
-      this.#deps.fail(`${this.name} is told that its session has moved, which no client is`);
+      this.#deps.fail(`${this.name} received SessionMoved, which must never reach a client`);
     if (watch !== undefined && reply.err === 0) {
       call.connection.watches.push({
         kind: watch,
@@ -383,7 +383,7 @@ export class SimEnsembleClient {
     // deletion if the znode had both a data watch and a child watch.
     const matching = (this.#record?.watches ?? []).filter((watch) => watch.path === path && kinds.includes(watch.kind));
     if (matching.length === 0)
-      this.#deps.fail(`${this.name} is told of ${path} (event ${type}), and does not watch it`);
+      this.#deps.fail(`${this.name} received event ${type} for ${path}, which it does not watch`);
     for (const watch of matching) watch.fired = true;
   }
 }

@@ -289,7 +289,7 @@ class EnsembleSimulation {
         this.#fail(`${sid} has the sessions ${sessions}, and the history ${[...openSessions].join()}`);
     }
     for (const id of openSessions)
-      if (!heldSessions.has(id)) this.#fail(`session ${formatHexId(id)} is nobody's, and does not expire`);
+      if (!heldSessions.has(id)) this.#fail(`session ${formatHexId(id)} has no client, but does not expire`);
     for (const owner of tree.ephemerals.keys())
       if (!openSessions.has(owner)) this.#fail(`an ephemeral of ${formatHexId(owner)} is left over`);
   }

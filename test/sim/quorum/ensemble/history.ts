@@ -100,7 +100,9 @@ export class CommitHistory {
     const body = this.proposed.get(version)?.txn.body;
     const proposed = body?.type === RECONFIG && String(Buffer.from(body.data ?? [])) === formatMembership(membership);
     if (getZxidCounter(version) !== 0 && !proposed)
-      this.#fail(`${sid} leads epoch ${epoch} with the configuration ${formatHexId(version)}, which nobody proposed`);
+      this.#fail(
+        `${sid} leads epoch ${epoch} with the configuration ${formatHexId(version)}, which no leader proposed`,
+      );
   }
 
   /**
@@ -111,7 +113,7 @@ export class CommitHistory {
   recordApplied(sid: bigint, txn: Transaction, before: bigint): void {
     const { zxid } = txn.header;
     const known = this.proposed.get(zxid);
-    if (known === undefined) this.#fail(`${sid} applies ${formatHexId(zxid)}, which nobody proposed`);
+    if (known === undefined) this.#fail(`${sid} applies ${formatHexId(zxid)}, which no leader proposed`);
     else if (!known.bytes.equals(encodeTransaction(txn)))
       this.#fail(`${sid} applies another ${formatHexId(zxid)} than was proposed`);
     else if (!this.#applied.has(zxid) && !this.#hasQuorum(zxid, known.holders))

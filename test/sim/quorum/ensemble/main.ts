@@ -16,7 +16,7 @@ let report: Partial<EnsembleSimulationReport> = {};
 
 process.on('unhandledRejection', (error) => {
   process.stdout.write(
-    `${JSON.stringify({ ...report, violations: [`nobody caught ${error instanceof Error ? (error.stack ?? '') : String(error)}`] })}\n`,
+    `${JSON.stringify({ ...report, violations: [`uncaught exception: ${error instanceof Error ? (error.stack ?? '') : String(error)}`] })}\n`,
   );
   process.exit(1);
 });

@@ -90,7 +90,7 @@ export function createSimQuorumNetwork(context: SimulatedServerNetworkDeps): Quo
           });
           return adapter;
         },
-        () => enter(() => onFail('nobody answers')),
+        () => enter(() => onFail('connection timed out')),
       );
     },
   };

@@ -52,7 +52,7 @@ export function verifyClientResultsAgainstCommits(
       if (!input.localSessions && !replay.made.has(id))
         fail(`session ${formatHexId(id)} was given to ${client.name} and is not in the history`);
       if (expired && replay.open.has(id))
-        fail(`session ${formatHexId(id)} is over, as ${client.name} was told, and is still open`);
+        fail(`session ${formatHexId(id)} was reported to ${client.name} as expired, but is still open`);
     }
   }
   return { tree: replay.tree, openSessions: replay.open };

@@ -199,7 +199,7 @@ describe('the desktop app', () => {
       () => touch(electronFile('install.js')),
     ],
     [
-      'when its program dies at once',
+      'when its program exits immediately',
       'Electron could not open a window',
       { ends: () => ({ code: null, signal: 'SIGTRAP', ranMs: 300 }) },
       () => installElectron(),

@@ -53,12 +53,12 @@ const expectPorts = (ports: ClientPorts | Error): ClientPorts => {
 
 describe('ClientPorts', () => {
   test.each([
-    ['clientPort=1', [[1, 'in the clear', false]]],
+    ['clientPort=1', [[1, 'plaintext', false]]],
     [`secureClientPort=2\nsecureClientPortAddress=::1\n${stores}`, [[2, 'TLS', true]]],
     [
       `clientPort=1\nsecureClientPort=2\n${stores}`,
       [
-        [1, 'in the clear', false],
+        [1, 'plaintext', false],
         [2, 'TLS', true],
       ],
     ],
@@ -75,7 +75,7 @@ describe('ClientPorts', () => {
     expect(
       opened.map(({ port, tls }, at) => [
         port,
-        tls === undefined ? 'in the clear' : tls.plainToo ? 'both' : 'TLS',
+        tls === undefined ? 'plaintext' : tls.plainToo ? 'both' : 'TLS',
         accepted[at],
       ]),
     ).toEqual(expected);

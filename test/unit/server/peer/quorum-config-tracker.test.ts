@@ -25,7 +25,7 @@ function createMembership(members: string, version: number): EnsembleMembership 
 const LEADER = 3n;
 
 test.each([
-  ['a follower that is removed goes on without a vote', 1n, '1 2 3', '2 3', false],
+  ['a follower that is removed continues without a vote', 1n, '1 2 3', '2 3', false],
   ['a follower without a vote gets one', 4n, '1 2 3', '1 2 3 4', false],
   ['a follower that becomes an observer restarts the election', 1n, '1 2 3', '1o 2 3', true],
   ['an observer that gets a vote restarts the election', 4n, '1 2 3 4o', '1 2 3 4', true],

@@ -143,25 +143,25 @@ export class ReplicationScenario {
   /** Stalls the server's disk until `resumeDisk` is called. */
   stallDisk(sid: number): this {
     this.#stalledDisks.add(sid);
-    this.#lines.push(`the disk of ${this.#name(sid)} is slow from here on`);
+    this.#lines.push(`the disk of ${this.#name(sid)} stalls`);
     return this;
   }
 
   resumeDisk(sid: number): this {
-    if (this.#stalledDisks.delete(sid)) this.#lines.push(`the disk of ${this.#name(sid)} is slow no more`);
+    if (this.#stalledDisks.delete(sid)) this.#lines.push(`the disk of ${this.#name(sid)} resumes`);
     return this;
   }
 
   /** Delivers packets and completes disk tasks until none is left. */
   settle(): this {
     for (let steps = 0; steps < 1000; steps++) if (!this.#deliver() && !this.#runDiskTask()) return this;
-    throw new Error('it goes on for ever');
+    throw new Error('the scenario does not settle');
   }
 
   /** Sends a write, or a reconfig if `config` is given, from a client of this server. */
   write(sid: number, config: string | null = null): this {
     this.#lines.push(
-      `a client of ${this.#name(sid)} ${config === null ? 'writes' : `asks for the configuration "${config}"`}`,
+      `a client of ${this.#name(sid)} ${config === null ? 'writes' : `requests the configuration "${config}"`}`,
     );
     if (sid === this.#leader?.sid) this.#propose(sid, config);
     else this.#stepLearner(sid, { kind: 'forward', request: createForwardedRequest(WRITE) });
@@ -169,7 +169,7 @@ export class ReplicationScenario {
   }
 
   sync(sid: number): this {
-    this.#lines.push(`a client of ${this.#name(sid)} asks for a sync`);
+    this.#lines.push(`a client of ${this.#name(sid)} requests a sync`);
     if (sid === this.#leader?.sid) this.#stepLeader({ kind: 'sync', link: null, nowMs: this.#nowMs });
     else this.#stepLearner(sid, { kind: 'forward', request: createForwardedRequest(SYNC) });
     return this;
@@ -177,7 +177,7 @@ export class ReplicationScenario {
 
   /** Moves a client's session to this server from another one. */
   revalidate(sid: number, sessionId: bigint): this {
-    this.#lines.push(`session ${sessionId} comes to ${this.#name(sid)}`);
+    this.#lines.push(`session ${sessionId} moves to ${this.#name(sid)}`);
     this.#stepLearner(sid, { kind: 'revalidate', sessionId, timeoutMs: 4000 });
     return this;
   }
@@ -328,16 +328,16 @@ export class ReplicationScenario {
         found.push(...readTxnLogFromZxid(disk, task.from));
         done =
           found.length === 0
-            ? 'has no log that reaches back so far'
-            : `gives the log from ${formatHexZxid(found[0]?.header.zxid ?? 0n)} on`;
+            ? 'has no log that is old enough'
+            : `returns the log from ${formatHexZxid(found[0]?.header.zxid ?? 0n)}`;
         break;
       case 'truncate':
         disk.log = disk.log.filter(({ header }) => header.zxid <= task.zxid);
-        done = `has nothing after ${formatHexZxid(task.zxid)} any more`;
+        done = `is truncated after ${formatHexZxid(task.zxid)}`;
         break;
       case 'install':
         Object.assign(disk, { log: [], base: task.zxid });
-        done = `has the leader's tree of ${formatHexZxid(task.zxid)}, and nothing else`;
+        done = `has only the leader's snapshot at ${formatHexZxid(task.zxid)}`;
     }
     this.#lines.push(`the disk of ${this.#name(sid)} ${done}`);
     if (sid === this.#leader?.sid) this.#stepLeader({ kind: 'done', task, txns: found });
@@ -434,7 +434,7 @@ export class ReplicationScenario {
 
   #propose(requester: number, config: string | null): void {
     const leader = this.#leader;
-    if (leader === null) throw new Error('nobody leads');
+    if (leader === null) throw new Error('there is no leader');
     const last = getLastLoggedZxid(this.#disk(leader.sid));
     const { epoch } = leader.machine;
     const zxid = epoch !== null && getZxidEpoch(last) < epoch ? makeZxid(epoch, 1) : last + 1n;

@@ -25,9 +25,9 @@ export function describeLeaderMessage(message: LeaderMessage): string {
     case 'sync':
       return message.kind.toUpperCase();
     case 'revalidated':
-      return `REVALIDATE session ${message.sessionId} ${message.valid ? 'is alive' : 'is over'}`;
+      return `REVALIDATE session ${message.sessionId} ${message.valid ? 'is alive' : 'has expired'}`;
     case 'snap':
-      return `SNAP zxid ${formatHexZxid(message.zxid)}, and the tree`;
+      return `SNAP zxid ${formatHexZxid(message.zxid)}, and the snapshot`;
     default:
       return `${message.kind.toUpperCase()} zxid ${formatHexZxid(message.zxid)}`;
   }
@@ -56,23 +56,21 @@ export function describeReplicationEvent(event: LeaderEvent | LearnerEvent): str
     case 'serve':
       return `serves clients in epoch ${event.epoch}`;
     case 'synced':
-      return 'answers a sync of its own client';
+      return 'replies to a sync of its own client';
     case 'forwarded':
       return null;
     case 'touched':
-      return event.sessions.length === 0
-        ? null
-        : `has heard of sessions ${event.sessions.map(({ id }) => id).join(', ')}`;
+      return event.sessions.length === 0 ? null : `touches sessions ${event.sessions.map(({ id }) => id).join(', ')}`;
     case 'revalidate':
-      return `looks whether session ${event.sessionId} is alive`;
+      return `checks whether session ${event.sessionId} is alive`;
     case 'revalidated':
-      return `tells its client that session ${event.sessionId} ${event.valid ? 'goes on' : 'is over'}`;
+      return `notifies its client that session ${event.sessionId} ${event.valid ? 'is valid' : 'has expired'}`;
     case 'configSeen':
-      return `keeps the configuration "${event.config}" as the one last seen`;
+      return `stores "${event.config}" as the last seen configuration`;
     case 'configProposed':
-      return 'keeps the proposed configuration as the one last seen';
+      return 'stores the proposed configuration as the last seen one';
     case 'activate':
-      return `puts the new configuration into force; server ${event.designatedLeader} is to lead`;
+      return `activates the new configuration; the designated leader is server ${event.designatedLeader}`;
   }
 }
 
@@ -83,10 +81,10 @@ export function describeDiskTask(task: ReplicationDiskTask): string {
     case 'saveCurrentEpoch':
       return `writes currentEpoch ${task.epoch}, once its log is on disk`;
     case 'readLog':
-      return `reads its log from ${formatHexZxid(task.from)} on`;
+      return `reads its log from ${formatHexZxid(task.from)}`;
     case 'truncate':
-      return `cuts its log after ${formatHexZxid(task.zxid)}`;
+      return `truncates its log after ${formatHexZxid(task.zxid)}`;
     case 'install':
-      return `puts the leader's tree of ${formatHexZxid(task.zxid)} in the place of everything`;
+      return `replaces its data with the leader's snapshot at ${formatHexZxid(task.zxid)}`;
   }
 }

@@ -38,12 +38,12 @@ const SCENARIOS: Readonly<Record<string, () => ReplicationScenario>> = {
   'first-epoch': () =>
     new ReplicationScenario()
       .comment(
-        'Three servers that have nothing elect server 3. Discovery: a quorum promises an epoch that is new to all of it.',
+        'Three empty servers elect server 3. During discovery, a quorum accepts an epoch that is higher than all of its own.',
       )
       .startLeader(3)
       .startLearner(2)
       .settle()
-      .comment('Server 1 comes late: the epoch is established without it.')
+      .comment('Server 1 connects after the epoch has been established.')
       .startLearner(1)
       .settle(),
 
@@ -52,7 +52,7 @@ const SCENARIOS: Readonly<Record<string, () => ReplicationScenario>> = {
       .given(3, { log: zxids(1, 1, 4) })
       .given(2, { log: zxids(1, 1, 4) })
       .given(1, { log: zxids(1, 1, 2) })
-      .comment('Server 2 has everything, server 1 lacks the last two transactions.')
+      .comment('Server 2 is up to date, and server 1 lacks the last two transactions.')
       .startLeader(3)
       .startLearner(2)
       .startLearner(1)
@@ -64,10 +64,10 @@ const SCENARIOS: Readonly<Record<string, () => ReplicationScenario>> = {
       .given(2, { log: zxids(1, 1, 2), accepted: 3, current: 3 })
       .given(1, { log: [...zxids(1, 1, 2), ...zxids(2, 1, 2)] })
       .comment(
-        'Server 1 led epoch 2 and has two transactions that nobody else had. Servers 2 and 3 had epoch 3 without it, and wrote nothing.',
+        'Server 1 led epoch 2 and has two transactions that no other server logged. Servers 2 and 3 formed epoch 3 without it, and wrote nothing.',
       )
       .comment(
-        'It is not refused for having more: the epoch was agreed before it came, and its own is an earlier one. It cuts off what goes past the end of the leader’s log.',
+        'The leader accepts server 1 despite its higher zxid, because the new epoch is already established and server 1’s epoch is older. Server 1 truncates its log to the end of the leader’s log.',
       )
       .startLeader(3)
       .startLearner(2)
@@ -82,10 +82,10 @@ const SCENARIOS: Readonly<Record<string, () => ReplicationScenario>> = {
       .given(2, { log })
       .given(1, { log: zxids(1, 1, 5) })
       .comment(
-        'Server 1 led epoch 1 and has two transactions of it that nobody else had. Epoch 2 went on from 0x100000003.',
+        'Server 1 led epoch 1 and has two of its transactions that no other server logged. Epoch 2 continued from 0x100000003.',
       )
       .comment(
-        'The leader’s log goes on in another epoch than the learner’s end is of, and then it does not say up to where they agree: it sends its tree.',
+        'The leader’s next transaction is from a different epoch than the learner’s last one, so the leader sends a snapshot instead of a TRUNC.',
       )
       .startLeader(3)
       .startLearner(2)
@@ -99,10 +99,8 @@ const SCENARIOS: Readonly<Record<string, () => ReplicationScenario>> = {
       .given(3, { log })
       .given(2, { log })
       .given(1, { log: zxids(1, 1, 4) })
-      .comment(
-        'The leader has no 0x100000004 and goes on in the same epoch, which only a damaged log does: the counter of an epoch has no gaps.',
-      )
-      .comment('It does as Apache’s leader does. A learner of ours does not follow a history with a hole in it.')
+      .comment('The leader’s log lacks 0x100000004 but continues in the same epoch. Only a damaged log has such a gap.')
+      .comment('The leader behaves like Apache’s. Our learner rejects a history that has a gap.')
       .startLeader(3)
       .startLearner(2)
       .startLearner(1)
@@ -114,27 +112,27 @@ const SCENARIOS: Readonly<Record<string, () => ReplicationScenario>> = {
       .given(3, { log: zxids(5, 1, 2), base: makeZxid(4, 9) })
       .given(2, { log: zxids(5, 1, 2), base: makeZxid(4, 9) })
       .given(1, { log: zxids(1, 1, 2) })
-      .comment('Server 1 was away for long: the leader’s logs do not reach back so far.')
+      .comment('Server 1 was down for so long that the leader’s logs no longer reach its last zxid.')
       .startLeader(3)
       .startLearner(2)
       .settle()
       .startLearner(1)
       .stallDisk(3)
       .settle()
-      .comment('While server 1 is being brought up to date, a client writes.')
+      .comment('While server 1 is synchronising, a client writes.')
       .write(3)
       .settle()
       .resumeDisk(3)
       .settle(),
 
-  'tree-asked-for': () =>
+  'snapshot-requested': () =>
     new ReplicationScenario()
       .given(3, { log: zxids(2, 1, 2), accepted: 3, current: 3 })
       .given(2, { log: zxids(2, 1, 2), accepted: 3, current: 3 })
       .given(1, { log: zxids(2, 1, 4) })
-      .comment('Server 1 is to cut off two transactions, but all its snapshots are newer.')
+      .comment('Server 1 must truncate two transactions, but all its snapshots are newer.')
       .comment(
-        'It comes again. It has promised the epoch, so what it says of its log decides about nothing but how it is brought up to date.',
+        'Server 1 reconnects. It has already accepted the epoch, so the zxid that it reports only decides how it is synchronised.',
       )
       .startLeader(3)
       .startLearner(2)
@@ -149,7 +147,7 @@ const SCENARIOS: Readonly<Record<string, () => ReplicationScenario>> = {
       .write(3)
       .settle()
       .comment(
-        'The leader’s own disk is slow: the followers alone are a quorum, yet nothing is committed that the leader itself could lose.',
+        'The leader’s disk is slow. The followers alone are a quorum, but the leader commits only what it has logged itself.',
       )
       .stallDisk(3)
       .write(3)
@@ -157,7 +155,7 @@ const SCENARIOS: Readonly<Record<string, () => ReplicationScenario>> = {
       .resumeDisk(3)
       .settle()
       .comment(
-        'A follower’s disk is slow: the others are a quorum. Its acknowledgement comes late and changes nothing.',
+        'A follower’s disk is slow, and the other servers form a quorum. Its late acknowledgement has no effect.',
       )
       .stallDisk(1)
       .write(3)
@@ -168,7 +166,7 @@ const SCENARIOS: Readonly<Record<string, () => ReplicationScenario>> = {
 
   'requests-of-learners': () =>
     createServingScenario(true)
-      .comment('A client of a follower writes, then one of the observer.')
+      .comment('A client of a follower writes, and then a client of the observer.')
       .write(1)
       .settle()
       .write(4)
@@ -184,12 +182,12 @@ const SCENARIOS: Readonly<Record<string, () => ReplicationScenario>> = {
       .resumeDisk(3)
       .resumeDisk(2)
       .settle()
-      .comment('A client moves: the leader knows whether its session is alive.')
+      .comment('A client moves to another server, which asks the leader whether the session is alive.')
       .revalidate(2, 7n)
       .settle()
       .revalidate(2, 8n)
       .settle()
-      .comment('Pings bring the sessions that were heard of.')
+      .comment('Pings report the sessions that were active.')
       .touchSession(1, 7n)
       .touchSession(4, 9n)
       .ticks(1)
@@ -199,7 +197,7 @@ const SCENARIOS: Readonly<Record<string, () => ReplicationScenario>> = {
     const scenario = createServingScenario()
       .given(4, {})
       .comment(
-        'Server 4 has come as an observer, and is made a voter. Until that is committed, quorums of both configurations are needed.',
+        'Server 4 has joined as an observer, and is promoted to a voter. Until that is committed, quorums of both configurations are needed.',
       );
     return scenario
       .startLearner(4, { observer: true })
@@ -214,32 +212,32 @@ const SCENARIOS: Readonly<Record<string, () => ReplicationScenario>> = {
 
   'reconfig-remove-the-leader': () =>
     createServingScenario()
-      .comment('The leader is taken out. It names the follower that has most, and commits nothing more.')
+      .comment('The leader is removed. It designates the most up-to-date follower, and commits nothing further.')
       .setNextVoters([1, 2])
       .write(3, 'voters 1, 2')
       .settle()
-      .comment('What it is still asked for is proposed, and left to the next leader.')
+      .comment('It still proposes new requests, which the next leader must commit.')
       .write(3)
       .settle(),
 
   'uncommitted-and-lost': () =>
     createServingScenario()
-      .comment('The leader alone has a proposal on its disk when it crashes: its packets were never sent.')
+      .comment('The leader logs a proposal, and crashes before it sends it.')
       .crashWithUnsentProposal(3)
-      .comment('Servers 1 and 2 elect server 2. Nobody has heard of the proposal, and epoch 3 begins without it.')
+      .comment('Servers 1 and 2 elect server 2. Neither has received the proposal, so epoch 3 begins without it.')
       .startLeader(2)
       .startLearner(1)
       .settle()
       .write(2)
       .settle()
-      .comment('Server 3 comes back with the proposal that nobody else has, and a later epoch has begun.')
+      .comment('Server 3 rejoins in the later epoch, with a proposal that no other server has.')
       .startLearner(3)
       .settle(),
 
   'uncommitted-and-kept': () =>
     createServingScenario()
       .comment(
-        'The leader crashes when one follower has its proposal on disk, and so does the other follower. Nobody was told that it is committed.',
+        'One follower logs a proposal, and then the leader and the other follower crash. No server has received a commit.',
       )
       .stallDisk(3)
       .stallDisk(1)
@@ -248,12 +246,12 @@ const SCENARIOS: Readonly<Record<string, () => ReplicationScenario>> = {
       .crash(3)
       .crash(1)
       .comment(
-        'Servers 1 and 2 elect server 2, which has more. What it has is the history of epoch 3, and server 1 gets it.',
+        'Servers 1 and 2 elect server 2, which has the higher zxid. Its log becomes the history of epoch 3, and server 1 receives it.',
       )
       .startLeader(2)
       .startLearner(1)
       .settle()
-      .comment('Server 3 comes back. It never synced the proposal.')
+      .comment('Server 3 rejoins. It never synced the proposal.')
       .startLearner(3)
       .settle(),
 
@@ -267,7 +265,7 @@ const SCENARIOS: Readonly<Record<string, () => ReplicationScenario>> = {
       .startLeader(3)
       .startLearner(2)
       .settle()
-      .comment('Four billion transactions are left out here. The last counter, 0xffffffff, is given to nobody.')
+      .comment('Four billion transactions are omitted here. The last counter, 0xffffffff, is never assigned.')
       .exhaustZxids(3)
       .settle()
       .comment('The same servers begin a new epoch, whose counter restarts.')
@@ -285,7 +283,7 @@ const SCENARIOS: Readonly<Record<string, () => ReplicationScenario>> = {
       .ticks(1, 1)
       .ticks(1, 2)
       .comment(
-        'It goes on. A client’s sync is read before the end of the connections is: nobody can say whether it still leads, so it does not answer.',
+        'The leader resumes, and reads a client’s sync before it notices the closed connections. It cannot confirm that it still leads, so it does not reply.',
       )
       .sync(3)
       .ticks(2, 3)

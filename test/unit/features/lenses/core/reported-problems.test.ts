@@ -12,7 +12,7 @@ import { readLensReportSummary } from './support.ts';
 describe('the /zookeeper lens', () => {
   test.each([
     [
-      'apache/zookeeper 934: a quota stops nobody',
+      'apache/zookeeper 934: a quota is not enforced',
       'softLimit',
       /\/app uses 6 of 4 znodes\. Exceeding a soft quota causes at most a warning/,
     ],

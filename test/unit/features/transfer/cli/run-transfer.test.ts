@@ -169,7 +169,7 @@ describe('the exit code', () => {
       failed(new UsageError('FileFailed', 'the disk is full')),
       3,
     ],
-    ['stopped, can go on', COPY, failed(new UsageError('Unreachable', 'a:1: not reached')), 3],
+    ['stopped and resumable', COPY, failed(new UsageError('Unreachable', 'a:1: not reached')), 3],
     ['stopped for good', COPY, failed(new KeeperError(-102, '/x'), { resumable: false }), 4],
     ['stopped at a node that differs', COPY, failed(new UsageError('Exists', '/y is there already')), 3],
     [
