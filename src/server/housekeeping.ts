@@ -16,6 +16,7 @@ import type { TreeReader } from './tree/tree-reader.ts';
 
 export interface HousekeepingOptions {
   readonly sessionlessTimeoutMs: number;
+  readonly minSessionTimeoutMs: number;
   readonly containerCheckMs: number;
   readonly containerDeletesPerMinute: number;
   readonly containers: ContainerExpiryRules;
@@ -44,7 +45,8 @@ export interface HousekeepingDeps {
   readonly logs: DataDirStorage;
 }
 
-const SOCKET_SWEEP_MS = 500;
+/** The minimum time between two searches for idle connections, each of which visits every connection. */
+const MIN_SWEEP_INTERVAL_MS = 500;
 const MINUTE_MS = 60_000;
 
 export class ServerHousekeeping {
@@ -61,7 +63,7 @@ export class ServerHousekeeping {
   start(): void {
     const { containerCheckMs, purgeIntervalMs } = this.#options;
     const { sessions, localSessions } = this.#deps;
-    this.#repeat('sockets', SOCKET_SWEEP_MS, () => this.#closeIdleConnections());
+    this.#armSweep(0);
     if (sessions !== null) {
       // An ephemeral znode may belong to a session that this server no longer knows. Close such sessions, because
       // nothing else would delete their znodes (ZooKeeperServer.loadData).
@@ -105,17 +107,37 @@ export class ServerHousekeeping {
     );
   }
 
-  /** Closes connections that have been idle for longer than their timeout. */
-  #closeIdleConnections(): void {
+  #armSweep(delayMs: number): void {
+    this.#timers.set(
+      'sockets',
+      this.#deps.clock.after(Math.max(MIN_SWEEP_INTERVAL_MS, delayMs), () => {
+        if (!this.#stopped) this.#armSweep(this.#closeIdleConnections());
+      }),
+    );
+  }
+
+  /**
+   * Closes connections that have been idle for longer than their timeout.
+   *
+   * @returns The time in milliseconds during which no other connection can time out, including one that is new.
+   */
+  #closeIdleConnections(): number {
     const { clock, connections, stats } = this.#deps;
+    const { sessionlessTimeoutMs, minSessionTimeoutMs } = this.#options;
     const nowMs = clock.monotonicMs();
+    let nextTimeoutMs = Math.min(sessionlessTimeoutMs, minSessionTimeoutMs);
     for (const connection of [...connections.all()]) {
       const sessionless = connection.sessionId === 0n;
-      const limitMs = sessionless ? this.#options.sessionlessTimeoutMs : connection.timeoutMs;
-      if (nowMs - connection.lastActivityMs <= limitMs) continue;
+      const limitMs = sessionless ? sessionlessTimeoutMs : connection.timeoutMs;
+      const remainingMs = connection.lastActivityMs + limitMs - nowMs;
+      if (remainingMs >= 0) {
+        nextTimeoutMs = Math.min(nextTimeoutMs, remainingMs);
+        continue;
+      }
       stats.count(sessionless ? 'sessionless_connections_expired' : 'connection_drop_count');
       connection.destroy();
     }
+    return nextTimeoutMs;
   }
 
   #deleteExpiredNodes(): void {

@@ -374,6 +374,7 @@ export class ZooKeeperServer implements ClientConnectionOwner {
     };
     return new ServerHousekeeping(parts, {
       sessionlessTimeoutMs,
+      minSessionTimeoutMs: config.minSessionTimeoutMs,
       containerCheckMs,
       containerDeletesPerMinute,
       containers: { neverUsedMs: containerNeverUsedMs, extendedTypes },

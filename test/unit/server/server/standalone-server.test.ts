@@ -28,10 +28,15 @@ describe('expiry', () => {
     expect((await active.request(3, exists('/mine'))).err).toBe(-101);
   });
 
-  test('closes a connection that requests no session within ten seconds', async () => {
-    const harness = await ServerHarness.start();
+  test.each([
+    { timeoutMs: 10_000, openAtMs: 0, config: {} },
+    { timeoutMs: 10_000, openAtMs: 2_600, config: {} },
+    { timeoutMs: 700, openAtMs: 600, config: { 'nio.sessionlessCnxnTimeout': '700' } },
+  ])('closes a connection that requests no session within $timeoutMs ms', async ({ timeoutMs, openAtMs, config }) => {
+    const harness = await ServerHarness.start({ config });
+    await harness.clock.advance(openAtMs);
     const client = harness.open();
-    await harness.clock.advance(9_900);
+    await harness.clock.advance(timeoutMs - 100);
     expect(client?.closed).toBe(false);
     await harness.clock.advance(700);
     expect(client?.closed).toBe(true);
