@@ -32,6 +32,8 @@ const external = [
 ];
 
 const comments = { legal: true, annotation: false, jsdoc: false };
+/** V8 keeps the source of each script in memory, and needs twice the space if it contains a single wide character. */
+const codegen = { removeWhitespace: true, asciiOnly: true };
 /**
  * Keeps the packages small by removing whitespace and shortening expressions, variables, imports and #private members.
  * Stack traces keep the names of functions, classes and public methods.
@@ -39,7 +41,7 @@ const comments = { legal: true, annotation: false, jsdoc: false };
 const shortenLocals = {
   compress: { keepNames: { function: true, class: true } },
   mangle: { toplevel: true, keepNames: true },
-  codegen: { removeWhitespace: true },
+  codegen,
 };
 const license = { fileName: 'licences.md' };
 
@@ -190,7 +192,10 @@ export default defineConfig({
       rolldownOptions: {
         input: at('src/hosts/renderer/index.html'),
         // The page starts with one script and one style sheet, because each further request takes several milliseconds.
-        output: { codeSplitting: { groups: [{ name: 'window', tags: ['$initial'] }] } },
+        output: {
+          codeSplitting: { groups: [{ name: 'window', tags: ['$initial'] }] },
+          minify: { compress: true, mangle: true, codegen },
+        },
       },
     },
   },
