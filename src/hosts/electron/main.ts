@@ -11,6 +11,7 @@ import { parseLogLevel, createStreamLogger } from '../../app/node/stream-logger.
 import { APP_SCHEME } from './app-scheme.ts';
 import { parseLinksAndFilesToOpen, collectOpenRequests } from './open-requests.ts';
 import { startDesktopApp } from './desktop.ts';
+import { disableGtkOpenGl } from './gtk-opengl.ts';
 import { applyGtkTheme } from './gtk-theme.ts';
 import { createLogFileWriter } from './log-file.ts';
 
@@ -29,6 +30,7 @@ app.commandLine.appendSwitch(
   [app.commandLine.getSwitchValue('enable-features'), 'NetworkServiceInProcess2'].filter(Boolean).join(),
 );
 applyGtkTheme(platform, env, directory);
+app.once('ready', disableGtkOpenGl(platform, env));
 protocol.registerSchemesAsPrivileged([APP_SCHEME]);
 // Ignore write errors on stderr. Otherwise the app would crash after the terminal that started it is closed.
 process.stderr.on('error', () => undefined);

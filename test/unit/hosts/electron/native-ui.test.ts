@@ -3,9 +3,22 @@
 import type { MenuItemConstructorOptions } from 'electron';
 import { describe, expect, test } from 'vitest';
 import { createAppMenuUpdater, type InstalledMenu } from '../../../../src/hosts/electron/app-menu.ts';
+import { disableGtkOpenGl } from '../../../../src/hosts/electron/gtk-opengl.ts';
 import { createAppMenuTemplate } from '../../../../src/hosts/electron/menu.ts';
 import { doesSaveDialogConfirmReplace } from '../../../../src/hosts/electron/replace-prompt.ts';
 import { getMainProcessTexts } from '../../../../src/hosts/electron/texts.ts';
+
+test.each([
+  { platform: 'linux', before: {}, during: { GDK_GL: 'disable' } },
+  { platform: 'linux', before: { GDK_GL: 'gles' }, during: { GDK_GL: 'gles' } },
+  { platform: 'darwin', before: {}, during: {} },
+])('turns off GTK’s OpenGL only by default, and only during start-up: %o', ({ platform, before, during }) => {
+  const env: Record<string, string | undefined> = { ...before };
+  const restore = disableGtkOpenGl(platform, env);
+  expect(env).toEqual(during);
+  restore();
+  expect(env).toStrictEqual(before);
+});
 
 test.each([
   { platform: 'win32', portal: 0, required: '', gtk4: false, asks: true },
