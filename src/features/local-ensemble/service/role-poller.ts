@@ -42,6 +42,7 @@ class TimerRolePoller implements ServerRolePoller {
   #isPolling = false;
   #stopped = false;
   #lastChangeMs = Number.NEGATIVE_INFINITY;
+  #lastPollMs = Number.NEGATIVE_INFINITY;
 
   constructor(clock: Clock, getTargets: () => readonly EnsembleToPollForRoles[]) {
     this.#clock = clock;
@@ -80,11 +81,12 @@ class TimerRolePoller implements ServerRolePoller {
     if (this.#stopped || this.#isPolling) return;
     const active = this.#getTargets().filter(({ isActive }) => isActive);
     if (active.length === 0) return;
-    const isFast =
-      this.#clock.monotonicMs() - this.#lastChangeMs < MAX_FAST_POLLING_MS &&
-      active.some(({ isUnsettled }) => isUnsettled);
-    if (isFast || this.#callers.size > 0)
-      this.#timer = this.#clock.after(isFast ? FAST_POLL_MS : SLOW_POLL_MS, () => void this.#poll());
+    const nowMs = this.#clock.monotonicMs();
+    const isFast = nowMs - this.#lastChangeMs < MAX_FAST_POLLING_MS && active.some(({ isUnsettled }) => isUnsettled);
+    if (!isFast && this.#callers.size === 0) return;
+    // If a view subscribes after a pause, the roles may be out of date, so the first poll is due immediately.
+    const slowDelayMs = Math.max(0, Math.max(this.#lastPollMs, this.#lastChangeMs) + SLOW_POLL_MS - nowMs);
+    this.#timer = this.#clock.after(isFast ? FAST_POLL_MS : slowDelayMs, () => void this.#poll());
   }
 
   async #poll(): Promise<void> {
@@ -98,6 +100,7 @@ class TimerRolePoller implements ServerRolePoller {
       );
     } finally {
       this.#isPolling = false;
+      this.#lastPollMs = this.#clock.monotonicMs();
       this.#schedule();
     }
   }

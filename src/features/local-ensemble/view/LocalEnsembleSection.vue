@@ -4,7 +4,7 @@
  * its role.
  */
 import { Play, Plus, SlidersHorizontal, Waypoints } from '@lucide/vue';
-import { computed, onBeforeUnmount, onMounted, ref, shallowRef, watch } from 'vue';
+import { computed, ref, shallowRef, watch } from 'vue';
 import type { LocalEnsembleStatus, LocalEnsembleOptions } from '../contract.ts';
 import type { Failure } from '../../../app/contract/shapes.ts';
 import { useText } from '../../../app/view/i18n/use-text.ts';
@@ -16,6 +16,7 @@ import Button from '../../../app/view/components/base/Button.vue';
 import ConfirmDialog from '../../../app/view/components/base/ConfirmDialog.vue';
 import Spinner from '../../../app/view/components/base/Spinner.vue';
 import { useCopyToClipboard } from '../../../app/view/components/base/use-copy-to-clipboard.ts';
+import { runWhileOnScreen } from '../../../app/view/components/base/use-is-on-screen.ts';
 import ServerEngineDialog from './ServerEngineDialog.vue';
 import LocalEnsembleCard from './LocalEnsembleCard.vue';
 import NewLocalEnsembleDialog from './NewLocalEnsembleDialog.vue';
@@ -96,8 +97,7 @@ watch(
 );
 
 defineExpose({ ask: openCreateDialog });
-onMounted(store.subscribe);
-onBeforeUnmount(store.unsubscribe);
+runWhileOnScreen(store.subscribe, store.unsubscribe);
 </script>
 
 <template>

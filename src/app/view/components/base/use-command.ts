@@ -4,19 +4,9 @@
  * focus.
  */
 
-import {
-  getCurrentInstance,
-  onActivated,
-  onBeforeUnmount,
-  onDeactivated,
-  onMounted,
-  type ComponentInternalInstance,
-} from 'vue';
 import { useCommandsStore, type UiCommandHandler, type CommandId } from '../../stores/commands.ts';
 import { useEditorGroup } from '../workbench/editor-group-context.ts';
-
-const isInDeactivatedBranch = (instance: ComponentInternalInstance | null): boolean =>
-  instance !== null && (instance.isDeactivated || isInDeactivatedBranch(instance.parent));
+import { runWhileOnScreen } from './use-is-on-screen.ts';
 
 export function useCommandHandler(
   id: CommandId,
@@ -27,7 +17,6 @@ export function useCommandHandler(
   const commands = useCommandsStore();
   const { isFocused } = useEditorGroup();
   const handler: UiCommandHandler = { run, enabled: () => isFocused.value && (enabled?.() ?? true), keys };
-  const instance = getCurrentInstance();
   let dispose: (() => void) | null = null;
   const register = (): void => {
     dispose ??= commands.register(id, handler);
@@ -36,11 +25,5 @@ export function useCommandHandler(
     dispose?.();
     dispose = null;
   };
-  // A hidden tab keeps rendering, so a component can mount in it. Its handler would override that of the visible tab.
-  onMounted(() => {
-    if (!isInDeactivatedBranch(instance)) register();
-  });
-  onActivated(register);
-  onDeactivated(unregister);
-  onBeforeUnmount(unregister);
+  runWhileOnScreen(register, unregister);
 }

@@ -3,7 +3,19 @@
  * requests.
  */
 
-import { onActivated, onBeforeUnmount, onDeactivated, onMounted, ref, type Ref } from 'vue';
+import {
+  getCurrentInstance,
+  onActivated,
+  onBeforeUnmount,
+  onDeactivated,
+  onMounted,
+  ref,
+  type ComponentInternalInstance,
+  type Ref,
+} from 'vue';
+
+const isInDeactivatedBranch = (instance: ComponentInternalInstance | null): boolean =>
+  instance !== null && (instance.isDeactivated || isInDeactivatedBranch(instance.parent));
 
 export function useIsOnScreen(): Readonly<Ref<boolean>> {
   const onScreen = ref<boolean>(true);
@@ -18,6 +30,7 @@ export function useIsOnScreen(): Readonly<Ref<boolean>> {
 
 /** Calls `start` whenever the component comes on screen, and `stop` when it is deactivated or unmounted. */
 export function runWhileOnScreen(start: () => void, stop: () => void): void {
+  const instance = getCurrentInstance();
   let isRunning = false;
   const createHandler = (next: boolean) => (): void => {
     if (isRunning === next) return;
@@ -25,7 +38,8 @@ export function runWhileOnScreen(start: () => void, stop: () => void): void {
     if (next) start();
     else stop();
   };
-  onMounted(createHandler(true));
+  // A hidden page or tab keeps rendering, so a component can mount in it.
+  onMounted(() => createHandler(!isInDeactivatedBranch(instance))());
   onActivated(createHandler(true));
   onDeactivated(createHandler(false));
   onBeforeUnmount(createHandler(false));

@@ -403,6 +403,8 @@ describe('local ensembles', () => {
     await h.clock.advance(10_000);
     expect(h.sentCommands.length - before).toBe(5 * 3);
     await h.call('localEnsemble.watch', { on: true });
+    await h.clock.advance(1);
+    expect(h.sentCommands.length - before, 'a poll follows immediately after a pause').toBe(6 * 3);
     h.dispatcher.close();
     expect(h.clock.timers).toBe(0);
   });
