@@ -1,7 +1,6 @@
 /** Computes the health of each connected or local ensemble in one place, so that all views show the same status. */
 
 import { defineStore } from 'pinia';
-import { computed } from 'vue';
 import type { EnsembleHealth } from '../../../core/model/ensemble-health.ts';
 import { deriveEnsembleStatus, type EnsembleStatus } from '../../core/cluster/ensemble-status.ts';
 import {
@@ -10,6 +9,7 @@ import {
   type ManagedEnsembleStatus,
 } from '../../core/cluster/poll-result.ts';
 import { defineExtensionPoint } from '../base/extension-point.ts';
+import { createStableComputed } from '../base/stable-computed.ts';
 import { useAppStore } from './app.ts';
 import { useClusterStore } from './cluster.ts';
 import { useConnectionsStore } from './connections.ts';
@@ -74,7 +74,7 @@ export const useEnsembleStatusStore = defineStore('health', () => {
   const cluster = useClusterStore();
   const connections = useConnectionsStore();
 
-  const byConnection = computed<ReadonlyMap<string, EnsembleHealthSummary>>(() => {
+  const byConnection = createStableComputed<ReadonlyMap<string, EnsembleHealthSummary>>(() => {
     const summaries = new Map<string, EnsembleHealthSummary>();
     // No status is known while the renderer has no link to the backend.
     if (app.link.kind !== 'open') return summaries;

@@ -12,7 +12,7 @@ const GLOSSARY_TERMS: Partial<Record<string, 'znode' | 'session'>> = { znodes: '
 
 const { servers } = defineProps<{ servers: readonly ServerRow[] }>();
 const emit = defineEmits<{ explain: [] }>();
-const { t } = useText();
+const { t, language } = useText();
 const { number, bytes } = useFormat();
 
 const items = computed(() => {
@@ -32,7 +32,7 @@ const items = computed(() => {
 
 <template>
   <dl class="totals">
-    <div v-for="{ name, term, text, needsMntr } in items" :key="name">
+    <div v-for="{ name, term, text, needsMntr } in items" :key="name" v-memo="[text, needsMntr, language]">
       <dt class="truncate">
         <GlossaryTerm v-if="term" :word="term">{{ t(`overview.totals.${name}`) }}</GlossaryTerm>
         <template v-else>{{ t(`overview.totals.${name}`) }}</template>

@@ -3,6 +3,7 @@
 import { Ellipsis } from '@lucide/vue';
 import { computed, useId } from 'vue';
 import type { ConnectionState } from '../../../contract/connections.ts';
+import { createStableComputed } from '../../base/stable-computed.ts';
 import { getView, listConnectionViews } from '../../base/views.ts';
 import { parseViewTabId } from '../../i18n/command-name.ts';
 import { useText } from '../../i18n/use-text.ts';
@@ -20,8 +21,10 @@ const { t } = useText();
 const id = useId();
 const commands = useCommandsStore();
 const workbench = useWorkbenchStore();
-const extraRows = viewListRowProviders.items.map((useRows) => useRows(() => connection));
-const badges = viewListBadgeProviders.items.map((useBadges) => useBadges(() => connection));
+const rowSources = viewListRowProviders.items.map((useRows) => useRows(() => connection));
+const badgeSources = viewListBadgeProviders.items.map((useBadges) => useBadges(() => connection));
+const extraRows = createStableComputed(() => rowSources.flatMap(({ value }) => value));
+const badges = createStableComputed(() => badgeSources.map(({ value }) => value));
 
 const listViewRows = (group: 'main' | 'detected') =>
   listConnectionViews(connection, 'tab')
@@ -31,21 +34,19 @@ const listViewRows = (group: 'main' | 'detected') =>
       name: t(title),
       icon,
       keys: commands.getShortcutLabel(command),
-      badge: badges.find(({ value }) => name in value)?.value[name],
+      badge: badges.value.find((each) => name in each)?.[name],
     }));
 
 const fixed = computed(() => listViewRows('main'));
 const detected = computed(() => {
   const rows = [
     ...listViewRows('detected'),
-    ...extraRows
-      .flatMap(({ value }) => value)
-      .map(({ tab, name, rowIcon, ...badge }) => ({
-        tab,
-        name,
-        icon: rowIcon ?? getView(parseViewTabId(tab).name).icon,
-        badge,
-      })),
+    ...extraRows.value.map(({ tab, name, rowIcon, ...badge }) => ({
+      tab,
+      name,
+      icon: rowIcon ?? getView(parseViewTabId(tab).name).icon,
+      badge,
+    })),
   ];
   const shownCount = rows.length > MAX_DETECTED_ROWS + 1 ? MAX_DETECTED_ROWS : rows.length;
   const more = rows.slice(shownCount).map(({ tab, name, icon }) => ({
