@@ -134,6 +134,10 @@ describeWithPrerequisites(
     test('shows the new roles, keeps the session and accepts writes after the leader is killed', async () => {
       const { page } = opened;
       const cluster = await openClusterView(page);
+      const table = cluster.getByRole('table', { name: /^Servers in/ });
+      await retryUntilPasses(async () =>
+        expect(await table.locator('..').evaluate((frame) => frame.scrollWidth - frame.clientWidth)).toBe(0),
+      );
       const leader = await ensemble.leader();
       const readRowText = async (server: ServerHandle): Promise<string> =>
         (await getClusterServerRow(page, server.connectString).textContent()) ?? '';

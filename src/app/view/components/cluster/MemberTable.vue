@@ -1,6 +1,7 @@
 <script setup lang="ts">
 /** The table of an ensemble's servers. A server that is not online keeps its last values, with the cause below them. */
 import { Clock, Ellipsis, MapPin, TriangleAlert } from '@lucide/vue';
+import { useTemplateRef } from 'vue';
 import { useText } from '../../i18n/use-text.ts';
 import DropdownMenu from '../base/DropdownMenu.vue';
 import IconButton from '../base/IconButton.vue';
@@ -10,6 +11,7 @@ import ServerStateDot from './ServerStateDot.vue';
 import { memberColumnProviders } from './extensions.ts';
 import {
   NO_VALUE,
+  OPTIONAL_FIELDS,
   SECONDARY_FIELDS,
   VALUE_FIELDS,
   explainServerField,
@@ -17,6 +19,7 @@ import {
   isOutlierField,
   type ServerValueField,
 } from './server-fields.ts';
+import { useFittingColumns } from './use-fitting-columns.ts';
 import type { DisplayedServer } from './use-servers.ts';
 
 const LEADING_COLUMNS = ['myid', 'server', 'role'] as const;
@@ -25,11 +28,13 @@ const COLUMNS = [...LEADING_COLUMNS, ...VALUE_FIELDS] as const;
 defineProps<{ connectionId: string; servers: readonly DisplayedServer[]; label: string; selected: string | null }>();
 const emit = defineEmits<{ select: [address: string] }>();
 const { t } = useText();
+const hiddenFields = useFittingColumns(useTemplateRef<HTMLElement>('table'), OPTIONAL_FIELDS);
 
 const getColumnClasses = (column: (typeof COLUMNS)[number]): Record<string, boolean> => ({
   [column]: true,
   number: !['myid', 'server', 'role', 'zxid', 'version'].includes(column),
   secondary: SECONDARY_FIELDS.includes(column as ServerValueField),
+  omitted: hiddenFields.value.includes(column as ServerValueField),
 });
 const describeOutliers = ({ outliers }: DisplayedServer): string =>
   [...outliers].map((kind) => t(`cluster.outlier.${kind}`)).join(t('common.sentences'));
@@ -43,7 +48,7 @@ function moveFocus(event: KeyboardEvent, step: number): void {
 
 <template>
   <div class="frame">
-    <table :aria-label="label">
+    <table ref="table" :aria-label="label">
       <thead class="table-head">
         <tr>
           <th v-for="column in LEADING_COLUMNS" :key="column" scope="col" :class="getColumnClasses(column)">
@@ -166,7 +171,8 @@ tr > :first-child {
   padding-inline-start: var(--s-3);
 }
 
-tr > :last-child {
+tr > :last-child,
+tr > :nth-last-child(1 of :not(.secondary, .omitted)) {
   padding-inline-end: var(--s-3);
 }
 
@@ -257,6 +263,10 @@ tbody.selected {
 
 .cause strong {
   font-weight: var(--weight-strong);
+}
+
+.omitted {
+  display: none;
 }
 
 @container members (max-width: 1040px) {

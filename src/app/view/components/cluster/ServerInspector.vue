@@ -12,6 +12,7 @@ import { useRegionLabel } from '../workbench/editor-group-context.ts';
 import CommandReportSection from './CommandReportSection.vue';
 import ServerRole from './ServerRole.vue';
 import {
+  OPTIONAL_FIELDS,
   SECONDARY_FIELDS,
   explainServerField,
   formatLatencyRange,
@@ -64,7 +65,7 @@ const readTimeText = computed(() =>
         <dd class="mono">
           <span class="parts">{{ formatZxidParts(server) }}</span> {{ formatServerField(server, 'zxid') }}
         </dd>
-        <template v-for="field in SECONDARY_FIELDS" :key="field">
+        <template v-for="field in [...OPTIONAL_FIELDS, ...SECONDARY_FIELDS]" :key="field">
           <dt>{{ t(`cluster.field.${field}`) }}</dt>
           <dd :class="{ warning: isOutlierField(server, field) }" :title="explainServerField(server, field)">
             {{ formatServerField(server, field) }}

@@ -24,6 +24,14 @@ export type ServerValueField = (typeof VALUE_FIELDS)[number];
 
 /** The columns that a narrow table omits. The inspector shows them. */
 export const SECONDARY_FIELDS: readonly ServerValueField[] = ['latency', 'roundTrip', 'nodes', 'watches'];
+/** The further columns that the table omits, in this order, if it would overflow. The inspector shows them too. */
+export const OPTIONAL_FIELDS: readonly ServerValueField[] = [
+  'epoch',
+  'version',
+  'uptime',
+  'connections',
+  'outstanding',
+];
 export const NO_VALUE = '–';
 
 const { t } = useText();
