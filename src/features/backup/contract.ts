@@ -77,6 +77,8 @@ export const ArchiveOverview = v.object({
   verifications: v.array(ArchiveVerification),
   /** Whether any process is writing the archive. */
   isBeingWritten: v.boolean(),
+  /** Whether the current or last run is a continuous backup. */
+  isContinuous: v.optional(v.boolean()),
   /** When the archive was last known to have everything that its source had. */
   syncedMs: v.nullable(v.number()),
   lastError: v.nullable(MessageSchema),

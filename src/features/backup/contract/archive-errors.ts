@@ -6,6 +6,8 @@ export const backupArchiveErrors = defineMessages('backupArchive', {
   notAnArchive: '{path} is not a backup archive, because it has no manifest.json. Specify the folder of an archive',
   newerVersion: '{file} has format version {version}, which needs a newer Zooscope. Upgrade Zooscope',
   damagedDocument: '{file} is damaged. Replace it with the file from another copy of the archive',
+  checksumMismatch:
+    '{file} is damaged or was edited, because it does not match its checksum. A formatter that reorders JSON keys also causes this. Replace it with the original file, or with the file from another copy of the archive',
   missingFile: '{file} is missing from the archive. Replace it with the file from another copy of the archive',
   removedFile: '{file} was removed by the running backup while it was being read. Open the archive again',
   damagedFile: '{file} is damaged. Replace it with the file from another copy of the archive',

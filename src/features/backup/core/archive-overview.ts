@@ -88,6 +88,7 @@ export function describeArchive(
     snapshots: summarizeSnapshots(manifest, windows, results),
     verifications: results.map(toVerification),
     isBeingWritten,
+    isContinuous: status?.follow === true,
     syncedMs: lacksLogs(manifest) ? null : (status?.lastSuccessMs ?? null),
     lastError: toText(status?.error) ?? (lacksLogs(manifest) ? backupRunErrors.noLogs({ source: source.label }) : null),
     hookError: toText(status?.hookError),

@@ -52,8 +52,9 @@ async function readDocument<Output>(
   if (typeof version === 'number' && version > 1)
     throw new UsageError('BadDataDirectory', errors.newerVersion({ file, version }));
   const parsed = v.safeParse(schema, fields);
-  if (parsed.success && isIntact(fields)) return parsed.output;
-  throw new UsageError('BadDataDirectory', errors.damagedDocument({ file }));
+  if (!parsed.success) throw new UsageError('BadDataDirectory', errors.damagedDocument({ file }));
+  if (!isIntact(fields)) throw new UsageError('BadDataDirectory', errors.checksumMismatch({ file }));
+  return parsed.output;
 }
 
 /** Returns the manifest, or null if the folder has none. Throws like `readManifest`. */

@@ -1,6 +1,6 @@
 <script setup lang="ts">
 /** Says whether an archive is being written, and by which process. */
-import { CircleAlert, CircleCheck, CircleHelp, CirclePause } from '@lucide/vue';
+import { CircleAlert, CircleCheck, CircleHelp, CirclePause, TriangleAlert } from '@lucide/vue';
 import { computed } from 'vue';
 import { useText } from '../../../app/view/i18n/use-text.ts';
 import type { ArchiveOverview, BackupTask } from '../contract.ts';
@@ -13,6 +13,7 @@ const ICONS = {
   once: CircleCheck,
   external: CircleCheck,
   stopped: CirclePause,
+  followingStopped: TriangleAlert,
 } as const;
 
 const { overview, ownRun, isUnreadable } = defineProps<{
@@ -28,7 +29,8 @@ const state = computed(() => {
   const isRunning = ownRun !== undefined || overview?.isBeingWritten === true;
   if (overview?.lastError != null) return isRunning ? 'failing' : 'failed';
   if (ownRun !== undefined) return ownRun === 'follow' ? 'following' : 'once';
-  return isRunning ? 'external' : 'stopped';
+  if (isRunning) return 'external';
+  return overview?.isContinuous === true ? 'followingStopped' : 'stopped';
 });
 </script>
 
@@ -54,6 +56,10 @@ svg {
 .failing,
 .failed {
   color: var(--danger);
+}
+
+.followingStopped {
+  color: var(--warning);
 }
 
 .unknown,

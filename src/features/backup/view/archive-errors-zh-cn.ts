@@ -7,6 +7,8 @@ export const backupArchiveTranslations: BackendTranslations<typeof backupArchive
     notAnArchive: '{path} 中没有 manifest.json，不是备份归档。请指定归档所在的文件夹',
     newerVersion: '{file} 的格式版本为 {version}，需要更新的 Zooscope。请升级 Zooscope',
     damagedDocument: '{file} 已损坏，请用该归档其他副本中的同名文件替换',
+    checksumMismatch:
+      '{file} 与其校验和不符，可能已损坏或被修改。格式化工具调整 JSON 键的顺序也会导致此问题。请用原始文件或该归档其他副本中的同名文件替换',
     missingFile: '归档中缺少 {file}，请从该归档的其他副本中补回',
     removedFile: '{file} 在读取期间被正在运行的备份移除，请重新打开归档',
     damagedFile: '{file} 已损坏，请用该归档其他副本中的同名文件替换',

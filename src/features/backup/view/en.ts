@@ -37,6 +37,7 @@ export const backupMessages = {
     once: 'A backup is running.',
     external: 'Another process is writing this archive.',
     stopped: 'No backup is running.',
+    followingStopped: 'Continuous backup is stopped. It does not resume when Zooscope starts.',
   },
   working: {
     copy: 'Backing up, {size} copied',

@@ -39,6 +39,7 @@ export const backupMessages: TranslationOf<typeof en.backupMessages> = {
     once: '正在备份。',
     external: '另一个进程正在写入该归档。',
     stopped: '没有正在运行的备份。',
+    followingStopped: '持续备份已停止，启动 Zooscope 时不会自动继续。',
   },
   working: {
     copy: '正在备份，已复制 {size}',

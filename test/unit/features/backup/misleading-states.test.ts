@@ -54,6 +54,8 @@ test('a source without logs fails and is shown as failed, until its first log ap
   expect(findManifestProblems(state.manifest)).toMatchObject([noLogs]);
   expect(formatArchive(state, computeRecoveryOverview(state.manifest), 0)).toContain('WARNING');
   expect(describeArchive({ ...state, status: null }, false, 0)).toMatchObject({ syncedMs: null, lastError: noLogs });
+  expect(describeArchive(state, false, 0).isContinuous).toBe(false);
+  expect(describeArchive({ ...state, status: { ...state.status!, follow: true } }, false, 0).isContinuous).toBe(true);
 
   server.write(2);
   await backUp();

@@ -42,6 +42,14 @@ test.each(['utf8', 'utf16le'] as const)(
   },
 );
 
+test('the error for a manifest with reordered keys names that cause', async () => {
+  const folder = createTemporaryDirectory();
+  onTestFinished(() => removeTemporaryDirectory(folder));
+  const entries = Object.entries(JSON.parse(readFileSync(join(ARCHIVE, 'manifest.json'), 'utf8')) as object);
+  writeFileSync(join(folder, 'manifest.json'), JSON.stringify(Object.fromEntries(entries.reverse())));
+  await expect(readManifest(folder)).rejects.toThrow('reorders JSON keys');
+});
+
 test('a manifest records which files were encrypted to earlier keys', async () => {
   expect(await readManifest(join(ARCHIVE, '../../a56422d2'))).toMatchObject({ serial: 3, oldKeysSerial: 2 });
 });
