@@ -72,6 +72,14 @@ export const DATA_DIR_PROBLEM_MESSAGES = {
     text: 'An update of {file} was interrupted. Most ZooKeeper releases complete the update at startup',
   },
   myid: { code: 'myid', text: '{file} must contain only the server ID, without spaces' },
+  myidMissing: {
+    code: 'myid',
+    text: '{file} is missing, so this ensemble member cannot start. Create the file with the number N from the server.N line of this server',
+  },
+  myidNotFound: {
+    code: 'myid',
+    text: 'The opened files have epoch files, but no myid. If the server is an ensemble member, it cannot start without a myid file in dataDir, beside version-2',
+  },
   misplaced: {
     code: 'misplaced',
     text: '{file} is in the wrong folder. Transaction logs belong in dataLogDir, and snapshots belong in dataDir. Move the files, or correct zoo.cfg',

@@ -81,6 +81,8 @@ export interface DataDirFileSet {
   readonly elsewhere: readonly string[];
   /** The paths of logs in dataDir and of snapshots in dataLogDir, if zoo.cfg sets both. */
   readonly misplaced: readonly string[];
+  /** The path of the `myid` file, if zoo.cfg requires one and it does not exist. */
+  readonly missingMyid?: string | undefined;
   /** The audit logs and server logs that were found next to the data files. */
   readonly texts: readonly DataDirFile[];
   readonly gzip: CompressionCodec;

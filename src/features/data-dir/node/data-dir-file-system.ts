@@ -32,7 +32,11 @@ interface Listing {
   readonly found: readonly DataDirFileEntry[];
   /** The dataDir and dataLogDir from zoo.cfg. Empty if the opened path is not a zoo.cfg. */
   readonly configured: readonly string[];
+  readonly missingMyid?: string | undefined;
 }
+
+/** Returns the dataDir and dataLogDir of a zoo.cfg, and the path of a `myid` file that is required but missing. */
+export type ZooCfgReader = (zooCfg: string) => Promise<Pick<Listing, 'configured' | 'missingMyid'>>;
 
 /** Matches the path of an archive, optionally followed by a directory inside it. */
 const ARCHIVE_PATH_PATTERN = /^(.*\.(?:zip|tar|tgz|tar\.gz))(?:[\\/].*)?$/i;
@@ -57,21 +61,22 @@ async function findArchive(path: string): Promise<string | null> {
  * Creates the adapter that opens and writes servers' data directories on the local disk.
  *
  * @param cacheFolder The directory for cached indexes and unpacked archives.
- * @param readConfiguredFolders Returns the dataDir and dataLogDir of a zoo.cfg.
  */
-export function createLocalDataDirFileSystem(
-  cacheFolder: string,
-  readConfiguredFolders: (zooCfg: string) => Promise<readonly string[]>,
-): DataDirFileSystem {
+export function createLocalDataDirFileSystem(cacheFolder: string, readZooCfg: ZooCfgReader): DataDirFileSystem {
   async function listFiles(path: string): Promise<Listing> {
     if ((await stat(path)).isDirectory())
       return { scope: 'folder', found: await findServerFiles(path), configured: [] };
     if (!isConfigFileName(path))
       return { scope: 'file', found: await statDataDirFileAndDetectType(path), configured: [] };
-    const configured = await readConfiguredFolders(path);
+    const { configured, missingMyid } = await readZooCfg(path);
     const all = (await Promise.all(configured.map(findServerFiles))).flat();
     // Remove duplicates. If dataLogDir is inside dataDir, its files were found twice.
-    return { scope: 'config', found: [...new Map(all.map((file) => [file.displayPath, file])).values()], configured };
+    return {
+      scope: 'config',
+      found: [...new Map(all.map((file) => [file.displayPath, file])).values()],
+      configured,
+      missingMyid,
+    };
   }
   return {
     recognises: async (path) =>
@@ -92,7 +97,7 @@ export function createLocalDataDirFileSystem(
         const registered = await openInRegisteredFormat(path, { signal, identityFile, cacheFolder });
         if (registered !== null) return registered;
         const archive = await findArchive(path);
-        const { scope, found, configured } = await (archive === null ? listFiles(path) : unpack(archive));
+        const { scope, found, configured, missingMyid } = await (archive === null ? listFiles(path) : unpack(archive));
         const { files, texts, elsewhere, misplaced } = selectFilesOfOneServer(path, found, configured);
         const nearbyLogs = await findNearbyTextLogs([path, ...files.map(({ file }) => file)]);
         texts.push(...nearbyLogs.filter(({ file }) => !texts.some((text) => text.file === file)));
@@ -102,6 +107,7 @@ export function createLocalDataDirFileSystem(
           elsewhere: elsewhere.map(({ displayPath }) =>
             scope === 'config' ? displayPath : relative(path, displayPath),
           ),
+          missingMyid,
           misplaced: misplaced.map(({ displayPath }) => displayPath),
           files: files.map((file) => toDataFile(file, cacheFolder)),
           texts: texts.map((file) => toDataFile(file, cacheFolder)),

@@ -211,6 +211,9 @@ export const dataDirMessages: TranslationOf<typeof en> = {
       epoch: '{file} 中的 epoch 无效或与数据不一致',
       epochInterrupted: '{file} 的更新曾被中断。大多数 ZooKeeper 版本会在启动时完成更新',
       myid: '{file} 只能包含服务器 ID，不能有空格或其他内容',
+      myidMissing: '缺少 {file}，该集群成员无法启动。请创建该文件，内容为本服务器的 server.N 配置行中的编号 N',
+      myidNotFound:
+        '打开的文件中有 epoch 文件，但没有 myid。如果该服务器是集群成员，dataDir 中（与 version-2 同级）必须有 myid 文件才能启动',
       misplaced: '{file} 的存放位置有误：事务日志应放在 dataLogDir，快照应放在 dataDir。请移动文件或修改 zoo.cfg',
       notRead: '服务器启动时需要读取 {file}，但无法识别该文件名。请重命名该文件',
       originalNameNeeded:

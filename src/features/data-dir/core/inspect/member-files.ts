@@ -47,5 +47,10 @@ export async function checkMyidAndEpochFiles({ dir, past }: DataDirCheckContext)
   const problems = await checkEpochs(dir, getZxidEpoch(past?.zxid ?? 0n), myid !== null);
   if (myid !== null && parseNumber(myid) === null)
     problems.push(createDataDirProblem('myid', { fatal: true, file: 'myid', detail: JSON.stringify(myid) }));
+  const { missingMyid, scope, history } = dir.files;
+  if (missingMyid !== undefined) problems.push(createDataDirProblem('myidMissing', { fatal: true, file: missingMyid }));
+  // Without zoo.cfg, only the epoch files suggest an ensemble member. A backup archive never contains a myid.
+  else if (myid === null && scope === 'folder' && !history && (await dir.readSmallFile('currentEpoch')) !== null)
+    problems.push(createDataDirProblem('myidNotFound', { file: 'myid' }));
   return problems;
 }

@@ -80,10 +80,10 @@ export function predictServerStartup(
     past?.precision === 'exact' &&
     !hasUnreadData &&
     !fatal.some(({ reason }) => DATA_LOSS_REASONS.includes(reason));
-  // Making a repaired copy of the data directory cannot fix two problems: an invalid myid file, and an oversized value
+  // Making a repaired copy of the data directory cannot fix two problems: an invalid or missing myid file, and an oversized value
   // that is still in the tree.
   const copyHelps = !fatal.some(
-    ({ reason, detail }) => reason === 'myid' || (reason === 'tooLarge' && !detail.startsWith('closeSession')),
+    ({ code, reason, detail }) => code === 'myid' || (reason === 'tooLarge' && !detail.startsWith('closeSession')),
   );
   const remedies: DataDirInspection['remedies'] = mayDiscardData ? ['resync'] : [];
   if (whole === null && mayDiscardData) remedies.push('restoreSnapshot');

@@ -85,6 +85,16 @@ test('a foreign log of a later epoch is detected by its timestamps', async () =>
   expect(summarizeDataDirInspection(await inspect())).toBe('starts inferred datesGoBack');
 });
 
+test('a missing myid is an error for an ensemble member, and a note if there is no zoo.cfg', async () => {
+  const summarize = async (path?: string): Promise<string> => summarizeDataDirInspection(await inspect(path));
+  const members = ['server.1=zk1:2888:3888', 'server.2=zk2:2888:3888'] as const;
+  expect(await summarize(writeZooCfg(files.dataDir, ...members))).toBe('starts confirmed');
+  files.remove('../myid');
+  expect(await summarize(writeZooCfg(files.dataDir, ...members))).toBe('fails confirmed myidMissing');
+  expect(await summarize(writeZooCfg(files.dataDir, members[0]))).toBe('starts confirmed');
+  expect(await summarize()).toBe('starts confirmed myidNotFound');
+});
+
 test('a renamed snapshot needs its proper name before a server loads it', async () => {
   files.remove(FIXTURE_SNAPSHOT_NAMES[0]);
   files.rename(FIXTURE_SNAPSHOT_NAMES[1], 'nightly.bin');
