@@ -27,6 +27,10 @@ const VALUE = String.raw`(?:\\"[^"]*"?|"(?:[^"\\]|\\.){0,65536}"?|'[^']*'?|\S+)`
 /** The text up to the next whitespace, or up to the end of the JSON string that contains it. */
 const WORD = String.raw`(?:[^\s"]|"(?![\s,}]|$)){1,4096}`;
 const PYTHON_BYTES = String.raw`b(?:'(?:[^'\\]|\\.){0,65536}'?|"(?:[^"\\]|\\.){0,65536}"?)`;
+/** In "the password is incorrect", the last word describes the password instead of disclosing it. */
+const STATE_WORD =
+  '(?:an?|the|not?|now|still|too|being|in|null|empty|blank|missing|required|needed|optional|(?:in)?correct|(?:in)?valid|wrong|expired|about|set|unset|unknown|used|changed|updated|renewed|rejected|accepted|provided|specified|configured|stored|saved|read|found|hidden|ignored|encrypted|disabled|enabled)';
+const PORT_MAPPING = String.raw`(?:[\d.]{7,15}:)?\d{1,5}(?::\d{1,5})?(?:/tcp|/udp)?(?![^\s",])`;
 
 const PATTERNS: readonly SecretPattern[] = [
   {
@@ -82,6 +86,24 @@ const PATTERNS: readonly SecretPattern[] = [
     pattern: new RegExp(
       String.raw`((?:password|passwd|secret|token)\\?["']?(?: (?:is )?set to | ?[=-]> ?| (?:is )?(?=\\?["']\w)))${VALUE}`,
       'gi',
+    ),
+  },
+  {
+    kind: 'password',
+    hint: /pass|pwd|secret|token/i,
+    pattern: new RegExp(
+      String.raw`((?:pass(?:word|wd|phrase)|pwd|secret|token)(?: (?:for|of)(?: \S{1,100}){1,3}?)? (?:is|was)(?: now| still)?:? {1,20})(?!${STATE_WORD}(?:[\s"]|[.,;:!)](?![^\s"])|$)| |\[REDACTED\])(?:(?=\\?["'])${VALUE}|${WORD})`,
+      'gi',
+    ),
+  },
+  { kind: 'password', hint: /密码|口令/, pattern: /((?:密码|口令)[是为][:：]? {0,20})[!#-Z\\-~][!#-~]{0,4095}/g },
+  // Many programs take a password after -p. For others, it is followed by a port or a path, which is kept.
+  {
+    kind: 'password',
+    hint: /-p/,
+    pattern: new RegExp(
+      String.raw`(\bsshpass -p ?|\b(?:mysql|mariadb)\w{0,10} (?:\S{1,100} ){0,12}?-p(?=\S)|(?:^|\s)-p(?:=|[ \t]{1,20})(?![\s/-]|\.{1,2}/|~/|${PORT_MAPPING}))(?:(?=\\?["'])${VALUE}|${WORD})`,
+      'g',
     ),
   },
   {

@@ -59,6 +59,14 @@ describe('redactLogText', () => {
     `SetData(path='/a', data=«b"it's"», version=-1) Received response(xid=3): («b'abc'», ZnodeStat(`,
     'Path:/dubbo/dubbo%3A%2F%2Fbob%3A«abc»%40h%2Fa%3Fv%3D1%26token%3D«abc» Error:NodeExists',
     'keytool -storepass «changeit» -list',
+    'login.sh -u bob -p «hunter2» -h zk1',
+    '{"log":"login.sh -p \'«a b»\'","cmd":"x -p «123456»"}',
+    'sshpass -p «1234» ssh zk1',
+    'mysql -u root -p«abc» orders',
+    'The password is «hunter2» for now',
+    'the passphrase for user bob was: «not.this»',
+    '{"log":"Password is «abc»","stream":"stdout"}',
+    '管理员密码是«abc123»，请勿外传',
     '- name: ZOO_SERVER_PASSWORDS\n  value: «a,b»',
     `-----BEGIN RSA PRIVATE KEY-----\r\n«${KEY_LINE}»\r\n«abc=»\r\n-----END RSA PRIVATE KEY-----\r\nstarted`,
     `zk-0 | -----BEGIN PRIVATE KEY-----\nzk-0 | «${KEY_LINE}»\nzk-0 | «abc=»\nzk-0 | Server started`,
@@ -76,6 +84,8 @@ describe('redactLogText', () => {
     'java.nio.channels.CancelledKeyException: null',
     '"main" #12 prio=5, see http://zk1:8080/commands/a@b',
     'ssl.key.password = null',
+    'mkdir -p /data && docker run -p 2181:2181 zookeeper && ssh -p 22 zk1',
+    'The password is incorrect. The token was not renewed, and the secret is missing',
   ])('keeps %j', (line) => expect(redactLogText(line)).toBe(line));
 });
 
