@@ -126,6 +126,9 @@ describeWithPrerequisites(['java', 'zookeeper'], 'the sessions and who commands'
     expect((await runCommand('who', permissiveServer.connectString, formatHexId(permissiveSessionId))).out).toContain(
       'owns      /locks/lock-1',
     );
+    expect((await runCommand('who', permissiveServer.connectString, String(client?.['address']))).out).toContain(
+      formatHexId(permissiveSessionId),
+    );
   });
 
   test('a command reaches the responding server although two others are silent', { timeout: 60_000 }, async () => {

@@ -75,6 +75,12 @@ test('a value saved through the app survives an export and an import on the comm
   expect(decodeUtf8(copy.data!)).toBe('配置');
 });
 
+test('diagnose points to check if it is given a server address', async () => {
+  const run = spawnCli(app.home, ['diagnose', 'zk1:2181', '--json']);
+  expect(await run.ended).toBe(2);
+  expect(run.out()).toContain('zooscope check zk1:2181');
+});
+
 test('diagnose exits with 0 for healthy logs, 1 for an incident and 3 for other text', async () => {
   const notes = join(app.home, 'notes.txt');
   writeFileSync(notes, 'This file is not a log.\n');

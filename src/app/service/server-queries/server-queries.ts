@@ -149,7 +149,7 @@ export async function queryAdminServer(
 }
 
 /** Returns the port of a server's AdminServer, or undefined if the default port may belong to another process. */
-function findAdminPort({ servers, adminPorts }: ServerQueryDeps, server: ServerAddress): number | undefined {
+export function findAdminPort({ servers, adminPorts }: ServerQueryDeps, server: ServerAddress): number | undefined {
   if (adminPorts !== undefined)
     return adminPorts[servers.findIndex((each) => formatServer(each) === formatServer(server))] ?? adminPorts[0];
   const isOnlyServerOnHost = servers.filter(({ host }) => host === server.host).length === 1;

@@ -1,5 +1,6 @@
 /** Runs `zooscope diagnose`. */
 
+import { existsSync } from 'node:fs';
 import { addAbortSignal } from 'node:stream';
 import { toJsonOutputLine } from '../../../app/cli/json.ts';
 import { createTerminationSignal, type CliRunContext } from '../../../app/cli/run-context.ts';
@@ -18,12 +19,23 @@ import { getDiagnosisStatus, toDiagnosisJson } from '../core/summary.ts';
 
 const EXIT_CODES = { 'no-incident': 0, incident: 1, unrecognized: 3 } as const;
 const CLEAR_LINE = '\r\x1b[K';
+const CONNECT_STRING_PATTERN = /^(?:[\w.:,[\]-]+:\d{1,5}|localhost|\d{1,3}(?:\.\d{1,3}){3})(?:\/\S*)?$/;
 
 function toSources(files: readonly string[], signal: AbortSignal): LogSource[] {
   return [...new Set(files)].map((path) =>
     path === '-'
       ? { kind: 'stream', name: 'stdin', chunks: addAbortSignal(signal, process.stdin) }
       : { kind: 'path', path },
+  );
+}
+
+/** @throws UsageError FileFailed if an argument is a connection string instead of a file. */
+function rejectServerAddresses(files: readonly string[]): void {
+  const address = files.find((file) => CONNECT_STRING_PATTERN.test(file) && !existsSync(file));
+  if (address === undefined) return;
+  throw new UsageError(
+    'FileFailed',
+    `${address} is not a file, and diagnose reads only log files. To examine running servers, run: zooscope check ${address}`,
   );
 }
 
@@ -47,6 +59,7 @@ export async function runDiagnoseCommand(
 ): Promise<number> {
   const signal = createTerminationSignal();
   try {
+    rejectServerAddresses(files);
     if (bundle !== null) await checkBundleOptions(files, bundle);
     if (files.includes('-') && process.stdin.isTTY)
       deps.stderr(`Paste the log, then press ${process.platform === 'win32' ? 'Ctrl-Z and Enter' : 'Ctrl-D'}.\n`);

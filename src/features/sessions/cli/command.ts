@@ -12,12 +12,16 @@ import type {
   RawEnsembleConnectionOptions,
 } from '../../../app/cli/one-ensemble-options.ts';
 import { addReadOnlySubcommand } from '../../../app/cli/query-command.ts';
+import { formatClientAddress } from '../../../app/service/server-queries/parse-cons.ts';
+
+/** `address` is a client's `IP:PORT`, in the form in which `sessions` and `top` print it. */
+type WhoTarget = { readonly path: string } | { readonly session: bigint } | { readonly address: string };
 
 export type SessionsOrWhoArguments =
   | { readonly verb: 'sessions'; readonly watches: boolean; readonly forceDump: boolean; readonly deepScan: boolean }
   | {
       readonly verb: 'who';
-      readonly of: { readonly path: string } | { readonly session: bigint };
+      readonly of: WhoTarget;
       readonly watches: boolean;
     };
 
@@ -75,12 +79,13 @@ export function addSessionsCommands(
     examples: [
       ['Show the client that owns a lock znode', 'zooscope who zk-1:2181 /locks/invoices/lock-0000000412'],
       ['Show the details of a session', 'zooscope who zk-1:2181 0x1000a1f3c5e0003'],
+      ['Show the session of a client address', 'zooscope who zk-1:2181 10.0.5.17:40112'],
     ],
     argument: '<path-or-session>',
-    description: 'show the owner of an ephemeral znode, or the details of a session',
+    description: 'show the owner of an ephemeral znode, or the details of a session by its ID or client address',
     page: 'sessions.md',
     options: [createWatchesOption()],
-    readTask: (argument, { watches }) => ({ verb: 'who', of: parsePathOrSession(argument), watches: watches === true }),
+    readTask: (argument, { watches }) => ({ verb: 'who', of: parseWhoTarget(argument), watches: watches === true }),
   });
 }
 
@@ -90,14 +95,16 @@ const createWatchesOption = (): Option =>
 /**
  * Parses the argument of `zooscope who`.
  *
- * @throws InvalidArgumentError if it is neither a znode path nor a hexadecimal session id.
+ * @throws InvalidArgumentError if it is not a znode path, a hexadecimal session ID or a client address.
  */
-function parsePathOrSession(argument: string): { readonly path: string } | { readonly session: bigint } {
+function parseWhoTarget(argument: string): WhoTarget {
   if (argument.startsWith('/')) return { path: parsePathArgument(argument) };
+  const [, host, port] = /^(\d{1,3}(?:\.\d{1,3}){3}|\[[^\]]+\]):(\d{1,5})$/.exec(argument) ?? [];
+  if (host !== undefined) return { address: formatClientAddress(host, Number(port)) };
   const session = parseHexId(argument);
   if (session === null)
     throw new InvalidArgumentError(
-      `'${argument}' is not a znode path (such as /app/lock) or a session ID (such as 0x1000a1f3c5e0003)`,
+      `'${argument}' is not a znode path (such as /app/lock), a client address (such as 10.0.5.17:40112) or a session ID (such as 0x1000a1f3c5e0003)`,
     );
   return { session };
 }

@@ -74,7 +74,7 @@ function queryAndPrint(
   if (task.verb === 'sessions') return printSessions(task, registry, ensemble, options, printMessage);
   return 'path' in task.of
     ? printNodeOwner(task.of.path, task.watches, registry, ensemble, options, printMessage)
-    : printSession(task.of.session, task.watches, registry, ensemble, options, printMessage);
+    : printSession(task.of, task.watches, registry, ensemble, options, printMessage);
 }
 
 /**
@@ -138,8 +138,24 @@ async function printNodeOwner(
   return EXIT_OK;
 }
 
+/** Returns the session of a client address. Prints the reason and returns null unless there is exactly one. */
+function findSessionAt(address: string, { sessions }: Report, printMessage: MessagePrinter): bigint | null {
+  // Captures and servers abbreviate IPv6 addresses differently.
+  const normalize = (text: string): string => (URL.canParse(`zk://${text}`) ? new URL(`zk://${text}`).host : text);
+  const wanted = normalize(address);
+  const ids = sessions.filter((each) => normalize(each.address ?? '') === wanted).map(({ session }) => session);
+  if (ids.length === 1) return ids[0] ?? null;
+  // A client can use the same local port for its connections to different servers.
+  printMessage(
+    ids.length === 0
+      ? `no server lists a session from ${address}. The client may have reconnected from another port. Run zooscope sessions to list the clients`
+      : `several sessions are connected from ${address}. Specify one of them: ${ids.map((id) => formatHexId(id)).join(', ')}`,
+  );
+  return null;
+}
+
 async function printSession(
-  session: bigint,
+  target: { readonly session: bigint } | { readonly address: string },
   watches: boolean,
   registry: EnsembleSessionCollector,
   ensemble: CliEnsembleConnection,
@@ -148,11 +164,16 @@ async function printSession(
 ): Promise<number> {
   if (watches) await registry.listWatches(signal);
   const report = await registry.list({}, signal);
-  const found = report.sessions.find((each) => each.session === session);
   if (isUnreachable(ensemble, report)) {
     printMessage(describeSessionFailure(ensemble));
     return EXIT_QUERY_FAILED;
   }
+  const session = 'session' in target ? target.session : findSessionAt(target.address, report, printMessage);
+  if (session === null) {
+    stderr(formatSessionTableNotes(report));
+    return EXIT_QUERY_FAILED;
+  }
+  const found = report.sessions.find((each) => each.session === session);
   const last = found === undefined ? await registry.findLastSeen(session) : null;
   if (last !== null) {
     const connected = report.gap === null && report.more === 0 ? false : null;

@@ -105,9 +105,10 @@ const createTopOptions = (): Option[] => [
   ),
   new Option('--limit <count>', 'list this many clients and paths (default: 20, or 100 in JSON)').argParser(parseLimit),
   new Option('--json', 'print one JSON object (without --duration, servers are measured for 5s)'),
-  new Option('--admin-port <ports>', 'the AdminServer port of all servers, or a port for each').argParser(
-    parseAdminPorts,
-  ),
+  new Option(
+    '--admin-port <ports>',
+    'the AdminServer port of all servers, or a port for each (default: 8080, but none on localhost or a shared host)',
+  ).argParser(parseAdminPorts),
   new Option('--pcap <file>', 'read a pcap or pcapng capture, or - for a pipe from tcpdump').conflicts('dataDir'),
   new Option('--port <ports>', 'the client ports in the capture (default: any port)').argParser((text) =>
     text.split(',').map(parsePort),

@@ -15,7 +15,9 @@ export const counterMessages = defineMessages('trafficCounters', {
   disabled:
     '{servers} {n|does|do} not allow {commands}. Add {commands} to 4lw.commands.whitelist in zoo.cfg and restart, for example: {line}',
   adminAlternative:
-    'The AdminServer (admin.enableServer=true) has the same counters. Zooscope tries port 8080, but not on this machine or on a host with several servers. To name the port, use zooscope top --admin-port',
+    'The AdminServer (admin.enableServer=true) has the same counters. No AdminServer replied on port 8080. If it uses another port, run zooscope top with --admin-port PORT',
+  adminPortNeeded:
+    'The AdminServer (admin.enableServer=true) has the same counters, but was not tried: on localhost, or on a host with several servers, port 8080 may belong to another process. To use it, run zooscope top with {option}',
   noAdminReply:
     'No AdminServer replied on the port from --admin-port. Check admin.enableServer=true and admin.serverPort in zoo.cfg',
   keeperDisabled: '{servers} did not reply to cons. Add cons to four_letter_word_white_list and restart',

@@ -2,7 +2,7 @@
 
 import { parseMemberList } from '../../../app/core/cluster/parse-config.ts';
 import { SERVER_QUERY_TIMEOUT_MS } from '../../../app/service/cluster/server-status.ts';
-import type { ServerQueryDeps } from '../../../app/service/server-queries/server-queries.ts';
+import { findAdminPort, type ServerQueryDeps } from '../../../app/service/server-queries/server-queries.ts';
 import { joinMessages, prefixMessage, type MessageText } from '../../../core/base/keyed-message.ts';
 import type { CancelSignal } from '../../../core/base/signal.ts';
 import { formatServer } from '../../../core/client/connect-string.ts';
@@ -13,6 +13,7 @@ import { MAX_CONCURRENT_SERVER_QUERIES } from '../../sessions/service/query-clie
 import type { TrafficReport } from '../contract/report.ts';
 import { DEFAULT_ROW_LIMIT } from '../core/aggregator.ts';
 import { buildCounterReport } from '../core/counters/build-report.ts';
+import type { EnsembleSample } from '../core/counters/describe-source.ts';
 import { getSampleTime, measureInterval, removeAliases } from '../core/counters/differences.ts';
 import type { ServerSample } from '../core/counters/sample.ts';
 import { CounterTally } from '../core/counters/tally.ts';
@@ -50,7 +51,7 @@ export class CounterSource {
   #baseline: readonly ServerSample[] | null = null;
   #configuredMembers: number | null = null;
   #membersExpireAtMs = -Infinity;
-  #hasAdminPorts = false;
+  #adminPorts: EnsembleSample['adminPorts'] = 'default';
 
   constructor(deps: CounterSourceDeps) {
     this.#deps = deps;
@@ -73,7 +74,8 @@ export class CounterSource {
   async sample(signal?: CancelSignal): Promise<void> {
     const queries = this.#deps.queries();
     const { clock } = queries;
-    this.#hasAdminPorts = queries.adminPorts !== undefined;
+    const hasEveryPort = queries.servers.every((server) => findAdminPort(queries, server) !== undefined);
+    this.#adminPorts = queries.adminPorts !== undefined ? 'named' : hasEveryPort ? 'default' : 'unknown';
     this.#samplers = new Map(
       queries.servers.map((address) => {
         const name = formatServer(address);
@@ -112,7 +114,7 @@ export class CounterSource {
     const ensemble = {
       servers: this.#latest,
       configuredMembers: this.#configuredMembers,
-      hasAdminPorts: this.#hasAdminPorts,
+      adminPorts: this.#adminPorts,
     };
     const report = buildCounterReport(ensemble, tally, options.limit ?? DEFAULT_ROW_LIMIT);
     return {

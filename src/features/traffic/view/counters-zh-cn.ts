@@ -14,7 +14,9 @@ export const counterTranslations: BackendTranslations<typeof counterMessages> = 
     disabled:
       '这 {n} 台服务器不允许 {commands}：{servers}。请在 zoo.cfg 的 4lw.commands.whitelist 中添加 {commands} 并重启，例如：{line}',
     adminAlternative:
-      'AdminServer（admin.enableServer=true）提供相同的计数器。Zooscope 会尝试 8080 端口，但本机和运行多台服务器的主机除外。如需指定端口，请使用 zooscope top --admin-port',
+      'AdminServer（admin.enableServer=true）提供相同的计数器。8080 端口上没有 AdminServer 响应。如果它使用其他端口，请运行 zooscope top 并加上 --admin-port PORT',
+    adminPortNeeded:
+      'AdminServer（admin.enableServer=true）提供相同的计数器，但未尝试连接：在本机或运行多台服务器的主机上，8080 端口可能属于其他进程。如需使用，请运行 zooscope top 并加上 {option}',
     noAdminReply:
       '--admin-port 指定的端口上没有 AdminServer 响应。请检查 zoo.cfg 中的 admin.enableServer=true 和 admin.serverPort',
     keeperDisabled: '{servers} 没有响应 cons。请在 four_letter_word_white_list 中添加 cons 并重启',

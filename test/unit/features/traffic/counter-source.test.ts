@@ -245,7 +245,7 @@ describe('the counts', () => {
 
 test.each<[string, Partial<FakeServer>, string, RegExp]>([
   ['cons disabled', { refused: ['cons'] }, 'mntr on 1 server', /Add cons to 4lw\.commands\.whitelist/],
-  ['mntr disabled', { refused: ['mntr'] }, 'cons on 1 server', /Add mntr to 4lw[^]*--admin-port[^]*include pings/],
+  ['mntr disabled', { refused: ['mntr'] }, 'cons on 1 server', /Add mntr to 4lw[^]*--admin-port 8080[^]*include pings/],
   ['both disabled', { refused: ['mntr', 'cons'] }, 'no counters by path or client', /Add mntr, cons to 4lw/],
   ['an old release', { version: '3.4.14', refused: ['mntr'] }, 'cons on 1 server', /^ZooKeeper 3\.4\.14 has no/],
   ['only the leader', { role: 'leader' }, 'mntr and cons on 1 server', /lists 1 of the 3 servers/],

@@ -102,6 +102,8 @@ describe('the read-only query commands', () => {
       ['who', 'zk1', '0x1000a1f3c5e0003', '--watches'],
       { verb: 'who', of: { session: 0x1000a1f3c5e0003n }, watches: true },
     ],
+    [['who', 'zk1', '10.0.5.17:40112'], { verb: 'who', of: { address: '10.0.5.17:40112' } }],
+    [['who', 'zk1', '[0:0:0:0:0:0:0:1]:5'], { verb: 'who', of: { address: '[::1]:5' } }],
     [['who', '--connection', 'orders', '/app'], { verb: 'who', of: { path: '/app' }, watches: false }],
     [['sessions', 'zk1'], { verb: 'sessions', watches: false, everything: false, further: false }],
     [

@@ -15,8 +15,8 @@ export interface EnsembleSample {
   readonly servers: readonly ServerSample[];
   /** The number of servers in the ensemble's configuration, or null if it could not be read. */
   readonly configuredMembers: number | null;
-  /** Whether the user has named the ports of the AdminServers. */
-  readonly hasAdminPorts: boolean;
+  /** The AdminServer ports are `unknown` if the user has named none, and the default port is not safe to try. */
+  readonly adminPorts: 'named' | 'default' | 'unknown';
 }
 
 export function describeCounterSource(ensemble: EnsembleSample, tally: CounterTally): TrafficSource {
@@ -27,7 +27,7 @@ export function describeCounterSource(ensemble: EnsembleSample, tally: CounterTa
     ...listCoverageGaps(ensemble, tally),
     ...listMissingCounters(
       servers.filter(({ failure }) => failure === null),
-      ensemble.hasAdminPorts,
+      describeAdminServerUse(ensemble),
     ),
     ...(withClients.length > 0 ? describeUnattributed(tally) : []),
   ];
@@ -68,7 +68,14 @@ function describeMembership({ servers, configuredMembers }: EnsembleSample): Key
   return configuredMembers !== null || hasLeaderCount ? [] : [counterMessages.maybePartOfEnsemble()];
 }
 
-function listMissingCounters(servers: readonly ServerSample[], hasAdminPorts: boolean): KeyedMessage[] {
+function describeAdminServerUse({ adminPorts, servers }: EnsembleSample): KeyedMessage {
+  if (adminPorts === 'named') return counterMessages.noAdminReply();
+  if (adminPorts === 'default') return counterMessages.adminAlternative();
+  const ports = servers.length === 1 ? '8080' : servers.map((_, index) => `PORT${index + 1}`).join(',');
+  return counterMessages.adminPortNeeded({ option: `--admin-port ${ports}` });
+}
+
+function listMissingCounters(servers: readonly ServerSample[], adminAdvice: KeyedMessage): KeyedMessage[] {
   const keepers = servers.filter(({ isKeeper }) => isKeeper);
   const others = servers.filter(({ isKeeper }) => !isKeeper);
   const old = others.find(isBeforeNamespaces);
@@ -89,9 +96,7 @@ function listMissingCounters(servers: readonly ServerSample[], hasAdminPorts: bo
   const hasAdminServer = others.some(({ version }) => !/^3\.[0-4]\./.test(version ?? ''));
   return [
     ...disabled,
-    ...(disabled.length > 0 && hasAdminServer
-      ? [counterMessages[hasAdminPorts ? 'noAdminReply' : 'adminAlternative']()]
-      : []),
+    ...(disabled.length > 0 && hasAdminServer ? [adminAdvice] : []),
     ...describeMissing(false, counterMessages.unreadable),
     ...(old === undefined ? [] : [counterMessages.oldRelease({ version: old.version ?? '' })]),
     ...describeServers(
