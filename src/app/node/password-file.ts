@@ -27,7 +27,14 @@ export function readPasswordFileLines(file: string, label: string): readonly str
       `zooscope: warning: ${toSingleLine(file)} is not UTF-8 and is read as Latin-1. Save the file as UTF-8\n`,
     );
   }
-  return text.split(/\r\n?|\n/);
+  const lines = text.split(/\r\n?|\n/);
+  // In cmd.exe, `echo secret > file` writes a space after the password.
+  if (lines.some((line) => /\S[ \t]+$/.test(line))) {
+    process.stderr.write(
+      `zooscope: warning: a line of ${toSingleLine(file)} ends with whitespace, which counts as part of the password\n`,
+    );
+  }
+  return lines;
 }
 
 /**

@@ -16,4 +16,9 @@ export const fileMessages = defineMessages('file', {
   ioError: 'disk I/O error',
   tooManyOpen: 'too many open files',
   exceedsLimit: 'the file exceeds the limit of {max} bytes',
+  gzip: 'the file is compressed with gzip. Decompress it first',
+  base64:
+    'the file is encoded as base64, like a value in a Kubernetes secret. Decode it first, for example with base64 -d',
+  reencoded:
+    'the file was re-encoded as text, as the > and | operators of PowerShell do, and cannot be repaired. Copy it again in binary mode, for example with scp or kubectl cp',
 });

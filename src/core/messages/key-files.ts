@@ -18,6 +18,8 @@ export const keyFileMessages = defineMessages('keyFile', {
   notKeyOrPkcs12: 'the file is not a private key or a PKCS#12 key store',
   truncatedPem: 'the file is truncated: a PEM block has no END line',
   wrongPassword: 'the password is incorrect',
+  passwordWhitespace:
+    'the password is incorrect. It begins or ends with whitespace or an empty line, which counts as part of it',
   passwordRequired: 'the file requires a password',
   keyPasswordRequired: 'the private key requires a password',
   keyPasswordDiffers: "the private key's password differs from the key store's password",

@@ -35,13 +35,16 @@ export function createFileDialogs(texts: () => MainProcessTexts): FileDialogs {
     async chooseExportFile(mode, suggested) {
       const start = toDefaultPath(suggested ?? '');
       // A save dialog appends the extension of its filter to a name that has another one.
-      const isZip = mode === 'save' && extname(suggested ?? '') === '.zip';
-      const filters = isZip ? createFilters('ZIP', ['zip']) : createFilters(texts().exportFiles, EXPORT_EXTENSIONS);
-      if (mode === 'save') return { supported: true, file: null, ...(await chooseSaveTarget(start, filters, texts())) };
+      const isZip = extname(suggested ?? '') === '.zip';
+      if (mode === 'save') {
+        const filters = isZip ? createFilters('ZIP', ['zip']) : createFilters(texts().exportFiles, EXPORT_EXTENSIONS);
+        return { supported: true, file: null, ...(await chooseSaveTarget(start, filters, texts())) };
+      }
+      // There is no filter, because formats are detected from the content, and a snapshot has no fixed extension.
       const options: OpenDialogOptions =
         mode === 'folder'
           ? { title: texts().openFolder, properties: ['openDirectory'] }
-          : { title: texts().openFile, properties: ['openFile'], filters };
+          : { title: texts().openFile, properties: ['openFile'] };
       return { supported: true, file: await showOpenDialog({ ...options, ...start }) };
     },
     // Keys and kubeconfig files have no fixed extension, and are often in hidden directories.

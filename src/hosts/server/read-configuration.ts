@@ -61,6 +61,8 @@ export async function readServerConfiguration(
     );
     const config =
       ensemble === null ? await applySingleServerLine(parsed, readMembershipFromConfig(text, dynamic)) : parsed;
+    if (dynamic?.text.trim() === '' && config.clientPort < 0 && config.secureClientPort < 0)
+      throw new ConfigError('the file that dynamicConfigFile names is empty. Add the server.N lines of the ensemble');
     if (ensemble === null) checkClientPorts(config);
     for (const key of findKeysWithTrailingComments(text)) {
       logger.log(

@@ -9,6 +9,7 @@ import { join } from 'node:path';
 import { getErrorText, type MessageText } from '../../core/base/keyed-message.ts';
 import { kerberosMessages } from '../../core/messages/kerberos.ts';
 import { UsageError } from '../../core/model/errors.ts';
+import { explainFileConversion } from '../../core/values/file-conversion.ts';
 import type { KerberosLoginSettings } from '../../app/service/access-ports.ts';
 import { localHomeDirectoryAccess } from '../files/home-folder.ts';
 import { listKeytabPrincipals } from './keytab.ts';
@@ -47,11 +48,7 @@ export async function prepareKerberosEnvironment({
     env['KRB5_CONFIG'] = localHomeDirectoryAccess.expand(configFile);
   }
   if (keytab === null) return { env, principals: principal === null ? [] : [principal] };
-  const availablePrincipals =
-    listKeytabPrincipals(
-      await readKerberosFile(keytab, (cause) => kerberosMessages.unreadableKeytab({ file: keytab, cause })),
-    ) ?? [];
-  if (availablePrincipals.length === 0) throw createKerberosError(kerberosMessages.invalidKeytab({ file: keytab }));
+  const availablePrincipals = await readKeytabPrincipals(keytab);
   const selected = availablePrincipals.find(
     (each) => principal === null || each === principal || each.startsWith(`${principal}@`),
   );
@@ -70,6 +67,16 @@ export async function prepareKerberosEnvironment({
     },
     principals: [...new Set([selected, ...availablePrincipals])],
   };
+}
+
+async function readKeytabPrincipals(file: string): Promise<string[]> {
+  const describe = (cause: MessageText): MessageText => kerberosMessages.unreadableKeytab({ file, cause });
+  const bytes = await readKerberosFile(file, describe);
+  const conversion = explainFileConversion(bytes);
+  if (conversion !== null) throw createKerberosError(describe(conversion));
+  const principals = listKeytabPrincipals(bytes) ?? [];
+  if (principals.length === 0) throw createKerberosError(kerberosMessages.invalidKeytab({ file }));
+  return principals;
 }
 
 function readKerberosFile(file: string, formatMessage: (cause: MessageText) => MessageText): Promise<Uint8Array> {

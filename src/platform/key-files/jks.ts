@@ -28,14 +28,8 @@ const createTruncatedError = (): Unreadable => new Unreadable(keyFileMessages.co
  * @throws Unreadable if the file is damaged or the password is wrong.
  */
 export function readJks(file: Uint8Array, password: string | null): KeyFileContents {
-  const contents = file.subarray(0, Math.max(0, file.length - DIGEST_BYTES));
-  if (
-    password !== null &&
-    !areBytesEqual(computeDigest(password, INTEGRITY_SALT, contents), file.subarray(contents.length))
-  ) {
-    throw createWrongPasswordError();
-  }
-  const reader = new DataInputReader(contents);
+  // The entries are read before the digest is checked, because a damaged file would look like a wrong password.
+  const reader = new DataInputReader(file);
   reader.readInt();
   const version = reader.readInt();
   const certificates: string[] = [];
@@ -55,6 +49,11 @@ export function readJks(file: Uint8Array, password: string | null): KeyFileConte
       throw createTruncatedError();
     }
   }
+  // Like Java, ignore anything after the digest, such as a newline.
+  const end = reader.skip(DIGEST_BYTES);
+  const digest = file.subarray(end, end + DIGEST_BYTES);
+  if (password !== null && !areBytesEqual(computeDigest(password, INTEGRITY_SALT, file.subarray(0, end)), digest))
+    throw createWrongPasswordError();
   return { certificates, keys };
 }
 

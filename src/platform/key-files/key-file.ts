@@ -6,6 +6,7 @@
 import { createPublicKey, X509Certificate, type KeyObject } from 'node:crypto';
 import { keyFileMessages } from '../../core/messages/key-files.ts';
 import { readDerElement, readDerElements, DerTag } from '../../core/base/der.ts';
+import { explainFileConversion } from '../../core/values/file-conversion.ts';
 import { createPrivateKeyFromDer, Unreadable, type KeyFileContents } from './contents.ts';
 import { JKS_MAGIC, readJks } from './jks.ts';
 import { isPem, readPem, decodePemText } from './pem.ts';
@@ -25,6 +26,8 @@ export function readKeyFile(bytes: Uint8Array, password: string | null): KeyFile
   const magic = bytes.length < 4 ? 0 : new DataView(bytes.buffer, bytes.byteOffset).getUint32(0);
   if (magic === JKS_MAGIC) return readJks(bytes, password);
   if (magic === JCEKS_MAGIC) throw new Unreadable(keyFileMessages.jceks());
+  const conversion = explainFileConversion(bytes);
+  if (conversion !== null) throw new Unreadable(conversion);
   if (bytes[0] === DerTag.sequence) return readDer(bytes, password);
   const text = decodePemText(bytes);
   if (isPem(text)) return readPem(text, password);

@@ -68,7 +68,14 @@ async function readTrustStore(store: KeyStoreSettings): Promise<string[]> {
 async function readStore(store: KeyStoreSettings): Promise<KeyFileContents> {
   const bytes = await readStoreFile(store);
   const password = await readPassword(store);
-  return withStoreErrors(store, () => readKeyFile(bytes, password === '' ? null : password));
+  return withStoreErrors(store, () => {
+    try {
+      return readKeyFile(bytes, password === '' ? null : password);
+    } catch (error) {
+      if (!(error instanceof Unreadable) || !error.password || password === password.trim()) throw error;
+      throw new Unreadable(keyFileMessages.passwordWhitespace(), { password: true });
+    }
+  });
 }
 
 /** Runs `work` and converts an `Unreadable` error to a UsageError that names the store. */

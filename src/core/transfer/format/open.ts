@@ -4,8 +4,9 @@
  */
 
 import { exportFileMessages } from '../../messages/export-file.ts';
-import { concatBytes } from '../../base/bytes.ts';
+import { concatBytes, EMPTY_BYTES } from '../../base/bytes.ts';
 import { decodeUtf8 } from '../../base/utf8.ts';
+import { explainFileConversion } from '../../values/file-conversion.ts';
 import { readThirdPartyExport } from '../third-party/third-party-export.ts';
 import type { ExportInput, TransferPlatformUtils } from '../ports.ts';
 import type { NodeRecord } from '../record.ts';
@@ -74,7 +75,14 @@ export function toExportFileInfo({ source, root, atMs, zxid, options }: ExportHe
 export async function detectExportFormat(input: ExportInput): Promise<ExportFileMetadata['format']> {
   const parts: Uint8Array[] = [];
   let length = 0;
-  for await (const chunk of normalizeTextStream(input.chunks())) {
+  let firstChunk = EMPTY_BYTES;
+  async function* readChunks(): AsyncGenerator<Uint8Array> {
+    for await (const chunk of input.chunks()) {
+      if (firstChunk.length === 0) firstChunk = Uint8Array.from(chunk.subarray(0, SNIFFED_BYTES));
+      yield chunk;
+    }
+  }
+  for await (const chunk of normalizeTextStream(readChunks())) {
     parts.push(chunk.slice(0, SNIFFED_BYTES));
     length += chunk.length;
     if (length >= SNIFFED_BYTES) break;
@@ -88,7 +96,11 @@ export async function detectExportFormat(input: ExportInput): Promise<ExportFile
   if (/^\{\n[^]*"zooscope-export"/.test(text)) throw createBadExportError(1, exportFileMessages.prettyPrinted());
   if (text.startsWith('{')) return 'zooscope';
   if (/^(#|\/[^\n]*=|-\/)/.test(text)) return 'zkui';
-  throw createBadExportError(1, exportFileMessages.unknownFormat());
+  // The normalised text no longer shows how the file was encoded.
+  const conversion = explainFileConversion(firstChunk);
+  throw conversion === null
+    ? createBadExportError(1, exportFileMessages.unknownFormat())
+    : createBadExportError(0, conversion);
 }
 
 async function validateZooscopeExport(

@@ -90,7 +90,8 @@ export const labErrors = defineMessages('lab', {
   traceTooLarge: 'the trace file exceeds the limit of {n} MiB. Split the file, and open one part',
   traceTooNew:
     'the trace file has format version {version}, which this version of Zooscope cannot read. Upgrade Zooscope',
-  traceEmpty: 'the file contains no events. Open a trace that the Lab saved, or a file that was written with --events',
+  traceEmpty:
+    'the file contains no events. Open a trace that the Lab saved, or a file that was written with --events. Each event must be a JSON object on its own line',
 
   leader: 'server {id} is the leader',
   follower: 'server {id} is a follower',

@@ -9,6 +9,7 @@ export const logInputErrors = defineMessages('logInput', {
   journalFile: '{name} was skipped, because it is a binary journal. Convert it with journalctl --file first',
   unreadable: '{problem}. The file was skipped or read only in part',
   binary: '{name} was skipped, because it is not a text file. If it contains logs, extract them first',
+  converted: '{name} was skipped, because {cause}',
   duplicate: '{name} was skipped, because it has the same content as {original}',
   overlap: '{name} begins with the same lines as {original}. They were counted once',
   damaged: '{name} is truncated or damaged, and was read only up to that point. Copy it again if you can',

@@ -2,6 +2,7 @@
 
 import type { KeyedMessage } from '../../../core/base/keyed-message.ts';
 import { isSkippableFrame } from '../../../core/values/compression/skippable-frames.ts';
+import { explainFileConversion } from '../../../core/values/file-conversion.ts';
 import { detectFileTypeFromBytes } from '../../../platform/files/file-content.ts';
 import { logInputErrors } from '../contract/input-errors.ts';
 import { ZSTD_MAGIC } from './decompress.ts';
@@ -31,6 +32,8 @@ export function detectLogContent(name: string, bytes: Buffer): LogContentType | 
   const head = bytes.toString('latin1');
   if (head.startsWith('\x1f\x8b')) return 'gzip';
   if (head.startsWith(ZSTD_MAGIC) || isSkippableFrame(bytes)) return 'zstd';
+  const cause = explainFileConversion(bytes);
+  if (cause !== null) return logInputErrors.converted({ name, cause });
   const { kind } = detectFileTypeFromBytes(bytes);
   if (kind === 'tar' || kind === 'zip') return kind;
   if (kind === 'log' || kind === 'snapshot') return logInputErrors.dataFile({ name });

@@ -9,6 +9,7 @@ export const logInputTranslations: BackendTranslations<typeof logInputErrors> = 
     journalFile: '已跳过 {name}：这是二进制的 journal 文件。请先用 journalctl --file 转换',
     unreadable: '{problem}。该文件已跳过或只读取了一部分',
     binary: '已跳过 {name}：这不是文本文件。如果其中包含日志，请先提取',
+    converted: '已跳过 {name}：{cause}',
     duplicate: '已跳过 {name}：其内容与 {original} 相同',
     overlap: '{name} 开头的行与 {original} 相同，这些行只统计了一次',
     damaged: '{name} 不完整或已损坏，只读取了损坏处之前的内容。如有可能，请重新复制该文件',

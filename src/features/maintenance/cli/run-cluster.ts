@@ -48,19 +48,29 @@ export function runClusterCommand(
   });
 }
 
+function isValidServerLine(line: string): boolean {
+  const [member] = parseMemberList(line);
+  return member !== undefined && member.hosts.every((host) => /^[^\s"']+$/.test(host));
+}
+
 /** Returns only the lines of a zoo.cfg that define the members, because other lines can contain passwords. */
-async function readMembersFile(file: string): Promise<string> {
+export async function readMembersFile(file: string): Promise<string> {
   const text = await readTextFile(file).catch((error: unknown) => {
     throw new UsageError('InvalidParams', `cannot read ${file}: ${getErrorMessage(error)}`);
   });
-  const config = text
-    .split(/\r\n?|\n/)
-    .map((line) => line.trim().replace(/^([\w.]+)\s*[=:\s]\s*/, '$1='))
-    .filter((line) => /^(server|group|weight)\./.test(line))
-    .join('\n');
-  if (parseMemberList(config).length === 0)
-    throw new UsageError('InvalidParams', `${file} has no valid server.N lines. Specify the zoo.cfg of a member`);
-  return config;
+  const lines = text.split(/\r\n?|\n/).map((line) => line.trim().replace(/^([\w.]+)\s*[=:\s]\s*/, '$1='));
+  const invalid = lines.findIndex((line) => /^server\.\d/i.test(line) && !isValidServerLine(line));
+  if (invalid >= 0)
+    throw new UsageError(
+      'InvalidParams',
+      `${file}, line ${invalid + 1}: expected server.N=host:port:port, with the key in lower case and without quotes or a comment`,
+    );
+  const config = lines.filter((line) => /^(server|group|weight)\./.test(line)).join('\n');
+  if (parseMemberList(config).length > 0) return config;
+  const advice = lines.some((line) => line.startsWith('dynamicConfigFile='))
+    ? 'Specify the file that its dynamicConfigFile setting names'
+    : 'Specify the zoo.cfg of a member';
+  throw new UsageError('InvalidParams', `${file} has no valid server.N lines. ${advice}`);
 }
 
 /** Returns a myid for JSON output, which would otherwise print a bigint in hexadecimal. */

@@ -3,14 +3,17 @@
  */
 
 import { kubernetesMessages } from '../../../core/messages/kubernetes.ts';
+import { getErrorText, prefixMessage } from '../../../core/base/keyed-message.ts';
 import type { CancelSignal } from '../../../core/base/signal.ts';
 import { UsageError } from '../../../core/model/errors.ts';
+import { explainFileConversion } from '../../../core/values/file-conversion.ts';
 import type {
   KubeContext,
   KubernetesDiscovery,
   KubectlTunnelSettings,
   KubeServerGroup,
 } from '../../../app/service/access-ports.ts';
+import { localHomeDirectoryAccess } from '../../files/home-folder.ts';
 import { DialError } from '../dial.ts';
 import { createKubernetesError } from './kubectl-failures.ts';
 import { runKubectlJson } from './kubectl.ts';
@@ -45,13 +48,25 @@ export type KubernetesAccessWithExplicitContext = KubectlTunnelSettings & {
 /** ZooKeeper's default client port, the ports commonly used for TLS, and ClickHouse Keeper's port. */
 const CLIENT_PORTS = [2181, 2281, 2182, 3181, 9181];
 const MAX_CONTEXTS_IN_MESSAGE = 10;
+const MAX_KUBECONFIG_BYTES = 16 * 1024 * 1024;
+
+/** For a kubeconfig that is still encoded or compressed, kubectl reports only the error of its parser. */
+async function rethrowKubeconfigError(error: unknown, file: string | null): Promise<never> {
+  if (file === null || !(error instanceof DialError) || error.failure.code !== 'KubeConfig') throw error;
+  const cause = await localHomeDirectoryAccess.read(file, MAX_KUBECONFIG_BYTES).then(explainFileConversion, () => null);
+  if (cause === null) throw error;
+  throw createKubernetesError(
+    'KubeConfig',
+    kubernetesMessages.invalidKubeconfig({ detail: prefixMessage(file, cause) }),
+  );
+}
 
 async function listContexts({ kubeconfig }: KubectlTunnelSettings, signal: CancelSignal): Promise<KubeContext[]> {
   const config = (await runKubectlJson(
     { kubeconfig, context: null, namespace: null },
     ['config', 'view'],
     signal,
-  )) as KubeConfig;
+  ).catch((error: unknown) => rethrowKubeconfigError(error, kubeconfig))) as KubeConfig;
   const contexts = config.contexts ?? [];
   if (contexts.length === 0) throw createKubernetesError('KubeConfig', kubernetesMessages.noContexts());
   return contexts.map(({ name, context }) => ({
@@ -123,7 +138,7 @@ async function discoverServers(access: KubectlTunnelSettings, signal: CancelSign
  * to open a connection to a server.
  */
 export function rethrowDialErrorAsUsageError(error: unknown): never {
-  throw error instanceof DialError ? new UsageError(error.failure.code, error.message) : error;
+  throw error instanceof DialError ? new UsageError(error.failure.code, getErrorText(error)) : error;
 }
 
 /** Lists Kubernetes contexts and ZooKeeper servers with the installed kubectl. */

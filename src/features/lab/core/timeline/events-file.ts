@@ -6,6 +6,7 @@
 import * as v from 'valibot';
 import { decodeTextFile } from '../../../../core/base/text-file.ts';
 import { UsageError } from '../../../../core/model/errors.ts';
+import { explainFileConversion } from '../../../../core/values/file-conversion.ts';
 import { SERVER_EVENTS_VERSION, type LabEvent } from '../../../../core/model/server-events.ts';
 import { labErrors } from '../messages.ts';
 import { sortLabEventsByTime } from './event-retention.ts';
@@ -132,6 +133,6 @@ export function parseLabRecording(bytes: Uint8Array): ParsedLabEventRecording {
     else if (line.kind === 'saved') Object.assign(sessions, line.sessions);
     else events.push({ ...line, seq: events.length + 1 });
   }
-  if (events.length === 0) throw new UsageError('FileFailed', labErrors.traceEmpty());
+  if (events.length === 0) throw new UsageError('FileFailed', explainFileConversion(bytes) ?? labErrors.traceEmpty());
   return { events, sessions, passedOver: skippedLines };
 }

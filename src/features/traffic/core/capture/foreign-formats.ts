@@ -1,7 +1,8 @@
 /** Explains why some input is not a capture. No message quotes the input, because it may hold secrets. */
 
 import { toHex } from '../../../../core/base/bytes.ts';
-import type { KeyedMessage } from '../../../../core/base/keyed-message.ts';
+import { prefixMessage, type KeyedMessage } from '../../../../core/base/keyed-message.ts';
+import { fileMessages } from '../../../../core/messages/files.ts';
 import { captureMessages } from '../../contract/capture-messages.ts';
 
 const COMPRESSION_BY_MAGIC = {
@@ -12,6 +13,9 @@ const COMPRESSION_BY_MAGIC = {
   '04224d18': 'LZ4',
 };
 
+/** The magic numbers of pcap, pcapng and gzip in base64. */
+const BASE64_MAGIC_PATTERN = /^(?:1MOyo|obLD1|TTyyo|obI8T|Cg0NC|H4sI)/;
+
 /** @param head The first bytes of the input. */
 export function explainForeignFormat(name: string, head: Uint8Array): KeyedMessage {
   const hex = toHex(head);
@@ -21,6 +25,12 @@ export function explainForeignFormat(name: string, head: Uint8Array): KeyedMessa
   const text = String.fromCharCode(...head);
   const content = hasByteOrderMark ? text.replace(/^[\x80-\xff]+/, '').replaceAll('\0', '') : text;
   if (/^(tcpdump:|listening on|dropped privs)/.test(content)) return captureMessages.mixedWithMessages({ name });
+  if (BASE64_MAGIC_PATTERN.test(content)) return prefixMessage(name, fileMessages.base64());
+  // The magic number of pcapng consists of line breaks, so any conversion of line endings changes it.
+  if (/^(0d|0a){5,}.{8,24}(4d3c2b1a|1a2b3c4d)/.test(hex))
+    return hex.startsWith('0d0a0d0a')
+      ? captureMessages.reencoded({ name })
+      : captureMessages.damagedStart({ name, offset: 0 });
   if (/^\s*[ -~]{4}[\s -~]*$/.test(content)) return captureMessages.text({ name });
   // Without a byte order mark, pcap's magic number has become replacement characters or question marks.
   if (hasByteOrderMark || /^(4d3c)?(efbfbd|3f3f)/.test(hex)) return captureMessages.reencoded({ name });

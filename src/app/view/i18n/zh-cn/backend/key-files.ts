@@ -19,6 +19,7 @@ export const keyFile: BackendTranslations<typeof keyFileMessages> = {
     notKeyOrPkcs12: '文件既不是私钥，也不是 PKCS#12 密钥库',
     truncatedPem: '文件不完整：PEM 块缺少 END 行',
     wrongPassword: '密码错误',
+    passwordWhitespace: '密码错误。密码的开头或结尾有空白字符或空行，它们也算作密码的一部分',
     passwordRequired: '该文件需要密码',
     keyPasswordRequired: '私钥需要密码',
     keyPasswordDiffers: '私钥的密码与密钥库的密码不一致',
