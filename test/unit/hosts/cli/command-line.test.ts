@@ -105,10 +105,10 @@ describe('the read-only query commands', () => {
     [['who', 'zk1', '10.0.5.17:40112'], { verb: 'who', of: { address: '10.0.5.17:40112' } }],
     [['who', 'zk1', '[0:0:0:0:0:0:0:1]:5'], { verb: 'who', of: { address: '[::1]:5' } }],
     [['who', '--connection', 'orders', '/app'], { verb: 'who', of: { path: '/app' }, watches: false }],
-    [['sessions', 'zk1'], { verb: 'sessions', watches: false, everything: false, further: false }],
+    [['sessions', 'zk1'], { verb: 'sessions', watches: false, forceDump: false, deepScan: false }],
     [
       ['sessions', '--connection', 'orders', '--deep'],
-      { verb: 'sessions', watches: false, everything: false, further: true },
+      { verb: 'sessions', watches: false, forceDump: false, deepScan: true },
     ],
   ])('parse %j', (argv, task) => expect(parseCliArguments(argv, '1')).toMatchObject({ kind: 'look', task }));
 
