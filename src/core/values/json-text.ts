@@ -4,7 +4,7 @@
  */
 
 export type JsonSyntaxErrorKind =
-  'empty' | 'value' | 'string' | 'number' | 'colon' | 'comma' | 'key' | 'end' | 'trailing' | 'deep';
+  'empty' | 'value' | 'string' | 'number' | 'colon' | 'comma' | 'key' | 'end' | 'trailing' | 'deep' | 'fullWidth';
 
 export interface TextSyntaxProblem<Fault extends string> {
   readonly fault: Fault;
@@ -23,6 +23,8 @@ const MAX_DEPTH = 10_000;
 const STRING_CHUNK = /(?:[^"\\\u0000-\u001f]|\\(?:["\\/bfnrt]|u[0-9a-fA-F]{4})){1,10000}/y;
 const NUMBER = /-?(?:0|[1-9]\d*)(?:\.\d+)?(?:[eE][+-]?\d+)?(?![\w.+-])/y;
 const LITERAL = /(?:true|false|null)(?![\w.+-])/y;
+/** Punctuation from Chinese input methods and word processors, which is hard to tell from JSON's own. */
+const FULL_WIDTH_PUNCTUATION = '，：｛｝［］【】“”＂\u3000';
 
 type Expected = 'value' | 'firstValue' | 'key' | 'firstKey' | 'colon' | 'next';
 
@@ -115,6 +117,9 @@ function visitTokens(text: string, visit: (token: Token) => void): { fault: Json
   for (;;) {
     const token = nextToken(text, at);
     const inside = stack.at(-1);
+    // Any text after a complete value is reported as such, whatever its first character is.
+    if ('fault' in token && token.fault === 'fullWidth' && expect === 'next' && inside === undefined)
+      return { fault: 'trailing', at: token.at };
     if ('fault' in token)
       return {
         fault: (token.fault === 'value' ? checkTokenAllowed('scalar', expect, inside) : null) ?? token.fault,
@@ -194,6 +199,7 @@ function nextToken(text: string, from: number): Token | { fault: JsonSyntaxError
     const end = findStringEnd(text, start);
     return end === -1 ? { fault: 'string', at: start } : { kind: 'string', start, end };
   }
+  if (FULL_WIDTH_PUNCTUATION.includes(char)) return { fault: 'fullWidth', at: start };
   const isNumber = char === '-' || (char >= '0' && char <= '9');
   const end = matchEnd(isNumber ? NUMBER : LITERAL, text, start);
   return end === -1 ? { fault: isNumber ? 'number' : 'value', at: start } : { kind: 'scalar', start, end };

@@ -10,6 +10,8 @@ export type TextValueKind = 'json' | 'xml' | 'yaml' | 'properties' | 'text';
  */
 const DETECTION_SAMPLE_LENGTH = 4096;
 const MAX_JSON_VALIDATION_LENGTH = 2_000_000;
+/** Matches an object up to its first colon, also with the punctuation that a Chinese input method types. */
+const JSON_OBJECT_START = /^\s*(?:\[\s*)?\{\s*["“][^"”\n]*["”]\s*[:：]/;
 
 /** Guesses the format of a text from its content. */
 export function detectTextKind(text: string): TextValueKind {
@@ -26,7 +28,9 @@ export function detectTextKind(text: string): TextValueKind {
 function looksLikeJson(text: string): boolean {
   if (text.length > MAX_JSON_VALIDATION_LENGTH)
     return /^\s*(\{\s*("|\})|\[)/.test(text.slice(0, DETECTION_SAMPLE_LENGTH));
-  return findJsonSyntaxProblem(text) === null;
+  const problem = findJsonSyntaxProblem(text);
+  // Broken JSON still counts, so that the editor shows its error. Text after a complete value may be JSON Lines.
+  return problem === null || (problem.fault !== 'trailing' && JSON_OBJECT_START.test(text));
 }
 
 /** Returns whether every line is a `key=value` pair, a comment, or a continuation after a backslash. */

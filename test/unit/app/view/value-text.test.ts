@@ -9,6 +9,7 @@ import {
 import { resolveViewMode, getAllowedEditorFeatures } from '../../../../src/app/view/editor/value/view-mode.ts';
 import { decodeCounterValue, detectValueKind } from '../../../../src/app/view/editor/value/value-kind.ts';
 import { detectTextKind } from '../../../../src/core/values/text-kind.ts';
+import { findJsonSyntaxProblem } from '../../../../src/core/values/json-text.ts';
 
 const utf8 = (text: string): Uint8Array => new TextEncoder().encode(text);
 
@@ -96,6 +97,12 @@ describe('value kind detection', () => {
     ['{"a":1}', 'json'],
     ['[1,2]', 'json'],
     ['{not json}', 'text'],
+    ['{"a":1，"b":2}', 'json'],
+    ['{“a”：1}', 'json'],
+    ['[{"a":1},', 'json'],
+    ['{"a":1}\n{"a":2}', 'text'],
+    ['{"a":1}，', 'text'],
+    ['[INFO] started', 'text'],
     ['123', 'text'],
     ['true', 'text'],
     ['<?xml version="1.0"?><a/>', 'xml'],
@@ -111,6 +118,14 @@ describe('value kind detection', () => {
   ])('classifies %s as %s', (text, kind) => {
     expect(detectTextKind(text)).toBe(kind);
     expect(detectValueKind(utf8(text)).kind).toBe(kind);
+  });
+
+  it.each([
+    ['{"a":"，"，"b":2}', 9],
+    ['{"a"：1}', 5],
+    ['{“a”:1}', 2],
+  ])('names the full-width character in %s', (text, column) => {
+    expect(findJsonSyntaxProblem(text)).toMatchObject({ fault: 'fullWidth', column });
   });
 
   it('distinguishes null from empty', () => {

@@ -3,7 +3,7 @@ import { afterEach, describe, expect, test, vi } from 'vitest';
 import type { ConnectionState } from '../../../../src/app/contract/connections.ts';
 import type { EventFeedEntry, UserWatchStatus } from '../../../../src/app/contract/watches.ts';
 import { summarizeText, summarizeTextChange } from '../../../../src/app/view/base/watches/change-summary.ts';
-import { buildDiffRows, MAX_DIFF_ROWS } from '../../../../src/app/view/base/watches/diff-rows.ts';
+import { buildDiffRows, formatTextsForDiff, MAX_DIFF_ROWS } from '../../../../src/app/view/base/watches/diff-rows.ts';
 import { containsText } from '../../../../src/app/view/base/watches/event-search.ts';
 import { formatWatchEventsAsCsv } from '../../../../src/app/view/base/watches/export-events.ts';
 import { provideBackend } from '../../../../src/app/view/stores/backend.ts';
@@ -144,4 +144,13 @@ describe('saved watches', () => {
     await watches.remove('c', '/a');
     expect(items.size).toBe(0);
   });
+});
+
+test('a diff formats single-line JSON only if the other side is JSON or empty', () => {
+  const pretty = '{\n  "a": 1\n}';
+  expect(formatTextsForDiff(['{"a":1}', '{\n"a":2}'])).toEqual([pretty, '{\n"a":2}']);
+  expect(formatTextsForDiff([null, '{"a":1}'])).toEqual([null, pretty]);
+  expect(formatTextsForDiff(['', '{"a":1}'])).toEqual(['', pretty]);
+  expect(formatTextsForDiff(['{"a":1}', '{"a"：1}'])).toEqual(['{"a":1}', '{"a"：1}']);
+  expect(formatTextsForDiff(['{"a":1}', '{"a": 1}'])).toEqual(['{"a":1}', '{"a": 1}']);
 });

@@ -1,6 +1,7 @@
 /** Aligns the lines of two texts for a side-by-side diff that shows only the changes and their context. */
 
 import { findChangedLines } from '../../../../core/model/line-diff.ts';
+import { formatJson } from '../../../../core/values/json-text.ts';
 
 const CONTEXT_LINES = 2;
 export const MAX_DIFF_ROWS = 400;
@@ -16,6 +17,19 @@ export interface DiffLine {
 export type DiffRow = { readonly before: DiffLine | null; readonly after: DiffLine | null } | 'skipped';
 
 const splitLines = (text: string | null): string[] => (text === null ? [] : text.split(/\r\n?|\n/));
+
+/**
+ * Pretty-prints single-line JSON for a diff. The texts stay unchanged if only one of them is valid JSON, because every
+ * line would then differ, or if formatting would hide a change that consists only of whitespace.
+ */
+export function formatTextsForDiff(texts: readonly (string | null)[]): readonly (string | null)[] {
+  const formatted = texts.map((text) => {
+    const json = text && formatJson(text);
+    return json && text?.trim().includes('\n') ? text : json;
+  });
+  const hasOtherText = texts.some((text, at) => text !== null && formatted[at] === null);
+  return hasOtherText || formatted[0] === formatted[1] ? texts : formatted;
+}
 
 /** Pass null for a side that has no text. The other side is then shown completely, without highlighting. */
 export function buildDiffRows(oldText: string | null, newText: string | null): DiffRow[] {

@@ -4,8 +4,7 @@ import { computed } from 'vue';
 import { escapeControlCharacters } from '../../../../core/model/display-escape.ts';
 import type { Stat } from '../../../../core/model/stat.ts';
 import { formatHexId } from '../../../../core/model/zxid.ts';
-import { formatJson } from '../../../../core/values/json-text.ts';
-import { buildDiffRows } from '../../base/watches/diff-rows.ts';
+import { buildDiffRows, formatTextsForDiff } from '../../base/watches/diff-rows.ts';
 import { formatHexDump } from '../../editor/value/hex-text.ts';
 import { buildValueDiffSides } from '../../editor/value/layered-value.ts';
 import { decodeUtf8Text } from '../../editor/value/utf8-text.ts';
@@ -40,11 +39,7 @@ const texts = computed(() => {
   const plain = decoded.value.map(({ data }) => data && decodeUtf8Text(data)?.text.slice(0, MAX_COMPARED_LENGTH));
   if (plain.includes(undefined))
     return decoded.value.map(({ data }) => data && formatHexDump(data, MAX_COMPARED_LENGTH));
-  // Single-line JSON is formatted, unless that would hide a change that consists only of whitespace.
-  const formatted = plain.map(
-    (text) => (text && !text.trim().includes('\n') ? formatJson(text) : null) ?? text ?? null,
-  );
-  return formatted[0] === formatted[1] ? plain.map((text) => text ?? null) : formatted;
+  return formatTextsForDiff(plain.map((text) => text ?? null));
 });
 const secrets = useSecretMasking(
   () => path,

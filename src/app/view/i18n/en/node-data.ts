@@ -103,6 +103,7 @@ export const nodeDataMessages = {
     key: 'a key in double quotes is expected',
     end: 'unexpected end of text',
     trailing: 'unexpected text after the value',
+    fullWidth: 'use ASCII punctuation here',
     deep: 'nested too deeply',
   },
   xmlProblem: {

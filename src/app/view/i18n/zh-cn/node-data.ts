@@ -114,6 +114,7 @@ export const nodeDataMessages: TranslationOf<typeof en> = {
     key: '此处应为双引号括起的键',
     end: '文本意外结束',
     trailing: '值后面有多余的内容',
+    fullWidth: '此处是全角字符，请改为半角',
     deep: '嵌套过深',
   },
   xmlProblem: {
