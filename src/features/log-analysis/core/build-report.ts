@@ -19,6 +19,7 @@ import {
   type TimelineEvent,
   type TimelineLane,
 } from './timeline/timeline.ts';
+import { joinMessages } from '../../../core/base/keyed-message.ts';
 
 const MAX_INCIDENTS = 50;
 const MAX_EVENTS = 2000;
@@ -128,8 +129,8 @@ function listLimitations(timeline: Timeline, isSampled: boolean): KeyedMessage[]
   const timed = lanes.filter((lane) => !untimed.includes(lane));
   const unaligned = timed.length > 1 ? timed.filter(({ clock }) => clock.samples === 0) : [];
   const leaderless = listLeaderlessAtEnd(timeline);
-  const list = (names: readonly (string | null)[]): string =>
-    names.slice(0, 10).join(', ') + (names.length > 10 ? ', …' : '');
+  const list = (names: readonly (string | null)[]) =>
+    joinMessages('comma', [...names.slice(0, 10).map((name) => name ?? ''), ...(names.length > 10 ? ['…'] : [])]);
   return [
     leaderless.length > 0 && limitationMessages.endsWithoutLeader({ lanes: list(leaderless.map(({ name }) => name)) }),
     lanes.length > 0 && servers.length === 0 && limitationMessages.noServerLog(),

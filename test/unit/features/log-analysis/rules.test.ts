@@ -286,6 +286,31 @@ test("a running client's expiry is blamed on the network if it came on time, and
   expect(listVerdicts(analyse(client(...app.entries.map(([, text]): Entry => [null, text]))))).toEqual(['unknown low']);
 });
 
+test("the server's expiry is evidence for a client that logs no session ID, unless several sessions fit", () => {
+  const app = client(
+    [0, 'Zookeeper connection established, state: CONNECTED'],
+    [114, 'Connection dropped: socket connection broken'],
+    [114.1, 'Session has expired'],
+  );
+  const analyseWith = (...more: Entry[]): LogReport =>
+    analyse(
+      app,
+      server(
+        1,
+        ...elect(1, LEADING),
+        [107, 'Expiring session 0x1a, timeout of 6000ms exceeded'],
+        [114.1, 'Invalid session 0x1a for client'],
+        ...more,
+      ),
+    );
+  const citesExpiry = ({ incidents }: LogReport): boolean =>
+    incidents.some(({ evidence }) => evidence.some(({ message }) => message.startsWith('Expiring')));
+  expect(listVerdicts(analyseWith())).toEqual(['client-pause medium']);
+  expect(citesExpiry(analyseWith())).toBe(true);
+  expect(analyseWith().observations).toEqual([]);
+  expect(citesExpiry(analyseWith([114.2, 'Invalid session 0x1b for client']))).toBe(false);
+});
+
 test('logs that end shortly after the loss of the quorum say that they do not show its return', () => {
   const survivor = server(1, ...elect(1, FOLLOWING), [50, closed(3)], [50, LEADER_CLOSED], [55, WAITING]);
   const describeEnd = (...others: Log[]): string | undefined =>

@@ -9,6 +9,8 @@ import { isDroppedAgain } from './triggers.ts';
 
 /** This many sessions expiring together point to the ensemble or the network, rather than to one client. */
 const MASS_EXPIRY = 5;
+/** A client logs its expiry within this time of the server's rejection, if their clocks agree. */
+const REJECTION_DELAY_MS = 1000;
 
 function findSessionTimeout({ lane, at, session }: TimelineEvent, { events }: Episode): number | null {
   const matches = (event: TimelineEvent): boolean =>
@@ -58,6 +60,16 @@ function findLateTimeout(episode: Episode, hasExpired: boolean): Finding | null 
   return { confidence, evidence, detail: detailMessages.clientSilence({ seconds }) };
 }
 
+/** Finds the server's line that expired a client's session. kazoo logs no session ID, so its rejection supplies it. */
+function findServerExpiry(expiry: TimelineEvent, { events }: Episode): TimelineEvent | undefined {
+  const rejections = selectKinds(events, 'session-rejected').filter(
+    ({ at }) => Math.abs(at - expiry.at) <= REJECTION_DELAY_MS,
+  );
+  const sessions = expiry.session === null ? unique(rejections.map(({ session }) => session)) : [expiry.session];
+  if (sessions.length !== 1) return undefined;
+  return selectKinds(events, 'session-expired').find(({ session }) => session === sessions[0]);
+}
+
 /** A client that resumes may first see its socket closed, and then learn that its session has long since expired. */
 function findUnnoticedExpiry(episode: Episode): Finding | null {
   for (const expiry of selectKinds(episode.triggers, 'client-expired')) {
@@ -65,7 +77,7 @@ function findUnnoticedExpiry(episode: Episode): Finding | null {
     const timeout = findSessionTimeout(expiry, episode);
     if (toTime(expiry.at) === null) continue;
     if (period?.first.kind !== 'client-closed' || expiry.at - period.first.at > (timeout ?? 5000) * 0.6) continue;
-    const verdict = selectKinds(episode.events, 'session-expired').find(({ session }) => session === expiry.session);
+    const verdict = findServerExpiry(expiry, episode);
     const evidence = [period.first, expiry, ...(verdict ? [verdict] : [])];
     return { confidence: verdict || timeout !== null ? 'medium' : 'low', evidence, servers: [expiry.lane.name] };
   }

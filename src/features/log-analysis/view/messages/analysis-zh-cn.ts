@@ -14,7 +14,7 @@ const causes: BackendTranslations<typeof causeNames> = {
   area: 'logAnalysisCause',
   messages: {
     'slow-fsync': '磁盘写入缓慢',
-    'server-pause': 'JVM 或主机停顿',
+    'server-pause': '服务器的 JVM 或主机停顿',
     'network-partition': '网络分区',
     'dns-failure': '无法解析主机名',
     'election-port-unreachable': '选举端口或 Quorum 端口不可达',
