@@ -129,8 +129,40 @@ export class KeyedError extends Error {
   }
 }
 
+/** The common failures of system calls, by error code. */
+export const systemErrorMessages = defineMessages('system', {
+  EACCES: 'permission denied',
+  EPERM: 'operation not permitted',
+  ENOENT: 'no such file or directory',
+  ENOTDIR: 'not a directory',
+  EISDIR: 'is a directory',
+  EEXIST: 'file already exists',
+  ENOTEMPTY: 'directory not empty',
+  EBUSY: 'resource busy or locked',
+  EROFS: 'read-only file system',
+  ENOSPC: 'no space left on device',
+  EDQUOT: 'disk quota exceeded',
+  EMFILE: 'too many open files',
+  EIO: 'I/O error',
+  failed: '{cause} ({code})',
+  failedAt: '{path}: {cause} ({code})',
+});
+
+/** Adds a key to the message of a failed system call. The English text stays as the system wrote it. */
+function getSystemErrorText(error: Error & { code?: unknown; path?: unknown }): MessageText {
+  const code = String(error.code);
+  if (!('syscall' in error) || !/^E[A-Z]+$/.test(code) || !(code in systemErrorMessages)) return error.message;
+  const cause = systemErrorMessages[code as 'EIO']();
+  const { path } = error;
+  const keyed =
+    typeof path === 'string'
+      ? systemErrorMessages.failedAt({ path, cause, code })
+      : systemErrorMessages.failed({ cause, code });
+  return { ...keyed, text: error.message };
+}
+
 /** Returns the message of a thrown value, with its key if it has one. Use it to nest an error in another message. */
 export function getErrorText(error: unknown): MessageText {
   if (error instanceof KeyedError) return error.text;
-  return error instanceof Error ? error.message : String(error);
+  return error instanceof Error ? getSystemErrorText(error) : String(error);
 }

@@ -207,7 +207,6 @@ declare module '../../app/contract/reasons.ts' {
       | 'startSilent'
       | 'noWrite'
       | 'runsAlready'
-      | 'notMade'
       | 'portClient'
       | 'portQuorum'
       | 'portElection'

@@ -31,6 +31,7 @@ export const localEnsembleErrors = defineMessages('localEnsemble', {
 
   cannotReadEnsemble: 'cannot read the local ensemble in {dir}: {cause}',
   cannotReadServer: 'cannot read the server’s files: {cause}',
+  cannotCreateFiles: 'cannot create the server files in {dir}: {cause}',
   cannotWrite: 'cannot write to {dir}: {cause}',
   cannotDelete: 'cannot delete {dir}: {cause}',
   directoryMissing: 'the directory does not exist',

@@ -10,7 +10,6 @@
 import { existsSync } from 'node:fs';
 import { rm } from 'node:fs/promises';
 import { basename, dirname, join, resolve } from 'node:path';
-import { getErrorMessage } from '../../../core/base/error-info.ts';
 import { createFailureReason } from '../../../app/contract/reasons.ts';
 import { getErrorText } from '../../../core/base/keyed-message.ts';
 import { UsageError, ZooError } from '../../../core/model/errors.ts';
@@ -130,12 +129,7 @@ class NodeLocalServerManager implements LocalServerManager {
       // Remove the partly created directory, because no ensemble in the app would refer to it.
       if (isNew) await rm(dir, { recursive: true, force: true }).catch(() => undefined);
       if (error instanceof ZooError) throw error;
-      const why = getErrorMessage(error);
-      throw new UsageError(
-        'FileFailed',
-        `cannot create the server files in ${dir}: ${why}`,
-        createFailureReason('notMade', { dir, why }),
-      );
+      throw new UsageError('FileFailed', localEnsembleErrors.cannotCreateFiles({ dir, cause: getErrorText(error) }));
     }
     return { dir };
   }

@@ -34,6 +34,7 @@ export const localEnsembleErrorsZhCn: BackendTranslations<typeof localEnsembleEr
 
     cannotReadEnsemble: '无法读取 {dir} 中的本地集群：{cause}',
     cannotReadServer: '无法读取服务器的文件：{cause}',
+    cannotCreateFiles: '无法在 {dir} 中创建服务器文件：{cause}',
     cannotWrite: '无法写入 {dir}：{cause}',
     cannotDelete: '无法删除 {dir}：{cause}',
     directoryMissing: '目录不存在',

@@ -191,7 +191,6 @@ export const localEnsembleMessages = {
       noWrite:
         'The ensemble did not accept a write within {seconds} s (servers online: {serving}). Check the server logs.',
       runsAlready: 'Server {id} is already running, because another program started it. Stop that server first.',
-      notMade: 'Cannot create the server files in {dir}: {why}',
       portClient:
         'Client port {port} of server {id} is in use by another program. Stop that program, or change clientPort in {file}.',
       portQuorum:

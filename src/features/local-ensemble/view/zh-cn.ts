@@ -175,7 +175,6 @@ export const localEnsembleMessages: TranslationOf<typeof en> = {
       startSilent: '服务器 {id} 启动失败：{seconds} 秒内未开始接受连接。',
       noWrite: '集群在 {seconds} 秒内未能完成写入（{serving} 台服务器在线）。请检查服务器日志。',
       runsAlready: '服务器 {id} 已由其他程序启动，请先停止该服务器。',
-      notMade: '无法在 {dir} 中创建服务器文件：{why}',
       portClient: '服务器 {id} 的客户端端口 {port} 已被其他程序占用。请停止该程序，或修改 {file} 中的 clientPort。',
       portQuorum:
         '服务器 {id} 的集群通信端口 {port} 已被其他程序占用。请停止该程序，或修改每个 zoo.cfg（例如 {file}）中 server.{id} 行的端口。',

@@ -69,6 +69,19 @@ test('socket errors are translated, and unknown text from the system stays uncha
   );
 });
 
+test('a failed system call is translated when it is nested, and keeps its English text', () => {
+  const path = join(SRC, 'missing');
+  let error: unknown;
+  try {
+    readFileSync(path);
+  } catch (thrown) {
+    error = thrown;
+  }
+  const message = prefixMessage('zk1', getErrorText(error));
+  expect(translateBackendMessage('en', message)).toBe(`zk1: ${(error as Error).message}`);
+  expect(translateBackendMessage('zh-CN', message)).toBe(`zk1：${path}：文件或文件夹不存在（ENOENT）`);
+});
+
 test('an error whose message was replaced drops its outdated key', () => {
   const error = new ConnectionLostError(networkMessages.reset(), false);
   error.message = 'replaced';

@@ -21,7 +21,7 @@ const file = defineModel<string>({ required: true });
  * The parent then does not need to ask again.
  */
 const emit = defineEmits<{ replace: [agreed: boolean] }>();
-const { t } = useText();
+const { t, cause } = useText();
 const { bytes, dateTime, number } = useFormat();
 const jobs = useJobsStore();
 const app = useAppStore();
@@ -46,6 +46,11 @@ watch(file, (newFile) => {
   emit('replace', false);
 });
 
+function describeError(thrown: unknown): string {
+  const { message, messageKeyed } = toUiFailure(thrown);
+  return cause(messageKeyed ?? message);
+}
+
 async function browse(what: typeof mode | 'folder'): Promise<void> {
   try {
     const { file: selected, replace = false } = await jobs.chooseFile(what, file.value === '' ? null : file.value);
@@ -55,7 +60,7 @@ async function browse(what: typeof mode | 'folder'): Promise<void> {
     fileAllowedToReplace = replace ? selected : null;
     emit('replace', replace);
   } catch (thrown) {
-    problem.value = toUiFailure(thrown).message;
+    problem.value = describeError(thrown);
   }
 }
 
@@ -72,7 +77,7 @@ async function uploadFile(selected: File | null): Promise<void> {
   try {
     file.value = await jobs.upload(selected, (fraction) => (uploadProgress.value = fraction), uploadController.signal);
   } catch (thrown) {
-    if (!isCallCancelledError(thrown)) problem.value = toUiFailure(thrown).message;
+    if (!isCallCancelledError(thrown)) problem.value = describeError(thrown);
   } finally {
     uploadProgress.value = null;
   }

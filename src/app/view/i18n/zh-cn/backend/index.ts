@@ -18,6 +18,7 @@ import { service } from './service.ts';
 import { ssh } from './ssh.ts';
 import { storedFile } from './stored-files.ts';
 import { syntax } from './syntax.ts';
+import { system } from './system.ts';
 import { tls } from './tls.ts';
 
 registerBackendTranslations(
@@ -38,5 +39,6 @@ registerBackendTranslations(
   ssh,
   storedFile,
   syntax,
+  system,
   tls,
 );
