@@ -33,5 +33,9 @@ function parseHostKeyPrompt(text: string): Pick<SshPrompt, 'about' | 'fingerprin
   const host = /authenticity of host '([^']+)' can't be established/.exec(text);
   const key = /(\S+) key fingerprint is:? ((?:SHA256|MD5):\S+?)\.?$/m.exec(text);
   if (host === null || key === null) return null;
-  return { about: host[1] ?? null, fingerprint: { keyType: key[1] ?? '', value: key[2] ?? '' } };
+  // ssh prints `NAME (ADDRESS)` even if the name is the address.
+  return {
+    about: host[1]?.replace(/^(\S+) \(\1\)$/, '$1') ?? null,
+    fingerprint: { keyType: key[1] ?? '', value: key[2] ?? '' },
+  };
 }

@@ -69,6 +69,7 @@ describe('an SSH prompt', () => {
         about: 'b (192.0.2.1)',
         fingerprint: { keyType: 'ED25519', value: 'SHA256:abc+/=' },
       });
+      expect(parseSshPrompt(text.replace("'b ", "'192.0.2.1 "), '')).toMatchObject({ about: '192.0.2.1' });
     },
   );
 });
