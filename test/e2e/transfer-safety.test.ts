@@ -75,6 +75,7 @@ describeWithPrerequisites(['chromium', 'java', 'zookeeper', 'kazoo'], 'safe tran
     await selectDropdownOption(dialog, 'On conflict', 'Overwrite');
     await dialog.getByRole('button', { name: 'Preview' }).click();
     await dialog.getByText('The ACL of 1 znode locks this session out: /to/frozen.').waitFor();
+    await dialog.getByText('click Back and clear “Include ACLs”').waitFor();
     await dialog.getByText('1 existing znode gets a more permissive ACL: /to.').waitFor();
     await dialog.getByText('undo may fail for the znodes listed in the warning above').waitFor();
     await captureScreenshotVariants(app, page, 'transfer-warnings');

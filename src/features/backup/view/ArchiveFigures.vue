@@ -40,7 +40,7 @@ const figures = computed(() => {
       ...plain,
       label: t('backup.figures.latest'),
       value: formatDayAndTime(atMs, nowMs, true),
-      note: zxid === null ? age : `${age}${t('common.list')}zxid ${formatHexId(zxid)}`,
+      note: zxid === null ? age : `${age}${t('common.comma')}zxid ${formatHexId(zxid)}`,
     },
     {
       ...plain,

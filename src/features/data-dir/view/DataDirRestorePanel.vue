@@ -5,6 +5,7 @@ import type { RestoreRequest } from '../contract.ts';
 import type { Failure } from '../../../app/contract/shapes.ts';
 import { findSuspectLogInZxidRange } from '../core/suspect-logs.ts';
 import { escapeForDisplay } from '../../../core/model/display-escape.ts';
+import { joinText } from '../../../app/view/i18n/join-text.ts';
 import { useText } from '../../../app/view/i18n/use-text.ts';
 import { toUiFailure } from '../../../app/view/stores/backend.ts';
 import { useCommandsStore } from '../../../app/view/stores/commands.ts';
@@ -69,7 +70,7 @@ async function openPreview(request: RestoreRequest, at: number): Promise<void> {
         tone="warning"
         :text="t('dataDir.suspect.restore', { name: escapeForDisplay(suspectLog.name) })"
       />
-      <p>{{ text }} {{ t(options.length > 0 ? 'dataDir.restore.preview' : 'dataDir.restore.noTarget') }}</p>
+      <p>{{ joinText(text, t(options.length > 0 ? 'dataDir.restore.preview' : 'dataDir.restore.noTarget')) }}</p>
       <Select
         v-if="options.length > 0"
         v-model="target"

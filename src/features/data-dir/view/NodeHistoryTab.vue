@@ -50,7 +50,7 @@ const restoreZxid = computed(() =>
 function formatEventTitle({ kind, fields, deletion }: NodeHistoryEvent): string {
   if (deletion !== null && deletion.nodes > 1) return count('dataDir.nodeHistory.deletedWith', deletion.nodes - 1);
   return fields.length > 0
-    ? t('dataDir.nodeHistory.fields', { fields: fields.join(', ') })
+    ? t('dataDir.nodeHistory.fields', { fields: fields.join(t('common.list')) })
     : t(`dataDir.kinds.${kind}`);
 }
 

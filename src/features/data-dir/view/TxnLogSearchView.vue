@@ -8,6 +8,7 @@ import type { TxnSearchFilter, LoggedTransaction, RestoreRequest } from '../cont
 import { unescapeDisplayText, escapeForDisplay } from '../../../core/model/display-escape.ts';
 import { describeInvalidPath } from '../../../core/model/znode-path.ts';
 import { formatHexId, parseHexId } from '../../../core/model/zxid.ts';
+import { joinText } from '../../../app/view/i18n/join-text.ts';
 import { useFormat } from '../../../app/view/i18n/use-format.ts';
 import { useText } from '../../../app/view/i18n/use-text.ts';
 import { TXN_CHANGE_KINDS, useDataDirQuery, useDataDirStore } from './store.ts';
@@ -58,9 +59,11 @@ const diff = useDataDirQuery('dataDir.difference', () =>
     ? null
     : { connectionId, path: changedPath.value, zxid: selectedChange.value.zxid },
 );
-const undoText = computed(
-  () =>
-    `${t('dataDir.restore.sessionText')} ${query.value.path === undefined ? '' : t('dataDir.restore.within', { path: query.value.path })}`,
+const undoText = computed(() =>
+  joinText(
+    t('dataDir.restore.sessionText'),
+    query.value.path === undefined ? '' : t('dataDir.restore.within', { path: query.value.path }),
+  ),
 );
 const kindOptions = computed(() =>
   (['all', ...TXN_CHANGE_KINDS] as const).map((value) => ({ value, label: t(`dataDir.kinds.${value}`) })),

@@ -15,6 +15,7 @@ import {
 } from '../core/cluster-state.ts';
 import { WALKTHROUGHS } from '../core/walkthroughs/walkthroughs.ts';
 import { isWindowVisible } from '../../../app/view/base/window-visibility.ts';
+import { joinText } from '../../../app/view/i18n/join-text.ts';
 import { useText } from '../../../app/view/i18n/use-text.ts';
 import { useLabStore } from './store.ts';
 import Button from '../../../app/view/components/base/Button.vue';
@@ -86,9 +87,7 @@ const isWalkthroughActive = computed(
     viewState.walk.guesses.length !== WALKTHROUGHS[viewState.walk.index]?.steps.length,
 );
 const intro = computed(() =>
-  lab.servers.length > 1
-    ? [t('lab.intro'), ...(lab.clients === true ? [t('lab.samplesRest')] : [])].join(' ')
-    : t('lab.alone'),
+  lab.servers.length > 1 ? joinText(t('lab.intro'), lab.clients === true ? t('lab.samplesRest') : '') : t('lab.alone'),
 );
 const title = computed(() => {
   const { state } = viewState;

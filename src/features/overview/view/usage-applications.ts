@@ -33,7 +33,7 @@ function describeLocks(usages: readonly DetectedUsage[], { held, waiting }: View
     held === 1 && first !== undefined
       ? t('detected.heldBy', { holder: escapeForDisplay(first.holder.who) })
       : count('detected.held', held);
-  const waitingText = waiting > 0 ? t('common.list') + count('detected.waiting', waiting) : '';
+  const waitingText = waiting > 0 ? t('common.comma') + count('detected.waiting', waiting) : '';
   const leaders = usages.flatMap((usage) =>
     usage.kind === 'election'
       ? [count('detected.leader', usage.standby, { leader: escapeForDisplay(usage.leader.who) })]

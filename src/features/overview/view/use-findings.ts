@@ -4,6 +4,7 @@ import { computed, type ComputedRef } from 'vue';
 import { getShortServerName } from '../../../app/core/cluster/server-names.ts';
 import type { DisplayedServer } from '../../../app/view/components/cluster/use-servers.ts';
 import { useWrongPasswordHint } from '../../../app/view/components/node/use-wrong-password-hint.ts';
+import { joinText } from '../../../app/view/i18n/join-text.ts';
 import { useFormat } from '../../../app/view/i18n/use-format.ts';
 import { useText } from '../../../app/view/i18n/use-text.ts';
 import { useAppStore } from '../../../app/view/stores/app.ts';
@@ -59,10 +60,10 @@ export function useOverviewFindings(
         key: 'election',
         tone: 'note',
         title: t('overview.election', { time: shortTime(atMs, app.nowMs) }),
-        text: [
-          ...(server === '' ? [] : [t('overview.electedServer', { server: getShortServerName(server, addresses) })]),
-          ...(epoch === undefined ? [] : [t('overview.newEpoch', { epoch })]),
-        ].join(' '),
+        text: joinText(
+          server === '' ? '' : t('overview.electedServer', { server: getShortServerName(server, addresses) }),
+          epoch === undefined ? '' : t('overview.newEpoch', { epoch }),
+        ),
         ...createClusterAction(connectionId, server),
       })),
     ];

@@ -280,7 +280,7 @@ if (kind === 'export') {
         :label="t('transfer.form.keepCounters')"
         @update:model-value="changeOptions({ keepCounters: $event })"
       />
-      <TransferPreviewPane v-if="preview" :job="preview" @take-edited="acceptEditedFile" />
+      <TransferPreviewPane v-if="preview" :job="preview" :has-form="ready === null" @take-edited="acceptEditedFile" />
     </template>
     <ErrorNote v-if="failure" class="failure" :failure="failure" :title="t('jobs.form.failed')" />
     <template #confirm>

@@ -5,6 +5,7 @@
  */
 import { computed, ref, watch } from 'vue';
 import { isWriteWarningKind } from '../../../core/model/job-warnings.ts';
+import { joinText } from '../../../app/view/i18n/join-text.ts';
 import { useText } from '../../../app/view/i18n/use-text.ts';
 import { isJobActive, type TransferAction, type TransferJob } from '../../../app/view/stores/jobs.ts';
 import Button from '../../../app/view/components/base/Button.vue';
@@ -18,7 +19,11 @@ import JobItemDiff from '../../../app/view/components/jobs/JobItemDiff.vue';
 import JobWarnings from '../../../app/view/components/jobs/JobWarnings.vue';
 import { hasFailedOnConflict } from '../../../app/view/components/jobs/job-display.ts';
 
-const { job } = defineProps<{ job: TransferJob }>();
+const { job, hasForm } = defineProps<{
+  job: TransferJob;
+  /** Whether the user can go back and change the job's options. */
+  hasForm: boolean;
+}>();
 const emit = defineEmits<{ takeEdited: [] }>();
 const { t, count } = useText();
 const filter = ref<TransferAction | null>(null);
@@ -39,6 +44,13 @@ const hasUndoWarning = computed(
     job.warnings?.some(({ kind }) =>
       isWriteWarningKind(kind) ? kind !== 'widensAccess' : kind === 'notRestorable',
     ) === true,
+);
+const isLockedOutBySourceAcls = computed(
+  () =>
+    job.work.kind === 'write' &&
+    job.work.acl &&
+    hasForm &&
+    job.warnings?.some(({ kind }) => kind === 'lockout') === true,
 );
 const abortsOnConflict = computed(() => hasFailedOnConflict(job));
 /** Whether the export file is well-formed but its checksum does not match, which means that it was edited. */
@@ -72,6 +84,7 @@ watch(
         >
       </ErrorNote>
       <JobWarnings :warnings="job.warnings" />
+      <p v-if="isLockedOutBySourceAcls" class="muted">{{ t('transfer.preview.withoutAcls') }}</p>
       <JobCounterNotes :job="job" />
       <JobCounts v-model:filter="filter" :job="job" words="actions" />
       <p v-if="changeCount === 0 && skippedCount === 0 && !job.failure && !job.counters?.advanced" class="nothing">
@@ -79,8 +92,12 @@ watch(
       </p>
       <template v-else-if="changeCount + skippedCount > 0 || filter !== null">
         <p class="muted">
-          {{ concurrentChangeNote }}
-          {{ t(hasUndoWarning ? 'transfer.preview.partlyUndoable' : 'transfer.preview.undoable') }}
+          {{
+            joinText(
+              concurrentChangeNote,
+              t(hasUndoWarning ? 'transfer.preview.partlyUndoable' : 'transfer.preview.undoable'),
+            )
+          }}
         </p>
         <div class="panes" :class="{ split: selectedPath !== null }" :style="{ '--rows': changeCount + skippedCount }">
           <JobItemList

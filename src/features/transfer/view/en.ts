@@ -84,6 +84,8 @@ export const transferMessages = {
     failed: 'Preview failed',
     wouldStop: 'The job would abort',
     undoable: 'You can undo this job in Activity.',
+    withoutAcls:
+      'If the target does not need these ACLs, click Back and clear “Include ACLs”. New znodes then inherit the ACL of their parent.',
     partlyUndoable: 'This job is recorded in Activity, but undo may fail for the znodes listed in the warning above.',
     andDelete: '{label} and delete {n} znode | {label} and delete {n} znodes',
     deleteExtra:

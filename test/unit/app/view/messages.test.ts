@@ -12,6 +12,7 @@ import { registerMessages } from '../../../../src/app/view/i18n/messages.ts';
 import { useText } from '../../../../src/app/view/i18n/use-text.ts';
 import { englishMessages, chineseMessages } from '../../../support/messages.ts';
 import { flattenMessages } from './message-texts.ts';
+import { joinText } from '../../../../src/app/view/i18n/join-text.ts';
 
 const SRC = join(import.meta.dirname, '../../../../src');
 /** Every file below src, with forward slashes. */
@@ -194,4 +195,10 @@ describe('templates', () => {
     const root = descriptor.template?.ast as TemplateNode | undefined;
     expect(root === undefined ? [] : literalsIn(root)).toEqual([]);
   });
+});
+
+test('joined text has spaces, except next to full-width punctuation', () => {
+  expect(joinText('Saved.', '', 'Try again.')).toBe('Saved. Try again.');
+  expect(joinText('已保存。', 'epoch 变为 2。', '')).toBe('已保存。epoch 变为 2。');
+  expect(joinText('已连接', '（自 11:00 起）')).toBe('已连接（自 11:00 起）');
 });

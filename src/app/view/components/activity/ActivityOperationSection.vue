@@ -3,6 +3,7 @@
 import { Undo2 } from '@lucide/vue';
 import { shallowRef } from 'vue';
 import { escapeForDisplay } from '../../../../core/model/display-escape.ts';
+import { translateDefaultLocalName } from '../../i18n/default-local-names.ts';
 import { useText } from '../../i18n/use-text.ts';
 import { useActivityStore } from '../../stores/activity.ts';
 import { useHistoryStore, type HistoryEntry, type HistoryOperation } from '../../stores/history.ts';
@@ -35,7 +36,13 @@ function formatRelativePath(path: string): string {
 <template>
   <section class="section">
     <div class="heading">
-      <h4>{{ namesConnection ? t('activity.changesOn', { name: operation.ensemble }) : t('history.entries') }}</h4>
+      <h4>
+        {{
+          namesConnection
+            ? t('activity.changesOn', { name: translateDefaultLocalName(operation.ensemble) })
+            : t('history.entries')
+        }}
+      </h4>
       <button type="button" class="link" @click="activity.showOperation(operation.operationId)">
         {{ t('activity.showChanges') }}
       </button>

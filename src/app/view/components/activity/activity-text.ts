@@ -2,6 +2,7 @@
 
 import { escapeForDisplay } from '../../../../core/model/display-escape.ts';
 import { isEntryRunning, type ActivityEntry } from '../../base/activity-entries.ts';
+import { translateDefaultLocalName } from '../../i18n/default-local-names.ts';
 import { useFormat } from '../../i18n/use-format.ts';
 import { useText } from '../../i18n/use-text.ts';
 import type { HistoryOperation } from '../../stores/history.ts';
@@ -53,7 +54,7 @@ export function describeActivityEntry(entry: ActivityEntry, context: ActivityTex
           : count(`activity.results.${kind}`, nodes),
       status: isUncertain ? 'warning' : 'success',
       progress: null,
-      connection: [...new Set(entry.operations.map(({ ensemble }) => ensemble))].join(', '),
+      connection: [...new Set(entry.operations.map(({ ensemble }) => translateDefaultLocalName(ensemble)))].join(', '),
       ...undone,
     };
   }
@@ -98,7 +99,9 @@ function listConnections({
   toName,
 }: TransferJob): { name: string; profileId?: string | undefined }[] {
   const describe = (side: object, name: string | null): ReturnType<typeof listConnections> =>
-    'connectionId' in side && name !== null ? [{ name, profileId: profiles?.[String(side.connectionId)] }] : [];
+    'connectionId' in side && name !== null
+      ? [{ name: translateDefaultLocalName(name), profileId: profiles?.[String(side.connectionId)] }]
+      : [];
   if (work.kind === 'compare') return [...describe(work.a, fromName), ...describe(work.b, toName)];
   if (work.kind === 'write' || work.kind === 'move')
     return [...describe(work.from, fromName), ...describe(work, toName)];
@@ -146,7 +149,7 @@ function formatJobResult(job: TransferJob): string {
   const listCounts = (actions: readonly (keyof typeof counts)[]): string[] =>
     actions
       .filter((action) => counts[action] > 0)
-      .map((action) => `${number(counts[action])} ${t(`jobs.done.${action}`)}`);
+      .map((action) => t('jobs.doneCount', { total: number(counts[action]), result: t(`jobs.done.${action}`) }));
   const written = countWrittenNodes(job);
   const results =
     work.kind === 'compare'

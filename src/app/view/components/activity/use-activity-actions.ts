@@ -1,6 +1,7 @@
 /** Describes Activity entries for one connection, and opens the preview of an undo. */
 
 import type { ActivityEntry } from '../../base/activity-entries.ts';
+import { translateDefaultLocalName } from '../../i18n/default-local-names.ts';
 import { useText } from '../../i18n/use-text.ts';
 import { useActivityListStore } from '../../stores/activity-list.ts';
 import { useConnectionsStore } from '../../stores/connections.ts';
@@ -31,7 +32,7 @@ export function useUndoPreview(): (operation: HistoryOperation) => void {
       dialogs.open({ kind: 'undo', connectionId, operation, indexes: null });
     const connection = connections.list.find(({ profileId }) => profileId === operation.profileId);
     if (connection !== undefined) return open(connection);
-    toasts.show(t('history.notConnected', { name: operation.ensemble }), 'info', {
+    toasts.show(t('history.notConnected', { name: translateDefaultLocalName(operation.ensemble) }), 'info', {
       label: t('activity.connect'),
       run: () =>
         void connections

@@ -50,7 +50,7 @@ const detail = computed(() => {
   const parts = [title === undefined ? undefined : codeText.value, message.value].filter(
     (part) => part !== undefined && part !== heading.value,
   );
-  return parts.length === 0 ? undefined : parts.join(': ');
+  return parts.length === 0 ? undefined : parts.join(t('common.colon'));
 });
 const hint = computed(() => (failure.hint === null ? undefined : any(failure.hint)));
 const layer = computed(() => t(`layer.${failure.layer}`));

@@ -44,7 +44,7 @@ const membersNote = computed(() => {
     count('cluster.voters', voters),
     isWeighted ? t('cluster.weightedQuorum') : count('cluster.quorum', Math.floor(voters / 2) + 1),
     ...(members.length > voters ? [count('cluster.observers', members.length - voters)] : []),
-  ].join(t('common.list'));
+  ].join(t('common.comma'));
 });
 const pollingText = computed(() => {
   const intervalMs = app.settings.clusterPollMs;

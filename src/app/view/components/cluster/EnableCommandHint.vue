@@ -3,6 +3,7 @@
 import { Copy } from '@lucide/vue';
 import { computed } from 'vue';
 import { FOUR_LETTER_WHITELIST_CONFIG_LINE } from '../../../core/cluster/whitelist.ts';
+import { joinText } from '../../i18n/join-text.ts';
 import { useText } from '../../i18n/use-text.ts';
 import IconButton from '../base/IconButton.vue';
 import { useCopyToClipboard } from '../base/use-copy-to-clipboard.ts';
@@ -19,7 +20,7 @@ const setting = computed(() => (isKeeper ? 'four_letter_word_white_list' : FOUR_
 
 <template>
   <div class="hint selectable">
-    <p>{{ lead }} {{ t(isKeeper ? 'cluster.disabled.keeper' : 'cluster.disabled.zookeeper') }}</p>
+    <p>{{ joinText(lead, t(isKeeper ? 'cluster.disabled.keeper' : 'cluster.disabled.zookeeper')) }}</p>
     <p class="setting">
       <code class="mono"
         ><template v-for="part in setting.split(/(?<=[=,])/)" :key="part">{{ part }}<wbr /></template

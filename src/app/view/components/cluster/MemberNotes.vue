@@ -3,6 +3,7 @@
 import { Info } from '@lucide/vue';
 import { computed } from 'vue';
 import type { ClusterStatus } from '../../../contract/cluster.ts';
+import { joinText } from '../../i18n/join-text.ts';
 import { useText } from '../../i18n/use-text.ts';
 import EnableCommandHint from './EnableCommandHint.vue';
 import { explainNewEpoch } from './server-fields.ts';
@@ -20,7 +21,10 @@ const notes = computed(() => {
       ? [t('cluster.needsConf')]
       : []),
   ];
-  return [...(sync === undefined ? [] : [explainNewEpoch(sync)]), ...(ids.length === 0 ? [] : [unmatched.join(' ')])];
+  return [
+    ...(sync === undefined ? [] : [explainNewEpoch(sync)]),
+    ...(ids.length === 0 ? [] : [joinText(...unmatched)]),
+  ];
 });
 const disabledCommands = computed(() =>
   (['srvr', 'mntr'] as const).flatMap((command) => {

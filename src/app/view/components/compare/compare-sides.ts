@@ -2,6 +2,7 @@
 
 import { escapeForDisplay } from '../../../../core/model/display-escape.ts';
 import type { ComparisonSideKey } from '../../base/difference-selection.ts';
+import { translateDefaultLocalName } from '../../i18n/default-local-names.ts';
 import type { TransferJob, TransferJobSpec, TransferSourceOrTarget } from '../../stores/jobs.ts';
 import { formatTransferSide } from '../jobs/job-display.ts';
 
@@ -26,7 +27,7 @@ export function describeComparisonSides(
     const location = escapeForDisplay(formatTransferSide(source));
     if (source.kind === 'file' || isOneConnection || name === null)
       return { key, source, name: location, badgeId: undefined };
-    return { key, source, name, badgeId: source.connectionId };
+    return { key, source, name: translateDefaultLocalName(name), badgeId: source.connectionId };
   };
   const sides = [describe('a', a, fromName), describe('b', b, toName)] as const;
   if (sides[0].name !== sides[1].name) return [...sides];

@@ -10,6 +10,7 @@ import {
   parsePastedConnectionSettings,
   type PastedConnectionSettings,
 } from '../../base/paste/parse-pasted-settings.ts';
+import { joinText } from '../../i18n/join-text.ts';
 import { useText } from '../../i18n/use-text.ts';
 import type { ProfileForm } from './profile-form.ts';
 
@@ -119,14 +120,14 @@ function describePaste(pasted: PastedConnectionSettings): string {
     ...(passwords === 0 ? [] : [count('access.pastedSettingNames.passwords', passwords)]),
   ];
   const sentences = [
-    ...(parts.length === 0 ? [] : [t('access.taken', { what: parts.join(', ') })]),
+    ...(parts.length === 0 ? [] : [t('access.taken', { what: parts.join(t('common.list')) })]),
     ...(pasted.hasUnusedJaas ? [t('access.jaasUnused')] : []),
     ...(pasted.unresolved.length === 0
       ? []
       : [t('access.jaasUnresolved', { names: [...new Set(pasted.unresolved)].join(', ') })]),
     ...(pasted.ignored <= 0 ? [] : [count('access.takenLeft', pasted.ignored)]),
   ];
-  return sentences.join(' ');
+  return joinText(...sentences);
 }
 
 /** Returns a deep copy without Vue's proxies, which `structuredClone` cannot clone. */

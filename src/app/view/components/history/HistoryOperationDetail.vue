@@ -7,6 +7,7 @@ import { Undo2 } from '@lucide/vue';
 import { computed, defineAsyncComponent, ref, shallowRef, watch } from 'vue';
 import { escapeForDisplay } from '../../../../core/model/display-escape.ts';
 import type { Failure } from '../../../contract/shapes.ts';
+import { translateDefaultLocalName } from '../../i18n/default-local-names.ts';
 import { useFormat } from '../../i18n/use-format.ts';
 import { useText } from '../../i18n/use-text.ts';
 import { toUiFailure } from '../../stores/backend.ts';
@@ -124,7 +125,9 @@ function undo(indexes: readonly number[] | null): void {
     <header>
       <h2>{{ formatOperationName(operation) }}</h2>
       <span class="mono truncate muted">{{ formatOperationPath(operation) }}</span>
-      <span class="muted small numeric">{{ operation.ensemble }}, {{ dateTime(operation.atMs) }}</span>
+      <span class="muted small numeric"
+        >{{ translateDefaultLocalName(operation.ensemble) }}, {{ dateTime(operation.atMs) }}</span
+      >
       <span class="fill" />
       <Button
         v-if="entry && operation.nodes > 1"
@@ -144,7 +147,9 @@ function undo(indexes: readonly number[] | null): void {
         {{ t(operation.nodes > 1 ? 'history.undoAll' : 'history.undoAsks') }}
       </Button>
     </header>
-    <p v-if="!connectionId" class="line">{{ t('history.notConnected', { name: operation.ensemble }) }}</p>
+    <p v-if="!connectionId" class="line">
+      {{ t('history.notConnected', { name: translateDefaultLocalName(operation.ensemble) }) }}
+    </p>
     <p v-if="operation.state !== 'done'" class="line">{{ t(`history.states.${operation.state}`) }}</p>
     <p v-if="page?.damaged" class="line problem">{{ count('history.damaged', page.damaged) }}</p>
     <ErrorNote v-if="failure" class="note" :failure="failure" :title="t('history.failed')" />

@@ -3,6 +3,7 @@
 import { ArrowRight } from '@lucide/vue';
 import { computed } from 'vue';
 import { escapeForDisplay } from '../../../../core/model/display-escape.ts';
+import { translateDefaultLocalName } from '../../i18n/default-local-names.ts';
 import { useText } from '../../i18n/use-text.ts';
 import { useConnectionsStore } from '../../stores/connections.ts';
 import type { TransferJob } from '../../stores/jobs.ts';
@@ -39,7 +40,7 @@ const ends = computed(() => {
     <span v-for="({ name, connectionId, location }, at) in ends" :key="at" class="end">
       <ArrowRight v-if="at > 0" :size="14" role="img" :aria-label="t('jobs.form.to')" />
       <ConnectionBadge v-if="connectionId" :connection-id="connectionId" />
-      <strong v-else-if="name">{{ name }}</strong>
+      <strong v-else-if="name">{{ translateDefaultLocalName(name) }}</strong>
       <span class="mono">{{ location }}</span>
     </span>
   </p>

@@ -54,7 +54,7 @@ const secrets = useSecretMasking(
 const maskSecrets = (text = ''): string => (text === '' ? '' : secrets.mask(text));
 
 function formatSideLabel(label: string, node: TransferZnodeDetails | null, chain: string): string {
-  if (node === null) return `${label}: ${t('jobs.compare.absent')}`;
+  if (node === null) return `${label}${t('common.colon')}${t('jobs.compare.absent')}`;
   const { data, ttlMs, stat } = node;
   const size =
     data === null ? t('jobs.compare.noData') : data.length === 0 ? t('jobs.compare.empty') : bytes(data.length);
@@ -64,7 +64,7 @@ function formatSideLabel(label: string, node: TransferZnodeDetails | null, chain
     size,
     ...(stat === null ? [] : [t('jobs.compare.version', { version: stat.version })]),
   ];
-  return `${label}: ${(chain === '' ? parts : [...parts, chain]).join(', ')}`;
+  return `${label}${t('common.colon')}${(chain === '' ? parts : [...parts, chain]).join(t('common.comma'))}`;
 }
 const labels = computed(() => ({
   a: formatSideLabel(labelA, a, sides.value[0].chain),

@@ -21,9 +21,9 @@ export function useZnodeJobResultFormatter(): (item: DescribedItem) => string {
     const differenceTexts = differences.map((difference) => t(`jobs.differences.${difference}`));
     const warningTexts = warnings.map((kind) => t(`jobs.itemWarnings.${kind}`));
     if (action !== 'leave' && action !== 'fail')
-      return [...differenceTexts, ...reasonTexts, ...warningTexts].join(', ');
+      return [...differenceTexts, ...reasonTexts, ...warningTexts].join(t('common.list'));
     return reason === 'exists' && differenceTexts.length > 0
-      ? t('jobs.items.differsIn', { what: differenceTexts.join(', ') })
+      ? t('jobs.items.differsIn', { what: differenceTexts.join(t('common.list')) })
       : reasonTexts.join();
   };
 }

@@ -3,6 +3,7 @@
  * so the user stays in the current view. Any other job opens its tab.
  */
 
+import { translateDefaultLocalName } from '../../i18n/default-local-names.ts';
 import { useText } from '../../i18n/use-text.ts';
 import { useActivityStore } from '../../stores/activity.ts';
 import { useToastsStore } from '../../stores/toasts.ts';
@@ -52,6 +53,10 @@ export function useJobOutcomeReporter(): (job: TransferJob) => Promise<void> {
     if (isShown(connectionId)) return toasts.show(message, 'success', action, connectionId);
     // A global toast has no connection badge, so its text names the connection.
     const name = job.work.kind === 'export' ? job.fromName : job.toName;
-    toasts.show(name === null ? message : t('activity.onConnection', { name, text: message }), 'success', action);
+    toasts.show(
+      name === null ? message : t('activity.onConnection', { name: translateDefaultLocalName(name), text: message }),
+      'success',
+      action,
+    );
   };
 }

@@ -59,7 +59,7 @@ watch(
         <div>
           <dt>{{ t('node.acl.identities') }}</dt>
           <dd v-if="stored.identities" class="mono selectable">
-            <div v-for="identity in stored.identities" :key="identity">{{ escapeForDisplay(identity) }}</div>
+            <div v-for="identity in new Set(stored.identities)" :key="identity">{{ escapeForDisplay(identity) }}</div>
           </dd>
           <dd v-else :title="t('node.acl.identitiesUnknown')">{{ t('node.acl.unknown') }}</dd>
         </div>

@@ -5,6 +5,7 @@
  */
 import { computed } from 'vue';
 import { decodeCounterValue } from '../../editor/value/value-kind.ts';
+import { joinText } from '../../i18n/join-text.ts';
 import { useFormat } from '../../i18n/use-format.ts';
 import { useText } from '../../i18n/use-text.ts';
 import { useCommandsStore } from '../../stores/commands.ts';
@@ -46,8 +47,8 @@ const hint = computed(() => {
 });
 const binaryText = computed(() => {
   if (note.value === 'notUtf8')
-    return `${view.mode.value === 'auto' ? t('node.data.controls') : t('node.data.notUtf8')} ${hint.value}`.trim();
-  return `${t('node.data.controls')} ${hint.value}`.trim();
+    return joinText(t(view.mode.value === 'auto' ? 'node.data.controls' : 'node.data.notUtf8'), hint.value);
+  return joinText(t('node.data.controls'), hint.value);
 });
 </script>
 

@@ -5,6 +5,7 @@
  */
 import { getZnodeName, getParentPath } from '../../../../core/model/znode-path.ts';
 import type { Failure } from '../../../contract/shapes.ts';
+import { joinText } from '../../i18n/join-text.ts';
 import { useText } from '../../i18n/use-text.ts';
 import { useConnectionsStore } from '../../stores/connections.ts';
 import { useDialogsStore } from '../../stores/dialogs.ts';
@@ -51,7 +52,7 @@ const getPasswordHint = useWrongPasswordHint();
     v-else-if="failure?.code === 'NoAuth'"
     drawing="denied"
     :title="t('node.denied.title')"
-    :text="`${t(aclShown ? 'node.denied.text' : 'node.denied.textLocked')} ${getPasswordHint(connectionId)}`"
+    :text="joinText(t(aclShown ? 'node.denied.text' : 'node.denied.textLocked'), getPasswordHint(connectionId))"
   >
     <AddCredentialsButton primary :connection-id="connectionId" :path="path" />
     <Button v-if="aclShown" @click="emit('showAcl')">{{ t('node.denied.showAcl') }}</Button>

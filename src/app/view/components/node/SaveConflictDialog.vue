@@ -10,6 +10,7 @@ import { reencodeEditedValue, getLayerNames, buildValueDiffSides } from '../../e
 import { isEditableLineEnding, encodeUtf8Text, decodeUtf8Text } from '../../editor/value/utf8-text.ts';
 import { detectValueKind } from '../../editor/value/value-kind.ts';
 import { toMonacoLanguage, resolveViewMode } from '../../editor/value/view-mode.ts';
+import { joinText } from '../../i18n/join-text.ts';
 import { useFormat } from '../../i18n/use-format.ts';
 import { useText } from '../../i18n/use-text.ts';
 import { getZnodeName } from '../../../../core/model/znode-path.ts';
@@ -190,7 +191,7 @@ watch(theirsVersion, (version) => {
         })
       "
     />
-    <NoticeBar v-if="encodingError" tone="danger" :text="`${formatFault(encodingError)} ${t('value.unwritable')}`" />
+    <NoticeBar v-if="encodingError" tone="danger" :text="joinText(formatFault(encodingError), t('value.unwritable'))" />
     <ErrorNote v-if="doc.failure" class="failure" :failure="doc.failure" :title="t('node.banner.saveFailed')" />
     <template #footer>
       <Button @click="cancel">{{ t('node.conflict.cancel') }}</Button>

@@ -8,6 +8,7 @@ import { VALUE_LAYER_CODECS } from '../../../../core/values/layers.ts';
 import { findNonReproducibleLayers } from '../../../../core/values/decode-value.ts';
 import type { ValueError } from '../../../../core/values/value-error.ts';
 import { isTextEncodingLayer, getLayerNames } from '../../editor/value/layered-value.ts';
+import { joinText } from '../../i18n/join-text.ts';
 import { useText } from '../../i18n/use-text.ts';
 import Button from '../base/Button.vue';
 import NoticeBar from '../node/NoticeBar.vue';
@@ -46,10 +47,10 @@ const notes = computed(() =>
   <NoticeBar
     v-if="layers.opened.value.stopped"
     tone="warning"
-    :text="`${formatFault(layers.opened.value.stopped)} ${t('value.shownAsBytes')}`"
+    :text="joinText(formatFault(layers.opened.value.stopped), t('value.shownAsBytes'))"
   />
   <NoticeBar v-for="(note, at) in notes" :key="at" :text="note" />
-  <NoticeBar v-if="unwritable" tone="danger" :text="`${formatFault(unwritable)} ${t('value.unwritable')}`">
+  <NoticeBar v-if="unwritable" tone="danger" :text="joinText(formatFault(unwritable), t('value.unwritable'))">
     <Button size="small" @click="layers.storeAs(getLayerNames(layers.opened.value).slice(0, -1))">{{
       t('value.storeAsUtf8')
     }}</Button>

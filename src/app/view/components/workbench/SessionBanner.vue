@@ -28,7 +28,7 @@ const MAX_LOST_PATHS_SHOWN = 3;
 
 const { connection } = defineProps<{ connection: ConnectionState }>();
 const emit = defineEmits<{ edit: [] }>();
-const { t, cause, count } = useText();
+const { t, cause, count, language } = useText();
 const { time } = useFormat();
 const connections = useConnectionsStore();
 const profiles = useProfilesStore();
@@ -219,9 +219,9 @@ useCommandHandler(
 
 <template>
   <Banner v-if="banner" :icon="banner.icon" :tone="banner.tone">
-    <strong>{{ banner.title }}{{ outdated || chrootMissing ? t('common.sentences') : '' }}</strong>
-    {{ ' ' }}
-    <span v-if="!outdated && !chrootMissing" class="aside">{{
+    <strong>{{ banner.title }}{{ outdated || chrootMissing ? t('common.sentences') : '' }}</strong
+    >{{ language === 'en' ? ' ' : ''
+    }}<span v-if="!outdated && !chrootMissing" class="aside">{{
       t('workbench.since', { time: time(connection.sinceMs) }) + t('common.sentences')
     }}</span>
     <!-- This text is hidden from screen readers, because another component already announces the ensemble's health. --><strong

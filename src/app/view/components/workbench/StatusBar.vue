@@ -7,6 +7,7 @@ import { Lock, LockOpen } from '@lucide/vue';
 import { computed } from 'vue';
 import type { ConnectionState } from '../../../contract/connections.ts';
 import { formatHexId } from '../../../../core/model/zxid.ts';
+import { joinText } from '../../i18n/join-text.ts';
 import { useFormat } from '../../i18n/use-format.ts';
 import { useText } from '../../i18n/use-text.ts';
 import { useAppStore } from '../../stores/app.ts';
@@ -48,7 +49,7 @@ const stateSinceText = computed(() => {
   if (health.value === 'lost') return t('workbench.disconnectedSince', params);
   if (health.value === 'unknown' || health.value === 'stopped') return stateLabel.value;
   if (health.value === 'waiting') return t('workbench.connectingSince', params);
-  return `${stateLabel.value} ${t('workbench.since', params)}`;
+  return joinText(stateLabel.value, t('workbench.since', params));
 });
 // Show no ensemble health while the connection waits for user input, because it is unknown then. A banner elsewhere
 // explains what input is needed.
@@ -97,14 +98,14 @@ async function revokeWrites(): Promise<void> {
       <Tooltip
         :text="
           connection.reason
-            ? `${stateSinceText}: ${cause(connection.reasonKeyed ?? connection.reason)}`
+            ? `${stateSinceText}${t('common.colon')}${cause(connection.reasonKeyed ?? connection.reason)}`
             : stateSinceText
         "
         side="top"
       >
         <span>{{ health === 'fine' ? stateLabel : stateSinceText }}</span>
       </Tooltip>
-      <span v-if="connection.server && health === 'fine'">{{ t('workbench.toServer') }}</span>
+      <span v-if="connection.server && health === 'fine'" class="to">{{ t('workbench.toServer') }}</span>
       <span v-if="connection.server" class="mono">{{ connection.server }}</span>
     </span>
     <button v-if="ensemble" type="button" class="ensemble" @click="commands.run('showCluster')">
@@ -212,6 +213,11 @@ async function revokeWrites(): Promise<void> {
 
 .lifted {
   color: var(--warning);
+}
+
+/* Chinese has no space between the state and the preposition. */
+.to:lang(zh) {
+  margin-left: calc(-1 * var(--s-1));
 }
 
 .gap {

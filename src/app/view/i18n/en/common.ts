@@ -45,6 +45,8 @@ export const commonMessages = {
   andMore: 'and {n} more',
   units: { us: 'µs', ms: 'ms', s: 's', min: 'min', h: 'h', d: 'd' },
   list: ', ',
+  comma: ', ',
+  colon: ': ',
   sentences: '. ',
   between: '; ',
   copyAsCommand: 'Copy as command',

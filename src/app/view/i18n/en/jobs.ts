@@ -42,6 +42,7 @@ export const transferMessages = {
     takeEdited: 'Accept edited file',
   },
   actions: { create: 'create', change: 'update', remove: 'delete', same: 'identical', leave: 'skip', fail: 'fail' },
+  doneCount: '{total} {result}',
   done: {
     create: 'created',
     change: 'updated',

@@ -47,6 +47,8 @@ export const commonMessages: TranslationOf<typeof en> = {
   andMore: '另有 {n} 个',
   units: { us: '微秒', ms: '毫秒', s: '秒', min: '分钟', h: '小时', d: '天' },
   list: '、',
+  comma: '，',
+  colon: '：',
   sentences: '。',
   between: '；',
   copyAsCommand: '复制为命令',

@@ -44,6 +44,7 @@ export const transferMessages: TranslationOf<typeof enTransfer> = {
     takeEdited: '仍然使用此文件',
   },
   actions: { create: '创建', change: '更新', remove: '删除', same: '相同', leave: '跳过', fail: '失败' },
+  doneCount: '{result} {total} 个节点',
   done: { create: '已创建', change: '已更新', remove: '已删除', same: '相同', leave: '已跳过', fail: '失败' },
   exported: { create: '已导出', change: '已导出', remove: '已删除', same: '相同', leave: '已跳过', fail: '失败' },
   nodeKinds: { persistent: '持久', ephemeral: '临时', container: '容器', ttl: 'TTL' },
