@@ -1,6 +1,7 @@
 /** Formats the values of a server in the same way for cards, table rows and the inspector. */
 
 import { formatHexId } from '../../../../core/model/zxid.ts';
+import { joinText } from '../../i18n/join-text.ts';
 import { useFormat } from '../../i18n/use-format.ts';
 import { useText } from '../../i18n/use-text.ts';
 import type { ServerOutlierKind } from '../../stores/cluster.ts';
@@ -83,7 +84,7 @@ export const isOutlierField = ({ outliers }: DisplayedServer, field: ServerValue
 export function explainServerField(server: DisplayedServer, field: ServerValueField): string | undefined {
   if (isOutlierField(server, field)) return t(`cluster.outlier.${field as ServerOutlierKind}`);
   if (field === 'zxid') return formatZxidParts(server);
-  if (field === 'latency') return `${t('cluster.field.latencyRange')}: ${formatLatencyRange(server)}`;
+  if (field === 'latency') return `${t('cluster.field.latencyRange')}${t('common.colon')}${formatLatencyRange(server)}`;
   if ((field === 'lag' || field === 'epoch') && server.newEpochSync !== null)
     return explainNewEpoch(server.newEpochSync);
   if ((field === 'uptime' || field === 'watches') && server.values?.refused.includes('mntr'))
@@ -92,4 +93,4 @@ export function explainServerField(server: DisplayedServer, field: ServerValueFi
 }
 
 export const explainNewEpoch = (sync: 'synced' | 'unconfirmed'): string =>
-  `${t('cluster.newEpoch.note')} ${t(`cluster.newEpoch.${sync}Help`)}`;
+  joinText(t('cluster.newEpoch.note'), t(`cluster.newEpoch.${sync}Help`));
