@@ -7,6 +7,8 @@ export interface Throttle {
    * Runs the function immediately if the interval has passed, and otherwise schedules it for the end of the interval.
    */
   request(): void;
+  /** Like `request`, but never runs the function immediately, so that a short burst causes one run instead of two. */
+  requestLater(): void;
   /** Runs the function now if a run is scheduled. */
   flush(): void;
   /** Cancels any scheduled run and ignores all further requests. */
@@ -34,6 +36,9 @@ export function createThrottle(clock: Clock, intervalMs: number, run: () => void
       const waitMs = lastMs + intervalMs - clock.monotonicMs();
       if (waitMs <= 0) runNow();
       else timer = clock.after(waitMs, runNow);
+    },
+    requestLater() {
+      if (!stopped) timer ??= clock.after(intervalMs, runNow);
     },
     flush() {
       if (timer !== null) runNow();

@@ -32,6 +32,11 @@ export class LogEntryBatchSender<T extends { readonly seq: number }> {
     this.#throttle.request();
   }
 
+  /** Like `scheduleSend`, but first waits for further entries. */
+  scheduleSendLater(): void {
+    this.#throttle.requestLater();
+  }
+
   /** Sends the pending entries and stops. */
   stop(): void {
     this.#throttle.flush();

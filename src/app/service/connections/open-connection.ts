@@ -137,8 +137,8 @@ export class ActiveEnsembleConnection {
    */
   logRequest(record: CompletedRequestRecord): void {
     this.requests.add(record);
-    this.#requestSender.scheduleSend();
-    this.#stateThrottle.request();
+    this.#requestSender.scheduleSendLater();
+    this.#stateThrottle.requestLater();
   }
 
   get client(): ZooKeeper {

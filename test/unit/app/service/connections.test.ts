@@ -324,7 +324,7 @@ describe('the command log', () => {
       { seq: 2, operation: 'exists', path: '/', result: 'Ok', server: 'zk1:2181' },
       { seq: 3, operation: 'getData', path: '/gone', result: 'NoNode' },
     ]);
-    expect(h.emitted('requests.entries').flat()).toEqual(log);
+    expect(h.emitted('requests.entries')).toEqual([log]);
     expect(await h.call('requests.history', { connectionId, afterSeq: 1 })).toEqual(log.slice(1));
   });
 
