@@ -87,6 +87,23 @@ describeWithPrerequisites(['chromium'], 'a local ensemble', () => {
     expect(await findAxeViolations(page)).toEqual([]);
   });
 
+  test('stops polling the roles when the start page is hidden', async () => {
+    const { page } = opened;
+    const devTools = await page.context().newCDPSession(page);
+    const watchCalls: string[] = [];
+    devTools.on('Network.webSocketFrameSent', ({ response }) => {
+      const frame = Buffer.from(response.payloadData, 'base64').toString('latin1');
+      // MessagePack encodes false as 0xc2.
+      if (frame.includes('localEnsemble.watch')) watchCalls.push(frame.includes('on\xc2') ? 'off' : 'on');
+    });
+    await devTools.send('Network.enable');
+    await page.getByRole('tab', { name: 'Local ensemble' }).click();
+    await retryUntilPasses(() => expect(watchCalls).toEqual(['off']));
+    await goToStartPage(page);
+    await retryUntilPasses(() => expect(watchCalls).toEqual(['off', 'on']));
+    await devTools.detach();
+  });
+
   test('keeps the session and accepts a write after its leader is killed from the start page', async () => {
     const { page } = opened;
     await page.getByRole('tab', { name: 'Local ensemble' }).click();
