@@ -55,15 +55,19 @@ function startSampling() {
   };
 }
 
-/** Resolves with the number of scanned znodes when the backend has replied to the page's next search. */
+/**
+ * Runs in the page. It reads the displayed text, because a listener for the backend's reply would receive a copy of
+ * every hit and slow the page down.
+ * @returns {Promise<number>} The number of scanned znodes, when the search has ended.
+ */
 function waitForSearch() {
-  const { zooscope } = /** @type {SampledWindow} */ (/** @type {unknown} */ (window));
   return new Promise((resolve) => {
-    const stop = zooscope.onFrame((/** @type {any} */ frame) => {
-      if (frame.r?.value?.unreadablePaths === undefined) return;
-      stop();
-      resolve(frame.r.value.nodes);
-    });
+    const timer = setInterval(() => {
+      const count = /Scanned ([\d,]+) znodes at/.exec(document.body.textContent)?.[1];
+      if (count === undefined) return;
+      clearInterval(timer);
+      resolve(Number(count.replaceAll(',', '')));
+    }, 200);
   });
 }
 

@@ -12,7 +12,6 @@ import { createEmptyScanCounts } from '../../../app/contract/scan.ts';
 import type { TransferSourceOrTarget } from '../../../app/contract/jobs.ts';
 import { parseFilter } from '../../../core/filter/parse-filter.ts';
 import { UsageError } from '../../../core/model/errors.ts';
-import { createThrottle } from '../../../core/tasks/throttle.ts';
 import { JobController } from '../../../core/transfer/control.ts';
 import { TransferEnsembleConnection } from '../../../core/transfer/endpoint.ts';
 import type { ConnectionsService } from '../../../app/service/connections/connections-service.ts';
@@ -30,12 +29,10 @@ import {
 } from '../../../app/service/scan/scan-source.ts';
 import { findSessionIdsForFilteredHosts } from './host-sessions.ts';
 import { measureSpaceUsage } from './measure-space.ts';
+import { createScanProgressSender } from './progress-sender.ts';
 import { estimateSpaceUsage } from './sample-space.ts';
 
 export const MAX_CONCURRENT_SCANS = 4;
-const PROGRESS_INTERVAL_MS = 150;
-/** The maximum number of hits per progress event. More would make the UI drop a frame. */
-const MAX_HITS_PER_EVENT = 500;
 
 export interface TreeScanServiceDeps extends JobSessionDeps {
   readonly ports: PlatformAdapters;
@@ -135,14 +132,19 @@ export class TreeScanService {
     }
     const control = new JobController(clock, request.nodesPerSecondMax, () => undefined);
     const counts = createEmptyScanCounts();
-    const hits: SearchHit[] = [];
     let waiting = false;
-    const send = (): void =>
-      emit('search.progress', { scanId: request.scanId, counts: { ...counts }, hits: hits.splice(0), waiting });
-    const throttle = createThrottle(clock, PROGRESS_INTERVAL_MS, send);
+    // Queued hits are not counted yet, so that the count of a stopped search matches its list.
+    const progress = createScanProgressSender<SearchHit>(clock, (hits, queued) =>
+      emit('search.progress', {
+        scanId: request.scanId,
+        counts: { ...counts, found: counts.found - queued },
+        hits,
+        waiting,
+      }),
+    );
     const onWaiting = (now: boolean): void => {
       waiting = now;
-      throttle.request();
+      progress.request();
     };
     const release = onCancel(signal, () => control.cancel());
     this.#running.set(control, request);
@@ -159,17 +161,15 @@ export class TreeScanService {
                 { onWaiting },
               )),
             );
-      return await work({ source, control, counts, onStep: () => throttle.request() }, (hit) => {
-        if (counts.found <= MAX_SEARCH_HITS && (hits.push(hit) >= MAX_HITS_PER_EVENT || counts.found === 1)) send();
+      return await work({ source, control, counts, onStep: () => progress.request() }, (hit) => {
+        if (counts.found <= MAX_SEARCH_HITS) progress.add(hit);
       });
     } finally {
-      throttle.stop();
-      send();
       release();
       // Cancel first, so that reads still in flight do not open another session.
       control.cancel();
       this.#running.delete(control);
-      await endpoint?.close();
+      await Promise.all([progress.finish(signal), endpoint?.close()]);
     }
   }
 }
