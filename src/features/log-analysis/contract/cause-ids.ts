@@ -35,6 +35,7 @@ export const CAUSE_IDS = [
   'thread-limit',
   'acl-denied',
   'old-client',
+  'data-lost',
   'unknown',
 ] as const;
 

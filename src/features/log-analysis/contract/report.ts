@@ -70,6 +70,7 @@ export interface LogLine {
 export type CauseConfidence = 'high' | 'medium' | 'low';
 
 export type IncidentImpact =
+  | 'data-lost'
   | 'quorum-lost'
   | 'leader-changed'
   | 'server-failed'

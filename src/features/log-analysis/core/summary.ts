@@ -10,6 +10,7 @@ export function getDiagnosisStatus({ incidents, lines, unrecognizedLines }: LogR
 }
 
 const IMPACT_RANK: Readonly<Record<IncidentImpact, number>> = {
+  'data-lost': -1,
   'quorum-lost': 0,
   'leader-changed': 0,
   'server-failed': 0,
@@ -21,7 +22,7 @@ const IMPACT_RANK: Readonly<Record<IncidentImpact, number>> = {
 };
 const CONFIDENCE_RANK = { high: 0, medium: 1, low: 2 } as const;
 
-/** Puts first the incident whose cause is most certain, then those that affected the servers, then the earliest. */
+/** Orders by the certainty of the cause, then by impact (lost data, servers, clients), and then by time. */
 export function rankIncidents(incidents: readonly Incident[]): Incident[] {
   return incidents.toSorted(
     (a, b) =>

@@ -32,7 +32,7 @@ export interface CauseRule {
   readonly statedBy?: Partial<Record<EventKind, CauseConfidence>>;
   /** Finds the cause from several events.  */
   readonly infer?: Inference;
-  /** The stated events that affect only clients. They form incidents of their own, whatever else happens then. */
+  /** The stated events that affect clients, but stop no server. They form incidents of their own, apart from others. */
   readonly clientKinds?: readonly EventKind[];
   /** The impact if the logs show no other. */
   readonly impact?: IncidentImpact;
@@ -47,6 +47,12 @@ export const CAUSE_RULES: Readonly<Record<CauseId, CauseRule>> = {
   'disk-full': {
     statedBy: { 'disk-full': 'high', 'file-size-limit': 'medium' },
     nextSteps: ['freeDiskSpace', 'enableAutopurge', 'inspect'],
+  },
+  'data-lost': {
+    statedBy: { 'empty-start': 'high' },
+    clientKinds: ['empty-start'],
+    impact: 'data-lost',
+    nextSteps: ['findOldData', 'preserveOldData', 'restoreBackup'],
   },
   'thread-limit': {
     statedBy: { 'thread-limit': 'high' },

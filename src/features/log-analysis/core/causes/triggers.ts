@@ -18,6 +18,7 @@ import {
   type TimelineEvent,
   type TimelineLane,
 } from '../timeline/timeline.ts';
+import { isDataLoss } from './data-loss.ts';
 import { LINK_LOSSES } from './episode.ts';
 
 /** An election takes less than a second, and a script stops the last servers of an ensemble within a few seconds. */
@@ -232,6 +233,7 @@ export const TRIGGER_CONDITIONS: Partial<Record<EventKind, Condition>> = {
   'slow-fsync': isHarmfulStall,
   pause: isHarmfulStall,
   'file-skipped': isFragment,
+  'empty-start': isDataLoss,
   'client-ahead': isClientFarAhead,
   'client-tls-mismatch': isRepeatedTlsFailure,
   'peer-tls-mismatch': isRepeatedTlsFailure,

@@ -24,6 +24,9 @@ const LIFECYCLE = [
   ['Getting a snapshot from leader', 'syncing'],
   ['Truncating log to get in sync', 'syncing'],
   ['election bind port', 'election-bound', /bind port: [^/\s]*\/(?<detail>\S+)/],
+  ['currentEpoch not found', 'empty-start', /reasonable default of (?<detail>0)\b/],
+  // A standalone server has no epoch files. It logs this message since 3.6.
+  ['Snapshot loaded in', 'empty-start', /highest zxid is 0x0\b/],
   ['ncremental reconfig', 'reconfigured'],
   ['tickTime set to', 'tick-time', /set to (?<value>\d+)/],
   ['syncLimit set to', 'sync-limit', /set to (?<value>\d+)/],

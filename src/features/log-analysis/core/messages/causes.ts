@@ -17,6 +17,7 @@ export const causeNames = defineMessages('logAnalysisCause', {
   'jute-maxbuffer': 'jute.maxbuffer exceeded',
   'max-client-connections': 'maxClientCnxns reached',
   'epoch-mismatch': 'Inconsistent epoch',
+  'data-lost': 'Empty data directory',
   'missing-snapshot': 'Missing snapshot',
   'corrupt-data': 'Damaged transaction log or snapshot',
   'zxid-rollover': 'zxid rollover',
@@ -64,6 +65,8 @@ export const causeExplanations = defineMessages('logAnalysisExplanation', {
     'The server refused connections from an address that already had as many as maxClientCnxns allows.',
   'epoch-mismatch':
     "The server's currentEpoch or acceptedEpoch file is unreadable, or disagrees with its data or with the leader.",
+  'data-lost':
+    'A server that had data started with an empty data directory, and no other server supplied the data. ZooKeeper then served an empty tree.',
   'missing-snapshot':
     'The server found transaction logs but no snapshot. This happens after an upgrade from 3.4, or when snapshots were lost.',
   'corrupt-data': 'The server could not read a file in its data directory.',

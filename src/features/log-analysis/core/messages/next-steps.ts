@@ -25,7 +25,7 @@ export const nextStepMessages = defineMessages('logAnalysisStep', {
   compareMembers: 'Compare the server.N lines of all servers, including their dynamic configuration files.',
   correctSetting: 'Correct the setting that the evidence names, and start the server again.',
   findPortOwner:
-    'Find the process that uses the port, for example with ss -ltnp. It may be an earlier instance, or a server with the same myid. The AdminServer uses port 8080 unless admin.serverPort is set.',
+    'Find the process that uses the port, for example with ss -ltnp. The log usually names the port just before the error. The process may be an earlier instance, or a server with the same myid. The AdminServer uses port 8080 unless admin.serverPort is set.',
   trustEmptySnapshot:
     'Only if this is an upgrade from 3.4 and the logs are complete, set snapshot.trust.empty=true until the server has written a snapshot. Otherwise that setting loses data, as it can on 3.5.6.',
   raiseMaxBuffer:
@@ -53,6 +53,11 @@ export const nextStepMessages = defineMessages('logAnalysisStep', {
     "Find out why the process ended: check the service manager, the kernel's OOM messages, or kubectl logs --previous.",
   findConnectionLeak:
     'Check whether the application at that address leaks connections. If many clients share the address, raise maxClientCnxns.',
+  findOldData:
+    'Check whether dataDir or dataLogDir has changed, or a volume was replaced or not mounted. The old files may still exist.',
+  preserveOldData:
+    'If a server still has the old data, copy its data directory now, and do not let it join the empty servers.',
+  restoreBackup: 'If the old files are gone, restore a backup with zooscope backup restore.',
   checkDataLoss:
     'If all servers are behind the client, find out why their data is older. After a deliberate restore, restart the clients.',
   checkConnectionString: "Check that the connection string names the servers' clientPort.",

@@ -17,6 +17,7 @@ export const detailMessages = defineMessages('logAnalysisDetail', {
 });
 
 export const impactMessages = defineMessages('logAnalysisImpact', {
+  'data-lost': 'data lost',
   'quorum-lost': 'no quorum',
   'leader-changed': 'new leader election',
   'server-failed': 'server failed',

@@ -27,6 +27,7 @@ const causes: BackendTranslations<typeof causeNames> = {
     'jute-maxbuffer': '超出 jute.maxbuffer',
     'max-client-connections': '达到 maxClientCnxns 上限',
     'epoch-mismatch': 'epoch 不一致',
+    'data-lost': '数据目录为空',
     'missing-snapshot': '缺少快照',
     'corrupt-data': '事务日志或快照损坏',
     'zxid-rollover': 'zxid 溢出',
@@ -69,6 +70,8 @@ const explanations: BackendTranslations<typeof causeExplanations> = {
       '某个请求、响应或已存储的记录大于 jute.maxbuffer。数据过大、子节点过多，或会话的临时节点或监听过多都会导致此问题。',
     'max-client-connections': '某个地址的连接数已达到 maxClientCnxns 上限，服务器拒绝了它的新连接。',
     'epoch-mismatch': '服务器的 currentEpoch 或 acceptedEpoch 文件无法读取，或与其数据或 Leader 不一致。',
+    'data-lost':
+      '原本有数据的服务器以空的数据目录启动，且没有其他服务器向其同步数据。此后 ZooKeeper 提供的是一棵空的节点树。',
     'missing-snapshot': '服务器找到了事务日志，但没有快照。从 3.4 升级或快照丢失后会出现这种情况。',
     'corrupt-data': '服务器无法读取数据目录中的某个文件。',
     'zxid-rollover': 'Leader 用尽了当前 epoch 的 2^32 个 zxid，因此强制选举以开始新的 epoch。数据不会丢失。',
@@ -114,7 +117,7 @@ const steps: BackendTranslations<typeof nextStepMessages> = {
     compareMembers: '比较所有服务器的 server.N 配置，包括动态配置文件。',
     correctSetting: '更正证据中指出的配置项，然后重新启动服务器。',
     findPortOwner:
-      '查找占用该端口的进程，例如使用 ss -ltnp。它可能是之前的实例，或 myid 相同的服务器。未设置 admin.serverPort 时，AdminServer 使用 8080 端口。',
+      '查找占用该端口的进程，例如使用 ss -ltnp。日志通常会在该错误之前给出端口号。该进程可能是之前的实例，或 myid 相同的服务器。未设置 admin.serverPort 时，AdminServer 使用 8080 端口。',
     trustEmptySnapshot:
       '仅当从 3.4 升级且事务日志完整时，才可设置 snapshot.trust.empty=true，直到服务器写出快照为止。否则该设置会导致数据丢失，在 3.5.6 上也可能如此。',
     raiseMaxBuffer:
@@ -138,6 +141,9 @@ const steps: BackendTranslations<typeof nextStepMessages> = {
       '确认该服务器正在运行，且其他服务器可以连接其 server.N 配置中的两个端口。如果该配置使用的是 NAT 或 Service 地址，请设置 quorumListenOnAllIPs=true。',
     checkProcess: '查明进程结束的原因：检查服务管理器、内核的 OOM 消息或 kubectl logs --previous。',
     findConnectionLeak: '检查该地址上的应用是否泄漏连接。如果多个客户端共用该地址，请调高 maxClientCnxns。',
+    findOldData: '检查 dataDir 或 dataLogDir 是否被修改，或存储卷是否被替换或未挂载。旧文件可能仍然存在。',
+    preserveOldData: '如果某台服务器上仍有旧数据，请立即复制其数据目录，且不要让它加入这些空服务器。',
+    restoreBackup: '如果旧文件已丢失，请使用 zooscope backup restore 从备份恢复。',
     checkDataLoss: '如果所有服务器都落后于客户端，请查明数据变旧的原因。如果是有意恢复的数据，请重启客户端。',
     checkConnectionString: '确认连接字符串使用的是服务器的 clientPort。',
     checkClientAddress: '在客户端所在的主机上检查连接字符串中的主机和端口。在容器中，localhost 指容器自身。',
@@ -171,6 +177,7 @@ const details: BackendTranslations<typeof detailMessages> = {
 const impacts: BackendTranslations<typeof impactMessages> = {
   area: 'logAnalysisImpact',
   messages: {
+    'data-lost': '数据丢失',
     'quorum-lost': '未达到过半',
     'leader-changed': '重新选举 Leader',
     'server-failed': '服务器故障',
