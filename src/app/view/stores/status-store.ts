@@ -11,6 +11,7 @@ import {
 import { defineExtensionPoint } from '../base/extension-point.ts';
 import { createStableComputed } from '../base/stable-computed.ts';
 import { useAppStore } from './app.ts';
+import { findServerOutliers } from './cluster-outliers.ts';
 import { useClusterStore } from './cluster.ts';
 import { useConnectionsStore } from './connections.ts';
 import { listLocalEnsembles } from './local-servers.ts';
@@ -50,6 +51,8 @@ export interface EnsembleHealthSummary extends EnsembleStatus {
   readonly oldSinceMs: number | null;
   /** Whether this is a local ensemble that the user has stopped. Its servers are then not reported as failed. */
   readonly isStopped: boolean;
+  /** The voters that are far behind. They count as online, but may be unable to form a quorum. */
+  readonly laggingVoters?: readonly string[];
 }
 
 /** The age at which an ensemble's status is stale. It equals three intervals of slow polling. */
@@ -95,6 +98,9 @@ export const useEnsembleStatusStore = defineStore('health', () => {
         alarms: alerts,
         tone: getStatusTone(ensemble.health, alerts),
         oldSinceMs: app.nowMs - receivedAtMs > STALE_AFTER_MS ? status.atMs : null,
+        laggingVoters: status.servers
+          .filter((each) => !each.observes && findServerOutliers(each, status.servers).has('lag'))
+          .map(({ server }) => server),
         isStopped: false,
       });
     }

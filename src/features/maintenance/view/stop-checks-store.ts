@@ -4,6 +4,7 @@ import { defineStore } from 'pinia';
 import type { ClusterStatus } from '../../../app/contract/cluster.ts';
 import type { Failure } from '../../../app/contract/shapes.ts';
 import { getBackend, isCallCancelledError, toUiFailure } from '../../../app/view/stores/backend.ts';
+import { findServerOutliers } from '../../../app/view/stores/cluster-outliers.ts';
 import { usePerConnectionState } from '../../../app/view/stores/connection-state.ts';
 import type { StopChecks } from '../contract.ts';
 import type { StopVerdict } from '../contract/stop-verdict.ts';
@@ -17,6 +18,8 @@ interface StopChecksState {
   readonly failure: Failure | null;
   /** The roles and the configuration for which the checks were requested. */
   readonly topology: string;
+  /** The voters that were behind when the checks were requested. */
+  readonly lagging: readonly string[];
   readonly requestedAtMs: number;
 }
 
@@ -26,10 +29,16 @@ const summarizeTopology = ({ servers, config }: ClusterStatus): string =>
     ...servers.map(({ server, reach, role, epoch }) => [server, reach, role, role === 'leader' && epoch]),
   ].join();
 
+/** Any lag counts, because it is measured against the zxid of the previous poll. */
+const listLaggingVoters = ({ servers }: ClusterStatus): string[] =>
+  servers
+    .filter((each) => !each.observes && ((each.lag ?? 0) > 0 || findServerOutliers(each, servers).has('epoch')))
+    .map(({ server }) => server);
+
 export const useStopChecksStore = defineStore('stopChecks', () => {
   const requests = new Map<string, AbortController>();
   const { of, put } = usePerConnectionState<StopChecksState>(
-    { checks: null, failure: null, topology: '', requestedAtMs: 0 },
+    { checks: null, failure: null, topology: '', lagging: [], requestedAtMs: 0 },
     clearRequest,
   );
 
@@ -38,19 +47,23 @@ export const useStopChecksStore = defineStore('stopChecks', () => {
     requests.delete(connectionId);
   }
 
-  /** Repeats the checks if `status` shows a change, if they are old, or if `force` is set. */
+  /** Repeats the checks if `status` shows a change or a new lag, if they are old, or if `force` is set. */
   async function update(status: ClusterStatus, force: boolean): Promise<void> {
     const { connectionId } = status;
-    const { checks, topology: before, requestedAtMs } = of(connectionId);
+    const { checks, topology: before, lagging: laggedBefore, requestedAtMs } = of(connectionId);
     const topology = summarizeTopology(status);
     const isAllSafe = checks?.members.every(({ verdict }) => verdict.verdict === 'safe') === true;
     const isOld = Date.now() - requestedAtMs >= (isAllSafe ? MAX_AGE_MS : MAX_AGE_WHILE_REFUSED_MS);
-    if (topology === before && (requests.has(connectionId) || !(force || isOld))) return;
+    const lagging = listLaggingVoters(status);
+    const hasNewLag = lagging.some((server) => !laggedBefore.includes(server));
+    // A verdict about an earlier state of the ensemble must not stay on the screen.
+    if (topology !== before || hasNewLag) put(connectionId, { checks: null });
+    // A lag that comes and goes does not cancel a request, because no request would then finish.
+    if (topology === before && (requests.has(connectionId) || !(force || isOld || hasNewLag))) return;
     clearRequest(connectionId);
     const request = new AbortController();
     requests.set(connectionId, request);
-    // A verdict about an earlier state of the ensemble must not stay on the screen.
-    put(connectionId, { topology, requestedAtMs: Date.now(), checks: topology === before ? checks : null });
+    put(connectionId, { topology, lagging, requestedAtMs: Date.now() });
     try {
       const result = await getBackend().call('maintenance.stopChecks', { connectionId }, { signal: request.signal });
       if (!request.signal.aborted) put(connectionId, { checks: result, failure: null });

@@ -15,6 +15,7 @@ import { useClusterStore } from '../../../../src/app/view/stores/cluster.ts';
 import { useConnectionsStore } from '../../../../src/app/view/stores/connections.ts';
 import { useEnsembleStatusStore } from '../../../../src/app/view/stores/status-store.ts';
 import { useHealthStore } from '../../../../src/features/health/view/store.ts';
+import { useStopChecksStore } from '../../../../src/features/maintenance/view/stop-checks-store.ts';
 import { useOverviewStore } from '../../../../src/features/overview/view/store.ts';
 import { useLocalEnsemblesStore } from '../../../../src/features/local-ensemble/view/store.ts';
 import { createFakeClusterStatus } from '../../../support/fake-cluster.ts';
@@ -187,5 +188,40 @@ describe('the health of a connection', () => {
     expect(health.of('c')?.health).toMatchObject(lost);
     expect(health.ofLocalEnsemble(ensemble)?.health).toMatchObject(lost);
     expect(health.ofLocalEnsemble({ ...ensemble, servers: [] })).toBeNull();
+  });
+});
+
+describe('a voter that begins to lag', () => {
+  function createStatus(lag: number, observes = false): ClusterStatus {
+    const status = createFakeClusterStatus('c');
+    const [leader, follower] = status.servers as [ServerStatus, ServerStatus];
+    const third = { ...follower, server: 'zk3.orders.internal:2181', lag, observes };
+    return { ...status, servers: [leader, { ...follower, lag: 0 }, third] };
+  }
+
+  it('withdraws the stop verdicts immediately, and repeats the checks once', async () => {
+    await openConnection();
+    api.stub('maintenance.stopChecks', () => ({ atMs: 0, members: [], fallback: null }));
+    const countChecks = () => api.calls.filter(({ name }) => name === 'maintenance.stopChecks').length;
+    const store = useStopChecksStore();
+    await store.update(createStatus(0), false);
+    await store.update(createStatus(150, true), false);
+    expect(countChecks()).toBe(1);
+    const update = store.update(createStatus(3), false);
+    expect(store.of('c').checks).toBeNull();
+    await update;
+    await store.update(createStatus(150), false);
+    expect(store.of('c').checks).not.toBeNull();
+    expect(countChecks()).toBe(2);
+  });
+
+  it('is named instead of the number of tolerated failures', async () => {
+    await openConnection();
+    const formatDetails = (lag: number): string[] => {
+      api.emit('cluster.changed', createStatus(lag));
+      return useHealthTextFormatter().formatDetails(useEnsembleStatusStore().of('c')!);
+    };
+    expect(formatDetails(2)).toEqual(['Tolerates 1 failure']);
+    expect(formatDetails(150)).toEqual(['zk3 is lagging']);
   });
 });

@@ -70,7 +70,13 @@ export function useHealthTextFormatter(): HealthTextFormatter {
 
   const paramsOf = ({ up, all }: EnsembleHealth): MessageParams => ({ up: number(up), all: number(all) });
 
-  function formatTolerance({ verdict, weighed, more }: EnsembleHealth): string[] {
+  function formatTolerance({ health, states, laggingVoters = [] }: EnsembleHealthSummary): string[] {
+    const { verdict, weighed, more } = health;
+    // The number of tolerated failures assumes that every online voter is synced.
+    if (more > 0 && laggingVoters.length > 0) {
+      const names = laggingVoters.map((server) => getShortServerName(server, [...states.keys()]));
+      return [count('status.tolerance.lagging', names.length, { servers: names.join(t('common.list')) })];
+    }
     if (verdict === 'all' || verdict === 'stands') return [count(`status.tolerance.${verdict}`, more)];
     return verdict === 'brittle' || verdict === 'last' ? [t(`status.tolerance.${weighed ? 'weighted' : verdict}`)] : [];
   }
@@ -105,17 +111,14 @@ export function useHealthTextFormatter(): HealthTextFormatter {
     },
     formatSentence: (view) =>
       view.isStopped ? t('status.stopped') : t('status.sentence', { text: compose(view, formatFirstNote(view)) }),
-    formatDetails: ({ health, observers }) => [
-      ...formatTolerance(health),
-      ...(observers === 0 ? [] : [count('status.observers', observers)]),
+    formatDetails: (view) => [
+      ...formatTolerance(view),
+      ...(view.observers === 0 ? [] : [count('status.observers', view.observers)]),
     ],
     formatLine: (view) =>
-      compose(
-        view,
-        ['stands', 'last'].includes(view.health.verdict) ? formatTolerance(view.health) : formatFirstNote(view),
-      ),
+      compose(view, ['stands', 'last'].includes(view.health.verdict) ? formatTolerance(view) : formatFirstNote(view)),
     formatNotes,
-    formatFull: (view) => compose(view, [...formatNotes(view), ...formatTolerance(view.health)]),
+    formatFull: (view) => compose(view, [...formatNotes(view), ...formatTolerance(view)]),
     explainFailure: useFailureExplainer(),
   };
 }

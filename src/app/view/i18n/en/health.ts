@@ -34,6 +34,7 @@ export const ensembleStatusMessages = {
   tolerance: {
     all: 'Tolerates 1 failure | Tolerates {n} failures',
     stands: 'Tolerates 1 more failure | Tolerates {n} more failures',
+    lagging: '{servers} is lagging | {servers} are lagging',
     brittle: 'No fault tolerance',
     last: 'No fault tolerance left',
     /** With weighted votes, the outcome depends on which server fails. */

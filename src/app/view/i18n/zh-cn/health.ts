@@ -34,6 +34,7 @@ export const ensembleStatusMessages: TranslationOf<typeof en> = {
   tolerance: {
     all: '可容忍 {n} 台服务器故障',
     stands: '还可容忍 {n} 台服务器故障',
+    lagging: '{servers} 同步落后',
     brittle: '无容错能力',
     last: '已无容错余量',
     weighted: '再有一台服务器故障，集群就可能失去 Quorum',
