@@ -40,7 +40,7 @@ export const restartMessages = defineMessages('maintenanceRestart', {
   logAwaitingStart: 'Still waiting for the server to start and serve requests ({seconds} s).',
   logAwaitingSync: 'Still waiting for the server to catch up with the leader ({seconds} s).',
   logAwaitingOthers: 'Still waiting for a leader, and for the other servers to sync ({seconds} s).',
-  logAwaitingSettle: 'Still waiting for the settle time to pass ({seconds} s).',
+  logAwaitingSettle: 'Still waiting for the settle time to pass ({seconds} s so far).',
   logCommandEnded: 'The restart command finished with exit code {code}.',
   logDown: 'The client port is closed.',
   logRestarted: 'The server has restarted and serves requests.',

@@ -152,6 +152,21 @@ td {
   padding: 0 var(--s-3);
 }
 
+@container (width < 760px) {
+  th,
+  td {
+    padding-inline: 6px;
+  }
+
+  tr > :first-child {
+    padding-inline-start: var(--s-3);
+  }
+
+  tr > :last-child {
+    padding-inline-end: var(--s-3);
+  }
+}
+
 thead th {
   height: var(--control);
 }

@@ -73,7 +73,7 @@ export const restartTranslations: BackendTranslations<typeof restartMessages> = 
     logAwaitingStart: '仍在等待服务器启动并处理请求（{seconds} 秒）。',
     logAwaitingSync: '仍在等待服务器与 Leader 同步（{seconds} 秒）。',
     logAwaitingOthers: '仍在等待选出 Leader 且其他服务器完成同步（{seconds} 秒）。',
-    logAwaitingSettle: '仍在等待稳定时间结束（{seconds} 秒）。',
+    logAwaitingSettle: '仍在等待稳定时间结束（已等待 {seconds} 秒）。',
     logCommandEnded: '重启命令已结束，退出码为 {code}。',
     logDown: '客户端端口已关闭。',
     logRestarted: '服务器已重启，正在处理请求。',
