@@ -140,6 +140,7 @@ describeWithPrerequisites(
         `${SERVER_HOST}:${securePort}`,
       );
       await dialog.getByRole('radio', { name: 'Production' }).click();
+      expect((await dialog.getByLabel('Name', { exact: true }).boundingBox())?.width).toBeGreaterThan(150);
       expect(await dialog.getByRole('checkbox', { name: 'Read-only' }).isChecked()).toBe(true);
       await dialog.getByRole('radio', { name: 'SSH' }).click();
       await dialog.getByLabel('SSH host').fill('bastion');

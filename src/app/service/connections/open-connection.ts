@@ -360,7 +360,8 @@ export class ActiveEnsembleConnection {
 
   #onStateChange(change: StateChange): void {
     this.#reason = change.reasonKeyed ?? change.reason;
-    this.#sinceMs = change.atMs;
+    // A new reason for the same outage does not restart it.
+    if (change.state !== change.previous) this.#sinceMs = change.atMs;
     const isConnected = change.state === 'connected' || change.state === 'connectedReadOnly';
     if (isConnected) {
       this.#needsUserAction = false;

@@ -9,6 +9,7 @@ import { fileMessages } from '../../../core/messages/files.ts';
 import { keyFileMessages } from '../../../core/messages/key-files.ts';
 import { networkMessages } from '../../../core/messages/network.ts';
 import type { RouteSettings } from '../../../app/service/ports.ts';
+import { localHomeDirectoryAccess } from '../../files/home-folder.ts';
 import { Unreadable, type KeyFileContents } from '../../key-files/contents.ts';
 import { findKeyWithChain, readKeyFile, type PemKeyWithChain } from '../../key-files/key-file.ts';
 import { TLS_ALGORITHM_OPTIONS } from '../../runtime/crypto-library.ts';
@@ -62,7 +63,9 @@ export class TlsCredentialsLoader {
   async load(): Promise<TlsClientCredentials> {
     const { trustFile, certificateFile, keyFile } = this.#settings;
     const signature = await computeFileChangeFingerprint(
-      [trustFile, certificateFile, keyFile].filter((file) => file !== null),
+      [trustFile, certificateFile, keyFile]
+        .filter((file) => file !== null)
+        .map((file) => localHomeDirectoryAccess.expand(file)),
     );
     if (this.#credentials === null || signature !== this.#signature) {
       this.#signature = signature;
@@ -126,7 +129,8 @@ export class TlsCredentialsLoader {
   async #withKeyFile<T>(name: TlsFileSetting, extract: (contents: KeyFileContents) => T): Promise<T> {
     const file = this.#settings[name] as string;
     try {
-      return extract(readKeyFile(await readRegularFile(file), this.#secrets[name] ?? null));
+      const bytes = await readRegularFile(localHomeDirectoryAccess.expand(file));
+      return extract(readKeyFile(bytes, this.#secrets[name] ?? null));
     } catch (error) {
       // An I/O error may be transient. Clear the stored file signature, so that the next load reads the file again.
       // Keep the signature if the content is invalid, because the content stays invalid until the file changes.

@@ -135,6 +135,16 @@ describe('connection state', () => {
     expect(h.emitted('connections.changed').at(-1)?.totals).toEqual({ requests: 201, bytesOut: 2_010, bytesIn: 4_020 });
   });
 
+  test('keeps the start time of an outage when its reason changes', async () => {
+    const h = createServiceHarness();
+    await h.open();
+    h.client.change('connecting', 'the server closed the connection');
+    const [before] = await h.call('connections.list', {});
+    await h.clock.advance(1_500);
+    h.client.change('connecting', 'connection refused');
+    expect(await h.call('connections.list', {})).toMatchObject([{ sinceMs: before?.sinceMs }]);
+  });
+
   test('changes appear in the feed, with a gap entry after a reconnect', async () => {
     const h = createServiceHarness();
     const connectionId = await h.open();

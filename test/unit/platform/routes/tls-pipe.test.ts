@@ -1,8 +1,10 @@
-/** Tests that a named pipe is rejected as a certificate file. */
+/** Tests which paths are accepted as a certificate file. */
 
 import { execFileSync } from 'node:child_process';
+import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { expect, test } from 'vitest';
+import { rootCertificates } from 'node:tls';
+import { expect, onTestFinished, test, vi } from 'vitest';
 import { TlsCredentialsLoader } from '../../../../src/platform/routes/tls/tls-files.ts';
 import { createTemporaryDirectory } from '../../../support/process-guard.ts';
 
@@ -15,3 +17,15 @@ test.skipIf(process.platform === 'win32')(
     await expect(files.load()).rejects.toThrow(`${trustFile}: not a regular file`);
   },
 );
+
+test('a path that starts with ~/ is read from the home directory, and read again when the file changes', async () => {
+  const home = createTemporaryDirectory();
+  for (const name of ['HOME', 'USERPROFILE']) vi.stubEnv(name, home);
+  onTestFinished(() => void vi.unstubAllEnvs());
+  const settings = { trustFile: '~/ca.pem', certificateFile: null, keyFile: null, accepted: [] };
+  const files = new TlsCredentialsLoader(settings, {});
+  for (const count of [1, 2]) {
+    writeFileSync(join(home, 'ca.pem'), rootCertificates.slice(0, count).join('\n'));
+    expect((await files.load()).trusted).toHaveLength(count);
+  }
+});

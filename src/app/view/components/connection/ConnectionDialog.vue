@@ -354,6 +354,11 @@ function close(): void {
   gap: var(--s-4);
 }
 
+/* A hint wraps within its field, instead of widening the column. */
+.pair :deep(.note) {
+  contain: inline-size;
+}
+
 .triple {
   display: grid;
   grid-template-columns: repeat(3, minmax(0, 1fr));
