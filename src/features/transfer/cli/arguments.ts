@@ -3,6 +3,7 @@
  * the conflict policy.
  */
 
+import { existsSync } from 'node:fs';
 import { InvalidArgumentError } from 'commander';
 import { CONFLICT_POLICIES, type ConflictPolicy } from '../../../core/transfer/api.ts';
 import { inferExportCompression } from '../../../core/transfer/export-compression.ts';
@@ -73,8 +74,14 @@ export function parseDiffOperands(
   const [first = '', second = '', third = '', fourth = ''] = args;
   const file = (name: string): SubtreeOrExportFileArgument => toExportFileArgument(name, part, edited);
   if (args.length === 2) return [file(first), file(second)];
-  if (args.length === 4)
+  if (args.length === 4) {
+    const exportFile = [first, third].find((name) => /\.jsonl(?:\.gz|\.zst)?$/i.test(name) && existsSync(name));
+    if (exportFile !== undefined)
+      throw new InvalidArgumentError(
+        `${exportFile} is an export file, which takes no path. To compare only a subtree of it, use --subpath`,
+      );
     return [parseEnsembleSubtreeArguments(first, second), parseEnsembleSubtreeArguments(third, fourth)];
+  }
   if (args.length !== 3)
     throw new InvalidArgumentError('diff requires two operands. Specify each operand as FILE or as <connect> <path>');
   const beginsWithExport = /\.(?:jsonl?|txt)(?:\.gz|\.zst)?$/i.test(first) && looksLikeDataDirPath(second);

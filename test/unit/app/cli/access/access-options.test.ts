@@ -103,6 +103,10 @@ describe('a diff argument that could be a znode path or an export file', () => {
     },
   );
 
+  test('is rejected if a path follows it, instead of being treated as a server', () => {
+    expect(JSON.stringify(parse('diff', join(folder, 'a.jsonl'), '/x', 'b:1', '/x'))).toContain('takes no path');
+  });
+
   test('is a znode path after a connect string', () => {
     const path = join(folder, 'a.jsonl');
     expect(parse('diff', 'a:1', path, '/y', '--connection-to', 'o')).toMatchObject({
