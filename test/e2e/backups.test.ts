@@ -70,6 +70,7 @@ describeWithPrerequisites(['chromium', 'java', 'zookeeper', 'kazoo'], 'the Backu
     await clickButton(page, 'Restore…');
     await fill(page, 'New data directory', restored);
     await page.getByLabel('Epoch').waitFor();
+    await page.getByText('This is not the latest recovery point').waitFor();
     await captureScreenshotVariants(app, page, 'backups-restore');
     await clickButton(page, 'Write data directory');
     await page.getByText('Stop every server').waitFor();
@@ -117,6 +118,9 @@ describeWithPrerequisites(['chromium', 'java', 'zookeeper', 'kazoo'], 'the Backu
     await fill(page, 'Selected time', formatHexId(manifest.gaps[0]!.afterZxid + 1n));
     await page.getByText('The archive has no recovery point here.').waitFor();
     expect(await page.getByRole('button', { name: 'Restore…' }).isDisabled()).toBe(true);
+    await clickButton(page, 'Select latest');
+    await page.getByText('Provisional: not yet proven').waitFor();
+    expect(await page.getByRole('button', { name: 'Select latest' }).count()).toBe(0);
 
     await clickButton(page, 'Verify now');
     await page.getByText(/Verification failed on .*snapshot\.\w+ is missing/).waitFor();

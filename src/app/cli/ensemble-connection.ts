@@ -28,7 +28,7 @@ import type { ServerQueryDeps } from '../service/server-queries/server-queries.t
 import { withTimeout } from '../../core/tasks/cancel.ts';
 import { DEFAULT_JUTE_MAX_BUFFER } from '../../core/wire/framing.ts';
 import { openAppSecrets } from '../node/app-secrets.ts';
-import { resolveEnsembleAccess } from './access/resolve-access.ts';
+import { resolveEnsembleAccess, type ResolveEnsembleAccessDeps } from './access/resolve-access.ts';
 import { createPasswordProviders, type EnvironmentVariables } from './access/passwords.ts';
 import { withPassphrasePrompt } from './access/passphrase-prompt.ts';
 import { startPrintingWaitStatus } from './access/wait-reporter.ts';
@@ -202,6 +202,7 @@ interface ResolvedTarget {
 export async function resolveEnsembleTarget(
   target: EnsembleConnectionArguments,
   { dataDirectory, env, terminal, logger }: OpenEnsembleDeps,
+  { isRouteOnly = false }: Pick<ResolveEnsembleAccessDeps, 'isRouteOnly'> = {},
 ): Promise<ResolvedTarget> {
   const resolvedAccess =
     target.access === null
@@ -211,6 +212,7 @@ export async function resolveEnsembleTarget(
           secrets: withPassphrasePrompt(terminal, openAppSecrets({ dataDirectory, logger })),
           passwords: createPasswordProviders(env, terminal)('FROM'),
           hasAuth: target.auth.length > 0,
+          isRouteOnly,
         });
   const connect = resolvedAccess?.profile?.connectString ?? target.connect;
   const ask = createTerminalRoutePrompter(terminal);

@@ -12,6 +12,7 @@ import {
 } from '../../contract/access.ts';
 import type { RequiredSecret, ConnectionProfile } from '../../contract/connections.ts';
 import { UsageError } from '../../../core/model/errors.ts';
+import { localHomeDirectoryAccess } from '../../../platform/files/home-folder.ts';
 import { Unreadable } from '../../../platform/key-files/contents.ts';
 import { readKeyFile } from '../../../platform/key-files/key-file.ts';
 import { readRegularFile } from '../../../platform/transfer/regular-file.ts';
@@ -49,6 +50,8 @@ export interface ResolveEnsembleAccessDeps {
    * connection whose password is not stored is skipped.
    */
   readonly hasAuth: boolean;
+  /** Whether only a saved connection's SSH or Kubernetes route is used. Its other passwords are then not needed. */
+  readonly isRouteOnly?: boolean;
 }
 
 /**
@@ -114,9 +117,16 @@ export function toAccessSettings({
   };
 }
 
+function removeClientCredentials(profile: ConnectionProfile): ConnectionProfile {
+  const { kerberos: _, ...access } = profile.access;
+  const keptSecrets = profile.keptSecrets.filter((name) => name === 'ssh');
+  return { ...profile, auth: [], access: { ...access, tls: null, sasl: null }, keptSecrets };
+}
+
 async function resolveSavedConnection(name: string, deps: ResolveEnsembleAccessDeps): Promise<ResolvedEnsembleAccess> {
   const { store, secrets, passwords, hasAuth } = deps;
-  const profile = getProfileByName(await readProfiles(store), name);
+  const saved = getProfileByName(await readProfiles(store), name);
+  const profile = deps.isRouteOnly === true ? removeClientCredentials(saved) : saved;
   const requiredSecrets = createConnectionSecretsProvider(secrets);
   const answers: { id: string; secret: string | null }[] = [];
   const missing = await requiredSecrets.missing(profile);
@@ -213,7 +223,7 @@ async function findMissingFilePasswords(
   for (const { name, file } of named) {
     if (handledFiles.has(file)) continue;
     handledFiles.add(file);
-    const locked = await readRegularFile(file)
+    const locked = await readRegularFile(localHomeDirectoryAccess.expand(file))
       .then((bytes) => readKeyFile(bytes, null))
       .then(
         () => false,

@@ -15,7 +15,8 @@ export async function openSourceFromArguments(
   onWarning: (message: MessageText) => void,
 ): Promise<BackupSource> {
   if (address?.kind === 'local') return createLocalSource(address.path, sourceOptions.logDir);
-  const { connect, profile, options } = await resolveEnsembleTarget(connection, deps);
+  const isRouteOnly = address?.kind === 'ssh' || address?.kind === 'kubectl';
+  const { connect, profile, options } = await resolveEnsembleTarget(connection, deps, { isRouteOnly });
   const { settings, auth, requestBytesMax } = options;
   options.route.close();
   if (address?.kind === 'kubectl' && profile !== undefined && settings.access.kubernetes === undefined)

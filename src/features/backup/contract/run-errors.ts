@@ -9,6 +9,8 @@ export const backupRunErrors = defineMessages('backupRun', {
   noDataDirSetting: "{file} does not set dataDir. Specify the server's data directory instead",
   noSourceFiles:
     "no snapshot or transaction log was found in {source}. Specify the server's dataDir, and start the server once",
+  sourceEmptied:
+    'no snapshot or transaction log is left in {source}. The archive is unchanged. Check the path and the volume. If all servers have lost their data, restore the archive before you start them',
   noLogs:
     'no transaction log was found in {source}, so the backup lacks all changes since the last snapshot. If the server has a dataLogDir, use its zoo.cfg as the source, or specify the log directory too. A new server writes its first log when a client connects',
   logsMissing:

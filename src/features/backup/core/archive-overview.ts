@@ -35,6 +35,16 @@ function listResults(record: VerificationRecord | null): readonly VerificationRe
     : [lastVerified, ...results];
 }
 
+/** Estimates the size of the transactions after `afterZxid`, up to `untilZxid`. A log can span a snapshot. */
+function estimateLogBytes(logs: Manifest['logs'], afterZxid: bigint, untilZxid: bigint | undefined): number {
+  const shares = logs.map(({ first, last, bytes }) => {
+    const from = first.zxid > afterZxid ? first.zxid : afterZxid + 1n;
+    const to = untilZxid !== undefined && untilZxid < last.zxid ? untilZxid : last.zxid;
+    return to < from ? 0 : (bytes * Number(to - from + 1n)) / Number(last.zxid - first.zxid + 1n);
+  });
+  return Math.round(shares.reduce((sum, share) => sum + share, 0));
+}
+
 function summarizeSnapshots(
   { snapshots, exports, logs }: Manifest,
   windows: readonly RecoveryWindow[],
@@ -45,7 +55,6 @@ function summarizeSnapshots(
     const { path, bytes, znodes, timeMs } = file;
     const snapshot = snapshots[index];
     const zxid = snapshot?.exactZxid ?? null;
-    const nextZxid = snapshots[index + 1]?.zxid ?? Infinity;
     const result = results.findLast(({ outcome, replayed, problem, finishedMs }) => {
       if (outcome !== 'verified') return problem?.file === path;
       if (finishedMs < timeMs || replayed === null || zxid === null) return false;
@@ -58,7 +67,7 @@ function summarizeSnapshots(
       isUsable: snapshot === undefined || usable.has(snapshot),
       znodes,
       bytes,
-      logBytes: sumBytes(logs.filter(({ last }) => last.zxid > (snapshot?.zxid ?? 0n) && last.zxid <= nextZxid)),
+      logBytes: estimateLogBytes(logs, snapshot?.zxid ?? 0n, snapshots[index + 1]?.zxid),
       verification: result === undefined ? null : toVerification(result),
     };
   });

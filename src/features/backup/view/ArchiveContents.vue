@@ -122,6 +122,12 @@ const description = computed(() => {
     .join(' · ');
 });
 
+const isLatestSelected = computed(() => {
+  if (point.value === null || latest.value === null) return false;
+  const { zxid, atMs } = point.value;
+  return zxid === null ? atMs >= latest.value.atMs : zxid === latest.value.zxid;
+});
+
 const isLaterThanCopied = computed(() => {
   const request = typed.value?.request;
   return point.value !== null && request?.to === 'time' && isAfterLastTransaction(overview, request.atMs);
@@ -134,12 +140,16 @@ const identityFile = computed({
 const isReadable = computed(() => !overview.isEncrypted || identityFile.value.trim() !== '');
 
 const toRequest = ({ zxid, atMs }: ArchivePoint): RestorePreviewRequest['at'] => (zxid === null ? { atMs } : { zxid });
-const restoreAt = shallowRef<RestorePreviewRequest['at'] | null>(null);
+const restoring = shallowRef<{ at: RestorePreviewRequest['at']; newerAtMs: number | null } | null>(null);
 const { busy, failure, attempt } = useAsyncActionState();
 let abort = new AbortController();
 const cancelBrowsing = (): void => abort.abort();
 onBeforeUnmount(cancelBrowsing);
 watch(identityFile, () => (failure.value = null));
+
+function openRestore(at: ArchivePoint): void {
+  restoring.value = { at: toRequest(at), newerAtMs: isLatestSelected.value ? null : (latest.value?.atMs ?? null) };
+}
 
 function browse(at: ArchivePoint): void {
   if (busy.value) return;
@@ -172,10 +182,11 @@ function browse(at: ArchivePoint): void {
         />
         <p :class="{ problem: !point }" class="selectable">{{ description }}</p>
         <div class="buttons">
+          <Button v-if="latest && !isLatestSelected" @click="pick(null)">{{ t('backup.window.selectLatest') }}</Button>
           <Button :icon="FolderClock" :disabled="!point || !isReadable" :busy="busy" @click="point && browse(point)">{{
             t('backup.browseAt')
           }}</Button>
-          <Button :icon="RotateCcw" :disabled="!point || !isReadable" @click="restoreAt = point && toRequest(point)">{{
+          <Button :icon="RotateCcw" :disabled="!point || !isReadable" @click="point && openRestore(point)">{{
             t('backup.restore.open')
           }}</Button>
         </div>
@@ -204,7 +215,13 @@ function browse(at: ArchivePoint): void {
       @pick="pick"
       @browse="browse"
     />
-    <RestoreArchiveDialog v-if="restoreAt" :archive="archive" :at="restoreAt" @close="restoreAt = null" />
+    <RestoreArchiveDialog
+      v-if="restoring"
+      :archive="archive"
+      :at="restoring.at"
+      :newer-at-ms="restoring.newerAtMs"
+      @close="restoring = null"
+    />
   </div>
 </template>
 

@@ -17,7 +17,12 @@ import BackupNotice from './BackupNotice.vue';
 import BackupProgress from './BackupProgress.vue';
 import { useBackupStore } from './store.ts';
 
-const { archive, at } = defineProps<{ archive: string; at: RestorePreviewRequest['at'] }>();
+const { archive, at } = defineProps<{
+  archive: string;
+  at: RestorePreviewRequest['at'];
+  /** The time of the latest recovery point, or null if that point is the one to restore. */
+  newerAtMs: number | null;
+}>();
 const emit = defineEmits<{ close: [] }>();
 const { t, count, cause, language } = useText();
 const format = useFormat();
@@ -93,6 +98,9 @@ function restore(): void {
         </ol>
       </section>
       <template v-else>
+        <BackupNotice v-if="newerAtMs !== null" tone="warning">{{
+          t('backup.restore.notLatest', { time: format.dateTime(newerAtMs) })
+        }}</BackupNotice>
         <BackupNotice
           v-for="(warning, index) in plan?.warnings"
           :key="index"

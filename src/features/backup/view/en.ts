@@ -102,6 +102,7 @@ export const backupMessages = {
     gap: 'Gap: {length}',
     slider: 'Recovery point',
     selected: 'Selected time',
+    selectLatest: 'Select latest',
     badTime: 'Enter a time, such as “14:05” or “10 min ago”, or a zxid that begins with 0x.',
     noPoint: 'The archive has no recovery point here.',
     nothingCopiedAfter:
@@ -215,6 +216,7 @@ export const backupMessages = {
     text: 'Writes a data directory for stopped servers, and changes no running server. To restore only a subtree, use “Browse at this time”.',
     znodes: '{n} znode | {n} znodes',
     product: '{name} at {path}:',
+    notLatest: 'This is not the latest recovery point, which is {time}. Later changes will not be restored.',
     folder: 'New data directory',
     folderHint: 'Zooscope creates version-2 in this folder, and never overwrites existing data.',
     dropSessions: 'Drop all sessions and their ephemeral znodes',

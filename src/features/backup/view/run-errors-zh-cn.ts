@@ -9,6 +9,8 @@ export const backupRunTranslations: BackendTranslations<typeof backupRunErrors> 
     noLogFolder: '日志目录 {path} 不存在或不是文件夹，请指定服务器的 dataLogDir',
     noDataDirSetting: '{file} 中没有配置 dataDir，请改为指定服务器的数据目录',
     noSourceFiles: '在 {source} 中未找到快照或事务日志。请指定服务器的 dataDir，并确保服务器至少启动过一次',
+    sourceEmptied:
+      '{source} 中已没有任何快照或事务日志，归档未被改动。请检查路径和存储卷。如果所有服务器都丢失了数据，请先从归档恢复，再启动服务器',
     noLogs:
       '在 {source} 中未找到事务日志，因此备份缺少最后一个快照之后的所有更改。如果服务器配置了 dataLogDir，请以其 zoo.cfg 作为备份源，或同时指定日志目录。新服务器会在客户端首次连接时写入第一个日志',
     logsMissing:

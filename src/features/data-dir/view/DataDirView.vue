@@ -69,7 +69,8 @@ const getRestoreOptions = (deletion: DeletionBurst): { label: string; request: R
 const verdict = computed(() => {
   if (health.value === null) return 'title';
   if (health.value.confidence === 'unknown') return 'unknown';
-  return health.value.starts ? 'starts' : 'fails';
+  if (!health.value.starts) return 'fails';
+  return source.dataDir?.isArchive === true ? 'archiveStarts' : 'starts';
 });
 /**
  * Whether the page title says that a server cannot start from these files. The title says so only if the failure is

@@ -171,6 +171,7 @@ export const dataDirMessages = {
   health: {
     title: 'File integrity',
     starts: 'A server can start from these files',
+    archiveStarts: 'A server can start from a restore of this archive',
     fails: 'A server cannot start from these files, or would start with missing data',
     unknown: 'Some of the server’s files may be missing',
     assumption: STARTUP_PREDICTION_DISCLAIMER,

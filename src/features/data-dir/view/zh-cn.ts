@@ -157,6 +157,7 @@ export const dataDirMessages: TranslationOf<typeof en> = {
   health: {
     title: '文件完整性',
     starts: '服务器可以使用这些文件启动',
+    archiveStarts: '服务器可以使用从此归档恢复的数据启动',
     fails: '服务器无法使用这些文件启动，或启动后会缺少数据',
     unknown: '可能缺少服务器的部分文件',
     assumption:

@@ -155,6 +155,13 @@ test('a run without the logs of the server asks for the log directory instead of
   expect(archive.manifest.gaps).toEqual([]);
 });
 
+test('a server without files is told to start only if nothing has been backed up from it', async () => {
+  const { server, archive } = await backUpNewServer();
+  Object.assign(server, { logs: [], snapshots: [] });
+  await expect(archive.run(server.source)).rejects.toThrow('restore the archive before you start them');
+  await expect(new MemoryArchive().run(server.source)).rejects.toThrow('start the server once');
+});
+
 test('many small runs leave few files', async () => {
   const { server, archive } = await backUpNewServer();
   const copier = archive.createCopier(server.source);

@@ -96,3 +96,16 @@ test('an archive of exports is not point-in-time, and a time selects the export 
   expect(exported).toMatchObject({ contents: 'exports', unreadable: 3, gaps: [] });
   expect(findPointAtTime(exported, at(0.9).atMs)).toEqual({ zxid: null, atMs: at(0).atMs });
 });
+
+test('a log that spans snapshots is shared between them by its number of transactions', () => {
+  const [first, second] = manifest.snapshots as [Manifest['snapshots'][number], Manifest['snapshots'][number]];
+  const log = manifest.logs[0]!;
+  const spanning = {
+    ...log,
+    bytes: 1000,
+    first: { ...log.first, zxid: second.zxid - 8n },
+    last: { ...log.last, zxid: second.zxid + 1n },
+  };
+  const { snapshots } = describeWith({ snapshots: [first, second], logs: [spanning] });
+  expect(snapshots.map(({ logBytes }) => logBytes)).toEqual([900, 100]);
+});

@@ -26,7 +26,9 @@ const kind = computed(() => (job.work.kind === 'export' || job.work.kind === 'co
 const zxidRangeText = computed(() =>
   job.zxidBefore === null || job.zxidAfter === null
     ? ''
-    : t('jobs.job.zxids', { before: formatHexId(job.zxidBefore), after: formatHexId(job.zxidAfter) }),
+    : job.zxidBefore === job.zxidAfter
+      ? t('jobs.job.zxid', { zxid: formatHexId(job.zxidBefore) })
+      : t('jobs.job.zxids', { before: formatHexId(job.zxidBefore), after: formatHexId(job.zxidAfter) }),
 );
 const hasReadSource = computed(
   () =>

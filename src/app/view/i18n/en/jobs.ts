@@ -233,6 +233,7 @@ export const transferMessages = {
     },
     consistent: 'The result is a consistent snapshot.',
     consistentBoth: 'No concurrent changes detected',
+    zxid: 'Data was read at zxid {zxid}',
     zxids: 'Data was read between zxid {before} and zxid {after}',
     leftOut: 'Skipped: {list}',
     incomplete: 'Incomplete',

@@ -200,6 +200,7 @@ export const transferMessages: TranslationOf<typeof enTransfer> = {
     },
     consistent: '结果是一致性快照。',
     consistentBoth: '未检测到并发变更',
+    zxid: '读取于 zxid {zxid}',
     zxids: '读取区间：zxid {before} 至 {after}',
     leftOut: '已跳过：{list}',
     incomplete: '部分节点未处理',

@@ -69,8 +69,11 @@ export class FileCopier {
   async #copyLogs(): Promise<void> {
     const context = this.#context;
     this.#source = await listSource(context);
-    if (this.#source.logs.length + this.#source.snapshots.length === 0)
-      throw new UsageError('BadDataDirectory', errors.noSourceFiles({ source: context.source.label }));
+    if (this.#source.logs.length + this.#source.snapshots.length === 0) {
+      const { snapshots, logs } = context.store.manifest;
+      const describe = snapshots.length + logs.length > 0 ? errors.sourceEmptied : errors.noSourceFiles;
+      throw new UsageError('BadDataDirectory', describe({ source: context.source.label }));
+    }
     this.#logs = await copyNewTransactions(context, this.#source);
     this.#logsCopiedAtMs = context.clock.monotonicMs();
   }

@@ -103,6 +103,7 @@ test('without a terminal, one error lists all missing passwords, for typed and s
   const access = {
     ...PROFILE_DEFAULTS.access,
     tls: { trustFile: ca, certificateFile: cert, keyFile: null, accepted: [] },
+    ssh: { destination: 'bastion', port: null },
   };
   const profile = {
     ...PROFILE_DEFAULTS,
@@ -131,6 +132,9 @@ test('without a terminal, one error lists all missing passwords, for typed and s
   await expect(resolveEnsembleAccess({ connection: 'orders' }, '', createDeps({}))).rejects.toThrow(
     /^2 passwords .*ZOOSCOPE_CA_PASSWORD to .*'orders'; ZOOSCOPE_CERT_PASSWORD to /,
   );
+  // A backup of files uses only the connection's route, and a service could not ask for the other passwords.
+  const { route } = await resolveEnsembleAccess({ connection: 'orders' }, '', { ...createDeps({}), isRouteOnly: true });
+  expect(route).toMatchObject({ access: { tls: null, ssh: { destination: 'bastion' } }, secrets: {} });
 });
 
 test('passwords are removed from the environment that child processes inherit', () => {
