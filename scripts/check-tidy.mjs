@@ -17,6 +17,8 @@ import { findSourceLayerOfFile } from './layers.mjs';
 
 const MAX_FILE_LINES = 400;
 const MAX_FUNCTION_LINES = 70;
+const OTHER_SOURCE_FOLDERS = ['bench', 'bin', 'examples', 'scripts', 'test'];
+const PACKED_DECLARATION_PROBLEM = 'packed declaration: declare each variable in its own statement';
 
 /**
  * The files and functions that may exceed the length limits, each with a reason. Keep this list short.
@@ -36,6 +38,8 @@ export const lengthLimitExceptions = [];
 export function checkSourceConventions(root) {
   const files = listFilesRecursively(root, 'src').filter(isSourceFile);
   const findings = files.flatMap((file) => checkFile(file, readRepositoryFile(root, file)));
+  for (const file of OTHER_SOURCE_FOLDERS.flatMap((folder) => listFilesRecursively(root, folder)).filter(isSourceFile))
+    findings.push(...checkFileOutsideSrc(file, readRepositoryFile(root, file)));
   const exceptionsByKey = new Map(
     lengthLimitExceptions.map((entry) => [toExceptionKey(entry.file, entry.function), entry]),
   );
@@ -92,6 +96,41 @@ function checkFile(file, text) {
   return findings;
 }
 
+/**
+ * Applies the one rule that also holds for tests and scripts.
+ * @param {string} file
+ * @param {string} text
+ * @returns {Finding[]}
+ */
+function checkFileOutsideSrc(file, text) {
+  /** @type {Finding[]} */
+  const findings = [];
+  // Parsing is slow, so skip the files that have no array pattern.
+  if (!/\b(const|let)\s*\[/.test(text)) return findings;
+  for (const script of parseScriptBlocks(file, text)) {
+    walkAst(script.ast, (node) => {
+      if (!isPackedDeclaration(node)) return;
+      findings.push({
+        file,
+        line: getLineNumber(script, node),
+        what: PACKED_DECLARATION_PROBLEM,
+        exception: undefined,
+      });
+    });
+  }
+  return findings;
+}
+
+/**
+ * Whether the node has the form `const [a, b] = [x, y]`.
+ * @param {ts.Node} node
+ */
+function isPackedDeclaration(node) {
+  if (!ts.isVariableDeclaration(node) || !ts.isArrayBindingPattern(node.name)) return false;
+  const value = node.initializer;
+  return value !== undefined && ts.isArrayLiteralExpression(value) && !value.elements.some(ts.isSpreadElement);
+}
+
 /** @param {string} name */
 const isValidFileName = (name) =>
   name.endsWith('.vue') ? /^([A-Z][a-z0-9]*)+\.vue$/.test(name) : /^[a-z0-9]+(-[a-z0-9]+)*(\.d)?\.ts$/.test(name);
@@ -102,6 +141,9 @@ const isValidFileName = (name) =>
  * @returns {string | undefined}
  */
 function findForbiddenSyntax(file, node) {
+  if (isPackedDeclaration(node)) return PACKED_DECLARATION_PROBLEM;
+  if (ts.isNewExpression(node) && ts.isIdentifier(node.expression) && node.expression.text === 'Error')
+    return 'bare Error: use a subclass of ZooError, or InvariantError for a bug';
   if (ts.isEnumDeclaration(node)) return 'enum: use an `as const` object';
   if (ts.isExportAssignment(node) && !file.endsWith('.vue')) return 'default export: export a name';
   if (

@@ -62,6 +62,8 @@ describe('check-tidy', () => {
       'src/core/base/a.ts:2: default export',
     ],
     ['an enum', 'src/core/base/a.ts', 'export enum A { B }\n', 'enum: use'],
+    ['a bare Error', 'src/core/base/a.ts', "throw new Error('a');\n", 'src/core/base/a.ts:1: bare Error'],
+    ['a packed declaration', 'src/core/base/a.ts', 'const [a, b] = [1, 2];\n', 'packed declaration'],
     ['camelCase names', 'src/core/base/someThing.ts', 'export {};\n', 'file names are kebab-case.ts'],
     [
       'kebab-case components',
@@ -89,6 +91,14 @@ describe('check-tidy', () => {
     ],
   ])('rejects %s', (_what, file, text, problem) => {
     expect(findProblems({ [file]: text })).toEqual([expect.stringContaining(problem)]);
+  });
+
+  test('rejects a packed declaration in a test, but accepts a bare Error there', () => {
+    const problems = findProblems({
+      'src/core/base/a.ts': 'export {};\n',
+      'test/a.ts': 'const [a, b] = [1, 2];\nconst [c] = [...new Set([a, b])];\nthrow new Error(c);\n',
+    });
+    expect(problems).toEqual([expect.stringContaining('test/a.ts:1: packed declaration')]);
   });
 
   test('prints each problem and exits with 1', () => {
