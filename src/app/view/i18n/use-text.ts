@@ -41,7 +41,7 @@ const sanitizeParams = (params: MessageParams): MessageParams =>
 const MESSAGE_SYNTAX_PATTERN = /[{}@|\\]/;
 
 /** Most messages are plain text. They are returned directly, because vue-i18n would parse each one before its first use. */
-function translate(key: MessageKey): string {
+function translate(key: string): string {
   let found: unknown = messageCatalogs[language.value];
   for (const name of key.split('.')) found = (found as Readonly<Record<string, unknown>> | undefined)?.[name];
   return typeof found === 'string' && !MESSAGE_SYNTAX_PATTERN.test(found) ? found : global.t(key);
@@ -49,9 +49,11 @@ function translate(key: MessageKey): string {
 
 const numberFormat = computed(() => new Intl.NumberFormat(language.value));
 
+// The keys are widened to `string`, because passing a MessageKey to vue-i18n takes the type checker many seconds per call.
 const translator: Translator = {
-  t: (key, params) => (params === undefined ? translate(key) : global.t(key, sanitizeParams(params))),
-  count: (key, n, params = {}) => global.t(key, { ...sanitizeParams(params), n: numberFormat.value.format(n) }, n),
+  t: (key: string, params) => (params === undefined ? translate(key) : global.t(key, sanitizeParams(params))),
+  count: (key: string, n, params = {}) =>
+    global.t(key, { ...sanitizeParams(params), n: numberFormat.value.format(n) }, n),
   any: (key, params = {}) => (global.te(key, 'en') ? global.t(key, sanitizeParams(params)) : undefined),
   cause: (message) => escapeControlCharacters(translateBackendMessage(language.value, message)),
   language,

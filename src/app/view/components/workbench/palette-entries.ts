@@ -37,7 +37,8 @@ function explainUnavailable(command: CommandId, connection: ShownConnection): Me
 
 /** Returns the words of a command's English title, so that they find the command in every language. */
 const listEnglishTitleWords = (command: CommandId): string[] =>
-  i18n.global.t(getCommandLabelKey(command), {}, { locale: 'en' }).match(/\w+/g) ?? [];
+  // Passing a MessageKey instead of a string would take the type checker many seconds.
+  i18n.global.t(String(getCommandLabelKey(command)), {}, { locale: 'en' }).match(/\w+/g) ?? [];
 
 /**
  * Returns an entry for every command and view. Commands that only the desktop app has are listed only if available.
