@@ -150,7 +150,11 @@ describeWithPrerequisites(['java', 'zookeeper'], 'our voter among Apache servers
     await using fixture = await prepareFixture([1n, 2n, 3n], 1n);
     await Promise.all([2n, 3n].map((sid) => fixture.apache(sid).start()));
     await using ours = await startElectionOnlyPeer({ sid: 1n, membership: fixture.membership });
-    ours.startElection(stub);
+    // Apache's servers put the new epoch into their votes only after they have started to serve, and do not log it.
+    await pollUntil('the votes have the new epoch', async () => {
+      ours.startElection(stub);
+      return (await ours.waitForOutcome()).vote.peerEpoch !== 0n;
+    });
     const first = await ours.waitForOutcome();
     expect([first.state, first.vote.leader, first.vote.peerEpoch]).toEqual([PEER_STATE.following, 3n, 1n]);
     expect(first.supporters).toEqual(new Set([2n, 3n]));
