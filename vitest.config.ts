@@ -94,10 +94,10 @@ export default defineConfig({
         { ...unitOptions, ...sharedProcess, exclude: [...isolatedUnitFiles, ...extendedFiles] },
       ),
       defineSuite('unit-isolated', isolatedUnitFiles, { ...unitOptions, exclude: extendedFiles }),
-      defineSuite('extended', extendedFiles, simOptions),
+      defineSuite('extended', extendedFiles, { ...simOptions, execArgv: garbageCollectorFlags }),
       defineSuite('smoke', ['test/smoke/*.test.ts'], { testTimeout: seconds(120), hookTimeout: seconds(150) }),
       defineSuite('interop', ['test/interop/**/*.test.ts'], {
-        isolate: false,
+        ...sharedProcess,
         globalSetup: systemSetup,
         testTimeout: seconds(240),
         hookTimeout: seconds(300),
@@ -112,7 +112,7 @@ export default defineConfig({
       }),
       // Browser test files share processes, so that each worker keeps its browser and the page's compiled scripts.
       defineSuite('e2e', ['test/e2e/**/*.test.ts'], {
-        isolate: false,
+        ...sharedProcess,
         globalSetup: systemSetup,
         testTimeout: seconds(120),
         hookTimeout: seconds(150),

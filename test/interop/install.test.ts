@@ -76,7 +76,11 @@ describeWithPrerequisites(['registry'], 'installation with npm', () => {
     return join(folder, name);
   };
 
-  beforeAll(() => {
+  beforeAll(async () => {
+    // Compressing the assets is slow. Do it before they are copied, so that the desktop package tests share the result.
+    const script = new URL('../../scripts/lib/compress-assets.mjs', import.meta.url).href;
+    const compression = (await import(script)) as { compressRendererAssets(root: string): Promise<void> };
+    await compression.compressRendererAssets(REPOSITORY);
     folder = createTemporaryDirectory();
     checkout = createEmptyDir('checkout');
     const files = run('git', ['ls-files', '-z', '--cached', '--others', '--exclude-standard'], REPOSITORY)
@@ -85,7 +89,8 @@ describeWithPrerequisites(['registry'], 'installation with npm', () => {
     for (const file of [...files, 'out/main', 'out/preload', 'out/renderer'])
       cpSync(join(REPOSITORY, file), join(checkout, file), { recursive: true, preserveTimestamps: true });
     run('git', ['init', '--quiet'], checkout);
-    run('git', ['add', '--all'], checkout);
+    // Only an install from a git URL needs the other files in the commit.
+    run('git', ['add', isSoakTestRun ? '--all' : 'package.json'], checkout);
     run(
       'git',
       ['-c', 'user.name=test', '-c', 'user.email=test@example.com', 'commit', '--quiet', '--message', 'as it is'],

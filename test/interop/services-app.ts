@@ -62,11 +62,12 @@ export async function pollUntilValueAvailable<T>(
   timeoutMs = 20_000,
 ): Promise<NonNullable<T>> {
   const deadline = Date.now() + timeoutMs;
-  for (;;) {
+  // Poll less often as the wait grows longer, because most conditions query the servers and use their CPU time.
+  for (let pauseMs = 20; ; pauseMs = Math.min(pauseMs * 1.1, 100)) {
     const value = await read();
     if (value !== null && value !== undefined && value !== false) return value;
     if (Date.now() > deadline) throw new Error(`${description}: not within ${timeoutMs} ms`);
-    await new Promise((resolve) => setTimeout(resolve, 20));
+    await new Promise((resolve) => setTimeout(resolve, pauseMs));
   }
 }
 

@@ -50,8 +50,21 @@ export interface BastionServer {
 export async function startBastion(...extraLines: readonly string[]): Promise<BastionServer> {
   const { sshd } = requirePrerequisites('sshd');
   const folder = mkdtempSync(join(tmpdir(), 'bastion-'));
+  // One round of key derivation, instead of 16, makes each use of the passphrase cheap.
   const keygen = (name: string, passphrase = ''): void =>
-    void execFileSync('ssh-keygen', ['-q', '-t', 'ed25519', '-N', passphrase, '-C', name, '-f', join(folder, name)]);
+    void execFileSync('ssh-keygen', [
+      '-q',
+      '-a',
+      '1',
+      '-t',
+      'ed25519',
+      '-N',
+      passphrase,
+      '-C',
+      name,
+      '-f',
+      join(folder, name),
+    ]);
   for (const name of ['host', 'other', 'plain', 'fenced', 'stranger']) keygen(name);
   keygen('locked', BASTION_KEY_PASSPHRASE);
   const publicKey = (name: string): string => readFileSync(join(folder, `${name}.pub`), 'utf8').trim();
@@ -74,6 +87,8 @@ export async function startBastion(...extraLines: readonly string[]): Promise<Ba
       'KbdInteractiveAuthentication no',
       'LogLevel VERBOSE',
       'MaxStartups 100',
+      // The default post-quantum key exchange takes most of the CPU time of a login.
+      'KexAlgorithms curve25519-sha256',
       ...extraLines,
     ].join('\n'),
   );

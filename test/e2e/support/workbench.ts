@@ -3,12 +3,25 @@
  * ARIA role and name.
  */
 
+import { setTimeout as delay } from 'node:timers/promises';
 import type { Locator, Page } from 'playwright-core';
 import { expect, vi } from 'vitest';
 
+const MAX_BACKOFF_MS = 250;
+
 /** Retries a check until it passes. Use it for conditions that Playwright's own waiting does not cover. */
 export function retryUntilPasses<T>(check: () => T | Promise<T>, timeout = 15_000): Promise<T> {
-  return vi.waitFor(check, { timeout, interval: 40 });
+  const startMs = Date.now();
+  const checkOrBackOff = async (): Promise<T> => {
+    try {
+      return await check();
+    } catch (error) {
+      // Most checks search the whole page, which takes CPU time from the app that the test is waiting for.
+      await delay(Math.min(MAX_BACKOFF_MS, (Date.now() - startMs) / 5));
+      throw error;
+    }
+  };
+  return vi.waitFor(checkOrBackOff, { timeout, interval: 40 });
 }
 
 export interface ConnectionFormValues {
