@@ -3,6 +3,7 @@
 import { expect, test } from 'vitest';
 import { describeWithPrerequisites } from '../support/requirements.ts';
 import { createRandomTextValue } from '../support/text-values.ts';
+import { pickValueForRegularOrSoakRun } from '../support/soak.ts';
 import { setUpBrowserSuite } from './support/suite.ts';
 import {
   getValueEditor,
@@ -12,8 +13,9 @@ import {
   waitForEditorText,
 } from './support/workbench.ts';
 
-const SEEDS_PER_TEST = 8;
-/** The number of random values to test. The default covers each encoding once. Set ZOOSCOPE_SEEDS for a longer run. */
+/** Eight values cover each encoding once. The unit tests do that too, without the editor. */
+const SEEDS_PER_TEST = pickValueForRegularOrSoakRun({ regular: 4, soak: 8 });
+/** The number of random values to test. Set ZOOSCOPE_SEEDS for a longer run. */
 const SEEDS = Number(process.env['ZOOSCOPE_SEEDS'] ?? SEEDS_PER_TEST);
 const FIRST_SEEDS = Array.from({ length: Math.ceil(SEEDS / SEEDS_PER_TEST) }, (_, index) => index * SEEDS_PER_TEST);
 

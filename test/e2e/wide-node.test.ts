@@ -4,6 +4,7 @@ import type { Page } from 'playwright-core';
 import { beforeAll, expect, test } from 'vitest';
 import type { BackendApiClient } from '../../src/app/view/api/api-client.ts';
 import { describeWithPrerequisites } from '../support/requirements.ts';
+import { isSoakTestRun } from '../support/soak.ts';
 import { captureScreenshot } from './support/browser.ts';
 import { setUpBrowserSuite } from './support/suite.ts';
 import {
@@ -114,30 +115,32 @@ describeWithPrerequisites(['chromium', 'java', 'zookeeper', 'kazoo'], 'a znode w
     expect((await readActiveRow(page)).key).toBe('/');
   });
 
-  test('can be filtered by name, and a child far down the list opens', async () => {
-    const { page } = await suite.open();
-    await getTreeRow(page, WIDE_PATH).click();
-    await getTreeWidget(page).press('ArrowRight');
-    await getChildrenPlaceholderRow(page, WIDE_PATH).getByRole('button', { name: 'List children' }).click();
-    await getTreeRow(page, childPath(0)).waitFor();
-    await page.getByRole('textbox', { name: 'Filter loaded znodes by name' }).fill('0004242');
-    await getTreeRow(page, childPath(42_420)).waitFor();
-    const visibleKeys = await page
-      .getByRole('treeitem')
-      .evaluateAll((rows) => rows.map((one) => (one as HTMLElement).dataset['key'] ?? ''));
-    expect(visibleKeys.filter((key) => key.startsWith(`${WIDE_PATH}/`))).toEqual([
-      childPath(4_242),
-      ...Array.from({ length: 10 }, (_, n) => childPath(42_420 + n)),
-    ]);
-    await captureScreenshot(page, 'wide-filtered');
-    await suite.other.set(childPath(42_424), 'deep down');
-    await getTreeRow(page, childPath(42_424)).click();
-    await waitForEditorText(page, childPath(42_424), 'deep down');
-    await page.getByRole('button', { name: 'Clear filter' }).click();
-    await getTreeRow(page, childPath(42_424)).waitFor();
-    await navigateToNode(page, childPath(99_998));
-    await getTreeRow(page, childPath(99_998)).waitFor();
-  });
+  // ui-tree.test.ts tests the filter with fewer children.
+  if (isSoakTestRun)
+    test('can be filtered by name, and a child far down the list opens', async () => {
+      const { page } = await suite.open();
+      await getTreeRow(page, WIDE_PATH).click();
+      await getTreeWidget(page).press('ArrowRight');
+      await getChildrenPlaceholderRow(page, WIDE_PATH).getByRole('button', { name: 'List children' }).click();
+      await getTreeRow(page, childPath(0)).waitFor();
+      await page.getByRole('textbox', { name: 'Filter loaded znodes by name' }).fill('0004242');
+      await getTreeRow(page, childPath(42_420)).waitFor();
+      const visibleKeys = await page
+        .getByRole('treeitem')
+        .evaluateAll((rows) => rows.map((one) => (one as HTMLElement).dataset['key'] ?? ''));
+      expect(visibleKeys.filter((key) => key.startsWith(`${WIDE_PATH}/`))).toEqual([
+        childPath(4_242),
+        ...Array.from({ length: 10 }, (_, n) => childPath(42_420 + n)),
+      ]);
+      await captureScreenshot(page, 'wide-filtered');
+      await suite.other.set(childPath(42_424), 'deep down');
+      await getTreeRow(page, childPath(42_424)).click();
+      await waitForEditorText(page, childPath(42_424), 'deep down');
+      await page.getByRole('button', { name: 'Clear filter' }).click();
+      await getTreeRow(page, childPath(42_424)).waitFor();
+      await navigateToNode(page, childPath(99_998));
+      await getTreeRow(page, childPath(99_998)).waitFor();
+    });
 
   test('can be sorted in reverse in the tree, and listed, sorted, filtered and selected in its table', async () => {
     const { page } = await suite.open();

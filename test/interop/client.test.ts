@@ -16,7 +16,7 @@ import { MultiError } from '../../src/core/client/multi-error.ts';
 import type { MultiOp, CompletedRequestRecord, StateChange } from '../../src/core/client/api.ts';
 import { SERVER_TOPOLOGIES, type ServerGroupHandle } from '../support/embedded.ts';
 import { installedApacheHasChange } from '../support/apache-releases.ts';
-import { pickValueForRegularOrSoakRun } from '../support/soak.ts';
+import { isSoakTestRun, pickValueForRegularOrSoakRun } from '../support/soak.ts';
 import {
   toUtf8Bytes,
   getErrorCode,
@@ -40,7 +40,10 @@ const WIDE_NODE = pickValueForRegularOrSoakRun({
   soak: { count: 100_000, prefix: 'child-with-a-long-name-' },
 });
 
-for (const topology of SERVER_TOPOLOGIES) {
+// The Apache ensemble answers every operation that a standalone Apache server does.
+const topologies = SERVER_TOPOLOGIES.filter(({ name }) => isSoakTestRun || name !== 'Apache standalone');
+
+for (const topology of topologies) {
   defineSuiteForServerTopology(topology, () => {
     let servers: ServerGroupHandle;
     let connectString: string;

@@ -6,7 +6,7 @@
 import { expect, test } from 'vitest';
 import { juteEncoders, connectRaw } from '../support/raw-client.ts';
 import { describeWithPrerequisites } from '../support/requirements.ts';
-import { pickValueForRegularOrSoakRun } from '../support/soak.ts';
+import { listSoakOnlyCases, pickValueForRegularOrSoakRun } from '../support/soak.ts';
 import { EAGER_ACL_CHECK_SCENARIOS } from './eager-acl-scenarios.ts';
 import { pollUntil, readLastZxid } from './ensemble-support.ts';
 import { ALL_APACHE_AND_EMBEDDED_LAYOUTS, defineEnsembleComparisonTests } from './ensemble-scenarios.ts';
@@ -26,7 +26,11 @@ defineEnsembleComparisonTests('members', {
 describeWithPrerequisites(['java', 'zookeeper'], 'the eager ACL check', () => {
   test.each<[ServerImplementation, ServerImplementation, ServerImplementation]>([
     ['apache', 'embedded', 'embedded'],
-    ['embedded', 'embedded', 'apache'],
+    ...listSoakOnlyCases<[ServerImplementation, ServerImplementation, ServerImplementation]>([
+      'embedded',
+      'embedded',
+      'apache',
+    ]),
   ])(
     '%s, %s, %s: a locally rejected write creates no transaction, but a write that only the leader can check does',
     async (...kinds) => {

@@ -22,6 +22,7 @@ import {
 } from '../support/history/presence.ts';
 import type { ServerGroupHandle } from '../support/server-group.ts';
 import type { ServerHandle } from '../support/server-process.ts';
+import { pickValueForRegularOrSoakRun } from '../support/soak.ts';
 import { toUtf8Bytes, openTestClient, fromUtf8Bytes } from './client-support.ts';
 import { expectEqualTrees, readMntrMetric, pollUntil } from './ensemble-support.ts';
 
@@ -47,7 +48,7 @@ const REGISTERS = ['/r0', '/r1', '/r2'] as const;
 const SEQUENTIAL_PARENT = '/numbered';
 const EPHEMERAL_PARENT = '/ephemerals';
 /** The pause between two requests of a client. It keeps the recorded operation history short enough to verify. */
-const PAUSE_MS = 4;
+const PAUSE_MS = pickValueForRegularOrSoakRun({ regular: 12, soak: 4 });
 /** The session timeout of clients that stay connected to one server, even while that server does not reply. */
 const PINNED_SESSION_TIMEOUT_MS = 60_000;
 /**

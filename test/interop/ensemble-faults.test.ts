@@ -10,6 +10,7 @@ import { embeddedServerLauncher, type ServerHandle } from '../support/embedded.t
 import { startFaultProxy, type FaultProxy } from '../support/fault-proxy.ts';
 import { describeWithPrerequisites } from '../support/requirements.ts';
 import { startServers, type ServerGroupHandle } from '../support/server-group.ts';
+import { pickValueForRegularOrSoakRun } from '../support/soak.ts';
 import { connectTestClient } from './client-support.ts';
 import { readMntrMetric, pollUntil } from './ensemble-support.ts';
 import {
@@ -88,7 +89,7 @@ class PeerProxies {
 }
 
 describeWithPrerequisites(['kazoo'], 'three servers under contending clients', () => {
-  const kills = getFaultInjectionRoundCount(4);
+  const kills = getFaultInjectionRoundCount(pickValueForRegularOrSoakRun({ regular: 2, soak: 4 }));
   test(
     `stay consistent when the leader is killed ${kills} times, sometimes again while it restarts`,
     async () => {

@@ -4,7 +4,7 @@ import { expect, test } from 'vitest';
 import { startKazoo } from '../support/kazoo.ts';
 import { describeWithPrerequisites } from '../support/requirements.ts';
 import type { ServerGroupHandle } from '../support/server-group.ts';
-import { pickValueForRegularOrSoakRun } from '../support/soak.ts';
+import { listSoakOnlyCases, pickValueForRegularOrSoakRun } from '../support/soak.ts';
 import { expectEqualTrees, expectNoDigestMismatch, readMntrMetric, pollUntil } from './ensemble-support.ts';
 import { startEnsembleLedByServer3, type ServerImplementation } from './quorum-support.ts';
 
@@ -44,7 +44,7 @@ describeWithPrerequisites(
   'a session whose ephemeral paths do not fit in one transaction',
   () => {
     test.each([
-      ['ours', ['embedded', 'embedded', 'embedded']],
+      ...listSoakOnlyCases(['ours', ['embedded', 'embedded', 'embedded']]),
       ['two of Apache’s that follow ours', ['apache', 'apache', 'embedded']],
     ] as const)(
       'is closed without a new election: %s',

@@ -5,7 +5,7 @@ import { join } from 'node:path';
 import { expect, test } from 'vitest';
 import { createTemporaryDirectory } from '../support/process-guard.ts';
 import { describeWithPrerequisites, requirePrerequisites } from '../support/requirements.ts';
-import { pickValueForRegularOrSoakRun } from '../support/soak.ts';
+import { listSoakOnlyCases, pickValueForRegularOrSoakRun } from '../support/soak.ts';
 import {
   readTreeAndExpectServersToAgree,
   isProcessRunning,
@@ -66,38 +66,38 @@ describeWithPrerequisites(['java', 'zookeeper', 'kazoo'], "zooscope ensemble wit
     expect(Object.keys(tree ?? {})).toEqual(expect.arrayContaining(ROUNDS.map(([, prefix]) => `${prefix}/n00039`)));
   });
 
-  test.each([
-    ['embedded', 'apache', '3'],
-    ['apache', 'embedded', '1'],
-  ] as const)('serves the sample tree created under %s unchanged under %s', async (from, to, servers) => {
-    const dir = createTemporaryDirectory();
-    let tree: ZnodeContentsByPath | null = null;
-    for (const engine of [from, to]) {
-      await using launcher = start(
-        dir,
-        engine,
-        ...(tree === null ? ['--servers', servers, '--client-port', '0', '--sample'] : []),
+  test.each([...listSoakOnlyCases(['embedded', 'apache', '3']), ['apache', 'embedded', '1']] as const)(
+    'serves the sample tree created under %s unchanged under %s',
+    async (from, to, servers) => {
+      const dir = createTemporaryDirectory();
+      let tree: ZnodeContentsByPath | null = null;
+      for (const engine of [from, to]) {
+        await using launcher = start(
+          dir,
+          engine,
+          ...(tree === null ? ['--servers', servers, '--client-port', '0', '--sample'] : []),
+        );
+        const ready = await launcher.ready();
+        const currentTree = await readTreeAndExpectServersToAgree(ready);
+        if (tree !== null) expect(currentTree).toEqual(tree);
+        tree = currentTree;
+        expect(await launcher.stop()).toMatchObject({ code: 0, err: '' });
+      }
+      expect(Object.keys(tree ?? {})).toEqual(
+        expect.arrayContaining([
+          '/config/app/features.json',
+          '/services/catalogue/instance-1',
+          '/locks/nightly-report/lock-0000000000',
+          '/queue/job-0000000000',
+          '/samples/protected',
+          '/samples/binary',
+          '/samples/wide/item-200',
+          '/kinds/container',
+          '/kinds/ttl-one-day',
+        ]),
       );
-      const ready = await launcher.ready();
-      const currentTree = await readTreeAndExpectServersToAgree(ready);
-      if (tree !== null) expect(currentTree).toEqual(tree);
-      tree = currentTree;
-      expect(await launcher.stop()).toMatchObject({ code: 0, err: '' });
-    }
-    expect(Object.keys(tree ?? {})).toEqual(
-      expect.arrayContaining([
-        '/config/app/features.json',
-        '/services/catalogue/instance-1',
-        '/locks/nightly-report/lock-0000000000',
-        '/queue/job-0000000000',
-        '/samples/protected',
-        '/samples/binary',
-        '/samples/wide/item-200',
-        '/kinds/container',
-        '/kinds/ttl-one-day',
-      ]),
-    );
-  });
+    },
+  );
 
   test('leaves no Java process when the launcher is killed, whether running or starting', async () => {
     const dir = createTemporaryDirectory();

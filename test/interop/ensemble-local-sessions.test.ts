@@ -16,7 +16,7 @@ defineEnsembleComparisonTests('local sessions', {
   options: { config: { localSessionsEnabled: 'true', localSessionsUpgradingEnabled: 'true' } },
   scenarios: [...LOCAL_SESSION_SCENARIOS, ...SESSION_UPGRADE_SCENARIOS],
   mixedEnsembles: pickValueForRegularOrSoakRun({
-    regular: BASIC_APACHE_AND_EMBEDDED_LAYOUTS,
+    regular: BASIC_APACHE_AND_EMBEDDED_LAYOUTS.slice(0, 1),
     soak: ALL_APACHE_AND_EMBEDDED_LAYOUTS,
   }),
 });

@@ -10,7 +10,7 @@ import {
 } from '../support/reconfigurable.ts';
 import { describeWithPrerequisites } from '../support/requirements.ts';
 import type { ServerHandle } from '../support/server-process.ts';
-import { isSoakTestRun } from '../support/soak.ts';
+import { isSoakTestRun, listSoakOnlyCases } from '../support/soak.ts';
 import { readMntrMetric, readServerTree, pollUntil, createZnodesOnServer } from './ensemble-support.ts';
 import { startInteropApp } from './services-app.ts';
 
@@ -124,7 +124,7 @@ describeWithPrerequisites(['java', 'zookeeper', 'kazoo'], 'a reconfiguration', (
 describeWithPrerequisites(['java', 'zookeeper', 'kazoo'], 'an ensemble that grows from a single server', () => {
   test.each([
     ['ours', 'participant', ['embedded', 'apache', 'embedded']],
-    ['Apache’s', 'observer', ['apache', 'embedded', 'embedded']],
+    ...listSoakOnlyCases(['Apache’s', 'observer', ['apache', 'embedded', 'embedded']]),
   ] as const)(
     '%s: accepts writes while two servers configured as %s join and all but the last leave',
     async (_name, newcomer, kinds) => {
@@ -159,7 +159,7 @@ describeWithPrerequisites(['java', 'zookeeper', 'kazoo'], 'an ensemble that grow
 
 describeWithPrerequisites(['java', 'zookeeper', 'kazoo'], 'a follower', () => {
   const cases: ReconfigCase[] = [
-    ['of Apache’s among ours', ['embedded', 'embedded', 'embedded', 'apache']],
+    ...listSoakOnlyCases<ReconfigCase>(['of Apache’s among ours', ['embedded', 'embedded', 'embedded', 'apache']]),
     ['of ours among both', ['embedded', 'apache', 'embedded', 'embedded']],
   ];
   if (isSoakTestRun) {

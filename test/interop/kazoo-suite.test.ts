@@ -61,6 +61,9 @@ function isSelected(id: string): boolean {
   return isSoakTestRun || !(REPEATED_MODULES.includes(moduleOf(id)) || TIMING_DEPENDENT_TESTS.includes(id));
 }
 
+/** The modules that the regular suite also runs on an ensemble. The others test recipes, which use the same requests. */
+const ENSEMBLE_MODULES = ['test_client', 'test_connection'];
+
 type ClusterSize = 1 | 3;
 type ServerKind = keyof typeof CONCURRENCY;
 
@@ -140,14 +143,17 @@ if (recording) {
 describe.each(recording ? [] : sizes)("kazoo's test suite with %d of our servers", (servers) =>
   describeWithPrerequisites(['kazoo'], 'passes the tests that pass with Apache', () => {
     const known = readExpected(servers);
+    const runsAllModules = servers === 1 || isSoakTestRun || requestedSize !== undefined || only !== '';
+    const shouldRun = (id: string): boolean =>
+      isSelected(id) && (runsAllModules || ENSEMBLE_MODULES.includes(moduleOf(id)));
     const recorded = Object.entries(known.tests).flatMap(([id, [outcome]]) =>
-      outcome === 'passed' && isSelected(id) ? [id] : [],
+      outcome === 'passed' && shouldRun(id) ? [id] : [],
     );
     const passing = new Set(recorded);
     let outcomes = new Map<string, KazooTestOutcome>();
 
     beforeAll(async () => {
-      const tests = (await listKazooTests()).tests.filter(isSelected);
+      const tests = (await listKazooTests()).tests.filter(shouldRun);
       if ((servers === 1 || requestedSize === '3') && hasPrerequisites('java', 'zookeeper')) {
         // Our server must pass every test that Apache's server passes. Most of Apache's passes are already recorded, so
         // run only the remaining tests on Apache's server.

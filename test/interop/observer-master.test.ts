@@ -10,7 +10,7 @@ import { pickFreePort } from '../support/ports.ts';
 import { describeWithPrerequisites } from '../support/requirements.ts';
 import type { ServerGroupHandle } from '../support/server-group.ts';
 import type { ServerHandle } from '../support/server-process.ts';
-import { pickValueForRegularOrSoakRun, isSoakTestRun } from '../support/soak.ts';
+import { isSoakTestRun, listSoakOnlyCases, pickValueForRegularOrSoakRun } from '../support/soak.ts';
 import {
   expectEqualTrees,
   readMntrMetric,
@@ -100,7 +100,11 @@ describeWithPrerequisites(['java', 'zookeeper', 'kazoo', 'openssl'], 'observers 
 
   test.each<[string, readonly ServerImplementation[], ServerImplementation]>([
     ['ours at ours', ['embedded', 'embedded', 'embedded'], 'embedded'],
-    ["Apache's at ours", ['embedded', 'embedded', 'embedded'], 'apache'],
+    ...listSoakOnlyCases<[string, readonly ServerImplementation[], ServerImplementation]>([
+      "Apache's at ours",
+      ['embedded', 'embedded', 'embedded'],
+      'apache',
+    ]),
   ])('%s catches up after few and after many missed writes', async (_name, voters, kind) => {
     await using servers = await startEnsemble(voters, [kind]);
     const observer = servers.server(4);

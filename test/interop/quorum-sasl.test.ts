@@ -8,7 +8,7 @@ import { writeFileSync } from 'node:fs';
 import { TestCertificateAuthority } from '../support/certificates.ts';
 import { createTemporaryDirectory } from '../support/process-guard.ts';
 import { describeWithPrerequisites } from '../support/requirements.ts';
-import { isSoakTestRun } from '../support/soak.ts';
+import { isSoakTestRun, listSoakOnlyCases } from '../support/soak.ts';
 import { expectEqualTrees, pollUntil, createZnodesOnServer } from './ensemble-support.ts';
 import {
   createQuorumTlsConfig,
@@ -89,21 +89,23 @@ describeWithPrerequisites(['java', 'zookeeper', 'openssl'], 'SASL between member
     await expectEqualTrees(servers);
   });
 
-  test('can be enabled by rolling restarts while the ensemble keeps serving', async () => {
-    await using servers = await startQuorumMembers(
-      (['embedded', 'apache', 'embedded'] as const).map((kind) => member(kind, {})),
-    );
-    await createZnodesOnServer(await servers.leader(), '/before', 20);
-    for (const [number, step] of [SASL_OPTIONAL, SASL_REQUIRED_BY_LEARNER, SASL_REQUIRED].entries()) {
-      for (const server of servers.servers) {
-        updateZooCfg(server, step);
-        await server.stop();
-        await createZnodesOnServer(await servers.leader(), `/step-${number}/without-${server.id}`, 20);
-        await server.start();
+  // The regular run covers optional SASL below, and a migration by rolling restarts in quorum-tls.test.ts.
+  if (isSoakTestRun)
+    test('can be enabled by rolling restarts while the ensemble keeps serving', async () => {
+      await using servers = await startQuorumMembers(
+        (['embedded', 'apache', 'embedded'] as const).map((kind) => member(kind, {})),
+      );
+      await createZnodesOnServer(await servers.leader(), '/before', 20);
+      for (const [number, step] of [SASL_OPTIONAL, SASL_REQUIRED_BY_LEARNER, SASL_REQUIRED].entries()) {
+        for (const server of servers.servers) {
+          updateZooCfg(server, step);
+          await server.stop();
+          await createZnodesOnServer(await servers.leader(), `/step-${number}/without-${server.id}`, 20);
+          await server.start();
+        }
       }
-    }
-    await expectEqualTrees(servers);
-  });
+      await expectEqualTrees(servers);
+    });
 
   test.each<[string, ServerImplementation]>([
     ['ours', 'embedded'],
@@ -165,7 +167,7 @@ describeWithPrerequisites(['java', 'zookeeper', 'openssl'], 'SASL between member
 
   test.each<[string, ServerImplementation]>([
     ['ours', 'embedded'],
-    ['Apache', 'apache'],
+    ...listSoakOnlyCases<[string, ServerImplementation]>(['Apache', 'apache']),
   ])(
     'a member (%s) without SASL is accepted while SASL is optional, and rejected once it is required',
     async (_name, kind) => {

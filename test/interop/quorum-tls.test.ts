@@ -7,7 +7,7 @@ import { copyFileSync } from 'node:fs';
 import { beforeAll, expect, test, vi } from 'vitest';
 import { TestCertificateAuthority } from '../support/certificates.ts';
 import { describeWithPrerequisites } from '../support/requirements.ts';
-import { isSoakTestRun } from '../support/soak.ts';
+import { isSoakTestRun, runsCryptoIndependentTests } from '../support/soak.ts';
 import { expectEqualTrees, pollUntil, createZnodesOnServer } from './ensemble-support.ts';
 import {
   createQuorumTlsConfig,
@@ -52,38 +52,39 @@ describeWithPrerequisites(['java', 'zookeeper', 'openssl'], 'TLS between members
 
   const upgraded: [string, readonly ServerImplementation[]][] = [['of both', ['embedded', 'apache', 'embedded']]];
   if (isSoakTestRun) upgraded.push(['of ours', ['embedded', 'embedded', 'embedded']]);
-  test.each(upgraded)(
-    'an ensemble %s migrates from plaintext to TLS by rolling restarts, and keeps serving',
-    async (_name, kinds) => {
-      await using servers = await startQuorumMembers(kinds.map((kind) => ({ kind })));
-      await createZnodesOnServer(await servers.leader(), '/before', 50);
-      const steps = [
-        { sslQuorum: 'false', portUnification: 'true' },
-        { sslQuorum: 'true', portUnification: 'true' },
-        { sslQuorum: 'true', portUnification: 'false' },
-      ];
-      const stores = servers.servers.map(() => createQuorumTlsConfig(ca));
-      for (const [number, step] of steps.entries()) {
-        for (const [index, server] of servers.servers.entries()) {
-          updateZooCfg(server, { ...stores[index], ...step });
-          await server.stop();
-          // The other two servers keep the quorum while this one is down.
-          await createZnodesOnServer(await servers.leader(), `/step-${number}/without-${server.id}`, 20);
-          await server.start();
+  if (runsCryptoIndependentTests)
+    test.each(upgraded)(
+      'an ensemble %s migrates from plaintext to TLS by rolling restarts, and keeps serving',
+      async (_name, kinds) => {
+        await using servers = await startQuorumMembers(kinds.map((kind) => ({ kind })));
+        await createZnodesOnServer(await servers.leader(), '/before', 50);
+        const steps = [
+          { sslQuorum: 'false', portUnification: 'true' },
+          { sslQuorum: 'true', portUnification: 'true' },
+          { sslQuorum: 'true', portUnification: 'false' },
+        ];
+        const stores = servers.servers.map(() => createQuorumTlsConfig(ca));
+        for (const [number, step] of steps.entries()) {
+          for (const [index, server] of servers.servers.entries()) {
+            updateZooCfg(server, { ...stores[index], ...step });
+            await server.stop();
+            // The other two servers keep the quorum while this one is down.
+            await createZnodesOnServer(await servers.leader(), `/step-${number}/without-${server.id}`, 20);
+            await server.start();
+          }
         }
-      }
-      await expectEqualTrees(servers);
-      // All members now require TLS. Switch one member back to plaintext, and check that it cannot join the quorum.
-      const [first] = servers.servers;
-      updateZooCfg(first!, { sslQuorum: 'false', portUnification: 'false' });
-      await first!.restart({ waitServing: false });
-      await pollUntil('it says what is wrong', () =>
-        servers.servers.some(({ log }) => /connected in plaintext/.test(log())),
-      );
-      expect(await first!.mode()).toBeUndefined();
-      await createZnodesOnServer(await servers.leader(), '/after', 20);
-    },
-  );
+        await expectEqualTrees(servers);
+        // All members now require TLS. Switch one member back to plaintext, and check that it cannot join the quorum.
+        const [first] = servers.servers;
+        updateZooCfg(first!, { sslQuorum: 'false', portUnification: 'false' });
+        await first!.restart({ waitServing: false });
+        await pollUntil('it says what is wrong', () =>
+          servers.servers.some(({ log }) => /connected in plaintext/.test(log())),
+        );
+        expect(await first!.mode()).toBeUndefined();
+        await createZnodesOnServer(await servers.leader(), '/after', 20);
+      },
+    );
 
   test('a plaintext member among TLS members is logged on both sides, without flooding the logs', async () => {
     const config = { ...QUORUM_TLS_ON, ...createQuorumTlsConfig(ca) };
@@ -118,33 +119,35 @@ describeWithPrerequisites(['java', 'zookeeper', 'openssl'], 'TLS between members
     }
   });
 
-  test('our servers log the mismatch with a plaintext Apache member, and with Apache members that use TLS', async () => {
-    const config = { ...QUORUM_TLS_ON, ...createQuorumTlsConfig(ca) };
-    await using ours = await startQuorumMembers(
-      [{ kind: 'embedded', config }, { kind: 'embedded', config }, { kind: 'apache' }],
-      { waitServing: false },
-    );
-    await pollUntil(
-      'ours serve',
-      async () => (await ours.server(1).mode()) !== undefined && (await ours.server(2).mode()) !== undefined,
-    );
-    await pollUntil('ours say it', () =>
-      /rejected a connection from another server.*connected in plaintext/.test(
-        ours.server(1).log() + ours.server(2).log(),
-      ),
-    );
-    await ours.stopAll();
-    await using theirs = await startQuorumMembers(
-      [{ kind: 'apache', config }, { kind: 'apache', config }, { kind: 'embedded' }],
-      { waitServing: false },
-    );
-    await pollUntil(
-      'Apache serves',
-      async () => (await theirs.server(1).mode()) !== undefined && (await theirs.server(2).mode()) !== undefined,
-    );
-    await pollUntil('ours says it', () => /started a TLS handshake/.test(theirs.server(3).log()));
-    expect(theirs.server(3).running).toBe(true);
-  });
+  // This repeats the previous test with Apache servers on either side.
+  if (isSoakTestRun)
+    test('our servers log the mismatch with a plaintext Apache member, and with Apache members that use TLS', async () => {
+      const config = { ...QUORUM_TLS_ON, ...createQuorumTlsConfig(ca) };
+      await using ours = await startQuorumMembers(
+        [{ kind: 'embedded', config }, { kind: 'embedded', config }, { kind: 'apache' }],
+        { waitServing: false },
+      );
+      await pollUntil(
+        'ours serve',
+        async () => (await ours.server(1).mode()) !== undefined && (await ours.server(2).mode()) !== undefined,
+      );
+      await pollUntil('ours say it', () =>
+        /rejected a connection from another server.*connected in plaintext/.test(
+          ours.server(1).log() + ours.server(2).log(),
+        ),
+      );
+      await ours.stopAll();
+      await using theirs = await startQuorumMembers(
+        [{ kind: 'apache', config }, { kind: 'apache', config }, { kind: 'embedded' }],
+        { waitServing: false },
+      );
+      await pollUntil(
+        'Apache serves',
+        async () => (await theirs.server(1).mode()) !== undefined && (await theirs.server(2).mode()) !== undefined,
+      );
+      await pollUntil('ours says it', () => /started a TLS handshake/.test(theirs.server(3).log()));
+      expect(theirs.server(3).running).toBe(true);
+    });
 
   test('rejects a member whose certificate is from another CA, for another host, or expired', async () => {
     const otherCa = new TestCertificateAuthority('/CN=Other CA');

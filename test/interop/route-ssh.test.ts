@@ -22,6 +22,7 @@ import type { ServerGroupHandle } from '../support/server-group.ts';
 import { cryptoRandomGenerator } from '../../src/platform/runtime/node-random.ts';
 import { createNodeJsRouteFactory } from '../../src/platform/routes/node-route.ts';
 import { createSshTunnelOpener } from '../../src/platform/routes/ssh/ssh-route.ts';
+import { runsCryptoIndependentTests } from '../support/soak.ts';
 import { createProfileDraft, startInteropApp, pollUntilValueAvailable, type InteropTestApp } from './services-app.ts';
 
 describeWithPrerequisites(['java', 'zookeeper', 'sshd'], 'servers behind a bastion', () => {
@@ -129,6 +130,29 @@ describeWithPrerequisites(['java', 'zookeeper', 'sshd'], 'servers behind a basti
     },
     60_000,
   );
+
+  test('leaves no tunnel process or folder when the app is killed', async () => {
+    const outDir = join(bastion.folder, 'holder');
+    const entry = fileURLToPath(new URL('../support/tunnel-holder.ts', import.meta.url));
+    await build({
+      configFile: false,
+      logLevel: 'error',
+      build: { ssr: entry, outDir, emptyOutDir: false, rollupOptions: { output: { entryFileNames: 'holder.mjs' } } },
+    });
+    const [server] = servers.connectString.split(',');
+    const child = spawn(
+      process.execPath,
+      [join(outDir, 'holder.mjs'), bastion.configFile, bastion.addHost('killed'), server?.split(':')[1] ?? ''],
+      { stdio: ['ignore', 'pipe', 'inherit'] },
+    );
+    await new Promise((resolve) => child.stdout.once('data', resolve).once('end', resolve));
+    expect(listTunnelFolders()).toHaveLength(1);
+    expect(listTunnelProcesses().length).toBeGreaterThan(1);
+    child.kill('SIGKILL');
+  }, 60_000);
+
+  // The system's ssh does the cryptography. The tests above cover the helpers that run with Electron as Node.
+  if (!runsCryptoIndependentTests) return;
 
   test('shows the fingerprint of an unknown host, and ssh remembers the host once it is trusted', async () => {
     startAppWithTunnels();
@@ -356,26 +380,6 @@ describeWithPrerequisites(['java', 'zookeeper', 'sshd'], 'servers behind a basti
     await app.close();
     await pollUntilValueAvailable('every ssh has ended', () => listTunnelProcesses().length === 0);
   });
-
-  test('leaves no tunnel process or folder when the app is killed', async () => {
-    const outDir = join(bastion.folder, 'holder');
-    const entry = fileURLToPath(new URL('../support/tunnel-holder.ts', import.meta.url));
-    await build({
-      configFile: false,
-      logLevel: 'error',
-      build: { ssr: entry, outDir, emptyOutDir: false, rollupOptions: { output: { entryFileNames: 'holder.mjs' } } },
-    });
-    const [server] = servers.connectString.split(',');
-    const child = spawn(
-      process.execPath,
-      [join(outDir, 'holder.mjs'), bastion.configFile, bastion.addHost('killed'), server?.split(':')[1] ?? ''],
-      { stdio: ['ignore', 'pipe', 'inherit'] },
-    );
-    await new Promise((resolve) => child.stdout.once('data', resolve).once('end', resolve));
-    expect(listTunnelFolders()).toHaveLength(1);
-    expect(listTunnelProcesses().length).toBeGreaterThan(1);
-    child.kill('SIGKILL');
-  }, 60_000);
 
   test('withdraws a prompt when its connection closes', async () => {
     startAppWithTunnels();

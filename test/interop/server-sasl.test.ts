@@ -19,6 +19,7 @@ import { createTemporaryDirectory } from '../support/process-guard.ts';
 import { connectRaw, juteEncoders, type RawClient } from '../support/raw-client.ts';
 import { describeWithPrerequisites } from '../support/requirements.ts';
 import type { ServerGroupHandle } from '../support/server-group.ts';
+import { runsCryptoIndependentTests } from '../support/soak.ts';
 
 const SASL = 102;
 const CREATE = 1;
@@ -297,74 +298,78 @@ const variants = [
 ];
 
 describeWithPrerequisites(['java', 'zookeeper'], 'SASL with Apache ZooKeeper and with the embedded server', () => {
-  describe.each(variants)('$name', ({ config, jvm, withFile, failsAreRefused }) => {
-    let running: ServerGroupHandle[] = [];
+  // The variants differ in the server's options, and all use the same hash functions.
+  describe.each(runsCryptoIndependentTests ? variants : variants.slice(0, 1))(
+    '$name',
+    ({ config, jvm, withFile, failsAreRefused }) => {
+      let running: ServerGroupHandle[] = [];
 
-    beforeAll(async () => {
-      const file = join(createTemporaryDirectory('zooscope-jaas-'), 'jaas.conf');
-      writeFileSync(file, JAAS_CONFIG);
-      const properties = [...jvm, ...(withFile ? [`-Djava.security.auth.login.config=${file}`] : [])];
-      // The test compares the zxids of the two servers, and a session expiry would consume a zxid. Use long sessions,
-      // so that sessions left over from earlier login attempts do not expire during the run.
-      const withLongSessions = { ...config, tickTime: '600000' };
-      running = await Promise.all([
-        startApacheStandalone({ config: withLongSessions, jvm: [...properties, '-Dfile.encoding=UTF-8'] }),
-        startEmbeddedStandalone({ config: withLongSessions, jvm: properties }),
-      ]);
-    });
-    afterAll(() => Promise.all(running.map((group) => group.stopAll())));
-
-    test.each(attempts)('both servers respond alike to $name', async (attempt) => {
-      const [apache, embedded] = await Promise.all(running.map((server) => tryLogin(server, attempt)));
-      expect(embedded).toEqual(apache);
-    });
-
-    // These logins are tested only on our server, because Apache's server mishandles them. It shares one callback
-    // handler among all connections, so it checks an unknown user against the password of the previous login. With an
-    // empty user name, Apache's server throws and closes the connection.
-    const unknownUsers = [
-      ['nobody', 'plain'],
-      ['', 'plain'],
-      ['', ''],
-    ] as const;
-    if (failsAreRefused)
-      test.each(unknownUsers)('our server rejects the user %j with the password %j', async (user, password) => {
-        const [, embedded] = running;
-        if (embedded === undefined) throw new Error('no embedded server');
-        await tryLogin(embedded, { name: '', user: 'bob', password: 'plain' });
-        expect((await tryLogin(embedded, { name: '', user, password })).slice(2)).toEqual([
-          'err -115 zxid 0',
-          'null',
-          'closed',
+      beforeAll(async () => {
+        const file = join(createTemporaryDirectory('zooscope-jaas-'), 'jaas.conf');
+        writeFileSync(file, JAAS_CONFIG);
+        const properties = [...jvm, ...(withFile ? [`-Djava.security.auth.login.config=${file}`] : [])];
+        // The test compares the zxids of the two servers, and a session expiry would consume a zxid. Use long sessions,
+        // so that sessions left over from earlier login attempts do not expire during the run.
+        const withLongSessions = { ...config, tickTime: '600000' };
+        running = await Promise.all([
+          startApacheStandalone({ config: withLongSessions, jvm: [...properties, '-Dfile.encoding=UTF-8'] }),
+          startEmbeddedStandalone({ config: withLongSessions, jvm: properties }),
         ]);
       });
+      afterAll(() => Promise.all(running.map((group) => group.stopAll())));
 
-    test('our client logs in, or reports why it cannot', async () => {
-      const offersDigest = withFile && !jvm.some((each) => each.endsWith('=Nowhere'));
-      for (const server of running) {
-        // Skip `super`, because one server configuration in this test changes that user's password. Skip the unknown
-        // user `nobody`, because Apache's servers may accept unknown users.
-        const logins = attempts.filter(
-          ({ change, raw, initial, user }) =>
-            (change ?? raw ?? initial) === undefined && !['nobody', 'super'].includes(user),
-        );
-        for (const { user, password } of logins) {
-          const result = await loginWithOurClient(server, user, password);
-          if (!offersDigest)
-            expect(result).toMatch(
-              /does not accept DIGEST-MD5 authentication\. Either its jaas\.conf has no Server section/,
-            );
-          else if (password === 'wrong')
-            expect(result).toMatch(/rejected the SASL user bob .* Check the user name and password/);
-          // Without the SASL provider, a server accepts the user but does not report the name.
-          else expect(result).toContain(config === provider ? `sasl:${user}` : 'sasl:');
+      test.each(attempts)('both servers respond alike to $name', async (attempt) => {
+        const [apache, embedded] = await Promise.all(running.map((server) => tryLogin(server, attempt)));
+        expect(embedded).toEqual(apache);
+      });
+
+      // These logins are tested only on our server, because Apache's server mishandles them. It shares one callback
+      // handler among all connections, so it checks an unknown user against the password of the previous login. With an
+      // empty user name, Apache's server throws and closes the connection.
+      const unknownUsers = [
+        ['nobody', 'plain'],
+        ['', 'plain'],
+        ['', ''],
+      ] as const;
+      if (failsAreRefused)
+        test.each(unknownUsers)('our server rejects the user %j with the password %j', async (user, password) => {
+          const [, embedded] = running;
+          if (embedded === undefined) throw new Error('no embedded server');
+          await tryLogin(embedded, { name: '', user: 'bob', password: 'plain' });
+          expect((await tryLogin(embedded, { name: '', user, password })).slice(2)).toEqual([
+            'err -115 zxid 0',
+            'null',
+            'closed',
+          ]);
+        });
+
+      test('our client logs in, or reports why it cannot', async () => {
+        const offersDigest = withFile && !jvm.some((each) => each.endsWith('=Nowhere'));
+        for (const server of running) {
+          // Skip `super`, because one server configuration in this test changes that user's password. Skip the unknown
+          // user `nobody`, because Apache's servers may accept unknown users.
+          const logins = attempts.filter(
+            ({ change, raw, initial, user }) =>
+              (change ?? raw ?? initial) === undefined && !['nobody', 'super'].includes(user),
+          );
+          for (const { user, password } of logins) {
+            const result = await loginWithOurClient(server, user, password);
+            if (!offersDigest)
+              expect(result).toMatch(
+                /does not accept DIGEST-MD5 authentication\. Either its jaas\.conf has no Server section/,
+              );
+            else if (password === 'wrong')
+              expect(result).toMatch(/rejected the SASL user bob .* Check the user name and password/);
+            // Without the SASL provider, a server accepts the user but does not report the name.
+            else expect(result).toContain(config === provider ? `sasl:${user}` : 'sasl:');
+          }
         }
-      }
-    });
+      });
 
-    test('both servers handle SASL ids in ACLs alike', async () => {
-      const [apache, embedded] = await Promise.all(running.map(exerciseAcls));
-      expect(embedded).toEqual(apache);
-    });
-  });
+      test('both servers handle SASL ids in ACLs alike', async () => {
+        const [apache, embedded] = await Promise.all(running.map(exerciseAcls));
+        expect(embedded).toEqual(apache);
+      });
+    },
+  );
 });

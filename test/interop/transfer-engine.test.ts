@@ -150,12 +150,15 @@ const CUTS = 6;
 const WRITE_OPTIONS = { policy: 'skip', removeExtra: false, only: null } as const;
 
 /**
- * The Apache topology to test. The regular suite uses a standalone server, because transfer-roundtrip.test.ts already
- * covers an ensemble.
+ * The topologies to test. The regular suite needs only one, because transfer-roundtrip.test.ts covers an ensemble, and
+ * the browser tests and the manual's examples transfer trees on the embedded server.
  */
-const APACHE = pickValueForRegularOrSoakRun({ regular: 'Apache standalone', soak: 'Apache 3 nodes' });
+const TOPOLOGY_NAMES = pickValueForRegularOrSoakRun({
+  regular: ['Apache standalone'],
+  soak: ['Apache 3 nodes', 'embedded standalone'],
+});
 
-for (const topology of SERVER_TOPOLOGIES.filter(({ name, kind }) => kind === 'embedded' || name === APACHE)) {
+for (const topology of SERVER_TOPOLOGIES.filter(({ name }) => TOPOLOGY_NAMES.includes(name))) {
   defineSuiteForServerTopology(topology, () => {
     let servers: ServerGroupHandle;
     let folder: string;

@@ -17,7 +17,7 @@ import { sendFourLetterCommand } from '../support/raw-client.ts';
 import { describeWithPrerequisites } from '../support/requirements.ts';
 import type { ServerGroupHandle } from '../support/server-group.ts';
 import type { ServerHandle } from '../support/server-process.ts';
-import { pickValueForRegularOrSoakRun } from '../support/soak.ts';
+import { isSoakTestRun, listSoakOnlyCases, pickValueForRegularOrSoakRun } from '../support/soak.ts';
 import {
   runCliCommand,
   runCliExpectingSuccess,
@@ -183,12 +183,16 @@ describeWithPrerequisites(['java', 'zookeeper', 'kazoo'], 'transfers under fault
       expect(statSync(`${target}.part`).size).toBeGreaterThan(0);
     }
 
-    test.each([[''], ['.gz']])('export%s stops, and resumes when there is space', async (extension) => {
-      const target = `${file}${extension}`;
-      await exportUntilDiskFull({ home, fileKbMax: 1_100 }, target, []);
-      await runCliExpectingSuccess({ home }, 'export', connect, '/large', '-o', target, '--resume');
-      await runCliExpectingSuccess({ home }, 'diff', target, connect, '/large');
-    });
+    // The regular run resumes a compressed export in transfer-kill.test.ts.
+    test.each(['', ...listSoakOnlyCases('.gz')])(
+      'export%s stops, and resumes when there is space',
+      async (extension) => {
+        const target = `${file}${extension}`;
+        await exportUntilDiskFull({ home, fileKbMax: 1_100 }, target, []);
+        await runCliExpectingSuccess({ home }, 'export', connect, '/large', '-o', target, '--resume');
+        await runCliExpectingSuccess({ home }, 'diff', target, connect, '/large');
+      },
+    );
 
     test('an export stops on a full file system, and resumes after it is enlarged', async (context) => {
       const small = join(home, 'small');
@@ -280,47 +284,49 @@ describeWithPrerequisites(['java', 'zookeeper', 'kazoo'], 'transfers under fault
     });
   });
 
-  test("an import lists the denied znodes when the server's password changes midway, and a second import completes them", async () => {
-    await writeExportFile();
-    const dataDir = createTemporaryDirectory();
-    const startServer = (password: string): Promise<ServerGroupHandle> =>
-      startApacheStandalone({ dataDir, jvm: getTransferTestJvmOptions(password), config: NO_FSYNC_CONFIG });
-    let currentServer = await startServer('secret');
-    const upstreamProxy = await startFaultProxy({ port: currentServer.servers[0]?.clientPort ?? 0 });
-    try {
-      const change = async (): Promise<void> => {
+  // This repeats the previous test with another cause of NoAuth.
+  if (isSoakTestRun)
+    test("an import lists the denied znodes when the server's password changes midway, and a second import completes them", async () => {
+      await writeExportFile();
+      const dataDir = createTemporaryDirectory();
+      const startServer = (password: string): Promise<ServerGroupHandle> =>
+        startApacheStandalone({ dataDir, jvm: getTransferTestJvmOptions(password), config: NO_FSYNC_CONFIG });
+      let currentServer = await startServer('secret');
+      const upstreamProxy = await startFaultProxy({ port: currentServer.servers[0]?.clientPort ?? 0 });
+      try {
+        const change = async (): Promise<void> => {
+          await currentServer.stopAll();
+          currentServer = await startServer('other');
+          upstreamProxy.setUpstream('127.0.0.1', currentServer.servers[0]?.clientPort ?? 0);
+        };
+        // Create the znodes first, so that the import has to overwrite them. The job keeps its access to znodes that it
+        // creates until it finishes, so the password change would not affect those.
+        await createEdgeCaseTreeOnServer(currentServer, { nodes: NODES, ...FAULT_TEST_TREE_OPTIONS, seed: 2 });
+        const overwriteArgs = ['--policy', 'overwrite', '--remove-extra'];
+        const partial = await runWithFaults(
+          { home },
+          ['import', file, upstreamProxy.connectString, '/ugly', ...overwriteArgs, ...RATE],
+          [[1, change]],
+        );
+        expect(partial.code, partial.err).toBe(1);
+        expect(partial.out).toContain('"reason":"NoAuth"');
+        await runCliExpectingSuccess(
+          { home, auth: 'digest:super:other' },
+          'import',
+          file,
+          upstreamProxy.connectString,
+          '/ugly',
+          ...overwriteArgs,
+        );
+        expect(
+          diffTreeDumps(before, await dumpSubtreeWithKazoo(currentServer.connectString, '/ugly', 'digest:super:other')),
+        ).toStrictEqual([]);
+      } finally {
+        await upstreamProxy.close();
         await currentServer.stopAll();
-        currentServer = await startServer('other');
-        upstreamProxy.setUpstream('127.0.0.1', currentServer.servers[0]?.clientPort ?? 0);
-      };
-      // Create the znodes first, so that the import has to overwrite them. The job keeps its access to znodes that it
-      // creates until it finishes, so the password change would not affect those.
-      await createEdgeCaseTreeOnServer(currentServer, { nodes: NODES, ...FAULT_TEST_TREE_OPTIONS, seed: 2 });
-      const overwriteArgs = ['--policy', 'overwrite', '--remove-extra'];
-      const partial = await runWithFaults(
-        { home },
-        ['import', file, upstreamProxy.connectString, '/ugly', ...overwriteArgs, ...RATE],
-        [[1, change]],
-      );
-      expect(partial.code, partial.err).toBe(1);
-      expect(partial.out).toContain('"reason":"NoAuth"');
-      await runCliExpectingSuccess(
-        { home, auth: 'digest:super:other' },
-        'import',
-        file,
-        upstreamProxy.connectString,
-        '/ugly',
-        ...overwriteArgs,
-      );
-      expect(
-        diffTreeDumps(before, await dumpSubtreeWithKazoo(currentServer.connectString, '/ugly', 'digest:super:other')),
-      ).toStrictEqual([]);
-    } finally {
-      await upstreamProxy.close();
-      await currentServer.stopAll();
-      removeTemporaryDirectory(dataDir);
-    }
-  });
+        removeTemporaryDirectory(dataDir);
+      }
+    });
 
   describe('concurrent commands on one subtree', () => {
     test('two imports of one file to one path leave the tree of the file', async () => {

@@ -12,7 +12,7 @@ import { startKazoo } from '../support/kazoo.ts';
 import { removeTemporaryDirectory, createTemporaryDirectory } from '../support/process-guard.ts';
 import { describeWithPrerequisites } from '../support/requirements.ts';
 import type { ServerGroupHandle } from '../support/server-group.ts';
-import { pickValueForRegularOrSoakRun } from '../support/soak.ts';
+import { isSoakTestRun, pickValueForRegularOrSoakRun } from '../support/soak.ts';
 import {
   runCliCommand,
   runCliExpectingSuccess,
@@ -106,24 +106,26 @@ describeWithPrerequisites(['java', 'zookeeper', 'kazoo'], 'a tree of edge cases 
     TIMEOUT_MS,
   );
 
-  test(
-    'is equal after a compressed export and an import to another path',
-    async () => {
-      const file = join(home, 'ugly.jsonl.gz');
-      await runCliExpectingSuccess({ home }, 'export', connect, '/ugly', '-o', file);
-      expect(gunzipSync(readFileSync(file)).length).toBeGreaterThan(statSync(file).size);
-      const dry = parseFinalJsonReport(
-        await runCliExpectingSuccess({ home }, 'import', file, connect, '/other', '--dry-run', '--json'),
-      );
-      expect(dry.progress.counts).toMatchObject({ create: before.length });
-      await expect(dumpSubtreeWithKazoo(connect, '/other')).rejects.toThrow(/NoNode/);
-      await runCliExpectingSuccess({ home }, 'import', file, connect, '/other');
-      expect(diffTreeDumps(before, await dumpSubtreeWithKazoo(connect, '/other'))).toStrictEqual([]);
-      await runCliExpectingSuccess({ home }, 'diff', connect, '/ugly', connect, '/other');
-      await runCliExpectingSuccess({ home }, 'delete', connect, '/other', '--recursive', '--yes');
-    },
-    TIMEOUT_MS,
-  );
+  // transfer-kill.test.ts also verifies a compressed export, and an import to another path.
+  if (isSoakTestRun)
+    test(
+      'is equal after a compressed export and an import to another path',
+      async () => {
+        const file = join(home, 'ugly.jsonl.gz');
+        await runCliExpectingSuccess({ home }, 'export', connect, '/ugly', '-o', file);
+        expect(gunzipSync(readFileSync(file)).length).toBeGreaterThan(statSync(file).size);
+        const dry = parseFinalJsonReport(
+          await runCliExpectingSuccess({ home }, 'import', file, connect, '/other', '--dry-run', '--json'),
+        );
+        expect(dry.progress.counts).toMatchObject({ create: before.length });
+        await expect(dumpSubtreeWithKazoo(connect, '/other')).rejects.toThrow(/NoNode/);
+        await runCliExpectingSuccess({ home }, 'import', file, connect, '/other');
+        expect(diffTreeDumps(before, await dumpSubtreeWithKazoo(connect, '/other'))).toStrictEqual([]);
+        await runCliExpectingSuccess({ home }, 'diff', connect, '/ugly', connect, '/other');
+        await runCliExpectingSuccess({ home }, 'delete', connect, '/other', '--recursive', '--yes');
+      },
+      TIMEOUT_MS,
+    );
 
   test(
     'is equal after a copy within the ensemble and a move to another one',

@@ -11,6 +11,7 @@ import { createTemporaryDirectory, removeTemporaryDirectory } from '../support/p
 import { describeWithPrerequisites } from '../support/requirements.ts';
 import type { ServerGroupHandle } from '../support/server-group.ts';
 import type { ServerHandle } from '../support/server-process.ts';
+import { isSoakTestRun } from '../support/soak.ts';
 import { connectTestClient, getErrorCode, toUtf8Bytes, waitForCondition } from './client-support.ts';
 import { runZkCliOnce } from './zkcli.ts';
 
@@ -100,14 +101,16 @@ describeWithPrerequisites(['java', 'zookeeper', 'openssl'], 'the troubleshooting
     await leader.setData('/app', EMPTY, -1);
   });
 
-  test('skipACL works with the value "yes", and not with "true"', async () => {
-    const server = (await start(startApacheStandalone({ config: { skipACL: 'true' } }))).server(1);
-    const client = await connect(server);
-    await client.create('/app', EMPTY, { acl: LOST_ACL });
-    expect(await getErrorCode(client.getData('/app'))).toBe('NoAuth');
-    await restartWithSetting(server, 'skipACL=yes');
-    expect((await (await connect(server)).setACL('/app', LOST_ACL, -1)).stat.aversion).toBe(1);
-  });
+  // This tests only how Apache's server reads the setting.
+  if (isSoakTestRun)
+    test('skipACL works with the value "yes", and not with "true"', async () => {
+      const server = (await start(startApacheStandalone({ config: { skipACL: 'true' } }))).server(1);
+      const client = await connect(server);
+      await client.create('/app', EMPTY, { acl: LOST_ACL });
+      expect(await getErrorCode(client.getData('/app'))).toBe('NoAuth');
+      await restartWithSetting(server, 'skipACL=yes');
+      expect((await (await connect(server)).setACL('/app', LOST_ACL, -1)).stat.aversion).toBe(1);
+    });
 
   test('a child list that zkCli cannot read is found, exported and deleted', async () => {
     const guide = openGuide('packet-len-out-of-range');

@@ -16,20 +16,14 @@ import { runZkCliOnce, runZkCliCommands, type ZkCliReport } from './zkcli.ts';
  */
 const MATCH_APACHE_OPTIONS = [`-Dzookeeper.zooscope.existsNeedsRead=${installedApacheHasChange('existsNeedsRead')}`];
 
-/**
- * Returns the commands that are each run as the arguments of a separate zkCli process. On an ensemble, they run only in
- * soak tests. Each command starts a JVM, and none behaves differently than on a standalone server.
- */
-const selectOneShots = (members: number): typeof ZKCLI_ONE_SHOT_COMMANDS =>
-  members === 1
-    ? ZKCLI_ONE_SHOT_COMMANDS
-    : pickValueForRegularOrSoakRun({ regular: [], soak: ZKCLI_ONE_SHOT_COMMANDS });
+/** Each script starts a JVM, and prints nearly the same on an ensemble as on a standalone server. */
+const SERVER_COUNTS = pickValueForRegularOrSoakRun({ regular: [1], soak: [1, 3] });
 
 /** Runs all scripts and one-shot commands on one server, in order. */
-async function runScripts(server: string, oneShots: typeof ZKCLI_ONE_SHOT_COMMANDS): Promise<Map<string, ZkCliReport>> {
+async function runScripts(server: string): Promise<Map<string, ZkCliReport>> {
   const reports = new Map<string, ZkCliReport>();
   for (const { name, commands } of ZKCLI_SCRIPTS) reports.set(name, await runZkCliCommands(server, commands));
-  for (const command of oneShots) reports.set(command.join(' '), await runZkCliOnce(server, command));
+  for (const command of ZKCLI_ONE_SHOT_COMMANDS) reports.set(command.join(' '), await runZkCliOnce(server, command));
   return reports;
 }
 
@@ -42,9 +36,8 @@ function maskPortsAndEpochs(outputs: ZkCliReport['outputs'] | undefined): ZkCliR
   );
 }
 
-describe.each([1, 3])('zkCli with %d Apache or embedded servers', (members) =>
+describe.each(SERVER_COUNTS)('zkCli with %d Apache or embedded servers', (members) =>
   describeWithPrerequisites(['java', 'zookeeper'], 'prints the same output', () => {
-    const oneShots = selectOneShots(members);
     let running: ServerGroupHandle[] = [];
     let apache = new Map<string, ZkCliReport>();
     let embedded = new Map<string, ZkCliReport>();
@@ -67,7 +60,7 @@ describe.each([1, 3])('zkCli with %d Apache or embedded servers', (members) =>
       // leader.
       if (members > 1) for (const group of running) await makeServerLeader(group, 3);
       const servers = running.map((group) => group.server(1).connectString);
-      [apache, embedded] = (await Promise.all(servers.map((server) => runScripts(server, oneShots)))) as [
+      [apache, embedded] = (await Promise.all(servers.map((server) => runScripts(server)))) as [
         typeof apache,
         typeof embedded,
       ];
@@ -81,7 +74,7 @@ describe.each([1, 3])('zkCli with %d Apache or embedded servers', (members) =>
       expect(embedded.get(name)?.events).toEqual(theirs?.events);
     });
 
-    test.each(oneShots.map((command) => command.join(' ')))('as arguments: %s', (name) => {
+    test.each(ZKCLI_ONE_SHOT_COMMANDS.map((command) => command.join(' ')))('as arguments: %s', (name) => {
       expect(apache.get(name)?.exitCode).not.toBeNull();
       expect(embedded.get(name)).toEqual(apache.get(name));
     });

@@ -1,6 +1,7 @@
 /** Tests the simulation itself: it must detect each of these deliberately injected faults. */
 
 import { describe, expect, test } from 'vitest';
+import { isSoakTestRun } from '../support/soak.ts';
 import { ANY_VIOLATION_PATTERN, findViolationsBySeed } from './find-violations.ts';
 import { runStandaloneSimulation } from './world.ts';
 
@@ -16,11 +17,13 @@ describe('the simulation detects', () => {
     ).toBeGreaterThan(0);
   });
 
-  test('a recovery that trusts the data that a failed fsync left in the page cache', async () => {
-    expect(
-      (await findViolationsBySeed(600, { faults: { forgetsDoubt: true } }, ANY_VIOLATION_PATTERN)).size,
-    ).toBeGreaterThan(0);
-  });
+  // This fault can take hundreds of seeds to find.
+  if (isSoakTestRun)
+    test('a recovery that trusts the data that a failed fsync left in the page cache', async () => {
+      expect(
+        (await findViolationsBySeed(600, { faults: { forgetsDoubt: true } }, ANY_VIOLATION_PATTERN)).size,
+      ).toBeGreaterThan(0);
+    });
 
   test('a deleted transaction log, because the server refuses to start and names the problem', async () => {
     const violations = [...(await findViolationsBySeed(40, { faults: { losesLogs: true } })).values()];

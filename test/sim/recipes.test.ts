@@ -22,7 +22,7 @@ const only = process.env['ZOOSCOPE_SEED'];
 const seeds =
   only === undefined
     ? Array.from(
-        { length: Number(process.env['ZOOSCOPE_SEEDS'] ?? pickValueForRegularOrSoakRun({ regular: 4, soak: 40 })) },
+        { length: Number(process.env['ZOOSCOPE_SEEDS'] ?? pickValueForRegularOrSoakRun({ regular: 2, soak: 40 })) },
         (_, at) => at + 1,
       )
     : [Number(only)];

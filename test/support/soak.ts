@@ -10,3 +10,14 @@ export const isSoakTestRun = process.env['ZOOSCOPE_SOAK'] === '1';
 export function pickValueForRegularOrSoakRun<T>(values: { readonly regular: T; readonly soak: T }): T {
   return isSoakTestRun ? values.soak : values.regular;
 }
+
+/** Returns the cases in a soak run, and none otherwise. Spread the result into the table of a `test.each`. */
+export function listSoakOnlyCases<const T>(...cases: T[]): T[] {
+  return isSoakTestRun ? cases : [];
+}
+
+/**
+ * False only in the regular `electron-runtime` suite. That suite repeats test files with another cryptography library,
+ * so it leaves out the tests in them that do not depend on the library.
+ */
+export const runsCryptoIndependentTests = isSoakTestRun || process.versions['electron'] === undefined;

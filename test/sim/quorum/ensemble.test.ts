@@ -8,7 +8,8 @@ import { pickValueForRegularOrSoakRun } from '../../support/soak.ts';
 import { OLD_RELEASE_SOURCE_PATCHES } from './planted.ts';
 import { runSimulator } from './run-simulator.ts';
 
-const defaultSeeds = pickValueForRegularOrSoakRun({ regular: 100, soak: 700 });
+const REGULAR_SEEDS = 30;
+const defaultSeeds = pickValueForRegularOrSoakRun({ regular: REGULAR_SEEDS, soak: 700 });
 const seeds = process.env['SIM_SEED'] === undefined ? Number(process.env['SIM_SEEDS'] ?? defaultSeeds) : 1;
 
 test(`an ensemble keeps every guarantee under faults and converges after they stop, with ${seeds} seeds`, async () => {
@@ -17,7 +18,7 @@ test(`an ensemble keeps every guarantee under faults and converges after they st
   if (process.env['SIM_SEED'] !== undefined) console.log(output);
   const [last = ''] = output.trim().split('\n').slice(-1);
   console.log(last);
-  if (seeds < 100) return;
+  if (seeds < REGULAR_SEEDS) return;
   // Check that the runs had enough activity to be meaningful.
   const count = (label: string): number => Number(new RegExp(`(\\d+) ${label}`).exec(last)?.[1]);
   expect(count('epochs')).toBeGreaterThan(seeds * 2);
@@ -28,7 +29,7 @@ test(`an ensemble keeps every guarantee under faults and converges after they st
 });
 
 test('a member that cannot parse the committed configuration does not block the others, and the ensemble converges', async () => {
-  const count = pickValueForRegularOrSoakRun({ regular: 15, soak: 60 });
+  const count = pickValueForRegularOrSoakRun({ regular: 6, soak: 60 });
   const { code, output } = await runSimulator(['--seeds', String(count)], OLD_RELEASE_SOURCE_PATCHES, {
     SIM_OLD: '1',
     SIM_SEED: undefined,

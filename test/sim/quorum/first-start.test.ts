@@ -57,7 +57,7 @@ async function startEnsemble(seed: number): Promise<{ readonly elapsedMs: number
 }
 
 test('every server of a new ensemble serves long before initLimit, whenever the last one starts', async () => {
-  const seeds = Number(process.env['SIM_SEEDS'] ?? pickValueForRegularOrSoakRun({ regular: 200, soak: 5_000 }));
+  const seeds = Number(process.env['SIM_SEEDS'] ?? pickValueForRegularOrSoakRun({ regular: 60, soak: 5_000 }));
   let abandonedElections = 0;
   for (let seed = 1; seed <= seeds; seed++) {
     const { elapsedMs, trace } = await startEnsemble(seed);

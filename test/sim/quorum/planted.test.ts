@@ -4,10 +4,14 @@
  */
 
 import { expect, test } from 'vitest';
+import { isSoakTestRun } from '../../support/soak.ts';
 import { INJECTED_BUGS } from './planted.ts';
 import { runSimulator } from './run-simulator.ts';
 
-test.each(INJECTED_BUGS.map((planted) => [planted.name, planted] as const))(
+const REGULAR_BUG_NAMES = ['a transaction is committed without a quorum', 'a learner applies what is only proposed'];
+const bugs = INJECTED_BUGS.filter(({ name }) => isSoakTestRun || REGULAR_BUG_NAMES.includes(name));
+
+test.each(bugs.map((planted) => [planted.name, planted] as const))(
   '%s',
   async (_name, { changes, finds, seeds, firstSeed = 1 }) => {
     const { output } = await runSimulator(

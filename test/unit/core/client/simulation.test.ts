@@ -215,7 +215,7 @@ async function runSimulation(seed: number): Promise<SimulationRun> {
   return run;
 }
 
-const RUN_COUNT = pickValueForRegularOrSoakRun({ regular: 400, soak: 2_000 });
+const RUN_COUNT = pickValueForRegularOrSoakRun({ regular: 150, soak: 2_000 });
 
 test('a session keeps its guarantees in random runs with faults', { timeout: 120_000 }, async () => {
   const onlySeed = process.env['ZOOSCOPE_SEED'];

@@ -214,7 +214,7 @@ describe.each(Object.keys(SCENARIOS))('the %s job', (name) => {
     },
   );
 
-  test.each([1, 2, 3, 4, 5, 6])(
+  test.each(pickValueForRegularOrSoakRun({ regular: [1, 3, 5], soak: [1, 2, 3, 4, 5, 6] }))(
     'gives the same result when it is killed at log append %i and resumed',
     async (killAt) => {
       const seed = 20;

@@ -8,7 +8,7 @@ import { getFrameBytes, getFrameCodecs, loadCapturedFrames, decodeRecords } from
 import { pickValueForRegularOrSoakRun } from '../../../support/soak.ts';
 
 const FRAMES = Number(
-  process.env['ZOOSCOPE_FRAMES'] ?? pickValueForRegularOrSoakRun({ regular: 30_000, soak: 150_000 }),
+  process.env['ZOOSCOPE_FRAMES'] ?? pickValueForRegularOrSoakRun({ regular: 10_000, soak: 150_000 }),
 );
 
 test.each([1, 2])('a mutated frame either decodes or throws WireError (seed %i)', (seed) => {

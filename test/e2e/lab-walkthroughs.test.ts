@@ -2,20 +2,23 @@
 
 import type { Page } from 'playwright-core';
 import { afterAll, beforeAll, expect, test } from 'vitest';
-import type { Walkthrough } from '../../../src/features/lab/core/walkthroughs/walkthrough.ts';
-import { startWebApp, type WebAppProcess } from './app.ts';
-import { closeAppPages, captureScreenshotVariants, openAppPage, captureScreenshotOnFailure } from './browser.ts';
-import { getViewSummary } from './workbench.ts';
+import { WALKTHROUGHS } from '../../src/features/lab/core/walkthroughs/walkthroughs.ts';
+import { describeWithPrerequisites } from '../support/requirements.ts';
+import { isSoakTestRun } from '../support/soak.ts';
+import { startWebApp, type WebAppProcess } from './support/app.ts';
+import {
+  closeAppPages,
+  captureScreenshotVariants,
+  openAppPage,
+  captureScreenshotOnFailure,
+} from './support/browser.ts';
+import { getViewSummary } from './support/workbench.ts';
 
 const TEST_MS = 180_000;
-/**
- * The index of the first walkthrough about recipes. The walkthroughs before it are about replication. Two test files
- * split the list at this index, so that the two parts run in parallel.
- */
-export const FIRST_RECIPE_WALKTHROUGH_INDEX = 6;
+/** All walkthroughs use the same controls, so the regular suite runs one about replication and one about recipes. */
+const walkthroughs = WALKTHROUGHS.filter(({ title }) => isSoakTestRun || /^(Uncommitted|Fair locks)/.test(title.en));
 
-/** Registers one test per walkthrough. Call it inside a `describe`. */
-export function defineWalkthroughTests(walkthroughs: readonly Walkthrough[]): void {
+describeWithPrerequisites(['chromium'], 'the Lab', () => {
   let app: WebAppProcess;
   let page: Page;
   const clickButton = (name: string) => page.getByRole('button', { name, exact: true }).click();
@@ -73,4 +76,4 @@ export function defineWalkthroughTests(walkthroughs: readonly Walkthrough[]): vo
     },
     TEST_MS,
   );
-}
+});
