@@ -116,7 +116,8 @@ async function findManifestDamage(archive: string, error: unknown): Promise<Mess
   const file = join(resolve(archive), MANIFEST_FILE);
   if (!(await hasArchiveLayout(archive))) return null;
   if (!existsSync(file)) return backupArchiveErrors.missingFile({ file });
-  return error.message === backupArchiveErrors.damagedDocument({ file }).text ? error.text : null;
+  const damage = [backupArchiveErrors.damagedDocument({ file }), backupArchiveErrors.checksumMismatch({ file })];
+  return damage.some(({ text }) => text === error.message) ? error.text : null;
 }
 
 /**
