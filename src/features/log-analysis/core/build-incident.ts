@@ -43,6 +43,13 @@ function findOutage({
   return isRelated ? { loss, recovery } : null;
 }
 
+/** Whether the server that lost its leader or its followers was still looking for a leader when its log ended. */
+function isOngoing(outage: ReturnType<typeof findOutage>): boolean {
+  if (outage === null || outage.recovery !== undefined) return false;
+  const period = findPeriod(outage.loss.lane, outage.loss.at);
+  return period?.state === 'looking' && period.outcome === 'open';
+}
+
 function findImpact({ episode, cause, evidence }: Diagnosis, outage: ReturnType<typeof findOutage>): IncidentImpact {
   const { triggers } = episode;
   const has = (...kinds: TimelineEvent['kind'][]): boolean => selectKinds(triggers, ...kinds).length > 0;
@@ -136,6 +143,7 @@ export function buildIncident(diagnosis: Diagnosis): Incident {
     end: toTime(end),
     outage:
       outage === null || toTime(start) === null ? null : { start: outage.loss.at, end: outage.recovery?.at ?? end },
+    ongoing: impact === 'quorum-lost' && isOngoing(outage),
     servers,
     evidence: listEvidence(diagnosis, outage?.recovery),
     notRuledOut: unique([...rivals, ...alternatives]).map((other) => ({ cause: other, text: causeNames[other]() })),

@@ -22,11 +22,19 @@ const IMPACT_RANK: Readonly<Record<IncidentImpact, number>> = {
 };
 const CONFIDENCE_RANK = { high: 0, medium: 1, low: 2 } as const;
 
-/** Orders by the certainty of the cause, then by impact (lost data, servers, clients), and then by time. */
+/** A cause of low confidence may be only the effect of an earlier incident, so it does not take precedence. */
+const isUrgent = ({ ongoing, confidence }: Incident): boolean => ongoing && confidence !== 'low';
+
+/**
+ * Puts an outage that has not ended first. Orders the other incidents by the certainty of the cause, then by impact
+ * (lost data, servers, clients), and then by time.
+ */
 export function rankIncidents(incidents: readonly Incident[]): Incident[] {
   return incidents.toSorted(
     (a, b) =>
-      CONFIDENCE_RANK[a.confidence] - CONFIDENCE_RANK[b.confidence] || IMPACT_RANK[a.impact] - IMPACT_RANK[b.impact],
+      Number(isUrgent(b)) - Number(isUrgent(a)) ||
+      CONFIDENCE_RANK[a.confidence] - CONFIDENCE_RANK[b.confidence] ||
+      IMPACT_RANK[a.impact] - IMPACT_RANK[b.impact],
   );
 }
 

@@ -1,6 +1,7 @@
 /** Groups the signs of incidents into episodes, and applies the cause rules to each. */
 
 import type { CauseId } from '../../contract/cause-ids.ts';
+import { toTime, UNTIMED_ORIGIN } from '../events/log-event.ts';
 import type { EventKind } from '../patterns.ts';
 import type { CauseConfidence } from '../../contract/report.ts';
 import {
@@ -8,6 +9,7 @@ import {
   findEvents,
   findPeriod,
   isNearGap,
+  isServing,
   sliceEvents,
   type Timeline,
   type TimelineEvent,
@@ -29,6 +31,8 @@ const EPISODE_GAP_MS = 60_000;
 const CONTEXT_MS = 120_000;
 /** Kubernetes restarts a failing pod at least every five minutes. */
 const RECURRENCE_GAP_MS = 600_000;
+/** A server logs its role before it has synchronised, so it counts as repaired only after it has kept that role. */
+const STABLE_SERVICE_MS = 5000;
 
 export const CONFIDENCE_RANKS: Readonly<Record<CauseConfidence, number>> = { high: 0, medium: 1, low: 2 };
 
@@ -70,13 +74,26 @@ function followsRecovery(
   return affected.length > 0 && affected.every((server) => beganServing(server, from, start.at));
 }
 
+/** Whether the process that logged a trigger was replaced by one that was in stable service before a later time. */
+function wasRepairedBefore({ lane, until }: TimelineEvent, time: number): boolean {
+  const start = findEvents(lane, ['started'], until, time).at(-1);
+  const period = findPeriod(lane, time - STABLE_SERVICE_MS);
+  if (start === undefined || period === undefined || period.first.at < start.at) return false;
+  return isServing(period.state) && findPeriod(lane, time - 1000) === period;
+}
+
+function continuesEpisode(timeline: Timeline, earlier: readonly TimelineEvent[], trigger: TimelineEvent): boolean {
+  if (trigger.at - (earlier.at(-1)?.at ?? 0) > EPISODE_GAP_MS) return false;
+  const unrepaired = earlier.findLast((event) => !wasRepairedBefore(event, trigger.at));
+  return unrepaired !== undefined && !followsRecovery(timeline, earlier, trigger);
+}
+
 /** Only the first occurrence of a repeated event counts, so that a warning that lasts for days joins no episodes. */
 function splitIntoEpisodes(timeline: Timeline, triggers: readonly TimelineEvent[]): Episode[] {
   const groups: TimelineEvent[][] = [];
   for (const trigger of triggers) {
     const group = groups.at(-1);
-    const isClose = group !== undefined && trigger.at - (group.at(-1)?.at ?? 0) <= EPISODE_GAP_MS;
-    if (isClose && !followsRecovery(timeline, group, trigger)) group.push(trigger);
+    if (group !== undefined && continuesEpisode(timeline, group, trigger)) group.push(trigger);
     else groups.push([trigger]);
   }
   return groups.map((group) => createEpisode(timeline, group));
@@ -160,9 +177,15 @@ function mergeRecurrences(diagnoses: readonly Diagnosis[]): Diagnosis[] {
   });
 }
 
+/** A server also prints a fatal error to its `.out` file, without the time and often without the reason. */
+function repeatsTimedRecord({ lane, at, message }: TimelineEvent): boolean {
+  if (toTime(at) !== null) return false;
+  return sliceEvents(lane.events, UNTIMED_ORIGIN / 2, Infinity).some((other) => other.message.startsWith(message));
+}
+
 /** An excerpt in which a server logs an error is not reported as healthy just because no rule knows that error. */
 function findTriggers(timeline: Timeline): TimelineEvent[] {
-  const triggers = timeline.events.filter((event) => isTrigger(event, timeline));
+  const triggers = timeline.events.filter((event) => isTrigger(event, timeline) && !repeatsTimedRecord(event));
   if (triggers.length > 0 || !timeline.servers.every(({ isFragment }) => isFragment)) return triggers;
   return selectKinds(timeline.events, 'other-error');
 }
