@@ -22,6 +22,7 @@ import {
   findServerFiles,
   isConfigFileName,
   findNearbyTextLogs,
+  findTextLogs,
   type DataDirFileEntry,
 } from './find-files.ts';
 import { openInRegisteredFormat } from './formats.ts';
@@ -95,7 +96,10 @@ export function createLocalDataDirFileSystem(cacheFolder: string, readZooCfg: Zo
       try {
         await removeStaleDataDirCache(cacheFolder);
         const registered = await openInRegisteredFormat(path, { signal, identityFile, cacheFolder });
-        if (registered !== null) return registered;
+        if (registered !== null) {
+          const logs = await findTextLogs([path, join(path, 'logs'), join(path, '../logs')]);
+          return { ...registered, texts: [...registered.texts, ...logs.map((file) => toDataFile(file, cacheFolder))] };
+        }
         const archive = await findArchive(path);
         const { scope, found, configured, missingMyid } = await (archive === null ? listFiles(path) : unpack(archive));
         const { files, texts, elsewhere, misplaced } = selectFilesOfOneServer(path, found, configured);

@@ -106,8 +106,13 @@ export async function findNearbyTextLogs(files: readonly string[]): Promise<Data
         ? [dirname(file), join(file, '../..')]
         : [],
   );
+  return findTextLogs(installDirs.map((installDir) => join(installDir, 'logs')));
+}
+
+/** Finds audit logs and server logs directly in the given directories. Never rejects. */
+export async function findTextLogs(folders: readonly string[]): Promise<DataDirFileEntry[]> {
   const found: DataDirFileEntry[] = [];
-  for (const folder of new Set(installDirs.map((installDir) => join(installDir, 'logs')))) {
+  for (const folder of new Set(folders)) {
     const names = await readdir(folder).catch(() => []);
     for (const name of names.filter((each) => TEXT_LOG_NAME_PATTERN.test(each)))
       found.push(...(await statDataDirFile(join(folder, name)).catch(() => [])));

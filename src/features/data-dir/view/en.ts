@@ -113,7 +113,7 @@ export const dataDirMessages = {
     all: 'Show all changes by this session',
     did: 'Transactions',
     didLast: 'Latest transactions',
-    hint: 'Transaction logs do not record client addresses, but the audit log does (audit.enable=true, ZooKeeper 3.6 and later). In 3.5 and later, the regular server log does not list every session. To identify clients, copy the audit log to a folder named “logs” next to dataDir, then click Refresh.',
+    hint: 'Transaction logs do not record client addresses, but the audit log does (audit.enable=true, ZooKeeper 3.6 and later). In 3.5 and later, the regular server log lists only some sessions. To identify clients, copy either log to a folder named “logs” next to dataDir or the backup archive, then click Refresh.',
   },
   deletions: {
     title: 'Largest deletions',

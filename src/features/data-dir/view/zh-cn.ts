@@ -101,7 +101,7 @@ export const dataDirMessages: TranslationOf<typeof en> = {
     all: '查看此会话的全部变更',
     did: '事务',
     didLast: '最近的事务',
-    hint: '事务日志不记录客户端地址，审计日志则会记录（需要 ZooKeeper 3.6 及以上版本，并设置 audit.enable=true）。从 3.5 起，普通的服务器日志不再记录每个会话。如需识别客户端，请将审计日志复制到与 dataDir 同级的 logs 文件夹，然后点击“刷新”。',
+    hint: '事务日志不记录客户端地址，审计日志则会记录（需要 ZooKeeper 3.6 及以上版本，并设置 audit.enable=true）。从 3.5 起，普通的服务器日志只记录部分会话。如需识别客户端，请将其中任一日志复制到与 dataDir 或备份归档同级的 logs 文件夹，然后点击“刷新”。',
   },
   deletions: {
     title: '规模最大的删除操作',

@@ -1,9 +1,11 @@
-import { readFileSync, writeFileSync } from 'node:fs';
+import { cpSync, mkdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, onTestFinished, test } from 'vitest';
 import { computeRecoveryOverview } from '../../../../src/features/backup/core/recovery-windows.ts';
 import { readArchiveState, readManifest } from '../../../../src/features/backup/node/archive-documents.ts';
 import { openArchive } from '../../../../src/features/backup/node/archive-reader.ts';
+import '../../../../src/features/backup/node/register-archive-format.ts';
+import { createDataDirFileSystemWithIndexCache } from '../../../../src/features/data-dir/node/app-data-dir-file-system.ts';
 import { parseInMemoryLog } from '../../../../src/server/log/log-format.ts';
 import { createTemporaryDirectory, removeTemporaryDirectory } from '../../../support/process-guard.ts';
 
@@ -27,6 +29,18 @@ test('an archive of version 1 opens with its status, its verification and its tr
     'path' in txn.body ? txn.body.path : [],
   );
   expect(paths).toEqual(['/config', '/config']);
+});
+
+test.each(['logs', 'archive', 'archive/logs'])('an archive opens with the audit log in the folder %s', async (logs) => {
+  const folder = createTemporaryDirectory();
+  onTestFinished(() => removeTemporaryDirectory(folder));
+  cpSync(ARCHIVE, join(folder, 'archive'), { recursive: true });
+  mkdirSync(join(folder, logs), { recursive: true });
+  writeFileSync(join(folder, logs, 'zookeeper_audit.log'), 'session=0x1\n');
+  const fileSystem = createDataDirFileSystemWithIndexCache(join(folder, 'home'));
+  const files = await fileSystem.open(join(folder, 'archive'), new AbortController().signal);
+  await files.close();
+  expect(files.texts).toHaveLength(1);
 });
 
 test.each(['utf8', 'utf16le'] as const)(
