@@ -4,6 +4,7 @@ import { defineMessages } from '../base/keyed-message.ts';
 
 export const sshMessages = defineMessages('ssh', {
   tunnelFailed: 'SSH to {destination}: {cause}',
+  forwardFailed: '{cause}. The SSH connection to {destination} works',
   unavailable: 'this build of Zooscope cannot open SSH tunnels',
   startFailed: 'failed to start ssh ({cause})',
   notInstalled: 'ssh was not found on this computer. {advice}',

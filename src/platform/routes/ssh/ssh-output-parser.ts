@@ -193,9 +193,10 @@ export function createSshForwardError(destination: string, server: string, reaso
     return createSshTunnelError(destination, 'ForwardingForbidden', sshMessages.forwardingForbidden({ server }));
   }
   const why = /connect failed: (.+)$/.exec(reason)?.[1] ?? reason;
-  if (/refused/i.test(why))
-    return createSshTunnelError(destination, 'ServerRefused', sshMessages.serverRefused({ server }));
+  const fail = (code: SshTunnelErrorCode, cause: MessageText): DialError =>
+    new DialError(sshMessages.forwardFailed({ destination, cause }), { layer: 'tunnel', code });
+  if (/refused/i.test(why)) return fail('ServerRefused', sshMessages.serverRefused({ server }));
   if (/not known|no address|name resolution|nodename/i.test(why))
-    return createSshTunnelError(destination, 'ServerUnknown', sshMessages.serverNotFound({ server, cause: why }));
-  return createSshTunnelError(destination, 'ServerUnreachable', sshMessages.serverUnreachable({ server, cause: why }));
+    return fail('ServerUnknown', sshMessages.serverNotFound({ server, cause: why }));
+  return fail('ServerUnreachable', sshMessages.serverUnreachable({ server, cause: why }));
 }

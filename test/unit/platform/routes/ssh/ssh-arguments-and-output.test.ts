@@ -109,4 +109,9 @@ describe('an SSH failure', () => {
   ])('of one forwarded stream gets the matching error code: %s', (reason, code) => {
     expect(createSshForwardError('bastion', 'zk1:2181', reason).failure.code).toBe(code);
   });
+  test('of a stopped server names the server first, and says that SSH works', () => {
+    expect(createSshForwardError('bastion', 'zk1:2181', 'connect failed: Connection refused').message).toBe(
+      'zk1:2181 refused the connection from the SSH host. The SSH connection to bastion works',
+    );
+  });
 });

@@ -5,6 +5,7 @@ export const ssh: BackendTranslations<typeof sshMessages> = {
   area: 'ssh',
   messages: {
     tunnelFailed: '到 {destination} 的 SSH 连接出错：{cause}',
+    forwardFailed: '{cause}。到 {destination} 的 SSH 连接正常',
     unavailable: '此版本的 Zooscope 不支持 SSH 隧道',
     startFailed: '无法启动 ssh（{cause}）',
     notInstalled: '本机未找到 ssh。{advice}',
