@@ -38,6 +38,14 @@ const INPUT_UNITS: Readonly<Record<MetricUnit, MultipliersByUnitName>> = {
   ms: new Map([...DURATION_UNITS, ['ms', 1]]),
   bytes: SIZE_UNITS,
 };
+/** The Chinese window shows durations in these units, so users also type them. */
+const CHINESE_DURATION_UNITS: Readonly<Record<string, string>> = {
+  毫秒: 'ms',
+  秒: 's',
+  分钟: 'min',
+  小时: 'h',
+  天: 'd',
+};
 
 const addThousandsSeparators = (value: number): string =>
   String(value).replace(/^\d+/, (digits) => digits.replace(/\B(?=(\d{3})+$)/g, ','));
@@ -72,7 +80,8 @@ export function formatExactMetricValue(value: number, unit: MetricUnit): string 
  */
 export function parseMetricValue(text: string, unit: MetricUnit): number | null {
   if (text.trim() === '0') return 0;
-  const value = parseAmountWithUnit(unit === 'percent' ? text.replace(/%\s*$/, '') : text, INPUT_UNITS[unit]);
+  const amount = text.replace(/\p{Script=Han}+/u, (name) => CHINESE_DURATION_UNITS[name] ?? name);
+  const value = parseAmountWithUnit(unit === 'percent' ? amount.replace(/%\s*$/, '') : amount, INPUT_UNITS[unit]);
   return value === null || value < 0 || value > (unit === 'percent' ? 100 : 1e12)
     ? null
     : Math.round(value * 1000) / 1000;

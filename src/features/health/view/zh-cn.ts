@@ -246,7 +246,7 @@ export const healthMessages: TranslationOf<typeof en> = {
     allow: '在此浏览器中允许通知',
     webhooks: 'Webhook，每行一个',
     webhooksHint:
-      '默认以 JSON 发送。如需发送到钉钉、飞书、企业微信或 Teams，请在 URL 后加 dingtalk、feishu、wecom 或 teams；如果机器人开启了加签，请再加上“secret KEY”（KEY 为加签密钥）。',
+      '默认以 JSON 发送。如需发送到钉钉、飞书、企业微信或 Teams，请在 URL 后加 dingtalk、feishu、wecom 或 teams；如果机器人开启了加签，请再加上“secret KEY”（KEY 为加签密钥）。消息内容为英文。',
     commands: '要运行的程序，每行一个',
     commandsHint:
       '填写告警时要运行的程序名，程序须位于 Zooscope 设置目录下的 alarm-commands 文件夹中。告警以 JSON 格式通过标准输入传给程序。',

@@ -4,7 +4,7 @@ import { expect, test } from 'vitest';
 import { getMetricValueFromSample } from '../../../../../src/features/health/core/metrics.ts';
 import { parseAlertRules } from '../../../../../src/features/health/core/rules/rules-file.ts';
 import { pickHealthMetrics } from '../../../../../src/app/core/cluster/mntr-metrics.ts';
-import { MS_PER_HOUR, MS_PER_MINUTE } from '../../../../../src/features/health/core/units.ts';
+import { MS_PER_HOUR, MS_PER_MINUTE, parseMetricValue } from '../../../../../src/features/health/core/units.ts';
 import { formatHealthFinding } from '../../../../../src/features/health/core/messages/format-findings.ts';
 import { createSimulatedHealthMonitor, SimulatedHealthEnsemble } from '../../../../support/health/simulated-servers.ts';
 
@@ -208,4 +208,9 @@ test('mntr metrics are recognised under the names of the Prometheus provider', (
     ['max_proposal_size', -1],
   ]);
   expect(pickHealthMetrics((name) => reported.get(name) ?? null)).toEqual({ sum_fsynctime: 1626, cnt_fsynctime: 329 });
+});
+
+test('a duration in an alert rule may have a Chinese unit', () => {
+  const durations = ['200 毫秒', '5秒', '2 分钟', '1 小时', '5 个'].map((text) => parseMetricValue(text, 'ms'));
+  expect(durations).toEqual([200, 5000, 2 * MS_PER_MINUTE, MS_PER_HOUR, null]);
 });
