@@ -30,5 +30,5 @@ export const checkMessages = defineMessages('maintenanceCheck', {
   outsideQuorum:
     'A server that is not a member does not affect the quorum. If you have removed it, you can stop it. Otherwise, check the myid',
   standalone: 'a standalone server has no other server to take over',
-  noQuorum: 'only {count} of {total} voters would remain, which is not a quorum',
+  noQuorum: 'only {count} of {total} voters would remain in sync, which is not a quorum',
 });

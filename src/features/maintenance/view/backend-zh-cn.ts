@@ -31,7 +31,7 @@ export const checkTranslations: BackendTranslations<typeof checkMessages> = {
     notMember: '服务器 {id} 不是成员。现有成员为 {ids}',
     outsideQuorum: '非成员服务器不影响过半 (Quorum)。如果已将它移除，可以停止它；否则请检查 myid',
     standalone: '单机服务器没有其他服务器可以接替',
-    noQuorum: '{total} 个投票成员中只剩 {count} 个，无法过半 (Quorum)',
+    noQuorum: '{total} 个投票成员中只剩 {count} 个已同步，无法过半 (Quorum)',
   },
 };
 
