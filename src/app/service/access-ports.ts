@@ -28,7 +28,7 @@ export interface KubernetesDiscovery {
 }
 
 export interface HomeFolderFiles {
-  /** Replaces a leading `~/` with the home directory. Other paths are returned unchanged. */
+  /** Replaces `~` or a leading `~/` with the home directory. Other paths are returned unchanged. */
   expand(path: string): string;
   /** Replaces a leading home directory with `~/`. */
   abbreviate(path: string): string;

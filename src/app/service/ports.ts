@@ -130,6 +130,8 @@ export interface ExportFileSystem {
   exists(file: string): Promise<boolean>;
   /** Whether this platform treats the name as an absolute path. */
   isAbsolute(file: string): boolean;
+  /** Replaces `~` or a leading `~/` with the home directory. Other paths are returned unchanged. */
+  expandHome(file: string): string;
   /**
    * Shows the system's file dialog. `supported` is false if there is none, and `file` is null if the user cancels.
    * `replace` is true if the selected file exists and the user agreed to replace it.

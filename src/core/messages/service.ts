@@ -27,7 +27,6 @@ export const serviceMessages = defineMessages('service', {
   renameIncomplete: 'cannot rename {path} because this session cannot copy the whole subtree',
   notInExport: 'the file does not contain {path}. Paths in the file are relative to the exported znode {root}',
   aclNotInExport: 'the file does not contain the ACL of {path}',
-  notAbsolute: '{file} is not an absolute path. Enter the full path',
   notOwnServer: '{server} is not a server of this connection',
   srvrNotAllowed: 'the server does not allow the four-letter command srvr',
   notServing: 'the server is not serving requests because it has no leader',

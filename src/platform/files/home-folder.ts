@@ -19,7 +19,7 @@ const MESSAGES_BY_CODE: Readonly<Record<string, () => KeyedMessage>> = {
  * can embed them in their own message.
  */
 export const localHomeDirectoryAccess: HomeFolderFiles = {
-  expand: (path) => (/^~[\\/]/.test(path) ? join(homedir(), path.slice(2)) : path),
+  expand: (path) => (/^~([\\/]|$)/.test(path) ? join(homedir(), path.slice(2)) : path),
   abbreviate: (path) =>
     path.startsWith(homedir() + sep) ? `~${path.slice(homedir().length).replaceAll(sep, '/')}` : path,
   async read(path, maxBytes) {

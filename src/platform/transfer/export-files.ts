@@ -7,6 +7,7 @@ import type { ExportFileSystem } from '../../app/service/ports.ts';
 import { createFileExportInput } from './export-input.ts';
 import { createFileExportOutput } from './export-output.ts';
 import { toFileError } from '../files/file-error.ts';
+import { localHomeDirectoryAccess } from '../files/home-folder.ts';
 
 /** Matches the names of export files. An unfinished export has a different extension. */
 const EXPORT_NAME_PATTERN = /\.(jsonl?|txt)(\.gz|\.zst)?$/i;
@@ -21,6 +22,7 @@ export function createNodeExportFiles(folder: string, showFileDialog?: ExportFil
   return {
     folder,
     isAbsolute,
+    expandHome: (file) => localHomeDirectoryAccess.expand(file),
     input: createFileExportInput,
     output: createFileExportOutput,
     async list() {

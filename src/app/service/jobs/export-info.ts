@@ -3,6 +3,7 @@
 import { exportFileMessages } from '../../../core/messages/export-file.ts';
 import type { ExportFileSummary } from '../../contract/jobs.ts';
 import { UsageError } from '../../../core/model/errors.ts';
+import { resolveEnteredPath } from '../entered-path.ts';
 import type { ExportFileSystem, TransferStorageAdapters } from '../ports.ts';
 import { normalizeTextStream } from '../../../core/transfer/format/normalize-text.ts';
 import { validateExportFile } from '../../../core/transfer/format/open.ts';
@@ -20,9 +21,9 @@ const MAX_STEM_LENGTH = 60;
  */
 export async function readExportFileMetadata(
   { files, tools }: TransferStorageAdapters,
-  file: string,
+  entered: string,
 ): Promise<ExportFileSummary> {
-  if (!files.isAbsolute(file)) throw new UsageError('BadFileName', exportFileMessages.notAbsolute({ file }));
+  const file = resolveEnteredPath(files, entered);
   const bytes = await files.bytes(file);
   const input = { ...files.input(file), edited: true };
   // Accept a file that was modified after the export. The modification is reported later, when a job reads the file and

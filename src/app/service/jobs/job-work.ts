@@ -1,8 +1,7 @@
 /** Converts a job request from the UI into the input of the job engine: sessions, files and options. */
 
-import { exportFileMessages } from '../../../core/messages/export-file.ts';
 import type { AnyTransferJobSpec, TransferSourceOrTarget, TransferJobSpec } from '../../contract/jobs.ts';
-import { UsageError } from '../../../core/model/errors.ts';
+import { resolveEnteredPath } from '../entered-path.ts';
 import type { ActiveEnsembleConnection } from '../connections/open-connection.ts';
 import type { AppLifecycleHooks } from '../hooks.ts';
 import type { ExportFileSystem } from '../ports.ts';
@@ -100,7 +99,7 @@ export async function toTransferEngineJobSpec(
   });
   const replayedSide = async (each: TransferSourceOrTarget | undefined): Promise<LiveSubtreeRef | null> => {
     if (each?.kind !== 'file' || each.at === undefined) return null;
-    const tree = await deps.pastTree(requireAbsolutePath(deps.files, each.file), each.at);
+    const tree = await deps.pastTree(resolveEnteredPath(deps.files, each.file), each.at);
     if (work.kind !== 'compare') tree.requireComplete();
     return tree.toJobSide(`/${each.below}`);
   };
@@ -109,12 +108,12 @@ export async function toTransferEngineJobSpec(
       ? live(each.connectionId, each.path)
       : ((await replayedSide(each)) ?? {
           kind: 'file',
-          input: { ...deps.files.input(requireAbsolutePath(deps.files, each.file)), edited: each.edited === true },
+          input: { ...deps.files.input(resolveEnteredPath(deps.files, each.file)), edited: each.edited === true },
           below: each.below,
         });
   switch (work.kind) {
     case 'export': {
-      const file = requireAbsolutePath(deps.files, work.file);
+      const file = resolveEnteredPath(deps.files, work.file);
       const output = deps.files.output({ file, compression: work.compression, overwrite: work.overwriteFile });
       return {
         kind: 'export',
@@ -147,9 +146,4 @@ export async function toTransferEngineJobSpec(
       return { kind: 'setAcl', at: await live(work.connectionId, work.path), acl, mode, onlyIfAcl, excludePaths };
     }
   }
-}
-
-function requireAbsolutePath(files: ExportFileSystem, file: string): string {
-  if (files.isAbsolute(file)) return file;
-  throw new UsageError('BadFileName', exportFileMessages.notAbsolute({ file }));
 }

@@ -1,9 +1,8 @@
 /** Reads both versions of one znode in a comparison or preview, on demand. */
 
-import { exportFileMessages } from '../../../core/messages/export-file.ts';
+import { resolveEnteredPath } from '../entered-path.ts';
 import type { CancelSignal } from '../../../core/base/signal.ts';
 import type { TransferJob, TransferZnodeDetails, TransferSourceOrTarget } from '../../contract/jobs.ts';
-import { UsageError } from '../../../core/model/errors.ts';
 import type { ConnectionsService } from '../connections/connections-service.ts';
 import { readNodeWithDataAndAcl, type NodeWithDataAndAcl } from '../nodes/full-node.ts';
 import type { ExportFileSystem } from '../ports.ts';
@@ -63,7 +62,7 @@ function readSide(
   if (side.kind === 'live') return readLive(deps, side.connectionId, toAbsolutePath(side.path, path), signal);
   if (side.at !== undefined)
     return deps.opened
-      .pastTree(side.file, side.at, signal)
+      .pastTree(resolveEnteredPath(deps.files, side.file), side.at, signal)
       .then((past) => past.readNode(toAbsolutePath(`/${side.below}`, path)));
   return readFromFile(deps, side.file, side.below === '' ? path : path === '' ? side.below : `${side.below}/${path}`);
 }
@@ -80,10 +79,10 @@ async function readLive(
 
 async function readFromFile(
   { files, tools }: ZnodeDiffDeps,
-  file: string,
+  entered: string,
   path: string,
 ): Promise<TransferZnodeDetails | null> {
-  if (!files.isAbsolute(file)) throw new UsageError('BadFileName', exportFileMessages.notAbsolute({ file }));
+  const file = resolveEnteredPath(files, entered);
   // Accept the export file even if it was edited after the export, because the job has already accepted this file.
   const checked = await validateExportFile({ ...files.input(file), edited: true }, tools, () => undefined);
   for await (const batch of checked.records()) {

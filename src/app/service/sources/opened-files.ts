@@ -10,6 +10,7 @@ import { PROFILE_DEFAULTS, type ConnectionState } from '../../contract/connectio
 import type { OfflineSourceMetadata } from '../../contract/sources.ts';
 import type { SessionChangeSelector } from '../../contract/jobs.ts';
 import { UsageError } from '../../../core/model/errors.ts';
+import { resolveEnteredPath } from '../entered-path.ts';
 import { createCancelSource } from '../../../core/tasks/cancel.ts';
 import { createThrottle } from '../../../core/tasks/throttle.ts';
 import { indexExportFile, type IndexedExportFile } from '../../../core/transfer/format/index-file.ts';
@@ -81,9 +82,9 @@ export class OpenFileRegistry {
    * @throws UsageError BadFileName, FileFailed, BadExport (with the line number), TooManyNodes or TooManyConnections.
    * @throws CancelledError if the signal is aborted.
    */
-  async open(file: string, edited: boolean, signal: CancelSignal): Promise<ConnectionState> {
+  async open(entered: string, edited: boolean, signal: CancelSignal): Promise<ConnectionState> {
     const { files, tools } = this.#ports.transfer;
-    if (!files.isAbsolute(file)) throw new UsageError('BadFileName', serviceMessages.notAbsolute({ file }));
+    const file = resolveEnteredPath(files, entered);
     const provider = (await this.#provider?.canOpen(file)) === true ? this.#provider : undefined;
     const bytes = provider === undefined ? await files.bytes(file) : 0;
     const existing = provider === undefined ? this.#findOpenExport(file, bytes) : undefined;
@@ -96,7 +97,7 @@ export class OpenFileRegistry {
     }
     let nodes = 0;
     const progress = createThrottle(this.#ports.clock, PROGRESS_INTERVAL_MS, () =>
-      this.#emit('connections.openingFile', { file, nodes }),
+      this.#emit('connections.openingFile', { file: entered, nodes }),
     );
     const onNodes = (count: number): void => {
       nodes = count;

@@ -1,6 +1,6 @@
 /** The handlers of `dataDir.*`. */
 
-import { exportFileMessages } from '../../../core/messages/export-file.ts';
+import { resolveEnteredPath } from '../../../app/service/entered-path.ts';
 import { dataDirErrors } from '../contract/errors.ts';
 import type { CancelSignal } from '../../../core/base/signal.ts';
 import type { CommandResult } from '../../../app/contract/contract.ts';
@@ -113,11 +113,10 @@ function createNewDataDirHandlers(
 ): CommandHandlersFor<'dataDir.repair' | 'dataDir.startLocal'> {
   return {
     async 'dataDir.repair'({ connectionId, folder }, call) {
-      if (!ports.transfer.files.isAbsolute(folder))
-        throw new UsageError('BadFileName', exportFileMessages.notAbsolute({ file: folder }));
+      const target = resolveEnteredPath(ports.transfer.files, folder);
       const { dir } = getOpenDataDir(connectionId);
       await provider.dataDisk.write(
-        folder,
+        target,
         await createRepairedDataDirFiles(dir, await rebuildLatestTree(dir, call)),
         dir.files.path,
       );

@@ -59,6 +59,7 @@ export function createInMemoryExportFileSystem(): InMemoryExportFileSystem {
     contents,
     folder: '/exports',
     isAbsolute: (file) => file.startsWith('/'),
+    expandHome: (file) => file.replace(/^~(?=\/|$)/, '/home/ann'),
     input: (file) => ({
       name: file,
       async *chunks(from = 0) {

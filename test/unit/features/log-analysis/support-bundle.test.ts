@@ -2,7 +2,7 @@
 
 import { appendFileSync, mkdirSync, readdirSync, readFileSync, statSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { describe, expect, test } from 'vitest';
+import { describe, expect, onTestFinished, test, vi } from 'vitest';
 import { checkBundleOptions, exportBundle } from '../../../../src/features/log-analysis/cli/export-bundle.ts';
 import { MAX_RANGE_LINES } from '../../../../src/features/log-analysis/contract.ts';
 import { createEntryNames } from '../../../../src/features/log-analysis/core/bundle/entries.ts';
@@ -145,6 +145,15 @@ describe('a support bundle', () => {
     const json = await exportBundle(toSources(path), report, { file, hideHosts, yes: false }, terminal, options.signal);
     return { json, report, printed: printed.join('') };
   }
+
+  test('is read from and saved to the home directory if its paths start with ~/', async () => {
+    const { folder, request, platform } = createFixture();
+    for (const name of ['HOME', 'USERPROFILE']) vi.stubEnv(name, folder);
+    onTestFinished(() => void vi.unstubAllEnvs());
+    const sources = [{ kind: 'path', path: '~/zk.log' } as const];
+    await platform.saveBundle(sources, { ...request, file: '~/out.zip' }, options);
+    expect(await readText(request.file)).toContain('LOOKING');
+  });
 
   test('gives the same verdict as its logs, also with replaced hosts', async () => {
     const file = join(createTemporaryDirectory(), 'out.zip');

@@ -138,6 +138,23 @@ test('copy and compare jobs read an opened file as a file source', async () => {
   await flushAsyncWork();
 });
 
+test('a path that starts with ~/ is resolved in the home directory', async () => {
+  const h = createServiceHarness();
+  const file = '/home/ann/app.jsonl';
+  h.transfer.files.contents.set(file, encodeUtf8(buildExportText(NODES).text));
+  const opened = await h.call('connections.openFile', { file: '~/app.jsonl' });
+  expect(opened.source).toMatchObject({ file });
+  expect(await h.call('connections.openFile', { file })).toMatchObject({ connectionId: opened.connectionId });
+  expect(await h.call('files.info', { file: '~/app.jsonl' })).toMatchObject({ format: 'zooscope' });
+  const side = { kind: 'file', file: '~/app.jsonl', below: '' } as const;
+  await h.call('jobs.read', {
+    dryRun: false,
+    work: { kind: 'compare', a: side, b: side, acl: true, ephemerals: false },
+  });
+  await flushAsyncWork();
+  expect(await h.fail('files.info', { file: '~bob/app.jsonl' })).toMatchObject({ code: 'BadFileName' });
+});
+
 test('a damaged file, a missing file and a relative path are rejected', async () => {
   const h = createServiceHarness();
   h.transfer.files.contents.set(

@@ -29,7 +29,6 @@ export const service: BackendTranslations<typeof serviceMessages> = {
     renameIncomplete: '当前会话无法复制整个子树，因此不能重命名 {path}',
     notInExport: '文件中没有 {path}。文件中的路径是相对于导出起点 {root} 的路径',
     aclNotInExport: '文件中没有 {path} 的 ACL',
-    notAbsolute: '{file} 不是绝对路径。请输入完整路径',
     notOwnServer: '{server} 不是此连接的服务器',
     srvrNotAllowed: '服务器不允许执行四字命令 srvr',
     notServing: '服务器未连接到 Leader，当前不提供服务',
