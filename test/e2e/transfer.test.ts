@@ -92,6 +92,13 @@ describeWithPrerequisites(['chromium', 'java', 'zookeeper', 'kazoo'], 'transfers
     await captureScreenshotVariants(app, page, 'transfer-import');
     await importDialog.getByRole('button', { name: 'Under the selected znode: /back/away' }).click();
     expect(await target.inputValue()).toBe('/back/away');
+    // Returning from the preview must not replace the user's target with the default.
+    await target.fill('/back');
+    await importDialog.getByRole('button', { name: 'Preview' }).click();
+    await importDialog.getByText('The job would abort').waitFor();
+    await importDialog.getByRole('button', { name: 'Back', exact: true }).click();
+    await importDialog.getByText(/^Zooscope export, /).waitFor();
+    expect(await target.inputValue()).toBe('/back');
     await importDialog.getByRole('button', { name: 'Original path: /away' }).click();
     await selectDropdownOption(importDialog, 'On conflict', 'Overwrite');
     await importDialog.getByRole('button', { name: 'Preview' }).click();
@@ -104,6 +111,40 @@ describeWithPrerequisites(['chromium', 'java', 'zookeeper', 'kazoo'], 'transfers
     expect(await readValue('/away/features/n-7')).toBe('value 7');
     expect(await readValue('/away')).toBe('top');
     await captureScreenshot(page, 'transfer-report');
+  });
+
+  test('an edited export is imported below a missing parent, and stays accepted when the options change', async () => {
+    const { page, app } = await suite.open();
+    await suite.other.create('/edit', 'old');
+    await getTreeRow(page, '/edit').waitFor();
+    await clickTreeRowMenuItem(page, '/edit', 'Export…');
+    const file = join(app.home, 'edit.jsonl');
+    const dialog = page.getByRole('dialog');
+    await dialog.getByLabel('File on this machine').fill(file);
+    await dialog.getByRole('button', { name: 'Export', exact: true }).click();
+    await dialog.waitFor({ state: 'detached' });
+    await page.getByText('Exported 1 znode').first().waitFor();
+    writeFileSync(file, readFileSync(file, 'utf8').replace('"old"', '"edited"'));
+
+    await clickTreeRowMenuItem(page, '/edit', 'Import here…');
+    await dialog.getByLabel('File on this machine').fill(file);
+    await dialog.getByText(/^Zooscope export, /).waitFor();
+    await dialog.getByRole('button', { name: 'Preview' }).click();
+    await dialog.getByText('Use this file only if you edited it on purpose.').waitFor();
+    await dialog.getByRole('button', { name: 'Accept edited file' }).click();
+    await dialog.getByText('The job would abort').waitFor();
+    await dialog.getByRole('button', { name: 'Back' }).click();
+    await dialog.getByText(/^Zooscope export, /).waitFor();
+    await dialog.getByRole('combobox', { name: 'Path' }).fill('/missing/parent/edit');
+    await dialog.getByRole('button', { name: 'Preview' }).click();
+    const createParent = dialog.getByRole('button', { name: 'Create parent znode' });
+    await createParent.waitFor();
+    expect(await suite.other.exists('/missing')).toBeNull();
+    await captureScreenshotVariants(app, page, 'transfer-missing-parent');
+    await createParent.click();
+    await dialog.getByRole('button', { name: 'Import 1 znode' }).click();
+    await waitForJobAndOpenDetail(page, 'Import');
+    expect(await readValue('/missing/parent/edit')).toBe('edited');
   });
 
   test("a copy's preview shows the conflict that would stop it, and a stopped copy continues with another policy", async () => {

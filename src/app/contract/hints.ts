@@ -65,6 +65,8 @@ export const FAILURE_HINT_KEYS = [
   'hint.checkPath',
   /** The export file is missing, corrupt or not an export. Choose another file, or export again. */
   'hint.checkFile',
+  /** The export file is valid, but it was modified after the export. */
+  'hint.editedFile',
   'hint.dataDir',
   /** The path does not exist or is not a file. */
   'hint.otherFile',

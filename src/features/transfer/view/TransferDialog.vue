@@ -88,6 +88,8 @@ const previewId = ref<string | null>(null);
 const { busy, failure, attempt } = useAsyncActionState();
 const typedName = ref<string>('');
 const isFileRejected = ref<boolean>(false);
+/** The edited export file that the user has accepted. It stays accepted when the user changes other options. */
+let acceptedFile: string | null = null;
 const withDescendants = ref<boolean>(!exact);
 const choices = computed(() => (only === undefined ? null : listSelectedPathsForTransfer(only, withDescendants.value)));
 
@@ -159,7 +161,7 @@ async function submitForm(): Promise<void> {
       emit('close');
       return;
     }
-    writeSpec.value = requestedSpec;
+    writeSpec.value = withAcceptedFile(requestedSpec);
     await startPreview();
   });
 }
@@ -183,9 +185,17 @@ function changeOptions(options: { readonly removeExtra: boolean } | { readonly k
 /** Repeats the preview after the user has confirmed that the export file was edited on purpose. */
 function acceptEditedFile(): Promise<void> {
   const spec = writeSpec.value;
-  if (spec?.kind === 'write' && spec.from.kind === 'file')
-    writeSpec.value = { ...spec, from: { ...spec.from, edited: true } };
+  if (spec?.kind === 'write' && spec.from.kind === 'file') {
+    acceptedFile = spec.from.file;
+    writeSpec.value = withAcceptedFile(spec);
+  }
   return attempt(startPreview);
+}
+
+function withAcceptedFile(requested: WriteJobSpec): WriteJobSpec {
+  if (requested.kind !== 'write' || requested.from.kind !== 'file' || requested.from.file !== acceptedFile)
+    return requested;
+  return { ...requested, from: { ...requested.from, edited: true } };
 }
 
 /** Ties a filtered deletion to its preview, so that it deletes nothing that appeared or changed afterwards. */
@@ -280,7 +290,13 @@ if (kind === 'export') {
         :label="t('transfer.form.keepCounters')"
         @update:model-value="changeOptions({ keepCounters: $event })"
       />
-      <TransferPreviewPane v-if="preview" :job="preview" :has-form="ready === null" @take-edited="acceptEditedFile" />
+      <TransferPreviewPane
+        v-if="preview"
+        :job="preview"
+        :has-form="ready === null"
+        @take-edited="acceptEditedFile"
+        @parent-created="attempt(startPreview)"
+      />
     </template>
     <ErrorNote v-if="failure" class="failure" :failure="failure" :title="t('jobs.form.failed')" />
     <template #confirm>

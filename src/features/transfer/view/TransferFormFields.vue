@@ -98,10 +98,14 @@ const importPaths = computed(() =>
     ? suggestImportPaths(info.value, path, connections.byId.get(form.value.otherId)?.chroot ?? '')
     : null,
 );
+/** The form has a file from the start only if the user returns from the preview, with a target already selected. */
+let previewedFile = '';
+onBeforeMount(() => (previewedFile = form.value.file));
 /** The import target defaults to the original path of the export, unless the user has changed it. */
 watch(
   () => importPaths.value?.original ?? path,
   (now, before) => {
+    if (previewedFile !== '' && form.value.file === previewedFile) return;
     if (form.value.otherPath === before) form.value.otherPath = now;
   },
 );

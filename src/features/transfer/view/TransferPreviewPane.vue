@@ -18,13 +18,14 @@ import JobCounts from '../../../app/view/components/jobs/JobCounts.vue';
 import JobItemDiff from '../../../app/view/components/jobs/JobItemDiff.vue';
 import JobWarnings from '../../../app/view/components/jobs/JobWarnings.vue';
 import { hasFailedOnConflict } from '../../../app/view/components/jobs/job-display.ts';
+import CreateParentButton from './CreateParentButton.vue';
 
 const { job, hasForm } = defineProps<{
   job: TransferJob;
   /** Whether the user can go back and change the job's options. */
   hasForm: boolean;
 }>();
-const emit = defineEmits<{ takeEdited: [] }>();
+const emit = defineEmits<{ takeEdited: []; parentCreated: [] }>();
 const { t, count } = useText();
 const filter = ref<TransferAction | null>(null);
 const selectedPath = ref<string | null>(null);
@@ -55,6 +56,12 @@ const isLockedOutBySourceAcls = computed(
 const abortsOnConflict = computed(() => hasFailedOnConflict(job));
 /** Whether the export file is well-formed but its checksum does not match, which means that it was edited. */
 const isEditedExport = computed(() => job.work.kind === 'write' && job.failure?.reason?.key === 'reason.editedExport');
+/** The job's target, if the preview failed because the target's parent does not exist. */
+const targetWithoutParent = computed(() =>
+  (job.work.kind === 'write' || job.work.kind === 'move') && job.failure?.reason?.key === 'reason.noParent'
+    ? job.work
+    : null,
+);
 
 // If the job would abort, show the conflicting znodes first, because the user needs their diffs to decide what to do.
 watch(
@@ -83,6 +90,12 @@ watch(
           ><Button size="small" @click="emit('takeEdited')">{{ t('jobs.preview.takeEdited') }}</Button></template
         >
       </ErrorNote>
+      <CreateParentButton
+        v-if="targetWithoutParent"
+        :connection-id="targetWithoutParent.connectionId"
+        :path="targetWithoutParent.path"
+        @created="emit('parentCreated')"
+      />
       <JobWarnings :warnings="job.warnings" />
       <p v-if="isLockedOutBySourceAcls" class="muted">{{ t('transfer.preview.withoutAcls') }}</p>
       <JobCounterNotes :job="job" />

@@ -84,6 +84,8 @@ export const transferMessages = {
     failed: 'Preview failed',
     wouldStop: 'The job would abort',
     undoable: 'You can undo this job in Activity.',
+    createParent: 'Create parent znode',
+    createParentHint: 'Creates {path} immediately, with no data and the ACL of its nearest existing ancestor.',
     withoutAcls:
       'If the target does not need these ACLs, click Back and clear “Include ACLs”. New znodes then inherit the ACL of their parent.',
     partlyUndoable: 'This job is recorded in Activity, but undo may fail for the znodes listed in the warning above.',

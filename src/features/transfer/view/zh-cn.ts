@@ -78,6 +78,8 @@ export const transferMessages: TranslationOf<typeof en.transferMessages> = {
     failed: '预览失败',
     wouldStop: '任务将中止',
     undoable: '可在操作记录中撤销此任务。',
+    createParent: '创建父节点',
+    createParentHint: '立即创建 {path}，数据为空，ACL 与最近的已有祖先节点相同。',
     withoutAcls: '如果目标不需要这些 ACL，请点击“返回”并取消勾选“包含 ACL”，新节点将继承父节点的 ACL。',
     partlyUndoable: '此任务会记入操作记录，但对于上方警告中列出的节点，撤销可能会失败。',
     andDelete: '{label}并删除 {n} 个节点',

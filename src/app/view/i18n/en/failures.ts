@@ -202,6 +202,7 @@ export const errorHintMessages = {
   openPath: 'You can still open any znode that you have permission to read. Type its path in the path bar.',
   checkPath: 'Check the path.',
   dataDir: 'Select one server’s dataDir, its zoo.cfg, or an archive of its snapshots and transaction logs.',
+  editedFile: 'Use this file only if you edited it on purpose. Otherwise, export the data again.',
   checkFile: 'Select another file, or export the data again.',
   otherPolicy:
     'Change how conflicts are handled, or make the conflicting znodes identical in the source and the target.',

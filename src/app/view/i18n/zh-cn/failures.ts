@@ -202,6 +202,7 @@ export const errorHintMessages: TranslationOf<typeof enHint> = {
   openPath: '您仍可打开有读取权限的节点，在路径栏中输入路径即可。',
   checkPath: '请检查路径。',
   dataDir: '请选择某台服务器的以下任意一项：dataDir、zoo.cfg、包含快照和事务日志的压缩包。',
+  editedFile: '仅当文件是您有意修改的，才应继续使用。否则请重新导出。',
   checkFile: '请选择其他文件，或重新导出。',
   otherPolicy: '请修改冲突处理方式，或先修改冲突的节点，使源和目标一致。',
   otherFile: '请检查路径，或选择其他文件。',
