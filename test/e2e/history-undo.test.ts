@@ -104,6 +104,7 @@ describeWithPrerequisites(['chromium', 'kazoo'], 'history on the embedded server
     const dialog = page.getByRole('dialog', { name: 'Undo: kept' });
     await dialog.getByRole('list', { name: 'Undo preview' }).getByText('modified in the meantime').waitFor();
     expect(await dialog.getByRole('button', { name: 'Undo 0 changes' }).isDisabled()).toBe(true);
+    expect(await dialog.getByText(/^Restores /).count()).toBe(0);
     await captureScreenshot(page, 'history-conflict');
     expect(await readValue('/kept')).toBe('theirs');
     await selectDropdownOption(dialog, 'If a znode was changed later', 'Overwrite');

@@ -44,6 +44,8 @@ const nodeCount = computed(() => preview.value?.total ?? indexes?.length ?? oper
 const changeCount = computed(
   () => nodeCount.value - (preview.value?.items.filter(({ reason }) => reason !== null).length ?? 0),
 );
+/** The summary of a create states its exceptions itself, so only it counts the skipped znodes too. */
+const summaryCount = computed(() => (operation.kind === 'create' ? nodeCount.value : changeCount.value));
 /** Whether the operation can mix creates, updates and deletes, as a job or an undo can. */
 const isMixed = computed(() => operation.kind === 'transfer' || operation.kind === 'undo');
 const mayRecreate = computed(() => operation.kind === 'delete' || (isMixed.value && operation.job !== 'setAcl'));
@@ -95,7 +97,7 @@ async function undo(): Promise<void> {
       <ConnectionBadge :connection-id="connectionId" />
       <span>{{ formatOperationName(operation) }}</span> <span class="mono">{{ formatOperationPath(operation) }}</span>
     </p>
-    <p>{{ formatUndoSummary(operation, nodeCount) }}</p>
+    <p v-if="summaryCount > 0">{{ formatUndoSummary(operation, summaryCount) }}</p>
     <p v-if="mayRecreate" class="limits">{{ t('history.limits') }}</p>
     <UndoPreviewList v-if="preview" :preview="preview" />
     <ErrorNote v-else-if="previewFailure" class="field" :failure="previewFailure" :title="t('history.previewFailed')" />
