@@ -28,7 +28,9 @@ export const createBackupPlatform = ({
     env: { ...serverEnv, ZOOSCOPE_HOME: dataDirectory },
     searchPath: process.env['PATH'] ?? '',
   }),
-  suggestArchive: (name) => join(homedir(), 'zooscope-backups', name.replace(/[^\p{L}\p{N}]+/gu, '-').slice(0, 60)),
+  // An open archive is named after its folder, and the suffix distinguishes its tabs from those of the connection.
+  suggestArchive: (name) =>
+    join(homedir(), 'zooscope-backups', `${name.replace(/[^\p{L}\p{N}]+/gu, '-').slice(0, 60)}-archive`),
   getLocalDataDir: (directory) => getLocalServerPaths(directory, 1).dataDir,
   normalizePath(path) {
     const expanded = localHomeDirectoryAccess.expand(path);
