@@ -59,6 +59,8 @@ function addOptionSuggestion(command: Command, parserError: string): string {
 export function formatUsageError(command: Command, parserError: string): string {
   const text = addOptionSuggestion(command, redactPasswordOption(parserError)).replace(/^error: /, 'zooscope: ');
   if (text.includes(LOGIN_PROBLEM)) return `${text.trimEnd()} ${LOGIN_ADVICE}\n`;
+  if (text.startsWith('zooscope: too many argument') && command.getOptionValue('exec') !== undefined)
+    return `${text.replace(/\.?\n$/, '')}. Put the command after --exec in quotes.\n`;
   if (!/^zooscope: (?:missing required|too many) argument/.test(text)) return text;
   return `${text.replace(/\.?\n$/, '')}. Usage: ${command.createHelp().commandUsage(command)}\n`;
 }

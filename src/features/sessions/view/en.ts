@@ -46,7 +46,7 @@ export const sessionsMessages = {
     title: 'A session may still be connected even if no server lists it',
     noList: 'A server did not return a valid list of its connections.',
     otherPort:
-      'The cons command lists only the connections on the queried port. A server may have more clients on its other port (TLS or plaintext).',
+      'The cons command lists only the connections on the queried port. A server may have more clients on its other port (TLS or plaintext). To see those clients, add a connection that uses the other port.',
     membersUnknown:
       'The member list could not be read, so the ensemble may have servers that are not in the connection string.',
     membersMissing:

@@ -48,7 +48,8 @@ export const sessionsMessages: TranslationOf<typeof en> = {
   gap: {
     title: '即使会话不在服务器返回的列表中，也可能仍处于连接状态',
     noList: '有服务器未返回有效的连接列表。',
-    otherPort: 'cons 只列出所查询端口上的连接。服务器的另一个端口（TLS 或明文）上可能还有客户端。',
+    otherPort:
+      'cons 只列出所查询端口上的连接。服务器的另一个端口（TLS 或明文）上可能还有客户端。若要查看这些客户端，请新建一个使用该端口的连接。',
     membersUnknown: '无法读取成员列表，集群中可能还有连接字符串未包含的服务器。',
     membersMissing:
       '连接字符串可能遗漏了一个集群成员：按地址和 conf 命令的输出比对后，均未在连接字符串中找到与该成员对应的服务器。',

@@ -78,6 +78,7 @@ describe('a usage error', () => {
     [['--bogus'], /unknown option '--bogus'/],
     [['open', 'x', 'y'], /too many arguments/],
     [['serve', 'x'], /too many arguments/],
+    [['ensemble', '--exec', 'npm', 'test'], /Put the command after --exec in quotes/],
     [['serve', '--prot', '1'], /unknown option '--prot'/],
     [['serve', '--port'], /argument missing/],
     [['serve', '--port', '65536'], /from 0 to 65535/],
