@@ -94,7 +94,9 @@ function formatStepDetail({ said, detail, detailKeyed }: ConnectionTestStep): st
             entry.failure ? '' : formatStepDetail(entry)
           }}</span>
           <span class="sr-only">{{ t(`connection.outcomes.${entry.outcome}`) }}</span>
-          <span class="took numeric">{{ entry.tookMs === null ? '' : duration(entry.tookMs) }}</span>
+          <span class="took numeric">{{
+            entry.tookMs === null || entry.outcome === 'skipped' ? '' : duration(entry.tookMs)
+          }}</span>
           <ErrorNote
             v-if="offersTls && entry.failure?.code === 'SpeaksTls'"
             class="failure"
