@@ -331,6 +331,8 @@ describeWithPrerequisites(
         await retryUntilPasses(async () =>
           expect(await read(`/many/${encoding}`, encoding)).toBe(text.replace('db-7', 'db-8')),
         );
+      // Only the MessagePack value, which cannot be written, still matches.
+      await getViewSummary(page, '1 found').waitFor();
     });
   },
 );

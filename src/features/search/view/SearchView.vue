@@ -42,6 +42,7 @@ import SearchStartPage from './SearchStartPage.vue';
 import SkippedNodeNotes from './SkippedNodeNotes.vue';
 import { formatScanProgress } from './scan-progress-text.ts';
 import ScanControls from './ScanControls.vue';
+import { onSearchResultsEdited } from './on-results-edited.ts';
 
 const { connectionId } = defineProps<{ connectionId: string }>();
 const { t, count } = useText();
@@ -126,6 +127,12 @@ function start(filterText = search.typed): void {
   if (filterText.trim() === '') walk.stop('idle');
   else if (parsedInput.value.filter !== null) void store.run(connectionId, cost.value.root);
 }
+
+// Repeat the search so that it does not show the replaced text. On a production connection, or after a stopped scan,
+// the user decides whether to cause that load again.
+onSearchResultsEdited(connectionId, () => {
+  if (byValue.value && state.phase === 'done' && !access.value.production) start(search.ran);
+});
 
 /**
  * Starts find-and-replace in the selected results, or in all results if none is selected. On a read-only connection it
@@ -213,7 +220,7 @@ watch(
         <ErrorNote v-if="state.failure" :failure="state.failure" :title="t('search.failed')"
           ><Button size="small" @click="start()">{{ t('common.retry') }}</Button></ErrorNote
         >
-        <ul v-if="outdated && search.hits.length > 0">
+        <ul v-if="outdated && (search.hits.length > 0 || state.phase === 'done')">
           <FindingRow
             tone="note"
             :title="t('search.outdated')"
