@@ -23,6 +23,7 @@ import { getBackend, toUiFailure } from './backend.ts';
 import { onTabClosed } from './closed-tabs.ts';
 import { onConnectionClosed } from './connection-state.ts';
 import { deleteFromMapRef, setInMapRef } from './map-ref.ts';
+import { useNodeStore } from './node.ts';
 
 export { getCurrentAclEntries, type AclEditorState } from './acl-doc.ts';
 export {
@@ -97,6 +98,7 @@ async function saveAcl(
     const params = { connectionId, path, acl: [...sent], aversion, shown: { czxid, ctime } };
     const outcome = await getBackend().call('acl.write', params);
     change(connectionId, path, (before) => applyAclWriteOutcome(before, sent, outcome));
+    if (outcome.kind === 'written') useNodeStore().updateAclVersion(connectionId, path, outcome.value.stat);
     return outcome.kind === 'written';
   } catch (error) {
     change(connectionId, path, (before) => ({ ...before, busy: 'idle', saveFailure: toUiFailure(error) }));

@@ -131,6 +131,13 @@ export function applyNodeStat(doc: NodeEditorState, stat: Stat, read: ReadServer
   return { ...doc, base: { ...base, stat, read } };
 }
 
+/** Takes the ACL version from the stat of an ACL write. The session may no longer be permitted to read the stat. */
+export function applyNodeAclVersion(doc: NodeEditorState, { czxid, aversion }: Stat): NodeEditorState {
+  const { base } = doc;
+  if (base === null || base.stat.czxid !== czxid || base.stat.aversion >= aversion) return doc;
+  return { ...doc, base: { ...base, stat: { ...base.stat, aversion } } };
+}
+
 /** Applies the outcome of a save. Changes typed during the save remain as a draft on top of the saved value. */
 export function applyNodeWriteOutcome(
   doc: NodeEditorState,

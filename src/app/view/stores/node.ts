@@ -5,11 +5,12 @@
 
 import { defineStore } from 'pinia';
 import { computed, watch } from 'vue';
+import type { Stat } from '../../../core/model/stat.ts';
 import { getBackend } from './backend.ts';
 import { onTabClosed } from './closed-tabs.ts';
 import { onConnectionClosed } from './connection-state.ts';
 import { useConnectionsStore } from './connections.ts';
-import { hasUnsavedData } from './node-doc.ts';
+import { applyNodeAclVersion, hasUnsavedData } from './node-doc.ts';
 import { createOpenZnodeRegistry } from './node-docs.ts';
 import { createOpenZnodeLoader } from './node-reading.ts';
 import { createNodeEditorWriteActions } from './node-writing.ts';
@@ -42,6 +43,10 @@ export const useNodeStore = defineStore('node', () => {
     await Promise.all(denied.map(({ path }) => reader.read(connectionId, path)));
   }
 
+  /** Updates an open znode after its ACL was saved, because an ACL change fires no watch. */
+  const updateAclVersion = (connectionId: string, path: string, stat: Stat): void =>
+    nodes.change(connectionId, path, (before) => applyNodeAclVersion(before, stat));
+
   getBackend().on('tree.stale', reader.onStale);
   onConnectionClosed((connectionId) => {
     for (const entry of nodes.of(connectionId)) nodes.forget(connectionId, entry.path);
@@ -66,5 +71,5 @@ export const useNodeStore = defineStore('node', () => {
     if (isNodeDirty(connectionId, path)) writer.revert(connectionId, path);
   });
 
-  return { docs, dirtyDocs, doc, isNodeDirty, rereadDenied, ...reader, ...writer };
+  return { docs, dirtyDocs, doc, isNodeDirty, rereadDenied, updateAclVersion, ...reader, ...writer };
 });

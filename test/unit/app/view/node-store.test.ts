@@ -1,8 +1,9 @@
 import { createPinia, setActivePinia } from 'pinia';
 import { beforeEach, describe, expect, it, vi } from 'vitest';
-import type { NodeReadResult } from '../../../../src/app/contract/nodes.ts';
+import type { AclReadResult, NodeReadResult } from '../../../../src/app/contract/nodes.ts';
 import { READ_ACL } from '../../../../src/core/model/acl.ts';
 import { onFlushPendingEdits } from '../../../../src/app/view/base/pending-edits.ts';
+import { useAclStore } from '../../../../src/app/view/stores/acl.ts';
 import { provideBackend } from '../../../../src/app/view/stores/backend.ts';
 import { getCurrentNodeData, useNodeStore } from '../../../../src/app/view/stores/node.ts';
 import {
@@ -43,6 +44,20 @@ describe('the node store', () => {
     expect(displayedText()).toBe('one');
     store.release('c', '/a');
     expect(store.doc('c', '/a')).toBeNull();
+  });
+
+  it('shows the new ACL version after a save that removes the permission to read the znode', async () => {
+    await openNode();
+    const { stat } = createNodeReadResult('one', 0);
+    const createAclResult = (aversion: number) =>
+      ({ acl: [...READ_ACL], stat: { ...stat, aversion } }) as AclReadResult;
+    const acls = useAclStore();
+    api.stub('acl.read', () => createAclResult(0));
+    api.stub('acl.write', () => ({ kind: 'written', value: createAclResult(1) }));
+    await acls.read('c', '/a');
+    acls.edit('c', '/a', [{ perms: 1, id: { scheme: 'ip', id: '192.0.2.1' } }]);
+    expect(await acls.save('c', '/a')).toBe(true);
+    expect(store.doc('c', '/a')?.base?.stat).toEqual({ ...stat, aversion: 1 });
   });
 
   it('saves with the version that was shown', async () => {
