@@ -89,7 +89,7 @@ export function explainServerField(server: DisplayedServer, field: ServerValueFi
     return explainNewEpoch(server.newEpochSync);
   if ((field === 'uptime' || field === 'watches') && server.values?.refused.includes('mntr'))
     return t('cluster.disabled.onThisServer', { command: 'mntr' });
-  return undefined;
+  return field === 'uptime' ? t('cluster.help.uptime') : undefined;
 }
 
 export const explainNewEpoch = (sync: 'synced' | 'unconfirmed'): string =>

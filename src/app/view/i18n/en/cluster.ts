@@ -39,7 +39,8 @@ export const clusterMessages = {
     zxid: 'The last transaction that the server has applied. A higher zxid is newer.',
     epoch: 'The upper 32 bits of the zxid. Each leader election starts a new epoch.',
     lag: 'How many transactions this server is behind the most up-to-date server. A small lag is normal under load.',
-    uptime: 'Time since the server started or changed its role (needs mntr)',
+    uptime:
+      'Time since the server last began to serve clients. It restarts after each leader election, even if the process keeps running (needs mntr).',
     version: 'The software version of the server',
     latency: 'Average request latency inside the server since its statistics were reset',
     roundTrip: 'Response time of the srvr command, measured from this computer',

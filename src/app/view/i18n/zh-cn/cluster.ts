@@ -40,7 +40,7 @@ export const clusterMessages: TranslationOf<typeof en> = {
     zxid: '服务器最后应用的事务。zxid 越大越新。',
     epoch: 'zxid 的高 32 位。每次 Leader 选举都会开始新的 epoch。',
     lag: '此服务器比数据最新的服务器落后多少个事务。有负载时，少量延迟属于正常现象。',
-    uptime: '服务器启动或角色变更以来的时长（需要 mntr）',
+    uptime: '服务器最近一次开始提供服务以来的时长。即使进程没有重启，每次 Leader 选举后也会重新计时（需要 mntr）。',
     version: '服务器运行的版本',
     latency: '统计重置以来，请求在服务器内的平均延迟',
     roundTrip: '从本机测得的 srvr 响应时间',
