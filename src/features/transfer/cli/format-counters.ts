@@ -52,7 +52,7 @@ export function listCounterWarnings(
       : 'Use --keep-counters to copy the counters.';
   return [
     behind.count > 0 &&
-      `${describe(behind, 'lower')} New sequential znodes will repeat earlier numbers, which can make applications such as ClickHouse lose data. ${advice}`,
+      `${describe(behind, 'lower')} This matters only if an application creates sequential znodes there. Their numbers would repeat, which can make applications such as ClickHouse lose data. ${advice}`,
     ahead.count > 0 &&
       `${describe(ahead, 'higher')} A counter cannot be lowered, so new sequential znodes will skip numbers.`,
     unknown > 0 &&
