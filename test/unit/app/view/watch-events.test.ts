@@ -1,3 +1,4 @@
+import { gzipSync } from 'node:zlib';
 import { createPinia, setActivePinia } from 'pinia';
 import { afterEach, describe, expect, test, vi } from 'vitest';
 import type { ConnectionState } from '../../../../src/app/contract/connections.ts';
@@ -6,6 +7,7 @@ import { summarizeText, summarizeTextChange } from '../../../../src/app/view/bas
 import { buildDiffRows, formatTextsForDiff, MAX_DIFF_ROWS } from '../../../../src/app/view/base/watches/diff-rows.ts';
 import { containsText } from '../../../../src/app/view/base/watches/event-search.ts';
 import { formatWatchEventsAsCsv } from '../../../../src/app/view/base/watches/export-events.ts';
+import { describeChange } from '../../../../src/app/view/components/watches/event-text.ts';
 import { provideBackend } from '../../../../src/app/view/stores/backend.ts';
 import { useConnectionsStore } from '../../../../src/app/view/stores/connections.ts';
 import { loadSavedWatches } from '../../../../src/app/view/stores/saved-watches.ts';
@@ -27,6 +29,13 @@ function createEntry(path: string, before: string, after: string): EventFeedEntr
 }
 
 describe('the summary of a change', () => {
+  test('distinguishes a truncated gzip value from other binary data', () => {
+    const values = { before: Uint8Array.of(0, 0xff, 0xff), after: gzipSync('host=db-7').subarray(0, 20) };
+    const { before, after } = describeChange({ ...createEntry('/a', '', ''), ...values }, 'none');
+    expect(before.text).toMatch(/^binary, 3\sB$/);
+    expect(after.text).toMatch(/^damaged gzip, 20\sB$/);
+  });
+
   test.each([
     ['{"pool":{"min":1,"max":40}}', '{"pool": {"min":1,"max":60}}', ['pool.max', '40', '60', 0]],
     ['{"a":[{"b":1},{"b":2}],"c":1}', '{"a":[{"b":1},{"b":3}],"c":2}', ['a[1].b', '2', '3', 1]],

@@ -1,5 +1,6 @@
 /** Decodes the values of watch events for display, and masks their secrets. */
 
+import { decodeValueLayers } from '../../../../core/values/decode-value.ts';
 import { findSecretSpans, SECRET_MASK, type SecretSpan } from '../../../../core/values/secrets.ts';
 import { decodeValueAsText } from '../../../../core/values/value-text.ts';
 
@@ -17,6 +18,12 @@ export interface MaskableText {
 /** Decodes layers such as gzip and base64. Returns null for a binary value. */
 export const decodeWatchedValue = (data: Uint8Array): string | null =>
   data.length === 0 ? '' : decodeValueAsText(data, { bytesMax: MAX_DECODED_BYTES }).text;
+
+/** Returns the name of the format, such as gzip, that a value starts with but does not conform to. Otherwise null. */
+export function findDamagedFormat(data: Uint8Array): string | null {
+  const { stopped } = decodeValueLayers(data, { bytesMax: MAX_DECODED_BYTES });
+  return stopped?.fault === 'malformed' ? stopped.form : null;
+}
 
 export function toMaskableText(text: string, mode: MaskingMode): MaskableText {
   if (mode === 'none' || text === '') return { text, secrets: [] };

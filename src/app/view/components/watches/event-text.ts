@@ -2,7 +2,7 @@
 
 import { escapeControlCharacters } from '../../../../core/model/display-escape.ts';
 import { summarizeText, summarizeTextChange } from '../../base/watches/change-summary.ts';
-import { decodeWatchedValue, type MaskingMode } from '../../base/watches/value-text.ts';
+import { decodeWatchedValue, findDamagedFormat, type MaskingMode } from '../../base/watches/value-text.ts';
 import { useFormat } from '../../i18n/use-format.ts';
 import { useText } from '../../i18n/use-text.ts';
 import type { EventFeedEntry } from '../../stores/feed.ts';
@@ -39,6 +39,13 @@ export function describeMissingValue(entry: EventFeedEntry, side: 'before' | 'af
   return side === 'after' && entry.afterMissing ? t(`watches.value.${entry.afterMissing}`) : t('watches.value.unknown');
 }
 
+function describeBinaryValue(data: Uint8Array): string {
+  const { t } = useText();
+  const size = useFormat().bytes(data.length);
+  const form = findDamagedFormat(data);
+  return form === null ? t('watches.value.binary', { size }) : t('watches.value.damaged', { form, size });
+}
+
 export function describeChange(entry: EventFeedEntry, mode: MaskingMode): ChangeDescription {
   const { t } = useText();
   const toSide = (text: string | null): ChangeSide =>
@@ -53,7 +60,7 @@ export function describeChange(entry: EventFeedEntry, mode: MaskingMode): Change
   const describeSide = (side: 'before' | 'after', text: string | null): ChangeSide => {
     if (text !== null) return toSide(summarizeText(text, mode));
     const data = entry[side];
-    const note = data ? t('watches.value.binary', { size: useFormat().bytes(data.length) }) : t('watches.value.null');
+    const note = data ? describeBinaryValue(data) : t('watches.value.null');
     return { text: describeMissingValue(entry, side) ?? note, isValue: false };
   };
   return { key: null, before: describeSide('before', oldText), after: describeSide('after', newText), otherKeys: 0 };

@@ -134,6 +134,7 @@ export const watchMessages = {
     null: 'null',
     empty: 'empty',
     binary: 'binary, {size}',
+    damaged: 'damaged {form}, {size}',
     notRetained: '{size}, not retained',
     unknown: 'unknown',
     replaced: 'overwritten before it was read',

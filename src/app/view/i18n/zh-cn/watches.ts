@@ -123,6 +123,7 @@ export const watchMessages: TranslationOf<typeof en> = {
     null: 'null',
     empty: '空',
     binary: '二进制，{size}',
+    damaged: '{form} 数据已损坏，{size}',
     notRetained: '{size}，未保留',
     unknown: '未知',
     replaced: '读取前已被覆盖',
