@@ -56,6 +56,11 @@ async function findSecondSession(replies: Replies, config?: string): Promise<unk
   return [at.get(2n)?.connected, gap];
 }
 
+test('a client on the other port is noted even if no session owns an ephemeral znode', async () => {
+  const context = createQueryContext({ srvr: srvr(3), cons: CONS, conf: TWO_PORTS });
+  expect(await queryEnsembleClients(context, false)).toMatchObject({ dump: null, gap: 'otherPort' });
+});
+
 describe('a session that cons does not list', () => {
   test.each<[string, Replies]>([
     ['cons accounts for every connection', { srvr: srvr(2), cons: CONS, conf: TWO_PORTS }],
