@@ -116,6 +116,10 @@ export const HealthMonitorState = v.object({
 });
 export type HealthMonitorState = v.InferOutput<typeof HealthMonitorState>;
 
+/** The names of the receivers that accepted a test alert, and the errors of the other receivers. */
+export const TestDeliveryResult = v.object({ delivered: v.array(v.string()), failures: v.array(KeyedMessageSchema) });
+export type TestDeliveryResult = v.InferOutput<typeof TestDeliveryResult>;
+
 export const FORECAST_KINDS = ['zxid', 'sequence', 'value', 'childList'] as const;
 export type ForecastKind = (typeof FORECAST_KINDS)[number];
 
@@ -212,12 +216,8 @@ export const healthCommands = {
    * enables it.
    */
   'health.saveRules': defineCommand('admin', v.object({ connectionId, rules: v.string() }), v.null()),
-  /** Sends a test notification to the receivers in these rules. Returns the errors, untranslated. */
-  'health.testDelivery': defineCommand(
-    'admin',
-    v.object({ connectionId, rules: v.string() }),
-    v.array(KeyedMessageSchema),
-  ),
+  /** Sends a test notification to the receivers in these rules. The errors are returned untranslated. */
+  'health.testDelivery': defineCommand('admin', v.object({ connectionId, rules: v.string() }), TestDeliveryResult),
   /** Silences an alert for `forMs`. Zero ends the silence. */
   'health.silence': defineCommand('admin', v.object({ connectionId, key: v.string(), forMs: CountSchema }), v.null()),
 };

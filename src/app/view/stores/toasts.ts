@@ -7,7 +7,7 @@ import { toUiFailure, isCallCancelledError } from './backend.ts';
 
 export interface Toast {
   readonly id: number;
-  readonly tone: 'info' | 'success' | 'error';
+  readonly tone: 'info' | 'success' | 'warning' | 'error';
   readonly text: string;
   readonly failure?: Failure | undefined;
   /**
@@ -57,12 +57,7 @@ export const useToastsStore = defineStore('toasts', () => {
   }
 
   /** Shows a toast that disappears automatically. */
-  function show(
-    text: string,
-    tone: 'info' | 'success' = 'success',
-    action?: Toast['action'],
-    connectionId?: string,
-  ): void {
+  function show(text: string, tone: Toast['tone'] = 'success', action?: Toast['action'], connectionId?: string): void {
     const id = add({ tone, text, action, connectionId });
     dismissAfter(id, action === undefined ? DURATION_MS : DURATION_WITH_ACTION_MS);
   }

@@ -64,9 +64,10 @@ export async function sendTestAlert(ensemble: string, deps: HealthMonitorCommand
       'InvalidParams',
       '--test requires --webhook, --exec, or a rules file that contains a webhook or command',
     );
-  const failures = await sendTestAlerts(receivers, ensemble, nodeJsClock.wallMs());
+  const { delivered, failures } = await sendTestAlerts(receivers, ensemble, nodeJsClock.wallMs());
   for (const failure of failures) deps.printMessage(failure.text);
-  deps.printMessage(`test alerts delivered: ${receivers.length - failures.length} of ${receivers.length}`);
+  if (failures.length > 0) for (const name of delivered) deps.printMessage(`${name}: delivered`);
+  deps.printMessage(`test alerts delivered: ${delivered.length} of ${receivers.length}`);
   return failures.length === 0 ? 0 : 1;
 }
 

@@ -5,7 +5,7 @@
 
 import { getErrorText, KeyedError, prefixMessage, type KeyedMessage } from '../../../core/base/keyed-message.ts';
 import type { Clock } from '../../../core/base/clock.ts';
-import type { AlertTransition } from '../contract.ts';
+import type { AlertTransition, TestDeliveryResult } from '../contract.ts';
 import { formatConfidenceLabel } from '../../../core/model/confidence.ts';
 import { toSingleLine } from '../../../core/model/display-escape.ts';
 import { SEVERITY_BY_TONE } from '../../../core/model/severity.ts';
@@ -143,13 +143,13 @@ const sendOnce = (receiver: AlertReceiver, message: AlertMessage): Promise<Keyed
 /**
  * Sends a test alert to each receiver.
  *
- * @returns A message for each delivery that failed.
+ * @returns The names of the receivers that accepted the alert, and a message for each delivery that failed.
  */
 export async function sendTestAlerts(
   receivers: readonly AlertReceiver[],
   ensemble: string,
   atMs: number,
-): Promise<KeyedMessage[]> {
+): Promise<TestDeliveryResult> {
   const alert = {
     ...createHealthFinding('test', 'note'),
     key: 'test',
@@ -158,9 +158,11 @@ export async function sendTestAlerts(
     silentUntilMs: null,
   };
   const message = toAlertMessage(ensemble, { state: 'firing', atMs, alarm: alert });
-  return (await Promise.all(receivers.map((receiver) => sendOnce(receiver, message)))).filter(
-    (failure) => failure !== null,
-  );
+  const results = await Promise.all(receivers.map((receiver) => sendOnce(receiver, message)));
+  return {
+    delivered: receivers.filter((_, index) => results[index] === null).map(({ name }) => name),
+    failures: results.filter((failure) => failure !== null),
+  };
 }
 
 /** Keeps a queue of alerts for each receiver, and makes up to four attempts to deliver each alert. */

@@ -54,11 +54,12 @@ const parsedForm = computed(() => parseAlertRulesForm(form));
 const busy = ref<boolean>(false);
 const failure = shallowRef<Failure | null>(null);
 const errorMessages = ref<readonly string[]>([]);
-const tested = ref<boolean>(false);
+/** The receivers that accepted the last test alert. */
+const deliveredTo = ref<readonly string[]>([]);
 const permission = ref<NotificationPermission>(getNotificationPermission());
 
 // A test result is valid only for the receivers that were tested, so it is cleared when they change.
-watch([() => form.webhooks, () => form.commands], () => (tested.value = false));
+watch([() => form.webhooks, () => form.commands], () => (deliveredTo.value = []));
 
 const labelOf = (column: 'limit' | 'duration', name: AlertRuleName): string =>
   t('health.rules.of', { column: t(`health.rules.${column}`), rule: t(`health.rules.names.${name}`) });
@@ -82,7 +83,7 @@ async function runWhileBusy(work: () => Promise<unknown> | void): Promise<void> 
   busy.value = true;
   failure.value = null;
   errorMessages.value = [];
-  tested.value = false;
+  deliveredTo.value = [];
   await work()?.catch((thrown: unknown) => (failure.value = toUiFailure(thrown)));
   busy.value = false;
 }
@@ -96,9 +97,9 @@ const save = withValidRules((enteredRules) =>
   healthStore.saveRules(connection.connectionId, formatAlertRules(enteredRules, false)).then(() => emit('close')),
 );
 const sendTest = withValidRules(async (enteredRules) => {
-  const failures = await healthStore.testDelivery(connection.connectionId, formatAlertRules(enteredRules, false));
-  errorMessages.value = failures.map(cause);
-  tested.value = errorMessages.value.length === 0;
+  const result = await healthStore.testDelivery(connection.connectionId, formatAlertRules(enteredRules, false));
+  errorMessages.value = result.failures.map(cause);
+  deliveredTo.value = result.delivered;
 });
 
 async function load(): Promise<void> {
@@ -244,7 +245,9 @@ const fileMenuItems = computed(() => {
           t('health.rules.test')
         }}</Button>
       </p>
-      <p role="status">{{ tested ? t('health.rules.tested') : '' }}</p>
+      <p role="status">
+        {{ deliveredTo.length > 0 ? t('health.rules.tested', { receivers: deliveredTo.join(t('common.list')) }) : '' }}
+      </p>
     </div>
     <p v-for="message in errorMessages" :key="message" class="complaint selectable" role="alert">{{ message }}</p>
     <ErrorNote v-if="failure" :failure="failure" :title="t('health.actionFailed')" />

@@ -168,7 +168,7 @@ export const healthMessages = {
     commandsHint:
       'Enter the names of the programs to run for each alert. The programs must be in the alarm-commands folder of Zooscope’s settings directory. Each program receives the alert as JSON on standard input.',
     test: 'Send test alert',
-    tested: 'The test alert was delivered.',
+    tested: 'The test alert was delivered to {receivers}.',
     files: 'Import and export',
     load: 'Import rules…',
     file: 'Export rules for zooscope monitor',

@@ -3,12 +3,12 @@
  * desktop notifications.
  */
 
-import type { KeyedMessage } from '../../../core/base/keyed-message.ts';
 import { defineStore } from 'pinia';
 import { shallowReactive } from 'vue';
 import type { EventPayload } from '../../../app/contract/contract.ts';
-import type { HealthCheckReport, HealthTimeSeries, HealthMonitorState } from '../contract.ts';
+import type { HealthCheckReport, HealthTimeSeries, HealthMonitorState, TestDeliveryResult } from '../contract.ts';
 import { escapeControlCharacters } from '../../../core/model/display-escape.ts';
+import { SEVERITY_BY_TONE } from '../../../core/model/severity.ts';
 import type { HealthSection } from './extensions.ts';
 import { formatConfidenceLabelSuffix, localizeHealthFinding } from './finding-text.ts';
 import { useText } from '../../../app/view/i18n/use-text.ts';
@@ -49,10 +49,14 @@ function notifyAboutAlert({
       tag: `${connectionId} ${alert.key} ${alert.sinceMs}`,
     }).onclick = show;
   } else if (state === 'firing') {
-    useToastsStore().show(t('status.announcement', { name: connection.name, text: title }), 'info', {
-      label: t('health.alarms.show'),
-      run: show,
-    });
+    useToastsStore().show(
+      t('status.announcement', { name: connection.name, text: title }),
+      SEVERITY_BY_TONE[alert.tone],
+      {
+        label: t('health.alarms.show'),
+        run: show,
+      },
+    );
   }
 }
 
@@ -94,7 +98,7 @@ export const useHealthStore = defineStore('monitoring', () => {
     ): Promise<HealthTimeSeries> => getBackend().call('health.span', { connectionId, fromMs, toMs, pointsMax }),
     saveRules: (connectionId: string, rules: string): Promise<null> =>
       getBackend().call('health.saveRules', { connectionId, rules }),
-    testDelivery: (connectionId: string, rules: string): Promise<KeyedMessage[]> =>
+    testDelivery: (connectionId: string, rules: string): Promise<TestDeliveryResult> =>
       getBackend().call('health.testDelivery', { connectionId, rules }),
     silence: (connectionId: string, key: string, forMs: number): Promise<null> =>
       getBackend().call('health.silence', { connectionId, key, forMs }),

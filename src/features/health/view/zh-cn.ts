@@ -251,7 +251,7 @@ export const healthMessages: TranslationOf<typeof en> = {
     commandsHint:
       '填写告警时要运行的程序名，程序须位于 Zooscope 设置目录下的 alarm-commands 文件夹中。告警以 JSON 格式通过标准输入传给程序。',
     test: '发送测试告警',
-    tested: '测试告警已送达。',
+    tested: '测试告警已送达 {receivers}。',
     files: '导入和导出',
     load: '导入规则…',
     file: '导出规则供 zooscope monitor 使用',

@@ -14,6 +14,7 @@ import { provideBackend } from '../../../../src/app/view/stores/backend.ts';
 import { useClusterStore } from '../../../../src/app/view/stores/cluster.ts';
 import { useConnectionsStore } from '../../../../src/app/view/stores/connections.ts';
 import { useEnsembleStatusStore } from '../../../../src/app/view/stores/status-store.ts';
+import { useToastsStore } from '../../../../src/app/view/stores/toasts.ts';
 import { useHealthStore } from '../../../../src/features/health/view/store.ts';
 import { useStopChecksStore } from '../../../../src/features/maintenance/view/stop-checks-store.ts';
 import { useOverviewStore } from '../../../../src/features/overview/view/store.ts';
@@ -142,6 +143,36 @@ describe('the health of a connection', () => {
     api.emit('cluster.changed', status(['up', 'up', 'up']));
     expect(fire('errors')).toEqual(['bad', '3 of 3 servers online. 1 alert.']);
     expect(fire('down')).toEqual(['good', '3 of 3 servers online.']);
+  });
+
+  const createAlert = (code: 'errors' | 'down', tone: HealthAlert['tone'] = 'wrong'): HealthAlert => ({
+    ...createHealthFinding(code, tone, ['127.0.0.1:3']),
+    key: code,
+    rule: code,
+    sinceMs: 0,
+    silentUntilMs: null,
+  });
+
+  it('counts the same alerts as the bell, unless the verdict covers all of them', async () => {
+    await openConnection();
+    api.emit('cluster.changed', status(['up', 'up', 'down']));
+    const formatStatus = (...alarms: HealthAlert[]): string => {
+      api.emit('health.changed', { connectionId: 'c', alarms } as HealthMonitorState);
+      return useHealthTextFormatter().formatSentence(useEnsembleStatusStore().of('c')!);
+    };
+    expect(formatStatus(createAlert('down'))).not.toContain('alert');
+    expect(formatStatus(createAlert('down'), createAlert('errors'))).toContain('2 alerts');
+  });
+
+  it.each([
+    ['wrong', 'error'],
+    ['risky', 'warning'],
+    ['note', 'info'],
+  ] as const)('shows a new alert with the tone %s in a toast with the tone %s', (tone, expected) => {
+    api.emit('connections.changed', { connectionId: 'c', name: 'orders', servers: [] } as unknown as ConnectionState);
+    const transition = { state: 'firing', atMs: 0, alarm: createAlert('down', tone) } as const;
+    api.emit('health.alertChanged', { connectionId: 'c', desktop: false, transition });
+    expect(useToastsStore().toasts).toMatchObject([{ tone: expected }]);
   });
 
   it('is known after the first poll, and unknown while the backend is disconnected', async () => {

@@ -1,9 +1,9 @@
 <script setup lang="ts">
 /**
- * Shows toast notifications at the bottom right, in a region with `aria-live="polite"`. Error toasts stay until the user
- * dismisses them.
+ * Shows toast notifications at the bottom right, in a region with `aria-live="polite"`. The toast of a failed action
+ * stays until the user dismisses it.
  */
-import { CircleCheck, CircleX, Info, X } from '@lucide/vue';
+import { CircleCheck, CircleX, Info, TriangleAlert, X } from '@lucide/vue';
 import { computed } from 'vue';
 import { useText } from '../../i18n/use-text.ts';
 import { useConnectionsStore } from '../../stores/connections.ts';
@@ -23,7 +23,7 @@ const toasts = computed(() =>
 const getConnectionName = ({ connectionId }: Toast): string | undefined =>
   connectionId === undefined || connections.list.length < 2 ? undefined : connections.byId.get(connectionId)?.name;
 const { t } = useText();
-const icons = { info: Info, success: CircleCheck, error: CircleX } as const;
+const icons = { info: Info, success: CircleCheck, warning: TriangleAlert, error: CircleX } as const;
 </script>
 
 <template>
@@ -135,6 +135,14 @@ const icons = { info: Info, success: CircleCheck, error: CircleX } as const;
 
 .success .icon {
   color: var(--success);
+}
+
+.warning .icon {
+  color: var(--warning);
+}
+
+.error .icon {
+  color: var(--danger);
 }
 
 .action {

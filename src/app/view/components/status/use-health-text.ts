@@ -91,7 +91,8 @@ export function useHealthTextFormatter(): HealthTextFormatter {
   /** Joins the verdict, the given remarks and the number of alerts. */
   function compose(view: EnsembleHealthSummary, remarks: readonly string[]): string {
     if (view.isStopped) return t('status.stopped');
-    const alertCount = view.alarms.filter(({ isInVerdict }) => !isInVerdict).length;
+    // The count is omitted if the verdict covers every alert. Otherwise it includes all of them, as the bell does.
+    const alertCount = view.alarms.every(({ isInVerdict }) => isInVerdict) ? 0 : view.alarms.length;
     const text = [
       t(`status.verdict.${view.health.verdict}`, paramsOf(view.health)),
       ...remarks,

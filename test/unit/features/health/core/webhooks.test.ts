@@ -39,9 +39,20 @@ async function deliver(options: string, respond: string | ((response: ServerResp
   const { rules } = parseAlertRules(`webhook http://127.0.0.1:${port}/send?key=${TOKEN} ${options}`);
   const receivers = createAlertReceivers(rules, createNodeJsAlertSender(''), { ...nodeJsClock, wallMs: () => NOW_MS });
   expect(receivers).toHaveLength(1);
-  const [failure = null] = await sendTestAlerts(receivers, ensemble, NOW_MS);
+  const [failure = null] = (await sendTestAlerts(receivers, ensemble, NOW_MS)).failures;
   return { ...received, failure: failure?.text.replace(/^webhook 127.0.0.1:\d+: /, '') ?? null };
 }
+
+test('a test alert that partly fails names the receivers that accepted it', async () => {
+  const receivers = [
+    { id: 'a', name: 'webhook #1 a', send: () => Promise.reject(new Error('refused')) },
+    { id: 'b', name: 'webhook #2 b', send: () => Promise.resolve() },
+  ];
+  expect(await sendTestAlerts(receivers, 'orders', NOW_MS)).toMatchObject({
+    delivered: ['webhook #2 b'],
+    failures: [{ text: 'webhook #1 a: refused' }],
+  });
+});
 
 const TEXT: unknown = expect.stringMatching(/^orders: \S/);
 
