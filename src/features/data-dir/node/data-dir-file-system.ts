@@ -58,27 +58,27 @@ async function findArchive(path: string): Promise<string | null> {
     : null;
 }
 
+async function listFiles(path: string, readZooCfg: ZooCfgReader): Promise<Listing> {
+  if ((await stat(path)).isDirectory()) return { scope: 'folder', found: await findServerFiles(path), configured: [] };
+  if (!isConfigFileName(path))
+    return { scope: 'file', found: await statDataDirFileAndDetectType(path), configured: [] };
+  const { configured, missingMyid } = await readZooCfg(path);
+  const all = (await Promise.all(configured.map(findServerFiles))).flat();
+  // Remove duplicates. If dataLogDir is inside dataDir, its files were found twice.
+  return {
+    scope: 'config',
+    found: [...new Map(all.map((file) => [file.displayPath, file])).values()],
+    configured,
+    missingMyid,
+  };
+}
+
 /**
  * Creates the adapter that opens and writes servers' data directories on the local disk.
  *
  * @param cacheFolder The directory for cached indexes and unpacked archives.
  */
 export function createLocalDataDirFileSystem(cacheFolder: string, readZooCfg: ZooCfgReader): DataDirFileSystem {
-  async function listFiles(path: string): Promise<Listing> {
-    if ((await stat(path)).isDirectory())
-      return { scope: 'folder', found: await findServerFiles(path), configured: [] };
-    if (!isConfigFileName(path))
-      return { scope: 'file', found: await statDataDirFileAndDetectType(path), configured: [] };
-    const { configured, missingMyid } = await readZooCfg(path);
-    const all = (await Promise.all(configured.map(findServerFiles))).flat();
-    // Remove duplicates. If dataLogDir is inside dataDir, its files were found twice.
-    return {
-      scope: 'config',
-      found: [...new Map(all.map((file) => [file.displayPath, file])).values()],
-      configured,
-      missingMyid,
-    };
-  }
   return {
     recognises: async (path) =>
       hasKnownFileName(path) ||
@@ -101,7 +101,9 @@ export function createLocalDataDirFileSystem(cacheFolder: string, readZooCfg: Zo
           return { ...registered, texts: [...registered.texts, ...logs.map((file) => toDataFile(file, cacheFolder))] };
         }
         const archive = await findArchive(path);
-        const { scope, found, configured, missingMyid } = await (archive === null ? listFiles(path) : unpack(archive));
+        const { scope, found, configured, missingMyid } = await (archive === null
+          ? listFiles(path, readZooCfg)
+          : unpack(archive));
         const { files, texts, elsewhere, misplaced } = selectFilesOfOneServer(path, found, configured);
         const nearbyLogs = await findNearbyTextLogs([path, ...files.map(({ file }) => file)]);
         texts.push(...nearbyLogs.filter(({ file }) => !texts.some((text) => text.file === file)));
