@@ -56,5 +56,6 @@ export const restoreMessages = defineMessages('backupRestore', {
   stepMembers:
     'The backup does not set the members. Check that zoo.cfg, or the dynamic configuration file, lists the same members on every server. The archive has this list: {members}.',
   stepStart: 'Start the servers.',
-  stepNewArchive: 'Back up the restored ensemble to a new archive. The old archive cannot continue after a restore.',
+  stepNewArchive:
+    'Back up the restored ensemble to a new archive. The old archive cannot receive new backups, but you can still restore from it.',
 });

@@ -47,6 +47,6 @@ export const restoreTranslations: BackendTranslations<typeof restoreMessages> = 
     stepMembers:
       '备份不会设置集群成员。请确认每台服务器的 zoo.cfg 或动态配置文件列出了相同的成员。归档中记录的成员为：{members}。',
     stepStart: '启动服务器。',
-    stepNewArchive: '将恢复后的集群备份到新的归档。恢复之后，旧归档无法继续使用。',
+    stepNewArchive: '将恢复后的集群备份到新的归档。旧归档不能再追加新的备份，但仍可用于恢复。',
   },
 };

@@ -53,7 +53,7 @@ export const backupFindingMessages: TranslationOf<typeof BACKUP_FINDING_TEXTS> =
     next: '请保留此归档，并另选新文件夹开始备份。运行 zooscope backup verify 可列出损坏的文件。',
   },
   backupNeverVerified: {
-    title: '备份从未通过验证',
+    title: '备份尚未验证',
     why: '{archive} 尚未成功完成过测试恢复。仅核对校验和不算通过验证。',
     next: VERIFY_ADVICE,
   },

@@ -3,7 +3,10 @@ import { join } from 'node:path';
 import { afterAll, expect, onTestFinished, test } from 'vitest';
 import { READ_ACL } from '../../../../../src/core/model/acl.ts';
 import type { StoredFile } from '../../../../../src/features/backup/core/manifest.ts';
-import { DamagedArchiveError } from '../../../../../src/features/backup/core/restore/restore-plan.ts';
+import {
+  DamagedArchiveError,
+  listRemainingSteps,
+} from '../../../../../src/features/backup/core/restore/restore-plan.ts';
 import '../../../../../src/features/backup/node/register-archive-format.ts';
 import { planArchiveRestore, restoreArchive } from '../../../../../src/features/backup/node/restore-archive.ts';
 import { createRepairedDataDirFiles } from '../../../../../src/features/data-dir/core/new-data-dir.ts';
@@ -208,4 +211,9 @@ test('a repaired copy can start at a higher epoch, but not at one that the serve
   const files = await repair(6);
   expect([...files.keys()]).toContain('version-2/snapshot.600000000');
   expect(files.get('version-2/currentEpoch')).toEqual([Uint8Array.of(0x36)]);
+});
+
+test('the last step of a restore says that the old archive can still be restored', async () => {
+  const steps = listRemainingSteps(await planArchiveRestore(withGap.path, { signal }), nextFolder());
+  expect(steps.at(-1)?.text).toContain('you can still restore from it');
 });
