@@ -4,15 +4,15 @@ import { mkdir } from 'node:fs/promises';
 import { dirname, join } from 'node:path';
 import { toFileError } from '../../../platform/files/file-error.ts';
 import { localHomeDirectoryAccess } from '../../../platform/files/home-folder.ts';
-import type { WindowLogSource } from '../contract.ts';
 import { collectLinesAround, collectRange } from '../core/log-excerpts.ts';
+import type { LogSource } from '../core/log-source.ts';
 import type { LogAnalysisPlatform } from '../service/ports.ts';
 import { analyseLogs } from './analyse-logs.ts';
 import { readInSlices, toReadOptions } from './read-in-slices.ts';
 import { planSupportBundle, saveSupportBundle } from './support-bundle.ts';
 import { createUploadStore } from './uploaded-logs.ts';
 
-const expandHome = (sources: readonly WindowLogSource[]): WindowLogSource[] =>
+const expandHome = (sources: readonly LogSource[]): LogSource[] =>
   sources.map((source) =>
     source.kind === 'path' ? { ...source, path: localHomeDirectoryAccess.expand(source.path) } : source,
   );
