@@ -1,8 +1,8 @@
 /** Describes a diagnosis as an incident of the report. */
 
-import { joinMessages } from '../../../core/base/keyed-message.ts';
+import { joinMessages, type KeyedMessage } from '../../../core/base/keyed-message.ts';
 import { LINK_LOSSES, selectKinds, unique, type Episode } from './causes/episode.ts';
-import type { Diagnosis } from './causes/find-causes.ts';
+import { wasRepairedBefore, type Diagnosis } from './causes/find-causes.ts';
 import { CAUSE_RULES } from './causes/rules.ts';
 import { toTime } from './events/log-event.ts';
 import { causeExplanations, causeNames } from './messages/causes.ts';
@@ -110,6 +110,11 @@ function listEvidence({ evidence, episode }: Diagnosis, recovery: TimelineEvent 
     .map((event) => ({ ...toLogLine(event), role: causes.includes(event) ? 'cause' : 'effect' }));
 }
 
+/** Whether the failed servers were restarted, and were in stable service when their logs ended. */
+const hasRecovered = ({ evidence }: Diagnosis): boolean =>
+  evidence.length > 0 &&
+  evidence.every((event) => toTime(event.at) !== null && wasRepairedBefore(event, event.lane.end));
+
 export function buildIncident(diagnosis: Diagnosis): Incident {
   const { cause, confidence, servers, episode, detail, evidence, rivals } = diagnosis;
   const rule = CAUSE_RULES[cause];
@@ -123,20 +128,24 @@ export function buildIncident(diagnosis: Diagnosis): Incident {
   );
   const named = servers.length > MAX_TITLE_SERVERS ? [...servers.slice(0, MAX_TITLE_SERVERS), '…'] : servers;
   const name = causeNames[cause]();
-  const explanation = causeExplanations[cause]();
+  const isRepaired = impact === 'server-failed' && hasRecovered(diagnosis);
+  let explanation: KeyedMessage = causeExplanations[cause]();
+  if (detail !== undefined) explanation = detailMessages.sentences({ first: explanation, second: detail });
+  if (isRepaired) explanation = detailMessages.sentences({ first: explanation, second: detailMessages.recovered() });
   const alternatives = (rule.notRuledOut ?? []).slice(0, confidence === 'high' ? 1 : undefined);
   const hasLostSession = selectKinds(episode.triggers, 'client-expired', 'client-call-failed').length > 0;
   // Only a timeout that fired on time shows that the client was running.
   if (cause === 'unknown' && hasLostSession && selectKinds(episode.triggers, 'client-timeout').length === 0)
     alternatives.unshift('client-pause');
   const steps = [...rule.nextSteps];
+  if (cause === 'unknown' && episode.timeline.servers.length > 1) steps.unshift('findLogGap');
   if (confidence === 'low') steps.push('addLogs');
-  if (confidence === 'high' && rule.repair !== undefined) steps.push(rule.repair);
+  if (confidence === 'high' && rule.repair !== undefined && !isRepaired) steps.push(rule.repair);
   return {
     cause,
     confidence,
     title: servers.length === 0 ? name : detailMessages.title({ cause: name, servers: joinMessages('comma', named) }),
-    explanation: detail === undefined ? explanation : detailMessages.sentences({ first: explanation, second: detail }),
+    explanation,
     impact,
     impactText: impactMessages[impact](),
     start: toTime(start),

@@ -67,3 +67,38 @@ test('a line of the .out file is an incident only if the log does not have it', 
     ['invalid-configuration', 'server-failed', false],
   ]);
 });
+
+const analyse = async (logs: Record<string, string>) =>
+  (await analyseLogs(toPlainSources(new Map(Object.entries(logs))))).incidents;
+
+test('a damaged server that is in service again is reported as recovered, without the advice to move its data', async () => {
+  const failure: Entry[] = [
+    [10, START],
+    [10.1, 'Unable to load database on disk\njava.io.IOException: CRC check failed'],
+    [10.2, 'Unexpected exception, exiting abnormally'],
+  ];
+  const describeAfter = async (later: Entry[]): Promise<unknown[]> => {
+    const [incident] = await analyse({ 'zk2.log': formatLog(2, [...failure, ...later]) });
+    const hasRepair = incident?.nextSteps.some(({ key }) => key.endsWith('.resynchronise'));
+    return [incident?.explanation.text.includes('restarted later'), hasRepair];
+  };
+  const restart = join(35, 2, 'FOLLOWING');
+  expect(await describeAfter([])).toEqual([false, true]);
+  expect(await describeAfter(restart)).toEqual([false, true]);
+  expect(await describeAfter([...restart, [90, 'Processing srvr command from /10.0.0.9:4000']])).toEqual([true, false]);
+});
+
+test.each([
+  [8, 'server-pause'],
+  [1, 'unknown'],
+])('with a large syncLimit, a leader that notices its lost followers %d s late gives %s', async (delay, cause) => {
+  const begin = (id: number, role: string): Entry[] => [...join(0, id, role), [1, 'syncLimit set to 30']];
+  const timeout = 'Exception when following the leader\njava.net.SocketTimeoutException: Read timed out';
+  const closed = 'Unexpected exception in LearnerHandler: \njava.io.EOFException';
+  const incidents = await analyse({
+    'zk2.log': formatLog(2, [...begin(2, 'FOLLOWING'), [100, timeout], ...join(100, 2, 'LEADING').slice(1)]),
+    'zk3.log': formatLog(3, [...begin(3, 'LEADING'), [100 + delay, closed], [101 + delay, NO_QUORUM]]),
+  });
+  expect(incidents.map((incident) => incident.cause)).toEqual([cause]);
+  expect(incidents[0]?.nextSteps[0]?.key.endsWith('.findLogGap')).toBe(cause === 'unknown');
+});

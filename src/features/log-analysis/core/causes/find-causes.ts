@@ -75,7 +75,7 @@ function followsRecovery(
 }
 
 /** Whether the process that logged a trigger was replaced by one that was in stable service before a later time. */
-function wasRepairedBefore({ lane, until }: TimelineEvent, time: number): boolean {
+export function wasRepairedBefore({ lane, until }: TimelineEvent, time: number): boolean {
   const start = findEvents(lane, ['started'], until, time).at(-1);
   const period = findPeriod(lane, time - STABLE_SERVICE_MS);
   if (start === undefined || period === undefined || period.first.at < start.at) return false;

@@ -8,10 +8,12 @@ import { CONNECT_FAILURES, wasPeerRunning } from './triggers.ts';
 
 const STALL_EFFECTS = [...LINK_LOSSES, 'sync-timeout', 'join-failed', 'client-timeout', 'client-expired'] as const;
 
+const getTickTimeMs = ({ lane, at }: Pick<TimelineEvent, 'lane' | 'at'>): number =>
+  findEvents(lane, ['tick-time'], -Infinity, at).at(-1)?.value ?? 2000;
+
 /** Returns `syncLimit` × `tickTime`, with the values of Apache's sample configuration for those that are not logged. */
 function getSyncLimitMs({ lane, at }: Pick<TimelineEvent, 'lane' | 'at'>): number {
-  const tickTime = findEvents(lane, ['tick-time'], -Infinity, at).at(-1)?.value ?? 2000;
-  return tickTime * (findEvents(lane, ['sync-limit'], -Infinity, at).at(-1)?.value ?? 5);
+  return getTickTimeMs({ lane, at }) * (findEvents(lane, ['sync-limit'], -Infinity, at).at(-1)?.value ?? 5);
 }
 
 /** A stall is logged when it ends. It explains only what happened during it or right after it. */
@@ -69,7 +71,9 @@ function findSilence(link: BrokenLink | null): Finding | null {
   const { first, other } = link;
   const silence = other.at - first.at;
   const isSilent = !other.lane.events.some(({ at }) => at > first.at && at < other.at - 500);
-  if (silence < Math.max(1000, getSyncLimitMs(first) / 4) || !isSilent) return null;
+  // Running servers ping each other twice per tick, so a large syncLimit does not move their timeouts further apart.
+  const toleranceMs = Math.min(getSyncLimitMs(first) / 4, 2 * getTickTimeMs(first));
+  if (silence < Math.max(1000, toleranceMs) || !isSilent) return null;
   return {
     confidence: other.lane.clock.samples > 0 ? 'medium' : 'low',
     evidence: [first, other],

@@ -37,6 +37,8 @@ export const nextStepMessages = defineMessages('logAnalysisStep', {
     'Check that TLS clients use secureClientPort and others use clientPort, and that sslQuorum is the same on all servers.',
   checkJaas: 'Compare the JAAS sections of both sides. With Kerberos, also check the principals, keytabs and clocks.',
   checkGc: "Check the server's GC log, and the host's swapping, CPU throttling and snapshots at that time.",
+  findLogGap:
+    "Check whether the leader's log has a gap at that time while the other logs continue. A paused process logs nothing.",
   enablePauseMonitor: 'If jvm.pause.monitor is off, enable it (3.6 or newer), so that the server logs its pauses.',
   checkStorage: 'Check the storage latency of these servers at that time.',
   dedicateLogDisk: 'Put dataLogDir on a device that nothing else writes to.',
