@@ -51,6 +51,8 @@ export interface EnsembleHealthSummary extends EnsembleStatus {
   readonly oldSinceMs: number | null;
   /** Whether this is a local ensemble that the user has stopped. Its servers are then not reported as failed. */
   readonly isStopped: boolean;
+  /** Whether no polled server reports that it is the leader. Followers keep their role while the leader hangs. */
+  readonly lacksLeader?: boolean;
   /** The voters that are far behind. They count as online, but may be unable to form a quorum. */
   readonly laggingVoters?: readonly string[];
 }
@@ -98,6 +100,7 @@ export const useEnsembleStatusStore = defineStore('health', () => {
         alarms: alerts,
         tone: getStatusTone(ensemble.health, alerts),
         oldSinceMs: app.nowMs - receivedAtMs > STALE_AFTER_MS ? status.atMs : null,
+        lacksLeader: !status.servers.some(({ role }) => role === 'leader'),
         laggingVoters: status.servers
           .filter((each) => !each.observes && findServerOutliers(each, status.servers).has('lag'))
           .map(({ server }) => server),

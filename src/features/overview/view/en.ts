@@ -17,7 +17,7 @@ export const overviewMessages = {
   },
   needsMntr: 'Needs mntr',
   findings: 'Findings',
-  noFindings: 'No findings. To also check configuration and security, open the checks in the Health view.',
+  noFindings: 'No findings. To also check lag, configuration and security, open the checks in the Health view.',
   findingsUnknown: 'Zooscope cannot check for problems, because the servers could not be queried.',
   openChecks: 'Open checks',
   openCluster: 'Open Cluster view',

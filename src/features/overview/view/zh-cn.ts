@@ -20,7 +20,7 @@ export const overviewMessages: TranslationOf<typeof en> = {
   },
   needsMntr: '需要 mntr',
   findings: '诊断结果',
-  noFindings: '未发现问题。如需检查配置和安全性，请查看“监控”中的检查项。',
+  noFindings: '未发现问题。如需检查同步延迟、配置和安全性，请查看“监控”中的检查项。',
   findingsUnknown: '无法查询服务器，暂时无法判断是否存在问题。',
   openChecks: '查看检查项',
   openCluster: '查看集群',

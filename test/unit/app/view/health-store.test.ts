@@ -256,3 +256,15 @@ describe('a voter that begins to lag', () => {
     expect(formatDetails(150)).toEqual(['zk3 is lagging']);
   });
 });
+
+it('warns about writes if the server that does not respond is the leader', async () => {
+  await openConnection();
+  const status = createFakeClusterStatus('c');
+  const [leader, follower, down] = status.servers as [ServerStatus, ServerStatus, ServerStatus];
+  const formatDetails = (role: ServerStatus['role']): string[] => {
+    api.emit('cluster.changed', { ...status, servers: [{ ...leader, role, syncedFollowers: null }, follower, down] });
+    return useHealthTextFormatter().formatDetails(useEnsembleStatusStore().of('c')!);
+  };
+  expect(formatDetails('leader')).toEqual(['No fault tolerance left']);
+  expect(formatDetails('follower')).toEqual(['No leader responds, so writes may fail']);
+});

@@ -81,6 +81,12 @@ export function useHealthTextFormatter(): HealthTextFormatter {
     return verdict === 'brittle' || verdict === 'last' ? [t(`status.tolerance.${weighed ? 'weighted' : verdict}`)] : [];
   }
 
+  /** If the missing server is the leader, the number of tolerated failures would suggest that writes still succeed. */
+  const formatOutlook = (view: EnsembleHealthSummary): string[] =>
+    view.lacksLeader === true && ['stands', 'last'].includes(view.health.verdict)
+      ? [t('status.tolerance.noLeader')]
+      : formatTolerance(view);
+
   const formatNotes = ({ health, states }: EnsembleHealthSummary): string[] =>
     health.notes.map(({ kind, servers }) => {
       const isDown = kind === 'unreachable' && servers.every((server) => states.get(server) === 'down');
@@ -113,13 +119,13 @@ export function useHealthTextFormatter(): HealthTextFormatter {
     formatSentence: (view) =>
       view.isStopped ? t('status.stopped') : t('status.sentence', { text: compose(view, formatFirstNote(view)) }),
     formatDetails: (view) => [
-      ...formatTolerance(view),
+      ...formatOutlook(view),
       ...(view.observers === 0 ? [] : [count('status.observers', view.observers)]),
     ],
     formatLine: (view) =>
       compose(view, ['stands', 'last'].includes(view.health.verdict) ? formatTolerance(view) : formatFirstNote(view)),
     formatNotes,
-    formatFull: (view) => compose(view, [...formatNotes(view), ...formatTolerance(view)]),
+    formatFull: (view) => compose(view, [...formatNotes(view), ...formatOutlook(view)]),
     explainFailure: useFailureExplainer(),
   };
 }

@@ -111,7 +111,10 @@ const banner = computed<{ icon: Component; tone: 'note' | 'warning' | 'danger'; 
           connection.reason === null ? t('workbench.noAnswerYet') : cause(connection.reasonKeyed ?? connection.reason);
         const explanation = areServersBehind.value
           ? t('workbench.behindText')
-          : t(wasConnected ? 'workbench.lostText' : 'workbench.waitingText', { reason });
+          : t(wasConnected ? 'workbench.lostText' : 'workbench.waitingText', {
+              // The reason begins a sentence. A host name keeps its spelling.
+              reason: reason.replace(/^[a-z](?=[a-z]* )/, (letter) => letter.toUpperCase()),
+            });
         return {
           icon: Unplug,
           tone: 'warning',

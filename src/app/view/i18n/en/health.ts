@@ -35,6 +35,7 @@ export const ensembleStatusMessages = {
     all: 'Tolerates 1 failure | Tolerates {n} failures',
     stands: 'Tolerates 1 more failure | Tolerates {n} more failures',
     lagging: '{servers} is lagging | {servers} are lagging',
+    noLeader: 'No leader responds, so writes may fail',
     brittle: 'No fault tolerance',
     last: 'No fault tolerance left',
     /** With weighted votes, the outcome depends on which server fails. */

@@ -35,6 +35,7 @@ export const ensembleStatusMessages: TranslationOf<typeof en> = {
     all: '可容忍 {n} 台服务器故障',
     stands: '还可容忍 {n} 台服务器故障',
     lagging: '{servers} 同步落后',
+    noLeader: '没有 Leader 响应，写入可能失败',
     brittle: '无容错能力',
     last: '已无容错余量',
     weighted: '再有一台服务器故障，集群就可能失去 Quorum',
