@@ -85,7 +85,7 @@ function checkGaps(
     const before = spans[at - 1]?.lastZxid ?? past?.snapshot?.zxid;
     if (before === undefined || dir.hasNoGapBetween(before, firstZxid)) return [];
     const fatal = !dir.hasNoGapBetween(baseZxid, firstZxid);
-    const detail = `${formatHexId(before)} … ${formatHexId(firstZxid)}`;
+    const detail = `${formatHexId(before)} < zxid < ${formatHexId(firstZxid)}`;
     return [createDataDirProblem(fatal ? 'gap' : 'gapBeforeSnapshot', { fatal, detail })];
   });
 }

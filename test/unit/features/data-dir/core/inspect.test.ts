@@ -109,3 +109,8 @@ test('no name is suggested for a renamed snapshot that no digest confirms', asyn
   old.rename(FIXTURE_SNAPSHOT_NAMES[1], 'nightly.bin');
   expect(summarizeDataDirInspection(await inspect(old.dataDir))).toBe('fails confirmed originalNameNeeded unverified');
 });
+
+test('the range of missing transactions excludes the two that are present', async () => {
+  DATA_DIR_DAMAGE_CASES.find(({ title }) => title === 'zeros that end a log which the snapshot covers')?.damage(files);
+  expect(formatDataDirInspection(await inspect(), [])).toMatch(/missing from the logs.*\(0x\w+ < zxid < 0x\w+\)/);
+});
