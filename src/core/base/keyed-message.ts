@@ -74,7 +74,15 @@ export function defineMessages<const Area extends string, const Templates extend
   return Object.fromEntries(factories) as MessageCatalog<Area, Templates>;
 }
 
-export const MESSAGE_SEPARATORS = { comma: ', ', semicolon: '; ', colon: ': ', sentence: '. ', line: '\n' } as const;
+/** `comma` separates clauses, and `list` separates names. Chinese has a different mark for each. */
+export const MESSAGE_SEPARATORS = {
+  comma: ', ',
+  list: ', ',
+  semicolon: '; ',
+  colon: ': ',
+  sentence: '. ',
+  line: '\n',
+} as const;
 export type MessageSeparator = keyof typeof MESSAGE_SEPARATORS;
 
 /** Joins messages with the punctuation of the user's language. */

@@ -29,6 +29,7 @@ export type BackendTranslations<Catalog> =
 const CHINESE_SEPARATORS: ReadonlyMap<string, string> = new Map(
   Object.entries({
     comma: '，',
+    list: '、',
     semicolon: '；',
     colon: '：',
     sentence: '。',

@@ -144,7 +144,7 @@ export function buildIncident(diagnosis: Diagnosis): Incident {
   return {
     cause,
     confidence,
-    title: servers.length === 0 ? name : detailMessages.title({ cause: name, servers: joinMessages('comma', named) }),
+    title: servers.length === 0 ? name : detailMessages.title({ cause: name, servers: joinMessages('list', named) }),
     explanation,
     impact,
     impactText: impactMessages[impact](),

@@ -130,7 +130,7 @@ function listLimitations(timeline: Timeline, isSampled: boolean): KeyedMessage[]
   const unaligned = timed.length > 1 ? timed.filter(({ clock }) => clock.samples === 0) : [];
   const leaderless = listLeaderlessAtEnd(timeline);
   const list = (names: readonly (string | null)[]) =>
-    joinMessages('comma', [...names.slice(0, 10).map((name) => name ?? ''), ...(names.length > 10 ? ['…'] : [])]);
+    joinMessages('list', [...names.slice(0, 10).map((name) => name ?? ''), ...(names.length > 10 ? ['…'] : [])]);
   return [
     leaderless.length > 0 && limitationMessages.endsWithoutLeader({ lanes: list(leaderless.map(({ name }) => name)) }),
     lanes.length > 0 && servers.length === 0 && limitationMessages.noServerLog(),

@@ -130,6 +130,6 @@ function describeServers(
 
 const joinDistinct = (names: readonly (string | null)[]): KeyedMessage =>
   joinMessages(
-    'comma',
+    'list',
     [...new Set(names)].filter((name) => name !== null),
   );
