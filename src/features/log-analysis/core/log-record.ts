@@ -2,6 +2,9 @@
 
 import type { LogInput, LogReport } from '../contract/report.ts';
 
+/** A record counts as one of the first after a silence if it is written within this time of the silence's end. */
+export const RESUME_WINDOW_MS = 1000;
+
 /** One log entry: a line in a known layout with its stack trace, or a line of a fragment that has no layout. */
 export interface LogRecord {
   /** The number of its first line in the input, starting at 1. */
@@ -14,6 +17,8 @@ export interface LogRecord {
   readonly message: string;
   /** The continuation lines, joined by line feeds. Stack frames (`at …`) are included. It may be empty. */
   readonly trace: string;
+  /** For the first records after a silence of the log: the time since it began, which may be up to 1 s too long. */
+  readonly silenceMs?: number;
 }
 
 /** Receives the records of one process in one input, in the order of the input. */

@@ -95,6 +95,7 @@ export const GENERIC_PHRASES: ReadonlySet<string> = new Set([
   "Couldn't bind to",
   'Exception while listening',
   'Synchronizing with ',
+  'Missing session ',
   'State change: ',
   ' has expired.',
   'Session has expired',

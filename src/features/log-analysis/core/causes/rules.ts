@@ -23,6 +23,7 @@ import {
   inferUnreachablePort,
   inferWildcardPeer,
 } from './peer-inferences.ts';
+import { inferSilentLeader } from './silent-leader.ts';
 import { inferPartition, inferServerPause, inferSlowFsync } from './stall-inferences.ts';
 
 type NextStep = Exclude<keyof typeof nextStepMessages, symbol>;
@@ -116,7 +117,7 @@ export const CAUSE_RULES: Readonly<Record<CauseId, CauseRule>> = {
     nextSteps: ['checkJaas'],
   },
   'server-pause': {
-    infer: (episode) => inferServerPause(episode) ?? inferLateExpiry(episode),
+    infer: (episode) => inferServerPause(episode) ?? inferLateExpiry(episode) ?? inferSilentLeader(episode),
     notRuledOut: ['network-partition', 'slow-fsync'],
     nextSteps: ['checkGc', 'enablePauseMonitor'],
   },

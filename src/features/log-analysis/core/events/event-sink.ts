@@ -45,7 +45,12 @@ const STATE_KINDS: ReadonlySet<EventKind> = new Set([
 /** Each occurrence has its own duration, and any one of them may be the long one. */
 const MEASURED_KINDS: ReadonlySet<EventKind> = new Set(['slow-fsync', 'pause', 'client-stalled', 'client-timeout']);
 /** These mark moments that are compared between servers. */
-const MOMENT_KINDS: ReadonlySet<EventKind> = new Set(['peer-closed', 'learner-syncing', 'learner-timeout']);
+const MOMENT_KINDS: ReadonlySet<EventKind> = new Set([
+  'peer-closed',
+  'learner-syncing',
+  'learner-timeout',
+  'late-revalidation',
+]);
 const MEASURED_PHRASES = PHRASES.map((phrase) => /^fsync-ing|^Detected pause/.test(phrase));
 const PHRASE_INDEXES = new Map(PHRASES.map((phrase, index) => [phrase, index]));
 
@@ -193,6 +198,7 @@ export class EventSink implements RecordSink {
       until: at,
       count: 1,
       vote: endsElection ? stream.vote : null,
+      silenceMs: record.silenceMs,
     };
     if (endsElection) stream.vote = null;
     if (!MEASURED_KINDS.has(kind) && !MOMENT_KINDS.has(kind)) stream.recent.set(key, event);

@@ -30,4 +30,6 @@ export interface LogEvent extends EventFields {
   count: number;
   /** For the end of an election: the winning vote, if the server took part in the election from its beginning. */
   readonly vote: string | null;
+  /** See `LogRecord.silenceMs`. */
+  readonly silenceMs?: number | undefined;
 }

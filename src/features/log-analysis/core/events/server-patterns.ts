@@ -72,6 +72,7 @@ const SYMPTOMS = [
   ['ZooKeeperServer not running', 'not-serving'],
   ['Expiring session 0x', 'session-expired', /session 0x(?<session>[0-9a-f]+), timeout of (?<value>\d+)/],
   ['Invalid session 0x', 'session-rejected', /session 0x(?<session>[0-9a-f]+)/],
+  ['Missing session ', 'late-revalidation', /session (?:0x)?-?[0-9a-f]+ for validation/],
   ["As I'm leaving the listener thread", 'listener-failed'],
   ['Severe unrecoverable error', 'fatal'],
   ['Unexpected exception, exiting abnormally', 'fatal'],

@@ -5,10 +5,11 @@
  * `OutOfMemoryError`, counts only beside such records, or as a bare exception that names no other program.
  */
 
-import type { RecordSink } from '../log-record.ts';
+import { RESUME_WINDOW_MS, type RecordSink } from '../log-record.ts';
 import { FIRST_NOISE_INDEX } from '../patterns.ts';
 import { hasHeaderField } from './line-shape.ts';
 import { OpenRecord, type DecodedRecord, type ScannedLine } from './open-record.ts';
+import { SilenceTracker, type Silence } from './silence-tracker.ts';
 import { StreamClock } from './stream-clock.ts';
 import { TERM } from './vocabulary.ts';
 
@@ -37,6 +38,9 @@ export class RecordStream {
   readonly clock: StreamClock;
   readonly #openSink: () => RecordSink;
   readonly #layouts: Map<string, number>;
+  readonly #silences = new SilenceTracker();
+  /** The latest silence before the open record. */
+  #silence: Silence | null = null;
   #sink: RecordSink | null = null;
   #open = new OpenRecord();
   /** The latest recognised record with a header. Its `lines` is 0 if it, or a later record, has been added. */
@@ -74,13 +78,17 @@ export class RecordStream {
     }
     this.#close();
     this.#open.begin(line);
+    if (kind === 'header') this.#silences.observe(line);
+    this.#silence = this.#silences.latest;
   }
 
   /**
-   * The fast path for a record of one line that another header follows. Returns false, without any effect, if the line
+   * The fast path for a record of one line that another header follows. Returns false, without counting it, if the line
    * must be added instead, because it is an event or may be among the first or the last records.
    */
-  countRecord({ flags, phrases, phraseCount }: ScannedLine, nextFlags: number): boolean {
+  countRecord(line: ScannedLine, nextFlags: number): boolean {
+    const { flags, phrases, phraseCount } = line;
+    this.#silences.observe(line);
     if (flags === 0) return (this.#hasForeignRecords = true);
     if ((flags & TERM.event) !== 0 || nextFlags === 0 || phraseCount > 1 || this.#added < LEADING_RECORDS) return false;
     this.recognisedLines++;
@@ -109,7 +117,7 @@ export class RecordStream {
     if (open.lines === 0) return;
     if (!this.#isRecognised(open)) this.#setAside(open);
     else if (this.#fold(open)) {
-      this.#add(open.decode(this.clock));
+      this.#add(open.decode(this.clock), this.#silence);
       this.#last.lines = 0;
     } else if (open.kind === 'header') {
       this.#open = this.#last;
@@ -168,9 +176,11 @@ export class RecordStream {
     return sink;
   }
 
-  #add({ record, layout }: DecodedRecord): void {
+  #add({ record, layout }: DecodedRecord, silence: Silence | null = null): void {
     this.#added++;
     this.#layouts.set(layout, (this.#layouts.get(layout) ?? 0) + 1);
-    this.#getSink().add(record);
+    const { time } = record;
+    const isResuming = silence !== null && time !== null && Math.abs(time - silence.end) <= RESUME_WINDOW_MS;
+    this.#getSink().add(isResuming ? { ...record, silenceMs: time - silence.start } : record);
   }
 }

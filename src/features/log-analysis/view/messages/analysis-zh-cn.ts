@@ -167,6 +167,8 @@ const details: BackendTranslations<typeof detailMessages> = {
     sentences: '{first}{second}',
     longestStall: '最长的一次阻塞持续了 {seconds} 秒。',
     silence: '{server} 比对端晚 {seconds} 秒才发现连接中断，其间没有记录任何事件。',
+    silentLeader:
+      'Leader {server} 约有 {seconds} 秒没有输出任何日志。日志恢复输出时，它对会话验证请求的响应才到达 Follower。',
     recovered: '该服务器后来已重启，日志结束时正在提供服务。',
     bothSidesTimedOut: '连接的两端几乎同时超时。',
     lateExpiry: '客户端按时超时，但服务器使其会话过期的时间远晚于应有的时间。',
