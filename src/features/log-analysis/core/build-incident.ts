@@ -153,6 +153,7 @@ export function buildIncident(diagnosis: Diagnosis): Incident {
     outage:
       outage === null || toTime(start) === null ? null : { start: outage.loss.at, end: outage.recovery?.at ?? end },
     ongoing: impact === 'quorum-lost' && isOngoing(outage),
+    recovered: isRepaired,
     servers,
     evidence: listEvidence(diagnosis, outage?.recovery),
     notRuledOut: unique([...rivals, ...alternatives]).map((other) => ({ cause: other, text: causeNames[other]() })),

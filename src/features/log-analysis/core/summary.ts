@@ -20,20 +20,37 @@ const IMPACT_RANK: Readonly<Record<IncidentImpact, number>> = {
   'clients-disconnected': 1,
   unknown: 1,
 };
-const CONFIDENCE_RANK = { high: 0, medium: 1, low: 2 } as const;
+const CONFIDENCE_RANK = { high: 0, medium: 1, low: 3 } as const;
+/** A superseded incident follows those of medium confidence, and precedes those of low confidence. */
+const SUPERSEDED_RANK = 2;
 
 /** A cause of low confidence may be only the effect of an earlier incident, so it does not take precedence. */
 const isUrgent = ({ ongoing, confidence }: Incident): boolean => ongoing && confidence !== 'low';
 
+/** Whether the incident's server has recovered, and another failure of a server or of the quorum came later. */
+const isSuperseded = ({ recovered, end }: Incident, incidents: readonly Incident[]): boolean =>
+  recovered &&
+  end !== null &&
+  incidents.some(
+    (other) =>
+      !other.recovered &&
+      other.confidence !== 'low' &&
+      IMPACT_RANK[other.impact] <= 0 &&
+      other.start !== null &&
+      other.start > end,
+  );
+
 /**
  * Puts an outage that has not ended first. Orders the other incidents by the certainty of the cause, then by impact
- * (lost data, servers, clients), and then by time.
+ * (lost data, servers, clients), and then by time. A repaired failure does not precede a later one.
  */
 export function rankIncidents(incidents: readonly Incident[]): Incident[] {
+  const getRank = (incident: Incident): number =>
+    Math.max(CONFIDENCE_RANK[incident.confidence], isSuperseded(incident, incidents) ? SUPERSEDED_RANK : 0);
   return incidents.toSorted(
     (a, b) =>
       Number(isUrgent(b)) - Number(isUrgent(a)) ||
-      CONFIDENCE_RANK[a.confidence] - CONFIDENCE_RANK[b.confidence] ||
+      getRank(a) - getRank(b) ||
       IMPACT_RANK[a.impact] - IMPACT_RANK[b.impact],
   );
 }

@@ -60,6 +60,24 @@ test('an outage that has ended is ranked by the confidence of its cause', async 
   ]);
 });
 
+test('a server that is in service again is ranked after a leader that was killed later', async () => {
+  const loseLeader = (id: number, role: string): Entry[] => [
+    [100, 'Exception when following the leader\njava.io.EOFException'],
+    [100, `Connection broken for id 3, my id = ${id}\njava.io.EOFException`],
+    ...join(100, id, role).slice(1),
+    [160, 'Processing srvr command from /10.0.0.9:4000'],
+  ];
+  const logs = {
+    'zk1.log': formatLog(1, [...join(0, 1, 'FOLLOWING'), ...loseLeader(1, 'FOLLOWING')]),
+    'zk2.log': FOLLOWER + formatLog(2, loseLeader(2, 'LEADING')),
+    'zk3.log': formatLog(3, join(0, 3, 'LEADING')),
+  };
+  expect(await diagnose(logs)).toEqual([
+    ['server-stopped', 'leader-changed', false],
+    ['wrong-myid', 'server-failed', false],
+  ]);
+});
+
 test('a line of the .out file is an incident only if the log does not have it', async () => {
   const out = { 'zk2/zookeeper.out': `${INVALID}\n` };
   expect(await diagnose({ 'zk2/zookeeper.log': FOLLOWER, ...out })).toEqual([['wrong-myid', 'server-failed', false]]);
