@@ -54,13 +54,16 @@ const { form, settings } = useRestartForm(
   () => plan.value?.isLocal === true,
 );
 const nameToConfirm = computed(() => (connection.value?.environment === 'production' ? connection.value.name : null));
+const isConfirmed = computed(
+  () => nameToConfirm.value === null || matchesTypedConfirmation(form.typedName, nameToConfirm.value),
+);
 const canStart = computed(
   () =>
     settings.value !== null &&
     steps.value.length > 0 &&
     connection.value?.readOnly === false &&
     !isElsewhere.value &&
-    (nameToConfirm.value === null || matchesTypedConfirmation(form.typedName, nameToConfirm.value)),
+    isConfirmed.value,
 );
 const startLabel = computed(() => {
   if (run.value === null) return t('maintenance.restart.start');
@@ -70,7 +73,8 @@ const title = computed(() => {
   const total = steps.value.length;
   if (run.value === null) {
     if (plan.value === null) return t('maintenance.restart.loading');
-    return t(`maintenance.restart.state.${problem.value || isElsewhere.value ? 'blocked' : 'ready'}`, { total });
+    if (problem.value || isElsewhere.value) return t('maintenance.restart.state.blocked', { total });
+    return t(`maintenance.restart.state.${isConfirmed.value ? 'ready' : 'needsName'}`, { total });
   }
   const { state } = run.value;
   const phase =

@@ -46,6 +46,7 @@ export const maintenanceMessages = {
     elapsed: 'Elapsed {time}',
     state: {
       ready: 'Ready to restart {total} servers, one at a time.',
+      needsName: 'To restart {total} servers, type the connection’s name under Settings.',
       blocked: 'A rolling restart is not possible now.',
       checking: 'Step {step} of {total}: checking whether {name} can be stopped.',
       restarting: 'Step {step} of {total}: waiting for {name} to restart.',

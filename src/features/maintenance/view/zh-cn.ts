@@ -47,6 +47,7 @@ export const maintenanceMessages: typeof en = {
     elapsed: '已用时 {time}',
     state: {
       ready: '已就绪，将逐台重启 {total} 台服务器。',
+      needsName: '要重启 {total} 台服务器，请在“设置”中输入连接名称。',
       blocked: '目前无法滚动重启。',
       checking: '第 {step} 步，共 {total} 步：正在检查能否停止 {name}。',
       restarting: '第 {step} 步，共 {total} 步：等待 {name} 重启。',
