@@ -38,7 +38,7 @@ function measure(work) {
 
 const { decodeValueLayers, reencodeValueLayers } = await importBundled('src/core/values/decode-value.ts');
 const { createClusterStateJson } = await importBundled('test/support/sample-values.ts');
-const rows = [['', 'JSON, MB', 'open, ms (processor)', 'save, ms (processor)', 'size to the command’s']];
+const rows = [['', 'JSON, MB', 'open, ms (CPU)', 'save, ms (CPU)', 'size to the command’s']];
 for (const command of ['gzip', 'zstd', 'lz4']) {
   for (const replicas of [9_000, 90_000]) {
     const text = createClusterStateJson(replicas);

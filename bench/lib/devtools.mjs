@@ -49,7 +49,7 @@ export async function attachToPage(send, targetId) {
         awaitPromise: true,
         returnByValue: true,
       });
-      if (exceptionDetails !== undefined) throw new Error(result.description);
+      if (exceptionDetails !== undefined) throw new Error(exceptionDetails.exception?.description);
       return result.value;
     },
   };

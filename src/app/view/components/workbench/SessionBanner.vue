@@ -94,6 +94,9 @@ const lostEphemeralsText = computed(() => {
   );
 });
 
+/** Capitalises the first word, unless it is a host name or an address. */
+const toSentenceStart = (text: string): string => text.replace(/^[a-z](?=[a-z]* )/, (letter) => letter.toUpperCase());
+
 const banner = computed<{ icon: Component; tone: 'note' | 'warning' | 'danger'; title: string; text: string } | null>(
   () => {
     switch (connection.state) {
@@ -111,10 +114,7 @@ const banner = computed<{ icon: Component; tone: 'note' | 'warning' | 'danger'; 
           connection.reason === null ? t('workbench.noAnswerYet') : cause(connection.reasonKeyed ?? connection.reason);
         const explanation = areServersBehind.value
           ? t('workbench.behindText')
-          : t(wasConnected ? 'workbench.lostText' : 'workbench.waitingText', {
-              // The reason begins a sentence. A host name keeps its spelling.
-              reason: reason.replace(/^[a-z](?=[a-z]* )/, (letter) => letter.toUpperCase()),
-            });
+          : t(wasConnected ? 'workbench.lostText' : 'workbench.waitingText', { reason: toSentenceStart(reason) });
         return {
           icon: Unplug,
           tone: 'warning',
