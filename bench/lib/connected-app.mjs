@@ -1,6 +1,10 @@
 /// <reference lib="dom" />
 /** Starts the desktop app with an open connection, and lets a benchmark call the backend from the page. */
+import { writeFileSync } from 'node:fs';
+import { join } from 'node:path';
 import { setTimeout as delay } from 'node:timers/promises';
+
+const PROFILE_ID = '0123456789abcdef';
 
 /** @typedef {(command: string, params: object) => Promise<any>} CallBackend */
 /** @typedef {Window & { zooscope: any, callBackend: CallBackend }} BenchWindow */
@@ -26,34 +30,45 @@ function defineCallBackend() {
     });
 }
 
-/** @param {string} connectString @returns {Promise<{ connectionId: string, profileId: string }>} */
-async function openConnection(connectString) {
+/** Runs in the page. @param {string} profileId @returns {Promise<{ connectionId: string, profileId: string }>} */
+async function openConnection(profileId) {
   const { callBackend } = /** @type {BenchWindow} */ (/** @type {unknown} */ (window));
-  const { id: profileId } = await callBackend('profiles.save', {
-    id: null,
-    name: 'Benchmark',
-    group: null,
-    colour: 'blue',
-    environment: 'development',
-    readOnly: false,
-    connectString,
-    sessionTimeoutMs: 30_000,
-    connectTimeoutMs: 5_000,
-    canBeReadOnly: false,
-    juteMaxBuffer: 1_048_575,
-    auth: [],
-  });
   const { connectionId } = await callBackend('connections.open', { profileId });
   return { connectionId, profileId };
 }
 
 /**
+ * Saves the connection before the launch. Without one, the app would start a local ensemble and show that instead.
+ * @param {string} dataDirectory @param {number} port
+ */
+function writeSavedConnection(dataDirectory, port) {
+  const profile = {
+    id: PROFILE_ID,
+    name: 'Benchmark',
+    group: null,
+    colour: 'blue',
+    environment: 'development',
+    readOnly: false,
+    connectString: `127.0.0.1:${port}`,
+    sessionTimeoutMs: 30_000,
+    connectTimeoutMs: 5_000,
+    canBeReadOnly: false,
+    juteMaxBuffer: 1_048_575,
+    auth: [],
+    labId: null,
+    lastOpenedMs: null,
+  };
+  writeFileSync(join(dataDirectory, 'profiles.json'), JSON.stringify({ schema: 1, profiles: [profile] }));
+}
+
+/**
  * Starts the app and waits until it shows the tree of a server on the loopback interface.
  * @param {Awaited<ReturnType<typeof import('./desktop.mjs').startDesktop>>} desktop @param {number} port
- * @param {Parameters<typeof desktop.launch>[1]} [options]
  */
-export async function launchConnectedApp(desktop, port, options) {
-  const app = await desktop.launch('app', options);
+export async function launchConnectedApp(desktop, port) {
+  const dataDirectory = desktop.createDirectory();
+  writeSavedConnection(dataDirectory, port);
+  const app = await desktop.launch('app', { dataDirectory });
   const waitFor = async (/** @type {string} */ selector) => {
     const deadlineMs = Date.now() + 60_000;
     while (!(await app.page.evaluate((text) => document.querySelector(text) !== null, selector).catch(() => false))) {
@@ -63,7 +78,7 @@ export async function launchConnectedApp(desktop, port, options) {
   };
   await waitFor('button');
   await app.page.evaluate(defineCallBackend);
-  const connection = await app.page.evaluate(openConnection, `127.0.0.1:${port}`);
+  const connection = await app.page.evaluate(openConnection, PROFILE_ID);
   // A page shows the open connection when it loads.
   await app.page.call('Page.reload');
   await waitFor('[data-key="/zookeeper"]');
