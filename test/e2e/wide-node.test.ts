@@ -67,11 +67,11 @@ describeWithPrerequisites(['chromium', 'java', 'zookeeper', 'kazoo'], 'a znode w
     await captureScreenshot(page, 'wide-asks-first');
     expect((await listOperationsOn(api, WIDE_PATH)).filter((operation) => /children/i.test(operation))).toEqual([]);
 
-    // The click also opens the znode in a tab, which sends getData and getACL. Wait for both requests, so that they are
+    // The click also opens the znode in a tab, which sends getData and then getACL. Wait for both requests, so that they are
     // not counted as part of the listing.
     await expect
-      .poll(() => listOperationsOn(api, WIDE_PATH), { timeout: 15_000 })
-      .toEqual(expect.arrayContaining(['getData', 'getACL']));
+      .poll(async () => (await listOperationsOn(api, WIDE_PATH)).join(), { timeout: 15_000 })
+      .toMatch(/getData.*getACL/);
     const before = (await listOperationsOn(api, WIDE_PATH)).length;
     const countServerPackets = async (): Promise<number> =>
       Number(/Received: (\d+)/.exec(await suite.server.fourLetterWord('srvr'))?.[1]);
