@@ -100,7 +100,7 @@ export interface Incident {
   readonly outage: { readonly start: number; readonly end: number } | null;
   /** Whether the quorum that was lost in this incident had not returned when the logs ended. */
   readonly ongoing: boolean;
-  /** Whether the servers that failed were restarted, and were in stable service when their logs ended. */
+  /** Whether the servers that failed were restarted or had resumed, and were in service when their logs ended. */
   readonly recovered: boolean;
   /** Where the cause is: the names of lanes, or `server N` for a server whose log was not supplied. */
   readonly servers: readonly string[];

@@ -4,12 +4,21 @@ import { joinMessages, type KeyedMessage } from '../../../core/base/keyed-messag
 import { LINK_LOSSES, selectKinds, unique, type Episode } from './causes/episode.ts';
 import { wasRepairedBefore, type Diagnosis } from './causes/find-causes.ts';
 import { CAUSE_RULES } from './causes/rules.ts';
+import { findPeerStops, getDuration } from './causes/triggers.ts';
 import { toTime } from './events/log-event.ts';
 import { causeExplanations, causeNames } from './messages/causes.ts';
 import { nextStepMessages } from './messages/next-steps.ts';
-import { detailMessages, impactMessages } from './messages/report-messages.ts';
+import { detailMessages, impactMessages, toLaneText } from './messages/report-messages.ts';
 import type { Incident, IncidentImpact, LogLine } from '../contract/report.ts';
-import { beganServing, findPeriod, isServing, type TimelineEvent, type TimelineLane } from './timeline/timeline.ts';
+import {
+  beganServing,
+  findEvents,
+  findPeriod,
+  isServing,
+  type Timeline,
+  type TimelineEvent,
+  type TimelineLane,
+} from './timeline/timeline.ts';
 
 const MAX_CAUSE_LINES = 6;
 const MAX_EFFECT_LINES = 8;
@@ -29,15 +38,24 @@ export function toLogLine({ lane, input, line, at, level, message, count }: Time
   return { lane: lane.name, input, line, time: toTime(at), level, message, count };
 }
 
+/** A leader that was killed cannot log that the quorum is lost, so the long election of a survivor must show it. */
+function isLeftWithoutQuorum(loss: TimelineEvent, timeline: Timeline): boolean {
+  const period = findPeriod(loss.lane, loss.at);
+  if (loss.kind !== 'leader-closed' || period?.state !== 'looking' || getDuration(period) < 10_000) return false;
+  const stopped = unique(findPeerStops(loss, timeline).map(({ peer }) => peer));
+  return stopped.length >= 2 && !timeline.servers.some((lane) => beganServing(lane, loss.at, period.end - 2000));
+}
+
 /** Returns the event with which the ensemble had a leader again, after the first loss of the leader. */
 function findOutage({
   triggers,
   events,
+  timeline,
 }: Episode): { loss: TimelineEvent; recovery: TimelineEvent | undefined } | null {
   const loss = selectKinds(triggers, 'quorum-lost', 'leader-timeout', 'leader-closed', 'zxid-rollover')[0];
   if (loss === undefined) return null;
   const later = events.filter(({ at }) => at >= loss.at);
-  const hasLostQuorum = selectKinds(triggers, 'quorum-lost').length > 0;
+  const hasLostQuorum = selectKinds(triggers, 'quorum-lost').length > 0 || isLeftWithoutQuorum(loss, timeline);
   const recovery = selectKinds(later, 'leading')[0] ?? (hasLostQuorum ? selectKinds(later, 'following')[0] : undefined);
   const isRelated = hasLostQuorum || (recovery !== undefined && recovery.at - loss.at < 10_000);
   return isRelated ? { loss, recovery } : null;
@@ -59,6 +77,7 @@ function findImpact({ episode, cause, evidence }: Diagnosis, outage: ReturnType<
   const isIsolated =
     quorumLoss !== undefined && (findPeriod(quorumLoss.lane, quorumLoss.at)?.end ?? 0) > recovery + 2000;
   if (quorumLoss !== undefined && quorumLoss.at <= recovery && !isIsolated) return 'quorum-lost';
+  if (outage !== null && isLeftWithoutQuorum(outage.loss, episode.timeline)) return 'quorum-lost';
   if (cause === 'zxid-rollover') return 'leader-changed';
   // A server that loses its leader can log a fatal error of one thread, and then join again.
   const isFinal = ({ lane, at }: TimelineEvent): boolean =>
@@ -92,7 +111,9 @@ function findImpact({ episode, cause, evidence }: Diagnosis, outage: ReturnType<
 function selectVaried(events: readonly TimelineEvent[], limit: number, taken: Set<string>): TimelineEvent[] {
   const selected: TimelineEvent[] = [];
   for (const event of events) {
-    const keys = [`${event.lane.name} ${event.kind}`, `${event.input}:${event.line}`];
+    // Each server that stopped needs its own line.
+    const subject = event.kind === 'peer-closed' ? event.peer : '';
+    const keys = [`${event.lane.name} ${event.kind} ${subject}`, `${event.input}:${event.line}`];
     if (selected.length === limit || keys.some((key) => taken.has(key))) continue;
     for (const key of keys) taken.add(key);
     selected.push(event);
@@ -110,18 +131,47 @@ function listEvidence({ evidence, episode }: Diagnosis, recovery: TimelineEvent 
     .map((event) => ({ ...toLogLine(event), role: causes.includes(event) ? 'cause' : 'effect' }));
 }
 
+/** A repaired server may log nothing after it has joined. Since 3.6, it logs that its synchronisation is complete. */
+function hasSynchronisedSince({ lane, until }: TimelineEvent): boolean {
+  const start = findEvents(lane, ['started'], until).at(-1);
+  const period = lane.periods.at(-1);
+  if (start === undefined || period === undefined || period.first.at < start.at) return false;
+  return findEvents(lane, ['following', 'leading'], period.first.at).some(({ message }) =>
+    message.includes('broadcast'),
+  );
+}
+
 /** Whether the failed servers were restarted, and were in stable service when their logs ended. */
 const hasRecovered = ({ evidence }: Diagnosis): boolean =>
   evidence.length > 0 &&
-  evidence.every((event) => toTime(event.at) !== null && wasRepairedBefore(event, event.lane.end));
+  evidence.every(
+    (event) => toTime(event.at) !== null && (wasRepairedBefore(event, event.lane.end) || hasSynchronisedSince(event)),
+  );
+
+/** Whether the paused servers joined the quorum again, and were in service when their logs ended. */
+function hasRejoined({ cause, servers, episode }: Diagnosis): boolean {
+  const lanes = episode.timeline.servers.filter(({ name }) => servers.includes(name));
+  const isBack = (lane: TimelineLane): boolean =>
+    beganServing(lane, episode.triggers[0]?.at ?? Infinity) && isServing(lane.periods.at(-1)?.state ?? null);
+  return cause === 'server-pause' && lanes.length > 0 && lanes.every(isBack);
+}
+
+/** A stall is logged when it ends, and a paused client learns of its expiry only when it reconnects. */
+function findStart({ episode, evidence }: Diagnosis): number {
+  const timed = evidence.filter(({ at }) => toTime(at) !== null);
+  return Math.min(
+    episode.triggers[0]?.at ?? 0,
+    ...selectKinds(timed, 'slow-fsync', 'pause').map(({ at, value }) => at - (value ?? 0)),
+    ...selectKinds(timed, 'session-expired').map(({ at }) => at),
+  );
+}
 
 export function buildIncident(diagnosis: Diagnosis): Incident {
   const { cause, confidence, servers, episode, detail, evidence, rivals } = diagnosis;
   const rule = CAUSE_RULES[cause];
   const outage = findOutage(episode);
   const impact = findImpact(diagnosis, outage);
-  const stalls = selectKinds(evidence, 'slow-fsync', 'pause').filter(({ at }) => toTime(at) !== null);
-  const start = Math.min(episode.triggers[0]?.at ?? 0, ...stalls.map(({ at, value }) => at - (value ?? 0)));
+  const start = findStart(diagnosis);
   const end = [...episode.triggers, ...evidence].reduce(
     (latest, { until }) => Math.max(latest, until),
     outage?.recovery?.at ?? start,
@@ -139,12 +189,17 @@ export function buildIncident(diagnosis: Diagnosis): Incident {
     alternatives.unshift('client-pause');
   const steps = [...rule.nextSteps];
   if (cause === 'unknown' && episode.timeline.servers.length > 1) steps.unshift('findLogGap');
+  const hasOnlyClientSymptoms = impact === 'clients-disconnected' || impact === 'sessions-expired';
+  if (cause === 'unknown' && hasOnlyClientSymptoms && detail === undefined) steps.unshift('checkClientServer');
   if (confidence === 'low') steps.push('addLogs');
   if (confidence === 'high' && rule.repair !== undefined && !isRepaired) steps.push(rule.repair);
   return {
     cause,
     confidence,
-    title: servers.length === 0 ? name : detailMessages.title({ cause: name, servers: joinMessages('list', named) }),
+    title:
+      servers.length === 0
+        ? name
+        : detailMessages.title({ cause: name, servers: joinMessages('list', named.map(toLaneText)) }),
     explanation,
     impact,
     impactText: impactMessages[impact](),
@@ -153,7 +208,7 @@ export function buildIncident(diagnosis: Diagnosis): Incident {
     outage:
       outage === null || toTime(start) === null ? null : { start: outage.loss.at, end: outage.recovery?.at ?? end },
     ongoing: impact === 'quorum-lost' && isOngoing(outage),
-    recovered: isRepaired,
+    recovered: isRepaired || hasRejoined(diagnosis),
     servers,
     evidence: listEvidence(diagnosis, outage?.recovery),
     notRuledOut: unique([...rivals, ...alternatives]).map((other) => ({ cause: other, text: causeNames[other]() })),

@@ -6,7 +6,7 @@ import { selectKinds, unique } from './causes/episode.ts';
 import { CONFIDENCE_RANKS, findCauses, type Diagnosis } from './causes/find-causes.ts';
 import { wasPeerRunning } from './causes/triggers.ts';
 import { toTime } from './events/log-event.ts';
-import { limitationMessages, observationMessages } from './messages/report-messages.ts';
+import { limitationMessages, observationMessages, toLaneText } from './messages/report-messages.ts';
 import type { EventKind } from './patterns.ts';
 import type { FoldedNoise, Lane, LogInput, LogLine, LogReport, Observation } from '../contract/report.ts';
 import {
@@ -130,7 +130,10 @@ function listLimitations(timeline: Timeline, isSampled: boolean): KeyedMessage[]
   const unaligned = timed.length > 1 ? timed.filter(({ clock }) => clock.samples === 0) : [];
   const leaderless = listLeaderlessAtEnd(timeline);
   const list = (names: readonly (string | null)[]) =>
-    joinMessages('list', [...names.slice(0, 10).map((name) => name ?? ''), ...(names.length > 10 ? ['…'] : [])]);
+    joinMessages('list', [
+      ...names.slice(0, 10).map((name) => toLaneText(name ?? '')),
+      ...(names.length > 10 ? ['…'] : []),
+    ]);
   return [
     leaderless.length > 0 && limitationMessages.endsWithoutLeader({ lanes: list(leaderless.map(({ name }) => name)) }),
     lanes.length > 0 && servers.length === 0 && limitationMessages.noServerLog(),

@@ -33,10 +33,12 @@ import PasteLogsDialog from './PasteLogsDialog.vue';
 import { useLogAnalysisStore } from './store.ts';
 import SupportBundleDialog from './SupportBundleDialog.vue';
 import { formatLogDateTime } from './time-range.ts';
+import { useLaneName } from './use-lane-name.ts';
 
 // The workbench passes a connectionId, which this view does not need.
 defineOptions({ inheritAttrs: false });
 const { t, count, cause } = useText();
+const formatLaneName = useLaneName();
 const app = useAppStore();
 const toasts = useToastsStore();
 const store = useLogAnalysisStore();
@@ -170,7 +172,10 @@ watch(
         <span v-if="adjustedLanes.length > 2">{{ count('logAnalysis.status.clocks', adjustedLanes.length) }}</span>
         <template v-else>
           <span v-for="lane in adjustedLanes" :key="lane.name">{{
-            t('logAnalysis.status.clock', { name: lane.name, offset: formatClockOffset(lane.clockOffsetMs) })
+            t('logAnalysis.status.clock', {
+              name: formatLaneName(lane.name),
+              offset: formatClockOffset(lane.clockOffsetMs),
+            })
           }}</span>
         </template>
       </template>

@@ -1,28 +1,26 @@
 <script setup lang="ts">
 /** The result of an analysis: the selected incident, the timeline, the log lines and the notes. */
 import { computed, ref, shallowRef, watch } from 'vue';
-import Select from '../../../app/view/components/base/Select.vue';
 import ViewSection from '../../../app/view/components/patterns/ViewSection.vue';
 import { useText } from '../../../app/view/i18n/use-text.ts';
 import type { LogLine, LogReport } from '../contract/report.ts';
 import { rankIncidents } from '../core/summary.ts';
 import IncidentCard from './IncidentCard.vue';
+import IncidentList from './IncidentList.vue';
 import LogExcerptDialog from './LogExcerptDialog.vue';
 import LogLinesSection from './LogLinesSection.vue';
 import LogTimeline from './LogTimeline.vue';
-import { formatLogDateTime, getIncidentRange, getLogExtent, type TimeRange } from './time-range.ts';
+import { getIncidentRange, getLogExtent, type TimeRange } from './time-range.ts';
 
 const { report } = defineProps<{ report: LogReport }>();
-const { t, count, cause } = useText();
+const { t, cause } = useText();
 
 /** The first selection is the incident that `zooscope diagnose` puts first. */
-const incidentKey = ref<string>(
-  String(report.incidents.findIndex((one) => one === rankIncidents(report.incidents)[0])),
-);
+const incidentIndex = ref<number>(report.incidents.findIndex((one) => one === rankIncidents(report.incidents)[0]));
 /** The index of the evidence line whose marker was activated. */
 const selected = ref<number | null>(null);
 const opened = shallowRef<Pick<LogLine, 'input' | 'line'> | null>(null);
-const incident = computed(() => report.incidents[Number(incidentKey.value)] ?? null);
+const incident = computed(() => report.incidents[incidentIndex.value] ?? null);
 const extent = computed(() => getLogExtent(report.lanes));
 const home = computed(() => (incident.value && getIncidentRange(incident.value, report.lanes)) ?? extent.value);
 const range = shallowRef<TimeRange | null>(null);
@@ -34,22 +32,14 @@ watch(
   },
   { immediate: true },
 );
-
-const options = computed(() =>
-  report.incidents.map(({ start, title, impactText }, index) => ({
-    value: String(index),
-    label: [...(start === null ? [] : [formatLogDateTime(start)]), cause(title), cause(impactText)].join(' · '),
-  })),
-);
 </script>
 
 <template>
-  <Select
-    v-if="options.length > 1"
-    v-model="incidentKey"
-    :label="t('logAnalysis.incident')"
-    :options="options"
-    :hint="report.omittedIncidents > 0 ? count('logAnalysis.omitted', report.omittedIncidents) : undefined"
+  <IncidentList
+    v-if="report.incidents.length > 1"
+    v-model="incidentIndex"
+    :incidents="report.incidents"
+    :omitted="report.omittedIncidents"
   />
   <IncidentCard :incident="incident" />
   <LogTimeline

@@ -8,6 +8,7 @@ import { useText } from '../../../app/view/i18n/use-text.ts';
 import type { LogLine } from '../contract/report.ts';
 import EvidenceNumber from './EvidenceNumber.vue';
 import { formatLogDateTime, formatLogTime } from './time-range.ts';
+import { useLaneName } from './use-lane-name.ts';
 
 type Row = Omit<LogLine, 'count'> & { readonly count?: number };
 
@@ -26,6 +27,7 @@ const { rows, evidence, selected } = defineProps<{
 }>();
 const emit = defineEmits<{ open: [line: Row] }>();
 const { t, count } = useText();
+const formatLaneName = useLaneName();
 const { number } = useFormat();
 const table = useTemplateRef<HTMLElement>('table');
 const limit = ref<number>(PAGE_SIZE);
@@ -79,14 +81,14 @@ function onKey(event: KeyboardEvent): void {
           <td class="time numeric" :title="row.time === null ? undefined : formatLogDateTime(row.time)">
             {{ row.time === null ? '–' : formatLogTime(row.time, true) }}
           </td>
-          <td class="server truncate" :title="escapeControlCharacters(row.lane)">
-            {{ escapeControlCharacters(row.lane) }}
+          <td class="server truncate" :title="formatLaneName(row.lane)">
+            {{ formatLaneName(row.lane) }}
           </td>
           <td>
             <Badge v-if="row.level" :tone="LEVEL_TONES[row.level]">{{ row.level }}</Badge>
           </td>
           <td class="message mono selectable">
-            <div :title="parts.join('')">
+            <div :class="{ clamped: index < 0 }" :title="parts.join('')">
               <b v-if="(row.count ?? 1) > 1" class="repeats">{{ `${number(row.count ?? 1)}× ` }}</b>
               <span v-for="(part, position) in parts" :key="position" :class="{ duration: position % 2 === 1 }">{{
                 part
@@ -161,11 +163,15 @@ tr.selected {
 }
 
 .message div {
-  display: -webkit-box;
-  overflow: hidden;
   font-size: var(--text-sm);
   white-space: pre-wrap;
   overflow-wrap: anywhere;
+}
+
+/* Evidence is never cut off, because the value that matters is often at the end of the message. */
+.message .clamped {
+  display: -webkit-box;
+  overflow: hidden;
   -webkit-box-orient: vertical;
   -webkit-line-clamp: 3;
 }

@@ -1,13 +1,13 @@
 <script setup lang="ts">
 /** One lane of the timeline: its name and its track, as two cells of the timeline's grid. */
 import { computed } from 'vue';
-import { escapeControlCharacters } from '../../../core/model/display-escape.ts';
 import { useFormat } from '../../../app/view/i18n/use-format.ts';
 import { useText } from '../../../app/view/i18n/use-text.ts';
 import type { Lane, LogLine } from '../contract/report.ts';
 import EvidenceNumber from './EvidenceNumber.vue';
 import { formatClockOffset } from './format-offset.ts';
 import { formatLogTime, overlaps, spreadMarkers, type TimeRange } from './time-range.ts';
+import { useLaneName } from './use-lane-name.ts';
 
 const MARKER_PX = 24;
 const MIN_LABEL_PX = 48;
@@ -22,6 +22,7 @@ const { lane, range, widthPx, evidence } = defineProps<{
 }>();
 const selected = defineModel<number | null>('selected', { required: true });
 const { t, count } = useText();
+const formatLaneName = useLaneName();
 const { milliseconds } = useFormat();
 
 const toPx = (time: number): number =>
@@ -82,8 +83,8 @@ const clockNote = computed(() =>
 </script>
 
 <template>
-  <div class="name" :style="{ gridRow: row }" :title="`${escapeControlCharacters(lane.name)}\n${clockNote}`">
-    <span class="truncate">{{ escapeControlCharacters(lane.name) }}</span>
+  <div class="name" :style="{ gridRow: row }" :title="`${formatLaneName(lane.name)}\n${clockNote}`">
+    <span class="truncate">{{ formatLaneName(lane.name) }}</span>
     <span v-if="lane.clockOffsetMs !== 0" class="offset numeric">{{ formatClockOffset(lane.clockOffsetMs) }}</span>
   </div>
   <div class="track" :style="{ gridRow: row }">
@@ -107,7 +108,11 @@ const clockNote = computed(() =>
       :style="{ left: `${left}px` }"
       :title="formatLogTime(time, true)"
       :aria-label="
-        t('logAnalysis.timeline.marker', { number: index + 1, name: lane.name, time: formatLogTime(time, true) })
+        t('logAnalysis.timeline.marker', {
+          number: index + 1,
+          name: formatLaneName(lane.name),
+          time: formatLogTime(time, true),
+        })
       "
       :aria-pressed="selected === index"
       @click="selected = selected === index ? null : index"

@@ -344,7 +344,7 @@ test('rotated files and copies of them make one lane in any order', () => {
   const logs = [older, middle, newer, { ...newer, name: 'zookeeper.out' }];
   const expected = analyse(...logs);
   expect(expected.lanes).toMatchObject([
-    { name: 'zookeeper', spans: ['looking', 'following', 'looking', 'leading'].map((state) => ({ state })) },
+    { name: 'server 1', spans: ['looking', 'following', 'looking', 'leading'].map((state) => ({ state })) },
   ]);
   expect(listVerdicts(expected)).toEqual(['slow-fsync high']);
   expect({ ...analyse(...logs.toReversed()), inputs: [] }).toEqual({ ...expected, inputs: [] });

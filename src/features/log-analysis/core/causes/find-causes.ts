@@ -16,6 +16,7 @@ import {
 } from '../timeline/timeline.ts';
 import { selectKinds, unique, type Episode, type Finding } from './episode.ts';
 import { CAUSE_RULES, type CauseRule } from './rules.ts';
+import { separateFailures } from './separate-failures.ts';
 import { TRIGGER_CONDITIONS } from './triggers.ts';
 
 export interface Diagnosis extends Finding {
@@ -125,7 +126,9 @@ function diagnose(episode: Episode): Diagnosis[] {
     const isSeparate = accepted.every(
       ({ cause, servers }) => cause !== other.cause && !other.servers.some((name) => servers.includes(name)),
     );
-    if (isSeparate && other.confidence === 'high' && CAUSE_RULES[other.cause].infer === undefined) accepted.push(other);
+    // The inference for a port conflict only adds the address to a stated cause.
+    const isStated = CAUSE_RULES[other.cause].infer === undefined || other.cause === 'address-in-use';
+    if (isSeparate && other.confidence === 'high' && isStated) accepted.push(other);
   }
   const rivals = others
     .filter(
@@ -136,6 +139,17 @@ function diagnose(episode: Episode): Diagnosis[] {
     )
     .map(({ cause }) => cause);
   return accepted.map((found) => ({ ...found, rivals }));
+}
+
+function diagnoseEachFailure(episode: Episode): Diagnosis[] {
+  const { timeline, triggers } = episode;
+  const failures = separateFailures(timeline, triggers, (part) => {
+    const [best] = diagnose(createEpisode(timeline, part));
+    return best === undefined || best.confidence === 'low' ? null : best;
+  });
+  return failures.length === 1
+    ? diagnose(episode)
+    : failures.flatMap((part) => diagnose(createEpisode(timeline, part)));
 }
 
 const getStart = ({ episode }: Diagnosis): number => episode.triggers[0]?.at ?? 0;
@@ -198,7 +212,7 @@ export function findCauses(timeline: Timeline): Diagnosis[] {
       timeline,
       triggers.filter(({ kind }) => CLIENT_CAUSES.get(kind) === scope),
     ).flatMap((episode) => {
-      if (scope === undefined) return diagnose(episode);
+      if (scope === undefined) return diagnoseEachFailure(episode);
       return diagnose({ ...episode, events: episode.triggers }).filter(({ cause }) => cause === scope);
     });
   const ofClients = mergeRecurrences(unique([...CLIENT_CAUSES.values()]).flatMap(diagnoseScope));

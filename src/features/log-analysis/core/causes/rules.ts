@@ -23,6 +23,7 @@ import {
   inferUnreachablePort,
   inferWildcardPeer,
 } from './peer-inferences.ts';
+import { inferPortConflict } from './port-conflict.ts';
 import { inferSilentLeader } from './silent-leader.ts';
 import { inferPartition, inferServerPause, inferSlowFsync } from './stall-inferences.ts';
 
@@ -77,6 +78,7 @@ export const CAUSE_RULES: Readonly<Record<CauseId, CauseRule>> = {
   'address-in-use': {
     // A server with a wrong myid tries to use the election port of another server.
     statedBy: { 'address-in-use': 'high', 'election-port-in-use': 'medium', 'admin-server-failed': 'medium' },
+    infer: inferPortConflict,
     notRuledOut: ['wrong-myid'],
     nextSteps: ['findPortOwner'],
   },

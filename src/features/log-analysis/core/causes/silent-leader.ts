@@ -1,7 +1,7 @@
 /** Recognises a pause of the leader that was too short to break the quorum, in a log without the pause monitor. */
 
 import { RESUME_WINDOW_MS } from '../log-record.ts';
-import { detailMessages } from '../messages/report-messages.ts';
+import { detailMessages, toLaneText } from '../messages/report-messages.ts';
 import { findPeriod, isNearGap, sliceEvents, type TimelineEvent } from '../timeline/timeline.ts';
 import { LINK_LOSSES, selectKinds, unique, type Episode, type Finding, type Inference } from './episode.ts';
 
@@ -35,7 +35,7 @@ function explainSilence(resumed: TimelineEvent, { triggers, events }: Episode): 
     confidence: expiries.length > 0 ? 'medium' : 'low',
     evidence: [expiries[0] ?? resumed, ...lateReplies],
     servers: [lane.name],
-    detail: detailMessages.silentLeader({ server: lane.name, seconds: Math.round(silenceMs / 1000) }),
+    detail: detailMessages.silentLeader({ server: toLaneText(lane.name), seconds: Math.round(silenceMs / 1000) }),
   };
 }
 

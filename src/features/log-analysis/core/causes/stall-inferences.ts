@@ -1,6 +1,6 @@
 /** Slow disks, pauses and partitions. From the other side of a connection, all three look like silence. */
 
-import { detailMessages } from '../messages/report-messages.ts';
+import { detailMessages, toLaneText } from '../messages/report-messages.ts';
 import type { CauseConfidence } from '../../contract/report.ts';
 import { findEvents, findPeriod, isServing, type TimelineEvent, type TimelineLane } from '../timeline/timeline.ts';
 import { LINK_LOSSES, selectKinds, unique, type Episode, type Finding, type Inference } from './episode.ts';
@@ -78,7 +78,7 @@ function findSilence(link: BrokenLink | null): Finding | null {
     confidence: other.lane.clock.samples > 0 ? 'medium' : 'low',
     evidence: [first, other],
     servers: [other.lane.name],
-    detail: detailMessages.silence({ server: other.lane.name, seconds: (silence / 1000).toFixed(1) }),
+    detail: detailMessages.silence({ server: toLaneText(other.lane.name), seconds: (silence / 1000).toFixed(1) }),
   };
 }
 

@@ -49,6 +49,7 @@ const MOMENT_KINDS: ReadonlySet<EventKind> = new Set([
   'peer-closed',
   'learner-syncing',
   'learner-timeout',
+  'learner-closed',
   'late-revalidation',
 ]);
 const MEASURED_PHRASES = PHRASES.map((phrase) => /^fsync-ing|^Detected pause/.test(phrase));

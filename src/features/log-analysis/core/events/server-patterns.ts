@@ -24,6 +24,7 @@ const LIFECYCLE = [
   ['Getting a snapshot from leader', 'syncing'],
   ['Truncating log to get in sync', 'syncing'],
   ['election bind port', 'election-bound', /bind port: [^/\s]*\/(?<detail>\S+)/],
+  ['binding to port ', 'client-port-bound', /binding to port [^/\s]*\/(?<detail>\S+:\d+)/],
   ['currentEpoch not found', 'empty-start', /reasonable default of (?<detail>0)\b/],
   // A standalone server has no epoch files. It logs this message since 3.6.
   ['Snapshot loaded in', 'empty-start', /highest zxid is 0x0\b/],

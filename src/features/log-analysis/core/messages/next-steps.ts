@@ -23,9 +23,10 @@ export const nextStepMessages = defineMessages('logAnalysisStep', {
   compareMyid:
     "Check that the myid file in dataDir holds the number of this host's server.N line, and that no other server uses that number.",
   compareMembers: 'Compare the server.N lines of all servers, including their dynamic configuration files.',
-  correctSetting: 'Correct the setting that the evidence names, and start the server again.',
+  correctSetting:
+    'Correct the configuration, and start the server again. If the evidence quotes a value but names no setting, search zoo.cfg and the dynamic configuration file for that value.',
   findPortOwner:
-    'Find the process that uses the port, for example with ss -ltnp. The log usually names the port just before the error. The process may be an earlier instance, or a server with the same myid. The AdminServer uses port 8080 unless admin.serverPort is set.',
+    'Find the process that uses the port, for example with ss -ltnp. The process may be an earlier instance, or a server with the same myid. The AdminServer uses port 8080 unless admin.serverPort is set.',
   trustEmptySnapshot:
     'Only if this is an upgrade from 3.4 and the logs are complete, set snapshot.trust.empty=true until the server has written a snapshot. Otherwise that setting loses data, as it can on 3.5.6.',
   raiseMaxBuffer:
@@ -39,6 +40,8 @@ export const nextStepMessages = defineMessages('logAnalysisStep', {
   checkGc: "Check the server's GC log, and the host's swapping, CPU throttling and snapshots at that time.",
   findLogGap:
     "Check whether the leader's log has a gap at that time while the other logs continue. A paused process logs nothing.",
+  checkClientServer:
+    "Find in the client's log the server that it was connected to, and check that server's GC log and host at that time. A server that pauses for less than syncLimit × tickTime stays in the quorum, and may log nothing about it.",
   enablePauseMonitor: 'If jvm.pause.monitor is off, enable it (3.6 or newer), so that the server logs its pauses.',
   checkStorage: 'Check the storage latency of these servers at that time.',
   dedicateLogDisk: 'Put dataLogDir on a device that nothing else writes to.',

@@ -1,9 +1,11 @@
 /** The texts of the report that do not belong to one cause. */
 
-import { defineMessages } from '../../../../core/base/keyed-message.ts';
+import { defineMessages, type MessageText } from '../../../../core/base/keyed-message.ts';
 
 export const detailMessages = defineMessages('logAnalysisDetail', {
   title: '{cause} on {servers}',
+  server: 'server {id}',
+  boundAddress: 'It tried to listen on {address}.',
   sentences: '{first} {second}',
   longestStall: 'The longest stall lasted {seconds} s.',
   silence: 'The other side noticed the lost connection {seconds} s before {server}, which logged no event in between.',
@@ -18,6 +20,12 @@ export const detailMessages = defineMessages('logAnalysisDetail', {
   clientSilence:
     'The client noticed the silence only after {seconds} s, but a running client notices it after two thirds of the session timeout.',
 });
+
+/** Makes a generated name such as `server 3` translatable. A name that comes from a file stays as it is. */
+export function toLaneText(name: string): MessageText {
+  const id = /^server (\d+)$/.exec(name)?.[1];
+  return id === undefined ? name : detailMessages.server({ id });
+}
 
 export const impactMessages = defineMessages('logAnalysisImpact', {
   'data-lost': 'data lost',

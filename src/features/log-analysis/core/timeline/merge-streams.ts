@@ -77,7 +77,8 @@ function nameGroups(groups: readonly StreamGroup[]): string[] {
   const used = new Set<string>();
   return groups.map((group) => {
     let name = getFileName(group);
-    if (!/\p{L}/u.test(name) || !hasOwnFileName(group))
+    const isDefaultName = name === 'zookeeper' && hasOwnId(group);
+    if (!/\p{L}/u.test(name) || !hasOwnFileName(group) || isDefaultName)
       name = hasOwnId(group) ? `server ${group.serverId}` : hasOwnPath(group) ? group.stem : group.kind;
     let unique = name;
     for (let number = 2; used.has(unique); number++) unique = `${name} (${number})`;

@@ -115,9 +115,10 @@ const steps: BackendTranslations<typeof nextStepMessages> = {
     planRollover: '集群会自行恢复。如需自行安排下次选举的时间，请在计数器再次用尽之前重启 Leader。',
     compareMyid: '确认 dataDir 中 myid 文件的内容是本机 server.N 配置的编号，且没有其他服务器使用该编号。',
     compareMembers: '比较所有服务器的 server.N 配置，包括动态配置文件。',
-    correctSetting: '更正证据中指出的配置项，然后重新启动服务器。',
+    correctSetting:
+      '更正配置，然后重新启动服务器。如果证据只给出了值而没有指出配置项，请在 zoo.cfg 和动态配置文件中搜索该值。',
     findPortOwner:
-      '查找占用该端口的进程，例如使用 ss -ltnp。日志通常会在该错误之前给出端口号。该进程可能是之前的实例，或 myid 相同的服务器。未设置 admin.serverPort 时，AdminServer 使用 8080 端口。',
+      '查找占用该端口的进程，例如使用 ss -ltnp。该进程可能是之前的实例，或 myid 相同的服务器。未设置 admin.serverPort 时，AdminServer 使用 8080 端口。',
     trustEmptySnapshot:
       '仅当从 3.4 升级且事务日志完整时，才可设置 snapshot.trust.empty=true，直到服务器写出快照为止。否则该设置会导致数据丢失，在 3.5.6 上也可能如此。',
     raiseMaxBuffer:
@@ -129,6 +130,8 @@ const steps: BackendTranslations<typeof nextStepMessages> = {
     checkJaas: '比较两端的 JAAS 配置。使用 Kerberos 时，还需检查主体、keytab 和时钟。',
     checkGc: '检查服务器当时的 GC 日志，以及主机的内存交换、CPU 限流和虚拟机快照情况。',
     findLogGap: '检查 Leader 的日志当时是否中断，而其他日志仍在继续。停顿的进程不会写日志。',
+    checkClientServer:
+      '在客户端日志中找到它当时连接的服务器，并检查该服务器当时的 GC 日志和主机状况。停顿时间短于 syncLimit × tickTime 的服务器不会脱离集群，也可能不留下任何日志。',
     enablePauseMonitor: '如果 jvm.pause.monitor 未启用，请启用它（3.6 及以上版本），使服务器记录停顿。',
     checkStorage: '检查这些服务器当时的存储延迟。',
     dedicateLogDisk: '将 dataLogDir 放在专用设备上。',
@@ -164,6 +167,8 @@ const details: BackendTranslations<typeof detailMessages> = {
   area: 'logAnalysisDetail',
   messages: {
     title: '{cause}：{servers}',
+    server: '服务器 {id}',
+    boundAddress: '服务器尝试监听的地址是 {address}。',
     sentences: '{first}{second}',
     longestStall: '最长的一次阻塞持续了 {seconds} 秒。',
     silence: '{server} 比对端晚 {seconds} 秒才发现连接中断，其间没有记录任何事件。',

@@ -1,0 +1,13 @@
+/** Formats the name of a lane for display. */
+
+import { useText } from '../../../app/view/i18n/use-text.ts';
+import { escapeControlCharacters } from '../../../core/model/display-escape.ts';
+import { toLaneText } from '../core/messages/report-messages.ts';
+
+export function useLaneName(): (name: string) => string {
+  const { cause } = useText();
+  return (name) => {
+    const text = toLaneText(name);
+    return typeof text === 'string' ? escapeControlCharacters(text) : cause(text);
+  };
+}
