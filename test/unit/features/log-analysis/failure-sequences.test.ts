@@ -9,9 +9,9 @@ import '../../../../src/features/log-analysis/view/messages.ts';
 import { toPlainSources } from '../../../support/failures/log-forms.ts';
 import { readRecording } from '../../../support/failures/recordings.ts';
 
-async function diagnose(sequence: string, folder = '', edit = (text: string) => text): Promise<Incident[]> {
+async function diagnose(sequence: string, prefix = '', edit = (text: string) => text): Promise<Incident[]> {
   const logs = [...(await readRecording(`sequences/${sequence}`))]
-    .filter(([name]) => name.startsWith(folder))
+    .filter(([name]) => name.startsWith(prefix))
     .map(([name, text]) => [name, edit(text)] as const);
   return rankIncidents((await analyseLogs(toPlainSources(new Map(logs)))).incidents);
 }
@@ -29,7 +29,23 @@ test.each<[string, string[]]>([
   expect(incidents.map(({ cause, servers }) => `${cause}: ${servers.join(', ')}`)).toEqual(expected);
 });
 
-test('a short pause of a follower leaves no proof, so it is only not ruled out', async () => {
+test.each(['', 'zk'])(
+  'a short pause of a follower that expires a session is named from the logs %s*',
+  async (prefix) => {
+    expect(await diagnose('short-follower-pause-expiry', prefix)).toMatchObject([
+      { cause: 'server-pause', confidence: 'low', servers: ['server 1'] },
+    ]);
+  },
+);
+
+test('a quiet follower is not named if the client reconnected only once', async () => {
+  const incidents = await diagnose('short-follower-pause-expiry', '', (text) =>
+    text.replace(/^.*Missing session.*\n/gm, ''),
+  );
+  expect(incidents.map(({ cause }) => cause)).toEqual(['unknown']);
+});
+
+test('a short pause of a follower whose clients move to another server is only not ruled out', async () => {
   const incidents = await diagnose('short-follower-pauses');
   expect(incidents.map(({ cause }) => cause)).toEqual(['unknown']);
   expect(incidents[0]?.notRuledOut[0]?.cause).toBe('server-pause');

@@ -24,6 +24,7 @@ import {
   inferWildcardPeer,
 } from './peer-inferences.ts';
 import { inferPortConflict } from './port-conflict.ts';
+import { inferSilentFollower } from './silent-follower.ts';
 import { inferSilentLeader } from './silent-leader.ts';
 import { inferPartition, inferServerPause, inferSlowFsync } from './stall-inferences.ts';
 
@@ -119,7 +120,11 @@ export const CAUSE_RULES: Readonly<Record<CauseId, CauseRule>> = {
     nextSteps: ['checkJaas'],
   },
   'server-pause': {
-    infer: (episode) => inferServerPause(episode) ?? inferLateExpiry(episode) ?? inferSilentLeader(episode),
+    infer: (episode) =>
+      inferServerPause(episode) ??
+      inferLateExpiry(episode) ??
+      inferSilentLeader(episode) ??
+      inferSilentFollower(episode),
     notRuledOut: ['network-partition', 'slow-fsync'],
     nextSteps: ['checkGc', 'enablePauseMonitor'],
   },

@@ -11,6 +11,8 @@ export const detailMessages = defineMessages('logAnalysisDetail', {
   silence: 'The other side noticed the lost connection {seconds} s before {server}, which logged no event in between.',
   silentLeader:
     'The leader, {server}, logged nothing for about {seconds} s. Its overdue replies to session revalidations arrived just as its log resumed.',
+  silentFollower:
+    'The follower {server} logged nothing for about {seconds} s, and then handled several waiting connections of a client whose session had expired meanwhile.',
   recovered: 'The server was restarted later, and was in service when its log ended.',
   bothSidesTimedOut: 'Both sides of a connection timed out at about the same time.',
   lateExpiry: 'A client timed out on time, but the server expired its session much later than it was due.',

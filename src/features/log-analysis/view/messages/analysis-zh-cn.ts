@@ -174,6 +174,8 @@ const details: BackendTranslations<typeof detailMessages> = {
     silence: '{server} 比对端晚 {seconds} 秒才发现连接中断，其间没有记录任何事件。',
     silentLeader:
       'Leader {server} 约有 {seconds} 秒没有输出任何日志。日志恢复输出时，它对会话验证请求的响应才到达 Follower。',
+    silentFollower:
+      'Follower {server} 约有 {seconds} 秒没有输出任何日志，随后集中处理了某个客户端的多个等待中的连接，而该客户端的会话已在此期间过期。',
     recovered: '该服务器后来已重启，日志结束时正在提供服务。',
     bothSidesTimedOut: '连接的两端几乎同时超时。',
     lateExpiry: '客户端按时超时，但服务器使其会话过期的时间远晚于应有的时间。',
