@@ -35,8 +35,9 @@ packages+=(p7zip-full binutils)
 packages+=(openssl openssh-client openssh-server krb5-kdc krb5-admin-server krb5-user libfaketime libkrb5-dev g++ make)
 # The manual's examples, promtool, and the locks that the soak run compares with ours.
 packages+=(git jq curl prometheus sqlite3 redis-server)
-# The soak run captures the traffic of its own server.
+# The soak run captures the traffic of its own server, with and without sudo.
 packages+=(tcpdump)
+has sudo || packages+=(sudo)
 # The shell of many container images, and the checker for the systemd units that backups generate.
 has busybox || packages+=(busybox)
 has systemd-analyze || packages+=(systemd)

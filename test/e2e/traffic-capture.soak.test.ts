@@ -68,7 +68,7 @@ async function startApp() {
 
 describe.skipIf(process.getuid?.() !== 0)('as root', () => {
   describeWithPrerequisites(
-    ['java', 'zookeeper', 'chromium', 'sshd', 'busybox', 'tcpdump'],
+    ['java', 'zookeeper', 'chromium', 'sshd', 'busybox', 'tcpdump', 'sudo'],
     'a live capture over SSH',
     () => {
       beforeAll(async () => {

@@ -27,6 +27,7 @@ export type PrerequisiteName =
   | 'sqlite'
   | 'redis'
   | 'tcpdump'
+  | 'sudo'
   | 'shell'
   | 'busybox'
   | 'nginx'
@@ -84,6 +85,7 @@ export interface Prerequisites {
   readonly redis: object;
   /** tcpdump, with the permission to capture on Linux's loopback interface. */
   readonly tcpdump: object;
+  readonly sudo: object;
   /** The shell tools that the manual's examples use. */
   readonly shell: object;
   readonly busybox: { readonly command: string };
@@ -117,6 +119,7 @@ const INSTALL_HINTS: Readonly<Record<PrerequisiteName, string>> = {
   sqlite: 'sqlite3 not found (on Debian: apt install sqlite3)',
   redis: 'redis-server not found (on Debian: apt install redis-server)',
   tcpdump: 'tcpdump not found, or not permitted to capture (on Debian: apt install tcpdump, and run the tests as root)',
+  sudo: 'sudo not found (on Debian: apt install sudo)',
   shell: 'bash, jq, curl or sha256sum not found (on Debian: apt install jq curl)',
   busybox: 'BusyBox not found (on Debian: apt install busybox)',
   nginx: 'nginx not found (on Debian: apt install nginx)',
@@ -151,6 +154,7 @@ const FINDERS: { readonly [Name in PrerequisiteName]: () => Prerequisites[Name] 
   sqlite: () => (spawnSync('sqlite3', ['--version']).status === 0 ? {} : undefined),
   redis: () => (spawnSync('redis-server', ['--version']).status === 0 ? {} : undefined),
   tcpdump: () => (spawnSync('tcpdump', ['-i', 'lo', '--list-data-link-types']).status === 0 ? {} : undefined),
+  sudo: () => (findOnPath('sudo').length > 0 ? {} : undefined),
   shell: () => (['bash', 'jq', 'curl', 'sha256sum'].every((name) => findOnPath(name).length > 0) ? {} : undefined),
   busybox: () => findOnPath('busybox').map((command) => ({ command }))[0],
   nginx: () => [...findOnPath('nginx'), '/usr/sbin/nginx'].filter(existsSync).map((command) => ({ command }))[0],
