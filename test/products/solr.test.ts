@@ -218,9 +218,10 @@ test('a hung node blocks the overseer election, and its replica is replaced afte
   await solr.stop(3);
   for (let id = 0; id < 101; id++) await solr.call('DELETEALIAS', `name=unused${id}&async=${id}`);
   await waitForLastingProblems(['longQueue', 'noOverseer']);
-  // The recording expects no problems. During the first minute, the lens treats a missing overseer as a normal
-  // election.
-  await recorder.record('no-overseer', []);
+  // The stopping overseer may or may not process its own shutdown message. If that message is still queued, its age
+  // shows that the election has just begun, and the lens reports no problem during the first minute.
+  const { children: pendingUpdates } = await recorder.client.getChildren(`${ROOT}/overseer/queue`);
+  await recorder.record('no-overseer', pendingUpdates.length > 0 ? [] : ['noOverseer']);
 
   await jvm.process.stop('SIGKILL');
   await waitForLastingProblems(['nodeGone']);
