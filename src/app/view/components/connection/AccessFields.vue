@@ -54,7 +54,7 @@ const getHint = (name: TlsFileField): string | undefined => {
           v-if="form[name].trim() !== ''"
           v-model="form.passwords[name]"
           type="password"
-          :label="t('access.filePassword')"
+          :label="t(`access.filePasswords.${name}`)"
           :placeholder="getPasswordPlaceholder(name)"
         />
       </div>

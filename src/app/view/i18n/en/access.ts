@@ -56,7 +56,11 @@ export const connectionAccessMessages = {
   certificateFileHint:
     'Needed only if the servers require a client certificate. The file can also contain the private key.',
   keyFile: 'Private key (if in a separate file)',
-  filePassword: 'File password',
+  filePasswords: {
+    trustFile: 'Trust store password (if any)',
+    certificateFile: 'Client certificate password',
+    keyFile: 'Private key password',
+  },
   accepted: 'Certificate exception for {server}',
   acceptedRemove: 'Remove certificate exception for {server}',
   login: 'Authentication',

@@ -54,7 +54,7 @@ export const connectionAccessMessages: TranslationOf<typeof en> = {
   certificateFile: '客户端证书',
   certificateFileHint: '仅在服务器要求客户端证书时填写。私钥可以放在同一个文件中。',
   keyFile: '私钥（单独存放时填写）',
-  filePassword: '文件密码',
+  filePasswords: { trustFile: '信任库密码（如有）', certificateFile: '客户端证书密码', keyFile: '私钥密码' },
   accepted: '已为 {server} 添加证书例外',
   acceptedRemove: '移除 {server} 的证书例外',
   login: '认证',
