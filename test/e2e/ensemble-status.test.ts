@@ -76,7 +76,9 @@ describeWithPrerequisites(['java', 'zookeeper', 'chromium'], 'the status of an e
     const check = spawnCli(folder, ['check', ensemble.connectString]);
     const sentence = `2 of 3 servers online. ${paused.connectString} is not responding.`;
     await page.getByRole('region', { name: 'Overview', exact: true }).getByText(sentence).waitFor();
-    expect(await card.innerText()).toMatch(/Not responding.*Follower.*0x[0-9a-f]+.*Last known values, from \d/s);
+    expect(await card.innerText()).toMatch(
+      /Not responding.*Follower \(last known\).*0x[0-9a-f]+\s+Lag\s+–.*Last known values, from \d/s,
+    );
     // The announcement for screen readers follows after a short delay. The screenshots change the language, which
     // would cancel it.
     await page.locator('[data-health-announcement]').getByText('2 of 3 servers online').waitFor({ state: 'attached' });

@@ -43,7 +43,7 @@ export interface EnsembleHealthSummary extends EnsembleStatus {
   /** The firing alerts, except those whose servers have already recovered. */
   readonly alarms: readonly FiringHealthAlert[];
   /**
-   * The severity that determines the status colour. It reflects both the quorum and the alerts, whereas `health.tone`
+   * The severity that determines the status colour. It reflects the quorum, lag and alerts, whereas `health.tone`
    * reflects only the quorum.
    */
   readonly tone: EnsembleHealth['tone'];
@@ -62,10 +62,15 @@ const STALE_AFTER_MS = 60_000;
 
 /**
  * Returns the severity that determines the colour of an ensemble's status. The status is never green while an alert is
- * firing.
+ * firing or a voter lags.
  */
-function getStatusTone({ tone }: EnsembleHealth, active: readonly FiringHealthAlert[]): EnsembleHealth['tone'] {
-  if (tone === 'bad' || active.length === 0) return tone;
+function getStatusTone(
+  { tone }: EnsembleHealth,
+  active: readonly FiringHealthAlert[],
+  laggingVoters: readonly string[],
+): EnsembleHealth['tone'] {
+  if (tone === 'bad') return tone;
+  if (active.length === 0) return tone === 'good' && laggingVoters.length > 0 ? 'warning' : tone;
   return active.some(({ isCritical }) => isCritical) ? 'bad' : 'warning';
 }
 
@@ -95,15 +100,16 @@ export const useEnsembleStatusStore = defineStore('health', () => {
       const alerts = firingAlertProviders.items
         .flatMap((listAlerts) => listAlerts(connectionId))
         .filter((alert) => !alert.hasRecovered(ensemble));
+      const laggingVoters = status.servers
+        .filter((each) => !each.observes && findServerOutliers(each, status.servers).has('lag'))
+        .map(({ server }) => server);
       summaries.set(connectionId, {
         ...ensemble,
         alarms: alerts,
-        tone: getStatusTone(ensemble.health, alerts),
+        tone: getStatusTone(ensemble.health, alerts, laggingVoters),
         oldSinceMs: app.nowMs - receivedAtMs > STALE_AFTER_MS ? status.atMs : null,
         lacksLeader: !status.servers.some(({ role }) => role === 'leader'),
-        laggingVoters: status.servers
-          .filter((each) => !each.observes && findServerOutliers(each, status.servers).has('lag'))
-          .map(({ server }) => server),
+        laggingVoters,
         isStopped: false,
       });
     }
@@ -129,11 +135,13 @@ export const useEnsembleStatusStore = defineStore('health', () => {
     const pollResult = app.link.kind === 'open' ? toLocalEnsemblePollResult(localEnsemble) : null;
     if (pollResult === null) return null;
     const ensemble = deriveEnsembleStatus(pollResult);
-    const alerts = ofProfile(localEnsemble.profileId)?.alarms.filter((alert) => !alert.hasRecovered(ensemble)) ?? [];
+    const { alarms = [], laggingVoters = [] } = ofProfile(localEnsemble.profileId) ?? {};
+    const alerts = alarms.filter((alert) => !alert.hasRecovered(ensemble));
     return {
       ...ensemble,
       alarms: alerts,
-      tone: getStatusTone(ensemble.health, alerts),
+      tone: getStatusTone(ensemble.health, alerts, laggingVoters),
+      laggingVoters,
       oldSinceMs: null,
       isStopped: false,
     };

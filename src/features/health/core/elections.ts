@@ -1,6 +1,6 @@
 /** Lists an ensemble's leader elections for the Cluster view. */
 
-import type { ServerStatus } from '../../../app/contract/cluster.ts';
+import type { ClusterStatus, ServerStatus } from '../../../app/contract/cluster.ts';
 import type { LeaderElection } from '../contract.ts';
 
 export interface ElectionRow {
@@ -14,8 +14,15 @@ export interface ElectionRow {
   readonly isObserved: boolean;
 }
 
+/** Returns the current leader. While no leader responds, it returns the last report of the most recent one. */
+export function findLatestLeader(status: ClusterStatus | null): ServerStatus | undefined {
+  const isLeader = (server: ServerStatus | null): server is ServerStatus => server?.role === 'leader';
+  const lastReports = (status?.history ?? []).map(({ lastReport }) => lastReport).filter(isLeader);
+  return status?.servers.find(isLeader) ?? lastReports.sort((a, b) => b.atMs - a.atMs)[0];
+}
+
 /**
- * Returns the recorded elections, preceded by that of the current leader if it is not the latest of them.
+ * Returns the recorded elections, preceded by that of the leader if it is newer than the latest of them.
  *
  * @param recorded The elections that monitoring has seen, newest first.
  */
@@ -27,6 +34,7 @@ export function listElectionRows(recorded: readonly LeaderElection[], leader: Se
   if (leader === undefined) return rows;
   if (latest !== undefined && latest.epoch === leader.epoch && [leader.server, ''].includes(latest.server))
     return [{ ...latest, server: leader.server }, ...earlier];
+  if ((latest?.atMs ?? 0) > leader.atMs) return rows;
   // Apache's server resets its uptime when its role changes, so a leader's uptime is the age of its epoch.
   const uptimeMs = leader.product === 'zookeeper' ? leader.figures?.['uptime'] : undefined;
   const atMs = uptimeMs === undefined ? null : leader.atMs - uptimeMs;

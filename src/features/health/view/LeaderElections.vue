@@ -8,7 +8,7 @@ import { useFormat } from '../../../app/view/i18n/use-format.ts';
 import { useText } from '../../../app/view/i18n/use-text.ts';
 import { useAppStore } from '../../../app/view/stores/app.ts';
 import { useClusterStore } from '../../../app/view/stores/cluster.ts';
-import { listElectionRows, type ElectionRow } from '../core/elections.ts';
+import { findLatestLeader, listElectionRows, type ElectionRow } from '../core/elections.ts';
 import { DOWNSAMPLED_RETENTION_MS } from '../core/history/timeline.ts';
 import { MS_PER_DAY } from '../core/units.ts';
 import { useLeaderElections } from './use-elections.ts';
@@ -25,7 +25,7 @@ const showsAll = ref<boolean>(false);
 
 const servers = computed(() => cluster.of(connectionId).status?.servers ?? []);
 const addresses = computed(() => servers.value.map(({ server }) => server));
-const leader = computed(() => servers.value.find(({ role }) => role === 'leader'));
+const leader = computed(() => findLatestLeader(cluster.of(connectionId).status));
 const rows = computed(() => listElectionRows(recorded.value, leader.value));
 const isStandalone = computed(() => servers.value.some(({ role }) => role === 'standalone'));
 

@@ -23,7 +23,7 @@ const { t, count } = useText();
 
 const lagText = computed(() => {
   const lag = server.values?.lag ?? null;
-  return lag === null || server.newEpochSync !== null
+  return lag === null || !server.isLive || server.newEpochSync !== null
     ? formatServerField(server, 'lag')
     : count('cluster.transactions', lag);
 });

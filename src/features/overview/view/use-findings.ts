@@ -38,7 +38,7 @@ const RECENT_ELECTION_MS = 24 * 3_600_000;
 const SEVERITY_ORDER = ['wrong', 'risky', 'note'];
 
 const { t } = useText();
-const { time, shortTime } = useFormat();
+const { number, time, shortTime } = useFormat();
 
 /** Returns the findings, most severe first. */
 export function useOverviewFindings(
@@ -53,6 +53,7 @@ export function useOverviewFindings(
     const election = elections.value.slice(0, 1).filter(({ atMs }) => app.nowMs - atMs < RECENT_ELECTION_MS);
     const findings: OverviewFinding[] = [
       ...listServerFindings(connectionId, servers()),
+      ...listLagFindings(connectionId, servers()),
       ...listAlertFindings(connectionId, addresses),
       ...listZnodeFindings(connectionId, getPasswordHint(connectionId)),
       ...listProductFindings(connectionId),
@@ -95,6 +96,22 @@ function listServerFindings(connectionId: string, servers: readonly DisplayedSer
     text: servers.find((server) => server.address === address)?.reason ?? '',
     ...createClusterAction(connectionId, address),
   }));
+}
+
+/** Lists the lagging servers until their alert fires, which by default takes two minutes. */
+function listLagFindings(connectionId: string, servers: readonly DisplayedServer[]): OverviewFinding[] {
+  const alerted = listAlertsNotShownInStatus(connectionId).flatMap((alert) =>
+    alert.rule === 'lag' ? alert.servers : [],
+  );
+  return servers
+    .filter(({ address, outliers }) => outliers.has('lag') && !alerted.includes(address))
+    .map(({ address, name, latest }) => ({
+      key: `lag ${address}`,
+      tone: 'risky',
+      title: t('overview.lagging', { server: name, n: number(latest.lag ?? 0) }),
+      text: t('overview.laggingText'),
+      ...createClusterAction(connectionId, address),
+    }));
 }
 
 function listAlertFindings(connectionId: string, addresses: readonly string[]): OverviewFinding[] {

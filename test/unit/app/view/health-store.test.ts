@@ -8,6 +8,7 @@ import type { LocalEnsembleStatus } from '../../../../src/features/local-ensembl
 import { createHealthFinding } from '../../../../src/features/health/core/rules/create-finding.ts';
 import { recordUserActivity } from '../../../../src/app/view/base/user-activity.ts';
 import { isWindowVisible } from '../../../../src/app/view/base/window-visibility.ts';
+import { useDisplayedServers } from '../../../../src/app/view/components/cluster/use-servers.ts';
 import { useHealthTextFormatter } from '../../../../src/app/view/components/status/use-health-text.ts';
 import { useAppStore } from '../../../../src/app/view/stores/app.ts';
 import { provideBackend } from '../../../../src/app/view/stores/backend.ts';
@@ -17,6 +18,7 @@ import { useEnsembleStatusStore } from '../../../../src/app/view/stores/status-s
 import { useToastsStore } from '../../../../src/app/view/stores/toasts.ts';
 import { useHealthStore } from '../../../../src/features/health/view/store.ts';
 import { useStopChecksStore } from '../../../../src/features/maintenance/view/stop-checks-store.ts';
+import { useOverviewFindings } from '../../../../src/features/overview/view/use-findings.ts';
 import { useOverviewStore } from '../../../../src/features/overview/view/store.ts';
 import { useLocalEnsemblesStore } from '../../../../src/features/local-ensemble/view/store.ts';
 import { createFakeClusterStatus } from '../../../support/fake-cluster.ts';
@@ -24,6 +26,7 @@ import { createFakeApi, flushMicrotasks, type FakeApi } from './fake-api.ts';
 import './load-features.ts';
 
 vi.mock('../../../../src/app/view/base/window-visibility.ts', () => ({ isWindowVisible: ref(true) }));
+vi.mock('../../../../src/features/health/view/use-elections.ts', () => ({ useLeaderElections: () => ref([]) }));
 const page = { show: (on: boolean) => void ((isWindowVisible as Ref<boolean>).value = on) };
 
 let api: FakeApi;
@@ -254,6 +257,30 @@ describe('a voter that begins to lag', () => {
     };
     expect(formatDetails(2)).toEqual(['Tolerates 1 failure']);
     expect(formatDetails(150)).toEqual(['zk3 is lagging']);
+  });
+
+  it('is a finding of the Overview, which its alert replaces', async () => {
+    await openConnection();
+    api.emit('cluster.changed', createStatus(1500));
+    const servers = useDisplayedServers(() => 'c');
+    const findings = useOverviewFindings('c', () => servers.value);
+    expect(findings.value).toMatchObject([{ tone: 'risky', title: 'zk3 is 1,500 transactions behind' }]);
+    const finding = createHealthFinding('lag', 'risky', ['zk3.orders.internal:2181']);
+    const alert: HealthAlert = { ...finding, key: 'lag', rule: 'lag', sinceMs: 0, silentUntilMs: null };
+    api.emit('health.changed', { connectionId: 'c', alarms: [alert] } as HealthMonitorState);
+    expect(findings.value.map(({ key }) => key)).toEqual(['alert lag']);
+  });
+
+  it('turns the status into a warning until it catches up, unless it is an observer', async () => {
+    await openConnection();
+    const summarize = (status: ClusterStatus): [string, string] => {
+      api.emit('cluster.changed', status);
+      const summary = useEnsembleStatusStore().of('c')!;
+      return [summary.tone, useHealthTextFormatter().formatLine(summary)];
+    };
+    expect(summarize(createStatus(150))).toEqual(['warning', '3 of 3 servers online. zk3 is lagging']);
+    expect(summarize(createStatus(2))).toEqual(['good', '3 of 3 servers online']);
+    expect(summarize(createStatus(150, true))[1]).not.toContain('lagging');
   });
 });
 

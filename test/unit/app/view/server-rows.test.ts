@@ -5,7 +5,7 @@ import type { ClusterStatus, ServerStatus } from '../../../../src/app/contract/c
 import { deriveEnsembleStatus } from '../../../../src/app/core/cluster/ensemble-status.ts';
 import { toEnsemblePollResult } from '../../../../src/app/core/cluster/poll-result.ts';
 import { buildServerRows } from '../../../../src/app/core/cluster/server-rows.ts';
-import { listElectionRows } from '../../../../src/features/health/core/elections.ts';
+import { findLatestLeader, listElectionRows } from '../../../../src/features/health/core/elections.ts';
 import { computeEnsembleTotals } from '../../../../src/features/overview/view/ensemble-totals.ts';
 import { createFakeClusterStatus } from '../../../support/fake-cluster.ts';
 
@@ -44,6 +44,19 @@ describe('the list of elections', () => {
 
   test("has the current leader's election once if it was observed", () => {
     expect(listElectionRows([{ ...recorded, epoch: 7 }], leader)).toMatchObject([{ epoch: 7, isObserved: true }]);
+  });
+
+  test('keeps the election of a leader that no longer responds, unless a later one was recorded', () => {
+    const lastReport = { ...leader, atMs: 9_000 };
+    const history = [{ server: leader.server, lastReport, latenciesMs: [], requestsPerSecond: null }];
+    const latestLeader = findLatestLeader({
+      ...base,
+      servers: [{ ...down, server: leader.server }, follower],
+      history,
+    });
+    expect(listElectionRows([], latestLeader)).toMatchObject([{ epoch: 7, server: leader.server }]);
+    const later = { ...recorded, atMs: 10_000, epoch: 8, server: follower.server };
+    expect(listElectionRows([later], latestLeader)).toMatchObject([{ epoch: 8 }]);
   });
 
   test("dates an election that was not observed by the leader's uptime, if that is known", () => {

@@ -1,5 +1,5 @@
 <script setup lang="ts">
-/** A server's role. Only a leader that is online is highlighted. */
+/** A server's role. Only a leader that is online is highlighted, and a role that is not current says so. */
 import { Crown } from '@lucide/vue';
 import { computed } from 'vue';
 import { useText } from '../../i18n/use-text.ts';
@@ -15,7 +15,11 @@ const { server } = defineProps<{
 const { t, count } = useText();
 const role = computed(() => server.values?.role ?? null);
 const isLeader = computed(() => server.isLive && role.value === 'leader');
-const label = computed(() => (role.value === null ? NO_VALUE : t(`cluster.role.${role.value}`)));
+const label = computed(() => {
+  if (role.value === null) return NO_VALUE;
+  const name = t(`cluster.role.${role.value}`);
+  return server.isLive ? name : t('cluster.lastRole', { role: name });
+});
 const term = computed(() => (role.value === 'standalone' || role.value === 'read-only' ? null : role.value));
 const syncedText = computed(() => {
   const synced = server.latest.syncedFollowers;

@@ -47,11 +47,13 @@ function formatOptional<T>(value: T | null | undefined, format: (value: T) => st
 }
 
 /** Returns the text of a value, or a dash if the server did not report it. */
-export function formatServerField({ values, newEpochSync }: DisplayedServer, field: ServerValueField): string {
+export function formatServerField({ values, isLive, newEpochSync }: DisplayedServer, field: ServerValueField): string {
   switch (field) {
     case 'zxid':
       return formatOptional(values?.zxid, formatHexId);
     case 'lag':
+      // The other servers have moved on since the last report, so an old lag would understate the real one.
+      if (!isLive) return NO_VALUE;
       return newEpochSync === null ? formatOptional(values?.lag, number) : t(`cluster.newEpoch.${newEpochSync}`);
     case 'uptime':
       return formatOptional(values?.figures?.['uptime'], span);

@@ -63,6 +63,13 @@ const COUNTING_VERDICTS: ReadonlySet<EnsembleHealthVerdict> = new Set(['all', 'b
 /** The error hints that advise retrying a request. They are not shown for a failed status poll. */
 const RETRY_HINTS: ReadonlySet<string> = new Set(['hint.retry', 'hint.lookThenRetry']);
 
+function formatLag({ states, laggingVoters = [] }: EnsembleHealthSummary): string[] {
+  if (laggingVoters.length === 0) return [];
+  const { t, count } = useText();
+  const names = laggingVoters.map((server) => getShortServerName(server, [...states.keys()]));
+  return [count('status.tolerance.lagging', names.length, { servers: names.join(t('common.list')) })];
+}
+
 /** Returns formatters that react to a change of language, like those of `useText`. */
 export function useHealthTextFormatter(): HealthTextFormatter {
   const { t, count } = useText();
@@ -70,13 +77,11 @@ export function useHealthTextFormatter(): HealthTextFormatter {
 
   const paramsOf = ({ up, all }: EnsembleHealth): MessageParams => ({ up: number(up), all: number(all) });
 
-  function formatTolerance({ health, states, laggingVoters = [] }: EnsembleHealthSummary): string[] {
-    const { verdict, weighed, more } = health;
+  function formatTolerance(view: EnsembleHealthSummary): string[] {
+    const { verdict, weighed, more } = view.health;
     // The number of tolerated failures assumes that every online voter is synced.
-    if (more > 0 && laggingVoters.length > 0) {
-      const names = laggingVoters.map((server) => getShortServerName(server, [...states.keys()]));
-      return [count('status.tolerance.lagging', names.length, { servers: names.join(t('common.list')) })];
-    }
+    const lag = formatLag(view);
+    if (more > 0 && lag.length > 0) return lag;
     if (verdict === 'all' || verdict === 'stands') return [count(`status.tolerance.${verdict}`, more)];
     return verdict === 'brittle' || verdict === 'last' ? [t(`status.tolerance.${weighed ? 'weighted' : verdict}`)] : [];
   }
@@ -110,6 +115,12 @@ export function useHealthTextFormatter(): HealthTextFormatter {
   const formatFirstNote = (view: EnsembleHealthSummary): string[] =>
     COUNTING_VERDICTS.has(view.health.verdict) ? formatNotes(view).slice(0, 1) : [];
 
+  /** A list has no room for details, so its line must name the lagging servers that make it a warning. */
+  const formatListRemarks = (view: EnsembleHealthSummary): string[] =>
+    ['stands', 'last'].includes(view.health.verdict)
+      ? formatTolerance(view)
+      : [...formatFirstNote(view), ...formatLag(view)];
+
   return {
     formatBrief({ health, isStopped }) {
       if (isStopped) return t('status.stopped');
@@ -122,8 +133,7 @@ export function useHealthTextFormatter(): HealthTextFormatter {
       ...formatOutlook(view),
       ...(view.observers === 0 ? [] : [count('status.observers', view.observers)]),
     ],
-    formatLine: (view) =>
-      compose(view, ['stands', 'last'].includes(view.health.verdict) ? formatTolerance(view) : formatFirstNote(view)),
+    formatLine: (view) => compose(view, formatListRemarks(view)),
     formatNotes,
     formatFull: (view) => compose(view, [...formatNotes(view), ...formatOutlook(view)]),
     explainFailure: useFailureExplainer(),

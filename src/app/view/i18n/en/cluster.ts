@@ -38,7 +38,7 @@ export const clusterMessages = {
     role: 'The mode that the server reports',
     zxid: 'The last transaction that the server has applied. A higher zxid is newer.',
     epoch: 'The upper 32 bits of the zxid. Each leader election starts a new epoch.',
-    lag: 'How many transactions this server is behind the most up-to-date server. A small lag is normal under load.',
+    lag: 'How many transactions this server is behind the highest zxid of the previous refresh. Newer writes are not counted, because the servers reply at different times.',
     uptime:
       'Time since the server last began to serve clients. It restarts after each leader election, even if the process keeps running (needs mntr).',
     version: 'The software version of the server',
@@ -60,6 +60,7 @@ export const clusterMessages = {
   connected: 'Connected',
   connectedHelp: 'Zooscope’s session is connected to this server',
   lastKnown: 'Last known values, from {time}',
+  lastRole: '{role} (last known)',
   milliseconds: '{value} ms',
   transactions: '1 txn | {n} txns',
   epochValue: 'epoch {epoch}',
