@@ -124,7 +124,7 @@ describeWithPrerequisites(['electron', 'desktop'], 'file dialogs in Electron', (
     await findButton('Client certificate').click();
     await enterPathInFileDialog(session, /^Client certificate$/, file);
     await pressKeysInNativeDialog(session, /^Client certificate$/, 'alt+o');
-    const field = dialog.getByLabel('Client certificate');
+    const field = dialog.getByLabel('Client certificate', { exact: true });
     await retryUntilPasses(async () => expect(await field.inputValue()).toBe(file));
 
     await dialog.getByRole('radio', { name: 'Kerberos' }).click();
