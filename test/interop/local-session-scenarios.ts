@@ -197,7 +197,9 @@ async function resumeLocalSession(
   other: EnsembleScenarioRole,
 ): Promise<void> {
   const first = await context.openSession('a', role);
-  first.raw.destroy();
+  // Wait until the server has closed its side. When Apache removes a connection, it forgets whichever connection the
+  // session has at that time, and would then not close `again` below.
+  first.raw.socket.end();
   await first.raw.closed;
   const again = await context.resumeSession(first, role);
   await again.request(EXISTS, requestBodyEncoders.read('/'));
