@@ -1,5 +1,6 @@
 /** Computes the preview of a bulk edit for each znode. */
 
+import { sliceText, truncateText } from '../../../core/base/slice-text.ts';
 import type { BulkEditNode } from '../contract.ts';
 import { equalAcls, formatAcl, type Acl } from '../../../core/model/acl.ts';
 import type { Stat } from '../../../core/model/stat.ts';
@@ -166,11 +167,10 @@ function previewContentEdit(
     getDiff(index) {
       const { start, end, text: replacement } = splices[index] as TextSplice;
       const context = {
-        before: text.slice(Math.max(0, start - MAX_CONTEXT_CHARS), start).replace(/^[^]*[\r\n]/, ''),
-        after: text.slice(end, end + MAX_CONTEXT_CHARS).replace(/[\r\n][^]*/, ''),
+        before: sliceText(text, Math.max(0, start - MAX_CONTEXT_CHARS), start).replace(/^[^]*[\r\n]/, ''),
+        after: sliceText(text, end, end + MAX_CONTEXT_CHARS).replace(/[\r\n][^]*/, ''),
       };
-      const truncate = (match: string): string =>
-        match.length > 4 * MAX_CONTEXT_CHARS ? `${match.slice(0, 4 * MAX_CONTEXT_CHARS)}…` : match;
+      const truncate = (match: string): string => truncateText(match, 4 * MAX_CONTEXT_CHARS);
       return {
         goes: { ...context, match: truncate(text.slice(start, end)) },
         comes: { ...context, match: truncate(replacement) },

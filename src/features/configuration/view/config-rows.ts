@@ -1,5 +1,6 @@
 /** Builds the rows of the settings table, for one subtree or for two subtrees side by side. */
 
+import { sliceText } from '../../../core/base/slice-text.ts';
 import { joinPath } from '../../../core/model/znode-path.ts';
 import { decodeEscapesIfProperties } from '../../../core/values/properties-escapes.ts';
 import { findSecretSpans, maskSecretsInText } from '../../../core/values/secrets.ts';
@@ -87,7 +88,7 @@ export function summarizeConfigValue(data: ConfigZnodeBytes, isHidden: boolean):
   if (text === null) return { kind: 'binary' };
   const start = decodeEscapesIfProperties(text.slice(0, MAX_INSPECTED_LENGTH)).slice(0, 4 * MAX_SUMMARY_LENGTH);
   // Mask secrets before joining the lines, because a secret ends at the end of its line.
-  const line = maskSecretsInText(start).replace(/\s+/g, ' ').trim().slice(0, MAX_SUMMARY_LENGTH);
+  const line = sliceText(maskSecretsInText(start).replace(/\s+/g, ' ').trim(), 0, MAX_SUMMARY_LENGTH);
   return { kind: 'text', text: formatLayerChain([...labels, line]) };
 }
 

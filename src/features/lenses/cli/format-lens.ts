@@ -1,5 +1,6 @@
 /** Formats the output of `zooscope lens` as text and as JSON. These functions have no side effects. */
 
+import { truncateText } from '../../../core/base/slice-text.ts';
 import type {
   LensCell,
   LensColumn,
@@ -60,8 +61,7 @@ export const formatFullLensTable = ({ columns, rows }: LensTable): string =>
 
 function formatShortTable({ key, title, columns, rows }: LensTable): string {
   if (rows.length === 0) return '';
-  const truncate = (text: string): string =>
-    text.length > MAX_CELL_WIDTH ? `${text.slice(0, MAX_CELL_WIDTH)}…` : text;
+  const truncate = (text: string): string => truncateText(text, MAX_CELL_WIDTH);
   const body = formatTextTable(
     columns.map(({ label }) => line(label).toUpperCase()),
     rows

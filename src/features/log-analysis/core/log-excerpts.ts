@@ -1,5 +1,6 @@
 /** Selects the lines that the window shows: those in a period, and those around a line. Secrets are removed from them. */
 
+import { truncateText } from '../../../core/base/slice-text.ts';
 import { MAX_RANGE_LINES, type LogExcerpt, type LogRange, type LogRangeRequest } from '../contract.ts';
 import type { RawLogLine } from './log-source.ts';
 import { copyText } from './parse/decode-line.ts';
@@ -19,7 +20,7 @@ const MAX_LINE_LENGTH = 2_000;
 const SERVER_ID = /\bmyid[:=](\d+)/;
 
 export const shortenLine = (text: string): string =>
-  text.length > MAX_LINE_LENGTH ? copyText(`${text.slice(0, MAX_LINE_LENGTH)}…`) : text;
+  text.length > MAX_LINE_LENGTH ? copyText(truncateText(text, MAX_LINE_LENGTH)) : text;
 
 /** @param batches The lines of one input. */
 export async function collectLinesAround(batches: AsyncIterable<LogLineBatch>, target: number): Promise<LogExcerpt> {

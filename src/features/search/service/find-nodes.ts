@@ -3,6 +3,7 @@
  * the name, stat and ACL. The znode's data is read only if the result still depends on it.
  */
 
+import { sliceText } from '../../../core/base/slice-text.ts';
 import { searchErrors } from '../core/errors.ts';
 import { decodeUtf8, encodeUtf8 } from '../../../core/base/utf8.ts';
 import type { SearchHit } from '../contract.ts';
@@ -91,9 +92,9 @@ function buildExcerpt(filter: NodeFilter, text: string | null): SearchHit['excer
   if (range === null) return null;
   const { start } = range;
   const end = Math.min(range.end, start + MAX_EXCERPT_LENGTH);
-  // Copy the text through UTF-8. A plain slice would keep the whole value in memory, and could end in half a surrogate
-  // pair.
-  const copySlice = (from: number, to: number): string => decodeUtf8(encodeUtf8(text.slice(Math.max(0, from), to)));
+  // Copy the text through UTF-8, because a slice would keep the whole value in memory.
+  const copySlice = (from: number, to: number): string =>
+    decodeUtf8(encodeUtf8(sliceText(text, Math.max(0, from), to)));
   return {
     before: copySlice(start - MAX_EXCERPT_LENGTH, start).replace(/^[^]*[\r\n]/, ''),
     match: copySlice(start, end),

@@ -69,6 +69,12 @@ describe('the summary of a change', () => {
     const { before, after } = summarizeTextChange(`${'x'.repeat(500)}1`, `${'x'.repeat(500)}2`, 'none');
     expect([before, after]).toEqual([`…${'x'.repeat(12)}1`, `…${'x'.repeat(12)}2`]);
   });
+
+  test.for([10, 11, 12])('does not split an emoji that is %i characters before the difference', (distance) => {
+    const prefix = `${'😀'.repeat(50)}${'x'.repeat(distance)}`;
+    const { before } = summarizeTextChange(`${prefix}1${'𠮷'.repeat(99)}`, `${prefix}2`, 'none');
+    expect(before).toMatch(/^…(😀)*x+1(𠮷)+…$/u);
+  });
 });
 
 test('a diff aligns the changed lines, omits distant lines, and has a bounded length', () => {

@@ -5,6 +5,7 @@
 
 import * as v from 'valibot';
 import type { KeyedMessage } from '../../../../core/base/keyed-message.ts';
+import { sliceText } from '../../../../core/base/slice-text.ts';
 import { connectionFileMessages } from '../../../../core/messages/connection-files.ts';
 import { decodeTextFile, isPlausibleLatin1 } from '../../../../core/base/text-file.ts';
 import { summarizeConnectionAccess } from '../../../contract/access-summary.ts';
@@ -205,7 +206,7 @@ const nameKey = (group: string | null, name: string): string => JSON.stringify([
 function reserveUniqueName({ group, name }: ProfileDraft, taken: Set<string>): string {
   let free = name;
   for (let n = 2; taken.has(nameKey(group, free)); n++)
-    free = `${name.slice(0, MAX_NAME_LENGTH - ` (${n})`.length)} (${n})`;
+    free = `${sliceText(name, 0, MAX_NAME_LENGTH - ` (${n})`.length)} (${n})`;
   taken.add(nameKey(group, free));
   return free;
 }

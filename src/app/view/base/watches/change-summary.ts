@@ -1,5 +1,6 @@
 /** Reduces a change of a text value to one line: the changed key of JSON or properties, or the first changed line. */
 
+import { sliceText, truncateText } from '../../../../core/base/slice-text.ts';
 import { findJsonSyntaxProblem, minifyJson } from '../../../../core/values/json-text.ts';
 import { detectTextKind } from '../../../../core/values/text-kind.ts';
 import { sliceMasked, toMaskableText, type MaskableText, type MaskingMode } from './value-text.ts';
@@ -36,7 +37,7 @@ function listJsonFields(source: MaskableText): Map<string, Field> {
     const end = start + token.length;
     const top = stack.at(-1);
     const member = top === undefined || top.index === null ? `.${top?.member ?? ''}` : `[${top.index}]`;
-    const key = top === undefined ? '' : (top.key + member).replace(/^\./, '').slice(-MAX_SUMMARY_LENGTH);
+    const key = top === undefined ? '' : sliceText((top.key + member).replace(/^\./, ''), -MAX_SUMMARY_LENGTH);
     if (token === '{' || token === '[') stack.push({ key, member: '', index: token === '[' ? 0 : null });
     else if (token === '}' || token === ']') stack.pop();
     else if (token === ',' && top !== undefined && top.index !== null) top.index++;
@@ -80,8 +81,7 @@ function summarizeFields(before: MaskableText, after: MaskableText): ChangeSumma
   return { key: truncate(key), ...sides, otherKeys: changed.length - 1 };
 }
 
-const truncate = (text: string): string =>
-  text.length > MAX_SUMMARY_LENGTH ? `${text.slice(0, MAX_SUMMARY_LENGTH)}…` : text;
+const truncate = (text: string): string => truncateText(text, MAX_SUMMARY_LENGTH);
 
 function findFirstDifference(one: string, other: string): number {
   let at = 0;
@@ -93,7 +93,9 @@ function findFirstDifference(one: string, other: string): number {
 function shortenPair(before: string | null, after: string | null): Pick<ChangeSummary, 'before' | 'after'> {
   const common = before === null || after === null || before === after ? 0 : findFirstDifference(before, after);
   const shorten = (text: string | null): string | null =>
-    text === null ? null : truncate(common > 2 * CONTEXT_LENGTH ? `…${text.slice(common - CONTEXT_LENGTH)}` : text);
+    text === null
+      ? null
+      : truncate(common > 2 * CONTEXT_LENGTH ? `…${sliceText(text, common - CONTEXT_LENGTH)}` : text);
   return { before: shorten(before), after: shorten(after) };
 }
 

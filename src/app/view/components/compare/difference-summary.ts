@@ -1,5 +1,6 @@
 /** Summarizes both versions of a znode in one line each, for the table of differences. */
 
+import { sliceText } from '../../../../core/base/slice-text.ts';
 import { formatAcl, type Acl } from '../../../../core/model/acl.ts';
 import { escapeValueForDisplay } from '../../../../core/model/display-escape.ts';
 import { getSequenceCounter } from '../../../../core/model/sequence-counters.ts';
@@ -72,7 +73,10 @@ export function summarizeDifference(
     if (!lines) return { kind: 'binary', bytes: node.data.length };
     const line = (lines[lineAt] ?? '').trim();
     const isCut = lines.length > 1 || lineAt > 0 || line.length > MAX_SUMMARY_LENGTH;
-    return { kind: 'text', text: `${escapeValueForDisplay(line.slice(0, MAX_SUMMARY_LENGTH))}${isCut ? ' …' : ''}` };
+    return {
+      kind: 'text',
+      text: `${escapeValueForDisplay(sliceText(line, 0, MAX_SUMMARY_LENGTH))}${isCut ? ' …' : ''}`,
+    };
   }
   return { a: summarize(pair.a, a), b: summarize(pair.b, b) };
 }

@@ -3,6 +3,7 @@
  * masks secrets.
  */
 
+import { sliceText } from '../../../../core/base/slice-text.ts';
 import { escapeControlCharacters } from '../../../../core/model/display-escape.ts';
 import { SECRET_MASK, isSecretName, maskSecretsInText } from '../../../../core/values/secrets.ts';
 
@@ -34,7 +35,7 @@ export function formatSnippetForDisplay(path: string, text: HighlightedSnippet, 
   const toSingleLine = (part: string): string => escapeControlCharacters(part.replace(/\r\n?|\n/g, '↵'));
   const lead = before.trimStart();
   return {
-    before: toSingleLine(lead.length > MAX_LEADING_CHARS ? `…${lead.slice(-MAX_LEADING_CHARS)}` : lead),
+    before: toSingleLine(lead.length > MAX_LEADING_CHARS ? `…${sliceText(lead, -MAX_LEADING_CHARS)}` : lead),
     match: toSingleLine(match),
     after: toSingleLine(after.trimEnd()),
   };

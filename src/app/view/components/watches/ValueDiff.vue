@@ -1,6 +1,7 @@
 <script setup lang="ts">
 /** Shows two values of a znode side by side, with the changed lines highlighted and the secrets masked. */
 import { computed } from 'vue';
+import { truncateText } from '../../../../core/base/slice-text.ts';
 import { escapeControlCharacters } from '../../../../core/model/display-escape.ts';
 import type { Stat } from '../../../../core/model/stat.ts';
 import { formatHexId } from '../../../../core/model/zxid.ts';
@@ -63,8 +64,7 @@ const remark = computed(() => {
   return t(texts.value[0] === texts.value[1] ? 'watches.diff.identical' : 'watches.diff.onlySecrets');
 });
 const formatLine = (text: string): string =>
-  escapeControlCharacters(text.slice(0, MAX_LINE_LENGTH).replaceAll('\t', '  ')) +
-  (text.length > MAX_LINE_LENGTH ? '…' : '');
+  escapeControlCharacters(truncateText(text, MAX_LINE_LENGTH).replaceAll('\t', '  '));
 </script>
 
 <template>

@@ -2,6 +2,7 @@
 
 import type { Clock } from '../../../../core/base/clock.ts';
 import { onCancel, type CancelSignal } from '../../../../core/base/signal.ts';
+import { sliceText } from '../../../../core/base/slice-text.ts';
 import { decodeUtf8 } from '../../../../core/base/utf8.ts';
 import { MAX_CONSOLE_LINES, estimateConsoleLineRenderCost, type ConsoleLine } from '../../contract.ts';
 import { escapeControlCharacters } from '../../../../core/model/display-escape.ts';
@@ -47,7 +48,7 @@ export class ConsolePanelOutput implements ConsoleOutput {
   line({ kind, parts }: ConsoleLine): void {
     let remaining = MAX_CHARACTERS_PER_LINE;
     const shown = parts.slice(0, MAX_SEGMENTS_PER_LINE).flatMap((part) => {
-      const text = part.text.slice(0, Math.max(0, remaining));
+      const text = sliceText(part.text, 0, Math.max(0, remaining));
       remaining -= part.text.length;
       return text === '' ? [] : [{ ...part, text: escapeControlCharacters(text) }];
     });

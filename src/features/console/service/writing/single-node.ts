@@ -3,6 +3,7 @@
  * In that case, the user must confirm before the change is lost.
  */
 
+import { truncateText } from '../../../../core/base/slice-text.ts';
 import { ErrorCode } from '../../../../core/model/error-code.ts';
 import { isKeeperError, KeeperError } from '../../../../core/model/errors.ts';
 import { findChangedLines } from '../../../../core/model/line-diff.ts';
@@ -29,10 +30,7 @@ export function printLineDiff(call: CommandInvocation, before: readonly string[]
   ] as const) {
     for (const index of [...indexes].slice(0, MAX_DIFF_LINES)) {
       const line = lines[index] ?? '';
-      call.print(
-        kind,
-        `${sign} ${line.slice(0, MAX_DIFF_LINE_LENGTH)}${line.length > MAX_DIFF_LINE_LENGTH ? '…' : ''}`,
-      );
+      call.print(kind, `${sign} ${truncateText(line, MAX_DIFF_LINE_LENGTH)}`);
     }
     if (indexes.size > MAX_DIFF_LINES) call.note('andMore', { count: indexes.size - MAX_DIFF_LINES });
   }

@@ -3,6 +3,7 @@
  * recorded events show.
  */
 
+import { sliceText } from '../../../../core/base/slice-text.ts';
 import type { TxnOrRequestSummary, LabEvent, LabEventOfKind } from '../../../../core/model/server-events.ts';
 import { getZxidCounter, getZxidEpoch } from '../../../../core/model/zxid.ts';
 import { isEnsembleLevelEvent } from '../timeline/event-retention.ts';
@@ -159,7 +160,7 @@ export class TimelineNarrator {
       event.kind === 'said'
         ? elideUuids(event.text).replace(/\/\S*\//, '')
         : this.#translate(`label.${event.kind}`, this.#buildParams(event)).trim();
-    return text.length > MAX_LABEL_CHARS ? `${text.slice(0, MAX_LABEL_CHARS - 1)}…` : text;
+    return text.length > MAX_LABEL_CHARS ? `${sliceText(text, 0, MAX_LABEL_CHARS - 1)}…` : text;
   }
 
   #describeCatchUp(

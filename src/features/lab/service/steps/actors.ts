@@ -1,5 +1,6 @@
 /** The script steps that start clients and programs, and that send client requests. */
 
+import { sliceText } from '../../../../core/base/slice-text.ts';
 import type { LabServerState } from '../../contract.ts';
 import { ZooError } from '../../../../core/model/errors.ts';
 import { formatHexId } from '../../../../core/model/zxid.ts';
@@ -36,7 +37,7 @@ async function addActor(name: string, servers: readonly LabServerState[], { labS
   lab.actors.set(name, actor);
   const print = (text: string): void => {
     transcript.add(text);
-    lab.observer.recordEvent({ kind: 'said', client: name, text: text.slice(0, MAX_OUTPUT_CHARS_SHOWN) });
+    lab.observer.recordEvent({ kind: 'said', client: name, text: sliceText(text, 0, MAX_OUTPUT_CHARS_SHOWN) });
   };
   return { actor, say: print, connectString: formatLocalConnectString([...ports.values()].map(({ port }) => port)) };
 }

@@ -2,6 +2,7 @@
  * Parses znode values defensively. They may have been edited by hand, so no function here throws on unexpected input.
  */
 
+import { truncateText } from '../../../../core/base/slice-text.ts';
 import { SECRET_MASK, isSecretName, maskSecretsInText } from '../../../../core/values/secrets.ts';
 
 export type DisplayFieldPairs = [name: string, value: string][];
@@ -54,8 +55,7 @@ export function maskAndTruncateValue(name: string, value: string): string {
   return isSecretName(name) ? SECRET_MASK : truncateForDisplay(maskSecretsInText(value));
 }
 
-export const truncateForDisplay = (text: string): string =>
-  text.length > MAX_CHARACTERS ? `${text.slice(0, MAX_CHARACTERS)}…` : text;
+export const truncateForDisplay = (text: string): string => truncateText(text, MAX_CHARACTERS);
 
 /** Flattens an object into masked name and value pairs. A nested field is named by its dotted path. */
 export function flattenToDisplayFields(

@@ -1,5 +1,6 @@
 /** Holds the undecoded lines of the record that is being read. */
 
+import { sliceText } from '../../../../core/base/slice-text.ts';
 import type { LogRecord } from '../log-record.ts';
 import { copyText, decodeFirstLine, decodeTraceLine } from './decode-line.ts';
 import { createLineShape, getPrefixName, readLineShape, type LineKind } from './line-shape.ts';
@@ -47,7 +48,9 @@ export interface DecodedRecord {
 
 /** Keeps both ends, because some messages state their cause after a long list of paths. */
 function shorten(text: string, limit: number): string {
-  return text.length <= limit ? text : copyText(`${text.slice(0, limit * 0.75)}…${text.slice(1 - limit / 4)}`);
+  return text.length <= limit
+    ? text
+    : copyText(`${sliceText(text, 0, limit * 0.75)}…${sliceText(text, 1 - limit / 4)}`);
 }
 
 function limitTrace(trace: string): string[] {
