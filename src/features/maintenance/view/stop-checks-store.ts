@@ -11,15 +11,17 @@ import type { StopVerdict } from '../contract/stop-verdict.ts';
 
 /** A check opens a session on every server, so it is repeated less often than the servers are polled. */
 const MAX_AGE_MS = 30_000;
-const MAX_AGE_WHILE_REFUSED_MS = 10_000;
+const MAX_AGE_WHILE_UNHEALTHY_MS = 10_000;
 
 interface StopChecksState {
   readonly checks: StopChecks | null;
   readonly failure: Failure | null;
   /** The roles and the configuration for which the checks were requested. */
   readonly topology: string;
-  /** The voters that were behind when the checks were requested. */
-  readonly lagging: readonly string[];
+  /** The lags that existed when the checks were requested and have not ended since. */
+  readonly checkedLags: readonly string[];
+  /** Whether the latest poll shows a lag that began, or became large, after the checks were requested. */
+  readonly hasNewLag: boolean;
   readonly requestedAtMs: number;
 }
 
@@ -29,16 +31,24 @@ const summarizeTopology = ({ servers, config }: ClusterStatus): string =>
     ...servers.map(({ server, reach, role, epoch }) => [server, reach, role, role === 'leader' && epoch]),
   ].join();
 
-/** Any lag counts, because it is measured against the zxid of the previous poll. */
-const listLaggingVoters = ({ servers }: ClusterStatus): string[] =>
-  servers
-    .filter((each) => !each.observes && ((each.lag ?? 0) > 0 || findServerOutliers(each, servers).has('epoch')))
-    .map(({ server }) => server);
+/**
+ * Returns a key for each lag of a voter. Any lag counts, because it is measured against the zxid of the previous poll.
+ * A large lag has a second key, because the checks may have passed while it was small.
+ */
+function listVoterLags({ servers }: ClusterStatus): string[] {
+  return servers
+    .filter(({ observes }) => !observes)
+    .flatMap((voter) => {
+      const outliers = findServerOutliers(voter, servers);
+      if (outliers.has('lag') || outliers.has('epoch')) return [voter.server, `${voter.server} large`];
+      return (voter.lag ?? 0) > 0 ? [voter.server] : [];
+    });
+}
 
 export const useStopChecksStore = defineStore('stopChecks', () => {
   const requests = new Map<string, AbortController>();
   const { of, put } = usePerConnectionState<StopChecksState>(
-    { checks: null, failure: null, topology: '', lagging: [], requestedAtMs: 0 },
+    { checks: null, failure: null, topology: '', checkedLags: [], hasNewLag: false, requestedAtMs: 0 },
     clearRequest,
   );
 
@@ -50,12 +60,15 @@ export const useStopChecksStore = defineStore('stopChecks', () => {
   /** Repeats the checks if `status` shows a change or a new lag, if they are old, or if `force` is set. */
   async function update(status: ClusterStatus, force: boolean): Promise<void> {
     const { connectionId } = status;
-    const { checks, topology: before, lagging: laggedBefore, requestedAtMs } = of(connectionId);
+    const { checks, topology: before, checkedLags, requestedAtMs } = of(connectionId);
     const topology = summarizeTopology(status);
     const isAllSafe = checks?.members.every(({ verdict }) => verdict.verdict === 'safe') === true;
-    const isOld = Date.now() - requestedAtMs >= (isAllSafe ? MAX_AGE_MS : MAX_AGE_WHILE_REFUSED_MS);
-    const lagging = listLaggingVoters(status);
-    const hasNewLag = lagging.some((server) => !laggedBefore.includes(server));
+    const lags = listVoterLags(status);
+    const maxAgeMs = isAllSafe && lags.length === 0 ? MAX_AGE_MS : MAX_AGE_WHILE_UNHEALTHY_MS;
+    const isOld = Date.now() - requestedAtMs >= maxAgeMs;
+    const hasNewLag = lags.some((lag) => !checkedLags.includes(lag));
+    // A lag that has ended is forgotten, so that it counts as new when it returns.
+    put(connectionId, { hasNewLag, checkedLags: checkedLags.filter((lag) => lags.includes(lag)) });
     // A verdict about an earlier state of the ensemble must not stay on the screen.
     if (topology !== before || hasNewLag) put(connectionId, { checks: null });
     // A lag that comes and goes does not cancel a request, because no request would then finish.
@@ -63,10 +76,11 @@ export const useStopChecksStore = defineStore('stopChecks', () => {
     clearRequest(connectionId);
     const request = new AbortController();
     requests.set(connectionId, request);
-    put(connectionId, { topology, lagging, requestedAtMs: Date.now() });
+    put(connectionId, { topology, checkedLags: lags, hasNewLag: false, requestedAtMs: Date.now() });
     try {
       const result = await getBackend().call('maintenance.stopChecks', { connectionId }, { signal: request.signal });
-      if (!request.signal.aborted) put(connectionId, { checks: result, failure: null });
+      // The result may predate a lag that began during the request. The next poll then repeats the checks.
+      if (!request.signal.aborted && !of(connectionId).hasNewLag) put(connectionId, { checks: result, failure: null });
     } catch (error) {
       if (!request.signal.aborted && !isCallCancelledError(error))
         put(connectionId, { checks: null, failure: toUiFailure(error) });

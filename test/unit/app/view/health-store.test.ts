@@ -244,9 +244,35 @@ describe('a voter that begins to lag', () => {
     const update = store.update(createStatus(3), false);
     expect(store.of('c').checks).toBeNull();
     await update;
-    await store.update(createStatus(150), false);
+    await store.update(createStatus(5), false);
     expect(store.of('c').checks).not.toBeNull();
     expect(countChecks()).toBe(2);
+  });
+
+  it.each([
+    ['returns after it has ended', [300, 0], 205],
+    ['returns as a small lag', [3, 0], 3],
+    ['becomes large', [3], 205],
+  ])('withdraws the stop verdicts when its lag %s', async (_title, earlierLags, lag) => {
+    await openConnection();
+    api.stub('maintenance.stopChecks', () => ({ atMs: 0, members: [], fallback: null }));
+    const store = useStopChecksStore();
+    for (const earlierLag of earlierLags) await store.update(createStatus(earlierLag), false);
+    expect(store.of('c').checks).not.toBeNull();
+    const update = store.update(createStatus(lag), false);
+    expect(store.of('c').checks).toBeNull();
+    await update;
+    expect(store.of('c').checks).not.toBeNull();
+  });
+
+  it('discards the stop verdicts of a request that was in flight when the lag began', async () => {
+    await openConnection();
+    api.stub('maintenance.stopChecks', () => ({ atMs: 0, members: [], fallback: null }));
+    const store = useStopChecksStore();
+    await Promise.all([store.update(createStatus(0), false), store.update(createStatus(205), false)]);
+    expect(store.of('c').checks).toBeNull();
+    await store.update(createStatus(205), false);
+    expect(store.of('c').checks).not.toBeNull();
   });
 
   it('is named instead of the number of tolerated failures', async () => {
