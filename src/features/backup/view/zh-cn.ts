@@ -193,7 +193,7 @@ export const backupMessages: TranslationOf<typeof en.backupMessages> = {
   restore: {
     open: '恢复…',
     title: '恢复整个集群',
-    text: '为已停止的服务器写入数据目录，不会改动运行中的服务器。如果只需恢复子树，请使用“浏览该时间点”。',
+    text: '为已停止的服务器写入数据目录，不会改动运行中的服务器。如果只需恢复子树，请点击“浏览该时间点”，选择子树的根节点，再打开“节点历史”。',
     znodes: '{n} 个节点',
     product: '{name}（{path}）：',
     notLatest: '这不是最新的恢复点（{time}）。所选时间之后的更改不会恢复。',
