@@ -213,7 +213,7 @@ export const backupMessages = {
   restore: {
     open: 'Restore…',
     title: 'Restore the whole ensemble',
-    text: 'Writes a data directory for stopped servers, and changes no running server. To restore only a subtree, click “Browse at this time”, select its root, and open “Znode history”.',
+    text: 'Writes a data directory for stopped servers, and changes no running server. To restore only a subtree, click “Browse at this time”, select the subtree’s root znode, and open “Znode history”.',
     znodes: '{n} znode | {n} znodes',
     product: '{name} at {path}:',
     notLatest: 'This is not the latest recovery point, which is {time}. Later changes will not be restored.',
