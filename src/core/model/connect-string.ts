@@ -6,6 +6,7 @@
  * as in `a:2181/app,b:2181/app`, this parser never treats them as part of the chroot.
  */
 
+import { truncateText } from '../base/slice-text.ts';
 import type { KeyedMessage } from '../base/keyed-message.ts';
 import { syntaxMessages } from '../messages/syntax.ts';
 import { parseIpAddress } from './ip-address.ts';
@@ -77,7 +78,7 @@ class InvalidConnectString extends Error {
     super(what);
     this.fault = {
       what,
-      entry: what === 'chroot' || entry.length <= MAX_QUOTED_LENGTH ? entry : `${entry.slice(0, MAX_QUOTED_LENGTH)}…`,
+      entry: what === 'chroot' ? entry : truncateText(entry, MAX_QUOTED_LENGTH),
     };
   }
 }

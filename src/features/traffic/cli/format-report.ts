@@ -1,5 +1,6 @@
 /** Formats a traffic report as text, either in full or to fit a screen. */
 
+import { truncateText } from '../../../core/base/slice-text.ts';
 import { formatTextTable } from '../../../app/cli/table.ts';
 import { formatByteSize, formatCount, formatElapsedTime } from '../../../app/cli/text-format.ts';
 import { formatConfidenceLabel } from '../../../core/model/confidence.ts';
@@ -185,5 +186,5 @@ export function formatTrafficScreen(report: TrafficReport, size: ScreenSize, foo
   }
   return lines
     .slice(0, size.rows)
-    .map((line) => (line.length > size.columns ? `${line.slice(0, size.columns - 1)}…` : line));
+    .map((line) => (line.length > size.columns ? truncateText(line, size.columns - 1) : line));
 }
