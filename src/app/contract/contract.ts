@@ -12,6 +12,7 @@ import { historyCommands, historyEvents } from './history.ts';
 import { nodeCommands, nodeEvents } from './nodes.ts';
 import { routePromptCommands, routePromptEvents } from './route-prompts.ts';
 import { secretCommands, secretEvents } from './secrets.ts';
+import { subscriptionCommands, subscriptionEvents } from './subscriptions.ts';
 import { transferCommands, transferEvents } from './jobs.ts';
 import { watchCommandSchemas, watchEventSchemas } from './watches.ts';
 import { windowCommands, windowEvents } from './window.ts';
@@ -27,6 +28,7 @@ export const APP_COMMANDS = {
   ...kerberosAndKubeLookupCommands,
   ...secretCommands,
   ...nodeCommands,
+  ...subscriptionCommands,
   ...aclEditorCommands,
   ...watchCommandSchemas,
   ...clusterCommands,
@@ -41,6 +43,7 @@ export const APP_EVENTS = {
   ...connectionEvents,
   ...secretEvents,
   ...nodeEvents,
+  ...subscriptionEvents,
   ...watchEventSchemas,
   ...clusterEvents,
   ...transferEvents,

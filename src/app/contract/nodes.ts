@@ -15,6 +15,7 @@ import {
   NodeVersionSchema,
   NodePathSchema,
 } from './shapes.ts';
+import { SubscriptionParam } from './subscriptions.ts';
 
 export { DeleteOutcome, DeletePreview } from './deletion.ts';
 
@@ -178,14 +179,21 @@ export type NodeCreatePlan = v.InferOutput<typeof NodeCreatePlan>;
  */
 const NodeIdentitySchema = v.optional(v.object({ czxid: Int64Schema, ctime: Int64Schema }));
 
+export const MAX_ROWS_PER_CALL = 500;
+const RowsParams = v.object({
+  connectionId: v.string(),
+  paths: v.pipe(v.array(NodePathSchema), v.maxLength(MAX_ROWS_PER_CALL)),
+  subscription: SubscriptionParam,
+});
+
 export const nodeCommands = {
   /**
    * Lists a znode's children with one getChildren2 request. If the znode has more than `wideAbove` children, only an
-   * exists request is sent. If `watch` is true, a child watch is also set.
+   * exists request is sent.
    */
   'tree.children': defineCommand(
     'read',
-    v.object({ ...nodeRefFields, wideAbove: v.nullable(CountSchema), watch: v.boolean() }),
+    v.object({ ...nodeRefFields, wideAbove: v.nullable(CountSchema), subscription: SubscriptionParam }),
     ChildListResult,
   ),
   /**
@@ -201,24 +209,16 @@ export const nodeCommands = {
    * Reads the Stats of up to 500 visible rows with pipelined requests, and returns them in request order. The call can
    * be cancelled.
    */
-  'tree.stats': defineCommand(
-    'read',
-    v.object({ connectionId: v.string(), paths: v.pipe(v.array(NodePathSchema), v.maxLength(500)) }),
-    v.array(TreeRowStat),
-  ),
-  /** Reads the Stats and short values of up to 100 znodes. */
-  'node.summaries': defineCommand(
-    'read',
-    v.object({ connectionId: v.string(), paths: v.pipe(v.array(NodePathSchema), v.maxLength(100)) }),
-    v.array(NodeRowSummary),
-  ),
+  'tree.stats': defineCommand('read', RowsParams, v.array(TreeRowStat)),
+  /** Reads the Stats and short values of up to 500 znodes. */
+  'node.summaries': defineCommand('read', RowsParams, v.array(NodeRowSummary)),
   /**
-   * Reads the data and Stat. `watch` also sets a data watch. A normal read may be stale. With `newest`, the server
+   * Reads the data and Stat. A normal read may be stale. With `newest`, the server
    * first syncs with the leader, which requires a quorum.
    */
   'node.read': defineCommand(
     'read',
-    v.object({ ...nodeRefFields, watch: v.boolean(), newest: v.optional(v.boolean()) }),
+    v.object({ ...nodeRefFields, subscription: SubscriptionParam, newest: v.optional(v.boolean()) }),
     NodeReadResult,
   ),
   'node.stat': defineCommand(
@@ -293,7 +293,7 @@ export const nodeCommands = {
     v.object({ ...nodeRefFields, to: NodePathSchema }),
     v.object({ nodes: CountSchema }),
   ),
-  'acl.read': defineCommand('read', v.object(nodeRefFields), AclReadResult),
+  'acl.read': defineCommand('read', v.object({ ...nodeRefFields, subscription: SubscriptionParam }), AclReadResult),
   'acl.write': defineCommand(
     'write',
     v.object({

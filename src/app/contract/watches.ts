@@ -151,13 +151,4 @@ export const watchEventSchemas = {
   'feed.entries': v.array(EventFeedEntry),
   'requests.entries': v.array(RequestLogEntry),
   'watches.changed': v.object({ connectionId: v.string(), watches: v.array(UserWatchStatus) }),
-  /**
-   * Tells the UI that a displayed znode has changed and must be read again. It is emitted only if the UI read the znode
-   * with `watch: true`.
-   */
-  'tree.stale': v.object({
-    connectionId: v.string(),
-    path: NodePathSchema,
-    what: v.picklist(['data', 'children', 'deleted', 'created']),
-  }),
 };

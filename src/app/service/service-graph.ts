@@ -69,10 +69,20 @@ export function createServiceGraph(ports: PlatformAdapters, events: Emitter<Serv
   events.on((event) => {
     if (event.name === 'connections.changed') cluster.onConnectionStateChanged(event.payload);
   });
+  events.on((event) => listWrittenRoots(event).forEach((root) => connections.onOwnWrite(root)));
   const identityDeps: SessionIdentityLookupDeps = { hash: ports.hash, logger: ports.logger };
   const sources = new NodeSourceRegistry({ ...identityDeps, ports, connections, emit });
   const registry = new ServiceRegistry();
   return { ...core, ...jobDeps, identityDeps, sources, transfers, cluster, events, hooks, registry };
+}
+
+/** Returns the subtrees in which the app has finished writing. A job can write without an entry in the history. */
+function listWrittenRoots({ name, payload }: ServiceEvent): string[] {
+  if (name === 'history.operation') return payload.state === 'kept' ? [] : [payload.path];
+  if (name !== 'jobs.changed' || payload.dryRun || payload.endedAtMs === null) return [];
+  const { work } = payload;
+  if (work.kind === 'export' || work.kind === 'compare') return [];
+  return work.kind === 'move' ? [work.path, work.from.path] : [work.path];
 }
 
 function createCoreServices(ports: PlatformAdapters, emit: ServiceEventEmitFn, hooks: AppLifecycleHooks): CoreServices {

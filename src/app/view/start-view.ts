@@ -24,7 +24,6 @@ import { withSecretPrompts, useSecretsStore } from './stores/secrets.ts';
 import { useToastsStore } from './stores/toasts.ts';
 import { useHistoryStore } from './stores/history.ts';
 import { useJobsStore } from './stores/jobs.ts';
-import { useTreeStore } from './stores/tree.ts';
 import { useWorkbenchStore } from './stores/workbench.ts';
 import './register.ts';
 import './theme/fonts.css';
@@ -42,7 +41,6 @@ export async function startUi(link: BackendConnection, element: Element): Promis
   blockImeKeyEvents(window);
   const app = createApp(App).use(createPinia());
   const toasts = useToastsStore();
-  useTreeStore().start();
   useWindowCloseStore().start();
   useMenusStore().start();
   app.mount(element);

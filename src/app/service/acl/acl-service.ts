@@ -21,6 +21,7 @@ import { isWriteConflict } from '../nodes/read-write.ts';
 import { computeDigestId } from './digest.ts';
 import { getSessionIdentities, type SessionIdentityLookupDeps } from './identities.ts';
 import { setAclAtMostOnce } from './set-acl-once.ts';
+import { cacheNodeAcl } from '../nodes/remember-acl.ts';
 
 type AclValue = CommandResult<'acl.read'>;
 
@@ -36,6 +37,7 @@ export async function readAclWithRights(
   signal: CancelSignal,
 ): Promise<AclValue> {
   const { acl, stat, reply } = await connection.client.getACL(path, { signal });
+  cacheNodeAcl(connection, path, acl, stat);
   return toAclValue(deps, connection, path, acl, stat, reply);
 }
 

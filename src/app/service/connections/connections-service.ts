@@ -49,6 +49,8 @@ export interface ConnectionsService {
   /** Lists what would be lost if the session ended. @throws UsageError UnknownConnection. */
   previewSessionEnd(connectionId: string, signal: CancelSignal): Promise<SessionCloseImpact>;
   list(): ConnectionState[];
+  /** Reports a write by this app to every connection, because several may lead to the same ensemble. */
+  onOwnWrite(root: string): void;
   /** Registers a listener that receives the id of each closed connection. */
   onClosed(fn: (connectionId: string) => void): void;
   /** Closes the connection of a profile, if it is open. */
@@ -144,6 +146,10 @@ class Connections implements ConnectionsService {
 
   find(connectionId: string): ActiveEnsembleConnection | undefined {
     return this.#open.get(connectionId);
+  }
+
+  onOwnWrite(root: string): void {
+    for (const { subscriptions } of this.#open.values()) subscriptions.onOwnWrite(root);
   }
 
   list(): ConnectionState[] {

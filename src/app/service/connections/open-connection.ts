@@ -30,7 +30,7 @@ import { SessionRenewer } from './session-renewer.ts';
 import { requiresUserAction } from './route.ts';
 import { RequestLog } from './request-log.ts';
 import { SessionStateFeedRecorder } from './session-feed.ts';
-import { ChangedZnodeNotifier } from './stale-notifier.ts';
+import { ZnodeSubscriptions } from '../subscriptions/znode-subscriptions.ts';
 import { formatServer, parseConnectString } from '../../../core/client/connect-string.ts';
 import type { ServerAddress, Transport, ConnectAttemptFailure } from '../../../core/client/transport.ts';
 import { recordWatchEvent } from './watch-feed.ts';
@@ -63,8 +63,7 @@ export class ActiveEnsembleConnection {
   readonly requests: RequestLog;
   readonly watches: UserWatchRegistry;
   readonly watchValues: WatchEventValues;
-  /** Notifies the UI when a znode that it has read changes. */
-  readonly stale: ChangedZnodeNotifier;
+  readonly subscriptions: ZnodeSubscriptions;
   readonly notes = new ConnectionCache();
   readonly writePermit: TemporaryWritePermit;
   readonly #deps: OpenConnectionDeps;
@@ -116,9 +115,9 @@ export class ActiveEnsembleConnection {
       id,
       clock,
       (watches) => emit('watches.changed', { connectionId: id, watches }),
-      (path) => this.stale.onWatchRemoved(path),
+      (path) => this.subscriptions.onWatchRemoved(path),
     );
-    this.stale = new ChangedZnodeNotifier(id, this.watches, clock, emit);
+    this.subscriptions = new ZnodeSubscriptions(this, clock, emit);
     this.#feedSender = new LogEntryBatchSender(clock, this.feed, (entries) => emit('feed.entries', entries));
     this.#requestSender = new LogEntryBatchSender(clock, this.requests, (entries) => emit('requests.entries', entries));
     this.#stateThrottle = createThrottle(clock, STATE_INTERVAL_MS, () => emit('connections.changed', this.state()));
@@ -263,6 +262,7 @@ export class ActiveEnsembleConnection {
   addCredentials(credentials: AuthCredentials): void {
     this.#added = [...this.#added.filter((entry) => !isSameAuthUser(entry, credentials)), credentials];
     this.notes.invalidatePermissions();
+    this.subscriptions.onSessionChanged();
   }
 
   /**
@@ -307,7 +307,7 @@ export class ActiveEnsembleConnection {
     this.feed.stop();
     this.watches.stop();
     this.watchValues.reads.stop();
-    this.stale.stop();
+    this.subscriptions.stop();
   }
 
   async #endSession(): Promise<void> {
@@ -318,7 +318,6 @@ export class ActiveEnsembleConnection {
     for (const unsubscribe of this.#unsubscribes) unsubscribe();
     this.#unsubscribes = [];
     this.watches.expireAll();
-    this.stale.clear();
     this.watchValues.cache.deleteWhere(() => true);
     this.notes.clear();
     this.#sessionFeed.reset();
@@ -374,6 +373,7 @@ export class ActiveEnsembleConnection {
     this.#sessionFeed.record(change);
     if (change.state === 'expired') this.#onExpired();
     this.#stateThrottle.request();
+    if (change.state !== change.previous) this.subscriptions.onSessionChanged();
   }
 
   #onExpired(): void {
@@ -388,7 +388,7 @@ export class ActiveEnsembleConnection {
     if (event.type === EventType.None || path === null) return;
     // With a chroot, ignore events for the config znode: inside the chroot, its path means a different znode.
     if (this.#ensemble.isOwnEvent(event) && this.#client.chroot !== '') return;
-    this.stale.onEvent(event);
+    this.subscriptions.onEvent(event);
     recordWatchEvent(this, event, path);
   }
 }

@@ -14,22 +14,16 @@ import type { ActiveEnsembleConnection } from '../connections/open-connection.ts
 import { OtherNode, type JournaledWriter } from '../history/write-recorder.ts';
 import { getServerZxidAndTimeOfReply } from '../connections/read-info.ts';
 import { asArrayBufferBytesOrNull } from '../util/plain-bytes.ts';
+import { toReadOptions, type WatcherProvider } from '../subscriptions/subscription-watches.ts';
 
-/**
- * Reads the data and stat of a znode.
- *
- * @param watch Whether to notify the UI when the znode changes.
- */
+/** Reads the data and stat of a znode. */
 export async function readNodeValue(
   connection: ActiveEnsembleConnection,
   path: string,
-  watch: boolean,
   signal: CancelSignal,
+  getWatcher?: WatcherProvider,
 ): Promise<NodeReadResult> {
-  const { data, stat, reply } = await connection.client.getData(path, {
-    signal,
-    watch: connection.stale.getWatcher(path, watch),
-  });
+  const { data, stat, reply } = await connection.client.getData(path, toReadOptions(getWatcher?.(path), signal));
   return { path, data: asArrayBufferBytesOrNull(data), stat, read: getServerZxidAndTimeOfReply(reply) };
 }
 
@@ -43,11 +37,11 @@ export async function readNodeValue(
 export async function readNodeValueAfterSync(
   connection: ActiveEnsembleConnection,
   path: string,
-  watch: boolean,
   signal: CancelSignal,
+  getWatcher?: WatcherProvider,
 ): Promise<NodeReadResult> {
   await connection.client.sync(path, { signal });
-  return { ...(await readNodeValue(connection, path, watch, signal)), newest: true };
+  return { ...(await readNodeValue(connection, path, signal, getWatcher)), newest: true };
 }
 
 /** Reads only the stat of a znode. Returns null if the znode does not exist. */
@@ -94,7 +88,7 @@ export async function writeNodeValue(
     if (!isWriteConflict(error)) throw error;
   }
   try {
-    return { kind: 'conflict', current: await readNodeValue(connection, path, false, signal) };
+    return { kind: 'conflict', current: await readNodeValue(connection, path, signal) };
   } catch (error) {
     if (isKeeperError(error, 'NoNode')) return { kind: 'gone' };
     throw error;

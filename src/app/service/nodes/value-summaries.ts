@@ -51,7 +51,7 @@ async function readValueSummary(
   signal: CancelSignal,
 ): Promise<Pick<NodeRowSummary, 'value' | 'layers'>> {
   try {
-    const { data } = await source.read(path, false, signal);
+    const { data } = await source.read(path, signal);
     if (data === null || data.length === 0) return { value: { kind: 'none' } };
     const {
       text,

@@ -26,20 +26,20 @@ export interface NodeReadOperations {
    */
   readonly getTraits?: () => ServerTraits;
   stat(path: string): Promise<Stat | null>;
-  names(path: string, watch: boolean): Promise<RawChildNameList>;
+  names(path: string): Promise<RawChildNameList>;
   read(path: string): Promise<{ readonly stat: Stat; readonly data: Uint8Array | null }>;
 }
 
 export const createNodeSourceReadOperations = (source: ZnodeTreeSource, signal: CancelSignal): NodeReadOperations => ({
   lacksEphemerals: source.lacksEphemerals === true,
   stat: async (path) => (await source.stat(path, signal))?.stat ?? null,
-  async names(path, watch) {
-    const listed = await source.children(path, { wideAbove: null, watch }, signal);
+  async names(path) {
+    const listed = await source.children(path, { wideAbove: null }, signal);
     return listed.kind === 'listed'
       ? new RawChildNameList(listed.names, listed.count)
       : new RawChildNameList(new Uint8Array(4), 0);
   },
-  read: (path) => source.read(path, false, signal),
+  read: (path) => source.read(path, signal),
 });
 
 export const createEndpointReadOperations = (endpoint: TransferEnsembleConnection): NodeReadOperations => ({
@@ -106,13 +106,17 @@ export class BudgetedNodeReader {
     this.#onRequest?.();
   }
 
-  /** Returns a znode's stat and child names, or null if it is missing or unreadable, or the budget is spent. */
-  async list(path: string, watch = false, maxChildren = MAX_LISTED_CHILDREN): Promise<NodeChildListing | null> {
+  /**
+   * Returns a znode's stat and child names, or null if it is missing or unreadable, or the budget is spent.
+   *
+   * @param listsEmpty Whether to list a znode without children too, so that a subscription sets a child watch on it.
+   */
+  async list(path: string, listsEmpty = false, maxChildren = MAX_LISTED_CHILDREN): Promise<NodeChildListing | null> {
     const stat = await this.#sendRequest(path, () => this.nodes.stat(path));
     if (stat === null) return null;
     if (stat.numChildren > maxChildren) return { stat, names: null };
-    if (stat.numChildren === 0 && !watch) return { stat, names: [] };
-    const list = await this.#sendRequest(path, () => this.nodes.names(path, watch));
+    if (stat.numChildren === 0 && !listsEmpty) return { stat, names: [] };
+    const list = await this.#sendRequest(path, () => this.nodes.names(path));
     return list && { stat, names: Array.from({ length: list.count }, (_, index) => list.at(index)) };
   }
 

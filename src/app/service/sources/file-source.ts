@@ -64,7 +64,7 @@ export function createExportFileSource(
           return { stat: { ...node.stat, numChildren: node.childCount }, locked: false, error: null };
         }),
       ),
-    async read(path, _watch, signal): Promise<NodeReadResult> {
+    async read(path, signal): Promise<NodeReadResult> {
       const { node, record } = await readRecord(path, signal);
       return {
         path,

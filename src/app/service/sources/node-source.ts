@@ -13,8 +13,6 @@ import type { ServerTraits } from '../../../core/model/capabilities.ts';
 export interface ListChildrenOptions {
   /** If a znode has more children than this limit, the children are only counted, not listed. Null means no limit. */
   readonly wideAbove: number | null;
-  /** Whether to notify the UI when the children change, if the source supports that. */
-  readonly watch: boolean;
 }
 
 export interface ZnodeTreeSource {
@@ -39,10 +37,9 @@ export interface ZnodeTreeSource {
   /**
    * Reads the data and stat of a znode.
    *
-   * @param watch Whether to notify the UI when the znode changes, if the source supports that.
    * @param newest Whether to sync with the leader first. This has no effect on a file.
    */
-  read(path: string, watch: boolean, signal: CancelSignal, newest?: boolean): Promise<NodeReadResult>;
+  read(path: string, signal: CancelSignal, newest?: boolean): Promise<NodeReadResult>;
   /** Returns the stat of a znode, or null if it does not exist. */
   stat(path: string, signal: CancelSignal): Promise<Pick<NodeReadResult, 'stat' | 'read'> | null>;
   /**

@@ -4,11 +4,15 @@
  */
 
 import type { TransferSourceOrTarget, TransferJobSpec } from '../../contract/jobs.ts';
+import type { SubscriptionParam } from '../../contract/subscriptions.ts';
 import type { SessionIdentityLookupDeps } from '../acl/identities.ts';
 import type { ConnectionsService } from '../connections/connections-service.ts';
-import type { CommandHandlersFor, ServiceEventEmitFn } from '../context.ts';
+import type { CommandHandlersFor, RendererCallContext, ServiceEventEmitFn } from '../context.ts';
 import type { PlatformAdapters } from '../ports.ts';
 import { readZnodeDataSummaries } from '../nodes/value-summaries.ts';
+import { createSubscribedSource } from '../subscriptions/subscribed-source.ts';
+import type { WatcherProvider } from '../subscriptions/subscription-watches.ts';
+import type { SubscriptionPolicy } from '../subscriptions/tracked-read.ts';
 import { countSubtreeNodes } from './count-nodes.ts';
 import { createZnodeSourceForLiveEnsemble } from './live-source.ts';
 import { OpenFileRegistry } from './opened-files.ts';
@@ -34,6 +38,29 @@ export class NodeSourceRegistry {
     return (
       this.files.find(connectionId)?.source ??
       createZnodeSourceForLiveEnsemble(this.#deps, this.#deps.connections.get(connectionId))
+    );
+  }
+
+  /**
+   * Runs a call that reads from a source. With `subscription`, the caller is notified when anything that `read` has
+   * read changes. A handler must call this before it awaits anything, or the end of the subscription could overtake it.
+   *
+   * @throws UsageError UnknownConnection, or the error of `read`.
+   */
+  readSubscribed<T>(
+    { connectionId, subscription }: { readonly connectionId: string; readonly subscription?: SubscriptionParam },
+    { caller }: RendererCallContext,
+    policy: SubscriptionPolicy,
+    read: (source: ZnodeTreeSource) => Promise<T>,
+  ): Promise<T> {
+    const connection = this.#deps.connections.find(connectionId);
+    if (connection === undefined || subscription === undefined) return read(this.get(connectionId));
+    const { subscriptions } = connection;
+    const getWatcher: WatcherProvider = (path) =>
+      policy.setsWatches ? subscriptions.watches.getWatcher(path) : undefined;
+    const source = createZnodeSourceForLiveEnsemble(this.#deps, connection, getWatcher);
+    return subscriptions.runCall(subscription, caller, policy, (reads) =>
+      read(createSubscribedSource({ source, reads, getWatcher, getClient: () => connection.client })),
     );
   }
 
@@ -66,9 +93,15 @@ type SourceCommandName =
   | 'node.read'
   | 'node.stat'
   | 'acl.read'
+  | 'subscriptions.end'
   | 'connections.list'
   | 'connections.close'
   | 'connections.openFile';
+
+const OPEN_ZNODE: SubscriptionPolicy = { setsWatches: true, priority: 'openZnode' };
+const CHILD_LIST: SubscriptionPolicy = { setsWatches: true, priority: 'background' };
+/** Watches for rows would have to be set and removed with every scroll. */
+const VISIBLE_ROWS: SubscriptionPolicy = { setsWatches: false, priority: 'visibleRow' };
 
 export function createSourceHandlers(
   sources: NodeSourceRegistry,
@@ -76,18 +109,28 @@ export function createSourceHandlers(
 ): CommandHandlersFor<SourceCommandName> {
   const { files } = sources;
   return {
-    'tree.children': ({ connectionId, path, wideAbove, watch }, { signal }) =>
-      sources.get(connectionId).children(path, { wideAbove, watch }, signal),
-    'tree.stats': ({ connectionId, paths }, { signal }) => sources.get(connectionId).readRowStats(paths, signal),
+    'tree.children': (params, call) =>
+      sources.readSubscribed(params, call, CHILD_LIST, (source) => source.children(params.path, params, call.signal)),
+    'tree.stats': (params, call) =>
+      sources.readSubscribed(params, call, VISIBLE_ROWS, (source) => source.readRowStats(params.paths, call.signal)),
     'tree.countNodes': async ({ connectionId, path }, { signal }) => ({
       nodes: await countSubtreeNodes(files, connections, connectionId, path, signal),
     }),
-    'node.summaries': ({ connectionId, paths }, { signal }) =>
-      readZnodeDataSummaries(sources.get(connectionId), paths, signal),
-    'node.read': ({ connectionId, path, watch, newest }, { signal }) =>
-      sources.get(connectionId).read(path, watch, signal, newest),
+    'node.summaries': (params, call) =>
+      sources.readSubscribed(params, call, VISIBLE_ROWS, (source) =>
+        readZnodeDataSummaries(source, params.paths, call.signal),
+      ),
+    'node.read': (params, call) =>
+      sources.readSubscribed(params, call, OPEN_ZNODE, (source) =>
+        source.read(params.path, call.signal, params.newest),
+      ),
     'node.stat': ({ connectionId, path }, { signal }) => sources.get(connectionId).stat(path, signal),
-    'acl.read': ({ connectionId, path }, { signal }) => sources.get(connectionId).acl(path, signal),
+    'acl.read': (params, call) =>
+      sources.readSubscribed(params, call, OPEN_ZNODE, (source) => source.acl(params.path, call.signal)),
+    'subscriptions.end': ({ connectionId, id }) => {
+      connections.find(connectionId)?.subscriptions.end(id);
+      return null;
+    },
     'connections.list': () => [...connections.list(), ...files.list()],
     'connections.openFile': ({ file, edited = false }, { signal }) => files.open(file, edited, signal),
     'connections.close': async ({ connectionId }) => {

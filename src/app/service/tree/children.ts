@@ -11,6 +11,7 @@ import type { ActiveEnsembleConnection } from '../connections/open-connection.ts
 import { getServerZxidAndTimeOfReply } from '../connections/read-info.ts';
 import type { ListChildrenOptions } from '../sources/node-source.ts';
 import { asArrayBufferBytes } from '../util/plain-bytes.ts';
+import { toReadOptions, type WatcherProvider } from '../subscriptions/subscription-watches.ts';
 
 /** Before listing children, the cached child count is read again if it is older than this. */
 const COUNT_CACHE_TTL_MS = 30_000;
@@ -23,7 +24,7 @@ const COUNT_CACHE_TTL_MS = 30_000;
 export async function listChildren(
   connection: ActiveEnsembleConnection,
   path: string,
-  { wideAbove, watch }: ListChildrenOptions,
+  { wideAbove, getWatcher }: ListChildrenOptions & { readonly getWatcher: WatcherProvider | undefined },
   nowMs: number,
   signal: CancelSignal,
 ): Promise<ChildListResult> {
@@ -39,10 +40,7 @@ export async function listChildren(
       return { kind: 'wide', count: stat.numChildren, stat, read: getServerZxidAndTimeOfReply(reply) };
     }
   }
-  const { names, count, stat, reply } = await client.getChildrenRaw(path, {
-    signal,
-    watch: connection.stale.getWatcher(path, watch),
-  });
+  const { names, count, stat, reply } = await client.getChildrenRaw(path, toReadOptions(getWatcher?.(path), signal));
   notes.counts.set(path, { count, atMs: nowMs });
   return { kind: 'listed', count, names: asArrayBufferBytes(names), stat, read: getServerZxidAndTimeOfReply(reply) };
 }

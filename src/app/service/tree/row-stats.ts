@@ -22,7 +22,7 @@ import { mapWithConcurrency } from '../../../core/tasks/pool.ts';
 type RowResult = InferOutput<typeof TreeRowStat>;
 
 /** The maximum number of rows that are read concurrently. Each row has at most two requests in flight. */
-const MAX_CONCURRENT_ROWS = 48;
+export const MAX_CONCURRENT_ROWS = 48;
 
 /**
  * Reads the stat and lock state of each path with pipelined requests, and returns them in the same order.

@@ -68,7 +68,7 @@ async function emulateWatch(connection: ActiveEnsembleConnection, watch: UserWat
   const { client, watches, feed } = connection;
   // The UI needs its own one-time watches on this path again.
   watches.endCoverage(watch);
-  connection.stale.onWatchRemoved(watch.path);
+  connection.subscriptions.onWatchRemoved(watch.path);
   watch.emulation = new EmulatedPersistentWatch({
     client,
     reads: connection.watchValues.reads,

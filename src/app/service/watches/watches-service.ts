@@ -47,7 +47,7 @@ async function addWatch(
     await setWatchOnServer(connection, watch, signal);
   } catch (error) {
     if (client === connection.client) watches.endCoverage(watch);
-    if (!watch.oneShot) connection.stale.onWatchRemoved(path);
+    if (!watch.oneShot) connection.subscriptions.onWatchRemoved(path);
     throw error;
   } finally {
     watches.pendingCount--;
@@ -137,7 +137,7 @@ async function removeWatch(connection: ActiveEnsembleConnection, watchId: string
   if (watch.ended === null) connection.watches.endCoverage(watch);
   connection.watches.remove(watchId);
   dropUnwatchedValues(connection, watch.path);
-  if (!watch.oneShot) connection.stale.onWatchRemoved(watch.path);
+  if (!watch.oneShot) connection.subscriptions.onWatchRemoved(watch.path);
 }
 
 async function removeFromServer(

@@ -25,6 +25,7 @@ const {
   placeholder = '',
   readOnlyReason = '',
   problem = null,
+  revision = 0,
 } = defineProps<{
   language?: string | undefined;
   readOnly?: boolean | undefined;
@@ -36,6 +37,8 @@ const {
   problem?: { readonly line: number; readonly column: number; readonly text: string } | null | undefined;
   /** The message shown when the user types into a read-only editor. */
   readOnlyReason?: string | undefined;
+  /** Changes when the text comes from another client. That clears the undo stack, so Undo cannot revert the write. */
+  revision?: number | undefined;
 }>();
 const text = defineModel<string>({ required: true });
 const emit = defineEmits<{
@@ -86,8 +89,7 @@ function onContentChange(): void {
   else timer ??= setTimeout(emitText, EMIT_THROTTLE_MS);
 }
 
-/** Replaces the text. The replacement can be undone, unless the text is large. */
-function replaceText(next: string): void {
+function replaceText(next: string, isUndoable: boolean): void {
   const model = instance.value?.getModel();
   if (!monaco.value || !model) return;
   allowedFeatures.value = getAllowedEditorFeatures(next);
@@ -97,9 +99,11 @@ function replaceText(next: string): void {
   const eol = next.includes('\r\n')
     ? monaco.value.editor.EndOfLineSequence.CRLF
     : monaco.value.editor.EndOfLineSequence.LF;
-  if (next.length > LARGE_TEXT_LENGTH) {
+  if (!isUndoable) {
+    const viewState = instance.value?.saveViewState() ?? null;
     model.setValue(preserveLeadingByteOrderMark(next));
     model.setEOL(eol);
+    instance.value?.restoreViewState(viewState);
   } else {
     model.setEOL(eol);
     model.pushStackElement();
@@ -149,8 +153,9 @@ function create(): void {
 }
 
 watch([monaco, host], create, { flush: 'post' });
-watch(text, (next) => {
-  if (next !== lastEmitted) replaceText(next);
+watch([text, () => revision], ([next], [, previousRevision]) => {
+  if (revision !== previousRevision) replaceText(next, false);
+  else if (next !== lastEmitted) replaceText(next, next.length <= LARGE_TEXT_LENGTH);
 });
 watch(effectiveLanguage, (next) => {
   const model = instance.value?.getModel();

@@ -30,7 +30,7 @@ export interface AclEditorState {
    * is unmounted.
    */
   readonly excludePaths: readonly string[];
-  readonly busy: 'idle' | 'reading' | 'saving';
+  readonly busy: 'idle' | 'saving';
 }
 
 export const INITIAL_ACL_EDITOR_STATE: AclEditorState = {
@@ -49,7 +49,7 @@ export const INITIAL_ACL_EDITOR_STATE: AclEditorState = {
 export const getCurrentAclEntries = (doc: AclEditorState): readonly Acl[] => doc.draft ?? doc.base?.acl ?? [];
 
 export function applyAclReadResult(doc: AclEditorState, value: AclReadResult): AclEditorState {
-  const next: AclEditorState = { ...doc, failure: null, gone: false, busy: doc.busy === 'reading' ? 'idle' : doc.busy };
+  const next: AclEditorState = { ...doc, failure: null, gone: false };
   if (doc.base === null || doc.draft === null || equalAcls(doc.draft, value.acl)) {
     return { ...next, base: value, draft: null, theirs: null, saveFailure: null };
   }
@@ -58,15 +58,14 @@ export function applyAclReadResult(doc: AclEditorState, value: AclReadResult): A
 }
 
 export function applyAclReadFailure(doc: AclEditorState, failure: Failure): AclEditorState {
-  const idle: AclEditorState = { ...doc, busy: doc.busy === 'reading' ? 'idle' : doc.busy };
   // The session has lost access, so the ACL that was read earlier is certainly outdated.
-  if (failure.code === 'NoAuth' && doc.draft === null) return { ...idle, base: null, failure };
-  return failure.code === 'NoNode' && doc.base !== null ? { ...idle, gone: true } : { ...idle, failure };
+  if (failure.code === 'NoAuth') return { ...doc, base: doc.draft === null ? null : doc.base, gone: false, failure };
+  return failure.code === 'NoNode' && doc.base !== null ? { ...doc, gone: true, failure: null } : { ...doc, failure };
 }
 
 export function applyAclEdit(doc: AclEditorState, acl: readonly Acl[]): AclEditorState {
   if (doc.base === null) return doc;
-  return { ...doc, draft: equalAcls(acl, doc.base.acl) ? null : acl };
+  return equalAcls(acl, doc.base.acl) ? revertAclEdit(doc) : { ...doc, draft: acl };
 }
 
 export function applyAclWriteOutcome(
@@ -93,7 +92,8 @@ export function applyAclWriteOutcome(
 
 /** Discards the edit and shows the latest known ACL from the server. */
 export function revertAclEdit(doc: AclEditorState): AclEditorState {
-  return { ...doc, base: doc.theirs ?? doc.base, draft: null, theirs: null, saveFailure: null };
+  const base = doc.failure?.code === 'NoAuth' ? null : (doc.theirs ?? doc.base);
+  return { ...doc, base, draft: null, theirs: null, saveFailure: null };
 }
 
 /**

@@ -1,20 +1,19 @@
 /**
  * The table of one znode's children. Names are listed immediately, and stats and value previews are loaded only for the
- * visible rows. A child watch keeps the list up to date.
+ * visible rows.
  */
 
 import { computed, onScopeDispose, shallowRef, watch, type ComputedRef, type Ref, type ShallowRef } from 'vue';
-import type { NodeRowSummary } from '../../contract/nodes.ts';
+import { MAX_ROWS_PER_CALL, type NodeRowSummary } from '../../contract/nodes.ts';
 import type { Failure } from '../../contract/shapes.ts';
 import { unescapeDisplayText } from '../../../core/model/display-escape.ts';
-import { joinPath, getZnodeName, getParentPath } from '../../../core/model/znode-path.ts';
+import { joinPath } from '../../../core/model/znode-path.ts';
 import { LatestOnlyTaskRunner, type TimeSlicedTask } from '../base/time-slicing.ts';
 import { NameMatchCache } from '../base/tree/name-filter.ts';
-import { findNameIndex, NATURAL_NAME_ORDER } from '../base/tree/name-order.ts';
+import { NATURAL_NAME_ORDER } from '../base/tree/name-order.ts';
 import { createChildNamesView, type ChildNames } from '../base/tree/child-names.ts';
-import { sortJuteNameVector } from '../base/tree/sort-names.ts';
-import { useAppStore } from './app.ts';
-import { getBackend, toUiFailure, isCallCancelledError } from './backend.ts';
+import { subscribeToChildList } from './subscriptions/child-list.ts';
+import { subscribeToVisibleRows } from './subscriptions/visible-rows.ts';
 
 export type { NodeRowSummary } from '../../contract/nodes.ts';
 
@@ -25,19 +24,11 @@ export interface ChildrenSortOrder {
   readonly descending: boolean;
 }
 
-/** The number of children whose details are requested in one call. */
-const BATCH_SIZE = 50;
-/**
- * The minimum time between two requests for the child list. It limits the requests when children change many times in a
- * row. The first change is shown without this wait.
- */
-const MIN_RELIST_INTERVAL_MS = 1_000;
-const DEBOUNCE_MS = 40;
 /**
  * The maximum number of children that can be sorted by size or modification time, because that requires reading every
  * child.
  */
-export const MAX_CHILDREN_FOR_SORT_BY_STAT = 500;
+export const MAX_CHILDREN_FOR_SORT_BY_STAT = MAX_ROWS_PER_CALL;
 
 export interface ChildrenTable {
   /** The filtered and sorted names, or null until the children have been listed. */
@@ -45,12 +36,14 @@ export interface ChildrenTable {
   readonly order: ShallowRef<ChildrenSortOrder>;
   readonly filter: ShallowRef<string>;
   /** The total number of children. It is set even if there are too many to list automatically. */
-  readonly count: ShallowRef<number>;
-  readonly isWide: ShallowRef<boolean>;
-  readonly failure: ShallowRef<Failure | null>;
+  readonly count: ComputedRef<number>;
+  /** Whether there are too many children to list automatically, and the user has not asked for them. */
+  readonly isWide: ComputedRef<boolean>;
+  readonly isStale: ComputedRef<boolean>;
+  readonly failure: ComputedRef<Failure | null>;
+  /** The indexes of the first and last visible rows. The view sets them. */
+  readonly visibleRange: ShallowRef<readonly [number, number]>;
   summaryOf(name: string): NodeRowSummary | undefined;
-  /** Loads the details of the given children, unless they are cached. Call this whenever the visible rows change. */
-  loadSummaries(names: ChildNames): void;
   /**
    * Reloads the list of children.
    *
@@ -60,9 +53,9 @@ export interface ChildrenTable {
 }
 
 /** Returns the names that match the filter. */
-function* filterNames(filter: string, listed: ChildNames): TimeSlicedTask<ChildNames> {
+function* filterNames(filter: string, listed: ChildNames | null): TimeSlicedTask<ChildNames | null> {
   const query = unescapeDisplayText(filter.trim());
-  if (query === '') return listed;
+  if (query === '' || listed === null) return listed;
   const indices = yield* new NameMatchCache(query).findMatches(listed);
   return createChildNamesView(listed, indices.length, (at) => indices[at] as number);
 }
@@ -96,98 +89,16 @@ function useFiltered(
   const found = shallowRef<ChildNames | null>(null);
   const filtering = new LatestOnlyTaskRunner();
   watch([listed, filter], ([all, text]) => {
-    if (all !== null) void filtering.run(filterNames(text, all), (matches) => (found.value = matches));
+    void filtering.run(filterNames(text, all), (matches) => (found.value = matches));
   });
   onScopeDispose(() => filtering.stop());
   return found;
 }
 
-/**
- * Calls `relist` when children are created or deleted. Changes are coalesced, and are deferred while the table is
- * hidden.
- */
-function useChildrenChanges(
-  connectionId: string,
-  path: string,
-  onScreen: Readonly<Ref<boolean>>,
-  relist: () => void,
-  reread: (name: string) => void,
-): void {
-  let stale = false;
-  let relistedAtMs = -Infinity;
-  let timer: ReturnType<typeof setTimeout> | undefined;
-  const scheduleRelist = (): void => {
-    if (!stale || !onScreen.value || timer !== undefined) return;
-    timer = setTimeout(
-      () => {
-        timer = undefined;
-        if (!onScreen.value) return;
-        stale = false;
-        relistedAtMs = performance.now();
-        relist();
-      },
-      Math.max(DEBOUNCE_MS, relistedAtMs + MIN_RELIST_INTERVAL_MS - performance.now()),
-    );
-  };
-  const stop = getBackend().on('tree.stale', (change) => {
-    if (change.connectionId !== connectionId) return;
-    if (getParentPath(change.path) === path) reread(getZnodeName(change.path));
-    if (change.path !== path || change.what !== 'children') return;
-    stale = true;
-    scheduleRelist();
-  });
-  watch(onScreen, scheduleRelist);
-  onScopeDispose(() => {
-    stop();
-    clearTimeout(timer);
-  });
-}
-
-/** Caches the stat and value preview of each child. An invalidated entry stays visible until it is loaded again. */
-function createSummaryCache(connectionId: string, path: string, onError: (error: unknown) => void) {
-  const summaries = shallowRef<ReadonlyMap<string, NodeRowSummary>>(new Map());
-  const requested = new Set<string>();
-
-  async function load(wanted: ChildNames): Promise<void> {
-    const missing = [...wanted].filter((name) => !requested.has(name));
-    for (const name of missing) requested.add(name);
-    for (let at = 0; at < missing.length; at += BATCH_SIZE) {
-      const batch = missing.slice(at, at + BATCH_SIZE);
-      try {
-        const found = await getBackend().call('node.summaries', {
-          connectionId,
-          paths: batch.map((name) => joinPath(path, name)),
-        });
-        summaries.value = new Map([
-          ...summaries.value,
-          ...batch.map((name, index) => [name, found[index] as NodeRowSummary] as const),
-        ]);
-      } catch (error) {
-        for (const name of batch) requested.delete(name);
-        if (!isCallCancelledError(error)) onError(error);
-        return;
-      }
-    }
-  }
-
-  return {
-    load,
-    get: (name: string): NodeRowSummary | undefined => summaries.value.get(name),
-    /**
-     * Reloads the stat and value preview of one child after a watch on it has fired. This table sets no such watch, but
-     * the tree and the child's own tab do.
-     */
-    reload: (name: string): void => {
-      if (requested.delete(name)) void load([name]);
-    },
-    invalidateAll: (): void => requested.clear(),
-    /**
-     * Marks the cached details of a child as outdated if the child is not in `sorted`, the current list of children.
-     */
-    invalidateMissing: (sorted: ChildNames): void => {
-      for (const name of requested) if (findNameIndex(sorted, name, NATURAL_NAME_ORDER) === -1) requested.delete(name);
-    },
-  };
+/** Returns the names from index `first` to index `last`, inclusive, without decoding the other names. */
+export function getNamesInRange(names: ChildNames, first: number, last: number): string[] {
+  const from = Math.max(0, first);
+  return Array.from({ length: Math.min(last + 1, names.length) - from }, (_, at) => names.at(from + at) as string);
 }
 
 /**
@@ -196,72 +107,46 @@ function createSummaryCache(connectionId: string, path: string, onError: (error:
  *
  * @param isShown Whether the table is visible.
  */
-export function useChildrenTable(connectionId: string, path: string, isShown: Readonly<Ref<boolean>>): ChildrenTable {
-  const app = useAppStore();
-  const listed = shallowRef<ChildNames | null>(null);
+export function useChildrenTable(connectionId: string, path: string, isShown: () => boolean): ChildrenTable {
   const order = shallowRef<ChildrenSortOrder>({ by: 'name', descending: false });
   const filter = shallowRef('');
-  const count = shallowRef(0);
-  const isWide = shallowRef(false);
-  const failure = shallowRef<Failure | null>(null);
-  const summaries = createSummaryCache(connectionId, path, (error) => (failure.value = toUiFailure(error)));
-  const sorting = new LatestOnlyTaskRunner();
-  onScopeDispose(() => sorting.stop());
-  const filtered = useFiltered(listed, filter);
-  const summaryOf = summaries.get;
-  const names = computed(() => (filtered.value === null ? null : sortChildren(filtered.value, order.value, summaryOf)));
-
-  /**
-   * Lists the children and sorts them.
-   *
-   * @param reloadSummaries Whether to reload the cached details too. Otherwise only the details of new children are
-   *   loaded.
-   */
-  async function read(all: boolean, reloadSummaries: boolean): Promise<void> {
-    try {
-      const wideAbove = all ? null : app.settings.wideNodeChildren;
-      const found = await getBackend().call('tree.children', {
-        connectionId,
-        path,
-        wideAbove,
-        watch: app.settings.liveRefresh,
-      });
-      count.value = found.count;
-      isWide.value = found.kind === 'wide';
-      if (found.count > MAX_CHILDREN_FOR_SORT_BY_STAT && order.value.by !== 'name')
+  const visibleRange = shallowRef<readonly [number, number]>([0, -1]);
+  const { subscription, refresh } = subscribeToChildList({
+    connectionId,
+    path,
+    isShown,
+    getOrder: () => NATURAL_NAME_ORDER,
+    onValue({ count }) {
+      if (count > MAX_CHILDREN_FOR_SORT_BY_STAT && order.value.by !== 'name')
         order.value = { by: 'name', descending: false };
-      failure.value = null;
-      if (found.kind !== 'listed') return;
-      if (reloadSummaries) summaries.invalidateAll();
-      await sorting.run(sortJuteNameVector(found.names, NATURAL_NAME_ORDER), (sorted) => {
-        listed.value = sorted;
-        summaries.invalidateMissing(sorted);
-        // Sorting by size or time needs the details of every child. When sorting by name, the view requests only the
-        // visible rows.
-        if (order.value.by !== 'name') void summaries.load(sorted);
-      });
-    } catch (error) {
-      if (!isCallCancelledError(error)) failure.value = toUiFailure(error);
-    }
-  }
-
-  useChildrenChanges(connectionId, path, isShown, () => void read(false, false), summaries.reload);
-  // No watch reports changes to a child's data or child count, so reload these details when the table becomes visible
-  // again.
-  watch(isShown, (shown) => {
-    if (shown && listed.value !== null) void read(false, true);
+    },
   });
-  const list = (all = false): Promise<void> => read(all, true);
-  void list();
+  const children = subscription.value;
+  const filtered = useFiltered(
+    computed(() => children.value?.listed?.names ?? null),
+    filter,
+  );
+  const summaryOf: ChildrenTable['summaryOf'] = (name) => rows.value.value?.get(joinPath(path, name));
+  const names = computed(() => (filtered.value === null ? null : sortChildren(filtered.value, order.value, summaryOf)));
+  const rows = subscribeToVisibleRows('node.summaries', connectionId, isShown, (): string[] => {
+    // Sorting by size or time needs the details of every child.
+    const needed =
+      order.value.by === 'name' ? getNamesInRange(names.value ?? [], ...visibleRange.value) : (filtered.value ?? []);
+    return Array.from(needed, (name) => joinPath(path, name));
+  });
+
   return {
     names,
     order,
     filter,
-    count,
-    isWide,
-    failure,
-    list,
+    visibleRange,
     summaryOf,
-    loadSummaries: (shown) => void summaries.load(shown),
+    count: computed(() => children.value?.count ?? 0),
+    isWide: computed(() => children.value?.listed === null),
+    isStale: computed(
+      () => children.value?.isOutdated === true || [subscription, rows].some(({ status }) => status.value === 'stale'),
+    ),
+    failure: computed(() => subscription.failure.value ?? rows.failure.value),
+    list: async (all) => void (await Promise.all([refresh(all), rows.refresh()])),
   };
 }

@@ -1,6 +1,4 @@
-/**
- * Adds credentials to an open session, optionally saves them in the profile, and rereads the znodes that were denied.
- */
+/** Adds credentials to an open session, and optionally saves them in the profile. */
 
 import { defineStore } from 'pinia';
 import type { CommandParams } from '../../contract/contract.ts';
@@ -8,7 +6,6 @@ import { getBackend } from './backend.ts';
 import { useConnectionsStore } from './connections.ts';
 import { useNodeStore } from './node.ts';
 import { toProfileDraft, useProfilesStore } from './profiles.ts';
-import { useTreeStore } from './tree.ts';
 
 export type CredentialsToAdd = Omit<CommandParams<'connections.addAuth'>, 'connectionId'>;
 
@@ -16,18 +13,16 @@ export const useCredentialsStore = defineStore('credentials', () => {
   const connections = useConnectionsStore();
   const profiles = useProfilesStore();
   const nodes = useNodeStore();
-  const trees = useTreeStore();
 
   /**
-   * Adds credentials to the session, then refreshes the tree and rereads the open znodes that failed with NoAuth.
+   * Adds credentials to the session.
    *
    * @returns Whether the session can now read `path`.
    * @throws ApiError if the credentials cannot be added.
    */
   async function add(connectionId: string, path: string, credentials: CredentialsToAdd): Promise<boolean> {
     await getBackend().call('connections.addAuth', { connectionId, ...credentials });
-    void trees.of(connectionId).refreshAll();
-    await nodes.rereadDenied(connectionId);
+    await nodes.refresh(connectionId, path);
     return nodes.doc(connectionId, path)?.failure?.code !== 'NoAuth';
   }
 

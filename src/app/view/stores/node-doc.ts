@@ -5,7 +5,7 @@
  */
 
 import type { NodeReadResult, NodeWriteOutcome } from '../../contract/nodes.ts';
-import type { Failure, ReadServerZxidAndTime } from '../../contract/shapes.ts';
+import type { Failure } from '../../contract/shapes.ts';
 import type { Stat } from '../../../core/model/stat.ts';
 import type { LayeredValueEdit } from '../editor/value/layered-value.ts';
 
@@ -29,10 +29,11 @@ export interface NodeEditorState {
   readonly conflict: NodeReadResult | null;
   /** Whether the znode was deleted after it was read. */
   readonly gone: boolean;
-  /** Whether the znode has changed on the server but was not reread, because live refresh is off. */
-  readonly stale: boolean;
+  /** The error of the last read, or null if it succeeded. */
   readonly failure: Failure | null;
-  readonly busy: 'idle' | 'reading' | 'saving';
+  /** The error of the last save. Reads do not clear it while the edit is unsaved. */
+  readonly saveFailure: Failure | null;
+  readonly busy: 'idle' | 'saving';
   /** The number of times that a read has replaced the displayed data. Views watch this to highlight the update. */
   readonly refreshes: number;
 }
@@ -47,8 +48,8 @@ export function createNodeEditorState(connectionId: string, path: string): NodeE
     theirsSeen: false,
     conflict: null,
     gone: false,
-    stale: false,
     failure: null,
+    saveFailure: null,
     busy: 'idle',
     refreshes: 0,
   };
@@ -58,6 +59,9 @@ export function createNodeEditorState(connectionId: string, path: string): NodeE
 export function getCurrentNodeData(doc: NodeEditorState): ZnodeValueBytes {
   return doc.draft === null ? (doc.base?.data ?? null) : doc.draft.data;
 }
+
+/** Returns the latest value from the server, which can be newer than the one that a draft is based on. */
+export const getServerValue = (doc: NodeEditorState | null): NodeReadResult | null => doc?.theirs ?? doc?.base ?? null;
 
 export const hasUnsavedData = (doc: NodeEditorState): boolean => doc.draft !== null;
 
@@ -74,22 +78,17 @@ export function isSameNodeData(a: ZnodeValueBytes, b: ZnodeValueBytes): boolean 
 }
 
 /** Returns whether two stats refer to the same data write of the same znode. */
-const isSameWrite = (a: Stat, b: Stat): boolean => a.mzxid === b.mzxid && a.czxid === b.czxid;
+const isSameWrite = (a: Stat, b: Stat): boolean => a.mzxid === b.mzxid && a.czxid === b.czxid && a.ctime === b.ctime;
 
 /** Applies the result of a read. An unsaved edit is kept, and a newer server value is recorded in `theirs`. */
 export function applyZnodeReadResult(doc: NodeEditorState, value: NodeReadResult): NodeEditorState {
-  const next: NodeEditorState = {
-    ...doc,
-    failure: null,
-    gone: false,
-    stale: false,
-    busy: doc.busy === 'reading' ? 'idle' : doc.busy,
-  };
+  const next: NodeEditorState = { ...doc, failure: null, gone: false };
   if (doc.base === null) return resetToValue(next, value);
-  if (isSameWrite(doc.base.stat, value.stat) && !doc.gone)
+  // The server updates quota statistics without a transaction, so equal stats do not prove equal data.
+  const changed = !isSameNodeData(doc.base.data, value.data);
+  if (isSameWrite(doc.base.stat, value.stat) && !doc.gone && !changed)
     return { ...next, base: { ...value, data: doc.base.data }, theirs: null, conflict: null };
   if (doc.draft === null) {
-    const changed = !isSameNodeData(doc.base.data, value.data);
     return { ...resetToValue(next, value), refreshes: doc.refreshes + (changed ? 1 : 0) };
   }
   // The server already has the edited data, so there is nothing left to save.
@@ -100,42 +99,22 @@ export function applyZnodeReadResult(doc: NodeEditorState, value: NodeReadResult
 
 /** Applies a failed read. If the error is NoNode and an earlier read had succeeded, the znode is marked as deleted. */
 export function applyNodeReadFailure(doc: NodeEditorState, failure: Failure): NodeEditorState {
-  const idle: NodeEditorState = { ...doc, busy: doc.busy === 'reading' ? 'idle' : doc.busy };
-  if (failure.code === 'NoNode' && doc.base !== null) return markNodeDeleted(idle);
-  return { ...idle, failure };
+  if (failure.code === 'NoNode' && doc.base !== null) return markNodeDeleted(doc);
+  // Without READ permission, the value that was read earlier cannot be kept current.
+  if (failure.code === 'NoAuth') return { ...doc, base: doc.draft === null ? null : doc.base, gone: false, failure };
+  return { ...doc, failure };
 }
 
 /** Marks the znode as deleted. The last value that was read stays visible. */
 export function markNodeDeleted(doc: NodeEditorState): NodeEditorState {
-  return { ...doc, gone: true, stale: false, theirs: null, conflict: null, failure: null };
+  return { ...doc, gone: true, theirs: null, conflict: null, failure: null };
 }
 
 /** Applies the user's edit. If the data equals the base value again, the draft is dropped. */
 export function applyNodeEdit(doc: NodeEditorState, data: ZnodeValueBytes, within?: LayeredValueEdit): NodeEditorState {
   if (doc.base === null) return doc;
   if (!isSameNodeData(data, doc.base.data)) return { ...doc, draft: { data, within } };
-  return doc.theirs === null
-    ? { ...doc, draft: null }
-    : resetToValue({ ...doc, refreshes: doc.refreshes + 1 }, doc.theirs);
-}
-
-/**
- * Applies a stat that was read without data. The stat is ignored if the data has changed, because it would not match
- * the displayed value.
- */
-export function applyNodeStat(doc: NodeEditorState, stat: Stat, read: ReadServerZxidAndTime): NodeEditorState {
-  if (doc.base === null || !isSameWrite(doc.base.stat, stat)) return doc;
-  // Drop the `newest` flag, which says that the value is as recent as the leader's. An ordinary read cannot guarantee
-  // that.
-  const { newest: _newest, ...base } = doc.base;
-  return { ...doc, base: { ...base, stat, read } };
-}
-
-/** Takes the ACL version from the stat of an ACL write. The session may no longer be permitted to read the stat. */
-export function applyNodeAclVersion(doc: NodeEditorState, { czxid, aversion }: Stat): NodeEditorState {
-  const { base } = doc;
-  if (base === null || base.stat.czxid !== czxid || base.stat.aversion >= aversion) return doc;
-  return { ...doc, base: { ...base, stat: { ...base.stat, aversion } } };
+  return revertNodeEdit(doc);
 }
 
 /** Applies the outcome of a save. Changes typed during the save remain as a draft on top of the saved value. */
@@ -144,7 +123,7 @@ export function applyNodeWriteOutcome(
   sent: ZnodeValueBytes,
   outcome: NodeWriteOutcome,
 ): NodeEditorState {
-  const next: NodeEditorState = { ...doc, busy: 'idle', failure: null };
+  const next: NodeEditorState = { ...doc, busy: 'idle', saveFailure: null };
   switch (outcome.kind) {
     case 'gone':
       return markNodeDeleted(next);
@@ -161,7 +140,6 @@ export function applyNodeWriteOutcome(
         theirsSeen: false,
         conflict: null,
         gone: false,
-        stale: false,
       };
     }
   }
@@ -170,6 +148,7 @@ export function applyNodeWriteOutcome(
 /** Discards the edit, and shows the server's newer value if there is one, otherwise the base value. */
 export function revertNodeEdit(doc: NodeEditorState): NodeEditorState {
   const value = doc.theirs ?? doc.base;
+  if (doc.failure?.code === 'NoAuth' && value !== null) return { ...resetToValue(doc, value), base: null };
   // `refreshes` counts how often a newer server value has replaced the displayed data. Returning to the base value does
   // not count.
   return value === null
@@ -177,19 +156,6 @@ export function revertNodeEdit(doc: NodeEditorState): NodeEditorState {
     : { ...resetToValue(doc, value), refreshes: doc.refreshes + (doc.theirs === null ? 0 : 1) };
 }
 
-/**
- * Keeps the user's edit, but bases it on the server's newer value. The next save then expects the version of that newer
- * value. Call this after the user has compared the edit with the newer value.
- */
-export function rebaseNodeEdit(doc: NodeEditorState, value: NodeReadResult): NodeEditorState {
-  const mine = getCurrentNodeData(doc);
-  return applyNodeEdit(
-    { ...doc, base: value, theirs: null, theirsSeen: false, conflict: null },
-    mine,
-    doc.draft?.within,
-  );
-}
-
 function resetToValue(doc: NodeEditorState, value: NodeReadResult): NodeEditorState {
-  return { ...doc, base: value, draft: null, theirs: null, theirsSeen: false, conflict: null, stale: false };
+  return { ...doc, base: value, draft: null, theirs: null, theirsSeen: false, conflict: null, saveFailure: null };
 }

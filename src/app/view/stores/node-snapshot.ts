@@ -17,7 +17,7 @@ export const useZnodeReaderStore = defineStore('nodeNow', () => {
    */
   async function read(connectionId: string, path: string): Promise<TransferZnodeDetails | null> {
     try {
-      const { data, stat } = await getBackend().call('node.read', { connectionId, path, watch: false });
+      const { data, stat } = await getBackend().call('node.read', { connectionId, path });
       const aclResult = await getBackend()
         .call('acl.read', { connectionId, path })
         .catch(() => null);

@@ -1,6 +1,7 @@
 /** Applies, saves, compares and discards the edits of open znodes. */
 
 import type { Stat } from '../../../core/model/stat.ts';
+import type { NodeReadResult } from '../../contract/nodes.ts';
 import { flushPendingEdits } from '../base/pending-edits.ts';
 import type { LayeredValueEdit } from '../editor/value/layered-value.ts';
 import { getBackend, toUiFailure } from './backend.ts';
@@ -15,9 +16,10 @@ import {
   type ZnodeValueBytes,
   type NodeEditorState,
 } from './node-doc.ts';
-import type { OpenZnodeRegistry } from './node-docs.ts';
+import type { EditorStates } from './editor-states.ts';
 import type { CreateZnodeCallResult } from './node-jobs.ts';
-import type { OpenZnodeLoader } from './node-reading.ts';
+
+type OpenZnodeRegistry = EditorStates<NodeEditorState, NodeReadResult>;
 
 export interface NodeEditorWriteActions {
   readonly edit: (connectionId: string, path: string, data: ZnodeValueBytes, within?: LayeredValueEdit) => void;
@@ -50,10 +52,7 @@ export interface NodeEditorWriteActions {
   readonly dismissFailure: (connectionId: string, path: string) => void;
 }
 
-export function createNodeEditorWriteActions(
-  nodes: OpenZnodeRegistry,
-  reader: Pick<OpenZnodeLoader, 'read'>,
-): NodeEditorWriteActions {
+export function createNodeEditorWriteActions(nodes: OpenZnodeRegistry): NodeEditorWriteActions {
   /** Returns the editor state after flushing any pending edits into it. */
   const getFlushedState = (connectionId: string, path: string): NodeEditorState | null => {
     flushPendingEdits();
@@ -75,7 +74,6 @@ export function createNodeEditorWriteActions(
       // Apply any pending editor changes first. Otherwise a delayed change event would bring back the discarded edit.
       flushPendingEdits();
       nodes.change(connectionId, path, revertNodeEdit);
-      dropIfUnused(nodes, connectionId, path);
     },
     keepEditing: (connectionId, path) =>
       nodes.change(connectionId, path, (before) => ({ ...before, theirsSeen: true, conflict: null })),
@@ -90,11 +88,10 @@ export function createNodeEditorWriteActions(
         outcome.created = await getBackend().call('node.create', params);
         return { kind: 'written', stat: outcome.created.stat, read: outcome.created.read };
       });
-      if (outcome.created !== undefined) void reader.read(connectionId, path);
       return outcome.created ?? null;
     },
     dismissFailure: (connectionId, path) =>
-      nodes.change(connectionId, path, (before) => ({ ...before, failure: null })),
+      nodes.change(connectionId, path, (before) => ({ ...before, saveFailure: null })),
   };
 }
 
@@ -119,27 +116,19 @@ async function runWrite(
   send: (data: ZnodeValueBytes) => Promise<Outcome>,
 ): Promise<boolean> {
   const { connectionId, path } = doc;
-  if (getDraftEncodingError(doc) !== null) return false;
+  const subscription = nodes.subscriptionOf(connectionId, path);
+  if (subscription === undefined || getDraftEncodingError(doc) !== null) return false;
   const sent = getCurrentNodeData(doc);
-  nodes.put({ ...doc, busy: 'saving', failure: null });
-  try {
-    const outcome = await send(sent);
-    // Discard the results of reads that started before the write. They would put the old value back into the editor.
-    const tracking = nodes.getTracking(connectionId, path);
-    if (tracking !== undefined) tracking.latestReadId++;
-    nodes.change(connectionId, path, (before) => applyNodeWriteOutcome(before, sent, outcome));
-    if (outcome.kind === 'written') dropIfUnused(nodes, connectionId, path);
-    return outcome.kind === 'written';
-  } catch (error) {
-    nodes.change(connectionId, path, (before) => ({ ...before, busy: 'idle', failure: toUiFailure(error) }));
-    return false;
-  }
-}
-
-/** Drops a znode from the store if no view has it open and it has no unsaved edits. */
-function dropIfUnused(nodes: OpenZnodeRegistry, connectionId: string, path: string): void {
-  const tracking = nodes.getTracking(connectionId, path);
-  const doc = nodes.doc(connectionId, path);
-  if (tracking !== undefined && tracking.viewCount <= 0 && doc !== null && !hasUnsavedData(doc))
-    nodes.forget(connectionId, path);
+  nodes.change(connectionId, path, (before) => ({ ...before, busy: 'saving', saveFailure: null }));
+  return subscription.write(async () => {
+    try {
+      const outcome = await send(sent);
+      flushPendingEdits();
+      nodes.change(connectionId, path, (before) => applyNodeWriteOutcome(before, sent, outcome));
+      return outcome.kind === 'written';
+    } catch (error) {
+      nodes.change(connectionId, path, (before) => ({ ...before, busy: 'idle', saveFailure: toUiFailure(error) }));
+      return false;
+    }
+  });
 }

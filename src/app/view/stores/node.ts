@@ -1,22 +1,16 @@
-/**
- * The store for open znodes. It holds their data and edits, and keeps them in sync with the server. For each znode,
- * only the latest read is applied, and only one write runs at a time.
- */
+/** The store for the data and drafts of open znodes. */
 
 import { defineStore } from 'pinia';
-import { computed, watch } from 'vue';
-import type { Stat } from '../../../core/model/stat.ts';
+import type { NodeReadResult } from '../../contract/nodes.ts';
+import { toTabKey } from '../base/editor-groups.ts';
 import { getBackend } from './backend.ts';
-import { onTabClosed } from './closed-tabs.ts';
-import { onConnectionClosed } from './connection-state.ts';
-import { useConnectionsStore } from './connections.ts';
-import { applyNodeAclVersion, hasUnsavedData } from './node-doc.ts';
-import { createOpenZnodeRegistry } from './node-docs.ts';
-import { createOpenZnodeLoader } from './node-reading.ts';
+import { EditorStates } from './editor-states.ts';
+import { applyNodeReadFailure, applyZnodeReadResult, createNodeEditorState } from './node-doc.ts';
 import { createNodeEditorWriteActions } from './node-writing.ts';
 
 export {
   getCurrentNodeData,
+  getServerValue,
   hasUnsavedData,
   isSameNodeData,
   type ZnodeValueBytes,
@@ -24,52 +18,27 @@ export {
 } from './node-doc.ts';
 
 export const useNodeStore = defineStore('node', () => {
-  const nodes = createOpenZnodeRegistry();
-  const reader = createOpenZnodeLoader(nodes);
-  const writer = createNodeEditorWriteActions(nodes, reader);
-  const connections = useConnectionsStore();
-  const { docs, doc } = nodes;
+  /** The znodes whose next read must first sync with the leader. */
+  const syncRequests = new Set<string>();
+  const nodes = new EditorStates({
+    create: createNodeEditorState,
+    read: (params, signal) =>
+      getBackend().call('node.read', { ...params, newest: syncRequests.delete(toTabKey(params)) }, { signal }),
+    applyValue: applyZnodeReadResult,
+    applyFailure: applyNodeReadFailure,
+  });
+  const { doc, use, refresh } = nodes;
 
-  const dirtyDocs = computed(() => [...docs.value.values()].filter(hasUnsavedData));
+  const isNodeDirty = (connectionId: string, path: string): boolean => doc(connectionId, path)?.draft != null;
 
-  function isNodeDirty(connectionId: string, path: string): boolean {
-    const found = doc(connectionId, path);
-    return found !== null && hasUnsavedData(found);
+  /** Reads the znode of an open tab after the server has caught up with the leader. Returns null if the read failed. */
+  async function readNewest(connectionId: string, path: string): Promise<NodeReadResult | null> {
+    const { subscription } = nodes.ensure(connectionId, path);
+    syncRequests.add(toTabKey({ connectionId, path }));
+    await subscription.refresh();
+    const value = subscription.value.value;
+    return subscription.failure.value === null && value?.newest === true ? value : null;
   }
 
-  /** Rereads the open znodes that failed with NoAuth. Call this after adding credentials to the session. */
-  async function rereadDenied(connectionId: string): Promise<void> {
-    const denied = nodes.of(connectionId).filter(({ failure }) => failure?.code === 'NoAuth');
-    await Promise.all(denied.map(({ path }) => reader.read(connectionId, path)));
-  }
-
-  /** Updates an open znode after its ACL was saved, because an ACL change fires no watch. */
-  const updateAclVersion = (connectionId: string, path: string, stat: Stat): void =>
-    nodes.change(connectionId, path, (before) => applyNodeAclVersion(before, stat));
-
-  getBackend().on('tree.stale', reader.onStale);
-  onConnectionClosed((connectionId) => {
-    for (const entry of nodes.of(connectionId)) nodes.forget(connectionId, entry.path);
-  });
-  // Changes made while disconnected were not reported, so reread the open znodes after connecting.
-  watch(
-    () => connections.liveSessions,
-    (now, before) => {
-      for (const [id, session] of now) {
-        if (before.get(id) === session) continue;
-        // The new session may be connected to a different ensemble. Reread the znodes that have unsaved edits
-        // immediately, even if live refresh is off.
-        for (const entry of nodes.of(id)) {
-          if (hasUnsavedData(entry)) void reader.read(id, entry.path);
-          else reader.onStale({ connectionId: id, path: entry.path, what: 'created' });
-        }
-      }
-    },
-  );
-  // Closing a tab discards its edit. The workbench has already asked the user to confirm.
-  onTabClosed((connectionId, path) => {
-    if (isNodeDirty(connectionId, path)) writer.revert(connectionId, path);
-  });
-
-  return { docs, dirtyDocs, doc, isNodeDirty, rereadDenied, updateAclVersion, ...reader, ...writer };
+  return { doc, use, refresh, isNodeDirty, readNewest, ...createNodeEditorWriteActions(nodes) };
 });

@@ -44,7 +44,7 @@ export const usePathCompletionStore = defineStore('paths', () => {
     try {
       const reply = await getBackend().call(
         'tree.children',
-        { connectionId, path, wideAbove: MAX_COMPLETION_CHILDREN, watch: false },
+        { connectionId, path, wideAbove: MAX_COMPLETION_CHILDREN },
         { signal },
       );
       if (reply.kind === 'wide') return { kind: 'wide', count: reply.count };
@@ -56,10 +56,8 @@ export const usePathCompletionStore = defineStore('paths', () => {
 
   /** Returns the names of a znode's children. Never throws: a cancelled call gives a failure of kind `cancelled`. */
   async function getChildNames(connectionId: string, path: string, signal: AbortSignal): Promise<ChildNamesResult> {
-    const { model } = tree.of(connectionId);
-    const node = model.locate(path);
-    const listing = node === null ? undefined : model.listingOf(node);
-    if (listing !== undefined && listing.names.length > 0) return { kind: 'names', names: listing.names };
+    const listed = tree.of(connectionId).getChildList(path)?.listed;
+    if (listed) return { kind: 'names', names: listed.names };
     const key = `${connectionId}\n${path}`;
     const known = cache.get(key);
     if (known !== undefined && performance.now() - known.atMs < CACHE_TTL_MS) return known.found;

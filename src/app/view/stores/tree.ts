@@ -5,10 +5,8 @@
 
 import { defineStore } from 'pinia';
 import { effectScope, watch, type EffectScope } from 'vue';
-import { useAppStore } from './app.ts';
-import { getBackend } from './backend.ts';
 import { onConnectionClosed } from './connection-state.ts';
-import { getConnectionHealth, useConnectionsStore } from './connections.ts';
+import { useConnectionsStore } from './connections.ts';
 import { DEFAULT_WORKBENCH_LAYOUT } from './layout.ts';
 import { isInSubtree } from '../../../core/model/znode-path.ts';
 import { resolveTypedPath } from './tree/existence.ts';
@@ -20,44 +18,22 @@ export { findNearestExistingAncestor } from './tree/existence.ts';
 export { getZnodePathFromRowKey } from './tree/row-keys.ts';
 export type { ZnodeTreeController } from './tree/tree-session.ts';
 
-/**
- * Creates the tree of a connection and keeps it in sync with the connection's state. Call this inside a dedicated
- * effect scope.
- */
+/** Creates the tree of a connection, which starts once it is connected. The tree ends with the current effect scope. */
 function createTreeSession(connectionId: string): ZnodeTreeController {
-  const app = useAppStore();
   const connections = useConnectionsStore();
   const workbench = useWorkbenchStore();
   const { expanded, roots, order } = workbench.getWorkspace(connectionId) ?? DEFAULT_WORKBENCH_LAYOUT;
   const tree = new ZnodeTreeController({
     connectionId,
-    getMaxAutoListChildren: () => app.settings.wideNodeChildren,
-    isLiveRefreshOn: () => app.settings.liveRefresh,
-    isConnected() {
-      const state = connections.byId.get(connectionId);
-      return state !== undefined && getConnectionHealth(state) === 'fine';
-    },
     order,
     saveState(state) {
       const workspace = workbench.getWorkspace(connectionId);
       if (workspace !== undefined) Object.assign(workspace, state);
     },
   });
-  let sessionId: bigint | null = null;
-  let wasConnected = false;
   watch(
-    () => connections.byId.get(connectionId),
-    (state) => {
-      const isConnected = state !== undefined && getConnectionHealth(state) === 'fine';
-      if (isConnected && (!wasConnected || sessionId !== state.sessionId)) {
-        if (sessionId === null) void tree.start(expanded, roots);
-        // A new session has none of the previous session's watches, so everything must be listed again.
-        else if (sessionId !== state.sessionId) void tree.refreshAll();
-        else tree.recover();
-        ({ sessionId } = state);
-      }
-      wasConnected = isConnected;
-    },
+    () => connections.liveSessions.has(connectionId),
+    (isConnected) => isConnected && tree.start(expanded, roots),
     { immediate: true },
   );
   return tree;
@@ -114,11 +90,6 @@ export const useTreeStore = defineStore('tree', () => {
     await of(connectionId).reveal(path);
   }
 
-  /** Tells the tree that this app has created or deleted a znode. */
-  function notifyNodeChanged(connectionId: string, path: string): void {
-    sessions.get(connectionId)?.tree.notifyNodeChanged(path);
-  }
-
   /**
    * Prepares the UI for the deletion of subtrees. Call this function before deleting them.
    *
@@ -129,31 +100,10 @@ export const useTreeStore = defineStore('tree', () => {
     return planCleanupAfterDelete(workbench, of(connectionId), connectionId, paths);
   }
 
-  /** Subscribes to the host's events that affect the trees. */
-  function start(): void {
-    const api = getBackend();
-    api.on('tree.stale', ({ connectionId, path, what }) =>
-      sessions.get(connectionId)?.tree.handleWatchEvent({ path, what }),
-    );
-    api.on('jobs.changed', ({ work, dryRun, endedAtMs }) => {
-      if (dryRun || endedAtMs === null || work.kind === 'export' || work.kind === 'compare') return;
-      for (const { connectionId, path } of work.kind === 'move' ? [work, work.from] : [work])
-        sessions.get(connectionId)?.tree.notifySubtreeChanged(path);
-    });
-    let opened = api.linkState.opened;
-    api.onLinkState((link) => {
-      if (link.kind !== 'open') return;
-      // After a reconnect to the backend, refresh all trees, because events may have been missed in the meantime.
-      if (opened > 0 && link.opened > opened) for (const { tree } of sessions.values()) void tree.refreshAll();
-      ({ opened } = link);
-    });
-    onConnectionClosed((connectionId) => {
-      const closed = sessions.get(connectionId);
-      closed?.tree.stop();
-      closed?.scope.stop();
-      sessions.delete(connectionId);
-    });
-  }
+  onConnectionClosed((connectionId) => {
+    sessions.get(connectionId)?.scope.stop();
+    sessions.delete(connectionId);
+  });
 
-  return { of, goTo, notifyNodeChanged, prepareForDelete, start };
+  return { of, goTo, prepareForDelete };
 });

@@ -18,7 +18,7 @@ export interface WatchEventListState extends WatchEventFilter {
 /** Reads the current value of a znode, or returns null if it does not exist. @throws ApiError */
 async function readCurrentValue(connectionId: string, path: string): Promise<NodeReadResult | null> {
   if ((await getBackend().call('node.stat', { connectionId, path })) === null) return null;
-  return getBackend().call('node.read', { connectionId, path, watch: false });
+  return getBackend().call('node.read', { connectionId, path });
 }
 
 /** Replaces the value that the user has reviewed. Nothing is written if the znode has changed since. @throws ApiError */

@@ -39,7 +39,7 @@ export const createBulkEditHandlers = ({
         identities = value.identities;
         return { kind: part, path, stat: value.stat, acl: value.acl };
       }
-      const value = bytes > MAX_BULK_EDIT_BYTES ? null : await source.read(path, false, signal);
+      const value = bytes > MAX_BULK_EDIT_BYTES ? null : await source.read(path, signal);
       bytes += value?.data?.length ?? 0;
       return value === null || bytes > MAX_BULK_EDIT_BYTES
         ? { kind: 'beyond', path }

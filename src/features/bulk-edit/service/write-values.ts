@@ -203,7 +203,7 @@ function readCurrentValues(
 ): Promise<BulkWriteOutcome['changed']> {
   return mapWithConcurrency(changes, MAX_CONCURRENT_READS, signal, async ({ path }) => {
     try {
-      return { path, current: await readNodeValue(connection, path, false, signal) };
+      return { path, current: await readNodeValue(connection, path, signal) };
     } catch (error) {
       if (isKeeperError(error, 'NoNode')) return { path, current: null };
       throw error;

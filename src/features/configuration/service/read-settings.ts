@@ -99,7 +99,7 @@ class SettingsCollector {
       this.tooWide = true;
       return [];
     }
-    const names = await this.#sendRequest(() => this.#nodes.names(path, false));
+    const names = await this.#sendRequest(() => this.#nodes.names(path));
     if (names === null || names === 'denied') return [];
     return Array.from({ length: names.count }, (_, index) => joinPath(path, names.at(index)));
   }

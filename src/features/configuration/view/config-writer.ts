@@ -144,7 +144,7 @@ function applyCurrentValues(
 /** Reads a znode. Returns null if it no longer exists. */
 async function readCurrentValue(tableId: string, path: string): Promise<ConfigZnodeDataAndStat | null> {
   try {
-    return await getBackend().call('node.read', { connectionId: getTableConnectionId(tableId), path, watch: false });
+    return await getBackend().call('node.read', { connectionId: getTableConnectionId(tableId), path });
   } catch (thrown) {
     if (toUiFailure(thrown).code === 'NoNode') return null;
     throw thrown;

@@ -23,7 +23,6 @@ import { useDialogsStore } from '../../../app/view/stores/dialogs.ts';
 import { useProfilesStore } from '../../../app/view/stores/profiles.ts';
 import { pointInTimeChangedListeners } from '../../../app/view/stores/source-events.ts';
 import { useToastsStore } from '../../../app/view/stores/toasts.ts';
-import { useTreeStore } from '../../../app/view/stores/tree.ts';
 import { useWorkbenchStore } from '../../../app/view/stores/workbench.ts';
 
 export { TXN_CHANGE_KINDS } from '../contract.ts';
@@ -122,7 +121,6 @@ function createSessionCache(connectionId: string): DataDirViewState['session'] {
  * results of full-tree scans are discarded.
  */
 function refreshViewsAfterSeek(connectionId: string): void {
-  void useTreeStore().of(connectionId).refreshAll();
   for (const listener of pointInTimeChangedListeners.items) listener(connectionId);
 }
 

@@ -11,7 +11,7 @@ export const toLensReadOperations = (
   stat: (path) => nodes.stat(path),
   read: (path) => nodes.read(path),
   async listChildren(path) {
-    const list = await nodes.names(path, false);
+    const list = await nodes.names(path);
     return Array.from({ length: list.count }, (_, index) => list.at(index));
   },
 });

@@ -56,7 +56,7 @@ class BoundedReader {
   /** Lists a znode's children. Returns null if the znode is unreadable or the request limit has been reached. */
   async list(path: string): Promise<ChildListing | null> {
     const children = await this.#try(path, () =>
-      this.#source.children(path, { wideAbove: MAX_LISTED_CHILDREN, watch: false }, this.#signal),
+      this.#source.children(path, { wideAbove: MAX_LISTED_CHILDREN }, this.#signal),
     );
     if (children === null) return null;
     if (children.kind === 'wide') return { count: children.count, names: null };
@@ -64,8 +64,7 @@ class BoundedReader {
     return { count: list.count, names: Array.from({ length: list.count }, (_, index) => list.at(index)) };
   }
 
-  read = (path: string): Promise<NodeReadResult | null> =>
-    this.#try(path, () => this.#source.read(path, false, this.#signal));
+  read = (path: string): Promise<NodeReadResult | null> => this.#try(path, () => this.#source.read(path, this.#signal));
 
   async #try<T>(path: string, work: () => Promise<T>): Promise<T | null> {
     if (this.#remaining-- <= 0) return null;

@@ -6,7 +6,6 @@ import { useText } from '../../../app/view/i18n/use-text.ts';
 import { useConnectionsStore } from '../../../app/view/stores/connections.ts';
 import { useZnodeOperationsStore } from '../../../app/view/stores/node-jobs.ts';
 import { useToastsStore } from '../../../app/view/stores/toasts.ts';
-import { useTreeStore } from '../../../app/view/stores/tree.ts';
 import Button from '../../../app/view/components/base/Button.vue';
 import ErrorNote from '../../../app/view/components/base/ErrorNote.vue';
 import { useAsyncActionState } from '../../../app/view/components/base/use-attempt.ts';
@@ -21,7 +20,6 @@ const { t } = useText();
 const connections = useConnectionsStore();
 const operations = useZnodeOperationsStore();
 const toasts = useToastsStore();
-const tree = useTreeStore();
 const { busy, failure, attempt } = useAsyncActionState();
 const parent = computed(() => getParentPath(path) ?? '/');
 const isWritable = computed(() => connections.byId.get(connectionId)?.readOnly === false);
@@ -37,7 +35,6 @@ async function create(): Promise<void> {
       ttlMs: null,
       parents: true,
     });
-    for (const added of [...created.createdParents, created.path]) tree.notifyNodeChanged(connectionId, added);
     toasts.show(t('node.create.created', { path: created.path }), 'success', undefined, connectionId);
     emit('created');
   });

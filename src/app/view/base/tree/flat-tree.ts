@@ -7,11 +7,8 @@
 import { isInSubtree, joinPath } from '../../../../core/model/znode-path.ts';
 import { runSlicedTaskWithoutPausing, type TimeSlicedTask } from '../time-slicing.ts';
 import {
-  replaceChildNamesKeepingDeletedFlags,
-  TreeNodeFlag,
   createChildListing,
   replaceChildNamesInListing,
-  UNKNOWN_CHILD_COUNT,
   type ChildListing,
   type ChildListingStatusRow,
 } from './listing.ts';
@@ -77,13 +74,14 @@ export class FlatTree {
    * Finds the node at a path, searching each root that contains the path. Returns null if the node has not been listed.
    */
   locate(path: string): TreeNodeRef | null {
-    for (let root = 0; root < this.roots.names.length; root++) {
-      const from = this.roots.names.at(root) as string;
-      if (!isInSubtree(path, from)) continue;
-      const found = this.#descend({ listing: this.roots, index: root }, path);
-      if (found !== null) return found;
-    }
-    return null;
+    return this.locateAll(path)[0] ?? null;
+  }
+
+  /** Finds every node at a path. A znode below an extra root can also be listed below `/`. */
+  locateAll(path: string): TreeNodeRef[] {
+    return [...this.roots.names].flatMap((root, index) =>
+      isInSubtree(path, root) ? (this.#descend({ listing: this.roots, index }, path) ?? []) : [],
+    );
   }
 
   #descend(from: TreeNodeRef, path: string): TreeNodeRef | null {
@@ -115,9 +113,6 @@ export class FlatTree {
     const previous = new Map<string, ChildListing>();
     for (const [index, listing] of this.roots.open) previous.set(this.roots.names.at(index) as string, listing);
     this.roots.names = paths;
-    this.roots.counts = new Int32Array(paths.length).fill(UNKNOWN_CHILD_COUNT);
-    this.roots.marks = new Uint8Array(paths.length);
-    this.roots.requestedAtMs = new Float64Array(paths.length);
     this.roots.open.clear();
     paths.forEach((path, index) => {
       const listing = previous.get(path);
@@ -181,40 +176,6 @@ export class FlatTree {
     this.rebuild();
   }
 
-  /**
-   * Records the flags and the child count of a node.
-   *
-   * @param count The number of children, or UNKNOWN_CHILD_COUNT to keep the current count.
-   * @param atMs The time of the request, from a monotonic clock.
-   */
-  setNodeInfo({ listing, index }: TreeNodeRef, marks: number, count: number, atMs: number): void {
-    listing.marks[index] = marks | TreeNodeFlag.known;
-    listing.requestedAtMs[index] = atMs;
-    if (count !== UNKNOWN_CHILD_COUNT) listing.counts[index] = count;
-  }
-
-  /** Marks a node's flags and child count as stale. The old values are shown until they are fetched again. */
-  invalidateNodeInfo({ listing, index }: TreeNodeRef): void {
-    listing.marks[index] = (listing.marks[index] ?? 0) & ~TreeNodeFlag.known;
-  }
-
-  /** Discards a child count that turned out to be wrong. No count is shown until it is fetched again. */
-  invalidateChildCount(node: TreeNodeRef): void {
-    this.invalidateNodeInfo(node);
-    node.listing.counts[node.index] = UNKNOWN_CHILD_COUNT;
-  }
-
-  /** Marks the flags and child counts of all children in a listing as stale. */
-  invalidateChildren({ marks }: ChildListing): void {
-    for (let i = 0; i < marks.length; i++) marks[i] = (marks[i] as number) & ~TreeNodeFlag.known;
-  }
-
-  /** Marks the children that are flagged as deleted as stale, because they may have been recreated. */
-  invalidateDeletedChildren({ marks }: ChildListing): void {
-    for (let i = 0; i < marks.length; i++)
-      if (((marks[i] as number) & TreeNodeFlag.gone) !== 0) marks[i] = (marks[i] as number) & ~TreeNodeFlag.known;
-  }
-
   /** Does the slow sorting for `setOrder` in advance, without changing the tree. */
   *prepareOrder(order: NameSortOrder): TimeSlicedTask<ReorderedNames> {
     const reordered = new Map<ChildNames, ChildNames>();
@@ -230,7 +191,7 @@ export class FlatTree {
     if (isSameNameOrder(order, this.#order)) return;
     this.#order = order;
     for (const listing of this.listings())
-      replaceChildNamesKeepingDeletedFlags(
+      replaceChildNamesInListing(
         listing,
         prepared.get(listing.names) ?? runSlicedTaskWithoutPausing(sortNames(listing.names, order)),
         order,

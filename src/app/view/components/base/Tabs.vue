@@ -11,7 +11,12 @@ export interface TabDefinition<V extends string> {
   readonly note?: string | undefined;
 }
 
-const { tabs } = defineProps<{ label: string; tabs: readonly TabDefinition<Value>[] }>();
+const { tabs, keepMounted = undefined } = defineProps<{
+  label: string;
+  tabs: readonly TabDefinition<Value>[];
+  /** A tab whose panel is only hidden while another tab is active. */
+  keepMounted?: Value | undefined;
+}>();
 const model = defineModel<Value>({ required: true });
 </script>
 
@@ -27,7 +32,14 @@ const model = defineModel<Value>({ required: true });
       </TabsList>
       <slot name="end" />
     </div>
-    <TabsContent v-for="tab in tabs" :key="tab.value" class="panel" :value="tab.value">
+    <TabsContent
+      v-for="tab in tabs"
+      v-show="tab.value === model"
+      :key="tab.value"
+      class="panel"
+      :value="tab.value"
+      :force-mount="tab.value === keepMounted"
+    >
       <slot :name="tab.value" />
     </TabsContent>
   </TabsRoot>

@@ -18,7 +18,7 @@ const isInDeactivatedBranch = (instance: ComponentInternalInstance | null): bool
   instance !== null && (instance.isDeactivated || isInDeactivatedBranch(instance.parent));
 
 export function useIsOnScreen(): Readonly<Ref<boolean>> {
-  const onScreen = ref<boolean>(true);
+  const onScreen = ref<boolean>(!isInDeactivatedBranch(getCurrentInstance()));
   onActivated(() => {
     onScreen.value = true;
   });

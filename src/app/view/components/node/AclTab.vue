@@ -103,7 +103,7 @@ const multipleLoginsWarning = computed(() => {
     : '';
 });
 
-const reload = (): void => void acls.read(connectionId, path);
+const reload = (): void => void acls.refresh(connectionId, path);
 
 function cancelSubtree(): void {
   acls.revert(connectionId, path);
@@ -130,7 +130,6 @@ function checkLockout(): void {
   else void write();
 }
 
-reload();
 useCommandHandler('save', () => save(false));
 useNodeSaveAction({
   canSave: () => canSave.value,
@@ -147,7 +146,7 @@ useNodeSaveAction({
       </NodeTabToolbar>
       <NoticeBar v-if="doc.gone && !gone" tone="danger" :text="t('node.acl.gone')" />
       <NoticeBar v-if="base.masked" tone="warning" :text="t('node.acl.masked')">
-        <AddCredentialsButton small :connection-id="connectionId" :path="path" @added="reload" />
+        <AddCredentialsButton small :connection-id="connectionId" :path="path" />
       </NoticeBar>
       <NoticeBar v-if="multipleLoginsWarning" tone="warning" :text="multipleLoginsWarning" />
       <NoticeBar v-if="entries.length === 0" tone="danger" :text="t('node.acl.empty')" />
@@ -176,7 +175,6 @@ useNodeSaveAction({
             small
             :connection-id="connectionId"
             :path="path"
-            @added="reload"
           />
         </ErrorNote>
         <section v-if="doc.theirs && dirty" class="conflict">
@@ -209,7 +207,7 @@ useNodeSaveAction({
       :title="t('node.acl.deniedTitle')"
       :text="t('node.acl.deniedText')"
     >
-      <AddCredentialsButton primary :connection-id="connectionId" :path="path" @added="reload" />
+      <AddCredentialsButton primary :connection-id="connectionId" :path="path" />
       <Button @click="reload">{{ t('common.retry') }}</Button>
     </EmptyState>
     <div v-else-if="doc?.failure" class="body">

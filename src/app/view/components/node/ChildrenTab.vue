@@ -3,7 +3,7 @@
  * Lists the children of a znode with a value preview, the size and the modification time. A click opens a child. A
  * click with a modifier key, or on the checkbox, selects rows for a bulk action.
  */
-import { computed, ref, shallowRef, useTemplateRef, watch } from 'vue';
+import { computed, ref, useTemplateRef, watch } from 'vue';
 import { joinPath } from '../../../../core/model/znode-path.ts';
 import { canRunCommand, listZnodeCommandIds, type NodeCommandId } from '../../base/commands.ts';
 import { findCommandForKeyPress } from '../../base/key-bindings.ts';
@@ -13,6 +13,7 @@ import { useAppStore } from '../../stores/app.ts';
 import {
   MAX_CHILDREN_FOR_SORT_BY_STAT,
   CHILDREN_SORT_KEYS,
+  getNamesInRange,
   useChildrenTable,
   type ChildrenSortKey,
 } from '../../stores/children-table.ts';
@@ -36,6 +37,7 @@ import ChildValueCell from './ChildValueCell.vue';
 import { useBulkNodeCommands } from './use-bulk-node-commands.ts';
 import { useZnodeEditRestrictions } from './use-node-access.ts';
 import { useNodeCommands } from './use-node-commands.ts';
+import StaleBadge from '../patterns/StaleBadge.vue';
 
 const ROW_PX = 30;
 /**
@@ -59,30 +61,20 @@ const { bytes, shortTime, dateTime, number } = useFormat();
 const app = useAppStore();
 const tree = useTreeStore();
 const workbench = useWorkbenchStore();
-const table = useChildrenTable(connectionId, path, useIsOnScreen());
-const { order, filter, failure, isWide } = table;
+const onScreen = useIsOnScreen();
+const table = useChildrenTable(connectionId, path, () => onScreen.value);
+const { order, filter, failure, isWide, isStale, visibleRange } = table;
 const active = ref<number>(-1);
 const list = useTemplateRef<{ scrollTo: (offset: number) => void }>('list');
 
 const names = computed(() => table.names.value ?? []);
-/**
- * Returns the child names from index `first` to index `last`, inclusive. The full list stays in its compact form, and
- * only the requested names are converted to strings.
- */
-function getNamesInRange(first: number, last: number): string[] {
-  const from = Math.max(0, first);
-  return Array.from(
-    { length: Math.min(last + 1, names.value.length) - from },
-    (_, at) => names.value.at(from + at) as string,
-  );
-}
 const allNames = computed(() => [...names.value]);
 const selection = useRowSelection({
   names: allNames,
   active,
-  groups: { namesAt: (at) => getNamesInRange(at, at), getVisibleNames: () => allNames.value },
+  groups: { namesAt: (at) => getNamesInRange(names.value, at, at), getVisibleNames: () => allNames.value },
 });
-const activeName = computed(() => getNamesInRange(active.value, active.value)[0]);
+const activeName = computed(() => getNamesInRange(names.value, active.value, active.value)[0]);
 const access = useZnodeEditRestrictions(
   () => connectionId,
   () => path,
@@ -96,19 +88,12 @@ const selectionCommands = computed(() =>
     access.value.readOnly,
   ),
 );
-/**
- * The indexes of the first and last visible rows. Other children can move into these rows without any scrolling, so the
- * watcher below also depends on `names`.
- */
-const visibleRange = shallowRef<readonly [number, number]>([0, -1]);
-watch([names, visibleRange], () => table.loadSummaries(getNamesInRange(...visibleRange.value)));
 const sortable = computed(() => table.count.value <= MAX_CHILDREN_FOR_SORT_BY_STAT);
 
 function sort(by: ChildrenSortKey): void {
   // Size and time sort in descending order first, because users usually look for the largest or newest child.
   const descending = order.value.by === by ? !order.value.descending : by !== 'name';
   order.value = { by, descending };
-  if (by !== 'name') table.loadSummaries(names.value);
   list.value?.scrollTo(0);
 }
 
@@ -149,7 +134,7 @@ function onKey(event: KeyboardEvent): void {
 
 watch(
   () => refreshed,
-  () => void table.list(table.names.value !== null),
+  () => void table.list(),
 );
 </script>
 
@@ -158,11 +143,15 @@ watch(
     <div class="bar">
       <FilterField v-model="filter" :label="t('node.children.filter')" />
       <span v-if="filter" class="found numeric">{{ count('node.children.found', names.length) }}</span>
+      <template v-if="isStale">
+        <StaleBadge />
+        <Button size="small" @click="table.list()">{{ t('common.refresh') }}</Button>
+      </template>
     </div>
     <ErrorNote v-if="failure" compact :failure="failure" :title="t('node.children.failed')"
       ><Button size="small" @click="table.list()">{{ t('common.retry') }}</Button></ErrorNote
     >
-    <EmptyState v-if="isWide && table.names.value === null" :title="count('node.children.wide', table.count.value)">
+    <EmptyState v-if="isWide" :title="count('node.children.wide', table.count.value)">
       <Button @click="table.list(true)">{{ t('node.children.listAll') }}</Button>
     </EmptyState>
     <template v-else-if="table.names.value">

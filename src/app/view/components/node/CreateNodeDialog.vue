@@ -11,7 +11,6 @@ import { usePathValidator } from '../../i18n/use-path-problem.ts';
 import { useText } from '../../i18n/use-text.ts';
 import { toUiFailure } from '../../stores/backend.ts';
 import { useConnectionsStore } from '../../stores/connections.ts';
-import { useNodeStore } from '../../stores/node.ts';
 import { NODE_CREATE_MODES, useZnodeOperationsStore, type ZnodeCreateMode } from '../../stores/node-jobs.ts';
 import { useToastsStore } from '../../stores/toasts.ts';
 import { useTreeStore } from '../../stores/tree.ts';
@@ -58,7 +57,6 @@ const getPathProblem = usePathValidator();
 const { number } = useFormat();
 const connections = useConnectionsStore();
 const jobs = useZnodeOperationsStore();
-const nodes = useNodeStore();
 const toasts = useToastsStore();
 const tree = useTreeStore();
 const workbench = useWorkbenchStore();
@@ -200,10 +198,7 @@ async function create(): Promise<void> {
       parents: createParents.value,
       ...aclForm.request.value,
     });
-    for (const added of [...created.createdParents, created.path]) tree.notifyNodeChanged(connectionId, added);
     workbench.openNode(connectionId, created.path, true);
-    // The path may already be open in a tab that shows the znode as missing, so read it again.
-    void nodes.read(connectionId, created.path);
     void tree.of(connectionId).showCreated(created.path);
     const message = t(created.recovered ? 'node.create.recovered' : 'node.create.created', { path: created.path });
     toasts.show(message, 'success', undefined, connectionId);
@@ -216,9 +211,6 @@ async function create(): Promise<void> {
     else failure.value = error;
     if (!error.retrySafe) {
       unconfirmedPath.value = sentPath;
-      // It is unknown whether the znode was created, and the dialog asks the user to check. Reload the parent's
-      // children in the tree for that purpose.
-      tree.notifyNodeChanged(connectionId, sequential.value ? `${sentPath}0` : sentPath);
     }
     void aclForm.refresh();
   } finally {

@@ -13,7 +13,6 @@ import { useText } from '../../i18n/use-text.ts';
 import { toUiFailure, isCallCancelledError } from '../../stores/backend.ts';
 import { useDialogsStore, type LockBrokenByDeletion, type ZnodesSelectedFromSearch } from '../../stores/dialogs.ts';
 import { MAX_DELETE_PREVIEW_NODES, useZnodeOperationsStore, type ZnodeDeletionReport } from '../../stores/node-jobs.ts';
-import { useNodeStore } from '../../stores/node.ts';
 import { useToastsStore } from '../../stores/toasts.ts';
 import { useTreeStore } from '../../stores/tree.ts';
 import Button from '../base/Button.vue';
@@ -51,7 +50,6 @@ const emit = defineEmits<{ close: [] }>();
 const { t, count } = useText();
 const { number } = useFormat();
 const jobs = useZnodeOperationsStore();
-const nodes = useNodeStore();
 const toasts = useToastsStore();
 const tree = useTreeStore();
 const dialogs = useDialogsStore();
@@ -60,12 +58,6 @@ const access = useZnodeEditRestrictions(
   () => connectionId,
   () => path,
 );
-
-/**
- * The maximum number of deleted paths about which the tree view is notified. A limit is safe, because a notification
- * for one child makes the tree view reload all children of its parent.
- */
-const MAX_TREE_NOTIFICATIONS = 100;
 
 const phase = ref<'counting' | 'ready' | 'deleting' | 'done'>('counting');
 const preview = shallowRef<DeletePreview | null>(null);
@@ -176,10 +168,6 @@ async function remove(): Promise<void> {
     failure.value = toUiFailure(thrown);
     phase.value = 'done';
   }
-  for (const rootPath of rootPaths.value.slice(0, MAX_TREE_NOTIFICATIONS))
-    tree.notifyNodeChanged(connectionId, rootPath);
-  // Reread the open znodes that this session lacks permission to read. No watch reports their deletion.
-  void nodes.rereadDenied(connectionId);
 }
 
 function stop(): void {

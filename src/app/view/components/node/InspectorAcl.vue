@@ -1,6 +1,6 @@
 <script setup lang="ts">
 /** The ACL section of the inspector: the entries stored on the server, and what they allow this session to do. */
-import { computed, watch } from 'vue';
+import { computed } from 'vue';
 import { formatPerms } from '../../../../core/model/acl.ts';
 import { escapeForDisplay } from '../../../../core/model/display-escape.ts';
 import { useText } from '../../i18n/use-text.ts';
@@ -23,17 +23,6 @@ const permissions = computed(() => {
   if (rights === undefined || PERMISSIONS.some((name) => rights[name] === null)) return t('node.acl.unknown');
   return PERMISSIONS.map((name) => (rights[name] ? name.charAt(0) : '')).join('') || t('node.acl.none');
 });
-
-// ZooKeeper has no watch for ACLs, so read the ACL again whenever the znode's Stat shows that it has changed.
-watch(
-  [() => doc.base?.stat.czxid, () => doc.base?.stat.aversion, () => access.sessionId],
-  ([czxid, aversion], previous) => {
-    const isCurrent = stored.value?.stat.czxid === czxid && stored.value?.stat.aversion === aversion;
-    const isNewSession = previous[2] !== undefined && previous[2] !== access.sessionId && access.connected;
-    if (czxid !== undefined && (!isCurrent || isNewSession)) void acls.read(doc.connectionId, doc.path);
-  },
-  { immediate: true },
-);
 </script>
 
 <template>

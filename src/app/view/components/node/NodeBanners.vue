@@ -13,7 +13,12 @@ import AddCredentialsButton from './AddCredentialsButton.vue';
 import NoticeBar from './NoticeBar.vue';
 import { DEFAULT_JUTE_MAX_BUFFER } from './use-node-access.ts';
 
-const { doc } = defineProps<{ doc: NodeEditorState }>();
+const { doc } = defineProps<{
+  doc: NodeEditorState;
+  /** Whether the znode has changed on the server, and Auto-refresh is off. */
+  awaitsRefresh: boolean;
+}>();
+const emit = defineEmits<{ refresh: [] }>();
 const { t } = useText();
 const { bytes, time } = useFormat();
 const nodes = useNodeStore();
@@ -26,9 +31,10 @@ const remoteChange = computed(() => (dirty.value && !doc.theirsSeen ? doc.theirs
 const mayBeTooLarge = computed(
   () =>
     dirty.value &&
-    doc.failure?.code === 'ConnectionLoss' &&
+    doc.saveFailure?.code === 'ConnectionLoss' &&
     (getCurrentNodeData(doc)?.length ?? 0) >= DEFAULT_JUTE_MAX_BUFFER,
 );
+const failure = computed(() => doc.saveFailure ?? doc.failure);
 const flash = ref<boolean>(false);
 let timer: ReturnType<typeof setTimeout> | undefined;
 
@@ -57,23 +63,20 @@ onBeforeUnmount(() => clearTimeout(timer));
     <Button size="small" @click="nodes.revert(doc.connectionId, doc.path)">{{ t('node.conflict.takeTheirs') }}</Button>
     <Button size="small" @click="nodes.keepEditing(doc.connectionId, doc.path)">{{ t('node.banner.keepMine') }}</Button>
   </NoticeBar>
-  <NoticeBar v-else-if="doc.stale" tone="warning" :text="t('node.banner.stale')">
-    <Button size="small" @click="nodes.read(doc.connectionId, doc.path)">{{ t('node.banner.showNow') }}</Button>
+  <NoticeBar v-else-if="awaitsRefresh" tone="warning" :text="t('node.banner.stale')">
+    <Button size="small" @click="emit('refresh')">{{ t('node.banner.showNow') }}</Button>
   </NoticeBar>
   <NoticeBar
     v-if="mayBeTooLarge"
     tone="warning"
     :text="t('node.banner.perhapsTooLarge', { size: bytes(getCurrentNodeData(doc)?.length ?? 0) })"
   />
-  <div v-if="doc.failure && doc.base" class="failure">
-    <ErrorNote :failure="doc.failure" :title="dirty ? t('node.banner.saveFailed') : t('node.banner.readFailed')">
-      <AddCredentialsButton
-        v-if="doc.failure.code === 'NoAuth'"
-        small
-        :connection-id="doc.connectionId"
-        :path="doc.path"
-      />
-      <Button size="small" @click="nodes.dismissFailure(doc.connectionId, doc.path)">{{ t('common.dismiss') }}</Button>
+  <div v-if="failure && doc.base" class="failure">
+    <ErrorNote :failure="failure" :title="doc.saveFailure ? t('node.banner.saveFailed') : t('node.banner.readFailed')">
+      <AddCredentialsButton v-if="failure.code === 'NoAuth'" small :connection-id="doc.connectionId" :path="doc.path" />
+      <Button v-if="doc.saveFailure" size="small" @click="nodes.dismissFailure(doc.connectionId, doc.path)">{{
+        t('common.dismiss')
+      }}</Button>
     </ErrorNote>
   </div>
   <div v-if="flash && doc.base && !dirty" class="flash" role="status">

@@ -3,7 +3,7 @@
 import { computed } from 'vue';
 import { useText } from '../../i18n/use-text.ts';
 import { useDialogsStore } from '../../stores/dialogs.ts';
-import type { NodeEditorState } from '../../stores/node.ts';
+import { getServerValue, type NodeEditorState } from '../../stores/node.ts';
 import Button from '../base/Button.vue';
 import EmptyState from '../base/EmptyState.vue';
 import SegmentedSwitch from '../base/SegmentedSwitch.vue';
@@ -12,7 +12,7 @@ import { childrenModeExtensions } from './extensions.ts';
 import NodeTabToolbar from './NodeTabToolbar.vue';
 import type { ZnodeEditRestrictions } from './use-node-access.ts';
 
-defineProps<{
+const { doc } = defineProps<{
   doc: NodeEditorState;
   access: ZnodeEditRestrictions;
   /** A counter that increases whenever the user requests a refresh. */
@@ -22,6 +22,7 @@ const mode = defineModel<string>('mode', { required: true });
 const { t } = useText();
 const dialogs = useDialogsStore();
 
+const stat = computed(() => getServerValue(doc)?.stat);
 const options = computed(() => [
   { value: 'list', label: t('node.children.list') },
   ...childrenModeExtensions.items.map(({ id, label }) => ({ value: id, label: t(label) })),
@@ -41,9 +42,9 @@ const addedMode = computed(() => childrenModeExtensions.items.find(({ id }) => i
       :path="doc.path"
       :refreshed="refreshed"
     />
-    <EmptyState v-else-if="doc.base?.stat.numChildren === 0" drawing="empty" :title="t('tree.empty')">
+    <EmptyState v-else-if="doc.gone || stat?.numChildren === 0" drawing="empty" :title="t('tree.empty')">
       <Button
-        v-if="!access.readOnly && !doc.gone && doc.base.stat.ephemeralOwner === 0n"
+        v-if="!access.readOnly && !doc.gone && stat?.ephemeralOwner === 0n"
         @click="dialogs.open({ kind: 'createNode', connectionId: doc.connectionId, parent: doc.path })"
       >
         {{ t('tree.menu.createChild') }}

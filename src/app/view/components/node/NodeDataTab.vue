@@ -13,7 +13,13 @@ import { useFormat } from '../../i18n/use-format.ts';
 import { useText } from '../../i18n/use-text.ts';
 import { escapeForDisplay } from '../../../../core/model/display-escape.ts';
 import { useDialogsStore } from '../../stores/dialogs.ts';
-import { getCurrentNodeData, hasUnsavedData, useNodeStore, type NodeEditorState } from '../../stores/node.ts';
+import {
+  getCurrentNodeData,
+  hasUnsavedData,
+  useNodeStore,
+  getServerValue,
+  type NodeEditorState,
+} from '../../stores/node.ts';
 import { useInspectorPreferencesStore } from '../../stores/inspector-preferences.ts';
 import { getDraftEncodingError } from '../../stores/node-doc.ts';
 import { useToastsStore } from '../../stores/toasts.ts';
@@ -241,7 +247,7 @@ useNodeSaveAction({
       :content="inEditor && !opened.stopped ? content : null"
       :access="access"
       :too-large="tooLarge"
-      :child-count="doc.base?.stat.numChildren ?? 0"
+      :child-count="getServerValue(doc)?.stat.numChildren ?? 0"
       @show-children="emit('showChildren')"
     />
     <ValueTable
@@ -280,6 +286,7 @@ useNodeSaveAction({
       :key="`formatted ${layerChainKey}`"
       class="editor"
       :model-value="formatted"
+      :revision="latestDoc.refreshes"
       :language="toMonacoLanguage(shown.mode)"
       :read-only="textReadOnly || !canEditFormatted"
       :read-only-reason="access.readOnly ? access.readOnlyReason : t('node.data.formattedLocked')"
@@ -297,6 +304,7 @@ useNodeSaveAction({
       :key="`stored ${layerChainKey}`"
       class="editor"
       :model-value="text"
+      :revision="latestDoc.refreshes"
       :language="toMonacoLanguage(shown.mode)"
       :read-only="textReadOnly"
       :read-only-reason="access.readOnly ? access.readOnlyReason : t('node.data.locked')"

@@ -6,9 +6,8 @@ import { getZnodeName } from '../../../../core/model/znode-path.ts';
 import { maskSecretsInPath } from '../../../../core/values/secrets.ts';
 import { decodeReadableName } from '../../base/readable-names.ts';
 import { useText } from '../../i18n/use-text.ts';
-import { useAclStore } from '../../stores/acl.ts';
 import { INSPECTOR_WIDTH_LIMITS_PX, useInspectorPreferencesStore } from '../../stores/inspector-preferences.ts';
-import type { NodeEditorState } from '../../stores/node.ts';
+import { getServerValue, type NodeEditorState } from '../../stores/node.ts';
 import { useCopyToClipboard } from '../base/use-copy-to-clipboard.ts';
 import InspectorAcl from './InspectorAcl.vue';
 import InspectorStat from './InspectorStat.vue';
@@ -23,18 +22,11 @@ const emit = defineEmits<{ editAcl: [] }>();
 const { t } = useText();
 const toRegionLabel = useRegionLabel();
 const copyText = useCopyToClipboard();
-const acls = useAclStore();
 const store = useInspectorPreferencesStore();
 const frame = useTemplateRef<HTMLElement>('frame');
 
 const widthPx = computed(() => store.preferences.widthPx);
-/** An ACL change fires no watch, so the ACL that was read can have a newer version than the Stat of the data. */
-const stat = computed(() => {
-  const dataStat = doc.base?.stat;
-  const aclStat = acls.doc(doc.connectionId, doc.path)?.base?.stat;
-  if (dataStat === undefined || aclStat?.czxid !== dataStat.czxid) return dataStat;
-  return { ...dataStat, aversion: Math.max(dataStat.aversion, aclStat.aversion) };
-});
+const stat = computed(() => getServerValue(doc)?.stat);
 const name = computed(() => getZnodeName(doc.path));
 const readable = computed(() => decodeReadableName(name.value));
 

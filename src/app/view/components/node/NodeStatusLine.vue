@@ -3,9 +3,8 @@
 import { computed } from 'vue';
 import { useFormat } from '../../i18n/use-format.ts';
 import { useText } from '../../i18n/use-text.ts';
-import { useAclStore } from '../../stores/acl.ts';
 import { useAppStore } from '../../stores/app.ts';
-import type { NodeEditorState } from '../../stores/node.ts';
+import { getServerValue, type NodeEditorState } from '../../stores/node.ts';
 import { useWatchesStore } from '../../stores/watches.ts';
 import Badge from '../base/Badge.vue';
 import ConnectionBadge from '../base/ConnectionBadge.vue';
@@ -14,6 +13,7 @@ import Spinner from '../base/Spinner.vue';
 import { useEditorGroup } from '../workbench/editor-group-context.ts';
 import { ephemeralOwnerLinkExtensions } from './extensions.ts';
 import type { ZnodeEditRestrictions } from './use-node-access.ts';
+import StaleBadge from '../patterns/StaleBadge.vue';
 
 const { doc, activeTab } = defineProps<{
   doc: NodeEditorState;
@@ -21,25 +21,26 @@ const { doc, activeTab } = defineProps<{
   activeTab: string;
   /** The sub-tabs that have unsaved edits. */
   editedTabs: readonly ('data' | 'children' | 'acl')[];
+  isStale: boolean;
+  isRefreshing: boolean;
 }>();
 const emit = defineEmits<{ showTab: [tab: string] }>();
 const { t, count } = useText();
 const { bytes, shortTime } = useFormat();
 const app = useAppStore();
-const acls = useAclStore();
 const watches = useWatchesStore();
 const { showsConnection } = useEditorGroup();
 
 const isWatched = computed(() => watches.getActive(doc.connectionId).some(({ path }) => path === doc.path));
-const owner = computed(() => doc.base?.stat.ephemeralOwner ?? 0n);
+const owner = computed(() => getServerValue(doc)?.stat.ephemeralOwner ?? 0n);
 const summary = computed((): string[] => {
-  if (doc.base === null) return [];
-  const { data, stat, noStat } = doc.base;
+  const value = getServerValue(doc);
+  if (value === null) return [];
+  const { data, stat, noStat } = value;
   const size = data === null ? t('node.status.null') : data.length === 0 ? t('node.status.empty') : bytes(data.length);
   const children = stat.numChildren > 0 ? [count('tree.children', stat.numChildren)] : [];
   if (noStat === true) return [size, ...children];
-  const aclVersion = acls.doc(doc.connectionId, doc.path)?.base?.stat.aversion ?? stat.aversion;
-  if (activeTab === 'acl') return [size, ...children, t('node.acl.version', { version: aclVersion })];
+  if (activeTab === 'acl') return [size, ...children, t('node.acl.version', { version: stat.aversion })];
   const modifiedMs = Number(stat.mtime);
   // The built-in znodes have no modification time, and a wrong server clock can produce an invalid one.
   const hasTime = modifiedMs > 0 && !Number.isNaN(new Date(modifiedMs).getTime());
@@ -52,6 +53,7 @@ const summary = computed((): string[] => {
   <div class="status-line">
     <ConnectionBadge v-if="showsConnection" :connection-id="doc.connectionId" />
     <Badge v-if="access.readOnly" :title="access.readOnlyReason">{{ t('node.data.readOnly') }}</Badge>
+    <StaleBadge v-if="isStale" />
     <strong v-if="editedTabs.length > 0" class="edited">{{ t('node.status.unsaved') }}</strong>
     <template v-for="tab in editedTabs" :key="tab">
       <button v-if="tab !== activeTab" type="button" class="link" @click="emit('showTab', tab)">
@@ -82,7 +84,7 @@ const summary = computed((): string[] => {
         {{ t(link.label) }}
       </button>
     </template>
-    <Spinner v-if="doc.busy === 'reading'" />
+    <Spinner v-if="isRefreshing" />
   </div>
 </template>
 

@@ -1,7 +1,7 @@
 <script setup lang="ts">
 /** The znode editor: a header with the toolbar, the sub-tabs, and the inspector. */
 import { PanelRight } from '@lucide/vue';
-import { computed, onActivated, onBeforeUnmount, onDeactivated, provide, ref, useTemplateRef, watch } from 'vue';
+import { computed, provide, ref, useTemplateRef, watch } from 'vue';
 import { useText } from '../../i18n/use-text.ts';
 import { useAclStore } from '../../stores/acl.ts';
 import { useConnectionsStore } from '../../stores/connections.ts';
@@ -14,6 +14,7 @@ import IconButton from '../base/IconButton.vue';
 import SlotOutlet from '../base/SlotOutlet.vue';
 import Tabs from '../base/Tabs.vue';
 import { useCommandHandler } from '../base/use-command.ts';
+import { useIsOnScreen } from '../base/use-is-on-screen.ts';
 import HistoryView from '../history/HistoryView.vue';
 import { useRegionLabel } from '../workbench/editor-group-context.ts';
 import AclTab from './AclTab.vue';
@@ -49,16 +50,20 @@ const access = useZnodeEditRestrictions(
   () => path,
 );
 
+const onScreen = useIsOnScreen();
+const dataSubscription = nodes.use(connectionId, path, () => onScreen.value);
+const aclSubscription = acls.use(connectionId, path, () => onScreen.value && access.value.capabilities.acls);
 const doc = computed(() => nodes.doc(connectionId, path));
 const { tabs, addedTabs, activeTab, childrenMode } = useNodeTabs(connectionId, path, doc);
 const saveAction = provideNodeSaveAction();
 provide(ZNODE_TAB_TOOLBAR_INJECTION_KEY, useTemplateRef<HTMLElement>('tools'));
 
-/** The zxid that selects the point in time shown for an opened data directory, or null for any other source. */
-const snapshotZxid = computed(() => {
-  const source = connections.byId.get(connectionId)?.source;
-  return source?.dataDir === undefined ? null : source.zxid;
-});
+const isStale = computed(
+  () =>
+    access.value.capabilities.watch &&
+    (doc.value?.base != null || missing.value || denied.value) &&
+    [dataSubscription, aclSubscription].some(({ status }) => status.value === 'stale'),
+);
 const profileId = computed(() => connections.byId.get(connectionId)?.profileId);
 const missing = computed(() => doc.value?.base === null && doc.value.failure?.code === 'NoNode');
 const denied = computed(() => doc.value?.base === null && doc.value.failure?.code === 'NoAuth');
@@ -87,38 +92,14 @@ const editedTabs = computed(() => [
 const refreshCount = ref<number>(0);
 function refresh(): void {
   refreshCount.value++;
-  void nodes.read(connectionId, path);
-  if (acls.doc(connectionId, path) !== null) void acls.read(connectionId, path);
+  void dataSubscription.refresh();
+  if (access.value.capabilities.acls) void aclSubscription.refresh();
 }
 
-watch(snapshotZxid, (zxid) => {
-  if (zxid !== null) refresh();
-});
-watch(
-  denied,
-  (isDenied) => {
-    if (isDenied && access.value.capabilities.acls) void acls.read(connectionId, path);
-  },
-  { immediate: true },
-);
 watch(
   () => editedTabs.value.length > 0,
   (dirty) => workbench.setDirty(connectionId, path, dirty),
 );
-nodes.open(connectionId, path);
-// The store counts visible views, and a tab that was moved has a view in each group. So each change is reported once.
-let isVisible = true;
-function setVisible(visible: boolean): void {
-  if (visible !== isVisible) nodes.setActive(connectionId, path, visible);
-  isVisible = visible;
-}
-onActivated(() => setVisible(true));
-onDeactivated(() => setVisible(false));
-onBeforeUnmount(() => {
-  setVisible(false);
-  nodes.release(connectionId, path);
-  acls.release(connectionId, path);
-});
 useCommandHandler('refresh', refresh);
 useCommandHandler(
   'readNewest',
@@ -136,6 +117,8 @@ useCommandHandler(
           :access="access"
           :active-tab="activeTab"
           :edited-tabs="editedTabs"
+          :is-stale="isStale"
+          :is-refreshing="dataSubscription.isRefreshing.value"
           @show-tab="activeTab = $event"
         />
       </NodeHeader>
@@ -145,7 +128,7 @@ useCommandHandler(
           :props="{ connectionId, path, mzxid: doc.base?.stat.mzxid, inDialog: false }"
         />
       </div>
-      <Tabs v-model="activeTab" :label="t('node.tabs.label')" :tabs="tabs">
+      <Tabs v-model="activeTab" :label="t('node.tabs.label')" :tabs="tabs" keep-mounted="data">
         <template #end>
           <div class="end">
             <div ref="tools" class="tools" />
@@ -160,11 +143,28 @@ useCommandHandler(
         <template v-for="{ value: tab } in tabs" :key="tab" #[tab]>
           <div class="body">
             <div class="content">
-              <NodeDeletedBanner v-if="['data', 'children', 'acl'].includes(tab)" :doc="doc" :access="access" />
+              <NodeDeletedBanner
+                v-if="tab === activeTab && ['data', 'children', 'acl'].includes(tab)"
+                :doc="doc"
+                :access="access"
+              />
               <template v-if="tab === 'data'">
-                <NodeBanners :doc="doc" />
-                <NodeDataTab v-if="doc.base" :doc="doc" :access="access" @show-children="activeTab = 'children'" />
-                <NodeReadPlaceholder v-else v-bind="placeholderProps" />
+                <NodeBanners
+                  v-if="tab === activeTab"
+                  :doc="doc"
+                  :awaits-refresh="dataSubscription.awaitsRefresh.value"
+                  @refresh="refresh"
+                />
+                <!-- The editor keeps its undo stack, cursor and scroll position while another sub-tab is shown. -->
+                <KeepAlive v-if="doc.base">
+                  <NodeDataTab
+                    v-if="tab === activeTab"
+                    :doc="doc"
+                    :access="access"
+                    @show-children="activeTab = 'children'"
+                  />
+                </KeepAlive>
+                <NodeReadPlaceholder v-else-if="tab === activeTab" v-bind="placeholderProps" />
               </template>
               <template v-else-if="tab === 'children'">
                 <NodeChildren
@@ -199,7 +199,7 @@ useCommandHandler(
               />
             </div>
             <NodeInspector
-              v-if="canInspect && inspector.isShownOn(tab)"
+              v-if="tab === activeTab && canInspect && inspector.isShownOn(tab)"
               :doc="doc"
               :access="access"
               @edit-acl="activeTab = 'acl'"

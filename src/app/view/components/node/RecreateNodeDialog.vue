@@ -9,7 +9,6 @@ import { getParentPath } from '../../../../core/model/znode-path.ts';
 import { useText } from '../../i18n/use-text.ts';
 import { useAclStore } from '../../stores/acl.ts';
 import { useNodeStore, type NodeEditorState } from '../../stores/node.ts';
-import { useTreeStore } from '../../stores/tree.ts';
 import Button from '../base/Button.vue';
 import Dialog from '../base/Dialog.vue';
 import CreateNodeNotes from './CreateNodeNotes.vue';
@@ -21,7 +20,6 @@ const { doc, access } = defineProps<{ doc: NodeEditorState; access: ZnodeEditRes
 const emit = defineEmits<{ close: [] }>();
 const { t } = useText();
 const nodes = useNodeStore();
-const tree = useTreeStore();
 const { connectionId, path, base } = doc;
 
 const aclTabValue = useAclStore().doc(connectionId, path)?.base;
@@ -41,11 +39,10 @@ const canCreate = computed(() => aclForm.ready.value && access.canWrite);
 async function create(): Promise<void> {
   const created = await nodes.recreate(connectionId, path, aclForm.request.value);
   if (created === null) {
-    failure.value = nodes.doc(connectionId, path)?.failure ?? null;
+    failure.value = nodes.doc(connectionId, path)?.saveFailure ?? null;
     nodes.dismissFailure(connectionId, path);
     return aclForm.refresh();
   }
-  for (const added of [...created.createdParents, path]) tree.notifyNodeChanged(connectionId, added);
   emit('close');
 }
 </script>

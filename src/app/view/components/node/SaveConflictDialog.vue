@@ -192,7 +192,7 @@ watch(theirsVersion, (version) => {
       "
     />
     <NoticeBar v-if="encodingError" tone="danger" :text="joinText(formatFault(encodingError), t('value.unwritable'))" />
-    <ErrorNote v-if="doc.failure" class="failure" :failure="doc.failure" :title="t('node.banner.saveFailed')" />
+    <ErrorNote v-if="doc.saveFailure" class="failure" :failure="doc.saveFailure" :title="t('node.banner.saveFailed')" />
     <template #footer>
       <Button @click="cancel">{{ t('node.conflict.cancel') }}</Button>
       <Button @click="nodes.revert(doc.connectionId, doc.path)">{{ t('node.conflict.takeTheirs') }}</Button>

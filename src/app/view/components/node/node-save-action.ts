@@ -1,6 +1,7 @@
 /** Connects the Save button in the header of the znode editor with the sub-tab that is shown. */
 
-import { inject, onBeforeUnmount, provide, shallowRef, type InjectionKey, type ShallowRef } from 'vue';
+import { inject, provide, shallowRef, type InjectionKey, type ShallowRef } from 'vue';
+import { runWhileOnScreen } from '../base/use-is-on-screen.ts';
 
 export interface NodeSaveAction {
   readonly canSave: () => boolean;
@@ -17,12 +18,14 @@ export function provideNodeSaveAction(): Readonly<ShallowRef<NodeSaveAction | nu
   return current;
 }
 
-/** Makes the Save button run `action` while the calling component is mounted. */
+/** Makes the Save button run `action` while the calling component is on screen. */
 export function useNodeSaveAction(action: NodeSaveAction): void {
   const current = inject(INJECTION_KEY, shallowRef<NodeSaveAction | null>(null));
-  current.value = action;
-  onBeforeUnmount(() => {
-    // The next tab may already have registered its own action.
-    if (current.value === action) current.value = null;
-  });
+  runWhileOnScreen(
+    () => (current.value = action),
+    () => {
+      // The next tab may already have registered its own action.
+      if (current.value === action) current.value = null;
+    },
+  );
 }

@@ -48,7 +48,7 @@ function useNodeCommandHandlers(): Readonly<Record<BuiltInNodeCommandId, (node: 
       return toasts.show(t('node.newest.noLeader'), 'info', undefined, connectionId);
     const value = await nodes.readNewest(connectionId, path);
     if (value === null) return;
-    if (acls.doc(connectionId, path) !== null) void acls.read(connectionId, path);
+    void acls.refresh(connectionId, path);
     toasts.show(
       t('node.newest.done', { path, version: value.stat.version, server: value.read.server }),
       'success',

@@ -5,7 +5,7 @@ import { useFormat } from '../../i18n/use-format.ts';
 import { useText } from '../../i18n/use-text.ts';
 import { useAclStore } from '../../stores/acl.ts';
 import { getSourceCapabilities, useConnectionsStore } from '../../stores/connections.ts';
-import type { NodeEditorState } from '../../stores/node.ts';
+import { getServerValue, type NodeEditorState } from '../../stores/node.ts';
 import { childrenModeExtensions, znodeViewTabExtensions } from './extensions.ts';
 import { getInitialNodeViewTab, nodeTabRequest, rememberNodeViewTab, type NodeViewTab } from './node-tabs.ts';
 
@@ -19,7 +19,7 @@ export function useNodeTabs(connectionId: string, path: string, doc: Readonly<Re
     const connection = connections.byId.get(connectionId);
     return connection === undefined ? [] : znodeViewTabExtensions.items.filter(({ when }) => when(connection));
   });
-  const childCount = computed(() => doc.value?.base?.stat.numChildren);
+  const childCount = computed(() => getServerValue(doc.value)?.stat.numChildren);
   const isLive = computed(() => getSourceCapabilities(connections.byId.get(connectionId)).write);
   const tabs = computed((): { value: NodeViewTab; label: string; note?: string | undefined }[] => [
     { value: 'data', label: t('node.tabs.data') },

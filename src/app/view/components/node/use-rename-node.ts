@@ -48,10 +48,9 @@ export function useRenameNode(): (connectionId: string, path: string, to: string
   async function rename(connectionId: string, path: string, to: string, undoable: boolean): Promise<void> {
     await jobs.rename(connectionId, path, to);
     moveOpenTabs(connectionId, path, to);
-    tree.notifyNodeChanged(connectionId, to);
     void tree
       .of(connectionId)
-      .list(getParentPath(to) ?? '/')
+      .refresh(getParentPath(to) ?? '/')
       .then(() => tree.of(connectionId).selectIfListed(to));
     const action = undoable ? { label: t('history.undo'), run: () => void undo(connectionId, path, to) } : undefined;
     toasts.show(

@@ -3,7 +3,7 @@
  * Renders the rows of the tree, handles mouse and keyboard input, and reports the visible rows so that their child
  * counts are loaded.
  */
-import { computed, onBeforeUnmount, onMounted, useTemplateRef, watch } from 'vue';
+import { computed, onMounted, useTemplateRef, watch } from 'vue';
 import { escapeForDisplay } from '../../../../core/model/display-escape.ts';
 import type { RowSelection } from '../../base/row-selection.ts';
 import { useText } from '../../i18n/use-text.ts';
@@ -90,16 +90,12 @@ const getRowAttributes = (view: TreeRowViewModel): Record<string, unknown> => {
   };
 };
 
-const reportVisibleRange = (): void =>
-  tree.setVisibleRows(visibleRange.first, Math.min(tree.model.rowCount - 1, visibleRange.last));
-
 function onShown(first: number, last: number): void {
   visibleRange = { first, last };
-  reportVisibleRange();
+  tree.setVisibleRows(first, last);
 }
 
 watch(tree.shift, ({ rows: moved }) => list.value?.shift(moved * rowPx.value), { flush: 'sync' });
-watch(tree.version, reportVisibleRange);
 function revealRequestedRow(): void {
   const key = tree.takeScrollTarget();
   const row = key === null ? -1 : tree.rowOf(key);
@@ -134,20 +130,7 @@ function onContextMenu(event: MouseEvent): void {
   emit('menu', row === null ? null : getZnodePathFromRowKey(row));
 }
 
-/** Refreshes outdated child counts when the user returns to the window. */
-const onWindowActivated = (): void => {
-  if (document.visibilityState === 'visible' && list.value?.$el.isConnected === true) reportVisibleRange();
-};
-
-onMounted(() => {
-  window.addEventListener('focus', onWindowActivated);
-  document.addEventListener('visibilitychange', onWindowActivated);
-  revealRequestedRow();
-});
-onBeforeUnmount(() => {
-  window.removeEventListener('focus', onWindowActivated);
-  document.removeEventListener('visibilitychange', onWindowActivated);
-});
+onMounted(revealRequestedRow);
 
 defineExpose({ focus: () => list.value?.focus() });
 </script>

@@ -8,7 +8,6 @@ import { EMPTY_ROW_SELECTION, pruneRowSelection, type RowSelection } from '../..
 import { useText } from '../../i18n/use-text.ts';
 import { useCommandsStore } from '../../stores/commands.ts';
 import { getSourceCapabilities, getConnectionHealth } from '../../stores/connections.ts';
-import { useNodeStore } from '../../stores/node.ts';
 import { getZnodePathFromRowKey, useTreeStore } from '../../stores/tree.ts';
 import { useWatchesStore } from '../../stores/watches.ts';
 import { useWorkbenchStore } from '../../stores/workbench.ts';
@@ -18,6 +17,7 @@ import IconButton from '../base/IconButton.vue';
 import DropdownMenu from '../base/DropdownMenu.vue';
 import { joinMenuGroups, type MenuItem } from '../base/menu-item.ts';
 import { useCommandHandler } from '../base/use-command.ts';
+import { runWhileOnScreen } from '../base/use-is-on-screen.ts';
 import { useBulkNodeCommands } from '../node/use-bulk-node-commands.ts';
 import { useNodeMenu } from '../node/use-node-menu.ts';
 import SelectionActionBar from '../patterns/SelectionActionBar.vue';
@@ -33,7 +33,6 @@ const { t, count } = useText();
 const workbench = useWorkbenchStore();
 const commands = useCommandsStore();
 const watches = useWatchesStore();
-const nodes = useNodeStore();
 
 const id = computed(() => connection.connectionId);
 const tree = useTreeStore().of(connection.connectionId);
@@ -65,15 +64,9 @@ function applyFilterNow(): void {
 watch(selected, (path) => {
   if (path !== null) tree.selectIfListed(path);
 });
-/**
- * Updates the child count that the tree shows for the open znode. The editor has already read its Stat, so no request
- * is needed.
- */
-watch(
-  () => (selected.value === null ? undefined : nodes.doc(id.value, selected.value)?.base?.stat),
-  (stat) => {
-    if (stat !== undefined && selected.value !== null) tree.applyStat(selected.value, stat);
-  },
+runWhileOnScreen(
+  () => tree.shownViews.value++,
+  () => tree.shownViews.value--,
 );
 
 function open(path: string, keep: boolean): void {
@@ -88,7 +81,7 @@ function onNote(path: string): void {
   const position = tree.model.locate(path);
   const note = position === null ? null : tree.model.listingOf(position)?.note;
   if (note?.kind === 'denied') commands.run('goToPath');
-  else void tree.listAnyway(path);
+  else void (note?.kind === 'wide' ? tree.listAnyway(path) : tree.refresh(path));
 }
 
 const { buildTreeGroups } = useNodeMenu();

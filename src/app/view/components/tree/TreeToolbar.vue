@@ -8,6 +8,7 @@ import { useText } from '../../i18n/use-text.ts';
 import type { ZnodeTreeController } from '../../stores/tree.ts';
 import IconButton from '../base/IconButton.vue';
 import AllowWritesButton from '../connection/AllowWritesButton.vue';
+import StaleBadge from '../patterns/StaleBadge.vue';
 
 const { connection, findAction } = defineProps<{
   connection: ConnectionState;
@@ -28,6 +29,7 @@ const exportCommand = computed(() =>
 <template>
   <div class="tree-toolbar">
     <h2>{{ t('tree.title') }}</h2>
+    <StaleBadge v-if="tree.isStale.value" />
     <AllowWritesButton v-slot="{ ask }" :connection-id="connection.connectionId">
       <IconButton size="small" :icon="Plus" :label="t('tree.create')" @click="ask" />
     </AllowWritesButton>

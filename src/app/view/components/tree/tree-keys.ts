@@ -52,10 +52,14 @@ function createTypeahead(tree: ZnodeTreeController): {
 const MAX_EXPANDED_SIBLINGS = 30;
 
 async function expandSiblings(tree: ZnodeTreeController, { listing }: TreeNodeRef): Promise<void> {
-  const collapsed = Array.from(listing.counts, (_count, index) => ({ listing, index })).filter(
-    (sibling) => !tree.model.isExpanded(sibling) && (listing.counts[sibling.index] ?? 0) > 0,
-  );
-  for (const sibling of collapsed.slice(0, MAX_EXPANDED_SIBLINGS)) await tree.expand(sibling);
+  const { model } = tree;
+  const paths = tree
+    .listVisiblePaths()
+    .filter((path) => model.locate(path)?.listing === listing && tree.getNodeInfo(path).count !== 0);
+  for (const path of paths.slice(0, MAX_EXPANDED_SIBLINGS)) {
+    const sibling = model.locate(path);
+    if (sibling !== null && !model.isExpanded(sibling)) await tree.expand(sibling);
+  }
 }
 
 /** The keys that reset the type-ahead prefix. Modifiers such as Shift do not, because they are part of typing. */

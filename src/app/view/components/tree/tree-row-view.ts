@@ -1,7 +1,7 @@
 /** Computes the plain values that the template needs to render one row of the tree. */
 
 import { STATUS_NOTE_ROW_INDEX } from '../../base/tree/flat-tree.ts';
-import { TreeNodeFlag, UNKNOWN_CHILD_COUNT, type ChildListingStatusRow } from '../../base/tree/listing.ts';
+import type { ChildListingStatusRow } from '../../base/tree/listing.ts';
 import { decodeReadableName, type ReadableName } from '../../base/readable-names.ts';
 import type { ZnodeTreeController } from '../../stores/tree.ts';
 
@@ -60,25 +60,18 @@ export function buildTreeRowViewModel(tree: ZnodeTreeController, row: number): T
     return { ...base, path: listing.path, position: 1, setSize: 1, note: listing.note, name: '' };
   const path = model.pathOf(position);
   const childListing = model.listingOf(position);
-  const marks = listing.marks[index] ?? 0;
-  const count = listing.counts[index] ?? UNKNOWN_CHILD_COUNT;
   const name = listing.names.at(index) ?? '';
-  const ephemeral = (marks & TreeNodeFlag.ephemeral) !== 0;
-  const gone = (marks & TreeNodeFlag.gone) !== 0;
+  const info = tree.getNodeInfo(path);
+  const expanded = childListing?.expanded ?? false;
   return {
     ...base,
+    ...info,
     path,
     name,
     note: null,
-    ephemeral,
-    gone,
     readable: decodeReadableName(name),
-    expanded: childListing?.expanded ?? false,
-    loading: tree.loading.has(path),
-    // An outdated count is misleading, so it is not shown.
-    count: count === UNKNOWN_CHILD_COUNT || childListing?.note?.kind === 'stale' ? null : count,
-    locked: (marks & TreeNodeFlag.locked) !== 0 || childListing?.note?.kind === 'denied',
-    stale: childListing?.note?.kind === 'stale',
-    expandable: count !== 0 && !ephemeral && !gone,
+    expanded,
+    stale: expanded && childListing?.note?.kind === 'stale',
+    expandable: info.count !== 0 && !info.ephemeral && !info.gone,
   };
 }

@@ -10,7 +10,6 @@ import type { EventFeedEntry } from '../../stores/feed.ts';
 import { useZnodeOperationsStore } from '../../stores/node-jobs.ts';
 import { isSameNodeData } from '../../stores/node.ts';
 import { useToastsStore } from '../../stores/toasts.ts';
-import { useTreeStore } from '../../stores/tree.ts';
 import { useWatchEventsStore, type NodeReadResult } from '../../stores/watch-events.ts';
 import Button from '../base/Button.vue';
 import ConnectionBadge from '../base/ConnectionBadge.vue';
@@ -36,7 +35,6 @@ const data = entry.before ?? null;
 const events = useWatchEventsStore();
 const operations = useZnodeOperationsStore();
 const toasts = useToastsStore();
-const tree = useTreeStore();
 const undoAction = useUndoToastAction();
 const access = useZnodeEditRestrictions(
   () => connectionId,
@@ -95,8 +93,7 @@ async function write(): Promise<boolean> {
     return false;
   }
   const node = { connectionId, path, data, kind: 'persistent', ttlMs: null, parents: true } as const;
-  const { createdParents } = await operations.create({ ...node, ...aclForm.request.value });
-  for (const created of [...createdParents, path]) tree.notifyNodeChanged(connectionId, created);
+  await operations.create({ ...node, ...aclForm.request.value });
   return true;
 }
 

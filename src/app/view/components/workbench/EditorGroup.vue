@@ -55,6 +55,13 @@ const content = computed(() => {
     : { key, component: each.component, props: { connectionId: id, subject } };
 });
 
+/** The open tabs that keep their state, most recently shown last. A closed tab leaves the list, which ends its view. */
+const cachedKeys = computed<readonly string[]>((before = []) => {
+  const open = new Set(tabs.value.map(toTabKey));
+  const shown = content.value === null ? [] : [content.value.key];
+  return [...before.filter((key) => open.has(key) && key !== shown[0]), ...shown].slice(-MAX_CACHED_TABS);
+});
+
 function editConnection(): void {
   const profile = profiles.byId(connection.profileId);
   if (profile !== undefined) dialogs.editProfile(profile);
@@ -79,8 +86,9 @@ provide(EDITOR_GROUP_KEY, {
       @edit="editConnection"
     />
     <div class="view">
-      <KeepAlive :max="MAX_CACHED_TABS">
-        <component :is="content.component" v-if="content" :key="content.key" v-bind="content.props" />
+      <!-- A shared KeepAlive cannot remove a single entry, so each tab has its own. -->
+      <KeepAlive v-for="key in cachedKeys.toSorted()" :key="key">
+        <component :is="content.component" v-if="content?.key === key" v-bind="content.props" />
       </KeepAlive>
       <ConnectionUnreachableView
         v-if="showsFailure"

@@ -12,6 +12,8 @@ export const commonMessages = {
   copyError: 'Copy error details',
   dismiss: 'Dismiss',
   loading: 'Loading…',
+  stale: 'Stale',
+  staleHint: 'This view shows the last state that was read. The server may have changed since then.',
   more: 'More actions',
   unknown: 'unknown',
   notifications: 'Notifications',

@@ -4,7 +4,8 @@ export const settingsMessages = {
   title: 'Settings',
   comfortable: 'Use taller rows in the tree',
   liveRefresh: 'Auto-refresh',
-  liveRefreshHint: 'Sets one-time watches on the visible znodes, and reloads them when they change.',
+  liveRefreshHint:
+    'Reloads open znodes and child lists when another client changes them. If this is off, they are marked as stale.',
   wideNodeChildren: 'Maximum children to list without confirmation',
   wideNodeChildrenHint:
     'If a znode has more children than this limit, Zooscope asks before listing them, because the response can be large.',

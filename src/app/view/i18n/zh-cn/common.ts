@@ -15,6 +15,8 @@ export const commonMessages: TranslationOf<typeof en> = {
   copyError: '复制错误信息',
   dismiss: '关闭通知',
   loading: '正在加载…',
+  stale: '未同步',
+  staleHint: '此处显示的是上次读取的状态，服务器上的内容可能已经变更。',
   more: '更多操作',
   unknown: '未知',
   notifications: '通知',

@@ -7,7 +7,7 @@ export const settingsMessages: TranslationOf<typeof en> = {
   title: '设置',
   comfortable: '加大节点树的行距',
   liveRefresh: '自动刷新',
-  liveRefreshHint: '对当前显示的节点注册一次性监听，节点变更时自动重新读取。',
+  liveRefreshHint: '其他客户端修改已打开的节点或子节点列表时，自动重新读取。关闭后只标记为“未同步”。',
   wideNodeChildren: '无需确认即可列出的子节点数上限',
   wideNodeChildrenHint: '子节点数超过此值时，响应可能很大，因此 Zooscope 会先请您确认再列出。',
   clusterPollMs: '服务器轮询间隔（毫秒）',

@@ -22,6 +22,6 @@ export async function expandAncestors(tree: ExpandableTree, path: string): Promi
     if (!model.isExpanded(node)) await tree.expand(node);
     // If the next znode on the path is missing from an expanded parent, reload the parent's children. That znode may
     // have been created after they were loaded.
-    else if (model.locate(next) === null && model.listingOf(node)?.note == null) await tree.refresh(ancestor);
+    else if (model.locate(next) === null && model.listingOf(node)?.note?.kind !== 'wide') await tree.refresh(ancestor);
   }
 }

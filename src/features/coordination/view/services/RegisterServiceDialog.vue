@@ -13,7 +13,6 @@ import { toUiFailure } from '../../../../app/view/stores/backend.ts';
 import type { DetectedRecipe } from '../store.ts';
 import { useZnodeOperationsStore } from '../../../../app/view/stores/node-jobs.ts';
 import { useToastsStore } from '../../../../app/view/stores/toasts.ts';
-import { useTreeStore } from '../../../../app/view/stores/tree.ts';
 import Button from '../../../../app/view/components/base/Button.vue';
 import Checkbox from '../../../../app/view/components/base/Checkbox.vue';
 import Dialog from '../../../../app/view/components/base/Dialog.vue';
@@ -36,7 +35,6 @@ const { t } = useText();
 const getPathProblem = usePathValidator();
 const jobs = useZnodeOperationsStore();
 const toasts = useToastsStore();
-const tree = useTreeStore();
 const access = useZnodeEditRestrictions(
   () => connectionId,
   () => '/',
@@ -113,7 +111,7 @@ async function register(): Promise<void> {
   failure.value = null;
   try {
     const { path, value } = node.value;
-    const { createdParents, recovered } = await jobs.create({
+    const { recovered } = await jobs.create({
       connectionId,
       path,
       kind: persistent.value ? 'persistent' : 'ephemeral',
@@ -122,7 +120,6 @@ async function register(): Promise<void> {
       parents: true,
       ...aclForm.request.value,
     });
-    for (const added of [...createdParents, path]) tree.notifyNodeChanged(connectionId, added);
     const message = t(recovered ? 'node.create.recovered' : 'node.create.created', { path });
     toasts.show(message, 'success', undefined, connectionId);
     emit('registered', path);

@@ -1,0 +1,108 @@
+/** Chooses the znodes for one round of polling within a request budget, and reads their stats. */
+
+import type { ZooKeeper } from '../../../core/client/api.ts';
+import { multiReadData } from '../../../core/client/batch-read.ts';
+import { getStatWithAclFallback, isNoAuthError } from '../../../core/client/znode-existence.ts';
+import { ErrorCode } from '../../../core/model/error-code.ts';
+import { KeeperError } from '../../../core/model/errors.ts';
+import type { SubscriptionPolicy, TrackedZnode, ZnodeObservation } from './tracked-read.ts';
+
+export const POLL_ROUND_MS = 2_000;
+/** This leaves one of a connection's five requests per second for the status of the servers. */
+export const MAX_REQUESTS_PER_ROUND = 8;
+/** The longest time between two observations. A znode is due if the next round would come too late. */
+const POLL_INTERVALS_MS: Readonly<Record<SubscriptionPolicy['priority'], number>> = {
+  openZnode: POLL_ROUND_MS,
+  visibleRow: 7_000,
+  background: 9_000,
+};
+/** A multiRead returns a stat only together with the data, so a znode with more data gets its own `exists`. */
+const MAX_BATCHED_DATA_BYTES = 1_024;
+const MAX_BATCH_ZNODES = 100;
+const MAX_BATCH_PATH_LENGTH = 64 * 1_024;
+
+/** Returns the shortest interval that a read of the znode needs, or Infinity if none can become outdated. */
+function getPollIntervalMs({ reads }: TrackedZnode): number {
+  let intervalMs = Infinity;
+  for (const { policy, observed, isOutdated } of reads)
+    if (observed !== null && !isOutdated) intervalMs = Math.min(intervalMs, POLL_INTERVALS_MS[policy.priority]);
+  return intervalMs;
+}
+
+/** Returns whether a read may have succeeded with only ADMIN permission, which `getACL` accepts but `exists` does not. */
+const needsAclFallback = ({ reads }: TrackedZnode): boolean =>
+  [...reads].some(({ aspect, observed }) => aspect === 'acl' || observed !== 'denied');
+
+export interface PollRoundOptions {
+  /** The current monotonic time, or Infinity to make every znode due. */
+  readonly nowMs: number;
+  readonly maxRequests: number;
+  readonly hasMultiRead: boolean;
+}
+
+/** Returns the znodes of each request of a round. Within a priority, the znodes that have waited longest come first. */
+export function planPollRound(znodes: Iterable<TrackedZnode>, options: PollRoundOptions): TrackedZnode[][] {
+  const candidates = Array.from(znodes, (znode) => ({ znode, intervalMs: getPollIntervalMs(znode) }))
+    .filter(({ intervalMs }) => intervalMs !== Infinity)
+    .sort((a, b) => a.intervalMs - b.intervalMs || a.znode.observedAtMs - b.znode.observedAtMs);
+  const isDue = ({ znode, intervalMs }: (typeof candidates)[number]): boolean =>
+    options.nowMs - znode.observedAtMs >= intervalMs - POLL_ROUND_MS;
+  // One request is reserved, so that many visible rows cannot prevent the polling of everything else.
+  const reserved = candidates.some((each) => each.intervalMs === POLL_INTERVALS_MS.background && isDue(each)) ? 1 : 0;
+  const requests: TrackedZnode[][] = [];
+  let batch: { readonly znodes: TrackedZnode[]; pathLength: number } | null = null;
+  let spent = 0;
+  for (const candidate of candidates) {
+    const { znode } = candidate;
+    const isBackground = candidate.intervalMs === POLL_INTERVALS_MS.background;
+    if (isBackground && !isDue(candidate)) continue;
+    const isBatchable =
+      options.hasMultiRead && !znode.needsOwnRequest && (znode.lastStat?.dataLength ?? 0) <= MAX_BATCHED_DATA_BYTES;
+    // A visible row joins a batch even before it is due, because that costs no request.
+    if (isBatchable && batch && batch.znodes.length < MAX_BATCH_ZNODES && batch.pathLength < MAX_BATCH_PATH_LENGTH) {
+      batch.znodes.push(znode);
+      batch.pathLength += znode.path.length;
+      continue;
+    }
+    const cost = znode.needsOwnRequest && needsAclFallback(znode) ? 2 : 1;
+    if (!isDue(candidate) || spent + cost > options.maxRequests - (isBackground ? 0 : reserved)) continue;
+    spent += cost;
+    const request = [znode];
+    requests.push(request);
+    if (isBatchable) batch = { znodes: request, pathLength: znode.path.length };
+  }
+  return requests;
+}
+
+/**
+ * Sends one request of a round.
+ *
+ * @returns An observation for each znode, or null for a znode that must be polled with its own request.
+ * @throws A transient error, such as ConnectionLostError.
+ */
+export async function sendPollRequest(
+  client: ZooKeeper,
+  znodes: readonly TrackedZnode[],
+): Promise<(ZnodeObservation | null)[]> {
+  const single = znodes.length === 1 ? znodes[0] : undefined;
+  try {
+    if (single !== undefined) {
+      const { path } = single;
+      const { stat } = await (needsAclFallback(single) ? getStatWithAclFallback(client, path) : client.exists(path));
+      return [stat ?? 'missing'];
+    }
+    const results = await multiReadData(
+      client,
+      znodes.map(({ path }) => path),
+    );
+    return znodes.map((znode, index) => {
+      const result = results[index];
+      if (typeof result === 'object') return result.stat;
+      if (result === ErrorCode.NoNode) return 'missing';
+      return result === ErrorCode.NoAuth && !needsAclFallback(znode) ? 'denied' : null;
+    });
+  } catch (error) {
+    if (!(error instanceof KeeperError)) throw error;
+    return znodes.map(() => (single !== undefined && isNoAuthError(error) ? 'denied' : null));
+  }
+}

@@ -1,0 +1,125 @@
+/** Holds the reads of one subscription with their results, so that a repeated call reads only what has changed. */
+
+import { isKeeperError } from '../../../core/model/errors.ts';
+import type { ZnodeAspect } from '../../../core/model/znode-aspect.ts';
+import type { SubscriptionPolicy, TrackedRead, TrackedZnode, ZnodeObservation } from './tracked-read.ts';
+
+/** A larger result is not kept, so a repeated call reads it again. */
+const MAX_KEPT_BYTES = 256 * 1_024;
+
+export interface ReadRequest<T> {
+  /** Tells this request from the other requests for the same znode. */
+  readonly name: string;
+  readonly path: string;
+  readonly aspect: ZnodeAspect;
+  readonly send: () => Promise<T>;
+  readonly observe: (result: T) => ZnodeObservation;
+  readonly countBytes?: (result: T) => number;
+}
+
+export interface SubscriptionReadsDeps {
+  readonly policy: SubscriptionPolicy;
+  readonly getZnode: (path: string) => TrackedZnode;
+  readonly onObserved: (znode: TrackedZnode, observation: ZnodeObservation) => void;
+  readonly onDropped: (read: TrackedRead) => void;
+  readonly onOutdated: () => void;
+}
+
+interface KeptRead extends TrackedRead {
+  result: Promise<unknown> | null;
+  /** The number of the latest call that used this read. */
+  call: number;
+}
+
+export class SubscriptionReads {
+  readonly #deps: SubscriptionReadsDeps;
+  readonly #reads = new Map<string, KeptRead>();
+  #call = 0;
+  #phase: 'calling' | 'current' | 'notified' | 'ended' = 'current';
+
+  constructor(deps: SubscriptionReadsDeps) {
+    this.#deps = deps;
+  }
+
+  /** Runs one call of the subscription, which afterwards depends on exactly the reads of that call. */
+  async runCall<T>(readsAll: boolean, call: () => Promise<T>): Promise<T> {
+    this.#call++;
+    this.#phase = 'calling';
+    // A read without a reply belongs to a call that has failed or was cancelled.
+    for (const read of this.#reads.values()) if (readsAll || read.observed === null) read.result = null;
+    try {
+      return await call();
+    } finally {
+      this.#dropWhere((read) => read.call !== this.#call);
+      if (this.#phase === 'calling') this.#phase = 'current';
+      if (this.hasOutdatedRead()) this.#onOutdated();
+    }
+  }
+
+  /** Returns the earlier result of a request if it is still current, and otherwise sends the request. */
+  read<T>(request: ReadRequest<T>): Promise<T> {
+    if (this.#phase !== 'calling') return request.send();
+    const key = `${request.name} ${request.path}`;
+    const earlier = this.#reads.get(key);
+    if (earlier?.result && !earlier.isOutdated) {
+      earlier.call = this.#call;
+      return earlier.result as Promise<T>;
+    }
+    const znode = this.#deps.getZnode(request.path);
+    // The read is registered before it is sent, because its watch can fire before its result has been processed.
+    const read: KeptRead = {
+      znode,
+      aspect: request.aspect,
+      policy: this.#deps.policy,
+      statBefore: znode.lastStat,
+      onOutdated: this.#onOutdated,
+      observed: null,
+      // If this call has already used the outdated result, it must still be repeated.
+      isOutdated: earlier?.call === this.#call && earlier.isOutdated,
+      result: null,
+      call: this.#call,
+    };
+    if (earlier !== undefined) znode.reads.delete(earlier);
+    znode.reads.add(read);
+    this.#reads.set(key, read);
+    return (read.result = this.#send(read, request));
+  }
+
+  hasOutdatedRead(isRelevant: (path: string) => boolean = () => true): boolean {
+    return [...this.#reads.values()].some(({ isOutdated, znode }) => isOutdated && isRelevant(znode.path));
+  }
+
+  end(): void {
+    this.#phase = 'ended';
+    this.#dropWhere(() => true);
+  }
+
+  async #send<T>(read: KeptRead, { send, observe, countBytes }: ReadRequest<T>): Promise<T> {
+    try {
+      const result = await send();
+      read.observed = observe(result);
+      if ((countBytes?.(result) ?? 0) > MAX_KEPT_BYTES) read.result = null;
+      return result;
+    } catch (error) {
+      if (isKeeperError(error, 'NoNode', 'NoAuth')) read.observed = error.code === 'NoNode' ? 'missing' : 'denied';
+      throw error;
+    } finally {
+      // A denial says nothing about the znode's other reads, which may need another permission.
+      if (read.observed !== null && read.observed !== 'denied') this.#deps.onObserved(read.znode, read.observed);
+    }
+  }
+
+  readonly #onOutdated = (): void => {
+    if (this.#phase !== 'current') return;
+    this.#phase = 'notified';
+    this.#deps.onOutdated();
+  };
+
+  #dropWhere(isUnused: (read: KeptRead) => boolean): void {
+    for (const [key, read] of this.#reads) {
+      if (!isUnused(read)) continue;
+      this.#reads.delete(key);
+      this.#deps.onDropped(read);
+    }
+  }
+}

@@ -1,0 +1,87 @@
+/** Polls the stats of a connection's subscribed znodes, and notices when the server stops replying. */
+
+import type { CancelTimerFn, Clock } from '../../../core/base/clock.ts';
+import type { ZooKeeper } from '../../../core/client/api.ts';
+import { ZooError } from '../../../core/model/errors.ts';
+import { MAX_REQUESTS_PER_ROUND, POLL_ROUND_MS, planPollRound, sendPollRequest } from './poll-requests.ts';
+import { applyObservation, type TrackedZnode } from './tracked-read.ts';
+
+/** The client itself notices a silent server only after two thirds of the session timeout. */
+const STALLED_AFTER_MS = 1_500;
+
+export interface ZnodePollerDeps {
+  readonly clock: Clock;
+  readonly getClient: () => ZooKeeper;
+  readonly znodes: ReadonlyMap<string, TrackedZnode>;
+  readonly onStalled: () => void;
+}
+
+/** Ignores the failure of a background request. The connection's state already reports its cause. */
+export function ignoreZooError(error: unknown): void {
+  if (!(error instanceof ZooError)) throw error;
+}
+
+export class ZnodePoller {
+  readonly #deps: ZnodePollerDeps;
+  #cancelRound: CancelTimerFn | null = null;
+  #isServerIdentified = false;
+  /** The round that is overdue, or null while the server replies in time. */
+  stalledRound: Promise<void> | null = null;
+
+  constructor(deps: ZnodePollerDeps) {
+    this.#deps = deps;
+  }
+
+  /** Polls until no znode is left. Does nothing if polling has already started. */
+  start(): void {
+    this.#cancelRound ??= this.#deps.clock.after(POLL_ROUND_MS, () => void this.#runRound());
+  }
+
+  stop(): void {
+    this.#cancelRound?.();
+  }
+
+  onConnectionChanged(): void {
+    this.#isServerIdentified = false;
+  }
+
+  /** Polls those of the znodes that are due at `nowMs`. */
+  async poll(znodes: Iterable<TrackedZnode>, nowMs: number): Promise<void> {
+    const client = this.#deps.getClient();
+    if (client.state !== 'connected' && client.state !== 'connectedReadOnly') return;
+    if (!this.#isServerIdentified) client.identifyServer().catch(ignoreZooError);
+    this.#isServerIdentified = true;
+    const hasMultiRead = client.capabilities.features.multiRead === 'yes';
+    const requests = planPollRound(znodes, { nowMs, maxRequests: MAX_REQUESTS_PER_ROUND, hasMultiRead });
+    await Promise.all(requests.map((request) => this.#observe(client, request).catch(ignoreZooError)));
+  }
+
+  async #observe(client: ZooKeeper, znodes: readonly TrackedZnode[]): Promise<void> {
+    const observations = await sendPollRequest(client, znodes);
+    const nowMs = this.#deps.clock.monotonicMs();
+    znodes.forEach((znode, index) => {
+      const observation = observations[index] ?? null;
+      if (observation !== null) return applyObservation(znode, observation, nowMs);
+      znode.needsOwnRequest = true;
+      // A znode that has just become unreadable is due in the next round, and one that keeps failing waits its turn.
+      znode.observedAtMs = znodes.length > 1 ? 0 : nowMs;
+    });
+  }
+
+  async #runRound(): Promise<void> {
+    const { clock, znodes, onStalled } = this.#deps;
+    const round = this.poll(znodes.values(), clock.monotonicMs());
+    const cancelStallTimer = clock.after(STALLED_AFTER_MS, () => {
+      this.stalledRound = round;
+      onStalled();
+    });
+    try {
+      await round;
+    } finally {
+      cancelStallTimer();
+      this.stalledRound = null;
+      this.#cancelRound = null;
+      if (znodes.size > 0) this.start();
+    }
+  }
+}

@@ -1,0 +1,60 @@
+/** Subscribes to the sorted names of a znode's children. A very wide znode is listed only on request. */
+
+import type { Stat } from '../../../../core/model/stat.ts';
+import { hasAspectChanged } from '../../../../core/model/znode-aspect.ts';
+import { runTimeSlicedTask } from '../../base/time-slicing.ts';
+import type { ChildNames } from '../../base/tree/child-names.ts';
+import type { NameSortOrder } from '../../base/tree/name-order.ts';
+import { sortJuteNameVector } from '../../base/tree/sort-names.ts';
+import { useAppStore } from '../app.ts';
+import { getBackend } from '../backend.ts';
+import { ZnodeSubscription, type SubscriptionOptions } from './znode-subscription.ts';
+
+export interface ChildList {
+  /** The current number of children. */
+  readonly count: number;
+  /** The latest listing, or null if there are too many children and they were never listed. */
+  readonly listed: { readonly names: ChildNames; readonly stat: Stat } | null;
+  /** Whether the children have changed since `listed`, and are too many to list automatically. */
+  readonly isOutdated: boolean;
+}
+
+interface ChildListOptions extends Omit<SubscriptionOptions<ChildList>, 'read'> {
+  readonly path: string;
+  readonly getOrder: () => NameSortOrder;
+}
+
+export interface ChildListSubscription {
+  readonly subscription: ZnodeSubscription<ChildList>;
+  /** Lists the children again. Too many children are listed only if `all` is true now or has been before. */
+  readonly refresh: (all?: boolean) => Promise<void>;
+}
+
+export function subscribeToChildList({ path, getOrder, ...options }: ChildListOptions): ChildListSubscription {
+  const app = useAppStore();
+  let isConfirmed = false;
+  let listsAllNext = false;
+  const subscription: ZnodeSubscription<ChildList> = new ZnodeSubscription({
+    ...options,
+    async read(param, signal) {
+      const wideAbove = listsAllNext ? null : app.settings.wideNodeChildren;
+      listsAllNext = false;
+      const params = { connectionId: options.connectionId, path, wideAbove, subscription: param };
+      const reply = await getBackend().call('tree.children', params, { signal });
+      const { count, stat } = reply;
+      if (reply.kind === 'listed') {
+        const names = await runTimeSlicedTask(sortJuteNameVector(reply.names, getOrder()));
+        return { count, listed: { names, stat }, isOutdated: false };
+      }
+      const listed = isConfirmed ? (subscription.value.value?.listed ?? null) : null;
+      return { count, listed, isOutdated: listed !== null && hasAspectChanged('children', listed.stat, stat) };
+    },
+  });
+  return {
+    subscription,
+    refresh(all = false) {
+      listsAllNext = isConfirmed ||= all;
+      return subscription.refresh();
+    },
+  };
+}

@@ -1,0 +1,51 @@
+/** Subscribes to the details of the rows that a list shows. Rows that only scroll past are not read. */
+
+import { onScopeDispose, shallowRef, watch } from 'vue';
+import type { CommandResult } from '../../../contract/contract.ts';
+import { MAX_ROWS_PER_CALL } from '../../../contract/nodes.ts';
+import { createStableComputed } from '../../base/stable-computed.ts';
+import { getBackend } from '../backend.ts';
+import { ZnodeSubscription } from './znode-subscription.ts';
+
+const SCROLL_DEBOUNCE_MS = 80;
+/** Rows that never stop changing are read after this time anyway. */
+const MAX_DEBOUNCE_MS = 1_000;
+
+type RowsCall = 'tree.stats' | 'node.summaries';
+export type RowsByPath<N extends RowsCall> = ReadonlyMap<string, CommandResult<N>[number]>;
+
+/** Call this inside an effect scope, which ends the subscription. */
+export function subscribeToVisibleRows<N extends RowsCall>(
+  name: N,
+  connectionId: string,
+  isShown: () => boolean,
+  getPaths: () => readonly string[],
+): ZnodeSubscription<RowsByPath<N>> {
+  const visiblePaths = createStableComputed(() => (isShown() ? getPaths().slice(0, MAX_ROWS_PER_CALL) : []));
+  const subscribedPaths = shallowRef(visiblePaths.value);
+  const rows = new ZnodeSubscription<RowsByPath<N>>({
+    connectionId,
+    isShown: () => subscribedPaths.value.length > 0,
+    ignoresAutoRefresh: true,
+    async read(subscription, signal) {
+      const paths = subscribedPaths.value;
+      const found = await getBackend().call<RowsCall>(name, { connectionId, paths, subscription }, { signal });
+      return new Map(found.map((row, index) => [paths[index] as string, row]));
+    },
+  });
+  let timer: ReturnType<typeof setTimeout> | undefined;
+  let changedAtMs: number | null = null;
+  function subscribeNow(): void {
+    changedAtMs = null;
+    subscribedPaths.value = visiblePaths.value;
+    if (subscribedPaths.value.length > 0) void rows.update();
+  }
+  watch(visiblePaths, (paths, before) => {
+    clearTimeout(timer);
+    changedAtMs ??= performance.now();
+    if (paths.length === 0 || before.length === 0 || performance.now() - changedAtMs > MAX_DEBOUNCE_MS) subscribeNow();
+    else timer = setTimeout(subscribeNow, SCROLL_DEBOUNCE_MS);
+  });
+  onScopeDispose(() => clearTimeout(timer));
+  return rows;
+}
