@@ -71,7 +71,7 @@ import { MAX_DECODE_DEPTH } from '../../src/core/values/readers/reader.ts';
 import { MAX_PREVIEW_DECODED_BYTES } from '../../src/features/bulk-edit/view/preview-rows.ts';
 import { MAX_JSON_TABLE_TEXT_LENGTH } from '../../src/app/view/editor/value/json-tables.ts';
 import { MAX_DELETE_PREVIEW_NODES } from '../../src/app/view/stores/node-jobs.ts';
-import { DEFAULT_CONFIG_ZNODE_READ_LIMIT } from '../../src/features/configuration/view/config-loader.ts';
+import { DEFAULT_CONFIG_ZNODE_READ_LIMIT } from '../../src/features/configuration/view/configuration-state.ts';
 import { DEFAULT_JUTE_MAX_BUFFER } from '../../src/core/wire/framing.ts';
 import { MAX_ACL_SCAN_GROUPS, MAX_ACL_SCAN_NODES } from '../../src/app/contract/acl-editor.ts';
 import { MAX_CONCURRENT_ACL_SCANS } from '../../src/app/service/acl/acl-editor-handlers.ts';

@@ -6,6 +6,7 @@
 import * as v from 'valibot';
 import { defineCommand } from '../../app/contract/define.ts';
 import { CountSchema, NodeDataSchema, StatSchema, NodePathSchema } from '../../app/contract/shapes.ts';
+import { SubscriptionParam } from '../../app/contract/subscriptions.ts';
 
 /** A configuration znode, which is any znode that has a value or has no children. */
 export const ConfigEntry = v.object({
@@ -35,11 +36,16 @@ export type ConfigEntriesReport = v.InferOutput<typeof ConfigEntriesReport>;
 
 export const configurationCommands = {
   /**
-   * Reads every znode below the path, with two requests per znode and limited concurrency. The call can be cancelled.
+   * Reads every znode below the path, with up to three requests per znode. The call can be cancelled.
    */
   'configuration.read': defineCommand(
     'read',
-    v.object({ connectionId: v.string(), path: NodePathSchema, nodesMax: v.pipe(CountSchema, v.maxValue(20_000)) }),
+    v.object({
+      connectionId: v.string(),
+      path: NodePathSchema,
+      nodesMax: v.pipe(CountSchema, v.maxValue(20_000)),
+      subscription: SubscriptionParam,
+    }),
     ConfigEntriesReport,
   ),
 };

@@ -16,16 +16,11 @@ export const createConfigurationHandlers = ({
   ports,
   sources,
 }: ConfigurationDeps): CommandHandlersFor<'configuration.read'> => ({
-  'configuration.read': async ({ connectionId, path, nodesMax }, { signal }) => {
-    const source = sources.get(connectionId);
-    const { systemPath } = source.getTraits?.() ?? SERVER_TRAITS.zookeeper;
-    const settings = await readConfigEntries(
-      createNodeSourceReadOperations(source, signal),
-      path,
-      nodesMax,
-      systemPath,
-      signal,
-    );
-    return { ...settings, atMs: ports.clock.wallMs() };
-  },
+  'configuration.read': (params, call) =>
+    sources.readSubscribed(params, call, { setsWatches: true, priority: 'background' }, async (source) => {
+      const { systemPath } = source.getTraits?.() ?? SERVER_TRAITS.zookeeper;
+      const nodes = createNodeSourceReadOperations(source, call.signal);
+      const settings = await readConfigEntries(nodes, params.path, params.nodesMax, systemPath, call.signal);
+      return { ...settings, atMs: ports.clock.wallMs() };
+    }),
 });

@@ -83,18 +83,20 @@ class SettingsCollector {
     }
     const isLong = stat.dataLength > MAX_SETTING_VALUE_BYTES || this.#bytes + stat.dataLength > MAX_TOTAL_BYTES;
     if (isLong) this.settings.push({ path, stat, value: { kind: 'long' } });
-    else if (stat.dataLength > 0 || stat.numChildren === 0) {
+    else {
+      // An empty parent is read too, so that a subscription sets a watch for its first value.
       this.#bytes += stat.dataLength;
       const read = await this.#sendRequest(() => this.#nodes.read(path));
       if (read === 'denied') this.settings.push({ path, stat, value: { kind: 'denied' } });
-      else if (read !== null)
+      else if (read !== null && (read.stat.dataLength > 0 || read.stat.numChildren === 0))
         this.settings.push({
           path,
           stat: read.stat,
           value: { kind: 'read', data: asArrayBufferBytesOrNull(read.data) },
         });
     }
-    if (stat.numChildren === 0) return [];
+    // An empty leaf is often a new parent, so it is listed to set a child watch.
+    if (stat.numChildren === 0 && stat.dataLength > 0) return [];
     if (stat.numChildren > maxChildren) {
       this.tooWide = true;
       return [];

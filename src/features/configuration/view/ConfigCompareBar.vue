@@ -8,6 +8,7 @@ import { computed, onMounted, ref, watch } from 'vue';
 import { escapeForDisplay } from '../../../core/model/display-escape.ts';
 import { normalizeTypedPath } from '../../../app/view/base/path-completion.ts';
 import { useText } from '../../../app/view/i18n/use-text.ts';
+import type { ConfigSubscription } from './config-subtree.ts';
 import { toConfigTableId } from './configuration-state.ts';
 import { useConfigurationStore } from './store.ts';
 import { useConnectionsStore } from '../../../app/view/stores/connections.ts';
@@ -19,7 +20,11 @@ import TextField from '../../../app/view/components/base/TextField.vue';
 import ConfigLoadStatus from './ConfigLoadStatus.vue';
 import { translatePathBetweenChroots } from './translate-chroot-path.ts';
 
-const { connectionId, root } = defineProps<{ connectionId: string; root: string }>();
+const { connectionId, root } = defineProps<{
+  connectionId: string;
+  root: string;
+  subscription: ConfigSubscription | null;
+}>();
 const onlyDiffering = defineModel<boolean>('onlyDiffering', { required: true });
 const emit = defineEmits<{ end: [] }>();
 const { t } = useText();
@@ -77,17 +82,18 @@ onMounted(compare);
     <Checkbox v-model="onlyDiffering" :label="t('configuration.onlyDiffering')" />
     <div class="about">
       <ConfigLoadStatus
-        v-if="comparedSubtree"
-        :reading="comparedSubtree"
-        @read="store.read(tableId, 'beside', $event)"
+        v-if="comparedSubtree && subscription"
+        :subscription="subscription"
+        :nodes-max="comparedSubtree.nodesMax"
+        @raise-limit="store.raiseReadLimit(tableId, 'beside')"
       />
       <IconButton class="end" size="small" :icon="X" :label="t('configuration.endCompare')" @click="emit('end')" />
     </div>
   </div>
   <ErrorNote
-    v-if="comparedSubtree?.failure"
+    v-if="comparedSubtree && subscription?.failure.value"
     compact
-    :failure="comparedSubtree.failure"
+    :failure="subscription.failure.value"
     :title="t('configuration.failed', { path: comparedSubtree.path })"
   />
 </template>

@@ -3,7 +3,7 @@
  * The side panel for one setting. It shows the value editor, the value in the compared subtree, and the sessions that
  * watch the znode.
  */
-import { computed, defineAsyncComponent } from 'vue';
+import { computed, defineAsyncComponent, ref, watch } from 'vue';
 import { escapeForDisplay } from '../../../core/model/display-escape.ts';
 import { getZnodeName } from '../../../core/model/znode-path.ts';
 import { findJsonSyntaxProblem } from '../../../core/values/json-text.ts';
@@ -14,7 +14,7 @@ import { useFormat } from '../../../app/view/i18n/use-format.ts';
 import { useText } from '../../../app/view/i18n/use-text.ts';
 import { toConfigTableId } from './configuration-state.ts';
 import { useConfigurationStore } from './store.ts';
-import { isSameConfigData } from './config-edits.ts';
+import { isSameConfigData, toConfigZnodeDataAndStat, type ConfigZnodeBytes } from './config-edits.ts';
 import { useDialogsStore } from '../../../app/view/stores/dialogs.ts';
 import { useWorkbenchStore } from '../../../app/view/stores/workbench.ts';
 import Button from '../../../app/view/components/base/Button.vue';
@@ -48,9 +48,15 @@ const access = useZnodeEditRestrictions(
 
 const path = computed(() => resolveConfigRowPath(root, row.name));
 const edit = computed(() => store.of(tableId).edits.get(path.value));
-const stored = computed(() => (row.here?.value.kind === 'read' ? row.here.value.data : null));
-const data = computed(() => (edit.value === undefined ? stored.value : edit.value.data));
-const before = computed(() => detectValueKind(edit.value?.before.data ?? stored.value));
+/** The znode state that the editor's text is based on. A live update does not replace it while there is an edit. */
+const base = computed(() => edit.value?.before ?? (row.here && toConfigZnodeDataAndStat(row.here)));
+const revision = ref<number>(0);
+watch(
+  () => base.value?.stat.mzxid,
+  () => revision.value++,
+);
+const data = computed(() => (edit.value ?? base.value)?.data ?? null);
+const before = computed(() => detectValueKind(base.value?.data ?? null));
 /**
  * The znode's data, including any pending edit, decoded as text. An edit can be a value copied from another ensemble,
  * so its byte order mark and line endings may differ from those of the stored data.
@@ -62,19 +68,20 @@ const language = computed(() =>
 
 /** The reason why the value cannot be edited here, or null if it can be edited. */
 const notEditableReason = computed(() => {
-  const value = row.here?.value;
-  if (value === undefined) return t('configuration.detail.missing');
-  if (value.kind !== 'read') return t(`configuration.detail.${value.kind}`);
+  const kind = row.here?.value.kind ?? 'missing';
+  if (kind !== 'read' && edit.value === undefined) return t(`configuration.detail.${kind}`);
   const isBinary = data.value !== null && form.value === null;
   if (before.value.kind === 'binary' || isBinary) return t('configuration.detail.binary');
   return form.value === null || isEditableLineEnding(form.value.lineEnding)
     ? null
     : t('configuration.detail.lineEndings');
 });
+function setData(next: ConfigZnodeBytes): void {
+  if (base.value !== null) store.edit(tableId, path.value, base.value, next);
+}
 const text = computed({
   get: () => form.value?.text ?? '',
-  set: (newText) =>
-    store.edit(tableId, path.value, encodeUtf8Text(newText, form.value?.bom === true) as Uint8Array<ArrayBuffer>),
+  set: (newText) => setData(encodeUtf8Text(newText, form.value?.bom === true) as Uint8Array<ArrayBuffer>),
 });
 const hasJsonError = computed(
   () => before.value.kind === 'json' && edit.value !== undefined && findJsonSyntaxProblem(text.value) !== null,
@@ -159,18 +166,22 @@ const metadata = computed(() => {
         v-model="text"
         class="editor"
         wrap
+        :revision="revision"
         :language="language"
         :read-only="!access.canWrite"
         :read-only-reason="access.readOnlyReason"
         :label="t('configuration.detail.label', { path })"
       />
+      <p v-if="edit?.theirs !== undefined" class="problem" role="status">
+        {{ t(edit.theirs ? 'configuration.detail.conflict' : 'configuration.change.gone') }}
+      </p>
       <p v-if="hasJsonError" class="problem">{{ t('configuration.detail.badJson') }}</p>
       <Button v-if="edit" size="small" @click="store.discardEdits(tableId, [path])">{{ t('node.data.revert') }}</Button>
     </DetailSection>
     <DetailSection v-if="besideName" :title="t('configuration.detail.there', { name: besideName })">
       <pre v-if="!hidden && row.there" class="mono selectable there" tabindex="0">{{ comparedText }}</pre>
       <p v-else class="muted">{{ row.there ? t('configuration.line.hidden') : comparedText }}</p>
-      <Button v-if="canUseComparedValue" size="small" @click="store.edit(tableId, path, comparedData)">{{
+      <Button v-if="canUseComparedValue" size="small" @click="setData(comparedData)">{{
         t('configuration.detail.takeOver')
       }}</Button>
       <Button v-if="canCopy" size="small" @click="copyFromCompared">{{ t('configuration.detail.copyNode') }}</Button>

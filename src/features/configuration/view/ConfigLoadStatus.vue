@@ -1,34 +1,35 @@
 <script setup lang="ts">
-/** Shows when the settings were read, and whether the result was truncated. */
+/** Shows whether the values of a subtree are stale or incomplete. */
+import { computed } from 'vue';
 import { useFormat } from '../../../app/view/i18n/use-format.ts';
 import { useText } from '../../../app/view/i18n/use-text.ts';
 import Spinner from '../../../app/view/components/base/Spinner.vue';
-import { MAX_CONFIG_ZNODE_READ_LIMIT, type ConfigSubtreeReadResult } from './store.ts';
+import StaleBadge from '../../../app/view/components/patterns/StaleBadge.vue';
+import type { ConfigSubscription } from './config-subtree.ts';
+import { DEFAULT_CONFIG_ZNODE_READ_LIMIT, MAX_CONFIG_ZNODE_READ_LIMIT } from './configuration-state.ts';
 
-defineProps<{ reading: ConfigSubtreeReadResult }>();
-/** The `read` event carries the maximum number of znodes to read. */
-const emit = defineEmits<{ read: [nodesMax: number] }>();
+const { subscription } = defineProps<{ subscription: ConfigSubscription; nodesMax: number }>();
+const emit = defineEmits<{ raiseLimit: [] }>();
 const { t } = useText();
-const { time, number } = useFormat();
+const { number } = useFormat();
+const report = computed(() => subscription.value.value);
 </script>
 
 <template>
-  <template v-if="reading.report">
-    <span>{{ t('configuration.readAt', { time: time(reading.report.atMs) }) }}</span>
-    <span v-if="reading.report.more" class="partly">{{
-      t('configuration.more', { n: number(reading.report.nodes) })
-    }}</span>
+  <template v-if="report">
+    <StaleBadge v-if="subscription.status.value === 'stale'" />
+    <span v-if="report.nodes > DEFAULT_CONFIG_ZNODE_READ_LIMIT">{{ t('configuration.delayed') }}</span>
+    <span v-if="report.more" class="partly">{{ t('configuration.more', { n: number(report.nodes) }) }}</span>
     <button
-      v-if="reading.report.more && reading.nodesMax < MAX_CONFIG_ZNODE_READ_LIMIT"
+      v-if="report.more && nodesMax < MAX_CONFIG_ZNODE_READ_LIMIT"
       type="button"
       class="link"
-      :disabled="reading.busy"
-      @click="emit('read', MAX_CONFIG_ZNODE_READ_LIMIT)"
+      @click="emit('raiseLimit')"
     >
       {{ t('configuration.further', { n: number(MAX_CONFIG_ZNODE_READ_LIMIT) }) }}
     </button>
   </template>
-  <Spinner v-if="reading.busy" />
+  <Spinner v-if="subscription.isRefreshing.value || subscription.status.value === 'loading'" />
 </template>
 
 <style scoped>

@@ -8,6 +8,7 @@ import { computed, ref } from 'vue';
 import { matchesTypedConfirmation, escapeForDisplay } from '../../../core/model/display-escape.ts';
 import { getZnodeName } from '../../../core/model/znode-path.ts';
 import { useText } from '../../../app/view/i18n/use-text.ts';
+import type { ConfigSubscription } from './config-subtree.ts';
 import { toConfigTableId } from './configuration-state.ts';
 import { useConfigurationStore } from './store.ts';
 import { useToastsStore } from '../../../app/view/stores/toasts.ts';
@@ -20,7 +21,11 @@ import { useUndoToastAction } from '../../../app/view/components/history/use-und
 import { useZnodeEditRestrictions } from '../../../app/view/components/node/use-node-access.ts';
 import ConfigEditDiff from './ConfigEditDiff.vue';
 
-const { connectionId, root } = defineProps<{ connectionId: string; root: string }>();
+const { connectionId, root, subscription } = defineProps<{
+  connectionId: string;
+  root: string;
+  subscription: ConfigSubscription;
+}>();
 const emit = defineEmits<{ close: [] }>();
 const { t, count } = useText();
 const store = useConfigurationStore();
@@ -51,7 +56,7 @@ const open = computed({ get: () => true, set: (next) => next || emit('close') })
 
 const apply = (): Promise<void> =>
   attempt(async () => {
-    const { written, path, changed, refused, stopped, unconfirmed = [] } = await store.write(tableId);
+    const { written, path, changed, refused, stopped, unconfirmed = [] } = await store.write(tableId, subscription);
     if (written > 0)
       toasts.show(count('configuration.change.done', written), 'success', undoAction(connectionId, path), connectionId);
     hadConcurrentChange.value = changed.length > 0;

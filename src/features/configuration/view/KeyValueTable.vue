@@ -4,8 +4,9 @@
  * edit and compare them. Edits stay pending until the user reviews them, and are then written together.
  */
 import { Pencil } from '@lucide/vue';
-import { computed, ref } from 'vue';
+import { computed, ref, watch } from 'vue';
 import { escapeForDisplay, escapeValueForDisplay } from '../../../core/model/display-escape.ts';
+import { createStableComputed } from '../../../app/view/base/stable-computed.ts';
 import { useFormat } from '../../../app/view/i18n/use-format.ts';
 import { useText } from '../../../app/view/i18n/use-text.ts';
 import { useAppStore } from '../../../app/view/stores/app.ts';
@@ -15,6 +16,7 @@ import { useConnectionsStore } from '../../../app/view/stores/connections.ts';
 import Button from '../../../app/view/components/base/Button.vue';
 import EmptyState from '../../../app/view/components/base/EmptyState.vue';
 import { useCommandHandler } from '../../../app/view/components/base/use-command.ts';
+import { useIsOnScreen } from '../../../app/view/components/base/use-is-on-screen.ts';
 import ErrorNote from '../../../app/view/components/base/ErrorNote.vue';
 import LoadingIndicator from '../../../app/view/components/base/LoadingIndicator.vue';
 import { isSecretZnode } from '../../../app/view/components/node/extensions.ts';
@@ -31,11 +33,12 @@ import {
   filterConfigRows,
   buildConfigRows,
   containsInlineSecret,
+  resolveConfigRowPath,
   summarizeConfigEntry,
   type ConfigValueSummary,
   type ConfigTableRow,
 } from './config-rows.ts';
-import { useConfigTableLoading } from './use-config-table-loading.ts';
+import { useConfigSubscription } from './config-subtree.ts';
 
 const {
   connectionId,
@@ -58,11 +61,22 @@ const reviewing = ref<boolean>(false);
 const revealed = ref<ReadonlySet<string>>(new Set());
 
 const state = computed(() => store.of(tableId));
-const report = computed(() => state.value.here?.report ?? null);
+const onScreen = useIsOnScreen();
+const isShown = (): boolean => onScreen.value;
+store.open(connectionId, root);
+const local = useConfigSubscription(() => state.value.here, {
+  isShown,
+  onValue: (value) => store.markConflicts(tableId, value),
+  onFailure: ({ code }) => store.markConflicts(tableId, { settings: [], more: code !== 'NoNode' }),
+});
+const compared = useConfigSubscription(() => state.value.beside, { isShown });
+const report = computed(() => local.value?.value.value ?? null);
+const failure = computed(() => local.value?.failure.value ?? null);
 const edits = computed(() => state.value.edits);
+const editedPaths = createStableComputed(() => [...edits.value.keys()]);
 const comparedSubtree = computed(() => {
-  const reading = state.value.beside;
-  return reading?.report ? { root: reading.path, settings: reading.report.settings } : null;
+  const settings = compared.value?.value.value?.settings;
+  return state.value.beside && settings ? { root: state.value.beside.path, settings } : null;
 });
 const comparedName = computed(() => {
   const reading = state.value.beside;
@@ -78,12 +92,18 @@ const localName = computed(() =>
 );
 
 const allRows = computed(() =>
-  report.value === null ? [] : buildConfigRows({ root, settings: report.value.settings }, comparedSubtree.value),
+  report.value === null && failure.value === null
+    ? []
+    : buildConfigRows(
+        { root, settings: report.value?.settings ?? [] },
+        report.value && comparedSubtree.value,
+        editedPaths.value,
+      ),
 );
 /** Checks the absolute paths, because the name that marks a secret can be the table's root or one of its ancestors. */
-const isMaskedSecret = ({ name, here, there }: ConfigTableRow): boolean =>
+const isMaskedSecret = ({ name, there }: ConfigTableRow): boolean =>
   !revealed.value.has(name) &&
-  ((here !== null && isSecretZnode(connectionId, here.path)) ||
+  (isSecretZnode(connectionId, resolveConfigRowPath(root, name)) ||
     (there !== null && isSecretZnode(state.value.beside?.connectionId ?? connectionId, there.path)));
 const getLocalSummary = (row: ConfigTableRow): ConfigValueSummary =>
   summarizeConfigEntry(row.here, edits.value, isMaskedSecret(row));
@@ -104,16 +124,18 @@ const selectedRow = computed(() => allRows.value.find(({ name }) => name === sel
 const isDetailHidden = computed(() => {
   const row = selectedRow.value;
   if (row === undefined || revealed.value.has(row.name)) return false;
-  return isMaskedSecret(row) || (app.settings.hideSecrets && containsInlineSecret(row));
+  // The editor shows the draft, so the draft's base decides, whatever another client has written since.
+  const before = edits.value.get(resolveConfigRowPath(root, row.name))?.before;
+  return isMaskedSecret(row) || (app.settings.hideSecrets && containsInlineSecret(row, before));
 });
 
 const title = computed(() => {
   if (comparedSubtree.value !== null)
     return count('configuration.title.differ', differingRows.value.length, { name: comparedName.value });
-  return count('configuration.title.values', allRows.value.length, { path: root });
+  return count('configuration.title.values', report.value?.settings.length ?? 0, { path: root });
 });
 
-const isEdited = ({ here }: ConfigTableRow): boolean => here !== null && edits.value.has(here.path);
+const isEdited = ({ name }: ConfigTableRow): boolean => edits.value.has(resolveConfigRowPath(root, name));
 const sizeOf = ({ here }: ConfigTableRow): number => here?.stat?.dataLength ?? 0;
 const mtimeMsOf = ({ here }: ConfigTableRow): number => Number(here?.stat?.mtime ?? 0n);
 const columns = computed((): TableColumn<ConfigTableRow>[] => [
@@ -160,7 +182,10 @@ function endCompare(): void {
   store.compare(tableId, null);
 }
 
-const refresh = useConfigTableLoading(connectionId, root, () => refreshed);
+function refresh(): void {
+  for (const side of [local, compared]) void side.value?.refresh();
+}
+watch(() => refreshed, refresh);
 const hasEdits = (): boolean => edits.value.size > 0;
 function review(): void {
   reviewing.value = true;
@@ -179,15 +204,15 @@ useNodeSaveAction({ canSave: hasEdits, isSaving: () => false, save: review });
           count('configuration.review', edits.size)
         }}</Button>
       </div>
-      <div v-if="state.here && report" class="bar summary">
+      <div v-if="state.here && local && report" class="bar summary">
         <h3>{{ title }}</h3>
-        <ConfigLoadStatus :reading="state.here" @read="store.read(tableId, 'here', $event)" />
+        <ConfigLoadStatus
+          :subscription="local"
+          :nodes-max="state.here.nodesMax"
+          @raise-limit="store.raiseReadLimit(tableId, 'here')"
+        />
       </div>
-      <ErrorNote
-        v-if="state.here?.failure"
-        :failure="state.here.failure"
-        :title="t('configuration.failed', { path: root })"
-      >
+      <ErrorNote v-if="failure" :failure="failure" :title="t('configuration.failed', { path: root })">
         <Button size="small" @click="refresh">{{ t('common.retry') }}</Button>
       </ErrorNote>
       <ConfigCompareBar
@@ -195,6 +220,7 @@ useNodeSaveAction({ canSave: hasEdits, isSaving: () => false, save: review });
         v-model:only-differing="onlyDiffering"
         :connection-id="connectionId"
         :root="root"
+        :subscription="compared"
         @end="endCompare"
       />
       <DataTable
@@ -214,7 +240,10 @@ useNodeSaveAction({ canSave: hasEdits, isSaving: () => false, save: review });
           >
         </template>
         <template #value="{ row }">
-          <span v-if="row.here === null" class="faint">{{ t('configuration.notHere') }}</span>
+          <span v-if="row.here === null" class="faint" :class="{ edited: isEdited(row) }">
+            <Pencil v-if="isEdited(row)" :size="12" role="img" :aria-label="t('configuration.edited')" />
+            {{ t('configuration.notHere') }}
+          </span>
           <span
             v-else
             :class="{
@@ -237,7 +266,7 @@ useNodeSaveAction({ canSave: hasEdits, isSaving: () => false, save: review });
         </template>
       </DataTable>
       <EmptyState v-else-if="report" compact drawing="empty" :title="t('configuration.nothing', { path: root })" />
-      <LoadingIndicator v-else-if="!state.here?.failure" />
+      <LoadingIndicator v-else-if="!failure" />
     </section>
     <ConfigEntryDetail
       v-if="selectedRow"
@@ -250,7 +279,13 @@ useNodeSaveAction({ canSave: hasEdits, isSaving: () => false, save: review });
       @reveal="reveal(selectedRow.name)"
       @close="selected = null"
     />
-    <ConfigReviewDialog v-if="reviewing" :connection-id="connectionId" :root="root" @close="reviewing = false" />
+    <ConfigReviewDialog
+      v-if="reviewing && local"
+      :subscription="local"
+      :connection-id="connectionId"
+      :root="root"
+      @close="reviewing = false"
+    />
   </div>
 </template>
 

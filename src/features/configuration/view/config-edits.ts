@@ -3,8 +3,9 @@
  * conflicts with another client's change is not written until the user resolves the conflict.
  */
 
-import type { ConfigEntry } from '../contract.ts';
+import type { ConfigEntriesReport, ConfigEntry } from '../contract.ts';
 import type { Stat } from '../../../core/model/stat.ts';
+import { isInSubtree } from '../../../core/model/znode-path.ts';
 
 export type ConfigZnodeBytes = Uint8Array<ArrayBuffer> | null;
 
@@ -86,6 +87,24 @@ export function reconcileConfigEdits(
       });
   }
   return next;
+}
+
+/** Marks the conflicts that a live update reveals. No edit is dropped, because the user may still be typing it. */
+export function markConfigConflicts(
+  edits: PendingConfigEdits,
+  { settings, more }: Pick<ConfigEntriesReport, 'settings' | 'more'>,
+): PendingConfigEdits {
+  const currentNodes = [...edits.keys()].flatMap((path): [string, ConfigZnodeDataAndStat | null][] => {
+    const setting = settings.find((each) => each.path === path);
+    const current = setting && toConfigZnodeDataAndStat(setting);
+    if (current) return [[path, current]];
+    // A znode without a row can still exist as an empty parent, or below an unreadable znode.
+    const mayExist = (each: ConfigEntry): boolean =>
+      isInSubtree(each.path, path) || (each.value.kind !== 'read' && isInSubtree(path, each.path));
+    return more || settings.some(mayExist) ? [] : [[path, null]];
+  });
+  const reconciled = reconcileConfigEdits(edits, currentNodes);
+  return new Map([...edits].map(([path, edit]) => [path, reconciled.get(path) ?? { ...edit, theirs: undefined }]));
 }
 
 /**

@@ -8,7 +8,12 @@ import { formatLayerChain, decodeValueAsText } from '../../../core/values/value-
 import { compareNames, NATURAL_NAME_ORDER } from '../../../app/view/base/tree/name-order.ts';
 import { decodeUtf8Text } from '../../../app/view/editor/value/utf8-text.ts';
 import type { ConfigEntry } from './store.ts';
-import { isSameConfigData, type ConfigZnodeBytes, type PendingConfigEdits } from './config-edits.ts';
+import {
+  isSameConfigData,
+  type ConfigZnodeBytes,
+  type ConfigZnodeDataAndStat,
+  type PendingConfigEdits,
+} from './config-edits.ts';
 
 export interface ConfigTableRow {
   /** The path relative to the subtree. It is empty for the root of the subtree. */
@@ -42,12 +47,15 @@ export const resolveConfigRowPath = (root: string, name: string): string => (nam
  * Joins the settings of both subtrees by relative path, and sorts the rows in natural order.
  *
  * @param there The compared subtree, or null if there is no comparison.
+ * @param editedPaths The paths that keep their row even if the znode was deleted.
  */
 export function buildConfigRows(
   here: { readonly root: string; readonly settings: readonly ConfigEntry[] },
   there: typeof here | null,
+  editedPaths: Iterable<string> = [],
 ): ConfigTableRow[] {
   const names = new Map<string, { here: ConfigEntry | null; there: ConfigEntry | null }>();
+  for (const path of editedPaths) names.set(toRelativePath(here.root, path), { here: null, there: null });
   for (const setting of here.settings)
     names.set(toRelativePath(here.root, setting.path), { here: setting, there: null });
   for (const setting of there?.settings ?? []) {
@@ -69,7 +77,7 @@ function comparePathSegments(a: readonly string[], b: readonly string[]): number
 }
 
 function differs(one: ConfigEntry | null, other: ConfigEntry | null): boolean | null {
-  if (one === null || other === null) return true;
+  if (one === null || other === null) return one !== other;
   if (one.value.kind === 'read' && other.value.kind === 'read')
     return !isSameConfigData(one.value.data, other.value.data);
   if (one.stat === null || other.stat === null || one.stat.dataLength === other.stat.dataLength) return null;
@@ -106,9 +114,9 @@ export function summarizeConfigEntry(
 }
 
 /** Whether the stored text on either side of a row contains a secret, such as a `password=` line. */
-export const containsInlineSecret = ({ here, there }: ConfigTableRow): boolean =>
-  [here, there].some((entry) => {
-    const data = entry?.value.kind === 'read' ? entry.value.data : null;
+export const containsInlineSecret = ({ here, there }: ConfigTableRow, editBase?: ConfigZnodeDataAndStat): boolean =>
+  [editBase ?? here?.value, there?.value].some((value) => {
+    const data = value !== undefined && 'data' in value ? value.data : null;
     return data !== null && findSecretSpans(decodeUtf8Text(data)?.text ?? '').length > 0;
   });
 

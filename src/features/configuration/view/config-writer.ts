@@ -1,12 +1,13 @@
 /** Records edits of settings, checks them for conflicts, and writes them together. */
 
-import type { ConfigEntry } from '../contract.ts';
+import type { ConfigEntriesReport } from '../contract.ts';
+import type { ConfigSubscription } from './config-subtree.ts';
 import type { BulkWriteOutcome } from '../../bulk-edit/contract.ts';
 import { flushPendingEdits } from '../../../app/view/base/pending-edits.ts';
 import { getBackend, toUiFailure } from '../../../app/view/stores/backend.ts';
 import { getTableConnectionId, type ConfigViewStateRegistry } from './configuration-state.ts';
 import {
-  toConfigZnodeDataAndStat,
+  markConfigConflicts,
   reconcileConfigEdits,
   addConfigEdit,
   resolveConflictByKeepingUserEdit,
@@ -19,7 +20,9 @@ import {
 const MAX_CONCURRENT_READS = 8;
 
 export interface ConfigWriter {
-  readonly edit: (tableId: string, path: string, data: ConfigZnodeBytes) => void;
+  /** Records an edit. A new edit is based on `shown`, the znode state that the user saw. */
+  readonly edit: (tableId: string, path: string, shown: ConfigZnodeDataAndStat, data: ConfigZnodeBytes) => void;
+  readonly markConflicts: (tableId: string, report: Pick<ConfigEntriesReport, 'settings' | 'more'>) => void;
   readonly discardEdits: (tableId: string, paths: Iterable<string>) => void;
   /**
    * Resolves a conflict in favour of the user's edit. The edit will overwrite the version that caused the conflict. If
@@ -38,13 +41,14 @@ export interface ConfigWriter {
    * @returns Which edits were written, and which conflicted or were rejected.
    * @throws ApiError if the call fails. Some edits may have been written even then.
    */
-  readonly write: (tableId: string) => Promise<BulkWriteOutcome>;
-  readonly isWriting: (tableId: string) => boolean;
+  readonly write: (
+    tableId: string,
+    subscription: Pick<ConfigSubscription, 'write' | 'update'>,
+  ) => Promise<BulkWriteOutcome>;
 }
 
 export function createConfigWriter(state: ConfigViewStateRegistry): ConfigWriter {
   const { of, update } = state;
-  const writing = new Set<string>();
 
   async function checkConflicts(tableId: string): Promise<void> {
     flushPendingEdits();
@@ -57,33 +61,30 @@ export function createConfigWriter(state: ConfigViewStateRegistry): ConfigWriter
           .map(async (path) => currentNodes.set(path, await readCurrentValue(tableId, path))),
       );
     }
-    applyCurrentValues(state, tableId, currentNodes);
+    update(tableId, { edits: reconcileConfigEdits(of(tableId).edits, currentNodes) });
   }
 
   return {
     checkConflicts,
-    isWriting: (tableId) => writing.has(tableId),
     discardEdits: (tableId, paths) => update(tableId, { edits: removeConfigEdits(of(tableId).edits, paths) }),
     keepMine: (tableId, path) => update(tableId, { edits: resolveConflictByKeepingUserEdit(of(tableId).edits, path) }),
-    edit(tableId, path, data) {
-      const { edits, here } = of(tableId);
-      const setting = here?.report?.settings.find((each) => each.path === path);
-      const current = edits.get(path)?.before ?? (setting === undefined ? null : toConfigZnodeDataAndStat(setting));
-      if (current !== null) update(tableId, { edits: addConfigEdit(edits, path, current, data) });
+    edit: (tableId, path, shown, data) =>
+      update(tableId, { edits: addConfigEdit(of(tableId).edits, path, shown, data) }),
+    markConflicts(tableId, report) {
+      flushPendingEdits();
+      const { edits } = of(tableId);
+      if (edits.size > 0) update(tableId, { edits: markConfigConflicts(edits, report) });
     },
-    async write(tableId) {
+    async write(tableId, subscription) {
       const edits = [...of(tableId).edits.values()];
-      writing.add(tableId);
-      try {
-        const outcome = await send(tableId, edits).catch(async (thrown: unknown) => {
+      const outcome = await subscription
+        .write(() => send(tableId, edits))
+        .finally(async () => {
+          // The edits are removed only after the table has the new values, so that the old ones do not reappear.
+          await subscription.update();
           await checkConflicts(tableId).catch(() => undefined);
-          throw thrown;
         });
-        await checkConflicts(tableId).catch(() => undefined);
-        return removeWrittenEdits(state, tableId, edits, outcome);
-      } finally {
-        writing.delete(tableId);
-      }
+      return removeWrittenEdits(state, tableId, edits, outcome);
     },
   };
 }
@@ -119,26 +120,6 @@ function removeWrittenEdits(
   const written = sent.filter(({ path }) => !edits.has(path)).length;
   if (written === sent.length) return { written, path: outcome.path, changed: [] };
   return { ...outcome, written, changed: outcome.changed.filter(({ path }) => edits.has(path)) };
-}
-
-/** Stores freshly read znodes in the table, and checks the pending edits against them. */
-function applyCurrentValues(
-  { of, update }: ConfigViewStateRegistry,
-  tableId: string,
-  currentNodes: ReadonlyMap<string, ConfigZnodeDataAndStat | null>,
-): void {
-  const { here, edits } = of(tableId);
-  const settings = here?.report?.settings.flatMap((setting): ConfigEntry[] => {
-    const current = currentNodes.get(setting.path);
-    return current === undefined
-      ? [setting]
-      : current === null
-        ? []
-        : [{ path: setting.path, stat: current.stat, value: { kind: 'read', data: current.data } }];
-  });
-  const table =
-    here?.report == null || settings === undefined ? {} : { here: { ...here, report: { ...here.report, settings } } };
-  update(tableId, { ...table, edits: reconcileConfigEdits(edits, currentNodes) });
 }
 
 /** Reads a znode. Returns null if it no longer exists. */

@@ -1,27 +1,23 @@
-/**
- * Holds the loaded settings and the pending edits of each key/value table. Every change replaces the state.
- */
+/** Holds the user's choices and pending edits for each key/value table. Every change replaces the state. */
 
 import { shallowRef } from 'vue';
-import type { ConfigEntriesReport } from '../contract.ts';
-import type { Failure } from '../../../app/contract/shapes.ts';
 import type { PendingConfigEdits } from './config-edits.ts';
 import { deleteFromMapRef, setInMapRef } from '../../../app/view/stores/map-ref.ts';
 
-/** The result of the latest read of one subtree. */
-export interface ConfigSubtreeReadResult {
+/** The number of znodes that are read at first. The user can raise the limit to `MAX_CONFIG_ZNODE_READ_LIMIT`. */
+export const DEFAULT_CONFIG_ZNODE_READ_LIMIT = 1_000;
+export const MAX_CONFIG_ZNODE_READ_LIMIT = 20_000;
+
+export interface ConfigSubtreeRef {
   readonly connectionId: string;
   readonly path: string;
-  readonly report: ConfigEntriesReport | null;
-  readonly failure: Failure | null;
-  readonly busy: boolean;
   readonly nodesMax: number;
 }
 
 export interface ConfigViewState {
-  readonly here: ConfigSubtreeReadResult | null;
+  readonly here: ConfigSubtreeRef | null;
   /** The subtree that the settings are compared with, or null if there is no comparison. */
-  readonly beside: ConfigSubtreeReadResult | null;
+  readonly beside: ConfigSubtreeRef | null;
   readonly edits: PendingConfigEdits;
 }
 

@@ -3,7 +3,7 @@
 export const configurationViewMessages = {
   mode: 'Key/value',
   label: 'Key/value table',
-  readAt: 'Loaded at {time}',
+  delayed: 'Large subtree: changes may appear with a delay',
   title: {
     values: '{n} value below {path} | {n} values below {path}',
     differ: '{n} value differs from {name} | {n} values differ from {name}',
@@ -34,6 +34,7 @@ export const configurationViewMessages = {
     long: 'The value is too large for this table. Open the znode to edit it.',
     denied: 'This session lacks READ permission on the znode.',
     lineEndings: 'The value has mixed line endings. Open the znode to edit it.',
+    conflict: 'Another client changed this znode. Review your changes to resolve the conflict.',
     badJson: 'The edited value is not valid JSON',
     size: 'Size',
     changed: 'Modified',

@@ -1,7 +1,4 @@
-/**
- * Holds the state of each key/value table: the values in one subtree, the unsaved edits, and the subtree that they are
- * compared with. The values are loaded on demand, up to a limit.
- */
+/** Holds the state of each key/value table that outlives its view: the compared subtrees and the unsaved edits. */
 
 import { defineStore } from 'pinia';
 import type { ZnodeOwnerAndWatchers } from '../../sessions/contract.ts';
@@ -9,15 +6,18 @@ import { getBackend } from '../../../app/view/stores/backend.ts';
 import { onTabClosed } from '../../../app/view/stores/closed-tabs.ts';
 import { onConnectionClosed } from '../../../app/view/stores/connection-state.ts';
 import { nodeTabRequest } from '../../../app/view/components/node/node-tabs.ts';
-import { createConfigViewStateRegistry, getTableConnectionId, toConfigTableId } from './configuration-state.ts';
+import {
+  createConfigViewStateRegistry,
+  getTableConnectionId,
+  toConfigTableId,
+  DEFAULT_CONFIG_ZNODE_READ_LIMIT,
+  MAX_CONFIG_ZNODE_READ_LIMIT,
+} from './configuration-state.ts';
 import { configRootPathProviders } from './extensions.ts';
-import { createConfigLoader, createUnloadedConfigSubtree } from './config-loader.ts';
 import { createConfigWriter } from './config-writer.ts';
 import { useWorkbenchStore } from '../../../app/view/stores/workbench.ts';
 
 export type { ConfigEntry, ConfigEntriesReport } from '../contract.ts';
-export type { ConfigSubtreeReadResult } from './configuration-state.ts';
-export { MAX_CONFIG_ZNODE_READ_LIMIT } from './config-loader.ts';
 
 /** The ID of the key/value mode of the Children tab. */
 export const KEY_VALUE_MODE = 'keyValue';
@@ -25,29 +25,22 @@ export const KEY_VALUE_MODE = 'keyValue';
 export const useConfigurationStore = defineStore('configuration', () => {
   const workbench = useWorkbenchStore();
   const state = createConfigViewStateRegistry();
-  const { of, update } = state;
-  const { read, stop } = createConfigLoader(state);
-  const { isWriting, ...writer } = createConfigWriter(state);
+  const { of, update, remove } = state;
 
   const listTables = (connectionId: string): string[] =>
     [...state.all().keys()].filter((tableId) => getTableConnectionId(tableId) === connectionId);
-
-  function remove(tableId: string): void {
-    for (const side of ['here', 'beside'] as const) stop(tableId, side);
-    state.remove(tableId);
-  }
 
   onConnectionClosed((connectionId) => listTables(connectionId).forEach(remove));
   // Discard the edits when the tab closes. The user has already confirmed this.
   onTabClosed((connectionId, path) => remove(toConfigTableId(connectionId, path)));
 
-  /** Loads the subtree at `path` into its table. Pending edits are retained. */
-  function load(connectionId: string, path: string): void {
+  /** Creates the table of the subtree at `path`, unless it exists. Pending edits are retained. */
+  function open(connectionId: string, path: string): void {
     const tableId = toConfigTableId(connectionId, path);
-    if (of(tableId).here === null) update(tableId, { here: createUnloadedConfigSubtree(connectionId, path) });
+    if (of(tableId).here === null)
+      update(tableId, { here: { connectionId, path, nodesMax: DEFAULT_CONFIG_ZNODE_READ_LIMIT } });
     const workspace = workbench.getWorkspace(connectionId);
     if (workspace !== undefined) workspace.configuration = path;
-    void read(tableId, 'here');
   }
 
   /** Opens a znode on the key/value mode of its Children tab. */
@@ -58,9 +51,12 @@ export const useConfigurationStore = defineStore('configuration', () => {
 
   /** Compares the settings with another subtree. Pass null to end the comparison. */
   function compare(tableId: string, other: { readonly connectionId: string; readonly path: string } | null): void {
-    stop(tableId, 'beside');
-    update(tableId, { beside: other === null ? null : createUnloadedConfigSubtree(other.connectionId, other.path) });
-    void read(tableId, 'beside');
+    update(tableId, { beside: other && { ...other, nodesMax: DEFAULT_CONFIG_ZNODE_READ_LIMIT } });
+  }
+
+  function raiseReadLimit(tableId: string, side: 'here' | 'beside'): void {
+    const subtree = of(tableId)[side];
+    update(tableId, { [side]: subtree && { ...subtree, nodesMax: MAX_CONFIG_ZNODE_READ_LIMIT } });
   }
 
   /** Returns the paths of the configuration subtrees that the Overview has detected on this connection. */
@@ -81,5 +77,15 @@ export const useConfigurationStore = defineStore('configuration', () => {
   const fetchWatchers = (connectionId: string, path: string): Promise<ZnodeOwnerAndWatchers> =>
     getBackend().call('sessions.who', { connectionId, path, watchers: true });
 
-  return { of, getConfigRoots, getInitialRoot, fetchWatchers, load, show, read, compare, isWriting, ...writer };
+  return {
+    of,
+    getConfigRoots,
+    getInitialRoot,
+    fetchWatchers,
+    open,
+    show,
+    compare,
+    raiseReadLimit,
+    ...createConfigWriter(state),
+  };
 });

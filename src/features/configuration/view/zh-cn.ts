@@ -6,7 +6,7 @@ import type { TranslationOf } from '../../../app/view/i18n/message-types.ts';
 export const configurationViewMessages: TranslationOf<typeof en> = {
   mode: '键值',
   label: '键值表',
-  readAt: '读取于 {time}',
+  delayed: '子树较大，变更可能延迟显示',
   title: {
     values: '{path} 下有 {n} 个值',
     differ: '与 {name} 相比，有 {n} 个值不同',
@@ -37,6 +37,7 @@ export const configurationViewMessages: TranslationOf<typeof en> = {
     long: '值过大，无法在表格中编辑。如需编辑，请打开该节点。',
     denied: '当前会话没有该节点的 READ 权限。',
     lineEndings: '该值混用了多种换行符。如需编辑，请打开该节点。',
+    conflict: '其他客户端已修改此节点。请查看变更并解决冲突。',
     badJson: '修改后的值不是有效的 JSON',
     size: '大小',
     changed: '修改时间',

@@ -70,7 +70,7 @@ test('reads every value below a path, skips parents without a value, and marks l
     '/config/long': 'long',
     '/config/closed': 'denied',
   });
-  expect({ nodes, more, requests }).toEqual({ nodes: 8, more: false, requests: 15 });
+  expect({ nodes, more, requests }).toEqual({ nodes: 8, more: false, requests: 18 });
   expect((await h.fail('configuration.read', { connectionId, path: '/none', nodesMax: 10 })).code).toBe('NoNode');
 });
 

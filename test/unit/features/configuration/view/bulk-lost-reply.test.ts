@@ -15,10 +15,6 @@ import {
   toConfigTableId,
 } from '../../../../../src/features/configuration/view/configuration-state.ts';
 import { useBulkEdit } from '../../../../../src/features/bulk-edit/view/store.ts';
-import {
-  createConfigLoader,
-  createUnloadedConfigSubtree,
-} from '../../../../../src/features/configuration/view/config-loader.ts';
 import { createConfigWriter } from '../../../../../src/features/configuration/view/config-writer.ts';
 import { flushAsyncWork } from '../../../app/service/fake-clock.ts';
 import { createServiceHarness, toUtf8Bytes } from '../../../app/service/service-harness.ts';
@@ -145,14 +141,13 @@ test('Configuration, saved again after a lost reply, reports success and no conf
   const { h, connectionId, faults, loseNextMulti, history } = await setUp();
   const state = createConfigViewStateRegistry();
   const tableId = toConfigTableId(connectionId, '/app');
-  state.update(tableId, { here: createUnloadedConfigSubtree(connectionId, '/app') });
-  await createConfigLoader(state).read(tableId, 'here');
+  const subscription = { write: <R>(send: () => Promise<R>) => send(), update: async () => undefined };
   const { edit, write } = createConfigWriter(state);
-  edit(tableId, '/app/a', toUtf8Bytes('db-2'));
+  edit(tableId, '/app/a', await h.call('node.read', { connectionId, path: '/app/a' }), toUtf8Bytes('db-2'));
   loseNextMulti({ offline: true });
-  expect(await write(tableId)).toMatchObject({ written: 0, unconfirmed: ['/app/a'] });
+  expect(await write(tableId, subscription)).toMatchObject({ written: 0, unconfirmed: ['/app/a'] });
   faults.offline = false;
-  expect(await write(tableId)).toEqual({ written: 1, path: '/app/a', changed: [] });
+  expect(await write(tableId, subscription)).toEqual({ written: 1, path: '/app/a', changed: [] });
   expect(state.of(tableId).edits.size).toBe(0);
   expect(h.ensemble.node('/app/a').stat.version).toBe(1);
   expect(await history()).toEqual([1]);
