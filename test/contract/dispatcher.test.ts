@@ -112,9 +112,7 @@ describe('access checks and validation', () => {
     const harness = createServiceHarness();
     const connectionId = await harness.open({ readOnly: true });
     harness.ensemble.put('/a', 'one');
-    expect((await harness.call('node.read', { connectionId, path: '/a', watch: false })).data).toEqual(
-      toUtf8Bytes('one'),
-    );
+    expect((await harness.call('node.read', { connectionId, path: '/a' })).data).toEqual(toUtf8Bytes('one'));
     const [profile] = await harness.call('profiles.list', {});
     await harness.call('profiles.save', createProfileDraft({ id: profile?.id ?? null, readOnly: false }));
     const write = { connectionId, path: '/a', data: toUtf8Bytes('two'), version: 0 };
@@ -135,8 +133,8 @@ describe('access checks and validation', () => {
   );
 
   test.each([
-    ['node.read', { connectionId: 'c', path: 'a', watch: true }, 'path: invalid znode path'],
-    ['node.read', { connectionId: 'c', path: '/a' }, 'watch: '],
+    ['node.read', { connectionId: 'c', path: 'a' }, 'path: invalid znode path'],
+    ['node.read', { connectionId: 'c' }, 'path: '],
     ['tree.stats', { connectionId: 'c', paths: ['/a', '/b/'] }, 'paths.1: invalid znode path'],
     ['profiles.save', { ...createProfileDraft(), colour: 'mauve' }, 'colour: '],
     ['node.read', 'text', 'params: '],
@@ -227,7 +225,7 @@ describe('events', () => {
     const connectionId = await harness.open();
     harness.ensemble.put('/a', 'one');
     await harness.call('watches.add', { connectionId, path: '/a', kind: 'persistent' });
-    await harness.call('node.read', { connectionId, path: '/a', watch: true });
+    await harness.call('node.read', { connectionId, path: '/a', subscription: { id: 'data', readsAll: false } });
     harness.ensemble.put('/a', 'two');
     await harness.call('settings.set', { theme: 'dark' });
     await harness.call('secrets.changeStorage', { kind: 'memory' });

@@ -82,7 +82,7 @@ describeWithPrerequisites(['electron', 'desktop'], 'the page in Electron', () =>
     const data = Uint8Array.from({ length: 500_000 }, (_, index) => index * 31);
     const znode = { connectionId, path: '/节点', kind: 'persistent', acl: null, ttlMs: null, parents: false } as const;
     await callBackend(page, 'node.create', { ...znode, data });
-    const value = await callBackend(page, 'node.read', { connectionId, path: znode.path, watch: false });
+    const value = await callBackend(page, 'node.read', { connectionId, path: znode.path });
     expect(Buffer.compare(value.data!, data)).toBe(0);
     expect(value.stat).toMatchObject({ ephemeralOwner: 0n, dataLength: data.length });
     await expect(callBackend(page, 'node.create', { ...znode, data: null })).rejects.toThrow('/节点');

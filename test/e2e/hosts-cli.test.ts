@@ -106,7 +106,7 @@ describe('serve', () => {
     expect(startProfileId).not.toBeNull();
     const { connectionId } = await api.call('connections.open', { profileId: startProfileId as string });
     const listed = await vi.waitFor(
-      async () => api.call('tree.children', { connectionId, path: '/', wideAbove: null, watch: false }),
+      async () => api.call('tree.children', { connectionId, path: '/', wideAbove: null }),
       { timeout: 10_000 },
     );
     expect(listed).toMatchObject({ kind: 'listed' });

@@ -304,7 +304,7 @@ describeWithPrerequisites(['chromium'], 'the tree', () => {
     await page.keyboard.press('ControlOrMeta+End');
     await page.keyboard.insertText('单');
     await saveNodeValue(page, path);
-    const saved = await api.call('node.read', { connectionId, path, watch: false });
+    const saved = await api.call('node.read', { connectionId, path });
     expect(new TextDecoder().decode(saved.data ?? undefined)).toBe('level=INFO\ntitle=\\u8BA2\\u5355');
     await editor.getByRole('button', { name: 'Delete', exact: true }).click();
     await page.getByRole('dialog').getByRole('button', { name: 'Delete 1 znode' }).click();

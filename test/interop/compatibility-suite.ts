@@ -51,7 +51,7 @@ class AppUser {
   }
 
   async read(path: string): Promise<string> {
-    const { data } = await this.app.call('node.read', { ...this.at(path), watch: false });
+    const { data } = await this.app.call('node.read', { ...this.at(path) });
     return new TextDecoder().decode(data ?? undefined);
   }
 
@@ -189,7 +189,13 @@ function defineReadingTests(context: SuiteContext): void {
     const { app, connectionId } = user;
     await user.create('/find/a/b', 'needle');
     const { path } = await user.create('/find/member-', 'hay', 'ephemeralSequential');
-    expect(await app.call('tree.children', { ...user.at('/find'), wideAbove: 10, watch: true })).toMatchObject({
+    expect(
+      await app.call('tree.children', {
+        ...user.at('/find'),
+        wideAbove: 10,
+        subscription: { id: 'children', readsAll: false },
+      }),
+    ).toMatchObject({
       count: 2,
     });
     expect(await app.call('tree.stats', { connectionId, paths: [path] })).toMatchObject([

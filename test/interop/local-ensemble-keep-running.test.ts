@@ -244,9 +244,9 @@ describeWithPrerequisites(['java', 'zookeeper'], 'Apache ZooKeeper', () => {
         (each) => each.connectionId === connectionId && each.state === 'connected',
       ),
     );
-    expect(
-      await api.call('tree.children', { connectionId, path: '/samples/wide', wideAbove: 20_000, watch: false }),
-    ).toMatchObject({ count: 200 });
+    expect(await api.call('tree.children', { connectionId, path: '/samples/wide', wideAbove: 20_000 })).toMatchObject({
+      count: 200,
+    });
     expect((await api.call('localEnsemble.files', { labId, serverId: 1 })).log).toContain('QuorumPeer');
     await api.call('localEnsemble.setKeepRunning', { labId, stays: true });
     await killApp();
@@ -273,7 +273,6 @@ describeWithPrerequisites(['java', 'zookeeper'], 'Apache ZooKeeper', () => {
         connectionId: opened.connectionId,
         path: '/samples/wide',
         wideAbove: 20_000,
-        watch: false,
       }),
     ).toMatchObject({ count: 200 });
   }, 180_000);

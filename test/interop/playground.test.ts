@@ -45,7 +45,7 @@ describe('the playground', () => {
     path: string,
   ): Promise<null> => app.call('playground.begin', { connectionId, recipe, who, path, name: who });
   const countChildren = async (path: string): Promise<number> =>
-    (await app.call('node.read', { connectionId, path, watch: false })).stat.numChildren;
+    (await app.call('node.read', { connectionId, path })).stat.numChildren;
 
   test('passes the lock of a crashed client to the waiter when the session expires, with a larger fencing token', async () => {
     await startRecipe('lock', 'you', '/locks/try');
@@ -139,7 +139,7 @@ describe('the playground', () => {
     });
     await app.call('connections.close', { connectionId });
     const countInstances = async (): Promise<number> =>
-      (await app.call('node.read', { connectionId: other, path: '/try', watch: false })).stat.numChildren;
+      (await app.call('node.read', { connectionId: other, path: '/try' })).stat.numChildren;
     await pollUntilValueAvailable('the instance is gone', async () => (await countInstances()) === 0);
   });
 });

@@ -203,7 +203,7 @@ describeWithPrerequisites(['java', 'zookeeper', 'openssl'], 'the TLS route to a 
       accessSecrets: { certificateFile: 'open sesame' },
     };
     const connectionId = await app.open(`localhost:${securePort}`, draft);
-    await expect(app.call('node.read', { connectionId, path: '/zookeeper', watch: false })).resolves.toBeDefined();
+    await expect(app.call('node.read', { connectionId, path: '/zookeeper' })).resolves.toBeDefined();
     const steps = await app.call('profiles.test', {
       testId: 't',
       draft: createProfileDraft(`localhost:${securePort}`, draft),

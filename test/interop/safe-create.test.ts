@@ -91,7 +91,7 @@ describeWithPrerequisites(['java', 'zookeeper'], 'creating znodes', () => {
 
     test('a masked digest that can only be the session’s own is written with its real hash', async () => {
       await app.call('node.create', createParams('/limited/a/b'));
-      const { data } = await app.call('node.read', { connectionId, path: '/limited/a/b', watch: false });
+      const { data } = await app.call('node.read', { connectionId, path: '/limited/a/b' });
       expect(data).toEqual(toUtf8Bytes('x'));
     });
 
@@ -115,8 +115,7 @@ describeWithPrerequisites(['java', 'zookeeper'], 'creating znodes', () => {
 
     test('opening a znode remembers its ACL for recreating it, although the tree never listed it', async () => {
       await admin.ok(`create /opened x ${ids.bob}:cdrwa`);
-      await app.call('node.read', { connectionId, path: '/opened', watch: true });
-      await app.call('node.stat', { connectionId, path: '/opened' });
+      await app.call('acl.read', { connectionId, path: '/opened' });
       await admin.ok('delete /opened');
       const { lastKnown } = await app.call('node.createPlan', { connectionId, parent: '/', deleted: '/opened' });
       expect(lastKnown?.acl.map(formatAcl)).toEqual([`${ids.bob}:cdrwa`]);

@@ -84,7 +84,7 @@ describeWithPrerequisites(['java', 'zookeeper'], 'services on three Apache serve
       return each?.state === 'connected' && each.server !== leader.connectString ? each : null;
     });
     expect(reconnected.sessionId).toBe(state?.sessionId);
-    expect((await app.call('node.read', { ...target, watch: false })).data).toEqual(toUtf8Bytes('before'));
+    expect((await app.call('node.read', { ...target })).data).toEqual(toUtf8Bytes('before'));
     expect(await app.call('node.write', { ...target, data: toUtf8Bytes('after'), version: 0 })).toMatchObject({
       kind: 'written',
     });

@@ -59,7 +59,6 @@ test('a three-server ensemble keeps a session when its leader is killed, restart
     connectionId,
     path: '/samples/wide',
     wideAbove: 20_000,
-    watch: false,
   });
   expect(listing).toMatchObject({ kind: 'listed', count: 200 });
 
@@ -71,7 +70,7 @@ test('a three-server ensemble keeps a session when its leader is killed, restart
   const next = await pollUntilValueAvailable('another leader', () => findLeader(labId));
   expect(next.id).not.toBe(leader!.id);
   await pollUntilValueAvailable('connected again', async () => (await readConnection()).state === 'connected');
-  const readme = await app.call('node.read', { connectionId, path: '/readme', watch: false });
+  const readme = await app.call('node.read', { connectionId, path: '/readme' });
   const written = await app.call('node.write', {
     connectionId,
     path: '/readme',
@@ -98,7 +97,7 @@ test('a three-server ensemble keeps a session when its leader is killed, restart
     'connected after the pause',
     async () => (await readConnection()).state === 'connected',
   );
-  expect((await app.call('node.read', { connectionId, path: '/readme', watch: false })).data).toEqual(
+  expect((await app.call('node.read', { connectionId, path: '/readme' })).data).toEqual(
     toUtf8Bytes('after the election'),
   );
 
@@ -166,9 +165,9 @@ test('the CLI launcher can run the same directory, but not at the same time as t
   expect((await launcher.ready()).connect).toBe(connectString);
   expect((await app.callExpectingFailure('localEnsemble.start', { labId })).message).toContain('another process');
   const launcherConnectionId = await app.open(connectString!);
-  expect(
-    (await app.call('node.read', { connectionId: launcherConnectionId, path: '/by-the-app', watch: false })).data,
-  ).toEqual(toUtf8Bytes('kept'));
+  expect((await app.call('node.read', { connectionId: launcherConnectionId, path: '/by-the-app' })).data).toEqual(
+    toUtf8Bytes('kept'),
+  );
   await app.call('connections.close', { connectionId: launcherConnectionId });
   expect((await launcher.stop()).code).toBe(0);
 

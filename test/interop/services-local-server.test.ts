@@ -41,7 +41,7 @@ test('a killed server with the sample tree is reported as failed, and restarts w
   expect(isAlive(pid!)).toBe(true);
 
   const { connectionId } = await app.call('connections.open', { profileId });
-  const wide = await app.call('tree.children', { connectionId, path: '/samples/wide', wideAbove: 20_000, watch: true });
+  const wide = await app.call('tree.children', { connectionId, path: '/samples/wide', wideAbove: 20_000 });
   expect(wide).toMatchObject({ kind: 'listed', count: 200 });
   const rows = await app.call('tree.stats', {
     connectionId,
@@ -50,7 +50,7 @@ test('a killed server with the sample tree is reported as failed, and restarts w
   expect(rows.map(({ locked }) => locked)).toEqual([true, false, false]);
   const shared = await app.call('acl.read', { connectionId, path: '/samples/shared' });
   expect(shared).toMatchObject({ masked: true, rights: { read: true, write: false } });
-  const readme = await app.call('node.read', { connectionId, path: '/readme', watch: true });
+  const readme = await app.call('node.read', { connectionId, path: '/readme' });
   const written = await app.call('node.write', {
     connectionId,
     path: '/readme',
@@ -77,9 +77,7 @@ test('a killed server with the sample tree is reported as failed, and restarts w
   const restarted = await app.call('localEnsemble.start', { labId });
   expect(restarted).toMatchObject({ state: 'running', connectString: server!.connectString });
   expect(restarted.servers[0]!.pid).not.toBe(pid);
-  expect((await app.call('node.read', { connectionId, path: '/readme', watch: false })).data).toEqual(
-    toUtf8Bytes('mine'),
-  );
+  expect((await app.call('node.read', { connectionId, path: '/readme' })).data).toEqual(toUtf8Bytes('mine'));
   expect((await app.call('connections.list', {}))[0]?.state).toBe('connected');
 
   const stopped = await app.call('localEnsemble.stop', { labId });

@@ -123,9 +123,9 @@ describeWithPrerequisites(['java', 'zookeeper', 'openssl'], 'the app on an ensem
       // A read-only server cannot resume a global session. The connection that was opened before the quorum was lost
       // therefore keeps its session id, and waits for the quorum to return.
       expect(await readConnection(earlierId)).toMatchObject({ state: 'connecting', sessionId });
-      expect((await app.call('node.read', { ...target, watch: false })).data).toEqual(toUtf8Bytes('x'));
+      expect((await app.call('node.read', { ...target })).data).toEqual(toUtf8Bytes('x'));
       // With `newest: true`, the app sends a `sync` request before the read. That request fails without a leader.
-      expect(await app.callExpectingFailure('node.read', { ...target, watch: false, newest: true })).toMatchObject({
+      expect(await app.callExpectingFailure('node.read', { ...target, newest: true })).toMatchObject({
         code: 'NotReadOnly',
       });
       expect(
@@ -153,7 +153,7 @@ describeWithPrerequisites(['java', 'zookeeper', 'openssl'], 'the app on an ensem
       expect(await app.call('node.write', { ...target, data: toUtf8Bytes('y'), version: 0 })).toMatchObject({
         kind: 'written',
       });
-      expect(await app.call('node.read', { ...target, watch: false, newest: true })).toMatchObject({
+      expect(await app.call('node.read', { ...target, newest: true })).toMatchObject({
         data: toUtf8Bytes('y'),
         newest: true,
       });

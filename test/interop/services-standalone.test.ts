@@ -44,11 +44,15 @@ describeWithPrerequisites(['java', 'zookeeper', 'kazoo'], 'services on Apache st
   test('a write checks the displayed version, and reports a conflict or a deleted znode', async () => {
     const connectionId = await app.open(apache.connectString);
     await other.create('/edit', 'one');
-    const shown = await app.call('node.read', { connectionId, path: '/edit', watch: true });
+    const shown = await app.call('node.read', {
+      connectionId,
+      path: '/edit',
+      subscription: { id: 'data', readsAll: false },
+    });
     expect(shown.data).toEqual(toUtf8Bytes('one'));
     await other.set('/edit', 'theirs');
     await pollUntilValueAvailable('stale', () =>
-      app.getEvents('tree.stale').find(({ path, what }) => path === '/edit' && what === 'data'),
+      app.getEvents('subscriptions.outdated').find(({ id, cause }) => id === 'data' && cause === 'change'),
     );
     const write = { connectionId, path: '/edit', data: toUtf8Bytes('mine'), version: shown.stat.version };
     const conflict = await app.call('node.write', write);
@@ -118,9 +122,7 @@ describeWithPrerequisites(['java', 'zookeeper', 'kazoo'], 'services on Apache st
       [false, null],
       [null, 'NoNode'],
     ]);
-    expect(
-      await app.callExpectingFailure('node.read', { connectionId, path: '/auth/locked', watch: false }),
-    ).toMatchObject({
+    expect(await app.callExpectingFailure('node.read', { connectionId, path: '/auth/locked' })).toMatchObject({
       code: 'NoAuth',
       layer: 'permission',
       hint: 'hint.addAuth',
@@ -144,9 +146,7 @@ describeWithPrerequisites(['java', 'zookeeper', 'kazoo'], 'services on Apache st
     expect((await readStats())[0]?.locked).toBe(true);
     await app.call('connections.addAuth', { connectionId, scheme: 'digest', user: 'bob', secret: 'bobsecret' });
     expect((await readStats())[0]?.locked).toBe(false);
-    expect((await app.call('node.read', { connectionId, path: '/auth/locked', watch: false })).data).toEqual(
-      toUtf8Bytes('secret'),
-    );
+    expect((await app.call('node.read', { connectionId, path: '/auth/locked' })).data).toEqual(toUtf8Bytes('secret'));
     const value = await app.call('acl.read', { connectionId, path: '/auth/locked' });
     expect(value).toMatchObject({ acl, masked: false, rights: { read: true, admin: true } });
     expect(value.identities).toEqual(expect.arrayContaining(['ip:127.0.0.1', 'digest:bob']));
@@ -323,11 +323,17 @@ describeWithPrerequisites(['java', 'zookeeper', 'kazoo'], 'services on Apache st
     await writer.close();
 
     const connectionId = await app.open(apache.connectString);
-    expect(
-      await app.call('tree.children', { connectionId, path: '/wide', wideAbove: 20_000, watch: false }),
-    ).toMatchObject({ kind: 'wide', count: wide.count });
+    expect(await app.call('tree.children', { connectionId, path: '/wide', wideAbove: 20_000 })).toMatchObject({
+      kind: 'wide',
+      count: wide.count,
+    });
     expect(await app.listOperations(connectionId)).toEqual(['exists']);
-    const listed = await app.call('tree.children', { connectionId, path: '/wide', wideAbove: 200_000, watch: true });
+    const listed = await app.call('tree.children', {
+      connectionId,
+      path: '/wide',
+      wideAbove: 200_000,
+      subscription: { id: 'children', readsAll: false },
+    });
     expect(listed).toMatchObject({ kind: 'listed', count: wide.count });
     // This reply exceeds the server's own jute.maxbuffer, so Apache's clients would reject it.
     expect((listed as { names: Uint8Array }).names.length).toBeGreaterThan(1_048_575);
@@ -405,8 +411,13 @@ describeWithPrerequisites(['java', 'zookeeper', 'kazoo'], 'services on Apache st
         (await app.callExpectingFailure('watches.add', { connectionId, path: '/both', kind: 'recursive' })).code,
       ).toBe('WatchConflict');
     for (let round = 1; round <= 3; round++) {
-      await app.call('node.read', { connectionId, path: '/both', watch: true });
-      await app.call('tree.children', { connectionId, path: '/both', wideAbove: null, watch: true });
+      await app.call('node.read', { connectionId, path: '/both', subscription: { id: 'both data', readsAll: false } });
+      await app.call('tree.children', {
+        connectionId,
+        path: '/both',
+        wideAbove: null,
+        subscription: { id: 'both children', readsAll: false },
+      });
       await other.set('/both', String(round));
       await other.create(`/both/${round}`, '');
       await pollUntilValueAvailable(`round ${round}`, async () => {
@@ -417,11 +428,11 @@ describeWithPrerequisites(['java', 'zookeeper', 'kazoo'], 'services on Apache st
     await pollUntilValueAvailable('both are reported as stale', () => {
       const staleKinds = new Set(
         app
-          .getEvents('tree.stale')
-          .filter(({ path }) => path === '/both')
-          .map(({ what }) => what),
+          .getEvents('subscriptions.outdated')
+          .filter(({ cause }) => cause === 'change')
+          .map(({ id }) => id),
       );
-      return staleKinds.has('data') && staleKinds.has('children');
+      return staleKinds.has('both data') && staleKinds.has('both children');
     });
     await app.call('connections.close', { connectionId });
   });
@@ -436,13 +447,11 @@ describeWithPrerequisites(['java', 'zookeeper', 'kazoo'], 'services on Apache st
     const connectionId = await app.open(apache.connectString, {
       auth: [{ id: null, scheme: 'digest', user: 'demo', secret: 'demo' }],
     });
-    expect((await app.call('node.read', { connectionId, path: '/samples/protected', watch: false })).data).toEqual(
+    expect((await app.call('node.read', { connectionId, path: '/samples/protected' })).data).toEqual(
       toUtf8Bytes('Only the user demo can read this znode.'),
     );
-    expect((await app.call('node.read', { connectionId, path: '/samples/null', watch: false })).data).toBeNull();
-    expect((await app.call('node.read', { connectionId, path: '/samples/empty', watch: false })).data).toEqual(
-      toUtf8Bytes(''),
-    );
+    expect((await app.call('node.read', { connectionId, path: '/samples/null' })).data).toBeNull();
+    expect((await app.call('node.read', { connectionId, path: '/samples/empty' })).data).toEqual(toUtf8Bytes(''));
     await app.call('connections.close', { connectionId });
   });
 
@@ -543,12 +552,11 @@ describeWithPrerequisites(['java', 'zookeeper', 'kazoo'], 'services on Apache st
           connectionId: withoutAccess,
           path: '/',
           wideAbove: null,
-          watch: false,
         })
       ).code,
     ).toBe('NoAuth');
     expect(
-      await app.call('tree.children', { connectionId: withoutAccess, path: '/samples', wideAbove: null, watch: false }),
+      await app.call('tree.children', { connectionId: withoutAccess, path: '/samples', wideAbove: null }),
     ).toMatchObject({ kind: 'listed' });
     await app.call('acl.write', {
       connectionId,

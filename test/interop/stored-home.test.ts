@@ -71,7 +71,7 @@ describe('stored by commit 55e0064', () => {
       (await api.call('jobs.list', {})).find((job) => job.jobId === jobId && job.endedAtMs !== null),
     );
   const readText = async (path: string): Promise<string> =>
-    new TextDecoder().decode((await api.call('node.read', { connectionId, path, watch: false })).data ?? undefined);
+    new TextDecoder().decode((await api.call('node.read', { connectionId, path })).data ?? undefined);
 
   test('its connections load, and keep their direct route', async () => {
     const profiles = await api.call('profiles.list', {});

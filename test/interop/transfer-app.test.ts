@@ -68,7 +68,7 @@ assert not any(isinstance(each, Exception) for each in transaction.commit())`,
     expect(token).not.toBe('');
     const out = await Promise.all(
       sample.map(async ({ path }) => {
-        const { data } = await app.call('node.read', { connectionId, path, watch: false });
+        const { data } = await app.call('node.read', { connectionId, path });
         return `${path}=${data === null ? 'null' : new TextDecoder().decode(data)}`;
       }),
     );

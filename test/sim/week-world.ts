@@ -6,7 +6,8 @@
 import { queryObjects } from 'node:v8';
 import { silentLogger } from '../../src/core/base/logger.ts';
 import { createSeededRandom } from '../../src/core/base/random.ts';
-import type { Connection, ConnectionEvents } from '../../src/core/client/transport.ts';
+import { connectZooKeeper } from '../../src/core/client/connect-zookeeper.ts';
+import type { Connection, ConnectionEvents, Transport } from '../../src/core/client/transport.ts';
 import type { CommandName, CommandParams, CommandResult } from '../../src/app/contract/contract.ts';
 import type { SocketHandler } from '../../src/server/clients/listener.ts';
 import { parseZooCfg } from '../../src/server/config/zoo-cfg.ts';
@@ -48,6 +49,7 @@ export interface SimulatedUiWindow {
 export class LongRunSimulation {
   readonly clock = new FakeClock();
   readonly services: AppServices;
+  readonly transport: Transport = { connect: ({ port }, events) => this.#connect(port, events) };
   /** The messages that the app has logged at the error level. */
   readonly errors: string[] = [];
   readonly #random = createSeededRandom(1);
@@ -60,18 +62,18 @@ export class LongRunSimulation {
   #accept: SocketAcceptor | null = null;
   #serial = 0;
 
-  constructor() {
+  constructor(openClient = connectZooKeeper) {
     const fakes: { -readonly [Name in keyof TestBackendPorts]: TestBackendPorts[Name] } = {
       ...createServiceHarness().ports,
     };
-    delete fakes.openClient;
     delete fakes.askServer;
     delete fakes.askAdmin;
     this.services = createTestServices({
       ...fakes,
       clock: this.clock,
       logger: { ...silentLogger, log: (level, text) => void (level === 'error' && this.errors.push(text)) },
-      transport: { connect: ({ port }, events) => this.#connect(port, events) },
+      transport: this.transport,
+      openClient,
       transfer: {
         ...fakes.transfer,
         jobs: this.#createFolder('jobs'),

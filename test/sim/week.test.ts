@@ -43,7 +43,12 @@ async function expectConnected(window: SimulatedUiWindow, connectionId: string):
 async function useReadFeatures(window: SimulatedUiWindow, connectionId: string, path: string): Promise<void> {
   const scan = { connectionId, scanId: path, nodesPerSecondMax: null };
   await window.call('cluster.watch', { connectionId, on: true, slow: true });
-  await window.call('tree.children', { connectionId, path, wideAbove: null, watch: true });
+  await window.call('tree.children', {
+    connectionId,
+    path,
+    wideAbove: null,
+    subscription: { id: 'children', readsAll: false },
+  });
   expect((await window.call('search.run', { ...scan, filter: `below ${path} value two`, zoneMinutes: 0 })).found).toBe(
     1,
   );
@@ -60,7 +65,7 @@ async function useWriteFeatures(window: SimulatedUiWindow, connectionId: string,
   const leaf = { connectionId, path: `${path}/a` };
   const { watchId } = await window.call('watches.add', { ...top, kind: 'recursive' });
   await window.call('node.create', { ...leaf, ...CREATE_OPTIONS, data: toUtf8Bytes('one') });
-  await window.call('node.read', { ...leaf, watch: true });
+  await window.call('node.read', { ...leaf, subscription: { id: 'data', readsAll: false } });
   await window.call('console.run', {
     connectionId,
     consoleId: path,

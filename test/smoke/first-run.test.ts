@@ -53,10 +53,7 @@ test('the first start elects one leader among three local servers', async () => 
 test('a value saved through the app survives an export and an import on the command line', async () => {
   await runCommand('sh', hosts, '-c', 'create /smoke draft');
   // Retry the read, because the app may be connected to a server that has not applied the create yet.
-  const { stat } = await vi.waitFor(
-    () => api.call('node.read', { connectionId, path: '/smoke', watch: false }),
-    WAIT_OPTIONS,
-  );
+  const { stat } = await vi.waitFor(() => api.call('node.read', { connectionId, path: '/smoke' }), WAIT_OPTIONS);
   const saved = await api.call('node.write', {
     connectionId,
     path: '/smoke',
@@ -68,10 +65,7 @@ test('a value saved through the app survives an export and an import on the comm
   const file = join(app.home, 'smoke.jsonl');
   await runCommand('export', hosts, '/smoke', '-o', file);
   await runCommand('import', file, hosts, '/smoke-copy');
-  const copy = await vi.waitFor(
-    () => api.call('node.read', { connectionId, path: '/smoke-copy', watch: false }),
-    WAIT_OPTIONS,
-  );
+  const copy = await vi.waitFor(() => api.call('node.read', { connectionId, path: '/smoke-copy' }), WAIT_OPTIONS);
   expect(decodeUtf8(copy.data!)).toBe('配置');
 });
 

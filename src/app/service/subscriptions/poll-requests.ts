@@ -45,7 +45,13 @@ export function planPollRound(znodes: Iterable<TrackedZnode>, options: PollRound
   const candidates = Array.from(znodes, (znode) => ({ znode, intervalMs: getPollIntervalMs(znode) }))
     .filter(({ intervalMs }) => intervalMs !== Infinity)
     .sort((a, b) => a.intervalMs - b.intervalMs || a.znode.observedAtMs - b.znode.observedAtMs);
+  const fitsBatch = ({ needsOwnRequest, lastStat }: TrackedZnode): boolean =>
+    options.hasMultiRead && !needsOwnRequest && (lastStat?.dataLength ?? 0) <= MAX_BATCHED_DATA_BYTES;
+  const rows = candidates.filter(({ intervalMs }) => intervalMs === POLL_INTERVALS_MS.visibleRow);
+  // Rows that need several rounds must start early, or the last of them would be late.
+  const rowsStartEarly = rows.filter(({ znode }) => !fitsBatch(znode)).length > options.maxRequests;
   const isDue = ({ znode, intervalMs }: (typeof candidates)[number]): boolean =>
+    (rowsStartEarly && intervalMs === POLL_INTERVALS_MS.visibleRow) ||
     options.nowMs - znode.observedAtMs >= intervalMs - POLL_ROUND_MS;
   // One request is reserved, so that many visible rows cannot prevent the polling of everything else.
   const reserved = candidates.some((each) => each.intervalMs === POLL_INTERVALS_MS.background && isDue(each)) ? 1 : 0;
@@ -56,8 +62,7 @@ export function planPollRound(znodes: Iterable<TrackedZnode>, options: PollRound
     const { znode } = candidate;
     const isBackground = candidate.intervalMs === POLL_INTERVALS_MS.background;
     if (isBackground && !isDue(candidate)) continue;
-    const isBatchable =
-      options.hasMultiRead && !znode.needsOwnRequest && (znode.lastStat?.dataLength ?? 0) <= MAX_BATCHED_DATA_BYTES;
+    const isBatchable = fitsBatch(znode);
     // A visible row joins a batch even before it is due, because that costs no request.
     if (isBatchable && batch && batch.znodes.length < MAX_BATCH_ZNODES && batch.pathLength < MAX_BATCH_PATH_LENGTH) {
       batch.znodes.push(znode);

@@ -76,7 +76,7 @@ describe('a missing chroot', () => {
     const connectionId = await h.open({ connectString: 'zk1:2181/team/app' });
     await h.clock.advance(300);
     expect((await h.call('connections.list', {}))[0]?.chrootMissing).toBeUndefined();
-    expect(await h.fail('node.read', { connectionId, path: '/', watch: false })).toMatchObject({ code: 'NoNode' });
+    expect(await h.fail('node.read', { connectionId, path: '/' })).toMatchObject({ code: 'NoNode' });
     expect((await h.call('connections.list', {}))[0]?.chrootMissing).toBe(true);
 
     const state = await h.call('connections.createChroot', { connectionId });
@@ -325,7 +325,7 @@ describe('the command log', () => {
     const h = createServiceHarness();
     const connectionId = await h.open();
     await h.call('node.stat', { connectionId, path: '/' });
-    await h.fail('node.read', { connectionId, path: '/gone', watch: false });
+    await h.fail('node.read', { connectionId, path: '/gone' });
     await h.clock.advance(300);
     const log = await h.call('requests.history', { connectionId, afterSeq: 0 });
     expect(log).toMatchObject([

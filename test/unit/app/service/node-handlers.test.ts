@@ -11,8 +11,8 @@ describe('node.read and node.stat', () => {
     const connectionId = await h.open();
     h.ensemble.put('/null', null);
     h.ensemble.put('/empty', '');
-    expect((await h.call('node.read', { connectionId, path: '/null', watch: false })).data).toBeNull();
-    expect((await h.call('node.read', { connectionId, path: '/empty', watch: false })).data).toEqual(toUtf8Bytes(''));
+    expect((await h.call('node.read', { connectionId, path: '/null' })).data).toBeNull();
+    expect((await h.call('node.read', { connectionId, path: '/empty' })).data).toEqual(toUtf8Bytes(''));
   });
 
   test('returns a null stat for a missing znode', async () => {
@@ -50,7 +50,7 @@ describe('node.write', () => {
     const h = createServiceHarness();
     const connectionId = await h.open();
     h.ensemble.put('/a', 'one');
-    const shown = (await h.call('node.read', { connectionId, path: '/a', watch: false })).stat;
+    const shown = (await h.call('node.read', { connectionId, path: '/a' })).stat;
     h.ensemble.remove('/a');
     h.ensemble.put('/a', 'theirs');
     const write = { connectionId, path: '/a', data: toUtf8Bytes('mine'), version: 0 };

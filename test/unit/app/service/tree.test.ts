@@ -11,7 +11,7 @@ describe('tree.children', () => {
     const h = createServiceHarness();
     const connectionId = await h.open();
     for (let i = 0; i < 3; i++) h.ensemble.put(`/a/n${i}`);
-    const listed = await h.call('tree.children', { connectionId, path: '/a', wideAbove: null, watch: false });
+    const listed = await h.call('tree.children', { connectionId, path: '/a', wideAbove: null });
     expect(listed).toMatchObject({
       kind: 'listed',
       count: 3,
@@ -25,11 +25,16 @@ describe('tree.children', () => {
     const h = createServiceHarness();
     const connectionId = await h.open();
     for (let i = 0; i < 4; i++) h.ensemble.put(`/a/n${i}`);
-    const wide = await h.call('tree.children', { connectionId, path: '/a', wideAbove: 3, watch: true });
+    const wide = await h.call('tree.children', {
+      connectionId,
+      path: '/a',
+      wideAbove: 3,
+      subscription: { id: 'children', readsAll: false },
+    });
     expect(wide).toMatchObject({ kind: 'wide', count: 4 });
     expect([...h.client.counts]).toEqual([['exists', 1]]);
     expect(h.client.watches).toEqual([]);
-    expect(await h.call('tree.children', { connectionId, path: '/a', wideAbove: 4, watch: false })).toMatchObject({
+    expect(await h.call('tree.children', { connectionId, path: '/a', wideAbove: 4 })).toMatchObject({
       kind: 'listed',
     });
     expect([...h.client.counts]).toEqual([
@@ -44,10 +49,10 @@ describe('tree.children', () => {
     h.ensemble.put('/a/b');
     await h.call('tree.stats', { connectionId, paths: ['/a'] });
     const before = h.client.count('exists');
-    await h.call('tree.children', { connectionId, path: '/a', wideAbove: 10, watch: false });
+    await h.call('tree.children', { connectionId, path: '/a', wideAbove: 10 });
     expect(h.client.count('exists')).toBe(before);
     await h.clock.advance(31_000);
-    await h.call('tree.children', { connectionId, path: '/a', wideAbove: 10, watch: false });
+    await h.call('tree.children', { connectionId, path: '/a', wideAbove: 10 });
     expect(h.client.count('exists')).toBe(before + 1);
   });
 
@@ -74,18 +79,25 @@ describe('tree.children', () => {
     });
   });
 
-  test('emits one stale event per watch, however often the znode was read', async () => {
+  test('emits one event per outdated subscription, however often the znode was read', async () => {
     const h = createServiceHarness();
     const connectionId = await h.open();
     h.ensemble.put('/a');
     for (let i = 0; i < 3; i++)
-      await h.call('tree.children', { connectionId, path: '/a', wideAbove: null, watch: true });
-    await h.call('node.read', { connectionId, path: '/a', watch: true });
+      await h.call('tree.children', {
+        connectionId,
+        path: '/a',
+        wideAbove: null,
+        subscription: { id: 'children', readsAll: false },
+      });
+    await h.call('node.read', { connectionId, path: '/a', subscription: { id: 'data', readsAll: false } });
     h.ensemble.put('/a/b');
     h.ensemble.put('/a/c');
-    expect(h.emitted('tree.stale')).toEqual([{ connectionId, path: '/a', what: 'children' }]);
     h.ensemble.remove('/a');
-    expect(h.emitted('tree.stale').slice(1)).toEqual([{ connectionId, path: '/a', what: 'deleted' }]);
+    expect(h.emitted('subscriptions.outdated')).toEqual([
+      { id: 'children', cause: 'change' },
+      { id: 'data', cause: 'change' },
+    ]);
   });
 });
 

@@ -92,7 +92,12 @@ describe('watches', () => {
     const connectionId = await h.open();
     h.ensemble.put('/a');
     const { watchId } = await h.call('watches.add', { connectionId, path: '/a', kind: 'recursive' });
-    await h.call('tree.children', { connectionId, path: '/', wideAbove: null, watch: true });
+    await h.call('tree.children', {
+      connectionId,
+      path: '/',
+      wideAbove: null,
+      subscription: { id: 'children', readsAll: false },
+    });
     h.ensemble.put('/a/b/c', 'x');
     h.ensemble.put('/other');
     await flushAsyncWork();
@@ -156,28 +161,33 @@ describe('watches', () => {
 });
 
 describe('reads at a path with a persistent watch', () => {
-  const listStaleEvents = (h: ServiceHarness) => h.emitted('tree.stale').map(({ path, what }) => `${path} ${what}`);
+  const listStaleEvents = (h: ServiceHarness) => h.emitted('subscriptions.outdated').map(({ id }) => id);
 
   test('set no one-shot watch, which would end the persistent one before 3.9, but still get stale events', async () => {
     const h = createServiceHarness();
     const connectionId = await h.open();
     h.ensemble.put('/a', 'one');
     const { watchId } = await h.call('watches.add', { connectionId, path: '/a', kind: 'persistent' });
-    await h.call('node.read', { connectionId, path: '/a', watch: true });
-    await h.call('tree.children', { connectionId, path: '/a', wideAbove: null, watch: true });
+    await h.call('node.read', { connectionId, path: '/a', subscription: { id: 'data', readsAll: false } });
+    await h.call('tree.children', {
+      connectionId,
+      path: '/a',
+      wideAbove: null,
+      subscription: { id: 'children', readsAll: false },
+    });
     expect(h.client.watches.map(({ kind }) => kind)).toEqual(['persistent']);
     h.ensemble.put('/a', 'two');
     h.ensemble.put('/a/b');
     await h.clock.advance(500);
-    expect(listStaleEvents(h)).toEqual(['/a data', '/a children']);
+    expect(listStaleEvents(h)).toEqual(['data', 'children']);
     for (let i = 0; i < 100; i++) h.ensemble.put('/a', `v${i}`);
     await h.clock.advance(500);
-    expect(listStaleEvents(h).length).toBeLessThanOrEqual(4);
+    expect(listStaleEvents(h).length).toBe(2);
     const before = listStaleEvents(h).length;
     await h.call('watches.remove', { connectionId, watchId });
     await h.clock.advance(500);
-    expect(listStaleEvents(h).slice(before)).toEqual(['/a data', '/a children']);
-    await h.call('node.read', { connectionId, path: '/a', watch: true });
+    expect(listStaleEvents(h).slice(before)).toEqual(['data', 'children']);
+    await h.call('node.read', { connectionId, path: '/a', subscription: { id: 'data', readsAll: false } });
     expect(h.client.watches.map(({ kind }) => kind)).toEqual(['data']);
   });
 
@@ -186,13 +196,18 @@ describe('reads at a path with a persistent watch', () => {
     const connectionId = await h.open();
     h.ensemble.put('/a/b');
     await h.call('watches.add', { connectionId, path: '/a', kind: 'recursive' });
-    await h.call('tree.children', { connectionId, path: '/a', wideAbove: null, watch: true });
-    await h.call('node.read', { connectionId, path: '/a/b', watch: true });
+    await h.call('tree.children', {
+      connectionId,
+      path: '/a',
+      wideAbove: null,
+      subscription: { id: 'children', readsAll: false },
+    });
+    await h.call('node.read', { connectionId, path: '/a/b', subscription: { id: 'data', readsAll: false } });
     expect(h.client.watches.map(({ kind, path }) => `${kind} ${path}`)).toEqual(['recursive /a', 'data /a/b']);
     h.ensemble.put('/a/c');
     h.ensemble.put('/a/b', 'x');
     await h.clock.advance(500);
-    expect(listStaleEvents(h).sort()).toEqual(['/a children', '/a/b data']);
+    expect(listStaleEvents(h).sort()).toEqual(['children', 'data']);
   });
 
   test.each([

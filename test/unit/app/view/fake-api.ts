@@ -46,7 +46,7 @@ export function createFakeApi(): FakeApi {
     },
     on(event, listener) {
       listeners.set(event, [...(listeners.get(event) ?? []), listener as (payload: never) => void]);
-      return () => undefined;
+      return () => void listeners.set(event, listeners.get(event)?.filter((each) => each !== listener) ?? []);
     },
     onLinkState(listener) {
       linkListeners.push(listener);

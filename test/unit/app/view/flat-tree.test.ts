@@ -98,13 +98,10 @@ describe('the flat tree', () => {
     expect(rowsOf(tree)).toEqual(['0 /', '1 /a', '1 /b', '2 /b/n-9', '2 /b/n-10', '1 /c']);
   });
 
-  test('keeps the expansion and metadata of remaining children after a new listing', () => {
+  test('keeps the expansion of remaining children after a new listing', () => {
     const tree = createSampleTree();
-    tree.setNodeInfo(locate(tree, '/b'), 2, 7, 5);
     tree.setChildren(locate(tree, '/'), ['d', 'b', '0'], null);
     expect(rowsOf(tree)).toEqual(['0 /', '1 /0', '1 /b', '2 /b/n-9', '2 /b/n-10', '1 /d']);
-    const { listing, index } = locate(tree, '/b');
-    expect([listing.marks[index], listing.counts[index], listing.requestedAtMs[index]]).toEqual([3, 7, 5]);
     expect(tree.locate('/a')).toBeNull();
   });
 
@@ -173,13 +170,10 @@ describe('the flat tree', () => {
     expect(rowsOf(tree)).toEqual(['0 /', '1 /a', '2 /a/n-69999', '1 /b', '2 /b/n-699990']);
   });
 
-  test('keeps expansion and marks when the sort order changes', () => {
+  test('keeps expansion when the sort order changes', () => {
     const tree = createSampleTree();
-    tree.setNodeInfo(locate(tree, '/b/n-9'), 2, 4, 5);
     tree.setOrder({ ...NATURAL_NAME_ORDER, by: 'codeUnit' });
     expect(rowsOf(tree)).toEqual(['0 /', '1 /a', '1 /b', '2 /b/n-10', '2 /b/n-9', '1 /c']);
-    const { listing, index } = locate(tree, '/b/n-9');
-    expect([listing.marks[index], listing.counts[index], listing.requestedAtMs[index]]).toEqual([3, 4, 5]);
   });
 
   test('returns expanded paths parents first, up to the limit', () => {

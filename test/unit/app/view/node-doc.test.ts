@@ -3,13 +3,11 @@ import {
   markNodeDeleted,
   applyZnodeReadResult,
   applyNodeReadFailure,
-  applyNodeStat,
   applyNodeWriteOutcome,
   getCurrentNodeData,
   applyNodeEdit,
   hasUnsavedData,
   createNodeEditorState,
-  rebaseNodeEdit,
   revertNodeEdit,
   isSameNodeData,
 } from '../../../../src/app/view/stores/node-doc.ts';
@@ -99,16 +97,13 @@ describe('an open znode', () => {
     expect(displayedText(revertNodeEdit(doc))).toBe('sent');
   });
 
-  it('keeps both values in a conflict, and rebases onto exactly the version that was compared', () => {
+  it('keeps both values in a conflict', () => {
     const doc = applyNodeWriteOutcome(applyNodeEdit(openDoc('one', 0), toUtf8Bytes('mine')), toUtf8Bytes('mine'), {
       kind: 'conflict',
       current: createNodeReadResult('theirs', 5),
     });
     expect(displayedText(doc)).toBe('mine');
     expect(doc.conflict?.stat.version).toBe(5);
-    const merged = rebaseNodeEdit(doc, doc.conflict!);
-    expect(displayedText(merged)).toBe('mine');
-    expect(merged.base?.stat.version).toBe(5);
   });
 
   it('keeps its edit when the znode is deleted', () => {
@@ -131,11 +126,17 @@ describe('an open znode', () => {
     expect(doc.failure?.code).toBe('ConnectionLoss');
   });
 
-  it('accepts a new stat only if it describes the same data', () => {
-    const doc = openDoc('one', 3);
-    const newer = createNodeReadResult('x', 4);
-    expect(applyNodeStat(doc, newer.stat, newer.read)).toBe(doc);
-    const grown = { ...doc.base!.stat, numChildren: 9 };
-    expect(applyNodeStat(doc, grown, newer.read).base?.stat.numChildren).toBe(9);
+  it('shows changed quota statistics, although their stat is the same', () => {
+    expect(displayedText(applyZnodeReadResult(openDoc('count=1', 0), createNodeReadResult('count=2', 0)))).toBe(
+      'count=2',
+    );
+  });
+
+  it('keeps the data of a znode that became unreadable only as long as it is edited', () => {
+    const { failure } = createApiError('NoAuth');
+    expect(applyNodeReadFailure(openDoc('one', 0), failure).base).toBeNull();
+    const edited = applyNodeReadFailure(applyNodeEdit(openDoc('one', 0), toUtf8Bytes('mine')), failure);
+    expect([displayedText(edited), edited.base?.stat.version]).toEqual(['mine', 0]);
+    expect(revertNodeEdit(edited).base).toBeNull();
   });
 });

@@ -1,19 +1,11 @@
-import { createPinia, setActivePinia } from 'pinia';
 import { beforeEach, describe, expect, it, vi } from 'vitest';
-import type { AclReadResult, NodeReadResult } from '../../../../src/app/contract/nodes.ts';
+import type { NodeReadResult } from '../../../../src/app/contract/nodes.ts';
 import { READ_ACL } from '../../../../src/core/model/acl.ts';
 import { onFlushPendingEdits } from '../../../../src/app/view/base/pending-edits.ts';
-import { useAclStore } from '../../../../src/app/view/stores/acl.ts';
-import { provideBackend } from '../../../../src/app/view/stores/backend.ts';
+import { useWorkbenchStore } from '../../../../src/app/view/stores/workbench.ts';
+import { connectStores, emitZnodeChange, mount } from './connected-stores.ts';
 import { getCurrentNodeData, useNodeStore } from '../../../../src/app/view/stores/node.ts';
-import {
-  toUtf8Bytes,
-  createApiError,
-  createFakeApi,
-  flushMicrotasks,
-  createNodeReadResult,
-  type FakeApi,
-} from './fake-api.ts';
+import { toUtf8Bytes, createApiError, createFakeApi, createNodeReadResult, type FakeApi } from './fake-api.ts';
 
 let api: FakeApi;
 let store: ReturnType<typeof useNodeStore>;
@@ -21,43 +13,32 @@ const displayedText = (): string => new TextDecoder().decode(getCurrentNodeData(
 const countCalls = (name: string): number => api.calls.filter((call) => call.name === name).length;
 
 beforeEach(() => {
-  vi.useRealTimers();
+  vi.useFakeTimers();
   api = createFakeApi();
-  provideBackend(api);
-  setActivePinia(createPinia());
+  connectStores(api, 'c');
   store = useNodeStore();
+  return () => void vi.useRealTimers();
 });
 
-async function openNode(value: NodeReadResult = createNodeReadResult('one', 0)): Promise<void> {
+/** Opens a view of the znode, and returns a function that closes the view. Later reads wait until a test stubs them. */
+async function openNode(value: NodeReadResult = createNodeReadResult('one', 0)): Promise<() => void> {
   api.stub('node.read', () => value);
-  store.open('c', '/a');
-  await flushMicrotasks();
+  const { close } = mount(() => store.use('c', '/a', () => true));
+  await vi.advanceTimersByTimeAsync(0);
+  api.stub('node.read', () => new Promise(() => undefined));
+  return close;
 }
 
-describe('the node store', () => {
-  it('reads a znode once for all views, with a watch, and drops it when the last view closes', async () => {
-    await openNode();
-    store.open('c', '/a');
-    await flushMicrotasks();
-    expect(api.calls).toEqual([{ name: 'node.read', params: { connectionId: 'c', path: '/a', watch: true } }]);
-    store.release('c', '/a');
-    expect(displayedText()).toBe('one');
-    store.release('c', '/a');
-    expect(store.doc('c', '/a')).toBeNull();
-  });
+const findLastWrite = () => api.calls.findLast(({ name }) => name === 'node.write');
 
-  it('shows the new ACL version after a save that removes the permission to read the znode', async () => {
-    await openNode();
-    const { stat } = createNodeReadResult('one', 0);
-    const createAclResult = (aversion: number) =>
-      ({ acl: [...READ_ACL], stat: { ...stat, aversion } }) as AclReadResult;
-    const acls = useAclStore();
-    api.stub('acl.read', () => createAclResult(0));
-    api.stub('acl.write', () => ({ kind: 'written', value: createAclResult(1) }));
-    await acls.read('c', '/a');
-    acls.edit('c', '/a', [{ perms: 1, id: { scheme: 'ip', id: '192.0.2.1' } }]);
-    expect(await acls.save('c', '/a')).toBe(true);
-    expect(store.doc('c', '/a')?.base?.stat).toEqual({ ...stat, aversion: 1 });
+describe('the node store', () => {
+  it('reads a znode once for all views, and drops it when the last view closes', async () => {
+    const [closeFirst, closeSecond] = [await openNode(), await openNode()];
+    expect(countCalls('node.read')).toBe(1);
+    closeFirst();
+    expect(displayedText()).toBe('one');
+    closeSecond();
+    expect(store.doc('c', '/a')).toBeNull();
   });
 
   it('saves with the version that was shown', async () => {
@@ -68,9 +49,9 @@ describe('the node store', () => {
       read: createNodeReadResult('two', 8).read,
     }));
     store.edit('c', '/a', toUtf8Bytes('two'));
-    expect(store.dirtyDocs).toHaveLength(1);
+    expect(store.isNodeDirty('c', '/a')).toBe(true);
     expect(await store.save('c', '/a')).toBe(true);
-    expect(api.calls.at(-1)).toEqual({
+    expect(findLastWrite()).toEqual({
       name: 'node.write',
       params: {
         connectionId: 'c',
@@ -80,7 +61,7 @@ describe('the node store', () => {
         shown: { czxid: 100n, ctime: 0n },
       },
     });
-    expect(store.dirtyDocs).toHaveLength(0);
+    expect(store.isNodeDirty('c', '/a')).toBe(false);
     expect(store.doc('c', '/a')?.base?.stat.version).toBe(8);
   });
 
@@ -103,6 +84,7 @@ describe('the node store', () => {
 
   it('flushes pending editor input before a save or a read, so that it is neither missed nor replaced', async () => {
     await openNode(createNodeReadResult('one', 7));
+    api.stub('node.read', () => createNodeReadResult('two', 8));
     let typed = 'two';
     const stop = onFlushPendingEdits(() => store.edit('c', '/a', toUtf8Bytes(typed)));
     api.stub('node.write', () => ({
@@ -111,10 +93,10 @@ describe('the node store', () => {
       read: createNodeReadResult('two', 8).read,
     }));
     expect(await store.save('c', '/a')).toBe(true);
-    expect(api.calls.at(-1)?.params).toMatchObject({ data: toUtf8Bytes('two') });
+    expect(findLastWrite()?.params).toMatchObject({ data: toUtf8Bytes('two') });
     typed = 'three';
     api.stub('node.read', () => createNodeReadResult('theirs', 9));
-    await store.read('c', '/a');
+    await store.refresh('c', '/a');
     stop();
     expect(displayedText()).toBe('three');
     expect(store.doc('c', '/a')?.theirs?.stat.version).toBe(9);
@@ -135,18 +117,23 @@ describe('the node store', () => {
     expect(store.doc('c', '/a')?.conflict).toBeNull();
   });
 
-  it('keeps the edit when a save fails and when its view is closed', async () => {
-    await openNode();
+  it('keeps the edit when a save fails and when its view is unmounted, until its tab is closed', async () => {
+    useWorkbenchStore().show('c');
+    useWorkbenchStore().openNode('c', '/a', true);
+    const close = await openNode();
+    api.stub('node.read', () => createNodeReadResult('one', 0));
     api.stub('node.write', () => {
       throw createApiError('ConnectionLoss', 'lost', 'weather');
     });
     store.edit('c', '/a', toUtf8Bytes('mine'));
     await store.save('c', '/a');
-    expect(store.doc('c', '/a')?.failure?.code).toBe('ConnectionLoss');
-    store.release('c', '/a');
-    store.open('c', '/a');
+    await store.refresh('c', '/a');
+    expect(store.doc('c', '/a')?.saveFailure?.code).toBe('ConnectionLoss');
+    close();
     expect(displayedText()).toBe('mine');
-    expect(countCalls('node.read')).toBe(1);
+    useWorkbenchStore().closeTab('c', '/a');
+    await vi.advanceTimersByTimeAsync(0);
+    expect(store.doc('c', '/a')).toBeNull();
   });
 
   it('ignores a read that started before a write completed', async () => {
@@ -158,7 +145,8 @@ describe('the node store', () => {
       stat: createNodeReadResult('two', 1).stat,
       read: createNodeReadResult('two', 1).read,
     }));
-    const reading = store.read('c', '/a');
+    const reading = store.refresh('c', '/a');
+    await vi.advanceTimersByTimeAsync(0);
     store.edit('c', '/a', toUtf8Bytes('two'));
     await store.save('c', '/a');
     resolveRead!(createNodeReadResult('one', 0));
@@ -168,10 +156,9 @@ describe('the node store', () => {
   });
 
   it('reads again after stale events, and throttles those reads', async () => {
-    vi.useFakeTimers();
     await openNode();
     api.stub('node.read', () => createNodeReadResult('two', 1));
-    for (let i = 0; i < 20; i++) api.emit('tree.stale', { connectionId: 'c', path: '/a', what: 'data' });
+    for (let i = 0; i < 20; i++) emitZnodeChange(api, '/a');
     await vi.advanceTimersByTimeAsync(300);
     expect(countCalls('node.read')).toBe(2);
     expect(displayedText()).toBe('two');
@@ -180,14 +167,15 @@ describe('the node store', () => {
   it('marks a deleted znode, keeps its edit, and sends the edit when the znode is recreated', async () => {
     await openNode();
     store.edit('c', '/a', toUtf8Bytes('mine'));
-    api.emit('tree.stale', { connectionId: 'c', path: '/a', what: 'deleted' });
+    api.stub('node.read', () => Promise.reject(createApiError('NoNode')));
+    await store.refresh('c', '/a');
     expect(store.doc('c', '/a')).toMatchObject({ gone: true });
     expect(displayedText()).toBe('mine');
     const recreated = createNodeReadResult('mine', 0, { mzxid: 900n });
     api.stub('node.create', () => ({ path: '/a', stat: recreated.stat, read: recreated.read, createdParents: [] }));
     api.stub('node.read', () => recreated);
     expect(await store.recreate('c', '/a', { acl: [...READ_ACL] })).toMatchObject({ path: '/a' });
-    await flushMicrotasks();
+    await vi.advanceTimersByTimeAsync(0);
     expect(store.doc('c', '/a')).toMatchObject({ gone: false, draft: null });
   });
 

@@ -1,7 +1,7 @@
 import { afterEach, beforeEach, describe, expect, test, vi } from 'vitest';
 import { createTreeKeyHandler } from '../../../../src/app/view/components/tree/tree-keys.ts';
-import { provideBackend } from '../../../../src/app/view/stores/backend.ts';
 import { ZnodeTreeController } from '../../../../src/app/view/stores/tree/tree-session.ts';
+import { connectStores, mount } from './connected-stores.ts';
 import { createFakeApi } from './fake-api.ts';
 
 let tree: ZnodeTreeController;
@@ -9,16 +9,8 @@ let press: (key: string) => void;
 
 beforeEach(() => {
   vi.useFakeTimers();
-  const api = createFakeApi();
-  api.stub('tree.stats', () => []);
-  provideBackend(api);
-  tree = new ZnodeTreeController({
-    connectionId: 'c1',
-    getMaxAutoListChildren: () => 50,
-    isLiveRefreshOn: () => true,
-    isConnected: () => true,
-    saveState: () => undefined,
-  });
+  connectStores(createFakeApi(), 'c1');
+  tree = mount(() => new ZnodeTreeController({ connectionId: 'c1', saveState: () => undefined }));
   const root = tree.model.locate('/');
   if (root === null) expect.unreachable('no root');
   tree.model.setChildren(root, ['items', 'keyboard', 'keys', 'kite', 'other'], null);
@@ -32,7 +24,6 @@ beforeEach(() => {
   tree.ensureCursor();
 });
 afterEach(() => {
-  tree.stop();
   vi.useRealTimers();
 });
 

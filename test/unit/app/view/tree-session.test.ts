@@ -1,12 +1,13 @@
-import { afterEach, beforeEach, describe, expect, test, vi } from 'vitest';
+import { beforeEach, describe, expect, test, vi } from 'vitest';
+import { nextTick } from 'vue';
 import type { CommandResult } from '../../../../src/app/contract/contract.ts';
-import { TreeNodeFlag } from '../../../../src/app/view/base/tree/listing.ts';
 import { NATURAL_NAME_ORDER } from '../../../../src/app/view/base/tree/name-order.ts';
 import { buildTreeRowViewModel } from '../../../../src/app/view/components/tree/tree-row-view.ts';
-import { provideBackend } from '../../../../src/app/view/stores/backend.ts';
+import { useAppStore } from '../../../../src/app/view/stores/app.ts';
 import { resolveTypedPath } from '../../../../src/app/view/stores/tree/existence.ts';
 import { ZnodeTreeController } from '../../../../src/app/view/stores/tree/tree-session.ts';
 import { FakeZnodeTree } from '../../../support/fake-tree.ts';
+import { connectStores, emitZnodeChange, mount } from './connected-stores.ts';
 import { createApiError, createFakeApi, type FakeApi } from './fake-api.ts';
 
 const WIDE_ABOVE = 50;
@@ -18,7 +19,6 @@ interface Fixture {
   readonly saved: { expanded: readonly string[]; roots: readonly string[] };
   /** The expanded paths that the tree saved, with one list per save, oldest first. */
   readonly savedHistory: (readonly string[])[];
-  live: boolean;
 }
 
 let fixture: Fixture;
@@ -29,8 +29,15 @@ function listChildren(nodes: FakeZnodeTree, path: string, wideAbove: number | nu
   if (node === undefined) throw createApiError('NoNode');
   if (node.failsWith !== null) throw createApiError(node.failsWith);
   const count = node.children.size;
-  if (wideAbove !== null && count > wideAbove) return { kind: 'wide', count, stat: node.stat, read };
-  return { kind: 'listed', count, names: nodes.encodeChildNames(node), stat: node.stat, read };
+  if (wideAbove !== null && count > wideAbove)
+    return { kind: 'wide', count, stat: { ...node.stat, numChildren: count }, read };
+  return {
+    kind: 'listed',
+    count,
+    names: nodes.encodeChildNames(node),
+    stat: { ...node.stat, numChildren: count },
+    read,
+  };
 }
 
 beforeEach(() => {
@@ -41,17 +48,18 @@ beforeEach(() => {
   const savedHistory: Fixture['savedHistory'] = [];
   api.stub('tree.children', ({ path, wideAbove }) => listChildren(nodes, path, wideAbove));
   api.stub('tree.stats', ({ paths }) => paths.map((path) => nodes.rowStat(path)));
-  provideBackend(api);
-  const tree = new ZnodeTreeController({
-    connectionId: 'c1',
-    getMaxAutoListChildren: () => WIDE_ABOVE,
-    isLiveRefreshOn: () => fixture.live,
-    isConnected: () => true,
-    saveState: (state) => savedHistory.push(Object.assign(saved, state).expanded),
-  });
-  fixture = { api, nodes, tree, saved, savedHistory, live: true };
+  connectStores(api, 'c1');
+  useAppStore().settings = { ...useAppStore().settings, wideNodeChildren: WIDE_ABOVE };
+  const tree = mount(
+    () =>
+      new ZnodeTreeController({
+        connectionId: 'c1',
+        saveState: (state) => savedHistory.push(Object.assign(saved, state).expanded),
+      }),
+  );
+  tree.shownViews.value = 1;
+  fixture = { api, nodes, tree, saved, savedHistory };
 });
-afterEach(() => fixture.tree.stop());
 
 const rows = (): string[] =>
   Array.from({ length: fixture.tree.model.rowCount }, (_, row) => {
@@ -69,52 +77,57 @@ const callsTo = (name: string): readonly unknown[] =>
 describe('a locked row', () => {
   const isLocked = (): boolean => buildTreeRowViewModel(fixture.tree, fixture.tree.rowOf('/a')).locked;
 
-  test.each(['read', 'listed'])('is unlocked after a refresh if its znode is %s meanwhile', async (action) => {
+  test.each(['collapsed', 'expanded'])('is unlocked after a refresh while it is %s', async (action) => {
     const { tree, nodes, api } = fixture;
     const node = nodes.find('/a') ?? expect.unreachable();
     let locked = true;
     api.stub('tree.stats', ({ paths }) => paths.map((path) => ({ ...nodes.rowStat(path), locked })));
     node.failsWith = 'NoAuth';
     await tree.start(['/'], []);
-    if (action === 'listed') await tree.list('/a');
+    if (action === 'expanded') await tree.expand(locate('/a'));
     tree.setVisibleRows(0, 4);
     await vi.waitFor(() => expect(isLocked()).toBe(true));
 
     locked = false;
     node.failsWith = null;
     await tree.refreshAll();
-    if (action === 'read') tree.applyStat('/a', node.stat);
     await vi.waitFor(() => expect(isLocked()).toBe(false));
   });
 });
 
 describe('a tree session', () => {
-  test('lists a znode in one call, with a watch, and shows its children in order', async () => {
+  test('lists a znode in one call, and shows its children in order', async () => {
     await fixture.tree.start(['/'], []);
     expect(rows()).toEqual(['/', '/a', '/b', '/c', '/e']);
-    expect(callsTo('tree.children')).toEqual([{ connectionId: 'c1', path: '/', wideAbove: WIDE_ABOVE, watch: true }]);
+    expect(callsTo('tree.children')).toMatchObject([{ connectionId: 'c1', path: '/', wideAbove: WIDE_ABOVE }]);
     await fixture.tree.expand(locate('/a'));
     expect(rows()).toEqual(['/', '/a', '/a/x', '/a/y', '/b', '/c', '/e']);
     expect(fixture.saved.expanded).toEqual(['/', '/a']);
   });
 
-  test('reuses a listing on expansion until its watch has fired', async () => {
+  test('ends the subscriptions below a collapsed znode, and catches up when it is expanded again', async () => {
+    await fixture.tree.start(['/', '/c', '/c/deep'], []);
+    fixture.tree.collapse(locate('/c'));
+    expect(callsTo('subscriptions.end')).toHaveLength(2);
+    fixture.nodes.put('/c/deep/z');
+    await fixture.tree.expand(locate('/c'));
+    await vi.waitFor(() => expect(rows()).toContain('/c/deep/z'));
+  });
+
+  test('stays collapsed if the user collapses a znode before its children have arrived', async () => {
     await fixture.tree.start(['/', '/a'], []);
     fixture.tree.collapse(locate('/a'));
-    await fixture.tree.expand(locate('/a'));
-    expect(callsTo('tree.children')).toHaveLength(2);
+    const expanding = fixture.tree.expand(locate('/a'));
     fixture.tree.collapse(locate('/a'));
-    fixture.nodes.put('/a/z');
-    fixture.tree.handleWatchEvent({ path: '/a', what: 'children' });
-    await fixture.tree.expand(locate('/a'));
-    expect(rows()).toContain('/a/z');
+    await expanding;
+    expect(rows()).not.toContain('/a/x');
   });
 
   test('shows znodes that were added while a filter hid all rows', async () => {
     await fixture.tree.start(['/'], []);
     fixture.tree.setQuery('no such name');
     fixture.nodes.put('/new');
-    fixture.tree.handleWatchEvent({ path: '/', what: 'children' });
+    emitZnodeChange(fixture.api, '/');
     fixture.tree.setQuery('');
     await vi.waitFor(() => expect(rows()).toContain('/new'));
   });
@@ -138,16 +151,8 @@ describe('a tree session', () => {
     expect(rows()).toEqual(['/', '/e', '/c', '/b', '/a', '/a/z', '/a/y', '/a/x']);
   });
 
-  test('lists again on every expansion if live updates are off', async () => {
-    fixture.live = false;
-    await fixture.tree.start(['/', '/a'], []);
-    fixture.tree.collapse(locate('/a'));
-    await fixture.tree.expand(locate('/a'));
-    expect(callsTo('tree.children')).toHaveLength(3);
-  });
-
   test('shares one call between concurrent listings of a znode', async () => {
-    await Promise.all([fixture.tree.list('/'), fixture.tree.list('/')]);
+    await Promise.all([fixture.tree.expand(locate('/')), fixture.tree.expand(locate('/'))]);
     expect(callsTo('tree.children')).toHaveLength(1);
   });
 
@@ -176,7 +181,7 @@ describe('a tree session', () => {
         return new Promise((done) => (sendReply = () => done(listChildren(fixture.nodes, path, wideAbove))));
       });
     });
-    fixture.tree.notifyNodeChanged('/a');
+    emitZnodeChange(fixture.api, '/');
     await requested;
     expect(rows()).toContain('/a');
     fixture.nodes.remove('/a');
@@ -185,28 +190,17 @@ describe('a tree session', () => {
     await vi.waitFor(() => expect(rows()).toEqual(['/', '/b', '/c', '/e']));
   });
 
-  test('reloads the child count of a collapsed row after a job has changed its subtree', async () => {
-    const { tree, nodes } = fixture;
-    const getCount = (): number | undefined => locate('/a').listing.counts[locate('/a').index];
-    await tree.start(['/'], []);
-    tree.setVisibleRows(0, 10);
-    await vi.waitFor(() => expect(getCount()).toBe(2));
-    nodes.remove('/a/x');
-    tree.notifySubtreeChanged('/a');
-    await vi.waitFor(() => expect(getCount()).toBe(1));
-  });
-
   test('lists a znode again if it changes during a listing', async () => {
-    fixture.live = false;
     await fixture.tree.start(['/'], []);
     const before = listChildren(fixture.nodes, '/', null);
     let sendReply: () => void = () => undefined;
     fixture.api.stub('tree.children', () => new Promise((done) => (sendReply = () => done(before))));
     vi.useFakeTimers();
     try {
-      const running = fixture.tree.list('/');
+      const running = fixture.tree.refresh('/');
+      await vi.advanceTimersByTimeAsync(0);
       fixture.nodes.put('/new');
-      fixture.tree.notifyNodeChanged('/new');
+      emitZnodeChange(fixture.api, '/');
       await vi.advanceTimersByTimeAsync(1000);
       fixture.api.stub('tree.children', ({ path, wideAbove }) => listChildren(fixture.nodes, path, wideAbove));
       sendReply();
@@ -226,7 +220,6 @@ describe('a tree session', () => {
     await fixture.tree.refresh('/a');
     expect(rows().slice(1, 5)).toEqual(['/a', '(failed)', '/a/x', '/a/y']);
     node.failsWith = null;
-    fixture.tree.recover();
     await vi.waitFor(() => expect(rows()).not.toContain('(failed)'));
   });
 });
@@ -252,7 +245,6 @@ describe('restoring the expanded paths', () => {
     fixture.tree.collapse(locate('/a'));
     expect(fixture.saved.expanded).toEqual(['/', '/c', '/c/deep']);
     node.failsWith = null;
-    fixture.tree.recover();
     await vi.waitFor(() => expect(rows()).toContain('/c/deep/er'));
   });
 
@@ -273,15 +265,19 @@ describe('after a watch event', () => {
     for (let n = 0; n < 20_000; n++) fixture.nodes.put(`/b/n-${n}`);
     let nowMs = 0;
     let isNotified = false;
-    fixture.api.stub('tree.children', ({ path }) => {
+    fixture.api.stub('tree.children', ({ path, wideAbove }) => {
       // The sort yields to the event loop after a slow step. Fake the clock so that every step looks slow. The watch
       // event then arrives at the first yield.
       vi.spyOn(performance, 'now').mockImplementation(() => {
-        if (!isNotified) queueMicrotask(() => fixture.tree.handleWatchEvent({ path, what: 'children' }));
+        if (!isNotified)
+          queueMicrotask(() => {
+            fixture.nodes.put('/b/new');
+            emitZnodeChange(fixture.api, path);
+          });
         isNotified = true;
         return (nowMs += 100);
       });
-      return listChildren(fixture.nodes, path, null);
+      return listChildren(fixture.nodes, path, wideAbove);
     });
     await fixture.tree.listAnyway('/b').finally(() => vi.restoreAllMocks());
     await vi.waitFor(() => expect(fixture.tree.model.listingOf(locate('/b'))?.note).toEqual({ kind: 'stale' }));
@@ -289,11 +285,13 @@ describe('after a watch event', () => {
 
   test('a deleted and recreated znode is shown again', async () => {
     await fixture.tree.start(['/', '/a'], []);
-    fixture.tree.handleWatchEvent({ path: '/a', what: 'deleted' });
+    fixture.nodes.remove('/a');
+    await fixture.tree.refresh('/a');
     expect(rows()).toContain('(gone)');
-    fixture.tree.handleWatchEvent({ path: '/', what: 'children' });
+    fixture.nodes.put('/a/x');
+    emitZnodeChange(fixture.api, '/a');
     await vi.waitFor(() => expect(rows()).toContain('/a/x'));
-    expect((locate('/a').listing.marks[locate('/a').index] ?? 0) & TreeNodeFlag.gone).toBe(0);
+    expect(fixture.tree.getNodeInfo('/a').gone).toBe(false);
   });
 
   test('the znode is listed again, and the expansion and the cursor are kept', async () => {
@@ -301,7 +299,7 @@ describe('after a watch event', () => {
     fixture.tree.select('/c/deep/er');
     fixture.nodes.put('/0');
     fixture.nodes.remove('/e');
-    fixture.tree.handleWatchEvent({ path: '/', what: 'children' });
+    emitZnodeChange(fixture.api, '/');
     await vi.waitFor(() => expect(rows()).toEqual(['/', '/0', '/a', '/b', '/c', '/c/deep', '/c/deep/er']));
     expect(fixture.tree.cursor.value).toBe('/c/deep/er');
   });
@@ -311,7 +309,7 @@ describe('after a watch event', () => {
     fixture.tree.setVisibleRows(4, 5);
     fixture.nodes.put('/00');
     fixture.nodes.put('/01');
-    fixture.tree.handleWatchEvent({ path: '/', what: 'children' });
+    emitZnodeChange(fixture.api, '/');
     await vi.waitFor(() => expect(fixture.tree.shift.value).toEqual({ rows: 2 }));
   });
 
@@ -319,10 +317,10 @@ describe('after a watch event', () => {
     for (let i = 0; i <= WIDE_ABOVE; i++) fixture.nodes.put(`/b/n-${i}`);
     await fixture.tree.start(['/'], []);
     await fixture.tree.listAnyway('/b');
-    const before = callsTo('tree.children').length;
-    fixture.tree.handleWatchEvent({ path: '/b', what: 'children' });
-    expect(rows().slice(2, 4)).toEqual(['/b', '(stale)']);
-    expect(callsTo('tree.children')).toHaveLength(before);
+    fixture.nodes.put('/b/new');
+    emitZnodeChange(fixture.api, '/b');
+    await vi.waitFor(() => expect(rows().slice(2, 5)).toEqual(['/b', '(stale)', '/b/n-0']));
+    expect(rows()).not.toContain('/b/new');
   });
 
   test('a burst of further events causes only a few listings, one at a time', async () => {
@@ -335,7 +333,7 @@ describe('after a watch event', () => {
       running--;
       return listChildren(fixture.nodes, path, wideAbove);
     });
-    for (let i = 0; i < 200; i++) fixture.tree.handleWatchEvent({ path: '/', what: 'children' });
+    for (let i = 0; i < 200; i++) emitZnodeChange(fixture.api, '/');
     fixture.nodes.put('/last');
     await vi.waitFor(() => expect(rows()).toContain('/last'));
     expect(maxRunning).toBe(1);
@@ -344,8 +342,9 @@ describe('after a watch event', () => {
 
   test('a deleted additional root is shown as gone', async () => {
     await fixture.tree.start(['/x', '/c/deep'], ['/c/deep']);
-    fixture.tree.handleWatchEvent({ path: '/c/deep', what: 'deleted' });
-    expect(rows()).toContain('(gone)');
+    fixture.nodes.remove('/c/deep');
+    emitZnodeChange(fixture.api, '/c/deep');
+    await vi.waitFor(() => expect(rows()).toContain('(gone)'));
   });
 });
 
@@ -404,93 +403,14 @@ describe('revealing a path', () => {
   });
 });
 
-describe('the child counts of visible rows', () => {
-  beforeEach(async () => {
-    for (let i = 0; i < 300; i++) fixture.nodes.put(`/e/n-${i}`);
-    await fixture.tree.start(['/'], []);
-    await fixture.tree.listAnyway('/e');
-  });
-
-  test('are requested once each, in batches of at most 60', async () => {
-    fixture.tree.setVisibleRows(10, 109);
-    await vi.waitFor(() =>
-      expect(fixture.tree.model.at(109).listing.marks[fixture.tree.model.at(109).index]).not.toBe(0),
-    );
-    const requested = (callsTo('tree.stats') as { paths: string[] }[]).map(({ paths }) => paths);
-    expect(Math.max(...requested.map(({ length }) => length))).toBeLessThanOrEqual(60);
-    expect(new Set(requested.flat()).size).toBe(100);
-    expect(requested.flat()).toHaveLength(100);
-  });
-
-  test('are requested again on interaction after 30 seconds, but not earlier', async () => {
-    const clock = vi.spyOn(performance, 'now').mockReturnValue(1_000);
-    fixture.tree.setVisibleRows(1, 4);
-    const countOf = (): number | undefined => locate('/b').listing.counts[locate('/b').index];
-    await vi.waitFor(() => expect(countOf()).toBe(0));
-    fixture.nodes.put('/b/new');
-    const requested = callsTo('tree.stats').length;
-    clock.mockReturnValue(30_000);
-    fixture.tree.moveCursor('/a');
-    clock.mockReturnValue(32_000);
-    fixture.tree.moveCursor('/b');
-    await vi.waitFor(() => expect(countOf()).toBe(1));
-    expect(callsTo('tree.stats')).toHaveLength(requested + 1);
-    clock.mockRestore();
-  });
-
-  test('are hidden and requested again when they are known to be stale', async () => {
-    fixture.tree.setVisibleRows(0, 4);
-    const countOf = (path: string): number | null =>
-      buildTreeRowViewModel(fixture.tree, fixture.tree.rowOf(path)).count;
-    await vi.waitFor(() => expect(countOf('/c')).toBe(1));
-    fixture.nodes.put('/c/more');
-    fixture.tree.handleWatchEvent({ path: '/c', what: 'children' });
-    expect(countOf('/c')).toBeNull();
-    fixture.tree.setVisibleRows(0, 4);
-    await vi.waitFor(() => expect(countOf('/c')).toBe(2));
-  });
-
-  test('are updated from a znode that was read elsewhere, which is then listed again on expansion', async () => {
-    await fixture.tree.expand(locate('/c'));
-    fixture.tree.collapse(locate('/c'));
-    fixture.nodes.put('/c/more');
-    const requested = callsTo('tree.stats').length;
-    fixture.tree.applyStat('/c', { numChildren: 2, ephemeralOwner: 0n });
-    expect(buildTreeRowViewModel(fixture.tree, fixture.tree.rowOf('/c')).count).toBe(2);
-    expect(callsTo('tree.stats')).toHaveLength(requested);
-    await fixture.tree.expand(locate('/c'));
-    expect(rows()).toContain('/c/more');
-  });
-
-  test('are requested again after a full refresh, and collapsed branches are listed again on expansion', async () => {
-    await fixture.tree.expand(locate('/c'));
-    fixture.tree.collapse(locate('/c'));
-    fixture.tree.setVisibleRows(0, 4);
-    await vi.waitFor(() => expect(buildTreeRowViewModel(fixture.tree, fixture.tree.rowOf('/a')).count).toBe(2));
-    fixture.nodes.put('/a/z');
-    fixture.nodes.put('/c/more');
-    await fixture.tree.refreshAll();
-    fixture.tree.setVisibleRows(0, 4);
-    await vi.waitFor(() => expect(buildTreeRowViewModel(fixture.tree, fixture.tree.rowOf('/a')).count).toBe(3));
-    await fixture.tree.expand(locate('/c'));
-    expect(rows()).toContain('/c/more');
-  });
-
-  test('are no longer requested when their rows leave the viewport', async () => {
-    let aborted = false;
-    fixture.api.stub('tree.stats', ({ paths }, signal) => {
-      if (paths.includes('/e/n-250')) return paths.map((path) => fixture.nodes.rowStat(path));
-      return new Promise((_, reject) => {
-        signal?.addEventListener('abort', () => {
-          aborted = true;
-          reject(createApiError('Cancelled'));
-        });
-      });
-    });
-    fixture.tree.setVisibleRows(10, 40);
-    await vi.waitFor(() => expect(callsTo('tree.stats')).toHaveLength(1));
-    fixture.tree.setVisibleRows(240, 270);
-    await vi.waitFor(() => expect(fixture.tree.model.at(255).listing.counts[250]).toBe(0));
-    expect(aborted).toBe(true);
-  });
+test('only the rows at which scrolling stops are read', async () => {
+  for (let i = 0; i < 300; i++) fixture.nodes.put(`/e/n-${i}`);
+  await fixture.tree.start(['/'], []);
+  await fixture.tree.listAnyway('/e');
+  for (let first = 0; first <= 250; first += 10) {
+    fixture.tree.setVisibleRows(first, first + 19);
+    await nextTick();
+  }
+  await vi.waitFor(() => expect(fixture.tree.getNodeInfo('/e/n-250').count).toBe(0));
+  expect((callsTo('tree.stats') as { paths: string[] }[]).map(({ paths }) => paths.length)).toEqual([20, 20]);
 });

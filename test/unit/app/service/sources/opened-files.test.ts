@@ -65,12 +65,12 @@ test('an opened file is listed as a connection, with its metadata and capabiliti
 test('an opened file serves the tree and znode calls', async () => {
   const { h, connectionId } = await openExport();
   const target = { connectionId, path: '/config' };
-  expect(await h.call('tree.children', { connectionId, path: '/', wideAbove: null, watch: true })).toMatchObject({
+  expect(await h.call('tree.children', { connectionId, path: '/', wideAbove: null })).toMatchObject({
     kind: 'listed',
     count: 2,
     names: Uint8Array.of(0, 0, 0, 2, 0, 0, 0, 6, ...toUtf8Bytes('config'), 0, 0, 0, 5, ...toUtf8Bytes('locks')),
   });
-  expect(await h.call('tree.children', { connectionId, path: '/', wideAbove: 1, watch: true })).toMatchObject({
+  expect(await h.call('tree.children', { connectionId, path: '/', wideAbove: 1 })).toMatchObject({
     kind: 'wide',
     count: 2,
   });
@@ -79,7 +79,7 @@ test('an opened file serves the tree and znode calls', async () => {
     { stat: { numChildren: 1 }, locked: false, error: null },
     { stat: null, error: 'NoNode' },
   ]);
-  expect(await h.call('node.read', { ...target, watch: true })).toMatchObject({
+  expect(await h.call('node.read', { ...target })).toMatchObject({
     data: toUtf8Bytes('hello'),
     stat: STAT,
     read: { server: 'app.jsonl', zxid: 0x1_0000_0abcn, atMs: 1_790_000_000_000 },
@@ -87,7 +87,7 @@ test('an opened file serves the tree and znode calls', async () => {
   expect(await h.call('node.stat', { connectionId, path: '/none' })).toBeNull();
   expect(await h.call('acl.read', target)).toMatchObject({ acl: OPEN_ENTRIES, masked: false, identities: null });
   expect(await h.fail('acl.read', { connectionId, path: '/config/配置' })).toMatchObject({ code: 'NotInFile' });
-  expect(await h.fail('node.read', { connectionId, path: '/none', watch: false })).toMatchObject({
+  expect(await h.fail('node.read', { connectionId, path: '/none' })).toMatchObject({
     kind: 'answer',
     code: 'NoNode',
   });
@@ -100,7 +100,7 @@ test('an opened file rejects writes, and is unknown after it is closed', async (
   });
   await h.call('connections.close', { connectionId });
   expect(h.emitted('connections.closed')).toEqual([{ connectionId }]);
-  expect(await h.fail('node.read', { connectionId, path: '/config', watch: false })).toMatchObject({
+  expect(await h.fail('node.read', { connectionId, path: '/config' })).toMatchObject({
     code: 'UnknownConnection',
   });
 });
