@@ -118,6 +118,7 @@ describe('the node store', () => {
   });
 
   it('keeps the edit when a save fails and when its view is unmounted, until its tab is closed', async () => {
+    vi.stubGlobal('localStorage', { getItem: () => null, setItem: () => undefined });
     useWorkbenchStore().show('c');
     useWorkbenchStore().openNode('c', '/a', true);
     const close = await openNode();
