@@ -67,7 +67,7 @@ describeWithPrerequisites(['java', 'zookeeper', 'kazoo'], 'locks on a real serve
   });
 
   const read = async (path: string): Promise<DetectedRecipe | undefined> =>
-    (await app.call('coordination.read', { connectionId, path, watch: false }))?.found[0];
+    (await app.call('coordination.read', { connectionId, path }))?.found[0];
   const getHoldersAndWaiters = (result: DetectedRecipe | undefined): unknown => [
     result?.holders.map(({ who }) => who),
     result?.waiting.map(({ who }) => who),
@@ -236,7 +236,7 @@ wait_for_children('/jobs/stock/1', 2); wait_for_children('/jobs/orders/1', 2)
     await victim.kill();
     const report = await vi.waitFor(
       async () => {
-        const current = await app.call('coordination.read', { connectionId, path: '/locks/report', watch: false });
+        const current = await app.call('coordination.read', { connectionId, path: '/locks/report' });
         expect(current?.findings).toMatchObject([
           { code: 'holderGone', facts: { who: 'worker-7', next: 'worker-4', waiting: 1 } },
         ]);

@@ -9,6 +9,7 @@ import { defineCommand } from '../../app/contract/define.ts';
 import { Finding } from '../../app/contract/finding.ts';
 import { IncompleteConnectionListReason } from '../sessions/contract.ts';
 import { ConnectionRefSchema, CountSchema, Int64Schema, NodePathSchema } from '../../app/contract/shapes.ts';
+import { SubscriptionParam } from '../../app/contract/subscriptions.ts';
 
 /**
  * A client that takes part in a recipe, such as a lock holder or a waiter. It is identified by the znode that it
@@ -159,6 +160,13 @@ export const RecipeReport = v.object({
 });
 export type RecipeReport = v.InferOutput<typeof RecipeReport>;
 
+const subscribedReadEntries = {
+  connectionId: v.string(),
+  subscription: SubscriptionParam,
+  /** How long a subscription reuses the replies to four-letter commands. A large ensemble extends this time. */
+  sessionsMaxAgeMs: v.optional(v.number()),
+};
+
 export const coordinationCommands = {
   /**
    * Searches below `path`. If `path` is null, searches the well-known paths, the paths in `also`, and as much of the
@@ -166,17 +174,16 @@ export const coordinationCommands = {
    */
   'coordination.find': defineCommand(
     'read',
-    v.object({ connectionId: v.string(), path: v.nullable(NodePathSchema), also: v.optional(v.array(NodePathSchema)) }),
+    v.object({ ...subscribedReadEntries, path: v.nullable(NodePathSchema), also: v.optional(v.array(NodePathSchema)) }),
     RecipeReport,
   ),
   /**
    * Reads the recipe at `path`, such as a lock, with up to 1,000 of its waiters. Returns null if there is no recipe at
-   * that path. With `watch`, the event `tree.stale` is emitted whenever one of the recipe's znodes is created or
-   * deleted.
+   * that path. A subscription fails with NoNode or NoAuth if the path is missing or unreadable.
    */
   'coordination.read': defineCommand(
     'read',
-    v.object({ connectionId: v.string(), path: NodePathSchema, watch: v.boolean() }),
+    v.object({ ...subscribedReadEntries, path: NodePathSchema }),
     v.nullable(RecipeReport),
   ),
   /** Scans every znode below a path in separate sessions. Emits `coordination.progress` and can be cancelled. */

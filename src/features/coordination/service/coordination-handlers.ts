@@ -14,8 +14,9 @@ import type { CommandHandlersFor, ServiceEventEmitFn } from '../../../app/servic
 import { loadLenses, type CustomLensFolder } from '../../lenses/service/lens-registry.ts';
 import type { MonitoringCommandSender } from '../../../app/service/ports.ts';
 import { createServerQueryDeps } from '../../../app/service/server-queries/server-queries.ts';
-import { listEphemeralPaths } from '../../sessions/service/client-registry.ts';
-import { lookUpSessions } from '../../sessions/service/find-sessions.ts';
+import type { ZnodeTreeSource } from '../../../app/service/sources/node-source.ts';
+import { isKeeperError } from '../../../core/model/errors.ts';
+import { SessionQueryCache } from './session-query-cache.ts';
 import type { NodeSourceRegistry } from '../../../app/service/sources/source-registry.ts';
 import { createJobSessionProvider, type JobSessionDeps } from '../../../app/service/jobs/job-sessions.ts';
 import {
@@ -24,10 +25,18 @@ import {
   readRecipeAtPath,
   scanForAllRecipes,
   type RecipeSearchContext,
+  type RecipeSearchHints,
 } from './recipe-finder.ts';
-import { createNodeSourceReadOperations, type NodeReadOperations } from '../../../app/service/scan/budgeted-reader.ts';
+import {
+  createNodeSourceReadOperations,
+  MAX_LISTED_CHILDREN,
+  type NodeReadOperations,
+} from '../../../app/service/scan/budgeted-reader.ts';
 
 const PROGRESS_INTERVAL_MS = 250;
+const POLICY = { setsWatches: true, priority: 'background' } as const;
+/** Limits the rate of four-letter commands. Without multiRead, polling needs most of a connection's request budget. */
+const PAUSE_PER_COMMAND_MS = { withMultiRead: 500, withoutMultiRead: 2_000 };
 
 export interface CoordinationDeps extends JobSessionDeps {
   readonly lensFolder: CustomLensFolder | undefined;
@@ -48,57 +57,78 @@ export function createCoordinationHandlers(deps: CoordinationDeps): CommandHandl
     askServer,
     askAdmin,
   } = deps;
-  const createContext = async (connectionId: string, signal: CancelSignal): Promise<RecipeSearchContext> => {
+  const caches = new WeakMap<ActiveEnsembleConnection, SessionQueryCache>();
+  async function createContext(
+    { connectionId, subscription, sessionsMaxAgeMs = 0 }: Omit<CommandParams<'coordination.read'>, 'path'>,
+    signal: CancelSignal,
+  ): Promise<RecipeSearchContext & RecipeSearchHints> {
+    const { lenses } = await loadLenses(lensFolder);
+    const context = { signal, lenses, nowMs: sources.files.find(connectionId)?.pointInTime?.atMs ?? clock.wallMs() };
     const connection = connections.find(connectionId);
+    // A file has no servers that could report its sessions.
+    if (connection === undefined)
+      return { ...context, findSessionLocations: () => Promise.resolve({ at: new Map(), setting: null }) };
+    const cache = caches.get(connection) ?? new SessionQueryCache();
+    caches.set(connection, cache);
+    const hasMultiRead = connection.client.capabilities.features.multiRead === 'yes';
+    const pauseMs = PAUSE_PER_COMMAND_MS[hasMultiRead ? 'withMultiRead' : 'withoutMultiRead'];
+    const getMaxAgeMs = (commands: number): number =>
+      subscription?.readsAll === false ? Math.max(sessionsMaxAgeMs, commands * pauseMs) : 0;
+    const queries = { ...createServerQueryDeps(connection, askServer, clock, askAdmin), getMaxAgeMs };
     return {
-      signal,
-      lenses: (await loadLenses(lensFolder)).lenses,
-      nowMs: sources.files.find(connectionId)?.pointInTime?.atMs ?? clock.wallMs(),
-      // `connection` is undefined if the znodes come from a file. There are then no servers to ask for the client
-      // address of a session.
-      findSessionLocations: (sessions, lookupSignal) =>
-        connection === undefined
-          ? Promise.resolve({ at: new Map(), setting: null })
-          : lookUpSessions(createServerQueryDeps(connection, askServer, clock, askAdmin), sessions, lookupSignal),
+      ...context,
+      findSessionLocations: (sessions) => cache.lookUpSessions(queries, sessions),
+      listEphemerals: () => cache.listEphemerals(queries, connection.state().chroot),
     };
-  };
-  const openNodes = (connectionId: string, signal: CancelSignal): NodeReadOperations => {
-    const connection = connections.find(connectionId);
-    const nodes = createNodeSourceReadOperations(sources.get(connectionId), signal);
-    return connection === undefined ? nodes : { ...nodes, getTraits: () => connection.client.capabilities };
-  };
+  }
   return {
-    async 'coordination.find'({ connectionId, path, also = [] }, { signal }) {
-      const connection = connections.find(connectionId);
-      const listEphemerals = async (): Promise<string[] | null> =>
-        connection === undefined
-          ? null
-          : listEphemeralPaths(
-              createServerQueryDeps(connection, askServer, clock, askAdmin),
-              connection.state().chroot,
-              signal,
-            );
-      return findRecipesWithinRequestLimit(
-        openNodes(connectionId, signal),
-        path,
-        await createContext(connectionId, signal),
-        {
+    'coordination.find': (params, call) =>
+      sources.readSubscribed(params, call, POLICY, async (source) => {
+        const { path, also = [], subscription } = params;
+        const context = await createContext(params, call.signal);
+        const nodes = openNodes(source, call.signal);
+        return findRecipesWithinRequestLimit(subscription ? watchEmptyParents(nodes) : nodes, path, context, {
+          ...context,
           also,
-          listEphemerals,
-        },
-      );
-    },
-    'coordination.read': async ({ connectionId, path, watch }, { signal }) =>
-      readRecipeAtPath(openNodes(connectionId, signal), path, watch, await createContext(connectionId, signal)),
+        });
+      }),
+    'coordination.read': (params, call) =>
+      sources.readSubscribed(params, call, POLICY, async (source) => {
+        const isSubscribed = params.subscription !== undefined;
+        const context = await createContext(params, call.signal);
+        const report = await readRecipeAtPath(openNodes(source, call.signal), params.path, isSubscribed, context);
+        // This throws for a missing or unreadable lock, which would otherwise appear to be free.
+        if (report === null && isSubscribed)
+          await source.children(params.path, { wideAbove: MAX_LISTED_CHILDREN }, call.signal);
+        return report;
+      }),
     async 'coordination.search'(params, { signal }) {
       const connection = connections.find(params.connectionId);
-      const context = await createContext(params.connectionId, signal);
+      const context = await createContext(params, signal);
       if (connection !== undefined) return search(deps, connection, params, context);
       // A file's tree is already in memory, so the scan needs no rate limit or separate session.
-      return findAllRecipesInMemory(openNodes(params.connectionId, signal), params.path, context);
+      return findAllRecipesInMemory(openNodes(sources.get(params.connectionId), signal), params.path, context);
     },
   };
 }
+
+const openNodes = (source: ZnodeTreeSource, signal: CancelSignal): NodeReadOperations => ({
+  ...createNodeSourceReadOperations(source, signal),
+  ...(source.getTraits && { getTraits: source.getTraits }),
+});
+
+/** Also lists each znode that may be a free lock or an empty service, so that a watch reports its first child. */
+const watchEmptyParents = (nodes: NodeReadOperations): NodeReadOperations => ({
+  ...nodes,
+  async stat(path) {
+    const stat = await nodes.stat(path);
+    if (stat?.numChildren === 0 && stat.ephemeralOwner === 0n && (stat.cversion > 0 || stat.dataLength === 0))
+      await nodes.names(path).catch((error: unknown) => {
+        if (!isKeeperError(error, 'NoNode', 'NoAuth')) throw error;
+      });
+    return stat;
+  },
+});
 
 /** Scans a subtree for recipes. It uses dedicated sessions, so that browsing is not slowed down. */
 async function search(

@@ -11,7 +11,7 @@ export const lockMessages = {
     reading: 'Scanning for locks…',
   },
   filter: 'Filter by path, client or host',
-  asOf: 'As of {time}',
+  frozen: 'Scan result from {time}, not updated automatically',
   scannedPaths: 'Scanned {scannedPaths}',
   noPathsToScan: 'No common paths, such as /locks, were found',
   below: 'Scanning {path}',
@@ -90,6 +90,8 @@ export const lockMessages = {
       'The next client that requests the lock will acquire it. If {who} is still running, it will not know that it has lost the lock. Both clients will then act as the lock holder.',
     breakReader:
       'This releases only the read lock of {who}, and does not notify that client. A writer acquires the lock after the other readers have released it.',
+    empty: 'No participants were found.',
+    missing: 'The znode no longer exists.',
     break: 'Force release…',
     product: 'Managed by {name}',
     productText:

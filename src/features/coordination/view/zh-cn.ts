@@ -19,7 +19,7 @@ const lockMessages: TranslationOf<typeof enLocks> = {
     reading: '正在扫描锁…',
   },
   filter: '按路径、客户端或主机筛选',
-  asOf: '截至 {time}',
+  frozen: '{time} 的扫描结果，不会自动更新',
   scannedPaths: '已扫描 {scannedPaths}',
   noPathsToScan: '未找到 /locks 等常用路径',
   below: '正在扫描 {path}',
@@ -92,6 +92,8 @@ const lockMessages: TranslationOf<typeof enLocks> = {
     breakNone:
       '下一个申请的客户端会获得锁。如果 {who} 仍在运行，它不会知道锁已被释放，届时两个客户端都会认为自己持有锁。',
     breakReader: '此操作只释放 {who} 的读锁，且不会通知该客户端。其他读锁全部释放后，等待写锁的客户端才能获得锁。',
+    empty: '未发现参与者。',
+    missing: '该节点已不存在。',
     break: '强制释放锁…',
     product: '由 {name} 管理',
     productText: '这些节点由已识别的应用管理。请打开该应用的报告，查看说明和处理建议。',

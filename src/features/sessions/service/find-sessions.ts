@@ -52,7 +52,13 @@ export async function lookUpSessions(
   signal?: CancelSignal,
 ): Promise<SessionLookupResult> {
   if (sessions.length === 0) return { at: new Map(), setting: null };
-  const snapshot = await queryEnsembleClients(context, false, signal);
+  return findSessionsInSnapshot(await queryEnsembleClients(context, false, signal), sessions);
+}
+
+export function findSessionsInSnapshot(
+  snapshot: EnsembleClientsSnapshot,
+  sessions: readonly bigint[],
+): SessionLookupResult {
   const connected = indexConnectionsBySession(snapshot);
   return {
     at: new Map(

@@ -26,10 +26,16 @@ export interface SubscriptionOptions<T> {
   readonly onFailure?: (failure: Failure) => void;
   /** If true, the result follows the server even while the Auto-refresh setting is off. */
   readonly ignoresAutoRefresh?: boolean;
+  /** For an expensive call: the shortest time from one read to the next that another client's change causes. */
+  readonly minIntervalMs?: number;
+  /** For a result that also changes without a znode change: the time after which the call is repeated. */
+  readonly getMaxAgeMs?: () => number;
 }
 
 /** An outdated result that is replaced sooner is never marked, so that the mark does not flicker. */
 const STALE_AFTER_MS = 1_000;
+/** An expensive call can take longer than `STALE_AFTER_MS` on a healthy connection. */
+const EXPENSIVE_STALE_AFTER_MS = 5_000;
 const STATUS_BY_CODE: Readonly<Partial<Record<string, SubscriptionStatus>>> = { NoNode: 'missing', NoAuth: 'denied' };
 
 export class ZnodeSubscription<T> {
@@ -64,6 +70,8 @@ export class ZnodeSubscription<T> {
   #isOutdated = false;
   readonly #isOverdue = shallowRef(false);
   #overdueTimer: ReturnType<typeof setTimeout> | undefined;
+  #readAtMs = -Infinity;
+  #repeatTimer: ReturnType<typeof setTimeout> | undefined;
   /** The running read and writes. */
   readonly #running = new Set<Promise<unknown>>();
   #abort: AbortController | null = null;
@@ -134,6 +142,7 @@ export class ZnodeSubscription<T> {
       this.#id = null;
       stopListening();
       this.#pacer.stop();
+      this.#cancelRepeat();
       this.#clearOverdue();
       if (!this.isRefreshing.value) this.#abort?.abort();
       // This fails only if the link is lost, which has ended the subscription too.
@@ -147,13 +156,32 @@ export class ZnodeSubscription<T> {
       this.awaitsRefresh.value = true;
       return;
     }
+    const { minIntervalMs } = this.#options;
+    if (cause === 'change' && minIntervalMs !== undefined)
+      return this.#repeatAfter(this.#readAtMs + minIntervalMs - performance.now());
     this.#markOutdated();
     this.#readIfOutdated();
   }
 
-  #markOutdated(): void {
+  #repeatAfter(delayMs: number): void {
+    this.#cancelRepeat();
+    this.#repeatTimer = setTimeout(
+      () => {
+        this.#markOutdated(EXPENSIVE_STALE_AFTER_MS);
+        this.#readIfOutdated();
+      },
+      Math.max(0, delayMs),
+    );
+  }
+
+  #cancelRepeat(): void {
+    clearTimeout(this.#repeatTimer);
+    this.#repeatTimer = undefined;
+  }
+
+  #markOutdated(staleAfterMs = STALE_AFTER_MS): void {
     this.#isOutdated = true;
-    this.#overdueTimer ??= setTimeout(() => (this.#isOverdue.value = true), STALE_AFTER_MS);
+    this.#overdueTimer ??= setTimeout(() => (this.#isOverdue.value = true), staleAfterMs);
   }
 
   #clearOverdue(): void {
@@ -188,12 +216,15 @@ export class ZnodeSubscription<T> {
     this.#queued = null;
     if (!this.#scope.active || (this.#id === null && !isRequested)) return;
     await this.#track(this.#read(readsAll, isRequested));
+    const { getMaxAgeMs } = this.#options;
+    if (getMaxAgeMs && this.#id !== null && this.#repeatTimer === undefined) this.#repeatAfter(getMaxAgeMs());
     this.#readIfOutdated();
   }
 
   async #read(readsAll: boolean, isRequested: boolean): Promise<void> {
     const { signal } = (this.#abort = new AbortController());
-    const startMs = performance.now();
+    const startMs = (this.#readAtMs = performance.now());
+    this.#cancelRepeat();
     this.#isOutdated = false;
     this.awaitsRefresh.value = false;
     this.isRefreshing.value = isRequested;
@@ -207,7 +238,8 @@ export class ZnodeSubscription<T> {
     if (!hasFailed) this.#clearOverdue();
     if (this.#id !== null) {
       this.#pacer.onReadEnded(performance.now() - startMs, hasFailed);
-      if (this.#isOutdated || (hasFailed && result.failure.kind !== 'usage')) this.#markOutdated();
+      if (this.#isOutdated || (hasFailed && result.failure.kind !== 'usage'))
+        this.#markOutdated(this.#options.minIntervalMs === undefined ? STALE_AFTER_MS : EXPENSIVE_STALE_AFTER_MS);
     }
     if ('value' in result) {
       this.value.value = result.value;

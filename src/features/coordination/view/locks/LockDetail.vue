@@ -7,12 +7,16 @@ import { computed } from 'vue';
 import { escapeForDisplay } from '../../../../core/model/display-escape.ts';
 import { useFormat } from '../../../../app/view/i18n/use-format.ts';
 import { useText } from '../../../../app/view/i18n/use-text.ts';
-import { useWatchedLock, type DetectedRecipe } from '../store.ts';
+import { subscribeToLock } from '../recipe-subscriptions.ts';
+import { useCoordinationStore, type DetectedRecipe } from '../store.ts';
 import { useDialogsStore } from '../../../../app/view/stores/dialogs.ts';
 import { useLensesStore } from '../../../lenses/view/store.ts';
 import { useSessionsStore } from '../../../sessions/view/store.ts';
 import { useWorkbenchStore } from '../../../../app/view/stores/workbench.ts';
 import Button from '../../../../app/view/components/base/Button.vue';
+import ErrorNote from '../../../../app/view/components/base/ErrorNote.vue';
+import { useIsOnScreen } from '../../../../app/view/components/base/use-is-on-screen.ts';
+import StaleBadge from '../../../../app/view/components/patterns/StaleBadge.vue';
 import AllowWritesButton from '../../../../app/view/components/connection/AllowWritesButton.vue';
 import { useZnodeEditRestrictions } from '../../../../app/view/components/node/use-node-access.ts';
 import ConfidenceBadge from '../../../../app/view/components/patterns/ConfidenceBadge.vue';
@@ -39,9 +43,23 @@ const access = useZnodeEditRestrictions(
   () => connectionId,
   () => listed.path,
 );
-const liveLock = useWatchedLock(connectionId, () => listed);
+const store = useCoordinationStore();
+const onScreen = useIsOnScreen();
+const {
+  value: latest,
+  status,
+  failure,
+} = subscribeToLock(
+  connectionId,
+  listed.path,
+  () => onScreen.value,
+  () => store.of(connectionId).report,
+);
 
-const lock = computed(() => liveLock.value ?? listed);
+const lock = computed((): DetectedRecipe => {
+  if (status.value === 'loading') return listed;
+  return latest.value?.report?.found[0] ?? { ...listed, holders: [], holdersTotal: 0, waiting: [], waitingTotal: 0 };
+});
 const holder = computed(() => lock.value.holders[0] ?? null);
 const heading = computed(() =>
   t(
@@ -98,14 +116,19 @@ function breakLock(): void {
     <template #address
       ><button type="button" class="link open" @click="open(listed.path)">{{ t('common.openNode') }}</button></template
     >
-    <DetailSection :title="heading"
-      ><LockQueueList
+    <DetailSection :title="heading">
+      <p v-if="status === 'stale'" class="consequence"><StaleBadge /></p>
+      <p v-if="failure?.code === 'NoNode'" class="consequence">{{ t('coordination.locks.detail.missing') }}</p>
+      <ErrorNote v-else-if="failure" compact :failure="failure" />
+      <p v-else-if="latest?.report === null" class="consequence">{{ t('coordination.locks.detail.empty') }}</p>
+      <LockQueueList
         :lock="lock"
         :now-ms="nowMs"
         :has-servers="access.capabilities.servers"
         @open="open"
         @client="sessions.show(connectionId, $event)"
-    /></DetailSection>
+      />
+    </DetailSection>
     <DetailSection v-if="metadata.length > 0" :title="t('coordination.locks.detail.about')" :fields="metadata" />
     <DetailSection v-if="lock.product" :title="t('coordination.locks.detail.product', { name: lock.product.name })">
       <p class="consequence">{{ t('coordination.locks.detail.productText') }}</p>

@@ -11,7 +11,7 @@ import { useText } from '../../../../app/view/i18n/use-text.ts';
 import { useCoordinationStore, getEmptyRecipeListReason, type DetectedRecipe, type Finding } from '../store.ts';
 import { useWorkbenchStore } from '../../../../app/view/stores/workbench.ts';
 import EmptyState from '../../../../app/view/components/base/EmptyState.vue';
-import { runWhileOnScreen } from '../../../../app/view/components/base/use-is-on-screen.ts';
+import { useIsOnScreen } from '../../../../app/view/components/base/use-is-on-screen.ts';
 import { useReferenceTimeForAgesMs } from '../../../../app/view/components/base/use-source-time.ts';
 import { useZnodeEditRestrictions } from '../../../../app/view/components/node/use-node-access.ts';
 import SlotOutlet from '../../../../app/view/components/base/SlotOutlet.vue';
@@ -57,6 +57,8 @@ const selected = ref<string | null>(null);
 const deadlockPaths = ref<readonly string[]>([]);
 const searching = ref<boolean>(false);
 
+const onScreen = useIsOnScreen();
+const { status } = store.use(connectionId, () => onScreen.value);
 const state = computed(() => store.of(connectionId));
 const scannedPaths = computed(() => state.value.report?.scannedPaths ?? []);
 const findings = computed(() => (state.value.report === null ? [] : selectRecipeFindings(state.value.report, false)));
@@ -72,7 +74,10 @@ const selectedDeadlock = computed(() =>
     ({ code, paths }) => code === 'deadlock' && paths.some((path) => deadlockPaths.value.includes(path)),
   ),
 );
-const selectedRecipe = computed(() => recipes.value.find(({ path }) => path === selected.value));
+/** A free lock has no row, but its side panel stays open for the next holder. */
+const selectedRecipe = computed<DetectedRecipe | undefined>((previous) =>
+  [...recipes.value, previous].find((recipe) => recipe?.path === selected.value),
+);
 
 const title = computed(() => {
   if (state.value.report === null) return t('coordination.locks.title.reading');
@@ -188,11 +193,6 @@ function showFinding(finding: Finding): void {
   }
   if (affected === undefined && finding.subject.kind === 'node') workbench.openNode(connectionId, finding.subject.path);
 }
-
-runWhileOnScreen(
-  () => store.subscribe(connectionId),
-  () => store.unsubscribe(connectionId),
-);
 </script>
 
 <template>
@@ -214,7 +214,9 @@ runWhileOnScreen(
         @refresh="store.refresh(connectionId)"
       />
     </template>
-    <template #about><RecipeScanStatus :connection-id="connectionId" @further="searching = true" /></template>
+    <template #about
+      ><RecipeScanStatus :connection-id="connectionId" :is-stale="status === 'stale'" @further="searching = true"
+    /></template>
 
     <RecipeFindingList
       v-if="findings.length > 0"

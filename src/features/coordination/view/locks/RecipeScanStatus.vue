@@ -8,12 +8,13 @@ import { escapeForDisplay } from '../../../../core/model/display-escape.ts';
 import { useFormat } from '../../../../app/view/i18n/use-format.ts';
 import { useText } from '../../../../app/view/i18n/use-text.ts';
 import { useConnectionsStore } from '../../../../app/view/stores/connections.ts';
+import StaleBadge from '../../../../app/view/components/patterns/StaleBadge.vue';
 import { useCoordinationStore } from '../store.ts';
 
 /** The maximum number of scanned paths that are listed. An ellipsis replaces the rest. */
 const MAX_PATHS_SHOWN = 4;
 
-const { connectionId } = defineProps<{ connectionId: string }>();
+const { connectionId, isStale } = defineProps<{ connectionId: string; isStale: boolean }>();
 const emit = defineEmits<{ further: [] }>();
 const { t, count } = useText();
 const { number, time } = useFormat();
@@ -21,12 +22,7 @@ const store = useCoordinationStore();
 const connections = useConnectionsStore();
 
 const state = computed(() => store.of(connectionId));
-const isLive = computed(
-  () =>
-    connections.byId.get(connectionId)?.state === 'connected' &&
-    state.value.searched === null &&
-    state.value.failure === null,
-);
+const isFrozen = computed(() => state.value.searched !== null && !connections.byId.get(connectionId)?.source);
 const scannedPathsText = computed(() => {
   const all = state.value.report?.scannedPaths ?? [];
   return [...all.slice(0, MAX_PATHS_SHOWN).map(escapeForDisplay), ...(all.length > MAX_PATHS_SHOWN ? ['…'] : [])].join(
@@ -36,6 +32,7 @@ const scannedPathsText = computed(() => {
 </script>
 
 <template>
+  <StaleBadge v-if="state.report && (isStale || isFrozen)" />
   <template v-if="state.search">
     <span>{{ t('coordination.locks.below', { path: state.search.path }) }}</span>
     <span>{{
@@ -46,7 +43,7 @@ const scannedPathsText = computed(() => {
     </button>
   </template>
   <template v-else-if="state.report">
-    <span v-if="!isLive">{{ t('coordination.locks.asOf', { time: time(state.report.atMs) }) }}</span>
+    <span v-if="isFrozen">{{ t('coordination.locks.frozen', { time: time(state.report.atMs) }) }}</span>
     <span v-if="state.searched !== null">{{ t('coordination.locks.searched', { path: state.searched }) }}</span>
     <span v-else-if="state.report.coverage === 'tree'">{{ t('coordination.locks.wholeTree') }}</span>
     <span v-else-if="scannedPathsText === ''">{{ t('coordination.locks.noPathsToScan') }}</span>

@@ -8,7 +8,7 @@ import { useCoordinationStore, getEmptyRecipeListReason, type Finding } from '..
 import { useWorkbenchStore } from '../../../../app/view/stores/workbench.ts';
 import Button from '../../../../app/view/components/base/Button.vue';
 import EmptyState from '../../../../app/view/components/base/EmptyState.vue';
-import { runWhileOnScreen } from '../../../../app/view/components/base/use-is-on-screen.ts';
+import { useIsOnScreen } from '../../../../app/view/components/base/use-is-on-screen.ts';
 import { useReferenceTimeForAgesMs } from '../../../../app/view/components/base/use-source-time.ts';
 import RecipeScanStatus from '../locks/RecipeScanStatus.vue';
 import RecipeFindingList from '../locks/RecipeFindingList.vue';
@@ -53,6 +53,8 @@ const selected = ref<string | null>(null);
 const searching = ref<boolean>(false);
 const registering = ref<boolean>(false);
 
+const onScreen = useIsOnScreen();
+const { status } = store.use(connectionId, () => onScreen.value);
 const state = computed(() => store.of(connectionId));
 const findings = computed(() => (state.value.report === null ? [] : selectRecipeFindings(state.value.report, true)));
 const services = computed(() => (state.value.report?.found ?? []).filter(({ kind }) => kind === 'service'));
@@ -139,11 +141,6 @@ function selectNewInstance(path: string): void {
   selected.value = path;
   void store.refresh(connectionId);
 }
-
-runWhileOnScreen(
-  () => store.subscribe(connectionId),
-  () => store.unsubscribe(connectionId),
-);
 </script>
 
 <template>
@@ -170,7 +167,9 @@ runWhileOnScreen(
         @refresh="store.refresh(connectionId)"
       />
     </template>
-    <template #about><RecipeScanStatus :connection-id="connectionId" @further="searching = true" /></template>
+    <template #about
+      ><RecipeScanStatus :connection-id="connectionId" :is-stale="status === 'stale'" @further="searching = true"
+    /></template>
 
     <RecipeFindingList
       v-if="findings.length > 0"

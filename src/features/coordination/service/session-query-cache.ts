@@ -1,0 +1,55 @@
+/** Reuses the replies to four-letter commands, so that a busy lock does not send them again with every change. */
+
+import type { ServerQueryDeps } from '../../../app/service/server-queries/server-queries.ts';
+import { listEphemeralPaths } from '../../sessions/service/client-registry.ts';
+import { findSessionsInSnapshot, type SessionLookupResult } from '../../sessions/service/find-sessions.ts';
+import { queryEnsembleClients, type EnsembleClientsSnapshot } from '../../sessions/service/query-clients.ts';
+
+export interface CachedQueryDeps extends ServerQueryDeps {
+  /** Returns how long a result is reused, given the number of commands that it took. */
+  readonly getMaxAgeMs: (commands: number) => number;
+}
+
+/** Calls share a running query, so none of them can cancel it. Each command has its own timeout. */
+class CachedQuery<T> {
+  #latest: { readonly result: Promise<T>; readonly atMs: number; readonly cost: { commands: number } } | null = null;
+
+  get(deps: CachedQueryDeps, query: (deps: ServerQueryDeps) => Promise<T>): Promise<T> {
+    const atMs = deps.clock.monotonicMs();
+    const latest = this.#latest;
+    if (latest !== null && atMs - latest.atMs < deps.getMaxAgeMs(latest.cost.commands)) return latest.result;
+    const cost = { commands: 0 };
+    const ask: ServerQueryDeps['ask'] = (...args) => {
+      cost.commands++;
+      return deps.ask(...args);
+    };
+    const result = query({ ...deps, ask });
+    this.#latest = { result, atMs, cost };
+    result.catch(() => (this.#latest = null));
+    return result;
+  }
+}
+
+export class SessionQueryCache {
+  readonly #ephemerals = new CachedQuery<string[] | null>();
+  readonly #clients = new CachedQuery<{ snapshot: EnsembleClientsSnapshot; olderSessions: ReadonlySet<bigint> }>();
+  #seenSessions = new Set<bigint>();
+
+  listEphemerals(deps: CachedQueryDeps, chroot: string): Promise<string[] | null> {
+    return this.#ephemerals.get(deps, (counted) => listEphemeralPaths(counted, chroot));
+  }
+
+  async lookUpSessions(deps: CachedQueryDeps, sessions: readonly bigint[]): Promise<SessionLookupResult> {
+    if (sessions.length === 0) return { at: new Map(), setting: null };
+    for (const session of sessions) this.#seenSessions.add(session);
+    const { snapshot, olderSessions } = await this.#clients.get(deps, async (counted) => {
+      const seen = this.#seenSessions;
+      this.#seenSessions = new Set(sessions);
+      return { olderSessions: seen, snapshot: await queryEnsembleClients(counted, false) };
+    });
+    const found = findSessionsInSnapshot(snapshot, sessions);
+    // A session that may have started after the snapshot is unknown, not disconnected.
+    const known = [...found.at].filter(([session, { connected }]) => connected === true || olderSessions.has(session));
+    return { ...found, at: new Map(known) };
+  }
+}
