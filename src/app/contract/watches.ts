@@ -55,6 +55,18 @@ export const UserWatchStatus = v.object({
 });
 export type UserWatchStatus = v.InferOutput<typeof UserWatchStatus>;
 
+/** The result of comparing the watched znodes with the server after a disconnection. */
+export const GapComparisonSummary = v.object({
+  /** The number of entries that were marked `whileDisconnected`. */
+  changes: CountSchema,
+  /** The number of paths at or below which a change may have gone unnoticed, and the first few of them. */
+  unknown: CountSchema,
+  unknownPaths: v.array(v.string()),
+  /** Why nothing was compared: the servers, route or chroot changed, or the server may have older data. */
+  skipped: v.optional(v.picklist(['otherTree', 'serverBehind'])),
+});
+export type GapComparisonSummary = v.InferOutput<typeof GapComparisonSummary>;
+
 /**
  * An entry in the event feed. `seq` is consecutive within a connection. A `gap` entry means that the connection was
  * lost, so watch events may have been missed.
@@ -92,6 +104,10 @@ export const EventFeedEntry = v.object({
   afterMissing: v.optional(v.picklist(['replaced', 'unconfirmed', 'skipped', 'denied', 'failed'])),
   /** The duration of the outage, for a `gap` entry. */
   outageMs: v.optional(v.number()),
+  /** Set on a net change that was found after a disconnection. `atMs` is the time at which it was found. */
+  whileDisconnected: v.optional(v.literal(true)),
+  /** Set on the `gap` entry that follows those changes. */
+  comparison: v.optional(GapComparisonSummary),
   /** The console command that is equivalent to this write. */
   command: v.optional(v.string()),
 });

@@ -18,6 +18,7 @@ import type { PlatformAdapters, ConnectionRoute, RouteSettings } from '../ports.
 import { isSameAuthUser, type AuthCredentials } from '../profiles/credentials.ts';
 import { createThrottle, type Throttle } from '../../../core/tasks/throttle.ts';
 import { WatchEventValues } from '../watches/event-values.ts';
+import { GapComparison } from '../watches/gap-comparison.ts';
 import { UserWatchRegistry } from '../watches/user-watches.ts';
 import { indicatesMissingChroot } from './chroot.ts';
 import { diffEnsembleAgainstProfile } from './ensemble-servers.ts';
@@ -61,6 +62,7 @@ export class ActiveEnsembleConnection {
   readonly id: string;
   readonly feed: ConnectionEventFeed;
   readonly requests: RequestLog;
+  readonly gapComparison: GapComparison = new GapComparison(this);
   readonly watches: UserWatchRegistry;
   readonly watchValues: WatchEventValues;
   readonly subscriptions: ZnodeSubscriptions;
@@ -109,7 +111,7 @@ export class ActiveEnsembleConnection {
     this.#sinceMs = clock.wallMs();
     this.feed = new ConnectionEventFeed(id, clock, () => this.#feedSender.scheduleSend());
     this.#sessionFeed = new SessionStateFeedRecorder(this.feed);
-    this.watchValues = new WatchEventValues(clock, this.feed);
+    this.watchValues = new WatchEventValues(clock, this);
     this.requests = new RequestLog(id);
     this.watches = new UserWatchRegistry(
       id,
@@ -318,7 +320,6 @@ export class ActiveEnsembleConnection {
     for (const unsubscribe of this.#unsubscribes) unsubscribe();
     this.#unsubscribes = [];
     this.watches.expireAll();
-    this.watchValues.cache.deleteWhere(() => true);
     this.notes.clear();
     this.#sessionFeed.reset();
   }
@@ -367,10 +368,10 @@ export class ActiveEnsembleConnection {
       this.notes.invalidateServerInfo();
       this.#ensemble.onConnected();
     } else {
-      this.watchValues.interrupt();
-      this.watches.interruptEmulatedWatches();
+      this.gapComparison.onDisconnected();
     }
     this.#sessionFeed.record(change);
+    if (isConnected) void this.gapComparison.onConnected();
     if (change.state === 'expired') this.#onExpired();
     this.#stateThrottle.request();
     if (change.state !== change.previous) this.subscriptions.onSessionChanged();

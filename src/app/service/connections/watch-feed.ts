@@ -27,14 +27,17 @@ export function recordWatchEvent(connection: WatchFeedDeps, event: WatchedEvent,
   if (event.type === EventType.NodeDeleted) connection.notes.onNodeDeleted(path);
   // An emulated watch adds its own entries after it has read the znode again.
   if (watch?.emulation) return;
+  const { known } = connection.watchValues;
+  const type = getWatchEventName(event.type);
+  if (watch !== null && known.deferToComparison(path, type)) return;
   const entry = {
     kind: 'watch' as const,
-    type: getWatchEventName(event.type),
+    type,
     path,
     zxid: event.zxid,
     server: client.server === null ? null : formatServer(client.server),
     watchId: watch?.watchId ?? null,
-    ...(watch === null ? {} : { watchKind: watch.kind }),
+    ...(watch === null ? {} : { watchKind: watch.kind, ...known.onEvent(path, type, event.zxid) }),
   };
   if (watch === null || watch.kind === 'children' || event.type === EventType.NodeChildrenChanged)
     connection.feed.add(entry);

@@ -10,7 +10,7 @@ import type { WatchEventValues } from './event-values.ts';
 export const MAX_BASELINE_BYTES = 4 * 1024 * 1024;
 /** The children of a wider znode are not listed, because the reply could be many megabytes. */
 export const MAX_LISTED_CHILDREN = 10_000;
-const BATCH_SIZE = 8;
+export const BASELINE_BATCH_SIZE = 8;
 
 export interface BaselineScan {
   readonly client: ZooKeeper;
@@ -41,11 +41,14 @@ export async function readSubtreeBaseline(scan: BaselineScan, root: string, root
       totals.isComplete = false;
       return;
     }
-    const children = (await read(() => client.getChildren(path)))?.children ?? [];
-    const accepted = children.slice(0, MAX_BASELINE_ZNODES - totals.found);
-    if (accepted.length < children.length) totals.isComplete = false;
-    totals.found += accepted.length;
-    queue.push(...accepted.map((name) => joinPath(path, name)));
+    await read(async () => {
+      const { children, stat } = await client.getChildren(path);
+      const accepted = children.slice(0, MAX_BASELINE_ZNODES - totals.found).map((name) => joinPath(path, name));
+      if (accepted.length < children.length) totals.isComplete = false;
+      totals.found += accepted.length;
+      values.known.onChildren(path, accepted, stat);
+      queue.push(...accepted);
+    });
   }
 
   async function visit(path: string): Promise<void> {
@@ -58,7 +61,7 @@ export async function readSubtreeBaseline(scan: BaselineScan, root: string, root
 
   await queueChildren(root, rootStat);
   while (queue.length > 0 && totals.bytes < MAX_BASELINE_BYTES && scan.isActive()) {
-    await Promise.all(queue.splice(0, BATCH_SIZE).map(visit));
+    await Promise.all(queue.splice(0, BASELINE_BATCH_SIZE).map(visit));
     scan.onProgress({ znodes: totals.znodes, state: 'reading' });
   }
   scan.onProgress({

@@ -1,7 +1,7 @@
 /**
  * Emulates a persistent or recursive watch on servers before 3.6, as Curator's TreeCache does: it sets one-time watches
- * on each znode, and sets them again after every event. It reports the differences between consecutive reads, so
- * changes in quick succession become one event.
+ * on each znode, and sets them again after every event. `KnownZnodes` reports the differences between consecutive reads,
+ * so changes in quick succession become one event.
  */
 
 import type { WatchedEvent, Watcher, ZooKeeper } from '../../../core/client/api.ts';
@@ -10,21 +10,20 @@ import type { Stat } from '../../../core/model/stat.ts';
 import { EventType, WatcherType } from '../../../core/model/watch.ts';
 import { joinPath } from '../../../core/model/znode-path.ts';
 import { MAX_BASELINE_ZNODES, type WatchBaseline } from '../../contract/watches.ts';
-import type { EventFeedEntryInput } from '../connections/activity-feed.ts';
 import { MAX_BASELINE_BYTES, MAX_LISTED_CHILDREN } from './baseline.ts';
-import type { WatchReadScheduler } from './read-scheduler.ts';
-import { buildEntryValueFields, toWatchedValue, WatchedValueCache } from './value-cache.ts';
+import type { WatchEventValues } from './event-values.ts';
+import { toWatchedValue } from './value-cache.ts';
 
 const MAX_ATTEMPTS = 3;
 
 export interface EmulatedWatchDeps {
   readonly client: ZooKeeper;
-  readonly reads: WatchReadScheduler;
+  readonly values: WatchEventValues;
   readonly root: string;
   readonly recursive: boolean;
   /** Called with each one-time event that this watch receives, which must not be listed a second time. */
   readonly onServerEvent: (event: WatchedEvent) => void;
-  readonly onChange: (change: Omit<EventFeedEntryInput, 'kind'>) => void;
+  readonly onChildrenChanged: () => void;
   readonly onProgress: (baseline: WatchBaseline) => void;
 }
 
@@ -34,7 +33,6 @@ export class EmulatedPersistentWatch {
   readonly #stats = new Map<string, Stat | null>();
   /** The znodes of which some children were left out because of the limits. */
   readonly #truncatedParents = new Set<string>();
-  readonly #cache = new WatchedValueCache();
   #initialReads = 0;
   #initialBytes = 0;
   #isComplete = true;
@@ -52,18 +50,20 @@ export class EmulatedPersistentWatch {
 
   /** Stops reporting, and removes the one-time watches in the background. */
   stop(): void {
-    const { client, reads, root } = this.#deps;
+    const { client, values, root } = this.#deps;
     this.#stopped = true;
     for (const path of new Set([root, ...this.#stats.keys()])) {
-      reads
+      values.reads
         .run('scan', () => client.removeWatches(path, this.#watcher, WatcherType.Any, { local: true }))
         .catch(() => undefined);
     }
   }
 
-  /** Call this when the connection is lost. A znode that is deleted meanwhile may have had a newer value. */
-  interrupt(): void {
-    this.#cache.markInterrupted();
+  /** Watches a znode that the comparison has read. It could otherwise be deleted unnoticed, before it is listed here. */
+  include(path: string): void {
+    if (this.#stats.has(path) || this.#stats.size >= MAX_BASELINE_ZNODES) return;
+    this.#stats.set(path, null);
+    this.#schedule(false, () => this.#readData(path, false));
   }
 
   readonly #watcher: Watcher = (event) => {
@@ -71,10 +71,10 @@ export class EmulatedPersistentWatch {
     if (this.#stopped || path === null || type < EventType.NodeCreated || type > EventType.NodeChildrenChanged) return;
     this.#deps.onServerEvent(event);
     if (type === EventType.NodeChildrenChanged) {
-      if (!this.#deps.recursive) this.#deps.onChange({ type: 'NodeChildrenChanged', path });
+      if (!this.#deps.recursive) this.#deps.onChildrenChanged();
       return this.#schedule(false, () => this.#readChildren(path, false));
     }
-    if (type === EventType.NodeDeleted) this.#onDeleted(path);
+    if (type === EventType.NodeDeleted) this.#onDeleted(path, 'event');
     if (type === EventType.NodeDataChanged) this.#markChanged(path);
     if (type !== EventType.NodeDeleted || path === this.#deps.root)
       this.#schedule(false, () => this.#readData(path, false));
@@ -83,7 +83,7 @@ export class EmulatedPersistentWatch {
   /** A failed read sets no watch, so it is retried after a connection loss, and otherwise leaves a znode unwatched. */
   #schedule(isInitial: boolean, read: () => Promise<void>, attempt = 1): void {
     if (isInitial) this.#initialReads++;
-    void this.#deps.reads.run('scan', async () => {
+    void this.#deps.values.reads.run('scan', async () => {
       try {
         if (!this.#stopped) await read();
       } catch (error) {
@@ -98,80 +98,66 @@ export class EmulatedPersistentWatch {
   }
 
   async #readData(path: string, isInitial: boolean): Promise<void> {
-    const { client, reads } = this.#deps;
+    const { client, values } = this.#deps;
     let reply;
     try {
       reply = await client.getData(path, { watch: this.#watcher });
     } catch (error) {
       if (!isKeeperError(error, 'NoNode')) throw error;
-      return this.#onMissing(path, isInitial);
+      return this.#onMissing(path);
     }
     if (this.#stopped) return;
     const { stat } = reply;
-    reads.countBytes(stat.dataLength);
+    values.reads.countBytes(stat.dataLength);
     if (isInitial) this.#initialBytes += stat.dataLength;
-    const previous = this.#stats.get(path) ?? null;
-    if (previous?.mzxid === stat.mzxid) return;
-    const isNew = previous?.czxid !== stat.czxid;
-    if (isNew) this.#onDeleted(path);
-    const value = toWatchedValue(reply);
-    if (!isInitial) {
-      // If a new znode has already been changed, its value belongs to that change and not to the creation.
-      const type = isNew && stat.version === 0 ? 'NodeCreated' : 'NodeDataChanged';
-      if (isNew && type !== 'NodeCreated')
-        this.#deps.onChange({ type: 'NodeCreated', path, zxid: stat.czxid, afterMissing: 'replaced' });
-      this.#deps.onChange({ type, path, zxid: stat.mzxid, ...buildEntryValueFields(this.#cache.get(path), value) });
-    }
+    const isNew = this.#stats.get(path)?.czxid !== stat.czxid;
     this.#stats.set(path, stat);
-    this.#cache.set(path, value);
+    values.store(path, toWatchedValue(reply));
     if (!isNew) return;
+    this.#truncatedParents.delete(path);
     if (stat.numChildren > MAX_LISTED_CHILDREN) this.#isComplete = false;
     else this.#schedule(isInitial, () => this.#readChildren(path, isInitial));
   }
 
-  async #onMissing(path: string, isInitial: boolean): Promise<void> {
-    // A znode that its parent listed, but that is gone before its first read, was created and deleted in between.
-    if (!isInitial && this.#stats.get(path) === null) {
-      this.#deps.onChange({ type: 'NodeCreated', path, afterMissing: 'replaced' });
-      this.#deps.onChange({ type: 'NodeDeleted', path });
-    }
-    this.#onDeleted(path);
+  async #onMissing(path: string): Promise<void> {
+    this.#onDeleted(path, 'read');
     if (path !== this.#deps.root) return;
     const { stat } = await this.#deps.client.exists(path, { watch: this.#watcher });
     if (stat !== null) this.#schedule(false, () => this.#readData(path, false));
   }
 
   async #readChildren(path: string, isInitial: boolean): Promise<void> {
-    const { client, reads, recursive } = this.#deps;
+    const { client, values, recursive } = this.#deps;
     // An unknown child of a truncated znode may have been left out earlier, so it must not be reported as created.
     // Listing such a znode again would be useless, and the list can grow without limit.
     if (this.#truncatedParents.has(path)) return;
-    const { children } = await client.getChildren(path, { watch: this.#watcher });
-    reads.countBytes(children.reduce((sum, name) => sum + name.length, 0));
-    if (!recursive || this.#truncatedParents.has(path)) return;
-    for (const child of children.map((name) => joinPath(path, name))) {
+    const { children, stat } = await client.getChildren(path, { watch: this.#watcher });
+    values.reads.countBytes(children.reduce((sum, name) => sum + name.length, 0));
+    if (this.#truncatedParents.has(path)) return;
+    const paths = recursive ? children.map((name) => joinPath(path, name)) : [];
+    for (const child of paths) {
       if (this.#stats.has(child)) continue;
       if (this.#stats.size >= MAX_BASELINE_ZNODES || (isInitial && this.#initialBytes >= MAX_BASELINE_BYTES)) {
         this.#isComplete = false;
         this.#truncatedParents.add(path);
-        return;
+        break;
       }
       this.#stats.set(child, null);
       this.#schedule(isInitial, () => this.#readData(child, isInitial));
     }
+    const watched = paths.filter((child) => this.#stats.has(child));
+    values.known.onChildren(path, watched, stat);
   }
 
   #markChanged(path: string): void {
-    const cached = this.#cache.get(path);
-    if (cached !== undefined) cached.laterWrites++;
+    const cached = this.#deps.values.cache.get(path);
+    if (cached !== undefined) cached.interrupted = true;
   }
 
-  #onDeleted(path: string): void {
-    if (this.#stats.get(path))
-      this.#deps.onChange({ type: 'NodeDeleted', path, ...buildEntryValueFields(this.#cache.get(path)) });
+  #onDeleted(path: string, source: 'read' | 'event'): void {
+    this.#deps.values.known.onMissing(path, source);
     this.#stats.delete(path);
     this.#truncatedParents.delete(path);
-    this.#cache.delete(path);
   }
 
   #reportProgress(): void {

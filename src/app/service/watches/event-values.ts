@@ -10,6 +10,7 @@ import { isKeeperError } from '../../../core/model/errors.ts';
 import type { Stat } from '../../../core/model/stat.ts';
 import type { EventFeedEntry } from '../../contract/watches.ts';
 import type { ConnectionEventFeed, EventFeedEntryInput } from '../connections/activity-feed.ts';
+import { KnownZnodes, type KnownZnodesDeps } from './known-znodes.ts';
 import { WatchReadScheduler } from './read-scheduler.ts';
 import {
   buildEntryValueFields,
@@ -50,6 +51,7 @@ function wasWrittenBy({ entry, before }: PendingEvent, stat: Stat, isOnlyCandida
 
 export class WatchEventValues {
   readonly cache = new WatchedValueCache();
+  readonly known: KnownZnodes;
   readonly reads: WatchReadScheduler;
   readonly #feed: ConnectionEventFeed;
   readonly #pending = new Map<string, PendingEvent>();
@@ -58,9 +60,10 @@ export class WatchEventValues {
   /** The running baseline reads. An event for the same path makes the reply unusable as an old value. */
   readonly #baselineReads = new Set<{ readonly path: string; isOvertaken: boolean }>();
 
-  constructor(clock: Clock, feed: ConnectionEventFeed) {
+  constructor(clock: Clock, connection: KnownZnodesDeps) {
     this.reads = new WatchReadScheduler(clock);
-    this.#feed = feed;
+    this.known = new KnownZnodes(connection, this.cache);
+    this.#feed = connection.feed;
   }
 
   /** Adds a NodeCreated, NodeDataChanged or NodeDeleted event to the feed, and reads the new value. */
@@ -88,11 +91,24 @@ export class WatchEventValues {
     try {
       const reply = await client.getData(path);
       this.reads.countBytes(reply.stat.dataLength);
-      if (!read.isOvertaken) this.cache.set(path, toWatchedValue(reply));
+      const value = toWatchedValue(reply);
+      if (read.isOvertaken) this.known.onValue(path, value);
+      else this.store(path, value);
       return reply.stat;
+    } catch (error) {
+      if (isKeeperError(error, 'NoNode')) this.known.onMissing(path);
+      if (isNoAuthError(error)) this.known.onDenied(path);
+      throw error;
     } finally {
       this.#baselineReads.delete(read);
     }
+  }
+
+  /** Caches a value that was just read, and lists any unreported change. */
+  store(path: string, value: WatchedValue): void {
+    if (!this.known.acceptsRead(path)) return;
+    this.known.onValue(path, value);
+    this.cache.set(path, value);
   }
 
   /** Call this when the connection is lost. A later read could return a change whose event was missed. */
@@ -117,7 +133,9 @@ export class WatchEventValues {
     try {
       const reply = await client.getData(path);
       this.reads.countBytes(reply.stat.dataLength);
-      return toWatchedValue(reply);
+      const value = toWatchedValue(reply);
+      this.known.onValue(path, value);
+      return value;
     } catch (error) {
       if (isKeeperError(error, 'NoNode')) return 'replaced';
       return isNoAuthError(error) ? 'denied' : 'failed';

@@ -20,11 +20,15 @@ export async function setWatchOnServer(
   const { client } = connection;
   const { path, kind, watcher } = watch;
   if (kind === 'data') {
-    connection.watchValues.cache.set(path, toWatchedValue(await client.getData(path, { watch: watcher, signal })));
+    connection.watchValues.store(path, toWatchedValue(await client.getData(path, { watch: watcher, signal })));
     watch.baseline = { znodes: 1, state: 'complete' };
   } else if (kind === 'children') {
-    // Only the watch is needed, so use the raw call, which does not decode the names.
-    await client.getChildrenRaw(path, { watch: watcher, signal });
+    // The names are not needed, so use the raw call, which does not decode them.
+    const { stat } = await client.getChildrenRaw(path, { watch: watcher, signal });
+    const { known } = connection.watchValues;
+    // If another watch reports the znode's data, its read provides the Stat together with the value.
+    if (known.isWatched(path, 'NodeDataChanged')) known.onChildren(path, [], stat);
+    else known.onValue(path, { stat, data: undefined });
   } else if (kind === 'exists') {
     await client.exists(path, { watch: watcher, signal });
     await readWatchBaseline(connection, watch);
@@ -65,22 +69,27 @@ export async function retryUnreadableWatches(connection: ActiveEnsembleConnectio
 }
 
 async function emulateWatch(connection: ActiveEnsembleConnection, watch: UserWatch): Promise<void> {
-  const { client, watches, feed } = connection;
+  const { client, watches, feed, watchValues: values } = connection;
   // The UI needs its own one-time watches on this path again.
   watches.endCoverage(watch);
   connection.subscriptions.onWatchRemoved(watch.path);
-  watch.emulation = new EmulatedPersistentWatch({
+  const emulation = new EmulatedPersistentWatch({
     client,
-    reads: connection.watchValues.reads,
+    values,
     root: watch.path,
     recursive: watch.kind === 'recursive',
     onServerEvent: (event) => watches.setEventOwner(event, watch),
     onProgress: (baseline) => watches.update(watch, { baseline }),
-    onChange(change) {
+    onChildrenChanged() {
+      const { path } = watch;
+      const type = 'NodeChildrenChanged';
+      if (values.known.deferToComparison(path, type)) return;
+      const change = { type, path, ...values.known.onEvent(path, type, null) };
       const server = client.server === null ? null : formatServer(client.server);
       feed.add({ ...change, kind: 'watch', server, watchId: watch.watchId, watchKind: watch.kind });
       watches.countEvent(watch);
     },
   });
-  await watch.emulation.start();
+  watch.emulation = emulation;
+  await emulation.start();
 }

@@ -4,8 +4,6 @@ import type { Clock } from '../../../core/base/clock.ts';
 import type { WatchedEvent, Watcher } from '../../../core/client/api.ts';
 import type { UserWatchStatus, WatchBaseline } from '../../contract/watches.ts';
 import { EventType } from '../../../core/model/watch.ts';
-import { isInSubtree } from '../../../core/model/znode-path.ts';
-import type { EmulatedPersistentWatch } from './emulated-watch.ts';
 import { createThrottle, type Throttle } from '../../../core/tasks/throttle.ts';
 
 const CHANGED_INTERVAL_MS = 250;
@@ -23,7 +21,7 @@ export interface UserWatch {
   lastEventAtMs: number | null;
   baseline: WatchBaseline | null;
   /** Set if the server lacks persistent watches. */
-  emulation: EmulatedPersistentWatch | null;
+  emulation: { include(path: string): void; stop(): void } | null;
   /** Set as soon as the user asks to remove the watch, before the server has confirmed it. */
   isRemoving: boolean;
   ended: 'expired' | 'fired' | null;
@@ -192,18 +190,6 @@ export class UserWatchRegistry {
   update(watch: UserWatch, fields: Partial<Pick<UserWatch, 'events' | 'lastEventAtMs' | 'baseline'>>): void {
     Object.assign(watch, fields);
     if (this.#watches.has(watch.watchId)) this.#throttle.request();
-  }
-
-  /** Returns a function that checks whether an active watch reports the next data change of a znode. */
-  createDataCoverageCheck(): (path: string) => boolean {
-    const active = [...this.#watches.values()].filter((watch) => isWatchActive(watch) && watch.kind !== 'children');
-    const paths = new Set(active.map(({ path }) => path));
-    const roots = active.filter(({ kind }) => kind === 'recursive');
-    return (path) => paths.has(path) || roots.some((root) => isInSubtree(path, root.path));
-  }
-
-  interruptEmulatedWatches(): void {
-    for (const { emulation } of this.#watches.values()) emulation?.interrupt();
   }
 
   listUnreadable(): UserWatch[] {

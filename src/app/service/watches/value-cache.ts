@@ -14,7 +14,7 @@ export interface WatchedValue {
 export interface CachedWatchedValue extends WatchedValue {
   /** The number of data changes that were reported after this value was read. */
   laterWrites: number;
-  /** Whether the connection was lost after this value was read, so that changes may have gone unreported. */
+  /** Whether changes may have gone unreported since the read, because the connection or the one-time watch ended. */
   interrupted: boolean;
 }
 

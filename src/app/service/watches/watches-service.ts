@@ -12,7 +12,7 @@ import type { CommandHandlersFor } from '../context.ts';
 import type { PlatformAdapters } from '../ports.ts';
 import { createCancelSource } from '../../../core/tasks/cancel.ts';
 import { createRandomId } from '../util/ids.ts';
-import { isInSubtree } from '../../../core/model/znode-path.ts';
+import { tryAcrossReconnects } from './gap-comparison.ts';
 import { setWatchOnServer } from './set-watch.ts';
 import type { UserWatch } from './user-watches.ts';
 
@@ -40,12 +40,14 @@ async function addWatch(
     });
   }
   const watch = watches.prepare(watchId, path, kind);
-  dropUnwatchedValues(connection, path);
+  connection.watchValues.known.track(watch);
   watches.beginCoverage(watch);
   watches.pendingCount++;
   try {
     await setWatchOnServer(connection, watch, signal);
   } catch (error) {
+    // If the watch was being restored, the comparison still lists what happened to its znodes.
+    watch.ended = 'expired';
     if (client === connection.client) watches.endCoverage(watch);
     if (!watch.oneShot) connection.subscriptions.onWatchRemoved(path);
     throw error;
@@ -70,14 +72,14 @@ export async function restoreUserWatches(connection: ActiveEnsembleConnection): 
     if (error instanceof ZooError) return;
     throw error;
   }
-  for (const watch of connection.watches.takeEnded()) {
-    try {
-      await addWatch(connection, watch.watchId, watch.path, watch.kind, signal);
-    } catch (error) {
-      if (!(error instanceof ZooError)) throw error;
-      connection.watches.restoreEnded(watch);
+  await connection.gapComparison.onNewSession(async () => {
+    for (const watch of connection.watches.takeEnded()) {
+      const isSet = await tryAcrossReconnects(() =>
+        addWatch(connection, watch.watchId, watch.path, watch.kind, signal),
+      );
+      if (!isSet) connection.watches.restoreEnded(watch);
     }
-  }
+  });
 }
 
 /**
@@ -108,12 +110,6 @@ function findConflictingKind(
   return persistentKind ?? (kind === 'recursive' && existingKinds.has('children') ? 'children' : undefined);
 }
 
-/** Drops the cached values in a subtree that no watch keeps up to date, so that none is shown as an old value. */
-function dropUnwatchedValues({ watches, watchValues }: ActiveEnsembleConnection, root: string): void {
-  const isCovered = watches.createDataCoverageCheck();
-  watchValues.cache.deleteWhere((path) => isInSubtree(path, root) && !isCovered(path));
-}
-
 /** Maps each kind of watch to the server's watcher type. */
 const WATCHER_TYPES: Readonly<Record<UserWatchStatus['kind'], WatcherType>> = {
   data: WatcherType.Data,
@@ -136,7 +132,7 @@ async function removeWatch(connection: ActiveEnsembleConnection, watchId: string
   }
   if (watch.ended === null) connection.watches.endCoverage(watch);
   connection.watches.remove(watchId);
-  dropUnwatchedValues(connection, watch.path);
+  connection.watchValues.known.untrack(watch);
   if (!watch.oneShot) connection.subscriptions.onWatchRemoved(watch.path);
 }
 

@@ -46,7 +46,7 @@ async function openServer(release: '3.5' | '3.8' | '3.9') {
   async function listChanges(): Promise<string[]> {
     await settle();
     return (await readFeed())
-      .filter(({ watchId, kind }) => watchId !== null || kind === 'gap')
+      .filter(({ watchId, type }) => watchId !== null || type === 'disconnected')
       .map(({ kind, type, path, before, beforeOutdated, after, afterMissing }) =>
         kind === 'gap'
           ? 'gap'

@@ -112,6 +112,22 @@ test('the CSV export masks secrets, defuses formulas, and lists what is missing'
   expect(csv).toContain('new value unknown: replaced');
 });
 
+test('the CSV export marks changes while disconnected, and says what was not compared', () => {
+  const entry = createEntry('/a', 'x', 'y');
+  const comparison = { changes: 1, unknown: 2, unknownPaths: [] };
+  const csv = formatWatchEventsAsCsv(
+    [
+      { ...entry, whileDisconnected: true },
+      { ...entry, kind: 'gap', comparison },
+      { ...entry, kind: 'gap', comparison: { ...comparison, skipped: 'otherTree' } },
+    ],
+    isSecretName,
+  ).split('\r\n');
+  expect(csv[1]).toContain('while disconnected');
+  expect(csv[2]).toContain('net changes found: 1; paths that could not be compared: 2');
+  expect(csv[3]).toContain('changes while disconnected unknown: otherTree');
+});
+
 describe('saved watches', () => {
   const SAMPLE = '{"version":1,"watches":[{"path":"/a","kind":"recursive"},{"path":"/b","kind":"persistent"}]}';
 

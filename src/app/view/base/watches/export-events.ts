@@ -2,7 +2,7 @@
 
 import { formatHexId } from '../../../../core/model/zxid.ts';
 import { maskSecretsInPath, SECRET_MASK } from '../../../../core/values/secrets.ts';
-import type { EventFeedEntry } from '../../../contract/watches.ts';
+import type { EventFeedEntry, GapComparisonSummary } from '../../../contract/watches.ts';
 import type { SequencedLogGap } from '../../stores/entry-log.ts';
 import { escapeCsvCell } from '../csv.ts';
 import { decodeWatchedValue, sliceMasked, toMaskableText } from './value-text.ts';
@@ -10,6 +10,11 @@ import { decodeWatchedValue, sliceMasked, toMaskableText } from './value-text.ts
 const COLUMNS = ['time', 'event', 'path', 'old_value', 'new_value', 'old_version', 'new_version', 'zxid', 'notes'];
 /** The largest cell that Excel accepts has 32,767 characters. */
 const MAX_CELL_LENGTH = 32_000;
+
+function formatComparison({ changes, unknown, skipped }: GapComparisonSummary): string {
+  if (skipped) return `changes while disconnected unknown: ${skipped}`;
+  return `net changes found: ${changes}; paths that could not be compared: ${unknown}`;
+}
 
 function formatEntry(entry: EventFeedEntry, isSecret: (path: string) => boolean): string[] {
   const { path, beforeStat, afterStat } = entry;
@@ -32,7 +37,9 @@ function formatEntry(entry: EventFeedEntry, isSecret: (path: string) => boolean)
     notes.push('old value unknown');
   if (entry.beforeOutdated) notes.push('other writes may have occurred between the old value and this event');
   if (entry.afterMissing) notes.push(`new value unknown: ${entry.afterMissing}`);
-  if (entry.kind === 'gap') notes.push('events may have been missed');
+  if (entry.whileDisconnected) notes.push('while disconnected');
+  if (entry.comparison) notes.push(formatComparison(entry.comparison));
+  else if (entry.kind === 'gap') notes.push('events may have been missed');
   const zxid = entry.zxid ?? afterStat?.mzxid;
   return [
     new Date(entry.atMs).toISOString(),

@@ -1,13 +1,13 @@
 <script setup lang="ts">
 /** The list of watch events, newest first. Space expands the active row, and Enter opens its znode. */
-import { TriangleAlert } from '@lucide/vue';
+import { GitCompareArrows, TriangleAlert } from '@lucide/vue';
 import { shallowReactive, shallowRef, watch } from 'vue';
 import { useFormat } from '../../i18n/use-format.ts';
 import { useText } from '../../i18n/use-text.ts';
 import { isSequencedLogGap, type EventFeedEntry, type EventFeedRow } from '../../stores/feed.ts';
 import { useWorkbenchStore } from '../../stores/workbench.ts';
 import NewestFirstList from '../panels/NewestFirstList.vue';
-import { hasValueChange } from './event-text.ts';
+import { describeComparison, hasValueChange } from './event-text.ts';
 import RestoreValueDialog from './RestoreValueDialog.vue';
 import { getRowSeq, isGapRow } from './use-watch-events.ts';
 import WatchEventDetail from './WatchEventDetail.vue';
@@ -44,8 +44,12 @@ function open(row: EventFeedRow): void {
   if (!isSequencedLogGap(row) && row.path !== null) workbench.openNode(connectionId, row.path);
 }
 
+const isFullyCompared = (row: EventFeedRow): boolean =>
+  !isSequencedLogGap(row) && row.comparison?.unknown === 0 && !row.comparison.skipped;
+
 function describeGap(row: EventFeedRow): string {
   if (isSequencedLogGap(row)) return count('watches.gap.dropped', row.toSeq - row.fromSeq + 1);
+  if (row.comparison) return describeComparison(row.comparison);
   if (row.outageMs === undefined) return t('watches.gap.newSession', { time: time(row.atMs) });
   return t('watches.gap.disconnected', { time: time(row.atMs), duration: duration(row.outageMs) });
 }
@@ -79,8 +83,13 @@ watch(
         @open="open"
         @toggle="toggle"
       >
-        <p v-if="isSequencedLogGap(item) || item.kind === 'gap'" class="gap">
-          <TriangleAlert :size="14" aria-hidden="true" /><span class="truncate">{{ describeGap(item) }}</span>
+        <p
+          v-if="isSequencedLogGap(item) || item.kind === 'gap'"
+          class="gap"
+          :class="{ compared: isFullyCompared(item) }"
+        >
+          <component :is="isFullyCompared(item) ? GitCompareArrows : TriangleAlert" :size="14" aria-hidden="true" />
+          <span class="truncate" :title="describeGap(item)">{{ describeGap(item) }}</span>
         </p>
         <template v-else>
           <WatchEventRow :entry="item" :expanded="isExpanded(item)" @toggle="toggle(item)" @open="open(item)" />
@@ -112,7 +121,7 @@ watch(
 }
 
 .table {
-  --event-columns: 108px 116px minmax(0, 2fr) minmax(0, 3fr) 72px;
+  --event-columns: 132px 116px minmax(0, 2fr) minmax(0, 3fr) 72px;
   --event-padding: var(--s-6);
 
   display: flex;
@@ -123,7 +132,7 @@ watch(
 
 @container events (max-width: 720px) {
   .table {
-    --event-columns: 100px 104px minmax(0, 2fr) minmax(0, 3fr);
+    --event-columns: 132px 104px minmax(0, 2fr) minmax(0, 3fr);
     --event-padding: var(--s-3);
   }
 
@@ -168,5 +177,13 @@ watch(
 .gap svg {
   flex: none;
   color: var(--warning);
+}
+
+.compared {
+  background: var(--bg-sunken);
+}
+
+.compared svg {
+  color: var(--text-muted);
 }
 </style>

@@ -58,7 +58,13 @@ const timeTitle = computed(
         <component :is="expanded ? ChevronDown : ChevronRight" :size="14" aria-hidden="true" />
       </button>
       <span v-else class="toggle" />
-      <time :title="timeTitle">{{ timeText }}</time>
+      <span
+        v-if="entry.whileDisconnected"
+        class="truncate"
+        :title="t('watches.comparison.foundAt', { time: timeTitle })"
+        >{{ t('watches.comparison.whileDisconnected') }}</span
+      >
+      <time v-else :title="timeTitle">{{ timeText }}</time>
     </span>
     <span class="type" :class="entry.type" :title="entry.type">
       <component :is="ICONS[entry.type] ?? ICONS[entry.kind] ?? CircleDot" :size="14" aria-hidden="true" />

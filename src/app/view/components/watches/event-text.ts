@@ -1,6 +1,7 @@
 /** Describes a feed entry for the Watch events list. */
 
-import { escapeControlCharacters } from '../../../../core/model/display-escape.ts';
+import { escapeControlCharacters, escapeForDisplay } from '../../../../core/model/display-escape.ts';
+import { maskSecretsInPath } from '../../../../core/values/secrets.ts';
 import { summarizeText, summarizeTextChange } from '../../base/watches/change-summary.ts';
 import { decodeWatchedValue, findDamagedFormat, type MaskingMode } from '../../base/watches/value-text.ts';
 import { useFormat } from '../../i18n/use-format.ts';
@@ -74,6 +75,17 @@ export function describeEntryDetail({ kind, watchId, detail, detailKeyed, server
   return [detail === null ? '' : cause(detailKeyed ?? detail), showsServer ? server : '']
     .filter((part) => part !== '')
     .join(' · ');
+}
+
+export function describeComparison(comparison: NonNullable<EventFeedEntry['comparison']>): string {
+  const { t, count } = useText();
+  const { changes, unknown, unknownPaths, skipped } = comparison;
+  if (skipped) return t(`watches.comparison.${skipped}`);
+  if (unknown === 0) return changes === 0 ? t('watches.comparison.none') : count('watches.comparison.changes', changes);
+  const names = unknownPaths.map((path) => escapeForDisplay(maskSecretsInPath(path)));
+  if (unknown > names.length) names.push('…');
+  const warning = count('watches.comparison.unknown', unknown, { paths: names.join(', ') });
+  return changes === 0 ? warning : count('watches.comparison.partial', changes, { warning });
 }
 
 export function formatVersions({ beforeStat, afterStat, beforeOutdated, type }: EventFeedEntry): string {

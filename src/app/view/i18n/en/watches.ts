@@ -96,6 +96,17 @@ export const watchMessages = {
     newSession: 'New session at {time}. Events may have been missed.',
     dropped: '{n} older event was dropped. | {n} older events were dropped.',
   },
+  comparison: {
+    whileDisconnected: 'while disconnected',
+    foundAt: 'Net change, found after reconnecting: {time}',
+    none: 'No net changes to the watched znodes while disconnected.',
+    changes: '{n} net change while disconnected. | {n} net changes while disconnected.',
+    partial:
+      'At least {n} net change while disconnected. {warning} | At least {n} net changes while disconnected. {warning}',
+    unknown: 'Changes at or below {n} path are unknown: {paths} | Changes at or below {n} paths are unknown: {paths}',
+    otherTree: 'Changes while disconnected are unknown, because the servers, route or chroot changed.',
+    serverBehind: 'Changes while disconnected are unknown, because this server may have older data.',
+  },
   eventTypes: {
     NodeCreated: 'Created',
     NodeDeleted: 'Deleted',

@@ -85,6 +85,16 @@ export const watchMessages: TranslationOf<typeof en> = {
     newSession: '{time} 建立了新会话。可能遗漏了事件。',
     dropped: '已丢弃 {n} 个较早的事件。',
   },
+  comparison: {
+    whileDisconnected: '连接中断期间',
+    foundAt: '重新连接后发现的净变更：{time}',
+    none: '连接中断期间，监听的节点没有净变更。',
+    changes: '连接中断期间有 {n} 项净变更。',
+    partial: '连接中断期间至少有 {n} 项净变更。{warning}',
+    unknown: '无法确定 {n} 个路径或其后代节点的变更：{paths}',
+    otherTree: '服务器、连接方式或 chroot 已更改，无法确定连接中断期间的变更。',
+    serverBehind: '该服务器的数据可能较旧，无法确定连接中断期间的变更。',
+  },
   eventTypes: {
     NodeCreated: '已创建',
     NodeDeleted: '已删除',
