@@ -33,7 +33,8 @@ const findLastWrite = () => api.calls.findLast(({ name }) => name === 'node.writ
 
 describe('the node store', () => {
   it('reads a znode once for all views, and drops it when the last view closes', async () => {
-    const [closeFirst, closeSecond] = [await openNode(), await openNode()];
+    const closeFirst = await openNode();
+    const closeSecond = await openNode();
     expect(countCalls('node.read')).toBe(1);
     closeFirst();
     expect(displayedText()).toBe('one');

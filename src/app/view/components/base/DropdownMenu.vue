@@ -1,6 +1,7 @@
 <script setup lang="ts">
 /** A drop-down menu that opens below the button in its slot. */
 import { DropdownMenuContent, DropdownMenuPortal, DropdownMenuRoot, DropdownMenuTrigger } from 'reka-ui';
+import { ref } from 'vue';
 import MenuEntries from './MenuEntries.vue';
 import type { MenuItem } from './menu-item.ts';
 import { useDeferredMenuAction } from './use-deferred-menu-action.ts';
@@ -10,12 +11,14 @@ const { items, align = 'start' } = defineProps<{
   align?: 'start' | 'center' | 'end' | undefined;
 }>();
 const deferredAction = useDeferredMenuAction();
+/** Most menus are never opened, so their components are mounted on first use. */
+const wasOpened = ref<boolean>(false);
 </script>
 
 <template>
-  <DropdownMenuRoot :modal="false">
+  <DropdownMenuRoot :modal="false" @update:open="wasOpened = true">
     <DropdownMenuTrigger as-child><slot /></DropdownMenuTrigger>
-    <DropdownMenuPortal>
+    <DropdownMenuPortal v-if="wasOpened">
       <DropdownMenuContent
         class="menu"
         :align="align"

@@ -12,7 +12,7 @@ import {
   SelectValue,
   SelectViewport,
 } from 'reka-ui';
-import { computed } from 'vue';
+import { computed, ref } from 'vue';
 import FormField from './FormField.vue';
 
 export interface SelectOption<V extends string> {
@@ -36,12 +36,21 @@ const {
 }>();
 const model = defineModel<Value>({ required: true });
 const selectedLabel = computed(() => options.find(({ value }) => value === model.value)?.label ?? '');
+/** Reka UI mounts every option even while the list is closed, so that waits until the control is used. */
+const wasUsed = ref<boolean>(false);
 </script>
 
 <template>
   <FormField v-slot="{ id, described }" :label="label" :hint="hint" :problem="problem" :hide-label="hideLabel">
-    <SelectRoot v-model="model" :disabled="disabled">
-      <SelectTrigger :id="id" class="select" :class="size" :aria-describedby="described" :aria-label="label">
+    <SelectRoot v-model="model" :disabled="disabled" @update:open="wasUsed = true">
+      <SelectTrigger
+        :id="id"
+        class="select"
+        :class="size"
+        :aria-describedby="described"
+        :aria-label="label"
+        @focus="wasUsed = true"
+      >
         <!--
           The label is passed explicitly. By default, SelectValue caches the label at selection time, and that label
           would be stale after a language change.
@@ -49,7 +58,7 @@ const selectedLabel = computed(() => options.find(({ value }) => value === model
         <SelectValue class="truncate">{{ selectedLabel }}</SelectValue>
         <ChevronDown :size="14" aria-hidden="true" />
       </SelectTrigger>
-      <SelectPortal>
+      <SelectPortal v-if="wasUsed">
         <SelectContent class="select-list" position="popper" :side-offset="2" :collision-padding="8">
           <SelectViewport class="select-viewport">
             <SelectItem

@@ -1,5 +1,5 @@
 <script setup lang="ts">
-/** Provides the locale and the shared tooltip delay to the Reka UI components inside it. */
+/** Provides the locale and the tooltip context to the Reka UI components inside it. */
 import { ConfigProvider, TooltipProvider } from 'reka-ui';
 import { useText } from '../../i18n/use-text.ts';
 
@@ -8,6 +8,6 @@ const { language } = useText();
 
 <template>
   <ConfigProvider :locale="language">
-    <TooltipProvider :delay-duration="500" :skip-delay-duration="200"><slot /></TooltipProvider>
+    <TooltipProvider><slot /></TooltipProvider>
   </ConfigProvider>
 </template>

@@ -73,7 +73,7 @@ function onDragStart(event: DragEvent, tab: TabRef): void {
 }
 
 const revealActiveTab = (): void => findActiveElement()?.scrollIntoView({ block: 'nearest', inline: 'nearest' });
-watch(activeKey, () => void nextTick(revealActiveTab), { immediate: true });
+watch(activeKey, () => void requestAnimationFrame(revealActiveTab), { immediate: true });
 
 // A split or a smaller window narrows the strip, which can hide the active tab.
 watch(strip, (element, _previous, onCleanup) => {
