@@ -152,7 +152,8 @@ function create(): void {
   emit('ready');
 }
 
-watch([monaco, host], create, { flush: 'post' });
+// Creating an editor takes longer than a frame, so the plain text is painted first.
+watch([monaco, host], () => requestAnimationFrame(() => setTimeout(create)));
 watch([text, () => revision], ([next], [, previousRevision]) => {
   if (revision !== previousRevision) replaceText(next, false);
   else if (next !== lastEmitted) replaceText(next, next.length <= LARGE_TEXT_LENGTH);
@@ -198,7 +199,10 @@ onBeforeUnmount(() => {
 });
 
 defineExpose({
-  focus: () => instance.value?.focus(),
+  focus: () => {
+    create();
+    instance.value?.focus();
+  },
   find: () => {
     instance.value?.focus();
     void nextTick(() => instance.value?.getAction('actions.find')?.run());
@@ -265,10 +269,11 @@ defineExpose({
   position: absolute;
   inset: 0;
   margin: 0;
-  padding: 6px 0 0 54px;
+  padding: 6px 0 0 55px;
+  tab-size: 2;
   overflow: hidden;
   font-size: var(--text-md);
-  line-height: 19px;
+  line-height: 20px;
   pointer-events: none;
 }
 

@@ -33,7 +33,7 @@ const model = defineModel<Value>({ required: true });
       <slot name="end" />
     </div>
     <TabsContent
-      v-for="tab in tabs"
+      v-for="tab in tabs.filter(({ value }) => value === model || value === keepMounted)"
       v-show="tab.value === model"
       :key="tab.value"
       class="panel"
