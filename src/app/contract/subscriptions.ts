@@ -13,6 +13,8 @@ export const SubscriptionParam = v.optional(
     id: v.string(),
     /** Whether to read every znode again. Otherwise a repeated call reads only the znodes that have changed. */
     readsAll: v.boolean(),
+    /** The znodes that the view has just written. They are read again, because no watch may have reported the write. */
+    writtenPaths: v.optional(v.array(v.string())),
   }),
 );
 export type SubscriptionParam = v.InferOutput<typeof SubscriptionParam>;

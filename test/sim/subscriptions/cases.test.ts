@@ -5,7 +5,7 @@ import { ref } from 'vue';
 import { useAppStore } from '../../../src/app/view/stores/app.ts';
 import { getBackend } from '../../../src/app/view/stores/backend.ts';
 import { useAclStore } from '../../../src/app/view/stores/acl.ts';
-import { OPEN_ACL, READ_ACL } from '../../../src/core/model/acl.ts';
+import { OPEN_ACL, Perms, READ_ACL } from '../../../src/core/model/acl.ts';
 import { ADMIN_ACL, OWNER, OWNER_ACL, SubscriptionWorld } from './world.ts';
 
 const listPaths = (parent: string, length: number): string[] => Array.from({ length }, (_, n) => `${parent}/n-${n}`);
@@ -77,6 +77,17 @@ describe('an open znode', () => {
     await world.run(getBackend().call('acl.write', params));
     expect(editor.getDoc().base?.stat.aversion).toBe(1);
     expect(useAclStore().doc(connectionId, '/a')?.base?.acl).toEqual(READ_ACL);
+  });
+
+  test('never shows its old ACL again after a save, although no watch reports the write', async () => {
+    const { world, connectionId } = await startWithEditor();
+    const acls = useAclStore();
+    // The second save comes too soon for the poll that follows the app's own writes.
+    for (const acl of [[{ perms: Perms.READ | Perms.ADMIN, id: { scheme: 'world', id: 'anyone' } }], READ_ACL]) {
+      acls.edit(connectionId, '/a', acl);
+      expect(await world.run(acls.save(connectionId, '/a'))).toBe(true);
+      expect(acls.doc(connectionId, '/a')?.base?.acl).toEqual(acl);
+    }
   });
 
   test('shows the value of a client that resets it right after a save', async () => {

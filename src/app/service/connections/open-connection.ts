@@ -374,7 +374,7 @@ export class ActiveEnsembleConnection {
     if (isConnected) void this.gapComparison.onConnected();
     if (change.state === 'expired') this.#onExpired();
     this.#stateThrottle.request();
-    if (change.state !== change.previous) this.subscriptions.onSessionChanged();
+    if (change.state !== change.previous) this.subscriptions.onSessionChanged(isConnected);
   }
 
   #onExpired(): void {

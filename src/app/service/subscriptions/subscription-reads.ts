@@ -5,7 +5,7 @@ import type { ZnodeAspect } from '../../../core/model/znode-aspect.ts';
 import type { SubscriptionPolicy, TrackedRead, TrackedZnode, ZnodeObservation } from './tracked-read.ts';
 
 /** A larger result is not kept, so a repeated call reads it again. */
-const MAX_KEPT_BYTES = 256 * 1_024;
+const MAX_KEPT_BYTES = 2 * 1_024 * 1_024;
 
 export interface ReadRequest<T> {
   /** Tells this request from the other requests for the same znode. */
@@ -42,11 +42,12 @@ export class SubscriptionReads {
   }
 
   /** Runs one call of the subscription, which afterwards depends on exactly the reads of that call. */
-  async runCall<T>(readsAll: boolean, call: () => Promise<T>): Promise<T> {
+  async runCall<T>(mustRead: (path: string) => boolean, call: () => Promise<T>): Promise<T> {
     this.#call++;
     this.#phase = 'calling';
     // A read without a reply belongs to a call that has failed or was cancelled.
-    for (const read of this.#reads.values()) if (readsAll || read.observed === null) read.result = null;
+    for (const read of this.#reads.values())
+      if (mustRead(read.znode.path) || read.observed === null) read.result = null;
     try {
       return await call();
     } finally {

@@ -50,14 +50,16 @@ export class ZnodeSubscriptions {
 
   /** Runs a call of a subscription. The first call starts the subscription, which ends at the latest with its caller. */
   runCall<T>(
-    { id, readsAll }: NonNullable<SubscriptionParam>,
+    { id, readsAll, writtenPaths }: NonNullable<SubscriptionParam>,
     caller: CallingRenderer,
     policy: SubscriptionPolicy,
     call: (reads: SubscriptionReads) => Promise<T>,
   ): Promise<T> {
     const subscription = this.#subscriptions.get(id) ?? { reads: this.#createReads(id, policy) };
     this.#subscriptions.set(id, subscription);
-    const result = subscription.reads.runCall(readsAll, async () => {
+    const written = new Set(writtenPaths);
+    const mustRead = (path: string): boolean => readsAll || written.has(path);
+    const result = subscription.reads.runCall(mustRead, async () => {
       // Earlier results prove nothing while the server is silent. The UI marks a result as stale if its call waits.
       if (this.#poller.stalledRound !== null) await this.#poller.stalledRound;
       return call(subscription.reads);
@@ -90,11 +92,11 @@ export class ZnodeSubscriptions {
     this.#notifyOutdated('session', (each) => each === path);
   }
 
-  /** Call this when the session's state or credentials have changed. Every znode is then read again. */
-  onSessionChanged(): void {
+  /** Call this when the session's state or credentials have changed. Every znode is read again once it is connected. */
+  onSessionChanged(isConnected = true): void {
     this.#poller.onConnectionChanged();
     for (const { reads } of this.#znodes.values()) for (const read of reads) read.isOutdated = true;
-    this.#notifyAll();
+    if (isConnected) this.#notifyAll();
   }
 
   /** Call this when the app has written to a subtree, so that the change is shown before the next round of polling. */

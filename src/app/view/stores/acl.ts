@@ -47,7 +47,7 @@ async function saveAcl(
   if (!subscription || !found || !expected || found.busy === 'saving' || found.subtreeMode !== null) return false;
   const sent = getCurrentAclEntries(found);
   change(connectionId, path, (before) => ({ ...before, busy: 'saving', saveFailure: null }));
-  return subscription.write(async () => {
+  return subscription.write([path], async () => {
     try {
       const { aversion, czxid, ctime } = expected.stat;
       const params = { connectionId, path, acl: [...sent], aversion, shown: { czxid, ctime } };

@@ -120,7 +120,7 @@ async function runWrite(
   if (subscription === undefined || getDraftEncodingError(doc) !== null) return false;
   const sent = getCurrentNodeData(doc);
   nodes.change(connectionId, path, (before) => ({ ...before, busy: 'saving', saveFailure: null }));
-  return subscription.write(async () => {
+  return subscription.write([path], async () => {
     try {
       const outcome = await send(sent);
       flushPendingEdits();

@@ -78,7 +78,10 @@ export function createConfigWriter(state: ConfigViewStateRegistry): ConfigWriter
     async write(tableId, subscription) {
       const edits = [...of(tableId).edits.values()];
       const outcome = await subscription
-        .write(() => send(tableId, edits))
+        .write(
+          edits.map(({ path }) => path),
+          () => send(tableId, edits),
+        )
         .finally(async () => {
           // The edits are removed only after the table has the new values, so that the old ones do not reappear.
           await subscription.update();

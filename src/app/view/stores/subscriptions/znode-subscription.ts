@@ -74,6 +74,7 @@ export class ZnodeSubscription<T> {
   #repeatTimer: ReturnType<typeof setTimeout> | undefined;
   /** The running read and writes. */
   readonly #running = new Set<Promise<unknown>>();
+  readonly #writtenPaths: string[] = [];
   #abort: AbortController | null = null;
   #queued: { readonly done: Promise<void>; readsAll: boolean; isRequested: boolean } | null = null;
 
@@ -109,13 +110,14 @@ export class ZnodeSubscription<T> {
    * Runs a write to the subscribed znodes. No result is delivered meanwhile, and the next one is read after the write.
    * The caller can therefore show what it has written, without hiding a later write by another client.
    */
-  async write<R>(send: () => Promise<R>): Promise<R> {
+  async write<R>(paths: readonly string[], send: () => Promise<R>): Promise<R> {
     this.#abort?.abort();
     try {
       return await this.#track(send());
     } finally {
+      this.#writtenPaths.push(...paths);
       this.#onOutdated('ownWrite');
-      if (this.#id !== null) void this.#enqueue(true, false);
+      if (this.#id !== null) void this.#enqueue(false, false);
     }
   }
 
@@ -228,7 +230,9 @@ export class ZnodeSubscription<T> {
     this.#isOutdated = false;
     this.awaitsRefresh.value = false;
     this.isRefreshing.value = isRequested;
-    const result = await this.#options.read(this.#id === null ? undefined : { id: this.#id, readsAll }, signal).then(
+    const writtenPaths = this.#writtenPaths.splice(0);
+    const param = this.#id === null ? undefined : { id: this.#id, readsAll, writtenPaths };
+    const result = await this.#options.read(param, signal).then(
       (value) => ({ value }),
       (error: unknown) => ({ failure: toUiFailure(error) }),
     );
