@@ -141,7 +141,7 @@ test('Configuration, saved again after a lost reply, reports success and no conf
   const { h, connectionId, faults, loseNextMulti, history } = await setUp();
   const state = createConfigViewStateRegistry();
   const tableId = toConfigTableId(connectionId, '/app');
-  const subscription = { write: <R>(send: () => Promise<R>) => send(), update: async () => undefined };
+  const subscription = { write: <R>(_paths: unknown, send: () => Promise<R>) => send(), update: async () => undefined };
   const { edit, write } = createConfigWriter(state);
   edit(tableId, '/app/a', await h.call('node.read', { connectionId, path: '/app/a' }), toUtf8Bytes('db-2'));
   loseNextMulti({ offline: true });
