@@ -281,6 +281,7 @@ describe('events', () => {
       'playground.changed',
       'questions.changed',
       'search.progress',
+      'subscriptions.polling',
       'traffic.progress',
       'window.closing',
       'window.menuCommand',

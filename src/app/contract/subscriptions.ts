@@ -25,10 +25,16 @@ export const subscriptionCommands = {
 };
 
 const OutdatedCause = v.picklist(['change', 'ownWrite', 'session']);
-/** `session` stands for a reconnect, new credentials, a lost watch or a server that does not reply. */
+/** `session` stands for a reconnect, new credentials or a lost watch. */
 export type OutdatedCause = v.InferOutput<typeof OutdatedCause>;
 
+const PollingState = v.picklist(['timely', 'delayed', 'stalled']);
+/** `delayed` means that there are too many znodes to poll in time, and `stalled` that the server does not reply. */
+export type PollingState = v.InferOutput<typeof PollingState>;
+
 export const subscriptionEvents = {
+  /** Emitted when the state changes. A subscription starts as `timely`. */
+  'subscriptions.polling': v.object({ id: v.string(), state: PollingState }),
   /** The result of the subscription's latest call, which may not have arrived yet, is outdated. */
   'subscriptions.outdated': v.object({ id: v.string(), cause: OutdatedCause }),
 };

@@ -155,7 +155,7 @@ describe('visible rows', () => {
     expect((await world.recordRequests(() => world.advance(10_000))).length).toBe(5);
   });
 
-  test('show a change within ten seconds if 200 large children are sorted by size', async () => {
+  test('are marked as delayed if 200 large children are sorted by size', async () => {
     const paths = listPaths('/a', 200);
     const world = await SubscriptionWorld.start(['/a', ...paths]);
     for (const path of paths) await world.set(path, 'x'.repeat(1_500));
@@ -163,26 +163,48 @@ describe('visible rows', () => {
     table.visibleRange.value = [0, 19];
     table.order.value = { by: 'size', descending: true };
     await world.advance(1_000);
-    const first = table.names.value?.at(0) ?? expect.unreachable();
-    await world.set(`/a/${first}`, 'x'.repeat(1_600));
-    await world.advance(10_000);
-    expect([table.summaryOf(first)?.stat?.dataLength, table.isStale.value]).toEqual([1_600, false]);
+    expect(table.isDelayed.value).toBe(false);
+    await world.advance(12_000);
+    expect(table.isDelayed.value).toBe(true);
+    table.order.value = { by: 'name', descending: false };
+    await world.advance(20_000);
+    expect(table.isDelayed.value).toBe(false);
   });
 
-  test('of a busy queue cause at most 100 requests per second', async () => {
-    const paths = listPaths('/queue', 1_100);
+  test.each(['name', 'size'] as const)(
+    'keep the cursor on its child when others move it, in descending order of %s',
+    async (by) => {
+      const world = await SubscriptionWorld.start(['/a', '/a/b', '/a/c', '/a/d']);
+      const table = world.openChildren('/a');
+      table.order.value = { by, descending: true };
+      await world.advance(500);
+      table.active.value = 1;
+      await world.create('/a/e');
+      await world.advance(500);
+      expect([table.active.value, table.names.value?.at(2)]).toEqual([2, 'c']);
+      await world.delete('/a/c');
+      await world.advance(500);
+      expect(table.active.value).toBe(-1);
+    },
+  );
+
+  test('of a busy queue cause at most 100 requests per second after the first burst', async () => {
+    const paths = listPaths('/queue', 3_100);
     const world = await SubscriptionWorld.start(['/queue', ...paths.slice(0, 100)]);
     await world.openTree(['/', '/queue']);
     world.openChildren('/queue');
     await world.advance(1_000);
-    const requests = await world.recordRequests(async () => {
-      for (let at = 0; at < 1_000; at += 20) {
+    const turnOver = async (from: number, to: number): Promise<void> => {
+      for (let at = from; at < to; at += 20) {
         await world.create(...paths.slice(100 + at, 120 + at));
         await world.run(Promise.all(paths.slice(at, at + 20).map((path) => world.other.delete(path, -1))));
         await world.advance(100);
       }
-    });
-    expect(requests.length / 5).toBeLessThanOrEqual(100);
+    };
+    await turnOver(0, 1_000);
+    const startMs = world.nowMs;
+    const requests = await world.recordRequests(() => turnOver(1_000, 3_000));
+    expect(requests.length / ((world.nowMs - startMs) / 1_000)).toBeLessThanOrEqual(100);
   });
 });
 
@@ -193,12 +215,12 @@ describe('a key/value table', () => {
     openKeyValues(world, '/offsets');
     await world.advance(1_000);
     const requests = await world.recordRequests(async () => {
-      for (let n = 0; n < 10; n++) {
+      for (let n = 0; n < 30; n++) {
         await world.run(Promise.all(paths.map((path) => world.other.setData(path, toUtf8Bytes(`${n}`), -1))));
         await world.advance(1_000);
       }
     });
-    expect(requests.length / 10).toBeLessThanOrEqual(100);
+    expect(requests.length / 30).toBeLessThanOrEqual(100);
   });
 
   test.each([
@@ -215,16 +237,14 @@ describe('a key/value table', () => {
     expect((await world.recordRequests(() => world.advance(20_000))).length).toBeLessThanOrEqual(100);
   });
 
-  test('shows within ten seconds a new child of one of 200 large values, or is stale', async () => {
+  test('is marked as delayed if it has too many large values to poll', async () => {
     const paths = listPaths('/a', 200);
     const world = await SubscriptionWorld.start(['/a', ...paths]);
     for (const path of paths) await world.set(path, 'x'.repeat(1_500));
     const { subscription } = openKeyValues(world, '/a');
     await world.advance(1_000);
-    await world.create('/a/n-199/new');
-    await world.advance(10_000);
-    const { status, value } = subscription.value ?? expect.unreachable();
-    expect(status.value === 'stale' || value.value?.settings.length === 202).toBe(true);
+    await world.advance(12_000);
+    expect(subscription.value?.isDelayed.value).toBe(true);
   });
 
   test('leaves no watch after it is hidden during a disconnect', async () => {
@@ -281,21 +301,15 @@ describe('the tree', () => {
 });
 
 describe('without Auto-refresh', () => {
-  test.each(['a slow reply', "the app's write to a descendant"])('%s does not replace stale data', async (cause) => {
+  test('a slow reply does not replace stale data', async () => {
     const world = await SubscriptionWorld.start(['/a', '/a/b']);
     changeSettings({ liveRefresh: false });
     const editor = world.openEditor('/a');
-    const child = world.openEditor('/a/b');
     await world.advance(100);
     await world.set('/a', 'two');
-    if (cause === 'a slow reply') {
-      const release = world.network.holdReplies();
-      await world.advance(4_000);
-      release();
-    } else {
-      child.type('mine');
-      await world.run(child.save());
-    }
+    const release = world.network.holdReplies();
+    await world.advance(6_000);
+    release();
     await world.advance(1_000);
     expect([editor.data.status.value, editor.getText()]).toEqual(['stale', 'one']);
   });

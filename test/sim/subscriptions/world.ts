@@ -143,6 +143,10 @@ export class SubscriptionWorld {
     return world;
   }
 
+  get nowMs(): number {
+    return this.#simulation.clock.nowMs;
+  }
+
   async advance(ms: number): Promise<void> {
     const stepMs = ms > 500 ? 250 : 10;
     for (let passedMs = 0; passedMs < ms; passedMs += stepMs) {

@@ -49,19 +49,19 @@ export class NodeSourceRegistry {
    */
   readSubscribed<T>(
     { connectionId, subscription }: { readonly connectionId: string; readonly subscription?: SubscriptionParam },
-    { caller }: RendererCallContext,
+    call: RendererCallContext,
     policy: SubscriptionPolicy,
     read: (source: ZnodeTreeSource) => Promise<T>,
   ): Promise<T> {
     const connection = this.#deps.connections.find(connectionId);
     if (connection === undefined || subscription === undefined) return read(this.get(connectionId));
     const { subscriptions } = connection;
-    const getWatcher: WatcherProvider = (path) =>
-      policy.setsWatches ? subscriptions.watches.getWatcher(path) : undefined;
-    const source = createZnodeSourceForLiveEnsemble(this.#deps, connection, getWatcher);
-    return subscriptions.runCall(subscription, caller, policy, (reads) =>
-      read(createSubscribedSource({ source, reads, getWatcher, getClient: () => connection.client })),
-    );
+    return subscriptions.runCall(subscription, call, policy, (reads) => {
+      const getWatcher: WatcherProvider = (path) =>
+        reads.reserveWatch(path) ? subscriptions.watches.getWatcher(path) : undefined;
+      const source = createZnodeSourceForLiveEnsemble(this.#deps, connection, getWatcher);
+      return read(createSubscribedSource({ source, reads, getWatcher, getClient: () => connection.client }));
+    });
   }
 
   /** Returns whether a source is read-only, or null if no source with this id is open. */

@@ -33,6 +33,9 @@ function getPollIntervalMs({ reads }: TrackedZnode): number {
 const needsAclFallback = ({ reads }: TrackedZnode): boolean =>
   [...reads].some(({ aspect, observed }) => aspect === 'acl' || observed !== 'denied');
 
+const needsOwnRequest = (znode: TrackedZnode): boolean =>
+  znode.batchProblem === 'failed' || (znode.batchProblem === 'denied' && needsAclFallback(znode));
+
 export interface PollRoundOptions {
   /** The current monotonic time, or Infinity to make every znode due. */
   readonly nowMs: number;
@@ -45,8 +48,8 @@ export function planPollRound(znodes: Iterable<TrackedZnode>, options: PollRound
   const candidates = Array.from(znodes, (znode) => ({ znode, intervalMs: getPollIntervalMs(znode) }))
     .filter(({ intervalMs }) => intervalMs !== Infinity)
     .sort((a, b) => a.intervalMs - b.intervalMs || a.znode.observedAtMs - b.znode.observedAtMs);
-  const fitsBatch = ({ needsOwnRequest, lastStat }: TrackedZnode): boolean =>
-    options.hasMultiRead && !needsOwnRequest && (lastStat?.dataLength ?? 0) <= MAX_BATCHED_DATA_BYTES;
+  const fitsBatch = (znode: TrackedZnode): boolean =>
+    options.hasMultiRead && !needsOwnRequest(znode) && (znode.lastStat?.dataLength ?? 0) <= MAX_BATCHED_DATA_BYTES;
   const rows = candidates.filter(({ intervalMs }) => intervalMs === POLL_INTERVALS_MS.visibleRow);
   // Rows that need several rounds must start early, or the last of them would be late.
   const rowsStartEarly = rows.filter(({ znode }) => !fitsBatch(znode)).length > options.maxRequests;
@@ -69,7 +72,7 @@ export function planPollRound(znodes: Iterable<TrackedZnode>, options: PollRound
       batch.pathLength += znode.path.length;
       continue;
     }
-    const cost = znode.needsOwnRequest && needsAclFallback(znode) ? 2 : 1;
+    const cost = needsOwnRequest(znode) && needsAclFallback(znode) ? 2 : 1;
     if (!isDue(candidate) || spent + cost > options.maxRequests - (isBackground ? 0 : reserved)) continue;
     spent += cost;
     const request = [znode];
@@ -82,13 +85,13 @@ export function planPollRound(znodes: Iterable<TrackedZnode>, options: PollRound
 /**
  * Sends one request of a round.
  *
- * @returns An observation for each znode, or null for a znode that must be polled with its own request.
+ * @returns An observation for each znode. `dataDenied` means that its stat or ACL may still be readable.
  * @throws A transient error, such as ConnectionLostError.
  */
 export async function sendPollRequest(
   client: ZooKeeper,
   znodes: readonly TrackedZnode[],
-): Promise<(ZnodeObservation | null)[]> {
+): Promise<(ZnodeObservation | 'dataDenied' | 'failed')[]> {
   const single = znodes.length === 1 ? znodes[0] : undefined;
   try {
     if (single !== undefined) {
@@ -104,10 +107,11 @@ export async function sendPollRequest(
       const result = results[index];
       if (typeof result === 'object') return result.stat;
       if (result === ErrorCode.NoNode) return 'missing';
-      return result === ErrorCode.NoAuth && !needsAclFallback(znode) ? 'denied' : null;
+      if (result !== ErrorCode.NoAuth) return 'failed';
+      return needsAclFallback(znode) ? 'dataDenied' : 'denied';
     });
   } catch (error) {
     if (!(error instanceof KeeperError)) throw error;
-    return znodes.map(() => (single !== undefined && isNoAuthError(error) ? 'denied' : null));
+    return znodes.map(() => (single !== undefined && isNoAuthError(error) ? 'denied' : 'failed'));
   }
 }

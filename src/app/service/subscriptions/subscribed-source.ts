@@ -4,8 +4,10 @@ import type { ZooKeeper } from '../../../core/client/api.ts';
 import { isNoAuthError } from '../../../core/client/znode-existence.ts';
 import { isKeeperError } from '../../../core/model/errors.ts';
 import type { Stat } from '../../../core/model/stat.ts';
+import { hasAspectChanged } from '../../../core/model/znode-aspect.ts';
 import { mapWithConcurrency } from '../../../core/tasks/pool.ts';
-import type { TreeRowStat } from '../../contract/nodes.ts';
+import type { NodeReadResult, TreeRowStat } from '../../contract/nodes.ts';
+import { getServerZxidAndTimeOfReply } from '../connections/read-info.ts';
 import type { ZnodeTreeSource } from '../sources/node-source.ts';
 import { MAX_CONCURRENT_ROWS } from '../tree/row-stats.ts';
 import type { SubscriptionReads } from './subscription-reads.ts';
@@ -17,6 +19,9 @@ export interface SubscribedSourceDeps {
   readonly getClient: () => ZooKeeper;
   readonly getWatcher: WatcherProvider;
 }
+
+/** For smaller data, another round trip costs more than reading the data again. */
+const MIN_REUSED_DATA_BYTES = 16 * 1_024;
 
 const observe = ({ stat }: { readonly stat: Stat }): Stat => stat;
 
@@ -39,6 +44,19 @@ async function readOrWatchCreation<T>(
   }
 }
 
+/** Returns large data that was read earlier with its current stat, if only the znode's children have changed. */
+async function tryReuseData(
+  { getClient, getWatcher }: SubscribedSourceDeps,
+  outdated: Promise<NodeReadResult>,
+): Promise<NodeReadResult | null> {
+  const earlier = await outdated.catch(() => null);
+  if (earlier === null || earlier.stat.dataLength < MIN_REUSED_DATA_BYTES) return null;
+  const { path, data } = earlier;
+  const { stat, reply } = await getClient().exists(path, { watch: getWatcher(path) });
+  if (stat?.mzxid !== earlier.stat.mzxid || hasAspectChanged('acl', earlier.stat, stat)) return null;
+  return { path, data, stat, read: getServerZxidAndTimeOfReply(reply) };
+}
+
 export function createSubscribedSource(deps: SubscribedSourceDeps): ZnodeTreeSource {
   const { source, reads } = deps;
   return {
@@ -57,7 +75,9 @@ export function createSubscribedSource(deps: SubscribedSourceDeps): ZnodeTreeSou
         name: 'data',
         path,
         aspect: 'stat',
-        send: () => readOrWatchCreation(deps, path, () => source.read(path, signal, newest)),
+        send: async (outdated) =>
+          (outdated && (await tryReuseData(deps, outdated))) ??
+          readOrWatchCreation(deps, path, () => source.read(path, signal, newest)),
         observe,
         countBytes: ({ stat }) => stat.dataLength,
       }),

@@ -1,23 +1,32 @@
 /** Holds the reads of one subscription with their results, so that a repeated call reads only what has changed. */
 
+import type { Clock } from '../../../core/base/clock.ts';
+import type { CancelSignal } from '../../../core/base/signal.ts';
 import { isKeeperError } from '../../../core/model/errors.ts';
 import type { ZnodeAspect } from '../../../core/model/znode-aspect.ts';
+import { cancellableSleep } from '../../../core/tasks/cancel.ts';
+import type { SubscriptionParam } from '../../contract/subscriptions.ts';
+import { ReadBudget } from './read-budget.ts';
 import type { SubscriptionPolicy, TrackedRead, TrackedZnode, ZnodeObservation } from './tracked-read.ts';
 
 /** A larger result is not kept, so a repeated call reads it again. */
 const MAX_KEPT_BYTES = 2 * 1_024 * 1_024;
+/** A subscription's further znodes are only polled. */
+const MAX_WATCHED_ZNODES = 2_000;
 
 export interface ReadRequest<T> {
   /** Tells this request from the other requests for the same znode. */
   readonly name: string;
   readonly path: string;
   readonly aspect: ZnodeAspect;
-  readonly send: () => Promise<T>;
+  /** @param outdated The earlier result of this request, if it was kept. */
+  readonly send: (outdated?: Promise<T>) => Promise<T>;
   readonly observe: (result: T) => ZnodeObservation;
   readonly countBytes?: (result: T) => number;
 }
 
 export interface SubscriptionReadsDeps {
+  readonly clock: Clock;
   readonly policy: SubscriptionPolicy;
   readonly getZnode: (path: string) => TrackedZnode;
   readonly onObserved: (znode: TrackedZnode, observation: ZnodeObservation) => void;
@@ -34,6 +43,9 @@ interface KeptRead extends TrackedRead {
 export class SubscriptionReads {
   readonly #deps: SubscriptionReadsDeps;
   readonly #reads = new Map<string, KeptRead>();
+  readonly #watchedPaths = new Set<string>();
+  /** Null until a call has finished, because reading everything once is not limited. */
+  #budget: ReadBudget | null = null;
   #call = 0;
   #phase: 'calling' | 'current' | 'notified' | 'ended' = 'current';
 
@@ -42,15 +54,27 @@ export class SubscriptionReads {
   }
 
   /** Runs one call of the subscription, which afterwards depends on exactly the reads of that call. */
-  async runCall<T>(mustRead: (path: string) => boolean, call: () => Promise<T>): Promise<T> {
+  async runCall<T>(
+    { readsAll, writtenPaths }: NonNullable<SubscriptionParam>,
+    signal: CancelSignal,
+    call: () => Promise<T>,
+  ): Promise<T> {
+    const { clock } = this.#deps;
+    const written = new Set(writtenPaths);
+    if (readsAll || written.size > 0) this.#budget = null;
+    // The UI marks its result as stale if the call waits for long.
+    const waitMs = this.#budget?.getWaitMs(clock.monotonicMs()) ?? 0;
+    if (waitMs > 0) await cancellableSleep(clock, waitMs, signal);
+    if (this.#phase === 'ended') return call();
     this.#call++;
     this.#phase = 'calling';
     // A read without a reply belongs to a call that has failed or was cancelled.
     for (const read of this.#reads.values())
-      if (mustRead(read.znode.path) || read.observed === null) read.result = null;
+      if (readsAll || written.has(read.znode.path) || read.observed === null) read.result = null;
     try {
       return await call();
     } finally {
+      this.#budget ??= new ReadBudget();
       this.#dropWhere((read) => read.call !== this.#call);
       if (this.#phase === 'calling') this.#phase = 'current';
       if (this.hasOutdatedRead()) this.#onOutdated();
@@ -83,7 +107,28 @@ export class SubscriptionReads {
     if (earlier !== undefined) znode.reads.delete(earlier);
     znode.reads.add(read);
     this.#reads.set(key, read);
-    return (read.result = this.#send(read, request));
+    this.#budget?.spendOne(this.#deps.clock.monotonicMs());
+    const outdated = (earlier?.result ?? undefined) as Promise<T> | undefined;
+    return (read.result = this.#send(read, { ...request, send: () => request.send(outdated) }));
+  }
+
+  /** Returns whether a read of the path may set a watch. */
+  reserveWatch(path: string): boolean {
+    if (this.#deps.policy.setsWatches && this.#watchedPaths.size < MAX_WATCHED_ZNODES) this.#watchedPaths.add(path);
+    return this.#watchedPaths.has(path);
+  }
+
+  /** Makes the next call read everything again. */
+  discardResults(): void {
+    this.#budget = null;
+    for (const read of this.#reads.values()) Object.assign(read, { isOutdated: true, result: null });
+  }
+
+  /** Returns whether a read that counts as current was last confirmed at or before a monotonic time. */
+  hasUnconfirmedRead(sinceMs: number): boolean {
+    return [...this.#reads.values()].some(
+      ({ isOutdated, observed, znode }) => !isOutdated && observed !== null && znode.observedAtMs <= sinceMs,
+    );
   }
 
   hasOutdatedRead(isRelevant: (path: string) => boolean = () => true): boolean {
@@ -120,6 +165,7 @@ export class SubscriptionReads {
     for (const [key, read] of this.#reads) {
       if (!isUnused(read)) continue;
       this.#reads.delete(key);
+      this.#watchedPaths.delete(read.znode.path);
       this.#deps.onDropped(read);
     }
   }

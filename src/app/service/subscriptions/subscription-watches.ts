@@ -9,8 +9,6 @@ import { ignoreZooError } from './znode-poller.ts';
 
 const REMOVAL_DELAY_MS = 250;
 const MAX_REMOVALS_IN_FLIGHT = 250;
-/** Further znodes are only polled. */
-export const MAX_WATCHED_ZNODES = 2_000;
 
 /** Returns the watcher, if any, for a read of data or children. Call it when the request is sent, and not earlier. */
 export type WatcherProvider = (path: string) => Watcher | undefined;
@@ -47,8 +45,8 @@ export class SubscriptionWatches {
    */
   getWatcher(path: string): Watcher | undefined {
     if (this.#deps.hasUserWatch(path) || !this.#deps.isNeeded(path)) return undefined;
-    if (this.#paths.size < MAX_WATCHED_ZNODES) this.#paths.add(path);
-    return this.#paths.has(path) ? WATCHER : undefined;
+    this.#paths.add(path);
+    return WATCHER;
   }
 
   /** Call this when a subscription no longer reads a path. */

@@ -31,8 +31,8 @@ export interface TrackedZnode {
   lastStat: Stat | null;
   /** The monotonic time of the latest observation. */
   observedAtMs: number;
-  /** Set if a multiRead could not tell the state of this znode. */
-  needsOwnRequest: boolean;
+  /** Why a multiRead could not tell the state of this znode: it was denied, or the whole request failed. */
+  batchProblem: 'denied' | 'failed' | null;
 }
 
 /** Returns whether an observation shows that repeating a finished read could give another result. */
@@ -53,8 +53,8 @@ export function markOutdated(read: TrackedRead): void {
 /** Records an observation, and marks the reads that it contradicts as outdated. */
 export function applyObservation(znode: TrackedZnode, now: ZnodeObservation, nowMs: number): void {
   znode.observedAtMs = nowMs;
-  if (typeof now !== 'string' && znode.lastStat !== null && hasAspectChanged('acl', znode.lastStat, now))
-    znode.needsOwnRequest = false;
+  if (typeof now !== 'string' && (znode.lastStat === null || hasAspectChanged('acl', znode.lastStat, now)))
+    znode.batchProblem = null;
   znode.lastStat = typeof now === 'string' ? null : now;
   for (const read of znode.reads) if (isContradictedBy(read, now)) markOutdated(read);
 }

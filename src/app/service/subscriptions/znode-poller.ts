@@ -3,17 +3,19 @@
 import type { CancelTimerFn, Clock } from '../../../core/base/clock.ts';
 import type { ZooKeeper } from '../../../core/client/api.ts';
 import { ZooError } from '../../../core/model/errors.ts';
+import { parseQuotaStatsPath } from '../../../core/model/quota-nodes.ts';
 import { MAX_REQUESTS_PER_ROUND, POLL_ROUND_MS, planPollRound, sendPollRequest } from './poll-requests.ts';
-import { applyObservation, type TrackedZnode } from './tracked-read.ts';
+import { applyObservation, markOutdated, type TrackedZnode } from './tracked-read.ts';
 
 /** The client itself notices a silent server only after two thirds of the session timeout. */
-const STALLED_AFTER_MS = 1_500;
+const STALLED_AFTER_MS = 2_500;
 
 export interface ZnodePollerDeps {
   readonly clock: Clock;
   readonly getClient: () => ZooKeeper;
   readonly znodes: ReadonlyMap<string, TrackedZnode>;
-  readonly onStalled: () => void;
+  /** Called after each round, and when a round is overdue. */
+  readonly onRound: (isStalled: boolean) => void;
 }
 
 /** Ignores the failure of a background request. The connection's state already reports its cause. */
@@ -25,8 +27,6 @@ export class ZnodePoller {
   readonly #deps: ZnodePollerDeps;
   #cancelRound: CancelTimerFn | null = null;
   #isServerIdentified = false;
-  /** The round that is overdue, or null while the server replies in time. */
-  stalledRound: Promise<void> | null = null;
 
   constructor(deps: ZnodePollerDeps) {
     this.#deps = deps;
@@ -60,26 +60,30 @@ export class ZnodePoller {
     const observations = await sendPollRequest(client, znodes);
     const nowMs = this.#deps.clock.monotonicMs();
     znodes.forEach((znode, index) => {
-      const observation = observations[index] ?? null;
-      if (observation !== null) return applyObservation(znode, observation, nowMs);
-      znode.needsOwnRequest = true;
-      // A znode that has just become unreadable is due in the next round, and one that keeps failing waits its turn.
-      znode.observedAtMs = znodes.length > 1 ? 0 : nowMs;
+      const observation = observations[index] ?? 'failed';
+      if (observation === 'dataDenied') {
+        znode.batchProblem = 'denied';
+        for (const read of znode.reads) if (read.aspect !== 'acl' && read.observed !== 'denied') markOutdated(read);
+      } else if (observation === 'failed') {
+        // A znode that keeps failing must not take the turns of the others.
+        if (znode.batchProblem === 'failed') znode.observedAtMs = nowMs;
+        znode.batchProblem = 'failed';
+      } else applyObservation(znode, observation, nowMs);
+      // The server updates quota statistics without a transaction, so only reading them again reveals a change.
+      if (parseQuotaStatsPath(client.chroot + znode.path) === null) return;
+      for (const read of znode.reads)
+        if (read.aspect === 'stat' && read.policy.priority === 'openZnode') markOutdated(read);
     });
   }
 
   async #runRound(): Promise<void> {
-    const { clock, znodes, onStalled } = this.#deps;
-    const round = this.poll(znodes.values(), clock.monotonicMs());
-    const cancelStallTimer = clock.after(STALLED_AFTER_MS, () => {
-      this.stalledRound = round;
-      onStalled();
-    });
+    const { clock, znodes, onRound } = this.#deps;
+    const cancelStallTimer = clock.after(STALLED_AFTER_MS, () => onRound(true));
     try {
-      await round;
+      await this.poll(znodes.values(), clock.monotonicMs());
     } finally {
       cancelStallTimer();
-      this.stalledRound = null;
+      onRound(false);
       this.#cancelRound = null;
       if (znodes.size > 0) this.start();
     }

@@ -10,14 +10,21 @@ import { EventType } from '../../../core/model/watch.ts';
 import type { ZnodeAspect } from '../../../core/model/znode-aspect.ts';
 import { getParentPath, isInSubtree } from '../../../core/model/znode-path.ts';
 import { createThrottle, type Throttle } from '../../../core/tasks/throttle.ts';
-import type { OutdatedCause, SubscriptionParam } from '../../contract/subscriptions.ts';
-import type { CallingRenderer, ServiceEventEmitFn } from '../context.ts';
+import type { OutdatedCause, PollingState, SubscriptionParam } from '../../contract/subscriptions.ts';
+import type { RendererCallContext, ServiceEventEmitFn } from '../context.ts';
 import { SubscriptionReads } from './subscription-reads.ts';
 import { SubscriptionWatches } from './subscription-watches.ts';
 import { applyObservation, markOutdated, type SubscriptionPolicy, type TrackedZnode } from './tracked-read.ts';
 import { ZnodePoller } from './znode-poller.ts';
 
 const OWN_WRITE_POLL_INTERVAL_MS = 250;
+const DELAYED_AFTER_MS = 10_000;
+
+interface Subscription {
+  readonly reads: SubscriptionReads;
+  polling: PollingState;
+  unsubscribe?: Unsubscribe;
+}
 
 interface SubscribedConnection {
   readonly client: ZooKeeper;
@@ -28,7 +35,7 @@ export class ZnodeSubscriptions {
   readonly watches: SubscriptionWatches;
   readonly #clock: Clock;
   readonly #emit: ServiceEventEmitFn;
-  readonly #subscriptions = new Map<string, { readonly reads: SubscriptionReads; unsubscribe?: Unsubscribe }>();
+  readonly #subscriptions = new Map<string, Subscription>();
   readonly #znodes = new Map<string, TrackedZnode>();
   readonly #poller: ZnodePoller;
   readonly #writtenRoots = new Set<string>();
@@ -38,7 +45,12 @@ export class ZnodeSubscriptions {
     this.#clock = clock;
     this.#emit = emit;
     const getClient = (): ZooKeeper => connection.client;
-    this.#poller = new ZnodePoller({ clock, getClient, znodes: this.#znodes, onStalled: () => this.#notifyAll() });
+    this.#poller = new ZnodePoller({
+      clock,
+      getClient,
+      znodes: this.#znodes,
+      onRound: (isStalled) => this.#reportPolling(isStalled),
+    });
     this.#ownWritePoll = createThrottle(clock, OWN_WRITE_POLL_INTERVAL_MS, () => void this.#pollOwnWrites());
     this.watches = new SubscriptionWatches({
       clock,
@@ -50,20 +62,15 @@ export class ZnodeSubscriptions {
 
   /** Runs a call of a subscription. The first call starts the subscription, which ends at the latest with its caller. */
   runCall<T>(
-    { id, readsAll, writtenPaths }: NonNullable<SubscriptionParam>,
-    caller: CallingRenderer,
+    param: NonNullable<SubscriptionParam>,
+    { caller, signal }: RendererCallContext,
     policy: SubscriptionPolicy,
     call: (reads: SubscriptionReads) => Promise<T>,
   ): Promise<T> {
-    const subscription = this.#subscriptions.get(id) ?? { reads: this.#createReads(id, policy) };
+    const { id } = param;
+    const subscription = this.#subscriptions.get(id) ?? { reads: this.#createReads(id, policy), polling: 'timely' };
     this.#subscriptions.set(id, subscription);
-    const written = new Set(writtenPaths);
-    const mustRead = (path: string): boolean => readsAll || written.has(path);
-    const result = subscription.reads.runCall(mustRead, async () => {
-      // Earlier results prove nothing while the server is silent. The UI marks a result as stale if its call waits.
-      if (this.#poller.stalledRound !== null) await this.#poller.stalledRound;
-      return call(subscription.reads);
-    });
+    const result = subscription.reads.runCall(param, signal, () => call(subscription.reads));
     subscription.unsubscribe ??= caller.onGone(() => this.end(id));
     return result;
   }
@@ -95,8 +102,11 @@ export class ZnodeSubscriptions {
   /** Call this when the session's state or credentials have changed. Every znode is read again once it is connected. */
   onSessionChanged(isConnected = true): void {
     this.#poller.onConnectionChanged();
-    for (const { reads } of this.#znodes.values()) for (const read of reads) read.isOutdated = true;
-    if (isConnected) this.#notifyAll();
+    for (const znode of this.#znodes.values()) znode.batchProblem = null;
+    for (const [id, { reads }] of this.#subscriptions) {
+      reads.discardResults();
+      if (isConnected) this.#emit('subscriptions.outdated', { id, cause: 'session' });
+    }
   }
 
   /** Call this when the app has written to a subtree, so that the change is shown before the next round of polling. */
@@ -115,6 +125,7 @@ export class ZnodeSubscriptions {
 
   #createReads(id: string, policy: SubscriptionPolicy): SubscriptionReads {
     return new SubscriptionReads({
+      clock: this.#clock,
       policy,
       onOutdated: () => this.#emit('subscriptions.outdated', { id, cause: 'change' }),
       getZnode: (path) => this.#znodes.get(path) ?? this.#addZnode(path),
@@ -130,7 +141,7 @@ export class ZnodeSubscriptions {
 
   #addZnode(path: string): TrackedZnode {
     const observedAtMs = this.#clock.monotonicMs();
-    const znode: TrackedZnode = { path, reads: new Set(), lastStat: null, observedAtMs, needsOwnRequest: false };
+    const znode: TrackedZnode = { path, reads: new Set(), lastStat: null, observedAtMs, batchProblem: null };
     this.#znodes.set(path, znode);
     this.#poller.start();
     return znode;
@@ -140,8 +151,13 @@ export class ZnodeSubscriptions {
     for (const read of this.#znodes.get(path)?.reads ?? []) if (aspects.includes(read.aspect)) markOutdated(read);
   }
 
-  #notifyAll(): void {
-    for (const id of this.#subscriptions.keys()) this.#emit('subscriptions.outdated', { id, cause: 'session' });
+  #reportPolling(isStalled: boolean): void {
+    const sinceMs = this.#clock.monotonicMs() - DELAYED_AFTER_MS;
+    for (const [id, subscription] of this.#subscriptions) {
+      const state = isStalled ? 'stalled' : subscription.reads.hasUnconfirmedRead(sinceMs) ? 'delayed' : 'timely';
+      if (state !== subscription.polling) this.#emit('subscriptions.polling', { id, state });
+      subscription.polling = state;
+    }
   }
 
   #notifyOutdated(cause: OutdatedCause, isRelevant: (path: string) => boolean): void {

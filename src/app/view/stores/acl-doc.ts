@@ -50,7 +50,9 @@ export const getCurrentAclEntries = (doc: AclEditorState): readonly Acl[] => doc
 
 export function applyAclReadResult(doc: AclEditorState, value: AclReadResult): AclEditorState {
   const next: AclEditorState = { ...doc, failure: null, gone: false };
-  if (doc.base === null || doc.draft === null || equalAcls(doc.draft, value.acl)) {
+  // The entries that are about to be applied to a subtree are kept like a draft, even if they were not edited.
+  const isUntouched = doc.draft === null && doc.subtreeMode === null;
+  if (doc.base === null || isUntouched || equalAcls(getCurrentAclEntries(doc), value.acl)) {
     return { ...next, base: value, draft: null, theirs: null, saveFailure: null };
   }
   const same = doc.base.stat.aversion === value.stat.aversion && doc.base.stat.czxid === value.stat.czxid;
@@ -65,7 +67,8 @@ export function applyAclReadFailure(doc: AclEditorState, failure: Failure): AclE
 
 export function applyAclEdit(doc: AclEditorState, acl: readonly Acl[]): AclEditorState {
   if (doc.base === null) return doc;
-  return equalAcls(acl, doc.base.acl) ? revertAclEdit(doc) : { ...doc, draft: acl };
+  if (!equalAcls(acl, doc.base.acl)) return { ...doc, draft: acl };
+  return doc.subtreeMode === null ? revertAclEdit(doc) : { ...doc, draft: null };
 }
 
 export function applyAclWriteOutcome(
@@ -104,5 +107,6 @@ export function revertAclEdit(doc: AclEditorState): AclEditorState {
 export function setAclSubtreeMode(doc: AclEditorState, subtreeMode: AclChangeMode | null): AclEditorState {
   const isPartialList = doc.subtreeMode === 'add' || doc.subtreeMode === 'remove';
   const excludePaths = subtreeMode === null ? [] : doc.excludePaths;
-  return { ...(subtreeMode === null && isPartialList ? revertAclEdit(doc) : doc), subtreeMode, excludePaths };
+  const reverts = subtreeMode === null && (isPartialList || doc.draft === null);
+  return { ...(reverts ? revertAclEdit(doc) : doc), subtreeMode, excludePaths };
 }

@@ -10,7 +10,7 @@ import { unescapeDisplayText } from '../../../core/model/display-escape.ts';
 import { joinPath } from '../../../core/model/znode-path.ts';
 import { LatestOnlyTaskRunner, type TimeSlicedTask } from '../base/time-slicing.ts';
 import { NameMatchCache } from '../base/tree/name-filter.ts';
-import { NATURAL_NAME_ORDER } from '../base/tree/name-order.ts';
+import { findNameIndex, NATURAL_NAME_ORDER } from '../base/tree/name-order.ts';
 import { createChildNamesView, type ChildNames } from '../base/tree/child-names.ts';
 import { subscribeToChildList } from './subscriptions/child-list.ts';
 import { subscribeToVisibleRows } from './subscriptions/visible-rows.ts';
@@ -40,6 +40,11 @@ export interface ChildrenTable {
   /** Whether there are too many children to list automatically, and the user has not asked for them. */
   readonly isWide: ComputedRef<boolean>;
   readonly isStale: ComputedRef<boolean>;
+  readonly isDelayed: ComputedRef<boolean>;
+  /** Whether the list has changed, and has too many children to be listed again automatically. */
+  readonly isOutdated: ComputedRef<boolean>;
+  /** The index of the row with the keyboard cursor, or -1. It stays on its child when the rows move. */
+  readonly active: ShallowRef<number>;
   readonly failure: ComputedRef<Failure | null>;
   /** The indexes of the first and last visible rows. The view sets them. */
   readonly visibleRange: ShallowRef<readonly [number, number]>;
@@ -95,6 +100,22 @@ function useFiltered(
   return found;
 }
 
+function useRowCursor(
+  names: Readonly<Ref<ChildNames | null>>,
+  order: Readonly<Ref<ChildrenSortOrder>>,
+): ShallowRef<number> {
+  const active = shallowRef(-1);
+  watch(names, (now, before) => {
+    const name = active.value < 0 ? undefined : before?.at(active.value);
+    const { by, descending } = order.value;
+    if (name === undefined || now === null) active.value = -1;
+    else
+      active.value =
+        by === 'name' ? findNameIndex(now, name, { ...NATURAL_NAME_ORDER, descending }) : [...now].indexOf(name);
+  });
+  return active;
+}
+
 /** Returns the names from index `first` to index `last`, inclusive, without decoding the other names. */
 export function getNamesInRange(names: ChildNames, first: number, last: number): string[] {
   const from = Math.max(0, first);
@@ -141,6 +162,9 @@ export function useChildrenTable(connectionId: string, path: string, isShown: ()
     filter,
     visibleRange,
     summaryOf,
+    active: useRowCursor(names, order),
+    isDelayed: rows.isDelayed,
+    isOutdated: computed(() => children.value?.isOutdated === true),
     count: computed(() => children.value?.count ?? 0),
     isWide: computed(() => children.value?.listed === null),
     isStale: computed(

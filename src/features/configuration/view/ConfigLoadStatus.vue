@@ -6,7 +6,7 @@ import { useText } from '../../../app/view/i18n/use-text.ts';
 import Spinner from '../../../app/view/components/base/Spinner.vue';
 import StaleBadge from '../../../app/view/components/patterns/StaleBadge.vue';
 import type { ConfigSubscription } from './config-subtree.ts';
-import { DEFAULT_CONFIG_ZNODE_READ_LIMIT, MAX_CONFIG_ZNODE_READ_LIMIT } from './configuration-state.ts';
+import { MAX_CONFIG_ZNODE_READ_LIMIT } from './configuration-state.ts';
 
 const { subscription } = defineProps<{ subscription: ConfigSubscription; nodesMax: number }>();
 const emit = defineEmits<{ raiseLimit: [] }>();
@@ -18,7 +18,7 @@ const report = computed(() => subscription.value.value);
 <template>
   <template v-if="report">
     <StaleBadge v-if="subscription.status.value === 'stale'" />
-    <span v-if="report.nodes > DEFAULT_CONFIG_ZNODE_READ_LIMIT">{{ t('configuration.delayed') }}</span>
+    <StaleBadge v-else-if="subscription.isDelayed.value" delayed />
     <span v-if="report.more" class="partly">{{ t('configuration.more', { n: number(report.nodes) }) }}</span>
     <button
       v-if="report.more && nodesMax < MAX_CONFIG_ZNODE_READ_LIMIT"

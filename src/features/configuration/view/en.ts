@@ -3,7 +3,6 @@
 export const configurationViewMessages = {
   mode: 'Key/value',
   label: 'Key/value table',
-  delayed: 'Large subtree: changes may appear with a delay',
   title: {
     values: '{n} value below {path} | {n} values below {path}',
     differ: '{n} value differs from {name} | {n} values differ from {name}',

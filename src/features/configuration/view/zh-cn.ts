@@ -6,7 +6,6 @@ import type { TranslationOf } from '../../../app/view/i18n/message-types.ts';
 export const configurationViewMessages: TranslationOf<typeof en> = {
   mode: '键值',
   label: '键值表',
-  delayed: '子树较大，变更可能延迟显示',
   title: {
     values: '{path} 下有 {n} 个值',
     differ: '与 {name} 相比，有 {n} 个值不同',

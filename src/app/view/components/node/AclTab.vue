@@ -3,7 +3,7 @@
  * The ACL tab of a znode. The user edits the ACL in a table, and then either saves it to this znode or applies it to
  * the whole subtree.
  */
-import { computed, ref } from 'vue';
+import { computed, ref, watch } from 'vue';
 import {
   assessAclChange,
   expandAuthSchemeAclEntries,
@@ -85,6 +85,8 @@ const canSave = computed(() => {
 });
 const step = ref<'editing' | 'reviewing' | 'confirmingLockout'>('editing');
 let overwriting = false;
+// A confirmation holds only for the ACL version that the user has reviewed.
+watch([() => current.value?.stat.czxid, () => current.value?.stat.aversion], () => (step.value = 'editing'));
 
 /** Formats an ACL with one entry per line, in zkCli's syntax. */
 const encodeAclAsText = (acl: readonly Acl[]): Uint8Array => encodeUtf8Text(acl.map(formatAcl).join('\n'), false);

@@ -3,7 +3,7 @@
  * Lists the children of a znode with a value preview, the size and the modification time. A click opens a child. A
  * click with a modifier key, or on the checkbox, selects rows for a bulk action.
  */
-import { computed, ref, useTemplateRef, watch } from 'vue';
+import { computed, useTemplateRef, watch } from 'vue';
 import { joinPath } from '../../../../core/model/znode-path.ts';
 import { canRunCommand, listZnodeCommandIds, type NodeCommandId } from '../../base/commands.ts';
 import { findCommandForKeyPress } from '../../base/key-bindings.ts';
@@ -63,8 +63,7 @@ const tree = useTreeStore();
 const workbench = useWorkbenchStore();
 const onScreen = useIsOnScreen();
 const table = useChildrenTable(connectionId, path, () => onScreen.value);
-const { order, filter, failure, isWide, isStale, visibleRange } = table;
-const active = ref<number>(-1);
+const { order, filter, failure, isWide, isStale, isDelayed, isOutdated, active, visibleRange } = table;
 const list = useTemplateRef<{ scrollTo: (offset: number) => void }>('list');
 
 const names = computed(() => table.names.value ?? []);
@@ -145,8 +144,9 @@ watch(
       <span v-if="filter" class="found numeric">{{ count('node.children.found', names.length) }}</span>
       <template v-if="isStale">
         <StaleBadge />
-        <Button size="small" @click="table.list()">{{ t('common.refresh') }}</Button>
+        <Button size="small" @click="table.list(isOutdated)">{{ t('common.refresh') }}</Button>
       </template>
+      <StaleBadge v-else-if="isDelayed" delayed />
     </div>
     <ErrorNote v-if="failure" compact :failure="failure" :title="t('node.children.failed')"
       ><Button size="small" @click="table.list()">{{ t('common.retry') }}</Button></ErrorNote

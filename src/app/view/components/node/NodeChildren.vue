@@ -50,7 +50,14 @@ const addedMode = computed(() => childrenModeExtensions.items.find(({ id }) => i
         {{ t('tree.menu.createChild') }}
       </Button>
     </EmptyState>
-    <ChildrenTab v-else :connection-id="doc.connectionId" :path="doc.path" :refreshed="refreshed" />
+    <!-- An empty list stays mounted, so that it keeps its watch, filter and order. -->
+    <ChildrenTab
+      v-if="!addedMode && !doc.gone"
+      v-show="stat?.numChildren !== 0"
+      :connection-id="doc.connectionId"
+      :path="doc.path"
+      :refreshed="refreshed"
+    />
   </div>
 </template>
 

@@ -81,7 +81,8 @@ function onNote(path: string): void {
   const position = tree.model.locate(path);
   const note = position === null ? null : tree.model.listingOf(position)?.note;
   if (note?.kind === 'denied') commands.run('goToPath');
-  else void (note?.kind === 'wide' ? tree.listAnyway(path) : tree.refresh(path));
+  else if (note?.kind === 'wide' || tree.getChildList(path)?.isOutdated === true) void tree.listAnyway(path);
+  else void tree.refresh(path);
 }
 
 const { buildTreeGroups } = useNodeMenu();

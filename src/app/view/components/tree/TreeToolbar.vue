@@ -30,6 +30,7 @@ const exportCommand = computed(() =>
   <div class="tree-toolbar">
     <h2>{{ t('tree.title') }}</h2>
     <StaleBadge v-if="tree.isStale.value" />
+    <StaleBadge v-else-if="tree.isDelayed.value" delayed />
     <AllowWritesButton v-slot="{ ask }" :connection-id="connection.connectionId">
       <IconButton size="small" :icon="Plus" :label="t('tree.create')" @click="ask" />
     </AllowWritesButton>

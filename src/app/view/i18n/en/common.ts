@@ -12,6 +12,8 @@ export const commonMessages = {
   copyError: 'Copy error details',
   dismiss: 'Dismiss',
   loading: 'Loading…',
+  delayed: 'Delayed',
+  delayedHint: 'Zooscope limits its requests, so some changes to this many znodes take more than 10 seconds to appear.',
   stale: 'Stale',
   staleHint: 'This view shows the last state that was read. The server may have changed since then.',
   more: 'More actions',

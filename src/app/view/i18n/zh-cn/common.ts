@@ -15,6 +15,8 @@ export const commonMessages: TranslationOf<typeof en> = {
   copyError: '复制错误信息',
   dismiss: '关闭通知',
   loading: '正在加载…',
+  delayed: '有延迟',
+  delayedHint: 'Zooscope 会限制请求数量。节点较多，部分变更可能在 10 秒之后才显示。',
   stale: '未同步',
   staleHint: '此处显示的是上次读取的状态，服务器上的内容可能已经变更。',
   more: '更多操作',

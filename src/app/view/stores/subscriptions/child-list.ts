@@ -46,7 +46,7 @@ export function subscribeToChildList({ path, getOrder, ...options }: ChildListOp
         const names = await runTimeSlicedTask(sortJuteNameVector(reply.names, getOrder()));
         return { count, listed: { names, stat }, isOutdated: false };
       }
-      const listed = isConfirmed ? (subscription.value.value?.listed ?? null) : null;
+      const listed = subscription.value.value?.listed ?? null;
       return { count, listed, isOutdated: listed !== null && hasAspectChanged('children', listed.stat, stat) };
     },
   });

@@ -39,6 +39,7 @@ export function subscribeToVisibleRows<N extends RowsCall>(
     changedAtMs = null;
     subscribedPaths.value = visiblePaths.value;
     if (subscribedPaths.value.length > 0) void rows.update();
+    else rows.failure.value = null;
   }
   watch(visiblePaths, (paths, before) => {
     clearTimeout(timer);

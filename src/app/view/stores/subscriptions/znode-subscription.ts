@@ -5,7 +5,7 @@
 
 import { computed, effectScope, getCurrentScope, onScopeDispose, shallowRef, watch } from 'vue';
 import type { Failure } from '../../../contract/shapes.ts';
-import type { OutdatedCause, SubscriptionParam } from '../../../contract/subscriptions.ts';
+import type { OutdatedCause, PollingState, SubscriptionParam } from '../../../contract/subscriptions.ts';
 import { randomId } from '../../base/random-id.ts';
 import { isWindowVisible } from '../../base/window-visibility.ts';
 import { useAppStore } from '../app.ts';
@@ -46,9 +46,12 @@ export class ZnodeSubscription<T> {
   readonly awaitsRefresh = shallowRef(false);
   /** Whether a read that `refresh` or `update` has requested is running. */
   readonly isRefreshing = shallowRef(false);
+  /** Whether there are so many znodes to poll that a change can take more than ten seconds to appear. */
+  readonly isDelayed = computed(() => this.#polling.value === 'delayed');
   readonly status = computed((): SubscriptionStatus => {
     if (!this.#hasResult) return 'loading';
-    if (this.#source.value === null || this.#isOverdue.value || this.awaitsRefresh.value) return 'stale';
+    if (this.#source.value === null || this.#polling.value === 'stalled') return 'stale';
+    if (this.#isOverdue.value || this.awaitsRefresh.value) return 'stale';
     return this.failure.value === null ? 'live' : (STATUS_BY_CODE[this.failure.value.code] ?? 'stale');
   });
 
@@ -69,6 +72,7 @@ export class ZnodeSubscription<T> {
   #id: string | null = null;
   #isOutdated = false;
   readonly #isOverdue = shallowRef(false);
+  readonly #polling = shallowRef<PollingState>('timely');
   #overdueTimer: ReturnType<typeof setTimeout> | undefined;
   #readAtMs = -Infinity;
   #repeatTimer: ReturnType<typeof setTimeout> | undefined;
@@ -88,6 +92,11 @@ export class ZnodeSubscription<T> {
         (isActive, _before, onCleanup) => isActive && onCleanup(this.#activate()),
         { immediate: true, flush: 'sync' },
       );
+      // A new link starts the subscription again in the backend.
+      watch(
+        () => this.#app.link.opened,
+        () => (this.#polling.value = 'timely'),
+      );
       watch(this.#source, () => this.#onOutdated('session'), { flush: 'sync' });
       watch(
         () => this.awaitsRefresh.value && this.#app.settings.liveRefresh,
@@ -98,6 +107,8 @@ export class ZnodeSubscription<T> {
 
   /** Reads everything again, even if the subscription is not shown. Never rejects. */
   refresh(): Promise<void> {
+    // An automatic read may be waiting in the backend for its request budget.
+    if (!this.isRefreshing.value) this.#abort?.abort();
     return this.#enqueue(true, true);
   }
 
@@ -138,11 +149,16 @@ export class ZnodeSubscription<T> {
     const stopListening = backend.on('subscriptions.outdated', (event) => {
       if (event.id === id) this.#onOutdated(event.cause);
     });
+    const stopPollingEvents = backend.on('subscriptions.polling', (event) => {
+      if (event.id === id) this.#polling.value = event.state;
+    });
     this.#markOutdated();
     void this.#enqueue(false, false);
     return () => {
       this.#id = null;
       stopListening();
+      stopPollingEvents();
+      this.#polling.value = 'timely';
       this.#pacer.stop();
       this.#cancelRepeat();
       this.#clearOverdue();

@@ -48,6 +48,7 @@ export class ZnodeTreeController {
       ({ status }) => status.value === 'stale',
     ),
   );
+  readonly isDelayed = computed(() => this.#rows.isDelayed.value);
   readonly #options: ConnectionTreeOptions;
   readonly #listings: TreeListings;
   readonly #rows: ZnodeSubscription<RowsByPath<'tree.stats'>>;
@@ -138,18 +139,23 @@ export class ZnodeTreeController {
   async expand(node: TreeNodeRef): Promise<void> {
     const path = this.model.pathOf(node);
     if (this.model.listingOf(node) !== undefined) this.#change(() => this.model.expand(node));
-    await this.#open(path);
+    await this.#open(path, { depth: node.listing.depth });
     this.#saveState();
   }
 
-  async #open(path: string, all = false): Promise<void> {
+  /** @param options `depth` tells the rows apart if the znode also has one below an extra root. */
+  async #open(
+    path: string,
+    { all = false, depth }: { readonly all?: boolean; readonly depth?: number } = {},
+  ): Promise<void> {
     const listings = this.#listings;
     listings.opening.add(path);
     listings.reconcile();
     await (all ? listings.find(path)?.refresh(true) : listings.find(path)?.subscription.update());
     // The user may have collapsed the znode meanwhile.
-    if (listings.opening.delete(path))
-      this.#change(() => this.model.locateAll(path).forEach((node) => this.model.expand(node)));
+    if (!listings.opening.delete(path)) return;
+    const node = this.model.locateAll(path).find(({ listing }) => listing.depth === (depth ?? listing.depth));
+    this.#change(() => node && this.model.expand(node));
   }
 
   collapse(node: TreeNodeRef): void {
@@ -173,7 +179,7 @@ export class ZnodeTreeController {
 
   /** Lists and expands a znode, however many children it has. */
   listAnyway(path: string): Promise<void> {
-    return this.#open(path, true);
+    return this.#open(path, { all: true });
   }
 
   /** Reads the children of an expanded znode again, and the details of the visible rows. */
