@@ -181,7 +181,7 @@ describeWithPrerequisites(['chromium', 'java', 'zookeeper', 'kazoo'], 'a znode w
     await getChildrenPlaceholderRow(page, WIDE_PATH).getByRole('button', { name: 'List children' }).click();
     await getTreeRow(page, childPath(0)).waitFor();
     await suite.other.create(`${WIDE_PATH}/a-newcomer`, '');
-    const note = getChildrenPlaceholderRow(page, WIDE_PATH).getByText('Changed since the last refresh');
+    const note = getChildrenPlaceholderRow(page, WIDE_PATH).getByText('List has changed');
     await note.waitFor();
     await captureScreenshot(page, 'wide-changed');
     expect((await listOperationsOn(api, WIDE_PATH)).filter((operation) => /children/i.test(operation))).toHaveLength(1);

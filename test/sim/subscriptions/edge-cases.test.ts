@@ -172,16 +172,18 @@ describe('visible rows', () => {
   });
 
   test.each(['name', 'size'] as const)(
-    'keep the cursor on its child when others move it, in descending order of %s',
+    'keep the cursor and the scroll position when others add a child, in descending order of %s',
     async (by) => {
       const world = await SubscriptionWorld.start(['/a', '/a/b', '/a/c', '/a/d']);
       const table = world.openChildren('/a');
       table.order.value = { by, descending: true };
       await world.advance(500);
       table.active.value = 1;
+      table.visibleRange.value = [1, 2];
       await world.create('/a/e');
       await world.advance(500);
       expect([table.active.value, table.names.value?.at(2)]).toEqual([2, 'c']);
+      expect(table.shift.value).toEqual({ rows: 1 });
       await world.delete('/a/c');
       await world.advance(500);
       expect(table.active.value).toBe(-1);

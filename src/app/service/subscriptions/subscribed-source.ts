@@ -71,7 +71,7 @@ export function createSubscribedSource(deps: SubscribedSourceDeps): ZnodeTreeSou
         countBytes: (result) => (result.kind === 'listed' ? result.names.length : 0),
       }),
     read: (path, signal, newest) =>
-      reads.read({
+      reads.read<NodeReadResult>({
         name: 'data',
         path,
         aspect: 'stat',

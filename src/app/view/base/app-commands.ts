@@ -146,7 +146,10 @@ export const BUILT_IN_COMMANDS = defineCommandTable({
     menu: 'file:close',
     keywords: ['disconnect', 'quit', '断开'],
   },
-  settings: { menu: 'file:settings', keywords: ['preferences', 'options', '首选项', '选项'] },
+  settings: {
+    menu: 'file:settings',
+    keywords: ['preferences', 'options', 'auto-refresh', '首选项', '选项', '自动刷新'],
+  },
 
   refreshBranch: {
     icon: RefreshCw,

@@ -45,6 +45,8 @@ export interface ChildrenTable {
   readonly isOutdated: ComputedRef<boolean>;
   /** The index of the row with the keyboard cursor, or -1. It stays on its child when the rows move. */
   readonly active: ShallowRef<number>;
+  /** The number of rows added (negative: removed) above the viewport. The view scrolls by this amount. */
+  readonly shift: ShallowRef<{ readonly rows: number }>;
   readonly failure: ComputedRef<Failure | null>;
   /** The indexes of the first and last visible rows. The view sets them. */
   readonly visibleRange: ShallowRef<readonly [number, number]>;
@@ -100,20 +102,36 @@ function useFiltered(
   return found;
 }
 
-function useRowCursor(
-  names: Readonly<Ref<ChildNames | null>>,
-  order: Readonly<Ref<ChildrenSortOrder>>,
-): ShallowRef<number> {
+/** Keeps the cursor and the viewport on their children when other clients add, remove or reorder rows. */
+function useRowAnchors({
+  names,
+  order,
+  filter,
+  visibleRange,
+}: Pick<ChildrenTable, 'names' | 'order' | 'filter' | 'visibleRange'>): Pick<ChildrenTable, 'active' | 'shift'> {
   const active = shallowRef(-1);
+  const shift = shallowRef({ rows: 0 });
+  let applied = { order: order.value, filter: filter.value };
   watch(names, (now, before) => {
-    const name = active.value < 0 ? undefined : before?.at(active.value);
     const { by, descending } = order.value;
-    if (name === undefined || now === null) active.value = -1;
-    else
-      active.value =
-        by === 'name' ? findNameIndex(now, name, { ...NATURAL_NAME_ORDER, descending }) : [...now].indexOf(name);
+    const findNewIndex = (index: number): number => {
+      const name = index < 0 ? undefined : before?.at(index);
+      if (name === undefined || now === null) return -1;
+      return by === 'name' ? findNameIndex(now, name, { ...NATURAL_NAME_ORDER, descending }) : [...now].indexOf(name);
+    };
+    active.value = findNewIndex(active.value);
+    const isUserChange = applied.order !== order.value || applied.filter !== filter.value;
+    applied = { order: order.value, filter: filter.value };
+    const [first, last] = visibleRange.value;
+    if (isUserChange || first === 0) return;
+    // The median ignores a single row that has moved elsewhere because of its new size or time.
+    const moves = Array.from({ length: last + 1 - first }, (_, offset) => first + offset)
+      .flatMap((index) => (findNewIndex(index) === -1 ? [] : [findNewIndex(index) - index]))
+      .sort((a, b) => a - b);
+    const rows = moves[moves.length >> 1] ?? 0;
+    if (rows !== 0) shift.value = { rows };
   });
-  return active;
+  return { active, shift };
 }
 
 /** Returns the names from index `first` to index `last`, inclusive, without decoding the other names. */
@@ -162,7 +180,7 @@ export function useChildrenTable(connectionId: string, path: string, isShown: ()
     filter,
     visibleRange,
     summaryOf,
-    active: useRowCursor(names, order),
+    ...useRowAnchors({ names, order, filter, visibleRange }),
     isDelayed: rows.isDelayed,
     isOutdated: computed(() => children.value?.isOutdated === true),
     count: computed(() => children.value?.count ?? 0),

@@ -72,6 +72,7 @@ onMounted(() => void lenses.find(connectionId));
   >
     <template #tools>
       <RefreshControl
+        is-manual
         :at-ms="state.search?.atMs"
         :requests="state.search?.requests"
         @refresh="lenses.find(connectionId)"

@@ -106,6 +106,7 @@ watch(
       <Button v-if="reportState.running" @click="reportState.running.abort()">{{ t('search.walk.stop') }}</Button>
       <RefreshControl
         v-else-if="isConnected"
+        is-manual
         :at-ms="file ? null : report?.atMs"
         :requests="report?.requests"
         @refresh="read()"

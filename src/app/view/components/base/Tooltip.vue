@@ -34,7 +34,8 @@ const closeSoon = (): void => setAnchor(null, CLOSE_DELAY_MS);
 const listeners = {
   onPointerenter: ({ target, pointerType }: PointerEvent) =>
     pointerType !== 'touch' && setAnchor(target, OPEN_DELAY_MS),
-  onPointerleave: closeSoon,
+  // The pointer can move onto an explanation, but a button's label must not cover the next button.
+  onPointerleave: ({ target }: PointerEvent) => (target instanceof HTMLButtonElement ? close() : closeSoon()),
   // When a menu closes, the focus returns to the menu's button. That focus event must not open the tooltip.
   onFocus: ({ target }: FocusEvent) => (target as HTMLElement).matches(':focus-visible') && setAnchor(target),
   onBlur: close,

@@ -64,7 +64,8 @@ const workbench = useWorkbenchStore();
 const onScreen = useIsOnScreen();
 const table = useChildrenTable(connectionId, path, () => onScreen.value);
 const { order, filter, failure, isWide, isStale, isDelayed, isOutdated, active, visibleRange } = table;
-const list = useTemplateRef<{ scrollTo: (offset: number) => void }>('list');
+const list = useTemplateRef<{ scrollTo: (offset: number) => void; shift: (by: number) => void }>('list');
+watch(table.shift, ({ rows }) => list.value?.shift(rows * ROW_PX), { flush: 'sync' });
 
 const names = computed(() => table.names.value ?? []);
 const allNames = computed(() => [...names.value]);

@@ -7,6 +7,7 @@ import { useAclStore } from '../../stores/acl.ts';
 import { useConnectionsStore } from '../../stores/connections.ts';
 import { useInspectorPreferencesStore } from '../../stores/inspector-preferences.ts';
 import { useNodeStore } from '../../stores/node.ts';
+import { useTreeStore } from '../../stores/tree.ts';
 import { listUnsavedDescendants } from '../../stores/unsaved.ts';
 import { useWorkbenchStore } from '../../stores/workbench.ts';
 import EmptyState from '../base/EmptyState.vue';
@@ -93,6 +94,8 @@ const refreshCount = ref<number>(0);
 function refresh(): void {
   refreshCount.value++;
   void dataSubscription.refresh();
+  const tree = useTreeStore().of(connectionId);
+  if (tree.isStale.value) void tree.refresh(path);
   if (access.value.capabilities.acls) void aclSubscription.refresh();
 }
 

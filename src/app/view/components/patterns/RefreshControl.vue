@@ -12,6 +12,8 @@ import Button from '../base/Button.vue';
 const { atMs = null, requests = null } = defineProps<{
   atMs?: number | null | undefined;
   requests?: number | null | undefined;
+  /** Whether the view changes only when the user refreshes it. */
+  isManual?: boolean | undefined;
   busy?: boolean | undefined;
   disabled?: boolean | undefined;
 }>();
@@ -22,7 +24,9 @@ const cost = computed(() => (requests === null ? undefined : count('common.reque
 </script>
 
 <template>
-  <span v-if="atMs" class="updated numeric" :title="cost">{{ t('common.updatedAt', { time: time(atMs) }) }}</span>
+  <span v-if="atMs" class="updated numeric" :title="cost">{{
+    t(isManual ? 'common.notLiveSince' : 'common.updatedAt', { time: time(atMs) })
+  }}</span>
   <Button :icon="RefreshCw" :busy="busy" :disabled="disabled" :aria-description="cost" @click="emit('refresh')">{{
     t('common.refresh')
   }}</Button>

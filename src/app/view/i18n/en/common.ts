@@ -40,6 +40,7 @@ export const commonMessages = {
   },
   readAt: 'read at {time}',
   requestCount: '{n} request sent | {n} requests sent',
+  notLiveSince: 'Not live: read at {time}',
   updatedAt: 'Updated {time}',
   readWith: 'read at {time} with {n} request | read at {time} with {n} requests',
   openNode: 'Open znode',

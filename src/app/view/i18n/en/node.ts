@@ -15,6 +15,7 @@ export const nodeMessages = {
   },
   status: {
     unsaved: 'Unsaved changes',
+    editBase: 'Your edit is based on version {version}',
     showEdits: 'Show in {tab}',
     null: 'No data',
     empty: 'Empty',
@@ -216,7 +217,7 @@ export const nodeMessages = {
     empty: 'Add at least one entry.',
     masked:
       'The server hides the digest hashes because this session lacks ADMIN permission. Editing is disabled, because saving would overwrite the real hashes.',
-    conflict: 'Another client changed the ACL. Nothing was written.',
+    conflict: 'Another client changed the ACL. Your edit is not saved. Choose which ACL to keep.',
     theirs: 'On the server now',
     mine: 'Your edit',
     overwrite: 'Overwrite',

@@ -20,7 +20,7 @@ export const treeMessages = {
   gone: 'This znode no longer exists',
   missing: 'This znode does not exist',
   wide: '{count} children',
-  changed: 'Changed since the last refresh',
+  changed: 'List has changed',
   rootLocked: 'Cannot list the children of the root',
   openPath: 'Go to path',
   openNearest: 'Open {path}',

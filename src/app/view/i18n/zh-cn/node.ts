@@ -17,6 +17,7 @@ export const nodeMessages: TranslationOf<typeof en> = {
   },
   status: {
     unsaved: '有未保存的修改',
+    editBase: '您的修改基于版本 {version}',
     showEdits: '在“{tab}”中查看',
     null: '无数据',
     empty: '空',
@@ -209,7 +210,7 @@ export const nodeMessages: TranslationOf<typeof en> = {
     },
     empty: '请至少添加一个条目。',
     masked: '当前会话没有 ADMIN 权限，服务器隐藏了 digest 哈希值。保存会覆盖真实的哈希值，因此已禁止编辑。',
-    conflict: '其他客户端已修改此 ACL，您的修改未写入。',
+    conflict: '其他客户端已修改此 ACL，您的修改尚未保存。请选择要保留的 ACL。',
     theirs: '服务器上的当前 ACL',
     mine: '您的修改',
     overwrite: '覆盖',

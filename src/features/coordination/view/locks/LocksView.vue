@@ -58,7 +58,7 @@ const deadlockPaths = ref<readonly string[]>([]);
 const searching = ref<boolean>(false);
 
 const onScreen = useIsOnScreen();
-const { status } = store.use(connectionId, () => onScreen.value);
+const { status, isDelayed } = store.use(connectionId, () => onScreen.value);
 const state = computed(() => store.of(connectionId));
 const scannedPaths = computed(() => state.value.report?.scannedPaths ?? []);
 const findings = computed(() => (state.value.report === null ? [] : selectRecipeFindings(state.value.report, false)));
@@ -215,7 +215,11 @@ function showFinding(finding: Finding): void {
       />
     </template>
     <template #about
-      ><RecipeScanStatus :connection-id="connectionId" :is-stale="status === 'stale'" @further="searching = true"
+      ><RecipeScanStatus
+        :connection-id="connectionId"
+        :is-delayed="isDelayed"
+        :is-stale="status === 'stale'"
+        @further="searching = true"
     /></template>
 
     <RecipeFindingList

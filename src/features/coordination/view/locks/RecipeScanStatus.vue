@@ -14,7 +14,7 @@ import { useCoordinationStore } from '../store.ts';
 /** The maximum number of scanned paths that are listed. An ellipsis replaces the rest. */
 const MAX_PATHS_SHOWN = 4;
 
-const { connectionId, isStale } = defineProps<{ connectionId: string; isStale: boolean }>();
+const { connectionId, isStale } = defineProps<{ connectionId: string; isStale: boolean; isDelayed: boolean }>();
 const emit = defineEmits<{ further: [] }>();
 const { t, count } = useText();
 const { number, time } = useFormat();
@@ -33,6 +33,7 @@ const scannedPathsText = computed(() => {
 
 <template>
   <StaleBadge v-if="state.report && (isStale || isFrozen)" />
+  <StaleBadge v-else-if="isDelayed" delayed />
   <template v-if="state.search">
     <span>{{ t('coordination.locks.below', { path: state.search.path }) }}</span>
     <span>{{

@@ -54,7 +54,7 @@ const searching = ref<boolean>(false);
 const registering = ref<boolean>(false);
 
 const onScreen = useIsOnScreen();
-const { status } = store.use(connectionId, () => onScreen.value);
+const { status, isDelayed } = store.use(connectionId, () => onScreen.value);
 const state = computed(() => store.of(connectionId));
 const findings = computed(() => (state.value.report === null ? [] : selectRecipeFindings(state.value.report, true)));
 const services = computed(() => (state.value.report?.found ?? []).filter(({ kind }) => kind === 'service'));
@@ -168,7 +168,11 @@ function selectNewInstance(path: string): void {
       />
     </template>
     <template #about
-      ><RecipeScanStatus :connection-id="connectionId" :is-stale="status === 'stale'" @further="searching = true"
+      ><RecipeScanStatus
+        :connection-id="connectionId"
+        :is-delayed="isDelayed"
+        :is-stale="status === 'stale'"
+        @further="searching = true"
     /></template>
 
     <RecipeFindingList
