@@ -1,0 +1,24 @@
+/** Starts and stops the servers and windows of a test file. */
+
+import { afterAll, beforeAll } from 'vitest';
+import { WindowDriver } from './driver.ts';
+import { startModelServers, type ModelServers } from './servers.ts';
+
+/** Call this inside a `describe`. The returned list is filled before the first test. */
+export function setUpModelWindows(defaultServer: string, count: number): readonly WindowDriver[] {
+  const drivers: WindowDriver[] = [];
+  let servers: ModelServers | undefined;
+  beforeAll(async () => {
+    servers = await startModelServers(defaultServer);
+    for (let index = 0; index < count; index++) {
+      const driver = new WindowDriver(servers, index, count);
+      drivers.push(driver);
+      await driver.start();
+    }
+  });
+  afterAll(async () => {
+    await Promise.all(drivers.map((driver) => driver.stop()));
+    await servers?.stop();
+  });
+  return drivers;
+}
