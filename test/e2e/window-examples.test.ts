@@ -26,6 +26,7 @@ const EXAMPLES = {
   'the editor shows changes during and after the loss of the backend link': `select ${A}; loseLink; set ${A}; recover; set ${A}`,
   'an open znode comes back when it is recreated with its parent': `select ${A}; delete /billing; create ${A}; select ${A}`,
   'a watched, expanded znode shows a child that was created during a disconnect': `watch /billing recursive; expand /billing; disconnect; create /billing/tax; recover`,
+  'an edited leaf that becomes unreadable says so in its Children tab': `select ${A}; edit; show List; setAcl ${A} private`,
   'closed tabs leave no watches on the server': `connection chroot; ${OPEN_AND_CLOSE_TABS}; checkWatches`,
 };
 

@@ -4,6 +4,7 @@ import { FileCog, Search, WrapText } from '@lucide/vue';
 import { computed, defineAsyncComponent, ref, useTemplateRef, watch } from 'vue';
 import { flushPendingEdits } from '../../base/pending-edits.ts';
 import HexEditor from '../../editor/HexEditor.vue';
+import MonacoEditor from '../../editor/MonacoEditor.vue';
 import type { EditorKeyboardState } from '../../editor/tab-focus-escape.ts';
 import { VALUE_LAYER_CODECS } from '../../../../core/values/layers.ts';
 import { BINARY_FORMAT_READERS } from '../../../../core/values/readers.ts';
@@ -47,7 +48,6 @@ import { useSaveNodeValue } from './use-save-value.ts';
 import { useValueEditorModel } from './use-value-view.ts';
 import ViewModeSelect from './ViewModeSelect.vue';
 
-const MonacoEditor = defineAsyncComponent(() => import('../../editor/MonacoEditor.vue'));
 const ValueTable = defineAsyncComponent(() => import('../value/ValueTable.vue'));
 
 const { doc, access } = defineProps<{ doc: NodeEditorState; access: ZnodeEditRestrictions }>();
@@ -61,7 +61,7 @@ const nodes = useNodeStore();
 const toasts = useToastsStore();
 const dialogs = useDialogsStore();
 const inspector = useInspectorPreferencesStore();
-type Editor = InstanceType<(typeof import('../../editor/MonacoEditor.vue'))['default']>;
+type Editor = InstanceType<typeof MonacoEditor>;
 const storedEditor = useTemplateRef<Editor>('storedEditor');
 const readingEditor = useTemplateRef<Editor>('readingEditor');
 const fixedEditor = useTemplateRef<Editor>('fixedEditor');

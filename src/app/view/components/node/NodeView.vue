@@ -171,7 +171,7 @@ useCommandHandler(
               </template>
               <template v-else-if="tab === 'children'">
                 <NodeChildren
-                  v-if="doc.base"
+                  v-if="doc.base && doc.failure?.code !== 'NoAuth'"
                   v-model:mode="childrenMode"
                   :doc="doc"
                   :access="access"
