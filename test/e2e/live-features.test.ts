@@ -1,4 +1,4 @@
-/** Tests that Key/value, Locks and Services follow another client's changes, also after the session has expired. */
+/** Tests that views follow another client's changes, also after the session has expired. */
 
 import { setTimeout as sleep } from 'node:timers/promises';
 import type { Page } from 'playwright-core';
@@ -10,6 +10,9 @@ import { captureScreenshotVariants } from './support/browser.ts';
 import { setUpBrowserSuite } from './support/suite.ts';
 import {
   clickTreeRowMenuItem,
+  navigateToNode,
+  selectNodeTab,
+  waitForEditorText,
   readDisplayedSessionId,
   retryUntilPasses,
   waitUntilConnected,
@@ -42,6 +45,55 @@ describeWithPrerequisites(['chromium', 'java', 'zookeeper', 'kazoo'], 'live feat
     }
     return { page, app, expireSession };
   }
+
+  test('a hidden window removes its watches, and catches up when it is shown', async () => {
+    await suite.other.create('/hidden', 'first');
+    const { page } = await suite.open();
+    const setVisibility = (value: string) =>
+      page.evaluate((state) => {
+        Object.defineProperty(document, 'visibilityState', { value: state, configurable: true });
+        document.dispatchEvent(new Event('visibilitychange'));
+      }, value);
+    await navigateToNode(page, '/hidden');
+    await waitForEditorText(page, '/hidden', 'first');
+    expect(await suite.server.fourLetterWord('wchp')).toContain('/hidden');
+    await setVisibility('hidden');
+    await retryUntilPasses(async () => expect(await suite.server.fourLetterWord('wchp')).not.toContain('/hidden'));
+    await suite.other.set('/hidden', 'second');
+    await setVisibility('visible');
+    await waitForEditorText(page, '/hidden', 'second');
+  });
+
+  test("another client's ACL change withdraws the confirmation for an ACL", async () => {
+    await suite.other.create('/reviewed', '');
+    const { page, app } = await suite.open();
+    await navigateToNode(page, '/reviewed');
+    await selectNodeTab(page, 'ACL');
+    await page.getByRole('checkbox', { name: /admin/i }).click();
+    await page.keyboard.press('ControlOrMeta+s');
+    const confirm = page.getByRole('button', { name: 'Save anyway' });
+    await confirm.waitFor();
+    await suite.other.setAcl('/reviewed', [{ perms: 17, scheme: 'world', id: 'anyone' }]);
+    await confirm.waitFor({ state: 'detached' });
+    await page.getByText('Another client changed the ACL.').waitFor();
+    await captureScreenshotVariants(app, page, 'live-acl-conflict');
+  });
+
+  test('Children keeps its rows in place, and says when it has too many children to poll in time', async () => {
+    for (let n = 100; n < 160; n++) await suite.other.create(`/topics/t-${n}`, 'x'.repeat(2_000), { makepath: true });
+    const { page, app } = await suite.open();
+    await navigateToNode(page, '/topics');
+    await selectNodeTab(page, 'Children');
+    for (const key of ['ArrowDown', 'End']) await page.getByRole('listbox').press(key);
+    const row = page.getByRole('option').filter({ hasText: 't-155' });
+    const before = await row.boundingBox();
+    await suite.other.create('/topics/audit', '');
+    await page.locator('[role=option][aria-setsize="61"]').first().waitFor();
+    await retryUntilPasses(async () => expect(await row.boundingBox()).toEqual(before));
+    await page.getByRole('button', { name: 'Size', exact: true }).click();
+    await page.locator('.children').getByText('Delayed').waitFor({ timeout: 60_000 });
+    await captureScreenshotVariants(app, page, 'live-delayed');
+  });
 
   test('Key/value follows both sides, and keeps a draft through a change, a deletion and an expiry', async () => {
     const { other } = suite;

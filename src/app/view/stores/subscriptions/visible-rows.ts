@@ -7,9 +7,8 @@ import { createStableComputed } from '../../base/stable-computed.ts';
 import { getBackend } from '../backend.ts';
 import { ZnodeSubscription } from './znode-subscription.ts';
 
+/** This is shorter than the pause between automatic listings, so rows that keep changing are still read. */
 const SCROLL_DEBOUNCE_MS = 80;
-/** Rows that never stop changing are read after this time anyway. */
-const MAX_DEBOUNCE_MS = 1_000;
 
 type RowsCall = 'tree.stats' | 'node.summaries';
 export type RowsByPath<N extends RowsCall> = ReadonlyMap<string, CommandResult<N>[number]>;
@@ -34,17 +33,14 @@ export function subscribeToVisibleRows<N extends RowsCall>(
     },
   });
   let timer: ReturnType<typeof setTimeout> | undefined;
-  let changedAtMs: number | null = null;
   function subscribeNow(): void {
-    changedAtMs = null;
     subscribedPaths.value = visiblePaths.value;
     if (subscribedPaths.value.length > 0) void rows.update();
     else rows.failure.value = null;
   }
   watch(visiblePaths, (paths, before) => {
     clearTimeout(timer);
-    changedAtMs ??= performance.now();
-    if (paths.length === 0 || before.length === 0 || performance.now() - changedAtMs > MAX_DEBOUNCE_MS) subscribeNow();
+    if (paths.length === 0 || before.length === 0) subscribeNow();
     else timer = setTimeout(subscribeNow, SCROLL_DEBOUNCE_MS);
   });
   onScopeDispose(() => clearTimeout(timer));
