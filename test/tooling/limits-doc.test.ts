@@ -56,6 +56,8 @@ import { MAX_OPEN_FILES } from '../../src/app/service/sources/opened-files.ts';
 import { MAX_JOB_ITEMS } from '../../src/app/service/jobs/job-items.ts';
 import { MAX_RUNNING_JOBS } from '../../src/app/service/jobs/job-service.ts';
 import { MAX_BASELINE_BYTES } from '../../src/app/service/watches/baseline.ts';
+import { MAX_COMPARISON_BYTES } from '../../src/app/service/watches/gap-comparison.ts';
+import { MAX_KNOWN_ZNODES } from '../../src/app/service/watches/known-znodes.ts';
 import { MAX_WATCH_READS_PER_SECOND } from '../../src/app/service/watches/read-scheduler.ts';
 import { MAX_USER_WATCHES } from '../../src/app/service/watches/watches-service.ts';
 import { MAX_INDEXED_NODES } from '../../src/core/transfer/format/index-file.ts';
@@ -140,6 +142,7 @@ const LIMITS: Readonly<Record<string, string>> = {
   'Listed sessions': formatNumber(MAX_REPORTED_SESSIONS),
   'Undo history': `${formatMebibytes(MAX_HISTORY_BYTES)}, ${formatNumber(MAX_HISTORY_OPERATIONS)} operations`,
   'Initial data cached per watch': `${formatNumber(MAX_BASELINE_ZNODES)} znodes, ${formatMebibytes(MAX_BASELINE_BYTES)}`,
+  'Watched znodes compared after a disconnection': `${formatNumber(MAX_KNOWN_ZNODES)} znodes, of which ${formatNumber(MAX_BASELINE_ZNODES)} new, and ${formatMebibytes(MAX_COMPARISON_BYTES)}`,
   'Data reads triggered by watches, per connection': `${MAX_WATCH_READS_PER_SECOND} per second`,
   'Data in watch events': `${MAX_WATCH_VALUE_BYTES / 1024} KiB each, ${formatMebibytes(MAX_RETAINED_VALUE_BYTES)} in total`,
   'Watch events or logged requests per connection': formatNumber(
