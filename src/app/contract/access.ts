@@ -94,6 +94,10 @@ export const createPlainTcpAccessSettings = (): AccessSettings => ({ tls: null, 
 export const usesSshOrKubectlTunnel = ({ ssh, kubernetes }: AccessSettings): boolean =>
   ssh !== null || kubernetes !== undefined;
 
+/** Returns the host of an SSH destination, without the user. */
+export const getSshHost = ({ destination }: SshTunnelSettings): string =>
+  destination.replace(/^(?:.*@|ssh:\/\/)/, '').toLowerCase();
+
 /** Returns a key that identifies the Kubernetes cluster and namespace, or undefined if Kubernetes is not used. */
 export const getKubernetesClusterAndNamespaceKey = ({ kubernetes }: AccessSettings): string | undefined =>
   kubernetes && JSON.stringify([kubernetes.kubeconfig, kubernetes.context, kubernetes.namespace]);

@@ -158,6 +158,8 @@ export const ConnectionState = v.object({
   juteMaxBuffer: v.number(),
   /** Whether the saved profile has changed since the session opened. The changes apply to the next session. */
   outdated: v.boolean(),
+  /** Whether the saved profile now has other servers, another route or another chroot. */
+  retargeted: v.optional(v.boolean()),
   /**
    * Whether the user must act before the connection can succeed, for example by changing the settings or answering a
    * prompt.
@@ -178,6 +180,7 @@ export const SessionCloseImpact = v.object({
    */
   ephemerals: EphemeralSampleSchema,
   outdated: v.boolean(),
+  retargeted: v.optional(v.boolean()),
 });
 export type SessionCloseImpact = v.InferOutput<typeof SessionCloseImpact>;
 
@@ -291,8 +294,8 @@ export const connectionCommands = {
   'connections.open': defineCommand('admin', v.object({ profileId: v.string() }), ConnectionState),
   'connections.close': defineCommand('admin', ConnectionRefSchema, v.null()),
   /**
-   * Replaces the session with a new one that uses the saved settings. The `connectionId` is unchanged, and the user's
-   * watches are set again.
+   * Replaces the session with a new one that uses the saved settings. The user's watches are set again. If the
+   * connection is `retargeted`, it is closed, and the result has a new `connectionId`.
    */
   'connections.reopen': defineCommand('admin', ConnectionRefSchema, ConnectionState),
   /** Creates the chroot znode and its missing ancestors, then opens a new session. */

@@ -8,6 +8,7 @@ import { isInSubtree } from '../../core/model/znode-path.ts';
 import { defineCommand } from './define.ts';
 import { CountSchema, NodePathSchema } from './shapes.ts';
 import { TransferAction, TransferJob, TransferZnodeDetails } from './jobs.ts';
+import { EnsembleTarget } from './target.ts';
 
 /** One user action in the undo journal, such as a save, an ACL change, a deletion or a transfer job. */
 export const HistoryOperation = v.object({
@@ -16,6 +17,8 @@ export const HistoryOperation = v.object({
   /** The name of the connection, for display. */
   ensemble: v.string(),
   profileId: v.string(),
+  /** Where the operation wrote. Operations recorded by older releases lack it. */
+  target: v.optional(EnsembleTarget),
   kind: v.picklist(['setData', 'setAcl', 'delete', 'transfer', 'undo', 'create']),
   /** The affected znode, or the root of the affected subtree. */
   path: NodePathSchema,
@@ -39,6 +42,8 @@ export const HistoryOperation = v.object({
   state: v.picklist(['kept', 'done', 'undone', 'partly']),
 });
 export type HistoryOperation = v.InferOutput<typeof HistoryOperation>;
+
+export type OperationOrigin = Pick<HistoryOperation, 'ensemble' | 'profileId' | 'target'>;
 
 export const HistoryEntry = v.object({
   /** The zero-based position of the entry in its operation. */
@@ -69,6 +74,8 @@ const UndoRequestSchema = v.object({
   operationId: v.string(),
   indexes: v.nullable(v.array(CountSchema)),
   conflicts: v.picklist(['leave', 'overwrite']),
+  /** Whether the user has confirmed the connection's target, although it is not the recorded one. */
+  confirmTarget: v.optional(v.boolean()),
 });
 export type UndoRequest = v.InferOutput<typeof UndoRequestSchema>;
 

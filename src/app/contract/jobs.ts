@@ -16,6 +16,7 @@ import {
   StatSchema,
   NodePathSchema,
 } from './shapes.ts';
+import { EnsembleTarget } from './target.ts';
 
 /** Selects the changes that one session made at or below a path, in a server's transaction logs. */
 export const SessionChangeSelector = v.object({
@@ -214,6 +215,8 @@ export const TransferJob = v.object({
   toName: v.nullable(v.string()),
   /** Maps the connection IDs in `work` to profile IDs, which remain valid after the connections close. */
   profiles: v.optional(v.record(v.string(), v.string())),
+  /** Maps the connection IDs in `work` to their targets. Jobs of older releases lack it. */
+  targets: v.optional(v.record(v.string(), EnsembleTarget)),
   state: TransferJobStatus,
   phase: v.picklist(['checking', 'running', 'ranking', 'counters', 'verifying', 'removing', 'finished']),
   startedAtMs: v.number(),
@@ -333,7 +336,12 @@ export const transferCommands = {
   /** Pauses, resumes, cancels or removes a job. `resume` also continues a stopped, cancelled or interrupted job. */
   'jobs.control': defineCommand(
     'admin',
-    v.object({ jobId: v.string(), action: v.picklist(['pause', 'resume', 'cancel', 'forget']) }),
+    v.object({
+      jobId: v.string(),
+      action: v.picklist(['pause', 'resume', 'cancel', 'forget']),
+      /** Whether the user has confirmed the targets, after `resume` failed with TargetUnconfirmed. */
+      confirmTarget: v.optional(v.boolean()),
+    }),
     v.object({}),
   ),
   'jobs.setRate': defineCommand(

@@ -178,6 +178,7 @@ const ADVICE_BY_CODE: Readonly<Record<BuiltInFailureCode, BuiltInAdvice>> = {
   JobRuns: advice('app', null),
   NotResumable: advice('app', null),
   UnknownOperation: advice('app', null),
+  TargetUnconfirmed: advice('request', null),
   OtherEnsemble: advice('request', null),
   HistoryDamaged: advice('app', null),
   NotUndoable: advice('request', null),

@@ -56,6 +56,8 @@ export interface ClientOptions {
    * The known product and version of the server. Set this for an embedded server, so that the client does not probe it.
    */
   readonly knownServer?: ProbedServerProperties | undefined;
+  /** Called immediately before each write is sent. If it returns an error, the write fails with it and is not sent. */
+  readonly checkWrite?: (() => ZooError | null) | undefined;
   readonly transport: Transport;
   readonly clock: Clock;
   readonly random: Random;

@@ -119,6 +119,7 @@ export class ClientEngine {
       clock: this.#clock,
       logger,
       deliveries: this.deliveries,
+      checkWrite: options.checkWrite,
     });
     this.#renewal = { exchange: this.exchange, requestBytesMax, logger };
     this.identifier = new ServerCapabilityDetector({

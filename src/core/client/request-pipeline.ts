@@ -25,6 +25,7 @@ import { PendingCalls, type PendingCallLimits } from './pending-calls.ts';
 import { toRequestRecord } from './request-record.ts';
 import type { ServerAddress } from './transport.ts';
 import { ZkWatchManager } from './zk-watch-manager.ts';
+import { OPERATIONS_BY_CODE } from '../wire/operations.ts';
 
 /**
  * Small frames are copied into one buffer of up to about this size. That is cheaper than a separate socket write for
@@ -38,6 +39,7 @@ export interface RequestPipelineOptions {
   readonly clock: Clock;
   readonly logger: Logger;
   readonly deliveries: EventDispatcher;
+  readonly checkWrite?: (() => ZooError | null) | undefined;
 }
 
 /** The effect of a received frame on the session. */
@@ -91,6 +93,7 @@ export class RequestPipeline {
     let bytes = 0;
     let call = this.pending.peekNext();
     for (; call !== null && (call.features.length === 0 || admit(call)); call = this.pending.peekNext()) {
+      if (this.#rejectForbiddenWrite(call)) continue;
       const { frame } = this.pending.takeNext() as { readonly frame: Uint8Array };
       call.sentAtMs = nowMs;
       frames.push(frame);
@@ -103,6 +106,15 @@ export class RequestPipeline {
     }
     if (bytes > 0) send(joinBytesAvoidingCopy(frames));
     return call;
+  }
+
+  /** A write is checked when it is sent, because it may have waited in the queue during a disconnection. */
+  #rejectForbiddenWrite(call: ClientCall): boolean {
+    const { checkWrite } = this.#options;
+    if (checkWrite === undefined || call.kind.name === 'closeSession') return false;
+    const refusal = OPERATIONS_BY_CODE.get(call.kind.code)?.writes === true ? checkWrite() : null;
+    if (refusal !== null) this.rejectQueued(call, refusal);
+    return refusal !== null;
   }
 
   /** Rejects a queued call without sending it. */

@@ -36,6 +36,14 @@ export const jobMessages = defineMessages('job', {
   unknownOperation: 'this change is no longer in the undo history',
   unknownEntry: 'the recorded change has no entry {index}',
   otherConnection: 'this change was made on {name}. Open that connection to undo the change',
+  connectionRetargeted:
+    'the connection {name} now has another address. Change it back. If the ensemble has only moved, stop the job and resume it',
+  targetUnknown: 'an older release recorded this operation without its servers. Check that it ran on {now}',
+  targetMoved:
+    'this operation ran on {before}, but the connection now leads to {now}. Continue only if the ensemble has moved there',
+  otherTarget:
+    'this operation ran on {before}, but the connection now leads to other data at {now}. Change the connection back and reconnect',
+  targetReplaced: '{now} now leads to another ensemble, or its data was replaced. Check your port forwards and DNS',
   corruptHistory: 'the undo record of this change is corrupt',
   notUndoable: 'cannot back up {path} for undo, because the znode is not readable',
   summary: '{kind}: {n} {n|znode|znodes}, {requests} {requests|request|requests}, {state}',

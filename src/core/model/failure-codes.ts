@@ -159,6 +159,7 @@ type AppCode =
   | 'JobRuns'
   | 'NotResumable'
   | 'UnknownOperation'
+  | 'TargetUnconfirmed'
   | 'OtherEnsemble';
 
 /** The error codes that appear only in CLI output or in the server log, and never in the UI. */

@@ -34,6 +34,8 @@ export interface JobSessionProvider {
   readonly network?: string | undefined;
   /** Returns a session, which may still be connecting. It is called again after the previous session has expired. */
   open(): Promise<ZooKeeper>;
+  /** Checks a new session before the job uses it. @throws UsageError OtherEnsemble if it has reached another ensemble. */
+  verify?(client: ZooKeeper): Promise<void>;
   /** Closes a session that `open` returned. It does nothing if the session is shared with other code. */
   close(client: ZooKeeper): Promise<void>;
   /** The servers' jute.maxbuffer, in bytes. */
@@ -72,6 +74,7 @@ export class TransferEnsembleConnection {
   readonly #reconnectTimeoutMs: number;
   readonly #onWaiting: (waiting: boolean) => void;
   #client: ZooKeeper | null = null;
+  #verified: ZooKeeper | null = null;
   #connecting: Promise<ZooKeeper> | null = null;
   #capabilities: ServerCapabilities | null = null;
   #identities: Promise<SessionIdentities> | null = null;
@@ -101,7 +104,7 @@ export class TransferEnsembleConnection {
 
   /** The session if it is currently connected, and null otherwise. */
   get ready(): ZooKeeper | null {
-    const client = this.#client;
+    const client = this.#verified === this.#client ? this.#client : null;
     return client !== null && (client.state === 'connected' || client.state === 'connectedReadOnly') ? client : null;
   }
 
@@ -244,11 +247,13 @@ export class TransferEnsembleConnection {
         try {
           const client = await this.#getOrOpenSession();
           const wait = (signal: CancelSignal): Promise<boolean> => client.ready({ signal }).then(() => true);
-          if (await withTimeout(this.clock, remainingMs, this.signal, wait, false)) return client;
+          if (!(await withTimeout(this.clock, remainingMs, this.signal, wait, false))) continue;
+          if (this.#verified !== client) await this.source.verify?.(client);
+          return (this.#verified = client);
         } catch (error) {
           if (error instanceof CancelledError && this.signal.aborted) throw error;
           if (error instanceof AuthFailedError || this.#client?.state === 'authFailed') throw error;
-          if (!(error instanceof ZooError)) throw error;
+          if (!(error instanceof ZooError) || error.code === 'OtherEnsemble') throw error;
           // If the session provider refused to open a session, throw its error. If an existing session has ended, wait
           // and then open a new one.
           if (error.kind === 'usage' && this.#client === null) throw error;

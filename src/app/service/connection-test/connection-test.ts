@@ -10,7 +10,7 @@ import type { ClientOptions, ZooKeeper } from '../../../core/client/api.ts';
 import { formatConnectString, parseConnectString } from '../../../core/client/connect-string.ts';
 import type { SaslLogin } from '../../../core/client/sasl.ts';
 import type { ProfileDraft, ConnectionTestStep } from '../../contract/connections.ts';
-import { toClientOptions } from '../connections/connections-service.ts';
+import { toClientOptions } from '../connections/sessions.ts';
 import {
   watchForPermanentFailures,
   createRoutePromptCallbacks,

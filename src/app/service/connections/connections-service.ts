@@ -10,18 +10,18 @@ import { serviceMessages } from '../../../core/messages/service.ts';
 import type { ConnectionState, ConnectionProfile, SessionCloseImpact } from '../../contract/connections.ts';
 import { UsageError } from '../../../core/model/errors.ts';
 import type { ServiceEventEmitFn } from '../context.ts';
-import type { PlatformAdapters, ConnectionRoute, RouteSettings } from '../ports.ts';
+import type { ConnectionRoute, RouteSettings } from '../ports.ts';
 import { toAuthInfo, type AuthCredentials } from '../profiles/credentials.ts';
-import type { ConnectionSecretsProvider } from '../profiles/required-secrets.ts';
-import type { ProfilesService } from '../profiles/profiles-service.ts';
-import type { RoutePromptService } from '../prompts/prompt-service.ts';
 import { createRandomId } from '../util/ids.ts';
 import { retryUnreadableWatches } from '../watches/set-watch.ts';
 import { createChrootZnode } from './chroot.ts';
-import { ActiveEnsembleConnection, type SessionSettings } from './open-connection.ts';
+import { ActiveEnsembleConnection } from './open-connection.ts';
 import { summarizeSessionEphemerals } from './session-ephemerals.ts';
 import { haveSessionSettingsChanged } from './outdated.ts';
-import { observeTransport, createRoutePromptCallbacks, openProfileRoute, createSaslLogin } from './route.ts';
+import { observeTransport, openProfileRoute } from './route.ts';
+import { jobMessages } from '../../../core/messages/jobs.ts';
+import { openConnectionSession } from './sessions.ts';
+import { prepareSession, type PreparedSession, type SessionSettingsDeps } from './session-settings.ts';
 
 export const MAX_OPEN_CONNECTIONS = 64;
 
@@ -36,6 +36,7 @@ export interface ConnectionsService {
    */
   open(profileId: string): Promise<ConnectionState>;
   close(connectionId: string): Promise<void>;
+  /** Opens a session with the saved settings. If they lead to another target, a new connection replaces this one. */
   reopen(connectionId: string): Promise<ConnectionState>;
   /** Creates the chroot and opens a new session. @throws KeeperError, ConnectionLostError or CancelledError. */
   createChroot(connectionId: string, signal: CancelSignal): Promise<ConnectionState>;
@@ -60,43 +61,11 @@ export interface ConnectionsService {
   closeAll(): Promise<void>;
 }
 
-export interface ConnectionsDeps {
-  readonly ports: PlatformAdapters;
+export interface ConnectionsDeps extends SessionSettingsDeps {
   readonly openClient: (options: ClientOptions) => ZooKeeper;
-  readonly profiles: ProfilesService;
-  readonly needs: ConnectionSecretsProvider;
-  readonly questions: RoutePromptService;
   readonly emit: ServiceEventEmitFn;
-  /** Starts the profile's local server, if it has one, before a session opens. @returns The updated profile. */
-  readonly beforeOpen: (profile: ConnectionProfile) => Promise<ConnectionProfile>;
   /** Called after a connection's session has been replaced with a new one. */
   readonly afterReopen: (connection: ActiveEnsembleConnection) => Promise<void>;
-}
-
-/** The platform interfaces that a ZooKeeper client needs. */
-export type ZooKeeperClientPlatformDeps = Pick<PlatformAdapters, 'transport' | 'clock' | 'random' | 'logger'>;
-
-/** Builds the client options for a profile. The connection test uses the same options. */
-export function toClientOptions(
-  ports: ZooKeeperClientPlatformDeps,
-  profile: Pick<
-    ConnectionProfile,
-    'connectString' | 'sessionTimeoutMs' | 'connectTimeoutMs' | 'canBeReadOnly' | 'juteMaxBuffer'
-  >,
-  credentials: readonly AuthCredentials[],
-): ClientOptions {
-  return {
-    connectString: profile.connectString,
-    sessionTimeoutMs: profile.sessionTimeoutMs,
-    connectTimeoutMs: profile.connectTimeoutMs,
-    canBeReadOnly: profile.canBeReadOnly,
-    requestBytesMax: profile.juteMaxBuffer,
-    auth: credentials.map(toAuthInfo),
-    transport: ports.transport,
-    clock: ports.clock,
-    random: ports.random,
-    logger: ports.logger,
-  };
 }
 
 /** Creates the connections service, which all renderers share. */
@@ -109,12 +78,15 @@ class Connections implements ConnectionsService {
   readonly #open = new Map<string, ActiveEnsembleConnection>();
   /** The connections being opened, by profile id. Concurrent requests (two clicks, two windows) share one promise. */
   readonly #opening = new Map<string, Promise<ConnectionState>>();
+  /** The profiles that were edited since the app started, by id. */
+  readonly #edited = new Map<string, ConnectionProfile>();
   readonly #closedListeners: ((connectionId: string) => void)[] = [];
 
   constructor(deps: ConnectionsDeps) {
     this.#deps = deps;
     deps.profiles.changed.on(({ before, now }) => {
       if (before !== null) deps.needs.onProfileChanged(before, now);
+      if (now !== null) this.#edited.set(now.id, now);
       this.#matchProduction().catch((error: unknown) => {
         deps.ports.logger.log('warn', 'failed to check which connections point to a production ensemble', {
           reason: String(error),
@@ -133,8 +105,7 @@ class Connections implements ConnectionsService {
   }
 
   updateServers(profileId: string, connectString: string): void {
-    for (const connection of this.#open.values())
-      if (connection.profile.id === profileId) connection.updateServers(connectString);
+    this.#findByProfile(profileId)?.updateServers(connectString);
   }
 
   get(connectionId: string): ActiveEnsembleConnection {
@@ -162,6 +133,7 @@ class Connections implements ConnectionsService {
     return {
       ephemerals: await summarizeSessionEphemerals(ports.clock, connection, signal),
       outdated: await this.#updateOutdated(connection),
+      ...(connection.binding.isRetargeted && { retargeted: true }),
     };
   }
 
@@ -170,12 +142,18 @@ class Connections implements ConnectionsService {
   }
 
   open(profileId: string): Promise<ConnectionState> {
-    return this.#openOnce(profileId, () => this.#openNew(profileId));
+    return this.#openOnce(profileId, () => this.#openOrReuse(profileId));
   }
 
   async reopen(connectionId: string): Promise<ConnectionState> {
     const connection = this.get(connectionId);
-    return this.#openOnce(connection.profile.id, () => this.#reopen(connection));
+    const { id } = connection.profile;
+    return this.#openOnce(id, async () => {
+      const prepared = await prepareSession(this.#deps, id);
+      if (connection.binding.matches(prepared.settings.profile)) return this.#renew(connection, prepared);
+      await this.#remove(this.get(connectionId));
+      return this.#add(prepared);
+    });
   }
 
   async createChroot(connectionId: string, signal: CancelSignal): Promise<ConnectionState> {
@@ -185,7 +163,7 @@ class Connections implements ConnectionsService {
       client: { chroot },
     } = connection;
     const openSession = (connectString: string): ZooKeeper =>
-      this.#openExtraSession(connection, { connectString, canBeReadOnly: false });
+      openConnectionSession(this.#deps, connection, { connectString, canBeReadOnly: false });
     const { credentials } = connection;
     await createChrootZnode(
       this.#deps.ports,
@@ -193,7 +171,7 @@ class Connections implements ConnectionsService {
       signal,
     );
     connection.feed.addWrite('create', '/', null, chroot);
-    return this.reopen(connectionId);
+    return this.#openOnce(connection.profile.id, () => this.#renew(connection));
   }
 
   async addAuth(connectionId: string, credentials: AuthCredentials, signal: CancelSignal): Promise<void> {
@@ -201,7 +179,7 @@ class Connections implements ConnectionsService {
     const { scheme, user } = credentials;
     const { auth } = toAuthInfo(credentials);
     if (scheme !== 'digest' && !connection.ended) {
-      const trial = this.#openExtraSession(connection, {
+      const trial = openConnectionSession(this.#deps, connection, {
         connectString: formatConnectString({ servers: connection.servers, chroot: '' }),
       });
       try {
@@ -216,26 +194,39 @@ class Connections implements ConnectionsService {
     connection.feed.add({ kind: 'session', type: 'addAuth', detail: user === '' ? scheme : `${scheme}:${user}` });
   }
 
-  /** Opens another session with a connection's route and credentials. The caller must close it. */
-  #openExtraSession(
-    { transport, profile, credentials, routeSettings }: ActiveEnsembleConnection,
-    overrides: Partial<ConnectionProfile>,
-  ): ZooKeeper {
-    const { ports, openClient } = this.#deps;
-    return openClient({
-      ...toClientOptions({ ...ports, transport }, { ...profile, ...overrides }, credentials),
-      sasl: createSaslLogin(ports, routeSettings),
-    });
-  }
-
   async close(connectionId: string): Promise<void> {
     const connection = this.#open.get(connectionId);
     if (connection === undefined) return;
-    this.#open.delete(connectionId);
     this.#deps.needs.onConnectionClosed(connection.profile.id);
-    for (const fn of this.#closedListeners) fn(connectionId);
+    await this.#remove(connection);
+  }
+
+  async #remove(connection: ActiveEnsembleConnection): Promise<void> {
+    this.#open.delete(connection.id);
+    for (const fn of this.#closedListeners) fn(connection.id);
     await connection.close();
-    this.#deps.emit('connections.closed', { connectionId });
+    this.#deps.emit('connections.closed', { connectionId: connection.id });
+  }
+
+  #findByProfile(profileId: string): ActiveEnsembleConnection | undefined {
+    return [...this.#open.values()].find(({ profile }) => profile.id === profileId);
+  }
+
+  /**
+   * Decides whether a session of a connection may send a write now. A job can outlive its connection. It then follows
+   * the saved connection, or the connection that was opened from it later.
+   */
+  #checkWrite(connection: ActiveEnsembleConnection): UsageError | null {
+    const { id, name } = connection.profile;
+    let { readOnly } = connection;
+    if (!this.#open.has(connection.id)) {
+      const successor = this.#findByProfile(id);
+      const profile = successor?.profile ?? this.#edited.get(id) ?? connection.profile;
+      if (!connection.binding.matches(profile))
+        return new UsageError('TargetUnconfirmed', jobMessages.connectionRetargeted({ name }));
+      ({ readOnly } = successor ?? profile);
+    }
+    return readOnly ? new UsageError('ReadOnlyConnection', jobMessages.readOnly({ name })) : null;
   }
 
   async closeByProfile(profileId: string): Promise<void> {
@@ -259,10 +250,9 @@ class Connections implements ConnectionsService {
     return opening;
   }
 
-  async #openNew(profileId: string): Promise<ConnectionState> {
-    const { ports, profiles, needs, emit, openClient } = this.#deps;
-    const existing = [...this.#open.values()].find((connection) => connection.profile.id === profileId);
-    if (existing !== undefined) return existing.ended ? this.#reopen(existing) : existing.state();
+  async #openOrReuse(profileId: string): Promise<ConnectionState> {
+    const existing = this.#findByProfile(profileId);
+    if (existing !== undefined) return existing.ended ? this.#renew(existing) : existing.state();
     const openCount = new Set([...this.#opening.keys(), ...[...this.#open.values()].map(({ profile }) => profile.id)])
       .size;
     if (openCount >= MAX_OPEN_CONNECTIONS) {
@@ -271,7 +261,12 @@ class Connections implements ConnectionsService {
         params: { most: MAX_OPEN_CONNECTIONS },
       });
     }
-    const { settings, leftOut: skippedCredentials } = await this.#prepare(profileId);
+    return this.#add(await prepareSession(this.#deps, profileId));
+  }
+
+  async #add({ settings, skippedCredentials }: PreparedSession): Promise<ConnectionState> {
+    const { ports, profiles, needs, emit } = this.#deps;
+    const profileId = settings.profile.id;
     const saved = await profiles.list();
     const connection = new ActiveEnsembleConnection(
       {
@@ -279,20 +274,19 @@ class Connections implements ConnectionsService {
         ports,
         emit,
         openRoute: (route, onFailure) => this.#openRoute(profileId, route, onFailure),
-        openSession: (transport, { profile, credentials, route }) => {
-          const client = openClient({
-            ...toClientOptions({ ...ports, transport }, profile, credentials),
-            sasl: createSaslLogin(ports, route),
-          });
+        openSession: (opened) => {
+          const client = openConnectionSession(this.#deps, opened);
           client.stateChanges.on(({ state }) => {
             if (state === 'authFailed') needs.onSecretsRejected(profileId, ['sasl']);
           });
           return client;
         },
-        renew: (id) => this.reopen(id),
+        checkWrite: (opened) => this.#checkWrite(opened),
+        renew: (id) => this.#openOnce(profileId, () => this.#renew(this.get(id))),
       },
       settings,
     );
+    this.#applyLatestEdit(connection);
     connection.productionAlias.update(saved, settings.profile);
     this.#open.set(connection.id, connection);
     reportSkippedCredentials(connection, skippedCredentials);
@@ -323,7 +317,8 @@ class Connections implements ConnectionsService {
   /** Updates whether each open connection counts as production. Call this after any saved connection has changed. */
   async #matchProduction(): Promise<void> {
     const saved = await this.#deps.profiles.list();
-    for (const connection of this.#open.values()) connection.productionAlias.update(saved, connection.settings.profile);
+    for (const connection of this.#open.values())
+      connection.productionAlias.update(saved, connection.binding.settings.profile);
   }
 
   /** Marks the connection as outdated if its saved settings differ from those of its session. */
@@ -333,7 +328,7 @@ class Connections implements ConnectionsService {
     const outdated =
       saved !== undefined &&
       haveSessionSettingsChanged(
-        connection.settings,
+        connection.binding.settings,
         connection.added,
         saved,
         await needs.secrets(saved).catch(missingAsNull),
@@ -342,32 +337,25 @@ class Connections implements ConnectionsService {
     return outdated;
   }
 
-  async #reopen(connection: ActiveEnsembleConnection): Promise<ConnectionState> {
-    const { settings, leftOut: skippedCredentials } = await this.#prepare(connection.profile.id);
-    await connection.reopen(settings);
+  /** Applies an edit that was saved while the connection's session was being prepared. */
+  #applyLatestEdit(connection: ActiveEnsembleConnection): void {
+    const edited = this.#edited.get(connection.profile.id);
+    if (edited !== undefined) connection.applyProfileChange(edited);
+  }
+
+  /** Opens a new session to the same target. It uses the saved settings only if they still lead there. */
+  async #renew(connection: ActiveEnsembleConnection, prepared?: PreparedSession): Promise<ConnectionState> {
+    const { binding, profile } = connection;
+    const saved = prepared ?? (binding.isRetargeted ? undefined : await prepareSession(this.#deps, profile.id));
+    const usable = saved && binding.matches(saved.settings.profile) ? saved : undefined;
+    await connection.reopen(usable?.settings);
+    this.#applyLatestEdit(connection);
     await this.#matchProduction();
-    reportSkippedCredentials(connection, skippedCredentials);
+    reportSkippedCredentials(connection, usable?.skippedCredentials ?? []);
     void this.#deps.afterReopen(connection).catch((error: unknown) => {
       this.#deps.ports.logger.log('error', 'failed to restore the watches', { error });
     });
     return connection.state();
-  }
-
-  /** Loads the profile and its secrets, and starts its local server. @throws UsageError SecretsMissing. */
-  async #prepare(profileId: string): Promise<{ settings: SessionSettings; leftOut: readonly string[] }> {
-    const { profiles, needs, questions, beforeOpen } = this.#deps;
-    const saved = await profiles.get(profileId);
-    // Check the secrets first, so that a missing secret does not leave a local server running.
-    const { credentials, accessSecrets, leftOut: skippedCredentials } = await needs.secrets(saved);
-    const profile = await beforeOpen(saved);
-    const { id, name, access } = profile;
-    const route = {
-      name,
-      access,
-      secrets: accessSecrets,
-      ...createRoutePromptCallbacks({ profiles, questions }, id, name),
-    };
-    return { settings: { profile, credentials, route }, leftOut: skippedCredentials };
   }
 }
 

@@ -36,6 +36,11 @@ import { formatServer, parseConnectString } from '../../../core/client/connect-s
 import type { ServerAddress, Transport, ConnectAttemptFailure } from '../../../core/client/transport.ts';
 import { recordWatchEvent } from './watch-feed.ts';
 import { TemporaryWritePermit } from './write-permit.ts';
+import type { EnsembleTarget } from '../../contract/target.ts';
+import type { OperationOrigin } from '../../contract/history.ts';
+import type { SessionSettings } from './session-settings.ts';
+import { TargetBinding } from './target-binding.ts';
+import { isSameServer } from '../../../core/model/server-address.ts';
 
 /** State changes are emitted at most four times per second. */
 const STATE_INTERVAL_MS = 250;
@@ -46,16 +51,10 @@ export interface OpenConnectionDeps {
   readonly emit: ServiceEventEmitFn;
   /** Opens the route to the servers. `onFailure` is called for each failed connection attempt. */
   readonly openRoute: (settings: RouteSettings, onFailure: (failure: ConnectAttemptFailure) => void) => ConnectionRoute;
-  readonly openSession: (transport: Transport, settings: SessionSettings) => ZooKeeper;
+  readonly openSession: (connection: ActiveEnsembleConnection) => ZooKeeper;
+  readonly checkWrite: (connection: ActiveEnsembleConnection) => UsageError | null;
   /** Reopens the connection after its session has expired. Rejects with the reason if that is not possible. */
   readonly renew: (id: string) => Promise<unknown>;
-}
-
-/** The profile, credentials and route settings with which a session is opened. */
-export interface SessionSettings {
-  readonly profile: ConnectionProfile;
-  readonly credentials: readonly AuthCredentials[];
-  readonly route: RouteSettings;
 }
 
 export class ActiveEnsembleConnection {
@@ -68,19 +67,16 @@ export class ActiveEnsembleConnection {
   readonly subscriptions: ZnodeSubscriptions;
   readonly notes = new ConnectionCache();
   readonly writePermit: TemporaryWritePermit;
+  readonly binding: TargetBinding;
+  /** Returns why the connection's sessions must not send a write now, or null if they may. */
+  readonly checkWrite = (): UsageError | null => this.#deps.checkWrite(this);
   readonly #deps: OpenConnectionDeps;
   readonly #stateThrottle: Throttle;
   readonly #sessionFeed: SessionStateFeedRecorder;
   readonly #feedSender: LogEntryBatchSender<EventFeedEntry>;
   readonly #requestSender: LogEntryBatchSender<RequestLogEntry>;
-  /** The profile that opened the session, plus later edits that apply without a new session. */
-  #profile: ConnectionProfile;
-  /** The profile as it is currently saved. */
-  #saved: ConnectionProfile;
-  #credentials: readonly AuthCredentials[];
   /** Credentials that were added at runtime and are not in the profile. They carry over to a new session. */
   #added: readonly AuthCredentials[] = [];
-  #routeSettings: RouteSettings;
   #route: ConnectionRoute;
   #client: ZooKeeper;
   #ensemble: EnsembleConfigWatcher;
@@ -98,16 +94,13 @@ export class ActiveEnsembleConnection {
   /** The ephemeral znodes that were lost when the session expired. */
   #lostEphemerals: readonly string[] = [];
 
-  constructor(deps: OpenConnectionDeps, { profile, credentials, route }: SessionSettings) {
+  constructor(deps: OpenConnectionDeps, settings: SessionSettings) {
     const { id, ports, emit } = deps;
     const { clock } = ports;
     this.id = id;
     this.#deps = deps;
-    this.#profile = profile;
-    this.#saved = profile;
-    this.#credentials = credentials;
-    this.#routeSettings = route;
-    this.#route = deps.openRoute(route, this.#onRouteFailure);
+    this.binding = new TargetBinding(settings, () => [...this.servers, ...(this.#ensemble.wanted ?? [])]);
+    this.#route = deps.openRoute(settings.route, this.#onRouteFailure);
     this.#sinceMs = clock.wallMs();
     this.feed = new ConnectionEventFeed(id, clock, () => this.#feedSender.scheduleSend());
     this.#sessionFeed = new SessionStateFeedRecorder(this.feed);
@@ -153,7 +146,7 @@ export class ActiveEnsembleConnection {
 
   /** How to reach the servers. A job uses these settings for its own connection, which can outlive this one. */
   get routeSettings(): RouteSettings {
-    return this.#routeSettings;
+    return this.binding.settings.route;
   }
 
   /** The ensemble's current servers, in the order of the connect string. The client's own list is shuffled. */
@@ -171,12 +164,12 @@ export class ActiveEnsembleConnection {
    * as production.
    */
   get profile(): ConnectionProfile {
-    return this.productionAlias.apply(this.#profile);
+    return this.productionAlias.apply(this.binding.settings.profile);
   }
 
   /** The credentials of the profile, plus those that were added at runtime. */
   get credentials(): readonly AuthCredentials[] {
-    return [...this.#credentials, ...this.#added];
+    return [...this.binding.settings.credentials, ...this.#added];
   }
 
   /** The credentials that were added at runtime. */
@@ -185,7 +178,7 @@ export class ActiveEnsembleConnection {
   }
 
   get readOnly(): boolean {
-    return this.#profile.readOnly && this.writePermit.untilMs === undefined;
+    return this.profile.readOnly && this.writePermit.untilMs === undefined;
   }
 
   /** Whether the session has expired, failed to authenticate or been closed. */
@@ -210,7 +203,7 @@ export class ActiveEnsembleConnection {
       chroot: client.chroot,
       ...(this.#chrootMissing ? { chrootMissing: true } : {}),
       servers: this.servers.map(formatServer),
-      ensemble: diffEnsembleAgainstProfile(this.#ensemble, this.#saved),
+      ensemble: diffEnsembleAgainstProfile(this.#ensemble, this.binding.saved),
       // While an expired session is being replaced, report `connecting`, so that the user sees one continuous outage.
       state: this.#renewal.running && client.state === 'expired' ? 'connecting' : client.state,
       server: client.server === null ? null : formatServer(client.server),
@@ -220,7 +213,8 @@ export class ActiveEnsembleConnection {
       ...toTextFields('reason', this.#reason),
       sinceMs: this.#sinceMs,
       juteMaxBuffer: profile.juteMaxBuffer,
-      outdated: this.#outdated,
+      outdated: this.#outdated || this.binding.isRetargeted,
+      ...(this.binding.isRetargeted && { retargeted: true }),
       needsUserAction: this.#needsUserAction && client.state === 'connecting',
       ...(this.#lostEphemerals.length === 0 ? {} : { lostEphemerals: summarizeEphemeralPaths(this.#lostEphemerals) }),
       load: { ...client.load },
@@ -228,12 +222,13 @@ export class ActiveEnsembleConnection {
     };
   }
 
-  /**
-   * The settings with which the session was opened. Fields that can change without a new session, such as name and
-   * colour, have their latest saved values.
-   */
-  get settings(): SessionSettings {
-    return { profile: this.#profile, credentials: this.#credentials, route: this.#routeSettings };
+  get target(): EnsembleTarget {
+    return this.binding.target;
+  }
+
+  /** The fields with which the undo journal records where a write was made. */
+  get origin(): OperationOrigin {
+    return { ensemble: this.profile.name, profileId: this.profile.id, target: this.target };
   }
 
   setOutdated(outdated: boolean): void {
@@ -244,19 +239,16 @@ export class ActiveEnsembleConnection {
 
   /** Updates the server list after a local ensemble has added or removed a server. The session continues. */
   updateServers(connectString: string): void {
-    if (!this.ended) this.#ensemble.setServers(parseConnectString(connectString).servers);
+    const { servers } = parseConnectString(connectString);
+    // The user may have pointed the local ensemble's saved connection at other servers.
+    const isOwnEnsemble = servers.some((server) => this.servers.some((own) => isSameServer(own, server)));
+    if (!this.ended && isOwnEnsemble) this.#ensemble.setServers(servers);
   }
 
-  /** Applies the profile edits that work without a new session: name, colour, environment and read-only. */
-  applyProfileChange(profile: ConnectionProfile): void {
-    this.#saved = profile;
-    const { name, colour, environment, readOnly } = profile;
-    if (readOnly !== this.#profile.readOnly) this.writePermit.set(false);
-    // If the new connect string lists the ensemble's current servers, the session can keep running.
-    const connectString = this.#ensemble.matchesConnectString(profile.connectString)
-      ? profile.connectString
-      : this.#profile.connectString;
-    this.#profile = { ...this.#profile, name, colour, environment, readOnly, connectString };
+  applyProfileChange(saved: ConnectionProfile): void {
+    const { readOnly } = this.profile;
+    this.binding.applyProfileChange(saved, this.#ensemble.matchesConnectString(saved.connectString));
+    if (readOnly !== this.profile.readOnly) this.writePermit.set(false);
     this.#stateThrottle.request();
   }
 
@@ -270,18 +262,16 @@ export class ActiveEnsembleConnection {
   /**
    * Replaces the current session with a new one.
    *
-   * @param settings The profile's current settings. Credentials added at runtime are retained unless the profile now
-   *   has the same user.
+   * @param settings New settings for the same target, or undefined to keep the current ones. Credentials added at
+   *   runtime are retained unless the profile now has the same user.
    * @throws UsageError UnknownConnection if the connection was closed in the meantime.
    */
-  async reopen({ profile, credentials, route }: SessionSettings): Promise<void> {
+  async reopen(settings: SessionSettings | undefined): Promise<void> {
     await this.#endSession();
     if (this.#closed) throw new UsageError('UnknownConnection', serviceMessages.connectionClosed({ id: this.id }));
-    this.#profile = profile;
-    this.#saved = profile;
-    this.#credentials = credentials;
+    if (settings !== undefined) this.binding.renew(settings);
+    const { credentials, route } = this.binding.settings;
     this.#route.close();
-    this.#routeSettings = route;
     this.#route = this.#deps.openRoute(route, this.#onRouteFailure);
     this.#added = this.#added.filter((entry) => !credentials.some((other) => isSameAuthUser(other, entry)));
     this.#outdated = false;
@@ -325,11 +315,7 @@ export class ActiveEnsembleConnection {
   }
 
   #openSession(): ZooKeeper {
-    const client = this.#deps.openSession(this.#route.transport, {
-      profile: this.#profile,
-      credentials: this.credentials,
-      route: this.#routeSettings,
-    });
+    const client = this.#deps.openSession(this);
     this.#unsubscribes = [
       client.stateChanges.on((change) => this.#onStateChange(change)),
       client.watchEvents.on((event) => this.#onWatchEvent(event)),
@@ -347,7 +333,7 @@ export class ActiveEnsembleConnection {
   };
 
   #createConfigWatcher(): EnsembleConfigWatcher {
-    const { access, connectString } = this.#profile;
+    const { access, connectString } = this.profile;
     const { servers } = parseConnectString(connectString);
     return new EnsembleConfigWatcher({
       client: this.#client,
@@ -367,6 +353,7 @@ export class ActiveEnsembleConnection {
       this.#needsUserAction = false;
       this.notes.invalidateServerInfo();
       this.#ensemble.onConnected();
+      this.binding.onConnected(this.#client);
     } else {
       this.gapComparison.onDisconnected();
     }

@@ -6,7 +6,7 @@
 import type { ConnectionProfile } from '../../contract/connections.ts';
 import { isSameAuthUser, type AuthCredentials } from '../profiles/credentials.ts';
 import type { SessionSecrets } from '../profiles/required-secrets.ts';
-import type { SessionSettings } from './open-connection.ts';
+import type { SessionSettings } from './session-settings.ts';
 
 /**
  * Whether a new session would use different settings or credentials than the open one.

@@ -13,6 +13,7 @@ import { findUndoObstacle } from './read-before-image.ts';
 import type { UndoJournal } from './journal.ts';
 import { createUndoJob, findCommonRootOfOperation } from './undo-job.ts';
 import { previewUndo } from './undo-preview.ts';
+import { findTargetMismatch } from '../connections/target.ts';
 
 export interface HistoryDeps extends JobSessionDeps {
   readonly ports: PlatformAdapters;
@@ -77,13 +78,18 @@ export function createHistoryHandlers(deps: HistoryDeps): CommandHandlersFor<key
   };
 }
 
-/** @throws UsageError UnknownOperation, UnknownConnection, or OtherEnsemble if the operation ran elsewhere. */
-async function resolveUndoRequest({ connections, journal }: HistoryDeps, { connectionId, operationId }: UndoRequest) {
+/** @throws UsageError UnknownOperation, UnknownConnection, OtherEnsemble or TargetUnconfirmed. */
+async function resolveUndoRequest(
+  { connections, journal }: HistoryDeps,
+  { connectionId, operationId, confirmTarget }: UndoRequest,
+) {
   const { operation } = await journal.get(operationId);
   const connection = connections.get(connectionId);
   if (connection.profile.id !== operation.profileId) {
     throw new UsageError('OtherEnsemble', jobMessages.otherConnection({ name: operation.ensemble }));
   }
+  const mismatch = confirmTarget === true ? null : await findTargetMismatch(operation.target, connection);
+  if (mismatch !== null) throw mismatch;
   return { operation, connection };
 }
 
@@ -91,13 +97,11 @@ async function startUndo(deps: HistoryDeps, request: UndoRequest): ReturnType<Jo
   const { ports, journal, transfers } = deps;
   const { connectionId, operationId, indexes, conflicts } = request;
   const { operation, connection } = await resolveUndoRequest(deps, request);
-  const { profile } = connection;
   const source = await createJobSessionProvider(deps, connection);
   const path = findCommonRootOfOperation(operation);
   return transfers.startCustomJob({ kind: 'undo', connectionId, path, operationId }, async (listeners, jobId) => {
     const own = await journal.begin({
-      ensemble: profile.name,
-      profileId: profile.id,
+      ...connection.origin,
       kind: 'undo',
       path,
       jobId,

@@ -40,7 +40,7 @@ type Operation = HistoryOperation;
 /** The metadata that is needed to begin an operation in the journal. */
 export type NewHistoryOperationFields = Pick<
   Operation,
-  'ensemble' | 'profileId' | 'kind' | 'path' | 'below' | 'renamedTo' | 'job' | 'jobId' | 'undoes'
+  'ensemble' | 'profileId' | 'target' | 'kind' | 'path' | 'below' | 'renamedTo' | 'job' | 'jobId' | 'undoes'
 >;
 
 const IndexLine = v.union([

@@ -82,7 +82,7 @@ export function toUnknownSequenceJournalEntry(prefix: string): ZnodeBeforeImage 
  */
 export async function recordCreatesInJournal<T>(
   { journal, tools }: { readonly journal: UndoJournal; readonly tools: TransferPlatformUtils },
-  info: Pick<NewHistoryOperationFields, 'ensemble' | 'profileId' | 'path'>,
+  info: Pick<NewHistoryOperationFields, 'ensemble' | 'profileId' | 'target' | 'path'>,
   create: (recorder: CreatedZnodeRecorder) => Promise<T>,
 ): Promise<T> {
   const operation = await journal.begin({ ...info, kind: 'create' });

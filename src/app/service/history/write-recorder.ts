@@ -74,7 +74,7 @@ export function createJournaledWriter(journal: UndoJournal, tools: TransferPlatf
   return {
     tools,
     async recordAndWrite(connection, path, change, signal, write) {
-      const { profile, client } = connection;
+      const { client } = connection;
       const image = await readBeforeImageOrPlaceholder(client, path, change.action, signal);
       if (image === null) throw new KeeperError(ErrorCode.NoNode, path);
       if (isPlaceholderBeforeImage(image)) {
@@ -85,7 +85,7 @@ export function createJournaledWriter(journal: UndoJournal, tools: TransferPlatf
       }
       if (!matchesExpectedVersion(change, image.stat)) throw new OtherNode(path);
       const after = change.action === 'setData' ? hashNodeData(tools, change.data) : hashAcl(tools, change.acl);
-      const info = { ensemble: profile.name, profileId: profile.id, kind: change.action, path };
+      const info = { ...connection.origin, kind: change.action, path };
       return runJournaledWrite(journal, info, (operation) => operation.save([image], after), write);
     },
   };

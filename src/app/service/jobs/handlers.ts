@@ -57,8 +57,8 @@ export function createJobHandlers(
         path,
         signal,
       ),
-    'jobs.control': async ({ jobId, action }) => {
-      await service.control(jobId, action);
+    'jobs.control': async ({ jobId, action, confirmTarget }) => {
+      await service.control(jobId, action, confirmTarget);
       return {};
     },
     'jobs.setRate': async ({ jobId, nodesPerSecondMax }) => {

@@ -1,7 +1,6 @@
 /** Looks up, checks and reopens the connections that a job reads from and writes to. */
 
-import { jobMessages } from '../../../core/messages/jobs.ts';
-import type { AnyTransferJobSpec, TransferJobSpec } from '../../contract/jobs.ts';
+import type { AnyTransferJobSpec, TransferJob, TransferJobSpec } from '../../contract/jobs.ts';
 import { UsageError } from '../../../core/model/errors.ts';
 import type { ConnectionsService } from '../connections/connections-service.ts';
 import type { PlatformAdapters } from '../ports.ts';
@@ -13,6 +12,8 @@ import {
   replaceConnectionIds,
   listConnectionIdsModifiedByJob,
 } from './job-work.ts';
+import { findTargetMismatch } from '../connections/target.ts';
+import { joinMessages, type MessageText } from '../../../core/base/keyed-message.ts';
 
 /** Assigns a new job its ID and start time, and looks up the names of its source and target. */
 export function createJobStartInfo(
@@ -36,39 +37,50 @@ export function createJobStartInfo(
   };
 }
 
-/** Maps the job's connection IDs to profile IDs, which remain valid after the app restarts. */
-export function mapJobConnectionsToProfiles(
-  connections: ConnectionsService,
-  work: AnyTransferJobSpec,
-): Record<string, string> {
+/** Maps the job's connection IDs to profile IDs and targets, which remain valid after the app restarts. */
+export function bindJobConnections(connections: ConnectionsService, work: AnyTransferJobSpec) {
   const { from, to } = getJobConnectionIds(work);
-  const ids = [from, to].filter((id) => id !== null);
-  return Object.fromEntries(ids.map((id) => [id, connections.get(id).profile.id]));
-}
-
-/** @throws UsageError ReadOnlyConnection if the job would write to a read-only connection. */
-export function assertJobTargetsWritable(connections: ConnectionsService, work: AnyTransferJobSpec): void {
-  for (const connectionId of listConnectionIdsModifiedByJob(work)) {
-    const { readOnly, profile } = connections.get(connectionId);
-    if (readOnly) throw new UsageError('ReadOnlyConnection', jobMessages.readOnly({ name: profile.name }));
-  }
+  const used = [from, to].filter((id) => id !== null).map((id) => connections.get(id));
+  return {
+    profiles: Object.fromEntries(used.map(({ id, profile }) => [id, profile.id])),
+    targets: Object.fromEntries(used.map(({ id, target }) => [id, target])),
+  };
 }
 
 /**
- * Reopens the closed connections of an interrupted job.
+ * Returns a function that throws if the job's writes would be refused now. The sessions enforce that, and this function
+ * only reports it before the job runs.
+ */
+export function createJobWriteCheck(connections: ConnectionsService, work: AnyTransferJobSpec): () => void {
+  const checks = listConnectionIdsModifiedByJob(work).map((id) => connections.get(id).checkWrite);
+  return () => {
+    for (const refusal of checks.map((check) => check())) if (refusal !== null) throw refusal;
+  };
+}
+
+/**
+ * Reopens the closed connections of an interrupted job, and checks that they lead to the job's targets.
  *
- * @param profiles The result of `mapJobConnectionsToProfiles` from the job's last run.
+ * @param confirmTarget Whether the user has confirmed that the ensembles have only moved.
  * @returns The job specification with the new connection IDs.
+ * @throws UsageError OtherEnsemble or TargetUnconfirmed, or the error of a failed request.
  */
 export async function reopenJobConnections(
   connections: ConnectionsService,
-  profiles: Readonly<Record<string, string>>,
+  { profiles = {}, targets }: TransferJob,
   work: TransferJobSpec,
+  confirmTarget: boolean,
 ): Promise<TransferJobSpec> {
   const renamed: Record<string, string> = {};
-  for (const [connectionId, profileId] of Object.entries(profiles)) {
-    if (connections.find(connectionId)?.profile.id === profileId) continue;
-    renamed[connectionId] = (await connections.open(profileId)).connectionId;
+  const doubts: MessageText[] = [];
+  for (const [previousId, profileId] of Object.entries(profiles)) {
+    const connection = connections.get((await connections.open(profileId)).connectionId);
+    renamed[previousId] = connection.id;
+    const mismatch = await findTargetMismatch(targets?.[previousId], connection);
+    if (mismatch?.code === 'OtherEnsemble') throw mismatch;
+    if (mismatch !== null) doubts.push(mismatch.text);
+    await connection.binding.identified;
   }
+  if (doubts.length > 0 && !confirmTarget) throw new UsageError('TargetUnconfirmed', joinMessages('semicolon', doubts));
   return replaceConnectionIds(work, renamed);
 }

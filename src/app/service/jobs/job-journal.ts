@@ -4,7 +4,6 @@ import { getTransferJobKind, type TransferJobSpec } from '../../contract/jobs.ts
 import { findCommonAncestor } from '../../../core/model/znode-path.ts';
 import type { ConnectionsService } from '../connections/connections-service.ts';
 import type { UndoJournal, InProgressJournalOperation } from '../history/journal.ts';
-import { mapJobConnectionsToProfiles } from './job-connections.ts';
 import { combineUndoRecordsOfMove } from './split-operation.ts';
 
 /** Starts the job's operation in the undo journal. Returns null for a job that does not write to an ensemble. */
@@ -21,15 +20,15 @@ export async function beginJournalOperation(
     readonly connectionId: string;
     readonly path: string;
   }): Promise<InProgressJournalOperation> => {
-    const { profile } = connections.get(connectionId);
+    const { origin } = connections.get(connectionId);
     const kindFields =
       work.kind === 'delete' || work.kind === 'deleteMatches'
         ? { kind: 'delete' as const }
         : { kind: 'transfer' as const, job: getTransferJobKind(work) };
-    return journal.begin({ ensemble: profile.name, profileId: profile.id, ...kindFields, path, jobId });
+    return journal.begin({ ...origin, ...kindFields, path, jobId });
   };
   if (work.kind !== 'move') return begin(work);
-  const profiles = new Set(Object.values(mapJobConnectionsToProfiles(connections, work)));
-  if (profiles.size === 1) return begin({ ...work, path: findCommonAncestor([work.from.path, work.path]) });
+  if (work.from.connectionId === work.connectionId)
+    return begin({ ...work, path: findCommonAncestor([work.from.path, work.path]) });
   return combineUndoRecordsOfMove(await begin(work.from), await begin(work));
 }

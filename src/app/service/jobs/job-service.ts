@@ -23,9 +23,9 @@ import type { UserNotificationService } from '../shell/notices.ts';
 import type { JobFactory, JobHandle, JobResult, JobNodeResult, JobProgress } from '../../../core/transfer/api.ts';
 import {
   createJobStartInfo,
-  mapJobConnectionsToProfiles,
+  bindJobConnections,
   reopenJobConnections,
-  assertJobTargetsWritable,
+  createJobWriteCheck,
 } from './job-connections.ts';
 import { createEventFeedEntriesForJob } from './job-feed.ts';
 import { TransferJobItemList } from './job-items.ts';
@@ -55,8 +55,8 @@ export interface JobServiceDeps extends JobSessionDeps {
 
 interface JobEntry {
   record: TransferJob;
-  /** Maps connection ids to profile ids. */
-  profiles: Readonly<Record<string, string>>;
+  /** Throws if the job's writes would be refused now. It is set while a job that writes is running or paused. */
+  checkWrites?: (() => void) | undefined;
   readonly items: TransferJobItemList;
   /** Whether the job ran before the app was restarted, and its per-znode results are not loaded from disk yet. */
   itemsOnDisk: boolean;
@@ -110,7 +110,6 @@ export class JobService {
    */
   async start(work: TransferJobSpec, dryRun: boolean, nodesPerSecondMax: number | null): Promise<TransferJob> {
     await this.#load();
-    if (!dryRun) assertJobTargetsWritable(this.#deps.connections, work);
     const entry = this.#newEntry(createJobStartInfo(this.#deps, work, dryRun, nodesPerSecondMax));
     await this.#withJobSlot(() => this.#launch(entry, work, false));
     return entry.record;
@@ -121,6 +120,7 @@ export class JobService {
     await this.#load();
     const entry = this.#newEntry(createJobStartInfo(this.#deps, work, false, null));
     await this.#withJobSlot(async () => {
+      entry.checkWrites = createJobWriteCheck(this.#deps.connections, work);
       const { job, operation } = await createCustomJob(this.#listeners(entry), entry.record.jobId);
       entry.operation = operation;
       return this.#begin(entry, job);
@@ -142,14 +142,15 @@ export class JobService {
     return entry.items.page(actions, from, count);
   }
 
-  /** @throws UsageError UnknownJob, NotResumable, TooManyJobs, ReadOnlyConnection or UnknownProfile. */
-  async control(jobId: string, action: 'pause' | 'resume' | 'cancel' | 'forget'): Promise<void> {
+  /** @throws UsageError UnknownJob, NotResumable, TooManyJobs, ReadOnlyConnection, UnknownProfile or a target error. */
+  async control(jobId: string, action: 'pause' | 'resume' | 'cancel' | 'forget', confirmTarget = false): Promise<void> {
     const entry = await this.#entry(jobId);
+    if (action === 'resume' && entry.job !== null) entry.checkWrites?.();
     if (action === 'pause') entry.job?.pause();
     else if (action === 'cancel') entry.job?.cancel();
     else if (action === 'forget') await this.#forget(entry);
     else if (entry.job !== null) entry.job.resume();
-    else await this.#resume(entry);
+    else await this.#resume(entry, confirmTarget);
   }
 
   async setRate(jobId: string, nodesPerSecondMax: number | null): Promise<void> {
@@ -199,7 +200,9 @@ export class JobService {
   async #buildJob(entry: JobEntry, work: TransferJobSpec, isResume: boolean): Promise<JobHandle> {
     const { ports, createJob } = this.#deps;
     const { record } = entry;
-    const engine = await toTransferEngineJobSpec(this.#engineDeps, work, isResume);
+    if (!record.dryRun) entry.checkWrites = createJobWriteCheck(this.#deps.connections, work);
+    entry.checkWrites?.();
+    const engine = await toTransferEngineJobSpec(this.#engineDeps, work, isResume, record);
     const operation = record.dryRun ? null : await beginJournalOperation(this.#deps, work, record.jobId);
     entry.operation = operation;
     const persisted = isPersisted(record);
@@ -213,7 +216,7 @@ export class JobService {
   }
 
   async #begin(entry: JobEntry, job: JobHandle): Promise<void> {
-    if (isPersisted(entry.record)) await this.#store.save(entry);
+    if (isPersisted(entry.record)) await this.#store.save(entry.record);
     // If the service closed during the save, do not start the job. The app's next run shows it as interrupted.
     if (this.#closed) throw appClosingError();
     this.#entries.set(entry.record.jobId, entry);
@@ -237,6 +240,7 @@ export class JobService {
       };
     });
     entry.job = null;
+    entry.checkWrites = undefined;
     entry.record = withJobResult(entry.record, end, ports.clock.wallMs());
     if (end.state === 'stopped' && end.failure === null)
       entry.record = {
@@ -269,30 +273,28 @@ export class JobService {
     await this.#store.saveProblemItems(jobId, entry.items.listSkippedAndFailed(MAX_STORED_PROBLEM_ITEMS));
     await this.#store.closeEngineLog(jobId);
     if (!resumable) await this.#store.removeLog(jobId);
-    await this.#store.save(entry);
+    await this.#store.save(entry.record);
   }
 
-  async #resume(entry: JobEntry): Promise<void> {
-    const { record, profiles } = entry;
+  async #resume(entry: JobEntry, confirmTarget: boolean): Promise<void> {
+    const { record } = entry;
     if (!record.resumable || record.work.kind === 'undo')
       throw new UsageError('NotResumable', jobMessages.notResumable());
     const { work } = record;
     // Update the record before the first await, so that a second resume request is rejected.
     entry.record = { ...record, state: 'running', phase: 'running', endedAtMs: null, failure: null, resumable: false };
     try {
-      await this.#withJobSlot(() => this.#relaunch(entry, work));
+      await this.#withJobSlot(() => this.#relaunch(entry, work, confirmTarget));
     } catch (error) {
       entry.record = record;
-      entry.profiles = profiles;
       throw error;
     }
   }
 
-  async #relaunch(entry: JobEntry, previousSpec: TransferJobSpec): Promise<void> {
-    const work = await reopenJobConnections(this.#deps.connections, entry.profiles, previousSpec);
-    assertJobTargetsWritable(this.#deps.connections, work);
-    entry.profiles = mapJobConnectionsToProfiles(this.#deps.connections, work);
-    entry.record = { ...entry.record, work, profiles: entry.profiles };
+  async #relaunch(entry: JobEntry, previousSpec: TransferJobSpec, confirmTarget: boolean): Promise<void> {
+    const { connections } = this.#deps;
+    const work = await reopenJobConnections(connections, entry.record, previousSpec, confirmTarget);
+    entry.record = { ...entry.record, work, ...bindJobConnections(connections, work) };
     const job = await this.#buildJob(entry, work, true);
     entry.items.clear();
     entry.itemsOnDisk = false;
@@ -317,10 +319,8 @@ export class JobService {
   }
 
   #newEntry(info: InitialJobFields): JobEntry {
-    const profiles = mapJobConnectionsToProfiles(this.#deps.connections, info.work);
     return {
-      record: { ...createJobRecord(info), profiles },
-      profiles,
+      record: { ...createJobRecord(info), ...bindJobConnections(this.#deps.connections, info.work) },
       items: new TransferJobItemList(),
       itemsOnDisk: false,
       job: null,
@@ -348,7 +348,6 @@ export class JobService {
     for (const { record, profiles } of await this.#store.load()) {
       const entry: JobEntry = {
         record: { ...record, profiles },
-        profiles,
         items: new TransferJobItemList(),
         itemsOnDisk: true,
         job: null,

@@ -6,13 +6,14 @@
 import type { ClientOptions, ZooKeeper } from '../../../core/client/api.ts';
 import type { Id } from '../../../core/model/acl.ts';
 import { computeDigestId } from '../acl/digest.ts';
-import { toClientOptions } from '../connections/connections-service.ts';
 import type { ActiveEnsembleConnection } from '../connections/open-connection.ts';
 import { getKubernetesClusterAndNamespaceKey } from '../../contract/access.ts';
-import { openProfileRoute, createSaslLogin } from '../connections/route.ts';
+import { openProfileRoute } from '../connections/route.ts';
 import type { MonitoringCommandSender, PlatformAdapters, ConnectionRoute } from '../ports.ts';
 import type { AuthCredentials } from '../profiles/credentials.ts';
 import type { JobSessionProvider } from '../../../core/transfer/endpoint.ts';
+import { openConnectionSession } from '../connections/sessions.ts';
+import { findTargetMismatch } from '../connections/target.ts';
 
 export interface JobSessionDeps {
   readonly ports: Pick<
@@ -34,19 +35,16 @@ export async function createJobSessionProvider(
   deps: JobSessionDeps,
   connection: ActiveEnsembleConnection,
 ): Promise<JobSessionProvider> {
-  const { ports, openClient } = deps;
-  const { profile, credentials } = connection;
+  const { ports } = deps;
+  const { profile, credentials, checkWrite, target } = connection;
   // Capture the settings now, because the connection may be closed or reopened with different settings while the job
   // runs.
   const settings = connection.routeSettings;
   const routes = new Map<ZooKeeper, ConnectionRoute>();
   const open = (): ZooKeeper => {
     const route = openProfileRoute(ports, settings);
-    const client = openClient({
-      ...toClientOptions({ ...ports, transport: route.transport }, profile, credentials),
-      sasl: createSaslLogin(ports, settings),
-      maxInFlight: MAX_IN_FLIGHT,
-    });
+    const session = { transport: route.transport, profile, credentials, routeSettings: settings, checkWrite };
+    const client = openConnectionSession(deps, session, { maxInFlight: MAX_IN_FLIGHT });
     routes.set(client, route);
     return client;
   };
@@ -56,6 +54,10 @@ export async function createJobSessionProvider(
     requestBytesMax: profile.juteMaxBuffer,
     identities: await computeDigestIdentities(ports, credentials),
     open: () => Promise.resolve(open()),
+    async verify(client) {
+      const mismatch = await findTargetMismatch(target, { target, client });
+      if (mismatch !== null) throw mismatch;
+    },
     async close(client) {
       await client.close();
       routes.get(client)?.close();

@@ -57,9 +57,9 @@ export class JobStore {
   }
 
   /** @throws UsageError FileFailed if the record cannot be written. */
-  async save(job: StoredJob): Promise<void> {
-    const log = this.#folder.log(job.record.jobId + RECORD_SUFFIX);
-    await log.replace([serializeStoredJob(job)]);
+  async save(record: TransferJob): Promise<void> {
+    const log = this.#folder.log(record.jobId + RECORD_SUFFIX);
+    await log.replace([serializeStoredJob({ record, profiles: record.profiles ?? {} })]);
     await log.close();
   }
 

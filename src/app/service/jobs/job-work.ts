@@ -1,6 +1,6 @@
 /** Converts a job request from the UI into the input of the job engine: sessions, files and options. */
 
-import type { AnyTransferJobSpec, TransferSourceOrTarget, TransferJobSpec } from '../../contract/jobs.ts';
+import type { AnyTransferJobSpec, TransferJob, TransferSourceOrTarget, TransferJobSpec } from '../../contract/jobs.ts';
 import { resolveEnteredPath } from '../entered-path.ts';
 import type { ActiveEnsembleConnection } from '../connections/open-connection.ts';
 import type { AppLifecycleHooks } from '../hooks.ts';
@@ -91,11 +91,14 @@ export async function toTransferEngineJobSpec(
   deps: JobSpecConversionDeps,
   work: TransferJobSpec,
   isResume: boolean,
+  { fromName, toName }: Pick<TransferJob, 'fromName' | 'toName'>,
 ): Promise<JobSpec> {
+  // The resume log identifies a job by these names, so they must not change when a connection is renamed.
+  const nameOf = (id: string): string => (id === getJobConnectionIds(work).to ? toName : fromName) ?? '';
   const live = async (connectionId: string, path: string): Promise<LiveSubtreeRef> => ({
     kind: 'live',
     path,
-    source: await createJobSessionProvider(deps, deps.connection(connectionId)),
+    source: { ...(await createJobSessionProvider(deps, deps.connection(connectionId))), name: nameOf(connectionId) },
   });
   const replayedSide = async (each: TransferSourceOrTarget | undefined): Promise<LiveSubtreeRef | null> => {
     if (each?.kind !== 'file' || each.at === undefined) return null;

@@ -99,7 +99,7 @@ async function createNode(
   }
 
   const connection = deps.connections.get(params.connectionId);
-  const { client, feed, profile } = connection;
+  const { client, feed } = connection;
   // The path of a sequential znode may end with a slash. Append a digit, as the server will, before taking the parent.
   const ancestor = await readNearestAncestor(client, getParentPath(`${path}0`) ?? '/', signal);
   if (ancestor.missing.length > 0 && !params.parents) throw new KeeperError(ErrorCode.NoNode, path);
@@ -123,7 +123,7 @@ async function createNode(
   };
   const created = await recordCreatesInJournal(
     { journal: deps.journal, tools: deps.ports.transfer.tools },
-    { ensemble: profile.name, profileId: profile.id, path },
+    { ...connection.origin, path },
     (recorder) => createWithParents({ ...context, recorder }, { path, data, ...options }, ancestor, acls),
   );
   const command = consoleCommandFormatters.create(path, data, {

@@ -76,10 +76,8 @@ export function createDeletionService(
       const { plan, path, only } = previews.take(params);
       const total = plan.nodes.length;
       const progress = reportProgress(clock, emit, params.jobId, () => total);
-      const { profile } = connection;
       const operation = await journal.begin({
-        ensemble: profile.name,
-        profileId: profile.id,
+        ...connection.origin,
         kind: 'delete',
         path,
         ...(only === null ? {} : { below: true as const }),

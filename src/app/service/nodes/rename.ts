@@ -76,8 +76,8 @@ export async function renameNode(
   ) as ZnodeBeforeImage[];
   if (completeImages.length < scan.found || completeImages[0]?.kind === 'ephemeral')
     throw new UsageError('NotCopied', serviceMessages.renameIncomplete({ path }));
-  const { profile, client, feed, notes } = connection;
-  const info = { ensemble: profile.name, profileId: profile.id, kind: 'transfer', path, renamedTo: to } as const;
+  const { client, feed, notes } = connection;
+  const info = { ...connection.origin, kind: 'transfer', path, renamedTo: to } as const;
   const transaction = { ops: buildRenameOps(completeImages, path, to), images: completeImages };
   const { reply } = await sendUndoableMulti({ journal, tools, client, signal }, info, transaction);
   for (const image of completeImages) notes.onNodeDeleted(image.path);

@@ -3,7 +3,7 @@
  * another saved connection marks the same servers as production.
  */
 
-import { usesSshOrKubectlTunnel, type AccessSettings } from '../../contract/access.ts';
+import { getSshHost, usesSshOrKubectlTunnel, type AccessSettings } from '../../contract/access.ts';
 import type { ConnectionProfile } from '../../contract/connections.ts';
 import { tryParseConnectString } from '../../../core/model/connect-string.ts';
 import { parseIpAddress } from '../../../core/model/ip-address.ts';
@@ -67,11 +67,9 @@ function isSameNetwork(a: AccessSettings, b: AccessSettings, { host }: HostPort)
     const settings = ['context', 'namespace', 'kubeconfig'] as const;
     return settings.every((name) => maybeEqual(a.kubernetes?.[name] ?? null, b.kubernetes?.[name] ?? null));
   }
-  if (a.ssh !== null && b.ssh !== null) return sshHostOf(a.ssh.destination) === sshHostOf(b.ssh.destination);
+  if (a.ssh !== null && b.ssh !== null) return getSshHost(a.ssh) === getSshHost(b.ssh);
   return !(usesSshOrKubectlTunnel(a) || usesSshOrKubectlTunnel(b)) || !isLoopback(host);
 }
 
 /** Whether two kubectl settings could be equal. Null stands for kubectl's current setting, so it matches any value. */
 const maybeEqual = (a: string | null, b: string | null): boolean => a === null || b === null || a === b;
-
-const sshHostOf = (destination: string): string => destination.replace(/^(?:.*@|ssh:\/\/)/, '').toLowerCase();

@@ -199,12 +199,14 @@ export const useConnectionsStore = defineStore('connections', () => {
   }
 
   /**
-   * Reopens a connection with a new session.
+   * Reopens a connection with a new session. The result has another ID if the connection was retargeted.
    *
    * @throws ApiError if the call fails.
    */
-  const reopen = async (connectionId: string): Promise<void> =>
-    void upsert(await getBackend().call('connections.reopen', { connectionId }));
+  const reopen = async (connectionId: string): Promise<ConnectionState> => {
+    const state = await getBackend().call('connections.reopen', { connectionId });
+    return (state.connectionId === connectionId ? undefined : byId.value.get(state.connectionId)) ?? upsert(state);
+  };
   /**
    * Creates the connection's missing chroot znode, so that the connection can be used.
    *

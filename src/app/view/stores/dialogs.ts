@@ -11,6 +11,7 @@ import type { HistoryOperation } from '../../contract/history.ts';
 import type { TransferJobSpec } from '../../contract/jobs.ts';
 import type { ComponentWithProps } from '../base/bound-component.ts';
 import { toProfileDraft } from './profiles.ts';
+import { onConnectionClosed } from './connection-state.ts';
 
 /** The text or regular expression that a search looked for in values. */
 export interface ZnodeDataSearchTerm {
@@ -160,6 +161,12 @@ export const useDialogsStore = defineStore('dialogs', () => {
   function close(): void {
     current.value = null;
   }
+
+  // A dialog's preview was made for one target, so it must not outlive its connection.
+  onConnectionClosed((connectionId) => {
+    const request = current.value;
+    if (request !== null && 'connectionId' in request && request.connectionId === connectionId) close();
+  });
 
   return { current, open, editProfile, close };
 });

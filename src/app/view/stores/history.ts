@@ -54,12 +54,14 @@ const undo = (
   operationId: string,
   indexes: readonly number[] | null,
   conflicts: 'leave' | 'overwrite',
+  confirmTarget = false,
 ): Promise<TransferJob> =>
   getBackend().call('history.undo', {
     connectionId,
     operationId,
     indexes: indexes === null ? null : [...indexes],
     conflicts,
+    ...(confirmTarget && { confirmTarget }),
   });
 
 /**

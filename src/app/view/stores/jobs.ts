@@ -72,8 +72,8 @@ const difference = (
  *
  * @throws ApiError if the call fails.
  */
-const control = async (jobId: string, action: JobControlAction): Promise<void> =>
-  void (await getBackend().call('jobs.control', { jobId, action }));
+const control = async (jobId: string, action: JobControlAction, confirmTarget?: true): Promise<void> =>
+  void (await getBackend().call('jobs.control', { jobId, action, ...(confirmTarget && { confirmTarget }) }));
 
 /**
  * Sets a job's rate limit, or removes the limit with null.

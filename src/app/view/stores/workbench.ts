@@ -119,6 +119,12 @@ function createConnectionActions(groups: Ref<EditorGroups>, ensureWorkspace: (st
     show((open ?? (await connections.open(profileId))).connectionId);
   }
 
+  /** Reopens a connection, and shows its replacement if it was retargeted. @throws ApiError if the call fails. */
+  async function reopen(connectionId: string): Promise<void> {
+    const reopened = await connections.reopen(connectionId);
+    if (reopened.connectionId !== connectionId) show(reopened.connectionId);
+  }
+
   /** Switches to the next (1) or previous (-1) open connection, wrapping around. */
   function stepConnection(step: -1 | 1): void {
     const { list } = connections;
@@ -127,7 +133,7 @@ function createConnectionActions(groups: Ref<EditorGroups>, ensureWorkspace: (st
     if (next !== undefined) show(next.connectionId);
   }
 
-  return { showOnLeft, show, openProfile, stepConnection };
+  return { showOnLeft, show, openProfile, reopen, stepConnection };
 }
 
 export const useWorkbenchStore = defineStore('workbench', () => {

@@ -79,9 +79,8 @@ export async function writeAcls(
 
   const identities = await getSessionIdentities(identityDeps, connection);
   const aclHash = hashAcl(tools, expandAuthSchemeAclEntries(acl, identities));
-  const { name: ensemble, id: profileId } = connection.profile;
   const below = nodes.every(({ path }) => path !== commonAncestor) ? { below: true as const } : {};
-  const operation = await journal.begin({ ensemble, profileId, kind: 'setAcl', path: commonAncestor, ...below });
+  const operation = await journal.begin({ ...connection.origin, kind: 'setAcl', path: commonAncestor, ...below });
   const context = { connection, clock, operation, acl, aclHash, identities, outcome, signal };
   try {
     for (let from = 0; from < nodes.length; from += BATCH_SIZE) {

@@ -75,8 +75,7 @@ export async function writeValues(
   const { profile } = connection;
   const below = changes.every(({ path }) => path !== commonAncestor) ? { below: true as const } : {};
   const operation = await journal.begin({
-    ensemble: profile.name,
-    profileId: profile.id,
+    ...connection.origin,
     kind: 'setData',
     path: commonAncestor,
     ...below,

@@ -18,6 +18,9 @@ import { SAVED_CONNECTION_PLACEHOLDER } from '../../../app/cli/arguments.ts';
 import type { EnsembleConnectionArguments } from '../../../app/cli/one-ensemble-options.ts';
 import { connectEnsembleOrDataDir, type EnsembleOrDataDir } from '../../data-dir/cli/ensemble-or-files.ts';
 import type { ParsedShellSubcommand } from './command.ts';
+import { createTarget } from '../../../app/service/connections/target.ts';
+import { createPlainTcpAccessSettings } from '../../../app/contract/access.ts';
+import { readEnsembleFingerprint } from '../../../app/service/connections/ensemble-fingerprint.ts';
 
 /** Returns an id for the ensemble and chroot that does not depend on the order of the servers. */
 function computeEnsembleId({ serverQueries, client }: CliEnsembleConnection): string {
@@ -70,8 +73,13 @@ export function createConsoleSessionOpener(
     const isRemote = !serverQueries.servers.every(({ host }) => isLoopback(host));
     const isTunneled = isInitialEnsemble && at.access?.connection === null && at.access.ssh !== null;
     const isProduction = profile === undefined ? isTunneled || isRemote : profile.environment === 'production';
+    const servers = [...serverQueries.servers, ...(isInitialEnsemble && parsed.ok ? parsed.target.servers : [])];
+    let target = createTarget({ servers, chroot: client.chroot }, ensemble.access ?? createPlainTcpAccessSettings());
     return {
       client,
+      get target() {
+        return target;
+      },
       serverQueries,
       source,
       close: () => ensemble.close(),
@@ -81,7 +89,10 @@ export function createConsoleSessionOpener(
         computeEnsembleId(isInitialEnsemble && first?.client.chroot === client.chroot ? first : ensemble),
       readOnly: readOnly || ensemble.past !== undefined || first?.profile?.readOnly === true,
       production: isProduction || (isInteractive && check.isProduction),
-      beforeWrite: check.warn,
+      async beforeWrite() {
+        check.warn();
+        if (!('fingerprint' in target)) target = { ...target, fingerprint: await readEnsembleFingerprint(client) };
+      },
       getConnectError: () =>
         ensemble.isSessionEstablished || (client.sessionId !== 0n && client.state !== 'authFailed')
           ? null

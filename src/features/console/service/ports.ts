@@ -9,11 +9,13 @@ import type { TransferPlatformUtils } from '../../../core/transfer/ports.ts';
 import type { UndoJournal } from '../../../app/service/history/journal.ts';
 import type { ExportFileSystem, Sha1Hasher, LogFolder } from '../../../app/service/ports.ts';
 import type { ServerQueryDeps } from '../../../app/service/server-queries/server-queries.ts';
+import type { EnsembleTarget } from '../../../app/contract/target.ts';
 
 /** The console's dedicated session. As in zkCli, `close`, `addauth` and `removewatches` affect only this session. */
 export interface ConsoleSession {
   /** The id under which History records the operations on this ensemble. */
   readonly profileId: string;
+  readonly target: EnsembleTarget;
   readonly name: string;
   readonly production: boolean;
   readonly readOnly: boolean;
@@ -23,8 +25,8 @@ export interface ConsoleSession {
   readonly source: JobSessionProvider;
   /** Returns the reason why the initial connection attempt failed, or null if no failure is known yet. */
   readonly getConnectError?: () => string | null;
-  /** Called before each write. The command line uses it to warn about production servers. */
-  readonly beforeWrite?: () => void;
+  /** Called before each write. The command line uses it to warn about production, and to read the fingerprint. */
+  readonly beforeWrite?: () => Promise<void>;
   close(): Promise<void>;
 }
 

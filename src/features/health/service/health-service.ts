@@ -11,9 +11,8 @@ import { UsageError } from '../../../core/model/errors.ts';
 import { parseAlertRules, formatRuleParseProblem } from '../core/rules/rules-file.ts';
 import type { AlertRulesConfig } from '../core/rules/rules.ts';
 import type { ClusterService } from '../../../app/service/cluster/cluster-service.ts';
-import { toClientOptions, type ConnectionsService } from '../../../app/service/connections/connections-service.ts';
+import type { ConnectionsService } from '../../../app/service/connections/connections-service.ts';
 import type { ActiveEnsembleConnection } from '../../../app/service/connections/open-connection.ts';
-import { createSaslLogin } from '../../../app/service/connections/route.ts';
 import type { CommandHandlersFor, ServiceEvent, ServiceEventEmitFn } from '../../../app/service/context.ts';
 import type { MonitoringCommandSender, PlatformAdapters } from '../../../app/service/ports.ts';
 import type { ProfilesService } from '../../../app/service/profiles/profiles-service.ts';
@@ -24,6 +23,7 @@ import { createAlertReceivers, sendTestAlerts } from './alert-outbox.ts';
 import type { HealthMonitorAdapters } from './ports.ts';
 import { runHealthCheck } from './run-health-check.ts';
 import type { HealthMonitorTarget } from './monitor-target.ts';
+import { openConnectionSession } from '../../../app/service/connections/sessions.ts';
 
 export interface HealthServiceDeps {
   readonly ports: PlatformAdapters;
@@ -191,7 +191,7 @@ export class HealthService {
   #createTarget(connection: ActiveEnsembleConnection, refused: ServerQueryDeps['refused']): HealthMonitorTarget {
     const { ports, askServer, askAdmin, openClient, monitoring, getArchivePath } = this.#deps;
     const readDocuments = monitoring?.readBackup;
-    const { client, profile, transport, credentials, routeSettings } = connection;
+    const { client, profile } = connection;
     return {
       name: profile.name,
       client,
@@ -201,12 +201,10 @@ export class HealthService {
       backup: readDocuments && { findArchive: () => getArchivePath(profile.id), readDocuments },
       openSession(server) {
         const connectString = formatConnectString({ servers: [server], chroot: client.chroot });
-        const options = toClientOptions(
-          { ...ports, transport },
-          { ...profile, connectString, canBeReadOnly: false },
-          credentials,
-        );
-        const session = openClient({ ...options, sasl: createSaslLogin(ports, routeSettings) });
+        const session = openConnectionSession({ ports, openClient }, connection, {
+          connectString,
+          canBeReadOnly: false,
+        });
         session.requests.on((record) => connection.logRequest(record));
         return Promise.resolve(session);
       },

@@ -4,10 +4,7 @@ import type { CancelSignal } from '../../../core/base/signal.ts';
 import type { ClientOptions, ZooKeeper } from '../../../core/client/api.ts';
 import { PROFILE_DEFAULTS } from '../../../app/contract/connections.ts';
 import { KeeperError, ZooError } from '../../../core/model/errors.ts';
-import {
-  toClientOptions,
-  type ZooKeeperClientPlatformDeps,
-} from '../../../app/service/connections/connections-service.ts';
+import { toClientOptions, type ZooKeeperClientPlatformDeps } from '../../../app/service/connections/sessions.ts';
 import { cancellableSleep, throwIfCancelled, withTimeout } from '../../../core/tasks/cancel.ts';
 
 const POLL_MS = 40;

@@ -1,15 +1,14 @@
 /** Defines how maintenance operations reach the individual servers of an ensemble. */
 
 import { withRequestLogging } from '../../../app/service/cluster/cluster-poll.ts';
-import { toClientOptions } from '../../../app/service/connections/connections-service.ts';
 import type { ActiveEnsembleConnection } from '../../../app/service/connections/open-connection.ts';
-import { createSaslLogin } from '../../../app/service/connections/route.ts';
 import type { MonitoringCommandSender } from '../../../app/service/ports.ts';
 import type { SharedBackendServices } from '../../../app/service/service-graph.ts';
 import type { Clock } from '../../../core/base/clock.ts';
 import type { ZooKeeper } from '../../../core/client/api.ts';
 import { formatServer } from '../../../core/client/connect-string.ts';
 import type { ServerAddress } from '../../../core/client/transport.ts';
+import { openConnectionSession } from '../../../app/service/connections/sessions.ts';
 
 export interface EnsembleProbe {
   readonly clock: Clock;
@@ -34,11 +33,8 @@ export function createConnectionProbe(
     usesTls: connection.routeSettings.access.tls !== null,
     ask: withRequestLogging(askServer, connection, ports.clock),
     openSession(server) {
-      const profile = { ...connection.profile, connectString: formatServer(server), canBeReadOnly: false };
-      const client = openClient({
-        ...toClientOptions({ ...ports, transport: connection.transport }, profile, connection.credentials),
-        sasl: createSaslLogin(ports, connection.routeSettings),
-      });
+      const options = { connectString: formatServer(server), canBeReadOnly: false };
+      const client = openConnectionSession({ ports, openClient }, connection, options);
       client.requests.on((record) => connection.logRequest(record));
       return Promise.resolve(client);
     },

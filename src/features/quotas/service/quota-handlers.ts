@@ -124,7 +124,7 @@ async function writeQuota(
   signal: CancelSignal,
 ): Promise<void> {
   if (!mayHaveQuota(path)) throw new UsageError('SystemPath', quotaErrorMessages.systemPath({ path }));
-  const { client, feed, profile } = connection;
+  const { client, feed } = connection;
   const node = getQuotaLimitsPath(path);
   const existing = await client.getData(node, { signal }).catch(ignoreNoNode);
   if ((existing?.stat.mzxid ?? null) !== shown) throw new KeeperError(ErrorCode.BadVersion, node);
@@ -135,7 +135,7 @@ async function writeQuota(
   const data = formatQuota(fields);
   const command = consoleCommandFormatters.quota(path, fields, existing !== null);
   const deps = { journal, tools: journaledWrites.tools, client, signal };
-  const ensembleInfo = { ensemble: profile.name, profileId: profile.id };
+  const ensembleInfo = connection.origin;
   if (existing === null) {
     if (fields.size === 0) return;
     const ops = await buildQuotaCreateOps(client, path, data, signal);

@@ -10,7 +10,6 @@ import { listStandaloneViews } from '../../base/views.ts';
 import { useFormat } from '../../i18n/use-format.ts';
 import { useText } from '../../i18n/use-text.ts';
 import { useClusterStore } from '../../stores/cluster.ts';
-import { useConnectionsStore } from '../../stores/connections.ts';
 import { useDialogsStore } from '../../stores/dialogs.ts';
 import { useEnsembleStatusStore } from '../../stores/status-store.ts';
 import { toProfileDraft, useProfilesStore } from '../../stores/profiles.ts';
@@ -23,6 +22,7 @@ import { useRegionLabel } from '../workbench/editor-group-context.ts';
 import { isConnectionSafeToAutoTest } from './auto-test-rules.ts';
 import ConnectionTestSteps from './ConnectionTestSteps.vue';
 import { useConnectionTest } from './use-connection-test.ts';
+import { useWorkbenchStore } from '../../stores/workbench.ts';
 
 const { connection } = defineProps<{ connection: ConnectionState }>();
 const emit = defineEmits<{ edit: [] }>();
@@ -30,7 +30,6 @@ const { t, cause } = useText();
 const toRegionLabel = useRegionLabel();
 const { time } = useFormat();
 const cluster = useClusterStore();
-const connections = useConnectionsStore();
 const dialogs = useDialogsStore();
 const healthStore = useEnsembleStatusStore();
 const profiles = useProfilesStore();
@@ -69,7 +68,7 @@ function runTestIfSafe(): void {
 async function reconnectNow(): Promise<void> {
   busy.value = true;
   try {
-    await connections.reopen(connection.connectionId);
+    await useWorkbenchStore().reopen(connection.connectionId);
     runTestIfSafe();
   } catch (thrown) {
     toasts.showError(t('workbench.reopenFailed'), thrown, connection.connectionId);

@@ -20,6 +20,7 @@ import { useAsyncActionState } from '../base/use-attempt.ts';
 import { useJobOutcomeReporter } from '../jobs/use-job-outcome.ts';
 import { formatOperationName, formatOperationPath, formatUndoSummary } from './operation-text.ts';
 import UndoPreviewList from './UndoPreviewList.vue';
+import Checkbox from '../base/Checkbox.vue';
 
 const { connectionId, operation, indexes } = defineProps<{
   connectionId: string;
@@ -39,6 +40,9 @@ const name = computed(() => getZnodeName(operation.path) || '/');
 const connection = computed(() => connections.byId.get(connectionId));
 const preview = shallowRef<UndoPreview | null>(null);
 const previewFailure = shallowRef<Failure | null>(null);
+/** Why the connection may not be the ensemble on which the operation ran. */
+const targetMismatch = shallowRef<Failure | null>(null);
+const confirmTarget = ref<boolean>(false);
 const nodeCount = computed(() => preview.value?.total ?? indexes?.length ?? operation.nodes);
 /** The number of znodes to revert, without those that the preview found to be skipped. */
 const changeCount = computed(
@@ -71,20 +75,30 @@ async function loadPreview(): Promise<void> {
   onWatcherCleanup(() => controller.abort());
   preview.value = null;
   previewFailure.value = null;
-  const request = { connectionId, operationId: operation.operationId, conflicts: conflicts.value };
+  const request = {
+    connectionId,
+    operationId: operation.operationId,
+    conflicts: conflicts.value,
+    confirmTarget: confirmTarget.value,
+  };
   try {
     const result = await history.previewUndo({ ...request, indexes: indexes && [...indexes] }, controller.signal);
     if (!controller.signal.aborted) preview.value = result;
   } catch (thrown) {
-    if (!controller.signal.aborted) previewFailure.value = toUiFailure(thrown);
+    if (controller.signal.aborted) return;
+    const cause = toUiFailure(thrown);
+    if (cause.code === 'TargetUnconfirmed' || cause.code === 'OtherEnsemble') targetMismatch.value = cause;
+    else previewFailure.value = cause;
   }
 }
-watch([conflicts, () => connections.liveSessions.get(connectionId)], () => void loadPreview(), { immediate: true });
+watch([conflicts, confirmTarget, () => connections.liveSessions.get(connectionId)], () => void loadPreview(), {
+  immediate: true,
+});
 
 async function undo(): Promise<void> {
   if (!canUndo.value || busy.value) return;
   await attempt(async () => {
-    const job = await history.undo(connectionId, operation.operationId, indexes, conflicts.value);
+    const job = await history.undo(connectionId, operation.operationId, indexes, conflicts.value, confirmTarget.value);
     await reportJobOutcome(job);
     emit('close');
   });
@@ -99,9 +113,13 @@ async function undo(): Promise<void> {
     </p>
     <p v-if="summaryCount > 0">{{ formatUndoSummary(operation, summaryCount) }}</p>
     <p v-if="mayRecreate" class="limits">{{ t('history.limits') }}</p>
+    <template v-if="targetMismatch">
+      <ErrorNote class="field" :failure="targetMismatch" />
+      <Checkbox v-model="confirmTarget" class="field" :label="t('history.confirmTarget')" />
+    </template>
     <UndoPreviewList v-if="preview" :preview="preview" />
     <ErrorNote v-else-if="previewFailure" class="field" :failure="previewFailure" :title="t('history.previewFailed')" />
-    <LoadingIndicator v-else class="loading" />
+    <LoadingIndicator v-else-if="!targetMismatch || confirmTarget" class="loading" />
     <p v-if="connection?.readOnly" class="problem">
       {{ t('history.readOnly') }} <AllowWritesButton :connection-id="connectionId" />
     </p>

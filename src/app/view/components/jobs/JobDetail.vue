@@ -1,7 +1,7 @@
 <script setup lang="ts">
 /** The tab of a job. It shows the job's progress, results and skipped znodes, with the buttons that control it. */
 import { Copy, Download, FolderOpen, Pause, Play, Square, Trash2, Undo2 } from '@lucide/vue';
-import { computed, ref } from 'vue';
+import { computed, ref, shallowRef, watch } from 'vue';
 import { useFormat } from '../../i18n/use-format.ts';
 import { useText } from '../../i18n/use-text.ts';
 import { findOperationToUndo } from '../../base/activity-entries.ts';
@@ -49,6 +49,8 @@ import {
   getJobKind,
   getJobRootZnode,
 } from './job-display.ts';
+import type { Failure } from '../../../contract/shapes.ts';
+import { toUiFailure } from '../../stores/backend.ts';
 
 const { job } = defineProps<{ job: TransferJob }>();
 const { t } = useText();
@@ -81,11 +83,23 @@ const labelSet = computed(() => (job.work.kind === 'export' ? 'exported' : 'done
 const actions = computed<readonly TransferAction[]>(() => (filter.value === null ? ['leave', 'fail'] : [filter.value]));
 const refresh = computed(() => `${job.state} ${job.counts.leave + job.counts.fail}`);
 
-async function control(action: JobControlAction): Promise<void> {
+/** Why the job could not be resumed. */
+const resumeFailure = shallowRef<Failure | null>(null);
+// The user confirms the address in the message, so the message must not outlive a change of the connections.
+watch(
+  [() => connections.list.map(({ connectionId }) => connectionId), () => job.jobId],
+  ([now, id], [before, previousId]) => {
+    if (id !== previousId || before.some((each) => !now.includes(each))) resumeFailure.value = null;
+  },
+);
+
+async function control(action: JobControlAction, confirmTarget?: true): Promise<void> {
+  resumeFailure.value = null;
   try {
-    await jobs.control(job.jobId, action);
+    await jobs.control(job.jobId, action, confirmTarget);
   } catch (thrown) {
-    toasts.showError(t('jobs.job.controlFailed'), thrown);
+    if (action === 'resume') resumeFailure.value = toUiFailure(thrown);
+    else toasts.showError(t('jobs.job.controlFailed'), thrown);
   }
 }
 
@@ -173,7 +187,14 @@ async function exportReport(to: 'clipboard' | 'file'): Promise<void> {
       <JobProgress :job="job" />
       <JobRateField v-if="running" :job="job" />
       <p v-if="job.state === 'interrupted'" class="muted">{{ t('jobs.job.interruptedText') }}</p>
-      <ErrorNote v-if="job.failure" :failure="job.failure">
+      <ErrorNote v-if="resumeFailure" :failure="resumeFailure" :title="t('jobs.job.resumeFailed')">
+        <template v-if="resumeFailure.code === 'TargetUnconfirmed' && !running" #default>
+          <Button size="small" variant="danger" @click="control('resume', true)">{{
+            t('jobs.job.confirmTarget')
+          }}</Button>
+        </template>
+      </ErrorNote>
+      <ErrorNote v-else-if="job.failure" :failure="job.failure">
         <template v-if="hasFailedOnConflict(job)" #default
           ><SlotOutlet :of="jobConflictActionsSlot" :props="{ job }"
         /></template>

@@ -26,6 +26,7 @@ const toasts = useToastsStore();
 const busy = ref<boolean>(false);
 
 const name = computed(() => connections.byId.get(connectionId)?.name ?? '');
+const keepsEdits = computed(() => renew && connections.byId.get(connectionId)?.retargeted !== true);
 const unsavedPaths = computed(() =>
   workbench
     .tabsOf(connectionId)
@@ -34,7 +35,7 @@ const unsavedPaths = computed(() =>
 );
 const watchCount = computed(() => watches.getActive(connectionId).length);
 const losses = computed(() => [
-  ...(renew || unsavedPaths.value.length === 0
+  ...(keepsEdits.value || unsavedPaths.value.length === 0
     ? []
     : [
         {
@@ -56,14 +57,14 @@ const losses = computed(() => [
       ]),
 ]);
 const text = computed(() => {
-  if (renew) return t('workbench.ending.renewText');
+  if (renew) return t(keepsEdits.value ? 'workbench.ending.renewText' : 'workbench.ending.retargetText');
   return watchCount.value > 0 ? count('workbench.ending.watches', watchCount.value) : '';
 });
 
 async function endSession(): Promise<void> {
   busy.value = true;
   try {
-    await (renew ? connections.reopen(connectionId) : connections.close(connectionId));
+    await (renew ? workbench.reopen(connectionId) : connections.close(connectionId));
   } catch (thrown) {
     toasts.showError(t(renew ? 'workbench.reopenFailed' : 'workbench.closeFailed'), thrown, connectionId);
   } finally {

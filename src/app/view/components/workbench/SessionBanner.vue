@@ -163,6 +163,10 @@ const banner = computed<{ icon: Component; tone: 'note' | 'warning' | 'danger'; 
             text,
           };
         }
+        if (connection.retargeted === true) {
+          const text = t('workbench.retargetedText', { servers: connection.servers.join(', ') + connection.chroot });
+          return { icon: Settings2, tone: 'warning', title: t('workbench.outdatedTitle'), text };
+        }
         return connection.outdated
           ? { icon: Settings2, tone: 'warning', title: t('workbench.outdatedTitle'), text: t('workbench.outdatedText') }
           : null;
@@ -201,15 +205,9 @@ async function createChroot(): Promise<void> {
 }
 
 async function reopen(): Promise<void> {
-  if (!ended.value) return endSession.renew(connection.connectionId, areServersBehind.value);
   busy.value = true;
-  try {
-    await connections.reopen(connection.connectionId);
-  } catch (thrown) {
-    toasts.showError(t('workbench.reopenFailed'), thrown, connection.connectionId);
-  } finally {
-    busy.value = false;
-  }
+  await endSession.renew(connection.connectionId, areServersBehind.value);
+  busy.value = false;
 }
 
 const canReopen = computed(() => ended.value || outdated.value || connection.needsUserAction || areServersBehind.value);

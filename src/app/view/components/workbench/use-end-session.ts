@@ -6,12 +6,13 @@ import { useDialogsStore } from '../../stores/dialogs.ts';
 import { useToastsStore } from '../../stores/toasts.ts';
 import { useUnsavedEditsStore } from '../../stores/unsaved.ts';
 import { useWatchesStore } from '../../stores/watches.ts';
+import { useWorkbenchStore } from '../../stores/workbench.ts';
 
 export interface EndSessionActions {
   readonly close: (connectionId: string) => Promise<void>;
   /**
-   * Replaces the session with a new one that uses the saved settings. Tabs and unsaved edits are kept. Nothing happens
-   * if the current session is alive and already uses the saved settings.
+   * Replaces the session with a new one that uses the saved settings. Unsaved edits are kept, unless the settings
+   * lead to another target. Nothing happens if the current session is alive and already uses the saved settings.
    *
    * @param refused Whether the servers refuse to resume the current session.
    */
@@ -24,6 +25,7 @@ export function useEndSession(): EndSessionActions {
   const dialogs = useDialogsStore();
   const toasts = useToastsStore();
   const watches = useWatchesStore();
+  const workbench = useWorkbenchStore();
   const unsaved = useUnsavedEditsStore();
   return {
     async close(connectionId) {
@@ -41,7 +43,7 @@ export function useEndSession(): EndSessionActions {
     },
     async renew(connectionId, refused = false) {
       try {
-        const { ephemerals, outdated } = await connections.getCloseImpact(connectionId);
+        const { ephemerals, outdated, retargeted = false } = await connections.getCloseImpact(connectionId);
         const state = connections.byId.get(connectionId);
         if (
           !outdated &&
@@ -49,8 +51,9 @@ export function useEndSession(): EndSessionActions {
           (state === undefined || (getConnectionHealth(state) !== 'ended' && !state.needsUserAction))
         )
           return;
-        if (ephemerals.count > 0) dialogs.open({ kind: 'endSession', connectionId, renew: true, ephemerals });
-        else await connections.reopen(connectionId);
+        if (ephemerals.count > 0 || (retargeted && unsaved.of(connectionId).length > 0))
+          dialogs.open({ kind: 'endSession', connectionId, renew: true, ephemerals });
+        else await workbench.reopen(connectionId);
       } catch (thrown) {
         toasts.showError(t('workbench.reopenFailed'), thrown, connectionId);
       }

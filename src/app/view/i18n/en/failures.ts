@@ -86,6 +86,7 @@ export const errorTitleMessages = {
   TooManyJobs: 'Too many jobs are running',
   NotResumable: 'This job cannot be resumed',
   UnknownOperation: 'This change is no longer in the undo history',
+  TargetUnconfirmed: 'This may be another ensemble',
   OtherEnsemble: 'This change was made on another ensemble',
   HistoryDamaged: 'The undo data for this change cannot be read',
   Cancelled: 'Cancelled',

@@ -222,6 +222,8 @@ export const transferMessages = {
       undo: 'Undid {n} change | Undid {n} changes',
       compare: 'Compared {n} znode | Compared {n} znodes',
     },
+    resumeFailed: 'The job was not resumed',
+    confirmTarget: 'Resume on this ensemble',
     controlFailed: 'Could not perform this action on the job',
     noLimit: 'Adaptive',
     changed: '{n} znode changed during the scan | {n} znodes changed during the scan',

@@ -17,6 +17,8 @@ export const workbenchMessages = {
     renewTitle: 'Reopen “{name}” with the new settings?',
     renewText:
       'The new settings require a new session. Your edits and tabs will be kept, and watches will be set again.',
+    retargetText:
+      'The new address may belong to another ensemble, so this connection and its console will be closed first.',
     renew: 'Reopen',
   },
   menus: { file: 'File', node: 'Znode', view: 'View', go: 'Go', help: 'Help' },
@@ -109,6 +111,7 @@ export const workbenchMessages = {
   expiredText:
     'Reopen the connection to start a new session and restore your watches. Your edits are kept, and the data shown may be stale.',
   outdatedTitle: 'The settings of this connection were changed',
+  retargetedText: 'You are still connected to {servers}. Reopen the connection to use the new address.',
   outdatedText: 'The new settings apply to the next session.',
   authFailedTitle: 'Authentication failed (AuthFailed)',
   authFailedText: 'The session has ended. Correct the credentials, then reopen the connection.',

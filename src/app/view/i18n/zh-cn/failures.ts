@@ -91,6 +91,7 @@ export const errorTitleMessages: TranslationOf<typeof enError> = {
   TooManyJobs: '正在运行的任务过多',
   NotResumable: '此任务无法继续',
   UnknownOperation: '操作记录中已没有此变更',
+  TargetUnconfirmed: '这可能是另一个集群',
   OtherEnsemble: '此变更是在另一个集群上进行的',
   HistoryDamaged: '无法读取此变更的撤销数据',
   Cancelled: '已取消',

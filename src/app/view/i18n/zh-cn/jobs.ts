@@ -190,6 +190,8 @@ export const transferMessages: TranslationOf<typeof enTransfer> = {
       undo: '已撤销 {n} 项变更',
       compare: '已比较 {n} 个节点',
     },
+    resumeFailed: '任务未能继续',
+    confirmTarget: '在此集群上继续',
     controlFailed: '无法对任务执行此操作',
     noLimit: '自动',
     changed: '扫描期间有 {n} 个节点发生变化',

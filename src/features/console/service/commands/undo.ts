@@ -23,6 +23,7 @@ import { confirmWrite } from '../writing/confirm-write.ts';
 import { deleteAndReportNodes, toLiveSubtreeRef } from '../writing/subtree-jobs.ts';
 import { toHistoryOperationInfo, UNDO_ID_LENGTH } from '../writing/undo-stack.ts';
 import { UndoJsonResultBuilder, type UnrestoredNode } from '../writing/undo-results.ts';
+import { findTargetMismatch } from '../../../../app/service/connections/target.ts';
 
 /**
  * The maximum number of operations that `undo --list` prints. It applies only if no path is given and the output is not
@@ -147,6 +148,11 @@ async function undo(call: CommandInvocation): Promise<void> {
   const { command, operationId } = write;
   const created = operationId === null ? write.created : [];
   const operation = operationId === null ? null : (await call.host.journal.get(operationId)).operation;
+  // An operation of an older release has no target, and scripts that undo one must keep working.
+  if (operation?.target !== undefined && !call.args.isEnabled('--confirm-target')) {
+    const mismatch = await findTargetMismatch(operation.target, call.session, { signal: call.signal });
+    if (mismatch !== null) throw createCommandError('undoOtherTarget', { reason: mismatch.text });
+  }
   const nodes = (operation?.nodes ?? 0) + created.length;
   await confirmWrite(call, { riskLevel: nodes > 1 ? 'risky' : 'one', what: call.text('willUndo', { command, nodes }) });
   const { writes } = call.state;
@@ -162,5 +168,5 @@ async function undo(call: CommandInvocation): Promise<void> {
 }
 
 export const undoConsoleCommands: ConsoleCommandGroup = {
-  undo: { usage: '[--list] [--overwrite] [id|path]', run: undo },
+  undo: { usage: '[--list] [--overwrite] [--confirm-target] [id|path]', run: undo },
 };

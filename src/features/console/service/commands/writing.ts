@@ -201,7 +201,7 @@ async function runUndoably<T>(
   path: string,
   create: (recorder: Pick<CreatedZnodeRecorder, 'add' | 'addUnnamed'>) => Promise<T>,
 ): Promise<T> {
-  const { name: ensemble, profileId } = call.session;
+  const { name: ensemble, profileId, target } = call.session;
   const created: NodeCreatedByConsole[] = [];
   const history: { recorder?: CreatedZnodeRecorder; lastPath?: string } = {};
   const recorder = {
@@ -222,7 +222,7 @@ async function runUndoably<T>(
   };
   try {
     if (!shouldRecordInHistory(call)) return await create(recorder);
-    return await recordCreatesInJournal(call.host, { ensemble, profileId, path }, (opened) => {
+    return await recordCreatesInJournal(call.host, { ensemble, profileId, target, path }, (opened) => {
       history.recorder = opened;
       return create(recorder);
     }).catch((error: unknown) => {

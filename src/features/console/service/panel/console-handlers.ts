@@ -115,7 +115,8 @@ export class ConsoleService {
     const { ports, connections, journal, emit } = this.#deps;
     const connection = connections.get(connectionId);
     const existing = this.#panels.get(consoleId);
-    if (existing !== undefined) return existing;
+    if (existing?.connectionId === connectionId) return existing;
+    this.#closePanel(consoleId);
     const {
       app: { version },
       clock,

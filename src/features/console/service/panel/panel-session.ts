@@ -51,6 +51,9 @@ export async function openConsolePanelSession(
     source: createProviderForExistingSession(client, source),
     close: () => source.close(client),
     // These getters read the current profile, because a connection can be made read-only while it is open.
+    get target() {
+      return connection.target;
+    },
     get name() {
       return connection.profile.name;
     },

@@ -53,7 +53,7 @@ export async function confirmWrite(
     flags: { yes, dryRun },
   } = call.scope;
   throwIfSessionReadOnly(session);
-  session.beforeWrite?.();
+  await session.beforeWrite?.();
   const needsConfirmation =
     !yes &&
     (riskLevel === 'many' || (output.canAsk && (riskLevel === 'risky' || (riskLevel === 'one' && session.production))));

@@ -21,10 +21,10 @@ export const toNewZnodeDeletionEntry = (path: string, czxid: bigint | null = nul
 });
 
 export const toHistoryOperationInfo = (
-  { name, profileId }: ConsoleSession,
+  { name, profileId, target }: ConsoleSession,
   kind: NewHistoryOperationFields['kind'],
   path: string,
-): NewHistoryOperationFields => ({ ensemble: name, profileId, kind, path });
+): NewHistoryOperationFields => ({ ensemble: name, profileId, target, kind, path });
 
 /**
  * Pushes a write onto the console's undo stack. A write that cannot be undone is pushed too. Otherwise `undo` would

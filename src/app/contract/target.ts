@@ -1,0 +1,27 @@
+/** Defines where the writes of a connection, a job or an undo record go. */
+
+import * as v from 'valibot';
+
+const DecimalSchema = v.pipe(v.string(), v.regex(/^-?\d{1,20}$/));
+
+/** Some stats by which an ensemble can be told from another one at the same address. */
+export const EnsembleFingerprint = v.object({
+  /** The root's pzxid. */
+  pzxid: DecimalSchema,
+  /** How many children of the root have ever been deleted. */
+  deletions: v.number(),
+  /** The chroot znode, or some top-level znodes if there is no chroot. */
+  znodes: v.array(v.object({ path: v.string(), czxid: DecimalSchema, ctime: DecimalSchema })),
+});
+export type EnsembleFingerprint = v.InferOutput<typeof EnsembleFingerprint>;
+
+/** An ensemble and a chroot. Unlike a saved connection, a target never changes. */
+export const EnsembleTarget = v.object({
+  /** The servers as `host:port`, after the connection's address overrides. */
+  servers: v.array(v.string()),
+  /** The SSH host or Kubernetes namespace in which the servers are resolved. It is empty for a direct connection. */
+  route: v.string(),
+  chroot: v.string(),
+  fingerprint: v.optional(EnsembleFingerprint),
+});
+export type EnsembleTarget = v.InferOutput<typeof EnsembleTarget>;
