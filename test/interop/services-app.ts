@@ -45,7 +45,7 @@ export interface InteropTestApp {
   getEvents<N extends EventName>(name: N): EventPayload<N>[];
   /** Saves and opens a new profile, waits until it is connected, and returns the connection id. */
   open(connectString: string, draft?: Partial<ProfileDraft>): Promise<string>;
-  /** Returns the operation name of each request that a connection has sent. Reads of /zookeeper/config are left out. */
+  /** Returns the operation name of each request that a connection has sent since `open`, except for the config znode. */
   listOperations(connectionId: string): Promise<string[]>;
   close(): Promise<void>;
   [Symbol.asyncDispose](): Promise<void>;
@@ -115,6 +115,7 @@ export function startInteropApp(
   const events: { name: string; payload: unknown }[] = [];
   dispatcher.onEvent((name, payload) => events.push({ name, payload }));
   let calls = 0;
+  const openingRequests = new Map<string, number>();
   const close = async (): Promise<void> => {
     dispatcher.close();
     await services.close();
@@ -143,12 +144,16 @@ export function startInteropApp(
           (each) => each.connectionId === connectionId && each.state.startsWith('connected'),
         ),
       );
+      // The fingerprint takes three round trips. Requests are answered in order, so it is complete after three more.
+      for (let trip = 0; trip < 3; trip++)
+        await dispatcher.call(`call-${++calls}`, 'node.stat', { connectionId, path: '/' });
+      openingRequests.set(connectionId, (await app.call('requests.history', { connectionId, afterSeq: 0 })).length);
       return connectionId;
     },
     async listOperations(connectionId) {
-      return (await app.call('requests.history', { connectionId, afterSeq: 0 })).flatMap(({ operation, path }) =>
-        path === CONFIG_NODE_PATH ? [] : operation,
-      );
+      return (
+        await app.call('requests.history', { connectionId, afterSeq: openingRequests.get(connectionId) ?? 0 })
+      ).flatMap(({ operation, path }) => (path === CONFIG_NODE_PATH ? [] : operation));
     },
     close,
     [Symbol.asyncDispose]: close,

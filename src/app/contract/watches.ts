@@ -63,7 +63,7 @@ export const GapComparisonSummary = v.object({
   unknown: CountSchema,
   unknownPaths: v.array(v.string()),
   /** Why nothing was compared: the servers, route or chroot changed, or the server may have older data. */
-  skipped: v.optional(v.picklist(['otherTree', 'serverBehind'])),
+  skipped: v.optional(v.literal('serverBehind')),
 });
 export type GapComparisonSummary = v.InferOutput<typeof GapComparisonSummary>;
 

@@ -1,10 +1,8 @@
 /** Reads the watched znodes again after a disconnection. `KnownZnodes` lists the changes, and this adds a summary. */
 
 import type { ZooKeeper } from '../../../core/client/api.ts';
-import { formatServer, parseConnectString } from '../../../core/client/connect-string.ts';
 import { ConnectionLostError, isKeeperError, ZooError } from '../../../core/model/errors.ts';
 import { joinPath } from '../../../core/model/znode-path.ts';
-import type { ConnectionProfile } from '../../contract/connections.ts';
 import { MAX_BASELINE_ZNODES, type GapComparisonSummary } from '../../contract/watches.ts';
 import type { ConnectionEventFeed } from '../connections/activity-feed.ts';
 import { BASELINE_BATCH_SIZE, MAX_LISTED_CHILDREN } from './baseline.ts';
@@ -18,7 +16,6 @@ const MAX_NAMED_UNKNOWN_PATHS = 3;
 export interface GapComparisonDeps {
   readonly client: ZooKeeper;
   readonly ended: boolean;
-  readonly profile: ConnectionProfile;
   readonly feed: ConnectionEventFeed;
   readonly watchValues: WatchEventValues;
 }
@@ -34,16 +31,10 @@ export async function tryAcrossReconnects(request: () => Promise<unknown>, attem
   }
 }
 
-/** Identifies the tree that a profile connects to. The same address can mean another server behind another tunnel. */
-function getTreeKey({ connectString, access: { ssh, kubernetes, addresses } }: ConnectionProfile): string {
-  const { servers, chroot } = parseConnectString(connectString);
-  return JSON.stringify([servers.map(formatServer).sort(), chroot, ssh, kubernetes, addresses]);
-}
-
 export class GapComparison {
   readonly #deps: GapComparisonDeps;
   /** The session from which the known state was read. */
-  #source: { readonly client: ZooKeeper; readonly treeKey: string } | null = null;
+  #source: ZooKeeper | null = null;
   #restoringClient: ZooKeeper | null = null;
 
   constructor(deps: GapComparisonDeps) {
@@ -56,10 +47,10 @@ export class GapComparison {
 
   /** Call this when the connection is lost or closed, before the watches are marked as expired. */
   onDisconnected(): void {
-    const { client, profile, watchValues } = this.#deps;
+    const { client, watchValues } = this.#deps;
     watchValues.interrupt();
     if (this.#gap?.phase === 'offline') return;
-    this.#source = { client, treeKey: getTreeKey(profile) };
+    this.#source = client;
     watchValues.known.beginGap();
   }
 
@@ -67,7 +58,7 @@ export class GapComparison {
   async onConnected(): Promise<void> {
     const { client } = this.#deps;
     const gap = this.#gap;
-    if (gap === null || client !== this.#source?.client) return;
+    if (gap === null || client !== this.#source) return;
     if (client.state === 'connectedReadOnly') return this.#finish(gap, 'serverBehind');
     gap.phase = 'replaying';
     // The reply follows all replayed events. Without a sync, a lagging follower could make a znode appear deleted.
@@ -82,16 +73,15 @@ export class GapComparison {
 
   /** Checks that a new session sees a later state of the same tree, calls `restoreWatches`, and then compares. */
   async onNewSession(restoreWatches: () => Promise<void>): Promise<void> {
-    const { client, profile, watchValues } = this.#deps;
+    const { client, watchValues } = this.#deps;
     const gap = this.#gap;
     if (gap !== null) {
-      const isSameTree = getTreeKey(profile) === this.#source?.treeKey;
-      const isSynced = isSameTree && (await tryAcrossReconnects(() => client.sync('/')));
+      const isSynced = await tryAcrossReconnects(() => client.sync('/'));
       if (client !== this.#deps.client || this.#deps.ended) return;
-      if (isSynced && client.lastZxid >= (this.#source?.client.lastZxid ?? 0n)) gap.phase = 'comparing';
+      if (isSynced && client.lastZxid >= (this.#source?.lastZxid ?? 0n)) gap.phase = 'comparing';
       else {
         watchValues.known.clear();
-        this.#finish(gap, isSameTree ? 'serverBehind' : 'otherTree');
+        this.#finish(gap, 'serverBehind');
       }
     }
     this.#restoringClient = client;

@@ -499,7 +499,8 @@ describe('cluster.watch', () => {
       ...draft
     } = (await h.call('profiles.list', {}))[0]!;
     await h.call('profiles.save', { ...draft, auth: [], connectString: 'zk9:2181' });
-    await h.call('connections.reopen', { connectionId });
+    const reopened = await h.call('connections.reopen', { connectionId });
+    await h.call('cluster.watch', { connectionId: reopened.connectionId, on: true });
     await h.clock.advance(4_000);
     expect(h.emitted('cluster.changed').at(-1)).toMatchObject({
       members: null,

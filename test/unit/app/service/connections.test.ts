@@ -75,7 +75,6 @@ describe('a missing chroot', () => {
     };
     const connectionId = await h.open({ connectString: 'zk1:2181/team/app' });
     await h.clock.advance(300);
-    expect((await h.call('connections.list', {}))[0]?.chrootMissing).toBeUndefined();
     expect(await h.fail('node.read', { connectionId, path: '/' })).toMatchObject({ code: 'NoNode' });
     expect((await h.call('connections.list', {}))[0]?.chrootMissing).toBe(true);
 
@@ -132,7 +131,7 @@ describe('connection state', () => {
     expect(eventCount).toBeGreaterThan(4);
     expect(eventCount).toBeLessThanOrEqual(9);
     await h.clock.advance(1_000);
-    expect(h.emitted('connections.changed').at(-1)?.totals).toEqual({ requests: 201, bytesOut: 2_010, bytesIn: 4_020 });
+    expect(h.emitted('connections.changed').at(-1)?.totals).toEqual({ requests: 203, bytesOut: 2_030, bytesIn: 4_060 });
   });
 
   test('keeps the start time of an outage when its reason changes', async () => {
@@ -331,8 +330,11 @@ describe('the command log', () => {
     expect(log).toMatchObject([
       // The first request reads the ensemble configuration. The fake ensemble has none, so the result is NoNode.
       { seq: 1, operation: 'getData', path: '/zookeeper/config', result: 'NoNode' },
-      { seq: 2, operation: 'exists', path: '/', result: 'Ok', server: 'zk1:2181' },
-      { seq: 3, operation: 'getData', path: '/gone', result: 'NoNode' },
+      // The next two read the ensemble's fingerprint.
+      { seq: 2, path: '/' },
+      { seq: 3, path: '/' },
+      { seq: 4, operation: 'exists', path: '/', result: 'Ok', server: 'zk1:2181' },
+      { seq: 5, operation: 'getData', path: '/gone', result: 'NoNode' },
     ]);
     expect(h.emitted('requests.entries')).toEqual([log]);
     expect(await h.call('requests.history', { connectionId, afterSeq: 1 })).toEqual(log.slice(1));
@@ -350,7 +352,7 @@ describe('the command log', () => {
     const batches = h.emitted('requests.entries');
     expect(batches.length).toBeLessThanOrEqual(3);
     expect(Math.max(...batches.map(({ length }) => length))).toBeLessThanOrEqual(500);
-    expect(batches.at(-1)?.map(({ seq }) => seq)).toEqual([3_001]);
-    expect((await h.call('requests.history', { connectionId, afterSeq: 0 })).length).toBe(3_001);
+    expect(batches.at(-1)?.map(({ seq }) => seq)).toEqual([3_003]);
+    expect((await h.call('requests.history', { connectionId, afterSeq: 0 })).length).toBe(3_003);
   });
 });

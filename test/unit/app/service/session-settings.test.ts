@@ -109,3 +109,53 @@ describe('saving settings while a session is open', () => {
     expect(await h.call('connections.closeImpact', { connectionId })).toMatchObject({ ephemerals: { count: 0 } });
   });
 });
+
+describe("a connection's target", () => {
+  const ACCESS = { tls: null, sasl: null, ssh: null, addresses: [] };
+
+  test.each<[string, Partial<ProfileDraft>, boolean]>([
+    ['another order and case', { connectString: 'ZK2:2181,zk1' }, false],
+    ['fewer servers', { connectString: 'zk2:2181' }, false],
+    ['an unrelated address override', { access: { ...ACCESS, addresses: [{ name: 'zk7', address: 'b' }] } }, false],
+    ['an unknown server', { connectString: 'zk1:2181,zk9:2181' }, true],
+    ['a chroot', { connectString: 'zk1:2181,zk2:2181/app' }, true],
+    ['an SSH host', { access: { ...ACCESS, ssh: { destination: 'bastion', port: null } } }, true],
+    ['an override of a server', { access: { ...ACCESS, addresses: [{ name: 'zk1', address: 'b' }] } }, true],
+  ])('decides whether reopening with %s replaces the connection', async (_what, changes, isReplaced) => {
+    const h = createServiceHarness();
+    const connectionId = await h.open();
+    await updateProfile(h, changes);
+    const reopened = await h.call('connections.reopen', { connectionId });
+    expect(reopened.connectionId !== connectionId).toBe(isReplaced);
+    expect(await h.call('connections.list', {})).toHaveLength(1);
+  });
+
+  test('is kept when the session expires after another address was saved', async () => {
+    const h = createServiceHarness();
+    await h.open({ readOnly: true });
+    await updateProfile(h, { connectString: 'zk9:2181', readOnly: false });
+    h.client.change('expired', 'the session expired');
+    await h.clock.advance(300);
+    expect(h.clients.map(({ options }) => options.connectString)).toEqual(Array(2).fill('zk1:2181,zk2:2181'));
+    expect(h.client.options.checkWrite?.()?.code).toBe('ReadOnlyConnection');
+  });
+
+  test("keeps its Kubernetes context when kubectl's current context changes", async () => {
+    const h = createServiceHarness();
+    let current = 'staging';
+    const routes: unknown[] = [];
+    Object.assign(h.ports, {
+      kubernetes: { contexts: async () => [{ name: current, namespace: 'zk', current: true }] },
+      openRoute: ({ access }: Pick<ProfileDraft, 'access'>) => {
+        routes.push(access.kubernetes?.context);
+        return { transport: h.ports.transport, close: () => undefined };
+      },
+    });
+    const kubernetes = { context: null, namespace: null, kubeconfig: null };
+    const connectionId = await h.open({ access: { ...ACCESS, kubernetes } });
+    current = 'production';
+    await h.call('connections.reopen', { connectionId });
+    await h.call('console.run', { consoleId: 'c', connectionId, text: 'ls /', language: 'en' });
+    expect(routes).toEqual(['staging', 'staging', 'staging']);
+  });
+});

@@ -7,7 +7,6 @@ import { MAX_CONCURRENT_WATCH_READS } from '../../../../src/app/service/watches/
 import { Perms } from '../../../../src/core/model/acl.ts';
 import { ErrorCode } from '../../../../src/core/model/error-code.ts';
 import { ConnectionLostError, KeeperError } from '../../../../src/core/model/errors.ts';
-import { createProfileDraft } from './service-harness.ts';
 import { openGapFixture, OUTAGES, RELEASES } from './watch-gap-fixture.ts';
 
 const LOCKED = [{ perms: Perms.ALL, id: { scheme: 'digest', id: 'bob:x' } }];
@@ -184,17 +183,6 @@ describe('the comparison', () => {
 });
 
 describe('nothing is compared', () => {
-  test.each(['other:2181', 'zk1:2181,zk2:2181/chroot'])('after reopening to %s', async (connectString) => {
-    const { h, connectionId, ensemble, interrupt, read } = await openWatchedTree();
-    const [connection] = await h.call('connections.list', {});
-    await h.call('profiles.save', createProfileDraft({ id: connection!.profileId, connectString }));
-    h.client.stateChanges.on(() => ensemble.remove('/a/b'));
-    await h.call('connections.reopen', { connectionId });
-    expect(await read()).toMatchObject({ rows: [], summaries: [{ skipped: 'otherTree' }] });
-    interrupt('reconnect', () => ensemble.remove('/a/c'));
-    expect(await read()).toMatchObject(expected(['Deleted /a/c old>?']));
-  });
-
   test('if the new session sees an older zxid', async () => {
     const { ensemble, interrupt, read } = await openWatchedTree();
     ensemble.zxid = 1n;

@@ -119,13 +119,13 @@ test('the CSV export marks changes while disconnected, and says what was not com
     [
       { ...entry, whileDisconnected: true },
       { ...entry, kind: 'gap', comparison },
-      { ...entry, kind: 'gap', comparison: { ...comparison, skipped: 'otherTree' } },
+      { ...entry, kind: 'gap', comparison: { ...comparison, skipped: 'serverBehind' } },
     ],
     isSecretName,
   ).split('\r\n');
   expect(csv[1]).toContain('while disconnected');
   expect(csv[2]).toContain('net changes found: 1; paths that could not be compared: 2');
-  expect(csv[3]).toContain('changes while disconnected unknown: otherTree');
+  expect(csv[3]).toContain('changes while disconnected unknown: serverBehind');
 });
 
 describe('saved watches', () => {

@@ -22,7 +22,6 @@ import { useRegionLabel } from '../workbench/editor-group-context.ts';
 import { isConnectionSafeToAutoTest } from './auto-test-rules.ts';
 import ConnectionTestSteps from './ConnectionTestSteps.vue';
 import { useConnectionTest } from './use-connection-test.ts';
-import { useWorkbenchStore } from '../../stores/workbench.ts';
 
 const { connection } = defineProps<{ connection: ConnectionState }>();
 const emit = defineEmits<{ edit: [] }>();
@@ -68,7 +67,7 @@ function runTestIfSafe(): void {
 async function reconnectNow(): Promise<void> {
   busy.value = true;
   try {
-    await useWorkbenchStore().reopen(connection.connectionId);
+    await workbench.reopen(connection.connectionId);
     runTestIfSafe();
   } catch (thrown) {
     toasts.showError(t('workbench.reopenFailed'), thrown, connection.connectionId);

@@ -104,7 +104,6 @@ export const watchMessages = {
     partial:
       'At least {n} net change while disconnected. {warning} | At least {n} net changes while disconnected. {warning}',
     unknown: 'Changes at or below {n} path are unknown: {paths} | Changes at or below {n} paths are unknown: {paths}',
-    otherTree: 'Changes while disconnected are unknown, because the servers, route or chroot changed.',
     serverBehind: 'Changes while disconnected are unknown, because this server may have older data.',
   },
   eventTypes: {

@@ -92,7 +92,6 @@ export const watchMessages: TranslationOf<typeof en> = {
     changes: '连接中断期间有 {n} 项净变更。',
     partial: '连接中断期间至少有 {n} 项净变更。{warning}',
     unknown: '无法确定 {n} 个路径或其后代节点的变更：{paths}',
-    otherTree: '服务器、连接方式或 chroot 已更改，无法确定连接中断期间的变更。',
     serverBehind: '该服务器的数据可能较旧，无法确定连接中断期间的变更。',
   },
   eventTypes: {

@@ -24,7 +24,11 @@ function setUp() {
   const profile = { id: 'p', name: 'orders', juteMaxBuffer: 1_048_575, hosts: 'a:1' };
   const connection = {
     profile,
-    readOnly: false,
+    id: 'c',
+    checkWrite: () => null,
+    binding: {},
+    target: { servers: ['a:1'], route: '', chroot: '' },
+    origin: { ensemble: 'orders', profileId: 'p' },
     credentials: [],
     routeSettings: { access: createPlainTcpAccessSettings() },
     feed: { add: () => undefined },
