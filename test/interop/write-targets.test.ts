@@ -70,7 +70,7 @@ t.commit()`;
       );
     const startDelete = async (): Promise<string> => {
       const work = { kind: 'delete', connectionId, path, ephemerals: false, acl: true } as const;
-      const { jobId } = await app.call('jobs.write', { connectionId, work, nodesPerSecondMax: 5 });
+      const { jobId } = await app.call('jobs.write', { connectionId, work, previewId: null, nodesPerSecondMax: 5 });
       await waitForJob(jobId, ({ nodes }) => nodes > 0);
       return jobId;
     };
@@ -156,7 +156,7 @@ t.commit()`;
     const jobId = await cancelDelete();
     forward.switchTo(development);
     const work = { kind: 'delete', ...ref(), path, ephemerals: false, acl: true } as const;
-    const started = await app.call('jobs.write', { ...ref(), work, nodesPerSecondMax: null });
+    const started = await app.call('jobs.write', { ...ref(), work, previewId: null, nodesPerSecondMax: null });
     expect((await waitForJob(started.jobId)).failure?.code).toBe('OtherEnsemble');
     await reopen();
     expect((await app.callExpectingFailure('jobs.control', { jobId, action: 'resume' })).code).toBe('OtherEnsemble');

@@ -55,7 +55,7 @@ test.each(['', '/a'])('no history of one ensemble contradicts an earlier fingerp
   const fingerprints = [];
   for (let step = 0; step < 40; step++) {
     fingerprints.push(await run(readEnsembleFingerprint(client)));
-    await toggle('abc.'[random.bytes(1)[0]! % 4]!);
+    await toggle('abc.'[random.uint32() % 4]!);
     expect(await run(Promise.all(fingerprints.map((each) => contradictsFingerprint(client, each))))).not.toContain(
       true,
     );

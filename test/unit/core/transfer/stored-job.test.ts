@@ -58,3 +58,8 @@ test('a stored filtered deletion resumes with the deletions that its last checkp
   expect([end.progress.counts.remove, images.map(({ path }) => path)]).toEqual([2, ['/t/job-2']]);
   expect([...ensemble.dump('/t').keys()]).toEqual(['', 'job-3']);
 });
+
+test('a job stored by commit d9a99a5e keeps its target', () => {
+  const targets = parseStoredJob(readFixture('job.json', 'd9a99a5e'))?.record.targets;
+  expect(Object.values(targets ?? {})).toMatchObject([{ servers: ['127.0.0.1:17161'], fingerprint: { pzxid: '12' } }]);
+});

@@ -53,6 +53,11 @@ test('the history stored by commit a7ec4b5 opens with all its entries', async ()
   ]);
 });
 
+test('the history stored by commit d9a99a5e keeps the target of each operation', async () => {
+  const operations = await openJournal(readSample('d9a99a5e')).operations();
+  expect(operations.map(({ target }) => target?.servers)).toEqual([['127.0.0.1:17161'], ['127.0.0.1:17161']]);
+});
+
 test('the history stored by commit c5ef2939 links a copy to its job, and an undo to the copy', async () => {
   expect(await openJournal(readSample('c5ef2939')).operations()).toMatchObject([
     { kind: 'undo', jobId: 'c4833b83ae900cc3', undoes: '0cefd9fe3a5b6950', nodes: 3 },
