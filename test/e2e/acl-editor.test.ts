@@ -126,6 +126,9 @@ describeWithPrerequisites(['java', 'zookeeper', 'chromium', 'kazoo'], 'the ACL e
     await page.getByText('3 will change, 3 are excluded').waitFor();
     await exclude('/shop/pay');
     await page.getByText('The scan did not find this znode.').waitFor();
+    expect(await page.getByRole('button', { name: 'Apply to 3 znodes…' }).isDisabled()).toBe(true);
+    await captureScreenshotVariants(app, page, 'acl-exclusion-missing');
+    await clickButton(page, 'Stop excluding /shop/pay');
     await exclude('/elsewhere');
     await page.getByText('Enter a valid path below /shop.').waitFor();
     expect(await page.getByRole('button', { name: 'Apply to 3 znodes…' }).isDisabled()).toBe(true);

@@ -18,6 +18,40 @@ for parent in ['/jobs/job-1'] + ['/table/blocks'] * 5:
 describeWithPrerequisites(['chromium', 'java', 'zookeeper', 'kazoo'], 'cleanup and sequence counters', () => {
   const suite = setUpBrowserSuite();
 
+  test('a near miss in Search blocks writes, and the previews explain the corrected filter', async () => {
+    await suite.other.run("for name in ['keep-1/a', 'old']: zk.create('/near/' + name, b'x', makepath=True)", null);
+    const { page, app } = await suite.open();
+    await waitUntilConnected(page);
+    const dialog = page.getByRole('dialog');
+    const getButton = (name: string | RegExp) => page.locator('section.search').getByRole('button', { name });
+    const search = async (filter: string): Promise<void> => {
+      await page.getByRole('combobox', { name: 'Filter' }).fill(`below /near value x age < 1 d ${filter}`);
+      await page.keyboard.press('Enter');
+    };
+    await page.keyboard.press('ControlOrMeta+Shift+F');
+    await search('name != keep-*');
+    await page.getByText('treats its wildcards as ordinary characters').waitFor();
+    await page.locator('section.search').getByRole('checkbox').first().click();
+    for (const name of ['Delete matches…', /^Replace/, 'Delete…', /ACL/])
+      expect(await getButton(name).isDisabled()).toBe(true);
+    await captureScreenshotVariants(app, page, 'near-miss-search');
+    await search('not name keep-* name != typo');
+    await getButton('Delete matches…').click();
+    await dialog.getByRole('textbox', { name: 'Keep newest' }).fill('0');
+    await dialog.getByText('Enter a whole number above 0').waitFor();
+    await dialog.getByRole('textbox', { name: 'Keep newest' }).fill('');
+    await dialog.getByRole('button', { name: 'Preview' }).click();
+    await dialog.getByText('To keep, for example: /near/keep-1').waitFor();
+    await captureScreenshotVariants(app, page, 'near-miss-preview');
+    for (const [at, name] of [/^Replace/, 'Delete…', /ACL/].entries()) {
+      await dialog.getByRole('button', { name: 'Cancel' }).click();
+      await getButton(name).click();
+      await dialog.getByText('Not matched, for example: /near/keep-1').waitFor();
+      await dialog.getByText('means created at or after').waitFor();
+      await captureScreenshotVariants(app, page, `near-miss-selection-${at}`);
+    }
+  });
+
   test('Search deletes what the preview showed and undoes it, and a copy keeps counters', async () => {
     const { other } = suite;
     await other.run(CREATE_TREE_SCRIPT, null);

@@ -99,6 +99,33 @@ export function defineCleanupTests(fixture: CleanupFixture): void {
     expect((await client.getData('/jobs/job-000')).data).toEqual(toUtf8Bytes('job-000'));
   });
 
+  test('a near miss deletes nothing, and a preview shows dates and samples', async () => {
+    const { client, hosts } = fixture;
+    for (const path of ['/near', '/near/keep-1', '/near/old']) await client.create(path, null);
+    const remove = (...args: string[]) => run('delete', hosts, '/near', '--yes', '--where', ...args);
+    for (const [advice = '', ...args] of [
+      ['`created before 30d`', 'created before -30d'],
+      ['`age > 30 d`', 'age > 1M'],
+      ['`not name like "keep-*"`', 'name != keep-*'],
+      ['unset variable', 'name ""'],
+      ['`not changed before 30d`', 'not changed>30d'],
+      ['does not exist', 'not below /near/keep'],
+      ['keeps nothing', 'name *', '--keep-newest', '0'],
+      ['only once', 'name *', '--keep-newest', '5', '--keep-newest', '1'],
+    ])
+      expect(await remove(...args)).toMatchObject({ code: 2, err: expect.stringContaining(advice) });
+    expect(await list('/near')).toEqual(['keep-1', 'old']);
+    const filter = 'not name like "keep-*" created after 2020-01-31';
+    expect((await remove(filter, '--dry-run')).out).toMatch(
+      /at or after 2020-01-3.*\n.*delete.*: \/near\/old\n.*keep.*: \/near\/keep-1\n/,
+    );
+    expect(parseFinalJsonReport(await remove(filter, '--dry-run', '--json'))['filterPreview']).toMatchObject({
+      selected: ['/near/old'],
+      kept: ['/near/keep-1'],
+    });
+    expect([(await remove(filter)).code, await list('/near')]).toEqual([0, ['keep-1']]);
+  });
+
   test('at a terminal, the count and the warnings come before the confirmation', async () => {
     const { client, hosts, options } = fixture;
     await client.create('/ids', null);

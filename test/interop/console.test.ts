@@ -71,6 +71,9 @@ describeWithPrerequisites(['java', 'zookeeper'], 'the console', () => {
       notes: expect.stringContaining('--name'),
     });
     expect((await type('rm -r /wild')).notes).toContain('"deleteall"');
+    expect((await type('deleteall --name "{test,}*" /wild')).error).toContain('matches every znode');
+    expect((await type('deleteall --name test-* --name * /wild')).error).toContain('only once');
+    expect((await type('deleteall --dry-run --name test-* /wild')).notes).toContain('To keep, for example: /wild/keep');
     expect(await ok('deleteall --name none* /wild; deleteall --name test-* /wild; ls /wild; undo; ls /wild')).toEqual([
       '[keep]',
       '[keep, test-1, test-2]',

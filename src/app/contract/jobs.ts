@@ -17,6 +17,7 @@ import {
   NodePathSchema,
 } from './shapes.ts';
 import { EnsembleTarget } from './target.ts';
+import { FilterPreviewSchema } from './filter-preview.ts';
 
 /** Selects the changes that one session made at or below a path, in a server's transaction logs. */
 export const SessionChangeSelector = v.object({
@@ -255,6 +256,7 @@ export const TransferJob = v.object({
   /** Warnings that the job may restrict access to znodes or cannot be fully undone. */
   warnings: v.optional(v.array(TransferWarningSchema)),
   counters: v.optional(CounterSummarySchema),
+  filterPreview: v.optional(FilterPreviewSchema),
   failure: v.nullable(FailureSchema),
   resumable: v.boolean(),
   /** The History operation that can undo this job. Null if the job wrote nothing. */

@@ -12,7 +12,13 @@ import {
   splitSequenceSuffix,
   findCommonAncestor,
 } from '../model/znode-path.ts';
-import { listFilterConditions, type NumericComparison, type FilterCondition, type NodeFilter } from './filter.ts';
+import {
+  listFilterConditions,
+  type NumericComparison,
+  type FilterCondition,
+  type NodeFilter,
+  type RelativeOrAbsoluteFilterTime,
+} from './filter.ts';
 import { selectJsonFields, getJsonFieldText, parseJsonTree } from './json-path.ts';
 import type { TextRange } from './text-pattern.ts';
 
@@ -47,6 +53,12 @@ export interface FilterEvaluationContext {
    */
   readonly listedSessions?: ReadonlySet<bigint> | undefined;
 }
+
+export type FilterClock = Pick<FilterEvaluationContext, 'nowMs' | 'zoneMinutes'>;
+
+/** Converts a time in a filter to Unix time in milliseconds. */
+export const resolveFilterTime = (time: RelativeOrAbsoluteFilterTime, { nowMs, zoneMinutes }: FilterClock): number =>
+  'agoMs' in time ? nowMs - time.agoMs : time.atMs - (time.local ? zoneMinutes * 60_000 : 0);
 
 function evaluateTree(
   filter: NodeFilter,
@@ -135,11 +147,7 @@ function evaluateCondition(
     }
     case 'ctime':
     case 'mtime': {
-      const { moment } = condition;
-      const atMs =
-        'agoMs' in moment
-          ? context.nowMs - moment.agoMs
-          : moment.atMs - (moment.local ? context.zoneMinutes * 60_000 : 0);
+      const atMs = resolveFilterTime(condition.moment, context);
       return stat && Number(stat[condition.on]) < atMs === condition.before;
     }
     case 'session':
@@ -175,7 +183,7 @@ function listAclEntryNames({ id: { scheme, id } }: Acl): string[] {
   return [scheme, id, user, `${scheme}:${id}`, `${scheme}:${user}`];
 }
 
-function satisfiesComparison(amount: number, { is, than }: NumericComparison): boolean {
+export function satisfiesComparison(amount: number, { is, than }: NumericComparison): boolean {
   if (is === '!=') return amount !== than;
   return amount === than ? is.endsWith('=') : is.startsWith(amount < than ? '<' : '>');
 }

@@ -44,13 +44,14 @@ const KEYWORDS = Object.keys(FILTER_KEYWORD_EXAMPLES) as FilterKeyword[];
  * Matches keywords of other search tools. The parser rejects them, because it would otherwise treat them as znode names
  * and silently find nothing.
  */
-const UNSUPPORTED_KEYWORD = /^(?:data|content|text|contains|type|grep|regex|modified|mtime|ctime|older|newer)$/i;
+export const UNSUPPORTED_KEYWORD = /^(?:data|content|text|contains|type|grep|regex|modified|mtime|ctime|older|newer)$/i;
 const UNSUPPORTED_OPERATOR = /^(?:[|&]+$|!)/;
 
 export type FilterParseResult = {
   /** The ranges of the keywords in the text, up to the point where parsing stopped. */ readonly words: readonly TextRange[];
 } & (
-  { readonly filter: NodeFilter; readonly problem: null } | { readonly filter: null; readonly problem: FilterProblem }
+  | { readonly filter: NodeFilter; readonly problem: null; readonly ranges: ReadonlyMap<NodeFilter, TextRange> }
+  | { readonly filter: null; readonly problem: FilterProblem }
 );
 
 /** Parses a filter. An empty text matches every znode. A syntax error is returned in `problem` and never thrown. */
@@ -63,7 +64,7 @@ export function parseFilter(text: string): FilterParseResult {
     };
   const parser = new Parser(text);
   try {
-    return { filter: parser.parse(), problem: null, words: parser.words };
+    return { filter: parser.parse(), problem: null, words: parser.words, ranges: parser.ranges };
   } catch (error) {
     if (error instanceof FilterProblem) return { filter: null, problem: error, words: parser.words };
     throw error;
@@ -72,6 +73,7 @@ export function parseFilter(text: string): FilterParseResult {
 
 class Parser {
   readonly words: TextRange[] = [];
+  readonly ranges = new Map<NodeFilter, TextRange>();
   readonly #tokens: readonly FilterToken[];
   readonly #end: TextRange;
   #at = 0;
@@ -126,29 +128,38 @@ class Parser {
     return read(token.text, token) ?? this.#fail(expected, token);
   }
 
+  /** Records that a part of the filter extends from the token `first` to the last consumed token. */
+  #locate(first: FilterToken | undefined, node: NodeFilter): NodeFilter {
+    this.ranges.set(node, { start: first?.start ?? 0, end: this.#tokens[this.#at - 1]?.end ?? 0 });
+    return node;
+  }
+
   #parseOr(): NodeFilter {
+    const first = this.#next;
     const of = [this.#parseAnd()];
     while (this.#takeKeyword(['or'])) of.push(this.#parseAnd());
-    return of.length === 1 ? (of[0] as NodeFilter) : { on: 'any', of };
+    return of.length === 1 ? (of[0] as NodeFilter) : this.#locate(first, { on: 'any', of });
   }
 
   #parseAnd(): NodeFilter {
+    const first = this.#next;
     const of = [this.#parsePrimary()];
     while (this.#next !== undefined && !this.#peek(['or', ')'])) {
       this.#takeKeyword(['and']);
       of.push(this.#parsePrimary());
     }
-    return of.length === 1 ? (of[0] as NodeFilter) : { on: 'all', of };
+    return of.length === 1 ? (of[0] as NodeFilter) : this.#locate(first, { on: 'all', of });
   }
 
   #parsePrimary(): NodeFilter {
-    if (this.#takeKeyword(['not'])) return { on: 'not', of: [this.#parsePrimary()] };
+    const first = this.#next;
+    if (this.#takeKeyword(['not'])) return this.#locate(first, { on: 'not', of: [this.#parsePrimary()] });
     if (this.#take(['('])) {
       const inner = this.#parseOr();
       return this.#take([')']) ? inner : this.#fail('bracket');
     }
     const keyword = this.#takeKeyword(KEYWORDS);
-    return keyword === undefined ? this.#parseBareText() : this.#parseCondition(keyword);
+    return this.#locate(first, keyword === undefined ? this.#parseBareText() : this.#parseCondition(keyword));
   }
 
   /** Text without a keyword is matched against znode names, or against paths if it contains a slash. */

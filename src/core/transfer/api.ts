@@ -9,6 +9,7 @@ import type { ZooError } from '../model/errors.ts';
 import type { JobWarning, JobWarningKind } from '../model/job-warnings.ts';
 import type { CounterSummary } from '../model/sequence-counters.ts';
 import type { Stat } from '../model/stat.ts';
+import type { FilterPreview } from '../filter/preview.ts';
 import type { MatchDeletionOptions } from './cleanup/deletion-spec.ts';
 import type { JobSessionProvider } from './endpoint.ts';
 import type { AppendOnlyLog, ExportInput, ExportOutput, TransferPlatformUtils } from './ports.ts';
@@ -251,6 +252,8 @@ export interface JobResult {
   readonly warnings?: readonly JobWarning[];
   /** Absent if no sequence counter differs or was advanced. */
   readonly counters?: CounterSummary | undefined;
+  /** Present after a completed dry run of a filtered deletion. */
+  readonly filterPreview?: FilterPreview | undefined;
 }
 
 /** The state of a znode before a job overwrote or deleted it, saved for undo. */

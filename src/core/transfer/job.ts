@@ -89,6 +89,7 @@ class EngineJob implements JobHandle {
       cautions: run.cautions.finish(),
       warnings: run.report.warnings,
       counters: run.counters.summary,
+      filterPreview: state === 'done' ? run.filterPreview?.preview : undefined,
     };
   }
 }

@@ -6,6 +6,7 @@ import type { ZooKeeper } from '../client/api.ts';
 import { CancelledError, KeeperError } from '../model/errors.ts';
 import { ErrorCode } from '../model/error-code.ts';
 import { formatHexId } from '../model/zxid.ts';
+import type { FilterPreviewCollector } from '../filter/preview.ts';
 import type {
   TransferJobDeps,
   JobNodeResult,
@@ -44,6 +45,8 @@ export class TransferJobRun {
   ended: 'done' | 'stopped' | 'cancelled' | null = null;
   phase: JobPhase = 'running';
   counters = new CounterTally();
+  /** Set in the dry run of a filtered deletion. */
+  filterPreview: FilterPreviewCollector | null = null;
   zxidBefore: bigint | null = null;
   zxidAfter: bigint | null = null;
 

@@ -5,6 +5,7 @@ import { defineCommand } from '../../app/contract/define.ts';
 import type { FailureAdviceByCode } from '../../app/contract/failures.ts';
 import { CountSchema, StatSchema, NodePathSchema } from '../../app/contract/shapes.ts';
 import { SubtreeScanCounters } from '../../app/contract/scan.ts';
+import { FilterPreviewSchema } from '../../app/contract/filter-preview.ts';
 
 /** The maximum number of hits that a search reports. Further matches are only counted. */
 export const MAX_SEARCH_HITS = 10_000;
@@ -65,8 +66,8 @@ export const searchCommands = {
   /** Runs a search. All hits are emitted as events before the call resolves. The call can be cancelled. */
   'search.run': defineCommand(
     'read',
-    v.object({ ...scanFields, filter: v.string(), zoneMinutes: v.number() }),
-    SubtreeScanCounters,
+    v.object({ ...scanFields, filter: v.string(), zoneMinutes: v.number(), withPreview: v.optional(v.boolean()) }),
+    v.object({ ...SubtreeScanCounters.entries, filterPreview: v.optional(FilterPreviewSchema) }),
   ),
   /**
    * Measures the space usage of a subtree. With `sample`, only some znodes of an ensemble are read. A file is always

@@ -86,6 +86,7 @@ export function withJobResult(record: TransferJob, end: JobResult, atMs: number)
     ...(end.cautions !== undefined && { cautions: [...end.cautions] }),
     ...(end.warnings !== undefined && { warnings: [...end.warnings] }),
     counters: end.counters,
+    filterPreview: end.filterPreview,
   };
 }
 

@@ -12,6 +12,7 @@ import type { TransferJobSpec } from '../../contract/jobs.ts';
 import type { ComponentWithProps } from '../base/bound-component.ts';
 import { toProfileDraft } from './profiles.ts';
 import { onConnectionClosed } from './connection-state.ts';
+import type { FilterPreview } from '../../../core/filter/preview.ts';
 
 /** The text or regular expression that a search looked for in values. */
 export interface ZnodeDataSearchTerm {
@@ -24,6 +25,7 @@ export interface ZnodesSelectedFromSearch {
   readonly sought: ZnodeDataSearchTerm | undefined;
   /** The state of each znode at the time of the search. */
   readonly nodes: readonly ExpectedNodeVersion[];
+  readonly filterPreview?: FilterPreview | undefined;
 }
 
 /** A lock that would be forcibly released if a znode were deleted, and the client that currently holds the lock. */

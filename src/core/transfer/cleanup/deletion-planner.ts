@@ -137,7 +137,7 @@ export class DeletionPlanner {
         const reason = skipReason ?? (deletedChildren === numChildren ? null : 'hasChildren');
         if (reason === null) this.#select(deletion, last);
         else this.#skip(deletion, reason);
-      }
+      } else this.#addToPreview(last.state.path, 'kept');
       this.#open.pop();
     }
   }
@@ -189,10 +189,15 @@ export class DeletionPlanner {
     for (const kind of deletion.warnings ?? []) run.report.warn(kind, toAbsolutePath(root, deletion.path));
     this.#archiveOpenZnodes();
     this.#batch.deletions.push(deletion);
+    this.#addToPreview(deletion.path, 'selected');
     this.#batch.bytes += deletion.dataLength + deletion.path.length;
     if (record !== null && run.deps.before !== null) this.#batch.deleted.push(record);
     const parent = this.#open.at(-2);
     if (parent !== undefined) parent.state.deletedChildren++;
+  }
+
+  #addToPreview(path: string, outcome: 'selected' | 'kept'): void {
+    this.#deps.run.filterPreview?.add(toAbsolutePath(this.#deps.root, path), outcome);
   }
 
   #archiveOpenZnodes(): void {
@@ -210,6 +215,7 @@ export class DeletionPlanner {
     reason: string,
     message = MATCH_SKIP_MESSAGES[reason] ?? null,
   ): void {
+    if (reason !== 'vanished') this.#addToPreview(path, 'kept');
     this.#deps.run.report.add({ path, action: 'leave', differences: [], reason, message, kind, dataLength: 0 }, true);
   }
 }

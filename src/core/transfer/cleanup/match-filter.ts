@@ -2,21 +2,30 @@
 
 import { extractFilterTexts, toFilterCandidate } from '../../filter/candidate.ts';
 import { listFilterConditions, type NodeFilter } from '../../filter/filter.ts';
-import { canMatchInSubtree, evaluateFilter, type FilterEvaluationContext } from '../../filter/matcher.ts';
+import {
+  canMatchInSubtree,
+  evaluateFilter,
+  type FilterClock,
+  type FilterEvaluationContext,
+} from '../../filter/matcher.ts';
 import { parseFilter } from '../../filter/parse-filter.ts';
 import { jobMessages } from '../../messages/jobs.ts';
 import { UsageError } from '../../model/errors.ts';
 import type { Stat } from '../../model/stat.ts';
+import { findNearMiss } from '../../filter/near-misses/find-near-miss.ts';
+import { describeNearMiss } from '../../filter/near-misses/near-miss.ts';
+import { listExcludedPaths } from '../../filter/near-misses/texts.ts';
 import type { NodeRecord } from '../record.ts';
 import { toAbsolutePath } from '../relative-path.ts';
-import type { NodeMetadataResult } from '../walk/node-reader.ts';
+import { NodeReader, type NodeMetadataResult } from '../walk/node-reader.ts';
+import type { TransferEnsembleConnection } from '../endpoint.ts';
 import type { DeletionBaseline } from './deletion-spec.ts';
 
 /** A record from a live ensemble, which always has a stat. */
 export type LiveNodeRecord = NodeRecord & { readonly stat: Stat };
 
-/** @throws UsageError BadOptions if the filter is invalid or empty, or needs information that the job lacks. */
-export function parseDeletionFilter(text: string): NodeFilter {
+/** @throws UsageError BadOptions if the filter is invalid, empty or a near miss, or needs unavailable information. */
+export function parseDeletionFilter(text: string, root: string, clock: FilterClock): NodeFilter {
   const { filter, problem } = parseFilter(text);
   if (filter === null)
     throw new UsageError(
@@ -29,7 +38,17 @@ export function parseDeletionFilter(text: string): NodeFilter {
   if (conditions.some(({ on }) => on === 'machine')) throw new UsageError('BadOptions', jobMessages.filterByAddress());
   if (conditions.some((each) => each.on === 'kind' && (each.kind === 'container' || each.kind === 'ttl')))
     throw new UsageError('BadOptions', jobMessages.filterByKind());
+  const miss = findNearMiss(text, root, clock);
+  if (miss !== null) throw new UsageError('BadOptions', describeNearMiss(miss));
   return filter;
+}
+
+/** @throws UsageError BadOptions if the filter excludes an exact path that does not exist, which is usually a typo. */
+export async function throwIfExcludedPathMissing(filter: string, endpoint: TransferEnsembleConnection): Promise<void> {
+  const reader = new NodeReader(endpoint, false);
+  for (const { path, miss } of listExcludedPaths(filter))
+    if ((await reader.readMetadata(path)).absent === 'vanished')
+      throw new UsageError('BadOptions', describeNearMiss(miss));
 }
 
 export class DeletionMatcher {

@@ -4,12 +4,18 @@
  * exactly which deletions may have happened.
  */
 
+import { FilterPreviewCollector } from '../../filter/preview.ts';
 import type { MatchDeletionSpec } from '../api.ts';
 import type { DeletionCheckpoint, PlannedDeletion } from '../cleanup/checkpoint.ts';
 import { BatchDeleter } from '../cleanup/delete-batch.ts';
 import { createLostArchiveError, DeletionArchive } from '../cleanup/deletion-archive.ts';
 import { DeletionPlanner, isSameZnodeVersion } from '../cleanup/deletion-planner.ts';
-import { DeletionMatcher, parseDeletionFilter, type LiveNodeRecord } from '../cleanup/match-filter.ts';
+import {
+  DeletionMatcher,
+  parseDeletionFilter,
+  throwIfExcludedPathMissing,
+  type LiveNodeRecord,
+} from '../cleanup/match-filter.ts';
 import type { ChildRankingDeps } from '../cleanup/newest-children.ts';
 import type { JobCheckpoint } from '../job-log.ts';
 import { throwIfSystemPath } from '../path-guards.ts';
@@ -35,15 +41,18 @@ export async function runDeleteMatchesJob(
   checkpoint: JobCheckpoint | null,
 ): Promise<void> {
   const { at, baseline } = spec;
-  const filter = parseDeletionFilter(spec.filter);
-  throwIfSystemPath(await run.prepare(at), at.path);
-  const endpoint = run.endpoint(at);
-  const lastZxid = await endpoint.getSyncedZxid(at.path);
-  const zxid = (run.zxidBefore ??= baseline?.zxid ?? lastZxid);
   const { atMs, zoneMinutes } = checkpoint?.deletion ?? {
     atMs: baseline?.atMs ?? run.deps.clock.wallMs(),
     zoneMinutes: spec.zoneMinutes,
   };
+  const clock = { nowMs: atMs, zoneMinutes };
+  const filter = parseDeletionFilter(spec.filter, at.path, clock);
+  throwIfSystemPath(await run.prepare(at), at.path);
+  const endpoint = run.endpoint(at);
+  const lastZxid = await endpoint.getSyncedZxid(at.path);
+  const zxid = (run.zxidBefore ??= baseline?.zxid ?? lastZxid);
+  if (checkpoint === null) await throwIfExcludedPathMissing(spec.filter, endpoint);
+  if (run.options.dryRun) run.filterPreview = new FilterPreviewCollector(spec.filter, at.path, clock);
   const matcher = new DeletionMatcher(filter, at.path, { atMs, zxid }, zoneMinutes);
   const output = run.options.dryRun ? null : spec.archive;
   const archive = output && (await DeletionArchive.open(run, at, output, checkpoint?.fileBytes ?? 0));
@@ -117,7 +126,11 @@ class MatchDeletion {
       data: (path, head) =>
         (archivesAncestors && (head.stat.numChildren > 0 || path === root)) || matcher.mayMatch(path, head),
       ephemerals: true,
-      within: (relative) => matcher.canMatchBelow(relative),
+      within: (relative) => {
+        const canMatch = matcher.canMatchBelow(relative);
+        if (!canMatch) run.filterPreview?.add(toAbsolutePath(root, relative), 'kept');
+        return canMatch;
+      },
       kinds: null,
       since: null,
     });

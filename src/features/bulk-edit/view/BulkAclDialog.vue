@@ -23,10 +23,15 @@ import AclEntryButtons from '../../../app/view/components/node/AclEntryButtons.v
 import AclTable from '../../../app/view/components/node/AclTable.vue';
 import AclWarnings from '../../../app/view/components/node/AclWarnings.vue';
 import NoticeBar from '../../../app/view/components/node/NoticeBar.vue';
+import type { FilterPreview } from '../../../core/filter/preview.ts';
 import BulkEditDialog from './BulkEditDialog.vue';
 import { previewAclChange, type NodeChangePreview, type SkippedNodePreview } from './preview-rows.ts';
 
-const { connectionId, paths } = defineProps<{ connectionId: string; paths: readonly string[] }>();
+const {
+  connectionId,
+  paths,
+  filterPreview = undefined,
+} = defineProps<{ connectionId: string; paths: readonly string[]; filterPreview?: FilterPreview | undefined }>();
 const emit = defineEmits<{ close: [] }>();
 const { t } = useText();
 const { state, writeAcl } = useBulkEdit(connectionId, paths, 'acl');
@@ -94,6 +99,7 @@ const write = (checked: readonly NodeChangePreview[]): ReturnType<typeof writeAc
     v-model:left-out="excludedRows"
     of="acls"
     :connection-id="connectionId"
+    :filter-preview="filterPreview"
     :selected-count="paths.length"
     :state="state"
     :nodes="rows"

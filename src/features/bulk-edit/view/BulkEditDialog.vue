@@ -20,6 +20,8 @@ import TextField from '../../../app/view/components/base/TextField.vue';
 import { useUndoToastAction } from '../../../app/view/components/history/use-undo-action.ts';
 import { useZnodeEditRestrictions } from '../../../app/view/components/node/use-node-access.ts';
 import FindingRow from '../../../app/view/components/patterns/FindingRow.vue';
+import type { FilterPreview } from '../../../core/filter/preview.ts';
+import FilterPreviewNotes from '../../../app/view/components/patterns/FilterPreviewNotes.vue';
 import { isPreviewOfChangedZnode, type NodeChangePreview, type SkippedNodePreview } from './preview-rows.ts';
 import BulkEditPreview from './BulkEditPreview.vue';
 
@@ -29,6 +31,7 @@ const {
   nodes,
   write,
   blocked = false,
+  filterPreview = undefined,
 } = defineProps<{
   connectionId: string;
   of: 'values' | 'acls';
@@ -38,6 +41,7 @@ const {
   nodes: readonly (Node | SkippedNodePreview)[];
   write: (nodes: readonly Node[]) => Promise<BulkWriteResult | null>;
   blocked?: boolean | undefined;
+  filterPreview?: FilterPreview | undefined;
 }>();
 const emit = defineEmits<{ close: [] }>();
 const { t, count } = useText();
@@ -136,6 +140,7 @@ async function apply(): Promise<void> {
         :failure="state.refused[0]"
         :title="count('bulkEdit.refused', state.refused.length)"
       />
+      <FilterPreviewNotes v-if="filterPreview" :preview="filterPreview" source="search" />
       <div class="sum">
         <p role="status">
           {{

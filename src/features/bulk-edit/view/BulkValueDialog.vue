@@ -17,6 +17,7 @@ import TextField from '../../../app/view/components/base/TextField.vue';
 import { useZnodeEditRestrictions } from '../../../app/view/components/node/use-node-access.ts';
 import BulkEditDialog from './BulkEditDialog.vue';
 import NoticeBar from '../../../app/view/components/node/NoticeBar.vue';
+import type { FilterPreview } from '../../../core/filter/preview.ts';
 import { createCachingValueDecoder, previewValueEdit } from './preview-rows.ts';
 
 const EDIT_MODES = ['replace', 'property', 'field'] as const;
@@ -25,7 +26,13 @@ const {
   connectionId,
   paths,
   sought = undefined,
-} = defineProps<{ connectionId: string; paths: readonly string[]; sought?: ZnodeDataSearchTerm | undefined }>();
+  filterPreview = undefined,
+} = defineProps<{
+  connectionId: string;
+  paths: readonly string[];
+  sought?: ZnodeDataSearchTerm | undefined;
+  filterPreview?: FilterPreview | undefined;
+}>();
 const emit = defineEmits<{ close: [] }>();
 const { t, count } = useText();
 const access = useZnodeEditRestrictions(
@@ -86,6 +93,7 @@ const uneditableNodes = computed(() =>
   <BulkEditDialog
     of="values"
     :connection-id="connectionId"
+    :filter-preview="filterPreview"
     :selected-count="paths.length"
     :state="state"
     :nodes="nodes"

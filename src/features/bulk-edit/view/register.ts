@@ -22,9 +22,11 @@ const ValuesDialog = defineAsyncComponent(() => import('./BulkValueDialog.vue'))
 const AclsDialog = defineAsyncComponent(() => import('./BulkAclDialog.vue'));
 
 registerDialog('changeValues', ({ connectionId, paths, found }) =>
-  bindComponentProps(ValuesDialog, { connectionId, paths, sought: found?.sought }),
+  bindComponentProps(ValuesDialog, { connectionId, paths, sought: found?.sought, filterPreview: found?.filterPreview }),
 );
-registerDialog('changeAcls', ({ connectionId, paths }) => bindComponentProps(AclsDialog, { connectionId, paths }));
+registerDialog('changeAcls', ({ connectionId, paths, found }) =>
+  bindComponentProps(AclsDialog, { connectionId, paths, filterPreview: found?.filterPreview }),
+);
 
 for (const [kind, icon, order] of [
   ['changeValues', Replace, 10],

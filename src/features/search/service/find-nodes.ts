@@ -21,6 +21,7 @@ import { UsageError } from '../../../core/model/errors.ts';
 import { toAbsolutePath } from '../../../core/transfer/relative-path.ts';
 import { isSkippedEntry } from '../../../core/transfer/source.ts';
 import { recordUnreadablePath, scanSubtree, type ScanContext } from '../../../app/service/scan/scan-source.ts';
+import type { FilterPreviewCollector } from '../../../core/filter/preview.ts';
 
 /** The maximum length of each part of an excerpt: the match, and the text before and after it. */
 const MAX_EXCERPT_LENGTH = 160;
@@ -36,6 +37,7 @@ export async function findMatchingNodes(
   filter: NodeFilter,
   filterContext: FilterEvaluationContext,
   onHit: (hit: SearchHit) => void,
+  preview?: FilterPreviewCollector,
 ): Promise<void> {
   const { source, counts } = context;
   const conditions = listFilterConditions(filter);
@@ -55,7 +57,12 @@ export async function findMatchingNodes(
     {
       acl,
       data: values && ((path, head) => evaluateFilter(filter, toFilterCandidate(path, head), filterContext) === null),
-      within: (relative) => canMatchInSubtree(filter, toAbsolutePath(root, relative)),
+      within: (relative) => {
+        const path = toAbsolutePath(root, relative);
+        const canMatch = canMatchInSubtree(filter, path);
+        if (!canMatch) preview?.add(path, 'kept');
+        return canMatch;
+      },
     },
     (path, entry) => {
       let node: FilterCandidateNode = isSkippedEntry(entry)
@@ -75,6 +82,7 @@ export async function findMatchingNodes(
       if (lacksOnlyOwner)
         counts.ownerUnknown = { count: (counts.ownerUnknown?.count ?? 0) + 1, path: counts.ownerUnknown?.path ?? path };
       if ((verdict === null && !lacksOnlyOwner) || isSkippedEntry(entry)) recordUnreadablePath(counts, path);
+      preview?.add(path, verdict === true ? 'selected' : 'kept');
       if (verdict !== true) return;
       counts.found++;
       onHit({

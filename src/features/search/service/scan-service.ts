@@ -27,6 +27,8 @@ import {
   type ScanSource,
   type ScanContext,
 } from '../../../app/service/scan/scan-source.ts';
+import { getFilterRootPath } from '../../../core/filter/matcher.ts';
+import { FilterPreviewCollector } from '../../../core/filter/preview.ts';
 import { findSessionIdsForFilteredHosts } from './host-sessions.ts';
 import { measureSpaceUsage } from './measure-space.ts';
 import { createScanProgressSender } from './progress-sender.ts';
@@ -83,13 +85,13 @@ export class TreeScanService {
           connection === undefined ? null : createServerQueryDeps(connection, askServer, clock, askAdmin),
           signal,
         );
-        await findMatchingNodes(
-          context,
-          filter,
-          { nowMs: clock.wallMs(), zoneMinutes: params.zoneMinutes, ...owners },
-          onHit,
-        );
-        return context.counts;
+        const time = { nowMs: clock.wallMs(), zoneMinutes: params.zoneMinutes };
+        const collector =
+          params.withPreview === true
+            ? new FilterPreviewCollector(params.filter, getFilterRootPath(filter), time)
+            : undefined;
+        await findMatchingNodes(context, filter, { ...time, ...owners }, onHit, collector);
+        return { ...context.counts, ...(collector && { filterPreview: collector.preview }) };
       });
     },
     'search.measure': (params, { signal }) =>

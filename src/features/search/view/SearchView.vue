@@ -34,6 +34,7 @@ import { formatSnippetForDisplay } from '../../../app/view/components/patterns/h
 import ProportionBar from '../../../app/view/components/patterns/ProportionBar.vue';
 import ViewHeader from '../../../app/view/components/patterns/ViewHeader.vue';
 import { useRegionLabel } from '../../../app/view/components/workbench/editor-group-context.ts';
+import FilterMessage from '../../../app/view/components/patterns/FilterMessage.vue';
 import { toBulkEditSelection, formatSearchHitsAsCsv } from './hit-rows.ts';
 import SearchHitTable from './SearchHitTable.vue';
 import SearchCostEstimate from './SearchCostEstimate.vue';
@@ -97,10 +98,12 @@ const noneText = computed(() =>
   byName.value ? t('search.noNameText') : t(byValue.value ? 'search.noValueText' : 'search.noneText'),
 );
 const valueSearchFilter = computed(() => executedFilter.value && suggestBroaderFilter(executedFilter.value));
+const blocksWrites = computed(() => access.value.readOnly || search.nearMiss !== null);
 const selectionActions = computed(() =>
-  getBulkCommands(connectionId, [...selection.value.names].sort(), access.value.readOnly, () =>
-    toBulkEditSelection(executedFilter.value, search.hits),
-  ),
+  getBulkCommands(connectionId, [...selection.value.names].sort(), blocksWrites.value, () => ({
+    ...toBulkEditSelection(executedFilter.value, search.hits),
+    filterPreview: search.filterPreview,
+  })),
 );
 const layouts = computed(() => (['parents', 'list'] as const).map((value) => ({ value, label: t(`search.${value}`) })));
 
@@ -180,12 +183,20 @@ watch(
       <ViewHeader :label="t('search.view.search.name')" :title="summary">
         <template v-if="state.phase !== 'idle' && search.hits.length > 0" #tools>
           <SegmentedSwitch v-model="layout" :label="t('search.layout')" :options="layouts" />
-          <Button v-if="byValue && access.capabilities.write" :icon="Replace" @click="replace">{{
-            t('search.replace')
-          }}</Button>
-          <Button v-if="access.capabilities.write" :icon="Trash2" @click="deleteMatches">{{
-            t('search.deleteMatches')
-          }}</Button>
+          <Button
+            v-if="byValue && access.capabilities.write"
+            :icon="Replace"
+            :disabled="search.nearMiss !== null"
+            @click="replace"
+            >{{ t('search.replace') }}</Button
+          >
+          <Button
+            v-if="access.capabilities.write"
+            :icon="Trash2"
+            :disabled="search.nearMiss !== null"
+            @click="deleteMatches"
+            >{{ t('search.deleteMatches') }}</Button
+          >
           <DropdownMenu :items="exportMenuItems" align="end"
             ><Button :icon="Download">{{ t('search.save') }}</Button></DropdownMenu
           >
@@ -220,6 +231,11 @@ watch(
         <ErrorNote v-if="state.failure" :failure="state.failure" :title="t('search.failed')"
           ><Button size="small" @click="start()">{{ t('common.retry') }}</Button></ErrorNote
         >
+        <ul v-if="search.nearMiss && access.capabilities.write">
+          <FindingRow tone="risky" :title="search.nearMiss.text" :text="t('search.nearMiss')">
+            <FilterMessage :message="search.nearMiss" />
+          </FindingRow>
+        </ul>
         <ul v-if="outdated && (search.hits.length > 0 || state.phase === 'done')">
           <FindingRow
             tone="note"

@@ -72,6 +72,7 @@ export const searchMessages = {
   },
   found: '{n} found | {n} found',
   foundByName: '{n} found by name | {n} found by name',
+  nearMiss: 'To change or delete these results, edit the filter and search again.',
   deleteMatches: 'Delete matches…',
   replace: 'Replace…',
   results: 'Search results',

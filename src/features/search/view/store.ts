@@ -11,6 +11,10 @@ import { onConnectionClosed } from '../../../app/view/stores/connection-state.ts
 import { useConnectionsStore } from '../../../app/view/stores/connections.ts';
 import { ScanController } from './scan-controller.ts';
 import { useWorkbenchStore } from '../../../app/view/stores/workbench.ts';
+import type { KeyedMessage } from '../../../core/base/keyed-message.ts';
+import { findNearMiss } from '../../../core/filter/near-misses/find-near-miss.ts';
+import { describeNearMiss } from '../../../core/filter/near-misses/near-miss.ts';
+import { createFilterPreview, type FilterPreview } from '../../../core/filter/preview.ts';
 
 const MAX_RECENT_SEARCHES = 8;
 
@@ -21,6 +25,10 @@ export interface SearchViewState {
   /** The filter that produced the current hits. */
   ran: string;
   hits: readonly SearchHit[];
+  /** Why the hits must not be changed or deleted, or null if the filter has no near miss. */
+  nearMiss: KeyedMessage | null;
+  /** Has only the dates until the scan is complete. */
+  filterPreview?: FilterPreview;
   /** An action that another part of the UI has requested. The view resets it to null after handling it. */
   pendingAction: 'focus' | 'run' | null;
 }
@@ -41,7 +49,14 @@ interface ViewStates {
 function createViewStates(connectionId: string, isProduction: boolean): ViewStates {
   const createScan = (): ScanController => markRaw(new ScanController(connectionId, isProduction ? 'gentle' : 'quick'));
   return {
-    search: shallowReactive<SearchViewState>({ walk: createScan(), typed: '', ran: '', hits: [], pendingAction: null }),
+    search: shallowReactive<SearchViewState>({
+      walk: createScan(),
+      typed: '',
+      ran: '',
+      hits: [],
+      nearMiss: null,
+      pendingAction: null,
+    }),
     space: shallowReactive<SpaceUsageViewState>({ walk: createScan(), path: '/', report: null }),
   };
 }
@@ -73,14 +88,20 @@ function addRecentSearch(searches: readonly string[], filter: string): string[] 
 
 /** Scans a subtree, and appends the hits to the view's state as they arrive. */
 async function collectHits(search: SearchViewState, root: string, filter: string): Promise<void> {
-  await search.walk.run(
+  const zoneMinutes = -new Date().getTimezoneOffset();
+  const clock = { nowMs: Date.now(), zoneMinutes };
+  const miss = findNearMiss(filter, root, clock);
+  search.nearMiss = miss && describeNearMiss(miss);
+  search.filterPreview = createFilterPreview(filter, clock);
+  const result = await search.walk.run(
     root,
     (params, signal) =>
-      getBackend().call('search.run', { ...params, filter, zoneMinutes: -new Date().getTimezoneOffset() }, { signal }),
+      getBackend().call('search.run', { ...params, filter, zoneMinutes, withPreview: true }, { signal }),
     (hits) => {
       search.hits = search.hits.concat(hits);
     },
   );
+  if (result?.filterPreview !== undefined) search.filterPreview = result.filterPreview;
 }
 
 export const useSearchStore = defineStore('search', () => {

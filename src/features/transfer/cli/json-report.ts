@@ -30,7 +30,7 @@ export function createJsonTransferReport(write: (text: string) => void, nowMs: (
       writeLine({ type: 'progress', ...progress });
     },
     end(end: JobResult, isResumable: boolean) {
-      const { state, failure, progress, zxidBefore, zxidAfter, changed, counters } = end;
+      const { state, failure, progress, zxidBefore, zxidAfter, changed, counters, filterPreview } = end;
       const warnings = listPrintableJobWarnings(end);
       writeLine({
         type: 'end',
@@ -43,6 +43,7 @@ export function createJsonTransferReport(write: (text: string) => void, nowMs: (
         progress,
         ...(warnings.length > 0 && { warnings }),
         ...(counters !== undefined && { counters }),
+        ...(filterPreview !== undefined && { filterPreview }),
       });
     },
     reportUsageError: (code, message) =>

@@ -16,6 +16,7 @@ import type { JobFactory, JobHandle, JobResult, JobNodeResult, JobSpec } from '.
 import { parseDeletionFilter } from '../../../core/transfer/cleanup/match-filter.ts';
 import { EXIT_USAGE } from '../../../app/node/exit-codes.ts';
 import { createControlCharEscapingPrinter, type Terminal } from '../../../app/cli/terminal.ts';
+import { getUtcOffsetMinutes } from '../../../platform/runtime/local-time.ts';
 import { confirmIfDeleting } from './confirm-delete.ts';
 import { addFailureHints } from './failure-hints.ts';
 import { assertArchiveIsNew, confirmFilteredDeletion } from './filtered-delete.ts';
@@ -80,7 +81,10 @@ export async function runTransfer(rawOptions: TransferCliRunOptions): Promise<nu
   const { command, stdout, stderr } = options;
   try {
     if (command.task.verb === 'delete' && command.task.where !== undefined)
-      parseDeletionFilter(command.task.where.filter);
+      parseDeletionFilter(command.task.where.filter, command.task.at.path, {
+        nowMs: nodeJsClock.wallMs(),
+        zoneMinutes: getUtcOffsetMinutes(),
+      });
     const sides = await openTransferSourceAndTarget(options);
     try {
       return await runWithSides(sides, { ...options, command: sides.command });

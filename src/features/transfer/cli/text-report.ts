@@ -12,6 +12,8 @@ import { hasStoppedOnConflict } from './exit-code.ts';
 import { formatCounterSummary } from './format-counters.ts';
 import type { SubtreeOrExportFileArgument, TransferOperationAndOperands } from './parsed-command.ts';
 import { formatByteSize, formatCount, formatNodeCount, formatElapsedTime } from '../../../app/cli/text-format.ts';
+import { describeFilterPreview } from '../../../core/filter/preview.ts';
+import { formatLocalDateTimeWithOffset } from '../../../platform/runtime/local-time.ts';
 
 export interface TransferReport {
   items(items: readonly JobNodeResult[]): void;
@@ -129,6 +131,11 @@ function formatSummary(
     `  ${formatNodeCount(nodes)}, ${formatByteSize(bytes)}, in ${formatElapsedTime(elapsedMs)}${rate}`,
     `  ${formatCounts(task, counts, state === 'done' && !dryRun) || noCounts}`,
   ];
+  if (end.filterPreview !== undefined) {
+    const { notes, warnings } = describeFilterPreview(end.filterPreview, 'deletion', formatLocalDateTimeWithOffset);
+    lines.push(...notes.map(({ text }) => `  ${toSingleLine(text)}`));
+    lines.push(...warnings.map(({ text }) => `  warning: ${toSingleLine(text)}`));
+  }
   const reasons = Object.entries(leftOut).filter(([, count]) => count > 0);
   if (reasons.length > 0)
     lines.push(

@@ -18,6 +18,7 @@ import JobCounts from '../../../app/view/components/jobs/JobCounts.vue';
 import JobItemDiff from '../../../app/view/components/jobs/JobItemDiff.vue';
 import JobWarnings from '../../../app/view/components/jobs/JobWarnings.vue';
 import { hasFailedOnConflict } from '../../../app/view/components/jobs/job-display.ts';
+import FilterPreviewNotes from '../../../app/view/components/patterns/FilterPreviewNotes.vue';
 import CreateParentButton from './CreateParentButton.vue';
 
 const { job, hasForm } = defineProps<{
@@ -96,6 +97,7 @@ watch(
         :path="targetWithoutParent.path"
         @created="emit('parentCreated')"
       />
+      <FilterPreviewNotes v-if="job.filterPreview" :preview="job.filterPreview" source="deletion" />
       <JobWarnings :warnings="job.warnings" />
       <p v-if="isLockedOutBySourceAcls" class="muted">{{ t('transfer.preview.withoutAcls') }}</p>
       <JobCounterNotes :job="job" />

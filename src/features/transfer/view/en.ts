@@ -58,7 +58,7 @@ export const transferMessages = {
     keepNewest: 'Keep newest',
     keepNewestHint:
       'The number of newest matches that each parent keeps, by creation order and by sequence number, with their descendants.',
-    keepNewestInvalid: 'Enter a whole number, or leave the field empty.',
+    keepNewestInvalid: 'Enter a whole number above 0, or leave the field empty to keep none.',
     ephemerals: 'Also delete ephemeral znodes',
     includeInUse: 'Also delete entries that a ClickHouse replica still needs',
     scanning: 'Finding matches…',

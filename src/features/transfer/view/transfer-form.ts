@@ -226,8 +226,9 @@ export function buildTransferJobSpec(
   }
 }
 
-/** Parses the number of matches to keep. An empty field means none, and an invalid one gives null. */
-export const parseKeepNewest = (text: string): number | null => (/^\d{0,9}$/.test(text.trim()) ? Number(text) : null);
+/** Parses the number of matches to keep. An empty field means none, and 0 or an invalid number gives null. */
+export const parseKeepNewest = (text: string): number | null =>
+  /^(?!0+$)\d{0,9}$/.test(text.trim()) ? Number(text) : null;
 
 /** Converts the form to a job that deletes the matches of a filter. Returns null if a field is invalid. */
 export function buildDeleteMatchesSpec(

@@ -52,7 +52,7 @@ export const transferMessages: TranslationOf<typeof en.transferMessages> = {
     intro: '任务会重新应用筛选条件，并删除 {path} 下的匹配项。仍有后代节点或在预览后发生变更的匹配项会被跳过。',
     keepNewest: '保留最新的匹配项',
     keepNewestHint: '每个父节点下保留多少个最新的匹配项（按创建顺序和序号分别计算），其后代节点一并保留。',
-    keepNewestInvalid: '请输入整数，或留空。',
+    keepNewestInvalid: '请输入大于 0 的整数；留空则不保留。',
     ephemerals: '同时删除临时节点',
     includeInUse: '同时删除 ClickHouse 副本仍需要的条目',
     scanning: '正在查找匹配项…',

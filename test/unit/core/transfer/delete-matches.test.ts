@@ -80,14 +80,36 @@ describe('selection', () => {
     expect(end.progress.leftOut).toEqual({ undecodable: 1 });
   });
 
-  test.each(['', '  ', 'size >', 'not owner 10.0.0.1', 'not kind container'])(
-    'rejects the filter "%s"',
-    async (text) => {
-      const ensemble = createTree(['a']);
-      expect((await runTransferJob(createSpec(ensemble, text))).end.failure?.code).toBe('BadOptions');
-      expect(listRemaining(ensemble)).toEqual(['a']);
-    },
-  );
+  test.each([
+    '',
+    '  ',
+    'size >',
+    'not owner 10.0.0.1',
+    'not kind container',
+    'name != a*',
+    'not below /a',
+    'not below /t/b',
+    'path != /t/A',
+  ])('rejects the filter "%s"', async (text) => {
+    const ensemble = createTree(['a']);
+    expect((await runTransferJob(createSpec(ensemble, text))).end.failure?.code).toBe('BadOptions');
+    expect(listRemaining(ensemble)).toEqual(['a']);
+  });
+
+  test('a dry run reports dates, samples and ineffective exclusions', async () => {
+    const ensemble = createTree(['a', 'b', 'keep', 'keep/c', 'keep/d', 'sub', 'sub/e']);
+    const filter = 'not below /t/sub name != keep not name Typo not changed before 1969-12-31';
+    const { end } = await runTransferJob(createSpec(ensemble, filter, { keepNewest: 1, zoneMinutes: 60 }), {
+      dryRun: true,
+    });
+    expect({ ...end.filterPreview, kept: end.filterPreview?.kept.toSorted() }).toEqual({
+      times: [{ condition: 'not changed before 1969-12-31', field: 'mtime', before: false, atMs: -25 * 3_600_000 }],
+      selected: ['/t/a', '/t/keep/c'],
+      kept: ['/t/b', '/t/keep', '/t/keep/d', '/t/sub'],
+      unusedExclusions: ['not name Typo'],
+      belowExcluded: ['/t/keep/c'],
+    });
+  });
 
   test('keepNewest keeps the last created matches of each parent with their subtrees', async () => {
     const releases = ['x/r3', 'x/r1', 'x/r2'].flatMap((path) => [path, `${path}/r-a`, `${path}/r-b`, `${path}/r-c`]);

@@ -70,7 +70,10 @@ const risksAdmin = computed(() => included.value.some(({ assessment }) => assess
 const keepsAdmin = computed(() => !risksAdmin.value && !included.value.some(({ denied }) => denied));
 const needsCredentials = computed(() => (scan.result?.masked.count ?? 0) + (scan.result?.unreadable.count ?? 0) > 0);
 const isCurrent = computed(() => !scan.running && !scan.outdated && !hasTypedPath.value);
-const canApply = computed(() => total.value > 0 && access.canWrite && isCurrent.value && !applying.value);
+const hasUnusedExclusion = computed(() => scan.result?.excluded.subtrees.some((each) => each.count === 0) === true);
+const canApply = computed(
+  () => total.value > 0 && access.canWrite && isCurrent.value && !applying.value && !hasUnusedExclusion.value,
+);
 
 const status = computed(() => {
   if (scan.running) return count('aclEditor.scanning', scan.scanned);

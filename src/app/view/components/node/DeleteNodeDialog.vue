@@ -22,6 +22,7 @@ import ErrorNote from '../base/ErrorNote.vue';
 import SlotOutlet from '../base/SlotOutlet.vue';
 import Spinner from '../base/Spinner.vue';
 import TextField from '../base/TextField.vue';
+import FilterPreviewNotes from '../patterns/FilterPreviewNotes.vue';
 import DeletePlanSummary from './DeletePlanSummary.vue';
 import DeleteReport from './DeleteReport.vue';
 import { znodeViewBannerSlot } from './extensions.ts';
@@ -232,6 +233,7 @@ onBeforeUnmount(() => {
         <Button v-if="!only" size="small" @click="deleteAsJob">{{ t('node.delete.asJob') }}</Button>
       </NoticeBar>
       <DeletePlanSummary v-else :preview="preview" />
+      <FilterPreviewNotes v-if="found?.filterPreview" class="filter" :preview="found.filterPreview" source="search" />
     </template>
     <TextField
       v-if="phase === 'ready' && access.production && preview && !preview.truncated"
@@ -304,6 +306,7 @@ onBeforeUnmount(() => {
   font-size: var(--text-sm);
 }
 
+.filter,
 .typed {
   margin-top: var(--s-3);
 }

@@ -41,7 +41,7 @@ export const aclEditorMessages = {
     remove: 'Stop excluding {path}',
     list: 'Excluded paths',
     size: '{n} znode excluded | {n} znodes excluded',
-    notFound: 'The scan did not find this znode. Check the path.',
+    notFound: 'The scan did not find this znode. Remove the path to continue.',
     invalid: 'Enter a valid path below {path}.',
     pending: 'Click Exclude to apply the path that you typed, or clear the field.',
   },

@@ -43,7 +43,7 @@ export const aclEditorMessages: TranslationOf<typeof en.aclEditorMessages> = {
     remove: '不再排除 {path}',
     list: '已排除的路径',
     size: '已排除 {n} 个节点',
-    notFound: '扫描未找到此节点，请检查路径。',
+    notFound: '扫描未找到此节点。请移除该路径后继续。',
     invalid: '请输入 {path} 之下的有效路径。',
     pending: '请点击“排除”以应用输入的路径，或清空输入框。',
   },

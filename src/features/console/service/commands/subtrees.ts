@@ -20,6 +20,9 @@ import { inferExportCompression } from '../../../../core/transfer/export-compres
 import { toRelativePath } from '../../../../core/transfer/relative-path.ts';
 import { scanForDeletion } from '../../../../app/service/nodes/delete-scan.ts';
 import { isUndeletableSystemPath } from '../../../../app/service/nodes/system-paths.ts';
+import { findNearMiss } from '../../../../core/filter/near-misses/find-near-miss.ts';
+import { MAX_SAMPLE_PATHS } from '../../../../core/filter/preview.ts';
+import { quoteFilterText } from '../../../../core/filter/tokenizer.ts';
 import { createUsageError, createCommandError } from '../console-error.ts';
 import { saveValueToFile } from '../files.ts';
 import type { ConsoleCommandGroup, CommandInvocation } from '../invocation.ts';
@@ -39,30 +42,36 @@ import { toHistoryOperationInfo, pushUndoEntry, printUndoHint } from '../writing
 import { createSingleNode, setValueOrCreateZnode } from './writing.ts';
 
 /**
- * Returns the roots of the subtrees to delete. A `*` in a path is never a wildcard, because Kafka and Dubbo have znodes
- * that are literally named `*`.
+ * Returns the roots of the subtrees to delete, and samples of the children that `--name` keeps. A `*` in a path is
+ * never a wildcard, because Kafka and Dubbo have znodes that are literally named `*`.
  */
-async function selectSubtreeRoots(call: CommandInvocation): Promise<string[]> {
+async function selectSubtreeRoots(call: CommandInvocation): Promise<{ matches: string[]; kept: string[] }> {
   const paths = call.args.texts('path').map((typed) => call.targetPath(typed));
   for (const path of paths) {
     if (await znodeExists(call.client, path, call.readOptions)) continue;
     if (path.includes('*')) call.note('noWildcards');
     throw new KeeperError(ErrorCode.NoNode, path);
   }
-  if (!call.args.has('--name')) return paths;
+  if (!call.args.has('--name')) return { matches: paths, kept: [] };
+  if (call.args.texts('--name').length > 1) throw createUsageError('repeatedGlob');
   const word = call.args.text('--name');
   const pattern = createGlobPattern(decodeUnicodeEscapesInGlob(word), false, false);
   if (pattern === null) throw createUsageError('badGlob', { word });
+  const clock = { nowMs: call.host.clock.wallMs(), zoneMinutes: call.host.machine.zoneMinutes() };
+  const miss = findNearMiss(`name like ${quoteFilterText(word)}`, '/', clock);
+  if (miss !== null) throw createUsageError('ambiguousGlob', { word, problem: miss.problem });
   const lists = await mapWithConcurrency(paths, MAX_CONCURRENT_READS, call.signal, async (path) =>
-    (await call.client.getChildren(path, call.readOptions)).children
-      .filter((name) => pattern.find(name) !== null)
-      .map((name) => joinPath(path, name)),
+    (await call.client.getChildren(path, call.readOptions)).children.map((name) => joinPath(path, name)),
   );
-  return lists.flat().sort();
+  const children = lists.flat().sort();
+  const matches = new Set(children.filter((path) => pattern.find(getZnodeName(path)) !== null));
+  const kept = children.filter((path) => !listPathsFromRoot(path).some((each) => matches.has(each)));
+  return { matches: [...matches], kept: kept.slice(0, MAX_SAMPLE_PATHS) };
 }
 
 async function deleteAll(call: CommandInvocation): Promise<void> {
-  const selected = new Set(await selectSubtreeRoots(call));
+  const { matches, kept } = await selectSubtreeRoots(call);
+  const selected = new Set(matches);
   if (selected.size === 0) return call.note('nothingToDo');
   const roots = [...selected].filter(
     (root) =>
@@ -104,11 +113,14 @@ async function deleteAll(call: CommandInvocation): Promise<void> {
       bytes,
       ephemerals,
     }),
-    preview: () =>
+    preview: () => {
       printPathPreview(
         call,
         planned.map((node) => ({ path: node.path, action: 'remove' })),
-      ),
+      );
+      if (call.args.has('--name'))
+        call.note(kept.length > 0 ? 'keptSamples' : 'keptNone', { paths: kept.map(escapeForDisplay).join(', ') });
+    },
   });
   const { operationId, check } = await deleteAndReportNodes(
     call,

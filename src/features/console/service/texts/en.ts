@@ -63,6 +63,10 @@ export const CONSOLE_TEXTS_EN = {
   valueTooLarge: 'The data would exceed the jute.maxbuffer limit of {most:byte}.',
   badGlob: 'Invalid name pattern "{word}". Use a glob pattern such as test-*.',
   badExpression: 'Invalid regular expression "{word}". Use RE2 syntax.',
+  ambiguousGlob: 'The pattern "{word}" {problem}. Correct it, or use "*" to delete all children.',
+  repeatedGlob: 'Specify --name only once.',
+  keptSamples: 'To keep, for example: {paths}',
+  keptNone: 'The pattern matches every child.',
   badFilter: 'Invalid filter: {problem}\n  {text}\n  {mark}',
   badConfigVersion: 'Invalid configuration version "{word}". Use the hexadecimal version that "config" prints.',
   notInTxn:

@@ -7,6 +7,7 @@ import { connectionTest } from './connection-test.ts';
 import { exportFile } from './export-file.ts';
 import { feed } from './feed.ts';
 import { file } from './files.ts';
+import { filter } from './filter.ts';
 import { job } from './jobs.ts';
 import { kerberos } from './kerberos.ts';
 import { keyFile } from './key-files.ts';
@@ -28,6 +29,7 @@ registerBackendTranslations(
   exportFile,
   feed,
   file,
+  filter,
   job,
   kerberos,
   keyFile,
