@@ -48,7 +48,9 @@ export function checkBareText(part: WrittenCondition, previous: WrittenCondition
   const likely = guessCondition(part.text);
   const isMiss =
     likely !== undefined || resemblesSyntax(part) || (previous !== undefined && continuesCondition(part, previous));
-  return isMiss ? { problem: filterMessages.readAsName(), likely, literal: `${part.node.on} ${part.text}` } : null;
+  const explicit = `${part.node.on} ${part.text}`;
+  const literal = part.precededBy === 'or' ? `(${explicit})` : explicit;
+  return isMiss ? { problem: filterMessages.readAsName(), likely, literal } : null;
 }
 
 const stripNegations = (node: NodeFilter): NodeFilter => (node.on === 'not' ? stripNegations(node.of[0]) : node);
@@ -109,7 +111,8 @@ function checkPrecedence(
   }
   const isBranch = (each: WrittenCondition): boolean => branches.includes(each);
   const list = lists.find((each) => each.some(isBranch) && !each.every(isBranch));
-  const [first, last] = [list?.[0], list?.at(-1)];
+  const first = list?.[0];
+  const last = list?.at(-1);
   if (first === undefined || last === undefined) return null;
   return {
     problem: filterMessages.precedence(),

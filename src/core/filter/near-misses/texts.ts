@@ -69,7 +69,7 @@ function checkUninterpretedSyntax(condition: TextCondition): NearMiss | null {
   const plain = getUnescapedText(condition);
   const toGlob = (glob: string): string =>
     spellGlob(condition, isValue && how === 'contains' ? `*${glob}*`.replace(/\*+/g, '*') : glob);
-  if (/(?:^|\W)\$[A-Za-z_]|\$[{(]|\{\{|^%[A-Z_]+%$|\{\w+\.\.\w+\}/.test(plain))
+  if (/(?:^|[\W_])\$[A-Za-z_]|\$[{(]|\{\{|^%[A-Z_]+%$|\{\w+\.\.\w+\}/.test(plain))
     return { problem: filterMessages.literalVariable() };
   if (/^\^|.\$$|\||\\[dws]|\.\+|[-_]\.\*|^\.\*.+\.\*$/.test(plain)) {
     const isValid = how !== 'below' && createRegexPattern(text) !== null;
