@@ -97,6 +97,7 @@ function report(rows) {
   printRatio(['import'], 'kazoo import');
   for (const names of [['delete'], ['delete --where'], ['window delete'], ['window preview', 'window delete']])
     printRatio(names, 'import');
+  printRatio(['window undo'], 'import');
 }
 
 /** @param {{ port: number, pid: () => number }} server */

@@ -17,7 +17,7 @@ import { createFileExportInput } from '../../src/platform/transfer/export-input.
 import { createFileExportOutput } from '../../src/platform/transfer/export-output.ts';
 import type { JobSessionProvider } from '../../src/core/transfer/endpoint.ts';
 import type { NodeKindResolver } from '../../src/core/transfer/source.ts';
-import { SUCCESSFUL_CREATES_BEFORE_BATCHING } from '../../src/core/transfer/write/create-batcher.ts';
+import { BATCHING_THRESHOLDS } from '../../src/core/transfer/batching-thresholds.ts';
 import { SERVER_TOPOLOGIES, type ServerGroupHandle } from '../support/embedded.ts';
 import { startFaultProxy } from '../support/fault-proxy.ts';
 import { pickValueForRegularOrSoakRun } from '../support/soak.ts';
@@ -384,7 +384,7 @@ for (const topology of SERVER_TOPOLOGIES.filter(({ name }) => TOPOLOGY_NAMES.inc
 
     test('batches small leaves, and creates all but the conflicting znode when a batch fails', async () => {
       client = await connect();
-      const leaves = SUCCESSFUL_CREATES_BEFORE_BATCHING + 500;
+      const leaves = BATCHING_THRESHOLDS.createsBeforeBatching + 500;
       await client.create('/leaves', null);
       await Promise.all(
         Array.from({ length: leaves }, (_, n) =>

@@ -1,5 +1,5 @@
 /**
- * The sizes from which a deletion combines its requests. They are properties of an object, so that the undo simulation
+ * The sizes from which requests are combined. They are properties of an object, so that the undo simulation
  * can lower them and reach the batched code with a small tree.
  */
 export const BATCHING_THRESHOLDS = {
@@ -7,6 +7,8 @@ export const BATCHING_THRESHOLDS = {
   interactiveBatchNodes: 256,
   /** A job starts to batch after this many consecutive single deletes have succeeded. A lost batch doubles the number. */
   deletesBeforeBatching: 500,
+  /** A job starts to batch after this many consecutive single creates have succeeded. A failed batch doubles it. */
+  createsBeforeBatching: 1_000,
   /** A traversal starts to batch after this many consecutive small znodes. A large znode doubles the number. */
   smallNodesBeforeBatching: 500,
   /** Fewer stats than this are read with single requests. */

@@ -22,11 +22,12 @@ const ROUNDS = 8;
 const LOW_BATCHING_THRESHOLDS: typeof BATCHING_THRESHOLDS = {
   interactiveBatchNodes: 2,
   deletesBeforeBatching: 0,
+  createsBeforeBatching: 0,
   smallNodesBeforeBatching: 0,
   minStatBatchNodes: 1,
 };
-/** The operations whose deletes are batched above a threshold. */
-export const BATCHED_OPERATIONS = ['delete', 'deleteJob'];
+/** The operations whose writes are batched above a threshold. */
+export const BATCHED_OPERATIONS = ['delete', 'deleteJob', 'undo'];
 const REASONS = ['unconfirmed', 'sourceNotRestored', 'hasChildren', 'parentMissing', 'ephemeral'];
 type Interference = 'setData' | 'setAcl' | 'createChild' | 'delete' | 'recreate';
 
@@ -173,6 +174,7 @@ class Scenario {
     const simulation = this.#simulation;
     const start = simulation.changes.length;
     const report: UndoReport = { reported: new Map(), writes: 0 };
+    this.#operationName = 'undo';
     const inConsole = this.#choices.chance(40);
     this.#log(`undo${inConsole ? ' in the console' : ''}: ${operation.title}`);
     for (const { operationId } of operation.recorded) {

@@ -14,6 +14,7 @@ import { JobProgressMeter } from '../../../core/transfer/meter.ts';
 import { isInRelativeSubtree, toRelativePath } from '../../../core/transfer/relative-path.ts';
 import type { TransferPlatformUtils } from '../../../core/transfer/ports.ts';
 import { JobResultCollector } from '../../../core/transfer/job-report.ts';
+import { CreateBatcher } from '../../../core/transfer/write/create-batcher.ts';
 import { createThrottle, type Throttle } from '../../../core/tasks/throttle.ts';
 import type { JournalEntry } from './journal-entry.ts';
 import type { UndoJournal, InProgressJournalOperation } from './journal.ts';
@@ -63,6 +64,9 @@ export interface UndoDetailsListener {
 }
 
 const MAX_CONCURRENCY = 32;
+/** Small deleted znodes are recreated in multis, so more of them may be in flight. */
+const MAX_CONCURRENT_SMALL_CREATES = 256;
+const MAX_SMALL_ENTRY_BYTES = 8 * 1024;
 const PROGRESS_INTERVAL_MS = 250;
 
 /**
@@ -106,8 +110,8 @@ class UndoJob implements JobHandle {
    * The undo first restores data and children, and then reverts these ACL changes. Finally, it retries the failed
    * entries in `#retries`.
    */
-  readonly #deferredAcls: PlannedUndoEntry[] = [];
-  readonly #retries = new Set<PlannedUndoEntry>();
+  readonly #deferredAcls = new Set<number>();
+  readonly #retries = new Set<number>();
 
   constructor(request: UndoJobRequest, { clock, tools, onItems, onProgress, observer }: UndoJobDeps) {
     this.#request = request;
@@ -213,6 +217,7 @@ class UndoJob implements JobHandle {
     await this.#endpoint.prepare();
     const context: UndoContext = {
       endpoint: this.#endpoint,
+      creates: new CreateBatcher(this.#endpoint),
       tools: this.#tools,
       identities: source.identities,
       conflicts,
@@ -223,11 +228,10 @@ class UndoJob implements JobHandle {
     };
     const contentPending = plan.entries.some(({ stage }) => stage !== 'restoreAcl');
     await this.#undoEntries({ ...context, contentPending }, plan.entries);
-    await this.#undoEntries(context, this.#deferredAcls);
-    await this.#undoEntries(
-      context,
-      plan.entries.filter((entry) => this.#retries.has(entry)),
-    );
+    for (const postponed of [this.#deferredAcls, this.#retries]) {
+      const entries = plan.entries.filter(({ index }) => postponed.has(index));
+      await this.#undoEntries(context, entries);
+    }
   }
 
   /**
@@ -235,34 +239,52 @@ class UndoJob implements JobHandle {
    * the tree run concurrently.
    */
   async #undoEntries(context: UndoContext, entries: readonly PlannedUndoEntry[]): Promise<void> {
-    const running = new Set<Promise<void>>();
+    const { journal, operationId } = this.#request;
     const failures: unknown[] = [];
     let previous: PlannedUndoEntry | null = null;
+    let running = 0;
+    let wake: (() => void) | undefined;
+    const waitUntil = async (isReady: () => boolean): Promise<void> => {
+      while (!isReady()) await new Promise<void>((resolve) => (wake = resolve));
+    };
+    const onSettled = (): void => {
+      running--;
+      wake?.();
+    };
+    const onFailed = (error: unknown): void => {
+      failures.push(error);
+      onSettled();
+    };
     try {
-      for await (const { entry, image } of loadBeforeImagesForUndo(
-        this.#request.journal,
-        this.#request.operationId,
-        entries,
-      )) {
-        if (entry.stage !== previous?.stage || entry.depth !== previous.depth) await Promise.all(running);
-        previous = entry;
-        await this.#control.acquire(1);
-        await this.#recorder.flushIfFull();
-        while (running.size >= Math.min(MAX_CONCURRENCY, this.#endpoint.pace.window)) await Promise.race(running);
-        if (failures.length > 0) break;
-        const task: Promise<void> = this.#undoEntry(context, entry, image)
-          .catch((error: unknown) => void failures.push(error))
-          .finally(() => running.delete(task));
-        running.add(task);
+      for await (const loaded of loadBeforeImagesForUndo(journal, operationId, entries)) {
+        // Each `await` ends the current batch of creates, so this loop waits only when it must.
+        for (const entry of loaded) {
+          if (entry.stage !== previous?.stage || entry.depth !== previous.depth) await waitUntil(() => running === 0);
+          previous = entry;
+          if (this.#recorder.hasFullBatch) await this.#recorder.startFlush();
+          if (!this.#hasRoom(entry, running)) await waitUntil(() => this.#hasRoom(entry, running));
+          if (!this.#control.isUnthrottled) await this.#control.acquire(1);
+          if (failures.length > 0) throw failures[0];
+          running++;
+          this.#undoEntry(context, entry).then(onSettled, onFailed);
+        }
       }
     } finally {
       // Writes in flight must be counted even if the job is cancelled.
-      await Promise.all(running);
+      await waitUntil(() => running === 0);
     }
     if (failures.length > 0) throw failures[0];
   }
 
-  async #undoEntry(context: UndoContext, entry: PlannedUndoEntry, image: JournalEntry | null): Promise<void> {
+  #hasRoom({ image, bytes }: PlannedUndoEntry, running: number): boolean {
+    const { pace } = this.#endpoint;
+    if (running < Math.min(MAX_CONCURRENCY, pace.window)) return true;
+    const isSmallCreate = image?.action === 'delete' && bytes <= MAX_SMALL_ENTRY_BYTES;
+    return isSmallCreate && pace.hasRoom && running < MAX_CONCURRENT_SMALL_CREATES;
+  }
+
+  async #undoEntry(context: UndoContext, entry: PlannedUndoEntry): Promise<void> {
+    const { image } = entry;
     if (image === null) {
       this.#missingOriginals.add(entry.index);
       return this.#reportDamage(1);
@@ -271,13 +293,13 @@ class UndoJob implements JobHandle {
     const isOriginalMissing = this.#missingOriginals.size > 0 || (this.#plan?.damaged ?? 0) > 0;
     const isLastCopy = entry.stage === 'removeCreated' && this.#protectsCopies && isOriginalMissing;
     const outcome = isLastCopy ? createUndoSkippedOutcome('sourceNotRestored') : await undoJournalEntry(context, image);
-    if (outcome === 'defer') return void this.#deferredAcls.push(entry);
+    if (outcome === 'defer') return void this.#deferredAcls.add(entry.index);
     if (image.action === 'delete' && image.kind !== 'ephemeral') {
       if (didUndoRestoreZnode(outcome)) this.#missingOriginals.delete(entry.index);
       else this.#missingOriginals.add(entry.index);
     }
-    const mayRetry = context.contentPending && this.#deferredAcls.length > 0 && entry.stage !== 'restoreAcl';
-    if (mayRetry && ACL_DEPENDENT_REASONS.includes(outcome.reason ?? '')) this.#retries.add(entry);
+    const mayRetry = context.contentPending && this.#deferredAcls.size > 0 && entry.stage !== 'restoreAcl';
+    if (mayRetry && ACL_DEPENDENT_REASONS.includes(outcome.reason ?? '')) this.#retries.add(entry.index);
     else this.#reportEntry(entry, image, outcome);
   }
 

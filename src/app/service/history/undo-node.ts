@@ -11,6 +11,7 @@ import type { ZnodeBeforeImage } from '../../../core/transfer/api.ts';
 import { isRetryableError, type TransferEnsembleConnection } from '../../../core/transfer/endpoint.ts';
 import { hashAcl, hashNodeData } from '../../../core/transfer/hashes.ts';
 import { toCreateMode } from '../../../core/transfer/record.ts';
+import type { CreateBatcher } from '../../../core/transfer/write/create-batcher.ts';
 import { cancellableSleep } from '../../../core/tasks/cancel.ts';
 import type { JournalEntry } from './journal-entry.ts';
 import { findUndoObstacle, readBeforeImageOrPlaceholder } from './read-before-image.ts';
@@ -31,6 +32,7 @@ import {
 
 export interface UndoContext extends UndoDecisionInput {
   readonly endpoint: TransferEnsembleConnection;
+  readonly creates: CreateBatcher;
   readonly recorder: UndoRecorder;
   readonly wasRestored: RestoredByUndoPredicate;
   /** The zxid of the last transaction before the undo began. */
@@ -85,11 +87,12 @@ class NodeUndo {
 
   async run(): Promise<UndoOutcome | 'defer'> {
     const entry = this.#entry;
-    for (let attempt = 1; ; attempt++) {
-      // To restore a deleted znode, first try to create it without checking whether it exists. It is nearly always
-      // still absent. If it does exist, the create fails without changing anything.
-      const assumeAbsent = attempt === 1 && entry.action === 'delete' && findUndoObstacle(entry) === null;
-      const current = assumeAbsent ? null : await this.#readCurrent();
+    if (entry.action === 'delete' && findUndoObstacle(entry) === null) {
+      const outcome = await this.#recreateWithoutReading();
+      if (outcome !== null) return outcome;
+    }
+    for (;;) {
+      const current = await this.#readCurrent();
       const decision = decideUndo(this.#context, entry, current);
       if (decision === 'defer') return decision;
       if (typeof decision !== 'string') return decision.action === 'same' ? this.#confirm(current) : decision;
@@ -107,10 +110,31 @@ class NodeUndo {
           continue;
         }
         const isConflict = isKeeperError(error, 'BadVersion', 'NoNode', 'NodeExists', 'NotEmpty');
-        if (!isConflict && !(assumeAbsent && error instanceof KeeperError)) throw error;
-        if (++this.#conflicts === MAX_ATTEMPTS) throw error;
+        if (!isConflict || ++this.#conflicts === MAX_ATTEMPTS) throw error;
       }
     }
+  }
+
+  /**
+   * Creates a deleted znode without checking whether it exists, because it is nearly always still absent. The create
+   * may share a multi with others that start in the same microtask.
+   *
+   * @returns Null if the znode must be read to decide what to do.
+   */
+  async #recreateWithoutReading(): Promise<UndoOutcome | null> {
+    const { path, data, acl, aclMasked, kind, ttlMs } = this.#entry;
+    const want = { path, data, acl, aclMasked, kind, ttlMs, stat: null, changed: false };
+    const act = { kind: 'create', want, acl: acl ?? [] } as const;
+    const outcome = await this.#context.creates.perform({ path, act, czxid: null, free: true });
+    if (outcome.kind === 'ends') throw outcome.error;
+    if (outcome.kind === 'done' && outcome.created !== undefined) {
+      this.#recordRecreation(outcome.created);
+      return createUndoSuccessOutcome('create');
+    }
+    if (outcome.kind === 'refused' && outcome.reason === 'NoNode') return createUndoSkippedOutcome('parentMissing');
+    if (outcome.kind === 'again' && isRetryableError(outcome.error))
+      await this.#backOff(outcome.error, getStateKey(this.#entry, undefined));
+    return null;
   }
 
   discardUnusedImage(): void {

@@ -16,7 +16,7 @@ const MAX_LOADED_BYTES = 64 * 1024 * 1024;
 const STAGES = ['removeReplacement', 'restoreAcl', 'restoreContent', 'removeCreated'] as const;
 export type UndoStage = (typeof STAGES)[number];
 
-/** Describes one journal entry that will be undone. The recorded znode data is not included. */
+/** Describes one journal entry that will be undone. */
 export interface PlannedUndoEntry {
   /** The zero-based line number in the operation's file. */
   readonly index: number;
@@ -24,6 +24,8 @@ export interface PlannedUndoEntry {
   /** Entries of the same stage and depth are independent, and may run concurrently. */
   readonly depth: number;
   readonly bytes: number;
+  /** The recorded state. It is null if the operation is too large to hold in memory. */
+  readonly image: JournalEntry | null;
 }
 
 export interface UndoPlan {
@@ -52,6 +54,7 @@ export async function planUndo(
   journal: UndoJournal,
   operationId: string,
   selected: ReadonlySet<number> | null,
+  maxBytes = MAX_LOADED_BYTES,
 ): Promise<UndoPlan> {
   const { operation } = await journal.get(operationId);
   // A znode can have several journal entries if another client changed it just before this app's write. Only the last
@@ -59,11 +62,16 @@ export async function planUndo(
   const latest = new Map<string, ScannedEntry>();
   let lines = 0;
   let valid = 0;
+  let bytes = 0;
+  const images: JournalEntry[] = [];
   for await (const line of journal.lines(operationId)) {
     const index = lines++;
     const image = journal.parse(line, operationId);
     if (image === null) continue;
     valid++;
+    bytes += line.length;
+    if (bytes <= maxBytes) images[index] = image;
+    else images.length = 0;
     const { path, action } = image;
     latest.set(toKey(action, path), { path, action, index, bytes: line.length });
   }
@@ -72,22 +80,26 @@ export async function planUndo(
   const replacedPaths = new Set(createdPaths.filter((path) => latest.has(toKey('delete', path))));
   const entries = all
     .filter(({ index }) => selected?.has(index) ?? true)
-    .map((entry) => toPlannedEntry(entry, replacedPaths))
+    .map((entry) => toPlannedEntry(entry, images[entry.index] ?? null, replacedPaths))
     .sort(compareEntries);
   const damaged = Math.max(lines, operation.nodes) - valid;
   return { entries, required: all.map(({ index }) => index), createdPaths, damaged };
 }
 
 /**
- * Yields each planned entry in the given order, together with its recorded znode state (`image`). `image` is null if
- * the entry's line in the journal file was damaged after the plan was made.
+ * Yields the planned entries in batches, in the given order, with their recorded states. `image` is null if the entry's
+ * line in the journal file was damaged after the plan was made.
  */
 export async function* loadBeforeImagesForUndo(
   journal: UndoJournal,
   operationId: string,
   entries: readonly PlannedUndoEntry[],
   maxBytes = MAX_LOADED_BYTES,
-): AsyncGenerator<{ readonly entry: PlannedUndoEntry; readonly image: JournalEntry | null }> {
+): AsyncGenerator<readonly PlannedUndoEntry[]> {
+  if (entries.every(({ image }) => image !== null)) {
+    yield entries;
+    return;
+  }
   for (const batch of splitByBytes(entries, maxBytes)) {
     const wanted = new Set(batch.map(({ index }) => index));
     const images = new Map<number, JournalEntry | null>();
@@ -97,7 +109,7 @@ export async function* loadBeforeImagesForUndo(
       if (images.size === wanted.size) break;
       index++;
     }
-    for (const entry of batch) yield { entry, image: images.get(entry.index) ?? null };
+    yield batch.map((entry) => ({ ...entry, image: images.get(entry.index) ?? null }));
   }
 }
 
@@ -118,11 +130,15 @@ function* splitByBytes(entries: readonly PlannedUndoEntry[], maxBytes: number): 
 
 const toKey = (action: JournalEntry['action'], path: string): string => `${action} ${path}`;
 
-function toPlannedEntry({ index, path, action, bytes }: ScannedEntry, replaced: ReadonlySet<string>): PlannedUndoEntry {
+function toPlannedEntry(
+  { index, path, action, bytes }: ScannedEntry,
+  image: JournalEntry | null,
+  replaced: ReadonlySet<string>,
+): PlannedUndoEntry {
   const depth = path === '/' ? 0 : path.split('/').length - 1;
-  if (action === 'setAcl') return { index, bytes, depth, stage: 'restoreAcl' };
-  if (action !== 'create') return { index, bytes, depth, stage: 'restoreContent' };
-  return { index, bytes, depth, stage: isAtOrBelowAny(path, replaced) ? 'removeReplacement' : 'removeCreated' };
+  if (action === 'setAcl') return { index, bytes, image, depth, stage: 'restoreAcl' };
+  if (action !== 'create') return { index, bytes, image, depth, stage: 'restoreContent' };
+  return { index, bytes, image, depth, stage: isAtOrBelowAny(path, replaced) ? 'removeReplacement' : 'removeCreated' };
 }
 
 function isAtOrBelowAny(path: string, roots: ReadonlySet<string>): boolean {

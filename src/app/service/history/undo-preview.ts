@@ -56,9 +56,11 @@ export async function previewUndo(
   }
 
   const checked = pending.slice(0, MAX_PREVIEW_ENTRIES);
-  for await (const { entry, image } of loadBeforeImagesForUndo(journal, operationId, checked)) {
-    if (image !== null) batch.push({ index: entry.index, image });
-    if (batch.length === BATCH_SIZE) await checkBatch();
+  for await (const loaded of loadBeforeImagesForUndo(journal, operationId, checked)) {
+    for (const { index, image } of loaded) {
+      if (image !== null) batch.push({ index, image });
+      if (batch.length === BATCH_SIZE) await checkBatch();
+    }
   }
   await checkBatch();
   return { items, total: pending.length };

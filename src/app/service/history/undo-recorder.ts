@@ -15,6 +15,7 @@ export class UndoRecorder {
    */
   #next: { readonly images: JournalEntry[]; readonly written: Promise<void> } | null = null;
   #previous: Promise<unknown> = Promise.resolve();
+  #savingCreated: Promise<void> = Promise.resolve();
 
   constructor(operation: InProgressJournalOperation) {
     this.#operation = operation;
@@ -48,13 +49,21 @@ export class UndoRecorder {
     this.#created.push(image);
   }
 
+  get hasFullBatch(): boolean {
+    return this.#created.length >= CREATED_BATCH_SIZE;
+  }
+
   /**
-   * Records the recreated znodes if a full batch has accumulated.
+   * Starts to record the recreated znodes. It waits only for the previous batch, so that the disk and the server work
+   * concurrently.
    *
-   * @throws UsageError FileFailed if the journal cannot be written.
+   * @throws UsageError FileFailed if the previous batch could not be written.
    */
-  async flushIfFull(): Promise<void> {
-    if (this.#created.length >= CREATED_BATCH_SIZE) await this.#operation.save(this.#created.splice(0));
+  async startFlush(): Promise<void> {
+    await this.#savingCreated;
+    this.#savingCreated = this.#operation.save(this.#created.splice(0));
+    // The next flush or `end` throws the error.
+    this.#savingCreated.catch(() => undefined);
   }
 
   /**
@@ -63,6 +72,8 @@ export class UndoRecorder {
    * @throws UsageError FileFailed if the journal cannot be written.
    */
   async end(): Promise<void> {
-    await this.#operation.save(this.#created.splice(0)).finally(() => this.#operation.end());
+    await this.#savingCreated
+      .finally(() => this.#operation.save(this.#created.splice(0)))
+      .finally(() => this.#operation.end());
   }
 }

@@ -5,6 +5,7 @@
  */
 
 import { Op } from '../../client/op.ts';
+import { BATCHING_THRESHOLDS } from '../batching-thresholds.ts';
 import { isRetryableError, type TransferEnsembleConnection } from '../endpoint.ts';
 import type { WriteBatcher, WriteStep } from './plan.ts';
 import {
@@ -25,11 +26,6 @@ const MAX_BATCH_BYTES = 16 * 1024;
  * clients.
  */
 const CREATES_PER_WINDOW_SLOT = 2;
-/**
- * Batching starts after this many consecutive single creates have succeeded. The threshold doubles whenever a batch
- * fails.
- */
-export const SUCCESSFUL_CREATES_BEFORE_BATCHING = 1_000;
 
 interface BatchedCreate {
   readonly path: string;
@@ -50,7 +46,7 @@ export class CreateBatcher implements WriteBatcher {
   #batch: BatchedCreate[] = [];
   #bytes = 0;
   #singleSuccesses = 0;
-  #requiredSuccesses = SUCCESSFUL_CREATES_BEFORE_BATCHING;
+  #requiredSuccesses = BATCHING_THRESHOLDS.createsBeforeBatching;
 
   constructor(endpoint: TransferEnsembleConnection) {
     this.#endpoint = endpoint;
@@ -61,7 +57,7 @@ export class CreateBatcher implements WriteBatcher {
    * Executes a write step. If the step is a create whose order does not matter (`free`), it may wait until the next
    * microtask, so that it can be batched with other creates. The promise never rejects.
    */
-  perform({ path, act, czxid, free }: WriteStep): Promise<JobWriteOutcome> {
+  perform({ path, act, czxid, free }: Pick<WriteStep, 'path' | 'act' | 'czxid' | 'free'>): Promise<JobWriteOutcome> {
     if (!free || act.kind !== 'create' || act.want.kind !== 'persistent')
       return performNodeWrite(this.#endpoint, path, act, czxid);
     if (this.#singleSuccesses < this.#requiredSuccesses) return this.#createSingle(path, act);

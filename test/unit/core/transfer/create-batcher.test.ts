@@ -7,7 +7,7 @@ import { describe, expect, test } from 'vitest';
 import { OPEN_ACL, Perms, type Acl } from '../../../../src/core/model/acl.ts';
 import { BATCHING_THRESHOLDS } from '../../../../src/core/transfer/batching-thresholds.ts';
 import { MAX_CONCURRENT_REQUEST_LIMIT } from '../../../../src/core/transfer/concurrency-limiter.ts';
-import { SUCCESSFUL_CREATES_BEFORE_BATCHING } from '../../../../src/core/transfer/write/create-batcher.ts';
+import { BATCHING_THRESHOLDS } from '../../../../src/core/transfer/batching-thresholds.ts';
 import {
   FakeTransferEnsemble,
   listJobOutcomesForPath,
@@ -16,7 +16,7 @@ import {
   createSeededRandom,
 } from './engine-helpers.ts';
 
-const LEAVES = SUCCESSFUL_CREATES_BEFORE_BATCHING + 800;
+const LEAVES = BATCHING_THRESHOLDS.createsBeforeBatching + 800;
 const READ_ONLY: readonly Acl[] = [{ perms: Perms.READ, id: { scheme: 'world', id: 'anyone' } }];
 
 /** Creates a source with parents of 100 leaves each below /a, and an empty target ensemble. */
@@ -45,7 +45,9 @@ test('after the first creates, leaves are batched and arrive with their data and
   const { from, to, copy } = setUp();
   await copy();
   expect(to.dump('/a')).toEqual(from.dump('/a'));
-  expect(to.requests.get('create')! + to.requests.get('multi')!).toBeLessThan(SUCCESSFUL_CREATES_BEFORE_BATCHING + 250);
+  expect(to.requests.get('create')! + to.requests.get('multi')!).toBeLessThan(
+    BATCHING_THRESHOLDS.createsBeforeBatching + 250,
+  );
 });
 
 test('a znode that another client creates meanwhile is kept, and the rest of its batch is created within the concurrency limit', async () => {

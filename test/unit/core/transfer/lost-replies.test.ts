@@ -7,7 +7,7 @@ import { expect, test } from 'vitest';
 import { encodeUtf8 } from '../../../../src/core/base/utf8.ts';
 import { OPEN_ACL } from '../../../../src/core/model/acl.ts';
 import type { JobSpec } from '../../../../src/core/transfer/api.ts';
-import { SUCCESSFUL_CREATES_BEFORE_BATCHING } from '../../../../src/core/transfer/write/create-batcher.ts';
+import { BATCHING_THRESHOLDS } from '../../../../src/core/transfer/batching-thresholds.ts';
 import {
   parseAclEntries,
   ALICE_IDENTITY,
@@ -92,11 +92,11 @@ test('data that was written stays in the journal when its ACL meets a conflict',
 
 test('every created znode is recorded with its czxid, also in a multi whose reply is lost', async () => {
   const source = createEnsembleWithAcls({ '/a': 'v' });
-  for (let i = 0; i < SUCCESSFUL_CREATES_BEFORE_BATCHING + 600; i++) source.put(`/a/n${i}`);
+  for (let i = 0; i < BATCHING_THRESHOLDS.createsBeforeBatching + 600; i++) source.put(`/a/n${i}`);
   const target = createEnsembleWithAcls();
   loseReply(target, 'multi', undefined, 5);
   const { images } = await runTransferJob(createCopyJobSpec(source, target.source()));
   expect(target.requests.get('multi')).toBeGreaterThan(0);
-  expect(images).toHaveLength(SUCCESSFUL_CREATES_BEFORE_BATCHING + 601);
+  expect(images).toHaveLength(BATCHING_THRESHOLDS.createsBeforeBatching + 601);
   expect(images.filter(({ path, stat }) => stat.czxid !== target.node(path).czxid)).toEqual([]);
 });

@@ -70,19 +70,34 @@ async function deleteRecorded(paths: readonly string[]) {
     ).run();
     return { ...progress, ...work, diskWrites: logs.appends, operationId: own.operationId };
   };
-  return { journal, operationId: operation.operationId, undo };
+  return { ensemble, journal, operationId: operation.operationId, undo };
 }
 
 test.each([
   ['deep', deepPaths(200)],
   ['wide', widePaths(1_000)],
-])('undoing a %s delete reads each entry twice and sends one request for it', async (_shape, paths) => {
+])('undoing a %s delete reads each entry once and sends one request for it', async (_shape, paths) => {
   const { operationId, undo } = await deleteRecorded(paths);
   const { counts, linesRead, requests } = await undo(operationId);
   expect(counts.create).toBe(paths.length);
-  expect(linesRead).toBe(2 * paths.length);
+  expect(linesRead).toBe(paths.length);
   // The undo sends one request per znode, plus one initial sync.
   expect(requests).toBe(paths.length + 1);
+});
+
+test('a large undo recreates znodes in multis, and can itself be undone', async () => {
+  const { operationId, undo } = await deleteRecorded(widePaths(3_000));
+  const first = await undo(operationId);
+  expect(first.counts.create).toBe(3_000);
+  expect(first.requests).toBeLessThan(1_500);
+  expect((await undo(first.operationId)).counts.remove).toBe(3_000);
+});
+
+test('a conflict inside a multi skips only the conflicting znode', async () => {
+  const { ensemble, operationId, undo } = await deleteRecorded(widePaths(2_000));
+  ensemble.put('/a', 'value');
+  ensemble.put('/a/900', 'written by another client');
+  expect((await undo(operationId)).counts).toMatchObject({ create: 1_998, same: 1, leave: 1, change: 0, fail: 0 });
 });
 
 test('concurrent writes of an undo share the disk writes of their before-images', async () => {
@@ -95,8 +110,10 @@ test('concurrent writes of an undo share the disk writes of their before-images'
 test('an operation that exceeds the memory limit is loaded in batches, parents first', async () => {
   const paths = deepPaths(50);
   const { journal, operationId } = await deleteRecorded(paths);
-  const { entries } = await planUndo(journal, operationId, null);
+  const { entries } = await planUndo(journal, operationId, null, 2_000);
+  expect(entries.filter(({ image }) => image !== null)).toEqual([]);
   const loaded: (string | undefined)[] = [];
-  for await (const { image } of loadBeforeImagesForUndo(journal, operationId, entries, 2_000)) loaded.push(image?.path);
+  for await (const batch of loadBeforeImagesForUndo(journal, operationId, entries, 2_000))
+    loaded.push(...batch.map(({ image }) => image?.path));
   expect(loaded).toEqual(paths);
 });
