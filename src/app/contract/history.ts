@@ -6,7 +6,7 @@
 import * as v from 'valibot';
 import { isInSubtree } from '../../core/model/znode-path.ts';
 import { defineCommand } from './define.ts';
-import { CountSchema, NodePathSchema } from './shapes.ts';
+import { CountSchema, KeyedMessageSchema, NodePathSchema } from './shapes.ts';
 import { TransferAction, TransferJob, TransferZnodeDetails } from './jobs.ts';
 import { EnsembleTarget } from './target.ts';
 
@@ -66,6 +66,8 @@ export const UndoPreview = v.object({
   ),
   /** The number of entries that are not undone yet, including those that are not in `items`. */
   total: CountSchema,
+  /** The estimated size of the undo's own record. */
+  undoBytes: CountSchema,
 });
 export type UndoPreview = v.InferOutput<typeof UndoPreview>;
 
@@ -116,6 +118,15 @@ export const historyCommands = {
   'history.undo': defineCommand('write', UndoRequestSchema, TransferJob),
   /** Predicts what `history.undo` would do, without writing. It reads at most 100 znodes. */
   'history.previewUndo': defineCommand('read', UndoRequestSchema, UndoPreview),
+  /**
+   * Returns warnings if an operation that records `bytes` will not fit in the journal or will evict other operations.
+   * For an undo, `undoes` is the operation that it reverts.
+   */
+  'history.forecast': defineCommand(
+    'read',
+    v.object({ bytes: CountSchema, undoes: v.optional(v.string()) }),
+    v.array(KeyedMessageSchema),
+  ),
   /** Permanently deletes the given operations from the journal, or all operations if `operationIds` is null. */
   'history.forget': defineCommand('admin', v.object({ operationIds: v.nullable(v.array(v.string())) }), v.object({})),
 };

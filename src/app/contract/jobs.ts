@@ -255,6 +255,8 @@ export const TransferJob = v.object({
   ),
   /** Warnings that the job may restrict access to znodes or cannot be fully undone. */
   warnings: v.optional(v.array(TransferWarningSchema)),
+  /** The estimated size of the job's record in the undo history. Only a dry run has it. */
+  undoBytes: v.optional(CountSchema),
   counters: v.optional(CounterSummarySchema),
   filterPreview: v.optional(FilterPreviewSchema),
   failure: v.nullable(FailureSchema),

@@ -6,7 +6,7 @@ import { sendAdminServerCommand } from '../../core/client/admin-command.ts';
 import { sendFourLetterCommand } from '../../core/client/four-letter.ts';
 import type { SessionIdentityLookupDeps } from './acl/identities.ts';
 import { createSettingsService } from './shell/app-service.ts';
-import { createUserNotificationService } from './shell/notices.ts';
+import { createUserNotificationService, type UserNotificationService } from './shell/notices.ts';
 import { createWindowBridge } from './shell/window-bridge.ts';
 import { createClusterService } from './cluster/cluster-service.ts';
 import { createConnectionsService } from './connections/connections-service.ts';
@@ -54,7 +54,7 @@ export function createServiceGraph(ports: PlatformAdapters, events: Emitter<Serv
   const hooks = new AppLifecycleHooks();
   const core = createCoreServices(ports, emit, hooks);
   const { openClient, askServer, notices, settings, connections } = core;
-  const journal = createJournal(ports, emit);
+  const journal = createJournal(ports, emit, notices);
   const jobDeps = { ports, openClient, askServer, askAdmin: createAdminCommandSender(ports), connections, journal };
   const transfers = new JobService({
     ...jobDeps,
@@ -123,7 +123,11 @@ function createCoreServices(ports: PlatformAdapters, emit: ServiceEventEmitFn, h
 }
 
 /** Creates the undo journal and emits its changes to all renderers. */
-function createJournal({ clock, random, logger, transfer }: PlatformAdapters, emit: ServiceEventEmitFn): UndoJournal {
+function createJournal(
+  { clock, random, logger, transfer }: PlatformAdapters,
+  emit: ServiceEventEmitFn,
+  notices: UserNotificationService,
+): UndoJournal {
   return new UndoJournal({
     clock,
     random,
@@ -131,6 +135,7 @@ function createJournal({ clock, random, logger, transfer }: PlatformAdapters, em
     folder: transfer.history,
     base64: transfer.tools.base64,
     onChanged: (operation) => emit('history.operation', operation),
+    onEvicted: (notice) => notices.add('warning', 'HistoryFull', notice),
     onForgotten: (operationIds) =>
       emit('history.forgotten', { operationIds: operationIds === null ? null : [...operationIds] }),
   });

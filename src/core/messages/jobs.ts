@@ -33,6 +33,11 @@ export const jobMessages = defineMessages('job', {
   stillRunning: 'the job is still running. Cancel the job first',
   shuttingDown: 'Zooscope is shutting down',
   readOnly: 'the connection {name} is read-only',
+  historyTooSmall:
+    'This change needs about {size} MiB in the undo history, which holds {limit} MiB. You can undo it only until you make another change. Export the znodes first to keep a copy.',
+  historyWillEvict:
+    'This change will push {n} earlier {n|change|changes} out of the undo history, so you will no longer be able to undo {n|it|them}: {paths}',
+  historyEvicted: 'The undo history is full, so {n} earlier {n|change|changes} can no longer be undone: {paths}',
   unknownOperation: 'this change is no longer in the undo history',
   unknownEntry: 'the recorded change has no entry {index}',
   otherConnection: 'this change was made on {name}. Open that connection to undo the change',

@@ -250,6 +250,8 @@ export interface JobResult {
   readonly changed: number;
   readonly cautions?: readonly TransferJobNotice[];
   readonly warnings?: readonly JobWarning[];
+  /** The estimated size of the job's record in the undo history. Only a dry run has it. */
+  readonly undoBytes?: number;
   /** Absent if no sequence counter differs or was advanced. */
   readonly counters?: CounterSummary | undefined;
   /** Present after a completed dry run of a filtered deletion. */

@@ -88,6 +88,7 @@ class EngineJob implements JobHandle {
       changed: run.report.changed,
       cautions: run.cautions.finish(),
       warnings: run.report.warnings,
+      ...(run.options.dryRun && { undoBytes: run.report.undoBytes }),
       counters: run.counters.summary,
       filterPreview: state === 'done' ? run.filterPreview?.preview : undefined,
     };

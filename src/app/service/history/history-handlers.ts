@@ -71,6 +71,7 @@ export function createHistoryHandlers(deps: HistoryDeps): CommandHandlersFor<key
       const { tools } = deps.ports.transfer;
       return previewUndo({ journal, client: connection.client, tools, identities }, request, signal);
     },
+    'history.forecast': ({ bytes, undoes }) => journal.forecast(bytes, undoes),
     'history.forget': async ({ operationIds }) => {
       await journal.forget(operationIds);
       return {};

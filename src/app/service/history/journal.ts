@@ -1,13 +1,13 @@
 /**
  * The undo journal stores a copy of each znode (its before-image) on disk before the app overwrites or deletes it. It
- * has one file per operation, and an index. `save` resolves only once the copies are durable. When the journal is full,
- * the oldest operations are evicted, but never the newest one or one in progress. An unreadable operation does not
- * affect the others.
+ * has one file per operation, and an index. `save` resolves only once the copies are durable. An unreadable
+ * operation does not affect the others. `retention.ts` decides which operations leave a full journal.
  */
 
 import * as v from 'valibot';
 import { jobMessages } from '../../../core/messages/jobs.ts';
 import type { Clock } from '../../../core/base/clock.ts';
+import type { KeyedMessage } from '../../../core/base/keyed-message.ts';
 import type { Logger } from '../../../core/base/logger.ts';
 import type { Random } from '../../../core/base/random.ts';
 import { HistoryOperation } from '../../contract/history.ts';
@@ -17,19 +17,16 @@ import type { AppendOnlyLog, Base64Codec } from '../../../core/transfer/ports.ts
 import { createRandomId } from '../util/ids.ts';
 import { parseJournalEntry, type JournalEntry } from './journal-entry.ts';
 import { JournalOperationWriter } from './operation-writer.ts';
+import {
+  forecastEvictions,
+  MAX_HISTORY_BYTES,
+  selectEvictions,
+  summarizeEvictions,
+  type RetentionState,
+} from './retention.ts';
 
 export type { InProgressJournalOperation } from './operation-writer.ts';
 
-/**
- * The size limit for all operations together. Above it, the oldest operations are evicted, but never the newest one.
- */
-export const MAX_HISTORY_BYTES = 200 * 1024 * 1024;
-export const MAX_HISTORY_OPERATIONS = 5_000;
-/**
- * If the journal is full, all creates but this many are evicted first. Otherwise, many creates could evict the records
- * of deleted data.
- */
-const MAX_PROTECTED_CREATES = 1_000;
 export const HISTORY_INDEX_FILE = 'index.log';
 /** The index is compacted when it has more than this many lines per operation. */
 const COMPACTION_LINES_PER_OPERATION = 8;
@@ -65,6 +62,8 @@ export interface UndoJournalDeps {
   readonly logger: Logger;
   readonly onChanged: (operation: Operation) => void;
   readonly onForgotten: (operationIds: readonly string[] | null) => void;
+  /** Receives a notice for the user when a recent or partly undone operation is evicted. */
+  readonly onEvicted?: (notice: KeyedMessage) => void;
   readonly bytesMax?: number;
 }
 
@@ -72,6 +71,7 @@ export class UndoJournal {
   readonly #deps: UndoJournalDeps;
   readonly #operations = new Map<string, IndexedOperation>();
   readonly #openOperationIds = new Set<string>();
+  readonly #pinnedIds: string[] = [];
   readonly #index: AppendOnlyLog;
   #indexLines = 0;
   #pendingLines = 0;
@@ -180,6 +180,18 @@ export class UndoJournal {
     this.#deps.onForgotten(operationIds === null ? null : ids);
   }
 
+  /** Protects an operation from eviction while `work` runs. */
+  withPinned<T>(operationId: string, work: () => Promise<T>): Promise<T> {
+    this.#pinnedIds.push(operationId);
+    return work().finally(() => this.#pinnedIds.splice(this.#pinnedIds.indexOf(operationId), 1));
+  }
+
+  /** Returns warnings if an operation of this size will not fit or will evict others. An undo passes its original. */
+  async forecast(bytes: number, undoes?: string): Promise<KeyedMessage[]> {
+    await this.#load();
+    return forecastEvictions(this.#getRetentionState(undoes === undefined ? [] : [undoes]), bytes);
+  }
+
   /** Adds an operation to the index and returns its log file. Only JournalOperationWriter calls this. */
   async start(operation: Operation): Promise<AppendOnlyLog> {
     this.#openOperationIds.add(operation.operationId);
@@ -204,7 +216,7 @@ export class UndoJournal {
       await log.close();
       if (pathChanged) await this.#write({ op: toStored(operation) });
       await this.#write({ end: { operationId, nodes, bytes, fileBytes } });
-      await (nodes === 0 ? this.forget([operationId]) : this.#evictOldOperations());
+      await (nodes === 0 ? this.forget([operationId]) : this.#evictAfter(operationId));
     } catch (error) {
       if (!(error instanceof ZooError)) throw error;
       this.#deps.logger.log('warn', 'cannot write the result of an operation to the undo history', {
@@ -347,25 +359,19 @@ export class UndoJournal {
     }
   }
 
-  async #evictOldOperations(): Promise<void> {
-    const { bytesMax = MAX_HISTORY_BYTES } = this.#deps;
-    const excess = this.#operations.size - MAX_HISTORY_OPERATIONS;
-    if (excess > 0) {
-      const creates = [...this.#operations]
-        .filter(([, { operation }]) => operation.kind === 'create')
-        .map(([id]) => id);
-      await this.forget(creates.slice(0, -MAX_PROTECTED_CREATES).slice(0, excess));
-    }
-    let bytes = await this.bytesOnDisk();
-    const evicted: string[] = [];
-    // Never evict the newest operation, however large it is. The user is most likely to want to undo that one.
-    for (const [id, { fileBytes }] of [...this.#operations].slice(0, -1)) {
-      if (bytes <= bytesMax && this.#operations.size - evicted.length <= MAX_HISTORY_OPERATIONS) break;
-      if (this.#openOperationIds.has(id)) continue;
-      evicted.push(id);
-      bytes -= fileBytes;
-    }
-    if (evicted.length > 0) await this.forget(evicted);
+  #getRetentionState(alsoPinned: readonly string[]): RetentionState {
+    const { clock, bytesMax = MAX_HISTORY_BYTES } = this.#deps;
+    const pinnedIds = new Set([...this.#openOperationIds, ...this.#pinnedIds, ...alsoPinned]);
+    return { operations: [...this.#operations.values()], pinnedIds, nowMs: clock.wallMs(), maxBytes: bytesMax };
+  }
+
+  /** The operation that has just ended stays, however large it is. The user is most likely to want to undo that one. */
+  async #evictAfter(endedId: string): Promise<void> {
+    const evictions = selectEvictions(this.#getRetentionState([endedId]));
+    // Notify first, because `forget` can fail after it has removed the operations from the index.
+    if (evictions.some(({ needsNotice }) => needsNotice))
+      this.#deps.onEvicted?.(jobMessages.historyEvicted(summarizeEvictions(evictions)));
+    await this.forget(evictions.map(({ operation }) => operation.operationId));
   }
 }
 

@@ -152,7 +152,11 @@ class UndoJob implements JobHandle {
     };
   }
 
-  async run(): Promise<JobResult> {
+  run(): Promise<JobResult> {
+    return this.#request.journal.withPinned(this.#request.operationId, () => this.#run());
+  }
+
+  async #run(): Promise<JobResult> {
     let failure: ZooError | null = null;
     try {
       await this.#undoAll();
@@ -325,8 +329,6 @@ class UndoJob implements JobHandle {
     const undone = new Set([...this.#undoneEarlier, ...this.#undone]);
     const isComplete = this.#plan?.damaged === 0 && this.#plan.required.every((index) => undone.has(index));
     try {
-      // First mark the original operation's entries as undone. Then end the journal operation that recorded this undo,
-      // because ending it may evict the original operation from the journal.
       if (this.#undone.length > 0 || isComplete) await journal.markUndone(operationId, this.#undone, isComplete);
     } finally {
       await this.#recorder.end();

@@ -15,6 +15,7 @@ import {
 import { findCommonRootOfOperation } from './undo-job.ts';
 import { loadBeforeImagesForUndo, planUndo } from './undo-plan.ts';
 import { decideUndo, INVERSE_UNDO_ACTIONS, type CurrentZnodeAtUndoPath, type UndoDecisionInput } from './undo-rules.ts';
+import { estimateUndoBytes } from '../../../core/model/undo-size.ts';
 
 const MAX_PREVIEW_ENTRIES = 100;
 const BATCH_SIZE = 10;
@@ -41,6 +42,7 @@ export async function previewUndo(
   const rules = { tools, identities, conflicts, contentPending: false };
   const items: UndoPreview['items'] = [];
   const deletedPaths = new Set<string>();
+  let replacedBytes = 0;
   const batch: { readonly index: number; readonly image: JournalEntry }[] = [];
 
   async function checkBatch(): Promise<void> {
@@ -51,6 +53,8 @@ export async function previewUndo(
       const action = decision === 'replace' ? 'change' : INVERSE_UNDO_ACTIONS[image.action];
       const outcome = typeof decision === 'string' ? { action, reason: null } : decision;
       if (outcome.action === 'remove') deletedPaths.add(image.path);
+      if (typeof decision === 'string' && image.action !== 'setAcl')
+        replacedBytes += current[at]?.image.stat.dataLength ?? 0;
       items.push({ index, path: image.path, action: outcome.action, reason: outcome.reason });
     }
   }
@@ -63,7 +67,8 @@ export async function previewUndo(
     }
   }
   await checkBatch();
-  return { items, total: pending.length };
+  const undoBytes = estimateUndoBytes(pending.length, (replacedBytes * pending.length) / Math.max(1, items.length));
+  return { items, total: pending.length, undoBytes };
 }
 
 async function readCurrent(

@@ -85,6 +85,7 @@ export function withJobResult(record: TransferJob, end: JobResult, atMs: number)
     zxidAfter: end.zxidAfter,
     ...(end.cautions !== undefined && { cautions: [...end.cautions] }),
     ...(end.warnings !== undefined && { warnings: [...end.warnings] }),
+    ...(end.undoBytes !== undefined && { undoBytes: end.undoBytes }),
     counters: end.counters,
     filterPreview: end.filterPreview,
   };

@@ -11,6 +11,7 @@ import { getBackend } from './backend.ts';
 
 export type { HistoryEntry, HistoryOperation, UndoPreview } from '../../contract/history.ts';
 export type HistoryPage = CommandResult<'history.list'>;
+export type HistoryForecast = CommandResult<'history.forecast'>;
 export type HistoryEntriesPage = CommandResult<'history.entries'>;
 
 /**
@@ -73,6 +74,14 @@ const previewUndo = (request: UndoRequest, signal: AbortSignal): Promise<UndoPre
   getBackend().call('history.previewUndo', request, { signal });
 
 /**
+ * Returns warnings if an operation that records `bytes` will not fit in the history or will push out other operations.
+ *
+ * @throws ApiError if the call fails.
+ */
+const forecast = (bytes: number, undoes: string | undefined): Promise<HistoryForecast> =>
+  getBackend().call('history.forecast', { bytes, ...(undoes !== undefined && { undoes }) });
+
+/**
  * Removes operations from the history, or all of them if `operationIds` is null.
  *
  * @throws ApiError if the call fails.
@@ -101,5 +110,5 @@ export const useHistoryStore = defineStore('history', () => {
     version.value++;
   });
 
-  return { version, newest, undoCounts, list, listEntries, readRecordedNode, previewUndo, undo, forget };
+  return { version, newest, undoCounts, list, listEntries, readRecordedNode, previewUndo, forecast, undo, forget };
 });

@@ -16,6 +16,7 @@ import { tryReadSmallStats } from '../walk/stat-batcher.ts';
 import type { PlannedDeletion } from './checkpoint.ts';
 import { isSameZnodeVersion, MATCH_SKIP_MESSAGES } from './deletion-planner.ts';
 import type { ChildRankingDeps } from './newest-children.ts';
+import { estimateUndoBytes } from '../../model/undo-size.ts';
 
 const MAX_DELETES_PER_MULTI = 256;
 const MAX_MULTI_BYTES = 128 * 1024;
@@ -118,6 +119,7 @@ export class BatchDeleter {
 
   #reportDeleted({ path, kind, dataLength, warnings }: PlannedDeletion): void {
     const item = { path, action: 'remove', differences: [], reason: null, message: null, kind, dataLength } as const;
+    this.#deps.run.report.undoBytes += estimateUndoBytes(1, dataLength);
     this.#deps.run.report.add({ ...item, ...(warnings && { warnings }) });
   }
 

@@ -20,6 +20,7 @@ import type { UncopiedNodeSummary } from '../write/planner.ts';
 import { createDeleteStrategy, type NodeWriteStrategy } from '../write/strategy.ts';
 import { ZnodePairComparator } from './compare.ts';
 import { adaptEntriesToTargetStorage, copySubtree, validateWriteTarget } from './write.ts';
+import { estimateUndoBytes } from '../../model/undo-size.ts';
 
 export async function runMoveJob(
   run: TransferJobRun,
@@ -36,7 +37,11 @@ export async function runMoveJob(
     if (counterFailures > 0)
       throw new UsageError('CountersNotKept', jobMessages.countersNotKept({ n: counterFailures }));
   }
-  if (run.options.dryRun) return;
+  if (run.options.dryRun) {
+    // The real job also records each source znode that it deletes.
+    run.report.undoBytes += estimateUndoBytes(run.meter.nodes, run.meter.bytes);
+    return;
+  }
   if (phase !== 'removing') {
     run.begin('verifying', run.meter.nodes);
     run.checkpoint(null, [], null);

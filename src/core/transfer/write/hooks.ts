@@ -9,6 +9,7 @@ import type { NodeWriteReport, NoRequestPlanStep, WriteStep } from './plan.ts';
 import type { TransferWritePlanner } from './planner.ts';
 import type { JobWriteOutcome } from './perform-write.ts';
 import type { TemporaryAclTracker } from './temporary-acls.ts';
+import { estimateUndoBytes } from '../../model/undo-size.ts';
 
 export interface WritePipelineHookDeps {
   readonly run: TransferJobRun;
@@ -28,7 +29,7 @@ export function createWritePipelineHooks(deps: WritePipelineHookDeps): WritePipe
       if (step.kind === 'write' && step.second) return reportFinalAcl(run, step, report);
       if (report.action === 'create' && ++creates > MAX_UNDOABLE_CREATES_PER_JOB) {
         run.report.warn('undoLimit', toAbsolutePath(root, step.relative));
-      }
+      } else run.report.undoBytes += estimateRecordedBytes(report);
       reportZnode(run, root, step, report);
     },
     onFinalOutcome(step, outcome, maybeApplied) {
@@ -43,6 +44,13 @@ export function createWritePipelineHooks(deps: WritePipelineHookDeps): WritePipe
     onCheckpoint: ({ at, postponed }) => run.checkpoint(at, postponed, null),
     onBeforeRetry: (rechecks) => planner.saveRetryImages(rechecks),
   };
+}
+
+function estimateRecordedBytes({ action, differences, dataLength, previousDataLength }: NodeWriteReport): number {
+  if (action === 'create') return estimateUndoBytes(1);
+  if (action === 'remove') return estimateUndoBytes(1, dataLength);
+  // A change of both the data and the ACL has two entries, and each holds the data.
+  return action === 'change' ? differences.length * estimateUndoBytes(1, previousDataLength) : 0;
 }
 
 function trackTemporaryAcl(

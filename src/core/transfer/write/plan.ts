@@ -17,6 +17,8 @@ export interface NodeWriteReport {
   readonly message: string | null;
   readonly kind: NodeKind;
   readonly dataLength: number;
+  /** In a dry run, the size of the data that the znode has before it is changed. */
+  readonly previousDataLength?: number;
   /** Whether the znode exists in the target. */
   readonly exists: boolean;
   readonly warnings?: JobWarningKind[] | undefined;

@@ -311,7 +311,8 @@ export class TransferWritePlanner {
     if (this.#isTooBig(out, relative, note, whole)) return;
     if (carriesAcl) ancestors.set(path, acl);
     if (dryRun) {
-      out.steps.push(createReportOnlyStep(relative, note, false, false));
+      const previousDataLength = now.data?.length ?? 0;
+      out.steps.push(createReportOnlyStep(relative, { ...note, previousDataLength }, false, false));
       return;
     }
     const blocksChildren = carriesAcl && hasChildren && getSessionPermissions(acl, session).create !== true;

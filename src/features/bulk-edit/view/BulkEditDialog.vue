@@ -24,6 +24,8 @@ import type { FilterPreview } from '../../../core/filter/preview.ts';
 import FilterPreviewNotes from '../../../app/view/components/patterns/FilterPreviewNotes.vue';
 import { isPreviewOfChangedZnode, type NodeChangePreview, type SkippedNodePreview } from './preview-rows.ts';
 import BulkEditPreview from './BulkEditPreview.vue';
+import { estimateUndoBytes } from '../../../core/model/undo-size.ts';
+import HistorySpaceWarning from '../../../app/view/components/history/HistorySpaceWarning.vue';
 
 const {
   connectionId,
@@ -141,6 +143,9 @@ async function apply(): Promise<void> {
         :title="count('bulkEdit.refused', state.refused.length)"
       />
       <FilterPreviewNotes v-if="filterPreview" :preview="filterPreview" source="search" />
+      <HistorySpaceWarning
+        :bytes="includedNodes.reduce((sum, { stat }) => sum + estimateUndoBytes(1, stat.dataLength), 0)"
+      />
       <div class="sum">
         <p role="status">
           {{

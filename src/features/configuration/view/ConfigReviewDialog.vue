@@ -20,6 +20,8 @@ import { useAsyncActionState } from '../../../app/view/components/base/use-attem
 import { useUndoToastAction } from '../../../app/view/components/history/use-undo-action.ts';
 import { useZnodeEditRestrictions } from '../../../app/view/components/node/use-node-access.ts';
 import ConfigEditDiff from './ConfigEditDiff.vue';
+import { estimateUndoBytes } from '../../../core/model/undo-size.ts';
+import HistorySpaceWarning from '../../../app/view/components/history/HistorySpaceWarning.vue';
 
 const { connectionId, root, subscription } = defineProps<{
   connectionId: string;
@@ -92,6 +94,9 @@ void attempt(() => store.checkConflicts(tableId));
         @keep-mine="store.keepMine(tableId, edit.path)"
       />
     </ul>
+    <HistorySpaceWarning
+      :bytes="edits.reduce((sum, { before }) => sum + estimateUndoBytes(1, before.stat.dataLength), 0)"
+    />
     <p v-if="hasConflicts" class="notice">{{ t('configuration.change.open') }}</p>
     <TextField
       v-else-if="access.production"

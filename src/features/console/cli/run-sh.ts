@@ -71,6 +71,7 @@ function createConsoleHost(options: RunShOptions, output: TerminalOutput, signal
           checkPipedInput(addAbortSignal(signal, process.stdin), 'value'),
           maxBytes,
         ));
+  let hasReportedEviction = false;
   const journal = new UndoJournal({
     // The command-line console has its own directory for the undo history, because only one process may write to the
     // app's undo history.
@@ -84,6 +85,12 @@ function createConsoleHost(options: RunShOptions, output: TerminalOutput, signal
     logger,
     onChanged: () => undefined,
     onForgotten: () => undefined,
+    onEvicted({ text }) {
+      // Once the history is full, each further write of a long script would repeat the notice.
+      const isInteractive = readsCommandsFromStdin(command) && terminal.isTty;
+      if (isInteractive || !hasReportedEviction) stderr(`zooscope: ${text}\n`);
+      hasReportedEviction = true;
+    },
   });
   return {
     version,

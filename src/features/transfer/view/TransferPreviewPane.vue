@@ -20,6 +20,7 @@ import JobWarnings from '../../../app/view/components/jobs/JobWarnings.vue';
 import { hasFailedOnConflict } from '../../../app/view/components/jobs/job-display.ts';
 import FilterPreviewNotes from '../../../app/view/components/patterns/FilterPreviewNotes.vue';
 import CreateParentButton from './CreateParentButton.vue';
+import HistorySpaceWarning from '../../../app/view/components/history/HistorySpaceWarning.vue';
 
 const { job, hasForm } = defineProps<{
   job: TransferJob;
@@ -100,6 +101,7 @@ watch(
       <FilterPreviewNotes v-if="job.filterPreview" :preview="job.filterPreview" source="deletion" />
       <JobWarnings :warnings="job.warnings" />
       <p v-if="isLockedOutBySourceAcls" class="muted">{{ t('transfer.preview.withoutAcls') }}</p>
+      <HistorySpaceWarning :bytes="job.undoBytes ?? 0" />
       <JobCounterNotes :job="job" />
       <JobCounts v-model:filter="filter" :job="job" words="actions" />
       <p v-if="changeCount === 0 && skippedCount === 0 && !job.failure && !job.counters?.advanced" class="nothing">

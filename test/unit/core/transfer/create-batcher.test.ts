@@ -7,7 +7,6 @@ import { describe, expect, test } from 'vitest';
 import { OPEN_ACL, Perms, type Acl } from '../../../../src/core/model/acl.ts';
 import { BATCHING_THRESHOLDS } from '../../../../src/core/transfer/batching-thresholds.ts';
 import { MAX_CONCURRENT_REQUEST_LIMIT } from '../../../../src/core/transfer/concurrency-limiter.ts';
-import { BATCHING_THRESHOLDS } from '../../../../src/core/transfer/batching-thresholds.ts';
 import {
   FakeTransferEnsemble,
   listJobOutcomesForPath,

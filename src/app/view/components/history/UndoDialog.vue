@@ -21,6 +21,7 @@ import { useJobOutcomeReporter } from '../jobs/use-job-outcome.ts';
 import { formatOperationName, formatOperationPath, formatUndoSummary } from './operation-text.ts';
 import UndoPreviewList from './UndoPreviewList.vue';
 import Checkbox from '../base/Checkbox.vue';
+import HistorySpaceWarning from './HistorySpaceWarning.vue';
 
 const { connectionId, operation, indexes } = defineProps<{
   connectionId: string;
@@ -120,6 +121,7 @@ async function undo(): Promise<void> {
     <UndoPreviewList v-if="preview" :preview="preview" />
     <ErrorNote v-else-if="previewFailure" class="field" :failure="previewFailure" :title="t('history.previewFailed')" />
     <LoadingIndicator v-else-if="!targetMismatch || confirmTarget" class="loading" />
+    <HistorySpaceWarning v-if="preview" :bytes="preview.undoBytes" :undoes="operation.operationId" />
     <p v-if="connection?.readOnly" class="problem">
       {{ t('history.readOnly') }} <AllowWritesButton :connection-id="connectionId" />
     </p>

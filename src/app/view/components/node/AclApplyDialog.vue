@@ -15,6 +15,8 @@ import Dialog from '../base/Dialog.vue';
 import TextField from '../base/TextField.vue';
 import AclWarnings from './AclWarnings.vue';
 import type { ZnodeEditRestrictions } from './use-node-access.ts';
+import { estimateUndoBytes } from '../../../../core/model/undo-size.ts';
+import HistorySpaceWarning from '../history/HistorySpaceWarning.vue';
 
 const { path, access, changes } = defineProps<{
   path: string;
@@ -47,6 +49,7 @@ const canConfirm = computed(
   >
     <div class="content">
       <AclWarnings :changes="changes" />
+      <HistorySpaceWarning :bytes="estimateUndoBytes(total)" />
       <Checkbox v-if="locksOut" v-model="lockoutAccepted" :label="t('aclEditor.acceptLockout')" />
     </div>
     <template #confirm>

@@ -6,6 +6,8 @@ import { escapeForDisplay } from '../../../../core/model/display-escape.ts';
 import { useFormat } from '../../i18n/use-format.ts';
 import { useText } from '../../i18n/use-text.ts';
 import DeletePlanSample from './DeletePlanSample.vue';
+import { estimateUndoBytes } from '../../../../core/model/undo-size.ts';
+import HistorySpaceWarning from '../history/HistorySpaceWarning.vue';
 
 const MAX_EXAMPLES = 3;
 
@@ -51,6 +53,7 @@ const undoNote = computed(() => {
 <template>
   <p class="what">{{ summary }}</p>
   <p v-for="text in warnings" :key="text" class="warn selectable">{{ text }}</p>
+  <HistorySpaceWarning :bytes="estimateUndoBytes(preview.nodes, preview.bytes)" />
   <template v-if="preview.nodes > 0">
     <DeletePlanSample :preview="preview" />
     <p class="muted">{{ undoNote }}</p>

@@ -20,6 +20,8 @@ import { useAsyncActionState } from '../base/use-attempt.ts';
 import { resolveRenameTarget } from './new-node-form.ts';
 import { useZnodeEditRestrictions } from './use-node-access.ts';
 import { useRenameNode } from './use-rename-node.ts';
+import { estimateUndoBytes } from '../../../../core/model/undo-size.ts';
+import HistorySpaceWarning from '../history/HistorySpaceWarning.vue';
 
 const { connectionId, path } = defineProps<{ connectionId: string; path: string }>();
 const emit = defineEmits<{ close: [] }>();
@@ -112,6 +114,7 @@ const open = computed({ get: () => true, set: (next) => next || emit('close') })
         <p v-if="preview.ephemerals > 0" class="warn">
           {{ count(preview.isAtomic ? 'rename.ephemerals' : 'rename.ephemeralsStay', preview.ephemerals) }}
         </p>
+        <HistorySpaceWarning v-if="preview.isAtomic" :bytes="estimateUndoBytes(2 * preview.nodes)" />
         <p class="muted">{{ t('rename.others') }}</p>
       </template>
       <TextField

@@ -15,6 +15,8 @@ import { useText } from '../../i18n/use-text.ts';
 import { isSameNodeData, type ZnodeValueBytes } from '../../stores/node.ts';
 import Button from '../base/Button.vue';
 import Dialog from '../base/Dialog.vue';
+import { estimateUndoBytes } from '../../../../core/model/undo-size.ts';
+import HistorySpaceWarning from '../history/HistorySpaceWarning.vue';
 
 const MonacoDiff = defineAsyncComponent(() => import('../../editor/MonacoDiff.vue'));
 
@@ -133,6 +135,7 @@ const notes = computed<readonly string[]>(() => {
     </p>
     <p v-else-if="old.chain && !differsOnlyInEncoding" class="note">{{ t('value.within', { layers: old.chain }) }}</p>
     <p v-for="note in notes" :key="note" class="note">{{ note }}</p>
+    <HistorySpaceWarning :bytes="estimateUndoBytes(1, before?.length)" />
     <template #footer>
       <span class="keys">{{ t('review.keys') }}</span>
       <Button @click="emit('back')">{{ t('review.back') }}</Button>

@@ -15,6 +15,7 @@ import { confirmWrite } from '../writing/confirm-write.ts';
 import { toLiveSubtreeRef, previewAndRunJob } from '../writing/subtree-jobs.ts';
 import { printLineDiff } from '../writing/single-node.ts';
 import { readBeforeImageOrThrow, sendSingleWrite } from '../writing/recorded-writes.ts';
+import { estimateUndoBytes } from '../../../../core/model/undo-size.ts';
 
 async function digestOf(call: CommandInvocation, login: string): Promise<Id> {
   const [user = '', ...password] = login.split(':');
@@ -80,6 +81,7 @@ async function setAcl(call: CommandInvocation): Promise<void> {
   }
   const image = await readBeforeImageOrThrow(call, path, 'setAcl');
   const wasConfirmed = await confirmWrite(call, {
+    record: { bytes: estimateUndoBytes(1) },
     riskLevel: locksOut ? 'risky' : 'one',
     what: call.text('willSetAcl', { path }),
     preview: () => printLineDiff(call, image.acl?.map(formatAcl) ?? [], acl.map(formatAcl)),

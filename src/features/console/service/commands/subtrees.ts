@@ -40,6 +40,7 @@ import {
 } from '../writing/subtree-jobs.ts';
 import { toHistoryOperationInfo, pushUndoEntry, printUndoHint } from '../writing/undo-stack.ts';
 import { createSingleNode, setValueOrCreateZnode } from './writing.ts';
+import { estimateUndoBytes } from '../../../../core/model/undo-size.ts';
 
 /**
  * Returns the roots of the subtrees to delete, and samples of the children that `--name` keeps. A `*` in a path is
@@ -107,6 +108,7 @@ async function deleteAll(call: CommandInvocation): Promise<void> {
   if (ephemerals > 0 && call.scope.flags.yes) call.warn('deleteEphemerals', { ephemerals });
   await confirmWrite(call, {
     riskLevel: 'many',
+    record: { bytes: estimateUndoBytes(planned.length, bytes) },
     name: getZnodeName(path) || '/',
     what: call.text(ephemerals > 0 ? 'willDeleteEphemerals' : 'willDeleteMany', {
       nodes: planned.length,

@@ -24,6 +24,7 @@ import { deleteAndReportNodes, toLiveSubtreeRef } from '../writing/subtree-jobs.
 import { toHistoryOperationInfo, UNDO_ID_LENGTH } from '../writing/undo-stack.ts';
 import { UndoJsonResultBuilder, type UnrestoredNode } from '../writing/undo-results.ts';
 import { findTargetMismatch } from '../../../../app/service/connections/target.ts';
+import { estimateUndoBytes } from '../../../../core/model/undo-size.ts';
 
 /**
  * The maximum number of operations that `undo --list` prints. It applies only if no path is given and the output is not
@@ -154,7 +155,14 @@ async function undo(call: CommandInvocation): Promise<void> {
     if (mismatch !== null) throw createCommandError('undoOtherTarget', { reason: mismatch.text });
   }
   const nodes = (operation?.nodes ?? 0) + created.length;
-  await confirmWrite(call, { riskLevel: nodes > 1 ? 'risky' : 'one', what: call.text('willUndo', { command, nodes }) });
+  await confirmWrite(call, {
+    riskLevel: nodes > 1 ? 'risky' : 'one',
+    what: call.text('willUndo', { command, nodes }),
+    record: {
+      bytes: estimateUndoBytes(nodes, operation?.kind === 'delete' ? 0 : operation?.bytes),
+      undoes: operation?.operationId,
+    },
+  });
   const { writes } = call.state;
   const isOwnWrite = writes.includes(write);
   if (isOwnWrite) writes.splice(writes.indexOf(write), 1);

@@ -5,6 +5,7 @@ import { throwIfCancelled } from '../../../../core/tasks/cancel.ts';
 import { ConsoleError, createUsageError, createCommandError } from '../console-error.ts';
 import type { CommandInvocation } from '../invocation.ts';
 import type { ConsoleSession } from '../ports.ts';
+import { toBackendMessageSegment } from '../texts/texts.ts';
 
 /**
  * The risk of a write, which decides whether the user must confirm it.
@@ -23,6 +24,8 @@ interface WriteProposal {
   readonly preview?: () => void;
   /** On a production connection, the user must type this text to confirm the write, instead of "yes". */
   readonly name?: string;
+  /** The estimated size of the write's record in the undo history, and for an undo the operation that it reverts. */
+  readonly record?: { readonly bytes: number; readonly undoes?: string | undefined };
   /** The session to write to, if it is not the console's own. */
   readonly session?: ConsoleSession;
 }
@@ -45,18 +48,22 @@ export function throwIfSessionReadOnly({ readOnly, name }: ConsoleSession): void
  */
 export async function confirmWrite(
   call: CommandInvocation,
-  { riskLevel, what, preview, name, session = call.session }: WriteProposal,
+  { riskLevel, what, preview, name, record, session = call.session }: WriteProposal,
 ): Promise<boolean> {
   const {
     output,
     signal,
     flags: { yes, dryRun },
   } = call.scope;
-  throwIfSessionReadOnly(session);
-  await session.beforeWrite?.();
   const needsConfirmation =
     !yes &&
     (riskLevel === 'many' || (output.canAsk && (riskLevel === 'risky' || (riskLevel === 'one' && session.production))));
+  if (record !== undefined && (needsConfirmation || dryRun || riskLevel === 'many')) {
+    for (const warning of await call.host.journal.forecast(record.bytes, record.undoes))
+      call.print('note', [{ ...toBackendMessageSegment(call.state.language, warning), strong: true }]);
+  }
+  throwIfSessionReadOnly(session);
+  await session.beforeWrite?.();
   if (!needsConfirmation && !dryRun) {
     call.state.writeStarted = true;
     return false;

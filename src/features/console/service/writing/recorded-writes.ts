@@ -19,6 +19,7 @@ import { prepareUndoableMulti, sendUndoableMulti } from '../../../../app/service
 import type { CommandInvocation } from '../invocation.ts';
 import { confirmWrite, type WriteRiskLevel } from './confirm-write.ts';
 import { toHistoryOperationInfo, pushUndoEntry } from './undo-stack.ts';
+import { estimateUndoBytes } from '../../../../core/model/undo-size.ts';
 
 const ANY_VERSION = -1;
 /**
@@ -129,7 +130,16 @@ export async function confirmAndSendTransaction(
   const { kind, path, ops, what } = request;
   const deps = { journal: call.host.journal, tools: call.host.tools, client: call.client, signal: call.signal };
   let prepared = await prepareUndoableMulti(deps, ops);
-  await confirmWrite(call, { riskLevel: warnIfNotUndoable(call, prepared.images, 'one'), what });
+  await confirmWrite(call, {
+    riskLevel: warnIfNotUndoable(call, prepared.images, 'one'),
+    what,
+    record: {
+      bytes: estimateUndoBytes(
+        ops.length,
+        prepared.images.reduce((sum, { stat }) => sum + stat.dataLength, 0),
+      ),
+    },
+  });
   for (let conflicts = 0; ; conflicts++) {
     if (conflicts === MAX_CONFLICTS) call.note('changesTooFast', { path });
     const transaction = conflicts < MAX_CONFLICTS ? prepared : { ...prepared, ops };

@@ -17,6 +17,7 @@ import { splitValueIntoLinesForDiff, describeLostEncodingLayers } from '../store
 import type { ConsoleTextKey } from '../texts/texts.ts';
 import { confirmWrite, type WriteRiskLevel } from './confirm-write.ts';
 import { readBeforeImageOrThrow, sendSingleWrite, warnIfNotUndoable } from './recorded-writes.ts';
+import { estimateUndoBytes } from '../../../../core/model/undo-size.ts';
 
 const MAX_DIFF_LINES = 20;
 const MAX_DIFF_LINE_LENGTH = 300;
@@ -71,6 +72,7 @@ async function confirmOverwrite(
   }
   const wasConfirmed = await confirmWrite(call, {
     riskLevel: warnIfNotUndoable(call, [image], changed ? 'risky' : weight),
+    record: { bytes: estimateUndoBytes(1, image.stat.dataLength) },
     what: call.text(what, { path, version: String(currentStat?.version ?? '?') }),
     preview: () => printLineDiff(call, splitValueIntoLinesForDiff(image.data), splitValueIntoLinesForDiff(data)),
   });

@@ -54,6 +54,7 @@ export type ConsoleJobDeps = Pick<TransferJobDeps, 'clock' | 'tools' | 'onItems'
 interface ConsoleJobResult {
   readonly counts: JobCounts;
   readonly warnings: readonly JobWarning[];
+  readonly undoBytes: number;
   /** Prints the job's warnings that are not failures. */
   readonly warn: () => void;
   /** Throws if the job was cancelled, failed, or skipped a znode for an unexpected reason. */
@@ -94,11 +95,13 @@ export async function runConsoleJob(
     cautions = [],
     warnings = [],
     counters,
+    undoBytes = 0,
     progress: { counts },
   } = await job.run().finally(stop);
   return {
     counts,
     warnings,
+    undoBytes,
     warn() {
       for (const { key, paths } of cautions.map(getJobWarningMessageParams)) call.note(`caution.${key}`, { paths });
       const [behind] = counters?.behind.examples ?? [];
@@ -210,6 +213,7 @@ export async function previewAndRunJob(
     riskLevel,
     session,
     what,
+    record: { bytes: preview.undoBytes },
     preview: () => printPathPreview(call, sample, total),
     ...(riskLevel === 'many' ? { name: getZnodeName(root) || '/' } : {}),
   });

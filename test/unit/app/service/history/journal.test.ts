@@ -209,6 +209,17 @@ test('the newest operation is kept even if it alone exceeds the size limit', asy
   expect((await readEntries(journal, ids[2] as string))[0]?.data).toHaveLength(6_000);
 });
 
+test('a large operation is kept when it ends, even if another one began after it', async () => {
+  const { journal } = openJournal(createInMemoryLogFolder(), 2_000);
+  const slow = await journal.begin(operationInfo);
+  await slow.save([createImage('/a', new Uint8Array(5_000))]);
+  const quick = await journal.begin(operationInfo);
+  await quick.save([createImage('/b')]);
+  await quick.end();
+  await slow.end();
+  expect(await readEntries(journal, slow.operationId)).toHaveLength(1);
+});
+
 test('a damaged operation does not prevent recording new ones', async () => {
   const folder = createInMemoryLogFolder();
   const operation = await openJournal(folder).journal.begin(operationInfo);

@@ -9,14 +9,11 @@ import { expect, test } from 'vitest';
 import { silentLogger } from '../../../../../src/core/base/logger.ts';
 import { createSeededRandom } from '../../../../../src/core/base/random.ts';
 import { nodeJsTransferPlatformUtils as tools } from '../../../../../src/platform/transfer/tools.ts';
-import {
-  HISTORY_INDEX_FILE,
-  MAX_HISTORY_OPERATIONS,
-  UndoJournal,
-} from '../../../../../src/app/service/history/journal.ts';
+import { HISTORY_INDEX_FILE, UndoJournal } from '../../../../../src/app/service/history/journal.ts';
 import { recordCreatesInJournal } from '../../../../../src/app/service/history/record-creates.ts';
 import { createFakeClock } from '../fake-clock.ts';
 import { createInMemoryLogFolder } from '../memory-logs.ts';
+import { MAX_HISTORY_OPERATIONS } from '../../../../../src/app/service/history/retention.ts';
 
 function readSample(commit: string): Map<string, string[]> {
   const folder = join(import.meta.dirname, '../../../../vectors/stored', commit, 'history');

@@ -16,6 +16,7 @@ import {
 } from '../../../core/transfer/engine-helpers.ts';
 import { createFakeClock } from '../fake-clock.ts';
 import { createInMemoryLogFolder } from '../memory-logs.ts';
+import type { JobHandle } from '../../../../../src/core/transfer/api.ts';
 
 const deepPaths = (depth: number): string[] => Array.from({ length: depth }, (_, level) => '/a'.repeat(level + 1));
 const widePaths = (width: number): string[] => [
@@ -27,7 +28,7 @@ const widePaths = (width: number): string[] => [
  * Deletes the given znodes with a job that records its changes in the undo journal. Returns the journal, and a function
  * that undoes the deletion and measures the cost of the undo.
  */
-async function deleteRecorded(paths: readonly string[]) {
+async function deleteRecorded(paths: readonly string[], bytesMax = Infinity) {
   const ensemble = new FakeTransferEnsemble(createSeededRandom(1));
   for (const path of paths) ensemble.put(path, 'value');
   const logs = createInMemoryLogFolder();
@@ -46,6 +47,7 @@ async function deleteRecorded(paths: readonly string[]) {
   };
   const journal = new UndoJournal({
     folder,
+    bytesMax,
     base64: tools.base64,
     clock: createFakeClock(),
     random: createSeededRandom(2),
@@ -60,14 +62,20 @@ async function deleteRecorded(paths: readonly string[]) {
     { before: operation },
   );
   await operation.end();
-  const undo = async (operationId: string) => {
+  const undo = async (operationId: string, isCancelled = false) => {
     work.linesRead = 0;
     logs.appends = 0;
     const own = await journal.begin({ ensemble: 'e', profileId: 'p', kind: 'undo', path: '/a' });
-    const { progress } = await createUndoJob(
+    const job: JobHandle = createUndoJob(
       { journal, operationId, path: '/a', indexes: null, conflicts: 'leave', own, source: ensemble.source() },
-      { clock: nodeJsClock, tools, onItems: () => undefined, onProgress: () => undefined },
-    ).run();
+      {
+        clock: nodeJsClock,
+        tools,
+        onItems: () => (isCancelled ? job.cancel() : undefined),
+        onProgress: () => undefined,
+      },
+    );
+    const { progress } = await job.run();
     return { ...progress, ...work, diskWrites: logs.appends, operationId: own.operationId };
   };
   return { ensemble, journal, operationId: operation.operationId, undo };
@@ -98,6 +106,13 @@ test('a conflict inside a multi skips only the conflicting znode', async () => {
   ensemble.put('/a', 'value');
   ensemble.put('/a/900', 'written by another client');
   expect((await undo(operationId)).counts).toMatchObject({ create: 1_998, same: 1, leave: 1, change: 0, fail: 0 });
+});
+
+test('a cancelled undo does not evict its original from a full journal', async () => {
+  const { operationId, undo } = await deleteRecorded(widePaths(600), 1_000);
+  const { create } = (await undo(operationId, true)).counts;
+  expect(create).toBeLessThan(600);
+  expect((await undo(operationId)).counts).toMatchObject({ same: create, create: 600 - create });
 });
 
 test('concurrent writes of an undo share the disk writes of their before-images', async () => {

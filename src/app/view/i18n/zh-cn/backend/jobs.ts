@@ -30,6 +30,10 @@ export const job: BackendTranslations<typeof jobMessages> = {
     stillRunning: '任务仍在运行，请先取消',
     shuttingDown: 'Zooscope 正在退出',
     readOnly: '连接 {name} 为只读',
+    historyTooSmall:
+      '此变更约需 {size} MiB 的撤销历史空间，超过了 {limit} MiB 的上限，因此只能在下一次变更之前撤销。如需保留副本，请先导出节点。',
+    historyWillEvict: '此变更会使 {n} 项较早的变更从撤销历史中移除，这些变更将无法再撤销：{paths}',
+    historyEvicted: '撤销历史已满，{n} 项较早的变更已无法撤销：{paths}',
     unknownOperation: '操作记录中已没有此变更',
     unknownEntry: '该变更中没有第 {index} 条记录',
     otherConnection: '此变更是在 {name} 上执行的，请打开该连接后再撤销',
