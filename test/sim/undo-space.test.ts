@@ -43,7 +43,7 @@ test.each(['delete', 'deleteMatches', 'overwrite', 'copy', 'move'] as const)(
     };
     const { undoBytes = 0 } = await simulation.awaitJob(await simulation.call('jobs.read', { work, dryRun: true }));
     const { operationId } = await simulation.awaitJob(
-      await simulation.call('jobs.write', { connectionId, work, nodesPerSecondMax: null }),
+      await simulation.call('jobs.write', { connectionId, work, previewId: null, nodesPerSecondMax: null }),
     );
     await expectBytesOnDisk(undoBytes);
     const request = { connectionId, operationId: operationId ?? '', indexes: null, conflicts: 'leave' } as const;

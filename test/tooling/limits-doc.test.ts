@@ -40,7 +40,11 @@ import { MAX_LISTED_QUOTA_NODES } from '../../src/features/quotas/service/quota-
 import { MAX_ZNODES_IN_SPACE_USAGE_SAMPLE } from '../../src/features/search/service/sample-space.ts';
 import { MAX_CONCURRENT_SCANS } from '../../src/features/search/service/scan-service.ts';
 import { MAX_FOUND_RECIPES } from '../../src/features/coordination/service/full-scan.ts';
-import { MAX_HISTORY_BYTES, MAX_HISTORY_OPERATIONS } from '../../src/app/service/history/journal.ts';
+import {
+  MAX_HISTORY_BYTES,
+  MAX_HISTORY_OPERATIONS,
+  MAX_OLD_HISTORY_BYTES,
+} from '../../src/app/service/history/retention.ts';
 import { MAX_LAB_RECORDING_BYTES } from '../../src/features/lab/core/timeline/events-file.ts';
 import {
   MAX_RECENT_LAB_EVENTS,
@@ -140,7 +144,7 @@ const LIMITS: Readonly<Record<string, string>> = {
   'Lab event file': formatMebibytes(MAX_LAB_RECORDING_BYTES),
   'Message from a window to the backend': formatMebibytes(MAX_RENDERER_FRAME_BYTES),
   'Listed sessions': formatNumber(MAX_REPORTED_SESSIONS),
-  'Undo history': `${formatMebibytes(MAX_HISTORY_BYTES)}, ${formatNumber(MAX_HISTORY_OPERATIONS)} operations`,
+  'Undo history': `${formatNumber(MAX_HISTORY_OPERATIONS)} operations and ${MAX_HISTORY_BYTES / 2 ** 30} GiB, of which ${formatMebibytes(MAX_OLD_HISTORY_BYTES)} for those older than 24 hours`,
   'Initial data cached per watch': `${formatNumber(MAX_BASELINE_ZNODES)} znodes, ${formatMebibytes(MAX_BASELINE_BYTES)}`,
   'Watched znodes compared after a disconnection': `${formatNumber(MAX_KNOWN_ZNODES)} znodes, of which ${formatNumber(MAX_BASELINE_ZNODES)} new, and ${formatMebibytes(MAX_COMPARISON_BYTES)}`,
   'Data reads triggered by watches, per connection': `${MAX_WATCH_READS_PER_SECOND} per second`,

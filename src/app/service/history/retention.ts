@@ -9,7 +9,7 @@ const MIB = 1024 * 1024;
 /** The size limit for all operations together. */
 export const MAX_HISTORY_BYTES = 1024 * MIB;
 /** The size limit for the operations that are neither recent nor partly undone. */
-const MAX_OLD_BYTES = 200 * MIB;
+export const MAX_OLD_HISTORY_BYTES = 200 * MIB;
 export const MAX_HISTORY_OPERATIONS = 5_000;
 const RECENT_MS = 24 * 60 * 60 * 1000;
 /**
@@ -47,7 +47,7 @@ export function selectEvictions(state: RetentionState, plannedBytes = 0): Evicti
   const { operations, maxBytes } = state;
   let excessCount = operations.length + (plannedBytes > 0 ? 1 : 0) - MAX_HISTORY_OPERATIONS;
   let bytes = sumBytes(operations) + plannedBytes;
-  if (excessCount <= 0 && bytes <= Math.min(maxBytes, MAX_OLD_BYTES)) return [];
+  if (excessCount <= 0 && bytes <= Math.min(maxBytes, MAX_OLD_HISTORY_BYTES)) return [];
 
   const candidates = listCandidates(state);
   let oldBytes = sumBytes(candidates.filter(({ rank }) => rank === 'old'));
@@ -62,7 +62,7 @@ export function selectEvictions(state: RetentionState, plannedBytes = 0): Evicti
   for (const candidate of creates.slice(0, -MAX_PROTECTED_CREATES)) if (excessCount > 0) evict(candidate);
   for (const rank of EVICTION_ORDER) {
     for (const candidate of candidates) {
-      if (excessCount <= 0 && bytes <= maxBytes && oldBytes <= MAX_OLD_BYTES) break;
+      if (excessCount <= 0 && bytes <= maxBytes && oldBytes <= MAX_OLD_HISTORY_BYTES) break;
       if (candidate.rank === rank && !evicted.has(candidate)) evict(candidate);
     }
   }

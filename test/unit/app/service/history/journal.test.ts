@@ -14,6 +14,7 @@ import {
 import { UndoJournal } from '../../../../../src/app/service/history/journal.ts';
 import { createFakeClock } from '../fake-clock.ts';
 import { createInMemoryLogFolder, type InMemoryLogFolder } from '../memory-logs.ts';
+import { UndoRecorder } from '../../../../../src/app/service/history/undo-recorder.ts';
 
 const { base64 } = nodeJsTransferPlatformUtils;
 const operationInfo = { ensemble: 'orders', profileId: 'p1', kind: 'delete', path: '/a' } as const;
@@ -276,4 +277,14 @@ test('a write succeeds when the index cannot be compacted', async () => {
   await operation.end();
   expect(replace).toHaveBeenCalledOnce();
   expect(await openJournal(folder).journal.operations()).toMatchObject([{ state: 'done', nodes: 1 }]);
+});
+
+test('an undo reports a failed background write of its record at the next flush and at its end', async () => {
+  const operation = await openJournal(createInMemoryLogFolder()).journal.begin(operationInfo);
+  vi.spyOn(operation, 'save').mockRejectedValueOnce(new UsageError('FileFailed', 'the disk is full'));
+  const recorder = new UndoRecorder(operation);
+  recorder.addCreated(createImage('/a'));
+  await recorder.startFlush();
+  await expect(recorder.startFlush()).rejects.toThrow('the disk is full');
+  await expect(recorder.end()).rejects.toThrow('the disk is full');
 });
