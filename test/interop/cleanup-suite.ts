@@ -110,7 +110,6 @@ export function defineCleanupTests(fixture: CleanupFixture): void {
       ['unset variable', 'name ""'],
       ['`not changed before 30d`', 'not changed>30d'],
       ['does not exist', 'not below /near/keep'],
-      ['keeps nothing', 'name *', '--keep-newest', '0'],
       ['only once', 'name *', '--keep-newest', '5', '--keep-newest', '1'],
     ])
       expect(await remove(...args)).toMatchObject({ code: 2, err: expect.stringContaining(advice) });

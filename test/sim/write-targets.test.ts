@@ -69,7 +69,8 @@ test.each([
   ['created the znode with a lower zxid', '..a', 'abbbb', 9_000],
   ['created the znode earlier, with a higher zxid', 'a', 'bbbba', 0],
 ])('an ensemble that %s contradicts the fingerprint', async (_title, recordedSteps, otherSteps, otherStartMs) => {
-  const [recorded, other] = [await startEnsemble(5_000), await startEnsemble(otherStartMs)];
+  const recorded = await startEnsemble(5_000);
+  const other = await startEnsemble(otherStartMs);
   await recorded.toggle(recordedSteps);
   await other.toggle(otherSteps);
   const fingerprint = await recorded.run(readEnsembleFingerprint(recorded.client));

@@ -16,6 +16,7 @@ import { subscriptionCommands, subscriptionEvents } from './subscriptions.ts';
 import { transferCommands, transferEvents } from './jobs.ts';
 import { watchCommandSchemas, watchEventSchemas } from './watches.ts';
 import { windowCommands, windowEvents } from './window.ts';
+import { exportFileCommands } from './export-files.ts';
 
 /**
  * The backend calls of the core app. The calls of a feature are not listed here: each feature passes them to
@@ -33,6 +34,7 @@ export const APP_COMMANDS = {
   ...watchCommandSchemas,
   ...clusterCommands,
   ...transferCommands,
+  ...exportFileCommands,
   ...historyCommands,
   ...routePromptCommands,
   ...windowCommands,

@@ -1,7 +1,7 @@
 /** Reads the metadata of export files, and suggests names for new ones. */
 
 import { exportFileMessages } from '../../../core/messages/export-file.ts';
-import type { ExportFileSummary } from '../../contract/jobs.ts';
+import type { ExportFileSummary } from '../../contract/export-files.ts';
 import { UsageError } from '../../../core/model/errors.ts';
 import { resolveEnteredPath } from '../entered-path.ts';
 import type { ExportFileSystem, TransferStorageAdapters } from '../ports.ts';

@@ -7,7 +7,6 @@ import { defineStore } from 'pinia';
 import { computed, shallowRef, watch } from 'vue';
 import type { CommandParams, CommandResult } from '../../contract/contract.ts';
 import type {
-  ExportFileSummary,
   TransferAction,
   TransferZnodeResult,
   TransferJob,
@@ -17,6 +16,7 @@ import type {
 import { downloadFile, uploadFile } from '../api/host-files.ts';
 import { getBackend, onHostReconnect } from './backend.ts';
 import { deleteFromMapRef, setInMapRef } from './map-ref.ts';
+import type { ExportFileSummary } from '../../contract/export-files.ts';
 
 export type {
   TransferAction,

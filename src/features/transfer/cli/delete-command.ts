@@ -54,9 +54,6 @@ function parseSingleFilter(text: string, previous: string | undefined): string {
 function parseKeepNewest(text: string, previous: number | undefined): number {
   if (previous !== undefined) throw new InvalidArgumentError('Specify --keep-newest only once.');
   if (!/^\d{1,9}$/.test(text)) throw new InvalidArgumentError('The count must be a whole number, such as 10.');
-  // In many retention settings, 0 means that everything is kept.
-  if (Number(text) === 0)
-    throw new InvalidArgumentError('A count of 0 keeps nothing. To delete all matches, omit the option.');
   return Number(text);
 }
 

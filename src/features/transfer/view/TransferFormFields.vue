@@ -1,7 +1,7 @@
 <script setup lang="ts">
 /** The form fields for one kind of transfer. */
 import { computed, onBeforeMount, ref, shallowRef, watch } from 'vue';
-import type { ExportFileSummary } from '../../../app/contract/jobs.ts';
+import type { ExportFileSummary } from '../../../app/contract/export-files.ts';
 import type { Failure } from '../../../app/contract/shapes.ts';
 import { useFormat } from '../../../app/view/i18n/use-format.ts';
 import { useText } from '../../../app/view/i18n/use-text.ts';

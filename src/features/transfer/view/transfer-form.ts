@@ -1,6 +1,6 @@
 /** Defines the form of the transfer dialog, and converts it to a job specification. */
 
-import type { ExportFileSummary } from '../../../app/contract/jobs.ts';
+import type { ExportFileSummary } from '../../../app/contract/export-files.ts';
 import { isInSubtree, joinPath, getZnodeName, describeInvalidPath } from '../../../core/model/znode-path.ts';
 import type { TransferJobSpec } from '../../../app/view/stores/jobs.ts';
 import type { TransferSelectionEntry } from '../../../app/view/base/selection-choices.ts';
