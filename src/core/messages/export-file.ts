@@ -43,6 +43,8 @@ export const exportFileMessages = defineMessages('exportFile', {
     'the file is truncated: the trailer line is missing. If you removed the trailer on purpose, add {trailer} as the last line',
   unfinishedArchive:
     'the file is the archive of a deletion that did not finish, or a truncated copy of an archive. To restore the znodes in it without resuming the deletion, import it with --allow-edited --policy skip',
+  unfinishedChanges:
+    'the file is the archive of a command that did not finish, or a truncated copy of an archive. To revert the changes in it, import it with --allow-edited --policy unchanged --remove-extra',
   afterTrailer: 'unexpected content after the trailer line',
   rootNotFirst: 'the first znode must be the root of the export',
   duplicate: 'znode {path} appears twice',

@@ -25,7 +25,15 @@ export const jobMessages = defineMessages('job', {
   filterByKind:
     'cannot filter by container or TTL type, because servers report these znodes as persistent. Remove that condition',
   archiveLost:
-    'cannot resume the deletion, because {file}.part is missing or damaged. Move that file back, or restart the job with another archive',
+    'cannot resume the job, because {file}.part is missing or damaged. Move that file back, or restart the job with another archive',
+  importNested:
+    'the paths in the file already include {subpath}, so importing it at {target} would write to {nested}. Use --subpath {subpath}, or open the file in the app and copy {subpath} to the target',
+  importOutsideExport:
+    'cannot delete extra znodes, because the file covers only a part of the target. Import it at {target} with --subpath {subpath}, or open the file in the app and copy {subpath}',
+  importPartial:
+    'cannot delete extra znodes, because the export omitted znodes that were not selected or not readable. Import the file without deleting extra znodes',
+  importMoveArchive:
+    'the file is the archive of a move. Import it with --subpath /{from} at the old path, and then with --subpath /{to} at the new path',
   tooManyJobs: '{n} jobs are already running. Wait for a job to finish, or cancel one',
   resultNotSaved: 'Could not save the result of a job: {cause}',
   notResumable: 'this job cannot be resumed. Start a new job',

@@ -99,6 +99,8 @@ export type JobSpec =
       readonly only: readonly SelectedTransferZnode[] | null;
       /** Whether to advance the target's sequence counters to those of the source. */
       readonly keepCounters?: boolean | undefined;
+      /** Receives the previous state of each written znode, instead of `TransferJobDeps.before`. */
+      readonly archive?: ExportOutput | undefined;
     }
   /** Copies the subtree, verifies the copy, and then deletes the source znodes that have not changed since. */
   | {
@@ -107,8 +109,9 @@ export type JobSpec =
       readonly to: LiveSubtreeRef;
       readonly policy: ConflictPolicy;
       readonly keepCounters?: boolean | undefined;
+      readonly archive?: ExportOutput | undefined;
     }
-  | { readonly kind: 'delete'; readonly at: LiveSubtreeRef }
+  | { readonly kind: 'delete'; readonly at: LiveSubtreeRef; readonly archive?: ExportOutput | undefined }
   | MatchDeletionSpec
   | {
       readonly kind: 'setAcl';
@@ -293,6 +296,8 @@ export interface ZnodeBeforeImage {
  * they are on disk. The job modifies the znodes only after that.
  */
 export interface UndoBeforeImageStore {
+  /** An archive must be complete even after a crash. So creates are saved beforehand, and unreadable znodes are kept. */
+  readonly isArchive?: true;
   save(images: readonly ZnodeBeforeImage[]): Promise<void>;
   /**
    * Called if a before-image was saved, but the job now knows that the write did not happen. The image is then not

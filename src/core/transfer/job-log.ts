@@ -78,7 +78,14 @@ export interface JobResumeState {
   readonly items: readonly JobNodeResult[];
 }
 
+/** How much of the job's change archive is durable, before compression, and whether the job has made all writes. */
+export interface ArchiveProgress {
+  readonly bytes: number;
+  readonly isComplete: boolean;
+}
+
 type LogLine =
+  | { readonly archive: ArchiveProgress }
   | { readonly job: number; readonly work: string }
   | { readonly item: JobNodeResult }
   | { readonly touch: readonly JobWriteIntent[] }
@@ -90,6 +97,7 @@ export class JobResumeLog {
   #items: JobNodeResult[] = [];
   #intents = new Map<string, JobWriteIntent>();
   #checkpoint: JobCheckpoint | null = null;
+  #archive: ArchiveProgress = { bytes: 0, isComplete: false };
   #bytesSinceCompaction = 0;
   #writeQueue: Promise<void> = Promise.resolve();
   #next: { readonly items: readonly JobNodeResult[]; readonly checkpoint: JobCheckpoint } | null = null;
@@ -102,6 +110,10 @@ export class JobResumeLog {
   constructor(log: AppendOnlyLog | null, fingerprint: string) {
     this.#log = log;
     this.#fingerprint = fingerprint;
+  }
+
+  get archive(): ArchiveProgress {
+    return this.#archive;
   }
 
   get isEnabled(): boolean {
@@ -122,6 +134,7 @@ export class JobResumeLog {
       const line = parseLine(text);
       lines++;
       if (lines === 1) this.#checkHeader(line);
+      else if ('archive' in line) this.#archive = line.archive;
       else if ('item' in line) itemsSinceCheckpoint.push(line.item);
       else if ('touch' in line) for (const intent of line.touch) this.#intents.set(intent.path, intent);
       else if ('checkpoint' in line) {
@@ -166,6 +179,12 @@ export class JobResumeLog {
     if (this.#log === null || intents.length === 0) return;
     for (const intent of intents) this.#intents.set(intent.path, intent);
     await this.#append([JSON.stringify({ touch: intents } satisfies LogLine)]);
+  }
+
+  /** @throws UsageError FileFailed if the log cannot be written. */
+  recordArchive(archive: ArchiveProgress): Promise<void> {
+    this.#archive = archive;
+    return this.#append([JSON.stringify({ archive } satisfies LogLine)]);
   }
 
   /**
@@ -251,6 +270,7 @@ export class JobResumeLog {
   async #compact(): Promise<void> {
     const intents = [...this.#intents.values()];
     const lines = [this.#headerLine, ...this.#items.map((item) => JSON.stringify({ item } satisfies LogLine))];
+    if (this.#archive.bytes > 0) lines.push(JSON.stringify({ archive: this.#archive } satisfies LogLine));
     if (intents.length > 0) lines.push(JSON.stringify({ touch: intents } satisfies LogLine));
     lines.push(JSON.stringify({ checkpoint: this.#checkpoint as JobCheckpoint } satisfies LogLine));
     this.#bytesSinceCompaction = 0;

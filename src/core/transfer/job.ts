@@ -2,6 +2,7 @@
 
 import { ZooError } from '../model/errors.ts';
 import type { JobFactory, JobHandle, JobResult, JobProgress, SubtreeRef, JobSpec } from './api.ts';
+import { ChangeArchive } from './archive/change-archive.ts';
 import { TransferJobRun } from './run.ts';
 import { runCompareJob } from './jobs/compare.ts';
 import { runDeleteJob, runSetAclJob } from './jobs/delete.ts';
@@ -15,7 +16,9 @@ import type { JobCheckpoint } from './job-log.ts';
 /** Creates a job. It does not connect to anything until `run` is called. */
 export const createTransferJob: JobFactory = (spec, options, deps) => {
   const usesLog = !options.dryRun && spec.kind !== 'compare';
-  const run = new TransferJobRun(computeFingerprint(spec, options.acl, options.ephemerals), options, deps, usesLog);
+  const fingerprint = computeFingerprint(spec, options.acl, options.ephemerals);
+  const archive = ChangeArchive.create(spec);
+  const run = new TransferJobRun(fingerprint, options, archive === null ? deps : { ...deps, before: archive }, usesLog);
   return new EngineJob(spec, run, usesLog);
 };
 
@@ -41,7 +44,8 @@ class EngineJob implements JobHandle {
       const { begun, checkpoint, items } = await run.log.open();
       run.resumed = begun;
       if (checkpoint !== null) run.restore(checkpoint, items);
-      await runJobSpec(run, this.#spec, checkpoint);
+      const runJob = (): Promise<void> => runJobSpec(run, this.#spec, checkpoint);
+      await (run.deps.before instanceof ChangeArchive ? run.deps.before.record(run, runJob) : runJob());
       await run.log.flush();
       return await this.#end('done', null);
     } catch (error) {
@@ -152,6 +156,7 @@ function computeFingerprint(spec: JobSpec, acl: boolean, ephemerals: boolean): s
         policy,
         removeExtra,
         only,
+        archive: spec.archive?.name,
         options,
         keepCounters: spec.keepCounters === true || undefined,
       });
@@ -162,11 +167,12 @@ function computeFingerprint(spec: JobSpec, acl: boolean, ephemerals: boolean): s
         from: describeSubtree(spec.from),
         to: describeSubtree(spec.to),
         policy: spec.policy,
+        archive: spec.archive?.name,
         options,
         keepCounters: spec.keepCounters === true || undefined,
       });
     case 'delete':
-      return JSON.stringify({ kind: spec.kind, at: describeSubtree(spec.at), options });
+      return JSON.stringify({ kind: spec.kind, at: describeSubtree(spec.at), archive: spec.archive?.name, options });
     case 'deleteMatches': {
       const { kind, filter, keepNewest, includeInUse } = spec;
       const at = describeSubtree(spec.at);

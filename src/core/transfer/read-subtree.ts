@@ -3,16 +3,24 @@
 import { exportFileMessages } from '../messages/export-file.ts';
 import { CancelledError, UsageError } from '../model/errors.ts';
 import type { SelectedTransferZnode, ExportFileSubtreeRef, LiveSubtreeRef, SubtreeRef } from './api.ts';
+import { MOVE_ARCHIVE_SUBTREES } from './format/layout.ts';
 import { validateExportFile } from './format/open.ts';
 import { compareInTraversalOrder, isInRelativeSubtree, toRelativePath } from './relative-path.ts';
 import { throwIfSubtreeRootMissing, type TransferJobRun } from './run.ts';
-import { isSkippedEntry, type NodeRecordSource, type ZnodeRecordOrSkippedEntry } from './source.ts';
+import {
+  isSkippedEntry,
+  type NodeRecordSource,
+  type ValidatedExportFile,
+  type ZnodeRecordOrSkippedEntry,
+} from './source.ts';
 import { LiveSubtreeWalker } from './walk/live-walk.ts';
 
 /** A subtree that is ready to be read. `nodesTotal` is null if its size is unknown. */
 export interface OpenedSubtree {
   readonly source: NodeRecordSource;
   readonly nodesTotal: number | null;
+  /** Absent for a live subtree. */
+  readonly file?: ValidatedExportFile;
 }
 
 export interface SubtreeReadOptions {
@@ -21,6 +29,8 @@ export interface SubtreeReadOptions {
   /** See `LiveWalkOptions.batchStats`. */
   readonly batchStats?: boolean;
   readonly ephemerals: boolean;
+  /** See `ValidatedExportFile.records`. */
+  readonly includesCreated?: boolean;
   /** If true, the subtree's root must exist and be readable. If 'unread', the root must exist but may be unreadable. */
   readonly needsRoot: boolean | 'unread';
   /** Znodes modified after this zxid are marked as changed. The default is the current last zxid. */
@@ -43,7 +53,7 @@ export function openSubtreeForReading(
   subtree: SubtreeRef,
   options: SubtreeReadOptions,
 ): Promise<OpenedSubtree> {
-  return subtree.kind === 'live' ? openLive(run, subtree, options) : openFile(run, subtree);
+  return subtree.kind === 'live' ? openLive(run, subtree, options) : openFile(run, subtree, options);
 }
 
 async function openLive(
@@ -77,20 +87,29 @@ async function openLive(
   return { source, nodesTotal: await run.countSubtree(subtree) };
 }
 
-async function openFile(run: TransferJobRun, subtree: ExportFileSubtreeRef): Promise<OpenedSubtree> {
+async function openFile(
+  run: TransferJobRun,
+  subtree: ExportFileSubtreeRef,
+  options: SubtreeReadOptions,
+): Promise<OpenedSubtree> {
   run.begin('checking', null);
   const checked = await validateExportFile(subtree.input, run.deps.tools, (nodes) => {
     run.meter.nodes = nodes;
     run.scheduleProgress();
     if (run.control.cancelled) throw new CancelledError();
   });
-  const { kinds, acls } = checked.metadata;
+  const { kinds, acls, changes } = checked.metadata;
+  // An archive is empty if its job wrote nothing. The same applies to each side of a move.
+  const mayBeEmpty =
+    changes === 'move'
+      ? Object.values<string>(MOVE_ARCHIVE_SUBTREES).includes(subtree.below)
+      : changes !== undefined && subtree.below === '';
   const source: NodeRecordSource = {
     kinds,
     acls,
-    read: (after) => extractSubtreeEntries(checked.records(), subtree.below, after),
+    read: (after) => extractSubtreeEntries(checked.records(options.includesCreated), subtree.below, after, mayBeEmpty),
   };
-  return { source, nodesTotal: subtree.below === '' ? checked.nodes : null };
+  return { source, file: checked, nodesTotal: subtree.below === '' && changes === undefined ? checked.nodes : null };
 }
 
 /**
@@ -101,6 +120,7 @@ export async function* extractSubtreeEntries(
   batches: AsyncIterable<readonly ZnodeRecordOrSkippedEntry[]>,
   below: string,
   after: string | null,
+  mayBeEmpty = false,
 ): AsyncGenerator<readonly ZnodeRecordOrSkippedEntry[]> {
   let found = false;
   for await (const batch of batches) {
@@ -114,7 +134,7 @@ export async function* extractSubtreeEntries(
     }
     if (out.length > 0) yield out;
   }
-  if (!found) throw new UsageError('NotInFile', exportFileMessages.notInFile({ path: `/${below}` }));
+  if (!found && !mayBeEmpty) throw new UsageError('NotInFile', exportFileMessages.notInFile({ path: `/${below}` }));
 }
 
 /** Filters a stream to the selected znodes. A null selection keeps everything. */

@@ -40,6 +40,17 @@ export interface NodeRecord extends ZnodeKindAndTtl {
    * overwrites an existing ACL.
    */
   readonly defaultAcl?: true;
+  /** Set in a change archive. The rest of the record is the znode's state before this write. */
+  readonly write?: ArchivedWrite;
+}
+
+/** A write that a job was about to make. The hashes are those of the new data and ACL, if the job writes them. */
+export interface ArchivedWrite {
+  readonly action: 'create' | 'update' | 'delete';
+  readonly dataHash?: string | undefined;
+  readonly aclHash?: string | undefined;
+  /** Set if the job read the znode again because another client had changed it. */
+  readonly retry?: true | undefined;
 }
 
 /**

@@ -4,6 +4,7 @@
  */
 
 import type { Stat } from '../model/stat.ts';
+import type { ExportPurpose } from './format/layout.ts';
 import type { ExportInput, TransferPlatformUtils } from './ports.ts';
 import type { NodeKind, NodeRecord } from './record.ts';
 
@@ -76,7 +77,7 @@ export interface NodeRecordSource {
 }
 
 /** The metadata of an export file in any supported format. */
-export interface ExportFileMetadata {
+export interface ExportFileMetadata extends Pick<ExportPurpose, 'changes'> {
   readonly format: 'zooscope' | 'zk_shell' | 'zkui' | 'zoonavigator';
   readonly source: string | null;
   readonly root: string | null;
@@ -87,6 +88,10 @@ export interface ExportFileMetadata {
   /** Whether the file distinguishes container and TTL znodes from persistent ones. */
   readonly kinds: boolean;
   readonly acls: boolean;
+  /** Set if the export omitted znodes that were not selected or not readable. */
+  readonly isPartial?: true;
+  /** The relative path of the exported subtree, if the file has absolute paths and says what was exported. */
+  readonly exportedSubtree?: string;
 }
 
 /** An export file that has been read completely and conforms to its format. */
@@ -97,9 +102,10 @@ export interface ValidatedExportFile {
   /**
    * Streams the znodes in traversal order, starting with the root (path ''). Each call starts a new stream.
    *
+   * @param includesCreated Whether a change archive also lists the znodes that its job created.
    * @throws UsageError BadExport if the file has become invalid, or FileFailed if it cannot be read.
    */
-  records(): AsyncIterable<readonly NodeRecord[]>;
+  records(includesCreated?: boolean): AsyncIterable<readonly NodeRecord[]>;
 }
 
 /**

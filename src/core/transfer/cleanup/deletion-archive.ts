@@ -1,5 +1,5 @@
 /**
- * Writes the export of the znodes that a filtered deletion removes. Unlike an ordinary export, it can never start over,
+ * Writes the export of the znodes that a job deletes or overwrites. Unlike an ordinary export, it can never start over,
  * because it holds the only copy of those znodes.
  */
 
@@ -7,6 +7,7 @@ import { encodeUtf8 } from '../../base/utf8.ts';
 import { jobMessages } from '../../messages/jobs.ts';
 import { UsageError } from '../../model/errors.ts';
 import type { LiveSubtreeRef } from '../api.ts';
+import type { ExportPurpose } from '../format/layout.ts';
 import type { ExportReader } from '../format/read.ts';
 import { formatExportNodeLine, formatExportTrailerLine } from '../format/write.ts';
 import { formatLiveExportHeader, readPartialExport } from '../jobs/export.ts';
@@ -18,6 +19,7 @@ export class DeletionArchive {
   readonly #run: TransferJobRun;
   readonly #at: LiveSubtreeRef;
   readonly #output: ExportOutput;
+  readonly #purpose: ExportPurpose;
   readonly #hash: Sha256Hasher;
   readonly #totals: { nodes: number; bytes: number; changed: number };
   /** False after a failed write, when the content of the file is unknown, and after the trailer. */
@@ -25,7 +27,14 @@ export class DeletionArchive {
   /** The number of bytes on disk, before compression. */
   fileBytes: number;
 
-  private constructor(run: TransferJobRun, at: LiveSubtreeRef, output: ExportOutput, existing: ExportReader | null) {
+  private constructor(
+    run: TransferJobRun,
+    at: LiveSubtreeRef,
+    output: ExportOutput,
+    existing: ExportReader | null,
+    purpose: ExportPurpose,
+  ) {
+    this.#purpose = purpose;
     this.#run = run;
     this.#at = at;
     this.#output = output;
@@ -45,22 +54,27 @@ export class DeletionArchive {
     at: LiveSubtreeRef,
     output: ExportOutput,
     fileBytes: number,
+    purpose: ExportPurpose = { deletion: true },
   ): Promise<DeletionArchive | null> {
     const existing = fileBytes === 0 ? null : await readPartialExport(run, output, fileBytes);
     if ((existing?.takenBytes ?? 0) !== fileBytes) return null;
     await output.begin(fileBytes);
-    return new DeletionArchive(run, at, output, existing);
+    return new DeletionArchive(run, at, output, existing, purpose);
   }
 
   /** Appends records in traversal order. They are on disk when the promise resolves. */
   async append(records: readonly NodeRecord[]): Promise<void> {
-    if (records.length === 0) return;
-    const { cautions, deps } = this.#run;
-    let text = this.fileBytes === 0 ? await formatLiveExportHeader(this.#run, this.#at, false, { deletion: true }) : '';
+    for (const record of records) this.#run.cautions.recordExported(this.#at.path, record);
+    if (records.length > 0) await this.write(records);
+  }
+
+  /** Like `append`, but does not look for secrets, and writes the header even if there are no records. */
+  async write(records: readonly NodeRecord[]): Promise<void> {
+    const { deps } = this.#run;
+    let text = this.fileBytes === 0 ? await formatLiveExportHeader(this.#run, this.#at, false, this.#purpose) : '';
     this.#isWritable = false;
     for (const record of records) {
       text += formatExportNodeLine(record, deps.tools.base64);
-      cautions.recordExported(this.#at.path, record);
       this.#totals.nodes++;
       this.#totals.bytes += record.data?.length ?? 0;
       if (record.changed) this.#totals.changed++;

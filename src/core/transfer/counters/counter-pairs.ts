@@ -63,7 +63,7 @@ export class CounterPairTracker {
   }
 
   #add({ path, a, b }: ZnodeEntryPair): void {
-    if (a === null || isSkippedEntry(a) || a.kind === 'ephemeral') return;
+    if (a === null || isSkippedEntry(a) || a.kind === 'ephemeral' || a.write?.action === 'create') return;
     const parent = this.#open.at(-1);
     if (parent?.path === getRelativeParent(path)) {
       parent.children++;
@@ -71,7 +71,7 @@ export class CounterPairTracker {
       const sequence = parseSequenceNumber(path);
       if (sequence !== null && !parent.isSourceExact) parent.source = Math.max(parent.source, sequence + 1);
     }
-    if (a.implied === true && a.stat !== null) return;
+    if ((a.implied === true && a.stat !== null) || (a.write?.action === 'update' && b !== null)) return;
     if (b === null ? !this.#predictsCreates : b.kind === 'ephemeral') return;
     const targetStat = b === null ? null : isSkippedEntry(b) ? b.head?.stat : b.stat;
     this.#open.push({

@@ -91,8 +91,11 @@ async function indexZooscopeExport(
       onNodes(index.size);
     }
   };
-  for await (const chunk of normalizeTextStream(input.chunks(), () => (isFileNormalized = false)))
-    indexParts(reader.push(chunk));
+  for await (const chunk of normalizeTextStream(input.chunks(), () => (isFileNormalized = false))) {
+    const parts = reader.push(chunk);
+    if (reader.header?.options.changes !== undefined) return indexInMemory(input, tools, 'zooscope', signal, onNodes);
+    indexParts(parts);
+  }
   indexParts(reader.end());
   index.end();
   // The index holds offsets in the normalized text. If an editor changed the file's encoding or line endings, each

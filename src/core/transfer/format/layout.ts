@@ -10,6 +10,11 @@ import { UsageError } from '../../model/errors.ts';
 
 export const EXPORT_FORMAT_NAME = 'zooscope-export';
 export const EXPORT_FORMAT_VERSION = 1;
+/** A change archive has its own version, because a reader of version 1 would mistake it for a whole subtree. */
+export const CHANGE_ARCHIVE_VERSION = 2;
+export const ARCHIVED_JOB_KINDS = ['write', 'move', 'delete'] as const;
+/** The subtrees in the archive of a move. Their names sort in the order in which the move writes them. */
+export const MOVE_ARCHIVE_SUBTREES = { to: 'destination', from: 'source' } as const;
 
 /** The maximum length of a line. It is many times the size of the largest znode that a server accepts by default. */
 export const MAX_EXPORT_LINE_BYTES = 64 * 1024 * 1024;
@@ -32,7 +37,14 @@ export interface ExportHeaderOptions {
   readonly kinds: 'protocol' | 'data-directory';
   /** Set in the archive of a filtered deletion, which is worth importing even if it was never completed. */
   readonly deletion?: true;
+  /** Set if only selected znodes were exported. */
+  readonly selection?: true;
+  /** In a change archive, the kind of job that wrote it. */
+  readonly changes?: (typeof ARCHIVED_JOB_KINDS)[number];
 }
+
+/** The header options of a file that is not the export of a whole subtree. */
+export type ExportPurpose = Pick<ExportHeaderOptions, 'deletion' | 'selection' | 'changes'>;
 
 export interface ExportHeader {
   readonly version: number;

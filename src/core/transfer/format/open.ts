@@ -7,13 +7,15 @@ import { exportFileMessages } from '../../messages/export-file.ts';
 import { concatBytes, EMPTY_BYTES } from '../../base/bytes.ts';
 import { decodeUtf8 } from '../../base/utf8.ts';
 import { explainFileConversion } from '../../values/file-conversion.ts';
+import { ChangeArchiveSorter } from '../archive/archive-sorter.ts';
+import { enforceStreamSizeLimit } from '../third-party/bytes.ts';
 import { readThirdPartyExport } from '../third-party/third-party-export.ts';
 import type { ExportInput, TransferPlatformUtils } from '../ports.ts';
 import type { NodeRecord } from '../record.ts';
 import type { ValidatedExportFile, ExportFileValidator, ExportFileMetadata } from '../source.ts';
 import { normalizeTextStream } from './normalize-text.ts';
-import { createBadExportError, type ExportHeader } from './layout.ts';
-import { readExport } from './read.ts';
+import { createBadExportError, type ExportHeader, type ExportTrailer } from './layout.ts';
+import { ExportReader, readExport } from './read.ts';
 import { isExportOrderError, readUnsortedExport } from './unordered.ts';
 
 /** The number of bytes used to detect the format, including leading whitespace. */
@@ -49,12 +51,37 @@ export async function loadExportIntoMemory(
   onNodes: (nodes: number) => void,
 ): Promise<{ readonly metadata: ExportFileMetadata; readonly records: readonly NodeRecord[] }> {
   if (format !== 'zooscope') return readThirdPartyExport(normalizeTextStream(input.chunks()), tools, format, onNodes);
-  const { header, records } = await readUnsortedExport(input, tools, onNodes);
-  return { metadata: toExportFileInfo(header), records };
+  if (await isChangeArchive(input, tools)) {
+    const limited = {
+      name: input.name,
+      edited: input.edited === true,
+      chunks: () => enforceStreamSizeLimit(input.chunks()),
+    };
+    const archive = await validateZooscopeExport(limited, tools, onNodes);
+    const batches: (readonly NodeRecord[])[] = [];
+    for await (const batch of archive.records()) batches.push(batch);
+    return { metadata: archive.metadata, records: batches.flat() };
+  }
+  const { header, trailer, records } = await readUnsortedExport(input, tools, onNodes);
+  return { metadata: toExportFileInfo(header, trailer), records };
+}
+
+/** Reads the header of a file in Zooscope's format. */
+async function isChangeArchive(input: ExportInput, tools: TransferPlatformUtils): Promise<boolean> {
+  const reader = new ExportReader(tools, input.edited, () => undefined);
+  for await (const chunk of normalizeTextStream(input.chunks())) {
+    reader.push(chunk);
+    if (reader.header !== null) break;
+  }
+  return reader.header?.options.changes !== undefined;
 }
 
 /** Extracts the file's metadata from the header of a Zooscope export. */
-export function toExportFileInfo({ source, root, atMs, zxid, options }: ExportHeader): ExportFileMetadata {
+export function toExportFileInfo(
+  { source, root, atMs, zxid, options }: ExportHeader,
+  trailer: ExportTrailer | null = null,
+): ExportFileMetadata {
+  const isPartial = options.deletion ?? options.selection ?? (trailer?.left.unreadable ?? 0) > 0;
   return {
     format: 'zooscope',
     source,
@@ -64,6 +91,8 @@ export function toExportFileInfo({ source, root, atMs, zxid, options }: ExportHe
     kinds: options.kinds === 'data-directory',
     acls: options.acl,
     ephemerals: options.ephemerals,
+    ...(isPartial && { isPartial }),
+    ...(options.changes !== undefined && { changes: options.changes }),
   };
 }
 
@@ -108,21 +137,32 @@ async function validateZooscopeExport(
   tools: TransferPlatformUtils,
   onNodes: (nodes: number) => void,
 ): Promise<ValidatedExportFile> {
-  let info: ExportFileMetadata | null = null;
+  let header: ExportHeader | null = null;
+  let trailer: ExportTrailer | null = null;
+  let sorter: ChangeArchiveSorter | null = null;
   let nodes = 0;
-  let bytes = 0;
   for await (const part of readExport(input, tools)) {
     if (part.kind === 'nodes') {
       nodes += part.nodes.length;
+      sorter?.observe(part.nodes);
       onNodes(nodes);
     } else if (part.kind === 'header') {
-      info = toExportFileInfo(part.header);
+      header = part.header;
+      if (header.options.changes !== undefined) sorter = new ChangeArchiveSorter(tools);
     } else {
-      bytes = part.trailer.bytes;
+      trailer = part.trailer;
     }
   }
-  if (info === null) throw createBadExportError(0, exportFileMessages.empty());
-  return { metadata: info, nodes, bytes, records: () => readZooscopeRecords(input, tools) };
+  if (header === null || trailer === null) throw createBadExportError(0, exportFileMessages.empty());
+  return {
+    metadata: toExportFileInfo(header, trailer),
+    nodes,
+    bytes: trailer.bytes,
+    records(includesCreated = false) {
+      const lines = readZooscopeRecords(input, tools);
+      return sorter?.sort(lines, includesCreated) ?? lines;
+    },
+  };
 }
 
 /**

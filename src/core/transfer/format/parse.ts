@@ -9,8 +9,15 @@ import type { Stat } from '../../model/stat.ts';
 import { getInvalidPathText } from '../../model/znode-path.ts';
 import { parseHexId } from '../../model/zxid.ts';
 import type { Base64Codec } from '../ports.ts';
-import { NODE_KINDS, type NodeKind, type NodeRecord } from '../record.ts';
-import { EXPORT_FORMAT_NAME, EXPORT_FORMAT_VERSION, type ExportHeader, type ExportTrailer } from './layout.ts';
+import { NODE_KINDS, type ArchivedWrite, type NodeKind, type NodeRecord } from '../record.ts';
+import {
+  ARCHIVED_JOB_KINDS,
+  CHANGE_ARCHIVE_VERSION,
+  EXPORT_FORMAT_NAME,
+  EXPORT_FORMAT_VERSION,
+  type ExportHeader,
+  type ExportTrailer,
+} from './layout.ts';
 
 /**
  * Describes why a line of an export is invalid. The parsers in this file throw it. Their caller catches it and adds the
@@ -48,15 +55,16 @@ export function parseExportLineJson(text: string): Fields {
 export function parseExportHeader(fields: Fields): ExportHeader {
   if (fields['format'] !== EXPORT_FORMAT_NAME) rejectLine(exportFileMessages.noHeader());
   const version = parseNonNegativeInteger(fields['version'], 'version');
-  if (version > EXPORT_FORMAT_VERSION)
-    rejectLine(exportFileMessages.newerVersion({ version, supported: EXPORT_FORMAT_VERSION }));
+  const changes = ARCHIVED_JOB_KINDS.find((kind) => kind === (fields['options'] as Fields | undefined)?.['changes']);
+  const supported = changes === undefined ? EXPORT_FORMAT_VERSION : CHANGE_ARCHIVE_VERSION;
+  if (version > supported) rejectLine(exportFileMessages.newerVersion({ version, supported }));
   if (version < 1) rejectLine(exportFileMessages.invalidVersion({ version }));
   const root = text(fields['root'], 'root');
   const problem = getInvalidPathText(root);
   if (problem !== null) rejectLine(prefixMessage('root', problem));
   const options = fields['options'];
   if (typeof options !== 'object' || options === null) rejectLine(exportFileMessages.missingField({ name: 'options' }));
-  const { ephemerals, acl, kinds, deletion } = options as Fields;
+  const { ephemerals, acl, kinds, deletion, selection } = options as Fields;
   return {
     version,
     source: text(fields['source'], 'source'),
@@ -69,6 +77,8 @@ export function parseExportHeader(fields: Fields): ExportHeader {
       acl: acl !== false,
       kinds: kinds === 'data-directory' ? 'data-directory' : 'protocol',
       ...(deletion === true && { deletion }),
+      ...(selection === true && { selection }),
+      ...(changes !== undefined && { changes }),
     },
   };
 }
@@ -90,6 +100,19 @@ export function parseExportNode(fields: Fields, base64: Base64Codec): NodeRecord
     aclMasked: parseFlag(fields['aclMasked'], 'aclMasked'),
     stat: fields['stat'] === undefined ? null : parseStat(fields['stat'], data?.length ?? 0),
     changed: parseFlag(fields['changed'], 'changed'),
+  };
+}
+
+/** Parses the field that each znode of a change archive has. */
+export function parseArchivedWrite(fields: Fields): ArchivedWrite {
+  const { action, dataHash, aclHash, retry } = (fields['write'] ?? {}) as Fields;
+  if (action !== 'create' && action !== 'update' && action !== 'delete')
+    return rejectLine(exportFileMessages.missingField({ name: 'write.action' }));
+  return {
+    action,
+    dataHash: dataHash === undefined ? undefined : text(dataHash, 'write.dataHash'),
+    aclHash: aclHash === undefined ? undefined : text(aclHash, 'write.aclHash'),
+    retry: parseFlag(retry, 'write.retry') || undefined,
   };
 }
 

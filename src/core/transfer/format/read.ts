@@ -23,6 +23,7 @@ import {
 } from './layout.ts';
 import { LineSplitter } from './line-splitter.ts';
 import {
+  parseArchivedWrite,
   parseExportLineJson,
   ExportLineProblem,
   parseExportHeader,
@@ -161,9 +162,14 @@ export class ExportReader {
     const at = this.#line + 1;
     if (this.#header === null && this.#lines.pendingBytes === 0)
       throw createBadExportError(0, exportFileMessages.empty());
-    if (this.#header?.options.deletion === true) {
-      if (!this.#edited) throw createBadExportError(at, exportFileMessages.unfinishedArchive());
-      // A znode is deleted only after its line is on disk, so an incomplete last line can be ignored.
+    const isDeletion = this.#header?.options.deletion === true;
+    if (isDeletion || this.#header?.options.changes !== undefined) {
+      if (!this.#edited)
+        throw createBadExportError(
+          at,
+          isDeletion ? exportFileMessages.unfinishedArchive() : exportFileMessages.unfinishedChanges(),
+        );
+      // A znode is written only after its line is on disk, so an incomplete last line can be ignored.
       return [{ kind: 'trailer', trailer: this.#verifyTrailer(`${EXPORT_TRAILER_PREFIX}}`) }];
     }
     // Even an edited export needs a trailer. Without one, a file that was cut off between two lines would look
@@ -209,8 +215,10 @@ export class ExportReader {
     if (text.startsWith(EXPORT_TRAILER_PREFIX)) return { kind: 'trailer', trailer: this.#verifyTrailer(text) };
     const fields = parseExportLineJson(text);
     if (isTrailer(fields)) return { kind: 'trailer', trailer: this.#verifyTrailer(text) };
-    const node = parseExportNode(fields, this.#tools.base64);
-    if (this.#collect === null) this.#checkOrder(node.path);
+    let node = parseExportNode(fields, this.#tools.base64);
+    // The lines of a change archive are in the order of the job's writes (see ChangeArchiveSorter).
+    if (this.#header.options.changes !== undefined) node = { ...node, write: parseArchivedWrite(fields) };
+    else if (this.#collect === null) this.#checkOrder(node.path);
     else this.#collect(node, this.#line);
     this.#hash.update(line);
     this.nodes++;
@@ -247,7 +255,9 @@ export class ExportReader {
           ? null
           : this.#damage.findCodePageDamage();
       if (damage !== null) throw damage;
-      return { nodes, bytes, changed, left: { ephemeral: 0, system: 0, unreadable: 0, vanished: 0 }, zxid: null };
+      // Editing a file does not add the znodes that the export could not read.
+      const unreadable = Number(/"unreadable":\s*(\d+)/.exec(text)?.[1] ?? 0);
+      return { nodes, bytes, changed, left: { ephemeral: 0, system: 0, unreadable, vanished: 0 }, zxid: null };
     }
     const { sha256, ...trailer } = parseExportTrailer(parseExportLineJson(text));
     const mismatch = this.#findMismatch(text, trailer, sha256);

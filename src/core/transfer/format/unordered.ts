@@ -11,7 +11,12 @@ import { ExportNodeSorter } from '../third-party/node-sorter.ts';
 import type { ExportInput, TransferPlatformUtils } from '../ports.ts';
 import type { NodeRecord } from '../record.ts';
 import { normalizeTextStream } from './normalize-text.ts';
-import { createBadExportError, EXPORT_WAS_EDITED_MESSAGE_KEY, type ExportHeader } from './layout.ts';
+import {
+  createBadExportError,
+  EXPORT_WAS_EDITED_MESSAGE_KEY,
+  type ExportHeader,
+  type ExportTrailer,
+} from './layout.ts';
 import { ExportReader } from './read.ts';
 
 /**
@@ -32,19 +37,24 @@ export async function readUnsortedExport(
   input: ExportInput,
   tools: TransferPlatformUtils,
   onNodes: (nodes: number) => void,
-): Promise<{ readonly header: ExportHeader; readonly records: readonly NodeRecord[] }> {
+): Promise<{
+  readonly header: ExportHeader;
+  readonly trailer: ExportTrailer | null;
+  readonly records: readonly NodeRecord[];
+}> {
   const nodes = new ExportNodeSorter(tools);
   const reader = new ExportReader(tools, true, (record, line) => nodes.add({ record, line }));
+  let trailer: ExportTrailer | null = null;
   for await (const chunk of enforceStreamSizeLimit(normalizeTextStream(input.chunks()))) {
-    reader.push(chunk);
+    for (const part of reader.push(chunk)) if (part.kind === 'trailer') trailer = part.trailer;
     onNodes(nodes.count);
     await tools.yieldToEventLoop();
   }
-  reader.end();
+  for (const part of reader.end()) if (part.kind === 'trailer') trailer = part.trailer;
   const records = await nodes.toSortedRecords();
   const missing = records.find(({ implied }) => implied === true);
   if (missing !== undefined)
     throw createBadExportError(0, exportFileMessages.onlyDescendants({ path: `/${missing.path}` }));
   // The cast is safe. The whole file was read without an error, so it has a header.
-  return { header: reader.header as ExportHeader, records };
+  return { header: reader.header as ExportHeader, trailer, records };
 }

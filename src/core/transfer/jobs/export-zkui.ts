@@ -6,6 +6,7 @@
 import { encodeUtf8 } from '../../base/utf8.ts';
 import type { LiveSubtreeRef, JobSpec } from '../api.ts';
 import { formatZkuiLine } from '../third-party/zkui-line.ts';
+import { ZKUI_PARTIAL_COMMENT } from '../third-party/zkui.ts';
 import { toAbsolutePath, isInRelativeSubtree } from '../relative-path.ts';
 import type { ExportOutput } from '../ports.ts';
 import type { NodeRecord } from '../record.ts';
@@ -49,6 +50,7 @@ export async function runZkuiExportJob(
       await write(text);
     }
     if (last !== null) await write(formatAndReportNode(run, from, last, false));
+    if (only !== null || (run.report.leftOut['unreadable'] ?? 0) > 0) await write(`${ZKUI_PARTIAL_COMMENT}\n`);
     run.zxidAfter = await run.endpoint(from).getSyncedZxid(from.path);
     if (!dryRun) await finish(run, to);
   } finally {

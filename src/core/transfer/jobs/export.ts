@@ -8,7 +8,7 @@ import { UsageError } from '../../model/errors.ts';
 import { escapeNonAscii } from '../../model/report-json.ts';
 import type { LiveSubtreeRef, JobSpec } from '../api.ts';
 import type { JobCheckpoint } from '../job-log.ts';
-import { EXPORT_FORMAT_VERSION } from '../format/layout.ts';
+import { CHANGE_ARCHIVE_VERSION, EXPORT_FORMAT_VERSION, type ExportPurpose } from '../format/layout.ts';
 import { ExportReader } from '../format/read.ts';
 import { formatExportHeaderLine, formatExportNodeLine, formatExportTrailerLine } from '../format/write.ts';
 import type { ExportOutput, Sha256Hasher } from '../ports.ts';
@@ -60,7 +60,7 @@ export async function runExportJob(
     });
     run.begin('running', only === null ? nodesTotal : null, partial?.nodes ?? 0);
     const writer = new ExportWriter(run, to, partial?.sum ?? run.deps.tools.sha256(), partial?.bytes ?? 0);
-    if (partial === null) await writer.begin(from, source);
+    if (partial === null) await writer.begin(from, source, only === null ? {} : { selection: true });
     await writer.nodes(from.path, source.read(partial?.last ?? null));
     run.zxidAfter = await run.endpoint(from).getSyncedZxid(from.path);
     await writer.end();
@@ -130,12 +130,13 @@ export async function formatLiveExportHeader(
   run: TransferJobRun,
   from: LiveSubtreeRef,
   hasKinds: boolean,
-  extraOptions: { readonly deletion?: true } = {},
+  purpose: ExportPurpose,
 ): Promise<string> {
   const { options, deps, zxidBefore } = run;
   const { server } = await run.endpoint(from).client();
+  const isChangeArchive = purpose.changes !== undefined;
   return formatExportHeaderLine({
-    version: EXPORT_FORMAT_VERSION,
+    version: isChangeArchive ? CHANGE_ARCHIVE_VERSION : EXPORT_FORMAT_VERSION,
     source: from.source.name,
     server: server === null || from.source.asOfMs !== undefined ? null : `${server.host}:${server.port}`,
     root: from.path,
@@ -143,9 +144,9 @@ export async function formatLiveExportHeader(
     zxid: zxidBefore,
     options: {
       ephemerals: options.ephemerals,
-      acl: options.acl,
+      acl: options.acl || isChangeArchive,
       kinds: hasKinds ? 'data-directory' : 'protocol',
-      ...extraOptions,
+      ...purpose,
     },
   });
 }
@@ -167,8 +168,8 @@ class ExportWriter {
     this.#lastCheckpointMs = run.deps.clock.monotonicMs();
   }
 
-  async begin(from: LiveSubtreeRef, source: NodeRecordSource): Promise<void> {
-    await this.#write(await formatLiveExportHeader(this.#run, from, source.kinds));
+  async begin(from: LiveSubtreeRef, source: NodeRecordSource, purpose: ExportPurpose): Promise<void> {
+    await this.#write(await formatLiveExportHeader(this.#run, from, source.kinds, purpose));
   }
 
   async nodes(root: string, batches: AsyncIterable<readonly ZnodeRecordOrSkippedEntry[]>): Promise<void> {

@@ -8,6 +8,8 @@ import { hasMaskedDigest } from '../../model/acl.ts';
 import { UsageError } from '../../model/errors.ts';
 import { getParentPath } from '../../model/znode-path.ts';
 import type { SelectedTransferZnode, LiveSubtreeRef, ConflictPolicy, SubtreeRef, JobSpec } from '../api.ts';
+import { createRestoreStrategy } from '../archive/strategies.ts';
+import { ignoreFormatLosses, validateImport } from '../import-guards.ts';
 import { SequenceCounterCopier } from '../counters/counter-copier.ts';
 import type { JobCheckpoint } from '../job-log.ts';
 import { toAbsolutePath } from '../relative-path.ts';
@@ -125,6 +127,7 @@ function openSubtreeToCopyFrom(
     acl,
     ephemerals,
     needsRoot: true,
+    includesCreated: true,
     within: createSelectionWalkFilter(only),
   });
 }
@@ -141,6 +144,11 @@ export async function copySubtree(
 ): Promise<{ readonly missing: UncopiedNodeSummary; readonly counterFailures: number }> {
   const { from, to, only } = spec;
   const opened = await openSubtreeToCopyFrom(run, from, only);
+  // With a selection, the user has chosen each znode to write or delete.
+  if (from.kind === 'file' && opened.file !== undefined && only === null) {
+    const { chroot } = await run.prepare(to);
+    await validateImport(opened.file, { below: from.below, chroot, target: to.path, removeExtra: spec.removeExtra });
+  }
   const counters = new SequenceCounterCopier(run, from, to, spec.keepCounters === true);
   run.begin('running', only === null ? opened.nodesTotal : null, checkpoint?.nodes ?? 0);
   const missing =
@@ -175,7 +183,7 @@ interface WriteSubtreeOptions {
  */
 async function writeSubtree(
   run: TransferJobRun,
-  { source }: OpenedSubtree,
+  { source, file }: OpenedSubtree,
   options: WriteSubtreeOptions,
 ): Promise<UncopiedNodeSummary> {
   const { to, policy, removeExtra, only, from, counters } = options;
@@ -185,10 +193,17 @@ async function writeSubtree(
     countChanged(run, adaptEntriesToTargetStorage(run, to, source.read(from?.at ?? null))),
     only,
   );
-  const pairs = removeExtra
-    ? pairWithWholeTarget(run, entries, options, acl)
-    : new DestinationZnodeLookup(run.endpoint(to), to.path, { acl, data: true }).pairs(entries);
-  const strategy = createCopyStrategy(rules);
+  // A change archive names the znodes to delete, so the rest of the target is never read.
+  const isRestore = file?.metadata.changes !== undefined;
+  // Undo needs the ACL of each deleted znode, so read ACLs even if they are not copied.
+  const readsAcl = acl || (removeExtra && run.deps.before !== null);
+  const pairs =
+    removeExtra && !isRestore
+      ? pairWithWholeTarget(run, entries, options, readsAcl)
+      : new DestinationZnodeLookup(run.endpoint(to), to.path, { acl: readsAcl, data: true }).pairs(entries);
+  const strategy = isRestore
+    ? createRestoreStrategy(rules, run.deps.tools)
+    : ignoreFormatLosses(createCopyStrategy(rules), only === null ? file?.metadata.format : undefined);
   return executeWritePlan(run, counters.observe(pairs), { target: to, strategy, acls: acl, from, counters });
 }
 
@@ -215,9 +230,8 @@ function pairWithWholeTarget(
   { to, only, from }: WriteSubtreeOptions,
   acl: boolean,
 ): AsyncIterable<readonly ZnodeEntryPair[]> {
-  // Undo needs the ACL of each deleted znode, so read ACLs even if they are not copied.
   const options = {
-    acl: acl || run.deps.before !== null,
+    acl,
     data: true,
     ephemerals: false,
     within: createSelectionWalkFilter(only),

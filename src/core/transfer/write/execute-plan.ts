@@ -3,6 +3,7 @@
 import { listAuthenticatedIdentities } from '../../model/acl-rights.ts';
 import { getStatIfReadable } from '../../client/znode-existence.ts';
 import type { LiveSubtreeRef } from '../api.ts';
+import { keepUnreadableZnodes } from '../archive/strategies.ts';
 import type { SequenceCounterCopier } from '../counters/counter-copier.ts';
 import type { JobCheckpoint } from '../job-log.ts';
 import { prefetchBatches, isJobCancellation, type TransferJobRun } from '../run.ts';
@@ -44,7 +45,9 @@ export async function executeWritePlan(
   pairs: AsyncIterable<readonly ZnodeEntryPair[]>,
   options: ExecuteWritePlanOptions,
 ): Promise<UncopiedNodeSummary> {
-  const { target, strategy, acls, from, counters } = options;
+  const { target, acls, from, counters } = options;
+  const isArchived = run.deps.before?.isArchive === true;
+  const strategy = isArchived ? keepUnreadableZnodes(options.strategy) : options.strategy;
   const endpoint = run.endpoint(target);
   // Only jobs that create znodes or copy ACLs need the session's ACL identities. The other jobs are the ones that
   // process children first.
@@ -69,7 +72,7 @@ export async function executeWritePlan(
     from?.postponed ?? [],
     from?.at ?? null,
   );
-  const created = run.deps.before === null ? null : new CreatedZnodeJournalWriter(run.deps.before);
+  const created = run.deps.before === null || isArchived ? null : new CreatedZnodeJournalWriter(run.deps.before);
   const temporary = new TemporaryAclTracker();
   if (from !== null) temporary.restore(target.path, from.at, from.postponed);
   const hooks = createWritePipelineHooks({ run, root: target.path, planner, created, temporary });

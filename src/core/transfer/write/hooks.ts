@@ -115,6 +115,8 @@ function reportZnode(
   const isWritten = action === 'create' || action === 'change' || action === 'remove';
   const warnings = isWritten ? report.warnings : undefined;
   for (const warning of warnings ?? []) run.report.warn(warning, toAbsolutePath(root, path));
+  const isLossy = action === 'remove' && (kind === 'ephemeral' || warnings?.includes('notUndoable') === true);
+  if (isLossy && run.deps.before?.isArchive === true) run.report.warn('notRestorable', toAbsolutePath(root, path));
   if (step.kind === 'note' && reason === 'hasChildren')
     run.deps.before?.discard?.(toAbsolutePath(root, path), 'delete');
   const leftOut = step.kind === 'note' && step.leftOut;

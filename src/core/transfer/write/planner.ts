@@ -16,6 +16,7 @@ import { chooseInitialAcl, findCounterBlockedByAcl, hasTemporaryAcl, getSessionP
 import { findAclWarnings } from './acl-warnings.ts';
 import {
   createBeforeImages,
+  createNewZnodeJournalEntry,
   createRetryBeforeImages,
   getZnodeVersionKey,
   createUnreadableZnodeJournalEntry,
@@ -251,7 +252,7 @@ export class TransferWritePlanner {
   }
 
   #create(out: Batch, relative: string, planned: NodeWriteReport, source: NodeRecord, hasChildren: boolean): void {
-    const { acls, openAcl, ancestors, session, dryRun, root } = this.#options;
+    const { acls, openAcl, ancestors, session, dryRun, root, before, tools } = this.#options;
     const inherits = this.#inheritsAcl(source);
     const limit = acls && source.defaultAcl !== true ? source.acl : null;
     const wanted = openAcl ? { acl: OPEN_ACL } : inherits ? ancestors.inherit(limit) : source;
@@ -279,6 +280,8 @@ export class TransferWritePlanner {
       out.steps.push(createReportOnlyStep(relative, note, false, false));
       return;
     }
+    if (before?.isArchive === true)
+      out.images.push(createNewZnodeJournalEntry(tools, toAbsolutePath(root, relative), want, null));
     if (grant.final !== null) {
       out.touches.push(createWriteIntent(relative, null));
       const final = { relative, act: 'setAcl', version: 0, acl, counter } as const;

@@ -25,6 +25,7 @@ import {
   type SourceOrTargetOptionSuffix,
 } from '../../../app/cli/access/access-options.ts';
 import type { EnvironmentVariables } from '../../../app/cli/access/passwords.ts';
+import { createArchiveOption, parseArchiveOption } from './archive-option.ts';
 import { applyPointInTimeOptions } from './data-dir-sides.ts';
 import type { AddTransferCommand, TransferCommandSpec } from './command-spec.ts';
 import { addDeleteCommand } from './delete-command.ts';
@@ -164,6 +165,7 @@ function addReadCommands(add: AddTransferCommand): void {
 function addWriteCommands(add: AddTransferCommand): void {
   const policy = createPolicyOption();
   const inheritAcl = new Option('--inherit-acl', "give new znodes their parent's ACL instead of the source's ACL");
+  const writeOptions = [inheritAcl, createKeepCountersOption(), createArchiveOption()];
   const removeExtra = createRemoveExtraOption();
   add(
     {
@@ -174,8 +176,7 @@ function addWriteCommands(add: AddTransferCommand): void {
       options: [
         policy,
         removeExtra,
-        inheritAcl,
-        createKeepCountersOption(),
+        ...writeOptions,
         createPartOption('import only this subtree of the file'),
         createEditedOption(),
       ],
@@ -185,7 +186,7 @@ function addWriteCommands(add: AddTransferCommand): void {
       from: toExportFileArgument(file, options.subpath ?? '', options.allowEdited === true),
       to: parseEnsembleSubtreeArguments(connect, path),
       ...parseConflictOptions(options),
-      ...parseCounterOption(options),
+      ...parseWriteOptions(options),
     }),
   );
   add(
@@ -197,8 +198,7 @@ function addWriteCommands(add: AddTransferCommand): void {
       options: [
         policy,
         removeExtra,
-        inheritAcl,
-        createKeepCountersOption(),
+        ...writeOptions,
         createDataDirOption(),
         createPointInTimeOption(),
         createIdentityOption(),
@@ -210,7 +210,7 @@ function addWriteCommands(add: AddTransferCommand): void {
       from: parseEnsembleSubtreeArguments(connect, path),
       to: parseEnsembleSubtreeArguments(toConnect, toPath),
       ...parseConflictOptions(options),
-      ...parseCounterOption(options),
+      ...parseWriteOptions(options),
     }),
   );
   add(
@@ -219,14 +219,14 @@ function addWriteCommands(add: AddTransferCommand): void {
       description: 'copy a subtree, verify the copy, then delete the source',
       hasTwoEnsembles: true,
       isResumable: true,
-      options: [policy, inheritAcl, createKeepCountersOption(), createDataDirOption()],
+      options: [policy, ...writeOptions, createDataDirOption()],
     },
     ([connect = '', path = '', toConnect = '', toPath = ''], options) => ({
       verb: 'move',
       from: parseEnsembleSubtreeArguments(connect, path),
       to: parseEnsembleSubtreeArguments(toConnect, toPath),
       policy: parseConflictOptions(options).policy,
-      ...parseCounterOption(options),
+      ...parseWriteOptions(options),
     }),
   );
 }
@@ -236,8 +236,10 @@ const createKeepCountersOption = (): Option =>
     '--keep-counters',
     "advance the target's sequence counters to those of the source (--dry-run shows the cost)",
   );
-const parseCounterOption = ({ keepCounters }: RawTransferOptions): { keepCounters?: true } =>
-  keepCounters === true ? { keepCounters } : {};
+const parseWriteOptions = (options: RawTransferOptions): { keepCounters?: true; archive?: string } => ({
+  ...(options.keepCounters === true && { keepCounters: true }),
+  ...parseArchiveOption(options),
+});
 const createPolicyOption = (): Option =>
   new Option(
     '--policy <policy>',

@@ -18,7 +18,8 @@ export async function confirmIfDeleting({ task, settings }: TransferCommand, ter
     );
   if (task.where !== undefined) return;
   const { connect, path } = task.at;
-  const effect = `This deletes ${escapeForDisplay(path)} and all its descendants on ${connect}. You cannot undo this.`;
+  const undo = task.archive === undefined ? ' You cannot undo this without --archive.' : '';
+  const effect = `This deletes ${escapeForDisplay(path)} and all its descendants on ${connect}.${undo}`;
   await promptForZnodeName(terminal, path, effect);
 }
 

@@ -1,7 +1,7 @@
 /** Defines the command-line syntax of `delete`, which deletes either a whole subtree or the matches of a filter. */
 
-import { resolve } from 'node:path';
 import { InvalidArgumentError, Option } from 'commander';
+import { createArchiveOption, parseArchiveOption } from './archive-option.ts';
 import { parseEnsembleSubtreeArguments } from './arguments.ts';
 import type { AddTransferCommand } from './command-spec.ts';
 import type { DeletionFilterArguments } from './parsed-command.ts';
@@ -24,10 +24,7 @@ export function addDeleteCommand(add: AddTransferCommand): void {
           '--keep-newest <count>',
           'with --where, keep the newest matches under each parent, by creation order and by sequence number, with their descendants',
         ).argParser(parseKeepNewest),
-        new Option(
-          '--archive <file>',
-          'with --where, export the znodes to this new file before deleting them (compressed if the name ends with .gz or .zst)',
-        ),
+        createArchiveOption(),
         new Option('--include-in-use', 'with --where, also delete entries that a ClickHouse replica still needs'),
         new Option('-y, --yes', 'do not ask for confirmation'),
         new Option('--ephemerals', 'also delete ephemeral znodes'),
@@ -40,7 +37,12 @@ export function addDeleteCommand(add: AddTransferCommand): void {
           'delete requires --recursive, because it deletes the znode and all its descendants. To delete only some descendants, use --where',
         );
       const at = parseEnsembleSubtreeArguments(connect, path);
-      return { verb: 'delete', at, yes: options.yes === true, ...(where !== null && { where }) };
+      return {
+        verb: 'delete',
+        at,
+        yes: options.yes === true,
+        ...(where === null ? parseArchiveOption(options) : { where }),
+      };
     },
   );
 }
@@ -58,19 +60,15 @@ function parseKeepNewest(text: string, previous: number | undefined): number {
 }
 
 function parseDeletionFilterOptions(options: RawTransferOptions): DeletionFilterArguments | null {
-  const { where, keepNewest, archive, includeInUse } = options;
+  const { where, keepNewest, includeInUse } = options;
   if (where === undefined) {
-    if (keepNewest === undefined && archive === undefined && includeInUse === undefined) return null;
-    throw new InvalidArgumentError('--keep-newest, --archive and --include-in-use require --where');
+    if (keepNewest === undefined && includeInUse === undefined) return null;
+    throw new InvalidArgumentError('--keep-newest and --include-in-use require --where');
   }
-  if (archive === '' || archive === '-')
-    throw new InvalidArgumentError(
-      '--archive requires a file, because the export must be on disk before each deletion',
-    );
   return {
     filter: where,
     keepNewest: keepNewest ?? 0,
     includeInUse: includeInUse === true,
-    archive: archive === undefined ? null : resolve(archive),
+    archive: parseArchiveOption(options).archive ?? null,
   };
 }

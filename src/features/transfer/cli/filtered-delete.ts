@@ -1,14 +1,11 @@
-/** Prepares `delete --where`: its job specification, the checks of its archive, and its confirmation. */
+/** Prepares `delete --where`: its job specification and its confirmation. */
 
-import { lstat } from 'node:fs/promises';
 import { formatNodeCount } from '../../../app/cli/text-format.ts';
 import type { Terminal } from '../../../app/cli/terminal.ts';
 import { escapeForDisplay } from '../../../core/model/display-escape.ts';
-import { UsageError } from '../../../core/model/errors.ts';
 import type { LiveSubtreeRef, MatchDeletionSpec } from '../../../core/transfer/api.ts';
 import { getUtcOffsetMinutes } from '../../../platform/runtime/local-time.ts';
-import { createFileExportOutput, getPartialExportPath } from '../../../platform/transfer/export-output.ts';
-import { selectExportCompression } from './arguments.ts';
+import { createArchiveOutput } from './archive.ts';
 import { promptForZnodeName } from './confirm-delete.ts';
 import type { DeletionFilterArguments, EnsembleSubtreeArgument } from './parsed-command.ts';
 
@@ -25,30 +22,10 @@ export async function createMatchDeletionSpec(
     ...where,
     zoneMinutes: getUtcOffsetMinutes(),
     baseline: null,
-    archive:
-      file === null
-        ? null
-        : createFileExportOutput({ file, compression: selectExportCompression(file), overwrite: false }),
+    archive: file === null ? null : createArchiveOutput(file),
     isUndoable: false,
     createUsageInspector: (endpoint) => createZnodeUsageInspector(endpoint, createCustomLensFolder(dataDirectory)),
   };
-}
-
-/**
- * Protects the archive of an earlier deletion, finished or not, because it may hold the only copy of its znodes.
- *
- * @throws UsageError FileExists
- */
-export async function assertArchiveIsNew(file: string): Promise<void> {
-  const readStats = (path: string) => lstat(path).catch(() => null);
-  if ((await readStats(file)) !== null)
-    throw new UsageError('FileExists', `the archive ${file} already exists. Use another file name`);
-  const partial = getPartialExportPath(file);
-  if (((await readStats(partial))?.size ?? 0) > 0)
-    throw new UsageError(
-      'FileExists',
-      `${partial} may hold znodes that an interrupted run has deleted. Continue that run with --resume, or use another file name`,
-    );
 }
 
 /**

@@ -3,6 +3,7 @@
 import { formatWarningPaths, type JobWarning, type JobWarningKind } from '../../../core/model/job-warnings.ts';
 import type { JobResult } from '../../../core/transfer/api.ts';
 import { formatNodeCount } from '../../../app/cli/text-format.ts';
+import { getArchiveFile } from './archive.ts';
 import type { TransferCommand } from './parsed-command.ts';
 
 /**
@@ -68,7 +69,7 @@ export function createJobWarningPrinter(write: (text: string) => void, isQuiet: 
 export function listWarningsBeforeTransferWrites({ task, settings }: TransferCommand): string[] {
   if (task.verb === 'export' || task.verb === 'diff') return [];
   const notices: string[] = [];
-  if (!settings.dryRun && !(task.verb === 'delete' && task.where?.archive != null))
+  if (!settings.dryRun && getArchiveFile(task) === null)
     notices.push(`this ${task.verb} is not recorded in the app's Activity view and cannot be undone`);
   if (!settings.acl && !settings.inheritAcl && task.verb !== 'delete') {
     notices.push(

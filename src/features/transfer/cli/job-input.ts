@@ -30,6 +30,7 @@ import type {
   TransferOperationAndOperands,
 } from './parsed-command.ts';
 import type { ExportInput, ExportOutput } from '../../../core/transfer/ports.ts';
+import { createArchiveOutput } from './archive.ts';
 import { createMatchDeletionSpec } from './filtered-delete.ts';
 import { readNodeKindsFromDataDir } from './node-kinds-from-data-dir.ts';
 import type { TransferSourceAndTarget } from './transfer-sides.ts';
@@ -80,7 +81,7 @@ export async function prepareTransferJobSpec(
         policy: task.policy,
         removeExtra: task.removeExtra,
         only: null,
-        keepCounters: task.keepCounters,
+        ...toWriteOptions(task),
       };
     case 'copy': {
       const { side, only } = (await readDataDirSide(task.from)) ?? { side: await openSource(task.from), only: null };
@@ -91,7 +92,7 @@ export async function prepareTransferJobSpec(
         policy: task.policy,
         removeExtra: task.removeExtra,
         only,
-        keepCounters: task.keepCounters,
+        ...toWriteOptions(task),
       };
     }
     case 'move':
@@ -100,11 +101,11 @@ export async function prepareTransferJobSpec(
         from: await openSource(task.from),
         to: await openTarget(task.to),
         policy: task.policy,
-        keepCounters: task.keepCounters,
+        ...toWriteOptions(task),
       };
     case 'delete':
       return task.where === undefined
-        ? { kind: 'delete', at: await openTarget(task.at) }
+        ? { kind: 'delete', at: await openTarget(task.at), archive: toArchiveOutput(task.archive) }
         : createMatchDeletionSpec(await openTarget(task.at), task.where, deps.dataDirectory);
     case 'diff':
       return {
@@ -115,6 +116,14 @@ export async function prepareTransferJobSpec(
       };
   }
 }
+
+const toArchiveOutput = (file: string | undefined): ExportOutput | undefined =>
+  file === undefined ? undefined : createArchiveOutput(file);
+
+const toWriteOptions = ({ keepCounters, archive }: { readonly keepCounters?: true; readonly archive?: string }) => ({
+  keepCounters,
+  archive: toArchiveOutput(archive),
+});
 
 async function createExportOutput(
   { file, compression, overwriteFile }: Extract<TransferOperationAndOperands, { verb: 'export' }>,

@@ -29,7 +29,7 @@ export function createJsonTransferReport(write: (text: string) => void, nowMs: (
       shownAtMs = nowMs();
       writeLine({ type: 'progress', ...progress });
     },
-    end(end: JobResult, isResumable: boolean) {
+    end(end: JobResult, isResumable: boolean, archive = null) {
       const { state, failure, progress, zxidBefore, zxidAfter, changed, counters, filterPreview } = end;
       const warnings = listPrintableJobWarnings(end);
       writeLine({
@@ -44,6 +44,7 @@ export function createJsonTransferReport(write: (text: string) => void, nowMs: (
         ...(warnings.length > 0 && { warnings }),
         ...(counters !== undefined && { counters }),
         ...(filterPreview !== undefined && { filterPreview }),
+        ...(archive !== null && { archive }),
       });
     },
     reportUsageError: (code, message) =>

@@ -53,6 +53,7 @@ export type TransferOperationAndOperands =
       readonly to: EnsembleSubtreeArgument;
       readonly policy: ConflictPolicy;
       readonly keepCounters?: true;
+      readonly archive?: string;
       readonly removeExtra: boolean;
     }
   | {
@@ -61,6 +62,7 @@ export type TransferOperationAndOperands =
       readonly to: EnsembleSubtreeArgument;
       readonly policy: ConflictPolicy;
       readonly keepCounters?: true;
+      readonly archive?: string;
       readonly removeExtra: boolean;
     }
   | {
@@ -69,11 +71,14 @@ export type TransferOperationAndOperands =
       readonly to: EnsembleSubtreeArgument;
       readonly policy: ConflictPolicy;
       readonly keepCounters?: true;
+      readonly archive?: string;
     }
   | {
       readonly verb: 'delete';
       readonly at: EnsembleSubtreeArgument;
       readonly yes: boolean;
+      /** The archive of a recursive delete. A filtered deletion has its own in `where`. */
+      readonly archive?: string;
       readonly where?: DeletionFilterArguments;
     }
   | {

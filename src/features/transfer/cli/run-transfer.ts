@@ -17,9 +17,10 @@ import { parseDeletionFilter } from '../../../core/transfer/cleanup/match-filter
 import { EXIT_USAGE } from '../../../app/node/exit-codes.ts';
 import { createControlCharEscapingPrinter, type Terminal } from '../../../app/cli/terminal.ts';
 import { getUtcOffsetMinutes } from '../../../platform/runtime/local-time.ts';
+import { assertArchiveIsNew, getArchiveFile, summarizeArchive } from './archive.ts';
 import { confirmIfDeleting } from './confirm-delete.ts';
 import { addFailureHints } from './failure-hints.ts';
-import { assertArchiveIsNew, confirmFilteredDeletion } from './filtered-delete.ts';
+import { confirmFilteredDeletion } from './filtered-delete.ts';
 import { listCounterWarnings } from './format-counters.ts';
 import type { TransferCommand, TransferOperationAndOperands } from './parsed-command.ts';
 import { getTransferExitCode } from './exit-code.ts';
@@ -137,10 +138,10 @@ async function openFolderIfResumable({
   });
 }
 
-/** Checks that a filtered deletion does not replace an archive. An interrupted run continues its own archive. */
+/** Checks that the command does not replace an archive. An interrupted run continues its own archive. */
 async function checkArchive({ task, settings }: TransferCommand, isInterrupted: boolean): Promise<void> {
-  const archive = task.verb === 'delete' ? task.where?.archive : null;
-  if (archive != null && (!isInterrupted || settings.resume === 'restart')) await assertArchiveIsNew(archive);
+  const archive = getArchiveFile(task);
+  if (archive !== null && (!isInterrupted || settings.resume === 'restart')) await assertArchiveIsNew(archive);
 }
 
 async function applyResumeOption(
@@ -318,7 +319,8 @@ async function executeJob(
     const exitCode = chooseExitCode(command, jobResult, interrupted, count);
     // If a usage error prevented the job from starting, print only the error and no summary.
     const hasStarted = Object.values(jobResult.progress.counts).some((nodes) => nodes > 0);
-    if (jsonOutput !== null || exitCode !== EXIT_USAGE || hasStarted) report.end(jobResult, keep);
+    const archive = await summarizeArchive(command, jobResult);
+    if (jsonOutput !== null || exitCode !== EXIT_USAGE || hasStarted) report.end(jobResult, keep, archive);
     printWarningsAndFailure(jobResult, warnings, options);
     return { exitCode, keep, result: jobResult };
   } finally {

@@ -7,7 +7,7 @@ import { toSingleLine, escapeForDisplay } from '../../../core/model/display-esca
 import { formatHexId } from '../../../core/model/zxid.ts';
 import type { JobResult, JobNodeResult } from '../../../core/transfer/api.ts';
 import { toAbsolutePath } from '../../../core/transfer/relative-path.ts';
-import { getPartialExportPath } from '../../../platform/transfer/export-output.ts';
+import type { ArchiveSummary } from './archive.ts';
 import { hasStoppedOnConflict } from './exit-code.ts';
 import { formatCounterSummary } from './format-counters.ts';
 import type { SubtreeOrExportFileArgument, TransferOperationAndOperands } from './parsed-command.ts';
@@ -22,7 +22,7 @@ export interface TransferReport {
    *
    * @param isResumable Whether the job can be continued with `--resume`.
    */
-  end(end: JobResult, isResumable: boolean): void;
+  end(end: JobResult, isResumable: boolean, archive?: ArchiveSummary | null): void;
 }
 
 export interface TextTransferReportOptions {
@@ -63,13 +63,22 @@ export function createTextTransferReport({ task, dryRun, write }: TextTransferRe
         if (line !== null) write(`${line}\n`);
       }
     },
-    end: (end, isResumable) =>
+    end: (end, isResumable, archive = null) =>
       write(
-        formatSummary(end, task, dryRun, isResumable)
+        [...formatSummary(end, task, dryRun, isResumable), ...formatArchive(archive)]
           .map((line) => `${line}\n`)
           .join(''),
       ),
   };
+}
+
+function formatArchive(archive: ArchiveSummary | null): string[] {
+  if (archive === null) return [];
+  return [
+    `  archive: ${escapeForDisplay(archive.file)}`,
+    `  to restore the previous state, run${archive.needsAuth ? ' with the same credentials' : ''}:`,
+    ...archive.restore.map((command) => `    ${command}`),
+  ];
 }
 
 function formatItem(item: JobNodeResult, task: TransferOperationAndOperands, dryRun: boolean): string | null {
@@ -142,9 +151,6 @@ function formatSummary(
       `  skipped: ${reasons.map(([reason, count]) => `${formatCount(count)} ${SKIP_REASON_LABELS[reason] ?? reason}`).join(', ')}`,
     );
   lines.push(...formatCounterSummary(task, end.counters, dryRun).map((line) => `  ${line}`));
-  const archive = task.verb === 'delete' && !dryRun ? task.where?.archive : null;
-  if (archive != null && (state === 'done' || counts.remove > 0))
-    lines.push(`  archive: ${escapeForDisplay(state === 'done' ? archive : getPartialExportPath(archive))}`);
   if (zxidBefore !== null && zxidAfter !== null)
     lines.push(`  read from zxid ${formatHexId(zxidBefore)} to ${formatHexId(zxidAfter)}`);
   if (changed > 0)

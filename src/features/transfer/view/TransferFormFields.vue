@@ -93,11 +93,11 @@ const infoText = computed(() => {
     : t('transfer.form.info', { ...params, time: dateTime(atMs), source: source ?? '', root: root ?? '' });
 });
 
-const importPaths = computed(() =>
-  kind === 'import' && info.value !== null
-    ? suggestImportPaths(info.value, path, connections.byId.get(form.value.otherId)?.chroot ?? '')
-    : null,
-);
+const importPaths = computed(() => {
+  if (kind !== 'import' || info.value === null) return null;
+  const target = connections.byId.get(form.value.otherId);
+  return suggestImportPaths(info.value, path, target?.chroot ?? '', target?.name);
+});
 /** The form has a file from the start only if the user returns from the preview, with a target already selected. */
 let previewedFile = '';
 onBeforeMount(() => (previewedFile = form.value.file));

@@ -99,11 +99,13 @@ export interface ImportPathSuggestions {
  *
  * @param here The path of the selected znode.
  * @param chroot The chroot of the target connection.
+ * @param connectionName The name of the target connection.
  */
 export function suggestImportPaths(
   { format, source, root }: Pick<ExportFileSummary, 'format' | 'source' | 'root'>,
   here: string,
   chroot: string,
+  connectionName?: string,
 ): ImportPathSuggestions {
   // A ZooNavigator export does not record its original path. Import it below the selected znode, as ZooNavigator itself
   // does.
@@ -116,7 +118,8 @@ export function suggestImportPaths(
   const [, sourceChroot = ''] = /^[^/\s]+:\d+(\/.*)$/.exec(source) ?? [];
   const serverPath = `${sourceChroot}${root === '/' ? '' : root}` || '/';
   const isInsideChroot = chroot !== '' && (serverPath === chroot || serverPath.startsWith(`${chroot}/`));
-  const original = isInsideChroot ? serverPath.slice(chroot.length) || '/' : root;
+  const hasSameChroot = source === connectionName || source.replace(/^[^/]*/, '') === chroot;
+  const original = isInsideChroot && !hasSameChroot ? serverPath.slice(chroot.length) || '/' : root;
   const name = getZnodeName(serverPath);
   return { original, below: name === '' ? here : joinPath(here, name) };
 }

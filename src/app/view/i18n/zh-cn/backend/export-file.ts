@@ -39,6 +39,8 @@ export const exportFile: BackendTranslations<typeof exportFileMessages> = {
     noTrailerAfterEdit: '文件不完整：缺少结尾行。如果结尾行是您有意删除的，请在文件末尾添加一行 {trailer}',
     unfinishedArchive:
       '该文件是未完成的删除任务的归档，或是不完整的归档副本。若要恢复其中的节点而不继续删除，请使用 --allow-edited --policy skip 导入',
+    unfinishedChanges:
+      '该文件是未完成命令的归档，或是被截断的归档副本。如需撤销其中的更改，请使用 --allow-edited --policy unchanged --remove-extra 导入',
     afterTrailer: '结尾行之后存在多余内容',
     rootNotFirst: '文件中的第一个节点必须是所导出子树的根节点',
     duplicate: '节点 {path} 重复出现',

@@ -22,7 +22,14 @@ export const job: BackendTranslations<typeof jobMessages> = {
     emptyFilter: '筛选条件为空，会匹配所有节点。请添加条件',
     filterByAddress: '不能按所属客户端的 IP 地址删除节点，请改用会话 ID',
     filterByKind: '服务器将容器节点和 TTL 节点报告为持久节点，因此无法按这两种类型筛选。请移除该条件',
-    archiveLost: '{file}.part 不存在或已损坏，无法继续删除。请将该文件移回原处，或使用其他归档文件重新开始',
+    archiveLost: '{file}.part 不存在或已损坏，无法继续任务。请将该文件移回原处，或使用其他归档文件重新开始',
+    importNested:
+      '文件中的路径已包含 {subpath}，导入到 {target} 会写入 {nested}。请使用 --subpath {subpath}，或在应用中打开该文件并将 {subpath} 复制到目标',
+    importOutsideExport:
+      '文件只包含目标的一部分，无法删除多余节点。请使用 --subpath {subpath} 导入到 {target}，或在应用中打开该文件并复制 {subpath}',
+    importPartial: '导出时略过了未选中或不可读的节点，无法删除多余节点。请在导入时保留多余节点',
+    importMoveArchive:
+      '该文件是移动操作的归档。请先使用 --subpath /{from} 导入到原路径，再使用 --subpath /{to} 导入到新路径',
     tooManyJobs: '已有 {n} 个任务正在运行。请等待任务完成，或取消其中一个',
     resultNotSaved: '无法保存任务结果：{cause}',
     notResumable: '此任务无法继续，请新建任务',

@@ -1,0 +1,89 @@
+/**
+ * Turns the lines of a change archive into one record per znode, in traversal order. A job appends its lines in that
+ * order, except after a conflict or a resume. Only those late lines are held in memory.
+ */
+
+import { hashNodeData } from '../hashes.ts';
+import type { TransferPlatformUtils } from '../ports.ts';
+import type { NodeRecord } from '../record.ts';
+import { compareInTraversalOrder } from '../relative-path.ts';
+import { createImpliedParentRecord, findMissingAncestors } from '../third-party/node-sorter.ts';
+
+type RecordBatches = AsyncIterable<readonly NodeRecord[]>;
+
+const isLate = (path: string, last: string | null): boolean =>
+  last !== null && compareInTraversalOrder(path, last) <= 0;
+
+export class ChangeArchiveSorter {
+  readonly #tools: TransferPlatformUtils;
+  readonly #late: NodeRecord[] = [];
+  #last: string | null = null;
+
+  constructor(tools: TransferPlatformUtils) {
+    this.#tools = tools;
+  }
+
+  /** Takes the lines of a first pass over the file. */
+  observe(records: readonly NodeRecord[]): void {
+    for (const record of records) {
+      if (isLate(record.path, this.#last)) this.#late.push(record);
+      else this.#last = record.path;
+    }
+  }
+
+  /**
+   * Takes the lines of a later pass, and adds the missing ancestors as implied records.
+   *
+   * @param includesCreated Whether to include the znodes that did not exist before the job.
+   */
+  async *sort(batches: RecordBatches, includesCreated: boolean): AsyncGenerator<readonly NodeRecord[]> {
+    let last: string | null = null;
+    for await (const batch of this.#merge(batches)) {
+      const out: NodeRecord[] = [];
+      for (const record of batch) {
+        if (record.write?.action === 'create' && !includesCreated) continue;
+        out.push(...findMissingAncestors(record.path, last).map(createImpliedParentRecord), record);
+        last = record.path;
+      }
+      if (out.length > 0) yield out;
+    }
+    if (last === null && !includesCreated) yield [createImpliedParentRecord('')];
+  }
+
+  async *#merge(batches: RecordBatches): AsyncGenerator<readonly NodeRecord[]> {
+    const byPath = (a: NodeRecord, b: NodeRecord): number => compareInTraversalOrder(a.path, b.path);
+    const late = [...this.#late].sort(byPath).reverse();
+    let last: string | null = null;
+    for await (const batch of batches) {
+      const due: NodeRecord[] = [];
+      for (const record of batch) {
+        if (isLate(record.path, last)) continue;
+        due.push(record);
+        last = record.path;
+      }
+      while (late.length > 0 && isLate((late.at(-1) as NodeRecord).path, last)) due.push(late.pop() as NodeRecord);
+      const merged = new Map<string, NodeRecord>();
+      // The sort is stable, so the lines of one znode keep the order of the file.
+      for (const record of due.sort(byPath)) {
+        const earlier = merged.get(record.path);
+        merged.set(record.path, earlier === undefined ? record : this.#combine(earlier, record));
+      }
+      yield [...merged.values()];
+    }
+  }
+
+  /** Combines two lines of one znode. The later state wins, except where it is only the job's own earlier write. */
+  #combine(earlier: NodeRecord, later: NodeRecord): NodeRecord {
+    const [first, second] = [earlier.write, later.write];
+    if (first === undefined || second === undefined) return later;
+    const hashes = { dataHash: second.dataHash ?? first.dataHash, aclHash: second.aclHash ?? first.aclHash };
+    const extended = { ...earlier, write: { ...first, ...hashes } };
+    if (second.action === 'create') return first.action === 'delete' ? extended : later;
+    const isOwnData = first.dataHash === hashNodeData(this.#tools, later.data);
+    if (first.action === 'create') return isOwnData && second.retry !== true ? extended : later;
+    // A resumed job may have read its own temporary ACL. Only a retry knows that another client set the ACL.
+    const isOwnAcl = first.aclHash !== undefined && (second.retry !== true || second.aclHash === undefined);
+    const { acl, aclMasked } = isOwnAcl || later.acl === null ? earlier : later;
+    return { ...later, data: (isOwnData ? earlier : later).data, acl, aclMasked, write: { ...second, ...hashes } };
+  }
+}

@@ -1,0 +1,103 @@
+/**
+ * Writes the archive of an import, a copy, a move or a recursive delete. It receives the same before-images as the undo
+ * history. Each batch is on disk, and its end is in the job's log, before the job sends the writes of that batch.
+ */
+
+import { invariant } from '../../base/invariant.ts';
+import type { JobSpec, UndoBeforeImageStore, ZnodeBeforeImage } from '../api.ts';
+import { createLostArchiveError, DeletionArchive } from '../cleanup/deletion-archive.ts';
+import { MOVE_ARCHIVE_SUBTREES } from '../format/layout.ts';
+import type { ExportOutput } from '../ports.ts';
+import type { ArchivedWrite, NodeRecord } from '../record.ts';
+import { toRelativePath } from '../relative-path.ts';
+import type { TransferJobRun } from '../run.ts';
+
+type ArchivedJobSpec = Extract<JobSpec, { kind: 'write' | 'move' | 'delete' }>;
+
+export class ChangeArchive implements UndoBeforeImageStore {
+  readonly isArchive = true;
+  readonly #spec: ArchivedJobSpec;
+  readonly #output: ExportOutput;
+  #opened: { readonly run: TransferJobRun; readonly file: DeletionArchive } | null = null;
+  /** Planning and retries save concurrently. After a failed write, every later one fails too. */
+  #queue: Promise<void> = Promise.resolve();
+
+  private constructor(spec: ArchivedJobSpec, output: ExportOutput) {
+    this.#spec = spec;
+    this.#output = output;
+  }
+
+  /** Returns null if the job has no archive, or writes its own as a filtered deletion does. */
+  static create(spec: JobSpec): ChangeArchive | null {
+    if (spec.kind !== 'write' && spec.kind !== 'move' && spec.kind !== 'delete') return null;
+    return spec.archive === undefined ? null : new ChangeArchive(spec, spec.archive);
+  }
+
+  /**
+   * Starts or continues the file, runs the job, and completes the file if the job reaches its end.
+   *
+   * @throws UsageError FileFailed if the file cannot be written, or if that of the interrupted run is lost.
+   */
+  async record(run: TransferJobRun, runJob: () => Promise<void>): Promise<void> {
+    if (run.options.dryRun) return runJob();
+    const spec = this.#spec;
+    const { bytes, isComplete } = run.log.archive;
+    const at = spec.kind === 'delete' ? spec.at : spec.to;
+    const file = await DeletionArchive.open(run, at, this.#output, bytes, { changes: spec.kind });
+    if (file === null) {
+      // The file has no temporary name any more if the interrupted run had already completed it.
+      if (isComplete) return;
+      throw createLostArchiveError(this.#output);
+    }
+    this.#opened = { run, file };
+    try {
+      if (!isComplete) await runJob();
+      await file.write([]);
+      await run.log.recordArchive({ bytes: file.fileBytes, isComplete: true });
+      await file.finish();
+    } finally {
+      await this.#queue.catch(() => undefined);
+      await file.close();
+    }
+  }
+
+  save(images: readonly ZnodeBeforeImage[]): Promise<void> {
+    invariant(this.#opened !== null, 'the archive is not open');
+    const { run, file } = this.#opened;
+    this.#queue = this.#queue.then(async () => {
+      await file.write(this.#toRecords(run, images));
+      await run.log.recordArchive({ bytes: file.fileBytes, isComplete: false });
+    });
+    return this.#queue;
+  }
+
+  #toRecords(run: TransferJobRun, images: readonly ZnodeBeforeImage[]): NodeRecord[] {
+    const records = new Map<string, NodeRecord>();
+    for (const image of images) {
+      const { data, acl, aclMasked, kind, ttlMs } = image;
+      const path = this.#toArchivePath(image);
+      const stat = image.action === 'create' ? null : image.stat;
+      // The data and the ACL of one znode have an image each, but share a line.
+      const write = { ...records.get(path)?.write, ...toArchivedWrite(image) };
+      const record = { path, data, acl, aclMasked, kind, ttlMs, stat, changed: false, write };
+      records.set(path, record);
+      if (stat !== null) run.cautions.recordExported('/', { ...record, path: toRelativePath('/', image.path) });
+    }
+    return [...records.values()];
+  }
+
+  #toArchivePath({ path, action }: ZnodeBeforeImage): string {
+    const spec = this.#spec;
+    if (spec.kind !== 'move') return toRelativePath((spec.kind === 'delete' ? spec.at : spec.to).path, path);
+    // A move deletes only in its source, and writes only in its target.
+    const side = action === 'delete' ? 'from' : 'to';
+    const relative = toRelativePath(spec[side].path, path);
+    return `${MOVE_ARCHIVE_SUBTREES[side]}${relative === '' ? '' : '/'}${relative}`;
+  }
+}
+
+function toArchivedWrite({ action, after, again }: ZnodeBeforeImage): ArchivedWrite {
+  const hash = after ?? undefined;
+  if (action === 'setAcl') return { action: 'update', aclHash: hash, retry: again };
+  return { action: action === 'setData' ? 'update' : action, dataHash: hash, retry: again };
+}

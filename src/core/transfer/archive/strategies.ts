@@ -1,0 +1,73 @@
+/** Adapts the write strategies to jobs that write or import a change archive. */
+
+import { hashAcl, hashNodeData } from '../hashes.ts';
+import type { TransferPlatformUtils } from '../ports.ts';
+import { findNodeDifferences, type ArchivedWrite, type NodeRecord } from '../record.ts';
+import { isSkippedEntry } from '../source.ts';
+import { createSkipDecision, type WriteDecisionRules } from '../write/decide.ts';
+import { createCopyStrategy, type NodeWriteStrategy, type WriteStrategyResult } from '../write/strategy.ts';
+
+const skip = (reason: string, message: string, blocks: boolean): WriteStrategyResult => ({
+  decision: createSkipDecision(reason, message, blocks),
+  want: null,
+});
+
+/** Makes a strategy keep the znodes that it would delete without reading them. */
+export function keepUnreadableZnodes(strategy: NodeWriteStrategy): NodeWriteStrategy {
+  return {
+    ...strategy,
+    choose(path, a, b, isOwnChange) {
+      const choice = strategy.choose(path, a, b, isOwnChange);
+      return choice?.decision.action === 'remove' && b !== null && isSkippedEntry(b)
+        ? skip('unreadable', 'the znode is unreadable, so it cannot be archived', true)
+        : choice;
+    },
+  };
+}
+
+/**
+ * Creates the strategy that reverts the writes in a change archive. The policy `unchanged` reverts a znode only if it
+ * still holds what the archived job wrote. `removeExtra` deletes only the znodes that the archived job created.
+ */
+export function createRestoreStrategy(rules: WriteDecisionRules, tools: TransferPlatformUtils): NodeWriteStrategy {
+  const copy = createCopyStrategy(rules);
+  const overwrite = createCopyStrategy({ ...rules, policy: 'overwrite' });
+  const keepsLaterChanges = rules.policy === 'unchanged';
+  const skipChanged = (blocks: boolean): WriteStrategyResult =>
+    skip('changed', 'the znode has changed since the archive was written', blocks);
+  return {
+    ...copy,
+    choose(path, a, b, isOwnChange) {
+      if (a === null || isSkippedEntry(a)) return copy.choose(path, a, b, isOwnChange);
+      const { write } = a;
+      const current = b === null || isSkippedEntry(b) ? null : b;
+      if (write?.action === 'create') {
+        const isChanged = current !== null && hashNodeData(tools, current.data) !== write.dataHash;
+        return rules.removeExtra && keepsLaterChanges && isChanged
+          ? skipChanged(false)
+          : copy.choose(path, null, b, false);
+      }
+      if (b === null && keepsLaterChanges && (a.implied === true || write?.action === 'update'))
+        return skipChanged(true);
+      if (write === undefined || current === null)
+        return copy.choose(path, a.acl === null && b === null ? { ...a, defaultAcl: true } : a, b, isOwnChange);
+      const want = selectWrittenParts(a, write, current);
+      const isAsWritten = findNodeDifferences(want, current, false).every((difference) =>
+        difference === 'data'
+          ? hashNodeData(tools, current.data) === write.dataHash
+          : current.acl !== null && hashAcl(tools, current.acl) === write.aclHash,
+      );
+      return (keepsLaterChanges && isAsWritten ? overwrite : copy).choose(path, want, current, isOwnChange);
+    },
+  };
+}
+
+/** Returns the state to restore. If the archived job wrote only the data or only the ACL, the other part stays. */
+function selectWrittenParts(old: NodeRecord, write: ArchivedWrite, current: NodeRecord): NodeRecord {
+  if (write.action === 'delete') return old;
+  return {
+    ...old,
+    ...(write.dataHash === undefined && { data: current.data }),
+    ...(write.aclHash === undefined && { acl: null, defaultAcl: true }),
+  };
+}

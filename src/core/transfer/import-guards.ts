@@ -1,0 +1,104 @@
+/**
+ * Ensures that importing an export at the path that it came from changes nothing, or is refused. A file can differ from
+ * its subtree in three ways: its paths start at another root, it omits znodes, or its format loses information.
+ */
+
+import { jobMessages } from '../messages/jobs.ts';
+import { UsageError } from '../model/errors.ts';
+import { MOVE_ARCHIVE_SUBTREES } from './format/layout.ts';
+import { isInRelativeSubtree, splitRelativePath, toAbsolutePath } from './relative-path.ts';
+import { isSkippedEntry, type ExportFileMetadata, type ValidatedExportFile } from './source.ts';
+import { formatZkuiLine } from './third-party/zkui-line.ts';
+import { createSkipDecision } from './write/decide.ts';
+import type { NodeWriteStrategy } from './write/strategy.ts';
+
+export interface ImportPlacement {
+  /** The imported subtree, relative to the file's root. */
+  readonly below: string;
+  readonly chroot: string;
+  /** The absolute path of the target, without the chroot. */
+  readonly target: string;
+  readonly removeExtra: boolean;
+}
+
+/** @throws UsageError BadOptions if the import would nest a subtree in itself, or delete what was never exported. */
+export async function validateImport(file: ValidatedExportFile, placement: ImportPlacement): Promise<void> {
+  const { below, target, removeExtra } = placement;
+  const { format, changes, isPartial, exportedSubtree } = file.metadata;
+  if (changes === 'move' && below === '')
+    throw new UsageError('BadOptions', jobMessages.importMoveArchive(MOVE_ARCHIVE_SUBTREES));
+  if (format !== 'zooscope' && below === '') await validateThirdPartyRoot(file, placement);
+  if (!removeExtra) return;
+  if (exportedSubtree !== undefined && exportedSubtree !== below && isInRelativeSubtree(exportedSubtree, below)) {
+    const rest = splitRelativePath(exportedSubtree).slice(splitRelativePath(below).length);
+    throw createOutsideExportError(exportedSubtree, toAbsolutePath(target, rest.join('/')));
+  }
+  if (isPartial === true && !(await hasAllChildren(file, below)))
+    throw new UsageError('BadOptions', jobMessages.importPartial());
+}
+
+const createOutsideExportError = (subtree: string, target: string): UsageError =>
+  new UsageError('BadOptions', jobMessages.importOutsideExport({ subpath: `/${subtree}`, target }));
+
+/** The paths in these formats include the name of the exported znode, and in most of them its ancestors too. */
+async function validateThirdPartyRoot(file: ValidatedExportFile, placement: ImportPlacement): Promise<void> {
+  const { chroot, target, removeExtra } = placement;
+  const { format, exportedSubtree } = file.metadata;
+  if (exportedSubtree === '' && target === '/') return;
+  const paths: string[] = [];
+  for await (const batch of file.records()) {
+    // zk_shell can store a subtree at the file's root. Its paths are then relative, as in Zooscope's own format.
+    if (batch[0]?.path === '' && batch[0].implied !== true) return;
+    for (const { path } of batch) paths.push(path);
+  }
+  // The export may have used any chroot, so every suffix of the target's path on the server is a candidate.
+  const names = `${chroot}${target}`.split('/').filter((name) => name !== '');
+  for (const suffix of names.map((_, index) => names.slice(index).join('/'))) {
+    if (!paths.includes(suffix)) continue;
+    const isWholeFile = paths.every((path) => isInRelativeSubtree(path, suffix) || isInRelativeSubtree(suffix, path));
+    if (!isWholeFile && !(removeExtra && target === `/${suffix}`)) continue;
+    const nested = toAbsolutePath(target, suffix);
+    throw new UsageError('BadOptions', jobMessages.importNested({ subpath: `/${suffix}`, target, nested }));
+  }
+  if (!removeExtra || exportedSubtree !== undefined) return;
+  // The file does not say what was exported. It may be any znode on the chain that leads to the first branch.
+  const last = paths.at(-1) ?? '';
+  const branch = paths.findIndex((path) => !isInRelativeSubtree(last, path));
+  const common = paths[branch < 0 ? Math.max(1, paths.length - 2) : branch - 1] ?? '';
+  const subtree = format === 'zoonavigator' ? (paths[1] ?? '') : common;
+  if (subtree !== '') throw createOutsideExportError(subtree, toAbsolutePath(target, subtree));
+}
+
+/** Whether the stats prove that a subtree of a partial export is complete. */
+async function hasAllChildren(file: ValidatedExportFile, below: string): Promise<boolean> {
+  let missing = 0;
+  for await (const batch of file.records()) {
+    for (const { path, stat } of batch) {
+      if (!isInRelativeSubtree(path, below)) continue;
+      if (stat === null) return false;
+      missing += stat.numChildren - (path === below ? 0 : 1);
+    }
+  }
+  return missing === 0;
+}
+
+/** Makes a strategy ignore the differences that only result from what the file's format cannot store. */
+export function ignoreFormatLosses(
+  strategy: NodeWriteStrategy,
+  format: ExportFileMetadata['format'] | undefined,
+): NodeWriteStrategy {
+  if (format !== 'zkui' && format !== 'zoonavigator') return strategy;
+  return {
+    ...strategy,
+    choose(path, a, b, isOwnChange) {
+      if (b === null || isSkippedEntry(b)) return strategy.choose(path, a, b, isOwnChange);
+      const mayBeNull = a !== null && !isSkippedEntry(a) && a.data?.length === 0 && b.data === null;
+      const choice = strategy.choose(path, mayBeNull ? { ...a, data: null } : a, b, isOwnChange);
+      if (format !== 'zkui' || choice?.decision.action !== 'remove') return choice;
+      const line = formatZkuiLine(`/${path}`, b.data);
+      if (!('unfit' in line)) return choice;
+      const message = 'the zkui format cannot store this znode, so it is not deleted';
+      return { decision: createSkipDecision(line.unfit, message, true), want: null };
+    },
+  };
+}
