@@ -59,6 +59,24 @@ describeWithPrerequisites(['chromium', 'java', 'zookeeper', 'kazoo'], 'safe tran
     expect([unwritableHome.code, parseFinalJsonReport(unwritableHome)['state']]).toEqual([2, 'refused']);
   });
 
+  test('a zkui export is not nested in the znode that it came from', async () => {
+    await suite.other.create('/shop');
+    await suite.other.create('/shop/key', 'v');
+    const file = join(options.home, 'shop.txt');
+    await runCliCommand(options, 'export', address(), '/shop', '--format', 'zkui', '-o', file);
+    const { page, app } = await suite.open();
+    await getTreeRow(page, '/shop').waitFor();
+    await clickTreeRowMenuItem(page, '/shop', 'Import here…');
+    const dialog = page.getByRole('dialog');
+    await dialog.getByLabel('File on this machine').fill(file);
+    await dialog.getByText(/^zkui export/).waitFor();
+    await dialog.getByRole('button', { name: '/shop' }).click();
+    await dialog.getByRole('button', { name: 'Preview' }).click();
+    await dialog.getByText('would write to /shop/shop').waitFor();
+    await captureScreenshotVariants(app, page, 'transfer-nested-import');
+    expect(await suite.other.children('/shop')).toEqual(['key']);
+  });
+
   test('a preview warns about ACLs, and undo deletes what the copy created', async () => {
     const { other } = suite;
     await other.create('/from');

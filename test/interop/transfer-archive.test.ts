@@ -68,8 +68,7 @@ describeWithPrerequisites(['java', 'zookeeper', 'kazoo'], 'archives and round tr
         NODE: process.execPath,
         CLI: join(import.meta.dirname, '../../bin/zooscope.js'),
       };
-      const DBG = await promisify(execFile)('/bin/sh', ['-ec', script], { env });
-      console.log(out, err, DBG);
+      await promisify(execFile)('/bin/sh', ['-ec', script], { env });
       expect(await dump(`/${verb}`)).toEqual(before);
     },
   );

@@ -27,7 +27,7 @@ export const jobMessages = defineMessages('job', {
   archiveLost:
     'cannot resume the job, because {file}.part is missing or damaged. Move that file back, or restart the job with another archive',
   importNested:
-    'the paths in the file already include {subpath}, so importing it at {target} would write to {nested}. Use --subpath {subpath}, or open the file in the app and copy {subpath} to the target',
+    'the paths in the file already include {subpath}, so importing it at {target} would write to {nested}. If {subpath} in the file is the target itself, use --subpath {subpath}, or open the file in the app and copy {subpath} to the target',
   importOutsideExport:
     'cannot delete extra znodes, because the file covers only a part of the target. Import it at {target} with --subpath {subpath}, or open the file in the app and copy {subpath}',
   importPartial:

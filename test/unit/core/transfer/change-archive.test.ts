@@ -1,5 +1,6 @@
 /** Tests that importing the archive of a job reverts that job, wherever it stopped. */
 
+import { readFileSync } from 'node:fs';
 import { describe, expect, test } from 'vitest';
 import { encodeUtf8 } from '../../../../src/core/base/utf8.ts';
 import { OPEN_ACL } from '../../../../src/core/model/acl.ts';
@@ -7,6 +8,8 @@ import { CreateMode } from '../../../../src/core/model/create-mode.ts';
 import { UsageError } from '../../../../src/core/model/errors.ts';
 import type { ConflictPolicy, JobSpec } from '../../../../src/core/transfer/api.ts';
 import { indexExportFile } from '../../../../src/core/transfer/format/index-file.ts';
+import { validateExportFile } from '../../../../src/core/transfer/format/open.ts';
+import { JobResumeLog } from '../../../../src/core/transfer/job-log.ts';
 import { nodeJsTransferPlatformUtils as tools } from '../../../../src/platform/transfer/tools.ts';
 import {
   createExportFileSubtreeRef,
@@ -224,4 +227,18 @@ test('the archive of a move can be browsed, but is imported one side at a time',
   const paths = ['destination', 'destination/p0/data', 'destination/p0/src', 'source/p0/src'];
   expect(paths.map((path) => index.find(path) !== null)).toEqual([true, true, false, true]);
   expect((await importArchive(ensemble, file)).end.failure?.message).toContain('--subpath /source');
+});
+
+test('the stored samples of an archive, its job log and a partial export open', async () => {
+  const read = (name: string) => readFileSync(new URL(`../../../vectors/stored/5dbc9f45/${name}`, import.meta.url));
+  const ensemble = createTrees(1);
+  await runTransferJob(createSpec(ensemble, 'move', new MemoryExportFile()));
+  await restore(ensemble, 'move', new MemoryExportFile(read('move-archive.jsonl')));
+  expect(ensemble.dump('/')).toEqual(createTrees(1).dump('/'));
+  const lines = read('engine.log').toString().trimEnd().split('\n');
+  const log = new JobResumeLog(new MemoryAppendLog(lines), (JSON.parse(lines[0] ?? '') as { work: string }).work);
+  await log.open();
+  expect(log.archive.isComplete).toBe(true);
+  const selection = await validateExportFile(new MemoryExportFile(read('selection.jsonl')), tools, () => undefined);
+  expect(selection.metadata.isPartial).toBe(true);
 });

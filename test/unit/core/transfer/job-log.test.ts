@@ -115,6 +115,7 @@ describe('JobResumeLog', () => {
     const file = new MemoryAppendLog();
     const log = new JobResumeLog(file, 'work');
     await log.open();
+    await log.recordArchive({ bytes: 7, isComplete: false });
     let maxSize = 0;
     for (let round = 0; round < 120; round++) {
       const name = (i: number): string => `${String(round).padStart(4, '0')}-${i}-${'n'.repeat(150)}`;
@@ -124,8 +125,8 @@ describe('JobResumeLog', () => {
       maxSize = Math.max(maxSize, await file.size());
     }
     expect(maxSize).toBeLessThan(5 * 1024 * 1024);
-    const { checkpoint: last } = await new JobResumeLog(new MemoryAppendLog(file.lines), 'work').open();
-    expect(last?.at).toBe('0119-9');
+    const reopened = new JobResumeLog(new MemoryAppendLog(file.lines), 'work');
+    expect([(await reopened.open()).checkpoint?.at, reopened.archive.bytes]).toEqual(['0119-9', 7]);
   });
 
   test.each([

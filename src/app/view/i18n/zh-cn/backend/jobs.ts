@@ -24,7 +24,7 @@ export const job: BackendTranslations<typeof jobMessages> = {
     filterByKind: '服务器将容器节点和 TTL 节点报告为持久节点，因此无法按这两种类型筛选。请移除该条件',
     archiveLost: '{file}.part 不存在或已损坏，无法继续任务。请将该文件移回原处，或使用其他归档文件重新开始',
     importNested:
-      '文件中的路径已包含 {subpath}，导入到 {target} 会写入 {nested}。请使用 --subpath {subpath}，或在应用中打开该文件并将 {subpath} 复制到目标',
+      '文件中的路径已包含 {subpath}，导入到 {target} 会写入 {nested}。如果文件中的 {subpath} 就是目标本身，请使用 --subpath {subpath}，或在应用中打开该文件并将 {subpath} 复制到目标',
     importOutsideExport:
       '文件只包含目标的一部分，无法删除多余节点。请使用 --subpath {subpath} 导入到 {target}，或在应用中打开该文件并复制 {subpath}',
     importPartial: '导出时略过了未选中或不可读的节点，无法删除多余节点。请在导入时保留多余节点',
