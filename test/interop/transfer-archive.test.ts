@@ -78,7 +78,8 @@ describeWithPrerequisites(['java', 'zookeeper', 'kazoo'], 'archives and round tr
     const hosts = await createTrees('/trip');
     await client.create('/trip/a/null', null);
     const before = await dump('/trip');
-    const [text, single] = [join(options.home, 'a.txt'), `json://${join(options.home, 'single.jsonl')}`];
+    const text = join(options.home, 'a.txt');
+    const single = `json://${join(options.home, 'single.jsonl')}`;
     await run('export', hosts, '/a', '--format', 'zkui', '-o', text);
     await run('sh', hosts, 'cp', '/a', single);
     const mirror = ['--policy', 'overwrite', '--remove-extra'];

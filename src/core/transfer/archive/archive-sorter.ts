@@ -74,7 +74,8 @@ export class ChangeArchiveSorter {
 
   /** Combines two lines of one znode. The later state wins, except where it is only the job's own earlier write. */
   #combine(earlier: NodeRecord, later: NodeRecord): NodeRecord {
-    const [first, second] = [earlier.write, later.write];
+    const first = earlier.write;
+    const second = later.write;
     if (first === undefined || second === undefined) return later;
     const hashes = { dataHash: second.dataHash ?? first.dataHash, aclHash: second.aclHash ?? first.aclHash };
     const extended = { ...earlier, write: { ...first, ...hashes } };

@@ -84,7 +84,8 @@ function crash(
   kind: Kind,
   writes: number,
 ): Promise<{ file: MemoryExportFile; log: MemoryAppendLog }> {
-  const [file, log] = [new MemoryExportFile(), new MemoryAppendLog()];
+  const file = new MemoryExportFile();
+  const log = new MemoryAppendLog();
   return new Promise((resolve, reject) => {
     let left = writes;
     ensemble.after = (operation) => {
@@ -115,7 +116,8 @@ describe.each([
   ['delete', [1, 300, 500]],
 ] as const)('the archive of a %s job', (kind, crashPoints) => {
   test.each([true, false])('restores data, ACLs and existence (acl: %s)', async (acl) => {
-    const [ensemble, file] = [createTrees(3), new MemoryExportFile()];
+    const ensemble = createTrees(3);
+    const file = new MemoryExportFile();
     const before = ensemble.dump('/');
     await runTransferJob(createSpec(ensemble, kind, file), { acl, dryRun: true });
     expect(file.bytes).toHaveLength(0);
@@ -152,7 +154,9 @@ describe.each([
 });
 
 test('a value that another client writes during the job is the one that is restored', async () => {
-  const [ensemble, expected, file] = [createTrees(3), createTrees(3), new MemoryExportFile()];
+  const ensemble = createTrees(3);
+  const expected = createTrees(3);
+  const file = new MemoryExportFile();
   const interfere = (each: FakeTransferEnsemble): void => {
     each.set('/dst/p2/both', encodeUtf8('theirs'));
     each.put('/dst/p2/src', 'theirs');
@@ -181,7 +185,8 @@ test('a resumed job that writes a znode again keeps the original state', async (
 });
 
 test('a restore keeps later changes, unless the policy is overwrite', async () => {
-  const [ensemble, file] = [createTrees(1), new MemoryExportFile()];
+  const ensemble = createTrees(1);
+  const file = new MemoryExportFile();
   await runTransferJob(createSpec(ensemble, 'write', file));
   for (const name of ['acl', 'data', 'src/child']) ensemble.set(`/dst/p0/${name}`, encodeUtf8('later'));
   ensemble.remove('/dst/p0/both');
@@ -212,7 +217,9 @@ test.each([true, false])(
 );
 
 test('a job without writes leaves a valid archive, and resuming it does nothing', async () => {
-  const [ensemble, file, log] = [createTrees(0), new MemoryExportFile(), new MemoryAppendLog()];
+  const ensemble = createTrees(0);
+  const file = new MemoryExportFile();
+  const log = new MemoryAppendLog();
   await runTransferJob(createSpec(ensemble, 'write', file), {}, { log });
   await restore(ensemble, 'write', file);
   expect((await runTransferJob(createSpec(ensemble, 'write', new MemoryExportFile()), {}, { log })).end.state).toBe(
@@ -221,7 +228,8 @@ test('a job without writes leaves a valid archive, and resuming it does nothing'
 });
 
 test('the archive of a move can be browsed, but is imported one side at a time', async () => {
-  const [ensemble, file] = [createTrees(1), new MemoryExportFile()];
+  const ensemble = createTrees(1);
+  const file = new MemoryExportFile();
   await runTransferJob(createSpec(ensemble, 'move', file));
   const index = await indexExportFile(file, tools, undefined, () => undefined);
   const paths = ['destination', 'destination/p0/data', 'destination/p0/src', 'source/p0/src'];
