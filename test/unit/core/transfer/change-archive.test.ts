@@ -238,7 +238,7 @@ test('the archive of a move can be browsed, but is imported one side at a time',
 });
 
 test('the stored samples of an archive, its job log and a partial export open', async () => {
-  const read = (name: string) => readFileSync(new URL(`../../../vectors/stored/5dbc9f45/${name}`, import.meta.url));
+  const read = (name: string) => readFileSync(new URL(`../../../vectors/stored/3499929e/${name}`, import.meta.url));
   const ensemble = createTrees(1);
   await runTransferJob(createSpec(ensemble, 'move', new MemoryExportFile()));
   await restore(ensemble, 'move', new MemoryExportFile(read('move-archive.jsonl')));
