@@ -10,6 +10,8 @@ import { startKazoo, type KazooClient } from '../support/kazoo.ts';
 import { describeWithPrerequisites } from '../support/requirements.ts';
 import type { ServerGroupHandle } from '../support/server-group.ts';
 import { createProfileDraft, pollUntilValueAvailable, startInteropApp } from './services-app.ts';
+import { runCliAndKillAfterZnodeCount, runCliCommand } from './transfer-support.ts';
+import { createTemporaryDirectory, removeTemporaryDirectory } from '../support/process-guard.ts';
 
 const CHILDREN = 200;
 
@@ -161,6 +163,20 @@ t.commit()`;
     await reopen();
     expect((await app.callExpectingFailure('jobs.control', { jobId, action: 'resume' })).code).toBe('OtherEnsemble');
     expect((await count())[1]).toBe(CHILDREN);
+  });
+
+  test('a command does not resume after its address has begun to lead to another ensemble', async () => {
+    const { path, count } = await setUp();
+    const forward = await startForward(production);
+    const options = { home: createTemporaryDirectory('zooscope-targets-') };
+    onTestFinished(() => removeTemporaryDirectory(options.home));
+    const command = ['delete', forward.connectString, path, '-r', '-y'];
+    expect(await runCliAndKillAfterZnodeCount(3, options, ...command, '--rate', '5')).toBe(true);
+    forward.switchTo(development);
+    expect((await runCliCommand(options, ...command, '--resume')).err).toContain('leads to another ensemble');
+    forward.switchTo(production);
+    await runCliCommand(options, ...command, '--resume');
+    expect(await count()).toEqual([0, CHILDREN]);
   });
 
   test('a paused job does not resume after the write period has ended', async () => {

@@ -253,7 +253,7 @@ export class TransferEnsembleConnection {
         } catch (error) {
           if (error instanceof CancelledError && this.signal.aborted) throw error;
           if (error instanceof AuthFailedError || this.#client?.state === 'authFailed') throw error;
-          if (!(error instanceof ZooError) || error.code === 'OtherEnsemble') throw error;
+          if (!(error instanceof ZooError) || ['OtherEnsemble', 'FileFailed'].includes(error.code)) throw error;
           // If the session provider refused to open a session, throw its error. If an existing session has ended, wait
           // and then open a new one.
           if (error.kind === 'usage' && this.#client === null) throw error;

@@ -173,18 +173,11 @@ export const useConnectionsStore = defineStore('connections', () => {
   const list = computed(() => [...byId.value.values()]);
   const liveSessions = computed<ReadonlyMap<string, bigint>>((before) => collectLiveSessions(list.value, before));
 
-  /**
-   * Opens a saved connection.
-   *
-   * @throws ApiError if the call fails.
-   */
-  async function open(profileId: string): Promise<ConnectionState> {
-    const state = await getBackend().call('connections.open', { profileId });
-    // Store the reply only if the store does not have this connection yet. An event may already have delivered a newer
-    // state.
-    if (!byId.value.has(state.connectionId)) upsert(state);
-    return byId.value.get(state.connectionId) ?? state;
-  }
+  /** Stores a reply only if the connection is not known yet, because an event may have delivered a newer state. */
+  const add = (state: ConnectionState): ConnectionState => byId.value.get(state.connectionId) ?? upsert(state);
+  /** Opens a saved connection. @throws ApiError if the call fails. */
+  const open = async (profileId: string): Promise<ConnectionState> =>
+    add(await getBackend().call('connections.open', { profileId }));
 
   const openFile = async (...args: Parameters<typeof readFile>): Promise<ConnectionState> =>
     upsert(await readFile(...args));
@@ -205,7 +198,7 @@ export const useConnectionsStore = defineStore('connections', () => {
    */
   const reopen = async (connectionId: string): Promise<ConnectionState> => {
     const state = await getBackend().call('connections.reopen', { connectionId });
-    return (state.connectionId === connectionId ? undefined : byId.value.get(state.connectionId)) ?? upsert(state);
+    return state.connectionId === connectionId ? upsert(state) : add(state);
   };
   /**
    * Creates the connection's missing chroot znode, so that the connection can be used.

@@ -37,6 +37,7 @@ import {
   type JobWarningPrinter,
 } from './format-warnings.ts';
 import { toTransferJobOptions, prepareTransferJobSpec } from './job-input.ts';
+import { bindEnsembles } from './bind-ensembles.ts';
 
 export interface TransferCliRunOptions {
   readonly command: TransferCommand;
@@ -239,9 +240,10 @@ async function runJob(
   const { command, stderr, terminal } = options;
   const { task, settings } = command;
   const isResuming = folder !== null && folder.interrupted && settings.resume === 'resume';
+  const bound = folder === null ? sides : bindEnsembles(sides, folder.folder, isResuming);
   // This step reads the input files and has no request in flight. A signal can therefore end the process directly, so
   // pass an abort signal that never fires.
-  const jobSpec = await prepareTransferJobSpec(sides, isResuming, { ...options, signal: new AbortController().signal });
+  const jobSpec = await prepareTransferJobSpec(bound, isResuming, { ...options, signal: new AbortController().signal });
   if (!settings.quiet) for (const notice of listWarningsBeforeTransferWrites(command)) stderr(`zooscope: ${notice}\n`);
   if (jobSpec.kind !== 'deleteMatches' || task.verb !== 'delete' || task.yes || settings.dryRun)
     return executeJob(sides, options, jobSpec, folder);

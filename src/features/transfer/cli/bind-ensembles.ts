@@ -1,0 +1,53 @@
+/** Keeps a transfer command on the ensembles on which it started, across new sessions and `--resume`. */
+
+import { readFile, rm } from 'node:fs/promises';
+import { join } from 'node:path';
+import * as v from 'valibot';
+import { EnsembleFingerprint } from '../../../app/contract/target.ts';
+import {
+  contradictsFingerprint,
+  readEnsembleFingerprint,
+} from '../../../app/service/connections/ensemble-fingerprint.ts';
+import { joinMessages } from '../../../core/base/keyed-message.ts';
+import { jobMessages } from '../../../core/messages/jobs.ts';
+import { UsageError } from '../../../core/model/errors.ts';
+import { toFileError } from '../../../platform/files/file-error.ts';
+import { replaceFileAtomically } from '../../../platform/files/json-file-store.ts';
+import type { TransferSourceAndTarget } from './transfer-sides.ts';
+
+/** Returns undefined if there is none, as in the job folder of an older release. */
+const loadFingerprint = (file: string): Promise<EnsembleFingerprint | undefined> =>
+  readFile(file, 'utf8')
+    .then((text) => v.parse(EnsembleFingerprint, JSON.parse(text)))
+    .catch(() => undefined);
+
+/** Makes each side store its ensemble's fingerprint in the job folder, and check later sessions against it. */
+export function bindEnsembles(
+  sides: TransferSourceAndTarget,
+  folder: string,
+  isResuming: boolean,
+): TransferSourceAndTarget {
+  return {
+    ...sides,
+    async createSource(side, which) {
+      const source = await sides.createSource(side, which);
+      const file = join(folder, `fingerprint-${which.toLowerCase()}.json`);
+      if (!isResuming) await rm(file, { force: true });
+      let fingerprint = await loadFingerprint(file);
+      return {
+        ...source,
+        async verify(client) {
+          if (await contradictsFingerprint(client, fingerprint)) {
+            const parts = [jobMessages.targetReplaced({ now: source.name }), 'To start over there, use --restart'];
+            throw new UsageError('OtherEnsemble', joinMessages('sentence', parts));
+          }
+          if (fingerprint !== undefined) return;
+          fingerprint = await readEnsembleFingerprint(client);
+          await replaceFileAtomically(file, JSON.stringify(fingerprint ?? null)).catch((error: unknown) => {
+            throw toFileError(file, error);
+          });
+        },
+      };
+    },
+  };
+}
