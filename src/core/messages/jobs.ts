@@ -11,6 +11,8 @@ export const jobMessages = defineMessages('job', {
   systemPath: 'cannot write to {path}, which is reserved for ZooKeeper',
   deleteRoot: 'the root znode cannot be deleted. Delete its children instead',
   moveRoot: 'the root znode cannot be moved. Move its children instead',
+  mayBeSameEnsemble:
+    'both sides appear to be the same ensemble, so {overlap}. If they are different ensembles, use export and import',
   targetIsSource: 'the target {target} is the same znode as the source. Select another target',
   targetInSource: 'the target {target} is inside the source {source}. Select a target outside the source',
   sourceInTarget:

@@ -1,55 +1,104 @@
 /**
- * Determines whether two connect strings lead to the same ensemble, even if they list different servers or host names.
- * If the check is inconclusive, it reports the same ensemble. That is the safe result, because an undetected move of a
- * subtree onto itself would delete the data.
+ * Looks for evidence that two connections lead to different ensembles, without writing to either. Addresses prove
+ * nothing, because one ensemble has several servers and host names.
  */
 
 import { getStatIfReadable } from '../client/znode-existence.ts';
 import type { Stat } from '../model/stat.ts';
-import { getParentPath } from '../model/znode-path.ts';
-import type { LiveSubtreeRef } from './api.ts';
+import { isInSubtree, listPathsFromRoot } from '../model/znode-path.ts';
+import { cancellableSleep } from '../tasks/cancel.ts';
 import { TransferEnsembleConnection } from './endpoint.ts';
 import { getPathWithChroot, type SubtreeLocation } from './path-guards.ts';
 
+/** `sync` is not a quorum operation, so a leader can reply before it applies a commit that a follower has applied. */
+const CATCH_UP_MS = 250;
+
 /** A subtree, together with the connection to its ensemble. */
-export interface SubtreeOnEnsemble {
+export interface SubtreeOnEnsemble extends SubtreeLocation {
   readonly endpoint: TransferEnsembleConnection;
-  readonly side: LiveSubtreeRef;
+}
+
+/** Null for a missing znode, and undefined for an unreadable one. */
+type SampledStat = Stat | null | undefined;
+
+interface EnsembleSample {
+  readonly zxid: bigint;
+  readonly stats: readonly SampledStat[];
+  readonly isReadOnly: boolean;
 }
 
 /**
- * Connects `from`, and checks whether `from` and `to` lead to the same ensemble.
+ * Returns false only if the two sides disagree in a way in which two servers of one ensemble cannot. Throws the same
+ * errors as `endpoint.read`.
  *
- * The check has three steps:
- * 1. Read the current zxid through `to`.
- * 2. Open the session of `from`, and read the zxid through it.
- * 3. Read the zxid through `to` again.
- *
- * Opening a session is a transaction. In a single ensemble, the second zxid is therefore higher than the first, and the
- * third is at least as high as the second. With localSessionsEnabled, opening a session is not a transaction, so the
- * stat of a znode is compared instead.
- *
- * Throws the same errors as `endpoint.prepare()`.
- *
- * @param from Must not be connected yet, unless it shares the session of `to`.
+ * @param removesNodes Whether the job deletes znodes. If so, a server that may only be lagging is no evidence.
  */
-export async function isSameEnsemble(from: SubtreeOnEnsemble, to: SubtreeOnEnsemble): Promise<boolean> {
-  if (from.endpoint === to.endpoint) return true;
-  const before = await readSyncedZxid(to);
-  await from.endpoint.prepare();
-  if (from.endpoint.capabilities.product !== to.endpoint.capabilities.product) return false;
-  const between = await readSyncedZxid(from);
-  const after = await readSyncedZxid(to);
-  if (between !== before) return before < between && between <= after;
-  // The zxids are equal. Either these are two ensembles with the same zxid by coincidence, or this ensemble uses local
-  // sessions, which need no transaction. To tell the cases apart, open another session and check whether the zxid
-  // advances.
+export async function mayBeSameEnsemble(
+  from: SubtreeOnEnsemble,
+  to: SubtreeOnEnsemble,
+  removesNodes: boolean,
+): Promise<boolean> {
+  if (await haveLastingDifference(from, to, removesNodes)) return false;
+  // An ensemble and its restored backup can be identical. A session advances the zxid of only one of them, unless it
+  // is a local session.
   await openTemporarySession(from);
-  const now = await readSyncedZxid(from);
-  return now === between ? sessionsSeeSameZnode(from, to) : now <= (await readSyncedZxid(to));
+  return !(await haveLastingDifference(from, to, removesNodes));
 }
 
-const readSyncedZxid = ({ endpoint, side }: SubtreeOnEnsemble): Promise<bigint> => endpoint.getSyncedZxid(side.path);
+/** Reads the sides in turns, twice, so that another client's write cannot look like a difference. */
+async function haveLastingDifference(
+  from: SubtreeOnEnsemble,
+  to: SubtreeOnEnsemble,
+  removesNodes: boolean,
+): Promise<boolean> {
+  const paths = listCommonPaths([from, to]);
+  const source = await readSample(from, paths);
+  const target = await readSample(to, paths);
+  if (removesNodes) await cancellableSleep(from.endpoint.clock, CATCH_UP_MS, from.endpoint.signal);
+  const laterSource = await readSample(from, paths);
+  const laterTarget = await readSample(to, paths);
+  const samples = [source, target, laterSource, laterTarget];
+  if (removesNodes && samples.some(({ isReadOnly }) => isReadOnly)) return false;
+  return (
+    lacksTransaction(laterTarget, source.zxid) ||
+    lacksTransaction(laterSource, target.zxid) ||
+    paths.some((_path, index) => areDifferentZnodes(samples.map(({ stats }) => stats[index])))
+  );
+}
+
+/**
+ * A zxid with the counter 0 is not a transaction. A new leader reports it (Leader.lead), while its followers report
+ * the last zxid of an earlier epoch until the next write.
+ */
+const lacksTransaction = (sample: EnsembleSample, zxid: bigint): boolean =>
+  BigInt.asUintN(32, zxid) !== 0n && sample.zxid < zxid;
+
+function areDifferentZnodes(stats: readonly SampledStat[]): boolean {
+  if (stats.includes(undefined)) return false;
+  const [source, target, laterSource, laterTarget] = stats;
+  const isStable = (field: keyof Stat): boolean =>
+    source?.[field] === laterSource?.[field] && target?.[field] === laterTarget?.[field];
+  const differs = (field: keyof Stat): boolean => isStable(field) && source?.[field] !== target?.[field];
+  // Unlike a zxid, the number of children can change and then change back.
+  return differs('czxid') || differs('ctime') || (differs('numChildren') && isStable('pzxid'));
+}
+
+/** Returns the server-side paths of the subtrees' roots and their ancestors, as far as they are inside both chroots. */
+function listCommonPaths(sides: readonly SubtreeLocation[]): string[] {
+  const paths = new Set(sides.flatMap((side) => ['/', ...listPathsFromRoot(getPathWithChroot(side))]));
+  return [...paths].filter((path) => sides.every(({ client }) => isInSubtree(path, client.chroot || '/')));
+}
+
+async function readSample({ endpoint, path }: SubtreeOnEnsemble, paths: readonly string[]): Promise<EnsembleSample> {
+  const zxid = await endpoint.getSyncedZxid(path);
+  const isReadOnly = (await endpoint.client()).state === 'connectedReadOnly';
+  const stats: SampledStat[] = [];
+  for (const each of paths)
+    stats.push(
+      await endpoint.read('read', (client) => getStatIfReadable(client, each.slice(client.chroot.length) || '/')),
+    );
+  return { zxid, stats, isReadOnly };
+}
 
 async function openTemporarySession({ endpoint: { source, clock, signal } }: SubtreeOnEnsemble): Promise<void> {
   const endpoint = new TransferEnsembleConnection(source, clock, signal);
@@ -58,49 +107,4 @@ async function openTemporarySession({ endpoint: { source, clock, signal } }: Sub
   } finally {
     await endpoint.close();
   }
-}
-
-async function sessionsSeeSameZnode(from: SubtreeOnEnsemble, to: SubtreeOnEnsemble): Promise<boolean> {
-  const [a, b] = await Promise.all([getLocation(from), getLocation(to)]);
-  const realA = getPathWithChroot(a);
-  const realB = getPathWithChroot(b);
-  // Look for a znode that both sessions can see. Start with the longer of the two paths, because only that path can be
-  // inside both chroots.
-  for (
-    let path: string | null = realA.length > realB.length ? realA : realB;
-    path !== null;
-    path = getParentPath(path)
-  ) {
-    if (!isInsideChroot(a, path) || !isInsideChroot(b, path)) return true;
-    const [sourceStat, targetStat] = await Promise.all([readStat(from, a, path), readStat(to, b, path)]);
-    if ((sourceStat === null) !== (targetStat === null)) return false;
-    // If the znode is missing on both sides, or hidden from one session, compare its parent instead.
-    if (sourceStat && targetStat) return isSameStat(sourceStat, targetStat);
-  }
-  return true;
-}
-
-const getLocation = async ({ endpoint, side }: SubtreeOnEnsemble): Promise<SubtreeLocation> => ({
-  client: await endpoint.client(),
-  path: side.path,
-});
-
-const isInsideChroot = ({ client: { chroot } }: SubtreeLocation, path: string): boolean =>
-  path === chroot || path.startsWith(`${chroot}/`);
-
-/** @returns The stat, null if the znode does not exist, or undefined if the session may not see it. */
-function readStat(
-  { endpoint }: SubtreeOnEnsemble,
-  { client: { chroot } }: SubtreeLocation,
-  path: string,
-): Promise<Stat | null | undefined> {
-  return endpoint.read('read', (client) =>
-    getStatIfReadable(client, path === chroot ? '/' : path.slice(chroot.length)),
-  );
-}
-
-function isSameStat(a: Stat, b: Stat): boolean {
-  return (
-    a.czxid === b.czxid && a.ctime === b.ctime && a.mzxid === b.mzxid && a.mtime === b.mtime && a.pzxid === b.pzxid
-  );
 }

@@ -46,6 +46,8 @@ export async function runMoveJob(
     run.begin('verifying', run.meter.nodes);
     run.checkpoint(null, [], null);
     await verifyCopy(run, spec.from, spec.to);
+    // A server that was cut off from its ensemble can pass the first check, and a znode always equals itself.
+    await validateWriteTarget(run, spec.from, spec.to, true);
   }
   const at = phase === 'removing' ? from : null;
   run.begin('removing', run.meter.nodes, at?.nodes ?? 0);

@@ -4,6 +4,7 @@
  */
 
 import { znodeExists } from '../../client/znode-existence.ts';
+import { jobMessages } from '../../messages/jobs.ts';
 import { hasMaskedDigest } from '../../model/acl.ts';
 import { UsageError } from '../../model/errors.ts';
 import { getParentPath } from '../../model/znode-path.ts';
@@ -21,7 +22,7 @@ import {
 } from '../read-subtree.ts';
 import { describeSubtreeOverlap, throwIfSystemPath, haveCommonServer } from '../path-guards.ts';
 import type { TransferJobRun } from '../run.ts';
-import { isSameEnsemble } from '../same-ensemble.ts';
+import { mayBeSameEnsemble } from '../same-ensemble.ts';
 import { isSkippedEntry, replaceNullData, type ZnodeRecordOrSkippedEntry } from '../source.ts';
 import { LiveSubtreeWalker } from '../walk/live-walk.ts';
 import { DestinationZnodeLookup } from '../walk/target-lookup.ts';
@@ -66,7 +67,7 @@ export async function validateWriteTarget(
     await assertNoOverlap(run, from, to, removesNodes, only);
 }
 
-/** @throws UsageError IntoItself if the source and the target overlap in the same ensemble. */
+/** @throws UsageError IntoItself if the source and the target overlap, and may be in the same ensemble. */
 async function assertNoOverlap(
   run: TransferJobRun,
   from: LiveSubtreeRef,
@@ -74,24 +75,20 @@ async function assertNoOverlap(
   removesNodes: boolean,
   only: readonly SelectedTransferZnode[] | null,
 ): Promise<void> {
-  const ends = [
-    { endpoint: run.endpoint(from), side: from },
-    { endpoint: run.endpoint(to), side: to },
-  ] as const;
-  const target = { client: await run.prepare(to), path: to.path };
-  // `isSameEnsemble` must observe the creation of the source's session. So call it before any other code connects to
-  // the source.
-  const same = await isSameEnsemble(...ends);
-  const source = { client: await run.prepare(from), path: from.path };
-  const inOneNetwork = ends[0].endpoint.source.network === ends[1].endpoint.source.network;
-  if (!same && !(inOneNetwork && haveCommonServer(source, target))) return;
+  const target = { endpoint: run.endpoint(to), client: await run.prepare(to), path: to.path };
+  const source = { endpoint: run.endpoint(from), client: await run.prepare(from), path: from.path };
+  const isSame =
+    from.source === to.source || (from.source.network === to.source.network && haveCommonServer(source, target));
   for (const relative of listSelectedRoots(only)) {
     const overlap = describeSubtreeOverlap(
       { ...source, path: toAbsolutePath(source.path, relative) },
       { ...target, path: toAbsolutePath(target.path, relative) },
       removesNodes,
     );
-    if (overlap !== null) throw new UsageError('IntoItself', overlap);
+    if (overlap === null) continue;
+    if (isSame) throw new UsageError('IntoItself', overlap);
+    if (!(await mayBeSameEnsemble(source, target, removesNodes))) return;
+    throw new UsageError('IntoItself', jobMessages.mayBeSameEnsemble({ overlap }));
   }
 }
 

@@ -604,7 +604,7 @@ describe('a znode that another client deletes and recreates during a job', () =>
     }
     let steps = 0;
     target.after = (operation, path) => {
-      if (operation !== 'exists' || path !== '/a' || steps++ > 0) return;
+      if (operation !== 'exists' || path !== '/a' || !target.requests.has('getACL') || steps++ > 0) return;
       target.remove('/a/y');
       target.put('/a/y', 'new');
     };

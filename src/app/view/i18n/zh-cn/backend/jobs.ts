@@ -12,6 +12,7 @@ export const job: BackendTranslations<typeof jobMessages> = {
     systemPath: '{path} 是 ZooKeeper 的保留路径，不能写入',
     deleteRoot: '不能删除根节点，请改为删除根节点的子节点',
     moveRoot: '不能移动根节点，请改为移动根节点的子节点',
+    mayBeSameEnsemble: '两端似乎是同一个集群，因此{overlap}。如果确为不同集群，请使用导出和导入',
     targetIsSource: '目标 {target} 与源是同一个节点，请选择其他目标',
     targetInSource: '目标 {target} 位于源 {source} 之内，请选择源子树之外的目标',
     sourceInTarget: '源 {source} 位于目标 {target} 之内，而此任务会删除目标中的节点，可能误删源节点。请选择其他目标',

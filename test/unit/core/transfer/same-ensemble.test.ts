@@ -1,0 +1,57 @@
+/** Tests that a move onto itself is refused although the two servers seem to differ. */
+
+import { expect, test } from 'vitest';
+import type { ZooKeeper } from '../../../../src/core/client/api.ts';
+import {
+  createLiveEnsembleSubtreeRef,
+  createSeededRandom,
+  FakeTransferEnsemble,
+  runTransferJob,
+} from './engine-helpers.ts';
+
+/** Shifts the zxids that a session's `sync` reports. */
+function reportZxid(client: ZooKeeper, change: (zxid: bigint) => bigint): void {
+  const sync = client.sync.bind(client);
+  client.sync = (path) => sync(path).then((reply) => ({ ...reply, zxid: change(reply.zxid) }));
+}
+
+const SERVERS: Record<string, (client: ZooKeeper, ensemble: FakeTransferEnsemble) => void> = {
+  'has just become the leader': (client) => reportZxid(client, () => 0x2_0000_0000n),
+  'lags during the first check': (client) => {
+    let syncs = 0;
+    reportZxid(client, (zxid) => (++syncs <= 2 ? zxid - 1n : zxid));
+  },
+  'is outdated and read-only': (client) => {
+    Object.defineProperty(client, 'lastZxid', { get: () => 1n, set: () => undefined });
+  },
+  'gets a write between all requests': (_client, ensemble) => {
+    ensemble.after = () => ensemble.put(`/other-${ensemble.zxid}`);
+  },
+};
+
+test.each(Object.keys(SERVERS))('a move onto itself is refused if the target server %s', async (name) => {
+  const ensemble = Object.assign(new FakeTransferEnsemble(createSeededRandom(1)), { sessionsUseZxids: false });
+  ensemble.put('/app', 'kept');
+  const alias = ensemble.source({ host: 'alias' });
+  const open: typeof alias.open = async (...args) => {
+    const client = await alias.open(...args);
+    SERVERS[name]!(client, ensemble);
+    return name.endsWith('read-only') ? asReadOnly(client) : client;
+  };
+  const { end } = await runTransferJob({
+    kind: 'move',
+    from: createLiveEnsembleSubtreeRef(ensemble.source(), '/app'),
+    to: createLiveEnsembleSubtreeRef({ ...alias, open }, '/app'),
+    policy: 'overwrite',
+  });
+  expect([end.failure?.code, ensemble.nodes.has('/app')]).toEqual(['IntoItself', true]);
+});
+
+/** The fake session answers requests only in the state `connected`, so only its callers may see another state. */
+const asReadOnly = (client: ZooKeeper): ZooKeeper =>
+  new Proxy(client, {
+    get(target, key): unknown {
+      const value: unknown = key === 'state' ? 'connectedReadOnly' : Reflect.get(target, key);
+      return typeof value === 'function' ? value.bind(target) : value;
+    },
+  });
