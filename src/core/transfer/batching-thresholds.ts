@@ -9,8 +9,6 @@ export const BATCHING_THRESHOLDS = {
   deletesBeforeBatching: 500,
   /** A job starts to batch after this many consecutive single creates have succeeded. A failed batch doubles it. */
   createsBeforeBatching: 1_000,
-  /** A traversal starts to batch after this many consecutive small znodes. A large znode doubles the number. */
-  smallNodesBeforeBatching: 500,
   /** Fewer stats than this are read with single requests. */
   minStatBatchNodes: 8,
 };

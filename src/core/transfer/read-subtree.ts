@@ -26,8 +26,6 @@ export interface OpenedSubtree {
 export interface SubtreeReadOptions {
   readonly data: boolean;
   readonly acl: boolean;
-  /** See `LiveWalkOptions.batchStats`. */
-  readonly batchStats?: boolean;
   readonly ephemerals: boolean;
   /** See `ValidatedExportFile.records`. */
   readonly includesCreated?: boolean;
@@ -66,10 +64,9 @@ async function openLive(
   const last = await endpoint.getSyncedZxid(subtree.path);
   run.zxidBefore ??= last;
   const since = options.since ?? last;
-  const { acl, batchStats, data, ephemerals } = options;
+  const { acl, data, ephemerals } = options;
   const walk = new LiveSubtreeWalker(endpoint, subtree.path, {
     acl,
-    batchStats,
     data,
     ephemerals,
     within: options.within ?? null,

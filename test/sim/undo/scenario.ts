@@ -23,7 +23,6 @@ const LOW_BATCHING_THRESHOLDS: typeof BATCHING_THRESHOLDS = {
   interactiveBatchNodes: 2,
   deletesBeforeBatching: 0,
   createsBeforeBatching: 0,
-  smallNodesBeforeBatching: 0,
   minStatBatchNodes: 1,
 };
 /** The operations whose writes are batched above a threshold. */

@@ -59,7 +59,6 @@ async function applyToSubtree(
   const { source, nodesTotal } = await openSubtreeForReading(run, at, {
     data,
     acl,
-    batchStats: true,
     ephemerals: true,
     needsRoot: run.resumed ? false : root,
   });

@@ -23,8 +23,6 @@ import { findResumeChildIndex, ChildListCursor, PrefetchedZnode, PrefetchList } 
 export interface LiveWalkOptions extends NodeRecordOptions {
   readonly ephemerals: boolean;
   readonly acl: boolean;
-  /** Whether a walk without ACLs may read stats in batches, which also transfers the data of small znodes. */
-  readonly batchStats?: boolean | undefined;
   /**
    * Whether to read znode data. A function decides per znode. If false, only the Stat and ACL are read, and the data is
    * null.
@@ -89,7 +87,7 @@ export class LiveSubtreeWalker implements NodeRecordSource {
     this.#options = options;
     this.kinds = options.kinds !== null;
     this.acls = options.acl;
-    this.#reader = new NodeReader(endpoint, options.acl, options.batchStats);
+    this.#reader = new NodeReader(endpoint, options.acl);
     this.#batch = new NodeReadBatcher(
       endpoint,
       ({ slot }) => slot.path,

@@ -15,7 +15,6 @@ import type { Stat } from '../../model/stat.ts';
 import { isConnectionFailure, type TransferEnsembleConnection } from '../endpoint.ts';
 import type { SkippedNodeMetadata } from '../source.ts';
 import { RawChildNameList, sortChildNames, type SortedChildNames } from './name-list.ts';
-import { TraversalStatReader } from './stat-batcher.ts';
 
 /** A znode that was deleted or cannot be read. */
 export interface UnavailableNode {
@@ -66,17 +65,12 @@ const GETCHILDREN = 8;
 export class NodeReader {
   readonly #endpoint: TransferEnsembleConnection;
   readonly #acls: boolean;
-  readonly #statBatcher: TraversalStatReader | null;
   #multiReadFailed = false;
 
-  /**
-   * @param acls Whether ACLs are read.
-   * @param batchStats Whether stats may be read in batches, which also transfers the data of small znodes.
-   */
-  constructor(endpoint: TransferEnsembleConnection, acls: boolean, batchStats = false) {
+  /** @param acls Whether ACLs are read. */
+  constructor(endpoint: TransferEnsembleConnection, acls: boolean) {
     this.#endpoint = endpoint;
     this.#acls = acls;
-    this.#statBatcher = batchStats ? new TraversalStatReader(endpoint, (path) => this.#readStat(path)) : null;
   }
 
   /** Reads a znode's Stat and, if enabled, its ACL. */
@@ -86,15 +80,11 @@ export class NodeReader {
         const { stat, acl } = await this.#endpoint.read('read', (client) => client.getACL(path));
         return { absent: null, stat, acl, masked: hasMaskedDigest(acl) };
       }
-      const stat = await (this.#statBatcher?.read(path) ?? this.#readStat(path));
+      const { stat } = await this.#endpoint.read('read', (client) => getStatWithAclFallback(client, path));
       return stat === null ? VANISHED : { absent: null, stat, acl: null, masked: false };
     } catch (error) {
       return toUnavailableNode(error);
     }
-  }
-
-  async #readStat(path: string): Promise<Stat | null> {
-    return (await this.#endpoint.read('read', (client) => getStatWithAclFallback(client, path))).stat;
   }
 
   /** Reads the names of a znode's children. */

@@ -3,7 +3,7 @@
  * single request.
  */
 
-import { describe, expect, test } from 'vitest';
+import { describe, expect, onTestFinished, test, vi } from 'vitest';
 import { OPEN_ACL, Perms, type Acl } from '../../../../src/core/model/acl.ts';
 import { BATCHING_THRESHOLDS } from '../../../../src/core/transfer/batching-thresholds.ts';
 import { MAX_CONCURRENT_REQUEST_LIMIT } from '../../../../src/core/transfer/concurrency-limiter.ts';
@@ -14,6 +14,7 @@ import {
   runTransferJob,
   createSeededRandom,
 } from './engine-helpers.ts';
+import { FakeZooKeeperClientForTransfers } from './fake-transfer-ensemble.ts';
 
 const LEAVES = BATCHING_THRESHOLDS.createsBeforeBatching + 800;
 const READ_ONLY: readonly Acl[] = [{ perms: Perms.READ, id: { scheme: 'world', id: 'anyone' } }];
@@ -92,12 +93,26 @@ describe('a recursive delete', () => {
   const remove = (ensemble: FakeTransferEnsemble) =>
     runTransferJob({ kind: 'delete', at: createLiveEnsembleSubtreeRef(ensemble.source(), '/a') });
 
-  test('batches its reads and deletes after the first znodes', async () => {
+  test('batches its checks and deletes after the first znodes', async () => {
     const { from } = setUp();
     await remove(from);
     expect(from.nodes.has('/a')).toBe(false);
     expect(from.requests.get('delete')).toBeLessThan(BATCHING_THRESHOLDS.deletesBeforeBatching + 250);
-    expect(from.requests.get('exists')).toBeLessThan(LEAVES);
+    expect(from.requests.get('exists')).toBeLessThan(LEAVES + BATCHING_THRESHOLDS.deletesBeforeBatching + 250);
+  });
+
+  test.each([true, false])('does not batch large znodes that follow many small ones (dry run: %s)', async (dryRun) => {
+    const { from } = setUp();
+    const data = new Uint8Array(1_000_000);
+    from.put('/a/z');
+    for (let n = 0; n < 1_000; n++) from.put(`/a/z/a${n}`);
+    for (let n = 0; n < 64; n++) from.put(`/a/z/large${n}`, data);
+    const multiRead = vi.spyOn(FakeZooKeeperClientForTransfers.prototype, 'multiRead');
+    onTestFinished(() => multiRead.mockRestore());
+    const at = createLiveEnsembleSubtreeRef(from.source(), '/a');
+    const { end } = await runTransferJob({ kind: 'delete', at }, { dryRun }, { before: null });
+    const paths = multiRead.mock.calls.flatMap(([ops]) => ops.map(({ request }) => request.path));
+    expect([end.state, paths.filter((path) => path.includes('large')).length]).toEqual(['done', 0]);
   });
 
   test('skips a znode that is recreated after the traversal or modified after the check', async () => {
