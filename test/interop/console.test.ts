@@ -191,7 +191,7 @@ describeWithPrerequisites(['java', 'zookeeper'], 'the console', () => {
     ).toContain('too large), starting with /j/huge');
     expect(await ok('json_cat /j/a')).toContain('  "id": 9007199254740993,');
     expect(await type('set /j/a plain')).toMatchObject({
-      notes: expect.stringContaining('The stored data is encoded as gzip'),
+      notes: expect.stringContaining('The data of /j/a is encoded as gzip'),
       error: 'Nothing was written.',
     });
     expect(await type('set --encode /j/a plain; get /j/a')).toMatchObject({
@@ -199,6 +199,19 @@ describeWithPrerequisites(['java', 'zookeeper'], 'the console', () => {
       notes: expect.stringContaining('Decoded from gzip'),
     });
   });
+
+  test.each(['set /flag false', 'txn "set /flag false"'])(
+    '%s asks before it replaces a Java object',
+    async (command) => {
+      const { ok, type } = await open();
+      await ok('set -p -b /flag rO0ABXQABHRydWU=');
+      expect(await type(command)).toMatchObject({
+        notes: expect.stringContaining('/flag is encoded as Java'),
+        error: 'Nothing was written.',
+      });
+      expect(await ok(`${command}; get /flag`)).toEqual(['false']);
+    },
+  );
 
   test('undoes every kind of write, newest first', async () => {
     const { ok, type } = await open();

@@ -1,6 +1,6 @@
 /**
  * The history of the commands that the user typed. A line is never written to disk if it contains credentials or a
- * likely secret, or starts with whitespace.
+ * likely secret, starts with whitespace, or runs in a znode whose path suggests a secret.
  */
 
 import { maskEmbeddedPasswords } from '../../../core/model/connect-string.ts';
@@ -18,6 +18,15 @@ const isPrivate = (line: string): boolean =>
     .split(/[\s=:]+/)
     .slice(1)
     .some(isSecretName);
+
+interface WorkingDirectories {
+  readonly directory: string;
+  readonly previousDirectory: string;
+}
+
+/** A relative path hides the znode's name from `isPrivate`, and so does `cd -` earlier in the same line. */
+const runsInSecretZnode = (line: string, { directory, previousDirectory }: WorkingDirectories): boolean =>
+  isSecretName(directory) || (/\bcd\s[\s'"\\]*-/.test(line) && isSecretName(previousDirectory));
 
 /** Parses one log record of the form `{"version":1,"line":"ls /"}`. Returns an empty array if the record is invalid. */
 function parseLogRecord(stored: string): string[] {
@@ -57,10 +66,10 @@ export class CommandHistory {
     }
   }
 
-  async add(line: string): Promise<void> {
+  async add(line: string, directories: WorkingDirectories): Promise<void> {
     if (line.trim() === '' || line.length > MAX_LINE_LENGTH) return;
     if (this.lines.push(line) > MAX_COMMAND_HISTORY_LINES) this.first += this.lines.splice(0, 1).length;
-    if (!isPrivate(line) && maskEmbeddedPasswords(line) === line)
+    if (!isPrivate(line) && !runsInSecretZnode(line, directories) && maskEmbeddedPasswords(line) === line)
       await this.#log?.append([toLogRecord(line)]).catch(ignoreStorageError);
   }
 }

@@ -50,7 +50,7 @@ export class ConsoleShell implements CommandInterpreter {
   /** Runs the text that the user typed and prints any error. The promise rejects only if there is a bug. */
   async run(text: string, signal: CancelSignal, scriptLine: number | null = null): Promise<CommandOutcome> {
     const { output, flags, history } = this.state;
-    await history.add(text);
+    await history.add(text, this.state);
     return this.#runAndReportErrors(() => this.execute(text, { signal, output, flags, depth: 0 }, scriptLine));
   }
 

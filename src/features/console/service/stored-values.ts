@@ -14,7 +14,8 @@ import {
   decodeValueLayers,
   type DetectedValueLayer,
 } from '../../../core/values/decode-value.ts';
-import { formatLayerChain, decodeValueAsText } from '../../../core/values/value-text.ts';
+import { BINARY_FORMAT_READERS, decodeBinaryValueAsJson } from '../../../core/values/readers.ts';
+import { formatLayerChain, decodeValueAsText, type DecodedValueText } from '../../../core/values/value-text.ts';
 import { createCommandError } from './console-error.ts';
 import { formatHexDump } from './formats.ts';
 
@@ -83,11 +84,35 @@ function findEncodingLayers(data: Uint8Array | null): DetectedValueLayer[] {
 }
 
 /**
- * Names the compression or encoding layers, such as gzip, that the value `before` has and that are lost if the plain
- * text `after` replaces it. Returns null if none are lost.
+ * Names the format of the value `before`, such as gzip or Java serialization, if `after` does not have that format.
+ * `canEncode` says whether `set --encode` can produce it.
  */
-export function describeLostEncodingLayers(before: Uint8Array | null, after: Uint8Array | null): string | null {
-  if (before === null || after === null || isPlainText(before) || !isPlainText(after)) return null;
-  const { labels, reader } = decodeValueAsText(before);
-  return labels.length === 0 || reader !== null ? null : formatLayerChain(labels);
+export function findLostFormat(
+  before: Uint8Array | null,
+  after: Uint8Array | null,
+): { readonly layers: string; readonly canEncode: boolean } | null {
+  if (before === null || after === null) return null;
+  const stored = decodeValueAsText(before);
+  const layers = describeFormat(stored);
+  if (layers === '' || layers === describeFormat(decodeValueAsText(after))) return null;
+  // Plain text can be valid in a binary format by accident: `true` is also a 32-bit integer.
+  const becomesPlainText = isPlainText(after) && !isPlainText(before);
+  if (!becomesPlainText && decodesLike(stored, after)) return null;
+  return { layers, canEncode: stored.text !== null && stored.reader === null };
+}
+
+/** Includes a format that is known by its magic number, but whose content is damaged or too large to decode. */
+function describeFormat({ labels, text, opened }: DecodedValueText): string {
+  if (text !== null) return formatLayerChain(labels);
+  const undecoded =
+    opened.stopped?.form ??
+    Object.values(BINARY_FORMAT_READERS).find((reader) => reader.hasMagic?.(opened.bytes))?.label;
+  return formatLayerChain(undecoded === undefined ? labels : [...labels, undecoded]);
+}
+
+/** Whether the data is valid in the stored value's format. Detection alone misses values such as short base64. */
+function decodesLike({ opened, reader, text }: DecodedValueText, data: Uint8Array): boolean {
+  const { bytes, stopped } = decodeValueLayers(data, { layers: opened.layers.map(({ name }) => name) });
+  if (text === null || stopped !== null) return false;
+  return reader === null ? isPlainText(bytes) : !isPlainText(bytes) && decodeBinaryValueAsJson(bytes, reader) !== null;
 }

@@ -114,7 +114,9 @@ export const CONSOLE_TEXTS_EN = {
   changedSinceRead:
     'Nothing was written, because {path} changed from version {seen} to {now} after it was read. Read the znode again, or add "-v -1" to overwrite it.',
   losesLayers:
-    'The stored data is encoded as {layers}, but the new data is not. Use "set --encode" to apply the same encoding.',
+    'The data of {path} is encoded as {layers}, but the new data is not. Use "set --encode" to apply the same encoding.',
+  losesFormat:
+    'The data of {path} is encoded as {layers}, but the new data is not. Its clients may fail to read it. Use "set -b" or @file to write encoded bytes.',
   written: 'Saved as version {version}. Run "undo" to revert the change.',
   deletedMany: 'Deleted {nodes:znode}.',
   changedMany: 'Finished: {create} created, {change} updated, {remove} deleted.',

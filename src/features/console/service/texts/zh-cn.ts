@@ -100,7 +100,9 @@ export const CONSOLE_TEXTS_ZH_CN: Readonly<Record<keyof typeof CONSOLE_TEXTS_EN,
   changedMeanwhile: '{path} 在您读取后已被修改，版本从 {seen} 变为 {now}。',
   changedSinceRead:
     '{path} 在读取后已被修改（版本从 {seen} 变为 {now}），未写入任何内容。请重新读取，或加上“-v -1”强制覆盖。',
-  losesLayers: '现有数据的编码为 {layers}，而新数据未采用该编码。使用“set --encode”可按相同方式编码。',
+  losesLayers: '{path} 现有数据的编码为 {layers}，而新数据未采用该编码。使用“set --encode”可按相同方式编码。',
+  losesFormat:
+    '{path} 现有数据的编码为 {layers}，而新数据未采用该编码，客户端可能无法读取。可使用“set -b”或 @file 写入已编码的字节。',
   written: '已保存为版本 {version}。执行“undo”可撤销。',
   deletedMany: '已删除 {nodes} 个节点。',
   changedMany: '已创建 {create} 个、修改 {change} 个、删除 {remove} 个节点。',

@@ -20,6 +20,9 @@ import type { CommandInvocation } from '../invocation.ts';
 import { confirmWrite, type WriteRiskLevel } from './confirm-write.ts';
 import { toHistoryOperationInfo, pushUndoEntry } from './undo-stack.ts';
 import { estimateUndoBytes } from '../../../../core/model/undo-size.ts';
+import { findLostFormat } from '../stored-values.ts';
+
+const SETDATA = 5;
 
 const ANY_VERSION = -1;
 /**
@@ -130,8 +133,14 @@ export async function confirmAndSendTransaction(
   const { kind, path, ops, what } = request;
   const deps = { journal: call.host.journal, tools: call.host.tools, client: call.client, signal: call.signal };
   let prepared = await prepareUndoableMulti(deps, ops);
+  let riskLevel: WriteRiskLevel = 'one';
+  for (const op of ops) {
+    if (op.type !== SETDATA) continue;
+    const image = prepared.images.find((each) => each.path === op.request.path);
+    if (image !== undefined && warnIfFormatIsLost(call, image, op.request.data)) riskLevel = 'risky';
+  }
   await confirmWrite(call, {
-    riskLevel: warnIfNotUndoable(call, prepared.images, 'one'),
+    riskLevel: warnIfNotUndoable(call, prepared.images, riskLevel),
     what,
     record: {
       bytes: estimateUndoBytes(
@@ -155,6 +164,14 @@ export async function confirmAndSendTransaction(
     }
     prepared = await prepareUndoableMulti(deps, ops);
   }
+}
+
+/** In an interactive console, warns if the new data lacks the stored data's format, and returns whether it did. */
+export function warnIfFormatIsLost(call: CommandInvocation, image: ZnodeBeforeImage, data: Uint8Array | null): boolean {
+  const lost = call.output.canAsk ? findLostFormat(image.data, data) : null;
+  if (lost !== null)
+    call.note(lost.canEncode ? 'losesLayers' : 'losesFormat', { path: image.path, layers: lost.layers });
+  return lost !== null;
 }
 
 /** Runs a write and pushes it onto the undo stack. A failed write is pushed only if it may have been applied. */

@@ -13,10 +13,10 @@ import { isPlaceholderBeforeImage } from '../../../../app/service/history/read-b
 import { createCommandError } from '../console-error.ts';
 import { toStatJson } from '../formats.ts';
 import type { CommandInvocation } from '../invocation.ts';
-import { splitValueIntoLinesForDiff, describeLostEncodingLayers } from '../stored-values.ts';
+import { splitValueIntoLinesForDiff } from '../stored-values.ts';
 import type { ConsoleTextKey } from '../texts/texts.ts';
 import { confirmWrite, type WriteRiskLevel } from './confirm-write.ts';
-import { readBeforeImageOrThrow, sendSingleWrite, warnIfNotUndoable } from './recorded-writes.ts';
+import { readBeforeImageOrThrow, sendSingleWrite, warnIfFormatIsLost, warnIfNotUndoable } from './recorded-writes.ts';
 import { estimateUndoBytes } from '../../../../core/model/undo-size.ts';
 
 const MAX_DIFF_LINES = 20;
@@ -92,14 +92,12 @@ export async function setNodeValue(
   weight: WriteRiskLevel = 'one',
 ): Promise<void> {
   const image = await readBeforeImageOrThrow(call, path, 'setData');
-  const lost = call.output.canAsk ? describeLostEncodingLayers(image.data, data) : null;
-  if (lost !== null) call.note('losesLayers', { layers: lost });
   const expectedVersion = await confirmOverwrite(call, {
     path,
     image,
     data,
     version,
-    weight: lost === null ? weight : 'risky',
+    weight: warnIfFormatIsLost(call, image, data) ? 'risky' : weight,
     what: 'willSet',
   });
   const write = { image, after: hashNodeData(call.host.tools, data), version: expectedVersion };

@@ -145,7 +145,10 @@ test('the command history restores stored lines and never stores sensitive ones'
   const second = new CommandHistory();
   await first.open(createMultiProcessLogFolder(folder), 'sample');
   for (const line of ['add_auth digest a:b', ' ls /hidden', 'set /db/password x', 'cp /a zk://a:b@h/a', 'pwd'])
-    await first.add(line);
+    await first.add(line, { directory: '/', previousDirectory: '/' });
+  await first.add('set . hunter2', { directory: '/dbpassword', previousDirectory: '/' });
+  await first.add('create ../b hunter2', { directory: '/secrets/a', previousDirectory: '/' });
+  await first.add('cd -; set . hunter2', { directory: '/', previousDirectory: '/dbpassword' });
   await second.open(createMultiProcessLogFolder(folder), 'sample');
   expect(second.lines).toEqual(['ls /', 'set /a "两\n行"', 'pwd']);
 });

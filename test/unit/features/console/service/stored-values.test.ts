@@ -1,0 +1,34 @@
+import { expect, test } from 'vitest';
+import { encodeValueLayers } from '../../../../../src/core/values/decode-value.ts';
+import { VALUE_LAYER_CODECS, VALUE_LAYER_NAMES } from '../../../../../src/core/values/layers.ts';
+import { findLostFormat } from '../../../../../src/features/console/service/stored-values.ts';
+
+const hex = (text: string): Uint8Array => Uint8Array.from(Buffer.from(text, 'hex'));
+const plain = encodeValueLayers([], 'true');
+const java = hex('aced000574000474727565');
+
+test.each([
+  ['Java serialization', java],
+  ['truncated Java serialization', java.slice(0, 8)],
+  ['compressed Java serialization', encodeValueLayers(['gzip'], java)],
+  ['truncated gzip', encodeValueLayers(['gzip'], 'text').slice(0, 14)],
+  ['writeUTF', hex('000474727565')],
+  ['an integer', hex('00000007')],
+  ['MessagePack', hex('82a16101a162c3')],
+  ['protobuf', hex('089601120474657374')],
+])('%s is protected from text and from another format', (_name, stored) => {
+  expect(findLostFormat(stored, plain)).toMatchObject({ canEncode: false });
+  expect(findLostFormat(stored, encodeValueLayers(['zstd'], 'true'))).not.toBeNull();
+  expect(findLostFormat(stored, stored)).toBeNull();
+});
+
+test.each(VALUE_LAYER_NAMES.filter((name) => VALUE_LAYER_CODECS[name].kind === 'packing'))(
+  '%s is protected from plain text only',
+  (name) => {
+    const stored = encodeValueLayers([name], '{"enabled": true}'.repeat(10));
+    expect(findLostFormat(stored, plain)).toMatchObject({ canEncode: true });
+    expect(findLostFormat(stored, encodeValueLayers([name], 'x'))).toBeNull();
+  },
+);
+
+test('plain text has no format to lose', () => expect(findLostFormat(plain, java)).toBeNull());
