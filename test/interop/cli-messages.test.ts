@@ -115,6 +115,11 @@ describe('servers that are saved as production', () => {
     expect(err.match(/warning: .* read-only production connection 'orders-prod'/g), err).toHaveLength(1);
   });
 
+  test('demo warns before it connects', async () => {
+    const { err } = await runShell('zooscope demo $ZK/missing');
+    expect(err).toMatch(/warning: .* production connection 'orders-prod'. The demo changes znodes/);
+  });
+
   test('a read command does not warn', async () => {
     expect(await runShell('zooscope sh $ZK ls /')).toEqual({ code: 0, err: '' });
   });

@@ -17,6 +17,8 @@ export interface EnsembleToCheckForProduction {
   readonly connect: string;
   readonly access?: AccessSettings | undefined;
   readonly profile?: ConnectionProfile | null | undefined;
+  /** The next step, for a command that has no `--connection` option. */
+  readonly advice?: string;
 }
 
 export interface ProductionCheckResult {
@@ -32,7 +34,7 @@ export interface ProductionCheckResult {
  */
 export async function checkIfEnsembleIsProduction(
   dataDirectory: string,
-  { connect, access = createPlainTcpAccessSettings(), profile }: EnsembleToCheckForProduction,
+  { connect, access = createPlainTcpAccessSettings(), profile, advice }: EnsembleToCheckForProduction,
   stderr: (text: string) => void,
 ): Promise<ProductionCheckResult> {
   let match: ConnectionProfile | undefined;
@@ -40,7 +42,7 @@ export async function checkIfEnsembleIsProduction(
   try {
     const saved = await readProfiles(createJsonFileStore(join(dataDirectory, 'profiles.json')));
     match = findMatchingProductionProfile(saved, { connectString: profile?.connectString ?? connect, access, profile });
-    if (match !== undefined) warning = describeMatch(profile ? `'${profile.name}'` : connect, match);
+    if (match !== undefined) warning = describeMatch(profile ? `'${profile.name}'` : connect, match, advice);
   } catch (error) {
     if (!(error instanceof UsageError)) throw error;
     warning = `cannot check whether ${connect} is a production ensemble: ${error.message}`;
@@ -54,7 +56,11 @@ export async function checkIfEnsembleIsProduction(
   };
 }
 
-function describeMatch(target: string, { name, readOnly }: ConnectionProfile): string {
+function describeMatch(
+  target: string,
+  { name, readOnly }: ConnectionProfile,
+  advice = `Use --connection '${name}' to apply that connection's safeguards`,
+): string {
   const saved = `the ${readOnly ? 'read-only ' : ''}production connection '${name}'`;
-  return `${target} uses the servers of ${saved}. Use --connection '${name}' to apply that connection's safeguards`;
+  return `${target} uses the servers of ${saved}. ${advice}`;
 }

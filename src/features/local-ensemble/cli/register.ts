@@ -25,6 +25,6 @@ export const demoCli: CliCommandRegistration<DemoCommand> = {
   define: addDemoCommand,
   async run(command, { deps }) {
     const { runDemoCommand } = await import('./demo/run-demo.ts');
-    return runDemoCommand({ command, stderr: deps.stderr, signal: createTerminationSignal() });
+    return runDemoCommand({ ...deps, command, signal: createTerminationSignal() });
   },
 };

@@ -4,6 +4,7 @@ import { znodeExists } from '../../../../core/client/znode-existence.ts';
 import { CancelledError, UsageError } from '../../../../core/model/errors.ts';
 import { installNodeUtf8Codec } from '../../../../platform/runtime/node-text.ts';
 import { createCancelSource } from '../../../../core/tasks/cancel.ts';
+import { checkIfEnsembleIsProduction } from '../../../../app/cli/access/production-warning.ts';
 import { startPrintingWaitStatus } from '../../../../app/cli/access/wait-reporter.ts';
 import { createDemoClientDeps, runDemoClients } from '../../node/sample-clients.ts';
 import type { DemoClientDeps } from '../../service/demo/client-loop.ts';
@@ -11,8 +12,11 @@ import { DEMO_QUEUE, DEMO_RATE_LIMIT_SETTING, DEMO_PARTICIPANTS } from '../../se
 import { deleteDemoPlaceholderZnodes } from '../../service/demo/participant.ts';
 import type { DemoCommand } from './command.ts';
 
+const PRODUCTION_ADVICE = 'The demo changes znodes. To stop it, press Ctrl-C';
+
 export interface RunDemoOptions {
   readonly command: DemoCommand;
+  readonly dataDirectory: string;
   readonly stderr: (text: string) => void;
   readonly signal: AbortSignal;
 }
@@ -24,10 +28,12 @@ export interface RunDemoOptions {
  */
 export async function runDemoCommand({
   command: { connect, exitWithParent },
+  dataDirectory,
   stderr,
   signal,
 }: RunDemoOptions): Promise<number> {
   installNodeUtf8Codec();
+  (await checkIfEnsembleIsProduction(dataDirectory, { connect, advice: PRODUCTION_ADVICE }, stderr)).warn();
   const end = createCancelSource(signal);
   const stop = (): void => end.cancel();
   if (exitWithParent) process.stdin.on('end', stop).on('close', stop).on('error', stop).resume();
