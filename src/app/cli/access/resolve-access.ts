@@ -65,7 +65,10 @@ export async function resolveEnsembleAccess(
   connect: string,
   deps: ResolveEnsembleAccessDeps,
 ): Promise<ResolvedEnsembleAccess> {
-  if (args.connection !== null) return resolveSavedConnection(args.connection, deps);
+  if (args.connection !== null) {
+    const saved = await resolveSavedConnection(args.connection, deps);
+    return { ...saved, route: { ...saved.route, access: await pinKubernetesContext(saved.route.access) } };
+  }
   const access = await pinKubernetesContext(toAccessSettings(args));
   const { passwords } = deps;
   if (!passwords.canAsk) {

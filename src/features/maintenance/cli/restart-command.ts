@@ -21,7 +21,7 @@ export const restartCommand: ClusterSubcommand<RestartOptions> = {
   createOptions: () => [
     new Option(
       '--exec <command>',
-      'the shell command that restarts one server, with {host}, {port} or {id} (its myid)',
+      'the shell command that restarts one server, with {host}, {port}, {pod} or {id} (its myid)',
     ),
     new Option('--manual', 'wait for you to restart each server, even in a local ensemble').conflicts('exec'),
     new Option(

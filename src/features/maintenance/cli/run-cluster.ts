@@ -40,6 +40,7 @@ export function runClusterCommand(
         servers,
         ask,
         fallbackConfig,
+        access: ensemble.access,
         usesTls: ensemble.access?.tls != null,
         openSession: (server) => ensemble.openSession(formatServer(server)),
       };

@@ -26,6 +26,7 @@ import { RestartError } from '../service/restart-step.ts';
 import { loadRestartRun, observeMembers, type ObservationWithMembers } from '../service/restart-store.ts';
 import {
   applySettings,
+  checkCommandScopes,
   createRestartRun,
   discardEarlierCommands,
   lockEnsemble,
@@ -63,6 +64,7 @@ export async function runRestart(options: RestartOptions, context: ClusterComman
     if (!options.dryRun) lock = await lockEnsemble(folder);
     const isLocal = await areServersLocal(ports, planRestart(observation.members), ensemble.access);
     const run = await selectRun(options, observation, folder, isLocal);
+    checkCommandScopes(run, probe);
     if (run.settings.method === 'command' && isCommandAmbiguous(run.settings.command, run.steps))
       printMessage(`warning: ${restartMessages.ambiguousCommand().text}`);
     if (options.dryRun) return printDryRun(context, run, observation);

@@ -2,6 +2,7 @@
 
 import type { KeyedMessage } from '../../../core/base/keyed-message.ts';
 import { UsageError } from '../../../core/model/errors.ts';
+import { guessKubernetesTargets } from '../../../core/model/kubernetes-names.ts';
 import type { RestartStep } from '../contract/restart-run.ts';
 import { formatMemberName, type ObservedMember } from './observation.ts';
 import { restartMessages } from './restart-messages.ts';
@@ -14,6 +15,9 @@ const PLACEHOLDER = /(?<![$%])\{([A-Za-z]\w*)\}/g;
  * nothing to any shell, and it must not begin like an option or a relative path.
  */
 const INERT_HOST = /^[A-Za-z0-9_:][A-Za-z0-9_.:-]{0,252}$/;
+
+export const listPlaceholders = (template: string): string[] =>
+  [...template.matchAll(PLACEHOLDER)].map(([, name = '']) => name);
 
 /**
  * @param extraValues Further placeholders. Their values must not come from a server, and must already be quoted.
@@ -35,18 +39,23 @@ export function fillRestartCommand(
       if (port !== null) return String(port);
       throw new UsageError('MaintenanceRefused', restartMessages.unknownPort({ id }));
     }
+    if (name === 'pod') {
+      const [target] = guessKubernetesTargets(host);
+      if (target?.kind === 'pod') return target.name;
+      throw new UsageError('MaintenanceRefused', restartMessages.unknownPod({ host }));
+    }
     const extra = extraValues.get(name);
     if (extra !== undefined) return extra;
-    const known = ['host', 'port', 'id', ...extraValues.keys()].map((each) => `{${each}}`).join(', ');
+    const known = ['host', 'port', 'id', 'pod', ...extraValues.keys()].map((each) => `{${each}}`).join(', ');
     throw new UsageError('MaintenanceRefused', restartMessages.unknownPlaceholder({ placeholder, known }));
   });
 }
 
 /** Whether the command is the same for two servers, so that it may stop another server than the one that was checked. */
 export function isCommandAmbiguous(template: string, steps: readonly RestartStep[]): boolean {
-  const names = [...template.matchAll(PLACEHOLDER)].map(([, name]) => name);
+  const names = listPlaceholders(template);
   const targets = steps.map(({ host, port }) =>
-    [names.includes('host') && host, names.includes('port') && port].join(),
+    [(names.includes('host') || names.includes('pod')) && host, names.includes('port') && port].join(),
   );
   return !names.includes('id') && new Set(targets).size < steps.length;
 }

@@ -8,6 +8,20 @@ export const restartMessages = defineMessages('maintenanceRestart', {
   unsafeHost:
     'the host name of server {id}, “{host}”, cannot be passed to a command safely. Identify the server by its myid instead',
   unknownPort: 'the client port of server {id} is unknown. Start that server, or identify it by its myid instead',
+  needsKubernetes:
+    '{placeholder} needs a connection through Kubernetes. Connect through Kubernetes, or use another placeholder',
+  unknownPod:
+    '“{host}” is not the name of a pod. Connect to the pods by their full names, or identify the server by its myid',
+  unknownContext:
+    'the Kubernetes context in which the servers were checked is no longer in use. Reconnect with that context, and resume',
+  unknownNamespace:
+    'the Kubernetes namespace of “{host}” is ambiguous. Set the namespace of the connection to that of the servers',
+  otherScope:
+    'the restart command contains “{option}”, but the server is checked in the context {context} and the namespace {namespace}. Remove that part, because Zooscope selects both for the command',
+  scopeNotInherited:
+    'the restart command may run kubectl with another kubeconfig, for example through sudo or ssh. Add --context {context} --namespace {namespace} to each call',
+  unlistableFile:
+    '{file} cannot be listed in KUBECONFIG, because its path contains “{delimiter}”. Use a path without that character',
   ambiguousCommand:
     'the restart command is the same for several servers. Add a placeholder, so that it restarts only the server that was checked',
   riskyCommand:
@@ -31,6 +45,7 @@ export const restartMessages = defineMessages('maintenanceRestart', {
   postChecksFailed: 'the checks after the restart of {name} did not pass in time: {reason}',
   logResumed: 'Resumed the rolling restart.',
   logPreChecksPassed: 'Pre-checks passed.',
+  logScope: 'Using the Kubernetes context {context} and the namespace {namespace}.',
   logRunCommand: 'Running the restart command: {command}',
   logRestartLocal: 'Restarting the local server.',
   logRestartByHand: 'Restart this server (myid {id}) now. Waiting for it.',

@@ -15,6 +15,7 @@ import { processExists, queryProcessInfo } from '../../../platform/processes/pro
 import { getRunAsNodeEnv } from '../../../platform/processes/run-as-node.ts';
 import { readLogTail } from '../../../platform/processes/server-process.ts';
 import type { RestartCommandRunner, RestartCommandStatus } from '../service/ports.ts';
+import { writeScopedKubeconfig } from './scoped-kubeconfig.ts';
 
 const MAX_OUTPUT_BYTES = 4_000;
 const STATUS_SUFFIX = '.status';
@@ -64,9 +65,10 @@ export function createRestartCommandRunner(directory: string): RestartCommandRun
   };
   return {
     readStatus,
-    async start(token, command) {
+    async start(token, command, scope) {
       await Promise.all([makeDirectoryRecursive(directory, 0o700), waitForLoginShellPath()]);
-      await startSupervisor(JSON.stringify({ ...getFiles(token), command }));
+      const env = scope && { KUBECONFIG: await writeScopedKubeconfig(join(directory, `${token}.kubeconfig`), scope) };
+      await startSupervisor(JSON.stringify({ ...getFiles(token), command }), env);
     },
     async findRunning() {
       for (const name of await readdir(directory).catch(() => [])) {
@@ -80,10 +82,10 @@ export function createRestartCommandRunner(directory: string): RestartCommandRun
   };
 }
 
-function startSupervisor(job: string): Promise<void> {
+function startSupervisor(job: string, env: NodeJS.ProcessEnv = {}): Promise<void> {
   return new Promise((resolve, reject) => {
     const child = spawn(process.execPath, ['-e', SUPERVISOR_SCRIPT], {
-      env: { ...process.env, ...getRunAsNodeEnv(), ZOOSCOPE_RESTART: job },
+      env: { ...process.env, ...env, ...getRunAsNodeEnv(), ZOOSCOPE_RESTART: job },
       stdio: ['ignore', 'pipe', 'ignore'],
       detached: true,
       windowsHide: true,

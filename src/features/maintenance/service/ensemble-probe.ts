@@ -1,5 +1,6 @@
 /** Defines how maintenance operations reach the individual servers of an ensemble. */
 
+import type { AccessSettings } from '../../../app/contract/access.ts';
 import { withRequestLogging } from '../../../app/service/cluster/cluster-poll.ts';
 import type { ActiveEnsembleConnection } from '../../../app/service/connections/open-connection.ts';
 import type { MonitoringCommandSender } from '../../../app/service/ports.ts';
@@ -14,6 +15,8 @@ export interface EnsembleProbe {
   readonly clock: Clock;
   /** The addresses to query first. The other members are found in the configuration. */
   readonly servers: readonly ServerAddress[];
+  /** The settings of the route. A restart command needs them with an explicit Kubernetes context and namespace. */
+  readonly access?: AccessSettings | undefined;
   readonly usesTls: boolean;
   /** The `server.N` lines to use if no server reports its members, as on ZooKeeper 3.4. */
   readonly fallbackConfig?: string | undefined;
@@ -30,6 +33,7 @@ export function createConnectionProbe(
   return {
     clock: ports.clock,
     servers: connection.servers,
+    access: connection.routeSettings.access,
     usesTls: connection.routeSettings.access.tls !== null,
     ask: withRequestLogging(askServer, connection, ports.clock),
     openSession(server) {

@@ -1,6 +1,7 @@
 /** The files and processes that maintenance operations need. */
 
 import type { DocumentStore } from '../../../app/service/ports.ts';
+import type { KubernetesScope } from '../core/command-scope.ts';
 
 /** `lost` means that the command's processes are gone without having recorded an exit code. */
 export type RestartCommandStatus =
@@ -10,8 +11,8 @@ export type RestartCommandStatus =
 
 /** Runs shell commands that outlive this process, so that an interruption never leaves a server half restarted. */
 export interface RestartCommandRunner {
-  /** Resolves once the command has begun. */
-  start(token: string, command: string): Promise<void>;
+  /** Resolves once the command has begun. Kubernetes clients in the command use `scope` by default. */
+  start(token: string, command: string, scope?: KubernetesScope): Promise<void>;
   /** After this has returned `neverStarted`, the command with that token can no longer begin. */
   readStatus(token: string): Promise<RestartCommandStatus>;
   /** Returns the process ID of a command that is still running, or null if none is. */

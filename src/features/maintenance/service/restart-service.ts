@@ -18,6 +18,7 @@ import { RestartError } from './restart-step.ts';
 import { loadRestartRun, observeMembers, requireKnownStates } from './restart-store.ts';
 import {
   applySettings,
+  checkCommandScopes,
   createRestartRun,
   discardEarlierCommands,
   lockEnsemble,
@@ -98,7 +99,8 @@ export class RestartService {
         if (settings.method === 'local' && !(await areServersLocal(this.#ports, run.steps, access)))
           throw new UsageError('MaintenanceRefused', restartMessages.notLocal({ id: run.steps[0]?.serverId ?? '' }));
         if (resume) applySettings(run, settings);
-        else await discardEarlierCommands(folder);
+        checkCommandScopes(run, { access, servers: this.#app.connections.get(connectionId).servers });
+        if (!resume) await discardEarlierCommands(folder);
         this.#execute(connectionId, folder, run, lock);
       } catch (error) {
         await lock.release();

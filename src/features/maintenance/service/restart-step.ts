@@ -4,6 +4,7 @@ import { getErrorText, KeyedError, type KeyedMessage } from '../../../core/base/
 import type { CancelSignal } from '../../../core/base/signal.ts';
 import { cancellableSleep, createCancelSource, throwIfCancelled } from '../../../core/tasks/cancel.ts';
 import type { RestartAttempt, RestartRun, RestartSettings, RestartStep } from '../contract/restart-run.ts';
+import { resolveCommandScope } from '../core/command-scope.ts';
 import type { EnsembleObservation } from '../core/observation.ts';
 import { fillRestartCommand, findCommandRisk } from '../core/restart-command.ts';
 import {
@@ -169,15 +170,18 @@ class AttemptMonitor {
   }
 
   async #trigger(): Promise<void> {
-    const { settings, commands, restartLocal } = this.#context;
+    const { probe, settings, commands, restartLocal } = this.#context;
     const { token, command } = this.#attempt;
     const { name, serverId: id } = this.#step;
     if (settings.method === 'manual') return this.#record(restartMessages.logRestartByHand({ id }));
+    const scope = command === null ? undefined : resolveCommandScope(settings.command, this.#step, probe);
+    if (scope !== undefined)
+      await this.#record(restartMessages.logScope({ context: scope.context, namespace: scope.namespace }));
     await this.#record(
       command === null ? restartMessages.logRestartLocal() : restartMessages.logRunCommand({ command }),
     );
     try {
-      await (command === null ? restartLocal(this.#step) : commands.start(token, command));
+      await (command === null ? restartLocal(this.#step) : commands.start(token, command, scope));
     } catch (error) {
       throw new RestartError('restartFailed', restartMessages.cannotStart({ name, reason: getErrorText(error) }));
     }

@@ -10,6 +10,7 @@ import {
   type RestartSettings,
   type RestartStep,
 } from '../contract/restart-run.ts';
+import { resolveCommandScope, type CheckedEnsemble } from '../core/command-scope.ts';
 import { fillRestartCommand } from '../core/restart-command.ts';
 import { restartMessages } from '../core/restart-messages.ts';
 import { planRestart } from '../core/restart-plan.ts';
@@ -65,6 +66,12 @@ export function applySettings(run: RestartRun, settings: RestartSettings): void 
   if (settings.method === 'command')
     for (const step of run.steps) if (step.phase !== 'done') fillRestartCommand(settings.command, step);
   run.settings = settings;
+}
+
+/** @throws UsageError if the command of a remaining step would not act where its server is checked. */
+export function checkCommandScopes({ settings, steps }: RestartRun, ensemble: CheckedEnsemble): void {
+  if (settings.method === 'command')
+    for (const step of steps) if (step.phase !== 'done') resolveCommandScope(settings.command, step, ensemble);
 }
 
 export class RollingRestart {

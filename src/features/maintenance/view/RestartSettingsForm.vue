@@ -8,7 +8,7 @@ import { useText } from '../../../app/view/i18n/use-text.ts';
 import { isInRange, SETTLE_SECONDS, TIMEOUT_MINUTES, type RestartForm } from './use-restart-form.ts';
 
 const EXAMPLE_COMMAND = 'ssh {host} sudo systemctl restart zookeeper';
-const PLACEHOLDERS = '{host} {port} {id}';
+const PLACEHOLDERS = '{host} {port} {id} {pod}';
 
 const { isLocal } = defineProps<{
   isLocal: boolean;

@@ -42,6 +42,15 @@ export const restartTranslations: BackendTranslations<typeof restartMessages> = 
     unknownPlaceholder: '重启命令中的 {placeholder} 不是占位符。可用的占位符有 {known}',
     unsafeHost: '服务器 {id} 的主机名“{host}”无法安全地传给命令。请改用 myid 指定服务器',
     unknownPort: '服务器 {id} 的客户端端口未知。请启动该服务器，或改用 myid 指定它',
+    needsKubernetes: '{placeholder} 仅适用于通过 Kubernetes 建立的连接。请通过 Kubernetes 连接，或改用其他占位符',
+    unknownPod: '“{host}”不是 Pod 名称。请使用 Pod 的完整名称连接，或改用 myid 指定服务器',
+    unknownContext: '检查服务器时所用的 Kubernetes 上下文已不再使用。请使用该上下文重新连接后继续',
+    unknownNamespace: '无法确定“{host}”的 Kubernetes 命名空间。请将连接的命名空间设为服务器所在的命名空间',
+    otherScope:
+      '重启命令包含“{option}”，但服务器是在上下文 {context}、命名空间 {namespace} 中检查的。请删除该部分，Zooscope 会为命令选定上下文和命名空间',
+    scopeNotInherited:
+      '重启命令可能使用其他 kubeconfig 运行 kubectl（例如通过 sudo 或 ssh）。请为每次调用添加 --context {context} --namespace {namespace}',
+    unlistableFile: '{file} 的路径包含“{delimiter}”，无法加入 KUBECONFIG。请使用不含该字符的路径',
     ambiguousCommand: '多台服务器的重启命令完全相同。请添加占位符，使其只重启刚检查过的那台服务器',
     riskyCommand:
       '多台服务器的重启命令完全相同，而 {name} 已离线或未同步。重启错误的服务器可能导致无法过半 (Quorum)。请添加能区分服务器的占位符，例如 myid',
@@ -64,6 +73,7 @@ export const restartTranslations: BackendTranslations<typeof restartMessages> = 
     postChecksFailed: '{name} 重启后的检查未能按时通过：{reason}',
     logResumed: '已继续滚动重启。',
     logPreChecksPassed: '重启前检查已通过。',
+    logScope: '使用 Kubernetes 上下文 {context} 和命名空间 {namespace}。',
     logRunCommand: '正在运行重启命令：{command}',
     logRestartLocal: '正在重启本地服务器。',
     logRestartByHand: '请现在重启这台服务器（myid {id}）。正在等待。',

@@ -51,7 +51,7 @@ function defineMemberCommand(
       new Option('--yes', 'do not ask for confirmation'),
       new Option(
         '--exec <command>',
-        'the shell command that gives one server the lines in the file {config} and restarts it, with {host}, {port} or {id} (default: wait for you to do it)',
+        'the shell command that gives one server the lines in the file {config} and restarts it, with {host}, {port}, {pod} or {id} (default: wait for you to do it)',
       ),
       new Option(
         '--step-timeout <duration>',

@@ -8,6 +8,7 @@ import { getErrorMessage } from '../../../../core/base/error-info.ts';
 import { WILDCARD_HOSTS } from '../../../../core/model/server-address.ts';
 import { cancellableSleep } from '../../../../core/tasks/cancel.ts';
 import type { ServerStep } from '../../contract/members.ts';
+import { resolveCommandScope } from '../../core/command-scope.ts';
 import { fillRestartCommand } from '../../core/restart-command.ts';
 import { restartMessages } from '../../core/restart-messages.ts';
 import type { MemberChangeLock } from '../../service/members/lock-change.ts';
@@ -75,13 +76,14 @@ export function createStepExecutor(
     const failToStart = (error: unknown): never => {
       throw new StepCommandError(restartMessages.cannotStart({ name, reason: getErrorMessage(error) }).text);
     };
+    const scope = resolveCommandScope(template, { host: step.host, port }, probe);
     if (count === 0) await runner.clear();
     const token = toToken(count++);
     // The file remains if this process is interrupted, because the command keeps running and may still read it.
     const directory = await mkdtemp(join(tmpdir(), 'zooscope-members-')).catch(failToStart);
     const file = join(directory, 'members.cfg');
     await writeFile(file, `${step.configuration}\n`).catch(failToStart);
-    await runner.start(token, fillStepCommand(template, step, port, file)).catch(failToStart);
+    await runner.start(token, fillStepCommand(template, step, port, file), scope).catch(failToStart);
     const deadlineMs = probe.clock.monotonicMs() + timeoutMs;
     const reportProgress = createProgressTimer(probe.clock);
     let status = await runner.readStatus(token);

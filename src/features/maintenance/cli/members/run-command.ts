@@ -8,6 +8,7 @@ import { DEFAULT_SETTLE_MS } from '../../contract/restart-run.ts';
 import { validateMemberChange } from '../../core/members/change.ts';
 import { memberMessages } from '../../core/members/messages.ts';
 import type { MemberChangeRequest, PlannedStep } from '../../core/members/plan.ts';
+import { resolveCommandScope } from '../../core/command-scope.ts';
 import { findCommandRisk } from '../../core/restart-command.ts';
 import { createMaintenancePorts } from '../../node/maintenance-ports.ts';
 import { lockMemberChange, type MemberChangeLock } from '../../service/members/lock-change.ts';
@@ -48,7 +49,7 @@ export async function runMemberCommand(
   ) as MemberChange;
   const problem = validateMemberChange(change);
   if (problem !== null) throw new UsageError('InvalidParams', problem);
-  if (options.exec !== undefined) fillStepCommand(options.exec, { id: 1n, host: 'host' }, 1, 'file');
+  if (options.exec !== undefined) fillStepCommand(options.exec, { id: 1n, host: 'host-0' }, 1, 'file');
   const connectionFailure = ensemble.isSessionEstablished ? null : describeSessionFailure(ensemble);
   releaseMainSession(ensemble);
   const finish = (state: ResultState, ...details: [message: string, clients?: Parameters<typeof printResult>[3]]) => {
@@ -67,6 +68,8 @@ export async function runMemberCommand(
     return finish('dryRun', next.message.text);
   if (next.kind === 'refused') return finish('refused', next.message.text);
   if (preview === null || (options.dryRun && next.kind === 'wait')) return finish('pending', next.message.text);
+  if (options.exec !== undefined)
+    for (const { address } of first.observed.values()) resolveCommandScope(options.exec, address, probe);
   const risk = preview.method === 'restarts' ? checkRestartCommand(options.exec, first) : null;
   if (risk !== null) return finish('refused', risk);
   if (options.dryRun) return finish('dryRun', 'Dry run: nothing was changed');
