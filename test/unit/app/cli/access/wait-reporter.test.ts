@@ -145,7 +145,8 @@ test('the demo clients start even if the root is not readable', async () => {
     connect: await startReplyingServer(() => ErrorCode.NoAuth),
     exitWithParent: false,
   } as const;
-  expect(await runDemoCommand({ command, stderr: () => controller.abort(), signal: controller.signal })).toBe(0);
+  const options = { command, dataDirectory: createTemporaryDirectory(), signal: controller.signal };
+  expect(await runDemoCommand({ ...options, stderr: () => controller.abort() })).toBe(0);
 });
 
 test('the wait reporter prints each connection loss and its outcome', async () => {
