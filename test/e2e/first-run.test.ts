@@ -65,10 +65,8 @@ describeWithPrerequisites(['chromium', 'kazoo'], 'the first run on the embedded 
       expect(new Set(owners.map((stat) => stat?.ephemeralOwner)).size).toBe(3);
     });
     await page.getByRole('button', { name: /^Locks .*held by worker-\d, 2 clients waiting/ }).waitFor();
-    await page
-      .getByRole('navigation', { name: 'Views' })
-      .getByTitle(/1 lock held by worker-\d, 2 clients waiting/)
-      .waitFor();
+    await page.getByRole('navigation', { name: 'Views' }).getByRole('button', { name: 'Apps' }).click();
+    await page.getByRole('menuitem', { name: 'Locks' }).press('Escape');
     await page.getByRole('tab', { name: 'readme' }).waitFor();
     await navigateToNode(page, '/config/app/features.json');
     await waitForEditorText(page, '/config/app/features.json', '"percentage"');

@@ -34,6 +34,7 @@ import {
   navigateToNode,
   waitUntilConnected,
   getTreeRow,
+  openApplication,
 } from './support/workbench.ts';
 
 const VIEWPORT = { width: 1440, height: 900 };
@@ -111,7 +112,7 @@ describeWithPrerequisites(['java', 'zookeeper', 'kazoo', 'chromium'], 'lenses', 
     await thirdBroker.create('/kafka/brokers/ids/3', JSON.stringify(createKafkaBrokerRegistration(3)), {
       ephemeral: true,
     });
-    await sidebar(page, 'Kafka').click();
+    await openApplication(page, 'Kafka');
     await getViewSummary(page, '1 of 16 partitions has no leader').waitFor();
     await thirdBroker.kill();
     await page.locator('.page > header').getByRole('button', { name: 'Refresh' }).click();
@@ -257,13 +258,13 @@ describeWithPrerequisites(['java', 'zookeeper', 'kazoo', 'chromium'], 'lenses', 
     );
     const { page, app } = await suite.open(`${server()}/odd`, {}, VIEWPORT);
     await waitUntilConnected(page);
-    await sidebar(page, 'Scan for applications…').click();
+    await openApplication(page, 'Scan for applications…');
     await view(page, 'Detected applications').getByText('Scanned common paths').waitFor();
     // Only an application with a lens is "Not scanned". The look-alike znodes may count as plain locks or services.
     expect(await view(page, 'Detected applications').getByText('Not scanned').count()).toBe(0);
     await captureScreenshotVariants(app, page, 'lens-none');
     await navigateToNode(page, '/eu/kafka/controller_epoch');
-    await sidebar(page, 'Kafka').click();
+    await openApplication(page, 'Kafka');
     await button(page, 'Read all znodes').waitFor();
     await captureScreenshotVariants(app, page, 'lens-partly');
     await button(page, 'Read all znodes').click();

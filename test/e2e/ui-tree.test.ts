@@ -105,6 +105,9 @@ describeWithPrerequisites(['chromium'], 'the tree', () => {
     );
     await alpha.click();
     expect(await alpha.getAttribute('aria-selected')).toBe('true');
+    await getTreeRow(page, '/keys/alpha/one').waitFor();
+    await alpha.click();
+    expect(await alpha.getAttribute('aria-expanded')).toBe('false');
   });
 
   test('can be operated with the keyboard alone', async () => {
@@ -162,7 +165,6 @@ describeWithPrerequisites(['chromium'], 'the tree', () => {
     await getTreeRow(page, '/wide').click();
     await page.keyboard.press('F5');
     await getTreeRow(page, '/wide').getByText('3,000').waitFor();
-    await getTreeRow(page, '/wide').locator('.twisty').click();
     await getChildrenPlaceholderRow(page, '/wide').getByText('3,000 children').waitFor();
     await getChildrenPlaceholderRow(page, '/wide').getByRole('button', { name: 'List children' }).click();
     await getTreeRow(page, '/wide/item-00000').waitFor();
@@ -329,7 +331,7 @@ describeWithPrerequisites(['chromium'], 'the tree', () => {
       .getByText('0000000012', { exact: true })
       .boundingBox();
     expect((sequence?.x ?? Infinity) + (sequence?.width ?? 0)).toBeLessThan(
-      (await getTreeWidget(page).boundingBox())?.width ?? 0,
+      await getTreeWidget(page).evaluate((tree) => tree.getBoundingClientRect().right),
     );
     await getTreeRow(page, '/names/dubbo%3A%2F%2F10.0.0.7%3A20880%2Forders')
       .getByText('10.0.0.7:20880', { exact: true })

@@ -151,7 +151,7 @@ describeWithPrerequisites(['chromium', 'java', 'zookeeper', 'kazoo'], 'a znode w
     await getChildrenPlaceholderRow(page, WIDE_PATH).getByRole('button', { name: 'List children' }).click();
     await getTreeRow(page, childPath(0)).waitFor();
     for (const first of [CHILD_COUNT - 1, 0]) {
-      await page.getByRole('button', { name: 'Sort options' }).click();
+      await page.getByRole('button', { name: 'Tree options' }).click();
       await page.getByText('Descending').click();
       await getTreeRow(page, childPath(first)).waitFor();
     }

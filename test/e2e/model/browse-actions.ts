@@ -69,6 +69,22 @@ export const BROWSE_ACTIONS: ModelActions = {
     canRun: isReachable,
     run: selectRow,
   },
+  arrow: {
+    weight: 5,
+    choose: (driver, pick) => [...choosePath(driver, pick), pick(['Up', 'Down'])],
+    canRun: isReachable,
+    async run(driver, path, direction) {
+      await selectRow(driver, path);
+      await driver.settle();
+      await driver.page.keyboard.press(`Arrow${direction}`);
+      const key = await driver.page.locator('[role=treeitem].active').getAttribute('data-key');
+      const cursorPath = key?.replace(/\/\/note$/, '');
+      await driver.waitUntil(
+        `${cursorPath} is open`,
+        () => driver.toConnectionPath(driver.focused?.path ?? '') === cursorPath,
+      );
+    },
+  },
   expand: {
     weight: 16,
     choose: choosePath,

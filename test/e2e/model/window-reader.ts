@@ -139,7 +139,7 @@ function locate({ selector, text = '' }: ClickTarget): { x: number; y: number } 
   const hit = document.elementFromPoint(point.x, point.y);
   if (element.contains(hit)) return point;
   hit?.closest('.toast')?.querySelector<HTMLElement>('.dismiss')?.click();
-  element.scrollIntoView({ block: 'nearest', inline: 'nearest' });
+  element.scrollIntoView({ block: hit?.closest('.sticky-rows') ? 'center' : 'nearest', inline: 'nearest' });
   return null;
 }
 

@@ -94,10 +94,18 @@ export function getChildrenPlaceholderRow(page: Page, path: string): Locator {
 }
 
 export async function expandTreeRow(page: Page, path: string): Promise<void> {
-  await getTreeRow(page, path).click();
-  if ((await getTreeRow(page, path).getAttribute('aria-expanded')) !== 'true')
-    await getTreeWidget(page).press('ArrowRight');
+  const row = getTreeRow(page, path);
+  // A click on the open znode would collapse it.
+  if ((await row.getAttribute('aria-expanded')) === 'true' && (await row.getAttribute('aria-selected')) === 'true')
+    return getTreeWidget(page).focus();
+  await row.click();
   await page.locator(`[data-key="${path}"][aria-expanded="true"]`).waitFor();
+}
+
+/** Opens an entry of the rail's Apps menu. */
+export async function openApplication(page: Page, name: string): Promise<void> {
+  await page.getByRole('navigation', { name: 'Views' }).getByRole('button', { name: 'Apps' }).click();
+  await page.getByRole('menuitem', { name }).click();
 }
 
 /** Opens the context menu of a znode's row and clicks a command. */

@@ -24,21 +24,19 @@ export interface Views {
 export type ViewName = keyof Views;
 
 export interface ViewDefinition {
-  /** The view's name, on its tab and in the view list. */
+  /** The view's name, on its tab and in the rail. */
   readonly title: MessageKey;
   /** The name of the command that shows the view. */
   readonly commandTitle: MessageKey;
   /** Other terms under which the command palette finds the view. See `UiCommandOptions.keywords`. */
   readonly keywords?: readonly string[];
-  /** The sort position of this view. It applies to the view list, the bottom panel and the View menu. */
+  /** The sort position of this view. It applies to the rail, the bottom panel and the View menu. */
   readonly order: number;
   readonly icon: Component;
   /** Whether the view appears in the bottom panel or as a tab next to the znodes. */
   readonly location: 'panel' | 'tab';
-  /**
-   * The sidebar group that lists a tab view: the fixed views (the default), the Detected group, or neither.
-   */
-  readonly sidebar?: 'main' | 'detected' | 'none';
+  /** Set this if a tab view has no button in the rail. */
+  readonly sidebar?: 'none';
   readonly component: Component;
   /**
    * Set this if the view opens a separate tab for each item that it shows. `component` receives the item in its
@@ -57,7 +55,7 @@ export interface ViewDefinition {
    */
   readonly keys?: readonly string[];
   /**
-   * Returns whether the view has anything to show. An empty view is omitted from the view list above the znode tree,
+   * Returns whether the view has anything to show. An empty view is omitted from the rail,
    * but can still be opened.
    */
   readonly hasContent?: (connectionId: string) => boolean;

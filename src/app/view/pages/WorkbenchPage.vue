@@ -15,6 +15,7 @@ import WorkbenchSidebar from '../components/workbench/WorkbenchSidebar.vue';
 import { useText } from '../i18n/use-text.ts';
 import { TREE_WIDTH_LIMITS_PX } from '../stores/layout.ts';
 import { useWorkbenchStore, type ConnectionWorkspace } from '../stores/workbench.ts';
+import ViewRail from '../components/workbench/ViewRail.vue';
 
 const MAX_CACHED_CONNECTIONS = 8;
 
@@ -51,45 +52,50 @@ watch(
 
 <template>
   <div v-if="connection && workspace" class="workbench">
-    <Splitter
-      v-model="workspace.treePx"
-      class="fill"
-      direction="horizontal"
-      unit="px"
-      :label="t('workbench.resize.sidebar')"
-      :min="TREE_WIDTH_LIMITS_PX.min"
-      :max="TREE_WIDTH_LIMITS_PX.max"
-    >
-      <template #first>
-        <KeepAlive :max="MAX_CACHED_CONNECTIONS">
-          <WorkbenchSidebar v-if="workbench.shown" :key="connection.connectionId" :connection="connection" />
-        </KeepAlive>
-      </template>
-      <template #second>
-        <div ref="main" class="workbench">
-          <Splitter
-            v-model="workspace.panelShare"
-            class="fill"
-            direction="vertical"
-            of="second"
-            :label="t('workbench.resize.panel')"
-            :min="12"
-            :max="80"
-            :single="!isPanelOpen"
-          >
-            <template #first><EditorArea v-model:right-share="workspace.rightShare" /></template>
-            <template #second>
-              <BottomPanel
-                v-if="workbench.shown"
-                :key="connection.connectionId"
-                :connection-id="connection.connectionId"
-              />
-            </template>
-          </Splitter>
-          <BottomPanel v-if="!connection.source && !isPanelOpen" :connection-id="connection.connectionId" collapsed />
-        </div>
-      </template>
-    </Splitter>
+    <div class="fill columns">
+      <KeepAlive :max="MAX_CACHED_CONNECTIONS">
+        <ViewRail v-if="workbench.shown" :key="connection.connectionId" :connection="connection" />
+      </KeepAlive>
+      <Splitter
+        v-model="workspace.treePx"
+        class="panes"
+        direction="horizontal"
+        unit="px"
+        :label="t('workbench.resize.sidebar')"
+        :min="TREE_WIDTH_LIMITS_PX.min"
+        :max="TREE_WIDTH_LIMITS_PX.max"
+      >
+        <template #first>
+          <KeepAlive :max="MAX_CACHED_CONNECTIONS">
+            <WorkbenchSidebar v-if="workbench.shown" :key="connection.connectionId" :connection="connection" />
+          </KeepAlive>
+        </template>
+        <template #second>
+          <div ref="main" class="workbench">
+            <Splitter
+              v-model="workspace.panelShare"
+              class="fill"
+              direction="vertical"
+              of="second"
+              :label="t('workbench.resize.panel')"
+              :min="12"
+              :max="80"
+              :single="!isPanelOpen"
+            >
+              <template #first><EditorArea v-model:right-share="workspace.rightShare" /></template>
+              <template #second>
+                <BottomPanel
+                  v-if="workbench.shown"
+                  :key="connection.connectionId"
+                  :connection-id="connection.connectionId"
+                />
+              </template>
+            </Splitter>
+            <BottomPanel v-if="!connection.source && !isPanelOpen" :connection-id="connection.connectionId" collapsed />
+          </div>
+        </template>
+      </Splitter>
+    </div>
     <OpenedFileStatusBar v-if="connection.source" :source="connection.source" />
     <StatusBar v-else :key="connection.connectionId" :connection="connection" />
   </div>
@@ -106,5 +112,14 @@ watch(
   flex: 1;
   height: auto;
   min-height: 0;
+}
+
+.columns {
+  display: flex;
+}
+
+.panes {
+  flex: 1;
+  min-width: 0;
 }
 </style>

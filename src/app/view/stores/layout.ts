@@ -44,7 +44,7 @@ export const DEFAULT_WORKBENCH_LAYOUT: WorkbenchLayout = {
   rightTabs: [],
   rightActive: null,
   rightShare: 45,
-  treePx: 256,
+  treePx: 340,
   panelShare: 32,
   panelOpen: false,
   panel: null,

@@ -118,7 +118,7 @@ export const healthMessages: TranslationOf<typeof en> = {
   durationUnits: { ms: '毫秒', s: '秒', min: '分钟', h: '小时', d: '天' },
   reading: '正在读取指标',
   pollingOff: '轮询已关闭',
-  sections: '“监控”视图的标签页',
+  sections: '“健康”视图的标签页',
   metricsTitle: '指标',
   quiet: '暂无告警',
   recovered: '已恢复',
@@ -259,6 +259,6 @@ export const healthMessages: TranslationOf<typeof en> = {
     grafana: '导出 Grafana 仪表盘',
   },
   view: {
-    health: { name: '监控', show: '显示监控：指标、告警和检查' },
+    health: { name: '健康', show: '显示健康状况：指标、告警和检查' },
   },
 };

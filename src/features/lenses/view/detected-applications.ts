@@ -12,9 +12,6 @@ import { localizeLensText } from './lens-text.ts';
 import { toProductTabId, useLensesStore } from './store.ts';
 import { useDetectedProductStatus } from './use-product-status.ts';
 
-/** The number of applications that the sidebar shows before "More". */
-const MAX_SIDEBAR_APPLICATIONS = 3;
-
 /**
  * Returns the applications of a connection.
  *
@@ -55,7 +52,7 @@ export function openDetectedApplication(connectionId: string, { tab, paths }: De
   else useWorkbenchStore().openView(connectionId, tab);
 }
 
-/** Returns the rows of the sidebar's Detected group, and starts the detection when the connection is established. */
+/** Returns the rows of the rail's Apps menu, and starts the detection when the connection is established. */
 export function useDetectedSidebarRows(
   connection: () => ConnectionState,
 ): ComputedRef<(ViewBadge & { readonly tab: ViewTabId; readonly name: string })[]> {
@@ -79,6 +76,6 @@ export function useDetectedSidebarRows(
 
   return computed(() => {
     const rows = applications.value.flatMap(({ tab, name, badge }) => (tab === null ? [] : [{ tab, name, ...badge }]));
-    return rows.length < MAX_SIDEBAR_APPLICATIONS ? [...rows, { tab: 'products', name: t('lenses.findMore') }] : rows;
+    return [...rows, { tab: 'products', name: t('lenses.findMore') }];
   });
 }

@@ -1,4 +1,4 @@
-/** Provides the session count in the sidebar, and loads the data from which the Detected group is built. */
+/** Provides the session count in the rail, and loads the data from which the Apps menu is built. */
 
 import { computed, watch, type ComputedRef } from 'vue';
 import type { ConnectionState } from '../../../app/contract/connections.ts';

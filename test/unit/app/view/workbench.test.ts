@@ -317,7 +317,7 @@ describe('the stored layout', () => {
   });
 
   test.each([
-    ['{"treeShare": 26}', 256],
+    ['{"treeShare": 26}', 340],
     ['{"treeShare": 40}', 512],
     ['{"treeShare": 90}', 720],
     ['{"treePx": 9000}', 720],

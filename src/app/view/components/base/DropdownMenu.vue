@@ -1,14 +1,19 @@
 <script setup lang="ts">
-/** A drop-down menu that opens below the button in its slot. */
+/** A drop-down menu that opens next to the button in its slot. */
 import { DropdownMenuContent, DropdownMenuPortal, DropdownMenuRoot, DropdownMenuTrigger } from 'reka-ui';
 import { ref } from 'vue';
 import MenuEntries from './MenuEntries.vue';
 import type { MenuItem } from './menu-item.ts';
 import { useDeferredMenuAction } from './use-deferred-menu-action.ts';
 
-const { items, align = 'start' } = defineProps<{
+const {
+  items,
+  align = 'start',
+  side = 'bottom',
+} = defineProps<{
   items: readonly MenuItem[];
   align?: 'start' | 'center' | 'end' | undefined;
+  side?: 'bottom' | 'right' | undefined;
 }>();
 const deferredAction = useDeferredMenuAction();
 /** Most menus are never opened, so their components are mounted on first use. */
@@ -22,6 +27,7 @@ const wasOpened = ref<boolean>(false);
       <DropdownMenuContent
         class="menu"
         :align="align"
+        :side="side"
         :side-offset="4"
         :collision-padding="8"
         @interact-outside="deferredAction.onInteractOutside"

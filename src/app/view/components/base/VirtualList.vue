@@ -125,6 +125,7 @@ defineExpose({
     @scroll.passive="rowWindow.onScroll"
     @keydown="onKey"
   >
+    <slot name="sticky" />
     <div class="all" role="presentation" :style="{ height: `${rowWindow.height.value}px` }">
       <div
         v-for="{ at, item } in rows"

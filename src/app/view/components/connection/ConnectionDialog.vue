@@ -83,6 +83,12 @@ function validate(): ProfileDraft | null {
   return null;
 }
 
+/** Selects the suggested address of a new connection, so that typing replaces it. */
+function selectDefaultAddress({ target }: Event): void {
+  if (draft.id === null && target instanceof HTMLTextAreaElement && target.value === draft.connectString)
+    target.select();
+}
+
 async function runTest(): Promise<void> {
   const valid = validate();
   if (valid !== null) await test.run(valid);
@@ -179,6 +185,8 @@ function close(): void {
             :placeholder="t('connection.connectStringPlaceholder')"
             :hint="connectHint"
             :problem="getFieldError('connectString')"
+            @focusin="selectDefaultAddress"
+            @click.once="selectDefaultAddress"
             @focusout="onServersBlur"
           />
         </div>

@@ -16,6 +16,8 @@ import { createTreeKeyHandler } from './tree-keys.ts';
 import TreeRow from './TreeRow.vue';
 import { useTreeSelection } from './use-tree-selection.ts';
 import { useTreeRowClicks } from './use-tree-row-clicks.ts';
+import TreeStickyRows from './TreeStickyRows.vue';
+import { listRowAncestors, MAX_STICKY_ROWS } from '../../base/tree/sticky-ancestors.ts';
 
 const ROW_PX = 22;
 const COMFORTABLE_ROW_PX = 26;
@@ -43,7 +45,6 @@ interface ListHandle {
   readonly focus: () => void;
 }
 const list = useTemplateRef<ListHandle>('list');
-let visibleRange = { first: 0, last: 0 };
 
 const rowCount = computed(() => {
   void tree.version.value;
@@ -53,6 +54,9 @@ const active = computed(() => {
   void tree.version.value;
   return tree.cursor.value === null ? -1 : tree.rowOf(tree.cursor.value);
 });
+
+/** The highlighted row is the one on which commands act. While a key is held, it is ahead of the open znode. */
+const highlighted = computed(() => (selected === null ? null : getZnodePathFromRowKey(tree.cursor.value ?? selected)));
 
 function itemOf(row: number): TreeRowViewModel {
   void tree.version.value;
@@ -85,47 +89,60 @@ const getRowAttributes = (view: TreeRowViewModel): Record<string, unknown> => {
     'aria-setsize': view.setSize,
     'aria-posinset': view.position,
     'aria-expanded': view.note !== null || view.count === 0 ? undefined : view.expanded,
-    'aria-selected': view.note === null && (names.size > 0 ? names.has(view.path) : view.path === selected),
+    'aria-selected': view.note === null && (names.size > 0 ? names.has(view.path) : view.path === highlighted.value),
     'aria-busy': view.loading || undefined,
   };
 };
-
-function onShown(first: number, last: number): void {
-  visibleRange = { first, last };
-  tree.setVisibleRows(first, last);
-}
 
 watch(tree.shift, ({ rows: moved }) => list.value?.shift(moved * rowPx.value), { flush: 'sync' });
 function revealRequestedRow(): void {
   const key = tree.takeScrollTarget();
   const row = key === null ? -1 : tree.rowOf(key);
-  if (row !== -1) list.value?.reveal(row);
+  if (row === -1) return;
+  // Leave room for the sticky ancestors, which cover the first rows.
+  list.value?.reveal(row - Math.min(MAX_STICKY_ROWS, listRowAncestors(tree.model, row).length));
+  list.value?.reveal(row);
 }
 // Scroll after Vue has rendered (`flush: 'post'`), because the list cannot scroll to a row that does not exist yet.
 watch(tree.scrollTarget, revealRequestedRow, { flush: 'post' });
 
 const handleKey = createTreeKeyHandler(tree, {
-  getPageRowCount: () => Math.max(1, visibleRange.last - visibleRange.first - 1),
+  getPageRowCount: () => Math.max(1, tree.visibleRange.value.last - tree.visibleRange.value.first - 1),
   open: (row, keep) => emit('open', tree.model.pathOf(tree.model.at(row)), keep),
   runStatusRowAction: (row) => emit('note', tree.model.at(row).listing.path),
 });
 
+let isPreviewPending = false;
+/** Shows the znode to which the keyboard has moved the cursor, unless the user is selecting several rows. */
+function previewCursorRow(): void {
+  if (isPreviewPending && tree.cursor.value !== null && selection.value.names.size === 0)
+    emit('open', getZnodePathFromRowKey(tree.cursor.value), false);
+  isPreviewPending = false;
+}
+
 function onKey(event: KeyboardEvent): void {
-  if (!selectionHandlers.handleKey(event) && !handleKey(event)) return;
+  const before = tree.cursor.value;
+  const isHandled = selectionHandlers.handleKey(event) || handleKey(event);
+  isPreviewPending ||= tree.cursor.value !== before;
+  // A held key previews only the row on which it is released, so that it does not read every znode on the way.
+  if (!event.repeat) previewCursorRow();
+  if (!isHandled) return;
   event.preventDefault();
   event.stopPropagation();
 }
 
 const clicks = useTreeRowClicks(tree, {
   open: (path, keep) => emit('open', path, keep),
-  select: (row, event) => selectionHandlers.handleClick(row, selected, event),
-  getLastVisibleRow: () => visibleRange.last,
+  isOpen: (path) => path === selected,
+  select: (row, event) => selectionHandlers.handleClick(row, highlighted.value, event),
+  getLastVisibleRow: () => tree.visibleRange.value.last,
   reveal: (row) => list.value?.reveal(row),
 });
 
 /** Opens the menu for the row under the pointer, or for the cursor row if the Menu key was pressed. */
 function onContextMenu(event: MouseEvent): void {
-  const row = (event.target as Element).closest('[data-key]')?.getAttribute('data-key') ?? tree.cursor.value;
+  const clicked = (event.target as Element).closest<HTMLElement>('[data-key], [data-ancestor]')?.dataset;
+  const row = clicked?.['key'] ?? clicked?.['ancestor'] ?? tree.cursor.value;
   if (row !== null) tree.moveCursor(row);
   emit('menu', row === null ? null : getZnodePathFromRowKey(row));
 }
@@ -138,7 +155,6 @@ defineExpose({ focus: () => list.value?.focus() });
 <template>
   <VirtualList
     ref="list"
-    v-slot="{ item: view }"
     class="tree"
     role="tree"
     aria-multiselectable="true"
@@ -149,27 +165,34 @@ defineExpose({ focus: () => list.value?.focus() });
     :label="label"
     :attributes="getRowAttributes"
     :steers="false"
-    @shown="onShown"
+    @shown="(first, last) => tree.setVisibleRows(first, last)"
     @click="clicks.click"
     @dblclick="clicks.doubleClick"
     @keydown="onKey"
+    @keyup="previewCursorRow"
+    @blur="previewCursorRow"
     @contextmenu="onContextMenu"
     @focus="tree.ensureCursor()"
   >
-    <TreeRow
-      :view="view"
-      :badge="decorations.badgeOf(view.path)"
-      :chroot="chroot"
-      :watched="watched.has(view.path)"
-      :trouble="decorations.problemOf(view.path)"
-      @toggle="clicks.toggle(view)"
-      @note="emit('note', view.path)"
-    />
+    <template #sticky><TreeStickyRows :tree="tree" :row-px="rowPx" @open="emit('open', $event, false)" /></template>
+    <template #default="{ item: view }">
+      <TreeRow
+        :view="view"
+        :badge="decorations.badgeOf(view.path)"
+        :chroot="chroot"
+        :watched="watched.has(view.path)"
+        :trouble="decorations.problemOf(view.path)"
+        @toggle="clicks.toggle(view)"
+        @note="emit('note', view.path)"
+      />
+    </template>
   </VirtualList>
 </template>
 
 <style scoped>
 .tree {
+  --indent: 10px;
+
   flex: 1;
   contain: strict;
   scrollbar-gutter: stable;

@@ -1,6 +1,6 @@
 <script setup lang="ts">
 /** The znode tree with its toolbar, filter, sort options and context menu. */
-import { ArrowDown01, ArrowDownAZ, Columns2, ListFilter, SquarePlus, X } from '@lucide/vue';
+import { ArrowDown01, Columns2, Ellipsis, ListFilter, RefreshCw, SquarePlus, X } from '@lucide/vue';
 import { computed, ref, shallowRef, useTemplateRef, watch } from 'vue';
 import { unescapeDisplayText } from '../../../../core/model/display-escape.ts';
 import type { ConnectionState } from '../../../contract/connections.ts';
@@ -62,7 +62,8 @@ function applyFilterNow(): void {
   tree.setQuery(query.value);
 }
 watch(selected, (path) => {
-  if (path !== null) tree.selectIfListed(path);
+  // The cursor may be on the znode's status row, and stays there.
+  if (path !== null && (tree.cursor.value === path || getCursorPath() !== path)) tree.selectIfListed(path);
 });
 runWhileOnScreen(
   () => tree.shownViews.value++,
@@ -147,6 +148,8 @@ const sortOrder = computed(() => {
 const options = computed<MenuItem[]>(() => {
   const order = sortOrder.value;
   return [
+    { id: 'refresh', label: t('tree.refreshAll'), icon: RefreshCw, run: () => void tree.refreshAll() },
+    { kind: 'separator', id: 's1' },
     {
       id: 'natural',
       label: t('tree.sortNatural'),
@@ -188,7 +191,6 @@ useCommandHandler('filterTree', () => filterInput.value?.select());
 
 <template>
   <section class="pane" :aria-label="t('tree.title')">
-    <TreeToolbar :connection="connection" :tree="tree" :find-action="findToolbarAction" />
     <header>
       <div class="filter">
         <ListFilter :size="13" aria-hidden="true" />
@@ -210,9 +212,11 @@ useCommandHandler('filterTree', () => filterInput.value?.select());
           <X :size="13" aria-hidden="true" />
         </button>
       </div>
-      <DropdownMenu :items="options" align="end">
-        <IconButton size="small" :icon="ArrowDownAZ" :label="t('tree.options')" />
-      </DropdownMenu>
+      <TreeToolbar :connection="connection" :tree="tree" :find-action="findToolbarAction">
+        <DropdownMenu :items="options" align="end">
+          <IconButton size="small" :icon="Ellipsis" :label="t('tree.options')" />
+        </DropdownMenu>
+      </TreeToolbar>
     </header>
     <ContextMenu :items="menu">
       <div class="body" @keydown="onTreeKey">
@@ -261,13 +265,14 @@ header {
   display: flex;
   flex: none;
   align-items: center;
-  gap: 6px;
-  padding: 2px 10px 6px;
+  flex-wrap: wrap;
+  gap: var(--s-1);
+  padding: var(--s-2) var(--s-2) 6px;
 }
 
 .filter {
   display: flex;
-  flex: 1;
+  flex: 1 1 100px;
   align-items: center;
   gap: 5px;
   min-width: 0;

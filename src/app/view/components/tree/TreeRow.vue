@@ -70,11 +70,9 @@ const action = computed(() => {
         </svg>
       </span>
       <span class="name" :title="title">
-        <span v-if="view.path === '/' && chroot" class="chroot mono truncate">{{ escapeForDisplay(chroot) }}</span>
-        <NodeName :name="view.readable?.label ?? view.name" />
-        <span v-if="view.readable" class="decoded mono truncate">{{
-          ` ${escapeForDisplay(view.readable.detail)}`
-        }}</span>
+        <span v-if="view.path === '/' && chroot" class="chroot truncate">{{ escapeForDisplay(chroot) }}</span>
+        <NodeName :name="view.readable?.label ?? view.name" :distinct-from="view.distinctFrom" proportional />
+        <span v-if="view.readable" class="decoded truncate">{{ ` ${escapeForDisplay(view.readable.detail)}` }}</span>
       </span>
       <span class="marks">
         <RefreshCw v-if="view.stale" class="stale" :size="12" :aria-label="t('tree.marks.stale')" />
@@ -114,10 +112,10 @@ const action = computed(() => {
   display: flex;
   align-items: center;
   height: 100%;
-  padding-inline: calc((var(--level) - 1) * 12px + 4px) var(--s-2);
+  padding-inline: calc((var(--level) - 1) * var(--indent) + 4px) var(--s-2);
   /* Draws an indent guide below the expand arrow of each ancestor. The tree sets the colour. */
-  background: repeating-linear-gradient(to right, var(--guide, transparent) 0 1px, transparent 1px 12px) no-repeat 12px
-    0 / calc((var(--level) - 1) * 12px) 100%;
+  background: repeating-linear-gradient(to right, var(--guide, transparent) 0 1px, transparent 1px var(--indent))
+    no-repeat 12px 0 / calc((var(--level) - 1) * var(--indent)) 100%;
 }
 
 .twisty {

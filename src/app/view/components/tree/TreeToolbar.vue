@@ -1,6 +1,6 @@
 <script setup lang="ts">
-/** The title row of the tree. New and Export act on the selected znode, or on the root if none is selected. */
-import { ChevronsDownUp, Download, Plus, RefreshCw } from '@lucide/vue';
+/** The buttons beside the tree's filter. They act on the selected znode, or on the root if none is selected. */
+import { ChevronsDownUp, Download, Plus, Upload } from '@lucide/vue';
 import { computed } from 'vue';
 import type { ConnectionState } from '../../../contract/connections.ts';
 import { isCommandAvailableOffline, listZnodeCommandIds, type NodeCommandId } from '../../base/commands.ts';
@@ -18,17 +18,19 @@ const { connection, findAction } = defineProps<{
 }>();
 const { t } = useText();
 
-/** The export command comes from a feature, and most file sources do not support it. */
-const exportCommand = computed(() =>
-  listZnodeCommandIds()
-    .filter((id) => !connection.source || isCommandAvailableOffline(id, connection.source.format))
-    .find((id: string) => id === 'exportNode'),
+/** These commands come from a feature, and most file sources do not support them. */
+const transferCommands = computed(() =>
+  (['importNode', 'exportNode'] as const).flatMap((name) =>
+    listZnodeCommandIds()
+      .filter((id: string) => id === name)
+      .filter((id) => !connection.source || isCommandAvailableOffline(id, connection.source.format))
+      .map((id) => ({ id, icon: name === 'importNode' ? Upload : Download, label: t(`tree.${name}`) })),
+  ),
 );
 </script>
 
 <template>
   <div class="tree-toolbar">
-    <h2>{{ t('tree.title') }}</h2>
     <StaleBadge v-if="tree.isStale.value" />
     <StaleBadge v-else-if="tree.isDelayed.value" delayed />
     <AllowWritesButton v-slot="{ ask }" :connection-id="connection.connectionId">
@@ -43,15 +45,16 @@ const exportCommand = computed(() =>
       @click="findAction('createChild')?.()"
     />
     <IconButton
-      v-if="exportCommand"
+      v-for="{ id, icon, label } in transferCommands"
+      :key="id"
       size="small"
-      :icon="Download"
-      :label="t('tree.export')"
-      :disabled="findAction(exportCommand) === null"
-      @click="findAction(exportCommand)?.()"
+      :icon="icon"
+      :label="label"
+      :disabled="findAction(id) === null"
+      @click="findAction(id)?.()"
     />
-    <IconButton size="small" :icon="RefreshCw" :label="t('tree.refreshAll')" @click="tree.refreshAll()" />
     <IconButton size="small" :icon="ChevronsDownUp" :label="t('tree.collapseAll')" @click="tree.collapseAll()" />
+    <slot />
   </div>
 </template>
 
@@ -60,15 +63,6 @@ const exportCommand = computed(() =>
   display: flex;
   flex: none;
   align-items: center;
-  gap: 6px;
-  height: var(--row-list);
-  padding: 2px 10px 0 14px;
-}
-
-h2 {
-  flex: 1;
-  color: var(--text-muted);
-  font-size: var(--text-xs);
-  font-weight: var(--weight-strong);
+  gap: 2px;
 }
 </style>

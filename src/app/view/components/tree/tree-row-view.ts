@@ -4,6 +4,7 @@ import { STATUS_NOTE_ROW_INDEX } from '../../base/tree/flat-tree.ts';
 import type { ChildListingStatusRow } from '../../base/tree/listing.ts';
 import { decodeReadableName, type ReadableName } from '../../base/readable-names.ts';
 import type { ZnodeTreeController } from '../../stores/tree.ts';
+import { findDistinctPartStart } from '../../base/distinct-name-part.ts';
 
 export interface TreeRowViewModel {
   readonly row: number;
@@ -17,6 +18,8 @@ export interface TreeRowViewModel {
   readonly name: string;
   /** The decoded name if the name is URL-encoded, otherwise null. */
   readonly readable: ReadableName | null;
+  /** The index at which the shown name begins to differ from those of its neighbours. */
+  readonly distinctFrom: number;
   readonly expanded: boolean;
   readonly loading: boolean;
   /** The number of children, or null if it is unknown. */
@@ -46,6 +49,7 @@ export function buildTreeRowViewModel(tree: ZnodeTreeController, row: number): T
     position: index + 1,
     setSize: listing.names.length,
     readable: null,
+    distinctFrom: 0,
     expanded: false,
     loading: false,
     count: null,
@@ -61,6 +65,8 @@ export function buildTreeRowViewModel(tree: ZnodeTreeController, row: number): T
   const path = model.pathOf(position);
   const childListing = model.listingOf(position);
   const name = listing.names.at(index) ?? '';
+  const readable = decodeReadableName(name);
+  const neighbours = [index - 1, index + 1].flatMap((at) => (at < 0 ? [] : (listing.names.at(at) ?? [])));
   const info = tree.getNodeInfo(path);
   const expanded = childListing?.expanded ?? false;
   return {
@@ -69,7 +75,8 @@ export function buildTreeRowViewModel(tree: ZnodeTreeController, row: number): T
     path,
     name,
     note: null,
-    readable: decodeReadableName(name),
+    readable,
+    distinctFrom: readable === null ? findDistinctPartStart(name, neighbours) : 0,
     expanded,
     stale: expanded && childListing?.note?.kind === 'stale',
     expandable: info.count !== 0 && !info.ephemeral && !info.gone,

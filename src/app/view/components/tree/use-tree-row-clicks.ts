@@ -13,6 +13,7 @@ const REVEALED_CHILD_ROWS = 5;
 
 export interface TreeRowClickActions {
   readonly open: (path: string, keep: boolean) => void;
+  readonly isOpen: (path: string) => boolean;
   /** Updates the selection for a click. Returns true if the click was a selection gesture, such as Shift+click. */
   readonly select: (row: number, event: MouseEvent) => boolean;
   /** Returns the index of the last visible row. */
@@ -22,23 +23,23 @@ export interface TreeRowClickActions {
 
 export interface TreeRowClickHandlers {
   readonly click: (view: TreeRowViewModel, row: number, event: MouseEvent) => void;
-  /** Opens the znode in a permanent tab instead of a preview tab. Also expands or collapses the znode in the tree. */
+  /** Keeps a leaf's tab open. A parent stays a preview, because many users double-click their way down a path. */
   readonly doubleClick: () => void;
   readonly toggle: (view: TreeRowViewModel) => Promise<void>;
 }
 
 export function useTreeRowClicks(
   tree: ZnodeTreeController,
-  { open, select, getLastVisibleRow, reveal }: TreeRowClickActions,
+  { open, isOpen, select, getLastVisibleRow, reveal }: TreeRowClickActions,
 ): TreeRowClickHandlers {
   const { model } = tree;
 
-  async function toggle({ key, row }: TreeRowViewModel): Promise<void> {
+  async function toggle({ key, row }: TreeRowViewModel, skipsLeaf = false): Promise<void> {
     const position = model.at(row);
     tree.moveCursor(key);
     if (position.index === STATUS_NOTE_ROW_INDEX) return;
     if (model.isExpanded(position)) return tree.collapse(position);
-    await tree.expand(position);
+    await tree.expandChain(position, skipsLeaf);
     await nextTick();
     const currentRow = tree.rowOf(key);
     // Do not scroll if the user has meanwhile moved to another row or scrolled away.
@@ -50,16 +51,18 @@ export function useTreeRowClicks(
     toggle,
     click(view, row, event) {
       if (event.detail === 2 && view.key !== tree.cursor.value) return;
+      const wasOpen = isOpen(view.path);
       const wasSelection = select(row, event);
       tree.moveCursor(view.key);
-      if (view.note === null && !wasSelection) open(view.path, false);
+      if (view.note !== null || wasSelection || event.detail === 2) return;
+      open(view.path, false);
+      // A parent has data too, so the click that only selects it must not collapse it.
+      if (view.expanded ? wasOpen : view.expandable) void toggle(view, true);
     },
     doubleClick() {
       const row = tree.cursor.value === null ? -1 : tree.rowOf(tree.cursor.value);
       const view = row === -1 ? null : buildTreeRowViewModel(tree, row);
-      if (view === null || view.note !== null) return;
-      open(view.path, true);
-      if (view.expandable) void toggle(view);
+      if (view?.note === null && !view.expandable) open(view.path, true);
     },
   };
 }

@@ -23,6 +23,7 @@ import AllowWritesButton from '../connection/AllowWritesButton.vue';
 import EnsembleStatusLine from '../status/EnsembleStatusLine.vue';
 import { statusBarWarningProviders } from './extensions.ts';
 import RunningJobsIndicator from './RunningJobsIndicator.vue';
+import StatusBarServers from './StatusBarServers.vue';
 
 const { connection } = defineProps<{ connection: ConnectionState }>();
 const { t, cause, count } = useText();
@@ -137,7 +138,8 @@ async function revokeWrites(): Promise<void> {
     >
       <component :is="icon" :size="13" aria-hidden="true" />{{ label }}
     </button>
-    <span class="gap" />
+    <StatusBarServers v-if="ensemble" :connection-id="connection.connectionId" />
+    <span v-else class="gap" />
     <RunningJobsIndicator />
     <span v-if="connection.load.queued > 0">{{ t('workbench.queued', { n: number(connection.load.queued) }) }}</span>
     <span v-if="connection.load.inFlight > 0">{{

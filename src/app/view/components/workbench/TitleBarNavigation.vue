@@ -82,7 +82,7 @@ useCommandHandler('goToPath', focusField);
 <style scoped>
 .navigation {
   display: flex;
-  flex: 0 1 clamp(420px, 28vw, 640px);
+  flex: 0 10000 clamp(420px, 28vw, 640px);
   align-items: center;
   gap: 2px;
   min-width: 220px;

@@ -16,7 +16,7 @@ import {
   Unplug,
   X,
 } from '@lucide/vue';
-import { computed, nextTick, ref } from 'vue';
+import { computed, nextTick, ref, useTemplateRef, watch } from 'vue';
 import type { ConnectionState } from '../../../contract/connections.ts';
 import { getShortestUniquePathSuffix } from '../../base/short-names.ts';
 import { useText } from '../../i18n/use-text.ts';
@@ -93,6 +93,14 @@ function onKey(event: KeyboardEvent): void {
   const tabs = event.currentTarget as HTMLElement;
   void nextTick(() => tabs.querySelector<HTMLElement>('[aria-selected="true"]')?.focus());
 }
+
+// Tabs keep their whole names, so they scroll when they do not fit.
+const strip = useTemplateRef<HTMLElement>('strip');
+watch(
+  () => workbench.shownId,
+  () => strip.value?.querySelector('.active')?.scrollIntoView({ block: 'nearest', inline: 'nearest' }),
+  { flush: 'post' },
+);
 </script>
 
 <template>
@@ -110,7 +118,14 @@ function onKey(event: KeyboardEvent): void {
       <House :size="15" aria-hidden="true" />
     </button>
     <ContextMenu v-if="connections.list.length > 0" :items="tabMenu">
-      <div class="tabs" role="tablist" :aria-label="t('workbench.connections')" @keydown="onKey">
+      <div
+        ref="strip"
+        class="tabs"
+        role="tablist"
+        :aria-label="t('workbench.connections')"
+        @keydown="onKey"
+        @wheel.passive="strip?.scrollBy($event.deltaY, 0)"
+      >
         <div
           v-for="(connection, index) in connections.list"
           :key="connection.connectionId"
@@ -251,16 +266,23 @@ function onKey(event: KeyboardEvent): void {
   min-width: 0;
   height: 100%;
   overflow: auto hidden;
-  scrollbar-width: none;
+}
+
+.tabs::-webkit-scrollbar {
+  height: 3px;
+}
+
+.tabs::-webkit-scrollbar-thumb {
+  border: 0;
+  background: var(--line-strong);
 }
 
 .tab {
   position: relative;
   display: flex;
-  flex: 0 1 auto;
+  flex: none;
   align-items: center;
-  gap: 7px;
-  min-width: 130px;
+  gap: 6px;
   max-width: 320px;
   padding: 0 6px 0 var(--s-3);
   border-inline-end: 1px solid var(--line);

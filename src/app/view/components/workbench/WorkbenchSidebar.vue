@@ -1,10 +1,9 @@
 <script setup lang="ts">
-/** The sidebar of one connection: its views, and below them its znode tree. */
+/** The sidebar of one connection: its znode tree, marked with its environment. */
 import type { ConnectionState } from '../../../contract/connections.ts';
 import { useText } from '../../i18n/use-text.ts';
 import TreePane from '../tree/TreePane.vue';
 import EnvironmentLine from './EnvironmentLine.vue';
-import ViewNavigation from './ViewNavigation.vue';
 
 defineProps<{ connection: ConnectionState }>();
 const { t } = useText();
@@ -16,7 +15,6 @@ const { t } = useText();
     <div v-if="connection.environment === 'production'" class="sr-only" role="note">
       <span>{{ t('workbench.productionBand', { name: connection.name }) }}</span>
     </div>
-    <ViewNavigation :connection="connection" />
     <TreePane class="tree" :connection="connection" />
   </div>
 </template>

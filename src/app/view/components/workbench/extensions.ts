@@ -24,15 +24,15 @@ export interface ViewBadge {
 export type BadgesByViewName = Partial<Record<ViewName, ViewBadge>>;
 
 /**
- * A composable that provides content for the list of views, which appears above the znode tree. The list component
+ * A composable that provides content for the rail. The rail
  * calls the composable once, during its Vue setup.
  */
 type ViewListComposable<Value> = (connection: () => ConnectionState) => ComputedRef<Value>;
 
-/** Provides the count badges next to the names in the list of views. */
+/** Provides the badges of the rail's buttons. */
 export const viewListBadgeProviders = defineExtensionPoint<ViewListComposable<BadgesByViewName>>();
 
-/** Provides rows of the sidebar's Detected group. Each row opens a tab. Its icon defaults to that of the tab's view. */
+/** Provides rows of the rail's Apps menu. Each row opens a tab. Its icon defaults to that of the tab's view. */
 export const viewListRowProviders =
   defineExtensionPoint<
     ViewListComposable<

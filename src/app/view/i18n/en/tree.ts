@@ -3,7 +3,8 @@
 export const treeMessages = {
   submenus: { copy: 'Copy', transfer: 'Transfer and compare', more: 'More' },
   create: 'New znode…',
-  export: 'Export subtree…',
+  exportNode: 'Export subtree…',
+  importNode: 'Import subtree…',
   label: 'Znodes on {name}',
   title: 'Znodes',
   filter: 'Filter by name',
@@ -30,7 +31,7 @@ export const treeMessages = {
   sortDescending: 'Descending',
   refreshAll: 'Refresh tree',
   collapseAll: 'Collapse all',
-  options: 'Sort options',
+  options: 'Tree options',
   marks: {
     ephemeral: 'Ephemeral',
     sequential: 'Sequential',

@@ -6,7 +6,8 @@ import type { treeMessages as en } from '../en/tree.ts';
 export const treeMessages: TranslationOf<typeof en> = {
   submenus: { copy: '复制', transfer: '迁移与比较', more: '更多' },
   create: '新建节点…',
-  export: '导出子树…',
+  exportNode: '导出子树…',
+  importNode: '导入子树…',
   label: '{name} 的节点',
   title: '节点',
   filter: '按名称筛选',
@@ -33,7 +34,7 @@ export const treeMessages: TranslationOf<typeof en> = {
   sortDescending: '降序',
   refreshAll: '刷新节点树',
   collapseAll: '全部折叠',
-  options: '排序选项',
+  options: '节点树选项',
   marks: {
     ephemeral: '临时',
     sequential: '顺序',

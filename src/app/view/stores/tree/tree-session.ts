@@ -21,6 +21,7 @@ import { TreeListings } from './tree-listings.ts';
 import type { ConnectionTreeOptions } from './tree-options.ts';
 
 const MAX_SAVED_EXPANDED = 100;
+const MAX_CHAIN_LENGTH = 16;
 
 interface TreeNodeInfo {
   /** The number of children, or null if it is unknown. */
@@ -49,10 +50,10 @@ export class ZnodeTreeController {
     ),
   );
   readonly isDelayed = computed(() => this.#rows.isDelayed.value);
+  readonly visibleRange = shallowRef({ first: 0, last: -1 });
   readonly #options: ConnectionTreeOptions;
   readonly #listings: TreeListings;
   readonly #rows: ZnodeSubscription<RowsByPath<'tree.stats'>>;
-  readonly #visibleRange = shallowRef({ first: 0, last: -1 });
   readonly #restorer: TreeExpansionRestorer;
   readonly #ordering = new LatestOnlyTaskRunner();
   readonly #filtering = new LatestOnlyTaskRunner();
@@ -90,7 +91,7 @@ export class ZnodeTreeController {
 
   setVisibleRows(first: number, last: number): void {
     this.#topRow = first;
-    this.#visibleRange.value = { first, last };
+    this.visibleRange.value = { first, last };
   }
 
   /** Returns the children of an expanded znode. */
@@ -143,10 +144,32 @@ export class ZnodeTreeController {
     this.#saveState();
   }
 
+  /**
+   * Expands a znode, and then each descendant that is an only child and has children itself.
+   *
+   * @param skipsLeaf Whether a znode whose stat has not arrived stays collapsed if it turns out to have no children.
+   */
+  async expandChain(node: TreeNodeRef, skipsLeaf: boolean): Promise<void> {
+    let path = this.model.pathOf(node);
+    await (this.getNodeInfo(path).count === null && skipsLeaf ? this.#open(path, { skipsLeaf }) : this.expand(node));
+    for (let length = 1; length < MAX_CHAIN_LENGTH; length++) {
+      const parent = this.rowOf(path) < 0 ? null : this.model.locate(path);
+      const listing = parent === null ? undefined : this.model.listingOf(parent);
+      if (listing?.expanded !== true || listing.names.length !== 1) break;
+      path = this.model.pathOf({ listing, index: 0 });
+      await this.#open(path, { skipsLeaf: true });
+    }
+    this.#saveState();
+  }
+
   /** @param options `depth` tells the rows apart if the znode also has one below an extra root. */
   async #open(
     path: string,
-    { all = false, depth }: { readonly all?: boolean; readonly depth?: number } = {},
+    {
+      all = false,
+      skipsLeaf = false,
+      depth,
+    }: { readonly all?: boolean; readonly skipsLeaf?: boolean; readonly depth?: number } = {},
   ): Promise<void> {
     const listings = this.#listings;
     listings.opening.add(path);
@@ -155,7 +178,8 @@ export class ZnodeTreeController {
     // The user may have collapsed the znode meanwhile.
     if (!listings.opening.delete(path)) return;
     const node = this.model.locateAll(path).find(({ listing }) => listing.depth === (depth ?? listing.depth));
-    this.#change(() => node && this.model.expand(node));
+    const isSkipped = skipsLeaf && (this.getChildList(path)?.count ?? 0) === 0;
+    this.#change(() => node && !isSkipped && this.model.expand(node));
   }
 
   collapse(node: TreeNodeRef): void {
@@ -252,7 +276,7 @@ export class ZnodeTreeController {
 
   listVisiblePaths(): string[] {
     void this.version.value;
-    const { first, last } = this.#visibleRange.value;
+    const { first, last } = this.visibleRange.value;
     const length = this.#started ? Math.min(last + 1, this.model.rowCount) - first : 0;
     return Array.from({ length }, (_, offset) => this.model.at(first + offset))
       .filter(({ index }) => index !== STATUS_NOTE_ROW_INDEX)

@@ -1,5 +1,5 @@
 <script setup lang="ts">
-/** A row of the sidebar that opens a view, with an optional count or status on the right. */
+/** A button of the rail. Its badge is shown only for a problem or for running work, and is otherwise in the tooltip. */
 import { computed, type Component } from 'vue';
 import { useFormat } from '../../i18n/use-format.ts';
 import type { ViewBadge } from './extensions.ts';
@@ -24,42 +24,41 @@ const badgeText = computed(() => badge?.text ?? (badge?.figure ? number(badge.fi
     :aria-description="badge?.note ?? (badgeText || undefined)"
     :title="[name, badge?.note, keys].filter(Boolean).join(' · ')"
   >
-    <component :is="icon" class="icon" :size="15" :stroke-width="1.75" aria-hidden="true" />
-    <span class="truncate name">{{ name }}</span>
+    <component :is="icon" class="icon" :size="18" :stroke-width="1.75" aria-hidden="true" />
+    <span class="name">{{ name }}</span>
     <span
-      v-if="badge && badgeText"
+      v-if="badgeText && (badge?.troubled || badge?.warning || badge?.icon)"
       class="count numeric"
       :class="{ troubled: badge.troubled, warning: badge.warning }"
       aria-hidden="true"
-      ><component :is="badge.icon" v-if="badge.icon" :size="12" />{{ badgeText }}</span
+      ><component :is="badge.icon" v-if="badge.icon" :size="10" />{{ badgeText }}</span
     >
   </button>
 </template>
 
 <style scoped>
 .view {
+  position: relative;
   display: flex;
+  flex-direction: column;
   align-items: center;
-  gap: 7px;
+  gap: 3px;
   width: 100%;
-  height: var(--row);
-  padding: 0 var(--s-2);
-  border-radius: var(--radius-m);
-  text-align: start;
+  padding-block: var(--s-2);
+  color: var(--text-muted);
+  font-size: var(--text-xs);
+  line-height: 1.2;
+  outline-offset: -2px;
 }
 
 .view:hover {
   background: var(--bg-hover);
+  color: var(--text);
 }
 
 .view.active {
-  background: var(--bg-selected);
-  font-weight: var(--weight-medium);
-}
-
-.icon {
-  flex: none;
-  color: var(--text-muted);
+  box-shadow: inset 2px 0 var(--accent);
+  color: var(--text);
 }
 
 .active .icon {
@@ -67,36 +66,34 @@ const badgeText = computed(() => badge?.text ?? (badge?.figure ? number(badge.fi
 }
 
 .name {
-  flex: 1;
+  overflow-wrap: anywhere;
+  text-align: center;
 }
 
 .count {
+  position: absolute;
+  top: 2px;
+  right: 2px;
   display: flex;
   align-items: center;
-  gap: var(--s-1);
-  color: var(--text-muted);
-  font-size: var(--text-xs);
+  gap: 2px;
+  padding-inline: 3px;
+  border-radius: var(--radius-m);
+  background: var(--bg-sheet);
+  font-weight: var(--weight-strong);
 }
 
 .warning {
   color: var(--warning);
-  font-weight: var(--weight-strong);
 }
 
 .troubled {
   color: var(--danger);
-  font-weight: var(--weight-strong);
 }
 
 @media (height < 640px) {
   .view {
-    justify-content: center;
-    padding: 0;
-  }
-
-  .name,
-  .count {
-    display: none;
+    padding-block: var(--s-1);
   }
 }
 </style>

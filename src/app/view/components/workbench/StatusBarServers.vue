@@ -1,0 +1,100 @@
+<script setup lang="ts">
+/** Each server's role and zxid. If they do not fit, it shows the leader and the servers that have a problem. */
+import { computed } from 'vue';
+import { formatHexId } from '../../../../core/model/zxid.ts';
+import { useText } from '../../i18n/use-text.ts';
+import { useCommandsStore } from '../../stores/commands.ts';
+import ServerStateDot from '../cluster/ServerStateDot.vue';
+import { useDisplayedServers, type DisplayedServer } from '../cluster/use-servers.ts';
+
+const { connectionId } = defineProps<{ connectionId: string }>();
+const { t } = useText();
+const commands = useCommandsStore();
+const servers = useDisplayedServers(() => connectionId);
+/** An address takes too much room, so a server without a host name is shown by its ID. */
+const getName = ({ name, myid }: DisplayedServer): string => (myid !== null && /[.:]/.test(name) ? `#${myid}` : name);
+const size = computed(() => (servers.value.length <= 3 ? 'small' : servers.value.length <= 5 ? 'medium' : 'large'));
+</script>
+
+<template>
+  <div class="servers" :class="size">
+    <button v-if="servers.length > 0" type="button" @click="commands.run('showCluster')">
+      <span
+        v-for="server in servers"
+        :key="server.address"
+        class="server"
+        :class="{ optional: server.tone === 'success' && server.latest.role !== 'leader' && servers.length > 1 }"
+        :title="server.reason ?? server.address"
+      >
+        <ServerStateDot :server="server" />
+        {{ getName(server) }}
+        <template v-if="server.isLive && server.latest.role">
+          <span :class="server.latest.role">{{ t(`cluster.role.${server.latest.role}`) }}</span>
+          {{ ' ' }}
+          <span v-if="server.latest.zxid !== null" class="zxid mono">{{ formatHexId(server.latest.zxid) }}</span>
+        </template>
+        <template v-else>{{ server.stateLabel }}</template>
+      </span>
+    </button>
+  </div>
+</template>
+
+<style scoped>
+.servers {
+  flex: 1;
+  height: 100%;
+  container: servers / inline-size;
+}
+
+/* A server that does not fit wraps out of sight, because a zxid that is cut off would read as another number. */
+button {
+  display: flex;
+  flex-wrap: wrap;
+  gap: 0 var(--s-3);
+  max-width: 100%;
+  height: 100%;
+  overflow: hidden;
+}
+
+button:hover {
+  color: var(--text);
+}
+
+.server {
+  display: flex;
+  align-items: center;
+  gap: var(--s-1);
+  height: 100%;
+  white-space: nowrap;
+}
+
+.leader {
+  font-weight: var(--weight-strong);
+}
+
+.zxid {
+  font-size: var(--text-xs);
+}
+
+.large .optional {
+  display: none;
+}
+
+@container servers (width < 900px) {
+  .medium .optional {
+    display: none;
+  }
+}
+
+@container servers (width < 540px) {
+  .optional {
+    display: none;
+  }
+}
+
+@container servers (width < 240px) {
+  .zxid {
+    display: none;
+  }
+}
+</style>
