@@ -84,9 +84,13 @@ function validate(): ProfileDraft | null {
 }
 
 /** Selects the suggested address of a new connection, so that typing replaces it. */
-function selectDefaultAddress({ target }: Event): void {
-  if (draft.id === null && target instanceof HTMLTextAreaElement && target.value === draft.connectString)
-    target.select();
+function selectDefaultAddress(event: Event): void {
+  const { target } = event;
+  if (draft.id !== null || !(target instanceof HTMLTextAreaElement) || target.value !== draft.connectString) return;
+  // The first click would place the caret instead.
+  event.preventDefault();
+  target.focus();
+  target.select();
 }
 
 async function runTest(): Promise<void> {
@@ -186,7 +190,7 @@ function close(): void {
             :hint="connectHint"
             :problem="getFieldError('connectString')"
             @focusin="selectDefaultAddress"
-            @click.once="selectDefaultAddress"
+            @mousedown.left.once="selectDefaultAddress"
             @focusout="onServersBlur"
           />
         </div>

@@ -60,16 +60,17 @@ const canSave = computed(() => saveAction?.canSave() ?? false);
 <template>
   <header class="node-header">
     <h2 class="mono selectable" :title="escapeForDisplay(maskSecretsInPath(doc.path))">
-      <span class="ancestors truncate"
-        ><span
-          v-for="{ path, label } in segments.slice(0, -1)"
-          :key="path"
-          class="ancestor"
-          @click="tree.goTo(doc.connectionId, path)"
-          >{{ label }}</span
-        ></span
-      ><span class="name truncate">{{ segments.at(-1)?.label }}</span>
+      <a
+        v-for="{ path, label } in segments.slice(0, -1)"
+        :key="path"
+        class="ancestor"
+        role="link"
+        tabindex="0"
+        @click="tree.goTo(doc.connectionId, path)"
+        @keydown.enter="tree.goTo(doc.connectionId, path)"
+        >{{ label }}</a><span class="name">{{ segments.at(-1)?.label }}</span>
     </h2>
+    <slot />
     <div class="toolbar" role="group" :aria-label="t('node.toolbar.label')">
       <div class="wide">
         <Button
@@ -107,7 +108,6 @@ const canSave = computed(() => saveAction?.canSave() ?? false);
         {{ t('node.data.save') }}
       </Button>
     </div>
-    <slot />
   </header>
 </template>
 
@@ -117,19 +117,23 @@ const canSave = computed(() => saveAction?.canSave() ?? false);
   flex: none;
   grid-template-columns: minmax(0, 1fr) auto;
   align-items: center;
-  gap: 2px var(--s-4);
-  padding: 14px var(--s-6) var(--s-2);
+  gap: 0 var(--s-4);
+  padding: 10px var(--s-6) 0;
 }
 
 h2 {
-  display: flex;
-  font-size: var(--text-lg);
+  grid-column: 1 / -1;
+  max-height: 3lh;
+  overflow: auto;
+  font-size: var(--text-md);
   font-weight: normal;
-  line-height: var(--control);
+  line-height: var(--row);
+  word-break: break-all;
 }
 
-.ancestors {
+.ancestor {
   color: var(--text-muted);
+  outline-offset: -2px;
 }
 
 .ancestor:hover {
@@ -139,8 +143,6 @@ h2 {
 }
 
 .name {
-  flex: none;
-  max-width: calc(100% - 2ch);
   font-weight: var(--weight-strong);
 }
 
@@ -159,8 +161,8 @@ h2 {
   display: none;
 }
 
-/* Without their icons, the buttons leave enough room for the path. */
-@container znode (width < 920px) {
+/* Without their icons, the buttons leave enough room for the status line. */
+@container znode (width < 1100px) {
   .wide :deep(.button > .icon) {
     display: none;
   }

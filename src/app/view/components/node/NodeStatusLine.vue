@@ -94,11 +94,13 @@ const summary = computed((): string[] => {
 <style scoped>
 .status-line {
   display: flex;
-  grid-column: 1 / -1;
   flex-wrap: wrap;
   align-items: center;
   gap: 0 var(--s-3);
-  min-height: var(--row);
+  /* Two lines fit, so that the editor does not move when the first edit adds a label. */
+  align-content: center;
+  min-height: 38px;
+  font-size: var(--text-sm);
 }
 
 .edited {

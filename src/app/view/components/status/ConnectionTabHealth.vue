@@ -1,7 +1,7 @@
 <script setup lang="ts">
 /**
- * Shows a very short health status in a connection's tab. The full text is available as a tooltip and to screen
- * readers.
+ * Shows a very short health status in a connection's tab. The full text is in its tooltip. A healthy ensemble needs
+ * only the tab's icon, so its text is left to screen readers.
  */
 import { computed } from 'vue';
 import type { EnsembleHealthSummary } from '../../stores/status-store.ts';
@@ -13,7 +13,13 @@ const text = computed(() => (view === null ? '' : formatBrief(view)));
 </script>
 
 <template>
-  <span v-if="view && text" class="tab-health" :class="view.tone" :title="formatFull(view)">{{ text }}</span>
+  <span
+    v-if="view && text"
+    class="tab-health"
+    :class="[view.tone, { 'sr-only': view.tone === 'good' }]"
+    :title="formatFull(view)"
+    >{{ text }}</span
+  >
 </template>
 
 <style scoped>

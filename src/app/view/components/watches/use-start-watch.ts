@@ -7,13 +7,12 @@ import { useWatchEventsStore } from '../../stores/watch-events.ts';
 import { useWatchesStore, type UserWatchKind } from '../../stores/watches.ts';
 import { useWorkbenchStore } from '../../stores/workbench.ts';
 
-/** Opens the Watches view, unless the events are docked. A pause or a filter would hide the new events, so both end. */
+/** Shows the events in the panel, unless Watches is open. A pause or a filter would hide the new events, so both end. */
 export function showWatchEvents(connectionId: string): void {
   const workbench = useWorkbenchStore();
   const { text, type } = DEFAULT_WATCH_EVENT_FILTER;
   useWatchEventsStore().update(connectionId, { text, type, pausedLog: null });
-  const workspace = workbench.getWorkspace(connectionId);
-  if (!(workspace?.panelOpen && workspace.panel === 'feed')) workbench.openView(connectionId, 'watches');
+  if (workbench.activeTab(connectionId) !== 'watches') workbench.showPanel(connectionId, 'feed');
 }
 
 /** Returns a function that watches a znode, by default with its subtree, and shows the events. It reports failures. */

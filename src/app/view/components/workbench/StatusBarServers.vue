@@ -27,7 +27,7 @@ const size = computed(() => (servers.value.length <= 3 ? 'small' : servers.value
         :title="server.reason ?? server.address"
       >
         <ServerStateDot :server="server" />
-        {{ getName(server) }}
+        {{ servers.length > 1 ? getName(server) : '' }}
         <template v-if="server.isLive && server.latest.role">
           <span :class="server.latest.role">{{ t(`cluster.role.${server.latest.role}`) }}</span>
           {{ ' ' }}
