@@ -177,6 +177,11 @@ describeWithPrerequisites(['chromium', 'kazoo'], 'the first run on the embedded 
     await navigateToNode(page, '/made');
     await getZnodeDetailPane(page, '/made').getByRole('button', { name: 'Watch', exact: true }).click();
     await getTreeRow(page, '/made').getByLabel('Watched').waitFor();
+    const panel = page.getByRole('region', { name: 'Panel' });
+    await panel.getByRole('tab', { name: 'Watch events', selected: true }).waitFor();
+    expect(await getZnodeDetailPane(page, '/made').isVisible()).toBe(true);
+    await page.keyboard.press('Control+j');
+    await page.getByRole('navigation', { name: 'Views' }).getByRole('button', { name: 'Watches' }).click();
     const area = page.getByRole('region', { name: 'Watches', exact: true });
     const feed = area.getByRole('list', { name: 'Watch events' });
     await area.getByRole('cell', { name: /^\d+ znodes$/ }).waitFor();
