@@ -83,6 +83,16 @@ function validate(): ProfileDraft | null {
   return null;
 }
 
+/** Selects the suggested address of a new connection, so that typing replaces it. */
+function selectDefaultAddress(event: Event): void {
+  const { target } = event;
+  if (draft.id !== null || !(target instanceof HTMLTextAreaElement) || target.value !== draft.connectString) return;
+  // The first click would place the caret instead.
+  event.preventDefault();
+  target.focus();
+  target.select();
+}
+
 async function runTest(): Promise<void> {
   const valid = validate();
   if (valid !== null) await test.run(valid);
@@ -179,6 +189,8 @@ function close(): void {
             :placeholder="t('connection.connectStringPlaceholder')"
             :hint="connectHint"
             :problem="getFieldError('connectString')"
+            @focusin="selectDefaultAddress"
+            @mousedown.left.once="selectDefaultAddress"
             @focusout="onServersBlur"
           />
         </div>
