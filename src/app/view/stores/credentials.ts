@@ -32,7 +32,7 @@ export const useCredentialsStore = defineStore('credentials', () => {
    * @throws ApiError if the profile cannot be saved.
    */
   async function saveToProfile(connectionId: string, { scheme, user, secret }: CredentialsToAdd): Promise<void> {
-    const profile = profiles.byId(connections.byId.get(connectionId)?.profileId ?? '');
+    const profile = profiles.ofConnection(connections.byId.get(connectionId));
     if (profile === undefined) return;
     const draft = toProfileDraft(profile);
     const existing = draft.auth.find((entry) => entry.scheme === scheme && entry.user === user);
@@ -45,7 +45,7 @@ export const useCredentialsStore = defineStore('credentials', () => {
    * server accepts any digest credentials without checking them.
    */
   const digestUsersOf = (connectionId: string): string[] =>
-    (profiles.byId(connections.byId.get(connectionId)?.profileId ?? '')?.auth ?? [])
+    (profiles.ofConnection(connections.byId.get(connectionId))?.auth ?? [])
       .filter(({ scheme }) => scheme === 'digest')
       .map(({ user }) => user);
 

@@ -55,8 +55,9 @@ export const useLinksStore = defineStore('links', () => {
     const link = parseZkLink(text);
     if (link === null) return void toasts.showSticky(t('desktop.badLink', { link: maskEmbeddedPasswords(text) }));
     const matches = profiles.profiles.flatMap(({ id, name, connectString }) => {
-      const tab = resolveZkLink(link, connectString);
-      return tab === null ? [] : [{ id, name, tab }];
+      const connection = connections.list.find(({ profileId }) => profileId === id);
+      const tab = resolveZkLink(link, connection ? profiles.getConnectString(connection) : connectString);
+      return tab === null ? [] : [{ id, name: connection?.name ?? name, tab }];
     });
     const [only, another] = matches.filter(({ id }) => connections.list.some(({ profileId }) => profileId === id));
     if (only !== undefined && another === undefined) return void connectAndShow(only.id, only.tab);
@@ -73,7 +74,7 @@ export const useLinksStore = defineStore('links', () => {
   watch(
     () => workbench.shownId,
     (connectionId) => {
-      const connectString = profiles.byId(workbench.shown?.profileId ?? '')?.connectString ?? '';
+      const connectString = profiles.ofConnection(workbench.shown)?.connectString ?? '';
       const tab = pendingLink && resolveZkLink(pendingLink, connectString);
       pendingLink = null;
       if (connectionId !== null && tab !== null) showLinkedTab(connectionId, tab);

@@ -5,6 +5,7 @@ import { computed, shallowRef } from 'vue';
 import {
   PROFILE_DEFAULTS,
   type ConnectionProfile,
+  type ConnectionState,
   type ProfileDraft,
   type ConnectionTestStep,
 } from '../../contract/connections.ts';
@@ -119,5 +120,26 @@ export const useProfilesStore = defineStore('profiles', () => {
 
   const byId = (id: string): ConnectionProfile | undefined => profiles.value.find((profile) => profile.id === id);
 
-  return { profiles, loaded, failure, groups, start, load, save, remove, test: testConnection, byId };
+  /** Returns the saved settings of an open connection, unless they now describe another target. */
+  const ofConnection = (connection: ConnectionState | undefined): ConnectionProfile | undefined =>
+    connection === undefined || connection.retargeted === true ? undefined : byId(connection.profileId);
+
+  /** Returns a connect string that leads to the target of an open connection. */
+  const getConnectString = (connection: ConnectionState): string =>
+    ofConnection(connection)?.connectString ?? connection.servers.join(',') + connection.chroot;
+
+  return {
+    profiles,
+    loaded,
+    failure,
+    groups,
+    start,
+    load,
+    save,
+    remove,
+    test: testConnection,
+    byId,
+    ofConnection,
+    getConnectString,
+  };
 });

@@ -39,7 +39,7 @@ const copy = useCopyToClipboard();
 const servers = useDisplayedServers(() => connectionId);
 
 const connection = computed(() => connections.byId.get(connectionId));
-const profile = computed(() => profiles.byId(connection.value?.profileId ?? ''));
+const profile = computed(() => profiles.ofConnection(connection.value));
 const hasLab = computed(() => (findWritableLocalEnsemble(connection.value)?.servers.length ?? 0) > 1);
 const isConnected = computed(() => connection.value?.state === 'connected');
 const clusterState = computed(() => cluster.of(connectionId));

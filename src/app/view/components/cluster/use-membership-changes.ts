@@ -34,7 +34,7 @@ export function useMembershipChanges(connectionId: () => string): MembershipChan
   const toasts = useToastsStore();
 
   const connection = computed(() => connections.byId.get(connectionId()));
-  const profile = computed(() => profiles.byId(connection.value?.profileId ?? ''));
+  const profile = computed(() => profiles.ofConnection(connection.value));
   // The changes are relative to a saved connection. If the connection is not saved, no changes are reported.
   const changes = computed(() => (profile.value === undefined ? undefined : connection.value?.ensemble));
   const unresolvedHostsText = computed(() => {

@@ -14,8 +14,18 @@ const { job } = defineProps<{ job: TransferJob }>();
 const { t } = useText();
 const connections = useConnectionsStore();
 
+/** Finds the connection of one side. One that was opened later counts only if it has the same address. */
+function findConnectionId(recordedId: string): string | undefined {
+  const connection = connections.list.find(({ profileId }) => profileId === job.profiles?.[recordedId]);
+  const target = job.targets?.[recordedId];
+  if (connection === undefined || target === undefined || connection.connectionId === recordedId)
+    return connection?.connectionId;
+  const sharesServer = connection.servers.some((server) => target.servers.includes(server));
+  return sharesServer && connection.chroot === target.chroot ? connection.connectionId : undefined;
+}
+
 const ends = computed(() => {
-  const { work, profiles } = job;
+  const { work } = job;
   const sides =
     work.kind === 'compare'
       ? [work.a, work.b]
@@ -24,8 +34,7 @@ const ends = computed(() => {
         : [work];
   return listJobSourceAndTarget(job).map(({ name, location }, at) => {
     const side = sides[at];
-    const profileId = side !== undefined && 'connectionId' in side ? profiles?.[side.connectionId] : undefined;
-    const connectionId = connections.list.find((each) => each.profileId === profileId)?.connectionId;
+    const connectionId = side !== undefined && 'connectionId' in side ? findConnectionId(side.connectionId) : undefined;
     return {
       name,
       connectionId,

@@ -42,6 +42,8 @@ const { busy, failure, attempt } = useAsyncActionState();
 /** True if the server accepted the credentials but access to the znode is still denied. */
 const isStillDenied = ref<boolean>(false);
 const name = computed(() => connections.byId.get(connectionId)?.name ?? '');
+/** A saved connection with another address would send the credentials to other servers. */
+const canSave = computed(() => connections.byId.get(connectionId)?.retargeted !== true);
 const isDigest = computed(() => form.kind === 'digest');
 const userProblem = computed(() => (form.user.includes(':') ? t('connection.problem.colon') : undefined));
 const schemeProblemKey = computed(() => validateAuthScheme(form.scheme));
@@ -118,10 +120,11 @@ async function add(): Promise<void> {
         :label="t(isDigest ? 'connection.password' : 'connection.authText')"
       />
       <Checkbox
+        v-if="canSave"
         v-model="form.keep"
         :label="t(credentials.digestUsersOf(connectionId).includes(form.user) ? 'login.replace' : 'login.keep')"
       />
-      <PasswordStorageNote v-if="form.keep" />
+      <PasswordStorageNote v-if="canSave && form.keep" />
       <p v-if="isStillDenied" class="still" role="alert">{{ t('login.still', { path }) }}</p>
       <ErrorNote v-if="failure" :failure="failure" :title="t('login.failed')" />
       <button type="submit" hidden />

@@ -130,7 +130,7 @@ const banner = computed<{ icon: Component; tone: 'note' | 'warning' | 'danger'; 
           text: `${lostEphemeralsText.value}${t('workbench.expiredText')}`,
         };
       case 'authFailed':
-        if (profiles.byId(connection.profileId)?.access.kerberos !== undefined) {
+        if (profiles.ofConnection(connection)?.access.kerberos !== undefined) {
           return {
             icon: KeyRound,
             tone: 'danger',

@@ -72,7 +72,7 @@ const sessionDetails = computed(() => {
 });
 /** The user names that the connection is configured to authenticate with. */
 const identities = computed(() => {
-  const profile = profiles.byId(connection.profileId);
+  const profile = profiles.ofConnection(connection);
   const sasl = profile?.access.sasl;
   return [
     ...(sasl?.mechanism === 'DIGEST-MD5' ? [`sasl:${sasl.user}`] : []),

@@ -15,7 +15,7 @@ export function useCopyLink(): (connectionId: string, tab: string) => void {
   return (connectionId, tab) => {
     const state = connections.byId.get(connectionId);
     if (state === undefined || state.source !== undefined) return;
-    const connectString = profiles.byId(state.profileId)?.connectString ?? state.servers.join(',') + state.chroot;
+    const connectString = profiles.getConnectString(state);
     const link = formatZkLink(connectString, tab);
     if (link !== null)
       void copyText(link, t(toLinkableTab(tab) === tab ? 'workbench.link.copied' : 'workbench.link.copiedAncestor'));

@@ -60,7 +60,7 @@ export const connectionMessages = {
   permit: {
     offer: 'Allow writes…',
     title: 'Allow writes on {name}?',
-    text: 'The connection becomes read-only again after {minutes} minutes. Jobs that are running at that time are allowed to finish.',
+    text: 'The connection becomes read-only again after {minutes} minutes. Jobs that are still writing then stop. To resume them, allow writes again.',
     confirm: 'Allow writes',
     until: 'Writable until {time}',
     end: 'Switch back to read-only',

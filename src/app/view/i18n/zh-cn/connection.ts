@@ -60,7 +60,7 @@ export const connectionMessages: TranslationOf<typeof en> = {
   permit: {
     offer: '允许写入…',
     title: '允许对 {name} 执行写操作？',
-    text: '连接将在 {minutes} 分钟后恢复只读。届时仍在运行的任务不受影响，会继续执行。',
+    text: '连接将在 {minutes} 分钟后恢复只读。届时仍在写入的任务会停止，再次允许写入后可以继续。',
     confirm: '允许写入',
     until: '{time} 前可写入',
     end: '立即恢复只读',
