@@ -4,6 +4,7 @@ import { expect, test } from 'vitest';
 import { describeWithPrerequisites } from '../support/requirements.ts';
 import { pickValueForRegularOrSoakRun } from '../support/soak.ts';
 import { setUpModelWindows } from './model/fixture.ts';
+import { LIVE_SCENARIO } from './model/live-scenario.ts';
 import { formatFailure, parseSteps, runSteps } from './model/runner.ts';
 
 const A = '/billing/currency';
@@ -34,7 +35,7 @@ describeWithPrerequisites(['chromium', 'java', 'zookeeper', 'kazoo'], 'the windo
   const drivers = setUpModelWindows('apache', 1);
 
   test.for(Object.entries(EXAMPLES))('%s', { timeout: 300_000 }, async ([, steps]) => {
-    const result = await runSteps(drivers[0]!, parseSteps(steps));
+    const result = await runSteps(LIVE_SCENARIO, drivers[0]!, parseSteps(steps));
     expect(result.failure, formatFailure('The example', result)).toBeNull();
     expect(result.skipped).toEqual([]);
   });

@@ -23,12 +23,12 @@ import {
   type WindowSnapshot,
 } from './window-reader.ts';
 
-const SETTLE_TIMEOUT_MS = Number(process.env['ZOOSCOPE_MODEL_SETTLE_SECONDS'] ?? 30) * 1000;
+export const SETTLE_TIMEOUT_MS = Number(process.env['ZOOSCOPE_MODEL_SETTLE_SECONDS'] ?? 30) * 1000;
 const IGNORED_CHECKS = process.env['ZOOSCOPE_MODEL_IGNORE']?.split(',') ?? [];
 /** The limit for loading the page, and for a session to expire or reconnect. */
 export const CONNECT_TIMEOUT_MS = 90_000;
 /** The app renews a session at most every 10 s, so a shorter timeout would not make expiry faster. */
-const SESSION_TIMEOUT_MS = 10_000;
+export const SESSION_TIMEOUT_MS = 10_000;
 
 const INITIAL_TREE = {
   '/billing': '',

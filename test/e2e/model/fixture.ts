@@ -3,6 +3,7 @@
 import { afterAll, beforeAll } from 'vitest';
 import { WindowDriver } from './driver.ts';
 import { startModelServers, type ModelServers } from './servers.ts';
+import { TargetDriver } from './target-driver.ts';
 
 /** Call this inside a `describe`. The returned list is filled before the first test. */
 export function setUpModelWindows(defaultServer: string, count: number): readonly WindowDriver[] {
@@ -20,5 +21,15 @@ export function setUpModelWindows(defaultServer: string, count: number): readonl
     await Promise.all(drivers.map((driver) => driver.stop()));
     await servers?.stop();
   });
+  return drivers;
+}
+
+/** Like `setUpModelWindows`, but each window has two ensembles of its own. */
+export function setUpTargetWindows(defaultServer: string, count: number): readonly TargetDriver[] {
+  const drivers = Array.from({ length: count }, () => new TargetDriver());
+  beforeAll(async () => {
+    for (const driver of drivers) await driver.start(defaultServer);
+  });
+  afterAll(() => Promise.all(drivers.map((driver) => driver.stop())));
   return drivers;
 }

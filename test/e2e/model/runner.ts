@@ -1,22 +1,8 @@
-/** Generates, runs and shrinks sequences of steps. To add an action, put it in one of the tables in `ACTIONS`. */
+/** Generates, runs and shrinks sequences of steps. */
 
 import { createSeededRandom, randomIntBelow } from '../../../src/core/base/random.ts';
-import type { ModelAction, ModelActions, RandomPicker } from './action.ts';
-import { BROWSE_ACTIONS } from './browse-actions.ts';
-import { getCheckName, type WindowDriver } from './driver.ts';
-import { EDIT_ACTIONS } from './edit-actions.ts';
-import { FAULT_ACTIONS, OTHER_CLIENT_ACTIONS } from './outside-actions.ts';
-import { checkWatches } from './watch-check.ts';
-
-const ACTIONS: ModelActions = {
-  ...BROWSE_ACTIONS,
-  ...EDIT_ACTIONS,
-  ...OTHER_CLIENT_ACTIONS,
-  ...FAULT_ACTIONS,
-  // Watches are removed after a delay, which is too long to wait for after every step.
-  checkWatches: { weight: 2, canRun: () => true, run: (driver) => driver.retry(() => checkWatches(driver)) },
-};
-const FINAL_STEPS = ['recover', 'checkWatches'];
+import type { ModelDriver, ModelScenario, RandomPicker } from './action.ts';
+import { getCheckName } from './driver.ts';
 
 export interface RunResult {
   /** The steps that ran, including the one that failed. */
@@ -32,46 +18,53 @@ export const parseSteps = (text: string): string[] =>
     .map((step) => step.trim())
     .filter((step) => step !== '');
 
-function parseStep(step: string): { action: ModelAction; args: string[] } {
+function parseStep<Driver>(scenario: ModelScenario<Driver>, step: string) {
   const [name = '', ...args] = step.split(' ');
-  const action = ACTIONS[name];
-  if (action === undefined) throw new Error(`Unknown action "${name}". Use ${Object.keys(ACTIONS).join(', ')}.`);
+  const action = scenario.actions[name];
+  if (action === undefined)
+    throw new Error(`Unknown action "${name}". Use ${Object.keys(scenario.actions).join(', ')}.`);
   return { action, args };
 }
 
-function isPossible(driver: WindowDriver, step: string): boolean {
-  const { action, args } = parseStep(step);
-  if (args.includes('') || (driver.model.fault !== null && action.duringFault !== true)) return false;
+function isPossible<Driver>(scenario: ModelScenario<Driver>, driver: Driver, step: string): boolean {
+  const { action, args } = parseStep(scenario, step);
+  if (args.includes('') || (scenario.hasFault?.(driver) === true && action.duringFault !== true)) return false;
   return action.canRun(driver, ...args);
 }
 
 /** Yields random steps, each of which is possible in the state that the previous one has left. */
-export function* generateSteps(driver: WindowDriver, seed: number, count: number): Generator<string> {
+export function* generateSteps<Driver>(
+  scenario: ModelScenario<Driver>,
+  driver: Driver,
+  seed: number,
+  count: number,
+): Generator<string> {
   const random = createSeededRandom(seed);
   const pick: RandomPicker = (items) => items[randomIntBelow(random, items.length || 1)] ?? '';
-  const names = Object.entries(ACTIONS).flatMap(([name, { weight }]) =>
+  const names = Object.entries(scenario.actions).flatMap(([name, { weight }]) =>
     Array<string>(Math.round(weight * 10)).fill(name),
   );
-  if (seed % 2 === 0) yield 'connection chroot';
+  if (seed % 2 === 0) yield scenario.evenSeedStep;
   for (let done = 0; done < count;) {
     const name = pick(names);
-    const step = [name, ...(ACTIONS[name]?.choose?.(driver, pick) ?? [])].join(' ');
-    if (!isPossible(driver, step)) continue;
+    const step = [name, ...(scenario.actions[name]?.choose?.(driver, pick) ?? [])].join(' ');
+    if (!isPossible(scenario, driver, step)) continue;
     done++;
     yield step;
   }
 }
 
 /** Resets the window and runs the steps until the first one after which a check fails. */
-export async function runSteps(
-  driver: WindowDriver,
+export async function runSteps<Driver extends ModelDriver>(
+  scenario: ModelScenario<Driver>,
+  driver: Driver,
   source: Iterable<string>,
   onStep?: () => void,
 ): Promise<RunResult> {
   const steps: string[] = [];
   const skipped: string[] = [];
   const perform = async (step: string): Promise<void> => {
-    const { action, args } = parseStep(step);
+    const { action, args } = parseStep(scenario, step);
     steps.push(step);
     await action.run(driver, ...args);
     await driver.settle();
@@ -80,10 +73,10 @@ export async function runSteps(
   try {
     await driver.reset();
     for (const step of source) {
-      if (isPossible(driver, step)) await perform(step);
+      if (isPossible(scenario, driver, step)) await perform(step);
       else skipped.push(step);
     }
-    for (const step of FINAL_STEPS) if (isPossible(driver, step)) await perform(step);
+    for (const step of scenario.finalSteps) if (isPossible(scenario, driver, step)) await perform(step);
     return { steps, skipped, failure: null };
   } catch (error) {
     return { steps, skipped, failure: error instanceof Error ? error.message : String(error) };
@@ -94,8 +87,9 @@ export async function runSteps(
  * Removes ever smaller ranges of steps for as long as the same check fails. Each window tries another range. No attempt
  * starts after `deadlineMs`.
  */
-export async function shrinkFailure(
-  drivers: readonly WindowDriver[],
+export async function shrinkFailure<Driver extends ModelDriver>(
+  scenario: ModelScenario<Driver>,
+  drivers: readonly Driver[],
   failed: RunResult,
   deadlineMs: number,
 ): Promise<RunResult> {
@@ -110,12 +104,12 @@ export async function shrinkFailure(
     for (let size = steps.length >> 1; size > 0; size >>= 1)
       for (let start = 0; start < steps.length; start += size) yield steps.toSpliced(start, size);
   }
-  const work = async (driver: WindowDriver): Promise<void> => {
+  const work = async (driver: Driver): Promise<void> => {
     while (Date.now() < deadlineMs) {
       const candidate = [...listCandidates()].find((steps) => !tried.has(steps.join()));
       if (candidate === undefined) return;
       tried.add(candidate.join());
-      const result = await runSteps(driver, candidate);
+      const result = await runSteps(scenario, driver, candidate);
       const isSameCheck = getCheckName(result.failure ?? '') === getCheckName(failed.failure ?? '');
       if (isSameCheck && result.steps.length < best.steps.length) best = result;
     }

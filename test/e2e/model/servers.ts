@@ -1,7 +1,7 @@
 /** Starts the servers that all windows of a test share. Each window works on its own subtree. */
 
 import { startApacheEnsemble, startApacheStandalone } from '../../support/apache.ts';
-import { startEmbeddedEnsemble, type ServerGroupHandle } from '../../support/embedded.ts';
+import { startEmbeddedEnsemble, startEmbeddedStandalone, type ServerGroupHandle } from '../../support/embedded.ts';
 import { startFakeKeeper, type KeeperReleaseName } from '../../support/keeper.ts';
 import { findPrerequisite } from '../../support/requirements.ts';
 
@@ -41,6 +41,7 @@ async function startKeeper(release: KeeperReleaseName): Promise<ModelServers> {
 
 const SERVER_KINDS: Readonly<Record<string, () => Promise<ModelServers>>> = {
   embedded: () => startEmbeddedEnsemble({ ...OPTIONS, servers: 3 }).then(describeGroup),
+  'embedded-standalone': () => startEmbeddedStandalone(OPTIONS).then(describeGroup),
   apache: () => startApacheStandalone(OPTIONS).then(describeGroup),
   'apache-ensemble': () => startApacheEnsemble({ ...OPTIONS, servers: 3 }).then(describeGroup),
   keeper: () => startKeeper('new'),

@@ -66,7 +66,20 @@ export async function createAndOpenConnection(page: Page, values: ConnectionForm
 }
 
 /** Locates the status line at the bottom of the window, which shows the session state. */
-export const getStatusLine = (page: Page): Locator => page.getByRole('region', { name: 'Connection status' });
+export const getStatusLine = (page: Page, includeHidden = false): Locator =>
+  page.getByRole('region', { name: 'Connection status', includeHidden });
+
+/** Locates the tab of an open connection, even behind a dialog. */
+export const getConnectionTab = (page: Page, name: string): Locator =>
+  page
+    .getByRole('tablist', { name: 'Open connections', includeHidden: true })
+    .getByRole('tab', { name, includeHidden: true });
+
+export async function runPaletteCommand(page: Page, name: string): Promise<void> {
+  await page.keyboard.press('F1');
+  await page.keyboard.insertText(name);
+  await page.getByRole('option', { name }).first().click();
+}
 
 export async function waitUntilConnected(page: Page): Promise<void> {
   await getStatusLine(page).getByRole('status').getByText('Connected', { exact: true }).waitFor();
