@@ -39,6 +39,7 @@ const typedName = ref<string>('');
 const { busy, failure, attempt } = useAsyncActionState();
 const name = computed(() => getZnodeName(operation.path) || '/');
 const connection = computed(() => connections.byId.get(connectionId));
+const servers = computed(() => (connection.value ? connection.value.servers.join(', ') + connection.value.chroot : ''));
 const preview = shallowRef<UndoPreview | null>(null);
 const previewFailure = shallowRef<Failure | null>(null);
 /** Why the connection may not be the ensemble on which the operation ran. */
@@ -116,7 +117,7 @@ async function undo(): Promise<void> {
     <p v-if="mayRecreate" class="limits">{{ t('history.limits') }}</p>
     <template v-if="targetMismatch">
       <ErrorNote class="field" :failure="targetMismatch" />
-      <Checkbox v-model="confirmTarget" class="field" :label="t('history.confirmTarget')" />
+      <Checkbox v-model="confirmTarget" class="field" :label="t('history.confirmTarget', { servers })" />
     </template>
     <UndoPreviewList v-if="preview" :preview="preview" />
     <ErrorNote v-else-if="previewFailure" class="field" :failure="previewFailure" :title="t('history.previewFailed')" />
@@ -143,7 +144,7 @@ async function undo(): Promise<void> {
     </template>
     <template #footer>
       <Button @click="emit('close')">{{ t('common.cancel') }}</Button>
-      <Button variant="primary" :disabled="!canUndo" :busy="busy" @click="undo">{{
+      <Button :variant="targetMismatch ? 'danger' : 'primary'" :disabled="!canUndo" :busy="busy" @click="undo">{{
         count('history.undoCount', changeCount)
       }}</Button>
     </template>

@@ -39,7 +39,7 @@ export const historyMessages = {
     '{n} change cannot be undone, because its record is corrupt. | {n} changes cannot be undone, because their records are corrupt.',
   conflicts: 'If a znode was changed later',
   conflictChoices: { leave: 'Skip', overwrite: 'Overwrite', delete: 'Delete anyway' },
-  confirmTarget: 'Undo the change on this ensemble',
+  confirmTarget: 'Undo the change on {servers} anyway',
   readOnly: 'This connection is read-only.',
   limits:
     'Recreated znodes get new versions, zxids and timestamps. Ephemeral znodes are not restored. Container and TTL znodes are restored as persistent znodes.',

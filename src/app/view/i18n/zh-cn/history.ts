@@ -38,7 +38,7 @@ export const historyMessages: TranslationOf<typeof enHistory> = {
   damaged: '{n} 项变更的记录已损坏，无法撤销。',
   conflicts: '与后续变更冲突时',
   conflictChoices: { leave: '跳过', overwrite: '覆盖', delete: '仍然删除' },
-  confirmTarget: '在当前集群上撤销此变更',
+  confirmTarget: '仍在 {servers} 上撤销此变更',
   readOnly: '此连接为只读。',
   limits: '节点重建后，版本号、zxid 和时间戳都会重新生成。临时节点不会恢复。容器节点和 TTL 节点会恢复为持久节点。',
   notConnected: '请先连接到 {name}，再撤销此变更。',
