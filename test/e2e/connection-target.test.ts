@@ -23,7 +23,7 @@ const reopenAt = (address: string): string => `configureElsewhere ${address} wri
 const LIMITS = { timeout: 300_000 };
 const EXAMPLES = {
   'the console writes only to the ensemble that the window shows':
-    'connection billing; consoleSet; configureElsewhere a writable; consoleSet; expire; consoleSet; configure a writable connect; consoleSet',
+    'connection billing; consoleSet; configureElsewhere a writable; consoleSet; expire; consoleSet; togglePermit; consoleSet; configure a writable connect; consoleSet',
   'a running job, a paused job and a console prompt stop writing when the write period ends':
     'connection billing; togglePermit; startJob; consoleDelete; togglePermit; releaseJob; consoleConfirm; togglePermitElsewhere; resumeJob; pauseJob; togglePermitElsewhere; resumeJob; togglePermitElsewhere; resumeJob',
   'a job and an undo continue at a new address after confirmation': `startJob; ${reopenAt('moved')}; releaseJob; resumeJob; releaseJob; ${reopenAt('a')}; consoleUndo; openUndo; submit`,
@@ -53,7 +53,7 @@ describeWithPrerequisites(['chromium', 'java', 'zookeeper', 'kazoo'], 'a connect
     await runPaletteCommand(page, 'Copy link');
     await getToast(page, 'copied').waitFor();
     const link = await page.evaluate(() => navigator.clipboard.readText());
-    expect(link).toBe(`zk://${driver.toConnectString('a')}/flag`);
+    expect(link).toBe(`zk://${driver.toConnectString('a')}/?path=/flag`);
     expect(await getStatusLine(page).textContent()).not.toContain('developer');
     await getPathField(page).fill(link.replace('flag', 'billing'));
     await page.keyboard.press('Enter');
@@ -105,7 +105,7 @@ describeWithPrerequisites(['chromium', 'java', 'zookeeper', 'kazoo'], 'a connect
     const dialog = driver.page.getByRole('dialog');
     const getUndoButton = (disabled: boolean) => dialog.getByRole('button', { name: 'Undo 2 changes', disabled });
     await getUndoButton(true).waitFor();
-    await dialog.getByRole('checkbox').check();
+    await dialog.getByRole('checkbox', { name: driver.toConnectString('b') }).check();
     await getUndoButton(false).waitFor();
     await capture('undo');
     await dialog.getByRole('checkbox').uncheck();

@@ -19,6 +19,8 @@ export class ModelConnection {
   /** The settings of the open connection. */
   active: ModelSettings;
   hasPermit = false;
+  /** The console has its own session, which only the user renews. */
+  hasConsoleExpired = false;
   draft: string | null = null;
   /** The subtree whose deletion the console is asking about. */
   promptPath: string | null = null;

@@ -129,6 +129,7 @@ const CONNECTION_ACTIONS: ModelActions<TargetDriver> = {
         await driver.waitUntil('the sessions have expired', haveExpired, CONNECT_TIMEOUT_MS);
       }
       for (const proxy of driver.proxies.values()) await proxy.heal();
+      for (const connection of driver.model.connections) connection.hasConsoleExpired = true;
       const areRenewed = async (): Promise<boolean> =>
         (await listConnections()).every(({ state, sessionId }) => state === 'connected' && !ids.includes(sessionId));
       await driver.waitUntil('both connections have a new session', areRenewed, CONNECT_TIMEOUT_MS);

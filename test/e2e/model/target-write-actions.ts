@@ -50,7 +50,12 @@ function expectUndone({ model }: TargetDriver, { address, path }: ModelDeletion)
 }
 
 /** Enters a line and waits for the console. Returns whether it asks for confirmation. */
-async function enterLine({ page }: TargetDriver, line: string): Promise<boolean> {
+async function enterLine(driver: TargetDriver, line: string): Promise<boolean> {
+  const { page, model } = driver;
+  if (model.selected.hasConsoleExpired) {
+    model.selected.hasConsoleExpired = false;
+    await enterLine(driver, 'connect');
+  }
   const panel = page.getByRole('region', { name: 'Panel' });
   const input = panel.getByRole('textbox', { name: 'Command', exact: true });
   if (!(await input.isVisible())) await panel.getByRole('tab', { name: 'Console' }).click();
