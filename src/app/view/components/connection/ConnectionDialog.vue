@@ -83,11 +83,10 @@ function validate(): ProfileDraft | null {
   return null;
 }
 
-/** Selects the suggested address of a new connection, so that typing replaces it. */
+/** Selects the suggested address of a new connection, also on the first click, so that typing replaces it. */
 function selectDefaultAddress(event: Event): void {
   const { target } = event;
   if (draft.id !== null || !(target instanceof HTMLTextAreaElement) || target.value !== draft.connectString) return;
-  // The first click would place the caret instead.
   event.preventDefault();
   target.focus();
   target.select();

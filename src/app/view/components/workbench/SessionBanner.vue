@@ -97,82 +97,91 @@ const lostEphemeralsText = computed(() => {
 /** Capitalises the first word, unless it is a host name or an address. */
 const toSentenceStart = (text: string): string => text.replace(/^[a-z](?=[a-z]* )/, (letter) => letter.toUpperCase());
 
-const banner = computed<{ icon: Component; tone: 'note' | 'warning' | 'danger'; title: string; text: string } | null>(
-  () => {
-    switch (connection.state) {
-      case 'connecting': {
-        if (!showsConnectionLost.value) return null;
-        if (managed.value?.stoppedTitle)
-          return {
-            icon: CirclePause,
-            tone: 'note',
-            title: managed.value.stoppedTitle,
-            text: managed.value.downReason ?? '',
-          };
-        const wasConnected = getConnectionHealth(connection) === 'lost';
-        const reason =
-          connection.reason === null ? t('workbench.noAnswerYet') : cause(connection.reasonKeyed ?? connection.reason);
-        const explanation = areServersBehind.value
-          ? t('workbench.behindText')
-          : t(wasConnected ? 'workbench.lostText' : 'workbench.waitingText', { reason: toSentenceStart(reason) });
+interface BannerContent {
+  icon: Component;
+  tone: 'note' | 'warning' | 'danger';
+  title: string;
+  text: string;
+}
+
+function describeSettingsProblem(): BannerContent | null {
+  if (connection.chrootMissing === true) {
+    const text = t(connection.readOnly ? 'workbench.chrootMissingReadOnly' : 'workbench.chrootMissingText');
+    return {
+      icon: FolderX,
+      tone: 'warning',
+      title: t('workbench.chrootMissingTitle', { chroot: escapeForDisplay(connection.chroot) }),
+      text,
+    };
+  }
+  if (connection.retargeted === true) {
+    const text = t('workbench.retargetedText', { servers: connection.servers.join(', ') + connection.chroot });
+    return { icon: Settings2, tone: 'warning', title: t('workbench.outdatedTitle'), text };
+  }
+  return connection.outdated
+    ? { icon: Settings2, tone: 'warning', title: t('workbench.outdatedTitle'), text: t('workbench.outdatedText') }
+    : null;
+}
+
+const banner = computed<BannerContent | null>(() => {
+  switch (connection.state) {
+    case 'connecting': {
+      if (!showsConnectionLost.value) return null;
+      if (managed.value?.stoppedTitle)
         return {
-          icon: Unplug,
-          tone: 'warning',
-          title: t(wasConnected ? 'workbench.lostTitle' : 'workbench.waitingTitle'),
-          text: managed.value?.downReason ?? explanation,
+          icon: CirclePause,
+          tone: 'note',
+          title: managed.value.stoppedTitle,
+          text: managed.value.downReason ?? '',
         };
-      }
-      case 'expired':
-        return {
-          icon: TimerOff,
-          tone: 'danger',
-          title: t('workbench.expiredTitle'),
-          text: `${lostEphemeralsText.value}${t('workbench.expiredText')}`,
-        };
-      case 'authFailed':
-        if (profiles.ofConnection(connection)?.access.kerberos !== undefined) {
-          return {
-            icon: KeyRound,
-            tone: 'danger',
-            title: t('error.KerberosFailed'),
-            text: cause(connection.reasonKeyed ?? connection.reason ?? ''),
-          };
-        }
+      const wasConnected = getConnectionHealth(connection) === 'lost';
+      const reason =
+        connection.reason === null ? t('workbench.noAnswerYet') : cause(connection.reasonKeyed ?? connection.reason);
+      const explanation = areServersBehind.value
+        ? t('workbench.behindText')
+        : t(wasConnected ? 'workbench.lostText' : 'workbench.waitingText', { reason: toSentenceStart(reason) });
+      return {
+        icon: Unplug,
+        tone: 'warning',
+        title: t(wasConnected ? 'workbench.lostTitle' : 'workbench.waitingTitle'),
+        text: managed.value?.downReason ?? explanation,
+      };
+    }
+    case 'expired':
+      return {
+        icon: TimerOff,
+        tone: 'danger',
+        title: t('workbench.expiredTitle'),
+        text: `${lostEphemeralsText.value}${t('workbench.expiredText')}`,
+      };
+    case 'authFailed':
+      if (profiles.ofConnection(connection)?.access.kerberos !== undefined) {
         return {
           icon: KeyRound,
           tone: 'danger',
-          title: t('workbench.authFailedTitle'),
-          text: t('workbench.authFailedText'),
+          title: t('error.KerberosFailed'),
+          text: cause(connection.reasonKeyed ?? connection.reason ?? ''),
         };
-      case 'closed':
-        return { icon: Unplug, tone: 'danger', title: t('workbench.closedTitle'), text: '' };
-      case 'connectedReadOnly':
-        return {
-          icon: TriangleAlert,
-          tone: 'warning',
-          title: t('workbench.readOnlyServerTitle'),
-          text: t('workbench.readOnlyServerText'),
-        };
-      default:
-        if (connection.chrootMissing === true) {
-          const text = t(connection.readOnly ? 'workbench.chrootMissingReadOnly' : 'workbench.chrootMissingText');
-          return {
-            icon: FolderX,
-            tone: 'warning',
-            title: t('workbench.chrootMissingTitle', { chroot: escapeForDisplay(connection.chroot) }),
-            text,
-          };
-        }
-        if (connection.retargeted === true) {
-          const text = t('workbench.retargetedText', { servers: connection.servers.join(', ') + connection.chroot });
-          return { icon: Settings2, tone: 'warning', title: t('workbench.outdatedTitle'), text };
-        }
-        return connection.outdated
-          ? { icon: Settings2, tone: 'warning', title: t('workbench.outdatedTitle'), text: t('workbench.outdatedText') }
-          : null;
-    }
-  },
-);
+      }
+      return {
+        icon: KeyRound,
+        tone: 'danger',
+        title: t('workbench.authFailedTitle'),
+        text: t('workbench.authFailedText'),
+      };
+    case 'closed':
+      return { icon: Unplug, tone: 'danger', title: t('workbench.closedTitle'), text: '' };
+    case 'connectedReadOnly':
+      return {
+        icon: TriangleAlert,
+        tone: 'warning',
+        title: t('workbench.readOnlyServerTitle'),
+        text: t('workbench.readOnlyServerText'),
+      };
+    default:
+      return describeSettingsProblem();
+  }
+});
 /**
  * A line about the health of the whole ensemble, which may explain why the connection fails. It is null for a local
  * ensemble, because the banner already says why those servers do not respond.
