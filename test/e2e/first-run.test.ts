@@ -23,6 +23,7 @@ import {
   getZnodeDetailPane,
   selectNodeTab,
   getTreeRow,
+  openApplication,
   clickTreeRowMenuItem,
   saveNodeValue,
   getStatusLine,
@@ -264,10 +265,7 @@ describeWithPrerequisites(['chromium', 'kazoo'], 'the first run on the embedded 
   test('lists a lock at any path, with the server that its holder is connected to', async () => {
     const { page } = opened;
     await otherClient.run('zk.Lock("/mine/scheduler", "copy-a").acquire()');
-    await page
-      .getByRole('button', { name: /^Locks/ })
-      .first()
-      .click();
+    await openApplication(page, 'Locks');
     await page.getByRole('button', { name: '/mine/scheduler' }).click();
     await page.getByText(/^Session connected to 127\.0\.0\.1:\d+$/).waitFor();
     await captureScreenshot(page, 'own-lock');

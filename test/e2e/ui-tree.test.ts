@@ -371,12 +371,13 @@ describeWithPrerequisites(['chromium'], 'the tree', () => {
     await page.mouse.down();
     await page.mouse.up();
     await getZnodeDetailPane(page, '/edge/n-41').waitFor();
+    await retryUntilPasses(async () => expect(await measureVisiblePx('/edge/n-41/child')).toBeGreaterThanOrEqual(22));
     // Move the rows between the two clicks of a double click. In real use, this happens when a new entry appears above
     // the tree.
     await getTreeWidget(page).evaluate((element) => element.scrollBy(0, -26));
     await page.mouse.down({ clickCount: 2 });
     await page.mouse.up({ clickCount: 2 });
-    await retryUntilPasses(async () => expect(await measureVisiblePx('/edge/n-41/child')).toBeGreaterThanOrEqual(22));
+    expect(await getTreeRow(page, '/edge/n-41').getAttribute('aria-selected')).toBe('true');
     await navigateToNode(page, '/edge');
     await getTreeRow(page, '/edge').locator('.twisty').click();
   });
