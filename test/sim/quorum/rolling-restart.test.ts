@@ -1,6 +1,7 @@
 /** Tests the rolling restart on simulated servers that allow only `srvr`. */
 
 import { expect, test, vi } from 'vitest';
+import { UsageError } from '../../../src/core/model/errors.ts';
 import { createCancelSource } from '../../../src/core/tasks/cancel.ts';
 import type { RestartRun } from '../../../src/features/maintenance/contract/restart-run.ts';
 import type { MaintenanceFolder } from '../../../src/features/maintenance/service/ports.ts';
@@ -29,6 +30,7 @@ class RestartScenario {
   command = (member: SimEnsembleMember): Promise<number> => this.restart(member);
   template = '{id}';
   maxConcurrentCommands = 0;
+  refusal: UsageError | null = null;
   readonly #folder: MaintenanceFolder;
   #runningCommands = 0;
 
@@ -60,7 +62,7 @@ class RestartScenario {
    * @param killAtSave The run stops for good after this many saves, as after kill -9. The result is then null.
    */
   async execute(killAtSave = Infinity): Promise<RestartRun | null> {
-    const probe = this.world.createProbe();
+    const probe = { ...this.world.createProbe(), checkWrite: () => this.refusal };
     const observation = await observeMembers(probe);
     const run =
       (await loadRestartRun(this.#folder, observation)) ??
@@ -178,4 +180,19 @@ test('a step that waits logs at intervals what it is waiting for', async () => {
     'Still waiting for the restart command to end (20 s).',
     expect.stringContaining('for the server to be restarted'),
   ]);
+});
+
+test('a run pauses before the next server when its connection has become read-only', async () => {
+  const scenario = new RestartScenario(5, 3);
+  await scenario.world.run(async () => {
+    scenario.command = (member) => {
+      if (scenario.commands.length === 1) scenario.refusal = new UsageError('ReadOnlyConnection', 'read-only');
+      return scenario.restart(member);
+    };
+    expect((await scenario.execute())?.state).toBe('paused');
+    expect(scenario.commands).toHaveLength(1);
+    scenario.refusal = null;
+    expect((await scenario.execute())?.state).toBe('done');
+  });
+  expect(scenario.modes).toEqual(['follower', 'follower', 'leader']);
 });

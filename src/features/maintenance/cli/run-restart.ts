@@ -21,7 +21,7 @@ import { decideStopVerdict, describeFailedChecks } from '../core/stop-verdict.ts
 import { createMaintenancePorts } from '../node/maintenance-ports.ts';
 import { areServersLocal, restartLocalServer } from '../service/local-restart.ts';
 import type { MaintenanceFolder } from '../service/ports.ts';
-import { openEnsembleFolder } from '../service/restart-service.ts';
+import { openRestartFolder } from '../service/restart-service.ts';
 import { RestartError } from '../service/restart-step.ts';
 import { loadRestartRun, observeMembers, type ObservationWithMembers } from '../service/restart-store.ts';
 import {
@@ -60,7 +60,7 @@ export async function runRestart(options: RestartOptions, context: ClusterComman
   let lock: { release(): Promise<void> } | undefined;
   try {
     const observation = await observeMembers(probe, signal);
-    const folder = openEnsembleFolder(ports, observation, ensemble.access);
+    const folder = await openRestartFolder(ports, observation, ensemble.access, ensemble.profile?.access);
     if (!options.dryRun) lock = await lockEnsemble(folder);
     const isLocal = await areServersLocal(ports, planRestart(observation.members), ensemble.access);
     const run = await selectRun(options, observation, folder, isLocal);

@@ -18,6 +18,8 @@ export interface EnsembleProbe {
   /** The settings of the route. A restart command needs them with an explicit Kubernetes context and namespace. */
   readonly access?: AccessSettings | undefined;
   readonly usesTls: boolean;
+  /** Returns why the ensemble must not be changed now, or null if it may. */
+  readonly checkWrite?: ActiveEnsembleConnection['checkWrite'];
   /** The `server.N` lines to use if no server reports its members, as on ZooKeeper 3.4. */
   readonly fallbackConfig?: string | undefined;
   readonly ask: MonitoringCommandSender;
@@ -35,6 +37,7 @@ export function createConnectionProbe(
     servers: connection.servers,
     access: connection.routeSettings.access,
     usesTls: connection.routeSettings.access.tls !== null,
+    checkWrite: connection.checkWrite,
     ask: withRequestLogging(askServer, connection, ports.clock),
     openSession(server) {
       const options = { connectString: formatServer(server), canBeReadOnly: false };

@@ -35,6 +35,34 @@ export function openEnsembleFolder(
   return ports.openFolder(`${network ?? ''} ${getEnsembleIdentity(observation)}`);
 }
 
+/**
+ * Opens the folder for a rolling restart. Older releases named it after the saved settings, in which the Kubernetes
+ * context and namespace can be unset. An unfinished run stays in that folder, together with its commands.
+ */
+export async function openRestartFolder(
+  ports: MaintenancePorts,
+  observation: EnsembleObservation,
+  access: AccessSettings | undefined,
+  saved: AccessSettings | undefined,
+): Promise<MaintenanceFolder> {
+  const folder = openEnsembleFolder(ports, observation, access);
+  if (saved?.kubernetes?.context !== null && saved?.kubernetes?.namespace !== null) return folder;
+  const legacy = openEnsembleFolder(ports, observation, saved);
+  // A damaged file counts as unfinished, so that the caller reports it or starts over.
+  const isUnfinished = (each: MaintenanceFolder): Promise<boolean> =>
+    loadRestartRun(each, observation).then(
+      (run) => run !== null && !isRunFinished(run),
+      () => true,
+    );
+  if ((await isUnfinished(folder)) || !(await isUnfinished(legacy))) return folder;
+  // The current folder's lock excludes the other operations on this ensemble.
+  return {
+    ...legacy,
+    lock: async () => ((await legacy.isLocked()) ? null : folder.lock()),
+    isLocked: async () => (await legacy.isLocked()) || folder.isLocked(),
+  };
+}
+
 interface ActiveRestart {
   readonly restart: RollingRestart;
   readonly cancel: CancelSource;
@@ -133,7 +161,7 @@ export class RestartService {
     const connection = this.#app.connections.get(connectionId);
     const { access } = connection.routeSettings;
     const observation = await observeMembers(createConnectionProbe(this.#app, connection), signal);
-    const folder = openEnsembleFolder(this.#ports, observation, access);
+    const folder = await openRestartFolder(this.#ports, observation, access, connection.profile.access);
     this.#folders.set(connectionId, folder);
     return { observation, folder, access };
   }

@@ -137,6 +137,8 @@ export class RollingRestart {
       const observation = await observeMembers(probe, signal);
       const step = this.#replan(observation);
       if (run.state === 'pausing') return this.#end('paused', restartMessages.logPaused());
+      const refusal = probe.checkWrite?.();
+      if (refusal) return this.#end('paused', restartMessages.cannotStart({ name: step.name, reason: refusal.text }));
       if (step.role === 'leader' && run.settings.confirmLeader && !this.#isLeaderConfirmed)
         return this.#end('confirming', restartMessages.logConfirming());
       await runRestartStep(context, step, observation);

@@ -1,11 +1,17 @@
 /** Sends the two writes of a dynamic membership change: the `reconfig`, and the transaction after it. */
 
-import { getErrorText } from '../../../../core/base/keyed-message.ts';
+import { getErrorText, joinMessages } from '../../../../core/base/keyed-message.ts';
 import type { CancelSignal } from '../../../../core/base/signal.ts';
 import { formatServer } from '../../../../core/client/connect-string.ts';
 import { Op } from '../../../../core/client/op.ts';
 import type { ServerAddress } from '../../../../core/client/transport.ts';
-import { AuthFailedError, isKeeperError, KeeperError, ResponseTimeoutError } from '../../../../core/model/errors.ts';
+import {
+  AuthFailedError,
+  isKeeperError,
+  KeeperError,
+  ResponseTimeoutError,
+  UsageError,
+} from '../../../../core/model/errors.ts';
 import { ignoreZooErrorUnlessCancelled, withTimeout } from '../../../../core/tasks/cancel.ts';
 import type { MemberStep } from '../../contract/members.ts';
 import { memberMessages } from '../../core/members/messages.ts';
@@ -41,7 +47,8 @@ export async function sendStep(
     return reply === null ? explainFailure(new ResponseTimeoutError(formatServer(server), REQUEST_TIMEOUT_MS)) : null;
   } catch (error) {
     ignoreZooErrorUnlessCancelled(error);
-    return explainFailure(error);
+    const refusal = error instanceof UsageError ? probe.checkWrite?.() : null;
+    return refusal ? refusedStep(joinMessages('sentence', [refusal.text])) : explainFailure(error);
   } finally {
     await withTimeout(probe.clock, CLOSE_TIMEOUT_MS, undefined, () => client.close(), undefined);
     client.abandon();

@@ -5,6 +5,10 @@ import type { Clock } from '../../../../../src/core/base/clock.ts';
 import type { EnsembleProbe } from '../../../../../src/features/maintenance/service/ensemble-probe.ts';
 import { readNextStep } from '../../../../../src/features/maintenance/service/members/read-plan.ts';
 import { runMemberChange } from '../../../../../src/features/maintenance/service/members/run-change.ts';
+import { sendStep } from '../../../../../src/features/maintenance/service/members/send-step.ts';
+import { jobMessages } from '../../../../../src/core/messages/jobs.ts';
+import { UsageError } from '../../../../../src/core/model/errors.ts';
+import { nodeJsClock } from '../../../../../src/platform/runtime/node-clock.ts';
 import { lineOf, listLines, ModelEnsemble } from './model-ensemble.ts';
 
 vi.mock('../../../../../src/features/maintenance/service/members/read-plan.ts', () => ({ readNextStep: vi.fn() }));
@@ -53,4 +57,18 @@ test('each restart is followed by the settle time, and the restart of the leader
     true,
   ]);
   expect([...reports]).toEqual(['maintenanceMembers.settling', 'maintenanceMembers.electing']);
+});
+
+test('a step that a read-only connection does not send is refused instead of retried', async () => {
+  const message = jobMessages.readOnly({ name: 'orders' });
+  const refusal = new UsageError('ReadOnlyConnection', message);
+  const client = { ready: vi.fn(), close: vi.fn(), abandon: vi.fn(), multi: () => Promise.reject(refusal) };
+  const probe = {
+    clock: nodeJsClock,
+    checkWrite: () => refusal,
+    openSession: () => client,
+  } as unknown as EnsembleProbe;
+  const { signal } = new AbortController();
+  const step = await sendStep(probe, { host: 'zk1', port: 2181 }, { kind: 'commit', message }, signal);
+  expect(step).toMatchObject({ kind: 'refused', message: { text: message.text } });
 });

@@ -1,0 +1,27 @@
+import { readFileSync } from 'node:fs';
+import { expect, test } from 'vitest';
+import { createPlainTcpAccessSettings } from '../../../../src/app/contract/access.ts';
+import type { EnsembleObservation } from '../../../../src/features/maintenance/core/observation.ts';
+import { openEnsembleFolder, openRestartFolder } from '../../../../src/features/maintenance/service/restart-service.ts';
+import { loadRestartRun } from '../../../../src/features/maintenance/service/restart-store.ts';
+import { createFakeMaintenancePorts } from '../../../support/fake-maintenance.ts';
+
+const createAccess = (context: string | null) => ({
+  ...createPlainTcpAccessSettings(),
+  kubernetes: { kubeconfig: null, context, namespace: 'zk' },
+});
+
+test('a run that an older release stored for the current Kubernetes context is found until it is finished', async () => {
+  const file = new URL('../../../vectors/stored/7c6919c7/restart.json', import.meta.url);
+  const stored = JSON.parse(readFileSync(file, 'utf8')) as object;
+  const observation = { config: '', servers: [], members: [], leaderZxid: null } as unknown as EnsembleObservation;
+  const ports = createFakeMaintenancePorts();
+  const open = () => openRestartFolder(ports, observation, createAccess('staging'), createAccess(null));
+  const store = ports.openFolder('[null,null,"zk"] ').openStore('restart');
+  await store.save({ ...stored, state: 'interrupted' });
+  expect(await loadRestartRun(await open(), observation)).toMatchObject({ state: 'interrupted' });
+  await (await open()).lock();
+  expect(await openEnsembleFolder(ports, observation, createAccess('staging')).lock()).toBeNull();
+  await store.save({ ...stored, state: 'done' });
+  expect(await loadRestartRun(await open(), observation)).toBeNull();
+});
