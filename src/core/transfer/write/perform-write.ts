@@ -61,7 +61,7 @@ export type JobWriteOutcome =
    * setACL has succeeded.
    */
   | { readonly kind: 'again'; readonly error: ZooError; readonly partial?: boolean }
-  | { readonly kind: 'ends'; readonly error: unknown };
+  | { readonly kind: 'ends'; readonly error: unknown; readonly partial?: boolean };
 
 export const WRITE_SUCCEEDED: JobWriteOutcome = { kind: 'done', reason: null, message: null };
 
@@ -212,7 +212,7 @@ async function change(
 }
 
 function markPartial(outcome: JobWriteOutcome): JobWriteOutcome {
-  return outcome.kind === 'again' || outcome.kind === 'refused' ? { ...outcome, partial: true } : outcome;
+  return outcome.kind === 'done' ? outcome : { ...outcome, partial: true };
 }
 
 function toChangeOutcome(error: unknown): JobWriteOutcome {

@@ -36,7 +36,7 @@ export interface TransferJobFolder {
  * @throws The file system's error if the folder cannot be created.
  */
 export async function openTransferJobFolder(home: string, command: TransferCommand): Promise<TransferJobFolder> {
-  const folder = join(home, 'transfers', await computeJobKey(command));
+  const folder = await findJobFolder(home, command);
   const lock = await acquireInstanceLock(folder);
   if (lock === null)
     throw new UsageError(
@@ -57,6 +57,20 @@ export async function openTransferJobFolder(home: string, command: TransferComma
     },
   };
 }
+
+/** Older releases named the folder after `savedNetworks`. A job that they left unfinished stays there. */
+async function findJobFolder(home: string, command: TransferCommand): Promise<string> {
+  const folder = join(home, 'transfers', await computeJobKey(command));
+  if (command.savedNetworks === undefined || (await hasLog(folder))) return folder;
+  const legacy = join(home, 'transfers', await computeJobKey({ ...command, networks: command.savedNetworks }));
+  return (await hasLog(legacy)) ? legacy : folder;
+}
+
+const hasLog = (folder: string): Promise<boolean> =>
+  stat(join(folder, 'job.log')).then(
+    ({ size }) => size > 0,
+    () => false,
+  );
 
 async function hasLines(log: AppendOnlyLog, minLines: number): Promise<boolean> {
   let lines = 0;

@@ -99,10 +99,14 @@ export async function openTransferSourceAndTarget(
   const networks = [access.FROM, access.TO].map((side) =>
     getKubernetesClusterAndNamespaceKey(side?.route.access ?? createPlainTcpAccessSettings()),
   );
+  const savedNetworks = [access.FROM, access.TO].map((side, index) =>
+    side?.profile ? getKubernetesClusterAndNamespaceKey(side.profile.access) : networks[index],
+  );
+  const resolvedTask = withSavedConnectStrings(task, access.FROM, access.TO);
   const routes: ConnectionRoute[] = [];
   const sources: Partial<Record<TransferSourceOrTargetLabel, CliSessionProvider>> = {};
   return {
-    command: { kind: 'transfer', settings, networks, task: withSavedConnectStrings(task, access.FROM, access.TO) },
+    command: { kind: 'transfer', settings, networks, savedNetworks, task: resolvedTask },
     async createSource({ connect }, which) {
       const side = access[which];
       const routeSettings: RouteSettings = {

@@ -1,0 +1,43 @@
+import { expect, onTestFinished, test, vi } from 'vitest';
+import { createPlainTcpAccessSettings } from '../../../../../src/app/contract/access.ts';
+import {
+  resolveEnsembleAccess,
+  type ResolvedEnsembleAccess,
+} from '../../../../../src/app/cli/access/resolve-access.ts';
+import type { Terminal } from '../../../../../src/app/cli/terminal.ts';
+import { silentLogger } from '../../../../../src/core/base/logger.ts';
+import { openTransferJobFolder } from '../../../../../src/features/transfer/cli/job-folder.ts';
+import { openTransferSourceAndTarget } from '../../../../../src/features/transfer/cli/transfer-sides.ts';
+import { parseCliArguments } from '../../../../../src/hosts/cli/command-line.ts';
+import { createTemporaryDirectory, removeTemporaryDirectory } from '../../../../support/process-guard.ts';
+
+vi.mock('../../../../../src/app/cli/access/resolve-access.ts', { spy: true });
+
+const createAccess = (context: string | null) => ({
+  ...createPlainTcpAccessSettings(),
+  kubernetes: { kubeconfig: null, context, namespace: 'zk' },
+});
+
+test('a job that an older release stored for the current Kubernetes context is found, and new jobs are pinned', async () => {
+  const home = createTemporaryDirectory();
+  onTestFinished(() => removeTemporaryDirectory(home));
+  const command = parseCliArguments(['delete', '--connection', 'pods', '/a', '-r', '-y'], '1', {});
+  if (command.kind !== 'transfer') throw new Error(JSON.stringify(command));
+  /** Returns whether an interrupted job was found. An older release left the context null. */
+  const run = async (context: string | null, isInterrupted: boolean): Promise<boolean> => {
+    vi.mocked(resolveEnsembleAccess).mockResolvedValue({
+      profile: { name: 'pods', connectString: 'zk-0:2181', access: createAccess(null) },
+      route: { access: createAccess(context) },
+    } as unknown as ResolvedEnsembleAccess);
+    const options = { command, dataDirectory: home, env: {}, terminal: { isTty: false } as Terminal };
+    const sides = await openTransferSourceAndTarget({ ...options, logger: silentLogger });
+    const folder = await openTransferJobFolder(home, sides.command);
+    await folder.log.append(['progress']);
+    await folder.release(isInterrupted);
+    return folder.interrupted;
+  };
+  await run(null, true);
+  expect(await run('staging', false)).toBe(true);
+  expect(await run('staging', true)).toBe(false);
+  expect(await run('production', false)).toBe(false);
+});
