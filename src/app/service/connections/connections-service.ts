@@ -218,11 +218,14 @@ class Connections implements ConnectionsService {
    */
   #checkWrite(connection: ActiveEnsembleConnection): UsageError | null {
     const { id, name } = connection.profile;
+    if (connection.binding.isReplaced)
+      return new UsageError('OtherEnsemble', jobMessages.targetReplaced({ now: name }));
     let { readOnly } = connection;
     if (!this.#open.has(connection.id)) {
       const successor = this.#findByProfile(id);
       const profile = successor?.profile ?? this.#edited.get(id) ?? connection.profile;
-      if (!connection.binding.matches(profile))
+      // One profile leads to several clusters if it uses the current Kubernetes context.
+      if (!connection.binding.matches(profile) || (successor && successor.target.route !== connection.target.route))
         return new UsageError('TargetUnconfirmed', jobMessages.connectionRetargeted({ name }));
       ({ readOnly } = successor ?? profile);
     }
@@ -348,6 +351,8 @@ class Connections implements ConnectionsService {
     const { binding, profile } = connection;
     const saved = prepared ?? (binding.isRetargeted ? undefined : await prepareSession(this.#deps, profile.id));
     const usable = saved && binding.matches(saved.settings.profile) ? saved : undefined;
+    // Only the user's request to reconnect passes `prepared`.
+    if (prepared !== undefined) binding.forgetFingerprint();
     await connection.reopen(usable?.settings);
     this.#applyLatestEdit(connection);
     await this.#matchProduction();

@@ -5,7 +5,7 @@
 
 import type { ZooKeeper } from '../../../core/client/api.ts';
 import { parseConnectString } from '../../../core/client/connect-string.ts';
-import { readEnsembleFingerprint } from './ensemble-fingerprint.ts';
+import { contradictsFingerprint, readEnsembleFingerprint } from './ensemble-fingerprint.ts';
 import type { ServerAddress } from '../../../core/client/transport.ts';
 import { ZooError } from '../../../core/model/errors.ts';
 import type { AccessSettings } from '../../contract/access.ts';
@@ -21,6 +21,8 @@ export class TargetBinding {
   saved: ConnectionProfile;
   /** Whether the saved connection now leads elsewhere. */
   isRetargeted = false;
+  /** Whether a session that the user did not ask for has reached other data at the same address. */
+  isReplaced = false;
   /** Resolves when no read of the fingerprint is in flight. */
   identified: Promise<void> = Promise.resolve();
   readonly #listMembers: () => readonly ServerAddress[];
@@ -73,6 +75,12 @@ export class TargetBinding {
     this.saved = settings.profile;
   }
 
+  /** Accepts whichever ensemble the next session reaches. */
+  forgetFingerprint(): void {
+    this.#fingerprint = undefined;
+    this.isReplaced = false;
+  }
+
   /** Reads the fingerprint once per session, because only a new session can reach another ensemble. */
   onConnected(client: ZooKeeper): void {
     this.#hasConnected = true;
@@ -81,9 +89,9 @@ export class TargetBinding {
 
   async #readFingerprint(client: ZooKeeper): Promise<void> {
     this.#fingerprintSession = client;
-    this.#fingerprint = undefined;
     try {
-      this.#fingerprint = await readEnsembleFingerprint(client);
+      this.isReplaced = await contradictsFingerprint(client, this.#fingerprint);
+      if (!this.isReplaced) this.#fingerprint = await readEnsembleFingerprint(client);
     } catch (error) {
       if (!(error instanceof ZooError)) throw error;
       this.#fingerprintSession = null;

@@ -1,5 +1,6 @@
 /** Builds and compares targets, and checks a recorded target before a job or an undo uses a connection. */
 
+import type { Clock } from '../../../core/base/clock.ts';
 import type { CallOptions, ZooKeeper } from '../../../core/client/api.ts';
 import { formatServer } from '../../../core/client/connect-string.ts';
 import { contradictsFingerprint } from './ensemble-fingerprint.ts';
@@ -7,8 +8,11 @@ import { jobMessages } from '../../../core/messages/jobs.ts';
 import type { ParsedConnectString } from '../../../core/model/connect-string.ts';
 import { UsageError } from '../../../core/model/errors.ts';
 import { applyAddressOverrides, normalizeHost } from '../../../core/model/server-address.ts';
+import { withTimeout } from '../../../core/tasks/cancel.ts';
 import { getSshHost, type AccessSettings } from '../../contract/access.ts';
 import type { EnsembleTarget } from '../../contract/target.ts';
+
+const CHECK_TIMEOUT_MS = 30_000;
 
 export function createTarget({ servers, chroot }: ParsedConnectString, access: AccessSettings): EnsembleTarget {
   const addresses = servers
@@ -55,4 +59,28 @@ export async function findTargetMismatch(
       isSame ? jobMessages.targetReplaced({ now }) : jobMessages.otherTarget(names),
     );
   return isSame ? null : new UsageError('TargetUnconfirmed', jobMessages.targetMoved(names));
+}
+
+/**
+ * Like `findTargetMismatch`, for callers that the user cannot cancel. A request waits for a connection without limit.
+ *
+ * @throws UsageError Unreachable if the ensemble does not respond in time.
+ */
+export async function findTargetMismatchInTime(
+  clock: Clock,
+  ...[recorded, session]: Parameters<typeof findTargetMismatch>
+): Promise<UsageError | null> {
+  const mismatch = await withTimeout(
+    clock,
+    CHECK_TIMEOUT_MS,
+    undefined,
+    (signal) => findTargetMismatch(recorded, session, { signal }),
+    undefined,
+  );
+  if (mismatch !== undefined) return mismatch;
+  const name = formatTarget(session.target);
+  throw new UsageError(
+    'Unreachable',
+    jobMessages.unreachable({ name, seconds: CHECK_TIMEOUT_MS / 1000, cause: jobMessages.noResponse() }),
+  );
 }

@@ -13,7 +13,7 @@ import { findUndoObstacle } from './read-before-image.ts';
 import type { UndoJournal } from './journal.ts';
 import { createUndoJob, findCommonRootOfOperation } from './undo-job.ts';
 import { previewUndo } from './undo-preview.ts';
-import { findTargetMismatch } from '../connections/target.ts';
+import { findTargetMismatchInTime } from '../connections/target.ts';
 
 export interface HistoryDeps extends JobSessionDeps {
   readonly ports: PlatformAdapters;
@@ -79,9 +79,9 @@ export function createHistoryHandlers(deps: HistoryDeps): CommandHandlersFor<key
   };
 }
 
-/** @throws UsageError UnknownOperation, UnknownConnection, OtherEnsemble or TargetUnconfirmed. */
+/** @throws UsageError UnknownOperation, UnknownConnection, OtherEnsemble, TargetUnconfirmed or Unreachable. */
 async function resolveUndoRequest(
-  { connections, journal }: HistoryDeps,
+  { connections, journal, ports }: HistoryDeps,
   { connectionId, operationId, confirmTarget }: UndoRequest,
 ) {
   const { operation } = await journal.get(operationId);
@@ -89,7 +89,8 @@ async function resolveUndoRequest(
   if (connection.profile.id !== operation.profileId) {
     throw new UsageError('OtherEnsemble', jobMessages.otherConnection({ name: operation.ensemble }));
   }
-  const mismatch = confirmTarget === true ? null : await findTargetMismatch(operation.target, connection);
+  const mismatch =
+    confirmTarget === true ? null : await findTargetMismatchInTime(ports.clock, operation.target, connection);
   if (mismatch !== null) throw mismatch;
   return { operation, connection };
 }

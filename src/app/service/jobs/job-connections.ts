@@ -12,7 +12,7 @@ import {
   replaceConnectionIds,
   listConnectionIdsModifiedByJob,
 } from './job-work.ts';
-import { findTargetMismatch } from '../connections/target.ts';
+import { findTargetMismatchInTime } from '../connections/target.ts';
 import { joinMessages, type MessageText } from '../../../core/base/keyed-message.ts';
 
 /** Assigns a new job its ID and start time, and looks up the names of its source and target. */
@@ -66,7 +66,7 @@ export function createJobWriteCheck(connections: ConnectionsService, work: AnyTr
  * @throws UsageError OtherEnsemble or TargetUnconfirmed, or the error of a failed request.
  */
 export async function reopenJobConnections(
-  connections: ConnectionsService,
+  { connections, ports }: { readonly connections: ConnectionsService; readonly ports: Pick<PlatformAdapters, 'clock'> },
   { profiles = {}, targets }: TransferJob,
   work: TransferJobSpec,
   confirmTarget: boolean,
@@ -76,7 +76,7 @@ export async function reopenJobConnections(
   for (const [previousId, profileId] of Object.entries(profiles)) {
     const connection = connections.get((await connections.open(profileId)).connectionId);
     renamed[previousId] = connection.id;
-    const mismatch = await findTargetMismatch(targets?.[previousId], connection);
+    const mismatch = await findTargetMismatchInTime(ports.clock, targets?.[previousId], connection);
     if (mismatch?.code === 'OtherEnsemble') throw mismatch;
     if (mismatch !== null) doubts.push(mismatch.text);
     await connection.binding.identified;

@@ -293,7 +293,7 @@ export class JobService {
 
   async #relaunch(entry: JobEntry, previousSpec: TransferJobSpec, confirmTarget: boolean): Promise<void> {
     const { connections } = this.#deps;
-    const work = await reopenJobConnections(connections, entry.record, previousSpec, confirmTarget);
+    const work = await reopenJobConnections(this.#deps, entry.record, previousSpec, confirmTarget);
     entry.record = { ...entry.record, work, ...bindJobConnections(connections, work) };
     const job = await this.#buildJob(entry, work, true);
     entry.items.clear();

@@ -157,5 +157,13 @@ describe("a connection's target", () => {
     await h.call('connections.reopen', { connectionId });
     await h.call('console.run', { consoleId: 'c', connectionId, text: 'ls /', language: 'en' });
     expect(routes).toEqual(['staging', 'staging', 'staging']);
+
+    // A job's session outlives its connection, and must not get its permission from one to another cluster.
+    const { checkWrite } = h.client.options;
+    const { profileId } = (await h.call('connections.list', {}))[0]!;
+    await h.call('connections.close', { connectionId });
+    expect(checkWrite?.()).toBeNull();
+    await h.call('connections.open', { profileId });
+    expect(checkWrite?.()?.code).toBe('TargetUnconfirmed');
   });
 });

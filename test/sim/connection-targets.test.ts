@@ -1,0 +1,79 @@
+/** Tests the app's target and write checks while the ensemble is unreachable, replaced or made read-only. */
+
+import { expect, test } from 'vitest';
+import type { ProfileDraft } from '../../src/app/contract/connections.ts';
+import { connectZooKeeper } from '../../src/core/client/connect-zookeeper.ts';
+import { createProfileDraft } from '../unit/app/service/service-harness.ts';
+import { LongRunSimulation } from './week-world.ts';
+
+async function setUp(draft: Partial<ProfileDraft> = {}, simulation = new LongRunSimulation()) {
+  await simulation.startServer();
+  const ui = simulation.openWindow();
+  const { id } = await ui.call('profiles.save', createProfileDraft({ connectString: '127.0.0.1:2181', ...draft }));
+  const { connectionId } = await ui.call('connections.open', { profileId: id });
+  const fields = { connectionId, kind: 'persistent', data: null, acl: null, ttlMs: null, parents: true } as const;
+  return { simulation, ui, connectionId, create: (path: string) => ui.call('node.create', { ...fields, path }) };
+}
+
+test.each(['resume', 'undo'])('a request to %s fails in time while the ensemble is unreachable', async (action) => {
+  let isReachable = true;
+  const world = new LongRunSimulation((options) =>
+    connectZooKeeper(isReachable ? options : { ...options, connectString: '127.0.0.1:1' }),
+  );
+  const { simulation, ui, connectionId, create } = await setUp({}, world);
+  await create('/a/b/c/d/e/f/g/h');
+  const work = { kind: 'delete', connectionId, path: '/a', ephemerals: false, acl: true } as const;
+  const { jobId } = await ui.call('jobs.write', { connectionId, work, previewId: null, nodesPerSecondMax: 1 });
+  await simulation.advance(3_000);
+  await ui.call('jobs.control', { jobId, action: 'cancel' });
+  await simulation.advance(3_000);
+  const operationId = (await ui.call('jobs.list', {}))[0]?.operationId ?? '';
+  isReachable = false;
+  await ui.call('connections.reopen', { connectionId });
+  await expect(
+    action === 'resume'
+      ? ui.call('jobs.control', { jobId, action })
+      : ui.call('history.undo', { connectionId, operationId, indexes: null, conflicts: 'leave' }),
+  ).rejects.toThrow('cannot connect');
+  expect(await ui.call('jobs.list', {})).toMatchObject([{ state: 'cancelled', resumable: true }]);
+});
+
+test('a playground client that waits for a queue entry stops when the write period has ended', async () => {
+  const { simulation, ui, connectionId } = await setUp({ environment: 'local', readOnly: true });
+  await ui.call('connections.allowWrites', { connectionId, allowed: true });
+  await ui.call('playground.begin', { connectionId, recipe: 'queue', who: 'you', path: '/q', name: '' });
+  await simulation.advance(3_000);
+  await ui.call('connections.allowWrites', { connectionId, allowed: false });
+  const { id } = await ui.call(
+    'profiles.save',
+    createProfileDraft({ name: 'other', environment: 'local', connectString: '127.0.0.1:2181' }),
+  );
+  const other = await ui.call('connections.open', { profileId: id });
+  await ui.call('playground.put', { connectionId: other.connectionId, who: 'second', path: '/q', text: 'entry' });
+  await simulation.advance(3_000);
+  expect(await ui.call('playground.list', { connectionId })).toMatchObject([
+    { state: 'idle', session: null, failure: { code: 'ReadOnlyConnection' } },
+  ]);
+});
+
+test.each([false, true])('a renewed session writes only to the same ensemble (replaced: %s)', async (isReplaced) => {
+  const other = await setUp();
+  await other.create('/other');
+  let isForwarded = false;
+  const world = new LongRunSimulation((options) =>
+    connectZooKeeper(isForwarded ? { ...options, transport: other.simulation.transport } : options),
+  );
+  const advance = world.advance.bind(world);
+  world.advance = (ms) => advance(ms).then(() => other.simulation.advance(ms));
+  const { ui, connectionId, create } = await setUp({}, world);
+  await create('/own');
+  await ui.call('connections.reopen', { connectionId });
+  await create('/own/before');
+  isForwarded = isReplaced;
+  await world.simulateOutage(40_000);
+  for (let second = 0; second < 20; second++) await world.advance(1_000);
+  const outcome = await create('/draft').then(() => 'created', String);
+  expect(outcome).toContain(isReplaced ? 'another ensemble' : 'created');
+  await ui.call('connections.reopen', { connectionId });
+  await create('/after');
+});
