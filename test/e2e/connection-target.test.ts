@@ -17,7 +17,9 @@ import {
   getZnodeDetailPane,
   navigateToNode,
   runPaletteCommand,
+  selectNodeTab,
 } from './support/workbench.ts';
+import { englishMessages } from '../support/messages.ts';
 
 const reopenAt = (address: string): string => `configureElsewhere ${address} writable; reopen`;
 const LIMITS = { timeout: 300_000 };
@@ -111,6 +113,18 @@ describeWithPrerequisites(['chromium', 'java', 'zookeeper', 'kazoo'], 'a connect
     await dialog.getByRole('checkbox').uncheck();
     await getUndoButton(true).waitFor();
     await driver.settle();
+  });
+
+  test('a write is not in the history of the same path on another ensemble', LIMITS, async () => {
+    await replay('consoleSet');
+    const { page } = driver;
+    const operation = (
+      await driver.api.call('history.list', { profileId: null, path: null, below: true, from: 0, count: 1 })
+    ).operations[0]!;
+    await replay(`consoleSet; ${reopenAt('b/eu')}`);
+    await navigateToNode(page, operation.path);
+    await selectNodeTab(page, 'History');
+    await page.getByText(englishMessages.history.noneOfNode).waitFor();
   });
 
   test.for(Object.entries(EXAMPLES))('%s', LIMITS, ([, steps]) => replay(steps));

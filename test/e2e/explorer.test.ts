@@ -55,6 +55,8 @@ describeWithPrerequisites(['java', 'zookeeper', 'kazoo', 'chromium'], 'the explo
     expect(await getTreeRow(page, '/dubbo').getAttribute('aria-expanded')).toBe('true');
     await getTreeRow(page, '/dubbo').click();
     await getTreeRow(page, SERVICES[0]!).waitFor({ state: 'detached' });
+    await page.getByRole('button', { name: 'Collapse all' }).click();
+    await retryUntilPasses(async () => expect(await page.getByRole('treeitem').count()).toBe(4));
   });
 
   test('arrow keys show the znode that Delete targets, and a held key shows only the last one', async () => {

@@ -20,6 +20,8 @@ const EXAMPLES = {
   'undo does not revert the write of another client': `select ${A}; select ${B}; set ${A}; select ${A}; undo; edit; save`,
   'undo in a pinned tab does not revert the write of another client': `select ${A}; pin plain:${A}; select ${B}; set ${A}; select ${A}; undo; edit; save`,
   'the undo stack survives a visit to the ACL tab': `select ${A}; edit; show ACL; show Data; undo`,
+  'the undo stack survives a move to the other group': `select ${A}; edit; split; undo; edit; split; undo`,
+  'a moved tab does not undo the write of another client': `select ${A}; edit; save; show ACL; set ${A}; split; undo`,
   'a saved value that is immediately reset or deleted does not stay': `select ${A}; ${'edit; saveAndReact reset;'.repeat(5)} edit; saveAndReact delete`,
   'an open leaf shows its first child': `select ${A}; create ${A}/fallback`,
   'the Children tab shows the new value of a child': `select /billing; show List; set ${A}`,

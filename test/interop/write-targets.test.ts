@@ -152,11 +152,12 @@ t.commit()`;
 
   test('a job neither starts nor resumes after its address has begun to lead to another ensemble', async () => {
     const forward = await startForward(production);
-    const { app, path, ref, reopen, cancelDelete, waitForJob, count } = await setUp({
+    const { app, path, ref, type, reopen, cancelDelete, waitForJob, count } = await setUp({
       connectString: forward.connectString,
     });
     const jobId = await cancelDelete();
     forward.switchTo(development);
+    await type(`delete ${path}/n0`);
     const work = { kind: 'delete', ...ref(), path, ephemerals: false, acl: true } as const;
     const started = await app.call('jobs.write', { ...ref(), work, previewId: null, nodesPerSecondMax: null });
     expect((await waitForJob(started.jobId)).failure?.code).toBe('OtherEnsemble');

@@ -11,6 +11,7 @@ import {
 import { defineCommand } from './define.ts';
 import { ConnectionRefSchema, CountSchema, FailureSchema, Int64Schema, KeyedMessageSchema } from './shapes.ts';
 import { OfflineSourceMetadata } from './sources.ts';
+import { EnsembleTarget } from './target.ts';
 
 export const PROFILE_COLOURS = ['grey', 'red', 'orange', 'yellow', 'green', 'teal', 'blue', 'purple', 'pink'] as const;
 export const PROFILE_ENVIRONMENTS = ['production', 'staging', 'development', 'local'] as const;
@@ -158,6 +159,10 @@ export const ConnectionState = v.object({
   juteMaxBuffer: v.number(),
   /** Whether the saved profile has changed since the session opened. The changes apply to the next session. */
   outdated: v.boolean(),
+  /** Absent for a file. */
+  target: v.optional(EnsembleTarget),
+  /** Whether the address has begun to lead to other data. Writes are then refused until the connection is reopened. */
+  replaced: v.optional(v.boolean()),
   /** Whether the saved profile now has other servers, another route or another chroot. */
   retargeted: v.optional(v.boolean()),
   /**

@@ -25,3 +25,14 @@ export const EnsembleTarget = v.object({
   fingerprint: v.optional(EnsembleFingerprint),
 });
 export type EnsembleTarget = v.InferOutput<typeof EnsembleTarget>;
+
+export const formatTarget = ({ servers, route, chroot }: EnsembleTarget): string =>
+  `${servers.join(',')}${chroot}${route === '' ? '' : ` (${route})`}`;
+
+/** Whether two targets have the same route and chroot, and a server in common. Members may have changed. */
+export const isSameTarget = (a: EnsembleTarget, b: EnsembleTarget): boolean =>
+  a.route === b.route && a.chroot === b.chroot && a.servers.some((server) => b.servers.includes(server));
+
+/** Whether a record is known to belong to another target than an open connection. */
+export const isOtherTarget = (recorded: EnsembleTarget | undefined, open: EnsembleTarget | undefined): boolean =>
+  recorded !== undefined && open !== undefined && !isSameTarget(recorded, open);

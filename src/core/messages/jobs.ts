@@ -59,6 +59,8 @@ export const jobMessages = defineMessages('job', {
   otherTarget:
     'this operation ran on {before}, but the connection now leads to other data at {now}. Change the connection back and reconnect',
   targetReplaced: '{now} now leads to another ensemble, or its data was replaced. Check your port forwards and DNS',
+  connectionReplaced:
+    'the address of {name} now leads to other data. Check your port forwards and DNS, and reopen the connection',
   corruptHistory: 'the undo record of this change is corrupt',
   notUndoable: 'cannot back up {path} for undo, because the znode is not readable',
   summary: '{kind}: {n} {n|znode|znodes}, {requests} {requests|request|requests}, {state}',

@@ -157,9 +157,6 @@ export const BROWSE_ACTIONS: ModelActions = {
         'the tab has moved',
         () => driver.shown.side !== view.side && isFocused(driver, toKey(view)),
       );
-      // A moved tab gets a new editor.
-      const editor = driver.model.editors.get(toKey(view));
-      if (editor !== undefined) editor.canUndo = false;
     },
   },
   connection: {

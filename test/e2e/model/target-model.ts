@@ -97,7 +97,8 @@ export class TargetModel {
   listForbiddenWrites(contents: EnsembleContents): string[] {
     const parents = [...this.#expected.keys()].map((key) => posix.dirname(key));
     return [...new Set([...this.#contents.keys(), ...contents.keys()])].filter((key) => {
-      const [before, now] = [this.#contents.get(key), contents.get(key)];
+      const before = this.#contents.get(key);
+      const now = contents.get(key);
       if (this.#expected.has(key)) return false;
       return before?.revision !== now?.revision || (before?.pzxid !== now?.pzxid && !parents.includes(key));
     });

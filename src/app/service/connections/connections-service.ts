@@ -218,8 +218,7 @@ class Connections implements ConnectionsService {
    */
   #checkWrite(connection: ActiveEnsembleConnection): UsageError | null {
     const { id, name } = connection.profile;
-    if (connection.binding.isReplaced)
-      return new UsageError('OtherEnsemble', jobMessages.targetReplaced({ now: name }));
+    if (connection.binding.isReplaced) return new UsageError('OtherEnsemble', jobMessages.connectionReplaced({ name }));
     let { readOnly } = connection;
     if (!this.#open.has(connection.id)) {
       const successor = this.#findByProfile(id);

@@ -214,7 +214,7 @@ export class ActiveEnsembleConnection {
       sinceMs: this.#sinceMs,
       juteMaxBuffer: profile.juteMaxBuffer,
       outdated: this.#outdated || this.binding.isRetargeted,
-      ...(this.binding.isRetargeted && { retargeted: true }),
+      ...this.binding.state,
       needsUserAction: this.#needsUserAction && client.state === 'connecting',
       ...(this.#lostEphemerals.length === 0 ? {} : { lostEphemerals: summarizeEphemeralPaths(this.#lostEphemerals) }),
       load: { ...client.load },

@@ -9,10 +9,10 @@ import { contradictsFingerprint, readEnsembleFingerprint } from './ensemble-fing
 import type { ServerAddress } from '../../../core/client/transport.ts';
 import { ZooError } from '../../../core/model/errors.ts';
 import type { AccessSettings } from '../../contract/access.ts';
-import type { ConnectionProfile } from '../../contract/connections.ts';
-import type { EnsembleFingerprint, EnsembleTarget } from '../../contract/target.ts';
+import type { ConnectionProfile, ConnectionState } from '../../contract/connections.ts';
+import { isSameTarget, type EnsembleFingerprint, type EnsembleTarget } from '../../contract/target.ts';
 import type { SessionSettings } from './session-settings.ts';
-import { createTarget, isSameTarget } from './target.ts';
+import { createTarget } from './target.ts';
 
 export class TargetBinding {
   /** The settings that opened the session, plus later edits that apply without a new session. */
@@ -41,6 +41,14 @@ export class TargetBinding {
   get target(): EnsembleTarget {
     const target = this.#createTarget(this.settings.route.access);
     return this.#fingerprint === undefined ? target : { ...target, fingerprint: this.#fingerprint };
+  }
+
+  get state(): Pick<ConnectionState, 'target' | 'retargeted' | 'replaced'> {
+    return {
+      target: this.#createTarget(this.settings.route.access),
+      ...(this.isRetargeted && { retargeted: true }),
+      ...(this.isReplaced && { replaced: true }),
+    };
   }
 
   /** Whether every server of a profile is known to belong to the target. */

@@ -10,7 +10,7 @@ import { UsageError } from '../../../core/model/errors.ts';
 import { applyAddressOverrides, normalizeHost } from '../../../core/model/server-address.ts';
 import { withTimeout } from '../../../core/tasks/cancel.ts';
 import { getSshHost, type AccessSettings } from '../../contract/access.ts';
-import type { EnsembleTarget } from '../../contract/target.ts';
+import { formatTarget, isSameTarget, type EnsembleTarget } from '../../contract/target.ts';
 
 const CHECK_TIMEOUT_MS = 30_000;
 
@@ -28,13 +28,6 @@ function formatRoute({ ssh, kubernetes }: AccessSettings): string {
   }
   return ssh === null ? '' : `ssh ${getSshHost(ssh)}${ssh.port === null ? '' : `:${ssh.port}`}`;
 }
-
-export const formatTarget = ({ servers, route, chroot }: EnsembleTarget): string =>
-  `${servers.join(',')}${chroot}${route === '' ? '' : ` (${route})`}`;
-
-/** Whether two targets have the same route and chroot, and a server in common. Members may have changed. */
-export const isSameTarget = (a: EnsembleTarget, b: EnsembleTarget): boolean =>
-  a.route === b.route && a.chroot === b.chroot && a.servers.some((server) => b.servers.includes(server));
 
 /**
  * Compares the target of a job or an undo record with that of a session.

@@ -16,6 +16,7 @@ import { getSharedEditorOptions } from './editor-options.ts';
 import { useMonaco } from './load-monaco.ts';
 import { preserveLeadingByteOrderMark, restoreLineEndings } from './monaco-text.ts';
 import { enableTabFocusEscape, type EditorKeyboardState } from './tab-focus-escape.ts';
+import { parkModel, takeParkedModel, type EditorIdentity } from './parked-models.ts';
 
 const {
   language = 'plaintext',
@@ -26,6 +27,7 @@ const {
   readOnlyReason = '',
   problem = null,
   revision = 0,
+  identity = undefined,
 } = defineProps<{
   language?: string | undefined;
   readOnly?: boolean | undefined;
@@ -39,6 +41,8 @@ const {
   readOnlyReason?: string | undefined;
   /** Changes when the text comes from another client. That clears the undo stack, so Undo cannot revert the write. */
   revision?: number | undefined;
+  /** Set this to keep the undo stack when the editor is mounted again. */
+  identity?: EditorIdentity | undefined;
 }>();
 const text = defineModel<string>({ required: true });
 const emit = defineEmits<{
@@ -119,7 +123,10 @@ function replaceText(next: string, isUndoable: boolean): void {
 function create(): void {
   if (!monaco.value || !host.value || instance.value) return;
   allowedFeatures.value = getAllowedEditorFeatures(text.value);
-  const model = monaco.value.editor.createModel(preserveLeadingByteOrderMark(text.value), effectiveLanguage.value);
+  const model =
+    (identity && takeParkedModel(identity, revision, text.value)) ??
+    monaco.value.editor.createModel(preserveLeadingByteOrderMark(text.value));
+  monaco.value.editor.setModelLanguage(model, effectiveLanguage.value);
   // On Windows, Monaco would otherwise use \r\n for new lines in a text that has no line breaks yet.
   if (!text.value.includes('\r\n')) model.setEOL(monaco.value.editor.EndOfLineSequence.LF);
   model.updateOptions({ tabSize: 2 });
@@ -136,7 +143,7 @@ function create(): void {
     placeholder,
   });
   lastEmitted = text.value;
-  model.onDidChangeContent(() => {
+  codeEditor.onDidChangeModelContent(() => {
     if (!readOnly && !isReplacing) onContentChange();
   });
   codeEditor.onDidChangeCursorPosition(({ position }) =>
@@ -195,7 +202,8 @@ onBeforeUnmount(() => {
   unregisterFlush();
   const model = instance.value?.getModel();
   instance.value?.dispose();
-  model?.dispose();
+  if (identity && model?.canUndo() === true) parkModel({ ...identity, model, revision });
+  else model?.dispose();
 });
 
 defineExpose({

@@ -27,7 +27,7 @@ export const useNodeStore = defineStore('node', () => {
     applyValue: applyZnodeReadResult,
     applyFailure: applyNodeReadFailure,
   });
-  const { doc, use, refresh } = nodes;
+  const { doc, use, subscriptionOf, refresh } = nodes;
 
   const isNodeDirty = (connectionId: string, path: string): boolean => doc(connectionId, path)?.draft != null;
 
@@ -40,5 +40,5 @@ export const useNodeStore = defineStore('node', () => {
     return subscription.failure.value === null && value?.newest === true ? value : null;
   }
 
-  return { doc, use, refresh, isNodeDirty, readNewest, ...createNodeEditorWriteActions(nodes) };
+  return { doc, use, subscriptionOf, refresh, isNodeDirty, readNewest, ...createNodeEditorWriteActions(nodes) };
 });

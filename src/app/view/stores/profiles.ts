@@ -96,11 +96,7 @@ export const useProfilesStore = defineStore('profiles', () => {
     await load();
   }
 
-  /**
-   * Saves a draft as a new or updated profile.
-   *
-   * @throws ApiError if the profile cannot be saved.
-   */
+  /** Saves a draft as a new or updated profile. @throws ApiError if the profile cannot be saved. */
   async function save(draft: ProfileDraft): Promise<ConnectionProfile> {
     const saved = await getBackend().call('profiles.save', draft);
     const others = storedProfiles.value.filter(({ id }) => id !== saved.id);
@@ -108,11 +104,7 @@ export const useProfilesStore = defineStore('profiles', () => {
     return saved;
   }
 
-  /**
-   * Deletes a saved connection.
-   *
-   * @throws ApiError if the profile cannot be removed.
-   */
+  /** Deletes a saved connection. @throws ApiError if the profile cannot be removed. */
   async function remove(id: string): Promise<void> {
     await getBackend().call('profiles.remove', { id });
     setProfiles(storedProfiles.value.filter((profile) => profile.id !== id));

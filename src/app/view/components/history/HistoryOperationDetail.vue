@@ -25,6 +25,7 @@ import Button from '../base/Button.vue';
 import ErrorNote from '../base/ErrorNote.vue';
 import { useIsOnScreen } from '../base/use-is-on-screen.ts';
 import { formatOperationName, formatOperationPath } from './operation-text.ts';
+import { formatTarget, isOtherTarget } from '../../../contract/target.ts';
 
 const NodeDiff = defineAsyncComponent(() => import('../jobs/NodeDiff.vue'));
 
@@ -48,6 +49,9 @@ const currentNode = shallowRef<TransferZnodeDetails | null>(null);
  */
 const connectionId = computed(
   () => connections.list.find(({ profileId }) => profileId === operation.profileId)?.connectionId,
+);
+const isElsewhere = computed(() =>
+  isOtherTarget(operation.target, connections.byId.get(connectionId.value ?? '')?.target),
 );
 /** The session for reading the znode's current state. A new session triggers another read. */
 const session = computed(() => connections.liveSessions.get(connectionId.value ?? ''));
@@ -149,6 +153,9 @@ function undo(indexes: readonly number[] | null): void {
     </header>
     <p v-if="!connectionId" class="line">
       {{ t('history.notConnected', { name: translateDefaultLocalName(operation.ensemble) }) }}
+    </p>
+    <p v-else-if="isElsewhere && operation.target" class="line problem">
+      {{ t('history.otherTarget', { target: formatTarget(operation.target) }) }}
     </p>
     <p v-if="operation.state !== 'done'" class="line">{{ t(`history.states.${operation.state}`) }}</p>
     <p v-if="page?.damaged" class="line problem">{{ count('history.damaged', page.damaged) }}</p>

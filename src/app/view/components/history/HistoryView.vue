@@ -10,6 +10,8 @@ import ErrorNote from '../base/ErrorNote.vue';
 import LoadingIndicator from '../base/LoadingIndicator.vue';
 import HistoryOperationDetail from './HistoryOperationDetail.vue';
 import HistoryOperationRow from './HistoryOperationRow.vue';
+import { isOtherTarget } from '../../../contract/target.ts';
+import { useConnectionsStore } from '../../stores/connections.ts';
 
 const MAX_OPERATIONS_SHOWN = 500;
 
@@ -17,9 +19,13 @@ const { of } = defineProps<{ of: { readonly profileId: string; readonly path: st
 const { t } = useText();
 const list = useActivityListStore();
 
+const connections = useConnectionsStore();
+const target = computed(() => connections.list.find(({ profileId }) => profileId === of.profileId)?.target);
+
 const operations = computed(() =>
   [...list.operations.values()]
     .filter((each) => each.profileId === of.profileId && each.nodes > 0 && operationAffectsPath(each, of.path, false))
+    .filter((each) => !isOtherTarget(each.target, target.value))
     .reverse()
     .slice(0, MAX_OPERATIONS_SHOWN),
 );

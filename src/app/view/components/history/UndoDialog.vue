@@ -108,7 +108,11 @@ async function undo(): Promise<void> {
 </script>
 
 <template>
-  <Dialog v-model:open="open" :title="t('history.undoTitle', { path: name })" :width="600">
+  <Dialog
+    v-model:open="open"
+    :title="t(operation.kind === 'undo' ? 'history.redoTitle' : 'history.undoTitle', { path: name })"
+    :width="600"
+  >
     <p class="path">
       <ConnectionBadge :connection-id="connectionId" />
       <span>{{ formatOperationName(operation) }}</span> <span class="mono">{{ formatOperationPath(operation) }}</span>

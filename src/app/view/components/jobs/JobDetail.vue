@@ -74,6 +74,11 @@ const command = computed(() => jobToConsoleCommand(job.work));
 const entry = computed(() => list.entries.find(({ key }) => key === job.jobId));
 const undoable = computed(() => entry.value && findOperationToUndo(entry.value));
 const running = computed(() => isJobActive(job));
+/** The operation that this undo has only partly reverted. */
+const unfinished = computed(() => {
+  const operation = job.work.kind === 'undo' ? list.operations.get(job.work.operationId) : undefined;
+  return running.value || job.state === 'done' || operation?.state === 'undone' ? undefined : operation;
+});
 const hasReport = computed(() => job.counts.leave + job.counts.fail > 0);
 /**
  * Selects the labels for the result counts. An export needs different labels from other jobs, because it writes znodes
@@ -155,6 +160,9 @@ async function exportReport(to: 'clipboard' | 'file'): Promise<void> {
       <Button v-if="running" :icon="Square" @click="control('cancel')">{{ t('jobs.job.cancel') }}</Button>
       <Button v-if="download.isOffered(job)" variant="primary" :icon="Download" @click="download.start(job)">{{
         t('jobs.job.download')
+      }}</Button>
+      <Button v-if="unfinished" variant="primary" :icon="Play" @click="previewUndo(unfinished)">{{
+        t('history.resumeUndo')
       }}</Button>
       <Button v-if="undoable" :icon="Undo2" @click="previewUndo(undoable)">{{
         t(job.work.kind === 'undo' ? 'activity.redoAsks' : 'history.undoAsks')

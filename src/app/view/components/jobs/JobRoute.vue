@@ -9,6 +9,7 @@ import { useConnectionsStore } from '../../stores/connections.ts';
 import type { TransferJob } from '../../stores/jobs.ts';
 import ConnectionBadge from '../base/ConnectionBadge.vue';
 import { listJobSourceAndTarget } from './job-display.ts';
+import { isOtherTarget } from '../../../contract/target.ts';
 
 const { job } = defineProps<{ job: TransferJob }>();
 const { t } = useText();
@@ -17,11 +18,7 @@ const connections = useConnectionsStore();
 /** Finds the connection of one side. One that was opened later counts only if it has the same address. */
 function findConnectionId(recordedId: string): string | undefined {
   const connection = connections.list.find(({ profileId }) => profileId === job.profiles?.[recordedId]);
-  const target = job.targets?.[recordedId];
-  if (connection === undefined || target === undefined || connection.connectionId === recordedId)
-    return connection?.connectionId;
-  const sharesServer = connection.servers.some((server) => target.servers.includes(server));
-  return sharesServer && connection.chroot === target.chroot ? connection.connectionId : undefined;
+  return isOtherTarget(job.targets?.[recordedId], connection?.target) ? undefined : connection?.connectionId;
 }
 
 const ends = computed(() => {

@@ -71,6 +71,7 @@ const hexEditor = useTemplateRef<InstanceType<typeof HexEditor>>('hexEditor');
 /**
  * The znode's editor state, read directly from the store. The `doc` prop lags behind the store until the next render.
  */
+const owner = nodes.subscriptionOf(doc.connectionId, doc.path);
 const latestDoc = computed(() => nodes.doc(doc.connectionId, doc.path) ?? doc);
 const data = computed(() => getCurrentNodeData(latestDoc.value));
 const viewChoice = useValueViewSettings(doc.connectionId, doc.path);
@@ -284,6 +285,7 @@ useNodeSaveAction({
       v-if="inEditor && !isHex && formatted !== null"
       ref="readingEditor"
       :key="`formatted ${layerChainKey}`"
+      :identity="owner && { owner, slot: `formatted ${layerChainKey}` }"
       class="editor"
       :model-value="formatted"
       :revision="latestDoc.refreshes"
@@ -302,6 +304,7 @@ useNodeSaveAction({
       v-show="formatted === null"
       ref="storedEditor"
       :key="`stored ${layerChainKey}`"
+      :identity="owner && { owner, slot: `stored ${layerChainKey}` }"
       class="editor"
       :model-value="text"
       :revision="latestDoc.refreshes"

@@ -150,7 +150,7 @@ h2 {
 .wide {
   display: flex;
   align-items: center;
-  gap: var(--s-2);
+  gap: var(--s-1);
 }
 
 .destructive {

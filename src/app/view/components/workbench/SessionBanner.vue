@@ -105,6 +105,13 @@ interface BannerContent {
 }
 
 function describeSettingsProblem(): BannerContent | null {
+  if (connection.replaced === true)
+    return {
+      icon: TriangleAlert,
+      tone: 'danger',
+      title: t('workbench.replacedTitle'),
+      text: t('workbench.replacedText'),
+    };
   if (connection.chrootMissing === true) {
     const text = t(connection.readOnly ? 'workbench.chrootMissingReadOnly' : 'workbench.chrootMissingText');
     return {
@@ -215,7 +222,7 @@ async function createChroot(): Promise<void> {
 
 async function reopen(): Promise<void> {
   busy.value = true;
-  await endSession.renew(connection.connectionId, areServersBehind.value);
+  await endSession.renew(connection.connectionId, areServersBehind.value || connection.replaced);
   busy.value = false;
 }
 

@@ -14,7 +14,7 @@ export interface EndSessionActions {
    * Replaces the session with a new one that uses the saved settings. Unsaved edits are kept, unless the settings
    * lead to another target. Nothing happens if the current session is alive and already uses the saved settings.
    *
-   * @param refused Whether the servers refuse to resume the current session.
+   * @param refused Whether the servers refuse to resume the current session, or have been replaced.
    */
   readonly renew: (connectionId: string, refused?: boolean) => Promise<void>;
 }

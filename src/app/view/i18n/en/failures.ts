@@ -87,7 +87,7 @@ export const errorTitleMessages = {
   NotResumable: 'This job cannot be resumed',
   UnknownOperation: 'This change is no longer in the undo history',
   TargetUnconfirmed: 'This may be another ensemble',
-  OtherEnsemble: 'This change was made on another ensemble',
+  OtherEnsemble: 'This is another ensemble',
   HistoryDamaged: 'The undo data for this change cannot be read',
   Cancelled: 'Cancelled',
   Bug: 'Internal error in Zooscope',

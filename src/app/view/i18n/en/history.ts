@@ -24,6 +24,9 @@ export const historyMessages = {
   undo: 'Undo',
   undoAll: 'Undo all…',
   undoOne: 'Restore znode…',
+  otherTarget: 'This change was made on {target}. The current values are from the connection’s new address.',
+  resumeUndo: 'Resume undo…',
+  redoTitle: 'Revert the undo: {path}',
   undoTitle: 'Undo: {path}',
   undoText: 'Restores {n} znode to its previous state. | Restores {n} znodes to their previous state.',
   undoCreated:

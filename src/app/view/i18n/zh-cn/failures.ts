@@ -92,7 +92,7 @@ export const errorTitleMessages: TranslationOf<typeof enError> = {
   NotResumable: '此任务无法继续',
   UnknownOperation: '操作记录中已没有此变更',
   TargetUnconfirmed: '这可能是另一个集群',
-  OtherEnsemble: '此变更是在另一个集群上进行的',
+  OtherEnsemble: '这是另一个集群',
   HistoryDamaged: '无法读取此变更的撤销数据',
   Cancelled: '已取消',
   Bug: 'Zooscope 内部错误',

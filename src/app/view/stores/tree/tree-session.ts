@@ -198,7 +198,8 @@ export class ZnodeTreeController {
     this.#listings.opening.clear();
     this.#change(() => this.model.collapseAll());
     this.cursor.value = '/';
-    this.#saveState();
+    // The root alone would show nothing, so the top-level znodes stay.
+    void this.#open('/').then(() => this.#saveState());
   }
 
   /** Lists and expands a znode, however many children it has. */

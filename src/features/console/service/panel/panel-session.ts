@@ -45,8 +45,13 @@ export async function openConsolePanelSession(
   );
   const client = await source.open();
   client.requests.on((record) => connection.logRequest(record));
+  let isVerified = false;
   return {
     client,
+    async beforeWrite() {
+      if (!isVerified) await source.verify?.(client);
+      isVerified = true;
+    },
     profileId: connection.profile.id,
     source: createProviderForExistingSession(client, source),
     close: () => source.close(client),

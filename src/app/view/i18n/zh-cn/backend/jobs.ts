@@ -50,6 +50,7 @@ export const job: BackendTranslations<typeof jobMessages> = {
     targetMoved: '此操作是在 {before} 上执行的，但连接现在指向 {now}。请仅在集群已迁移到该地址时继续',
     otherTarget: '此操作是在 {before} 上执行的，但连接现在指向 {now} 上的其他数据。请改回原连接设置并重新连接',
     targetReplaced: '{now} 现在指向另一个集群，或其数据已被替换。请检查端口转发和 DNS',
+    connectionReplaced: '{name} 的地址现在指向其他数据。请检查端口转发和 DNS，然后重新打开连接',
     corruptHistory: '此变更的撤销记录已损坏',
     notUndoable: '无法读取 {path}，因此无法备份撤销所需的数据',
     summary: '{kind}：{n} 个节点，{requests} 个请求，{state}',
