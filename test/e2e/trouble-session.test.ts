@@ -1,11 +1,11 @@
 /** Tests network failures and session expiry: the UI shows the state, keeps unsaved edits and offers to reconnect. */
 
 import type { Page } from 'playwright-core';
-import { afterEach, expect, test } from 'vitest';
+import { afterEach, expect, onTestFinished, test } from 'vitest';
 import { startFaultProxy, type FaultProxy } from '../support/fault-proxy.ts';
 import { describeWithPrerequisites } from '../support/requirements.ts';
 import type { WebAppProcess } from './support/app.ts';
-import { captureScreenshot } from './support/browser.ts';
+import { captureScreenshotVariants, captureScreenshot } from './support/browser.ts';
 import { setUpBrowserSuite } from './support/suite.ts';
 import {
   getEditedBadge,
@@ -24,6 +24,8 @@ import {
   getTreeWidget,
   waitForEditorText,
 } from './support/workbench.ts';
+import { startApacheStandalone } from '../support/apache.ts';
+import { startForward } from '../support/port-forward.ts';
 
 describeWithPrerequisites(['chromium', 'java', 'zookeeper', 'kazoo'], 'network failures and session expiry', () => {
   const suite = setUpBrowserSuite();
@@ -87,6 +89,37 @@ describeWithPrerequisites(['chromium', 'java', 'zookeeper', 'kazoo'], 'network f
     await openBottomPanel(page, 'Watch events');
     await page.getByText(/^Disconnected for .* Events may have been missed/).waitFor();
     await captureScreenshot(page, 'feed-gap');
+  });
+
+  test('a port forward that begins to lead to another ensemble blocks writes until Reopen', async () => {
+    const second = await startApacheStandalone();
+    onTestFinished(() => second.stopAll());
+    await suite.other.create('/forwarded', 'first');
+    const forward = await startForward(suite.server);
+    const { page, app } = await suite.open(forward.connectString, { sessionTimeoutMs: 2_000 });
+    await navigateToNode(page, '/forwarded');
+    await waitForEditorText(page, '/forwarded', 'first');
+    forward.switchTo(second);
+    const banner = page.getByRole('alert').filter({ hasText: 'This address leads to other data' });
+    await banner.waitFor();
+    await captureScreenshotVariants(app, page, 'trouble-replaced');
+    const api = await app.api();
+    const { connectionId } = (await api.call('connections.list', {}))[0]!;
+    const create = () =>
+      api.call('node.create', {
+        connectionId,
+        path: '/new',
+        kind: 'persistent',
+        data: null,
+        acl: null,
+        ttlMs: null,
+        parents: false,
+      });
+    await expect(create()).rejects.toThrow('leads to other data');
+    await banner.getByRole('button', { name: 'Reopen' }).click();
+    await banner.waitFor({ state: 'detached' });
+    await waitUntilConnected(page);
+    expect(await create()).toMatchObject({ path: '/new' });
   });
 
   test('an expired session lists its lost ephemeral znodes, or is replaced automatically if it had none, and keeps the edit', async () => {

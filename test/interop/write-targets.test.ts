@@ -1,7 +1,5 @@
 /** Tests on two Apache servers that editing a saved connection never redirects a write or lifts a restriction. */
 
-import { once } from 'node:events';
-import { connect, createServer, type AddressInfo, type Socket } from 'node:net';
 import { afterAll, beforeAll, expect, onTestFinished, test } from 'vitest';
 import type { ProfileDraft } from '../../src/app/contract/connections.ts';
 import type { TransferJob } from '../../src/app/contract/jobs.ts';
@@ -12,29 +10,9 @@ import type { ServerGroupHandle } from '../support/server-group.ts';
 import { createProfileDraft, pollUntilValueAvailable, startInteropApp } from './services-app.ts';
 import { runCliAndKillAfterZnodeCount, runCliCommand } from './transfer-support.ts';
 import { createTemporaryDirectory, removeTemporaryDirectory } from '../support/process-guard.ts';
+import { startForward } from '../support/port-forward.ts';
 
 const CHILDREN = 200;
-
-/** Starts a port forward whose destination can change, as that of `kubectl port-forward` does. */
-async function startForward(first: ServerGroupHandle) {
-  let destination = first;
-  const sockets = new Set<Socket>();
-  const server = createServer((client) => {
-    const pair = [client, connect(Number(destination.connectString.split(':')[1]), '127.0.0.1')] as const;
-    client.pipe(pair[1]).pipe(client);
-    for (const socket of pair)
-      sockets.add(socket.on('error', () => undefined).on('close', () => pair.forEach((each) => each.destroy())));
-  });
-  await once(server.listen(0, '127.0.0.1'), 'listening');
-  onTestFinished(() => void server.close());
-  return {
-    connectString: `127.0.0.1:${(server.address() as AddressInfo).port}`,
-    switchTo(next: ServerGroupHandle): void {
-      destination = next;
-      for (const socket of sockets) socket.destroy();
-    },
-  };
-}
 
 describeWithPrerequisites(['java', 'zookeeper', 'kazoo'], 'the target of a write', () => {
   let production: ServerGroupHandle;

@@ -126,13 +126,14 @@ h2 {
   max-height: 3lh;
   overflow: auto;
   font-size: var(--text-md);
-  font-weight: normal;
+  font-weight: var(--weight-strong);
   line-height: var(--row);
   word-break: break-all;
 }
 
 .ancestor {
   color: var(--text-muted);
+  font-weight: normal;
   outline-offset: -2px;
 }
 
@@ -140,10 +141,6 @@ h2 {
   color: var(--text);
   cursor: pointer;
   text-decoration: underline;
-}
-
-.name {
-  font-weight: var(--weight-strong);
 }
 
 .toolbar,
