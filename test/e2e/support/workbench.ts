@@ -107,7 +107,7 @@ export function getChildrenPlaceholderRow(page: Page, path: string): Locator {
 }
 
 export async function expandTreeRow(page: Page, path: string): Promise<void> {
-  const row = getTreeRow(page, path);
+  const row = getTreeRow(page, path).and(page.locator('[aria-expanded]'));
   // A click on the open znode would collapse it.
   if ((await row.getAttribute('aria-expanded')) === 'true' && (await row.getAttribute('aria-selected')) === 'true')
     return getTreeWidget(page).focus();

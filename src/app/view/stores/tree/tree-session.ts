@@ -178,7 +178,7 @@ export class ZnodeTreeController {
     // The user may have collapsed the znode meanwhile.
     if (!listings.opening.delete(path)) return;
     const node = this.model.locateAll(path).find(({ listing }) => listing.depth === (depth ?? listing.depth));
-    const isSkipped = skipsLeaf && (this.getChildList(path)?.count ?? 0) === 0;
+    const isSkipped = skipsLeaf && this.getChildList(path)?.count === 0;
     this.#change(() => node && !isSkipped && this.model.expand(node));
   }
 
