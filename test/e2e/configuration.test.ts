@@ -156,6 +156,8 @@ describeWithPrerequisites(['chromium', 'kazoo'], 'the key/value table on the emb
       ['/pools', 'password=hunter2\nsize=1'],
     ] as const)
       await otherClient.create(path, value);
+    // This row moves the row of /tokens when it appears.
+    await getTreeRow(page, '/pools').waitFor();
     await clickTreeRowMenuItem(page, '/tokens', 'Show as key/value table');
     await table.getByRole('row', { name: /mail hidden/ }).waitFor();
     expect(await page.content()).not.toContain('hunter2');

@@ -153,6 +153,8 @@ describeWithPrerequisites(['chromium', 'java', 'zookeeper', 'kazoo'], 'a data di
     await clickButton(page, 'Changes');
     await selectDropdownOption(page, 'Type', 'Data updated');
     await getViewSummary(page, /^1 change$/).waitFor();
+    // A narrower window shows the diff inline instead of in two panes.
+    await page.setViewportSize({ width: 1440, height: 800 });
     await page.getByRole('cell', { name: '/catalogue/7' }).click();
     await page.getByText(/^Before: /).waitFor();
     // The changed price is at the end of a line that is wider than its diff pane. It must still be visible.

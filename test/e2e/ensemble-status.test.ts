@@ -61,7 +61,7 @@ describeWithPrerequisites(['java', 'zookeeper', 'chromium'], 'the status of an e
     await getStatusLine(page).getByText('3 of 3 servers online. 1 alert.').waitFor();
     expect(await page.locator('.health.good, .tab-health.good').count()).toBe(0);
 
-    const session = (await getStatusLine(page).textContent()) ?? '';
+    const session = (await getStatusLine(page).getByRole('status').textContent()) ?? '';
     const paused = (await ensemble.followers()).find(({ connectString }) => !session.includes(connectString))!;
     const card = getServerCard(page, paused.connectString);
     await card.getByText(/^0x[0-9a-f]+$/).waitFor();

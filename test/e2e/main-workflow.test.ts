@@ -162,7 +162,7 @@ describeWithPrerequisites(
       await waitUntilConnected(page);
       expect(await readDisplayedSessionId(page)).toBe(session);
       // The status bar names the killed server only as being down, and not as the session's server.
-      const statusText = await getStatusLine(page).textContent();
+      const statusText = await getStatusLine(page).getByRole('status').textContent();
       expect(statusText?.replace(`${leader.connectString} is down`, '')).not.toContain(leader.connectString);
       await captureScreenshot(page, 'cluster-leader-killed');
 

@@ -13,7 +13,11 @@ const commands = useCommandsStore();
 const servers = useDisplayedServers(() => connectionId);
 /** An address takes too much room, so a server without a host name is shown by its ID. */
 const getName = ({ name, myid }: DisplayedServer): string => (myid !== null && /[.:]/.test(name) ? `#${myid}` : name);
-const size = computed(() => (servers.value.length <= 3 ? 'small' : servers.value.length <= 5 ? 'medium' : 'large'));
+/** The narrowest of the style's breakpoints at which all servers fit, from an estimate of their width in pixels. */
+const size = computed(() => {
+  const width = servers.value.reduce((sum, server) => sum + 150 + 7 * getName(server).length, 0);
+  return width <= 540 ? 'small' : width <= 900 ? 'medium' : 'large';
+});
 </script>
 
 <template>
