@@ -73,6 +73,26 @@ describeWithPrerequisites(['java', 'zookeeper', 'kazoo'], 'archives and round tr
     },
   );
 
+  test('an archive is refused at the source of its copy', async () => {
+    const hosts = await createTrees('/side');
+    const before = await dump('/side');
+    const file = join(fixture.options.home, 'side.jsonl.gz');
+    const revert = ['--policy', 'unchanged', '--remove-extra'];
+    await run('copy', hosts, '/a', hosts, '/c', '--archive', file);
+    const refused = await runCliCommand(fixture.options, 'import', file, hosts, '/a', ...revert);
+    const mirrored = await runCliCommand(fixture.options, 'sh', '--yes', hosts, 'mirror', `json://${file}`, '/a');
+    expect(refused.code).toBe(2);
+    for (const { err } of [refused, mirrored]) expect(err).toContain('reverts changes at /c on');
+    await run('import', file, hosts, '/c', ...revert);
+    expect(await dump('/side')).toEqual(before);
+  });
+
+  test('a filtered deletion with --yes prints the warnings about its filter', async () => {
+    const { out, err } = await run('delete', await createTrees('/warn'), '/a', '--where', 'name != keep', '--yes');
+    expect(err).toMatch(/zooscope: warning: .*excludes none of the scanned znodes/);
+    expect(out).not.toContain('warning');
+  });
+
   test('an export that is imported at its own path changes nothing', async () => {
     const { options, client } = fixture;
     const hosts = await createTrees('/trip');

@@ -1,10 +1,7 @@
 /** Tests the client's write check and the ensemble fingerprint against the embedded server, in simulated time. */
 
 import { expect, test } from 'vitest';
-import {
-  contradictsFingerprint,
-  readEnsembleFingerprint,
-} from '../../src/app/service/connections/ensemble-fingerprint.ts';
+import { contradictsFingerprint, readEnsembleFingerprint } from '../../src/core/client/ensemble-fingerprint.ts';
 import { createSeededRandom } from '../../src/core/base/random.ts';
 import type { ClientOptions } from '../../src/core/client/api.ts';
 import { connectZooKeeper } from '../../src/core/client/connect-zookeeper.ts';

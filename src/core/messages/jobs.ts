@@ -34,6 +34,10 @@ export const jobMessages = defineMessages('job', {
     'cannot delete extra znodes, because the file covers only a part of the target. Import it at {target} with --subpath {subpath}, or open the file in the app and copy {subpath}',
   importPartial:
     'cannot delete extra znodes, because the export omitted znodes that were not selected or not readable. Import the file without deleting extra znodes',
+  archiveElsewhere:
+    'the archive reverts changes at {path} on {hosts}. Import it there, or use the conflict policy "skip" to inspect the archived znodes elsewhere',
+  archiveEnsembleReplaced:
+    'the archive was written on another ensemble than the one that is now at {hosts}. Connect to that ensemble, or use the conflict policy "skip" to inspect the archived znodes here',
   importMoveArchive:
     'the file is the archive of a move. Import it with --subpath /{from} at the old path, and then with --subpath /{to} at the new path',
   tooManyJobs: '{n} jobs are already running. Wait for a job to finish, or cancel one',

@@ -257,7 +257,7 @@ export interface JobResult {
   readonly undoBytes?: number;
   /** Absent if no sequence counter differs or was advanced. */
   readonly counters?: CounterSummary | undefined;
-  /** Present after a completed dry run of a filtered deletion. */
+  /** Present after a filtered deletion that completed in one run. */
   readonly filterPreview?: FilterPreview | undefined;
 }
 
@@ -304,6 +304,12 @@ export interface UndoBeforeImageStore {
    * needed for undo.
    */
   discard?(path: string, action: ZnodeBeforeImage['action']): void;
+  /**
+   * Called if a create or an update was applied, or may have been.
+   *
+   * @param created For a create, the new Stat, or null if the outcome is unknown.
+   */
+  confirm?(path: string, created?: Stat | null): void;
 }
 
 export interface TransferJobDeps {

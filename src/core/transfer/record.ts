@@ -44,9 +44,23 @@ export interface NodeRecord extends ZnodeKindAndTtl {
   readonly write?: ArchivedWrite;
 }
 
+/** The lowest and highest czxid of the znodes that a run created, and the first ctime (0 if unknown), in decimal. */
+export interface CreationRange {
+  readonly firstZxid: string;
+  readonly lastZxid: string;
+  readonly firstTime: string;
+}
+
 /** A write that a job was about to make. The hashes are those of the new data and ACL, if the job writes them. */
 export interface ArchivedWrite {
-  readonly action: 'create' | 'update' | 'delete';
+  /** A `summary` is not a write. It says what became of the writes of one run. */
+  readonly action: 'create' | 'update' | 'delete' | 'summary';
+  /** Identifies the run of the job. Each resume is a new run. */
+  readonly run?: number | undefined;
+  /** In a summary, the paths at which the run certainly did not create a znode or set data. */
+  readonly unwritten?: readonly string[] | undefined;
+  /** Stored in a summary, and copied to the lines of its run when the archive is read. */
+  readonly created?: CreationRange | undefined;
   readonly dataHash?: string | undefined;
   readonly aclHash?: string | undefined;
   /** Set if the job read the znode again because another client had changed it. */

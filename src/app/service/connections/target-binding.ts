@@ -5,7 +5,7 @@
 
 import type { ZooKeeper } from '../../../core/client/api.ts';
 import { parseConnectString } from '../../../core/client/connect-string.ts';
-import { contradictsFingerprint, readEnsembleFingerprint } from './ensemble-fingerprint.ts';
+import { contradictsFingerprint, readEnsembleFingerprint } from '../../../core/client/ensemble-fingerprint.ts';
 import type { ServerAddress } from '../../../core/client/transport.ts';
 import { ZooError } from '../../../core/model/errors.ts';
 import type { AccessSettings } from '../../contract/access.ts';

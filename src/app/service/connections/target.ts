@@ -3,7 +3,7 @@
 import type { Clock } from '../../../core/base/clock.ts';
 import type { CallOptions, ZooKeeper } from '../../../core/client/api.ts';
 import { formatServer } from '../../../core/client/connect-string.ts';
-import { contradictsFingerprint } from './ensemble-fingerprint.ts';
+import { contradictsFingerprint } from '../../../core/client/ensemble-fingerprint.ts';
 import { jobMessages } from '../../../core/messages/jobs.ts';
 import type { ParsedConnectString } from '../../../core/model/connect-string.ts';
 import { UsageError } from '../../../core/model/errors.ts';

@@ -5,7 +5,7 @@
 
 import { hashNodeData } from '../hashes.ts';
 import type { TransferPlatformUtils } from '../ports.ts';
-import type { NodeRecord } from '../record.ts';
+import type { CreationRange, NodeRecord } from '../record.ts';
 import { compareInTraversalOrder } from '../relative-path.ts';
 import { createImpliedParentRecord, findMissingAncestors } from '../third-party/node-sorter.ts';
 
@@ -17,6 +17,9 @@ const isLate = (path: string, last: string | null): boolean =>
 export class ChangeArchiveSorter {
   readonly #tools: TransferPlatformUtils;
   readonly #late: NodeRecord[] = [];
+  /** The content of the summaries. The keys of `#unwritten` are `run/path`. */
+  readonly #unwritten = new Set<string>();
+  readonly #created = new Map<number | undefined, CreationRange>();
   #last: string | null = null;
 
   constructor(tools: TransferPlatformUtils) {
@@ -26,7 +29,11 @@ export class ChangeArchiveSorter {
   /** Takes the lines of a first pass over the file. */
   observe(records: readonly NodeRecord[]): void {
     for (const record of records) {
-      if (isLate(record.path, this.#last)) this.#late.push(record);
+      const { write } = record;
+      if (write?.action === 'summary') {
+        for (const path of write.unwritten ?? []) this.#unwritten.add(`${write.run}/${path}`);
+        if (write.created !== undefined) this.#created.set(write.run, write.created);
+      } else if (isLate(record.path, this.#last)) this.#late.push(record);
       else this.#last = record.path;
     }
   }
@@ -57,19 +64,28 @@ export class ChangeArchiveSorter {
     for await (const batch of batches) {
       const due: NodeRecord[] = [];
       for (const record of batch) {
-        if (isLate(record.path, last)) continue;
+        if (record.write?.action === 'summary' || isLate(record.path, last)) continue;
         due.push(record);
         last = record.path;
       }
       while (late.length > 0 && isLate((late.at(-1) as NodeRecord).path, last)) due.push(late.pop() as NodeRecord);
       const merged = new Map<string, NodeRecord>();
       // The sort is stable, so the lines of one znode keep the order of the file.
-      for (const record of due.sort(byPath)) {
+      for (const record of due.sort(byPath).flatMap((line) => this.#applySummary(line))) {
         const earlier = merged.get(record.path);
         merged.set(record.path, earlier === undefined ? record : this.#combine(earlier, record));
       }
       yield [...merged.values()];
     }
+  }
+
+  /** Removes what the line's run did not write, and adds what identifies the znodes that it created. */
+  #applySummary(record: NodeRecord): NodeRecord[] {
+    const { path, write } = record;
+    if (write === undefined) return [record];
+    if (!this.#unwritten.has(`${write.run}/${path}`))
+      return [{ ...record, write: { ...write, created: this.#created.get(write.run) } }];
+    return write.aclHash === undefined ? [] : [{ ...record, write: { ...write, dataHash: undefined } }];
   }
 
   /** Combines two lines of one znode. The later state wins, except where it is only the job's own earlier write. */

@@ -4,13 +4,18 @@
  */
 
 import { invariant } from '../../base/invariant.ts';
+import type { Stat } from '../../model/stat.ts';
 import type { JobSpec, UndoBeforeImageStore, ZnodeBeforeImage } from '../api.ts';
 import { createLostArchiveError, DeletionArchive } from '../cleanup/deletion-archive.ts';
-import { MOVE_ARCHIVE_SUBTREES } from '../format/layout.ts';
+import { MOVE_ARCHIVE_SUBTREES, type ArchiveTarget } from '../format/layout.ts';
 import type { ExportOutput } from '../ports.ts';
 import type { ArchivedWrite, NodeRecord } from '../record.ts';
 import { toRelativePath } from '../relative-path.ts';
 import type { TransferJobRun } from '../run.ts';
+import { createImpliedParentRecord } from '../third-party/node-sorter.ts';
+import { readArchiveTarget } from './archive-target.ts';
+
+const MAX_PATHS_PER_SUMMARY = 1_000;
 
 type ArchivedJobSpec = Extract<JobSpec, { kind: 'write' | 'move' | 'delete' }>;
 
@@ -21,6 +26,14 @@ export class ChangeArchive implements UndoBeforeImageStore {
   #opened: { readonly run: TransferJobRun; readonly file: DeletionArchive } | null = null;
   /** Planning and retries save concurrently. After a failed write, every later one fails too. */
   #queue: Promise<void> = Promise.resolve();
+  /** The size of the file when this run began. */
+  #runId = 0;
+  /**
+   * The absolute paths of the saved creates and data updates that were not made. Deletes and ACL updates are not
+   * tracked, because a resumed job makes the postponed ones without saving them again.
+   */
+  readonly #unwritten = new Set<string>();
+  #created: { first: Stat; last: Stat } | 'unknown' | null = null;
 
   private constructor(spec: ArchivedJobSpec, output: ExportOutput) {
     this.#spec = spec;
@@ -43,7 +56,9 @@ export class ChangeArchive implements UndoBeforeImageStore {
     const spec = this.#spec;
     const { bytes, isComplete } = run.log.archive;
     const at = spec.kind === 'delete' ? spec.at : spec.to;
-    const file = await DeletionArchive.open(run, at, this.#output, bytes, { changes: spec.kind });
+    const targets = bytes === 0 ? await this.#readTargets(run) : [];
+    this.#runId = bytes;
+    const file = await DeletionArchive.open(run, at, this.#output, bytes, { changes: spec.kind, targets });
     if (file === null) {
       // The file has no temporary name any more if the interrupted run had already completed it.
       if (isComplete) return;
@@ -51,8 +66,13 @@ export class ChangeArchive implements UndoBeforeImageStore {
     }
     this.#opened = { run, file };
     try {
-      if (!isComplete) await runJob();
-      await file.write([]);
+      if (!isComplete)
+        await runJob().catch(async (error: unknown) => {
+          const summaries = this.#summarize();
+          if (summaries.length > 0) await this.#append(() => summaries).catch(() => undefined);
+          throw error;
+        });
+      await file.write(this.#summarize());
       await run.log.recordArchive({ bytes: file.fileBytes, isComplete: true });
       await file.finish();
     } finally {
@@ -62,10 +82,43 @@ export class ChangeArchive implements UndoBeforeImageStore {
   }
 
   save(images: readonly ZnodeBeforeImage[]): Promise<void> {
+    for (const { path, action } of images) if (action === 'create' || action === 'setData') this.#unwritten.add(path);
+    return this.#append((run) => this.#toRecords(run, images));
+  }
+
+  confirm(path: string, created?: Stat | null): void {
+    this.#unwritten.delete(path);
+    if (created === null) this.#created = 'unknown';
+    if (!created || this.#created === 'unknown') return;
+    this.#created ??= { first: created, last: created };
+    if (created.czxid < this.#created.first.czxid) this.#created.first = created;
+    if (created.czxid > this.#created.last.czxid) this.#created.last = created;
+  }
+
+  async #readTargets(run: TransferJobRun): Promise<ArchiveTarget[]> {
+    const spec = this.#spec;
+    if (spec.kind !== 'move') return [await readArchiveTarget(run, spec.kind === 'delete' ? spec.at : spec.to, '')];
+    const { from, to } = MOVE_ARCHIVE_SUBTREES;
+    return [await readArchiveTarget(run, spec.to, to), await readArchiveTarget(run, spec.from, from)];
+  }
+
+  #summarize(): NodeRecord[] {
+    const parts: Pick<ArchivedWrite, 'created' | 'unwritten'>[] = [];
+    if (this.#created !== null && this.#created !== 'unknown') {
+      const { first, last } = this.#created;
+      parts.push({ created: { firstZxid: `${first.czxid}`, lastZxid: `${last.czxid}`, firstTime: `${first.ctime}` } });
+    }
+    const paths = [...this.#unwritten].map((path) => this.#toArchivePath({ path, action: 'create' }));
+    while (paths.length > 0) parts.push({ unwritten: paths.splice(0, MAX_PATHS_PER_SUMMARY) });
+    const root = createImpliedParentRecord('');
+    return parts.map((part) => ({ ...root, write: { action: 'summary', run: this.#runId, ...part } }));
+  }
+
+  #append(createRecords: (run: TransferJobRun) => readonly NodeRecord[]): Promise<void> {
     invariant(this.#opened !== null, 'the archive is not open');
     const { run, file } = this.#opened;
     this.#queue = this.#queue.then(async () => {
-      await file.write(this.#toRecords(run, images));
+      await file.write(createRecords(run));
       await run.log.recordArchive({ bytes: file.fileBytes, isComplete: false });
     });
     return this.#queue;
@@ -78,7 +131,7 @@ export class ChangeArchive implements UndoBeforeImageStore {
       const path = this.#toArchivePath(image);
       const stat = image.action === 'create' ? null : image.stat;
       // The data and the ACL of one znode have an image each, but share a line.
-      const write = { ...records.get(path)?.write, ...toArchivedWrite(image) };
+      const write = { ...records.get(path)?.write, ...toArchivedWrite(image), run: this.#runId };
       const record = { path, data, acl, aclMasked, kind, ttlMs, stat, changed: false, write };
       records.set(path, record);
       if (stat !== null) run.cautions.recordExported('/', { ...record, path: toRelativePath('/', image.path) });
@@ -86,7 +139,7 @@ export class ChangeArchive implements UndoBeforeImageStore {
     return [...records.values()];
   }
 
-  #toArchivePath({ path, action }: ZnodeBeforeImage): string {
+  #toArchivePath({ path, action }: Pick<ZnodeBeforeImage, 'path' | 'action'>): string {
     const spec = this.#spec;
     if (spec.kind !== 'move') return toRelativePath((spec.kind === 'delete' ? spec.at : spec.to).path, path);
     // A move deletes only in its source, and writes only in its target.

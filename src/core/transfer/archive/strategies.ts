@@ -27,7 +27,7 @@ export function keepUnreadableZnodes(strategy: NodeWriteStrategy): NodeWriteStra
 
 /**
  * Creates the strategy that reverts the writes in a change archive. The policy `unchanged` reverts a znode only if it
- * still holds what the archived job wrote. `removeExtra` deletes only the znodes that the archived job created.
+ * is the one that the archived job wrote, and is unchanged. `removeExtra` deletes only the znodes that the archived job created.
  */
 export function createRestoreStrategy(rules: WriteDecisionRules, tools: TransferPlatformUtils): NodeWriteStrategy {
   const copy = createCopyStrategy(rules);
@@ -42,7 +42,8 @@ export function createRestoreStrategy(rules: WriteDecisionRules, tools: Transfer
       const { write } = a;
       const current = b === null || isSkippedEntry(b) ? null : b;
       if (write?.action === 'create') {
-        const isChanged = current !== null && hashNodeData(tools, current.data) !== write.dataHash;
+        const isChanged =
+          current !== null && (!isWrittenZnode(a, current) || hashNodeData(tools, current.data) !== write.dataHash);
         return rules.removeExtra && keepsLaterChanges && isChanged
           ? skipChanged(false)
           : copy.choose(path, null, b, false);
@@ -57,9 +58,19 @@ export function createRestoreStrategy(rules: WriteDecisionRules, tools: Transfer
           ? hashNodeData(tools, current.data) === write.dataHash
           : current.acl !== null && hashAcl(tools, current.acl) === write.aclHash,
       );
-      return (keepsLaterChanges && isAsWritten ? overwrite : copy).choose(path, want, current, isOwnChange);
+      const reverts = keepsLaterChanges && isAsWritten && isWrittenZnode(a, current);
+      return (reverts ? overwrite : copy).choose(path, want, current, isOwnChange);
     },
   };
+}
+
+/** Returns false if the current znode is certainly not the one that the archived job created or updated. */
+function isWrittenZnode({ write, stat: old }: NodeRecord, { stat }: NodeRecord): boolean {
+  if (stat === null) return true;
+  if (write?.action === 'update') return old?.czxid === stat.czxid && old.ctime === stat.ctime;
+  if (write?.created === undefined || write.action !== 'create') return true;
+  const { firstZxid, lastZxid, firstTime } = write.created;
+  return stat.czxid >= BigInt(firstZxid) && stat.czxid <= BigInt(lastZxid) && stat.ctime >= BigInt(firstTime);
 }
 
 /** Returns the state to restore. If the archived job wrote only the data or only the ACL, the other part stays. */

@@ -6,6 +6,7 @@
 
 import { exportFileMessages } from '../../messages/export-file.ts';
 import type { KeyedMessage, MessageText } from '../../base/keyed-message.ts';
+import type { EnsembleFingerprint } from '../../client/ensemble-fingerprint.ts';
 import { UsageError } from '../../model/errors.ts';
 
 export const EXPORT_FORMAT_NAME = 'zooscope-export';
@@ -41,10 +42,20 @@ export interface ExportHeaderOptions {
   readonly selection?: true;
   /** In a change archive, the kind of job that wrote it. */
   readonly changes?: (typeof ARCHIVED_JOB_KINDS)[number];
+  readonly targets?: readonly ArchiveTarget[];
+}
+
+/** Where the job of a change archive wrote the znodes of one subtree of that archive. */
+export interface ArchiveTarget {
+  readonly subtree: string;
+  readonly servers: readonly string[];
+  readonly chroot: string;
+  readonly path: string;
+  readonly fingerprint: EnsembleFingerprint | undefined;
 }
 
 /** The header options of a file that is not the export of a whole subtree. */
-export type ExportPurpose = Pick<ExportHeaderOptions, 'deletion' | 'selection' | 'changes'>;
+export type ExportPurpose = Pick<ExportHeaderOptions, 'deletion' | 'selection' | 'changes' | 'targets'>;
 
 export interface ExportHeader {
   readonly version: number;

@@ -93,6 +93,7 @@ export function toExportFileInfo(
     ephemerals: options.ephemerals,
     ...(isPartial && { isPartial }),
     ...(options.changes !== undefined && { changes: options.changes }),
+    ...(options.targets !== undefined && { targets: options.targets }),
   };
 }
 
@@ -141,9 +142,11 @@ async function validateZooscopeExport(
   let trailer: ExportTrailer | null = null;
   let sorter: ChangeArchiveSorter | null = null;
   let nodes = 0;
+  let children = 0;
   for await (const part of readExport(input, tools)) {
     if (part.kind === 'nodes') {
       nodes += part.nodes.length;
+      for (const { stat } of part.nodes) children += stat?.numChildren ?? 0;
       sorter?.observe(part.nodes);
       onNodes(nodes);
     } else if (part.kind === 'header') {
@@ -154,8 +157,10 @@ async function validateZooscopeExport(
     }
   }
   if (header === null || trailer === null) throw createBadExportError(0, exportFileMessages.empty());
+  // Removing lines from an export is a supported way to delete their znodes.
+  const isPartial = input.edited !== true && isUnmarkedSelection(header, trailer, children);
   return {
-    metadata: toExportFileInfo(header, trailer),
+    metadata: { ...toExportFileInfo(header, trailer), ...(isPartial && { isPartial }) },
     nodes,
     bytes: trailer.bytes,
     records(includesCreated = false) {
@@ -163,6 +168,15 @@ async function validateZooscopeExport(
       return sorter?.sort(lines, includesCreated) ?? lines;
     },
   };
+}
+
+/**
+ * Detects the selection export of an older release, which has no marker: its stats count more children than it has
+ * exported or skipped. A concurrent delete can have the same effect, so the zxid must not have advanced.
+ */
+function isUnmarkedSelection(header: ExportHeader, { zxid, nodes, left }: ExportTrailer, children: number): boolean {
+  const skipped = left.ephemeral + left.system + left.unreadable + left.vanished;
+  return zxid !== null && zxid === header.zxid && children > nodes - 1 + skipped;
 }
 
 /**

@@ -9,12 +9,13 @@ import type { Stat } from '../../model/stat.ts';
 import { getInvalidPathText } from '../../model/znode-path.ts';
 import { parseHexId } from '../../model/zxid.ts';
 import type { Base64Codec } from '../ports.ts';
-import { NODE_KINDS, type ArchivedWrite, type NodeKind, type NodeRecord } from '../record.ts';
+import { NODE_KINDS, type ArchivedWrite, type CreationRange, type NodeKind, type NodeRecord } from '../record.ts';
 import {
   ARCHIVED_JOB_KINDS,
   CHANGE_ARCHIVE_VERSION,
   EXPORT_FORMAT_NAME,
   EXPORT_FORMAT_VERSION,
+  type ArchiveTarget,
   type ExportHeader,
   type ExportTrailer,
 } from './layout.ts';
@@ -64,7 +65,7 @@ export function parseExportHeader(fields: Fields): ExportHeader {
   if (problem !== null) rejectLine(prefixMessage('root', problem));
   const options = fields['options'];
   if (typeof options !== 'object' || options === null) rejectLine(exportFileMessages.missingField({ name: 'options' }));
-  const { ephemerals, acl, kinds, deletion, selection } = options as Fields;
+  const { ephemerals, acl, kinds, deletion, selection, targets } = options as Fields;
   return {
     version,
     source: text(fields['source'], 'source'),
@@ -79,8 +80,49 @@ export function parseExportHeader(fields: Fields): ExportHeader {
       ...(deletion === true && { deletion }),
       ...(selection === true && { selection }),
       ...(changes !== undefined && { changes }),
+      ...(targets !== undefined && { targets: parseList(targets, 'targets', parseArchiveTarget) }),
     },
   };
+}
+
+function parseArchiveTarget(value: unknown, name: string): ArchiveTarget {
+  const { subtree, servers, chroot, path, fingerprint } = (value ?? {}) as Fields;
+  return {
+    subtree: text(subtree, `${name}.subtree`),
+    servers: parseList(servers, `${name}.servers`, text),
+    chroot: text(chroot, `${name}.chroot`),
+    path: text(path, `${name}.path`),
+    fingerprint: fingerprint === undefined ? undefined : parseFingerprint(fingerprint),
+  };
+}
+
+function parseFingerprint(value: unknown): ArchiveTarget['fingerprint'] {
+  const { pzxid, deletions, znodes } = (value ?? {}) as Fields;
+  return {
+    pzxid: parseDecimal(pzxid, 'pzxid'),
+    deletions:
+      typeof deletions === 'number' ? deletions : rejectLine(exportFileMessages.notCount({ name: 'deletions' })),
+    znodes: parseList(znodes, 'znodes', (znode) => {
+      const { path, czxid, ctime } = (znode ?? {}) as Fields;
+      return { path: text(path, 'path'), czxid: parseDecimal(czxid, 'czxid'), ctime: parseDecimal(ctime, 'ctime') };
+    }),
+  };
+}
+
+function parseCreationRange(value: unknown): CreationRange {
+  const parse = (name: string): string => parseDecimal((value as Fields | null)?.[name], name);
+  return { firstZxid: parse('firstZxid'), lastZxid: parse('lastZxid'), firstTime: parse('firstTime') };
+}
+
+function parseList<T>(value: unknown, name: string, parse: (item: unknown, name: string) => T): T[] {
+  return Array.isArray(value)
+    ? value.map((item) => parse(item, name))
+    : rejectLine(exportFileMessages.notArray({ name }));
+}
+
+function parseDecimal(value: unknown, name: string): string {
+  const digits = text(value, name);
+  return /^-?\d{1,20}$/.test(digits) ? digits : rejectLine(exportFileMessages.notCount({ name }));
 }
 
 export function parseExportNode(fields: Fields, base64: Base64Codec): NodeRecord {
@@ -105,11 +147,14 @@ export function parseExportNode(fields: Fields, base64: Base64Codec): NodeRecord
 
 /** Parses the field that each znode of a change archive has. */
 export function parseArchivedWrite(fields: Fields): ArchivedWrite {
-  const { action, dataHash, aclHash, retry } = (fields['write'] ?? {}) as Fields;
-  if (action !== 'create' && action !== 'update' && action !== 'delete')
+  const { action, dataHash, aclHash, retry, run, unwritten, created } = (fields['write'] ?? {}) as Fields;
+  if (action !== 'create' && action !== 'update' && action !== 'delete' && action !== 'summary')
     return rejectLine(exportFileMessages.missingField({ name: 'write.action' }));
   return {
     action,
+    run: run === undefined ? undefined : parseNonNegativeInteger(run, 'write.run'),
+    unwritten: unwritten === undefined ? undefined : parseList(unwritten, 'write.unwritten', text),
+    created: created === undefined ? undefined : parseCreationRange(created),
     dataHash: dataHash === undefined ? undefined : text(dataHash, 'write.dataHash'),
     aclHash: aclHash === undefined ? undefined : text(aclHash, 'write.aclHash'),
     retry: parseFlag(retry, 'write.retry') || undefined,

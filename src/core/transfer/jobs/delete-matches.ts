@@ -52,7 +52,8 @@ export async function runDeleteMatchesJob(
   const lastZxid = await endpoint.getSyncedZxid(at.path);
   const zxid = (run.zxidBefore ??= baseline?.zxid ?? lastZxid);
   if (checkpoint === null) await throwIfExcludedPathMissing(spec.filter, endpoint);
-  if (run.options.dryRun) run.filterPreview = new FilterPreviewCollector(spec.filter, at.path, clock);
+  // A resumed job does not see the znodes that an exclusion applied to earlier.
+  if (checkpoint === null) run.filterPreview = new FilterPreviewCollector(spec.filter, at.path, clock);
   const matcher = new DeletionMatcher(filter, at.path, { atMs, zxid }, zoneMinutes);
   const output = run.options.dryRun ? null : spec.archive;
   const archive = output && (await DeletionArchive.open(run, at, output, checkpoint?.fileBytes ?? 0));

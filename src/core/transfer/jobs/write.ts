@@ -9,6 +9,7 @@ import { hasMaskedDigest } from '../../model/acl.ts';
 import { UsageError } from '../../model/errors.ts';
 import { getParentPath } from '../../model/znode-path.ts';
 import type { SelectedTransferZnode, LiveSubtreeRef, ConflictPolicy, SubtreeRef, JobSpec } from '../api.ts';
+import { assertArchiveTarget } from '../archive/archive-target.ts';
 import { createRestoreStrategy } from '../archive/strategies.ts';
 import { ignoreFormatLosses, validateImport } from '../import-guards.ts';
 import { SequenceCounterCopier } from '../counters/counter-copier.ts';
@@ -146,6 +147,10 @@ export async function copySubtree(
     const { chroot } = await run.prepare(to);
     await validateImport(opened.file, { below: from.below, chroot, target: to.path, removeExtra: spec.removeExtra });
   }
+  const targets = opened.file?.metadata.targets;
+  // The other policies never change an existing znode, so they may recreate archived znodes anywhere.
+  if (from.kind === 'file' && targets !== undefined && policyAllowsRemoval(spec.policy))
+    await assertArchiveTarget(run, targets, from.below, to);
   const counters = new SequenceCounterCopier(run, from, to, spec.keepCounters === true);
   run.begin('running', only === null ? opened.nodesTotal : null, checkpoint?.nodes ?? 0);
   const missing =

@@ -79,7 +79,7 @@ export async function executeWritePlan(
   const batcher = strategy.childrenFirst ? new DeleteBatcher(endpoint) : new CreateBatcher(endpoint);
   const pipeline = new WritePipeline(endpoint, hooks, batcher);
   try {
-    for await (const steps of prefetchBatches(planner.steps(pairs))) {
+    for await (const steps of prefetchBatches(planner.steps(isArchived ? limitLookahead(run, pairs) : pairs))) {
       await pushAll(run, pipeline, steps, counters);
       created?.throwFailure();
     }
@@ -99,6 +99,19 @@ export async function executeWritePlan(
   await run.log.flush();
   if (planner.stopped !== null) throw planner.stopped;
   return planner.missing;
+}
+
+/**
+ * After a crash, every write in an archive counts as made. A job with a rate limit therefore plans only a tenth of a
+ * second of writes at a time.
+ */
+async function* limitLookahead(
+  { options }: TransferJobRun,
+  pairs: AsyncIterable<readonly ZnodeEntryPair[]>,
+): AsyncGenerator<readonly ZnodeEntryPair[]> {
+  const rate = options.nodesPerSecondMax ?? 0;
+  const size = rate > 0 ? Math.ceil(rate / 10) : Infinity;
+  for await (const batch of pairs) for (let at = 0; at < batch.length; at += size) yield batch.slice(at, at + size);
 }
 
 async function pushAll(

@@ -82,8 +82,11 @@ function updateJournal(
 ): void {
   const { path, act } = step;
   const { before, tools } = run.deps;
+  const isUncertain = maybeApplied || outcome.kind === 'ends';
+  if (act.kind === 'change' && (outcome.kind === 'done' || isUncertain) && !step.second) before?.confirm?.(path);
   if (act.kind === 'create') {
     const stat = outcome.kind === 'done' ? (outcome.created ?? null) : null;
+    if (stat !== null || isUncertain) before?.confirm?.(path, stat);
     if (stat !== null || maybeApplied) created?.add(createNewZnodeJournalEntry(tools, path, act.want, stat));
   } else if (outcome.kind === 'refused' && !maybeApplied) {
     if (act.kind === 'remove') before?.discard?.(path, 'delete');

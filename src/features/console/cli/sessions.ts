@@ -20,7 +20,7 @@ import { connectEnsembleOrDataDir, type EnsembleOrDataDir } from '../../data-dir
 import type { ParsedShellSubcommand } from './command.ts';
 import { createTarget } from '../../../app/service/connections/target.ts';
 import { createPlainTcpAccessSettings } from '../../../app/contract/access.ts';
-import { readEnsembleFingerprint } from '../../../app/service/connections/ensemble-fingerprint.ts';
+import { readEnsembleFingerprint } from '../../../core/client/ensemble-fingerprint.ts';
 
 /** Returns an id for the ensemble and chroot that does not depend on the order of the servers. */
 function computeEnsembleId({ serverQueries, client }: CliEnsembleConnection): string {

@@ -4,10 +4,7 @@ import { readFile, rm } from 'node:fs/promises';
 import { join } from 'node:path';
 import * as v from 'valibot';
 import { EnsembleFingerprint } from '../../../app/contract/target.ts';
-import {
-  contradictsFingerprint,
-  readEnsembleFingerprint,
-} from '../../../app/service/connections/ensemble-fingerprint.ts';
+import { contradictsFingerprint, readEnsembleFingerprint } from '../../../core/client/ensemble-fingerprint.ts';
 import { joinMessages } from '../../../core/base/keyed-message.ts';
 import { jobMessages } from '../../../core/messages/jobs.ts';
 import { UsageError } from '../../../core/model/errors.ts';

@@ -1,5 +1,7 @@
 /** Formats the warnings that transfer commands print on standard error. */
 
+import { describeFilterPreview } from '../../../core/filter/preview.ts';
+import { toSingleLine } from '../../../core/model/display-escape.ts';
 import { formatWarningPaths, type JobWarning, type JobWarningKind } from '../../../core/model/job-warnings.ts';
 import type { JobResult } from '../../../core/transfer/api.ts';
 import { formatNodeCount } from '../../../app/cli/text-format.ts';
@@ -63,6 +65,12 @@ export function createJobWarningPrinter(write: (text: string) => void, isQuiet: 
     printNew: (warnings) => warnings.filter(({ kind }) => !printedCounts.has(kind)).forEach(print),
     printTotals: (warnings) => warnings.filter(({ kind, count }) => printedCounts.get(kind) !== count).forEach(print),
   };
+}
+
+/** Returns the warnings about the filter of a deletion that had no preview to show them. */
+export function listFilterWarnings({ task, settings }: TransferCommand, { filterPreview }: JobResult): string[] {
+  if (filterPreview === undefined || task.verb !== 'delete' || !task.yes || settings.dryRun) return [];
+  return describeFilterPreview(filterPreview, 'deletion', String).warnings.map(({ text }) => toSingleLine(text));
 }
 
 /** Returns the notices that the user must see before a command starts to write. */

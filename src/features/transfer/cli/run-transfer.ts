@@ -33,6 +33,7 @@ import { openTransferSourceAndTarget, type TransferSourceAndTarget } from './tra
 import { createJobIdleTimer } from './idle-timer.ts';
 import {
   createJobWarningPrinter,
+  listFilterWarnings,
   listWarningsBeforeTransferWrites,
   type JobWarningPrinter,
 } from './format-warnings.ts';
@@ -174,12 +175,14 @@ function isWithoutAcl({ action, reason }: JobNodeResult): boolean {
 function printWarningsAndFailure(
   jobResult: JobResult,
   warnings: JobWarningPrinter,
-  { command: { task, settings }, stderr }: TransferCliRunOptions,
+  { command, stderr }: TransferCliRunOptions,
 ): void {
+  const { task, settings } = command;
   const { state, failure, cautions = [] } = jobResult;
   warnings.printTotals(jobResult.warnings ?? []);
   if (!settings.quiet)
-    for (const text of listCounterWarnings(task, jobResult.counters)) stderr(`zooscope: warning: ${text}\n`);
+    for (const text of [...listFilterWarnings(command, jobResult), ...listCounterWarnings(task, jobResult.counters)])
+      stderr(`zooscope: warning: ${text}\n`);
   if (!settings.quiet)
     for (const { key, paths } of cautions.map(getJobWarningMessageParams))
       stderr(`zooscope: ${ENGLISH_JOB_WARNING_MESSAGES[`caution.${key}`].replace('{paths}', () => paths)}\n`);

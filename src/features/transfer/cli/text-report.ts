@@ -140,7 +140,7 @@ function formatSummary(
     `  ${formatNodeCount(nodes)}, ${formatByteSize(bytes)}, in ${formatElapsedTime(elapsedMs)}${rate}`,
     `  ${formatCounts(task, counts, state === 'done' && !dryRun) || noCounts}`,
   ];
-  if (end.filterPreview !== undefined) {
+  if (dryRun && end.filterPreview !== undefined) {
     const { notes, warnings } = describeFilterPreview(end.filterPreview, 'deletion', formatLocalDateTimeWithOffset);
     lines.push(...notes.map(({ text }) => `  ${toSingleLine(text)}`));
     lines.push(...warnings.map(({ text }) => `  warning: ${toSingleLine(text)}`));

@@ -1,5 +1,6 @@
 /** An export that is imported at its own path must change nothing, or be refused with the reason. */
 
+import { createHash } from 'node:crypto';
 import { describe, expect, test } from 'vitest';
 import { encodeUtf8, decodeUtf8 } from '../../../../src/core/base/utf8.ts';
 import { OPEN_ACL } from '../../../../src/core/model/acl.ts';
@@ -148,6 +149,16 @@ test('a complete subtree of a partial export can delete extra znodes', async () 
   ensemble.put('/eu/shop/shop/extra');
   expect(await importFile(ensemble, file, ['', '/eu/shop/shop'], 'shop')).toBe('done');
   expect(ensemble.nodes.has('/eu/shop/shop/extra')).toBe(false);
+});
+
+test('a selection export without its marker is partial, unless an edit or a concurrent delete explains it', async () => {
+  const text = decodeUtf8((await exportShop(createShop(), SHOP, { spec: SELECTION })).bytes);
+  const unmarked = text.replace(',"selection":true', '').replace(/\w{64}"\}\n$/, '');
+  const seal = (body: string) =>
+    createInMemoryExportInput(encodeUtf8(`${body}${createHash('sha256').update(body).digest('hex')}"}\n`));
+  expect(await importFile(createShop(), seal(unmarked), SHOP)).toMatch(PARTIAL);
+  expect(await importFile(createShop(), { ...seal(unmarked), edited: true }, SHOP)).toBe('done');
+  expect(await importFile(createShop(), seal(unmarked.replace(/"zxid":"\w+"/, '"zxid":"0x1"')), SHOP)).toBe('done');
 });
 
 test.each(['bom', 'zzz'])('an edited export with the znode %s is still partial', async (name) => {

@@ -29,6 +29,10 @@ export const job: BackendTranslations<typeof jobMessages> = {
     importOutsideExport:
       '文件只包含目标的一部分，无法删除多余节点。请使用 --subpath {subpath} 导入到 {target}，或在应用中打开该文件并复制 {subpath}',
     importPartial: '导出时略过了未选中或不可读的节点，无法删除多余节点。请在导入时保留多余节点',
+    archiveElsewhere:
+      '该归档用于还原 {hosts} 上 {path} 的更改。请导入到该位置，或使用“跳过”冲突策略在其他位置查看归档的节点',
+    archiveEnsembleReplaced:
+      '{hosts} 上当前的集群不是写入该归档时的集群。请连接原集群，或使用“跳过”冲突策略在此处查看归档的节点',
     importMoveArchive:
       '该文件是移动操作的归档。请先使用 --subpath /{from} 导入到原路径，再使用 --subpath /{to} 导入到新路径',
     tooManyJobs: '已有 {n} 个任务正在运行。请等待任务完成，或取消其中一个',

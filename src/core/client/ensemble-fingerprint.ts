@@ -4,11 +4,17 @@
  * restored from another's data files has the same znodes, so a match alone never proves that two ensembles are one.
  */
 
-import { KeeperError } from '../../../core/model/errors.ts';
-import type { Stat } from '../../../core/model/stat.ts';
-import type { CallOptions, ZooKeeper } from '../../../core/client/api.ts';
-import { getStatIfReadable } from '../../../core/client/znode-existence.ts';
-import type { EnsembleFingerprint } from '../../contract/target.ts';
+import { KeeperError } from '../model/errors.ts';
+import type { Stat } from '../model/stat.ts';
+import type { CallOptions, ZooKeeper } from './api.ts';
+import { getStatIfReadable } from './znode-existence.ts';
+
+/** The zxids and times are decimal strings, so that a fingerprint can be stored as JSON. */
+export interface EnsembleFingerprint {
+  pzxid: string;
+  deletions: number;
+  znodes: { path: string; czxid: string; ctime: string }[];
+}
 
 const MAX_SAMPLED_ZNODES = 4;
 /** A wider root is not listed, because the reply could be large. */

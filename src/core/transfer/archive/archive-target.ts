@@ -1,0 +1,51 @@
+/** Binds a change archive to the ensemble and the path at which its job wrote. */
+
+import type { ZooKeeper } from '../../client/api.ts';
+import { formatServer } from '../../client/connect-string.ts';
+import { contradictsFingerprint, readEnsembleFingerprint } from '../../client/ensemble-fingerprint.ts';
+import { jobMessages } from '../../messages/jobs.ts';
+import { UsageError } from '../../model/errors.ts';
+import { normalizeHost } from '../../model/server-address.ts';
+import type { LiveSubtreeRef } from '../api.ts';
+import { MOVE_ARCHIVE_SUBTREES, type ArchiveTarget } from '../format/layout.ts';
+import { isInRelativeSubtree, splitRelativePath, toAbsolutePath } from '../relative-path.ts';
+import type { TransferJobRun } from '../run.ts';
+
+const listServers = ({ servers }: ZooKeeper): string[] =>
+  servers.map(({ host, port }) =>
+    formatServer({ host: normalizeHost(host).replace(/^localhost$/, '127.0.0.1'), port }),
+  );
+
+export async function readArchiveTarget(
+  run: TransferJobRun,
+  at: LiveSubtreeRef,
+  subtree: string,
+): Promise<ArchiveTarget> {
+  const client = await run.prepare(at);
+  const fingerprint = await run.endpoint(at).read('read', readEnsembleFingerprint);
+  return { subtree, servers: listServers(client), chroot: client.chroot, path: at.path, fingerprint };
+}
+
+/**
+ * Checks that the subtree `below` of an archive is imported where it was written. The address must match too, because
+ * a clone of an ensemble has the same fingerprint.
+ *
+ * @throws UsageError BadOptions
+ */
+export async function assertArchiveTarget(
+  run: TransferJobRun,
+  targets: readonly ArchiveTarget[],
+  below: string,
+  to: LiveSubtreeRef,
+): Promise<void> {
+  const target = targets.find(({ subtree }) => isInRelativeSubtree(below, subtree));
+  if (target === undefined) throw new UsageError('BadOptions', jobMessages.importMoveArchive(MOVE_ARCHIVE_SUBTREES));
+  const { subtree, servers, chroot, fingerprint } = target;
+  const path = toAbsolutePath(target.path, splitRelativePath(below).slice(splitRelativePath(subtree).length).join('/'));
+  const client = await run.prepare(to);
+  const hosts = `${servers.join(',')}${chroot}`;
+  if (path !== to.path || chroot !== client.chroot || !listServers(client).some((each) => servers.includes(each)))
+    throw new UsageError('BadOptions', jobMessages.archiveElsewhere({ path, hosts }));
+  if (await run.endpoint(to).read('read', (session) => contradictsFingerprint(session, fingerprint)))
+    throw new UsageError('BadOptions', jobMessages.archiveEnsembleReplaced({ hosts }));
+}
