@@ -163,7 +163,7 @@ describeWithPrerequisites(
       expect(await readDisplayedSessionId(page)).toBe(session);
       // The status bar names the killed server only as being down, and not as the session's server.
       const statusText = await getStatusLine(page).getByRole('status').textContent();
-      expect(statusText?.replace(`${leader.connectString} is down`, '')).not.toContain(leader.connectString);
+      expect(statusText).not.toContain(leader.connectString);
       await captureScreenshot(page, 'cluster-leader-killed');
 
       await getTreeRow(page, '/a/b').click();

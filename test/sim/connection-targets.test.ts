@@ -73,7 +73,7 @@ test.each([false, true])('a renewed session writes only to the same ensemble (re
   await world.simulateOutage(40_000);
   for (let second = 0; second < 20; second++) await world.advance(1_000);
   const outcome = await create('/draft').then(() => 'created', String);
-  expect(outcome).toContain(isReplaced ? 'another ensemble' : 'created');
+  expect(outcome).toContain(isReplaced ? 'other data' : 'created');
   await ui.call('connections.reopen', { connectionId });
   await create('/after');
 });

@@ -2,17 +2,13 @@
 /** Shows how a filter was understood: its dates, sample paths and ineffective exclusions. */
 import { computed } from 'vue';
 import { describeFilterPreview, type FilterPreview } from '../../../../core/filter/preview.ts';
-import { useText } from '../../i18n/use-text.ts';
 import FilterMessage from './FilterMessage.vue';
 import FindingRow from './FindingRow.vue';
+import { useFormat } from '../../i18n/use-format.ts';
 
 const { preview, source } = defineProps<{ preview: FilterPreview; source: 'deletion' | 'search' }>();
-const { language } = useText();
-const lines = computed(() =>
-  describeFilterPreview(preview, source, (atMs) =>
-    new Date(atMs).toLocaleString(language.value, { dateStyle: 'medium', timeStyle: 'long' }),
-  ),
-);
+const { dateTime } = useFormat();
+const lines = computed(() => describeFilterPreview(preview, source, dateTime));
 </script>
 
 <template>
