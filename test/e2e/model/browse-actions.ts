@@ -76,13 +76,13 @@ export const BROWSE_ACTIONS: ModelActions = {
     async run(driver, path, direction) {
       await selectRow(driver, path);
       await driver.settle();
+      const { rows, connection } = driver.shown;
+      const at = rows.findIndex((row) => row.path === path && row.note === null);
+      const next = at < 0 ? null : (rows[at + (direction === 'Up' ? -1 : 1)]?.path ?? null);
+      // Without a chroot, the adjacent row can be outside the subtree that the model knows.
+      if (next === null) return;
       await driver.page.keyboard.press(`Arrow${direction}`);
-      const key = await driver.page.locator('[role=treeitem].active').getAttribute('data-key');
-      const cursorPath = key?.replace(/\/\/note$/, '');
-      await driver.waitUntil(
-        `${cursorPath} is open`,
-        () => driver.toConnectionPath(driver.focused?.path ?? '') === cursorPath,
-      );
+      await driver.waitUntil(`${next} is open`, () => isFocused(driver, toKey({ connection, path: next })));
     },
   },
   expand: {
