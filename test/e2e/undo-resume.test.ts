@@ -37,10 +37,7 @@ describeWithPrerequisites(['java', 'zookeeper', 'kazoo', 'chromium'], 'a cancell
     await getActivityRows(page, 'Undo')
       .getByRole('button', { name: /^\d\d:\d\d/ })
       .click();
-    await page
-      .getByRole('button', { name: 'Open job' })
-      .last()
-      .click();
+    await page.getByRole('button', { name: 'Open job' }).last().click();
     const resume = page.getByRole('button', { name: 'Resume undo…' });
     await resume.waitFor();
     await captureScreenshotVariants(app, page, 'undo-cancelled');

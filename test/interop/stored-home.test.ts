@@ -107,7 +107,7 @@ describe('stored by commit 55e0064', () => {
     expect(counts.same).toBeGreaterThan(5);
   });
 
-  test('its history can be undone', async () => {
+  test('its history can be undone, once the user confirms the servers that it does not name', async () => {
     const { operations } = await api.call('history.list', {
       profileId: null,
       path: null,
@@ -119,7 +119,7 @@ describe('stored by commit 55e0064', () => {
       'delete /services',
       'setData /config/app/greeting',
     ]);
-    const undo = async (index: number) =>
+    const undo = async (index: number, confirmTarget = true) =>
       waitForJob(
         (
           await api.call('history.undo', {
@@ -127,9 +127,11 @@ describe('stored by commit 55e0064', () => {
             operationId: operations[index]!.operationId,
             indexes: null,
             conflicts: 'leave',
+            confirmTarget,
           })
         ).jobId,
       );
+    await expect(undo(0, false)).rejects.toThrow('without its servers');
     expect(await undo(0)).toMatchObject({ state: 'done', counts: { create: 6, leave: 0, fail: 0 } });
     const before = await readText('/config/app/greeting');
     expect(await undo(1)).toMatchObject({ state: 'done', counts: { change: 1, leave: 0, fail: 0 } });

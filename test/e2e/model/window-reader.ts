@@ -47,7 +47,7 @@ function toModelPath(root: string, connection: string, path: string): string | n
 function readRows(root: string, connection: ConnectionName) {
   const tree = document.querySelector('[role=tree]');
   const viewport = tree?.getBoundingClientRect() ?? new DOMRect();
-  const end = tree?.firstElementChild?.getBoundingClientRect().bottom ?? 0;
+  const end = tree?.lastElementChild?.getBoundingClientRect().bottom ?? 0;
   return findAll(tree, '[role=treeitem]')
     .map((row) => ({ row, key: row.dataset['key'] ?? '', box: row.getBoundingClientRect() }))
     .filter(({ box }) => box.bottom > viewport.top + 1 && box.top < viewport.bottom - 1)
