@@ -76,6 +76,12 @@ export const BROWSE_ACTIONS: ModelActions = {
     async run(driver, path, direction) {
       await selectRow(driver, path);
       await driver.settle();
+      // The click shows the children that were listed earlier, until the server has refused to list them again.
+      if (!driver.model.canRead(path))
+        await driver.waitUntil(
+          `${path} lists no children`,
+          () => !driver.shown.rows.some((row) => row.path?.startsWith(`${path}/`)),
+        );
       const { rows, connection } = driver.shown;
       const at = rows.findIndex((row) => row.path === path && row.note === null);
       const next = at < 0 ? null : (rows[at + (direction === 'Up' ? -1 : 1)]?.path ?? null);
