@@ -96,7 +96,7 @@ describeWithPrerequisites(['chromium', 'java', 'zookeeper', 'kazoo'], 'network f
     onTestFinished(() => second.stopAll());
     await suite.other.create('/forwarded', 'first');
     const forward = await startForward(suite.server);
-    const { page, app } = await suite.open(forward.connectString, { sessionTimeoutMs: 2_000 });
+    const { page, app } = await suite.open(forward.connectString, { sessionTimeoutMs: 2_000, readOnly: true });
     await navigateToNode(page, '/forwarded');
     await waitForEditorText(page, '/forwarded', 'first');
     forward.switchTo(second);
@@ -115,10 +115,14 @@ describeWithPrerequisites(['chromium', 'java', 'zookeeper', 'kazoo'], 'network f
         ttlMs: null,
         parents: false,
       });
+    const allowWrites = () => api.call('connections.allowWrites', { connectionId, allowed: true });
+    await allowWrites();
     await expect(create()).rejects.toThrow('leads to other data');
     await banner.getByRole('button', { name: 'Reopen' }).click();
     await banner.waitFor({ state: 'detached' });
     await waitUntilConnected(page);
+    await expect(create()).rejects.toThrow('read-only');
+    await allowWrites();
     expect(await create()).toMatchObject({ path: '/new' });
   });
 

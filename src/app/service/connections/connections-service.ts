@@ -350,6 +350,8 @@ class Connections implements ConnectionsService {
     const { binding, profile } = connection;
     const saved = prepared ?? (binding.isRetargeted ? undefined : await prepareSession(this.#deps, profile.id));
     const usable = saved && binding.matches(saved.settings.profile) ? saved : undefined;
+    // A temporary write period was granted for the previous ensemble.
+    if (binding.isReplaced) connection.writePermit.set(false);
     // Only the user's request to reconnect passes `prepared`.
     if (prepared !== undefined) binding.forgetFingerprint();
     await connection.reopen(usable?.settings);
