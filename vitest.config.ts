@@ -58,7 +58,7 @@ const garbageCollectorFlags = ['--max-semi-space-size=64', '--single-threaded-gc
 /** Most test code runs too briefly to repay its optimisation. Later versions of V8 no longer have this flag. */
 const compilerFlags = process.versions.node.startsWith('20.') ? ['--interrupt-budget=1000000'] : [];
 const sharedProcess = { isolate: false, execArgv: [...garbageCollectorFlags, ...compilerFlags] };
-const systemSetup = ['test/support/build-app.ts', 'test/support/apache-home.ts', 'test/support/java-classes.ts'];
+const systemSetup = ['test/support/build-app.ts', 'test/support/apache-setup.ts'];
 
 /** Some unit tests wait for timers or child processes, so one extra worker keeps the cores busy. */
 const defaultWorkerCount = Math.min(availableParallelism() + 1, 8);

@@ -5,7 +5,7 @@
  * node bench/monitoring-faults.mjs apache|ours [--srvr-only] [--prometheus]
  *
  * Requires strace, which simulates the slow disk. With --prometheus, a real Prometheus also evaluates the exported
- * rules. Apache's servers then need PrometheusMetricsProvider, which Debian's package lacks, so set ZOOKEEPER_HOME.
+ * rules. Apache's servers then need PrometheusMetricsProvider, which the tests' jars lack, so set ZOOKEEPER_HOME.
  */
 import { execFileSync } from 'node:child_process';
 import { writeFileSync } from 'node:fs';
@@ -53,7 +53,7 @@ async function startPrometheus() {
   const config = join(tempWorkDirectory, 'prometheus.yml');
   const address = toConnectString([await findFreePort()]);
   const exportRules = (/** @type {string} */ tool) =>
-    execFileSync(process.execPath, [CLI_PATH, 'rules', '--for', tool, '--release', '3.8'], { encoding: 'utf8' });
+    execFileSync(process.execPath, [CLI_PATH, 'rules', '--for', tool, '--release', '3.9'], { encoding: 'utf8' });
   const job = (/** @type {string} */ name, /** @type {number[]} */ ports) => ({
     job_name: name,
     static_configs: [{ targets: toConnectString(ports).split(',') }],

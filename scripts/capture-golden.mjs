@@ -3,8 +3,8 @@
  * the server's data files. It writes test/vectors/*.json and test/vectors/disk/, and fails unless every client opcode
  * was recorded in both directions.
  *
- * Run it with `node scripts/capture-golden.mjs`. It needs Java, ZooKeeper's jars (ZOOKEEPER_HOME or Debian's package)
- * and python3-kazoo.
+ * Run it with `ZOOKEEPER_VERSION=3.8.0 node scripts/capture-golden.mjs`, because the scenarios describe that release.
+ * It needs Java, Maven and python3-kazoo.
  */
 import { mkdirSync, writeFileSync } from 'node:fs';
 import { fileURLToPath } from 'node:url';

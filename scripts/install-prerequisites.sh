@@ -11,10 +11,10 @@ for program in apt-get node npm; do
   has "$program" || { echo "$0: $program was not found. This script needs Debian or Ubuntu, and Node 20.19 or newer." >&2; exit 1; }
 done
 
-# Apache ZooKeeper and its clients. Some tests run Java source files, which needs the JDK.
+# Debian's ZooKeeper, which the app must detect, and clients. Some tests run Java source files, which needs the JDK.
 packages=(zookeeper age python3-kazoo libcurator-recipes-java libcurator-discovery-java)
 has javac || packages+=(default-jdk-headless)
-# Maven downloads the other ZooKeeper releases and the products that some tests run.
+# Maven downloads Apache's ZooKeeper releases and the products that some tests run.
 has mvn || packages+=(maven)
 # The codecs with which Java programs write their values.
 packages+=(libzstd-jni-java liblz4-java libsnappy-java libmsgpack-java libprotobuf-java)
@@ -100,6 +100,9 @@ if has wine && [ ! -f "${ZOOSCOPE_WINDOWS_NODE:-$tools/node-windows}/node.exe" ]
 fi
 
 # Compile kerberos against the headers that come with Node, so that the install needs only the npm registry.
-npm_config_build_from_source=true npm_config_nodedir=$(node -p 'path.resolve(process.execPath, "../..")') npm ci
+JOBS=max npm_config_build_from_source=true npm_config_nodedir=$(node -p 'path.resolve(process.execPath, "../..")') npm ci
+
+zookeeper_home=$(node scripts/install-zookeeper.mjs)
+echo "The tests use the Apache ZooKeeper in $zookeeper_home."
 
 scripts/install-electron.sh

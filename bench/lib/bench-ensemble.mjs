@@ -5,7 +5,7 @@
 import { mkdirSync, rmSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { findFreePort, LOOPBACK_HOST, sleep, tempWorkDirectory } from '../../scripts/golden/launch.mjs';
-import { readServerLog, queryServerMode, spawnBenchServer } from './bench-servers.mjs';
+import { readServerLog, prepareBenchServer, queryServerMode, spawnBenchServer } from './bench-servers.mjs';
 import { ContinuousWriter } from './steady-writer.mjs';
 
 const SERVER_IDS = [1, 2, 3];
@@ -65,6 +65,7 @@ export async function startBenchEnsemble(kind, name, nodeOptions = [], settings 
   await writeConfigFiles(directory, ports, settings);
   const homes = SERVER_IDS.map((id) => join(directory, `server-${id}`));
   const spawn = (/** @type {string} */ home) => spawnBenchServer(kind, home, nodeOptions);
+  prepareBenchServer(kind);
   const writers = SERVER_IDS.map((_id, index) => new ContinuousWriter(ports, index));
   const beganMs = performance.now();
   const members = homes.map(spawn);

@@ -28,6 +28,11 @@ export const SERVER_KINDS = /** @type {const} */ (['apache', 'ours']);
 
 /** @typedef {typeof SERVER_KINDS[number] | { checkout: string }} BenchServerKind `checkout` names another build. */
 
+/** Finds or downloads the server, which must not count towards its start time. @param {BenchServerKind} kind */
+export function prepareBenchServer(kind) {
+  if (kind === 'apache') getZooKeeperClasspath();
+}
+
 /** @param {BenchServerKind} kind @param {string} configFile @param {readonly string[]} nodeOptions @returns {[string, string[]]} */
 function buildCommandLine(kind, configFile, nodeOptions) {
   if (kind === 'apache') {
@@ -136,6 +141,7 @@ export async function startBenchServer(kind, name, nodeOptions = []) {
  * @param {readonly string[]} [nodeOptions] Node.js options for a Zooscope server.
  */
 export async function restartBenchServer({ kind, home, port }, nodeOptions = []) {
+  prepareBenchServer(kind);
   const beganMs = performance.now();
   const server = spawnBenchServer(kind, home, nodeOptions);
   const deadline = beganMs + 40_000;

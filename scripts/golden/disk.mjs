@@ -80,7 +80,7 @@ export async function captureDataDirTestVectors(server, recorder, target) {
       'data is base64, null where the node has none; numbers of 64 bits are decimal strings; nodes are sorted depth first.',
       'The snapshots differ in the order of siblings: Apache writes them in the order of a hash set.',
     ],
-    server: 'Apache ZooKeeper 3.8.0 (Debian), extendedTypesEnabled=true, enforceQuota=true',
+    server: 'Apache ZooKeeper 3.8.0, extendedTypesEnabled=true, enforceQuota=true',
     lastZxid: zxid,
     files: [{ file: 'empty-snapshot.0', note: 'of a new server; its real name is snapshot.0' }, ...files],
     openSessions: parseOpenSessions(dump),

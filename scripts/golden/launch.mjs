@@ -2,11 +2,11 @@
  * Starts Apache ZooKeeper servers for the capture scripts and benchmarks, and cleans up after them. This is plain
  * JavaScript so that it runs without a build.
  */
-import { spawn } from 'node:child_process';
-import { existsSync, mkdirSync, mkdtempSync, openSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
+import { execFileSync, spawn } from 'node:child_process';
+import { mkdirSync, mkdtempSync, openSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { connect, createServer } from 'node:net';
 import { tmpdir } from 'node:os';
-import { delimiter, join } from 'node:path';
+import { join } from 'node:path';
 import { once } from 'node:events';
 
 export const LOOPBACK_HOST = '127.0.0.1';
@@ -21,13 +21,14 @@ export function cleanUpProcessesAndFiles() {
   rmSync(tempWorkDirectory, { recursive: true, force: true, maxRetries: 5 });
 }
 
-/** Returns Apache ZooKeeper's classpath, from ZOOKEEPER_HOME or else from Debian's package. */
+/** @type {string | undefined} */
+let zooKeeperHome;
+
+/** Returns the classpath of the Apache release that the tests use. The first call downloads it if necessary. */
 export function getZooKeeperClasspath() {
-  const home = process.env['ZOOKEEPER_HOME'];
-  if (home) return join(home, 'lib', '*');
-  const jars = ['/usr/share/java/zookeeper.jar', '/usr/share/java/slf4j-simple.jar'];
-  if (!jars.every((jar) => existsSync(jar))) throw new Error('set ZOOKEEPER_HOME or install the package zookeeper');
-  return jars.join(delimiter);
+  const installer = join(import.meta.dirname, '..', 'install-zookeeper.mjs');
+  zooKeeperHome ??= execFileSync(process.execPath, [installer], { encoding: 'utf8' }).trim();
+  return join(zooKeeperHome, 'lib', '*');
 }
 
 /**

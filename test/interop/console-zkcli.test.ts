@@ -42,7 +42,9 @@ const INTENDED_DIFFERENCES = new Set([
 const SHARED_ERROR_PREFIX =
   /^(Node does not exist|Node already exists|Node not empty|Insufficient permission|version No is not valid|Acl is not valid(?! : null)|Ephemerals cannot|Quota has exceeded|Arguments are not valid|Not connected)/;
 const OTHER_ERROR =
-  /Exception|KeeperErrorCode|must |cannot be|does not exist|has a (parent|child)|^Invalid path|not valid|out of range|^\w+ (\[-|path$|path \[)/;
+  /Exception|KeeperErrorCode|must |cannot be|does not exist|has a (parent|child)|^Invalid path|not valid|out of range|^\w+ (\[-|path$|path (data )?\[)/;
+/** Later releases of zkCli describe each option below the usage line. */
+const OPTION_HELP = /^ -\w /;
 
 /**
  * Masks zxids, times and session ids. Zxids differ because the two clients use different requests for the same result.
@@ -87,7 +89,7 @@ describeWithPrerequisites(['java', 'zookeeper'], 'the console compared with zkCl
       const { data, error } = await ours.type(command.replace('{server}', ourServer), 'y');
       const errorPrefix = SHARED_ERROR_PREFIX.exec(printed.at(-1) ?? '')?.[1];
       if (errorPrefix !== undefined) expect.soft(error ?? '', command).toContain(errorPrefix);
-      else if (OTHER_ERROR.test(printed.at(-1) ?? '')) expect.soft(error, command).not.toBeNull();
+      else if (OTHER_ERROR.test(printed.findLast((line) => !OPTION_HELP.test(line)) ?? '')) expect.soft(error, command).not.toBeNull();
       else expect.soft({ data: maskVolatileFields(data), error }, command).toEqual({ data: printed, error: null });
     }
     await ours.ok('sync /; close');

@@ -1,10 +1,9 @@
 /** Tests `zooscope ensemble --engine apache`, and switching the engine on the same directory. */
 
-import { mkdirSync, readdirSync, symlinkSync } from 'node:fs';
-import { join } from 'node:path';
 import { expect, test } from 'vitest';
+import { getApacheHome } from '../support/apache-home.ts';
 import { createTemporaryDirectory } from '../support/process-guard.ts';
-import { describeWithPrerequisites, requirePrerequisites } from '../support/requirements.ts';
+import { describeWithPrerequisites } from '../support/requirements.ts';
 import { listSoakOnlyCases, pickValueForRegularOrSoakRun } from '../support/soak.ts';
 import {
   readTreeAndExpectServersToAgree,
@@ -113,27 +112,18 @@ describeWithPrerequisites(['java', 'zookeeper', 'kazoo'], "zooscope ensemble wit
     await waitForProcessesToExit(dir);
   });
 
-  test('accepts a --zookeeper folder with the layout of a release', async () => {
-    const { zookeeper } = requirePrerequisites('zookeeper');
-    const home = createTemporaryDirectory();
-    mkdirSync(join(home, 'lib'));
-    // Arrange the installed jars as in a release, all in one folder.
-    const folders = [...new Set(zookeeper.classpath.split(':').map((part) => part.replace(/\/[^/]*$/, '')))];
-    for (const folder of folders) {
-      for (const name of readdirSync(folder))
-        if (
-          /^(zookeeper(-jute)?|slf4j-(api|simple)|netty-[\w-]+|jackson-[\w-]+|metrics-core|commons-(io|cli)|snappy-java)(-\d[\w.-]*)?\.jar$/.test(
-            name,
-          ) &&
-          /\d\.jar$/.test(name)
-        )
-          symlinkSync(join(folder, name), join(home, 'lib', name));
-    }
+});
+
+describeWithPrerequisites(['java', 'zookeeper', 'debianZooKeeper'], 'the Apache installation of an ensemble', () => {
+  test.each([
+    ['a --zookeeper folder with the layout of a release', ['--zookeeper', getApacheHome()]],
+    ['Debian’s package, which is found without a setting', []],
+  ])('can be %s', async (_name, args) => {
     const dir = createTemporaryDirectory();
     // The other tests pass JVMFLAGS for a faster start. This one runs Java with the launcher's own options only.
     await using launcher = launchEnsemble(
-      ['--dir', dir, '--engine', 'apache', '--json', '--servers', '1', '--client-port', '0', '--zookeeper', home],
-      { env: { JVMFLAGS: '' } },
+      ['--dir', dir, '--engine', 'apache', '--json', '--servers', '1', '--client-port', '0', ...args],
+      { env: { JVMFLAGS: '', ZOOKEEPER_HOME: '' } },
     );
     const ready = await launcher.ready();
     expect(ready.servers).toHaveLength(1);

@@ -36,7 +36,7 @@ const CASES = pickValueForRegularOrSoakRun<readonly RollingCase[]>({
 
 /**
  * The duplicate transactions that each server's log had when our server took it over. Apache's followers sometimes log
- * a transaction twice during a leader change, and those entries stay in the log.
+ * a transaction twice during a leader change (probably ZOOKEEPER-4394), and those entries stay in the log.
  */
 const inheritedDuplicates = new WeakMap<ServerHandle, readonly bigint[]>();
 

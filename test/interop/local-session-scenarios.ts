@@ -182,7 +182,7 @@ async function pipelineAfterUpgrade(context: EnsembleScenarioContext, role: Ense
     Buffer.alloc(0),
   ];
   types.forEach((type, index) => client.send(type, bodies[index]));
-  for (const type of types) await client.readReply(type);
+  for (let count = 0; count < types.length; count++) await client.readReply();
   await client.waitForClose();
   await expectSessionCounts(context, role, 0, 0);
   const after = await context.openSession('b', role);

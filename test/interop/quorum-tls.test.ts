@@ -194,6 +194,9 @@ describeWithPrerequisites(['java', 'zookeeper', 'openssl'], 'TLS between members
       'ssl.quorum.keyStore.location': ca.pkcs12(member, 'secret', 'key'),
       'ssl.quorum.keyStore.password': 'secret',
       'ssl.quorum.trustStore.location': createQuorumTlsConfig(ca)['ssl.quorum.trustStore.location'] ?? '',
+      // The members connect by address. Later Apache releases look up its name only with these two settings.
+      'fips-mode': 'false',
+      'ssl.quorum.allowReverseDnsLookup': 'true',
       'ssl.quorum.enabledProtocols': 'TLSv1.2',
       'ssl.quorum.ciphersuites': 'TLS_ECDHE_ECDSA_WITH_AES_256_GCM_SHA384',
     };

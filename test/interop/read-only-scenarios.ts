@@ -9,6 +9,7 @@ import {
   type ScenarioRecorder,
   type RecordingClient,
 } from './server-scenario.ts';
+import { installedApacheHasChange } from '../support/apache-releases.ts';
 import { juteEncoders } from '../support/raw-client.ts';
 
 const WRITES: readonly (readonly [string, number, Uint8Array])[] = [
@@ -71,6 +72,8 @@ const READS: readonly (readonly [string, number, Uint8Array])[] = [
 export async function sendEveryOperationInReadOnlySession(recorder: ScenarioRecorder): Promise<void> {
   const client = await recorder.openSession('reader', { readOnly: true });
   for (const [name, type, body] of [...WRITES, ...READS]) {
+    if (name === 'check' && installedApacheHasChange('rejectsSingleCheck')) continue;
+    if (name === 'deleteContainer' && installedApacheHasChange('rejectsDeleteContainer')) continue;
     client.record(name);
     await client.request(type, body, type === 11 ? -2 : undefined);
   }

@@ -12,7 +12,7 @@ import { ScenarioRecorder } from './server-scenario.ts';
 import { SELECTED_SERVER_SCENARIOS, runSelectedScenarios, SCENARIO_TICK_MS } from './server-scenarios.ts';
 
 /**
- * The options that make our server check READ permission in the same cases as the installed Apache release. Debian's
+ * The options that make our server check READ permission in the same cases as the installed Apache release. Release
  * 3.8.0 checks it for live watch events, but not for exists or for events replayed by setWatches.
  */
 const MATCH_APACHE_OPTIONS = (['existsNeedsRead', 'replayedEventsNeedRead'] as const).map(

@@ -22,7 +22,7 @@ const RECURSIVE = 1;
  * times.
  */
 async function readEvents(watcher: RecordingClient, count: number): Promise<void> {
-  for (let i = 0; i < count; i++) await watcher.readReply(-1);
+  for (let i = 0; i < count; i++) await watcher.readReply();
 }
 
 async function runScenario(recorder: ScenarioRecorder): Promise<void> {

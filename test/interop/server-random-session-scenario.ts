@@ -170,8 +170,8 @@ class RandomSessionDriver {
   /** Sends several requests before reading the first reply. */
   async #sendPipelined(client: RecordingClient): Promise<void> {
     const requests = Array.from({ length: 2 + this.#random.below(5) }, () => this.#write());
-    const sent = requests.map(([type, body]) => [client.send(type, body), type] as const);
-    for (const [xid, type] of sent) while ((await client.readReply(type)) !== xid);
+    const sent = requests.map(([type, body]) => client.send(type, body));
+    for (const xid of sent) while ((await client.readReply()) !== xid);
   }
 
   #path(): string {

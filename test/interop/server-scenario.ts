@@ -199,7 +199,8 @@ export class RecordingClient {
   lastZxid = 0n;
   /** The xid of the last request. */
   xid = 0;
-  readonly #multis = new Map<number, readonly number[]>();
+  /** The requests that await a reply. A reply has no opcode, so its xid decides how it is decoded. */
+  readonly #pending: { xid: number; type: number; opcodes: readonly number[] | undefined }[] = [];
 
   constructor(name: string, raw: RawClient, lines: string[]) {
     this.name = name;
@@ -233,13 +234,13 @@ export class RecordingClient {
   /** Sends a request without waiting for the reply, and returns its xid. */
   send(type: number, body: Uint8Array = Buffer.alloc(0), xid?: number): number {
     const requestXid = xid ?? ++this.xid;
-    this.#multis.set(requestXid, multiOpcodes.get(body) ?? []);
+    this.#pending.push({ xid: type === PING ? PING_XID : requestXid, type, opcodes: multiOpcodes.get(body) });
     this.raw.sendFrame(Buffer.concat([juteEncoders.int(requestXid), juteEncoders.int(type), body]));
     return requestXid;
   }
 
   /** Reads and records one frame. Returns its xid, or null if the connection closed or the read timed out. */
-  async readReply(type: number): Promise<number | null> {
+  async readReply(): Promise<number | null> {
     let frame: Buffer;
     try {
       frame = await this.raw.readFrame();
@@ -248,8 +249,10 @@ export class RecordingClient {
       return null;
     }
     const xid = frame.readInt32BE(0);
-    const body = new ReplyFormatter(frame.subarray(16), this.#multis.get(xid));
-    this.#multis.delete(xid);
+    const index = this.#pending.findIndex((request) => request.xid === xid);
+    const [request] = index < 0 ? [] : this.#pending.splice(index, 1);
+    const type = request?.type ?? -1;
+    const body = new ReplyFormatter(frame.subarray(16), request?.opcodes);
     if (xid > 0 && frame.readBigInt64BE(4) > 0n) this.lastZxid = frame.readBigInt64BE(4);
     if (xid === -1) {
       const zxid = installedApacheHasChange('zxidInEvents') ? frame.readBigInt64BE(4) : 'of nobody';
@@ -268,14 +271,14 @@ export class RecordingClient {
   async request(type: number, body: Uint8Array = Buffer.alloc(0), xid?: number): Promise<void> {
     const requestXid = this.send(type, body, xid);
     for (;;) {
-      const replyXid = await this.readReply(type);
+      const replyXid = await this.readReply();
       if (replyXid === requestXid || replyXid === null || (type === PING && replyXid === PING_XID)) return;
     }
   }
 
   /** Records frames until the server closes the connection. */
   async waitForClose(): Promise<void> {
-    while ((await this.readReply(-1)) !== null);
+    while ((await this.readReply()) !== null);
   }
 }
 

@@ -566,7 +566,7 @@ export const PREDEFINED_SERVER_SCENARIOS: readonly ServerScenario[] = [
       a.send(2, requestBodyEncoders.delete('/p/c'));
       a.send(2, requestBodyEncoders.delete('/p'));
       a.send(4, requestBodyEncoders.read('/p'));
-      await runForEach([1, 4, 5, 4, 5, 3, -1, 14, 12, 2, 2, 4], async (type) => void (await a.readReply(type)));
+      for (let frame = 0; frame < 12; frame++) await a.readReply();
     },
   },
   {

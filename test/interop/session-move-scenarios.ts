@@ -1,5 +1,6 @@
 /** Protocol scenarios for sessions that move between servers: takeover, return, server loss, close and expiry. */
 
+import { installedApacheHasChange } from '../support/apache-releases.ts';
 import {
   EXPIRING_SESSION_TIMEOUT_MS,
   type EnsembleScenarioContext,
@@ -111,7 +112,8 @@ const STALE_CONNECTION_REQUESTS: readonly (readonly [string, number, Uint8Array]
     ),
   ],
   ['multi of nothing', MULTI, requestBodyEncoders.multi()],
-  ['what cannot be read', CREATE, Buffer.of(0, 0)],
+  // A later Apache leader proposes this request's error with a zxid that is in use, and then stops replying to writes.
+  ...(installedApacheHasChange('unreadableWithoutZxid') ? [] : [['what cannot be read', CREATE, Buffer.of(0, 0)] as const]),
 ];
 
 const createStaleConnectionScenario = ([
@@ -127,7 +129,7 @@ const createStaleConnectionScenario = ([
     await moved.request(CREATE, requestBodyEncoders.create('/e', 'x', EPHEMERAL));
     await context.waitForSync();
     first.send(type, body);
-    await first.readReply(type);
+    await first.readReply();
     first.raw.destroy();
     await first.raw.closed;
     await catchUp(context, moved);
@@ -205,7 +207,7 @@ async function expireSilentSession(
   await catchUp(context, watcher);
   await watcher.request(EXISTS, requestBodyEncoders.read('/e', true));
   await quiet.waitForClose();
-  await watcher.readReply(-1);
+  await watcher.readReply();
   await watcher.request(CHILDREN, requestBodyEncoders.read('/'));
   await context.waitForSync();
   const back = await context.resumeSession(quiet, other);
@@ -251,7 +253,7 @@ async function resumeAfterServerKill(
   const back = await context.resumeSession(first, other, { timeoutMs: EXPIRING_SESSION_TIMEOUT_MS });
   await back.request(SET_WATCHES, requestBodyEncoders.setWatches(first.lastZxid, ['/e'], [], []));
   await watcher.request(SET, requestBodyEncoders.setData('/e', 'y'));
-  await back.readReply(-1);
+  await back.readReply();
   await back.request(
     MULTI,
     requestBodyEncoders.multi(
@@ -261,7 +263,7 @@ async function resumeAfterServerKill(
   );
   await watcher.request(EXISTS, requestBodyEncoders.read('/f', true));
   back.raw.destroy();
-  await watcher.readReply(-1);
+  await watcher.readReply();
   await watcher.request(CHILDREN, requestBodyEncoders.read('/'));
   await context.getServer(role).start();
   await context.getServer(role).waitServing();

@@ -11,7 +11,7 @@ import { ZKCLI_ONE_SHOT_COMMANDS, ZKCLI_SCRIPTS } from './zkcli-scripts.ts';
 import { runZkCliOnce, runZkCliCommands, type ZkCliReport } from './zkcli.ts';
 
 /**
- * Debian's 3.8.0 does not yet require READ permission for exists, so our server is configured to match the installed
+ * Older releases do not require READ permission for exists, so our server is configured to match the installed
  * release.
  */
 const MATCH_APACHE_OPTIONS = [`-Dzookeeper.zooscope.existsNeedsRead=${installedApacheHasChange('existsNeedsRead')}`];
@@ -43,7 +43,9 @@ describe.each(SERVER_COUNTS)('zkCli with %d Apache or embedded servers', (member
     let embedded = new Map<string, ZkCliReport>();
 
     beforeAll(async () => {
-      const config = { tickTime: '2000', reconfigEnabled: 'true', enforceQuota: 'true' };
+      // zkCli abandons some sessions. They must not expire, because each server would use a zxid at a different point.
+      const timeouts = { minSessionTimeout: '1200000', maxSessionTimeout: '1200000' };
+      const config = { ...timeouts, tickTime: '2000', reconfigEnabled: 'true', enforceQuota: 'true' };
       const jvm = [
         '-Dzookeeper.extendedTypesEnabled=true',
         '-Dzookeeper.DigestAuthenticationProvider.superDigest=super:xQJmxLMiHGwaqBvst5y6rkB6HQs=',

@@ -33,6 +33,13 @@ const APACHE_CHANGES = {
   unreadableWithoutZxid: { since: ['3.9.0'], by: 'PrepRequestProcessor' },
   /** A write that cannot be deserialized gets a line in the audit log, with the fields that could be read. */
   auditsUnreadable: { since: ['3.9.0'], by: 'ByteBufferRequestRecord' },
+  /**
+   * A `check` outside a multi gets Unimplemented and ends the connection. In read-only mode, the embedded server
+   * differs, and replies with NotReadOnly.
+   */
+  rejectsSingleCheck: { since: ['3.8.5', '3.9.3'], by: 'Request' },
+  /** A `deleteContainer` from a client is rejected likewise (CVE-2026-79993), with the same difference. */
+  rejectsDeleteContainer: { since: ['3.8.7', '3.9.6'], by: 'Request' },
   /** A server deletes an empty last transaction log instead of refusing to start. */
   deletesEmptyLastLog: { since: ['3.9.3'], by: 'FileTxnLog' },
   /** The AdminServer has the `snapshot` and `restore` commands. */

@@ -1,10 +1,10 @@
 /**
- * Starts real Apache ZooKeeper servers as child processes, from ZOOKEEPER_HOME or Debian's package. Requires the test
+ * Starts real Apache ZooKeeper servers as child processes, from the release in apache-home.ts. Requires the test
  * prerequisites `java` and `zookeeper`.
  */
 
 import { fileURLToPath } from 'node:url';
-import { requirePrerequisites } from './requirements.ts';
+import { findPrerequisite, requirePrerequisites } from './requirements.ts';
 import { startServers, type ServerGroupMemberSpec, type ServerGroupHandle } from './server-group.ts';
 import type { ServerLaunchCommandBuilder } from './server-process.ts';
 
@@ -35,18 +35,20 @@ export interface TestEnsembleOptions {
   readonly waitServing?: boolean;
 }
 
-/** JVM options that disable zkCli's logging, for both Debian's logging backend and that of an Apache release. */
+/** JVM options that disable zkCli's logging, for both slf4j-simple and logback. */
 export const SILENT_LOGGING_JVM_OPTIONS = [
   '-Dorg.slf4j.simpleLogger.defaultLogLevel=off',
   `-Dlogback.configurationFile=${fileURLToPath(new URL('silent-logback.xml', import.meta.url))}`,
 ];
 
 /**
- * Returns options that speed up the start of a short-lived JVM with ZooKeeper's classpath. The options may name a class
- * data sharing (CDS) archive. If that archive does not match, the JVM silently ignores it.
+ * Returns options that speed up the start of a short-lived JVM.
+ *
+ * @param classpath Pass it if it may not be the installed release's, because the class archive fits only that one.
  */
-export function getFastStartJvmOptions(): string[] {
-  const archive = process.env['ZOOSCOPE_JAVA_CLASSES'];
+export function getFastStartJvmOptions(classpath?: string): string[] {
+  const fitsArchive = classpath === undefined || classpath === findPrerequisite('zookeeper')?.classpath;
+  const archive = fitsArchive ? process.env['ZOOSCOPE_JAVA_CLASSES'] : undefined;
   const shared = archive === undefined ? [] : [`-XX:SharedArchiveFile=${archive}`, '-Xlog:cds*=off'];
   return ['-XX:+UseSerialGC', '-XX:TieredStopAtLevel=1', '-XX:-UsePerfData', ...shared];
 }
@@ -61,8 +63,8 @@ export function createApacheLauncher(classpath: string): ServerLaunchCommandBuil
     command: requirePrerequisites('java').java.command,
     args: [
       '-Xmx256m',
-      ...getFastStartJvmOptions(),
-      // Debian's package logs through slf4j-simple, and an Apache release through logback or log4j. All are configured
+      ...getFastStartJvmOptions(classpath),
+      // The installed release logs through slf4j-simple, and the others through logback or log4j. All are configured
       // to log to the console, which is redirected to the log file.
       '-Dorg.slf4j.simpleLogger.showDateTime=true',
       '-Dorg.slf4j.simpleLogger.dateTimeFormat=HH:mm:ss.SSS',

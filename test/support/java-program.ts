@@ -7,6 +7,7 @@ import { spawn } from 'node:child_process';
 import { delimiter } from 'node:path';
 import { createInterface } from 'node:readline';
 import { fileURLToPath } from 'node:url';
+import { getFastStartJvmOptions } from './apache.ts';
 import { killChildOnExit } from './process-guard.ts';
 import { requirePrerequisites } from './requirements.ts';
 
@@ -21,14 +22,14 @@ export interface JavaProgram {
   kill(): void;
 }
 
-/** Starts the program with `jars`, Curator and ZooKeeper on its classpath, in that order. */
+/** Starts the program with ZooKeeper, `jars` and Curator on its classpath, in that order. */
 export function startJavaProgram(file: string, connectString: string, ...jars: string[]): JavaProgram {
   const { java, zookeeper, curator } = requirePrerequisites('java', 'zookeeper', 'curator');
   const source = fileURLToPath(new URL(file, import.meta.url));
-  const classpath = [...jars, curator.classpath, zookeeper.classpath].join(delimiter);
+  // Curator comes last, because the manifests of its jars add Debian's ZooKeeper.
+  const classpath = [zookeeper.classpath, ...jars, curator.classpath].join(delimiter);
   const child = spawn(java.command, [
-    '-XX:TieredStopAtLevel=1',
-    '-XX:+UseSerialGC',
+...getFastStartJvmOptions(),
     '-cp',
     classpath,
     source,

@@ -7,7 +7,8 @@ import { homedir } from 'node:os';
 import { delimiter, join } from 'node:path';
 import { promisify } from 'node:util';
 
-const CACHE = join(process.env['XDG_CACHE_HOME'] ?? join(homedir(), '.cache'), 'zooscope-tools', 'classpaths');
+export const TOOLS_DIRECTORY = join(process.env['XDG_CACHE_HOME'] || join(homedir(), '.cache'), 'zooscope-tools');
+const CACHE = join(TOOLS_DIRECTORY, 'classpaths');
 
 export interface ClasspathOptions {
   /** The BOMs that manage the versions of the transitive dependencies, each as `group:artifact:version`. */

@@ -8,6 +8,7 @@ import { spawnSync } from 'node:child_process';
 import { accessSync, constants, existsSync, readdirSync } from 'node:fs';
 import { delimiter, join } from 'node:path';
 import { describe, test } from 'vitest';
+import { getApacheHome } from './apache-home.ts';
 import { findElectron, type ElectronRelease } from './electron.ts';
 import { findWine, type WineInstallation } from './find-wine.ts';
 
@@ -15,6 +16,7 @@ export type PrerequisiteName =
   | 'java'
   | 'maven'
   | 'zookeeper'
+  | 'debianZooKeeper'
   | 'chromium'
   | 'electron'
   | 'desktop'
@@ -44,7 +46,7 @@ export interface JavaPrerequisite {
 export interface ZooKeeperPrerequisite {
   /** The classpath for `java -cp`, including a logger that writes to the console. */
   readonly classpath: string;
-  /** The version from the jar's file name, such as `3.8.0`. It is empty if the name contains no version. */
+  /** The version from the jar's file name, such as `3.9.7`. */
   readonly version: string;
 }
 
@@ -67,9 +69,11 @@ export interface SshdPrerequisite {
 
 export interface Prerequisites {
   readonly java: JavaPrerequisite;
-  /** Maven, which downloads other ZooKeeper releases. */
+  /** Maven, which downloads the ZooKeeper releases. */
   readonly maven: object;
   readonly zookeeper: ZooKeeperPrerequisite;
+  /** Debian's package, whose layout and log format differ from those of an Apache release. */
+  readonly debianZooKeeper: { readonly classpath: string };
   readonly chromium: ChromiumPrerequisite;
   /** An unpacked Electron release for Linux. */
   readonly electron: ElectronRelease;
@@ -108,7 +112,8 @@ export interface Prerequisites {
 const INSTALL_HINTS: Readonly<Record<PrerequisiteName, string>> = {
   java: 'Java not found (put java on PATH or set JAVA_HOME; on Debian: apt install default-jre-headless)',
   maven: 'Maven not found (put mvn on PATH; on Debian: apt install maven)',
-  zookeeper: 'Apache ZooKeeper not found (set ZOOKEEPER_HOME to an unpacked release; on Debian: apt install zookeeper)',
+  zookeeper: 'Apache ZooKeeper not found (install Maven and run node scripts/install-zookeeper.mjs, or set ZOOKEEPER_HOME)',
+  debianZooKeeper: 'Debian’s ZooKeeper not found (apt install zookeeper)',
   curator: 'Apache Curator not found (on Debian: apt install libcurator-recipes-java libcurator-discovery-java)',
   codecs:
     'Java’s codecs not found (on Debian: apt install libzstd-jni-java liblz4-java libsnappy-java libmsgpack-java libprotobuf-java)',
@@ -139,6 +144,7 @@ const FINDERS: { readonly [Name in PrerequisiteName]: () => Prerequisites[Name] 
   java: findJava,
   maven: () => (findOnPath('mvn').length > 0 ? {} : undefined),
   zookeeper: findZooKeeper,
+  debianZooKeeper: () => findJars(['zookeeper', 'slf4j-simple', 'servlet-api', 'netty-codec']),
   chromium: findChromium,
   electron: findElectron,
   desktop: () =>
@@ -241,24 +247,15 @@ function findJava(): JavaPrerequisite | undefined {
 }
 
 function findZooKeeper(): ZooKeeperPrerequisite | undefined {
-  const home = process.env['ZOOKEEPER_HOME'];
-  if (home) {
-    const lib = join(home, 'lib');
-    const version = readJarVersion(lib);
-    // JLine is excluded, because it makes zkCli echo its input.
-    const jars =
-      version === undefined
-        ? []
-        : readdirSync(lib).filter((name) => name.endsWith('.jar') && !name.startsWith('jline'));
-    if (version !== undefined) return { classpath: jars.map((name) => join(lib, name)).join(delimiter), version };
-  }
-  const debian = '/usr/share/java';
-  const jars = [join(debian, 'zookeeper.jar'), join(debian, 'slf4j-simple.jar')];
-  if (!jars.every((jar) => existsSync(jar))) return undefined;
-  // The AdminServer needs servlet-api and the TLS port needs netty-codec, but Debian's zookeeper.jar references
-  // neither.
-  jars.push(join(debian, 'servlet-api.jar'), join(debian, 'netty-codec.jar'));
-  return { classpath: jars.join(delimiter), version: readJarVersion(debian) ?? '' };
+  const lib = join(getApacheHome(), 'lib');
+  const version = readJarVersion(lib);
+  if (version === undefined) return undefined;
+  // JLine is excluded, because it makes zkCli echo its input.
+  const names = readdirSync(lib);
+  const jars = names.filter((name) => name.endsWith('.jar') && !name.startsWith('jline'));
+  // The app uses the wildcard too, so its servers can share the class archive of the tests.
+  const entries = jars.length === names.length ? ['*'] : jars;
+  return { classpath: entries.map((name) => join(lib, name)).join(delimiter), version };
 }
 
 function readJarVersion(directory: string): string | undefined {
