@@ -58,7 +58,8 @@ const garbageCollectorFlags = ['--max-semi-space-size=64', '--single-threaded-gc
 /** Most test code runs too briefly to repay its optimisation. Later versions of V8 no longer have this flag. */
 const compilerFlags = process.versions.node.startsWith('20.') ? ['--interrupt-budget=1000000'] : [];
 const sharedProcess = { isolate: false, execArgv: [...garbageCollectorFlags, ...compilerFlags] };
-const systemSetup = ['test/support/build-app.ts', 'test/support/apache-setup.ts'];
+const apacheSetup = 'test/support/apache-setup.ts';
+const systemSetup = ['test/support/build-app.ts', apacheSetup];
 
 /** Some unit tests wait for timers or child processes, so one extra worker keeps the cores busy. */
 const defaultWorkerCount = Math.min(availableParallelism() + 1, 8);
@@ -120,15 +121,17 @@ export default defineConfig({
       // These start real products for minutes and rewrite test/vectors/products, so they run only when asked for.
       defineSuite('products', ['test/products/**/*.test.ts'], {
         exclude: process.env['ZOOSCOPE_PRODUCTS'] === '1' ? [] : ['**'],
+        globalSetup: apacheSetup,
         testTimeout: seconds(900),
         hookTimeout: seconds(1_200),
       }),
       defineSuite('desktop', ['test/desktop/**/*.test.ts'], {
+        execArgv: sharedProcess.execArgv,
         globalSetup: systemSetup,
         testTimeout: seconds(180),
         hookTimeout: seconds(180),
       }),
-      defineSuite('sheet', ['test/sheet/*.test.ts'], { testTimeout: seconds(180), hookTimeout: seconds(180) }),
+      defineSuite('sheet', ['test/sheet/*.test.ts'], { globalSetup: apacheSetup, testTimeout: seconds(180), hookTimeout: seconds(180) }),
     ],
   },
 });

@@ -72,7 +72,7 @@ async function runServerTests() {
 
 async function runUiTests() {
   await runSuites('e2e', ['e2e'], { flags: ['--maxWorkers=2'] });
-  await runSuites('desktop', ['desktop'], { flags: ['--maxWorkers=1'] });
+  await runSuites('desktop', ['desktop'], { flags: ['--maxWorkers=2'] });
 }
 
 async function runSystemTests() {

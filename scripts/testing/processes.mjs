@@ -5,6 +5,8 @@ import { join } from 'node:path';
 
 export const repositoryRoot = join(import.meta.dirname, '..', '..');
 const outputFolder = join(repositoryRoot, 'out', 'test-results');
+/** Compiling the test files creates many short-lived objects, so this saves garbage collections. */
+const LARGER_YOUNG_GENERATION = '--max-semi-space-size=64';
 
 /**
  * A program with its arguments, or a line for the shell. Windows can start `npm` only through a shell.
@@ -65,10 +67,13 @@ export async function runVitest(name, args) {
   const reportFile = prepareOutputFile(`${name}.json`);
   const vitest = join(repositoryRoot, 'node_modules', 'vitest', 'vitest.mjs');
   const reporters = ['--reporter=default', '--reporter=./scripts/testing/reporter.mjs'];
-  const child = start([process.execPath, vitest, 'run', ...reporters, ...args], {
-    stdio: ['ignore', 'inherit', 'inherit'],
-    env: { ...process.env, ZOOSCOPE_TEST_REPORT: reportFile },
-  });
+  const child = start(
+    [process.execPath, LARGER_YOUNG_GENERATION, '--single-threaded-gc', vitest, 'run', ...reporters, ...args],
+    {
+      stdio: ['ignore', 'inherit', 'inherit'],
+      env: { ...process.env, ZOOSCOPE_TEST_REPORT: reportFile },
+    },
+  );
   const succeeded = await waitForExit(child);
   if (!existsSync(reportFile)) return { files: [], errors: [`Vitest wrote no results for "${name}".`] };
   /** @type {import('./summary.mjs').RunResult} */

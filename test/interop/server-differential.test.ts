@@ -9,7 +9,7 @@ import { installedApacheHasChange } from '../support/apache-releases.ts';
 import { startEmbeddedStandalone, type ServerGroupHandle } from '../support/embedded.ts';
 import { describeWithPrerequisites } from '../support/requirements.ts';
 import { ScenarioRecorder } from './server-scenario.ts';
-import { SELECTED_SERVER_SCENARIOS, runSelectedScenarios, SCENARIO_TICK_MS } from './server-scenarios.ts';
+import { SELECTED_SERVER_SCENARIOS, recordScenario, SCENARIO_TICK_MS } from './server-scenarios.ts';
 
 /**
  * The options that make our server check READ permission in the same cases as the installed Apache release. Release
@@ -24,25 +24,28 @@ describeWithPrerequisites(
   'the embedded server gives the same replies as Apache ZooKeeper',
   () => {
     let running: ServerGroupHandle[] = [];
-    let apache = new Map<string, readonly string[]>();
-    let embedded = new Map<string, readonly string[]>();
 
     beforeAll(async () => {
       // Nothing may expire during the run, so containers are checked hourly and the shortest session lasts 20 minutes.
       // An expiry would happen at a different point on each server, and all later zxids would differ.
       const jvm = ['-Dzookeeper.extendedTypesEnabled=true', '-Dznode.container.checkIntervalMs=3600000'];
-      const config = { enforceQuota: 'true', tickTime: String(SCENARIO_TICK_MS) };
+      const config = { enforceQuota: 'true', forceSync: 'no', tickTime: String(SCENARIO_TICK_MS) };
       running = await Promise.all([
         startApacheStandalone({ config, jvm }),
         startEmbeddedStandalone({ config, jvm: [...jvm, ...MATCH_APACHE_OPTIONS] }),
       ]);
-      const recorders = running.map((group) => new ScenarioRecorder(group.server(1).host, group.server(1).clientPort));
-      [apache, embedded] = (await Promise.all(recorders.map(runSelectedScenarios))) as [typeof apache, typeof embedded];
     });
     afterAll(() => Promise.all(running.map((group) => group.stopAll())));
 
-    test.each(SELECTED_SERVER_SCENARIOS.map(({ name }) => name))('%s', (name) => {
-      expect(embedded.get(name)).toEqual(apache.get(name));
-    });
+    test.each(SELECTED_SERVER_SCENARIOS.map((scenario) => [scenario.name, scenario] as const))(
+      '%s',
+      async (_name, scenario) => {
+        const recorders = running.map(
+          (group) => new ScenarioRecorder(group.server(1).host, group.server(1).clientPort),
+        );
+        const [apache, embedded] = await Promise.all(recorders.map((recorder) => recordScenario(scenario, recorder)));
+        expect(embedded).toEqual(apache);
+      },
+    );
   },
 );

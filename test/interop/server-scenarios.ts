@@ -665,15 +665,9 @@ export const SELECTED_SERVER_SCENARIOS =
       ]
     : RANDOM_SERVER_SCENARIOS;
 
-/** Runs the selected scenarios in order on one server, and returns their transcripts by name. */
-export async function runSelectedScenarios(recorder: ScenarioRecorder): Promise<Map<string, readonly string[]>> {
-  const out = new Map<string, readonly string[]>();
-  for (const scenario of SELECTED_SERVER_SCENARIOS) {
-    const from = recorder.lines.length;
-    await scenario.run(recorder);
-    await recorder.closeAll();
-    const lines = recorder.lines.slice(from);
-    out.set(scenario.name, scenario.ownZxids === true ? lines.map((line) => line.replace(/ zxid \d+/, '')) : lines);
-  }
-  return out;
+/** Runs a scenario on one server, and returns its transcript. */
+export async function recordScenario(scenario: ServerScenario, recorder: ScenarioRecorder): Promise<string[]> {
+  await scenario.run(recorder);
+  await recorder.closeAll();
+  return recorder.lines.map((line) => (scenario.ownZxids === true ? line.replace(/ zxid \d+/, '') : line));
 }

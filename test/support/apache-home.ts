@@ -60,7 +60,7 @@ function getDownloadDirectory(): string {
  *
  * @throws Error with the lines that differ.
  */
-export function verifyChecksums(jars: readonly string[], checksumFile: string): void {
+function verifyChecksums(jars: readonly string[], checksumFile: string): void {
   const expected = readFileSync(checksumFile, 'utf8').split(/\r?\n/).filter(Boolean);
   const actual = jars.map((jar) => `${createHash('sha256').update(readFileSync(jar)).digest('hex')}  ${basename(jar)}`);
   const differences = [
@@ -78,7 +78,9 @@ export async function installApacheHome(): Promise<string> {
   if (existsSync(home) || home !== getDownloadDirectory()) return home;
   const version = getSelectedVersion();
   const jars = [
-    ...(await resolveApacheClasspath(version)).split(delimiter).filter((jar) => !/^(logback|slf4j)-/.test(basename(jar))),
+    ...(await resolveApacheClasspath(version))
+      .split(delimiter)
+      .filter((jar) => !/^(logback|slf4j)-/.test(basename(jar))),
     ...(await resolveClasspath(SIMPLE_LOGGER)).split(delimiter),
   ];
   if (version === REFERENCE_VERSION) verifyChecksums(jars, join(import.meta.dirname, 'apache-home.sha256'));

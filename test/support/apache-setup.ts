@@ -12,7 +12,7 @@ import { createTemporaryDirectory } from './process-guard.ts';
 import { findPrerequisite, hasPrerequisites, requirePrerequisites } from './requirements.ts';
 import { startServers } from './server-group.ts';
 
-/** Saves the classes that a leader and a follower load in a class data sharing archive for the JVM. */
+/** Saves the classes that a leader, a follower and zkCli load in a class data sharing archive for the JVM. */
 async function createClassArchive(archive: string): Promise<void> {
   const { java, zookeeper } = requirePrerequisites('java', 'zookeeper');
   const list = join(createTemporaryDirectory(), 'classes');
@@ -20,16 +20,22 @@ async function createClassArchive(archive: string): Promise<void> {
   const members = memberLists.map(
     (file) => ({ kind: 'apache', launcher: apacheLauncher, jvm: [`-XX:DumpLoadedClassList=${file}`] }) as const,
   );
-  const group = await startServers({ name: 'Apache, for its classes', quorum: true, members });
+  await using group = await startServers({ name: 'Apache, for its classes', quorum: true, members });
+  const runJava = (...args: string[]): Promise<unknown> =>
+    promisify(execFile)(java.command, ['-XX:TieredStopAtLevel=1', '-cp', zookeeper.classpath, ...args]);
+  const zkCli = ['org.apache.zookeeper.ZooKeeperMain', '-server', group.connectString, 'create', '/a'];
+  await runJava(`-XX:DumpLoadedClassList=${list}`, ...zkCli);
   await Promise.all(group.servers.map((server) => server.stop()));
-  await group.stopAll();
   // Each JVM numbers its classes differently, and the numbers are optional.
-  const lines = memberLists.flatMap((file) => readFileSync(file, 'utf8').replaceAll(/ id: .*/g, '').split('\n'));
+  const lines = [list, ...memberLists].flatMap((file) =>
+    readFileSync(file, 'utf8')
+      .replaceAll(/ id: .*/g, '')
+      .split('\n'),
+  );
   writeFileSync(list, `${[...new Set(lines)].filter(Boolean).join('\n')}\n`);
   mkdirSync(dirname(archive), { recursive: true });
   const partial = `${archive}.${process.pid}`;
-  const options = ['-Xshare:dump', `-XX:SharedClassListFile=${list}`, `-XX:SharedArchiveFile=${partial}`];
-  await promisify(execFile)(java.command, [...options, '-cp', zookeeper.classpath]);
+  await runJava('-Xshare:dump', `-XX:SharedClassListFile=${list}`, `-XX:SharedArchiveFile=${partial}`);
   renameSync(partial, archive);
 }
 

@@ -102,7 +102,7 @@ export class TestCertificateAuthority {
   /** Runs the keytool of the Java installation. */
   keytool(args: readonly string[]): void {
     const { command } = requirePrerequisites('java').java;
-    execFileSync(command.replace(/java([^/\\]*)$/, 'keytool$1'), args, {
+    execFileSync(command.replace(/java([^/\\]*)$/, 'keytool$1'), ['-J-XX:TieredStopAtLevel=1', ...args], {
       cwd: this.directory,
       stdio: ['ignore', 'pipe', 'pipe'],
     });
