@@ -16,12 +16,15 @@ import { closeAppPages, captureScreenshotVariants, openAppPage } from './support
 import { getClusterServerRow, getServerCard, openClusterView } from './support/cluster.ts';
 import { retryUntilPasses, waitUntilConnected, getStatusLine } from './support/workbench.ts';
 
+/** With digests disabled, Apache 3.9 cannot load a snapshot that has one. So the writer needs this option too. */
+const WITHOUT_DIGESTS = ['-Dzookeeper.digest.enabled=false'];
+
 /**
  * Creates a data directory by running two writes on a server. The first write creates `/a`. The second creates `/b` if
  * `createsSecond` is true, and otherwise sets the data of `/a`.
  */
 async function writeHistory(dataDir: string, createsSecond: boolean): Promise<void> {
-  await using server = await startEmbeddedStandalone({ dataDir });
+  await using server = await startEmbeddedStandalone({ dataDir, jvm: WITHOUT_DIGESTS });
   const client = await connect(server.connectString);
   await client.create('/a', new Uint8Array());
   await (createsSecond ? client.create('/b', new Uint8Array()) : client.setData('/a', new Uint8Array(), -1));
@@ -43,7 +46,7 @@ describeWithPrerequisites(['java', 'zookeeper', 'chromium'], 'the status of an e
     const ensemble = await startApacheEnsemble({
       servers: 3,
       dataDirs: await writeDivergedData(folder),
-      jvm: ['-Dzookeeper.digest.enabled=false'],
+      jvm: WITHOUT_DIGESTS,
       // The test pauses a follower. With this long syncLimit, the leader keeps reporting that follower as synced until
       // the test ends.
       config: { syncLimit: '1200' },
