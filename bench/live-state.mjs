@@ -20,6 +20,7 @@ const SAMPLES = Number(values.samples);
 const POLLED_SAMPLES = Number(values['polled-samples']);
 const SERVICES = 8;
 const REST_MS = 20_000;
+const HELD_KEY_MS = 10_000;
 
 /**
  * Runs in the page. Optionally clicks an element, and waits until a frame with the text has been rendered.
@@ -82,8 +83,37 @@ async function clickService(n) {
   return endMs - startMs;
 }
 
+const countReceived = async () => Number(/Received: (\d+)/.exec(await sendFourLetterCommand(port, 'srvr'))?.[1]);
+
+/** Runs in the page. Returns the duration of each frame. @param {number} durationMs @returns {Promise<number[]>} */
+async function recordFrames(durationMs) {
+  const frames = [];
+  const startMs = await new Promise(requestAnimationFrame);
+  for (let lastMs = startMs; lastMs - startMs < durationMs;) {
+    const nowMs = await new Promise(requestAnimationFrame);
+    frames.push(nowMs - lastMs);
+    lastMs = nowMs;
+  }
+  return frames;
+}
+
+/** Holds the Down key in a list of parts, with the X server's own key repeat. */
+async function measureHeldKey() {
+  await page.evaluate(waitForText, { click: '[data-key="/parts"]', within: '[role=tree]', text: '104201' });
+  await page.evaluate(() => /** @type {HTMLElement} */ (document.querySelector('[role=tree]')).focus());
+  await delay(1_000);
+  const before = await countReceived();
+  desktop.run('xdotool', ['keydown', 'Down']);
+  const frames = await page.evaluate(recordFrames, HELD_KEY_MS);
+  desktop.run('xdotool', ['keyup', 'Down']);
+  await delay(1_000);
+  const rows = await page.evaluate(() => document.querySelector('[role=treeitem].active')?.ariaPosInSet);
+  const late = frames.filter((ms) => ms > 1.5 * computeMedian(frames)).length;
+  const requests = (await countReceived()) - before - 1;
+  return `${rows} rows, ${late} of ${frames.length} frames late, ${requests} requests`;
+}
+
 async function measureRequestsPerSecond() {
-  const countReceived = async () => Number(/Received: (\d+)/.exec(await sendFourLetterCommand(port, 'srvr'))?.[1]);
   await delay(2_000);
   const before = await countReceived();
   await delay(REST_MS);
@@ -121,6 +151,8 @@ await page.evaluate(waitForText, { click: '.node-view [role=tab]:nth-of-type(2)'
 await sample('value in the Children tab', POLLED_SAMPLES, (n) =>
   measureWrite(() => other.setData('/service-0/key-1', Buffer.from(`off-${n}`), -1), '.children', `off-${n}`),
 );
+await other.create('/parts', null);
+for (let n = 0; n < 400; n++) await other.create(`/parts/20261228_${104_200 + n}_${104_200 + n}_0`, toValue('merge'));
 await other.close();
 
 const baselineMs = computeMedian(results[0]?.[1] ?? []);
@@ -134,6 +166,7 @@ printTable([
   ]),
 ]);
 console.log(`requests per second at rest, with pings: ${await measureRequestsPerSecond()}`);
+console.log(`Down held for ${HELD_KEY_MS / 1000} s: ${await measureHeldKey()}`);
 desktop.run('xdotool', ['getactivewindow', 'windowminimize']);
 console.log(`the same, minimized: ${await measureRequestsPerSecond()}`);
 await quit();

@@ -17,7 +17,7 @@ import { createDataDirectoryWithProfile, launchApp, type DesktopApp } from './su
 import { callBackend } from './support/bridge.ts';
 import { startKeyring } from './support/services.ts';
 import { DesktopSession } from './support/session.ts';
-import { findAppWindow, openSavedConnection, quitApp } from './support/window.ts';
+import { findAppWindow, quitApp } from './support/window.ts';
 
 const PASSWORD = 'open sesame 密码';
 
@@ -109,14 +109,9 @@ describeWithPrerequisites(['electron', 'desktop'], 'a restart', () => {
       await retryUntilPasses(async () => expect(await readGeometry()).toBe(geometry));
     });
 
-    test('finds a local server that was left running, and opens its tree', async () => {
+    test('finds a local server that was left running, and reopens its tree', async () => {
       expect(serverPids).toEqual([expect.any(Number)]);
       await retryUntilPasses(async () => expect(await listServerPids()).toEqual(serverPids));
-      await app.page.getByRole('button', { name: 'Start page' }).click();
-      await app.page
-        .getByRole('region', { name: 'Local servers' })
-        .getByRole('button', { name: 'mine', exact: true })
-        .click();
       await app.page.getByRole('tab', { name: 'mine', selected: true }).waitFor();
       await getTreeRow(app.page, '/zookeeper').waitFor();
     });
@@ -124,7 +119,7 @@ describeWithPrerequisites(['electron', 'desktop'], 'a restart', () => {
     test('logs in with the saved password, which is in no file as plaintext', async () => {
       await app.page.getByRole('button', { name: 'Start page' }).click();
       await app.page.getByText('Saved passwords are protected by the system keychain.').waitFor();
-      await openSavedConnection(app.page, 'vault');
+      await app.page.getByRole('tab', { name: 'vault' }).click();
       await navigateToNode(app.page, '/vault');
       await waitForEditorText(app.page, '/vault', 'gold');
       expect(listFilesWithPassword()).toBe('');
@@ -158,7 +153,7 @@ describeWithPrerequisites(['electron', 'desktop'], 'a restart', () => {
 
     test('says that passwords are not stored, and asks for the password again', async () => {
       await app.page.getByText('Passwords are remembered only until Zooscope exits.').waitFor();
-      await app.page.getByRole('button', { name: 'vault' }).first().dblclick();
+      await app.page.getByRole('button', { name: 'Connect to vault' }).first().click();
       await app.page.getByRole('dialog', { name: 'Log in to “vault”' }).getByLabel('Password for ann').waitFor();
       expect(listFilesWithPassword()).toBe('');
     });

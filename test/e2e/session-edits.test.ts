@@ -66,7 +66,7 @@ describeWithPrerequisites(['chromium', 'java', 'zookeeper', 'kazoo'], 'unsaved e
     await getEditedBadge(page, '/large').waitFor({ state: 'detached' });
     await page.keyboard.press('B');
     await page.getByTitle('Close /large').click();
-    await confirmDialog(page, 'Close without saving?').getByRole('button', { name: 'Cancel' }).click();
+    await confirmDialog(page, 'Save before closing?').getByRole('button', { name: 'Cancel' }).click();
     await getEditedBadge(page, '/large').waitFor();
   });
 

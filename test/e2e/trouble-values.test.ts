@@ -85,7 +85,7 @@ describeWithPrerequisites(['chromium', 'java', 'zookeeper', 'kazoo'], 'edge case
     expect(await getSaveButton(page, path).isDisabled()).toBe(true);
     await captureScreenshot(page, 'trouble-deleted-while-editing');
     await page.getByTitle('Close /going').click();
-    const confirmDialog = page.getByRole('alertdialog', { name: 'Close without saving?' });
+    const confirmDialog = page.getByRole('alertdialog', { name: 'Save before closing?' });
     await captureScreenshot(page, 'close-without-saving');
     await confirmDialog.getByRole('button', { name: 'Cancel' }).click();
     await getZnodeDetailPane(page, path).getByRole('button', { name: 'Recreate with this data' }).click();

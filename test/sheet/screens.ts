@@ -206,7 +206,7 @@ export const SCREEN_NAVIGATION_STEPS: Readonly<Record<string, Readonly<Record<st
     palette: [pressKey('F1')],
     synonyms: [pressKey('F1'), ({ page }) => page.getByRole('dialog').getByRole('combobox').fill('restore')],
     path: [pressKey('ControlOrMeta+k')],
-    split: [openNode(SAMPLE_NODE_PATH), runCommand(command.splitEditor)],
+    split: [openNode(SAMPLE_NODE_PATH), openTab('Data'), runCommand(command.splitEditor)],
     joined: [runCommand(command.joinGroups)],
   },
   panels: {

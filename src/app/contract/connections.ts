@@ -294,9 +294,14 @@ export const connectionCommands = {
   ),
   /**
    * Opens a connection and resolves immediately, in state `connecting` or `connected`. Later states arrive as events.
-   * Fails with SecretsMissing if the profile needs a secret that has not been supplied.
+   * Fails with SecretsMissing if the profile needs a secret that has not been supplied. With `afterRestart`, a
+   * production connection is read-only, whatever its saved setting.
    */
-  'connections.open': defineCommand('admin', v.object({ profileId: v.string() }), ConnectionState),
+  'connections.open': defineCommand(
+    'admin',
+    v.object({ profileId: v.string(), afterRestart: v.optional(v.boolean()) }),
+    ConnectionState,
+  ),
   'connections.close': defineCommand('admin', ConnectionRefSchema, v.null()),
   /**
    * Replaces the session with a new one that uses the saved settings. The user's watches are set again. If the

@@ -29,6 +29,7 @@ import './register.ts';
 import './theme/fonts.css';
 import './theme/tokens.css';
 import './theme/base.css';
+import { usePreviousConnectionsStore } from './stores/previous-connections.ts';
 
 /**
  * Mounts the UI on an element, then shows a connection that is already open or the one requested on the command line.
@@ -58,7 +59,12 @@ export async function startUi(link: BackendConnection, element: Element): Promis
     if (result.status === 'rejected') toasts.showError(i18n.global.t('start.loadFailed'), result.reason);
   }
   notifyInterruptedJobs();
+  const previous = usePreviousConnectionsStore();
+  // If the backend has open connections, only the page was reloaded.
+  const isRestart = useConnectionsStore().list.length === 0;
+  previous.start();
   await showInitialPage(toasts);
+  if (isRestart) void previous.reopenAll();
   useAppStore().isStartingUp = false;
   await useRequestsToOpenStore().start();
   return app;

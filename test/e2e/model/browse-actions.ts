@@ -91,6 +91,31 @@ export const BROWSE_ACTIONS: ModelActions = {
       await driver.waitUntil(`${next} is open`, () => isFocused(driver, toKey({ connection, path: next })));
     },
   },
+  /** Finds a znode with the tree's search, opens it and clears the filter. */
+  search: {
+    weight: 2,
+    choose: choosePath,
+    canRun: (driver, path) => path !== '/' && driver.model.canRead(path) && isReachable(driver, path),
+    async run(driver, path) {
+      const filter = driver.page.locator('.pane .filter input');
+      await filter.fill(posix.basename(path));
+      await filter.press('ControlOrMeta+Enter');
+      await driver.page.locator('.tree-search [aria-busy=false]').waitFor();
+      const row = getRowSelector(driver, path);
+      await driver.retry(async () =>
+        (await driver.callProbe('scrollToRow', row)) ? [] : [`rows: ${path} was not found`],
+      );
+      // Further matches may still move the row.
+      await driver.page.locator(`${row} .name`).dispatchEvent('click');
+      await filter.press('Escape');
+      await driver.page.getByRole('tree').focus();
+      const key = toKey({ connection: driver.shown.connection, path });
+      await driver.waitUntil(
+        `${key} is open and listed`,
+        () => isFocused(driver, key) && findRow(driver, path) !== undefined,
+      );
+    },
+  },
   expand: {
     weight: 16,
     choose: choosePath,

@@ -79,6 +79,19 @@ export const EDIT_ACTIONS: ModelActions = {
     },
   },
   save: { weight: 14, canRun: canSave, run: save },
+  saveAndClose: {
+    weight: 4,
+    canRun: canSave,
+    async run(driver) {
+      const key = toKey(driver.focused!);
+      expectSaved(driver);
+      await driver.page.keyboard.press('Alt+w');
+      await clickDialogButton(driver, 'Save');
+      await driver.waitUntil(`${key} is closed`, () => !driver.shown.tabs.some((tab) => toKey(tab) === key));
+      driver.model.editors.delete(key);
+      driver.model.tabs.delete(key);
+    },
+  },
   /** Saves a value that an application immediately resets or deletes, as ElasticJob does with a trigger. */
   saveAndReact: {
     weight: 7,

@@ -34,7 +34,7 @@ export interface ConnectionsService {
    *
    * @throws UsageError SecretsMissing if a required secret is unavailable. `reopen` throws this too.
    */
-  open(profileId: string): Promise<ConnectionState>;
+  open(profileId: string, afterRestart?: boolean): Promise<ConnectionState>;
   close(connectionId: string): Promise<void>;
   /** Opens a session with the saved settings. If they lead to another target, a new connection replaces this one. */
   reopen(connectionId: string): Promise<ConnectionState>;
@@ -141,8 +141,8 @@ class Connections implements ConnectionsService {
     this.#closedListeners.push(fn);
   }
 
-  open(profileId: string): Promise<ConnectionState> {
-    return this.#openOnce(profileId, () => this.#openOrReuse(profileId));
+  open(profileId: string, afterRestart = false): Promise<ConnectionState> {
+    return this.#openOnce(profileId, () => this.#openOrReuse(profileId, afterRestart));
   }
 
   async reopen(connectionId: string): Promise<ConnectionState> {
@@ -252,7 +252,7 @@ class Connections implements ConnectionsService {
     return opening;
   }
 
-  async #openOrReuse(profileId: string): Promise<ConnectionState> {
+  async #openOrReuse(profileId: string, afterRestart: boolean): Promise<ConnectionState> {
     const existing = this.#findByProfile(profileId);
     if (existing !== undefined) return existing.ended ? this.#renew(existing) : existing.state();
     const openCount = new Set([...this.#opening.keys(), ...[...this.#open.values()].map(({ profile }) => profile.id)])
@@ -263,10 +263,10 @@ class Connections implements ConnectionsService {
         params: { most: MAX_OPEN_CONNECTIONS },
       });
     }
-    return this.#add(await prepareSession(this.#deps, profileId));
+    return this.#add(await prepareSession(this.#deps, profileId), afterRestart);
   }
 
-  async #add({ settings, skippedCredentials }: PreparedSession): Promise<ConnectionState> {
+  async #add({ settings, skippedCredentials }: PreparedSession, afterRestart = false): Promise<ConnectionState> {
     const { ports, profiles, needs, emit } = this.#deps;
     const profileId = settings.profile.id;
     const saved = await profiles.list();
@@ -290,6 +290,7 @@ class Connections implements ConnectionsService {
     );
     this.#applyLatestEdit(connection);
     connection.productionAlias.update(saved, settings.profile);
+    connection.isReopenedReadOnly = afterRestart && connection.profile.environment === 'production';
     this.#open.set(connection.id, connection);
     reportSkippedCredentials(connection, skippedCredentials);
     emit('connections.changed', connection.state());

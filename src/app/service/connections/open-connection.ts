@@ -68,6 +68,8 @@ export class ActiveEnsembleConnection {
   readonly notes = new ConnectionCache();
   readonly writePermit: TemporaryWritePermit;
   readonly binding: TargetBinding;
+  /** Whether this is a production connection that a restart has reopened. It then needs a write permit. */
+  isReopenedReadOnly = false;
   /** Returns why the connection's sessions must not send a write now, or null if they may. */
   readonly checkWrite = (): UsageError | null => this.#deps.checkWrite(this);
   readonly #deps: OpenConnectionDeps;
@@ -178,7 +180,11 @@ export class ActiveEnsembleConnection {
   }
 
   get readOnly(): boolean {
-    return this.profile.readOnly && this.writePermit.untilMs === undefined;
+    return this.needsWritePermit && this.writePermit.untilMs === undefined;
+  }
+
+  get needsWritePermit(): boolean {
+    return this.profile.readOnly || this.isReopenedReadOnly;
   }
 
   /** Whether the session has expired, failed to authenticate or been closed. */
@@ -198,7 +204,7 @@ export class ActiveEnsembleConnection {
       environment: profile.environment,
       ...this.productionAlias.state,
       readOnly: this.readOnly,
-      ...(this.readOnly === profile.readOnly ? {} : { writableUntilMs: this.writePermit.untilMs }),
+      ...(this.readOnly === this.needsWritePermit ? {} : { writableUntilMs: this.writePermit.untilMs }),
       ...(client.capabilities.product === 'keeper' ? { product: 'keeper' } : {}),
       chroot: client.chroot,
       ...(this.#chrootMissing ? { chrootMissing: true } : {}),
@@ -248,7 +254,10 @@ export class ActiveEnsembleConnection {
   applyProfileChange(saved: ConnectionProfile): void {
     const { readOnly } = this.profile;
     this.binding.applyProfileChange(saved, this.#ensemble.matchesConnectString(saved.connectString));
-    if (readOnly !== this.profile.readOnly) this.writePermit.set(false);
+    if (readOnly !== this.profile.readOnly) {
+      this.isReopenedReadOnly = false;
+      this.writePermit.set(false);
+    }
     this.#stateThrottle.request();
   }
 

@@ -31,7 +31,6 @@ import 'monaco-editor/features/longLinesHelper/register';
 import 'monaco-editor/features/multicursor/register';
 import 'monaco-editor/features/placeholderText/register';
 import 'monaco-editor/features/readOnlyMessage/register';
-import 'monaco-editor/features/readOnlyMessage/register';
 import 'monaco-editor/features/smartSelect/register';
 import 'monaco-editor/features/toggleTabFocusMode/register';
 import 'monaco-editor/features/unicodeHighlighter/register';
@@ -47,6 +46,12 @@ import { registerJsonLanguage, registerPropertiesLanguage } from './languages.ts
 
 registerJsonLanguage(monaco);
 registerPropertiesLanguage(monaco);
+// Alt+W closes the tab. Monaco needs it only in its find widget.
+monaco.editor.addKeybindingRule({
+  keybinding: monaco.KeyMod.Alt | monaco.KeyCode.KeyW,
+  command: null,
+  when: '!findWidgetVisible',
+});
 
 export { monaco };
 export { translateMonacoContextMenu } from './monaco-menu.ts';

@@ -14,6 +14,7 @@ import { findNameIndex, NATURAL_NAME_ORDER } from '../base/tree/name-order.ts';
 import { createChildNamesView, type ChildNames } from '../base/tree/child-names.ts';
 import { subscribeToChildList } from './subscriptions/child-list.ts';
 import { subscribeToVisibleRows } from './subscriptions/visible-rows.ts';
+import { trackChangedRows } from './subscriptions/changed-rows.ts';
 
 export type { NodeRowSummary } from '../../contract/nodes.ts';
 
@@ -51,6 +52,7 @@ export interface ChildrenTable {
   /** The indexes of the first and last visible rows. The view sets them. */
   readonly visibleRange: ShallowRef<readonly [number, number]>;
   summaryOf(name: string): NodeRowSummary | undefined;
+  hasJustChanged(path: string): boolean;
   /**
    * Reloads the list of children.
    *
@@ -180,6 +182,7 @@ export function useChildrenTable(connectionId: string, path: string, isShown: ()
     filter,
     visibleRange,
     summaryOf,
+    hasJustChanged: trackChangedRows(rows.value, () => children.value),
     ...useRowAnchors({ names, order, filter, visibleRange }),
     isDelayed: rows.isDelayed,
     isOutdated: computed(() => children.value?.isOutdated === true),

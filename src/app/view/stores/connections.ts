@@ -176,8 +176,8 @@ export const useConnectionsStore = defineStore('connections', () => {
   /** Stores a reply only if the connection is not known yet, because an event may have delivered a newer state. */
   const add = (state: ConnectionState): ConnectionState => byId.value.get(state.connectionId) ?? upsert(state);
   /** Opens a saved connection. @throws ApiError if the call fails. */
-  const open = async (profileId: string): Promise<ConnectionState> =>
-    add(await getBackend().call('connections.open', { profileId }));
+  const open = async (profileId: string, afterRestart = false): Promise<ConnectionState> =>
+    add(await getBackend().call('connections.open', { profileId, ...(afterRestart && { afterRestart }) }));
 
   const openFile = async (...args: Parameters<typeof readFile>): Promise<ConnectionState> =>
     upsert(await readFile(...args));

@@ -10,7 +10,7 @@ export interface InspectorPreferences {
 }
 
 export const INSPECTOR_WIDTH_LIMITS_PX = { min: 240, max: 560 } as const;
-const DEFAULT_PREFERENCES: InspectorPreferences = { widthPx: 304, tabs: ['data'] };
+const DEFAULT_PREFERENCES: InspectorPreferences = { widthPx: 304, tabs: ['data', 'children'] };
 const STORAGE_KEY = 'zooscope.inspector';
 const VERSION = 1;
 

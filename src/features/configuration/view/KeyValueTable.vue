@@ -191,7 +191,7 @@ function review(): void {
   reviewing.value = true;
 }
 useCommandHandler('save', review, hasEdits);
-useNodeSaveAction({ canSave: hasEdits, isSaving: () => false, save: review });
+useNodeSaveAction({ canSave: hasEdits, isSaving: () => false, isWaiting: () => reviewing.value, save: review });
 </script>
 
 <template>

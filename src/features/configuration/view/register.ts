@@ -7,7 +7,6 @@ import { registerNodeCommand } from '../../../app/view/base/commands.ts';
 import { registerView } from '../../../app/view/base/views.ts';
 import { childrenModeExtensions, znodeWatchTabSlot } from '../../../app/view/components/node/extensions.ts';
 import { unsavedDescendantProviders } from '../../../app/view/stores/unsaved.ts';
-import { useWorkbenchStore } from '../../../app/view/stores/workbench.ts';
 import { toConfigTableId } from './configuration-state.ts';
 import { KEY_VALUE_MODE, useConfigurationStore } from './store.ts';
 import './messages.ts';
@@ -35,9 +34,7 @@ childrenModeExtensions.add({
   id: KEY_VALUE_MODE,
   label: 'configuration.mode',
   component: defineAsyncComponent(() => import('./KeyValueTable.vue')),
-  isPreferred: (connectionId, path) =>
-    useWorkbenchStore().getWorkspace(connectionId)?.configuration === path ||
-    listEditedPaths(connectionId, path).length > 0,
+  hasEdits: (connectionId, path) => listEditedPaths(connectionId, path).length > 0,
 });
 
 registerView('configuration', {

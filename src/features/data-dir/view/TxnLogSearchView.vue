@@ -18,7 +18,7 @@ import EmptyState from '../../../app/view/components/base/EmptyState.vue';
 import ErrorNote from '../../../app/view/components/base/ErrorNote.vue';
 import Select from '../../../app/view/components/base/Select.vue';
 import TextField from '../../../app/view/components/base/TextField.vue';
-import { rememberNodeViewTab } from '../../../app/view/components/node/node-tabs.ts';
+import { chosenTabs } from '../../../app/view/components/node/node-tabs.ts';
 import NodeDiff from '../../../app/view/components/jobs/NodeDiff.vue';
 import DataTable from '../../../app/view/components/patterns/DataTable.vue';
 import DetailSection from '../../../app/view/components/patterns/DetailSection.vue';
@@ -145,7 +145,7 @@ const getRestoreOptions = ({ session, zxid }: LoggedTransaction): { label: strin
 ];
 
 function openNodeHistory(path: string): void {
-  rememberNodeViewTab(connectionId, 'life');
+  chosenTabs.set(connectionId, 'life');
   void trees.goTo(connectionId, path);
 }
 </script>

@@ -195,7 +195,7 @@ export class HealthService {
     return {
       name: profile.name,
       client,
-      readOnly: profile.readOnly,
+      readOnly: connection.needsWritePermit,
       packetBytesMax: profile.juteMaxBuffer,
       serverQueries: { ...createServerQueryDeps(connection, askServer, ports.clock, askAdmin), refused },
       backup: readDocuments && { findArchive: () => getArchivePath(profile.id), readDocuments },

@@ -105,6 +105,11 @@ export const searchMessages = {
   outdatedText: 'The results may be out of date.',
   again: 'Search again',
   wholeTree: 'Search the whole tree for “{text}”',
+  tree: {
+    start: 'Search the whole tree',
+    incomplete: 'The tree shows only some of the matches.',
+    showAll: 'Open in Search',
+  },
   walk: treeScanMessages,
   space: spaceUsageMessages,
   view: {

@@ -12,6 +12,7 @@ import { quoteFilterTextIfNeeded } from '../../../core/filter/tokenizer.ts';
 import { escapeForDisplay } from '../../../core/model/display-escape.ts';
 import { useSearchStore } from './store.ts';
 import './messages.ts';
+import { treeFilterSlot } from '../../../app/view/components/tree/decorations.ts';
 
 declare module '../../../app/view/base/views.ts' {
   interface Views {
@@ -81,6 +82,8 @@ registerNodeCommand('spaceBelow', {
   when: hasCommandTargetZnode,
   run: ({ connectionId, path }) => useSearchStore().showSpace(connectionId, path),
 });
+
+treeFilterSlot.add(defineAsyncComponent(() => import('./TreeSearchBar.vue')));
 
 nodeNameSearchProviders.add({
   label: 'search.wholeTree',

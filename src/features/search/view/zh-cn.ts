@@ -102,6 +102,11 @@ export const searchMessages: TranslationOf<typeof en.searchMessages> = {
   outdated: '您在本次搜索之后修改过节点',
   outdatedText: '搜索结果可能已过时。',
   again: '重新搜索',
+  tree: {
+    start: '搜索整棵树',
+    incomplete: '树中仅显示部分匹配项。',
+    showAll: '在“搜索”中打开',
+  },
   wholeTree: '在整棵树中搜索“{text}”',
   walk: treeScanMessages,
   space: spaceUsageMessages,

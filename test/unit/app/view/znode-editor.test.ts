@@ -97,8 +97,8 @@ test('the inspector lists every Stat field, even with a time that Date cannot re
 test.each([
   ['{"version":1,"widthPx":400,"tabs":["acl"]}', { widthPx: 400, tabs: ['acl'] }],
   ['{"version":1,"widthPx":9000,"tabs":[7]}', { widthPx: 560, tabs: [] }],
-  ['{"version":2,"widthPx":400}', { widthPx: 304, tabs: ['data'] }],
-  ['null', { widthPx: 304, tabs: ['data'] }],
+  ['{"version":2,"widthPx":400}', { widthPx: 304, tabs: ['data', 'children'] }],
+  ['null', { widthPx: 304, tabs: ['data', 'children'] }],
 ])('the stored inspector preferences %s are validated', (stored, expected) => {
   expect(loadInspectorPreferences({ getItem: () => stored })).toEqual(expected);
 });

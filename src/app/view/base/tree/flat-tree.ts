@@ -37,6 +37,7 @@ export class FlatTree {
   #lastId = 0;
   #order: NameSortOrder;
   #matches = new NameMatchCache('');
+  readonly #unfiltered = new Set<string>();
 
   constructor(order: NameSortOrder = NATURAL_NAME_ORDER) {
     this.#order = order;
@@ -213,7 +214,13 @@ export class FlatTree {
   setQuery(query: string, prepared = new NameMatchCache(query)): void {
     if (query === this.query) return;
     this.#matches = prepared;
+    this.#unfiltered.clear();
     this.rebuild();
+  }
+
+  /** Makes a matching node show all its descendants once it is expanded, until the filter changes. */
+  exemptFromFilter(path: string): void {
+    if (this.query !== '') this.#unfiltered.add(path);
   }
 
   /** Returns the paths of up to `max` expanded nodes, parents before children. */
@@ -303,7 +310,9 @@ export class FlatTree {
       const isMatch = found[next] === index;
       if (isMatch) next++;
       this.#rows.push(listing.id, index);
-      if (!this.#fillMatching(listing.open.get(index) as ChildListing) && !isMatch) this.#rows.pop();
+      const children = listing.open.get(index) as ChildListing;
+      if (isMatch && this.#unfiltered.has(children.path)) this.#fill(children);
+      else if (!this.#fillMatching(children) && !isMatch) this.#rows.pop();
     }
     addBefore(listing.names.length);
     return this.#rows.length > before;

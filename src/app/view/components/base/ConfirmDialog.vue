@@ -48,6 +48,7 @@ const { t } = useText();
             ><Button>{{ cancel ?? t('common.cancel') }}</Button></AlertDialogCancel
           >
           <Button :variant="danger ? 'danger' : 'primary'" :busy="busy" @click="emit('confirm')">{{ confirm }}</Button>
+          <slot name="action" />
         </div>
       </AlertDialogContent>
     </AlertDialogPortal>

@@ -182,6 +182,12 @@ defineExpose({
   background: var(--bg-hover);
 }
 
+.row[data-changed] {
+  --text-faint: var(--text-muted);
+
+  background: var(--success-soft);
+}
+
 .row[aria-selected='true'] {
   background: var(--bg-selected);
 }

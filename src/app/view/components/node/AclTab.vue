@@ -136,6 +136,7 @@ useCommandHandler('save', () => save(false));
 useNodeSaveAction({
   canSave: () => canSave.value,
   isSaving: () => doc.value?.busy === 'saving',
+  isWaiting: () => step.value !== 'editing' || (access.canWrite && current.value !== null && session.value === null),
   save: () => save(false),
 });
 </script>

@@ -38,6 +38,7 @@ import { useBulkNodeCommands } from './use-bulk-node-commands.ts';
 import { useZnodeEditRestrictions } from './use-node-access.ts';
 import { useNodeCommands } from './use-node-commands.ts';
 import StaleBadge from '../patterns/StaleBadge.vue';
+import { useCommandHandler } from '../base/use-command.ts';
 
 const ROW_PX = 30;
 /**
@@ -64,7 +65,9 @@ const workbench = useWorkbenchStore();
 const onScreen = useIsOnScreen();
 const table = useChildrenTable(connectionId, path, () => onScreen.value);
 const { order, filter, failure, isWide, isStale, isDelayed, isOutdated, active, visibleRange } = table;
-const list = useTemplateRef<{ scrollTo: (offset: number) => void; shift: (by: number) => void }>('list');
+const list = useTemplateRef<{ focus: () => void; scrollTo: (offset: number) => void; shift: (by: number) => void }>(
+  'list',
+);
 watch(table.shift, ({ rows }) => list.value?.shift(rows * ROW_PX), { flush: 'sync' });
 
 const names = computed(() => table.names.value ?? []);
@@ -106,8 +109,14 @@ function open(name: string | undefined, keepOpen: boolean): void {
   void tree.of(connectionId).reveal(joinPath(path, name));
 }
 
+const getRowAttributes = (name: string) => ({
+  'aria-selected': selection.getState([name]) === 'all',
+  'data-changed': table.hasJustChanged(joinPath(path, name)) || undefined,
+});
+
 function onClick(name: string, at: number, event: MouseEvent): void {
-  if (!selection.handleClick(at, event)) open(name, false);
+  // The second click of a double click lands in the list that the first one has opened.
+  if (!selection.handleClick(at, event) && event.detail < 2) open(name, false);
 }
 
 /** Runs a znode command on the selected rows, or on the active row if none is selected. */
@@ -136,6 +145,7 @@ watch(
   () => refreshed,
   () => void table.list(),
 );
+useCommandHandler('focusNode', () => list.value?.focus());
 </script>
 
 <template>
@@ -200,10 +210,9 @@ watch(
         :row-px="ROW_PX"
         :item-of="(at: number) => names.at(at) ?? ''"
         :active="active"
-        :attributes="(name: string) => ({ 'aria-selected': selection.getState([name]) === 'all' })"
+        :attributes="getRowAttributes"
         @activate="active = $event"
         @click="onClick"
-        @dblclick="(name: string) => open(name, true)"
         @shown="(first: number, last: number) => (visibleRange = [first, last])"
         @keydown="onKey"
       >

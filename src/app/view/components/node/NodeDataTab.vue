@@ -185,6 +185,7 @@ useCommandHandler('focusNode', focus);
 useNodeSaveAction({
   canSave: () => canSave.value,
   isSaving: () => latestDoc.value.busy === 'saving',
+  isWaiting: () => reviewing.value || Boolean(latestDoc.value.conflict),
   save: () => void save(),
 });
 </script>

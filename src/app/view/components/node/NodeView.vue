@@ -8,7 +8,6 @@ import { useConnectionsStore } from '../../stores/connections.ts';
 import { useInspectorPreferencesStore } from '../../stores/inspector-preferences.ts';
 import { useNodeStore } from '../../stores/node.ts';
 import { useTreeStore } from '../../stores/tree.ts';
-import { listUnsavedDescendants } from '../../stores/unsaved.ts';
 import { useWorkbenchStore } from '../../stores/workbench.ts';
 import EmptyState from '../base/EmptyState.vue';
 import IconButton from '../base/IconButton.vue';
@@ -35,6 +34,7 @@ import SaveConflictDialog from './SaveConflictDialog.vue';
 import { useZnodeEditRestrictions } from './use-node-access.ts';
 import { useNodeCommands } from './use-node-commands.ts';
 import { useNodeTabs } from './use-node-tabs.ts';
+import { useSaveAndClose } from './use-save-and-close.ts';
 
 const { connectionId, path } = defineProps<{ connectionId: string; path: string }>();
 
@@ -55,8 +55,9 @@ const onScreen = useIsOnScreen();
 const dataSubscription = nodes.use(connectionId, path, () => onScreen.value);
 const aclSubscription = acls.use(connectionId, path, () => onScreen.value && access.value.capabilities.acls);
 const doc = computed(() => nodes.doc(connectionId, path));
-const { tabs, addedTabs, activeTab, childrenMode } = useNodeTabs(connectionId, path, doc);
+const { tabs, addedTabs, editedTabs, activeTab, childrenMode, showEdits } = useNodeTabs(connectionId, path, doc);
 const saveAction = provideNodeSaveAction();
+useSaveAndClose(connectionId, path, { editedTabs, activeTab, saveAction, showEdits });
 provide(ZNODE_TAB_TOOLBAR_INJECTION_KEY, useTemplateRef<HTMLElement>('tools'));
 
 const isStale = computed(
@@ -83,11 +84,10 @@ const placeholderProps = computed(() => ({
   onRetry: refresh,
   onShowAcl: () => (activeTab.value = 'acl'),
 }));
-const editedTabs = computed(() => [
-  ...(nodes.isNodeDirty(connectionId, path) ? (['data'] as const) : []),
-  ...(listUnsavedDescendants(connectionId, path).length > 0 ? (['children'] as const) : []),
-  ...(acls.isAclDirty(connectionId, path) ? (['acl'] as const) : []),
-]);
+/** The inspector is shown or hidden separately for each sub-tab, and for each mode of Children. */
+const pane = computed(() =>
+  activeTab.value === 'children' && childrenMode.value !== 'list' ? childrenMode.value : activeTab.value,
+);
 
 /** Counts the user's refresh requests. The Children tab reloads when it changes. */
 const refreshCount = ref<number>(0);
@@ -122,7 +122,7 @@ useCommandHandler(
           :edited-tabs="editedTabs"
           :is-stale="isStale"
           :is-refreshing="dataSubscription.isRefreshing.value"
-          @show-tab="activeTab = $event"
+          @show-tab="showEdits"
         />
       </NodeHeader>
       <div class="banners">
@@ -137,9 +137,9 @@ useCommandHandler(
             <div ref="tools" class="tools" />
             <IconButton
               :icon="PanelRight"
-              :label="t(inspector.isShownOn(activeTab) ? 'node.inspector.hide' : 'node.inspector.show')"
+              :label="t(inspector.isShownOn(pane) ? 'node.inspector.hide' : 'node.inspector.show')"
               :disabled="!canInspect"
-              @click="inspector.toggle(activeTab)"
+              @click="inspector.toggle(pane)"
             />
           </div>
         </template>
@@ -202,7 +202,7 @@ useCommandHandler(
               />
             </div>
             <NodeInspector
-              v-if="tab === activeTab && canInspect && inspector.isShownOn(tab)"
+              v-if="tab === activeTab && canInspect && inspector.isShownOn(pane)"
               :doc="doc"
               :access="access"
               @edit-acl="activeTab = 'acl'"

@@ -18,10 +18,7 @@ export interface ZnodeViewTabDefinition {
   readonly label: MessageKey;
   readonly component: Component<NodeProps>;
   readonly when: (connection: ConnectionState) => boolean;
-  /**
-   * Whether the znode view prefers this tab. A preferred tab opens first for a znode that does not exist. It also opens
-   * instead of the Data tab if it was the user's last selected tab.
-   */
+  /** Whether this tab opens first for a znode that does not exist. */
   readonly isPreferred?: boolean;
 }
 
@@ -33,8 +30,8 @@ export interface ChildrenModeDefinition {
   readonly label: MessageKey;
   /** `refreshed` is a counter that increases whenever the user requests a refresh. */
   readonly component: Component<NodeProps & { readonly refreshed: number }>;
-  /** Returns whether the Children tab of this znode starts in this mode instead of the list. */
-  readonly isPreferred: (connectionId: string, path: string) => boolean;
+  /** Returns whether this mode holds unsaved edits in the tab of this znode. */
+  readonly hasEdits: (connectionId: string, path: string) => boolean;
 }
 
 /** The modes that features add to the Children tab. */

@@ -6,6 +6,8 @@ import { runWhileOnScreen } from '../base/use-is-on-screen.ts';
 export interface NodeSaveAction {
   readonly canSave: () => boolean;
   readonly isSaving: () => boolean;
+  /** Whether a save waits for the user to confirm it, or for details that it needs. */
+  readonly isWaiting: () => boolean;
   readonly save: () => void;
 }
 

@@ -1,7 +1,7 @@
 /** Decides which sub-tab the znode editor shows first, and lets other code request a sub-tab. */
 
 import { shallowRef } from 'vue';
-import { znodeViewTabExtensions } from './extensions.ts';
+import type { Stat } from '../../../../core/model/stat.ts';
 
 /** The ID of a built-in tab, or of a tab that a feature added. */
 export type NodeViewTab = 'data' | 'children' | 'acl' | 'watch' | 'history' | (string & {});
@@ -17,14 +17,19 @@ export interface NodeTabRequest {
 /** A request to show a sub-tab of an open znode. The znode's editor handles it, and then resets it to null. */
 export const nodeTabRequest = shallowRef<NodeTabRequest | null>(null);
 
-const lastTabByConnection = new Map<string, NodeViewTab>();
+/** A request to save the edits of an open znode and to close its tab. It is handled like `nodeTabRequest`. */
+export const saveAndCloseRequest = shallowRef<Pick<NodeTabRequest, 'connectionId' | 'path'> | null>(null);
 
-export function rememberNodeViewTab(connectionId: string, tab: NodeViewTab): void {
-  lastTabByConnection.set(connectionId, tab);
-}
+/** The sub-tab and the mode of the Children tab that the user chose last, by connection. */
+export const chosenTabs = new Map<string, NodeViewTab>();
+export const chosenModes = new Map<string, string>();
 
-/** Znodes open on Data, unless the user last selected a tab that a feature has marked as preferred. */
-export function getInitialNodeViewTab(connectionId: string): NodeViewTab {
-  const lastTab = lastTabByConnection.get(connectionId);
-  return znodeViewTabExtensions.items.find(({ id, isPreferred }) => isPreferred && id === lastTab)?.id ?? 'data';
+/** Keeps the sub-tab that the user chose last, unless it is Data or Children and would be empty. */
+export function chooseInitialTab(
+  chosen: NodeViewTab,
+  stat: Pick<Stat, 'dataLength' | 'numChildren'> | null,
+): NodeViewTab {
+  if (stat === null || (chosen !== 'data' && chosen !== 'children')) return chosen;
+  if (stat.numChildren === 0) return 'data';
+  return stat.dataLength === 0 ? 'children' : chosen;
 }

@@ -7,12 +7,13 @@ import { useAclStore } from '../../stores/acl.ts';
 import { getSourceCapabilities, useConnectionsStore } from '../../stores/connections.ts';
 import { getServerValue, type NodeEditorState } from '../../stores/node.ts';
 import { childrenModeExtensions, znodeViewTabExtensions } from './extensions.ts';
-import { getInitialNodeViewTab, nodeTabRequest, rememberNodeViewTab, type NodeViewTab } from './node-tabs.ts';
+import { chooseInitialTab, chosenModes, chosenTabs, nodeTabRequest, type NodeViewTab } from './node-tabs.ts';
+import { useTreeStore } from '../../stores/tree.ts';
+import { listUnsavedDescendants } from '../../stores/unsaved.ts';
 
-export function useNodeTabs(connectionId: string, path: string, doc: Readonly<Ref<NodeEditorState | null>>) {
+function useAvailableTabs(connectionId: string, doc: Readonly<Ref<NodeEditorState | null>>) {
   const { t } = useText();
   const { number } = useFormat();
-  const acls = useAclStore();
   const connections = useConnectionsStore();
 
   const addedTabs = computed(() => {
@@ -36,19 +37,43 @@ export function useNodeTabs(connectionId: string, path: string, doc: Readonly<Re
     })),
     ...addedTabs.value.map(({ id, label }) => ({ value: id, label: t(label) })),
   ]);
+  return { tabs, addedTabs };
+}
 
-  const selectedTab = ref<NodeViewTab | null>(null);
-  const initialTab = getInitialNodeViewTab(connectionId);
+export function useNodeTabs(connectionId: string, path: string, doc: Readonly<Ref<NodeEditorState | null>>) {
+  const acls = useAclStore();
+  const { tabs, addedTabs } = useAvailableTabs(connectionId, doc);
+  const editedTabs = computed(() => [
+    ...(doc.value?.draft != null ? (['data'] as const) : []),
+    ...(listUnsavedDescendants(connectionId, path).length > 0 ? (['children'] as const) : []),
+    ...(acls.isAclDirty(connectionId, path) ? (['acl'] as const) : []),
+  ]);
+
+  const chosenTab = chosenTabs.get(connectionId) ?? 'data';
+  // Until the znode has been read, its row in the tree predicts the sub-tab.
+  const expectedTab = chooseInitialTab(chosenTab, useTreeStore().of(connectionId).getStat(path));
+  const selectedTab = ref<NodeViewTab | null>(editedTabs.value[0] ?? null);
   const activeTab = computed<NodeViewTab>({
-    get: () => tabs.value.find(({ value }) => value === (selectedTab.value ?? initialTab))?.value ?? 'data',
+    get: () => tabs.value.find(({ value }) => value === (selectedTab.value ?? expectedTab))?.value ?? 'data',
     set(tab) {
       selectedTab.value = tab;
-      rememberNodeViewTab(connectionId, tab);
+      chosenTabs.set(connectionId, tab);
     },
   });
-  const childrenMode = ref<string>(
-    childrenModeExtensions.items.find(({ isPreferred }) => isPreferred(connectionId, path))?.id ?? 'list',
-  );
+  const findEditedMode = () => childrenModeExtensions.items.find(({ hasEdits }) => hasEdits(connectionId, path))?.id;
+  const selectedMode = ref<string>(findEditedMode() ?? chosenModes.get(connectionId) ?? 'list');
+  const childrenMode = computed<string>({
+    get: () => selectedMode.value,
+    set(mode) {
+      selectedMode.value = mode;
+      chosenModes.set(connectionId, mode);
+    },
+  });
+
+  function showEdits(tab: NodeViewTab): void {
+    selectedTab.value = tab;
+    selectedMode.value = findEditedMode() ?? selectedMode.value;
+  }
 
   watch(
     [() => acls.tabRequest, nodeTabRequest],
@@ -59,18 +84,21 @@ export function useNodeTabs(connectionId: string, path: string, doc: Readonly<Re
       }
       if (request?.connectionId !== connectionId || request.path !== path) return;
       selectedTab.value = request.tab;
-      childrenMode.value = request.childrenMode ?? childrenMode.value;
+      selectedMode.value = request.childrenMode ?? selectedMode.value;
       nodeTabRequest.value = null;
     },
     { immediate: true },
   );
+  // Only the first read selects a sub-tab, so that another client's write never switches it.
   watch(
-    () => doc.value?.base === null && doc.value.failure?.code === 'NoNode',
-    (isMissing) => {
-      if (isMissing) selectedTab.value ??= addedTabs.value.find(({ isPreferred }) => isPreferred)?.id ?? null;
+    doc,
+    (state) => {
+      if (state?.base != null) selectedTab.value ??= chooseInitialTab(chosenTab, state.base.stat);
+      else if (state?.failure?.code === 'NoNode')
+        selectedTab.value ??= addedTabs.value.find(({ isPreferred }) => isPreferred)?.id ?? null;
     },
     { immediate: true },
   );
 
-  return { tabs, addedTabs, activeTab, childrenMode };
+  return { tabs, addedTabs, editedTabs, activeTab, childrenMode, showEdits };
 }

@@ -90,6 +90,7 @@ const getRowAttributes = (view: TreeRowViewModel): Record<string, unknown> => {
     'aria-posinset': view.position,
     'aria-expanded': view.note !== null || view.count === 0 ? undefined : view.expanded,
     'aria-selected': view.note === null && (names.size > 0 ? names.has(view.path) : view.path === highlighted.value),
+    'data-changed': tree.hasJustChanged(view.key) || undefined,
     'aria-busy': view.loading || undefined,
   };
 };

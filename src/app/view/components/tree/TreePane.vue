@@ -2,7 +2,6 @@
 /** The znode tree with its toolbar, filter, sort options and context menu. */
 import { ArrowDown01, Columns2, Ellipsis, ListFilter, RefreshCw, SquarePlus, X } from '@lucide/vue';
 import { computed, ref, shallowRef, useTemplateRef, watch } from 'vue';
-import { unescapeDisplayText } from '../../../../core/model/display-escape.ts';
 import type { ConnectionState } from '../../../contract/connections.ts';
 import { EMPTY_ROW_SELECTION, pruneRowSelection, type RowSelection } from '../../base/row-selection.ts';
 import { useText } from '../../i18n/use-text.ts';
@@ -21,12 +20,12 @@ import { runWhileOnScreen } from '../base/use-is-on-screen.ts';
 import { useBulkNodeCommands } from '../node/use-bulk-node-commands.ts';
 import { useNodeMenu } from '../node/use-node-menu.ts';
 import SelectionActionBar from '../patterns/SelectionActionBar.vue';
-import { useTreeDecorations } from './decorations.ts';
+import { treeFilterSlot, useTreeDecorations } from './decorations.ts';
 import TreeList from './TreeList.vue';
 import TreeToolbar from './TreeToolbar.vue';
 import { useTreeCommands } from './use-tree-commands.ts';
-
-const FILTER_DELAY_MS = 90;
+import SlotOutlet from '../base/SlotOutlet.vue';
+import { useTreeFilter } from './use-tree-filter.ts';
 
 const { connection } = defineProps<{ connection: ConnectionState }>();
 const { t, count } = useText();
@@ -48,19 +47,7 @@ const rowCount = computed(() => {
 const capabilities = getSourceCapabilities(connection);
 if (capabilities.watch) void watches.track(connection.connectionId).catch(() => undefined);
 
-const filter = ref<string>(tree.model.query);
-const query = computed(() => unescapeDisplayText(filter.value.trim()));
-let timer: ReturnType<typeof setTimeout> | undefined;
-watch(filter, (text) => {
-  clearTimeout(timer);
-  timer = setTimeout(() => void tree.setQueryInBackground(query.value), text === '' ? 0 : FILTER_DELAY_MS);
-});
-
-/** Applies the filter without the usual delay, so that the tree is up to date when the user leaves the field. */
-function applyFilterNow(): void {
-  clearTimeout(timer);
-  tree.setQuery(query.value);
-}
+const { filter, query, isSearchRequested, applyFilterNow, onFilterEnter } = useTreeFilter(tree);
 watch(selected, (path) => {
   // The cursor may be on the znode's status row, and stays there.
   if (path !== null && (tree.cursor.value === path || getCursorPath() !== path)) tree.selectIfListed(path);
@@ -203,7 +190,7 @@ useCommandHandler('filterTree', () => filterInput.value?.select());
           spellcheck="false"
           autocomplete="off"
           @blur="applyFilterNow"
-          @keydown.enter="applyFilterNow"
+          @keydown.enter="onFilterEnter"
           @keydown.escape="filter = ''"
           @keydown.down.prevent="list?.focus()"
         />
@@ -218,6 +205,11 @@ useCommandHandler('filterTree', () => filterInput.value?.select());
         </DropdownMenu>
       </TreeToolbar>
     </header>
+    <SlotOutlet
+      v-if="query"
+      :of="treeFilterSlot"
+      :props="{ connectionId: id, query, isRequested: isSearchRequested }"
+    />
     <ContextMenu :items="menu">
       <div class="body" @keydown="onTreeKey">
         <EmptyState

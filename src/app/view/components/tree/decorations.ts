@@ -1,7 +1,8 @@
-/** Lets features add badges and problem icons to the rows of the znode tree. */
+/** Lets features add badges and problem icons to the rows of the znode tree, and controls to its filter. */
 
 import type { ConnectionState } from '../../../contract/connections.ts';
 import { defineExtensionPoint } from '../../base/extension-point.ts';
+import { defineSlot } from '../../base/slot.ts';
 
 export interface TreeBadge {
   readonly text: string;
@@ -24,6 +25,9 @@ export interface TreeDecorations {
  * component calls all of them during its setup.
  */
 export const treeDecorators = defineExtensionPoint<(connection: ConnectionState) => TreeDecorations>();
+
+/** Holds the controls below the filter field. `isRequested` means that the user has asked for a search by keyboard. */
+export const treeFilterSlot = defineSlot<{ connectionId: string; query: string; isRequested: boolean }>();
 
 /** Combines the decorations of all features. If several features decorate the same row, the first one wins. */
 export function useTreeDecorations(connection: ConnectionState): Required<TreeDecorations> {

@@ -20,6 +20,9 @@ import CommandPalette from './CommandPalette.vue';
 import EndSessionDialog from './EndSessionDialog.vue';
 import CloseWindowDialog from './CloseWindowDialog.vue';
 import SettingsDialog from './SettingsDialog.vue';
+import type { TabRef } from '../../base/editor-groups.ts';
+import Button from '../base/Button.vue';
+import { saveAndCloseRequest } from '../node/node-tabs.ts';
 
 const ImportConnectionsDialog = defineAsyncComponent(() => import('../connection/ImportConnectionsDialog.vue'));
 const ExportConnectionsDialog = defineAsyncComponent(() => import('../connection/ExportConnectionsDialog.vue'));
@@ -79,6 +82,12 @@ async function confirm(): Promise<void> {
     dialogs.close();
   }
 }
+
+function saveAndClose({ connectionId, path }: TabRef): void {
+  dialogs.close();
+  workbench.openNode(connectionId, path);
+  saveAndCloseRequest.value = { connectionId, path };
+}
 </script>
 
 <template>
@@ -126,7 +135,11 @@ async function confirm(): Promise<void> {
     :busy="busy"
     @update:open="dialogs.close"
     @confirm="confirm"
-  />
+  >
+    <template v-if="current?.kind === 'closeTab'" #action>
+      <Button variant="primary" @click="saveAndClose(current)">{{ t('node.data.save') }}</Button>
+    </template>
+  </ConfirmDialog>
   <CloseWindowDialog v-if="windowClose.losses" :losses="windowClose.losses" />
   <MissingSecretsDialog v-if="secrets.prompt" :key="secrets.prompt.profileId" :question="secrets.prompt" />
 </template>

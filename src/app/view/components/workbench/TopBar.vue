@@ -40,6 +40,7 @@ import AppMenu from './AppMenu.vue';
 import TitleBarNavigation from './TitleBarNavigation.vue';
 import { useEndSession } from './use-end-session.ts';
 import { useCommandMenuItems } from './use-command-menu-items.ts';
+import WaitingConnections from './WaitingConnections.vue';
 
 const { t } = useText();
 const app = useAppStore();
@@ -186,6 +187,7 @@ watch(
         </div>
       </div>
     </ContextMenu>
+    <WaitingConnections />
     <!--
       While only one connection is open, the "New connection" button has a text label instead of only an icon. A new
       user may have just the sample ensemble open, and needs to see how to connect to a real one.

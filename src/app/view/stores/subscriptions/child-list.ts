@@ -10,6 +10,8 @@ import { useAppStore } from '../app.ts';
 import { getBackend } from '../backend.ts';
 import { ZnodeSubscription, type SubscriptionOptions } from './znode-subscription.ts';
 
+export const ROW_HIGHLIGHT_MS = 1_500;
+
 export interface ChildList {
   /** The current number of children. */
   readonly count: number;
@@ -17,6 +19,8 @@ export interface ChildList {
   readonly listed: { readonly names: ChildNames; readonly stat: Stat } | null;
   /** Whether the children have changed since `listed`, and are too many to list automatically. */
   readonly isOutdated: boolean;
+  /** Children with a higher czxid are recent additions, as of `atMs`. The first listing has none. */
+  readonly added?: { readonly afterZxid: bigint; readonly atMs: number } | undefined;
 }
 
 interface ChildListOptions extends Omit<SubscriptionOptions<ChildList>, 'read'> {
@@ -30,11 +34,19 @@ export interface ChildListSubscription {
   readonly refresh: (all?: boolean) => Promise<void>;
 }
 
+/** Several listings can arrive before the stats of their rows, so listings in quick succession share one zxid. */
+function findAdditions(before: ChildList | null): ChildList['added'] {
+  if (before?.listed == null) return undefined;
+  const atMs = performance.now();
+  const isRecent = before.added !== undefined && atMs - before.added.atMs < ROW_HIGHLIGHT_MS / 2;
+  return isRecent ? before.added : { afterZxid: before.listed.stat.pzxid, atMs };
+}
+
 export function subscribeToChildList({ path, getOrder, ...options }: ChildListOptions): ChildListSubscription {
   const app = useAppStore();
   let isConfirmed = false;
   let listsAllNext = false;
-  const subscription: ZnodeSubscription<ChildList> = new ZnodeSubscription({
+  const subscription: ZnodeSubscription<ChildList> = new ZnodeSubscription<ChildList>({
     ...options,
     async read(param, signal) {
       const wideAbove = listsAllNext ? null : app.settings.wideNodeChildren;
@@ -44,7 +56,7 @@ export function subscribeToChildList({ path, getOrder, ...options }: ChildListOp
       const { count, stat } = reply;
       if (reply.kind === 'listed') {
         const names = await runTimeSlicedTask(sortJuteNameVector(reply.names, getOrder()));
-        return { count, listed: { names, stat }, isOutdated: false };
+        return { count, listed: { names, stat }, isOutdated: false, added: findAdditions(subscription.value.value) };
       }
       const listed = subscription.value.value?.listed ?? null;
       return { count, listed, isOutdated: listed !== null && hasAspectChanged('children', listed.stat, stat) };

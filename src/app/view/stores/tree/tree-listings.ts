@@ -49,6 +49,14 @@ export class TreeListings {
     return listing?.isNeeded.value === true ? listing : undefined;
   }
 
+  /** Adds znodes to `opening` and lists their children. With `all`, it does so however many there are. */
+  async open(paths: readonly string[], all = false): Promise<void> {
+    for (const path of paths) this.opening.add(path);
+    this.reconcile();
+    const lists = paths.flatMap((path) => this.find(path) ?? []);
+    await Promise.all(lists.map((list) => (all ? list.refresh(true) : list.subscription.update())));
+  }
+
   listNeeded(): ChildListSubscription[] {
     return [...this.#byPath.values()].filter(({ isNeeded }) => isNeeded.value);
   }
@@ -80,13 +88,17 @@ export class TreeListings {
     const apply = (): void => {
       const listed = list.subscription.value.value?.listed ?? null;
       const note = getStatusRow(list.subscription);
-      change(() => {
-        for (const node of model.locateAll(path)) {
+      const nodes = model.locateAll(path);
+      const update = (): void => {
+        for (const node of nodes) {
           const listing = model.listingOf(node);
           if (listing !== undefined && listed === applied) model.setNote(listing, note);
           else model.setChildren(node, listed?.names ?? [], note);
         }
-      });
+      };
+      // A first listing changes no row until its znode is expanded.
+      if (nodes.every((node) => model.listingOf(node) === undefined)) update();
+      else change(update);
       applied = listed;
       onListed();
     };

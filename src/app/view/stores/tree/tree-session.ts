@@ -19,6 +19,9 @@ import { TreeExpansionRestorer } from './expansion-restorer.ts';
 import { getTreeRowKey, getZnodePathFromRowKey, findRowByKey } from './row-keys.ts';
 import { TreeListings } from './tree-listings.ts';
 import type { ConnectionTreeOptions } from './tree-options.ts';
+import type { Stat } from '../../../../core/model/stat.ts';
+import { trackChangedRows } from '../subscriptions/changed-rows.ts';
+import { TreeMatchExpander } from './match-expander.ts';
 
 const MAX_SAVED_EXPANDED = 100;
 const MAX_CHAIN_LENGTH = 16;
@@ -51,6 +54,10 @@ export class ZnodeTreeController {
   );
   readonly isDelayed = computed(() => this.#rows.isDelayed.value);
   readonly visibleRange = shallowRef({ first: 0, last: -1 });
+  /** A counter that increases when the tree drops its filter to reveal a znode. */
+  readonly filterResets = shallowRef(0);
+  readonly matches: TreeMatchExpander;
+  readonly hasJustChanged: (path: string) => boolean;
   readonly #options: ConnectionTreeOptions;
   readonly #listings: TreeListings;
   readonly #rows: ZnodeSubscription<RowsByPath<'tree.stats'>>;
@@ -77,6 +84,10 @@ export class ZnodeTreeController {
     });
     onScopeDispose(() => this.#listings.stop());
     this.#rows = subscribeToVisibleRows('tree.stats', connectionId, isShown, () => this.listVisiblePaths());
+    this.hasJustChanged = trackChangedRows(this.#rows.value, (path) =>
+      this.getChildList(listPathsFromRoot(path).at(-2) ?? ''),
+    );
+    this.matches = new TreeMatchExpander(this.model, (paths) => this.#openAll(paths));
     this.model.setRoots(['/']);
   }
 
@@ -97,6 +108,11 @@ export class ZnodeTreeController {
   /** Returns the children of an expanded znode. */
   getChildList(path: string): ChildList | null {
     return this.#listings.find(path)?.subscription.value.value ?? null;
+  }
+
+  /** Returns the stat of a visible znode. */
+  getStat(path: string): Stat | null {
+    return this.#rows.value.value?.get(path)?.stat ?? null;
   }
 
   /** Returns what is known about a visible or expanded znode. */
@@ -139,6 +155,7 @@ export class ZnodeTreeController {
   /** Expands a znode, and resolves when its children are current. Children that were listed before appear immediately. */
   async expand(node: TreeNodeRef): Promise<void> {
     const path = this.model.pathOf(node);
+    this.model.exemptFromFilter(path);
     if (this.model.listingOf(node) !== undefined) this.#change(() => this.model.expand(node));
     await this.#open(path, { depth: node.listing.depth });
     this.#saveState();
@@ -151,6 +168,7 @@ export class ZnodeTreeController {
    */
   async expandChain(node: TreeNodeRef, skipsLeaf: boolean): Promise<void> {
     let path = this.model.pathOf(node);
+    this.model.exemptFromFilter(path);
     await (this.getNodeInfo(path).count === null && skipsLeaf ? this.#open(path, { skipsLeaf }) : this.expand(node));
     for (let length = 1; length < MAX_CHAIN_LENGTH; length++) {
       const parent = this.rowOf(path) < 0 ? null : this.model.locate(path);
@@ -171,15 +189,20 @@ export class ZnodeTreeController {
       depth,
     }: { readonly all?: boolean; readonly skipsLeaf?: boolean; readonly depth?: number } = {},
   ): Promise<void> {
-    const listings = this.#listings;
-    listings.opening.add(path);
-    listings.reconcile();
-    await (all ? listings.find(path)?.refresh(true) : listings.find(path)?.subscription.update());
+    await this.#listings.open([path], all);
     // The user may have collapsed the znode meanwhile.
-    if (!listings.opening.delete(path)) return;
+    if (!this.#listings.opening.delete(path)) return;
     const node = this.model.locateAll(path).find(({ listing }) => listing.depth === (depth ?? listing.depth));
     const isSkipped = skipsLeaf && this.getChildList(path)?.count === 0;
     this.#change(() => node && !isSkipped && this.model.expand(node));
+  }
+
+  async #openAll(paths: readonly string[]): Promise<void> {
+    await this.#listings.open(paths);
+    const nodes = paths
+      .filter((path) => this.#listings.opening.delete(path))
+      .flatMap((path) => this.model.locate(path) ?? []);
+    this.#change(() => nodes.forEach((node) => this.model.expand(node)));
   }
 
   collapse(node: TreeNodeRef): void {
@@ -193,7 +216,19 @@ export class ZnodeTreeController {
     this.#saveState();
   }
 
+  /** Collapses the znodes that were expanded to show search results, except those that lead to the cursor. */
+  collapseMatches(): void {
+    const paths = this.matches.release(this.cursor.value && getZnodePathFromRowKey(this.cursor.value));
+    for (const path of paths) this.#listings.opening.delete(path);
+    if (paths.length > 0)
+      this.#change(() =>
+        paths.flatMap((path) => this.model.locate(path) ?? []).forEach((node) => this.model.collapse(node)),
+      );
+    this.#saveState();
+  }
+
   collapseAll(): void {
+    this.matches.release(null);
     this.#restorer.cancelSubtree('/');
     this.#listings.opening.clear();
     this.#change(() => this.model.collapseAll());
@@ -236,6 +271,7 @@ export class ZnodeTreeController {
   setQuery(query: string, prepared?: NameMatchCache): void {
     this.#filtering.stop();
     if (query === this.model.query) return;
+    if (query === '') this.collapseMatches();
     this.model.setQuery(query, prepared);
     this.version.value++;
     // Clearing the filter may move the selected row out of view, so scroll back to it.
@@ -258,7 +294,10 @@ export class ZnodeTreeController {
 
   /** Expands the tree down to a newly created znode, and selects the znode if it can be listed. */
   async showCreated(path: string): Promise<void> {
-    if (this.model.query !== '') this.setQuery('');
+    if (this.model.query !== '' && this.rowOf(path) < 0) {
+      this.setQuery('');
+      this.filterResets.value++;
+    }
     await expandAncestors(this, path);
     this.selectIfListed(path);
   }
@@ -292,7 +331,8 @@ export class ZnodeTreeController {
 
   #saveState(): void {
     if (!this.#started) return;
-    const expanded = new Set([...this.model.expandedPaths(MAX_SAVED_EXPANDED), ...this.#restorer.pendingPaths]);
+    const byUser = this.model.expandedPaths(Infinity).filter((path) => !this.matches.has(path));
+    const expanded = new Set([...byUser, ...this.#restorer.pendingPaths]);
     this.#options.saveState({ expanded: [...expanded].slice(0, MAX_SAVED_EXPANDED), roots: this.#extraRoots });
   }
 

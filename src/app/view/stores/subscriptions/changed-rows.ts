@@ -1,0 +1,39 @@
+/** Finds the rows of a list that have just changed or appeared, so that the list can highlight them. */
+
+import { onScopeDispose, shallowReactive, watch, type Ref } from 'vue';
+import type { Stat } from '../../../../core/model/stat.ts';
+import { ROW_HIGHLIGHT_MS, type ChildList } from './child-list.ts';
+
+type RowStats = ReadonlyMap<string, { readonly stat: Stat | null }>;
+
+/** A row without an earlier stat is either new, or has only been scrolled into view. */
+function hasChanged(now: Stat, before: Stat | null | undefined, siblings: ChildList | null): boolean {
+  if (before != null)
+    return now.mzxid !== before.mzxid || now.pzxid !== before.pzxid || now.aversion !== before.aversion;
+  const added = siblings?.added;
+  return added !== undefined && now.czxid > added.afterZxid && performance.now() - added.atMs < ROW_HIGHLIGHT_MS;
+}
+
+/**
+ * Returns a reactive test for whether the row of a path is highlighted. Call this inside an effect scope.
+ *
+ * @param getSiblings Returns the list that contains a znode.
+ */
+export function trackChangedRows(
+  rows: Readonly<Ref<RowStats | null>>,
+  getSiblings: (path: string) => ChildList | null,
+): (path: string) => boolean {
+  const timers = shallowReactive(new Map<string, ReturnType<typeof setTimeout>>());
+  watch(rows, (now, before) => {
+    for (const [path, { stat }] of now ?? []) {
+      if (stat === null || !hasChanged(stat, before?.get(path)?.stat, getSiblings(path))) continue;
+      clearTimeout(timers.get(path));
+      timers.set(
+        path,
+        setTimeout(() => timers.delete(path), ROW_HIGHLIGHT_MS),
+      );
+    }
+  });
+  onScopeDispose(() => timers.forEach((timer) => clearTimeout(timer)));
+  return (path) => timers.has(path);
+}
