@@ -131,7 +131,11 @@ export default defineConfig({
         testTimeout: seconds(180),
         hookTimeout: seconds(180),
       }),
-      defineSuite('sheet', ['test/sheet/*.test.ts'], { globalSetup: apacheSetup, testTimeout: seconds(180), hookTimeout: seconds(180) }),
+      defineSuite('sheet', ['test/sheet/*.test.ts'], {
+        globalSetup: apacheSetup,
+        testTimeout: seconds(180),
+        hookTimeout: seconds(180),
+      }),
     ],
   },
 });

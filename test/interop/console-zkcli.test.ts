@@ -89,7 +89,8 @@ describeWithPrerequisites(['java', 'zookeeper'], 'the console compared with zkCl
       const { data, error } = await ours.type(command.replace('{server}', ourServer), 'y');
       const errorPrefix = SHARED_ERROR_PREFIX.exec(printed.at(-1) ?? '')?.[1];
       if (errorPrefix !== undefined) expect.soft(error ?? '', command).toContain(errorPrefix);
-      else if (OTHER_ERROR.test(printed.findLast((line) => !OPTION_HELP.test(line)) ?? '')) expect.soft(error, command).not.toBeNull();
+      else if (OTHER_ERROR.test(printed.findLast((line) => !OPTION_HELP.test(line)) ?? ''))
+        expect.soft(error, command).not.toBeNull();
       else expect.soft({ data: maskVolatileFields(data), error }, command).toEqual({ data: printed, error: null });
     }
     await ours.ok('sync /; close');

@@ -48,7 +48,14 @@ async function startServers(release: string, jvm: readonly string[], dataDirs: r
     );
   }
   const program = fileURLToPath(new URL('../support/StartServers.java', import.meta.url));
-  const args = [...getFastStartJvmOptions(classpath), '-Dzookeeper.jmx.log4j.disable=true', ...jvm, '-cp', classpath, program];
+  const args = [
+    ...getFastStartJvmOptions(classpath),
+    '-Dzookeeper.jmx.log4j.disable=true',
+    ...jvm,
+    '-cp',
+    classpath,
+    program,
+  ];
   const run = promisify(execFile)(java.command, args, { maxBuffer: 256e6 });
   killChildOnExit(run.child);
   run.child.stdin?.end(`${configs.join('\n')}\n`);

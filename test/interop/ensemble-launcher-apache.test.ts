@@ -111,7 +111,6 @@ describeWithPrerequisites(['java', 'zookeeper', 'kazoo'], "zooscope ensemble wit
     starting.kill('SIGKILL');
     await waitForProcessesToExit(dir);
   });
-
 });
 
 describeWithPrerequisites(['java', 'zookeeper', 'debianZooKeeper'], 'the Apache installation of an ensemble', () => {

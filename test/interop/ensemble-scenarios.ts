@@ -96,11 +96,12 @@ export function defineEnsembleComparisonTests(title: string, suite: EnsembleScen
         expect(Object.keys(apache)).toHaveLength(ROLE_PAIRS.length * suite.scenarios.length);
         // An ensemble without an observer skips the observer's scenarios.
         const expected = Object.entries(apache).filter(([key]) => members.length > 3 || !key.startsWith('observer:'));
-        // As documented, our leader logs a create2 in a multi as a create, so an Apache follower replies without a stat.
+        // Our leader logs a create2 in a multi as a create, so an Apache follower replies without a stat.
         const lacksStat = (line: string): boolean =>
           members[2] === 'embedded' &&
           ['first', 'second'].some((role, index) => members[index] === 'apache' && line.includes(`@${role}: op 14 `));
-        const adapt = (line: string): string => (lacksStat(line) ? line.replace(/<15\/0 (\S+) \{.*?\}/, '<1/0 $1') : line);
+        const adapt = (line: string): string =>
+          lacksStat(line) ? line.replace(/<15\/0 (\S+) \{.*?\}/, '<1/0 $1') : line;
         expect(actual).toEqual(Object.fromEntries(expected.map(([key, lines]) => [key, lines.map(adapt)])));
       },
     );

@@ -113,7 +113,9 @@ const STALE_CONNECTION_REQUESTS: readonly (readonly [string, number, Uint8Array]
   ],
   ['multi of nothing', MULTI, requestBodyEncoders.multi()],
   // A later Apache leader proposes this request's error with a zxid that is in use, and then stops replying to writes.
-  ...(installedApacheHasChange('unreadableWithoutZxid') ? [] : [['what cannot be read', CREATE, Buffer.of(0, 0)] as const]),
+  ...(installedApacheHasChange('unreadableWithoutZxid')
+    ? []
+    : [['what cannot be read', CREATE, Buffer.of(0, 0)] as const]),
 ];
 
 const createStaleConnectionScenario = ([

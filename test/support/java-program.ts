@@ -28,13 +28,7 @@ export function startJavaProgram(file: string, connectString: string, ...jars: s
   const source = fileURLToPath(new URL(file, import.meta.url));
   // Curator comes last, because the manifests of its jars add Debian's ZooKeeper.
   const classpath = [zookeeper.classpath, ...jars, curator.classpath].join(delimiter);
-  const child = spawn(java.command, [
-...getFastStartJvmOptions(),
-    '-cp',
-    classpath,
-    source,
-    connectString,
-  ]);
+  const child = spawn(java.command, [...getFastStartJvmOptions(), '-cp', classpath, source, connectString]);
   killChildOnExit(child);
   let log = '';
   child.stderr.on('data', (chunk: Buffer) => (log = (log + chunk.toString()).slice(-4_000)));

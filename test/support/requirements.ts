@@ -112,7 +112,8 @@ export interface Prerequisites {
 const INSTALL_HINTS: Readonly<Record<PrerequisiteName, string>> = {
   java: 'Java not found (put java on PATH or set JAVA_HOME; on Debian: apt install default-jre-headless)',
   maven: 'Maven not found (put mvn on PATH; on Debian: apt install maven)',
-  zookeeper: 'Apache ZooKeeper not found (install Maven and run node scripts/install-zookeeper.mjs, or set ZOOKEEPER_HOME)',
+  zookeeper:
+    'Apache ZooKeeper not found (install Maven and run node scripts/install-zookeeper.mjs, or set ZOOKEEPER_HOME)',
   debianZooKeeper: 'Debian’s ZooKeeper not found (apt install zookeeper)',
   curator: 'Apache Curator not found (on Debian: apt install libcurator-recipes-java libcurator-discovery-java)',
   codecs:

@@ -17,7 +17,9 @@ export async function resolveClasspaths(variant: Variant): Promise<{ server: str
   const release = variant.replace(/-.*/, '');
   // Debian's package is 3.8.0, and logs through slf4j's simple logger.
   const server =
-    release === '3.8.0' ? requirePrerequisites('debianZooKeeper').debianZooKeeper.classpath : await resolveApacheClasspath(release);
+    release === '3.8.0'
+      ? requirePrerequisites('debianZooKeeper').debianZooKeeper.classpath
+      : await resolveApacheClasspath(release);
   // The client of 3.4.14 cannot resolve any address on Java 14 or later (ZOOKEEPER-3779).
   return { server, client: release === '3.4.14' ? await resolveApacheClasspath('3.4.12') : server };
 }
