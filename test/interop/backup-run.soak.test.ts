@@ -43,7 +43,7 @@ describeWithPrerequisites(['java', 'zookeeper'], 'backup run', () => {
     ['TRUNC', 'separate runs'],
     ['SNAP', 'a follower'],
   ])(
-    'a proposal that a %s drops is withdrawn by %s',
+    'a proposal that a %s drops is not offered as committed by %s',
     async (sync, mode) => {
       const config = { preAllocSize: '64', syncLimit: '100', minSessionTimeout: '200000', maxSessionTimeout: '200000' };
       await using servers = await startEnsembleLedByServer3(['apache', 'apache', 'apache'], { config });
@@ -73,12 +73,14 @@ describeWithPrerequisites(['java', 'zookeeper'], 'backup run', () => {
 
       const { windows, gaps } = await workspace.readOverview();
       const ends = windows.flatMap(({ logs }) => logs.map(({ last }) => last.zxid));
-      expect(ends).toContain(lostZxid - 1n);
-      expect(ends).not.toContain(lostZxid);
+      expect(ends).toContain(sync === 'SNAP' ? lostZxid : lostZxid - 1n);
+      if (sync === 'SNAP') expect(windows[0]?.provisionalFromZxid).toBeLessThanOrEqual(lostZxid);
       expect(gaps.map(({ reason }) => reason)).toEqual(sync === 'SNAP' ? ['snapshotSync'] : []);
       expect(events.map(({ event }) => event)).toContain(sync === 'SNAP' ? 'gap' : 'truncated');
-      for (const { path } of (await readManifest(workspace.archive)).logs)
-        expect(readFileSync(join(workspace.archive, path)).includes('/lost'), path).toBe(false);
+      const { logs } = await readManifest(workspace.archive);
+      expect(logs.some(({ path }) => readFileSync(join(workspace.archive, path)).includes('/lost'))).toBe(
+        sync === 'SNAP',
+      );
       await workspace.expectVerified();
       // Another server of the ensemble continues the archive.
       expect(await workspace.run('run', servers.server(1).dataDir, '--to', workspace.archive)).toMatchObject({

@@ -71,7 +71,13 @@ export const ArchiveOverview = v.object({
   /** The last point that is known to be committed, or null if no later transaction is provisional. */
   provisionalAfter: v.nullable(v.object({ zxid: Int64Schema, atMs: v.number() })),
   gaps: v.array(
-    v.object({ fromMs: v.number(), toMs: v.number(), reason: v.picklist(['purged', 'snapshotSync', 'damaged']) }),
+    v.object({
+      fromMs: v.number(),
+      toMs: v.number(),
+      reason: v.picklist(['purged', 'snapshotSync', 'damaged', 'archiveDamaged']),
+      /** The first of the provisional transactions that precede the gap. */
+      provisionalFromZxid: v.optional(Int64Schema),
+    }),
   ),
   snapshots: v.array(SnapshotSummary),
   verifications: v.array(ArchiveVerification),

@@ -1,24 +1,29 @@
 /** An archive in memory, on which tests run the copy engine. */
 
 import { concatBytes } from '../../../src/core/base/bytes.ts';
+import type { CopyDeps } from '../../../src/features/backup/core/copy/context.ts';
 import { FileCopier } from '../../../src/features/backup/core/copy/file-copier.ts';
 import {
   createManifest,
   listArchivedFiles,
   type ArchivedLog,
   type Manifest,
+  type StoredFile,
 } from '../../../src/features/backup/core/manifest.ts';
 import { computeRecoveryOverview, type RecoveryOverview } from '../../../src/features/backup/core/recovery-windows.ts';
+import { pruneArchive } from '../../../src/features/backup/core/retention.ts';
 import type { BackupEvent } from '../../../src/features/backup/core/run-options.ts';
 import type { FileSource } from '../../../src/features/backup/core/source.ts';
-import type { ArchiveStore, PendingFile } from '../../../src/features/backup/core/store.ts';
+import { type ArchiveStore, type CheckDepth, type PendingFile } from '../../../src/features/backup/core/store.ts';
 import { nodeGzip } from '../../../src/platform/runtime/node-gzip.ts';
 import { parseInMemoryLog } from '../../../src/server/log/log-format.ts';
 
 export class MemoryArchive implements ArchiveStore {
-  manifest = createManifest({ kind: 'local', label: 'test' }, [], 0);
+  manifest = createManifest({ kind: 'local', label: 'simulated' }, [], 0);
   temporaryRecipient: string | null = null;
   readonly files = new Map<string, Uint8Array>();
+  /** The faults of files, by path. A missing file fails the check of its size. */
+  readonly faults = new Map<string, CheckDepth>();
   readonly events: BackupEvent[] = [];
   /** Called before each change. It can throw to simulate a full disk or a crash. */
   beforeWrite: () => void = () => undefined;
@@ -62,6 +67,14 @@ export class MemoryArchive implements ArchiveStore {
     this.afterCommit();
   }
 
+  async isIntact({ path }: StoredFile, depth: CheckDepth): Promise<boolean> {
+    return depth === 'size' ? this.faults.get(path) !== 'size' : !this.faults.has(path);
+  }
+
+  prune(cutoffMs: number): Promise<StoredFile[]> {
+    return pruneArchive(this.createDeps(), cutoffMs);
+  }
+
   readZxids(log: ArchivedLog): bigint[] {
     const content = this.files.get(log.path)?.subarray(0, log.contentBytes) ?? new Uint8Array();
     const zxids = this.#zxids.get(log) ?? [...parseInMemoryLog(log.path, content)].map(({ txn }) => txn.header.zxid);
@@ -69,17 +82,17 @@ export class MemoryArchive implements ArchiveStore {
     return zxids;
   }
 
-  /** Starts a run. Its clock advances on each reading, so that long work is interrupted to copy transactions. */
-  createCopier(source: FileSource, snapshotIntervalMs = 3_600_000): FileCopier {
+  /** The clock advances on each reading, so that long work is interrupted to copy transactions. */
+  createDeps(): CopyDeps {
     let elapsedMs = 0;
     const clock = { monotonicMs: () => (elapsedMs += 600), wallMs: () => 0, after: () => () => undefined };
     const emit = (event: BackupEvent): void => void this.events.push(event);
     const { signal } = new AbortController();
-    return new FileCopier(
-      source,
-      { store: this, clock, gzip: nodeGzip, signal, emit, onCopied: () => undefined },
-      snapshotIntervalMs,
-    );
+    return { store: this, clock, gzip: nodeGzip, signal, emit, onCopied: () => undefined };
+  }
+
+  createCopier(source: FileSource, snapshotIntervalMs = 3_600_000): FileCopier {
+    return new FileCopier(source, this.createDeps(), snapshotIntervalMs);
   }
 
   /** Does what a single `backup run` does. */

@@ -32,6 +32,10 @@ export class SimulatedServer {
   readonly history: SimulatedTxn[] = [];
   /** The transactions that this server has logged and that are not committed yet. */
   proposals: SimulatedTxn[] = [];
+  /** The time of every transaction that was ever proposed. */
+  readonly times = new Map<bigint, number>();
+  /** The proposals that a TRUNC has removed from the logs. */
+  readonly truncated = new Set<bigint>();
   logs: SimulatedTxn[][] = [];
   snapshots: SimulatedSnapshot[] = [];
   /** The number of bytes of the last record that are not written yet. */
@@ -131,6 +135,7 @@ export class SimulatedServer {
     const lost = this.proposals.splice(kept);
     this.commit();
     if (sync === 'diff' && lost.length > 0) {
+      for (const { zxid } of lost) this.truncated.add(zxid);
       this.logs = this.logs.map((log) => log.filter((txn) => !lost.includes(txn))).filter(({ length }) => length > 0);
       this.#startsNewLog = true;
     }
@@ -183,6 +188,7 @@ export class SimulatedServer {
   #createTxn(): SimulatedTxn {
     const zxid = makeZxid(this.epoch, ++this.#counter);
     const timeMs = ++this.nowMs;
+    this.times.set(zxid, timeMs);
     const body = {
       type: 5,
       path: '/a',

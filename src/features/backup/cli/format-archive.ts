@@ -5,17 +5,18 @@ import { formatByteSize, formatCount } from '../../../app/cli/text-format.ts';
 import { toSingleLine } from '../../../core/model/display-escape.ts';
 import { formatHexId } from '../../../core/model/zxid.ts';
 import { formatLocalIsoTime as formatTime } from '../../../platform/runtime/local-time.ts';
-import { lacksLogs, listArchivedFiles, type GapReason, type Manifest, type RecoveryPoint } from '../core/manifest.ts';
-import type { RecoveryOverview } from '../core/recovery-windows.ts';
+import { isDamaged, lacksLogs, listArchivedFiles, type Manifest, type RecoveryPoint } from '../core/manifest.ts';
+import { type RecoveryGap, type RecoveryOverview } from '../core/recovery-windows.ts';
 import type { RunStatus } from '../core/run-status.ts';
 import type { VerificationRecord } from '../core/verification-record.ts';
 import type { ArchiveState } from '../node/archive-documents.ts';
 import { isRunActive } from '../node/run-liveness.ts';
 
-export const GAP_REASON_TEXTS: Readonly<Record<GapReason, string>> = {
+export const GAP_REASON_TEXTS: Readonly<Record<RecoveryGap['reason'], string>> = {
   purged: 'the source no longer had the transaction logs',
   snapshotSync: 'the server caught up from a snapshot of the leader',
   damaged: 'a transaction log of the source is damaged',
+  archiveDamaged: 'a transaction log in the archive is damaged or missing',
 };
 
 export const formatRecoveryPoint = ({ zxid, timeMs }: RecoveryPoint): string =>
@@ -47,6 +48,7 @@ function formatSummary({ manifest, status, verification }: ArchiveState, nowMs: 
     ['Last run', describeRun(status, nowMs)],
     ['Last success', lastSuccessMs === null ? undefined : formatTime(lastSuccessMs)],
     ['Error', status?.error?.message],
+    ...files.filter(isDamaged).map(({ path }): [string, string] => ['Damaged', path]),
     ['Hook error', status?.hookError?.message],
     ['Verified restore', describeVerification(verification)],
   ];
@@ -56,12 +58,17 @@ function formatSummary({ manifest, status, verification }: ArchiveState, nowMs: 
 }
 
 function formatWindows({ windows, gaps, provisionalFromZxid }: RecoveryOverview): string {
-  const lines = windows.flatMap(({ first, last, exact }) => {
+  const lines = windows.flatMap(({ first, last, exact, provisionalFromZxid: unproven }) => {
     const gap = gaps.find(({ after }) => after.zxid === last.zxid);
     const range = first.zxid === last.zxid ? '' : ` to ${formatRecoveryPoint(last)}`;
     const end = gap?.before === null ? '; waiting for a snapshot' : '';
     return [
       `${formatRecoveryPoint(first)}${range}${exact ? '' : ', not exact: written during writes'}`,
+      ...(gap === undefined || unproven === null
+        ? []
+        : [
+            `PROVISIONAL from zxid ${formatHexId(unproven)}: the ensemble may have discarded these transactions. Select them with --at`,
+          ]),
       ...(gap === undefined ? [] : [`GAP: ${GAP_REASON_TEXTS[gap.reason]}${end}`]),
     ];
   });

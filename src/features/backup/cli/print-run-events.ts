@@ -39,6 +39,10 @@ function describeEvent(event: BackupEvent): string | null {
       return `Removed zxids ${formatHexId(event.firstZxid)} to ${formatHexId(event.lastZxid)}, which a new leader truncated`;
     case 'gap':
       return `warning: recorded a gap after zxid ${formatHexId(event.afterZxid)}, because ${GAP_REASON_TEXTS[event.reason]}`;
+    case 'damaged':
+      return `warning: ${event.path} in the archive is damaged or missing. Check the archive's disk`;
+    case 'repaired':
+      return `Replaced ${event.path} with an intact copy`;
     case 'pruned':
       return `Removed ${formatFileCount(event.files, event.bytes)} that no kept recovery point needs`;
     case 'verification':

@@ -44,7 +44,9 @@ export async function runBackupCommand(task: RunTask, context: CliRunContext): P
         `${state === 'stopped' ? 'Stopped after writing' : 'Wrote'} ${formatFileCount(result.newFiles, result.newBytes)}\n`,
       );
     if (state === 'stopped') return options.follow ? 0 : getExitCodeForSignal('SIGINT');
-    return result.newGaps > 0 || result.hookFailed || result.unreadable > 0 ? EXIT_INCOMPLETE : 0;
+    return result.newGaps > 0 || result.damagedFiles > 0 || result.hookFailed || result.unreadable > 0
+      ? EXIT_INCOMPLETE
+      : 0;
   } catch (error) {
     printer.clear();
     if (!(error instanceof ZooError)) throw error;

@@ -7,7 +7,7 @@ import { EXIT_USAGE } from '../../../app/node/exit-codes.ts';
 import { toSingleLine } from '../../../core/model/display-escape.ts';
 import { UsageError } from '../../../core/model/errors.ts';
 import { backupArchiveErrors } from '../contract/archive-errors.ts';
-import { isFileSourceKind, lacksLogs, listArchivedFiles } from '../core/manifest.ts';
+import { isDamaged, isFileSourceKind, lacksLogs, listArchivedFiles } from '../core/manifest.ts';
 import { computeRecoveryOverview, type RecoveryOverview } from '../core/recovery-windows.ts';
 import { readArchiveState, type ArchiveState } from '../node/archive-documents.ts';
 import { isRunActive } from '../node/run-liveness.ts';
@@ -22,7 +22,13 @@ function toReport({ manifest, status, verification }: ArchiveState, overview: Re
     encrypted: manifest.recipients.length > 0,
     files: files.length,
     bytes: files.reduce((sum, { bytes }) => sum + bytes, 0),
-    windows: overview.windows.map(({ first, last, exact }) => ({ first, last, exact })),
+    windows: overview.windows.map(({ first, last, exact, provisionalFromZxid }) => ({
+      first,
+      last,
+      exact,
+      provisionalFromZxid,
+    })),
+    damaged: files.filter(isDamaged).map(({ path }) => path),
     gaps: overview.gaps,
     provisionalFromZxid: overview.provisionalFromZxid,
     snapshots: manifest.snapshots.map(({ path, bytes, zxid, exactZxid, timeMs, znodes }) => ({

@@ -58,4 +58,6 @@ export const restoreMessages = defineMessages('backupRestore', {
   stepStart: 'Start the servers.',
   stepNewArchive:
     'Back up the restored ensemble to a new archive. The old archive cannot receive new backups, but you can still restore from it.',
+  provisionalOmitted:
+    'later transactions are not included, because the ensemble may have discarded them. To include them, select zxid {zxid}',
 });

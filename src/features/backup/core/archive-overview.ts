@@ -93,7 +93,12 @@ export function describeArchive(
       ...exportPoints.map((point) => ({ from: point, to: point })),
     ],
     provisionalAfter: provisionalFromZxid === null ? null : { zxid: provisionalFromZxid - 1n, atMs: committedMs },
-    gaps: gaps.map(({ after, before, reason }) => ({ fromMs: after.timeMs, toMs: before?.timeMs ?? nowMs, reason })),
+    gaps: gaps.map(({ after, before, reason }) => ({
+      fromMs: after.timeMs,
+      toMs: before?.timeMs ?? nowMs,
+      reason,
+      provisionalFromZxid: windows.find(({ last }) => last === after)?.provisionalFromZxid ?? undefined,
+    })),
     snapshots: summarizeSnapshots(manifest, windows, results),
     verifications: results.map(toVerification),
     isBeingWritten,

@@ -42,7 +42,8 @@ export function createCaptureTarget(label: string, { store, clock, onCopied }: C
             backupRunErrors.otherHistory({ source: label, zxid: formatHexId(latest.zxid) }),
           );
         // An idle server sends the same state again. The earlier copy has the time since which that state is valid.
-        if (latest?.zxid === zxid && latest.temporaryRecipient === store.temporaryRecipient) return;
+        const isKnown = latest?.zxid === zxid && latest.temporaryRecipient === store.temporaryRecipient;
+        if (isKnown && (await store.isIntact(latest, 'checksum'))) return;
         if (latest?.zxid === zxid) details.timeMs = latest.timeMs;
         await file.commit(name, (stored, manifest) => addSnapshot(manifest, { ...stored, ...details }));
       }),

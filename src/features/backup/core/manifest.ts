@@ -36,6 +36,8 @@ const storedFileEntries = {
   contentBytes: Count,
   /** The public key of the temporary identity that can also decrypt the file. See `ArchiveEncryption`. */
   temporaryRecipient: v.nullable(v.string()),
+  /** When a run found the file damaged or missing. It stays listed, so that a good copy can still replace it. */
+  damagedMs: v.optional(StoredTime),
 };
 
 const ArchivedLogSchema = v.object({
@@ -115,6 +117,8 @@ export const ManifestSchema = v.object({
   commitMarks: v.array(LogPositionSchema),
   /** The latest transactions that the source truncated. A snapshot that the server took of them is never used. */
   truncated: v.optional(v.object({ firstZxid: StoredZxid, lastZxid: StoredZxid })),
+  /** The transactions that were still provisional when a gap followed them. `committed` does not apply to them. */
+  unproven: v.optional(v.array(v.object({ afterZxid: StoredZxid, lastZxid: StoredZxid }))),
   /** The last transaction that was read from the source, after which the next run continues. */
   cursor: v.nullable(LogPositionSchema),
 });
@@ -143,6 +147,23 @@ export const listArchivedFiles = ({ snapshots, logs, exports }: Manifest): Archi
   ...logs,
   ...exports,
 ];
+
+export const isDamaged = ({ damagedMs }: StoredFile): boolean => damagedMs !== undefined;
+
+export const omitDamagedFiles = (manifest: Manifest): Manifest => ({
+  ...manifest,
+  snapshots: manifest.snapshots.filter((file) => !isDamaged(file)),
+  logs: manifest.logs.filter((file) => !isDamaged(file)),
+  exports: manifest.exports.filter((file) => !isDamaged(file)),
+});
+
+/** Marks files as damaged, or as intact if `damagedMs` is undefined. */
+export function setDamaged(manifest: Manifest, files: readonly StoredFile[], damagedMs: number | undefined): Manifest {
+  const paths = new Set(files.map(({ path }) => path));
+  const mark = <File extends StoredFile>(file: File): File => (paths.has(file.path) ? { ...file, damagedMs } : file);
+  const { snapshots, logs, exports } = manifest;
+  return { ...manifest, snapshots: snapshots.map(mark), logs: logs.map(mark), exports: exports.map(mark) };
+}
 
 /** Returns the name that a server expects for a file, such as `log.100000001`. */
 export const getContentName = ({ path }: StoredFile): string =>

@@ -1,7 +1,9 @@
 /** Computes the points in time to which an archive can be restored, and the gaps between them. */
 
 import {
+  isDamaged,
   isFileSourceKind,
+  omitDamagedFiles,
   type ArchivedLog,
   type ArchivedSnapshot,
   type GapReason,
@@ -19,6 +21,8 @@ export interface RecoveryWindow {
   readonly logs: readonly ArchivedLog[];
   /** False for a snapshot from the AdminServer that was written during writes, and so mixes several states. */
   readonly exact: boolean;
+  /** The points from this zxid on are not proven to have been committed. */
+  readonly provisionalFromZxid: bigint | null;
 }
 
 /** A period without recovery points. */
@@ -27,7 +31,7 @@ export interface RecoveryGap {
   readonly after: RecoveryPoint;
   /** The first recovery point after the gap, or null while the backup waits for a usable snapshot. */
   readonly before: RecoveryPoint | null;
-  readonly reason: GapReason;
+  readonly reason: GapReason | 'archiveDamaged';
   readonly recordedMs: number;
 }
 
@@ -61,7 +65,19 @@ export function groupIntoChains(logs: readonly ArchivedLog[]): LogChain[] {
   return chains;
 }
 
-function listWindows({ snapshots, logs, source }: Manifest): RecoveryWindow[] {
+/** Returns the last proven zxid before `zxid`, if a gap has left `zxid` itself unproven. */
+export const findProvenZxidBefore = ({ unproven }: Manifest, zxid: bigint): bigint | undefined =>
+  unproven?.find(({ afterZxid, lastZxid }) => afterZxid < zxid && zxid <= lastZxid)?.afterZxid;
+
+function findFirstProvisionalZxid(manifest: Manifest, logs: readonly ArchivedLog[]): bigint | null {
+  const provenZxid = findProvenZxidBefore(manifest, logs.at(-1)?.last.zxid ?? -1n) ?? manifest.committed?.zxid ?? -1n;
+  const zxid = logs.find(({ last }) => last.zxid > provenZxid)?.first.zxid ?? null;
+  return zxid === null || zxid > provenZxid ? zxid : provenZxid + 1n;
+}
+
+/** Returns the windows that the archive has if none of its files is damaged. */
+export function listWindows(manifest: Manifest): RecoveryWindow[] {
+  const { snapshots, logs, source } = manifest;
   const chains = groupIntoChains(logs);
   const windows: RecoveryWindow[] = [];
   const byChain = new Map<LogChain, ArchivedSnapshot[]>();
@@ -71,21 +87,34 @@ function listWindows({ snapshots, logs, source }: Manifest): RecoveryWindow[] {
     const chain = chains.find(({ fromZxid, last }) => fromZxid <= snapshot.zxid && snapshot.exactZxid <= last.zxid);
     if (chain === undefined) {
       if (exact || !isFileSourceKind(source.kind))
-        windows.push({ first, last: first, snapshots: [snapshot], logs: [], exact });
+        windows.push({ first, last: first, snapshots: [snapshot], logs: [], exact, provisionalFromZxid: null });
     } else if (byChain.has(chain)) byChain.get(chain)?.push(snapshot);
     else {
       const usable = [snapshot];
       byChain.set(chain, usable);
       const needed = chain.logs.filter(({ last }) => last.zxid >= snapshot.zxid);
-      windows.push({ first, last: toPoint(chain.last), snapshots: usable, logs: needed, exact: true });
+      const provisionalFromZxid = findFirstProvisionalZxid(manifest, needed);
+      windows.push({
+        first,
+        last: toPoint(chain.last),
+        snapshots: usable,
+        logs: needed,
+        exact: true,
+        provisionalFromZxid,
+      });
     }
   }
   return windows;
 }
 
-function listGaps({ gaps: records }: Manifest, windows: readonly RecoveryWindow[]): RecoveryGap[] {
+function listGaps({ gaps: records, logs }: Manifest, windows: readonly RecoveryWindow[]): RecoveryGap[] {
+  const damagedLogs = logs.filter(isDamaged);
   return windows.flatMap(({ last: after }, index): RecoveryGap[] => {
     const before = windows[index + 1]?.first ?? null;
+    const recordedMs = damagedLogs.find(
+      ({ previousZxid, last }) => (previousZxid ?? Infinity) <= after.zxid && after.zxid < last.zxid,
+    )?.damagedMs;
+    if (recordedMs !== undefined) return [{ after, before, reason: 'archiveDamaged', recordedMs }];
     const record = records.find(({ afterZxid }) => afterZxid >= after.zxid && afterZxid < (before?.zxid ?? Infinity));
     if (record !== undefined) return [{ after, before, reason: record.reason, recordedMs: record.recordedMs }];
     // A snapshot that is ahead of the logs has no record until the server logs its next transaction.
@@ -94,13 +123,10 @@ function listGaps({ gaps: records }: Manifest, windows: readonly RecoveryWindow[
 }
 
 export function computeRecoveryOverview(manifest: Manifest): RecoveryOverview {
-  const windows = listWindows(manifest);
-  const committedZxid = manifest.committed?.zxid ?? -1n;
-  const firstProvisional = windows.at(-1)?.logs.find(({ last }) => last.zxid > committedZxid)?.first.zxid ?? null;
+  const windows = listWindows(omitDamagedFiles(manifest));
   return {
     windows,
     gaps: isFileSourceKind(manifest.source.kind) ? listGaps(manifest, windows) : [],
-    provisionalFromZxid:
-      firstProvisional === null || firstProvisional > committedZxid ? firstProvisional : committedZxid + 1n,
+    provisionalFromZxid: windows.at(-1)?.provisionalFromZxid ?? null,
   };
 }

@@ -1,36 +1,78 @@
-/** Decides which files an archive no longer needs. */
+/** Removes the files that an archive no longer needs. */
 
-import type { Manifest } from './manifest.ts';
+import { recordDamage, type AuditDeps } from './archive-audit.ts';
+import {
+  isDamaged,
+  listArchivedFiles,
+  type ArchivedExport,
+  type ArchivedFile,
+  type ArchivedSnapshot,
+  type Manifest,
+} from './manifest.ts';
 import { computeRecoveryOverview } from './recovery-windows.ts';
 
-/**
- * Removes what only the recovery points before `cutoffMs` need. The newest window and the newest export always remain,
- * so that a source that has stopped does not empty the archive.
- *
- * @returns Null if there is nothing to remove.
- */
-export function applyRetention(manifest: Manifest, cutoffMs: number): Manifest | null {
-  const { windows, provisionalFromZxid } = computeRecoveryOverview(manifest);
-  const usable = windows.flatMap((window) => window.snapshots);
-  let [base] = usable;
+/** Returns the oldest snapshot that the recovery points from `cutoffMs` on need. */
+function selectBase(manifest: Manifest, cutoffMs: number): ArchivedSnapshot | undefined {
+  const { windows } = computeRecoveryOverview(manifest);
+  // The files before the first window become usable again if a damaged file is replaced.
+  let base = listArchivedFiles(manifest).some(isDamaged) ? undefined : windows[0]?.snapshots[0];
   // The last state before the cutoff is kept even if a gap follows it, because an idle source had it for longer. A
-  // snapshot that could still be truncated, or whose time is from a wrong clock, must not replace the older ones.
-  for (const snapshot of usable) {
-    if (snapshot.timeMs > cutoffMs || snapshot.exactZxid >= (provisionalFromZxid ?? Infinity)) break;
-    base = snapshot;
-  }
+  // snapshot that is not proven committed, or whose time is from a wrong clock, must not replace the older ones.
+  for (const { snapshots, provisionalFromZxid } of windows)
+    for (const snapshot of snapshots) {
+      if (snapshot.timeMs > cutoffMs) return base;
+      if (snapshot.exactZxid < (provisionalFromZxid ?? Infinity)) base = snapshot;
+    }
+  return base;
+}
+
+/** Returns the exports that remain at any age: the last complete one, the largest one after it, and the newest. */
+function selectProtectedExports({ exports }: Manifest): ArchivedExport[] {
+  const intact = exports.filter((file) => !isDamaged(file));
+  const complete = intact.findLastIndex(({ unreadable }) => unreadable === 0);
+  const largest = intact
+    .slice(complete + 1)
+    .sort((a, b) => a.znodes - b.znodes)
+    .at(-1);
+  return intact.filter((file, index) => index === complete || file === largest || file === intact.at(-1));
+}
+
+/** Returns the manifest after the retention, and the files that take the place of the removed ones. */
+function planRetention(manifest: Manifest, cutoffMs: number): { kept: Manifest; required: ArchivedFile[] } {
+  const base = selectBase(manifest, cutoffMs);
   const fromZxid = base?.zxid ?? 0n;
-  const snapshots = manifest.snapshots.filter(({ zxid }) => zxid >= fromZxid);
-  // The snapshot's own transaction is kept, because it links the snapshot to a later epoch.
-  const logs = manifest.logs.filter(({ last }) => last.zxid >= fromZxid);
-  const exports = manifest.exports.filter((file) => file.timeMs >= cutoffMs || file === manifest.exports.at(-1));
-  const before = manifest.snapshots.length + manifest.logs.length + manifest.exports.length;
-  if (snapshots.length + logs.length + exports.length === before) return null;
-  return {
+  const exports = selectProtectedExports(manifest);
+  const kept = {
     ...manifest,
-    snapshots,
-    logs,
-    exports,
+    snapshots: manifest.snapshots.filter(({ zxid }) => zxid >= fromZxid),
+    // The snapshot's own transaction is kept, because it links the snapshot to a later epoch.
+    logs: manifest.logs.filter(({ last }) => last.zxid >= fromZxid),
+    exports: manifest.exports.filter(
+      (file) => file.timeMs >= cutoffMs || exports.length === 0 || exports.includes(file),
+    ),
     gaps: manifest.gaps.filter(({ afterZxid }) => afterZxid >= fromZxid),
+    unproven: manifest.unproven?.filter(({ lastZxid }) => lastZxid >= fromZxid),
   };
+  if (base === undefined) return { kept, required: exports };
+  return { kept, required: [base, ...kept.logs.filter((log) => log.first.zxid <= base.exactZxid && !isDamaged(log))] };
+}
+
+/**
+ * Removes what only the recovery points before `cutoffMs` need, after checking on the disk that the oldest remaining
+ * point is intact. The newest window always remains, so that a source that has stopped does not empty the archive.
+ *
+ * @returns The removed files.
+ */
+export async function pruneArchive(deps: AuditDeps, cutoffMs: number): Promise<ArchivedFile[]> {
+  const { store } = deps;
+  for (;;) {
+    const { kept, required } = planRetention(store.manifest, cutoffMs);
+    const remaining = new Set(listArchivedFiles(kept));
+    const removed = listArchivedFiles(store.manifest).filter((file) => !remaining.has(file));
+    if (removed.length === 0) return [];
+    const damaged = [];
+    for (const file of required) if (!(await store.isIntact(file, 'checksum'))) damaged.push(file);
+    if (damaged.length === 0) return store.commit(kept).then(() => removed);
+    await recordDamage(deps, damaged);
+  }
 }

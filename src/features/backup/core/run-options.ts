@@ -35,6 +35,7 @@ export type BackupEvent =
   | { readonly event: 'synced'; readonly latest: RecoveryPoint | null; readonly provisionalFromZxid: bigint | null }
   | { readonly event: 'truncated'; readonly firstZxid: bigint; readonly lastZxid: bigint }
   | { readonly event: 'gap'; readonly afterZxid: bigint; readonly reason: GapReason }
+  | { readonly event: 'damaged' | 'repaired'; readonly path: string }
   | { readonly event: 'pruned'; readonly files: number; readonly bytes: number }
   | ({ readonly event: 'verification' } & VerificationResult)
   /** After an `error`, a follower keeps trying. A repeated message is reported only once. */
@@ -45,6 +46,8 @@ export interface BackupRunResult {
   readonly newFiles: number;
   readonly newBytes: number;
   readonly newGaps: number;
+  /** The number of archive files that this run found damaged or missing, including those that it copied again. */
+  readonly damagedFiles: number;
   /** The number of znodes that the latest export lacks, because the client may not read them. */
   readonly unreadable: number;
   readonly hookFailed: boolean;

@@ -11,10 +11,14 @@ export interface PendingFile {
   discard(): Promise<void>;
 }
 
+export type CheckDepth = 'size' | 'checksum';
+
 export interface ArchiveStore {
   readonly manifest: Manifest;
   /** The value that new files get in their field `temporaryRecipient`. */
   readonly temporaryRecipient: string | null;
+  /** Compares a file on the disk with its entry in the manifest. */
+  isIntact(file: StoredFile, depth: CheckDepth): Promise<boolean>;
   createFile(): Promise<PendingFile>;
   /** Replaces the manifest, and then deletes the files that it no longer lists. */
   commit(manifest: Manifest): Promise<void>;

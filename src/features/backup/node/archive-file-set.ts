@@ -13,7 +13,13 @@ import { parseCompressionSuffix } from '../../data-dir/core/data-file-names.ts';
 import type { DataDirFile, DataDirFileSet } from '../../data-dir/core/ports.ts';
 import { createFileIndexCache } from '../../data-dir/node/cache.ts';
 import { restoreMessages } from '../contract/restore-messages.ts';
-import { getContentName, getFileSerial, isEncryptedFile, listArchivedFiles } from '../core/manifest.ts';
+import {
+  getContentName,
+  getFileSerial,
+  isEncryptedFile,
+  listArchivedFiles,
+  omitDamagedFiles,
+} from '../core/manifest.ts';
 import type { ArchivedExport, StoredFile } from '../core/manifest.ts';
 import { ArchiveHistory, createExportHistory, type ExportPoint } from '../core/restore/archive-history.ts';
 import { loadExportTree } from '../core/restore/export-tree.ts';
@@ -60,9 +66,9 @@ async function listSnapshotsAndLogs({ path, manifest }: ArchiveReader, read: Con
     chunks: (from, to) => read(file, from, to),
     ...WITHOUT_INDEX_CACHE,
   });
-  const files = manifest.snapshots.map((file) => toFile(file, 'snapshot'));
-  for (const file of manifest.logs)
-    files.push({ ...toFile(file, 'log'), ...(await createIndexCache(path, file, cacheFolder)) });
+  const { snapshots, logs } = omitDamagedFiles(manifest);
+  const files = snapshots.map((file) => toFile(file, 'snapshot'));
+  for (const file of logs) files.push({ ...toFile(file, 'log'), ...(await createIndexCache(path, file, cacheFolder)) });
   return files;
 }
 

@@ -6,9 +6,18 @@ import { getSystemErrorCode } from '../../../core/base/error-info.ts';
 import { UsageError } from '../../../core/model/errors.ts';
 import { toFileError } from '../../../platform/files/file-error.ts';
 import { backupArchiveErrors as errors } from '../contract/archive-errors.ts';
-import { getFileSerial, isEncryptedFile, listArchivedFiles, type Manifest, type StoredFile } from '../core/manifest.ts';
+import {
+  getFileSerial,
+  isDamaged,
+  isEncryptedFile,
+  listArchivedFiles,
+  setDamaged,
+  type Manifest,
+  type StoredFile,
+} from '../core/manifest.ts';
 import { readManifest } from './archive-documents.ts';
 import { decryptChunks } from './encryption.ts';
+import { isFileIntact } from './file-check.ts';
 
 const CHUNK_BYTES = 1024 * 1024;
 /**
@@ -64,6 +73,14 @@ async function holdFiles(archive: string) {
   }
 }
 
+/** A damaged file may have been replaced by a good copy when no server was left for another run. */
+async function acceptReplacedFiles(archive: string, manifest: Manifest): Promise<Manifest> {
+  const replaced = [];
+  for (const file of listArchivedFiles(manifest).filter(isDamaged))
+    if (await isFileIntact(archive, file, 'checksum').catch(() => false)) replaced.push(file);
+  return setDamaged(manifest, replaced, undefined);
+}
+
 async function toReadError(archive: string, path: string, error: unknown): Promise<UsageError> {
   const file = join(archive, path);
   if (getSystemErrorCode(error) !== 'ENOENT') return toFileError(file, error);
@@ -111,7 +128,8 @@ function createContentCache(decrypt: (file: StoredFile) => AsyncIterable<Uint8Ar
  */
 export async function openArchive(folder: string, identities: readonly string[] = []): Promise<ArchiveReader> {
   const archive = resolve(folder);
-  const { manifest, handles } = await holdFiles(archive);
+  const { manifest: listed, handles } = await holdFiles(archive);
+  const manifest = await acceptReplacedFiles(archive, listed);
   async function* readRange({ path, bytes }: StoredFile, from: number, to: number): AsyncGenerator<Uint8Array> {
     let own: FileHandle | undefined;
     try {

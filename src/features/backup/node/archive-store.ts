@@ -13,11 +13,19 @@ import { toFileError } from '../../../platform/files/file-error.ts';
 import { replaceFileAtomically } from '../../../platform/files/json-file-store.ts';
 import { renameWithRetry } from '../../../platform/files/rename.ts';
 import { backupRunErrors as errors } from '../contract/run-errors.ts';
-import { createManifest, getFileSerial, isFileSourceKind, listArchivedFiles, type Manifest } from '../core/manifest.ts';
-import type { ArchiveStore, PendingFile } from '../core/store.ts';
+import {
+  createManifest,
+  getFileSerial,
+  isFileSourceKind,
+  listArchivedFiles,
+  type Manifest,
+  type StoredFile,
+} from '../core/manifest.ts';
+import { type ArchiveStore, type CheckDepth, type PendingFile } from '../core/store.ts';
 import { findManifest, formatManifest, MANIFEST_FILE, readManifest } from './archive-documents.ts';
 import { LEASE_FILE, lockArchive, type ArchiveLock } from './archive-lock.ts';
 import type { ArchiveEncryption } from './encryption.ts';
+import { isFileIntact } from './file-check.ts';
 import { createFileWriter, OWNER_ONLY_FILE } from './file-writer.ts';
 
 const OWNER_ONLY_FOLDER = 0o700;
@@ -167,6 +175,10 @@ export class DiskArchiveStore implements ArchiveStore {
       this.#keepsFiles = false;
       await this.#removeFolders([]);
     }
+  }
+
+  isIntact(file: StoredFile, depth: CheckDepth): Promise<boolean> {
+    return isFileIntact(this.#options.archive, file, depth);
   }
 
   createFile(): Promise<PendingFile> {

@@ -8,16 +8,17 @@ import { cancellableSleep } from '../../../core/tasks/cancel.ts';
 import { nodeJsClock as clock } from '../../../platform/runtime/node-clock.ts';
 import { nodeGzip } from '../../../platform/runtime/node-gzip.ts';
 import { backupRunErrors as errors } from '../contract/run-errors.ts';
+import { ArchiveAudit } from '../core/archive-audit.ts';
 import { createCaptureTarget } from '../core/capture-target.ts';
 import type { CopyDeps } from '../core/copy/context.ts';
 import { FileCopier, POLL_INTERVAL_MS } from '../core/copy/file-copier.ts';
-import { listArchivedFiles, type Manifest } from '../core/manifest.ts';
+import { listArchivedFiles, omitDamagedFiles, type Manifest } from '../core/manifest.ts';
 import { computeRecoveryOverview } from '../core/recovery-windows.ts';
-import { applyRetention } from '../core/retention.ts';
+import { pruneArchive } from '../core/retention.ts';
 import type { BackupEvent, BackupRunOptions, BackupRunResult } from '../core/run-options.ts';
 import type { RunStatus } from '../core/run-status.ts';
 import type { BackupSource, CaptureSource, CaptureTarget } from '../core/source.ts';
-import { findManifest, readRunStatus, STATUS_FILE } from './archive-documents.ts';
+import { findManifest, readRunStatus, readVerificationRecord, STATUS_FILE } from './archive-documents.ts';
 import { DiskArchiveStore } from './archive-store.ts';
 import { startAutomaticVerification } from './automatic-verification.ts';
 import { createArchiveEncryption, type ArchiveEncryption } from './encryption.ts';
@@ -61,11 +62,14 @@ async function checkBeforeStart({ archive, source, signal, follow }: BackupRun):
 }
 
 class BackupSession {
+  readonly audit: ArchiveAudit;
+  readonly #deps: CopyDeps;
+  readonly #pass: () => Promise<boolean>;
   readonly #run: BackupRun;
   readonly #store: DiskArchiveStore;
   readonly #reporter: StatusReporter;
   readonly #hooks: HookRunner | null;
-  readonly #totals = { newFiles: 0, newBytes: 0, newGaps: 0, unreadable: 0 };
+  readonly #totals = { newFiles: 0, newBytes: 0, newGaps: 0, damagedFiles: 0, unreadable: 0 };
   #progress = { bytes: 0, atMs: -Infinity };
   /** The manifest for which `synced` was last reported. */
   #synced: Manifest | null = null;
@@ -74,13 +78,24 @@ class BackupSession {
     this.#run = run;
     this.#store = store;
     this.#reporter = reporter;
+    this.#deps = this.#createDeps();
+    const { source, snapshotIntervalMs, keepMs } = run;
+    if ('capture' in source) {
+      this.audit = new ArchiveAudit(this.#deps);
+      this.#pass = () => this.#capture(source, createCaptureTarget(source.label, this.#deps));
+    } else {
+      // Logs can be removed only up to a snapshot, so a short retention needs more snapshots.
+      const copier = new FileCopier(source, this.#deps, Math.min(snapshotIntervalMs, keepMs ?? Infinity));
+      this.audit = copier.audit;
+      this.#pass = () => copier.sync();
+    }
     this.#hooks =
       run.hook === null
         ? null
         : new HookRunner({
             command: run.hook,
             archive: run.archive,
-            getManifest: () => store.manifest,
+            getManifest: () => omitDamagedFiles(store.manifest),
             keepFilesDuring: (work) => store.keepFilesDuring(work),
             hookedSerial: Math.min(reporter.status.hookedSerial, store.manifest.serial),
             retries: run.follow,
@@ -108,13 +123,12 @@ class BackupSession {
   /** Repeats passes until a single run is complete, or a follower is stopped. */
   async copy(onSynced: () => void): Promise<void> {
     const { source, follow, signal } = this.#run;
-    const pass = this.#createPass();
     let delayMs = getRemainingPauseMs(source, this.#reporter.status);
     for (let failures = 0, wasSettled = true; ;) {
       if (delayMs > 0) await cancellableSleep(clock, delayMs, signal);
       const startedMs = clock.monotonicMs();
       try {
-        const isSettled: boolean = await pass().catch(async (error: unknown) => {
+        const isSettled: boolean = await this.#pass().catch(async (error: unknown) => {
           // The retention may be what frees a full disk. A source that is refused or unreachable removes nothing.
           if (error instanceof UsageError && error.code === 'FileFailed') await this.#prune();
           throw error;
@@ -149,15 +163,16 @@ class BackupSession {
     return { state, ...this.#totals, hookFailed: this.#reporter.status.hookError !== null };
   }
 
-  #createPass(): () => Promise<boolean> {
-    const { source, signal, onEvent, snapshotIntervalMs } = this.#run;
-    const deps: CopyDeps = {
+  #createDeps(): CopyDeps {
+    const { signal, onEvent } = this.#run;
+    return {
       store: this.#store,
       clock,
       gzip: nodeGzip,
       signal,
       emit: (event) => {
         if (event.event === 'gap') this.#totals.newGaps++;
+        if (event.event === 'damaged') this.#totals.damagedFiles++;
         onEvent(event);
       },
       onCopied: (file, bytes) => {
@@ -167,10 +182,6 @@ class BackupSession {
         onEvent({ event: 'progress', file, bytes: this.#progress.bytes });
       },
     };
-    if ('capture' in source) return () => this.#capture(source, createCaptureTarget(source.label, deps));
-    // Logs can be removed only up to a snapshot, so a short retention needs more snapshots.
-    const copier = new FileCopier(source, deps, Math.min(snapshotIntervalMs, this.#run.keepMs ?? Infinity));
-    return () => copier.sync();
   }
 
   /** A request that the server has refused, or never received, does not count towards the rate limit. */
@@ -184,6 +195,7 @@ class BackupSession {
     if (source.minIntervalMs > 0) await this.#reporter.recordRequest(Date.now());
     try {
       await source.capture({ ...target, addSnapshot }, this.#run.signal);
+      await this.audit.run();
       return true;
     } catch (error) {
       if (!attempt.hasSnapshot && error instanceof ZooError && error.retrySafe)
@@ -194,12 +206,8 @@ class BackupSession {
 
   async #prune(): Promise<void> {
     const { keepMs, onEvent } = this.#run;
-    const before = this.#store.manifest;
-    const after = keepMs === null ? null : applyRetention(before, Date.now() - keepMs);
-    if (after === null) return;
-    await this.#store.commit(after);
-    const kept = new Set(listArchivedFiles(after));
-    const removed = listArchivedFiles(before).filter((file) => !kept.has(file));
+    const removed = keepMs === null ? [] : await pruneArchive(this.#deps, Date.now() - keepMs);
+    if (removed.length === 0) return;
     onEvent({ event: 'pruned', files: removed.length, bytes: removed.reduce((sum, { bytes }) => sum + bytes, 0) });
   }
 
@@ -228,16 +236,21 @@ async function runLocked(
     onCommit: (before, after) => session?.onCommit(before, after),
   });
   const intervalMs = follow && 'capture' in source ? source.intervalMs : null;
-  const reporter = new StatusReporter(run, intervalMs, await readRunStatus(archive), (text) =>
-    store.writeDocument(STATUS_FILE, text),
-  );
+  const previous = await readRunStatus(archive);
+  const reporter = new StatusReporter(run, intervalMs, previous, (text) => store.writeDocument(STATUS_FILE, text));
   session = new BackupSession(run, store, reporter);
+  const { audit } = session;
+  const verified = (await readVerificationRecord(archive))?.results.at(-1);
+  if (verified?.outcome === 'failed' && verified.finishedMs >= (previous?.lastSuccessMs ?? 0)) audit.restart(true);
   const verification = follow
     ? startAutomaticVerification({
         archive,
         cliEntry: run.cliEntry,
         temporaryIdentity: encryption?.temporary?.identity ?? null,
-        onResult: (result) => onEvent({ event: 'verification', ...result }),
+        onResult(result) {
+          if (result.outcome === 'failed') audit.restart(true);
+          onEvent({ event: 'verification', ...result });
+        },
         signal,
       })
     : null;

@@ -68,7 +68,10 @@ export const backupMessages = {
     'The latest export lacks {n} znode that this connection may not read. | The latest export lacks {n} znodes that this connection may not read.',
   gap: 'No recovery points from {from} to {to}.',
   allGaps: 'Show {n} gap | Show all {n} gaps',
+  gapProvisional:
+    'The transactions from zxid {zxid} up to the gap can be restored, but the ensemble may have discarded them.',
   gapReasons: {
+    archiveDamaged: 'A transaction log in the archive is damaged or missing.',
     purged: 'The server had removed its transaction logs before they were copied, usually through autopurge.',
     snapshotSync: 'The server caught up from a snapshot of the leader, and never logged these transactions.',
     damaged: 'A transaction log on the server is damaged.',

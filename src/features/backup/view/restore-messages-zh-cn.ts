@@ -49,4 +49,5 @@ export const restoreTranslations: BackendTranslations<typeof restoreMessages> = 
     stepStart: '启动服务器。',
     stepNewArchive: '将恢复后的集群备份到新的归档。旧归档不能再追加新的备份，但仍可用于恢复。',
   },
+  provisionalOmitted: '未包含之后的事务，因为集群可能已将其丢弃。如需包含，请选择 zxid {zxid}',
 };

@@ -64,7 +64,9 @@ export const backupMessages: TranslationOf<typeof en.backupMessages> = {
   unreadable: '最近一次导出缺少 {n} 个该连接无权读取的节点。',
   gap: '{from} 至 {to} 之间没有恢复点。',
   allGaps: '显示全部 {n} 个缺口',
+  gapProvisional: '从 zxid {zxid} 到缺口之间的事务可以恢复，但集群可能已将其丢弃。',
   gapReasons: {
+    archiveDamaged: '归档中的事务日志已损坏或丢失。',
     purged: '事务日志在复制之前已被服务器删除，通常是 autopurge 所致。',
     snapshotSync: '服务器通过 Leader 的快照完成了同步，没有记录这些事务。',
     damaged: '服务器上的一个事务日志已损坏。',

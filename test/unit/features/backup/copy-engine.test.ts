@@ -1,8 +1,9 @@
 import { describe, expect, test } from 'vitest';
 import { createSeededRandom } from '../../../../src/core/base/random.ts';
 import { makeZxid } from '../../../../src/core/model/zxid.ts';
+import { createCaptureTarget } from '../../../../src/features/backup/core/capture-target.ts';
 import { scanSnapshot } from '../../../../src/features/backup/core/copy/snapshot-scanner.ts';
-import { applyRetention } from '../../../../src/features/backup/core/retention.ts';
+import { ArchiveHistory } from '../../../../src/features/backup/core/restore/archive-history.ts';
 import { MemoryArchive } from '../../../support/backup/memory-archive.ts';
 import { SimulatedServer } from '../../../support/backup/simulated-server.ts';
 
@@ -85,7 +86,7 @@ test('transactions are provisional until their leader has continued for two minu
   expect(await writeAfter(30_000)).toBe(makeZxid(1, 2));
 });
 
-test('a SNAP whose next zxid looks consecutive ends the window at the last committed transaction', async () => {
+test('a SNAP whose next zxid looks consecutive ends the window, and keeps its unproven transactions with a label', async () => {
   const { server, archive } = await backUpNewServer();
   server.propose(2);
   await archive.run(server.source);
@@ -93,10 +94,39 @@ test('a SNAP whose next zxid looks consecutive ends the window at the last commi
   server.write();
   await archive.run(server.source);
   expect(listWindows(archive)).toEqual([
-    [0n, makeZxid(1, 5)],
+    [0n, makeZxid(1, 7)],
     [makeZxid(2, 0), makeZxid(2, 1)],
   ]);
   expect(archive.overview.gaps).toMatchObject([{ reason: 'snapshotSync' }]);
+  server.elect('diff', 0, 0);
+  server.write();
+  await archive.run(server.source);
+  const history = new ArchiveHistory(archive.manifest, null, String);
+  expect(history.findPoint(makeZxid(1, 7)).zxid).toBe(makeZxid(1, 7));
+  expect(history.listCaveats(makeZxid(1, 6))).toMatchObject([{ key: 'backupRestore.provisional' }]);
+  expect([makeZxid(1, 5), makeZxid(2, 1)].flatMap((zxid) => history.listCaveats(zxid))).toEqual([]);
+
+  const endingInGap = new ArchiveHistory(
+    { ...archive.manifest, snapshots: archive.manifest.snapshots.slice(0, 1) },
+    null,
+    String,
+  );
+  expect(endingInGap.findPoint(null).zxid).toBe(makeZxid(1, 5));
+  expect(endingInGap.listCaveats(makeZxid(1, 5))[0]?.text).toContain('select zxid 0x100000007');
+});
+
+test.each([
+  ['its snapshot proves them', 'simulated', 2],
+  ['it is another server', 'other', 0],
+])('transactions that a source never logged are not truncated if %s', async (_name, label, kept) => {
+  const { server, archive } = await backUpNewServer();
+  server.propose(2);
+  await archive.run(server.source);
+  server.elect('snap', kept, 0);
+  server.logs[0]!.splice(5);
+  server.write();
+  await archive.run({ ...server.source, label });
+  expect(listWindows(archive)[0]).toEqual([0n, makeZxid(1, 7)]);
 });
 
 test('a damaged record is reported, and becomes a gap when the server continues in a new log', async () => {
@@ -197,11 +227,62 @@ test('retention keeps every point after the cutoff, and always the newest window
     await archive.run(server.source);
   }
   const cutoffMs = server.nowMs - 3.5 * HOUR_MS;
-  await archive.commit(applyRetention(archive.manifest, cutoffMs)!);
+  await archive.prune(cutoffMs);
   expect(listWindows(archive)).toEqual([[makeZxid(1, 10), server.lastZxid]]);
   expect(archive.overview.windows[0]?.first.timeMs).toBeLessThan(cutoffMs);
   await archive.run(server.source);
-  expect(applyRetention(archive.manifest, cutoffMs)).toBeNull();
-  await archive.commit(applyRetention(archive.manifest, Infinity)!);
+  expect(await archive.prune(cutoffMs)).toEqual([]);
+  await archive.prune(Infinity);
   expect(archive.overview.windows).toMatchObject([{ last: { zxid: server.lastZxid } }]);
+});
+
+test.each(['snapshots', 'logs'] as const)(
+  'retention keeps the older base if one of the %s of the next is damaged',
+  async (kind) => {
+    const { server, archive } = await backUpNewServer();
+    server.beginSnapshot();
+    server.write(2);
+    server.finishSnapshot();
+    server.elect('diff', 0, 0);
+    server.write();
+    await archive.run(server.source, 1);
+    const { path } = archive.manifest[kind][1]!;
+    archive.faults.set(path, 'checksum');
+    expect(await archive.prune(Infinity)).toEqual([]);
+    expect(archive.events).toEqual([{ event: 'damaged', path }]);
+    await archive.run(server.source);
+    expect(archive.events.at(-1)).toEqual({ event: 'repaired', path });
+    expect(await archive.prune(Infinity)).toMatchObject([{ zxid: 0n }]);
+  },
+);
+
+test.each(['snapshots', 'logs'] as const)(
+  'a lost file in %s that the source has purged starts a new base, until it is put back',
+  async (kind) => {
+    const { server, archive } = await backUpNewServer();
+    for (let i = 0; i < 5; i++) {
+      server.takeSnapshot();
+      server.write(2);
+    }
+    await archive.run(server.source);
+    server.purge();
+    archive.faults.set(archive.manifest[kind][0]!.path, 'size');
+    await archive.run(server.source);
+    expect(listWindows(archive).at(-1)).toEqual([server.snapshots[0]!.zxid, server.lastZxid]);
+    expect(archive.overview.gaps).toMatchObject(kind === 'logs' ? [{ reason: 'archiveDamaged' }] : []);
+    expect(await archive.prune(0)).toEqual([]);
+    archive.faults.clear();
+    await archive.run(server.source);
+    expect(listWindows(archive)).toEqual([[0n, server.lastZxid]]);
+  },
+);
+
+test('retention keeps the last intact complete export, the largest one after it, and the newest', async () => {
+  const archive = new MemoryArchive();
+  const target = createCaptureTarget('zk', archive.createDeps());
+  for (const znodes of [53, 52, 51, 2, 40, 3, 1])
+    await target.addExport('jsonl', async () => ({ znodes, unreadable: Number(znodes < 50) }));
+  archive.faults.set(archive.manifest.exports[2]!.path, 'checksum');
+  await archive.prune(Infinity);
+  expect(archive.manifest.exports.map(({ znodes }) => znodes)).toEqual([52, 40, 1]);
 });

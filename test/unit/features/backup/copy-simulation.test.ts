@@ -1,23 +1,29 @@
-/** Copies from a simulated server that changes between any two requests, into an archive that fails at any write. */
+/**
+ * Copies from a simulated server that changes or stops between any two requests, into an archive that fails at any
+ * write, loses files and is pruned.
+ */
 
 import { expect, test } from 'vitest';
 import { createSeededRandom, randomIntBelow } from '../../../../src/core/base/random.ts';
 import { UsageError, ZooError } from '../../../../src/core/model/errors.ts';
-import { applyRetention } from '../../../../src/features/backup/core/retention.ts';
+import { listArchivedFiles } from '../../../../src/features/backup/core/manifest.ts';
+import { expectNoLoss, listRestorableZxids } from '../../../support/backup/archive-invariants.ts';
 import { MemoryArchive } from '../../../support/backup/memory-archive.ts';
 import { SimulatedServer } from '../../../support/backup/simulated-server.ts';
 import { pickValueForRegularOrSoakRun } from '../../../support/soak.ts';
 
-const SEEDS = pickValueForRegularOrSoakRun({ regular: 6, soak: 600 });
+const SEEDS = Number(process.env['ZOOSCOPE_SEEDS'] ?? pickValueForRegularOrSoakRun({ regular: 12, soak: 600 }));
 
 /**
  * Checks that each window is an unbroken part of a history.
  *
  * @param history The zxids that may be offered, in order.
- * @param upTo Later recovery points are not checked.
+ * @param isCaughtUp Whether the provisional points of the newest window are checked too.
  */
-function findViolation(archive: MemoryArchive, history: readonly bigint[], upTo: bigint | null): string | null {
-  for (const { last, snapshots, logs } of archive.overview.windows) {
+function findViolation(archive: MemoryArchive, history: readonly bigint[], isCaughtUp: boolean): string | null {
+  const { windows } = archive.overview;
+  for (const { last, snapshots, logs, provisionalFromZxid } of windows) {
+    const upTo = isCaughtUp && last === windows.at(-1)?.last ? null : provisionalFromZxid;
     const end = upTo !== null && upTo <= last.zxid ? upTo - 1n : last.zxid;
     const zxids = logs.flatMap((log) => archive.readZxids(log));
     for (const { zxid, exactZxid } of snapshots) {
@@ -28,6 +34,23 @@ function findViolation(archive: MemoryArchive, history: readonly bigint[], upTo:
     }
   }
   return null;
+}
+
+function ignoreExpected(error: unknown): void {
+  if (!(error instanceof ZooError) || error.code === 'OtherEnsemble') throw error;
+}
+
+/** Runs a backup without new faults. Its success must mean that the newest transaction can be restored. */
+async function expectToCatchUp(archive: MemoryArchive, server: SimulatedServer): Promise<void> {
+  server.unwrittenBytes = 0;
+  await archive.run(server.source, 120_000);
+  const { windows, gaps } = archive.overview;
+  const zxids = [...server.history, ...server.proposals].map(({ zxid }) => zxid);
+  expect(findViolation(archive, zxids, true)).toBeNull();
+  expect(windows.at(-1)?.last.zxid).toBeGreaterThanOrEqual(server.lastZxid);
+  expect(listRestorableZxids(archive)).toContain(windows.at(-1)?.last.zxid);
+  for (const { after } of gaps.filter(({ reason }) => reason !== 'archiveDamaged'))
+    expect(archive.manifest.gaps.some(({ afterZxid }) => afterZxid >= after.zxid)).toBe(true);
 }
 
 async function simulate(seed: number): Promise<MemoryArchive> {
@@ -49,56 +72,60 @@ async function simulate(seed: number): Promise<MemoryArchive> {
     () => losesHistory && server.purge(),
   ];
   const change = (): unknown => changes[below(changes.length)]?.();
-  const listZxids = (): bigint[] => [...server.history, ...server.proposals].map(({ zxid }) => zxid);
+
   const fail = (): void => {
     if (below(25) === 0) throw new UsageError('FileFailed', 'injected');
   };
   archive.beforeWrite = fail;
-  // What counts as committed must be true at every moment, because the process can be killed at any of them.
-  archive.afterCommit = () =>
-    expect(
-      findViolation(
-        archive,
-        server.history.map(({ zxid }) => zxid),
-        archive.overview.provisionalFromZxid,
-      ),
-      `seed ${seed}`,
-    ).toBeNull();
+  let restorable = new Set<bigint>();
+  let cutoffMs = 0;
+  // The invariants must hold after every change, because the process can be killed at any moment.
+  archive.afterCommit = () => {
+    const committed = server.history.map(({ zxid }) => zxid);
+    expect(findViolation(archive, committed, false)).toBeNull();
+    const before = restorable;
+    restorable = listRestorableZxids(archive);
+    expectNoLoss(before, restorable, server, cutoffMs);
+  };
+  const damage = (): void => {
+    if (seed % 2 === 1 || below(4) > 0) return;
+    const oneIn = 1 + below(6);
+    for (const { path } of listArchivedFiles(archive.manifest))
+      if (below(oneIn) === 0) archive.faults.set(path, below(2) === 0 ? 'size' : 'checksum');
+    restorable = listRestorableZxids(archive);
+  };
   let copier = archive.createCopier(server.source, 120_000);
   for (let round = 0; round < 25; round++) {
     if (below(3) === 0) elect();
     for (let count = below(6) === 0 ? 25 : below(4); count > 0; count--) change();
     server.propose(below(3));
-    server.beforeRequest = () => (below(5) === 0 ? change() : below(4) === 0 && fail());
+    // The files of a stopped server do not change, while all recovery points leave the retention period.
+    const isStopped = below(8) === 0;
+    if (isStopped) server.nowMs += 3_600_000;
+    server.beforeRequest = () => (!isStopped && below(5) === 0 ? change() : below(4) === 0 && fail());
     if (below(3) === 0) copier = archive.createCopier(server.source, 120_000);
-    await copier.sync().catch((error: unknown) => {
-      if (!(error instanceof ZooError) || error.code === 'OtherEnsemble')
-        throw new Error(`seed ${seed}`, { cause: error });
-    });
-    const kept = below(8) === 0 ? applyRetention(archive.manifest, server.nowMs - 200_000) : null;
-    if (kept !== null) await archive.commit(kept).catch(() => undefined);
+    await copier.sync().catch(ignoreExpected);
+    damage();
+    if (isStopped || below(4) === 0)
+      await archive.prune((cutoffMs = server.nowMs - below(400_000))).catch(ignoreExpected);
+    cutoffMs = 0;
+    if (isStopped) elect();
     if (round % 5 !== 4) continue;
     server.beforeRequest = archive.beforeWrite = () => undefined;
-    server.unwrittenBytes = 0;
-    await archive
-      .run(server.source, 120_000)
-      .catch((error: unknown) => Promise.reject(new Error(`seed ${seed}`, { cause: error })));
+    await expectToCatchUp(archive, server);
     archive.beforeWrite = fail;
-    expect(findViolation(archive, listZxids(), null), `seed ${seed}`).toBeNull();
-    expect(archive.overview.windows.at(-1)?.last.zxid, `seed ${seed}`).toBeGreaterThanOrEqual(server.lastZxid);
-    if (!losesHistory) expect(archive.overview.gaps, `seed ${seed}`).toEqual([]);
-    for (const { after } of archive.overview.gaps)
-      expect(
-        archive.manifest.gaps.some(({ afterZxid }) => afterZxid >= after.zxid),
-        `seed ${seed}`,
-      ).toBe(true);
+    if (!losesHistory) expect(archive.overview.gaps).toEqual([]);
   }
   return archive;
 }
 
-test('an archive offers only the true history, and catches up after any sequence of faults', async () => {
+test('an archive offers only the true history, loses no recovery point, and catches up after any sequence of faults', async () => {
   const seen = new Set<string>();
-  for (let seed = 1; seed <= SEEDS; seed++)
-    for (const event of (await simulate(seed)).events) seen.add(event.event === 'gap' ? event.reason : event.event);
-  expect([...seen]).toEqual(expect.arrayContaining(['purged', 'snapshotSync', 'truncated']));
+  for (let seed = 1; seed <= SEEDS; seed++) {
+    const { events } = await simulate(seed).catch((cause: unknown) =>
+      Promise.reject(new Error(`seed ${seed}`, { cause })),
+    );
+    for (const event of events) seen.add(event.event === 'gap' ? event.reason : event.event);
+  }
+  expect([...seen]).toEqual(expect.arrayContaining(['purged', 'snapshotSync', 'truncated', 'damaged', 'repaired']));
 }, 600_000);

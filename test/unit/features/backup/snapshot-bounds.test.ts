@@ -7,7 +7,6 @@ import { CONFIG_NODE_PATH } from '../../../../src/core/model/znode-path.ts';
 import { makeZxid } from '../../../../src/core/model/zxid.ts';
 import { scanSnapshot } from '../../../../src/features/backup/core/copy/snapshot-scanner.ts';
 import { createManifest, type Manifest } from '../../../../src/features/backup/core/manifest.ts';
-import { applyRetention } from '../../../../src/features/backup/core/retention.ts';
 import { planArchiveRestore } from '../../../../src/features/backup/node/restore-archive.ts';
 import { ArchiveBuilder, createBody } from '../../../support/backup/archive-builder.ts';
 import { MemoryArchive } from '../../../support/backup/memory-archive.ts';
@@ -46,7 +45,7 @@ test.each([
   ['keeps the state of a source that was idle until after the cutoff', [1, 2, 30], [2, 30]],
   ['keeps the newest snapshot of a source that has stopped', [1, 2, 3], [3]],
   ['is not misled by a later snapshot with a wrong time', [1, 2, 30, 0, 31], [2, 30, 0, 31]],
-])('the retention %s', (_name, times, kept) => {
+])('the retention %s', async (_name, times, kept) => {
   const manifest: Manifest = {
     ...createManifest({ kind: 'admin', label: 'test' }, [], 0),
     snapshots: times.map((timeMs, index) => ({
@@ -54,5 +53,7 @@ test.each([
       ...{ zxid: BigInt(index), exactZxid: BigInt(index), timeMs, znodes: 0, oldestZnode: null },
     })),
   };
-  expect(applyRetention(manifest, 20)?.snapshots.map(({ timeMs }) => timeMs)).toEqual(kept);
+  const archive = Object.assign(new MemoryArchive(), { manifest });
+  await archive.prune(20);
+  expect(archive.manifest.snapshots.map(({ timeMs }) => timeMs)).toEqual(kept);
 });

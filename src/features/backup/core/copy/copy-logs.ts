@@ -4,6 +4,7 @@ import { getZxidCounter, getZxidEpoch } from '../../../../core/model/zxid.ts';
 import { formatLogFileName } from '../../../../server/log/file-names.ts';
 import { encodeLogHeader, LOG_HEADER_BYTES } from '../../../../server/log/log-format.ts';
 import type { LogPosition } from '../manifest.ts';
+import { findProvenZxidBefore } from '../recovery-windows.ts';
 import type { PendingFile } from '../store.ts';
 import {
   findKnownPosition,
@@ -126,7 +127,11 @@ class LogCopier {
       hasSkipped ||= await showsSkippedTransactions(context, file, last, true);
     const isPurged = mayHavePurgedAfter(source, last);
     const startsEpoch = getZxidEpoch(next) > getZxidEpoch(last) && getZxidCounter(next) === 1;
-    const isIntact = this.#damage === null && context.store.manifest.logs.at(-1)?.last.zxid === last;
+    const { manifest } = context.store;
+    const isIntact =
+      this.#damage === null &&
+      manifest.logs.at(-1)?.last.zxid === last &&
+      findProvenZxidBefore(manifest, last) === undefined;
     if (startsEpoch && isIntact && !hasSkipped && !isPurged) return true;
     const reason = this.#damage !== null ? 'damaged' : hasSkipped && !isPurged ? 'snapshotSync' : 'purged';
     if ((context.store.manifest.snapshots.at(-1)?.zxid ?? -1n) <= last) await closeWindow(context, source, reason);

@@ -5,7 +5,7 @@ import { getZxidCounter, getZxidEpoch } from '../../../../core/model/zxid.ts';
 import { formatSnapshotFileName } from '../../../../server/log/file-names.ts';
 import { serializeSnapshotFile } from '../../../../server/log/snapshot-writer.ts';
 import { ZkDatabase } from '../../../../server/tree/zk-database.ts';
-import type { ArchivedSnapshot, Manifest, StoredFile } from '../manifest.ts';
+import { omitDamagedFiles, type ArchivedSnapshot, type Manifest, type StoredFile } from '../manifest.ts';
 import { groupIntoChains } from '../recovery-windows.ts';
 import { withPendingFile } from '../store.ts';
 import type { CopyContext, ListedFile, SourceState } from './context.ts';
@@ -17,7 +17,7 @@ import {
   scanLog,
 } from './log-scanner.ts';
 import type { SnapshotSummary } from './snapshot-scanner.ts';
-import { readSourceSnapshot } from './source-snapshots.ts';
+import { isSameSnapshot, readSourceSnapshot } from './source-snapshots.ts';
 
 /** The root, /zookeeper and /zookeeper/quota. */
 const SYSTEM_ZNODES = 3;
@@ -144,6 +144,24 @@ export function copySnapshot(
   });
 }
 
+/** Replaces a damaged snapshot of the archive. Returns false if the source no longer has it. */
+export async function copySnapshotAgain(
+  context: CopyContext,
+  source: SourceState,
+  snapshot: ArchivedSnapshot,
+): Promise<boolean> {
+  const file = source.snapshots.find((each) => isSameSnapshot(snapshot, each));
+  if (file === undefined) return false;
+  return withPendingFile(context.store, async (pending) => {
+    const scan = await readSourceSnapshot(context, file, (bytes) => pending.write(bytes));
+    if (scan === null || typeof scan === 'string' || scan.newestZxid > snapshot.exactZxid) return false;
+    await pending.commit(file.name, (stored, manifest) =>
+      addSnapshot(manifest, { ...snapshot, ...stored, damagedMs: undefined }),
+    );
+    return true;
+  });
+}
+
 /**
  * ZooKeeper 3.4 starts without a snapshot. If its log begins with its very first transaction, this function stores the
  * empty tree that the log applies to.
@@ -151,7 +169,7 @@ export function copySnapshot(
 export async function addEmptySnapshotIfNeeded(context: CopyContext, source: SourceState): Promise<void> {
   const { store } = context;
   const [log] = store.manifest.logs;
-  const [known] = store.manifest.snapshots;
+  const [known] = omitDamagedFiles(store.manifest).snapshots;
   const isNeeded =
     known === undefined ||
     (known.zxid === 0n && store.temporaryRecipient !== null && known.temporaryRecipient !== store.temporaryRecipient);

@@ -2,7 +2,8 @@
 
 import { UsageError } from '../../../../core/model/errors.ts';
 import { backupRunErrors as errors } from '../../contract/run-errors.ts';
-import { lacksLogs, type ArchivedLog, type StoredFile } from '../manifest.ts';
+import { ArchiveAudit } from '../archive-audit.ts';
+import { isDamaged, lacksLogs, omitDamagedFiles, type ArchivedLog, type StoredFile } from '../manifest.ts';
 import { computeRecoveryOverview } from '../recovery-windows.ts';
 import type { FileSource } from '../source.ts';
 import {
@@ -14,7 +15,7 @@ import {
   type SourceState,
 } from './context.ts';
 import { copyNewTransactions, type LogCopyResult } from './copy-logs.ts';
-import { addEmptySnapshotIfNeeded, copySnapshot, selectSnapshot } from './copy-snapshots.ts';
+import { addEmptySnapshotIfNeeded, copySnapshot, copySnapshotAgain, selectSnapshot } from './copy-snapshots.ts';
 import { planCompaction, rewriteLogs } from './rewrite-logs.ts';
 import { getCachedScan } from './source-snapshots.ts';
 import { closeWindow, showsSkippedTransactions } from './withdraw.ts';
@@ -22,6 +23,7 @@ import { closeWindow, showsSkippedTransactions } from './withdraw.ts';
 export const POLL_INTERVAL_MS = 1_000;
 
 export class FileCopier {
+  readonly audit: ArchiveAudit;
   readonly #context: CopyContext;
   readonly #snapshotIntervalMs: number;
   #source: SourceState = { snapshots: [], logs: [], acceptedEpoch: null };
@@ -35,6 +37,7 @@ export class FileCopier {
 
   constructor(source: FileSource, deps: CopyDeps, snapshotIntervalMs: number) {
     this.#context = { ...deps, source, buffers: [], scans: new Map() };
+    this.audit = new ArchiveAudit(deps);
     this.#snapshotIntervalMs = snapshotIntervalMs;
     this.#wantsNewestSnapshot = deps.store.manifest.snapshots.length === 0 || deps.store.temporaryRecipient !== null;
   }
@@ -48,9 +51,15 @@ export class FileCopier {
   async sync(): Promise<boolean> {
     await this.#copyLogs();
     const isSettled = this.#logs.isComplete && (await this.#copySnapshotAhead());
+    await this.audit.run(this.#catchUp);
+    await this.#repair();
     await addEmptySnapshotIfNeeded(this.#context, this.#source);
     await this.#copySnapshots();
     await this.#rewriteLogs();
+    // A repair can make the newest point rely on files that have not been read yet.
+    const { manifest } = this.#context.store;
+    await this.audit.run();
+    if (manifest !== this.#context.store.manifest) return false;
     const { store, source } = this.#context;
     const epoch = this.#source.acceptedEpoch ?? 0;
     if (epoch > store.manifest.highestEpoch) await store.commit({ ...store.manifest, highestEpoch: epoch });
@@ -61,7 +70,8 @@ export class FileCopier {
     if (this.#source.logs.length === 0 || lacksLogs(store.manifest))
       throw new UsageError('BadDataDirectory', errors.noLogs({ source: source.label }));
     const latest = computeRecoveryOverview(store.manifest).windows.at(-1)?.last.zxid;
-    if (latest === undefined || latest < (store.manifest.logs.at(-1)?.last.zxid ?? 0n))
+    const lostZxid = store.manifest.snapshots.findLast(isDamaged)?.zxid ?? 0n;
+    if (latest === undefined || latest < lostZxid || latest < (store.manifest.logs.at(-1)?.last.zxid ?? 0n))
       throw new UsageError('SnapshotMissing', errors.noRecoveryPoint({ source: source.label }));
     return true;
   }
@@ -83,6 +93,22 @@ export class FileCopier {
     if (isRequired || this.#context.clock.monotonicMs() - this.#logsCopiedAtMs >= POLL_INTERVAL_MS)
       await this.#copyLogs();
   };
+
+  /** Copies damaged files again, as far as the source still has them. */
+  async #repair(): Promise<void> {
+    const context = this.#context;
+    for (;;) {
+      const { snapshots, logs } = context.store.manifest;
+      const file = [...snapshots, ...logs].findLast((each) => isDamaged(each) && !this.#skipped.has(each.path));
+      if (file === undefined) return;
+      const isCopied = await ('first' in file
+        ? rewriteLogs(context, [file])
+        : copySnapshotAgain(context, this.#source, file));
+      if (isCopied) context.emit({ event: 'repaired', path: file.path });
+      else this.#skipped.add(file.path);
+      await this.#catchUp();
+    }
+  }
 
   #listUsableSnapshots(): ListedFile[] {
     const { truncated } = this.#context.store.manifest;
@@ -146,7 +172,7 @@ export class FileCopier {
       const files = this.#listUsableSnapshots().filter(({ name }) => listed.has(name) && !tried.has(name));
       const base = store.manifest.snapshots.at(-1);
       const file =
-        selectSnapshot(store.manifest, files, this.#snapshotIntervalMs, this.#wantsNewestSnapshot) ??
+        selectSnapshot(omitDamagedFiles(store.manifest), files, this.#snapshotIntervalMs, this.#wantsNewestSnapshot) ??
         files.find(({ zxid }) => zxid === base?.zxid && this.#lacksTemporaryKey(base));
       if (file === undefined) break;
       tried.add(file.name);

@@ -11,7 +11,7 @@ import { findKnownPosition } from './commit-proof.ts';
 import { getNewestZxid, type CopyContext, type SourceState } from './context.ts';
 import { findLastRecordUpTo, isRecordInSource, locateArchivedRecord } from './log-scanner.ts';
 import { inspectSourceSnapshot, isSameSnapshot } from './source-snapshots.ts';
-import { closeWindow, commitCut, cutManifest } from './withdraw.ts';
+import { closeWindow, commitCut, cutManifest, findProvenZxid } from './withdraw.ts';
 
 const MAX_CLOCK_SKEW_MS = 2_000;
 
@@ -80,6 +80,10 @@ async function withdrawTruncated(
   const elections = (source.acceptedEpoch ?? 0) - getZxidEpoch(cursor.zxid);
   const hasNewLeader = elections > 0 && elections < MIN_RESTORE_EPOCH_JUMP;
   if (!hasNewLeader || keptZxid < (manifest.committed?.zxid ?? 0n)) return false;
+  // A server can also lack the transactions because it received them in a snapshot.
+  const isOtherServer = context.source.label !== manifest.source.label;
+  if (isOtherServer && source.snapshots.some(({ zxid }) => zxid >= cursor.zxid)) return false;
+  if ((await findProvenZxid(context, source, cursor.zxid)) > keptZxid) return false;
   const end = (await locateArchivedRecord(context, keptZxid)) ?? findKnownPosition(manifest, keptZxid);
   const firstZxid = manifest.logs.find(({ last }) => last.zxid > keptZxid)?.first.zxid;
   const truncated = {

@@ -1,9 +1,9 @@
-/** Withdraws transactions that were truncated, or that nothing can prove committed any more. */
+/** Withdraws transactions that were truncated, and labels those that nothing can prove committed any more. */
 
 import { getZxidCounter, getZxidEpoch } from '../../../../core/model/zxid.ts';
 import { LOG_HEADER_BYTES } from '../../../../server/log/log-format.ts';
 import type { GapReason, LogPosition, Manifest } from '../manifest.ts';
-import { computeRecoveryOverview } from '../recovery-windows.ts';
+import { listWindows } from '../recovery-windows.ts';
 import { findKnownPosition, findZxidProvenBySnapshot, markCommitted } from './commit-proof.ts';
 import { getNewestZxid, type CopyContext, type ListedFile, type SourceState } from './context.ts';
 import { locateArchivedRecord } from './log-scanner.ts';
@@ -23,7 +23,7 @@ export function cutManifest(manifest: Manifest, end: LogPosition | null): Manife
         : { ...log, last: end, contentBytes: LOG_HEADER_BYTES + end.end - log.first.start },
     );
   const cut = { ...manifest, logs, snapshots: manifest.snapshots.filter(({ exactZxid }) => !isCut(exactZxid)) };
-  const usable = new Set(computeRecoveryOverview(cut).windows.flatMap(({ snapshots }) => snapshots));
+  const usable = new Set(listWindows(cut).flatMap(({ snapshots }) => snapshots));
   return {
     ...cut,
     snapshots: cut.snapshots.filter((snapshot) => usable.has(snapshot)),
@@ -61,7 +61,7 @@ export async function showsSkippedTransactions(
 }
 
 /** Returns the newest zxid up to `last` that the source's snapshots prove committed. */
-async function findProvenZxid(context: CopyContext, source: SourceState, last: bigint): Promise<bigint> {
+export async function findProvenZxid(context: CopyContext, source: SourceState, last: bigint): Promise<bigint> {
   const epoch = getZxidEpoch(last);
   let proven = findZxidProvenBySnapshot(source, last);
   for (const file of source.snapshots.filter(({ zxid }) => zxid > last)) {
@@ -74,7 +74,25 @@ async function findProvenZxid(context: CopyContext, source: SourceState, last: b
   return proven < last ? proven : last;
 }
 
-/** Ends the current recovery window at its last committed transaction, and records the gap after it. */
+/** Keeps the provisional transactions at the end of the logs. Clients may have been told that they succeeded. */
+async function labelUnproven(context: CopyContext, source: SourceState): Promise<Manifest> {
+  let { manifest } = context.store;
+  const { unproven = [] } = manifest;
+  const end = manifest.logs.at(-1)?.last;
+  const labelledZxid = unproven.at(-1)?.lastZxid ?? 0n;
+  if (end === undefined || end.zxid <= (manifest.committed?.zxid ?? -1n) || end.zxid <= labelledZxid) return manifest;
+  const proven = await findProvenZxid(context, source, end.zxid);
+  const position = (await locateArchivedRecord(context, proven)) ?? findKnownPosition(manifest, proven);
+  if (position !== null) manifest = { ...manifest, ...markCommitted(manifest, position) };
+  const afterZxid = [proven, manifest.committed?.zxid ?? 0n].reduce((a, b) => (a > b ? a : b), 0n);
+  return {
+    ...cutManifest(manifest, end),
+    commitMarks: [],
+    ...(afterZxid < end.zxid && { unproven: [...unproven, { afterZxid, lastZxid: end.zxid }] }),
+  };
+}
+
+/** Ends the current recovery window, and records the gap after it. */
 export async function closeWindow(context: CopyContext, source: SourceState, cause: GapReason): Promise<void> {
   // A standalone server has no leader to catch up from.
   const reason = cause === 'snapshotSync' && source.acceptedEpoch === null ? 'purged' : cause;
@@ -89,19 +107,12 @@ export async function closeWindow(context: CopyContext, source: SourceState, cau
     manifest.snapshots[0].oldestZnode === null
   )
     return store.commit({ ...manifest, snapshots: [] });
-  if (last > (manifest.committed?.zxid ?? -1n)) {
-    const proven = await findProvenZxid(context, source, last);
-    if (proven > (manifest.committed?.zxid ?? -1n)) {
-      const position = (await locateArchivedRecord(context, proven)) ?? findKnownPosition(manifest, proven);
-      if (position !== null) manifest = { ...manifest, ...markCommitted(manifest, position) };
-    }
-    manifest = cutManifest(manifest, manifest.committed);
-  }
+  manifest = await labelUnproven(context, source);
   const afterZxid = getNewestZxid(manifest);
   const isNew = afterZxid >= 0n && !manifest.gaps.some((gap) => gap.afterZxid === afterZxid);
   if (isNew) manifest = { ...manifest, gaps: [...manifest.gaps, { afterZxid, reason, recordedMs: clock.wallMs() }] };
   if (manifest === store.manifest) return;
   const hadWindow = [...manifest.snapshots, ...source.snapshots].some(({ zxid }) => zxid <= afterZxid);
-  await commitCut(context, manifest);
+  await store.commit(manifest);
   if (isNew && hadWindow) emit({ event: 'gap', afterZxid, reason });
 }

@@ -7,7 +7,7 @@ import type { RecordedHistory, RecordedPoint } from '../../../data-dir/core/port
 import { restoreMessages as messages } from '../../contract/restore-messages.ts';
 import { backupRunErrors } from '../../contract/run-errors.ts';
 import { getContentName, isFileSourceKind, lacksLogs, type Manifest, type RecoveryPoint } from '../manifest.ts';
-import { computeRecoveryOverview, type RecoveryWindow } from '../recovery-windows.ts';
+import { computeRecoveryOverview, findProvenZxidBefore, type RecoveryWindow } from '../recovery-windows.ts';
 import { FOLLOWER_LAG_MS } from '../run-status.ts';
 
 export type TimeFormatter = (atMs: number) => string;
@@ -41,7 +41,6 @@ const getStartMs = ({ first, logs }: RecoveryWindow): number =>
 export class ArchiveHistory implements RecordedHistory {
   readonly #manifest: Manifest;
   readonly #windows: readonly RecoveryWindow[];
-  readonly #provisionalFromZxid: bigint | null;
   /** The time until which the newest recovery point is known to have been the source's state. */
   readonly #currentUntilMs: number;
   readonly #endsInGap: boolean;
@@ -49,10 +48,9 @@ export class ArchiveHistory implements RecordedHistory {
 
   /** @param lastSuccessMs The last time at which the archive had everything that the source offered. */
   constructor(manifest: Manifest, lastSuccessMs: number | null, formatTime: TimeFormatter) {
-    const { windows, gaps, provisionalFromZxid } = computeRecoveryOverview(manifest);
+    const { windows, gaps } = computeRecoveryOverview(manifest);
     this.#manifest = manifest;
     this.#windows = windows;
-    this.#provisionalFromZxid = provisionalFromZxid;
     this.#endsInGap = gaps.at(-1)?.before === null;
     this.#currentUntilMs = this.#endsInGap || lacksLogs(manifest) ? 0 : (lastSuccessMs ?? 0);
     this.#formatTime = formatTime;
@@ -79,7 +77,7 @@ export class ArchiveHistory implements RecordedHistory {
         isExact: window.exact,
         atMs: snapshot.timeMs,
       };
-    const found = zxid === null ? window.last.zxid : this.#findTransaction(window, zxid);
+    const found = zxid === null ? this.#findDefaultZxid(window) : this.#findTransaction(window, zxid);
     const snapshots = window.snapshots.filter((each) => each.exactZxid <= found).map(getContentName);
     return { zxid: found, snapshots, isExact: true };
   }
@@ -100,7 +98,7 @@ export class ArchiveHistory implements RecordedHistory {
   }
 
   isProvisional(zxid: bigint): boolean {
-    return this.#provisionalFromZxid !== null && zxid >= this.#provisionalFromZxid;
+    return zxid >= (this.#findWindow(zxid)?.provisionalFromZxid ?? Infinity);
   }
 
   listCaveats(zxid: bigint, requestedMs?: number): KeyedMessage[] {
@@ -112,10 +110,19 @@ export class ArchiveHistory implements RecordedHistory {
     if (isFileSourceKind(source.kind) && requestedMs !== undefined && requestedMs > newestMs + FOLLOWER_LAG_MS)
       caveats.push(messages.nothingCopiedAfter({ time: this.#formatTime(newestMs) }));
     if (this.isProvisional(zxid))
-      caveats.push(messages.provisional({ zxid: formatHexId(this.#provisionalFromZxid ?? 0n) }));
-    if (this.#endsInGap && zxid === this.#windows.at(-1)?.last.zxid)
-      caveats.push(messages.endsInGap({ zxid: formatHexId(zxid) }));
+      caveats.push(messages.provisional({ zxid: formatHexId(this.#findWindow(zxid)?.provisionalFromZxid ?? 0n) }));
+    const latest = this.#windows.at(-1);
+    if (latest === undefined || zxid < this.#findDefaultZxid(latest)) return caveats;
+    const end = { zxid: formatHexId(latest.last.zxid) };
+    if (zxid < latest.last.zxid) caveats.push(messages.provisionalOmitted(end));
+    if (this.#endsInGap) caveats.push(messages.endsInGap(end));
     return caveats;
+  }
+
+  /** The ensemble may have discarded the provisional transactions before a gap, so they must be requested. */
+  #findDefaultZxid({ first, last }: RecoveryWindow): bigint {
+    const proven = findProvenZxidBefore(this.#manifest, last.zxid) ?? last.zxid;
+    return proven > first.zxid ? proven : first.zxid;
   }
 
   /** An inexact snapshot has no single zxid. It is found by any zxid from its start to its end. */
