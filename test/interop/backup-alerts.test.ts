@@ -55,8 +55,8 @@ describeWithPrerequisites(['promtool'], 'backup alerts', () => {
     expect(page).toMatch(/^zooscope_backup_last_success_timestamp_seconds \d{10}/m);
 
     expect(await run('backup', 'verify', archive)).toMatch(/^0 /);
-    expect(await run('check', group.connectString, '--timeout', '1', ...options)).toMatch(
-      /^4 .*\nPassed\n +backup +The backup is current and has been verified \[inferred\]/s,
+    expect(await run('check', group.connectString, '--timeout', '1', '--json', ...options)).toMatch(
+      /^4 .*"point":"backup","state":"unknown"[^\n]*neither the source server nor the ensemble/s,
     );
   }, 180_000);
 });

@@ -185,7 +185,15 @@ describeWithPrerequisites(['systemd'], 'generated commands for unattended backup
     const program = join(home, '100% $afe');
     symlinkSync(process.execPath, program);
     const unit = join(home, 'zooscope-backup.service');
-    writeFileSync(unit, formatSystemdUnit({ command: [program, ...args], user: 'root', env: { A: AWKWARD_NAME } }));
+    writeFileSync(
+      unit,
+      formatSystemdUnit({
+        command: [program, ...args],
+        user: 'root',
+        directory: '/a b/100%',
+        env: { A: AWKWARD_NAME },
+      }),
+    );
     const { status, stderr } = spawnSync('systemd-analyze', ['verify', unit], { encoding: 'utf8' });
     removeTemporaryDirectory(home);
     expect([status, stderr.split('\n').filter((line) => line.includes('zooscope-backup'))]).toEqual([0, []]);

@@ -123,6 +123,7 @@ describeWithPrerequisites(['java', 'maven', 'sshd', 'kubectl', 'openssl'], 'remo
     await writeAndWait('third');
     follower.child.kill();
     expect([await follower.ended, sshd.countLogins()]).toEqual([0, 2]);
+    expect(readFileSync(join(archive, 'status.json'), 'utf8')).toContain('"sourceState":"serving"');
     expect(await readRestored(archive, '/app')).toBe('third');
   }, 120_000);
 
@@ -150,6 +151,7 @@ describeWithPrerequisites(['java', 'maven', 'sshd', 'kubectl', 'openssl'], 'remo
       run(['backup', 'restore', archive, '--to', `${archive}-warned`]),
     ]);
     expect([verified.code, restored.code]).toEqual([0, 0]);
+    expect(verified.text).toContain('NOT verified');
     expect(restored.text).toContain('not point-in-time');
     if (isSoakTestRun) expect(await readRestored(archive, '/app')).toBe(await readLive('/app'));
   }, 120_000);
@@ -162,7 +164,7 @@ describeWithPrerequisites(['java', 'maven', 'sshd', 'kubectl', 'openssl'], 'remo
       run(args, { ZOOSCOPE_AUTH_FILE: file, ZOOSCOPE_SSH_PASSWORD: 'hunter2' }),
       run([...args, '--auth', `digest:${LOGIN}`]),
     ]);
-    expect(unit.text).toContain(`run http://zk1:8080/commands --to "${process.cwd()}/a b" --keep 7d --follow\n`);
+    expect(unit.text).toContain(`run http://zk1:8080/commands --to "${process.cwd()}/a b" --keep 7d `);
     expect(unit.text).toContain(`Environment=ZOOSCOPE_AUTH_FILE=${file}\n`);
     expect([unit.code, refused.code]).toEqual([0, 2]);
     expect(unit.text + refused.text).not.toContain('hunter2');

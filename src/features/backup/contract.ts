@@ -38,7 +38,9 @@ export type ArchivePoint = v.InferOutput<typeof ArchivePoint>;
 const ArchiveVerification = v.object({
   atMs: v.number(),
   /** `checksums` means that the files are intact, but that no restore was tried. */
-  outcome: v.picklist(['restored', 'checksums', 'failed']),
+  outcome: v.picklist(['restored', 'checksums', 'incomplete', 'failed']),
+  /** The newest transaction that was restored. */
+  lastZxid: v.optional(Int64Schema),
   comparedDigests: v.boolean(),
   problem: v.nullable(MessageSchema),
 });
@@ -87,10 +89,14 @@ export const ArchiveOverview = v.object({
   isContinuous: v.optional(v.boolean()),
   /** When the archive was last known to have everything that its source had. */
   syncedMs: v.nullable(v.number()),
+  /** Whether the server whose files are copied was serving at the last attempt. */
+  sourceState: v.optional(v.picklist(['serving', 'down', 'unknown'])),
   lastError: v.nullable(MessageSchema),
   hookError: v.nullable(MessageSchema),
   /** The number of znodes that the latest export lacks, because the client may not read them. */
   unreadable: CountSchema,
+  /** The number of damaged or missing files that a run could not copy again. */
+  damagedFiles: v.optional(CountSchema),
 });
 export type ArchiveOverview = v.InferOutput<typeof ArchiveOverview>;
 

@@ -168,6 +168,8 @@ export const HealthCheckResult = v.object({
       'evidence',
       'backupStarting',
       'backupUnread',
+      'backupIdentity',
+      'backupFreshness',
     ]),
   ),
   /**
@@ -181,6 +183,8 @@ export const HealthCheckResult = v.object({
    */
   confidence: v.picklist(CONFIDENCE_LEVELS),
   findings: v.array(HealthFinding),
+  /** The backup's last verified restore, and the zxid that it reached. An export has no zxid. */
+  verified: v.optional(v.object({ atMs: v.number(), ageMs: v.number(), zxid: v.nullable(v.string()) })),
   /** Present only for the checks that forecast a limit. */
   forecasts: v.optional(v.array(Forecast)),
 });

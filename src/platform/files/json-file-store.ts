@@ -75,7 +75,11 @@ function describeJsonError(text: string, message: string): MessageText {
  *
  * @throws The file system's error, such as ENOSPC or EACCES. The old file is then unchanged.
  */
-export async function replaceFileAtomically(file: string, text: string | Uint8Array): Promise<void> {
+export async function replaceFileAtomically(
+  file: string,
+  text: string | Uint8Array,
+  beforeRename?: (temporaryFile: string) => Promise<void>,
+): Promise<void> {
   const directory = dirname(file);
   await makeDirectoryRecursive(directory, OWNER_ONLY_DIRECTORY);
   const temporaryFile = `${file}.new-${process.pid}`;
@@ -88,6 +92,7 @@ export async function replaceFileAtomically(file: string, text: string | Uint8Ar
     } finally {
       await handle.close();
     }
+    await beforeRename?.(temporaryFile);
     await renameWithRetry(temporaryFile, file);
   } catch (error) {
     // Ignore a cleanup failure, so that the original error is reported.

@@ -16,3 +16,17 @@ export function parsePeriodArgument(text: string): number {
   if (ms <= 0) throw new InvalidArgumentError('Specify a positive duration such as 30s, 15m, 6h, 7d or 2w.');
   return ms;
 }
+
+const MS_BY_UNIT_NAME = { day: 864e5, hour: 36e5, minute: 6e4 };
+
+/** Spells out the unit, as in `1 minute`. */
+export function formatPeriod(ms: number): string {
+  const [name, unitMs] = Object.entries(MS_BY_UNIT_NAME).find(([, each]) => ms % each === 0) ?? ['second', 1e3];
+  return `${ms / unitMs} ${name}${ms === unitMs ? '' : 's'}`;
+}
+
+/** Returns a warning line or an empty string. In restic, `m` means months. */
+export const describeShortRetention = (keepMs: number | null): string =>
+  keepMs === null || keepMs >= MS_BY_UNIT_NAME.hour
+    ? ''
+    : `warning: --keep is only ${formatPeriod(keepMs)}, so older recovery points are removed. For a month, write 30d\n`;

@@ -7,8 +7,8 @@ import { formatHexId } from '../../../core/model/zxid.ts';
 import { formatLocalIsoTime as formatTime } from '../../../platform/runtime/local-time.ts';
 import { isDamaged, lacksLogs, listArchivedFiles, type Manifest, type RecoveryPoint } from '../core/manifest.ts';
 import { type RecoveryGap, type RecoveryOverview } from '../core/recovery-windows.ts';
-import type { RunStatus } from '../core/run-status.ts';
-import type { VerificationRecord } from '../core/verification-record.ts';
+import { getSourceState, type RunStatus } from '../core/run-status.ts';
+import { type VerificationRecord, type VerificationResult } from '../core/verification-record.ts';
 import type { ArchiveState } from '../node/archive-documents.ts';
 import { isRunActive } from '../node/run-liveness.ts';
 
@@ -17,6 +17,12 @@ export const GAP_REASON_TEXTS: Readonly<Record<RecoveryGap['reason'], string>> =
   snapshotSync: 'the server caught up from a snapshot of the leader',
   damaged: 'a transaction log of the source is damaged',
   archiveDamaged: 'a transaction log in the archive is damaged or missing',
+};
+
+const FRESHNESS_TEXTS = {
+  serving: 'confirmed by the source server at the last success',
+  down: 'the source server is NOT SERVING, so the ensemble may have newer data',
+  unknown: "unknown after the latest recovery point. With the server's zoo.cfg as the source, a run asks the server",
 };
 
 export const formatRecoveryPoint = ({ zxid, timeMs }: RecoveryPoint): string =>
@@ -29,12 +35,25 @@ function describeRun(status: RunStatus | null, nowMs: number): string {
   return status.state === 'running' ? `no heartbeat since ${time}` : `${status.state} at ${time}`;
 }
 
+/** Says when a verification ran, and what it covered. */
+export function formatVerification({ finishedMs, outcome, replayed, problem }: VerificationResult): string {
+  const texts = {
+    verified:
+      replayed === null
+        ? 'restored the newest export at that time'
+        : `restored zxids ${formatHexId(replayed.firstZxid)} to ${formatHexId(replayed.lastZxid)}`,
+    checksumsOnly: 'checked only checksums',
+    incomplete: 'found the newest export incomplete',
+    failed: `FAILED: ${problem?.message ?? ''}`,
+  };
+  return `${formatTime(finishedMs)} ${texts[outcome]}`;
+}
+
 function describeVerification(record: VerificationRecord | null): string {
   const latest = record?.results.at(-1);
-  const verified = record?.lastVerified ? formatTime(record.lastVerified.finishedMs) : 'never';
+  const verified = record?.lastVerified ? formatVerification(record.lastVerified) : 'never';
   if (latest === undefined || latest.outcome === 'verified') return verified;
-  const outcome = latest.outcome === 'failed' ? `FAILED: ${latest.problem?.message ?? ''}` : 'checked only checksums';
-  return `${verified}; the verification at ${formatTime(latest.finishedMs)} ${outcome}`;
+  return `${verified}; the verification at ${formatVerification(latest)}`;
 }
 
 function formatSummary({ manifest, status, verification }: ArchiveState, nowMs: number): string {
@@ -42,11 +61,13 @@ function formatSummary({ manifest, status, verification }: ArchiveState, nowMs: 
   const size = formatByteSize(files.reduce((sum, { bytes }) => sum + bytes, 0));
   const encryption = manifest.recipients.length > 0 ? 'encrypted' : 'not encrypted';
   const lastSuccessMs = status?.lastSuccessMs ?? null;
+  const sourceState = getSourceState(manifest, status);
   const rows: [string, string | undefined][] = [
     ['Source', `${manifest.source.label} (${manifest.source.kind})`],
     ['Size', `${size} in ${formatCount(files.length)} ${files.length === 1 ? 'file' : 'files'}, ${encryption}`],
     ['Last run', describeRun(status, nowMs)],
     ['Last success', lastSuccessMs === null ? undefined : formatTime(lastSuccessMs)],
+    ['Freshness', sourceState && FRESHNESS_TEXTS[sourceState]],
     ['Error', status?.error?.message],
     ...files.filter(isDamaged).map(({ path }): [string, string] => ['Damaged', path]),
     ['Hook error', status?.hookError?.message],

@@ -7,16 +7,12 @@ import { toEnglish } from '../../../core/base/keyed-message.ts';
 import { toSingleLine } from '../../../core/model/display-escape.ts';
 import { formatHexId } from '../../../core/model/zxid.ts';
 import type { BackupEvent } from '../core/run-options.ts';
-import { formatRecoveryPoint, GAP_REASON_TEXTS } from './format-archive.ts';
+import { formatPeriod } from './duration.ts';
+import { formatRecoveryPoint, formatVerification, GAP_REASON_TEXTS } from './format-archive.ts';
 
 const CLEAR_LINE = '\r\x1b[K';
 /** Without a terminal, the first copy reports its progress at this interval. */
 const PROGRESS_LINE_INTERVAL_MS = 5_000;
-const VERIFICATION_TEXTS = {
-  verified: 'Verified a restore',
-  checksumsOnly: 'Verified only the checksums',
-  failed: 'Verification FAILED',
-} as const;
 
 export const formatFileCount = (files: number, bytes: number): string =>
   `${formatCount(files)} ${files === 1 ? 'file' : 'files'} (${formatByteSize(bytes)})`;
@@ -27,7 +23,7 @@ export const printJsonEvent = (event: BackupEvent): void =>
 function describeEvent(event: BackupEvent): string | null {
   switch (event.event) {
     case 'started':
-      return `Backing up ${event.source} to ${event.archive}${event.follow ? '. Press Ctrl-C to stop.' : ''}`;
+      return `Backing up ${event.source} to ${event.archive}${event.keepMs === null ? '' : `, keeping ${formatPeriod(event.keepMs)}`}${event.follow ? '. Press Ctrl-C to stop.' : ''}`;
     case 'file':
       if (event.kind === 'log') return null;
       return `Stored ${event.path} (${formatByteSize(event.bytes)})${event.kind === 'export' ? '. An export is not point-in-time.' : ''}`;
@@ -46,10 +42,11 @@ function describeEvent(event: BackupEvent): string | null {
     case 'pruned':
       return `Removed ${formatFileCount(event.files, event.bytes)} that no kept recovery point needs`;
     case 'verification':
-      return `${VERIFICATION_TEXTS[event.outcome]}${event.problem === null ? '' : `: ${event.problem.message}`}`;
+      return `Verification: ${formatVerification(event)}`;
     case 'error':
       return `error: ${toEnglish(event.message)}. Retrying.`;
     case 'warning':
+    case 'sourceDown':
     case 'hookFailed':
       return `warning: ${toEnglish(event.message)}`;
   }

@@ -11,10 +11,12 @@ import { UsageError } from '../../../core/model/errors.ts';
 import { getRunAsNodeEnv } from '../../../platform/processes/run-as-node.ts';
 import { formatBackupSource } from '../core/source-address.ts';
 import { formatCronLine, formatSystemdUnit } from '../core/unattended.ts';
+import { adaptToHost } from '../node/unattended-host.ts';
+import { describeShortRetention, parsePeriodArgument } from './duration.ts';
 import type { SourceArguments } from './source-options.ts';
 import type { GivenOption, UnattendedRequest } from './unattended-options.ts';
 
-const PATH_OPTIONS = ['--to', '--ca', '--cert', '--key', '--keytab', '--krb5-conf', '--kubeconfig'];
+const PATH_OPTIONS = ['--to', '--require-mount', '--ca', '--cert', '--key', '--keytab', '--krb5-conf', '--kubeconfig'];
 /** The variables that name a file or a program which the backup needs. Their values are not secret. */
 const INHERITED_VARIABLE_PATTERN = /^(?:ZOOSCOPE_(?:\w+_FILE|HOME|SSH|SSH_CONFIG|KUBECTL)|KUBECONFIG)$/;
 const SECRET_VARIABLE_PATTERN = /^ZOOSCOPE_(?:AUTH|\w+_PASSWORD)$/;
@@ -56,11 +58,11 @@ export function printUnattendedCommand(
     const args = options.flatMap((option) => formatOption(option, isLocal));
     // kubectl and the programs of a hook are often in folders that cron and systemd do not search.
     const needsPath = address?.kind === 'kubectl' || args.some((arg) => /^--(?:hook$|kube|connection$)/.test(arg));
-    const backup = {
+    const backup = adaptToHost({
       command: [process.execPath, files.cliEntry, 'backup', 'run', ...source, ...args],
       user: userInfo().username,
       env: selectVariables(env, needsPath),
-    };
+    });
     const text = format === 'systemd' ? formatSystemdUnit(backup) : formatCronLine(backup);
     rawOutputWriters.stdout(json ? toJsonOutputLine({ format, text }) : text);
   } catch (error) {
@@ -68,6 +70,8 @@ export function printUnattendedCommand(
     deps.stderr(`zooscope: ${error.message}\n`);
     return EXIT_USAGE;
   }
+  const keep = options.findLast(([flag]) => flag === '--keep')?.[1];
+  if (keep !== undefined) deps.stderr(describeShortRetention(parsePeriodArgument(keep)));
   for (const path of isLocal ? [address.path, ...(logDir === null ? [] : [logDir])] : [])
     if (!existsSync(path))
       deps.stderr(

@@ -11,12 +11,30 @@ import { EXIT_USAGE, getExitCodeForSignal } from '../../../app/node/exit-codes.t
 import { toSingleLine } from '../../../core/model/display-escape.ts';
 import { UsageError, ZooError } from '../../../core/model/errors.ts';
 import type { BackupEvent } from '../core/run-options.ts';
+import { previewRetention } from '../node/preview-retention.ts';
 import { runBackup } from '../node/run-backup.ts';
+import { describeShortRetention, formatPeriod } from './duration.ts';
 import { openSourceFromArguments } from './open-source.ts';
 import { createTextEventPrinter, formatFileCount, printJsonEvent } from './print-run-events.ts';
 import type { RunTask } from './run-command.ts';
 
 const EXIT_INCOMPLETE = 3;
+
+async function printDryRun({ options, json }: RunTask, { deps }: CliRunContext, signal: AbortSignal): Promise<number> {
+  const { keepMs } = options;
+  const { removed, damaged } = await previewRetention(options, signal);
+  const bytes = removed.reduce((sum, file) => sum + file.bytes, 0);
+  const paths = removed.map(({ path }) => path);
+  const lines = [
+    `Retention: ${keepMs === null ? 'unlimited' : formatPeriod(keepMs)}`,
+    ...damaged.map((path) => `Damaged or missing: ${path}`),
+    `Would remove ${formatFileCount(removed.length, bytes)}`,
+    ...paths.map((path) => `  ${path}`),
+    'Nothing was changed. A real run first copies new data, which can make more old files unnecessary.',
+  ];
+  deps.stdout(json ? toJsonOutputLine({ event: 'dryRun', keepMs, paths, bytes, damaged }) : `${lines.join('\n')}\n`);
+  return 0;
+}
 
 export async function runBackupCommand(task: RunTask, context: CliRunContext): Promise<number> {
   const { deps, files } = context;
@@ -29,7 +47,9 @@ export async function runBackupCommand(task: RunTask, context: CliRunContext): P
     if (json) printJsonEvent(event);
     else printer.print(event);
   };
+  deps.stderr(describeShortRetention(options.keepMs));
   try {
+    if (task.dryRun) return await printDryRun(task, context, signal);
     const source = await openSourceFromArguments(
       task.source,
       { ...createClientCommandDeps(context), signal },
@@ -44,6 +64,7 @@ export async function runBackupCommand(task: RunTask, context: CliRunContext): P
         `${state === 'stopped' ? 'Stopped after writing' : 'Wrote'} ${formatFileCount(result.newFiles, result.newBytes)}\n`,
       );
     if (state === 'stopped') return options.follow ? 0 : getExitCodeForSignal('SIGINT');
+    if (result.sourceState === 'down') return EXIT_INCOMPLETE;
     return result.newGaps > 0 || result.damagedFiles > 0 || result.hookFailed || result.unreadable > 0
       ? EXIT_INCOMPLETE
       : 0;

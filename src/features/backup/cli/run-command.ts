@@ -20,12 +20,16 @@ export interface RunTask {
   /** Set if the command is to be printed instead of run. */
   readonly unattended: UnattendedRequest | null;
   readonly options: BackupRunOptions;
+  readonly dryRun: boolean;
   readonly json: boolean;
 }
 
 interface RunOptions extends RawSourceOptions {
   readonly to: string;
   readonly follow?: boolean;
+  readonly dryRun?: boolean;
+  readonly requireArchive?: boolean;
+  readonly requireMount?: string;
   readonly keep?: number;
   readonly snapshotInterval?: number;
   readonly encryptTo?: string[];
@@ -48,8 +52,8 @@ ${SOURCE_HELP_TEXT}
 
 This command does not modify the server's files or znodes. An AdminServer saves each snapshot itself.
 Exit codes: 0 complete, or --follow was stopped, 1 failed, the source has no transaction logs,
-or another run is using the archive, 2 usage error, 3 complete, but with a new gap, a failed hook
-or unreadable znodes, 130 interrupted.
+or another run is using the archive, 2 usage error, 3 complete, but with a new gap, a failed hook,
+unreadable znodes, damage in the archive or a source server that is not serving, 130 interrupted.
 Documentation: docs/backups.md
 `;
 
@@ -66,7 +70,7 @@ export function addRunCommand(backup: Command, onParsed: (task: RunTask) => void
     .option('--follow', 'keep copying until stopped, and verify the archive once an hour')
     .option(
       '--keep <duration>',
-      'remove recovery points older than this, such as 7d (default: keep all)',
+      'remove recovery points older than this, such as 7d; m means minutes (default: keep all)',
       parsePeriodArgument,
     )
     .option(
@@ -74,6 +78,9 @@ export function addRunCommand(backup: Command, onParsed: (task: RunTask) => void
       "copy the server's snapshots at most this often (default: 6h)",
       parsePeriodArgument,
     )
+    .option('--dry-run', 'list the files that --keep would remove now, and change nothing')
+    .option('--require-archive', 'fail instead of creating a new archive')
+    .option('--require-mount <folder>', 'fail unless a volume is mounted at this folder', parseNonEmpty)
     .option('--log-dir <folder>', "the server's dataLogDir, if it has one", parseNonEmpty)
     .option(
       '--encrypt-to <recipient>',
@@ -96,9 +103,12 @@ export function addRunCommand(backup: Command, onParsed: (task: RunTask) => void
         verb: 'run',
         source: parseSourceArguments(source, options, env),
         unattended: getUnattendedRequest(),
+        dryRun: options.dryRun ?? false,
         json: options.json ?? false,
         options: {
           archive: options.to,
+          requireArchive: options.requireArchive,
+          requireMount: options.requireMount,
           follow: options.follow ?? false,
           keepMs: options.keep ?? null,
           snapshotIntervalMs: options.snapshotInterval ?? DEFAULT_SNAPSHOT_INTERVAL_MS,

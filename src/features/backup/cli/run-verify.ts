@@ -21,6 +21,8 @@ function formatReport(report: VerificationReport): string {
   const checksums = `The checksums of ${count(files, 'file')} (${formatByteSize(bytes)}) match.\n`;
   if (outcome === 'checksumsOnly')
     return `${checksums}The restore was NOT verified, because the archive is encrypted. Specify its age identity file with --identity.\n`;
+  if (outcome === 'incomplete')
+    return `${checksums}The restore was NOT verified, because the newest export lacks unreadable znodes. See zooscope backup list for a complete one.\n`;
   if (replayed === null)
     return `${checksums}Verified: restored ${count(bases, 'export')}. Exports are not point-in-time, and have no digests.\n`;
   const digests =
@@ -36,7 +38,8 @@ async function verifyForFollower(archive: string, { signal }: ArchiveWorkControl
   const input = createInterface({ input: process.stdin }).once('close', () => process.exit(EXIT_FAILED));
   const identity = await new Promise<string>((done) => input.once('line', done));
   const previous = (await readVerificationRecord(archive))?.results.at(-1);
-  const verifiedZxid = previous?.outcome === 'verified' ? (previous.replayed?.lastZxid ?? 0n) : null;
+  const verifiedZxid =
+    previous?.outcome === 'verified' || previous?.outcome === 'incomplete' ? (previous.replayed?.lastZxid ?? 0n) : null;
   return checkArchive(archive, { signal, automatic: { identity: identity === '' ? null : identity, verifiedZxid } });
 }
 

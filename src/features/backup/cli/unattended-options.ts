@@ -21,11 +21,16 @@ export function addUnattendedOptions(command: Command): () => UnattendedRequest 
   for (const name of command.options.map((option) => option.name()).filter((each) => each !== 'json'))
     command.on(`option:${name}`, (value?: string) => options.push([`--${name}`, value]));
   command
-    .addOption(new Option('--print-systemd', 'print a systemd unit that follows with these options, and exit'))
+    .addOption(
+      new Option('--print-systemd', 'print a systemd unit that follows with these options, and exit').conflicts(
+        'dryRun',
+      ),
+    )
     .addOption(
       new Option('--print-cron', 'print a cron line that runs this backup every hour, and exit').conflicts([
         'printSystemd',
         'interval',
+        'dryRun',
       ]),
     );
   return () => {

@@ -86,6 +86,7 @@ async function backUp(request: BackupRunRequest, signal: AbortSignal): Promise<n
   await runBackup({
     archive: setup.archive,
     follow,
+    requireArchive: request.requireArchive,
     keepMs: setup.keepDays * DAY_MS,
     snapshotIntervalMs: DEFAULT_SNAPSHOT_INTERVAL_MS,
     encryptTo: setup.recipient === '' ? [] : [setup.recipient],

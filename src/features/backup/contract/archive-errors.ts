@@ -17,4 +17,6 @@ export const backupArchiveErrors = defineMessages('backupArchive', {
   badRecipient:
     'a recipient is neither an age public key nor a file of such keys. Specify a key that begins with age1, as age-keygen prints it',
   badRecipientFile: '{file} must contain only age public keys, which begin with age1, one per line',
+  manifestRecovered:
+    "{file} is damaged or missing, so manifest.copy.json was used. A backup run repairs it. Check the archive's disk",
 });

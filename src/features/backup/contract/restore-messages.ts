@@ -60,4 +60,14 @@ export const restoreMessages = defineMessages('backupRestore', {
     'Back up the restored ensemble to a new archive. The old archive cannot receive new backups, but you can still restore from it.',
   provisionalOmitted:
     'later transactions are not included, because the ensemble may have discarded them. To include them, select zxid {zxid}',
+  epochUsed:
+    'an earlier restore has used epoch {previous}. If clients have used its result, zxids will repeat and they cannot connect. In that case, restore every server with epoch {next}',
+  epochShared:
+    'this point was recently restored to another folder, so this server also gets epoch {previous}. If you are replacing that restore instead, restore every server with epoch {next}',
+  epochRaised:
+    'an earlier restore has used epoch {previous}, so this one gets a higher epoch. Do not mix the files of the two in one ensemble',
+  restoresUnknown:
+    '{file} is damaged or cannot be read or written, so other restores may use the same epoch. Give each later restore an epoch above the one that the servers have reached',
+  stepEpoch:
+    'If the ensemble was restored before from another archive or copy, check that its old currentEpoch was below {epoch}. Otherwise, repeat this restore with a higher epoch.',
 });

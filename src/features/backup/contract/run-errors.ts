@@ -41,4 +41,12 @@ export const backupRunErrors = defineMessages('backupRun', {
   hookFailed: 'the hook failed for {file} ({status}), and will run again. The backup itself is not affected',
   hookTimeout:
     'the hook did not finish for {file} within {minutes} minutes, and will run again. The backup itself is not affected',
+  sourceDown:
+    'the server of {source} is not serving on its client port. Its files were copied, but the ensemble may have newer data. Start it, or back up another server',
+  archiveRequired: '{archive} holds no archive, so nothing was backed up. Check that its volume is mounted',
+  notMounted: 'no volume is mounted at {path}, so nothing was backed up. Mount the volume of the archive',
+  otherExports:
+    '{source} is not the ensemble or chroot of the exports in the archive, or its data was replaced. The archive is unchanged; back up to a new folder',
+  exportsUncompared:
+    'the earlier exports are from {previous}, and cannot be compared with {source}. If these are two ensembles, give each its own archive',
 });

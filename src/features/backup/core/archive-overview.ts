@@ -3,9 +3,17 @@
 import type { MessageText } from '../../../core/base/keyed-message.ts';
 import type { ArchiveOverview, ArchivePoint, ArchiveVerification, SnapshotSummary } from '../contract.ts';
 import { backupRunErrors } from '../contract/run-errors.ts';
-import { isFileSourceKind, lacksLogs, listArchivedFiles, type Manifest, type RecoveryPoint } from './manifest.ts';
+import {
+  isDamaged,
+  isFileSourceKind,
+  lacksLogs,
+  listArchivedFiles,
+  omitDamagedFiles,
+  type Manifest,
+  type RecoveryPoint,
+} from './manifest.ts';
 import { computeRecoveryOverview, type RecoveryWindow } from './recovery-windows.ts';
-import type { BackupProblem, RunStatus } from './run-status.ts';
+import { getSourceState, type BackupProblem, type RunStatus } from './run-status.ts';
 import type { VerificationRecord, VerificationResult } from './verification-record.ts';
 
 interface ArchiveDocuments {
@@ -14,7 +22,12 @@ interface ArchiveDocuments {
   readonly verification: VerificationRecord | null;
 }
 
-const OUTCOMES = { verified: 'restored', checksumsOnly: 'checksums', failed: 'failed' } as const;
+const OUTCOMES = {
+  verified: 'restored',
+  checksumsOnly: 'checksums',
+  incomplete: 'incomplete',
+  failed: 'failed',
+} as const;
 
 const toPoint = ({ zxid, timeMs }: RecoveryPoint): ArchivePoint => ({ zxid, atMs: timeMs });
 const sumBytes = (files: readonly { bytes: number }[]): number => files.reduce((sum, { bytes }) => sum + bytes, 0);
@@ -24,6 +37,7 @@ const toText = (problem: Omit<BackupProblem, 'sinceMs'> | null | undefined): Mes
 const toVerification = (result: VerificationResult): ArchiveVerification => ({
   atMs: result.finishedMs,
   outcome: OUTCOMES[result.outcome],
+  lastZxid: result.replayed?.lastZxid,
   comparedDigests: result.digestsCompared > 0,
   problem: toText(result.problem),
 });
@@ -64,7 +78,7 @@ function summarizeSnapshots(
       name: path,
       zxid,
       atMs: timeMs,
-      isUsable: snapshot === undefined || usable.has(snapshot),
+      isUsable: snapshot === undefined ? !isDamaged(file) : usable.has(snapshot),
       znodes,
       bytes,
       logBytes: estimateLogBytes(logs, snapshot?.zxid ?? 0n, snapshots[index + 1]?.zxid),
@@ -81,7 +95,7 @@ export function describeArchive(
   const { source, exports, committed } = manifest;
   const { windows, gaps, provisionalFromZxid } = computeRecoveryOverview(manifest);
   const results = listResults(verification);
-  const exportPoints = exports.map(({ timeMs }) => ({ zxid: null, atMs: timeMs }));
+  const exportPoints = omitDamagedFiles(manifest).exports.map(({ timeMs }) => ({ zxid: null, atMs: timeMs }));
   const committedMs = Math.max(committed?.timeMs ?? 0, windows.at(-1)?.first.timeMs ?? 0);
   return {
     source: source.label,
@@ -104,8 +118,10 @@ export function describeArchive(
     isBeingWritten,
     isContinuous: status?.follow === true,
     syncedMs: lacksLogs(manifest) ? null : (status?.lastSuccessMs ?? null),
+    sourceState: getSourceState(manifest, status),
     lastError: toText(status?.error) ?? (lacksLogs(manifest) ? backupRunErrors.noLogs({ source: source.label }) : null),
     hookError: toText(status?.hookError),
+    damagedFiles: listArchivedFiles(manifest).filter(isDamaged).length,
     unreadable: exports.at(-1)?.unreadable ?? 0,
   };
 }

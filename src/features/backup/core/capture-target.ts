@@ -1,9 +1,11 @@
 /** Stores the snapshots and exports of a source that has no transaction logs. */
 
+import type { ZooKeeper } from '../../../core/client/api.ts';
 import { UsageError } from '../../../core/model/errors.ts';
 import { formatHexId } from '../../../core/model/zxid.ts';
 import { formatSnapshotFileName } from '../../../server/log/file-names.ts';
 import { backupRunErrors } from '../contract/run-errors.ts';
+import { compareArchiveWithEnsemble, hasSameChroot, readArchiveFingerprint } from './archive-identity.ts';
 import type { CopyDeps } from './copy/context.ts';
 import { addSnapshot } from './copy/copy-snapshots.ts';
 import { scanSnapshot } from './copy/snapshot-scanner.ts';
@@ -11,8 +13,24 @@ import { contradictsArchive } from './same-history.ts';
 import type { CaptureTarget } from './source.ts';
 import { withPendingFile } from './store.ts';
 
-export function createCaptureTarget(label: string, { store, clock, onCopied }: CopyDeps): CaptureTarget {
+async function checkSameOrigin(source: string, client: ZooKeeper, { store, signal, emit }: CopyDeps): Promise<void> {
+  const { manifest } = store;
+  const identity = await compareArchiveWithEnsemble({ manifest }, client, signal);
+  const previous = manifest.source.label;
+  if (identity === 'other' || (identity === 'doubtful' && source !== previous) || !hasSameChroot(manifest, client))
+    throw new UsageError('OtherEnsemble', backupRunErrors.otherExports({ source }));
+  if (identity !== 'same' && source !== previous)
+    emit({ event: 'warning', message: backupRunErrors.exportsUncompared({ source, previous }) });
+}
+
+export function createCaptureTarget(label: string, deps: CopyDeps): CaptureTarget {
+  const { store, clock, onCopied } = deps;
+  let { fingerprint } = store.manifest;
   return {
+    async checkEnsemble(client) {
+      if (store.manifest.exports.length > 0) await checkSameOrigin(label, client, deps);
+      fingerprint = (await readArchiveFingerprint(client)) ?? fingerprint;
+    },
     addSnapshot: (zxid, chunks) =>
       withPendingFile(store, async (file) => {
         const name = formatSnapshotFileName(zxid);
@@ -56,6 +74,7 @@ export function createCaptureTarget(label: string, { store, clock, onCopied }: C
         const timeMs = clock.wallMs();
         await file.commit(`export.${Math.floor(timeMs / 1000)}.${extension}`, (stored, manifest) => ({
           ...manifest,
+          fingerprint,
           exports: [...manifest.exports, { ...stored, timeMs, znodes: counts.znodes, unreadable: counts.unreadable }],
         }));
       }),

@@ -93,6 +93,11 @@ const GapRecordSchema = v.object({ afterZxid: StoredZxid, reason: v.picklist(GAP
 export const BACKUP_SOURCE_KINDS = ['local', 'ssh', 'kubectl', 'admin', 'export'] as const;
 export type BackupSourceKind = (typeof BACKUP_SOURCE_KINDS)[number];
 
+const Decimal = v.pipe(v.string(), v.regex(/^-?\d{1,19}$/));
+const FingerprintSchema = v.object({ pzxid: Decimal, deletions: v.number(), znodes: v.array(RecoveryPointSchema) });
+/** An `EnsembleFingerprint` without its paths, because the manifest is never encrypted. */
+export type ArchiveFingerprint = v.InferOutput<typeof FingerprintSchema>;
+
 export const ManifestSchema = v.object({
   version: v.literal(MANIFEST_VERSION),
   createdMs: StoredTime,
@@ -110,6 +115,8 @@ export const ManifestSchema = v.object({
   snapshots: v.array(ArchivedSnapshotSchema),
   logs: v.array(ArchivedLogSchema),
   exports: v.array(ArchivedExportSchema),
+  /** Identifies the ensemble of the exports. */
+  fingerprint: v.optional(FingerprintSchema),
   gaps: v.array(GapRecordSchema),
   /** The newest transaction that is known to be committed. Later ones are provisional. */
   committed: v.nullable(LogPositionSchema),

@@ -3,6 +3,9 @@
  * a POSIX shell, dd, and the stat of GNU, BusyBox or BSD.
  */
 
+import type { HostPort } from '../../../core/model/server-address.ts';
+import { SERVER_QUERY_TIMEOUT_MS } from './source.ts';
+
 export interface RemoteFileInfo {
   readonly name: string;
   readonly bytes: number;
@@ -86,4 +89,11 @@ export function buildReadCommand(
     skip,
     maxBytes: count * blockBytes,
   };
+}
+
+/** Sends `srvr` to a server. It prints nothing and succeeds on a machine without bash or a usable `timeout`. */
+export function buildServerQueryCommand({ host, port }: HostPort): string {
+  const bash = `command timeout ${SERVER_QUERY_TIMEOUT_MS / 1000} bash -c`;
+  const script = `'exec 4<>"$0" && printf srvr >&4 && exec dd bs=1 count=4096 <&4'`;
+  return `${bash} : || exit 0; ${bash} ${script} ${quotePath(`/dev/tcp/${host}/${port}`)}`;
 }

@@ -2,6 +2,7 @@
 
 import type { MessageText } from '../../../core/base/keyed-message.ts';
 import type { GapReason, RecoveryPoint } from './manifest.ts';
+import type { RunStatus } from './run-status.ts';
 import type { VerificationResult } from './verification-record.ts';
 
 export const DEFAULT_SNAPSHOT_INTERVAL_MS = 6 * 3_600_000;
@@ -9,6 +10,10 @@ export const DEFAULT_SNAPSHOT_INTERVAL_MS = 6 * 3_600_000;
 export interface BackupRunOptions {
   /** The folder of the archive. It is created if necessary. */
   readonly archive: string;
+  /** Whether to fail instead of creating a new archive. */
+  readonly requireArchive?: boolean | undefined;
+  /** A folder at which a volume must be mounted. */
+  readonly requireMount?: string | undefined;
   readonly follow: boolean;
   /** How long recovery points are kept. Null keeps all of them. */
   readonly keepMs: number | null;
@@ -22,7 +27,13 @@ export interface BackupRunOptions {
 
 /** `backup run --json` prints each event as one line, with its messages in English. */
 export type BackupEvent =
-  | { readonly event: 'started'; readonly source: string; readonly archive: string; readonly follow: boolean }
+  | {
+      readonly event: 'started';
+      readonly source: string;
+      readonly archive: string;
+      readonly follow: boolean;
+      readonly keepMs: number | null;
+    }
   /** `bytes` counts what this run has copied. The event is sent at most four times a second. */
   | { readonly event: 'progress'; readonly file: string; readonly bytes: number }
   | {
@@ -39,7 +50,7 @@ export type BackupEvent =
   | { readonly event: 'pruned'; readonly files: number; readonly bytes: number }
   | ({ readonly event: 'verification' } & VerificationResult)
   /** After an `error`, a follower keeps trying. A repeated message is reported only once. */
-  | { readonly event: 'warning' | 'error' | 'hookFailed'; readonly message: MessageText };
+  | { readonly event: 'warning' | 'error' | 'hookFailed' | 'sourceDown'; readonly message: MessageText };
 
 export interface BackupRunResult {
   readonly state: 'finished' | 'stopped';
@@ -51,4 +62,5 @@ export interface BackupRunResult {
   /** The number of znodes that the latest export lacks, because the client may not read them. */
   readonly unreadable: number;
   readonly hookFailed: boolean;
+  readonly sourceState: RunStatus['sourceState'];
 }

@@ -2,7 +2,7 @@
 
 import * as v from 'valibot';
 import { KeyedMessageSchema } from '../../../app/contract/shapes.ts';
-import { StoredTime } from './manifest.ts';
+import { isFileSourceKind, StoredTime, type Manifest } from './manifest.ts';
 
 export const HEARTBEAT_INTERVAL_MS = 5_000;
 /** A run that has written no heartbeat for this long was killed, or cannot write to the archive. */
@@ -30,6 +30,8 @@ export const RunStatusSchema = v.object({
   heartbeatMs: StoredTime,
   /** The last time at which the archive had everything that the source offered, in this run or an earlier one. */
   lastSuccessMs: v.nullable(StoredTime),
+  /** Whether the server whose files are copied was serving. While it is down, `lastSuccessMs` does not advance. */
+  sourceState: v.optional(v.picklist(['serving', 'down', 'unknown'])),
   /** The last time at which an AdminServer may have been made to write a snapshot, even if the run then failed. */
   lastRequestMs: v.optional(StoredTime),
   /** The time between two backups of a follower whose source has no logs. */
@@ -44,11 +46,15 @@ export const RunStatusSchema = v.object({
 });
 export type RunStatus = v.InferOutput<typeof RunStatusSchema>;
 
+/** Returns undefined for exports and the AdminServer, which succeed only if the server responds. */
+export const getSourceState = ({ source }: Manifest, status: RunStatus | null): RunStatus['sourceState'] =>
+  isFileSourceKind(source.kind) ? (status?.sourceState ?? 'unknown') : undefined;
+
 /** Returns the time until which an archive is known to have had everything that its source offered. */
 export function getCurrentUntilMs(status: RunStatus | null, isActive: boolean, nowMs: number): number | null {
   if (status?.lastSuccessMs == null) return null;
   const { lastSuccessMs, follow, error } = status;
-  if (!isActive || !follow || error !== null) return lastSuccessMs;
+  if (!isActive || !follow || error !== null || status.sourceState === 'down') return lastSuccessMs;
   return Math.max(lastSuccessMs, Math.min(nowMs, lastSuccessMs + FOLLOWER_LAG_MS));
 }
 

@@ -1,6 +1,7 @@
 /** Finds the folders that hold a server's snapshots and transaction logs, on any machine. */
 
 import { UsageError } from '../../../core/model/errors.ts';
+import { parseMemberConfigLine, WILDCARD_HOSTS, type HostPort } from '../../../core/model/server-address.ts';
 import { parseJavaProperties } from '../../../server/config/java-properties.ts';
 import { backupRunErrors as errors } from '../contract/run-errors.ts';
 
@@ -16,6 +17,41 @@ export interface SourceFolders {
   readonly logs: string;
   /** True only if a zoo.cfg lists no members and the data directory has no myid. */
   readonly isStandalone?: boolean;
+  /** Finds the server's plaintext client address, as seen from its own machine. It needs a zoo.cfg. */
+  readonly findClientAddress?: () => Promise<HostPort | null>;
+}
+
+/**
+ * A relative path in a zoo.cfg starts at the server's working directory, which is unknown. It is usually the parent of
+ * the `conf` folder, as in NiFi.
+ */
+async function resolveConfiguredPath(
+  port: SourceLayoutPort,
+  config: string,
+  path: string,
+  entry = '/version-2',
+): Promise<string> {
+  if (/^(?:[a-z]:)?[\\/]/i.test(path)) return path;
+  const folder = config.replace(/[^\\/]*$/, '');
+  for (const candidate of [path, `${folder}../${path}`, folder + path])
+    if ((await port.getKind(candidate + entry).catch(() => null)) !== null) return candidate;
+  return path;
+}
+
+async function findClientAddress(port: SourceLayoutPort, config: string, myid: string): Promise<HostPort | null> {
+  const properties = parseJavaProperties(await port.readText(config));
+  let address: HostPort = {
+    host: properties.get('clientPortAddress')?.trim() ?? '',
+    port: Number(properties.get('clientPort') ?? 0),
+  };
+  const dynamicFile = properties.get('dynamicConfigFile')?.trim();
+  const members = dynamicFile
+    ? parseJavaProperties(await port.readText(await resolveConfiguredPath(port, config, dynamicFile, '')))
+    : properties;
+  const key = `server.${(await port.readText(myid)).trim()}`;
+  address = parseMemberConfigLine(`${key}=${members.get(key)?.trim() ?? ''}`)[0]?.client ?? address;
+  if (!Number.isInteger(address.port) || address.port < 1 || address.port > 65_535) return null;
+  return WILDCARD_HOSTS.has(address.host) ? { ...address, host: '127.0.0.1' } : address;
 }
 
 async function findVersionFolder(port: SourceLayoutPort, folder: string, isLogDir = false): Promise<string> {
@@ -43,18 +79,27 @@ export async function resolveSourceFolders(
   let dataDir = path;
   let dataLogDir = logDir;
   let mayHaveMembers = true;
-  if ((await port.getKind(path)) === 'file') {
+  const isConfig = (await port.getKind(path)) === 'file';
+  if (isConfig) {
     if (!/\.(?:cfg|properties|conf)$/i.test(path))
       throw new UsageError('BadDataDirectory', errors.noSourceFolder({ path }));
     const properties = parseJavaProperties(await port.readText(path));
     dataDir = properties.get('dataDir')?.trim() ?? '';
     if (dataDir === '') throw new UsageError('BadDataDirectory', errors.noDataDirSetting({ file: path }));
-    dataLogDir ??= properties.get('dataLogDir')?.trim() || null;
+    dataDir = await resolveConfiguredPath(port, path, dataDir);
+    const configured = properties.get('dataLogDir')?.trim();
+    if (configured) dataLogDir ??= await resolveConfiguredPath(port, path, configured);
     mayHaveMembers = [...properties.keys()].some((key) => key.startsWith('server.') || key === 'dynamicConfigFile');
   }
   const snapshots = await findVersionFolder(port, dataDir);
   const logs = dataLogDir === null ? snapshots : await findVersionFolder(port, dataLogDir, true);
   // Neither sign is enough alone: a copy can lack myid, and a zoo.cfg can have been written only for the backup.
   const myid = `${dataDir.replace(/(?:[\\/]version-2)?[\\/]*$/, '')}/myid`;
-  return { snapshots, logs, isStandalone: !mayHaveMembers && (await port.getKind(myid)) === null };
+  return {
+    snapshots,
+    logs,
+    isStandalone: !mayHaveMembers && (await port.getKind(myid)) === null,
+    // The backup itself does not need myid or the dynamic configuration, so they may be unreadable.
+    ...(isConfig && { findClientAddress: () => findClientAddress(port, path, myid).catch(() => null) }),
+  };
 }

@@ -4,6 +4,7 @@
  */
 
 import type { CancelSignal } from '../../../core/base/signal.ts';
+import type { ZooKeeper } from '../../../core/client/api.ts';
 import type { ByteChunks } from '../../../server/log/stream-codec.ts';
 
 export interface SourceFile {
@@ -39,11 +40,15 @@ export interface FileSource {
    *   exists.
    */
   read(name: string, offset: number, into: Uint8Array, signal: CancelSignal): Promise<number | null>;
+  /** Returns the server's reply to `srvr`, null if it does not respond, or an empty string if it cannot be asked. */
+  queryServer?(signal: CancelSignal): Promise<string | null>;
   close(): Promise<void>;
 }
 
 /** Adds one file to the archive, completely or not at all. */
 export interface CaptureTarget {
+  /** Checks each session of an export. @throws UsageError OtherEnsemble if the earlier exports have another origin. */
+  checkEnsemble(client: ZooKeeper): Promise<void>;
   /** Checks and stores an uncompressed snapshot. `zxid` is the one in the name of the server's own copy. */
   addSnapshot(zxid: bigint, chunks: ByteChunks): Promise<void>;
   /**
@@ -69,3 +74,6 @@ export interface CaptureSource {
 }
 
 export type BackupSource = FileSource | CaptureSource;
+
+/** A longer wait would delay the copying of new transactions beyond five seconds. */
+export const SERVER_QUERY_TIMEOUT_MS = 3_000;

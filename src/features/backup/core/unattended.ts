@@ -1,5 +1,6 @@
 /** Generates a systemd unit and a cron line that run `zooscope backup run` without the app. */
 
+import { encodeUtf8 } from '../../../core/base/utf8.ts';
 import { UsageError } from '../../../core/model/errors.ts';
 import { backupSourceSyntaxErrors as errors } from '../contract/source-syntax-errors.ts';
 
@@ -10,7 +11,14 @@ export interface UnattendedBackup {
   readonly user: string | null;
   /** Variables to set, such as ZOOSCOPE_AUTH_FILE. They must not contain secrets. */
   readonly env?: Readonly<Record<string, string>>;
+  /** The working directory. The backup also runs if it no longer exists. */
+  readonly directory?: string;
+  /** The folders in PATH that hold the programs which the command names. */
+  readonly programFolders?: readonly string[];
 }
+
+/** Debian's crontab rejects a command of 1,000 bytes, including its terminator. */
+const MAX_CRON_COMMAND_BYTES = 990;
 
 /**
  * Returns a unit that runs the command with `--follow`.
@@ -31,6 +39,7 @@ export function formatSystemdUnit(backup: UnattendedBackup): string {
     '[Service]',
     ...(backup.user === null ? [] : [`User=${backup.user.replaceAll('%', '%%')}`]),
     ...Object.entries(backup.env ?? {}).map(([name, value]) => `Environment=${quoteForSystemd(`${name}=${value}`)}`),
+    ...(backup.directory === undefined ? [] : [`WorkingDirectory=-${backup.directory.replaceAll('%', '%%')}/`]),
     `ExecStart=${words.join(' ')}`,
     'Restart=always',
     'RestartSec=30',
@@ -52,12 +61,31 @@ export function formatSystemdUnit(backup: UnattendedBackup): string {
  */
 export function formatCronLine(backup: UnattendedBackup, schedule = '17 * * * *'): string {
   const words = selectArguments(backup, false).map(quoteForCron);
-  const variables = Object.entries(backup.env ?? {}).map(([name, value]) => `${name}=${quoteForCron(value)}`);
-  return `${[schedule, ...variables, ...words].join(' ')} >/dev/null\n`;
+  const { directory, programFolders = [] } = backup;
+  const env = { ...backup.env };
+  const format = (): string =>
+    [
+      ...(directory === undefined ? [] : [`cd ${quoteForCron(directory)};`]),
+      ...Object.entries(env).map(([name, value]) => `${name}=${quoteForCron(value)}`),
+      ...words,
+      '>/dev/null',
+    ].join(' ');
+  const fits = (): boolean => encodeUtf8(format()).length <= MAX_CRON_COMMAND_BYTES;
+  if (fits()) return `${schedule} ${format()}\n`;
+  const folders = new Set(env['PATH']?.split(':'));
+  for (const folder of [...folders].reverse()) {
+    if (fits()) break;
+    if (!programFolders.includes(folder) && !/^(?:\/usr(?:\/local)?)?\/bin$/.test(folder)) folders.delete(folder);
+    env['PATH'] = [...folders].join(':');
+  }
+  const note = fits()
+    ? 'PATH was shortened to fit the length limit of crontab.'
+    : 'This command is too long for some crontabs. Move it into a script.';
+  return `# ${note}\n${schedule} ${format()}\n`;
 }
 
-function selectArguments({ command, user, env = {} }: UnattendedBackup, follows: boolean): string[] {
-  if ([...command, user ?? '', ...Object.values(env)].some((text) => /\p{Cc}/u.test(text)))
+function selectArguments({ command, user, directory = '', env = {} }: UnattendedBackup, follows: boolean): string[] {
+  if ([...command, user ?? '', directory, ...Object.values(env)].some((text) => /\p{Cc}/u.test(text)))
     throw new UsageError('BadOptions', errors.unattendedControlCharacter());
   if (command.some((word) => /:\/\/[^/\s]*:[^/\s]*@|password=(?!\$)/i.test(word)))
     throw new UsageError('BadOptions', errors.unattendedPassword());

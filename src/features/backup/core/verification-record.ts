@@ -6,8 +6,11 @@ import { StoredTime, StoredZxid } from './manifest.ts';
 
 export const VerificationResultSchema = v.object({
   finishedMs: StoredTime,
-  /** Only `verified` proves a restore. `checksumsOnly` is the result for an encrypted archive without a key. */
-  outcome: v.picklist(['verified', 'checksumsOnly', 'failed']),
+  /**
+   * Only `verified` proves a restore. `checksumsOnly` is the result for an encrypted archive without a key, and
+   * `incomplete` for an intact archive whose newest export lacks znodes.
+   */
+  outcome: v.picklist(['verified', 'checksumsOnly', 'incomplete', 'failed']),
   /** The range of recovery points that was restored and replayed. */
   replayed: v.nullable(v.object({ firstZxid: StoredZxid, lastZxid: StoredZxid })),
   digestsCompared: v.number(),

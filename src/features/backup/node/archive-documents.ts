@@ -4,6 +4,7 @@ import { createHash } from 'node:crypto';
 import { join } from 'node:path';
 import * as v from 'valibot';
 import { getSystemErrorCode } from '../../../core/base/error-info.ts';
+import type { KeyedMessage } from '../../../core/base/keyed-message.ts';
 import { UsageError } from '../../../core/model/errors.ts';
 import { formatJsonLine } from '../../../core/model/report-json.ts';
 import { toFileError } from '../../../platform/files/file-error.ts';
@@ -14,6 +15,7 @@ import { RunStatusSchema, type RunStatus } from '../core/run-status.ts';
 import { VerificationRecordSchema, type VerificationRecord } from '../core/verification-record.ts';
 
 export const MANIFEST_FILE = 'manifest.json';
+export const MANIFEST_COPY_FILE = 'manifest.copy.json';
 export const STATUS_FILE = 'status.json';
 export const VERIFICATION_FILE = 'verification.json';
 
@@ -57,13 +59,36 @@ async function readDocument<Output>(
   return parsed.output;
 }
 
+const matchesChecksum = ({ checksum, ...rest }: Record<string, unknown>): boolean =>
+  checksum === hashText(formatJsonLine(rest));
+
+export const readManifestFile = (file: string): Promise<Manifest | null> =>
+  readDocument(file, ManifestSchema, matchesChecksum);
+
+/** Reads the manifest, or else its copy. `problem` says why the copy was needed. Throws like `findManifest`. */
+export async function recoverManifest(
+  archive: string,
+): Promise<{ manifest: Manifest | null; problem: KeyedMessage | null }> {
+  const file = join(archive, MANIFEST_FILE);
+  const readCopy = (): Promise<Manifest | null> => readManifestFile(join(archive, MANIFEST_COPY_FILE));
+  try {
+    const manifest = await readManifestFile(file);
+    if (manifest !== null) return { manifest, problem: null };
+  } catch (error) {
+    // A flipped bit can look like a newer version, but then the checksum does not match.
+    const isIntact = await readTextFile(file)
+      .then((text) => matchesChecksum(JSON.parse(text) as Record<string, unknown>))
+      .catch(() => false);
+    const isDamaged = !isIntact && error instanceof UsageError && error.code === 'BadDataDirectory';
+    if (!isDamaged || (await readCopy().catch(() => null)) === null) throw error;
+  }
+  const manifest = await readCopy();
+  return { manifest, problem: manifest && errors.manifestRecovered({ file }) };
+}
+
 /** Returns the manifest, or null if the folder has none. Throws like `readManifest`. */
-export const findManifest = (archive: string): Promise<Manifest | null> =>
-  readDocument(
-    join(archive, MANIFEST_FILE),
-    ManifestSchema,
-    ({ checksum, ...rest }) => checksum === hashText(formatJsonLine(rest)),
-  );
+export const findManifest = async (archive: string): Promise<Manifest | null> =>
+  (await recoverManifest(archive)).manifest;
 
 /** @throws UsageError BadDataDirectory if the manifest is missing, damaged or too new, or FileFailed. */
 export async function readManifest(archive: string): Promise<Manifest> {

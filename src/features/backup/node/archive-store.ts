@@ -7,10 +7,10 @@ import { randomBytes, randomUUID } from 'node:crypto';
 import { chmod, mkdir, readdir, rm, stat, writeFile } from 'node:fs/promises';
 import { dirname, join } from 'node:path';
 import { getSystemErrorCode } from '../../../core/base/error-info.ts';
+import type { MessageText } from '../../../core/base/keyed-message.ts';
 import { UsageError } from '../../../core/model/errors.ts';
 import { syncDirectory } from '../../../platform/files/file-bytes.ts';
 import { toFileError } from '../../../platform/files/file-error.ts';
-import { replaceFileAtomically } from '../../../platform/files/json-file-store.ts';
 import { renameWithRetry } from '../../../platform/files/rename.ts';
 import { backupRunErrors as errors } from '../contract/run-errors.ts';
 import {
@@ -22,19 +22,29 @@ import {
   type StoredFile,
 } from '../core/manifest.ts';
 import { type ArchiveStore, type CheckDepth, type PendingFile } from '../core/store.ts';
-import { findManifest, formatManifest, MANIFEST_FILE, readManifest } from './archive-documents.ts';
+import {
+  findManifest,
+  formatManifest,
+  MANIFEST_COPY_FILE,
+  MANIFEST_FILE,
+  readManifest,
+  readManifestFile,
+  recoverManifest,
+} from './archive-documents.ts';
 import { LEASE_FILE, lockArchive, type ArchiveLock } from './archive-lock.ts';
+import { giveToArchiveOwner, replaceArchiveDocument } from './archive-owner.ts';
 import type { ArchiveEncryption } from './encryption.ts';
 import { isFileIntact } from './file-check.ts';
 import { createFileWriter, OWNER_ONLY_FILE } from './file-writer.ts';
 
 const OWNER_ONLY_FOLDER = 0o700;
+const MANIFEST_FILES = [MANIFEST_FILE, MANIFEST_COPY_FILE];
 const DATA_FOLDER = 'data';
 /** This file is deleted when the disk is full, so that the run can still report the error and apply the retention. */
 const RESERVE_FILE = 'reserve';
 const MIN_RESERVE_BYTES = 64 * 1024;
 const RESERVE_BYTES_PER_FILE = 1024;
-const LEFTOVER_PATTERN = /^(?:partial-[\w-]+|(?:manifest\.json|status\.json|lease)\.new-\d+)$/;
+const LEFTOVER_PATTERN = /^(?:partial-[\w-]+|(?:manifest(?:\.copy)?\.json|status\.json|lease)\.new-\d+)$/;
 /** The entries that a folder may have before it becomes an archive. */
 const HARMLESS_ENTRIES = ['lost+found', '.DS_Store', 'instance.sock', LEASE_FILE];
 
@@ -44,11 +54,11 @@ const listFolders = (manifest: Manifest): Set<string> =>
 
 async function writeWithReserve(file: string, text: string): Promise<void> {
   try {
-    await replaceFileAtomically(file, text);
+    await replaceArchiveDocument(file, text);
   } catch (error) {
     if (!['ENOSPC', 'EDQUOT'].includes(getSystemErrorCode(error))) throw error;
     await remove(join(dirname(file), RESERVE_FILE));
-    await replaceFileAtomically(file, text);
+    await replaceArchiveDocument(file, text);
   }
 }
 
@@ -77,6 +87,8 @@ function checkCompatible(manifest: Manifest, { archive, source, encryption }: Ar
 
 export class DiskArchiveStore implements ArchiveStore {
   readonly temporaryRecipient: string | null;
+  /** Why the archive was opened with the copy of its manifest. */
+  manifestProblem: MessageText | null = null;
   readonly #options: ArchiveStoreOptions;
   readonly #lock: ArchiveLock;
   #manifest: Manifest;
@@ -109,12 +121,17 @@ export class DiskArchiveStore implements ArchiveStore {
       if (!isEmpty && (await findManifest(archive)) === null)
         throw new UsageError('FileExists', errors.folderNotEmpty({ archive }));
       lock = await lockArchive(archive, writeWithReserve, options.onStop);
-      const found = await findManifest(archive);
+      await giveToArchiveOwner(archive, join(archive, 'instance.sock'));
+      const { manifest: found, problem } = await recoverManifest(archive);
       if (found !== null) checkCompatible(found, options);
       // Some network file systems have no permissions to change.
       await chmod(archive, OWNER_ONLY_FOLDER).catch(() => undefined);
       const store = new DiskArchiveStore(options, lock, found ?? createManifest(source, [], Date.now()));
       for (const name of await readdir(archive)) if (LEFTOVER_PATTERN.test(name)) await remove(join(archive, name));
+      store.manifestProblem = problem;
+      if (problem !== null) await store.#setNewerFoldersAside();
+      // On a full disk, the run must still start, because its retention may free space.
+      if (found !== null) await store.repairManifest().catch(() => undefined);
       await store.#removeUnlistedFolders();
       if (listArchivedFiles(store.manifest).length === 0) await store.commit(store.manifest);
       return store;
@@ -157,13 +174,23 @@ export class DiskArchiveStore implements ArchiveStore {
     };
     const wasInDoubt = this.#isInDoubt;
     this.#isInDoubt = true;
-    await this.writeDocument(MANIFEST_FILE, formatManifest(after));
+    const text = formatManifest(after);
+    for (const name of MANIFEST_FILES) await this.writeDocument(name, text);
     this.#isInDoubt = false;
     this.#manifest = after;
     this.#options.onCommit(before, after);
     if (wasInDoubt) return this.#removeUnlistedFolders();
     const kept = listFolders(after);
     await this.#removeFolders([...listFolders(before)].filter((folder) => !kept.has(folder)));
+  }
+
+  /** Writes the manifest and its copy again if they are damaged, missing or outdated. */
+  async repairManifest(): Promise<void> {
+    const text = formatManifest(this.#manifest);
+    for (const name of MANIFEST_FILES) {
+      const stored = await readManifestFile(join(this.#options.archive, name)).catch(() => null);
+      if (stored === null || formatManifest(stored) !== text) await this.writeDocument(name, text);
+    }
   }
 
   /** Delays deletions until `work` has ended, so that it finds the files of any manifest that it reads. */
@@ -222,6 +249,7 @@ export class DiskArchiveStore implements ArchiveStore {
     const folder = join(archive, dirname(path));
     try {
       await mkdir(folder, { recursive: true, mode: OWNER_ONLY_FOLDER });
+      await giveToArchiveOwner(archive, partial, folder, dirname(folder));
       await renameWithRetry(partial, join(archive, path));
       await Promise.all([folder, dirname(folder)].map(syncDirectory));
       await this.commit(createManifest());
@@ -236,9 +264,21 @@ export class DiskArchiveStore implements ArchiveStore {
     const file = join(this.#options.archive, RESERVE_FILE);
     const bytes = MIN_RESERVE_BYTES + RESERVE_BYTES_PER_FILE * listArchivedFiles(this.#manifest).length;
     const present = (await stat(file).catch(() => null))?.size ?? 0;
+    if (present >= bytes) return;
     // Random bytes occupy their space even on a file system that compresses.
-    if (present < bytes)
-      await writeFile(file, randomBytes(bytes + MIN_RESERVE_BYTES - present), { mode: OWNER_ONLY_FILE, flag: 'a' });
+
+    await writeFile(file, randomBytes(bytes + MIN_RESERVE_BYTES - present), { mode: OWNER_ONLY_FILE, flag: 'a' });
+    await giveToArchiveOwner(this.#options.archive, file);
+  }
+
+  /** An older release does not update the copy of the manifest, so the files that the copy lacks may hold good data. */
+  async #setNewerFoldersAside(): Promise<void> {
+    const data = join(this.#options.archive, DATA_FOLDER);
+    for (const name of await readdir(data).catch(() => [])) {
+      if (!/^\d{10}$/.test(name) || Number(name) <= this.#manifest.serial) continue;
+      await renameWithRetry(join(data, name), join(data, `${name}.unlisted-${Date.now()}`));
+      this.#serial = Math.max(this.#serial, Number(name));
+    }
   }
 
   async #removeUnlistedFolders(): Promise<void> {

@@ -3,10 +3,14 @@
 import { open, readdir, readFile, stat } from 'node:fs/promises';
 import { join, resolve } from 'node:path';
 import { getSystemErrorCode } from '../../../core/base/error-info.ts';
+import { sendFourLetterCommand } from '../../../core/client/four-letter.ts';
 import { toFileError } from '../../../platform/files/file-error.ts';
 import { readTextFile } from '../../../platform/files/text-files.ts';
+import { createNodeTcpTransport } from '../../../platform/network/node-transport.ts';
+import { nodeJsClock } from '../../../platform/runtime/node-clock.ts';
+import { cryptoRandomGenerator } from '../../../platform/runtime/node-random.ts';
 import { resolveSourceFolders, type SourceFolders, type SourceLayoutPort } from '../core/source-layout.ts';
-import type { FileSource, SourceFile } from '../core/source.ts';
+import { SERVER_QUERY_TIMEOUT_MS, type FileSource, type SourceFile } from '../core/source.ts';
 
 /** A server without autopurge has thousands of old files, which would otherwise be examined every second. */
 const FINISHED_AFTER_MS = 3_600_000;
@@ -69,11 +73,12 @@ export function createLocalSource(path: string, logDir: string | null): FileSour
   let folders: SourceFolders = { snapshots: label, logs: label };
   let known = new Map<string, SourceFile>();
   let listings = 0;
+  const findFolders = () => resolveSourceFolders(localLayout, label, logDir === null ? null : resolve(logDir));
   return {
     kind: 'local',
     label,
     async list() {
-      folders = await resolveSourceFolders(localLayout, label, logDir === null ? null : resolve(logDir));
+      folders = await findFolders();
       const files = [
         ...(await listFolder(folders.logs, 'log.', known)),
         ...(await listFolder(folders.snapshots, 'snapshot.', known)),
@@ -87,6 +92,13 @@ export function createLocalSource(path: string, logDir: string | null): FileSour
     read(name, offset, into) {
       const file = join(name.startsWith('log.') ? folders.logs : folders.snapshots, name);
       return unlessMissing(file, readInto(file, offset, into));
+    },
+    async queryServer(signal) {
+      const address = await (await findFolders()).findClientAddress?.();
+      if (address == null) return '';
+      const transport = createNodeTcpTransport({ random: cryptoRandomGenerator });
+      const options = { signal, timeoutMs: SERVER_QUERY_TIMEOUT_MS };
+      return sendFourLetterCommand(transport, nodeJsClock, address, 'srvr', options).catch(() => null);
     },
     close: () => Promise.resolve(),
   };

@@ -13,6 +13,7 @@ import { createArchiveEncryption } from './encryption.ts';
 import { generateKeyFile } from './generate-key.ts';
 import { setArchiveIdentityFile } from './register-archive-format.ts';
 import { isRunActive } from './run-liveness.ts';
+import { adaptToHost } from './unattended-host.ts';
 import { createWorkerRunner } from './worker-process.ts';
 
 export const createBackupPlatform = ({
@@ -28,6 +29,7 @@ export const createBackupPlatform = ({
     env: { ...serverEnv, ZOOSCOPE_HOME: dataDirectory },
     searchPath: process.env['PATH'] ?? '',
   }),
+  adaptToHost,
   // An open archive is named after its folder, and the suffix distinguishes its tabs from those of the connection.
   suggestArchive: (name) =>
     join(homedir(), 'zooscope-backups', `${name.replace(/[^\p{L}\p{N}]+/gu, '-').slice(0, 60)}-archive`),

@@ -1,6 +1,7 @@
 /** Restores a recovery point of an archive as the data directory of a server. */
 
 import { readdir } from 'node:fs/promises';
+import { hostname } from 'node:os';
 import { basename, join, resolve } from 'node:path';
 import { getSystemErrorCode } from '../../../core/base/error-info.ts';
 import type { MessageText } from '../../../core/base/keyed-message.ts';
@@ -23,11 +24,14 @@ import { restoreMessages } from '../contract/restore-messages.ts';
 import type { StoredFile } from '../core/manifest.ts';
 import { ArchiveHistory } from '../core/restore/archive-history.ts';
 import { dropSessions, listEphemeralPaths, readMemberLines, resetConfigZnode } from '../core/restore/prepare-tree.ts';
-import { chooseRestoreEpoch, DamagedArchiveError, listRemainingSteps } from '../core/restore/restore-plan.ts';
+import { chooseRestoreEpoch } from '../core/restore/restore-epoch.ts';
+import { DamagedArchiveError, listRemainingSteps } from '../core/restore/restore-plan.ts';
 import type { RestorePlan, RestoreResult } from '../core/restore/restore-plan.ts';
+import { recoverManifest } from './archive-documents.ts';
 import { openArchiveFileSet } from './archive-file-set.ts';
 import { findChecksumProblem } from './archive-files.ts';
 import type { ArchiveReader } from './archive-reader.ts';
+import { readRestoreRecords, recordRestore } from './restore-records.ts';
 
 export interface RestoreOptions {
   /** The recovery point. The default is the newest one. */
@@ -82,12 +86,15 @@ async function readRecoveryPoint(archive: string, { at, identityFile, epoch, sig
   }
 }
 
-async function prepareRestore(archive: string, options: RestoreOptions) {
+async function prepareRestore(archive: string, options: RestoreOptions, target: string | null = null) {
   const { at, keepSessions = false, signal } = options;
   const { replayed, manifest, problems, history } = await readRecoveryPoint(archive, options);
   const { zxid, atMs, horizon, database } = replayed;
   const highestEpoch = Math.max(manifest.highestEpoch, getZxidEpoch(zxid), getZxidEpoch(horizon));
-  const epoch = options.epoch ?? chooseRestoreEpoch(highestEpoch);
+  const earlier = await readRestoreRecords(archive);
+  const request = { atMs: Date.now(), zxid, keepSessions, target };
+  const { epoch, warnings } = chooseRestoreEpoch(highestEpoch, earlier.records, request, options.epoch);
+  const { problem: manifestProblem } = await recoverManifest(archive);
   throwIfEpochTooLow(epoch, highestEpoch);
   const isExport = manifest.exports.length > 0;
   const exact = replayed.precision === 'exact' && !isExport;
@@ -113,10 +120,13 @@ async function prepareRestore(archive: string, options: RestoreOptions) {
       ...(history?.listCaveats(zxid, at !== undefined && 'atMs' in at ? at.atMs : undefined) ?? []),
       ...(exact || isExport ? [] : [restoreMessages.inexact()]),
       ...(keepSessions ? [restoreMessages.keptSessions()] : []),
+      ...warnings,
+      ...earlier.warnings,
+      ...(manifestProblem === null ? [] : [manifestProblem]),
       ...problems.map((problem) => restoreMessages.bypassed({ problem })),
     ],
   };
-  return { plan, replayed };
+  return { plan, replayed, record: { ...request, epoch } };
 }
 
 /** Describes what `restoreArchive` would write, without writing. It throws the same errors about the archive. */
@@ -160,7 +170,7 @@ export async function restoreArchive(
 ): Promise<RestoreResult> {
   const folder = resolve(options.to);
   await checkTarget(archive, folder);
-  const { plan, replayed } = await prepareRestore(archive, options);
+  const { plan, replayed, record } = await prepareRestore(archive, options, `${hostname()}:${folder}`);
   const files = [...createDataDirFilesAtEpoch(replayed, plan.epoch, plan.highestEpoch)];
   // A server may have been started while the tree was rebuilt.
   await checkTarget(archive, folder);
@@ -176,6 +186,7 @@ export async function restoreArchive(
   const directory = join(folder, 'version-2');
   return {
     ...plan,
+    warnings: [...plan.warnings, ...(await recordRestore(archive, record))],
     directory,
     files: files.map(([name]) => basename(name)),
     steps: listRemainingSteps(plan, directory),

@@ -23,7 +23,9 @@ import { DiskArchiveStore } from './archive-store.ts';
 import { startAutomaticVerification } from './automatic-verification.ts';
 import { createArchiveEncryption, type ArchiveEncryption } from './encryption.ts';
 import { HookRunner } from './hook-runner.ts';
+import { SourceFreshness } from './source-freshness.ts';
 import { StatusReporter } from './status-reporter.ts';
+import { checkArchiveVolume } from './unattended-host.ts';
 
 export interface BackupRunDeps {
   /** The run closes the source. */
@@ -62,7 +64,10 @@ async function checkBeforeStart({ archive, source, signal, follow }: BackupRun):
 }
 
 class BackupSession {
-  readonly audit: ArchiveAudit;
+  readonly #freshness: SourceFreshness | undefined;
+  #needsFullAudit = false;
+  #isSourceDown = false;
+  readonly #audit: ArchiveAudit;
   readonly #deps: CopyDeps;
   readonly #pass: () => Promise<boolean>;
   readonly #run: BackupRun;
@@ -78,16 +83,18 @@ class BackupSession {
     this.#run = run;
     this.#store = store;
     this.#reporter = reporter;
+    if (store.manifestProblem !== null) this.#totals.damagedFiles++;
     this.#deps = this.#createDeps();
     const { source, snapshotIntervalMs, keepMs } = run;
     if ('capture' in source) {
-      this.audit = new ArchiveAudit(this.#deps);
+      this.#audit = new ArchiveAudit(this.#deps);
       this.#pass = () => this.#capture(source, createCaptureTarget(source.label, this.#deps));
     } else {
       // Logs can be removed only up to a snapshot, so a short retention needs more snapshots.
       const copier = new FileCopier(source, this.#deps, Math.min(snapshotIntervalMs, keepMs ?? Infinity));
-      this.audit = copier.audit;
-      this.#pass = () => copier.sync();
+      this.#audit = copier.audit;
+      const freshness = (this.#freshness = new SourceFreshness(source, this.#deps));
+      this.#pass = () => freshness.observe(() => copier.sync());
     }
     this.#hooks =
       run.hook === null
@@ -120,6 +127,11 @@ class BackupSession {
     void this.#hooks?.runPending();
   }
 
+  /** After a failed verification, the next pass checks every file. */
+  requestFullAudit(): void {
+    this.#needsFullAudit = true;
+  }
+
   /** Repeats passes until a single run is complete, or a follower is stopped. */
   async copy(onSynced: () => void): Promise<void> {
     const { source, follow, signal } = this.#run;
@@ -128,6 +140,11 @@ class BackupSession {
       if (delayMs > 0) await cancellableSleep(clock, delayMs, signal);
       const startedMs = clock.monotonicMs();
       try {
+        if (this.#needsFullAudit) {
+          this.#needsFullAudit = false;
+          this.#audit.restart(true);
+          await this.#store.repairManifest();
+        }
         const isSettled: boolean = await this.#pass().catch(async (error: unknown) => {
           // The retention may be what frees a full disk. A source that is refused or unreachable removes nothing.
           if (error instanceof UsageError && error.code === 'FileFailed') await this.#prune();
@@ -160,7 +177,12 @@ class BackupSession {
   }
 
   getResult(state: BackupRunResult['state']): BackupRunResult {
-    return { state, ...this.#totals, hookFailed: this.#reporter.status.hookError !== null };
+    return {
+      state,
+      ...this.#totals,
+      sourceState: this.#freshness?.state,
+      hookFailed: this.#reporter.status.hookError !== null,
+    };
   }
 
   #createDeps(): CopyDeps {
@@ -195,7 +217,7 @@ class BackupSession {
     if (source.minIntervalMs > 0) await this.#reporter.recordRequest(Date.now());
     try {
       await source.capture({ ...target, addSnapshot }, this.#run.signal);
-      await this.audit.run();
+      await this.#audit.run();
       return true;
     } catch (error) {
       if (!attempt.hasSnapshot && error instanceof ZooError && error.retrySafe)
@@ -212,7 +234,13 @@ class BackupSession {
   }
 
   #reportSuccess(onSynced: () => void): void {
-    this.#reporter.recordSuccess();
+    const { source, onEvent } = this.#run;
+    const { logs, snapshots } = this.#store.manifest;
+    const state = this.#freshness?.state;
+    this.#reporter.recordSuccess(state, Math.max(logs.at(-1)?.last.timeMs ?? 0, snapshots.at(-1)?.timeMs ?? 0));
+    if (state === 'down' && !this.#isSourceDown)
+      onEvent({ event: 'sourceDown', message: errors.sourceDown({ source: source.label }) });
+    this.#isSourceDown = state === 'down';
     onSynced();
     if (this.#synced === this.#store.manifest) return;
     this.#synced = this.#store.manifest;
@@ -239,16 +267,16 @@ async function runLocked(
   const previous = await readRunStatus(archive);
   const reporter = new StatusReporter(run, intervalMs, previous, (text) => store.writeDocument(STATUS_FILE, text));
   session = new BackupSession(run, store, reporter);
-  const { audit } = session;
   const verified = (await readVerificationRecord(archive))?.results.at(-1);
-  if (verified?.outcome === 'failed' && verified.finishedMs >= (previous?.lastSuccessMs ?? 0)) audit.restart(true);
+  if (verified?.outcome === 'failed' && verified.finishedMs >= (previous?.lastSuccessMs ?? 0))
+    session.requestFullAudit();
   const verification = follow
     ? startAutomaticVerification({
         archive,
         cliEntry: run.cliEntry,
         temporaryIdentity: encryption?.temporary?.identity ?? null,
         onResult(result) {
-          if (result.outcome === 'failed') audit.restart(true);
+          if (result.outcome === 'failed') session.requestFullAudit();
           onEvent({ event: 'verification', ...result });
         },
         signal,
@@ -256,7 +284,8 @@ async function runLocked(
     : null;
   let state: 'finished' | 'stopped' | 'failed' = 'failed';
   try {
-    onEvent({ event: 'started', source: source.label, archive, follow });
+    onEvent({ event: 'started', source: source.label, archive, follow, keepMs: run.keepMs });
+    if (store.manifestProblem !== null) onEvent({ event: 'warning', message: store.manifestProblem });
     if (store.hasFilesWithOldKeys) onEvent({ event: 'warning', message: errors.keysChanged({ archive }) });
     await session.copy(() => verification?.request());
     await session.waitForHooks();
@@ -287,6 +316,7 @@ export async function runBackup(options: BackupRun): Promise<BackupRunResult> {
   const run = { ...options, archive: resolve(options.archive), signal: stopping.signal };
   try {
     const encryption = await createArchiveEncryption(run.encryptTo, run.follow);
+    await checkArchiveVolume(run);
     await checkBeforeStart(run);
     return await runLocked(run, encryption, () => stopping.abort());
   } finally {

@@ -31,6 +31,7 @@ export class StatusReporter {
       startedMs: now,
       heartbeatMs: now,
       lastSuccessMs: previous?.lastSuccessMs ?? null,
+      sourceState: previous?.sourceState,
       lastRequestMs: previous?.lastRequestMs,
       intervalMs,
       snapshotIntervalMs: run.snapshotIntervalMs,
@@ -59,11 +60,15 @@ export class StatusReporter {
     await this.#writing;
   }
 
-  recordSuccess(): void {
-    const isFirst = (this.#status.lastSuccessMs ?? 0) < this.#status.startedMs;
-    this.update({ lastSuccessMs: Date.now() });
+  /** @param newestMs The time of the newest recovery point. A server that is down was still serving then. */
+  recordSuccess(sourceState: RunStatus['sourceState'], newestMs: number): void {
+    const before = this.#status;
+    const previousMs = before.lastSuccessMs ?? 0;
+    const lastSuccessMs = Math.min(Date.now(), sourceState === 'down' ? Math.max(previousMs, newestMs) : Infinity);
+    this.update({ lastSuccessMs, sourceState });
     this.setProblem('error', null);
-    if (isFirst) this.#flush();
+    const isFirst = previousMs < before.startedMs && lastSuccessMs > previousMs;
+    if (isFirst || sourceState !== before.sourceState) this.#flush();
   }
 
   /** @returns Whether the message differs from the previous one of this run. */

@@ -1,11 +1,10 @@
 /** Writes verification.json. */
 
-import { chown, stat } from 'node:fs/promises';
 import { join, resolve } from 'node:path';
 import { formatJsonLine } from '../../../core/model/report-json.ts';
-import { replaceFileAtomically } from '../../../platform/files/json-file-store.ts';
 import type { VerificationRecord, VerificationResult } from '../core/verification-record.ts';
 import { readVerificationRecord, VERIFICATION_FILE } from './archive-documents.ts';
+import { replaceArchiveDocument } from './archive-owner.ts';
 
 const MAX_RESULTS = 48;
 
@@ -17,10 +16,7 @@ export async function updateVerificationRecord(
   const record = (await readVerificationRecord(archive)) ?? { version: 1, results: [], lastVerified: null };
   const file = join(resolve(archive), VERIFICATION_FILE);
   try {
-    await replaceFileAtomically(file, `${formatJsonLine(change(record))}\n`);
-    // After `sudo zooscope backup verify`, the owner of the archive must still be able to read the file.
-    const { uid, gid } = await stat(archive);
-    if (process.getuid?.() === 0) await chown(file, uid, gid);
+    await replaceArchiveDocument(file, `${formatJsonLine(change(record))}\n`);
     return true;
   } catch {
     return false;

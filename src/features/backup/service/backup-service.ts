@@ -10,15 +10,15 @@ import {
 } from '../../../app/service/shell/documents.ts';
 import { UsageError } from '../../../core/model/errors.ts';
 import { LOCAL_ENSEMBLE_SERVICE_KEY } from '../../local-ensemble/service/local-ensemble-service.ts';
-import { BackupSetup } from '../contract.ts';
+import { BackupSetup, type BackupTask } from '../contract.ts';
 import { backupSetupErrors as errors } from '../contract/setup-errors.ts';
 import { clearUnusedFields, suggestSetup, toRunArguments, toSourceAddress } from '../core/setup.ts';
 import { formatCronLine, formatSystemdUnit } from '../core/unattended.ts';
 import type { BackupArchiveLocator } from './backup-service-key.ts';
 import { BackupTasks } from './backup-tasks.ts';
-import type { BackupPlatform } from './ports.ts';
+import { type BackupPlatform, type BackupWorkerOptions } from './ports.ts';
 
-type StoredSetups = { setups: (BackupSetup & { profileId: string })[] };
+type StoredSetups = { setups: (BackupSetup & { profileId: string; following?: boolean | undefined })[] };
 
 /**
  * The format of backups.json. The set-ups are not part of the saved connections, because a set-up holds a shell command,
@@ -27,7 +27,9 @@ type StoredSetups = { setups: (BackupSetup & { profileId: string })[] };
 export const BACKUP_SETUPS_DOCUMENT: StoredDocumentSpec<StoredSetups> = {
   title: errors.title(),
   version: 1,
-  schema: v.object({ setups: v.array(v.object({ profileId: v.string(), ...BackupSetup.entries })) }),
+  schema: v.object({
+    setups: v.array(v.object({ profileId: v.string(), ...BackupSetup.entries, following: v.optional(v.boolean()) })),
+  }),
   empty: { setups: [] },
 };
 
@@ -83,6 +85,37 @@ export class BackupService implements BackupArchiveLocator {
   }
 
   async start(profileId: string, follow: boolean): Promise<void> {
+    const { archive, work } = await this.#prepareRun(profileId, follow, false);
+    this.tasks.start({ archive, kind: follow ? 'follow' : 'once' }, work);
+    if (follow) await this.#setFollowing(archive, true);
+  }
+
+  /** Stops a task for the user. Unlike after quitting, a continuous backup then does not resume. */
+  async stop(task: Pick<BackupTask, 'archive' | 'kind'>): Promise<void> {
+    await Promise.all([this.tasks.stop(task), task.kind === 'follow' && this.#setFollowing(task.archive, false)]);
+  }
+
+  /** Starts the continuous backups that were running when the app ended. One that cannot start is listed as failed. */
+  async resume(): Promise<void> {
+    if (this.#platform === undefined) return;
+    for (const { profileId, archive, following } of (await this.#document.get()).setups) {
+      if (following !== true) continue;
+      this.tasks.start({ archive, kind: 'follow' }, async (options) => {
+        const { work } = await this.#prepareRun(profileId, true, true);
+        if (!options.signal.aborted) await work(options);
+      });
+    }
+  }
+
+  async #setFollowing(archive: string, following: boolean): Promise<void> {
+    await this.#document.update(({ setups }) => ({
+      setups: setups.map((each) =>
+        each.archive === archive && each.kind !== 'external' ? { ...each, following } : each,
+      ),
+    }));
+  }
+
+  async #prepareRun(profileId: string, follow: boolean, requireArchive: boolean) {
     const { profile, setup, source } = await this.#getSource(profileId);
     const { name, access, juteMaxBuffer } = profile;
     const { credentials = [], accessSecrets = {} } =
@@ -92,15 +125,15 @@ export class BackupService implements BackupArchiveLocator {
       setup,
       source,
       follow,
+      requireArchive,
       route,
       credentials,
       juteMaxBuffer,
       dataDirectory: this.platform.dataDirectory,
     };
     const ask = this.#app.questions.createPrompter(name);
-    this.tasks.start({ archive: setup.archive, kind: follow ? 'follow' : 'once' }, (options) =>
-      this.platform.runWorker('run', request, { ...options, ask }),
-    );
+    const work = (options: BackupWorkerOptions) => this.platform.runWorker('run', request, { ...options, ask });
+    return { archive: setup.archive, work };
   }
 
   async formatUnattended(profileId: string): Promise<CommandResult<'backup.unattended'>> {
@@ -108,11 +141,11 @@ export class BackupService implements BackupArchiveLocator {
     const launcher = this.platform.getLauncher();
     // kubectl and the programs of a hook are often in folders that cron and systemd do not search.
     const needsPath = setup.hook !== '' || source.kind === 'kubectl' || profile.access.kubernetes !== undefined;
-    const backup = {
+    const backup = this.platform.adaptToHost({
       user: launcher.user,
       command: [...launcher.command, ...toRunArguments(setup, source, profile)],
       env: { ...launcher.env, ...(needsPath && { PATH: launcher.searchPath }) },
-    };
+    });
     // A cron line runs once per call, so its schedule replaces the interval.
     const hours = Math.min(24, Math.ceil(setup.intervalMinutes / 60));
     const isScheduled = (source.kind === 'admin' || source.kind === 'export') && hours > 1;
@@ -125,7 +158,7 @@ export class BackupService implements BackupArchiveLocator {
   async #find(profileId: string): Promise<BackupSetup | null> {
     const stored = (await this.#document.get()).setups.find((setup) => setup.profileId === profileId);
     if (stored === undefined) return null;
-    const { profileId: _profileId, ...setup } = stored;
+    const { profileId: _profileId, following: _following, ...setup } = stored;
     return setup;
   }
 

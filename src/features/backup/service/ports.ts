@@ -19,6 +19,7 @@ export interface BackupRunRequest {
   readonly setup: BackupSetup;
   readonly source: BackupSourceAddress;
   readonly follow: boolean;
+  readonly requireArchive: boolean;
   readonly route: Pick<RouteSettings, 'name' | 'access' | 'secrets'>;
   readonly credentials: readonly AuthCredentials[];
   readonly juteMaxBuffer: number;
@@ -46,6 +47,8 @@ export interface BackupPlatform {
   readonly dataDirectory: string;
   /** Returns the command that starts `zooscope` without the app, and the app's PATH. */
   getLauncher(): UnattendedBackup & { readonly searchPath: string };
+  /** Adds the working directory, and the guard against an unmounted volume. */
+  adaptToHost(backup: UnattendedBackup): UnattendedBackup;
   suggestArchive(connectionName: string): string;
   getLocalDataDir(ensembleDirectory: string): string;
   /** @throws UsageError BadFileName if the path is not absolute. */

@@ -15,12 +15,12 @@ export function createBackupFeature(platform: BackupPlatform | undefined): Backe
       const service = new BackupService(app, platform);
       const { tasks } = service;
       app.registry.provide(BACKUP_SERVICE_KEY, service);
-      app.hooks.onShutdown('beforeConnections', () => tasks.stopAll());
+      const logFailure = (error: unknown): void => app.ports.logger.log('warn', getErrorMessage(error));
+      const resumed = service.resume().catch(logFailure);
+      app.hooks.onShutdown('beforeConnections', () => resumed.then(() => tasks.stopAll()));
       app.profiles.changed.on(({ before, now }) => {
         if (now !== null) return;
-        service
-          .setSetup(before.id, null)
-          .catch((error: unknown) => app.ports.logger.log('warn', getErrorMessage(error)));
+        service.setSetup(before.id, null).catch(logFailure);
       });
       const toPath = (path: string): string => service.platform.normalizePath(path);
       const toPaths = ({ archive, identityFile }: { archive: string; identityFile: string }) => ({
@@ -48,7 +48,7 @@ export function createBackupFeature(platform: BackupPlatform | undefined): Backe
           );
           return null;
         },
-        'backup.stop': (task) => tasks.stop(task).then(() => null),
+        'backup.stop': (task) => service.stop(task).then(() => null),
         'backup.unlock'(request) {
           const { archive, identityFile } = toPaths(request);
           if (identityFile !== '') service.platform.unlock(archive, identityFile);

@@ -17,6 +17,8 @@ const verifiedFigure = computed(() => {
   const value = restored ? formatDayAndTime(restored.atMs, nowMs) : t('backup.figures.never');
   const last = overview.verifications.at(-1);
   if (last?.outcome === 'failed') return { value, icon: CircleAlert, tone: 'danger', note: t('backup.figures.failed') };
+  if (last?.outcome === 'incomplete')
+    return { value, icon: TriangleAlert, tone: 'warning', note: t('backup.verified.incomplete') };
   if (restored === undefined)
     return {
       value,
@@ -25,7 +27,8 @@ const verifiedFigure = computed(() => {
       note: t(last ? 'backup.figures.checksums' : 'backup.figures.untested'),
     };
   const proof = restored.comparedDigests ? 'digest' : 'noDigest';
-  return { value, icon: CircleCheck, tone: 'success', note: t(`backup.figures.${proof}`) };
+  const scope = restored.lastZxid === undefined ? '' : `${t('common.comma')}zxid ${formatHexId(restored.lastZxid)}`;
+  return { value, icon: CircleCheck, tone: 'success', note: t(`backup.figures.${proof}`) + scope };
 });
 
 const figures = computed(() => {

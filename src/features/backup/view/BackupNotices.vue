@@ -69,6 +69,9 @@ const stop = ({ archive, kind }: BackupTask): Promise<unknown> =>
     <BackupNotice v-if="overview?.hookError" tone="warning" :title="t('backup.warning')">{{
       cause(overview.hookError)
     }}</BackupNotice>
+    <BackupNotice v-if="overview?.damagedFiles" tone="danger">{{
+      count('backup.damagedFiles', overview.damagedFiles)
+    }}</BackupNotice>
     <BackupNotice v-if="overview?.unreadable" tone="warning">{{
       count('backup.unreadable', overview.unreadable)
     }}</BackupNotice>

@@ -12,6 +12,7 @@ const ICONS = {
   following: CircleCheck,
   once: CircleCheck,
   external: CircleCheck,
+  sourceDown: TriangleAlert,
   stopped: CirclePause,
   followingStopped: TriangleAlert,
 } as const;
@@ -28,6 +29,7 @@ const state = computed(() => {
   if (isUnreadable) return 'unknown';
   const isRunning = ownRun !== undefined || overview?.isBeingWritten === true;
   if (overview?.lastError != null) return isRunning ? 'failing' : 'failed';
+  if (overview?.sourceState === 'down' && (isRunning || overview.isContinuous !== true)) return 'sourceDown';
   if (ownRun !== undefined) return ownRun === 'follow' ? 'following' : 'once';
   if (isRunning) return 'external';
   return overview?.isContinuous === true ? 'followingStopped' : 'stopped';
@@ -58,6 +60,7 @@ svg {
   color: var(--danger);
 }
 
+.sourceDown,
 .followingStopped {
   color: var(--warning);
 }

@@ -95,6 +95,9 @@ watch(overview, (current) => {
       <span v-if="overview?.syncedMs && !isLocked">{{
         t('backup.lastBackup', { time: format.shortTime(overview.syncedMs, loaded?.atMs ?? 0) })
       }}</span>
+      <span v-if="overview?.sourceState === 'unknown'" :title="t('backup.freshnessHint')">{{
+        t('backup.freshnessUnknown')
+      }}</span>
       <template v-if="setup && canBackUp">
         <span>{{ count('backup.retention', setup.keepDays) }}</span>
         <span

@@ -17,5 +17,6 @@ export const backupArchiveTranslations: BackendTranslations<typeof backupArchive
     badIdentityFile: '{file} 不是 age 私钥文件，其中必须有一行以 AGE-SECRET-KEY- 开头',
     badRecipient: '接收方既不是 age 公钥，也不是公钥文件。请指定 age-keygen 输出的以 age1 开头的公钥',
     badRecipientFile: '{file} 只能包含以 age1 开头的 age 公钥，每行一个',
+    manifestRecovered: '{file} 已损坏或丢失，已改用 manifest.copy.json。运行备份即可修复。请检查归档所在的磁盘',
   },
 };

@@ -15,6 +15,10 @@ export const backupMessages = {
   source: 'Source: {source}',
   retention: 'Retention {n} day | Retention {n} days',
   lastBackup: 'Last backup {time}',
+  freshnessUnknown: 'Freshness unknown',
+  freshnessHint:
+    'The files of a stopped server look like those of an idle one. With its zoo.cfg as the source, Zooscope asks the server.',
+  damagedFiles: '{n} file in the archive is damaged or missing. | {n} files in the archive are damaged or missing.',
   today: 'Today {time}',
   snapshots: 'Snapshots',
   exports: 'Exports',
@@ -37,7 +41,8 @@ export const backupMessages = {
     once: 'A backup is running.',
     external: 'Another process is writing this archive.',
     stopped: 'No backup is running.',
-    followingStopped: 'Continuous backup is stopped. It does not resume when Zooscope starts.',
+    followingStopped: 'Continuous backup is stopped.',
+    sourceDown: 'The source server is not serving. Newer changes may be missing.',
   },
   working: {
     copy: 'Backing up, {size} copied',
@@ -54,6 +59,7 @@ export const backupMessages = {
   warning: 'Warning:',
   lastError: 'The last attempt failed:',
   verified: {
+    incomplete: 'The latest export is incomplete',
     restored: 'The archive is intact, and the test restore succeeded',
     checksums: 'The checksums match. No restore was tested.',
     failed: 'Verification failed on {time}:',
@@ -128,7 +134,7 @@ export const backupMessages = {
     checksums: 'Checksums checked {time}',
     failed: 'Failed {time}',
     unverified: 'Not verified',
-    incomplete: 'Its transaction logs are incomplete',
+    incomplete: 'Damaged, or its logs are incomplete',
     action: 'Action',
     browse: 'Browse',
     browseNamed: 'Browse at {time}',

@@ -48,6 +48,15 @@ export const restoreTranslations: BackendTranslations<typeof restoreMessages> = 
       '备份不会设置集群成员。请确认每台服务器的 zoo.cfg 或动态配置文件列出了相同的成员。归档中记录的成员为：{members}。',
     stepStart: '启动服务器。',
     stepNewArchive: '将恢复后的集群备份到新的归档。旧归档不能再追加新的备份，但仍可用于恢复。',
+    provisionalOmitted: '未包含之后的事务，因为集群可能已将其丢弃。如需包含，请选择 zxid {zxid}',
+    epochUsed:
+      '之前的恢复已使用 epoch {previous}。如果客户端使用过其结果，zxid 将会重复，客户端也将无法连接。此时请用 epoch {next} 恢复每台服务器',
+    epochShared:
+      '该恢复点最近已恢复到另一个文件夹，因此本服务器同样使用 epoch {previous}。如果要取代那次恢复，请用 epoch {next} 恢复每台服务器',
+    epochRaised: '之前的恢复已使用 epoch {previous}，因此本次使用更高的 epoch。请勿在同一集群中混用两次恢复的文件',
+    restoresUnknown:
+      '{file} 已损坏或无法读写，其他恢复可能使用相同的 epoch。请为之后的每次恢复指定高于服务器当前值的 epoch',
+    stepEpoch:
+      '如果集群曾从其他归档或副本恢复过，请确认其原有的 currentEpoch 低于 {epoch}，否则请用更高的 epoch 重新恢复。',
   },
-  provisionalOmitted: '未包含之后的事务，因为集群可能已将其丢弃。如需包含，请选择 zxid {zxid}',
 };

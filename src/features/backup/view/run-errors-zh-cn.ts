@@ -38,5 +38,11 @@ export const backupRunTranslations: BackendTranslations<typeof backupRunErrors> 
     tooSoon: '距上次请求 {source} 的时间过短。为保护服务器，请在 {seconds} 秒后重试',
     hookFailed: '钩子处理 {file} 失败（{status}），稍后将再次运行。备份本身不受影响',
     hookTimeout: '钩子未能在 {minutes} 分钟内处理完 {file}，稍后将再次运行。备份本身不受影响',
+    sourceDown:
+      '{source} 对应的服务器未在客户端端口上提供服务。其文件已复制，但集群可能有更新的数据。请启动该服务器，或改为备份其他服务器',
+    archiveRequired: '{archive} 中没有归档，因此未进行备份。请检查其所在的卷是否已挂载',
+    notMounted: '{path} 上未挂载任何卷，因此未进行备份。请挂载归档所在的卷',
+    otherExports: '{source} 与归档中的导出不属于同一集群或 chroot，或其数据已被替换。归档未被修改，请备份到新文件夹',
+    exportsUncompared: '之前的导出来自 {previous}，无法与 {source} 比对。如果它们是两个集群，请为其分别使用独立的归档',
   },
 };

@@ -28,7 +28,7 @@ export interface HealthCheckCommandDeps {
 }
 
 const formatCheckResultJson = (
-  { point, state, confidence, reason, needs, findings, forecasts }: HealthCheckResult,
+  { point, state, confidence, reason, needs, findings, forecasts, verified }: HealthCheckResult,
   atMs: number,
 ): string =>
   toJsonOutputLine({
@@ -36,6 +36,7 @@ const formatCheckResultJson = (
     state,
     severity: state === 'fine' || state === 'unknown' ? null : SEVERITY_BY_TONE[state],
     confidence,
+    verified,
     checks: HEALTH_CHECK_TITLES[point as HealthCheckName],
     reason: reason === undefined ? null : formatUnknownCheckReason(reason, needs),
     source: findings[0] === undefined ? getHealthCheckDocsUrl(point) : getFindingDocsUrl(point, findings[0]),

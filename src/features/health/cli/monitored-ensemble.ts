@@ -20,7 +20,7 @@ import type { MonitoringCommandSender } from '../../../app/service/ports.ts';
 import type { ServerQueryDeps } from '../../../app/service/server-queries/server-queries.ts';
 import { createCancelSource } from '../../../core/tasks/cancel.ts';
 import type { CliEnsembleConnection } from '../../../app/cli/ensemble-connection.ts';
-import { readArchiveState } from '../../backup/node/archive-documents.ts';
+import { readComparableArchive } from '../../backup/node/comparable-archive.ts';
 import type { HealthCommandOptions } from './command.ts';
 
 export class MonitoredEnsemble implements HealthMonitorTarget {
@@ -58,7 +58,7 @@ export class MonitoredEnsemble implements HealthMonitorTarget {
     this.readOnly = profile?.readOnly ?? false;
     this.lacksLogin = ensemble.lacksLogin ?? false;
     this.packetBytesMax = juteMaxbuffer ?? ensemble.requestBytesMax;
-    this.backup = { findArchive: () => Promise.resolve(backup ?? null), readDocuments: readArchiveState };
+    this.backup = { findArchive: () => Promise.resolve(backup ?? null), readDocuments: readComparableArchive };
     this.client = this.#countRequests(ensemble.client);
     this.serverQueries = {
       ...serverQueries,

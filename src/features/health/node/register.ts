@@ -2,13 +2,13 @@ import { join } from 'node:path';
 import { registerNodeFeature } from '../../../app/node/features.ts';
 import { createHealthFeature } from '../service/register.ts';
 import { createLogFolderOnDisk } from '../../../platform/transfer/log-folder.ts';
-import { readArchiveState } from '../../backup/node/archive-documents.ts';
+import { readComparableArchive } from '../../backup/node/comparable-archive.ts';
 import { createNodeJsAlertSender } from './alert-sender.ts';
 
 registerNodeFeature(({ dataDirectory }) =>
   createHealthFeature({
     folder: createLogFolderOnDisk(join(dataDirectory, 'health')),
     messenger: createNodeJsAlertSender(dataDirectory),
-    readBackup: readArchiveState,
+    readBackup: readComparableArchive,
   }),
 );

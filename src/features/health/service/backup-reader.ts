@@ -4,8 +4,12 @@ import type { ClusterStatus } from '../../../app/contract/cluster.ts';
 import type { Clock } from '../../../core/base/clock.ts';
 import { getErrorText } from '../../../core/base/keyed-message.ts';
 import type { CancelSignal } from '../../../core/base/signal.ts';
-import { getZxidCounter } from '../../../core/model/zxid.ts';
+import type { ZooKeeper } from '../../../core/client/api.ts';
+import { getZxidCounter, getZxidEpoch } from '../../../core/model/zxid.ts';
 import { cancellableSleep, withTimeout } from '../../../core/tasks/cancel.ts';
+import { compareArchiveWithEnsemble, type ArchiveIdentity } from '../../backup/core/archive-identity.ts';
+import type { Manifest } from '../../backup/core/manifest.ts';
+import { MIN_RESTORE_EPOCH_JUMP } from '../../backup/core/same-history.ts';
 import type { TransactionTime } from '../core/forecasts/growth-series.ts';
 import { healthErrors } from '../core/messages/errors.ts';
 import {
@@ -14,10 +18,13 @@ import {
   MAX_FOLLOW_DELAY_MS,
   type BackupReading,
 } from '../core/rules/backup-findings.ts';
-import { MS_PER_SECOND } from '../core/units.ts';
-import type { MonitoredBackup } from './monitor-target.ts';
+import { MS_PER_MINUTE, MS_PER_SECOND } from '../core/units.ts';
+import { isClientConnected, type MonitoredBackup } from './monitor-target.ts';
 
 const READ_TIMEOUT_SECONDS = 10;
+const COMPARISON_INTERVAL_MS = 10 * MS_PER_MINUTE;
+/** The archive is read after the leader's zxid, and its times are from another clock. */
+const CLOCK_TOLERANCE_MS = 10 * MS_PER_MINUTE;
 const CATCH_UP_POLL_MS = 500;
 const MAX_REMEMBERED_TRANSACTIONS = 500;
 
@@ -31,15 +38,30 @@ function findLatestZxid({ servers, isKeeper }: ClusterStatus): bigint {
   return isKeeper === true ? -1n : zxids.reduce((latest, zxid) => (zxid > latest ? zxid : latest), -1n);
 }
 
+/** A restored or cloned ensemble has the archive's znodes, but its zxid is too far ahead, or behind. */
+function contradictsLeader(
+  { highestEpoch, committed, snapshots }: Manifest,
+  leader: TransactionTime | undefined,
+): boolean {
+  if (leader === undefined || snapshots.length === 0) return false;
+  if (getZxidEpoch(leader.zxid) - highestEpoch >= MIN_RESTORE_EPOCH_JUMP) return true;
+  return committed !== null && committed.zxid > leader.zxid && committed.timeMs < leader.atMs - CLOCK_TOLERANCE_MS;
+}
+
 export class BackupArchiveReader {
   /** The ensemble's zxids at earlier polls, as long as the archive lacks them. */
   #committed: TransactionTime[] = [];
   /** A read that hangs, as on a lost network drive, is awaited again instead of being repeated. */
   readonly #runningReads = new Map<string, Promise<ArchiveRead>>();
+  #comparison: { key: string; atMs: number; identity: ArchiveIdentity | undefined } | undefined;
+  /** The latest zxid of the ensemble's leader. */
+  #leader: TransactionTime | undefined;
 
   /** Notes the transaction that the ensemble has reached. */
   observe(status: ClusterStatus): void {
     const zxid = findLatestZxid(status);
+    const leaderZxid = status.servers.find(({ role }) => role === 'leader' || role === 'standalone')?.zxid;
+    if (leaderZxid != null && status.isKeeper !== true) this.#leader = { zxid: leaderZxid, atMs: status.atMs };
     // An ensemble that was wiped or replaced starts again with lower zxids.
     if (zxid >= 0n && status.servers.some(({ role }) => role === 'leader' || role === 'standalone'))
       this.#committed = this.#committed.filter((each) => each.zxid <= zxid);
@@ -71,6 +93,32 @@ export class BackupArchiveReader {
     const newest = read.documents === null ? -1n : getNewestArchivedZxid(read.documents.manifest);
     this.#committed = this.#committed.filter(({ zxid }) => zxid > newest);
     return { ...read, archive, atMs: clock.wallMs(), committed: [...this.#committed] };
+  }
+
+  /** Adds whether the archive belongs to the ensemble. The last result remains valid while the session is down. */
+  async identify(
+    reading: BackupReading | null,
+    client: ZooKeeper,
+    clock: Clock,
+    signal: CancelSignal,
+  ): Promise<BackupReading | null> {
+    if (reading?.documents == null) return reading;
+    const { documents, archive, atMs } = reading;
+    const key = `${archive} ${documents.manifest.createdMs}`;
+    if (this.#comparison?.key !== key) this.#comparison = { key, atMs: -Infinity, identity: undefined };
+    const comparison = this.#comparison;
+    if (isClientConnected(client) && atMs - comparison.atMs >= COMPARISON_INTERVAL_MS) {
+      comparison.atMs = atMs;
+      const compare = (limit: CancelSignal) =>
+        compareArchiveWithEnsemble(documents, client, limit).catch(() => undefined);
+      comparison.identity =
+        (await withTimeout(clock, READ_TIMEOUT_SECONDS * MS_PER_SECOND, signal, compare, undefined)) ??
+        comparison.identity;
+    }
+    return {
+      ...reading,
+      identity: contradictsLeader(documents.manifest, this.#leader) ? 'other' : comparison.identity,
+    };
   }
 
   /** Like `read`, but gives a continuous backup its allowed delay to copy the observed transactions. */

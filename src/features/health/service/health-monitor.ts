@@ -86,13 +86,14 @@ export class HealthMonitor {
    * @throws CancelledError after `close`.
    */
   async processPoll(rawStatus: ClusterStatus): Promise<HealthPollResult> {
-    const { serverQueries, packetBytesMax, backup, inLab = false, stopped = false } = this.#target();
+    const { client, serverQueries, packetBytesMax, backup, inLab = false, stopped = false } = this.#target();
     const backgroundChecks = this.#backgroundChecks;
     for (const each of rawStatus.servers)
       if (mayHaveRestarted(each, this.#last?.status.servers ?? [])) serverQueries.refused.delete(each.server);
     const status = await addAdminServerMetrics(serverQueries, rawStatus, this.#cancel.signal);
     this.#backupReader.observe(status);
-    const backupReading = await this.#backupReader.read(backup, serverQueries.clock, this.#cancel.signal);
+    const archive = await this.#backupReader.read(backup, serverQueries.clock, this.#cancel.signal);
+    const backupReading = await this.#backupReader.identify(archive, client, serverQueries.clock, this.#cancel.signal);
     throwIfCancelled(this.#cancel.signal);
     const { health, states } = deriveEnsembleStatus(toEnsemblePollResult(status, undefined));
     const serving = status.servers.filter(({ reach }) => reach === 'up').map(({ server }) => server);

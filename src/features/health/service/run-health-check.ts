@@ -139,14 +139,14 @@ const toScanDeps = (
 });
 
 async function readBackup(
-  { backup, serverQueries }: HealthMonitorTarget,
+  { backup, client, serverQueries: { clock } }: HealthMonitorTarget,
   status: ClusterStatus,
   scan: GrowthScanResult | null,
   signal: CancelSignal,
 ): Promise<HealthCheckInput['backup']> {
   const reader = new BackupArchiveReader();
   reader.observe(status);
-  const reading = await reader.readWhenCaughtUp(backup, serverQueries.clock, signal);
+  const reading = await reader.identify(await reader.readWhenCaughtUp(backup, clock, signal), client, clock, signal);
   // The last single run ended before this check began, so only the times in stats can show what that run has missed.
   return reading?.documents?.status?.follow === false ? { ...reading, committed: scan?.transactions ?? [] } : reading;
 }

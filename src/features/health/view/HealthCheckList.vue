@@ -34,7 +34,7 @@ const { connectionId, name, servers } = defineProps<{
 }>();
 const { t, count } = useText();
 const toRegionLabel = useRegionLabel();
-const { time, dateTime } = useFormat();
+const { time, dateTime, span } = useFormat();
 const healthStore = useHealthStore();
 const running = shallowRef<AbortController | null>(null);
 const failure = shallowRef<Failure | null>(null);
@@ -46,6 +46,8 @@ const getChecksInState = (checkState: string): HealthCheckReport['points'] =>
 const formatter: HealthReportFormatter = {
   heading: (state) => t(`health.headings.${state}`),
   point: (point) => t(`health.points.${point}`),
+  verified: (title, { ageMs, zxid }) =>
+    t(`health.verifiedRestore.${zxid === null ? 'export' : 'zxid'}`, { title, zxid: zxid ?? '', age: span(ageMs) }),
   notKnown: (point, reason, needs) => t('health.notKnown', { point, reason: t(`health.reasons.${reason}`, { needs }) }),
   confidence: formatConfidenceLabelSuffix,
   finding: (finding) => localizeHealthFinding(finding, servers),

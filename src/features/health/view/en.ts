@@ -4,7 +4,11 @@ import { HEALTH_FINDING_TEXTS } from '../core/messages/findings.ts';
 import { FORECAST_TEXTS } from '../core/messages/forecasts.ts';
 import { KEEPER_FINDING_TEXT_OVERRIDES } from '../core/messages/keeper-findings.ts';
 import { HEALTH_METRIC_LABELS } from '../core/messages/metrics.ts';
-import { HEALTH_CHECK_TITLES, HEALTH_CHECK_UNKNOWN_REASON_TEXTS } from '../core/messages/health-checks.ts';
+import {
+  HEALTH_CHECK_TITLES,
+  HEALTH_CHECK_UNKNOWN_REASON_TEXTS,
+  VERIFIED_RESTORE_TEXTS,
+} from '../core/messages/health-checks.ts';
 import { RULE_SYNTAX_ERROR_TEXTS } from '../core/messages/rule-syntax.ts';
 import { HEALTH_REPORT_HEADINGS } from '../core/messages/format-findings.ts';
 
@@ -22,6 +26,7 @@ export const healthMessages = {
     confirmed: 'Confirmed',
   },
   metrics: HEALTH_METRIC_LABELS,
+  verifiedRestore: VERIFIED_RESTORE_TEXTS,
   points: HEALTH_CHECK_TITLES,
   notKnown: 'Cannot verify that {point}: {reason}',
   reasons: HEALTH_CHECK_UNKNOWN_REASON_TEXTS,

@@ -39,6 +39,7 @@ export const healthMessages: TranslationOf<typeof en> = {
     errors: { name: '错误数', unit: '启动以来累计' },
     processor: { name: 'CPU', unit: '占单核的比例' },
   },
+  verifiedRestore: { zxid: '{title}（{age}前恢复至 zxid {zxid}）', export: '{title}（{age}前恢复了一份导出）' },
   points: {
     leader: '集群有且只有一个 Leader',
     down: '连接字符串中的服务器全部在线',
@@ -94,6 +95,8 @@ export const healthMessages: TranslationOf<typeof en> = {
     advisories: '内置的安全公告列表未涵盖此版本，请查看 zookeeper.apache.org/security.html',
     evidence: '增长不规律，或测量时间还不够长',
     backupStarting: '备份尚未完成首次复制和验证',
+    backupIdentity: '当前集群中不存在用于识别该归档的节点，归档可能属于另一个集群',
+    backupFreshness: '源服务器和集群均未确认没有更新的数据',
     backupUnread: '归档不存在或无法读取',
   },
   problems: {

@@ -28,3 +28,9 @@ it.each([
 it.each(['', '12', '25:00', '2026-02-30', 'soon', 'yesterday noon'])('parseTimeInput rejects "%s"', (input) => {
   expect(parseTimeInput(input, NOW, berlinOffsetMinutes)).toBeNull();
 });
+
+it.each(['14:05 UTC', '14:05:00+00', '14:05 Z', '22:05 UTC+08', '10:35-0330'])('%s is in the named zone', (time) => {
+  const atMs = Date.UTC(2026, 0, 31, 14, 5);
+  expect(parseTimeInput(`2026-01-31 ${time}`, NOW, berlinOffsetMinutes)).toBe(atMs);
+  expect(parseTimeInput(time, atMs + 1, berlinOffsetMinutes)).toBe(atMs);
+});

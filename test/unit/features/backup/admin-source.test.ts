@@ -44,7 +44,9 @@ async function capture(
     stored = `${zxid} `;
     for await (const chunk of chunks) stored += Buffer.from(chunk).toString();
   };
-  await source.capture({ addSnapshot, addExport: () => Promise.resolve() }, signal).finally(() => source.close());
+  await source
+    .capture({ addSnapshot, addExport: () => Promise.resolve(), checkEnsemble: () => Promise.resolve() }, signal)
+    .finally(() => source.close());
   return stored;
 }
 

@@ -132,7 +132,7 @@ test.each([
         readdirSync(archive)
           .filter((name) => name !== 'reserve')
           .sort(),
-      ).toEqual(['data', 'manifest.json', 'status.json']);
+      ).toEqual(['data', 'manifest.copy.json', 'manifest.json', 'status.json']);
     }
     expect(changes).toBeGreaterThan(50);
   },
@@ -228,7 +228,14 @@ test('a manifest is refused if it was changed, is newer, or names a file outside
     [escaping, 'is damaged'],
     ['null', 'is damaged'],
   ] as const) {
-    writeFileSync(join(archive, 'manifest.json'), changed);
+    for (const name of ['manifest.json', 'manifest.copy.json']) writeFileSync(join(archive, name), changed);
     await expect(backUp()).rejects.toThrow(problem);
   }
+});
+
+test('the copy does not replace an intact manifest of a newer version', async () => {
+  server.write(1);
+  await backUp();
+  writeFileSync(join(archive, 'manifest.json'), formatManifest({ ...(await readManifest(archive)), version: 2 as 1 }));
+  await expect(backUp()).rejects.toThrow('newer Zooscope');
 });

@@ -18,15 +18,16 @@ import {
 const STORED = JSON.parse(
   readFileSync(new URL('../../../vectors/stored/fc0e6815/backups.json', import.meta.url), 'utf8'),
 ) as { schema: number; setups: (BackupSetup & { profileId: string })[] };
-const { profileId: _profileId, ...SETUP } = STORED.setups[0]!;
+const { profileId: STORED_PROFILE_ID, ...SETUP } = STORED.setups[0]!;
 
-async function createApp() {
+function startApp(backups = createMemoryDocumentStore(), profiles = createMemoryDocumentStore()) {
   const running = new Set<BackupRunRequest>();
   const unused = () => expect.unreachable();
   const backup: BackupPlatform = {
     dataDirectory: '/home',
     getLauncher: () => ({ command: ['zooscope'], user: 'ann', searchPath: '/bin' }),
     suggestArchive: (name) => `/backups/${name}`,
+    adaptToHost: (command) => command,
     normalizePath: (path) => path,
     getLocalDataDir: unused,
     checkRecipient: unused,
@@ -41,16 +42,20 @@ async function createApp() {
       throw new CancelledError();
     },
   };
-  const backups = createMemoryDocumentStore();
-  const app = createServiceHarness({ backup, stores: { backups } });
+  return { app: createServiceHarness({ backup, stores: { backups, profiles } }), backups, profiles, running };
+}
+
+async function createApp() {
+  const { app, backups, profiles, running } = startApp();
   const { id: profileId } = await app.call('profiles.save', createProfileDraft({ name: 'orders' }));
-  return { app, backups, profileId, running };
+  return { app, backups, profileId, profiles, running };
 }
 
 test('the stored sample opens, and is written back unchanged', async () => {
-  const { app, backups, profileId } = await createApp();
+  const { backups, profiles, profileId } = await createApp();
   const value = { ...STORED, setups: [{ ...SETUP, profileId }] };
   backups.stored = { kind: 'document', value };
+  const { app } = startApp(backups, profiles);
   expect((await app.call('backup.getSetup', { profileId })).saved).toEqual(SETUP);
   await app.call('backup.setSetup', { profileId, setup: SETUP });
   expect([backups.saves, backups.stored]).toEqual([1, { kind: 'document', value }]);
@@ -115,4 +120,21 @@ test('a failed task stays listed until it is dismissed', async () => {
   );
   await app.call('backup.stop', { archive: '/a', kind: 'verify' });
   expect(await app.call('backup.tasks', {})).toEqual([]);
+});
+
+test('a continuous backup resumes with the app until the user stops it', async () => {
+  const { app, backups, profiles, profileId } = await createApp();
+  await app.call('backup.setSetup', { profileId, setup: SETUP });
+  await app.call('backup.start', { profileId, follow: true });
+  const sample = readFileSync(new URL('../../../vectors/stored/NEWSAMPLE/backups.json', import.meta.url), 'utf8');
+  expect(backups.stored).toEqual({
+    kind: 'document',
+    value: JSON.parse(sample.replace(STORED_PROFILE_ID, profileId)) as unknown,
+  });
+  const second = startApp(backups, profiles);
+  await vi.waitFor(() => expect([...second.running]).toMatchObject([{ follow: true, requireArchive: true }]));
+  await second.app.call('backup.stop', { archive: SETUP.archive, kind: 'follow' });
+  const third = startApp(backups, profiles).app;
+  await third.call('backup.getSetup', { profileId });
+  expect(await third.call('backup.tasks', {})).toEqual([]);
 });

@@ -43,15 +43,6 @@ export class DamagedArchiveError extends UsageError {
   }
 }
 
-const EPOCH_MARGIN = 1_000;
-
-/**
- * Returns an epoch that is at least 1,000 above the highest one in the archive, because the ensemble may have held more
- * elections after the last backup. It is rounded up, so that an election between two restores rarely changes it.
- */
-export const chooseRestoreEpoch = (highestEpoch: number): number =>
-  (Math.floor(highestEpoch / EPOCH_MARGIN) + 2) * EPOCH_MARGIN;
-
 export function listRemainingSteps(
   { zxid, epoch, keepSessions, members }: RestorePlan,
   directory: string,
@@ -66,6 +57,7 @@ export function listRemainingSteps(
     members.length === 0
       ? restoreMessages.stepConfiguration()
       : restoreMessages.stepMembers({ members: members.join(', ') }),
+    restoreMessages.stepEpoch({ epoch }),
     restoreMessages.stepStart(),
     restoreMessages.stepNewArchive(),
   ];

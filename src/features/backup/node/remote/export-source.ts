@@ -2,6 +2,7 @@
 
 import { getErrorText, type MessageText } from '../../../../core/base/keyed-message.ts';
 import { onCancel, type CancelSignal } from '../../../../core/base/signal.ts';
+import type { ZooKeeper } from '../../../../core/client/api.ts';
 import { CancelledError, ConnectionLostError, UsageError } from '../../../../core/model/errors.ts';
 import type { JobSessionProvider } from '../../../../core/transfer/endpoint.ts';
 import { createTransferJob } from '../../../../core/transfer/job.ts';
@@ -9,7 +10,7 @@ import type { ExportOutput } from '../../../../core/transfer/ports.ts';
 import { nodeJsClock } from '../../../../platform/runtime/node-clock.ts';
 import { nodeJsTransferPlatformUtils } from '../../../../platform/transfer/tools.ts';
 import { backupRemoteErrors as errors } from '../../contract/remote-errors.ts';
-import type { CaptureSource } from '../../core/source.ts';
+import { type CaptureSource, type CaptureTarget } from '../../core/source.ts';
 
 interface ExportSessions extends JobSessionProvider {
   /** Says why the ensemble is unreachable, if that is known. */
@@ -39,7 +40,7 @@ export function createExportSource(settings: ExportSourceSettings): CaptureSourc
     async capture(target, signal) {
       if (isFirst) settings.onWarning(errors.exportNotPointInTime({ source: settings.connect }));
       isFirst = false;
-      await target.addExport('jsonl', (write) => runExport(settings, write, signal));
+      await target.addExport('jsonl', (write) => runExport(settings, target, write, signal));
     },
     close: () => Promise.resolve(settings.closeRoute()),
   };
@@ -47,10 +48,11 @@ export function createExportSource(settings: ExportSourceSettings): CaptureSourc
 
 async function runExport(
   { connect, createSessions, timeoutMs, onWarning }: ExportSourceSettings,
+  target: CaptureTarget,
   write: ExportOutput['write'],
   signal: CancelSignal,
 ): Promise<{ znodes: number; unreadable: number }> {
-  const source = await createSessions();
+  const source = Object.assign(await createSessions(), { verify: (client: ZooKeeper) => target.checkEnsemble(client) });
   const unreadablePaths: string[] = [];
   let maskedAcls = 0;
   const job = createTransferJob(

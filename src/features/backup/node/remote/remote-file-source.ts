@@ -5,6 +5,7 @@ import { decodeTextFile } from '../../../../core/base/text-file.ts';
 import { decodeUtf8 } from '../../../../core/base/utf8.ts';
 import { UsageError } from '../../../../core/model/errors.ts';
 import { backupRunErrors } from '../../contract/run-errors.ts';
+import { buildServerQueryCommand } from '../../core/remote-commands.ts';
 import { formatBackupSource } from '../../core/source-address.ts';
 import { resolveSourceFolders, type SourceFolders, type SourceLayoutPort } from '../../core/source-layout.ts';
 import type { FileSource, SourceFile, SourceListing } from '../../core/source.ts';
@@ -72,6 +73,13 @@ export function createRemoteFileSource(
         const bytes = await files.read(`${name.startsWith('log.') ? logs : snapshots}/${name}`, offset, into.length);
         if (bytes !== null) into.set(bytes);
         return bytes?.length ?? null;
+      }),
+    queryServer: (signal) =>
+      cancellable(signal, async () => {
+        const server = await (await findFolders()).findClientAddress?.();
+        if (server == null) return '';
+        const { status, output } = await shell.run(buildServerQueryCommand(server), MAX_TEXT_BYTES);
+        return status === 0 ? output.toString() : null;
       }),
     close: () => Promise.resolve(shell.close()),
   };

@@ -3,6 +3,8 @@
  * only some of the servers.
  */
 
+import { formatHexId } from '../../../../core/model/zxid.ts';
+import { getSourceState } from '../../../backup/core/run-status.ts';
 import type { HealthCheckResult, HealthFinding } from '../../contract.ts';
 import { CONFIDENCE_LEVELS, getLowestConfidence, type Confidence } from '../../../../core/model/confidence.ts';
 import { getMetricValueFromSample } from '../metrics.ts';
@@ -99,7 +101,8 @@ export function evaluateHealthChecks(rules: AlertRulesConfig, input: HealthCheck
         const { outcome, forecasts } = runForecastCheck(check, input.growth);
         return { ...toCheckResult(check, outcome, input), forecasts };
       }
-      if (check === 'backup') return toCheckResult(check, checkBackup(violations, input), input);
+      if (check === 'backup')
+        return { ...toCheckResult(check, checkBackup(violations, input), input), ...describeVerifiedRestore(input) };
       const result = isSetupCheck(check)
         ? ENSEMBLE_CONFIG_HEALTH_CHECKS[check](input)
         : checkRule(check, violations, rules, input);
@@ -136,11 +139,29 @@ function appliesTo(
   }
 }
 
-function checkBackup(violations: readonly AlertRuleViolation[], { backup }: HealthCheckInput): HealthCheckOutcome {
+function checkBackup(
+  violations: readonly AlertRuleViolation[],
+  { backup, details }: HealthCheckInput,
+): HealthCheckOutcome {
   const findings = violations.filter(({ rule }) => isBackupRule(rule)).map(({ finding }) => finding);
   if (findings.length > 0) return findings;
   if (backup?.documents == null) return 'backupUnread';
-  return isBackupStarting(backup.documents, backup.atMs) ? 'backupStarting' : [];
+  if (isBackupStarting(backup.documents, backup.atMs)) return 'backupStarting';
+  if (backup.identity === 'doubtful') return 'backupIdentity';
+  const { manifest, status } = backup.documents;
+  return details.length === 0 && getSourceState(manifest, status) === 'unknown' ? 'backupFreshness' : [];
+}
+
+function describeVerifiedRestore({ backup }: HealthCheckInput): Pick<HealthCheckResult, 'verified'> {
+  const result = backup?.documents?.verification?.lastVerified;
+  if (backup === null || result == null) return {};
+  return {
+    verified: {
+      atMs: result.finishedMs,
+      ageMs: Math.max(0, backup.atMs - result.finishedMs),
+      zxid: result.replayed && formatHexId(result.replayed.lastZxid),
+    },
+  };
 }
 
 function checkRule(
@@ -228,9 +249,12 @@ function toCheckResult(check: HealthCheckName, result: HealthCheckOutcome, input
   return { point: check, state: 'fine', confidence: getPassConfidence(check, input), findings: [] };
 }
 
-function getPassConfidence(check: HealthCheckName, { status: { members }, details }: HealthCheckInput): Confidence {
+function getPassConfidence(
+  check: HealthCheckName,
+  { status: { members }, details, backup }: HealthCheckInput,
+): Confidence {
   // Without a reply from the ensemble, the archive cannot be compared with it.
-  if (check === 'backup' && details.length === 0) return 'inferred';
+  if (check === 'backup' && (details.length === 0 || backup?.identity !== 'same')) return 'inferred';
   // This check compares the connect string with the ensemble's configuration. If they use different host names, it can
   // compare only the number of servers, so a pass is not certain.
   if (check === 'listed') return members?.every(({ server }) => server !== null) ? 'confirmed' : 'inferred';

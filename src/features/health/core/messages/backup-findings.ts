@@ -29,6 +29,26 @@ export const BACKUP_FINDING_TEXTS = {
     why: 'The ensemble has committed zxid {zxid}, but the backup to {archive} did not get it from {source} in time.',
     next: 'Check that the source server is running and in the quorum, and that the archive belongs to this ensemble.',
   },
+  backupSourceDown: {
+    title: 'The source server of the backup is not serving',
+    why: 'The server of {source} was down, frozen or outside the quorum at the last attempt, so {archive} may lack recent changes.',
+    next: 'Start the server, or continue the archive from another server of the ensemble.',
+  },
+  backupOtherEnsemble: {
+    title: 'The backup belongs to another ensemble',
+    why: '{archive} was made from {source}, and its history contradicts this ensemble.',
+    next: 'Check the path of the archive. If this ensemble was wiped or restored, keep the archive and back up to a new folder.',
+  },
+  backupDamaged: {
+    title: 'The backup archive has damaged files',
+    why: '{file} in {archive} is damaged or missing, and has not been copied again.',
+    next: 'Check the disk of the archive. Run zooscope backup list to see all such files, and replace them from another copy.',
+  },
+  backupIncomplete: {
+    title: 'The latest backup is incomplete',
+    why: 'The latest export in {archive} lacks subtrees that it may not read (unreadable subtrees: {unreadable}, exported znodes: {znodes}).',
+    next: 'Give the backup credentials that can read every znode, or back up the files of a server.',
+  },
   backupFailed: {
     title: 'The backup has failed',
     why: 'The last attempt to update {archive} failed: {reason}.',

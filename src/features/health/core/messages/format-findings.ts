@@ -12,7 +12,12 @@ import { HEALTH_FINDING_TEXTS } from './findings.ts';
 import { FORECAST_TEXTS } from './forecasts.ts';
 import { formatForecast, type ForecastText } from './format-forecasts.ts';
 import { KEEPER_FINDING_TEXT_OVERRIDES } from './keeper-findings.ts';
-import { HEALTH_CHECK_TITLES, HEALTH_CHECK_UNKNOWN_REASON_TEXTS, type HealthCheckName } from './health-checks.ts';
+import {
+  HEALTH_CHECK_TITLES,
+  HEALTH_CHECK_UNKNOWN_REASON_TEXTS,
+  VERIFIED_RESTORE_TEXTS,
+  type HealthCheckName,
+} from './health-checks.ts';
 
 export type HealthFindingCode = keyof typeof HEALTH_FINDING_TEXTS;
 
@@ -182,6 +187,8 @@ export interface HealthReportFormatter {
    * passes.
    */
   readonly point: (checkName: HealthCheckName) => string;
+  /** Adds the time and the extent of the last verified restore to a title. */
+  readonly verified: (title: string, restore: NonNullable<HealthCheckResult['verified']>) => string;
   readonly notKnown: (
     checkName: string,
     reason: keyof typeof HEALTH_CHECK_UNKNOWN_REASON_TEXTS,
@@ -213,6 +220,12 @@ export const formatUnknownCheckReason = (reason: keyof typeof HEALTH_CHECK_UNKNO
 const ENGLISH_FORMATTER: HealthReportFormatter = {
   heading: (state) => HEALTH_REPORT_HEADINGS[state],
   point: (checkName) => HEALTH_CHECK_TITLES[checkName],
+  verified: (title, { ageMs, zxid }) =>
+    fillTemplate(VERIFIED_RESTORE_TEXTS[zxid === null ? 'export' : 'zxid'], {
+      title,
+      zxid: zxid ?? '',
+      age: formatMetricValue(ageMs, 'ms'),
+    }),
   notKnown: (checkName, reason, needs) => `Cannot verify that ${checkName}: ${formatUnknownCheckReason(reason, needs)}`,
   confidence: formatConfidenceLabel,
   finding: formatHealthFinding,
@@ -226,11 +239,12 @@ const ENGLISH_FORMATTER: HealthReportFormatter = {
  * for a pass.
  */
 export function formatHealthCheckLine(
-  { point: checkName, reason, needs = '', confidence }: HealthCheckResult,
+  { point: checkName, reason, needs = '', confidence, verified }: HealthCheckResult,
   formatter: HealthReportFormatter,
 ): string {
   const title = formatter.point(checkName as HealthCheckName);
-  if (reason === undefined) return title + formatter.confidence(confidence);
+  if (reason === undefined)
+    return (verified ? formatter.verified(title, verified) : title) + formatter.confidence(confidence);
   return formatter.notKnown(title.charAt(0).toLowerCase() + title.slice(1), reason, needs);
 }
 

@@ -56,8 +56,15 @@ export const HEALTH_CHECK_UNKNOWN_REASON_TEXTS = {
   advisories: 'Zooscope’s list of advisories does not cover this version. See zookeeper.apache.org/security.html',
   evidence: 'the growth is irregular, or has not been measured for long enough',
   backupStarting: 'the backup has not yet finished its first copy and verification',
+  backupIdentity: 'the znodes that identify the archive do not exist here, so it may belong to another ensemble',
+  backupFreshness: 'neither the source server nor the ensemble has confirmed that no newer data exists',
   backupUnread: 'the archive is missing or unreadable',
 };
 
 export type HealthCheckName = keyof typeof HEALTH_CHECK_TITLES;
 export const HEALTH_CHECK_NAMES = Object.keys(HEALTH_CHECK_TITLES) as readonly HealthCheckName[];
+
+export const VERIFIED_RESTORE_TEXTS = {
+  zxid: '{title} (restored up to zxid {zxid}, {age} ago)',
+  export: '{title} (restored an export {age} ago)',
+};

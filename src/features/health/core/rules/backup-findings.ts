@@ -2,7 +2,8 @@
 
 import type { MessageText } from '../../../../core/base/keyed-message.ts';
 import { formatHexId } from '../../../../core/model/zxid.ts';
-import { isFileSourceKind, type Manifest } from '../../../backup/core/manifest.ts';
+import type { ArchiveIdentity, ComparableArchive } from '../../../backup/core/archive-identity.ts';
+import { isDamaged, isFileSourceKind, listArchivedFiles, type Manifest } from '../../../backup/core/manifest.ts';
 import { computeRecoveryOverview } from '../../../backup/core/recovery-windows.ts';
 import { isRunAlive, type BackupProblem, type RunStatus } from '../../../backup/core/run-status.ts';
 import type { VerificationRecord } from '../../../backup/core/verification-record.ts';
@@ -21,8 +22,7 @@ const STARTUP_GRACE_MS = MS_PER_HOUR;
 const CLOCK_TOLERANCE_MS = MS_PER_MINUTE;
 const NEW_GAP_MS = MS_PER_DAY;
 
-export interface BackupDocuments {
-  readonly manifest: Manifest;
+export interface BackupDocuments extends ComparableArchive {
   readonly status: RunStatus | null;
   readonly verification: VerificationRecord | null;
 }
@@ -33,6 +33,8 @@ export interface BackupReading {
   readonly atMs: number;
   /** Null if the archive is missing or unreadable. */
   readonly documents: BackupDocuments | null;
+  /** Undefined if the ensemble has not been compared with the archive. */
+  readonly identity?: ArchiveIdentity | undefined;
   /** Why the archive is unreadable. */
   readonly readError: MessageText | null;
   /** Transactions that the ensemble is known to have committed by the given times. */
@@ -73,10 +75,10 @@ const create = (
   facts: HealthFinding['facts'] = {},
 ): HealthFinding => createHealthFinding(code, tone, [], { archive, ...facts });
 
-/**
- * A backup succeeds even if its source server is down or cut off, because the server's files merely stop changing. Only
- * a comparison with the ensemble tells this from a quiet ensemble.
- */
+const createSourceDown = (backup: ReadableBackup): HealthFinding =>
+  create('backupSourceDown', 'wrong', backup, { source: backup.manifest.source.label });
+
+/** A run that cannot ask its source server succeeds even if that server is down. The ensemble's zxid reveals this. */
 function findSourceLag(backup: ReadableBackup, copiedUntilMs: number): HealthFinding[] {
   const newest = getNewestArchivedZxid(backup.manifest);
   const missing = backup.committed.find(({ zxid, atMs }) => zxid > newest && atMs <= copiedUntilMs);
@@ -98,6 +100,7 @@ function checkContinuousBackup(backup: ReadableBackup, limitMs: number): HealthF
   // If transactions are missing and the heartbeat is late too, the run is the cause rather than the source.
   if (!isRunAlive(status, atMs) || (lag.length > 0 && atMs - status.heartbeatMs > MAX_FOLLOW_DELAY_MS))
     return [create('backupStopped', 'wrong', backup, { ageMs })];
+  if (status.sourceState === 'down') return [createSourceDown(backup)];
   // One of the periodic snapshots or exports may be missed.
   const allowedMs = status.lastSuccessMs === null ? STARTUP_GRACE_MS : limitMs + 2 * (status.intervalMs ?? 0);
   if (ageMs > allowedMs) return [create('backupStale', 'wrong', backup, { ageMs, allowedMs })];
@@ -107,6 +110,7 @@ function checkContinuousBackup(backup: ReadableBackup, limitMs: number): HealthF
 function checkScheduledBackup(backup: ReadableBackup, allowedMs: number): HealthFinding[] {
   const { manifest, status, atMs } = backup;
   if (status?.follow === true) return [];
+  if (status?.sourceState === 'down') return [createSourceDown(backup)];
   const ageMs = atMs - (getLastBackupMs(backup) ?? manifest.createdMs);
   if (ageMs > allowedMs) return [create('backupStale', 'wrong', backup, { ageMs, allowedMs })];
   if (status?.lastSuccessMs == null || !isFileSourceKind(manifest.source.kind)) return [];
@@ -128,6 +132,22 @@ function checkRunErrors(backup: ReadableBackup): HealthFinding[] {
   ];
 }
 
+function checkContents(backup: ReadableBackup): HealthFinding[] {
+  const { manifest, identity } = backup;
+  const damaged = listArchivedFiles(manifest).findLast(isDamaged);
+  const { unreadable = 0, znodes = 0 } = manifest.exports.at(-1) ?? {};
+  const hasShrunk = manifest.exports.some((each) => each.unreadable < unreadable && each.znodes > znodes);
+  return [
+    ...(identity === 'other'
+      ? [create('backupOtherEnsemble', 'wrong', backup, { source: manifest.source.label })]
+      : []),
+    ...(damaged === undefined ? [] : [create('backupDamaged', 'risky', backup, { file: damaged.path })]),
+    ...(unreadable === 0
+      ? []
+      : [create('backupIncomplete', hasShrunk ? 'wrong' : 'risky', backup, { unreadable, znodes })]),
+  ];
+}
+
 function checkVerification(backup: ReadableBackup, allowedMs: number): HealthFinding[] {
   const { verification, atMs } = backup;
   // Correct checksums do not refute a failed restore.
@@ -136,6 +156,8 @@ function checkVerification(backup: ReadableBackup, allowedMs: number): HealthFin
     const finding = create('backupVerificationFailed', 'wrong', backup);
     return [withReason(finding, conclusive.problem === null ? '' : getProblemText(conclusive.problem))];
   }
+  // An incomplete export has its own finding.
+  if (conclusive?.outcome === 'incomplete' && backup.manifest.exports.at(-1)?.unreadable !== 0) return [];
   if (verification?.lastVerified == null)
     return isBackupStarting(backup, atMs) ? [] : [create('backupNeverVerified', 'risky', backup)];
   const { finishedMs, replayed } = verification.lastVerified;
@@ -172,7 +194,7 @@ export function evaluateBackupRule(rule: BackupRuleName, limitMs: number, readin
     case 'backup-overdue':
       return checkScheduledBackup(backup, limitMs);
     case 'backup-failed':
-      return checkRunErrors(backup);
+      return [...checkRunErrors(backup), ...checkContents(backup)];
     case 'backup-unverified':
       return checkVerification(backup, limitMs);
     case 'backup-gap':

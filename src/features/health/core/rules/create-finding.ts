@@ -27,6 +27,10 @@ const INFERRED_CODES: ReadonlySet<HealthFindingCode> = new Set([
   'reconnecting',
   // Servers do not report their autopurge settings.
   'noPurge',
+  // ZooKeeper has no ensemble ID, so zxids and their times are compared.
+  'backupOtherEnsemble',
+  // The client port may only be unreachable from where the backup runs.
+  'backupSourceDown',
 ] as const);
 
 /** Creates a finding with the default confidence of its code. */

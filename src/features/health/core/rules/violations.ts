@@ -87,7 +87,14 @@ export function markFindingIfClickHouseKeeper(finding: HealthFinding, { isKeeper
 }
 
 /** These findings get their own alerts, so that another finding of the same rule cannot hide them. */
-const SEPARATELY_TRACKED_CODES: readonly string[] = ['diverged', 'backupHookFailed', 'backupVerificationFailed'];
+const SEPARATELY_TRACKED_CODES: readonly string[] = [
+  'diverged',
+  'backupHookFailed',
+  'backupVerificationFailed',
+  'backupOtherEnsemble',
+  'backupDamaged',
+  'backupIncomplete',
+];
 
 /** Returns the rule violations in one sample. Causes are listed before their symptoms. */
 export function findRuleViolations(rules: AlertRulesConfig, input: AlertRuleInput): AlertRuleViolation[] {
@@ -123,7 +130,9 @@ const isEnsembleUnreachable = ({ health }: AlertRuleInput): boolean =>
  */
 export function isRuleViolationHiddenByOutage({ rule, finding }: AlertRuleViolation, input: AlertRuleInput): boolean {
   if (isBackupRule(rule))
-    return input.backup?.documents === null && (rule !== 'backup-failed' || finding.code === 'backupHookFailed');
+    return (
+      input.backup?.documents === null && (rule !== 'backup-failed' || SEPARATELY_TRACKED_CODES.includes(finding.code))
+    );
   if (finding.code === 'diverged') return mayStillDiverge(finding, input);
   return (
     rule !== 'unreachable' &&

@@ -32,6 +32,26 @@ export const backupFindingMessages: TranslationOf<typeof BACKUP_FINDING_TEXTS> =
     why: '集群已提交 zxid {zxid}，但 {archive} 未能及时从 {source} 获取该事务。',
     next: '请确认源服务器正在运行且已加入集群，并确认该归档属于此集群。',
   },
+  backupSourceDown: {
+    title: '备份的源服务器未提供服务',
+    why: '上次尝试时，{source} 对应的服务器已停止、无响应或已脱离集群，因此 {archive} 可能缺少最近的变更。',
+    next: '请启动该服务器，或改用集群中的其他服务器继续备份到该归档。',
+  },
+  backupOtherEnsemble: {
+    title: '该备份属于另一个集群',
+    why: '{archive} 来自 {source}，其历史与当前集群不一致。',
+    next: '请检查归档路径。如果当前集群曾被清空或恢复，请保留该归档，并备份到新文件夹。',
+  },
+  backupDamaged: {
+    title: '备份归档中有损坏的文件',
+    why: '{archive} 中的 {file} 已损坏或丢失，且尚未重新复制。',
+    next: '请检查归档所在的磁盘。运行 zooscope backup list 查看所有此类文件，并用其他副本中的文件替换。',
+  },
+  backupIncomplete: {
+    title: '最新的备份不完整',
+    why: '{archive} 中最新的导出缺少无权读取的子树（无法读取的子树：{unreadable}，已导出的节点：{znodes}）。',
+    next: '请为备份提供能读取所有节点的凭据，或改为备份服务器的文件。',
+  },
   backupFailed: {
     title: '备份失败',
     why: '最近一次更新 {archive} 失败：{reason}。',

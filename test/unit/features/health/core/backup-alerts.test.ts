@@ -4,6 +4,7 @@ import { expect, test } from 'vitest';
 import { makeZxid } from '../../../../../src/core/model/zxid.ts';
 import {
   createManifest,
+  type ArchivedExport,
   type ArchivedSnapshot,
   type Manifest,
 } from '../../../../../src/features/backup/core/manifest.ts';
@@ -156,4 +157,16 @@ test('older rules get the backup rules, and stay version 1 until a backup rule i
   expect(formatAlertRules(parseAlertRules('Backup-Overdue > 2 h').rules, false)).toBe(
     'version 3\nbackup-overdue > 2 h for 0 s\n',
   );
+});
+
+test.each<[string, Partial<Manifest>, Partial<RunStatus>]>([
+  ['backupSourceDown', {}, { sourceState: 'down' }],
+  ['backupSourceDown', {}, { sourceState: 'down', follow: false, state: 'finished' }],
+  ['backupDamaged', { snapshots: [{ ...createSnapshot(1, START_MS), path: 'a', damagedMs: START_MS }] }, {}],
+  ['backupIncomplete', { exports: [{ znodes: 1, unreadable: 1 } as ArchivedExport] }, {}],
+  ['backupOtherEnsemble', { committed: { zxid: makeZxid(7, 1), timeMs: 0, file: 'log.1', start: 0, end: 9 } }, {}],
+])('%s fires although the last run and the last verification succeeded', async (code, manifest, status) => {
+  const { archive, poll } = monitorBackup();
+  Object.assign(archive, { manifest, status });
+  expect(await poll()).toEqual([`firing ${code}`]);
 });

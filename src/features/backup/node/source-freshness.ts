@@ -1,0 +1,43 @@
+/** Distinguishes an idle server from one that is stopped, frozen or outside the quorum. Their files look the same. */
+
+import { parseSrvr } from '../../../app/service/cluster/parse-srvr.ts';
+import { getZxidCounter } from '../../../core/model/zxid.ts';
+import { getNewestZxid, type CopyDeps } from '../core/copy/context.ts';
+import { HEARTBEAT_INTERVAL_MS, type RunStatus } from '../core/run-status.ts';
+import type { FileSource } from '../core/source.ts';
+
+function judgeReply(reply: string | null, archivedZxid: bigint): RunStatus['sourceState'] {
+  const report = parseSrvr(reply ?? '');
+  if (reply === null || reply.includes('not currently serving') || report?.role === 'read-only') return 'down';
+  if (report?.zxid == null) return 'unknown';
+  // A server that is ahead of the files does not write to them. No transaction has the counter 0.
+  return report.zxid <= archivedZxid || getZxidCounter(report.zxid) === 0 ? 'serving' : 'unknown';
+}
+
+export class SourceFreshness {
+  state: RunStatus['sourceState'];
+  readonly #source: FileSource;
+  readonly #deps: CopyDeps;
+  #reply: string | null = '';
+  #dueMs = -Infinity;
+
+  constructor(source: FileSource, deps: CopyDeps) {
+    this.#source = source;
+    this.#deps = deps;
+  }
+
+  /** Runs one pass of the backup, and updates `state`. The server is asked first, so the pass must reach its zxid. */
+  async observe(pass: () => Promise<boolean>): Promise<boolean> {
+    const { clock, store, signal } = this.#deps;
+    const isDue = clock.monotonicMs() >= this.#dueMs;
+    if (isDue) this.#reply = this.#source.queryServer === undefined ? '' : await this.#source.queryServer(signal);
+    const before = getNewestZxid(store.manifest);
+    const isSettled = await pass();
+    const newest = getNewestZxid(store.manifest);
+    this.state = judgeReply(this.#reply, newest);
+    // New transactions show that the server still serves, so a busy server is not asked again.
+    if (isDue || (this.state === 'serving' && newest > before))
+      this.#dueMs = clock.monotonicMs() + HEARTBEAT_INTERVAL_MS;
+    return isSettled;
+  }
+}

@@ -1,0 +1,160 @@
+/** Damages archives on the disk, and backs up to them and restores from them again. */
+
+import { cpSync, mkdirSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { beforeEach, expect, test } from 'vitest';
+import { readArchiveState, readManifest } from '../../../../../src/features/backup/node/archive-documents.ts';
+import { previewRetention } from '../../../../../src/features/backup/node/preview-retention.ts';
+import {
+  planArchiveRestore,
+  restoreArchive,
+  type RestoreOptions,
+} from '../../../../../src/features/backup/node/restore-archive.ts';
+import { readRestoreRecords } from '../../../../../src/features/backup/node/restore-records.ts';
+import { verifyArchive } from '../../../../../src/features/backup/node/verify-archive.ts';
+import { ScriptedSource } from '../../../../support/backup/scripted-source.ts';
+import { createTemporaryDirectory, removeTemporaryDirectory } from '../../../../support/process-guard.ts';
+
+const STORED = join(import.meta.dirname, '../../../../vectors/stored');
+const { signal } = new AbortController();
+let folder: string;
+let source: ScriptedSource;
+
+beforeEach(() => {
+  folder = createTemporaryDirectory();
+  source = new ScriptedSource(folder);
+  return () => removeTemporaryDirectory(folder);
+});
+
+async function expectRestorable(): Promise<void> {
+  expect(await planArchiveRestore(source.archive, { signal })).toMatchObject({ zxid: source.lastZxid, warnings: [] });
+  expect(await verifyArchive(source.archive, { signal })).toMatchObject({ outcome: 'verified' });
+}
+
+test.each([true, false])(
+  'retention does not rely on a snapshot with a flipped bit (the source has it: %s)',
+  async (hasIt) => {
+    await source.backUp();
+    const { snapshots } = await readManifest(source.archive);
+    source.flipBit(snapshots[1]!.path);
+    if (!hasIt) rmSync(join(source.dataDir, 'version-2/snapshot.100000002'));
+    expect(await source.backUp({ keepMs: 1 })).toMatchObject({ damagedFiles: 1 });
+    expect((await readManifest(source.archive)).snapshots[0]?.zxid).toBe(snapshots[Number(hasIt)]?.zxid);
+    expect(await planArchiveRestore(source.archive, { signal })).toMatchObject({ zxid: source.lastZxid });
+  },
+);
+
+test.each([
+  ['data', 4],
+  ['data/0000000001', 1],
+])('a run reports the loss of %s, and copies it again', async (path, damagedFiles) => {
+  await source.backUp();
+  rmSync(join(source.archive, path), { recursive: true });
+  expect(await source.write().backUp()).toMatchObject({ damagedFiles });
+  await expectRestorable();
+});
+
+test('a run fails if a log is lost for good, and a restore accepts it from another copy', async () => {
+  await source.write().backUp();
+  const { path } = (await readManifest(source.archive)).logs[1]!;
+  source.flipBit(path);
+  rmSync(join(source.dataDir, 'version-2/log.100000003'));
+  await expect(source.backUp()).rejects.toMatchObject({ code: 'SnapshotMissing' });
+  expect(await planArchiveRestore(source.archive, { signal })).toMatchObject({
+    zxid: 0x1_0000_0002n,
+    warnings: [{ key: 'backupRestore.endsInGap' }],
+  });
+  source.flipBit(path);
+  await expectRestorable();
+});
+
+test('the run after a failed verification repairs an old file', async () => {
+  await source.backUp();
+  source.flipBit((await readManifest(source.archive)).snapshots[0]!.path);
+  await verifyArchive(source.archive, { signal });
+  await source.backUp();
+  await expectRestorable();
+});
+
+test.each([
+  ['a flipped bit', () => source.flipBit('manifest.json')],
+  ['a flipped bit in its version', () => source.flipBit('manifest.json', 11, 2)],
+  ['its removal', () => rmSync(join(source.archive, 'manifest.json'))],
+])('the manifest is recovered after %s', async (_name, damage) => {
+  await source.backUp();
+  damage();
+  expect(await planArchiveRestore(source.archive, { signal })).toMatchObject({
+    zxid: source.lastZxid,
+    warnings: [{ key: 'backupArchive.manifestRecovered' }],
+  });
+  expect((await verifyArchive(source.archive, { signal })).problems).toMatchObject([{ file: 'manifest.json' }]);
+  expect(await source.backUp()).toMatchObject({ damagedFiles: 1 });
+  await expectRestorable();
+});
+
+test('an outdated copy of the manifest does not make a run delete newer files', async () => {
+  await source.backUp();
+  const copy = join(source.archive, 'manifest.copy.json');
+  const outdated = readFileSync(copy);
+  await source.write().backUp();
+  writeFileSync(copy, outdated);
+  source.flipBit('manifest.json');
+  await source.backUp();
+  expect(readdirSync(join(source.archive, 'data')).join()).toContain('0000000005.unlisted');
+  await expectRestorable();
+});
+
+test('a dry run lists what the retention removes, and changes nothing', async () => {
+  await source.backUp();
+  const before = await readManifest(source.archive);
+  const preview = () => previewRetention({ archive: source.archive, keepMs: 1 }, signal);
+  expect(await preview()).toEqual({ removed: [before.snapshots[0]], damaged: [] });
+  source.flipBit(before.snapshots[1]!.path);
+  expect(await preview()).toEqual({ removed: [], damaged: [before.snapshots[1]!.path] });
+  expect(await readManifest(source.archive)).toEqual(before);
+});
+
+test('the servers of one restore share an epoch, and a later restore gets a higher one', async () => {
+  await source.backUp();
+  async function restore(name: string, options: Partial<RestoreOptions> = {}): Promise<string> {
+    const to = join(folder, name);
+    rmSync(to, { recursive: true, force: true });
+    const { epoch, warnings } = await restoreArchive(source.archive, { signal, to, ...options });
+    return [epoch, ...warnings.map(({ key }) => key.split('.')[1])].join(' ');
+  }
+  const at = { zxid: 0x1_0000_0001n };
+  expect([await restore('a'), await restore('b')]).toEqual(['2000', '2000 epochShared']);
+  expect([await restore('c', { at }), await restore('b', { at })]).toEqual(['4000 epochRaised', '4000 epochShared']);
+  expect(await restore('b', { at })).toBe('6000 epochRaised');
+  expect((await planArchiveRestore(source.archive, { signal, at })).epoch).toBe(8_000);
+  expect([await restore('a', { at, epoch: 6_000 }), await restore('a', { epoch: 6_000 })]).toEqual([
+    '6000',
+    '6000 epochUsed',
+  ]);
+  rmSync(join(source.archive, 'restores.jsonl'));
+  mkdirSync(join(source.archive, 'restores.jsonl'));
+  expect(await restore('a')).toBe('2000 restoresUnknown restoresUnknown');
+});
+
+test('an archive of 8cececce restores and continues, and gets a copy of its manifest', async () => {
+  cpSync(join(STORED, '8cececce/archive'), source.archive, { recursive: true });
+  await expectRestorable();
+  expect(await source.backUp()).toMatchObject({ newFiles: 0, damagedFiles: 0 });
+  expect(readdirSync(source.archive)).toContain('manifest.copy.json');
+  expect(await source.write(true).write().backUp({ keepMs: 1 })).toMatchObject({ newFiles: 3, newGaps: 0 });
+  await expectRestorable();
+});
+
+test('the stored sample with damage, unproven transactions, a fingerprint and a restore opens', async () => {
+  const archive = join(STORED, 'NEWSAMPLE');
+  expect(await readArchiveState(archive)).toMatchObject({
+    manifest: {
+      snapshots: [{ damagedMs: 1_700_000_009_000 }, {}],
+      unproven: [{ afterZxid: 0x1_0000_0003n }],
+      fingerprint: { znodes: [{ zxid: 0x1_0000_0001n }] },
+    },
+    status: { sourceState: 'down' },
+    verification: { results: [{ outcome: 'incomplete' }] },
+  });
+  expect(await readRestoreRecords(archive)).toMatchObject({ records: [{ epoch: 2_000 }], warnings: [] });
+});

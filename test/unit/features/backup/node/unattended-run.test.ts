@@ -1,0 +1,119 @@
+/** Tests the runs that no user watches: other folders and accounts, missing volumes, and stopped servers. */
+
+import { execFileSync } from 'node:child_process';
+import { chownSync, existsSync, mkdirSync, readdirSync, statSync, writeFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { beforeEach, expect, test } from 'vitest';
+import { describeShortRetention, parsePeriodArgument } from '../../../../../src/features/backup/cli/duration.ts';
+import { resolveSourceFolders } from '../../../../../src/features/backup/core/source-layout.ts';
+import { formatCronLine, formatSystemdUnit } from '../../../../../src/features/backup/core/unattended.ts';
+import { readRunStatus } from '../../../../../src/features/backup/node/archive-documents.ts';
+import { createLocalSource } from '../../../../../src/features/backup/node/local-source.ts';
+import { restoreArchive } from '../../../../../src/features/backup/node/restore-archive.ts';
+import { adaptToHost } from '../../../../../src/features/backup/node/unattended-host.ts';
+import { verifyArchive } from '../../../../../src/features/backup/node/verify-archive.ts';
+import { ScriptedSource } from '../../../../support/backup/scripted-source.ts';
+import { createTemporaryDirectory, removeTemporaryDirectory } from '../../../../support/process-guard.ts';
+
+const { signal } = new AbortController();
+let folder: string;
+let source: ScriptedSource;
+
+beforeEach(() => {
+  folder = createTemporaryDirectory();
+  source = new ScriptedSource(folder);
+  return () => removeTemporaryDirectory(folder);
+});
+
+const formatSrvr = (mode: string, zxid = '0x100000004'): string =>
+  `Zookeeper version: 3.9.7-a\nZxid: ${zxid}\nMode: ${mode}\n`;
+
+test.each([
+  [formatSrvr('follower'), 'serving'],
+  [formatSrvr('leader', '0x200000000'), 'serving'],
+  [formatSrvr('leader', '0x100000005'), 'unknown'],
+  ['', 'unknown'],
+  [formatSrvr('read-only'), 'down'],
+  ['This ZooKeeper instance is not currently serving requests', 'down'],
+  [null, 'down'],
+])('a source that replies %j is %s', async (reply, sourceState) => {
+  await source.backUp();
+  const before = await readRunStatus(source.archive);
+  await source.backUp({ source: { ...createLocalSource(source.dataDir, null), queryServer: async () => reply } });
+  const after = await readRunStatus(source.archive);
+  expect([before?.sourceState, after?.sourceState]).toEqual(['unknown', sourceState]);
+  expect(after?.lastSuccessMs === before?.lastSuccessMs).toBe(sourceState === 'down');
+  expect(source.events.some(({ event }) => event === 'sourceDown')).toBe(sourceState === 'down');
+});
+
+test.each([
+  ['clientPort=2181', { host: '127.0.0.1', port: 2181 }],
+  ['clientPort=2181\nclientPortAddress=zk2', { host: 'zk2', port: 2181 }],
+  ['server.1=a:1:2;2181\nserver.2=b:1:2;0.0.0.0:2182', { host: '127.0.0.1', port: 2182 }],
+  ['dynamicConfigFile=/dynamic', { host: 'b', port: 2183 }],
+  ['secureClientPort=2281', null],
+])('the client address is found in %j', async (settings, address) => {
+  const files: Record<string, string> = {
+    '/zoo.cfg': `dataDir=/data\n${settings}`,
+    '/data/myid': '2\n',
+    '/dynamic': 'server.2=b:1:2;b:2183',
+  };
+  const folders = await resolveSourceFolders(
+    { getKind: async (path) => (path in files ? 'file' : 'folder'), readText: async (path) => files[path] ?? '' },
+    '/zoo.cfg',
+    null,
+  );
+  expect(await folders.findClientAddress?.()).toEqual(address);
+});
+
+test('a relative dataDir is found from any working directory', async () => {
+  const config = join(folder, 'conf/zookeeper.properties');
+  mkdirSync(join(folder, 'conf'));
+  writeFileSync(config, 'dataDir=./state\ndataLogDir=state\n');
+  expect(await source.backUp({ source: createLocalSource(config, null) })).toMatchObject({ newFiles: 4 });
+});
+
+test('a generated command does not start a new archive in place of an unmounted one', async () => {
+  await expect(source.backUp({ requireArchive: true })).rejects.toThrow('holds no archive');
+  await expect(source.backUp({ requireMount: folder })).rejects.toThrow('no volume is mounted');
+  expect(existsSync(source.archive)).toBe(false);
+  await source.backUp({ requireMount: '/' });
+  await source.backUp({ requireArchive: true });
+  const getGuard = (archive: string) => adaptToHost({ command: ['--to', archive], user: null }).command.slice(2);
+  expect(getGuard(source.archive)).toEqual(['--require-archive']);
+  if (process.platform === 'linux') expect(getGuard('/proc/new/archive')).toEqual(['--require-mount', '/proc']);
+});
+
+test.skipIf(process.platform === 'win32')(
+  'a cron line keeps the directory and the programs of its hook, despite a long PATH',
+  () => {
+    writeFileSync(join(folder, 'upload'), '#!/bin/sh\npwd\n', { mode: 0o700 });
+    const PATH = [...Array.from({ length: 90 }, (_, n) => `/opt/tools/${n}/bin`), folder].join(':');
+    const backup = adaptToHost({ command: ['upload', '--hook', 'upload ./a'], user: null, env: { PATH } });
+    const [note, line = ''] = formatCronLine(backup, '').split('\n');
+    expect([note, line.length < 1_000]).toEqual([expect.stringContaining('PATH was shortened'), true]);
+    expect(execFileSync('sh', ['-c', line.replace('>/dev/null', '')], { cwd: folder, encoding: 'utf8' }).trim()).toBe(
+      process.cwd(),
+    );
+    expect(formatSystemdUnit(backup)).toContain(`WorkingDirectory=-${process.cwd()}/\n`);
+  },
+);
+
+test.runIf(process.geteuid?.() === 0)("everything that root writes belongs to the archive's owner", async () => {
+  mkdirSync(source.archive);
+  chownSync(source.archive, 1234, 1234);
+  const listForeign = (): string[] =>
+    readdirSync(source.archive, { recursive: true, encoding: 'utf8' }).filter(
+      (name) => statSync(join(source.archive, name)).uid !== 1234,
+    );
+  await source.backUp();
+  await verifyArchive(source.archive, { signal });
+  await restoreArchive(source.archive, { signal, to: join(folder, 'restored') });
+  expect(listForeign()).toEqual([]);
+});
+
+test('a retention in minutes is spelled out in a warning', () => {
+  expect(describeShortRetention(parsePeriodArgument('1m'))).toContain('only 1 minute,');
+  expect(describeShortRetention(parsePeriodArgument('12m'))).toContain('only 12 minutes,');
+  expect(describeShortRetention(parsePeriodArgument('1h'))).toBe('');
+});
