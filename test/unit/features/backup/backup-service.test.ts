@@ -126,7 +126,7 @@ test('a continuous backup resumes with the app until the user stops it', async (
   const { app, backups, profiles, profileId } = await createApp();
   await app.call('backup.setSetup', { profileId, setup: SETUP });
   await app.call('backup.start', { profileId, follow: true });
-  const sample = readFileSync(new URL('../../../vectors/stored/NEWSAMPLE/backups.json', import.meta.url), 'utf8');
+  const sample = readFileSync(new URL('../../../vectors/stored/37e52c0c/backups.json', import.meta.url), 'utf8');
   expect(backups.stored).toEqual({
     kind: 'document',
     value: JSON.parse(sample.replace(STORED_PROFILE_ID, profileId)) as unknown,

@@ -146,7 +146,7 @@ test('an archive of 8cececce restores and continues, and gets a copy of its mani
 });
 
 test('the stored sample with damage, unproven transactions, a fingerprint and a restore opens', async () => {
-  const archive = join(STORED, 'NEWSAMPLE');
+  const archive = join(STORED, '37e52c0c');
   expect(await readArchiveState(archive)).toMatchObject({
     manifest: {
       snapshots: [{ damagedMs: 1_700_000_009_000 }, {}],
