@@ -71,7 +71,7 @@ function summarizeSnapshots(
     const zxid = snapshot?.exactZxid ?? null;
     const result = results.findLast(({ outcome, replayed, problem, finishedMs }) => {
       if (outcome !== 'verified') return problem?.file === path;
-      if (finishedMs < timeMs || replayed === null || zxid === null) return false;
+      if (isDamaged(file) || finishedMs < timeMs || replayed === null || zxid === null) return false;
       return replayed.firstZxid <= zxid && zxid <= replayed.lastZxid;
     });
     return {

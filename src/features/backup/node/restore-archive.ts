@@ -184,9 +184,10 @@ export async function restoreArchive(
     throw error;
   }
   const directory = join(folder, 'version-2');
+  const unrecorded = await recordRestore(archive, record);
   return {
     ...plan,
-    warnings: [...plan.warnings, ...(await recordRestore(archive, record))],
+    warnings: [...plan.warnings, ...unrecorded.filter(({ key }) => !plan.warnings.some((each) => each.key === key))],
     directory,
     files: files.map(([name]) => basename(name)),
     steps: listRemainingSteps(plan, directory),

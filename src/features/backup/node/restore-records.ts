@@ -1,6 +1,6 @@
 /** Reads and writes restores.jsonl. Lines are only appended, because several servers can be restored concurrently. */
 
-import { appendFile, constants, readFile } from 'node:fs/promises';
+import { access, appendFile, constants, readFile } from 'node:fs/promises';
 import { resolve } from 'node:path';
 import * as v from 'valibot';
 import { getSystemErrorCode } from '../../../core/base/error-info.ts';
@@ -31,7 +31,14 @@ export async function readRestoreRecords(
   );
   const lines = text?.split('\n').filter((line) => line !== '');
   const records = lines?.flatMap(parseRecord) ?? [];
-  return { records, warnings: records.length === lines?.length ? [] : [restoreMessages.restoresUnknown({ file })] };
+  const isWritable = await access(archive, constants.W_OK).then(
+    () => true,
+    () => false,
+  );
+  return {
+    records,
+    warnings: isWritable && records.length === lines?.length ? [] : [restoreMessages.restoresUnknown({ file })],
+  };
 }
 
 /** Returns a warning if the restore cannot be recorded, as on a read-only disk. */

@@ -286,3 +286,23 @@ test('retention keeps the last intact complete export, the largest one after it,
   await archive.prune(Infinity);
   expect(archive.manifest.exports.map(({ znodes }) => znodes)).toEqual([52, 40, 1]);
 });
+
+test('retention does not replace the base with a snapshot that is still provisional', async () => {
+  const { server, archive } = await backUpNewServer();
+  server.takeSnapshot();
+  await archive.run(server.source, 1);
+  expect([await archive.prune(Infinity), archive.manifest.snapshots.length]).toEqual([[], 2]);
+});
+
+test('the loss of the snapshot of a SNAP sync fails the run, and does not prove the transactions before it', async () => {
+  const { server, archive } = await backUpNewServer();
+  server.propose(2);
+  server.elect('snap', 0, 0);
+  await archive.run(server.source);
+  server.snapshots.pop();
+  archive.faults.set(archive.manifest.snapshots[1]!.path, 'size');
+  await expect(archive.run(server.source)).rejects.toMatchObject({ code: 'SnapshotMissing' });
+  server.write();
+  await expect(archive.run(server.source)).rejects.toMatchObject({ code: 'SnapshotMissing' });
+  expect(archive.overview.provisionalFromZxid).toBe(makeZxid(1, 6));
+});

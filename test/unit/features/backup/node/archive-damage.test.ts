@@ -133,7 +133,7 @@ test('the servers of one restore share an epoch, and a later restore gets a high
   ]);
   rmSync(join(source.archive, 'restores.jsonl'));
   mkdirSync(join(source.archive, 'restores.jsonl'));
-  expect(await restore('a')).toBe('2000 restoresUnknown restoresUnknown');
+  expect(await restore('a')).toBe('2000 restoresUnknown');
 });
 
 test('an archive of 8cececce restores and continues, and gets a copy of its manifest', async () => {
