@@ -121,7 +121,8 @@ async function simulate(seed: number): Promise<MemoryArchive> {
 
 test('an archive offers only the true history, loses no recovery point, and catches up after any sequence of faults', async () => {
   const seen = new Set<string>();
-  for (let seed = 1; seed <= SEEDS; seed++) {
+  // In seed 485, autopurge removes a log while its truncation is being examined.
+  for (const seed of [485, ...Array.from({ length: SEEDS }, (_, index) => index + 1)]) {
     const { events } = await simulate(seed).catch((cause: unknown) =>
       Promise.reject(new Error(`seed ${seed}`, { cause })),
     );

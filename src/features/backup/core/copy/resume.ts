@@ -84,7 +84,15 @@ async function withdrawTruncated(
   const isOtherServer = context.source.label !== manifest.source.label;
   if (isOtherServer && source.snapshots.some(({ zxid }) => zxid >= cursor.zxid)) return false;
   if ((await findProvenZxid(context, source, cursor.zxid)) > keptZxid) return false;
-  const end = (await locateArchivedRecord(context, keptZxid)) ?? findKnownPosition(manifest, keptZxid);
+  // Autopurge may have removed the log by now, and cutting at an earlier position would lose transactions.
+  const isLocated =
+    !isOtherServer &&
+    found?.zxid === keptZxid &&
+    manifest.logs.some(
+      ({ first, last }) => first.file === found.file && first.zxid <= keptZxid && keptZxid <= last.zxid,
+    );
+  const end =
+    (await locateArchivedRecord(context, keptZxid)) ?? (isLocated ? found : findKnownPosition(manifest, keptZxid));
   const firstZxid = manifest.logs.find(({ last }) => last.zxid > keptZxid)?.first.zxid;
   const truncated = {
     firstZxid: firstZxid !== undefined && firstZxid > keptZxid ? firstZxid : keptZxid + 1n,
