@@ -36,6 +36,8 @@ const storedFileEntries = {
   contentBytes: Count,
   /** The public key of the temporary identity that can also decrypt the file. See `ArchiveEncryption`. */
   temporaryRecipient: v.nullable(v.string()),
+  /** When a run found the file damaged or missing. It stays listed, so that a good copy can still replace it. */
+  damagedMs: v.optional(StoredTime),
 };
 
 const ArchivedLogSchema = v.object({
@@ -91,6 +93,11 @@ const GapRecordSchema = v.object({ afterZxid: StoredZxid, reason: v.picklist(GAP
 export const BACKUP_SOURCE_KINDS = ['local', 'ssh', 'kubectl', 'admin', 'export'] as const;
 export type BackupSourceKind = (typeof BACKUP_SOURCE_KINDS)[number];
 
+const Decimal = v.pipe(v.string(), v.regex(/^-?\d{1,19}$/));
+const FingerprintSchema = v.object({ pzxid: Decimal, deletions: v.number(), znodes: v.array(RecoveryPointSchema) });
+/** An `EnsembleFingerprint` without its paths, because the manifest is never encrypted. */
+export type ArchiveFingerprint = v.InferOutput<typeof FingerprintSchema>;
+
 export const ManifestSchema = v.object({
   version: v.literal(MANIFEST_VERSION),
   createdMs: StoredTime,
@@ -108,6 +115,8 @@ export const ManifestSchema = v.object({
   snapshots: v.array(ArchivedSnapshotSchema),
   logs: v.array(ArchivedLogSchema),
   exports: v.array(ArchivedExportSchema),
+  /** Identifies the ensemble of the exports. */
+  fingerprint: v.optional(FingerprintSchema),
   gaps: v.array(GapRecordSchema),
   /** The newest transaction that is known to be committed. Later ones are provisional. */
   committed: v.nullable(LogPositionSchema),
@@ -115,6 +124,8 @@ export const ManifestSchema = v.object({
   commitMarks: v.array(LogPositionSchema),
   /** The latest transactions that the source truncated. A snapshot that the server took of them is never used. */
   truncated: v.optional(v.object({ firstZxid: StoredZxid, lastZxid: StoredZxid })),
+  /** The transactions that were still provisional when a gap followed them. `committed` does not apply to them. */
+  unproven: v.optional(v.array(v.object({ afterZxid: StoredZxid, lastZxid: StoredZxid }))),
   /** The last transaction that was read from the source, after which the next run continues. */
   cursor: v.nullable(LogPositionSchema),
 });
@@ -143,6 +154,23 @@ export const listArchivedFiles = ({ snapshots, logs, exports }: Manifest): Archi
   ...logs,
   ...exports,
 ];
+
+export const isDamaged = ({ damagedMs }: StoredFile): boolean => damagedMs !== undefined;
+
+export const omitDamagedFiles = (manifest: Manifest): Manifest => ({
+  ...manifest,
+  snapshots: manifest.snapshots.filter((file) => !isDamaged(file)),
+  logs: manifest.logs.filter((file) => !isDamaged(file)),
+  exports: manifest.exports.filter((file) => !isDamaged(file)),
+});
+
+/** Marks files as damaged, or as intact if `damagedMs` is undefined. */
+export function setDamaged(manifest: Manifest, files: readonly StoredFile[], damagedMs: number | undefined): Manifest {
+  const paths = new Set(files.map(({ path }) => path));
+  const mark = <File extends StoredFile>(file: File): File => (paths.has(file.path) ? { ...file, damagedMs } : file);
+  const { snapshots, logs, exports } = manifest;
+  return { ...manifest, snapshots: snapshots.map(mark), logs: logs.map(mark), exports: exports.map(mark) };
+}
 
 /** Returns the name that a server expects for a file, such as `log.100000001`. */
 export const getContentName = ({ path }: StoredFile): string =>

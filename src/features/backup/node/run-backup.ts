@@ -8,21 +8,24 @@ import { cancellableSleep } from '../../../core/tasks/cancel.ts';
 import { nodeJsClock as clock } from '../../../platform/runtime/node-clock.ts';
 import { nodeGzip } from '../../../platform/runtime/node-gzip.ts';
 import { backupRunErrors as errors } from '../contract/run-errors.ts';
+import { ArchiveAudit } from '../core/archive-audit.ts';
 import { createCaptureTarget } from '../core/capture-target.ts';
 import type { CopyDeps } from '../core/copy/context.ts';
 import { FileCopier, POLL_INTERVAL_MS } from '../core/copy/file-copier.ts';
-import { listArchivedFiles, type Manifest } from '../core/manifest.ts';
+import { listArchivedFiles, omitDamagedFiles, type Manifest } from '../core/manifest.ts';
 import { computeRecoveryOverview } from '../core/recovery-windows.ts';
-import { applyRetention } from '../core/retention.ts';
+import { pruneArchive } from '../core/retention.ts';
 import type { BackupEvent, BackupRunOptions, BackupRunResult } from '../core/run-options.ts';
 import type { RunStatus } from '../core/run-status.ts';
 import type { BackupSource, CaptureSource, CaptureTarget } from '../core/source.ts';
-import { findManifest, readRunStatus, STATUS_FILE } from './archive-documents.ts';
+import { findManifest, readRunStatus, readVerificationRecord, STATUS_FILE } from './archive-documents.ts';
 import { DiskArchiveStore } from './archive-store.ts';
 import { startAutomaticVerification } from './automatic-verification.ts';
 import { createArchiveEncryption, type ArchiveEncryption } from './encryption.ts';
 import { HookRunner } from './hook-runner.ts';
+import { SourceFreshness } from './source-freshness.ts';
 import { StatusReporter } from './status-reporter.ts';
+import { checkArchiveVolume } from './unattended-host.ts';
 
 export interface BackupRunDeps {
   /** The run closes the source. */
@@ -61,11 +64,17 @@ async function checkBeforeStart({ archive, source, signal, follow }: BackupRun):
 }
 
 class BackupSession {
+  readonly #freshness: SourceFreshness | undefined;
+  #needsFullAudit = false;
+  #isSourceDown = false;
+  readonly #audit: ArchiveAudit;
+  readonly #deps: CopyDeps;
+  readonly #pass: () => Promise<boolean>;
   readonly #run: BackupRun;
   readonly #store: DiskArchiveStore;
   readonly #reporter: StatusReporter;
   readonly #hooks: HookRunner | null;
-  readonly #totals = { newFiles: 0, newBytes: 0, newGaps: 0, unreadable: 0 };
+  readonly #totals = { newFiles: 0, newBytes: 0, newGaps: 0, damagedFiles: 0, unreadable: 0 };
   #progress = { bytes: 0, atMs: -Infinity };
   /** The manifest for which `synced` was last reported. */
   #synced: Manifest | null = null;
@@ -74,13 +83,26 @@ class BackupSession {
     this.#run = run;
     this.#store = store;
     this.#reporter = reporter;
+    if (store.manifestProblem !== null) this.#totals.damagedFiles++;
+    this.#deps = this.#createDeps();
+    const { source, snapshotIntervalMs, keepMs } = run;
+    if ('capture' in source) {
+      this.#audit = new ArchiveAudit(this.#deps);
+      this.#pass = () => this.#capture(source, createCaptureTarget(source.label, this.#deps));
+    } else {
+      // Logs can be removed only up to a snapshot, so a short retention needs more snapshots.
+      const copier = new FileCopier(source, this.#deps, Math.min(snapshotIntervalMs, keepMs ?? Infinity));
+      this.#audit = copier.audit;
+      const freshness = (this.#freshness = new SourceFreshness(source, this.#deps));
+      this.#pass = () => freshness.observe(() => copier.sync());
+    }
     this.#hooks =
       run.hook === null
         ? null
         : new HookRunner({
             command: run.hook,
             archive: run.archive,
-            getManifest: () => store.manifest,
+            getManifest: () => omitDamagedFiles(store.manifest),
             keepFilesDuring: (work) => store.keepFilesDuring(work),
             hookedSerial: Math.min(reporter.status.hookedSerial, store.manifest.serial),
             retries: run.follow,
@@ -105,16 +127,25 @@ class BackupSession {
     void this.#hooks?.runPending();
   }
 
+  /** After a failed verification, the next pass checks every file. */
+  requestFullAudit(): void {
+    this.#needsFullAudit = true;
+  }
+
   /** Repeats passes until a single run is complete, or a follower is stopped. */
   async copy(onSynced: () => void): Promise<void> {
     const { source, follow, signal } = this.#run;
-    const pass = this.#createPass();
     let delayMs = getRemainingPauseMs(source, this.#reporter.status);
     for (let failures = 0, wasSettled = true; ;) {
       if (delayMs > 0) await cancellableSleep(clock, delayMs, signal);
       const startedMs = clock.monotonicMs();
       try {
-        const isSettled: boolean = await pass().catch(async (error: unknown) => {
+        if (this.#needsFullAudit) {
+          this.#needsFullAudit = false;
+          this.#audit.restart(true);
+          await this.#store.repairManifest();
+        }
+        const isSettled: boolean = await this.#pass().catch(async (error: unknown) => {
           // The retention may be what frees a full disk. A source that is refused or unreachable removes nothing.
           if (error instanceof UsageError && error.code === 'FileFailed') await this.#prune();
           throw error;
@@ -146,18 +177,24 @@ class BackupSession {
   }
 
   getResult(state: BackupRunResult['state']): BackupRunResult {
-    return { state, ...this.#totals, hookFailed: this.#reporter.status.hookError !== null };
+    return {
+      state,
+      ...this.#totals,
+      sourceState: this.#freshness?.state,
+      hookFailed: this.#reporter.status.hookError !== null,
+    };
   }
 
-  #createPass(): () => Promise<boolean> {
-    const { source, signal, onEvent, snapshotIntervalMs } = this.#run;
-    const deps: CopyDeps = {
+  #createDeps(): CopyDeps {
+    const { signal, onEvent } = this.#run;
+    return {
       store: this.#store,
       clock,
       gzip: nodeGzip,
       signal,
       emit: (event) => {
         if (event.event === 'gap') this.#totals.newGaps++;
+        if (event.event === 'damaged') this.#totals.damagedFiles++;
         onEvent(event);
       },
       onCopied: (file, bytes) => {
@@ -167,10 +204,6 @@ class BackupSession {
         onEvent({ event: 'progress', file, bytes: this.#progress.bytes });
       },
     };
-    if ('capture' in source) return () => this.#capture(source, createCaptureTarget(source.label, deps));
-    // Logs can be removed only up to a snapshot, so a short retention needs more snapshots.
-    const copier = new FileCopier(source, deps, Math.min(snapshotIntervalMs, this.#run.keepMs ?? Infinity));
-    return () => copier.sync();
   }
 
   /** A request that the server has refused, or never received, does not count towards the rate limit. */
@@ -184,6 +217,7 @@ class BackupSession {
     if (source.minIntervalMs > 0) await this.#reporter.recordRequest(Date.now());
     try {
       await source.capture({ ...target, addSnapshot }, this.#run.signal);
+      await this.#audit.run();
       return true;
     } catch (error) {
       if (!attempt.hasSnapshot && error instanceof ZooError && error.retrySafe)
@@ -194,17 +228,19 @@ class BackupSession {
 
   async #prune(): Promise<void> {
     const { keepMs, onEvent } = this.#run;
-    const before = this.#store.manifest;
-    const after = keepMs === null ? null : applyRetention(before, Date.now() - keepMs);
-    if (after === null) return;
-    await this.#store.commit(after);
-    const kept = new Set(listArchivedFiles(after));
-    const removed = listArchivedFiles(before).filter((file) => !kept.has(file));
+    const removed = keepMs === null ? [] : await pruneArchive(this.#deps, Date.now() - keepMs);
+    if (removed.length === 0) return;
     onEvent({ event: 'pruned', files: removed.length, bytes: removed.reduce((sum, { bytes }) => sum + bytes, 0) });
   }
 
   #reportSuccess(onSynced: () => void): void {
-    this.#reporter.recordSuccess();
+    const { source, onEvent } = this.#run;
+    const { logs, snapshots } = this.#store.manifest;
+    const state = this.#freshness?.state;
+    this.#reporter.recordSuccess(state, Math.max(logs.at(-1)?.last.timeMs ?? 0, snapshots.at(-1)?.timeMs ?? 0));
+    if (state === 'down' && !this.#isSourceDown)
+      onEvent({ event: 'sourceDown', message: errors.sourceDown({ source: source.label }) });
+    this.#isSourceDown = state === 'down';
     onSynced();
     if (this.#synced === this.#store.manifest) return;
     this.#synced = this.#store.manifest;
@@ -228,22 +264,28 @@ async function runLocked(
     onCommit: (before, after) => session?.onCommit(before, after),
   });
   const intervalMs = follow && 'capture' in source ? source.intervalMs : null;
-  const reporter = new StatusReporter(run, intervalMs, await readRunStatus(archive), (text) =>
-    store.writeDocument(STATUS_FILE, text),
-  );
+  const previous = await readRunStatus(archive);
+  const reporter = new StatusReporter(run, intervalMs, previous, (text) => store.writeDocument(STATUS_FILE, text));
   session = new BackupSession(run, store, reporter);
+  const verified = (await readVerificationRecord(archive))?.results.at(-1);
+  if (verified?.outcome === 'failed' && verified.finishedMs >= (previous?.lastSuccessMs ?? 0))
+    session.requestFullAudit();
   const verification = follow
     ? startAutomaticVerification({
         archive,
         cliEntry: run.cliEntry,
         temporaryIdentity: encryption?.temporary?.identity ?? null,
-        onResult: (result) => onEvent({ event: 'verification', ...result }),
+        onResult(result) {
+          if (result.outcome === 'failed') session.requestFullAudit();
+          onEvent({ event: 'verification', ...result });
+        },
         signal,
       })
     : null;
   let state: 'finished' | 'stopped' | 'failed' = 'failed';
   try {
-    onEvent({ event: 'started', source: source.label, archive, follow });
+    onEvent({ event: 'started', source: source.label, archive, follow, keepMs: run.keepMs });
+    if (store.manifestProblem !== null) onEvent({ event: 'warning', message: store.manifestProblem });
     if (store.hasFilesWithOldKeys) onEvent({ event: 'warning', message: errors.keysChanged({ archive }) });
     await session.copy(() => verification?.request());
     await session.waitForHooks();
@@ -274,6 +316,7 @@ export async function runBackup(options: BackupRun): Promise<BackupRunResult> {
   const run = { ...options, archive: resolve(options.archive), signal: stopping.signal };
   try {
     const encryption = await createArchiveEncryption(run.encryptTo, run.follow);
+    await checkArchiveVolume(run);
     await checkBeforeStart(run);
     return await runLocked(run, encryption, () => stopping.abort());
   } finally {
