@@ -3,6 +3,7 @@
  */
 
 import { open, type FileHandle } from 'node:fs/promises';
+import { getSystemErrorCode } from '../../core/base/error-info.ts';
 
 /**
  * The size of the chunks in which files are read. It is large because each chunk costs a system call and an allocation.
@@ -48,16 +49,19 @@ export async function* readFileHandleChunks(
   }
 }
 
+/** These errors mean that the file system cannot sync directories, or that the directory is writable but not readable. */
+const CANNOT_SYNC_CODES = ['EINVAL', 'ENOTSUP', 'EISDIR', 'EPERM', 'EACCES'];
+
 /**
- * Calls fsync on a directory, so that files created, renamed or deleted in it survive a crash. Windows cannot open
- * directories and does not need this.
+ * Calls fsync on a directory where that is possible, so that files created, renamed or deleted in it survive a crash.
+ * Windows cannot open directories and does not need this.
  */
 export async function syncDirectory(folder: string): Promise<void> {
   if (process.platform === 'win32') return;
-  const handle = await open(folder, 'r');
   try {
-    await handle.sync();
-  } finally {
-    await handle.close();
+    const handle = await open(folder, 'r');
+    await handle.sync().finally(() => handle.close());
+  } catch (error) {
+    if (!CANNOT_SYNC_CODES.includes(getSystemErrorCode(error))) throw error;
   }
 }

@@ -2,10 +2,12 @@
 
 import { mkdir, stat } from 'node:fs/promises';
 import { dirname } from 'node:path';
+import { syncDirectory } from './file-bytes.ts';
 
 /**
- * Works like `mkdir` with the `recursive` option, with one difference. Below /proc, the system reports ENOENT although
- * the parent exists. Node then retries forever, but this function throws.
+ * Works like `mkdir` with the `recursive` option, with two differences. Each new directory is durable, because a crash
+ * could otherwise lose it with the synced files in it. Below /proc, the system reports ENOENT although the parent
+ * exists. Node then retries forever, but this function throws.
  *
  * @param path An absolute path.
  * @param mode The mode of each directory that is created.
@@ -22,8 +24,9 @@ export async function makeDirectoryRecursive(path: string, mode = 0o777): Promis
     if (code !== 'ENOENT' && (await isDirectory(path))) return;
     if (code !== 'ENOENT' || parent === path || (await isDirectory(parent))) throw error;
     await makeDirectoryRecursive(parent, mode);
-    await makeDirectoryRecursive(path, mode);
+    return makeDirectoryRecursive(path, mode);
   }
+  await syncDirectory(dirname(path));
 }
 
 async function isDirectory(path: string): Promise<boolean> {

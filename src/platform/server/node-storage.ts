@@ -9,7 +9,7 @@ import { dirname, join } from 'node:path';
 import { UsageError } from '../../core/model/errors.ts';
 import type { DataDirStorage, StorageFile } from '../../server/log/storage.ts';
 import { makeDirectoryRecursive } from '../files/make-directory.ts';
-import { writeFullyAt } from '../files/file-bytes.ts';
+import { syncDirectory, writeFullyAt } from '../files/file-bytes.ts';
 import { renameWithRetry } from '../files/rename.ts';
 
 /**
@@ -133,7 +133,7 @@ class NodeStorage implements DataDirStorage {
       await rm(temporaryFile, { force: true });
       throw error;
     }
-    await this.#syncDirectory();
+    await syncDirectory(this.#directory);
   }
 
   async truncate(name: string, bytes: number, rewriteFrom = bytes): Promise<void> {
@@ -155,7 +155,7 @@ class NodeStorage implements DataDirStorage {
 
   async remove(name: string): Promise<void> {
     await rm(this.#path(name));
-    await this.#syncDirectory();
+    await syncDirectory(this.#directory);
   }
 
   async size(name: string): Promise<number> {
@@ -164,19 +164,6 @@ class NodeStorage implements DataDirStorage {
 
   async modifiedMs(name: string): Promise<number> {
     return (await stat(this.#path(name))).mtimeMs;
-  }
-
-  async #syncDirectory(): Promise<void> {
-    // Windows cannot open a directory. Its file system journals directory entries without an explicit sync.
-    const handle = await open(this.#directory, constants.O_RDONLY).catch(() => null);
-    if (handle === null) return;
-    try {
-      await handle.sync();
-    } catch (error) {
-      if (!isUnsupported(error)) throw error;
-    } finally {
-      await handle.close();
-    }
   }
 
   #path(name: string): string {
@@ -215,10 +202,4 @@ class NodeFile implements StorageFile {
 function writeFullySync(handle: FileHandle, bytes: Uint8Array, position: number): void {
   for (let offset = 0; offset < bytes.length;)
     offset += writeSync(handle.fd, bytes, offset, bytes.length - offset, position + offset);
-}
-
-/** Returns whether the error means that the file system cannot sync directories. */
-function isUnsupported(error: unknown): boolean {
-  const code = error instanceof Error && 'code' in error ? error.code : undefined;
-  return code === 'EINVAL' || code === 'EPERM' || code === 'EISDIR' || code === 'ENOTSUP';
 }

@@ -1,0 +1,75 @@
+/** Tests that a power failure during or after a backup cannot damage its archive. */
+
+import { existsSync, readFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { expect, test } from 'vitest';
+import { createSeededRandom } from '../../../../src/core/base/random.ts';
+import { listArchivedFiles } from '../../../../src/features/backup/core/manifest.ts';
+import { readManifest } from '../../../../src/features/backup/node/archive-documents.ts';
+import { createFileWriter } from '../../../../src/features/backup/node/file-writer.ts';
+import { runBackup } from '../../../../src/features/backup/node/run-backup.ts';
+import { SimulatedServer } from '../../../support/backup/simulated-server.ts';
+import { createSystemFault, recordFsyncs } from '../../../support/fsync-recorder.ts';
+
+function backUp(archive: string, server = new SimulatedServer(createSeededRandom(1))) {
+  server.write(3);
+  return runBackup({
+    archive,
+    source: server.source,
+    follow: false,
+    keepMs: null,
+    snapshotIntervalMs: 1,
+    encryptTo: [],
+    hook: null,
+    cliEntry: '',
+    signal: new AbortController().signal,
+    onEvent: () => undefined,
+  });
+}
+
+function listFilesInManifest(archive: string): string[] {
+  const manifest = join(archive, 'manifest.json');
+  const paths = existsSync(manifest) ? readFileSync(manifest, 'utf8').match(/data\/\d{10}\/[^"]+/g) : null;
+  return (paths ?? []).map((path) => join(archive, path));
+}
+
+test('an added file is durable before the manifest lists it, and the manifest before the backup ends', async () => {
+  const { root, beforeSync, isDurable } = await recordFsyncs();
+  const archive = join(root, 'archive');
+  const server = new SimulatedServer(createSeededRandom(1));
+  await backUp(archive, server);
+  const earlierFiles = listFilesInManifest(archive);
+  const listedTooEarly: string[] = [];
+  beforeSync.mockImplementation(() => {
+    listedTooEarly.push(...listFilesInManifest(archive).filter((file) => !isDurable(file)));
+  });
+  await backUp(archive, server);
+  expect(listFilesInManifest(archive)).not.toEqual(earlierFiles);
+  expect(listedTooEarly).toEqual([]);
+  expect(isDurable(join(archive, 'manifest.json'))).toBe(true);
+});
+
+test('a file whose fsync fails is not listed', async () => {
+  const { root, beforeSync } = await recordFsyncs();
+  beforeSync.mockImplementation((path) => void (path.includes('partial-') && createSystemFault('EIO')()));
+  await expect(backUp(root)).rejects.toThrow('EIO');
+  expect(listArchivedFiles(await readManifest(root))).toEqual([]);
+});
+
+test('a file stays if the disk fails just after the manifest has listed it', async () => {
+  const { root, beforeSync } = await recordFsyncs();
+  beforeSync.mockImplementation(() => void (listFilesInManifest(root).length > 0 && createSystemFault('EIO')()));
+  await expect(backUp(root)).rejects.toThrow('EIO');
+  expect(listFilesInManifest(root).map((file) => existsSync(file))).toEqual([true]);
+});
+
+test('a large file fails if a background flush has failed, although the last fsync would succeed', async () => {
+  const { root, beforeSync } = await recordFsyncs();
+  const writer = await createFileWriter(join(root, 'file'), null);
+  beforeSync.mockImplementationOnce(createSystemFault('EIO'));
+  await writer.write(new Uint8Array(16 * 1024 * 1024));
+  await writer.write(new Uint8Array(1));
+  expect(beforeSync).toHaveBeenCalledOnce();
+  await expect(writer.finish()).rejects.toThrow('EIO');
+  await writer.close();
+});
