@@ -149,6 +149,10 @@ describe('selection', () => {
 describe('changes between the match and the deletion', () => {
   const changes: Record<string, (ensemble: FakeTransferEnsemble) => void> = {
     'new data': (ensemble) => ensemble.set('/t/p/a', null),
+    'an ACL that hides the stat': (ensemble) => {
+      ensemble.existsNeedsRead = true;
+      ensemble.setAcl('/t/p/a', withPerms(16));
+    },
     'a new ACL': (ensemble) => ensemble.setAcl('/t/p/a', withPerms(1)),
     'a new child': (ensemble) => ensemble.put('/t/p/a/child'),
     'a child that came and went': (ensemble) => {

@@ -10,7 +10,8 @@ import {
 } from '../../../../../src/app/service/history/retention.ts';
 
 const MIB = 1024 * 1024;
-const NOW_MS = 25 * 60 * 60 * 1000;
+const HOUR_MS = 60 * 60 * 1000;
+const NOW_MS = 25 * HOUR_MS;
 const DEFAULTS = { ensemble: 'e', profileId: 'p', kind: 'delete', nodes: 1, bytes: 0, state: 'done' } as const;
 
 const old = (id: string, mebibytes: number, fields: Partial<HistoryOperation> = {}): SizedOperation => ({
@@ -18,6 +19,8 @@ const old = (id: string, mebibytes: number, fields: Partial<HistoryOperation> = 
   fileBytes: mebibytes * MIB,
 });
 const recent: typeof old = (id, mebibytes, fields) => old(id, mebibytes, { atMs: NOW_MS, ...fields });
+const many = (length: number, kind: HistoryOperation['kind']) =>
+  Array.from({ length }, (_, n) => old(`${kind}${n}`, 0, { kind }));
 const toState = (operations: SizedOperation[]) => ({
   operations,
   pinnedIds: new Set(['pinned']),
@@ -41,6 +44,22 @@ test.each<[string, SizedOperation[], string[]]>([
     'creates first above 5,000 operations',
     [old('a', 1), ...Array.from({ length: 5_000 }, (_, n) => recent(`c${n}`, 0, { kind: 'create' }))],
     ['c0 with notice'],
+  ],
+  ['nothing at exactly the size limits', [old('a', 200), recent('b', 824)], []],
+  ['only what is at least a day old', [old('a', 201, { atMs: HOUR_MS }), old('b', 201, { atMs: HOUR_MS + 1 })], ['a']],
+  ['an operation whose undo has finished', [old('a', 214), old('b', 1, { undoes: 'a' })], ['a']],
+  ['an undone operation', [old('a', 214, { state: 'undone' }), old('b', 1, { undoes: 'a', state: 'kept' })], ['a']],
+  ['a job that is not pinned', [old('a', 214, { jobId: 'k' }), old('pinned', 1, { jobId: 'j' })], ['a']],
+  ['an old operation before an earlier recent one', [recent('a', 1_000), old('b', 100)], ['b']],
+  [
+    'no partly undone create for the count',
+    [old('a', 0, { kind: 'create', state: 'partly' }), ...many(5_000, 'create')],
+    ['create0'],
+  ],
+  [
+    'other operations once 1,000 creates are left',
+    [...many(4_001, 'delete'), ...many(1_001, 'create')],
+    ['create0', 'delete0'],
   ],
 ])('the journal evicts %s', (_title, operations, expected) => {
   const evictions = selectEvictions(toState(operations));

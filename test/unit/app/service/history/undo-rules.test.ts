@@ -5,6 +5,7 @@ import type { JournalEntry } from '../../../../../src/app/service/history/journa
 import { createPlaceholderBeforeImage } from '../../../../../src/app/service/history/read-before-image.ts';
 import {
   decideUndo,
+  didUndoRestoreZnode,
   type CurrentZnodeAtUndoPath,
   type UndoDecisionInput,
 } from '../../../../../src/app/service/history/undo-rules.ts';
@@ -127,4 +128,12 @@ test.each([
   ['an ACL that forbids writes is restored after', READ_ACL, OPEN_ACL, 'defer'],
 ])('%s the data', (_title, original, acl, expected) => {
   expect(decide({ action: 'setAcl', acl: original }, { acl, aversion: 1 }, true)).toEqual([expected, expected]);
+});
+
+test.each([
+  ['fail', false],
+  ['leave', false],
+  ['same', true],
+] as const)('the outcome %s counts as restored: %s', (action, expected) => {
+  expect(didUndoRestoreZnode({ action, reason: null, message: null })).toBe(expected);
 });

@@ -1,0 +1,105 @@
+/**
+ * The guards that `npm run test:mutation` mutates, and the quick tests that must notice it. `guards` maps a file in
+ * src/ to the names of its functions, or to an empty list for the whole file. `tests` lists files in test/ without
+ * `.test.ts`. They run in this order until one fails, so the quickest come first. They are bundled, so they cannot
+ * mock modules.
+ *
+ * @type {Record<string, { guards: Record<string, string[]>, tests: string[] }>}
+ */
+export const AREAS = {
+  quorum: {
+    guards: {
+      'features/maintenance/core/stop-verdict.ts': [
+        'decideStopVerdict',
+        'checkLeader',
+        'checkAgreement',
+        'checkQuorum',
+      ],
+      'features/maintenance/service/restart-step.ts': ['runRestartStep'],
+      'core/model/quorum.ts': ['hasQuorum'],
+    },
+    tests: [
+      'unit/features/maintenance/stop-boundaries',
+      'unit/features/maintenance/stop-verdict',
+      'unit/server/replication/membership',
+    ],
+  },
+  deletion: {
+    guards: {
+      'app/service/nodes/delete-plan.ts': [],
+      'app/service/nodes/delete-preview-cache.ts': ['take'],
+      'app/service/nodes/deletion-service.ts': ['resolveSelectedPaths'],
+      'core/transfer/cleanup/delete-batch.ts': ['findSkipReason'],
+      'core/transfer/path-guards.ts': ['isSystemPath', 'throwIfSystemPath', 'throwIfRootPath'],
+    },
+    tests: [
+      'unit/app/service/delete-boundaries',
+      'unit/app/service/delete-selection',
+      'unit/app/service/deletion-service',
+      'unit/core/transfer/delete-matches',
+    ],
+  },
+  'read-only': {
+    guards: {
+      'app/node/dispatcher.ts': ['authorize'],
+      'app/service/connections/connections-service.ts': ['#checkWrite'],
+      'app/service/connections/open-connection.ts': ['readOnly'],
+      'app/service/connections/write-permit.ts': [],
+      'core/client/request-pipeline.ts': ['#rejectForbiddenWrite'],
+    },
+    tests: [
+      'unit/app/service/session-settings',
+      'unit/app/service/connections',
+      'contract/dispatcher',
+      'sim/write-targets',
+      'sim/connection-targets',
+    ],
+  },
+  undo: {
+    guards: { 'app/service/history/undo-rules.ts': [] },
+    tests: ['unit/app/service/history/undo-rules', 'unit/app/service/history/undo', 'sim/undo-cases'],
+  },
+  durability: {
+    guards: {
+      'server/log/txn-log.ts': ['sync', '#start', '#write', '#switchFile'],
+      'platform/files/file-bytes.ts': ['writeFullyAt', 'syncDirectory'],
+      'platform/files/json-file-store.ts': ['replaceFileAtomically'],
+      'platform/server/node-storage.ts': ['writeAtomically', 'sync'],
+      'platform/transfer/append-log.ts': ['append'],
+      'platform/transfer/export-output.ts': ['checkpoint', 'finish', '#flushAndSync'],
+    },
+    tests: [
+      'unit/platform/json-file-store',
+      'unit/platform/node-storage',
+      'unit/server/log/txn-log',
+      'unit/platform/transfer/transfer-files',
+      'unit/server/log/sync-boundaries',
+      'unit/platform/durability',
+    ],
+  },
+  retention: {
+    guards: {
+      'app/service/history/retention.ts': ['selectEvictions', 'listCandidates'],
+      'server/log/purge.ts': [],
+    },
+    tests: [
+      'unit/app/service/history/retention',
+      'unit/server/log/files',
+      'unit/app/service/history/journal',
+      'unit/server/log/purge-boundaries',
+    ],
+  },
+  backup: {
+    guards: {
+      'features/backup/core/retention.ts': ['selectBase', 'selectProtectedExports', 'planRetention', 'pruneArchive'],
+      'features/backup/node/file-writer.ts': ['createPlainWriter'],
+      'features/backup/node/archive-store.ts': ['#publish'],
+    },
+    tests: [
+      'unit/features/backup/copy-engine',
+      'unit/features/backup/misleading-states',
+      'unit/features/backup/retention-boundaries',
+      'unit/features/backup/durability',
+    ],
+  },
+};
