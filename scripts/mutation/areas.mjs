@@ -69,12 +69,11 @@ export const AREAS = {
       'platform/transfer/export-output.ts': ['checkpoint', 'finish', '#flushAndSync'],
     },
     tests: [
+      'unit/platform/durability',
       'unit/platform/json-file-store',
       'unit/platform/node-storage',
       'unit/server/log/txn-log',
       'unit/platform/transfer/transfer-files',
-      'unit/server/log/sync-boundaries',
-      'unit/platform/durability',
     ],
   },
   retention: {

@@ -14,6 +14,7 @@ export async function recordFsyncs() {
   const root = createTemporaryDirectory();
   const contents = new Map<bigint | undefined, Buffer>();
   const listings = new Map<bigint | undefined, string[]>();
+  const handles = new Set<FileHandle>();
   const probe = await open(process.execPath);
   const prototype = Object.getPrototypeOf(probe) as FileHandle;
   await probe.close();
@@ -30,6 +31,8 @@ export async function recordFsyncs() {
     prototype,
     hasSyncedContent,
     isDurable: (file: string): boolean => hasSyncedContent(file) && isLinked(file),
+    /** Counts the files and folders that were synced and not closed. */
+    countOpen: (): number => [...handles].filter(({ fd }) => fd !== -1).length,
     /** If this throws, the fsync fails. */
     beforeSync: vi.fn<(path: string) => void>(),
   };
@@ -39,6 +42,7 @@ export async function recordFsyncs() {
     const paths = [root, ...readdirSync(root, { recursive: true, encoding: 'utf8' }).map((name) => join(root, name))];
     const path = paths.find((each) => inodeOf(each) === stats.ino);
     if (path === undefined) return;
+    handles.add(this);
     recorder.beforeSync(path);
     if (stats.isFile()) contents.set(stats.ino, readFileSync(path));
     else listings.set(stats.ino, paths.filter((each) => dirname(each) === path).map(formatEntry));

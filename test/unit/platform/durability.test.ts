@@ -9,6 +9,7 @@ import { saveFileSafely } from '../../../src/platform/files/save-file.ts';
 import { openNodeStorage } from '../../../src/platform/server/node-storage.ts';
 import { createAppendOnlyLogFile } from '../../../src/platform/transfer/append-log.ts';
 import { createFileExportOutput, getPartialExportPath } from '../../../src/platform/transfer/export-output.ts';
+import { TxnLog } from '../../../src/server/log/txn-log.ts';
 import { createSystemFault, recordFsyncs } from '../../support/fsync-recorder.ts';
 
 const CONTENT = Buffer.from('line\n');
@@ -40,11 +41,12 @@ const WRITERS = {
 
 describe.each(Object.entries(WRITERS))('%s', (name, write) => {
   test('is durable after the write, together with the folders that the write created', async () => {
-    const { root, isDurable } = await recordFsyncs();
+    const { root, isDurable, countOpen } = await recordFsyncs();
     const file = join(root, name === 'savedValue' ? 'file' : 'new/folder/file');
     await write(file);
     expect(readFileSync(file)).toEqual(CONTENT);
     expect(isDurable(file)).toBe(true);
+    expect(countOpen()).toBe(0);
   });
 
   test('fails if the fsync of the file fails', async () => {
@@ -68,11 +70,12 @@ test.skipIf(process.platform === 'win32')('a disk error in the fsync of the dire
 });
 
 test.each(['document', 'savedValue', 'snapshot'] as const)('a %s that fails leaves only the old file', async (name) => {
-  const { root, beforeSync } = await recordFsyncs();
+  const { root, beforeSync, countOpen } = await recordFsyncs();
   writeFileSync(join(root, 'file'), 'old');
   beforeSync.mockImplementationOnce(createSystemFault('ENOSPC'));
   await expect(WRITERS[name](join(root, 'file'))).rejects.toThrow('ENOSPC');
   expect(readdirSync(root).map((each) => readFileSync(join(root, each), 'utf8'))).toEqual(['old']);
+  expect(countOpen()).toBe(0);
 });
 
 test('a checkpoint makes a partial export durable', async () => {
@@ -102,4 +105,14 @@ test('a write continues after the system has taken only some of the bytes', asyn
   vi.spyOn(prototype, 'write').mockImplementation(writeTwoBytes as unknown as FileHandle['write']);
   await WRITERS.undoJournal(join(root, 'file'));
   expect(readFileSync(join(root, 'file'))).toEqual(CONTENT);
+});
+
+test('a transaction log that rolls syncs and closes its previous file', async () => {
+  const { root, isDurable, countOpen } = await recordFsyncs();
+  const log = new TxnLog(await openNodeStorage(root), { preallocateBytes: 0 });
+  log.append(CONTENT, 1n);
+  log.roll();
+  log.append(CONTENT, 2n);
+  await log.close();
+  expect([isDurable(join(root, 'log.1')), isDurable(join(root, 'log.2')), countOpen()]).toEqual([true, true, 0]);
 });
