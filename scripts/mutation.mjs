@@ -11,6 +11,7 @@ import { classifyMutant } from './mutation/score.mjs';
 
 /** Version 10 needs Node 22. */
 const STRYKER_VERSION = '9.6.1';
+const COPIED = ['src', 'test', 'scripts', 'docs', 'resources', 'package.json', 'tsconfig.json', 'tsconfig.shared.json'];
 const root = join(import.meta.dirname, '..');
 const home = join(root, 'out', 'mutation');
 const copy = join(home, 'project');
@@ -37,8 +38,7 @@ function installStryker() {
 /** Copies the project, and returns the files and line ranges to mutate. @param {string} area */
 function prepareCopy(area) {
   rmSync(copy, { recursive: true, force: true });
-  for (const name of ['src', 'test', 'scripts', 'resources', 'package.json', 'tsconfig.json', 'tsconfig.shared.json'])
-    cpSync(join(root, name), join(copy, name), { recursive: true });
+  for (const name of COPIED) cpSync(join(root, name), join(copy, name), { recursive: true });
   return Object.entries(AREAS[area]?.guards ?? {}).flatMap(([path, names]) => {
     const file = join(copy, 'src', path);
     writeFileSync(file, wrapCallsInBlocks(readFileSync(file, 'utf8')));

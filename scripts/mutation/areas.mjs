@@ -48,6 +48,7 @@ export const AREAS = {
       'core/client/request-pipeline.ts': ['#rejectForbiddenWrite'],
     },
     tests: [
+      'unit/app/service/write-permission',
       'unit/app/service/session-settings',
       'unit/app/service/connections',
       'contract/dispatcher',
