@@ -96,10 +96,10 @@ export const AREAS = {
       'features/backup/node/archive-store.ts': ['#publish'],
     },
     tests: [
-      'unit/features/backup/copy-engine',
-      'unit/features/backup/misleading-states',
       'unit/features/backup/retention-boundaries',
       'unit/features/backup/durability',
+      'unit/features/backup/copy-engine',
+      'unit/features/backup/misleading-states',
     ],
   },
 };

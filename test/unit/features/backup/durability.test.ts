@@ -1,8 +1,8 @@
 /** Tests that a power failure during or after a backup cannot damage its archive. */
 
-import { existsSync, readFileSync } from 'node:fs';
+import { existsSync, readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { expect, test } from 'vitest';
+import { expect, test, vi } from 'vitest';
 import { createSeededRandom } from '../../../../src/core/base/random.ts';
 import { listArchivedFiles } from '../../../../src/features/backup/core/manifest.ts';
 import { readManifest } from '../../../../src/features/backup/node/archive-documents.ts';
@@ -34,7 +34,7 @@ function listFilesInManifest(archive: string): string[] {
 }
 
 test('an added file is durable before the manifest lists it, and the manifest before the backup ends', async () => {
-  const { root, beforeSync, isDurable } = await recordFsyncs();
+  const { root, beforeSync, isDurable, countOpen } = await recordFsyncs();
   const archive = join(root, 'archive');
   const server = new SimulatedServer(createSeededRandom(1));
   await backUp(archive, server);
@@ -46,14 +46,16 @@ test('an added file is durable before the manifest lists it, and the manifest be
   await backUp(archive, server);
   expect(listFilesInManifest(archive)).not.toEqual(earlierFiles);
   expect(listedTooEarly).toEqual([]);
+  expect(countOpen()).toBe(0);
   expect(isDurable(join(archive, 'manifest.json'))).toBe(true);
 });
 
 test('a file whose fsync fails is not listed', async () => {
-  const { root, beforeSync } = await recordFsyncs();
+  const { root, beforeSync, countOpen } = await recordFsyncs();
   beforeSync.mockImplementation((path) => void (path.includes('partial-') && createSystemFault('EIO')()));
   await expect(backUp(root)).rejects.toThrow('EIO');
   expect(listArchivedFiles(await readManifest(root))).toEqual([]);
+  expect(countOpen()).toBe(0);
 });
 
 test('a file stays if the disk fails just after the manifest has listed it', async () => {
@@ -72,4 +74,19 @@ test('a large file fails if a background flush has failed, although the last fsy
   expect(beforeSync).toHaveBeenCalledOnce();
   await expect(writer.finish()).rejects.toThrow('EIO');
   await writer.close();
+});
+
+test('a write that the disk rejects fails the file', async () => {
+  const { root, prototype } = await recordFsyncs();
+  const writer = await createFileWriter(join(root, 'file'), null);
+  vi.spyOn(prototype, 'write').mockImplementationOnce(createSystemFault('ENOSPC'));
+  await expect(writer.write(new Uint8Array(1))).rejects.toThrow('ENOSPC');
+  await writer.close();
+});
+
+test('a file that the manifest could not list is removed', async () => {
+  const { root, beforeSync } = await recordFsyncs();
+  beforeSync.mockImplementation(() => void (existsSync(join(root, 'data')) && createSystemFault('EIO')()));
+  await expect(backUp(root)).rejects.toThrow('EIO');
+  expect(readdirSync(join(root, 'data'))).toEqual([]);
 });

@@ -82,3 +82,7 @@ test.each<[string, number[], string[], number, string]>([
   }));
   expect(await prune(createArchive({ snapshots: [], logs: [], exports }, damagedPaths), cutoffMs)).toBe(removed);
 });
+
+test('a damaged log that the remaining snapshot does not need does not hold up the retention', async () => {
+  expect(await prune(createArchive({}, ['log10']), 99)).toBe('log1 snap0');
+});
