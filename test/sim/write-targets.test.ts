@@ -6,6 +6,7 @@ import { createSeededRandom } from '../../src/core/base/random.ts';
 import type { ClientOptions } from '../../src/core/client/api.ts';
 import { connectZooKeeper } from '../../src/core/client/connect-zookeeper.ts';
 import { Op } from '../../src/core/client/op.ts';
+import { CreateMode } from '../../src/core/model/create-mode.ts';
 import { UsageError } from '../../src/core/model/errors.ts';
 import { LongRunSimulation } from './week-world.ts';
 
@@ -72,4 +73,14 @@ test.each([
   await other.toggle(otherSteps);
   const fingerprint = await recorded.run(readEnsembleFingerprint(recorded.client));
   expect(await other.run(contradictsFingerprint(other.client, fingerprint))).toBe(true);
+});
+
+test('a session that may no longer write can still close, which releases its ephemeral znodes', async () => {
+  const { client: observer, connect, run } = await startEnsemble();
+  let refusal: UsageError | null = null;
+  const client = connect({ checkWrite: () => refusal });
+  await run(client.create('/lock', null, { mode: CreateMode.EPHEMERAL }));
+  refusal = new UsageError('ReadOnlyConnection', 'read-only');
+  await run(client.close());
+  expect((await run(observer.exists('/lock'))).stat).toBeNull();
 });
