@@ -75,12 +75,14 @@ test.each([
   expect(await other.run(contradictsFingerprint(other.client, fingerprint))).toBe(true);
 });
 
-test('a session that may no longer write can still close, which releases its ephemeral znodes', async () => {
+test('a session that may no longer write can still close, which releases its ephemeral znodes at once', async () => {
   const { client: observer, connect, run } = await startEnsemble();
   let refusal: UsageError | null = null;
   const client = connect({ checkWrite: () => refusal });
   await run(client.create('/lock', null, { mode: CreateMode.EPHEMERAL }));
   refusal = new UsageError('ReadOnlyConnection', 'read-only');
-  await run(client.close());
+  const closing = client.close();
+  await run(observer.setData('/', null, -1));
   expect((await run(observer.exists('/lock'))).stat).toBeNull();
+  await run(closing);
 });
