@@ -114,7 +114,7 @@ describeWithPrerequisites(['java', 'zookeeper', 'chromium', 'kazoo'], 'the ACL e
     const dialog = page.getByRole('dialog', { name: 'Add user' });
     await dialog.getByLabel('User').fill('bob');
     await dialog.getByLabel('Password').fill('pw');
-    await clickButton(dialog, 'Add');
+    await clickButton(dialog, 'Add read-only');
     await page.getByText('8 znodes scanned: 6 will change, 2 are skipped').waitFor();
     await page.getByRole('button', { name: 'Show paths' }).first().click();
     await clickButton(page, 'Exclude /shop/payments/card and its descendants');

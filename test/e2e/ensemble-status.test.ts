@@ -58,7 +58,10 @@ describeWithPrerequisites(['java', 'zookeeper', 'chromium'], 'the status of an e
     expect(await diverged.ended, diverged.out()).toBe(3);
     expect(diverged.out()).toMatch(/^Errors\n +consistency +Servers have different data at the same zxid\n/);
     await page.getByRole('region', { name: 'Findings' }).getByText('Servers have different data').waitFor();
-    await getStatusLine(page).getByText('3 of 3 servers online. 1 alert.').waitFor();
+    await page
+      .getByRole('region', { name: 'Overview', exact: true })
+      .getByText('3 of 3 servers online. 1 alert.')
+      .waitFor();
     expect(await page.locator('.health.good, .tab-health.good').count()).toBe(0);
 
     const session = (await getStatusLine(page).getByRole('status').textContent()) ?? '';
@@ -87,7 +90,8 @@ describeWithPrerequisites(['java', 'zookeeper', 'chromium'], 'the status of an e
     await getClusterServerRow(page, paused.connectString)
       .getByText('The server accepts connections but does not reply.')
       .waitFor();
-    await getStatusLine(page).getByText(sentence).waitFor();
+    await getStatusLine(page).getByText('Not responding').waitFor();
+    expect(await getStatusLine(page).innerText()).not.toContain('servers online');
     await cluster.getByText(sentence).waitFor();
     await cluster.getByText('Inferred').waitFor();
     expect(await page.locator('body').innerText()).not.toMatch(/3 of 3|firewall|silent|Healthy/);

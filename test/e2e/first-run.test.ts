@@ -156,14 +156,14 @@ describeWithPrerequisites(['chromium', 'kazoo'], 'the first run on the embedded 
       .getByRole('status')
       .getByText(/^bob:.{28}$/)
       .waitFor();
-    await dialog.getByRole('button', { name: 'Add' }).click();
+    await dialog.getByRole('button', { name: 'Add with all permissions' }).click();
     await captureScreenshot(page, 'acl-edited');
     await getZnodeDetailPane(page, '/made/container').getByRole('button', { name: 'Save', exact: true }).click();
     await getToast(page, 'Saved the ACL of /made/container').waitFor();
     const { acl } = await otherClient.getAcl('/made/container');
     expect(acl.map(({ perms, scheme }) => [perms, scheme])).toEqual([
       [31 - 8, 'world'],
-      [1, 'digest'],
+      [31, 'digest'],
     ]);
     await selectNodeTab(page, 'Data');
     const inspector = page.getByRole('region', { name: 'Inspector for /made/container' });

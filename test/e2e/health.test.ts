@@ -57,7 +57,16 @@ describeWithPrerequisites(['java', 'zookeeper', 'chromium'], 'the Health view', 
     };
     await waitUntilConnected(page);
     await page.evaluate(FAKE_DESKTOP_SCRIPT);
+    await click('Cluster');
+    await page.getByText('mntr is disabled on').waitFor();
+    await page.getByRole('complementary').getByText('Loading').waitFor({ state: 'detached' });
+    expect(await page.getByText('4lw.commands.whitelist').count()).toBe(1);
     await click('Health');
+    await page.getByRole('tab', { name: 'Traffic' }).click();
+    await page.getByText('mntr, cons are disabled on').waitFor();
+    expect(await page.locator('body').innerText()).not.toMatch(/--admin-port|4lw/);
+    await page.getByRole('tab', { name: 'Metrics' }).click();
+    await page.locator('summary', { hasText: 'Some four-letter commands' }).click();
     await page.getByText('4lw.commands.whitelist=srvr,ruok,mntr').waitFor();
     expect(await page.getByRole('slider').getAttribute('aria-valuetext')).toContain('Znodes 5');
     expect(await page.locator('[data-metric=nodes] .value-tick').allTextContents()).toEqual(['0', '5', '10']);

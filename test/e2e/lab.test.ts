@@ -237,7 +237,7 @@ describeWithPrerequisites(['chromium'], 'the Lab', () => {
         .toMatchObject([{ servers: addresses, outdated: false }]);
       expect(await page.locator('.board').evaluate((board) => board.scrollWidth - board.clientWidth)).toBe(0);
       await waitForEvent('Server 5 has no data yet');
-      await getStatusLine(page).getByText('3 of 3 servers online.').waitFor();
+      await getStatusLine(page).getByText('Observer').first().waitFor({ state: 'attached' });
       await captureScreenshotVariants(app, page, 'lab-observer');
       await page.getByRole('tab', { name: 'Overview' }).click();
       const overview = page.getByRole('region', { name: 'Overview', exact: true });

@@ -194,13 +194,11 @@ describeWithPrerequisites(
       });
       const tab = page.getByRole('tab', { name: 'orders' });
       await tab.getByText('2/3').waitFor();
-      await getStatusLine(page)
-        .getByText(/^2 of 3 servers online\. \S+ is down\.$/)
-        .waitFor();
+      await getStatusLine(page).getByText('Down').waitFor();
       const dead = ensemble.servers.find(({ running }) => !running) as ServerHandle;
       await dead.start();
       await tab.getByText('3/3').waitFor({ timeout: 30_000 });
-      await getStatusLine(page).getByText('3 of 3 servers online.', { exact: true }).waitFor();
+      await getStatusLine(page).getByText('Down').waitFor({ state: 'detached' });
       await retryUntilPasses(() => expect(announcements).toEqual(['orders: 3 of 3 servers online']));
       await Promise.all(ensemble.servers.slice(1).map((server) => server.kill()));
       await tab.getByText('No quorum').waitFor({ timeout: 30_000 });

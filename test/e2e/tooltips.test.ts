@@ -6,7 +6,7 @@ import { navigateToNode } from './support/workbench.ts';
 describeWithPrerequisites(['chromium', 'java', 'zookeeper', 'kazoo'], 'a tooltip', () => {
   const suite = setUpBrowserSuite();
 
-  test('opens on hover and on keyboard focus, and does not block the button below it', async () => {
+  test('opens on hover and on keyboard focus, one at a time, and does not block the button below it', async () => {
     const { page } = await suite.open();
     await navigateToNode(page, '/zookeeper');
     const button = page.getByRole('button', { name: 'Collapse all' });
@@ -22,5 +22,11 @@ describeWithPrerequisites(['chromium', 'java', 'zookeeper', 'kazoo'], 'a tooltip
     expect(await description.textContent()).toBe('Collapse all');
     await page.keyboard.press('Escape');
     await tooltip.waitFor({ state: 'detached' });
+
+    await button.press('Shift+Tab');
+    await page.locator('.tooltip').waitFor();
+    await button.hover();
+    await tooltip.waitFor();
+    expect(await page.locator('.tooltip').count()).toBe(1);
   });
 });

@@ -263,7 +263,7 @@ export const SCREEN_NAVIGATION_STEPS: Readonly<Record<string, Readonly<Record<st
         createAndOpenConnection(page, { name: 'orders', connectString: bare.connectString, environment: 'Production' }),
       waitForVisibleText(englishMessages.detected.none),
     ],
-    cluster: [runCommand(view.cluster.show), waitForVisibleText('4lw.commands.whitelist')],
+    cluster: [runCommand(view.cluster.show), waitForVisibleText(englishMessages.cluster.disabled.show)],
     activity: [runCommand(view.activity.show)],
     health: [runCommand(englishMessages.health.view.health.show)],
     traffic: [runCommand(traffic.command.openTraffic), waitForVisibleText(traffic.counters.setting)],

@@ -1,10 +1,10 @@
 /** Provides autocompletion for filters, and suggests an alternative to a filter that has no matches. */
 
+import { PERMISSIONS } from '../model/acl.ts';
 import { escapeForDisplay } from '../model/display-escape.ts';
 import {
   listFilterConditions,
   FILTER_NODE_KINDS,
-  FILTER_PERMISSION_NAMES,
   FILTER_TIME_OPERATORS,
   FILTER_KEYWORD_EXAMPLES,
   type NodeFilter,
@@ -27,7 +27,7 @@ const COMPLETIONS: Readonly<Partial<Record<ExpectedFilterToken, readonly string[
   bracket: Object.keys(FILTER_KEYWORD_EXAMPLES),
   kind: FILTER_NODE_KINDS,
   when: FILTER_TIME_OPERATORS,
-  right: FILTER_PERMISSION_NAMES,
+  right: PERMISSIONS.map(([name]) => name),
 };
 
 /**

@@ -32,13 +32,16 @@ export const CREATOR_ALL_ACL: readonly Acl[] = [{ perms: Perms.ALL, id: AUTH_ID 
 export const isSchemeRejectedByAddAuth = (scheme: string): boolean =>
   scheme === 'world' || scheme === 'auth' || scheme === 'sasl';
 
-const PERMISSION_LETTERS: readonly (readonly [string, number])[] = [
-  ['c', Perms.CREATE],
-  ['d', Perms.DELETE],
-  ['r', Perms.READ],
-  ['w', Perms.WRITE],
-  ['a', Perms.ADMIN],
-];
+/** The names and bits of the permissions, in the order in which zkCli and every view show them. */
+export const PERMISSIONS = [
+  ['create', Perms.CREATE],
+  ['delete', Perms.DELETE],
+  ['read', Perms.READ],
+  ['write', Perms.WRITE],
+  ['admin', Perms.ADMIN],
+] as const;
+
+const PERMISSION_LETTERS = PERMISSIONS.map(([name, bit]) => [name.charAt(0), bit] as const);
 
 /** Formats permissions as letters in zkCli's order, `cdrwa`. Returns an empty string if no bit is set. */
 export function formatPerms(perms: number): string {

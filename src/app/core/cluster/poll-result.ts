@@ -29,6 +29,14 @@ export interface ManagedEnsembleStatus {
   readonly servers: readonly ManagedServerStatus[];
 }
 
+/** Returns whether the user has stopped, killed or paused a server. One that ends for another reason is `failed`. */
+export const isHaltedByUser = ({ state }: Pick<ManagedServerStatus, 'state'>): boolean =>
+  state === 'stopped' || state === 'killed' || state === 'paused';
+
+/** Returns whether the user has halted some of the servers, and none has crashed. */
+export const isOutageDeliberate = (servers: readonly Pick<ManagedServerStatus, 'state'>[]): boolean =>
+  servers.some(isHaltedByUser) && servers.every(({ state }) => state !== 'failed');
+
 /**
  * Converts a polled cluster status to an `EnsemblePollResult`.
  *

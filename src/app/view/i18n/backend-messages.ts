@@ -2,7 +2,6 @@
 
 import {
   fillTemplate,
-  toEnglish,
   type CatalogSource,
   type MessageParam,
   type MessageSeparator,
@@ -23,6 +22,8 @@ export type BackendTranslations<Catalog> =
     ? {
         readonly area: Area;
         readonly messages: { readonly [Name in keyof Templates]: TextWith<Placeholders<Templates[Name]>> };
+        /** The window's English wording of the messages whose own text names a command-line flag. */
+        readonly english?: { readonly [Name in keyof Templates]?: TextWith<Placeholders<Templates[Name]>> };
       }
     : never;
 
@@ -37,14 +38,23 @@ const CHINESE_SEPARATORS: ReadonlyMap<string, string> = new Map(
   } satisfies Record<MessageSeparator, string>),
 );
 
+type TemplatesByName = Readonly<Record<string, string>>;
+
+const englishTemplates = new Map<string, string>();
 const chineseTemplates = new Map<string, string>();
 
-/** Registers the Chinese translations of backend catalogs. */
+/** Registers the window's texts for backend catalogs. */
 export function registerBackendTranslations(
-  ...catalogs: readonly { readonly area: string; readonly messages: Readonly<Record<string, string>> }[]
+  ...catalogs: readonly {
+    readonly area: string;
+    readonly messages: TemplatesByName;
+    readonly english?: TemplatesByName;
+  }[]
 ): void {
-  for (const { area, messages } of catalogs)
+  for (const { area, messages, english = {} } of catalogs) {
     for (const [name, template] of Object.entries(messages)) chineseTemplates.set(`${area}.${name}`, template);
+    for (const [name, template] of Object.entries(english)) englishTemplates.set(`${area}.${name}`, template);
+  }
 }
 
 /** Returns the registered Chinese templates by message key. */
@@ -58,7 +68,17 @@ function toChinese(message: MessageParam): string {
   return template === undefined ? message.text : fillTemplate(template, message.params, toChinese);
 }
 
+function toWindowEnglish(message: MessageParam): string {
+  if (typeof message !== 'object') return String(message);
+  const template = englishTemplates.get(message.key);
+  if (template !== undefined) return fillTemplate(template, message.params, toWindowEnglish);
+  // The window does not load the other English templates, so nested messages are replaced in the finished text.
+  return Object.values(message.params)
+    .filter((param) => typeof param === 'object')
+    .reduce((text, nested) => text.replace(nested.text, () => toWindowEnglish(nested)), message.text);
+}
+
 /** Returns a backend message in `language`. */
 export function translateBackendMessage(language: Language, message: MessageParam): string {
-  return language === 'en' ? toEnglish(message) : toChinese(message);
+  return language === 'en' ? toWindowEnglish(message) : toChinese(message);
 }

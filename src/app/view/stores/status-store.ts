@@ -4,6 +4,7 @@ import { defineStore } from 'pinia';
 import type { EnsembleHealth } from '../../../core/model/ensemble-health.ts';
 import { deriveEnsembleStatus, type EnsembleStatus } from '../../core/cluster/ensemble-status.ts';
 import {
+  isOutageDeliberate,
   toLocalEnsemblePollResult,
   toEnsemblePollResult,
   type ManagedEnsembleStatus,
@@ -51,6 +52,8 @@ export interface EnsembleHealthSummary extends EnsembleStatus {
   readonly oldSinceMs: number | null;
   /** Whether this is a local ensemble that the user has stopped. Its servers are then not reported as failed. */
   readonly isStopped: boolean;
+  /** Whether the missing servers are local servers that the user has stopped, killed or paused. */
+  readonly isDeliberate?: boolean;
   /** Whether no polled server reports that it is the leader. Followers keep their role while the leader hangs. */
   readonly lacksLeader?: boolean;
   /** The voters that are far behind. They count as online, but may be unable to form a quorum. */
@@ -62,14 +65,15 @@ const STALE_AFTER_MS = 60_000;
 
 /**
  * Returns the severity that determines the colour of an ensemble's status. The status is never green while an alert is
- * firing or a voter lags.
+ * firing or a voter lags. An outage that the user has caused is only a warning.
  */
 function getStatusTone(
   { tone }: EnsembleHealth,
   active: readonly FiringHealthAlert[],
   laggingVoters: readonly string[],
+  isDeliberate: boolean,
 ): EnsembleHealth['tone'] {
-  if (tone === 'bad') return tone;
+  if (tone === 'bad') return isDeliberate && !active.some(({ isCritical }) => isCritical) ? 'warning' : tone;
   if (active.length === 0) return tone === 'good' && laggingVoters.length > 0 ? 'warning' : tone;
   return active.some(({ isCritical }) => isCritical) ? 'bad' : 'warning';
 }
@@ -103,10 +107,12 @@ export const useEnsembleStatusStore = defineStore('health', () => {
       const laggingVoters = status.servers
         .filter((each) => !each.observes && findServerOutliers(each, status.servers).has('lag'))
         .map(({ server }) => server);
+      const isDeliberate = isOutageDeliberate(localEnsemble?.servers ?? []);
       summaries.set(connectionId, {
         ...ensemble,
         alarms: alerts,
-        tone: getStatusTone(ensemble.health, alerts, laggingVoters),
+        tone: getStatusTone(ensemble.health, alerts, laggingVoters, isDeliberate),
+        isDeliberate,
         oldSinceMs: app.nowMs - receivedAtMs > STALE_AFTER_MS ? status.atMs : null,
         lacksLeader: !status.servers.some(({ role }) => role === 'leader'),
         laggingVoters,
@@ -140,7 +146,7 @@ export const useEnsembleStatusStore = defineStore('health', () => {
     return {
       ...ensemble,
       alarms: alerts,
-      tone: getStatusTone(ensemble.health, alerts, laggingVoters),
+      tone: getStatusTone(ensemble.health, alerts, laggingVoters, isOutageDeliberate(localEnsemble.servers)),
       laggingVoters,
       oldSinceMs: null,
       isStopped: false,

@@ -1,5 +1,5 @@
 <script setup lang="ts">
-/** Opens the Locks and Services views, which have no row in the sidebar until something is detected. */
+/** Opens the Locks and Services views, which have no row in the Apps menu until something is detected. */
 import Button from '../../../app/view/components/base/Button.vue';
 import { useText } from '../../../app/view/i18n/use-text.ts';
 import { useWorkbenchStore } from '../../../app/view/stores/workbench.ts';

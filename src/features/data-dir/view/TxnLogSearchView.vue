@@ -238,11 +238,16 @@ function openNodeHistory(path: string): void {
 
 <style scoped>
 form {
-  display: grid;
-  grid-template-columns: repeat(5, minmax(0, 1fr)) max-content;
+  display: flex;
+  flex-wrap: wrap;
   align-items: start;
   gap: var(--s-2);
   margin-bottom: var(--s-4);
+}
+
+form > :not(.go) {
+  flex: 1 1 150px;
+  min-width: 0;
 }
 
 .difference {
@@ -264,7 +269,6 @@ form {
 }
 
 .go {
-  justify-self: start;
   margin-top: 21px;
 }
 </style>

@@ -9,6 +9,7 @@ import { AlertTracker } from '../core/rules/alert-tracker.ts';
 import type { AlertRuleInput } from '../core/rules/violations.ts';
 import {
   ALERT_RULE_WINDOW_MS,
+  disableOutageRules,
   keepOnlyBackupRules,
   type AlertRuleName,
   type AlertRulesConfig,
@@ -86,7 +87,14 @@ export class HealthMonitor {
    * @throws CancelledError after `close`.
    */
   async processPoll(rawStatus: ClusterStatus): Promise<HealthPollResult> {
-    const { serverQueries, packetBytesMax, backup, inLab = false, stopped = false } = this.#target();
+    const {
+      serverQueries,
+      packetBytesMax,
+      backup,
+      inLab = false,
+      stopped = false,
+      deliberateOutage = false,
+    } = this.#target();
     const backgroundChecks = this.#backgroundChecks;
     for (const each of rawStatus.servers)
       if (mayHaveRestarted(each, this.#last?.status.servers ?? [])) serverQueries.refused.delete(each.server);
@@ -104,7 +112,9 @@ export class HealthMonitor {
       beside: new Map(serving.map((server) => [server, backgroundChecks.getMetrics(server)])),
     });
     const recent = [
-      ...(this.#last?.recent ?? []).filter(({ atMs }) => !inLab && Math.abs(sample.atMs - atMs) < ALERT_RULE_WINDOW_MS),
+      ...(this.#last?.recent ?? []).filter(
+        ({ atMs }) => !inLab && !deliberateOutage && Math.abs(sample.atMs - atMs) < ALERT_RULE_WINDOW_MS,
+      ),
       sample,
     ];
     const probes = new Map([...backgroundChecks.probes].filter(([server]) => serving.includes(server)));
@@ -124,7 +134,7 @@ export class HealthMonitor {
     this.#last = ruleInput;
     this.#hasResources = serving.some((server) => 'memory' in backgroundChecks.getMetrics(server));
     const { changes, notifications } = this.alarms.evaluate(
-      stopped ? keepOnlyBackupRules(this.#rules) : this.#rules,
+      stopped ? keepOnlyBackupRules(this.#rules) : deliberateOutage ? disableOutageRules(this.#rules) : this.#rules,
       ruleInput,
     );
     for (const {

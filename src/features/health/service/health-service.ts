@@ -35,6 +35,7 @@ export interface HealthServiceDeps {
   readonly cluster: ClusterService;
   readonly isInLab: (labId: string) => boolean;
   readonly isStopped: (labId: string) => boolean;
+  readonly hasDeliberateOutage: (labId: string) => boolean;
   readonly getArchivePath: (profileId: string) => Promise<string | null>;
   readonly profiles: Pick<ProfilesService, 'changed'>;
   readonly events: Event<ServiceEvent>;
@@ -149,6 +150,7 @@ export class HealthService {
         ...this.#createTarget(connection, refused),
         inLab: this.#deps.isInLab(labId),
         stopped: this.#deps.isStopped(labId),
+        deliberateOutage: this.#deps.hasDeliberateOutage(labId),
       };
     };
     const monitored = new MonitoredConnection(

@@ -29,6 +29,8 @@ export interface HealthMonitorTarget {
   readonly inLab?: boolean;
   /** Whether this is a local ensemble that the user has stopped. It then raises only backup alerts. */
   readonly stopped?: boolean;
+  /** Whether the user has stopped, killed or paused a local server. The effects then raise no alert. */
+  readonly deliberateOutage?: boolean;
   /** The servers' jute.maxbuffer, in bytes. */
   readonly packetBytesMax: number;
   readonly backup?: MonitoredBackup | undefined;

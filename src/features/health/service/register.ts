@@ -11,10 +11,17 @@ export function createHealthFeature(healthPorts: HealthMonitorAdapters | undefin
     commands: healthCommands,
     events: healthEvents,
     activate(app) {
-      const { isInLab, isStopped } = app.registry.get(LOCAL_ENSEMBLE_SERVICE_KEY);
+      const { isInLab, isStopped, hasDeliberateOutage } = app.registry.get(LOCAL_ENSEMBLE_SERVICE_KEY);
       const getArchivePath = (profileId: string): Promise<string | null> =>
         app.registry.get(BACKUP_SERVICE_KEY).getArchivePath(profileId);
-      const service = new HealthService({ ...app, monitoring: healthPorts, isInLab, isStopped, getArchivePath });
+      const service = new HealthService({
+        ...app,
+        monitoring: healthPorts,
+        isInLab,
+        isStopped,
+        hasDeliberateOutage,
+        getArchivePath,
+      });
       app.hooks.onShutdown('beforeConnections', () => service.close());
       return service.handlers;
     },

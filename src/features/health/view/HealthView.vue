@@ -3,7 +3,7 @@
 import { Bell, SlidersHorizontal } from '@lucide/vue';
 import { computed, defineAsyncComponent, ref, watch } from 'vue';
 import type { Failure } from '../../../app/contract/shapes.ts';
-import { hasAlertRecovered } from '../core/alert-status.ts';
+import { hasAlertRecovered, isAlertImpliedByEnsembleHealth } from '../core/alert-status.ts';
 import { parseAlertRules } from '../core/rules/rules-file.ts';
 import { AVAILABILITY_RULE_NAMES } from '../core/rules/rules.ts';
 import { MS_PER_MINUTE } from '../core/units.ts';
@@ -61,13 +61,17 @@ const sections = computed(() => {
 });
 const toolbar = computed(() => healthTabExtensions.items.find(({ id }) => id === section.value)?.toolbar);
 
-/** The title of the most severe alert that has not recovered, or null if there is none. */
-const worstAlertText = computed(() => {
+/** The alerts that have not recovered, most severe first. */
+const activeAlerts = computed(() => {
   const status = ensembleStatus.of(connectionId);
   const { alarms = [], pending = [] } = state.value ?? {};
-  const worst = [...alarms, ...pending.filter(({ rule }) => AVAILABILITY_RULE_NAMES.includes(rule))].find(
+  return [...alarms, ...pending.filter(({ rule }) => AVAILABILITY_RULE_NAMES.includes(rule))].filter(
     (alert) => status === null || !hasAlertRecovered(alert, status),
   );
+});
+/** The title of the most severe alert that the status sentence does not already report. */
+const worstAlertText = computed(() => {
+  const worst = activeAlerts.value.find((alert) => !isAlertImpliedByEnsembleHealth(alert));
   return worst === undefined
     ? null
     : localizeHealthFinding(worst, servers.value).title + formatConfidenceLabelSuffix(worst.confidence);
@@ -111,11 +115,11 @@ watch(
       <Button :icon="SlidersHorizontal" :disabled="!state" @click="editing = true">{{ t('health.rules.open') }}</Button>
     </template>
     <template #status><EnsembleStatusLine :connection-id="connectionId" /></template>
-    <template #about>
+    <template v-if="section !== 'alerts'" #about>
       <button v-if="worstAlertText" type="button" class="link alert" @click="section = 'alerts'">
         <Bell :size="13" aria-hidden="true" />{{ worstAlertText }}
       </button>
-      <span v-else>{{ quietText }}</span>
+      <span v-else-if="activeAlerts.length === 0">{{ quietText }}</span>
     </template>
     <Tabs v-model="section" class="sections" :label="t('health.sections')" :tabs="sections">
       <template #metrics><HealthMetrics :connection-id="connectionId" :rules="rules" /></template>

@@ -83,8 +83,7 @@ export const labErrorsZhCn: BackendTranslations<typeof labErrors> = {
 
     traceTooLarge: '事件记录文件超过了 {n} MiB 的上限。请拆分文件后再打开',
     traceTooNew: '事件记录文件的格式版本为 {version}，当前版本的 Zooscope 无法读取。请升级 Zooscope',
-    traceEmpty:
-      '文件中没有任何事件。请打开实验室保存的事件记录，或通过 --events 生成的文件。每个事件必须是单独占一行的 JSON 对象',
+    traceEmpty: '文件中没有任何事件。请打开实验室保存的事件记录',
 
     leader: '服务器 {id} 是 Leader',
     follower: '服务器 {id} 是 Follower',
@@ -95,5 +94,8 @@ export const labErrorsZhCn: BackendTranslations<typeof labErrors> = {
     paused: '服务器 {id} 已暂停',
     killed: '服务器 {id} 已被强制终止',
     failed: '服务器 {id} 已崩溃',
+  },
+  english: {
+    traceEmpty: 'the file contains no events. Open a trace that the Lab saved',
   },
 };

@@ -24,7 +24,7 @@ registerView('lab', {
   order: 90,
   icon: Microscope,
   location: 'tab',
-  // Any writable local connection can run the protocol comparison, but only a local ensemble gets a row in the sidebar.
+  // Any writable local connection can run the protocol comparison, but only a local ensemble gets a button in the rail.
   isAvailable: (state) => findWritableLocalEnsemble(state) !== undefined || canUsePlayground(state),
   hasContent: (connectionId) => findWritableLocalEnsemble(useConnectionsStore().byId.get(connectionId)) !== undefined,
   component: defineAsyncComponent(() => import('./LabView.vue')),

@@ -42,8 +42,8 @@ const createFindings = createLensFindingFactory({
     confidence: 'unknown',
     title: ['This file contains no ephemeral znodes', '此文件不含临时节点'],
     text: [
-      'Without ephemeral znodes, the file cannot show which of the application’s processes were running. To include ephemeral znodes, export with --ephemerals.',
-      '文件中没有临时节点，因此无法得知导出时该应用有哪些进程在线。如需包含临时节点，请在导出时加上 --ephemerals。',
+      'Without ephemeral znodes, the file cannot show which of the application’s processes were running. Export again, and include the ephemeral znodes.',
+      '文件中没有临时节点，因此无法得知导出时该应用有哪些进程在线。请重新导出，并包含临时节点。',
     ],
   },
   partial: {

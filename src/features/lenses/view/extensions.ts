@@ -7,7 +7,7 @@ import type { ViewBadge } from '../../../app/view/components/workbench/extension
 import type { ViewTabId } from '../../../app/view/i18n/command-name.ts';
 import type { Confidence } from '../../../core/model/confidence.ts';
 
-/** One entry in the sidebar's Detected group, in the Overview and in the Detected applications view. */
+/** One entry in the Apps menu, in the Overview and in the Detected applications view. */
 export interface DetectedApplication {
   readonly id: string;
   readonly name: string;
@@ -18,7 +18,7 @@ export interface DetectedApplication {
   readonly confidence: Confidence;
   /** The znodes at which the application was found. There is at least one. */
   readonly paths: readonly string[];
-  /** The application's view. Without one, the entry opens its first znode and has no row in the sidebar. */
+  /** The application's view. Without one, the entry opens its first znode and has no row in the Apps menu. */
   readonly tab: ViewTabId | null;
   readonly badge: ViewBadge;
 }

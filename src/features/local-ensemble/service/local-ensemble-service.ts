@@ -3,6 +3,7 @@
  * request, and a server that exits unexpectedly is marked `failed`.
  */
 
+import { isOutageDeliberate } from '../../../app/core/cluster/poll-result.ts';
 import { Emitter, type Event } from '../../../core/base/emitter.ts';
 import { onCancel, type CancelSignal } from '../../../core/base/signal.ts';
 import type {
@@ -74,6 +75,8 @@ export interface LocalEnsembleService {
   readonly isInLab: (labId: string) => boolean;
   /** Returns whether none of the ensemble's servers is running and none has failed. */
   readonly isStopped: (labId: string) => boolean;
+  /** Returns whether the user has stopped, killed or paused a server, and none has failed. */
+  readonly hasDeliberateOutage: (labId: string) => boolean;
 }
 
 export const LOCAL_ENSEMBLE_SERVICE_KEY = new ServiceKey<LocalEnsembleService>('local ensembles');
@@ -113,6 +116,8 @@ class EnsembleManager implements LocalEnsembleService {
   readonly isInLab = (labId: string): boolean => this.#controller.has(labId);
   readonly isStopped = (labId: string): boolean =>
     [...this.#loaded].some(({ stored, run }) => stored.labId === labId && run.state === 'stopped');
+  readonly hasDeliberateOutage = (labId: string): boolean =>
+    [...this.#loaded].some(({ stored, run }) => stored.labId === labId && isOutageDeliberate(run.getStatus().servers));
 
   constructor(deps: LocalEnsembleDeps) {
     this.#deps = deps;

@@ -96,8 +96,7 @@ const tooltip = computed(() =>
   background: var(--warning);
 }
 
-.state.failed,
-.state.killed {
+.state.failed {
   border-color: var(--danger);
   background: var(--danger);
 }
@@ -119,7 +118,6 @@ const tooltip = computed(() =>
   font-weight: var(--weight-medium);
 }
 
-.killed .what,
 .failed .what {
   color: var(--danger);
 }

@@ -22,7 +22,7 @@ export const localEnsembleErrorsZhCn: BackendTranslations<typeof localEnsembleEr
     processStuck: '进程 {pid} 在被强制终止后仍未退出',
 
     zooKeeperNotFound: '未找到 Apache ZooKeeper：{searched}',
-    zooKeeperAdvice: '请通过 --zookeeper 或 ZOOKEEPER_HOME 指定安装目录（Debian 上可运行 apt install zookeeper）',
+    zooKeeperAdvice: '请通过 ZOOKEEPER_HOME 指定安装目录（Debian 上可运行 apt install zookeeper）',
     javaNotFound: '未找到 Java：{searched}',
     javaAdvice: '请将 java 加入 PATH 或设置 JAVA_HOME（Debian 上可运行 apt install default-jre-headless）',
     variableNotSet: '未设置 {name}',
@@ -49,5 +49,8 @@ export const localEnsembleErrorsZhCn: BackendTranslations<typeof localEnsembleEr
     memberMismatch: '配置中的服务器（{configured}）与 {dir} 中的服务器目录（{found}）不一致',
     removedMembersHint: '如果曾通过 reconfig 移除服务器，请将这些服务器的目录移到其他位置：{names}',
     settingMissing: '未设置 {key}',
+  },
+  english: {
+    zooKeeperAdvice: 'Set ZOOKEEPER_HOME to its directory (on Debian: apt install zookeeper)',
   },
 };

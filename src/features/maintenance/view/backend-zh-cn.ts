@@ -26,12 +26,16 @@ export const checkTranslations: BackendTranslations<typeof checkMessages> = {
     severalLeaders: '{names} 都报告自己是 Leader',
     changed: '检查期间 Leader 或配置发生了变化。请重新检查',
     membersUnknown:
-      '成员列表未知。请允许读取 /zookeeper/config 或启用 conf 命令。对于 ZooKeeper 3.4，请在命令行中使用 --zoo-cfg',
+      '成员列表未知。请允许读取 /zookeeper/config 或启用 conf 命令。对于 ZooKeeper 3.4，请使用命令行（zooscope cluster）',
     membersDiffer: '{name} 的成员列表不同',
     notMember: '服务器 {id} 不是成员。现有成员为 {ids}',
     outsideQuorum: '非成员服务器不影响过半 (Quorum)。如果已将它移除，可以停止它；否则请检查 myid',
     standalone: '单机服务器没有其他服务器可以接替',
     noQuorum: '{total} 个投票成员中只剩 {count} 个已同步，无法过半 (Quorum)',
+  },
+  english: {
+    membersUnknown:
+      'the member list is unknown. Allow reading /zookeeper/config or the conf command. ZooKeeper 3.4 needs the command line (zooscope cluster)',
   },
 };
 

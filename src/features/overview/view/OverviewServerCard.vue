@@ -17,7 +17,7 @@ import type { DisplayedServer } from '../../../app/view/components/cluster/use-s
 import { useText } from '../../../app/view/i18n/use-text.ts';
 import LatencySparkline from './LatencySparkline.vue';
 
-const { server } = defineProps<{ server: DisplayedServer }>();
+const { server } = defineProps<{ server: DisplayedServer; showsMyid: boolean }>();
 const emit = defineEmits<{ open: [] }>();
 const { t, count } = useText();
 
@@ -56,8 +56,10 @@ const shortcut = computed(() => {
       }}</span>
     </div>
     <dl class="numeric">
-      <dt>{{ t('cluster.field.myid') }}</dt>
-      <dd>{{ server.myid ?? NO_VALUE }}</dd>
+      <template v-if="showsMyid">
+        <dt>{{ t('cluster.field.myid') }}</dt>
+        <dd>{{ server.myid ?? NO_VALUE }}</dd>
+      </template>
       <dt>{{ t('cluster.field.role') }}</dt>
       <dd><ServerRole :server="server" explained /></dd>
       <dt>{{ t('cluster.field.zxid') }}</dt>

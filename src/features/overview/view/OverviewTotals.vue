@@ -1,5 +1,5 @@
 <script setup lang="ts">
-/** The row of ensemble-wide totals. A total that needs a disabled command says so, and links to the instructions. */
+/** The row of ensemble-wide totals. A total that needs a disabled command is omitted. */
 import { computed } from 'vue';
 import type { ServerRow } from '../../../app/core/cluster/server-rows.ts';
 import GlossaryTerm from '../../../app/view/components/base/GlossaryTerm.vue';
@@ -11,20 +11,19 @@ import { computeEnsembleTotals, TOTAL_NAMES } from './ensemble-totals.ts';
 const GLOSSARY_TERMS: Partial<Record<string, 'znode' | 'session'>> = { znodes: 'znode', sessions: 'session' };
 
 const { servers } = defineProps<{ servers: readonly ServerRow[] }>();
-const emit = defineEmits<{ explain: [] }>();
 const { t, language } = useText();
 const { number, bytes } = useFormat();
 
 const items = computed(() => {
   const totals = computeEnsembleTotals(servers);
   const isMntrDisabled = servers.some(({ isLive, latest }) => isLive && latest.refused.includes('mntr'));
-  return TOTAL_NAMES.map((name) => {
+  return TOTAL_NAMES.flatMap((name) => {
     const value = totals[name];
+    if (value === null && isMntrDisabled && (name === 'dataBytes' || name === 'watches')) return [];
     return {
       name,
       term: GLOSSARY_TERMS[name],
       text: value === null ? NO_VALUE : name === 'dataBytes' ? bytes(value) : number(Math.round(value)),
-      needsMntr: value === null && isMntrDisabled && (name === 'dataBytes' || name === 'watches'),
     };
   });
 });
@@ -32,16 +31,13 @@ const items = computed(() => {
 
 <template>
   <dl class="totals">
-    <div v-for="{ name, term, text, needsMntr } in items" :key="name" v-memo="[text, needsMntr, language]">
+    <div v-for="{ name, term, text } in items" :key="name" v-memo="[text, language]">
       <dt class="truncate">
         <GlossaryTerm v-if="term" :word="term">{{ t(`overview.totals.${name}`) }}</GlossaryTerm>
         <template v-else>{{ t(`overview.totals.${name}`) }}</template>
       </dt>
       <dd class="numeric selectable">
-        <button v-if="needsMntr" type="button" class="link" @click="emit('explain')">
-          {{ t('overview.needsMntr') }}
-        </button>
-        <template v-else>{{ text }}</template>
+        {{ text }}
       </dd>
     </div>
   </dl>
@@ -50,7 +46,7 @@ const items = computed(() => {
 <style scoped>
 .totals {
   display: grid;
-  grid-template-columns: repeat(6, minmax(0, 1fr));
+  grid-template-columns: repeat(auto-fit, minmax(100px, 1fr));
   gap: 1px;
   overflow: hidden;
   border: 1px solid var(--line);
@@ -75,12 +71,8 @@ dd {
   line-height: 26px;
 }
 
-.link {
-  font-size: var(--text-sm);
-}
-
 @container page (max-width: 880px) {
-  .totals {
+  .totals:has(> :nth-child(6)) {
     grid-template-columns: repeat(3, minmax(0, 1fr));
   }
 }

@@ -110,13 +110,14 @@ watch(isConnected, (connected) => {
           v-for="server in servers"
           :key="server.address"
           :server="server"
+          :shows-myid="servers.some(({ myid }) => myid !== null)"
           @open="openInCluster(server.address)"
         />
       </ul>
       <div v-else-if="!clusterState.failure" class="cards" aria-hidden="true">
         <div v-for="server in connection.servers" :key="server" class="skeleton" />
       </div>
-      <OverviewTotals :servers="servers" @explain="workbench.openView(connectionId, 'cluster')" />
+      <OverviewTotals :servers="servers" />
       <div class="columns">
         <OverviewFindings
           :connection-id="connectionId"

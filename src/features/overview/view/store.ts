@@ -43,7 +43,7 @@ export const countServerSessions = ({ connections }: { readonly connections: num
 
 /**
  * Returns the total number of sessions on all reachable servers, or null if no server reports it. The Overview and the
- * sidebar both use this count.
+ * rail both use this count.
  */
 export function countConnectedSessions(
   servers: readonly { readonly reach: string; readonly connections: number | null }[],

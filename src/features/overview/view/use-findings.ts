@@ -84,7 +84,7 @@ function createClusterAction(connectionId: string, address = ''): Pick<OverviewF
 
 function listServerFindings(connectionId: string, servers: readonly DisplayedServer[]): OverviewFinding[] {
   const summary = useEnsembleStatusStore().of(connectionId);
-  if (summary === null) return [];
+  if (summary === null || summary.isDeliberate === true) return [];
   const { notes, tone } = summary.health;
   const titles = useHealthTextFormatter().formatNotes(summary);
   // A failure that affects the only server, or all servers, has no note. The status itself is then the finding.

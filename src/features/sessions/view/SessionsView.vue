@@ -139,7 +139,7 @@ runWhileOnScreen(
       />
       <RefreshControl :at-ms="report?.atMs" :disabled="state.busy !== null" @refresh="refresh" />
     </template>
-    <template v-if="report" #about>
+    <template v-if="report && (reportingServerCount > 0 || !report.setting)" #about>
       <span>{{ coverageText }}</span>
     </template>
 
@@ -161,9 +161,8 @@ runWhileOnScreen(
           {{ t('sessions.deepScan') }}
         </button>
       </p>
-      <EmptyState v-if="allSessions.length === 0" compact drawing="empty" :text="t('sessions.none')" />
       <DataTable
-        v-else
+        v-if="allSessions.length > 0"
         v-model:selected="selected"
         :label="t('sessions.view.sessions.name')"
         :columns="columns"
@@ -197,6 +196,12 @@ runWhileOnScreen(
           </span>
         </template>
       </DataTable>
+      <EmptyState
+        v-else-if="report.nodesBy !== 'reading' || report.scannedPaths.length > 0"
+        compact
+        drawing="empty"
+        :text="t('sessions.none')"
+      />
       <p v-if="report.more > 0" class="scan-note">{{ count('sessions.more', report.more) }}</p>
     </template>
     <template #detail

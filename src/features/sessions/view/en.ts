@@ -40,7 +40,6 @@ export const sessionsMessages = {
     title: 'These servers do not list their clients',
     some: 'Some servers reject the required four-letter commands',
     text: 'Zooscope cannot show request counts or watches. It also cannot show clients that have no ephemeral znodes.',
-    line: 'To allow the four-letter commands that this view needs, add this line to each server’s zoo.cfg:',
   },
   gap: {
     title: 'A session may still be connected even if no server lists it',

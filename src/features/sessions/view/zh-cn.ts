@@ -43,7 +43,6 @@ export const sessionsMessages: TranslationOf<typeof en> = {
     title: '这些服务器未返回客户端列表',
     some: '部分服务器拒绝执行所需的四字命令',
     text: '无法显示请求数和监听，也无法显示未创建临时节点的客户端。',
-    line: '如需启用此视图所需的四字命令，请在每台服务器的 zoo.cfg 中添加以下配置：',
   },
   gap: {
     title: '即使会话不在服务器返回的列表中，也可能仍处于连接状态',

@@ -3,6 +3,7 @@
 import { Info, TriangleAlert } from '@lucide/vue';
 import { computed, ref } from 'vue';
 import Button from '../../../app/view/components/base/Button.vue';
+import EnableCommandHint from '../../../app/view/components/cluster/EnableCommandHint.vue';
 import ConfidenceBadge from '../../../app/view/components/patterns/ConfidenceBadge.vue';
 import { useText } from '../../../app/view/i18n/use-text.ts';
 import type { TrafficFinding, TrafficSource } from '../contract/report.ts';
@@ -10,8 +11,10 @@ import { formatSentences } from './traffic-text.ts';
 import { useTrafficLinks } from './use-traffic-links.ts';
 
 const COLLAPSED_FINDING_COUNT = 3;
+/** The hint replaces this advice. Only the command line can select an AdminServer port. */
+const SETTING_ADVICE_KEY = /^trafficCounters\.(disabled|adminAlternative|adminPortNeeded|noAdminReply)$/;
 
-const { connectionId, findings } = defineProps<{
+const { connectionId, source, findings } = defineProps<{
   connectionId: string;
   source: TrafficSource;
   findings: readonly TrafficFinding[];
@@ -20,6 +23,13 @@ const { t, count, cause } = useText();
 const { names, listActions } = useTrafficLinks(connectionId);
 const showsAll = ref(false);
 
+const limits = computed(() => source.notVisible.filter(({ key }) => !SETTING_ADVICE_KEY.test(key)));
+const disabledTitle = computed(() => {
+  const { commands, servers } = source.notVisible.find(({ key }) => key === 'trafficCounters.disabled')?.params ?? {};
+  if (typeof commands !== 'object' || typeof servers !== 'object') return null;
+  const params = { command: cause(commands), servers: cause(servers) };
+  return count('cluster.disabled.title', Object.keys(commands.params).length, params);
+});
 const cards = computed(() =>
   findings.slice(0, showsAll.value ? undefined : COLLAPSED_FINDING_COUNT).map((finding) => ({
     key: [finding.kind, finding.clientId ?? finding.client, finding.path].join(' '),
@@ -33,15 +43,16 @@ const cards = computed(() =>
 </script>
 
 <template>
-  <div class="notice source" role="note">
+  <EnableCommandHint v-if="disabledTitle" :title="disabledTitle" />
+  <div v-if="source.kind !== 'none' || limits.length > 0" class="notice source" role="note">
     <Info :size="16" aria-hidden="true" />
     <div class="text selectable">
       <p>
         <strong>{{ t('traffic.sourceLabel') }}</strong> {{ formatSentences([source.description]) }}
         <template v-if="source.kind === 'capture'">{{ t('traffic.keepsNoValues') }}</template>
       </p>
-      <p v-if="source.notVisible.length > 0">
-        <strong>{{ t('traffic.notVisibleLabel') }}</strong> {{ formatSentences(source.notVisible) }}
+      <p v-if="limits.length > 0">
+        <strong>{{ t('traffic.notVisibleLabel') }}</strong> {{ formatSentences(limits) }}
       </p>
     </div>
   </div>

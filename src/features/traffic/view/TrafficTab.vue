@@ -12,8 +12,6 @@ import { useAppStore } from '../../../app/view/stores/app.ts';
 import { toUiFailure } from '../../../app/view/stores/backend.ts';
 import { useConnectionsStore } from '../../../app/view/stores/connections.ts';
 import { useRequestsToOpenStore } from '../../../app/view/stores/open-requests.ts';
-import { FOUR_LETTER_WHITELIST_CONFIG_LINE } from '../../../app/core/cluster/whitelist.ts';
-import CommandBox from './CommandBox.vue';
 import LiveCaptureDialog from './LiveCaptureDialog.vue';
 import { TRAFFIC_RANGES_MS, useTrafficStore } from './store.ts';
 import TrafficReportView from './TrafficReportView.vue';
@@ -41,9 +39,6 @@ const isLive = computed(() =>
 );
 const rangeMs = computed(() =>
   source.value === 'counters' || source.value === 'live' ? TRAFFIC_RANGES_MS[state.value.chartRange] : null,
-);
-const needsWhitelist = computed(() =>
-  current.value.report?.source.notVisible.some(({ key }) => key === 'trafficCounters.disabled'),
 );
 const progressText = computed(() => {
   const { activity, fraction } = current.value;
@@ -89,10 +84,6 @@ function onDrop(event: DragEvent): void {
       :range-ms="rangeMs"
       :is-live="isLive"
     >
-      <div v-if="needsWhitelist" class="setting">
-        <p>{{ t('traffic.counters.setting') }}</p>
-        <CommandBox :text="FOUR_LETTER_WHITELIST_CONFIG_LINE" :copy-label="t('common.copy')" />
-      </div>
       <p class="muted">{{ t('traffic.counters.otherSources') }}</p>
     </TrafficReportView>
     <template v-else-if="source === 'counters'">
@@ -140,12 +131,6 @@ function onDrop(event: DragEvent): void {
 .stale :deep(.traffic-chart) {
   color: var(--text-muted);
   filter: grayscale(1);
-}
-
-.setting {
-  display: grid;
-  gap: var(--s-2);
-  max-width: 720px;
 }
 
 .progress {

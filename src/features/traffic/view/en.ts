@@ -74,7 +74,6 @@ export const trafficMessages = {
     resume: 'Resume',
     paused: 'Sampling is paused',
     pausedText: 'Select Resume to query the servers while this tab is visible.',
-    setting: 'To enable the counters, add this line to zoo.cfg and restart the servers:',
     otherSources: 'A packet capture and the transaction logs need no server setting. Select them under Source.',
   },
   live: {

@@ -77,7 +77,6 @@ export const trafficMessages: TranslationOf<typeof en> = {
     resume: '继续',
     paused: '采样已暂停',
     pausedText: '选择“继续”后，将在此标签页可见期间查询服务器。',
-    setting: '要启用计数器，请将下面一行加入 zoo.cfg 并重启服务器：',
     otherSources: '抓包和事务日志不需要任何服务器设置，可在“来源”中选择。',
   },
   live: {

@@ -92,18 +92,32 @@ test('a key without a translation, such as one that another release stored, is s
   expect(translateBackendMessage('zh-CN', sample.deleted({ n: 2, path: '/a' }))).toBe('deleted 2 znodes under /a');
 });
 
-test('every catalog has registered Chinese messages with the same keys and parameters', async () => {
-  const listParams = (template: string): string[] => [...new Set(template.match(/(?<=\{)\w+(?=[|}])/g))].sort();
-  const english: [string, string[]][] = [];
+/** Returns every message without parameters, so that its text is its template. */
+async function listMessages(): Promise<KeyedMessage[]> {
+  const messages: KeyedMessage[] = [];
   for (const file of readdirSync(SRC, { recursive: true, encoding: 'utf8' }).filter((name) => name.endsWith('.ts'))) {
     const source = readFileSync(join(SRC, file), 'utf8');
     for (const [, name = ''] of source.matchAll(/const (\w+) = defineMessages\(/g)) {
       const exported = (await import(pathToFileURL(join(SRC, file)).href)) as Record<string, object>;
-      // Without parameters, a message's text is its template.
-      for (const create of Object.values(exported[name] as Record<string, () => KeyedMessage>))
-        english.push([create().key, listParams(create().text)]);
+      for (const create of Object.values(exported[name] as Record<string, () => KeyedMessage>)) messages.push(create());
     }
   }
+  return messages;
+}
+
+test('the window names a flag only together with the command that takes it', async () => {
+  // Traffic does not show its message, and the backup messages are worded for the command line too.
+  const exempt = /^(trafficCounters\.noAdminReply|backup)/;
+  const texts = (await listMessages())
+    .filter(({ key }) => !exempt.test(key))
+    .map((message) => prefixMessage(message.key, message))
+    .flatMap((nested) => [translateBackendMessage('en', nested), translateBackendMessage('zh-CN', nested)]);
+  expect(texts.filter((text) => /--[a-z]/.test(text) && !/(zooscope |kubectl|journalctl).*--/.test(text))).toEqual([]);
+}, 60_000);
+
+test('every catalog has registered Chinese messages with the same keys and parameters', async () => {
+  const listParams = (template: string): string[] => [...new Set(template.match(/(?<=\{)\w+(?=[|}])/g))].sort();
+  const english = (await listMessages()).map(({ key, text }) => [key, listParams(text)]);
   const chinese = [...getChineseBackendTemplates()].map(([key, template]) => [key, listParams(template)]);
   expect(english.length).toBeGreaterThan(10);
   expect(chinese.sort()).toEqual(english.sort());

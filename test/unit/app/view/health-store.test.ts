@@ -222,6 +222,12 @@ describe('the health of a connection', () => {
     expect(health.of('c')?.health).toMatchObject(lost);
     expect(health.ofLocalEnsemble(ensemble)?.health).toMatchObject(lost);
     expect(health.ofLocalEnsemble({ ...ensemble, servers: [] })).toBeNull();
+
+    // The outage is red only if a server has crashed.
+    expect([health.of('c')?.tone, health.ofLocalEnsemble(ensemble)?.tone]).toEqual(['warning', 'warning']);
+    const servers = ensemble.servers.map((each) => (each.id === 2 ? { ...each, state: 'failed' as const } : each));
+    api.emit('localEnsemble.changed', { ...ensemble, servers });
+    expect(health.of('c')).toMatchObject({ tone: 'bad', isDeliberate: false });
   });
 });
 

@@ -144,9 +144,6 @@ function clear(): void {
         {{ summary }}
       </strong>
     </template>
-    <template #about
-      ><span>{{ t('activity.about') }}</span></template
-    >
     <div v-if="entries.length > 0 || allConnections" class="filters">
       <FilterField v-model="filter" class="text-filter" :label="t('activity.filter')" />
       <SegmentedSwitch

@@ -1,13 +1,10 @@
 <script setup lang="ts">
-/**
- * Shows an error: its message, its code, the layer that failed (such as TLS or the session) and a hint. A button copies
- * the error. The default slot is for further buttons.
- */
+/** Shows an error with a hint, and a button that copies it. The default slot is for further buttons. */
 import { Check, CircleX, Copy } from '@lucide/vue';
 import { computed, ref } from 'vue';
 import { escapeControlCharacters, escapeForDisplay } from '../../../../core/model/display-escape.ts';
 import type { Failure } from '../../../contract/shapes.ts';
-import { formatFailureForClipboard } from './failure-text.ts';
+import { describeFailure, formatFailureForClipboard } from './failure-text.ts';
 import { useText } from '../../i18n/use-text.ts';
 import IconButton from './IconButton.vue';
 import { useCopyToClipboard } from './use-copy-to-clipboard.ts';
@@ -20,40 +17,18 @@ const {
   failure: Failure;
   /** Names the operation that failed. The error message is shown below this title. */
   title?: string | undefined;
-  /** Whether to show the error on a single line, for use in tables and rows. */
+  /** Whether to omit the hint and the cause, for use in tables and rows. */
   compact?: boolean | undefined;
 }>();
 
-const { t, any, cause: translateCause } = useText();
+const { t, any } = useText();
 const copyText = useCopyToClipboard();
-/** The translated description of the error code. It is shown before the more detailed message. */
-const codeText = computed(() => any(`error.${failure.code}`));
-/** The translated message, if the error has a translation key and parameters. */
-const reason = computed(() =>
-  failure.reason === undefined ? undefined : any(failure.reason.key, failure.reason.params),
+const lines = computed(() => describeFailure(failure, title));
+const namesPath = computed(() =>
+  lines.value.some((line) => line.split(/[.,:]?(?:\s|$)|[，。：（]/).includes(escapeForDisplay(failure.path ?? ''))),
 );
 const cause = computed(() => escapeControlCharacters(String(failure.reason?.params['cause'] ?? '')));
-const heading = computed(
-  () => title ?? reason.value ?? codeText.value ?? translateCause(failure.messageKeyed ?? failure.message),
-);
-/**
- * The translated error message. It is omitted for an error code from the ZooKeeper server. Such a message only repeats
- * the code and the path, and both are already shown.
- */
-const message = computed(() =>
-  failure.kind === 'answer' && codeText.value !== undefined
-    ? undefined
-    : translateCause(failure.messageKeyed ?? failure.message),
-);
-const detail = computed(() => {
-  if (reason.value !== undefined) return title === undefined ? undefined : reason.value;
-  const parts = [title === undefined ? undefined : codeText.value, message.value].filter(
-    (part) => part !== undefined && part !== heading.value,
-  );
-  return parts.length === 0 ? undefined : parts.join(t('common.colon'));
-});
 const hint = computed(() => (failure.hint === null ? undefined : any(failure.hint)));
-const layer = computed(() => t(`layer.${failure.layer}`));
 const copied = ref<boolean>(false);
 
 async function copy(): Promise<void> {
@@ -62,18 +37,14 @@ async function copy(): Promise<void> {
 </script>
 
 <template>
-  <div class="error-note" :class="{ compact }" role="alert">
+  <div class="error-note" :class="{ compact }" role="alert" :data-code="failure.code">
     <CircleX class="icon" :size="15" aria-hidden="true" />
     <div class="words selectable">
-      <p class="title">{{ heading }}</p>
-      <p v-if="detail && !compact">{{ detail }}</p>
+      <p class="title">{{ lines[0] }}</p>
+      <p v-if="lines[1]">{{ lines[1] }}</p>
+      <p v-if="failure.path && !namesPath" class="mono cause">{{ escapeForDisplay(failure.path) }}</p>
       <p v-if="cause !== '' && !compact" class="mono cause">{{ cause }}</p>
       <p v-if="hint && !compact" class="hint">{{ hint }}</p>
-      <p class="meta">
-        <span>{{ layer }}</span>
-        <span class="mono">{{ failure.code }}</span>
-        <span v-if="failure.path" class="mono path">{{ escapeForDisplay(failure.path) }}</span>
-      </p>
       <div v-if="$slots['default']" class="actions"><slot /></div>
     </div>
     <IconButton
@@ -118,20 +89,6 @@ async function copy(): Promise<void> {
 .hint {
   margin-top: 2px;
   color: var(--text-muted);
-}
-
-.meta {
-  display: flex;
-  flex-wrap: wrap;
-  gap: 0 var(--s-2);
-  margin-top: 2px;
-  color: var(--text-muted);
-  font-size: var(--text-sm);
-}
-
-.meta .mono {
-  font-size: var(--text-xs);
-  line-height: 18px;
 }
 
 .actions {

@@ -1,3 +1,8 @@
+<script lang="ts">
+/** Closes the tooltip that opened last. The pointer and the keyboard focus would otherwise open one each. */
+let closeLatest: (() => void) | undefined;
+</script>
+
 <script setup lang="ts">
 /**
  * A tooltip for its single child element. It appears after a short hover, or immediately on keyboard focus.
@@ -26,7 +31,13 @@ let timer: ReturnType<typeof setTimeout> | undefined;
 function setAnchor(element: EventTarget | null, delayMs = 0): void {
   clearTimeout(timer);
   if (delayMs > 0) timer = setTimeout(() => setAnchor(element), delayMs);
-  else anchor.value = element as HTMLElement | null;
+  else {
+    if (element !== null) {
+      closeLatest?.();
+      closeLatest = () => (anchor.value = null);
+    }
+    anchor.value = element as HTMLElement | null;
+  }
 }
 
 const close = (): void => setAnchor(null);

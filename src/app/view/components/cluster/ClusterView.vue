@@ -20,7 +20,7 @@ import MemberTable from './MemberTable.vue';
 import MembershipNotices from './MembershipNotices.vue';
 import ServerInspector from './ServerInspector.vue';
 import { clusterActionSlot, clusterSectionSlot } from './extensions.ts';
-import { useDisplayedServers } from './use-servers.ts';
+import { listDisabledCommands, useDisplayedServers } from './use-servers.ts';
 
 const { connectionId } = defineProps<{ connectionId: string }>();
 const { t, count } = useText();
@@ -111,6 +111,7 @@ runWhileOnScreen(
         :connection-id="connectionId"
         :server="selected"
         :is-keeper="state.status?.isKeeper === true"
+        :has-hint="servers.flatMap(listDisabledCommands).length > 0"
         :refresh-count="refreshCount"
         @close="closeInspector"
       />

@@ -9,7 +9,6 @@ import IconButton from '../base/IconButton.vue';
 import { useCopyToClipboard } from '../base/use-copy-to-clipboard.ts';
 import FilterField from '../patterns/FilterField.vue';
 import { useRegionLabel } from '../workbench/editor-group-context.ts';
-import EnableCommandHint from './EnableCommandHint.vue';
 
 const MAIN_KEYS = {
   mntr: /^zk_(server_state|learners|followers|synced_followers|pending_syncs|avg_latency|outstanding_requests|num_alive_connections|znode_count|ephemerals_count|watch_count|open_file_descriptor_count)$/,
@@ -20,7 +19,6 @@ const { command, report } = defineProps<{
   command: 'conf' | 'mntr';
   report: CommandReport;
   serverName: string;
-  isKeeper: boolean;
   isStale: boolean;
 }>();
 const { t, count } = useText();
@@ -50,12 +48,7 @@ const copyOutput = (): Promise<boolean> =>
         </button>
       </template>
     </div>
-    <EnableCommandHint
-      v-if="report.state === 'disabled'"
-      :is-keeper="isKeeper"
-      :lead="t('cluster.disabled.onThisServer', { command })"
-    />
-    <p v-else-if="report.state === 'unavailable'" class="note">{{ t('cluster.report.unavailable', { command }) }}</p>
+    <p v-if="report.state === 'unavailable'" class="note">{{ t('cluster.report.unavailable', { command }) }}</p>
     <template v-else>
       <FilterField v-if="showsAll" v-model="filter" class="search" :label="t('cluster.report.filter', { command })" />
       <dl v-if="entries.length > 0" class="mono selectable" :class="{ stale: isStale }">

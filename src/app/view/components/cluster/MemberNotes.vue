@@ -7,51 +7,52 @@ import { joinText } from '../../i18n/join-text.ts';
 import { useText } from '../../i18n/use-text.ts';
 import EnableCommandHint from './EnableCommandHint.vue';
 import { explainNewEpoch } from './server-fields.ts';
-import type { DisplayedServer } from './use-servers.ts';
+import { listDisabledCommands, type DisplayedServer } from './use-servers.ts';
 
 const { status, servers } = defineProps<{ status: ClusterStatus; servers: readonly DisplayedServer[] }>();
 const { t, count } = useText();
 
+const needsConf = computed(() => !status.isKeeper && servers.some(({ isLive, myid }) => isLive && myid === null));
+const unmatchedText = computed(() => {
+  const ids = status.members?.filter(({ id }) => servers.every(({ myid }) => myid !== id)).map(({ id }) => id) ?? [];
+  return ids.length === 0 ? '' : count('cluster.unmatched', ids.length, { ids: ids.join(t('common.list')) });
+});
+const hint = computed(() => {
+  const affected = servers.filter((server) => listDisabledCommands(server).length > 0);
+  if (affected.length === 0) return null;
+  const commands = [...new Set(affected.flatMap(listDisabledCommands))];
+  const isEverywhere = affected.length > 1 && affected.length === servers.length;
+  return {
+    title: count('cluster.disabled.title', commands.length, {
+      command: commands.join(t('common.list')),
+      servers: isEverywhere
+        ? t('cluster.disabled.allServers')
+        : affected.map(({ name }) => name).join(t('common.list')),
+    }),
+    text: joinText(
+      ...commands.map((command) => t(`cluster.disabled.${command}`)),
+      needsConf.value ? unmatchedText.value : '',
+    ),
+  };
+});
 const notes = computed(() => {
   const sync = (['unconfirmed', 'synced'] as const).find((kind) => servers.some((row) => row.newEpochSync === kind));
-  const ids = status.members?.filter(({ id }) => servers.every(({ myid }) => myid !== id)).map(({ id }) => id) ?? [];
-  const unmatched = [
-    count('cluster.unmatched', ids.length, { ids: ids.join(t('common.list')) }),
-    ...(!status.isKeeper && servers.some(({ isLive, myid }) => isLive && myid === null)
-      ? [t('cluster.needsConf')]
-      : []),
-  ];
+  // The hint's setting also enables conf.
+  const isExplained = unmatchedText.value === '' || (needsConf.value && hint.value !== null);
   return [
     ...(sync === undefined ? [] : [explainNewEpoch(sync)]),
-    ...(ids.length === 0 ? [] : [joinText(...unmatched)]),
+    ...(isExplained ? [] : [joinText(unmatchedText.value, needsConf.value ? t('cluster.needsConf') : '')]),
   ];
 });
-const disabledCommands = computed(() =>
-  (['srvr', 'mntr'] as const).flatMap((command) => {
-    const names = servers
-      .filter(({ latest, values }) => [latest, values].some((each) => each?.refused.includes(command)))
-      .map(({ name }) => name);
-    if (names.length === 0) return [];
-    const isEverywhere = names.length > 1 && names.length === servers.length;
-    const where = isEverywhere ? t('cluster.disabled.allServers') : names.join(t('common.list'));
-    return { command, title: t('cluster.disabled.title', { command, servers: where }) };
-  }),
-);
 </script>
 
 <template>
-  <ul v-if="notes.length + disabledCommands.length > 0" class="notes">
+  <ul v-if="notes.length > 0 || hint" class="notes">
     <li v-for="note in notes" :key="note">
       <Info :size="14" aria-hidden="true" />
       <p class="selectable">{{ note }}</p>
     </li>
-    <li v-for="{ command, title } in disabledCommands" :key="command">
-      <Info :size="14" aria-hidden="true" />
-      <div>
-        <p class="title selectable">{{ title }}</p>
-        <EnableCommandHint :is-keeper="status.isKeeper === true" :lead="t(`cluster.disabled.${command}`)" />
-      </div>
-    </li>
+    <li v-if="hint"><EnableCommandHint v-bind="hint" :is-keeper="status.isKeeper === true" /></li>
   </ul>
 </template>
 
@@ -67,10 +68,5 @@ li {
 li > svg {
   margin-top: 2px;
   color: var(--info);
-}
-
-.title {
-  color: var(--text);
-  font-weight: var(--weight-medium);
 }
 </style>

@@ -10,6 +10,7 @@ import IconButton from '../base/IconButton.vue';
 import LoadingIndicator from '../base/LoadingIndicator.vue';
 import { useRegionLabel } from '../workbench/editor-group-context.ts';
 import CommandReportSection from './CommandReportSection.vue';
+import EnableCommandHint from './EnableCommandHint.vue';
 import ServerRole from './ServerRole.vue';
 import {
   OPTIONAL_FIELDS,
@@ -30,11 +31,13 @@ const { connectionId, server, refreshCount } = defineProps<{
   /** Its address must not change. Use the address as the component's key. */
   server: DisplayedServer;
   isKeeper: boolean;
+  /** Whether the view already shows how to enable commands. */
+  hasHint: boolean;
   /** The number of manual refreshes. A change reloads the reports. */
   refreshCount: number;
 }>();
 const emit = defineEmits<{ close: [] }>();
-const { t } = useText();
+const { t, count } = useText();
 const toRegionLabel = useRegionLabel();
 const { time } = useFormat();
 const { reports, isStale, failure } = useServerReports(
@@ -42,6 +45,8 @@ const { reports, isStale, failure } = useServerReports(
   () => server,
   () => refreshCount,
 );
+const disabled = computed(() => COMMANDS.filter((command) => reports.value?.[command].state === 'disabled'));
+const enabled = computed(() => COMMANDS.filter((command) => !disabled.value.includes(command)));
 const readTimeText = computed(() =>
   t(isStale.value ? 'cluster.lastKnown' : 'cluster.report.readAt', { time: time(reports.value?.atMs ?? 0) }),
 );
@@ -82,16 +87,26 @@ const readTimeText = computed(() =>
     <div v-if="failure" class="block"><ErrorNote compact :failure="failure" :title="t('cluster.report.failed')" /></div>
     <template v-if="reports">
       <CommandReportSection
-        v-for="command in COMMANDS"
+        v-for="command in enabled"
         :key="command"
         class="block"
         :command="command"
         :report="reports[command]"
         :server-name="server.name"
-        :is-keeper="isKeeper"
         :is-stale="isStale || !server.isLive"
       />
-      <p class="block" :class="isStale ? 'warning' : 'parts'">{{ readTimeText }}</p>
+      <EnableCommandHint
+        v-if="disabled.length > 0 && !hasHint"
+        class="block"
+        :is-keeper="isKeeper"
+        :title="
+          count('cluster.disabled.title', disabled.length, {
+            command: disabled.join(t('common.list')),
+            servers: server.name,
+          })
+        "
+      />
+      <p v-if="enabled.length > 0" class="block" :class="isStale ? 'warning' : 'parts'">{{ readTimeText }}</p>
     </template>
     <div v-else-if="!failure" class="block"><LoadingIndicator /></div>
   </aside>

@@ -1,4 +1,4 @@
-/** Registers the Cluster view and its count of online servers in the sidebar. */
+/** Registers the Cluster view and its count of online servers in the rail. */
 
 import { Network } from '@lucide/vue';
 import { computed, defineAsyncComponent } from 'vue';
@@ -39,7 +39,8 @@ viewListBadgeProviders.add((connection) =>
   computed((): BadgesByViewName => {
     const summary = useEnsembleStatusStore().of(connection().connectionId);
     if (summary === null || summary.isStopped || summary.health.all < 2) return {};
-    const { up, all, tone } = summary.health;
+    const { up, all } = summary.health;
+    const { tone } = summary.health.tone === 'bad' ? summary : summary.health;
     const note = useHealthTextFormatter().formatSentence(summary);
     return { cluster: { text: `${up}/${all}`, note, warning: tone === 'warning', troubled: tone === 'bad' } };
   }),

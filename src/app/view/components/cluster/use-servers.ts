@@ -1,6 +1,7 @@
 /** Provides a connection's servers as the cards of the Overview and the rows of the Cluster view show them. */
 
 import { computed, type ComputedRef } from 'vue';
+import { isHaltedByUser } from '../../../core/cluster/poll-result.ts';
 import { buildServerRows, type ServerRow } from '../../../core/cluster/server-rows.ts';
 import { useFormat } from '../../i18n/use-format.ts';
 import { useText } from '../../i18n/use-text.ts';
@@ -14,7 +15,7 @@ import { serverControlProviders, type ServerControls } from './extensions.ts';
 export interface DisplayedServer extends ServerRow {
   /** Null unless this app runs the server. */
   readonly controls: ServerControls | null;
-  /** `neutral` is for a server that the user stopped, or whose state has not been queried. */
+  /** `neutral` is for a server that the user stopped, killed or paused, or whose state has not been queried. */
   readonly tone: 'success' | 'warning' | 'danger' | 'neutral';
   readonly stateLabel: string;
   /** Why the server's values are not current, or null if they are or no cause is known. */
@@ -25,7 +26,7 @@ export interface DisplayedServer extends ServerRow {
 }
 
 function getTone({ state, latest }: ServerRow, controls: ServerControls | null): DisplayedServer['tone'] {
-  if (controls?.state === 'stopped' || state === 'pending') return 'neutral';
+  if ((controls !== null && isHaltedByUser(controls)) || state === 'pending') return 'neutral';
   if (state === 'up') return latest.role === 'read-only' ? 'warning' : 'success';
   return (state === 'down' && controls?.state !== 'starting') || state === 'unreachable' ? 'danger' : 'warning';
 }
@@ -63,3 +64,7 @@ export function useDisplayedServers(connectionId: () => string): ComputedRef<Dis
     });
   });
 }
+
+/** Lists the commands that the member table needs and that a server refuses. */
+export const listDisabledCommands = ({ latest, values }: ServerRow): ('srvr' | 'mntr')[] =>
+  (['srvr', 'mntr'] as const).filter((command) => [latest, values].some((each) => each?.refused.includes(command)));

@@ -56,7 +56,7 @@ const templates = computed<MenuItem[]>(() => {
     <DropdownMenu :items="templates"
       ><Button :icon="ChevronDown">{{ t('node.acl.templates') }}</Button></DropdownMenu
     >
-    <DigestIdDialog v-model:open="addingUser" @add="add({ ...NEW_ACL_ENTRY, id: { scheme: 'digest', id: $event } })" />
+    <DigestIdDialog v-model:open="addingUser" @add="add" />
   </div>
 </template>
 

@@ -1,6 +1,7 @@
 <script setup lang="ts">
 /** Shows the permissions that the znode's ACL grants to this session, and the session's identities. */
 import { Check, CircleHelp, X } from '@lucide/vue';
+import { PERMISSIONS } from '../../../../core/model/acl.ts';
 import type { AclReadResult } from '../../../contract/nodes.ts';
 import { useText } from '../../i18n/use-text.ts';
 
@@ -10,7 +11,6 @@ const { rights, identities } = defineProps<{
 }>();
 const { t } = useText();
 
-const ORDER = ['read', 'write', 'create', 'delete', 'admin'] as const;
 const toPermissionState = (granted: boolean | null): 'yes' | 'no' | 'unknown' =>
   granted === null ? 'unknown' : granted ? 'yes' : 'no';
 const ICONS = { yes: Check, no: X, unknown: CircleHelp };
@@ -21,7 +21,7 @@ const ICONS = { yes: Check, no: X, unknown: CircleHelp };
     <dt>{{ t('node.acl.rights') }}</dt>
     <dd>
       <span
-        v-for="right in ORDER"
+        v-for="[right] in PERMISSIONS"
         :key="right"
         class="right"
         :class="toPermissionState(rights[right])"

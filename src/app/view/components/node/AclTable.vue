@@ -5,7 +5,7 @@
  */
 import { ArrowDown, ArrowUp, KeyRound, Trash2 } from '@lucide/vue';
 import { escapeForDisplay } from '../../../../core/model/display-escape.ts';
-import { Perms, type Acl } from '../../../../core/model/acl.ts';
+import { PERMISSIONS, type Acl } from '../../../../core/model/acl.ts';
 import { useText } from '../../i18n/use-text.ts';
 import { ACL_SCHEMES, findAclEntryProblem, findPlaintextDigestPassword, useAclStore } from '../../stores/acl.ts';
 import { useToastsStore } from '../../stores/toasts.ts';
@@ -30,14 +30,6 @@ const acl = defineModel<readonly Acl[]>({ required: true });
 const { t, any } = useText();
 const acls = useAclStore();
 const toasts = useToastsStore();
-
-const PERMS = [
-  ['create', Perms.CREATE],
-  ['delete', Perms.DELETE],
-  ['read', Perms.READ],
-  ['write', Perms.WRITE],
-  ['admin', Perms.ADMIN],
-] as const;
 
 function updateEntry(index: number, changes: Partial<Acl>): void {
   acl.value = acl.value.map((entry, at) => (at === index ? { ...entry, ...changes } : entry));
@@ -103,7 +95,7 @@ function getProblemText(index: number): string | undefined {
       <tr>
         <th scope="col" class="scheme">{{ t('node.acl.scheme') }}</th>
         <th scope="col">{{ t('node.acl.id') }}</th>
-        <th v-for="[name] in PERMS" :key="name" scope="col" class="perm">
+        <th v-for="[name] in PERMISSIONS" :key="name" scope="col" class="perm">
           <Tooltip :text="t(`node.acl.permTexts.${name}`)"
             ><span tabindex="0">{{ t(`node.acl.perms.${name}`) }}</span></Tooltip
           >
@@ -149,7 +141,7 @@ function getProblemText(index: number): string | undefined {
             >{{ t('node.acl.hash') }}</Button
           >
         </td>
-        <td v-for="[name, bit] in PERMS" :key="name" class="perm">
+        <td v-for="[name, bit] in PERMISSIONS" :key="name" class="perm">
           <Checkbox
             hide-label
             :label="t('node.acl.permOf', { perm: t(`node.acl.perms.${name}`), n: index + 1 })"

@@ -1,6 +1,7 @@
 <script setup lang="ts">
-/** Computes the id of a `digest` ACL entry from a user name and a password. */
+/** Creates a `digest` ACL entry from a user name and a password. */
 import { computed, ref, watch } from 'vue';
+import { Perms, type Acl } from '../../../../core/model/acl.ts';
 import type { Failure } from '../../../contract/shapes.ts';
 import { useText } from '../../i18n/use-text.ts';
 import { useAclStore } from '../../stores/acl.ts';
@@ -11,7 +12,7 @@ import ErrorNote from '../base/ErrorNote.vue';
 import TextField from '../base/TextField.vue';
 
 const open = defineModel<boolean>('open', { required: true });
-const emit = defineEmits<{ add: [id: string] }>();
+const emit = defineEmits<{ add: [entry: Acl] }>();
 const { t } = useText();
 const acls = useAclStore();
 
@@ -40,16 +41,16 @@ watch(open, () => {
   password.value = '';
 });
 
-function add(): void {
+function add(perms: number): void {
   if (id.value === '') return;
-  emit('add', id.value);
+  emit('add', { perms, id: { scheme: 'digest', id: id.value } });
   open.value = false;
 }
 </script>
 
 <template>
-  <Dialog v-model:open="open" :title="t('node.digest.title')" :description="t('node.digest.text')" :width="440">
-    <form id="digest-form" class="form" @submit.prevent="add">
+  <Dialog v-model:open="open" :title="t('node.digest.title')" :description="t('node.digest.text')" :width="480">
+    <form id="digest-form" class="form" @submit.prevent="add(Perms.READ)">
       <TextField v-model="user" :label="t('node.digest.user')" :problem="userProblem" />
       <TextField v-model="password" type="password" :label="t('node.digest.password')" />
       <div class="result">
@@ -61,7 +62,8 @@ function add(): void {
     <template #footer>
       <Button @click="open = false">{{ t('common.cancel') }}</Button>
       <button type="submit" form="digest-form" hidden />
-      <Button variant="primary" :disabled="id === ''" @click="add">{{ t('node.digest.add') }}</Button>
+      <Button :disabled="id === ''" @click="add(Perms.ALL)">{{ t('node.digest.addAll') }}</Button>
+      <Button variant="primary" :disabled="id === ''" @click="add(Perms.READ)">{{ t('node.digest.add') }}</Button>
     </template>
   </Dialog>
 </template>

@@ -1,7 +1,7 @@
 <script setup lang="ts">
 /** The ACL section of the inspector: the entries stored on the server, and what they allow this session to do. */
 import { computed } from 'vue';
-import { formatPerms } from '../../../../core/model/acl.ts';
+import { formatPerms, PERMISSIONS } from '../../../../core/model/acl.ts';
 import { escapeForDisplay } from '../../../../core/model/display-escape.ts';
 import { useText } from '../../i18n/use-text.ts';
 import { useAclStore } from '../../stores/acl.ts';
@@ -14,14 +14,12 @@ const emit = defineEmits<{ edit: [] }>();
 const { t } = useText();
 const acls = useAclStore();
 
-const PERMISSIONS = ['create', 'delete', 'read', 'write', 'admin'] as const;
-
 const state = computed(() => acls.doc(doc.connectionId, doc.path));
 const stored = computed(() => state.value?.theirs ?? state.value?.base ?? null);
 const permissions = computed(() => {
   const rights = stored.value?.rights;
-  if (rights === undefined || PERMISSIONS.some((name) => rights[name] === null)) return t('node.acl.unknown');
-  return PERMISSIONS.map((name) => (rights[name] ? name.charAt(0) : '')).join('') || t('node.acl.none');
+  if (rights === undefined || PERMISSIONS.some(([name]) => rights[name] === null)) return t('node.acl.unknown');
+  return PERMISSIONS.map(([name]) => (rights[name] ? name.charAt(0) : '')).join('') || t('node.acl.none');
 });
 </script>
 

@@ -52,7 +52,6 @@ const summary = computed((): string[] => {
 <template>
   <div class="status-line">
     <ConnectionBadge v-if="showsConnection" :connection-id="doc.connectionId" />
-    <Badge v-if="access.readOnly" :title="access.readOnlyReason">{{ t('node.data.readOnly') }}</Badge>
     <StaleBadge v-if="isStale" />
     <strong v-if="editedTabs.length > 0" class="edited">{{ t('node.status.unsaved') }}</strong>
     <template v-for="tab in editedTabs" :key="tab">

@@ -142,7 +142,7 @@ void load();
           <EmptyState v-else :icon="Eye" :title="t('watches.emptyHint')" />
         </template>
       </WatchEventList>
-      <WatchEventsFooter :list="list" />
+      <WatchEventsFooter :list="list" :only-warnings="rows.length === 0" />
     </div>
     <AddWatchDialog v-if="isAdding" :connection-id="connectionId" @close="isAdding = false" />
   </ViewPage>

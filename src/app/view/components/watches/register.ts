@@ -1,4 +1,4 @@
-/** Registers the Watches view, its docked panel, its count in the sidebar, and the offer to resume watches. */
+/** Registers the Watches view, its docked panel, its count in the rail, and the offer to resume watches. */
 
 import { Eye } from '@lucide/vue';
 import { computed, defineAsyncComponent, watch } from 'vue';

@@ -1,6 +1,6 @@
 <script setup lang="ts">
 /**
- * The status bar of the focused connection. It shows the session's state and server, the ensemble status, whether
+ * The status bar of the focused connection. It shows the session's state and server, the servers' roles, whether
  * writes are allowed, and the identity and ID of the session.
  */
 import { Lock, LockOpen } from '@lucide/vue';
@@ -109,7 +109,13 @@ async function revokeWrites(): Promise<void> {
       <span v-if="connection.server && health === 'fine'" class="to">{{ t('workbench.toServer') }}</span>
       <span v-if="connection.server" class="mono">{{ connection.server }}</span>
     </span>
-    <button v-if="ensemble" type="button" class="ensemble" @click="commands.run('showCluster')">
+    <!-- The servers' roles say the rest, but not that writes fail or that the roles are outdated. -->
+    <button
+      v-if="ensemble?.health.tone === 'bad' || ensemble?.oldSinceMs"
+      type="button"
+      class="ensemble"
+      @click="commands.run('showCluster')"
+    >
       <EnsembleStatusLine :connection-id="connection.connectionId" compact />
     </button>
     <AllowWritesButton v-slot="{ ask }" :connection-id="connection.connectionId">

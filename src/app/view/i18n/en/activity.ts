@@ -1,7 +1,6 @@
 /** Messages for the Activity and Compare views. */
 
 export const activityMessages = {
-  about: 'Jobs and changes made from this computer',
   idle: 'No jobs running',
   interrupted: '{n} job interrupted | {n} jobs interrupted',
   loading: 'Loading activity…',

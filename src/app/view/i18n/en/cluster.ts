@@ -83,13 +83,13 @@ export const clusterMessages = {
     nodes: 'Znode count differs from the leader’s',
   },
   disabled: {
-    title: '{command} is disabled on {servers}',
+    title: '{command} is disabled on {servers} | {command} are disabled on {servers}',
     allServers: 'all servers',
-    onThisServer: '{command} is disabled on this server.',
+    show: 'Show setting',
     srvr: 'Role, zxid and lag are unavailable.',
     mntr: 'Uptime, watches, data size and the leader’s count of synced followers are unavailable.',
-    zookeeper: 'To enable the command, add this setting to zoo.cfg and restart the server:',
-    keeper: 'To enable the command, add it to this setting under keeper_server and restart the server:',
+    zookeeper: 'Add this line to each server’s zoo.cfg, and restart the servers:',
+    keeper: 'Add the commands to this setting under keeper_server, and restart the servers:',
     copy: 'Copy setting',
   },
   report: {
@@ -100,7 +100,7 @@ export const clusterMessages = {
     copy: 'Copy {command} output',
     unavailable: 'The server sent no {command} output.',
     omitted: '1 more entry is not shown. | {n} more entries are not shown.',
-    readAt: 'mntr and conf read at {time}',
+    readAt: 'Read at {time}',
     failed: 'Could not read conf and mntr',
   },
   elections: {

@@ -51,6 +51,7 @@ export const commonMessages = {
   units: { us: 'µs', ms: 'ms', s: 's', min: 'min', h: 'h', d: 'd' },
   list: ', ',
   comma: ', ',
+  withCode: '{text} ({code})',
   colon: ': ',
   sentences: '. ',
   between: '; ',

@@ -1,7 +1,4 @@
-/**
- * The English error messages. This file has a title for each error code, hints on what to try next, and a label for
- * each place where an error can originate, such as SSH or TLS.
- */
+/** The English error messages: a title for each error code, and hints on what to try next. */
 
 import type { BuiltInFailureCode } from '../../../../core/model/failure-codes.ts';
 
@@ -281,18 +278,4 @@ export const errorReasonMessages = {
     'This move would not delete the source, because the source and the target would still differ after the znodes are copied. Missing or different znodes: {nodes} (the first is {path}).',
   secretsMissing: 'Cannot open {name} without these credentials: {what}',
   ancestorAclUnknown: 'This session cannot read the complete ACL of {path}, so new znodes cannot inherit that ACL',
-};
-
-export const errorOriginLabels = {
-  tunnel: 'SSH',
-  kubernetes: 'Kubernetes',
-  name: 'DNS lookup',
-  socket: 'Network',
-  tls: 'TLS',
-  session: 'Session',
-  auth: 'Authentication',
-  permission: 'Permission',
-  node: 'Znode',
-  request: 'Request',
-  app: 'Zooscope',
 };

@@ -18,7 +18,7 @@ export const filterSyntaxMessages = {
     age: '> or < followed by a duration, such as > 30 d',
     moment: 'a duration such as 10 min, 2 h or 30 d, or a date such as 2026-01-31',
     owner: 'a session ID such as 0x1000a1f3c5e0003, or a client’s IP address',
-    right: 'a permission: read, write, create, delete or admin',
+    right: 'a permission: create, delete, read, write or admin',
     shorter: 'at most 2,000 characters',
   },
 };

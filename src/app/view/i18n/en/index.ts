@@ -11,7 +11,7 @@ import { commandMessages } from './commands.ts';
 import { commonMessages } from './common.ts';
 import { connectionMessages } from './connection.ts';
 import { desktopMessages } from './desktop.ts';
-import { errorTitleMessages, errorHintMessages, errorOriginLabels, errorReasonMessages } from './failures.ts';
+import { errorTitleMessages, errorHintMessages, errorReasonMessages } from './failures.ts';
 import { exportFileMessages } from './files.ts';
 import { filterSyntaxMessages } from './filter.ts';
 import { ensembleStatusMessages } from './health.ts';
@@ -55,7 +55,6 @@ export const englishAppMessages = {
   history: historyMessages,
   jobs: transferMessages,
   passwords: passwordStorageMessages,
-  layer: errorOriginLabels,
   login: addCredentialsMessages,
   node: nodeMessages,
   panels: panelMessages,

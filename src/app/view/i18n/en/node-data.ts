@@ -67,7 +67,6 @@ export const nodeDataMessages = {
   save: 'Save',
   revert: 'Revert',
   saved: 'Saved {path}, version {version}',
-  readOnly: 'Read-only',
   readOnlyConnection: 'This connection is read-only.',
   readOnlyServer: 'The server has no quorum and accepts no writes.',
   notConnected: 'Not connected. Your changes are kept, and you can save them after reconnecting.',

@@ -4,7 +4,6 @@ import type * as en from '../en/activity.ts';
 import type { TranslationOf } from '../message-types.ts';
 
 export const activityMessages: TranslationOf<typeof en.activityMessages> = {
-  about: '在本机执行的任务和变更',
   idle: '没有运行中的任务',
   interrupted: '{n} 个任务已中断',
   loading: '正在加载操作记录…',

@@ -78,11 +78,11 @@ export const clusterMessages: TranslationOf<typeof en> = {
   disabled: {
     title: '{servers}：未启用 {command}',
     allServers: '所有服务器',
-    onThisServer: '此服务器未启用 {command}。',
+    show: '查看配置',
     srvr: '无法获取角色、zxid 和同步延迟。',
     mntr: '无法获取运行时长、监听数、数据大小和已同步的 Follower 数。',
-    zookeeper: '如需启用该命令，请在 zoo.cfg 中添加以下配置并重启服务器：',
-    keeper: '如需启用该命令，请将命令名加入 keeper_server 下的以下配置项并重启服务器：',
+    zookeeper: '请在每台服务器的 zoo.cfg 中添加以下配置并重启服务器：',
+    keeper: '请将命令名加入 keeper_server 下的以下配置项并重启服务器：',
     copy: '复制配置项',
   },
   report: {
@@ -93,7 +93,7 @@ export const clusterMessages: TranslationOf<typeof en> = {
     copy: '复制 {command} 输出',
     unavailable: '服务器未返回 {command} 输出。',
     omitted: '另有 {n} 项未显示。',
-    readAt: 'mntr 和 conf 读取于 {time}',
+    readAt: '读取于 {time}',
     failed: '无法读取 conf 和 mntr',
   },
   elections: {

@@ -53,6 +53,7 @@ export const commonMessages: TranslationOf<typeof en> = {
   units: { us: '微秒', ms: '毫秒', s: '秒', min: '分钟', h: '小时', d: '天' },
   list: '、',
   comma: '，',
+  withCode: '{text}（{code}）',
   colon: '：',
   sentences: '。',
   between: '；',

@@ -6,7 +6,6 @@ import type { TranslationOf } from '../message-types.ts';
 import type {
   errorTitleMessages as enError,
   errorHintMessages as enHint,
-  errorOriginLabels as enLayer,
   errorReasonMessages as enReason,
 } from '../en/failures.ts';
 
@@ -272,18 +271,4 @@ export const errorReasonMessages: TranslationOf<typeof enReason> = {
     '复制完成后，目标中仍会有 {nodes} 个节点缺失或与源不一致（第一个是 {path}），因此本次移动不会删除源节点。',
   secretsMissing: '需要先提供以下凭据才能打开 {name}：{what}',
   ancestorAclUnknown: '当前会话无法读取 {path} 的完整 ACL，因此新节点无法继承该 ACL',
-};
-
-export const errorLayerMessages: TranslationOf<typeof enLayer> = {
-  tunnel: 'SSH',
-  kubernetes: 'Kubernetes',
-  name: '域名解析',
-  socket: '网络',
-  tls: 'TLS',
-  session: '会话',
-  auth: '认证',
-  permission: '权限',
-  node: '节点',
-  request: '请求',
-  app: 'Zooscope',
 };

@@ -21,7 +21,7 @@ export const filterSyntaxMessages: TranslationOf<typeof en> = {
     age: '比较符和时长，例如 > 30 d',
     moment: '时长（如 10 min、2 h、30 d）或日期（如 2026-01-31）',
     owner: '会话 ID（如 0x1000a1f3c5e0003）或客户端的 IP 地址',
-    right: '权限：read、write、create、delete 或 admin',
+    right: '权限：create、delete、read、write 或 admin',
     shorter: '不超过 2,000 个字符的筛选条件',
   },
 };

@@ -10,7 +10,7 @@ import { commandMessages } from './commands.ts';
 import { commonMessages } from './common.ts';
 import { connectionMessages } from './connection.ts';
 import { desktopMessages } from './desktop.ts';
-import { errorTitleMessages, errorHintMessages, errorLayerMessages, errorReasonMessages } from './failures.ts';
+import { errorTitleMessages, errorHintMessages, errorReasonMessages } from './failures.ts';
 import { exportFileMessages } from './files.ts';
 import { filterSyntaxMessages } from './filter.ts';
 import { ensembleStatusMessages } from './health.ts';
@@ -54,7 +54,6 @@ export const chineseAppMessages: TranslationOf<typeof englishAppMessages> = {
   history: historyMessages,
   jobs: transferMessages,
   passwords: passwordStorageMessages,
-  layer: errorLayerMessages,
   login: addCredentialsDialogMessages,
   node: nodeMessages,
   panels: panelMessages,

@@ -78,7 +78,6 @@ export const nodeDataMessages: TranslationOf<typeof en> = {
   save: '保存',
   revert: '还原',
   saved: '已保存 {path}，版本 {version}',
-  readOnly: '只读',
   readOnlyConnection: '此连接为只读。',
   readOnlyServer: '服务器未加入 Quorum，不接受写入。',
   notConnected: '未连接。您的修改会保留，连接恢复后即可保存。',

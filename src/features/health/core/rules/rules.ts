@@ -148,12 +148,19 @@ export const DEFAULT_ALERT_RULES: AlertRulesConfig = {
 
 /** Turns off every rule that is about the ensemble itself. */
 export const keepOnlyBackupRules = (rules: AlertRulesConfig): AlertRulesConfig => ({
-  ...rules,
+  ...keepRules(rules, isBackupRule),
   paths: [],
+});
+
+const OUTAGE_RULE_NAMES = [...AVAILABILITY_RULE_NAMES, 'elections', 'expired', 'delivery'];
+
+/** Turns off the rules that a stopped, killed or paused server would violate. */
+export const disableOutageRules = (rules: AlertRulesConfig): AlertRulesConfig =>
+  keepRules(rules, (name) => !OUTAGE_RULE_NAMES.includes(name));
+
+const keepRules = (rules: AlertRulesConfig, keeps: (name: string) => boolean): AlertRulesConfig => ({
+  ...rules,
   settings: Object.fromEntries(
-    Object.entries(rules.settings).map(([name, setting]) => [
-      name,
-      { ...setting, on: setting.on && isBackupRule(name) },
-    ]),
+    Object.entries(rules.settings).map(([name, setting]) => [name, { ...setting, on: setting.on && keeps(name) }]),
   ) as AlertRulesConfig['settings'],
 });

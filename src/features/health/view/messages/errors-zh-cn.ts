@@ -16,7 +16,7 @@ export const healthErrorTranslations: BackendTranslations<typeof healthErrors> =
     serviceError: '服务返回错误',
     serviceErrorCode: '服务返回错误码 {code}',
     unknownFormat: '响应不符合 {format} 格式，无法确认是否送达',
-    suggestFormat: '请在 URL 后添加“{format}”，或使用 --webhook-format {format}',
+    suggestFormat: '请在 URL 后添加“{format}”',
     programTimeout: '程序运行超时（{seconds} 秒）',
     programMissing: '{program} 不存在',
     programNotExecutable: '{program} 不可执行（{code}）',
@@ -27,5 +27,8 @@ export const healthErrorTranslations: BackendTranslations<typeof healthErrors> =
     tooManyZnodes: '规则涉及的节点超过 {limit} 个',
     ownerUnknown: '在各服务器上均未找到 {path} 的所属会话',
     unreadable: '当前连接无法读取 {path}',
+  },
+  english: {
+    suggestFormat: 'Add "{format}" after the URL',
   },
 };

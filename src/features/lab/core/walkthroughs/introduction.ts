@@ -20,14 +20,14 @@ export const introductionWalkthrough: Walkthrough = {
           'Client A creates the znode “boss” with the data “Ann” on Server {first}. Client B calls sync and reads the znode from Server {second}.',
         question: 'What does client B read?',
         answers: ['Nothing, because each server stores only part of the tree', 'The znode with the data “Ann”'],
-        why: 'ZooKeeper stores a small tree of znodes that all clients share. Every server has a full replica of the tree. You can also see the new znode in the sidebar.',
+        why: 'ZooKeeper stores a small tree of znodes that all clients share. Every server has a full replica of the tree. You can also see the new znode in the tree on the left.',
       },
       'zh-CN': {
         action:
           '客户端 A 在服务器 {first} 上创建节点“boss”，数据为“Ann”。客户端 B 调用 sync，再从服务器 {second} 读取该节点。',
         question: '客户端 B 会读到什么？',
         answers: ['读不到，因为每台服务器只保存部分数据', '读到该节点，数据为“Ann”'],
-        why: 'ZooKeeper 维护一棵规模不大的节点树，供所有客户端共享。每台服务器都保存完整的副本。侧边栏中也能看到新建的节点。',
+        why: 'ZooKeeper 维护一棵规模不大的节点树，供所有客户端共享。每台服务器都保存完整的副本。左侧的节点树中也能看到新建的节点。',
       },
     },
     {

@@ -69,8 +69,7 @@ export const memberBackendMessages: BackendTranslations<typeof memberMessages> =
     standalone:
       '此服务器以单机模式运行，没有成员列表。请先为其添加自身的 server 配置行和 standaloneEnabled=false 并重启',
     keeper: '这些服务器运行的是 ClickHouse Keeper。请在 raft_configuration 中变更成员',
-    unverifiable:
-      'ZooKeeper 3.4 不报告成员列表，因此无法验证任何步骤。请在命令行中用 --zoo-cfg FILE --dry-run 输出步骤，并在每次重启前运行 cluster can-stop',
+    unverifiable: 'ZooKeeper 3.4 不报告成员列表，因此无法验证任何步骤。只能通过命令行（zooscope cluster）列出步骤',
     foreignJoiner:
       '{address} 上的服务器不是此集群的服务器 {id}。请检查新服务器的地址，以及该地址上服务器的 myid 和 server 配置行',
     memberAddress: '地址 {address} 属于成员 {id}。请检查新服务器的主机和客户端端口',
@@ -81,7 +80,7 @@ export const memberBackendMessages: BackendTranslations<typeof memberMessages> =
       '未启用动态配置时，为此变更重启服务器 {id} 会导致无法过半。请保留至少三个投票成员，或停止所有服务器后用新配置启动',
     changedMeanwhile: '预览之后成员已发生变化。请重新检查此变更',
     reconfigDisabled:
-      'Leader 未启用动态配置（ReconfigDisabled）。请在每台服务器的 zoo.cfg 中设置 reconfigEnabled=true 并逐台重启，或通过重启变更成员（--no-reconfig）',
+      'Leader 未启用动态配置（ReconfigDisabled）。请在每台服务器的 zoo.cfg 中设置 reconfigEnabled=true 并逐台重启，或通过重启变更成员',
     noPermission:
       '此会话没有 /zookeeper/config 的 WRITE 权限（NoAuth）。默认只有超级用户拥有此权限。请以 zookeeper.DigestAuthenticationProvider.superDigest 中的用户认证，或由该用户通过 setAcl 授权',
     rejected: 'Leader 拒绝了新配置：{error}。原因见其日志',
@@ -137,5 +136,11 @@ export const memberBackendMessages: BackendTranslations<typeof memberMessages> =
     clientsListed: '有 {count} 个客户端连接到服务器 {id}',
     clientsCounted: '服务器 {id} 有 {count} 个客户端连接。如需列出，请将 cons 加入 4lw.commands.whitelist',
     clientsUnknown: '服务器 {id} 未提供服务或不在连接字符串中，因此其客户端未知',
+  },
+  english: {
+    unverifiable:
+      'ZooKeeper 3.4 does not report its members, so no step can be verified. Only the command line (zooscope cluster) can list the steps',
+    reconfigDisabled:
+      'The leader has dynamic reconfiguration disabled (ReconfigDisabled). Set reconfigEnabled=true in the zoo.cfg of every server and restart them one at a time, or change the members with restarts',
   },
 };

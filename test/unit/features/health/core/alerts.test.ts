@@ -173,6 +173,22 @@ test('a stopped local ensemble fires no alert and resolves its existing ones', a
   expect(await reported(600)).toEqual(['65 firing: No server responds']);
 });
 
+test('local servers that the user halts fire no alert, even if the quorum is lost', async () => {
+  const { servers, reported, set, target, monitor } = await createMonitoredEnsemble();
+  Object.assign(target, { deliberateOutage: true });
+  for (const id of [1, 2, 1, 2, 3]) {
+    servers.elect(id);
+    expect(await reported(10)).toEqual([]);
+  }
+  Object.assign(target, { deliberateOutage: false });
+  expect(await reported(10)).toEqual([]);
+  Object.assign(target, { deliberateOutage: true });
+  for (const id of [1, 2, 3]) {
+    set(id, { state: 'down' });
+    expect([...(await reported(120)), ...monitor.alarms.pending]).toEqual([]);
+  }
+});
+
 test('after the machine sleeps, the history has a gap, no rate spans it, and alert durations restart', async () => {
   const { reported, set, read } = await createMonitoredEnsemble();
   set(1, { state: 'down' });

@@ -38,9 +38,9 @@ export const exportFile: BackendTranslations<typeof exportFileMessages> = {
     noTrailer: '文件不完整：缺少结尾行。请重新导出',
     noTrailerAfterEdit: '文件不完整：缺少结尾行。如果结尾行是您有意删除的，请在文件末尾添加一行 {trailer}',
     unfinishedArchive:
-      '该文件是未完成的删除任务的归档，或是不完整的归档副本。若要恢复其中的节点而不继续删除，请使用 --allow-edited --policy skip 导入',
+      '该文件是未完成的删除任务的归档，或是不完整的归档副本。若要恢复其中的节点而不继续删除，请在命令行中运行 zooscope import 并加上 --allow-edited --policy skip',
     unfinishedChanges:
-      '该文件是未完成命令的归档，或是被截断的归档副本。如需撤销其中的更改，请使用 --allow-edited --policy unchanged --remove-extra 导入',
+      '该文件是未完成命令的归档，或是被截断的归档副本。如需撤销其中的更改，请在命令行中运行 zooscope import 并加上 --allow-edited --policy unchanged --remove-extra',
     afterTrailer: '结尾行之后存在多余内容',
     rootNotFirst: '文件中的第一个节点必须是所导出子树的根节点',
     duplicate: '节点 {path} 重复出现',
@@ -69,5 +69,11 @@ export const exportFile: BackendTranslations<typeof exportFileMessages> = {
     partialKept: '已导出的部分保存在 {file}',
     noFreeName: '名为 {name} 的导出文件过多，无法生成新的文件名',
     notAbsolute: '{file} 不是绝对路径，请输入完整路径',
+  },
+  english: {
+    unfinishedArchive:
+      'the file is the archive of an unfinished deletion, or a truncated copy. Only the command line can restore it: run zooscope import with --allow-edited --policy skip',
+    unfinishedChanges:
+      'the file is the archive of an unfinished command, or a truncated copy. Only the command line can revert it: run zooscope import with --allow-edited --policy unchanged --remove-extra',
   },
 };

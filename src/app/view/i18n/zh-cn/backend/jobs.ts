@@ -25,16 +25,15 @@ export const job: BackendTranslations<typeof jobMessages> = {
     filterByKind: '服务器将容器节点和 TTL 节点报告为持久节点，因此无法按这两种类型筛选。请移除该条件',
     archiveLost: '{file}.part 不存在或已损坏，无法继续任务。请将该文件移回原处，或使用其他归档文件重新开始',
     importNested:
-      '文件中的路径已包含 {subpath}，导入到 {target} 会写入 {nested}。如果文件中的 {subpath} 就是目标本身，请使用 --subpath {subpath}，或在应用中打开该文件并将 {subpath} 复制到目标',
-    importOutsideExport:
-      '文件只包含目标的一部分，无法删除多余节点。请使用 --subpath {subpath} 导入到 {target}，或在应用中打开该文件并复制 {subpath}',
+      '文件中的路径已包含 {subpath}，导入到 {target} 会写入 {nested}。如果文件中的 {subpath} 就是目标本身，请打开该文件并将 {subpath} 复制到目标',
+    importOutsideExport: '文件只包含目标的一部分，无法删除多余节点。请打开该文件并将 {subpath} 复制到 {target}',
     importPartial: '导出时略过了未选中或不可读的节点，无法删除多余节点。请在导入时保留多余节点',
     archiveElsewhere:
       '该归档用于还原 {hosts} 上 {path} 的更改。请导入到该位置，或使用“跳过”冲突策略在其他位置查看归档的节点',
     archiveEnsembleReplaced:
       '{hosts} 上当前的集群不是写入该归档时的集群。请连接原集群，或使用“跳过”冲突策略在此处查看归档的节点',
     importMoveArchive:
-      '该文件是移动操作的归档。请先使用 --subpath /{from} 导入到原路径，再使用 --subpath /{to} 导入到新路径',
+      '该文件是移动操作的归档。请在命令行中运行 zooscope import，先使用 --subpath /{from} 导入到原路径，再使用 --subpath /{to} 导入到新路径',
     tooManyJobs: '已有 {n} 个任务正在运行。请等待任务完成，或取消其中一个',
     resultNotSaved: '无法保存任务结果：{cause}',
     notResumable: '此任务无法继续，请新建任务',
@@ -75,5 +74,13 @@ export const job: BackendTranslations<typeof jobMessages> = {
     stopped: '失败',
     cancelled: '已取消',
     interrupted: '已中断',
+  },
+  english: {
+    importNested:
+      'the paths in the file already include {subpath}, so importing it at {target} would write to {nested}. If {subpath} in the file is the target itself, open the file and copy {subpath} to the target',
+    importOutsideExport:
+      'cannot delete extra znodes, because the file covers only a part of the target. Open the file and copy {subpath} to {target}',
+    importMoveArchive:
+      'the file is the archive of a move. Only the command line can revert it: run zooscope import with --subpath /{from} at the old path, and then with --subpath /{to} at the new path',
   },
 };
