@@ -202,7 +202,6 @@ describeWithPrerequisites(
       await retryUntilPasses(() => expect(announcements).toEqual(['orders: 3 of 3 servers online']));
       await Promise.all(ensemble.servers.slice(1).map((server) => server.kill()));
       await tab.getByText('No quorum').waitFor({ timeout: 30_000 });
-      await getStatusLine(page).getByText('1 of 3 servers running. No quorum, so writes fail').waitFor();
       await page.getByRole('alert').getByText('1 of 3 servers running. No quorum, so writes fail').waitFor();
       // The app may poll the surviving server before that server notices that the other two are down. One extra
       // announcement is therefore allowed.

@@ -26,8 +26,7 @@ export const lockMessages = {
   searching: 'Znodes scanned: {nodes}. Matches: {found}.',
   stop: 'Stop',
   failed: 'Cannot load locks',
-  where:
-    'This view lists the locks, elections and queues of Curator, kazoo, Hadoop and other libraries. Zooscope scans a small tree completely. In a large tree, it scans only common paths such as /locks. To search elsewhere, click “Scan more paths…”.',
+  where: 'This view lists the locks, elections and queues of Curator, kazoo, Hadoop and other libraries.',
   untold: {
     title: 'The servers do not report all client details',
     text: 'A client’s address, connection state and session expiry time may be unknown.',

@@ -33,8 +33,7 @@ const lockMessages: TranslationOf<typeof enLocks> = {
   searching: '已扫描 {nodes} 个节点，找到 {found} 项',
   stop: '停止',
   failed: '无法加载锁列表',
-  where:
-    '此视图列出 Curator、kazoo、Hadoop 等创建的锁、选举和队列。节点较少时会扫描整棵树，节点较多时只扫描 /locks 等常用路径。如需查找其他位置，请点击“扫描更多路径…”。',
+  where: '此视图列出 Curator、kazoo、Hadoop 等创建的锁、选举和队列。',
   untold: { title: '服务器未提供完整的客户端信息', text: '可能无法获取客户端的地址、连接状态和会话过期时间。' },
   findings: '问题',
   column: {

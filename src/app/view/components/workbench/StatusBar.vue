@@ -109,13 +109,8 @@ async function revokeWrites(): Promise<void> {
       <span v-if="connection.server && health === 'fine'" class="to">{{ t('workbench.toServer') }}</span>
       <span v-if="connection.server" class="mono">{{ connection.server }}</span>
     </span>
-    <!-- The servers' roles say the rest, but not that writes fail or that the roles are outdated. -->
-    <button
-      v-if="ensemble?.health.tone === 'bad' || ensemble?.oldSinceMs"
-      type="button"
-      class="ensemble"
-      @click="commands.run('showCluster')"
-    >
+    <!-- The sentence would repeat the servers' roles, but it gives their time once they are outdated. -->
+    <button v-if="ensemble?.oldSinceMs" type="button" class="ensemble" @click="commands.run('showCluster')">
       <EnsembleStatusLine :connection-id="connection.connectionId" compact />
     </button>
     <AllowWritesButton v-slot="{ ask }" :connection-id="connection.connectionId">
