@@ -2,6 +2,7 @@
 
 import { defineStore } from 'pinia';
 import type { EnsembleHealth } from '../../../core/model/ensemble-health.ts';
+import type { ServerStatus } from '../../contract/cluster.ts';
 import { deriveEnsembleStatus, type EnsembleStatus } from '../../core/cluster/ensemble-status.ts';
 import {
   isOutageDeliberate,
@@ -78,6 +79,9 @@ function getStatusTone(
   return active.some(({ isCritical }) => isCritical) ? 'bad' : 'warning';
 }
 
+const listLaggingVoters = (servers: readonly ServerStatus[]): string[] =>
+  servers.filter((each) => !each.observes && findServerOutliers(each, servers).has('lag')).map(({ server }) => server);
+
 function summarizeStopped(ensemble: EnsembleStatus): EnsembleHealthSummary {
   const health: EnsembleHealth = { ...ensemble.health, tone: 'unknown', confidence: 'confirmed', notes: [] };
   return { ...ensemble, health, alarms: [], tone: 'unknown', oldSinceMs: null, isStopped: true };
@@ -104,9 +108,7 @@ export const useEnsembleStatusStore = defineStore('health', () => {
       const alerts = firingAlertProviders.items
         .flatMap((listAlerts) => listAlerts(connectionId))
         .filter((alert) => !alert.hasRecovered(ensemble));
-      const laggingVoters = status.servers
-        .filter((each) => !each.observes && findServerOutliers(each, status.servers).has('lag'))
-        .map(({ server }) => server);
+      const laggingVoters = listLaggingVoters(status.servers);
       const isDeliberate = isOutageDeliberate(localEnsemble?.servers ?? []);
       summaries.set(connectionId, {
         ...ensemble,

@@ -24,6 +24,8 @@ const applications = useDetectedApplications(() => connectionId);
 
 const state = computed(() => overview.of(connectionId));
 const isConnected = computed(() => connections.byId.get(connectionId)?.state === 'connected');
+/** While there is no session, the connection's banner gives the cause. */
+const failure = computed(() => (isConnected.value && !state.value.usages ? state.value.failure : null));
 const emptyText = computed(() => {
   if (state.value.usages === null) return t(isConnected.value ? 'common.loading' : 'lenses.unread');
   return t(state.value.unreadable?.length ? 'detected.noneReadable' : 'detected.none');
@@ -41,12 +43,7 @@ const formatPaths = (paths: readonly string[]): string => paths.map(escapeForDis
       </button>
       <ScanApplicationsButton v-if="isConnected" :connection-id="connectionId" link />
     </div>
-    <ErrorNote
-      v-if="state.failure && !state.usages"
-      compact
-      :failure="state.failure"
-      :title="t('lenses.livesFailed')"
-    />
+    <ErrorNote v-if="failure" compact :failure="failure" :title="t('lenses.livesFailed')" />
     <ul v-if="applications.length > 0" class="card">
       <li v-for="application in applications" :key="application.id">
         <button type="button" class="row" @click="openDetectedApplication(connectionId, application)">
@@ -65,7 +62,7 @@ const formatPaths = (paths: readonly string[]): string => paths.map(escapeForDis
         </button>
       </li>
     </ul>
-    <p v-else-if="!state.failure || state.usages" class="card muted empty">{{ emptyText }}</p>
+    <p v-else-if="!failure" class="card muted empty">{{ emptyText }}</p>
   </section>
 </template>
 
