@@ -90,7 +90,7 @@ export function explainServerField(server: DisplayedServer, field: ServerValueFi
   if ((field === 'lag' || field === 'epoch') && server.newEpochSync !== null)
     return explainNewEpoch(server.newEpochSync);
   if ((field === 'uptime' || field === 'watches') && server.values?.refused.includes('mntr'))
-    return t('cluster.disabled.onThisServer', { command: 'mntr' });
+    return useText().count('cluster.disabled.title', 1, { command: 'mntr', servers: server.name });
   return field === 'uptime' ? t('cluster.help.uptime') : undefined;
 }
 
