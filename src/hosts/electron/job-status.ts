@@ -1,7 +1,7 @@
 /** Derives the job information that the operating system shows: overall progress, and which jobs have finished. */
 
-import { escapeForDisplay } from '../../core/model/display-escape.ts';
 import type { TransferJob } from '../../app/contract/jobs.ts';
+import { formatZnodePath } from '../../core/values/readable-names.ts';
 
 export type JobsById = ReadonlyMap<string, TransferJob>;
 
@@ -49,6 +49,6 @@ export const findFinishedLongJobs = (current: JobsById, previous: JobsById): rea
 
 /** Returns the path of the znode or file that a job works on, escaped for display. */
 export function formatJobZnodeOrFilePath({ work }: TransferJob): string {
-  if (work.kind !== 'compare') return escapeForDisplay(work.path);
-  return escapeForDisplay(work.a.kind === 'live' ? work.a.path : work.a.file);
+  if (work.kind !== 'compare') return formatZnodePath(work.path);
+  return formatZnodePath(work.a.kind === 'live' ? work.a.path : work.a.file);
 }

@@ -21,3 +21,14 @@ export function findDistinctPartStart(name: string, neighbours: readonly string[
   const splitsSurrogatePair = (name.codePointAt(start - 1) ?? 0) > 0xffff;
   return splitsSurrogatePair ? start - 1 : start;
 }
+
+/** Returns the names or paths of the rows above and below a row. */
+export const listNeighbours = <Row>(
+  rows: { at(index: number): Row | undefined },
+  index: number,
+  getPath: (row: Row) => string,
+): string[] =>
+  [index - 1, index + 1].flatMap((at) => {
+    const row = at < 0 ? undefined : rows.at(at);
+    return row === undefined ? [] : [getPath(row)];
+  });

@@ -2,7 +2,7 @@
 
 import { computed, type ComputedRef } from 'vue';
 import type { MessageText } from '../../../core/base/keyed-message.ts';
-import { escapeControlCharacters, escapeForDisplay } from '../../../core/model/display-escape.ts';
+import { formatPathsInText, formatZnodePath } from '../../../core/values/readable-names.ts';
 import { translateBackendMessage } from './backend-messages.ts';
 import { i18n, type Language, type MessageKey } from './i18n.ts';
 import { messageCatalogs } from './messages.ts';
@@ -26,14 +26,14 @@ const language = computed<Language>(() => global.locale.value);
 
 /**
  * Escapes the parameters of a message, which may be untrusted text. Otherwise control characters and bidirectional
- * characters could alter the surrounding message. A parameter named `path` is escaped with `escapeForDisplay`, like all
+ * characters could alter the surrounding message. A parameter named `path` is formatted with `formatZnodePath`, like all
  * znode paths in the UI.
  */
 const sanitizeParams = (params: MessageParams): MessageParams =>
   Object.fromEntries(
     Object.entries(params).map(([name, value]) => [
       name,
-      typeof value === 'number' ? value : name === 'path' ? escapeForDisplay(value) : escapeControlCharacters(value),
+      typeof value === 'number' ? value : name === 'path' ? formatZnodePath(value) : formatPathsInText(value),
     ]),
   );
 
@@ -55,7 +55,7 @@ const translator: Translator = {
   count: (key: string, n, params = {}) =>
     global.t(key, { ...sanitizeParams(params), n: numberFormat.value.format(n) }, n),
   any: (key, params = {}) => (global.te(key, 'en') ? global.t(key, sanitizeParams(params)) : undefined),
-  cause: (message) => escapeControlCharacters(translateBackendMessage(language.value, message)),
+  cause: (message) => formatPathsInText(translateBackendMessage(language.value, message)),
   language,
 };
 

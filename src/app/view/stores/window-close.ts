@@ -5,6 +5,7 @@
 
 import { defineStore } from 'pinia';
 import { shallowRef, watch } from 'vue';
+import { formatZnodePath } from '../../../core/values/readable-names.ts';
 import type { WindowCloseResponse } from '../../contract/window.ts';
 import { escapeForDisplay } from '../../../core/model/display-escape.ts';
 import { defineExtensionPoint } from '../base/extension-point.ts';
@@ -61,7 +62,7 @@ export const useWindowCloseStore = defineStore('leaving', () => {
         const impact = await connections.getCloseImpact(connectionId).catch(() => null);
         return {
           count: impact?.ephemerals.count ?? 0,
-          first: (impact?.ephemerals.first ?? []).map((path) => `${escapeForDisplay(name)} ${escapeForDisplay(path)}`),
+          first: (impact?.ephemerals.first ?? []).map((path) => `${escapeForDisplay(name)} ${formatZnodePath(path)}`),
         };
       }),
     );
@@ -76,7 +77,7 @@ export const useWindowCloseStore = defineStore('leaving', () => {
     const ownedEphemerals = await collectEphemerals();
     isChecking = false;
     const edits = connections.list.flatMap(({ connectionId, name }) =>
-      unsaved.of(connectionId).map((path) => `${escapeForDisplay(name)} ${escapeForDisplay(path)}`),
+      unsaved.of(connectionId).map((path) => `${escapeForDisplay(name)} ${formatZnodePath(path)}`),
     );
     const dialog = dialogs.current?.kind === 'connection' || dialogs.current?.kind === 'createNode';
     const jobs = jobsStore.list.filter(isJobActive);

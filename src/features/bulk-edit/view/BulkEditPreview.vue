@@ -1,7 +1,8 @@
 <script setup lang="ts">
 /** Lists the diffs of a bulk edit. Each znode has a checkbox to exclude it, and each skipped znode shows the reason. */
 import { computed, ref } from 'vue';
-import { escapeForDisplay } from '../../../core/model/display-escape.ts';
+import { listNeighbours } from '../../../app/view/base/distinct-name-part.ts';
+import NodeName from '../../../app/view/components/base/NodeName.vue';
 import { useText } from '../../../app/view/i18n/use-text.ts';
 import VirtualList from '../../../app/view/components/base/VirtualList.vue';
 import RowCheckbox from '../../../app/view/components/patterns/RowCheckbox.vue';
@@ -71,9 +72,11 @@ function toggle(at: number): void {
         :class="{ unseen: !isPreviewOfChangedZnode(item.node) }"
         :state="isIncluded(item) ? 'all' : 'none'"
       />
-      <span class="path mono truncate" :title="escapeForDisplay(item.node.path)">{{
-        escapeForDisplay(item.node.path)
-      }}</span>
+      <NodeName
+        :path="item.node.path"
+        :neighbours="listNeighbours(nodes, nodes.indexOf(item.node), ({ path }) => path)"
+        class="path"
+      />
       <span v-if="late.includes(item.node.path)" class="late">{{ t('bulkEdit.readAgain') }}</span>
       <span v-if="isPreviewOfChangedZnode(item.node)" class="why">{{
         isIncluded(item) ? '' : t('bulkEdit.leftOut')

@@ -5,11 +5,13 @@
  */
 import { X } from '@lucide/vue';
 import { computed } from 'vue';
+import NodeName from '../../../app/view/components/base/NodeName.vue';
 import { escapeForDisplay } from '../../../core/model/display-escape.ts';
 import { isInSubtree } from '../../../core/model/znode-path.ts';
 import { detectValueKind } from '../../../app/view/editor/value/value-kind.ts';
 import { useFormat } from '../../../app/view/i18n/use-format.ts';
 import { useText } from '../../../app/view/i18n/use-text.ts';
+import { formatZnodePath } from '../../../core/values/readable-names.ts';
 import type { ConfigZnodeBytes, PendingConfigEdit } from './config-edits.ts';
 import Button from '../../../app/view/components/base/Button.vue';
 import IconButton from '../../../app/view/components/base/IconButton.vue';
@@ -55,9 +57,9 @@ const sides = computed(() => {
 </script>
 
 <template>
-  <li :aria-label="edit.path">
+  <li :aria-label="formatZnodePath(edit.path)">
     <header>
-      <span class="mono truncate" :title="escapeForDisplay(edit.path)">{{ escapeForDisplay(name) }}</span>
+      <NodeName :path="name" :title="formatZnodePath(edit.path)" />
       <IconButton
         size="small"
         :icon="X"

@@ -12,6 +12,7 @@ import { detectValueKind } from '../../../app/view/editor/value/value-kind.ts';
 import { toMonacoLanguage, resolveViewMode } from '../../../app/view/editor/value/view-mode.ts';
 import { useFormat } from '../../../app/view/i18n/use-format.ts';
 import { useText } from '../../../app/view/i18n/use-text.ts';
+import { formatZnodeLabel, formatZnodePath } from '../../../core/values/readable-names.ts';
 import { toConfigTableId } from './configuration-state.ts';
 import { useConfigurationStore } from './store.ts';
 import { isSameConfigData, toConfigZnodeDataAndStat, type ConfigZnodeBytes } from './config-edits.ts';
@@ -146,8 +147,8 @@ const metadata = computed(() => {
 
 <template>
   <DetailPane
-    :title="escapeForDisplay(getZnodeName(path)) || '/'"
-    :address="escapeForDisplay(path)"
+    :title="formatZnodeLabel(getZnodeName(path)) || '/'"
+    :address="formatZnodePath(path)"
     @close="emit('close')"
   >
     <template v-if="row.here" #address>

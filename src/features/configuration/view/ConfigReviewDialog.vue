@@ -5,9 +5,9 @@
  * must also confirm by typing the znode's name.
  */
 import { computed, ref } from 'vue';
-import { matchesTypedConfirmation, escapeForDisplay } from '../../../core/model/display-escape.ts';
 import { getZnodeName } from '../../../core/model/znode-path.ts';
 import { useText } from '../../../app/view/i18n/use-text.ts';
+import { formatZnodeLabel, matchesTypedZnodeName } from '../../../core/values/readable-names.ts';
 import type { ConfigSubscription } from './config-subtree.ts';
 import { toConfigTableId } from './configuration-state.ts';
 import { useConfigurationStore } from './store.ts';
@@ -52,7 +52,7 @@ const canApply = computed(
     access.value.canWrite &&
     !hasConflicts.value &&
     edits.value.length > 0 &&
-    (!access.value.production || matchesTypedConfirmation(typedName.value, name.value)),
+    (!access.value.production || matchesTypedZnodeName(typedName.value, name.value)),
 );
 const open = computed({ get: () => true, set: (next) => next || emit('close') });
 
@@ -103,7 +103,7 @@ void attempt(() => store.checkConflicts(tableId));
       v-model="typedName"
       class="name"
       mono
-      :label="t('common.typeName', { name: escapeForDisplay(name), connection: access.connectionName })"
+      :label="t('common.typeName', { name: formatZnodeLabel(name), connection: access.connectionName })"
       @keydown.enter="canApply && apply()"
     />
     <ErrorNote v-if="failure" :failure="failure" :title="t('configuration.change.failed')" />

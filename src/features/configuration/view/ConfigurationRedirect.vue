@@ -3,13 +3,13 @@
  * Replaces the tab `configuration` with the key/value table that was shown last. Saved layouts can contain this tab,
  * and the command palette opens it. If no subtree is known, it offers the detected ones.
  */
-import { escapeForDisplay } from '../../../core/model/display-escape.ts';
 import Button from '../../../app/view/components/base/Button.vue';
 import EmptyState from '../../../app/view/components/base/EmptyState.vue';
 import { runWhileOnScreen } from '../../../app/view/components/base/use-is-on-screen.ts';
 import ViewPage from '../../../app/view/components/patterns/ViewPage.vue';
 import { useText } from '../../../app/view/i18n/use-text.ts';
 import { useWorkbenchStore } from '../../../app/view/stores/workbench.ts';
+import { formatZnodePath } from '../../../core/values/readable-names.ts';
 import { useConfigurationStore } from './store.ts';
 
 const { connectionId } = defineProps<{ connectionId: string }>();
@@ -33,7 +33,7 @@ runWhileOnScreen(
   <ViewPage :label="t('configuration.view.configuration.name')">
     <EmptyState compact drawing="empty" :text="t('configuration.none')">
       <Button v-for="path in store.getConfigRoots(connectionId)" :key="path" size="small" @click="redirect(path)">
-        {{ escapeForDisplay(path) }}
+        {{ formatZnodePath(path) }}
       </Button>
     </EmptyState>
   </ViewPage>

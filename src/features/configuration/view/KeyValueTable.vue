@@ -5,11 +5,13 @@
  */
 import { Pencil } from '@lucide/vue';
 import { computed, ref, watch } from 'vue';
-import { escapeForDisplay, escapeValueForDisplay } from '../../../core/model/display-escape.ts';
+import NodeName from '../../../app/view/components/base/NodeName.vue';
+import { escapeValueForDisplay } from '../../../core/model/display-escape.ts';
 import { createStableComputed } from '../../../app/view/base/stable-computed.ts';
 import { useFormat } from '../../../app/view/i18n/use-format.ts';
 import { useText } from '../../../app/view/i18n/use-text.ts';
 import { useAppStore } from '../../../app/view/stores/app.ts';
+import { formatZnodePath } from '../../../core/values/readable-names.ts';
 import { toConfigTableId } from './configuration-state.ts';
 import { useConfigurationStore } from './store.ts';
 import { useConnectionsStore } from '../../../app/view/stores/connections.ts';
@@ -82,12 +84,12 @@ const comparedName = computed(() => {
   const reading = state.value.beside;
   if (reading === null) return '';
   return reading.connectionId === connectionId
-    ? escapeForDisplay(reading.path)
+    ? formatZnodePath(reading.path)
     : (connections.byId.get(reading.connectionId)?.name ?? '');
 });
 const localName = computed(() =>
   state.value.beside?.connectionId === connectionId
-    ? escapeForDisplay(root)
+    ? formatZnodePath(root)
     : (connections.byId.get(connectionId)?.name ?? ''),
 );
 
@@ -171,7 +173,6 @@ const columns = computed((): TableColumn<ConfigTableRow>[] => [
 ]);
 const formatSummary = (line: ConfigValueSummary): string =>
   line.kind === 'text' ? escapeValueForDisplay(line.text) : t(`configuration.line.${line.kind}`);
-const folderOf = (name: string): string => name.slice(0, name.lastIndexOf('/') + 1);
 
 function reveal(name: string): void {
   revealed.value = new Set(revealed.value).add(name);
@@ -234,10 +235,7 @@ useNodeSaveAction({ canSave: hasEdits, isSaving: () => false, save: review });
       >
         <template #path="{ row }">
           <template v-if="row.name === ''">{{ t('configuration.top') }}</template>
-          <template v-else
-            ><span class="folder">{{ escapeForDisplay(folderOf(row.name)) }}</span
-            >{{ escapeForDisplay(row.name.slice(folderOf(row.name).length)) }}</template
-          >
+          <template v-else><NodeName :path="row.name" /></template>
         </template>
         <template #value="{ row }">
           <span v-if="row.here === null" class="faint" :class="{ edited: isEdited(row) }">
@@ -335,10 +333,6 @@ h3 {
     border-top: 1px solid var(--line);
     border-inline-start: 0;
   }
-}
-
-.folder {
-  color: var(--text-muted);
 }
 
 .faint {

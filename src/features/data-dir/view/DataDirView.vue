@@ -4,9 +4,9 @@
  * a server can start from these files.
  */
 import { computed, ref, watch } from 'vue';
+import { formatZnodePath } from '../../../core/values/readable-names.ts';
 import type { DeletionBurst, RestoreRequest } from '../contract.ts';
 import type { OfflineSourceMetadata } from '../../../app/contract/sources.ts';
-import { escapeForDisplay } from '../../../core/model/display-escape.ts';
 import { useFormat } from '../../../app/view/i18n/use-format.ts';
 import { useText } from '../../../app/view/i18n/use-text.ts';
 import { useDataDirQuery, useDataDirStore } from './store.ts';
@@ -94,7 +94,7 @@ const columns = computed<TableColumn<DeletionBurst>[]>(() => [
     label: t('dataDir.columns.below'),
     width: 'minmax(110px, 2fr)',
     mono: true,
-    text: ({ path }) => escapeForDisplay(path),
+    path: ({ path }) => path,
   },
   {
     key: 'nodes',
@@ -216,7 +216,7 @@ async function showTreeBeforeDeletion({ firstZxid, path }: DeletionBurst): Promi
             span: span(selectedDeletion.lastMs - selectedDeletion.firstMs),
           })
         "
-        :address="escapeForDisplay(selectedDeletion.path)"
+        :address="formatZnodePath(selectedDeletion.path)"
         @close="selected = null"
       >
         <DetailSection :title="dateTime(selectedDeletion.firstMs)">

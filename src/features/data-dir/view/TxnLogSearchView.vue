@@ -4,8 +4,9 @@
  * first.
  */
 import { computed, reactive, ref, shallowRef, watch } from 'vue';
+import { formatZnodePath } from '../../../core/values/readable-names.ts';
 import type { TxnSearchFilter, LoggedTransaction, RestoreRequest } from '../contract.ts';
-import { unescapeDisplayText, escapeForDisplay } from '../../../core/model/display-escape.ts';
+import { unescapeDisplayText } from '../../../core/model/display-escape.ts';
 import { describeInvalidPath } from '../../../core/model/znode-path.ts';
 import { formatHexId, parseHexId } from '../../../core/model/zxid.ts';
 import { joinText } from '../../../app/view/i18n/join-text.ts';
@@ -121,7 +122,7 @@ const columns = computed<TableColumn<LoggedTransaction>[]>(() => [
     label: t('dataDir.columns.path'),
     width: 'minmax(110px, 2fr)',
     mono: true,
-    text: ({ parts }) => escapeForDisplay(parts[0]?.path ?? ''),
+    path: ({ parts }) => parts[0]?.path ?? '',
   },
   { key: 'who', label: t('dataDir.who.title'), width: 'minmax(110px, 1fr)', spare: true },
   { key: 'zxid', label: 'zxid', width: '100px', mono: true, spare: true, text: ({ zxid }) => formatHexId(zxid) },
@@ -208,7 +209,7 @@ function openNodeHistory(path: string): void {
             <p v-for="({ path, kind }, at) in selectedChange.parts" :key="at">
               {{ t(`dataDir.kinds.${kind}`) }}
               <button v-if="path" type="button" class="link mono" @click="openNodeHistory(path)">
-                {{ escapeForDisplay(path) }}
+                {{ formatZnodePath(path) }}
               </button>
             </p>
           </div>

@@ -1,6 +1,7 @@
 <script setup lang="ts">
 /** Identifies the client of a session in the transaction logs, either as a short label or with all known details. */
 import { computed, watch } from 'vue';
+import NodeName from '../../../app/view/components/base/NodeName.vue';
 import { escapeForDisplay } from '../../../core/model/display-escape.ts';
 import { formatHexId } from '../../../core/model/zxid.ts';
 import { useFormat } from '../../../app/view/i18n/use-format.ts';
@@ -59,7 +60,7 @@ const details = computed(() => {
       <button type="button" class="link" @click="dataDirs.showChanges(connectionId, { session, kinds: [kind] })">
         {{ t(`dataDir.kinds.${kind}`) }} {{ number(count) }}
       </button>
-      {{ ' ' }}<span class="mono">{{ escapeForDisplay(path) }}</span>
+      {{ ' ' }}<NodeName :path="path" full />
     </p>
     <button type="button" class="link" @click="dataDirs.showChanges(connectionId, { session })">
       {{ t('dataDir.who.all') }}

@@ -1,9 +1,10 @@
 <script setup lang="ts">
 /** Lists all detected applications and the user's custom lenses, and offers to scan other paths. */
 import { computed, onMounted, ref } from 'vue';
-import { unescapeDisplayText, escapeForDisplay } from '../../../core/model/display-escape.ts';
+import { unescapeDisplayText } from '../../../core/model/display-escape.ts';
 import { usePathValidator } from '../../../app/view/i18n/use-path-problem.ts';
 import { useText } from '../../../app/view/i18n/use-text.ts';
+import { formatZnodePath } from '../../../core/values/readable-names.ts';
 import { useLensesStore } from './store.ts';
 import Button from '../../../app/view/components/base/Button.vue';
 import TextField from '../../../app/view/components/base/TextField.vue';
@@ -37,7 +38,7 @@ const columns = computed<TableColumn<DetectedApplication>[]>(() => [
     label: t('common.path'),
     width: 'minmax(0, 3fr)',
     mono: true,
-    text: ({ paths }) => paths.map(escapeForDisplay).join(', '),
+    text: ({ paths }) => paths.map(formatZnodePath).join(', '),
   },
   {
     key: 'seen',

@@ -4,8 +4,8 @@
  * hidden.
  */
 import { computed, ref } from 'vue';
+import NodeName from '../../../app/view/components/base/NodeName.vue';
 import type { LensColumn, LensRow, LensTable } from '../contract.ts';
-import { escapeForDisplay } from '../../../core/model/display-escape.ts';
 import { localeCollator, useFormat } from '../../../app/view/i18n/use-format.ts';
 import { useText } from '../../../app/view/i18n/use-text.ts';
 import SegmentedSwitch from '../../../app/view/components/base/SegmentedSwitch.vue';
@@ -130,14 +130,7 @@ const columns = computed<TableColumn<LensRow>[]>(() => [
       ]),
 ]);
 
-/**
- * Returns a znode path relative to the root znode of the inspected product, such as Dubbo. If the path contains an
- * encoded URL, the URL is replaced by an ellipsis, because its parameters may contain secrets.
- */
-const formatRelativePath = (path: string): string =>
-  escapeForDisplay(
-    (path.startsWith(`${root}/`) ? path.slice(root.length + 1) : path).replace(/[\w+-]*%3A%2F%2F.*/i, '…'),
-  );
+const toRelativePath = (path: string): string => (path.startsWith(`${root}/`) ? path.slice(root.length + 1) : path);
 </script>
 
 <template>
@@ -184,14 +177,8 @@ const formatRelativePath = (path: string): string =>
         >
       </template>
       <template #node="{ row }">
-        <button
-          v-if="row.path"
-          type="button"
-          class="node mono truncate"
-          :title="formatRelativePath(row.path)"
-          @click.stop="emit('open', row.path)"
-        >
-          <bdi dir="ltr">{{ formatRelativePath(row.path) }}</bdi>
+        <button v-if="row.path" type="button" class="node mono truncate" @click.stop="emit('open', row.path)">
+          <NodeName :path="toRelativePath(row.path)" />
         </button>
       </template>
     </DataTable>
@@ -251,7 +238,6 @@ h3 {
   height: var(--control-small);
   margin-inline-end: auto;
   color: var(--text-muted);
-  direction: rtl;
   outline-offset: -2px;
 }
 

@@ -4,6 +4,7 @@
  * never writes.
  */
 import { computed, ref, shallowRef, watch } from 'vue';
+import { formatZnodePath } from '../../../core/values/readable-names.ts';
 import type { LensRow, LensTable } from '../contract.ts';
 import { useFormat } from '../../../app/view/i18n/use-format.ts';
 import { useText } from '../../../app/view/i18n/use-text.ts';
@@ -21,7 +22,6 @@ import ViewPage from '../../../app/view/components/patterns/ViewPage.vue';
 import ConfidenceBadge from '../../../app/view/components/patterns/ConfidenceBadge.vue';
 import RefreshControl from '../../../app/view/components/patterns/RefreshControl.vue';
 import SlotOutlet from '../../../app/view/components/base/SlotOutlet.vue';
-import { escapeForDisplay } from '../../../core/model/display-escape.ts';
 import { lensReportToolbarSlot } from './extensions.ts';
 import LensFindingDetail from './LensFindingDetail.vue';
 import { formatLensCell, localizeLensText } from './lens-text.ts';
@@ -114,7 +114,7 @@ watch(
     </template>
     <template #about>
       <template v-if="report">
-        <span class="mono">{{ escapeForDisplay(productRef.root) }}</span>
+        <span class="mono">{{ formatZnodePath(productRef.root) }}</span>
         <span v-if="report.product.brief">{{ localizeLensText(report.product.brief) }}</span>
         <span v-if="file || !isConnected">{{ t('lenses.asOf', { time: dateTime(report.atMs) }) }}</span>
         <span v-if="reportState.running">{{ count('common.requestCount', reportState.requests) }}</span>

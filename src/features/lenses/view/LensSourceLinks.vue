@@ -3,12 +3,10 @@
  * Shows links to the znodes that a lens's table row or finding is based on. If a session owns the first of these
  * znodes, a link to that session is also shown.
  */
-import { escapeForDisplay } from '../../../core/model/display-escape.ts';
-import { decodeUrlEncodedName } from '../../../core/model/znode-path.ts';
 import { formatHexId } from '../../../core/model/zxid.ts';
-import { maskSecretsInText } from '../../../core/values/secrets.ts';
 import { useText } from '../../../app/view/i18n/use-text.ts';
 import { useConnectionsStore } from '../../../app/view/stores/connections.ts';
+import { formatZnodeLabel } from '../../../core/values/readable-names.ts';
 import { useLensesStore } from './store.ts';
 import { useSessionsStore } from '../../sessions/view/store.ts';
 import DetailSection from '../../../app/view/components/patterns/DetailSection.vue';
@@ -18,9 +16,6 @@ const { t, count } = useText();
 const connections = useConnectionsStore();
 const sessions = useSessionsStore();
 const lenses = useLensesStore();
-
-const formatPath = (path: string): string =>
-  escapeForDisplay(maskSecretsInText(decodeUrlEncodedName(path)?.replace(/\?.*/s, '?…') ?? path));
 </script>
 
 <template>
@@ -37,7 +32,7 @@ const formatPath = (path: string): string =>
       class="link mono"
       @click="lenses.showNode(connectionId, path)"
     >
-      {{ formatPath(path) }}
+      {{ formatZnodeLabel(path) }}
     </button>
   </DetailSection>
 </template>

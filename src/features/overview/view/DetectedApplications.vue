@@ -7,7 +7,7 @@ import { useFormat } from '../../../app/view/i18n/use-format.ts';
 import { useText } from '../../../app/view/i18n/use-text.ts';
 import { useConnectionsStore } from '../../../app/view/stores/connections.ts';
 import { useWorkbenchStore } from '../../../app/view/stores/workbench.ts';
-import { escapeForDisplay } from '../../../core/model/display-escape.ts';
+import { formatZnodePath } from '../../../core/values/readable-names.ts';
 import { openDetectedApplication, useDetectedApplications } from '../../lenses/view/detected-applications.ts';
 import ScanApplicationsButton from '../../lenses/view/ScanApplicationsButton.vue';
 import { useRegionLabel } from '../../../app/view/components/workbench/editor-group-context.ts';
@@ -28,7 +28,7 @@ const emptyText = computed(() => {
   if (state.value.usages === null) return t(isConnected.value ? 'common.loading' : 'lenses.unread');
   return t(state.value.unreadable?.length ? 'detected.noneReadable' : 'detected.none');
 });
-const formatPaths = (paths: readonly string[]): string => paths.map(escapeForDisplay).join(', ');
+const formatPaths = (paths: readonly string[]): string => paths.map(formatZnodePath).join(', ');
 </script>
 
 <template>

@@ -4,9 +4,9 @@
  * the current usage.
  */
 import { computed, reactive, ref, watch } from 'vue';
+import { formatZnodeLabel, matchesTypedZnodeName } from '../../../core/values/readable-names.ts';
 import type { QuotaLimits } from '../contract.ts';
 import { COUNT_UNITS, parseAmountWithUnit, SIZE_UNITS } from '../../../core/filter/amounts.ts';
-import { matchesTypedConfirmation, escapeForDisplay } from '../../../core/model/display-escape.ts';
 import { getZnodeName } from '../../../core/model/znode-path.ts';
 import { useFormat } from '../../../app/view/i18n/use-format.ts';
 import { useText } from '../../../app/view/i18n/use-text.ts';
@@ -75,7 +75,7 @@ const canEdit = computed(
   () =>
     access.value.canWrite &&
     !busy.value &&
-    (!access.value.production || matchesTypedConfirmation(typedName.value, getZnodeName(path))),
+    (!access.value.production || matchesTypedZnodeName(typedName.value, getZnodeName(path))),
 );
 const canSave = computed(
   () =>
@@ -131,7 +131,7 @@ async function save(next: QuotaLimits): Promise<void> {
           v-model="typedName"
           mono
           :label="
-            t('common.typeName', { name: escapeForDisplay(getZnodeName(path)), connection: access.connectionName })
+            t('common.typeName', { name: formatZnodeLabel(getZnodeName(path)), connection: access.connectionName })
           "
         />
       </div>

@@ -6,7 +6,6 @@
 import { computed } from 'vue';
 import type { Quota } from '../contract.ts';
 import { mayHaveQuota } from '../../../core/model/quota-nodes.ts';
-import { escapeForDisplay } from '../../../core/model/display-escape.ts';
 import { isInSubtree } from '../../../core/model/znode-path.ts';
 import { useFormat } from '../../../app/view/i18n/use-format.ts';
 import { useText } from '../../../app/view/i18n/use-text.ts';
@@ -33,7 +32,7 @@ const columns = computed<TableColumn<Quota>[]>(() => [
     label: t('common.path'),
     width: 'minmax(110px, 1fr)',
     mono: true,
-    text: (quota) => escapeForDisplay(quota.path),
+    path: (quota) => quota.path,
   },
   ...QUOTA_LIMIT_KINDS.map((key) => ({ key, label: t(`quotas.${key}`), width: 'minmax(0, 240px)', numeric: true })),
 ]);

@@ -5,8 +5,10 @@
  */
 import { ChevronDown, ChevronRight, Zap } from '@lucide/vue';
 import { computed, ref, shallowRef } from 'vue';
+import { listNeighbours } from '../../../app/view/base/distinct-name-part.ts';
+import NodeName from '../../../app/view/components/base/NodeName.vue';
+import { formatZnodePath } from '../../../core/values/readable-names.ts';
 import type { SearchHit } from '../contract.ts';
-import { escapeForDisplay } from '../../../core/model/display-escape.ts';
 import { getZnodeName } from '../../../core/model/znode-path.ts';
 import { EMPTY_ROW_SELECTION, toggleRowSelection, type RowSelection } from '../../../app/view/base/row-selection.ts';
 import { useFormat } from '../../../app/view/i18n/use-format.ts';
@@ -75,6 +77,13 @@ function onKey(event: KeyboardEvent): void {
   event.preventDefault();
   event.stopPropagation();
 }
+
+const getShownPath = (row: SearchHitRow): string =>
+  'rows' in row ? row.name : (grouped && getZnodeName(row.path)) || row.path;
+const groupNeighbours = computed(() => {
+  const names = rows.value.flatMap((row) => ('rows' in row ? row.name : []));
+  return new Map(names.map((name, at) => [name, listNeighbours(names, at, String)]));
+});
 </script>
 
 <template>
@@ -127,13 +136,17 @@ function onKey(event: KeyboardEvent): void {
             :size="14"
             aria-hidden="true"
           />
-          <span class="mono truncate">{{ escapeForDisplay(item.name) }}</span><span class="numeric">{{
+          <NodeName :path="item.name" :neighbours="groupNeighbours.get(item.name)" /><span class="numeric">{{
             number(item.rows.length)
           }}</span>
         </span>
         <template v-else>
-          <span class="name" :class="{ within: grouped }" :title="escapeForDisplay(item.path)">
-            <span class="mono truncate">{{ escapeForDisplay((grouped && getZnodeName(item.path)) || item.path) }}</span>
+          <span class="name" :class="{ within: grouped }">
+            <NodeName
+              :path="getShownPath(item)"
+              :neighbours="listNeighbours(rows, at, getShownPath)"
+              :title="formatZnodePath(item.path)"
+            />
             <Zap v-if="item.stat?.ephemeralOwner" :size="12" role="img" :aria-label="t('tree.marks.ephemeral')" />
           </span>
           <HighlightedText

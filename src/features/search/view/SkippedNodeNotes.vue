@@ -1,10 +1,10 @@
 <script setup lang="ts">
 /** Reports the znodes that a scan could not fully examine, with their count and example paths. */
 import type { SubtreeScanCounters } from '../../../app/contract/scan.ts';
-import { escapeForDisplay } from '../../../core/model/display-escape.ts';
 import { useText } from '../../../app/view/i18n/use-text.ts';
 import { useTreeStore } from '../../../app/view/stores/tree.ts';
 import FindingRow from '../../../app/view/components/patterns/FindingRow.vue';
+import { formatZnodePath } from '../../../core/values/readable-names.ts';
 
 const MAX_LISTED_PATHS = 4;
 
@@ -20,7 +20,7 @@ const tree = useTreeStore();
       tone="note"
       confidence="unknown"
       :title="count('search.walk.ownerUnknown', counts.ownerUnknown.count)"
-      :text="escapeForDisplay(counts.ownerUnknown.path) + (counts.ownerUnknown.count > 1 ? ', …' : '')"
+      :text="formatZnodePath(counts.ownerUnknown.path) + (counts.ownerUnknown.count > 1 ? ', …' : '')"
       :repair="t('common.openNode')"
       @repair="tree.goTo(connectionId, counts.ownerUnknown.path)"
     />
@@ -28,7 +28,7 @@ const tree = useTreeStore();
       v-if="counts.unopened"
       tone="note"
       :title="count('search.walk.unopened', counts.unopened.count)"
-      :text="escapeForDisplay(counts.unopened.path) + (counts.unopened.count > 1 ? ', …' : '')"
+      :text="formatZnodePath(counts.unopened.path) + (counts.unopened.count > 1 ? ', …' : '')"
       :repair="t('common.openNode')"
       @repair="tree.goTo(connectionId, counts.unopened.path)"
     />
@@ -37,7 +37,7 @@ const tree = useTreeStore();
       tone="note"
       :title="count('search.walk.unreadable', counts.unreadable)"
       :text="
-        counts.unreadablePaths.slice(0, MAX_LISTED_PATHS).map(escapeForDisplay).join(', ') +
+        counts.unreadablePaths.slice(0, MAX_LISTED_PATHS).map(formatZnodePath).join(', ') +
         (counts.unreadable > MAX_LISTED_PATHS ? ', …' : '')
       "
       :repair="t('common.openNode')"

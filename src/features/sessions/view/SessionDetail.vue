@@ -4,8 +4,8 @@
  * link.
  */
 import { computed } from 'vue';
+import NodeName from '../../../app/view/components/base/NodeName.vue';
 import type { ClientSession } from '../contract.ts';
-import { escapeForDisplay } from '../../../core/model/display-escape.ts';
 import { formatHexId } from '../../../core/model/zxid.ts';
 import { useFormat } from '../../../app/view/i18n/use-format.ts';
 import { useText } from '../../../app/view/i18n/use-text.ts';
@@ -84,8 +84,8 @@ const open = (path: string): void => workbench.openNode(connectionId, path);
       >
         <ul v-if="state.paths && state.paths.nodes.length > 0" class="paths">
           <li v-for="path in state.paths.nodes" :key="path">
-            <button type="button" class="mono truncate" :title="escapeForDisplay(path)" @click="open(path)">
-              {{ escapeForDisplay(path) }}
+            <button type="button" class="truncate" @click="open(path)">
+              <NodeName :path="path" />
             </button>
           </li>
         </ul>
@@ -102,8 +102,8 @@ const open = (path: string): void => workbench.openNode(connectionId, path);
       >
         <ul v-if="state.paths?.watched && state.paths.watched.length > 0" class="paths">
           <li v-for="path in state.paths.watched" :key="path">
-            <button type="button" class="mono truncate" :title="escapeForDisplay(path)" @click="open(path)">
-              {{ escapeForDisplay(path) }}
+            <button type="button" class="truncate" @click="open(path)">
+              <NodeName :path="path" />
             </button>
           </li>
         </ul>

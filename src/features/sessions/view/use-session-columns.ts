@@ -2,7 +2,6 @@
 
 import { computed, type ComputedRef } from 'vue';
 import type { ClientSession, SessionsReport } from '../contract.ts';
-import { escapeForDisplay } from '../../../core/model/display-escape.ts';
 import { formatHexId } from '../../../core/model/zxid.ts';
 import { useFormat } from '../../../app/view/i18n/use-format.ts';
 import { useText } from '../../../app/view/i18n/use-text.ts';
@@ -129,7 +128,7 @@ function createLimitedColumns(sessionsReport: SessionsReport): SessionColumn[] {
       label: t('sessions.column.among'),
       width: 'minmax(120px, 2fr)',
       mono: true,
-      text: ({ nodes }) => escapeForDisplay(nodes[0] ?? ''),
+      path: ({ nodes }) => nodes[0] ?? '',
     },
   ];
   const knowsFirstServer = sessionsReport.sessions.some(({ beganOn }) => beganOn !== null);

@@ -6,6 +6,7 @@ import { formatByteSize, formatCount, formatElapsedTime } from '../../../app/cli
 import { formatConfidenceLabel } from '../../../core/model/confidence.ts';
 import { escapeControlCharacters, escapeForDisplay, toSingleLine } from '../../../core/model/display-escape.ts';
 import { formatHexId } from '../../../core/model/zxid.ts';
+import { formatPathsInText, formatZnodePath } from '../../../core/values/readable-names.ts';
 import { formatLocalDateTime } from '../../../platform/runtime/local-time.ts';
 import type { PathTraffic, TrafficFigures, TrafficReport } from '../contract/report.ts';
 
@@ -86,7 +87,7 @@ function formatTables(report: TrafficReport, { rows, isNarrow }: TableLayout): s
     CLIENT: escapeForDisplay(address ?? ''),
     SESSION: sessionId === null || (isNarrow && address !== null && row.paths.length > 0) ? '' : formatHexId(sessionId),
     SERVER: isNarrow ? '' : escapeForDisplay(row.server ?? ''),
-    'TOP PATH': escapeForDisplay(row.paths[0]?.path ?? ''),
+    'TOP PATH': formatZnodePath(row.paths[0]?.path ?? ''),
   }));
   // The hosts add nothing unless one of them has several connections.
   const hostRows = (hosts.some(({ connections }) => connections > 1) ? hosts : [])
@@ -99,7 +100,7 @@ function formatTables(report: TrafficReport, { rows, isNarrow }: TableLayout): s
   const pathRows = paths.slice(0, rows).map((row) => ({
     ...format(row, pathTotal),
     OPERATIONS: formatOperations(row.operations),
-    [row.kind === 'subtree' ? 'SUBTREE' : 'PATH']: escapeForDisplay(row.path),
+    [row.kind === 'subtree' ? 'SUBTREE' : 'PATH']: formatZnodePath(row.path),
   }));
   const clientColumn = clients[0]?.address === null ? 'SESSION' : 'CLIENT';
   const pathColumn = paths[0]?.kind === 'subtree' ? 'SUBTREE' : 'PATH';
@@ -128,7 +129,7 @@ function formatSummary({ source, startMs, durationMs, totals }: TrafficReport): 
 const formatFindings = ({ findings }: TrafficReport, withAdvice: boolean): string[] =>
   findings.map(
     ({ title, confidence, evidence, advice }) =>
-      `! ${toSafeLine(`${title.text}${formatConfidenceLabel(confidence)}: ${evidence.text}.${withAdvice ? ` ${advice.text}.` : ''}`)}`,
+      `! ${toSafeLine(`${title.text}${formatConfidenceLabel(confidence)}: ${formatPathsInText(evidence.text)}.${withAdvice ? ` ${advice.text}.` : ''}`)}`,
   );
 
 const formatNotes = ({ source }: TrafficReport): string[] =>

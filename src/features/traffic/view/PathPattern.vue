@@ -1,25 +1,33 @@
 <script setup lang="ts">
 /** Shows a path or a pattern, and highlights the parts that stand for many names. */
-import { computed } from 'vue';
-import { escapeForDisplay } from '../../../core/model/display-escape.ts';
+import NodeName from '../../../app/view/components/base/NodeName.vue';
 import type { PathTraffic } from '../contract/report.ts';
 
-const { path, kind } = defineProps<{ path: string; kind: PathTraffic['kind'] }>();
-/** Every second part is a placeholder. */
-const parts = computed(() => {
-  const text = escapeForDisplay(path);
-  if (kind === 'subtree') return [text, text === '/' ? '…' : '/…'];
-  return kind === 'pattern' ? text.split(/(\{[a-z]+\})/) : [text];
-});
+defineProps<{ path: string; kind: PathTraffic['kind']; full?: boolean; neighbours?: readonly string[] }>();
+/** After a split, every second part is a placeholder. */
+const PLACEHOLDER = /(\{[a-z]+\})/;
 </script>
 
 <template>
-  <span class="mono" :title="parts.join('')">
-    <span v-for="(part, at) in parts" :key="at" :class="{ placeholder: at % 2 === 1 }">{{ part }}</span>
+  <span class="pattern mono">
+    <NodeName v-slot="{ text }" :path="path" :full="full" :neighbours="neighbours">
+      <span
+        v-for="(part, at) in kind === 'pattern' ? text.split(PLACEHOLDER) : [text]"
+        :key="at"
+        :class="{ placeholder: at % 2 === 1 }"
+        >{{ part }}</span
+      >
+    </NodeName>
+    <span v-if="kind === 'subtree'" class="placeholder">{{ path === '/' ? '…' : '/…' }}</span>
   </span>
 </template>
 
 <style scoped>
+.pattern {
+  display: flex;
+  min-width: 0;
+}
+
 .placeholder {
   color: var(--accent);
 }

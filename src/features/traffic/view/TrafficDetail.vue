@@ -51,7 +51,7 @@ const operations = computed(() => (row.client ?? row.path)?.operations ?? []);
   <section class="details" :aria-label="t('traffic.details')" @keydown.esc.stop="emit('close')">
     <header>
       <h3 class="selectable">
-        <PathPattern v-if="row.path" :path="row.path.path" :kind="row.path.kind" />
+        <PathPattern v-if="row.path" :path="row.path.path" :kind="row.path.kind" full />
         <template v-else>{{ row.name }}</template>
       </h3>
       <Button v-for="{ label, run } in actions" :key="label" size="small" @click="run">{{ label }}</Button>
@@ -66,7 +66,7 @@ const operations = computed(() => (row.client ?? row.path)?.operations ?? []);
       </DetailSection>
       <DetailSection v-if="row.client?.paths.length" :title="t('traffic.paths.title')">
         <p v-for="{ path, requests } in row.client.paths" :key="path" class="count">
-          <PathPattern class="selectable" :path="path" kind="pattern" />
+          <PathPattern full :path="path" kind="pattern" />
           <span class="numeric">{{ number(Math.round(requests)) }}</span>
         </p>
       </DetailSection>

@@ -2,6 +2,7 @@
 /** A table of the busiest clients, paths or operations. Its last row adds up the rest, and expands the table. */
 import { TriangleAlert } from '@lucide/vue';
 import { computed, ref, shallowRef, watch } from 'vue';
+import { listNeighbours } from '../../../app/view/base/distinct-name-part.ts';
 import DataTable from '../../../app/view/components/patterns/DataTable.vue';
 import ProportionBar from '../../../app/view/components/patterns/ProportionBar.vue';
 import type { TableColumn } from '../../../app/view/components/patterns/table-rows.ts';
@@ -93,7 +94,13 @@ function select(key: string | null): void {
     >
       <template #name="{ row }">
         <span class="name" :class="{ remainder: row.key === REMAINDER_KEY, flagged: row.hasFinding && row.client }">
-          <PathPattern v-if="row.path" class="truncate" :path="row.path.path" :kind="row.path.kind" />
+          <PathPattern
+            v-if="row.path"
+            class="truncate"
+            :path="row.path.path"
+            :kind="row.path.kind"
+            :neighbours="listNeighbours(shown, shown.indexOf(row), ({ path }) => path?.path ?? '')"
+          />
           <span v-else class="truncate" :class="{ identifier: isIdentifier(row) }" :title="row.name"
             ><bdi>{{ row.name }}</bdi></span
           >

@@ -2,6 +2,7 @@
 
 import { escapeCsvCell } from '../../../app/view/base/csv.ts';
 import { formatHexId } from '../../../core/model/zxid.ts';
+import { formatPathsInText } from '../../../core/values/readable-names.ts';
 import type { TrafficFigures, TrafficReport } from '../contract/report.ts';
 import { countErrors, getClientName, type ClientNames } from './traffic-rows.ts';
 
@@ -13,7 +14,7 @@ function formatRow(texts: readonly (string | null)[], figures?: TrafficFigures):
   const counts = [requests, requestsPerSecond, reads, writes, bytes];
   const numbers = [...counts, latency?.meanMs, latency?.p99Ms, latency?.maxMs, figures && countErrors(figures)];
   return [
-    ...[0, 1, 2, 3].map((at) => (texts[at] == null ? '' : escapeCsvCell(texts[at]))),
+    ...[0, 1, 2, 3].map((at) => (texts[at] == null ? '' : escapeCsvCell(formatPathsInText(texts[at])))),
     ...numbers.map((value) => (value == null ? '' : Number(value.toFixed(3)))),
   ].join(',');
 }

@@ -1,6 +1,7 @@
 /** Converts a report to the rows of the Traffic tab's tables. */
 
 import { formatHexId } from '../../../core/model/zxid.ts';
+import { formatZnodePath } from '../../../core/values/readable-names.ts';
 import type { ClientTraffic, PathTraffic, TrafficFigures, TrafficReport } from '../contract/report.ts';
 
 export interface TrafficRow {
@@ -33,7 +34,7 @@ export const listClientRows = ({ clients, findings }: TrafficReport, names: Clie
 export const listPathRows = ({ paths, findings }: TrafficReport): TrafficRow[] =>
   paths.map((path) => ({
     key: `${path.kind} ${path.path}`,
-    name: path.path,
+    name: formatZnodePath(path.path),
     figures: path,
     hasFinding: findings.some((finding) => finding.path === path.path),
     path,

@@ -5,7 +5,7 @@
  * the target znode.
  */
 import { computed, onBeforeUnmount, ref, shallowRef, watch } from 'vue';
-import { matchesTypedConfirmation, escapeForDisplay } from '../../../core/model/display-escape.ts';
+import NodeName from '../../../app/view/components/base/NodeName.vue';
 import { getZnodeName } from '../../../core/model/znode-path.ts';
 import { listSelectedPathsForTransfer } from '../../../app/view/base/selection-choices.ts';
 import { useText } from '../../../app/view/i18n/use-text.ts';
@@ -18,6 +18,7 @@ import Dialog from '../../../app/view/components/base/Dialog.vue';
 import ErrorNote from '../../../app/view/components/base/ErrorNote.vue';
 import TextField from '../../../app/view/components/base/TextField.vue';
 import { useAsyncActionState } from '../../../app/view/components/base/use-attempt.ts';
+import { formatZnodeLabel, matchesTypedZnodeName } from '../../../core/values/readable-names.ts';
 import { useDefaultTransferDestination } from './use-transfer-target.ts';
 import TransferPreviewPane from './TransferPreviewPane.vue';
 import TransferFormFields from './TransferFormFields.vue';
@@ -122,7 +123,7 @@ const canWrite = computed(
   () =>
     preview.value?.state === 'done' &&
     hasWork.value &&
-    (!production.value || matchesTypedConfirmation(typedName.value, targetName.value)) &&
+    (!production.value || matchesTypedZnodeName(typedName.value, targetName.value)) &&
     target.value?.readOnly === false,
 );
 /** The label of the submit button. It counts deleted znodes separately, unless deleting is the job's purpose. */
@@ -140,7 +141,7 @@ const submitLabel = computed(() => {
 const title = computed(() => {
   if (isRestore) return t('jobs.kinds.putBack');
   if (comparison !== undefined) return t('transfer.titles.copyTo', { name: comparison.targetName });
-  const subject = only === undefined ? escapeForDisplay(name.value) : count('transfer.selectedNodes', only.length);
+  const subject = only === undefined ? formatZnodeLabel(name.value) : count('transfer.selectedNodes', only.length);
   return t(`transfer.titles.${kind}`, { name: subject });
 });
 const deletesExtra = computed(() => writeSpec.value?.kind === 'write' && writeSpec.value.removeExtra);
@@ -250,7 +251,7 @@ if (kind === 'export') {
   <Dialog v-model:open="open" persistent :title="title" :width="writeSpec === null ? 620 : 860">
     <JobRoute v-if="preview" class="route" :job="preview" />
     <p v-else-if="kind !== 'import'" class="route source">
-      <ConnectionBadge :connection-id="connectionId" /><span class="mono selectable">{{ escapeForDisplay(path) }}</span>
+      <ConnectionBadge :connection-id="connectionId" /><NodeName :path="path" full />
     </p>
     <JobFilter
       v-if="kind === 'deleteMatches'"
@@ -304,7 +305,7 @@ if (kind === 'export') {
         v-if="writeSpec !== null && production && hasWork && preview?.state === 'done'"
         v-model="typedName"
         mono
-        :label="t('common.typeName', { name: escapeForDisplay(targetName), connection: target?.name ?? '' })"
+        :label="t('common.typeName', { name: formatZnodeLabel(targetName), connection: target?.name ?? '' })"
         @keydown.enter="write"
       />
     </template>

@@ -2,7 +2,6 @@
 
 import { describe, expect, test } from 'vitest';
 import { ref } from 'vue';
-import { decodeReadableName, toReadablePath } from '../../../../src/app/view/base/readable-names.ts';
 import { layOutNodeMenu } from '../../../../src/app/view/components/node/node-menu-layout.ts';
 import { buildStatRows, formatStatRows } from '../../../../src/app/view/components/node/stat-rows.ts';
 import { useTextLayout } from '../../../../src/app/view/components/node/use-text-layout.ts';
@@ -55,23 +54,6 @@ describe('escapes in properties', () => {
     expect([text.value, layout.canEditFormatted.value]).toEqual(['a=1', true]);
     layout.onFormattedEdit(shown);
     expect(text.value).toBe(STORED);
-  });
-});
-
-describe('URL-encoded names', () => {
-  test.each([
-    ['dubbo://10.0.0.7:20880/a.Orders?application=shop&version=1.0', '10.0.0.7:20880 1.0'],
-    ['consumer://10.0.0.8/a.Orders?application=web&pid=41', '10.0.0.8 web 41'],
-    ['two words', 'two words'],
-  ])('%s has the label %s', (name, label) => {
-    expect(toReadablePath(`/dubbo/${encodeURIComponent(name)}`)).toBe(`/dubbo/${label}`);
-  });
-
-  test('passwords are masked, and other names are not decoded', () => {
-    const readable = decodeReadableName(encodeURIComponent('dubbo://bob:hunter2@h:1/a?token=hunter2'));
-    expect([readable?.label, readable?.decoded.includes('hunter2')]).toEqual(['h:1', false]);
-    expect(JSON.stringify(decodeReadableName(encodeURIComponent('login?token=hunter2')))).not.toContain('hunter2');
-    expect(['plain', '100%', '%E4%zz'].map(decodeReadableName)).toEqual([null, null, null]);
   });
 });
 

@@ -2,6 +2,7 @@
 /** The details of the selected Activity entry: its status, the first changed znodes, and undo. */
 import { Download } from '@lucide/vue';
 import { computed } from 'vue';
+import { formatPathsInText } from '../../../../core/values/readable-names.ts';
 import { isEntryRunning, type ActivityEntry } from '../../base/activity-entries.ts';
 import { useFormat } from '../../i18n/use-format.ts';
 import { useText } from '../../i18n/use-text.ts';
@@ -39,7 +40,12 @@ const fields = computed(() => {
 </script>
 
 <template>
-  <DetailPane class="activity-detail" :title="text.action" :address="text.target" @close="emit('close')">
+  <DetailPane
+    class="activity-detail"
+    :title="text.action"
+    :address="formatPathsInText(text.target)"
+    @close="emit('close')"
+  >
     <DetailSection :fields="fields" />
     <ErrorNote v-if="entry.job?.failure" :failure="entry.job.failure" />
     <div v-if="entry.job" class="buttons">

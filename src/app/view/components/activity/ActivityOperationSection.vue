@@ -2,13 +2,15 @@
 /** The part of the Activity detail pane that lists the first znodes of an operation and explains its undo. */
 import { Undo2 } from '@lucide/vue';
 import { shallowRef } from 'vue';
-import { escapeForDisplay } from '../../../../core/model/display-escape.ts';
+import { formatZnodePath } from '../../../../core/values/readable-names.ts';
+import { listNeighbours } from '../../base/distinct-name-part.ts';
 import { translateDefaultLocalName } from '../../i18n/default-local-names.ts';
 import { useText } from '../../i18n/use-text.ts';
 import { useActivityStore } from '../../stores/activity.ts';
 import { useHistoryStore, type HistoryEntry, type HistoryOperation } from '../../stores/history.ts';
 import Button from '../base/Button.vue';
 import ErrorNote from '../base/ErrorNote.vue';
+import NodeName from '../base/NodeName.vue';
 import { useAsyncActionState } from '../base/use-attempt.ts';
 import { formatUndoSummary } from '../history/operation-text.ts';
 import { useUndoPreview } from './use-activity-actions.ts';
@@ -27,9 +29,9 @@ void attempt(async () => {
   entries.value = (await history.listEntries(operation.operationId, 0, MAX_LISTED_ZNODES)).entries;
 });
 
-function formatRelativePath(path: string): string {
+function toRelativePath(path: string): string {
   const prefix = operation.path === '/' ? '/' : `${operation.path}/`;
-  return escapeForDisplay(path.startsWith(prefix) && path !== prefix ? path.slice(prefix.length) : path);
+  return path.startsWith(prefix) && path !== prefix ? path.slice(prefix.length) : path;
 }
 </script>
 
@@ -48,8 +50,13 @@ function formatRelativePath(path: string): string {
       </button>
     </div>
     <ErrorNote v-if="failure" :failure="failure" :title="t('history.failed')" />
-    <p v-for="{ index, path, action, obstacle } in entries" :key="index" class="znode">
-      <span class="mono truncate selectable" :title="escapeForDisplay(path)">{{ formatRelativePath(path) }}</span>
+    <p v-for="({ index, path, action, obstacle }, at) in entries" :key="index" class="znode">
+      <NodeName
+        :path="toRelativePath(path)"
+        class="selectable"
+        :neighbours="listNeighbours(entries, at, (each) => toRelativePath(each.path))"
+        :title="formatZnodePath(path)"
+      />
       <span v-if="obstacle" class="obstacle">{{ t('jobs.itemWarnings.notUndoable') }}</span>
       <span v-else class="muted">{{ t(`history.actions.${action}`) }}</span>
     </p>

@@ -2,6 +2,7 @@
 /** The entries of Activity, grouped by day, each with its main action. */
 import { Undo2 } from '@lucide/vue';
 import { computed } from 'vue';
+import { formatPathsInText } from '../../../../core/values/readable-names.ts';
 import { findOperationToUndo, isEntryRunning, type ActivityEntry } from '../../base/activity-entries.ts';
 import { useFormat } from '../../i18n/use-format.ts';
 import { useText } from '../../i18n/use-text.ts';
@@ -9,6 +10,7 @@ import { useActivityStore } from '../../stores/activity.ts';
 import { useAppStore } from '../../stores/app.ts';
 import { canResumeJob } from '../../stores/jobs.ts';
 import Button from '../base/Button.vue';
+import NodeName from '../base/NodeName.vue';
 import DataTable from '../patterns/DataTable.vue';
 import type { TableColumn } from '../patterns/table-rows.ts';
 import ActivityKindIcon from './ActivityKindIcon.vue';
@@ -78,7 +80,7 @@ function undo(entry: ActivityEntry): void {
     <template #time="{ row }">
       <span class="time numeric" :title="dateTime(row.entry.atMs)"
         >{{ shortTime(row.entry.atMs, row.entry.atMs) }}
-        <span class="sr-only">{{ row.action }} {{ row.target }}</span></span
+        <span class="sr-only">{{ row.action }} {{ formatPathsInText(row.target) }}</span></span
       >
     </template>
     <template #action="{ row }">
@@ -90,7 +92,9 @@ function undo(entry: ActivityEntry): void {
       ><span :title="row.connection">{{ row.connection }}</span></template
     >
     <template #target="{ row }"
-      ><span :title="row.target">{{ row.target }}</span></template
+      ><NodeName v-if="row.path" :path="row.path" /><span v-else :title="formatPathsInText(row.target)">{{
+        formatPathsInText(row.target)
+      }}</span></template
     >
     <template #result="{ row }">
       <span class="line" :class="{ undone: row.status === 'undone' }" :title="row.result">

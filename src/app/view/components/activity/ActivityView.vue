@@ -3,6 +3,7 @@
 import { Download, History } from '@lucide/vue';
 import { computed, ref, watch } from 'vue';
 import { escapeForDisplay, unescapeDisplayText } from '../../../../core/model/display-escape.ts';
+import { formatPathsInText } from '../../../../core/values/readable-names.ts';
 import { maskSecretsInPath } from '../../../../core/values/secrets.ts';
 import {
   ACTIVITY_CATEGORIES,
@@ -72,7 +73,7 @@ const rows = computed(() => {
     .map((entry) => ({ entry, ...describe(entry) }))
     .filter(({ entry, action, target }) =>
       path === null
-        ? `${action} ${target}`.toLowerCase().includes(text.toLowerCase())
+        ? `${action} ${target} ${formatPathsInText(target)}`.toLowerCase().includes(text.toLowerCase())
         : target.startsWith(text) || affectsSubtree(entry, path),
     );
 });

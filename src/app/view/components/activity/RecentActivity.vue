@@ -1,12 +1,14 @@
 <script setup lang="ts">
 /** The newest jobs and writes of a connection. A click selects the entry in Activity. */
 import { computed } from 'vue';
+import { formatPathsInText } from '../../../../core/values/readable-names.ts';
 import { involvesProfile } from '../../base/activity-entries.ts';
 import { useFormat } from '../../i18n/use-format.ts';
 import { useText } from '../../i18n/use-text.ts';
 import { useActivityListStore } from '../../stores/activity-list.ts';
 import { useActivityStore } from '../../stores/activity.ts';
 import { useConnectionsStore } from '../../stores/connections.ts';
+import NodeName from '../base/NodeName.vue';
 import ActivityKindIcon from './ActivityKindIcon.vue';
 import ActivityStatusIcon from './ActivityStatusIcon.vue';
 import { useActivityEntryText } from './use-activity-actions.ts';
@@ -36,7 +38,8 @@ const rows = computed(() =>
         <ActivityKindIcon v-if="row.status === 'success'" :kind="row.kind" />
         <ActivityStatusIcon v-else :status="row.status" />
         <span class="action truncate">{{ row.action }}</span>
-        <span class="target mono truncate">{{ row.target }}</span>
+        <NodeName v-if="row.path" class="target" :path="row.path" />
+        <span v-else class="target mono truncate">{{ formatPathsInText(row.target) }}</span>
         <span class="sr-only">{{ row.result }}</span>
         <span class="time numeric">{{ row.time }}</span>
       </button>

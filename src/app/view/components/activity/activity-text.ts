@@ -16,7 +16,10 @@ export interface ActivityEntryText {
   /** The kind of job or operation, which selects the icon. */
   readonly kind: string;
   readonly action: string;
+  /** Contains stored paths, so show it with `formatPathsInText`. */
   readonly target: string;
+  /** The target, if it is a single znode. */
+  readonly path?: string | undefined;
   readonly result: string;
   readonly status: ActivityStatus;
   /** The progress of a running job, from 0 to 1, or null if it is unknown. */
@@ -47,6 +50,7 @@ export function describeActivityEntry(entry: ActivityEntry, context: ActivityTex
       kind: operation.job ?? kind,
       action: formatUndoAction(operation.undoes, context) ?? formatOperationName(operation),
       target: formatOperationPath(operation),
+      path: operation.renamedTo === undefined ? operation.path : undefined,
       result: isUncertain
         ? t('history.states.kept')
         : kind === 'rename'

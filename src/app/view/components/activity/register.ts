@@ -2,8 +2,8 @@
 
 import { GitCompare, History, LoaderCircle } from '@lucide/vue';
 import { computed, defineAsyncComponent } from 'vue';
-import { escapeForDisplay } from '../../../../core/model/display-escape.ts';
 import { getZnodeName } from '../../../../core/model/znode-path.ts';
+import { formatZnodeLabel } from '../../../../core/values/readable-names.ts';
 import { registerView } from '../../base/views.ts';
 import { useText } from '../../i18n/use-text.ts';
 import { useActivityListStore } from '../../stores/activity-list.ts';
@@ -14,7 +14,7 @@ import { getJobKind } from '../jobs/job-display.ts';
 import { viewListBadgeProviders } from '../workbench/extensions.ts';
 
 const { t, count } = useText();
-const formatName = (path: string): string => escapeForDisplay(getZnodeName(path) || '/');
+const formatName = (path: string): string => formatZnodeLabel(getZnodeName(path) || '/');
 
 function formatItemTitle(subject: string): string {
   const job = useJobsStore().byId.get(subject);

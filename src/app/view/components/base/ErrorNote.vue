@@ -5,7 +5,7 @@
  */
 import { Check, CircleX, Copy } from '@lucide/vue';
 import { computed, ref } from 'vue';
-import { escapeControlCharacters, escapeForDisplay } from '../../../../core/model/display-escape.ts';
+import { formatPathsInText, formatZnodePath } from '../../../../core/values/readable-names.ts';
 import type { Failure } from '../../../contract/shapes.ts';
 import { formatFailureForClipboard } from './failure-text.ts';
 import { useText } from '../../i18n/use-text.ts';
@@ -32,7 +32,7 @@ const codeText = computed(() => any(`error.${failure.code}`));
 const reason = computed(() =>
   failure.reason === undefined ? undefined : any(failure.reason.key, failure.reason.params),
 );
-const cause = computed(() => escapeControlCharacters(String(failure.reason?.params['cause'] ?? '')));
+const cause = computed(() => formatPathsInText(String(failure.reason?.params['cause'] ?? '')));
 const heading = computed(
   () => title ?? reason.value ?? codeText.value ?? translateCause(failure.messageKeyed ?? failure.message),
 );
@@ -72,7 +72,7 @@ async function copy(): Promise<void> {
       <p class="meta">
         <span>{{ layer }}</span>
         <span class="mono">{{ failure.code }}</span>
-        <span v-if="failure.path" class="mono path">{{ escapeForDisplay(failure.path) }}</span>
+        <span v-if="failure.path" class="mono path">{{ formatZnodePath(failure.path) }}</span>
       </p>
       <div v-if="$slots['default']" class="actions"><slot /></div>
     </div>

@@ -1,5 +1,6 @@
 /** Formats an error as plain text for the clipboard, with all the details that a bug report needs. */
 
+import { formatPathsInText } from '../../../../core/values/readable-names.ts';
 import type { Failure } from '../../../contract/shapes.ts';
 
 /**
@@ -17,5 +18,5 @@ export function formatFailureForClipboard(failure: Failure, operation?: string):
     ...(failure.path === null ? [] : [`path: ${failure.path}`]),
     `retry is safe: ${failure.retrySafe ? 'yes' : 'no'}`,
   ];
-  return lines.join('\n');
+  return formatPathsInText(lines.join('\n'));
 }

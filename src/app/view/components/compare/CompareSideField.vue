@@ -2,6 +2,7 @@
 /** Edits one side of a comparison: an open connection and a path on it. A file can only be replaced. */
 import { ChevronDown } from '@lucide/vue';
 import { computed } from 'vue';
+import { formatZnodePath } from '../../../../core/values/readable-names.ts';
 import { useText } from '../../i18n/use-text.ts';
 import { useConnectionsStore } from '../../stores/connections.ts';
 import { useDialogsStore } from '../../stores/dialogs.ts';
@@ -65,7 +66,7 @@ function setPath(path: string): void {
       @keydown.enter="emit('submit')"
     />
     <span v-else class="fixed mono truncate selectable" :title="side.kind === 'file' ? side.file : undefined">{{
-      formatTransferSide(side)
+      formatZnodePath(formatTransferSide(side))
     }}</span>
   </div>
 </template>

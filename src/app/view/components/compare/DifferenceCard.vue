@@ -2,7 +2,7 @@
 /** One difference, which expands to the current data and ACL of both sides. The values are read when it expands. */
 import { ChevronDown, ChevronRight } from '@lucide/vue';
 import { onWatcherCleanup, ref, shallowRef, watch } from 'vue';
-import { escapeForDisplay } from '../../../../core/model/display-escape.ts';
+import { formatZnodePath } from '../../../../core/values/readable-names.ts';
 import type { Failure } from '../../../contract/shapes.ts';
 import { useText } from '../../i18n/use-text.ts';
 import { toUiFailure } from '../../stores/backend.ts';
@@ -47,7 +47,7 @@ watch([isExpanded, () => jobId], () => void load(), { immediate: true });
     <button type="button" class="heading" :aria-expanded="isExpanded" @click="isExpanded = !isExpanded">
       <component :is="isExpanded ? ChevronDown : ChevronRight" :size="14" aria-hidden="true" />
       <span class="path mono truncate">{{
-        escapeForDisplay(sides[0].badgeId || !item.path ? resolveSidePath(sides[0], item.path) : item.path)
+        formatZnodePath(sides[0].badgeId || !item.path ? resolveSidePath(sides[0], item.path) : item.path)
       }}</span>
       <span class="kind truncate">{{ describeDifference(item, sides) }}</span>
     </button>

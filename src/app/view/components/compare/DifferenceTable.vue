@@ -4,11 +4,12 @@
  * row, Shift extends the range, and Enter opens the znode.
  */
 import { computed, shallowRef } from 'vue';
-import { escapeForDisplay } from '../../../../core/model/display-escape.ts';
 import { canCheckDifference } from '../../base/difference-selection.ts';
+import { listNeighbours } from '../../base/distinct-name-part.ts';
 import { useFormat } from '../../i18n/use-format.ts';
 import { useText } from '../../i18n/use-text.ts';
 import type { TransferZnodeResult } from '../../stores/jobs.ts';
+import NodeName from '../base/NodeName.vue';
 import VirtualList from '../base/VirtualList.vue';
 import RowCheckbox from '../patterns/RowCheckbox.vue';
 import { resolveSidePath, type ComparisonSide } from './compare-sides.ts';
@@ -48,7 +49,7 @@ const checkState = computed(() => {
 let anchor = 0;
 
 const rowAt = (at: number): TransferZnodeResult => rows[at] as TransferZnodeResult;
-const formatPath = ({ path }: TransferZnodeResult): string => escapeForDisplay(path || resolveSidePath(sides[0], ''));
+const getShownPath = ({ path }: TransferZnodeResult): string => path || resolveSidePath(sides[0], '');
 
 function formatValue({ path }: TransferZnodeResult, { key }: ComparisonSide): string {
   const summary = summaries.get(path)?.[key];
@@ -93,7 +94,7 @@ function onKey(event: KeyboardEvent): void {
       <span v-for="side in sides" :key="side.key" class="side"><CompareSideName :side="side" /></span>
     </div>
     <VirtualList
-      v-slot="{ item: row }"
+      v-slot="{ item: row, at }"
       class="rows"
       role="listbox"
       aria-multiselectable="true"
@@ -112,7 +113,7 @@ function onKey(event: KeyboardEvent): void {
     >
       <RowCheckbox v-if="canCheckDifference(row)" :state="checked.has(row.path) ? 'all' : 'none'" />
       <span v-else />
-      <span class="mono truncate" :title="formatPath(row)">{{ formatPath(row) }}</span>
+      <NodeName :path="getShownPath(row)" :neighbours="listNeighbours(rows, at, getShownPath)" />
       <span class="truncate" :class="{ skipped: !canCheckDifference(row) }" :title="describeDifference(row, sides)">{{
         describeDifference(row, sides)
       }}</span>

@@ -1,6 +1,6 @@
 /** Names the two sides of a comparison. */
 
-import { escapeForDisplay } from '../../../../core/model/display-escape.ts';
+import { formatZnodePath } from '../../../../core/values/readable-names.ts';
 import type { ComparisonSideKey } from '../../base/difference-selection.ts';
 import { translateDefaultLocalName } from '../../i18n/default-local-names.ts';
 import type { TransferJob, TransferJobSpec, TransferSourceOrTarget } from '../../stores/jobs.ts';
@@ -24,7 +24,7 @@ export function describeComparisonSides(
 ): [ComparisonSide, ComparisonSide] {
   const isOneConnection = a.kind === 'live' && b.kind === 'live' && a.connectionId === b.connectionId;
   const describe = (key: ComparisonSideKey, source: TransferSourceOrTarget, name: string | null): ComparisonSide => {
-    const location = escapeForDisplay(formatTransferSide(source));
+    const location = formatZnodePath(formatTransferSide(source));
     if (source.kind === 'file' || isOneConnection || name === null)
       return { key, source, name: location, badgeId: undefined };
     return { key, source, name: translateDefaultLocalName(name), badgeId: source.connectionId };

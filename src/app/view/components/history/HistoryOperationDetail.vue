@@ -5,7 +5,7 @@
  */
 import { Undo2 } from '@lucide/vue';
 import { computed, defineAsyncComponent, ref, shallowRef, watch } from 'vue';
-import { escapeForDisplay } from '../../../../core/model/display-escape.ts';
+import { formatPathsInText, formatZnodePath } from '../../../../core/values/readable-names.ts';
 import type { Failure } from '../../../contract/shapes.ts';
 import { translateDefaultLocalName } from '../../i18n/default-local-names.ts';
 import { useFormat } from '../../i18n/use-format.ts';
@@ -23,6 +23,7 @@ import { useZnodeReaderStore } from '../../stores/node-snapshot.ts';
 import type { TransferZnodeDetails } from '../../stores/jobs.ts';
 import Button from '../base/Button.vue';
 import ErrorNote from '../base/ErrorNote.vue';
+import NodeName from '../base/NodeName.vue';
 import { useIsOnScreen } from '../base/use-is-on-screen.ts';
 import { formatOperationName, formatOperationPath } from './operation-text.ts';
 import { formatTarget, isOtherTarget } from '../../../contract/target.ts';
@@ -125,10 +126,10 @@ function undo(indexes: readonly number[] | null): void {
 </script>
 
 <template>
-  <section class="operation" :aria-label="escapeForDisplay(operation.path)">
+  <section class="operation" :aria-label="formatZnodePath(operation.path)">
     <header>
       <h2>{{ formatOperationName(operation) }}</h2>
-      <span class="mono truncate muted">{{ formatOperationPath(operation) }}</span>
+      <span class="mono truncate muted">{{ formatPathsInText(formatOperationPath(operation)) }}</span>
       <span class="muted small numeric"
         >{{ translateDefaultLocalName(operation.ensemble) }}, {{ dateTime(operation.atMs) }}</span
       >
@@ -171,7 +172,7 @@ function undo(indexes: readonly number[] | null): void {
         :aria-selected="each.index === selectedIndex"
         @click="selectedIndex = each.index"
       >
-        <span class="mono truncate" :title="escapeForDisplay(each.path)">{{ escapeForDisplay(each.path) }}</span>
+        <NodeName :path="each.path" />
         <span class="small" :class="each.obstacle && !each.undone ? 'problem' : 'muted'">{{
           describeEntry(each)
         }}</span>

@@ -1,5 +1,6 @@
 <script setup lang="ts">
 /** One operation in the history list. */
+import { formatPathsInText } from '../../../../core/values/readable-names.ts';
 import { useText } from '../../i18n/use-text.ts';
 import { useAppStore } from '../../stores/app.ts';
 import type { HistoryOperation } from '../../stores/history.ts';
@@ -14,7 +15,7 @@ const app = useAppStore();
 <template>
   <ActivityRow
     :kind="formatOperationName(operation)"
-    :location="formatOperationPath(operation)"
+    :location="formatPathsInText(formatOperationPath(operation))"
     :at-ms="operation.atMs"
     :now-ms="app.nowMs"
     :selected="selected"

@@ -1,8 +1,8 @@
 <script setup lang="ts">
 /** Previews an undo, and asks how to handle znodes that have changed since the operation. */
 import { computed, onWatcherCleanup, ref, shallowRef, watch } from 'vue';
-import { matchesTypedConfirmation, escapeForDisplay } from '../../../../core/model/display-escape.ts';
 import { getZnodeName } from '../../../../core/model/znode-path.ts';
+import { formatPathsInText, formatZnodeLabel, matchesTypedZnodeName } from '../../../../core/values/readable-names.ts';
 import type { Failure } from '../../../contract/shapes.ts';
 import { useText } from '../../i18n/use-text.ts';
 import { toUiFailure } from '../../stores/backend.ts';
@@ -65,7 +65,7 @@ const canUndo = computed(
     connection.value?.readOnly === false &&
     preview.value !== null &&
     changeCount.value > 0 &&
-    (!requiresTypedName.value || matchesTypedConfirmation(typedName.value, name.value)),
+    (!requiresTypedName.value || matchesTypedZnodeName(typedName.value, name.value)),
 );
 const open = computed({ get: () => true, set: (next) => next || emit('close') });
 
@@ -115,7 +115,8 @@ async function undo(): Promise<void> {
   >
     <p class="path">
       <ConnectionBadge :connection-id="connectionId" />
-      <span>{{ formatOperationName(operation) }}</span> <span class="mono">{{ formatOperationPath(operation) }}</span>
+      <span>{{ formatOperationName(operation) }}</span>
+      <span class="mono">{{ formatPathsInText(formatOperationPath(operation)) }}</span>
     </p>
     <p v-if="summaryCount > 0">{{ formatUndoSummary(operation, summaryCount) }}</p>
     <p v-if="mayRecreate" class="limits">{{ t('history.limits') }}</p>
@@ -142,7 +143,7 @@ async function undo(): Promise<void> {
         v-if="requiresTypedName"
         v-model="typedName"
         mono
-        :label="t('common.typeName', { name: escapeForDisplay(name), connection: connection?.name ?? '' })"
+        :label="t('common.typeName', { name: formatZnodeLabel(name), connection: connection?.name ?? '' })"
         @keydown.enter="undo"
       />
     </template>

@@ -1,10 +1,11 @@
 <script setup lang="ts">
 /** Lists what an undo would do to each znode. Znodes that it would skip come first. */
 import { computed } from 'vue';
-import { escapeForDisplay } from '../../../../core/model/display-escape.ts';
+import { listNeighbours } from '../../base/distinct-name-part.ts';
 import { useFormat } from '../../i18n/use-format.ts';
 import { useText } from '../../i18n/use-text.ts';
 import type { UndoPreview } from '../../stores/history.ts';
+import NodeName from '../base/NodeName.vue';
 import { useZnodeJobResultFormatter } from '../jobs/use-item-description.ts';
 
 const { preview } = defineProps<{ preview: UndoPreview }>();
@@ -16,9 +17,9 @@ const items = computed(() => preview.items.toSorted((a, b) => Number(b.reason !=
 
 <template>
   <ul v-if="items.length > 0" class="undo-preview" tabindex="0" :aria-label="t('history.preview')">
-    <li v-for="item in items" :key="item.index">
+    <li v-for="(item, at) in items" :key="item.index">
       <span class="action" :class="item.action">{{ t(`history.previewActions.${item.action}`) }}</span>
-      <span class="mono truncate" :title="escapeForDisplay(item.path)">{{ escapeForDisplay(item.path) }}</span>
+      <NodeName :path="item.path" :neighbours="listNeighbours(items, at, ({ path }) => path)" />
       <span class="reason">{{ describeItem({ ...item, differences: [], message: null }) }}</span>
     </li>
   </ul>

@@ -2,8 +2,8 @@
 /** Shows which sequence counters a job leaves different, and what it costs to advance the others. */
 import { Info, TriangleAlert } from '@lucide/vue';
 import { computed } from 'vue';
-import { escapeForDisplay } from '../../../../core/model/display-escape.ts';
 import type { CounterDifferenceGroup } from '../../../../core/model/sequence-counters.ts';
+import { formatZnodePath } from '../../../../core/values/readable-names.ts';
 import { useFormat } from '../../i18n/use-format.ts';
 import { useText } from '../../i18n/use-text.ts';
 import type { TransferJob } from '../../stores/jobs.ts';
@@ -14,7 +14,7 @@ const { number } = useFormat();
 
 function describe(key: 'behind' | 'notAdvanced' | 'ahead' | 'differ', group: CounterDifferenceGroup): string | false {
   const examples = group.examples.map(({ path, source, target }) =>
-    key === 'differ' ? escapeForDisplay(path) : t('jobs.counters.example', { path, source, target }),
+    key === 'differ' ? formatZnodePath(path) : t('jobs.counters.example', { path, source, target }),
   );
   const paths = [...examples, ...(group.count > examples.length ? ['…'] : [])].join(', ');
   return group.count > 0 && count(`jobs.counters.${key}`, group.count, { paths });

@@ -4,6 +4,7 @@
  * the selection, and Enter opens the selected znode.
  */
 import { reactive, ref, watch } from 'vue';
+import { listNeighbours } from '../../base/distinct-name-part.ts';
 import { useFormat } from '../../i18n/use-format.ts';
 import { useText } from '../../i18n/use-text.ts';
 import { toUiFailure } from '../../stores/backend.ts';
@@ -142,7 +143,12 @@ function onEnter(): void {
       @dblclick="(item) => item && emit('open', item)"
       @keydown.enter.prevent="onEnter"
     >
-      <JobItemRow v-if="item" :item="item" :words="words" />
+      <JobItemRow
+        v-if="item"
+        :item="item"
+        :neighbours="listNeighbours({ at: itemAt }, at, (row) => row?.path ?? '')"
+        :words="words"
+      />
       <span v-else class="path faint">{{ number(at + 1) }}</span>
     </VirtualList>
     <p v-if="cutAt !== undefined" class="cut">{{ t('reason.limit.items', { most: number(cutAt) }) }}</p>

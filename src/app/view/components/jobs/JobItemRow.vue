@@ -1,14 +1,18 @@
 <script setup lang="ts">
 /** One znode of a job, with its action, its path, and its differences or the reason why it was skipped. */
 import { CircleMinus, CirclePlus, CircleX, Equal, Pencil, SkipForward } from '@lucide/vue';
-import { computed } from 'vue';
-import { escapeControlCharacters, escapeForDisplay } from '../../../../core/model/display-escape.ts';
+import { formatPathsInText } from '../../../../core/values/readable-names.ts';
 import { useFormat } from '../../i18n/use-format.ts';
 import { useText } from '../../i18n/use-text.ts';
 import type { TransferZnodeResult } from '../../stores/jobs.ts';
+import NodeName from '../base/NodeName.vue';
 import { useZnodeJobResultFormatter } from './use-item-description.ts';
 
-const { item, words } = defineProps<{ item: TransferZnodeResult; words: 'actions' | 'done' | 'exported' }>();
+const { item, words } = defineProps<{
+  item: TransferZnodeResult;
+  words: 'actions' | 'done' | 'exported';
+  neighbours: readonly string[];
+}>();
 const { t } = useText();
 const { bytes } = useFormat();
 const describeItem = useZnodeJobResultFormatter();
@@ -21,8 +25,6 @@ const ICONS = {
   leave: SkipForward,
   fail: CircleX,
 } as const;
-const parent = computed(() => item.path.slice(0, item.path.lastIndexOf('/') + 1));
-const name = computed(() => (item.path === '' ? t('jobs.items.root') : item.path.slice(parent.value.length)));
 </script>
 
 <template>
@@ -30,15 +32,12 @@ const name = computed(() => (item.path === '' ? t('jobs.items.root') : item.path
     <component :is="ICONS[item.action]" :size="13" aria-hidden="true" />
     <span class="truncate">{{ t(`jobs.${words}.${item.action}`) }}</span>
   </span>
-  <span class="path mono" :title="escapeForDisplay(item.path)"
-    ><span class="parent">{{ escapeForDisplay(parent) }}</span
-    ><span class="name">{{ escapeForDisplay(name) }}</span></span
-  >
+  <NodeName :path="item.path || t('jobs.items.root')" class="path" :neighbours="neighbours" />
   <span
     class="what truncate"
     :class="{ risky: item.warnings }"
-    :title="item.message === null ? undefined : escapeControlCharacters(item.message)"
-    >{{ escapeControlCharacters(describeItem(item)) }}</span
+    :title="item.message === null ? undefined : formatPathsInText(item.message)"
+    >{{ formatPathsInText(describeItem(item)) }}</span
   >
   <span class="size numeric">{{ item.dataLength > 0 ? bytes(item.dataLength) : '' }}</span>
 </template>
@@ -66,34 +65,6 @@ const name = computed(() => (item.path === '' ? t('jobs.items.root') : item.path
   color: var(--danger);
 }
 
-/* When space runs out, the parent path is truncated first, because the name is what distinguishes the rows. */
-.path {
-  display: flex;
-  min-width: 0;
-  white-space: pre;
-}
-
-.parent,
-.name {
-  overflow: hidden;
-  text-overflow: ellipsis;
-}
-
-.parent {
-  flex: 0 1 auto;
-  min-width: 3ch;
-}
-
-.parent:empty {
-  display: none;
-}
-
-.name {
-  flex: 0 0 auto;
-  max-width: calc(100% - 3ch);
-}
-
-.parent,
 .what {
   color: var(--text-muted);
 }

@@ -1,10 +1,10 @@
 <script setup lang="ts">
 /** Shows a job's progress bar, its statistics and the znode that it is processing. */
 import { computed } from 'vue';
-import { escapeForDisplay } from '../../../../core/model/display-escape.ts';
 import { useFormat } from '../../i18n/use-format.ts';
 import { useText } from '../../i18n/use-text.ts';
 import { isJobActive, type TransferJob } from '../../stores/jobs.ts';
+import NodeName from '../base/NodeName.vue';
 import { getDisplayedJobNodeCount } from './job-display.ts';
 
 const { job } = defineProps<{ job: TransferJob }>();
@@ -53,7 +53,7 @@ const statistics = computed(() => {
     <p class="numbers numeric">
       <span v-for="part in statistics" :key="part">{{ part }}</span>
     </p>
-    <p v-if="running && job.at !== null" class="at mono truncate">{{ escapeForDisplay(job.at) }}</p>
+    <NodeName v-if="running && job.at !== null" class="at" :path="job.at" />
   </div>
 </template>
 

@@ -2,7 +2,7 @@
 /** Shows where a job reads and where it writes. An open connection appears as a badge in its environment's colour. */
 import { ArrowRight } from '@lucide/vue';
 import { computed } from 'vue';
-import { escapeForDisplay } from '../../../../core/model/display-escape.ts';
+import { formatZnodePath } from '../../../../core/values/readable-names.ts';
 import { translateDefaultLocalName } from '../../i18n/default-local-names.ts';
 import { useText } from '../../i18n/use-text.ts';
 import { useConnectionsStore } from '../../stores/connections.ts';
@@ -35,7 +35,7 @@ const ends = computed(() => {
     return {
       name,
       connectionId,
-      location: work.kind === 'export' && at === 1 ? work.file : escapeForDisplay(location),
+      location: work.kind === 'export' && at === 1 ? work.file : formatZnodePath(location),
     };
   });
 });

@@ -5,8 +5,8 @@
  */
 import { computed, ref } from 'vue';
 import { risksLockout } from '../../../../core/model/acl-change.ts';
-import { matchesTypedConfirmation, escapeForDisplay } from '../../../../core/model/display-escape.ts';
 import { getZnodeName } from '../../../../core/model/znode-path.ts';
+import { formatZnodeLabel, matchesTypedZnodeName } from '../../../../core/values/readable-names.ts';
 import { useText } from '../../i18n/use-text.ts';
 import { sumZnodeCounts, type AssessedAclChange } from '../../stores/acl-preview.ts';
 import Button from '../base/Button.vue';
@@ -35,7 +35,7 @@ const locksOut = computed(() => changes.some(({ assessment }) => risksLockout(as
 const canConfirm = computed(
   () =>
     (!locksOut.value || lockoutAccepted.value) &&
-    (!access.production || matchesTypedConfirmation(typedName.value, name.value)),
+    (!access.production || matchesTypedZnodeName(typedName.value, name.value)),
 );
 </script>
 
@@ -57,7 +57,7 @@ const canConfirm = computed(
         v-if="access.production"
         v-model="typedName"
         mono
-        :label="t('common.typeName', { name: escapeForDisplay(name), connection: access.connectionName })"
+        :label="t('common.typeName', { name: formatZnodeLabel(name), connection: access.connectionName })"
         @keydown.enter="canConfirm && emit('confirm')"
       />
     </template>

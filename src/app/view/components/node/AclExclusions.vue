@@ -2,13 +2,14 @@
 /** Lists the subtrees that are excluded from a recursive ACL change, with a field for adding another. */
 import { X } from '@lucide/vue';
 import { computed, ref, watch } from 'vue';
-import { unescapeDisplayText, escapeForDisplay } from '../../../../core/model/display-escape.ts';
+import { unescapeDisplayText } from '../../../../core/model/display-escape.ts';
 import { isInSubtree, joinPath, describeInvalidPath } from '../../../../core/model/znode-path.ts';
 import { useText } from '../../i18n/use-text.ts';
 import type { AclScanState } from '../../stores/acl-scan.ts';
 import Badge from '../base/Badge.vue';
 import Button from '../base/Button.vue';
 import IconButton from '../base/IconButton.vue';
+import NodeName from '../base/NodeName.vue';
 import TextField from '../base/TextField.vue';
 
 const { root, paths, scan } = defineProps<{
@@ -57,7 +58,7 @@ watch(typed, () => (problem.value = undefined));
     </form>
     <ul v-if="rows.length > 0" :aria-label="t('aclEditor.exclusions.list')">
       <li v-for="{ path, size } in rows" :key="path">
-        <span class="mono selectable">{{ escapeForDisplay(path) }}</span>
+        <NodeName :path="path" full />
         <Badge v-if="size === 0" tone="warning">{{ t('aclEditor.exclusions.notFound') }}</Badge>
         <Badge v-else-if="size !== undefined">{{ count('aclEditor.exclusions.size', size) }}</Badge>
         <IconButton

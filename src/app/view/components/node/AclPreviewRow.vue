@@ -4,10 +4,10 @@
  * expand it to show the znodes' paths in a second row.
  */
 import { ref } from 'vue';
-import { escapeForDisplay } from '../../../../core/model/display-escape.ts';
 import { useFormat } from '../../i18n/use-format.ts';
 import { useText } from '../../i18n/use-text.ts';
 import type { PathSample } from '../../stores/acl-preview.ts';
+import NodeName from '../base/NodeName.vue';
 
 defineProps<{ root: string; sample: PathSample; disabled: boolean }>();
 const emit = defineEmits<{ exclude: [path: string] }>();
@@ -34,7 +34,7 @@ const expanded = ref<boolean>(false);
     <td colspan="4">
       <ul class="paths selectable" tabindex="0" :aria-label="t('aclEditor.columns.paths')">
         <li v-for="path in sample.paths" :key="path">
-          <span class="mono">{{ escapeForDisplay(path) }}</span>
+          <NodeName :path="path" full />
           <button
             v-if="path !== root"
             type="button"

@@ -11,7 +11,7 @@ import {
   type AclChangeMode,
 } from '../../../../core/model/acl-change.ts';
 import { formatAcl, type Acl } from '../../../../core/model/acl.ts';
-import { escapeForDisplay } from '../../../../core/model/display-escape.ts';
+import { formatZnodePath } from '../../../../core/values/readable-names.ts';
 import { encodeUtf8Text } from '../../editor/value/utf8-text.ts';
 import { useText } from '../../i18n/use-text.ts';
 import { useSessionIdentities } from '../../stores/acl-identities.ts';
@@ -220,7 +220,7 @@ useNodeSaveAction({
     <LoadingIndicator v-else />
     <SaveReviewDialog
       v-if="step === 'reviewing'"
-      :title="t('review.aclTitle', { name: escapeForDisplay(path) })"
+      :title="t('review.aclTitle', { name: formatZnodePath(path) })"
       :connection-name="access.connectionName"
       :before="encodeAclAsText(current?.acl ?? [])"
       :after="encodeAclAsText(resolved)"
@@ -232,7 +232,7 @@ useNodeSaveAction({
     <ConfirmDialog
       :open="step === 'confirmingLockout'"
       :title="t('aclEditor.lockoutTitle')"
-      :text="escapeForDisplay(path)"
+      :text="formatZnodePath(path)"
       :confirm="t('aclEditor.saveAnyway')"
       @update:open="step = 'editing'"
       @confirm="write"

@@ -6,14 +6,14 @@
 import { Lock, Zap } from '@lucide/vue';
 import { computed } from 'vue';
 import { escapeForDisplay } from '../../../../core/model/display-escape.ts';
-import { maskSecretsInPath } from '../../../../core/values/secrets.ts';
-import { decodeReadableName } from '../../base/readable-names.ts';
+import { decodeReadableName, formatZnodePath } from '../../../../core/values/readable-names.ts';
 import { useText } from '../../i18n/use-text.ts';
 import type { NodeRowSummary } from '../../stores/children-table.ts';
 import NodeName from '../base/NodeName.vue';
 
 const { name } = defineProps<{
   name: string;
+  neighbours: readonly string[];
   /** The child's Stat and data preview, or undefined until the child has been read. */
   brief: NodeRowSummary | undefined;
 }>();
@@ -22,8 +22,8 @@ const readable = computed(() => decodeReadableName(name));
 </script>
 
 <template>
-  <span class="named mono" :title="escapeForDisplay(maskSecretsInPath(name))">
-    <NodeName :name="readable?.label ?? name" />
+  <span class="named mono" :title="formatZnodePath(name)">
+    <NodeName :name="name" :neighbours="neighbours" />
     <span v-if="readable" class="decoded truncate">{{ escapeForDisplay(readable.detail) }}</span>
     <Zap
       v-if="(brief?.stat?.ephemeralOwner ?? 0n) !== 0n"

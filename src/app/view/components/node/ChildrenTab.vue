@@ -6,6 +6,7 @@
 import { computed, useTemplateRef, watch } from 'vue';
 import { joinPath } from '../../../../core/model/znode-path.ts';
 import { canRunCommand, listZnodeCommandIds, type NodeCommandId } from '../../base/commands.ts';
+import { listNeighbours } from '../../base/distinct-name-part.ts';
 import { findCommandForKeyPress } from '../../base/key-bindings.ts';
 import { useFormat } from '../../i18n/use-format.ts';
 import { useText } from '../../i18n/use-text.ts';
@@ -214,7 +215,12 @@ watch(
             @dblclick.stop
             ><RowCheckbox :state="selection.getState([item])"
           /></span>
-          <ChildNameCell class="name" :name="item" :brief="table.summaryOf(item)" />
+          <ChildNameCell
+            class="name"
+            :name="item"
+            :neighbours="listNeighbours(names, at, String)"
+            :brief="table.summaryOf(item)"
+          />
           <ChildValueCell class="value" :path="joinPath(path, item)" :brief="table.summaryOf(item)" />
           <span class="size numeric">{{
             table.summaryOf(item)?.stat?.dataLength ? bytes(table.summaryOf(item)?.stat?.dataLength ?? 0) : ''

@@ -4,7 +4,8 @@
  * result. On production, the user must type the znode's name.
  */
 import { computed, onBeforeUnmount, ref, shallowRef, useTemplateRef, watch } from 'vue';
-import { matchesTypedConfirmation, escapeForDisplay } from '../../../../core/model/display-escape.ts';
+import { escapeForDisplay } from '../../../../core/model/display-escape.ts';
+import { formatZnodeLabel, matchesTypedZnodeName } from '../../../../core/values/readable-names.ts';
 import type { DeletePreview } from '../../../contract/nodes.ts';
 import type { Failure } from '../../../contract/shapes.ts';
 import { joinPath, getZnodeName } from '../../../../core/model/znode-path.ts';
@@ -19,6 +20,7 @@ import Button from '../base/Button.vue';
 import Checkbox from '../base/Checkbox.vue';
 import Dialog from '../base/Dialog.vue';
 import ErrorNote from '../base/ErrorNote.vue';
+import NodeName from '../base/NodeName.vue';
 import SlotOutlet from '../base/SlotOutlet.vue';
 import Spinner from '../base/Spinner.vue';
 import TextField from '../base/TextField.vue';
@@ -78,7 +80,7 @@ let abort = new AbortController();
 const name = computed(() => getZnodeName(breaks?.lock ?? path) || '/');
 const rootPaths = computed(() => only?.map((relative) => joinPath(path, relative)) ?? [path]);
 const title = computed(() => {
-  const titleParams = { name: escapeForDisplay(name.value) };
+  const titleParams = { name: formatZnodeLabel(name.value) };
   if (breaks !== undefined) return t('node.delete.titleLock', { ...titleParams, who: escapeForDisplay(breaks.who) });
   if (only === undefined) return t('node.delete.title', titleParams);
   const plan = preview.value;
@@ -96,7 +98,7 @@ const canDelete = computed(
     preview.value.nodes > 0 &&
     !preview.value.truncated &&
     access.value.canWrite &&
-    (!access.value.production || matchesTypedConfirmation(typedName.value, name.value)),
+    (!access.value.production || matchesTypedZnodeName(typedName.value, name.value)),
 );
 const percent = computed(() => {
   const total = progress.value?.total ?? preview.value?.nodes ?? 0;
@@ -206,7 +208,7 @@ onBeforeUnmount(() => {
 
 <template>
   <Dialog v-model:open="open" persistent :title="title" :width="560">
-    <p class="path mono selectable">{{ escapeForDisplay(path) }}</p>
+    <p class="path"><NodeName :path="path" full /></p>
     <SlotOutlet :of="znodeViewBannerSlot" :props="{ connectionId, path, mzxid: undefined, inDialog: true }" />
     <Checkbox
       v-if="offersDescendants && phase !== 'done'"
@@ -241,7 +243,7 @@ onBeforeUnmount(() => {
       v-model="typedName"
       class="typed"
       mono
-      :label="t('common.typeName', { name: escapeForDisplay(name), connection: access.connectionName })"
+      :label="t('common.typeName', { name: formatZnodeLabel(name), connection: access.connectionName })"
       @keydown.enter="remove"
     />
     <div v-if="phase === 'deleting'" class="busy" role="status">

@@ -1,12 +1,14 @@
 <script setup lang="ts">
 /** Shows the first few znodes that will be deleted, as an indented list. */
 import { computed } from 'vue';
-import { escapeForDisplay } from '../../../../core/model/display-escape.ts';
+import { formatZnodePath } from '../../../../core/values/readable-names.ts';
 import type { DeletePreview } from '../../../contract/nodes.ts';
 import { getZnodeName, getParentPath } from '../../../../core/model/znode-path.ts';
+import { listNeighbours } from '../../base/distinct-name-part.ts';
 import { useFormat } from '../../i18n/use-format.ts';
 import { useText } from '../../i18n/use-text.ts';
 import Badge from '../base/Badge.vue';
+import NodeName from '../base/NodeName.vue';
 
 const { preview } = defineProps<{ preview: DeletePreview }>();
 const { t } = useText();
@@ -39,8 +41,12 @@ const rows = computed(() => {
 <template>
   <div class="sample" tabindex="0" :aria-label="t('node.delete.sample')" role="group">
     <ul>
-      <li v-for="row in rows" :key="row.path" :style="{ paddingLeft: `${8 + Math.min(row.depth, 12) * 14}px` }">
-        <span class="mono truncate" :title="escapeForDisplay(row.path)">{{ escapeForDisplay(row.name) }}</span>
+      <li v-for="(row, at) in rows" :key="row.path" :style="{ paddingLeft: `${8 + Math.min(row.depth, 12) * 14}px` }">
+        <NodeName
+          :path="row.name"
+          :neighbours="listNeighbours(rows, at, ({ name }) => name)"
+          :title="formatZnodePath(row.path)"
+        />
         <Badge v-if="row.ephemeral" tone="warning">{{ t('node.delete.ephemeral') }}</Badge>
         <span class="fill" />
         <span class="size numeric">{{ row.version < 0 ? t('common.unknown') : bytes(row.dataLength) }}</span>

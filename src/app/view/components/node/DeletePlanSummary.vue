@@ -1,8 +1,8 @@
 <script setup lang="ts">
 /** Describes a delete plan: what is deleted, what is skipped, and what cannot be undone. */
 import { computed } from 'vue';
+import { formatZnodePath } from '../../../../core/values/readable-names.ts';
 import type { DeletePreview } from '../../../contract/deletion.ts';
-import { escapeForDisplay } from '../../../../core/model/display-escape.ts';
 import { useFormat } from '../../i18n/use-format.ts';
 import { useText } from '../../i18n/use-text.ts';
 import DeletePlanSample from './DeletePlanSample.vue';
@@ -16,7 +16,7 @@ const { t, count } = useText();
 const { bytes } = useFormat();
 
 function formatExamples(paths: readonly string[], total = paths.length): { paths: string } {
-  const listed = paths.slice(0, MAX_EXAMPLES).map((path) => escapeForDisplay(path));
+  const listed = paths.slice(0, MAX_EXAMPLES).map((path) => formatZnodePath(path));
   return { paths: [...listed, ...(total > MAX_EXAMPLES ? ['…'] : [])].join(', ') };
 }
 

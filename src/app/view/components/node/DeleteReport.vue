@@ -1,11 +1,11 @@
 <script setup lang="ts">
 /** Shows how many znodes were deleted, and which were skipped and why. */
 import { computed } from 'vue';
-import { escapeForDisplay } from '../../../../core/model/display-escape.ts';
 import { useFormat } from '../../i18n/use-format.ts';
 import { useText } from '../../i18n/use-text.ts';
 import type { ZnodeDeletionReport } from '../../stores/node-jobs.ts';
 import ErrorNote from '../base/ErrorNote.vue';
+import NodeName from '../base/NodeName.vue';
 
 const { report } = defineProps<{ report: ZnodeDeletionReport }>();
 const { t, any, cause, count } = useText();
@@ -22,7 +22,7 @@ const skippedCount = computed(() => report.leftCount ?? report.left.length);
     <template v-if="report.unconfirmed">
       <p>{{ count('selection.delete.unconfirmed', report.unconfirmed.length) }}</p>
       <ul tabindex="0">
-        <li v-for="path in report.unconfirmed" :key="path" class="mono selectable">{{ escapeForDisplay(path) }}</li>
+        <li v-for="path in report.unconfirmed" :key="path"><NodeName :path="path" full /></li>
       </ul>
     </template>
     <ErrorNote v-if="report.stopped" :failure="report.stopped" :title="t('node.delete.stopped')" />
@@ -30,7 +30,7 @@ const skippedCount = computed(() => report.leftCount ?? report.left.length);
       <p>{{ count('node.delete.left', skippedCount) }}</p>
       <ul tabindex="0">
         <li v-for="row in report.left" :key="row.path">
-          <span class="mono selectable">{{ escapeForDisplay(row.path) }}</span>
+          <NodeName :path="row.path" full />
           <span class="why">{{
             any(`error.${row.failure.code}`) ?? cause(row.failure.messageKeyed ?? row.failure.message)
           }}</span>

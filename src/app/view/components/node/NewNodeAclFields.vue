@@ -3,6 +3,7 @@
 import { computed } from 'vue';
 import { equalAcls, formatAcl, type Acl } from '../../../../core/model/acl.ts';
 import { escapeForDisplay } from '../../../../core/model/display-escape.ts';
+import { formatZnodePath } from '../../../../core/values/readable-names.ts';
 import { useText } from '../../i18n/use-text.ts';
 import Button from '../base/Button.vue';
 import ErrorNote from '../base/ErrorNote.vue';
@@ -37,7 +38,7 @@ const rows = computed(() => {
   if (first !== undefined && parents.every((parent) => equalAcls(parent.acl, first.acl))) {
     return [...own, { label: count('node.create.aclOf.parents', parents.length), acl: first.acl }];
   }
-  return [...own, ...parents.map((parent) => ({ label: escapeForDisplay(parent.path), acl: parent.acl }))];
+  return [...own, ...parents.map((parent) => ({ label: formatZnodePath(parent.path), acl: parent.acl }))];
 });
 const formatEntries = (acl: readonly Acl[]): string[] => acl.map((entry) => escapeForDisplay(formatAcl(entry)));
 </script>

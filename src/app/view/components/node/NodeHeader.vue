@@ -2,9 +2,7 @@
 /** The header of the znode editor: the path as its title, the toolbar, and the status line in the default slot. */
 import { Ellipsis, LockOpen, Plus, RefreshCw, Save } from '@lucide/vue';
 import { computed } from 'vue';
-import { escapeForDisplay } from '../../../../core/model/display-escape.ts';
-import { maskSecretsInPath } from '../../../../core/values/secrets.ts';
-import { toReadablePath } from '../../base/readable-names.ts';
+import { formatZnodeLabel, formatZnodePath } from '../../../../core/values/readable-names.ts';
 import { useText } from '../../i18n/use-text.ts';
 import { useCommandsStore } from '../../stores/commands.ts';
 import type { NodeEditorState } from '../../stores/node.ts';
@@ -33,7 +31,7 @@ const segments = computed(() => {
   const names = doc.path.split('/');
   return names.map((name, at) => ({
     path: names.slice(0, at + 1).join('/') || '/',
-    label: escapeForDisplay(toReadablePath(name)) + (at < names.length - 1 ? '/' : ''),
+    label: formatZnodeLabel(name) + (at < names.length - 1 ? '/' : ''),
   }));
 });
 const isAbsent = computed(() => doc.gone || (doc.base === null && doc.failure?.code === 'NoNode'));
@@ -59,7 +57,7 @@ const canSave = computed(() => saveAction?.canSave() ?? false);
 
 <template>
   <header class="node-header">
-    <h2 class="mono selectable" :title="escapeForDisplay(maskSecretsInPath(doc.path))">
+    <h2 class="mono selectable" :title="formatZnodePath(doc.path)">
       <a
         v-for="{ path, label } in segments.slice(0, -1)"
         :key="path"

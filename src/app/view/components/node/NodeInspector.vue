@@ -3,8 +3,8 @@
 import { computed, useTemplateRef } from 'vue';
 import { escapeForDisplay } from '../../../../core/model/display-escape.ts';
 import { getZnodeName } from '../../../../core/model/znode-path.ts';
+import { decodeReadableName } from '../../../../core/values/readable-names.ts';
 import { maskSecretsInPath } from '../../../../core/values/secrets.ts';
-import { decodeReadableName } from '../../base/readable-names.ts';
 import { useText } from '../../i18n/use-text.ts';
 import { INSPECTOR_WIDTH_LIMITS_PX, useInspectorPreferencesStore } from '../../stores/inspector-preferences.ts';
 import { getServerValue, type NodeEditorState } from '../../stores/node.ts';

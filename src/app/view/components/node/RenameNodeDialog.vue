@@ -4,8 +4,9 @@
  * and otherwise as a job with a preview. The dialog first explains how this affects other clients.
  */
 import { computed, onBeforeUnmount, onMounted, ref, shallowRef, useTemplateRef } from 'vue';
+import { formatZnodeLabel, matchesTypedZnodeName } from '../../../../core/values/readable-names.ts';
 import type { RenamePreview } from '../../../contract/nodes.ts';
-import { matchesTypedConfirmation, escapeForDisplay } from '../../../../core/model/display-escape.ts';
+import { escapeForDisplay } from '../../../../core/model/display-escape.ts';
 import { getZnodeName } from '../../../../core/model/znode-path.ts';
 import { usePathValidator } from '../../i18n/use-path-problem.ts';
 import { useText } from '../../i18n/use-text.ts';
@@ -61,7 +62,7 @@ const canRename = computed(
     target.value.kind === 'fits' &&
     access.value.canWrite &&
     !busy.value &&
-    (!access.value.production || !preview.value.isAtomic || matchesTypedConfirmation(typedName.value, oldName)),
+    (!access.value.production || !preview.value.isAtomic || matchesTypedZnodeName(typedName.value, oldName)),
 );
 
 async function loadPreview(): Promise<void> {
@@ -105,7 +106,7 @@ const open = computed({ get: () => true, set: (next) => next || emit('close') })
 </script>
 
 <template>
-  <Dialog v-model:open="open" persistent :title="t('rename.title', { name: escapeForDisplay(oldName) })" :width="500">
+  <Dialog v-model:open="open" persistent :title="t('rename.title', { name: formatZnodeLabel(oldName) })" :width="500">
     <form id="rename-node" class="form" @submit.prevent="submit">
       <TextField ref="field" v-model="name" mono :label="t('common.name')" :problem="problem" />
       <p v-if="blockedReason" class="warn" role="status">{{ blockedReason }}</p>
@@ -121,7 +122,7 @@ const open = computed({ get: () => true, set: (next) => next || emit('close') })
         v-if="access.production && preview?.isAtomic && !blockedReason"
         v-model="typedName"
         mono
-        :label="t('common.typeName', { name: escapeForDisplay(oldName), connection: access.connectionName })"
+        :label="t('common.typeName', { name: formatZnodeLabel(oldName), connection: access.connectionName })"
       />
       <ErrorNote v-if="failure" :failure="failure" :title="t('rename.failed')" />
     </form>

@@ -4,7 +4,7 @@
  * save, or on request. Closing the dialog returns to the edit, so nothing is lost.
  */
 import { computed, defineAsyncComponent, ref, watch } from 'vue';
-import { escapeForDisplay } from '../../../../core/model/display-escape.ts';
+import { formatZnodeLabel } from '../../../../core/values/readable-names.ts';
 import { formatHexDump } from '../../editor/value/hex-text.ts';
 import { reencodeEditedValue, getLayerNames, buildValueDiffSides } from '../../editor/value/layered-value.ts';
 import { isEditableLineEnding, encodeUtf8Text, decodeUtf8Text } from '../../editor/value/utf8-text.ts';
@@ -143,7 +143,7 @@ watch(theirsVersion, (version) => {
     v-model:open="open"
     persistent
     :width="1080"
-    :title="t('node.conflict.title', { name: escapeForDisplay(getZnodeName(doc.path)) || '/' })"
+    :title="t('node.conflict.title', { name: formatZnodeLabel(getZnodeName(doc.path)) || '/' })"
   >
     <p class="text">
       {{

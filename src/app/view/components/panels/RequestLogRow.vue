@@ -1,11 +1,11 @@
 <script setup lang="ts">
 /** One row of the request log. Its cells align with the CSS grid columns that RequestsPanel defines. */
 import { computed } from 'vue';
-import { escapeForDisplay } from '../../../../core/model/display-escape.ts';
 import { useFormat } from '../../i18n/use-format.ts';
 import { useText } from '../../i18n/use-text.ts';
 import type { RequestLogEntry } from '../../stores/requests.ts';
 import { useWorkbenchStore } from '../../stores/workbench.ts';
+import NodeName from '../base/NodeName.vue';
 
 const { entry } = defineProps<{ entry: RequestLogEntry }>();
 const { t, any } = useText();
@@ -27,11 +27,11 @@ const ms = computed(() => String(entry.atMs % 1000).padStart(3, '0'));
       v-if="entry.path"
       type="button"
       tabindex="-1"
-      class="path mono truncate"
+      class="path truncate"
       :title="t('panels.requestsPanel.open', { path: entry.path })"
       @click="workbench.openNode(entry.connectionId, entry.path)"
     >
-      {{ escapeForDisplay(entry.path) }}
+      <NodeName :path="entry.path" />
     </button>
     <span v-else />
     <span class="result truncate" :title="any(`error.${entry.result}`)">{{ entry.result }}</span>

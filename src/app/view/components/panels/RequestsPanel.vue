@@ -2,6 +2,7 @@
 /** Lists the requests sent on one connection, newest first, with the time, size and result of each. */
 import { ScrollText } from '@lucide/vue';
 import { computed, ref } from 'vue';
+import { formatZnodePath } from '../../../../core/values/readable-names.ts';
 import { useFormat } from '../../i18n/use-format.ts';
 import { useText } from '../../i18n/use-text.ts';
 import { useConnectionsStore } from '../../stores/connections.ts';
@@ -41,7 +42,10 @@ const totals = computed(() => computeRequestTotals(rows.value));
 function matchesFilters(row: RequestLogRow, query: string): boolean {
   if (isSequencedLogGap(row)) return query === '' && !failedOnly.value;
   if (failedOnly.value && row.result === 'Ok') return false;
-  return query === '' || `${row.operation}\n${row.path ?? ''}\n${row.result}`.toLowerCase().includes(query);
+  const path = row.path ?? '';
+  return (
+    query === '' || `${row.operation}\n${path}\n${formatZnodePath(path)}\n${row.result}`.toLowerCase().includes(query)
+  );
 }
 
 const idOf = (row: RequestLogRow): number => (isSequencedLogGap(row) ? row.toSeq : row.seq);

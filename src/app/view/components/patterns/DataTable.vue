@@ -5,8 +5,10 @@
  */
 import { ChevronDown, ChevronRight } from '@lucide/vue';
 import { computed, ref, useTemplateRef } from 'vue';
+import { listNeighbours } from '../../base/distinct-name-part.ts';
 import { useFormat } from '../../i18n/use-format.ts';
 import { useText } from '../../i18n/use-text.ts';
+import NodeName from '../base/NodeName.vue';
 import SortButton from './SortButton.vue';
 import {
   getColumnSortDirection,
@@ -162,7 +164,7 @@ function onKey(event: KeyboardEvent): void {
         >
       </div>
       <div
-        v-for="row in group.rows"
+        v-for="(row, index) in group.rows"
         :key="keyOf(row)"
         class="row item"
         :class="[toneOf?.(row), { selected: keyOf(row) === selected, within: groupOf }]"
@@ -184,9 +186,21 @@ function onKey(event: KeyboardEvent): void {
             :aria-pressed="keyOf(row) === selected"
             @click.stop="toggleSelected(row)"
           >
-            <slot :name="column.key" :row="row">{{ column.text?.(row) }}</slot>
+            <slot :name="column.key" :row="row"
+              ><NodeName
+                v-if="column.path"
+                :path="column.path(row)"
+                :neighbours="listNeighbours(group.rows, index, column.path)"
+              /><template v-else>{{ column.text?.(row) }}</template></slot
+            >
           </button>
-          <slot v-else :name="column.key" :row="row">{{ column.text?.(row) }}</slot>
+          <slot v-else :name="column.key" :row="row"
+            ><NodeName
+              v-if="column.path"
+              :path="column.path(row)"
+              :neighbours="listNeighbours(group.rows, index, column.path)"
+            /><template v-else>{{ column.text?.(row) }}</template></slot
+          >
         </span>
       </div>
     </template>

@@ -8,6 +8,8 @@ export interface TableColumn<Row> {
   readonly width: string;
   /** Returns the text of a cell. It is used if no slot renders the cell. */
   readonly text?: (row: Row) => string;
+  /** Returns the stored path or name of the znode that a cell shows. Use it instead of `text`. */
+  readonly path?: (row: Row) => string;
   readonly mono?: boolean;
   /** Whether the column is right-aligned with tabular digits. */
   readonly numeric?: boolean;

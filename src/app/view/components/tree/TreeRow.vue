@@ -71,7 +71,7 @@ const action = computed(() => {
       </span>
       <span class="name" :title="title">
         <span v-if="view.path === '/' && chroot" class="chroot truncate">{{ escapeForDisplay(chroot) }}</span>
-        <NodeName :name="view.readable?.label ?? view.name" :distinct-from="view.distinctFrom" proportional />
+        <NodeName :name="view.name" :distinct-from="view.distinctFrom" proportional />
         <span v-if="view.readable" class="decoded truncate">{{ ` ${escapeForDisplay(view.readable.detail)}` }}</span>
       </span>
       <span class="marks">

@@ -42,7 +42,7 @@ function collapse(view: TreeRowViewModel): void {
         >
           <span v-if="at > 0" class="twisty">/</span>
           <span v-else class="twisty" @click.stop="collapse(view)"><ChevronDown :size="14" /></span>
-          <NodeName :name="view.readable?.label ?? view.name" :distinct-from="view.distinctFrom" proportional />
+          <NodeName :name="view.name" :distinct-from="view.distinctFrom" proportional />
         </span>
       </div>
     </div>

@@ -1,8 +1,8 @@
 /** Computes the plain values that the template needs to render one row of the tree. */
 
+import { decodeReadableName, type ReadableName } from '../../../../core/values/readable-names.ts';
 import { STATUS_NOTE_ROW_INDEX } from '../../base/tree/flat-tree.ts';
 import type { ChildListingStatusRow } from '../../base/tree/listing.ts';
-import { decodeReadableName, type ReadableName } from '../../base/readable-names.ts';
 import type { ZnodeTreeController } from '../../stores/tree.ts';
 import { findDistinctPartStart } from '../../base/distinct-name-part.ts';
 

@@ -12,13 +12,12 @@ import {
   Pencil,
 } from '@lucide/vue';
 import { computed, type Component } from 'vue';
-import { escapeForDisplay } from '../../../../core/model/display-escape.ts';
 import { formatHexId } from '../../../../core/model/zxid.ts';
-import { maskSecretsInPath } from '../../../../core/values/secrets.ts';
 import { useFormat } from '../../i18n/use-format.ts';
 import { useText } from '../../i18n/use-text.ts';
 import type { EventFeedEntry } from '../../stores/feed.ts';
 import CopyAsCommandButton from '../base/CopyAsCommandButton.vue';
+import NodeName from '../base/NodeName.vue';
 import { describeChange, describeEntryDetail, formatEventType, formatVersions, hasValueChange } from './event-text.ts';
 import { getMaskingMode } from './use-watch-events.ts';
 
@@ -36,7 +35,6 @@ const { t, count } = useText();
 const { time, dateTime } = useFormat();
 
 const mode = computed(() => getMaskingMode(entry.connectionId, entry.path ?? ''));
-const path = computed(() => (mode.value === 'none' ? (entry.path ?? '') : maskSecretsInPath(entry.path ?? '')));
 const change = computed(() => (hasValueChange(entry) ? describeChange(entry, mode.value) : null));
 const timeText = computed(() => `${time(entry.atMs)}.${String(Math.floor(entry.atMs) % 1000).padStart(3, '0')}`);
 const timeTitle = computed(
@@ -74,12 +72,12 @@ const timeTitle = computed(
       <button
         v-if="entry.path"
         type="button"
-        class="mono truncate"
+        class="truncate"
         tabindex="-1"
-        :title="t('watches.events.openPath', { path })"
+        :title="t('watches.events.openPath', { path: entry.path })"
         @click.stop="emit('open')"
       >
-        <bdi dir="ltr">{{ escapeForDisplay(path) }}</bdi>
+        <NodeName :path="entry.path" />
       </button>
     </span>
     <span v-if="change" class="change">
@@ -144,10 +142,8 @@ svg {
   margin-inline-start: -6px;
 }
 
-/* A long path is truncated at its start, because its end identifies the znode. */
 .path button {
   min-height: 24px;
-  direction: rtl;
   font-size: inherit;
 }
 

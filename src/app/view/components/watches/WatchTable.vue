@@ -1,13 +1,14 @@
 <script setup lang="ts">
 /** Lists the user's watches, with their baselines and event counts. */
 import { Eye, EyeOff, TriangleAlert } from '@lucide/vue';
-import { escapeForDisplay } from '../../../../core/model/display-escape.ts';
+import { formatZnodePath } from '../../../../core/values/readable-names.ts';
 import { MAX_BASELINE_ZNODES } from '../../../contract/watches.ts';
 import { useFormat } from '../../i18n/use-format.ts';
 import { useText } from '../../i18n/use-text.ts';
 import { useToastsStore } from '../../stores/toasts.ts';
 import { useWatchesStore, type UserWatchStatus } from '../../stores/watches.ts';
 import { useWorkbenchStore } from '../../stores/workbench.ts';
+import NodeName from '../base/NodeName.vue';
 
 const COLUMNS = ['path', 'mode', 'baseline', 'started', 'events', 'lastEvent'] as const;
 
@@ -65,11 +66,11 @@ const restart = ({ path, kind }: UserWatchStatus): Promise<void> =>
           <td class="path">
             <button
               type="button"
-              :title="escapeForDisplay(watch.path)"
+              :title="formatZnodePath(watch.path)"
               @click="workbench.openNode(connectionId, watch.path)"
             >
               <component :is="watch.ended ? EyeOff : Eye" :size="14" aria-hidden="true" />
-              <span class="mono truncate">{{ escapeForDisplay(watch.path) }}</span>
+              <NodeName :path="watch.path" />
             </button>
           </td>
           <td :title="watch.emulated ? t('watches.emulatedHint') : undefined">{{ describeMode(watch) }}</td>

@@ -2,7 +2,7 @@
 /** The Watches view: the user's watches on one connection, and their events. */
 import { Download, Ellipsis, Eraser, Eye, PanelBottom, Pause, Play, Plus, RotateCcw } from '@lucide/vue';
 import { computed, ref } from 'vue';
-import { escapeForDisplay } from '../../../../core/model/display-escape.ts';
+import { formatZnodePath } from '../../../../core/values/readable-names.ts';
 import { useFormat } from '../../i18n/use-format.ts';
 import { useText } from '../../i18n/use-text.ts';
 import { useConnectionsStore } from '../../stores/connections.ts';
@@ -52,7 +52,7 @@ const eventTotal = computed(() =>
     { time: time(Math.min(Date.now(), ...watches.value.map(({ setAtMs }) => setAtMs))) },
   ),
 );
-const resumablePaths = computed(() => store.getResumable(connectionId).map(({ path }) => escapeForDisplay(path)));
+const resumablePaths = computed(() => store.getResumable(connectionId).map(({ path }) => formatZnodePath(path)));
 const isEmpty = computed(() => rows.value.length === 0);
 const isFiltered = computed(() => state.value.text !== '' || state.value.type !== 'all');
 

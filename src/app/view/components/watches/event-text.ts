@@ -1,7 +1,7 @@
 /** Describes a feed entry for the Watch events list. */
 
-import { escapeControlCharacters, escapeForDisplay } from '../../../../core/model/display-escape.ts';
-import { maskSecretsInPath } from '../../../../core/values/secrets.ts';
+import { escapeControlCharacters } from '../../../../core/model/display-escape.ts';
+import { formatZnodePath } from '../../../../core/values/readable-names.ts';
 import { summarizeText, summarizeTextChange } from '../../base/watches/change-summary.ts';
 import { decodeWatchedValue, findDamagedFormat, type MaskingMode } from '../../base/watches/value-text.ts';
 import { useFormat } from '../../i18n/use-format.ts';
@@ -82,7 +82,7 @@ export function describeComparison(comparison: NonNullable<EventFeedEntry['compa
   const { changes, unknown, unknownPaths, skipped } = comparison;
   if (skipped) return t(`watches.comparison.${skipped}`);
   if (unknown === 0) return changes === 0 ? t('watches.comparison.none') : count('watches.comparison.changes', changes);
-  const names = unknownPaths.map((path) => escapeForDisplay(maskSecretsInPath(path)));
+  const names = unknownPaths.map(formatZnodePath);
   if (unknown > names.length) names.push('…');
   const warning = count('watches.comparison.unknown', unknown, { paths: names.join(', ') });
   return changes === 0 ? warning : count('watches.comparison.partial', changes, { warning });

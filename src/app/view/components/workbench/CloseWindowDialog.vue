@@ -4,6 +4,7 @@
  * stays open underneath.
  */
 import { computed } from 'vue';
+import { formatPathsInText } from '../../../../core/values/readable-names.ts';
 import { useText } from '../../i18n/use-text.ts';
 import { useWindowCloseStore, type WorkLostOnWindowClose } from '../../stores/window-close.ts';
 import ConfirmDialog from '../base/ConfirmDialog.vue';
@@ -16,7 +17,7 @@ const windowClose = useWindowCloseStore();
 
 const lists = computed(() => {
   const { edits, dialog, jobs, otherWork, ephemerals } = losses;
-  const jobNames = jobs.map((job) => `${t(`jobs.kinds.${getJobKind(job)}`)} ${formatJobPaths(job)}`);
+  const jobNames = jobs.map((job) => `${t(`jobs.kinds.${getJobKind(job)}`)} ${formatPathsInText(formatJobPaths(job))}`);
   return [
     { id: 'edits', title: count('workbench.ending.edits', edits.length), names: edits, all: edits.length },
     { id: 'dialog', title: t('desktop.dialog'), names: [], all: dialog ? 1 : 0 },

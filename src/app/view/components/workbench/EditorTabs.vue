@@ -3,9 +3,8 @@
 import { Columns2, Ellipsis, File, X } from '@lucide/vue';
 import { computed, nextTick, shallowRef, useTemplateRef, watch } from 'vue';
 import { escapeForDisplay } from '../../../../core/model/display-escape.ts';
-import { maskSecretsInPath } from '../../../../core/values/secrets.ts';
+import { formatPathsInText, formatZnodePath } from '../../../../core/values/readable-names.ts';
 import { getOtherSide, toTabKey, type EditorSide, type GroupTab, type TabRef } from '../../base/editor-groups.ts';
-import { toReadablePath } from '../../base/readable-names.ts';
 import { getShortestUniquePathSuffix } from '../../base/short-names.ts';
 import { isNonZnodeTabPath } from '../../base/tab-set.ts';
 import { getView } from '../../base/views.ts';
@@ -35,16 +34,20 @@ const activeTab = computed(() => tabs.find((tab) => toTabKey(tab) === activeKey.
 const menuTab = shallowRef<GroupTab>();
 const groupMenu = computed(() => getMenu(activeTab.value));
 
+const znodeNames = computed(() => {
+  const paths = tabs.map((tab) => tab.path).filter((path) => !isNonZnodeTabPath(path));
+  return new Map(paths.map((path) => [path, getShortestUniquePathSuffix(path, paths)]));
+});
+
 function describe({ connectionId, path }: GroupTab) {
   const ownBadge = workbench.isMixed ? [connectionId] : [];
   if (!isNonZnodeTabPath(path)) {
-    const paths = tabs.map((tab) => tab.path).filter((other) => !isNonZnodeTabPath(other));
-    const name = toReadablePath(getShortestUniquePathSuffix(path, paths));
-    return { icon: File, name, title: escapeForDisplay(maskSecretsInPath(path)), badges: ownBadge };
+    return { icon: File, name: znodeNames.value.get(path) ?? path, title: formatZnodePath(path), badges: ownBadge };
   }
   const { name, subject } = parseViewTabId(path);
   const { icon, title, each } = getView(name);
-  const text = subject === '' ? t(title) : escapeForDisplay(each?.title(connectionId, subject) ?? subject);
+  const text =
+    subject === '' ? t(title) : formatPathsInText(escapeForDisplay(each?.title(connectionId, subject) ?? subject));
   const badges = subject === '' ? undefined : each?.connections?.(connectionId, subject);
   return { icon, name: text, title: text, badges: badges?.length ? [...new Set(badges)] : ownBadge };
 }
@@ -115,16 +118,14 @@ watch(strip, (element, _previous, onCleanup) => {
         >
           <component :is="icon" :size="14" aria-hidden="true" />
           <span v-if="isNonZnodeTabPath(tab.path)" class="name truncate">{{ name }}</span>
-          <NodeName v-else class="name" :name="name" />
+          <NodeName v-else class="name" :name="name" :neighbours="[...znodeNames.values()]" />
           <ConnectionBadge v-for="id in badges" :key="id" :connection-id="id" />
           <span v-if="tab.dirty" class="sr-only">{{ t('workbench.unsaved') }}</span>
           <!-- This button is for the mouse only. Keyboard users have the Close tab command. -->
           <span
             class="close"
             aria-hidden="true"
-            :title="
-              t('workbench.closeTab', { path: isNonZnodeTabPath(tab.path) ? title : maskSecretsInPath(tab.path) })
-            "
+            :title="t('workbench.closeTab', { path: isNonZnodeTabPath(tab.path) ? title : tab.path })"
             @click.stop="close(tab)"
             ><X :size="13"
           /></span>

@@ -1,8 +1,8 @@
 <script setup lang="ts">
 /** Asks for confirmation before a session is closed or replaced, and lists what would be lost. */
 import { computed, ref } from 'vue';
+import { formatZnodePath } from '../../../../core/values/readable-names.ts';
 import type { SessionCloseImpact } from '../../../contract/connections.ts';
-import { escapeForDisplay } from '../../../../core/model/display-escape.ts';
 import { useText } from '../../i18n/use-text.ts';
 import { useConnectionsStore } from '../../stores/connections.ts';
 import { useToastsStore } from '../../stores/toasts.ts';
@@ -88,7 +88,7 @@ async function endSession(): Promise<void> {
       v-for="loss in losses"
       :key="loss.id"
       :title="loss.title"
-      :names="loss.paths.map(escapeForDisplay)"
+      :names="loss.paths.map(formatZnodePath)"
       :all="loss.all"
     />
   </ConfirmDialog>

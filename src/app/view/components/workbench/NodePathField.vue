@@ -14,6 +14,7 @@ import { normalizeTypedPath } from '../../base/path-completion.ts';
 import { usePathValidator } from '../../i18n/use-path-problem.ts';
 import { useText } from '../../i18n/use-text.ts';
 import { useWorkbenchStore } from '../../stores/workbench.ts';
+import NodeName from '../base/NodeName.vue';
 import Spinner from '../base/Spinner.vue';
 import type { PathFieldChoice } from './use-path-field-choices.ts';
 import { usePathCompletion } from './use-path-completion.ts';
@@ -238,7 +239,7 @@ defineExpose({ focus });
           @click="go(suggestion)"
         >
           <template v-if="typeof suggestion === 'string'">
-            <span class="mono truncate">{{ escapeForDisplay(suggestion) }}</span>
+            <NodeName :path="suggestion" :neighbours="suggestions.filter((each) => typeof each === 'string')" />
             <Star
               v-if="favourites.includes(suggestion)"
               class="sign"

@@ -2,6 +2,7 @@
 /** A banner at the top of a connection that reports a lost, expired or degraded session, with actions to recover. */
 import { CirclePause, FolderX, KeyRound, Settings2, TimerOff, TriangleAlert, Unplug } from '@lucide/vue';
 import { computed, onBeforeUnmount, ref, watch, type Component } from 'vue';
+import { formatZnodePath } from '../../../../core/values/readable-names.ts';
 import type { ConnectionState } from '../../../contract/connections.ts';
 import { escapeForDisplay } from '../../../../core/model/display-escape.ts';
 import { useFormat } from '../../i18n/use-format.ts';
@@ -89,7 +90,7 @@ const lostEphemeralsText = computed(() => {
   const more = total > MAX_LOST_PATHS_SHOWN ? [count('common.andMore', total - MAX_LOST_PATHS_SHOWN)] : [];
   return (
     count('workbench.expiredLost', total, {
-      paths: [...first.slice(0, MAX_LOST_PATHS_SHOWN).map(escapeForDisplay), ...more].join(t('common.list')),
+      paths: [...first.slice(0, MAX_LOST_PATHS_SHOWN).map(formatZnodePath), ...more].join(t('common.list')),
     }) + t('common.sentences')
   );
 });

@@ -54,6 +54,8 @@ export const commonMessages = {
   colon: ': ',
   sentences: '. ',
   between: '; ',
+  showStoredPath: 'Show stored path',
+  hideStoredPath: 'Hide stored path',
   copyAsCommand: 'Copy as command',
   copiedWithFile:
     'Copied. The data is too long for a command line, so the command reads it from a file. Before you run the command, save the data to the file named in the command.',

@@ -56,6 +56,8 @@ export const commonMessages: TranslationOf<typeof en> = {
   colon: '：',
   sentences: '。',
   between: '；',
+  showStoredPath: '显示原始路径',
+  hideStoredPath: '隐藏原始路径',
   copyAsCommand: '复制为命令',
   copiedWithFile: '已复制。数据较长，因此命令会从文件中读取数据。运行命令前，请先将数据保存到命令中指定的文件。',
 };

@@ -6,6 +6,7 @@
 import { computed } from 'vue';
 import { escapeForDisplay } from '../../../../core/model/display-escape.ts';
 import { useText } from '../../../../app/view/i18n/use-text.ts';
+import { formatZnodeLabel } from '../../../../core/values/readable-names.ts';
 import type { DetectedRecipe, Finding, RecipeParticipantDetails } from '../store.ts';
 import { useWorkbenchStore } from '../../../../app/view/stores/workbench.ts';
 import Button from '../../../../app/view/components/base/Button.vue';
@@ -38,7 +39,7 @@ const cycle = computed(() =>
     return holder === undefined ? [] : [{ holder, path, next }];
   }),
 );
-const formatLockName = (path: string): string => escapeForDisplay(getLockDisplayName(path, scannedPaths));
+const formatLockName = (path: string): string => formatZnodeLabel(getLockDisplayName(path, scannedPaths));
 </script>
 
 <template>

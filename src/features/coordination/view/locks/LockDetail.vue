@@ -4,9 +4,9 @@
  * their consequences.
  */
 import { computed } from 'vue';
-import { escapeForDisplay } from '../../../../core/model/display-escape.ts';
 import { useFormat } from '../../../../app/view/i18n/use-format.ts';
 import { useText } from '../../../../app/view/i18n/use-text.ts';
+import { formatZnodeLabel, formatZnodePath } from '../../../../core/values/readable-names.ts';
 import { subscribeToLock } from '../recipe-subscriptions.ts';
 import { useCoordinationStore, type DetectedRecipe } from '../store.ts';
 import { useDialogsStore } from '../../../../app/view/stores/dialogs.ts';
@@ -109,8 +109,8 @@ function breakLock(): void {
 
 <template>
   <DetailPane
-    :title="escapeForDisplay(getLockDisplayName(listed.path, scannedPaths))"
-    :address="escapeForDisplay(listed.path)"
+    :title="formatZnodeLabel(getLockDisplayName(listed.path, scannedPaths))"
+    :address="formatZnodePath(listed.path)"
     @close="emit('close')"
   >
     <template #address

@@ -5,6 +5,7 @@ import { escapeForDisplay } from '../../../../core/model/display-escape.ts';
 import { formatHexId } from '../../../../core/model/zxid.ts';
 import { useFormat } from '../../../../app/view/i18n/use-format.ts';
 import { useText } from '../../../../app/view/i18n/use-text.ts';
+import { formatZnodePath } from '../../../../core/values/readable-names.ts';
 import type { DetectedRecipe, RecipeParticipantDetails } from '../store.ts';
 import { getLockTableGroup, getParticipantName } from './lock-rows.ts';
 
@@ -51,7 +52,7 @@ function describeParticipant(participant: RecipeParticipantDetails, at: number, 
         <button
           type="button"
           class="name"
-          :title="escapeForDisplay(participant.node)"
+          :title="formatZnodePath(participant.node)"
           @click="emit('open', participant.node)"
         >
           {{

@@ -5,7 +5,6 @@
  */
 import { computed, ref } from 'vue';
 import { escapeForDisplay } from '../../../../core/model/display-escape.ts';
-import { getParentPath } from '../../../../core/model/znode-path.ts';
 import { useFormat } from '../../../../app/view/i18n/use-format.ts';
 import { useText } from '../../../../app/view/i18n/use-text.ts';
 import { useCoordinationStore, getEmptyRecipeListReason, type DetectedRecipe, type Finding } from '../store.ts';
@@ -123,6 +122,7 @@ const formatDuration = (ms: number): string => (ms < 0 ? '' : span(ms));
 const columns = computed((): TableColumn<DetectedRecipe>[] => [
   {
     key: 'path',
+    path: ({ path }) => path,
     label: t('coordination.locks.column.path'),
     width: 'minmax(110px, 2fr)',
     mono: true,
@@ -174,10 +174,6 @@ const visibleColumns = computed(() =>
 );
 const groupName = (recipe: DetectedRecipe): string =>
   t(`coordination.locks.group.${getLockTableGroup(recipe) ?? 'others'}`);
-const parentOf = (path: string): string => {
-  const parent = getParentPath(path) ?? '';
-  return escapeForDisplay(parent === '/' ? '/' : `${parent}/`);
-};
 
 function select(path: string | null): void {
   deadlockPaths.value = [];
@@ -250,10 +246,6 @@ function showFinding(finding: Finding): void {
       :group-of="groupName"
       @update:selected="select"
     >
-      <template #path="{ row }"
-        ><span class="parent">{{ parentOf(row.path) }}</span
-        >{{ escapeForDisplay(row.path.slice(row.path.lastIndexOf('/') + 1)) }}</template
-      >
       <template #holder="{ row }"
         ><ConfidenceBadge class="leading-badge" :confidence="row.confidence" /><span
           :class="{ wrong: isHolderDisconnected(row) || isDeadlocked(row), free: row.holdersTotal === 0 }"
@@ -293,7 +285,6 @@ function showFinding(finding: Finding): void {
 </template>
 
 <style scoped>
-.parent,
 .free {
   color: var(--text-faint);
 }

@@ -4,11 +4,11 @@
  * skipped, and a link to scan more paths.
  */
 import { computed } from 'vue';
-import { escapeForDisplay } from '../../../../core/model/display-escape.ts';
 import { useFormat } from '../../../../app/view/i18n/use-format.ts';
 import { useText } from '../../../../app/view/i18n/use-text.ts';
 import { useConnectionsStore } from '../../../../app/view/stores/connections.ts';
 import StaleBadge from '../../../../app/view/components/patterns/StaleBadge.vue';
+import { formatZnodePath } from '../../../../core/values/readable-names.ts';
 import { useCoordinationStore } from '../store.ts';
 
 /** The maximum number of scanned paths that are listed. An ellipsis replaces the rest. */
@@ -25,7 +25,7 @@ const state = computed(() => store.of(connectionId));
 const isFrozen = computed(() => state.value.searched !== null && !connections.byId.get(connectionId)?.source);
 const scannedPathsText = computed(() => {
   const all = state.value.report?.scannedPaths ?? [];
-  return [...all.slice(0, MAX_PATHS_SHOWN).map(escapeForDisplay), ...(all.length > MAX_PATHS_SHOWN ? ['…'] : [])].join(
+  return [...all.slice(0, MAX_PATHS_SHOWN).map(formatZnodePath), ...(all.length > MAX_PATHS_SHOWN ? ['…'] : [])].join(
     t('common.list'),
   );
 });
@@ -49,7 +49,7 @@ const scannedPathsText = computed(() => {
     <span v-else-if="state.report.coverage === 'tree'">{{ t('coordination.locks.wholeTree') }}</span>
     <span v-else-if="scannedPathsText === ''">{{ t('coordination.locks.noPathsToScan') }}</span>
     <span v-else>{{ t('coordination.locks.scannedPaths', { scannedPaths: scannedPathsText }) }}</span>
-    <span v-if="state.report.unreadableTotal > 0" :title="state.report.unreadable.map(escapeForDisplay).join('\n')">{{
+    <span v-if="state.report.unreadableTotal > 0" :title="state.report.unreadable.map(formatZnodePath).join('\n')">{{
       count('coordination.locks.unreadable', state.report.unreadableTotal)
     }}</span>
     <span v-if="state.report.coverage === 'ephemerals'">{{ t('coordination.locks.allEphemerals') }}</span>

@@ -4,10 +4,10 @@
  * generates unique numbers. Clicking a row opens its znode.
  */
 import { computed } from 'vue';
-import { escapeForDisplay } from '../../../../core/model/display-escape.ts';
 import { getZnodeName, getParentPath } from '../../../../core/model/znode-path.ts';
 import { useFormat } from '../../../../app/view/i18n/use-format.ts';
 import { useText } from '../../../../app/view/i18n/use-text.ts';
+import { formatZnodePath } from '../../../../core/values/readable-names.ts';
 import type { DetectedRecipe, RecipeParticipantDetails } from '../store.ts';
 import DataTable from '../../../../app/view/components/patterns/DataTable.vue';
 import DetailSection from '../../../../app/view/components/patterns/DetailSection.vue';
@@ -28,7 +28,7 @@ const nameColumns = computed((): TableColumn<RecipeParticipantDetails>[] => [
     label: t('coordination.services.names.name'),
     width: 'minmax(140px, 1fr)',
     mono: true,
-    text: ({ node }) => escapeForDisplay(getZnodeName(node)),
+    path: ({ node }) => getZnodeName(node),
   },
   {
     key: 'addresses',
@@ -44,14 +44,14 @@ const sequenceColumns = computed((): TableColumn<DetectedRecipe>[] => [
     label: t('coordination.locks.column.path'),
     width: 'minmax(110px, 1fr)',
     mono: true,
-    text: ({ path }) => escapeForDisplay(path),
+    path: ({ path }) => path,
   },
   {
     key: 'newest',
     label: t('coordination.services.sequences.newest'),
     width: 'minmax(110px, 1fr)',
     mono: true,
-    text: ({ holders: [newest] }) => (newest ? escapeForDisplay(getZnodeName(newest.node)) : ''),
+    text: ({ holders: [newest] }) => (newest ? formatZnodePath(getZnodeName(newest.node)) : ''),
   },
   {
     key: 'given',
@@ -75,7 +75,7 @@ const sequenceColumns = computed((): TableColumn<DetectedRecipe>[] => [
     text: ({ nextNumber }) => (nextNumber === undefined ? t('common.unknown') : number(nextNumber)),
   },
 ]);
-const folderOf = ({ node }: RecipeParticipantDetails): string => escapeForDisplay(getParentPath(node) ?? '/');
+const folderOf = ({ node }: RecipeParticipantDetails): string => formatZnodePath(getParentPath(node) ?? '/');
 
 function open(path: string | null): void {
   if (path !== null) emit('open', path);

@@ -10,6 +10,7 @@ import { getParentPath } from '../../../../core/model/znode-path.ts';
 import { usePathValidator } from '../../../../app/view/i18n/use-path-problem.ts';
 import { useText } from '../../../../app/view/i18n/use-text.ts';
 import { toUiFailure } from '../../../../app/view/stores/backend.ts';
+import { formatZnodePath } from '../../../../core/values/readable-names.ts';
 import type { DetectedRecipe } from '../store.ts';
 import { useZnodeOperationsStore } from '../../../../app/view/stores/node-jobs.ts';
 import { useToastsStore } from '../../../../app/view/stores/toasts.ts';
@@ -86,7 +87,7 @@ const preview = computed(() =>
   node.value === null
     ? []
     : [
-        { label: t('coordination.services.register.node'), text: escapeForDisplay(node.value.path), mono: true },
+        { label: t('coordination.services.register.node'), text: formatZnodePath(node.value.path), mono: true },
         ...(node.value.value === ''
           ? []
           : [

@@ -7,6 +7,7 @@ import { escapeForDisplay } from '../../../../core/model/display-escape.ts';
 import { formatHexId } from '../../../../core/model/zxid.ts';
 import { useFormat } from '../../../../app/view/i18n/use-format.ts';
 import { useText } from '../../../../app/view/i18n/use-text.ts';
+import { formatZnodePath } from '../../../../core/values/readable-names.ts';
 import type { DetectedRecipe, RecipeParticipantDetails } from '../store.ts';
 import { useDialogsStore } from '../../../../app/view/stores/dialogs.ts';
 import { useSessionsStore } from '../../../sessions/view/store.ts';
@@ -93,7 +94,7 @@ const isHidden = (name: string): boolean => isSecretName(name) && !revealedSecre
 <template>
   <DetailPane
     :title="escapeForDisplay(getServiceName(service))"
-    :address="escapeForDisplay(instance.instance?.address ?? instance.node)"
+    :address="formatZnodePath(instance.instance?.address ?? instance.node)"
     @close="emit('close')"
   >
     <template #address

@@ -4,6 +4,7 @@ import { computed, ref } from 'vue';
 import { escapeForDisplay } from '../../../../core/model/display-escape.ts';
 import { useFormat } from '../../../../app/view/i18n/use-format.ts';
 import { useText } from '../../../../app/view/i18n/use-text.ts';
+import { formatZnodeLabel } from '../../../../core/values/readable-names.ts';
 import { useCoordinationStore, getEmptyRecipeListReason, type Finding } from '../store.ts';
 import { useWorkbenchStore } from '../../../../app/view/stores/workbench.ts';
 import Button from '../../../../app/view/components/base/Button.vue';
@@ -204,7 +205,7 @@ function selectNewInstance(path: string): void {
     >
       <template #instance="{ row }">
         <span v-if="row.instance" class="mono"
-          >{{ escapeForDisplay(row.instance.instance?.address || row.instance.node) }}
+          >{{ formatZnodeLabel(row.instance.instance?.address || row.instance.node) }}
           <span v-if="row.instance.instance?.id !== row.instance.instance?.address" class="id">{{
             escapeForDisplay(row.instance.instance?.id ?? '')
           }}</span></span

@@ -2,7 +2,6 @@
 /** Shows tables of the largest subtrees, values and child lists below a path. */
 import { computed, ref } from 'vue';
 import type { ZnodeDataOrChildListSize, SpaceUsageReport, SubtreeSize } from '../../contract.ts';
-import { escapeForDisplay } from '../../../../core/model/display-escape.ts';
 import { isInSubtree } from '../../../../core/model/znode-path.ts';
 import { useFormat } from '../../../../app/view/i18n/use-format.ts';
 import { useText } from '../../../../app/view/i18n/use-text.ts';
@@ -44,7 +43,7 @@ const pathColumn = computed<TableColumn<{ path: string }>>(() => ({
   label: t('common.path'),
   width: 'minmax(110px, 1fr)',
   mono: true,
-  text: ({ path }) => escapeForDisplay(path),
+  path: ({ path }) => path,
 }));
 const subtreeColumns = computed<TableColumn<SubtreeSize>[]>(() => [
   pathColumn.value,

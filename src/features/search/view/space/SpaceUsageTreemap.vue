@@ -4,8 +4,9 @@
  * offers the same actions by keyboard.
  */
 import { computed, onBeforeUnmount, onMounted, ref, useTemplateRef } from 'vue';
+import NodeName from '../../../../app/view/components/base/NodeName.vue';
+import { formatZnodeLabel } from '../../../../core/values/readable-names.ts';
 import type { SubtreeSize } from '../../contract.ts';
-import { escapeForDisplay } from '../../../../core/model/display-escape.ts';
 import { isInSubtree } from '../../../../core/model/znode-path.ts';
 import { useFormat } from '../../../../app/view/i18n/use-format.ts';
 import { useText } from '../../../../app/view/i18n/use-text.ts';
@@ -35,6 +36,7 @@ const observer = new ResizeObserver(([entry]) => (width.value = entry?.contentRe
 onMounted(() => map.value && observer.observe(map.value));
 onBeforeUnmount(() => observer.disconnect());
 
+const toRelativePath = (path: string): string => path.slice(whole.path.length).replace(/^\//, '');
 const tiles = computed(() => {
   const large = parts
     .filter((part) => part[by] > whole[by] * MIN_TILE_SHARE)
@@ -48,7 +50,7 @@ const tiles = computed(() => {
     const { path, size } = all[at] as (typeof all)[number];
     return {
       path,
-      name: path === null ? t('search.space.rest') : escapeForDisplay(path.slice(whole.path.length).replace(/^\//, '')),
+      name: path === null ? t('search.space.rest') : formatZnodeLabel(toRelativePath(path)),
       size: by === 'bytes' ? bytes(size) : number(size),
       tone: path === null ? 'rest' : near.find((each) => isInSubtree(each.path, path))?.tone,
       named: box.width > 48 && box.height > 40,
@@ -56,6 +58,7 @@ const tiles = computed(() => {
     };
   });
 });
+const names = computed(() => tiles.value.flatMap(({ path, named }) => (named && path ? toRelativePath(path) : [])));
 </script>
 
 <template>
@@ -71,7 +74,8 @@ const tiles = computed(() => {
       @dblclick="tile.path !== null && emit('enter', tile.path)"
     >
       <template v-if="tile.named">
-        <p class="truncate" :class="{ mono: tile.path }">{{ tile.name }}</p>
+        <NodeName v-if="tile.path" :name="toRelativePath(tile.path)" :neighbours="names" />
+        <p v-else class="truncate">{{ tile.name }}</p>
         <p class="size numeric truncate">{{ tile.size }}</p>
       </template>
     </div>

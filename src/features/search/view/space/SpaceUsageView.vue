@@ -5,10 +5,10 @@
  */
 import { RefreshCw } from '@lucide/vue';
 import { computed, ref, watch } from 'vue';
-import { escapeForDisplay } from '../../../../core/model/display-escape.ts';
 import { isInSubtree, getZnodeName, listPathsFromRoot } from '../../../../core/model/znode-path.ts';
 import { useFormat } from '../../../../app/view/i18n/use-format.ts';
 import { useText } from '../../../../app/view/i18n/use-text.ts';
+import { formatZnodeLabel } from '../../../../core/values/readable-names.ts';
 import { useSearchStore } from '../store.ts';
 import { useTreeStore } from '../../../../app/view/stores/tree.ts';
 import { THROTTLED_SCAN_NODES_PER_SECOND } from '../scan-controller.ts';
@@ -141,9 +141,9 @@ watch(
       <span v-if="space.path !== '/'">
         <template v-for="path in listPathsFromRoot(space.path).slice(0, -1)" :key="path">
           <button type="button" class="link" @click="space.path = path">
-            {{ path === '/' ? t('search.space.wholeTree') : escapeForDisplay(getZnodeName(path)) }}</button>{{ ' / ' }}
+            {{ path === '/' ? t('search.space.wholeTree') : formatZnodeLabel(getZnodeName(path)) }}</button>{{ ' / ' }}
         </template>
-        {{ escapeForDisplay(getZnodeName(space.path)) }}
+        {{ formatZnodeLabel(getZnodeName(space.path)) }}
       </span>
       <span v-if="report?.estimated">{{ count('search.space.estimated', report.counts.nodes) }}</span>
       <span v-if="walk.state.phase === 'done' ? report?.estimated === false : walk.state.phase !== 'idle'">{{
