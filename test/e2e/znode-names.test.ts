@@ -95,6 +95,7 @@ describeWithPrerequisites(['java', 'zookeeper', 'kazoo', 'chromium'], 'znode nam
     await checkView('search', getView('Search'));
     for (const name of ['Watches', 'Sessions']) {
       await page.getByRole('navigation', { name: 'Views' }).getByRole('button', { name }).click();
+      if (name === 'Sessions') await getView(name).getByRole('button', { name: /^0x/ }).first().click();
       await checkView(name, getView(name));
     }
     await runPaletteCommand(page, 'Show size analysis');

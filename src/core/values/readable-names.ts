@@ -77,10 +77,13 @@ export function formatZnodeLabel(path: string, neighbours: readonly string[] = [
   const label = formatNames(path, 'label');
   if (!path.includes('%')) return label;
   const listParts = (each: string): string[] => formatZnodePath(each).split(/[/?&]/);
-  const differences = neighbours
-    .filter((other) => other !== path && formatNames(other, 'label') === label)
+  const twins = neighbours.filter((other) => other !== path && formatNames(other, 'label') === label);
+  const differences = twins
     .map(listParts)
     .flatMap((others) => listParts(path).find((part) => !others.includes(part)) ?? []);
+  // Names that differ only in a secret are numbered.
+  const identical = twins.filter((other) => formatZnodePath(other) === formatZnodePath(path));
+  if (identical.length > 0) differences.push(`(${identical.filter((other) => other < path).length + 1})`);
   return [label, ...new Set(differences)].join(' ');
 }
 

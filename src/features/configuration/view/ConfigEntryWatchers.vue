@@ -4,9 +4,9 @@
  * requests it.
  */
 import { computed, shallowRef } from 'vue';
-import { escapeForDisplay } from '../../../core/model/display-escape.ts';
 import { formatHexId } from '../../../core/model/zxid.ts';
 import { useText } from '../../../app/view/i18n/use-text.ts';
+import { formatZnodeLabel } from '../../../core/values/readable-names.ts';
 import { useConfigurationStore } from './store.ts';
 import { useSessionsStore } from '../../sessions/view/store.ts';
 import Button from '../../../app/view/components/base/Button.vue';
@@ -44,7 +44,7 @@ async function loadWatchers(): Promise<void> {
           :title="t('sessions.owner')"
           @click="sessions.show(connectionId, session)"
         >
-          {{ own ? t('sessions.thisWindow') : escapeForDisplay(who ?? formatHexId(session)) }}
+          {{ own ? t('sessions.thisWindow') : formatZnodeLabel(who ?? formatHexId(session)) }}
         </button>
         <span class="mono address">{{ address }}</span>
       </li>

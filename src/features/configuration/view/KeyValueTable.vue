@@ -5,6 +5,7 @@
  */
 import { Pencil } from '@lucide/vue';
 import { computed, ref, watch } from 'vue';
+import { listNeighbours } from '../../../app/view/base/distinct-name-part.ts';
 import NodeName from '../../../app/view/components/base/NodeName.vue';
 import { escapeValueForDisplay } from '../../../core/model/display-escape.ts';
 import { createStableComputed } from '../../../app/view/base/stable-computed.ts';
@@ -235,7 +236,7 @@ useNodeSaveAction({ canSave: hasEdits, isSaving: () => false, save: review });
       >
         <template #path="{ row }">
           <template v-if="row.name === ''">{{ t('configuration.top') }}</template>
-          <template v-else><NodeName :path="row.name" /></template>
+          <NodeName v-else :path="row.name" :neighbours="listNeighbours(rows, rows.indexOf(row), ({ name }) => name)" />
         </template>
         <template #value="{ row }">
           <span v-if="row.here === null" class="faint" :class="{ edited: isEdited(row) }">

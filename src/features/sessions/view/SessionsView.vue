@@ -8,6 +8,7 @@ import { escapeForDisplay } from '../../../core/model/display-escape.ts';
 import { formatHexId } from '../../../core/model/zxid.ts';
 import { useFormat } from '../../../app/view/i18n/use-format.ts';
 import { useText } from '../../../app/view/i18n/use-text.ts';
+import { formatZnodeLabel } from '../../../core/values/readable-names.ts';
 import { useSessionsStore, type ClientSession } from './store.ts';
 import EmptyState from '../../../app/view/components/base/EmptyState.vue';
 import Select from '../../../app/view/components/base/Select.vue';
@@ -174,7 +175,7 @@ runWhileOnScreen(
       >
         <template #who="{ row }">
           <span v-if="row.who" class="who">
-            <strong class="truncate">{{ escapeForDisplay(row.who) }}</strong>
+            <strong class="truncate">{{ formatZnodeLabel(row.who) }}</strong>
             <ConfidenceBadge v-if="row.whoFromPath" confidence="inferred" />
           </span>
           <span v-else-if="row.own" class="muted">{{ t('sessions.thisWindow') }}</span>

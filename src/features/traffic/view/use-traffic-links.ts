@@ -5,7 +5,7 @@ import { hasLiveServers } from '../../../app/view/base/views.ts';
 import { useText } from '../../../app/view/i18n/use-text.ts';
 import { useConnectionsStore } from '../../../app/view/stores/connections.ts';
 import { useWorkbenchStore } from '../../../app/view/stores/workbench.ts';
-import { escapeControlCharacters } from '../../../core/model/display-escape.ts';
+import { formatPathsInText } from '../../../core/values/readable-names.ts';
 import { useSessionsStore } from '../../sessions/view/store.ts';
 import { toConnectionPath, type ClientNames } from './traffic-rows.ts';
 
@@ -22,7 +22,7 @@ export function useTrafficLinks(connectionId: string) {
         (sessions.of(connectionId).report?.sessions ?? []).flatMap(({ session, who, whoFromPath, own }) => {
           if (own) return [[session, t('common.appName')] as const];
           if (who === null) return [];
-          return [[session, whoFromPath ? t('traffic.inferredName', { name: who }) : escapeControlCharacters(who)]];
+          return [[session, whoFromPath ? t('traffic.inferredName', { name: who }) : formatPathsInText(who)]];
         }),
       ),
   );

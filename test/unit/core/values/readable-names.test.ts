@@ -52,6 +52,11 @@ test.each([
   expect(formatZnodeLabel(one, [other])).not.toBe(formatZnodeLabel(other, [one]));
 });
 
+test('neighbours that differ only in a secret are numbered', () => {
+  const names = [getProvider(1), getProvider(1).replace('hunter2', 'hunter3')];
+  expect(names.map((name) => formatZnodeLabel(name, names))).toEqual(['h:1 (1)', 'h:1 (2)']);
+});
+
 test('a write is confirmed with the label or the stored name', () => {
   const answers = ['h:1', getProvider(1), 'h:2', ''];
   expect(answers.map((typed) => matchesTypedZnodeName(typed, getProvider(1)))).toEqual([true, true, false, false]);

@@ -3,6 +3,7 @@
  * the value decoders at startup.
  */
 
+import { formatZnodePath } from '../../../../core/values/readable-names.ts';
 import type { EventFeedEntry } from '../../../contract/watches.ts';
 import { decodeWatchedValue, sliceMasked, toMaskableText, type MaskingMode } from './value-text.ts';
 
@@ -28,6 +29,7 @@ export function containsText(
   getMaskingMode: (path: string) => MaskingMode,
 ): boolean {
   if (lowerCaseText === '' || path?.toLowerCase().includes(lowerCaseText)) return true;
+  if (path?.includes('%') && formatZnodePath(path).toLowerCase().includes(lowerCaseText)) return true;
   if (path === null || (!before && !after)) return false;
   const mode = getMaskingMode(path);
   return [before, after].some((data) => data && getSearchText(data, mode).includes(lowerCaseText));

@@ -91,6 +91,10 @@ const tail = computed(() => text.value.slice(split.value.at));
   min-width: 0;
 }
 
+.node-name > span {
+  white-space: pre;
+}
+
 .node-path {
   overflow-wrap: anywhere;
 }

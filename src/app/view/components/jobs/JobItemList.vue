@@ -146,7 +146,7 @@ function onEnter(): void {
       <JobItemRow
         v-if="item"
         :item="item"
-        :neighbours="listNeighbours({ at: itemAt }, at, (row) => row?.path ?? '')"
+        :neighbours="listNeighbours({ at: itemAt }, at, ({ path }) => path)"
         :words="words"
       />
       <span v-else class="path faint">{{ number(at + 1) }}</span>
