@@ -64,8 +64,9 @@ describeWithPrerequisites(['java', 'zookeeper', 'kazoo', 'chromium'], 'znode nam
       getProvider(2),
     ]);
     const { page } = await suite.open(undefined, { environment: 'production' }, { width: 1366, height: 720 });
-    const getView = (name: string): Locator => page.getByRole('region', { name, exact: true });
+    const getView = (name: string): Locator => page.getByRole('region', { name, exact: true }).locator('..');
     const dialog = page.getByRole('dialog');
+    const panel = page.getByRole('region', { name: 'Panel' });
 
     await navigateToNode(page, PROVIDERS);
     await selectNodeTab(page, 'Children');
@@ -81,12 +82,12 @@ describeWithPrerequisites(['java', 'zookeeper', 'kazoo', 'chromium'], 'znode nam
       .poll(
         async () => {
           await suite.other.run('zk.set(args, b"up")', path);
-          return getView('Panel').locator('.event').count();
+          return panel.locator('.event').count();
         },
         { timeout: 15_000 },
       )
       .toBeGreaterThan(0);
-    await checkView('watch', getView('Panel'));
+    await checkView('watch', panel);
     await checkView('requests', await openBottomPanel(page, 'Requests'));
 
     await page.keyboard.press('ControlOrMeta+Shift+F');
@@ -115,8 +116,8 @@ describeWithPrerequisites(['java', 'zookeeper', 'kazoo', 'chromium'], 'znode nam
     await dialog.waitFor({ state: 'detached' });
     const activity = await openActivity(page);
     await activity.locator('.node-name').first().click();
-    await checkView('activity', activity.getByRole('complementary'));
-    await activity.getByRole('button', { name: /^Undo/ }).first().click();
+    await checkView('activity', page.locator('.activity-detail'));
+    await page.locator('.activity-detail').getByRole('button', { name: /^Undo/ }).first().click();
     await checkView('undo', dialog.locator('.undo-preview'));
   });
 });

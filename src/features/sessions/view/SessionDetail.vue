@@ -5,6 +5,7 @@
  */
 import { computed } from 'vue';
 import NodeName from '../../../app/view/components/base/NodeName.vue';
+import { formatPathsInText } from '../../../core/values/readable-names.ts';
 import type { ClientSession } from '../contract.ts';
 import { formatHexId } from '../../../core/model/zxid.ts';
 import { useFormat } from '../../../app/view/i18n/use-format.ts';
@@ -73,7 +74,11 @@ const open = (path: string): void => workbench.openNode(connectionId, path);
 </script>
 
 <template>
-  <DetailPane :title="title" :address="client?.address ?? undefined" @close="sessions.select(connectionId, null)">
+  <DetailPane
+    :title="formatPathsInText(title)"
+    :address="client?.address ?? undefined"
+    @close="sessions.select(connectionId, null)"
+  >
     <p v-if="!client && !hasEnded" class="muted">{{ t('sessions.detail.endedUnknown') }}</p>
     <p v-if="isNameInferred" class="muted">{{ t('sessions.detail.nameInferred') }}</p>
     <DetailSection :fields="rows" />

@@ -3,6 +3,7 @@
 import * as v from 'valibot';
 import { describe, expect, test } from 'vitest';
 import { createPlainTcpAccessSettings, type AccessSettings } from '../../../../src/app/contract/access.ts';
+import { formatTrafficReport } from '../../../../src/features/traffic/cli/format-report.ts';
 import { LiveCaptureRequest } from '../../../../src/features/traffic/contract.ts';
 import type { TrafficReport } from '../../../../src/features/traffic/contract/report.ts';
 import { TrafficAggregator } from '../../../../src/features/traffic/core/aggregator.ts';
@@ -25,13 +26,13 @@ import {
 const REQUEST = { sshHost: 'zk1', ports: [2181, 2182], networkInterface: 'eth0.7', seconds: 60, sudo: false };
 const GET_DATA = 4;
 
-/** Returns a report in which each host has read /a on the server 10.0.0.1 as often as given. */
-function createReport(requestsByHost: Readonly<Record<string, number>>): TrafficReport {
+/** Returns a report in which each host has read `path` on the server 10.0.0.1 as often as given. */
+function createReport(requestsByHost: Readonly<Record<string, number>>, path = '/a'): TrafficReport {
   const aggregator = new TrafficAggregator();
   Object.entries(requestsByHost).forEach(([host, requests], index) => {
     const connection = aggregator.openConnection({ host, port: 5, server: '10.0.0.1:2181' });
     connection.setSession(BigInt(index + 1));
-    for (let at = 0; at < requests; at++) connection.request(at * 1_000, GET_DATA, '/a', true, 10);
+    for (let at = 0; at < requests; at++) connection.request(at * 1_000, GET_DATA, path, true, 10);
   });
   const description = reportMessages.captureSource({ name: 'a.pcap' });
   return aggregator.report({ kind: 'capture', description, notVisible: [] });
@@ -140,4 +141,21 @@ test('the CSV names the source, leaves unknown figures empty, and keeps a name f
   const lines = formatTrafficCsv(createReport({ '10.0.0.9': 3 }), new Map([[1n, '=1+"1"']])).split('\r\n');
   expect(lines[1]).toMatch(/^"source","packet capture .*a\.pcap",,,3,/);
   expect(lines[2]).toMatch(/^"client","'=1\+""1""","0x1","10\.0\.0\.9:5",3,1\.5,3,0,30,,,,/);
+});
+
+test('the text report and the CSV mask a password in the paths and findings', () => {
+  const report = createReport({ '10.0.0.9': 3 }, `/${encodeURIComponent('dubbo://h/a?password=hunter2')}`);
+  const { path } = report.paths[0]!;
+  const message = reportMessages.herd({ path, clients: 1, count: 1 });
+  const title = report.source.description;
+  const findings = [
+    { title, advice: title, evidence: message, confidence: 'inferred' } as TrafficReport['findings'][number],
+  ];
+  for (const text of [
+    formatTrafficReport({ ...report, findings }, 5, []),
+    formatTrafficCsv({ ...report, findings }, new Map()),
+  ]) {
+    expect(text).toContain('/dubbo://h/a?password=••••••');
+    expect(text).not.toContain('hunter2');
+  }
 });
