@@ -14,7 +14,6 @@ import {
   getPathField,
   getTreeRow,
   navigateToNode,
-  openApplication,
   openBottomPanel,
   runPaletteCommand,
   selectDropdownOption,
@@ -100,8 +99,10 @@ describeWithPrerequisites(['java', 'zookeeper', 'kazoo', 'chromium'], 'znode nam
       await checkView(name, getView(name));
     }
     await runPaletteCommand(page, 'Show size analysis');
+    await page.getByRole('button', { name: 'Scan all znodes' }).click();
+    await page.locator('.which').getByText('Largest znodes').click();
     await checkView('size', getView('Size analysis'));
-    await openApplication(page, 'Services');
+    await runPaletteCommand(page, 'Show services');
     await checkView('services', getView('Services'));
     await checkTraffic(page, suite.server.dataDir);
 

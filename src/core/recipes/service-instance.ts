@@ -110,7 +110,7 @@ function parseDubboUrl(name: string): DiscoveredServiceInstance | null {
   } catch {
     return null;
   }
-  const [, address = '', query = ''] = /^\w+:\/\/([^/?]*)[^?]*\??(.*)$/s.exec(url) ?? [];
+  const [, address = '', query = ''] = /^\w+:\/\/(?:[^/?]*@)?([^/?]*)[^?]*\??(.*)$/s.exec(url) ?? [];
   const attributes = query.split('&').flatMap((pair): [string, string][] => {
     const at = pair.indexOf('=');
     return at < 1 ? [] : [[pair.slice(0, at), pair.slice(at + 1)]];
