@@ -2,7 +2,6 @@
 /** A table of the busiest clients, paths or operations. Its last row adds up the rest, and expands the table. */
 import { TriangleAlert } from '@lucide/vue';
 import { computed, ref, shallowRef, watch } from 'vue';
-import { listNeighbours } from '../../../app/view/base/distinct-name-part.ts';
 import DataTable from '../../../app/view/components/patterns/DataTable.vue';
 import ProportionBar from '../../../app/view/components/patterns/ProportionBar.vue';
 import type { TableColumn } from '../../../app/view/components/patterns/table-rows.ts';
@@ -63,6 +62,14 @@ const allColumns = computed(() => [
   { key: 'share', label: t('traffic.column.share'), width: '88px', numeric: true },
 ]);
 
+/** The rows are sorted by load, so similar paths need not be adjacent. */
+function listNearbyPaths(row: TrafficRow): string[] {
+  const at = shown.value.indexOf(row);
+  return shown.value
+    .slice(Math.max(0, at - COLLAPSED_ROW_COUNT), at + COLLAPSED_ROW_COUNT)
+    .flatMap(({ path }) => path?.path ?? []);
+}
+
 const isIdentifier = ({ name, client }: TrafficRow): boolean => name === client?.address || name.startsWith('0x');
 
 function select(key: string | null): void {
@@ -99,7 +106,7 @@ function select(key: string | null): void {
             class="truncate"
             :path="row.path.path"
             :kind="row.path.kind"
-            :neighbours="listNeighbours(shown, shown.indexOf(row), ({ path }) => path?.path ?? '')"
+            :neighbours="listNearbyPaths(row)"
           />
           <span v-else class="truncate" :class="{ identifier: isIdentifier(row) }" :title="row.name"
             ><bdi>{{ row.name }}</bdi></span

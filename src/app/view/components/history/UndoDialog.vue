@@ -110,7 +110,7 @@ async function undo(): Promise<void> {
 <template>
   <Dialog
     v-model:open="open"
-    :title="t(operation.kind === 'undo' ? 'history.redoTitle' : 'history.undoTitle', { path: name })"
+    :title="t(operation.kind === 'undo' ? 'history.redoTitle' : 'history.undoTitle', { name: formatZnodeLabel(name) })"
     :width="600"
   >
     <p class="path">

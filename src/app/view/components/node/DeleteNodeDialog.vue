@@ -159,7 +159,7 @@ async function remove(): Promise<void> {
     if (outcome.left.length === 0 && !outcome.cancelled && !outcome.stopped) {
       const message =
         only === undefined
-          ? t('node.delete.toast', { path })
+          ? t('node.delete.toast', { name: formatZnodeLabel(path) })
           : count('node.delete.toastMany', outcome.deleted, { path });
       toasts.show(message, 'success', undo, connectionId);
       closeDeletedTabs();

@@ -26,8 +26,8 @@ export const historyMessages = {
   undoOne: 'Restore znode…',
   otherTarget: 'This change was made on {target}. The current values are from the connection’s new address.',
   resumeUndo: 'Resume undo…',
-  redoTitle: 'Revert the undo: {path}',
-  undoTitle: 'Undo: {path}',
+  redoTitle: 'Revert the undo: {name}',
+  undoTitle: 'Undo: {name}',
   undoText: 'Restores {n} znode to its previous state. | Restores {n} znodes to their previous state.',
   undoCreated:
     'Deletes the created znode, unless it has children. | Deletes the {n} created znodes, except for znodes that now have additional children.',

@@ -369,7 +369,7 @@ export const nodeMessages = {
     untouched: '{n} znode was not processed. | {n} znodes were not processed.',
     cancelled: 'The deletion was stopped.',
     stopped: 'The deletion ended early',
-    toast: 'Deleted {path}',
+    toast: 'Deleted {name}',
     toastMany: 'Deleted {n} znode under {path} | Deleted {n} znodes under {path}',
   },
 };

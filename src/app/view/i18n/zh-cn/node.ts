@@ -345,7 +345,7 @@ export const nodeMessages: TranslationOf<typeof en> = {
     untouched: '有 {n} 个节点未处理。',
     cancelled: '已停止删除。',
     stopped: '删除操作已提前终止',
-    toast: '已删除 {path}',
+    toast: '已删除 {name}',
     toastMany: '已删除 {path} 下的 {n} 个节点',
   },
 };

@@ -105,7 +105,8 @@ const names = computed(() => tiles.value.flatMap(({ path, named }) => (named && 
   box-shadow: inset 0 0 0 1px var(--accent);
 }
 
-p {
+p,
+.node-name {
   padding: var(--s-1) 6px 0;
 }
 
