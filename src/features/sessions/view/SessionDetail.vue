@@ -4,8 +4,9 @@
  * link.
  */
 import { computed } from 'vue';
+import NodeName from '../../../app/view/components/base/NodeName.vue';
+import { formatPathsInText } from '../../../core/values/readable-names.ts';
 import type { ClientSession } from '../contract.ts';
-import { escapeForDisplay } from '../../../core/model/display-escape.ts';
 import { formatHexId } from '../../../core/model/zxid.ts';
 import { useFormat } from '../../../app/view/i18n/use-format.ts';
 import { useText } from '../../../app/view/i18n/use-text.ts';
@@ -73,7 +74,11 @@ const open = (path: string): void => workbench.openNode(connectionId, path);
 </script>
 
 <template>
-  <DetailPane :title="title" :address="client?.address ?? undefined" @close="sessions.select(connectionId, null)">
+  <DetailPane
+    :title="formatPathsInText(title)"
+    :address="client?.address ?? undefined"
+    @close="sessions.select(connectionId, null)"
+  >
     <p v-if="!client && !hasEnded" class="muted">{{ t('sessions.detail.endedUnknown') }}</p>
     <p v-if="isNameInferred" class="muted">{{ t('sessions.detail.nameInferred') }}</p>
     <DetailSection :fields="rows" />
@@ -84,8 +89,8 @@ const open = (path: string): void => workbench.openNode(connectionId, path);
       >
         <ul v-if="state.paths && state.paths.nodes.length > 0" class="paths">
           <li v-for="path in state.paths.nodes" :key="path">
-            <button type="button" class="mono truncate" :title="escapeForDisplay(path)" @click="open(path)">
-              {{ escapeForDisplay(path) }}
+            <button type="button" class="truncate" @click="open(path)">
+              <NodeName :path="path" />
             </button>
           </li>
         </ul>
@@ -102,8 +107,8 @@ const open = (path: string): void => workbench.openNode(connectionId, path);
       >
         <ul v-if="state.paths?.watched && state.paths.watched.length > 0" class="paths">
           <li v-for="path in state.paths.watched" :key="path">
-            <button type="button" class="mono truncate" :title="escapeForDisplay(path)" @click="open(path)">
-              {{ escapeForDisplay(path) }}
+            <button type="button" class="truncate" @click="open(path)">
+              <NodeName :path="path" />
             </button>
           </li>
         </ul>

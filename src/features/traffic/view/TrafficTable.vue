@@ -62,6 +62,14 @@ const allColumns = computed(() => [
   { key: 'share', label: t('traffic.column.share'), width: '88px', numeric: true },
 ]);
 
+/** The rows are sorted by load, so similar paths need not be adjacent. */
+function listNearbyPaths(row: TrafficRow): string[] {
+  const at = shown.value.indexOf(row);
+  return shown.value
+    .slice(Math.max(0, at - COLLAPSED_ROW_COUNT), at + COLLAPSED_ROW_COUNT)
+    .flatMap(({ path }) => path?.path ?? []);
+}
+
 const isIdentifier = ({ name, client }: TrafficRow): boolean => name === client?.address || name.startsWith('0x');
 
 function select(key: string | null): void {
@@ -93,7 +101,13 @@ function select(key: string | null): void {
     >
       <template #name="{ row }">
         <span class="name" :class="{ remainder: row.key === REMAINDER_KEY, flagged: row.hasFinding && row.client }">
-          <PathPattern v-if="row.path" class="truncate" :path="row.path.path" :kind="row.path.kind" />
+          <PathPattern
+            v-if="row.path"
+            class="truncate"
+            :path="row.path.path"
+            :kind="row.path.kind"
+            :neighbours="listNearbyPaths(row)"
+          />
           <span v-else class="truncate" :class="{ identifier: isIdentifier(row) }" :title="row.name"
             ><bdi>{{ row.name }}</bdi></span
           >

@@ -2,7 +2,7 @@
 /** Shows an error with a hint, and a button that copies it. The default slot is for further buttons. */
 import { Check, CircleX, Copy } from '@lucide/vue';
 import { computed, ref } from 'vue';
-import { escapeControlCharacters, escapeForDisplay } from '../../../../core/model/display-escape.ts';
+import { formatPathsInText, formatZnodePath } from '../../../../core/values/readable-names.ts';
 import type { Failure } from '../../../contract/shapes.ts';
 import { describeFailure, formatFailureForClipboard } from './failure-text.ts';
 import { useText } from '../../i18n/use-text.ts';
@@ -25,9 +25,9 @@ const { t, any } = useText();
 const copyText = useCopyToClipboard();
 const lines = computed(() => describeFailure(failure, title));
 const namesPath = computed(() =>
-  lines.value.some((line) => line.split(/[.,:]?(?:\s|$)|[，。：（]/).includes(escapeForDisplay(failure.path ?? ''))),
+  lines.value.some((line) => line.split(/[.,:]?(?:\s|$)|[，。：（]/).includes(formatZnodePath(failure.path ?? ''))),
 );
-const cause = computed(() => escapeControlCharacters(String(failure.reason?.params['cause'] ?? '')));
+const cause = computed(() => formatPathsInText(String(failure.reason?.params['cause'] ?? '')));
 const hint = computed(() => (failure.hint === null ? undefined : any(failure.hint)));
 const copied = ref<boolean>(false);
 
@@ -42,7 +42,7 @@ async function copy(): Promise<void> {
     <div class="words selectable">
       <p class="title">{{ lines[0] }}</p>
       <p v-if="lines[1]">{{ lines[1] }}</p>
-      <p v-if="failure.path && !namesPath" class="mono cause">{{ escapeForDisplay(failure.path) }}</p>
+      <p v-if="failure.path && !namesPath" class="mono cause">{{ formatZnodePath(failure.path) }}</p>
       <p v-if="cause !== '' && !compact" class="mono cause">{{ cause }}</p>
       <p v-if="hint && !compact" class="hint">{{ hint }}</p>
       <div v-if="$slots['default']" class="actions"><slot /></div>

@@ -2,6 +2,7 @@
 
 import type { MessageParam } from '../../../../core/base/keyed-message.ts';
 import { ErrorCode } from '../../../../core/model/error-code.ts';
+import { formatPathsInText } from '../../../../core/values/readable-names.ts';
 import type { Failure } from '../../../contract/shapes.ts';
 import { useText } from '../../i18n/use-text.ts';
 
@@ -58,5 +59,5 @@ export function formatFailureForClipboard(failure: Failure, operation?: string):
     ...(failure.path === null ? [] : [`path: ${failure.path}`]),
     `retry is safe: ${failure.retrySafe ? 'yes' : 'no'}`,
   ];
-  return lines.join('\n');
+  return formatPathsInText(lines.join('\n'));
 }
