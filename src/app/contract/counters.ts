@@ -10,6 +10,7 @@ const CounterGroupSchema = v.object({
 
 export const CounterSummarySchema = v.object({
   behind: CounterGroupSchema,
+  usage: v.optional(v.picklist(['sequential', 'clickhouse'])),
   ahead: CounterGroupSchema,
   unknown: CountSchema,
   advanced: CountSchema,

@@ -94,6 +94,8 @@ export const WriteJobSpecSchema = v.object({
 export const MoveJobSpecSchema = v.object({
   kind: v.literal('move'),
   from: LiveSideSchema,
+  /** Moves only the children with these names. `from` stays, and the target is their new parent. */
+  children: v.optional(v.pipe(v.array(v.pipe(v.string(), v.regex(/^[^/]+$/))), v.minLength(1), v.maxLength(100_000))),
   ...targetFields,
   ...includeFields,
   policy: TransferConflictPolicy,

@@ -1,11 +1,15 @@
-/** Registers the app's own views. */
+/** Registers the app's own views and start-up work. */
 
 import { Gauge, ScrollText } from '@lucide/vue';
 import { defineAsyncComponent } from 'vue';
 import { hasLiveServers, isDataDirConnection, registerView } from './base/views.ts';
+import { appStartHooks } from './base/start-hooks.ts';
+import { useMovedTabsStore } from './stores/moved-tabs.ts';
 import './components/activity/register.ts';
 import './components/watches/register.ts';
 import './components/cluster/register.ts';
+
+appStartHooks.add(() => void useMovedTabsStore());
 
 registerView('overview', {
   title: 'view.overview.name',

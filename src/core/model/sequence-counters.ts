@@ -27,6 +27,8 @@ export interface CounterDifferenceGroup {
 export interface CounterSummary {
   /** The znodes whose counter is lower in the target. */
   readonly behind: CounterDifferenceGroup;
+  /** What the lower counters appear to be used for. Without it, they may still be in use, as by an empty queue. */
+  readonly usage?: 'sequential' | 'clickhouse' | undefined;
   /** The znodes whose counter is higher in the target. No client can lower a counter. */
   readonly ahead: CounterDifferenceGroup;
   /** The number of znodes whose counters could not be compared. */

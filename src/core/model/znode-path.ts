@@ -177,3 +177,7 @@ export function decodeUrlEncodedName(name: string): string | null {
     return null;
   }
 }
+
+/** Returns the path of a znode after the subtree that contains it has moved from `from` to `to`. */
+export const rebasePath = (path: string, from: string, to: string): string =>
+  path === from ? to : joinPath(to, path.slice(from === '/' ? 1 : from.length + 1));

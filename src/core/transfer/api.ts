@@ -105,6 +105,8 @@ export type JobSpec =
   /** Copies the subtree, verifies the copy, and then deletes the source znodes that have not changed since. */
   | {
       readonly kind: 'move';
+      /** Moves only the children with these names. `from` stays, and `to` is their new parent. */
+      readonly children?: readonly string[] | undefined;
       readonly from: LiveSubtreeRef;
       readonly to: LiveSubtreeRef;
       readonly policy: ConflictPolicy;

@@ -167,6 +167,7 @@ function computeFingerprint(spec: JobSpec, acl: boolean, ephemerals: boolean): s
         from: describeSubtree(spec.from),
         to: describeSubtree(spec.to),
         policy: spec.policy,
+        children: spec.children,
         archive: spec.archive?.name,
         options,
         keepCounters: spec.keepCounters === true || undefined,

@@ -37,7 +37,7 @@ type Operation = HistoryOperation;
 /** The metadata that is needed to begin an operation in the journal. */
 export type NewHistoryOperationFields = Pick<
   Operation,
-  'ensemble' | 'profileId' | 'target' | 'kind' | 'path' | 'below' | 'renamedTo' | 'job' | 'jobId' | 'undoes'
+  'ensemble' | 'profileId' | 'target' | 'kind' | 'path' | 'below' | 'renamedTo' | 'moved' | 'job' | 'jobId' | 'undoes'
 >;
 
 const IndexLine = v.union([
@@ -377,7 +377,7 @@ export class UndoJournal {
 
 /** Converts an operation for the index. A create is stored as a transfer job, so that older releases can undo it. */
 const toStored = (operation: Operation): Operation =>
-  operation.kind === 'create' ? { ...operation, kind: 'transfer', job: 'create' } : operation;
+  operation.kind === 'create' ? { ...operation, kind: 'transfer', job: 'create' } : { ...operation, moved: undefined };
 
 function fromStored(stored: Operation): Operation {
   const { job, ...operation } = stored;

@@ -100,9 +100,15 @@ export interface StoredJob {
 
 const BIGINT_PATTERN = /^bigint:(-?\d+)$/;
 
+/** The stored kind of a move with `children`. An older release would ignore that field, and move the whole parent. */
+const MOVE_CHILDREN_KIND = 'moveChildren';
+
 /** Serializes a job as one line of JSON, without a line ending. */
 export function serializeStoredJob(job: StoredJob): string {
-  return JSON.stringify(job, (_key, value: unknown) => (typeof value === 'bigint' ? `bigint:${value}` : value));
+  const { work } = job.record;
+  const kind = work.kind === 'move' && work.children !== undefined ? MOVE_CHILDREN_KIND : work.kind;
+  const stored = { ...job, record: { ...job.record, work: { ...work, kind } } };
+  return JSON.stringify(stored, (_key, value: unknown) => (typeof value === 'bigint' ? `bigint:${value}` : value));
 }
 
 const StoredJobSchema = v.object({ record: TransferJob, profiles: v.record(v.string(), v.string()) });
@@ -110,7 +116,8 @@ const StoredJobSchema = v.object({ record: TransferJob, profiles: v.record(v.str
 /** Parses a stored job. Returns null if the line is not valid. */
 export function parseStoredJob(text: string): StoredJob | null {
   try {
-    const value: unknown = JSON.parse(text, (_key, field: unknown) => {
+    const value: unknown = JSON.parse(text, (key, field: unknown) => {
+      if (key === 'kind' && field === MOVE_CHILDREN_KIND) return 'move';
       const match = typeof field === 'string' ? BIGINT_PATTERN.exec(field) : null;
       return match === null ? field : BigInt(match[1] as string);
     });

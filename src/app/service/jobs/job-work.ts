@@ -134,9 +134,9 @@ export async function toTransferEngineJobSpec(
       return { kind: 'write', ...sides, policy, removeExtra, only, keepCounters };
     }
     case 'move': {
-      const { policy, keepCounters } = work;
+      const { policy, keepCounters, children } = work;
       const from = await live(work.from.connectionId, work.from.path);
-      return { kind: 'move', from, to: await live(work.connectionId, work.path), policy, keepCounters };
+      return { kind: 'move', from, to: await live(work.connectionId, work.path), policy, keepCounters, children };
     }
     case 'delete':
       return { kind: 'delete', at: await live(work.connectionId, work.path) };

@@ -61,6 +61,27 @@ function sortForUndo({ work, profiles }: TransferJob, operations: HistoryOperati
 export const findOperationToUndo = (entry: ActivityEntry): HistoryOperation | undefined =>
   isEntryRunning(entry) ? undefined : entry.operations.find(({ state }) => state !== 'undone');
 
+/**
+ * Returns the latest write to a saved connection that no undo has touched, so that repeated undos go back in time.
+ * Returns `running` while a job writes to that connection.
+ */
+export function findLastWrite(
+  entries: readonly ActivityEntry[],
+  profileId: string,
+): HistoryOperation | 'running' | undefined {
+  const byId = new Map(entries.flatMap(({ operations }) => operations).map((each) => [each.operationId, each]));
+  // The undo of an undo repeats the original write.
+  const isUndo = (operation: HistoryOperation | undefined): boolean =>
+    operation?.kind === 'undo' && !isUndo(byId.get(operation.undoes ?? ''));
+  for (const entry of entries) {
+    if (isEntryRunning(entry) && isInCategory(entry, 'changes') && involvesProfile(entry, profileId)) return 'running';
+    const next = findOperationToUndo(entry);
+    if (next === undefined || next.state === 'partly' || isUndo(next)) continue;
+    if (entry.operations.some((operation) => operation.profileId === profileId)) return next;
+  }
+  return undefined;
+}
+
 /** Returns whether an entry read from or wrote to a saved connection. A job on files only belongs to every one. */
 export function involvesProfile({ job, operations }: ActivityEntry, profileId: string): boolean {
   const profileIds = [...Object.values(job?.profiles ?? {}), ...operations.map((operation) => operation.profileId)];

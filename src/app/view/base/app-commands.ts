@@ -6,18 +6,23 @@
 
 import {
   ChevronsDownUp,
+  ClipboardPaste,
   CloudDownload,
   Copy,
+  CopyPlus,
   Eye,
   FilePlus2,
   History,
   KeyRound,
   PencilLine,
   RefreshCw,
+  Scissors,
   Star,
   Trash2,
+  Undo2,
 } from '@lucide/vue';
 import type { Component } from 'vue';
+import { znodeClipboard } from './znode-clipboard.ts';
 
 /** The znode that a command acts on. */
 export interface CommandTargetZnode {
@@ -198,6 +203,29 @@ export const BUILT_IN_COMMANDS = defineCommandTable({
     menu: 'node:change',
     keywords: ['rm', 'rmr', 'deleteall', 'remove', 'znode', 'node', '移除'],
   },
+  cutNodes: { live: true, icon: Scissors, treeKeys: ['Mod+X'], when: canRenameOrDeleteTargetZnode, menu: 'node:edit' },
+  copyNodes: {
+    icon: Copy,
+    treeKeys: ['Mod+C'],
+    when: ({ path }: CommandTargetZnode) => path !== null && path !== '/',
+    menu: 'node:edit',
+  },
+  pasteNodes: {
+    live: true,
+    icon: ClipboardPaste,
+    treeKeys: ['Mod+V'],
+    when: (target: CommandTargetZnode) => canModifyTargetZnode(target) && znodeClipboard.value !== null,
+    destroys: true,
+    menu: 'node:edit',
+  },
+  duplicateNodes: {
+    live: true,
+    icon: CopyPlus,
+    treeKeys: ['Mod+D'],
+    when: canRenameOrDeleteTargetZnode,
+    menu: 'node:edit',
+  },
+  undoLastWrite: { live: true, icon: Undo2, treeKeys: ['Mod+Z'], destroys: true, menu: 'node:edit' },
   setAclBelow: {
     live: true,
     icon: KeyRound,

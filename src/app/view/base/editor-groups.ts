@@ -15,6 +15,7 @@ import {
   markTabDirty,
   openTab,
   removeFromTabHistory,
+  renameTab,
   type TabSet,
   type WorkbenchTab,
 } from './tab-set.ts';
@@ -151,6 +152,20 @@ export function moveTab(groups: EditorGroups, tab: TabRef, side: EditorSide): Ed
   if (!groups.left.has(tab.connectionId)) return groups;
   const leftId = side === 'left' ? tab.connectionId : (groups.leftId ?? tab.connectionId);
   return openInGroup({ ...groups, leftId }, tab, side, true);
+}
+
+/** Makes a tab show another znode, and replaces that znode's own tab. The tab stays in its group. */
+export function retargetTab(groups: EditorGroups, from: TabRef, to: TabRef): EditorGroups {
+  const find = (ref: TabRef) => listConnectionTabs(groups, ref.connectionId).find(({ path }) => path === ref.path);
+  const tab = find(from);
+  if (tab === undefined) return groups;
+  const isRight = findTabSide(groups, from) === 'right';
+  const freed = changeTab(groups, to, closeTab);
+  const moved =
+    isRight || from.connectionId === to.connectionId
+      ? changeTab(freed, from, (set, key) => renameTab(set, key, isRight ? toTabKey(to) : to.path))
+      : changeTab(changeTab(freed, from, closeTab), to, (set, key) => openTab(set, key, !tab.preview), 'left');
+  return changeTab(moved, to, (set, key) => markTabDirty(set, key, tab.dirty || find(to)?.dirty === true));
 }
 
 /** Moves the right group's tabs to the left tabs of their connections. The focused tab stays in front. */

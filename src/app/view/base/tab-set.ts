@@ -62,6 +62,13 @@ function pushHistory(set: TabSet, path: string): TabSet {
   return { ...set, history, at: history.length - 1 };
 }
 
+/** Gives a tab another path, which must have no tab. The tab keeps its position, also in the history. */
+export function renameTab(set: TabSet, from: string, to: string): TabSet {
+  const rename = (path: string): string => (path === from ? to : path);
+  const tabs = set.tabs.map((tab) => ({ ...tab, path: rename(tab.path) }));
+  return { ...set, tabs, active: set.active && rename(set.active), history: set.history.map(rename) };
+}
+
 /** Turns a preview tab into a permanent tab. */
 export function pinTab(set: TabSet, path: string): TabSet {
   return { ...set, tabs: set.tabs.map((tab) => (tab.path === path ? { ...tab, preview: false } : tab)) };

@@ -8,6 +8,8 @@ import type { AclReadResult } from '../../contract/nodes.ts';
 import type { Failure } from '../../contract/shapes.ts';
 import type { AclChangeMode } from '../../../core/model/acl-change.ts';
 import { equalAcls, type Acl } from '../../../core/model/acl.ts';
+import { rebasePath } from '../../../core/model/znode-path.ts';
+import type { TabRef } from '../base/editor-groups.ts';
 
 export type AclWriteOutcome = CommandResult<'acl.write'>;
 
@@ -30,6 +32,8 @@ export interface AclEditorState {
    * is unmounted.
    */
   readonly excludePaths: readonly string[];
+  /** Set while `base` still describes the znode before it was moved. */
+  readonly isMoved?: boolean;
   readonly busy: 'idle' | 'saving';
 }
 
@@ -49,6 +53,11 @@ export const INITIAL_ACL_EDITOR_STATE: AclEditorState = {
 export const getCurrentAclEntries = (doc: AclEditorState): readonly Acl[] => doc.draft ?? doc.base?.acl ?? [];
 
 export function applyAclReadResult(doc: AclEditorState, value: AclReadResult): AclEditorState {
+  if (doc.isMoved === true) {
+    // A moved znode has a new stat, so only its entries show whether another client has changed them.
+    const base = doc.base !== null && equalAcls(doc.base.acl, value.acl) ? value : doc.base;
+    return applyAclReadResult({ ...doc, base, isMoved: false }, value);
+  }
   const next: AclEditorState = { ...doc, failure: null, gone: false };
   // The entries that are about to be applied to a subtree are kept like a draft, even if they were not edited.
   const isUntouched = doc.draft === null && doc.subtreeMode === null;
@@ -63,6 +72,13 @@ export function applyAclReadFailure(doc: AclEditorState, failure: Failure): AclE
   // The session has lost access, so the ACL that was read earlier is certainly outdated.
   if (failure.code === 'NoAuth') return { ...doc, base: doc.draft === null ? null : doc.base, gone: false, failure };
   return failure.code === 'NoNode' && doc.base !== null ? { ...doc, gone: true, failure: null } : { ...doc, failure };
+}
+
+export function applyAclMove(doc: AclEditorState, from: TabRef, to: TabRef): AclEditorState | null {
+  const { base, draft, subtreeMode } = doc;
+  if (draft === null) return null;
+  const excludePaths = doc.excludePaths.map((path) => rebasePath(path, from.path, to.path));
+  return { ...INITIAL_ACL_EDITOR_STATE, base, draft, subtreeMode, excludePaths, isMoved: true };
 }
 
 export function applyAclEdit(doc: AclEditorState, acl: readonly Acl[]): AclEditorState {

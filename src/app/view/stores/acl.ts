@@ -13,6 +13,7 @@ import {
   applyAclReadFailure,
   applyAclWriteOutcome,
   applyAclEdit,
+  applyAclMove,
   revertAclEdit,
   getCurrentAclEntries,
   INITIAL_ACL_EDITOR_STATE,
@@ -87,8 +88,9 @@ export const useAclStore = defineStore('acl', () => {
     read: (params, signal) => getBackend().call('acl.read', params, { signal }),
     applyValue: applyAclReadResult,
     applyFailure: applyAclReadFailure,
+    applyMove: applyAclMove,
   });
-  const { doc, use, refresh, change } = aclDocs;
+  const { doc, use, refresh, change, moveDraft } = aclDocs;
   /**
    * A request to show the ACL tab of this znode. The znode's view switches to that tab, and then resets this value to
    * null.
@@ -129,6 +131,7 @@ export const useAclStore = defineStore('acl', () => {
     tabRequest,
     use,
     refresh,
+    moveDraft,
     edit,
     revert,
     save,

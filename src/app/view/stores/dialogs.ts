@@ -13,6 +13,7 @@ import type { ComponentWithProps } from '../base/bound-component.ts';
 import { toProfileDraft } from './profiles.ts';
 import { onConnectionClosed } from './connection-state.ts';
 import type { FilterPreview } from '../../../core/filter/preview.ts';
+import type { PasteStep } from '../base/paste-plan.ts';
 
 /** The text or regular expression that a search looked for in values. */
 export interface ZnodeDataSearchTerm {
@@ -87,6 +88,13 @@ export type DialogRequest =
       readonly filter?: string | undefined;
       /** A fully specified job. The dialog skips the form and shows only the preview. */
       readonly ready?: Exclude<TransferJobSpec, { kind: 'export' | 'compare' }> | undefined;
+    }
+  /** Previews the jobs of a paste in the `transfer` dialog. `connectionId` is their target. */
+  | {
+      readonly kind: 'paste';
+      readonly connectionId: string;
+      readonly steps: readonly PasteStep[];
+      readonly afterStart: (step: PasteStep, jobId: string) => void;
     }
   | {
       readonly kind: 'undo';

@@ -18,6 +18,8 @@ export interface EditorStateRules<State, Value> {
   readonly read: (params: TabRef & { readonly subscription: SubscriptionParam }, signal: AbortSignal) => Promise<Value>;
   readonly applyValue: (state: State, value: Value) => State;
   readonly applyFailure: (state: State, failure: Failure) => State;
+  /** Returns the state for the new location of a moved znode, or null if the state has no draft. */
+  readonly applyMove: (state: State, from: TabRef, to: TabRef) => State | null;
 }
 
 interface OpenEditor<State, Value> extends TabRef {
@@ -56,6 +58,16 @@ export class EditorStates<State, Value> {
   /** Reads an open znode again. The result never replaces a draft. */
   readonly refresh = async (connectionId: string, path: string): Promise<void> =>
     this.subscriptionOf(connectionId, path)?.refresh();
+
+  /** Gives the draft of a moved znode to its new location. */
+  readonly moveDraft = (from: TabRef, to: TabRef): void => {
+    const before = this.doc(from.connectionId, from.path);
+    const moved = before === null ? null : this.#rules.applyMove(before, from, to);
+    if (moved === null) return;
+    const { state, subscription } = this.ensure(to.connectionId, to.path);
+    state.value = moved;
+    void subscription.refresh();
+  };
 
   /** Opens a znode until the current effect scope ends, and follows the server while `isShown` returns true. */
   readonly use = (connectionId: string, path: string, isShown: () => boolean): ZnodeSubscription<Value> => {

@@ -33,6 +33,8 @@ export interface NodeEditorState {
   readonly failure: Failure | null;
   /** The error of the last save. Reads do not clear it while the edit is unsaved. */
   readonly saveFailure: Failure | null;
+  /** Set while `base` still describes the znode before it was moved. */
+  readonly isMoved?: boolean;
   readonly busy: 'idle' | 'saving';
   /** The number of times that a read has replaced the displayed data. Views watch this to highlight the update. */
   readonly refreshes: number;
@@ -82,6 +84,11 @@ const isSameWrite = (a: Stat, b: Stat): boolean => a.mzxid === b.mzxid && a.czxi
 
 /** Applies the result of a read. An unsaved edit is kept, and a newer server value is recorded in `theirs`. */
 export function applyZnodeReadResult(doc: NodeEditorState, value: NodeReadResult): NodeEditorState {
+  if (doc.isMoved === true) {
+    // A moved znode has a new stat, so only its data shows whether another client has changed it.
+    const base = doc.base !== null && isSameNodeData(doc.base.data, value.data) ? value : doc.base;
+    return applyZnodeReadResult({ ...doc, base, isMoved: false }, value);
+  }
   const next: NodeEditorState = { ...doc, failure: null, gone: false };
   if (doc.base === null) return resetToValue(next, value);
   // The server updates quota statistics without a transaction, so equal stats do not prove equal data.

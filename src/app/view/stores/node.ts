@@ -26,8 +26,10 @@ export const useNodeStore = defineStore('node', () => {
       getBackend().call('node.read', { ...params, newest: syncRequests.delete(toTabKey(params)) }, { signal }),
     applyValue: applyZnodeReadResult,
     applyFailure: applyNodeReadFailure,
+    applyMove: ({ base, draft }, _from, to) =>
+      draft && { ...createNodeEditorState(to.connectionId, to.path), base, draft, isMoved: true },
   });
-  const { doc, use, subscriptionOf, refresh } = nodes;
+  const { doc, use, subscriptionOf, refresh, moveDraft } = nodes;
 
   const isNodeDirty = (connectionId: string, path: string): boolean => doc(connectionId, path)?.draft != null;
 
@@ -40,5 +42,14 @@ export const useNodeStore = defineStore('node', () => {
     return subscription.failure.value === null && value?.newest === true ? value : null;
   }
 
-  return { doc, use, subscriptionOf, refresh, isNodeDirty, readNewest, ...createNodeEditorWriteActions(nodes) };
+  return {
+    doc,
+    use,
+    subscriptionOf,
+    refresh,
+    moveDraft,
+    isNodeDirty,
+    readNewest,
+    ...createNodeEditorWriteActions(nodes),
+  };
 });

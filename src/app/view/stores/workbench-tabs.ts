@@ -13,6 +13,7 @@ import {
   listConnectionTabs,
   moveTab,
   openInGroups,
+  retargetTab,
   type EditorGroups,
   type EditorSide,
   type TabRef,
@@ -84,6 +85,7 @@ export function createGroupActions(groups: Ref<EditorGroups>) {
     /** Opens a znode or view in the group that does not have the focus, and splits the editor area if necessary. */
     openBeside: (connectionId: string, path: string) =>
       rearrange((before) => moveTab(before, { connectionId, path }, getOtherSide(before.focus))),
+    retargetTab: (from: TabRef, to: TabRef) => rearrange((before) => retargetTab(before, from, to)),
     joinGroups: () => rearrange(joinGroups),
     closeGroup: (side: EditorSide) => rearrange((before) => closeGroup(before, side)),
     /** Closes a group's tabs, except those with unsaved edits. */

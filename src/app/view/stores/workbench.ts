@@ -182,6 +182,7 @@ export const useWorkbenchStore = defineStore('workbench', () => {
     ),
     getWorkspace,
     ensureWorkspace,
+    ensureWorkspace,
     showOnRight,
     /** Shows a view in the bottom panel. */
     showPanel: (connectionId: string, panel: ViewName) => update(connectionId, { panelOpen: true, panel }),

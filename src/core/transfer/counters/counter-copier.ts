@@ -19,6 +19,8 @@ import { CounterTally } from './counter-tally.ts';
 
 const MAX_CONCURRENCY = 4;
 const MAX_REMEMBERED_PATHS = 100_000;
+/** ClickHouse numbers its inserts below `block_numbers`. Those parents are usually empty, so only the path shows it. */
+const CLICKHOUSE_PATH = /\/(clickhouse|block_numbers)(\/|$)/;
 
 /** Whether the stats of a subtree reveal its sequence counters. Call `run.prepare` first for a live subtree. */
 export const revealsCounters = (run: TransferJobRun, side: SubtreeRef): boolean =>
@@ -110,9 +112,11 @@ export class SequenceCounterCopier {
     else this.#record(pair, pair.target);
   }
 
-  #record({ path, source }: CounterPair, target: number | null): void {
-    if (target === null || !this.#isKnown) this.#run.counters.addUnknown();
-    else this.#run.counters.compare({ path: toAbsolutePath(this.#to.path, path), source, target });
+  #record({ path: relative, source, hasSequentialChild }: CounterPair, target: number | null): void {
+    if (target === null || !this.#isKnown) return this.#run.counters.addUnknown();
+    const path = toAbsolutePath(this.#to.path, relative);
+    const usage = CLICKHOUSE_PATH.test(path) ? 'clickhouse' : hasSequentialChild && 'sequential';
+    this.#run.counters.compare({ path, source, target }, usage);
   }
 
   /** Advances a counter, and counts each step as a processed znode at the relative path `shownPath`. */

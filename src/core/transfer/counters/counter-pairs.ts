@@ -33,6 +33,8 @@ export interface CounterPair {
   target: number | null;
   /** The number of source children that a copy includes. */
   children: number;
+  /** Whether a source child has a sequence number. Ephemeral children count too. */
+  hasSequentialChild?: true;
 }
 
 export class CounterPairTracker {
@@ -63,12 +65,14 @@ export class CounterPairTracker {
   }
 
   #add({ path, a, b }: ZnodeEntryPair): void {
-    if (a === null || isSkippedEntry(a) || a.kind === 'ephemeral' || a.write?.action === 'create') return;
     const parent = this.#open.at(-1);
-    if (parent?.path === getRelativeParent(path)) {
+    const isChild = parent?.path === getRelativeParent(path);
+    const sequence = parseSequenceNumber(path);
+    if (isChild && a !== null && sequence !== null) parent.hasSequentialChild = true;
+    if (a === null || isSkippedEntry(a) || a.kind === 'ephemeral' || a.write?.action === 'create') return;
+    if (isChild) {
       parent.children++;
       if (b === null && this.#predictsCreates && parent.target !== null) parent.target++;
-      const sequence = parseSequenceNumber(path);
       if (sequence !== null && !parent.isSourceExact) parent.source = Math.max(parent.source, sequence + 1);
     }
     if ((a.implied === true && a.stat !== null) || (a.write?.action === 'update' && b !== null)) return;

@@ -27,10 +27,12 @@ export class CounterTally {
   }
 
   /** Records a pair of counters, unless they are equal. */
-  compare(difference: CounterDifference): void {
+  compare(difference: CounterDifference, usage?: CounterSummary['usage']): void {
     if (difference.source === difference.target) return;
     const group = difference.target < difference.source ? 'behind' : 'ahead';
     this.#summary = { ...this.#summary, [group]: addToGroup(this.#summary[group], difference) };
+    if (group === 'behind' && usage !== undefined && this.#summary.usage !== 'clickhouse')
+      this.#summary = { ...this.#summary, usage };
   }
 
   addUnknown(): void {

@@ -5,10 +5,10 @@
 
 import { jobMessages } from '../../messages/jobs.ts';
 import { UsageError } from '../../model/errors.ts';
-import type { LiveSubtreeRef, JobSpec } from '../api.ts';
+import type { JobSpec, SelectedTransferZnode } from '../api.ts';
 import type { JobCheckpoint } from '../job-log.ts';
 import { toAbsolutePath } from '../relative-path.ts';
-import { openSubtreeForReading } from '../read-subtree.ts';
+import { createSelectionWalkFilter, filterSelectedEntries, openSubtreeForReading } from '../read-subtree.ts';
 import { throwIfRootPath, throwIfSystemPath } from '../path-guards.ts';
 import type { TransferJobRun } from '../run.ts';
 import { isSkippedEntry, type ZnodeRecordOrSkippedEntry } from '../source.ts';
@@ -22,17 +22,21 @@ import { ZnodePairComparator } from './compare.ts';
 import { adaptEntriesToTargetStorage, copySubtree, validateWriteTarget } from './write.ts';
 import { estimateUndoBytes } from '../../model/undo-size.ts';
 
-export async function runMoveJob(
-  run: TransferJobRun,
-  spec: Extract<JobSpec, { kind: 'move' }>,
-  from: JobCheckpoint | null,
-): Promise<void> {
-  throwIfRootPath(spec.from.path, 'moved');
-  await validateWriteTarget(run, spec.from, spec.to, true);
-  throwIfSystemPath(await run.prepare(spec.from), spec.from.path);
+type MoveSpec = Extract<JobSpec, { kind: 'move' }>;
+
+const toSelection = ({ children }: MoveSpec): SelectedTransferZnode[] | null =>
+  children?.map((path) => ({ path, below: true })) ?? null;
+
+export async function runMoveJob(run: TransferJobRun, spec: MoveSpec, from: JobCheckpoint | null): Promise<void> {
+  const only = toSelection(spec);
+  const roots = (spec.children ?? ['']).map((name) => toAbsolutePath(spec.from.path, name));
+  for (const root of roots) throwIfRootPath(root, 'moved');
+  await validateWriteTarget(run, spec.from, spec.to, true, only);
+  const client = await run.prepare(spec.from);
+  for (const root of roots) throwIfSystemPath(client, root);
   const phase = from?.phase ?? 'running';
   if (phase !== 'verifying' && phase !== 'removing') {
-    const { missing, counterFailures } = await copySubtree(run, { ...spec, removeExtra: false, only: null }, from);
+    const { missing, counterFailures } = await copySubtree(run, { ...spec, removeExtra: false, only }, from);
     if (run.options.dryRun && missing.nodes > 0) throw createMoveIncompleteError(missing, spec.from.path, true);
     if (counterFailures > 0)
       throw new UsageError('CountersNotKept', jobMessages.countersNotKept({ n: counterFailures }));
@@ -45,14 +49,14 @@ export async function runMoveJob(
   if (phase !== 'removing') {
     run.begin('verifying', run.meter.nodes);
     run.checkpoint(null, [], null);
-    await verifyCopy(run, spec.from, spec.to);
+    await verifyCopy(run, spec);
     // A server that was cut off from its ensemble can pass the first check, and a znode always equals itself.
-    await validateWriteTarget(run, spec.from, spec.to, true);
+    await validateWriteTarget(run, spec.from, spec.to, true, only);
   }
   const at = phase === 'removing' ? from : null;
   run.begin('removing', run.meter.nodes, at?.nodes ?? 0);
   if (at === null) run.checkpoint(null, [], null);
-  const pairs = pairWithTarget(run, spec.from, spec.to, at?.at ?? null);
+  const pairs = pairWithTarget(run, spec, at?.at ?? null);
   await executeWritePlan(run, swapSides(await pairs), {
     target: spec.from,
     strategy: createRemovalStrategy(run),
@@ -64,20 +68,22 @@ export async function runMoveJob(
 
 async function pairWithTarget(
   run: TransferJobRun,
-  from: LiveSubtreeRef,
-  to: LiveSubtreeRef,
+  spec: MoveSpec,
   after: string | null,
 ): Promise<AsyncIterable<readonly ZnodeEntryPair[]>> {
   const { acl } = run.options;
+  const { from, to } = spec;
+  const only = toSelection(spec);
   // Undo needs the ACL of each deleted znode, so read ACLs even if they are not copied.
   const { source } = await openSubtreeForReading(run, from, {
     data: true,
     acl: acl || run.deps.before !== null,
     ephemerals: true,
     needsRoot: after === null && run.phase === 'verifying',
+    within: createSelectionWalkFilter(only),
   });
   return new DestinationZnodeLookup(run.endpoint(to), to.path, { acl, data: true }).pairs(
-    adaptEntriesToTargetStorage(run, to, source.read(after)),
+    adaptEntriesToTargetStorage(run, to, filterSelectedEntries(source.read(after), only)),
   );
 }
 
@@ -86,11 +92,11 @@ async function pairWithTarget(
  *
  * @throws UsageError MoveIncomplete if a znode that should have been copied is missing or different at the target.
  */
-async function verifyCopy(run: TransferJobRun, from: LiveSubtreeRef, to: LiveSubtreeRef): Promise<void> {
+async function verifyCopy(run: TransferJobRun, spec: MoveSpec): Promise<void> {
   const { acl } = run.options;
   const comparer = new ZnodePairComparator(false, acl, false);
   const missing: UncopiedNodeSummary = { nodes: 0, first: null };
-  for await (const pairs of await pairWithTarget(run, from, to, null)) {
+  for await (const pairs of await pairWithTarget(run, spec, null)) {
     for (const pair of pairs) {
       await run.step();
       run.count(pair.path, 0);
@@ -101,7 +107,7 @@ async function verifyCopy(run: TransferJobRun, from: LiveSubtreeRef, to: LiveSub
   }
   if (missing.nodes === 0) return;
   resetCheckpointToCopy(run);
-  throw createMoveIncompleteError(missing, from.path, false);
+  throw createMoveIncompleteError(missing, spec.from.path, false);
 }
 
 function createMoveIncompleteError({ nodes, first }: UncopiedNodeSummary, root: string, isDryRun: boolean): UsageError {

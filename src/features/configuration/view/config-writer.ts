@@ -5,7 +5,7 @@ import type { ConfigSubscription } from './config-subtree.ts';
 import type { BulkWriteOutcome } from '../../bulk-edit/contract.ts';
 import { flushPendingEdits } from '../../../app/view/base/pending-edits.ts';
 import { getBackend, toUiFailure } from '../../../app/view/stores/backend.ts';
-import { getTableConnectionId, type ConfigViewStateRegistry } from './configuration-state.ts';
+import { getTableConnectionId, toConfigTableId, type ConfigViewStateRegistry } from './configuration-state.ts';
 import {
   markConfigConflicts,
   reconcileConfigEdits,
@@ -16,10 +16,15 @@ import {
   type PendingConfigEdit,
   type ConfigZnodeDataAndStat,
 } from './config-edits.ts';
+import { rebasePath } from '../../../core/model/znode-path.ts';
+import type { TabRef } from '../../../app/view/base/editor-groups.ts';
+import { isSameNodeData } from '../../../app/view/stores/node-doc.ts';
 
 const MAX_CONCURRENT_READS = 8;
 
 export interface ConfigWriter {
+  /** Gives the edits of a moved subtree to the table at its new location. */
+  readonly moveEdits: (from: TabRef, to: TabRef) => Promise<void>;
   /** Records an edit. A new edit is based on `shown`, the znode state that the user saw. */
   readonly edit: (tableId: string, path: string, shown: ConfigZnodeDataAndStat, data: ConfigZnodeBytes) => void;
   readonly markConflicts: (tableId: string, report: Pick<ConfigEntriesReport, 'settings' | 'more'>) => void;
@@ -66,6 +71,7 @@ export function createConfigWriter(state: ConfigViewStateRegistry): ConfigWriter
 
   return {
     checkConflicts,
+    moveEdits: (from, to) => moveEdits(state, from, to),
     discardEdits: (tableId, paths) => update(tableId, { edits: removeConfigEdits(of(tableId).edits, paths) }),
     keepMine: (tableId, path) => update(tableId, { edits: resolveConflictByKeepingUserEdit(of(tableId).edits, path) }),
     edit: (tableId, path, shown, data) =>
@@ -90,6 +96,23 @@ export function createConfigWriter(state: ConfigViewStateRegistry): ConfigWriter
       return removeWrittenEdits(state, tableId, edits, outcome);
     },
   };
+}
+
+async function moveEdits({ of, update }: ConfigViewStateRegistry, from: TabRef, to: TabRef): Promise<void> {
+  const tableId = toConfigTableId(to.connectionId, to.path);
+  const moved = [...of(toConfigTableId(from.connectionId, from.path)).edits.values()].map((edit) => ({
+    ...edit,
+    path: rebasePath(edit.path, from.path, to.path),
+  }));
+  if (moved.length > 0) update(tableId, { edits: new Map(moved.map((edit) => [edit.path, edit])) });
+  for (const { path } of moved) {
+    const current = await readCurrentValue(tableId, path).catch(() => null);
+    const { edits } = of(tableId);
+    const edit = edits.get(path);
+    // A moved znode has a new stat, so only its data shows whether another client has changed it.
+    if (current !== null && edit !== undefined && isSameNodeData(edit.before.data, current.data))
+      update(tableId, { edits: addConfigEdit(removeConfigEdits(edits, [path]), path, current, edit.data) });
+  }
 }
 
 function send(tableId: string, edits: readonly PendingConfigEdit[]): Promise<BulkWriteOutcome> {

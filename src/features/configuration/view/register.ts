@@ -6,6 +6,7 @@ import { hasCommandTargetZnode } from '../../../app/view/base/app-commands.ts';
 import { registerNodeCommand } from '../../../app/view/base/commands.ts';
 import { registerView } from '../../../app/view/base/views.ts';
 import { childrenModeExtensions, znodeWatchTabSlot } from '../../../app/view/components/node/extensions.ts';
+import { draftMovers } from '../../../app/view/stores/moved-tabs.ts';
 import { unsavedDescendantProviders } from '../../../app/view/stores/unsaved.ts';
 import { useWorkbenchStore } from '../../../app/view/stores/workbench.ts';
 import { toConfigTableId } from './configuration-state.ts';
@@ -30,6 +31,7 @@ const listEditedPaths = (connectionId: string, root: string): string[] => [
   ...useConfigurationStore().of(toConfigTableId(connectionId, root)).edits.keys(),
 ];
 unsavedDescendantProviders.add(listEditedPaths);
+draftMovers.add((from, to) => void useConfigurationStore().moveEdits(from, to));
 
 childrenModeExtensions.add({
   id: KEY_VALUE_MODE,

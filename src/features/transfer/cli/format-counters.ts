@@ -46,13 +46,14 @@ export function listCounterWarnings(
   const { behind, ahead, unknown } = counters;
   const describe = (group: CounterDifferenceGroup, relation: string): string =>
     `the sequence counter of ${formatNodeCount(group.count)} is ${relation} in the target than in the source: ${formatExamples(group, ['source', 'target'])}.`;
+  const risk = counters.usage === 'clickhouse' ? ', which can make ClickHouse lose data' : '';
   const advice =
     task.keepCounters === true
       ? 'The counters of empty containers and of failed znodes are not advanced.'
       : 'Use --keep-counters to copy the counters.';
   return [
     behind.count > 0 &&
-      `${describe(behind, 'lower')} This matters only if an application creates sequential znodes there. Their numbers would repeat, which can make applications such as ClickHouse lose data. ${advice}`,
+      `${describe(behind, 'lower')} This matters only if an application creates sequential znodes there. Their numbers would repeat${risk}. ${advice}`,
     ahead.count > 0 &&
       `${describe(ahead, 'higher')} A counter cannot be lowered, so new sequential znodes will skip numbers.`,
     unknown > 0 &&

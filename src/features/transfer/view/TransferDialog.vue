@@ -47,11 +47,13 @@ const {
   filter = '',
   ready = null,
   comparison = undefined,
+  to = undefined,
+  description = undefined,
 } = defineProps<{
   kind: TransferDialogJobKind;
   connectionId: string;
   path: string;
-  /** Limits an export or a copy to these znodes. The paths are relative to `path`. */
+  /** Limits an export, a copy or a move to these znodes. The paths are relative to `path`. */
   only?: readonly string[] | undefined;
   /**
    * Whether the paths in `only` are search results. If so, the descendants of those znodes are left out by default. The
@@ -64,8 +66,12 @@ const {
   ready?: WriteJobSpec | null | undefined;
   /** Set if `ready` copies differences. `extraCount` selected znodes exist only in the target. */
   comparison?: { readonly targetName: string; readonly extraCount: number } | undefined;
+  /** The target of a copy or move. If it is given, the preview starts immediately, and Back leads to the form. */
+  to?: { readonly connectionId: string; readonly path: string } | undefined;
+  /** A line below the title. */
+  description?: string | undefined;
 }>();
-const emit = defineEmits<{ close: [] }>();
+const emit = defineEmits<{ close: []; started: [jobId: string] }>();
 const { t, count } = useText();
 const transfers = useJobsStore();
 const connections = useConnectionsStore();
@@ -73,7 +79,10 @@ const showJobResult = useJobOutcomeReporter();
 
 const otherEndpoint = useDefaultTransferDestination({ kind, connectionId, path, many: only !== undefined });
 const form = ref<TransferForm>(
-  createTransferForm({ otherId: otherEndpoint.id, otherPath: otherEndpoint.getDefaultPath(otherEndpoint.id) }),
+  createTransferForm({
+    otherId: to?.connectionId ?? otherEndpoint.id,
+    otherPath: to?.path ?? otherEndpoint.getDefaultPath(otherEndpoint.id),
+  }),
 );
 watch(
   () => form.value.otherId,
@@ -115,15 +124,21 @@ const changeCount = computed(() =>
 );
 /** A copy that changes no znode still has work to do if it advances counters. */
 const hasWork = computed(() => changeCount.value + (preview.value?.counters?.advanced ?? 0) > 0);
-const targetName = computed(() => (writeSpec.value === null ? '' : getZnodeName(writeSpec.value.path) || '/'));
-const target = computed(() => connections.byId.get(writeSpec.value?.connectionId ?? ''));
-const production = computed(() => target.value?.environment === 'production');
+/** The subtrees that the job changes. A move also changes its source. */
+const changedSides = computed(() => {
+  const job = writeSpec.value;
+  const sides = job === null ? [] : job.kind === 'move' ? [job, job.from] : [job];
+  return sides.map((side) => ({ path: side.path, connection: connections.byId.get(side.connectionId) }));
+});
+const production = computed(() => changedSides.value.find((side) => side.connection?.environment === 'production'));
+const blockedSide = computed(() => changedSides.value.find((side) => side.connection?.readOnly !== false));
+const nameToType = computed(() => getZnodeName(production.value?.path ?? '/') || '/');
 const canWrite = computed(
   () =>
     preview.value?.state === 'done' &&
     hasWork.value &&
-    (!production.value || matchesTypedConfirmation(typedName.value, targetName.value)) &&
-    target.value?.readOnly === false,
+    (!production.value || matchesTypedConfirmation(typedName.value, nameToType.value)) &&
+    blockedSide.value === undefined,
 );
 /** The label of the submit button. It counts deleted znodes separately, unless deleting is the job's purpose. */
 const submitLabel = computed(() => {
@@ -216,6 +231,7 @@ async function write(): Promise<void> {
       parseJobRateLimit(form.value.rate),
     );
     if (ready === null && kind !== 'deleteMatches') otherEndpoint.remember(writeSpec.value);
+    emit('started', job.jobId);
     await showJobResult(job);
     emit('close');
   });
@@ -236,6 +252,7 @@ const open = computed({ get: () => true, set: (next) => next || emit('close') })
 onBeforeUnmount(discardPreview);
 
 if (ready !== null) void attempt(startPreview);
+else if (to !== undefined) void submitForm();
 if (kind === 'export') {
   transfers.suggestFile(connectionId, path).then(
     (file) => {
@@ -247,7 +264,13 @@ if (kind === 'export') {
 </script>
 
 <template>
-  <Dialog v-model:open="open" persistent :title="title" :width="writeSpec === null ? 620 : 860">
+  <Dialog
+    v-model:open="open"
+    persistent
+    :title="title"
+    :description="description"
+    :width="writeSpec === null ? 620 : 860"
+  >
     <JobRoute v-if="preview" class="route" :job="preview" />
     <p v-else-if="kind !== 'import'" class="route source">
       <ConnectionBadge :connection-id="connectionId" /><span class="mono selectable">{{ escapeForDisplay(path) }}</span>
@@ -304,7 +327,9 @@ if (kind === 'export') {
         v-if="writeSpec !== null && production && hasWork && preview?.state === 'done'"
         v-model="typedName"
         mono
-        :label="t('common.typeName', { name: escapeForDisplay(targetName), connection: target?.name ?? '' })"
+        :label="
+          t('common.typeName', { name: escapeForDisplay(nameToType), connection: production.connection?.name ?? '' })
+        "
         @keydown.enter="write"
       />
     </template>
@@ -312,7 +337,10 @@ if (kind === 'export') {
       <Button v-if="writeSpec !== null && ready === null" class="aside" @click="backToForm">{{
         t('transfer.preview.back')
       }}</Button>
-      <AllowWritesButton v-if="preview && target" :connection-id="target.connectionId" />
+      <AllowWritesButton
+        v-if="preview && blockedSide?.connection"
+        :connection-id="blockedSide.connection.connectionId"
+      />
       <Button @click="emit('close')">{{ t('common.cancel') }}</Button>
       <Button
         v-if="writeSpec === null"

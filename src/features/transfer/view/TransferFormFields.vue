@@ -188,7 +188,7 @@ async function loadFileInfo(file: string): Promise<void> {
       v-model:path="form.otherPath"
       :writing="isWriteJob"
     />
-    <p v-if="many && kind === 'copy'" class="info">{{ t('transfer.form.manyBelow') }}</p>
+    <p v-if="many && isWriteJob" class="info">{{ t('transfer.form.manyBelow') }}</p>
     <div v-if="suggestedPaths.length > 0" class="suggestions">
       <Button
         v-for="suggestedPath in suggestedPaths"

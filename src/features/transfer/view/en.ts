@@ -13,6 +13,7 @@ export const transferMessages = {
   },
   /** Replaces the znode name in a dialog title when several znodes are selected. */
   selectedNodes: '{n} selected znode | {n} selected znodes',
+  step: 'Step {at} of {total}',
   form: {
     format: 'Format',
     exportFormats: { zooscope: 'JSON Lines (full)', zkui: 'zkui text' },

@@ -15,6 +15,7 @@ import {
   type SelectedZnodes,
 } from '../../../app/view/components/node/use-bulk-node-commands.ts';
 import { registerDialog, useDialogsStore } from '../../../app/view/stores/dialogs.ts';
+import PasteDialog from './PasteDialog.vue';
 import RetryWithPolicyButtons from './RetryWithPolicyButtons.vue';
 import type { TransferDialogJobKind } from './transfer-form.ts';
 import TransferDialog from './TransferDialog.vue';
@@ -35,6 +36,8 @@ jobConflictActionsSlot.add(RetryWithPolicyButtons);
 registerDialog('transfer', ({ what, connectionId, path, only, exact, filter, ready }) =>
   bindComponentProps(TransferDialog, { kind: what, connectionId, path, only, exact, filter, ready }),
 );
+
+registerDialog('paste', ({ steps, afterStart }) => bindComponentProps(PasteDialog, { steps, afterStart }));
 
 registerDialog('copyDifferences', ({ spec, targetName, extraCount }) =>
   bindComponentProps(TransferDialog, {

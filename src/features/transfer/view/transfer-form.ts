@@ -177,7 +177,7 @@ export function matchFileExtensionToFormat(file: string, format: TransferForm['f
  * Converts the form to a job specification. Returns null if a field is missing or invalid, or if the source and the
  * target are the same.
  *
- * @param choices The selected znodes of an export or a copy, or null for all.
+ * @param choices The selected znodes, or null for all. A move accepts only children of `path`.
  */
 export function buildTransferJobSpec(
   kind: Exclude<TransferDialogJobKind, 'deleteMatches'>,
@@ -217,8 +217,10 @@ export function buildTransferJobSpec(
     }
     case 'copy':
       return isOtherValid ? { kind: 'write', from: live, ...write, removeExtra, only: choices } : null;
-    case 'move':
-      return isOtherValid ? { kind: 'move', from: live, ...write } : null;
+    case 'move': {
+      const selection = choices === null ? {} : { children: choices.map((choice) => choice.path) };
+      return isOtherValid ? { kind: 'move', from: live, ...write, ...selection } : null;
+    }
     case 'compare': {
       if (form.against === 'file')
         return file === '' ? null : { kind: 'compare', a: live, b: { kind: 'file', file, below: '' }, acl, ephemerals };

@@ -16,6 +16,7 @@ export const transferMessages: TranslationOf<typeof en.transferMessages> = {
   },
   /** Replaces the znode name in a dialog title when several znodes are selected. */
   selectedNodes: '已选的 {n} 个节点',
+  step: '第 {at} 步，共 {total} 步',
   form: {
     format: '格式',
     exportFormats: { zooscope: 'JSON Lines（完整）', zkui: 'zkui 文本' },

@@ -9,7 +9,7 @@ import { consoleCommandFormatters } from '../../../../core/model/console-equival
  */
 export function jobToConsoleCommand(spec: AnyTransferJobSpec): string | null {
   if (spec.kind === 'undo' || ('only' in spec && spec.only != null)) return null;
-  if (spec.kind === 'deleteMatches') return null;
+  if (spec.kind === 'deleteMatches' || (spec.kind === 'move' && spec.children !== undefined)) return null;
   if (('keepCounters' in spec && spec.keepCounters === true) || ('counters' in spec && spec.counters === true))
     return null;
   if (spec.kind === 'delete') return spec.ephemerals ? consoleCommandFormatters.on('deleteall', [spec.path]) : null;

@@ -23,7 +23,7 @@ function describe(key: 'behind' | 'notAdvanced' | 'ahead' | 'differ', group: Cou
 const notes = computed(() => {
   const { counters, work, dryRun } = job;
   if (counters === undefined) return [];
-  const { behind, ahead, unknown, advanced, steps } = counters;
+  const { behind, ahead, unknown, advanced, steps, usage } = counters;
   const unknownText = unknown > 0 && count('jobs.counters.unknown', unknown);
   const all = { count: behind.count + ahead.count, examples: [...behind.examples, ...ahead.examples] };
   const keepsCounters = 'keepCounters' in work && work.keepCounters === true;
@@ -35,7 +35,11 @@ const notes = computed(() => {
           { isWarning: true, text: unknownText },
         ]
       : [
-          { isWarning: true, text: describe(keepsCounters ? 'notAdvanced' : 'behind', behind) },
+          {
+            isWarning: keepsCounters || usage !== undefined,
+            text: describe(keepsCounters ? 'notAdvanced' : 'behind', behind),
+          },
+          { isWarning: true, text: usage === 'clickhouse' && t('jobs.counters.clickhouse') },
           { isWarning: true, text: unknownText },
           { isWarning: false, text: describe('ahead', ahead) },
           {

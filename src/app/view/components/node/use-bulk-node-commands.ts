@@ -17,10 +17,15 @@ import { useDialogsStore, type ZnodesSelectedFromSearch } from '../../stores/dia
 import type { MenuAction } from '../base/menu-item.ts';
 import { useCopyToClipboard } from '../base/use-copy-to-clipboard.ts';
 import { getNodeCommandMenuLabel } from './use-node-commands.ts';
+import { useCommandsStore } from '../../stores/commands.ts';
+import { usePasteStore } from '../../stores/paste.ts';
+import { CLIPBOARD_COMMANDS } from './node-menu-layout.ts';
 
 export interface SelectedZnodes {
   readonly connectionId: string;
   readonly paths: readonly string[];
+  /** Whether the znodes are selected in the tree rather than in a table. */
+  readonly inTree?: boolean;
   /** Whether the connection is read-only. */
   readonly readOnly: boolean;
   /** Whether the znodes can be written at all. This is false if they come from an opened file instead of a server. */
@@ -48,18 +53,31 @@ export function registerSelectionCommand(
   run: (selection: SelectedZnodes) => void,
 ): void {
   nodeSelectionActions.add((selection) => {
-    const { connectionId, paths, readOnly, supportsWrites } = selection;
+    const { connectionId, paths, readOnly, supportsWrites, inTree = false } = selection;
+    if (!inTree && CLIPBOARD_COMMANDS.includes(id)) return undefined;
     if (!supportsWrites && !isCommandAvailableOffline(id, useConnectionsStore().byId.get(connectionId)?.source?.format))
       return undefined;
-    const { icon, danger } = getCommandDefinition(id) ?? {};
+    const { icon, danger, treeKeys } = getCommandDefinition(id) ?? {};
     const label = useText().any(`tree.many.${id}`) ?? getNodeCommandMenuLabel(id);
     // Disable the command if the root is selected, because it would affect the whole tree.
     const disabled =
       !canRunCommand(id, { path: paths[0] ?? null, readOnly }) || (id !== 'copyPath' && paths.includes('/'));
-    return { id, icon, danger, label, disabled, run: () => run(selection) };
+    const keys = inTree && treeKeys ? useCommandsStore().getShortcutLabel(id) : undefined;
+    return { id, icon, danger, label, keys, disabled, run: () => run(selection) };
   }, order);
 }
 
+registerSelectionCommand('cutNodes', 1, ({ connectionId, paths }) =>
+  usePasteStore().setClipboard('move', connectionId, paths),
+);
+registerSelectionCommand('copyNodes', 2, ({ connectionId, paths }) =>
+  usePasteStore().setClipboard('copy', connectionId, paths),
+);
+registerSelectionCommand(
+  'duplicateNodes',
+  3,
+  ({ connectionId, paths }) => void usePasteStore().duplicate(connectionId, paths),
+);
 registerSelectionCommand('copyPath', 30, ({ paths }) => void useCopyToClipboard()(paths.join('\n')));
 registerSelectionCommand('deleteNode', 60, ({ connectionId, paths, found }) =>
   useDialogsStore().open({ kind: 'deleteNode', connectionId, found: found?.(), ...groupUnderCommonParent(paths) }),
@@ -69,7 +87,7 @@ registerSelectionCommand('deleteNode', 60, ({ connectionId, paths, found }) =>
  * Returns a function that builds the menu actions for selected znodes of one connection. Pass `found` if the znodes are
  * search results.
  */
-export function useBulkNodeCommands(): (
+export function useBulkNodeCommands({ inTree = false } = {}): (
   connectionId: string,
   paths: readonly string[],
   readOnly: boolean,
@@ -78,7 +96,7 @@ export function useBulkNodeCommands(): (
   const connections = useConnectionsStore();
   return (connectionId, paths, readOnly, found) => {
     const supportsWrites = getSourceCapabilities(connections.byId.get(connectionId)).write;
-    const selection = { connectionId, paths, readOnly, supportsWrites, found };
+    const selection = { connectionId, paths, readOnly, supportsWrites, found, inTree };
     return nodeSelectionActions.items.flatMap((createAction) => createAction(selection) ?? []);
   };
 }

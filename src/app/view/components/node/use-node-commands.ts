@@ -18,6 +18,8 @@ import { useTreeStore } from '../../stores/tree.ts';
 import { useWorkbenchStore } from '../../stores/workbench.ts';
 import { useCopyToClipboard } from '../base/use-copy-to-clipboard.ts';
 import { useStartWatch } from '../watches/use-start-watch.ts';
+import { usePasteStore } from '../../stores/paste.ts';
+import { useUndoLastWrite } from '../history/use-undo-last-write.ts';
 
 interface NodeRef {
   readonly connectionId: string;
@@ -41,6 +43,8 @@ function useNodeCommandHandlers(): Readonly<Record<BuiltInNodeCommandId, (node: 
   const workbench = useWorkbenchStore();
   const nodes = useNodeStore();
   const acls = useAclStore();
+  const paste = usePasteStore();
+  const undoLastWrite = useUndoLastWrite();
 
   async function readNewest(connectionId: string, path: string): Promise<void> {
     workbench.openNode(connectionId, path);
@@ -63,6 +67,11 @@ function useNodeCommandHandlers(): Readonly<Record<BuiltInNodeCommandId, (node: 
     renameNode: (node) => dialogs.open({ kind: 'renameNode', ...node }),
     watchNode: ({ connectionId, path }) => void startWatch(connectionId, path),
     deleteNode: (node) => dialogs.open({ kind: 'deleteNode', ...node }),
+    cutNodes: ({ connectionId, path }) => paste.setClipboard('move', connectionId, [path]),
+    copyNodes: ({ connectionId, path }) => paste.setClipboard('copy', connectionId, [path]),
+    pasteNodes: (node) => void paste.paste(node),
+    duplicateNodes: ({ connectionId, path }) => void paste.duplicate(connectionId, [path]),
+    undoLastWrite: ({ connectionId }) => void undoLastWrite(connectionId),
     setAclBelow: ({ connectionId, path }) => {
       workbench.openNode(connectionId, path, true);
       acls.showSubtreeEditor(connectionId, path);

@@ -17,7 +17,7 @@ import { useTreeStore } from '../../stores/tree.ts';
 import { useWorkbenchStore } from '../../stores/workbench.ts';
 import { joinMenuGroups, type MenuAction, type MenuItem } from '../base/menu-item.ts';
 import { useCopyLink } from '../workbench/use-copy-link.ts';
-import { layOutNodeMenu, NODE_TOOLBAR_COMMANDS } from './node-menu-layout.ts';
+import { CLIPBOARD_COMMANDS, layOutNodeMenu, NODE_TOOLBAR_COMMANDS } from './node-menu-layout.ts';
 import { getNodeCommandMenuLabel, useNodeCommands } from './use-node-commands.ts';
 
 const SUBMENU_ICONS = { copy: Copy, transfer: ArrowLeftRight, more: Ellipsis };
@@ -26,12 +26,13 @@ export interface NodeMenuTarget extends ZnodeCommandTarget {
   readonly readOnly: boolean;
 }
 
-/** Lists the znode commands that a connection supports. "Collapse all" is in the tree's toolbar instead. */
+/** Lists the znode commands that a connection supports, without those that act on the whole tree. */
 function listOfferedCommands(connectionId: string): NodeCommandId[] {
   const state = useConnectionsStore().byId.get(connectionId);
   return listZnodeCommandIds().filter(
     (id) =>
       id !== 'collapseAll' &&
+      id !== 'undoLastWrite' &&
       (getSourceCapabilities(state).write || isCommandAvailableOffline(id, state?.source?.format)),
   );
 }
@@ -90,7 +91,8 @@ export function useNodeMenu() {
   }
 
   function createSections(target: NodeMenuTarget, inTree: boolean) {
-    const layout = layOutNodeMenu(listOfferedCommands(target.connectionId), (id) => getCommandDefinition(id)?.menu);
+    const offered = listOfferedCommands(target.connectionId).filter((id) => !CLIPBOARD_COMMANDS.includes(id));
+    const layout = layOutNodeMenu(offered, (id) => getCommandDefinition(id)?.menu);
     const submenus = layout.submenus.map(({ name, ids }) => ({
       kind: 'submenu' as const,
       id: name,
@@ -109,7 +111,8 @@ export function useNodeMenu() {
     /** Returns the groups of a row's context menu. */
     buildTreeGroups(target: NodeMenuTarget): MenuItem[][] {
       const { main, submenus } = createSections(target, true);
-      return [main, submenus];
+      const clipboard = listOfferedCommands(target.connectionId).filter((id) => CLIPBOARD_COMMANDS.includes(id));
+      return [main, clipboard.map((id) => createAction(id, target, true)), submenus];
     },
     /** Returns the toolbar actions of the znode editor, and the menu with all other commands. */
     buildHeader(target: NodeMenuTarget): { toolbar: MenuAction[]; menu: MenuItem[] } {

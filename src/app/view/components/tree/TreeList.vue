@@ -14,6 +14,7 @@ import type { TreeDecorations } from './decorations.ts';
 import { buildTreeRowViewModel, type TreeRowViewModel } from './tree-row-view.ts';
 import { createTreeKeyHandler } from './tree-keys.ts';
 import TreeRow from './TreeRow.vue';
+import { useTreeDrag } from './use-tree-drag.ts';
 import { useTreeSelection } from './use-tree-selection.ts';
 import { useTreeRowClicks } from './use-tree-row-clicks.ts';
 import TreeStickyRows from './TreeStickyRows.vue';
@@ -22,7 +23,8 @@ import { listRowAncestors, MAX_STICKY_ROWS } from '../../base/tree/sticky-ancest
 const ROW_PX = 22;
 const COMFORTABLE_ROW_PX = 26;
 
-const { tree, selected, watched, decorations, chroot } = defineProps<{
+const { connectionId, tree, selected, watched, decorations, chroot } = defineProps<{
+  connectionId: string;
   tree: ZnodeTreeController;
   label: string;
   /** The path of the open znode. */
@@ -38,6 +40,7 @@ const { t, count } = useText();
 const app = useAppStore();
 const rowPx = computed(() => (app.settings.comfortable ? COMFORTABLE_ROW_PX : ROW_PX));
 const selectionHandlers = useTreeSelection(tree, selection);
+const drag = useTreeDrag(connectionId, selection);
 interface ListHandle {
   readonly $el: HTMLElement;
   readonly shift: (by: number) => void;
@@ -83,6 +86,7 @@ function getAriaLabel(view: TreeRowViewModel): string | undefined {
 const getRowAttributes = (view: TreeRowViewModel): Record<string, unknown> => {
   const { names } = selection.value;
   return {
+    ...drag.getRowAttributes(view),
     'data-key': view.key,
     'aria-label': getAriaLabel(view),
     'aria-level': view.level,
@@ -155,6 +159,7 @@ defineExpose({ focus: () => list.value?.focus() });
 <template>
   <VirtualList
     ref="list"
+    v-bind="drag.treeAttributes"
     class="tree"
     role="tree"
     aria-multiselectable="true"

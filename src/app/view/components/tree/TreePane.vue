@@ -87,7 +87,7 @@ function onNote(path: string): void {
 }
 
 const { buildTreeGroups } = useNodeMenu();
-const getBulkCommands = useBulkNodeCommands();
+const getBulkCommands = useBulkNodeCommands({ inTree: true });
 const selection = shallowRef<RowSelection>(EMPTY_ROW_SELECTION);
 const selectionActions = computed(() =>
   selection.value.names.size === 0
@@ -230,6 +230,7 @@ useCommandHandler('filterTree', () => filterInput.value?.select());
           v-else
           ref="list"
           v-model:selection="selection"
+          :connection-id="id"
           :decorations="decorations"
           :tree="tree"
           :label="t('tree.label', { name: connection.name })"

@@ -16,12 +16,15 @@ import { getSourceCapabilities } from '../../stores/connections.ts';
 import type { MenuAction } from '../base/menu-item.ts';
 import { useCommandHandler } from '../base/use-command.ts';
 import { useNodeCommands } from '../node/use-node-commands.ts';
+import { cancelCut } from '../../base/znode-clipboard.ts';
 
-/**
- * These commands change only what the tree displays. They always apply to the focused row, even if other rows are
- * selected.
- */
-const DISPLAY_COMMANDS: ReadonlySet<NodeCommandId> = new Set(['refreshBranch', 'collapseAll']);
+/** These commands always apply to the focused row, even if other rows are selected. */
+const CURSOR_COMMANDS: ReadonlySet<NodeCommandId> = new Set([
+  'refreshBranch',
+  'collapseAll',
+  'pasteNodes',
+  'undoLastWrite',
+]);
 
 export interface TreeCommands {
   /** Handles a key that is pressed in the tree. */
@@ -57,7 +60,7 @@ export function useTreeCommands(source: TreeCommandSource): TreeCommands {
       return null;
     const bulk = source.selectionActions().find((action) => action.id === id);
     if (bulk !== undefined) return bulk.disabled === true ? null : bulk.run;
-    const [first, second] = DISPLAY_COMMANDS.has(id) ? [] : source.selection();
+    const [first, second] = CURSOR_COMMANDS.has(id) ? [] : source.selection();
     const path = first ?? source.cursor() ?? fallbackPath;
     if (second !== undefined || !canRunCommand(id, { path, readOnly: connection.readOnly })) return null;
     return () => nodeCommands.run(id, { connectionId: connection.connectionId, path: path ?? '/' });
@@ -71,6 +74,7 @@ export function useTreeCommands(source: TreeCommandSource): TreeCommands {
     );
 
   function onKey(event: KeyboardEvent): void {
+    if (event.key === 'Escape' && cancelCut()) return event.preventDefault();
     // Run the action directly instead of through the command registry. A table with checked rows may have replaced the
     // registered handlers, but a key pressed in the tree must act on the tree's rows.
     const pressed = findCommandForKeyPress(event, isMac, ['tree']);

@@ -36,6 +36,7 @@ import DropdownMenu from '../base/DropdownMenu.vue';
 import Spinner from '../base/Spinner.vue';
 import HealthStatusIcon from '../status/HealthStatusIcon.vue';
 import ConnectionTabHealth from '../status/ConnectionTabHealth.vue';
+import TreeDragLabel from '../tree/TreeDragLabel.vue';
 import AppMenu from './AppMenu.vue';
 import TitleBarNavigation from './TitleBarNavigation.vue';
 import { useEndSession } from './use-end-session.ts';
@@ -131,6 +132,7 @@ watch(
           :key="connection.connectionId"
           class="tab"
           role="tab"
+          :data-connection-tab="connection.connectionId"
           :class="[
             connection.environment,
             { active: connection.connectionId === workbench.shownId && !activity.shown },
@@ -222,6 +224,7 @@ watch(
     <DropdownMenu :items="settings" align="end">
       <IconButton :icon="Settings" :label="t('common.settings')" />
     </DropdownMenu>
+    <TreeDragLabel />
   </header>
 </template>
 

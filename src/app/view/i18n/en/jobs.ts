@@ -64,7 +64,8 @@ export const transferMessages = {
   counters: {
     example: '{path} (source {source}, target {target})',
     behind:
-      'The sequence counter of {n} znode is lower in the target: {paths}. This matters only if an application creates sequential znodes there. Their numbers would repeat, which can make applications such as ClickHouse lose data. To prevent this, select “Keep sequence counters”. | The sequence counters of {n} znodes are lower in the target: {paths}. This matters only if an application creates sequential znodes there. Their numbers would repeat, which can make applications such as ClickHouse lose data. To prevent this, select “Keep sequence counters”.',
+      'The sequence counter of {n} znode is lower in the target: {paths}. This matters only if an application creates sequential znodes there. Their numbers would repeat. To prevent this, select “Keep sequence counters”. | The sequence counters of {n} znodes are lower in the target: {paths}. This matters only if an application creates sequential znodes there. Their numbers would repeat. To prevent this, select “Keep sequence counters”.',
+    clickhouse: 'ClickHouse loses inserts without an error if its sequence numbers repeat.',
     notAdvanced:
       'The sequence counter of {n} znode stays lower in the target: {paths}. The counters of empty containers and of failed znodes are not advanced. | The sequence counters of {n} znodes stay lower in the target: {paths}. The counters of empty containers and of failed znodes are not advanced.',
     ahead:

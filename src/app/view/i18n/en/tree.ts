@@ -1,7 +1,7 @@
 /** Messages for the znode tree. */
 
 export const treeMessages = {
-  submenus: { copy: 'Copy', transfer: 'Transfer and compare', more: 'More' },
+  submenus: { copy: 'Copy as text', transfer: 'Transfer and compare', more: 'More' },
   create: 'New znode…',
   exportNode: 'Export subtree…',
   importNode: 'Import subtree…',
@@ -32,7 +32,24 @@ export const treeMessages = {
   refreshAll: 'Refresh tree',
   collapseAll: 'Collapse all',
   options: 'Tree options',
+  drag: { copy: 'Copy {n} znode | Copy {n} znodes', move: 'Move {n} znode | Move {n} znodes' },
+  paste: {
+    closed: 'The connection is closed.',
+    readOnly: '{name} is read-only.',
+    intoItself: 'A znode cannot be copied or moved into itself.',
+    alreadyThere: 'This znode is already the parent.',
+    equalNames: 'Some of the selected znodes have the same name, so they cannot have the same parent.',
+    ephemeral: 'An ephemeral znode cannot have children.',
+    tooMany: 'This would take more than {max} jobs. Select fewer znodes.',
+    noFreeName: 'Cannot find an unused name for a copy of {path}. Use “Copy to…” instead.',
+  },
+  undo: {
+    nothing: 'There is no write to undo on this connection.',
+    running: 'A job is still running. Wait for it, or cancel it in Activity.',
+    unreadable: 'Cannot read the undo history. Open Activity for details.',
+  },
   marks: {
+    cut: 'Cut',
     ephemeral: 'Ephemeral',
     sequential: 'Sequential',
     locked: 'No READ permission',
@@ -45,6 +62,10 @@ export const treeMessages = {
   many: { copyPath: 'Copy paths' },
   /** Shorter command labels for a znode's context menu. */
   menu: {
+    cutNodes: 'Cut',
+    copyNodes: 'Copy',
+    pasteNodes: 'Paste…',
+    duplicateNodes: 'Duplicate…',
     openBeside: 'Open to the side',
     addFavourite: 'Add to favourites',
     removeFavourite: 'Remove from favourites',

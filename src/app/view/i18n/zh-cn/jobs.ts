@@ -52,7 +52,8 @@ export const transferMessages: TranslationOf<typeof enTransfer> = {
   counters: {
     example: '{path}（源 {source}，目标 {target}）',
     behind:
-      '目标中 {n} 个节点的顺序计数器低于源节点：{paths}。只有应用在这些节点下创建顺序节点时才有影响：序号会与之前的重复，可能导致 ClickHouse 等应用丢失数据。如需避免，请勾选“保留顺序计数器”。',
+      '目标中 {n} 个节点的顺序计数器低于源节点：{paths}。只有应用在这些节点下创建顺序节点时才有影响：序号会与之前的重复。如需避免，请勾选“保留顺序计数器”。',
+    clickhouse: '序号重复时，ClickHouse 会丢失插入的数据且不报错。',
     notAdvanced: '目标中 {n} 个节点的顺序计数器仍低于源节点：{paths}。空容器节点和失败节点的计数器不会被推进。',
     ahead: '目标中 {n} 个节点的顺序计数器高于源节点，且无法调低：{paths}。',
     differ: '{n} 个节点的顺序计数器不同：{paths}。如需将其列为差异，请勾选“顺序计数器”。',

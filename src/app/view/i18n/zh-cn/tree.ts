@@ -4,7 +4,7 @@ import type { TranslationOf } from '../message-types.ts';
 import type { treeMessages as en } from '../en/tree.ts';
 
 export const treeMessages: TranslationOf<typeof en> = {
-  submenus: { copy: '复制', transfer: '迁移与比较', more: '更多' },
+  submenus: { copy: '复制为文本', transfer: '迁移与比较', more: '更多' },
   create: '新建节点…',
   exportNode: '导出子树…',
   importNode: '导入子树…',
@@ -35,7 +35,24 @@ export const treeMessages: TranslationOf<typeof en> = {
   refreshAll: '刷新节点树',
   collapseAll: '全部折叠',
   options: '节点树选项',
+  drag: { copy: '复制 {n} 个节点', move: '移动 {n} 个节点' },
+  paste: {
+    closed: '连接已关闭。',
+    readOnly: '{name} 为只读。',
+    intoItself: '不能将节点复制或移动到其自身之下。',
+    alreadyThere: '此节点已是其父节点。',
+    equalNames: '所选节点中有同名节点，不能放到同一个父节点下。',
+    ephemeral: '临时节点不能有子节点。',
+    tooMany: '此操作需要超过 {max} 个任务。请减少所选节点。',
+    noFreeName: '无法为 {path} 的副本找到未使用的名称。请改用“复制到…”。',
+  },
+  undo: {
+    nothing: '此连接上没有可撤销的写入。',
+    running: '有任务仍在运行。请等待其完成，或在操作记录中取消。',
+    unreadable: '无法读取撤销历史。请打开操作记录查看详情。',
+  },
   marks: {
+    cut: '已剪切',
     ephemeral: '临时',
     sequential: '顺序',
     locked: '没有 READ 权限',
@@ -48,6 +65,10 @@ export const treeMessages: TranslationOf<typeof en> = {
   many: { copyPath: '复制路径' },
   /** Shorter command labels for a znode's context menu. */
   menu: {
+    cutNodes: '剪切',
+    copyNodes: '复制',
+    pasteNodes: '粘贴…',
+    duplicateNodes: '创建副本…',
     openBeside: '在侧边打开',
     addFavourite: '收藏',
     removeFavourite: '取消收藏',

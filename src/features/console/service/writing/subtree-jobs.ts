@@ -224,7 +224,7 @@ export async function previewAndRunJob(
     spec.kind === 'move' ? findCommonAncestor([spec.from.path, root]) : root,
   );
   const operation = await call.host.journal.begin(
-    spec.kind === 'move' ? { ...operationInfo, job: 'move' } : operationInfo,
+    spec.kind === 'move' ? { ...operationInfo, job: 'move', moved: { from: spec.from.path, to: root } } : operationInfo,
   );
   const { counts, check, warnings } = await runConsoleJob(
     call,
