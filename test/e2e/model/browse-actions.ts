@@ -13,7 +13,7 @@ const findRow = ({ shown }: WindowDriver, path: string) =>
 const findTab = ({ shown }: WindowDriver, key: string) => shown.tabs.find((tab) => toKey(tab) === key);
 const chooseTab = ({ shown }: WindowDriver, pick: RandomPicker): string[] => [pick(shown.tabs.map(toKey))];
 const choosePath = ({ model }: WindowDriver, pick: RandomPicker): string[] => [pick(model.listSubtree('/'))];
-const getRowSelector = (driver: WindowDriver, path: string): string =>
+export const getRowSelector = (driver: WindowDriver, path: string): string =>
   `[role=treeitem][data-key="${driver.toConnectionPath(path)}"]`;
 const isFocused = ({ focused }: WindowDriver, key: string): boolean => focused !== undefined && toKey(focused) === key;
 
@@ -26,7 +26,7 @@ export function isReachable(driver: WindowDriver, path: string): boolean {
 }
 
 /** Brings a row into view, and expands its ancestors if necessary. */
-async function revealRow(driver: WindowDriver, path: string): Promise<void> {
+export async function revealRow(driver: WindowDriver, path: string): Promise<void> {
   if (findRow(driver, path) !== undefined) return;
   if (path !== '/') await setExpanded(driver, posix.dirname(path), true);
   if (findRow(driver, path) !== undefined) return;

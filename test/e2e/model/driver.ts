@@ -101,7 +101,7 @@ export class WindowDriver {
     await Promise.all(this.proxies.map((proxy) => proxy.heal()));
     this.model = new WindowModel();
     await this.callOtherClient('clear');
-    await this.#readServer();
+    await this.readServer();
     const { version, aversion } = this.model.server.get('/')!.stat;
     this.model.expected.set('/', { data: '', version, aversion });
     for (const [path, data] of Object.entries(INITIAL_TREE)) await this.create(path, data);
@@ -227,7 +227,7 @@ export class WindowDriver {
     );
   }
 
-  async #readServer(): Promise<void> {
+  async readServer(): Promise<void> {
     const changes = (await this.callOtherClient('read_changes')) as Record<string, ServerZnode | null>;
     for (const [path, znode] of Object.entries(changes)) {
       if (znode === null) this.model.server.delete(path);
@@ -238,7 +238,7 @@ export class WindowDriver {
   /** Waits until the server equals the model and the window equals the server. Throws the remaining differences. */
   async settle(): Promise<void> {
     await this.retry(async () => {
-      await this.#readServer();
+      await this.readServer();
       return [...checkWrites(this.model)];
     });
     await this.#waitForWindow(() => checkWindow(this.model, this.shown));

@@ -6,6 +6,7 @@ import { ZNODE_NAMES, type ModelActions } from './action.ts';
 import { clickDialogButton, isReachable, selectRow } from './browse-actions.ts';
 import type { WindowDriver } from './driver.ts';
 import { permits, toKey } from './model.ts';
+import { expectMove } from './transfer-actions.ts';
 
 /** Monaco renders only what is in view, so a value must stay short. */
 const MAX_TEXT_LENGTH = 60;
@@ -119,15 +120,13 @@ export const EDIT_ACTIONS: ModelActions = {
       return path !== '/' && isFree && isReachable(driver, path) && model.listSubtree(path).every(canCopy);
     },
     async run(driver, path, name) {
-      const { model, page } = driver;
+      const { page } = driver;
       await selectRow(driver, path);
       await page.keyboard.press('F2');
       await page.locator('#rename-node p.muted').waitFor();
       await page.locator('#rename-node input').fill(name);
       await clickDialogButton(driver, 'Rename');
-      for (const old of model.listSubtree(path))
-        model.expectCreate(posix.join(path, '..', name) + old.slice(path.length), model.expected.get(old)!.data);
-      model.expectDelete(path);
+      await expectMove(driver, path, posix.join(path, '..', name));
     },
   },
 };

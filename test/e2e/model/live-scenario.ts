@@ -5,11 +5,13 @@ import { BROWSE_ACTIONS } from './browse-actions.ts';
 import type { WindowDriver } from './driver.ts';
 import { EDIT_ACTIONS } from './edit-actions.ts';
 import { FAULT_ACTIONS, OTHER_CLIENT_ACTIONS } from './outside-actions.ts';
+import { TRANSFER_ACTIONS } from './transfer-actions.ts';
 import { checkWatches } from './watch-check.ts';
 
 const ACTIONS: ModelActions = {
   ...BROWSE_ACTIONS,
   ...EDIT_ACTIONS,
+  ...TRANSFER_ACTIONS,
   ...OTHER_CLIENT_ACTIONS,
   ...FAULT_ACTIONS,
   // Watches are removed after a delay, which is too long to wait for after every step.

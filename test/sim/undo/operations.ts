@@ -219,6 +219,19 @@ const JOB_OPERATIONS: Record<string, OperationFactory> = {
       },
     );
   },
+  moveChildrenJob(simulation, choices) {
+    const { connectionId, tree } = simulation;
+    const parent = getParentPath(choices.path(tree)) ?? '/t';
+    const children = [choices.pick(['a', 'b']), choices.pick(['c', 'd'])];
+    const path = choices.path(tree);
+    const expected = children.flatMap((name) => [
+      ...expectCopied(tree, joinPath(parent, name), joinPath(path, name)),
+      ...expectDeleted(tree, joinPath(parent, name)),
+    ]);
+    const from = { kind: 'live', connectionId, path: parent } as const;
+    const work = { kind: 'move', from, children, connectionId, path, policy: 'overwrite', ...JOB_OPTIONS } as const;
+    return createJobOperation(simulation, `move ${parent}/{${children.join()}} ${path}`, expected, work);
+  },
   deleteJob(simulation, choices) {
     const path = choices.subtreeToDelete(simulation.tree);
     const work = { kind: 'delete', connectionId: simulation.connectionId, path, ...JOB_OPTIONS } as const;

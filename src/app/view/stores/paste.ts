@@ -28,7 +28,8 @@ const COPY_SUFFIXES = Array.from({ length: 20 }, (_, at) => (at === 0 ? '-copy' 
 export function describePasteProblem(source: PasteSource, parent: ZnodeCommandTarget): string | null {
   const { t } = useText();
   const { byId } = useConnectionsStore();
-  const [from, to] = [byId.get(source.connectionId), byId.get(parent.connectionId)];
+  const from = byId.get(source.connectionId);
+  const to = byId.get(parent.connectionId);
   if (from === undefined || to === undefined) return t('tree.paste.closed');
   const blocked = (source.kind === 'move' ? [to, from] : [to]).find(({ readOnly }) => readOnly);
   if (blocked !== undefined) return t('tree.paste.readOnly', { name: blocked.name });

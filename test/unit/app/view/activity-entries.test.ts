@@ -6,6 +6,7 @@ import type { AnyTransferJobSpec, TransferJob } from '../../../../src/app/contra
 import { createJobRecord } from '../../../../src/app/service/jobs/job-record.ts';
 import {
   buildActivityEntries,
+  findLastWrite,
   findOperationToUndo,
   involvesProfile,
   isInCategory,
@@ -96,4 +97,22 @@ test('a copy is named after the other connection', () => {
         describeActivityEntry(entry, { profileId, operations: new Map(), undoTimes: new Map(), nowMs: 0 }).action,
     );
   expect([describe('prod'), describe('staging')]).toEqual([['Copy from staging'], ['Copy to prod']]);
+});
+
+test('the last write is the newest one of this connection that is neither undone nor an undo', () => {
+  const find = (operations: HistoryOperation[], jobs: TransferJob[] = []) =>
+    findLastWrite(buildActivityEntries(jobs, operations), 'prod');
+  const older = [
+    operation('elsewhere', { profileId: 'staging' }),
+    operation('undo', { kind: 'undo', undoes: 'reverted' }),
+    operation('reverted', { state: 'undone' }),
+    operation('stuck', { state: 'partly' }),
+    operation('write'),
+  ];
+  expect(find(older)).toMatchObject({ operationId: 'write' });
+  expect(find([operation('redo', { kind: 'undo', undoes: 'undo' }), ...older])).toMatchObject({ operationId: 'redo' });
+  expect(find(older, [job('copy', COPY, { state: 'running' })])).toBe('running');
+  const move = job('move', { kind: 'move', from, ...target, policy: 'stop' });
+  const sides = [operation('copies', { jobId: 'move' }), operation('source', { jobId: 'move', profileId: 'staging' })];
+  expect(find(sides, [move])).toMatchObject({ operationId: 'source' });
 });

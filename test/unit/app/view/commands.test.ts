@@ -42,6 +42,7 @@ describe('commands', () => {
     expect(getMenuGroups('node').map((group) => group.join(' '))).toEqual([
       'refreshBranch readNewest searchBelow spaceBelow',
       'createChild renameNode watchNode deleteNode',
+      'cutNodes copyNodes pasteNodes duplicateNodes undoLastWrite',
       'exportNode importNode copyNode moveNode compareNode setAclBelow editQuota asConfiguration subtreeHistory',
       'copyPath copyName',
       'collapseAll',
@@ -69,6 +70,7 @@ describe('commands', () => {
       'searchBelow',
       'spaceBelow',
       'watchNode',
+      'copyNodes',
       'exportNode',
       'copyNode',
       'compareNode',
@@ -81,6 +83,9 @@ describe('commands', () => {
     expect(listEnabled('/a', false).filter((id) => !listEnabled('/', false).includes(id))).toEqual([
       'renameNode',
       'deleteNode',
+      'cutNodes',
+      'copyNodes',
+      'duplicateNodes',
       'moveNode',
       'editQuota',
     ]);

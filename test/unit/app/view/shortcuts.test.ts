@@ -31,8 +31,16 @@ describe.each([true, false])('with mac = %s', (mac) => {
     expect(all).toEqual([...new Set(all)]);
   });
 
-  test('no command takes a zoom or editing shortcut', () => {
-    expect(listKeys(mac).filter((keys) => /^Mod\+([-0=ACQVXYZ]|Shift\+Z)$/.test(keys))).toEqual([]);
+  test('only the tree, which has no text, takes editing shortcuts, and no command takes a zoom shortcut', () => {
+    const all = BINDINGS.flatMap(({ keys, scope }) =>
+      adaptShortcutsToPlatform(keys, mac).map((key) => `${scope} ${key}`),
+    );
+    expect(all.filter((keys) => / Mod\+([-0=ACQVXYZ]|Shift\+Z)$/.test(keys))).toEqual([
+      'tree Mod+X',
+      'tree Mod+C',
+      'tree Mod+V',
+      'tree Mod+Z',
+    ]);
   });
 });
 

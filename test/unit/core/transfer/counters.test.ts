@@ -167,3 +167,15 @@ test('a comparison notes differing counters, and counts them as differences on r
     'queue',
   ]);
 });
+
+test.each([
+  ['settings', 'timeout', undefined],
+  ['queue', 'n-0000000007', 'sequential'],
+  ['block_numbers', '202612', 'clickhouse'],
+])('a lower counter of %s with the child %s has the usage %s', async (parent, child, usage) => {
+  const ensemble = new FakeTransferEnsemble(createSeededRandom(1));
+  for (const path of ['/src', `/src/${parent}`, `/src/${parent}/${child}`]) ensemble.put(path);
+  raiseCounter(ensemble, `/src/${parent}`, 7);
+  const { counters } = (await runTransferJob(createCopy(ensemble, false), { dryRun: true })).end;
+  expect([counters?.behind.count, counters?.usage]).toEqual([1, usage]);
+});

@@ -1,0 +1,197 @@
+/** Tests cut, copy, paste, drag and Ctrl+Z in the tree against an Apache server. */
+
+import { join } from 'node:path';
+import type { Page } from 'playwright-core';
+import { expect, test } from 'vitest';
+import { PROFILE_DEFAULTS } from '../../src/app/contract/connections.ts';
+import { describeWithPrerequisites } from '../support/requirements.ts';
+import { findAxeViolations, findLowContrastTexts } from './support/accessibility.ts';
+import { captureScreenshotVariants } from './support/browser.ts';
+import { setUpBrowserSuite } from './support/suite.ts';
+import {
+  clickTreeRowMenuItem,
+  expandTreeRow,
+  getToast,
+  getTreeRow,
+  pasteIntoEditor,
+  retryUntilPasses,
+  saveNodeValue,
+  waitForEditorText,
+} from './support/workbench.ts';
+
+async function confirm(page: Page, name: string | RegExp): Promise<void> {
+  await page.getByRole('dialog').getByRole('button', { name }).click();
+  await page.getByRole('dialog').waitFor({ state: 'hidden' });
+}
+
+async function expectAccessible(page: Page): Promise<void> {
+  await retryUntilPasses(async () =>
+    expect([...(await findAxeViolations(page)), ...(await findLowContrastTexts(page))]).toEqual([]),
+  );
+}
+
+async function select(page: Page, first: string, ...others: string[]): Promise<void> {
+  await getTreeRow(page, first).click();
+  for (const path of others) await getTreeRow(page, path).click({ modifiers: ['ControlOrMeta'] });
+}
+
+async function pickUp(page: Page, path: string): Promise<void> {
+  await getTreeRow(page, path).hover();
+  await page.mouse.down();
+}
+
+describeWithPrerequisites(['java', 'zookeeper', 'kazoo', 'chromium'], 'the clipboard and dragging in the tree', () => {
+  const suite = setUpBrowserSuite();
+  const expectChildren = (path: string, names: string[]) =>
+    retryUntilPasses(async () =>
+      expect(await suite.other.run('result = sorted(zk.get_children(args))', path)).toEqual(names),
+    );
+
+  async function open(root: string) {
+    const paths = ['/from/a', '/from/b', '/from/c', '/to/inner'].map((path) => root + path);
+    await suite.other.run("for path in args: zk.create(path, b'old', makepath=True)", paths);
+    const opened = await suite.open(suite.server.connectString + root, { environment: 'development' });
+    await expandTreeRow(opened.page, '/from');
+    return opened;
+  }
+
+  test('cut, paste, Ctrl+Z and mv take a draft along, and duplicates get unused names', async () => {
+    const { page, app } = await open('/keys');
+    await page.keyboard.press('ControlOrMeta+z');
+    await getToast(page, 'There is no write to undo').waitFor();
+    await page.keyboard.press('ControlOrMeta+x');
+    await page.locator('[data-key="/from/c"][data-cut]').waitFor();
+    await page.keyboard.press('Escape');
+    expect(await page.locator('[data-cut]').count()).toBe(0);
+
+    await select(page, '/from/a');
+    await waitForEditorText(page, '/from/a', 'old');
+    await pasteIntoEditor(page, '/from/a', 'draft');
+    await select(page, '/from/a', '/from/b');
+    await page.keyboard.press('ControlOrMeta+x');
+    await expectAccessible(page);
+    await getTreeRow(page, '/to').click({ button: 'right' });
+    await captureScreenshotVariants(app, page, 'clipboard-menu');
+    await page.getByRole('menuitem', { name: 'Paste…' }).click();
+    await page.getByRole('button', { name: 'Move 2 znodes' }).waitFor();
+    await expectAccessible(page);
+    await expectChildren('/keys/to', ['inner']);
+    await confirm(page, 'Move 2 znodes');
+    await expectChildren('/keys/from', ['c']);
+    await select(page, '/to/a');
+    await waitForEditorText(page, '/to/a', 'draft');
+
+    await page.keyboard.press('ControlOrMeta+z');
+    await confirm(page, 'Undo 4 changes');
+    await expectChildren('/keys/to', ['inner']);
+    await select(page, '/from/a');
+    await waitForEditorText(page, '/from/a', 'draft');
+    expect(await page.locator('[data-cut]').count()).toBe(0);
+
+    await select(page, '/from/b');
+    await page.keyboard.press('ControlOrMeta+c');
+    await page.keyboard.press('ControlOrMeta+v');
+    await confirm(page, 'Copy 1 znode');
+    await select(page, '/from/b', '/from/c');
+    await page.keyboard.press('ControlOrMeta+d');
+    await page.getByRole('button', { name: 'Copy 1 znode' }).click();
+    await page.getByText('Step 2 of 2').waitFor();
+    await captureScreenshotVariants(app, page, 'clipboard-step');
+    await confirm(page, 'Copy 1 znode');
+    await expectChildren('/keys/from', ['a', 'b', 'b-copy', 'b-copy-2', 'c', 'c-copy']);
+    await page.locator('[role=tree]:focus').waitFor();
+
+    await select(page, '/from/a');
+    const panel = page.getByRole('region', { name: 'Panel' });
+    await panel.getByRole('tab', { name: 'Console' }).click();
+    await panel.getByRole('textbox').fill('mv /from/a /moved');
+    await page.keyboard.press('Enter');
+    await panel.getByRole('alert').getByText('[y/N]').waitFor();
+    await page.keyboard.type('y\n');
+    await waitForEditorText(page, '/moved', 'draft');
+    await saveNodeValue(page, '/moved');
+    expect((await suite.other.get('/keys/moved')).data.toString()).toBe('draft');
+  });
+
+  test('a drag expands rows, switches connections, and writes only after the preview', async () => {
+    const { page, app } = await open('/drag');
+    const waitForLabel = (text: string) => page.locator('.drag-label', { hasText: text }).waitFor();
+    await suite.other.run("zk.create('/drag/to/lock', ephemeral=True); zk.create('/prod/x', makepath=True)", null);
+    await pickUp(page, '/from/a');
+    await getTreeRow(page, '/to').hover();
+    await getTreeRow(page, '/to/lock').hover();
+    await waitForLabel('An ephemeral znode cannot have children');
+    await getTreeRow(page, '/to/inner').hover();
+    await waitForLabel('Move 1 znode');
+    await page.locator('[data-key="/to/inner"][data-drop-target]').waitFor();
+    await expectAccessible(page);
+    await captureScreenshotVariants(app, page, 'clipboard-drag');
+    await page.keyboard.down('Alt');
+    await waitForLabel('Copy 1 znode');
+    await page.keyboard.up('Alt');
+    await page.keyboard.press('Escape');
+    await page.mouse.up();
+    expect(await page.locator('.drag-label, [data-drop-target], [role=dialog]').count()).toBe(0);
+
+    const api = await app.api();
+    const settings = {
+      name: 'live',
+      environment: 'production',
+      readOnly: false,
+      connectString: `${suite.server.connectString}/prod`,
+    } as const;
+    const { id } = await api.call('profiles.save', { ...PROFILE_DEFAULTS, ...settings, id: null, auth: [] });
+    const { connectionId } = await api.call('connections.open', { profileId: id });
+    const getTab = (name: string) => page.locator('[data-connection-tab]', { hasText: name });
+    await select(page, '/from/a', '/from/b');
+    await pickUp(page, '/from/a');
+    await getTab('live').hover();
+    await getTreeRow(page, '/x').hover();
+    await waitForLabel('Copy 2 znodes');
+    await page.mouse.up();
+    await page.getByRole('dialog').getByRole('textbox', { name: /live/ }).fill('x');
+    await confirm(page, 'Copy 2 znodes');
+    await expectChildren('/prod/x', ['a', 'b']);
+
+    // A move out of production needs the typed name too.
+    await clickTreeRowMenuItem(page, '/x/a', 'Cut');
+    await getTab('orders').click();
+    await clickTreeRowMenuItem(page, '/to', 'Paste…');
+    await page.getByRole('dialog').getByRole('textbox', { name: /live/ }).fill('a');
+    await confirm(page, 'Move 1 znode');
+    await expectChildren('/prod/x', ['b']);
+
+    await getTab('live').click();
+    await clickTreeRowMenuItem(page, '/x/b', 'Cut');
+    await api.call('connections.close', { connectionId });
+    await getTreeRow(page, '/to').click({ button: 'right' });
+    await page.getByRole('menuitem', { name: 'Paste…', disabled: true }).waitFor();
+  });
+
+  test('znodes of an opened export can be pasted', async () => {
+    const { page, app } = await open('/file');
+    const api = await app.api();
+    const { connectionId } = (await api.call('connections.list', {}))[0]!;
+    const file = join(app.home, 'from.jsonl');
+    const work = {
+      kind: 'export',
+      connectionId,
+      path: '/from',
+      file,
+      compression: 'none',
+      overwriteFile: false,
+      acl: true,
+      ephemerals: false,
+    } as const;
+    await api.call('jobs.read', { work, dryRun: false });
+    await retryUntilPasses(async () => expect((await api.call('jobs.list', {}))[0]?.state).toBe('done'));
+    await api.call('connections.openFile', { file });
+    await page.locator('[data-connection-tab]').nth(1).click();
+    await select(page, '/a', '/c');
+    await page.keyboard.press('ControlOrMeta+c');
+    await page.locator('[data-connection-tab]').first().click();
+    await clickTreeRowMenuItem(page, '/to', 'Paste…');
+    await confirm(page, 'Copy 2 znodes');
+    await expectChildren('/file/to', ['a', 'c', 'inner']);
+  });
+});
