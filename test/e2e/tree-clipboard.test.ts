@@ -2,8 +2,9 @@
 
 import { join } from 'node:path';
 import type { Page } from 'playwright-core';
-import { expect, test } from 'vitest';
+import { expect, onTestFinished, test } from 'vitest';
 import { PROFILE_DEFAULTS } from '../../src/app/contract/connections.ts';
+import { startApacheStandalone } from '../support/apache.ts';
 import { describeWithPrerequisites } from '../support/requirements.ts';
 import { findAxeViolations, findLowContrastTexts } from './support/accessibility.ts';
 import { captureScreenshotVariants } from './support/browser.ts';
@@ -116,7 +117,7 @@ describeWithPrerequisites(['java', 'zookeeper', 'kazoo', 'chromium'], 'the clipb
   test('a drag expands rows, switches connections, and writes only after the preview', async () => {
     const { page, app } = await open('/drag');
     const waitForLabel = (text: string) => page.locator('.drag-label', { hasText: text }).waitFor();
-    await suite.other.run("zk.create('/drag/to/lock', ephemeral=True); zk.create('/prod/x', makepath=True)", null);
+    await suite.other.run("zk.create('/drag/to/lock', ephemeral=True)", null);
     await pickUp(page, '/from/a');
     await getTreeRow(page, '/to').hover();
     await getTreeRow(page, '/to/lock').hover();
@@ -133,12 +134,14 @@ describeWithPrerequisites(['java', 'zookeeper', 'kazoo', 'chromium'], 'the clipb
     await page.mouse.up();
     expect(await page.locator('.drag-label, [data-drop-target], [role=dialog]').count()).toBe(0);
 
+    const production = await startApacheStandalone();
+    onTestFinished(() => production.stopAll());
     const api = await app.api();
     const settings = {
       name: 'live',
       environment: 'production',
       readOnly: false,
-      connectString: `${suite.server.connectString}/prod`,
+      connectString: production.connectString,
     } as const;
     const { id } = await api.call('profiles.save', { ...PROFILE_DEFAULTS, ...settings, id: null, auth: [] });
     const { connectionId } = await api.call('connections.open', { profileId: id });
@@ -146,23 +149,25 @@ describeWithPrerequisites(['java', 'zookeeper', 'kazoo', 'chromium'], 'the clipb
     await select(page, '/from/a', '/from/b');
     await pickUp(page, '/from/a');
     await getTab('live').hover();
-    await getTreeRow(page, '/x').hover();
+    await getTreeRow(page, '/zookeeper').waitFor();
+    await getTreeRow(page, '/').hover();
     await waitForLabel('Copy 2 znodes');
     await page.mouse.up();
-    await page.getByRole('dialog').getByRole('textbox', { name: /live/ }).fill('x');
+    await page.getByRole('dialog').getByRole('textbox', { name: /live/ }).fill('/');
     await confirm(page, 'Copy 2 znodes');
-    await expectChildren('/prod/x', ['a', 'b']);
 
     // A move out of production needs the typed name too.
-    await clickTreeRowMenuItem(page, '/x/a', 'Cut');
+    await clickTreeRowMenuItem(page, '/a', 'Cut');
     await getTab('orders').click();
     await clickTreeRowMenuItem(page, '/to', 'Paste…');
     await page.getByRole('dialog').getByRole('textbox', { name: /live/ }).fill('a');
     await confirm(page, 'Move 1 znode');
-    await expectChildren('/prod/x', ['b']);
+    await expectChildren('/drag/to', ['a', 'inner', 'lock']);
 
     await getTab('live').click();
-    await clickTreeRowMenuItem(page, '/x/b', 'Cut');
+    await clickTreeRowMenuItem(page, '/b', 'Cut');
+    await page.locator('[data-cut]').waitFor();
+    await getTreeRow(page, '/a').waitFor({ state: 'detached' });
     await api.call('connections.close', { connectionId });
     await getTreeRow(page, '/to').click({ button: 'right' });
     await page.getByRole('menuitem', { name: 'Paste…', disabled: true }).waitFor();

@@ -4,7 +4,7 @@ import { posix } from 'node:path';
 import { Perms } from '../../../src/core/model/acl.ts';
 import { isInSubtree } from '../../../src/core/model/znode-path.ts';
 import type { ModelAction, ModelActions } from './action.ts';
-import { clickDialogButton, getRowSelector, isReachable, revealRow, selectRow } from './browse-actions.ts';
+import { getRowSelector, isReachable, revealRow, selectRow } from './browse-actions.ts';
 import type { WindowDriver } from './driver.ts';
 import { permits, toKey } from './model.ts';
 
@@ -45,8 +45,16 @@ export async function expectMove(driver: WindowDriver, from: string, to: string)
   );
 }
 
+/** Uses the keyboard, because the buttons move while the preview loads. */
+async function closePreview(driver: WindowDriver, verb: string, button: string): Promise<void> {
+  const findButton = (text: string) => driver.page.locator('[role=dialog] footer button:enabled', { hasText: text });
+  await findButton(verb).waitFor();
+  await findButton(button).press('Enter');
+  await driver.waitUntil('the preview has closed', () => driver.shown.dialog === '');
+}
+
 async function confirmJob(driver: WindowDriver, verb: string): Promise<void> {
-  await clickDialogButton(driver, verb);
+  await closePreview(driver, verb, verb);
   // A slow job opens its own tab.
   const jobTab = driver.page.getByRole('tab', { name: new RegExp(`^${verb}`) });
   if ((await jobTab.count()) > 0) await jobTab.click({ button: 'middle' });
@@ -73,7 +81,7 @@ const createTransferAction = (openPreview: Gesture): ModelAction => ({
   async run(driver, verb, path, parent, ending) {
     const to = posix.join(parent, posix.basename(path));
     await openPreview(driver, verb === 'Copy', path, parent);
-    if (ending === 'cancel') return clickDialogButton(driver, 'Cancel');
+    if (ending === 'cancel') return closePreview(driver, verb, 'Cancel');
     await confirmJob(driver, verb);
     if (verb === 'Copy') expectCopy(driver, path, to);
     else await expectMove(driver, path, to);

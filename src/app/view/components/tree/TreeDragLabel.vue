@@ -36,7 +36,7 @@ const { count } = useText();
   pointer-events: none;
 }
 
-:global([data-connection-tree] [data-cut] .name) {
+:global([data-connection-tree] :is([data-cut], [data-dragged]) .name) {
   color: var(--text-faint);
   font-style: italic;
 }

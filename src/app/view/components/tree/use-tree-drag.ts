@@ -1,4 +1,4 @@
-/** Starts dragging the rows of a tree, and marks the rows that are cut or would receive a drop. */
+/** Starts dragging the rows of a tree, and marks the rows that are cut, are dragged or would receive a drop. */
 
 import { computed, type Ref } from 'vue';
 import { findSubtreeRoots, isInAnySubtree } from '../../base/paste-plan.ts';
@@ -10,10 +10,14 @@ import type { TreeRowViewModel } from './tree-row-view.ts';
 
 export function useTreeDrag(connectionId: string, selection: Ref<RowSelection>) {
   const { t } = useText();
-  /** The rows depend only on this path, so that they are not rendered on every movement of the pointer. */
+  /** The rows depend only on these paths, so that they are not rendered on every movement of the pointer. */
   const dropPath = computed(() => {
     const target = treeDragState.value?.target;
     return target?.connectionId === connectionId ? target.path : null;
+  });
+  const draggedPaths = computed(() => {
+    const source = treeDragState.value?.source;
+    return source?.connectionId === connectionId ? source.paths : null;
   });
 
   function onPointerdown(event: PointerEvent): void {
@@ -30,6 +34,7 @@ export function useTreeDrag(connectionId: string, selection: Ref<RowSelection>) 
     return {
       'data-cut': isCut || undefined,
       'aria-description': isCut ? t('tree.marks.cut') : undefined,
+      'data-dragged': draggedPaths.value?.has(path) === true || undefined,
       'data-drop-target': (note === null && path === dropPath.value) || undefined,
     };
   }
