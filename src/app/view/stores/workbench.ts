@@ -182,7 +182,6 @@ export const useWorkbenchStore = defineStore('workbench', () => {
     ),
     getWorkspace,
     ensureWorkspace,
-    ensureWorkspace,
     showOnRight,
     /** Shows a view in the bottom panel. */
     showPanel: (connectionId: string, panel: ViewName) => update(connectionId, { panelOpen: true, panel }),
