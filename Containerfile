@@ -1,11 +1,11 @@
 # Zooscope without a desktop: `server`, `ensemble`, `serve` and the transfer commands. docs/install.md says how to build it.
-# Written against the documentation of the tools; it has not been built yet.
 FROM node:22-alpine AS installed
 COPY zooscope-*.tgz /tmp/zooscope.tgz
 RUN npm install --global --omit=optional --prefix /opt/zooscope /tmp/zooscope.tgz
 
 FROM node:22-alpine
 COPY --from=installed /opt/zooscope /opt/zooscope
+RUN apk add --no-cache openssh-client kubectl
 RUN mkdir /data && chown node:node /data
 ENV PATH="/opt/zooscope/bin:$PATH" ZOOSCOPE_HOME=/data/zooscope
 USER node

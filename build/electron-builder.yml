@@ -103,6 +103,11 @@ rpm:
 mac:
   category: public.app-category.developer-tools
   icon: build/icon.icns
+  # This is the minimum of the pinned Electron.
+  minimumSystemVersion: '13.0'
+  # Since macOS 15, the user must allow connections to the local network.
+  extendInfo:
+    NSLocalNetworkUsageDescription: Zooscope connects to the ZooKeeper servers and SSH hosts that you specify.
   hardenedRuntime: true
   gatekeeperAssess: false
   entitlements: build/entitlements.mac.plist

@@ -1,6 +1,6 @@
 #!/usr/bin/env bash
 # Provides an Electron for the desktop tests on Linux. It prefers the pinned release from Electron's own download.
-# Where that is unreachable, it uses the stock Electron inside conda-forge's package pgadmin4-desktop.
+# Where that is unreachable, it uses the stock Electron inside conda-forge's package pgadmin4-desktop, except on GitHub.
 # test/support/electron.ts finds either one.
 set -euo pipefail
 cd "$(dirname "${BASH_SOURCE[0]}")/.."
@@ -9,7 +9,11 @@ as_root() { if [ "$(id -u)" -eq 0 ]; then "$@"; else sudo "$@"; fi; }
 
 directory=node_modules/electron/dist
 echo 'Downloading Electron, unless it is installed. To use a mirror, set ELECTRON_MIRROR.'
-if ! timeout 300 node node_modules/electron/install.js 2>/dev/null; then
+if ! timeout 300 node node_modules/electron/install.js; then
+  if [ "${GITHUB_ACTIONS:-}" = true ]; then
+    echo "$0: Electron could not be downloaded. On GitHub, the tests must use the release that is shipped. Run the job again." >&2
+    exit 1
+  fi
   echo 'The download failed, so the Electron from conda-forge is used.'
   directory=${XDG_CACHE_HOME:-$HOME/.cache}/zooscope-tools/electron
   if [ ! -x "$directory/electron" ]; then

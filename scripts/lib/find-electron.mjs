@@ -4,19 +4,22 @@
  */
 import { existsSync, readFileSync } from 'node:fs';
 import { homedir } from 'node:os';
-import { join } from 'node:path';
+import { join, resolve } from 'node:path';
+
+const getFallbackDirectory = () =>
+  join(process.env['XDG_CACHE_HOME'] || join(homedir(), '.cache'), 'zooscope-tools/electron');
 
 /**
- * Returns a warning if the Electron in `directory` lacks its graphics libraries. install-electron.sh removes them from
- * the conda-forge build of Electron.
+ * Returns a warning if `directory` holds the conda-forge build of Electron, from which install-electron.sh removes the
+ * graphics libraries. A missing library proves nothing, because the official releases differ in which ones they have.
  * @param {string} directory
- * @returns {string | undefined} The warning, or undefined for a complete release.
+ * @returns {string | undefined}
  */
 export function getIncompleteElectronWarning(directory) {
-  if (existsSync(join(directory, 'libGLESv2.so'))) return undefined;
+  if (resolve(directory) !== resolve(getFallbackDirectory())) return undefined;
   return (
-    `WARNING: these packages are for tests only. Do not distribute them. The Electron in ${directory} is a stand-in, ` +
-    'such as the one from conda-forge: it lacks libGLESv2.so, so the app prints "Exiting GPU process due to errors". ' +
+    `WARNING: these packages are for tests only. Do not distribute them. The Electron in ${directory} is from ` +
+    'conda-forge and lacks its graphics libraries, so the app prints "Exiting GPU process due to errors". ' +
     'For a release, run `node node_modules/electron/install.js` and build again (docs/install.md).'
   );
 }
@@ -27,7 +30,7 @@ export function findElectron() {
   const directory = [
     process.env['ELECTRON_OVERRIDE_DIST_PATH'],
     join(import.meta.dirname, '../../node_modules/electron/dist'),
-    join(process.env['XDG_CACHE_HOME'] || join(homedir(), '.cache'), 'zooscope-tools/electron'),
+    getFallbackDirectory(),
   ].find((candidate) => candidate !== undefined && existsSync(join(candidate, 'electron')));
   if (directory === undefined) return undefined;
   const version = readFileSync(join(directory, 'version'), 'utf8').trim().replace(/^v/, '');

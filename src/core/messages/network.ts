@@ -8,6 +8,8 @@ export const networkMessages = defineMessages('network', {
   brokenPipe: 'connection closed while sending (broken pipe)',
   timedOut: 'connection timed out',
   hostUnreachable: 'host is unreachable',
+  hostUnreachableOnMac:
+    'host is unreachable (if it is on your local network, allow Zooscope or your terminal in System Settings > Privacy & Security > Local Network)',
   networkUnreachable: 'network is unreachable',
   networkDown: 'network is down',
   addressUnavailable: 'address is not available on this machine',

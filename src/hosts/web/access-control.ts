@@ -170,14 +170,13 @@ export class WebAccessControl {
   }
 
   /**
-   * Returns the accepted host names: the configured host, the connection's local address, and `localhost` for a
-   * loopback address.
+   * Returns the accepted host names: the configured host, the connection's local address, and the loopback names.
+   * A container's published port arrives on another address than the one that the browser used. DNS rebinding cannot
+   * produce a loopback name, so these are safe on every address.
    */
   #listAllowedHosts(message: IncomingMessage): Set<string> {
     const address = (message.socket.localAddress ?? '').replace(/^::ffff:/, '');
-    const names = new Set([this.#options.host.toLowerCase(), address.toLowerCase()]);
-    if (isLoopback(address)) names.add('localhost');
-    return names;
+    return new Set([this.#options.host.toLowerCase(), address.toLowerCase(), 'localhost', '127.0.0.1', '::1']);
   }
 }
 

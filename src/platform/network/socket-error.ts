@@ -14,7 +14,9 @@ const MESSAGES_BY_CODE: Readonly<Record<string, () => KeyedMessage>> = {
   ECONNRESET: networkMessages.reset,
   EPIPE: networkMessages.brokenPipe,
   ETIMEDOUT: networkMessages.timedOut,
-  EHOSTUNREACH: networkMessages.hostUnreachable,
+  // Since macOS 15, this is also the error of an app that may not use the local network.
+  EHOSTUNREACH: () =>
+    process.platform === 'darwin' ? networkMessages.hostUnreachableOnMac() : networkMessages.hostUnreachable(),
   ENETUNREACH: networkMessages.networkUnreachable,
   ENETDOWN: networkMessages.networkDown,
   EADDRNOTAVAIL: networkMessages.addressUnavailable,

@@ -12,6 +12,9 @@ const REPOSITORY = join(import.meta.dirname, '../../..');
 /** The directory of packages that were built beforehand, as in the release workflow. */
 const PREBUILT = env['ZOOSCOPE_PACKAGES'] || undefined;
 
+/** The directory of an app that scripts/test-packages.sh has installed or unpacked. */
+const UNPACKED = env['ZOOSCOPE_UNPACKED_APP'] || undefined;
+
 export interface UnpackedApp {
   readonly directory: string;
   /** The executable that opens the window. */
@@ -57,9 +60,17 @@ export async function unpackApp(packages: string): Promise<UnpackedApp> {
     command: join(directory, command),
   });
   if (platform === 'darwin')
-    return locate(join(packages, `mac${suffix}/Zooscope.app/Contents`), 'MacOS/Zooscope', 'Resources/bin/zooscope');
+    return locate(
+      UNPACKED ?? join(packages, `mac${suffix}/Zooscope.app/Contents`),
+      'MacOS/Zooscope',
+      'Resources/bin/zooscope',
+    );
   if (platform === 'win32')
-    return locate(join(packages, `win${suffix}-unpacked`), 'Zooscope.exe', 'resources/bin/zooscope.cmd');
+    return locate(UNPACKED ?? join(packages, `win${suffix}-unpacked`), 'Zooscope.exe', 'resources/bin/zooscope.cmd');
+  return locate(UNPACKED ?? (await unpackTarball(packages)), 'zooscope-desktop', 'resources/bin/zooscope');
+}
+
+async function unpackTarball(packages: string): Promise<string> {
   const directory = createTemporaryDirectory('zooscope unpacked-');
   chmodSync(directory, 0o755);
   await promisify(execFile)('tar', [
@@ -69,7 +80,7 @@ export async function unpackApp(packages: string): Promise<UnpackedApp> {
     '-C',
     directory,
   ]);
-  return locate(directory, 'zooscope-desktop', 'resources/bin/zooscope');
+  return directory;
 }
 
 export interface LinuxProcessDetails {

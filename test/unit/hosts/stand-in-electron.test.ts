@@ -1,6 +1,5 @@
-import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { expect, test } from 'vitest';
+import { expect, test, vi } from 'vitest';
 import { createTemporaryDirectory } from '../../support/process-guard.ts';
 
 // The script is imported by URL because it has no type declarations.
@@ -9,9 +8,9 @@ const { getIncompleteElectronWarning } = (await import(SCRIPT)) as {
   getIncompleteElectronWarning: (path: string) => string | undefined;
 };
 
-test('packaging warns about an Electron only if it lacks its graphics library', () => {
+test('packaging warns about the fallback Electron, but not about a release without libGLESv2.so', () => {
   const directory = createTemporaryDirectory('zooscope-electron-');
-  expect(getIncompleteElectronWarning(directory)).toContain('for tests only');
-  writeFileSync(join(directory, 'libGLESv2.so'), '');
+  vi.stubEnv('XDG_CACHE_HOME', directory);
+  expect(getIncompleteElectronWarning(join(directory, 'zooscope-tools/electron'))).toContain('for tests only');
   expect(getIncompleteElectronWarning(directory)).toBeUndefined();
 });

@@ -1,6 +1,6 @@
 /**
- * Holds the alerts and the latest health check report of each open connection. New alerts are shown as toasts or
- * desktop notifications.
+ * Holds the alerts and the latest health check report of each open connection. New alerts are shown as toasts, and
+ * optionally as desktop notifications.
  */
 
 import { defineStore } from 'pinia';
@@ -48,7 +48,9 @@ function notifyAboutAlert({
       body: state === 'firing' ? `${text}\n${why}` : text,
       tag: `${connectionId} ${alert.key} ${alert.sinceMs}`,
     }).onclick = show;
-  } else if (state === 'firing') {
+  }
+  // The system may drop a notification silently, as macOS does for an unsigned app.
+  if (state === 'firing') {
     useToastsStore().show(
       t('status.announcement', { name: connection.name, text: title }),
       SEVERITY_BY_TONE[alert.tone],

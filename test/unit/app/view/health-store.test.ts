@@ -178,6 +178,18 @@ describe('the health of a connection', () => {
     expect(useToastsStore().toasts).toMatchObject([{ tone: expected }]);
   });
 
+  it('shows a new alert in a toast as well as in a desktop notification', () => {
+    const notify = Object.assign(vi.fn(), { permission: 'granted' });
+    vi.stubGlobal('Notification', notify);
+    vi.stubGlobal('document', { hasFocus: () => false });
+    onTestFinished(() => void vi.unstubAllGlobals());
+    api.emit('connections.changed', { connectionId: 'c', name: 'orders', servers: [] } as unknown as ConnectionState);
+    const transition = { state: 'firing', atMs: 0, alarm: createAlert('down') } as const;
+    api.emit('health.alertChanged', { connectionId: 'c', desktop: true, transition });
+    expect(notify).toHaveBeenCalledOnce();
+    expect(useToastsStore().toasts).toHaveLength(1);
+  });
+
   it('is known after the first poll, and unknown while the backend is disconnected', async () => {
     await openConnection();
     const health = useEnsembleStatusStore();

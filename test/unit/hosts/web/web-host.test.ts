@@ -158,7 +158,7 @@ describe('cross-site protection', () => {
     '127.0.0.1:1',
     '127.0.0.1.evil.example:PORT',
     '127.0.0.2:PORT',
-    '[::1]:PORT',
+    '[::2]:PORT',
     'a b',
   ])('rejects the Host %j, even with the cookie or the token', async (name) => {
     const header = name.replace('PORT', String(host.port));

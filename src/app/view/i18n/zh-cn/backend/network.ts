@@ -9,6 +9,8 @@ export const network: BackendTranslations<typeof networkMessages> = {
     brokenPipe: '发送数据时连接已关闭（broken pipe）',
     timedOut: '连接超时',
     hostUnreachable: '主机不可达',
+    hostUnreachableOnMac:
+      '主机不可达（如果它位于本地网络，请在“系统设置 > 隐私与安全性 > 本地网络”中允许 Zooscope 或终端访问）',
     networkUnreachable: '网络不可达',
     networkDown: '网络已断开',
     addressUnavailable: '该地址在本机不可用',
