@@ -166,7 +166,7 @@ export const healthMessages = {
       'Alerts are sent as JSON by default. For a chat bot, add dingtalk, feishu, wecom or teams after the URL. If the bot requires a signature, also add “secret KEY”. Messages are in English.',
     commands: 'Programs, one per line',
     commandsHint:
-      'Enter the names of the programs to run for each alert. The programs must be in the alarm-commands folder of Zooscope’s settings directory. Each program receives the alert as JSON on standard input.',
+      'Enter the names of the programs to run for each alert. The programs must be in the alarm-commands folder of Zooscope’s data folder. Each program receives the alert as JSON on standard input.',
     test: 'Send test alert',
     tested: 'The test alert was delivered to {receivers}.',
     files: 'Import and export',
