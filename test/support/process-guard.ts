@@ -7,7 +7,7 @@
  */
 
 import { spawn, type ChildProcess } from 'node:child_process';
-import { mkdtempSync, rmSync } from 'node:fs';
+import { mkdtempSync, realpathSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 
@@ -42,7 +42,8 @@ let guard: ChildProcess | undefined;
 
 /** Creates a temporary directory that is removed at the latest when this process exits. */
 export function createTemporaryDirectory(prefix = 'zooscope-test-'): string {
-  const directory = mkdtempSync(join(tmpdir(), prefix));
+  // The system's path contains a symbolic link on macOS, and may contain a short name such as RUNNER~1 on Windows.
+  const directory = mkdtempSync(join(realpathSync.native(tmpdir()), prefix));
   directories.add(directory);
   notifyGuard('add', 'dir', directory);
   return directory;

@@ -4,7 +4,7 @@
  */
 
 import { existsSync, readdirSync, readFileSync } from 'node:fs';
-import { basename, dirname, join } from 'node:path';
+import { basename, dirname, join, posix } from 'node:path';
 import { expect, test } from 'vitest';
 import { locateAppFiles } from '../../src/app/node/app-files.ts';
 import { parseCliArguments } from '../../src/hosts/cli/command-line.ts';
@@ -28,7 +28,7 @@ const listLinks = (page: string): { file: string; anchor: string | undefined }[]
   [...readMarkdownTokens(page, 'link'), ...readMarkdownTokens(page, 'image')]
     .filter(({ href }) => !/^https?:/.test(href))
     .map(({ href }) => href.split('#'))
-    .map(([file, anchor]) => ({ file: file ? join(dirname(page), file) : page, anchor }));
+    .map(([file, anchor]) => ({ file: file ? posix.join(dirname(page), file) : page, anchor }));
 
 /** Returns the anchors of a page's headings, as GitHub generates them. */
 const listAnchors = (page: string): string[] =>

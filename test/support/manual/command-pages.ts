@@ -43,7 +43,12 @@ function findSharedOptions(commands: readonly CommandHelp[]): HelpList[] {
     .filter(({ rows }) => rows.length > 0);
 }
 
-function renderList({ heading, rows: allRows }: HelpList, sharedLists: readonly HelpList[]): string[] {
+/** @param described The latest description of each option on the page. The same description is not repeated. */
+function renderList(
+  { heading, rows: allRows }: HelpList,
+  sharedLists: readonly HelpList[],
+  described: Map<string, string>,
+): string[] {
   if (allRows.every(({ description }) => description === ''))
     return [`${heading}:`, `\`\`\`text\n${allRows.map(({ term }) => term).join('\n')}\n\`\`\``];
   const sharedKeys = sharedLists.find((list) => list.heading === heading)?.rows.map(getRowKey) ?? [];
@@ -53,22 +58,32 @@ function renderList({ heading, rows: allRows }: HelpList, sharedLists: readonly 
   const rows = allRows.filter((row) => getFlag(row) !== '--help');
   const own = rows.filter((row) => !sharedKeys.includes(getRowKey(row)));
   const sharedFlags = rows.filter((row) => !own.includes(row)).map((row) => `\`${getFlag(row)}\``);
+  const repeated = own.filter((row) => described.get(getFlag(row)) === getRowKey(row));
+  const added = own.filter((row) => !repeated.includes(row));
+  for (const row of added) described.set(getFlag(row), getRowKey(row));
   return [
-    ...(own.length > 0 ? [renderTable(heading, own)] : []),
+    ...(added.length > 0 ? [renderTable(heading, added)] : []),
+    ...(repeated.length > 0 ? [`As above: ${repeated.map((row) => `\`${getFlag(row)}\``).join(', ')}`] : []),
     ...(sharedFlags.length > 0 ? [`[Common options](${link}): ${sharedFlags.join(', ')}`] : []),
   ];
 }
 
-function renderCommand(help: CommandHelp, sharedLists: readonly HelpList[]): string[] {
+function renderCommand(
+  help: CommandHelp,
+  sharedLists: readonly HelpList[],
+  described = new Map<string, string>(),
+): string[] {
   const { name, usage, description, lists, examples, notes } = help;
   return [
     `${name.includes(' ') ? '##' : '#'} zooscope ${name}`,
     `${capitalise(toMarkdown(description))}.`,
     `\`\`\`synopsis\n${usage}\n\`\`\``,
-    ...lists.filter(({ heading }) => heading !== 'Commands').flatMap((list) => renderList(list, sharedLists)),
+    ...lists
+      .filter(({ heading }) => heading !== 'Commands')
+      .flatMap((list) => renderList(list, sharedLists, described)),
     ...(examples.length > 0 ? [`\`\`\`sh\n${examples.join('\n')}\n\`\`\``] : []),
     ...notes.map(toMarkdown),
-    ...listSubcommandHelp(help).flatMap((subcommand) => renderCommand(subcommand, sharedLists)),
+    ...listSubcommandHelp(help).flatMap((subcommand) => renderCommand(subcommand, sharedLists, described)),
   ];
 }
 

@@ -13,6 +13,7 @@ import {
   writeFileSync,
 } from 'node:fs';
 import { dirname, join, sep } from 'node:path';
+import { pathToFileURL } from 'node:url';
 import { fileURLToPath } from 'node:url';
 import { afterEach, beforeEach, expect, test } from 'vitest';
 import { killChildOnExit, removeTemporaryDirectory, createTemporaryDirectory } from '../../support/process-guard.ts';
@@ -143,7 +144,7 @@ test('the launcher explains a package that has neither build nor sources', () =>
 });
 
 test('the launcher rejects an old Node version with one line', () => {
-  const script = `Object.defineProperty(process.versions, 'node', { value: '20.18.3' }); await import(${JSON.stringify(join(root, 'bin', 'zooscope.js'))})`;
+  const script = `Object.defineProperty(process.versions, 'node', { value: '20.18.3' }); await import(${JSON.stringify(pathToFileURL(join(root, 'bin', 'zooscope.js')))})`;
   const { status, stderr } = spawnSync(process.execPath, ['--input-type=module', '-e', script], { encoding: 'utf8' });
   expect(status).toBe(1);
   expect(stderr).toBe('zooscope: Node 20.19 or later is required, but this is Node 20.18.3. Upgrade Node\n');

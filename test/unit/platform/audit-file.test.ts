@@ -4,6 +4,7 @@ import { join } from 'node:path';
 import { afterEach, beforeEach, describe, expect, test } from 'vitest';
 import type { Logger } from '../../../src/core/base/logger.ts';
 import { openAuditFile } from '../../../src/platform/server/audit-file.ts';
+import { posixTest } from '../../support/platform.ts';
 
 describe('the audit file', () => {
   let directory = '';
@@ -50,7 +51,7 @@ describe('the audit file', () => {
     expect(warnings).toEqual([]);
   });
 
-  test('drops lines and warns once while the file cannot be written, then recovers', async () => {
+  posixTest('drops lines and warns once while the file cannot be written, then recovers', async () => {
     const file = openAuditFile({ directory, logger, fileBytesMax: 10 });
     file.write('first', false);
     await nextTurn();

@@ -5,6 +5,7 @@ import { join } from 'node:path';
 import { beforeEach, expect, test } from 'vitest';
 import { makeDirectoryRecursive } from '../../../src/platform/files/make-directory.ts';
 import { createTemporaryDirectory } from '../../support/process-guard.ts';
+import { expectFileMode, posixTest } from '../../support/platform.ts';
 
 let home = '';
 beforeEach(() => {
@@ -13,7 +14,7 @@ beforeEach(() => {
 
 test('creates a directory and its parents with the given mode', async () => {
   await makeDirectoryRecursive(join(home, 'a', 'b', 'c'), 0o700);
-  for (const path of ['a', 'a/b', 'a/b/c']) expect(statSync(join(home, path)).mode & 0o777).toBe(0o700);
+  for (const path of ['a', 'a/b', 'a/b/c']) expectFileMode(join(home, path), 0o700);
 });
 
 test('accepts an existing directory unchanged, a symbolic link in the path, and concurrent calls', async () => {
@@ -21,12 +22,12 @@ test('accepts an existing directory unchanged, a symbolic link in the path, and 
   symlinkSync(join(home, 'there'), join(home, 'link'));
   await makeDirectoryRecursive(join(home, 'there'), 0o700);
   await makeDirectoryRecursive(join(home, 'link', 'below'), 0o700);
-  expect(statSync(join(home, 'there')).mode & 0o777).toBe(0o755);
+  expectFileMode(join(home, 'there'), 0o755);
   await Promise.all(Array.from({ length: 8 }, () => makeDirectoryRecursive(join(home, 'x', 'y', 'z'))));
   expect(statSync(join(home, 'x', 'y', 'z')).isDirectory()).toBe(true);
 });
 
-test("fails with the system's error if a file or a dangling link is in the way", async () => {
+posixTest("fails with the system's error if a file or a dangling link is in the way", async () => {
   writeFileSync(join(home, 'file'), '');
   symlinkSync(join(home, 'nowhere'), join(home, 'dangling'));
   await expect(makeDirectoryRecursive(join(home, 'file'))).rejects.toMatchObject({ code: 'EEXIST' });

@@ -8,6 +8,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { expect, onTestFinished, test } from 'vitest';
 import { createNodeJsConsoleEnvironment } from '../../../src/features/console/node/console-machine.ts';
+import { expectFileMode, posixTest } from '../../support/platform.ts';
 
 function setUp(writesToDevices = false) {
   const folder = fs.mkdtempSync(join(tmpdir(), 'zooscope-save-'));
@@ -24,15 +25,15 @@ test('saving through a symbolic link keeps the link and the permissions, and lea
   fs.symlinkSync('file', join(folder, 'link'));
   await save('link', 'new');
   expect(fs.readFileSync(file, 'utf8')).toBe('new');
-  expect(fs.statSync(file).mode & 0o777).toBe(0o754);
+  expectFileMode(file, 0o754);
   expect(fs.readlinkSync(join(folder, 'link'))).toBe('file');
   expect(fs.readdirSync(folder).sort()).toEqual(['file', 'link']);
 });
 
-test('a new file is readable only by its owner', async () => {
+posixTest('a new file is readable only by its owner', async () => {
   const { folder, save } = setUp();
   await save('new', 'secret');
-  expect(fs.statSync(join(folder, 'new')).mode & 0o777).toBe(0o600);
+  expectFileMode(join(folder, 'new'), 0o600);
 });
 
 test.each(['short', 'longer than the old content'])('other hard links see the new content %j', async (text) => {
@@ -42,7 +43,7 @@ test.each(['short', 'longer than the old content'])('other hard links see the ne
   expect(fs.readFileSync(join(folder, 'other'), 'utf8')).toBe(text);
 });
 
-test('writing to a device is allowed only in the terminal', async () => {
+posixTest('writing to a device is allowed only in the terminal', async () => {
   await setUp(true).save('/dev/null', 'x');
   await expect(setUp().save('/dev/null', 'x')).rejects.toThrow('device');
 });

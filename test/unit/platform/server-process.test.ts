@@ -10,6 +10,7 @@ import {
   type ServerProcessExit,
 } from '../../../src/platform/processes/server-process.ts';
 import { killChildOnExit, removeTemporaryDirectory, createTemporaryDirectory } from '../../support/process-guard.ts';
+import { IS_WINDOWS } from '../../support/platform.ts';
 
 let folder: string;
 
@@ -52,7 +53,9 @@ test('starts and stops a server process', async () => {
   expect(isAlive(server.pid)).toBe(true);
   await Promise.all([server.stop(), server.stop()]);
   expect(isAlive(server.pid)).toBe(false);
-  expect(exits).toStrictEqual([{ code: 0, signal: null, logTail: 'listening' }]);
+  // Windows ends the process without running its signal handler.
+  const ending = IS_WINDOWS ? { code: null, signal: 'SIGTERM' } : { code: 0, signal: null };
+  expect(exits).toStrictEqual([{ ...ending, logTail: 'listening' }]);
   await server.stop();
 });
 
@@ -81,7 +84,7 @@ test('reports the exit when a running server is killed', async () => {
     exits.push(exit),
   );
   process.kill(server.pid, 'SIGKILL');
-  await vi.waitFor(() => expect(exits).toMatchObject([{ code: null, signal: 'SIGKILL' }]));
+  await vi.waitFor(() => expect(exits).toMatchObject([IS_WINDOWS ? { code: 1 } : { code: null, signal: 'SIGKILL' }]));
 });
 
 describe('a child process never outlives its parent', () => {

@@ -15,6 +15,7 @@ import { nodeSha1Hasher } from '../../../src/platform/runtime/node-hash.ts';
 import { createSystemDnsResolver } from '../../../src/platform/network/node-resolver.ts';
 import { createMemorySecretStore } from '../../../src/platform/secrets/memory-secrets.ts';
 import { killChildOnExit, removeTemporaryDirectory, createTemporaryDirectory } from '../../support/process-guard.ts';
+import { posixTest } from '../../support/platform.ts';
 
 describe('the data directory', () => {
   const directoryOn = (platform: string, env: Record<string, string> = {}): string =>
@@ -30,7 +31,7 @@ describe('the data directory', () => {
     ['win32', { APPDATA: '/appdata' }, '/appdata/Zooscope'],
     ['win32', {}, '/home/u/AppData/Roaming/Zooscope'],
   ])('has the expected path on %s with %j', (platform, env, expected) => {
-    expect(directoryOn(platform, env)).toBe(expected);
+    expect(resolve(directoryOn(platform, env))).toBe(resolve(expected));
   });
 
   test('is absolute even if ZOOSCOPE_HOME is relative', () => {
@@ -77,7 +78,7 @@ describe('the lock on a data directory', () => {
     await unresponsiveLock?.release();
   });
 
-  test('is released when its process is killed', async () => {
+  posixTest('is released when its process is killed', async () => {
     const script = `require('node:net').createServer().listen(process.argv[1], () => console.log('held'))`;
     const holder = spawn(process.execPath, ['-e', script, join(folder, 'instance.sock')], {
       stdio: ['ignore', 'pipe', 'inherit'],

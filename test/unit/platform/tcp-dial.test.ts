@@ -7,11 +7,12 @@ import { once } from 'node:events';
 import { connect, createServer, type AddressInfo, type Server } from 'node:net';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { Worker } from 'node:worker_threads';
-import { afterEach, expect, test } from 'vitest';
+import { afterEach, expect } from 'vitest';
 import { toEnglish } from '../../../src/core/base/keyed-message.ts';
 import { createSeededRandom } from '../../../src/core/base/random.ts';
 import type { ConnectProgressStep } from '../../../src/core/client/transport.ts';
 import { createNodeTcpTransport } from '../../../src/platform/network/node-transport.ts';
+import { linuxTest } from '../../support/platform.ts';
 
 const cleanups: (() => unknown)[] = [];
 afterEach(async () => {
@@ -84,7 +85,7 @@ function createDialer(names: Map<string, LookupAddress[]>, port: number): () => 
     });
 }
 
-test('the next attempt finds a server that has moved to another address', async () => {
+linuxTest('the next attempt finds a server that has moved to another address', async () => {
   const port = await listen('127.0.0.2');
   const names = new Map([['zk.example', toLookupAddresses('127.0.0.3')]]);
   const dial = createDialer(names, port);
@@ -95,7 +96,7 @@ test('the next attempt finds a server that has moved to another address', async 
   expect(await dial()).toBe('127.0.0.2');
 });
 
-test('all addresses of a name are used, and one that is down fails no connection', async () => {
+linuxTest('all addresses of a name are used, and one that is down fails no connection', async () => {
   const port = await listen('127.0.0.2');
   for (const host of ['127.0.0.3', '127.0.0.4']) await listen(host, port);
   const dial = createDialer(
@@ -107,7 +108,7 @@ test('all addresses of a name are used, and one that is down fails no connection
   expect([...reached].sort()).toEqual(['127.0.0.2', '127.0.0.3', '127.0.0.4']);
 });
 
-test.each([
+linuxTest.each([
   ['127.0.0.2', '::1'],
   ['::1', '127.0.0.2'],
 ])('when %s does not respond, %s is reached in time', async (silentAddress, healthyAddress) => {

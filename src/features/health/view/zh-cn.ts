@@ -249,7 +249,7 @@ export const healthMessages: TranslationOf<typeof en> = {
       '默认以 JSON 发送。如需发送到钉钉、飞书、企业微信或 Teams，请在 URL 后加 dingtalk、feishu、wecom 或 teams；如果机器人开启了加签，请再加上“secret KEY”（KEY 为加签密钥）。消息内容为英文。',
     commands: '要运行的程序，每行一个',
     commandsHint:
-      '填写告警时要运行的程序名，程序须位于 Zooscope 设置目录下的 alarm-commands 文件夹中。告警以 JSON 格式通过标准输入传给程序。',
+      '填写告警时要运行的程序名，程序须位于 Zooscope 数据文件夹下的 alarm-commands 文件夹中。告警以 JSON 格式通过标准输入传给程序。',
     test: '发送测试告警',
     tested: '测试告警已送达 {receivers}。',
     files: '导入和导出',

@@ -14,6 +14,7 @@ import { prepareKerberosEnvironment } from '../../../../src/platform/kerberos/gs
 import { readKeyFile } from '../../../../src/platform/key-files/key-file.ts';
 import { createTemporaryDirectory } from '../../../support/process-guard.ts';
 import { createInMemoryExportInput } from '../transfer/memory-export.ts';
+import { posixTest } from '../../../support/platform.ts';
 
 const PASSWORD = 'open sesame';
 const folder = createTemporaryDirectory();
@@ -38,7 +39,7 @@ describe.each<[string, (bytes: Buffer) => Buffer, string]>([
     expect(() => readKeyFile(convert(readVector(`key-files/${name}`)), PASSWORD)).toThrow(cause);
   });
 
-  test('for a keytab', async () => {
+  posixTest('for a keytab', async () => {
     const keytab = writeTemporaryFile(convert(Buffer.from(`050200000040${'00c841'.repeat(20)}`, 'hex')));
     await expect(
       prepareKerberosEnvironment({ principal: null, keytab, serverPrincipal: null, configFile: null }),

@@ -14,6 +14,7 @@ import {
   type ProgramExitStatus,
 } from '../../../../src/app/cli/host-system.ts';
 import { removeTemporaryDirectory, createTemporaryDirectory } from '../../../support/process-guard.ts';
+import { posixTest } from '../../../support/platform.ts';
 
 interface FakeMachine extends OperatingSystemAdapter {
   readonly ran: string[][];
@@ -159,7 +160,7 @@ describe('the desktop app', () => {
     ]);
   });
 
-  test('starts as an app even if ELECTRON_RUN_AS_NODE is inherited from another Electron app', async () => {
+  posixTest('starts as an app even if ELECTRON_RUN_AS_NODE is inherited from another Electron app', async () => {
     installElectron();
     rmSync(electronFile('dist/electron'));
     symlinkSync(process.execPath, electronFile('dist/electron'));

@@ -5,7 +5,8 @@
 
 import { EventEmitter } from 'node:events';
 import { mkdirSync, rmSync, writeFileSync } from 'node:fs';
-import { join } from 'node:path';
+import { join, resolve } from 'node:path';
+import { pathToFileURL } from 'node:url';
 import type { App, IpcMain, MenuItemConstructorOptions, SafeStorage, Shell } from 'electron';
 import { afterEach, beforeEach, describe, expect, test, vi } from 'vitest';
 import { silentLogger } from '../../../../src/core/base/logger.ts';
@@ -366,14 +367,16 @@ describe('open requests', () => {
     ];
     expect(parseLinksAndFilesToOpen(args, '/home/ann')).toStrictEqual([
       { kind: 'link', link: 'zk://zk1:2181/a' },
-      { kind: 'file', file: '/home/ann/a.jsonl.gz' },
-      { kind: 'file', file: '/b.jsonl' },
+      { kind: 'file', file: resolve('/home/ann/a.jsonl.gz') },
+      { kind: 'file', file: resolve('/b.jsonl') },
     ]);
   });
 
   test('accept a file URL with any file name', () => {
-    expect(parseLinksAndFilesToOpen(['file:///home/ann/of%20today.txt', 'file:///%zz.jsonl'], '/')).toStrictEqual([
-      { kind: 'file', file: '/home/ann/of today.txt' },
+    expect(
+      parseLinksAndFilesToOpen([pathToFileURL('/home/ann/of today.txt').href, 'file:///%zz.jsonl'], '/'),
+    ).toStrictEqual([
+      { kind: 'file', file: resolve('/home/ann/of today.txt') },
       { kind: 'file', file: 'file:///%zz.jsonl' },
     ]);
   });
@@ -398,9 +401,8 @@ describe('open requests', () => {
   });
 
   test('are not repeated after a relaunch', () => {
-    expect(buildRelaunchArguments(['main.js', 'zk://old:1'], [{ kind: 'file', file: '/b.jsonl' }])).toStrictEqual([
-      'main.js',
-      '/b.jsonl',
-    ]);
+    expect(
+      buildRelaunchArguments(['main.js', 'zk://old:1'], [{ kind: 'file', file: resolve('/b.jsonl') }]),
+    ).toStrictEqual(['main.js', '/b.jsonl']);
   });
 });

@@ -47,7 +47,7 @@ describe('zoo.cfg after a reconfiguration', () => {
       members,
       1n,
     );
-    expect(keys.get('dynamicConfigFile')).toBe(join(directory, 'zoo.cfg.dynamic.100000002'));
+    expect(keys.get('dynamicConfigFile')).toBe(join(directory, 'zoo.cfg.dynamic.100000002').replaceAll('\\', '/'));
     expect(readFileSync(keys.get('dynamicConfigFile') ?? '', 'utf8')).toBe(members);
     expect([...keys.keys()].sort()).toEqual(['clientPort', 'dataDir', 'dynamicConfigFile']);
   });

@@ -21,7 +21,8 @@ function createDataDir(name: string): string {
 
 /** Returns the directories that the server would use, and the logged messages. */
 async function resolveDirs(lines: string): Promise<{ dataDir: string; dataLogDir: string; said: readonly string[] }> {
-  const text = `clientPort=1\n${lines}`;
+  // The separators of a Windows path must be escaped in zoo.cfg.
+  const text = `clientPort=1\n${lines.replaceAll(/\\(?!u00eb)/g, '\\\\')}`;
   const said: string[] = [];
   const { dataDir, dataLogDir } = await resolveNonAsciiDataDirs(parseZooCfg(text), Buffer.from(text), {
     log: (_level, message) => void said.push(message),

@@ -26,6 +26,7 @@ import { createAppendOnlyLogFile } from '../../../../src/platform/transfer/appen
 import { createFileExportInput } from '../../../../src/platform/transfer/export-input.ts';
 import { createFileExportOutput, getPartialExportPath } from '../../../../src/platform/transfer/export-output.ts';
 import { nodeJsTransferPlatformUtils as tools } from '../../../../src/platform/transfer/tools.ts';
+import { expectFileMode } from '../../../support/platform.ts';
 
 let folder: string;
 let file: string;
@@ -80,7 +81,7 @@ describe.each(compressions)('an export file with compression %s', (compression) 
     await out.finish();
     await out.close();
     expect(existsSync(getPartialExportPath(file))).toBe(false);
-    expect(statSync(file).mode & 0o077).toBe(0);
+    expectFileMode(file, 0o600);
     expect(areBytesEqual(await readDecompressed(file), concatBytes(chunks))).toBe(true);
     expect(areBytesEqual(await readAll(createFileExportInput(file).chunks()), concatBytes(chunks))).toBe(true);
   });
@@ -336,7 +337,7 @@ describe('an append log', () => {
     await log.append(['four']);
     expect(await readLines(path)).toStrictEqual(['three', 'four']);
     await log.close();
-    expect(statSync(path).mode & 0o077).toBe(0);
+    expectFileMode(path, 0o600);
   });
 
   test('fails with FileFailed if the file cannot be created', async () => {

@@ -5,6 +5,7 @@ import { join, resolve } from 'node:path';
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
 import { parseCliArguments } from '../../../../../src/hosts/cli/command-line.ts';
 import { removeTemporaryDirectory, createTemporaryDirectory } from '../../../../support/process-guard.ts';
+import { posixTest } from '../../../../support/platform.ts';
 
 const parse = (...argv: string[]) => parseCliArguments(argv, '1.2.3', {});
 const PLAIN = { connection: null, tls: false, ca: null, cert: null, key: null, sasl: null, ssh: null };
@@ -27,7 +28,7 @@ describe('a command on one ensemble', () => {
           connection: null,
           tls: true,
           ca: resolve('ca.pem'),
-          cert: '/c.p12',
+          cert: resolve('/c.p12'),
           key: null,
           sasl: 'u',
           ssh: 'me@bastion',
@@ -50,7 +51,10 @@ describe('a command on one ensemble', () => {
 describe('a command on two ensembles', () => {
   test('applies shared options to both sides, and per-side options to one', () => {
     expect(parse('copy', 'a', '/x', 'b', '/y', '--ca', '/ca', '--cert-to', '/c')).toMatchObject({
-      settings: { accessFrom: { tls: true, ca: '/ca', cert: null }, accessTo: { tls: true, ca: '/ca', cert: '/c' } },
+      settings: {
+        accessFrom: { tls: true, ca: resolve('/ca'), cert: null },
+        accessTo: { tls: true, ca: resolve('/ca'), cert: resolve('/c') },
+      },
     });
     expect(parse('copy', '/x', 'b', '/y', '--connection-from', 'orders', '--tls')).toMatchObject({
       task: { from: { connect: '(saved)', path: '/x' }, to: { connect: 'b', path: '/y' } },
@@ -95,7 +99,7 @@ describe('a diff argument that could be a znode path or an export file', () => {
     },
   );
 
-  test.each(['plain', 'folder.json', 'none.jsonl'])(
+  posixTest.each(['plain', 'folder.json', 'none.jsonl'])(
     'is a znode path if it is not a file with an export extension: %s',
     (name) => {
       const path = join(folder, name);
@@ -107,7 +111,7 @@ describe('a diff argument that could be a znode path or an export file', () => {
     expect(JSON.stringify(parse('diff', join(folder, 'a.jsonl'), '/x', 'b:1', '/x'))).toContain('takes no path');
   });
 
-  test('is a znode path after a connect string', () => {
+  posixTest('is a znode path after a connect string', () => {
     const path = join(folder, 'a.jsonl');
     expect(parse('diff', 'a:1', path, '/y', '--connection-to', 'o')).toMatchObject({
       task: { a: { connect: 'a:1', path }, b: saved('/y') },

@@ -8,6 +8,7 @@ import { createApacheLaunchSpec } from '../../../../../src/features/local-ensemb
 import { findJava } from '../../../../../src/features/local-ensemble/node/apache/java.ts';
 import { findZooKeeperJars } from '../../../../../src/features/local-ensemble/node/apache/zookeeper.ts';
 import { createTemporaryDirectory } from '../../../../support/process-guard.ts';
+import { posixTest } from '../../../../support/platform.ts';
 
 let home = '';
 beforeEach(() => {
@@ -29,18 +30,21 @@ const createProgram = (file: string, exitCode: number): string =>
  */
 const unknownSystem = (env: Record<string, string> = {}) => ({ env: { PATH: '', ...env }, platform: 'plan9' });
 
-test("relative folders are resolved to absolute paths, so that they also work from a server's directory", async () => {
-  const java = createProgram('bin/java', 0);
-  createFile('lib/zookeeper-3.9.5.jar');
-  const relativeHome = relative(process.cwd(), home);
-  expect(findZooKeeperJars(unknownSystem(), relativeHome).found?.classpath).toBe(join(home, 'lib', '*'));
-  expect((await findJava(unknownSystem({ JAVA_HOME: relativeHome }))).found?.file).toBe(java);
-});
+posixTest(
+  "relative folders are resolved to absolute paths, so that they also work from a server's directory",
+  async () => {
+    const java = createProgram('bin/java', 0);
+    createFile('lib/zookeeper-3.9.5.jar');
+    const relativeHome = relative(process.cwd(), home);
+    expect(findZooKeeperJars(unknownSystem(), relativeHome).found?.classpath).toBe(join(home, 'lib', '*'));
+    expect((await findJava(unknownSystem({ JAVA_HOME: relativeHome }))).found?.file).toBe(java);
+  },
+);
 
 const withTexts = (...texts: string[]): unknown[] => texts.map((text): unknown => expect.objectContaining({ text }));
 
 describe('finding Java', () => {
-  test('prefers JAVA_HOME to PATH, and skips a java that does not run', async () => {
+  posixTest('prefers JAVA_HOME to PATH, and skips a java that does not run', async () => {
     const javaHomeBinary = createProgram('jdk/bin/java', 0);
     const pathBinary = createProgram('bin/java', 0);
     const env = { JAVA_HOME: join(home, 'jdk'), PATH: ['relative', join(home, 'bin')].join(delimiter) };
@@ -119,7 +123,7 @@ test("the engine's error names what is missing, where it searched and how to fix
   );
 });
 
-test('the engine accepts the same JVM variables as zkServer.sh', async () => {
+posixTest('the engine accepts the same JVM variables as zkServer.sh', async () => {
   createFile('zk/lib/zookeeper-3.9.2.jar');
   createProgram('jdk/bin/java', 0);
   const env = { JAVA_HOME: join(home, 'jdk'), ZK_SERVER_HEAP: '64', SERVER_JVMFLAGS: '-Da=b  -Dc=d' };
@@ -145,7 +149,7 @@ test.runIf(process.platform === 'linux')(
   },
 );
 
-test('the engine reports which variable it ignored and what it uses instead', async () => {
+posixTest('the engine reports which variable it ignored and what it uses instead', async () => {
   createFile('zk/lib/zookeeper-3.9.2.jar');
   createFile('zk/bin/zkServer.sh');
   const java = createProgram('bin/java', 0);

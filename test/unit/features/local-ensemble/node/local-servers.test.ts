@@ -14,6 +14,7 @@ import type {
 } from '../../../../../src/features/local-ensemble/service/ports.ts';
 import { pickFreePort } from '../../../../support/ports.ts';
 import { removeTemporaryDirectory, createTemporaryDirectory } from '../../../../support/process-guard.ts';
+import { linuxTest } from '../../../../support/platform.ts';
 
 let folder: string;
 beforeEach(() => {
@@ -75,14 +76,14 @@ describe('local servers', () => {
     expect(dir).toBe(join(folder, 'servers', 'abc'));
     expect(readdirSync(join(dir, 'server-1')).toSorted()).toStrictEqual(['data', 'zoo.cfg']);
     const config = readFileSync(join(dir, 'server-1', 'zoo.cfg'), 'utf8');
-    expect(config).toContain(`dataDir=${join(dir, 'server-1', 'data')}\n`);
+    expect(config).toContain(`dataDir=${join(dir, 'server-1', 'data').replaceAll('\\', '/')}\n`);
     expect(config).toContain('clientPortAddress=127.0.0.1\n');
     expect(config).not.toContain('server.1=');
     const [serverInfo] = await manager.read(dir);
     expect(config).toContain(`clientPort=${serverInfo?.clientPort}\n`);
   });
 
-  test('leave no files behind when creating one of them fails', async () => {
+  linuxTest('leave no files behind when creating one of them fails', async () => {
     const file = join(folder, 'file');
     writeFileSync(file, '');
     const parts = { command: process.execPath, entry: file, guard: FAKE_GUARD, guardDirectory: folder };

@@ -2,6 +2,7 @@
 
 import { once } from 'node:events';
 import { createServer, Server, type AddressInfo } from 'node:net';
+import { normalize } from 'node:path';
 import { expect, test, vi } from 'vitest';
 import { getLocalServerPaths, type LocalServerLayout } from '../../../../../src/features/local-ensemble/node/layout.ts';
 import {
@@ -27,7 +28,7 @@ test('a port that another program uses is reported as taken', async () => {
   expect([await describePortProblem(port), await isPortFree(port)]).toEqual(['in use', false]);
   const [client, quorum] = (await findFreePorts(2, new Set([port]))) as [number, number];
   await expect(checkEnsemblePortsFree(serversWithPorts([client, quorum, port]))).rejects.toThrow(
-    `election port ${port} of server 1 is in use. Change the port in the server.1 line of every zoo.cfg, such as /d/server-1/zoo.cfg`,
+    `election port ${port} of server 1 is in use. Change the port in the server.1 line of every zoo.cfg, such as ${normalize('/d/server-1/zoo.cfg')}`,
   );
   server.close();
 });

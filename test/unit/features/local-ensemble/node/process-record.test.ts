@@ -22,6 +22,7 @@ import {
   removeTemporaryDirectory,
   createTemporaryDirectory,
 } from '../../../../support/process-guard.ts';
+import { IS_WINDOWS, linuxTest, posixTest } from '../../../../support/platform.ts';
 
 let folder: string;
 let configFile: string;
@@ -75,7 +76,7 @@ describe('a running server', () => {
     expect(await findRunningServer(configFile)).toBeNull();
   });
 
-  test('can be paused, resumed, stopped and killed, and its exit is reported once', async () => {
+  posixTest('can be paused, resumed, stopped and killed, and its exit is reported once', async () => {
     const exits: ServerProcessExit[] = [];
     writeFileSync(join(folder, 'server.log'), 'the last words\n');
     for (const method of ['stop', 'kill'] as const) {
@@ -95,7 +96,7 @@ describe('a running server', () => {
     ]);
   });
 
-  test('still counts as running while it exits and its command line is empty', async () => {
+  linuxTest('still counts as running while it exits and its command line is empty', async () => {
     const child = await spawnIdleProcess();
     await writeServerProcessRecord(configFile, child.pid, 2181);
     child.stdin?.write('\n');
@@ -103,7 +104,7 @@ describe('a running server', () => {
     expect(await findRunningServer(configFile)).toMatchObject({ pid: child.pid });
   });
 
-  test('is reported as exited when something else kills it', async () => {
+  posixTest('is reported as exited when something else kills it', async () => {
     const exits: ServerProcessExit[] = [];
     const child = await spawnIdleProcess();
     await writeServerProcessRecord(configFile, child.pid, 2181);
@@ -137,7 +138,7 @@ describe('another process with the recorded pid', () => {
     );
     await server.stop();
     await server.kill();
-    await server.pause();
+    if (!IS_WINDOWS) await server.pause();
     expect(exits).toHaveLength(1);
     expect((await queryProcessInfo(other.pid))?.paused).toBe(false);
     expect(hasExited(other)).toBe(false);
@@ -158,7 +159,7 @@ describe('another process with the recorded pid', () => {
 });
 
 describe.skipIf(process.platform === 'win32')('process information', () => {
-  test.each(['linux', 'darwin'])(
+  test.each(process.platform === 'linux' ? ['linux', 'darwin'] : ['darwin'])(
     'gives a stable start time, the command line and the paused state with the %s method',
     async (platform) => {
       const child = await spawnIdleProcess();
