@@ -159,7 +159,7 @@ export const MANUAL_COMMAND_EXPECTATIONS: Readonly<Record<string, ManualCommandE
   'zooscope lens zk1:2181 /kafka': { says: /orders/ },
   'zooscope lens zk1:2181 /kafka/controller': { says: /controller/ },
   'zooscope lens --file': { given: 'zooscope export zk1 / -o backup.jsonl --ephemerals', says: /"lens":"solr"/ },
-  'zooscope lens /var/lib/zookeeper': { says: /orders/ },
+  'zooscope lens ./data': { says: /orders/ },
 
   [BACKUP_COMMAND]: { check: 'ls archive', says: /^manifest\.json$/m },
   [`${BACKUP_COMMAND} --keep 7d --print-systemd`]: { says: /^ExecStart=.* backup run .* --follow$/m },

@@ -367,8 +367,8 @@ describe('open requests', () => {
     ];
     expect(parseLinksAndFilesToOpen(args, '/home/ann')).toStrictEqual([
       { kind: 'link', link: 'zk://zk1:2181/a' },
-      { kind: 'file', file: resolve('/home/ann/a.jsonl.gz') },
-      { kind: 'file', file: resolve('/b.jsonl') },
+      { kind: 'file', file: join('/home/ann', 'a.jsonl.gz') },
+      { kind: 'file', file: '/b.jsonl' },
     ]);
   });
 
@@ -401,8 +401,9 @@ describe('open requests', () => {
   });
 
   test('are not repeated after a relaunch', () => {
-    expect(
-      buildRelaunchArguments(['main.js', 'zk://old:1'], [{ kind: 'file', file: resolve('/b.jsonl') }]),
-    ).toStrictEqual(['main.js', '/b.jsonl']);
+    expect(buildRelaunchArguments(['main.js', 'zk://old:1'], [{ kind: 'file', file: '/b.jsonl' }])).toStrictEqual([
+      'main.js',
+      '/b.jsonl',
+    ]);
   });
 });
