@@ -251,7 +251,7 @@ export class DiskArchiveStore implements ArchiveStore {
       await mkdir(folder, { recursive: true, mode: OWNER_ONLY_FOLDER });
       await giveToArchiveOwner(archive, partial, folder, dirname(folder));
       await renameWithRetry(partial, join(archive, path));
-      await Promise.all([folder, dirname(folder)].map(syncDirectory));
+      await Promise.all([folder, dirname(folder), archive].map(syncDirectory));
       await this.commit(createManifest());
     } catch (error) {
       const stored = await readManifest(archive).catch(() => null);

@@ -1,6 +1,5 @@
 import { createPinia, setActivePinia } from 'pinia';
 import { beforeEach, describe, expect, it } from 'vitest';
-import { getInitialNodeViewTab, rememberNodeViewTab } from '../../../../src/app/view/components/node/node-tabs.ts';
 import { provideBackend } from '../../../../src/app/view/stores/backend.ts';
 import { pointInTimeChangedListeners } from '../../../../src/app/view/stores/source-events.ts';
 import type { SearchHit } from '../../../../src/features/search/contract.ts';
@@ -15,13 +14,6 @@ beforeEach(() => {
 });
 
 describe('what features add to the app', () => {
-  it('keeps a preferred node tab selected for the next znode', () => {
-    rememberNodeViewTab('preferred', 'acl');
-    expect(getInitialNodeViewTab('preferred')).toBe('data');
-    rememberNodeViewTab('preferred', 'life');
-    expect(getInitialNodeViewTab('preferred')).toBe('life');
-  });
-
   it('suggests search hits as paths until the source moves to another point in time', () => {
     const listKnown = (): string[] => pathSuggestionProviders.items.flatMap((listPaths) => listPaths('c'));
     useSearchStore().of('c').search.hits = [{ path: '/found' } as SearchHit];

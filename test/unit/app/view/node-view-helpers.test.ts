@@ -3,7 +3,7 @@
 import { describe, expect, it } from 'vitest';
 import type { ServerStatus } from '../../../../src/app/contract/cluster.ts';
 import type { AclReadResult } from '../../../../src/app/contract/nodes.ts';
-import { getInitialNodeViewTab, rememberNodeViewTab } from '../../../../src/app/view/components/node/node-tabs.ts';
+import { chooseInitialTab } from '../../../../src/app/view/components/node/node-tabs.ts';
 import {
   isSequentialCreateMode,
   validateNewNodePath,
@@ -67,9 +67,14 @@ describe('the form for a new znode', () => {
 });
 
 describe('the initial tab of a znode', () => {
-  it.each(['acl', 'children'])('is Data, even if %s was selected last', (tab) => {
-    rememberNodeViewTab('a', tab);
-    expect(getInitialNodeViewTab('a')).toBe('data');
+  it.each([
+    ['data', 0, 2, 'children'],
+    ['data', 5, 2, 'data'],
+    ['children', 5, 2, 'children'],
+    ['children', 5, 0, 'data'],
+    ['acl', 0, 2, 'acl'],
+  ])('after %s, with %i bytes and %i children, is %s', (chosen, dataLength, numChildren, expected) => {
+    expect(chooseInitialTab(chosen, { dataLength, numChildren })).toBe(expected);
   });
 });
 

@@ -37,12 +37,12 @@ test('an added file is durable before the manifest lists it, and the manifest be
   const { root, beforeSync, isDurable, countOpen } = await recordFsyncs();
   const archive = join(root, 'archive');
   const server = new SimulatedServer(createSeededRandom(1));
-  await backUp(archive, server);
-  const earlierFiles = listFilesInManifest(archive);
   const listedTooEarly: string[] = [];
   beforeSync.mockImplementation(() => {
     listedTooEarly.push(...listFilesInManifest(archive).filter((file) => !isDurable(file)));
   });
+  await backUp(archive, server);
+  const earlierFiles = listFilesInManifest(archive);
   await backUp(archive, server);
   expect(listFilesInManifest(archive)).not.toEqual(earlierFiles);
   expect(listedTooEarly).toEqual([]);

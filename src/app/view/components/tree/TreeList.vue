@@ -19,6 +19,7 @@ import { useTreeSelection } from './use-tree-selection.ts';
 import { useTreeRowClicks } from './use-tree-row-clicks.ts';
 import TreeStickyRows from './TreeStickyRows.vue';
 import { listRowAncestors, MAX_STICKY_ROWS } from '../../base/tree/sticky-ancestors.ts';
+import { formatZnodeLabel } from '../../../../core/values/readable-names.ts';
 
 const ROW_PX = 22;
 const COMFORTABLE_ROW_PX = 26;
@@ -79,8 +80,11 @@ function getAriaLabel(view: TreeRowViewModel): string | undefined {
     view.stale && t('tree.marks.stale'),
   ];
   const name = view.path === '/' ? chroot + view.name : view.name;
-  const names = view.readable === null ? [name] : [view.readable.label, view.readable.detail];
-  return [names.map(escapeForDisplay).join(' '), ...marks.filter((mark) => mark !== false)].join(', ');
+  const names =
+    view.readable === null
+      ? [formatZnodeLabel(name)]
+      : [formatZnodeLabel(name, view.neighbours), escapeForDisplay(view.readable.detail)];
+  return [names.join(' '), ...marks.filter((mark) => mark !== false)].join(', ');
 }
 
 const getRowAttributes = (view: TreeRowViewModel): Record<string, unknown> => {

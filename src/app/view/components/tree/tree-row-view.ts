@@ -20,6 +20,7 @@ export interface TreeRowViewModel {
   readonly readable: ReadableName | null;
   /** The index at which the shown name begins to differ from those of its neighbours. */
   readonly distinctFrom: number;
+  readonly neighbours?: readonly string[] | undefined;
   readonly expanded: boolean;
   readonly loading: boolean;
   /** The number of children, or null if it is unknown. */
@@ -76,6 +77,7 @@ export function buildTreeRowViewModel(tree: ZnodeTreeController, row: number): T
     name,
     note: null,
     readable,
+    neighbours: readable === null ? undefined : neighbours,
     distinctFrom: readable === null ? findDistinctPartStart(name, neighbours) : 0,
     expanded,
     stale: expanded && childListing?.note?.kind === 'stale',
