@@ -49,6 +49,7 @@ describeWithPrerequisites(['electron', 'desktop'], 'a window with an unsaved edi
     app = await launchApp(session, { dataDirectory });
     await openSavedConnection(app.page);
     await navigateToNode(app.page, '/zookeeper');
+    await app.page.getByRole('tab', { name: 'Data', exact: true }).click();
     await waitForEditorText(app.page, '/zookeeper', '');
     await expectWindowInFront(session);
     await getValueEditor(app.page, '/zookeeper').focus();

@@ -102,7 +102,7 @@ describeWithPrerequisites(['chromium'], 'an opened file', () => {
       gunzipSync(readFileSync(file)).toString('utf8').replace('"path":"greeting"', '"path":"greeting'),
     );
     const dialog = await openFile(page, damaged);
-    await dialog.getByText(/line \d+: expected a JSON object/).waitFor();
+    await dialog.getByText(/Line \d+: expected a JSON object/).waitFor();
     await captureScreenshotVariants(app, page, 'file-damaged');
     await dialog.getByRole('button', { name: 'Cancel' }).click();
   });

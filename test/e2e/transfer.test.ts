@@ -75,7 +75,7 @@ describeWithPrerequisites(['chromium', 'java', 'zookeeper', 'kazoo'], 'transfers
     const damaged = join(app.home, 'damaged.jsonl');
     writeFileSync(damaged, '{"format":"zooscope-export","version":7}\n');
     await importDialog.getByLabel('File on this machine').fill(damaged);
-    await importDialog.getByText(/line 1: the file has format version 7/).waitFor();
+    await importDialog.getByText(/Line 1: the file has format version 7/).waitFor();
     await captureScreenshot(page, 'transfer-import-refused');
     const fileChooser = page.waitForEvent('filechooser');
     await importDialog.getByRole('button', { name: 'Upload…' }).click();

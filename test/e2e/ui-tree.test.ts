@@ -240,7 +240,6 @@ describeWithPrerequisites(['chromium'], 'the tree', () => {
     const { page } = appPage;
     for (const name of ['a', 'b', 'c/below', 'd']) await create(`/many/${name}`);
     await navigateToNode(page, '/many');
-    await page.getByRole('button', { name: 'Show 4 children' }).click();
     const list = page.getByRole('listbox', { name: 'Children of /many' });
     const readSelectedNames = async (): Promise<string[]> =>
       (await list.getByRole('option', { selected: true }).allTextContents()).map((text) => text.trim().charAt(0));

@@ -266,7 +266,7 @@ export const SCREEN_NAVIGATION_STEPS: Readonly<Record<string, Readonly<Record<st
     cluster: [runCommand(view.cluster.show), waitForVisibleText(englishMessages.cluster.disabled.show)],
     activity: [runCommand(view.activity.show)],
     health: [runCommand(englishMessages.health.view.health.show)],
-    traffic: [runCommand(traffic.command.openTraffic), waitForVisibleText(traffic.counters.setting)],
+    traffic: [runCommand(traffic.command.openTraffic), waitForVisibleText(traffic.counters.otherSources)],
     sessions: [
       runCommand(englishMessages.sessions.view.sessions.show),
       waitForVisibleText(englishMessages.sessions.setting.title),

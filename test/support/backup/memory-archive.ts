@@ -14,7 +14,7 @@ import { computeRecoveryOverview, type RecoveryOverview } from '../../../src/fea
 import { pruneArchive } from '../../../src/features/backup/core/retention.ts';
 import type { BackupEvent } from '../../../src/features/backup/core/run-options.ts';
 import type { FileSource } from '../../../src/features/backup/core/source.ts';
-import { type ArchiveStore, type CheckDepth, type PendingFile } from '../../../src/features/backup/core/store.ts';
+import type { ArchiveStore, CheckDepth, PendingFile } from '../../../src/features/backup/core/store.ts';
 import { nodeGzip } from '../../../src/platform/runtime/node-gzip.ts';
 import { parseInMemoryLog } from '../../../src/server/log/log-format.ts';
 

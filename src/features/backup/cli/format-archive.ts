@@ -6,9 +6,9 @@ import { toSingleLine } from '../../../core/model/display-escape.ts';
 import { formatHexId } from '../../../core/model/zxid.ts';
 import { formatLocalIsoTime as formatTime } from '../../../platform/runtime/local-time.ts';
 import { isDamaged, lacksLogs, listArchivedFiles, type Manifest, type RecoveryPoint } from '../core/manifest.ts';
-import { type RecoveryGap, type RecoveryOverview } from '../core/recovery-windows.ts';
+import type { RecoveryGap, RecoveryOverview } from '../core/recovery-windows.ts';
 import { getSourceState, type RunStatus } from '../core/run-status.ts';
-import { type VerificationRecord, type VerificationResult } from '../core/verification-record.ts';
+import type { VerificationRecord, VerificationResult } from '../core/verification-record.ts';
 import type { ArchiveState } from '../node/archive-documents.ts';
 import { isRunActive } from '../node/run-liveness.ts';
 

@@ -21,7 +21,7 @@ import {
   type Manifest,
   type StoredFile,
 } from '../core/manifest.ts';
-import { type ArchiveStore, type CheckDepth, type PendingFile } from '../core/store.ts';
+import type { ArchiveStore, CheckDepth, PendingFile } from '../core/store.ts';
 import {
   findManifest,
   formatManifest,

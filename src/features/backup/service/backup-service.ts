@@ -16,7 +16,7 @@ import { clearUnusedFields, suggestSetup, toRunArguments, toSourceAddress } from
 import { formatCronLine, formatSystemdUnit } from '../core/unattended.ts';
 import type { BackupArchiveLocator } from './backup-service-key.ts';
 import { BackupTasks } from './backup-tasks.ts';
-import { type BackupPlatform, type BackupWorkerOptions } from './ports.ts';
+import type { BackupPlatform, BackupWorkerOptions } from './ports.ts';
 
 type StoredSetups = { setups: (BackupSetup & { profileId: string; following?: boolean | undefined })[] };
 

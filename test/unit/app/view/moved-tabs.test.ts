@@ -62,7 +62,13 @@ beforeEach(async () => {
   server = { '/a': 'one', '/a/x': 'two' };
   czxid = 1n;
   api.stub('node.read', read);
-  api.stub('acl.read', (params) => ({ ...read(params), acl: [...OPEN_ACL], masked: false }));
+  api.stub('acl.read', (params) => ({
+    ...read(params),
+    acl: [...OPEN_ACL],
+    masked: false,
+    rights: { read: true, write: true, create: true, delete: true, admin: true },
+    identities: null,
+  }));
   connectStores(api, 'c');
   useMovedTabsStore();
   useWorkbenchStore().show('c');
@@ -89,7 +95,13 @@ test('all drafts in both groups follow a rename and its undo, without a conflict
 });
 
 test('a change by another client is still a conflict after the move', async () => {
-  api.stub('acl.read', (params) => ({ ...read(params), acl: [...OPEN_ACL, ...READ_ACL], masked: false }));
+  api.stub('acl.read', (params) => ({
+    ...read(params),
+    acl: [...OPEN_ACL, ...READ_ACL],
+    masked: false,
+    rights: { read: true, write: true, create: true, delete: true, admin: true },
+    identities: null,
+  }));
   await report({ '/b': 'changed' });
   expect(useNodeStore().doc('c', '/b')?.theirs?.data).toEqual(toUtf8Bytes('changed'));
   expect(useAclStore().doc('c', '/b')?.theirs?.acl).toHaveLength(2);

@@ -10,7 +10,7 @@ import type { ExportOutput } from '../../../../core/transfer/ports.ts';
 import { nodeJsClock } from '../../../../platform/runtime/node-clock.ts';
 import { nodeJsTransferPlatformUtils } from '../../../../platform/transfer/tools.ts';
 import { backupRemoteErrors as errors } from '../../contract/remote-errors.ts';
-import { type CaptureSource, type CaptureTarget } from '../../core/source.ts';
+import type { CaptureSource, CaptureTarget } from '../../core/source.ts';
 
 interface ExportSessions extends JobSessionProvider {
   /** Says why the ensemble is unreachable, if that is known. */
