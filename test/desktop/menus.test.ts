@@ -177,7 +177,7 @@ describeWithPrerequisites(['electron', 'desktop'], 'menus and shortcuts in Elect
     await session.screenshot('manual');
     await dialog.getByRole('button', { name: 'Back' }).click();
     await dialog.getByRole('link', { name: 'Create a znode' }).click();
-    await dialog.getByRole('link', { name: 'ACL reference' }).click();
+    await dialog.getByRole('link', { name: "nearest ancestor's ACL" }).click();
     const heading = dialog.getByRole('heading', { name: 'New znodes' });
     await retryUntilPasses(async () => expect((await heading.boundingBox())?.y).toBeLessThan(700));
     await closeDialog();
