@@ -1,0 +1,25 @@
+import type { incompleteMessages } from '#core/messages/incomplete.ts';
+import type { BackendTranslations } from '../../backend-messages.ts';
+
+export const incomplete: BackendTranslations<typeof incompleteMessages> = {
+  area: 'incomplete',
+  messages: {
+    notice: '结果不完整：{reasons}。',
+    requests: 'Zooscope 达到 {max} 个请求的上限后停止',
+    znodes: 'Zooscope 达到 {max} 个节点的上限后停止',
+    children: 'Zooscope 最多读取一个节点的 {max} 个子节点',
+    levels: 'Zooscope 最多读取 {max} 层节点',
+    results: 'Zooscope 最多列出 {max} 条结果',
+    bytes: 'Zooscope 达到 {max} 的上限后停止',
+    at: '{reason}（{path}）',
+    scope: '只读取了 {paths} 下的节点',
+    timeout: 'Zooscope 等待 {duration} 后停止',
+    serverTimeout: '{server} 在 {duration} 内未响应',
+    denied: '没有读取 {path} 的权限（NoAuth）',
+    deniedMany: '没有读取 {path} 等 {count} 个节点的权限（NoAuth）',
+    refused: '{servers} 不允许 {command} 命令',
+    unreachable: '无法从本机访问 {servers}',
+    cancelled: '操作已取消',
+    failed: '读取失败：{cause}',
+  },
+};
