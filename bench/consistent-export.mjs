@@ -24,7 +24,7 @@ import {
   OpCode,
 } from '../scripts/golden/raw.mjs';
 import { PipelinedSession } from '../scripts/lib/pipelined-session.mjs';
-import { startDelayProxy } from './lib/delay-proxy.mjs';
+import { startSlowLink } from './lib/slow-link.mjs';
 import { runProgramAndMeasureUsage } from './lib/measured-run.mjs';
 import { computeMedian, printTable } from './lib/table.mjs';
 
@@ -120,7 +120,7 @@ try {
   const config = { snapCount: '10000000', forceSync: 'no' };
   const server = await startApacheServer({ name: 'bench', options: ['-Xmx2g', '-XX:TieredStopAtLevel=4'], config });
   const rttMs = Number(values['rtt-ms']);
-  const proxy = rttMs > 0 ? await startDelayProxy(server.port, rttMs / 2) : null;
+  const proxy = rttMs > 0 ? await startSlowLink(server.port, rttMs) : null;
   const session = await PipelinedSession.open(LOOPBACK_HOST, server.port);
   await session.send(OpCode.create, encodeCreateRequest(ROOT, DATA));
   for (let first = 0; first < size; first += CHILDREN) {

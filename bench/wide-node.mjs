@@ -19,7 +19,7 @@ import { parseArgs } from 'node:util';
 import { cleanUpProcessesAndFiles, sendFourLetterCommand, startApacheServer } from '../scripts/golden/launch.mjs';
 import { readProcessRssBytes } from './lib/app.mjs';
 import { launchConnectedApp } from './lib/connected-app.mjs';
-import { startDelayProxy } from './lib/delay-proxy.mjs';
+import { startSlowLink } from './lib/slow-link.mjs';
 import { startDesktop } from './lib/desktop.mjs';
 import { measureRawGetChildrenMs, createZnodeWithManyChildren } from './lib/populate.mjs';
 import { computeMedian, printTable, formatRatio } from './lib/table.mjs';
@@ -200,7 +200,7 @@ process.once('exit', cleanUpProcessesAndFiles);
 const desktop = await startDesktop();
 const server = values.port === undefined ? await startPopulatedServer() : { port: Number(values.port) };
 const proxy =
-  values['round-trip'] === undefined ? null : await startDelayProxy(server.port, Number(values['round-trip']) / 2);
+  values['round-trip'] === undefined ? null : await startSlowLink(server.port, Number(values['round-trip']));
 const table = [
   [
     'children',

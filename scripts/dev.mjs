@@ -1,13 +1,16 @@
 /**
  * `npm run dev [-- --port PORT]` serves the UI with hot module replacement, on the real backend and a local ensemble.
+ * With `--production-rig`, it connects to the production rig instead.
  * The backend's build, its data and Vite's cache are all in out/dev. Delete that folder to start from scratch.
  */
+import { rmSync } from 'node:fs';
 import { join } from 'node:path';
 import { parseArgs } from 'node:util';
-import { runnerImport } from 'vite';
 import { watchBackend } from './dev/backend-build.mjs';
 import { BackendProcess } from './dev/backend-process.mjs';
 import { startViteServer } from './dev/view-server.mjs';
+import { importSource } from './lib/import-source.mjs';
+import { startInteractiveRig } from './lib/interactive-rig.mjs';
 
 const DEFAULT_PORT = 7190;
 
@@ -23,24 +26,22 @@ function fail(message, exitCode) {
   process.exit(exitCode);
 }
 
-function readPortOption() {
-  const usage = 'Usage: npm run dev [-- --port PORT]';
+function readOptions() {
+  const usage = 'Usage: npm run dev [-- [--port PORT] [--production-rig]]';
   try {
-    const { port = String(DEFAULT_PORT) } = parseArgs({ options: { port: { type: 'string' } } }).values;
-    if (/^\d+$/.test(port) && Number(port) <= 65_535) return Number(port);
+    const { values } = parseArgs({ options: { port: { type: 'string' }, 'production-rig': { type: 'boolean' } } });
+    const { port = String(DEFAULT_PORT), 'production-rig': usesRig = false } = values;
+    if (/^\d+$/.test(port) && Number(port) <= 65_535) return { port: Number(port), usesRig };
     return fail(`The port must be a number from 0 to 65535, not "${port}". ${usage}`, 2);
   } catch (error) {
     return fail(`${/** @type {Error} */ (error).message}. ${usage}`, 2);
   }
 }
 
-/** Imports a TypeScript file, which Node 20 cannot do by itself. @param {string} file @returns {Promise<any>} */
-const importSource = async (file) => (await runnerImport(join(root, file), { root, logLevel: 'warn' })).module;
-
 // Vite's build would otherwise set this to "production", which turns off hot module replacement for Vue components.
 process.env['NODE_ENV'] = 'development';
 
-const port = readPortOption();
+const { port, usesRig } = readOptions();
 const { acquireInstanceLock } = await importSource('src/platform/files/instance-lock.ts');
 const lock = await acquireInstanceLock(devDirectory);
 if (lock === null) fail(`Another dev server is already running in ${root}. Use that one, or stop it first.`, 1);
@@ -51,7 +52,12 @@ const { WEBSOCKET_URL_PATH, SESSION_CHECK_URL_PATH, KEY_EXCHANGE_URL_PATH, FILE_
   await importSource('src/app/shared/contract/wire-api.ts');
 
 const appDirectory = join(devDirectory, 'app');
-const backend = new BackendProcess({ appDirectory, dataDirectory: join(devDirectory, 'data'), log });
+const dataDirectory = join(devDirectory, usesRig ? 'rig-data' : 'data');
+// Each rig is a new ensemble at a new address, so the data of an earlier run does not apply to it.
+if (usesRig) rmSync(dataDirectory, { recursive: true, force: true });
+const rig = usesRig ? await startInteractiveRig(log).catch((error) => fail(error.message, 1)) : undefined;
+const connectArguments = rig && ['--connect', rig.address, '--environment', 'production', ...rig.userArguments];
+const backend = new BackendProcess({ appDirectory, dataDirectory, connectArguments, log });
 
 // One Ctrl-C sends two signals, one from the terminal and one from npm. The handler stays registered, so that the
 // second signal does not interrupt the shutdown.

@@ -39,7 +39,13 @@ export class BackendProcess extends EventEmitter {
   #closed = false;
   #port = 0;
 
-  /** @param {{ appDirectory: string, dataDirectory: string, log: (line: string) => void }} options */
+  /**
+   * @param {object} options
+   * @param {string} options.appDirectory
+   * @param {string} options.dataDirectory
+   * @param {string[]} [options.connectArguments] The options of `serve` that open an ensemble other than the local one.
+   * @param {(line: string) => void} options.log
+   */
   constructor(options) {
     super();
     this.#options = options;
@@ -72,10 +78,10 @@ export class BackendProcess extends EventEmitter {
   }
 
   #start() {
-    const { appDirectory, dataDirectory, log } = this.#options;
+    const { appDirectory, dataDirectory, connectArguments, log } = this.#options;
     const preload = new URL('stop-with-parent.mjs', import.meta.url).href;
     const command = [join(appDirectory, 'out', 'main', 'cli.js'), 'serve', '--host', LOOPBACK_ADDRESS];
-    const options = ['--port', String(this.#port), ...selectLocalEnsemble(dataDirectory)];
+    const options = ['--port', String(this.#port), ...(connectArguments ?? selectLocalEnsemble(dataDirectory))];
     const child = spawn(process.execPath, ['--enable-source-maps', '--import', preload, ...command, ...options], {
       env: createEnvironment(dataDirectory),
       stdio: ['ignore', 'pipe', 'inherit', 'ipc'],

@@ -7,10 +7,19 @@
 
 import { connect, type Socket } from 'node:net';
 import type { ProxyTrafficDirection } from './fault-proxy.ts';
+import type { LinkFlow, NetworkLink } from './network-link.ts';
 
 export interface ProxiedConnectionSettings {
   latencyMs: { readonly toServer: number; readonly toClient: number };
   chunking: { readonly bytes: number; readonly pauseMs?: number } | undefined;
+  readonly link?: NetworkLink | undefined;
+}
+
+export interface ProxyUpstream {
+  readonly host: string;
+  readonly port: number;
+  /** The source address that the server sees. */
+  readonly localAddress?: string;
 }
 
 const MAX_QUEUED_BYTES = 8 * 1024 * 1024;
@@ -31,9 +40,10 @@ export class ProxiedConnection {
   ) {
     this.#client = client;
     this.#onClosed = onClosed;
+    const flow = settings.link?.openFlow();
     this.#lanes = {
-      toServer: new OneWayQueue(settings, 'toServer', byteCounts),
-      toClient: new OneWayQueue(settings, 'toClient', byteCounts),
+      toServer: new OneWayQueue(settings, 'toServer', byteCounts, flow),
+      toClient: new OneWayQueue(settings, 'toClient', byteCounts, flow),
     };
     this.#lanes.toServer.readFrom(client);
     this.#lanes.toClient.writeTo(client);
@@ -41,7 +51,7 @@ export class ProxiedConnection {
   }
 
   /** Connects to the server and forwards the data that the client has already sent. */
-  connectUpstream(upstream: { readonly host: string; readonly port: number }): void {
+  connectUpstream(upstream: ProxyUpstream): void {
     if (this.#server !== undefined || this.#destroyed) return;
     const server = connect({ ...upstream, noDelay: true, allowHalfOpen: true });
     this.#server = server;
@@ -56,7 +66,7 @@ export class ProxiedConnection {
   }
 
   /** Resumes forwarding in both directions. Connects to the server first if the link is not connected yet. */
-  release(upstream: { readonly host: string; readonly port: number }): void {
+  release(upstream: ProxyUpstream): void {
     this.connectUpstream(upstream);
     this.#lanes.toServer.release();
     this.#lanes.toClient.release();
@@ -97,12 +107,14 @@ export class ProxiedConnection {
 interface QueuedChunk {
   readonly bytes: Buffer | 'end';
   readonly dueAt: number;
+  readonly onDelivered?: (() => void) | undefined;
 }
 
 class OneWayQueue {
   readonly #settings: ProxiedConnectionSettings;
   readonly #direction: ProxyTrafficDirection;
   readonly #byteCounts: { toServer: number; toClient: number };
+  readonly #flow: LinkFlow | undefined;
   readonly #queue: QueuedChunk[] = [];
   #queuedBytes = 0;
   #source: Socket | undefined;
@@ -116,7 +128,9 @@ class OneWayQueue {
     settings: ProxiedConnectionSettings,
     direction: ProxyTrafficDirection,
     byteCounts: { toServer: number; toClient: number },
+    flow: LinkFlow | undefined,
   ) {
+    this.#flow = flow;
     this.#settings = settings;
     this.#direction = direction;
     this.#byteCounts = byteCounts;
@@ -150,7 +164,7 @@ class OneWayQueue {
   release(): void {
     this.held = false;
     // The queued chunks are sent immediately, without their remaining latency.
-    for (const [index, chunk] of this.#queue.entries()) this.#queue[index] = { bytes: chunk.bytes, dueAt: 0 };
+    for (const [index, chunk] of this.#queue.entries()) this.#queue[index] = { ...chunk, dueAt: 0 };
     clearTimeout(this.#timer);
     this.#timer = undefined;
     this.#pump();
@@ -172,10 +186,11 @@ class OneWayQueue {
 
   #enqueue(bytes: Buffer | 'end'): void {
     if (this.#stopped) return;
-    const dueAt = performance.now() + this.#settings.latencyMs[this.#direction];
+    const transit = this.#flow?.send(this.#direction, bytes === 'end' ? 0 : bytes.length);
+    const dueAt = (transit?.arrivesAt ?? performance.now()) + this.#settings.latencyMs[this.#direction];
     // Later bytes must not overtake earlier ones if the latency has been lowered in between.
     const previous = this.#queue.at(-1);
-    this.#queue.push({ bytes, dueAt: Math.max(dueAt, previous?.dueAt ?? 0) });
+    this.#queue.push({ bytes, dueAt: Math.max(dueAt, previous?.dueAt ?? 0), onDelivered: transit?.onDelivered });
     this.#pump();
   }
 
@@ -198,6 +213,7 @@ class OneWayQueue {
       else this.#consumed(chunk.bytes.length);
       return;
     }
+    chunk.onDelivered?.();
     const { chunking } = this.#settings;
     const part = chunking === undefined ? chunk.bytes : chunk.bytes.subarray(0, chunking.bytes);
     const rest = chunk.bytes.subarray(part.length);

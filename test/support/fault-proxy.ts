@@ -7,7 +7,8 @@
  */
 
 import { createServer, type AddressInfo, type Server, type Socket } from 'node:net';
-import { ProxiedConnection, type ProxiedConnectionSettings } from './fault-proxy-link.ts';
+import { ProxiedConnection, type ProxiedConnectionSettings, type ProxyUpstream } from './fault-proxy-link.ts';
+import type { NetworkLink } from './network-link.ts';
 
 export type ProxyTrafficDirection = 'toServer' | 'toClient';
 
@@ -69,24 +70,29 @@ export interface FaultProxy {
 interface ProxyState {
   mode: ProxyAcceptMode;
   accepted: number;
-  upstream: { host: string; port: number };
+  upstream: ProxyUpstream;
   closed: boolean;
 }
 
-const host = '127.0.0.1';
+export interface FaultProxyOptions {
+  /** The loopback address to listen on. The default is a free port on 127.0.0.1. */
+  readonly listenOn?: { readonly host: string; readonly port: number };
+  /** A link that all traffic crosses. Several proxies can share one, and `heal()` does not change it. */
+  readonly link?: NetworkLink;
+}
+
+const LOOPBACK_HOST = '127.0.0.1';
 
 /** Starts a proxy to one upstream server. It forwards normally until a fault is injected. */
-export async function startFaultProxy(upstream: {
-  readonly host?: string;
-  readonly port: number;
-}): Promise<FaultProxy> {
+export async function startFaultProxy(upstream: Partial<ProxyUpstream> & { readonly port: number }, options: FaultProxyOptions = {}): Promise<FaultProxy> {
+  const { host = LOOPBACK_HOST, port: requestedPort = 0 } = options.listenOn ?? {};
   const state: ProxyState = {
     mode: 'forward',
     accepted: 0,
-    upstream: { host: upstream.host ?? host, port: upstream.port },
+    upstream: { host: LOOPBACK_HOST, ...upstream },
     closed: false,
   };
-  const settings: ProxiedConnectionSettings = { latencyMs: { toServer: 0, toClient: 0 }, chunking: undefined };
+  const settings: ProxiedConnectionSettings = { latencyMs: { toServer: 0, toClient: 0 }, chunking: undefined, link: options.link };
   const byteCounts = { toServer: 0, toClient: 0 };
   const links = new Set<ProxiedConnection>();
   const acceptWaiters = new Set<() => void>();
@@ -103,7 +109,7 @@ export async function startFaultProxy(upstream: {
     }
     for (const check of [...acceptWaiters]) check();
   };
-  let server: Server | undefined = await listen(0, onConnection);
+  let server: Server | undefined = await listen(host, requestedPort, onConnection);
   const { port } = server.address() as AddressInfo;
 
   const setMode = async (mode: ProxyAcceptMode): Promise<void> => {
@@ -113,7 +119,7 @@ export async function startFaultProxy(upstream: {
       server?.close();
       server = undefined;
     } else {
-      server ??= await listen(port, onConnection);
+      server ??= await listen(host, port, onConnection);
     }
   };
   const close = async (): Promise<void> => {
@@ -174,7 +180,7 @@ export async function startFaultProxy(upstream: {
   };
 }
 
-function listen(port: number, onConnection: (socket: Socket) => void): Promise<Server> {
+function listen(host: string, port: number, onConnection: (socket: Socket) => void): Promise<Server> {
   return new Promise((resolve, reject) => {
     const server = createServer({ allowHalfOpen: true, noDelay: true }, onConnection);
     server.once('error', reject);

@@ -38,11 +38,12 @@ export interface ServerGroupMemberSpec {
   readonly config?: Readonly<Record<string, string>>;
   /** Additional JVM options for this server. They override the options of the group. */
   readonly jvm?: readonly string[];
-  /**
-   * The host name that the other members use to reach this server. The default is 127.0.0.1. Clients always use
-   * 127.0.0.1.
-   */
+  /** The host name that the other members use to reach this server. The default is 127.0.0.1. */
   readonly quorumHost?: string;
+  /** The loopback address on which the server accepts clients. The default is a free port on 127.0.0.1. */
+  readonly clientAddress?: { readonly host: string; readonly port: number };
+  /** Called when the server's process has started or exited. */
+  readonly onRunningChange?: (running: boolean) => void;
   /** A data directory that the caller owns and that is not deleted afterwards. The default is a temporary directory. */
   readonly dataDir?: string;
 }
@@ -119,7 +120,7 @@ async function withPorts(members: readonly ServerGroupMemberSpec[]): Promise<Mem
     const [clientPort, quorumPort, electionPort] = ports.slice(index * 3, index * 3 + 3);
     if (clientPort === undefined || quorumPort === undefined || electionPort === undefined)
       throw new Error('too few free ports');
-    return { member, id: index + 1, clientPort, quorumPort, electionPort };
+    return { member, id: index + 1, clientPort: member.clientAddress?.port ?? clientPort, quorumPort, electionPort };
   });
 }
 
@@ -152,6 +153,7 @@ function prepareServer(
   directory: string,
 ): ServerHandle {
   const { member, id, clientPort } = assignment;
+  const clientHost = member.clientAddress?.host ?? host;
   const home = join(directory, `server-${id}`);
   const dataDir = member.dataDir ?? join(home, 'data');
   mkdirSync(home, { recursive: true });
@@ -161,7 +163,7 @@ function prepareServer(
     ...DEFAULT_CONFIG,
     dataDir: toConfigPath(dataDir),
     clientPort: String(clientPort),
-    clientPortAddress: host,
+    clientPortAddress: clientHost,
     ...(member.observer === true ? { peerType: 'observer' } : {}),
     ...spec.config,
     ...member.config,
@@ -174,6 +176,8 @@ function prepareServer(
   return createServerProcess({
     id,
     kind: member.kind,
+    host: clientHost,
+    onRunningChange: member.onRunningChange,
     clientPort,
     dataDir,
     configFile,

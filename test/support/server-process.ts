@@ -89,6 +89,8 @@ export interface ServerProcessSpec extends ServerEngine {
   /** The loopback address on which the server listens. The default is 127.0.0.1. */
   readonly host?: string;
   readonly jvm: readonly string[];
+  /** Called when the process has started or exited. */
+  readonly onRunningChange?: ((running: boolean) => void) | undefined;
 }
 
 const START_TIMEOUT_MS = 40_000;
@@ -147,6 +149,8 @@ export function createServerProcess(spec: ServerProcessSpec): ServerHandle {
       child = launch({ ...spec, ...engine });
       await once(child, 'spawn');
       killChildOnExit(child);
+      spec.onRunningChange?.(true);
+      child.once('exit', () => spec.onRunningChange?.(false));
       if (options.waitServing !== false) await handle.waitServing(options.timeoutMs);
     },
     stop: () => end('SIGTERM'),

@@ -4,6 +4,7 @@
  */
 
 import { readFileSync } from 'node:fs';
+import { join } from 'node:path';
 import type { LensZnodeSource, SessionClientConnection } from '#features/lenses/core/kit/reader.ts';
 import { ErrorCode } from '#core/model/error-code.ts';
 import { KeeperError } from '#core/model/errors.ts';
@@ -99,7 +100,7 @@ export function toTreeFixture(znodes: readonly RecordedZnode[], atMs: number): T
 export function loadProductRecording<ToolOutput = readonly Record<string, string | number>[]>(
   name: string,
 ): ProductRecordingHeader<ToolOutput> & { readonly scene: TreeFixture } {
-  const [head = '', ...lines] = readFileSync(`${PRODUCT_RECORDINGS_FOLDER}/${name}.jsonl`, 'utf8')
+  const [head = '', ...lines] = readFileSync(join(import.meta.dirname, '../../..', PRODUCT_RECORDINGS_FOLDER, `${name}.jsonl`), 'utf8')
     .trimEnd()
     .split('\n');
   const header = JSON.parse(head) as ProductRecordingHeader<ToolOutput>;

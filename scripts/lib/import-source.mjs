@@ -1,0 +1,12 @@
+import { join } from 'node:path';
+import { runnerImport } from 'vite';
+
+const root = join(import.meta.dirname, '..', '..');
+
+/**
+ * Imports a TypeScript file, which Node 20 cannot do by itself.
+ *
+ * @param {string} file The path from the repository's root.
+ * @returns {Promise<any>}
+ */
+export const importSource = async (file) => (await runnerImport(join(root, file), { root, logLevel: 'warn', oxc: { target: 'node20' } })).module;

@@ -1,0 +1,171 @@
+/**
+ * The production rig: three Apache servers with default settings and a large tree, behind a slow link. test/README.md
+ * describes it. The dev server and the benchmarks load this file too.
+ *
+ * Member N is known to its peers and to users as 127.0.0.1N. All members have the same client port, as in a data
+ * centre, so Zooscope finds them from one address. A proxy listens there, and forwards across the link to the server
+ * itself, on 127.0.1.1N.
+ */
+
+import { apacheLauncher } from './apache.ts';
+import { startFaultProxy, type FaultProxy } from './fault-proxy.ts';
+import { NetworkLink, type LinkConditions } from './network-link.ts';
+import { pickFreePorts } from './ports.ts';
+import { hashDigestCredentials, RIG_USERS, startRigClients, type RigContentOptions } from './production-rig-tree.ts';
+import { startServers, type ServerGroupHandle } from './server-group.ts';
+
+export { RIG_USERS };
+
+export interface ProductionRigOptions extends Partial<LinkConditions>, RigContentOptions {
+  /** Settings for zoo.cfg that override those of zoo_sample.cfg. */
+  readonly config?: Readonly<Record<string, string>>;
+  readonly jvm?: readonly string[];
+}
+
+export interface ProductionRig extends AsyncDisposable {
+  /** The only address that the user knows: that of server 1, across the link. */
+  readonly address: string;
+  /** The command-line options that log in as the user, who can write but has no ADMIN permission. */
+  readonly userArguments: readonly string[];
+  /** The port of each member's AdminServer. Zooscope does not look for it on loopback addresses. */
+  readonly adminPort: number;
+  readonly link: NetworkLink;
+  /** The servers themselves. Their addresses bypass the link, so use them for set-up and for an oracle. */
+  readonly ensemble: ServerGroupHandle;
+  /** Returns the address of a member across the link. It refuses connections while the server is not running. */
+  getAddress(id: number): string;
+  /** Breaks the link. A `silent` outage drops everything, like a lost VPN. A `refused` one is like a closed tunnel. */
+  startOutage(kind?: 'silent' | 'refused'): Promise<void>;
+  endOutage(): Promise<void>;
+  /** Closes the session that owns this ephemeral znode of a product, as if its process had stopped. */
+  endSessionOf(path: string): Promise<void>;
+  stop(): Promise<void>;
+}
+
+const SERVER_IDS = [1, 2, 3];
+/** The source address of all the user's connections, for which `maxClientCnxns` applies. */
+const BASTION_HOST = '127.0.0.10';
+const getPublicHost = (id: number): string => `127.0.0.1${id}`;
+const getPrivateHost = (id: number): string => `127.0.1.1${id}`;
+
+/** The settings of zoo_sample.cfg, and Apache's defaults where other tests override them. */
+const SAMPLE_CONFIG = {
+  tickTime: '2000',
+  initLimit: '10',
+  syncLimit: '5',
+  maxClientCnxns: '60',
+  '4lw.commands.whitelist': 'srvr',
+  'admin.enableServer': 'true',
+};
+
+/** The proxies in front of the members. A member's proxies forward only while it runs and the link works. */
+class MemberProxies {
+  readonly #proxies = new Map<number, FaultProxy[]>();
+  readonly #running = new Set<number>();
+  #outage: 'silent' | 'refused' | null = null;
+  #updates = Promise.resolve();
+
+  async open(ports: readonly number[], link: NetworkLink): Promise<void> {
+    for (const id of SERVER_IDS) {
+      const proxies: FaultProxy[] = [];
+      this.#proxies.set(id, proxies);
+      for (const port of ports) {
+        const upstream = { host: getPrivateHost(id), port, localAddress: BASTION_HOST };
+        proxies.push(await startFaultProxy(upstream, { listenOn: { host: getPublicHost(id), port }, link }));
+      }
+    }
+  }
+
+  setRunning(id: number, running: boolean): void {
+    if (running) this.#running.add(id);
+    else this.#running.delete(id);
+    void this.#update([id]);
+  }
+
+  setOutage(outage: 'silent' | 'refused' | null): Promise<void> {
+    this.#outage = outage;
+    return this.#update(SERVER_IDS);
+  }
+
+  async close(): Promise<void> {
+    const proxies = [...this.#proxies.values()].flat();
+    this.#proxies.clear();
+    await this.#updates;
+    await Promise.all(proxies.map((proxy) => proxy.close()));
+  }
+
+  #update(ids: readonly number[]): Promise<void> {
+    return (this.#updates = this.#updates.then(async () => {
+      await Promise.all(ids.flatMap((id) => (this.#proxies.get(id) ?? []).map((proxy) => this.#apply(id, proxy))));
+    }));
+  }
+
+  async #apply(id: number, proxy: FaultProxy): Promise<void> {
+    if (this.#outage === 'silent') {
+      proxy.blackhole();
+      await proxy.halfOpen();
+    } else if (this.#outage === 'refused' || !this.#running.has(id)) {
+      proxy.cut();
+      await proxy.refuse();
+    } else {
+      await proxy.heal();
+    }
+  }
+}
+
+function explainMissingAddress(error: unknown): never {
+  if ((error as NodeJS.ErrnoException).code !== 'EADDRNOTAVAIL') throw error;
+  const hosts = [BASTION_HOST, ...SERVER_IDS.flatMap((id) => [getPublicHost(id), getPrivateHost(id)])];
+  const command = `for host in ${hosts.join(' ')}; do sudo ifconfig lo0 alias $host; done`;
+  throw new Error(`The production rig needs more loopback addresses. On macOS, run: ${command}`, { cause: error });
+}
+
+/** Starts the rig and fills its tree. The link has a round-trip time of 100 ms unless the options say otherwise. */
+export async function startProductionRig(options: ProductionRigOptions = {}): Promise<ProductionRig> {
+  const { roundTripMs = 100, bitsPerSecond = Infinity } = options;
+  const [port, adminPort] = (await pickFreePorts(2)) as [number, number];
+  const link = new NetworkLink({ roundTripMs, bitsPerSecond });
+  const proxies = new MemberProxies();
+  const cleanups = [() => proxies.close()];
+  const stop = async (): Promise<void> => {
+    for (const cleanUp of cleanups.splice(0).reverse()) await cleanUp();
+  };
+  try {
+    await proxies.open([port, adminPort], link).catch(explainMissingAddress);
+    const superDigest = hashDigestCredentials(RIG_USERS.superuser);
+    const ensemble = await startServers({
+      name: 'the production rig',
+      quorum: true,
+      config: { ...SAMPLE_CONFIG, 'admin.serverPort': String(adminPort), ...options.config },
+      jvm: [`-Dzookeeper.DigestAuthenticationProvider.superDigest=${superDigest}`, ...(options.jvm ?? [])],
+      members: SERVER_IDS.map((id) => ({
+        kind: 'apache',
+        launcher: apacheLauncher,
+        quorumHost: getPublicHost(id),
+        clientAddress: { host: getPrivateHost(id), port },
+        config: { 'admin.serverAddress': getPrivateHost(id) },
+        onRunningChange: (running) => proxies.setRunning(id, running),
+      })),
+    });
+    cleanups.push(() => ensemble.stopAll());
+    const clients = await startRigClients(ensemble.connectString, options);
+    cleanups.push(() => clients.close());
+    const getAddress = (id: number): string => `${getPublicHost(id)}:${port}`;
+    return {
+      address: getAddress(1),
+      userArguments: ['--auth', `digest:${RIG_USERS.operator}`],
+      adminPort,
+      link,
+      ensemble,
+      getAddress,
+      startOutage: (kind = 'silent') => proxies.setOutage(kind),
+      endOutage: () => proxies.setOutage(null),
+      endSessionOf: (path) => clients.endSessionOf(path),
+      stop,
+      [Symbol.asyncDispose]: stop,
+    };
+  } catch (error) {
+    await stop();
+    throw error;
+  }
+}
