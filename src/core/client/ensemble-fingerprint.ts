@@ -21,7 +21,13 @@ const MAX_SAMPLED_ZNODES = 4;
 const MAX_LISTED_CHILDREN = 1_000;
 
 /** Both a create and a delete increase cversion. The result is offset by the system znodes. */
-const countDeletedChildren = ({ cversion, numChildren }: Stat): number => (cversion - numChildren) / 2;
+export const countDeletedChildren = ({ cversion, numChildren }: Stat): number => (cversion - numChildren) / 2;
+
+type Creation = Pick<Stat, 'czxid' | 'ctime'> | null | undefined;
+
+/** Whether one transaction created both znodes. Those that a server starts with are identical on every ensemble. */
+export const isSameZnode = (a: Creation, b: Creation): boolean =>
+  a != null && a.czxid !== 0n && a.czxid === b?.czxid && a.ctime === b.ctime;
 
 function ignoreServerError(error: unknown): undefined {
   if (error instanceof KeeperError) return undefined;

@@ -77,9 +77,10 @@ export interface NodeRecordSource {
 }
 
 /** The metadata of an export file in any supported format. */
-export interface ExportFileMetadata extends Pick<ExportPurpose, 'changes' | 'targets'> {
+export interface ExportFileMetadata extends Pick<ExportPurpose, 'changes' | 'targets' | 'deletion'> {
   readonly format: 'zooscope' | 'zk_shell' | 'zk-migrator' | 'zkui' | 'zoonavigator' | 'dir';
   readonly source: string | null;
+  readonly server?: string;
   readonly root: string | null;
   readonly atMs: number | null;
   readonly zxid: bigint | null;

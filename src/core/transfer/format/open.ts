@@ -80,7 +80,7 @@ async function isChangeArchive(input: ExportInput, tools: TransferPlatformUtils)
 
 /** Extracts the file's metadata from the header of a Zooscope export. */
 export function toExportFileInfo(
-  { source, root, atMs, zxid, consistent, options }: ExportHeader,
+  { source, server, root, atMs, zxid, consistent, options }: ExportHeader,
   trailer: ExportTrailer | null = null,
 ): ExportFileMetadata {
   const isPartial = options.deletion ?? options.selection ?? (trailer?.left.unreadable ?? 0) > 0;
@@ -96,6 +96,8 @@ export function toExportFileInfo(
     acls: options.acl,
     ephemerals: options.ephemerals,
     ...(isPartial && { isPartial }),
+    ...(server !== null && { server }),
+    ...(options.deletion && { deletion: true }),
     ...(options.changes !== undefined && { changes: options.changes }),
     ...(options.targets !== undefined && { targets: options.targets }),
   };

@@ -37,6 +37,7 @@ import { NodeReader } from '../walk/node-reader.ts';
 import { DestinationZnodeLookup } from '../walk/target-lookup.ts';
 import { pairZnodeEntriesByPath, type ZnodeEntryPair } from '../walk/pairs.ts';
 import { executeWritePlan } from '../write/execute-plan.ts';
+import { findOwnExportZxid, keepLaterChanges } from '../write/later-changes.ts';
 import type { UncopiedNodeSummary } from '../write/planner.ts';
 import { describeWritesForReview, limitToReviewedWrites } from '../write/review.ts';
 import { createCopyStrategy } from '../write/strategy.ts';
@@ -174,12 +175,14 @@ export async function copySubtree(
   // The other policies never change an existing znode, so they may recreate archived znodes anywhere.
   if (from.kind === 'file' && targets !== undefined && policyAllowsRemoval(spec.policy))
     await assertArchiveTarget(run, targets, from.below, to);
+  const exportZxid =
+    from.kind === 'file' && spec.policy === 'unchanged' ? await findOwnExportZxid(run, opened, from.below, to) : null;
   const counters = new SequenceCounterCopier(run, from, to, spec.keepCounters === true);
   run.begin('running', only === null ? opened.nodesTotal : null, checkpoint?.nodes ?? 0);
   const missing =
     checkpoint?.phase === 'counters'
       ? { nodes: 0, first: null }
-      : await writeSubtree(run, opened, { ...spec, from: checkpoint, counters });
+      : await writeSubtree(run, opened, { ...spec, from: checkpoint, counters, exportZxid });
   if (counters.needsSecondPass) {
     const options = { data: false, acl: false, ephemerals: false, needsRoot: false };
     // A file can be streamed again without a second validation, but a live source can be read only once.
@@ -199,6 +202,8 @@ interface WriteSubtreeOptions {
   readonly only: readonly SelectedTransferZnode[] | null;
   readonly from: JobCheckpoint | null;
   readonly counters: SequenceCounterCopier;
+  /** The zxid after which other clients' deletions and creations are kept. */
+  readonly exportZxid: bigint | null;
   readonly review?: 'list' | ReviewSelection | undefined;
 }
 
@@ -230,6 +235,7 @@ async function writeSubtree(
   let strategy = isRestore
     ? createRestoreStrategy(rules, run.deps.tools)
     : ignoreFormatLosses(createCopyStrategy(rules), only === null ? file?.metadata.format : undefined);
+  if (options.exportZxid !== null) strategy = keepLaterChanges(strategy, options.exportZxid);
   const selection = review === 'list' ? undefined : review;
   const tokenRules = { tools: run.deps.tools, pinsNewData: file !== undefined };
   if (review === 'list')

@@ -1,0 +1,77 @@
+/** Makes the policy `unchanged` keep the deletions and creations that other clients have made since an export. */
+
+import { countDeletedChildren, isSameZnode } from '../../client/ensemble-fingerprint.ts';
+import { getStatIfReadable } from '../../client/znode-existence.ts';
+import { getRelativeParent, splitRelativePath, toAbsolutePath } from '../../model/relative-path.ts';
+import { formatAddress } from '../../model/server-address.ts';
+import { getParentPath } from '../../model/znode-path.ts';
+import type { LiveSubtreeRef } from '../api.ts';
+import type { OpenedSubtree } from '../read-subtree.ts';
+import type { TransferJobRun } from '../run.ts';
+import { isSkippedEntry, type ZnodeRecordOrSkippedEntry } from '../source.ts';
+import { createSkipDecision } from './decide.ts';
+import type { NodeWriteStrategy } from './strategy.ts';
+
+const MAX_COMPARED_ZNODES = 8;
+
+const getStat = (entry: ZnodeRecordOrSkippedEntry | null) =>
+  entry === null || isSkippedEntry(entry) ? null : entry.stat;
+
+/** Returns the zxid of an ordinary export if `to` is the subtree that was exported, and null otherwise. */
+export async function findOwnExportZxid(
+  run: TransferJobRun,
+  { file, source }: OpenedSubtree,
+  below: string,
+  to: LiveSubtreeRef,
+): Promise<bigint | null> {
+  if (file === undefined) return null;
+  const { root, zxid, changes, deletion, server, source: name } = file.metadata;
+  if (root === null || zxid === null || changes !== undefined || deletion === true) return null;
+  const { chroot, servers } = await run.prepare(to);
+  const readStat = (path: string) => run.endpoint(to).read('read', (client) => getStatIfReadable(client, path));
+  const path = toAbsolutePath(root, below);
+  // The source is a connect string, or the name of a saved connection, which does not reveal the chroot.
+  const [exported, target] = [(/\/.*/.exec(name ?? '')?.[0] ?? '') + path, chroot + to.path];
+  const isSamePath = exported.replace(/\/$/, '') === target.replace(/\/$/, '');
+  // The znodes that one multi creates have the same czxid and ctime, so these say nothing about the path.
+  if (!isSamePath && path !== to.path) return null;
+  for await (const batch of source.read(null)) {
+    const matches = batch
+      .slice(0, MAX_COMPARED_ZNODES)
+      .map(async (entry) => isSameZnode(getStat(entry), await readStat(toAbsolutePath(to.path, entry.path))));
+    if ((await Promise.all(matches)).includes(true)) return zxid;
+    if (batch.length > 0) break;
+  }
+  // The whole subtree may have been deleted. Its parent has then changed since the export, unlike on a rebuilt ensemble.
+  if (!isSamePath || !servers.some((each) => formatAddress(each) === server)) return null;
+  return ((await readStat(getParentPath(to.path) ?? '/'))?.pzxid ?? 0n) > zxid ? zxid : null;
+}
+
+/** Makes a strategy neither recreate the znodes that were deleted after `zxid`, nor delete those written after it. */
+export function keepLaterChanges(strategy: NodeWriteStrategy, zxid: bigint): NodeWriteStrategy {
+  /** For each depth, the last znode that has lost no child. Its missing children are lines that the user has added. */
+  const intactParents: string[] = [];
+  const skip = (verb: string, blocks: boolean) => ({
+    decision: createSkipDecision('changed', `the znode was ${verb} after the export`, blocks),
+    want: null,
+  });
+  return {
+    ...strategy,
+    choose(path, a, b, isOwnChange) {
+      const choice = strategy.choose(path, a, b, isOwnChange);
+      const [before, now] = [getStat(a), getStat(b)];
+      const depth = splitRelativePath(path).length;
+      const action = choice?.decision.action;
+      if (action === 'remove' && now !== null && now.mzxid > zxid)
+        return skip(now.czxid > zxid ? 'created' : 'modified', false);
+      if (action === 'create' && before !== null && intactParents[depth - 1] !== getRelativeParent(path))
+        return skip('deleted', true);
+      const isIntact =
+        before !== null &&
+        now?.czxid === before.czxid &&
+        countDeletedChildren(now) === countDeletedChildren(before);
+      if (action === 'create' || isIntact) intactParents[depth] = path;
+      return choice;
+    },
+  };
+}
