@@ -18,7 +18,7 @@ import { createServerQueryDeps } from '#app/cluster/service/queries/server-queri
 import type { ZnodeTreeSource } from '#app/shared/service/znodes/node-source.ts';
 import { isKeeperError } from '#core/model/errors.ts';
 import { isEphemeralStat } from '#core/model/stat.ts';
-import { SessionQueryCache } from './session-query-cache.ts';
+import { SessionQueryCache } from '../../sessions/service/session-query-cache.ts';
 import type { NodeSourceRegistry } from '#app/sources/service/source-registry.ts';
 import { createJobSessionProvider, type JobSessionDeps } from '#app/connections/service/job-sessions.ts';
 import {

@@ -1,9 +1,9 @@
-/** Reuses the replies to four-letter commands, so that a busy lock does not send them again with every change. */
+/** Reuses the replies to four-letter commands, so that a live view does not send them again with every change. */
 
 import type { ServerQueryDeps } from '#app/cluster/service/queries/server-queries.ts';
-import { listEphemeralPaths } from '../../sessions/service/client-registry.ts';
-import { findSessionsInSnapshot, type SessionLookupResult } from '../../sessions/service/find-sessions.ts';
-import { queryEnsembleClients, type EnsembleClientsSnapshot } from '../../sessions/service/query-clients.ts';
+import { listEphemeralPaths } from './client-registry.ts';
+import { findSessionsInSnapshot, type SessionLookupResult } from './find-sessions.ts';
+import { queryEnsembleClients, type EnsembleClientsSnapshot } from './query-clients.ts';
 
 export interface CachedQueryDeps extends ServerQueryDeps {
   /** Returns how long a result is reused, given the number of commands that it took. */
