@@ -150,8 +150,12 @@ export const clusterCommands = {
     v.object({ connectionId: v.string(), server: v.string() }),
     ServerReports,
   ),
-  /** Polls every server once, immediately. */
-  'cluster.status': defineCommand('read', ConnectionRefSchema, ClusterStatus),
+  /** Polls every server once, immediately. `refresh` also retries the four-letter commands that were refused. */
+  'cluster.status': defineCommand(
+    'read',
+    v.object({ connectionId: v.string(), refresh: v.optional(v.boolean()) }),
+    ClusterStatus,
+  ),
   /**
    * Starts or stops polling, and emits the results as `cluster.changed`. By default it reads all metrics at the
    * interval in the settings. With `slow`, it only checks which servers are up, a few times a minute. With `idle`,

@@ -21,7 +21,7 @@ import {
   addSyncedFollowerCount,
   type ServerQueryDeps as StatusQueryDeps,
 } from '../../ensemble/service/server-status.ts';
-import { addLagAndRecentLatency, mayHaveRestarted } from '../../ensemble/service/compare-polls.ts';
+import { addLagAndRecentLatency } from '../../ensemble/service/compare-polls.ts';
 
 const MAX_CONCURRENT_SERVERS = 16;
 /** How long a poll that someone is watching waits for an AdminServer, in addition to its two round trips. */
@@ -29,8 +29,6 @@ const ADMIN_SERVER_WAIT_MS = 750;
 
 /** The state of a connection that is carried over from one poll to the next. */
 export interface ClusterPollState {
-  /** The four-letter commands that each server has refused, keyed by server address. */
-  readonly refused: Map<string, Set<string>>;
   readonly cancel: CancelSource;
   /**
    * The servers whose last reported role was observer. This is remembered because an observer that has lost its leader
@@ -58,7 +56,6 @@ export interface ClusterPollState {
 
 /** Returns the initial state, before the first poll. */
 export const createClusterPollState = (cancel: CancelSource): ClusterPollState => ({
-  refused: new Map(),
   cancel,
   observers: new Set(),
   config: '',
@@ -85,16 +82,17 @@ export async function pollAllServers(
   pollState: ClusterPollState,
   withMetrics: boolean,
 ): Promise<ClusterStatus> {
-  const { clock, ask, model = pollState.model } = queries;
+  const { clock, model = pollState.model } = queries;
   const takesWrites = client.state === 'connected';
   const isConnected = takesWrites || client.state === 'connectedReadOnly';
   const current = isConnected && client.server !== null ? formatServer(client.server) : null;
   const { signal } = pollState.cancel;
-  const getQueryDeps = (name: string): StatusQueryDeps => {
-    const refused = pollState.refused.get(name) ?? new Set<string>();
-    pollState.refused.set(name, refused);
-    return { clock, askServer: ask, refused, current: name === current, figures: withMetrics, signal };
-  };
+  const getQueryDeps = (name: string): StatusQueryDeps => ({
+    ...queries,
+    current: name === current,
+    figures: withMetrics,
+    signal,
+  });
   const { retry } = pollState;
   pollState.retry = false;
   const config = readConfig(queries, pollState);
@@ -116,11 +114,6 @@ export async function pollAllServers(
     const { address, isGuess } = server;
     let status: ServerStatus = { ...server.status, ...(isGuess && { isGuess }) };
     if (getServerId(server) === currentId) status.current = true;
-    // A restarted server may have a new configuration.
-    if (mayHaveRestarted(status, pollState.servers)) {
-      for (const command of ['mntr', 'lgif']) pollState.refused.get(status.server)?.delete(command);
-      queries.refused.delete(status.server);
-    }
     if (stillUsesAdminServer(status, queries, pollState)) status.usesAdminServer = true;
     if (status.reach !== 'up' || status.product === 'keeper') return status;
     const isCounting = needsCount && status.role === 'leader';

@@ -24,7 +24,7 @@ import {
   createClusterPollState,
   type ClusterPollState,
 } from './cluster-poll.ts';
-import { withRequestLogging } from './queries/request-logging.ts';
+import { forgetRefusedCommands } from '../../ensemble/service/refused-commands.ts';
 import { createServerQueryDeps } from './queries/server-queries.ts';
 import { findMemberAddresses } from './member-addresses.ts';
 import { trackServers, type TrackedServer } from './server-history.ts';
@@ -84,7 +84,8 @@ interface PolledConnection extends ClusterPollState {
 }
 
 export interface ClusterService {
-  status(connectionId: string): Promise<ClusterStatus>;
+  /** @param isRefresh Whether the user has asked for the poll. It then retries refused four-letter commands. */
+  status(connectionId: string, isRefresh?: boolean): Promise<ClusterStatus>;
   /** Subscribes a caller to status updates, or unsubscribes it. */
   watch(connectionId: string, on: boolean, rate: PollRate, caller: CallingRenderer): void;
   /** Sends the connection's metrics to a consumer until the connection is closed. */
@@ -131,11 +132,10 @@ class ClusterPoller implements ClusterService {
     });
   }
 
-  async status(connectionId: string): Promise<ClusterStatus> {
+  async status(connectionId: string, isRefresh = false): Promise<ClusterStatus> {
     const connection = this.#deps.connections.get(connectionId);
     const entry = this.#getOrCreateEntry(connectionId);
-    // On a manual refresh, retry the four-letter commands that were refused, because they may be allowed now.
-    entry.refused.clear();
+    if (isRefresh) forgetRefusedCommands(connection.refusedCommands);
     entry.retry = true;
     const status = await this.#joinOrStartPoll(connection, true);
     this.#deps.emit('cluster.changed', status);
@@ -199,9 +199,8 @@ class ClusterPoller implements ClusterService {
       (each) => formatServer(each) === server,
     );
     if (address === undefined) throw new UsageError('InvalidParams', serviceMessages.notOwnServer({ server }));
-    const sendCommand = withRequestLogging(askServer, connection, ports.clock);
     const reports = await readServerReports(
-      sendCommand,
+      createServerQueryDeps(connection, askServer, ports.clock),
       address,
       this.#getOrCreateEntry(connectionId).isKeeper,
       signal,
@@ -365,7 +364,7 @@ export function createClusterHandlers(
   cluster: ClusterService,
 ): CommandHandlersFor<'cluster.status' | 'cluster.watch' | 'cluster.memberAddresses' | 'cluster.serverReports'> {
   return {
-    'cluster.status': ({ connectionId }) => cluster.status(connectionId),
+    'cluster.status': ({ connectionId, refresh }) => cluster.status(connectionId, refresh),
     'cluster.memberAddresses': ({ connectionId }) => cluster.findMemberAddresses(connectionId),
     'cluster.serverReports': ({ connectionId, server }, { signal }) =>
       cluster.readReports(connectionId, server, signal),

@@ -5,17 +5,14 @@
 
 import type { Clock } from '#core/base/clock.ts';
 import { formatServer } from '#core/client/connect-string.ts';
-import type { ServerAddress } from '#core/client/transport.ts';
 import type { HostAddressOverride } from '#core/model/server-address.ts';
-import { ZooError } from '#core/model/errors.ts';
 import { parseConfigMembers } from '../../connections/service/ensemble-servers.ts';
 import type { ActiveEnsembleConnection } from '../../connections/service/open-connection.ts';
 import type { MonitoringCommandSender } from '../../shared/service/ports.ts';
 import { mapWithConcurrency } from '#core/tasks/pool.ts';
-import { withRequestLogging } from './queries/request-logging.ts';
+import { createServerQueryDeps, queryFourLetterCommand } from './queries/server-queries.ts';
 import { parseEnsembleConfig } from '../core/parse-config.ts';
 import { parseConfIdentity } from '../../ensemble/service/identify-server.ts';
-import { SERVER_QUERY_TIMEOUT_MS } from '../../ensemble/service/server-status.ts';
 
 const MAX_CONCURRENT_SERVERS = 16;
 
@@ -34,9 +31,12 @@ export async function findMemberAddresses(
   const { unknownNames } = connection.state().ensemble;
   if (unknownNames.length === 0) return [];
   const config = await connection.config();
-  const sendCommand = withRequestLogging(askServer, connection, clock);
-  const ids = await mapWithConcurrency(servers, MAX_CONCURRENT_SERVERS, undefined, (server) =>
-    queryServerId(server, sendCommand),
+  const queries = createServerQueryDeps(connection, askServer, clock);
+  const ids = await mapWithConcurrency(
+    servers,
+    MAX_CONCURRENT_SERVERS,
+    undefined,
+    async (server) => parseConfIdentity((await queryFourLetterCommand(queries, server, 'conf', undefined)) ?? '').id,
   );
   const configured = parseEnsembleConfig(config, servers) ?? [];
   const members = parseConfigMembers(config);
@@ -60,14 +60,4 @@ export async function findMemberAddresses(
     if (memberAddress.port !== port) return { name: `${name}:${port}`, address: formatServer(memberAddress) };
     return { name, address: memberAddress.host };
   });
-}
-
-/** Reads a server's ID with `conf`. Returns null if the server does not report it. */
-async function queryServerId(server: ServerAddress, sendCommand: MonitoringCommandSender): Promise<bigint | null> {
-  try {
-    return parseConfIdentity(await sendCommand(server, 'conf', { timeoutMs: SERVER_QUERY_TIMEOUT_MS })).id;
-  } catch (error) {
-    if (error instanceof ZooError) return null;
-    throw error;
-  }
 }

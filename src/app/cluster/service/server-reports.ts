@@ -5,9 +5,7 @@ import { ignoreZooErrorUnlessCancelled } from '#core/tasks/cancel.ts';
 import type { CancelSignal } from '#core/base/signal.ts';
 import { maskSecretsInText } from '#core/values/secrets.ts';
 import type { CommandReport, ServerReports } from '../contract/cluster.ts';
-import type { MonitoringCommandSender } from '../../shared/service/ports.ts';
-import { isWhitelistRefusal } from '../../ensemble/service/parse-srvr.ts';
-import { SERVER_QUERY_TIMEOUT_MS } from '../../ensemble/service/server-status.ts';
+import { sendUnlessRefused, type FourLetterDeps } from '../../ensemble/service/refused-commands.ts';
 
 /** ZooKeeper 3.9 reports about 600 metrics, and more for each top-level znode. */
 export const MAX_REPORT_ENTRIES = 2_000;
@@ -16,10 +14,11 @@ const MAX_LINE_LENGTH = 1_000;
 /**
  * Parses a reply to `conf` (`key=value`) or `mntr` (key, tab, value). Secrets are masked.
  *
+ * @param text The reply, or null if the server refuses the command.
  * @param isKeeper Whether the server is ClickHouse Keeper, which sends an empty reply to a disabled command.
  */
-export function parseCommandReport(command: 'conf' | 'mntr', text: string, isKeeper: boolean): CommandReport {
-  if (isWhitelistRefusal(text) || (isKeeper && text === '')) return { state: 'disabled', entries: [], omitted: 0 };
+export function parseCommandReport(command: 'conf' | 'mntr', text: string | null, isKeeper: boolean): CommandReport {
+  if (text === null || (isKeeper && text === '')) return { state: 'disabled', entries: [], omitted: 0 };
   const separator = command === 'conf' ? '=' : '\t';
   const lines = text.split(/\r?\n/).filter((line) => line.indexOf(separator) > 0);
   const entries = lines.slice(0, MAX_REPORT_ENTRIES).map((fullLine) => {
@@ -36,15 +35,14 @@ export function parseCommandReport(command: 'conf' | 'mntr', text: string, isKee
  * @throws CancelledError if the signal is aborted.
  */
 export async function readServerReports(
-  sendCommand: MonitoringCommandSender,
+  deps: FourLetterDeps,
   server: ServerAddress,
   isKeeper: boolean,
   signal: CancelSignal | undefined,
 ): Promise<Omit<ServerReports, 'atMs'>> {
   const read = async (command: 'conf' | 'mntr'): Promise<CommandReport> => {
     try {
-      const text = await sendCommand(server, command, { timeoutMs: SERVER_QUERY_TIMEOUT_MS, signal });
-      return parseCommandReport(command, text, isKeeper);
+      return parseCommandReport(command, await sendUnlessRefused(deps, server, command, signal), isKeeper);
     } catch (error) {
       ignoreZooErrorUnlessCancelled(error);
       return { state: 'unavailable', entries: [], omitted: 0 };

@@ -14,6 +14,7 @@ import type { EventFeedEntry, RequestLogEntry } from '../../watches/contract/wat
 import { UsageError } from '#core/model/errors.ts';
 import { EventType } from '#core/model/watch.ts';
 import type { EnsembleModel } from '../../ensemble/service/ensemble-model.ts';
+import { forgetRefusedCommands, type RefusedCommands } from '../../ensemble/service/refused-commands.ts';
 import type { ServiceEventEmitFn } from '../../shared/service/context.ts';
 import type { PlatformAdapters, ConnectionRoute, RouteSettings } from '../../shared/service/ports.ts';
 import { isSameAuthUser, type AuthCredentials } from './profiles/credentials.ts';
@@ -71,6 +72,7 @@ export class ActiveEnsembleConnection {
   readonly writePermit: TemporaryWritePermit;
   readonly binding: TargetBinding;
   ensembleModel: EnsembleModel;
+  readonly refusedCommands: RefusedCommands = new Map();
   /** Whether this is a production connection that was opened indirectly, as by a restart. It then needs a write permit. */
   isHeldReadOnly = false;
   /** Returns why the connection's sessions must not send a write now, or null if they may. */
@@ -324,6 +326,7 @@ export class ActiveEnsembleConnection {
     this.#unsubscribes = [];
     this.watches.expireAll();
     this.notes.clear();
+    this.refusedCommands.clear();
     this.#sessionFeed.reset();
   }
 
@@ -369,6 +372,7 @@ export class ActiveEnsembleConnection {
       this.binding.onConnected(this.#client);
     } else {
       this.gapComparison.onDisconnected();
+      if (change.previous === 'connected') forgetRefusedCommands(this.refusedCommands);
     }
     this.#sessionFeed.record(change);
     if (isConnected) void this.gapComparison.onConnected();

@@ -54,7 +54,10 @@ export interface EnsembleRoute extends Pick<IdentifyServerDeps, 'openAnonymousSe
   readonly usesTls: boolean;
 }
 
-export interface LocateRequest<Reply extends ServerReply> extends Pick<IdentifyServerDeps, 'clock' | 'ask'> {
+export interface LocateRequest<Reply extends ServerReply> extends Pick<
+  IdentifyServerDeps,
+  'clock' | 'ask' | 'refused'
+> {
   /** The servers of the connection string. */
   readonly servers: readonly ServerAddress[];
   /** Queries one address. If it is only a guess, no credentials may be sent to it. */
@@ -107,6 +110,8 @@ export class EnsembleModel {
   /** The addresses of the connection string that are balancers, or second names of a member. */
   readonly #redundant = new Set<string>();
   readonly #guesses = new Set<string>();
+  /** The latest reply from each address, which shows when a server restarts. */
+  readonly #latest = new Map<string, ServerStatus>();
   readonly #failures = new Map<string, { readonly status: ServerStatus; readonly atMs: number }>();
 
   constructor(route: EnsembleRoute = { usesTls: false }) {
@@ -172,7 +177,20 @@ export class EnsembleModel {
     const located = { servers, members, balancers, attempts };
     const distinct = listDistinctServers(located);
     for (const server of listed) this.#redundant[distinct.includes(server) ? 'delete' : 'add'](server.status.server);
+    this.#detectRestarts(request, distinct);
     return located;
+  }
+
+  /** Forgets the refusals of restarted servers, because they may have a new configuration. */
+  #detectRestarts({ refused }: Pick<IdentifyServerDeps, 'refused'>, servers: readonly QueriedServer[]): void {
+    for (const { status } of servers) {
+      const before = this.#latest.get(status.server);
+      // The replies to concurrent callers can overtake each other, and a counter would then seem to have been reset.
+      if (before !== undefined && Math.abs(status.atMs - before.atMs) < (before.roundTripMs ?? 0)) continue;
+      if (before !== undefined && status.atMs >= before.atMs && mayHaveRestarted(status, [before]))
+        refused.delete(status.server);
+      this.#latest.set(status.server, status);
+    }
   }
 
   /** Whether a guessed address leads to a server whose member list suggests another ensemble. */

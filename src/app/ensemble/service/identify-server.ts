@@ -9,9 +9,8 @@ import type { ServerAddress } from '#core/client/transport.ts';
 import { ignoreZooErrorUnlessCancelled, withTimeout } from '#core/tasks/cancel.ts';
 import { getServerIdFromSession } from '../../cluster/core/match-members.ts';
 import { parseMemberList } from '../../cluster/core/parse-config.ts';
-import type { MonitoringCommandSender } from '../../shared/service/ports.ts';
-import { isWhitelistRefusal, parseSrvr } from './parse-srvr.ts';
-import { SERVER_QUERY_TIMEOUT_MS } from './server-status.ts';
+import { parseSrvr } from './parse-srvr.ts';
+import { sendUnlessRefused, SERVER_QUERY_TIMEOUT_MS, type FourLetterDeps } from './refused-commands.ts';
 
 const CLOSE_TIMEOUT_MS = 1_000;
 
@@ -22,9 +21,8 @@ export interface ServerIdentity {
   readonly config: string | null;
 }
 
-export interface IdentifyServerDeps {
+export interface IdentifyServerDeps extends FourLetterDeps {
   readonly clock: Clock;
-  readonly ask: MonitoringCommandSender;
   /** Starts a session without credentials that connects only to this server. The caller must close it. */
   readonly openAnonymousSession?: ((server: ServerAddress) => Promise<ZooKeeper> | ZooKeeper) | undefined;
 }
@@ -46,15 +44,16 @@ export const toMemberConfig = (text: string): string | null => (parseMemberList(
  * @throws CancelledError if the signal is aborted.
  */
 export async function identifyServer(
-  { clock, ask, openAnonymousSession }: IdentifyServerDeps,
+  deps: IdentifyServerDeps,
   address: ServerAddress,
   ensembleConfig: string,
   signal: CancelSignal | undefined,
 ): Promise<ServerIdentity> {
-  const conf = await ask(address, 'conf', { timeoutMs: SERVER_QUERY_TIMEOUT_MS, signal }).catch(
-    ignoreZooErrorUnlessCancelled,
+  const { clock, openAnonymousSession } = deps;
+  const conf = await sendUnlessRefused(deps, address, 'conf', signal).catch(
+    (error: unknown) => ignoreZooErrorUnlessCancelled(error) ?? '',
   );
-  if (!isWhitelistRefusal(conf ?? '') || openAnonymousSession === undefined) return parseConfIdentity(conf ?? '');
+  if (conf !== null || openAnonymousSession === undefined) return parseConfIdentity(conf ?? '');
   const client = await openAnonymousSession(address);
   const config = await readConfigZnode(clock, client, signal);
   // A server that requires a login rejects the read, but has already granted the session.

@@ -16,34 +16,21 @@ import { getZxidCounter, getZxidEpoch } from '#core/model/zxid.ts';
 import { createEmptyStatus } from '../../cluster/core/empty-status.ts';
 import { pickHealthMetrics } from '../../cluster/core/mntr-metrics.ts';
 import { createFailure, toFailure } from '../../shared/service/failure.ts';
-import type { MonitoringCommandSender } from '../../shared/service/ports.ts';
 import { cancellableSleep, ignoreZooErrorUnlessCancelled } from '#core/tasks/cancel.ts';
 import { parseClickHouseKeeperLag } from '../../cluster/core/parse-keeper.ts';
-import {
-  isWhitelistRefusal,
-  parseReportNumber,
-  parseMntr,
-  parseProposalSizes,
-  parseSrvr,
-  type SrvrReport,
-} from './parse-srvr.ts';
+import { parseReportNumber, parseMntr, parseProposalSizes, parseSrvr, type SrvrReport } from './parse-srvr.ts';
+import { getRefusedCommands, sendUnlessRefused, type FourLetterDeps } from './refused-commands.ts';
 
-/** The timeout for each four-letter command that is sent to a server. */
-export const SERVER_QUERY_TIMEOUT_MS = 3_000;
+export { SERVER_QUERY_TIMEOUT_MS } from './refused-commands.ts';
+
 /**
  * The delay before retrying after an empty reply. A server that changes its role closes all connections and accepts new
  * ones shortly afterwards.
  */
 const RETRY_DELAY_MS = 100;
 
-export interface ServerQueryDeps {
+export interface ServerQueryDeps extends FourLetterDeps {
   readonly clock: Clock;
-  readonly askServer: MonitoringCommandSender;
-  /**
-   * The four-letter commands that this server has refused. An optional command in this set is not sent again.
-   * `queryServerStatus` updates the set.
-   */
-  readonly refused: Set<string>;
   readonly current: boolean;
   /** Whether to fetch metrics with `mntr`. If false, only `srvr` is sent. */
   readonly figures: boolean;
@@ -56,29 +43,35 @@ export interface ServerQueryDeps {
  * @throws CancelledError if the signal is aborted.
  */
 export async function queryServerStatus(server: ServerAddress, deps: ServerQueryDeps): Promise<ServerStatus> {
-  const { clock, refused } = deps;
+  const { clock, signal } = deps;
   const emptyStatus = createEmptyStatus(formatServer(server), deps.current, clock.wallMs());
   const startedMs = clock.monotonicMs();
   try {
-    let text = await sendCommand(server, 'srvr', deps);
+    let text = await sendUnlessRefused(deps, server, 'srvr', signal);
     let roundTripMs = clock.monotonicMs() - startedMs;
     if (text === '') {
-      await cancellableSleep(clock, RETRY_DELAY_MS, deps.signal);
+      await cancellableSleep(clock, RETRY_DELAY_MS, signal);
       const retryStartedMs = clock.monotonicMs();
-      text = await sendCommand(server, 'srvr', deps);
+      text = await sendUnlessRefused(deps, server, 'srvr', signal);
       roundTripMs = clock.monotonicMs() - retryStartedMs;
     }
     const report = text === null ? null : parseSrvr(text);
     if (report === null)
-      return { ...emptyStatus, roundTripMs, reach: 'silent', refused: [...refused], ...describeUnusableReply(text) };
+      return {
+        ...emptyStatus,
+        roundTripMs,
+        reach: 'silent',
+        refused: listRefused(server, deps),
+        ...describeUnusableReply(text),
+      };
     const details =
       report.product === 'keeper'
         ? await queryKeeperDetails(server, report, deps)
         : await queryZooKeeperDetails(server, report, text ?? '', deps);
-    return { ...emptyStatus, ...details, roundTripMs, refused: [...refused] };
+    return { ...emptyStatus, ...details, roundTripMs, refused: listRefused(server, deps) };
   } catch (error) {
     ignoreZooErrorUnlessCancelled(error);
-    return { ...emptyStatus, ...describeError(error), refused: [...refused] };
+    return { ...emptyStatus, ...describeError(error), refused: listRefused(server, deps) };
   }
 }
 
@@ -111,12 +104,10 @@ async function queryKeeperDetails(
   deps: ServerQueryDeps,
 ): Promise<Partial<ServerStatus>> {
   const query = async (command: 'mntr' | 'lgif'): Promise<string> => {
-    if (!deps.figures || deps.refused.has(command)) return '';
-    const text = await sendCommand(server, command, deps).catch((error: unknown) =>
-      ignoreZooErrorUnlessCancelled(error),
-    );
+    if (!deps.figures) return '';
+    const text = await sendUnlessRefused(deps, server, command, deps.signal).catch(ignoreZooErrorUnlessCancelled);
     // ClickHouse Keeper closes the connection without a reply if a command is disabled or unknown.
-    if (text === '') deps.refused.add(command);
+    if (text === '') getRefusedCommands(deps, server).add(command);
     return text ?? '';
   };
   const mntr = parseMntr(await query('mntr'));
@@ -137,10 +128,7 @@ function describeError(error: unknown): Partial<ServerStatus> {
 
 /** Returns the reply to `mntr`, or an empty string if the command fails or has been refused. */
 async function queryMntr(server: ServerAddress, deps: ServerQueryDeps): Promise<string> {
-  if (deps.refused.has('mntr')) return '';
-  return (
-    (await sendCommand(server, 'mntr', deps).catch((error: unknown) => ignoreZooErrorUnlessCancelled(error))) ?? ''
-  );
+  return (await sendUnlessRefused(deps, server, 'mntr', deps.signal).catch(ignoreZooErrorUnlessCancelled)) ?? '';
 }
 
 /**
@@ -154,7 +142,7 @@ export async function addSyncedFollowerCount(
   deps: ServerQueryDeps,
 ): Promise<ServerStatus> {
   const syncedFollowers = countSyncedVoters(parseMntr(await queryMntr(server, deps)));
-  return { ...status, syncedFollowers, refused: [...deps.refused] };
+  return { ...status, syncedFollowers, refused: listRefused(server, deps) };
 }
 
 /**
@@ -166,18 +154,9 @@ function countSyncedVoters(mntr: ReadonlyMap<string, string>): number | null {
   return synced === null ? null : synced - (parseReportNumber(mntr.get('synced_non_voting_followers')) ?? 0);
 }
 
-/**
- * Sends a four-letter command, and records whether the server refused it. The command is sent even if the server
- * refused it before, because a refusal still shows that the server is running.
- *
- * @returns The reply, or null if the server refuses the command.
- */
-async function sendCommand(server: ServerAddress, command: string, deps: ServerQueryDeps): Promise<string | null> {
-  const text = await deps.askServer(server, command, { timeoutMs: SERVER_QUERY_TIMEOUT_MS, signal: deps.signal });
-  if (isWhitelistRefusal(text)) deps.refused.add(command);
-  else deps.refused.delete(command);
-  return isWhitelistRefusal(text) ? null : text;
-}
+/** Returns the refused commands among those that a status consists of. */
+const listRefused = (server: ServerAddress, deps: ServerQueryDeps): string[] =>
+  ['srvr', 'mntr', 'lgif'].filter((command) => getRefusedCommands(deps, server).has(command));
 
 /**
  * Describes a server whose reply to `srvr` is not a status report.

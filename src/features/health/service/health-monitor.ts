@@ -17,7 +17,6 @@ import {
 import { listAlertRulesLackingMetrics } from '../core/rules/unmeasured.ts';
 import { getMntrMetric, HealthSampler } from '../core/sampler.ts';
 import { createCancelSource, throwIfCancelled } from '#core/tasks/cancel.ts';
-import { mayHaveRestarted } from '#app/ensemble/service/compare-polls.ts';
 import { BackgroundHealthChecks } from './background-checks.ts';
 import { BackupArchiveReader } from './backup-reader.ts';
 import type { HealthMonitorTarget } from './monitor-target.ts';
@@ -97,8 +96,6 @@ export class HealthMonitor {
       deliberateOutage = false,
     } = this.#target();
     const backgroundChecks = this.#backgroundChecks;
-    for (const each of status.servers)
-      if (mayHaveRestarted(each, this.#last?.status.servers ?? [])) serverQueries.refused.delete(each.server);
     this.#backupReader.observe(status);
     const archive = await this.#backupReader.read(backup, serverQueries.clock, this.#cancel.signal);
     const backupReading = await this.#backupReader.identify(archive, client, serverQueries.clock, this.#cancel.signal);

@@ -16,7 +16,8 @@ import type { ActiveEnsembleConnection } from '#app/connections/service/open-con
 import type { CommandHandlersFor, ServiceEvent, ServiceEventEmitFn } from '#app/shared/service/context.ts';
 import type { MonitoringCommandSender, PlatformAdapters } from '#app/shared/service/ports.ts';
 import type { ProfilesService } from '#app/connections/service/profiles/profiles-service.ts';
-import { createServerQueryDeps, type ServerQueryDeps } from '#app/cluster/service/queries/server-queries.ts';
+import { createServerQueryDeps } from '#app/cluster/service/queries/server-queries.ts';
+import { forgetRefusedCommands } from '#app/ensemble/service/refused-commands.ts';
 import { createJobStartDetector } from './job-starts.ts';
 import { MonitoredConnection } from './monitored-connection.ts';
 import { createAlertReceivers, sendTestAlerts } from './alert-outbox.ts';
@@ -86,10 +87,11 @@ export class HealthService {
       const { connections, cluster } = this.#deps;
       const { monitor, stored } = await this.#get(connectionId);
       const connection = connections.get(connectionId);
-      const target = this.#createTarget(connection, new Map());
+      // The user runs the checks again to see whether a change has helped, as with Refresh.
+      forgetRefusedCommands(connection.refusedCommands);
       return runHealthCheck(
         {
-          target,
+          target: this.#createTarget(connection),
           rules: monitor.rules,
           history: stored,
           round: () => cluster.status(connectionId),
@@ -143,11 +145,10 @@ export class HealthService {
     } = this.#deps;
     const connection = connections.find(connectionId);
     if (healthPorts === undefined || connection === undefined || this.#monitored.has(connectionId)) return;
-    const refused: ServerQueryDeps['refused'] = new Map();
     const target = (): HealthMonitorTarget => {
       const labId = connection.profile.labId ?? '';
       return {
-        ...this.#createTarget(connection, refused),
+        ...this.#createTarget(connection),
         inLab: this.#deps.isInLab(labId),
         stopped: this.#deps.isStopped(labId),
         deliberateOutage: this.#deps.hasDeliberateOutage(labId),
@@ -190,7 +191,7 @@ export class HealthService {
       ?.stored.addEvent({ kind: 'job', atMs: this.#deps.ports.clock.wallMs(), job: getTransferJobKind(work) });
   }
 
-  #createTarget(connection: ActiveEnsembleConnection, refused: ServerQueryDeps['refused']): HealthMonitorTarget {
+  #createTarget(connection: ActiveEnsembleConnection): HealthMonitorTarget {
     const { ports, askServer, askAdmin, openClient, monitoring, getArchivePath } = this.#deps;
     const readDocuments = monitoring?.readBackup;
     const { client, profile } = connection;
@@ -199,7 +200,7 @@ export class HealthService {
       client,
       readOnly: connection.needsWritePermit,
       packetBytesMax: profile.juteMaxBuffer,
-      serverQueries: { ...createServerQueryDeps(connection, askServer, ports.clock, askAdmin), refused },
+      serverQueries: createServerQueryDeps(connection, askServer, ports.clock, askAdmin),
       backup: readDocuments && { findArchive: () => getArchivePath(profile.id), readDocuments },
       openSession(server) {
         const connectString = formatConnectString({ servers: [server], chroot: client.chroot });

@@ -5,13 +5,13 @@ import { toJsonOutputLine } from '#app/shared/cli/json.ts';
 import { EXIT_QUERY_FAILED } from '#app/shared/cli/run-query.ts';
 import { formatTextTable } from '#app/shared/cli/table.ts';
 import { parseMntr, parseReportNumber } from '#app/ensemble/service/parse-srvr.ts';
-import { SERVER_QUERY_TIMEOUT_MS } from '#app/ensemble/service/server-status.ts';
+import { queryFourLetterCommand } from '#app/cluster/service/queries/server-queries.ts';
 import { toSingleLine } from '#core/model/display-escape.ts';
 import { formatHexId } from '#core/model/zxid.ts';
-import { ignoreZooErrorUnlessCancelled } from '#core/tasks/cancel.ts';
 import { checkMessages } from '../core/check-messages.ts';
 import type { EnsembleObservation, ObservedMember, ObservedServer } from '../core/observation.ts';
 import { decideStopVerdict, describeFailedChecks } from '../core/stop-verdict.ts';
+import { toQueryDeps } from '../service/ensemble-probe.ts';
 import { observeEnsemble } from '../service/observe-ensemble.ts';
 import { releaseMainSession } from './run-can-stop.ts';
 import { toJsonServerId, type ClusterCommandContext } from './run-cluster.ts';
@@ -58,9 +58,7 @@ async function createRow(
   const status = server?.status;
   const mntr =
     server?.status.reach === 'up'
-      ? await probe
-          .ask(server.address, 'mntr', { timeoutMs: SERVER_QUERY_TIMEOUT_MS, signal })
-          .catch(ignoreZooErrorUnlessCancelled)
+      ? await queryFourLetterCommand(toQueryDeps(probe), server.address, 'mntr', signal)
       : null;
   const id = member?.id ?? server?.id ?? null;
   return {

@@ -16,7 +16,7 @@ import { cancellableSleep, withTimeout } from '#core/tasks/cancel.ts';
 import { mapWithConcurrency } from '#core/tasks/pool.ts';
 import { isForeignServer, listObservedMembers } from '../core/observed-members.ts';
 import type { EnsembleObservation, ObservedServer, ServerSyncState } from '../core/observation.ts';
-import type { EnsembleProbe } from './ensemble-probe.ts';
+import { toQueryDeps, type EnsembleProbe } from './ensemble-probe.ts';
 import { querySrvr, ServerInspector } from './server-inspector.ts';
 
 const MAX_CONCURRENT_SERVERS = 16;
@@ -37,7 +37,7 @@ export async function observeEnsemble(probe: EnsembleProbe, signal?: CancelSigna
     new EnsembleModel({ usesTls: probe.usesTls, openAnonymousSession: (server) => probe.openSession(server, true) });
   try {
     const { servers, balancers } = await model.locate({
-      ...probe,
+      ...toQueryDeps(probe),
       retry: true,
       signal,
       async query(address, isGuess) {

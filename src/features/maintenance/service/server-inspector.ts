@@ -3,7 +3,7 @@
 import type { ServerStatus } from '#app/cluster/contract/cluster.ts';
 import { getServerIdFromSession, isServingInEnsemble } from '#app/cluster/core/match-members.ts';
 import { closeProbeSession, parseConfIdentity, toMemberConfig } from '#app/ensemble/service/identify-server.ts';
-import { queryServerStatus, SERVER_QUERY_TIMEOUT_MS } from '#app/ensemble/service/server-status.ts';
+import { queryServerStatus } from '#app/ensemble/service/server-status.ts';
 import { parseMntr, parseReportNumber } from '#app/ensemble/service/parse-srvr.ts';
 import { queryAdminServerMetrics, queryFourLetterCommand } from '#app/cluster/service/queries/server-queries.ts';
 import type { CancelSignal } from '#core/base/signal.ts';
@@ -75,9 +75,7 @@ export class ServerInspector {
     }
     // A server that leads immediately after its start can have an outdated config znode from its snapshot.
     if (this.id !== null && this.config !== null && this.status.role !== 'leader') return;
-    const conf = await this.#probe
-      .ask(this.address, 'conf', { timeoutMs: SERVER_QUERY_TIMEOUT_MS, signal: this.#signal })
-      .catch(ignoreZooErrorUnlessCancelled);
+    const conf = await queryFourLetterCommand(toQueryDeps(this.#probe), this.address, 'conf', this.#signal);
     const { id, config } = parseConfIdentity(conf ?? '');
     this.id = id ?? this.id;
     this.config = config ?? this.config;
@@ -152,10 +150,9 @@ export class ServerInspector {
 }
 
 export function querySrvr(
-  { clock, ask }: EnsembleProbe,
+  probe: EnsembleProbe,
   address: ServerAddress,
   signal: CancelSignal | undefined,
 ): Promise<ServerStatus> {
-  const deps = { clock, askServer: ask, refused: new Set<string>(), current: false, figures: false, signal };
-  return queryServerStatus(address, deps);
+  return queryServerStatus(address, { ...toQueryDeps(probe), current: false, figures: false, signal });
 }

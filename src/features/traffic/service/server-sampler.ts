@@ -4,6 +4,7 @@ import { parseMemberList } from '#app/cluster/core/parse-config.ts';
 import { isWhitelistRefusal, parseMntr, parseReportNumber, parseSrvr } from '#app/ensemble/service/parse-srvr.ts';
 import { SERVER_QUERY_TIMEOUT_MS } from '#app/ensemble/service/server-status.ts';
 import {
+  getRefusedCommands,
   queryAdminServer,
   queryFourLetterCommand,
   type ServerQueryDeps,
@@ -21,9 +22,6 @@ import { counterMessages } from '../contract/counter-messages.ts';
 import type { ServerSample } from '../core/counters/sample.ts';
 import { parseTrafficMetrics } from './parse-metrics.ts';
 
-/** A refused command is tried again after this time, because the server may restart with another configuration. */
-const REFUSAL_TTL_MS = 30_000;
-
 interface MetricsReply {
   readonly command: ServerSample['metricsCommand'];
   readonly values: ReadonlyMap<string, string>;
@@ -34,8 +32,7 @@ interface MetricsReply {
 export class ServerSampler {
   readonly #address: ServerAddress;
   readonly #server: string;
-  readonly #refused = new Set<string>();
-  #refusalsExpireAtMs = 0;
+  #wasOffline = false;
   #hasAdminServer = false;
   /** The number of four-letter commands that the server has replied to. It counts each as a received packet. */
   #probes = 0;
@@ -56,6 +53,8 @@ export class ServerSampler {
     const srvr = await this.#querySrvr(context, signal);
     const report = parseSrvr(srvr.text);
     const srvrPackets = report?.received == null ? null : report.received - this.#probes;
+    // The server may have restarted with another whitelist.
+    if (this.#wasOffline && report !== null) deps.refused.delete(this.#server);
     const isKeeper = report?.product === 'keeper';
     const metrics = srvr.isHopeless || isKeeper ? null : await this.#queryMetrics(context, signal);
     const metricsAtMs = clock.monotonicMs();
@@ -66,6 +65,7 @@ export class ServerSampler {
     const values = metrics?.values ?? new Map<string, string>();
     const packets = parseReportNumber(values.get('packets_received'));
     const hasReplied = report !== null || metrics !== null || list.listSource !== null || isWhitelistRefusal(srvr.text);
+    this.#wasOffline = !hasReplied;
     return {
       ...parseTrafficMetrics(values),
       server: this.#server,
@@ -90,7 +90,7 @@ export class ServerSampler {
               session === null || received === null ? [] : [{ session, address, sinceMs, received }],
             ),
       isListPartial: list.listSource !== null && list.gap !== null,
-      refused: [...this.#refused],
+      refused: [...getRefusedCommands(deps, this.#address)],
     };
   }
 
@@ -104,17 +104,11 @@ export class ServerSampler {
     return parseMemberList(conf ?? '').length || null;
   }
 
-  /** Returns query functions that count the probes and remember refusals only for a short time. */
+  /** Returns query functions that count the probes. */
   #createContext(deps: ServerQueryDeps): ServerQueryDeps {
-    const nowMs = deps.clock.monotonicMs();
-    if (nowMs >= this.#refusalsExpireAtMs) {
-      this.#refused.clear();
-      this.#refusalsExpireAtMs = nowMs + REFUSAL_TTL_MS;
-    }
-    if (this.#hasAdminServer) this.#refused.delete('admin');
+    if (this.#hasAdminServer) getRefusedCommands(deps, this.#address).delete('admin');
     return {
       ...deps,
-      refused: new Map([[this.#server, this.#refused]]),
       ask: async (...request) => {
         const text = await deps.ask(...request);
         if (text !== '') this.#probes++;

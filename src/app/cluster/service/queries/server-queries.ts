@@ -1,7 +1,6 @@
 /**
- * Sends four-letter commands and AdminServer commands to the servers of one ensemble. If a server refuses a command,
- * that command is not sent to it again for a while, unless the user refreshes. No AdminServer commands are sent to a
- * server on the local machine unless the user names the port, because any other program may use the default port there.
+ * Sends four-letter commands and AdminServer commands to the servers of one ensemble. No AdminServer commands are sent
+ * to a server on the local machine unless the user names the port, because any other program may use the default port.
  */
 
 import type { Clock } from '#core/base/clock.ts';
@@ -11,70 +10,50 @@ import type { ServerAddress } from '#core/client/transport.ts';
 import { CancelledError, ConnectionLostError, ZooError } from '#core/model/errors.ts';
 import { isLoopback } from '#core/model/server-address.ts';
 import type { EnsembleModel } from '#app/ensemble/service/ensemble-model.ts';
-import { isWhitelistRefusal } from '#app/ensemble/service/parse-srvr.ts';
-import { SERVER_QUERY_TIMEOUT_MS } from '#app/ensemble/service/server-status.ts';
+import {
+  getRefusedCommands,
+  sendUnlessRefused,
+  SERVER_QUERY_TIMEOUT_MS,
+  type FourLetterDeps,
+} from '#app/ensemble/service/refused-commands.ts';
 import type { ActiveEnsembleConnection } from '#app/connections/service/open-connection.ts';
 import type { MonitoringCommandSender } from '#app/shared/service/ports.ts';
 import { parseAdminClientPort, parseAdminServerReply } from './parse-admin.ts';
 import { withRequestLogging } from './request-logging.ts';
 
+export { getRefusedCommands };
+
 /** The default port of Apache's AdminServer. */
 const ADMIN_PORT = 8080;
-/**
- * After a server refuses a four-letter command, the app waits this long before it sends that command again. The refusal
- * is not permanent, because the server may be restarted with another whitelist.
- */
-const REFUSAL_TTL_MS = 30_000;
 /**
  * After an AdminServer was unavailable, the app waits this long before it tries again. The wait is long because a
  * failed attempt can be slow: if a firewall drops the packets, it lasts until the timeout.
  */
 const NO_ADMIN_SERVER_TTL_MS = 600_000;
 
-export interface ServerQueryDeps {
+export interface ServerQueryDeps extends FourLetterDeps {
   readonly clock: Clock;
   /** The servers of the connection string. */
   readonly servers: readonly ServerAddress[];
   /** What is known about the members' addresses. Without it, each caller starts from `servers`. */
   readonly model?: EnsembleModel | undefined;
-  /** Sends a four-letter command over the connection's route. */
-  readonly ask: MonitoringCommandSender;
   /** Sends a command to the AdminServer at the given address. */
   readonly askAdmin: MonitoringCommandSender;
   /** The AdminServer ports that the user has named: one for all servers, or one for each in the order of `servers`. */
   readonly adminPorts?: readonly number[] | undefined;
   /** Returns the ensemble's dynamic configuration, or an empty string if it is missing or unreadable. */
   readonly config: () => Promise<string>;
-  /** The commands that each server has refused. The entry `admin` means that its AdminServer is unavailable. */
-  readonly refused: Map<string, Set<string>>;
 }
 
-interface RefusalCache {
-  readonly refused: ServerQueryDeps['refused'];
-  commandsExpireAtMs: number;
-  adminExpiresAtMs: number;
-}
+const adminRetryAtMs = new WeakMap<ActiveEnsembleConnection, number>();
 
-const refusals = new WeakMap<ActiveEnsembleConnection, RefusalCache>();
-
-/** Returns the commands that a connection's servers have refused, after removing expired entries. */
+/** Returns the commands that a connection's servers have refused, without the AdminServers that are due for a retry. */
 function getRefusals(connection: ActiveEnsembleConnection, nowMs: number): ServerQueryDeps['refused'] {
-  const cache: RefusalCache = refusals.get(connection) ?? {
-    refused: new Map(),
-    commandsExpireAtMs: nowMs,
-    adminExpiresAtMs: nowMs,
-  };
-  refusals.set(connection, cache);
-  if (nowMs >= cache.adminExpiresAtMs) {
-    for (const commands of cache.refused.values()) commands.delete('admin');
-    cache.adminExpiresAtMs = nowMs + NO_ADMIN_SERVER_TTL_MS;
+  if (nowMs >= (adminRetryAtMs.get(connection) ?? nowMs)) {
+    for (const commands of connection.refusedCommands.values()) commands.delete('admin');
+    adminRetryAtMs.set(connection, nowMs + NO_ADMIN_SERVER_TTL_MS);
   }
-  if (nowMs >= cache.commandsExpireAtMs) {
-    for (const commands of cache.refused.values())
-      for (const command of commands) if (command !== 'admin') commands.delete(command);
-    cache.commandsExpireAtMs = nowMs + REFUSAL_TTL_MS;
-  }
-  return cache.refused;
+  return connection.refusedCommands;
 }
 
 const rejectAdminQuery: MonitoringCommandSender = ({ host }) =>
@@ -110,15 +89,8 @@ export const withLocatedServers = (context: ServerQueryDeps): ServerQueryDeps =>
   servers: context.model?.listServers(context.servers) ?? context.servers,
 });
 
-export function getRefusedCommands({ refused }: ServerQueryDeps, server: ServerAddress): Set<string> {
-  const name = formatServer(server);
-  const commands = refused.get(name) ?? new Set<string>();
-  refused.set(name, commands);
-  return commands;
-}
-
 /**
- * Sends a four-letter command and remembers a refusal.
+ * Sends a four-letter command, unless the server has refused it before.
  *
  * @returns The reply, or null if the server refuses the command, is unreachable, or is not serving requests.
  * @throws CancelledError if `signal` aborts.
@@ -129,11 +101,8 @@ export async function queryFourLetterCommand(
   command: string,
   signal: CancelSignal | undefined,
 ): Promise<string | null> {
-  const refused = getRefusedCommands(context, server);
-  if (refused.has(command)) return null;
-  const text = await replyOrNull(() => context.ask(server, command, { timeoutMs: SERVER_QUERY_TIMEOUT_MS, signal }));
-  if (text !== null && isWhitelistRefusal(text)) refused.add(command);
-  return text === null || isWhitelistRefusal(text) || /not currently serving requests/.test(text) ? null : text;
+  const text = await replyOrNull(() => sendUnlessRefused(context, server, command, signal));
+  return text === null || /not currently serving requests/.test(text) ? null : text;
 }
 
 /**
@@ -214,7 +183,7 @@ export function findAdminPort({ servers, adminPorts }: ServerQueryDeps, server: 
   return isOnlyServerOnHost && !isLoopback(server.host) ? ADMIN_PORT : undefined;
 }
 
-async function replyOrNull(ask: () => Promise<string>): Promise<string | null> {
+async function replyOrNull(ask: () => Promise<string | null>): Promise<string | null> {
   try {
     return await ask();
   } catch (error) {

@@ -93,6 +93,22 @@ function createPollingControl(
   return syncPolling;
 }
 
+/**
+ * Asks the servers for the addresses of members whose host names do not resolve on this machine.
+ *
+ * @throws ApiError if the call fails.
+ */
+const findMemberAddresses = (connectionId: string): Promise<readonly AddressOverride[]> =>
+  getBackend().call('cluster.memberAddresses', { connectionId });
+
+/**
+ * Reads the `conf` and `mntr` output of one server.
+ *
+ * @throws ApiError if the call fails.
+ */
+const readServerReports = (connectionId: string, server: string, signal: AbortSignal): Promise<ServerReports> =>
+  getBackend().call('cluster.serverReports', { connectionId, server }, { signal });
+
 export const useClusterStore = defineStore('cluster', () => {
   const viewers = new Map<string, readonly ViewerKind[]>();
   const getViewers = (connectionId: string): readonly ViewerKind[] => viewers.get(connectionId) ?? [];
@@ -114,7 +130,7 @@ export const useClusterStore = defineStore('cluster', () => {
     const { status, receivedAtMs } = of(connectionId);
     if (status !== null && Date.now() - receivedAtMs > STALE_AFTER_MS) put(connectionId, { status: null });
     syncPolling();
-    void refresh(connectionId);
+    void poll(connectionId);
   }
 
   /** Cancels one subscription that `subscribe` made. */
@@ -125,13 +141,15 @@ export const useClusterStore = defineStore('cluster', () => {
     syncPolling();
   }
 
-  /** Queries every server once, immediately. */
-  async function refresh(connectionId: string): Promise<void> {
+  /** Queries every server for the user's Refresh, which also retries the four-letter commands that were refused. */
+  const refresh = (connectionId: string): Promise<void> => poll(connectionId, { refresh: true });
+
+  async function poll(connectionId: string, options: { refresh?: true } = {}): Promise<void> {
     if (of(connectionId).busy) return;
     put(connectionId, { busy: true });
     try {
       put(connectionId, {
-        status: await getBackend().call('cluster.status', { connectionId }),
+        status: await getBackend().call('cluster.status', { connectionId, ...options }),
         receivedAtMs: Date.now(),
         busy: false,
         failure: null,
@@ -140,22 +158,6 @@ export const useClusterStore = defineStore('cluster', () => {
       put(connectionId, { busy: false, failure: isCallCancelledError(error) ? null : toUiFailure(error) });
     }
   }
-
-  /**
-   * Asks the servers for the addresses of members whose host names do not resolve on this machine.
-   *
-   * @throws ApiError if the call fails.
-   */
-  const findMemberAddresses = (connectionId: string): Promise<readonly AddressOverride[]> =>
-    getBackend().call('cluster.memberAddresses', { connectionId });
-
-  /**
-   * Reads the `conf` and `mntr` output of one server.
-   *
-   * @throws ApiError if the call fails.
-   */
-  const readServerReports = (connectionId: string, server: string, signal: AbortSignal): Promise<ServerReports> =>
-    getBackend().call('cluster.serverReports', { connectionId, server }, { signal });
 
   const selectServer = (connectionId: string, selectedServer: string | null): void =>
     put(connectionId, { selectedServer });

@@ -75,7 +75,7 @@ async function listClients(
 ): Promise<RemainingClients> {
   const id = String(serverId);
   // An AdminServer is not verified here, and could be that of another server on the same host.
-  const deps = toQueryDeps({ ...probe, askAdmin: undefined, refused: undefined });
+  const deps = { ...toQueryDeps(probe), adminPorts: [] };
   const report = address && parseSrvr((await queryFourLetterCommand(deps, address, 'srvr', signal)) ?? '');
   if (address === undefined || report?.connections == null)
     return { message: memberMessages.clientsUnknown({ id }), count: null, clients: null };

@@ -274,7 +274,10 @@ describe('cluster.status', () => {
     const countMntrCommands = (): number => h.sentCommands.filter((command) => command.endsWith('mntr')).length;
     expect(countMntrCommands()).toBe(1);
     stubServers(h, [['zk1:2181', 'standalone', '0x1']]);
-    expect((await h.call('cluster.status', { connectionId })).servers[0]).toMatchObject({ refused: [], watchCount: 7 });
+    expect((await h.call('cluster.status', { connectionId, refresh: true })).servers[0]).toMatchObject({
+      refused: [],
+      watchCount: 7,
+    });
     expect(countMntrCommands()).toBe(2);
   });
 });

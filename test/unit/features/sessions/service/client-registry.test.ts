@@ -173,7 +173,7 @@ test('a short text value gives a client name, and an address gives a host', () =
   expect(guessClientName(['/services/checkout/0c6e'], { name: 'x', machine: null })).toBe('checkout');
 });
 
-test('a refused command is tried again after 30 seconds', async () => {
+test('a refused command is tried again after a reconnect, but not after some time', async () => {
   const h = createServiceHarness();
   stubServers(h, []);
   const connectionId = await h.open();
@@ -181,9 +181,10 @@ test('a refused command is tried again after 30 seconds', async () => {
     (await h.call('sessions.list', { connectionId })).servers.map(({ listSource }) => listSource);
   expect(await listSources()).toEqual([null, null]);
   stubServers(h, FOUR_LETTER_COMMANDS);
-  await h.clock.advance(29_000);
+  await h.clock.advance(600_000);
   expect(await listSources()).toEqual([null, null]);
-  await h.clock.advance(1_000);
+  h.client.change('connecting', 'the server closed the connection');
+  h.client.change('connected', null);
   expect(await listSources()).toEqual(['cons', 'cons']);
 });
 
