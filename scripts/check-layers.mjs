@@ -5,7 +5,7 @@
 import { existsSync } from 'node:fs';
 import { isBuiltin } from 'node:module';
 import { join, posix } from 'node:path';
-import { findSourceLayerOfFile, FOLDER_ORDER } from './layers.mjs';
+import { findSourceLayerOfFile, FOLDER_ORDER, WRITE_MODULE, WRITE_MODULE_NAMES } from './layers.mjs';
 import { reportCheckResult, getRepositoryRootFromArgs } from './lib/check-command.mjs';
 import { findCycles } from './lib/cycles.mjs';
 import { checkFeatureBoundaries } from './lib/features.mjs';
@@ -60,6 +60,7 @@ function checkFile(root, file, problems) {
   /** @type {Set<string>} */
   const targets = new Set();
   if (file.endsWith('.vue') && /<script[^>]*\ssrc=/.test(text)) problems.push(`${file}: <script src> hides an import`);
+  problems.push(...findWritesOutsideModule(file, text));
   for (const script of parseScriptBlocks(file, text)) {
     const { imports, untraceable } = collectImports(script);
     for (const { line, what } of untraceable)
@@ -81,6 +82,18 @@ function checkFile(root, file, problems) {
     }
   }
   return [...targets];
+}
+
+/** @param {string} file @param {string} text */
+function findWritesOutsideModule(file, text) {
+  if (file.startsWith(WRITE_MODULE)) return [];
+  return Object.entries(WRITE_MODULE_NAMES).flatMap(([name, exceptions]) => {
+    const index = exceptions.includes(file) ? -1 : text.search(new RegExp(`\\b${name}\\b`));
+    if (index < 0) return [];
+    return [
+      `${file}:${text.slice(0, index).split('\n').length}: only ${WRITE_MODULE} may use ${name}; call ChangeWriter`,
+    ];
+  });
 }
 
 /**

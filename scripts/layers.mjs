@@ -5,6 +5,7 @@
  * 2. Only hosts and features import features.
  * 3. A feature imports only the features in `dependsOn` of its feature.json, and only their `exports`.
  * 4. There are no cycles, between files or between features.
+ * 5. Only the write module records changes in the undo journal and the event feed.
  */
 
 const PURE = ['core', 'server', 'contract', 'logic', 'service'];
@@ -49,7 +50,17 @@ export const SOURCE_CODE_LAYERS = [
 export const FOLDER_ORDER = {
   core: ['base', 'messages', 'model', 'tasks', 'values', 'filter', 'wire', 'client', 'recipes', 'transfer'],
   server: ['txn', 'config', 'replication', 'log', 'tree', 'watches', 'processors', 'admin', 'clients', 'roles', '', 'peer'],
-  app: ['shared', 'secrets', 'subscriptions', 'watches', 'ensemble', 'connections', 'cluster', 'history', 'znodes', 'tree', 'acl', 'sources', 'jobs', 'activity', 'backend'],
+  app: ['shared', 'secrets', 'subscriptions', 'watches', 'ensemble', 'connections', 'cluster', 'history', 'writes', 'znodes', 'tree', 'acl', 'sources', 'jobs', 'activity', 'backend'],
+};
+
+export const WRITE_MODULE = 'src/app/writes/service/';
+
+/** The names that only the write module may use, each with the other files that may. */
+export const WRITE_MODULE_NAMES = {
+  beginOperation: ['src/app/history/service/journal.ts'],
+  JournalOperationWriter: ['src/app/history/service/journal.ts', 'src/app/history/service/operation-writer.ts'],
+  // A chroot lies outside the connection's paths, so History cannot record its creation.
+  addWrite: ['src/app/watches/service/activity-feed.ts', 'src/app/connections/service/connections-service.ts'],
 };
 
 /**

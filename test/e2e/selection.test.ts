@@ -14,13 +14,21 @@ import {
   getTreeRow,
   clickTreeRowMenuItem,
   getToast,
+  navigateToNode,
+  pasteIntoEditor,
+  saveNodeValue,
+  getSaveButton,
 } from './support/workbench.ts';
 
 /**
  * Starts a proxy that loses one reply. It forwards the first request that contains `marker`, and then closes the
  * connection when the next reply arrives.
  */
-async function startReplyDropper(port: number, marker: string): Promise<{ address: string; dropped: () => boolean }> {
+async function startReplyDropper(
+  port: number,
+  marker: string,
+  beforeDrop?: () => Promise<unknown>,
+): Promise<{ address: string; dropped: () => boolean }> {
   let state: 'waiting' | 'sent' | 'dropped' = 'waiting';
   const sockets: Socket[] = [];
   const proxy = createServer((client) => {
@@ -36,8 +44,9 @@ async function startReplyDropper(port: number, marker: string): Promise<{ addres
     });
     server.on('data', (bytes: Buffer) => {
       if (!dropsReply) return void client.write(bytes);
+      if (state === 'dropped') return;
       state = 'dropped';
-      client.destroy();
+      void Promise.resolve(beforeDrop?.()).then(() => client.destroy());
     });
     client.on('error', () => undefined).on('close', () => server.end());
     server.on('error', () => undefined).on('close', () => client.destroy());
@@ -156,5 +165,28 @@ describeWithPrerequisites(['java', 'zookeeper', 'kazoo', 'chromium'], 'actions o
     await getToast(page, 'Changed 2 znodes').waitFor();
     expect(proxy.dropped()).toBe(true);
     expect([await readValue('/apps/a'), await readValue('/apps/b')]).toEqual(['host=db-2\r\n', 'host=db-2\r\n']);
+  });
+
+  test('a save whose reply is lost is shown as saved', async () => {
+    await create({ '/saved': 'old' });
+    const proxy = await startReplyDropper(suite.server.clientPort, 'my edit');
+    const { page } = await suite.open(proxy.address, { environment: 'development' });
+    await navigateToNode(page, '/saved');
+    await pasteIntoEditor(page, '/saved', 'my edit');
+    await saveNodeValue(page, '/saved');
+    expect([proxy.dropped(), await readValue('/saved')]).toEqual([true, 'my edit']);
+    expect(await page.getByText('not saved').count()).toBe(0);
+  });
+
+  test('a save whose outcome a later write hides is shown as unconfirmed', async () => {
+    await create({ '/hidden': 'old' });
+    const overwrite = () => suite.other.run('zk.set("/hidden", b"theirs")');
+    const proxy = await startReplyDropper(suite.server.clientPort, 'my edit', overwrite);
+    const { page, app } = await suite.open(proxy.address, { environment: 'development' });
+    await navigateToNode(page, '/hidden');
+    await pasteIntoEditor(page, '/hidden', 'my edit');
+    await getSaveButton(page, '/hidden').click();
+    await page.getByText('the data may or may not have changed').waitFor();
+    await captureScreenshotVariants(app, page, 'save-unconfirmed');
   });
 });

@@ -94,7 +94,7 @@ describeWithPrerequisites(['java', 'zookeeper'], 'safe writes in the console', (
     expect(notes).toMatch(/cannot restore 1 znode.*\/doomed\/masked[^]*1 ephemeral znode[^]*Deleted 3 znodes/);
   });
 
-  test('a lost reply is reported as a possible write only if a write was sent, which is not repeated', async () => {
+  test('a write whose reply is lost is reported as done and not repeated, and a lost read is no possible write', async () => {
     const proxy = await startFaultProxy({ port: Number(server.connectString.split(':').at(-1)) });
     try {
       const connectionId = await app.open(`127.0.0.1:${proxy.port}`, { name: 'lossy', environment: 'production' });
@@ -107,7 +107,7 @@ describeWithPrerequisites(['java', 'zookeeper'], 'safe writes in the console', (
       await pollUntilValueAvailable('the write', async () => (await main.ok('get /lost'))[0] === '{"list":[1]}');
       proxy.cut();
       await proxy.heal();
-      expect((await appending).error).toContain('may have been applied');
+      expect((await appending).error).toBeNull();
       expect(await lossy.ok('get /lost')).toEqual(['{"list":[1]}']);
 
       proxy.blackhole('toClient');

@@ -57,7 +57,8 @@ describeWithPrerequisites(['java', 'zookeeper'], 'undo in the console', () => {
       app,
       await app.open(proxy.connectString, { name: 'lossy', environment: 'production' }),
     );
-    const sending = lossy.type("txn 'create /lost 1' 'set /one lost'", () => {
+    // The state of a znode that a transaction writes twice does not prove that the transaction was applied.
+    const sending = lossy.type("txn 'create /lost 1' 'set /one first' 'set /one lost'", () => {
       proxy.blackhole('toClient');
       return Promise.resolve('y');
     });

@@ -463,10 +463,13 @@ describeWithPrerequisites(['java', 'zookeeper'], 'the console', () => {
       app
         .getEvents('feed.entries')
         .flat()
-        .flatMap(({ command }) => command ?? []);
+        .flatMap((entry) => (entry.connectionId === connectionId ? (entry.command ?? []) : []));
     await pollUntilValueAvailable('the feed', () => commands().length === 5);
     await ok(`mv /m /by-mouse\n${commands().join('\n')}`);
     expect(await ok('diff /m /by-mouse; ls /m')).toEqual(["[it's; here, renamed]"]);
+    // The feed also lists the console's own writes.
+    await ok('set /m/renamed typed');
+    await pollUntilValueAvailable('the console in the feed', () => commands().includes('set /m/renamed typed'));
   });
 
   test('removes and adds a member with the reconfig syntax of zk_shell and of zkCli', async () => {

@@ -186,3 +186,17 @@ describe('the feature rules', () => {
     expect(findProblems({ ...valid, [`src/${file}`]: text })).toEqual([expect.stringContaining(problem)]);
   });
 });
+
+describe('the write module', () => {
+  test.each([
+    ['await journal.beginOperation(label);', 'beginOperation'],
+    ['const { beginOperation: begin } = undoHistory;', 'beginOperation'],
+    ['new JournalOperationWriter(journal, operation);', 'JournalOperationWriter'],
+    ["connection.feed.addWrite('create', path, null);", 'addWrite'],
+  ])('is the only place that may contain %s', (code, name) => {
+    const text = `${empty}${code}\n`;
+    expect(findProblems({ 'src/app/writes/service/a.ts': text, 'src/app/znodes/service/a.ts': text })).toEqual([
+      `src/app/znodes/service/a.ts:2: only src/app/writes/service/ may use ${name}; call ChangeWriter`,
+    ]);
+  });
+});

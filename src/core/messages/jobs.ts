@@ -87,6 +87,7 @@ export const jobMessages = defineMessages('job', {
   copy: 'copy',
   move: 'move',
   delete: 'delete',
+  setData: 'set data',
   setAcl: 'set ACL',
   compare: 'compare',
   undo: 'undo',

@@ -1,8 +1,10 @@
-/**
- * Determines whether a versioned `setData` took effect after its reply was lost, based on the znode's current state.
- */
+/** Determines whether a write took effect although it failed, or although its reply was lost. */
 
+import { ZooError } from './errors.ts';
 import type { Stat } from './stat.ts';
+
+/** Whether a failed write may still have been applied, as after a lost connection. A server error changes nothing. */
+export const isFailedWriteOutcomeUnknown = (error: unknown): boolean => !(error instanceof ZooError && error.retrySafe);
 
 export interface WriteAttempt {
   readonly czxid: bigint;

@@ -181,3 +181,13 @@ export function decodeUrlEncodedName(name: string): string | null {
 /** Returns the path of a znode after the subtree that contains it has moved from `from` to `to`. */
 export const rebasePath = (path: string, from: string, to: string): string =>
   path === from ? to : joinPath(to, path.slice(from === '/' ? 1 : from.length + 1));
+
+/** Returns the paths that have no ancestor in the set. */
+export function findTopmostPaths(paths: ReadonlySet<string>): string[] {
+  return [...paths].filter(
+    (path) =>
+      !listPathsFromRoot(path)
+        .slice(0, -1)
+        .some((ancestor) => paths.has(ancestor)),
+  );
+}

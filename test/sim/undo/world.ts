@@ -1,6 +1,6 @@
 /** Runs the app's services and a second client against the embedded server in simulated time, and logs every change. */
 
-import { createSeededRandom } from '#core/base/random.ts';
+import { createSeededRandom, randomIntBelow } from '#core/base/random.ts';
 import { decodeUtf8, encodeUtf8 } from '#core/base/utf8.ts';
 import type { ZooKeeper } from '#core/client/api.ts';
 import { connectZooKeeper } from '#core/client/connect-zookeeper.ts';
@@ -16,6 +16,7 @@ import { FakeClock, flushPromises } from '../../unit/core/client/fake-clock.ts';
 import { createServiceHarness, createProfileDraft } from '../../unit/app/shared/service/service-harness.ts';
 import { createInMemoryTransferStorage } from '../../unit/app/shared/service/memory-logs.ts';
 import { SimDisk } from '../sim-disk.ts';
+import { SimFile } from '../sim-file.ts';
 import { InMemoryNetwork, type WritingClient, type InMemoryConnection, type WriteRequest } from './network.ts';
 import { createTestServices, type TestBackendPorts } from '../../support/features.ts';
 
@@ -52,6 +53,14 @@ export class CallFailed extends Error {
   }
 }
 
+/** Everything that a simulation has on disk. Bytes are in base64. */
+export interface StoredSimulation {
+  readonly server: Record<string, string>;
+  readonly exports: Record<string, string>;
+  readonly history: Record<string, string[]>;
+  readonly jobs: Record<string, string[]>;
+}
+
 export class UndoSimulation {
   readonly clock = new FakeClock();
   readonly transfer = createInMemoryTransferStorage();
@@ -64,6 +73,7 @@ export class UndoSimulation {
   readonly other: ZooKeeper;
   readonly #network = new InMemoryNetwork();
   readonly #disk = new SimDisk(createSeededRandom(1));
+  readonly #random = createSeededRandom(1);
   readonly #dispatcher: CallDispatcher;
   readonly #jobs = new Map<string, TransferJob>();
   #consoleLines: ConsoleLine[] = [];
@@ -77,7 +87,13 @@ export class UndoSimulation {
     delete fakes.openClient;
     delete fakes.askServer;
     const { clock, transfer } = this;
-    const services = createTestServices({ ...fakes, clock, transfer, transport: this.#network.transportFor('app') });
+    const services = createTestServices({
+      ...fakes,
+      clock,
+      transfer,
+      random: this.#random,
+      transport: this.#network.transportFor('app'),
+    });
     this.#dispatcher = createCallDispatcher(services);
     this.#dispatcher.onEvent((name, payload) => {
       if (name === 'jobs.changed') this.#jobs.set((payload as TransferJob).jobId, payload as TransferJob);
@@ -93,15 +109,36 @@ export class UndoSimulation {
     });
   }
 
-  static async start(): Promise<UndoSimulation> {
+  static async start(stored?: StoredSimulation): Promise<UndoSimulation> {
     const simulation = new UndoSimulation();
+    if (stored !== undefined) simulation.#load(stored);
     simulation.#server = await simulation.run(simulation.#network.startServer(simulation.clock, simulation.#disk));
     const auth = [{ id: null, scheme: 'digest', user: 'alice', secret: 'secret' }];
     const profile = await simulation.call('profiles.save', createProfileDraft({ connectString: 'zk:2181', auth }));
+    // The same seed gives the profile its stored ID, but new jobs and operations must not repeat the stored ones.
+    if (stored !== undefined) for (let count = 0; count < 10_000; count++) randomIntBelow(simulation.#random, 2);
     simulation.connectionId = (await simulation.call('connections.open', { profileId: profile.id })).connectionId;
     await simulation.run(simulation.other.ready());
     simulation.tree = simulation.#readTree();
     return simulation;
+  }
+
+  #load({ server, exports, history, jobs }: StoredSimulation): void {
+    const decode = (text: string): Uint8Array => new Uint8Array(Buffer.from(text, 'base64'));
+    for (const [name, text] of Object.entries(server)) this.#disk.files.set(name, SimFile.of(decode(text)));
+    for (const [name, text] of Object.entries(exports)) this.transfer.files.contents.set(name, decode(text));
+    for (const [name, lines] of Object.entries(history)) this.transfer.history.files.set(name, lines);
+    for (const [name, lines] of Object.entries(jobs)) this.transfer.jobs.files.set(name, lines);
+  }
+
+  store(): StoredSimulation {
+    const encode = (bytes: Uint8Array): string => Buffer.from(bytes).toString('base64');
+    return {
+      server: Object.fromEntries([...this.#disk.files].map(([name, { view }]) => [name, encode(view)])),
+      exports: Object.fromEntries([...this.transfer.files.contents].map(([name, bytes]) => [name, encode(bytes)])),
+      history: Object.fromEntries(this.transfer.history.files),
+      jobs: Object.fromEntries(this.transfer.jobs.files),
+    };
   }
 
   /**
@@ -109,8 +146,13 @@ export class UndoSimulation {
    *
    * @throws CallFailed if the call fails.
    */
-  async call<N extends CommandName>(name: N, params: CommandParams<N>): Promise<CommandResult<N>> {
-    const outcome = await this.run(this.#dispatcher.call(`call-${++this.#calls}`, name, params));
+  call<N extends CommandName>(name: N, params: CommandParams<N>): Promise<CommandResult<N>> {
+    return this.run(this.callImmediately(name, params));
+  }
+
+  /** Calls the services without advancing the simulation, as `beforeWrite` must. */
+  async callImmediately<N extends CommandName>(name: N, params: CommandParams<N>): Promise<CommandResult<N>> {
+    const outcome = await this.#dispatcher.call(`call-${++this.#calls}`, name, params);
     if (!outcome.ok) throw new CallFailed(outcome.failure);
     return outcome.value as CommandResult<N>;
   }

@@ -1,27 +1,22 @@
 /** Reads and sets ACLs, and reports which permissions they grant to the current session. */
 
-import type { Clock } from '#core/base/clock.ts';
 import type { CancelSignal } from '#core/base/signal.ts';
-import { feedMessages } from '#core/messages/feed.ts';
-import { serviceMessages } from '#core/messages/service.ts';
 import type { CommandParams, CommandResult } from '../../shared/contract/contract.ts';
-import { expandAuthSchemeAclEntries } from '#core/model/acl-change.ts';
 import { getEffectivePermissions } from '#core/model/acl-rights.ts';
 import { hasMaskedDigest, type Acl } from '#core/model/acl.ts';
-import { consoleCommandFormatters } from '#core/model/console-equivalent.ts';
-import { UsageError, isKeeperError } from '#core/model/errors.ts';
 import type { Stat } from '#core/model/stat.ts';
 import type { ReplyInfo } from '#core/client/api.ts';
 import type { ConnectionsService } from '../../connections/service/connections-service.ts';
 import type { ActiveEnsembleConnection } from '../../connections/service/open-connection.ts';
 import { getServerZxidAndTimeOfReply } from '../../connections/service/read-info.ts';
 import type { CommandHandlersFor } from '../../shared/service/context.ts';
-import type { JournaledWriter } from '../../history/service/write-recorder.ts';
-import { isWriteConflict } from '../../znodes/service/read-write.ts';
+import { catchConflict } from '../../znodes/service/read-write.ts';
 import { computeDigestId } from '../../shared/service/znodes/digest.ts';
 import { getSessionIdentities, type SessionIdentityLookupDeps } from '../../connections/service/identities.ts';
-import { setAclAtMostOnce } from './set-acl-once.ts';
 import { cacheNodeAcl } from '../../znodes/service/remember-acl.ts';
+import type { ChangeWriter } from '../../writes/service/change-writer.ts';
+import { getWrittenState } from '../../writes/service/change.ts';
+import { toWriteSession } from '../../writes/service/session.ts';
 
 type AclValue = CommandResult<'acl.read'>;
 
@@ -71,47 +66,22 @@ async function toAclValue(
  * @throws KeeperError such as InvalidAcl or NoAuth, or a transient connection error.
  */
 async function writeAcl(
-  deps: SessionIdentityLookupDeps & { readonly clock: Clock },
+  deps: SessionIdentityLookupDeps,
   connection: ActiveEnsembleConnection,
-  recorder: JournaledWriter,
+  writer: ChangeWriter,
   { path, acl, aversion, shown }: CommandParams<'acl.write'>,
   signal: CancelSignal,
 ): Promise<CommandResult<'acl.write'>> {
-  if (hasMaskedDigest(acl)) {
-    throw new UsageError('MaskedAcl', serviceMessages.maskedDigests());
-  }
-  const { client } = connection;
-  try {
-    // A znode that the server itself created has aversion -1. In a setACL request, -1 means "any version", so the
-    // server would not detect a conflict. Compare the aversion here instead.
-    if (aversion === -1 && (await client.getACL(path, { signal })).stat.aversion !== -1) {
-      return { kind: 'conflict', current: await readAclWithRights(deps, connection, path, signal) };
-    }
-    const identities = await getSessionIdentities(deps, connection);
-    const request = { path, acl, aversion, czxid: shown?.czxid, identities };
-    const change = { action: 'setAcl', aversion, shown, acl: expandAuthSchemeAclEntries(acl, identities) } as const;
-    const { stat, reply } = await recorder.recordAndWrite(connection, path, change, signal, () =>
-      setAclAtMostOnce(client, deps.clock, request, signal),
-    );
-    connection.feed.addWrite(
-      'setACL',
-      path,
-      reply,
-      feedMessages.aclWritten({ version: stat.aversion }),
-      consoleCommandFormatters.setAcl(path, acl),
-    );
-    connection.notes.locks.delete(path);
-    return { kind: 'written', value: await readBack(deps, connection, path, acl, stat, reply) };
-  } catch (error) {
-    if (isKeeperError(error, 'NoNode')) return { kind: 'gone' };
-    if (!isWriteConflict(error)) throw error;
-  }
-  try {
-    return { kind: 'conflict', current: await readAclWithRights(deps, connection, path, signal) };
-  } catch (error) {
-    if (isKeeperError(error, 'NoNode')) return { kind: 'gone' };
-    throw error;
-  }
+  const operations = [{ action: 'setAcl', path, acl, expected: { ...shown, version: aversion } }] as const;
+  const identities = await getSessionIdentities(deps, connection);
+  const write = writer.apply(toWriteSession(connection), { operations }, { signal, identities }).then(getWrittenState);
+  return catchConflict(
+    write.then(
+      async ({ stat, reply }) =>
+        ({ kind: 'written', value: await readBack(deps, connection, path, acl, stat, reply) }) as const,
+    ),
+    () => readAclWithRights(deps, connection, path, signal),
+  );
 }
 
 /**
@@ -138,12 +108,10 @@ async function readBack(
 export function createAclHandlers(
   connections: ConnectionsService,
   deps: SessionIdentityLookupDeps,
-  recorder: JournaledWriter,
-  clock: Clock,
+  writer: ChangeWriter,
 ): CommandHandlersFor<'acl.write' | 'acl.digest'> {
   return {
-    'acl.write': (params, { signal }) =>
-      writeAcl({ ...deps, clock }, connections.get(params.connectionId), recorder, params, signal),
+    'acl.write': (params, { signal }) => writeAcl(deps, connections.get(params.connectionId), writer, params, signal),
     'acl.digest': async ({ user, password }) => ({ id: await computeDigestId(deps.hash, user, password) }),
   };
 }

@@ -11,14 +11,16 @@ import { createJobSessionProvider, type JobSessionDeps } from '../../connections
 import { asArrayBufferBytesOrNull } from '../../shared/service/util/plain-bytes.ts';
 import { findUndoObstacle } from '../../history/service/read-before-image.ts';
 import type { UndoJournal } from '../../history/service/journal.ts';
-import { createUndoJob, findCommonRootOfOperation } from '../../history/service/undo-job.ts';
+import { findCommonRootOfOperation } from '../../history/service/undo-job.ts';
 import { previewUndo } from '../../history/service/undo-preview.ts';
 import { findTargetMismatchInTime } from '../../connections/service/target.ts';
+import type { ChangeWriter } from '../../writes/service/change-writer.ts';
 
 export interface HistoryDeps extends JobSessionDeps {
   readonly ports: PlatformAdapters;
   readonly connections: ConnectionsService;
   readonly journal: UndoJournal;
+  readonly writer: ChangeWriter;
   readonly transfers: JobService;
 }
 
@@ -96,23 +98,13 @@ async function resolveUndoRequest(
 }
 
 async function startUndo(deps: HistoryDeps, request: UndoRequest): ReturnType<JobService['startCustomJob']> {
-  const { ports, journal, transfers } = deps;
+  const { writer, transfers } = deps;
   const { connectionId, operationId, indexes, conflicts } = request;
   const { operation, connection } = await resolveUndoRequest(deps, request);
   const source = await createJobSessionProvider(deps, connection);
   const path = findCommonRootOfOperation(operation);
-  return transfers.startCustomJob({ kind: 'undo', connectionId, path, operationId }, async (listeners, jobId) => {
-    const own = await journal.begin({
-      ...connection.origin,
-      kind: 'undo',
-      path,
-      jobId,
-      undoes: operationId,
-    });
-    const job = createUndoJob(
-      { journal, operationId, path, indexes: indexes === null ? null : new Set(indexes), conflicts, own, source },
-      { clock: ports.clock, tools: ports.transfer.tools, ...listeners },
-    );
-    return { operation: own, job };
-  });
+  const selection = { indexes: indexes === null ? null : new Set(indexes), conflicts, source };
+  return transfers.startCustomJob({ kind: 'undo', connectionId, path, operationId }, (listeners, jobId) =>
+    writer.prepareUndo({ ...connection.origin, jobId }, operation, selection, listeners),
+  );
 }

@@ -22,7 +22,6 @@ import type { ConnectionsService } from '../../connections/service/connections-s
 import type { CommandHandlersFor, ServiceEventEmitFn } from '../../shared/service/context.ts';
 import { createHistoryHandlers } from '../../activity/service/history-handlers.ts';
 import type { UndoJournal } from '../../history/service/journal.ts';
-import { createJournaledWriter } from '../../history/service/write-recorder.ts';
 import { createDeletionService } from '../../znodes/service/deletion-service.ts';
 import { createNodeHandlers } from '../../znodes/service/create-handlers.ts';
 import { createNodeWriteHandlers } from '../../znodes/service/node-write-handlers.ts';
@@ -37,6 +36,7 @@ import { type NodeSourceRegistry, createSourceHandlers } from '../../sources/ser
 import { createJobHandlers } from '../../jobs/service/handlers.ts';
 import type { JobService } from '../../jobs/service/job-service.ts';
 import { createWatchHandlers } from '../../connections/service/watch-handlers.ts';
+import type { ChangeWriter } from '../../writes/service/change-writer.ts';
 
 /** The dependencies that handlers share: the platform interfaces and the services that live as long as the app. */
 export interface BackendHandlerDeps {
@@ -58,14 +58,14 @@ export interface BackendHandlerDeps {
   readonly connections: ConnectionsService;
   readonly sources: NodeSourceRegistry;
   readonly journal: UndoJournal;
+  readonly writer: ChangeWriter;
   readonly transfers: JobService;
   readonly cluster: ClusterService;
 }
 
 /** Returns a handler for each of the app's own calls. */
 export function createAllHandlers(deps: BackendHandlerDeps): CommandHandlersFor<keyof typeof APP_COMMANDS> {
-  const { ports, openClient, emit, profiles, needs, questions, logins, connections, sources, journal } = deps;
-  const recorder = createJournaledWriter(journal, ports.transfer.tools);
+  const { ports, openClient, emit, profiles, needs, questions, logins, connections, sources, writer } = deps;
   return {
     // The handlers for the app itself, for connection profiles and for open connections.
     ...createAppHandlers(ports.app, deps.start, deps.settings, deps.notices),
@@ -80,14 +80,9 @@ export function createAllHandlers(deps: BackendHandlerDeps): CommandHandlersFor<
     ...createSourceHandlers(sources, connections),
     ...createWatchHandlers(connections, ports),
     // The handlers that change znodes.
-    ...createNodeWriteHandlers(
-      connections,
-      createDeletionService(ports, connections, journal, deps.tasks, emit),
-      recorder,
-      journal,
-    ),
+    ...createNodeWriteHandlers(connections, createDeletionService(ports, connections, writer, emit), writer),
     ...createNodeHandlers(deps),
-    ...createAclHandlers(connections, deps.identityDeps, recorder, ports.clock),
+    ...createAclHandlers(connections, deps.identityDeps, writer),
     ...createAclEditorHandlers(deps),
     ...createJobHandlers(deps.transfers, connections, sources, ports),
     ...createHistoryHandlers(deps),

@@ -25,6 +25,7 @@ import { createTransferJob } from '#core/transfer/job.ts';
 import { restoreUserWatches } from '../../watches/service/watches-service.ts';
 import { AppLifecycleHooks } from '../../shared/service/hooks.ts';
 import { ServiceRegistry } from '../../shared/service/service-registry.ts';
+import { ChangeWriter } from '../../writes/service/change-writer.ts';
 
 /** The app's services, which each feature receives when it is activated. */
 export interface SharedBackendServices extends Omit<BackendHandlerDeps, 'start'> {
@@ -57,7 +58,8 @@ export function createServiceGraph(ports: PlatformAdapters, events: Emitter<Serv
   const core = createCoreServices(ports, emit, hooks);
   const { openClient, askServer, notices, settings, connections } = core;
   const journal = createJournal(ports, emit, notices);
-  const jobDeps = { ports, openClient, askServer, askAdmin: createAdminCommandSender(ports), connections, journal };
+  const writer = new ChangeWriter({ journal, tools: ports.transfer.tools, clock: ports.clock, tasks: core.tasks });
+  const jobDeps = { ports, openClient, askServer, askAdmin: createAdminCommandSender(ports), connections, writer };
   const transfers = new JobService({
     ...jobDeps,
     tasks: core.tasks,
@@ -76,7 +78,7 @@ export function createServiceGraph(ports: PlatformAdapters, events: Emitter<Serv
   const identityDeps: SessionIdentityLookupDeps = { hash: ports.hash, logger: ports.logger };
   const sources = new NodeSourceRegistry({ ...identityDeps, ports, connections, emit });
   const registry = new ServiceRegistry();
-  return { ...core, ...jobDeps, identityDeps, sources, transfers, cluster, events, hooks, registry };
+  return { ...core, ...jobDeps, journal, identityDeps, sources, transfers, cluster, events, hooks, registry };
 }
 
 /** Returns the subtrees in which the app has finished writing. A job can write without an entry in the history. */

@@ -19,7 +19,7 @@ import {
   createUnknownAclError,
   type NearestAncestor,
 } from '../../shared/service/znodes/ancestors.ts';
-import type { ZnodeCreationDeps } from '../../shared/service/znodes/create-once.ts';
+import { createZnodeWithoutRetry, type ZnodeCreationDeps } from '../../shared/service/znodes/create-once.ts';
 import { createWithParents, type NodeAndParentAcls } from '../../shared/service/znodes/create-with-parents.ts';
 import type { PlatformAdapters } from '../../shared/service/ports.ts';
 import type { AuthCredentials } from './profiles/credentials.ts';
@@ -80,7 +80,9 @@ async function createPath(session: ZnodeCreationDeps, path: string): Promise<tru
   const ancestor = { ...nearest, missing: missing.slice(0, -1) };
   const znode = { path, data: null, mode: CreateMode.PERSISTENT };
   try {
-    await createWithParents({ ...session, chooseAcls }, znode, ancestor, chooseAcls(ancestor));
+    await createWithParents(session, { znode, ancestor, acls: chooseAcls(ancestor), chooseAcls }, (request, parent) =>
+      createZnodeWithoutRetry(session, request, parent),
+    );
   } catch (error) {
     // NodeExists is not an error here. It means that another client created the chroot first.
     if (!isKeeperError(error, 'NodeExists')) throw error;

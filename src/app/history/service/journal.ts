@@ -83,11 +83,11 @@ export class UndoJournal {
   }
 
   /**
-   * Begins an operation. Nothing is written to disk until its first znode is recorded.
+   * Begins an operation. Only the write module may call this. Nothing is written to disk until its first znode is recorded.
    *
    * @throws UsageError FileFailed if the journal cannot be read. The caller must not overwrite anything in that case.
    */
-  async begin(info: NewHistoryOperationFields): Promise<JournalOperationWriter> {
+  async beginOperation(info: NewHistoryOperationFields): Promise<JournalOperationWriter> {
     await this.#load();
     return new JournalOperationWriter(this, {
       ...info,

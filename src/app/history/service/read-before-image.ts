@@ -36,27 +36,11 @@ export const UNKNOWN_STAT: Stat = {
 };
 
 /**
- * Reads a znode's data and ACL before a write, so that the write can be undone. Before a setACL, only the ACL is
- * needed, so ADMIN permission without READ is enough.
- *
- * @returns null if the znode does not exist or cannot be read.
- * @throws KeeperError other than NoNode and NoAuth, a transient error, or CancelledError.
- */
-export async function readBeforeImage(
-  client: ZooKeeper,
-  path: string,
-  action: ZnodeBeforeImage['action'],
-  signal: CancelSignal,
-): Promise<ZnodeBeforeImage | null> {
-  const image = await readImage(client, path, action, signal);
-  return image === UNREADABLE ? null : image;
-}
-
-/**
- * Reads the state of a znode before a write, like `readBeforeImage`. If the znode cannot be read, returns a
- * placeholder, so that a later undo can report that it cannot restore the znode.
+ * Reads a znode's data and ACL before a write. Before a setACL, ADMIN permission without READ is enough. An unreadable
+ * znode gets a placeholder, so that a later undo can report that it cannot restore the znode.
  *
  * @returns null if the znode does not exist.
+ * @throws KeeperError other than NoNode and NoAuth, a transient error, or CancelledError.
  */
 export async function readBeforeImageOrPlaceholder(
   client: ZooKeeper,
@@ -64,8 +48,37 @@ export async function readBeforeImageOrPlaceholder(
   action: ZnodeBeforeImage['action'],
   signal: CancelSignal,
 ): Promise<ZnodeBeforeImage | null> {
-  const image = await readImage(client, path, action, signal);
-  if (image !== UNREADABLE) return image;
+  try {
+    const node = await readNodeWithDataAndAcl(client, path, signal);
+    return node === null ? null : { path, action, ...node };
+  } catch (error) {
+    if (!isKeeperError(error, 'NoAuth')) throw error;
+  }
+  return action === 'setAcl' ? readAclBeforeImage(client, path, signal) : readPlaceholder(client, path, action, signal);
+}
+
+/** Reads the state before a setACL like `readBeforeImageOrPlaceholder`, but without the data. */
+export async function readAclBeforeImage(
+  client: ZooKeeper,
+  path: string,
+  signal: CancelSignal,
+): Promise<ZnodeBeforeImage | null> {
+  try {
+    const { acl, stat } = await client.getACL(path, { signal });
+    return toAclImage(path, acl, stat);
+  } catch (error) {
+    if (isKeeperError(error, 'NoNode')) return null;
+    if (isKeeperError(error, 'NoAuth')) return readPlaceholder(client, path, 'setAcl', signal);
+    throw error;
+  }
+}
+
+async function readPlaceholder(
+  client: ZooKeeper,
+  path: string,
+  action: ZnodeBeforeImage['action'],
+  signal: CancelSignal,
+): Promise<ZnodeBeforeImage | null> {
   try {
     const { stat } = await client.exists(path, { signal });
     return stat === null ? null : createPlaceholderBeforeImage(path, action, stat);
@@ -110,34 +123,4 @@ function toAclImage(path: string, acl: readonly Acl[] | null, stat: Stat): Znode
     ttlMs: null,
     stat,
   };
-}
-
-async function readImage(
-  client: ZooKeeper,
-  path: string,
-  action: ZnodeBeforeImage['action'],
-  signal: CancelSignal,
-): Promise<ZnodeBeforeImage | typeof UNREADABLE | null> {
-  try {
-    const node = await readNodeWithDataAndAcl(client, path, signal);
-    return node === null ? null : { path, action, ...node };
-  } catch (error) {
-    if (!isKeeperError(error, 'NoAuth')) throw error;
-  }
-  return action === 'setAcl' ? readAclImage(client, path, signal) : UNREADABLE;
-}
-
-async function readAclImage(
-  client: ZooKeeper,
-  path: string,
-  signal: CancelSignal,
-): Promise<ZnodeBeforeImage | typeof UNREADABLE | null> {
-  try {
-    const { acl, stat } = await client.getACL(path, { signal });
-    return toAclImage(path, acl, stat);
-  } catch (error) {
-    if (isKeeperError(error, 'NoNode')) return null;
-    if (isKeeperError(error, 'NoAuth')) return UNREADABLE;
-    throw error;
-  }
 }

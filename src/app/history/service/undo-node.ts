@@ -15,8 +15,8 @@ import type { CreateBatcher } from '#core/transfer/write/create-batcher.ts';
 import { cancellableSleep } from '#core/tasks/cancel.ts';
 import type { JournalEntry } from './journal-entry.ts';
 import { findUndoObstacle, readBeforeImageOrPlaceholder } from './read-before-image.ts';
-import { isFailedWriteOutcomeUnknown } from './write-recorder.ts';
-import { toCreatedZnodeJournalEntry } from './record-creates.ts';
+import { isFailedWriteOutcomeUnknown } from '#core/model/write-outcome.ts';
+import { toCreatedZnodeJournalEntry } from './created-entries.ts';
 import { identifyCurrentZnode, type RestoredByUndoPredicate } from './restored-znodes.ts';
 import type { UndoRecorder } from './undo-recorder.ts';
 import {

@@ -1,34 +1,29 @@
-/** Starts a job's operation in the undo journal. The job records there the znodes that it overwrites or deletes. */
+/** Describes the operations in the undo journal that record a job. */
 
 import { getTransferJobKind, type TransferJobSpec } from '../contract/jobs.ts';
 import { findCommonAncestor } from '#core/model/znode-path.ts';
 import type { ConnectionsService } from '../../connections/service/connections-service.ts';
-import type { UndoJournal, InProgressJournalOperation } from '../../history/service/journal.ts';
-import { combineUndoRecordsOfMove } from './split-operation.ts';
+import type { NewHistoryOperationFields } from '../../history/service/journal.ts';
 
-/** Starts the job's operation in the undo journal. Returns null for a job that does not write to an ensemble. */
-export async function beginJournalOperation(
-  { connections, journal }: { readonly connections: ConnectionsService; readonly journal: UndoJournal },
+/** Returns one operation for each connection that the job writes to. The source of a move comes first. */
+export function listJournalOperations(
+  connections: ConnectionsService,
   work: TransferJobSpec,
   jobId: string,
-): Promise<InProgressJournalOperation | null> {
-  if (work.kind === 'export' || work.kind === 'compare') return null;
-  const begin = ({
-    connectionId,
+): NewHistoryOperationFields[] {
+  if (work.kind === 'export' || work.kind === 'compare') return [];
+  const kindFields =
+    work.kind === 'delete' || work.kind === 'deleteMatches'
+      ? { kind: 'delete' as const }
+      : { kind: 'transfer' as const, job: getTransferJobKind(work) };
+  const describe = (connectionId: string, path: string) => ({
+    ...connections.get(connectionId).origin,
+    ...kindFields,
     path,
-  }: {
-    readonly connectionId: string;
-    readonly path: string;
-  }): Promise<InProgressJournalOperation> => {
-    const { origin } = connections.get(connectionId);
-    const kindFields =
-      work.kind === 'delete' || work.kind === 'deleteMatches'
-        ? { kind: 'delete' as const }
-        : { kind: 'transfer' as const, job: getTransferJobKind(work) };
-    return journal.begin({ ...origin, ...kindFields, path, jobId });
-  };
-  if (work.kind !== 'move') return begin(work);
+    jobId,
+  });
+  if (work.kind !== 'move') return [describe(work.connectionId, work.path)];
   if (work.from.connectionId === work.connectionId)
-    return begin({ ...work, path: findCommonAncestor([work.from.path, work.path]) });
-  return combineUndoRecordsOfMove(await begin(work.from), await begin(work));
+    return [describe(work.connectionId, findCommonAncestor([work.from.path, work.path]))];
+  return [describe(work.from.connectionId, work.from.path), describe(work.connectionId, work.path)];
 }

@@ -19,11 +19,10 @@ import { UsageError, ZooError } from '#core/model/errors.ts';
 import type { ConnectionsService } from '../../connections/service/connections-service.ts';
 import type { ServiceEventEmitFn } from '../../shared/service/context.ts';
 import { toFailure } from '../../shared/service/failure.ts';
-import type { UndoJournal, InProgressJournalOperation } from '../../history/service/journal.ts';
 import type { PlatformAdapters } from '../../shared/service/ports.ts';
 import type { UserNotificationService } from '../../shared/service/shell/notices.ts';
 import type { Task, TaskGroup, TaskManager } from '../../shared/service/shell/tasks.ts';
-import type { JobFactory, JobHandle, JobResult, JobNodeResult, JobProgress } from '#core/transfer/api.ts';
+import type { JobFactory, JobResult, JobNodeResult, JobProgress } from '#core/transfer/api.ts';
 import {
   createJobStartInfo,
   bindJobConnections,
@@ -32,11 +31,13 @@ import {
 } from './job-connections.ts';
 import { createEventFeedEntriesForJob, describeJob } from './job-feed.ts';
 import { TransferJobItemList } from './job-items.ts';
-import { beginJournalOperation } from './job-journal.ts';
+import { listJournalOperations } from './job-journal.ts';
 import { createJobRecord, withJobResult, withJobProgress, type InitialJobFields } from './job-record.ts';
 import { JobStore, MAX_STORED_PROBLEM_ITEMS } from './job-store.ts';
 import type { JobSessionDeps } from '../../connections/service/job-sessions.ts';
 import { toTransferEngineJobSpec, toJobOptions, type JobSpecConversionDeps } from './job-work.ts';
+import type { ChangeWriter } from '../../writes/service/change-writer.ts';
+import type { JournaledJob } from '../../writes/service/journaled-job.ts';
 
 /** The maximum number of concurrent jobs. Each job has up to two sessions and adds load to the servers. */
 export const MAX_RUNNING_JOBS = 4;
@@ -60,7 +61,7 @@ export interface JobServiceDeps extends JobSessionDeps {
   readonly ports: PlatformAdapters;
   readonly connections: ConnectionsService;
   readonly tasks: TaskManager;
-  readonly journal: UndoJournal;
+  readonly writer: ChangeWriter;
   readonly notices: UserNotificationService;
   readonly emit: ServiceEventEmitFn;
   readonly createJob: JobFactory;
@@ -75,8 +76,7 @@ interface JobEntry {
   readonly items: TransferJobItemList;
   /** Whether the job ran before the app was restarted, and its per-znode results are not loaded from disk yet. */
   itemsOnDisk: boolean;
-  job: JobHandle | null;
-  operation: InProgressJournalOperation | null;
+  job: JournaledJob['handle'] | null;
 }
 
 /** Creates a job that does not run on the transfer engine, such as an undo. */
@@ -86,7 +86,7 @@ export type NonTransferJobFactory = (
     readonly onProgress: (progress: JobProgress) => void;
   },
   jobId: string,
-) => Promise<{ readonly job: JobHandle; readonly operation: InProgressJournalOperation | null }>;
+) => Promise<JournaledJob>;
 
 export class JobService {
   readonly #deps: JobServiceDeps;
@@ -134,11 +134,9 @@ export class JobService {
   async startCustomJob(work: AnyTransferJobSpec, createCustomJob: NonTransferJobFactory): Promise<TransferJob> {
     await this.#load();
     const entry = this.#newEntry(createJobStartInfo(this.#deps, work, false, null));
-    await this.#launch(entry, async () => {
+    await this.#launch(entry, () => {
       entry.checkWrites = createJobWriteCheck(this.#deps.connections, work);
-      const { job, operation } = await createCustomJob(this.#listeners(entry), entry.record.jobId);
-      entry.operation = operation;
-      return job;
+      return createCustomJob(this.#listeners(entry), entry.record.jobId);
     });
     return entry.record;
   }
@@ -184,7 +182,7 @@ export class JobService {
   }
 
   /** Prepares a job and starts it in the background. @throws UsageError TooManyJobs or Closed. */
-  async #launch(entry: JobEntry, prepare: () => Promise<JobHandle>): Promise<void> {
+  async #launch(entry: JobEntry, prepare: () => Promise<JournaledJob>): Promise<void> {
     const { jobId, dryRun } = entry.record;
     const task = this.#deps.tasks.start({
       title: dryRun ? null : describeJob(entry.record),
@@ -193,13 +191,14 @@ export class JobService {
     });
     // Quitting waits until a running job is saved in a resumable state, but not for one that is still being prepared.
     const stopListening = onCancel(task.signal, task.end);
+    let job: JournaledJob;
     try {
-      const job = await prepare();
+      job = await prepare();
       if (isPersisted(entry.record)) await this.#store.save(entry.record);
       // The app's next run shows this job as interrupted.
       if (task.signal.aborted) throw new UsageError('Closed', jobMessages.shuttingDown());
       this.#entries.set(jobId, entry);
-      entry.job = job;
+      entry.job = job.handle;
     } catch (error) {
       task.end();
       throw error;
@@ -207,7 +206,7 @@ export class JobService {
     stopListening();
     onCancel(task.signal, () => entry.job?.cancel());
     this.#deps.emit('jobs.changed', entry.record);
-    void this.#run(entry, entry.job, task).finally(task.end);
+    void this.#run(entry, job, task).finally(task.end);
   }
 
   async #buildJob(
@@ -215,25 +214,25 @@ export class JobService {
     work: TransferJobSpec,
     isResume: boolean,
     selection?: ReviewSelection,
-  ): Promise<JobHandle> {
-    const { ports, createJob } = this.#deps;
+  ): Promise<JournaledJob> {
+    const { ports, createJob, connections, writer } = this.#deps;
     const { record } = entry;
     if (!record.dryRun) entry.checkWrites = createJobWriteCheck(this.#deps.connections, work);
     entry.checkWrites?.();
     const engine = await toTransferEngineJobSpec(this.#engineDeps, work, isResume, record, selection);
-    const operation = record.dryRun ? null : await beginJournalOperation(this.#deps, work, record.jobId);
-    entry.operation = operation;
-    const persisted = isPersisted(record);
-    return createJob(engine, toJobOptions(work, record.dryRun, record.nodesPerSecondMax), {
-      clock: ports.clock,
-      tools: ports.transfer.tools,
-      log: persisted ? this.#store.engineLog(record.jobId) : null,
-      before: operation,
-      ...this.#listeners(entry),
-    });
+    const operations = record.dryRun ? [] : listJournalOperations(connections, work, record.jobId);
+    return writer.prepareJob(operations, (before) =>
+      createJob(engine, toJobOptions(work, record.dryRun, record.nodesPerSecondMax), {
+        clock: ports.clock,
+        tools: ports.transfer.tools,
+        log: isPersisted(record) ? this.#store.engineLog(record.jobId) : null,
+        before,
+        ...this.#listeners(entry),
+      }),
+    );
   }
 
-  async #run(entry: JobEntry, job: JobHandle, task: Task): Promise<void> {
+  async #run(entry: JobEntry, job: JournaledJob, task: Task): Promise<void> {
     const { ports, emit, notices } = this.#deps;
     const end = await job.run().catch((error: unknown): JobResult => {
       ports.logger.log('error', 'a job failed with an internal error', { error });
@@ -241,7 +240,7 @@ export class JobService {
         state: 'stopped',
         failure: null,
         resumable: false,
-        progress: job.progress,
+        progress: job.handle.progress,
         zxidBefore: null,
         zxidAfter: null,
         changed: 0,
@@ -255,8 +254,10 @@ export class JobService {
         ...entry.record,
         failure: toFailure(new InvariantError('the job failed unexpectedly. See the Zooscope log for details')),
       };
+    if (job.operationId !== null) entry.record = { ...entry.record, operationId: job.operationId };
     try {
-      await this.#recordResult(entry);
+      if (isPersisted(entry.record)) await this.#persist(entry);
+      await this.#evictOldJobs();
     } catch (error) {
       if (!(error instanceof ZooError)) throw error;
       notices.add('error', error.code, jobMessages.resultNotSaved({ cause: getErrorText(error) }));
@@ -264,16 +265,6 @@ export class JobService {
     for (const [connectionId, feedEntry] of createEventFeedEntriesForJob(entry.record))
       this.#deps.connections.find(connectionId)?.feed.add(feedEntry);
     if (!task.signal.aborted) emit('jobs.changed', entry.record);
-  }
-
-  /** Finishes the job's entry in the undo journal, and saves the job's result. */
-  async #recordResult(entry: JobEntry): Promise<void> {
-    const { operation } = entry;
-    await operation?.end();
-    if (operation !== null && operation.nodes > 0)
-      entry.record = { ...entry.record, operationId: operation.operationId };
-    if (isPersisted(entry.record)) await this.#persist(entry);
-    await this.#evictOldJobs();
   }
 
   async #persist(entry: JobEntry): Promise<void> {
@@ -299,7 +290,7 @@ export class JobService {
     }
   }
 
-  async #rebuildJob(entry: JobEntry, previousSpec: TransferJobSpec, confirmTarget: boolean): Promise<JobHandle> {
+  async #rebuildJob(entry: JobEntry, previousSpec: TransferJobSpec, confirmTarget: boolean): Promise<JournaledJob> {
     const { connections } = this.#deps;
     const work = await reopenJobConnections(this.#deps, entry.record, previousSpec, confirmTarget);
     entry.record = { ...entry.record, work, ...bindJobConnections(connections, work) };
@@ -335,7 +326,6 @@ export class JobService {
       items: new TransferJobItemList(),
       itemsOnDisk: false,
       job: null,
-      operation: null,
     };
   }
 
@@ -361,7 +351,6 @@ export class JobService {
         items: new TransferJobItemList(),
         itemsOnDisk: true,
         job: null,
-        operation: null,
       };
       this.#entries.set(record.jobId, entry);
     }

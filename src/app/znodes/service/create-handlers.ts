@@ -3,13 +3,11 @@
 import { prefixMessage } from '#core/base/keyed-message.ts';
 import type { CancelSignal } from '#core/base/signal.ts';
 import { clientMessages } from '#core/messages/client.ts';
-import { feedMessages } from '#core/messages/feed.ts';
 import { serviceMessages } from '#core/messages/service.ts';
 import type { CommandParams, CommandResult } from '../../shared/contract/contract.ts';
 import type { NodeCreatePlan } from '../contract/nodes.ts';
 import { hasMaskedDigest, type Id } from '#core/model/acl.ts';
-import { consoleCommandFormatters } from '#core/model/console-equivalent.ts';
-import { CreateMode, isEphemeralMode, isSequentialMode, isTtlMode, MAX_TTL_MS } from '#core/model/create-mode.ts';
+import { CreateMode, isSequentialMode, isTtlMode, MAX_TTL_MS } from '#core/model/create-mode.ts';
 import { ErrorCode } from '#core/model/error-code.ts';
 import { KeeperError, UsageError } from '#core/model/errors.ts';
 import { listConfirmedSessionIdentities } from '#core/model/acl-rights.ts';
@@ -19,27 +17,21 @@ import { getSessionIdentities, type SessionIdentityLookupDeps } from '../../conn
 import type { ConnectionsService } from '../../connections/service/connections-service.ts';
 import { getServerZxidAndTimeOfReply } from '../../connections/service/read-info.ts';
 import type { CommandHandlersFor } from '../../shared/service/context.ts';
-import type { UndoJournal } from '../../history/service/journal.ts';
-import { recordCreatesInJournal } from '../../history/service/record-creates.ts';
-import type { PlatformAdapters } from '../../shared/service/ports.ts';
 import {
   readNearestAncestor,
   createUnknownAclError,
   type NearestAncestor,
 } from '../../shared/service/znodes/ancestors.ts';
-import {
-  createWithParents,
-  type NodeAndParentAcls,
-  type CreateWithParentsContext,
-} from '../../shared/service/znodes/create-with-parents.ts';
+import type { NodeAndParentAcls } from '../../shared/service/znodes/create-with-parents.ts';
+import type { ChangeWriter } from '../../writes/service/change-writer.ts';
+import { toWriteSession } from '../../writes/service/session.ts';
 
 type CreateParams = CommandParams<'node.create'>;
 
 interface CreateDeps {
-  readonly ports: Pick<PlatformAdapters, 'clock' | 'transfer'>;
   readonly connections: ConnectionsService;
   readonly identityDeps: SessionIdentityLookupDeps;
-  readonly journal: UndoJournal;
+  readonly writer: ChangeWriter;
 }
 
 const CREATE_MODES: Readonly<Record<CreateParams['kind'], CreateMode>> = {
@@ -101,48 +93,21 @@ async function createNode(
   }
 
   const connection = deps.connections.get(params.connectionId);
-  const { client, feed } = connection;
+  const { client } = connection;
   // The path of a sequential znode may end with a slash. Append a digit, as the server will, before taking the parent.
   const ancestor = await readNearestAncestor(client, getParentPath(`${path}0`) ?? '/', signal);
   if (ancestor.missing.length > 0 && !params.parents) throw new KeeperError(ErrorCode.NoNode, path);
   const identities = needsIdentities(params, ancestor)
-    ? listConfirmedSessionIdentities(await getSessionIdentities(deps.identityDeps, connection))
-    : [];
-  const acls = chooseAcls(params, ancestor, identities);
-
-  const createdParents: string[] = [];
-  const context: CreateWithParentsContext = {
-    client,
-    signal,
-    identities,
-    clock: deps.ports.clock,
-    chooseAcls: (nearer) => chooseAcls(params, nearer, identities),
-    previousParents: params.previousParents,
-    onParentCreated(parent) {
-      feed.addWrite('create', parent.path, parent.reply, feedMessages.missingParent());
-      createdParents.push(parent.path);
-    },
-  };
-  const created = await recordCreatesInJournal(
-    { journal: deps.journal, tools: deps.ports.transfer.tools },
-    { ...connection.origin, path },
-    (recorder) => createWithParents({ ...context, recorder }, { path, data, ...options }, ancestor, acls),
+    ? await getSessionIdentities(deps.identityDeps, connection)
+    : { own: [], reported: null };
+  const choose = (nearest: NearestAncestor) => chooseAcls(params, nearest, listConfirmedSessionIdentities(identities));
+  const { previousParents } = params;
+  const { reply, recovered, ...created } = await deps.writer.create(
+    toWriteSession(connection),
+    { znode: { path, data, ...options }, ancestor, acls: choose(ancestor), chooseAcls: choose, previousParents },
+    { signal, identities },
   );
-  const command = consoleCommandFormatters.create(path, data, {
-    ...options,
-    acl: created.acl,
-    parents: createdParents.length > 0,
-  });
-  feed.addWrite('create', created.path, created.reply, feedMessages[kind](), command);
-  if (isEphemeralMode(mode)) connection.notes.ephemerals.set(created.path, true);
-  const { stat, reply, recovered } = created;
-  return {
-    path: created.path,
-    stat,
-    read: getServerZxidAndTimeOfReply(reply),
-    createdParents,
-    ...(recovered ? { recovered } : {}),
-  };
+  return { ...created, read: getServerZxidAndTimeOfReply(reply), ...(recovered && { recovered }) };
 }
 
 /**

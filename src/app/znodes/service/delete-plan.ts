@@ -2,7 +2,8 @@
 
 import type { ExpectedNodeVersion, DeleteSelectionSummary } from '../contract/deletion.ts';
 import { getParentPath } from '#core/model/znode-path.ts';
-import type { NodeToDelete, DeleteScanResult } from './delete-scan.ts';
+import type { DeleteScanResult } from './delete-scan.ts';
+import type { NodeToDelete } from '../../writes/service/change.ts';
 
 const MAX_UNSELECTED_SAMPLE = 5;
 

@@ -10,6 +10,7 @@ import { equalAcls, hasMaskedDigest, type Acl } from '#core/model/acl.ts';
 import { isEphemeralStat, type Stat } from '#core/model/stat.ts';
 import { joinPath } from '#core/model/znode-path.ts';
 import type { ActiveEnsembleConnection } from '../../connections/service/open-connection.ts';
+import type { NodeToDelete } from '../../writes/service/change.ts';
 import { createCancelSource, throwIfCancelled } from '#core/tasks/cancel.ts';
 
 const MAX_CONCURRENCY = 32;
@@ -17,31 +18,6 @@ const MAX_CONCURRENCY = 32;
 const MAX_NODES = 500_000;
 /** The number of distinct ACLs that the scan remembers as readable. */
 const MAX_READABLE_ACLS = 64;
-
-export interface NodeToDelete {
-  readonly path: string;
-  /**
-   * The data version, or -1 if the stat is unreadable. With -1, the znode is deleted even if it has changed since the
-   * scan.
-   */
-  readonly version: number;
-  /** The znode's czxid, or null if its stat is unreadable. */
-  readonly czxid: bigint | null;
-  readonly ephemeral: boolean;
-  readonly dataLength: number;
-  /** The ACL version. Absent if the scan could not read the znode's stat. */
-  readonly aversion?: number;
-  readonly numChildren?: number;
-  /**
-   * Whether the znode must be saved in the undo journal before it is deleted. This is set if the preview told the user
-   * that the deletion can be undone.
-   */
-  readonly mustRecord?: boolean;
-  /** Whether the session sees masked digest hashes in the ACL. Set only if `checkAcls` is true. */
-  readonly aclMasked?: boolean;
-  /** The complete ACL at `czxid` and `aversion`, if the scan has read it. */
-  readonly acl?: readonly Acl[] | undefined;
-}
 
 export interface DeleteScanOptions {
   /** If false, only the given znodes are visited, not their descendants. */

@@ -2,24 +2,21 @@
 
 import type { ConnectionsService } from '../../connections/service/connections-service.ts';
 import type { CommandHandlersFor } from '../../shared/service/context.ts';
-import type { UndoJournal } from '../../history/service/journal.ts';
-import type { JournaledWriter } from '../../history/service/write-recorder.ts';
 import type { DeletionService } from './deletion-service.ts';
 import { writeNodeValue } from './read-write.ts';
 import { previewRename, renameNode } from './rename.ts';
+import type { ChangeWriter } from '../../writes/service/change-writer.ts';
 
 export function createNodeWriteHandlers(
   connections: ConnectionsService,
   deletions: DeletionService,
-  writer: JournaledWriter,
-  journal: UndoJournal,
+  writer: ChangeWriter,
 ): CommandHandlersFor<'node.write' | 'node.deletePreview' | 'node.delete' | 'node.renamePreview' | 'node.rename'> {
   return {
     'node.write': (params, { signal }) => writeNodeValue(connections.get(params.connectionId), writer, params, signal),
     'node.deletePreview': (params, { signal }) => deletions.preview(params, signal),
     'node.delete': (params, { signal }) => deletions.run(params, signal),
     'node.renamePreview': (params, { signal }) => previewRename(connections.get(params.connectionId), params, signal),
-    'node.rename': (params, { signal }) =>
-      renameNode(connections.get(params.connectionId), journal, params, signal, writer.tools),
+    'node.rename': (params, { signal }) => renameNode(connections.get(params.connectionId), writer, params, signal),
   };
 }

@@ -5,16 +5,16 @@
 
 import type { CancelSignal } from '#core/base/signal.ts';
 import { getStatWithAclFallback } from '#core/client/znode-existence.ts';
-import { feedMessages } from '#core/messages/feed.ts';
 import type { CommandParams } from '../../shared/contract/contract.ts';
 import type { NodeReadResult, NodeWriteOutcome } from '../contract/nodes.ts';
-import { consoleCommandFormatters } from '#core/model/console-equivalent.ts';
 import { isKeeperError } from '#core/model/errors.ts';
 import type { ActiveEnsembleConnection } from '../../connections/service/open-connection.ts';
-import { OtherNode, type JournaledWriter } from '../../history/service/write-recorder.ts';
 import { getServerZxidAndTimeOfReply } from '../../connections/service/read-info.ts';
 import { asArrayBufferBytesOrNull } from '../../shared/service/util/plain-bytes.ts';
 import { toReadOptions, type WatcherProvider } from '../../subscriptions/service/subscription-watches.ts';
+import type { ChangeWriter } from '../../writes/service/change-writer.ts';
+import { getWrittenState } from '../../writes/service/change.ts';
+import { toWriteSession } from '../../writes/service/session.ts';
 
 /** Reads the data and stat of a znode. */
 export async function readNodeValue(
@@ -61,40 +61,32 @@ export async function readNodeStat(
  * @throws KeeperError other than BadVersion and NoNode.
  * @throws ConnectionLostError. If its `retrySafe` is false, the data may have been set.
  */
-export async function writeNodeValue(
+export function writeNodeValue(
   connection: ActiveEnsembleConnection,
-  writer: JournaledWriter,
+  writer: ChangeWriter,
   { path, data, version, shown }: CommandParams<'node.write'>,
   signal: CancelSignal,
 ): Promise<NodeWriteOutcome> {
-  try {
-    const { stat, reply } = await writer.recordAndWrite(
-      connection,
-      path,
-      { action: 'setData', version, data, shown },
-      signal,
-      () => connection.client.setData(path, data, version, { signal }),
-    );
-    connection.feed.addWrite(
-      'setData',
-      path,
-      reply,
-      feedMessages.dataWritten({ version: stat.version, bytes: stat.dataLength }),
-      consoleCommandFormatters.set(path, data),
-    );
+  const operations = [{ action: 'setData', path, data, expected: { ...shown, version } }] as const;
+  const write = async (): Promise<NodeWriteOutcome> => {
+    const { stat, reply } = getWrittenState(await writer.apply(toWriteSession(connection), { operations }, { signal }));
     return { kind: 'written', stat, read: getServerZxidAndTimeOfReply(reply) };
-  } catch (error) {
-    if (isKeeperError(error, 'NoNode')) return { kind: 'gone' };
-    if (!isWriteConflict(error)) throw error;
-  }
+  };
+  return catchConflict(write(), () => readNodeValue(connection, path, signal));
+}
+
+/** Converts the failure of a save to its result, if the znode was changed or deleted after the user saw it. */
+export async function catchConflict<Written, Current>(
+  write: Promise<Written>,
+  readCurrent: () => Promise<Current>,
+): Promise<Written | { kind: 'gone' } | { kind: 'conflict'; current: Current }> {
   try {
-    return { kind: 'conflict', current: await readNodeValue(connection, path, signal) };
+    return await write.catch(async (error: unknown) => {
+      if (!isKeeperError(error, 'BadVersion')) throw error;
+      return { kind: 'conflict' as const, current: await readCurrent() };
+    });
   } catch (error) {
     if (isKeeperError(error, 'NoNode')) return { kind: 'gone' };
     throw error;
   }
 }
-
-/** Whether a write failed because the znode had changed since the user saw it. */
-export const isWriteConflict = (error: unknown): boolean =>
-  error instanceof OtherNode || isKeeperError(error, 'BadVersion');

@@ -7,25 +7,26 @@
 
 import { prefixMessage } from '#core/base/keyed-message.ts';
 import type { CancelSignal } from '#core/base/signal.ts';
-import type { MultiOp } from '#core/client/api.ts';
-import { Op } from '#core/client/op.ts';
 import { serviceMessages } from '#core/messages/service.ts';
 import type { CommandParams, CommandResult } from '../../shared/contract/contract.ts';
 import { consoleCommandFormatters } from '#core/model/console-equivalent.ts';
 import { UsageError } from '#core/model/errors.ts';
 import { isInSubtree, getParentPath, getInvalidPathText } from '#core/model/znode-path.ts';
-import { mapWithConcurrency } from '#core/tasks/pool.ts';
-import type { ZnodeBeforeImage } from '#core/transfer/api.ts';
 import type { ActiveEnsembleConnection } from '../../connections/service/open-connection.ts';
-import { readBeforeImage } from '../../history/service/read-before-image.ts';
-import { sendUndoableMulti, type UndoableMultiDeps } from '../../history/service/record-multi.ts';
 import { scanForDeletion, type DeleteScanResult } from './delete-scan.ts';
 import { isUndeletableSystemPath } from './system-paths.ts';
+import { readBeforeImages } from '../../writes/service/before-images.ts';
+import type { ChangeWriter } from '../../writes/service/change-writer.ts';
+import {
+  MAX_TRANSACTION_BYTES,
+  MAX_TRANSACTION_NODES,
+  toCreateOperation,
+  type Change,
+} from '../../writes/service/change.ts';
+import { toWriteSession } from '../../writes/service/session.ts';
 
-/** The size limits for a rename. The whole transaction must fit in jute.maxbuffer (1 MB by default). */
-export const MAX_RENAME_NODES = 500;
-const MAX_TRANSACTION_BYTES = 400_000;
-const MAX_CONCURRENT_READS = 16;
+/** The whole rename must fit into one transaction. */
+export const MAX_RENAME_NODES = MAX_TRANSACTION_NODES;
 
 /**
  * Reports what renaming a znode would involve.
@@ -58,31 +59,32 @@ export async function previewRename(
  */
 export async function renameNode(
   connection: ActiveEnsembleConnection,
-  journal: UndoableMultiDeps['journal'],
+  writer: ChangeWriter,
   { path, to }: CommandParams<'node.rename'>,
   signal: CancelSignal,
-  tools: UndoableMultiDeps['tools'],
 ): Promise<CommandResult<'node.rename'>> {
   const problem = getInvalidPathText(to);
   if (problem !== null || getParentPath(to) !== getParentPath(path) || isInSubtree(to, path))
     throw new UsageError('BadPath', prefixMessage(to, problem ?? serviceMessages.renameTarget()));
   const scan = await scanSubtree(connection, path, signal);
   if (!fitsInOneTransaction(scan)) throw new UsageError('TooLargeAtOnce', serviceMessages.renameTooLarge({ path }));
-  const images = await mapWithConcurrency(scan.planned, MAX_CONCURRENT_READS, signal, (node) =>
-    readBeforeImage(connection.client, node.path, 'delete', signal),
+  const deletes = scan.planned.map(
+    ({ path: each }) => ({ action: 'delete', path: each, expected: { version: null } }) as const,
   );
-  const completeImages = images.filter(
-    (image) => image !== null && image.acl !== null && !image.aclMasked,
-  ) as ZnodeBeforeImage[];
-  if (completeImages.length < scan.found || completeImages[0]?.kind === 'ephemeral')
+  const images = await readBeforeImages(connection.client, deletes, signal);
+  const complete = [...images.values()].filter(({ acl, aclMasked }) => acl !== null && !aclMasked);
+  if (complete.length < scan.found || complete[0]?.kind === 'ephemeral')
     throw new UsageError('NotCopied', serviceMessages.renameIncomplete({ path }));
-  const { client, feed, notes } = connection;
-  const info = { ...connection.origin, kind: 'transfer', path, renamedTo: to } as const;
-  const transaction = { ops: buildRenameOps(completeImages, path, to), images: completeImages };
-  const { reply } = await sendUndoableMulti({ journal, tools, client, signal }, info, transaction);
-  for (const image of completeImages) notes.onNodeDeleted(image.path);
-  feed.addWrite('rename', path, reply, to, consoleCommandFormatters.on('mv', [path, to]));
-  return { nodes: completeImages.length };
+  const creates = complete
+    .filter(({ kind }) => kind !== 'ephemeral')
+    .map((image) => toCreateOperation(to + image.path.slice(path.length), image.data, image.acl ?? []));
+  const change: Change = {
+    operations: [...creates, ...deletes.toReversed()],
+    label: { kind: 'transfer', path, renamedTo: to },
+    feedEntry: { type: 'rename', path, detail: to, command: consoleCommandFormatters.on('mv', [path, to]) },
+  };
+  await writer.apply(toWriteSession(connection), change, { signal, images });
+  return { nodes: complete.length };
 }
 
 function scanSubtree(
@@ -100,18 +102,4 @@ function fitsInOneTransaction({ planned, truncated }: DeleteScanResult): boolean
   // Estimate the request size. For each znode, count its data, its old path, its new path and its ACL.
   for (const { path, dataLength } of planned) bytes += dataLength + 3 * path.length + 100;
   return !truncated && bytes <= MAX_TRANSACTION_BYTES;
-}
-
-/**
- * Builds the multi operations for a rename. They create the new znodes top-down, and then delete the old znodes
- * bottom-up.
- *
- * @param images The current data, ACL and Stat of each znode, with parents before children.
- */
-function buildRenameOps(images: readonly ZnodeBeforeImage[], from: string, to: string): MultiOp[] {
-  const copied = images.filter(({ kind }) => kind !== 'ephemeral');
-  return [
-    ...copied.map(({ path, data, acl }) => Op.create(to + path.slice(from.length), data, { acl: acl ?? [] })),
-    ...images.toReversed().map(({ path, stat }) => Op.delete(path, stat.version)),
-  ];
 }

@@ -35,6 +35,10 @@ const mayBeTooLarge = computed(
     (getCurrentNodeData(doc)?.length ?? 0) >= DEFAULT_JUTE_MAX_BUFFER,
 );
 const failure = computed(() => doc.saveFailure ?? doc.failure);
+const failureTitle = computed(() => {
+  if (doc.saveFailure === null) return 'node.banner.readFailed';
+  return doc.saveFailure.retrySafe ? 'node.banner.saveFailed' : 'node.banner.saveUnconfirmed';
+});
 const flash = ref<boolean>(false);
 let timer: ReturnType<typeof setTimeout> | undefined;
 
@@ -72,7 +76,7 @@ onBeforeUnmount(() => clearTimeout(timer));
     :text="t('node.banner.perhapsTooLarge', { size: bytes(getCurrentNodeData(doc)?.length ?? 0) })"
   />
   <div v-if="failure && doc.base" class="failure">
-    <ErrorNote :failure="failure" :title="doc.saveFailure ? t('node.banner.saveFailed') : t('node.banner.readFailed')">
+    <ErrorNote :failure="failure" :title="t(failureTitle)">
       <AddCredentialsButton v-if="failure.code === 'NoAuth'" small :connection-id="doc.connectionId" :path="doc.path" />
       <Button v-if="doc.saveFailure" size="small" @click="nodes.dismissFailure(doc.connectionId, doc.path)">{{
         t('common.dismiss')

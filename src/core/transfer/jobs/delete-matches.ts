@@ -8,7 +8,7 @@ import { getKindFromStat } from '../../model/stat.ts';
 import { FilterPreviewCollector } from '../../filter/preview.ts';
 import type { MatchDeletionSpec } from '../api.ts';
 import type { DeletionCheckpoint, PlannedDeletion } from '../cleanup/checkpoint.ts';
-import { BatchDeleter } from '../cleanup/delete-batch.ts';
+import { MatchDeleter } from '../cleanup/match-deleter.ts';
 import { createLostArchiveError, DeletionArchive } from '../cleanup/deletion-archive.ts';
 import { DeletionPlanner, isSameZnodeVersion } from '../cleanup/deletion-planner.ts';
 import {
@@ -78,7 +78,7 @@ class MatchDeletion {
   readonly #clock: DeletionClock;
   readonly #archive: DeletionArchive | null;
   readonly #planner: DeletionPlanner;
-  readonly #deleter: BatchDeleter;
+  readonly #deleter: MatchDeleter;
   readonly #readsAcl: boolean;
   #committedAtMs: number;
 
@@ -89,7 +89,7 @@ class MatchDeletion {
     this.#clock = clock;
     this.#archive = archive;
     this.#planner = new DeletionPlanner(deps, spec, spec.createUsageInspector?.(endpoint));
-    this.#deleter = new BatchDeleter(deps);
+    this.#deleter = new MatchDeleter(deps);
     this.#readsAcl = run.options.acl || matcher.needsAcl || spec.isUndoable;
     this.#committedAtMs = run.deps.clock.monotonicMs();
   }

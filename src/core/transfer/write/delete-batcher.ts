@@ -5,25 +5,26 @@
  */
 
 import { getErrorText } from '../../base/keyed-message.ts';
-import { Op } from '../../client/op.ts';
 import { ConnectionLostError } from '../../model/errors.ts';
-import { mapWithConcurrency } from '../../tasks/pool.ts';
 import { BATCHING_THRESHOLDS } from '../batching-thresholds.ts';
-import { isRetryableError, type TransferEnsembleConnection } from '../endpoint.ts';
-import { tryReadSmallStats } from '../walk/stat-batcher.ts';
-import { getStatIfReadable } from '../../client/znode-existence.ts';
-import { classifyWriteError, performNodeWrite, WRITE_SUCCEEDED, type JobWriteOutcome } from './perform-write.ts';
+import type { TransferEnsembleConnection } from '../endpoint.ts';
+import { countDeletesThatFit, deleteZnodes, MAX_DELETES_PER_MULTI, readStatsBeforeDelete } from './delete-znodes.ts';
+import {
+  classifyDeleteError,
+  classifyWriteError,
+  ZNODE_RECREATED,
+  performNodeWrite,
+  WRITE_SUCCEEDED,
+  type JobWriteOutcome,
+} from './perform-write.ts';
 import type { WriteBatcher, WriteStep } from './plan.ts';
 
-const MAX_DELETES_PER_BATCH = 256;
 const MAX_BATCH_BYTES = 64 * 1024;
-/** The size of one delete in a multi, without its path. */
-const DELETE_OVERHEAD_BYTES = 17;
 /** A batch has at most this many deletes for each request that the concurrency limit allows. */
 const DELETES_PER_WINDOW_SLOT = 4;
 
 interface QueuedDelete {
-  readonly step: WriteStep;
+  readonly czxid: bigint | null;
   readonly path: string;
   readonly version: number;
   readonly dataLength: number;
@@ -48,7 +49,7 @@ export class DeleteBatcher implements WriteBatcher {
   }
 
   get #maxBatchNodes(): number {
-    return Math.min(MAX_DELETES_PER_BATCH, this.#endpoint.pace.window * DELETES_PER_WINDOW_SLOT);
+    return Math.min(MAX_DELETES_PER_MULTI, this.#endpoint.pace.window * DELETES_PER_WINDOW_SLOT);
   }
 
   perform(step: WriteStep): Promise<JobWriteOutcome> {
@@ -58,7 +59,7 @@ export class DeleteBatcher implements WriteBatcher {
     if (!this.#isDraining) void Promise.resolve().then(() => this.#drain());
     this.#isDraining = true;
     const { version } = act;
-    return new Promise((resolve) => this.#queue.push({ step, path, version, dataLength: note.dataLength, resolve }));
+    return new Promise((resolve) => this.#queue.push({ czxid, path, version, dataLength: note.dataLength, resolve }));
   }
 
   async #deleteSingle({ path, act, czxid }: WriteStep): Promise<JobWriteOutcome> {
@@ -69,16 +70,13 @@ export class DeleteBatcher implements WriteBatcher {
 
   async #drain(): Promise<void> {
     while (this.#queue.length > 0) {
-      const batch = this.#takeBatch();
-      const outcome = batch.length > 1 ? await this.#deleteInMulti(batch) : null;
-      const outcomes =
-        outcome === null
-          ? await mapWithConcurrency(batch, this.#endpoint.pace.window, undefined, ({ step }) =>
-              this.#deleteSingle(step),
-            )
-          : batch.map(() => outcome);
-      batch.forEach(({ resolve }, index) => resolve(outcomes[index] as JobWriteOutcome));
-      const failure = outcomes.find((each) => each.kind === 'again' || each.kind === 'ends');
+      const endpoint = this.#endpoint;
+      const maxBytes = Math.min(MAX_BATCH_BYTES, endpoint.requestBytesMax / 4);
+      const count = countDeletesThatFit(this.#queue, endpoint.ready?.chroot ?? '', maxBytes);
+      const batch = this.#queue.splice(0, Math.min(count, this.#maxBatchNodes));
+      const outcomes = await this.#deleteBatch(batch);
+      for (const each of batch) each.resolve(outcomes.get(each) as JobWriteOutcome);
+      const failure = [...outcomes.values()].find((each) => each.kind === 'again' || each.kind === 'ends');
       if (failure === undefined) continue;
       // The queue may hold parents of the znodes that must be retried, so the pipeline must resend it in order.
       for (const { resolve } of this.#queue.splice(0)) resolve(toUnsentOutcome(failure));
@@ -88,47 +86,37 @@ export class DeleteBatcher implements WriteBatcher {
     this.#isDraining = false;
   }
 
-  #takeBatch(): QueuedDelete[] {
-    const chrootLength = this.#endpoint.ready?.chroot.length ?? 0;
-    let room = Math.min(MAX_BATCH_BYTES, this.#endpoint.requestBytesMax / 4);
-    let count = 0;
-    for (const { path } of this.#queue) {
-      room -= (chrootLength + path.length) * 3 + DELETE_OVERHEAD_BYTES;
-      if (count > 0 && (room < 0 || count === this.#maxBatchNodes)) break;
-      count++;
-    }
-    return this.#queue.splice(0, count);
-  }
-
-  /** Returns the outcome of all deletes in the batch, or null if none was applied and each must be sent separately. */
-  async #deleteInMulti(batch: readonly QueuedDelete[]): Promise<JobWriteOutcome | null> {
-    try {
-      if (!(await this.#areSameZnodes(batch))) return null;
-    } catch (error) {
-      return isRetryableError(error) ? toUnsentOutcome(classifyWriteError(error)) : null;
-    }
-    try {
-      const ops = batch.map(({ path, version }) => Op.delete(path, version));
-      await this.#endpoint.sendImmediately('bulk', (client) => client.multi(ops));
-      return WRITE_SUCCEEDED;
-    } catch (error) {
-      const outcome = classifyWriteError(error);
-      return outcome.kind === 'refused' ? null : outcome;
-    }
-  }
-
-  /** A version check cannot detect that a znode was deleted and recreated, but its czxid does. */
-  async #areSameZnodes(batch: readonly QueuedDelete[]): Promise<boolean> {
+  async #deleteBatch(batch: readonly QueuedDelete[]): Promise<Map<QueuedDelete, JobWriteOutcome>> {
     const endpoint = this.#endpoint;
-    const found = await tryReadSmallStats(endpoint, batch);
-    const unconfirmed = batch.filter(
-      ({ path, step }) => step.czxid !== null && found.get(path)?.stat.czxid !== step.czxid,
+    const outcomes = new Map<QueuedDelete, JobWriteOutcome>();
+    const settle = (znodes: readonly QueuedDelete[], outcome: JobWriteOutcome): void =>
+      znodes.forEach((znode) => outcomes.set(znode, outcome));
+    // A version check cannot detect that a znode was deleted and recreated, but its czxid does.
+    const select = async (znodes: readonly QueuedDelete[]): Promise<QueuedDelete[]> => {
+      const known = znodes.filter(({ czxid }) => czxid !== null);
+      try {
+        const stats = await readStatsBeforeDelete(endpoint, known, 'sendImmediately');
+        for (const [index, znode] of known.entries()) {
+          const stat = stats[index];
+          if (stat !== undefined && stat?.czxid !== znode.czxid)
+            settle([znode], stat ? ZNODE_RECREATED : WRITE_SUCCEEDED);
+        }
+      } catch (error) {
+        settle(znodes, toUnsentOutcome(classifyWriteError(error)));
+      }
+      return znodes.filter((znode) => !outcomes.has(znode));
+    };
+    await deleteZnodes(
+      {
+        send: (kind, request) => endpoint.sendImmediately(kind, request),
+        maxConcurrency: endpoint.pace.window,
+        select,
+        onDeleted: (znodes) => settle(znodes, WRITE_SUCCEEDED),
+        onFailed: (znodes, error) => settle(znodes, classifyDeleteError(error)),
+      },
+      batch,
     );
-    const results = await mapWithConcurrency(unconfirmed, endpoint.pace.window, undefined, async ({ path, step }) => {
-      const stat = await endpoint.sendImmediately('read', (client) => getStatIfReadable(client, path));
-      return stat === undefined || stat?.czxid === step.czxid;
-    });
-    return results.every((isSame) => isSame);
+    return outcomes;
   }
 }
 

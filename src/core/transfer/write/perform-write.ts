@@ -112,9 +112,7 @@ async function writeIfSameNode(
     if (stat === null)
       return removes ? WRITE_SUCCEEDED : { kind: 'again', error: new KeeperError(ErrorCode.NoNode, path) };
     if (stat !== undefined && stat.czxid !== czxid) {
-      return removes
-        ? skipped('changed', 'the znode was deleted and recreated during the job')
-        : { kind: 'again', error: new KeeperError(ErrorCode.BadVersion, path) };
+      return removes ? ZNODE_RECREATED : { kind: 'again', error: new KeeperError(ErrorCode.BadVersion, path) };
     }
   } catch (error) {
     const outcome = classifyWriteError(error);
@@ -156,13 +154,19 @@ async function remove(endpoint: TransferEnsembleConnection, path: string, versio
     await endpoint.sendImmediately('write', (client) => client.delete(path, version));
     return WRITE_SUCCEEDED;
   } catch (error) {
-    // The znode is already gone, which is the desired result.
-    if (hasErrorCode(error, ErrorCode.NoNode)) return WRITE_SUCCEEDED;
-    if (hasErrorCode(error, ErrorCode.NotEmpty))
-      return skipped('hasChildren', 'the znode has children that were skipped or were created during the job');
-    if (hasErrorCode(error, ErrorCode.BadVersion)) return skipped('changed', 'the znode was modified during the job');
-    return classifyWriteError(error);
+    return classifyDeleteError(error);
   }
+}
+
+export const ZNODE_RECREATED = skipped('changed', 'the znode was deleted and recreated during the job');
+
+export function classifyDeleteError(error: unknown): JobWriteOutcome {
+  // The znode is already gone, which is the desired result.
+  if (hasErrorCode(error, ErrorCode.NoNode)) return WRITE_SUCCEEDED;
+  if (hasErrorCode(error, ErrorCode.NotEmpty))
+    return skipped('hasChildren', 'the znode has children that were skipped or were created during the job');
+  if (hasErrorCode(error, ErrorCode.BadVersion)) return skipped('changed', 'the znode was modified during the job');
+  return classifyWriteError(error);
 }
 
 /** Sets the data and then the ACL, in that order, because the new ACL may revoke the permission to set the data. */
@@ -221,13 +225,9 @@ function toChangeOutcome(error: unknown): JobWriteOutcome {
   return classifyWriteError(error);
 }
 
-const skipped = (reason: TransferZnodeActionReason, message: string): JobWriteOutcome => ({
-  kind: 'refused',
-  action: 'leave',
-  reason,
-  message,
-  blocks: false,
-});
+function skipped(reason: TransferZnodeActionReason, message: string): JobWriteOutcome {
+  return { kind: 'refused', action: 'leave', reason, message, blocks: false };
+}
 
 const refused = (
   reason: TransferZnodeActionReason,

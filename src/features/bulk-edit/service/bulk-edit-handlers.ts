@@ -3,30 +3,26 @@
 import { MAX_BULK_EDIT_BYTES, type BulkEditNode } from '../contract.ts';
 import { isKeeperError } from '#core/model/errors.ts';
 import { mapWithConcurrency } from '#core/tasks/pool.ts';
-import type { SessionIdentityLookupDeps } from '#app/connections/service/identities.ts';
+import { getSessionIdentities, type SessionIdentityLookupDeps } from '#app/connections/service/identities.ts';
 import type { ConnectionsService } from '#app/connections/service/connections-service.ts';
 import type { CommandHandlersFor } from '#app/shared/service/context.ts';
-import type { UndoJournal } from '#app/history/service/journal.ts';
-import type { PlatformAdapters } from '#app/shared/service/ports.ts';
 import type { NodeSourceRegistry } from '#app/sources/service/source-registry.ts';
-import { writeAcls } from './write-acls.ts';
-import { writeValues } from './write-values.ts';
+import type { ChangeWriter } from '#app/writes/service/change-writer.ts';
+import { writeAcls, writeValues } from './bulk-writes.ts';
 
 const MAX_CONCURRENCY = 16;
 
 export interface BulkEditDeps {
-  readonly ports: Pick<PlatformAdapters, 'transfer' | 'clock'>;
   readonly connections: ConnectionsService;
   readonly sources: NodeSourceRegistry;
-  readonly journal: UndoJournal;
+  readonly writer: ChangeWriter;
   readonly identityDeps: SessionIdentityLookupDeps;
 }
 
 export const createBulkEditHandlers = ({
-  ports,
   connections,
   sources,
-  journal,
+  writer,
   identityDeps,
 }: BulkEditDeps): CommandHandlersFor<'bulkEdit.read' | 'bulkEdit.writeValues' | 'bulkEdit.writeAcl'> => ({
   async 'bulkEdit.read'({ connectionId, paths, part }, { signal }) {
@@ -54,15 +50,10 @@ export const createBulkEditHandlers = ({
     return { nodes, identities };
   },
   'bulkEdit.writeValues': ({ connectionId, changes }, { signal }) =>
-    writeValues(
-      { connection: connections.get(connectionId), journal, tools: ports.transfer.tools, clock: ports.clock },
-      changes,
-      signal,
-    ),
-  'bulkEdit.writeAcl': (params, { signal }) =>
-    writeAcls(connections.get(params.connectionId), journal, params, signal, {
-      identityDeps,
-      tools: ports.transfer.tools,
-      clock: ports.clock,
-    }),
+    writeValues(writer, connections.get(connectionId), changes, signal),
+  async 'bulkEdit.writeAcl'(params, { signal }) {
+    const connection = connections.get(params.connectionId);
+    const identities = await getSessionIdentities(identityDeps, connection);
+    return writeAcls(writer, connection, params, { signal, identities });
+  },
 });

@@ -33,6 +33,8 @@ import { readScriptCommands, readInteractiveCommands } from './input.ts';
 import { createConsoleSessionOpener } from './sessions.ts';
 import { TerminalOutput } from './terminal-output.ts';
 import type { ErrorReporter } from '#app/shared/cli/report-error.ts';
+import { ChangeWriter } from '#app/writes/service/change-writer.ts';
+import { TaskManager } from '#app/shared/service/shell/tasks.ts';
 
 const EXIT_CODES: Readonly<Record<CommandOutcome, number>> = {
   done: 0,
@@ -98,6 +100,12 @@ function createConsoleHost(options: RunShOptions, output: TerminalOutput, signal
   return {
     version,
     journal,
+    writer: new ChangeWriter({
+      journal,
+      tools: nodeJsTransferPlatformUtils,
+      clock: nodeJsClock,
+      tasks: new TaskManager(),
+    }),
     clock: nodeJsClock,
     hash: nodeSha1Hasher,
     tools: nodeJsTransferPlatformUtils,

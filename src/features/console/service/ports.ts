@@ -10,6 +10,8 @@ import type { UndoJournal } from '#app/history/service/journal.ts';
 import type { ExportFileSystem, Sha1Hasher, LogFolder } from '#app/shared/service/ports.ts';
 import type { ServerQueryDeps } from '#app/cluster/service/queries/server-queries.ts';
 import type { EnsembleTarget } from '#app/connections/contract/target.ts';
+import type { ChangeWriter } from '#app/writes/service/change-writer.ts';
+import type { ActiveEnsembleConnection } from '#app/connections/service/open-connection.ts';
 
 /** The console's dedicated session. As in zkCli, `close`, `addauth` and `removewatches` affect only this session. */
 export interface ConsoleSession {
@@ -20,6 +22,8 @@ export interface ConsoleSession {
   readonly production: boolean;
   readonly readOnly: boolean;
   readonly client: ZooKeeper;
+  /** The window's connection, whose feed and caches learn about the console's writes. */
+  readonly connection?: ActiveEnsembleConnection;
   readonly serverQueries: ServerQueryDeps;
   /** Lets subtree jobs, such as copy and move, run on this session. */
   readonly source: JobSessionProvider;
@@ -36,6 +40,7 @@ export interface ConsolePlatformDeps {
   readonly hash: Sha1Hasher;
   readonly tools: TransferPlatformUtils;
   readonly journal: UndoJournal;
+  readonly writer: ChangeWriter;
   readonly machine: ConsoleEnvironment;
   readonly exports: Pick<ExportFileSystem, 'input' | 'output' | 'exists'>;
   /**

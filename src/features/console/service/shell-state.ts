@@ -8,7 +8,7 @@ import { formatJsonLine } from '#core/model/report-json.ts';
 import type { Stat } from '#core/model/stat.ts';
 import { getWatchEventName } from '#core/model/watch.ts';
 import { withTimeout } from '#core/tasks/cancel.ts';
-import type { NodeToDelete } from '#app/znodes/service/delete-scan.ts';
+import type { NodeToDelete } from '#app/writes/service/change.ts';
 import { LruMap } from '#app/shared/service/util/lru-map.ts';
 import { ConsoleError } from './console-error.ts';
 import { toZnodeLinkSegment } from './formats.ts';
@@ -21,11 +21,6 @@ import type { CommandHistory } from './command-history.ts';
 const CONNECT_TIMEOUT_MS = 10_000;
 const MAX_SEEN_NODES = 10_000;
 
-export interface NodeCreatedByConsole extends NodeToDelete {
-  /** The hash of the value that the znode was created with, if known. */
-  readonly print?: string;
-}
-
 /** The information that `undo` needs about one write command. */
 export interface ConsoleUndoRecord {
   readonly profileId: string;
@@ -36,7 +31,7 @@ export interface ConsoleUndoRecord {
    */
   readonly operationId: string | null;
   /** The znodes that the command created, parents before children. */
-  readonly created: readonly NodeCreatedByConsole[];
+  readonly created: readonly NodeToDelete[];
 }
 
 /** A watch that stays active until the user stops it, with the number of events for each path. */

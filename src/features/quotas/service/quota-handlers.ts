@@ -4,8 +4,7 @@
  */
 
 import type { CancelSignal } from '#core/base/signal.ts';
-import type { MultiOp, ZooKeeper } from '#core/client/api.ts';
-import { Op } from '#core/client/op.ts';
+import type { ZooKeeper } from '#core/client/api.ts';
 import { znodeExists } from '#core/client/znode-existence.ts';
 import type { CommandParams, CommandResult } from '#app/shared/contract/contract.ts';
 import type { Quota } from '../contract.ts';
@@ -24,14 +23,14 @@ import {
   encodeQuotaStats,
   getQuotaStatsPath,
 } from '#core/model/quota-nodes.ts';
-import { joinPath, listPathsFromRoot, findCommonAncestor } from '#core/model/znode-path.ts';
+import { joinPath, listPathsFromRoot } from '#core/model/znode-path.ts';
 import { mapWithConcurrency } from '#core/tasks/pool.ts';
 import type { ConnectionsService } from '#app/connections/service/connections-service.ts';
 import type { ActiveEnsembleConnection } from '#app/connections/service/open-connection.ts';
 import type { CommandHandlersFor } from '#app/shared/service/context.ts';
-import type { UndoJournal } from '#app/history/service/journal.ts';
-import type { JournaledWriter } from '#app/history/service/write-recorder.ts';
-import { prepareUndoableMulti, sendUndoableMulti } from '#app/history/service/record-multi.ts';
+import type { ChangeWriter } from '#app/writes/service/change-writer.ts';
+import { toChangeLabel, toCreateOperation, type Change, type ChangeOperation } from '#app/writes/service/change.ts';
+import { toWriteSession } from '#app/writes/service/session.ts';
 
 /** The maximum number of znodes below /zookeeper/quota that one call lists. */
 export const MAX_LISTED_QUOTA_NODES = 500;
@@ -39,8 +38,7 @@ const MAX_CONCURRENCY = 16;
 
 export function createQuotaHandlers(
   connections: ConnectionsService,
-  journaledWrites: JournaledWriter,
-  journal: UndoJournal,
+  writer: ChangeWriter,
 ): CommandHandlersFor<'quotas.list' | 'quotas.write'> {
   const getConnectionWithoutChroot = (connectionId: string): ActiveEnsembleConnection => {
     const connection = connections.get(connectionId);
@@ -52,9 +50,7 @@ export function createQuotaHandlers(
     'quotas.list': ({ connectionId, path }, { signal }) =>
       listQuotas(getConnectionWithoutChroot(connectionId).client, path, signal),
     'quotas.write': (params, { signal }) =>
-      writeQuota(getConnectionWithoutChroot(params.connectionId), journaledWrites, journal, params, signal).then(
-        () => null,
-      ),
+      writeQuota(getConnectionWithoutChroot(params.connectionId), writer, params, signal).then(() => null),
   };
 }
 
@@ -118,13 +114,12 @@ export async function listQuotas(
 
 async function writeQuota(
   connection: ActiveEnsembleConnection,
-  journaledWrites: JournaledWriter,
-  journal: UndoJournal,
+  writer: ChangeWriter,
   { path, limits, shown }: CommandParams<'quotas.write'>,
   signal: CancelSignal,
 ): Promise<void> {
   if (!mayHaveQuota(path)) throw new UsageError('SystemPath', quotaErrorMessages.systemPath({ path }));
-  const { client, feed } = connection;
+  const { client } = connection;
   const node = getQuotaLimitsPath(path);
   const existing = await client.getData(node, { signal }).catch(ignoreNoNode);
   if ((existing?.stat.mzxid ?? null) !== shown) throw new KeeperError(ErrorCode.BadVersion, node);
@@ -132,40 +127,15 @@ async function writeQuota(
     Object.entries(limits).flatMap(([key, limit]) => (limit === null ? [] : [[key, limit] as const])),
   );
   await assertQuotaLimitsSupported(client, fields);
+  if (existing === null && fields.size === 0) return;
   const data = formatQuota(fields);
+  let change: Change;
+  if (existing === null) change = await planQuotaCreation(client, path, data, signal);
+  else if (fields.size === 0) change = await planQuotaDeletion(client, path, existing.stat.version, signal);
+  else change = { operations: [{ action: 'setData', path: node, data, expected: existing.stat }] };
   const command = consoleCommandFormatters.quota(path, fields, existing !== null);
-  const deps = { journal, tools: journaledWrites.tools, client, signal };
-  const ensembleInfo = connection.origin;
-  if (existing === null) {
-    if (fields.size === 0) return;
-    const ops = await buildQuotaCreateOps(client, path, data, signal);
-    const operationInfo = {
-      ...ensembleInfo,
-      kind: 'create',
-      path: findCommonAncestor(ops.map(({ request }) => request.path)),
-    } as const;
-    const { reply } = await sendUndoableMulti(deps, operationInfo, await prepareUndoableMulti(deps, ops));
-    feed.addWrite('create', node, reply, null, command);
-    return;
-  }
-  const { version } = existing.stat;
-  if (fields.size > 0) {
-    const { reply } = await journaledWrites.recordAndWrite(
-      connection,
-      node,
-      { action: 'setData', version, data },
-      signal,
-      () => client.setData(node, data, version, { signal }),
-    );
-    feed.addWrite('setData', node, reply, null, command);
-    return;
-  }
-  const nodes = await listQuotaNodesToDelete(client, path, signal);
-  const ops = nodes.map((each) => Op.delete(each, each === node ? version : -1));
-  const below = nodes.includes(QUOTA_ROOT + path) ? {} : { below: true as const };
-  const operationInfo = { ...ensembleInfo, kind: 'delete', path: findCommonAncestor(nodes), ...below } as const;
-  const { reply } = await sendUndoableMulti(deps, operationInfo, await prepareUndoableMulti(deps, ops));
-  feed.addWrite('delete', node, reply, null, command);
+  const feedEntry = { type: toChangeLabel(change).kind, path: node, command };
+  await writer.apply(toWriteSession(connection), { ...change, feedEntry }, { signal });
 }
 
 /**
@@ -182,45 +152,58 @@ export async function assertQuotaLimitsSupported(
   if (server.features.hardQuotas === 'no') throw new UnsupportedError('hardQuotas', server);
 }
 
+const toDeleteOperation = (path: string, version: number | null): ChangeOperation => ({
+  action: 'delete',
+  path,
+  expected: { version },
+});
+
 /**
- * Returns the znodes that must be deleted to remove a quota, children first. They are the limits znode, the stats
- * znode, and any ancestors that would be left empty (DelQuotaCommand).
+ * Plans the removal of a quota: the limits znode, the stats znode, and any ancestors that would be left empty
+ * (DelQuotaCommand).
+ *
+ * @param version The expected version of the limits znode.
  */
-export async function listQuotaNodesToDelete(client: ZooKeeper, path: string, signal: CancelSignal): Promise<string[]> {
+export async function planQuotaDeletion(
+  client: ZooKeeper,
+  path: string,
+  version: number,
+  signal: CancelSignal,
+): Promise<Change> {
   const nodes = [getQuotaLimitsPath(path), getQuotaStatsPath(path)];
   for (const ancestor of listPathsFromRoot(path).slice(1).reverse()) {
     if ((await client.exists(QUOTA_ROOT + ancestor, { signal })).stat?.numChildren !== (ancestor === path ? 2 : 1))
       break;
     nodes.push(QUOTA_ROOT + ancestor);
   }
-  return nodes;
+  return { operations: nodes.map((node, index) => toDeleteOperation(node, index === 0 ? version : null)) };
 }
 
 /**
- * Builds the operations that create a quota. The stats znode is created last, because its creation makes the server
+ * Plans a new quota. The stats znode is created last, because its creation makes the server
  * count the usage of the subtree (DataTree.createNode).
  */
-export async function buildQuotaCreateOps(
+export async function planQuotaCreation(
   client: ZooKeeper,
   path: string,
   limits: Uint8Array,
   signal: CancelSignal,
-): Promise<MultiOp[]> {
+): Promise<Change> {
   if (client.capabilities.features.quotas === 'no') throw new UnsupportedError('quotas', client.capabilities);
   if (!(await znodeExists(client, path, { signal }))) throw new KeeperError(ErrorCode.NoNode, path);
   const [other] = (await listQuotas(client, path, signal)).quotas;
   if (other !== undefined) throw new UsageError('Exists', quotaErrorMessages.nested({ path: other.path }));
-  const ops: MultiOp[] = [];
+  const ops: ChangeOperation[] = [];
   for (const folder of listPathsFromRoot(path)
     .slice(1)
     .map((each) => QUOTA_ROOT + each)) {
-    if (ops.length > 0 || !(await znodeExists(client, folder, { signal }))) ops.push(Op.create(folder, null));
+    if (ops.length > 0 || !(await znodeExists(client, folder, { signal }))) ops.push(toCreateOperation(folder, null));
   }
   if (ops.length === 0 && (await znodeExists(client, getQuotaStatsPath(path), { signal })))
-    ops.push(Op.delete(getQuotaStatsPath(path), -1));
-  return [
-    ...ops,
-    Op.create(getQuotaLimitsPath(path), limits),
-    Op.create(getQuotaStatsPath(path), encodeQuotaStats(0, 0)),
-  ];
+    ops.push(toDeleteOperation(getQuotaStatsPath(path), null));
+  ops.push(
+    toCreateOperation(getQuotaLimitsPath(path), limits),
+    toCreateOperation(getQuotaStatsPath(path), encodeQuotaStats(0, 0)),
+  );
+  return { operations: ops, label: { kind: 'create' } };
 }

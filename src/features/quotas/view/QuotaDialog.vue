@@ -135,7 +135,12 @@ async function save(next: QuotaLimits): Promise<void> {
           "
         />
       </div>
-      <ErrorNote v-if="failure" class="wide" :failure="failure" :title="t('quotas.failed')" />
+      <ErrorNote
+        v-if="failure"
+        class="wide"
+        :failure="failure"
+        :title="t(failure.retrySafe ? 'quotas.failed' : 'quotas.unconfirmed')"
+      />
     </div>
     <template #footer>
       <Button v-if="ownQuota" class="remove" :disabled="!canEdit" @click="save(mapLimits(() => null))">{{

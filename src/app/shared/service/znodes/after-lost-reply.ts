@@ -2,7 +2,7 @@
 
 import type { Clock } from '#core/base/clock.ts';
 import type { CancelSignal } from '#core/base/signal.ts';
-import type { ZooKeeper } from '#core/client/api.ts';
+import type { ReplyInfo, ZooKeeper } from '#core/client/api.ts';
 import { ZooError } from '#core/model/errors.ts';
 import { withTimeout } from '#core/tasks/cancel.ts';
 
@@ -19,12 +19,9 @@ export const LOST_REPLY_TIMEOUT_MS = 15_000;
 export async function readAfterLostReply<T>(
   client: Pick<ZooKeeper, 'sync'>,
   clock: Clock,
-  read: (signal: CancelSignal) => Promise<T>,
+  read: (signal: CancelSignal, syncReply: ReplyInfo) => Promise<T>,
 ): Promise<T | null> {
-  const syncAndRead = async (signal: CancelSignal): Promise<T> => {
-    await client.sync('/', { signal });
-    return read(signal);
-  };
+  const syncAndRead = async (signal: CancelSignal): Promise<T> => read(signal, await client.sync('/', { signal }));
   try {
     return await withTimeout(clock, LOST_REPLY_TIMEOUT_MS, undefined, syncAndRead, null);
   } catch (error) {

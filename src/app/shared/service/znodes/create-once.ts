@@ -17,6 +17,7 @@ import { isEphemeralStat, type Stat } from '#core/model/stat.ts';
 import { formatSequenceSuffix, getParentPath } from '#core/model/znode-path.ts';
 import { withTimeout } from '#core/tasks/cancel.ts';
 import { mapWithConcurrency } from '#core/tasks/pool.ts';
+import { maskDigestHashes } from '#core/transfer/record.ts';
 
 /** The time limit for checking the outcome after a lost reply, including the wait for the session to reconnect. */
 const CHECK_TIMEOUT_MS = 10_000;
@@ -100,7 +101,7 @@ async function checkOutcome(
   // Sync first. After reconnecting, the session may be on a server that has not applied the create yet.
   await client.sync(parent, { signal });
   if (!sequential) {
-    const found = await inspectCandidate(session, request, request.path, baseline);
+    const found = await inspectCreatedZnode(session, request, request.path, baseline.zxid);
     if (found !== null) return found;
   }
   if (!client.capabilities.cversionCountsChildren) return 'unknown';
@@ -115,7 +116,7 @@ async function checkOutcome(
   // created, because a matching one could be another client's.
   if (!sequential || count < 0 || count > (isEphemeralMode(request.mode) ? MAX_CANDIDATES : 1)) return 'unknown';
   const paths = Array.from({ length: count }, (_, index) => request.path + formatSequenceSuffix(first + index));
-  const inspect = (path: string) => inspectCandidate(session, request, path, baseline);
+  const inspect = (path: string) => inspectCreatedZnode(session, request, path, baseline.zxid);
   const verdicts = await mapWithConcurrency(paths, MAX_CONCURRENCY, signal, inspect);
   const [match, ...others] = verdicts.filter((verdict) => verdict !== null && typeof verdict === 'object');
   return match === undefined || others.length > 0 ? 'unknown' : match;
@@ -131,34 +132,26 @@ function countCreatedChildren({ cversion, numChildren }: Stat): number {
  *
  * @returns null if the znode does not exist.
  */
-async function inspectCandidate(
+export async function inspectCreatedZnode(
   { client, identities, signal }: ZnodeCreationDeps,
   request: CreateZnodeRequest,
   path: string,
-  baseline: Baseline,
+  sentAfterZxid: bigint,
 ): Promise<CreateOutcome | null> {
   try {
     const { stat, reply } = await client.exists(path, { signal });
     if (stat === null) return null;
-    if (stat.czxid <= baseline.zxid) return 'existed';
+    if (stat.czxid <= sentAfterZxid) return 'existed';
     const result = { path, stat, reply, recovered: true };
     if (stat.version !== 0 || stat.aversion !== 0) return 'unknown';
     if (isEphemeralMode(request.mode)) return stat.ephemeralOwner === client.sessionId ? result : 'unknown';
     const [{ data }, { acl }] = await Promise.all([client.getData(path, { signal }), client.getACL(path, { signal })]);
     const sameData = data === null || request.data === null ? data === request.data : areBytesEqual(data, request.data);
-    const expected = maskDigests(expandAuthEntries(request.acl, identities));
-    const sameAcl = !widensAccess(expected, maskDigests(acl)) && !widensAccess(maskDigests(acl), expected);
+    const expected = maskDigestHashes(expandAuthEntries(request.acl, identities));
+    const sameAcl = !widensAccess(expected, maskDigestHashes(acl)) && !widensAccess(maskDigestHashes(acl), expected);
     return sameData && sameAcl && !isEphemeralStat(stat) ? result : 'unknown';
   } catch (error) {
     if (isKeeperError(error, 'NoNode', 'NoAuth')) return 'unknown';
     throw error;
   }
-}
-
-/** Masks digests as a server does for a session without ADMIN, so that a requested and a read ACL can be compared. */
-function maskDigests(acl: readonly Acl[]): Acl[] {
-  return acl.map(({ perms, id }) => ({
-    perms,
-    id: id.scheme === 'digest' ? { ...id, id: id.id.replace(/:.*/, ':x') } : id,
-  }));
 }

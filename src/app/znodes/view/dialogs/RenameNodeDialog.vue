@@ -121,7 +121,11 @@ const open = computed({ get: () => true, set: (next) => next || emit('close') })
         mono
         :label="t('common.typeName', { name: formatZnodeLabel(oldName), connection: access.connectionName })"
       />
-      <ErrorNote v-if="failure" :failure="failure" :title="t('rename.failed')" />
+      <ErrorNote
+        v-if="failure"
+        :failure="failure"
+        :title="t(failure.retrySafe ? 'rename.failed' : 'rename.unconfirmed')"
+      />
     </form>
     <template #footer>
       <Button @click="emit('close')">{{ t('common.cancel') }}</Button>

@@ -196,7 +196,12 @@ watch(theirsVersion, (version) => {
       severity="error"
       :text="joinText(formatFault(encodingError), t('value.unwritable'))"
     />
-    <ErrorNote v-if="doc.saveFailure" class="failure" :failure="doc.saveFailure" :title="t('node.banner.saveFailed')" />
+    <ErrorNote
+      v-if="doc.saveFailure"
+      class="failure"
+      :failure="doc.saveFailure"
+      :title="t(doc.saveFailure.retrySafe ? 'node.banner.saveFailed' : 'node.banner.saveUnconfirmed')"
+    />
     <template #footer>
       <Button @click="cancel">{{ t('node.conflict.cancel') }}</Button>
       <Button @click="nodes.revert(doc.connectionId, doc.path)">{{ t('node.conflict.takeTheirs') }}</Button>

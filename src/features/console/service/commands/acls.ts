@@ -4,7 +4,6 @@ import { encodeUtf8 } from '#core/base/utf8.ts';
 import { formatAcl, formatPerms, hasMaskedDigest, parseAcl, type Acl, type Id } from '#core/model/acl.ts';
 import { looksLikeTwoAclEntries, splitAclEntries } from '#core/model/acl-argument.ts';
 import { escapeForDisplay } from '#core/model/display-escape.ts';
-import { hashAcl } from '#core/transfer/hashes.ts';
 import { computeDigestId } from '#app/shared/service/znodes/digest.ts';
 import { getEffectivePermissions } from '#core/model/acl-rights.ts';
 import { createUsageError } from '../console-error.ts';
@@ -14,8 +13,9 @@ import { forEachZnodeWithDataOrAcl } from '../traversal.ts';
 import { confirmWrite } from '../writing/confirm-write.ts';
 import { toLiveSubtreeRef, previewAndRunJob } from '../writing/subtree-jobs.ts';
 import { printLineDiff } from '../writing/single-node.ts';
-import { readBeforeImageOrThrow, sendSingleWrite } from '../writing/recorded-writes.ts';
+import { applyConsoleChange, expectTypedVersion, readBeforeImageOrThrow } from '../writing/recorded-writes.ts';
 import { estimateUndoBytes } from '#core/model/undo-size.ts';
+import { getWrittenState } from '#app/writes/service/change.ts';
 
 async function digestOf(call: CommandInvocation, login: string): Promise<Id> {
   const [user = '', ...password] = login.split(':');
@@ -79,19 +79,18 @@ async function setAcl(call: CommandInvocation): Promise<void> {
     if (args.isEnabled('-s')) call.printStat((await client.getACL(path, call.readOptions)).stat);
     return;
   }
-  const image = await readBeforeImageOrThrow(call, path, 'setAcl');
+  const operation = { action: 'setAcl', path, acl, expected: expectTypedVersion(version) } as const;
+  const image = await readBeforeImageOrThrow(call, operation);
   const wasConfirmed = await confirmWrite(call, {
     record: { bytes: estimateUndoBytes(1) },
     riskLevel: locksOut ? 'risky' : 'one',
     what: call.text('willSetAcl', { path }),
     preview: () => printLineDiff(call, image.acl?.map(formatAcl) ?? [], acl.map(formatAcl)),
   });
-  const write = {
-    image,
-    after: hashAcl(call.host.tools, acl),
-    version: version ?? (wasConfirmed ? image.stat.aversion : -1),
-  };
-  const { stat } = await sendSingleWrite(call, write, (expected) => client.setACL(path, acl, expected));
+  const expected = version === undefined && wasConfirmed ? { version: image.stat.aversion } : operation.expected;
+  const { stat } = getWrittenState(
+    await applyConsoleChange(call, { operations: [{ ...operation, expected }] }, [image]),
+  );
   call.printResult(null, { path, stat: toStatJson(stat) });
   call.printStat(stat);
 }

@@ -1,7 +1,6 @@
 /** The console's quota commands. They create the same znodes and values as zkCli (SetQuotaCommand, DelQuotaCommand). */
 
 import { decodeUtf8 } from '#core/base/utf8.ts';
-import { Op } from '#core/client/op.ts';
 import { isKeeperError } from '#core/model/errors.ts';
 import {
   formatQuota,
@@ -12,16 +11,15 @@ import {
   getQuotaStatsPath,
 } from '#core/model/quota-nodes.ts';
 import { escapeForDisplay } from '#core/model/display-escape.ts';
-import { findCommonAncestor } from '#core/model/znode-path.ts';
 import {
-  buildQuotaCreateOps,
-  listQuotaNodesToDelete,
+  planQuotaCreation,
+  planQuotaDeletion,
   assertQuotaLimitsSupported,
 } from '#features/quotas/service/quota-handlers.ts';
 import { createUsageError, createCommandError } from '../console-error.ts';
 import type { ConsoleCommandGroup, CommandInvocation } from '../invocation.ts';
 import { setNodeValue } from '../writing/single-node.ts';
-import { confirmAndSendTransaction } from '../writing/recorded-writes.ts';
+import { confirmAndApplyChange } from '../writing/recorded-writes.ts';
 
 /**
  * Reads the quota limits of a path.
@@ -78,14 +76,8 @@ async function setQuota(call: CommandInvocation): Promise<void> {
   );
   await assertQuotaLimitsSupported(call.client, limits);
   if (existing === null) {
-    const ops = await buildQuotaCreateOps(call.client, path, formatQuota(limits), call.signal);
-    const what = call.text('willCreate', { path: getQuotaLimitsPath(path) });
-    await confirmAndSendTransaction(call, {
-      kind: 'create',
-      path: findCommonAncestor(ops.map(({ request }) => request.path)),
-      ops,
-      what,
-    });
+    const change = await planQuotaCreation(call.client, path, formatQuota(limits), call.signal);
+    await confirmAndApplyChange(call, change, call.text('willCreate', { path: getQuotaLimitsPath(path) }));
   } else {
     await setNodeValue(call, getQuotaLimitsPath(path), formatQuota(limits), existing.version);
   }
@@ -109,10 +101,8 @@ async function deleteQuota(call: CommandInvocation): Promise<void> {
       formatQuota(new Map([...existing.limits, ...removedLimits])),
       existing.version,
     );
-  const nodes = await listQuotaNodesToDelete(client, path, signal);
   const what = call.text('willDelete', { path: getQuotaLimitsPath(path), version: String(existing.version) });
-  const ops = nodes.map((node, index) => Op.delete(node, index === 0 ? existing.version : -1));
-  await confirmAndSendTransaction(call, { kind: 'delete', path: findCommonAncestor(nodes), ops, what });
+  await confirmAndApplyChange(call, await planQuotaDeletion(client, path, existing.version, signal), what);
 }
 
 export const quotaConsoleCommands: ConsoleCommandGroup = {

@@ -14,7 +14,7 @@ import { formatHexId } from '#core/model/zxid.ts';
 import { mapWithConcurrency } from '#core/tasks/pool.ts';
 import { locateServers } from '#app/cluster/service/locate-servers.ts';
 import { isWhitelistRefusal, parseMntr, parseSrvr } from '#app/ensemble/service/parse-srvr.ts';
-import { isFailedWriteOutcomeUnknown } from '#app/history/service/write-recorder.ts';
+import { isFailedWriteOutcomeUnknown } from '#core/model/write-outcome.ts';
 import { withLocatedServers } from '#app/cluster/service/queries/server-queries.ts';
 import { createUsageError, createCommandError } from '../console-error.ts';
 import { toStatJson } from '../formats.ts';

@@ -12,7 +12,13 @@ import { CreateMode } from '#core/model/create-mode.ts';
 import { ErrorCode } from '#core/model/error-code.ts';
 import { KeeperError } from '#core/model/errors.ts';
 import { escapeForDisplay } from '#core/model/display-escape.ts';
-import { joinPath, getZnodeName, listPathsFromRoot, findCommonAncestor } from '#core/model/znode-path.ts';
+import {
+  joinPath,
+  getZnodeName,
+  listPathsFromRoot,
+  findTopmostPaths,
+  findCommonAncestor,
+} from '#core/model/znode-path.ts';
 import { mapWithConcurrency } from '#core/tasks/pool.ts';
 import { wrapOutputToIgnorePartialExport } from '#core/transfer/restart-export.ts';
 import type { TransferZnodeAction, LiveSubtreeRef, SubtreeRef } from '#core/transfer/api.ts';
@@ -31,14 +37,14 @@ import { MAX_CONCURRENT_READS } from '../traversal.ts';
 import { confirmWrite } from '../writing/confirm-write.ts';
 import {
   deleteAndReportNodes,
-  createConsoleJobFactory,
+  createReadingJobRunner,
   toLiveSubtreeRef,
   MAX_ZNODES_PER_DELETION,
   printPathPreview,
   runConsoleJob,
   previewAndRunJob,
 } from '../writing/subtree-jobs.ts';
-import { toHistoryOperationInfo, pushUndoEntry, printUndoHint } from '../writing/undo-stack.ts';
+import { pushUndoEntry, printUndoHint } from '../writing/undo-stack.ts';
 import { createSingleNode, setValueOrCreateZnode } from './writing.ts';
 import { estimateUndoBytes } from '#core/model/undo-size.ts';
 
@@ -74,12 +80,7 @@ async function deleteAll(call: CommandInvocation): Promise<void> {
   const { matches, kept } = await selectSubtreeRoots(call);
   const selected = new Set(matches);
   if (selected.size === 0) return call.note('nothingToDo');
-  const roots = [...selected].filter(
-    (root) =>
-      !listPathsFromRoot(root)
-        .slice(0, -1)
-        .some((ancestor) => selected.has(ancestor)),
-  );
+  const roots = findTopmostPaths(selected);
   for (const root of roots)
     if (isUndeletableSystemPath(call.client, root)) throw createUsageError('systemPath', { path: root });
   const path = findCommonAncestor(roots);
@@ -126,7 +127,7 @@ async function deleteAll(call: CommandInvocation): Promise<void> {
   });
   const { operationId, check } = await deleteAndReportNodes(
     call,
-    { ...toHistoryOperationInfo(call.session, 'delete', path), ...(roots.length > 1 ? { below: true } : {}) },
+    { kind: 'delete', path, ...(roots.length > 1 ? { below: true } : {}) },
     planned,
   );
   pushUndoEntry(call, path, { operationId });
@@ -247,7 +248,7 @@ async function copy(call: CommandInvocation, from: CopyLocation, to: CopyLocatio
   const { counts, check, warn } = await runConsoleJob(
     call,
     source.path,
-    createConsoleJobFactory({ kind: 'export', from: source, to: output, only }),
+    createReadingJobRunner(call, { kind: 'export', from: source, to: output, only }),
   );
   warn();
   check();
@@ -259,7 +260,7 @@ async function diff(call: CommandInvocation, from: CopyLocation, to: CopyLocatio
   const { counts, check } = await runConsoleJob(
     call,
     from.path,
-    createConsoleJobFactory({ kind: 'compare', a: toSubtreeRef(call, from), b: toSubtreeRef(call, to) }),
+    createReadingJobRunner(call, { kind: 'compare', a: toSubtreeRef(call, from), b: toSubtreeRef(call, to) }),
     ({ path, action, differences }) => {
       const what =
         differences.some((each) => each !== 'data') && action === 'change' ? ` (${differences.join(', ')})` : '';

@@ -6,13 +6,12 @@
 import type { HistoryOperation } from '#app/history/contract/history.ts';
 import { escapeForDisplay } from '#core/model/display-escape.ts';
 import { findCommonAncestor } from '#core/model/znode-path.ts';
-import { onCancel } from '#core/base/signal.ts';
 import { throwIfCancelled } from '#core/tasks/cancel.ts';
 import type { JobNodeResult } from '#core/transfer/api.ts';
 import { toAbsolutePath } from '#core/model/relative-path.ts';
 import { operationAffectsPath } from '#app/history/contract/history.ts';
-import { UNKNOWN_SEQUENCE_SUFFIX } from '#app/history/service/record-creates.ts';
-import { createUndoJob, findCommonRootOfOperation } from '#app/history/service/undo-job.ts';
+import { UNKNOWN_SEQUENCE_SUFFIX } from '#app/history/service/created-entries.ts';
+import { findCommonRootOfOperation } from '#app/history/service/undo-job.ts';
 import { didUndoRestoreZnode } from '#app/history/service/undo-rules.ts';
 import { createCommandError, type ConsoleError } from '../console-error.ts';
 import { toZnodeLinkSegment } from '../formats.ts';
@@ -21,7 +20,7 @@ import type { ConsoleUndoRecord } from '../shell-state.ts';
 import { isConsoleTextKey } from '../texts/texts.ts';
 import { confirmWrite } from '../writing/confirm-write.ts';
 import { deleteAndReportNodes, toLiveSubtreeRef } from '../writing/subtree-jobs.ts';
-import { toHistoryOperationInfo, UNDO_ID_LENGTH } from '../writing/undo-stack.ts';
+import { toConsoleWriteSession, UNDO_ID_LENGTH } from '../writing/undo-stack.ts';
 import { UndoJsonResultBuilder, type UnrestoredNode } from '../writing/undo-results.ts';
 import { findTargetMismatch } from '#app/connections/service/target.ts';
 import { estimateUndoBytes } from '#core/model/undo-size.ts';
@@ -83,10 +82,10 @@ async function restoreOperation(
   operation: HistoryOperation,
   isOwnWrite: boolean,
 ): Promise<void> {
-  const { journal, clock, tools } = call.host;
+  const { writer } = call.host;
+  const session = toConsoleWriteSession(call.session);
   const { operationId } = operation;
   const path = findCommonRootOfOperation(operation);
-  const undoOperation = await journal.begin(toHistoryOperationInfo(call.session, 'undo', path));
   const conflicts = call.args.isEnabled('--overwrite') ? 'overwrite' : 'leave';
   const { source } = toLiveSubtreeRef(call, path);
   const notRestored: UnrestoredNode[] = [];
@@ -100,22 +99,17 @@ async function restoreOperation(
     }
   };
   const results = new UndoJsonResultBuilder();
-  const job = createUndoJob(
-    { journal, operationId, path, indexes: null, conflicts, own: undoOperation, source },
-    {
-      clock,
-      tools,
-      onItems,
-      onProgress: ({ nodes }) => call.reportProgress(nodes),
-      ...(isOwnWrite && { observer: results }),
-    },
+  const job = await writer.prepareUndo(
+    session.origin,
+    operation,
+    { indexes: null, conflicts, source },
+    { onItems, onProgress: ({ nodes }) => call.reportProgress(nodes), ...(isOwnWrite && { observer: results }) },
   );
-  const stop = onCancel(call.signal, () => job.cancel());
   const {
     failure,
     state,
     progress: { counts },
-  } = await job.run().finally(stop);
+  } = await writer.runJob(session, { kind: 'undo', path }, job, call.signal);
   for (const fields of results.toObjects(path, counts, notRestored)) call.printResult(null, fields);
   const restored = counts.create + counts.change;
   if (restored > 0 || counts.remove === 0) call.note('putBack', { nodes: restored });
@@ -171,8 +165,8 @@ async function undo(call: CommandInvocation): Promise<void> {
   if (operation !== null) return restoreOperation(call, operation, isOwnWrite);
   // History has no operation for this write, which only created znodes. Delete each of them, but only if its czxid and
   // version are unchanged.
-  const summary = toHistoryOperationInfo(call.session, 'undo', findCommonAncestor(created.map(({ path }) => path)));
-  (await deleteAndReportNodes(call, summary, created)).check();
+  const label = { kind: 'undo', path: findCommonAncestor(created.map(({ path }) => path)) } as const;
+  (await deleteAndReportNodes(call, label, created)).check();
 }
 
 export const undoConsoleCommands: ConsoleCommandGroup = {

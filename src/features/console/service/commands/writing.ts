@@ -5,29 +5,28 @@ import { decodeTextFile } from '#core/base/text-file.ts';
 import { encodeUtf8 } from '#core/base/utf8.ts';
 import { znodeExists } from '#core/client/znode-existence.ts';
 import { widensAccess } from '#core/model/acl-comparison.ts';
-import { OPEN_ACL, equalAcls, formatAcl, type Acl, type Id } from '#core/model/acl.ts';
+import { OPEN_ACL, equalAcls, formatAcl, type Acl } from '#core/model/acl.ts';
 import { UnsupportedError } from '#core/model/capabilities.ts';
 import { CreateMode, isSequentialMode } from '#core/model/create-mode.ts';
 import { ZooError, isKeeperError } from '#core/model/errors.ts';
 import { findAclRisksForMissingParents, inheritAcl, letsEveryoneDelete } from '#core/model/inherited-acl.ts';
 import { escapeForDisplay } from '#core/model/display-escape.ts';
 import { getParentPath } from '#core/model/znode-path.ts';
-import { hashNodeData } from '#core/transfer/hashes.ts';
 import { haveLineEndingsChanged, removeEditorAddedLineEnding } from '#core/values/editable-text.ts';
-import { recordCreatesInJournal } from '#app/history/service/record-creates.ts';
-import type { CreatedZnode, CreatedZnodeRecorder } from '#app/shared/service/znodes/created-znodes.ts';
 import { readNearestAncestor, type NearestAncestor } from '#app/shared/service/znodes/ancestors.ts';
-import { createWithParents, type NodeAndParentAcls } from '#app/shared/service/znodes/create-with-parents.ts';
+import type { NodeAndParentAcls } from '#app/shared/service/znodes/create-with-parents.ts';
 import { createUsageError, createCommandError } from '../console-error.ts';
 import { toZnodeLinkSegment, toStatJson } from '../formats.ts';
 import type { ConsoleCommandGroup, CommandInvocation } from '../invocation.ts';
-import type { NodeCreatedByConsole, ConsoleShellState } from '../shell-state.ts';
+import type { ConsoleShellState } from '../shell-state.ts';
 import { openValueForEditing, unquoteJavaString } from '../stored-values.ts';
 import { confirmWrite, throwIfSessionReadOnly } from '../writing/confirm-write.ts';
 import { deleteSingleNode, setNodeValue } from '../writing/single-node.ts';
-import { toNewZnodeDeletionEntry, pushUndoEntry } from '../writing/undo-stack.ts';
+import { toConsoleWriteSession, pushUndoEntry } from '../writing/undo-stack.ts';
 import { parseAclArgument } from './acls.ts';
 import { BASIC_COMMAND_USAGES } from './basic-usages.ts';
+import { getConsoleIdentities } from '../writing/recorded-writes.ts';
+import type { ChangeRecord } from '#app/writes/service/change-run.ts';
 
 /**
  * Returns the bytes of the `data` argument, or of the file that it names as `@file`. With `-b`, they are decoded from
@@ -99,9 +98,6 @@ export async function parseCreateArguments(call: CommandInvocation): Promise<Par
   };
 }
 
-/** Returns the identities that the console's session is known to have, including those added with `addauth`. */
-const identitiesOf = (call: CommandInvocation): Id[] => [...call.session.source.identities, ...call.state.identities];
-
 /**
  * Returns the parent of a path. A sequential znode's path may end with a slash, so append a digit first, as the server
  * will.
@@ -150,7 +146,7 @@ async function chooseAcls(
   ancestor: NearestAncestor,
 ): Promise<NodeAndParentAcls> {
   if (ancestor.missing.length === 0) return { acl, parentAcl: acl };
-  const identities = identitiesOf(call);
+  const identities = getConsoleIdentities(call).own;
   const inherited = inheritAcl(ancestor.acl, identities);
   const parentAcl = inherited.kind === 'known' ? inherited.acl : inherited.fallback;
   const parent = escapeForDisplay(ancestor.path);
@@ -193,46 +189,13 @@ function shouldRecordInHistory(call: CommandInvocation): boolean {
   return earlier < MAX_UNDOABLE_CREATES_PER_SCRIPT;
 }
 
-/** Runs `create` with a recorder, so that `undo` can delete the recorded znodes even if `create` fails halfway. */
-async function runUndoably<T>(
-  call: CommandInvocation,
-  path: string,
-  create: (recorder: Pick<CreatedZnodeRecorder, 'add' | 'addUnnamed'>) => Promise<T>,
-): Promise<T> {
-  const { name: ensemble, profileId, target } = call.session;
-  const created: NodeCreatedByConsole[] = [];
-  const history: { recorder?: CreatedZnodeRecorder; lastPath?: string } = {};
-  const recorder = {
-    add(znode: CreatedZnode): void {
-      history.recorder?.add(znode);
-      history.lastPath = znode.path;
-      call.state.seen.delete(znode.path);
-      if (znode.stat === null) return;
-      created.push({
-        ...toNewZnodeDeletionEntry(znode.path, znode.stat.czxid),
-        print: hashNodeData(call.host.tools, znode.data),
-      });
-    },
-    addUnnamed(prefix: string): void {
-      history.recorder?.addUnnamed(prefix);
-      history.lastPath = prefix;
-    },
-  };
-  try {
-    if (!shouldRecordInHistory(call)) return await create(recorder);
-    return await recordCreatesInJournal(call.host, { ensemble, profileId, target, path }, (opened) => {
-      history.recorder = opened;
-      return create(recorder);
-    }).catch((error: unknown) => {
-      // If History is not writable, create the znode without recording it. This is safe, because a create destroys no
-      // data.
-      if (history.recorder !== undefined || !(error instanceof ZooError)) throw error;
-      return create(recorder);
-    });
-  } finally {
-    const write = history.recorder === undefined ? { created } : { operationId: history.recorder.operationId };
-    if (history.lastPath !== undefined) pushUndoEntry(call, history.lastPath, write);
-  }
+/** Lets `undo` delete the created znodes, also those that History has not recorded. */
+function rememberCreates(call: CommandInvocation, { operationId, created }: ChangeRecord): void {
+  for (const { path } of created) call.state.seen.delete(path);
+  const confirmed = created
+    .filter(({ stat }) => stat.czxid !== 0n)
+    .map(({ path, stat }) => ({ path, version: 0, czxid: stat.czxid, ephemeral: false, dataLength: 0 }));
+  pushUndoEntry(call, created.at(-1)?.path ?? '', operationId === null ? { created: confirmed } : { operationId });
 }
 
 /**
@@ -253,12 +216,17 @@ export async function createSingleNode(
   if (!lacksParent) warnIfMoreOpen(call, node, ancestor);
   const acls = await chooseAcls(call, node, ancestor);
   await confirmWrite(call, { riskLevel: 'harmless', what: call.text('willCreate', { path }) });
-  const session = { client: call.client, clock: call.host.clock, identities: identitiesOf(call), signal: call.signal };
-  const context = { ...session, chooseAcls: (nearer: NearestAncestor) => chooseAcls(call, node, nearer) };
   const znode = { path, data, mode, ...(ttlMs === undefined ? {} : { ttlMs }) };
   try {
-    const created = await runUndoably(call, path, (recorder) =>
-      createWithParents({ ...context, recorder }, znode, ancestor, acls),
+    const created = await call.host.writer.create(
+      toConsoleWriteSession(call.session),
+      { znode, ancestor, acls, chooseAcls: (nearer) => chooseAcls(call, node, nearer) },
+      {
+        signal: call.signal,
+        identities: getConsoleIdentities(call),
+        recording: shouldRecordInHistory(call) ? 'optional' : 'off',
+        onWritten: (record) => rememberCreates(call, record),
+      },
     );
     if (created.recovered) call.note('createRecovered', { path: created.path });
     call.printResult(['Created ', toZnodeLinkSegment(created.path)], {

@@ -16,10 +16,12 @@ import { ConsoleShell } from '../shell.ts';
 import { ConsolePanelOutput } from './panel-output.ts';
 import { openConsolePanelSession, type ConsolePanelDeps } from './panel-session.ts';
 import type { ConsoleEnvironment } from '../ports.ts';
+import type { ChangeWriter } from '#app/writes/service/change-writer.ts';
 
 interface ConsoleServiceDeps extends ConsolePanelDeps {
   readonly connections: ConnectionsService;
   readonly journal: UndoJournal;
+  readonly writer: ChangeWriter;
   readonly consoleMachine: ConsoleEnvironment;
   readonly emit: ServiceEventEmitFn;
 }
@@ -112,7 +114,7 @@ export class ConsoleService {
     { consoleId, connectionId }: CommandParams<'console.history'>,
     caller: CallingRenderer,
   ): ConsolePanelState {
-    const { ports, connections, journal, emit } = this.#deps;
+    const { ports, connections, journal, writer, emit } = this.#deps;
     const connection = connections.get(connectionId);
     const existing = this.#panels.get(consoleId);
     if (existing?.connectionId === connectionId) return existing;
@@ -132,6 +134,7 @@ export class ConsoleService {
         hash,
         tools,
         journal,
+        writer,
         machine,
         exports: files,
         open: (hosts) => openConsolePanelSession(this.#deps, connection, hosts),

@@ -48,6 +48,7 @@ export async function openConsolePanelSession(
   let isVerified = false;
   return {
     client,
+    connection,
     async beforeWrite() {
       if (!isVerified) await source.verify?.(client);
       isVerified = true;

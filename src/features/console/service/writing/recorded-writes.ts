@@ -1,49 +1,53 @@
 /**
- * Sends the console's writes, and records the previous state of each znode in History. If the user gave no version, the
- * write is conditional on the version of that recorded state, and is retried on a conflict. History therefore holds
- * exactly the state that was overwritten.
+ * Applies the console's changes. If the user gave no version, a write is conditional on the version that History has
+ * recorded, and is retried on a conflict. History therefore holds exactly the state that was overwritten.
  */
 
-import type { MultiOp } from '#core/client/api.ts';
 import { ErrorCode } from '#core/model/error-code.ts';
 import { isKeeperError, KeeperError } from '#core/model/errors.ts';
 import type { ZnodeBeforeImage } from '#core/transfer/api.ts';
-import {
-  findUndoObstacle,
-  readBeforeImageOrPlaceholder,
-  isPlaceholderBeforeImage,
-} from '#app/history/service/read-before-image.ts';
-import type { NewHistoryOperationFields } from '#app/history/service/journal.ts';
-import { isFailedWriteOutcomeUnknown, runJournaledWrite } from '#app/history/service/write-recorder.ts';
-import { prepareUndoableMulti, sendUndoableMulti } from '#app/history/service/record-multi.ts';
+import { findUndoObstacle } from '#app/history/service/read-before-image.ts';
 import type { CommandInvocation } from '../invocation.ts';
 import { confirmWrite, type WriteRiskLevel } from './confirm-write.ts';
-import { toHistoryOperationInfo, pushUndoEntry } from './undo-stack.ts';
+import { toConsoleWriteSession, pushUndoEntry } from './undo-stack.ts';
 import { estimateUndoBytes } from '#core/model/undo-size.ts';
 import { findLostFormat } from '../stored-values.ts';
+import type { SessionIdentities } from '#core/model/acl-rights.ts';
+import { listFirstOverwrites, readBeforeImages, type BeforeImages } from '#app/writes/service/before-images.ts';
+import {
+  toChangeLabel,
+  type AppliedTransaction,
+  type Change,
+  type ExpectedState,
+  type VersionedOperation,
+} from '#app/writes/service/change.ts';
 
-const SETDATA = 5;
-
-const ANY_VERSION = -1;
 /**
  * The maximum number of retries after a version conflict. After that, the write is sent without a version check, as
  * zkCli does.
  */
 const MAX_CONFLICTS = 5;
 
+/** Converts a version that the user typed, where -1 means any version. */
+export const expectTypedVersion = (version = -1): ExpectedState => ({ version: version === -1 ? null : version });
+
+/** Returns the identities that the console's session is known to have, including those added with `addauth`. */
+export const getConsoleIdentities = (call: CommandInvocation): SessionIdentities => ({
+  own: [...call.session.source.identities, ...call.state.identities],
+  reported: null,
+});
+
 /**
- * Reads a znode's state before a write, so that the write can be undone. Returns a placeholder if the znode is
- * unreadable.
+ * Reads the znode that one operation replaces. Returns a placeholder if the znode is unreadable.
  *
  * @throws KeeperError (NoNode) if the znode does not exist.
  */
 export async function readBeforeImageOrThrow(
   call: CommandInvocation,
-  path: string,
-  action: ZnodeBeforeImage['action'],
+  operation: VersionedOperation,
 ): Promise<ZnodeBeforeImage> {
-  const image = await readBeforeImageOrPlaceholder(call.client, path, action, call.signal);
-  if (image === null) throw new KeeperError(ErrorCode.NoNode, path);
+  const [image] = (await readBeforeImages(call.client, [operation], call.signal)).values();
+  if (image === undefined) throw new KeeperError(ErrorCode.NoNode, operation.path);
   return image;
 }
 
@@ -70,100 +74,73 @@ export function warnIfNotUndoable(
   return result;
 }
 
-interface SingleWrite {
-  readonly image: ZnodeBeforeImage;
-  /** The digest of the data or ACL that is written. */
-  readonly after: string | null;
-  /** The version that the user specified or saw, or -1 for any version. */
-  readonly version: number;
-}
-
 /**
- * Sets the data or ACL of one znode, or deletes it.
+ * Applies a confirmed change, and pushes it onto the undo stack if it was or may have been applied.
  *
- * @param write Sends the request with the given expected version.
+ * @param shown The state of the znodes about which the user has been warned.
  */
-export async function sendSingleWrite<T>(
+export async function applyConsoleChange(
   call: CommandInvocation,
-  { image: initialImage, after, version }: SingleWrite,
-  write: (version: number) => Promise<T>,
-): Promise<T> {
-  const { path, action } = initialImage;
+  change: Change,
+  shown: readonly ZnodeBeforeImage[],
+): Promise<AppliedTransaction> {
+  const { client, signal } = call;
+  const { path } = toChangeLabel(change);
+  const retriedPaths = listFirstOverwrites(change.operations).flatMap((each) =>
+    each.expected.version === null ? [each.path] : [],
+  );
+  const warned = new Set(shown.filter((image) => findUndoObstacle(image) !== null).map((image) => image.path));
+  let images: BeforeImages = new Map(shown.map((image) => [image.path, image]));
   for (let conflicts = 0; ; conflicts++) {
-    const image = conflicts === 0 ? initialImage : await readBeforeImageOrThrow(call, path, action);
-    if (conflicts > 0) warnIfNotUndoable(call, findUndoObstacle(initialImage) === null ? [image] : [], 'one');
-    const pinned = version === ANY_VERSION && !isPlaceholderBeforeImage(image) && conflicts < MAX_CONFLICTS;
-    if (conflicts === MAX_CONFLICTS) call.note('changesTooFast', { path });
-    const imageVersion = action === 'setAcl' ? image.stat.aversion : image.stat.version;
-    const send = (): Promise<T> => write(pinned ? imageVersion : version);
+    const ignoresLaterWrites = conflicts === MAX_CONFLICTS;
+    if (ignoresLaterWrites) call.note('changesTooFast', { path });
     try {
-      return await rememberWrite(call, path, (onRecorded) => {
-        if (isPlaceholderBeforeImage(image)) return send();
-        return runJournaledWrite(
-          call.host.journal,
-          toHistoryOperationInfo(call.session, action, path),
-          (operation) => {
-            onRecorded(operation.operationId);
-            return operation.save([{ ...image, after }]);
-          },
-          send,
-        );
+      return await call.host.writer.apply(toConsoleWriteSession(call.session), change, {
+        signal,
+        images,
+        ignoresLaterWrites,
+        allowsUnrecorded: true,
+        identities: getConsoleIdentities(call),
+        onWritten: ({ operationId }) => pushUndoEntry(call, path, { operationId }),
       });
     } catch (error) {
-      if (!pinned || !isKeeperError(error, 'BadVersion')) throw error;
+      if (ignoresLaterWrites || !isKeeperError(error, 'BadVersion') || !retriedPaths.includes(error.path ?? ''))
+        throw error;
     }
+    images = await readBeforeImages(client, change.operations, signal);
+    warnIfNotUndoable(
+      call,
+      [...images.values()].filter((image) => !warned.has(image.path)),
+      'one',
+    );
   }
-}
-
-interface TransactionRequest extends Pick<NewHistoryOperationFields, 'kind' | 'path'> {
-  readonly ops: readonly MultiOp[];
-  /** Describes the transaction in the confirmation prompt. */
-  readonly what: string;
 }
 
 /**
- * Asks for confirmation if it is required, and sends a transaction.
+ * Asks for confirmation if it is required, and applies a change in one transaction.
  *
- * @returns The paths of the created znodes.
+ * @param what Describes the transaction in the confirmation prompt.
  */
-export async function confirmAndSendTransaction(
+export async function confirmAndApplyChange(
   call: CommandInvocation,
-  request: TransactionRequest,
-): Promise<string[]> {
-  const { kind, path, ops, what } = request;
-  const deps = { journal: call.host.journal, tools: call.host.tools, client: call.client, signal: call.signal };
-  let prepared = await prepareUndoableMulti(deps, ops);
+  change: Change,
+  what: string,
+): Promise<AppliedTransaction> {
+  const { operations } = change;
+  const images = await readBeforeImages(call.client, operations, call.signal);
+  const shown = [...images.values()];
   let riskLevel: WriteRiskLevel = 'one';
-  for (const op of ops) {
-    if (op.type !== SETDATA) continue;
-    const image = prepared.images.find((each) => each.path === op.request.path);
-    if (image !== undefined && warnIfFormatIsLost(call, image, op.request.data)) riskLevel = 'risky';
+  for (const operation of operations) {
+    const image = images.get(operation.path);
+    if (operation.action === 'setData' && image && warnIfFormatIsLost(call, image, operation.data)) riskLevel = 'risky';
   }
+  const dataBytes = shown.reduce((sum, { stat }) => sum + stat.dataLength, 0);
   await confirmWrite(call, {
-    riskLevel: warnIfNotUndoable(call, prepared.images, riskLevel),
+    riskLevel: warnIfNotUndoable(call, shown, riskLevel),
     what,
-    record: {
-      bytes: estimateUndoBytes(
-        ops.length,
-        prepared.images.reduce((sum, { stat }) => sum + stat.dataLength, 0),
-      ),
-    },
+    record: { bytes: estimateUndoBytes(operations.length, dataBytes) },
   });
-  for (let conflicts = 0; ; conflicts++) {
-    if (conflicts === MAX_CONFLICTS) call.note('changesTooFast', { path });
-    const transaction = conflicts < MAX_CONFLICTS ? prepared : { ...prepared, ops };
-    try {
-      const { results } = await rememberWrite(call, path, (onRecorded) =>
-        sendUndoableMulti(deps, toHistoryOperationInfo(call.session, kind, path), transaction, onRecorded),
-      );
-      return results.flatMap((result) => (result.type === 1 ? [result.path] : []));
-    } catch (error) {
-      const isPinned = (op: MultiOp, index: number): boolean =>
-        op !== ops[index] && error instanceof KeeperError && op.request.path === error.path;
-      if (!isKeeperError(error, 'BadVersion') || !transaction.ops.some(isPinned)) throw error;
-    }
-    prepared = await prepareUndoableMulti(deps, ops);
-  }
+  return applyConsoleChange(call, change, shown);
 }
 
 /** In an interactive console, warns if the new data lacks the stored data's format, and returns whether it did. */
@@ -172,21 +149,4 @@ export function warnIfFormatIsLost(call: CommandInvocation, image: ZnodeBeforeIm
   if (lost !== null)
     call.note(lost.canEncode ? 'losesLayers' : 'losesFormat', { path: image.path, layers: lost.layers });
   return lost !== null;
-}
-
-/** Runs a write and pushes it onto the undo stack. A failed write is pushed only if it may have been applied. */
-async function rememberWrite<T>(
-  call: CommandInvocation,
-  path: string,
-  write: (onRecorded: (operationId: string) => void) => Promise<T>,
-): Promise<T> {
-  let operationId: string | null = null;
-  try {
-    const result = await write((id) => (operationId = id));
-    pushUndoEntry(call, path, { operationId });
-    return result;
-  } catch (error) {
-    if (isFailedWriteOutcomeUnknown(error)) pushUndoEntry(call, path, { operationId });
-    throw error;
-  }
 }

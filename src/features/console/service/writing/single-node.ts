@@ -8,16 +8,21 @@ import { ErrorCode } from '#core/model/error-code.ts';
 import { isKeeperError, KeeperError } from '#core/model/errors.ts';
 import { findChangedLines } from '#core/model/line-diff.ts';
 import type { ZnodeBeforeImage } from '#core/transfer/api.ts';
-import { hashNodeData } from '#core/transfer/hashes.ts';
 import { isPlaceholderBeforeImage } from '#app/history/service/read-before-image.ts';
 import { createCommandError } from '../console-error.ts';
 import { toStatJson } from '../formats.ts';
 import type { CommandInvocation } from '../invocation.ts';
 import { splitValueIntoLinesForDiff } from '../stored-values.ts';
-import type { ConsoleTextKey } from '../texts/texts.ts';
 import { confirmWrite, type WriteRiskLevel } from './confirm-write.ts';
-import { readBeforeImageOrThrow, sendSingleWrite, warnIfFormatIsLost, warnIfNotUndoable } from './recorded-writes.ts';
+import {
+  applyConsoleChange,
+  expectTypedVersion,
+  readBeforeImageOrThrow,
+  warnIfFormatIsLost,
+  warnIfNotUndoable,
+} from './recorded-writes.ts';
 import { estimateUndoBytes } from '#core/model/undo-size.ts';
+import { getWrittenState, type AppliedTransaction } from '#app/writes/service/change.ts';
 
 const MAX_DIFF_LINES = 20;
 const MAX_DIFF_LINE_LENGTH = 300;
@@ -37,29 +42,22 @@ export function printLineDiff(call: CommandInvocation, before: readonly string[]
   }
 }
 
-interface OverwriteRequest {
-  readonly path: string;
-  readonly image: ZnodeBeforeImage;
-  readonly data: Uint8Array | null;
-  /**
-   * The expected znode version that the user specified. If undefined, the version that the console last printed is
-   * expected. If the console never printed the znode, any version is accepted.
-   */
-  readonly version: number | undefined;
-  readonly weight: WriteRiskLevel;
-  readonly what: ConsoleTextKey;
-}
-
 /**
- * Asks the user to confirm overwriting or deleting a znode, if that is needed. For example, another client may have
- * changed the znode since the console printed it.
+ * Overwrites or deletes a znode, after a confirmation if one is needed. For example, another client may have changed the
+ * znode since the console printed it.
  *
- * @returns The expected version to send with the request.
+ * @param version The version that the user specified. If undefined, the version that the console last printed is
+ *   expected. If the console never printed the znode, any version is accepted.
  */
-async function confirmOverwrite(
+async function confirmAndOverwrite(
   call: CommandInvocation,
-  { path, image, data, version, weight, what }: OverwriteRequest,
-): Promise<number> {
+  write: { readonly path: string; readonly action: 'setData' | 'delete'; readonly data: Uint8Array | null },
+  version: number | undefined,
+  weight: WriteRiskLevel,
+): Promise<{ readonly applied: AppliedTransaction; readonly image: ZnodeBeforeImage }> {
+  const { path, action, data } = write;
+  const image = await readBeforeImageOrThrow(call, { ...write, expected: { version: null } });
+  const losesFormat = action === 'setData' && warnIfFormatIsLost(call, image, data);
   const currentStat = isPlaceholderBeforeImage(image) ? undefined : image.stat;
   if (currentStat !== undefined && version !== undefined && version !== -1 && version !== currentStat.version)
     throw new KeeperError(ErrorCode.BadVersion, path);
@@ -71,12 +69,18 @@ async function confirmOverwrite(
     call.note('changedMeanwhile', values);
   }
   const wasConfirmed = await confirmWrite(call, {
-    riskLevel: warnIfNotUndoable(call, [image], changed ? 'risky' : weight),
+    riskLevel: warnIfNotUndoable(call, [image], changed || losesFormat ? 'risky' : weight),
     record: { bytes: estimateUndoBytes(1, image.stat.dataLength) },
-    what: call.text(what, { path, version: String(currentStat?.version ?? '?') }),
+    what: call.text(action === 'setData' ? 'willSet' : 'willDelete', {
+      path,
+      version: String(currentStat?.version ?? '?'),
+    }),
     preview: () => printLineDiff(call, splitValueIntoLinesForDiff(image.data), splitValueIntoLinesForDiff(data)),
   });
-  return version ?? (wasConfirmed || seen !== undefined ? currentStat?.version : undefined) ?? -1;
+  const expected = expectTypedVersion(
+    version ?? (wasConfirmed || seen !== undefined ? currentStat?.version : undefined),
+  );
+  return { applied: await applyConsoleChange(call, { operations: [{ ...write, expected }] }, [image]), image };
 }
 
 /**
@@ -91,17 +95,8 @@ export async function setNodeValue(
   version: number | undefined,
   weight: WriteRiskLevel = 'one',
 ): Promise<void> {
-  const image = await readBeforeImageOrThrow(call, path, 'setData');
-  const expectedVersion = await confirmOverwrite(call, {
-    path,
-    image,
-    data,
-    version,
-    weight: warnIfFormatIsLost(call, image, data) ? 'risky' : weight,
-    what: 'willSet',
-  });
-  const write = { image, after: hashNodeData(call.host.tools, data), version: expectedVersion };
-  const { stat } = await sendSingleWrite(call, write, (expected) => call.client.setData(path, data, expected));
+  const { applied, image } = await confirmAndOverwrite(call, { action: 'setData', path, data }, version, weight);
+  const { stat } = getWrittenState(applied);
   if (call.state.seen.get(path) !== undefined) call.state.seen.set(path, stat);
   call.printResult(null, { path, stat: toStatJson(stat) });
   call.printStat(stat);
@@ -114,17 +109,7 @@ export async function deleteSingleNode(
   path: string,
   version: number | undefined,
 ): Promise<void> {
-  const image = await readBeforeImageOrThrow(call, path, 'delete');
-  const expectedVersion = await confirmOverwrite(call, {
-    path,
-    image,
-    data: null,
-    version,
-    weight: 'one',
-    what: 'willDelete',
-  });
-  const write = { image, after: null, version: expectedVersion };
-  await sendSingleWrite(call, write, (expected) => call.client.delete(path, expected)).catch((error: unknown) => {
+  await confirmAndOverwrite(call, { action: 'delete', path, data: null }, version, 'one').catch((error: unknown) => {
     if (isKeeperError(error, 'NoAuth')) call.note('parentDecides');
     throw error;
   });

@@ -11,7 +11,7 @@ import { getZnodeName, findCommonAncestor } from '#core/model/znode-path.ts';
 import { throwIfCancelled } from '#core/tasks/cancel.ts';
 import type {
   UndoBeforeImageStore,
-  JobHandle,
+  JobResult,
   JobCounts,
   TransferJobDeps,
   JobNodeResult,
@@ -20,15 +20,13 @@ import type {
 } from '#core/transfer/api.ts';
 import { createTransferJob } from '#core/transfer/job.ts';
 import { toAbsolutePath } from '#core/model/relative-path.ts';
-import type { NewHistoryOperationFields } from '#app/history/service/journal.ts';
-import type { NodeToDelete } from '#app/znodes/service/delete-scan.ts';
-import { deletePlannedNodes } from '#app/znodes/service/delete-run.ts';
 import { ConsoleError, createCommandError } from '../console-error.ts';
 import { toZnodeLinkSegment } from '../formats.ts';
 import type { CommandInvocation } from '../invocation.ts';
 import type { ConsoleSession } from '../ports.ts';
 import { confirmWrite, throwIfSessionReadOnly, type WriteRiskLevel } from './confirm-write.ts';
-import { toHistoryOperationInfo, pushUndoEntry, printUndoHint } from './undo-stack.ts';
+import { toConsoleWriteSession, pushUndoEntry, printUndoHint } from './undo-stack.ts';
+import type { ChangeLabel, NodeToDelete } from '#app/writes/service/change.ts';
 
 /** The number of paths that are printed in a preview or in a list of failures. */
 const MAX_LISTED_PATHS = 10;
@@ -69,12 +67,12 @@ interface ConsoleJobResult {
 export async function runConsoleJob(
   call: CommandInvocation,
   root: string,
-  buildJob: (listeners: ConsoleJobDeps) => JobHandle,
+  runJob: (listeners: ConsoleJobDeps) => Promise<JobResult>,
   onItem?: (item: JobNodeResult, path: string) => void,
 ): Promise<ConsoleJobResult> {
   let skippedCount = 0;
   let failed = 0;
-  const job = buildJob({
+  const running = runJob({
     clock: call.host.clock,
     tools: call.host.tools,
     onProgress: ({ nodes }) => call.reportProgress(nodes),
@@ -89,7 +87,6 @@ export async function runConsoleJob(
       }
     },
   });
-  const stop = onCancel(call.signal, () => job.cancel());
   const {
     failure,
     cautions = [],
@@ -97,7 +94,7 @@ export async function runConsoleJob(
     counters,
     undoBytes = 0,
     progress: { counts },
-  } = await job.run().finally(stop);
+  } = await running;
   return {
     counts,
     warnings,
@@ -122,15 +119,20 @@ function printWarnings(call: CommandInvocation, warnings: readonly JobWarning[])
   }
 }
 
-/** Returns a factory that creates a job from `spec`. Pass the factory to `runConsoleJob`. */
-export const createConsoleJobFactory =
-  (spec: JobSpec, dryRun = false, before: UndoBeforeImageStore | null = null) =>
-  (listeners: ConsoleJobDeps): JobHandle =>
-    createTransferJob(
-      spec,
-      { dryRun, ephemerals: spec.kind === 'setAcl', acl: true, nodesPerSecondMax: null },
-      { ...listeners, log: null, before },
-    );
+const createConsoleJob = (spec: JobSpec, dryRun: boolean, deps: ConsoleJobDeps, before: UndoBeforeImageStore | null) =>
+  createTransferJob(
+    spec,
+    { dryRun, ephemerals: spec.kind === 'setAcl', acl: true, nodesPerSecondMax: null },
+    { ...deps, log: null, before },
+  );
+
+/** Returns the argument of `runConsoleJob` for a job that writes no znodes: an export, a comparison or a dry run. */
+export const createReadingJobRunner =
+  (call: CommandInvocation, spec: JobSpec) =>
+  (listeners: ConsoleJobDeps): Promise<JobResult> => {
+    const job = createConsoleJob(spec, spec.kind !== 'export' && spec.kind !== 'compare', listeners, null);
+    return job.run().finally(onCancel(call.signal, () => job.cancel()));
+  };
 
 /**
  * Returns a reference to the subtree at `path`, which a job can use as its source or target. The reference includes the
@@ -174,7 +176,7 @@ async function previewJob(
   const preview = await runConsoleJob(
     call,
     root,
-    createConsoleJobFactory(spec, true),
+    createReadingJobRunner(call, spec),
     ({ action, reason, path: relative }, path) => {
       if (action === 'create' && reason === 'aclMasked') masked[0] ??= toAbsolutePath(findSourceRoot(spec), relative);
       if (
@@ -218,30 +220,28 @@ export async function previewAndRunJob(
     ...(riskLevel === 'many' ? { name: getZnodeName(root) || '/' } : {}),
   });
 
-  const operationInfo = toHistoryOperationInfo(
-    session,
-    'transfer',
-    spec.kind === 'move' ? findCommonAncestor([spec.from.path, root]) : root,
-  );
-  const operation = await call.host.journal.begin(
-    spec.kind === 'move' ? { ...operationInfo, job: 'move', moved: { from: spec.from.path, to: root } } : operationInfo,
-  );
-  const { counts, check, warnings } = await runConsoleJob(
-    call,
-    root,
-    createConsoleJobFactory(spec, false, operation),
-    ({ action }, path) => {
-      call.state.seen.delete(path);
-      if (call.args.isEnabled('verbose')) call.printResult([`${action} `, toZnodeLinkSegment(path)], { action, path });
-    },
-  ).finally(() => operation.end());
+  const { writer } = call.host;
+  const writeSession = toConsoleWriteSession(session);
+  const moved = spec.kind === 'move' ? { from: spec.from.path, to: root } : null;
+  const label = moved ? { path: findCommonAncestor([moved.from, root]), job: 'move', moved } : { path: root };
+  let operationId: string | null = null;
+  const runJob = async (listeners: ConsoleJobDeps): Promise<JobResult> => {
+    const job = await writer.prepareJob([{ ...writeSession.origin, kind: 'transfer', ...label }], (before) =>
+      createConsoleJob(spec, false, listeners, before),
+    );
+    const kind = spec.kind === 'write' ? 'copy' : spec.kind;
+    return writer
+      .runJob(writeSession, { kind, path: root }, job, call.signal)
+      .finally(() => (operationId = job.operationId));
+  };
+  const { counts, check, warnings } = await runConsoleJob(call, root, runJob, ({ action }, path) => {
+    call.state.seen.delete(path);
+    if (call.args.isEnabled('verbose')) call.printResult([`${action} `, toZnodeLinkSegment(path)], { action, path });
+  });
   const isNew = ({ kind, count }: JobWarning): boolean =>
     !preview.warnings.some((shown) => shown.kind === kind && shown.count >= count);
   printWarnings(call, warnings.filter(isNew));
-  pushUndoEntry(call, root, {
-    profileId: session.profileId,
-    operationId: operation.nodes > 0 ? operation.operationId : null,
-  });
+  pushUndoEntry(call, root, { profileId: session.profileId, operationId });
   call.printResult(null, { path: root, ...counts });
   call.note('changedMany', counts);
   printUndoHint(call);
@@ -259,31 +259,24 @@ interface DeletionResult {
  */
 export async function deleteAndReportNodes(
   call: CommandInvocation,
-  operationInfo: NewHistoryOperationFields,
+  label: ChangeLabel,
   planned: readonly NodeToDelete[],
 ): Promise<DeletionResult> {
-  const { client, host, state, signal } = call;
-  const operation = await host.journal.begin(operationInfo);
-  const deleter = { client, ended: false, notes: { onNodeDeleted: (path: string) => state.seen.delete(path) } };
-  const outcome = await deletePlannedNodes(
-    deleter,
-    host.clock,
-    planned,
-    [],
-    signal,
-    (done) => call.reportProgress(done),
-    operation,
-    false,
-  ).finally(() => operation.end());
+  const { signal } = call;
+  const { outcome, operationId } = await call.host.writer.delete(
+    toConsoleWriteSession(call.session),
+    { label, nodes: planned },
+    { signal, onProgress: (done) => call.reportProgress(done), onDeleted: (path) => void call.state.seen.delete(path) },
+  );
   const { deleted, left: skippedCount, leftCount = 0, stopped = null, unconfirmed = [] } = outcome;
   for (const path of unconfirmed.slice(0, MAX_LISTED_PATHS)) call.warn('deleteUnconfirmed', { path });
   if (unconfirmed.length > MAX_LISTED_PATHS) call.note('andMore', { count: unconfirmed.length - MAX_LISTED_PATHS });
   for (const { path, failure } of skippedCount.slice(0, MAX_LISTED_PATHS))
     call.note('leftNode', { path, reason: failure.messageKeyed ?? failure.message });
-  call.printResult(null, { path: operationInfo.path, deleted, left: planned.length - deleted });
+  call.printResult(null, { path: label.path, deleted, left: planned.length - deleted });
   call.note('deletedMany', { nodes: deleted });
   return {
-    operationId: operation.nodes > 0 ? operation.operationId : null,
+    operationId,
     check() {
       throwIfCancelled(signal);
       if (stopped !== null)

@@ -1,30 +1,26 @@
 /** Tracks the console's writes, so that `undo` can find the most recent one. */
 
 import { escapeForDisplay } from '#core/model/display-escape.ts';
-import type { NewHistoryOperationFields } from '#app/history/service/journal.ts';
-import type { NodeToDelete } from '#app/znodes/service/delete-scan.ts';
 import type { CommandInvocation } from '../invocation.ts';
 import type { ConsoleSession } from '../ports.ts';
 import type { ConsoleUndoRecord } from '../shell-state.ts';
+import type { WriteSession } from '#app/writes/service/session.ts';
 
 const MAX_UNDO_STACK_SIZE = 100;
 /** The number of leading characters of an operation id that the console shows and accepts. */
 export const UNDO_ID_LENGTH = 8;
 
-/** Builds the entry with which `undo` can delete a newly created znode. */
-export const toNewZnodeDeletionEntry = (path: string, czxid: bigint | null = null): NodeToDelete => ({
-  path,
-  version: 0,
-  czxid,
-  ephemeral: false,
-  dataLength: 0,
+export const toConsoleWriteSession = ({
+  client,
+  connection,
+  name,
+  profileId,
+  target,
+}: ConsoleSession): WriteSession => ({
+  client,
+  connection,
+  origin: { ensemble: name, profileId, target },
 });
-
-export const toHistoryOperationInfo = (
-  { name, profileId, target }: ConsoleSession,
-  kind: NewHistoryOperationFields['kind'],
-  path: string,
-): NewHistoryOperationFields => ({ ensemble: name, profileId, target, kind, path });
 
 /**
  * Pushes a write onto the console's undo stack. A write that cannot be undone is pushed too. Otherwise `undo` would

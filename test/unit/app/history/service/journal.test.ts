@@ -89,13 +89,13 @@ test('an entry round-trips with every byte and all 64 bits of its ids, and an in
 test('operations are listed newest first with their entries, and an empty operation is not stored', async () => {
   const folder = createInMemoryLogFolder();
   const { journal, events } = openJournal(folder);
-  const first = await journal.begin(operationInfo);
+  const first = await journal.beginOperation(operationInfo);
   await first.save([createImage('/a'), createImage('/a/b')]);
   await first.save([createImage('/a/c')]);
   await first.end();
   await first.end();
-  await (await journal.begin(operationInfo)).end();
-  const second = await journal.begin({ ...operationInfo, path: '/z' });
+  await (await journal.beginOperation(operationInfo)).end();
+  const second = await journal.beginOperation({ ...operationInfo, path: '/z' });
   await second.save([createImage('/z')], 'abc');
   await second.end();
   expect((await journal.operations()).map(({ path, nodes, bytes, state }) => [path, nodes, bytes, state])).toEqual([
@@ -117,7 +117,7 @@ test('acknowledged entries survive a crash at any later write, and the operation
     const { journal } = openJournal(folder);
     const recordedPaths: string[] = [];
     folder.failFrom = failingWrite;
-    const operation = await journal.begin(operationInfo);
+    const operation = await journal.beginOperation(operationInfo);
     for (const path of ['/a/1', '/a/2', '/a/3']) {
       const done = await operation.save([createImage(path)]).then(
         () => true,
@@ -141,11 +141,11 @@ test('the oldest operations are evicted when the journal is full, but never a ru
   const folder = createInMemoryLogFolder();
   const { journal, events } = openJournal(folder, 2_000);
   const big = new Uint8Array(400);
-  const running = await journal.begin({ ...operationInfo, path: '/running' });
+  const running = await journal.beginOperation({ ...operationInfo, path: '/running' });
   await running.save([createImage('/running', big)]);
   const ids: string[] = [];
   for (let i = 0; i < 6; i++) {
-    const operation = await journal.begin({ ...operationInfo, path: `/n-${i}` });
+    const operation = await journal.beginOperation({ ...operationInfo, path: `/n-${i}` });
     await operation.save([createImage(`/n-${i}`, big)]);
     await operation.end();
     ids.push(operation.operationId);
@@ -163,7 +163,7 @@ test('the oldest operations are evicted when the journal is full, but never a ru
 test('undo state survives a restart, and clearing the journal is permanent', async () => {
   const folder = createInMemoryLogFolder();
   const { journal } = openJournal(folder);
-  const operation = await journal.begin(operationInfo);
+  const operation = await journal.beginOperation(operationInfo);
   await operation.save([createImage('/a'), createImage('/a/b')]);
   await operation.end();
   await journal.markUndone(operation.operationId, [1], false);
@@ -182,13 +182,13 @@ test('undo state survives a restart, and clearing the journal is permanent', asy
 
 test('clearing a reopened journal removes every operation except a running one', async () => {
   const folder = createInMemoryLogFolder();
-  const earlier = await openJournal(folder).journal.begin(operationInfo);
+  const earlier = await openJournal(folder).journal.beginOperation(operationInfo);
   await earlier.save([createImage('/a')]);
   await earlier.end();
   const { journal } = openJournal(folder);
   await journal.forget(null);
   expect([...folder.files.keys()]).toEqual(['index.log']);
-  const running = await journal.begin(operationInfo);
+  const running = await journal.beginOperation(operationInfo);
   await running.save([createImage('/a')]);
   await journal.forget(null);
   await running.end();
@@ -199,7 +199,7 @@ test('the index file is compacted and stays bounded', async () => {
   const folder = createInMemoryLogFolder();
   const { journal } = openJournal(folder);
   for (let i = 0; i < 1_200; i++) {
-    const operation = await journal.begin(operationInfo);
+    const operation = await journal.beginOperation(operationInfo);
     await operation.save([createImage('/a')]);
     await operation.end();
     await journal.forget([operation.operationId]);
@@ -212,7 +212,7 @@ test('the newest operation is kept even if it alone exceeds the size limit', asy
   const { journal } = openJournal(folder, 2_000);
   const ids: string[] = [];
   for (const bytes of [300, 5_000, 6_000]) {
-    const operation = await journal.begin(operationInfo);
+    const operation = await journal.beginOperation(operationInfo);
     await operation.save([createImage('/a', new Uint8Array(bytes))]);
     await operation.end();
     ids.push(operation.operationId);
@@ -223,9 +223,9 @@ test('the newest operation is kept even if it alone exceeds the size limit', asy
 
 test('a large operation is kept when it ends, even if another one began after it', async () => {
   const { journal } = openJournal(createInMemoryLogFolder(), 2_000);
-  const slow = await journal.begin(operationInfo);
+  const slow = await journal.beginOperation(operationInfo);
   await slow.save([createImage('/a', new Uint8Array(5_000))]);
-  const quick = await journal.begin(operationInfo);
+  const quick = await journal.beginOperation(operationInfo);
   await quick.save([createImage('/b')]);
   await quick.end();
   await slow.end();
@@ -234,14 +234,14 @@ test('a large operation is kept when it ends, even if another one began after it
 
 test('a damaged operation does not prevent recording new ones', async () => {
   const folder = createInMemoryLogFolder();
-  const operation = await openJournal(folder).journal.begin(operationInfo);
+  const operation = await openJournal(folder).journal.beginOperation(operationInfo);
   await operation.save([createImage('/a'), createImage('/a/b'), createImage('/a/c')]);
   // Simulate a power failure. The middle of the last write never reached the disk, and the operation was not marked as
   // ended.
   const lines = folder.files.get(`${operation.operationId}.log`) as string[];
   lines[1] = '\0'.repeat(200);
   const { journal } = openJournal(folder);
-  const next = await journal.begin(operationInfo);
+  const next = await journal.beginOperation(operationInfo);
   await next.save([createImage('/z')]);
   await next.end();
   expect((await journal.operations()).map(({ nodes, state }) => [nodes, state])).toEqual([
@@ -259,7 +259,7 @@ test.each([1, 2, 3])(
     const folder = createInMemoryLogFolder();
     const { journal } = openJournal(folder);
     const recordOperation = async (): Promise<string> => {
-      const operation = await journal.begin(operationInfo);
+      const operation = await journal.beginOperation(operationInfo);
       await operation.save([createImage('/a')]);
       await operation.end();
       return operation.operationId;
@@ -283,7 +283,7 @@ test('a write succeeds when the index cannot be compacted', async () => {
   await folder.log('index.log').append(Array.from({ length: 1_001 }, () => '{"forget":[]}'));
   const replace = vi.fn(() => Promise.reject(new UsageError('FileFailed', 'the file is in use')));
   const { journal } = openJournal({ ...folder, log: (name) => Object.assign(folder.log(name), { replace }) });
-  const operation = await journal.begin(operationInfo);
+  const operation = await journal.beginOperation(operationInfo);
   await operation.save([createImage('/a')]);
   await operation.end();
   expect(replace).toHaveBeenCalledOnce();
@@ -291,7 +291,7 @@ test('a write succeeds when the index cannot be compacted', async () => {
 });
 
 test('an undo reports a failed background write of its record at the next flush and at its end', async () => {
-  const operation = await openJournal(createInMemoryLogFolder()).journal.begin(operationInfo);
+  const operation = await openJournal(createInMemoryLogFolder()).journal.beginOperation(operationInfo);
   vi.spyOn(operation, 'save').mockRejectedValueOnce(new UsageError('FileFailed', 'the disk is full'));
   const recorder = new UndoRecorder(operation);
   recorder.addCreated(createImage('/a'));

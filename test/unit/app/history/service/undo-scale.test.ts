@@ -55,7 +55,7 @@ async function deleteRecorded(paths: readonly string[], bytesMax = Infinity) {
     onChanged: () => undefined,
     onForgotten: () => undefined,
   });
-  const operation = await journal.begin({ ensemble: 'e', profileId: 'p', kind: 'delete', path: '/a' });
+  const operation = await journal.beginOperation({ ensemble: 'e', profileId: 'p', kind: 'delete', path: '/a' });
   await runTransferJob(
     { kind: 'delete', at: createLiveEnsembleSubtreeRef(ensemble.source(), '/a') },
     {},
@@ -65,7 +65,7 @@ async function deleteRecorded(paths: readonly string[], bytesMax = Infinity) {
   const undo = async (operationId: string, isCancelled = false) => {
     work.linesRead = 0;
     logs.appends = 0;
-    const own = await journal.begin({ ensemble: 'e', profileId: 'p', kind: 'undo', path: '/a' });
+    const own = await journal.beginOperation({ ensemble: 'e', profileId: 'p', kind: 'undo', path: '/a' });
     const job: JobHandle = createUndoJob(
       { journal, operationId, path: '/a', indexes: null, conflicts: 'leave', own, source: ensemble.source() },
       {

@@ -43,7 +43,7 @@ function setUp() {
     onForgotten: () => undefined,
   });
   const begin = (kind: 'delete' | 'transfer' | 'undo') =>
-    journal.begin({ ensemble: 'e', profileId: 'p', kind, path: '/a' });
+    journal.beginOperation({ ensemble: 'e', profileId: 'p', kind, path: '/a' });
   /**
    * Runs a job and records its changes in the undo journal.
    *
@@ -208,7 +208,7 @@ test.each([
   for (const path of ['/a', '/a/b', '/z']) keeper.put(path, path, FULL_ACL);
   const [from, to] = job.kind === 'move' ? ['/a', '/new'] : ['/z', '/a'];
   const before = keeper.dump('/a/b');
-  const operation = await journal.begin({ ensemble: 'e', profileId: 'p', kind: 'transfer', path: '/a' });
+  const operation = await journal.beginOperation({ ensemble: 'e', profileId: 'p', kind: 'transfer', path: '/a' });
   await runTransferJob(
     {
       ...job,

@@ -14,6 +14,7 @@ import type { JobFactory, JobResult } from '#core/transfer/api.ts';
 import { TaskManager } from '#app/shared/service/shell/tasks.ts';
 import { JobService, type JobServiceDeps } from '#app/jobs/service/job-service.ts';
 import { createInMemoryLogFolder, createInMemoryTransferStorage } from '../../shared/service/memory-logs.ts';
+import { ChangeWriter } from '#app/writes/service/change-writer.ts';
 
 const work: TransferJobSpec = { kind: 'delete', connectionId: 'c', path: '/a', ephemerals: false, acl: true };
 
@@ -100,7 +101,7 @@ function setUp() {
     tasks,
     ports,
     connections,
-    journal,
+    writer: new ChangeWriter({ journal, tools: transfer.tools, clock: nodeJsClock, tasks }),
     notices: { add: () => undefined },
     emit: () => undefined,
     createJob,

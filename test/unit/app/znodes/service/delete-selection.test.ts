@@ -133,19 +133,22 @@ describe('deletions and History', () => {
 describe('a deletion whose reply is lost', () => {
   const lost = () => new ConnectionLostError('the connection was lost', true);
 
-  test.each(['delete', 'multi'])('a %s counts as done although another client recreates the znode', async (lostOp) => {
-    const { h, preview, run, recorded } = await setUp(['/jobs/a']);
-    const plan = await preview(lostOp === 'multi' ? { only: ['a'] } : {});
-    h.ensemble.before = (operation, path) => {
+  test.each([
+    ['delete', ['a']],
+    ['multi', ['a', 'b']],
+  ])('a %s counts as done although another client recreates the znode', async (lostOp, only) => {
+    const paths = only.map((name) => `/jobs/${name}`);
+    const { h, preview, run, recorded } = await setUp(paths);
+    const plan = await preview({ only });
+    h.ensemble.before = (operation) => {
       if (operation !== lostOp) return;
-      if (path === '/jobs') throw lost();
-      h.ensemble.remove('/jobs/a');
+      for (const path of paths) h.ensemble.remove(path);
       h.ensemble.put('/jobs/a', 'theirs');
       throw lost();
     };
-    expect(await run(plan)).toMatchObject({ deleted: 1 });
+    expect(await run(plan)).toMatchObject({ deleted: paths.length });
     expect(h.ensemble.nodes.has('/jobs/a')).toBe(true);
-    expect(await recorded()).toEqual(['/jobs/a']);
+    expect(await recorded()).toEqual(paths);
   });
 
   test.each([
@@ -178,7 +181,7 @@ describe('a deletion whose reply is lost', () => {
     const { h, preview, run, recorded } = await setUp(['/jobs/a']);
     const plan = await preview({ only: ['a'] });
     h.ensemble.before = (operation) => {
-      if (operation === 'multi' || operation === 'sync') throw lost();
+      if (operation === 'delete' || operation === 'sync') throw lost();
     };
     expect(await run(plan)).toMatchObject({ deleted: 0, left: [], unconfirmed: ['/jobs/a'] });
     expect(await recorded()).toEqual(['/jobs/a']);

@@ -379,8 +379,8 @@ describe('a large deletion', () => {
       h.ensemble.put('/t/1/n595', 'recreated', inaccessibleAcl);
       throw new ConnectionLostError('the connection was lost', true);
     };
-    expect((await remove()).unconfirmed).toHaveLength(255);
-    expect(await countJournaled()).toBe(255);
+    expect((await remove()).unconfirmed).toHaveLength(256);
+    expect(await countJournaled()).toBe(256);
   });
 
   test('finishes only the batch in flight when it is cancelled', async () => {

@@ -90,7 +90,7 @@ describe('node.write', () => {
 
   test.each([
     ['succeeds', null, 1],
-    ['loses its reply', new ConnectionLostError('the connection was lost', true), 1],
+    ['loses its reply and cannot be checked', new ConnectionLostError('the connection was lost', true), 1],
     ['is never sent', new ConnectionLostError('the connection was lost', false), 0],
     ['is rejected', new KeeperError(ErrorCode.NoAuth, '/a'), 0],
   ])('stays in the undo history only if it may have been applied: it %s', async (_title, error, total) => {
@@ -98,7 +98,7 @@ describe('node.write', () => {
     const connectionId = await h.open();
     h.ensemble.put('/a', 'one');
     h.ensemble.before = (operation) => {
-      if (operation === 'setData' && error !== null) throw error;
+      if ((operation === 'setData' || operation === 'sync') && error !== null) throw error;
     };
     await h.dispatcher.call('w', 'node.write', { connectionId, path: '/a', data: toUtf8Bytes('two'), version: 0 });
     const query = { profileId: null, path: '/a', below: false, from: 0, count: 10 };

@@ -136,6 +136,6 @@ test('values that are too large for one transaction are split into several', asy
       await buildWriteParams(h, connectionId, { '/config/db/url': long, '/config/db/pool': long }),
     ),
   ).toMatchObject({ written: 2 });
-  expect(h.client.count('multi')).toBe(2);
+  expect(h.client.count('setData')).toBe(2);
   expect(await listOperations(h)).toMatchObject([{ nodes: 2 }]);
 });

@@ -127,7 +127,7 @@ test('History omits the znodes of a second transaction that was rejected', async
   });
   let transactions = 0;
   h.ensemble.before = (operation) => {
-    if (operation === 'multi' && ++transactions === 2) h.ensemble.put('/app/b', 'theirs');
+    if (operation === 'setData' && ++transactions === 2) h.ensemble.put('/app/b', 'theirs');
   };
   const outcome = await h.call('bulkEdit.writeValues', { connectionId, changes });
   expect(outcome).toMatchObject({ written: 1, changed: [{ path: '/app/b' }] });
@@ -140,12 +140,12 @@ test('Configuration, saved again after a lost reply, reports success and no conf
   const tableId = toConfigTableId(connectionId, '/app');
   const subscription = { write: <R>(_paths: unknown, send: () => Promise<R>) => send(), update: async () => undefined };
   const { edit, write } = createConfigWriter(state);
-  edit(tableId, '/app/a', await h.call('node.read', { connectionId, path: '/app/a' }), toUtf8Bytes('db-2'));
+  for (const path of PATHS) edit(tableId, path, await h.call('node.read', { connectionId, path }), toUtf8Bytes('db-2'));
   loseNextMulti({ offline: true });
-  expect(await write(tableId, subscription)).toMatchObject({ written: 0, unconfirmed: ['/app/a'] });
+  expect(await write(tableId, subscription)).toMatchObject({ written: 0, unconfirmed: PATHS });
   faults.offline = false;
-  expect(await write(tableId, subscription)).toEqual({ written: 1, path: '/app/a', changed: [] });
+  expect(await write(tableId, subscription)).toEqual({ written: 2, path: '/app', changed: [] });
   expect(state.of(tableId).edits.size).toBe(0);
   expect(h.ensemble.node('/app/a').stat.version).toBe(1);
-  expect(await history()).toEqual([1]);
+  expect(await history()).toEqual([2]);
 });

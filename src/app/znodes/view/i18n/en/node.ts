@@ -98,6 +98,8 @@ export const nodeMessages = {
     stale: 'The znode changed on the server.',
     showNow: 'Refresh',
     updated: 'Updated to version {version}',
+    saveUnconfirmed:
+      'The server did not confirm the save, so the data may or may not have changed. Your changes are still in the editor.',
     saveFailed: 'The data was not saved. Your changes are still in the editor.',
     perhapsTooLarge:
       'A server closes the connection if a request exceeds its jute.maxbuffer. This data ({size}) may be too large.',

@@ -15,5 +15,6 @@ export const renameMessages = {
   itself: 'An ephemeral znode cannot be renamed, because it belongs to a client session.',
   unreadable: '{n} {n|znode|znodes} in this subtree cannot be copied, because this session cannot read {n|it|them}.',
   failed: 'The znode was not renamed',
+  unconfirmed: 'The znode may or may not have been renamed',
   done: 'Renamed {from} to {to}',
 };

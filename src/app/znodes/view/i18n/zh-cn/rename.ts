@@ -16,5 +16,6 @@ export const renameMessages: TranslationOf<typeof en> = {
   itself: '临时节点与客户端会话绑定，无法重命名。',
   unreadable: '当前会话无法读取子树中的 {n} 个节点，因此无法复制。',
   failed: '重命名失败',
+  unconfirmed: '无法确定节点是否已重命名',
   done: '已将 {from} 重命名为 {to}',
 };

@@ -36,6 +36,7 @@ export const quotasMessages = {
   saved: 'Saved the quota for {path}',
   removed: 'Removed the quota for {path}',
   notRead: 'Quotas could not be read',
+  unconfirmed: 'The server did not confirm the save, so the quota may or may not have changed',
   failed: 'The quota was not saved',
   command: {
     editQuota: 'Quota…',

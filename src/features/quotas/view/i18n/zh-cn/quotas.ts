@@ -40,6 +40,7 @@ export const quotasMessages: TranslationOf<typeof en.quotasMessages> = {
   saved: '已保存 {path} 的配额',
   removed: '已移除 {path} 的配额',
   notRead: '无法读取配额',
+  unconfirmed: '服务器未确认此次保存，无法确定配额是否已修改',
   failed: '配额保存失败',
   command: {
     editQuota: '配额…',

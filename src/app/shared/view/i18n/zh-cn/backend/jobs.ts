@@ -75,6 +75,7 @@ export const job: BackendTranslations<typeof jobMessages> = {
     copy: '复制',
     move: '移动',
     delete: '删除',
+    setData: '写入数据',
     setAcl: '设置 ACL',
     compare: '比较',
     undo: '撤销',

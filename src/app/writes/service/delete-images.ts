@@ -8,7 +8,7 @@ import { getKindFromStat } from '#core/model/stat.ts';
 import { mapWithConcurrency } from '#core/tasks/pool.ts';
 import type { ZnodeBeforeImage } from '#core/transfer/api.ts';
 import { readBeforeImageOrPlaceholder } from '../../history/service/read-before-image.ts';
-import type { NodeToDelete } from './delete-scan.ts';
+import type { NodeToDelete } from './change.ts';
 
 /** Reading a znode separately takes two concurrent requests, one for its data and one for its ACL. */
 const MAX_CONCURRENT_NODES = 16;

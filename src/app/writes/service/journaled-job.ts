@@ -1,8 +1,23 @@
-/**
- * Records a move between two ensembles in the undo journal. The journal needs a separate operation for each ensemble.
- */
+/** Ties a job to the operations in the undo journal that record what it overwrites or deletes. */
 
+import type { JobHandle, JobResult } from '#core/transfer/api.ts';
 import type { InProgressJournalOperation } from '../../history/service/journal.ts';
+
+export interface JournaledJob {
+  /** Controls the job. Start it with `run` below, which also ends its operation in the journal. */
+  readonly handle: Omit<JobHandle, 'run'>;
+  run(): Promise<JobResult>;
+  /** The operation in History, or null if the job has recorded nothing. */
+  readonly operationId: string | null;
+}
+
+export const toJournaledJob = (handle: JobHandle, record: InProgressJournalOperation | null): JournaledJob => ({
+  handle,
+  run: () => handle.run().finally(() => record?.end()),
+  get operationId() {
+    return record !== null && record.nodes > 0 ? record.operationId : null;
+  },
+});
 
 /**
  * A move between two ensembles is recorded for undo in two operations, one for each ensemble. This function returns an
