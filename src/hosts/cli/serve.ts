@@ -30,10 +30,7 @@ export interface ServeCommandOptions {
   /** The URL of a reverse proxy through which browsers reach the app. */
   readonly publicUrl?: PublicUrl;
   readonly connect: string | null;
-  /**
-   * The environment, such as production, for the saved connection that is created for `connect`. It is ignored if that
-   * connection already exists.
-   */
+  /** The environment of the saved connection for `connect`. */
   readonly environment?: ProfileEnvironment;
   /** The absolute path of an export file to open instead of an ensemble. */
   readonly file?: string;

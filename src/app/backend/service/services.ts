@@ -6,8 +6,17 @@
 import { Emitter, type Event } from '#core/base/emitter.ts';
 import { cancellableSleep } from '#core/tasks/cancel.ts';
 import type { Logger } from '#core/base/logger.ts';
-import { createPlainTcpAccessSettings, type AccessSettings } from '../../connections/contract/access.ts';
-import { PROFILE_DEFAULTS, type ProfileEnvironment } from '../../connections/contract/connections.ts';
+import {
+  createPlainTcpAccessSettings,
+  usesSshOrKubectlTunnel,
+  type AccessSettings,
+} from '../../connections/contract/access.ts';
+import {
+  getEnvironmentDefaults,
+  isRemoteEnsemble,
+  PROFILE_DEFAULTS,
+  type ProfileEnvironment,
+} from '../../connections/contract/connections.ts';
 import type { Commands, Events } from '../../shared/contract/contract.ts';
 import type { StartupConnectionOrFile } from '../../shared/service/shell/app-service.ts';
 import type { RendererWindowBridge } from '../../shared/service/shell/window-bridge.ts';
@@ -16,8 +25,7 @@ import { ActiveFeatures, type DeferredFeature } from './active-features.ts';
 import type { BackendFeature } from './feature.ts';
 import { createAllHandlers } from './handlers.ts';
 import type { ConnectionAccessSecrets, PlatformAdapters } from '../../shared/service/ports.ts';
-import { normalizeConnectString, tryParseConnectString } from '#core/model/connect-string.ts';
-import { isLoopback } from '#core/model/server-address.ts';
+import { normalizeConnectString } from '#core/model/connect-string.ts';
 import { getProfileByName, findProfileByServersAndAccess } from '../../connections/service/profiles/find-profile.ts';
 import type { ProfilesService } from '../../connections/service/profiles/profiles-service.ts';
 import { createServiceGraph } from './service-graph.ts';
@@ -53,7 +61,7 @@ export interface AppServices {
    * Finds the saved connection for the CLI's `--connect` option, or saves a new one.
    *
    * @param environment The environment of a new connection. Defaults to production unless all servers are on this
-   *   machine.
+   *   machine. `production` also applies to an existing connection, and makes it read-only.
    * @returns The profile id.
    */
   findOrCreateProfile(
@@ -108,11 +116,7 @@ export function createServices(
       await Promise.all([created, active.loadBackgroundFeatures()]);
       return created;
     },
-    findOrCreateProfile: (
-      connectString,
-      access = createPlainTcpAccessSettings(),
-      environment = getDefaultEnvironment(connectString),
-    ) => findOrCreateProfile(profiles, connectString, access, environment),
+    findOrCreateProfile: (...args) => findOrCreateProfile(profiles, ...args),
     getProfileIdByName: async (name) => getProfileByName(await profiles.list(), name).id,
     provideStartupSecrets: (profileId, secrets) => needs.provideStartupSecrets(profileId, secrets),
     setStartupTarget: (target) => void (start = target),
@@ -129,29 +133,21 @@ export function createServices(
   };
 }
 
-/** Treats an unknown ensemble as production, to be safe, unless all of its servers are on this machine. */
-function getDefaultEnvironment(connectString: string): ProfileEnvironment {
-  const parsed = tryParseConnectString(connectString);
-  return parsed.ok && parsed.target.servers.every(({ host }) => isLoopback(host)) ? 'local' : 'production';
-}
-
 async function findOrCreateProfile(
   profiles: ProfilesService,
-  connectString: string,
-  access: AccessSettings,
-  environment: ProfileEnvironment,
+  connect: string,
+  access = createPlainTcpAccessSettings(),
+  environment?: ProfileEnvironment,
 ): Promise<string> {
-  const wanted = normalizeConnectString(connectString);
-  const existing = findProfileByServersAndAccess(await profiles.list(), wanted, access);
-  if (existing !== undefined) return existing.id;
-  const saved = await profiles.save({
-    ...PROFILE_DEFAULTS,
-    auth: [],
-    id: null,
-    name: wanted.slice(0, 200),
-    environment,
-    connectString: wanted,
-    access,
-  });
-  return saved.id;
+  const connectString = normalizeConnectString(connect);
+  const existing = findProfileByServersAndAccess(await profiles.list(), connectString, access);
+  if (existing !== undefined) {
+    if (environment === 'production') await profiles.save({ ...existing, environment, readOnly: true });
+    return existing.id;
+  }
+  const isRemote = isRemoteEnsemble(connectString, usesSshOrKubectlTunnel(access));
+  const defaults = getEnvironmentDefaults(environment ?? (isRemote ? 'production' : 'local'));
+  const name = connectString.slice(0, 200);
+  return (await profiles.save({ ...PROFILE_DEFAULTS, ...defaults, auth: [], id: null, name, connectString, access }))
+    .id;
 }

@@ -1,6 +1,8 @@
 /** Defines the calls for saved connections (profiles) and open connections. */
 
 import * as v from 'valibot';
+import { tryParseConnectString } from '#core/model/connect-string.ts';
+import { isLoopback } from '#core/model/server-address.ts';
 import {
   CONNECTION_PASSWORD_NAMES,
   AccessSettings,
@@ -94,6 +96,18 @@ export const PROFILE_DEFAULTS = {
   auth: [],
   access: createPlainTcpAccessSettings(),
 } as const;
+
+const ENVIRONMENT_COLOURS = { production: 'red', staging: 'yellow', development: 'blue', local: 'grey' } as const;
+
+/** Returns the settings with which a connection in an environment starts, however it is created. */
+export const getEnvironmentDefaults = (environment: ProfileEnvironment) =>
+  ({ environment, colour: ENVIRONMENT_COLOURS[environment], readOnly: environment === 'production' }) as const;
+
+/** Whether a new connection leads to another computer. Such a connection starts as production, to be safe. */
+export function isRemoteEnsemble(connectString: string, usesTunnel: boolean): boolean {
+  const parsed = tryParseConnectString(connectString);
+  return usesTunnel || (parsed.ok && !parsed.target.servers.every(({ host }) => isLoopback(host)));
+}
 
 export const SessionStateSchema = v.picklist([
   'connecting',

@@ -2,7 +2,7 @@
 /** Creates or edits a saved connection, and can test it step by step before it is saved. */
 import { ChevronRight, Plug, Square } from '@lucide/vue';
 import { CollapsibleContent, CollapsibleRoot, CollapsibleTrigger } from 'reka-ui';
-import { computed, nextTick, onMounted, reactive, ref, shallowRef, useTemplateRef, watch } from 'vue';
+import { computed, nextTick, onMounted, reactive, ref, shallowRef, useTemplateRef } from 'vue';
 import type { RequiredSecret, ProfileDraft } from '../contract/connections.ts';
 import type { Failure } from '../../shared/contract/shapes.ts';
 import { validateConnectString } from './connect-string.ts';
@@ -25,10 +25,11 @@ import AccessFields from './AccessFields.vue';
 import AppConfigNote from './AppConfigNote.vue';
 import AuthFields from './AuthFields.vue';
 import ColourPicker from './ColourPicker.vue';
-import { formToProfileDraft, ENVIRONMENT_COLOURS, toProfileForm } from './profile-form.ts';
+import { formToProfileDraft, toProfileForm } from './profile-form.ts';
 import EnvironmentPicker from './EnvironmentPicker.vue';
 import ConnectionTestSteps from './ConnectionTestSteps.vue';
 import { useConnectStringHint } from './use-connect-string-hint.ts';
+import { useEnvironmentDefaults } from './use-environment-defaults.ts';
 import { useProfileFieldValidation } from './use-field-problems.ts';
 import { useConnectionTest } from './use-connection-test.ts';
 import { useAppConfig, useDroppedFile } from './use-app-config.ts';
@@ -57,6 +58,7 @@ const endSession = useEndSession();
 
 const savedSecrets = (draft.id === null ? undefined : profiles.byId(draft.id))?.keptSecrets ?? [];
 const form = reactive(toProfileForm(draft, savedAuth, savedSecrets));
+const isSetByUser = useEnvironmentDefaults(form, draft);
 const initialFormJson = JSON.stringify(form);
 const { problems, touched, attempted, problem: getFieldError } = useProfileFieldValidation(form);
 const advanced = ref<boolean>(atAddresses);
@@ -141,16 +143,6 @@ onMounted(async () => {
   if (draft.id !== null) missingSecrets.value = await secrets.getRequiredSecrets(draft.id).catch(() => []);
 });
 
-/** Whether the user has set the read-only checkbox. If not, the checkbox follows the environment field. */
-const readOnlyWasSet = ref<boolean>(draft.id !== null);
-watch(
-  () => form.environment,
-  (environment, before) => {
-    if (form.colour === ENVIRONMENT_COLOURS[before]) form.colour = ENVIRONMENT_COLOURS[environment];
-    if (!readOnlyWasSet.value) form.readOnly = environment === 'production';
-  },
-);
-
 /** Saves the form on Enter in the servers field. A connect string needs no line breaks. */
 function submit(event: KeyboardEvent): void {
   event.preventDefault();
@@ -212,11 +204,11 @@ function close(): void {
             :problem="getFieldError('name')"
             @focusout="touched.add('name')"
           />
-          <EnvironmentPicker v-model="form.environment" />
+          <EnvironmentPicker v-model="form.environment" @update:model-value="isSetByUser.environment = true" />
         </div>
         <Checkbox
           v-model="form.readOnly"
-          @click="readOnlyWasSet = true"
+          @click="isSetByUser.readOnly = true"
           :label="t('connection.readOnly')"
           :hint="t('connection.readOnlyHint')"
         />

@@ -197,11 +197,3 @@ function validateCredentials(entry: CredentialsForm, problems: Map<string, FormF
     problems.set(toFieldName('secret'), { key: 'connection.problem.secret' });
   }
 }
-
-/** The default colour of a connection in each environment. */
-export const ENVIRONMENT_COLOURS = {
-  production: 'red',
-  staging: 'yellow',
-  development: 'blue',
-  local: 'grey',
-} as const;

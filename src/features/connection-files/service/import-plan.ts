@@ -17,13 +17,18 @@ import {
   type ConnectionImportPreview,
   type ConnectionFileSourceApp,
 } from '../contract.ts';
-import { PROFILE_DEFAULTS, ProfileDraft, type ConnectionProfile } from '#app/connections/contract/connections.ts';
+import {
+  getEnvironmentDefaults,
+  isRemoteEnsemble,
+  PROFILE_DEFAULTS,
+  ProfileDraft,
+  type ConnectionProfile,
+} from '#app/connections/contract/connections.ts';
 import {
   getConnectStringProblemText,
   maskEmbeddedPasswords,
   tryParseConnectString,
 } from '#core/model/connect-string.ts';
-import { isLoopback } from '#core/model/server-address.ts';
 import { decodeValueForTextEditing } from '#core/values/editable-text.ts';
 import type { HomeFolderFiles } from '#app/shared/service/access-ports.ts';
 import { createBadConnectionFileError, describeSettingIssue, type ImportedConnection } from './import-helpers.ts';
@@ -34,12 +39,6 @@ import { readZooInspectorConnections } from './zooinspector.ts';
 import { readZooNavigatorConnections, convertSnapPackageOptionsToEnv } from './zoonavigator.ts';
 
 const MAX_NAME_LENGTH = 200;
-/**
- * The default settings for an imported connection to a remote ensemble. Other tools do not record whether an ensemble
- * is used in production. To be safe, the connection is marked as production and read-only.
- */
-const REMOTE_DEFAULTS = { environment: 'production', colour: 'red', readOnly: true } as const;
-
 /**
  * Determines which connections of a file are new, already saved or unusable. The returned drafts contain the file's
  * passwords.
@@ -166,11 +165,10 @@ function toImportEntry({ name, settings, notes }: ImportedConnection, index: num
   const { access = PROFILE_DEFAULTS.access } = settings;
   if ((access.sasl && access.kerberos) ?? (access.ssh && access.kubernetes))
     return unusable(connectionFileMessages.conflictingSettings());
-  const isLocal = !usesSshOrKubectlTunnel(access) && read.target.servers.every(({ host }) => isLoopback(host));
   const title = (name.trim() === '' ? read.text : name).slice(0, MAX_NAME_LENGTH);
   const parsed = v.safeParse(ProfileDraft, {
     ...PROFILE_DEFAULTS,
-    ...(isLocal ? {} : REMOTE_DEFAULTS),
+    ...(isRemoteEnsemble(read.text, usesSshOrKubectlTunnel(access)) && getEnvironmentDefaults('production')),
     ...settings,
     id: null,
     name: title,

@@ -6,7 +6,7 @@
 import * as v from 'valibot';
 import { connectionFileMessages } from '../core/messages.ts';
 import { createPlainTcpAccessSettings, type AccessSettings } from '#app/connections/contract/access.ts';
-import { ConnectionProfile, PROFILE_DEFAULTS } from '#app/connections/contract/connections.ts';
+import { ConnectionProfile, getEnvironmentDefaults, PROFILE_DEFAULTS } from '#app/connections/contract/connections.ts';
 import type { HomeFolderFiles } from '#app/shared/service/access-ports.ts';
 import {
   createBadConnectionFileError,
@@ -116,7 +116,7 @@ function withSafetySettings(raw: unknown): Record<string, unknown> {
     .trim()
     .toLowerCase()
     .replace(/^pro?d$/, 'production');
-  return { ...(environment === 'production' ? { colour: 'red', readOnly: true } : {}), ...entry, environment };
+  return { ...(environment === 'production' ? getEnvironmentDefaults(environment) : {}), ...entry, environment };
 }
 
 const ACCESS_DEFAULTS = {

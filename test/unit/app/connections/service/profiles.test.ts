@@ -1,4 +1,5 @@
 import { describe, expect, test } from 'vitest';
+import { createPlainTcpAccessSettings } from '#app/connections/contract/access.ts';
 import {
   createServiceHarness,
   createProfileDraft,
@@ -165,24 +166,30 @@ describe('settings', () => {
     });
   });
 
-  test('app.info reports the host and the start profile, and profiles from the command line get an environment', async () => {
+  test('app.info reports the host and the start profile', async () => {
     const h = createServiceHarness();
     expect(await h.call('app.info', {})).toMatchObject({ host: 'web', startProfileId: null });
     const id = await h.services.findOrCreateProfile('zk9:2181/app');
     expect(await h.services.findOrCreateProfile(' zk9:2181/app ')).toBe(id);
-    const getEnvironment = async (
-      ...[connect, environment]: readonly ['zk9:2181/app' | 'localhost,127.0.0.1:2182' | 'zk8', 'staging'?]
-    ) => {
-      const profileId = await h.services.findOrCreateProfile(connect, undefined, environment);
-      return (await h.call('profiles.list', {})).find((profile) => profile.id === profileId)?.environment;
-    };
-    // A remote ensemble without a given environment is treated as production, to be safe.
-    expect([
-      await getEnvironment('zk9:2181/app'),
-      await getEnvironment('localhost,127.0.0.1:2182'),
-      await getEnvironment('zk8', 'staging'),
-    ]).toEqual(['production', 'local', 'staging']);
     h.services.setStartupTarget({ profileId: id, file: null });
     expect((await h.call('app.info', {})).startProfileId).toBe(id);
+  });
+
+  test('a connection from the command line is read-only production if it is remote, tunnelled or declared so', async () => {
+    const h = createServiceHarness();
+    const ssh = { ...createPlainTcpAccessSettings(), ssh: { destination: 'bastion', port: null } };
+    for (const [connect, access, given, environment, readOnly] of [
+      ['zk9:2181/app', undefined, undefined, 'production', true],
+      ['localhost:2183', ssh, undefined, 'production', true],
+      ['localhost:2184', undefined, 'production', 'production', true],
+      ['localhost:2184', undefined, 'local', 'production', true],
+      ['zk8', undefined, 'staging', 'staging', false],
+      ['localhost,127.0.0.1:2182', undefined, undefined, 'local', false],
+      ['localhost,127.0.0.1:2182', undefined, 'production', 'production', true],
+    ] as const) {
+      const id = await h.services.findOrCreateProfile(connect, access, given);
+      const saved = (await h.call('profiles.list', {})).find((profile) => profile.id === id);
+      expect(saved, `${connect} ${given}`).toMatchObject({ environment, readOnly });
+    }
   });
 });
