@@ -82,10 +82,29 @@ export function getClientAddress({ client, secure, hosts }: EnsembleMember, over
 /** Lowercases a host and removes IPv6 brackets. */
 export const normalizeHost = (host: string): string => host.replace(/^\[|\]$/g, '').toLowerCase();
 
-/** Whether two addresses have the same port and the same host, ignoring case. Names are not resolved. */
-export function isSameServer(a: HostPort, b: HostPort): boolean {
-  return a.port === b.port && a.host.toLowerCase() === b.host.toLowerCase();
+/** Returns one key for all spellings of a host. `localhost` stands for 127.0.0.1 and ::1. Names are not resolved. */
+function toHostKey(host: string): string {
+  const name = normalizeHost(host).replace(/\.$/, '');
+  if (name === 'localhost' || matchesIpPattern(name, '::1')) return '127.0.0.1';
+  return parseIpAddress(name)?.join('.') ?? name;
 }
+
+export const isSameHost = (a: string, b: string): boolean => toHostKey(a) === toHostKey(b);
+
+/** A server as an object, or as the text that `formatAddress` returns. */
+type Server = HostPort | string;
+
+export function isSameServer(a: Server, b: Server): boolean {
+  const parse = (server: Server) => (typeof server === 'string' ? parseHostAndPort(server) : server);
+  const [one, other] = [parse(a), parse(b)];
+  return one.port === other.port && isSameHost(one.host, other.host);
+}
+
+export const includesServer = (servers: readonly Server[], server: Server): boolean =>
+  servers.some((each) => isSameServer(each, server));
+
+export const haveCommonServer = (a: readonly Server[], b: readonly Server[]): boolean =>
+  a.some((server) => includesServer(b, server));
 
 /** Whether a host is an IP address, and so needs no DNS lookup. */
 export const isIpAddress = (host: string): boolean => parseIpAddress(host) !== null;

@@ -40,12 +40,6 @@ export interface SubtreeLocation {
   readonly path: string;
 }
 
-/** Whether both connect strings contain the same host and port, and so lead to the same ensemble. */
-export function haveCommonServer(a: SubtreeLocation, b: SubtreeLocation): boolean {
-  const names = new Set(a.client.servers.map(({ host, port }) => `${host}:${port}`));
-  return b.client.servers.some(({ host, port }) => names.has(`${host}:${port}`));
-}
-
 /** Returns the path as the server sees it, including the chroot. */
 export const getPathWithChroot = ({ client, path }: SubtreeLocation): string =>
   path === '/' ? (client.chroot === '' ? '/' : client.chroot) : `${client.chroot}${path}`;

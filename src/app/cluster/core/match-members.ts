@@ -5,6 +5,7 @@ import { networkMessages } from '#core/messages/network.ts';
 import {
   getClientAddress,
   isLoopback,
+  isSameHost,
   isSameServer,
   normalizeHost,
   WILDCARD_HOSTS,
@@ -106,12 +107,9 @@ function findServers<Server extends QueriedServer>(config: string, servers: read
 
 /** Whether the configuration itself says that this address is one particular member's. Any other may be a balancer. */
 export function isConfiguredAddress(config: string, address: HostPort): boolean {
-  const host = normalizeHost(address.host).replace(/^localhost$/, '127.0.0.1');
   const owners = parseMemberList(config).filter(({ hosts, client, secure }) => {
     const clients = [client, secure].filter((each) => each !== null);
-    const isAtHost = [...hosts, ...clients.map((each) => each.host)].some(
-      (each) => each.replace(/^localhost$/, '127.0.0.1') === host,
-    );
+    const isAtHost = [...hosts, ...clients.map((each) => each.host)].some((each) => isSameHost(each, address.host));
     return isAtHost && (clients.length === 0 || clients.some(({ port }) => port === address.port));
   });
   return owners.length === 1;

@@ -1,6 +1,7 @@
 /** Defines where the writes of a connection, a job or an undo record go. */
 
 import * as v from 'valibot';
+import { haveCommonServer } from '#core/model/server-address.ts';
 
 const DecimalSchema = v.pipe(v.string(), v.regex(/^-?\d{1,20}$/));
 
@@ -31,7 +32,7 @@ export const formatTarget = ({ servers, route, chroot }: EnsembleTarget): string
 
 /** Whether two targets have the same route and chroot, and a server in common. Members may have changed. */
 export const isSameTarget = (a: EnsembleTarget, b: EnsembleTarget): boolean =>
-  a.route === b.route && a.chroot === b.chroot && a.servers.some((server) => b.servers.includes(server));
+  a.route === b.route && a.chroot === b.chroot && haveCommonServer(a.servers, b.servers);
 
 /** Whether a record is known to belong to another target than an open connection. */
 export const isOtherTarget = (recorded: EnsembleTarget | undefined, open: EnsembleTarget | undefined): boolean =>

@@ -42,7 +42,7 @@ import type { EnsembleTarget } from '../contract/target.ts';
 import type { OperationOrigin } from '../../history/contract/history.ts';
 import type { SessionSettings } from './session-settings.ts';
 import { TargetBinding } from './target-binding.ts';
-import { isSameServer } from '#core/model/server-address.ts';
+import { haveCommonServer } from '#core/model/server-address.ts';
 
 /** State changes are emitted at most four times per second. */
 const STATE_INTERVAL_MS = 250;
@@ -253,8 +253,7 @@ export class ActiveEnsembleConnection {
   updateServers(connectString: string): void {
     const { servers } = parseConnectString(connectString);
     // The user may have pointed the local ensemble's saved connection at other servers.
-    const isOwnEnsemble = servers.some((server) => this.servers.some((own) => isSameServer(own, server)));
-    if (!this.ended && isOwnEnsemble) this.#ensemble.setServers(servers);
+    if (!this.ended && haveCommonServer(this.servers, servers)) this.#ensemble.setServers(servers);
   }
 
   applyProfileChange(saved: ConnectionProfile): void {

@@ -8,6 +8,7 @@ import { parseConnectString } from '#core/client/connect-string.ts';
 import { contradictsFingerprint, readEnsembleFingerprint } from '#core/client/ensemble-fingerprint.ts';
 import type { ServerAddress } from '#core/client/transport.ts';
 import { ZooError } from '#core/model/errors.ts';
+import { includesServer } from '#core/model/server-address.ts';
 import type { AccessSettings } from '../contract/access.ts';
 import type { ConnectionProfile, ConnectionState } from '../contract/connections.ts';
 import { isSameTarget, type EnsembleFingerprint, type EnsembleTarget } from '../contract/target.ts';
@@ -55,7 +56,7 @@ export class TargetBinding {
   matches({ connectString, access }: ConnectionProfile): boolean {
     const own = this.#createTarget(this.settings.profile.access);
     const other = createTarget(parseConnectString(connectString), access);
-    return isSameTarget(own, other) && other.servers.every((server) => own.servers.includes(server));
+    return isSameTarget(own, other) && other.servers.every((server) => includesServer(own.servers, server));
   }
 
   /**

@@ -2,12 +2,11 @@
 
 import type { Clock } from '#core/base/clock.ts';
 import type { CallOptions, ZooKeeper } from '#core/client/api.ts';
-import { formatServer } from '#core/client/connect-string.ts';
 import { contradictsFingerprint } from '#core/client/ensemble-fingerprint.ts';
 import { jobMessages } from '#core/messages/jobs.ts';
 import type { ParsedConnectString } from '#core/model/connect-string.ts';
 import { UsageError } from '#core/model/errors.ts';
-import { applyAddressOverrides, normalizeHost } from '#core/model/server-address.ts';
+import { applyAddressOverrides, formatAddress } from '#core/model/server-address.ts';
 import { withTimeout } from '#core/tasks/cancel.ts';
 import { getSshHost, type AccessSettings } from '../contract/access.ts';
 import { formatTarget, isSameTarget, type EnsembleTarget } from '../contract/target.ts';
@@ -15,9 +14,7 @@ import { formatTarget, isSameTarget, type EnsembleTarget } from '../contract/tar
 const CHECK_TIMEOUT_MS = 30_000;
 
 export function createTarget({ servers, chroot }: ParsedConnectString, access: AccessSettings): EnsembleTarget {
-  const addresses = servers
-    .map((server) => applyAddressOverrides(server, access.addresses))
-    .map(({ host, port }) => formatServer({ host: normalizeHost(host).replace(/^localhost$/, '127.0.0.1'), port }));
+  const addresses = servers.map((server) => formatAddress(applyAddressOverrides(server, access.addresses)));
   return { servers: [...new Set(addresses)].sort(), route: formatRoute(access), chroot };
 }
 

@@ -1,20 +1,13 @@
 /** Binds a change archive to the ensemble and the path at which its job wrote. */
 
-import type { ZooKeeper } from '../../client/api.ts';
-import { formatServer } from '../../client/connect-string.ts';
 import { contradictsFingerprint, readEnsembleFingerprint } from '../../client/ensemble-fingerprint.ts';
 import { jobMessages } from '../../messages/jobs.ts';
 import { UsageError } from '../../model/errors.ts';
-import { normalizeHost } from '../../model/server-address.ts';
+import { formatAddress, haveCommonServer } from '../../model/server-address.ts';
 import type { LiveSubtreeRef } from '../api.ts';
 import { MOVE_ARCHIVE_SUBTREES, type ArchiveTarget } from '../format/layout.ts';
 import { isInRelativeSubtree, splitRelativePath, toAbsolutePath } from '../../model/relative-path.ts';
 import type { TransferJobRun } from '../run.ts';
-
-const listServers = ({ servers }: ZooKeeper): string[] =>
-  servers.map(({ host, port }) =>
-    formatServer({ host: normalizeHost(host).replace(/^localhost$/, '127.0.0.1'), port }),
-  );
 
 export async function readArchiveTarget(
   run: TransferJobRun,
@@ -23,7 +16,7 @@ export async function readArchiveTarget(
 ): Promise<ArchiveTarget> {
   const client = await run.prepare(at);
   const fingerprint = await run.endpoint(at).read('read', readEnsembleFingerprint);
-  return { subtree, servers: listServers(client), chroot: client.chroot, path: at.path, fingerprint };
+  return { subtree, servers: client.servers.map(formatAddress), chroot: client.chroot, path: at.path, fingerprint };
 }
 
 /**
@@ -44,7 +37,7 @@ export async function assertArchiveTarget(
   const path = toAbsolutePath(target.path, splitRelativePath(below).slice(splitRelativePath(subtree).length).join('/'));
   const client = await run.prepare(to);
   const hosts = `${servers.join(',')}${chroot}`;
-  if (path !== to.path || chroot !== client.chroot || !listServers(client).some((each) => servers.includes(each)))
+  if (path !== to.path || chroot !== client.chroot || !haveCommonServer(client.servers, servers))
     throw new UsageError('BadOptions', jobMessages.archiveElsewhere({ path, hosts }));
   if (await run.endpoint(to).read('read', (session) => contradictsFingerprint(session, fingerprint)))
     throw new UsageError('BadOptions', jobMessages.archiveEnsembleReplaced({ hosts }));

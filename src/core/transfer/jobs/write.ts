@@ -7,6 +7,7 @@ import { znodeExists } from '../../client/znode-existence.ts';
 import { jobMessages } from '../../messages/jobs.ts';
 import { hasMaskedDigest } from '../../model/acl.ts';
 import { UsageError } from '../../model/errors.ts';
+import { haveCommonServer } from '../../model/server-address.ts';
 import { getParentPath } from '../../model/znode-path.ts';
 import type {
   ReviewSelection,
@@ -28,7 +29,7 @@ import {
   openSubtreeForReading,
   type OpenedSubtree,
 } from '../read-subtree.ts';
-import { describeSubtreeOverlap, isSystemPath, throwIfSystemPath, haveCommonServer } from '../path-guards.ts';
+import { describeSubtreeOverlap, isSystemPath, throwIfSystemPath } from '../path-guards.ts';
 import type { TransferJobRun } from '../run.ts';
 import { mayBeSameEnsemble } from '../same-ensemble.ts';
 import { isSkippedEntry, replaceNullData, type ZnodeRecordOrSkippedEntry } from '../source.ts';
@@ -89,7 +90,8 @@ async function assertNoOverlap(
   const target = { endpoint: run.endpoint(to), client: await run.prepare(to), path: to.path };
   const source = { endpoint: run.endpoint(from), client: await run.prepare(from), path: from.path };
   const isSame =
-    from.source === to.source || (from.source.network === to.source.network && haveCommonServer(source, target));
+    from.source === to.source ||
+    (from.source.network === to.source.network && haveCommonServer(source.client.servers, target.client.servers));
   for (const relative of listSelectedRoots(only)) {
     const overlap = describeSubtreeOverlap(
       { ...source, path: toAbsolutePath(source.path, relative) },

@@ -3,7 +3,7 @@
 import { countDeletedChildren, isSameZnode } from '../../client/ensemble-fingerprint.ts';
 import { getStatIfReadable } from '../../client/znode-existence.ts';
 import { getRelativeParent, splitRelativePath, toAbsolutePath } from '../../model/relative-path.ts';
-import { formatAddress } from '../../model/server-address.ts';
+import { includesServer } from '../../model/server-address.ts';
 import { getParentPath } from '../../model/znode-path.ts';
 import type { LiveSubtreeRef } from '../api.ts';
 import type { OpenedSubtree } from '../read-subtree.ts';
@@ -43,7 +43,7 @@ export async function findOwnExportZxid(
     if (batch.length > 0) break;
   }
   // The whole subtree may have been deleted. Its parent has then changed since the export, unlike on a rebuilt ensemble.
-  if (!isSamePath || !servers.some((each) => formatAddress(each) === server)) return null;
+  if (!isSamePath || !includesServer(servers, server ?? '')) return null;
   return ((await readStat(getParentPath(to.path) ?? '/'))?.pzxid ?? 0n) > zxid ? zxid : null;
 }
 
@@ -67,9 +67,7 @@ export function keepLaterChanges(strategy: NodeWriteStrategy, zxid: bigint): Nod
       if (action === 'create' && before !== null && intactParents[depth - 1] !== getRelativeParent(path))
         return skip('deleted', true);
       const isIntact =
-        before !== null &&
-        now?.czxid === before.czxid &&
-        countDeletedChildren(now) === countDeletedChildren(before);
+        before !== null && now?.czxid === before.czxid && countDeletedChildren(now) === countDeletedChildren(before);
       if (action === 'create' || isIntact) intactParents[depth] = path;
       return choice;
     },

@@ -22,7 +22,7 @@ import { createTarget } from '#app/connections/service/target.ts';
 import { createPlainTcpAccessSettings } from '#app/connections/contract/access.ts';
 import { readEnsembleFingerprint } from '#core/client/ensemble-fingerprint.ts';
 
-/** Returns an id for the ensemble and chroot that does not depend on the order of the servers. */
+/** Returns an ID for the ensemble and chroot. Undo records store it, so the hashed text must never change. */
 function computeEnsembleId({ serverQueries, client }: CliEnsembleConnection): string {
   const servers = serverQueries.servers
     .map(({ host, port }) => `${isLoopback(host) ? 'localhost' : host.toLowerCase()}:${port}`)

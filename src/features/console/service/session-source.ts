@@ -7,7 +7,7 @@ import type { ZooKeeper } from '#core/client/api.ts';
 import { parseConnectString } from '#core/client/connect-string.ts';
 import type { ServerAddress } from '#core/client/transport.ts';
 import { UsageError } from '#core/model/errors.ts';
-import { isLoopback, isSameServer } from '#core/model/server-address.ts';
+import { includesServer } from '#core/model/server-address.ts';
 import type { JobSessionProvider } from '#core/transfer/endpoint.ts';
 import { consoleErrorMessages } from '../core/messages.ts';
 
@@ -30,8 +30,4 @@ export const createProviderForExistingSession = (
  * @throws UsageError (BadConnectString) if `hosts` is invalid.
  */
 export const areHostsInEnsemble = (hosts: string, servers: readonly ServerAddress[]): boolean =>
-  parseConnectString(hosts).servers.every((typed) =>
-    servers.some(
-      (own) => isSameServer(typed, own) || (typed.port === own.port && isLoopback(typed.host) && isLoopback(own.host)),
-    ),
-  );
+  parseConnectString(hosts).servers.every((typed) => includesServer(servers, typed));

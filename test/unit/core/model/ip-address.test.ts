@@ -2,7 +2,7 @@ import { BlockList } from 'node:net';
 import { expect, test } from 'vitest';
 import { createSeededRandom, randomIntBelow } from '#core/base/random.ts';
 import { matchesIpPattern, parseIpAddress } from '#core/model/ip-address.ts';
-import { isLoopback, isLoopbackEndpoint } from '#core/model/server-address.ts';
+import { isLoopback, isLoopbackEndpoint, isSameServer } from '#core/model/server-address.ts';
 import { ipAuthProvider } from '#server/processors/auth/ip-provider.ts';
 
 test.each(['localhost', 'LocalHost', '127.0.0.1', '127.255.0.9', '::1', '0:0:0:0:0:0:0:1', '0::0001', '::1%lo'])(
@@ -55,4 +55,15 @@ test.each([
       list.check(address, family),
     );
   }
+});
+
+test.each([
+  ['localhost:2181', '127.0.0.1:2181', true],
+  ['LOCALHOST.:2181', '[0:0:0:0:0:0:0:1]:2181', true],
+  ['[fe80::1]:2181', '[FE80:0:0:0:0:0:0:1]:2181', true],
+  ['zk1.example.com.:2181', 'ZK1.example.com:2181', true],
+  ['localhost:2181', '127.0.0.2:2181', false],
+  ['localhost:2181', 'localhost:2182', false],
+])('%s and %s are the same server: %s', (a, b, expected) => {
+  expect(isSameServer(a, b)).toBe(expected);
 });

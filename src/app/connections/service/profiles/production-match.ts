@@ -6,8 +6,7 @@
 import { getSshHost, usesSshOrKubectlTunnel, type AccessSettings } from '../../contract/access.ts';
 import type { ConnectionProfile } from '../../contract/connections.ts';
 import { tryParseConnectString } from '#core/model/connect-string.ts';
-import { parseIpAddress } from '#core/model/ip-address.ts';
-import { isLoopback, applyAddressOverrides, type HostPort } from '#core/model/server-address.ts';
+import { includesServer, isLoopback, applyAddressOverrides, type HostPort } from '#core/model/server-address.ts';
 
 export interface ConnectionToMatchWithProduction {
   readonly connectString: string;
@@ -36,8 +35,8 @@ export function findMatchingProductionProfile(
 }
 
 function sharesServer(a: ConnectionToMatchWithProduction, b: ConnectionToMatchWithProduction): boolean {
-  const keys = new Set(listServers(a).map(serverKey));
-  return listServers(b).some((server) => keys.has(serverKey(server)) && isSameNetwork(a.access, b.access, server));
+  const own = listServers(a);
+  return listServers(b).some((server) => includesServer(own, server) && isSameNetwork(a.access, b.access, server));
 }
 
 /**
@@ -49,13 +48,6 @@ function listServers({ connectString, access }: ConnectionToMatchWithProduction)
   return parsed.ok
     ? parsed.target.servers.flatMap((server) => [server, applyAddressOverrides(server, access.addresses)])
     : [];
-}
-
-function serverKey({ host, port }: HostPort): string {
-  const name = host.toLowerCase().replace(/\.$/, '');
-  if (name === 'localhost') return `loopback:${port}`;
-  const address = parseIpAddress(name)?.join('.') ?? name;
-  return address === '127.0.0.1' || address === `${'0.'.repeat(15)}1` ? `loopback:${port}` : `${address}:${port}`;
 }
 
 /**

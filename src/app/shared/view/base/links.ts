@@ -1,6 +1,6 @@
 /** Formats and parses the two kinds of link to a tab: the fragment of the browser's URL, and `zk://` links. */
 
-import { formatAddress } from '#core/model/server-address.ts';
+import { formatAddress, haveCommonServer } from '#core/model/server-address.ts';
 import { tryParseConnectString } from '#core/model/connect-string.ts';
 import { decodeUrlEncodedName, describeInvalidPath, isInSubtree } from '#core/model/znode-path.ts';
 import { maskSecretsInText } from '#core/values/secrets.ts';
@@ -95,10 +95,7 @@ export function resolveZkLink(link: ZkLink, connectString: string): string | nul
   const linked = tryParseConnectString(link.connectString);
   const own = tryParseConnectString(connectString);
   if (!linked.ok || !own.ok || link.tab === null) return null;
-  const sharesServer = linked.target.servers.some(({ host, port }) =>
-    own.target.servers.some((server) => server.port === port && server.host.toLowerCase() === host.toLowerCase()),
-  );
-  if (!sharesServer) return null;
+  if (!haveCommonServer(linked.target.servers, own.target.servers)) return null;
   if (isNonZnodeTabPath(link.tab)) return linked.target.chroot === own.target.chroot ? link.tab : null;
   const absolute = linked.target.chroot + (link.tab === '/' ? '' : link.tab) || '/';
   return isInSubtree(absolute, own.target.chroot || '/') ? absolute.slice(own.target.chroot.length) || '/' : null;

@@ -4,7 +4,7 @@
  */
 
 import type { KeyedMessage } from '#core/base/keyed-message.ts';
-import { WILDCARD_HOSTS, formatAddress } from '#core/model/server-address.ts';
+import { WILDCARD_HOSTS, formatAddress, includesServer } from '#core/model/server-address.ts';
 import type { MemberChange } from '../../contract/members.ts';
 import {
   findMember,
@@ -15,7 +15,6 @@ import {
   listVoterIds,
   parseMemberLine,
   sortById,
-  toCanonicalHost,
   type ConfiguredMember,
   type MemberConfiguration,
 } from './configuration.ts';
@@ -107,9 +106,7 @@ function findAddressConflict({ members }: MemberConfiguration, joiner: Configure
     ...clientAddresses,
   ];
   for (const member of members) {
-    const shared = listAddresses(member).find(({ host, port }) =>
-      listAddresses(joiner).some((own) => own.port === port && toCanonicalHost(own.host) === toCanonicalHost(host)),
-    );
+    const shared = listAddresses(member).find((address) => includesServer(listAddresses(joiner), address));
     if (shared !== undefined)
       return memberMessages.addressInUse({ id: String(member.id), address: formatAddress(shared) });
   }

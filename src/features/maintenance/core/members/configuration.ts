@@ -1,10 +1,9 @@
 /** Parses, formats and compares the membership lines of a ZooKeeper configuration: servers, groups and weights. */
 
-import { parseIpAddress } from '#core/model/ip-address.ts';
 import {
   WILDCARD_HOSTS,
   formatAddress,
-  normalizeHost,
+  isSameHost,
   parseMemberConfigLine,
   type HostPort,
 } from '#core/model/server-address.ts';
@@ -118,9 +117,6 @@ export function formatMemberConfiguration(configuration: MemberConfiguration): s
   ].join('\n');
 }
 
-/** Returns a form of a host that does not depend on its spelling. Java prints an IPv6 address in full. */
-export const toCanonicalHost = (host: string): string => parseIpAddress(host)?.join('.') ?? normalizeHost(host);
-
 /** Whether two members have the same peer addresses. A server may list its own host as a wildcard, which matches any. */
 export const hasSamePeerAddresses = (a: ConfiguredMember, b: ConfiguredMember): boolean =>
   a.peerAddresses.length === b.peerAddresses.length &&
@@ -129,9 +125,7 @@ export const hasSamePeerAddresses = (a: ConfiguredMember, b: ConfiguredMember): 
       (other) =>
         one.quorumPort === other.quorumPort &&
         one.electionPort === other.electionPort &&
-        (toCanonicalHost(one.host) === toCanonicalHost(other.host) ||
-          WILDCARD_HOSTS.has(one.host) ||
-          WILDCARD_HOSTS.has(other.host)),
+        (isSameHost(one.host, other.host) || WILDCARD_HOSTS.has(one.host) || WILDCARD_HOSTS.has(other.host)),
     ),
   );
 
