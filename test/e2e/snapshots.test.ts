@@ -6,7 +6,10 @@ import { gunzipSync } from 'node:zlib';
 import type { Page } from 'playwright-core';
 import { expect, test } from 'vitest';
 import { PROFILE_DEFAULTS } from '../../src/app/connections/contract/connections.ts';
+import { startApacheStandalone } from '../support/apache.ts';
 import { startFaultProxy } from '../support/fault-proxy.ts';
+import { startKazoo } from '../support/kazoo.ts';
+import { startForward } from '../support/port-forward.ts';
 import { describeWithPrerequisites } from '../support/requirements.ts';
 import { findAxeViolations } from './support/accessibility.ts';
 import { getDifferenceRow, getJobTab, getReview, toggleReviewRow } from './support/activity.ts';
@@ -139,6 +142,43 @@ describeWithPrerequisites(['chromium', 'java', 'zookeeper', 'kazoo'], 'subtree s
     await runAction(page, 'routes', 'Delete…');
     await page.getByRole('button', { name: 'Delete snapshot' }).click();
     await firstReview.waitFor({ state: 'detached' });
+  });
+
+  test('a port forward to a younger /app ends the write period, and its old snapshot needs a confirmation', async () => {
+    await using younger = await startApacheStandalone({ config: { forceSync: 'no' } });
+    await using observer = await startKazoo(younger.connectString);
+    await create({ '/forwarded/app/flag': 'development' });
+    const zxid = await suite.other.run("result = zk.set('/', b'').mzxid");
+    const script =
+      "while zk.set('/', b'').mzxid <= args + 100: pass\nzk.create('/forwarded/app/flag', b'production', makepath=True)";
+    await observer.run(script, Number(zxid));
+    const forward = await startForward(suite.server);
+    const { page, app } = await suite.open(`${forward.connectString}/forwarded`, { readOnly: true });
+    const api = await app.api();
+    const { connectionId } = (await api.call('connections.list', {}))[0]!;
+    const allowWrites = () => api.call('connections.allowWrites', { connectionId, allowed: true });
+    await navigateToNode(page, '/app');
+    await page.getByRole('button', { name: 'Snapshot', exact: true }).click();
+    await nameNewSnapshot(page, 'Development');
+    await allowWrites();
+
+    forward.switchTo(younger);
+    await page.getByRole('alert').filter({ hasText: 'Writes are blocked' }).getByRole('button').first().click();
+    await page.getByText('Writes are blocked').waitFor({ state: 'detached' });
+    expect(await api.call('connections.list', {})).toMatchObject([{ readOnly: true }]);
+    await allowWrites();
+    await openBackups(page);
+    await getSnapshotRow(page, 'Development').getByRole('button', { name: 'Restore…' }).click();
+    const review = getReview(page);
+    await review.getByText('It could not be confirmed that this snapshot').waitFor();
+    const restore = review.getByRole('button', { name: 'Restore 1 znode' });
+    expect(await restore.isDisabled()).toBe(true);
+    await captureScreenshotVariants(app, page, 'snapshots-unconfirmed');
+    await review.getByRole('checkbox', { name: 'Restore it here anyway' }).click();
+    await restore.click();
+    await retryUntilPasses(async () =>
+      expect((await observer.get('/forwarded/app/flag')).data.toString()).toBe('development'),
+    );
   });
 
   test('Backups lists all snapshots, History only those of its chroot, and each action works', async () => {

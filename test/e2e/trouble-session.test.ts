@@ -100,7 +100,7 @@ describeWithPrerequisites(['chromium', 'java', 'zookeeper', 'kazoo'], 'network f
     await navigateToNode(page, '/forwarded');
     await waitForEditorText(page, '/forwarded', 'first');
     forward.switchTo(second);
-    const banner = page.getByRole('alert').filter({ hasText: 'This address leads to other data' });
+    const banner = page.getByRole('alert').filter({ hasText: 'This address may lead to another ensemble' });
     await banner.waitFor();
     await captureScreenshotVariants(app, page, 'trouble-replaced');
     const api = await app.api();
@@ -117,7 +117,7 @@ describeWithPrerequisites(['chromium', 'java', 'zookeeper', 'kazoo'], 'network f
       });
     const allowWrites = () => api.call('connections.allowWrites', { connectionId, allowed: true });
     await allowWrites();
-    await expect(create()).rejects.toThrow('leads to other data');
+    await expect(create()).rejects.toThrow('lead to other data');
     await banner.getByRole('button', { name: 'Reopen' }).click();
     await banner.waitFor({ state: 'detached' });
     await waitUntilConnected(page);

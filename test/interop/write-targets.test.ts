@@ -158,6 +158,29 @@ t.commit()`;
     expect(await count()).toEqual([0, CHILDREN]);
   });
 
+  test('commands warn and continue if their address leads to a younger chroot, which proves nothing', async () => {
+    const script = `
+while zk.set('/', b'').mzxid <= args[1]: pass
+for i in range(args[0]): zk.create('/young/app/n%d' % i, makepath=True)
+result = zk.exists('/young/app').pzxid + 100`;
+    const zxid = await observers[1]!.run(script, [40, 0]);
+    await observers[0]!.run(script, [40, Number(zxid)]);
+    const forward = await startForward(development);
+    const hosts = `${forward.connectString}/young`;
+    const options = { home: createTemporaryDirectory('zooscope-targets-') };
+    onTestFinished(() => removeTemporaryDirectory(options.home));
+    const command = ['delete', hosts, '/app', '-r', '-y'];
+    const sh = (text: string) => runCliCommand(options, 'sh', hosts, '-c', text);
+    await sh('create /one 1; delete /one');
+    const id = /\b[0-9a-f]{8}\b/.exec((await sh('undo --list')).out)?.[0];
+    expect(await runCliAndKillAfterZnodeCount(3, options, ...command, '--rate', '5')).toBe(true);
+    forward.switchTo(production);
+    const warned = { code: 0, err: expect.stringMatching(/warning: cannot confirm that .* is still the same/i) };
+    expect(await sh(`undo ${id}`)).toMatchObject(warned);
+    expect(await runCliCommand(options, ...command, '--resume')).toMatchObject(warned);
+    expect(await observers[0]!.run("result = zk.get_children('/young')")).toEqual(['one']);
+  });
+
   test('a paused job does not resume after the write period has ended', async () => {
     const { app, ref, startDelete, waitForJob, count } = await setUp({ readOnly: true });
     await app.call('connections.allowWrites', { ...ref(), allowed: true });

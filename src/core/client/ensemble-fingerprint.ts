@@ -1,11 +1,12 @@
 /**
  * Detects that an address leads to another ensemble than before, as a reused port forward does. ZooKeeper has no
  * ensemble ID, so the creation zxids and times of a few long-lived znodes stand in for one. An ensemble that was
- * restored from another's data files has the same znodes, so a match alone never proves that two ensembles are one.
+ * restored from another's data files has the same znodes, so callers compare the addresses too.
  */
 
 import { KeeperError } from '../model/errors.ts';
 import type { Stat } from '../model/stat.ts';
+import { listPathsFromRoot } from '../model/znode-path.ts';
 import type { CallOptions, ZooKeeper } from './api.ts';
 import { getStatIfReadable } from './znode-existence.ts';
 
@@ -14,7 +15,13 @@ export interface EnsembleFingerprint {
   pzxid: string;
   deletions: number;
   znodes: { path: string; czxid: string; ctime: string }[];
+  /** Znodes at any depth, if `znodes` is empty. Their absence proves nothing, because the root does not reflect it. */
+  nested?: EnsembleFingerprint['znodes'] | undefined;
+  serverRun?: string | undefined;
 }
+
+/** With `plausible`, there is nothing to compare. With `doubtful`, all recorded top-level znodes are gone. */
+export type EnsembleMatch = 'same' | 'plausible' | 'doubtful' | 'other';
 
 const MAX_SAMPLED_ZNODES = 4;
 /** A wider root is not listed, because the reply could be large. */
@@ -35,52 +42,85 @@ function ignoreServerError(error: unknown): undefined {
 }
 
 /**
- * Reads the fingerprint of a session's ensemble. Returns undefined if the root is missing or unreadable.
- *
- * @throws ZooError if a request fails.
+ * Identifies one run of one server. A session ID begins with the server's ID and the millisecond at which it began to
+ * serve (SessionTrackerImpl.initializeNextSessionId). ClickHouse Keeper only counts sessions.
  */
-export async function readEnsembleFingerprint(client: ZooKeeper): Promise<EnsembleFingerprint | undefined> {
-  const root = await getStatIfReadable(client, '/');
-  if (!root) return undefined;
-  const isListed = client.chroot === '' && root.numChildren <= MAX_LISTED_CHILDREN;
-  const listing = isListed ? await client.getChildren('/').catch(ignoreServerError) : undefined;
-  const paths = (listing?.children ?? [])
-    .filter((name) => name !== 'zookeeper')
-    .slice(0, MAX_SAMPLED_ZNODES)
-    .map((name) => `/${name}`);
-  const stats = [root, ...(await Promise.all(paths.map((path) => getStatIfReadable(client, path))))];
-  const znodes = ['/', ...paths].flatMap((path, index) => {
-    const stat = stats[index];
-    // The znodes that a server starts with are identical on every ensemble.
-    return !stat || stat.czxid === 0n ? [] : { path, czxid: String(stat.czxid), ctime: String(stat.ctime) };
-  });
-  return { pzxid: String(root.pzxid), deletions: countDeletedChildren(root), znodes };
+const getServerRun = ({ sessionId }: ZooKeeper): string | undefined =>
+  sessionId >> 16n === 0n ? undefined : String(sessionId >> 16n);
+
+export const listFingerprintZnodes = (fingerprint: EnsembleFingerprint | undefined) => [
+  ...(fingerprint?.znodes ?? []),
+  ...(fingerprint?.nested ?? []),
+];
+
+const toRecordedZnode = (path: string, stat: Stat | null | undefined): EnsembleFingerprint['znodes'] =>
+  !stat || stat.czxid === 0n ? [] : [{ path, czxid: String(stat.czxid), ctime: String(stat.ctime) }];
+
+async function sampleZnodes(client: ZooKeeper, paths: readonly string[]): Promise<EnsembleFingerprint['znodes']> {
+  const read = async (path: string) => toRecordedZnode(path, await getStatIfReadable(client, path));
+  return (await Promise.all(paths.slice(0, MAX_SAMPLED_ZNODES).map(read))).flat();
 }
 
 /**
- * Returns true if no sequence of writes leads from the fingerprint to what the session sees now. The session is then on
- * another ensemble, or on one whose data was replaced.
+ * Reads the fingerprint of a session's ensemble.
+ *
+ * @param usedPath A path whose znodes are recorded if no top-level znode is readable.
+ * @param known This session's previous fingerprint, which saves requests while the root has the same children.
+ * @throws ZooError if a request fails.
+ */
+export async function readEnsembleFingerprint(
+  client: ZooKeeper,
+  usedPath = '/',
+  known?: EnsembleFingerprint,
+): Promise<EnsembleFingerprint> {
+  const root = await getStatIfReadable(client, '/');
+  // The values for a missing or unreadable root contradict no ensemble.
+  const pzxid = String(root?.pzxid ?? 0n);
+  const deletions = root ? countDeletedChildren(root) : Number.MIN_SAFE_INTEGER;
+  let znodes = known?.pzxid === pzxid ? known.znodes : undefined;
+  if (znodes === undefined) {
+    const isListed = root && client.chroot === '' && root.numChildren <= MAX_LISTED_CHILDREN;
+    const listing = isListed ? await client.getChildren('/').catch(ignoreServerError) : undefined;
+    const paths = (listing?.children ?? []).filter((name) => name !== 'zookeeper').map((name) => `/${name}`);
+    znodes = [...toRecordedZnode('/', root), ...(await sampleZnodes(client, paths))];
+  }
+  const nested = znodes.length > 0 ? [] : await sampleZnodes(client, listPathsFromRoot(usedPath).slice(1));
+  return { pzxid, deletions, znodes, ...(nested.length > 0 && { nested }), serverRun: getServerRun(client) };
+}
+
+/**
+ * Compares a fingerprint with what a session sees now. `same` needs evidence: a recorded znode, or the same run of a
+ * server. `other` means that no sequence of writes leads from the fingerprint to here.
  *
  * @throws ZooError if a request fails.
  */
-export async function contradictsFingerprint(
+export async function compareWithFingerprint(
   client: ZooKeeper,
   fingerprint: EnsembleFingerprint | undefined,
   options?: CallOptions,
-): Promise<boolean> {
-  if (fingerprint === undefined) return false;
-  const check = async (): Promise<boolean> => {
+): Promise<EnsembleMatch> {
+  if (fingerprint === undefined) return 'plausible';
+  const { znodes, serverRun } = fingerprint;
+  const recorded = listFingerprintZnodes(fingerprint);
+  const compare = async (): Promise<EnsembleMatch> => {
     // The root is read last, so that it reflects each deletion that the other reads saw.
-    const paths = [...fingerprint.znodes.map(({ path }) => path), '/'];
+    const paths = [...recorded.map(({ path }) => path), '/'];
     const stats = await Promise.all(paths.map((path) => getStatIfReadable(client, path, options)));
-    const root = stats.pop();
-    return isContradiction(fingerprint, root, stats);
+    const creations = recorded.map(({ czxid, ctime }) => ({ czxid: BigInt(czxid), ctime: BigInt(ctime) }));
+    if (creations.some((creation, at) => isSameZnode(creation, stats[at]))) return 'same';
+    if (isContradiction(fingerprint, stats.at(-1), stats.slice(0, znodes.length))) return 'other';
+    if (serverRun !== undefined && serverRun === getServerRun(client)) return 'same';
+    return znodes.length > 0 ? 'doubtful' : 'plausible';
   };
-  if (!(await check())) return false;
+  const match = await compare();
+  if (match === 'same' || (match === 'plausible' && recorded.length === 0)) return match;
   // The server may only lag behind the one that supplied the fingerprint.
   await client.sync('/', options).catch(ignoreServerError);
-  return check();
+  return compare();
 }
+
+export const contradictsFingerprint = async (...args: Parameters<typeof compareWithFingerprint>): Promise<boolean> =>
+  (await compareWithFingerprint(...args)) === 'other';
 
 type ReadStat = Stat | null | undefined;
 
@@ -90,7 +130,7 @@ function isContradiction(
   stats: ReadStat[],
 ): boolean {
   const pairs = znodes.map(({ czxid, ctime }, at) => ({ czxid: BigInt(czxid), ctime: BigInt(ctime), now: stats[at] }));
-  if (!root || pairs.some(({ czxid, ctime, now }) => now?.czxid === czxid && now.ctime === ctime)) return false;
+  if (!root) return false;
   // If this is the same ensemble, each readable znode of the fingerprint was deleted, and perhaps created again later.
   if (root.pzxid < BigInt(pzxid)) return true;
   if (pairs.some(({ ctime, now }) => now && (now.czxid < BigInt(pzxid) || now.ctime < ctime))) return true;

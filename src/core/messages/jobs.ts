@@ -76,8 +76,11 @@ export const jobMessages = defineMessages('job', {
   otherTarget:
     'this operation ran on {before}, but the connection now leads to other data at {now}. Change the connection back and reconnect',
   targetReplaced: '{now} now leads to another ensemble, or its data was replaced. Check your port forwards and DNS',
+  targetUnproven:
+    'cannot confirm that {now} is still the same ensemble, because none of the recorded znodes was found. Check your port forwards and DNS',
+  sessionUnchecked: 'the new session of {name} has not yet been checked against the previous one. Try again',
   connectionReplaced:
-    'the address of {name} now leads to other data. Check your port forwards and DNS, and reopen the connection',
+    'the address of {name} may now lead to other data. Check your port forwards and DNS, and reopen the connection',
   corruptHistory: 'the undo record of this change is corrupt',
   notUndoable: 'cannot back up {path} for undo, because the znode is not readable',
   summary: '{kind}: {n} {n|znode|znodes}, {requests} {requests|request|requests}, {state}',

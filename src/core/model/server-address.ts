@@ -96,7 +96,8 @@ type Server = HostPort | string;
 
 export function isSameServer(a: Server, b: Server): boolean {
   const parse = (server: Server) => (typeof server === 'string' ? parseHostAndPort(server) : server);
-  const [one, other] = [parse(a), parse(b)];
+  const one = parse(a);
+  const other = parse(b);
   return one.port === other.port && isSameHost(one.host, other.host);
 }
 

@@ -34,8 +34,10 @@ export interface JobSessionProvider {
   readonly network?: string | undefined;
   /** Returns a session, which may still be connecting. It is called again after the previous session has expired. */
   open(): Promise<ZooKeeper>;
-  /** Checks a new session before the job uses it. @throws UsageError OtherEnsemble if it has reached another ensemble. */
+  /** Checks a new session before the job uses it. @throws UsageError OtherEnsemble or TargetUnconfirmed. */
   verify?(client: ZooKeeper): Promise<void>;
+  /** Reports a doubt about the ensemble to a script, which cannot be asked. */
+  warn?(text: MessageText): void;
   /** Closes a session that `open` returned. It does nothing if the session is shared with other code. */
   close(client: ZooKeeper): Promise<void>;
   /** How long to wait for the first session, if that should be shorter than the wait after a lost connection. */
@@ -257,7 +259,8 @@ export class TransferEnsembleConnection {
         } catch (error) {
           if (error instanceof CancelledError && this.signal.aborted) throw error;
           if (error instanceof AuthFailedError || this.#client?.state === 'authFailed') throw error;
-          if (!(error instanceof ZooError) || ['OtherEnsemble', 'FileFailed'].includes(error.code)) throw error;
+          if (!(error instanceof ZooError) || ['OtherEnsemble', 'TargetUnconfirmed', 'FileFailed'].includes(error.code))
+            throw error;
           // If the session provider refused to open a session, throw its error. If an existing session has ended, wait
           // and then open a new one.
           if (error.kind === 'usage' && this.#client === null) throw error;

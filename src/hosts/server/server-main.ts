@@ -9,6 +9,7 @@
 import { dirname, isAbsolute, resolve } from 'node:path';
 import { crc32 } from 'node:zlib';
 import { setNativeCrc32 } from '../../core/base/checksum.ts';
+import { createDeferred } from '../../core/base/deferred.ts';
 import type { Logger } from '../../core/base/logger.ts';
 import { getErrorMessage } from '../../core/base/error-info.ts';
 import { escapeControlCharacters, toSingleLine } from '../../core/model/display-escape.ts';
@@ -135,19 +136,6 @@ async function runServer(
     audit?.close();
     await directories.release();
   }
-}
-
-interface Deferred<T> {
-  readonly promise: Promise<T>;
-  readonly settle: (value: T) => void;
-}
-
-function createDeferred<T>(): Deferred<T> {
-  let settle: (value: T) => void = () => undefined;
-  const promise = new Promise<T>((resolvePromise) => {
-    settle = resolvePromise;
-  });
-  return { promise, settle };
 }
 
 /**

@@ -28,11 +28,13 @@ import type { ConnectionAccessSecrets, PlatformAdapters } from '../../shared/ser
 import { normalizeConnectString } from '#core/model/connect-string.ts';
 import { getProfileByName, findProfileByServersAndAccess } from '../../connections/service/profiles/find-profile.ts';
 import type { ProfilesService } from '../../connections/service/profiles/profiles-service.ts';
+import type { TargetBinding } from '../../connections/service/target-binding.ts';
 import { createServiceGraph } from './service-graph.ts';
 
 /** The connection's setting that is checked before a call from the UI is allowed to write. */
 export interface ConnectionWritePolicy {
   readonly readOnly: boolean;
+  readonly binding?: Pick<TargetBinding, 'waitForCheck'>;
 }
 
 export interface AppServices {

@@ -4,6 +4,7 @@ import * as v from 'valibot';
 import { haveCommonServer } from '#core/model/server-address.ts';
 
 const DecimalSchema = v.pipe(v.string(), v.regex(/^-?\d{1,20}$/));
+const ZnodesSchema = v.array(v.object({ path: v.string(), czxid: DecimalSchema, ctime: DecimalSchema }));
 
 /** Some stats by which an ensemble can be told from another one at the same address. */
 export const EnsembleFingerprint = v.object({
@@ -12,7 +13,9 @@ export const EnsembleFingerprint = v.object({
   /** How many children of the root have ever been deleted. */
   deletions: v.number(),
   /** The chroot znode, or some top-level znodes if there is no chroot. */
-  znodes: v.array(v.object({ path: v.string(), czxid: DecimalSchema, ctime: DecimalSchema })),
+  znodes: ZnodesSchema,
+  nested: v.optional(ZnodesSchema),
+  serverRun: v.optional(DecimalSchema),
 });
 export type EnsembleFingerprint = v.InferOutput<typeof EnsembleFingerprint>;
 
@@ -24,6 +27,8 @@ export const EnsembleTarget = v.object({
   route: v.string(),
   chroot: v.string(),
   fingerprint: v.optional(EnsembleFingerprint),
+  /** Names an unbroken series of one connection's sessions, each of which is known to be on the same ensemble. */
+  lineage: v.optional(v.string()),
 });
 export type EnsembleTarget = v.InferOutput<typeof EnsembleTarget>;
 

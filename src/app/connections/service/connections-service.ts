@@ -20,7 +20,7 @@ import { summarizeSessionEphemerals } from './session-ephemerals.ts';
 import { haveSessionSettingsChanged } from './outdated.ts';
 import { observeTransport, openProfileRoute } from './route.ts';
 import { jobMessages } from '#core/messages/jobs.ts';
-import { createEnsembleModel, openConnectionSession } from './sessions.ts';
+import { createEnsembleModel, openConnectionSession, openMainSession } from './sessions.ts';
 import { prepareSession, type PreparedSession, type SessionSettingsDeps } from './session-settings.ts';
 
 export const MAX_OPEN_CONNECTIONS = 64;
@@ -120,7 +120,10 @@ class Connections implements ConnectionsService {
   }
 
   onOwnWrite(root: string): void {
-    for (const { subscriptions } of this.#open.values()) subscriptions.onOwnWrite(root);
+    for (const { subscriptions, binding } of this.#open.values()) {
+      subscriptions.onOwnWrite(root);
+      binding.onOwnWrite(root);
+    }
   }
 
   list(): ConnectionState[] {
@@ -278,7 +281,7 @@ class Connections implements ConnectionsService {
         openRoute: (route, onFailure) => this.#openRoute(profileId, route, onFailure),
         createEnsembleModel: (opened) => createEnsembleModel(this.#deps, opened),
         openSession: (opened) => {
-          const client = openConnectionSession(this.#deps, opened);
+          const client = openMainSession(this.#deps, opened);
           client.stateChanges.on(({ state }) => {
             if (state === 'authFailed') needs.onSecretsRejected(profileId, ['sasl']);
           });
@@ -352,14 +355,11 @@ class Connections implements ConnectionsService {
     const { binding, profile } = connection;
     const saved = prepared ?? (binding.isRetargeted ? undefined : await prepareSession(this.#deps, profile.id));
     const usable = saved && binding.matches(saved.settings.profile) ? saved : undefined;
-    // A temporary write period was granted for the previous ensemble.
-    if (binding.isReplaced) connection.writePermit.set(false);
     const { access } = usable?.settings.profile ?? profile;
     // The addresses at which the members were found may now lead to other servers.
-    const hasOtherMembers = binding.isReplaced || JSON.stringify(access) !== JSON.stringify(profile.access);
+    const hasOtherMembers = JSON.stringify(access) !== JSON.stringify(profile.access);
     // Only the user's request to reconnect passes `prepared`.
-    if (prepared !== undefined) binding.forgetFingerprint();
-    await connection.reopen(usable?.settings);
+    await connection.reopen(usable?.settings, prepared !== undefined);
     if (hasOtherMembers) connection.ensembleModel = createEnsembleModel(this.#deps, connection);
     this.#applyLatestEdit(connection);
     await this.#matchProduction();

@@ -4,6 +4,9 @@
  */
 
 import type { ClientOptions, ZooKeeper } from '#core/client/api.ts';
+import { compareWithFingerprint, readEnsembleFingerprint } from '#core/client/ensemble-fingerprint.ts';
+import { jobMessages } from '#core/messages/jobs.ts';
+import { UsageError } from '#core/model/errors.ts';
 import type { Id } from '#core/model/acl.ts';
 import { computeDigestId } from '../../shared/service/znodes/digest.ts';
 import type { ActiveEnsembleConnection } from './open-connection.ts';
@@ -13,7 +16,7 @@ import type { MonitoringCommandSender, PlatformAdapters, ConnectionRoute } from 
 import type { AuthCredentials } from './profiles/credentials.ts';
 import type { JobSessionProvider } from '#core/transfer/endpoint.ts';
 import { openConnectionSession } from './sessions.ts';
-import { findTargetMismatch } from './target.ts';
+import { formatTarget } from '../contract/target.ts';
 
 export interface JobSessionDeps {
   readonly ports: Pick<
@@ -36,7 +39,7 @@ export async function createJobSessionProvider(
   connection: ActiveEnsembleConnection,
 ): Promise<JobSessionProvider> {
   const { ports } = deps;
-  const { profile, credentials, checkWrite, target } = connection;
+  const { profile, credentials, checkWrite } = connection;
   // Capture the settings now, because the connection may be closed or reopened with different settings while the job
   // runs.
   const settings = connection.routeSettings;
@@ -54,15 +57,34 @@ export async function createJobSessionProvider(
     requestBytesMax: profile.juteMaxBuffer,
     identities: await computeDigestIdentities(ports, credentials),
     open: () => Promise.resolve(open()),
-    async verify(client) {
-      const mismatch = await findTargetMismatch(target, { target, client });
-      if (mismatch !== null) throw mismatch;
-    },
+    verify: createSessionVerifier(connection),
     async close(client) {
       await client.close();
       routes.get(client)?.close();
       routes.delete(client);
     },
+  };
+}
+
+/** Returns a function that throws unless a job's session is on the ensemble that the connection is on now. */
+function createSessionVerifier({ binding }: ActiveEnsembleConnection): (client: ZooKeeper) => Promise<void> {
+  let started = binding.pendingCheck === null ? binding.target : null;
+  return async (client) => {
+    await binding.pendingCheck;
+    const target = (started ??= binding.target);
+    // The job may have started before the connection's first session.
+    let match = target.fingerprint ? await compareWithFingerprint(client, target.fingerprint) : null;
+    if (match === 'plausible' || match === 'doubtful') {
+      // The connection's session may have survived, and know newer znodes. If it has none either, there is no conflict.
+      const isAlive = await binding.refresh();
+      const { lineage, fingerprint } = binding.target;
+      if (lineage === target.lineage) match = await compareWithFingerprint(client, fingerprint);
+      if (lineage === target.lineage && isAlive && match === 'plausible') match = null;
+    }
+    const now = formatTarget(target);
+    if (match === null) started = { ...target, fingerprint: await readEnsembleFingerprint(client) };
+    else if (match === 'other') throw new UsageError('OtherEnsemble', jobMessages.targetReplaced({ now }));
+    else if (match !== 'same') throw new UsageError('TargetUnconfirmed', jobMessages.targetUnproven({ now }));
   };
 }
 

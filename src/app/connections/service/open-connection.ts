@@ -1,13 +1,11 @@
 /**
- * Represents one open connection: its session, UI state, event feed, request log and watches. After the session ends,
- * the connection keeps its last state until it is reopened or closed. A new session starts without watches or cached
- * data.
+ * Represents one open connection: its session, UI state, event feed, request log and watches. It keeps its last state
+ * after the session ends. A new session starts without watches or cached data.
  */
 
 import type { Unsubscribe } from '#core/base/emitter.ts';
 import { toTextFields, type MessageText } from '#core/base/keyed-message.ts';
 import type { CompletedRequestRecord, StateChange, WatchedEvent, ZooKeeper } from '#core/client/api.ts';
-import { feedMessages } from '#core/messages/feed.ts';
 import { serviceMessages } from '#core/messages/service.ts';
 import type { ConnectionState, ConnectionProfile } from '../contract/connections.ts';
 import type { EventFeedEntry, RequestLogEntry } from '../../watches/contract/watches.ts';
@@ -72,6 +70,8 @@ export class ActiveEnsembleConnection {
   readonly writePermit: TemporaryWritePermit;
   readonly binding: TargetBinding;
   ensembleModel: EnsembleModel;
+  /** Credentials that were added at runtime and are not in the profile. They carry over to a new session. */
+  added: readonly AuthCredentials[] = [];
   readonly refusedCommands: RefusedCommands = new Map();
   /** Whether this is a production connection that was opened indirectly, as by a restart. It then needs a write permit. */
   isHeldReadOnly = false;
@@ -82,8 +82,6 @@ export class ActiveEnsembleConnection {
   readonly #sessionFeed: SessionStateFeedRecorder;
   readonly #feedSender: LogEntryBatchSender<EventFeedEntry>;
   readonly #requestSender: LogEntryBatchSender<RequestLogEntry>;
-  /** Credentials that were added at runtime and are not in the profile. They carry over to a new session. */
-  #added: readonly AuthCredentials[] = [];
   #route: ConnectionRoute;
   #client: ZooKeeper;
   #ensemble: EnsembleConfigWatcher;
@@ -106,7 +104,12 @@ export class ActiveEnsembleConnection {
     const { clock } = ports;
     this.id = id;
     this.#deps = deps;
-    this.binding = new TargetBinding(settings, () => [...this.servers, ...(this.#ensemble.wanted ?? [])]);
+    this.binding = new TargetBinding(settings, {
+      connectionId: id,
+      clock,
+      listMembers: () => [...this.servers, ...(this.#ensemble.wanted ?? [])],
+      onUnproven: () => this.#onEnsembleUnproven(),
+    });
     this.#route = deps.openRoute(settings.route, this.#onRouteFailure);
     this.#sinceMs = clock.wallMs();
     this.feed = new ConnectionEventFeed(id, clock, () => this.#feedSender.scheduleSend());
@@ -134,11 +137,10 @@ export class ActiveEnsembleConnection {
     this.#ensemble = this.#createConfigWatcher();
   }
 
-  /**
-   * Adds a finished request to the request log. It may be a request outside the session, such as a four-letter command.
-   */
+  /** Logs a finished request. It may be outside the session, as a four-letter command is. */
   logRequest(record: CompletedRequestRecord): void {
     this.requests.add(record);
+    if (record.err === 0 && record.path !== null) this.binding.onPathUsed(record.path);
     this.#requestSender.scheduleSendLater();
     this.#stateThrottle.requestLater();
   }
@@ -167,22 +169,14 @@ export class ActiveEnsembleConnection {
     return this.#ensemble.config();
   }
 
-  /**
-   * The connection profile in use. It is marked as production if another saved connection to the same servers is marked
-   * as production.
-   */
+  /** The profile in use. It is marked as production if another saved connection to the same servers is. */
   get profile(): ConnectionProfile {
     return this.productionAlias.apply(this.binding.settings.profile);
   }
 
   /** The credentials of the profile, plus those that were added at runtime. */
   get credentials(): readonly AuthCredentials[] {
-    return [...this.binding.settings.credentials, ...this.#added];
-  }
-
-  /** The credentials that were added at runtime. */
-  get added(): readonly AuthCredentials[] {
-    return this.#added;
+    return [...this.binding.settings.credentials, ...this.added];
   }
 
   get readOnly(): boolean {
@@ -268,7 +262,7 @@ export class ActiveEnsembleConnection {
 
   /** Records credentials that were added to the running session, so that the next session gets them too. */
   addCredentials(credentials: AuthCredentials): void {
-    this.#added = [...this.#added.filter((entry) => !isSameAuthUser(entry, credentials)), credentials];
+    this.added = [...this.added.filter((entry) => !isSameAuthUser(entry, credentials)), credentials];
     this.notes.invalidatePermissions();
     this.subscriptions.onSessionChanged();
   }
@@ -278,25 +272,27 @@ export class ActiveEnsembleConnection {
    *
    * @param settings New settings for the same target, or undefined to keep the current ones. Credentials added at
    *   runtime are retained unless the profile now has the same user.
+   * @param isRequested Whether the user has asked for the new session.
    * @throws UsageError UnknownConnection if the connection was closed in the meantime.
    */
-  async reopen(settings: SessionSettings | undefined): Promise<void> {
+  async reopen(settings: SessionSettings | undefined, isRequested: boolean): Promise<void> {
     await this.#endSession();
     if (this.#closed) throw new UsageError('UnknownConnection', serviceMessages.connectionClosed({ id: this.id }));
     if (settings !== undefined) this.binding.renew(settings);
     const { credentials, route } = this.binding.settings;
     this.#route.close();
     this.#route = this.#deps.openRoute(route, this.#onRouteFailure);
-    this.#added = this.#added.filter((entry) => !credentials.some((other) => isSameAuthUser(other, entry)));
+    this.added = this.added.filter((entry) => !credentials.some((other) => isSameAuthUser(other, entry)));
     this.#outdated = false;
     this.#needsUserAction = false;
     this.#chrootMissing = false;
     this.#lostEphemerals = [];
     this.#reason = null;
     this.#sinceMs = this.#deps.ports.clock.wallMs();
+    this.binding.expectSession(isRequested);
     this.#client = this.#openSession();
     this.#ensemble = this.#createConfigWatcher();
-    this.feed.add({ kind: 'gap', type: 'newSession', ...toTextFields('detail', feedMessages.newSession()) });
+    this.#sessionFeed.recordNewSession();
     this.#stateThrottle.request();
   }
 
@@ -317,10 +313,10 @@ export class ActiveEnsembleConnection {
   }
 
   async #endSession(): Promise<void> {
-    const client = this.#client;
     this.#renewal.stop();
     this.#ensemble.stop();
-    await client.close();
+    await this.#client.close();
+    this.binding.onSessionEnded();
     for (const unsubscribe of this.#unsubscribes) unsubscribe();
     this.#unsubscribes = [];
     this.watches.expireAll();
@@ -348,12 +344,10 @@ export class ActiveEnsembleConnection {
   };
 
   #createConfigWatcher(): EnsembleConfigWatcher {
-    const { access, connectString } = this.profile;
-    const { servers } = parseConnectString(connectString);
     return new EnsembleConfigWatcher({
       client: this.#client,
-      servers,
-      access,
+      servers: parseConnectString(this.profile.connectString).servers,
+      access: this.profile.access,
       resolver: this.#deps.ports.resolver,
       changed: () => this.#stateThrottle.request(),
     });
@@ -375,9 +369,18 @@ export class ActiveEnsembleConnection {
     }
     this.#sessionFeed.record(change);
     if (isConnected) void this.gapComparison.onConnected();
+    if (this.ended) this.binding.onSessionEnded();
     if (change.state === 'expired') this.#onExpired();
     this.#stateThrottle.request();
     if (change.state !== change.previous) this.subscriptions.onSessionChanged(isConnected);
+  }
+
+  /** The write period was granted, and the members were located, for the previous session's ensemble. */
+  #onEnsembleUnproven(): void {
+    this.writePermit.set(false);
+    this.ensembleModel = this.#deps.createEnsembleModel(this);
+    this.#sessionFeed.recordUnprovenEnsemble();
+    this.#stateThrottle.request();
   }
 
   #onExpired(): void {
@@ -388,11 +391,10 @@ export class ActiveEnsembleConnection {
 
   /** Handles a watch event. The client has already called the event's watchers, so the watch that fired is known. */
   #onWatchEvent(event: WatchedEvent): void {
-    const { path } = event;
-    if (event.type === EventType.None || path === null) return;
+    if (event.type === EventType.None || event.path === null) return;
     // With a chroot, ignore events for the config znode: inside the chroot, its path means a different znode.
     if (this.#ensemble.isOwnEvent(event) && this.#client.chroot !== '') return;
     this.subscriptions.onEvent(event);
-    recordWatchEvent(this, event, path);
+    recordWatchEvent(this, event, event.path);
   }
 }

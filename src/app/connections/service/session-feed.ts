@@ -18,6 +18,15 @@ export class SessionStateFeedRecorder {
     this.#feed = feed;
   }
 
+  recordNewSession(): void {
+    this.#feed.add({ kind: 'gap', type: 'newSession', ...toTextFields('detail', feedMessages.newSession()) });
+  }
+
+  recordUnprovenEnsemble(): void {
+    const detail = toTextFields('detail', feedMessages.ensembleUnproven());
+    this.#feed.add({ kind: 'session', type: 'ensembleUnproven', ...detail });
+  }
+
   record({ state, previous, atMs, server, reason, reasonKeyed }: StateChange): void {
     if ((state === 'connected' || state === 'connectedReadOnly') && this.#lostAtMs !== null) {
       const outageMs = Math.max(0, atMs - this.#lostAtMs);

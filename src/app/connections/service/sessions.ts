@@ -3,6 +3,8 @@
 import type { ClientOptions, ZooKeeper } from '#core/client/api.ts';
 import { formatServer } from '#core/client/connect-string.ts';
 import type { ServerAddress } from '#core/client/transport.ts';
+import { jobMessages } from '#core/messages/jobs.ts';
+import { UsageError } from '#core/model/errors.ts';
 import { EnsembleModel } from '../../ensemble/service/ensemble-model.ts';
 import type { ConnectionProfile } from '../contract/connections.ts';
 import type { PlatformAdapters } from '../../shared/service/ports.ts';
@@ -54,6 +56,16 @@ export function openConnectionSession(
     ...overrides,
     checkWrite,
   });
+}
+
+/** Opens a connection's own session. If it replaces another, it sends no write before its ensemble has been checked. */
+export function openMainSession(deps: ConnectionSessionDeps, connection: ActiveEnsembleConnection): ZooKeeper {
+  const { transport, profile, credentials, routeSettings, binding } = connection;
+  const checkWrite = (): UsageError | null =>
+    binding.pendingCheck === null
+      ? connection.checkWrite()
+      : new UsageError('TargetUnconfirmed', jobMessages.sessionUnchecked({ name: profile.name }));
+  return openConnectionSession(deps, { transport, profile, credentials, routeSettings, checkWrite });
 }
 
 /**

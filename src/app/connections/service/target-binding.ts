@@ -3,17 +3,39 @@
  * a draft or a preview, is thereby bound to that target too, however the user edits the saved connection.
  */
 
+import type { Clock } from '#core/base/clock.ts';
+import { createDeferred, type Deferred } from '#core/base/deferred.ts';
+import type { CancelSignal } from '#core/base/signal.ts';
 import type { ZooKeeper } from '#core/client/api.ts';
 import { parseConnectString } from '#core/client/connect-string.ts';
-import { contradictsFingerprint, readEnsembleFingerprint } from '#core/client/ensemble-fingerprint.ts';
+import {
+  compareWithFingerprint,
+  listFingerprintZnodes,
+  readEnsembleFingerprint,
+} from '#core/client/ensemble-fingerprint.ts';
 import type { ServerAddress } from '#core/client/transport.ts';
-import { ZooError } from '#core/model/errors.ts';
+import { KeeperError, UsageError } from '#core/model/errors.ts';
 import { includesServer } from '#core/model/server-address.ts';
+import { isInSubtree } from '#core/model/znode-path.ts';
+import { ignoreZooErrorUnlessCancelled, withTimeout } from '#core/tasks/cancel.ts';
 import type { AccessSettings } from '../contract/access.ts';
 import type { ConnectionProfile, ConnectionState } from '../contract/connections.ts';
 import { isSameTarget, type EnsembleFingerprint, type EnsembleTarget } from '../contract/target.ts';
 import type { SessionSettings } from './session-settings.ts';
 import { createTarget } from './target.ts';
+
+const CHECK_WAIT_MS = 35_000;
+
+interface TargetBindingDeps {
+  readonly connectionId: string;
+  readonly clock: Clock;
+  /** Returns the servers that are known to belong to the ensemble. */
+  readonly listMembers: () => readonly ServerAddress[];
+  /** Called if a new session has no evidence that it is on the ensemble of the previous one. */
+  readonly onUnproven: () => void;
+}
+
+const isConnected = ({ state }: ZooKeeper): boolean => state === 'connected' || state === 'connectedReadOnly';
 
 export class TargetBinding {
   /** The settings that opened the session, plus later edits that apply without a new session. */
@@ -24,24 +46,39 @@ export class TargetBinding {
   isRetargeted = false;
   /** Whether a session that the user did not ask for has reached other data at the same address. */
   isReplaced = false;
-  /** Resolves when no read of the fingerprint is in flight. */
-  identified: Promise<void> = Promise.resolve();
-  readonly #listMembers: () => readonly ServerAddress[];
+  readonly #deps: TargetBindingDeps;
   #fingerprint: EnsembleFingerprint | undefined;
-  /** The session that has supplied the fingerprint, or is reading it. */
-  #fingerprintSession: ZooKeeper | null = null;
-  #hasConnected = false;
+  /** The last session that has connected. */
+  #session: ZooKeeper | null = null;
+  /** The reads of the fingerprint, which run one after another. Null if there is none. */
+  #reading: Promise<boolean> | null = null;
+  /** Set from the end of a session until its successor has been compared with the fingerprint. */
+  #check: (Deferred<void> & { readonly acceptsOther: boolean }) | null = null;
+  #unprovenSessions = 0;
 
-  /** @param listMembers Returns the servers that are known to belong to the ensemble. */
-  constructor(settings: SessionSettings, listMembers: () => readonly ServerAddress[]) {
+  constructor(settings: SessionSettings, deps: TargetBindingDeps) {
     this.settings = settings;
     this.saved = settings.profile;
-    this.#listMembers = listMembers;
+    this.#deps = deps;
   }
 
   get target(): EnsembleTarget {
-    const target = this.#createTarget(this.settings.route.access);
-    return this.#fingerprint === undefined ? target : { ...target, fingerprint: this.#fingerprint };
+    return {
+      ...this.#createTarget(this.settings.route.access),
+      ...(this.#fingerprint && { fingerprint: this.#fingerprint }),
+      lineage: `${this.#deps.connectionId}.${this.#unprovenSessions}`,
+    };
+  }
+
+  /** Null unless a new session is unchecked. The promise resolves when the check or the session ends. */
+  get pendingCheck(): Promise<void> | null {
+    return this.#check?.promise ?? null;
+  }
+
+  /** Like `pendingCheck`, for a limited time. */
+  waitForCheck(signal: CancelSignal): Promise<void> | null {
+    const { pendingCheck } = this;
+    return pendingCheck && withTimeout(this.#deps.clock, CHECK_WAIT_MS, signal, () => pendingCheck, undefined);
   }
 
   get state(): Pick<ConnectionState, 'target' | 'retargeted' | 'replaced'> {
@@ -79,36 +116,83 @@ export class TargetBinding {
   /** Adopts the settings for a new session. They must match the target. */
   renew(settings: SessionSettings): void {
     const { kubernetes } = this.settings.route.access;
-    const access = { ...settings.route.access, ...(kubernetes && this.#hasConnected && { kubernetes }) };
+    const access = { ...settings.route.access, ...(kubernetes && this.#session !== null && { kubernetes }) };
     this.settings = { ...settings, route: { ...settings.route, access } };
     this.saved = settings.profile;
   }
 
-  /** Accepts whichever ensemble the next session reaches. */
-  forgetFingerprint(): void {
-    this.#fingerprint = undefined;
-    this.isReplaced = false;
+  /**
+   * Call this before a new session opens, because only a new session can reach another ensemble.
+   *
+   * @param isRequested Whether the user has asked for it, and so accepts whichever ensemble it reaches.
+   */
+  expectSession(isRequested: boolean): void {
+    const acceptsOther = isRequested || this.#check?.acceptsOther === true;
+    if (this.#session !== null) this.#check = { ...createDeferred<void>(), acceptsOther };
+    if (isRequested) this.isReplaced = false;
   }
 
-  /** Reads the fingerprint once per session, because only a new session can reach another ensemble. */
+  onSessionEnded(): void {
+    this.#check?.settle();
+  }
+
+  /** A check that a disconnection has interrupted starts again here. */
   onConnected(client: ZooKeeper): void {
-    this.#hasConnected = true;
-    if (this.#fingerprintSession !== client) this.identified = this.#readFingerprint(client);
+    this.#session = client;
+    if (this.#check !== null || this.#fingerprint === undefined) void this.refresh();
   }
 
-  async #readFingerprint(client: ZooKeeper): Promise<void> {
-    this.#fingerprintSession = client;
-    try {
-      this.isReplaced = await contradictsFingerprint(client, this.#fingerprint);
-      if (!this.isReplaced) this.#fingerprint = await readEnsembleFingerprint(client);
-    } catch (error) {
-      if (!(error instanceof ZooError)) throw error;
-      this.#fingerprintSession = null;
+  /** Looks for a znode to record, as long as the fingerprint has none. */
+  onPathUsed(path: string): void {
+    const isUseful = path !== '/' && !isInSubtree(path, '/zookeeper') && this.#reading === null;
+    if (isUseful && listFingerprintZnodes(this.#fingerprint).length === 0) void this.refresh(path);
+  }
+
+  /** Replaces the recorded znodes that the app itself may have deleted. */
+  onOwnWrite(root: string): void {
+    if (listFingerprintZnodes(this.#fingerprint).some(({ path }) => isInSubtree(path, root))) void this.refresh(root);
+    else this.onPathUsed(root);
+  }
+
+  /** Brings the fingerprint up to date, and returns whether the session has responded and is on the bound ensemble. */
+  refresh(usedPath?: string): Promise<boolean> {
+    const read = async (): Promise<boolean> => {
+      const isRead = await this.#read(usedPath).catch(ignoreZooErrorUnlessCancelled);
+      if (this.#reading === reading) this.#reading = null;
+      return isRead === true;
+    };
+    const reading = this.#reading?.then(read) ?? read();
+    return (this.#reading = reading);
+  }
+
+  async #read(usedPath = this.#fingerprint?.nested?.at(-1)?.path): Promise<boolean> {
+    const client = this.#session;
+    const check = this.#check;
+    if (client === null || !isConnected(client)) return false;
+    // If a server refuses the reads, there is no evidence. A lost connection throws, so that the check is repeated.
+    const ignoreRefusal = (error: unknown): undefined => {
+      if (!(error instanceof KeeperError || error instanceof UsageError) || !isConnected(client)) throw error;
+    };
+    if (check !== null) {
+      const match = await compareWithFingerprint(client, this.#fingerprint).catch(ignoreRefusal);
+      if (check !== this.#check) return false;
+      this.isReplaced = !check.acceptsOther && (match === 'other' || match === 'doubtful');
+      if (match !== 'same') {
+        this.#unprovenSessions++;
+        this.#deps.onUnproven();
+      }
     }
+    if (!this.isReplaced) {
+      const known = check === null ? this.#fingerprint : undefined;
+      this.#fingerprint = await readEnsembleFingerprint(client, usedPath, known).catch(ignoreRefusal);
+    }
+    if (check === this.#check) this.#check = null;
+    check?.settle();
+    return !this.isReplaced;
   }
 
   #createTarget(access: AccessSettings): EnsembleTarget {
     const { servers, chroot } = parseConnectString(this.settings.profile.connectString);
-    return createTarget({ servers: [...servers, ...this.#listMembers()], chroot }, access);
+    return createTarget({ servers: [...servers, ...this.#deps.listMembers()], chroot }, access);
   }
 }

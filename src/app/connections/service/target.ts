@@ -1,8 +1,9 @@
 /** Builds and compares targets, and checks a recorded target before a job or an undo uses a connection. */
 
 import type { Clock } from '#core/base/clock.ts';
+import type { CancelSignal } from '#core/base/signal.ts';
 import type { CallOptions, ZooKeeper } from '#core/client/api.ts';
-import { contradictsFingerprint } from '#core/client/ensemble-fingerprint.ts';
+import { compareWithFingerprint } from '#core/client/ensemble-fingerprint.ts';
 import { jobMessages } from '#core/messages/jobs.ts';
 import type { ParsedConnectString } from '#core/model/connect-string.ts';
 import { UsageError } from '#core/model/errors.ts';
@@ -30,7 +31,7 @@ function formatRoute({ ssh, kubernetes }: AccessSettings): string {
  * Compares the target of a job or an undo record with that of a session.
  *
  * @param recorded Undefined for a record of an older release.
- * @returns Null if they are the same. Otherwise the error OtherEnsemble if they certainly differ, or TargetUnconfirmed
+ * @returns Null if there is evidence that they are the same. Otherwise the error OtherEnsemble if they certainly differ, or TargetUnconfirmed
  *   if only the user can tell.
  * @throws ZooError if a request fails.
  */
@@ -43,12 +44,16 @@ export async function findTargetMismatch(
   if (recorded === undefined) return new UsageError('TargetUnconfirmed', jobMessages.targetUnknown({ now }));
   const names = { before: formatTarget(recorded), now };
   const isSame = isSameTarget(recorded, target);
-  if (recorded.chroot !== target.chroot || (await contradictsFingerprint(client, recorded.fingerprint, options)))
+  if (recorded.lineage !== undefined && recorded.lineage === target.lineage) return null;
+  const match =
+    recorded.chroot === target.chroot ? await compareWithFingerprint(client, recorded.fingerprint, options) : 'other';
+  if (match === 'other')
     return new UsageError(
       'OtherEnsemble',
       isSame ? jobMessages.targetReplaced({ now }) : jobMessages.otherTarget(names),
     );
-  return isSame ? null : new UsageError('TargetUnconfirmed', jobMessages.targetMoved(names));
+  if (!isSame) return new UsageError('TargetUnconfirmed', jobMessages.targetMoved(names));
+  return match === 'same' ? null : new UsageError('TargetUnconfirmed', jobMessages.targetUnproven({ now }));
 }
 
 /**
@@ -58,13 +63,19 @@ export async function findTargetMismatch(
  */
 export async function findTargetMismatchInTime(
   clock: Clock,
-  ...[recorded, session]: Parameters<typeof findTargetMismatch>
+  recorded: EnsembleTarget | undefined,
+  session: Parameters<typeof findTargetMismatch>[1] & {
+    readonly binding: { waitForCheck(signal: CancelSignal): Promise<void> | null };
+  },
 ): Promise<UsageError | null> {
   const mismatch = await withTimeout(
     clock,
     CHECK_TIMEOUT_MS,
     undefined,
-    (signal) => findTargetMismatch(recorded, session, { signal }),
+    async (signal) => {
+      await session.binding.waitForCheck(signal);
+      return findTargetMismatch(recorded, session, { signal });
+    },
     undefined,
   );
   if (mismatch !== undefined) return mismatch;

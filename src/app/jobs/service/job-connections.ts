@@ -79,7 +79,7 @@ export async function reopenJobConnections(
     const mismatch = await findTargetMismatchInTime(ports.clock, targets?.[previousId], connection);
     if (mismatch?.code === 'OtherEnsemble') throw mismatch;
     if (mismatch !== null) doubts.push(mismatch.text);
-    await connection.binding.identified;
+    await connection.binding.refresh();
   }
   if (doubts.length > 0 && !confirmTarget) throw new UsageError('TargetUnconfirmed', joinMessages('semicolon', doubts));
   return replaceConnectionIds(work, renamed);

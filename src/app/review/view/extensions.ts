@@ -1,5 +1,6 @@
 /** The extension points of the review screen. */
 
+import { shallowReactive } from 'vue';
 import { defineSlot } from '../../shared/view/base/slot.ts';
 import type { ReviewableJobSpec } from './review-selection.ts';
 
@@ -13,3 +14,6 @@ export const reviewSourceSlot = defineSlot<ReviewSlotProps>();
 
 /** Holds warnings about the source, above the differences. */
 export const reviewNoticeSlot = defineSlot<ReviewSlotProps>();
+
+/** The subjects of the reviews that cannot be applied until the user has answered a notice. */
+export const heldReviews = shallowReactive(new Set<string>());

@@ -7,6 +7,7 @@ import { useConnectionsStore } from '../../connections/view/stores/connections.t
 import { useJobsStore, type TransferJob } from '../../jobs/view/stores/jobs.ts';
 import { useJobOutcomeReporter, waitForQuickJob } from '../../jobs/view/use-job-outcome.ts';
 import { useAsyncActionState } from '../../shared/view/components/base/use-attempt.ts';
+import { heldReviews } from './extensions.ts';
 import { findAtomicityObstacle, isSelectable, planReviewedJob } from './review-selection.ts';
 import { useReviewsStore, type ReviewRequest } from './stores/reviews.ts';
 import type { useReviewPreview } from './use-review-preview.ts';
@@ -79,7 +80,9 @@ export function useReviewApply(subject: string, getRequest: () => ReviewRequest,
     const isCurrent = preview?.work === getRequest().work && !state.isLoading.value && state.failure.value === null;
     return isCurrent && preview.job.state === 'done' && Object.values(summary.counts.value).some((n) => n > 0);
   });
-  const canApply = computed(() => hasWork.value && consent.isGiven.value && !summary.isPartialMove.value);
+  const canApply = computed(
+    () => hasWork.value && consent.isGiven.value && !heldReviews.has(subject) && !summary.isPartialMove.value,
+  );
 
   watch(
     () => getRequest().work,

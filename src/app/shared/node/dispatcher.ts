@@ -70,7 +70,12 @@ export function createCallDispatcher(services: AppServices, options: CallDispatc
           await loading;
           throwIfCancelled(abort.signal);
         }
-        const failure = authorize(services, name, params);
+        let failure = authorize(services, name, params);
+        const check = failure === null ? waitForSessionCheck(services, name, params, abort.signal) : null;
+        if (check !== null) {
+          await check;
+          failure = authorize(services, name, params);
+        }
         if (failure !== null) return { ok: false, failure };
         return await invokeHandler(services, name as CommandName, params, { signal: abort.signal, caller });
       } catch (error) {
@@ -113,6 +118,12 @@ function authorize(services: AppServices, name: string, params: unknown): Failur
     return createFailure('usage', 'UnknownConnection', serviceMessages.connectionNotOpen({ id: connectionId }));
   if (!guard.readOnly) return null;
   return createFailure('denied', 'ReadOnlyConnection', serviceMessages.readOnly({ command: name }), pathOf(params));
+}
+
+/** A write waits for the check of a new session, which may end the write period. Returns null if it need not wait. */
+function waitForSessionCheck(services: AppServices, name: string, params: unknown, signal: AbortSignal) {
+  if (services.commands[name as CommandName].access !== 'write') return null;
+  return services.guard(connectionIdOf(params) ?? '')?.binding?.waitForCheck(signal) ?? null;
 }
 
 async function invokeHandler(

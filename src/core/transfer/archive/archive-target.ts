@@ -1,6 +1,6 @@
 /** Binds a change archive to the ensemble and the path at which its job wrote. */
 
-import { contradictsFingerprint, readEnsembleFingerprint } from '../../client/ensemble-fingerprint.ts';
+import { compareWithFingerprint, readEnsembleFingerprint } from '../../client/ensemble-fingerprint.ts';
 import { jobMessages } from '../../messages/jobs.ts';
 import { UsageError } from '../../model/errors.ts';
 import { formatAddress, haveCommonServer } from '../../model/server-address.ts';
@@ -15,7 +15,7 @@ export async function readArchiveTarget(
   subtree: string,
 ): Promise<ArchiveTarget> {
   const client = await run.prepare(at);
-  const fingerprint = await run.endpoint(at).read('read', readEnsembleFingerprint);
+  const fingerprint = await run.endpoint(at).read('read', (session) => readEnsembleFingerprint(session, at.path));
   return { subtree, servers: client.servers.map(formatAddress), chroot: client.chroot, path: at.path, fingerprint };
 }
 
@@ -39,6 +39,7 @@ export async function assertArchiveTarget(
   const hosts = `${servers.join(',')}${chroot}`;
   if (path !== to.path || chroot !== client.chroot || !haveCommonServer(client.servers, servers))
     throw new UsageError('BadOptions', jobMessages.archiveElsewhere({ path, hosts }));
-  if (await run.endpoint(to).read('read', (session) => contradictsFingerprint(session, fingerprint)))
-    throw new UsageError('BadOptions', jobMessages.archiveEnsembleReplaced({ hosts }));
+  const match = await run.endpoint(to).read('read', (session) => compareWithFingerprint(session, fingerprint));
+  if (match === 'other') throw new UsageError('BadOptions', jobMessages.archiveEnsembleReplaced({ hosts }));
+  if (match !== 'same') to.source.warn?.(jobMessages.targetUnproven({ now: hosts }));
 }

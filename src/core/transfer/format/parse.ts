@@ -98,15 +98,18 @@ function parseArchiveTarget(value: unknown, name: string): ArchiveTarget {
 }
 
 function parseFingerprint(value: unknown): ArchiveTarget['fingerprint'] {
-  const { pzxid, deletions, znodes } = (value ?? {}) as Fields;
+  const { pzxid, deletions, znodes, nested, serverRun } = (value ?? {}) as Fields;
+  const parseZnode = (znode: unknown) => {
+    const { path, czxid, ctime } = (znode ?? {}) as Fields;
+    return { path: text(path, 'path'), czxid: parseDecimal(czxid, 'czxid'), ctime: parseDecimal(ctime, 'ctime') };
+  };
   return {
     pzxid: parseDecimal(pzxid, 'pzxid'),
     deletions:
       typeof deletions === 'number' ? deletions : rejectLine(exportFileMessages.notCount({ name: 'deletions' })),
-    znodes: parseList(znodes, 'znodes', (znode) => {
-      const { path, czxid, ctime } = (znode ?? {}) as Fields;
-      return { path: text(path, 'path'), czxid: parseDecimal(czxid, 'czxid'), ctime: parseDecimal(ctime, 'ctime') };
-    }),
+    znodes: parseList(znodes, 'znodes', parseZnode),
+    ...(nested !== undefined && { nested: parseList(nested, 'nested', parseZnode) }),
+    ...(serverRun !== undefined && { serverRun: parseDecimal(serverRun, 'serverRun') }),
   };
 }
 

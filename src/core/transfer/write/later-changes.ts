@@ -31,8 +31,8 @@ export async function findOwnExportZxid(
   const readStat = (path: string) => run.endpoint(to).read('read', (client) => getStatIfReadable(client, path));
   const path = toAbsolutePath(root, below);
   // The source is a connect string, or the name of a saved connection, which does not reveal the chroot.
-  const [exported, target] = [(/\/.*/.exec(name ?? '')?.[0] ?? '') + path, chroot + to.path];
-  const isSamePath = exported.replace(/\/$/, '') === target.replace(/\/$/, '');
+  const exported = (/\/.*/.exec(name ?? '')?.[0] ?? '') + path;
+  const isSamePath = exported.replace(/\/$/, '') === (chroot + to.path).replace(/\/$/, '');
   // The znodes that one multi creates have the same czxid and ctime, so these say nothing about the path.
   if (!isSamePath && path !== to.path) return null;
   for await (const batch of source.read(null)) {
@@ -59,7 +59,8 @@ export function keepLaterChanges(strategy: NodeWriteStrategy, zxid: bigint): Nod
     ...strategy,
     choose(path, a, b, isOwnChange) {
       const choice = strategy.choose(path, a, b, isOwnChange);
-      const [before, now] = [getStat(a), getStat(b)];
+      const before = getStat(a);
+      const now = getStat(b);
       const depth = splitRelativePath(path).length;
       const action = choice?.decision.action;
       if (action === 'remove' && now !== null && now.mzxid > zxid)

@@ -5,7 +5,11 @@
 
 import type { CancelSignal } from '#core/base/signal.ts';
 import type { ZooKeeper } from '#core/client/api.ts';
-import { contradictsFingerprint, readEnsembleFingerprint } from '#core/client/ensemble-fingerprint.ts';
+import {
+  contradictsFingerprint,
+  readEnsembleFingerprint,
+  type EnsembleMatch,
+} from '#core/client/ensemble-fingerprint.ts';
 import { getStatIfReadable } from '#core/client/znode-existence.ts';
 import { tryParseConnectString } from '#core/model/connect-string.ts';
 import { KeeperError } from '#core/model/errors.ts';
@@ -13,9 +17,6 @@ import { getZxidEpoch } from '#core/model/zxid.ts';
 import { mapWithConcurrency } from '#core/tasks/pool.ts';
 import type { ArchiveFingerprint, Manifest, RecoveryPoint } from './manifest.ts';
 import { MIN_RESTORE_EPOCH_JUMP } from './same-history.ts';
-
-/** With `plausible`, there is nothing to compare. With `doubtful`, the ensemble lacks the archive's oldest znode. */
-export type ArchiveIdentity = 'same' | 'plausible' | 'doubtful' | 'other';
 
 export interface ComparableArchive {
   readonly manifest: Manifest;
@@ -54,7 +55,7 @@ async function readTopZnodes(client: ZooKeeper, signal: CancelSignal) {
   return { znodes, isComplete: listing !== undefined && !stats.includes(undefined) };
 }
 
-function compareSharedZxids(known: readonly RecoveryPoint[], live: readonly RecoveryPoint[]): ArchiveIdentity | null {
+function compareSharedZxids(known: readonly RecoveryPoint[], live: readonly RecoveryPoint[]): EnsembleMatch | null {
   const times = new Map(known.map(({ zxid, timeMs }) => [zxid, timeMs]));
   const shared = live.filter(({ zxid }) => times.has(zxid));
   if (shared.length === 0) return null;
@@ -83,7 +84,7 @@ export async function compareArchiveWithEnsemble(
   { manifest, findTransactions }: ComparableArchive,
   client: ZooKeeper,
   signal: CancelSignal,
-): Promise<ArchiveIdentity> {
+): Promise<EnsembleMatch> {
   const { fingerprint, snapshots, logs } = manifest;
   const { znodes: live, isComplete } = await readTopZnodes(client, signal);
   if (isSeparatedByRestore(manifest, client)) return 'other';
@@ -113,11 +114,12 @@ export async function compareArchiveWithEnsemble(
 
 /** Returns undefined if no znode that identifies the ensemble is readable. @throws ZooError if a request fails. */
 export async function readArchiveFingerprint(client: ZooKeeper): Promise<ArchiveFingerprint | undefined> {
-  const fingerprint = await readEnsembleFingerprint(client);
-  if (fingerprint === undefined || fingerprint.znodes.length === 0) return undefined;
+  const { pzxid, deletions, znodes } = await readEnsembleFingerprint(client);
+  if (znodes.length === 0) return undefined;
   return {
-    ...fingerprint,
-    znodes: fingerprint.znodes.map(({ czxid, ctime }) => ({ zxid: BigInt(czxid), timeMs: Number(ctime) })),
+    pzxid,
+    deletions,
+    znodes: znodes.map(({ czxid, ctime }) => ({ zxid: BigInt(czxid), timeMs: Number(ctime) })),
     epoch: getZxidEpoch(client.lastZxid),
   };
 }

@@ -8,7 +8,8 @@ import type { CancelSignal } from '#core/base/signal.ts';
 import type { ZooKeeper } from '#core/client/api.ts';
 import { getZxidCounter, getZxidEpoch } from '#core/model/zxid.ts';
 import { cancellableSleep, withTimeout } from '#core/tasks/cancel.ts';
-import { compareArchiveWithEnsemble, type ArchiveIdentity } from '../../backup/core/archive-identity.ts';
+import type { EnsembleMatch } from '#core/client/ensemble-fingerprint.ts';
+import { compareArchiveWithEnsemble } from '../../backup/core/archive-identity.ts';
 import type { Manifest } from '../../backup/core/manifest.ts';
 import { MIN_RESTORE_EPOCH_JUMP } from '../../backup/core/same-history.ts';
 import type { TransactionTime } from '../core/forecasts/growth-series.ts';
@@ -53,7 +54,7 @@ export class BackupArchiveReader {
   #committed: TransactionTime[] = [];
   /** A read that hangs, as on a lost network drive, is awaited again instead of being repeated. */
   readonly #runningReads = new Map<string, Promise<ArchiveRead>>();
-  #comparison: { key: string; atMs: number; identity: ArchiveIdentity | undefined } | undefined;
+  #comparison: { key: string; atMs: number; identity: EnsembleMatch | undefined } | undefined;
   /** The latest zxid of the ensemble's leader. */
   #leader: TransactionTime | undefined;
 

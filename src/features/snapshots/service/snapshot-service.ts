@@ -70,7 +70,7 @@ export class SnapshotService {
     // An unreadable list must fail the call before a file exists that nothing would list.
     await this.#document.get();
     await this.#folder.create();
-    await connection.binding.identified;
+    await connection.binding.refresh(path);
     const atMs = ports.clock.wallMs();
     const suffix = createRandomId(ports.random).slice(0, FILE_SUFFIX_LENGTH);
     const fileName = `${formatExportFileStem(connectionName, path, atMs)}-${suffix}.jsonl.gz`;
@@ -94,7 +94,7 @@ export class SnapshotService {
     const ids: string[] = [];
     for (const { id, target } of (await this.#document.get()).snapshots) {
       if (!isSameTarget(target, connection.target)) continue;
-      const key = JSON.stringify(target.fingerprint ?? null);
+      const key = JSON.stringify([target.fingerprint, target.lineage]);
       const isOwn =
         isOwnByFingerprint.get(key) ??
         (await findTargetMismatchInTime(this.#app.ports.clock, target, connection)) === null;

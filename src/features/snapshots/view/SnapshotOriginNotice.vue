@@ -1,32 +1,56 @@
 <script setup lang="ts">
 /** Warns in a review if the snapshot is of another ensemble, or lacks znodes that could not be read. */
-import { computed } from 'vue';
+import { computed, onWatcherCleanup, ref, watchEffect } from 'vue';
 import { formatTarget } from '#app/connections/contract/target.ts';
+import { heldReviews } from '#app/review/view/extensions.ts';
 import type { ReviewableJobSpec } from '#app/review/view/review-selection.ts';
+import Checkbox from '#app/shared/view/components/base/Checkbox.vue';
 import { translateDefaultLocalName } from '#app/shared/view/i18n/default-local-names.ts';
 import { useText } from '#app/shared/view/i18n/use-text.ts';
 import NoticeBar from '#app/znodes/view/NoticeBar.vue';
 import { findSnapshotOfJob } from './snapshot-jobs.ts';
 import { useOwnSnapshots, useSnapshotsStore } from './store.ts';
 
-const { work } = defineProps<{ subject: string; work: ReviewableJobSpec }>();
+const { subject, work } = defineProps<{ subject: string; work: ReviewableJobSpec }>();
 const { t, count } = useText();
 const store = useSnapshotsStore();
-const { own, isKnown, failure } = useOwnSnapshots(work.connectionId);
+const { candidates, own, isKnown, failure } = useOwnSnapshots(work.connectionId);
+const snapshot = computed(() => findSnapshotOfJob(store.all, work));
+const confirmedId = ref<string | null>(null);
+const isOwn = computed(() => own.value.some((each) => each === snapshot.value));
+/** A snapshot from this address looks like the user's own, so it is applied only with evidence or a confirmation. */
+const needsConfirmation = computed(() => !isOwn.value && candidates.value.some((each) => each === snapshot.value));
 
-const warnings = computed(() => {
-  const snapshot = findSnapshotOfJob(store.all, work);
-  if (snapshot === undefined) return [];
-  const origin = { name: translateDefaultLocalName(snapshot.connectionName), target: formatTarget(snapshot.target) };
-  const unreadable = snapshot.content?.unreadable ?? 0;
-  return [
-    ...(failure.value !== null ? [t('snapshots.unconfirmed', origin)] : []),
-    ...(isKnown.value && !own.value.includes(snapshot) ? [t('snapshots.otherEnsemble', origin)] : []),
-    ...(unreadable > 0 ? [count('snapshots.unreadable', unreadable)] : []),
-  ];
+watchEffect(() => {
+  if (!needsConfirmation.value || confirmedId.value === snapshot.value?.id) return;
+  heldReviews.add(subject);
+  onWatcherCleanup(() => heldReviews.delete(subject));
 });
 </script>
 
 <template>
-  <NoticeBar v-for="text in warnings" :key="text" severity="warning" :text="text" />
+  <template v-if="snapshot">
+    <NoticeBar
+      v-if="!isOwn && (isKnown || failure)"
+      severity="warning"
+      :text="
+        t(needsConfirmation ? 'snapshots.unconfirmed' : 'snapshots.otherEnsemble', {
+          name: translateDefaultLocalName(snapshot.connectionName),
+          target: formatTarget(snapshot.target),
+        })
+      "
+    >
+      <Checkbox
+        v-if="needsConfirmation"
+        :model-value="confirmedId === snapshot.id"
+        :label="t('snapshots.confirmTarget')"
+        @update:model-value="confirmedId = $event ? snapshot.id : null"
+      />
+    </NoticeBar>
+    <NoticeBar
+      v-if="snapshot.content?.unreadable"
+      severity="warning"
+      :text="count('snapshots.unreadable', snapshot.content.unreadable)"
+    />
+  </template>
 </template>

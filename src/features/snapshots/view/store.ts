@@ -73,6 +73,7 @@ export function useOwnSnapshots(connectionId: string) {
   );
 
   return {
+    candidates,
     own: computed(() => candidates.value.filter(({ id }) => ids.value?.has(id))),
     isKnown: computed(() => ids.value !== null),
     failure,

@@ -4,8 +4,8 @@ import { readFile, rm } from 'node:fs/promises';
 import { join } from 'node:path';
 import * as v from 'valibot';
 import { EnsembleFingerprint } from '#app/connections/contract/target.ts';
-import { contradictsFingerprint, readEnsembleFingerprint } from '#core/client/ensemble-fingerprint.ts';
-import { joinMessages } from '#core/base/keyed-message.ts';
+import { compareWithFingerprint, readEnsembleFingerprint } from '#core/client/ensemble-fingerprint.ts';
+import { joinMessages, toEnglish, type MessageText } from '#core/base/keyed-message.ts';
 import { jobMessages } from '#core/messages/jobs.ts';
 import { UsageError } from '#core/model/errors.ts';
 import { toFileError } from '#platform/files/file-error.ts';
@@ -23,7 +23,9 @@ export function bindEnsembles(
   sides: TransferSourceAndTarget,
   folder: string,
   isResuming: boolean,
+  stderr: (text: string) => void,
 ): TransferSourceAndTarget {
+  const warn = (text: MessageText): void => stderr(`zooscope: warning: ${toEnglish(text)}\n`);
   return {
     ...sides,
     async createSource(side, which) {
@@ -33,14 +35,17 @@ export function bindEnsembles(
       let fingerprint = await loadFingerprint(file);
       return {
         ...source,
+        warn,
         async verify(client) {
-          if (await contradictsFingerprint(client, fingerprint)) {
+          const match = await compareWithFingerprint(client, fingerprint);
+          if (match === 'other') {
             const parts = [jobMessages.targetReplaced({ now: source.name }), 'To start over there, use --restart'];
             throw new UsageError('OtherEnsemble', joinMessages('sentence', parts));
           }
-          if (fingerprint !== undefined) return;
-          fingerprint = await readEnsembleFingerprint(client);
-          await replaceFileAtomically(file, JSON.stringify(fingerprint ?? null)).catch((error: unknown) => {
+          if (match === 'same') return;
+          if (fingerprint !== undefined) warn(jobMessages.targetUnproven({ now: source.name }));
+          fingerprint = await readEnsembleFingerprint(client, side.path);
+          await replaceFileAtomically(file, JSON.stringify(fingerprint)).catch((error: unknown) => {
             throw toFileError(file, error);
           });
         },

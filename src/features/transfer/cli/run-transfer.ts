@@ -248,7 +248,7 @@ async function runJob(
   const { command, stderr, terminal } = options;
   const { task, settings } = command;
   const isResuming = folder !== null && folder.interrupted && settings.resume === 'resume';
-  const bound = folder === null ? sides : bindEnsembles(sides, folder.folder, isResuming);
+  const bound = folder === null ? sides : bindEnsembles(sides, folder.folder, isResuming, stderr);
   // This step reads the input files and has no request in flight. A signal can therefore end the process directly, so
   // pass an abort signal that never fires.
   const jobSpec = await prepareTransferJobSpec(bound, isResuming, { ...options, signal: new AbortController().signal });

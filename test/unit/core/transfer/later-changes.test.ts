@@ -75,6 +75,13 @@ test('a subtree that was deleted as a whole stays deleted', async () => {
   expect(list()).toEqual([]);
 });
 
+test('the archive of a filtered deletion recreates its znodes', async () => {
+  const { importFile, remove, list } = await setUp();
+  remove('/app/a/x');
+  expect(await importFile({ edit: (text) => text.replace('"options":{', '$&"deletion":true,') })).toEqual([]);
+  expect(list()).toEqual(PATHS);
+});
+
 test('missing znodes are created at another path, in another ensemble and in a rebuilt one', async () => {
   const { ensemble, importFile } = await setUp();
   const [other, rebuilt] = [2, 3].map((seed) => new FakeTransferEnsemble(createSeededRandom(seed)));

@@ -6,6 +6,7 @@ export const CONSOLE_UNDO_TEXTS_EN = {
   undoUnconfirmed:
     'A reply from the server was lost, so it is unknown whether this command created the {nodes} {nodes|znode|znodes} listed above. Check the listed paths, then run "undo --overwrite {id}" to delete them.',
   undoOtherTarget: 'Nothing was undone: {reason}. To undo it here anyway, add --confirm-target.',
+  undoUnprovenTarget: 'Warning: {reason}.',
   undoUnnamed:
     'A reply from the server was lost, so it is unknown whether this command created the {nodes} {nodes|znode|znodes} listed above. The sequence number that the server may have assigned is also unknown. Check with "ls", and use "delete" if needed.',
   'cannotUndo.notRecorded': '{path} cannot be read, so this change cannot be undone.',

@@ -22,6 +22,7 @@ import { confirmWrite } from '../writing/confirm-write.ts';
 import { deleteAndReportNodes, toLiveSubtreeRef } from '../writing/subtree-jobs.ts';
 import { toConsoleWriteSession, UNDO_ID_LENGTH } from '../writing/undo-stack.ts';
 import { UndoJsonResultBuilder, type UnrestoredNode } from '../writing/undo-results.ts';
+import { isSameTarget } from '#app/connections/contract/target.ts';
 import { findTargetMismatch } from '#app/connections/service/target.ts';
 import { estimateUndoBytes } from '#core/model/undo-size.ts';
 
@@ -146,7 +147,10 @@ async function undo(call: CommandInvocation): Promise<void> {
   // An operation of an older release has no target, and scripts that undo one must keep working.
   if (operation?.target !== undefined && !call.args.isEnabled('--confirm-target')) {
     const mismatch = await findTargetMismatch(operation.target, call.session, { signal: call.signal });
-    if (mismatch !== null) throw createCommandError('undoOtherTarget', { reason: mismatch.text });
+    const isOnlyUnproven =
+      mismatch?.code === 'TargetUnconfirmed' && isSameTarget(operation.target, call.session.target);
+    if (isOnlyUnproven && !call.output.canAsk) call.warn('undoUnprovenTarget', { reason: mismatch.text });
+    else if (mismatch !== null) throw createCommandError('undoOtherTarget', { reason: mismatch.text });
   }
   const nodes = (operation?.nodes ?? 0) + created.length;
   await confirmWrite(call, {

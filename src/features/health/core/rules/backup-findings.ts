@@ -4,7 +4,8 @@ import type { Severity } from '#core/model/severity.ts';
 import { MS_PER_DAY, MS_PER_HOUR, MS_PER_MINUTE, MS_PER_SECOND } from '#core/base/units.ts';
 import type { MessageText } from '#core/base/keyed-message.ts';
 import { formatHexId } from '#core/model/zxid.ts';
-import type { ArchiveIdentity, ComparableArchive } from '#features/backup/core/archive-identity.ts';
+import type { EnsembleMatch } from '#core/client/ensemble-fingerprint.ts';
+import type { ComparableArchive } from '#features/backup/core/archive-identity.ts';
 import { isDamaged, isFileSourceKind, listArchivedFiles, type Manifest } from '#features/backup/core/manifest.ts';
 import { computeRecoveryOverview } from '#features/backup/core/recovery-windows.ts';
 import { isRunAlive, type BackupProblem, type RunStatus } from '#features/backup/core/run-status.ts';
@@ -35,7 +36,7 @@ export interface BackupReading {
   /** Null if the archive is missing or unreadable. */
   readonly documents: BackupDocuments | null;
   /** Undefined if the ensemble has not been compared with the archive. */
-  readonly identity?: ArchiveIdentity | undefined;
+  readonly identity?: EnsembleMatch | undefined;
   /** Why the archive is unreadable. */
   readonly readError: MessageText | null;
   /** Transactions that the ensemble is known to have committed by the given times. */

@@ -30,6 +30,7 @@ function createClient(counter: number, seconds: number, deletions = 0): ZooKeepe
   };
   return {
     chroot: '',
+    sessionId: 1n,
     lastZxid: czxid,
     exists: async (path: string) => ({ stat: stats[path] ?? null }),
     getChildren: async () => ({ children: ['app'] }),

@@ -118,6 +118,7 @@ export const watchesMessages = {
     authFailed: 'Auth failed',
     closed: 'Closed',
     addAuth: 'Credentials added',
+    ensembleUnproven: 'Ensemble not confirmed',
     secretMissing: 'Password missing',
     notKept: 'Cannot be undone',
     transfer: 'Job',

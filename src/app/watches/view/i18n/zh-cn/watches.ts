@@ -109,6 +109,7 @@ export const watchesMessages: TranslationOf<typeof en> = {
     authFailed: '认证失败',
     closed: '已关闭',
     addAuth: '已添加凭据',
+    ensembleUnproven: '集群未确认',
     secretMissing: '缺少密码',
     notKept: '无法撤销',
     transfer: '任务',

@@ -113,7 +113,7 @@ export const workbenchMessages = {
     'Reopen the connection to start a new session and restore your watches. Your edits are kept, and the data shown may be stale.',
   outdatedTitle: 'The settings of this connection were changed',
   retargetedText: 'You are still connected to {servers}. Reopen the connection to use the new address.',
-  replacedTitle: 'This address leads to other data',
+  replacedTitle: 'This address may lead to another ensemble',
   replacedText:
     'Writes are blocked. Check your port forwards and DNS, and reopen the connection to accept these servers.',
   outdatedText: 'The new settings apply to the next session.',

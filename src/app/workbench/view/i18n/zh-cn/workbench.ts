@@ -111,7 +111,7 @@ export const workbenchMessages: TranslationOf<typeof en> = {
   expiredText: '请重新打开连接，以建立新会话并恢复监听。未保存的修改会保留，当前显示的数据可能不是最新的。',
   outdatedTitle: '此连接的设置已修改',
   retargetedText: '当前仍连接到 {servers}。重新打开连接后才会使用新地址。',
-  replacedTitle: '此地址现在指向其他数据',
+  replacedTitle: '此地址可能已指向另一个集群',
   replacedText: '写操作已被阻止。请检查端口转发和 DNS；如需使用这些服务器，请重新打开连接。',
   outdatedText: '新设置将在下一个会话中生效。',
   authFailedTitle: '认证失败（AuthFailed）',

@@ -11,6 +11,7 @@ export const undoTranslations: TemplateTranslations<'consoleOutput', typeof CONS
     undoUnconfirmed:
       '未收到服务器响应，无法确定上述 {nodes} 个节点是否由此命令创建。请先检查上述路径，再执行“undo --overwrite {id}”删除这些节点。',
     undoOtherTarget: '未撤销任何内容：{reason}。如仍要在此处撤销，请添加 --confirm-target。',
+    undoUnprovenTarget: '警告：{reason}。',
     undoUnnamed:
       '未收到服务器响应，无法确定此命令是否已创建上述 {nodes} 个节点；即使已创建，也无法得知其序号。请先用“ls”检查，必要时再用“delete”删除。',
     'cannotUndo.notRecorded': '无法读取 {path}，因此本次变更无法撤销。',

@@ -24,6 +24,7 @@ export const snapshotsMessages = {
   unfinished: 'Incomplete',
   unreadable: '{n} unreadable {n|znode is|znodes are} missing',
   otherEnsemble: 'This snapshot was taken of another ensemble or chroot: {name} ({target}).',
+  confirmTarget: 'Restore it here anyway',
   unconfirmed:
     'It could not be confirmed that this snapshot was taken of this ensemble. Its source is {name} ({target}).',
   actions: {

@@ -29,6 +29,7 @@ export const snapshotsMessages: TranslationOf<typeof en.snapshotsMessages> = {
   unfinished: '未完成',
   unreadable: '缺少 {n} 个无法读取的节点',
   otherEnsemble: '此快照来自另一个集群或 chroot：{name}（{target}）。',
+  confirmTarget: '仍恢复到此集群',
   unconfirmed: '无法确认此快照是否来自当前集群。其来源为 {name}（{target}）。',
   actions: {
     restore: '恢复…',

@@ -6,6 +6,7 @@ export const feed: BackendTranslations<typeof feedMessages> = {
   messages: {
     outage: '连接中断了 {ms} 毫秒',
     newSession: '已建立新会话，上一个会话的监听已失效',
+    ensembleUnproven: '新会话可能连接到了另一个集群，因此临时写入权限已结束',
     secretMissing: '凭据 {entry} 缺少密码，因此连接时未使用该凭据',
     dataWritten: '版本 {version}，{bytes} 字节',
     aclWritten: 'ACL 版本 {version}',
