@@ -154,10 +154,10 @@ describeWithPrerequisites(['chromium', 'java', 'zookeeper', 'kazoo'], 'subtree s
     await observer.run(script, Number(zxid));
     const forward = await startForward(suite.server);
     const { page, app } = await suite.open(`${forward.connectString}/forwarded`, { readOnly: true });
+    await navigateToNode(page, '/app');
     const api = await app.api();
     const { connectionId } = (await api.call('connections.list', {}))[0]!;
     const allowWrites = () => api.call('connections.allowWrites', { connectionId, allowed: true });
-    await navigateToNode(page, '/app');
     await page.getByRole('button', { name: 'Snapshot', exact: true }).click();
     await nameNewSnapshot(page, 'Development');
     await allowWrites();
@@ -165,13 +165,14 @@ describeWithPrerequisites(['chromium', 'java', 'zookeeper', 'kazoo'], 'subtree s
     forward.switchTo(younger);
     await page.getByRole('alert').filter({ hasText: 'Writes are blocked' }).getByRole('button').first().click();
     await page.getByText('Writes are blocked').waitFor({ state: 'detached' });
-    expect(await api.call('connections.list', {})).toMatchObject([{ readOnly: true }]);
-    await allowWrites();
     await openBackups(page);
     await getSnapshotRow(page, 'Development').getByRole('button', { name: 'Restore…' }).click();
     const review = getReview(page);
     await review.getByText('It could not be confirmed that this snapshot').waitFor();
     const restore = review.getByRole('button', { name: 'Restore 1 znode' });
+    await review.getByRole('button', { name: 'Allow writes…' }).waitFor();
+    await allowWrites();
+    await review.getByRole('button', { name: 'Allow writes…' }).waitFor({ state: 'detached' });
     expect(await restore.isDisabled()).toBe(true);
     await captureScreenshotVariants(app, page, 'snapshots-unconfirmed');
     await review.getByRole('checkbox', { name: 'Restore it here anyway' }).click();
