@@ -6,6 +6,7 @@ import { createTemporaryDirectory } from '../support/process-guard.ts';
 import { describeWithPrerequisites } from '../support/requirements.ts';
 import { listSoakOnlyCases, pickValueForRegularOrSoakRun } from '../support/soak.ts';
 import {
+  expectMembersFoundFromOneAddress,
   readTreeAndExpectServersToAgree,
   isProcessRunning,
   launchEnsemble,
@@ -47,10 +48,12 @@ describeWithPrerequisites(['java', 'zookeeper', 'kazoo'], "zooscope ensemble wit
     const dir = createTemporaryDirectory();
     let tree: ZnodeContentsByPath | null = null;
     for (const [engine, prefix] of ROUNDS) {
-      await using launcher = start(dir, engine, ...(tree === null ? ['--client-port', '0', '--observers', '1'] : []));
+      await using launcher = start(dir, engine, '--client-port', '0', '--observers', '1');
       const ready = await launcher.ready();
       expect(ready.servers.map((server) => server.engine)).toEqual([engine, engine, engine, engine]);
       if (tree !== null) expect(await readTreeAndExpectServersToAgree(ready)).toEqual(tree);
+      // Each round has new ports, while the snapshots have the member list of the round before.
+      await expectMembersFoundFromOneAddress(ready);
       await writeSampleZnodes(ready.connect, prefix);
       tree = await readTreeAndExpectServersToAgree(ready);
       // Some rounds kill the servers, so that the next engine starts from a log that was not closed cleanly.

@@ -23,7 +23,7 @@ function makeDynamic(dir: string, ids: readonly number[]): void {
   const texts = ids.map((id) => readFileSync(join(dir, `server-${id}`, 'zoo.cfg'), 'utf8'));
   const members = ids.map((id, index) => {
     const [line = ''] = new RegExp(`^server\\.${id}=.*$`, 'm').exec(texts[index] ?? '') ?? [];
-    return `${line}:participant;127.0.0.1:${/^clientPort=(\d+)$/m.exec(texts[index] ?? '')?.[1]}`;
+    return line.replace(';', ':participant;');
   });
   for (const [index, id] of ids.entries()) {
     const file = join(dir, `server-${id}`, 'zoo.cfg');

@@ -5,8 +5,9 @@ import { existsSync, readFileSync, readdirSync } from 'node:fs';
 import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { expect } from 'vitest';
+import { spawnCli } from '../e2e/cli-process.ts';
 import { getFastStartJvmOptions } from '../support/apache.ts';
-import { killChildOnExit } from '../support/process-guard.ts';
+import { createTemporaryDirectory, killChildOnExit } from '../support/process-guard.ts';
 import { runKazooScript, startKazoo } from '../support/kazoo.ts';
 import { sendFourLetterCommand } from '../support/raw-client.ts';
 import { pollUntil } from './ensemble-support.ts';
@@ -228,4 +229,14 @@ export async function writeSampleZnodes(connect: string, prefix: string, count =
   } finally {
     await kazoo.close();
   }
+}
+
+/** Checks that `zooscope cluster status` finds every member from the address of the first one. */
+export async function expectMembersFoundFromOneAddress({ servers }: EnsembleReadyJsonOutput): Promise<void> {
+  const cli = spawnCli(createTemporaryDirectory(), ['cluster', 'status', servers[0]?.client ?? '', '--json']);
+  await cli.ended;
+  const rows = cli.out().trim().split('\n');
+  expect(rows.map((line) => JSON.parse(line) as unknown)).toMatchObject(
+    servers.map(({ id, client }) => ({ id, server: client, state: 'synced' })),
+  );
 }

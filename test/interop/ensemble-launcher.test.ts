@@ -15,6 +15,7 @@ import { connectRaw, juteEncoders } from '../support/raw-client.ts';
 import { describeWithPrerequisites } from '../support/requirements.ts';
 import {
   CLI_PATH,
+  expectMembersFoundFromOneAddress,
   readTreeAndExpectServersToAgree,
   isProcessRunning,
   launchEnsemble,
@@ -54,9 +55,10 @@ describeWithPrerequisites(['kazoo'], 'zooscope ensemble', () => {
       expect(text).toContain(
         `\ndataDir=${join(dir, `server-${id}`, 'data')}\nclientPort=${port + id - 1}\nclientPortAddress=127.0.0.1\n`,
       );
-      expect(text.match(/^server\.\d=127\.0\.0\.1:\d+:\d+(:observer)?$/gm)).toHaveLength(5);
+      expect(text.match(/^server\.\d=127\.0\.0\.1:\d+:\d+(:observer)?;127\.0\.0\.1:\d+$/gm)).toHaveLength(5);
       expect(text.includes('peerType=observer')).toBe(id > 3);
     }
+    await expectMembersFoundFromOneAddress(ready);
     await writeSampleZnodes(ready.connect, '/kept');
     const before = await readTreeAndExpectServersToAgree(ready);
     expect(await first.stop()).toEqual({ code: 0, out: `${JSON.stringify(ready)}\n`, err: '' });

@@ -12,11 +12,11 @@ import type { LocalServerConfigAndLog } from '../contract.ts';
 import { createFailureReason } from '#app/shared/contract/reasons.ts';
 import { UsageError, type TranslatableMessage } from '#core/model/errors.ts';
 import { localEnsembleErrors } from '../core/messages.ts';
-import { openEnsembleDirectory } from './directory.ts';
+import { hasClientPortLine, openEnsembleDirectory, syncMemberClientPorts, writeClientPort } from './directory.ts';
 import type { QuorumAndElectionPorts } from './layout.ts';
 import { isPortFree, describePortProblem } from './ports.ts';
 import { findFreeLoopbackPort, readLogTail } from '#platform/processes/server-process.ts';
-import { updateTextFile, readTextFile } from '#platform/files/text-files.ts';
+import { readTextFile } from '#platform/files/text-files.ts';
 import { readLocalServerConfig } from './read-config.ts';
 
 const PORT_LINE = /^\s*clientPort\s*[=:]\s*(\d+)\s*$/m;
@@ -102,19 +102,36 @@ function parseClientPort(text: string, file: string): number {
   return Number(match[1]);
 }
 
+/** Servers start concurrently, and each may change every zoo.cfg, so these changes are made one after another. */
+let portUpdates: Promise<unknown> = Promise.resolve();
+
 /**
  * Returns the client port on which the server should start. If another program uses the configured port, a free port is
- * written to zoo.cfg.
+ * written to the configuration of all members.
  *
  * @param canChangePort Whether a different port may be selected.
  * @throws UsageError with code PortTaken if the port is in use and may not be changed.
  */
-export async function ensureFreeClientPort(
+export function ensureFreeClientPort(
+  dir: string,
+  server: ConfiguredLocalServer,
+  canChangePort: boolean,
+): Promise<number> {
+  const update = portUpdates.then(async () => {
+    const port = await selectClientPort(server, canChangePort);
+    if (server.peers !== null) await syncMemberClientPorts(await readLocalServers(dir));
+    return port;
+  });
+  portUpdates = update.catch(() => undefined);
+  return update;
+}
+
+async function selectClientPort(
   { id, configFile, clientPort }: ConfiguredLocalServer,
   canChangePort: boolean,
 ): Promise<number> {
   if (await isPortFree(clientPort)) return clientPort;
-  if (!canChangePort) {
+  if (!canChangePort || !(await hasClientPortLine(configFile))) {
     const reason = createFailureReason('portClient', { port: clientPort, id, file: configFile });
     throw createPortTakenError(
       `client port ${clientPort} of server ${id} is in use by another program. Stop that program, or change clientPort in ${configFile}`,
@@ -122,7 +139,7 @@ export async function ensureFreeClientPort(
     );
   }
   const port = await findFreeLoopbackPort(0);
-  await updateTextFile(configFile, (text) => text.replace(PORT_LINE, `clientPort=${port}`));
+  await writeClientPort({ id, configFile, clientPort: port });
   return port;
 }
 

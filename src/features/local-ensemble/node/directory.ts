@@ -18,6 +18,7 @@ import {
   escapePathForJavaProperties,
   formatEnsembleSize,
   formatLocalZooCfg,
+  replaceMemberClientPort,
   type EnsembleSize,
   type QuorumAndElectionPorts,
   type LocalServerLayout,
@@ -216,17 +217,26 @@ async function openExistingEnsemble(
       `${directory} contains an ensemble of ${formatEnsembleSize(size)}, but you requested ${formatEnsembleSize(requested)}. Choose another directory`,
     );
   }
-  if (clientPort === null) return { shape: size, layouts: serverLayouts, fresh: false, write: () => Promise.resolve() };
+  if (clientPort === null)
+    return { shape: size, layouts: serverLayouts, fresh: false, write: () => syncMemberClientPorts(serverLayouts) };
   const first = await resolveFirstClientPort(clientPort, serverLayouts.length);
   const moved = serverLayouts.map((server, index) => ({ ...server, clientPort: first + index }));
+  const changed = moved.filter((server, index) => server.clientPort !== serverLayouts[index]?.clientPort);
+  for (const { configFile, id } of changed) {
+    if (await hasClientPortLine(configFile)) continue;
+    throw createDirectoryError(
+      `${configFile}: cannot change the client port, because it is set in the server.${id} line of every member. Omit --client-port`,
+    );
+  }
   const write = async (): Promise<void> => {
-    for (const server of moved) await writeClientPort(server);
+    for (const server of changed) await writeClientPort(server);
+    await syncMemberClientPorts(moved);
   };
   return { shape: size, layouts: moved, fresh: false, write };
 }
 
 async function readServerLayout(
-  { directory, clientPort: requested, readConfig }: OpenEnsembleDirectoryOptions,
+  { directory, readConfig }: OpenEnsembleDirectoryOptions,
   id: number,
   ids: readonly number[],
 ): Promise<LocalServerLayout> {
@@ -256,10 +266,6 @@ async function readServerLayout(
     throw createConfigError(joinMessages('sentence', [mismatch, ...advice]));
   }
   const own = members.get(id);
-  if (requested !== null && typeof own?.clientPort === 'number')
-    throw createConfigError(
-      `cannot change the client port, because it is set in the server.${id} line of every member. Omit --client-port`,
-    );
   const port = clientPort ?? own?.clientPort ?? 0;
   if (port === 0) throw createConfigError(localEnsembleErrors.settingMissing({ key: 'clientPort' }));
   return { id, ...paths, clientPort: port, observer: own?.observer ?? false, peers: own ?? null };
@@ -288,12 +294,19 @@ export async function checkMyidFiles(serverLayouts: readonly LocalServerLayout[]
   }
 }
 
-async function writeClientPort({ configFile, clientPort }: LocalServerLayout): Promise<void> {
-  await updateTextFile(configFile, (text) => {
-    if (!CLIENT_PORT_LINE.test(text))
-      throw createDirectoryError(
-        `${configFile}: cannot change the client port, because the file has no clientPort line`,
-      );
-    return text.replace(CLIENT_PORT_LINE, `clientPort=${clientPort}`);
-  });
+/** Whether zoo.cfg itself sets the client port. With `reconfig`, a server moves it to its dynamic configuration. */
+export const hasClientPortLine = async (configFile: string): Promise<boolean> =>
+  CLIENT_PORT_LINE.test(await readTextFile(configFile));
+
+type ServerPortConfig = Pick<LocalServerLayout, 'id' | 'configFile' | 'clientPort'>;
+
+export const writeClientPort = ({ configFile, clientPort }: ServerPortConfig): Promise<void> =>
+  updateTextFile(configFile, (text) => text.replace(CLIENT_PORT_LINE, `clientPort=${clientPort}`));
+
+/** Copies each server's `clientPort` to its `server.N` line in every zoo.cfg. A server does not start if they differ. */
+export async function syncMemberClientPorts(servers: readonly ServerPortConfig[]): Promise<void> {
+  for (const { configFile } of servers)
+    await updateTextFile(configFile, (text) =>
+      servers.reduce((changed, { id, clientPort }) => replaceMemberClientPort(changed, id, clientPort), text),
+    );
 }

@@ -92,12 +92,25 @@ export function formatLocalZooCfg(server: LocalServerLayout, all: readonly Local
   return `${lines.join('\n')}\n`;
 }
 
-/** Returns an array with this server's `server.N` line for zoo.cfg. For a standalone server, the array is empty. */
-export function formatServerConfigLine({ id, observer, peers }: LocalServerLayout): string[] {
-  return peers === null
-    ? []
-    : [`server.${id}=${LOOPBACK_ADDRESS}:${peers.quorumPort}:${peers.electionPort}${observer ? ':observer' : ''}`];
+/**
+ * Returns an array with this server's `server.N` line for zoo.cfg. For a standalone server, the array is empty. The line
+ * has the client address, so that a client can find all members from one of them.
+ */
+export function formatServerConfigLine(server: LocalServerLayout): string[] {
+  const { id, observer, peers } = server;
+  if (peers === null) return [];
+  const role = observer ? ':observer' : '';
+  return [
+    `server.${id}=${LOOPBACK_ADDRESS}:${peers.quorumPort}:${peers.electionPort}${role};${formatLocalClientAddress(server)}`,
+  ];
 }
+
+/** Returns a zoo.cfg in which the `server.N` line of this server has another client port, if it has one at all. */
+export const replaceMemberClientPort = (text: string, id: number, port: number): string =>
+  text.replace(
+    new RegExp(`^([ \\t]*server\\.${id}[ \\t=:][^;\\n]*;(?:.*:)?)\\d+`, 'm'),
+    (_line, start: string) => start + port,
+  );
 
 /**
  * Escapes a path for zoo.cfg, which Java reads as ISO-8859-1 with java.util.Properties. Windows separators become

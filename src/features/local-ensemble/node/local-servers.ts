@@ -153,7 +153,7 @@ class NodeLocalServerManager implements LocalServerManager {
           createFailureReason('runsAlready', { id }),
         );
       const engine = await this.#createLaunchSpec(startOptions, id);
-      const clientPort = await ensureFreeClientPort(serverLayout, startOptions.movesPort);
+      const clientPort = await ensureFreeClientPort(dir, serverLayout, startOptions.movesPort);
       await checkPeerPortsFree(serverLayout);
       const started = await this.#launch({ ...serverLayout, clientPort }, engine, startOptions, (exit) => {
         release();

@@ -62,8 +62,27 @@ test('changing the client ports preserves every other line that the user wrote',
   const moved = await open({ clientPort: 5000 });
   expect(readFileSync(configFileOf(2), 'utf8')).toBe(text);
   await moved.write();
-  expect(readFileSync(configFileOf(2), 'utf8')).toBe(text.replace('clientPort=2182', 'clientPort=5001'));
+  expect(readFileSync(configFileOf(2), 'utf8')).toBe(
+    text.replace(/(?<=[=:])218([123])$/gm, (_port, id: string) => String(4999 + Number(id))),
+  );
   expect((await open()).layouts.map(({ clientPort }) => clientPort)).toEqual([5000, 5001, 5002]);
+});
+
+test('a clientPort that the user has edited is copied to the server lines of all members', async () => {
+  await createEnsemble();
+  writeFileSync(configFileOf(2), readFileSync(configFileOf(2), 'utf8').replace('clientPort=2182', 'clientPort=7002'));
+  await (await open()).write();
+  for (const id of [1, 2, 3])
+    expect(readFileSync(configFileOf(id), 'utf8').match(/(?<=;127\.0\.0\.1:)\d+$/gm)).toEqual(['2181', '7002', '2183']);
+});
+
+test('the server lines of an earlier release, which have no client addresses, stay as they are', async () => {
+  await createEnsemble();
+  for (const id of [1, 2, 3])
+    writeFileSync(configFileOf(id), readFileSync(configFileOf(id), 'utf8').replace(/;.*/g, ''));
+  const text = readFileSync(configFileOf(2), 'utf8');
+  await (await open({ clientPort: 5000 })).write();
+  expect(readFileSync(configFileOf(2), 'utf8')).toBe(text.replace('clientPort=2182', 'clientPort=5001'));
 });
 
 test('a directory whose membership is in a dynamic configuration file can be opened', async () => {
@@ -73,12 +92,13 @@ test('a directory whose membership is in a dynamic configuration file can be ope
     const isStatic = (line: string): boolean => !line.startsWith('server.') && !line.startsWith('clientPort');
     const members = lines
       .filter((line) => line.startsWith('server.'))
-      .map((line, index) => `${line}:participant;127.0.0.1:${6000 + index}`);
+      .map((line, index) => line.replace(/;.*/, `:participant;127.0.0.1:${6000 + index}`));
     writeFileSync(`${configFileOf(id)}.dynamic.100000000`, members.join('\n'));
     const dynamicFile = `${configFileOf(id)}.dynamic.100000000`.replaceAll('\\', '\\\\').replaceAll('ü', '\\u00fc');
     writeFileSync(configFileOf(id), [...lines.filter(isStatic), `dynamicConfigFile=${dynamicFile}`, ''].join('\n'));
   }
   expect((await open()).layouts.map(({ clientPort }) => clientPort)).toEqual([6000, 6001]);
+  await (await open({ clientPort: 6000 })).write();
   await expect(open({ clientPort: 7000 })).rejects.toThrow(
     'cannot change the client port, because it is set in the server.1 line of every member',
   );

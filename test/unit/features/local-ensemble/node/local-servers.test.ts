@@ -111,9 +111,7 @@ describe('local servers', () => {
     const configs = [1, 2, 3].map((id) => readFileSync(join(dir, `server-${id}`, 'zoo.cfg'), 'utf8'));
     const members = configs.map((config) => config.match(/^server\.\d=.*$/gm));
     expect(members[0]).toHaveLength(3);
-    expect(members[0]?.join()).toMatch(
-      /^server\.1=127\.0\.0\.1:\d+:\d+,server\.2=127\.0\.0\.1:\d+:\d+,server\.3=127\.0\.0\.1:\d+:\d+$/,
-    );
+    expect(members[0]?.join()).toMatch(/^(,?server\.[123]=127\.0\.0\.1:\d+:\d+;127\.0\.0\.1:\d+){3}$/);
     expect(members).toStrictEqual([members[0], members[0], members[0]]);
     for (const config of configs)
       for (const line of ['initLimit=10', 'syncLimit=5', '4lw.commands.whitelist=*', 'clientPortAddress=127.0.0.1'])
@@ -155,12 +153,16 @@ describe('local servers', () => {
     const { dir } = await manager.create('abc', ensembleOfSize(3));
     const file = join(dir, 'server-2', 'zoo.cfg');
     const taken = (await manager.read(dir))[1]?.clientPort ?? 0;
-    const electionPort = Number(/^server\.1=127\.0\.0\.1:\d+:(\d+)$/m.exec(readFileSync(file, 'utf8'))?.[1]);
+    const electionPort = Number(/^server\.1=127\.0\.0\.1:\d+:(\d+);/m.exec(readFileSync(file, 'utf8'))?.[1]);
     const others = [taken, electionPort].map((port) => createServer().listen(port, '127.0.0.1'));
     try {
       const server = await manager.start(dir, 2, START_OPTIONS, () => undefined);
       expect(server.clientPort).not.toBe(taken);
       expect(readFileSync(file, 'utf8')).toContain(`clientPort=${server.clientPort}\n`);
+      for (const id of [1, 2, 3])
+        expect(readFileSync(join(dir, `server-${id}`, 'zoo.cfg'), 'utf8')).toContain(
+          `;127.0.0.1:${server.clientPort}\n`,
+        );
       expect((await manager.read(dir))[1]?.clientPort).toBe(server.clientPort);
       await server.stop();
       await expect(manager.start(dir, 1, START_OPTIONS, () => undefined)).rejects.toMatchObject({
