@@ -3,6 +3,7 @@
 import * as v from 'valibot';
 import { SEVERITIES } from '../../core/model/severity.ts';
 import { CONFIDENCE_LEVELS } from '../../core/model/confidence.ts';
+import { IncompleteSchema } from '../../app/shared/contract/completeness.ts';
 import { defineCommand } from '../../app/shared/contract/define.ts';
 import { Finding } from '../../app/shared/contract/finding.ts';
 import { CountSchema, KeyedMessageSchema } from '../../app/shared/contract/shapes.ts';
@@ -62,6 +63,8 @@ export type LeaderElection = v.InferOutput<typeof LeaderElection>;
 /** An event that is shown on the same time axis as the metrics. */
 export const HealthEvent = v.variant('kind', [
   v.object({ kind: v.picklist(['down', 'back', 'rejoined']), atMs: v.number(), server: v.string() }),
+  /** The start and the end of a period in which no server was reachable from here. */
+  v.object({ kind: v.picklist(['unreachable', 'reachable']), atMs: v.number() }),
   LeaderElection,
   v.object({ kind: v.picklist(['firing', 'resolved']), atMs: v.number(), finding: StoredFindingSchema }),
   v.object({
@@ -152,12 +155,13 @@ export const HealthCheckResult = v.object({
     v.picklist([
       'noSession',
       'nodes',
-      'tooLarge',
+      'tolerance',
       'members',
       'noServer',
       'oneServer',
       'partial',
       'untold',
+      'noReply',
       'unreported',
       'release',
       'keeper',
@@ -175,10 +179,12 @@ export const HealthCheckResult = v.object({
     ]),
   ),
   /**
-   * What the check would need to reach a result. If `reason` is `untold` or `unreported`, this field lists four-letter
-   * commands. If `reason` is `release`, it holds the minimum ZooKeeper version.
+   * What the check would need to reach a result. If `reason` is `untold`, `noReply` or `unreported`, this field lists
+   * four-letter commands. If `reason` is `release`, it holds the minimum ZooKeeper version.
    */
   needs: v.optional(v.string()),
+  /** Why the check has not seen all the znodes that it is about. It explains an unknown state better than `reason`. */
+  incomplete: v.optional(IncompleteSchema),
   /**
    * The confidence that `state` is correct. If the check has findings, only the most severe findings are considered,
    * and the highest of their confidence levels is used.

@@ -141,10 +141,11 @@ export function createSimulatedHealthMonitor(
   startMs = Date.UTC(2026, 0, 1),
 ) {
   let nowMs = 0;
+  let sleptMs = 0;
   const timers = new Set<{ readonly atMs: number; readonly fn: () => void }>();
   const clock: Clock = {
     monotonicMs: () => nowMs,
-    wallMs: () => startMs + nowMs,
+    wallMs: () => startMs + nowMs + sleptMs,
     after(delayMs, fn) {
       const timer = { atMs: nowMs + delayMs, fn };
       timers.add(timer);
@@ -178,5 +179,5 @@ export function createSimulatedHealthMonitor(
       await pollAllServers(target.serverQueries, { id: '', client: target.client }, pollState, true),
     );
   }
-  return { monitor, target, clock, read };
+  return { monitor, target, clock, read, sleep: (ms: number) => void (sleptMs += ms) };
 }

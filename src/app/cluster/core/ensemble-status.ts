@@ -32,6 +32,8 @@ export interface EnsembleStatus {
 export function deriveEnsembleStatus(poll: EnsemblePollResult): EnsembleStatus {
   const health = assessEnsembleHealth(poll);
   const inSync = health.notes.find(({ kind }) => kind === 'unseen')?.servers ?? [];
+  // A failed tunnel or proxy refuses, closes or ignores connections just as a failed server does.
+  const mayBeOwnLink = health.verdict === 'none' && !poll.isLocal;
   const serving = poll.servers.filter(({ answer }) => answer === 'serves');
   return {
     health,
@@ -40,7 +42,9 @@ export function deriveEnsembleStatus(poll: EnsemblePollResult): EnsembleStatus {
     states: new Map(
       poll.servers.map(({ server, answer }) => [
         server,
-        answer === 'refuses' && inSync.includes(server) ? 'unreachable' : STATE_BY_PROBE_OUTCOME[answer],
+        mayBeOwnLink || (answer === 'refuses' && inSync.includes(server))
+          ? 'unreachable'
+          : STATE_BY_PROBE_OUTCOME[answer],
       ]),
     ),
     leader: serving.find(({ role }) => role === 'leader')?.server ?? null,
@@ -51,6 +55,10 @@ export function deriveEnsembleStatus(poll: EnsemblePollResult): EnsembleStatus {
 /** Returns whether some servers respond, but none of them has a leader. */
 export const isEnsembleLeaderless = ({ verdict }: EnsembleHealth): boolean =>
   ['electing', 'stopped', 'singleLeaderless', 'adrift'].includes(verdict);
+
+/** Returns whether no server responds. Either all are down, or this computer's link to them has failed. */
+export const isEnsembleUnreachable = ({ verdict }: EnsembleHealth): boolean =>
+  ['none', 'singleDown', 'singleHangs'].includes(verdict);
 
 /** Returns whether the state means that the server is not responding. */
 export const isServerUnavailable = (state: ServerAvailability | undefined): boolean =>

@@ -1,6 +1,6 @@
 /** Decides which of the queried servers is which member of an ensemble, and where to look for the other members. */
 
-import type { ClusterMember, ServerStatus } from '../contract/cluster.ts';
+import type { ClusterMember, ClusterStatus, ServerStatus } from '../contract/cluster.ts';
 import { networkMessages } from '#core/messages/network.ts';
 import {
   getClientAddress,
@@ -210,6 +210,19 @@ export function isCandidateAccepted({ id, isGuess }: MemberCandidate, server: Qu
   // A server that hangs or has no leader grants no session, so only its address identifies it. At a guessed address, it
   // could be any program.
   return !isGuess;
+}
+
+/**
+ * Returns the members that are probably down: they refuse connections at a guessed address, although the same guess has
+ * worked for another member. If no server that was found is the leader, one such member must be, so none is returned.
+ */
+export function listRefusingMembers({ servers, unreached = [] }: ClusterStatus): { id: bigint; address: string }[] {
+  const refusing = unreached.flatMap(({ id, attempt }) =>
+    attempt !== null && isRefused(attempt) ? [{ id, address: attempt.server }] : [],
+  );
+  const hasGuessWorked = servers.some((status) => status.isGuess === true && isServingInEnsemble(status));
+  const mayHideLeader = refusing.length === unreached.length && servers.every(({ role }) => role !== 'leader');
+  return hasGuessWorked && !mayHideLeader ? refusing : [];
 }
 
 /** Returns each member's quorum address as `ID=HOST:PORT`, except that of a server which lists itself as 0.0.0.0. */

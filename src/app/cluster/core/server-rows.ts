@@ -93,6 +93,39 @@ function getNewEpochSync({ role, epoch }: ServerStatus, live: readonly ServerSta
   return isCounted ? 'synced' : 'unconfirmed';
 }
 
+export interface CurrentZxid {
+  readonly zxid: bigint;
+  /** Whether the ensemble has moved on since the server reported this zxid, which then says nothing about its lag. */
+  readonly isLowerBound: boolean;
+}
+
+/**
+ * Returns the newest known zxid of each online server, by address. The session's replies are newer than the last poll.
+ *
+ * @param session The server that the session is connected to, and the zxid of its latest reply.
+ */
+export function listCurrentZxids(
+  rows: readonly ServerRow[],
+  session: { readonly server: string | null; readonly lastZxid: bigint } | null,
+): Map<string, CurrentZxid> {
+  const polled = rows.flatMap(({ address, isLive, latest: { zxid, current } }) =>
+    isLive && zxid !== null ? [{ address, zxid, current }] : [],
+  );
+  const own = rows.some(({ address }) => address === session?.server)
+    ? polled.find(({ address }) => address === session?.server)
+    : polled.find(({ current }) => current);
+  const lastZxid = session?.lastZxid ?? 0n;
+  const isPollOutdated = polled.every(({ zxid }) => zxid < lastZxid);
+  return new Map(
+    polled.map((each) => [
+      each.address,
+      each === own
+        ? { zxid: each.zxid > lastZxid ? each.zxid : lastZxid, isLowerBound: false }
+        : { zxid: each.zxid, isLowerBound: isPollOutdated },
+    ]),
+  );
+}
+
 /** Returns the server whose values represent the ensemble: the leader, or else the first server that is online. */
 export function findReferenceServer(rows: readonly ServerRow[]): ServerRow | undefined {
   const live = rows.filter(({ isLive }) => isLive);

@@ -4,7 +4,7 @@ import { Network } from '@lucide/vue';
 import { computed, defineAsyncComponent } from 'vue';
 import { hasLiveServers, registerView } from '../../shared/view/base/views.ts';
 import { useEnsembleStatusStore } from './stores/status-store.ts';
-import { isOutageUnconfirmed, useHealthTextFormatter } from './status/use-health-text.ts';
+import { useHealthTextFormatter } from './status/use-health-text.ts';
 import { viewListBadgeProviders, type BadgesByViewName } from '../../workbench/view/extensions.ts';
 
 registerView('cluster', {
@@ -44,7 +44,7 @@ viewListBadgeProviders.add((connection) =>
     const note = useHealthTextFormatter().formatSentence(summary);
     return {
       cluster: {
-        text: `${isOutageUnconfirmed(summary.health) ? '?' : up}/${all}`,
+        text: `${summary.health.verdict === 'none' ? '?' : up}/${all}`,
         note,
         warning: severity === 'warning',
         troubled: severity === 'error',

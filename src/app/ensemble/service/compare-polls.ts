@@ -27,16 +27,23 @@ export function addLagAndRecentLatency(
   previous: readonly ServerStatus[],
 ): ServerStatus[] {
   const last = new Map(previous.map((status) => [status.server, status]));
-  const referenceZxid = getReferenceZxid(current, previous);
-  // A follower's lag can be computed only if another server also reported a zxid. Otherwise the follower would be
-  // compared with itself, and its lag would always be 0.
-  const hasPeer = ({ server, role }: ServerStatus): boolean =>
-    role === 'leader' ||
-    role === 'standalone' ||
-    current.some((other) => other.server !== server && other.zxid !== null);
+  const getLag = (status: ServerStatus): number | null => {
+    // A member that was found later was also queried later, so its higher zxid does not mean that this server lags.
+    const repliedAtMs = status.atMs + (status.roundTripMs ?? 0);
+    const comparable = current.filter(({ atMs }) => atMs <= repliedAtMs);
+    // A follower's lag can be computed only if another server also reported a zxid. Otherwise the follower would be
+    // compared with itself, and its lag would always be 0.
+    const hasPeer =
+      status.role === 'leader' ||
+      status.role === 'standalone' ||
+      (previous.length > 0 ? current : comparable).some(
+        ({ server, zxid }) => server !== status.server && zxid !== null,
+      );
+    return hasPeer ? computeLag(status, getReferenceZxid(current, comparable, previous)) : null;
+  };
   return current.map((status) => ({
     ...status,
-    lag: status.product === 'keeper' ? status.lag : hasPeer(status) ? computeLag(status, referenceZxid) : null,
+    lag: status.product === 'keeper' ? status.lag : getLag(status),
     recentLatencyMs: computeRecentLatency(last.get(status.server), status),
   }));
 }
@@ -55,15 +62,19 @@ export function mayHaveRestarted(
 
 /**
  * Returns the zxid against which each server's lag is measured. Normally this is the highest zxid of the previous poll,
- * which all servers should have reached by now. For the first poll, or after an epoch change, it is the highest zxid of
- * the current poll.
+ * which all servers should have reached by now. For the first poll, or after an epoch change, it is the highest zxid
+ * among the `comparable` servers of the current poll.
  */
-function getReferenceZxid(current: readonly ServerStatus[], previous: readonly ServerStatus[]): bigint | null {
+function getReferenceZxid(
+  current: readonly ServerStatus[],
+  comparable: readonly ServerStatus[],
+  previous: readonly ServerStatus[],
+): bigint | null {
   const highest = findHighestZxid(current);
   const previousHighest = findHighestZxid(previous);
   return highest !== null && previousHighest !== null && getZxidEpoch(previousHighest) === getZxidEpoch(highest)
     ? previousHighest
-    : highest;
+    : findHighestZxid(comparable);
 }
 
 const findHighestZxid = (servers: readonly ServerStatus[]): bigint | null =>

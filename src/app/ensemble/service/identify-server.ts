@@ -13,6 +13,8 @@ import { parseSrvr } from './parse-srvr.ts';
 import { sendUnlessRefused, SERVER_QUERY_TIMEOUT_MS, type FourLetterDeps } from './refused-commands.ts';
 
 const CLOSE_TIMEOUT_MS = 1_000;
+/** A comparison of two servers takes up to 25 round trips, and both servers have just replied to `srvr`. */
+const COMPARISON_TIMEOUT_MS = 10_000;
 
 export interface ServerIdentity {
   /** The myid that the server reported, or null if it reported none. */
@@ -109,7 +111,7 @@ export async function haveDifferentData(
   };
   try {
     for (const address of addresses) clients.push(await openAnonymousSession(address));
-    const comparison = withTimeout(clock, SERVER_QUERY_TIMEOUT_MS, signal, compare, false);
+    const comparison = withTimeout(clock, COMPARISON_TIMEOUT_MS, signal, compare, false);
     return (await comparison.catch(ignoreZooErrorUnlessCancelled)) === true;
   } finally {
     await Promise.all(clients.map((client) => closeProbeSession(clock, client)));
@@ -148,7 +150,7 @@ export async function shareTransactions(
     return before >= 0n && before < created && created <= (await readZxid(first, witness));
   };
   try {
-    const comparison = withTimeout(clock, SERVER_QUERY_TIMEOUT_MS, signal, compare, false);
+    const comparison = withTimeout(clock, COMPARISON_TIMEOUT_MS, signal, compare, false);
     return (await comparison.catch(ignoreZooErrorUnlessCancelled)) === true;
   } finally {
     await Promise.all(clients.map((client) => closeProbeSession(clock, client)));

@@ -4,6 +4,8 @@ import { computed } from 'vue';
 import { formatHexId } from '#core/model/zxid.ts';
 import { useText } from '../../shared/view/i18n/use-text.ts';
 import { useCommandsStore } from '../../shared/view/stores/commands.ts';
+import { useConnectionsStore } from '../../connections/view/stores/connections.ts';
+import { listCurrentZxids } from '../../cluster/core/server-rows.ts';
 import ServerStateDot from '../../cluster/view/ServerStateDot.vue';
 import { useDisplayedServers, type DisplayedServer } from '../../cluster/view/use-servers.ts';
 
@@ -11,6 +13,20 @@ const { connectionId } = defineProps<{ connectionId: string }>();
 const { t } = useText();
 const commands = useCommandsStore();
 const servers = useDisplayedServers(() => connectionId);
+const connections = useConnectionsStore();
+const zxids = computed(() => {
+  const connection = connections.byId.get(connectionId);
+  const current = listCurrentZxids(servers.value, connection?.state === 'connected' ? connection : null);
+  return new Map(
+    [...current].map(([address, { zxid, isLowerBound }]) => [
+      address,
+      {
+        text: `${isLowerBound ? '≥' : ''}${formatHexId(zxid)}`,
+        title: isLowerBound ? t('status.polledZxid') : undefined,
+      },
+    ]),
+  );
+});
 /** An address takes too much room, so a server without a host name is shown by its ID. */
 const getName = ({ name, myid }: DisplayedServer): string => (myid !== null && /[.:]/.test(name) ? `#${myid}` : name);
 /** The narrowest of the style's breakpoints at which all servers fit, from an estimate of their width in pixels. */
@@ -35,7 +51,7 @@ const size = computed(() => {
         <template v-if="server.isLive && server.latest.role">
           <span :class="server.latest.role">{{ t(`cluster.role.${server.latest.role}`) }}</span>
           {{ ' ' }}
-          <span v-if="server.latest.zxid !== null" class="zxid mono">{{ formatHexId(server.latest.zxid) }}</span>
+          <span class="zxid mono" :title="zxids.get(server.address)?.title">{{ zxids.get(server.address)?.text }}</span>
         </template>
         <template v-else>{{ server.stateLabel }}</template>
       </span>

@@ -28,7 +28,7 @@ export interface HealthCheckCommandDeps {
 }
 
 const formatCheckResultJson = (
-  { point, state, confidence, reason, needs, findings, forecasts, verified }: HealthCheckResult,
+  { point, state, confidence, reason, needs, incomplete, findings, forecasts, verified }: HealthCheckResult,
   atMs: number,
 ): string =>
   toJsonOutputLine({
@@ -39,7 +39,8 @@ const formatCheckResultJson = (
     confidence,
     verified,
     checks: HEALTH_CHECK_TITLES[point as HealthCheckName],
-    reason: reason === undefined ? null : formatUnknownCheckReason(reason, needs),
+    reason: reason === undefined ? null : formatUnknownCheckReason({ reason, needs, incomplete }),
+    incomplete,
     source: findings[0] === undefined ? getHealthCheckDocsUrl(point) : getFindingDocsUrl(point, findings[0]),
     findings: findings.map(({ reasonKeyed: _forTheUi, ...finding }) => ({
       ...finding,
@@ -69,16 +70,19 @@ export async function runCheckCommand(
   );
   const isUnreachable = checkup.points.every(
     ({ point, state, reason, findings }) =>
-      point === 'backup' || (state === 'unknown' && reason !== 'partial') || findings[0]?.code === 'unreachable',
+      point === 'backup' ||
+      (state === 'unknown' && reason !== 'partial' && reason !== 'tolerance') ||
+      findings[0]?.code === 'unreachable',
   );
   const points = checkup.points.filter(({ point }) => !skip.includes(point));
   const count = (wanted: HealthCheckResult['state']): number => points.filter(({ state }) => state === wanted).length;
   const summary = `Errors: ${count('error')}, warnings: ${count('warning')}, info: ${count('info')}, not checked: ${count('unknown')}, passed: ${count('fine')}`;
   const visiblePoints = points.filter(({ state }) => !isUnreachable || state !== 'unknown');
+  const caveat = points.some(({ reason }) => reason === 'tolerance') ? 'Fault tolerance is not confirmed.\n' : '';
   stdout.write(
     json
       ? points.map((point) => formatCheckResultJson(point, checkup.atMs)).join('')
-      : `${formatHealthCheckReport({ ...checkup, points: visiblePoints })}\n${summary}. Requests sent: ${checkup.requests}\n`,
+      : `${formatHealthCheckReport({ ...checkup, points: visiblePoints })}\n${caveat}${summary}. Requests sent: ${checkup.requests}\n`,
   );
   if (isUnreachable) return EXIT_CODES.unreachable;
   if (count('error') > 0) return EXIT_CODES.error;

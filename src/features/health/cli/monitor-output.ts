@@ -18,6 +18,7 @@ import {
 import type { AlertTracker } from '../core/rules/alert-tracker.ts';
 import type { AlertRuleInput } from '../core/rules/violations.ts';
 import { formatMetricValue } from '../core/units.ts';
+import { isEnsembleUnreachable } from '#app/cluster/core/ensemble-status.ts';
 import { SERVER_STATE_LABELS } from '#app/cluster/core/server-states.ts';
 import { formatLocalDateTime } from '#platform/runtime/local-time.ts';
 import type { HealthPollResult } from '../service/health-monitor.ts';
@@ -48,6 +49,10 @@ function formatEvent(event: HealthEvent): string | null {
       return `${event.server} is responding again`;
     case 'rejoined':
       return `${event.server} restarted or rejoined the ensemble`;
+    case 'unreachable':
+      return 'no server is reachable from here. Either this computer’s link has failed, or the ensemble is down';
+    case 'reachable':
+      return 'the ensemble is reachable again';
     case 'majorityLost':
       return `the ensemble lost its quorum and cannot accept writes${formatConfidenceLabel(event.confidence)}`;
     case 'election':
@@ -64,6 +69,10 @@ function formatAlert({ state, severity, confidence, title, why, next, sinceMs, a
 
 function formatUpCount({ verdict, confidence, up, all }: EnsembleHealth): string {
   switch (verdict) {
+    case 'none':
+    case 'singleDown':
+    case 'singleHangs':
+      return 'no server is reachable from here';
     case 'mute':
       return `${up} of ${all} responding, state unknown`;
     case 'singleMute':
@@ -84,7 +93,9 @@ function formatEnsembleState({ health, states, sample }: AlertRuleInput, { firin
       : sample.leader === '' || health.all === 1
         ? []
         : [`leader ${sample.leader}`];
-  const unhealthy = [...states].filter(([, state]) => state !== 'up' && state !== 'unknown');
+  const unhealthy = [...(health.verdict === 'none' ? [] : states)].filter(
+    ([, state]) => state !== 'up' && state !== 'unknown',
+  );
   return [
     formatUpCount(health),
     ...(firing.length === 0 ? ['no alerts'] : formatRuleList('alerts', firing)),
@@ -196,6 +207,7 @@ export class HealthMonitorOutput {
     const sampleRecord = {
       type: 'reading',
       atMs: sample.atMs,
+      reachable: !isEnsembleUnreachable(health),
       up: health.up,
       voters: health.all,
       confidence: health.confidence,

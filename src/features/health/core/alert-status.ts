@@ -30,7 +30,7 @@ export function isCriticalAlert({ severity, rule }: HealthAlert): boolean {
 
 /**
  * Returns whether the ensemble's overall health status already shows the problem that an alert reports. Such an alert
- * does not need to be counted separately. This applies to all availability alerts except `twoLeaders`.
+ * does not need to be counted separately. This applies to all availability alerts except `twoLeaders` and `refusing`.
  */
 export const isAlertImpliedByEnsembleHealth = ({ rule, code }: HealthAlert): boolean =>
-  code !== 'twoLeaders' && AVAILABILITY_RULE_NAMES.includes(rule);
+  code !== 'twoLeaders' && code !== 'refusing' && AVAILABILITY_RULE_NAMES.includes(rule);

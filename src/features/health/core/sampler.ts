@@ -7,7 +7,12 @@ import { MS_PER_SECOND } from '#core/base/units.ts';
 import type { ClusterStatus, ServerStatus } from '#app/cluster/contract/cluster.ts';
 import type { HealthEvent } from '../contract.ts';
 import type { EnsembleHealth } from '#core/model/ensemble-health.ts';
-import { isServerUnavailable, isEnsembleLeaderless, type EnsembleStatus } from '#app/cluster/core/ensemble-status.ts';
+import {
+  isServerUnavailable,
+  isEnsembleLeaderless,
+  isEnsembleUnreachable,
+  type EnsembleStatus,
+} from '#app/cluster/core/ensemble-status.ts';
 import { HEALTH_METRIC_NAMES, roundMetricValue, type HealthMetricName, type HealthSample } from './metrics.ts';
 import {
   MNTR_ERROR_METRIC_NAMES,
@@ -103,7 +108,13 @@ export class HealthSampler {
   #epoch: number | null = null;
   #keeperLeader: string | null = null;
   #lacksMajority = false;
+  #isUnreachable = false;
   #leaderlessSinceMs: number | null = null;
+
+  /** Marks the time before the next sample as not observed, although it may be short. */
+  interrupt(): void {
+    this.#previousStatus = null;
+  }
 
   /** Returns the sample for a poll, and the events that have occurred since the previous poll. */
   takeSample({ status, health, states, packetBytesMax, beside: extraMetrics }: HealthSamplerInput): {
@@ -121,6 +132,8 @@ export class HealthSampler {
       this.#keeperLeader = null;
       this.#leaderlessSinceMs = null;
     }
+    const isUnreachable = isEnsembleUnreachable(health);
+    if (isUnreachable) this.#leaderlessSinceMs = null;
     const newestFirst = servers.filter(({ zxid }) => zxid !== null).sort((a, b) => (b.epoch ?? 0) - (a.epoch ?? 0));
     const leader = newestFirst.find(({ role }) => role === 'leader' || role === 'standalone');
     const referenceServer = leader ?? newestFirst[0];
@@ -141,13 +154,18 @@ export class HealthSampler {
         Number.isFinite(serverValues[name]) ? roundMetricValue(serverValues[name] ?? NaN) : NaN,
       );
     });
+    // While no server is reachable, nothing is known about any of them, so their states stay as they were.
     const events = [
-      ...servers.flatMap((now) => this.#detectServerChange(atMs, now, states, election !== null)),
-      ...this.#detectMajorityLoss(atMs, health),
+      ...this.#detectReachabilityChange(atMs, isUnreachable),
+      ...(isUnreachable
+        ? []
+        : servers.flatMap((now) => this.#detectServerChange(atMs, now, states, election !== null))),
+      ...(isUnreachable ? [] : this.#detectMajorityLoss(atMs, health)),
       ...(election === null ? [] : [election]),
     ];
+    if (!joined) this.#states = new Map();
+    if (!isUnreachable) this.#states = states;
     this.#previousStatus = status;
-    this.#states = states;
     this.#lastServingStatus = new Map(
       servers.map((now) => [now.server, now.reach === 'up' ? now : this.#lastServingStatus.get(now.server)]),
     );
@@ -216,6 +234,12 @@ export class HealthSampler {
     return previous === null || previous === server ? null : { kind: 'election', atMs, server, leaderlessMs: null };
   }
 
+  #detectReachabilityChange(atMs: number, isUnreachable: boolean): HealthEvent[] {
+    if (isUnreachable === this.#isUnreachable) return [];
+    this.#isUnreachable = isUnreachable;
+    return [{ kind: isUnreachable ? 'unreachable' : 'reachable', atMs }];
+  }
+
   /**
    * Returns an event when the ensemble loses its quorum. No further event is returned until a leader has been elected
    * again.
@@ -236,7 +260,7 @@ export class HealthSampler {
   ): HealthEvent[] {
     const { server } = now;
     const before = this.#previousStatus?.servers.find((each) => each.server === server);
-    if (before === undefined) return [];
+    if (before === undefined || !this.#states.has(server)) return [];
     const gone = isServerUnavailable(states.get(server));
     if (isServerUnavailable(this.#states.get(server)) !== gone) return [{ kind: gone ? 'down' : 'back', atMs, server }];
     // A lower uptime normally means that the server has rejoined. But Apache's server also resets its uptime whenever

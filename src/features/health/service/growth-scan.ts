@@ -8,12 +8,17 @@ import type { Clock } from '#core/base/clock.ts';
 import type { CancelSignal } from '#core/base/signal.ts';
 import type { ZooKeeper } from '#core/client/api.ts';
 import { getStatIfReadable, isNoAuthError } from '#core/client/znode-existence.ts';
+import {
+  reportDenied,
+  type IncompleteReason,
+  type IncompleteReasons,
+  type LimitUnit,
+} from '#core/model/completeness.ts';
 import { isKeeperError } from '#core/model/errors.ts';
 import { joinPath } from '#core/model/znode-path.ts';
 import { cancellableSleep } from '#core/tasks/cancel.ts';
 import { mapWithConcurrency } from '#core/tasks/pool.ts';
 import { RawChildNameList } from '#core/transfer/walk/name-list.ts';
-import type { GrowthScanCoverage } from '../core/checkup/check-input.ts';
 import {
   ASSUMED_BYTES_PER_CHILD,
   buildZnodeSeries,
@@ -35,8 +40,8 @@ const MAX_LISTED_NAMES = 50_000;
 const MAX_LISTED_CHILDREN = 4_000;
 const LONG_ENTRY_BYTES = 256;
 const MAX_WALK_MS = 5_000;
-const MAX_CONCURRENCY = 8;
-const BATCH_SIZE = 32;
+/** The reads are small, and on a slow link their number in flight decides how much of the tree the walk sees. */
+const MAX_CONCURRENCY = 128;
 const CANDIDATES_PER_KIND = 10;
 const SAMPLED_CHILDREN = 24;
 const SAMPLE_GAP_MS = 2_000;
@@ -56,7 +61,7 @@ export interface GrowthScanDeps {
 export interface GrowthScanResult {
   readonly series: readonly GrowthSeries[];
   readonly transactions: readonly TransactionTime[];
-  readonly coverage: GrowthScanCoverage;
+  readonly incomplete: IncompleteReasons;
 }
 
 interface VisitedZnode extends TimedStat {
@@ -73,7 +78,9 @@ function sampleEvenly(names: RawChildNameList, count: number): string[] {
 
 class GrowthScan {
   readonly transactions: TransactionTime[] = [];
-  coverage: GrowthScanCoverage = 'complete';
+  /** The first occurrence of each limit. */
+  readonly #limits = new Map<LimitUnit | 'timeout', IncompleteReason>();
+  readonly #denied = new Set<string>();
   readonly #deps: GrowthScanDeps;
   readonly #signal: CancelSignal;
   /** The znodes that remain to be read. Those with the lowest cost are read first. */
@@ -87,14 +94,23 @@ class GrowthScan {
     this.#queue = ['/', ...deps.knownPaths].map((path) => ({ path, cost: 0 }));
   }
 
+  get incomplete(): IncompleteReasons {
+    return [...this.#limits.values(), ...reportDenied([...this.#denied])];
+  }
+
   async walk(): Promise<VisitedZnode[]> {
     const { clock } = this.#deps;
     const deadlineMs = clock.monotonicMs() + MAX_WALK_MS;
     const visited: VisitedZnode[] = [];
     while (this.#queue.length > 0) {
-      const budget = clock.monotonicMs() < deadlineMs ? MAX_FORECAST_ZNODES - this.#seen.size : 0;
-      if (this.#queue.sort((a, b) => a.cost - b.cost).splice(budget).length > 0) this.coverage = 'partial';
-      await mapWithConcurrency(this.#queue.splice(0, BATCH_SIZE), MAX_CONCURRENCY, this.#signal, async (entry) => {
+      if (clock.monotonicMs() >= deadlineMs) {
+        this.#limits.set('timeout', { kind: 'timeout', ms: MAX_WALK_MS });
+        break;
+      }
+      const budget = MAX_FORECAST_ZNODES - this.#seen.size;
+      if (this.#queue.sort((a, b) => a.cost - b.cost).splice(budget).length > 0)
+        this.#reachLimit('znodes', MAX_FORECAST_ZNODES);
+      await mapWithConcurrency(this.#queue.splice(0, MAX_CONCURRENCY), MAX_CONCURRENCY, this.#signal, async (entry) => {
         const znode = await this.#visit(entry.path, entry.cost);
         if (znode !== null) visited.push(znode);
       });
@@ -104,28 +120,31 @@ class GrowthScan {
 
   /** Reads the sampled children of the znodes, and then each znode again. A deleted or recreated znode is dropped. */
   async sample(znodes: readonly VisitedZnode[]): Promise<SampledZnode[]> {
-    const childrenByZnode = await mapWithConcurrency(znodes, MAX_CONCURRENCY, this.#signal, async (znode) => {
-      const children: SampledZnode['children'][number][] = [];
-      for (const name of znode.sampledNames) {
-        const child = await this.#readStat(joinPath(znode.path, name));
-        if (child !== null) children.push({ name, stat: child.stat });
-      }
-      return children;
+    const wanted = znodes.flatMap((parent) => parent.sampledNames.map((name) => ({ parent, name })));
+    const children = await mapWithConcurrency(wanted, MAX_CONCURRENCY, this.#signal, async ({ parent, name }) => {
+      const child = await this.#readStat(joinPath(parent.path, name));
+      return child === null ? [] : [{ name, stat: child.stat }];
     });
+    const listChildren = (znode: VisitedZnode): SampledZnode['children'] =>
+      children.flatMap((child, index) => (wanted[index]?.parent === znode ? child : []));
     if (znodes.length > 0) await cancellableSleep(this.#deps.clock, SAMPLE_GAP_MS, this.#signal);
     const stats = await mapWithConcurrency(znodes, MAX_CONCURRENCY, this.#signal, ({ path }) => this.#readStat(path));
     return znodes.flatMap((first, index) => {
       const { path, bytesPerChild } = first;
       const second = stats[index];
       return second?.stat.czxid === first.stat.czxid
-        ? [{ path, first, second, bytesPerChild, children: childrenByZnode[index] ?? [] }]
+        ? [{ path, first, second, bytesPerChild, children: listChildren(first) }]
         : [];
     });
   }
 
+  #reachLimit(unit: LimitUnit, max: number, path?: string): void {
+    if (!this.#limits.has(unit)) this.#limits.set(unit, { kind: 'limit', unit, max, path });
+  }
+
   async #readStat(path: string): Promise<TimedStat | null> {
     const stat = await getStatIfReadable(this.#deps.client, path, { signal: this.#signal });
-    if (stat === undefined) this.coverage = 'unreadable';
+    if (stat === undefined) this.#denied.add(path);
     if (stat == null) return null;
     this.transactions.push(...listTransactionTimes(stat));
     return { atMs: this.#deps.clock.wallMs(), stat };
@@ -140,9 +159,10 @@ class GrowthScan {
     const unlisted = { ...read, path, bytesPerChild: null, sampledNames: [] };
     const { numChildren } = read.stat;
     if (numChildren === 0) return unlisted;
-    const isLong = numChildren > Math.min(MAX_LISTED_CHILDREN, juteMaxBuffer / LONG_ENTRY_BYTES);
-    if (isLong || this.#listedNames + numChildren > MAX_LISTED_NAMES) {
-      this.coverage = 'partial';
+    const maxChildren = Math.min(MAX_LISTED_CHILDREN, Math.floor(juteMaxBuffer / LONG_ENTRY_BYTES));
+    if (numChildren > maxChildren || this.#listedNames + numChildren > MAX_LISTED_NAMES) {
+      if (numChildren > maxChildren) this.#reachLimit('children', maxChildren, path);
+      else this.#reachLimit('znodes', MAX_FORECAST_ZNODES);
       return unlisted;
     }
     this.#listedNames += numChildren;
@@ -150,14 +170,14 @@ class GrowthScan {
       const { names: bytes, count } = await client.getChildrenRaw(path, { signal: this.#signal });
       if (count === 0) return unlisted;
       const names = new RawChildNameList(bytes, count);
-      if (count > MAX_FORECAST_ZNODES) this.coverage = 'partial';
+      if (count > MAX_FORECAST_ZNODES) this.#reachLimit('znodes', MAX_FORECAST_ZNODES);
       // The many children of one znode are usually alike, so each further sibling is less worth reading.
       sampleEvenly(names, MAX_FORECAST_ZNODES).forEach((name, index) =>
         this.#queue.push({ path: joinPath(path, name), cost: cost + Math.log2(2 + index) }),
       );
       return { ...unlisted, bytesPerChild: bytes.length / count, sampledNames: sampleEvenly(names, SAMPLED_CHILDREN) };
     } catch (error) {
-      if (isNoAuthError(error)) this.coverage = 'unreadable';
+      if (isNoAuthError(error)) this.#denied.add(path);
       else if (!isKeeperError(error, 'NoNode')) throw error;
       return unlisted;
     }
@@ -189,5 +209,5 @@ export async function scanForGrowth(deps: GrowthScanDeps, signal: CancelSignal):
       .filter((znode) => znodes.some(({ path }) => path === znode.path))
       .map((znode) => buildZnodeSeries(kind, znode, scan.transactions, deps.juteMaxBuffer)),
   );
-  return { series, transactions: scan.transactions, coverage: scan.coverage };
+  return { series, transactions: scan.transactions, incomplete: scan.incomplete };
 }

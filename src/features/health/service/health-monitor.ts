@@ -21,6 +21,9 @@ import { BackgroundHealthChecks } from './background-checks.ts';
 import { BackupArchiveReader } from './backup-reader.ts';
 import type { HealthMonitorTarget } from './monitor-target.ts';
 
+/** The wall clock runs ahead of the monotonic one while the computer sleeps. Smaller steps are clock corrections. */
+const MIN_SLEEP_MS = 5_000;
+
 export interface HealthPollResult {
   readonly evidence: AlertRuleInput;
   /** The events of this poll, including alerts that fired or were resolved. */
@@ -41,6 +44,7 @@ export class HealthMonitor {
   #last: AlertRuleInput | null = null;
   /** Whether the last sample includes memory and disk usage. */
   #hasResources = false;
+  #clockOffsetMs = Infinity;
 
   constructor(target: () => HealthMonitorTarget, rules: AlertRulesConfig, logger: Logger) {
     this.#target = target;
@@ -102,6 +106,9 @@ export class HealthMonitor {
     throwIfCancelled(this.#cancel.signal);
     const { health, states } = deriveEnsembleStatus(toEnsemblePollResult(status, undefined));
     const serving = status.servers.filter(({ reach }) => reach === 'up').map(({ server }) => server);
+    const clockOffsetMs = serverQueries.clock.wallMs() - serverQueries.clock.monotonicMs();
+    if (clockOffsetMs - this.#clockOffsetMs > MIN_SLEEP_MS) this.#sampler.interrupt();
+    this.#clockOffsetMs = clockOffsetMs;
     const { sample, events } = this.#sampler.takeSample({
       status,
       health,

@@ -7,14 +7,15 @@ import type { CancelSignal } from '#core/base/signal.ts';
 import type { ZooKeeper } from '#core/client/api.ts';
 import type { ClusterStatus, ServerStatus } from '#app/cluster/contract/cluster.ts';
 import type { HealthCheckReport } from '../contract.ts';
-import { OPEN_ACL } from '#core/model/acl.ts';
+import { OPEN_ACL, type Acl } from '#core/model/acl.ts';
+import { reportDenied, reportLimit, toIncompleteReason, type IncompleteReasons } from '#core/model/completeness.ts';
 import { isKeeperError } from '#core/model/errors.ts';
 import { splitAddress } from '#core/model/server-address.ts';
 import { evaluateHealthChecks } from '../core/checkup/health-check.ts';
 import { FORECAST_CHECK_NAMES } from '../core/checkup/forecast-checks.ts';
 import { createForecast } from '../core/forecasts/forecasts.ts';
 import { buildZxidSeries } from '../core/forecasts/growth-series.ts';
-import type { HealthCheckInput, HealthCheckServerDetails, RootAndChildAcls } from '../core/checkup/check-input.ts';
+import type { HealthCheckInput, HealthCheckServerDetails } from '../core/checkup/check-input.ts';
 import { deriveEnsembleStatus } from '#app/cluster/core/ensemble-status.ts';
 import { toEnsemblePollResult } from '#app/cluster/core/poll-result.ts';
 import { HEALTH_METRIC_NAMES, getMetricValueFromSample, type HealthSample } from '../core/metrics.ts';
@@ -24,12 +25,13 @@ import { computeMetricsSinceServerStart, HealthSampler, type HealthSamplerInput 
 import { cancellableSleep, ignoreZooErrorUnlessCancelled, withTimeout } from '#core/tasks/cancel.ts';
 import { mapWithConcurrency } from '#core/tasks/pool.ts';
 import { parseMemberList } from '#app/cluster/core/parse-config.ts';
-import { listQuotas } from '../../quotas/service/quota-handlers.ts';
+import { listQuotas, MAX_LISTED_QUOTA_NODES } from '../../quotas/service/quota-handlers.ts';
 import { getRefusedCommands } from '#app/cluster/service/queries/server-queries.ts';
 import { BackupArchiveReader } from './backup-reader.ts';
 import { PROBE_NODE_PREFIX } from './delivery-probe.ts';
 import { scanForGrowth, type GrowthScanDeps, type GrowthScanResult } from './growth-scan.ts';
 import type { StoredHealthTimeline } from './stored-timeline.ts';
+import type { HealthCheckName } from '../core/messages/health-checks.ts';
 import { checkPathAlertRule } from './path-rules.ts';
 import { queryServingServers, type ServerDetailsReader } from './server-details.ts';
 import { isClientConnected, type HealthMonitorTarget } from './monitor-target.ts';
@@ -37,7 +39,7 @@ import { isClientConnected, type HealthMonitorTarget } from './monitor-target.ts
 export const MAX_CHECKED_ACLS = 100;
 /** The health check lists the children of the root znode only if there are at most this many. */
 const MAX_ROOT_CHILDREN = 10_000;
-const MAX_CONCURRENCY = 8;
+const MAX_CONCURRENCY = 50;
 const POLL_GAP_MS = 1_000;
 const READ_TIMEOUT_MS = 15_000;
 
@@ -76,15 +78,7 @@ export async function runHealthCheck(
       beside: new Map(),
     };
   };
-  let { lacksLogin = false } = target;
-  const handleReadError = (error: unknown): null => {
-    lacksLogin ||= isKeeperError(error, 'SessionClosedRequireSaslAuth');
-    return ignoreZooErrorUnlessCancelled(error);
-  };
-  const readIfConnected = async <T>(work: (own: CancelSignal) => Promise<T>): Promise<T | null> =>
-    isClientConnected(client)
-      ? withTimeout(serverQueries.clock, READ_TIMEOUT_MS, signal, work, null).catch(handleReadError)
-      : null;
+  const reader = new CheckInputReader(target, signal);
 
   const sampler = new HealthSampler();
   const first = await read();
@@ -102,11 +96,16 @@ export async function runHealthCheck(
   );
   const paths = new Map<string, PathRuleResult>();
   for (const rule of rules.paths) {
-    const result = await readIfConnected((own) => checkPathAlertRule(target, rule, rules.probe, own));
+    const result = await reader.read(['path'], (own) => checkPathAlertRule(target, rule, rules.probe, own));
     if (result !== null) paths.set(rule.text, result);
   }
   const needsScan = !isKeeper && FORECAST_CHECK_NAMES.some((check) => !skip.includes(check));
-  const scan = needsScan ? await readIfConnected((own) => scanForGrowth(toScanDeps(target, history), own)) : null;
+  const scan = needsScan
+    ? await reader.read(['sequences', 'growth'], (own) => scanForGrowth(toScanDeps(target, history), own))
+    : null;
+  const acls = await reader.read(['acl'], (own) => readTopAcls(client, isKeeper, own));
+  const quotas =
+    isKeeper || client.chroot.length > 1 ? null : await reader.read(['quotas'], (own) => readQuotas(client, own));
   const points = evaluateHealthChecks(rules, {
     status,
     health,
@@ -118,14 +117,50 @@ export async function runHealthCheck(
     probes: new Map(),
     busiest: null,
     details: [...details.values()],
-    members: parseMemberList((await readIfConnected(() => serverQueries.config())) ?? ''),
-    acls: await readIfConnected((own) => readTopAcls(client, isKeeper, own)),
-    quotas: isKeeper || client.chroot.length > 1 ? null : await readIfConnected((own) => listQuotas(client, '/', own)),
-    growth: forecastGrowth(first.status, status, scan, history),
+    members: parseMemberList((await reader.read(['voters', 'hosts', 'listed'], () => serverQueries.config())) ?? ''),
+    acls: acls?.byPath ?? null,
+    quotas: quotas?.quotas ?? null,
+    forecasts: forecastGrowth(first.status, status, scan, history),
+    isScanned: scan !== null,
+    incomplete: reader.incomplete,
     backup: skip.includes('backup') ? null : await readBackup(target, first.status, scan, signal),
-    session: getSessionState(client, lacksLogin),
+    session: getSessionState(client, reader.lacksLogin),
   });
   return { atMs: status.atMs, requests: requests() - requestsBefore, points };
+}
+
+/** Reads znodes for the checks within a time limit, and records why a result is incomplete. */
+class CheckInputReader {
+  readonly incomplete: Partial<Record<HealthCheckName, IncompleteReasons>> = {};
+  lacksLogin: boolean;
+  readonly #target: HealthMonitorTarget;
+  readonly #signal: CancelSignal;
+
+  constructor(target: HealthMonitorTarget, signal: CancelSignal) {
+    this.#target = target;
+    this.#signal = signal;
+    this.lacksLogin = target.lacksLogin ?? false;
+  }
+
+  /** Returns null if there is no session, or if the read fails or takes too long. */
+  async read<T>(checks: readonly HealthCheckName[], work: (own: CancelSignal) => Promise<T>): Promise<T | null> {
+    const { client, serverQueries } = this.#target;
+    if (!isClientConnected(client)) return null;
+    const record = (reasons: IncompleteReasons): void => {
+      for (const check of checks) if (reasons.length > 0) this.incomplete[check] ??= reasons;
+    };
+    try {
+      const result = await withTimeout(serverQueries.clock, READ_TIMEOUT_MS, this.#signal, work, undefined);
+      if (result === undefined) record([{ kind: 'timeout', ms: READ_TIMEOUT_MS }]);
+      else record((result as { readonly incomplete?: IncompleteReasons } | null)?.incomplete ?? []);
+      return result ?? null;
+    } catch (error) {
+      ignoreZooErrorUnlessCancelled(error);
+      if (isKeeperError(error, 'SessionClosedRequireSaslAuth')) this.lacksLogin = true;
+      else record([toIncompleteReason(error)]);
+      return null;
+    }
+  }
 }
 
 const toScanDeps = (
@@ -156,13 +191,13 @@ function forecastGrowth(
   status: ClusterStatus,
   scan: GrowthScanResult | null,
   history: GrowthStore | undefined,
-): HealthCheckInput['growth'] {
+): HealthCheckInput['forecasts'] {
   const zxid = buildZxidSeries(earlier, status, scan?.transactions ?? []);
   const series = [...(zxid === null ? [] : [zxid]), ...(scan?.series ?? [])];
   const forecasts = series.map((each) => createForecast(history?.growth.extend(each) ?? each));
   if (scan !== null)
     history?.addGrowthRecord({ atMs: status.atMs, measurements: series.map(({ current }) => current) });
-  return { forecasts, coverage: scan?.coverage ?? 'unreadable' };
+  return forecasts;
 }
 
 function fillMissingValues(
@@ -205,7 +240,12 @@ async function fetchServerDetails(
   };
 }
 
-async function readTopAcls(client: ZooKeeper, isKeeper: boolean, signal: CancelSignal): Promise<RootAndChildAcls> {
+async function readQuotas(client: ZooKeeper, signal: CancelSignal) {
+  const { quotas, more } = await listQuotas(client, '/', signal);
+  return { quotas, incomplete: reportLimit(more, 'znodes', MAX_LISTED_QUOTA_NODES, '/zookeeper/quota') };
+}
+
+async function readTopAcls(client: ZooKeeper, isKeeper: boolean, signal: CancelSignal) {
   const root = await client.getACL('/', { signal });
   const isListed = root.stat.numChildren <= MAX_ROOT_CHILDREN;
   const names = (isListed ? (await client.getChildren('/', { signal })).children : [])
@@ -221,8 +261,13 @@ async function readTopAcls(client: ZooKeeper, isKeeper: boolean, signal: CancelS
       throw error;
     }),
   );
+  const byPath = new Map<string, readonly Acl[]>([['/', orOpen(root)]]);
+  paths.forEach((path, index) => acls[index] && byPath.set(path, acls[index]));
   return {
-    byPath: new Map([['/', orOpen(root)], ...paths.map((path, index) => [path, acls[index] ?? null] as const)]),
-    more: !isListed || names.length > paths.length,
+    byPath,
+    incomplete: [
+      ...reportDenied(paths.filter((path) => !byPath.has(path))),
+      ...reportLimit(!isListed || names.length > paths.length, 'children', MAX_CHECKED_ACLS, '/'),
+    ],
   };
 }

@@ -15,6 +15,7 @@ import {
   getMetricValuesAt,
   HEALTH_CHART_LAYOUT,
   findNearestIndex,
+  buildChartGaps,
   buildHealthChartRows,
   buildLeadershipChartSegments,
   estimateTextWidth,
@@ -100,6 +101,7 @@ const terms = computed(() =>
   }),
 );
 
+const gaps = computed(() => buildChartGaps(span, axis.value));
 const ticks = computed(() => buildTimeAxisLabels(axis.value));
 
 /** Merges nearby events into one marker. The label goes left of the marker if it fits. */
@@ -232,6 +234,13 @@ function onKey(event: KeyboardEvent): void {
       </g>
       <g :transform="`translate(0 ${HEALTH_CHART_LAYOUT.legend})`">
         <text class="name" y="14">{{ t('health.chart.leader') }}</text>
+        <g v-for="gap in gaps" :key="gap.x" class="gap">
+          <title>{{ t('health.chart.gap') }}</title>
+          <rect :x="gap.x" :width="gap.width" :height="bottom" />
+          <text v-if="estimateTextWidth(t('health.chart.gap')) + 14 < gap.width" class="small" :x="gap.x + 7" y="14">
+            {{ t('health.chart.gap') }}
+          </text>
+        </g>
         <g v-for="(term, index) in terms" :key="index" class="term" :class="{ none: term.leader === null }">
           <title>{{ term.title }}</title>
           <rect :x="term.x" :width="Math.max(2, term.width - 2)" height="20" rx="3" />

@@ -17,6 +17,7 @@ import { useFormat } from '#app/shared/view/i18n/use-format.ts';
 import { useText } from '#app/shared/view/i18n/use-text.ts';
 import { toUiFailure, isCallCancelledError } from '#app/shared/view/stores/backend.ts';
 import { useHealthStore } from './store.ts';
+import { describeIncompleteReasons } from '#core/model/completeness.ts';
 import Button from '#app/shared/view/components/base/Button.vue';
 import ErrorNote from '#app/shared/view/components/base/ErrorNote.vue';
 import FindingRow from '#app/shared/view/components/patterns/FindingRow.vue';
@@ -32,7 +33,7 @@ const { connectionId, name, servers } = defineProps<{
   name: string;
   servers: readonly string[];
 }>();
-const { t, count } = useText();
+const { t, count, cause } = useText();
 const toRegionLabel = useRegionLabel();
 const { time, dateTime, span } = useFormat();
 const healthStore = useHealthStore();
@@ -48,7 +49,12 @@ const formatter: HealthReportFormatter = {
   point: (point) => t(`health.points.${point}`),
   verified: (title, { ageMs, zxid }) =>
     t(`health.verifiedRestore.${zxid === null ? 'export' : 'zxid'}`, { title, zxid: zxid ?? '', age: span(ageMs) }),
-  notKnown: (point, reason, needs) => t('health.notKnown', { point, reason: t(`health.reasons.${reason}`, { needs }) }),
+  notKnown: (point, { reason, needs = '', incomplete = [] }) =>
+    t('health.notKnown', {
+      point,
+      reason:
+        incomplete.length > 0 ? cause(describeIncompleteReasons(incomplete)) : t(`health.reasons.${reason}`, { needs }),
+    }),
   confidence: formatConfidenceLabelSuffix,
   finding: (finding) => localizeHealthFinding(finding, servers),
   get forecastHeading() {

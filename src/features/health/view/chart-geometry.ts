@@ -207,6 +207,18 @@ export function buildLeadershipChartSegments(
   return terms.filter(({ leader }) => leader !== '');
 }
 
+/** Returns the position and width of each period that was not observed. */
+export function buildChartGaps({ points }: HealthTimeSeries, axis: ChartTimeAxis): { x: number; width: number }[] {
+  const gaps: { x: number; width: number }[] = [];
+  points.forEach(({ atMs, joined }, index) => {
+    const previous = points[index - 1];
+    if (joined || previous === undefined) return;
+    const x = (previous.joined ? undefined : gaps.pop()?.x) ?? timeToChartX(axis, previous.atMs);
+    gaps.push({ x, width: timeToChartX(axis, atMs) - x });
+  });
+  return gaps;
+}
+
 const TICK_STEPS_MS = [
   5 * MS_PER_SECOND,
   15 * MS_PER_SECOND,

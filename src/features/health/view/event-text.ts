@@ -15,6 +15,7 @@ export function formatHealthEvent(event: HealthEvent, servers: readonly string[]
   if (event.kind === 'job') return any(`jobs.kinds.${event.job}`) ?? event.job;
   if (event.kind === 'majorityLost')
     return t('health.events.majorityLost') + formatConfidenceLabelSuffix(event.confidence);
+  if (!('server' in event || 'finding' in event)) return t(`health.events.${event.kind}`);
   if ('finding' in event)
     return (
       t(`health.events.${event.kind}`, { title: localizeHealthFinding(event.finding, servers).title }) +

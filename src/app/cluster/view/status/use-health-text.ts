@@ -33,7 +33,7 @@ export interface HealthTextFormatter {
   readonly explainFailure: (state: ServerAvailability, server: ServerStatus) => string | null;
 }
 
-type BriefKey = 'count' | 'stopped' | 'electing' | 'none' | 'down' | 'mute' | 'single';
+type BriefKey = 'count' | 'stopped' | 'electing' | 'none' | 'mute' | 'single';
 
 const BRIEF_KEY_BY_VERDICT: Readonly<Record<EnsembleHealthVerdict, BriefKey | null>> = {
   all: 'count',
@@ -51,8 +51,8 @@ const BRIEF_KEY_BY_VERDICT: Readonly<Record<EnsembleHealthVerdict, BriefKey | nu
   mute: 'mute',
   member: 'single',
   single: 'single',
-  singleDown: 'down',
-  singleHangs: 'down',
+  singleDown: 'none',
+  singleHangs: 'none',
   singleMute: null,
   apart: null,
   unknown: null,
@@ -62,10 +62,6 @@ const COUNTING_VERDICTS: ReadonlySet<EnsembleHealthVerdict> = new Set(['all', 'b
 
 /** The error hints that advise retrying a request. They are not shown for a failed status poll. */
 const RETRY_HINTS: ReadonlySet<string> = new Set(['hint.retry', 'hint.lookThenRetry']);
-
-/** Whether no queried server responds, while the other members were never found and may be up. */
-export const isOutageUnconfirmed = ({ verdict, all, notes }: EnsembleHealth): boolean =>
-  verdict === 'none' && notes.flatMap(({ servers }) => servers).length < all;
 
 function formatLag({ states, laggingVoters = [] }: EnsembleHealthSummary): string[] {
   if (laggingVoters.length === 0) return [];
@@ -86,6 +82,7 @@ export function useHealthTextFormatter(): HealthTextFormatter {
     // The number of tolerated failures assumes that every online voter is synced.
     const lag = formatLag(view);
     if (more > 0 && lag.length > 0) return lag;
+    if (verdict === 'atLeast') return [t('status.tolerance.unconfirmed')];
     if (verdict === 'all' || verdict === 'stands') return [count(`status.tolerance.${verdict}`, more)];
     return verdict === 'brittle' || verdict === 'last' ? [t(`status.tolerance.${weighed ? 'weighted' : verdict}`)] : [];
   }
@@ -109,9 +106,8 @@ export function useHealthTextFormatter(): HealthTextFormatter {
     // The count is omitted if the verdict covers every alert. Otherwise it includes all of them, as the bell does.
     const alertCount = view.alarms.every(({ isInVerdict }) => isInVerdict) ? 0 : view.alarms.length;
     const text = [
-      ...(isOutageUnconfirmed(view.health)
-        ? [...new Set([...formatNotes(view), ...remarks]), t('status.othersUnknown')]
-        : [t(`status.verdict.${view.health.verdict}`, paramsOf(view.health)), ...remarks]),
+      t(`status.verdict.${view.health.verdict}`, paramsOf(view.health)),
+      ...remarks,
       ...(alertCount === 0 ? [] : [count('status.alarmCount', alertCount)]),
     ].join(t('common.sentences'));
     return view.oldSinceMs === null ? text : t('status.asOf', { text, time: time(view.oldSinceMs) });

@@ -4,7 +4,9 @@ import type { ServerStatus } from '#app/cluster/contract/cluster.ts';
 import type { Forecast, HealthCheckResult, HealthFinding } from '../../contract.ts';
 import type { Quota } from '#features/quotas/contract.ts';
 import type { Acl } from '#core/model/acl.ts';
+import type { IncompleteReasons } from '#core/model/completeness.ts';
 import type { EnsembleMember } from '#core/model/server-address.ts';
+import type { HealthCheckName } from '../messages/health-checks.ts';
 import type { AlertRuleInput } from '../rules/violations.ts';
 
 /** The data that the health checks collect from one running server. A field is null if the server did not report it. */
@@ -18,27 +20,20 @@ export interface HealthCheckServerDetails {
   readonly refused: readonly string[];
 }
 
-/** The ACLs of the root and its children. */
-export interface RootAndChildAcls {
-  /** The ACL of each path, or null if this connection may not read it. */
-  readonly byPath: ReadonlyMap<string, readonly Acl[] | null>;
-  /** Whether the root has more children than were read. */
-  readonly more: boolean;
-}
-
-/** How much of the tree the forecasts cover. `partial` means that the tree exceeds the limits of the scan. */
-export type GrowthScanCoverage = 'complete' | 'partial' | 'unreadable';
-
 export interface HealthCheckInput extends AlertRuleInput {
   readonly session: 'stands' | 'loginFailed' | 'loginMissing' | 'none';
   readonly details: readonly HealthCheckServerDetails[];
   /** The ensemble's members. Empty for a standalone server, or if the configuration is unknown. */
   readonly members: readonly EnsembleMember[];
-  /** The ACLs of the root and its children, or null if no ACL could be read. */
-  readonly acls: RootAndChildAcls | null;
-  /** The quotas, or null if they could not be read. `more` is true if the list is incomplete. */
-  readonly quotas: { readonly quotas: readonly Quota[]; readonly more: boolean } | null;
-  readonly growth: { readonly forecasts: readonly Forecast[]; readonly coverage: GrowthScanCoverage };
+  /** The readable ACLs of the root and its children, by path. Null if none could be read. */
+  readonly acls: ReadonlyMap<string, readonly Acl[]> | null;
+  /** Null if the quotas could not be read. */
+  readonly quotas: readonly Quota[] | null;
+  readonly forecasts: readonly Forecast[];
+  /** Whether the tree was scanned for the forecasts. */
+  readonly isScanned: boolean;
+  /** For the checks that read znodes, why they have not seen all of them. Such a check cannot pass. */
+  readonly incomplete: Readonly<Partial<Record<HealthCheckName, IncompleteReasons>>>;
 }
 
 export type InconclusiveHealthCheckReason = NonNullable<HealthCheckResult['reason']>;

@@ -16,13 +16,12 @@ export const isForecastCheck = (check: string): check is ForecastCheckName => ch
 
 export function runForecastCheck(
   check: ForecastCheckName,
-  { forecasts: all, coverage }: HealthCheckInput['growth'],
+  { forecasts: all, isScanned }: HealthCheckInput,
 ): { readonly outcome: HealthCheckOutcome; readonly forecasts: Forecast[] } {
   const kinds: readonly ForecastKind[] = KINDS_BY_CHECK[check];
   const own = all.filter(({ kind }) => kinds.includes(kind));
   const outcome = checkForecasts(own);
   const forecasts = selectForecasts(own);
   if (check === 'rollover') return { outcome: own.length === 0 ? null : outcome, forecasts };
-  if (coverage === 'complete' || outcome?.length !== 0) return { outcome, forecasts };
-  return { outcome: coverage === 'partial' ? 'tooLarge' : null, forecasts };
+  return { outcome: isScanned ? outcome : null, forecasts };
 }

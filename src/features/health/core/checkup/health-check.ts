@@ -99,7 +99,7 @@ export function evaluateHealthChecks(rules: AlertRulesConfig, input: HealthCheck
   return HEALTH_CHECK_NAMES.filter((check) => appliesTo(check, rules, input))
     .map((check) => {
       if (isForecastCheck(check)) {
-        const { outcome, forecasts } = runForecastCheck(check, input.growth);
+        const { outcome, forecasts } = runForecastCheck(check, input);
         return { ...toCheckResult(check, outcome, input), forecasts };
       }
       if (check === 'backup')
@@ -197,7 +197,7 @@ function checkRule(
  */
 function checkRuleInput(
   check: AlertRuleName,
-  { details, sample, states, status }: HealthCheckInput,
+  { details, health, sample, states, status }: HealthCheckInput,
 ): HealthCheckOutcome {
   const { metric } = BUILT_IN_ALERT_RULES[check];
   const measured = details
@@ -209,7 +209,8 @@ function checkRuleInput(
     case 'leader':
       return hasRole('leader', 'follower', 'observer', 'standalone') ? [] : null;
     case 'down':
-      return [...states.values()].every((state) => state === 'up') ? [] : null;
+      if ([...states.values()].some((state) => state !== 'up')) return null;
+      return health.verdict === 'atLeast' || health.verdict === 'member' ? 'tolerance' : [];
     case 'packet':
       // Every write passes through the leader, so data from the leader alone is enough for the packet size check.
       if (hasRole('leader', 'standalone')) return [];
@@ -235,6 +236,9 @@ function lacksServers({ details, members, health }: HealthCheckInput, listed: nu
 
 function toCheckResult(check: HealthCheckName, result: HealthCheckOutcome, input: HealthCheckInput): HealthCheckResult {
   const unknown = { point: check, state: 'unknown', confidence: 'unknown', findings: [] as HealthFinding[] } as const;
+  const incomplete = [...(input.incomplete[check] ?? [])];
+  if (incomplete.length > 0 && (result === null || result.length === 0))
+    return { ...unknown, reason: 'nodes', incomplete };
   if (result === null) return { ...unknown, ...explainMissingInput(check, input) };
   if (typeof result === 'string') return { ...unknown, reason: result };
   const state = STATE_ORDER.find((each) => result.some(({ severity }) => severity === each));
@@ -245,6 +249,7 @@ function toCheckResult(check: HealthCheckName, result: HealthCheckOutcome, input
       point: check,
       state,
       confidence,
+      ...(incomplete.length > 0 && { incomplete }),
       findings: result.map((finding) => markFindingIfClickHouseKeeper(finding, input.status)),
     };
   }
@@ -303,7 +308,9 @@ function explainMissingInput(
   if (['voters', 'hosts', 'listed'].includes(check)) return { reason: session === 'stands' ? 'members' : 'noSession' };
   if (details.length === 0) return { reason: 'noServer' };
   const missing = command.split(', ').filter((each) => !isAnsweredByAll(each, input));
-  return missing.length > 0
-    ? { reason: 'untold', needs: missing.join(', ') }
-    : { reason: 'unreported', needs: command };
+  if (missing.length === 0) return { reason: 'unreported', needs: command };
+  const refused = missing.filter((each) => [...details, ...status.servers].some((own) => own.refused.includes(each)));
+  return refused.length > 0
+    ? { reason: 'untold', needs: refused.join(', ') }
+    : { reason: 'noReply', needs: missing.join(', ') };
 }

@@ -146,22 +146,19 @@ function checkVersion({ details }: HealthCheckInput): HealthCheckOutcome {
 
 function checkAcls({ acls }: HealthCheckInput): HealthCheckOutcome {
   if (acls === null) return null;
-  const { byPath, more } = acls;
-  const paths = [...byPath]
-    .filter(([, entries]) => entries?.some(({ id, perms }) => id.scheme === 'world' && (perms & ~Perms.READ) !== 0))
+  const paths = [...acls]
+    .filter(([, entries]) => entries.some(({ id, perms }) => id.scheme === 'world' && (perms & ~Perms.READ) !== 0))
     .map(([path]) => path);
-  if (paths.length > 0)
-    return [{ ...createHealthFinding('openAcl', 'warning', [], { value: paths.length, all: byPath.size }), paths }];
-  // If an ACL cannot be read, the check cannot pass, because that ACL might let everyone write or delete.
-  if ([...byPath.values()].includes(null)) return null;
-  return more ? 'tooLarge' : [];
+  return paths.length === 0
+    ? []
+    : [{ ...createHealthFinding('openAcl', 'warning', [], { value: paths.length, all: acls.size }), paths }];
 }
 
 function checkQuotas({ quotas: list }: HealthCheckInput): HealthCheckOutcome {
   if (list === null) return null;
   const getUsageRatio = (amount: number | null, ...bounds: (number | null)[]): number =>
     (amount ?? 0) / Math.max(1, Math.min(...bounds.map((bound) => bound ?? Infinity)));
-  const findings = list.quotas.flatMap(({ path, limits, used }) => {
+  const findings = list.flatMap(({ path, limits, used }) => {
     const share = Math.max(
       getUsageRatio(used.count, limits.count, limits.countHardLimit),
       getUsageRatio(used.bytes, limits.bytes, limits.byteHardLimit),
@@ -172,8 +169,7 @@ function checkQuotas({ quotas: list }: HealthCheckInput): HealthCheckOutcome {
       : [{ ...createHealthFinding('quota', share >= 1 ? 'error' : 'warning', [], facts), paths: [path] }];
   });
   if (findings.length > 0) return findings;
-  if (list.quotas.some(({ used }) => used.count === null || used.bytes === null)) return null;
-  return list.more ? 'tooLarge' : [];
+  return list.some(({ used }) => used.count === null || used.bytes === null) ? null : [];
 }
 
 /**

@@ -16,13 +16,19 @@ const getColumnName = (metric: HealthMetricName): string =>
 const COLUMNS = ['time', 'server', 'serves', 'leads', 'epoch', ...HEALTH_METRIC_NAMES.map(getColumnName)];
 
 function buildRows({ points, servers, lines }: HealthTimeSeries, formatTime: TimeFormatter): Cell[][] {
-  return points.flatMap(({ atMs, leader, epoch }, pointIndex) =>
-    servers.map((server, index) => {
-      const values = HEALTH_METRIC_NAMES.map((metric) => lines[metric]?.[index]?.[pointIndex] ?? null);
+  return points.flatMap(({ atMs, leader, epoch }, pointIndex) => {
+    const rows = servers.map((_server, index) =>
+      HEALTH_METRIC_NAMES.map((metric) => lines[metric]?.[index]?.[pointIndex] ?? null),
+    );
+    // If no server reported anything, it is unknown whether they were serving.
+    const isObserved = leader !== '' || rows.flat().some((value) => value !== null);
+    return servers.map((server, index) => {
+      const values = rows[index] ?? [];
       const serves = values.some((value) => value !== null);
-      return [formatTime(atMs), server, serves, leader === server, serves ? epoch : null, ...values];
-    }),
-  );
+      const state = isObserved ? [serves, leader === server] : [null, null];
+      return [formatTime(atMs), server, ...state, serves ? epoch : null, ...values];
+    });
+  });
 }
 
 /**

@@ -15,6 +15,9 @@ export const MAX_HEALTH_EVENTS = 2_000;
 const METRIC_COUNT = HEALTH_METRIC_NAMES.length;
 const AGGREGATIONS = HEALTH_METRIC_NAMES.map((name) => HEALTH_METRICS[name].thin);
 
+/** Whether any server reported anything. A server that only says that it has no leader gives the leader `null`. */
+const isObserved = ({ leader, values }: HealthSample): boolean =>
+  leader !== '' || values.some((value) => !Number.isNaN(value));
 const getIntervalIndex = ({ atMs }: HealthSample): number => Math.floor(atMs / DOWNSAMPLE_INTERVAL_MS);
 const collectServers = (samples: readonly HealthSample[]): string[] => [
   ...new Set([...new Set(samples.map(({ servers }) => servers))].reverse().flat()),
@@ -155,7 +158,8 @@ export class HealthTimeline {
    */
   #insert(list: HealthSample[], sample: HealthSample): HealthSample {
     const index = list.findLastIndex(({ atMs }) => atMs <= sample.atMs);
-    const before = list[index]?.servers;
+    const previous = list[index];
+    const before = previous?.servers;
     const servers = before !== undefined && before.join() === sample.servers.join() ? before : sample.servers;
     // Copy the values one by one to save memory. V8 then stores them as unboxed doubles, instead of as one heap object
     // per value.
@@ -163,7 +167,7 @@ export class HealthTimeline {
     sample.values.forEach((value, at) => (values[at] = value));
     const own = {
       atMs: sample.atMs,
-      joined: sample.joined,
+      joined: sample.joined && isObserved(sample) && (previous === undefined || isObserved(previous)),
       leader: sample.leader,
       epoch: sample.epoch,
       servers,

@@ -10,8 +10,8 @@ export const HEALTH_FINDING_TEXTS = {
   ...BACKUP_FINDING_TEXTS,
   ...FORECAST_FINDING_TEXTS,
   unreachable: {
-    title: 'No server responds',
-    why: 'Either the ensemble is down, or this computer cannot reach {servers}.',
+    title: 'No server is reachable from here',
+    why: 'Either this computer’s link to {servers} has failed, or the ensemble is down. The state of the servers is unknown.',
     next: 'Check this computer’s network connection, then check that the servers are running.',
   },
   loginMissing: {
@@ -73,6 +73,11 @@ export const HEALTH_FINDING_TEXTS = {
     title: 'A follower is not in sync with the leader',
     why: 'Voting members in sync: {up} of {all}. The ensemble stops serving if it loses its quorum.',
     next: 'To identify the follower, run zooscope check with all servers in the connection string.',
+  },
+  refusing: {
+    title: 'Member {id} refuses connections at {server}',
+    why: 'The member list does not confirm this address, but other members were found in the same way. This member is probably down, which reduces the fault tolerance.',
+    next: 'Check that the server is running. If it has another client address, add that to the connection string.',
   },
   elections: {
     title: 'Frequent leader elections: {value} in 15 minutes',

@@ -3,6 +3,7 @@
  * Apache's documentation.
  */
 
+import { describeIncompleteReasons } from '#core/model/completeness.ts';
 import { fillTemplate } from '#core/base/keyed-message.ts';
 import type { Forecast, HealthCheckReport, HealthCheckResult, HealthFinding } from '../../contract.ts';
 import { formatConfidenceLabel, type Confidence } from '#core/model/confidence.ts';
@@ -97,6 +98,7 @@ const FINDING_CODES_BY_VIEW = {
     'unseen',
     'observers',
     'missing',
+    'refusing',
     'lag',
     'differs',
     'probeFailed',
@@ -180,6 +182,11 @@ export function getHealthCheckDocsUrl(checkName: string): string | null {
 export const getFindingDocsUrl = (checkName: string, { facts }: HealthFinding): string | null =>
   facts['product'] === 'keeper' ? null : getHealthCheckDocsUrl(checkName);
 
+/** Why the result of a check is unknown. */
+type CheckExplanation = Pick<HealthCheckResult, 'needs' | 'incomplete'> & {
+  readonly reason: keyof typeof HEALTH_CHECK_UNKNOWN_REASON_TEXTS;
+};
+
 /** Formats the parts of a health check report in one language. */
 export interface HealthReportFormatter {
   readonly heading: (state: HealthCheckResult['state']) => string;
@@ -190,11 +197,7 @@ export interface HealthReportFormatter {
   readonly point: (checkName: HealthCheckName) => string;
   /** Adds the time and the extent of the last verified restore to a title. */
   readonly verified: (title: string, restore: NonNullable<HealthCheckResult['verified']>) => string;
-  readonly notKnown: (
-    checkName: string,
-    reason: keyof typeof HEALTH_CHECK_UNKNOWN_REASON_TEXTS,
-    needs: string,
-  ) => string;
+  readonly notKnown: (title: string, explanation: CheckExplanation) => string;
   /**
    * Returns the label that is appended to a statement to show how certain the statement is. The label starts with a
    * space. For `confirmed`, the result is empty.
@@ -215,8 +218,10 @@ export const HEALTH_REPORT_HEADINGS = {
 };
 
 /** Explains in English why the result of a check is unknown. */
-export const formatUnknownCheckReason = (reason: keyof typeof HEALTH_CHECK_UNKNOWN_REASON_TEXTS, needs = ''): string =>
-  fillTemplate(HEALTH_CHECK_UNKNOWN_REASON_TEXTS[reason], { needs });
+export const formatUnknownCheckReason = ({ reason, needs = '', incomplete = [] }: CheckExplanation): string =>
+  incomplete.length > 0
+    ? toSingleLine(describeIncompleteReasons(incomplete).text)
+    : fillTemplate(HEALTH_CHECK_UNKNOWN_REASON_TEXTS[reason], { needs });
 
 const ENGLISH_FORMATTER: HealthReportFormatter = {
   heading: (state) => HEALTH_REPORT_HEADINGS[state],
@@ -227,7 +232,7 @@ const ENGLISH_FORMATTER: HealthReportFormatter = {
       zxid: zxid ?? '',
       age: formatMetricValue(ageMs, 'ms'),
     }),
-  notKnown: (checkName, reason, needs) => `Cannot verify that ${checkName}: ${formatUnknownCheckReason(reason, needs)}`,
+  notKnown: (title, explanation) => `Cannot verify that ${title}: ${formatUnknownCheckReason(explanation)}`,
   confidence: formatConfidenceLabel,
   finding: formatHealthFinding,
   forecastHeading: FORECAST_TEXTS.heading,
@@ -240,13 +245,13 @@ const ENGLISH_FORMATTER: HealthReportFormatter = {
  * for a pass.
  */
 export function formatHealthCheckLine(
-  { point: checkName, reason, needs = '', confidence, verified }: HealthCheckResult,
+  { point: checkName, reason, needs, incomplete, confidence, verified }: HealthCheckResult,
   formatter: HealthReportFormatter,
 ): string {
   const title = formatter.point(checkName as HealthCheckName);
   if (reason === undefined)
     return (verified ? formatter.verified(title, verified) : title) + formatter.confidence(confidence);
-  return formatter.notKnown(title.charAt(0).toLowerCase() + title.slice(1), reason, needs);
+  return formatter.notKnown(title.charAt(0).toLowerCase() + title.slice(1), { reason, needs, incomplete });
 }
 
 /** Formats a health check report as plain text, with the most severe results first. */

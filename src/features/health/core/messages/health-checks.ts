@@ -2,7 +2,7 @@
 
 export const HEALTH_CHECK_TITLES = {
   leader: 'The ensemble has exactly one leader',
-  down: 'All servers in the connection string are online',
+  down: 'All servers are online',
   login: 'Authentication succeeds',
   lag: 'Followers keep up with the leader',
   errors: 'The error counters of all servers are zero',
@@ -40,12 +40,13 @@ export const HEALTH_CHECK_TITLES = {
 export const HEALTH_CHECK_UNKNOWN_REASON_TEXTS = {
   noSession: 'znodes cannot be read without a session',
   nodes: 'this connection could not read all the required znodes',
-  tooLarge: 'there are too many znodes to check them all (the checked znodes passed)',
+  tolerance: 'some members are not reachable from here, so fault tolerance is not confirmed',
   members: 'the ensemble’s member list is empty or could not be read',
   noServer: 'no server reports that it is serving requests',
   oneServer: 'only one server reported its state',
   partial: 'this check requires every ensemble member to be reachable and to report its state',
-  untold: 'a server rejected {needs} or returned an unusable response',
+  untold: 'a server does not allow {needs}',
+  noReply: 'no usable response to {needs} arrived from a server in time',
   unreported: 'a server’s response to {needs} does not include the required metric',
   release: 'this check requires ZooKeeper {needs} or later',
   keeper: 'ClickHouse Keeper does not report the required metric',

@@ -16,6 +16,8 @@ const INFERRED_CODES: ReadonlySet<HealthFindingCode> = new Set([
   'memory',
   // Through a proxy, a server that is down cannot be distinguished from a running server that rejects this client.
   'closes',
+  // The member's client address is a guess.
+  'refusing',
   // The test write also fails if a healthy server rejects the session that was opened for the test.
   'probeFailed',
   // Known bugs are looked up by version number, but a vendor may have backported a fix without changing the version.

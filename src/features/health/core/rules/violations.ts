@@ -4,7 +4,8 @@ import type { MessageText } from '#core/base/keyed-message.ts';
 import type { ClusterStatus, ServerStatus } from '#app/cluster/contract/cluster.ts';
 import type { HealthFinding } from '../../contract.ts';
 import { formatHexId } from '#core/model/zxid.ts';
-import { isEnsembleLeaderless } from '#app/cluster/core/ensemble-status.ts';
+import { isEnsembleLeaderless, isEnsembleUnreachable } from '#app/cluster/core/ensemble-status.ts';
+import { listRefusingMembers } from '#app/cluster/core/match-members.ts';
 import { HEALTH_METRICS, getMetricValueFromSample, type HealthSample } from '../metrics.ts';
 import type { HealthSamplerInput } from '../sampler.ts';
 import type { HealthFindingCode } from '../messages/format-findings.ts';
@@ -121,9 +122,6 @@ export function findRuleViolations(rules: AlertRulesConfig, input: AlertRuleInpu
   return [...builtIn, ...pathViolations];
 }
 
-const isEnsembleUnreachable = ({ health }: AlertRuleInput): boolean =>
-  ['none', 'singleDown', 'singleHangs'].includes(health.verdict);
-
 /**
  * Returns whether a rule violation that was found earlier cannot be checked now because of an outage. The violation may
  * still exist, so its alert must stay active.
@@ -136,7 +134,8 @@ export function isRuleViolationHiddenByOutage({ rule, finding }: AlertRuleViolat
   if (finding.code === 'diverged') return mayStillDiverge(finding, input);
   return (
     rule !== 'unreachable' &&
-    (isEnsembleUnreachable(input) || (rule === 'down' && isEnsembleLeaderless(input.health) && finding.code !== 'down'))
+    (isEnsembleUnreachable(input.health) ||
+      (rule === 'down' && isEnsembleLeaderless(input.health) && finding.code !== 'down'))
   );
 }
 
@@ -167,11 +166,11 @@ function evaluateRule(rule: AlertRuleName, { limit }: AlertRuleSetting, input: A
   if (isBackupRule(rule)) return backup === null ? [] : evaluateBackupRule(rule, limit, backup);
   switch (rule) {
     case 'unreachable':
-      return isEnsembleUnreachable(input) ? [createHealthFinding('unreachable', 'error', sample.servers)] : [];
+      return isEnsembleUnreachable(input.health) ? [createHealthFinding('unreachable', 'error', sample.servers)] : [];
     case 'leader':
       return checkLeader(input);
     case 'down':
-      return isEnsembleUnreachable(input) ? [] : checkDownServers(input);
+      return isEnsembleUnreachable(input.health) ? [] : checkDownServers(input);
     case 'errors':
       return [...checkThreshold(rule, BUILT_IN_ALERT_RULES.errors, limit, input), ...(findDataDivergence(input) ?? [])];
     case 'delivery':
@@ -244,7 +243,7 @@ export function findDataDivergence({ status, previous }: AlertRuleInput): Health
   ];
 }
 
-function checkDownServers({ health, states }: AlertRuleInput): HealthFinding[] {
+function checkDownServers({ health, states, status }: AlertRuleInput): HealthFinding[] {
   const getUnavailableCode = (server: string): HealthFindingCode =>
     states.get(server) === 'down' ? 'down' : 'noAnswer';
   const facts = { up: health.up, all: health.all };
@@ -258,9 +257,14 @@ function checkDownServers({ health, states }: AlertRuleInput): HealthFinding[] {
       ),
     ),
   );
-  return serverFindings.length === 0 && (health.verdict === 'stands' || health.verdict === 'last')
-    ? [{ ...createHealthFinding('missing', 'error', [], facts), confidence: health.confidence }]
-    : serverFindings;
+  if (serverFindings.length === 0 && (health.verdict === 'stands' || health.verdict === 'last'))
+    return [{ ...createHealthFinding('missing', 'error', [], facts), confidence: health.confidence }];
+  // If the leader counts all voters, a member that refuses connections only has another address.
+  const refusing = health.up < health.all ? listRefusingMembers(status) : [];
+  return [
+    ...serverFindings,
+    ...refusing.map(({ id, address }) => createHealthFinding('refusing', 'warning', [address], { id: String(id) })),
+  ];
 }
 
 function checkWriteProbe(limit: number, input: AlertRuleInput): HealthFinding[] {

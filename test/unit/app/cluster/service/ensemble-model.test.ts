@@ -2,6 +2,7 @@
 
 import { expect, test, vi } from 'vitest';
 import { deriveEnsembleStatus } from '#app/cluster/core/ensemble-status.ts';
+import { listRefusingMembers } from '#app/cluster/core/match-members.ts';
 import { toEnsemblePollResult } from '#app/cluster/core/poll-result.ts';
 import { buildServerRows } from '#app/cluster/core/server-rows.ts';
 import { createClusterPollState, pollAllServers } from '#app/cluster/service/cluster-poll.ts';
@@ -118,6 +119,16 @@ test.each([
   const { rows, health } = await createWorld('zk1:2181', { ...DIRECT, 'zk2:2181': ids }).poll();
   expect(rows).toEqual(ALL_UP.with(1, '2 server.2 unreached'));
   expect(health).toMatchObject({ verdict: 'atLeast', up: 2, notes: [] });
+});
+
+test.each([
+  ['a follower, while the guess works for the leader', { 'zk2:2181': [] }, ['zk2:2181']],
+  ['the only member that can be the leader', { 'zk3:2181': [] }, []],
+  ['every guessed address', { 'zk2:2181': [], 'zk3:2181': [] }, []],
+  ['no member, although another one replies in its place', { 'zk2:2181': [3] }, []],
+])('a refusal by %s decides whether that member is probably down', async (_title, routes, suspects) => {
+  const { status } = await createWorld('zk1:2181', { ...DIRECT, ...routes }).poll();
+  expect(listRefusingMembers(status).map(({ address }) => address)).toEqual(suspects);
 });
 
 test('a server of another ensemble is not taken for the member with the same myid', async () => {

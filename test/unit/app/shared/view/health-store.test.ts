@@ -157,7 +157,7 @@ describe('the health of a connection', () => {
     silentUntilMs: null,
   });
 
-  it('does not call members unreachable that were never found, when the only known server fails', async () => {
+  it('calls no server down if none is reachable, whether or not all members were found', async () => {
     await openConnection();
     const describeOutage = (...reaches: ServerStatus['reach'][]): string => {
       const polled = status(reaches);
@@ -171,8 +171,8 @@ describe('the health of a connection', () => {
       api.emit('cluster.changed', { ...polled, members, takesWrites: false });
       return useHealthTextFormatter().formatSentence(useEnsembleStatusStore().of('c')!);
     };
-    expect(describeOutage('down')).toMatch(/^127\.0\.0\.1\S* is \w+\. The other servers .* their state is unknown\.$/);
-    expect(describeOutage('down', 'down', 'down')).toBe('All 3 servers are unreachable.');
+    expect(describeOutage('down')).toBe('No server is reachable from here.');
+    expect(describeOutage('down', 'down', 'down')).toBe('No server is reachable from here.');
   });
 
   it('counts the same alerts as the bell, unless the verdict covers all of them', async () => {

@@ -159,7 +159,7 @@ test('an alert does not resolve while its server is unreachable', async () => {
   set(1, { fsyncMs: 0 });
   expect(await reported(120)).toEqual([]);
   for (const id of [1, 2, 3]) set(id, { state: 'down' });
-  expect(await reported(1_800)).toEqual(['65 firing: No server responds']);
+  expect(await reported(1_800)).toEqual(['65 firing: No server is reachable from here']);
 });
 
 test('a stopped local ensemble fires no alert and resolves its existing ones', async () => {
@@ -171,7 +171,7 @@ test('a stopped local ensemble fires no alert and resolves its existing ones', a
   expect(await reported(600)).toEqual(['5 resolved: zk-1:2181 is down']);
   expect(monitor.alarms.pending).toEqual([]);
   Object.assign(target, { stopped: false });
-  expect(await reported(600)).toEqual(['65 firing: No server responds']);
+  expect(await reported(600)).toEqual(['65 firing: No server is reachable from here']);
 });
 
 test('local servers that the user halts fire no alert, even if the quorum is lost', async () => {

@@ -71,15 +71,15 @@ describe('a reply that cannot be parsed', () => {
   test('to srvr is neither a hung server nor a serving one', async () => {
     const servers = createServers((each) => (each.at(2).answers = { srvr: 'HTTP/1.1 400 Bad Request\n' }));
     const { results } = await simulateHealthCheck(servers);
-    expect(results).toMatchObject({ leader: 'fine', down: 'unknown untold srvr', latency: 'unknown partial' });
+    expect(results).toMatchObject({ leader: 'fine', down: 'unknown noReply srvr', latency: 'unknown partial' });
     expect(Object.values(results).filter((result) => /error|warning/.test(result))).toEqual([]);
   });
 
   test.each([
-    ['conf', { settings: 'unknown untold conf', log: 'unknown untold conf', words: 'unknown untold conf' }],
-    ['cons', { clients: 'unknown untold cons' }],
-    ['mntr', { errors: 'unknown untold mntr', sessions: 'unknown untold mntr' }],
-    ['envi', { memory: 'unknown untold envi' }],
+    ['conf', { settings: 'unknown noReply conf', log: 'unknown noReply conf', words: 'unknown noReply conf' }],
+    ['cons', { clients: 'unknown noReply cons' }],
+    ['mntr', { errors: 'unknown noReply mntr', sessions: 'unknown noReply mntr' }],
+    ['envi', { memory: 'unknown noReply envi' }],
   ])('to %s leaves its checks unknown', async (command, expected) => {
     const servers = createServers((each) => (each.at(2).answers = { [command]: '???\n' }));
     expect((await simulateHealthCheck(servers)).results).toMatchObject(expected);
@@ -112,9 +112,17 @@ test('ACLs that were not read do not pass', async () => {
   expect(await check({ a: READ_ACL })).toBe('fine');
   expect(await check({ a: null })).toBe('unknown nodes');
   expect(await check({ a: null, b: [{ perms: Perms.WRITE, id: WORLD_ANYONE_ID }] })).toBe('warning');
-  expect(await check(Object.fromEntries(Array.from({ length: 101 }, (_, at) => [`n${at}`, READ_ACL])))).toBe(
-    'unknown tooLarge',
-  );
+});
+
+test.each([
+  [{ a: null }, 'no permission to read /a (NoAuth)'],
+  [
+    Object.fromEntries(Array.from({ length: 101 }, (_, at) => [`n${at}`, READ_ACL])),
+    'Zooscope reads at most 100 children of a znode (/)',
+  ],
+])('an incomplete ACL check gives the real reason (%#)', async (acls, reason) => {
+  const { text } = await simulateHealthCheck(createServers(), { acls });
+  expect(text).toContain(`Cannot verify that the root znode and its children are not world-writable: ${reason}\n`);
 });
 
 test('cons of one port does not show that no client is near its limit on the other', async () => {

@@ -10,8 +10,8 @@ export const healthFindingTexts: TranslationOf<typeof HEALTH_FINDING_TEXTS> = {
   ...backupFindingTexts,
   ...forecastFindingTexts,
   unreachable: {
-    title: '所有服务器均无响应',
-    why: '集群已停止，或者本机无法访问 {servers}。',
+    title: '本机无法访问任何服务器',
+    why: '本机到 {servers} 的链路已中断，或者集群已停止。服务器的状态未知。',
     next: '请先检查本机网络，再确认服务器是否在运行。',
   },
   loginMissing: {
@@ -73,6 +73,11 @@ export const healthFindingTexts: TranslationOf<typeof HEALTH_FINDING_TEXTS> = {
     title: '有 Follower 未与 Leader 同步',
     why: '{all} 个投票成员中有 {up} 个已同步。一旦已同步的成员不再过半，集群将停止服务。',
     next: '请在连接字符串中列出所有服务器并运行 zooscope check，以确定哪个 Follower 未同步。',
+  },
+  refusing: {
+    title: '成员 {id} 在 {server} 拒绝连接',
+    why: '成员列表无法确认该地址，但其他成员是用同样的方法找到的。该成员很可能已宕机，集群的容错能力因此降低。',
+    next: '请确认该服务器是否在运行。如果它使用其他客户端地址，请将该地址加入连接字符串。',
   },
   elections: {
     title: '15 分钟内发生了 {value} 次 Leader 选举',
