@@ -352,6 +352,25 @@ describeWithPrerequisites(['openssl'], 'the TLS client', () => {
     expect((await sendRuok(both, null)).code).toBeUndefined();
   });
 
+  test.each<[string, (socket: Socket, isProbe: boolean) => void]>([
+    ['is stalled', (socket) => void setTimeout(() => socket.end('imok'), 3_500)],
+    ['has no quorum', (socket, isProbe) => void socket.end(isProbe ? 'imok' : '')],
+    [
+      'is slow and resets the probe',
+      (socket, isProbe) => void (isProbe ? socket.resetAndDestroy() : setTimeout(() => socket.end('imok'), 1_500)),
+    ],
+  ])('sends no TLS hello to a plaintext server that %s', async (_, respond) => {
+    const received: string[] = [];
+    const port = await startPlainServer((socket) =>
+      socket.once('data', (bytes: Buffer) => {
+        received.push(bytes.toString('latin1'));
+        respond(socket, bytes.includes('\n'));
+      }),
+    );
+    expect((await sendRuok(port, null)).code).toBeUndefined();
+    expect(received).toEqual(['ruok', 'ruok\n']);
+  });
+
   test('probes a port only once for repeated failed connections', async () => {
     let calls = 0;
     const port = await startPlainServer((socket) => {

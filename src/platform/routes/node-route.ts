@@ -38,10 +38,10 @@ export interface NodeJsRouteFactoryOptions {
 }
 
 /**
- * If a server sends nothing for this long, its port is probed for TLS. A plaintext port would reply to a four-letter
- * command immediately, but a TLS port waits for more bytes.
+ * If a server sends nothing for this long, its port gets a plaintext probe. The server may only be slow, but a TLS port
+ * also stays silent after a four-letter command, because it waits for more bytes.
  */
-const SILENCE_BEFORE_PROBE_MS = 500;
+const SILENCE_BEFORE_PROBE_MS = 750;
 
 export function createNodeJsRouteFactory(
   options: NodeJsRouteFactoryOptions,
@@ -109,9 +109,9 @@ const detectHttp = (chunk: Uint8Array): ConnectionDiagnosis | null =>
 function createPlaintextTransport(dial: StreamDialer): Transport {
   const prober = new ProtocolProber();
   return createFailureDiagnosingTransport(dial, {
-    async diagnose(server) {
-      if (await prober.requiresTls(dial, server)) return TLS_ONLY_PORT_DIAGNOSIS;
-      return (await prober.speaksHttp(dial, server)) ? HTTP_PORT_DIAGNOSIS : null;
+    async diagnose(server, symptom) {
+      const protocol = await prober.identifyProtocol(dial, server, symptom);
+      return protocol === null ? null : { tls: TLS_ONLY_PORT_DIAGNOSIS, http: HTTP_PORT_DIAGNOSIS }[protocol];
     },
     checkFirstChunk: (chunk) => (isTlsRecord(chunk) ? TLS_ONLY_PORT_DIAGNOSIS : detectHttp(chunk)),
     silentMs: SILENCE_BEFORE_PROBE_MS,
@@ -134,7 +134,7 @@ function createTlsTransport(
   return createFailureDiagnosingTransport(tlsDialer, {
     async diagnose(server) {
       const probeResult = await prober.sendRuok('secured', tlsDialer, server);
-      if (probeResult !== 'end') return probeResult === 'http' ? HTTP_PORT_DIAGNOSIS : null;
+      if (probeResult !== 'end' && probeResult !== 'reset') return probeResult === 'http' ? HTTP_PORT_DIAGNOSIS : null;
       return settings.certificateFile === null
         ? CLIENT_CERTIFICATE_REQUIRED_DIAGNOSIS
         : CLIENT_CERTIFICATE_REFUSED_DIAGNOSIS;

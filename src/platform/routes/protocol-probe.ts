@@ -15,7 +15,7 @@ import { createStreamTransport } from './stream-transport.ts';
 
 /**
  * The `ruok` command, followed by a newline to make it five bytes long. A TLS port waits for five bytes before it
- * rejects plaintext and closes the connection.
+ * rejects plaintext and closes the connection, and many web servers wait for a line break.
  */
 const RUOK_PROBE = encodeUtf8('ruok\n');
 /**
@@ -28,10 +28,13 @@ const PROBE_TIMEOUT_MS = 2_000;
 const PROBE_CACHE_TTL_MS = 120_000;
 
 /**
- * How a server responded to a probe. `plain` is a response that is neither TLS nor HTTP. `end` means that the server
- * closed the connection without a response. `unknown` means that it was unreachable or too slow.
+ * How a server responded to a probe. `plain` is a response that is neither TLS nor HTTP. `end` and `reset` mean that
+ * the server closed the connection without a response. `unknown` means that it was unreachable or too slow.
  */
-export type ProtocolProbeResult = 'tls' | 'http' | 'plain' | 'end' | 'unknown';
+export type ProtocolProbeResult = 'tls' | 'http' | 'plain' | 'end' | 'reset' | 'unknown';
+
+/** What a server did instead of replying. */
+type Symptom = 'closed' | 'silent';
 
 /**
  * Returns whether the bytes start a TLS alert or handshake record with major version 3. No ZooKeeper response starts
@@ -55,27 +58,18 @@ export class ProtocolProber {
   readonly #cache = new Map<string, { readonly untilMs: number; readonly answer: Promise<ProtocolProbeResult> }>();
 
   /**
-   * Returns whether a port accepts TLS and rejects plaintext. If the port accepts both, missing TLS cannot be the
-   * reason why a connection failed.
+   * Finds out whether a port that sent no reply to a plaintext request expects another protocol.
+   *
+   * Apache logs a stack trace for a TLS hello on a plaintext port. So the hello is sent only if the port also closes a
+   * plaintext probe without a reply, which a slow or stalled server does not do.
    */
-  async requiresTls(dial: StreamDialer, server: ServerAddress): Promise<boolean> {
-    if ((await this.#sendTlsHello(dial, server)) !== 'tls') return false;
-    return ['end', 'tls'].includes(await this.sendRuok('plain', dial, server));
-  }
-
-  /**
-   * Checks whether a port that did not reply to the ZooKeeper handshake belongs to an HTTP server. Many web servers
-   * stay silent until they receive a line break, and the handshake contains none.
-   */
-  async speaksHttp(dial: StreamDialer, server: ServerAddress): Promise<boolean> {
-    return (
-      ['http', 'unknown'].includes(await this.#sendTlsHello(dial, server)) &&
-      (await this.sendRuok('plain', dial, server)) === 'http'
-    );
-  }
-
-  #sendTlsHello(dial: StreamDialer, server: ServerAddress): Promise<ProtocolProbeResult> {
-    return this.#probe('greeting', dial, server, TLS_HELLO_PROBE);
+  async identifyProtocol(dial: StreamDialer, server: ServerAddress, symptom: Symptom): Promise<'tls' | 'http' | null> {
+    const result = await this.sendRuok('plain', dial, server);
+    if (result === 'tls' || result === 'http') return result;
+    // A plaintext server resets the probe after its reply, because it leaves the newline unread, and Windows may then
+    // discard that reply.
+    const wasClosed = result === 'end' || (result === 'reset' && symptom === 'closed');
+    return wasClosed && (await this.#probe('hello', dial, server, TLS_HELLO_PROBE)) === 'tls' ? 'tls' : null;
   }
 
   /**
@@ -124,7 +118,7 @@ function runProbe(bytes: Uint8Array, dial: StreamDialer, server: ServerAddress):
     stream.on('error', () => undefined);
     stream.once('close', () => {
       clearTimeout(timer);
-      resolve(wasSent ? 'end' : 'unknown');
+      resolve(!wasSent ? 'unknown' : stream.errored === null ? 'end' : 'reset');
     });
   });
 }
@@ -143,8 +137,8 @@ export const HTTP_PORT_DIAGNOSIS: ConnectionDiagnosis = {
 const isHttpRequest = (bytes: Uint8Array): boolean => String.fromCharCode(...bytes.subarray(0, 5)) === 'GET /';
 
 export interface ConnectionDiagnosticHooks {
-  /** Called when a server has closed a connection without sending anything. Resolves to null if no cause is found. */
-  readonly diagnose: (server: ServerAddress) => Promise<ConnectionDiagnosis | null>;
+  /** Called when a server has not sent anything. Resolves to null if no cause is found. */
+  readonly diagnose: (server: ServerAddress, symptom: Symptom) => Promise<ConnectionDiagnosis | null>;
   /**
    * How many milliseconds the server may stay silent after the first write before `diagnose` is called. Null disables
    * this timer.
@@ -178,7 +172,7 @@ export function createFailureDiagnosingTransport(
         events.onClose(reason, failure);
       };
       const onSilent = (): void => {
-        void diagnose(server).then((diagnosis) => {
+        void diagnose(server, 'silent').then((diagnosis) => {
           if (diagnosis !== null && !hasReceived) end(diagnosis.reason, diagnosis.failure);
         });
       };
@@ -196,7 +190,8 @@ export function createFailureDiagnosingTransport(
         onClose(reason, failure) {
           clearTimeout(timer);
           if (hasReceived || !hasSent || expectsHttp || failure !== undefined) end(reason, failure);
-          else void diagnose(server).then((diagnosis) => end(diagnosis?.reason ?? reason, diagnosis?.failure));
+          else
+            void diagnose(server, 'closed').then((diagnosis) => end(diagnosis?.reason ?? reason, diagnosis?.failure));
         },
       });
       return {
