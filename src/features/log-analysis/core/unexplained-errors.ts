@@ -9,8 +9,8 @@ import type { EventKind } from './patterns.ts';
 import type { Timeline } from './timeline/timeline.ts';
 
 const MAX_EVIDENCE_LINES = 8;
-/** A server logs this after the error that made it exit. */
-const EXIT_MESSAGE = /^Exiting JVM with code/;
+/** A server logs these after the error that made it exit. */
+const EXIT_MESSAGE = /^(?:Exiting JVM with code|Leaving listener thread for address)/;
 /** These messages accompany any exception, so an incident that quotes one of them does not account for the others. */
 const CATCH_ALL_KINDS: ReadonlySet<EventKind> = new Set([
   'fatal',

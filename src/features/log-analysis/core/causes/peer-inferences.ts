@@ -89,21 +89,6 @@ export const inferWildcardPeer: Inference = ({ triggers }) => {
   return evidence.length === 0 ? null : { confidence: 'low', evidence };
 };
 
-/** Two logs with the same myid may also come from two ensembles, so they count only together with a symptom. */
-export const inferDuplicateMyid: Inference = ({ triggers, timeline }) => {
-  const twins = timeline.servers.filter((lane) =>
-    timeline.servers.some((other) => other !== lane && other.serverId !== null && other.serverId === lane.serverId),
-  );
-  const own = triggers.filter(({ lane }) => twins.includes(lane));
-  const stated = selectKinds(own, 'duplicate-myid', 'election-port-in-use', 'address-not-local');
-  const evidence = stated.length > 0 ? stated : selectKinds(own, 'looking');
-  if (evidence.length === 0) return null;
-  const isProven = stated.some(({ lane, at }) =>
-    twins.some((twin) => twin !== lane && twin.serverId === lane.serverId && wasRunning(twin, at, 500)),
-  );
-  return { confidence: isProven ? 'high' : 'medium', evidence, servers: twins.map(({ name }) => name) };
-};
-
 function findStops({ triggers, timeline }: Episode): TimelineEvent[] {
   const losses = selectKinds(triggers, 'leader-closed', 'quorum-lost', 'looking', 'peer-refused');
   const stops = losses.flatMap((loss) =>

@@ -15,7 +15,6 @@ import {
 import type { Inference } from './episode.ts';
 import {
   inferDnsFailure,
-  inferDuplicateMyid,
   inferLoopbackBinding,
   inferRollover,
   inferSlowSync,
@@ -23,6 +22,7 @@ import {
   inferUnreachablePort,
   inferWildcardPeer,
 } from './peer-inferences.ts';
+import { inferDuplicateMyid } from './duplicate-myid.ts';
 import { inferPortConflict } from './port-conflict.ts';
 import { inferSilentFollower } from './silent-follower.ts';
 import { inferSilentLeader } from './silent-leader.ts';

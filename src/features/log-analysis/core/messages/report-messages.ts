@@ -9,6 +9,8 @@ export const detailMessages = defineMessages('logAnalysisDetail', {
   errors: 'These logs have errors or warnings that healthy servers and clients do not log, and no rule explains them.',
   restartLoop: 'The server was started {count} times in quick succession.',
   boundAddress: 'It tried to listen on {address}.',
+  borrowedMyid: '{server} ran with myid {id}, which belongs to {owner}.',
+  sharedMyid: 'Two servers use the same myid, and these logs do not show which of them has the wrong file.',
   sentences: '{first} {second}',
   longestStall: 'The longest stall lasted {seconds} s.',
   silence: 'The other side noticed the lost connection {seconds} s before {server}, which logged no event in between.',

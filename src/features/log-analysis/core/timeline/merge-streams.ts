@@ -8,6 +8,8 @@ export interface ProcessLog {
   readonly name: string;
   readonly kind: 'server' | 'client';
   readonly serverId: string | null;
+  /** The myid of another server, if this one ran with it for part of its log. */
+  readonly borrowedId: string | null;
   readonly inputs: readonly string[];
   /** Infinite if the log has no timestamps. */
   readonly start: number;
@@ -48,13 +50,43 @@ function areConcurrent(a: EventStream, b: EventStream): boolean {
   return shared.filter((event) => known.has(identify(event))).length * 2 < shared.length;
 }
 
+/** A server with the myid of another one tries to listen on that server's election address. */
+const failedToListen = ({ buckets }: EventStream): boolean =>
+  buckets.has('election-port-in-use') || buckets.has('address-not-local');
+
+/**
+ * Finds the streams in which a host's log changes to the myid of another server, and returns the host's usual myid for
+ * each.
+ */
+function findUsualIds(streams: readonly EventStream[]): Map<EventStream, string | null> {
+  const identified = streams.filter(({ serverId }) => serverId !== null);
+  const byStem = new Map<string, Set<EventStream>>();
+  for (const stream of identified) byStem.set(getStem(stream), (byStem.get(getStem(stream)) ?? new Set()).add(stream));
+  const usualIds = new Map<EventStream, string | null>();
+  for (const own of byStem.values()) {
+    if (new Set([...own].map(({ serverId }) => serverId)).size !== 2) continue;
+    for (const stream of own) {
+      const isTwin = (other: EventStream): boolean =>
+        other.serverId === stream.serverId &&
+        !own.has(other) &&
+        !failedToListen(other) &&
+        (failedToListen(stream) || areConcurrent(other, stream));
+      if (!identified.some(isTwin)) continue;
+      const usual = [...own].filter(({ serverId }) => serverId !== stream.serverId);
+      // The first lines of a start precede the myid, so they belong to the previous stream.
+      const isDuringStream = ({ kind, at }: LogEvent): boolean =>
+        kind !== 'started' && at > stream.start && at < stream.end;
+      if (!usual.flatMap(listEvents).some(isDuringStream)) usualIds.set(stream, usual[0]?.serverId ?? null);
+    }
+  }
+  return usualIds;
+}
+
 function belongsTo(group: StreamGroup, stream: EventStream, stem: string): boolean {
   if (group.kind !== stream.kind) return false;
   const hasBothIds = group.serverId !== null && stream.serverId !== null;
   if (hasBothIds ? group.serverId !== stream.serverId : group.stem !== stem) return false;
-  // A server that finds its election port taken may have been started beside another one with the same myid.
-  if (group.stem !== stem && [stream, ...group.streams].some(({ buckets }) => buckets.has('election-port-in-use')))
-    return false;
+  if (group.stem !== stem && [stream, ...group.streams].some(failedToListen)) return false;
   return (hasBothIds && group.stem === stem) || !group.streams.some((other) => areConcurrent(other, stream));
 }
 
@@ -108,7 +140,16 @@ function joinEvents(streams: readonly EventStream[], start: number): LogEvent[] 
 /** The result does not depend on the order of the streams. Servers come first, ordered by myid. */
 export function mergeStreams(streams: readonly EventStream[]): ProcessLog[] {
   const groups: StreamGroup[] = [];
-  const sorted = [...streams].sort(
+  const usualIds = findUsualIds(streams);
+  const borrowedIds = new Map<EventStream, string | null>();
+  const corrected = streams.map((stream) => {
+    const usualId = usualIds.get(stream);
+    if (usualId === undefined) return stream;
+    const copy = { ...stream, serverId: usualId };
+    borrowedIds.set(copy, stream.serverId);
+    return copy;
+  });
+  const sorted = corrected.sort(
     (a, b) =>
       b.kind.localeCompare(a.kind) ||
       Number(a.serverId ?? Infinity) - Number(b.serverId ?? Infinity) ||
@@ -132,6 +173,7 @@ export function mergeStreams(streams: readonly EventStream[]): ProcessLog[] {
     const errors = parts.flatMap((part) => part.errors);
     const { lastLine } = parts.reduce((a, b) => (b.end >= a.end ? b : a));
     const name = names[index] ?? kind;
-    return { name, kind, serverId, inputs, start, end, traceLines, gaps, errors, lastLine, events };
+    const borrowedId = parts.map((part) => borrowedIds.get(part)).find(Boolean) ?? null;
+    return { name, kind, serverId, borrowedId, inputs, start, end, traceLines, gaps, errors, lastLine, events };
   });
 }

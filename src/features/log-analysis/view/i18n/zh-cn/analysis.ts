@@ -182,6 +182,8 @@ export const details: BackendTranslations<typeof detailMessages> = {
       'Leader {server} 约有 {seconds} 秒没有输出任何日志。日志恢复输出时，它对会话验证请求的响应才到达 Follower。',
     silentFollower:
       'Follower {server} 约有 {seconds} 秒没有输出任何日志，随后集中处理了某个客户端的多个等待中的连接，而该客户端的会话已在此期间过期。',
+    borrowedMyid: '{server} 使用了 myid {id}，而该编号属于 {owner}。',
+    sharedMyid: '两台服务器使用了相同的 myid，从这些日志无法判断哪一台的文件有误。',
     recovered: '该服务器后来已重启，日志结束时正在提供服务。',
     bothSidesTimedOut: '连接的两端几乎同时超时。',
     lateExpiry: '客户端按时超时，但服务器使其会话过期的时间远晚于应有的时间。',
