@@ -56,8 +56,11 @@ const dataDirectory = join(devDirectory, usesRig ? 'rig-data' : 'data');
 // Each rig is a new ensemble at a new address, so the data of an earlier run does not apply to it.
 if (usesRig) rmSync(dataDirectory, { recursive: true, force: true });
 const rig = usesRig ? await startInteractiveRig(log).catch((error) => fail(error.message, 1)) : undefined;
-const connectArguments = rig && ['--connect', rig.address, '--environment', 'production', ...rig.userArguments];
-const backend = new BackendProcess({ appDirectory, dataDirectory, connectArguments, log });
+const ensemble = rig && {
+  address: rig.address,
+  logIn: (await importSource('test/support/production-rig-login.ts')).logInAsRigOperator,
+};
+const backend = new BackendProcess({ appDirectory, dataDirectory, ensemble, log });
 
 // One Ctrl-C sends two signals, one from the terminal and one from npm. The handler stays registered, so that the
 // second signal does not interrupt the shutdown.

@@ -43,7 +43,8 @@ export class BackendProcess extends EventEmitter {
    * @param {object} options
    * @param {string} options.appDirectory
    * @param {string} options.dataDirectory
-   * @param {string[]} [options.connectArguments] The options of `serve` that open an ensemble other than the local one.
+   * @param {{ address: string, logIn: (url: string) => Promise<void> }} [options.ensemble] An ensemble to open instead of
+   *   the local one, and a function that gives the started backend its credentials.
    * @param {(line: string) => void} options.log
    */
   constructor(options) {
@@ -78,10 +79,11 @@ export class BackendProcess extends EventEmitter {
   }
 
   #start() {
-    const { appDirectory, dataDirectory, connectArguments, log } = this.#options;
+    const { appDirectory, dataDirectory, ensemble, log } = this.#options;
     const preload = new URL('stop-with-parent.mjs', import.meta.url).href;
     const command = [join(appDirectory, 'out', 'main', 'cli.js'), 'serve', '--host', LOOPBACK_ADDRESS];
-    const options = ['--port', String(this.#port), ...(connectArguments ?? selectLocalEnsemble(dataDirectory))];
+    const target = ensemble === undefined ? selectLocalEnsemble(dataDirectory) : ['--connect', ensemble.address];
+    const options = ['--port', String(this.#port), ...target];
     const child = spawn(process.execPath, ['--enable-source-maps', '--import', preload, ...command, ...options], {
       env: createEnvironment(dataDirectory),
       stdio: ['ignore', 'pipe', 'inherit', 'ipc'],
@@ -91,10 +93,11 @@ export class BackendProcess extends EventEmitter {
     });
     this.#child = child;
     const stdout = /** @type {import('node:stream').Readable} */ (child.stdout);
-    createInterface({ input: stdout }).on('line', (line) => {
+    createInterface({ input: stdout }).on('line', async (line) => {
       const address = /^Zooscope: (http\S+)$/.exec(line)?.[1];
-      if (address === undefined) process.stdout.write(`${line}\n`);
-      else if (this.#child === child) this.#setReady(new URL(address));
+      if (address === undefined) return void process.stdout.write(`${line}\n`);
+      await ensemble?.logIn(address).catch((error) => log(`Cannot log in to the ensemble: ${error.message}`));
+      if (this.#child === child) this.#setReady(new URL(address));
     });
     child.once('exit', (code, signal) => {
       if (this.#child !== child) return;

@@ -9,4 +9,5 @@ const root = join(import.meta.dirname, '..', '..');
  * @param {string} file The path from the repository's root.
  * @returns {Promise<any>}
  */
-export const importSource = async (file) => (await runnerImport(join(root, file), { root, logLevel: 'warn', oxc: { target: 'node20' } })).module;
+export const importSource = async (file) =>
+  (await runnerImport(join(root, file), { root, logLevel: 'warn', oxc: { target: 'node20' } })).module;

@@ -93,7 +93,8 @@ export class ProxiedConnection {
     socket.on('error', () => {});
     socket.once('close', (hadError) => {
       const lane = socket === this.#client ? this.#lanes.toServer : this.#lanes.toClient;
-      if (hadError && !lane.held) void this.destroy();
+      // Across a link, the reset must not overtake the data that is still in transit.
+      if (hadError && !lane.held) lane.afterTransit(() => void this.destroy());
       else this.#finishWhenBothClosed();
     });
   }
@@ -120,6 +121,7 @@ class OneWayQueue {
   #source: Socket | undefined;
   #target: Socket | undefined;
   #timer: NodeJS.Timeout | undefined;
+  #onDrained: (() => void) | undefined;
   #waitingForDrain = false;
   #stopped = false;
   held = false;
@@ -177,6 +179,12 @@ class OneWayQueue {
     target.write(bytes);
   }
 
+  /** Calls `action` when the bytes that are on the link have arrived, or immediately if there is no link. */
+  afterTransit(action: () => void): void {
+    if (this.#flow === undefined || this.#queue.length === 0 || this.#target === undefined) action();
+    else this.#onDrained = action;
+  }
+
   stop(): void {
     this.#stopped = true;
     clearTimeout(this.#timer);
@@ -198,7 +206,8 @@ class OneWayQueue {
     while (!this.#stopped && !this.held && !this.#waitingForDrain && this.#timer === undefined) {
       const target = this.#target;
       const chunk = this.#queue[0];
-      if (target === undefined || chunk === undefined) return;
+      if (chunk === undefined) return this.#onDrained?.();
+      if (target === undefined) return;
       const waitMs = chunk.dueAt - performance.now();
       // Treat a chunk as due if at most 0.5 ms remain, because timers may fire slightly early.
       if (waitMs > 0.5) return this.#pumpLater(waitMs);

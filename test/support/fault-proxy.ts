@@ -84,7 +84,10 @@ export interface FaultProxyOptions {
 const LOOPBACK_HOST = '127.0.0.1';
 
 /** Starts a proxy to one upstream server. It forwards normally until a fault is injected. */
-export async function startFaultProxy(upstream: Partial<ProxyUpstream> & { readonly port: number }, options: FaultProxyOptions = {}): Promise<FaultProxy> {
+export async function startFaultProxy(
+  upstream: Partial<ProxyUpstream> & { readonly port: number },
+  options: FaultProxyOptions = {},
+): Promise<FaultProxy> {
   const { host = LOOPBACK_HOST, port: requestedPort = 0 } = options.listenOn ?? {};
   const state: ProxyState = {
     mode: 'forward',
@@ -92,7 +95,11 @@ export async function startFaultProxy(upstream: Partial<ProxyUpstream> & { reado
     upstream: { host: LOOPBACK_HOST, ...upstream },
     closed: false,
   };
-  const settings: ProxiedConnectionSettings = { latencyMs: { toServer: 0, toClient: 0 }, chunking: undefined, link: options.link };
+  const settings: ProxiedConnectionSettings = {
+    latencyMs: { toServer: 0, toClient: 0 },
+    chunking: undefined,
+    link: options.link,
+  };
   const byteCounts = { toServer: 0, toClient: 0 };
   const links = new Set<ProxiedConnection>();
   const acceptWaiters = new Set<() => void>();

@@ -100,7 +100,10 @@ export function toTreeFixture(znodes: readonly RecordedZnode[], atMs: number): T
 export function loadProductRecording<ToolOutput = readonly Record<string, string | number>[]>(
   name: string,
 ): ProductRecordingHeader<ToolOutput> & { readonly scene: TreeFixture } {
-  const [head = '', ...lines] = readFileSync(join(import.meta.dirname, '../../..', PRODUCT_RECORDINGS_FOLDER, `${name}.jsonl`), 'utf8')
+  const [head = '', ...lines] = readFileSync(
+    join(import.meta.dirname, '../../..', PRODUCT_RECORDINGS_FOLDER, `${name}.jsonl`),
+    'utf8',
+  )
     .trimEnd()
     .split('\n');
   const header = JSON.parse(head) as ProductRecordingHeader<ToolOutput>;
