@@ -390,7 +390,8 @@ describeWithPrerequisites(['openssl'], 'the TLS client', () => {
         );
       });
     for (let i = 0; i < 5; i++) await attempt();
-    expect(calls).toBe(6);
+    // The port closes the plaintext probe too, so it also gets one TLS hello.
+    expect(calls).toBe(5 + 2);
   });
 
   test("an unverified server gets no client certificate through a tunnel's stream either", async () => {
