@@ -7,7 +7,7 @@ import { toSingleLine } from '#core/model/display-escape.ts';
 import { logInputErrors } from '../contract/input-errors.ts';
 import type { LogAnalysisResult, Incident, Lane, LogLine, LogReport, UnexplainedError } from '../contract/report.ts';
 import { detailMessages } from '../core/messages/report-messages.ts';
-import { getDiagnosisStatus, rankIncidents } from '../core/summary.ts';
+import { getDiagnosisStatus, hasReadAllLogs, rankIncidents } from '../core/summary.ts';
 
 const MAX_DETAILED_INCIDENTS = 3;
 const MAX_TIMELINE_ROWS = 30;
@@ -197,11 +197,12 @@ export function formatDiagnosis(result: LogAnalysisResult): string {
   const problems = formatProblems(result);
   if (getDiagnosisStatus(result) === 'unrecognized')
     return `No line was recognised. Supply the text log of a ZooKeeper server or client, such as zookeeper.log or zookeeper-*.out.\n${formatInputs(result)}${problems}`;
+  const scope = hasReadAllLogs(result) ? '' : ' in the part that could be read';
   const noise = result.noise.map(({ count, phrase }) => [formatCount(count), phrase]);
   return [
     // A skipped input may hold an incident, so it is named right after a healthy result.
     ranked.length === 0
-      ? `No incident was found.\n${problems}${formatServers(result.lanes)}`
+      ? `No incident was found${scope}.\n${problems}${formatServers(result.lanes)}`
       : formatIncidents(ranked, result),
     formatSection(
       'Observations',

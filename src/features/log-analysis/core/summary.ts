@@ -1,5 +1,6 @@
 /** Summarises a log analysis. */
 
+import { logInputErrors } from '../contract/input-errors.ts';
 import type { LogAnalysisResult, Incident, IncidentImpact, LogReport } from '../contract/report.ts';
 
 export type DiagnosisStatus = 'incident' | 'no-incident' | 'unrecognized';
@@ -68,9 +69,24 @@ export function toDiagnosisJson(result: LogAnalysisResult): Record<string, unkno
   const ranked = rankIncidents(incidents);
   return toPlainValue({
     status: getDiagnosisStatus(result),
+    complete: hasReadAllLogs(result),
     cause: ranked[0]?.cause ?? null,
     confidence: ranked[0]?.confidence ?? null,
     incidents: ranked,
     ...rest,
   }) as Record<string, unknown>;
 }
+
+/** These problems leave no log line unread. */
+const HARMLESS_PROBLEMS = new Set(
+  [
+    logInputErrors.dataFile({ name: '' }),
+    logInputErrors.duplicate({ name: '', original: '' }),
+    logInputErrors.overlap({ name: '', original: '' }),
+    logInputErrors.assumedDate({ name: '', date: '' }),
+  ].map(({ key }) => key),
+);
+
+/** Whether no input that may be a log was skipped or cut short. Only then does "no incident" apply to all of them. */
+export const hasReadAllLogs = ({ problems }: LogAnalysisResult): boolean =>
+  problems.every(({ message }) => HARMLESS_PROBLEMS.has(message.key));

@@ -21,7 +21,7 @@ import { useText } from '#app/shared/view/i18n/use-text.ts';
 import { useAppStore } from '#app/shared/view/stores/app.ts';
 import { useToastsStore } from '#app/shared/view/stores/toasts.ts';
 import { MAX_PASTED_CHARACTERS } from '../contract.ts';
-import { getDiagnosisStatus } from '../core/summary.ts';
+import { getDiagnosisStatus, hasReadAllLogs } from '../core/summary.ts';
 import { takeDroppedItems } from './dropped-logs.ts';
 import { formatClockOffset } from './format-offset.ts';
 import { pickLocalLogs } from './local-logs.ts';
@@ -62,6 +62,8 @@ const status = computed(() => {
   if (!isRecognized.value) return { icon: CircleHelp, variant: 'unknown', text: t('logAnalysis.status.unrecognized') };
   const { incidents, omittedIncidents } = store.result;
   const [first] = incidents;
+  if (first === undefined && !hasReadAllLogs(store.result))
+    return { icon: CircleHelp, variant: 'unknown', text: t('logAnalysis.status.noneInPart') };
   if (first === undefined) return { icon: CircleCheck, variant: 'good', text: t('logAnalysis.status.none') };
   const total = incidents.length + omittedIncidents;
   const impact = cause(first.impactText);

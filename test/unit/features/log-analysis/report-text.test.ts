@@ -36,7 +36,18 @@ test('skipped data files are summarised right after a healthy result', async () 
   writeFileSync(join(path, 'zk.log'), '[main] INFO org.apache.zookeeper.server.ZKDatabase - Snapshot taken\n');
   const result = await analyseLogs([{ kind: 'path', path }]);
   expect(result.problems).toHaveLength(2);
-  expect(formatDiagnosis(result)).toMatch(/^No incident.*\n\nProblems.*\n.*log\.1 was skipped.*\n.*skipped: 1\n/);
+  expect(formatDiagnosis(result)).toMatch(
+    /^No incident was found.\n\nProblems.*\n.*log\.1 was skipped.*\n.*skipped: 1\n/,
+  );
+});
+
+test('a healthy result is not an all-clear if a log could not be read', async () => {
+  const path = createTemporaryDirectory();
+  writeFileSync(join(path, 'zk.log'), '[main] INFO org.apache.zookeeper.server.ZKDatabase - Snapshot taken\n');
+  expect(formatDiagnosis(await analyseLogs([{ kind: 'path', path }]))).toMatch(/^No incident was found\.\n/);
+  writeFileSync(join(path, 'zk.log.1.xz'), Buffer.from('fd377a585a000004', 'hex'));
+  const result = await analyseLogs([{ kind: 'path', path }]);
+  expect(formatDiagnosis(result)).toMatch(/^No incident was found in the part that could be read\.\n/);
 });
 
 test('added logs with the same name get different labels', () => {

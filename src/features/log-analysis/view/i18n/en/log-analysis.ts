@@ -35,6 +35,7 @@ export const logAnalysisMessages = {
   status: {
     unrecognized: 'No line was recognised.',
     none: 'No incident found.',
+    noneInPart: 'No incident found in the part that could be read.',
     one: '1 incident found: {impact}.',
     oneAt: '1 incident found: {impact} at {time}.',
     several: '{n} {n|incident|incidents} found.',

@@ -38,6 +38,7 @@ export const logAnalysisMessages: TranslationOf<typeof english> = {
   status: {
     unrecognized: '没有可识别的行。',
     none: '未发现故障。',
+    noneInPart: '在能够读取的部分中未发现故障。',
     one: '发现 1 起故障：{impact}。',
     oneAt: '发现 1 起故障：{time} {impact}。',
     several: '发现 {n} 起故障。',
