@@ -126,7 +126,7 @@ describeWithPrerequisites(['chromium', 'java', 'zookeeper', 'kazoo'], 'subtree s
 
     await clickTreeRowMenuItem(page, '/registry', 'Restore snapshot…');
     await review.getByText('1 ephemeral znode skipped').waitFor();
-    await review.getByText('In the snapshot: does not exist').waitFor();
+    await review.getByText('If selected: does not exist').waitFor();
     expect(await review.getByRole('option').count()).toBe(2);
     await proxy.refuse();
     proxy.cut();

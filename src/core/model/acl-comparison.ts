@@ -1,7 +1,64 @@
-/** Compares two ACLs by the access that they grant, to detect a change that widens access. */
+/** Compares ACLs: whether they are the same although the server may hide a part of them, and which one grants more. */
 
-import { WORLD_ANYONE_ID, Perms, equalIds, type Acl, type Id } from './acl.ts';
+import { isAuthenticatedIdentity } from './acl-rights.ts';
+import { WORLD_ANYONE_ID, Perms, equalAcls, equalIds, hasMaskedDigest, type Acl, type Id } from './acl.ts';
 import { matchesIpPattern, parseIpNetwork } from './ip-address.ts';
+
+/** Returns the ACL as the server shows it to a session without ADMIN: digest ids lose their hash (ZOOKEEPER-1634). */
+export function maskDigestHashes(acl: readonly Acl[]): readonly Acl[] {
+  return acl.map(({ perms, id }) => ({ perms, id: maskDigestHash(id) }));
+}
+
+const maskDigestHash = (id: Id): Id => (id.scheme === 'digest' ? { ...id, id: id.id.replace(/:.*/s, ':x') } : id);
+
+/** Removes duplicate entries, as a server does (PrepRequestProcessor.fixupACL). */
+export function dedupeAclEntries(acl: readonly Acl[]): readonly Acl[] {
+  const key = ({ perms, id }: Acl): string => `${perms}:${id.scheme}:${id.id}`;
+  const seen = new Set<string>();
+  return acl.filter((entry) => !seen.has(key(entry)) && seen.add(key(entry)) !== undefined);
+}
+
+/** Compares the entries of two ACLs in order, and ignores duplicates. */
+export function areAclsEquivalent(a: readonly Acl[], b: readonly Acl[]): boolean {
+  return equalAcls(a, b) || equalAcls(dedupeAclEntries(a), dedupeAclEntries(b));
+}
+
+/** Whether an ACL is unreadable (null) or lacks its digest hashes. Such an ACL cannot be written back. */
+export const isAclHidden = (acl: readonly Acl[] | null): boolean => acl === null || hasMaskedDigest(acl);
+
+/** Compares what is visible of two ACLs. If that is equal but a part of either is hidden, the result is unknown. */
+export function matchAcls(a: readonly Acl[] | null, b: readonly Acl[] | null): 'same' | 'different' | 'unknown' {
+  if (a === null || b === null) return 'unknown';
+  if (!isAclHidden(a) && !isAclHidden(b)) return areAclsEquivalent(a, b) ? 'same' : 'different';
+  return areAclsEquivalent(maskDigestHashes(a), maskDigestHashes(b)) ? 'unknown' : 'different';
+}
+
+/**
+ * Whether a server could report the ACL `actual` after a client has set `requested`. The server replaces each `auth`
+ * entry with the session's identities, and may mask digest hashes.
+ *
+ * @param identities The session's identities, if they are known. Only their digest users are compared, because the
+ *   server's hash algorithm is configurable.
+ */
+export function matchesRequestedAcl(
+  requested: readonly Acl[],
+  actual: readonly Acl[],
+  identities?: readonly Id[],
+): boolean {
+  const mayBeOwnLogin = (id: Id): boolean =>
+    id.scheme === 'digest' && identities !== undefined
+      ? identities.some((own) => equalIds(maskDigestHash(own), maskDigestHash(id)))
+      : isAuthenticatedIdentity(id);
+  const matches = (sent: Acl, stored: Acl): boolean => {
+    if (sent.perms !== stored.perms) return false;
+    if (sent.id.scheme === 'auth') return mayBeOwnLogin(stored.id);
+    return equalIds(hasMaskedDigest([stored]) ? maskDigestHash(sent.id) : sent.id, stored.id);
+  };
+  return (
+    requested.every((sent) => actual.some((stored) => matches(sent, stored))) &&
+    actual.every((stored) => requested.some((sent) => matches(sent, stored)))
+  );
+}
 
 /** The permissions that each identity gains or loses when one ACL replaces another. */
 export interface AclComparison {

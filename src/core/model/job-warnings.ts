@@ -6,6 +6,22 @@
 import { escapeForDisplay } from './display-escape.ts';
 
 /**
+ * Why a znode without a visible difference is not proven identical. It is still counted under the action `same`.
+ * - aclNotCompared: on one side, the server hides the ACL or its digest hashes.
+ * - childrenNotCompared: an export may lack children of the znode, because it could not read them.
+ */
+export const UNCOMPARED_KINDS = ['aclNotCompared', 'childrenNotCompared'] as const;
+export type UncomparedKind = (typeof UNCOMPARED_KINDS)[number];
+
+/**
+ * The kinds of warning that older releases do not know.
+ * - widerThanParent: the ACL of a new znode may grant access that its parent's ACL does not.
+ * - aclNotCopied: the source's ACL cannot be written. A new znode gets a substitute, and an existing one keeps its ACL.
+ * - aclNotSaved: an export lacks the digest hashes of the znode's ACL.
+ */
+export const ADDED_WARNING_KINDS = ['widerThanParent', 'aclNotCopied', 'aclNotSaved', ...UNCOMPARED_KINDS] as const;
+
+/**
  * The kinds of warning that any job that writes can report.
  * - lockout: with the new ACL, the job's own session loses ADMIN permission, and also READ or WRITE.
  * - possibleLockout: the new ACL may cause a lockout. This is uncertain, because some of the session's identities are
@@ -23,6 +39,7 @@ const WRITE_WARNING_KINDS = [
   'temporaryAcl',
   'notUndoable',
   'undoLimit',
+  ...ADDED_WARNING_KINDS,
 ] as const;
 
 /**
@@ -57,6 +74,16 @@ export interface JobWarning {
   /** The absolute paths of the first few affected znodes. */
   readonly paths: string[];
 }
+
+export const isUncomparedKind = (kind: JobWarningKind): boolean => UNCOMPARED_KINDS.some((each) => each === kind);
+
+/** Counts the znodes that have the action `same`, but must not be called identical. */
+export const countUncompared = (warnings: readonly JobWarning[] = []): number =>
+  warnings.reduce((sum, { kind, count }) => (isUncomparedKind(kind) ? sum + count : sum), 0);
+
+/** Whether a write may expose a znode or lock out its users, so that the user must select it in a review. */
+export const hasAclRisk = (warnings: readonly JobWarningKind[] = []): boolean =>
+  warnings.some((kind) => kind === 'widensAccess' || kind === 'widerThanParent' || kind === 'aclNotCopied');
 
 /** Lists the paths of a warning for display. */
 export function formatWarningPaths({ count, paths }: JobWarning): string {

@@ -81,6 +81,10 @@ export interface PreviewedWrite {
   readonly modifiedMs: number | null;
   /** The size of the write in a multi, or null if it cannot be part of one. */
   readonly multiBytes: number | null;
+  /** The ACL that the job writes. It is absent if the znode keeps its ACL. */
+  readonly acl?: Acl[] | undefined;
+  /** Whether a new znode is persistent only because the source does not reveal container and TTL znodes. */
+  readonly isModeUnknown?: boolean | undefined;
 }
 
 /** The writes that the user selected in a review. */

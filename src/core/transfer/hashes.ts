@@ -1,9 +1,9 @@
 /** Hashes znode data and ACLs. Before an undo, the hashes show whether a znode is still as the job wrote it. */
 
+import { dedupeAclEntries } from '../model/acl-comparison.ts';
 import type { Acl } from '../model/acl.ts';
 import { encodeUtf8 } from '../base/utf8.ts';
 import type { TransferPlatformUtils } from './ports.ts';
-import { dedupeAclEntries } from './record.ts';
 
 /** Returns the SHA-256 of the data in hex. Null is hashed like empty data. */
 export function hashNodeData(tools: TransferPlatformUtils, data: Uint8Array | null): string {

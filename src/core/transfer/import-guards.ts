@@ -7,10 +7,10 @@ import { jobMessages } from '../messages/jobs.ts';
 import { UsageError } from '../model/errors.ts';
 import { MOVE_ARCHIVE_SUBTREES } from './format/layout.ts';
 import { isInRelativeSubtree, splitRelativePath, toAbsolutePath } from '../model/relative-path.ts';
+import { findIncompleteParents } from './omitted-znodes.ts';
 import { isSkippedEntry, type ExportFileMetadata, type ValidatedExportFile } from './source.ts';
 import { formatZkuiLine } from './third-party/zkui-line.ts';
-import { createSkipDecision } from './write/decide.ts';
-import type { NodeWriteStrategy } from './write/strategy.ts';
+import { skipZnode, type NodeWriteStrategy } from './write/strategy.ts';
 
 export interface ImportPlacement {
   /** The imported subtree, relative to the file's root. */
@@ -19,6 +19,7 @@ export interface ImportPlacement {
   /** The absolute path of the target, without the chroot. */
   readonly target: string;
   readonly removeExtra: boolean;
+  readonly isReviewed: boolean;
   /** Returns the names of the target's children, without the server's own subtree. */
   listTargetChildren(): Promise<readonly string[]>;
 }
@@ -26,7 +27,7 @@ export interface ImportPlacement {
 /** @throws UsageError BadOptions if the import would nest a subtree in itself, or delete what was never exported. */
 export async function validateImport(file: ValidatedExportFile, placement: ImportPlacement): Promise<void> {
   const { below, target, removeExtra } = placement;
-  const { format, changes, isPartial, exportedSubtree } = file.metadata;
+  const { format, changes, isPartial, lacksUnreadable, exportedSubtree } = file.metadata;
   if (changes === 'move' && below === '')
     throw new UsageError('BadOptions', jobMessages.importMoveArchive(MOVE_ARCHIVE_SUBTREES));
   if (format !== 'zooscope' && format !== 'dir' && below === '') await validateThirdPartyRoot(file, placement);
@@ -35,7 +36,9 @@ export async function validateImport(file: ValidatedExportFile, placement: Impor
     const rest = splitRelativePath(exportedSubtree).slice(splitRelativePath(below).length);
     throw createOutsideExportError(exportedSubtree, toAbsolutePath(target, rest.join('/')));
   }
-  if (isPartial === true && !(await hasAllChildren(file, below)))
+  // A review tells the unreadable znodes from the new ones, and deletes only what the user selects.
+  const needsAllZnodes = isPartial === true && !(lacksUnreadable === true && placement.isReviewed);
+  if (needsAllZnodes && (await findIncompleteParents(file, below)).size > 0)
     throw new UsageError('BadOptions', jobMessages.importPartial());
   if (format === 'dir') await rejectUnrelatedFolder(file, placement);
 }
@@ -83,19 +86,6 @@ async function validateThirdPartyRoot(file: ValidatedExportFile, placement: Impo
   if (subtree !== '') throw createOutsideExportError(subtree, toAbsolutePath(target, subtree));
 }
 
-/** Whether the stats prove that a subtree of a partial export is complete. */
-async function hasAllChildren(file: ValidatedExportFile, below: string): Promise<boolean> {
-  let missing = 0;
-  for await (const batch of file.records()) {
-    for (const { path, stat } of batch) {
-      if (!isInRelativeSubtree(path, below)) continue;
-      if (stat === null) return false;
-      missing += stat.numChildren - (path === below ? 0 : 1);
-    }
-  }
-  return missing === 0;
-}
-
 /** Makes a strategy ignore the differences that only result from what the file's format cannot store. */
 export function ignoreFormatLosses(
   strategy: NodeWriteStrategy,
@@ -112,7 +102,7 @@ export function ignoreFormatLosses(
       const line = formatZkuiLine(`/${path}`, b.data);
       if (!('unfit' in line)) return choice;
       const message = 'the zkui format cannot store this znode, so it is not deleted';
-      return { decision: createSkipDecision(line.unfit, message, true), want: null };
+      return skipZnode(line.unfit, message, true);
     },
   };
 }

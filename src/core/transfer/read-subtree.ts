@@ -6,6 +6,7 @@ import type { SelectedTransferZnode, ExportFileSubtreeRef, LiveSubtreeRef, Subtr
 import { MOVE_ARCHIVE_SUBTREES } from './format/layout.ts';
 import { validateExportFile } from './format/open.ts';
 import { compareInTraversalOrder, isInRelativeSubtree, toRelativePath } from '../model/relative-path.ts';
+import { findIncompleteParents } from './omitted-znodes.ts';
 import { throwIfSubtreeRootMissing, type TransferJobRun } from './run.ts';
 import {
   isSkippedEntry,
@@ -21,6 +22,8 @@ export interface OpenedSubtree {
   readonly nodesTotal: number | null;
   /** Absent for a live subtree. */
   readonly file?: ValidatedExportFile;
+  /** Set for an export that could not read some znodes. See `markOmittedZnodes`. */
+  readonly incompleteParents?: ReadonlySet<string>;
 }
 
 export interface SubtreeReadOptions {
@@ -97,7 +100,7 @@ async function openFile(
     run.scheduleProgress();
     if (run.control.cancelled) throw new CancelledError();
   });
-  const { kinds, acls, changes } = checked.metadata;
+  const { kinds, acls, changes, lacksUnreadable } = checked.metadata;
   // An archive is empty if its job wrote nothing. The same applies to each side of a move.
   const mayBeEmpty =
     changes === 'move'
@@ -108,7 +111,12 @@ async function openFile(
     acls,
     read: (after) => extractSubtreeEntries(checked.records(options.includesCreated), subtree.below, after, mayBeEmpty),
   };
-  return { source, file: checked, nodesTotal: subtree.below === '' && changes === undefined ? checked.nodes : null };
+  return {
+    source,
+    file: checked,
+    nodesTotal: subtree.below === '' && changes === undefined ? checked.nodes : null,
+    ...(lacksUnreadable && { incompleteParents: await findIncompleteParents(checked, subtree.below) }),
+  };
 }
 
 /**

@@ -1,8 +1,10 @@
 /** Defines the record that represents a znode in a transfer, and functions to compare such records. */
 
 import { areBytesEqual } from '../base/bytes.ts';
-import { equalAcls, type Acl } from '../model/acl.ts';
+import { isAclHidden, matchAcls } from '../model/acl-comparison.ts';
+import type { Acl } from '../model/acl.ts';
 import { CreateMode } from '../model/create-mode.ts';
+import type { UncomparedKind } from '../model/job-warnings.ts';
 import type { Stat } from '../model/stat.ts';
 
 export const NODE_KINDS = ['persistent', 'ephemeral', 'container', 'ttl'] as const;
@@ -40,6 +42,8 @@ export interface NodeRecord extends ZnodeKindAndTtl {
    * overwrites an existing ACL.
    */
   readonly defaultAcl?: true;
+  /** Set if the export may lack children of this znode, because it could not read them. */
+  readonly lacksChildren?: true;
   /** Set in a change archive. The rest of the record is the znode's state before this write. */
   readonly write?: ArchivedWrite;
 }
@@ -78,30 +82,36 @@ export function isEphemeralKind({ kind }: ZnodeKindAndTtl): boolean {
 /** The aspect in which two znodes differ. `counter` is the sequence counter, which is compared only on request. */
 export type NodeDifference = 'data' | 'acl' | 'kind' | 'counter';
 
-/**
- * Returns which properties of two znodes differ: data, ACL or kind. An unknown ACL is not compared. If the server has
- * masked the digest hashes of an ACL, the ACLs are compared without hashes.
- *
- * @param kinds Whether both sources can identify container and TTL znodes.
- */
-export function findNodeDifferences(a: NodeRecord, b: NodeRecord, kinds: boolean): NodeDifference[] {
-  const out: NodeDifference[] = [];
-  if (!isSameNodeData(a.data, b.data)) out.push('data');
-  const mask = a.aclMasked || b.aclMasked ? maskDigestHashes : (acl: readonly Acl[]): readonly Acl[] => acl;
-  if (a.acl !== null && b.acl !== null && !areAclsEquivalent(mask(a.acl), mask(b.acl))) out.push('acl');
-  if (kinds ? a.kind !== b.kind || a.ttlMs !== b.ttlMs : isEphemeralKind(a) !== isEphemeralKind(b)) out.push('kind');
-  return out;
+export interface NodeComparisonRules {
+  /** Whether both sides can distinguish container and TTL znodes from persistent znodes. */
+  readonly kinds: boolean;
+  readonly acl: boolean;
+  /** Whether null data and empty data are equal on a znode that has children. */
+  readonly ignoresEmptyParents?: boolean;
 }
 
-/**
- * Returns the ACL as the server shows it to a session without ADMIN: digest ids keep their user but lose their hash
- * (ZOOKEEPER-1634).
- */
-export function maskDigestHashes(acl: readonly Acl[]): readonly Acl[] {
-  return acl.map(({ perms, id: { scheme, id } }) => ({
-    perms,
-    id: { scheme, id: scheme === 'digest' ? id.replace(/:.*$/, ':x') : id },
-  }));
+export interface NodeComparison {
+  readonly differences: NodeDifference[];
+  /** Whether the ACLs are compared, but one of them is masked or unreadable. */
+  readonly hasHiddenAcl: boolean;
+  /** Set if nothing visible differs, but the znodes are not proven identical. */
+  readonly warnings?: [UncomparedKind];
+}
+
+/** Compares two znodes. Every job uses this function, so that a comparison, an import and a review agree. */
+export function compareNodeRecords(a: NodeRecord, b: NodeRecord, rules: NodeComparisonRules): NodeComparison {
+  const differences: NodeDifference[] = [];
+  if (a.implied === true || b.implied === true) return { differences, hasHiddenAcl: false };
+  if (!isSameNodeData(a.data, b.data) && !(rules.ignoresEmptyParents === true && areBothParentsWithoutData(a, b)))
+    differences.push('data');
+  const comparesAcl = rules.acl && a.defaultAcl !== true && b.defaultAcl !== true;
+  if (comparesAcl && matchAcls(a.acl, b.acl) === 'different') differences.push('acl');
+  if (rules.kinds ? a.kind !== b.kind || a.ttlMs !== b.ttlMs : isEphemeralKind(a) !== isEphemeralKind(b))
+    differences.push('kind');
+  const hasHiddenAcl = comparesAcl && (isAclHidden(a.acl) || isAclHidden(b.acl));
+  if (differences.length > 0 || !(hasHiddenAcl || a.lacksChildren || b.lacksChildren))
+    return { differences, hasHiddenAcl };
+  return { differences, hasHiddenAcl, warnings: [hasHiddenAcl ? 'aclNotCompared' : 'childrenNotCompared'] };
 }
 
 /** Whether two values have the same bytes. Null equals only null. */
@@ -120,17 +130,6 @@ export function areBothParentsWithoutData(
 ): boolean {
   const hasChildren = ({ stat }: Pick<NodeRecord, 'stat'>): boolean => stat === null || stat.numChildren > 0;
   return (a.data?.length ?? 0) === 0 && (b.data?.length ?? 0) === 0 && (hasChildren(a) || hasChildren(b));
-}
-
-/** Compares ACLs as a server stores them: in order, but without duplicate entries (PrepRequestProcessor.fixupACL). */
-export function areAclsEquivalent(a: readonly Acl[], b: readonly Acl[]): boolean {
-  return equalAcls(dedupeAclEntries(a), dedupeAclEntries(b));
-}
-
-export function dedupeAclEntries(acl: readonly Acl[]): readonly Acl[] {
-  const key = ({ perms, id }: Acl): string => `${perms}:${id.scheme}:${id.id}`;
-  const seen = new Set<string>();
-  return acl.filter((entry) => !seen.has(key(entry)) && seen.add(key(entry)) !== undefined);
 }
 
 /**

@@ -14,9 +14,9 @@ import type { NodeKind, NodeRecord } from './record.ts';
  * - system: it is the server's own `/zookeeper`.
  * - unreadable: the session may not read its data, its children or its ACL.
  * - vanished: it was deleted between being listed and being read.
+ * - notExported: it may be one of the znodes that an export could not read.
  */
-export const NODE_SKIP_REASONS = ['ephemeral', 'system', 'unreadable', 'vanished'] as const;
-export type NodeSkipReason = (typeof NODE_SKIP_REASONS)[number];
+export type NodeSkipReason = 'ephemeral' | 'system' | 'unreadable' | 'vanished' | 'notExported';
 
 /**
  * A placeholder for a znode that was skipped. It appears in the stream of znodes at the position of the missing record.
@@ -43,6 +43,10 @@ export type ZnodeRecordOrSkippedEntry = NodeRecord | SkippedNodeEntry;
 export function isSkippedEntry(entry: ZnodeRecordOrSkippedEntry): entry is SkippedNodeEntry {
   return 'left' in entry;
 }
+
+/** Returns null for a missing or skipped znode. */
+export const asNodeRecord = (entry: ZnodeRecordOrSkippedEntry | null): NodeRecord | null =>
+  entry === null || isSkippedEntry(entry) ? null : entry;
 
 /**
  * Replaces null znode data with empty data. Some servers cannot store null, and store empty data instead. Without this
@@ -93,6 +97,8 @@ export interface ExportFileMetadata extends Pick<ExportPurpose, 'changes' | 'tar
   readonly acls: boolean;
   /** Set if the export omitted znodes that were not selected or not readable. */
   readonly isPartial?: true;
+  /** Set if the export covers its whole subtree, except for znodes that it could not read. */
+  readonly lacksUnreadable?: true;
   /** The relative path of the exported subtree, if the file has absolute paths and says what was exported. */
   readonly exportedSubtree?: string;
 }

@@ -16,7 +16,11 @@ import { flushPromises } from '../../unit/core/client/fake-clock.ts';
 import type { SocketAcceptor } from '../sim-client.ts';
 import type { SimDisk } from '../sim-disk.ts';
 
-const ZOO_CFG = 'tickTime=2000\ndataDir=/data\nclientPort=2181\npreAllocSize=0\n4lw.commands.whitelist=*';
+export const SUPERUSER_CREDENTIALS = 'super:secret';
+const ZOO_CFG = [
+  'tickTime=2000\ndataDir=/data\nclientPort=2181\npreAllocSize=0\n4lw.commands.whitelist=*',
+  'DigestAuthenticationProvider.superDigest=super:lK75jTNcA+U9vtVEw5vB51mj/w4=',
+].join('\n');
 
 /** `app` is Zooscope, and `other` is the client that interferes with it. */
 export type WritingClient = 'app' | 'other';

@@ -6,7 +6,8 @@ import type { UndoSimulation } from './world.ts';
 
 export async function previewForReview(simulation: UndoSimulation, spec: ReviewableJobSpec) {
   const work = { ...spec, reviewed: true };
-  const { jobId } = await simulation.awaitJob(await simulation.call('jobs.read', { work, dryRun: true }));
+  const preview = await simulation.awaitJob(await simulation.call('jobs.read', { work, dryRun: true }));
+  const { jobId } = preview;
   const rows: ReviewRow[] = (await simulation.call('jobs.items', { jobId, actions: null, from: 0, count: 1_000 }))
     .items;
   /** A small `requestBytesMax` prevents the multi. With `listed`, the list is cut after that many rows. */
@@ -18,5 +19,5 @@ export async function previewForReview(simulation: UndoSimulation, spec: Reviewa
     const job: TransferJob = await simulation.awaitJob(await simulation.call('jobs.write', params));
     return { job, isAtomic: plan.selection.atomic };
   }
-  return { rows, apply };
+  return { job: preview, rows, apply };
 }

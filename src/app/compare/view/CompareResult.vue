@@ -1,7 +1,8 @@
 <script setup lang="ts">
 /** The result of a comparison: filters, the table of differences, the copy buttons and the selected diffs. */
-import { CircleCheck, Copy } from '@lucide/vue';
+import { CircleCheck, CircleHelp, Copy } from '@lucide/vue';
 import { computed, ref, watch } from 'vue';
+import { countUncompared } from '#core/model/job-warnings.ts';
 import { ONLY_ON_SIDE_ACTIONS, planDifferenceCopy } from './difference-selection.ts';
 import { useFormat } from '../../shared/view/i18n/use-format.ts';
 import { useText } from '../../shared/view/i18n/use-text.ts';
@@ -45,9 +46,16 @@ const { loaded, failure, filter, pathFilter, rows, checkedPaths, checkedRows, se
 const active = ref<number>(0);
 watch(rows, () => (active.value = Math.max(0, Math.min(active.value, rows.value.length - 1))));
 
+const uncompared = computed(() => countUncompared(job.warnings));
+/** The descendants of a skipped znode are counted, but have no rows. */
+const listed = computed(() => ({
+  ...job.counts,
+  same: uncompared.value,
+  leave: job.counts.leave - (job.leftOut['below'] ?? 0),
+}));
+const getCount = (value: DifferenceFilter): number =>
+  DIFFERENCE_FILTERS[value].reduce((sum, action) => sum + listed.value[action], 0);
 const filters = computed(() => {
-  const getCount = (value: DifferenceFilter): number =>
-    DIFFERENCE_FILTERS[value].reduce((sum, action) => sum + job.counts[action], 0);
   const option = (value: DifferenceFilter, label: string) => ({ value, label: `${label} ${number(getCount(value))}` });
   return [
     option('all', t('activity.categories.all')),
@@ -61,7 +69,8 @@ const cards = computed(() =>
     ? checkedRows.value.slice(0, MAX_CARDS)
     : rows.value.slice(active.value, active.value + 1),
 );
-const isIdentical = computed(() => job.state === 'done' && filter.value === 'all' && loaded.value?.total === 0);
+const hasNoDifference = computed(() => job.state === 'done' && filter.value === 'all' && getCount('all') === 0);
+const isCut = computed(() => loaded.value?.jobId === job.jobId && loaded.value.items.length < getCount(filter.value));
 const readsValues = computed(
   () => job.nodes <= MAX_FILE_NODES_FOR_VALUES || sides.every(({ source }) => source.kind === 'live'),
 );
@@ -104,7 +113,13 @@ function openZnode({ path, action }: TransferZnodeResult, requested?: Comparison
   <ErrorNote v-if="failure" :failure="failure" :title="t('jobs.items.loadFailed')" />
   <LoadingIndicator v-else-if="!loaded" class="placeholder" />
   <EmptyState
-    v-else-if="isIdentical"
+    v-else-if="hasNoDifference && uncompared > 0"
+    class="placeholder"
+    :icon="CircleHelp"
+    :title="t('compare.inconclusive')"
+  />
+  <EmptyState
+    v-else-if="hasNoDifference"
     class="placeholder"
     :icon="CircleCheck"
     :title="t(job.counters ? 'compare.identicalExceptCounters' : 'compare.identical')"
@@ -114,9 +129,10 @@ function openZnode({ path, action }: TransferZnodeResult, requested?: Comparison
     compact
     class="placeholder"
     :title="t('common.noMatch')"
+    :text="isCut ? t('compare.truncated', { n: number(loaded.items.length) }) : undefined"
   />
   <template v-else-if="rows.length > 0">
-    <p v-if="loaded.total > loaded.items.length" class="muted note">
+    <p v-if="isCut" class="muted note">
       {{ t('compare.truncated', { n: number(loaded.items.length) }) }}
     </p>
     <DifferenceTable

@@ -2,6 +2,7 @@
 /** The Compare tab. It compares two subtrees, and copies selected differences in either direction after a preview. */
 import { ArrowLeftRight, Download, GitCompare, RefreshCw } from '@lucide/vue';
 import { computed, ref } from 'vue';
+import { countUncompared } from '#core/model/job-warnings.ts';
 import type { ComparisonSideKey } from './difference-selection.ts';
 import { useText } from '../../shared/view/i18n/use-text.ts';
 import { countWrittenNodes, useJobsStore, type JobControlAction } from '../../jobs/view/stores/jobs.ts';
@@ -19,6 +20,7 @@ import JobConsistencyNotes from '../../jobs/view/JobConsistencyNotes.vue';
 import JobCounterNotes from '../../jobs/view/JobCounterNotes.vue';
 import JobProgress from '../../jobs/view/JobProgress.vue';
 import JobRateField from '../../jobs/view/JobRateField.vue';
+import JobWarnings from '../../jobs/view/JobWarnings.vue';
 import { saveLocalFileOrShowError } from '../../znodes/view/local-files.ts';
 import ViewPage from '../../shared/view/components/patterns/ViewPage.vue';
 import { resolveSidePath, type CompareJobSpec } from './compare-sides.ts';
@@ -57,6 +59,11 @@ const orderedSides = computed(
 );
 const showsResult = computed(() => !isRunning.value || differences.loaded.value !== null);
 const command = computed(() => spec.value && jobToConsoleCommand(spec.value));
+const unproven = computed(() => countUncompared(job.value?.warnings));
+const uncompared = computed(() => {
+  const { unreadable = 0, notExported = 0 } = job.value?.leftOut ?? {};
+  return unproven.value + unreadable + notExported;
+});
 const summary = computed(() => {
   if (job.value === undefined) return t('compare.notRun');
   return job.value.state === 'done'
@@ -83,6 +90,7 @@ function exportDifferences(): void {
       job.value?.state === 'done' &&
       differences.filter.value === 'all' &&
       differences.rows.value.length === differences.loaded.value?.total,
+    uncompared: uncompared.value,
     differences: differences.rows.value.map((row) => ({
       path: maskZnodeNames(row.path),
       difference: describeDifference(row, compared),
@@ -127,7 +135,8 @@ function exportDifferences(): void {
       </strong>
     </template>
     <template v-if="job && !isRunning" #about>
-      <span>{{ count('compare.identicalCount', job.counts.same) }}</span>
+      <span>{{ count('compare.identicalCount', job.counts.same - unproven) }}</span>
+      <span v-if="uncompared > 0" class="warning">{{ count('compare.uncompared', uncompared) }}</span>
       <span v-if="isEdited" class="warning">{{ t('compare.edited') }}</span>
       <span v-else-if="isOutdated" class="warning">{{ t('compare.outdated') }}</span>
       <span v-else-if="job.state !== 'done'" class="warning">{{ t('compare.partial') }}</span>
@@ -168,6 +177,7 @@ function exportDifferences(): void {
     </div>
     <ErrorNote v-if="job?.failure" class="block" :failure="job.failure" />
     <JobConsistencyNotes v-if="job && !isRunning && job.changed > 0" class="block" :job="job" />
+    <JobWarnings v-if="job && !isRunning" class="block" :warnings="job.warnings" />
     <JobCounterNotes v-if="job && !isRunning" class="block" :job="job" />
     <div v-if="job && isRunning && (!showsResult || job.elapsedMs > SLOW_REFRESH_MS)" class="block progress">
       <JobProgress :job="job" />

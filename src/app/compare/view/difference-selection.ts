@@ -27,7 +27,7 @@ export const ONLY_ON_SIDE_ACTIONS = { a: 'remove', b: 'create' } as const;
 export const getOtherSide = (side: ComparisonSideKey): ComparisonSideKey => (side === 'a' ? 'b' : 'a');
 
 export const canCheckDifference = ({ action }: DifferenceWithAction): boolean =>
-  action !== 'leave' && action !== 'fail';
+  action === 'create' || action === 'change' || action === 'remove';
 
 /**
  * Checks or unchecks rows. A znode that exists on one side only takes its listed descendants along, which the user can

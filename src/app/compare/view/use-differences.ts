@@ -14,7 +14,8 @@ export const DIFFERENCE_FILTERS = {
   change: ['change'],
   remove: ['remove'],
   create: ['create'],
-  skipped: ['leave', 'fail'],
+  // A job lists a znode as `same` only if it is not proven identical.
+  skipped: ['leave', 'fail', 'same'],
 } as const satisfies Record<string, readonly TransferAction[]>;
 export type DifferenceFilter = keyof typeof DIFFERENCE_FILTERS;
 

@@ -11,16 +11,12 @@ import { isInSubtree, getZnodeName } from '#core/model/znode-path.ts';
 import type { ZnodeBeforeImage, TransferZnodeAction } from '#core/transfer/api.ts';
 import type { TransferPlatformUtils } from '#core/transfer/ports.ts';
 import { hashNodeData } from '#core/transfer/hashes.ts';
-import {
-  areBothParentsWithoutData,
-  isSameNodeData,
-  areAclsEquivalent,
-  type NodeDifference,
-} from '#core/transfer/record.ts';
+import { areBothParentsWithoutData, isSameNodeData, type NodeDifference } from '#core/transfer/record.ts';
 import { getEffectivePermissions } from '#core/model/acl-rights.ts';
 import type { JournalEntry } from './journal-entry.ts';
 import { findUndoObstacle, isPlaceholderBeforeImage } from './read-before-image.ts';
-import { matchesAclHash, matchesRequestedAcl } from './written-acl.ts';
+import { areAclsEquivalent, matchesRequestedAcl } from '#core/model/acl-comparison.ts';
+import { matchesAclHash } from './written-acl.ts';
 
 /** The result of undoing one entry. */
 export interface UndoOutcome {

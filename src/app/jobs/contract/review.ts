@@ -1,7 +1,7 @@
 /** Defines what a preview reports for the review screen, and the selection that the user makes there. */
 
 import * as v from 'valibot';
-import { CountSchema } from '../../shared/contract/shapes.ts';
+import { AclSchema, CountSchema } from '../../shared/contract/shapes.ts';
 
 /** The maximum number of differences that a review lists. */
 export const MAX_REVIEW_ROWS = 100_000;
@@ -11,6 +11,8 @@ export const PreviewedWriteSchema = v.object({
   token: v.nullable(v.string()),
   modifiedMs: v.nullable(v.number()),
   multiBytes: v.nullable(CountSchema),
+  acl: v.optional(v.array(AclSchema)),
+  isModeUnknown: v.optional(v.boolean()),
 });
 
 /** See `ReviewSelection` in src/core/transfer/api.ts. It is not part of a job's record, which every event carries. */

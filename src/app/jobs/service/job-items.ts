@@ -16,8 +16,12 @@ export class TransferJobItemList {
   #byActions: { readonly key: string; readonly items: readonly TransferZnodeResult[] } | null = null;
 
   add(items: readonly TransferZnodeResult[]): void {
-    this.#isTruncated ||= this.#items.length + items.length > MAX_JOB_ITEMS;
-    for (const item of items) if (this.#items.length < MAX_JOB_ITEMS) this.#items.push(item);
+    for (const item of items) {
+      // The znodes without a difference must not fill the list, or the differences after them would be lost.
+      if (item.action === 'same' && (item.warnings === undefined || this.#items.length >= MAX_JOB_ITEMS / 2)) continue;
+      if (this.#items.length < MAX_JOB_ITEMS) this.#items.push(item);
+      else this.#isTruncated = true;
+    }
     this.#sorted = null;
     this.#byActions = null;
   }

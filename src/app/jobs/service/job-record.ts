@@ -6,6 +6,7 @@
 import * as v from 'valibot';
 import { TransferZnodeResult, TransferJob, type AnyTransferJobSpec } from '../contract/jobs.ts';
 import { ReviewSelection } from '../contract/review.ts';
+import { ADDED_WARNING_KINDS } from '#core/model/job-warnings.ts';
 import type { JobResult, JobProgress } from '#core/transfer/api.ts';
 import { toFailure } from '../../shared/service/failure.ts';
 
@@ -112,11 +113,22 @@ export function serializeStoredJob(job: StoredJob): string {
   const { work } = job.record;
   const kind = work.kind === 'move' && work.children !== undefined ? MOVE_CHILDREN_KIND : work.kind;
   const prefix = 'reviewed' in work && work.reviewed === true ? REVIEWED_PREFIX : '';
-  const stored = { ...job, record: { ...job.record, work: { ...work, kind: prefix + kind } } };
+  // An older release rejects a record that has an unknown kind of warning, but ignores an unknown field.
+  const warnings = job.record.warnings?.filter((each) => !ADDED_WARNING_KINDS.some((added) => added === each.kind));
+  const record = { ...job.record, warnings, work: { ...work, kind: prefix + kind } };
+  const stored = {
+    ...job,
+    record,
+    ...(warnings?.length !== job.record.warnings?.length && { warnings: job.record.warnings }),
+  };
   return JSON.stringify(stored, (_key, value: unknown) => (typeof value === 'bigint' ? `bigint:${value}` : value));
 }
 
-const StoredJobSchema = v.object({ record: TransferJob, profiles: v.record(v.string(), v.string()) });
+const StoredJobSchema = v.object({
+  record: TransferJob,
+  profiles: v.record(v.string(), v.string()),
+  warnings: TransferJob.entries.warnings,
+});
 
 /** Parses a stored job. Returns null if the line is not valid. */
 export function parseStoredJob(text: string): StoredJob | null {
@@ -127,8 +139,8 @@ export function parseStoredJob(text: string): StoredJob | null {
       const match = typeof field === 'string' ? BIGINT_PATTERN.exec(field) : null;
       return match === null ? field : BigInt(match[1] as string);
     });
-    const parsed = v.safeParse(StoredJobSchema, value);
-    return parsed.success ? parsed.output : null;
+    const { record, profiles, warnings } = v.parse(StoredJobSchema, value);
+    return { record: { ...record, ...(warnings && { warnings }) }, profiles };
   } catch {
     return null;
   }

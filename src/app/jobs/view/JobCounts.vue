@@ -4,6 +4,7 @@
  * znode list by that action.
  */
 import { computed } from 'vue';
+import { countUncompared } from '#core/model/job-warnings.ts';
 import { useFormat } from '../../shared/view/i18n/use-format.ts';
 import { useText } from '../../shared/view/i18n/use-text.ts';
 import type { TransferAction, TransferJob } from './stores/jobs.ts';
@@ -14,7 +15,13 @@ const { t } = useText();
 const { number } = useFormat();
 
 const ORDER: readonly TransferAction[] = ['create', 'change', 'remove', 'same', 'leave', 'fail'];
-const shownActions = computed(() => ORDER.filter((action) => job.counts[action] > 0));
+const uncompared = computed(() => countUncompared(job.warnings));
+/** The warnings describe the znodes that are not proven identical. They are known only when the job has ended. */
+const counts = computed(() => ({
+  ...job.counts,
+  same: job.endedAtMs === null ? 0 : job.counts.same - uncompared.value,
+}));
+const shownActions = computed(() => ORDER.filter((action) => counts.value[action] > 0));
 /**
  * The counts that the user can click to list their znodes. Identical znodes are never listed. A job that really writes
  * lists only skipped and failed znodes.
@@ -40,7 +47,7 @@ function toggleFilter(action: TransferAction): void {
       :aria-pressed="filter === action"
       @click="toggleFilter(action)"
     >
-      <span class="figure numeric">{{ number(job.counts[action]) }}</span>
+      <span class="figure numeric">{{ number(counts[action]) }}</span>
       <span>{{ t(`jobs.${words}.${action}`) }}</span>
     </button>
   </div>

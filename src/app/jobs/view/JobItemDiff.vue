@@ -1,6 +1,6 @@
 <script setup lang="ts">
 /** Shows a side-by-side diff of one znode of a job. Both versions are loaded when the znode is selected. */
-import { computed, defineAsyncComponent, shallowRef, watch } from 'vue';
+import { defineAsyncComponent, shallowRef, watch } from 'vue';
 import type { Failure } from '../../shared/contract/shapes.ts';
 import { useText } from '../../shared/view/i18n/use-text.ts';
 import { toUiFailure } from '../../shared/view/stores/backend.ts';
@@ -11,33 +11,19 @@ import LoadingIndicator from '../../shared/view/components/base/LoadingIndicator
 
 const NodeDiff = defineAsyncComponent(() => import('./NodeDiff.vue'));
 
-const {
-  jobId,
-  path,
-  labelA,
-  labelB,
-  swap = false,
-  keepsAcl = false,
-} = defineProps<{
+const { jobId, path, labelA, labelB, predict } = defineProps<{
   jobId: string;
   path: string | null;
   labelA: string;
   labelB: string;
-  /** Swaps the sides, so that the existing znode is on the left and the znode to be written is on the right. */
-  swap?: boolean | undefined;
-  /** With `swap`, whether the job leaves the ACL of an existing znode as it is. */
-  keepsAcl?: boolean | undefined;
+  /** Returns the right side of the diff, given the source and the target. The left side is the target. */
+  predict?:
+    ((a: TransferZnodeDetails | null, b: TransferZnodeDetails | null) => TransferZnodeDetails | null) | undefined;
 }>();
 const { t } = useText();
 const jobs = useJobsStore();
 const sides = shallowRef<{ path: string; a: TransferZnodeDetails | null; b: TransferZnodeDetails | null } | null>(null);
 const failure = shallowRef<Failure | null>(null);
-
-/** The znode after the write. It does not get the source's stat, and not always its ACL. */
-const written = computed(() => {
-  const { a = null, b = null } = sides.value ?? {};
-  return a && { ...a, stat: null, acl: keepsAcl || a.acl === null ? (b?.acl ?? null) : a.acl };
-});
 
 watch(
   () => [jobId, path] as const,
@@ -65,8 +51,9 @@ watch(
     <NodeDiff
       v-else-if="sides && sides.path === path"
       :path="sides.path"
-      :a="swap ? sides.b : sides.a"
-      :b="swap ? written : sides.b"
+      :a="sides.b"
+      :b="predict?.(sides.a, sides.b) ?? null"
+      :source-acl="predict && sides.a?.acl"
       :label-a="labelA"
       :label-b="labelB"
     />

@@ -3,6 +3,7 @@
  * Compares two versions of a znode. The data appears in a diff editor, together with the kind and ACL of each version.
  */
 import { computed, defineAsyncComponent } from 'vue';
+import { matchAcls } from '#core/model/acl-comparison.ts';
 import { formatAcl } from '#core/model/acl.ts';
 import { formatHexDump } from '../../values/view/hex-text.ts';
 import { buildValueDiffSides } from '../../values/view/layered-value.ts';
@@ -17,12 +18,14 @@ import { useSecretMasking } from '../../values/view/use-secret-masking.ts';
 
 const MonacoDiff = defineAsyncComponent(() => import('../../values/view/editor/MonacoDiff.vue'));
 
-const { path, a, b, labelA, labelB } = defineProps<{
+const { path, a, b, labelA, labelB, sourceAcl } = defineProps<{
   path: string;
   a: TransferZnodeDetails | null;
   b: TransferZnodeDetails | null;
   labelA: string;
   labelB: string;
+  /** The ACL of the znode that `b` is written from. It is shown if `b` does not get it. */
+  sourceAcl?: TransferZnodeDetails['acl'] | undefined;
 }>();
 const { t } = useText();
 const { bytes, milliseconds } = useFormat();
@@ -76,6 +79,9 @@ const formatNodeAcl = (node: TransferZnodeDetails | null): string => {
   return node.acl === null ? t('jobs.compare.unknown') : node.acl.map(formatAcl).join('\n');
 };
 const acls = computed(() => ({ a: formatNodeAcl(a), b: formatNodeAcl(b) }));
+const omittedAcl = computed(() =>
+  sourceAcl && b?.acl && matchAcls(sourceAcl, b.acl) === 'different' ? sourceAcl.map(formatAcl).join(', ') : null,
+);
 const original = computed(() => maskSecrets(texts.value[0]));
 const modified = computed({ get: () => maskSecrets(texts.value[1]), set: () => undefined });
 </script>
@@ -104,6 +110,7 @@ const modified = computed({ get: () => maskSecrets(texts.value[1]), set: () => u
       <pre class="mono">{{ acls.a }}</pre>
       <pre class="mono">{{ acls.b }}</pre>
     </div>
+    <p v-if="omittedAcl" class="note selectable">{{ t('jobs.compare.omittedAcl', { acl: omittedAcl }) }}</p>
   </div>
 </template>
 

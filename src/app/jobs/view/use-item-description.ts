@@ -14,8 +14,12 @@ type DescribedItem = Pick<TransferZnodeResult, 'action' | 'differences' | 'reaso
 export function useZnodeJobResultFormatter(): (item: DescribedItem) => string {
   const { t, any } = useText();
   return ({ action, differences, reason, message, warnings = [] }) => {
+    // A warning about a hidden ACL already gives the reason.
+    const isExplained = reason === 'aclMasked' && warnings.some((kind) => kind.startsWith('aclNot'));
     const reasonTexts =
-      reason === null ? [] : [any(`jobs.reasons.${reason}`) ?? any(`error.${reason}`) ?? message ?? reason];
+      reason === null || isExplained
+        ? []
+        : [any(`jobs.reasons.${reason}`) ?? any(`error.${reason}`) ?? message ?? reason];
     // For a skipped or failed znode, the text starts with the reason. For all other znodes, the text lists the
     // differences, then the reason, then the warnings.
     const differenceTexts = differences.map((difference) => t(`jobs.differences.${difference}`));

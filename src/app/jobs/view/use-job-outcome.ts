@@ -46,7 +46,7 @@ export function useJobOutcomeReporter(): (job: TransferJob, hasWaited?: boolean)
     const expectedSkips = job.work.kind === 'export' ? (job.leftOut['ephemeral'] ?? 0) : 0;
     if (job.state !== 'done' || job.work.kind === 'compare' || job.counts.leave + job.counts.fail > expectedSkips)
       return showJob();
-    if (job.warnings?.some(({ kind }) => kind === 'temporaryAcl') === true) return showJob();
+    if (job.warnings?.some(({ kind }) => kind === 'temporaryAcl' || kind === 'aclNotSaved') === true) return showJob();
     const consistencyNotes = job.consistency === undefined ? [] : [describeConsistency(job.consistency)];
     const skippedNotes =
       expectedSkips > 0 ? [t('jobs.job.leftOut', { list: count('jobs.leftOut.ephemeral', expectedSkips) })] : [];

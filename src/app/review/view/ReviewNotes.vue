@@ -1,7 +1,7 @@
 <script setup lang="ts">
 /** Shows why a preview failed, with the way out, and the warnings that apply to the selected rows. */
 import { computed } from 'vue';
-import { JOB_WARNING_KINDS, type JobWarning } from '#core/model/job-warnings.ts';
+import { isUncomparedKind, JOB_WARNING_KINDS, type JobWarning } from '#core/model/job-warnings.ts';
 import { toAbsolutePath } from '#core/model/relative-path.ts';
 import HistorySpaceWarning from '../../history/view/HistorySpaceWarning.vue';
 import JobCounterNotes from '../../jobs/view/JobCounterNotes.vue';
@@ -25,12 +25,14 @@ const reasonKey = computed(() => preview.job.failure?.reason?.key);
 const warnings = computed((): readonly JobWarning[] => {
   if (preview.isCut) return preview.job.warnings ?? [];
   return JOB_WARNING_KINDS.flatMap((kind) => {
+    if (isUncomparedKind(kind)) return preview.job.warnings?.find((each) => each.kind === kind) ?? [];
     const rows = selectedRows.filter((row) => row.warnings?.includes(kind));
     const paths = rows.slice(0, MAX_WARNING_PATHS).map(({ path }) => toAbsolutePath(preview.work.path, path));
     return rows.length === 0 ? [] : { kind, count: rows.length, paths };
   });
 });
 const isLockedOut = computed(() => preview.work.acl && warnings.value.some(({ kind }) => kind === 'lockout'));
+const hidesModes = computed(() => preview.rows.some(({ review }) => review?.isModeUnknown));
 /** Counters that are only higher than the source's are normal after any write, and need no attention. */
 const showsCounters = computed(() => preview.work.keepCounters === true || Boolean(preview.job.counters?.behind.count));
 
@@ -64,6 +66,11 @@ function acceptEditedFile(): void {
   />
   <JobWarnings :warnings="warnings" />
   <NoticeBar v-if="isLockedOut" :text="t('jobReview.withoutAcls')" />
+  <NoticeBar
+    v-if="hidesModes"
+    :severity="preview.work.kind === 'move' ? 'warning' : 'info'"
+    :text="t('jobReview.modeUnknown')"
+  />
   <HistorySpaceWarning :bytes="preview.job.undoBytes ?? 0" />
   <JobCounterNotes v-if="showsCounters" :job="preview.job" />
 </template>

@@ -3,11 +3,13 @@
  * The review screen of a restore, an import, a copy or a move. It lists all differences between the source and the
  * target, and writes only the rows that the user selects.
  */
-import { CircleCheck, RefreshCw, SlidersHorizontal } from '@lucide/vue';
+import { CircleCheck, CircleHelp, RefreshCw, SlidersHorizontal } from '@lucide/vue';
 import { computed, nextTick, ref, useTemplateRef, watch } from 'vue';
+import { countUncompared } from '#core/model/job-warnings.ts';
 import { formatZnodeLabel, formatZnodePath } from '#core/values/readable-names.ts';
 import AllowWritesButton from '../../connections/view/AllowWritesButton.vue';
 import { formatTransferSide } from '../../jobs/view/job-display.ts';
+import type { TransferZnodeDetails } from '../../jobs/contract/jobs.ts';
 import JobItemDiff from '../../jobs/view/JobItemDiff.vue';
 import JobProgress from '../../jobs/view/JobProgress.vue';
 import Button from '../../shared/view/components/base/Button.vue';
@@ -23,7 +25,7 @@ import { useText } from '../../shared/view/i18n/use-text.ts';
 import NoticeBar from '../../znodes/view/NoticeBar.vue';
 import { reviewNoticeSlot, reviewSourceSlot } from './extensions.ts';
 import { listReviewOptions } from './review-options.ts';
-import type { ReviewableJobSpec } from './review-selection.ts';
+import { isSelectable, predictZnode, type ReviewableJobSpec } from './review-selection.ts';
 import { formatApplyLabel, formatReviewTitle, formatSourceSideLabel, getReviewKind } from './review-text.ts';
 import ReviewNotes from './ReviewNotes.vue';
 import ReviewStatus from './ReviewStatus.vue';
@@ -49,6 +51,17 @@ const change = (next: ReviewableJobSpec): void => reviews.update(subject, next);
 /** The rows of another source or other options are not shown while the new ones load. */
 const shown = computed(() => (preview.value?.work === work.value ? preview.value : null));
 const activeRow = computed(() => shown.value?.shownRows[active.value]);
+/** Whether an empty list proves that the target equals the source. */
+const isFullyCompared = computed(
+  () => countUncompared(shown.value?.job.warnings) === 0 && (work.value.kind === 'move' || work.value.removeExtra),
+);
+
+function predict(source: TransferZnodeDetails | null, target: TransferZnodeDetails | null) {
+  const row = activeRow.value;
+  return row !== undefined && isSelectable(row)
+    ? predictZnode(row, source, target)
+    : source && { ...source, stat: null };
+}
 
 let isFirstResult = true;
 watch(preview, async (now) => {
@@ -159,19 +172,18 @@ function goBack(): void {
         />
         <JobItemDiff
           class="full-width diff"
-          swap
-          :keeps-acl="!work.acl"
+          :predict="predict"
           :job-id="shown.job.jobId"
           :path="activeRow.path"
           :label-a="t('jobReview.now')"
-          :label-b="formatSourceSideLabel(work, selected.has(activeRow.path))"
+          :label-b="formatSourceSideLabel(work, activeRow, selected.has(activeRow.path))"
         />
       </template>
       <EmptyState
         v-else-if="shown?.job.state === 'done'"
         class="diff"
-        :icon="CircleCheck"
-        :title="t('jobReview.none')"
+        :icon="isFullyCompared ? CircleCheck : CircleHelp"
+        :title="t(isFullyCompared ? 'jobReview.none' : 'compare.inconclusive')"
       />
     </ViewPage>
   </div>

@@ -1,8 +1,9 @@
 /** Pure functions that decide which rows of a review are selected, and whether they can be applied atomically. */
 
+import { hasAclRisk } from '#core/model/job-warnings.ts';
 import { getRelativeParent } from '#core/model/relative-path.ts';
 import { setDifferencesChecked } from '../../compare/view/difference-selection.ts';
-import type { TransferJobSpec, TransferZnodeResult } from '../../jobs/contract/jobs.ts';
+import type { TransferJobSpec, TransferZnodeDetails, TransferZnodeResult } from '../../jobs/contract/jobs.ts';
 import type { ReviewSelection } from '../../jobs/contract/review.ts';
 
 export type ReviewableJobSpec = Extract<TransferJobSpec, { kind: 'write' | 'move' }>;
@@ -18,7 +19,17 @@ export interface ReviewList {
 export const isSelectable = ({ action, review }: ReviewRow): boolean =>
   review?.token != null && action !== 'leave' && action !== 'fail';
 
-export const widensAccess = ({ warnings }: ReviewRow): boolean => warnings?.includes('widensAccess') === true;
+/** Returns the znode as the job leaves it if the row is selected. The result has no stat, which no job copies. */
+export function predictZnode(
+  { action, differences, review }: ReviewRow,
+  source: TransferZnodeDetails | null,
+  target: TransferZnodeDetails | null,
+): TransferZnodeDetails | null {
+  const base = action === 'create' ? source : target;
+  if (action === 'remove' || base === null) return null;
+  const { data } = differences.includes('data') ? (source ?? base) : base;
+  return { ...base, data, stat: null, ...(review?.acl && { acl: review.acl, aclMasked: false }) };
+}
 
 /**
  * Omits the ephemeral znodes, which no job writes or deletes. A service registry has thousands of them, and they would
@@ -35,7 +46,8 @@ export function listShownRows(rows: readonly ReviewRow[], kind: ReviewableJobSpe
   );
 }
 
-const isSafeDefault = (row: ReviewRow): boolean => isSelectable(row) && row.action !== 'remove' && !widensAccess(row);
+const isSafeDefault = (row: ReviewRow): boolean =>
+  isSelectable(row) && row.action !== 'remove' && !hasAclRisk(row.warnings);
 
 /** Removes each create whose parent stays missing, and each deletion whose child stays. */
 function dropIncomplete(rows: readonly ReviewRow[], selected: Set<string>): Set<string> {
@@ -55,6 +67,8 @@ function dropIncomplete(rows: readonly ReviewRow[], selected: Set<string>): Set<
 export interface EarlierReview {
   readonly rows: readonly ReviewRow[];
   readonly selected: ReadonlySet<string>;
+  /** The rows that were ever cleared. They stay so, even if other options alter or hide them in between. */
+  readonly cleared?: ReadonlySet<string>;
   /** Whether the same job was previewed again, so that a new or altered row is the work of another client. */
   readonly isRefresh: boolean;
 }
@@ -65,7 +79,7 @@ export function preselectRows(rows: readonly ReviewRow[], earlier: EarlierReview
   const starts = (row: ReviewRow): boolean =>
     earlier !== null && isSelectable(row) && tokens.get(row.path) === row.review?.token
       ? earlier.selected.has(row.path)
-      : earlier?.isRefresh !== true && isSafeDefault(row);
+      : earlier?.isRefresh !== true && earlier?.cleared?.has(row.path) !== true && isSafeDefault(row);
   return dropIncomplete(rows, new Set(rows.filter(starts).map(({ path }) => path)));
 }
 

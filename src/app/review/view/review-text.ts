@@ -1,9 +1,10 @@
 /** Describes a review and its rows in the UI's language. */
 
+import { hasAclRisk } from '#core/model/job-warnings.ts';
 import { getTransferJobKind } from '../../jobs/contract/jobs.ts';
 import { useZnodeJobResultFormatter } from '../../jobs/view/use-item-description.ts';
 import { useText } from '../../shared/view/i18n/use-text.ts';
-import { isSelectable, widensAccess, type ReviewableJobSpec, type ReviewRow } from './review-selection.ts';
+import { isSelectable, type ReviewableJobSpec, type ReviewRow } from './review-selection.ts';
 
 export type ReviewKind = 'putBack' | 'import' | 'copy' | 'move';
 
@@ -20,33 +21,37 @@ function getChangedPart({ differences }: ReviewRow): 'data' | 'acl' | 'both' | n
   return differences.includes('acl') ? 'acl' : null;
 }
 
+export const isUncomparedRow = ({ reason }: ReviewRow): boolean => reason === 'unreadable' || reason === 'notExported';
+
 export function describeRowDifference(row: ReviewRow, kind: ReviewKind): string {
   const isDeletion = row.action === 'remove' || row.reason === 'hasChildren';
-  const difference = row.action === 'create' ? 'missing' : isDeletion ? 'extra' : getChangedPart(row);
-  return difference === null
-    ? '–'
-    : useText().t(`jobReview.${kind === 'putBack' ? 'since' : 'differences'}.${difference}`);
+  const changed = row.warnings?.includes('aclNotCopied') ? 'both' : getChangedPart(row);
+  const difference = row.action === 'create' ? 'missing' : isDeletion ? 'extra' : changed;
+  if (difference === null) return isUncomparedRow(row) ? useText().t('compare.skipped') : '–';
+  return useText().t(`jobReview.${kind === 'putBack' ? 'since' : 'differences'}.${difference}`);
 }
 
 export function describeRowEffect(row: ReviewRow, isSelected: boolean, hasChanged: boolean): string {
   const { t } = useText();
   const describe = useZnodeJobResultFormatter();
   if (!isSelectable(row)) return t('jobReview.effects.skip', { reason: describe(row) });
+  const notes = describe({ ...row, differences: [] });
   if (!isSelected) {
-    if (hasChanged && !widensAccess(row)) return t('jobReview.effects.changed');
-    if (row.action === 'change') return t(`jobReview.effects.${widensAccess(row) ? 'keepAcl' : 'keep'}`);
-    return t(`jobReview.effects.${row.action === 'remove' ? 'keepExtra' : 'omit'}`);
+    if (hasChanged) return t('jobReview.effects.changed');
+    if (row.action === 'remove') return t('jobReview.effects.keepExtra');
+    if (hasAclRisk(row.warnings)) return t('jobReview.effects.risk', { notes });
+    return t(`jobReview.effects.${row.action === 'change' ? 'keep' : 'omit'}`);
   }
   const effect = row.action === 'create' || row.action === 'remove' ? row.action : (getChangedPart(row) ?? 'data');
-  const notes = describe({ ...row, differences: [] });
   const text = t(`jobReview.effects.${effect}`);
   return notes === '' ? text : t('jobReview.effects.withNotes', { text, notes });
 }
 
-/** Names the right side of a row's diff. It is the result only if the job writes the row. */
-export function formatSourceSideLabel(work: ReviewableJobSpec, isSelected: boolean): string {
+/** Names the right side of a row's diff. For a row that cannot be written, that is the source. */
+export function formatSourceSideLabel(work: ReviewableJobSpec, row: ReviewRow, isSelected: boolean): string {
   const { t } = useText();
   if (isSelected) return t(`jobReview.after.${getReviewKind(work)}`);
+  if (isSelectable(row)) return t('jobReview.ifSelected');
   return t(isFromSnapshot(work) ? 'jobReview.inSnapshot' : 'jobReview.inSource');
 }
 

@@ -49,6 +49,7 @@ export function useReviewPreview(getWork: () => ReviewableJobSpec) {
   const failure = shallowRef<Failure | null>(null);
   const selected = shallowRef<ReadonlySet<string>>(new Set());
   const runningJob = computed(() => (isLoading.value ? jobs.byId.get(jobId.value) : undefined));
+  const cleared = new Set<string>();
   let generation = 0;
 
   function cancel(id: string): void {
@@ -59,8 +60,12 @@ export function useReviewPreview(getWork: () => ReviewableJobSpec) {
   function show(next: Omit<FinishedPreview, 'shownRows' | 'changed'>): void {
     const last = preview.value;
     const isRefresh = last?.work === next.work && last.job.state === 'done';
-    selected.value = preselectRows(next.rows, last && { rows: last.rows, selected: selected.value, isRefresh });
+    selected.value = preselectRows(
+      next.rows,
+      last && { rows: last.rows, selected: selected.value, cleared, isRefresh },
+    );
     const changed = isRefresh ? findChangedRows(next.rows, last) : new Set<string>();
+    for (const path of changed) cleared.add(path);
     preview.value = { ...next, shownRows: listShownRows(next.rows, next.work.kind), changed };
   }
 
@@ -96,7 +101,10 @@ export function useReviewPreview(getWork: () => ReviewableJobSpec) {
   });
 
   function select(rows: readonly ReviewRow[], isSelected: boolean): void {
-    selected.value = setRowsSelected(preview.value?.rows ?? [], selected.value, rows, isSelected);
+    const before = selected.value;
+    selected.value = setRowsSelected(preview.value?.rows ?? [], before, rows, isSelected);
+    for (const path of [...before, ...rows.map((row) => row.path)]) cleared.add(path);
+    for (const path of selected.value) cleared.delete(path);
   }
 
   return { preview, runningJob, isLoading, failure, selected, select, refresh };

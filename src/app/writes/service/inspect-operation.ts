@@ -2,19 +2,19 @@
 
 import type { ZooKeeper } from '#core/client/api.ts';
 import { getStatIfReadable } from '#core/client/znode-existence.ts';
-import { expandAuthSchemeAclEntries, toCanonicalAclKey } from '#core/model/acl-change.ts';
+import { expandAuthSchemeAclEntries } from '#core/model/acl-change.ts';
+import { matchesRequestedAcl } from '#core/model/acl-comparison.ts';
 import {
   getEffectivePermissions,
   listConfirmedSessionIdentities,
   type SessionIdentities,
 } from '#core/model/acl-rights.ts';
-import { hasMaskedDigest, type Acl } from '#core/model/acl.ts';
+import type { Acl } from '#core/model/acl.ts';
 import { isKeeperError } from '#core/model/errors.ts';
 import type { Stat } from '#core/model/stat.ts';
 import { determineWriteOutcome, type UnconfirmedWriteOutcome } from '#core/model/write-outcome.ts';
 import { inspectCreatedZnode, type ZnodeCreationDeps } from '../../shared/service/znodes/create-once.ts';
 import { isSequentialCreate, type ChangeOperation, type ExpectedState } from './change.ts';
-import { maskDigestHashes } from '#core/transfer/record.ts';
 
 export interface SendContext extends Omit<ZnodeCreationDeps, 'identities'> {
   readonly identities: SessionIdentities;
@@ -107,13 +107,7 @@ function matchesWrittenAcl(
     if (read === true || admin === true) return false;
     return read === false && admin === false ? true : null;
   }
-  if (
-    toCanonicalAclKey(observed) === toCanonicalAclKey(hasMaskedDigest(observed) ? maskDigestHashes(expected) : expected)
-  )
-    return true;
-  // The server replaces an `auth` entry with the session's digest ids. If it uses another digest algorithm than we
-  // assumed, only the hashes differ from the expected ACL. The outcome is then unknown.
-  const differsOnlyInHashes =
-    toCanonicalAclKey(maskDigestHashes(observed)) === toCanonicalAclKey(maskDigestHashes(expected));
-  return differsOnlyInHashes && acl.some(({ id }) => id.scheme === 'auth') ? null : false;
+  if (matchesRequestedAcl(expected, observed)) return true;
+  // If the server uses another digest algorithm than we assumed, the hashes that it stores for `auth` entries differ.
+  return matchesRequestedAcl(acl, observed, identities.own) ? null : false;
 }

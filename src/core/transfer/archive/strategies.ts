@@ -2,15 +2,10 @@
 
 import { hashAcl, hashNodeData } from '../hashes.ts';
 import type { TransferPlatformUtils } from '../ports.ts';
-import { findNodeDifferences, type ArchivedWrite, type NodeRecord } from '../record.ts';
-import { isSkippedEntry } from '../source.ts';
-import { createSkipDecision, type WriteDecisionRules } from '../write/decide.ts';
-import { createCopyStrategy, type NodeWriteStrategy, type WriteStrategyResult } from '../write/strategy.ts';
-
-const skip = (reason: string, message: string, blocks: boolean): WriteStrategyResult => ({
-  decision: createSkipDecision(reason, message, blocks),
-  want: null,
-});
+import { compareNodeRecords, type ArchivedWrite, type NodeRecord } from '../record.ts';
+import { asNodeRecord, isSkippedEntry } from '../source.ts';
+import type { WriteDecisionRules } from '../write/decide.ts';
+import { createCopyStrategy, skipZnode, type NodeWriteStrategy, type WriteStrategyResult } from '../write/strategy.ts';
 
 /** Makes a strategy keep the znodes that it would delete without reading them. */
 export function keepUnreadableZnodes(strategy: NodeWriteStrategy): NodeWriteStrategy {
@@ -19,7 +14,7 @@ export function keepUnreadableZnodes(strategy: NodeWriteStrategy): NodeWriteStra
     choose(path, a, b, isOwnChange) {
       const choice = strategy.choose(path, a, b, isOwnChange);
       return choice?.decision.action === 'remove' && b !== null && isSkippedEntry(b)
-        ? skip('unreadable', 'the znode is unreadable, so it cannot be archived', true)
+        ? skipZnode('unreadable', 'the znode is unreadable, so it cannot be archived', true)
         : choice;
     },
   };
@@ -34,13 +29,13 @@ export function createRestoreStrategy(rules: WriteDecisionRules, tools: Transfer
   const overwrite = createCopyStrategy({ ...rules, policy: 'overwrite' });
   const keepsLaterChanges = rules.policy === 'unchanged';
   const skipChanged = (blocks: boolean): WriteStrategyResult =>
-    skip('changed', 'the znode has changed since the archive was written', blocks);
+    skipZnode('changed', 'the znode has changed since the archive was written', blocks);
   return {
     ...copy,
     choose(path, a, b, isOwnChange) {
       if (a === null || isSkippedEntry(a)) return copy.choose(path, a, b, isOwnChange);
       const { write } = a;
-      const current = b === null || isSkippedEntry(b) ? null : b;
+      const current = asNodeRecord(b);
       if (write?.action === 'create') {
         const isChanged =
           current !== null && (!isWrittenZnode(a, current) || hashNodeData(tools, current.data) !== write.dataHash);
@@ -53,10 +48,11 @@ export function createRestoreStrategy(rules: WriteDecisionRules, tools: Transfer
       if (write === undefined || current === null)
         return copy.choose(path, a.acl === null && b === null ? { ...a, defaultAcl: true } : a, b, isOwnChange);
       const want = selectWrittenParts(a, write, current);
-      const isAsWritten = findNodeDifferences(want, current, false).every((difference) =>
-        difference === 'data'
-          ? hashNodeData(tools, current.data) === write.dataHash
-          : current.acl !== null && hashAcl(tools, current.acl) === write.aclHash,
+      const isAsWritten = compareNodeRecords(want, current, { kinds: false, acl: true }).differences.every(
+        (difference) =>
+          difference === 'data'
+            ? hashNodeData(tools, current.data) === write.dataHash
+            : current.acl !== null && hashAcl(tools, current.acl) === write.aclHash,
       );
       const reverts = keepsLaterChanges && isAsWritten && isWrittenZnode(a, current);
       return (reverts ? overwrite : copy).choose(path, want, current, isOwnChange);

@@ -96,6 +96,7 @@ export function toExportFileInfo(
     acls: options.acl,
     ephemerals: options.ephemerals,
     ...(isPartial && { isPartial }),
+    ...(isPartial && !options.deletion && !options.selection && { lacksUnreadable: true }),
     ...(server !== null && { server }),
     ...(options.deletion && { deletion: true }),
     ...(options.changes !== undefined && { changes: options.changes }),

@@ -6,11 +6,13 @@ import { getSequenceCounter } from '../../model/sequence-counters.ts';
 import type { JobNodeResult, SubtreeRef, JobSpec } from '../api.ts';
 import { revealsCounters } from '../counters/counter-copier.ts';
 import { isInRelativeSubtree, toAbsolutePath } from '../../model/relative-path.ts';
+import { markOmittedZnodes } from '../omitted-znodes.ts';
 import { openSubtreeForReading, type OpenedSubtree } from '../read-subtree.ts';
-import { areBothParentsWithoutData, findNodeDifferences, type NodeRecord } from '../record.ts';
+import { compareNodeRecords, type NodeComparisonRules, type NodeRecord } from '../record.ts';
 import type { TransferJobRun } from '../run.ts';
-import { isSkippedEntry, replaceNullData, type ZnodeRecordOrSkippedEntry } from '../source.ts';
+import { asNodeRecord, isSkippedEntry, replaceNullData, type ZnodeRecordOrSkippedEntry } from '../source.ts';
 import { pairZnodeEntriesByPath, type ZnodeEntryPair } from '../walk/pairs.ts';
+import { toSkippedNodeResult } from './report-skipped.ts';
 import { adaptEntriesToTargetStorage } from './write.ts';
 
 export async function runCompareJob(
@@ -31,19 +33,21 @@ export async function runCompareJob(
       : Math.max(left.nodesTotal ?? 0, right.nodesTotal ?? 0);
   run.begin('running', total);
   const kinds = left.source.kinds && right.source.kinds;
-  const comparer = new ZnodePairComparator(kinds, acl && left.source.acls && right.source.acls);
+  const comparer = new ZnodePairComparator({ kinds, acl: acl && left.source.acls && right.source.acls });
   const counterRules = { areRevealed: revealsCounters(run, a) && revealsCounters(run, b), areDifferences: counters };
   // A folder stores null data as an empty file.
   const hasFolder = [left, right].some(({ file }) => file?.metadata.format === 'dir');
   const read = ({ source }: OpenedSubtree, other: SubtreeRef) =>
     hasFolder ? replaceNullData(source.read(null)) : adaptEntriesToTargetStorage(run, other, source.read(null));
-  for await (const pairs of pairZnodeEntriesByPath(read(left, b), read(right, a))) {
+  const paired = markOmittedZnodes(pairZnodeEntriesByPath(read(left, b), read(right, a)), 'a', left.incompleteParents);
+  for await (const pairs of markOmittedZnodes(paired, 'b', right.incompleteParents)) {
     for (const pair of pairs) {
       await run.step();
       const compared = comparer.compare(pair);
       const item = compared && compareCounters(run, pair, compared, counterRules);
       if (item === null) run.report.count('leave', 'below');
       else run.report.add(item, item.action === 'leave');
+      for (const kind of item?.warnings ?? []) run.report.warn(kind, toAbsolutePath('/', pair.path));
       run.count(pair.path, item?.dataLength ?? 0);
     }
   }
@@ -56,8 +60,8 @@ function compareCounters(
   item: JobNodeResult,
   { areRevealed, areDifferences }: { readonly areRevealed: boolean; readonly areDifferences: boolean },
 ): JobNodeResult {
-  const a = asRecord(pair.a);
-  const b = asRecord(pair.b);
+  const a = asNodeRecord(pair.a);
+  const b = asNodeRecord(pair.b);
   if (a === null || b === null) return item;
   if (a.stat === null || b.stat === null || !areRevealed) {
     // A cversion of 0 proves on every server that the counter is 0.
@@ -70,7 +74,7 @@ function compareCounters(
   run.counters.compare({ path: toAbsolutePath('/', pair.path), source, target });
   if (!areDifferences) return item;
   const message = `the next sequence number is ${source} in A and ${target} in B`;
-  return { ...item, action: 'change', differences: [...item.differences, 'counter'], message };
+  return { ...item, action: 'change', differences: [...item.differences, 'counter'], message, warnings: undefined };
 }
 
 /** Adds the file name to a BadExport error, so that the user knows which of two compared files is invalid. */
@@ -81,20 +85,11 @@ function addFileNameToError(side: SubtreeRef, error: unknown): unknown {
 
 /** Compares pairs of znodes, which must be passed in traversal order. */
 export class ZnodePairComparator {
-  readonly #kinds: boolean;
-  readonly #acls: boolean;
-  readonly #strict: boolean;
+  readonly #rules: NodeComparisonRules;
   #skipBelow: string | null = null;
 
-  /**
-   * @param kinds Whether both compared trees include the kind of each znode, such as persistent or container.
-   * @param acls Whether ACLs are compared.
-   * @param strict Whether null data and empty data count as different, even on a znode that has children.
-   */
-  constructor(kinds: boolean, acls: boolean, strict = true) {
-    this.#kinds = kinds;
-    this.#acls = acls;
-    this.#strict = strict;
+  constructor(rules: NodeComparisonRules) {
+    this.#rules = rules;
   }
 
   /**
@@ -105,19 +100,9 @@ export class ZnodePairComparator {
     if (this.#skipBelow !== null && isInRelativeSubtree(path, this.#skipBelow)) return null;
     this.#skipBelow = null;
     const left = asSkipped(a) ?? asSkipped(b);
-    if (left !== null) {
-      this.#skipBelow = path;
-      return {
-        path,
-        action: 'leave',
-        differences: [],
-        reason: left.left,
-        message: left.message,
-        kind: left.kind,
-        dataLength: 0,
-      };
-    }
-    return this.#compare(path, asRecord(a), asRecord(b));
+    if (left === null) return this.#compare(path, asNodeRecord(a), asNodeRecord(b));
+    this.#skipBelow = path;
+    return toSkippedNodeResult(left);
   }
 
   #compare(path: string, a: NodeRecord | null, b: NodeRecord | null): JobNodeResult {
@@ -132,15 +117,10 @@ export class ZnodePairComparator {
     } as const;
     if (a === null) return { ...item, action: b === null ? 'same' : 'create' };
     if (b === null) return { ...item, action: a.implied === true ? 'same' : 'remove' };
-    if (a.implied === true || b.implied === true) return { ...item, action: 'same' };
-    const bothEmptyParents = !this.#strict && areBothParentsWithoutData(a, b);
-    const differences = findNodeDifferences(a, b, this.#kinds).filter(
-      (each) => (each !== 'acl' || this.#acls) && (each !== 'data' || !bothEmptyParents),
-    );
-    const masked = this.#acls && (a.aclMasked || b.aclMasked);
-    const changed = a.changed || b.changed;
-    const reason = changed ? 'changed' : masked ? 'aclMasked' : null;
-    return { ...item, differences, reason, action: differences.length === 0 ? 'same' : 'change' };
+    const { differences, hasHiddenAcl, warnings } = compareNodeRecords(a, b, this.#rules);
+    const reason = a.changed || b.changed ? 'changed' : hasHiddenAcl ? 'aclMasked' : null;
+    const action = differences.length === 0 ? 'same' : 'change';
+    return { ...item, differences, reason, action, ...(warnings && { warnings }) };
   }
 }
 
@@ -148,6 +128,3 @@ const asSkipped = (
   entry: ZnodeRecordOrSkippedEntry | null,
 ): Extract<ZnodeRecordOrSkippedEntry, { left: unknown }> | null =>
   entry !== null && isSkippedEntry(entry) && entry.left !== 'vanished' ? entry : null;
-
-const asRecord = (entry: ZnodeRecordOrSkippedEntry | null): NodeRecord | null =>
-  entry === null || isSkippedEntry(entry) ? null : entry;

@@ -3,6 +3,7 @@
 import { concatBytes } from '../../base/bytes.ts';
 import { invariant } from '../../base/invariant.ts';
 import { encodeUtf8 } from '../../base/utf8.ts';
+import { toAbsolutePath } from '../../model/relative-path.ts';
 import { escapeNonAscii } from '../../model/report-json.ts';
 import { throwIfCancelled } from '../../tasks/cancel.ts';
 import type { JobNodeResult, LiveSubtreeRef, JobSpec } from '../api.ts';
@@ -101,7 +102,7 @@ export class ExportWriter {
     for (const entry of batch) {
       if (!this.#run.canStepImmediately()) await this.#run.step();
       this.#watch?.observe(entry);
-      reportExportedEntry(this.#run, entry, this.#watch?.problem === null ? this.#changed : null);
+      reportExportedEntry(this.#run, this.#spec.from.path, entry, this.#watch?.problem === null ? this.#changed : null);
       if (!isSkippedEntry(entry)) text += this.#formatNode(entry);
       if (text.length < WRITE_BYTES && this.#run.control.isUnthrottled) continue;
       await this.#write(this.#encode(text));
@@ -166,6 +167,8 @@ export class ExportWriter {
     this.#children -= previous?.stat?.numChildren ?? 0;
     const isListedAsMasked = previous?.aclMasked === true && !previous.changed;
     if (next?.aclMasked === true && !isListedAsMasked) this.#run.report.list(toExportedNodeResult(next));
+    if (next?.aclMasked === true && previous?.aclMasked !== true)
+      this.#run.report.warn('aclNotSaved', toAbsolutePath(this.#spec.from.path, next.path));
     return next === null ? '' : this.#formatNode(next);
   }
 
@@ -213,6 +216,7 @@ export class ExportWriter {
  */
 export function reportExportedEntry(
   run: TransferJobRun,
+  root: string,
   entry: ZnodeRecordOrSkippedEntry,
   changed: JobNodeResult[] | null = null,
 ): void {
@@ -223,6 +227,7 @@ export function reportExportedEntry(
   }
   run.report.count('create');
   if (entry.changed) run.report.changed++;
+  if (entry.aclMasked) run.report.warn('aclNotSaved', toAbsolutePath(root, entry.path));
   if (entry.changed && changed !== null) changed.push(toExportedNodeResult(entry));
   else if (entry.changed || entry.aclMasked || run.options.dryRun) run.report.list(toExportedNodeResult(entry));
   run.count(entry.path, getDataLength(entry));

@@ -46,7 +46,7 @@ async function previewExport(run: TransferJobRun, spec: ExportSpec): Promise<voi
   for await (const batch of source.read(null)) {
     for (const entry of batch) {
       await run.step();
-      reportExportedEntry(run, entry);
+      reportExportedEntry(run, from.path, entry);
     }
   }
   run.zxidAfter = await run.endpoint(from).getSyncedZxid(from.path);

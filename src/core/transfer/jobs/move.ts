@@ -15,9 +15,8 @@ import { isSkippedEntry, type ZnodeRecordOrSkippedEntry } from '../source.ts';
 import { DestinationZnodeLookup } from '../walk/target-lookup.ts';
 import type { ZnodeEntryPair } from '../walk/pairs.ts';
 import { executeWritePlan } from '../write/execute-plan.ts';
-import { createSkipDecision } from '../write/decide.ts';
 import type { UncopiedNodeSummary } from '../write/planner.ts';
-import { createDeleteStrategy, type NodeWriteStrategy } from '../write/strategy.ts';
+import { createDeleteStrategy, skipZnode, type NodeWriteStrategy } from '../write/strategy.ts';
 import { ZnodePairComparator } from './compare.ts';
 import { adaptEntriesToTargetStorage, copySubtree, validateWriteTarget } from './write.ts';
 import { estimateUndoBytes } from '../../model/undo-size.ts';
@@ -94,7 +93,7 @@ async function pairWithTarget(
  */
 async function verifyCopy(run: TransferJobRun, spec: MoveSpec): Promise<void> {
   const { acl } = run.options;
-  const comparer = new ZnodePairComparator(false, acl, false);
+  const comparer = new ZnodePairComparator({ kinds: false, acl, ignoresEmptyParents: true });
   const missing: UncopiedNodeSummary = { nodes: 0, first: null };
   for await (const pairs of await pairWithTarget(run, spec, null)) {
     for (const pair of pairs) {
@@ -158,7 +157,7 @@ async function* swapSides(
  */
 function createRemovalStrategy(run: TransferJobRun): NodeWriteStrategy {
   const remove = createDeleteStrategy(false, true);
-  const comparer = new ZnodePairComparator(false, run.options.acl, false);
+  const comparer = new ZnodePairComparator({ kinds: false, acl: run.options.acl, ignoresEmptyParents: true });
   return {
     ...remove,
     acl: run.options.acl || run.deps.before !== null,
@@ -167,10 +166,7 @@ function createRemovalStrategy(run: TransferJobRun): NodeWriteStrategy {
       if (choice === null || choice.decision.action !== 'remove') return choice;
       if (comparer.compare({ path, a: node, b: copy as ZnodeRecordOrSkippedEntry | null })?.action === 'same')
         return choice;
-      return {
-        decision: createSkipDecision('changed', 'the source znode differs from its copy, so it was not deleted', false),
-        want: null,
-      };
+      return skipZnode('changed', 'the source znode differs from its copy, so it was not deleted', false);
     },
   };
 }

@@ -9,6 +9,7 @@ import { hasMaskedDigest } from '../../model/acl.ts';
 import { UsageError } from '../../model/errors.ts';
 import { haveCommonServer } from '../../model/server-address.ts';
 import { getParentPath } from '../../model/znode-path.ts';
+import { mapWithConcurrency } from '../../tasks/pool.ts';
 import type {
   ReviewSelection,
   SelectedTransferZnode,
@@ -22,7 +23,8 @@ import { createRestoreStrategy } from '../archive/strategies.ts';
 import { ignoreFormatLosses, validateImport } from '../import-guards.ts';
 import { SequenceCounterCopier } from '../counters/counter-copier.ts';
 import type { JobCheckpoint } from '../job-log.ts';
-import { toAbsolutePath } from '../../model/relative-path.ts';
+import { markOmittedZnodes } from '../omitted-znodes.ts';
+import { isInRelativeSubtree, toAbsolutePath } from '../../model/relative-path.ts';
 import {
   createSelectionWalkFilter,
   filterSelectedEntries,
@@ -37,7 +39,7 @@ import { LiveSubtreeWalker } from '../walk/live-walk.ts';
 import { NodeReader } from '../walk/node-reader.ts';
 import { DestinationZnodeLookup } from '../walk/target-lookup.ts';
 import { pairZnodeEntriesByPath, type ZnodeEntryPair } from '../walk/pairs.ts';
-import { executeWritePlan } from '../write/execute-plan.ts';
+import { createNodeRereader, executeWritePlan } from '../write/execute-plan.ts';
 import { findOwnExportZxid, keepLaterChanges } from '../write/later-changes.ts';
 import type { UncopiedNodeSummary } from '../write/planner.ts';
 import { describeWritesForReview, limitToReviewedWrites } from '../write/review.ts';
@@ -170,6 +172,7 @@ export async function copySubtree(
       chroot,
       target: to.path,
       removeExtra: spec.removeExtra,
+      isReviewed: spec.review !== undefined,
       listTargetChildren: () => listChildNames(run, to),
     });
   }
@@ -216,7 +219,7 @@ interface WriteSubtreeOptions {
  */
 async function writeSubtree(
   run: TransferJobRun,
-  { source, file }: OpenedSubtree,
+  { source, file, incompleteParents }: OpenedSubtree,
   options: WriteSubtreeOptions,
 ): Promise<UncopiedNodeSummary> {
   const { to, policy, removeExtra, only, from, counters, review } = options;
@@ -239,11 +242,12 @@ async function writeSubtree(
     : ignoreFormatLosses(createCopyStrategy(rules), only === null ? file?.metadata.format : undefined);
   if (options.exportZxid !== null) strategy = keepLaterChanges(strategy, options.exportZxid);
   const selection = review === 'list' ? undefined : review;
-  const tokenRules = { tools: run.deps.tools, pinsNewData: file !== undefined };
+  const tokenRules = { tools: run.deps.tools, knowsKinds: source.kinds };
   if (review === 'list')
     strategy = describeWritesForReview(strategy, tokenRules, (await run.prepare(to)).chroot + to.path);
   if (selection !== undefined) strategy = limitToReviewedWrites(strategy, tokenRules, selection, rules.isOwnChange);
-  return executeWritePlan(run, counters.observe(pairs), { target: to, strategy, acls: acl, from, counters, selection });
+  const marked = markOmittedZnodes(counters.observe(pairs), 'a', incompleteParents);
+  return executeWritePlan(run, marked, { target: to, strategy, acls: acl, from, counters, selection });
 }
 
 /**
@@ -259,16 +263,19 @@ export function adaptEntriesToTargetStorage(
   return storesNull ? batches : replaceNullData(batches);
 }
 
+const MAX_CONCURRENT_LOOKUPS = 32;
+const isUnreadable = ({ b }: ZnodeEntryPair): boolean => b !== null && isSkippedEntry(b) && b.left === 'unreadable';
+
 /**
  * Pairs the source entries with all znodes of the target subtree. This also finds the znodes that exist only in the
  * target and must be deleted.
  */
-function pairWithWholeTarget(
+async function* pairWithWholeTarget(
   run: TransferJobRun,
   entries: AsyncIterable<readonly ZnodeRecordOrSkippedEntry[]>,
   { to, only, from }: WriteSubtreeOptions,
   acl: boolean,
-): AsyncIterable<readonly ZnodeEntryPair[]> {
+): AsyncGenerator<readonly ZnodeEntryPair[]> {
   const options = {
     acl,
     data: true,
@@ -278,7 +285,20 @@ function pairWithWholeTarget(
     since: null,
   };
   const walk = new LiveSubtreeWalker(run.endpoint(to), to.path, options);
-  return pairZnodeEntriesByPath(entries, filterSelectedEntries(dropVanished(walk.read(from?.at ?? null)), only));
+  const existing = filterSelectedEntries(dropVanished(walk.read(from?.at ?? null)), only);
+  const readZnode = createNodeRereader(run, to, options);
+  let unreadable: string | null = null;
+  // The walk cannot list the descendants of an unreadable znode, but they may exist and be readable.
+  const completePair = async (pair: ZnodeEntryPair): Promise<ZnodeEntryPair> => {
+    const { path, b } = pair;
+    if (b !== null) unreadable = isUnreadable(pair) ? path : null;
+    if (b !== null || unreadable === null || !isInRelativeSubtree(path, unreadable)) return pair;
+    return { ...pair, b: await readZnode(toAbsolutePath(to.path, path), path, true) };
+  };
+  for await (const batch of pairZnodeEntriesByPath(entries, existing)) {
+    const isComplete = unreadable === null && !batch.some(isUnreadable);
+    yield isComplete ? batch : await mapWithConcurrency(batch, MAX_CONCURRENT_LOOKUPS, undefined, completePair);
+  }
 }
 
 /**

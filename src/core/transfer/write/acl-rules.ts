@@ -6,9 +6,14 @@
  */
 
 import { expandAuthSchemeAclEntries } from '../../model/acl-change.ts';
-import { compareAcls, getGrantedPerms } from '../../model/acl-comparison.ts';
 import {
-  isAuthenticatedIdentity,
+  areAclsEquivalent,
+  compareAcls,
+  dedupeAclEntries,
+  getGrantedPerms,
+  matchesRequestedAcl,
+} from '../../model/acl-comparison.ts';
+import {
   listAuthenticatedIdentities,
   getEffectivePermissions,
   type EffectivePermissions,
@@ -16,7 +21,7 @@ import {
 } from '../../model/acl-rights.ts';
 import { WORLD_ANYONE_ID, equalIds, Perms, type Acl, type Id } from '../../model/acl.ts';
 import { getSequenceCounter } from '../../model/sequence-counters.ts';
-import { maskDigestHashes, areAclsEquivalent, dedupeAclEntries, type NodeRecord } from '../record.ts';
+import type { NodeRecord } from '../record.ts';
 
 /**
  * The permissions of a temporary ACL entry. They let the session create the children of a znode and then set its final
@@ -104,7 +109,8 @@ export function chooseInitialAcl(
 
 /** The session's permissions once the server has stored `acl`. */
 export function getSessionPermissions(acl: readonly Acl[], session: SessionIdentities): EffectivePermissions {
-  return getEffectivePermissions(hasAuthEntry(acl) ? expandAuthSchemeAclEntries(acl, session) : acl, session);
+  const hasAuthEntry = acl.some(({ id }) => id.scheme === 'auth');
+  return getEffectivePermissions(hasAuthEntry ? expandAuthSchemeAclEntries(acl, session) : acl, session);
 }
 
 /**
@@ -145,22 +151,9 @@ export function buildTemporaryAclForOverwrite(current: readonly Acl[], wanted: r
   return dedupeAclEntries([...wanted, ...rest.filter(({ perms }) => perms !== 0)]);
 }
 
-/**
- * Whether a znode's current ACL could be the result of writing `written`. The two need not be equal: the server expands
- * `auth` entries, and it may mask digests or hide the whole ACL.
- */
-export function matchesWrittenAcl(current: Pick<NodeRecord, 'acl' | 'aclMasked'>, written: readonly Acl[]): boolean {
-  const stored = current.acl;
-  if (stored === null) return true;
-  const expected = current.aclMasked ? maskDigestHashes(written) : written;
-  if (!hasAuthEntry(expected)) return areAclsEquivalent(stored, expected);
-  const canProduce = (entry: Acl, { perms, id }: Acl): boolean =>
-    entry.perms === perms && (entry.id.scheme === 'auth' ? isAuthenticatedIdentity(id) : equalIds(entry.id, id));
-  return (
-    expected.every((entry) => stored.some((other) => canProduce(entry, other))) &&
-    stored.every((other) => expected.some((entry) => canProduce(entry, other)))
-  );
-}
+/** Whether a znode's current ACL could be the result of writing `written`. An unreadable ACL could. */
+export const matchesWrittenAcl = ({ acl }: Pick<NodeRecord, 'acl'>, written: readonly Acl[]): boolean =>
+  acl === null || matchesRequestedAcl(written, acl);
 
 /**
  * Returns the session's IPv4 addresses as the server sees them. IPv6 is excluded, because many servers reject it in an
@@ -168,8 +161,4 @@ export function matchesWrittenAcl(current: Pick<NodeRecord, 'acl' | 'aclMasked'>
  */
 function listAddresses({ reported }: SessionIdentities): Id[] {
   return (reported ?? []).filter(({ scheme, id }) => scheme === 'ip' && !id.includes(':'));
-}
-
-function hasAuthEntry(acl: readonly Acl[]): boolean {
-  return acl.some(({ id }) => id.scheme === 'auth');
 }

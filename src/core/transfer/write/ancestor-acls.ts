@@ -1,23 +1,26 @@
-/**
- * Determines the ACL for a new znode that has no ACL in the source, and for a parent znode that the job creates
- * automatically.
- */
+/** Tracks the ACL of each new znode's parent. The znode inherits that ACL, or its own ACL is compared with it. */
 
-import { widensAccess } from '../../model/acl-comparison.ts';
+import { maskDigestHashes, widensAccess } from '../../model/acl-comparison.ts';
 import { hasMaskedDigest, type Acl, type Id } from '../../model/acl.ts';
 import { inheritAcl, intersectAcls } from '../../model/inherited-acl.ts';
-import { isInSubtree, getParentPath } from '../../model/znode-path.ts';
-import type { NodeRecord } from '../record.ts';
+import { getRelativeParent, isInRelativeSubtree, toAbsolutePath } from '../../model/relative-path.ts';
+import { getParentPath } from '../../model/znode-path.ts';
+import { mapWithConcurrency } from '../../tasks/pool.ts';
+import { asNodeRecord } from '../source.ts';
 import type { NodeReader } from '../walk/node-reader.ts';
+import type { ZnodeEntryPair } from '../walk/pairs.ts';
 import type { NodeWriteRefusal } from './acl-rules.ts';
+
+const MAX_CONCURRENCY = 32;
+
+/** The ACL may be masked. It is null if the session may not read it. */
+type ParentAcl = readonly Acl[] | null;
 
 interface Ancestor {
   readonly path: string;
-  /**
-   * The ancestor's ACL, or null if the session may not read it. The server may have hidden the password hashes of its
-   * `digest` entries.
-   */
-  readonly acl: readonly Acl[] | null;
+  readonly acl: ParentAcl;
+  /** The ACL that the job replaces. It stays if the user clears that row of a review. */
+  readonly former?: ParentAcl | undefined;
 }
 
 const UNKNOWN_PARENT_ACL: NodeWriteRefusal = {
@@ -32,52 +35,63 @@ const DISJOINT_ACLS: NodeWriteRefusal = {
     "cannot create this ancestor of the selected znodes. Its ACL in the source and its parent's ACL in the target have no permissions in common. Add this ancestor to the selection",
 };
 
-/** During a depth-first tree walk, tracks the ACLs of the current znode's ancestors. All paths are absolute. */
+/** Follows a depth-first walk. All paths are relative to the target's root. */
 export class AncestorAclTracker {
   readonly #reader: NodeReader;
+  readonly #root: string;
   readonly #identities: readonly Id[];
   readonly #stack: Ancestor[] = [];
+  /** The ACLs of the parents that the walk does not provide. The key of the root's parent is null. */
+  readonly #loaded = new Map<string | null, ParentAcl>();
 
   /** @param reader A reader that is configured to read ACLs. */
-  constructor(reader: NodeReader, identities: readonly Id[]) {
+  constructor(reader: NodeReader, root: string, identities: readonly Id[]) {
     this.#reader = reader;
+    this.#root = root;
     this.#identities = identities;
   }
 
-  /** Records the ACL that the job sets on a znode. The write may not have reached the server yet. */
-  set(path: string, acl: readonly Acl[]): void {
-    this.#popTo(path);
-    this.#stack.push({ path, acl });
+  /** Reads the parent ACLs that the next pairs need. Throws the same errors as `NodeReader.readMetadata`. */
+  async prepare(pairs: readonly ZnodeEntryPair[]): Promise<void> {
+    const known = new Set<string | null>([...this.#stack, ...pairs.filter(revealsAcl)].map(({ path }) => path));
+    const missing = pairs.filter(({ a, b }) => b === null && asNodeRecord(a) !== null);
+    const parents = new Set(missing.map(({ path }) => getRelativeParent(path)));
+    for (const parent of this.#loaded.keys()) if (!parents.has(parent)) this.#loaded.delete(parent);
+    const unread = [...parents].filter((parent) => !known.has(parent) && !this.#loaded.has(parent));
+    await mapWithConcurrency(unread, MAX_CONCURRENCY, undefined, async (parent) => {
+      const path = parent === null ? getParentPath(this.#root) : toAbsolutePath(this.#root, parent);
+      this.#loaded.set(parent, await this.#readNearestAcl(path));
+    });
   }
 
-  hasParentOf(path: string): boolean {
-    this.#popTo(path);
-    return this.#stack.at(-1)?.path === getParentPath(path);
+  /** Advances the walk to a znode. */
+  visit(pair: ZnodeEntryPair): void {
+    while (!isInRelativeSubtree(pair.path, this.#stack.at(-1)?.path ?? pair.path)) this.#stack.pop();
+    if (revealsAcl(pair)) this.set(pair.path, asNodeRecord(pair.b)?.acl ?? null);
   }
 
-  /** Reads the ACL of the nearest existing ancestor. Throws the same errors as `NodeReader.readMetadata`. */
-  async loadParentOf(path: string): Promise<void> {
-    const parent = getParentPath(path) ?? path;
-    let acl: readonly Acl[] | null = null;
-    for (let at: string | null = parent; at !== null; at = getParentPath(at)) {
-      const head = await this.#reader.readMetadata(at);
-      if (head.absent === 'vanished') continue;
-      acl = head.absent === null ? head.acl : null;
-      break;
-    }
-    this.#popTo(path);
-    this.#stack.push({ path: parent, acl });
+  /** Records the ACL that the job sets on the current znode. The write may not have reached the server yet. */
+  set(path: string, acl: ParentAcl, former?: ParentAcl): void {
+    this.#stack.push({ path, acl, former });
+  }
+
+  /** Whether `acl` may grant access that the parent of the znode does not. Digest users are compared by name. */
+  isWiderThanParent(path: string, acl: readonly Acl[]): boolean {
+    const { acl: planned, former = planned } = this.#findParent(path);
+    return [...new Set([planned, former])].some(
+      (parent) =>
+        parent === null || (widensAccess(parent, acl) && widensAccess(maskDigestHashes(parent), maskDigestHashes(acl))),
+    );
   }
 
   /**
-   * Returns the ACL that a new znode inherits from its parent. Call `hasParentOf` or `loadParentOf` for the znode
-   * first.
+   * Returns the ACL that a new znode inherits from its parent.
    *
    * @param limit The ACL that the znode has in the source. The result grants only access that both this ACL and the
    *   parent's ACL grant.
    */
-  inherit(limit: NodeRecord['acl']): { readonly acl: readonly Acl[] } | NodeWriteRefusal {
-    const parent = this.#stack.at(-1)?.acl ?? null;
+  inherit(path: string, limit: ParentAcl): { readonly acl: readonly Acl[] } | NodeWriteRefusal {
+    const parent = this.#findParent(path).acl;
     const inherited = inheritAcl(parent, this.#identities);
     const ceiling = inherited.kind === 'known' ? inherited.acl : parent;
     if (ceiling === null) return UNKNOWN_PARENT_ACL;
@@ -87,9 +101,18 @@ export class AncestorAclTracker {
     return hasMaskedDigest(acl) ? UNKNOWN_PARENT_ACL : { acl };
   }
 
-  #popTo(path: string): void {
-    for (let top = this.#stack.at(-1); top !== undefined && !isInSubtree(path, top.path); top = this.#stack.at(-1)) {
-      this.#stack.pop();
-    }
+  #findParent(path: string): Omit<Ancestor, 'path'> {
+    const parent = getRelativeParent(path);
+    return this.#stack.findLast((each) => each.path === parent) ?? { acl: this.#loaded.get(parent) ?? null };
+  }
+
+  async #readNearestAcl(path: string | null): Promise<ParentAcl> {
+    if (path === null) return null;
+    const head = await this.#reader.readMetadata(path);
+    if (head.absent === 'vanished') return this.#readNearestAcl(getParentPath(path));
+    return head.absent === null ? head.acl : null;
   }
 }
+
+/** A missing znode needs no request either, because it gets children only if the job creates it. */
+const revealsAcl = ({ b }: ZnodeEntryPair): boolean => b === null || asNodeRecord(b)?.acl != null;

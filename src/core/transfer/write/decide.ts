@@ -3,10 +3,12 @@
  * effects.
  */
 
+import { maskDigestHashes } from '../../model/acl-comparison.ts';
 import { UsageError } from '../../model/errors.ts';
+import type { JobWarningKind } from '../../model/job-warnings.ts';
 import type { TransferZnodeAction, TransferZnodeActionReason, ConflictPolicy, PreviewedWrite } from '../api.ts';
 import type { NodeDifference, NodeRecord } from '../record.ts';
-import { areBothParentsWithoutData, findNodeDifferences, isEphemeralKind, maskDigestHashes } from '../record.ts';
+import { compareNodeRecords, isEphemeralKind } from '../record.ts';
 import { isSkippedEntry, type ZnodeRecordOrSkippedEntry } from '../source.ts';
 import { aclExposesData, DATA_EXPOSURE_REFUSAL } from './acl-rules.ts';
 
@@ -19,6 +21,7 @@ export interface NodeWriteDecision {
   readonly blocks: boolean;
   /** Whether the whole job ends at this znode. */
   readonly stops: boolean;
+  readonly warnings?: JobWarningKind[] | undefined;
   readonly review?: PreviewedWrite;
 }
 
@@ -81,64 +84,40 @@ function decideForExisting(
   if (desired.implied === true)
     return { action: 'same', differences: [], reason: null, message: null, blocks: false, stops: false };
   if (isEphemeralKind(current)) return createSkipDecision('kindDiffers', 'the target znode is ephemeral', true);
-  const carriesAcl = rules.acl && desired.defaultAcl !== true;
-  const masked = carriesAcl && (desired.acl === null || desired.aclMasked || current.aclMasked);
-  // An ACL is masked if the server has hidden its digests. A masked ACL cannot be written, so ignore differences in it.
-  const differences = findNodeDifferences(desired, current, rules.kinds).filter(
-    (each) => each !== 'acl' || (carriesAcl && !masked),
-  );
+  const { policy } = rules;
+  const overwrites =
+    policy === 'overwrite' ||
+    (policy === 'unchanged' && isUnchangedSinceExport(desired, current)) ||
+    rules.isOwnChange(path, current, desired);
+  const { differences, hasHiddenAcl, warnings } = compareNodeRecords(desired, current, {
+    kinds: rules.kinds,
+    acl: rules.acl,
+    ignoresEmptyParents: !overwrites,
+  });
   const kindDiffers = differences.includes('kind');
-  const reason = kindDiffers ? 'kindDiffers' : masked ? 'aclMasked' : null;
+  const reason = kindDiffers ? 'kindDiffers' : hasHiddenAcl ? 'aclMasked' : null;
   const message = kindDiffers ? `the create mode cannot be changed from ${current.kind} to ${desired.kind}` : null;
-  const decision = { differences, reason, message, blocks: false, stops: false };
+  const decision = { differences, reason, message, warnings, blocks: false, stops: false };
   if (differences.length === 0) return { ...decision, action: 'same' };
   if (differences.every((each) => each === 'kind')) return { ...decision, action: 'leave' };
-  const isUnchanged = rules.policy === 'unchanged' && isUnchangedSinceExport(desired, current);
-  if (rules.policy === 'overwrite' || isUnchanged || rules.isOwnChange(path, current, desired)) {
-    // An ACL with hidden digests (a masked ACL) cannot be copied, so the target znode keeps its own ACL. Fail if the
-    // target's ACL would let more clients read the new data than the source's ACL does.
-    const exposes =
-      masked &&
-      desired.acl !== null &&
-      current.acl !== null &&
-      aclExposesData(maskDigestHashes(current.acl), maskDigestHashes(desired.acl));
-    return exposes ? { ...decision, action: 'fail', ...DATA_EXPOSURE_REFUSAL } : { ...decision, action: 'change' };
+  // A hidden ACL cannot be copied or replaced. No policy could resolve such a conflict, so it does not stop the job.
+  if (hasHiddenAcl && !differences.includes('data') && policy !== 'skip')
+    return { ...decision, action: 'leave', reason: 'aclMasked', message: HIDDEN_ACL_DIFFERS };
+  if (overwrites) {
+    if (!hasHiddenAcl || !differences.includes('acl')) return { ...decision, action: 'change' };
+    if (aclExposesData(maskDigestHashes(current.acl ?? []), maskDigestHashes(desired.acl ?? [])))
+      return { ...decision, action: 'fail', ...DATA_EXPOSURE_REFUSAL };
+    const written = differences.filter((each) => each !== 'acl');
+    return { ...decision, action: 'change', differences: written, warnings: ['aclNotCopied'] };
   }
-  return decideWithoutOverwrite(
-    decision,
-    areBothParentsWithoutData(desired, current) ? differences.filter((each) => each !== 'data') : differences,
-    rules.policy,
-  );
+  if (policy === 'unchanged')
+    return { ...decision, action: 'leave', reason: 'changed', message: 'the znode has changed since the export' };
+  const conflict = { reason: 'exists', message: `the znode already exists with ${describeDifferences(differences)}` };
+  return { ...decision, ...conflict, action: policy === 'stop' ? 'fail' : 'leave', stops: policy === 'stop' };
 }
 
-/**
- * Decides what to do with a znode that exists in the target and must not be overwritten.
- *
- * @param differences The relevant differences between the source znode and the target znode.
- */
-function decideWithoutOverwrite(
-  decision: Omit<NodeWriteDecision, 'action'>,
-  differences: readonly NodeDifference[],
-  policy: ConflictPolicy,
-): NodeWriteDecision {
-  if (differences.length === 0) return { ...decision, differences, action: 'same' };
-  if (differences.every((each) => each === 'kind')) return { ...decision, differences, action: 'leave' };
-  if (policy === 'unchanged')
-    return {
-      ...decision,
-      differences,
-      action: 'leave',
-      reason: 'changed',
-      message: 'the znode has changed since the export',
-    };
-  const existing = {
-    ...decision,
-    differences,
-    reason: 'exists',
-    message: `the znode already exists with ${describeDifferences(differences)}`,
-  };
-  return policy === 'stop' ? { ...existing, action: 'fail', stops: true } : { ...existing, action: 'leave' };
-}
+const HIDDEN_ACL_DIFFERS =
+  'the ACL differs, but cannot be written, because one side was read without ADMIN permission and lacks its digest hashes';
 
 /**
  * Creates the error that ends a job when a znode conflicts and the conflict policy is `stop`.

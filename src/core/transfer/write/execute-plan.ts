@@ -64,7 +64,11 @@ export async function executeWritePlan(
       session,
       keepsCounters: counters?.keeps === true,
       openAcl: !run.options.acl && run.options.openAcl === true,
-      ancestors: new AncestorAclTracker(new NodeReader(endpoint, true), listAuthenticatedIdentities(session)),
+      ancestors: new AncestorAclTracker(
+        new NodeReader(endpoint, true),
+        target.path,
+        listAuthenticatedIdentities(session),
+      ),
       requestBytesMax: endpoint.requestBytesMax,
       dryRun: run.options.dryRun,
       before: run.deps.before,
@@ -140,10 +144,10 @@ async function pushAll(
 }
 
 /** Returns a function that reads the current state of one target znode. */
-function createNodeRereader(
+export function createNodeRereader(
   run: TransferJobRun,
   target: LiveSubtreeRef,
-  strategy: NodeWriteStrategy,
+  strategy: Pick<NodeWriteStrategy, 'acl' | 'data'>,
 ): ReadTargetZnodeFn {
   const reader = new NodeReader(run.endpoint(target), strategy.acl);
   return async (path, relative, withData) => {

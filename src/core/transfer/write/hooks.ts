@@ -116,7 +116,7 @@ function reportZnode(
   const { action, differences, reason, message, kind, dataLength, review } = report;
   const path = step.relative;
   const isWritten = action === 'create' || action === 'change' || action === 'remove';
-  const warnings = isWritten ? report.warnings : undefined;
+  const warnings = isWritten || (action === 'same' && step.kind === 'note') ? report.warnings : undefined;
   for (const warning of warnings ?? []) run.report.warn(warning, toAbsolutePath(root, path));
   const isLossy = action === 'remove' && (kind === 'ephemeral' || warnings?.includes('notUndoable') === true);
   if (isLossy && run.deps.before?.isArchive === true) run.report.warn('notRestorable', toAbsolutePath(root, path));

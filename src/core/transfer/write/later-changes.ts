@@ -8,14 +8,12 @@ import { getParentPath } from '../../model/znode-path.ts';
 import type { LiveSubtreeRef } from '../api.ts';
 import type { OpenedSubtree } from '../read-subtree.ts';
 import type { TransferJobRun } from '../run.ts';
-import { isSkippedEntry, type ZnodeRecordOrSkippedEntry } from '../source.ts';
-import { createSkipDecision } from './decide.ts';
-import type { NodeWriteStrategy } from './strategy.ts';
+import { asNodeRecord, type ZnodeRecordOrSkippedEntry } from '../source.ts';
+import { skipZnode, type NodeWriteStrategy } from './strategy.ts';
 
 const MAX_COMPARED_ZNODES = 8;
 
-const getStat = (entry: ZnodeRecordOrSkippedEntry | null) =>
-  entry === null || isSkippedEntry(entry) ? null : entry.stat;
+const getStat = (entry: ZnodeRecordOrSkippedEntry | null) => asNodeRecord(entry)?.stat ?? null;
 
 /** Returns the zxid of an ordinary export if `to` is the subtree that was exported, and null otherwise. */
 export async function findOwnExportZxid(
@@ -51,10 +49,8 @@ export async function findOwnExportZxid(
 export function keepLaterChanges(strategy: NodeWriteStrategy, zxid: bigint): NodeWriteStrategy {
   /** For each depth, the last znode that has lost no child. Its missing children are lines that the user has added. */
   const intactParents: string[] = [];
-  const skip = (verb: string, blocks: boolean) => ({
-    decision: createSkipDecision('changed', `the znode was ${verb} after the export`, blocks),
-    want: null,
-  });
+  const skip = (verb: string, blocks: boolean) =>
+    skipZnode('changed', `the znode was ${verb} after the export`, blocks);
   return {
     ...strategy,
     choose(path, a, b, isOwnChange) {

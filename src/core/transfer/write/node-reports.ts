@@ -20,11 +20,11 @@ export const DEFAULT_SKIPPED_ZNODE_REPORT: NodeWriteReport = {
  * if it was skipped because of a conflict.
  */
 export function isSkippedByRule({ reason }: NodeWriteReport): boolean {
-  return reason === 'ephemeral' || reason === 'system' || reason === 'unreadable' || reason === 'vanished';
+  return ['ephemeral', 'system', 'unreadable', 'vanished', 'notExported'].includes(reason ?? '');
 }
 
 export function toNodeWriteReport(
-  { action, differences, reason, message, review }: NodeWriteDecision,
+  { action, differences, reason, message, warnings, review }: NodeWriteDecision,
   record: NodeRecord | null,
 ): NodeWriteReport {
   const dataLength = record?.data?.length ?? record?.stat?.dataLength ?? 0;
@@ -36,6 +36,7 @@ export function toNodeWriteReport(
     kind: record?.kind ?? 'persistent',
     dataLength,
     exists: action !== 'create',
+    warnings,
     review,
   };
 }
@@ -49,11 +50,12 @@ export function createReportOnlyStep(
   return { kind: 'note', relative, note, leftOut, silent };
 }
 
-export const CREATED_WITH_MASKED_ACL_REASON = {
+export const SUBSTITUTE_ACL_REPORT: Pick<NodeWriteReport, 'reason' | 'message' | 'warnings'> = {
   reason: 'aclMasked',
+  warnings: ['aclNotCopied'],
   message:
     "the source ACL is only partly known, so the znode was created with the known entries and this session's identities",
-} as const;
+};
 
 export const ACL_REPAIR_DECISION: NodeWriteDecision = {
   action: 'change',
@@ -65,7 +67,7 @@ export const ACL_REPAIR_DECISION: NodeWriteDecision = {
 };
 
 export function addReportWarnings(note: NodeWriteReport, warnings: JobWarningKind[]): NodeWriteReport {
-  return warnings.length === 0 ? note : { ...note, warnings };
+  return warnings.length === 0 ? note : { ...note, warnings: [...(note.warnings ?? []), ...warnings] };
 }
 
 /** Marks a previewed create that needs a temporary ACL, which a multi cannot replace. */

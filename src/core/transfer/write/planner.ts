@@ -4,13 +4,14 @@
  * changed, its old state and the intent to write are saved to disk.
  */
 
+import { expandAuthSchemeAclEntries } from '../../model/acl-change.ts';
 import { OPEN_ACL } from '../../model/acl.ts';
 import type { UsageError } from '../../model/errors.ts';
 import type { ZnodeBeforeImage } from '../api.ts';
 import { createWriteIntent, type DeferredNodeAction, type JobWriteIntent } from '../job-log.ts';
 import { toAbsolutePath, isInRelativeSubtree } from '../../model/relative-path.ts';
 import { isEphemeralKind, type NodeRecord } from '../record.ts';
-import { isSkippedEntry, type ZnodeRecordOrSkippedEntry } from '../source.ts';
+import { asNodeRecord, isSkippedEntry, type ZnodeRecordOrSkippedEntry } from '../source.ts';
 import type { ZnodeEntryPair } from '../walk/pairs.ts';
 import { chooseInitialAcl, findCounterBlockedByAcl, hasTemporaryAcl, getSessionPermissions } from './acl-rules.ts';
 import { findAclWarnings } from './acl-warnings.ts';
@@ -24,7 +25,7 @@ import {
 import { createConflictError, type NodeWriteDecision } from './decide.ts';
 import {
   isSkippedByRule,
-  CREATED_WITH_MASKED_ACL_REASON,
+  SUBSTITUTE_ACL_REPORT,
   toNodeWriteReport,
   createReportOnlyStep,
   ACL_REPAIR_DECISION,
@@ -75,8 +76,8 @@ export class TransferWritePlanner {
     let last: ZnodeEntryPair | null = null;
     for await (const batch of pairs) {
       const out: Batch = { steps: [], images: [], touches: [] };
+      if (this.#tracksParents) await this.#options.ancestors.prepare(last === null ? batch : [last, ...batch]);
       for (const pair of batch) {
-        if (last !== null && this.#lacksParentAcl(last)) await this.#loadParentAcl(last);
         if (last !== null) this.#plan(out, last, pair);
         last = pair;
         if (this.stopped !== null) break;
@@ -86,7 +87,6 @@ export class TransferWritePlanner {
       if (this.stopped !== null) return;
     }
     const out: Batch = { steps: [], images: [], touches: [] };
-    if (last !== null && this.#lacksParentAcl(last)) await this.#loadParentAcl(last);
     if (last !== null) this.#plan(out, last, null);
     if (this.stopped === null) this.#pop(out, null);
     else this.#finishTemporaryAcls(out);
@@ -105,15 +105,8 @@ export class TransferWritePlanner {
     return !this.#options.acls || want.implied === true || want.defaultAcl === true;
   }
 
-  #lacksParentAcl({ path, a, b }: ZnodeEntryPair): boolean {
-    if (a === null || isSkippedEntry(a) || b !== null || !this.#inheritsAcl(a) || this.#options.openAcl) return false;
-    if (this.#skipBelow !== null && isInRelativeSubtree(path, this.#skipBelow)) return false;
-    const { ancestors, root, strategy } = this.#options;
-    return !strategy.childrenFirst && !ancestors.hasParentOf(toAbsolutePath(root, path));
-  }
-
-  #loadParentAcl({ path }: ZnodeEntryPair): Promise<void> {
-    return this.#options.ancestors.loadParentOf(toAbsolutePath(this.#options.root, path));
+  get #tracksParents(): boolean {
+    return !this.#options.openAcl && !this.#options.strategy.childrenFirst;
   }
 
   /** Saves new before-images and write intents for znodes that changed before their write is retried. */
@@ -144,6 +137,7 @@ export class TransferWritePlanner {
   #plan(out: Batch, pair: ZnodeEntryPair, next: ZnodeEntryPair | null): void {
     const { path, a } = pair;
     this.#pop(out, path);
+    this.#options.ancestors.visit(pair);
     const before = out.steps.length;
     if (this.#skipBelow !== null && isInRelativeSubtree(path, this.#skipBelow)) {
       out.steps.push(createReportOnlyStep(path, { ...DEFAULT_SKIPPED_ZNODE_REPORT, reason: 'below' }, true, true));
@@ -206,7 +200,7 @@ export class TransferWritePlanner {
     b: ZnodeRecordOrSkippedEntry | null,
     hasChildren: boolean,
   ): void {
-    const now = b === null || isSkippedEntry(b) ? null : b;
+    const now = asNodeRecord(b);
     const note = toNodeWriteReport(decision, want ?? now);
     const { action } = decision;
     if (action === 'remove' && b !== null) this.#remove(out, relative, note, b);
@@ -253,30 +247,28 @@ export class TransferWritePlanner {
   }
 
   #create(out: Batch, relative: string, planned: NodeWriteReport, source: NodeRecord, hasChildren: boolean): void {
-    const { acls, openAcl, ancestors, session, dryRun, root, before, tools } = this.#options;
+    const { acls, openAcl, ancestors, session, dryRun, root, before, tools, strategy } = this.#options;
     const inherits = this.#inheritsAcl(source);
     const limit = acls && source.defaultAcl !== true ? source.acl : null;
-    const wanted = openAcl ? { acl: OPEN_ACL } : inherits ? ancestors.inherit(limit) : source;
+    const wanted = openAcl ? { acl: OPEN_ACL } : inherits ? ancestors.inherit(relative, limit) : source;
     const counter = findCounterBlockedByAcl(this.#options, source, 'acl' in wanted ? wanted.acl : null, hasChildren);
     const grant =
       'reason' in wanted
         ? wanted
         : chooseInitialAcl({ aclMasked: false, ...wanted }, hasChildren, session, counter !== undefined);
-    if ('reason' in grant) {
-      this.#fail(out, relative, { ...planned, action: 'fail', ...grant });
-      return;
-    }
+    if ('reason' in grant) return this.#fail(out, relative, { ...planned, action: 'fail', ...grant });
     const acl = grant.final ?? grant.acl;
     // Mark an inherited or substitute ACL as a default. If another client creates the znode first, its ACL then stays.
     const want: NodeRecord = inherits || grant.masked ? { ...source, acl, defaultAcl: true } : source;
     const act: NodeWriteOperation = { kind: 'create', want, acl: grant.acl };
     const warnings = findAclWarnings(null, acl, session);
-    const note = addReportWarnings(
-      grant.masked ? { ...planned, ...CREATED_WITH_MASKED_ACL_REASON } : planned,
-      warnings,
-    );
+    if (!openAcl && ancestors.isWiderThanParent(relative, expandAuthSchemeAclEntries(acl, session)))
+      warnings.push('widerThanParent');
+    const report = addReportWarnings(grant.masked ? { ...planned, ...SUBSTITUTE_ACL_REPORT } : planned, warnings);
+    const note = strategy.reviewCreate?.(relative, report, want, acl) ?? report;
+    if (note.action !== 'create') return this.#fail(out, relative, note);
     if (this.#isTooBig(out, relative, note, act)) return;
-    if (hasChildren) ancestors.set(toAbsolutePath(root, relative), acl);
+    ancestors.set(relative, acl);
     if (dryRun) {
       out.steps.push(createReportOnlyStep(relative, grant.final ? excludeFromMulti(note) : note, false, false));
       return;
@@ -313,7 +305,7 @@ export class TransferWritePlanner {
     const carriesAcl = acl !== null && !strategy.childrenFirst;
     const note = carriesAcl ? addReportWarnings(planned, findAclWarnings(now.acl, acl, session)) : planned;
     if (this.#isTooBig(out, relative, note, whole)) return;
-    if (carriesAcl) ancestors.set(path, acl);
+    if (carriesAcl) ancestors.set(relative, acl, now.acl);
     if (dryRun) {
       const previousDataLength = now.data?.length ?? 0;
       out.steps.push(createReportOnlyStep(relative, { ...note, previousDataLength }, false, false));
@@ -352,7 +344,7 @@ export class TransferWritePlanner {
     return true;
   }
 
-  /** Reports a failed znode. If the znode does not exist, its descendants are skipped too. */
+  /** Reports a znode that is not written. If the znode does not exist, its descendants are skipped too. */
   #fail(out: Batch, relative: string, note: NodeWriteReport): void {
     this.#stack.blockAll();
     if (!note.exists) this.#skipBelow = relative;

@@ -1,7 +1,7 @@
 /** Plans a write again for a znode that has changed since the write was first planned. */
 
 import type { NodeRecord } from '../record.ts';
-import { isSkippedEntry, type ZnodeRecordOrSkippedEntry } from '../source.ts';
+import { asNodeRecord, type ZnodeRecordOrSkippedEntry } from '../source.ts';
 import { aclExposesData } from './acl-rules.ts';
 import type { NodeWriteDecision } from './decide.ts';
 import type { WriteStep } from './plan.ts';
@@ -25,7 +25,7 @@ export function replanWrite(
   ours: boolean,
 ): ReplannedWrite {
   const { act } = step;
-  const current = now === null || isSkippedEntry(now) ? null : now;
+  const current = asNodeRecord(now);
   const want = strategy.childrenFirst ? null : buildWantedRecord(step, current);
   const choice = strategy.choose(step.relative, want, now, ours);
   if (choice === null) return { decision: null, act: null };

@@ -3,50 +3,62 @@
  * writes whose token is still the same. So it never overwrites or deletes a state that the user has not seen.
  */
 
+import type { Acl } from '../../model/acl.ts';
+import { hasAclRisk } from '../../model/job-warnings.ts';
 import type { PreviewedWrite, ReviewSelection } from '../api.ts';
 import { hashAcl, hashNodeData } from '../hashes.ts';
 import type { TransferPlatformUtils } from '../ports.ts';
 import type { NodeRecord } from '../record.ts';
 import { compareInTraversalOrder, isInRelativeSubtree } from '../../model/relative-path.ts';
-import { isSkippedEntry, type ZnodeRecordOrSkippedEntry } from '../source.ts';
+import { asNodeRecord } from '../source.ts';
 import { getZnodeVersionKey } from './before-images.ts';
-import { createSkipDecision, type WriteDecisionRules } from './decide.ts';
+import type { WriteDecisionRules } from './decide.ts';
 import { computeWriteRequestBytes } from './perform-write.ts';
-import type { NodeWriteStrategy, WriteStrategyResult } from './strategy.ts';
+import type { NodeWriteReport } from './plan.ts';
+import { skipZnode, type NodeWriteStrategy, type WriteStrategyResult } from './strategy.ts';
 
 const HASH_LENGTH = 16;
 /** Covers the header of an operation in a multi, and its stat in the reply. */
 const MULTI_OVERHEAD_BYTES = 96;
-
-const asRecord = (entry: ZnodeRecordOrSkippedEntry | null): NodeRecord | null =>
-  entry === null || isSkippedEntry(entry) ? null : entry;
 
 const isWrite = ({ decision: { action } }: WriteStrategyResult): boolean =>
   action === 'create' || action === 'change' || action === 'remove';
 
 export interface ReviewTokenRules {
   readonly tools: TransferPlatformUtils;
-  /** Whether a new znode must get the previewed data. A live source is exempt, because it may change constantly. */
-  readonly pinsNewData: boolean;
+  /** Whether the source distinguishes container and TTL znodes from persistent ones. */
+  readonly knowsKinds: boolean;
+}
+
+/** The hash treats null like empty data, so the length distinguishes them. */
+const describeData = ({ tools }: ReviewTokenRules, { data }: NodeRecord): string =>
+  `${data?.length} ${hashNodeData(tools, data).slice(0, HASH_LENGTH)}`;
+
+function describeAcl({ tools }: ReviewTokenRules, acl: readonly Acl[]): string {
+  const hash = hashAcl(tools, acl);
+  return hash.startsWith('auth:') ? hash : hash.slice(0, HASH_LENGTH);
 }
 
 /** Identifies the action, the target's state and, for an overwrite, the new data and ACL. */
 function computeToken(
-  { tools, pinsNewData }: ReviewTokenRules,
+  rules: ReviewTokenRules,
   { decision: { action, differences }, want }: WriteStrategyResult,
   current: NodeRecord | null,
 ): string {
   const parts = current === null ? [action] : [action, getZnodeVersionKey(current)];
-  if (want === null) return parts.join(' ');
-  // The hash treats null like empty data, so the length distinguishes them.
-  if (differences.includes('data') || (action === 'create' && pinsNewData))
-    parts.push(`${want.data?.length}`, hashNodeData(tools, want.data).slice(0, HASH_LENGTH));
-  if (differences.includes('acl')) {
-    const hash = hashAcl(tools, want.acl ?? []);
-    parts.push(hash.startsWith('auth:') ? hash : hash.slice(0, HASH_LENGTH));
-  }
+  if (want !== null && differences.includes('data')) parts.push(describeData(rules, want));
+  if (want !== null && differences.includes('acl')) parts.push(describeAcl(rules, want.acl ?? []));
   return parts.join(' ');
 }
+
+/** Identifies the data, mode and ACL of a new znode. The last part is present only if the user must be warned. */
+function computeCreateToken(rules: ReviewTokenRules, report: NodeWriteReport, want: NodeRecord, acl: readonly Acl[]) {
+  const token = `create ${describeData(rules, want)} ${want.kind}:${want.ttlMs} ${describeAcl(rules, acl)}`;
+  return hasAclRisk(report.warnings) ? `${token} risk` : token;
+}
+
+/** The tokens that older releases stored for a create identify at most its data. */
+const OLD_CREATE_TOKEN = /^create( \w+ \w+)?$/;
 
 /** A multi has no setACL operation, and only newer servers accept container and TTL znodes in one. */
 function estimateMultiBytes(path: string, { decision, want }: WriteStrategyResult): number | null {
@@ -72,21 +84,25 @@ export function describeWritesForReview(
     choose(path, a, b, isOwnChange) {
       const choice = strategy.choose(path, a, b, isOwnChange);
       if (choice === null) return null;
-      const current = asRecord(b);
+      const current = asNodeRecord(b);
+      const acl = isWrite(choice) && choice.decision.differences.includes('acl') ? choice.want?.acl : null;
       const review: PreviewedWrite = {
         token: isWrite(choice) ? computeToken(rules, choice, current) : null,
         modifiedMs: current?.stat == null ? null : Number(current.stat.mtime),
         multiBytes: isWrite(choice) ? estimateMultiBytes(`${root}/${path}`, choice) : null,
+        ...(acl && { acl: [...acl] }),
       };
       return { ...choice, decision: { ...choice.decision, review } };
+    },
+    reviewCreate(_path, report, want, acl) {
+      const token = computeCreateToken(rules, report, want, acl);
+      const review = report.review && { ...report.review, token, acl: [...acl], isModeUnknown: !rules.knowsKinds };
+      return { ...report, review };
     },
   };
 }
 
-const skip = (reason: string, message: string, blocks: boolean): WriteStrategyResult => ({
-  decision: createSkipDecision(reason, message, blocks),
-  want: null,
-});
+const CHANGED = 'the znode changed after the preview';
 
 /** Limits a strategy to the selected writes. */
 export function limitToReviewedWrites(
@@ -102,8 +118,8 @@ export function limitToReviewedWrites(
     if (choice === null || (omittedSubtree !== null && isInRelativeSubtree(path, omittedSubtree))) return null;
     const { action } = choice.decision;
     if (createsAfter !== null && compareInTraversalOrder(path, createsAfter) > 0) {
-      if (action === 'change') return skip('exists', 'the znode exists, and the review did not list it', false);
-      return action === 'remove' ? null : choice;
+      if (action === 'change') return skipZnode('exists', 'the znode exists, and the review did not list it', false);
+      return action === 'remove' ? null : { ...choice, want: action === 'create' ? choice.want : null };
     }
     if (action === 'create') omittedSubtree = path;
     return null;
@@ -117,14 +133,25 @@ export function limitToReviewedWrites(
       const token = tokens.get(path);
       if (token === undefined) return chooseUnselected(path, choice);
       if (choice === null ? b === null : !isWrite(choice)) return choice;
-      const current = asRecord(b);
+      if (choice?.decision.action === 'create' && token.startsWith('create')) return choice;
+      const current = asNodeRecord(b);
       if (choice !== null) {
         const isPartlyWritten =
           choice.decision.action === 'change' &&
           (isOwnChange || (current !== null && choice.want !== null && wasBegun(path, current, choice.want)));
         if (isPartlyWritten || computeToken(rules, choice, current) === token) return choice;
       }
-      return skip('changed', 'the znode changed after the preview', b === null);
+      return skipZnode('changed', CHANGED, b === null);
+    },
+    reviewCreate(path, report, want, acl) {
+      const token = tokens.get(path);
+      if (token === undefined) {
+        const message = 'the review did not list the znode, and its ACL needs confirmation';
+        return hasAclRisk(report.warnings) ? { ...report, action: 'leave', reason: 'notListed', message } : report;
+      }
+      const now = computeCreateToken(rules, report, want, acl);
+      const isAsPreviewed = OLD_CREATE_TOKEN.test(token) ? now.startsWith(token) : token.startsWith(now);
+      return isAsPreviewed ? report : { ...report, action: 'leave', reason: 'changed', message: CHANGED };
     },
   };
 }

@@ -4,13 +4,14 @@ import { toCanonicalAclKey, applyAclChange, expandAuthSchemeAclEntries } from '.
 import type { SessionIdentities } from '../../model/acl-rights.ts';
 import { hasMaskedDigest, type Acl } from '../../model/acl.ts';
 import type { NodeRecord } from '../record.ts';
-import { isSkippedEntry, type SkippedNodeEntry, type ZnodeRecordOrSkippedEntry } from '../source.ts';
+import { asNodeRecord, isSkippedEntry, type SkippedNodeEntry, type ZnodeRecordOrSkippedEntry } from '../source.ts';
 import {
   decideZnodeWriteAction,
   createSkipDecision,
   type NodeWriteDecision,
   type WriteDecisionRules,
 } from './decide.ts';
+import type { NodeWriteReport } from './plan.ts';
 
 export interface WriteStrategyResult {
   readonly decision: NodeWriteDecision;
@@ -29,12 +30,19 @@ export interface NodeWriteStrategy {
     b: ZnodeRecordOrSkippedEntry | null,
     isOwnChange: boolean,
   ): WriteStrategyResult | null;
+  /** Lets a review describe or veto a create, once the planner has chosen the znode's final ACL. */
+  reviewCreate?(path: string, report: NodeWriteReport, want: NodeRecord, acl: readonly Acl[]): NodeWriteReport;
   /** Whether a znode is changed only after all its descendants are complete. */
   readonly childrenFirst: boolean;
   /** Whether the job reads the data of the target znodes. */
   readonly data: boolean;
   readonly acl: boolean;
 }
+
+export const skipZnode = (reason: string, message: string | null, blocks: boolean): WriteStrategyResult => ({
+  decision: createSkipDecision(reason, message, blocks),
+  want: null,
+});
 
 /** Creates the strategy that makes the target match the source. */
 export function createCopyStrategy(rules: WriteDecisionRules): NodeWriteStrategy {
@@ -45,7 +53,7 @@ export function createCopyStrategy(rules: WriteDecisionRules): NodeWriteStrategy
     choose(path, a, b, isOwnChange) {
       const decision = decideZnodeWriteAction(path, a, b, isOwnChange ? { ...rules, isOwnChange: () => true } : rules);
       if (decision === null) return null;
-      return { decision, want: a === null || isSkippedEntry(a) ? null : a };
+      return { decision, want: asNodeRecord(a) };
     },
   };
 }
@@ -66,8 +74,7 @@ export function createDeleteStrategy(ephemerals: boolean, isJournaled: boolean):
     acl: isJournaled,
     choose(path, _a, b) {
       if (b === null || (isSkippedEntry(b) && b.left === 'vanished')) return null;
-      if (b.kind === 'ephemeral' && !ephemerals)
-        return { decision: createSkipDecision('ephemeral', null, true), want: null };
+      if (b.kind === 'ephemeral' && !ephemerals) return skipZnode('ephemeral', null, true);
       if (isSkippedEntry(b)) return { decision: decideUnreadableRemoval(b, ephemerals || path === ''), want: null };
       return { decision: createDecision('remove'), want: null };
     },
@@ -115,16 +122,10 @@ export function createAclChangeStrategy(
     acl: true,
     choose(_path, _a, b) {
       if (b === null || (isSkippedEntry(b) && b.left === 'vanished')) return null;
-      if (isSkippedEntry(b)) return { decision: createSkipDecision(b.left, b.message, false), want: null };
+      if (isSkippedEntry(b)) return skipZnode(b.left, b.message, false);
       if (b.acl === null || b.aclMasked) {
-        return {
-          decision: createSkipDecision(
-            'aclMasked',
-            'the ACL cannot be read in full, because this session does not have ADMIN permission',
-            false,
-          ),
-          want: null,
-        };
+        const message = 'the ACL cannot be read in full, because this session does not have ADMIN permission';
+        return skipZnode('aclMasked', message, false);
       }
       const wanted = applyAclChange(b.acl, acl, mode);
       if (wanted === null) {
@@ -140,16 +141,8 @@ export function createAclChangeStrategy(
         const message = 'the new ACL contains a masked digest (user:x). Enter the full hash instead';
         return { decision: { ...createDecision('fail'), reason: 'aclMasked', message }, want: null };
       }
-      if (!same && approved?.has(toCanonicalAclKey(b.acl)) === false) {
-        return {
-          decision: createSkipDecision(
-            'aclChanged',
-            'the current ACL of the znode was not included in the preview',
-            false,
-          ),
-          want: null,
-        };
-      }
+      if (!same && approved?.has(toCanonicalAclKey(b.acl)) === false)
+        return skipZnode('aclChanged', 'the current ACL of the znode was not included in the preview', false);
       return {
         decision: same ? createDecision('same') : { ...createDecision('change'), differences: ['acl'] },
         want: { ...b, acl: wanted },

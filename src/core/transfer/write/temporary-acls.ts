@@ -3,7 +3,7 @@
  * final ACLs, or to report the znodes that still have a temporary ACL.
  */
 
-import { hasMaskedDigest, type Acl } from '../../model/acl.ts';
+import type { Acl } from '../../model/acl.ts';
 import { ZooError } from '../../model/errors.ts';
 import type { TransferEnsembleConnection } from '../endpoint.ts';
 import type { DeferredNodeAction } from '../job-log.ts';
@@ -73,7 +73,7 @@ async function replaceTemporaryAcl(
     // Check that the znode still has the ACL that the job wrote. If the reply to the job's create was lost, this may be
     // another client's znode, which must not be changed.
     const { acl } = await endpoint.sendImmediately('read', (client) => client.getACL(path));
-    if (written !== null && !matchesWrittenAcl({ acl, aclMasked: hasMaskedDigest(acl) }, written)) return true;
+    if (written !== null && !matchesWrittenAcl({ acl }, written)) return true;
     await endpoint.sendImmediately('write', (client) => client.setACL(path, final.value, final.aversion));
     return true;
   } catch (error) {

@@ -54,10 +54,14 @@ async function take(connectionId: string, path: string): Promise<void> {
   if (quick.state !== 'done' || isIncomplete) useActivityStore().showJob(id);
   const job = isJobActive(quick) ? await jobs.waitForEnd(id) : quick;
   if (job?.state !== 'done') return;
-  const notes = job.consistency?.consistent === false ? [describeConsistency(job.consistency)] : [];
+  const masked = job.warnings?.find(({ kind }) => kind === 'aclNotSaved')?.count ?? 0;
+  const notes = [
+    ...(masked > 0 ? [count('snapshots.aclsNotSaved', masked)] : []),
+    ...(job.consistency?.consistent === false ? [describeConsistency(job.consistency)] : []),
+  ];
   useToastsStore().show(
     [count('snapshots.taken', countWrittenNodes(job), { path }), ...notes].join(t('common.sentences')),
-    notes.length > 0 ? 'info' : 'success',
+    masked > 0 ? 'warning' : notes.length > 0 ? 'info' : 'success',
     { label: t('snapshots.addName'), run: () => useDialogsStore().open({ kind: 'nameSnapshot', id, name: '' }) },
     connectionId,
   );

@@ -105,6 +105,7 @@ function addReadCommands(add: AddTransferCommand): void {
         createEditedOption(),
         new Option('--ephemerals', 'include ephemeral znodes'),
         new Option('--counters', 'count differing sequence counters as differences'),
+        new Option('--strict', 'list the znodes that could not be compared in full, and exit with code 1 for them'),
         createDataDirOption(),
         createPointInTimeOption(),
         createIdentityOption(),
@@ -113,7 +114,13 @@ function addReadCommands(add: AddTransferCommand): void {
     },
     (args, options) => {
       const [a, b] = parseDiffOperands(args, options.subpath ?? '', options.allowEdited === true);
-      return { verb: 'diff', a, b, ...(options.counters && { counters: true }) };
+      return {
+        verb: 'diff',
+        a,
+        b,
+        ...(options.counters && { counters: true }),
+        ...(options.strict && { strict: true }),
+      };
     },
   );
 }

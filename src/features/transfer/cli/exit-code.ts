@@ -1,6 +1,7 @@
 /** Maps the result of a transfer job to the exit code of the command. */
 
 import { UsageError, type ZooError } from '#core/model/errors.ts';
+import { countUncompared } from '#core/model/job-warnings.ts';
 import type { JobResult } from '#core/transfer/api.ts';
 import { EXIT_USAGE } from '#app/shared/node/exit-codes.ts';
 
@@ -58,6 +59,8 @@ const isNotRegularFile = (failure: ZooError): boolean =>
 export interface TransferExitCodeInput {
   readonly end: JobResult;
   readonly isDiff: boolean;
+  /** Whether a znode that could not be compared in full counts as a difference. */
+  readonly isStrict?: boolean;
   readonly isFilteredDeletion: boolean;
   readonly dryRun: boolean;
   /** Whether the job reads an export file. If so, an unreadable file counts as a usage error. */
@@ -72,6 +75,7 @@ export interface TransferExitCodeInput {
 export function getTransferExitCode({
   end,
   isDiff,
+  isStrict = false,
   isFilteredDeletion,
   dryRun,
   readsFile,
@@ -93,7 +97,8 @@ export function getTransferExitCode({
   }
   const expectedReasons = isFilteredDeletion ? EXPECTED_MATCH_SKIP_REASONS : EXPECTED_SKIP_REASONS;
   const expectedSkips = expectedReasons.reduce((sum, reason) => sum + (leftOut[reason] ?? 0), 0);
-  const differs = isDiff && counts.create + counts.change + counts.remove + (end.counters?.unknown ?? 0) > 0;
+  const unknown = (end.counters?.unknown ?? 0) + (isStrict ? countUncompared(end.warnings) : 0);
+  const differs = isDiff && counts.create + counts.change + counts.remove + unknown > 0;
   return differs || counts.fail > 0 || withoutAcl > 0 || counts.leave > expectedSkips + skipped
     ? EXIT_TRANSFER_INCOMPLETE
     : EXIT_DONE;

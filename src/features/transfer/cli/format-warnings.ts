@@ -19,6 +19,12 @@ const WARNING_FORMATTERS: Partial<Record<JobWarningKind, (nodes: string, paths: 
     `the new ACLs may lock this session out of ${nodes}: ${paths}. Check that the ACLs list one of your identities.`,
   widensAccess: (nodes, paths) =>
     `the source's ACLs are more permissive than the current ACLs of ${nodes} in the target: ${paths}.`,
+  widerThanParent: (nodes, paths) =>
+    `the source's ACLs of ${nodes} may be more permissive than the ACL of the parent in the target: ${paths}. Use --inherit-acl to give new znodes their parent's ACL.`,
+  aclNotCopied: (nodes, paths) =>
+    `the source's ACLs of ${nodes} cannot be written, because digest hashes are hidden without ADMIN permission: ${paths}. Digest users may be locked out.`,
+  aclNotSaved: (nodes, paths) =>
+    `the export cannot restore the ACLs of ${nodes}, because digest hashes are hidden without ADMIN permission: ${paths}.`,
   temporaryAcl: (nodes, paths) =>
     `a temporary ACL may remain on ${nodes}: ${paths}. Run the command again with --resume to set the final ACLs.`,
   counterReset: (nodes, paths) =>
@@ -79,6 +85,8 @@ export function listWarningsBeforeTransferWrites({ task, settings }: TransferCom
   const notices: string[] = [];
   if (!settings.dryRun && getArchiveFile(task) === null)
     notices.push(`this ${task.verb} is not recorded in the app's Activity view and cannot be undone`);
+  if (task.verb === 'move' && settings.dataDir === null)
+    notices.push('container and TTL znodes become persistent. To keep their create mode, use --data-dir');
   if (!settings.acl && !settings.inheritAcl && task.verb !== 'delete') {
     notices.push(
       "with --no-acl, new znodes are open to everyone (world:anyone:cdrwa). Use --inherit-acl to give them their parent's ACL",

@@ -46,8 +46,9 @@ const EXIT_CODES = `Exit codes: 0 success, 1 some znodes failed or were skipped 
 2 usage error, 3 stopped early (run it again, with --resume if it had made
 progress), 4 stopped and cannot be resumed, 130 interrupted.`;
 
-const DIFF_EXIT_CODES = `Exit codes: 0 no differences, 1 differences found or some znodes could not be
-compared, 2 usage error, 4 stopped early, 130 interrupted.`;
+const DIFF_EXIT_CODES = `Exit codes: 0 no visible differences, 1 differences found, some znodes are
+unreadable or, with --strict, could not be compared in full, 2 usage error,
+4 stopped early, 130 interrupted.`;
 
 /** Adds the examples, the exit codes and the link to the manual to a transfer command's help. */
 export function addTransferHelp(command: Command, hasTwoEnsembles: boolean): void {

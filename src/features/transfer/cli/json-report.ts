@@ -2,6 +2,7 @@
  * Writes the machine-readable report of a transfer: one JSON object per line, with 64-bit ids as hexadecimal strings.
  */
 
+import { isUncomparedKind } from '#core/model/job-warnings.ts';
 import { formatJsonLine } from '#core/model/report-json.ts';
 import { formatHexId } from '#core/model/zxid.ts';
 import type { JobResult, JobProgress } from '#core/transfer/api.ts';
@@ -30,6 +31,7 @@ export function createJsonTransferReport(write: (text: string) => void, nowMs: (
     end(end: JobResult, isResumable: boolean, archive = null) {
       const { state, failure, progress, zxidBefore, zxidAfter, changed, counters, filterPreview, consistency } = end;
       const warnings = listPrintableJobWarnings(end);
+      const uncompared = countUncomparedByReason(end);
       const error = failure === null ? null : { code: failure.code, message: failure.message };
       writeLine({
         type: 'end',
@@ -42,6 +44,7 @@ export function createJsonTransferReport(write: (text: string) => void, nowMs: (
         ...(error !== null && { error }),
         progress,
         ...(warnings.length > 0 && { warnings }),
+        ...(Object.keys(uncompared).length > 0 && { uncompared }),
         ...(consistency !== undefined && { consistency }),
         ...(counters !== undefined && { counters }),
         ...(filterPreview !== undefined && { filterPreview }),
@@ -49,6 +52,13 @@ export function createJsonTransferReport(write: (text: string) => void, nowMs: (
       });
     },
   };
+}
+
+function countUncomparedByReason({ warnings = [], progress }: JobResult): Record<string, number> {
+  return Object.fromEntries([
+    ...warnings.filter(({ kind }) => isUncomparedKind(kind)).map(({ kind, count }) => [kind, count] as const),
+    ...Object.entries(progress.leftOut).filter(([reason]) => reason === 'unreadable' || reason === 'notExported'),
+  ]);
 }
 
 const formatIdOrNull = (id: bigint | null): string | null => (id === null ? null : formatHexId(id));

@@ -89,6 +89,8 @@ export type TransferOperationAndOperands =
       readonly a: SubtreeOrExportFileArgument;
       readonly b: SubtreeOrExportFileArgument;
       readonly counters?: true;
+      /** Whether a znode that is not proven identical causes exit code 1. */
+      readonly strict?: true;
     };
 
 export interface TransferCommandSettings {

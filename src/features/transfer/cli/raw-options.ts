@@ -21,6 +21,7 @@ export interface RawTransferOptions extends RawConnectionCliOptions, PointInTime
   readonly includeInUse?: true;
   readonly keepCounters?: true;
   readonly counters?: true;
+  readonly strict?: true;
   readonly yes?: true;
   readonly dryRun?: true;
   /** False if `--no-acl` is given. */

@@ -225,6 +225,7 @@ function chooseExitCode(
   return getTransferExitCode({
     end: jobResult,
     isDiff: task.verb === 'diff',
+    isStrict: task.verb === 'diff' && task.strict === true,
     isFilteredDeletion: task.verb === 'delete' && task.where !== undefined,
     dryRun: settings.dryRun,
     readsFile: task.verb === 'import' || task.verb === 'diff',

@@ -3,7 +3,7 @@
  */
 
 import { formatByteSize, formatCount, formatElapsedTime } from '#core/base/units.ts';
-import type { JobWarningKind } from '#core/model/job-warnings.ts';
+import { countUncompared, formatWarningPaths, type JobWarningKind } from '#core/model/job-warnings.ts';
 import { toSingleLine, escapeForDisplay } from '#core/model/display-escape.ts';
 import { formatHexId } from '#core/model/zxid.ts';
 import type { JobResult, JobNodeResult } from '#core/transfer/api.ts';
@@ -39,6 +39,11 @@ const SKIP_REASON_LABELS: Readonly<Record<string, string>> = {
   hasChildren: 'with remaining descendants',
   newest: 'kept as newest',
   inUse: 'in use',
+  notExported: 'possibly unreadable during the export',
+};
+const UNCOMPARED_REASONS: Partial<Record<JobWarningKind, string>> = {
+  aclNotCompared: 'digest hashes are hidden without ADMIN permission',
+  childrenNotCompared: 'the export may lack children that it could not read',
 };
 
 const ACTION_LABELS = { create: 'create', change: 'update', remove: 'delete' } as const;
@@ -48,6 +53,7 @@ const ITEM_WARNINGS: Partial<Record<JobWarningKind, string>> = {
   lockout: 'locks this session out',
   possibleLockout: 'may lock this session out',
   widensAccess: 'more permissive ACL',
+  widerThanParent: 'more permissive than its parent',
   counterReset: 'resets a sequence counter',
   inUse: 'in use',
   heldLock: 'lock or election',
@@ -88,7 +94,10 @@ function formatItem(item: JobNodeResult, task: TransferOperationAndOperands, dry
   if (action === 'fail') return `failed   ${name}  ${formatReason(reason, message)}`;
   if (action === 'leave')
     return UNLISTED_SKIP_REASONS.includes(reason ?? '') ? null : `skipped  ${name}  ${formatReason(reason, message)}`;
-  if (action === 'same') return null;
+  if (action === 'same') {
+    const unknown = item.warnings?.map((each) => UNCOMPARED_REASONS[each]).join();
+    return unknown && task.verb === 'diff' && task.strict ? `unknown    ${name}  ${unknown}` : null;
+  }
   const detail = [
     differences.map((each) => DIFFERENCE_LABELS[each]).join(', '),
     kind === 'persistent' ? '' : kind,
@@ -133,13 +142,13 @@ function formatSummary(
   isResumable: boolean,
 ): string[] {
   const { progress, state, changed, zxidBefore, zxidAfter } = end;
-  const { counts, leftOut, nodes, bytes, elapsedMs, sessionsLost } = progress;
+  const { leftOut, nodes, bytes, elapsedMs, sessionsLost } = progress;
   const rate = elapsedMs > 0 ? `, ${formatCount((nodes * 1000) / elapsedMs)}/s` : '';
   const noCounts = state === 'done' ? 'nothing to do' : 'no znodes were processed';
   const lines = [
     `${formatTitle(task)}: ${dryRun && hasStoppedOnConflict(end) ? 'would stop at a conflict' : state}${dryRun ? ' (dry run, nothing was written)' : ''}`,
     `  ${formatNodeCount(nodes)}, ${formatByteSize(bytes)}, in ${formatElapsedTime(elapsedMs)}${rate}`,
-    `  ${formatCounts(task, counts, state === 'done' && !dryRun) || noCounts}`,
+    `  ${formatCounts(task, end, state === 'done' && !dryRun) || noCounts}`,
   ];
   if (dryRun && end.filterPreview !== undefined) {
     const { notes, warnings } = describeFilterPreview(end.filterPreview, 'deletion', formatLocalDateTimeWithOffset);
@@ -151,6 +160,10 @@ function formatSummary(
     lines.push(
       `  skipped: ${reasons.map(([reason, count]) => `${formatCount(count)} ${SKIP_REASON_LABELS[reason] ?? reason}`).join(', ')}`,
     );
+  for (const warning of end.warnings ?? []) {
+    const reason = UNCOMPARED_REASONS[warning.kind];
+    if (reason !== undefined) lines.push(`  could not be compared, because ${reason}: ${formatWarningPaths(warning)}`);
+  }
   lines.push(...formatCounterSummary(task, end.counters, dryRun).map((line) => `  ${line}`));
   if (end.consistency?.consistent === true) lines.push(`  consistent at zxid ${formatHexId(end.consistency.zxid)}`);
   else if (zxidBefore !== null && zxidAfter !== null)
@@ -175,14 +188,19 @@ function formatSummary(
  */
 function formatCounts(
   task: TransferOperationAndOperands,
-  counts: JobResult['progress']['counts'],
+  { progress: { counts }, warnings }: JobResult,
   isWritten: boolean,
 ): string {
   const exported = isWritten ? 'written' : 'read';
+  const unknown = countUncompared(warnings);
+  const equal = [
+    [counts.same - unknown, 'identical'],
+    [unknown, 'could not be compared'],
+  ] as const;
   const labelledCounts: readonly (readonly [number, string])[] =
     task.verb === 'diff'
       ? [
-          [counts.same, 'identical'],
+          ...equal,
           [counts.change, 'different'],
           [counts.remove, 'only in A'],
           [counts.create, 'only in B'],
@@ -193,7 +211,7 @@ function formatCounts(
           [counts.create, task.verb === 'export' ? exported : 'created'],
           [counts.change, 'updated'],
           [counts.remove, 'deleted'],
-          [counts.same, 'identical'],
+          ...equal,
           [counts.leave, 'skipped'],
           [counts.fail, 'failed'],
         ];

@@ -71,7 +71,6 @@ const hasUndoWarning = computed(
             class="difference"
             :job-id="job.jobId"
             :path="selectedPath"
-            swap
             :label-a="t('transfer.preview.now')"
             :label-b="t('transfer.preview.after')"
           />

@@ -238,8 +238,13 @@ describe.each([true, false])('warnings with dryRun %s', (dryRun) => {
     expect(end.warnings).toEqual([
       { kind: 'lockout', count: 1, paths: ['/a/private'] },
       { kind: 'widensAccess', count: 1, paths: ['/a'] },
+      { kind: 'widerThanParent', count: 1, paths: ['/a/private'] },
     ]);
-    expect(items.map(({ warnings }) => warnings)).toEqual([['widensAccess'], undefined, ['lockout']]);
+    expect(items.map(({ warnings }) => warnings)).toEqual([
+      ['widensAccess'],
+      undefined,
+      ['lockout', 'widerThanParent'],
+    ]);
   });
 
   test('are tentative where the server does not report the address', async () => {

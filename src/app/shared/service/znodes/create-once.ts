@@ -7,17 +7,15 @@ import { areBytesEqual } from '#core/base/bytes.ts';
 import type { Clock } from '#core/base/clock.ts';
 import type { CancelSignal } from '#core/base/signal.ts';
 import type { ReplyInfo, ZooKeeper } from '#core/client/api.ts';
-import { widensAccess } from '#core/model/acl-comparison.ts';
+import { matchesRequestedAcl } from '#core/model/acl-comparison.ts';
 import type { Acl, Id } from '#core/model/acl.ts';
 import { isEphemeralMode, isSequentialMode, type CreateMode } from '#core/model/create-mode.ts';
 import { ErrorCode } from '#core/model/error-code.ts';
 import { ConnectionLostError, KeeperError, ZooError, isKeeperError } from '#core/model/errors.ts';
-import { expandAuthEntries } from '#core/model/inherited-acl.ts';
 import { isEphemeralStat, type Stat } from '#core/model/stat.ts';
 import { formatSequenceSuffix, getParentPath } from '#core/model/znode-path.ts';
 import { withTimeout } from '#core/tasks/cancel.ts';
 import { mapWithConcurrency } from '#core/tasks/pool.ts';
-import { maskDigestHashes } from '#core/transfer/record.ts';
 
 /** The time limit for checking the outcome after a lost reply, including the wait for the session to reconnect. */
 const CHECK_TIMEOUT_MS = 10_000;
@@ -147,8 +145,7 @@ export async function inspectCreatedZnode(
     if (isEphemeralMode(request.mode)) return stat.ephemeralOwner === client.sessionId ? result : 'unknown';
     const [{ data }, { acl }] = await Promise.all([client.getData(path, { signal }), client.getACL(path, { signal })]);
     const sameData = data === null || request.data === null ? data === request.data : areBytesEqual(data, request.data);
-    const expected = maskDigestHashes(expandAuthEntries(request.acl, identities));
-    const sameAcl = !widensAccess(expected, maskDigestHashes(acl)) && !widensAccess(maskDigestHashes(acl), expected);
+    const sameAcl = matchesRequestedAcl(request.acl, acl, identities);
     return sameData && sameAcl && !isEphemeralStat(stat) ? result : 'unknown';
   } catch (error) {
     if (isKeeperError(error, 'NoNode', 'NoAuth')) return 'unknown';

@@ -58,6 +58,16 @@ export const CONSOLE_SAFETY_TEXTS_EN = {
   'warning.lockout': 'The new ACLs lock this session out of {paths} ({nodes} in total).',
   'warning.possibleLockout': 'The new ACLs may lock this session out of {paths} ({nodes} in total).',
   'warning.widensAccess': 'The ACL becomes more permissive on {paths} ({nodes} in total).',
+  'warning.widerThanParent':
+    'The ACLs of {paths} ({nodes} in total) may be more permissive than those of their parents.',
+  'warning.aclNotCopied':
+    'The source ACLs of {paths} ({nodes} in total) cannot be written, because digest hashes are hidden without ADMIN permission.',
+  'warning.aclNotSaved':
+    'The file cannot restore the ACLs of {paths} ({nodes} in total), because digest hashes are hidden without ADMIN permission.',
+  'warning.aclNotCompared':
+    'The ACLs of {paths} ({nodes} in total) could not be compared, because digest hashes are hidden without ADMIN permission.',
+  'warning.childrenNotCompared':
+    'The children of {paths} ({nodes} in total) could not be compared, because the export could not read all znodes.',
   'warning.temporaryAcl':
     'A temporary ACL may remain on {paths} ({nodes} in total). Run the command again to replace it.',
   'warning.notUndoable':

@@ -41,6 +41,7 @@ import {
   toLiveSubtreeRef,
   MAX_ZNODES_PER_DELETION,
   printPathPreview,
+  printWarnings,
   runConsoleJob,
   previewAndRunJob,
 } from '../writing/subtree-jobs.ts';
@@ -245,19 +246,20 @@ async function copy(call: CommandInvocation, from: CopyLocation, to: CopyLocatio
       compression: inferExportCompression(file),
     }),
   );
-  const { counts, check, warn } = await runConsoleJob(
+  const { counts, warnings, check, warn } = await runConsoleJob(
     call,
     source.path,
     createReadingJobRunner(call, { kind: 'export', from: source, to: output, only }),
   );
   warn();
+  printWarnings(call, warnings);
   check();
   call.note('exported', { nodes: counts.create, file });
 }
 
 async function diff(call: CommandInvocation, from: CopyLocation, to: CopyLocation): Promise<void> {
   const signs: Partial<Record<TransferZnodeAction, string>> = { remove: '--', create: '++', change: '+-' };
-  const { counts, check } = await runConsoleJob(
+  const { counts, warnings, check } = await runConsoleJob(
     call,
     from.path,
     createReadingJobRunner(call, { kind: 'compare', a: toSubtreeRef(call, from), b: toSubtreeRef(call, to) }),
@@ -268,10 +270,11 @@ async function diff(call: CommandInvocation, from: CopyLocation, to: CopyLocatio
         call.printResult(`${signs[action]} ${escapeForDisplay(path || '.')}${what}`, { path, action, differences });
     },
   );
+  printWarnings(call, warnings);
   check();
   const nodes = counts.create + counts.change + counts.remove;
   if (nodes > 0) throw createCommandError('different', { nodes });
-  if (call.output.canAsk) call.note('noDifference');
+  if (call.output.canAsk && warnings.length === 0) call.note('noDifference');
 }
 
 function move(call: CommandInvocation): Promise<void> {

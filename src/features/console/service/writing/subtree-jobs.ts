@@ -112,7 +112,7 @@ export async function runConsoleJob(
   };
 }
 
-function printWarnings(call: CommandInvocation, warnings: readonly JobWarning[]): void {
+export function printWarnings(call: CommandInvocation, warnings: readonly JobWarning[]): void {
   for (const warning of warnings) {
     if (isWriteWarningKind(warning.kind))
       call.warn(`warning.${warning.kind}`, { nodes: warning.count, paths: formatWarningPaths(warning) });

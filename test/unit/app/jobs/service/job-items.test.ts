@@ -14,3 +14,13 @@ test('a page reports that the list was truncated, even when it is filtered to fa
   items.clear();
   expect(items.page(null, 0, 10)).toStrictEqual({ items: [], total: 0 });
 });
+
+test('a difference is listed after any number of znodes without one', () => {
+  const same = { path: 'a', action: 'same' } as TransferZnodeResult;
+  const items = new TransferJobItemList();
+  items.add([same]);
+  expect(items.page(null, 0, 10).total).toBe(0);
+  items.add(Array.from({ length: MAX_JOB_ITEMS }, () => ({ ...same, warnings: ['aclNotCompared'] })));
+  items.add([{ ...same, action: 'change' }]);
+  expect(items.page(['change'], 0, 10).total).toBe(1);
+});

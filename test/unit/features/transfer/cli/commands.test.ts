@@ -204,7 +204,7 @@ test('the help of each transfer command lists the exit codes', () => {
     expect(parse([verb, '--help'])).toMatchObject({
       kind: 'end',
       exitCode: 0,
-      out: expect.stringMatching(/Exit codes: 0 (success|no differences)/),
+      out: expect.stringMatching(/Exit codes: 0 (success|no visible differences)/),
     });
   }
 });

@@ -7,6 +7,8 @@ export const compareMessages = {
   differences: '{n} {n|difference|differences}',
   identicalCount: '{n} identical {n|znode|znodes}',
   identical: 'The subtrees are identical',
+  uncompared: '{n} could not be compared',
+  inconclusive: 'Nothing visible differs, but not everything was compared',
   identicalExceptCounters: 'The subtrees are identical, except for their sequence counters',
   edited: 'The settings have changed. Click Compare to update the result.',
   outdated: 'The result is outdated, because znodes were modified after the comparison.',

@@ -10,6 +10,8 @@ export const compareMessages: TranslationOf<typeof en.compareMessages> = {
   differences: '{n} 处差异',
   identicalCount: '{n} 个节点相同',
   identical: '两个子树完全相同',
+  uncompared: '{n} 个无法比较',
+  inconclusive: '可见部分一致，但仍有内容未比较',
   identicalExceptCounters: '除顺序计数器外，两个子树完全相同',
   edited: '比较条件已修改，请点击“比较”更新结果。',
   outdated: '比较完成后又有节点被修改，比较结果已过时。',

@@ -108,6 +108,16 @@ export const jobsMessages = {
     possibleLockout:
       'The {n|ACL of {n} znode|ACLs of {n} znodes} may lock this session out: {paths}. Check that the {n|ACL lists|ACLs list} one of your identities.',
     widensAccess: '{n} existing {n|znode gets|znodes get} a more permissive ACL: {paths}.',
+    widerThanParent:
+      '{n} new {n|znode|znodes} may be accessible to clients that have no such access to {n|its parent|their parents}: {paths}.',
+    aclNotCopied:
+      'The source {n|ACL of {n} znode|ACLs of {n} znodes} cannot be written, because digest hashes are hidden without ADMIN permission: {paths}. Digest users may be locked out.',
+    aclNotSaved:
+      'The {n|ACL of {n} znode|ACLs of {n} znodes} cannot be restored from this file, because digest hashes are hidden without ADMIN permission: {paths}.',
+    aclNotCompared:
+      'The {n|ACL of {n} znode|ACLs of {n} znodes} could not be compared in full, because digest hashes are hidden without ADMIN permission: {paths}.',
+    childrenNotCompared:
+      'The children of {n} {n|znode|znodes} could not be compared in full, because the export could not read all znodes: {paths}.',
     temporaryAcl:
       '{n} {n|znode|znodes} may still have the temporary ACL that the job set in order to create children: {paths}. Resume the job to set the final {n|ACL|ACLs}.',
     notUndoable:
@@ -131,6 +141,11 @@ export const jobsMessages = {
     lockout: 'locks you out',
     possibleLockout: 'may lock you out',
     widensAccess: 'more permissive ACL',
+    widerThanParent: 'more permissive than its parent',
+    aclNotCopied: 'without its source ACL',
+    aclNotSaved: 'ACL cannot be restored',
+    aclNotCompared: 'the ACL’s digest hashes are hidden',
+    childrenNotCompared: 'the export may lack some children',
     temporaryAcl: 'temporary ACL',
     notUndoable: 'cannot be undone',
     undoLimit: 'cannot be undone',
@@ -158,6 +173,8 @@ export const jobsMessages = {
     ephemeral: 'ephemeral znode',
     system: 'system znode',
     unreadable: 'no READ permission',
+    notExported: 'it may have been unreadable during the export',
+    notListed: 'not listed in the review, and its ACL needs confirmation',
     vanished: 'deleted by another client',
     exists: 'already exists',
     changed: 'modified in the meantime',
@@ -181,6 +198,7 @@ export const jobsMessages = {
     ephemeral: '{n} ephemeral {n|znode|znodes}',
     system: '{n} system {n|znode|znodes}',
     unreadable: '{n} unreadable {n|znode|znodes}',
+    notExported: '{n} {n|znode|znodes} that the export may have omitted',
     vanished: '{n} {n|znode|znodes} deleted during the job',
     hasChildren: '{n} {n|match|matches} with remaining descendants',
     changed: '{n} changed {n|znode|znodes}',
@@ -274,6 +292,7 @@ export const jobsMessages = {
   compare: {
     choose: 'Select a znode to see its diff',
     acl: 'ACL',
+    omittedAcl: 'The ACL in the source is not written: {acl}',
     absent: 'does not exist',
     noData: 'null',
     empty: 'empty',

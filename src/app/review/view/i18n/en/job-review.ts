@@ -13,6 +13,8 @@ export const jobReviewMessages = {
   skipped: '{n} skipped',
   ephemerals: '{n} ephemeral {n|znode|znodes} skipped',
   extraOmitted: 'Extra znodes not listed',
+  aclsOmitted: 'ACLs not compared',
+  modeUnknown: 'Container and TTL znodes become persistent, because the source does not reveal their create mode.',
   undoable: 'You can undo this',
   partlyUndoable: 'Undo may be incomplete',
   atomicity: {
@@ -24,7 +26,7 @@ export const jobReviewMessages = {
     mode: 'Not atomic: creates container or TTL znodes',
     size: 'Not atomic: too large for one multi',
   },
-  cut: 'Only the first {listed} differences are listed. The job also creates {n} missing {n|znode|znodes} that {n|is|are} not listed, and leaves the other differences for the next review.',
+  cut: 'Only the first {listed} differences are listed. The job also creates {n} missing {n|znode|znodes} that {n|is|are} not listed, unless an ACL needs confirmation. It leaves the other differences for the next review.',
   partialMove: 'A move deletes its source only after a complete copy. Select all rows, or choose another target.',
   withoutAcls:
     'If the target does not need these ACLs, clear “Include ACLs” in Options. New znodes then inherit the ACL of their parent.',
@@ -71,7 +73,7 @@ export const jobReviewMessages = {
     both: 'Overwrite the data and ACL',
     withNotes: '{text} ({notes})',
     keep: 'Keep it',
-    keepAcl: 'Keep it. Selecting it widens its ACL.',
+    risk: 'If selected: {notes}',
     keepExtra: 'Keep it. Select it to delete it.',
     changed: 'Skip it: changed after the preview',
     omit: 'Leave it missing',
@@ -79,6 +81,7 @@ export const jobReviewMessages = {
   },
   now: 'Now',
   inSnapshot: 'In the snapshot',
+  ifSelected: 'If selected',
   inSource: 'In the source',
   after: { putBack: 'After the restore', import: 'After the import', copy: 'After the copy', move: 'After the move' },
   apply: {

@@ -16,6 +16,8 @@ export const jobReviewMessages: TranslationOf<typeof en.jobReviewMessages> = {
   skipped: '{n} 个跳过',
   ephemerals: '跳过 {n} 个临时节点',
   extraOmitted: '未列出多余节点',
+  aclsOmitted: '未比较 ACL',
+  modeUnknown: '源不提供节点类型，因此容器节点和 TTL 节点会变为持久节点。',
   undoable: '可以撤销',
   partlyUndoable: '可能无法完全撤销',
   atomicity: {
@@ -27,7 +29,7 @@ export const jobReviewMessages: TranslationOf<typeof en.jobReviewMessages> = {
     mode: '非原子操作：需要创建容器或 TTL 节点',
     size: '非原子操作：超出单个 multi 的大小',
   },
-  cut: '仅列出前 {listed} 处差异。任务还会创建未列出的 {n} 个缺失节点，其余差异留待下次检查。',
+  cut: '仅列出前 {listed} 处差异。任务还会创建未列出的 {n} 个缺失节点（ACL 需要确认的除外），其余差异留待下次检查。',
   partialMove: '只有完整复制后，移动才会删除源节点。请选中所有行，或另选目标。',
   withoutAcls: '如果目标不需要这些 ACL，请在“选项”中取消勾选“包含 ACL”，新节点将继承父节点的 ACL。',
   notInSnapshot:
@@ -67,7 +69,7 @@ export const jobReviewMessages: TranslationOf<typeof en.jobReviewMessages> = {
     both: '覆盖数据和 ACL',
     withNotes: '{text}（{notes}）',
     keep: '保留',
-    keepAcl: '保留。选中后会放宽其 ACL。',
+    risk: '若选中：{notes}',
     keepExtra: '保留。选中后会删除。',
     changed: '跳过：预览后已被修改',
     omit: '不创建',
@@ -75,6 +77,7 @@ export const jobReviewMessages: TranslationOf<typeof en.jobReviewMessages> = {
   },
   now: '当前',
   inSnapshot: '快照中',
+  ifSelected: '若选中',
   inSource: '源中',
   after: { putBack: '恢复后', import: '导入后', copy: '复制后', move: '移动后' },
   apply: {

@@ -50,6 +50,12 @@ export const safetyTranslations: TemplateTranslations<'consoleOutput', typeof CO
     'warning.lockout': '新的 ACL 会使当前会话无法访问 {paths}（共 {nodes} 个节点）。',
     'warning.possibleLockout': '新的 ACL 可能使当前会话无法访问 {paths}（共 {nodes} 个节点）。',
     'warning.widensAccess': '{paths} 的 ACL 将变得更宽松（共 {nodes} 个节点）。',
+    'warning.widerThanParent': '{paths} 的 ACL 可能比其父节点更宽松（共 {nodes} 个节点）。',
+    'warning.aclNotCopied': '没有 ADMIN 权限时 digest 哈希会被隐藏，无法写入 {paths} 的源 ACL（共 {nodes} 个节点）。',
+    'warning.aclNotSaved':
+      '没有 ADMIN 权限时 digest 哈希会被隐藏，该文件无法恢复 {paths} 的 ACL（共 {nodes} 个节点）。',
+    'warning.aclNotCompared': '没有 ADMIN 权限时 digest 哈希会被隐藏，无法比较 {paths} 的 ACL（共 {nodes} 个节点）。',
+    'warning.childrenNotCompared': '导出时有节点无法读取，无法比较 {paths} 的子节点（共 {nodes} 个节点）。',
     'warning.temporaryAcl': '{paths} 上可能留有临时 ACL（共 {nodes} 个节点）。再次执行该命令即可替换临时 ACL。',
     'warning.notUndoable': '当前会话无法完整读取 {paths}（共 {nodes} 个节点），撤销时无法恢复。',
     'warning.undoLimit': '任务涉及的节点过多，未能全部记录，因此撤销时无法删除新建的 {paths}（共 {nodes} 个节点）。',

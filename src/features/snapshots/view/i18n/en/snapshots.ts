@@ -7,6 +7,8 @@ export const snapshotsMessages = {
   none: 'To save a subtree on this machine, select a znode and click Snapshot.',
   noneCovers: 'No snapshot of this ensemble covers {path}',
   taken: 'Saved a snapshot of {path} with {n} {n|znode|znodes}',
+  aclsNotSaved:
+    'It cannot restore the {n|ACL of {n} znode|ACLs of {n} znodes}, because you lack ADMIN permission there',
   addName: 'Add name…',
   unnamed: 'Snapshot',
   label: '{name} · {time}',

@@ -12,6 +12,7 @@ export const snapshotsMessages: TranslationOf<typeof en.snapshotsMessages> = {
   none: '要在本机保存子树，请选择一个节点并点击“快照”。',
   noneCovers: '此集群没有包含 {path} 的快照',
   taken: '已保存 {path} 的快照，共 {n} 个节点',
+  aclsNotSaved: '您对 {n} 个节点没有 ADMIN 权限，因此该快照无法恢复其 ACL',
   addName: '添加名称…',
   unnamed: '快照',
   label: '{name} · {time}',

@@ -1,0 +1,56 @@
+/** An export does not name the znodes that it omits. The child counts in its stats show where they can be. */
+
+import { isSameZnode } from '../client/ensemble-fingerprint.ts';
+import { getRelativeParent, isInRelativeSubtree, toRelativePath } from '../model/relative-path.ts';
+import { asNodeRecord, type ValidatedExportFile } from './source.ts';
+import type { ZnodeEntryPair } from './walk/pairs.ts';
+
+/** Returns the znodes that may have had more children than the file contains, relative to the subtree `below`. */
+export async function findIncompleteParents(file: ValidatedExportFile, below: string): Promise<Set<string>> {
+  const missing = new Map<string, number>();
+  for await (const batch of file.records()) {
+    for (const record of batch) {
+      if (!isInRelativeSubtree(record.path, below)) continue;
+      const path = below === '' ? record.path : toRelativePath(below, record.path);
+      const parent = getRelativeParent(path);
+      if (parent !== null) {
+        const left = (missing.get(parent) ?? 0) - 1;
+        if (left === 0) missing.delete(parent);
+        else missing.set(parent, left);
+      }
+      const children = record.stat?.numChildren ?? Infinity;
+      if (children > 0) missing.set(path, children);
+    }
+  }
+  return new Set(missing.keys());
+}
+
+/**
+ * Marks what cannot be compared with an export that could not read some znodes. A znode that only the other side has
+ * may be one of them, unless the export has all children of its parent, or the znode is newer than all of those.
+ */
+export async function* markOmittedZnodes(
+  batches: AsyncIterable<readonly ZnodeEntryPair[]>,
+  side: 'a' | 'b',
+  incompleteParents: ReadonlySet<string> = new Set(),
+): AsyncGenerator<readonly ZnodeEntryPair[]> {
+  /** The zxid of the last change to each parent's children, if both sides have the same znode there. */
+  const exportedPzxids = new Map<string, bigint>();
+  const mark = (pair: ZnodeEntryPair): ZnodeEntryPair => {
+    const { path } = pair;
+    const exported = asNodeRecord(pair[side]);
+    const other = asNodeRecord(pair[side === 'a' ? 'b' : 'a']);
+    if (exported !== null && incompleteParents.has(path)) {
+      const { stat, changed } = exported;
+      if (stat !== null && !changed && isSameZnode(stat, other?.stat)) exportedPzxids.set(path, stat.pzxid);
+      return { ...pair, [side]: { ...exported, lacksChildren: true } };
+    }
+    const parent = getRelativeParent(path);
+    if (pair[side] !== null || other === null || parent === null || !incompleteParents.has(parent)) return pair;
+    const pzxid = exportedPzxids.get(parent);
+    if (pzxid !== undefined && other.stat !== null && other.stat.czxid > pzxid) return pair;
+    const message = 'the znode may be one of those that the export could not read';
+    return { ...pair, [side]: { path, left: 'notExported', kind: other.kind, message } };
+  };
+  for await (const batch of batches) yield incompleteParents.size === 0 ? batch : batch.map(mark);
+}
