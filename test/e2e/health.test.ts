@@ -106,7 +106,7 @@ describeWithPrerequisites(['java', 'zookeeper', 'chromium'], 'the Health view', 
     );
     await page.getByText(/^Not checked: \d+$/).click();
     await page
-      .getByText('Cannot verify that the average fsync time is below the threshold: a server rejected mntr')
+      .getByText('Cannot verify that the average fsync time is below the threshold: a server does not allow mntr')
       .waitFor();
     await captureScreenshotVariants(app, page, 'health-checks');
     await showSection('Alerts');
