@@ -10,13 +10,13 @@ import { escapeControlCharacters } from './display-escape.ts';
 import { CancelledError, isKeeperError } from './errors.ts';
 
 /** What a limit counts. `children` applies to each znode, and `results` to a list that was read whole but is cut. */
-export const LIMIT_UNITS = ['requests', 'znodes', 'children', 'levels', 'results', 'bytes'] as const;
+export const LIMIT_UNITS = ['requests', 'znodes', 'children', 'levels', 'folders', 'results', 'bytes'] as const;
 export type LimitUnit = (typeof LIMIT_UNITS)[number];
 
 export type IncompleteReason =
   /** One of Zooscope's own limits was reached. `path` is the first znode that it affected. */
   | { readonly kind: 'limit'; readonly unit: LimitUnit; readonly max: number; readonly path?: string | undefined }
-  /** Only these subtrees were read, although the result is about the whole tree. */
+  /** Only these subtrees were read, although the result is about the whole tree. Empty if no usual path exists. */
   | { readonly kind: 'scope'; readonly paths: readonly string[] }
   | { readonly kind: 'timeout'; readonly ms: number; readonly server?: string | undefined }
   /** The session may not read `count` znodes, of which `path` is the first. */
@@ -24,6 +24,8 @@ export type IncompleteReason =
   /** The servers do not allow a four-letter command. */
   | { readonly kind: 'refused'; readonly command: string; readonly servers: readonly string[] }
   | { readonly kind: 'unreachable'; readonly servers: readonly string[] }
+  /** The transaction logs that were searched have gaps, or a corrupt entry at their end. */
+  | { readonly kind: 'logGaps'; readonly count: number }
   | { readonly kind: 'cancelled' }
   | { readonly kind: 'failed'; readonly cause: MessageText };
 
@@ -58,7 +60,7 @@ function describeReason(reason: IncompleteReason): KeyedMessage {
       return path === undefined ? limit : messages.at({ reason: limit, path });
     }
     case 'scope':
-      return messages.scope({ paths: listNames(reason.paths) });
+      return reason.paths.length === 0 ? messages.noScope() : messages.scope({ paths: listNames(reason.paths) });
     case 'timeout': {
       const duration = formatDuration(reason.ms);
       const { server } = reason;
@@ -72,6 +74,8 @@ function describeReason(reason: IncompleteReason): KeyedMessage {
       return messages.refused({ command: reason.command, servers: listNames(reason.servers) });
     case 'unreachable':
       return messages.unreachable({ servers: listNames(reason.servers) });
+    case 'logGaps':
+      return messages.logGaps({ count: formatCount(reason.count) });
     case 'cancelled':
       return messages.cancelled();
     case 'failed':

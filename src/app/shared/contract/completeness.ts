@@ -20,6 +20,7 @@ export const IncompleteSchema: v.GenericSchema<IncompleteReasons> = v.array(
     v.object({ kind: v.literal('denied'), count: CountSchema, path: v.string() }),
     v.object({ kind: v.literal('refused'), command: v.string(), servers: Names }),
     v.object({ kind: v.literal('unreachable'), servers: Names }),
+    v.object({ kind: v.literal('logGaps'), count: CountSchema }),
     v.object({ kind: v.literal('cancelled') }),
     v.object({ kind: v.literal('failed'), cause: v.union([v.string(), KeyedMessageSchema]) }),
   ]),

@@ -31,6 +31,8 @@ test.each<[IncompleteReason, string]>([
   [{ kind: 'denied', count: 1_200, path: '/a' }, 'no permission to read 1,200 znodes, such as /a (NoAuth)'],
   [{ kind: 'refused', command: 'dump', servers: ['zk1'] }, 'the command dump is not allowed on zk1'],
   [{ kind: 'unreachable', servers: ['zk1', 'zk2'] }, 'zk1, zk2 could not be reached from here'],
+  [{ kind: 'scope', paths: [] }, 'only commonly used paths were checked, and none of them exists'],
+  [{ kind: 'logGaps', count: 2 }, 'transactions are missing or unreadable in 2 places of the logs'],
   [toIncompleteReason(new KeeperError(ErrorCode.NoAuth, '/a')), 'no permission to read /a (NoAuth)'],
   [toIncompleteReason(new CancelledError()), 'the operation was cancelled'],
   [toIncompleteReason(new ConnectionLostError('EPIPE', true)), 'a read failed: EPIPE'],
