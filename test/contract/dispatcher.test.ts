@@ -282,6 +282,7 @@ describe('events', () => {
       'playground.changed',
       'questions.changed',
       'search.progress',
+      'sessions.progress',
       'snapshots.changed',
       'subscriptions.polling',
       'traffic.progress',

@@ -12,6 +12,9 @@ import {
   StatSchema,
   NodePathSchema,
 } from '../../app/shared/contract/shapes.ts';
+import { IncompleteSchema } from '../../app/shared/contract/completeness.ts';
+
+export const MAX_APPLICATION_PATHS = 50;
 
 /**
  * The reason why the servers' connection lists may be incomplete, so that an unlisted session may still be connected:
@@ -20,8 +23,6 @@ import {
  * - `membersUnknown`: the ensemble's member list could not be read.
  * - `membersMissing`: a member is not reachable from here.
  */
-export const MAX_APPLICATION_PATHS = 50;
-
 export const IncompleteConnectionListReason = v.picklist(['noList', 'otherPort', 'membersUnknown', 'membersMissing']);
 export type IncompleteConnectionListReason = v.InferOutput<typeof IncompleteConnectionListReason>;
 
@@ -107,6 +108,8 @@ export const SessionsReport = v.object({
   connectionId: v.string(),
   atMs: v.number(),
   servers: v.array(ServerConnectionSummary),
+  /** Whether `servers` has the number of connections of every member. */
+  countsAllConnections: v.boolean(),
   /** The sessions, with disconnected ones first and then the busiest. */
   sessions: v.array(ClientSession),
   /** The number of known sessions that were omitted because the list is too long. */
@@ -115,11 +118,20 @@ export const SessionsReport = v.object({
    * How the owners of ephemeral znodes were determined.
    * - `servers`: from the `dump` command, which lists all ephemeral znodes.
    * - `reading`: by reading the znodes below the paths in `scannedPaths`.
-   * - null: the owners are unknown. Either no server reports them, or `dump` was skipped as too expensive (`dumpSkipped`).
+   * - null: the owners are unknown, because no server reports them and the session is not connected.
    */
   nodesBy: v.nullable(v.picklist(['servers', 'reading'])),
   scannedPaths: v.array(NodePathSchema),
-  dumpSkipped: v.boolean(),
+  /** The time of the scan, whose result later polls reuse. Null if the servers listed the owners in this poll. */
+  scannedAtMs: v.nullable(v.number()),
+  /** Why some owners of ephemeral znodes may be missing. `gap` says the same for the connections. */
+  incomplete: IncompleteSchema,
+  /** Whether the tree should now be scanned with `sessions.scan`, and is small enough to do so without asking. */
+  isScanDue: v.boolean(),
+  /** The number of znodes in the ensemble, or null if no server reports it. */
+  nodeCount: v.nullable(CountSchema),
+  /** The number of ephemeral znodes if they are too many to list without asking, and null otherwise. */
+  manyEphemerals: v.nullable(CountSchema),
   gap: v.nullable(IncompleteConnectionListReason),
   /** Whether `sessions` is complete. If it is, a session that is missing from it has ended. */
   listsAllSessions: v.boolean(),
@@ -154,8 +166,6 @@ export const sessionsCommands = {
    * If no server reports the owners of ephemeral znodes, the call finds the owners by reading up to a few hundred
    * znodes below well-known paths. The result of that scan is cached, and the scan is repeated only if `rescan` is true.
    *
-   * @property forceDump Sends `dump` even if its output is expected to be large.
-   * @property deepScan Extends the scan beyond the well-known paths, to a few thousand znodes.
    * @property applicationPaths Further paths to scan. The scan is repeated when they change.
    */
   'sessions.list': defineCommand(
@@ -163,20 +173,22 @@ export const sessionsCommands = {
     v.object({
       connectionId: v.string(),
       rescan: v.optional(v.boolean()),
-      forceDump: v.optional(v.boolean()),
-      deepScan: v.optional(v.boolean()),
       applicationPaths: v.optional(v.pipe(v.array(NodePathSchema), v.maxLength(MAX_APPLICATION_PATHS))),
     }),
     SessionsReport,
   ),
   /**
-   * Lists all watches on all servers, or returns null if no server allows it. This can slow the servers down, so call
-   * it only on the user's request.
+   * Finds the owners of all ephemeral znodes, with `dump` or else by reading the whole tree, and keeps them for later
+   * `sessions.list` calls. It emits `sessions.progress`. A cancelled scan keeps the owners that it has found.
+   *
+   * @property isConfirmed Whether the user asked for the scan. Otherwise it stops at the limit for automatic scans.
    */
+  'sessions.scan': defineCommand('read', v.object({ connectionId: v.string(), isConfirmed: v.boolean() }), v.null()),
+  /** Lists all watches on all servers. This can slow the servers down, so call it only on the user's request. */
   'sessions.watches': defineCommand(
     'read',
     ConnectionRefSchema,
-    v.nullable(v.object({ atMs: v.number(), watches: CountSchema })),
+    v.object({ watches: CountSchema, incomplete: IncompleteSchema }),
   ),
   /** Returns up to 1,000 ephemeral znodes and 1,000 watched paths of a session, from the last poll. */
   'sessions.paths': defineCommand(
@@ -204,6 +216,11 @@ export const sessionsCommands = {
   ),
 };
 
+export const sessionsEvents = {
+  'sessions.progress': v.object({ connectionId: v.string(), nodes: CountSchema }),
+};
+
 declare module '../../app/shared/contract/contract.ts' {
   interface Commands extends Readonly<typeof sessionsCommands> {}
+  interface Events extends Readonly<typeof sessionsEvents> {}
 }

@@ -59,7 +59,7 @@ export function addSessionsCommands(
   );
   const deepScan = new Option(
     '--deep',
-    'if the servers do not list their ephemeral znodes, scan up to 5,000 znodes to find them (default: scan only common paths)',
+    'if the servers do not list their ephemeral znodes, scan the whole tree to find them, even if it has more than 50,000 znodes',
   );
   addReadOnlySubcommand<RawOptions, SessionsOrWhoArguments>(program, chooseTask, argv, env, {
     name: 'sessions',

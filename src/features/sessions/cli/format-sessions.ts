@@ -8,6 +8,7 @@ import type {
   ZnodeOwnerAndWatchers,
   SessionsReport,
 } from '../contract.ts';
+import { formatIncompleteLines } from '#core/model/completeness.ts';
 import { formatConfidenceLabel } from '#core/model/confidence.ts';
 import { escapeForDisplay } from '#core/model/display-escape.ts';
 import { formatHexId } from '#core/model/zxid.ts';
@@ -82,13 +83,21 @@ const GAP_REASONS: Readonly<Record<IncompleteConnectionListReason, string>> = {
 export const explainIncompleteConnectionList = (gap: IncompleteConnectionListReason | null): string[] =>
   gap === null ? [] : [`a session may be connected even if no server lists it, because ${GAP_REASONS[gap]}`];
 
+function suggestFullScan(nodeCount: number | null, manyEphemerals: number | null): string {
+  if (manyEphemerals !== null)
+    return `the ensemble has ${formatCount(manyEphemerals)} ephemeral znodes. To list all their owners, run "zooscope sessions --all-ephemerals"`;
+  const size = nodeCount === null ? '' : `the tree has ${formatCount(nodeCount)} znodes. `;
+  return `${size}To find the owners of all ephemeral znodes, run "zooscope sessions --deep"`;
+}
+
 /** Formats notes for standard error that say what the table lacks and how to get it. */
 export function formatSessionTableNotes({
   servers,
   more,
-  nodesBy,
   scannedPaths,
-  dumpSkipped,
+  incomplete,
+  nodeCount,
+  manyEphemerals,
   gap,
   setting,
 }: Omit<SessionsReport, 'connectionId'>): string {
@@ -102,13 +111,10 @@ export function formatSessionTableNotes({
       : [`cannot list the connections of ${unlistedServers.map(({ server }) => server).join(', ')}`]),
     ...(unlistedServers.length > 0 && known.length > 0 ? [`connections per server: ${known.join(', ')}`] : []),
     ...(unlistedServers.length === 0 ? explainIncompleteConnectionList(gap) : []),
-    ...(nodesBy === 'reading'
-      ? [
-          `${scannedPaths.length === 0 ? 'no sessions were found by scanning, because the usual paths for ephemeral znodes do not exist' : `sessions were found by scanning for ephemeral znodes under ${scannedPaths.map(escapeForDisplay).join(', ')}`}. Use --deep to scan more paths`,
-        ]
-      : []),
-    ...(dumpSkipped
-      ? ['ephemeral znodes are not listed, because there are too many. Use --all-ephemerals to list them']
+    ...(scannedPaths.length > 0 ? ['the owners of ephemeral znodes were found by reading the tree'] : []),
+    ...formatIncompleteLines(incomplete),
+    ...(incomplete.some(({ kind }) => kind === 'scope' || kind === 'limit')
+      ? [suggestFullScan(nodeCount, manyEphemerals)]
       : []),
     ...(more > 0 ? [`${formatCount(more)} more ${more === 1 ? 'session is' : 'sessions are'} not shown`] : []),
     ...(setting === null ? [] : [`to see the missing information, add this line to each server's zoo.cfg: ${setting}`]),
@@ -124,6 +130,7 @@ export function formatSessionDetails(
   watched: readonly string[] | null,
   nowMs: number,
 ): string {
+  const unlistedWatches = watched === null ? 0 : (clientSession.watches ?? 0) - watched.length;
   const fields: readonly (readonly [label: string, text: string])[] = [
     ['session', formatHexId(clientSession.session)],
     ['client', formatClientName(clientSession)],
@@ -137,6 +144,7 @@ export function formatSessionDetails(
     ...nodes.map((path, at) => [at === 0 ? 'owns' : '', escapeForDisplay(path)] as const),
     [nodes.length === 0 ? 'owns' : '', describeUnlistedNodes(clientSession, nodes.length)],
     ...(watched ?? []).map((path, at) => [at === 0 ? 'watches' : '', escapeForDisplay(path)] as const),
+    ['', unlistedWatches > 0 ? `(and ${formatCount(unlistedWatches)} more)` : ''],
   ];
   return fields
     .filter(([, text]) => text !== '')

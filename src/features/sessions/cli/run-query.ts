@@ -1,6 +1,8 @@
 /** Runs `zooscope sessions` or `zooscope who`. */
 
 import { join } from 'node:path';
+import { formatCount } from '#core/base/units.ts';
+import { describeIncompleteReasons } from '#core/model/completeness.ts';
 import { formatHexId } from '#core/model/zxid.ts';
 import { nodeJsClock } from '#platform/runtime/node-clock.ts';
 import { cryptoRandomGenerator } from '#platform/runtime/node-random.ts';
@@ -13,6 +15,7 @@ import {
   connectEnsembleAndCheckLogin,
   type CliEnsembleConnection,
 } from '#app/shared/cli/ensemble-connection.ts';
+import { toTransferEndpoint } from '#app/shared/cli/session-endpoint.ts';
 import { toJsonOutputLine } from '#app/shared/cli/json.ts';
 import {
   EXIT_QUERY_FAILED,
@@ -30,6 +33,7 @@ import {
 import type { ErrorReporter } from '#app/shared/cli/report-error.ts';
 
 const EXIT_OK = 0;
+const PROGRESS_INTERVAL_MS = 5_000;
 
 export interface RunSessionsCommandOptions extends QueryCommandDeps {
   readonly command: SessionsCommand;
@@ -85,15 +89,37 @@ function queryAndPrint(
 const isUnreachable = ({ isSessionEstablished }: CliEnsembleConnection, { servers }: Report): boolean =>
   !isSessionEstablished && servers.every(({ connections }) => connections === null);
 
-async function printSessions(
-  { watches, forceDump, deepScan }: SessionsOrWhoArguments & { verb: 'sessions' },
+/** Lists the sessions. If the servers do not list the ephemeral znodes, a tree that is not too large is scanned. */
+async function listSessions(
   registry: EnsembleSessionCollector,
   ensemble: CliEnsembleConnection,
-  { command, stdout, stderr, reportError, signal }: RunSessionsCommandOptions,
+  { watches, forceDump = false, deepScan = false }: { watches: boolean; forceDump?: boolean; deepScan?: boolean },
+  { stderr, signal }: RunSessionsCommandOptions,
+): Promise<Report> {
+  const missing = watches ? (await registry.listWatches(signal)).incomplete : [];
+  if (missing.length > 0) stderr(`watches are missing: ${describeIncompleteReasons(missing).text}\n`);
+  const report = await registry.list({ forceDump }, signal);
+  const isConfirmed = (forceDump || deepScan) && report.nodesBy === 'reading';
+  if (!report.isScanDue && !isConfirmed) return report;
+  const total = report.nodeCount === null ? '' : ` of about ${formatCount(report.nodeCount)}`;
+  let lastProgressMs = nodeJsClock.monotonicMs();
+  await registry.findAllOwners(toTransferEndpoint(ensemble, signal), isConfirmed, (nodes) => {
+    if (nodeJsClock.monotonicMs() - lastProgressMs < PROGRESS_INTERVAL_MS) return;
+    lastProgressMs = nodeJsClock.monotonicMs();
+    stderr(`scanning for ephemeral znodes: ${formatCount(nodes)}${total} znodes read\n`);
+  });
+  return registry.list({}, signal);
+}
+
+async function printSessions(
+  task: SessionsOrWhoArguments & { verb: 'sessions' },
+  registry: EnsembleSessionCollector,
+  ensemble: CliEnsembleConnection,
+  options: RunSessionsCommandOptions,
   printMessage: MessagePrinter,
 ): Promise<number> {
-  if (watches) await registry.listWatches(signal);
-  const report = await registry.list({ forceDump, deepScan }, signal);
+  const { command, stdout, stderr, reportError } = options;
+  const report = await listSessions(registry, ensemble, task, options);
   if (isUnreachable(ensemble, report)) {
     reportError(createSessionError(ensemble));
     return EXIT_QUERY_FAILED;
@@ -161,10 +187,10 @@ async function printSession(
   watches: boolean,
   registry: EnsembleSessionCollector,
   ensemble: CliEnsembleConnection,
-  { command, stdout, stderr, reportError, signal }: RunSessionsCommandOptions,
+  options: RunSessionsCommandOptions,
 ): Promise<number> {
-  if (watches) await registry.listWatches(signal);
-  const report = await registry.list({}, signal);
+  const { command, stdout, stderr, reportError } = options;
+  const report = await listSessions(registry, ensemble, { watches }, options);
   if (isUnreachable(ensemble, report)) {
     reportError(createSessionError(ensemble));
     return EXIT_QUERY_FAILED;

@@ -12,7 +12,7 @@ export interface ClientIdentityHint {
 /** The maximum length of znode data that is treated as a client's name. */
 const MAX_NAME_LENGTH = 40;
 /** The maximum size of znode data that is searched for a client's name or host. */
-const MAX_PARSED_BYTES = 16 * 1024;
+export const MAX_PARSED_BYTES = 16 * 1024;
 
 const IP = String.raw`\d{1,3}(?:\.\d{1,3}){3}`;
 const ADDRESS = new RegExp(`^(${IP})(?::\\d{1,5})?$`);

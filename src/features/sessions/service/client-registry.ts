@@ -8,14 +8,21 @@ import type { CancelSignal } from '#core/base/signal.ts';
 import type { ZooKeeper } from '#core/client/api.ts';
 import { formatServer } from '#core/client/connect-string.ts';
 import type { ClientSession, SessionLastSeen, ZnodeOwnerAndWatchers, SessionsReport } from '../contract.ts';
+import type { IncompleteReasons } from '#core/model/completeness.ts';
 import { KeeperError, ZooError } from '#core/model/errors.ts';
 import { getOwnerSession } from '#core/model/stat.ts';
 import { mapWithConcurrency } from '#core/tasks/pool.ts';
-import { queryEnsembleClients, fetchSessionDump, type EnsembleClientsSnapshot } from './query-clients.ts';
+import type { TransferEnsembleConnection } from '#core/transfer/endpoint.ts';
+import {
+  MAX_AUTOMATIC_SCAN_NODES,
+  queryEnsembleClients,
+  fetchSessionDump,
+  type EnsembleClientsSnapshot,
+} from './query-clients.ts';
 import { queryWatchersOfPath, queryWatchesBySession } from './query-watches.ts';
 import type { ServerQueryDeps } from '#app/cluster/service/queries/server-queries.ts';
 import { indexConnectionsBySession } from './find-sessions.ts';
-import { scanEphemeralOwners } from './scan-owners.ts';
+import { EphemeralOwners, scanAllEphemeralOwners, scanWellKnownEphemeralOwners } from './scan-owners.ts';
 import type { SessionHistory } from './session-history.ts';
 import {
   findWatchedPaths,
@@ -26,10 +33,10 @@ import {
 } from './report.ts';
 import { suggestFourLetterWhitelistLine } from './whitelist-setting.ts';
 import { parseClientIdentityHint, type ClientIdentityHint } from './client-name.ts';
+import type { SessionDump } from './parse-dump.ts';
 
 /** The maximum number of znodes that are read per refresh to find the names of clients. */
 const MAX_NAME_READS = 50;
-const MAX_CONCURRENT_READS = 8;
 /** The maximum number of ephemeral znodes that are listed for one session. The same limit applies to its watches. */
 const MAX_PATHS_PER_SESSION = 1_000;
 
@@ -52,7 +59,6 @@ export interface SessionListOptions {
    */
   readonly rescan?: boolean | undefined;
   readonly forceDump?: boolean | undefined;
-  readonly deepScan?: boolean | undefined;
   readonly applicationPaths?: readonly string[] | undefined;
 }
 
@@ -63,6 +69,7 @@ export class EnsembleSessionCollector {
   #snapshot: EnsembleClientsSnapshot | null = null;
   #applicationPaths: readonly string[] = [];
   #scannedOwners: EphemeralOwnership | null = null;
+  #runningScans = 0;
   #watches: SessionReportInputs['watches'] = null;
 
   constructor(deps: ClientRegistryDeps) {
@@ -75,7 +82,7 @@ export class EnsembleSessionCollector {
    * @throws CancelledError if `signal` aborts.
    */
   async list(
-    { rescan, forceDump, deepScan, applicationPaths = [] }: SessionListOptions,
+    { rescan, forceDump, applicationPaths = [] }: SessionListOptions,
     signal?: CancelSignal,
   ): Promise<Omit<SessionsReport, 'connectionId'>> {
     const context = this.#deps.serverQueries();
@@ -86,12 +93,7 @@ export class EnsembleSessionCollector {
     const snapshot = await queryEnsembleClients(context, forceDump === true, signal);
     const hasNewPaths = applicationPaths.some((path) => !this.#applicationPaths.includes(path));
     this.#applicationPaths = applicationPaths;
-    const owned = await this.#findOwners(
-      snapshot,
-      rescan === true || deepScan === true || hasNewPaths,
-      deepScan === true,
-      signal,
-    );
+    const owned = await this.#findOwners(snapshot, rescan === true || hasNewPaths, signal);
     await this.#readClientNames(owned, signal);
     const inputs = this.#buildInputs(snapshot, owned);
     this.#snapshot = snapshot;
@@ -102,7 +104,58 @@ export class EnsembleSessionCollector {
       ),
       listServerNames(context),
     );
-    return { ...report, sessions: await this.#addLastSeen(report.sessions) };
+    const isScanDue =
+      report.nodesBy === 'reading' &&
+      this.#runningScans === 0 &&
+      (rescan === true || !coversWholeTree(owned)) &&
+      report.manyEphemerals === null &&
+      (report.nodeCount ?? 0) <= MAX_AUTOMATIC_SCAN_NODES;
+    return { ...report, isScanDue, sessions: await this.#addLastSeen(report.sessions) };
+  }
+
+  /**
+   * Finds the owners of all ephemeral znodes for the following calls of `list`. The endpoint's signal cancels the scan.
+   *
+   * @param isConfirmed Whether the user asked for it. Otherwise no large `dump` is requested, and the scan has a limit.
+   */
+  async findAllOwners(
+    endpoint: TransferEnsembleConnection,
+    isConfirmed: boolean,
+    onProgress: (nodes: number) => void,
+  ): Promise<void> {
+    const { signal, clock } = endpoint;
+    const owners = new EphemeralOwners();
+    const earlier = this.#scannedOwners;
+    const whole = { scannedPaths: ['/'], atMs: clock.wallMs() };
+    const merge = (): EphemeralOwnership['ephemerals'] => {
+      for (const [session, hint] of owners.hints) this.#hints.set(session, hint);
+      return new Map([...(earlier?.ephemerals ?? []), ...owners.ephemerals]);
+    };
+    this.#runningScans++;
+    try {
+      const canForceDump = isConfirmed && this.#snapshot?.skippedDump != null;
+      const dump = canForceDump ? await fetchSessionDump(this.#deps.serverQueries(), true, signal) : null;
+      if (dump !== null) {
+        this.#scannedOwners = {
+          ...whole,
+          ephemerals: toClientOwners(dump, this.#deps.client().chroot),
+          incomplete: [],
+        };
+        return;
+      }
+      const maxNodes = isConfirmed ? Infinity : MAX_AUTOMATIC_SCAN_NODES;
+      const incomplete = await scanAllEphemeralOwners(endpoint, owners, maxNodes, (nodes) => {
+        // A poll during the scan already shows the new owners.
+        if (earlier !== null) this.#scannedOwners = { ...earlier, ephemerals: merge() };
+        onProgress(nodes);
+      });
+      const merged = { ephemerals: merge(), atMs: earlier?.atMs ?? whole.atMs };
+      // A scan that ended early must not remove the owners that were known before.
+      const hasEndedEarly = incomplete.some(({ kind }) => kind !== 'denied');
+      this.#scannedOwners = { ...whole, ephemerals: owners.ephemerals, incomplete, ...(hasEndedEarly && merged) };
+    } finally {
+      this.#runningScans--;
+    }
   }
 
   /** Returns the record of when and where a session was last seen connected. The session may have ended since then. */
@@ -113,16 +166,15 @@ export class EnsembleSessionCollector {
   /**
    * Fetches and caches the watches of all sessions.
    *
-   * @returns The time of the query and the total number of watches, or null if no server lists its watches.
+   * @returns The total number of watches, and the reasons why some servers' watches are missing.
    * @throws CancelledError if `signal` aborts.
    */
-  async listWatches(signal?: CancelSignal): Promise<{ atMs: number; watches: number } | null> {
+  async listWatches(signal?: CancelSignal): Promise<{ watches: number; incomplete: IncompleteReasons }> {
     const context = this.#deps.serverQueries();
     const list = await queryWatchesBySession(context, signal);
-    if (list === null) return null;
-    const atMs = context.clock.wallMs();
-    this.#watches = { ...list, atMs };
-    return { atMs, watches: [...list.found.values()].reduce((sum, paths) => sum + paths.length, 0) };
+    if (list.servers.size > 0) this.#watches = { ...list, atMs: context.clock.wallMs() };
+    const watches = [...list.found.values()].reduce((sum, paths) => sum + paths.length, 0);
+    return { watches, incomplete: list.incomplete };
   }
 
   /** Returns a session's ephemeral znodes and watched paths, from the cached results. */
@@ -151,9 +203,15 @@ export class EnsembleSessionCollector {
     const context = this.#deps.serverQueries();
     const owner = getOwnerSession(stat) ?? 0n;
     const snapshot = await queryEnsembleClients(context, false, signal);
-    const ids = watchers ? await queryWatchersOfPath(context, prependChroot(path, client.chroot), signal) : null;
+    const asked = watchers ? await queryWatchersOfPath(context, prependChroot(path, client.chroot), signal) : null;
+    const ids = asked?.servers.size === 0 ? null : asked;
     const known = getOwnersFromDump(snapshot, client.chroot);
-    const owned = known ?? { ephemerals: owner === 0n ? new Map() : new Map([[owner, [path]]]), scannedPaths: [] };
+    const owned: EphemeralOwnership = known ?? {
+      ephemerals: owner === 0n ? new Map() : new Map([[owner, [path]]]),
+      scannedPaths: [],
+      atMs: snapshot.atMs,
+      incomplete: [{ kind: 'scope', paths: [path] }],
+    };
     if (owner !== 0n) this.#hints.set(owner, parseClientIdentityHint(data));
     await this.#readClientNames(owned, signal);
     const inputs = this.#buildInputs(snapshot, owned);
@@ -198,25 +256,22 @@ export class EnsembleSessionCollector {
   async #findOwners(
     snapshot: EnsembleClientsSnapshot,
     rescan: boolean,
-    deepScan: boolean,
     signal: CancelSignal | undefined,
   ): Promise<EphemeralOwnership | null> {
     const client = this.#deps.client();
     const fromDump = getOwnersFromDump(snapshot, client.chroot);
-    if (fromDump !== null || snapshot.dumpSkipped) {
+    if (fromDump !== null) {
       this.#scannedOwners = null;
       return fromDump;
     }
-    if (this.#scannedOwners !== null && !rescan) return this.#scannedOwners;
-    if (!isConnected(client)) return this.#scannedOwners;
-    const { ephemerals, hints, scannedPaths } = await scanEphemeralOwners(
-      client,
-      deepScan,
-      signal,
-      this.#applicationPaths,
-    );
-    for (const [session, hint] of hints) this.#hints.set(session, hint);
-    this.#scannedOwners = { ephemerals, scannedPaths };
+    if ((this.#scannedOwners !== null && !rescan) || coversWholeTree(this.#scannedOwners) || !isConnected(client))
+      return this.#scannedOwners;
+    const owners = new EphemeralOwners();
+    const scan = await scanWellKnownEphemeralOwners(client, owners, this.#applicationPaths, signal);
+    // A full scan may have ended meanwhile.
+    if (coversWholeTree(this.#scannedOwners)) return this.#scannedOwners;
+    for (const [session, hint] of owners.hints) this.#hints.set(session, hint);
+    this.#scannedOwners = { ...scan, ephemerals: owners.ephemerals, atMs: snapshot.atMs };
     return this.#scannedOwners;
   }
 
@@ -227,24 +282,20 @@ export class EnsembleSessionCollector {
     const unknown = [...(owned?.ephemerals ?? [])].flatMap(([session, [path]]) =>
       path === undefined || this.#hints.has(session) ? [] : [{ session, path }],
     );
-    await mapWithConcurrency(
-      unknown.slice(0, MAX_NAME_READS),
-      MAX_CONCURRENT_READS,
-      signal,
-      async ({ session, path }) => {
-        try {
-          this.#hints.set(session, parseClientIdentityHint((await client.getData(path, { signal })).data));
-        } catch (error) {
-          // Ignore ZooKeeper errors. The znode may be deleted or unreadable, and a lost connection is reported
-          // elsewhere.
-          if (!(error instanceof ZooError)) throw error;
-          if (error instanceof KeeperError) this.#hints.set(session, { name: null, machine: null });
-        }
-      },
-    );
+    await mapWithConcurrency(unknown.slice(0, MAX_NAME_READS), MAX_NAME_READS, signal, async ({ session, path }) => {
+      try {
+        this.#hints.set(session, parseClientIdentityHint((await client.getData(path, { signal })).data));
+      } catch (error) {
+        // Ignore ZooKeeper errors. The znode may be deleted or unreadable, and a lost connection is reported
+        // elsewhere.
+        if (!(error instanceof ZooError)) throw error;
+        if (error instanceof KeeperError) this.#hints.set(session, { name: null, machine: null });
+      }
+    });
   }
 }
 
+const coversWholeTree = (owned: EphemeralOwnership | null): boolean => owned?.scannedPaths?.includes('/') === true;
 const listServerNames = ({ servers }: ServerQueryDeps): string[] => servers.map(formatServer);
 const isConnected = ({ state }: SessionCollectorZooKeeperClient): boolean =>
   state === 'connected' || state === 'connectedReadOnly';
@@ -272,7 +323,7 @@ export async function listEphemeralPaths(
   chroot: string,
   signal?: CancelSignal,
 ): Promise<string[] | null> {
-  const dump = await fetchSessionDump(context, signal);
+  const dump = await fetchSessionDump(context, false, signal);
   return dump && toClientPaths([...dump.ephemerals.values()].flat(), chroot);
 }
 
@@ -280,10 +331,9 @@ export async function listEphemeralPaths(
  * Returns the paths of each session's ephemeral znodes, relative to the chroot. Returns null if the output of `dump` is
  * not available.
  */
-function getOwnersFromDump({ dump }: EnsembleClientsSnapshot, chroot: string): EphemeralOwnership | null {
-  if (dump === null) return null;
-  return {
-    ephemerals: new Map([...dump.ephemerals].map(([session, paths]) => [session, toClientPaths(paths, chroot)])),
-    scannedPaths: null,
-  };
+function getOwnersFromDump({ dump, atMs }: EnsembleClientsSnapshot, chroot: string): EphemeralOwnership | null {
+  return dump && { ephemerals: toClientOwners(dump, chroot), scannedPaths: null, atMs, incomplete: [] };
 }
+
+const toClientOwners = ({ ephemerals }: SessionDump, chroot: string): EphemeralOwnership['ephemerals'] =>
+  new Map([...ephemerals].map(([session, paths]) => [session, toClientPaths(paths, chroot)]));

@@ -30,6 +30,8 @@ import { parseWatchSummary } from './parse-watches.ts';
 export const MAX_CONCURRENT_SERVER_QUERIES = 16;
 /** With more ephemeral znodes and sessions than this, `dump` puts a noticeable load on a busy leader. */
 const MAX_DUMP_LINES = 20_000;
+/** In a larger tree, the owners of ephemeral znodes are found only at the user's request, unless few are known to exist. */
+export const MAX_AUTOMATIC_SCAN_NODES = 50_000;
 
 export type ServerClientList = ServerConnectionSummary & ClientConnectionList;
 
@@ -37,8 +39,10 @@ export interface EnsembleClientsSnapshot {
   readonly atMs: number;
   readonly servers: readonly ServerClientList[];
   readonly dump: SessionDump | null;
-  /** Whether `dump` was skipped because its reply would be large. */
-  readonly dumpSkipped: boolean;
+  /** Set if `dump` was skipped because its reply may be large. `ephemerals` is null if the leader does not count them. */
+  readonly skippedDump: { readonly ephemerals: number | null } | null;
+  /** The number of znodes in the ensemble, or null if no server reports it. */
+  readonly nodeCount: number | null;
   /**
    * The reason why the connection lists are incomplete, or null if they are complete. If they are incomplete, a session
    * that is missing from them may still be connected.
@@ -77,7 +81,7 @@ export async function queryEnsembleClients(
   const first = await mapWithConcurrency(distinct, MAX_CONCURRENT_SERVER_QUERIES, signal, ({ address, status }) =>
     queryServerClients(context, address, status, signal),
   );
-  const { dump, dumpSkipped } = await queryDump(context, first.find(isLeader), forceDump, signal);
+  const { dump, skippedDump } = await queryDump(context, first.find(isLeader), forceDump, signal);
   const members =
     located.members?.map((member) => ({ ...member, server: member.server?.status.server ?? null })) ?? null;
   const mustRecheck = findIncompleteListReason(first, members) === null && hasUnlistedSession(first, dump);
@@ -86,7 +90,8 @@ export async function queryEnsembleClients(
     atMs: context.clock.wallMs(),
     servers,
     dump,
-    dumpSkipped,
+    skippedDump,
+    nodeCount: first.find(({ report }) => report?.nodeCount != null)?.report?.nodeCount ?? null,
     gap: findIncompleteListReason(servers, members),
     listsAllMembers: findMissingMemberReason(servers, members) === null,
     members: mapServerIds(servers, members),
@@ -96,12 +101,17 @@ export async function queryEnsembleClients(
 /**
  * Requests only the leader's `dump`. Returns null if it is unavailable or would be large.
  *
+ * @param forceDump Whether to request it even if its reply is large.
  * @throws CancelledError if `signal` aborts.
  */
-export async function fetchSessionDump(listed: ServerQueryDeps, signal?: CancelSignal): Promise<SessionDump | null> {
+export async function fetchSessionDump(
+  listed: ServerQueryDeps,
+  forceDump: boolean,
+  signal?: CancelSignal,
+): Promise<SessionDump | null> {
   const { servers } = await locateServers(listed, signal);
   const leader = servers.map(({ address, status }) => ({ address, report: toSrvrReport(status) })).find(isLeader);
-  return (await queryDump(withLocatedServers(listed), leader, false, signal)).dump;
+  return (await queryDump(withLocatedServers(listed), leader, forceDump, signal)).dump;
 }
 
 const toSrvrReport = (status: ServerStatus): SrvrReport | null =>
@@ -200,35 +210,37 @@ async function queryDump(
   leader: ServerState | undefined,
   forceDump: boolean,
   signal: CancelSignal | undefined,
-): Promise<Pick<EnsembleClientsSnapshot, 'dump' | 'dumpSkipped'>> {
-  if (leader?.report == null) return { dump: null, dumpSkipped: false };
+): Promise<Pick<EnsembleClientsSnapshot, 'dump' | 'skippedDump'>> {
+  if (leader?.report == null) return { dump: null, skippedDump: null };
   const { address, report } = leader;
-  if (!forceDump && (await isDumpLarge(context, address, report, signal))) return { dump: null, dumpSkipped: true };
+  const skippedDump = forceDump ? null : await checkDumpSize(context, address, report, signal);
+  if (skippedDump !== null) return { dump: null, skippedDump };
   const text = await queryFourLetterCommand(context, address, 'dump', signal);
-  if (text !== null) return { dump: parseSessionDump(text, context.clock.wallMs()), dumpSkipped: false };
+  if (text !== null) return { dump: parseSessionDump(text, context.clock.wallMs()), skippedDump: null };
   const fields = await queryAdminServer(context, address, 'dump', signal);
-  if (fields?.['session_id_to_ephemeral_paths'] == null) return { dump: null, dumpSkipped: false };
+  if (fields?.['session_id_to_ephemeral_paths'] == null) return { dump: null, skippedDump: null };
   const dump = {
     sessions: null,
     expiresAtMs: new Map(),
     timeoutMs: new Map(),
     ephemerals: parseAdminDumpEphemerals(fields),
   };
-  return { dump, dumpSkipped: false };
+  return { dump, skippedDump: null };
 }
 
 /**
- * Returns whether the reply to `dump` would be large. A small tree cannot have many ephemeral znodes, so the result is
- * then false. For a large tree, the numbers of ephemeral znodes and sessions are read with `mntr`.
+ * Returns null unless the reply to `dump` may be large. A small tree cannot have many ephemeral znodes. For a large
+ * tree, the numbers of ephemeral znodes and sessions are read with `mntr`, which Apache's default whitelist lacks.
  */
-async function isDumpLarge(
+async function checkDumpSize(
   context: ServerQueryDeps,
   server: ServerAddress,
   { nodeCount }: SrvrReport,
   signal: CancelSignal | undefined,
-): Promise<boolean> {
-  if (nodeCount !== null && nodeCount <= MAX_DUMP_LINES) return false;
+): Promise<EnsembleClientsSnapshot['skippedDump']> {
+  if (nodeCount !== null && nodeCount <= MAX_DUMP_LINES) return null;
   const mntr = parseMntr((await queryFourLetterCommand(context, server, 'mntr', signal)) ?? '');
   const [ephemerals, sessions] = ['ephemerals_count', 'global_sessions'].map((key) => parseReportNumber(mntr.get(key)));
-  return ephemerals == null || ephemerals + (sessions ?? 0) > MAX_DUMP_LINES;
+  if (ephemerals != null) return ephemerals + (sessions ?? 0) > MAX_DUMP_LINES ? { ephemerals } : null;
+  return nodeCount !== null && nodeCount <= MAX_AUTOMATIC_SCAN_NODES ? null : { ephemerals: null };
 }

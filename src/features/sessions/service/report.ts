@@ -1,5 +1,7 @@
 /** Combines what the servers and the znodes reveal about each session into a report. */
 
+import type { IncompleteReasons } from '#core/model/completeness.ts';
+import { ErrorCode, getServerErrorText } from '#core/model/error-code.ts';
 import type { ClientSession, SessionsReport } from '../contract.ts';
 import type { EnsembleClientsSnapshot } from './query-clients.ts';
 import type { WatchQueryResult } from './query-watches.ts';
@@ -21,6 +23,8 @@ export interface EphemeralOwnership {
    * all ephemeral znodes.
    */
   readonly scannedPaths: readonly string[] | null;
+  readonly atMs: number;
+  readonly incomplete: IncompleteReasons;
 }
 
 export interface SessionReportInputs {
@@ -34,7 +38,7 @@ export interface SessionReportInputs {
   readonly chroot: string;
 }
 
-export function buildSessionsReport(inputs: SessionReportInputs): Omit<SessionsReport, 'connectionId'> {
+export function buildSessionsReport(inputs: SessionReportInputs): Omit<SessionsReport, 'connectionId' | 'isScanDue'> {
   const { round, owned, watches } = inputs;
   const connected = indexConnectionsBySession(round);
   const ids = new Set([...connected.keys(), ...(round.dump?.sessions ?? []), ...(owned?.ephemerals.keys() ?? [])]);
@@ -51,11 +55,15 @@ export function buildSessionsReport(inputs: SessionReportInputs): Omit<SessionsR
       listSource,
       refused: [...refused],
     })),
+    countsAllConnections: round.listsAllMembers && round.servers.every(({ connections }) => connections !== null),
     sessions: sessions.slice(0, MAX_REPORTED_SESSIONS),
     more: Math.max(0, sessions.length - MAX_REPORTED_SESSIONS),
     nodesBy: owned === null ? null : owned.scannedPaths === null ? 'servers' : 'reading',
     scannedPaths: [...(owned?.scannedPaths ?? [])],
-    dumpSkipped: round.dumpSkipped,
+    scannedAtMs: owned?.scannedPaths == null ? null : owned.atMs,
+    incomplete: owned?.incomplete ?? [{ kind: 'failed', cause: getServerErrorText(ErrorCode.ConnectionLoss) }],
+    nodeCount: round.nodeCount,
+    manyEphemerals: round.skippedDump?.ephemerals ?? null,
     gap: round.gap,
     // The session list is complete only if both `dump` and `cons` replied in full. Only `dump` lists disconnected
     // sessions, and only `cons` lists local sessions.
@@ -95,10 +103,10 @@ export function buildClientSessionSummary(
     requests: connection?.received ?? null,
     perSecond: computeRequestRate(before?.get(session), connection, previousSnapshot?.atMs ?? 0, round.atMs),
     timeoutMs: connection?.timeoutMs ?? round.dump?.timeoutMs.get(session) ?? null,
-    // If only part of the tree was scanned, finding no ephemeral znode of this session proves nothing. The count is
-    // then unknown (null), and not 0.
+    // A scan may be partial or older than the session, so finding no ephemeral znode proves nothing. The count is then
+    // unknown (null), and not 0.
     ephemerals: owned === null || (owned.scannedPaths !== null && nodes.length === 0) ? null : nodes.length,
-    countsAllEphemerals: owned?.scannedPaths === null,
+    countsAllEphemerals: owned?.incomplete.length === 0 && (owned.scannedPaths === null || nodes.length > 0),
     nodes: nodes.slice(0, MAX_NODES_SHOWN),
     watches: findWatchedPaths(session, connection, watches)?.length ?? null,
     last: null,

@@ -1,14 +1,20 @@
 /**
- * Finds the owners of ephemeral znodes by reading the tree, for servers that do not allow the `dump` command. It reads
- * a limited number of znodes breadth first, samples long child lists, and sets no watches.
+ * Finds the owners of ephemeral znodes by reading the tree, for servers that do not allow the `dump` command. The quick
+ * scan samples the well-known paths, and the full scan visits every znode. Neither sets watches.
  */
 
 import type { CancelSignal } from '#core/base/signal.ts';
 import type { ZooKeeper } from '#core/client/api.ts';
-import { KeeperError } from '#core/model/errors.ts';
-import { getOwnerSession } from '#core/model/stat.ts';
+import { reportDenied, reportLimit, toIncompleteReason, type IncompleteReasons } from '#core/model/completeness.ts';
+import { KeeperError, ZooError } from '#core/model/errors.ts';
+import { toAbsolutePath } from '#core/model/relative-path.ts';
+import { getOwnerSession, type Stat } from '#core/model/stat.ts';
 import { isInSubtree, joinPath } from '#core/model/znode-path.ts';
+import { throwIfCancelled } from '#core/tasks/cancel.ts';
 import { mapWithConcurrency } from '#core/tasks/pool.ts';
+import type { TransferEnsembleConnection } from '#core/transfer/endpoint.ts';
+import { isSkippedEntry } from '#core/transfer/source.ts';
+import { openLiveScanSource } from '#app/shared/service/znodes/scan-source.ts';
 import { findPathsInNamespaces, MAX_CHILDREN_OF_APP_NAMESPACE } from '#app/shared/core/discovery/namespaces.ts';
 import {
   HBASE_ROOT_NAMES,
@@ -16,11 +22,12 @@ import {
   PRODUCT_MARKER_PATHS,
   WELL_KNOWN_NODE_NAMES,
 } from '#app/shared/core/discovery/well-known.ts';
-import { parseClientIdentityHint, type ClientIdentityHint } from './client-name.ts';
+import { MAX_PARSED_BYTES, parseClientIdentityHint, type ClientIdentityHint } from './client-name.ts';
 
 const MAX_READS = 300;
-const MAX_DEEP_SCAN_READS = 5_000;
-const MAX_CONCURRENCY = 16;
+const MAX_CONCURRENCY = 64;
+/** The full scan reads the data of this many znodes of each session, which may name the client. */
+const MAX_VALUES_PER_SESSION = 3;
 /** The maximum number of children that are read under one znode. */
 const MAX_SAMPLED_CHILDREN = 100;
 /** These top-level znodes are not expected to have ephemeral descendants. */
@@ -28,62 +35,131 @@ const SKIPPED_ROOTS = ['zookeeper', ...WELL_KNOWN_NODE_NAMES.config];
 
 export type EphemeralOwnerScanClient = Pick<ZooKeeper, 'getData' | 'getChildren'>;
 
-export interface EphemeralOwnerScanResult {
-  readonly ephemerals: ReadonlyMap<bigint, readonly string[]>;
-  readonly hints: ReadonlyMap<bigint, ClientIdentityHint>;
-  /** The paths of the subtrees that were scanned. */
-  readonly scannedPaths: readonly string[];
+/** Collects the result of a scan, so that a scan that ends early still has one. */
+export class EphemeralOwners {
+  readonly ephemerals = new Map<bigint, string[]>();
+  readonly hints = new Map<bigint, ClientIdentityHint>();
+  #firstDenied: string | null = null;
+  #deniedCount = 0;
+
+  /** Records a znode if it is ephemeral. */
+  add(path: string, stat: Stat | null, data: Uint8Array | null): void {
+    const owner = stat && getOwnerSession(stat);
+    if (owner === null) return;
+    const paths = this.ephemerals.get(owner) ?? [];
+    paths.push(path);
+    this.ephemerals.set(owner, paths);
+    this.hints.set(owner, { ...parseClientIdentityHint(data), ...withoutNulls(this.hints.get(owner)) });
+  }
+
+  addDenied(path: string): void {
+    this.#firstDenied ??= path;
+    this.#deniedCount++;
+  }
+
+  get denied(): IncompleteReasons {
+    return reportDenied(this.#firstDenied === null ? [] : [this.#firstDenied], this.#deniedCount);
+  }
 }
 
 /**
- * Scans the well-known paths for ephemeral znodes and their owners.
+ * Scans every znode, and returns the reasons why `owners` is incomplete. A failure or a cancellation is such a reason.
  *
- * @param deepScan Whether to scan below all top-level znodes, with a budget of thousands of reads.
+ * @param onProgress Receives the number of znodes that have been read.
+ */
+export async function scanAllEphemeralOwners(
+  endpoint: TransferEnsembleConnection,
+  owners: EphemeralOwners,
+  maxNodes: number,
+  onProgress: (nodes: number) => void,
+): Promise<IncompleteReasons> {
+  const valuesRead = new Map<bigint, number>();
+  const needsData = (_path: string, { stat }: { readonly stat: Stat }): boolean => {
+    const owner = getOwnerSession(stat);
+    if (owner === null || stat.dataLength === 0 || stat.dataLength > MAX_PARSED_BYTES) return false;
+    const count = valuesRead.get(owner) ?? 0;
+    valuesRead.set(owner, count + 1);
+    return count < MAX_VALUES_PER_SESSION;
+  };
+  let nodes = 0;
+  try {
+    const source = await openLiveScanSource(endpoint);
+    for await (const batch of source.entries('/', { acl: false, data: needsData, within: null })) {
+      throwIfCancelled(endpoint.signal);
+      for (const entry of batch) {
+        if (nodes++ === maxNodes) return [...reportLimit(true, 'znodes', maxNodes), ...owners.denied];
+        const path = toAbsolutePath('/', entry.path);
+        if (!isSkippedEntry(entry)) owners.add(path, entry.stat, entry.data);
+        else if (entry.left !== 'unreadable') continue;
+        // Some servers reveal the stat of an unreadable znode. A leaf then hides nothing.
+        else if (entry.head?.stat.numChildren === 0) owners.add(path, entry.head.stat, null);
+        else owners.addDenied(path);
+      }
+      onProgress(nodes);
+    }
+    return owners.denied;
+  } catch (error) {
+    if (!(error instanceof ZooError)) throw error;
+    return [toIncompleteReason(error), ...owners.denied];
+  }
+}
+
+/**
+ * Scans the well-known paths breadth first. Returns the roots of the scanned subtrees, and the reasons why `owners` is
+ * incomplete.
+ *
  * @param applicationPaths The roots of detected applications, which are scanned too.
  * @throws Any error of the client except KeeperError.
  */
-export async function scanEphemeralOwners(
+export async function scanWellKnownEphemeralOwners(
   client: EphemeralOwnerScanClient,
-  deepScan: boolean,
-  signal?: CancelSignal,
-  applicationPaths: readonly string[] = [],
-): Promise<EphemeralOwnerScanResult> {
-  const ephemerals = new Map<bigint, string[]>();
-  const hints = new Map<bigint, ClientIdentityHint>();
-  const names = (await listChildren(client, '/', signal)).filter((name) => !SKIPPED_ROOTS.includes(name));
-  const roots = (deepScan ? names : names.filter((name) => WELL_KNOWN_ROOTS.has(name))).map((name) => `/${name}`);
-  if (!deepScan)
-    roots.push(
-      ...(await findPathsInNamespaces(
-        names.filter((name) => !WELL_KNOWN_ROOTS.has(name)),
-        APPLICATION_NAMES,
-        (path) => listChildrenIfFew(client, path, signal),
-      )),
-    );
+  owners: EphemeralOwners,
+  applicationPaths: readonly string[],
+  signal: CancelSignal | undefined,
+): Promise<{ readonly scannedPaths: readonly string[]; readonly incomplete: IncompleteReasons }> {
+  const denyRoot = (): void => owners.addDenied('/');
+  const top = (await readOrNull(() => client.getChildren('/', { signal }), denyRoot))?.children ?? null;
+  const names = (top ?? []).filter((name) => !SKIPPED_ROOTS.includes(name));
+  const roots = [
+    ...names.filter((name) => WELL_KNOWN_ROOTS.has(name)).map((name) => `/${name}`),
+    ...(await findPathsInNamespaces(
+      names.filter((name) => !WELL_KNOWN_ROOTS.has(name)),
+      APPLICATION_NAMES,
+      (path) => listChildrenIfFew(client, path, signal),
+    )),
+  ];
   // An application at the root, such as Solr, would include every znode. Its usual paths are among the well-known ones.
   for (const path of applicationPaths.toSorted())
     if (path !== '/' && !roots.some((root) => isInSubtree(path, root) || isInSubtree(root, path))) roots.push(path);
-  let remaining = deepScan ? MAX_DEEP_SCAN_READS : MAX_READS;
-  let level: readonly string[] = roots;
-  while (level.length > 0 && remaining > 0) {
+  let remaining = MAX_READS;
+  let widePath: string | undefined;
+  for (let level: readonly string[] = roots; level.length > 0 && remaining >= 0;) {
     const batch = level.slice(0, remaining);
-    remaining -= batch.length;
+    remaining -= level.length;
     const below = await mapWithConcurrency(batch, MAX_CONCURRENCY, signal, async (path) => {
-      const node = await readOrNull(() => client.getData(path, { signal }));
+      const node = await readOrNull(
+        () => client.getData(path, { signal }),
+        () => owners.addDenied(path),
+      );
       if (node === null) return [];
-      const owner = getOwnerSession(node.stat);
-      if (owner !== null) {
-        ephemerals.set(owner, [...(ephemerals.get(owner) ?? []), path]);
-        hints.set(owner, { ...parseClientIdentityHint(node.data), ...withoutNulls(hints.get(owner)) });
-      }
+      owners.add(path, node.stat, node.data);
       if (node.stat.numChildren === 0) return [];
+      if (node.stat.numChildren > MAX_SAMPLED_CHILDREN) widePath ??= path;
       return (await listChildren(client, path, signal))
         .slice(0, MAX_SAMPLED_CHILDREN)
         .map((name) => joinPath(path, name));
     });
     level = below.flat();
   }
-  return { ephemerals, hints, scannedPaths: roots };
+  const incomplete: IncompleteReasons = [
+    ...(top === null && roots.length === 0 && owners.denied.length > 0
+      ? []
+      : [{ kind: 'scope', paths: roots } as const]),
+    ...reportLimit(remaining < 0, 'znodes', MAX_READS),
+    ...reportLimit(remaining >= 0 && widePath !== undefined, 'children', MAX_SAMPLED_CHILDREN, widePath),
+    ...owners.denied,
+  ];
+  return { scannedPaths: roots, incomplete };
 }
 
 const APPLICATION_NAMES = [
@@ -119,11 +195,12 @@ async function listChildrenIfFew(
   return count === 0 || count > MAX_CHILDREN_OF_APP_NAMESPACE ? [] : listChildren(client, path, signal);
 }
 
-async function readOrNull<T>(read: () => Promise<T>): Promise<T | null> {
+async function readOrNull<T>(read: () => Promise<T>, onDenied?: () => void): Promise<T | null> {
   try {
     return await read();
   } catch (error) {
-    if (error instanceof KeeperError) return null;
-    throw error;
+    if (!(error instanceof KeeperError)) throw error;
+    if (error.code === 'NoAuth') onDenied?.();
+    return null;
   }
 }

@@ -15,6 +15,8 @@ import { useWorkbenchStore } from '#app/workbench/view/stores/workbench.ts';
 import Button from '#app/shared/view/components/base/Button.vue';
 import DetailSection from '#app/shared/view/components/patterns/DetailSection.vue';
 import DetailPane from '#app/shared/view/components/patterns/DetailPane.vue';
+import ErrorNote from '#app/shared/view/components/base/ErrorNote.vue';
+import IncompleteNote from '#app/shared/view/components/patterns/IncompleteNote.vue';
 
 const { connectionId, session, client } = defineProps<{
   connectionId: string;
@@ -22,7 +24,7 @@ const { connectionId, session, client } = defineProps<{
   /** The session's details, or null if no server lists the session any more. */
   client: ClientSession | null;
 }>();
-const { t } = useText();
+const { t, count } = useText();
 const { number, duration, dateTime } = useFormat();
 const sessions = useSessionsStore();
 const workbench = useWorkbenchStore();
@@ -97,6 +99,9 @@ const open = (path: string): void => workbench.openNode(connectionId, path);
         <p v-else class="muted">
           {{ t(client.ephemerals === null ? 'sessions.detail.nodesUnknown' : 'sessions.detail.noNodes') }}
         </p>
+        <p v-if="state.paths && (client.ephemerals ?? 0) > state.paths.nodes.length" class="muted">
+          {{ count('common.andMore', (client.ephemerals ?? 0) - state.paths.nodes.length) }}
+        </p>
         <p v-if="client.ephemerals !== null && !client.countsAllEphemerals" class="muted">
           {{ t('sessions.detail.nodesPartial') }}
         </p>
@@ -122,7 +127,17 @@ const open = (path: string): void => workbench.openNode(connectionId, path);
             @click="sessions.listWatches(connectionId)"
             >{{ t('sessions.detail.list') }}</Button
           >
+          <IncompleteNote :reasons="state.watchesIncomplete" />
         </template>
+        <p v-if="state.paths?.watched && (client.watches ?? 0) > state.paths.watched.length" class="muted">
+          {{ count('common.andMore', (client.watches ?? 0) - state.paths.watched.length) }}
+        </p>
+        <ErrorNote
+          v-if="state.watchesFailure"
+          compact
+          :failure="state.watchesFailure"
+          :title="t('sessions.detail.listFailed')"
+        />
       </DetailSection>
       <p v-if="!client.own" class="muted">{{ t('sessions.detail.cannotEnd') }}</p>
     </template>

@@ -3,7 +3,7 @@
  * The Sessions view. It lists the connected clients with their addresses and ephemeral znodes, and polls while it is
  * visible.
  */
-import { computed, ref } from 'vue';
+import { computed, ref, watch } from 'vue';
 import { escapeForDisplay } from '#core/model/display-escape.ts';
 import { formatHexId } from '#core/model/zxid.ts';
 import { useFormat } from '#app/shared/view/i18n/use-format.ts';
@@ -28,6 +28,7 @@ import {
   countServerSessions,
   computeLoadShareByHost,
 } from './session-text.ts';
+import OwnerScanStatus from './OwnerScanStatus.vue';
 import SessionDetail from './SessionDetail.vue';
 import SessionListNotes from './SessionListNotes.vue';
 import { useSessionTableColumns } from './use-session-columns.ts';
@@ -74,7 +75,7 @@ const title = computed(() => {
       machines: count('sessions.machines', countDistinctSessionHosts(allSessions.value)),
     });
   return count(
-    'sessions.partly',
+    report.value.countsAllConnections ? 'sessions.partly' : 'sessions.atLeast',
     servers.reduce((sum, server) => sum + countServerSessions(server), 0),
     { known: count('sessions.known', known) },
   );
@@ -116,6 +117,11 @@ const formatExpiry = ({ expiresAtMs }: ClientSession): string =>
 
 const refresh = (): void => void sessions.refresh(connectionId, { rescan: true });
 
+// Other views poll the sessions too, but only this one starts a scan. A scan that failed is repeated only on request.
+watch(report, (latest) => {
+  if (latest?.isScanDue === true && state.value.scanFailure === null) void sessions.scan(connectionId, false);
+});
+
 runWhileOnScreen(
   () => sessions.subscribe(connectionId),
   () => sessions.unsubscribe(connectionId),
@@ -148,22 +154,7 @@ runWhileOnScreen(
 
     <template v-if="report">
       <SessionListNotes :report="report" />
-      <p v-if="report.nodesBy === 'reading'" class="scan-note">
-        <span>{{
-          report.scannedPaths.length === 0
-            ? t('sessions.noPathsToScan')
-            : t('sessions.scannedPaths', { paths: report.scannedPaths.map(escapeForDisplay).join(', ') })
-        }}</span>
-        <button
-          type="button"
-          class="link"
-          :title="t('sessions.furtherCost')"
-          :disabled="state.busy !== null"
-          @click="sessions.refresh(connectionId, { deepScan: true })"
-        >
-          {{ t('sessions.deepScan') }}
-        </button>
-      </p>
+      <OwnerScanStatus :report="report" />
       <DataTable
         v-if="allSessions.length > 0"
         v-model:selected="selected"
@@ -200,12 +191,10 @@ runWhileOnScreen(
         </template>
       </DataTable>
       <EmptyState
-        v-else-if="report.nodesBy !== 'reading' || report.scannedPaths.length > 0"
+        v-else-if="report.incomplete.length === 0 && state.scannedNodes === null"
         compact
         drawing="empty"
-        :text="
-          t(report.servers.some(({ listSource }) => listSource === null) ? 'sessions.noneIdentified' : 'sessions.none')
-        "
+        :text="t(report.gap === null ? 'sessions.none' : 'sessions.noneIdentified')"
       />
       <p v-if="report.more > 0" class="scan-note">{{ count('sessions.more', report.more) }}</p>
     </template>
@@ -237,8 +226,6 @@ strong {
 }
 
 .scan-note {
-  display: flex;
-  gap: var(--s-3);
   padding: var(--s-1) 0;
 }
 

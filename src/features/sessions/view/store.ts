@@ -4,6 +4,7 @@
  */
 
 import { defineStore } from 'pinia';
+import type { IncompleteReasons } from '#core/model/completeness.ts';
 import type { CommandParams, CommandResult } from '#app/shared/contract/contract.ts';
 import { MAX_APPLICATION_PATHS, type SessionsReport } from '../contract.ts';
 import { applicationPathProviders } from './extensions.ts';
@@ -18,7 +19,14 @@ export type { ClientSession, SessionsReport } from '../contract.ts';
 
 export interface SessionsViewState {
   readonly report: SessionsReport | null;
+  /** The failure of the last poll. Each action has its own failure, so that a poll does not erase it. */
   readonly failure: Failure | null;
+  readonly scanFailure: Failure | null;
+  readonly watchesFailure: Failure | null;
+  /** Why the last listing of the watches lacks some servers. */
+  readonly watchesIncomplete: IncompleteReasons;
+  /** The number of znodes that the running scan has read, or null if none is running. */
+  readonly scannedNodes: number | null;
   /** The request that the user started and is waiting for, or null. */
   readonly busy: 'list' | 'watches' | null;
   readonly selected: bigint | null;
@@ -36,6 +44,10 @@ type RefreshOptions = Omit<CommandParams<'sessions.list'>, 'connectionId'>;
 const EMPTY_STATE: SessionsViewState = {
   report: null,
   failure: null,
+  scanFailure: null,
+  watchesFailure: null,
+  watchesIncomplete: [],
+  scannedNodes: null,
   busy: null,
   selected: null,
   paths: null,
@@ -55,6 +67,14 @@ async function fetchSessionDetails(
   return { paths: null, last: await getBackend().call('sessions.remembered', params) };
 }
 
+const fetchWatches = (connectionId: string): Promise<Partial<SessionsViewState>> =>
+  getBackend()
+    .call('sessions.watches', { connectionId })
+    .then(
+      ({ incomplete }) => ({ watchesIncomplete: incomplete }),
+      (thrown: unknown) => ({ watchesFailure: toUiFailure(thrown) }),
+    );
+
 /**
  * Creates a poller that calls `refresh` periodically for each connection, between `start` and `stop`. It skips a
  * refresh while the window is hidden.
@@ -73,6 +93,34 @@ function createPoller(refresh: (connectionId: string) => Promise<void>) {
   }
 
   return { start, stop };
+}
+
+/** Runs at most one scan for the owners of ephemeral znodes per connection, and stores its progress through `update`. */
+function createOwnerScans(
+  update: (connectionId: string, patch: Partial<SessionsViewState>) => void,
+  onEnd: (connectionId: string) => Promise<void>,
+) {
+  const scans = new Map<string, AbortController>();
+  getBackend().on('sessions.progress', ({ connectionId, nodes }) => {
+    if (scans.has(connectionId)) update(connectionId, { scannedNodes: nodes });
+  });
+
+  async function scan(connectionId: string, isConfirmed: boolean): Promise<void> {
+    if (scans.has(connectionId)) return;
+    const abort = new AbortController();
+    scans.set(connectionId, abort);
+    update(connectionId, { scannedNodes: 0, scanFailure: null });
+    try {
+      await getBackend().call('sessions.scan', { connectionId, isConfirmed }, { signal: abort.signal });
+    } catch (thrown) {
+      if (!isCallCancelledError(thrown)) update(connectionId, { scanFailure: toUiFailure(thrown) });
+    }
+    await onEnd(connectionId);
+    scans.delete(connectionId);
+    update(connectionId, { scannedNodes: null });
+  }
+
+  return { scan, stopScan: (connectionId: string): void => scans.get(connectionId)?.abort() };
 }
 
 export const useSessionsStore = defineStore('sessions', () => {
@@ -95,7 +143,7 @@ export const useSessionsStore = defineStore('sessions', () => {
     const isManual = Object.keys(options).length > 0;
     if (inFlight.has(connectionId) && !isManual) return;
     inFlight.add(connectionId);
-    if (isManual) update(connectionId, { busy: 'list' });
+    if (isManual) update(connectionId, { busy: of(connectionId).busy ?? 'list' });
     const applicationPaths = applicationPathProviders.items
       .flatMap((list) => list(connectionId))
       .slice(0, MAX_APPLICATION_PATHS);
@@ -135,13 +183,13 @@ export const useSessionsStore = defineStore('sessions', () => {
 
   /** Lists all watches. This can put noticeable load on the servers. */
   async function listWatches(connectionId: string): Promise<void> {
-    update(connectionId, { busy: 'watches' });
-    await getBackend()
-      .call('sessions.watches', { connectionId })
-      .catch((thrown: unknown) => update(connectionId, { failure: toUiFailure(thrown) }));
-    await refresh(connectionId, {});
-    update(connectionId, { busy: null });
+    update(connectionId, { busy: 'watches', watchesFailure: null, watchesIncomplete: [] });
+    update(connectionId, await fetchWatches(connectionId));
+    await reload(connectionId);
   }
 
-  return { of, subscribe, unsubscribe, refresh, select, show, listWatches };
+  /** Shows the result of an action, even if a poll is in flight. */
+  const reload = (connectionId: string): Promise<void> => refresh(connectionId, { rescan: false });
+
+  return { of, subscribe, unsubscribe, refresh, select, show, listWatches, ...createOwnerScans(update, reload) };
 });

@@ -1,6 +1,10 @@
 import { expect, test } from 'vitest';
 import { OPEN_ACL } from '#core/model/acl.ts';
-import { formatSessionsTable, formatSessionDetails } from '#features/sessions/cli/format-sessions.ts';
+import {
+  formatSessionsTable,
+  formatSessionDetails,
+  formatSessionTableNotes,
+} from '#features/sessions/cli/format-sessions.ts';
 import { parseClientIdentityHint, guessClientName } from '#features/sessions/service/client-name.ts';
 import { parseCons } from '#app/cluster/service/queries/parse-cons.ts';
 import {
@@ -9,9 +13,11 @@ import {
   type ServiceHarness,
 } from '#test/unit/app/shared/service/service-harness.ts';
 import { readRecordedReply } from './recorded-replies.ts';
+import { describeIncompleteReasons } from '#core/model/completeness.ts';
+import { MAX_AUTOMATIC_SCAN_NODES } from '#features/sessions/service/query-clients.ts';
 
-const srvr = (role: string, connections: number): string =>
-  `Zookeeper version: 3.8.0-x, built on now\nConnections: ${connections}\nMode: ${role}\nNode count: 12\n`;
+const srvr = (role: string, connections: number, nodes: number): string =>
+  `Zookeeper version: 3.8.0-x, built on now\nConnections: ${connections}\nMode: ${role}\nNode count: ${nodes}\n`;
 const SERVERS = { 'zk1:2181': 'member-1', 'zk2:2181': 'member-3' } as const;
 const FOUR_LETTER_COMMANDS = ['cons', 'dump', 'wchs', 'wchc', 'wchp'];
 const WHITELIST_SETTING = '4lw.commands.whitelist=srvr,ruok,mntr,cons,dump,wchs,conf,envi,dirs';
@@ -20,9 +26,9 @@ const WHITELIST_SETTING = '4lw.commands.whitelist=srvr,ruok,mntr,cons,dump,wchs,
  * Stubs two of the ensemble's three servers. A four-letter command that is not in `allowed` gets the same "not in the
  * whitelist" reply that Apache's server sends.
  */
-function stubServers(h: ServiceHarness, allowed: readonly string[]): void {
+function stubServers(h: ServiceHarness, allowed: readonly string[], nodes = 12): void {
   for (const [server, member] of Object.entries(SERVERS)) {
-    h.commandReplies.set(`${server} srvr`, srvr(member === 'member-3' ? 'leader' : 'follower', 2));
+    h.commandReplies.set(`${server} srvr`, srvr(member === 'member-3' ? 'leader' : 'follower', 2, nodes));
     for (const command of FOUR_LETTER_COMMANDS)
       h.commandReplies.set(
         `${server} ${command}`,
@@ -38,7 +44,14 @@ test("the session list merges all servers, with each client's name, server, znod
   stubServers(h, FOUR_LETTER_COMMANDS);
   const connectionId = await h.open();
   const first = await h.call('sessions.list', { connectionId });
-  expect(first).toMatchObject({ nodesBy: 'servers', setting: null, more: 0, dumpSkipped: false, watchesAtMs: null });
+  expect(first).toMatchObject({
+    nodesBy: 'servers',
+    setting: null,
+    more: 0,
+    incomplete: [],
+    isScanDue: false,
+    watchesAtMs: null,
+  });
   expect(first.servers.map(({ listSource, connections }) => [listSource, connections])).toEqual([
     ['cons', 2],
     ['cons', 2],
@@ -107,8 +120,7 @@ test("with Apache's default whitelist, sessions are derived from znodes and sess
   expect(h.client.counts.get('getData')).toBe(reads);
   const withApplication = await h.call('sessions.list', { connectionId, applicationPaths: ['/other', '/locks/a'] });
   expect(withApplication.scannedPaths).toEqual(['/locks', '/other']);
-  const deepReport = await h.call('sessions.list', { connectionId, deepScan: true });
-  expect(deepReport.sessions.map(({ who }) => who)).toContain('worker-3');
+  expect(withApplication.sessions.map(({ who }) => who)).toContain('worker-3');
 });
 
 test('the AdminServer provides the same information when four-letter commands are refused', async () => {
@@ -202,4 +214,106 @@ test('a name guessed from a path is labelled, and a list of znodes without dump 
   expect(formatSessionDetails({ ...session, countsAllEphemerals: true }, session.nodes, null, 0)).toMatch(
     /rs1,16020,1\n$/,
   );
+});
+
+/** Sets up servers that report `nodes` znodes. Sessions 7 and 8 own a znode, of which only one is at a well-known path. */
+async function setUpOwners(nodes: number, allowed: readonly string[] = []) {
+  const h = createServiceHarness();
+  stubServers(h, allowed, nodes);
+  for (const path of ['/locks', '/shop/eu/pool']) h.ensemble.put(path, null);
+  h.ensemble.add('/locks/lock-1', null, OPEN_ACL, 7n);
+  h.ensemble.add('/shop/eu/pool/w', toUtf8Bytes('worker-8'), OPEN_ACL, 8n);
+  const connectionId = await h.open();
+  return {
+    h,
+    connectionId,
+    list: (rescan = false) => h.call('sessions.list', { connectionId, rescan }),
+    scan: (isConfirmed: boolean) => h.call('sessions.scan', { connectionId, isConfirmed }),
+  };
+}
+
+test('a tree of 22,000 znodes is due for a scan, whose owners stay listed until a refresh repeats it', async () => {
+  const { list, scan } = await setUpOwners(22_000);
+  expect(await list()).toMatchObject({
+    isScanDue: true,
+    manyEphemerals: null,
+    incomplete: [{ kind: 'scope', paths: ['/locks'] }],
+    sessions: [{ session: 7n, countsAllEphemerals: false }],
+  });
+  await scan(false);
+  const sessions = [{ session: 7n }, { session: 8n, who: 'worker-8', ephemerals: 1, countsAllEphemerals: true }];
+  expect(await list()).toMatchObject({ isScanDue: false, incomplete: [], sessions });
+  expect(await list(true)).toMatchObject({ isScanDue: true, sessions });
+});
+
+test('dump is used on a tree of 22,000 znodes, even if mntr cannot count the ephemeral ones', async () => {
+  const { list } = await setUpOwners(22_000, ['dump']);
+  expect(await list()).toMatchObject({ nodesBy: 'servers', incomplete: [] });
+});
+
+test('a really large tree is scanned only on request, and its size is given as the reason', async () => {
+  const { h, list, scan } = await setUpOwners(2_000_000);
+  const report = await list();
+  expect(report).toMatchObject({ isScanDue: false, manyEphemerals: null, sessions: [{ session: 7n }] });
+  expect(formatSessionTableNotes(report)).toMatch(
+    /only the znodes below \/locks were read.\nthe tree has 2,000,000 znodes/,
+  );
+  expect(h.sentCommands).not.toContain('zk2:2181 dump');
+  await scan(true);
+  expect((await list()).sessions).toHaveLength(2);
+});
+
+test('a large dump is sent only on request, and the next polls keep its owners', async () => {
+  const { h, list, scan } = await setUpOwners(40_000, ['dump']);
+  h.commandReplies.set('zk2:2181 mntr', 'zk_ephemerals_count\t30000\n');
+  expect(await list()).toMatchObject({ isScanDue: false, manyEphemerals: 30_000 });
+  await scan(true);
+  await list();
+  const report = await list();
+  expect(report.incomplete).toEqual([]);
+  expect(report.sessions.map(({ who }) => who)).toContain('Kafka broker 2');
+  expect(h.sentCommands.filter((command) => command.endsWith(' dump'))).toHaveLength(1);
+});
+
+test('a scan names the subtree that it may not read', async () => {
+  const { h, list, scan } = await setUpOwners(22_000);
+  h.ensemble.put('/vault', null, [{ perms: 31, id: { scheme: 'digest', id: 'bob:x' } }]);
+  h.ensemble.put('/vault/keys', null);
+  await list();
+  await scan(false);
+  expect((await list()).incomplete).toEqual([{ kind: 'denied', count: 1, path: '/vault' }]);
+});
+
+test('listing the watches says which servers refused it, and why another failed', async () => {
+  const { h, connectionId } = await setUpOwners(12);
+  h.commandReplies.set('zk2:2181 wchc', 'This ZooKeeper instance is not currently serving requests\n');
+  const { incomplete } = await h.call('sessions.watches', { connectionId });
+  expect(describeIncompleteReasons(incomplete).text).toBe(
+    'a read failed: zk2:2181: This ZooKeeper instance is not currently serving requests; the command wchc is not allowed on zk1:2181',
+  );
+});
+
+test('a cancelled scan stops reading, keeps the known owners and does not start again by itself', async () => {
+  const { h, connectionId, list } = await setUpOwners(22_000);
+  for (let index = 0; index < 5_000; index++) h.ensemble.put(`/data/${index}`);
+  await list();
+  let reads = 0;
+  h.ensemble.before = () => {
+    if (++reads === 100) h.dispatcher.cancel('scan');
+  };
+  await h.dispatcher.call('scan', 'sessions.scan', { connectionId, isConfirmed: false });
+  expect(reads).toBeLessThan(2_000);
+  expect(await list()).toMatchObject({
+    isScanDue: false,
+    incomplete: [{ kind: 'cancelled' }],
+    sessions: [{ session: 7n }],
+  });
+});
+
+test('an automatic scan stops at its limit if the tree is larger than the servers said', async () => {
+  const { h, list, scan } = await setUpOwners(12);
+  for (let index = 0; index < MAX_AUTOMATIC_SCAN_NODES; index++) h.ensemble.put(`/data/${index % 200}/${index}`);
+  await list();
+  await scan(false);
+  expect((await list()).incomplete).toEqual([{ kind: 'limit', unit: 'znodes', max: MAX_AUTOMATIC_SCAN_NODES }]);
 });
