@@ -7,6 +7,7 @@ import * as v from 'valibot';
 import { defineCommand } from '../../app/shared/contract/define.ts';
 import { CountSchema, NodeDataSchema, StatSchema, NodePathSchema } from '../../app/shared/contract/shapes.ts';
 import { SubscriptionParam } from '../../app/subscriptions/contract/subscriptions.ts';
+import { IncompleteSchema } from '../../app/shared/contract/completeness.ts';
 
 /** A configuration znode, which is any znode that has a value or has no children. */
 export const ConfigEntry = v.object({
@@ -15,8 +16,8 @@ export const ConfigEntry = v.object({
   stat: v.nullable(StatSchema),
   value: v.variant('kind', [
     v.object({ kind: v.literal('read'), data: NodeDataSchema }),
-    /** The value was not read, because it is too large (`long`) or this session lacks permission (`denied`). */
-    v.object({ kind: v.picklist(['long', 'denied']) }),
+    /** The value is too large (`long`), the total size limit was reached (`unread`), or the session lacks permission. */
+    v.object({ kind: v.picklist(['long', 'unread', 'denied']) }),
   ]),
 });
 export type ConfigEntry = v.InferOutput<typeof ConfigEntry>;
@@ -27,8 +28,8 @@ export const ConfigEntriesReport = v.object({
   /** The number of znodes visited, including those without a value. */
   nodes: CountSchema,
   requests: CountSchema,
-  /** Whether the scan stopped at `nodesMax` before it had visited every znode. */
-  more: v.boolean(),
+  /** Why some znodes or values are missing. */
+  incomplete: IncompleteSchema,
   /** The time of the scan, in Unix ms. */
   atMs: v.number(),
 });

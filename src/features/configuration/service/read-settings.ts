@@ -5,6 +5,7 @@
 
 import type { CancelSignal } from '#core/base/signal.ts';
 import type { ConfigEntry, ConfigEntriesReport } from '../contract.ts';
+import { reportDenied, reportLimit } from '#core/model/completeness.ts';
 import { ErrorCode } from '#core/model/error-code.ts';
 import { KeeperError } from '#core/model/errors.ts';
 import { joinPath } from '#core/model/znode-path.ts';
@@ -15,10 +16,13 @@ import { asArrayBufferBytesOrNull } from '#app/shared/service/util/plain-bytes.t
 /** The maximum size of a value that is read. For a larger value, only the size is reported. */
 export const MAX_SETTING_VALUE_BYTES = 64 * 1024;
 /** The maximum total size of all values that are read. After this limit, only the sizes of values are reported. */
-const MAX_TOTAL_BYTES = 16 * 1024 * 1024;
-const MAX_CONCURRENCY = 16;
+const MAX_TOTAL_BYTES = 16_000_000;
+/** The children of a wider znode are not listed, because the reply would have several megabytes. */
+const MAX_LISTED_CHILDREN = 100_000;
+const MAX_CONCURRENCY = 64;
+const compareNaturally = new Intl.Collator('en', { numeric: true }).compare;
 
-type SettingsScanResult = Pick<ConfigEntriesReport, 'settings' | 'nodes' | 'requests' | 'more'>;
+type SettingsScanResult = Pick<ConfigEntriesReport, 'settings' | 'nodes' | 'requests' | 'incomplete'>;
 
 /**
  * Reads the settings below `root`, breadth first.
@@ -34,55 +38,68 @@ export async function readConfigEntries(
   systemPath: string,
   signal: CancelSignal,
 ): Promise<SettingsScanResult> {
-  const collector = new SettingsCollector(nodes);
-  let more = false;
+  const collector = new SettingsCollector(nodes, systemPath);
+  let isCut = false;
   let visitedCount = 0;
   for (let level: string[] = [root]; level.length > 0;) {
     const batch = level.slice(0, maxNodes - visitedCount);
-    more ||= batch.length < level.length;
+    isCut ||= batch.length < level.length;
     visitedCount += batch.length;
     const children = await mapWithConcurrency(batch, MAX_CONCURRENCY, signal, (path) =>
-      collector.visit(path, maxNodes),
+      collector.visit(path, maxNodes - visitedCount),
     );
-    level = children.flat().filter((path) => path !== systemPath);
+    level = children.flat();
     if (visitedCount === 1 && collector.gone === 1) throw new KeeperError(ErrorCode.NoNode, root);
   }
   return {
     settings: collector.settings,
     nodes: visitedCount - collector.gone,
     requests: collector.requests,
-    more: more || collector.tooWide,
+    incomplete: [
+      ...reportLimit(isCut, 'znodes', maxNodes),
+      ...reportLimit(collector.widePath !== undefined, 'children', MAX_LISTED_CHILDREN, collector.widePath),
+      ...reportLimit(
+        collector.settings.some(({ value }) => value.kind === 'unread'),
+        'bytes',
+        MAX_TOTAL_BYTES,
+      ),
+      ...reportDenied(collector.settings.flatMap(({ path, value }) => (value.kind === 'denied' ? [path] : []))),
+    ],
   };
 }
 
 class SettingsCollector {
   readonly #nodes: NodeReadOperations;
+  readonly #systemPath: string;
   #bytes = 0;
   readonly settings: ConfigEntry[] = [];
   requests = 0;
   /** The number of znodes that did not exist, or were deleted after their parent was listed. */
   gone = 0;
-  /** Whether some znode had more children than the limit allows, so that its children were skipped. */
-  tooWide = false;
+  /** The first znode that has too many children to list. */
+  widePath: string | undefined;
 
-  constructor(nodes: NodeReadOperations) {
+  constructor(nodes: NodeReadOperations, systemPath: string) {
+    this.#systemPath = systemPath;
     this.#nodes = nodes;
   }
 
   /**
    * Reads a znode, and records it as a setting if it has a value or has no children.
    *
-   * @returns The paths of the znode's children.
+   * @param room The number of znodes that may still be visited.
+   * @returns The paths of the znode's first children. One more than `room` shows the caller that there are more.
    */
-  async visit(path: string, maxChildren: number): Promise<string[]> {
+  async visit(path: string, room: number): Promise<string[]> {
     const stat = await this.#sendRequest(() => this.#nodes.stat(path));
     if (stat === null) this.gone++;
     if (stat === null || stat === 'denied') {
       if (stat !== null) this.settings.push({ path, stat: null, value: { kind: 'denied' } });
       return [];
     }
-    const isLong = stat.dataLength > MAX_SETTING_VALUE_BYTES || this.#bytes + stat.dataLength > MAX_TOTAL_BYTES;
-    if (isLong) this.settings.push({ path, stat, value: { kind: 'long' } });
+    if (stat.dataLength > MAX_SETTING_VALUE_BYTES) this.settings.push({ path, stat, value: { kind: 'long' } });
+    else if (this.#bytes + stat.dataLength > MAX_TOTAL_BYTES)
+      this.settings.push({ path, stat, value: { kind: 'unread' } });
     else {
       // An empty parent is read too, so that a subscription sets a watch for its first value.
       this.#bytes += stat.dataLength;
@@ -97,13 +114,19 @@ class SettingsCollector {
     }
     // An empty leaf is often a new parent, so it is listed to set a child watch.
     if (stat.numChildren === 0 && stat.dataLength > 0) return [];
-    if (stat.numChildren > maxChildren) {
-      this.tooWide = true;
+    if (stat.numChildren > MAX_LISTED_CHILDREN) {
+      this.widePath ??= path;
       return [];
     }
-    const names = await this.#sendRequest(() => this.#nodes.names(path));
-    if (names === null || names === 'denied') return [];
-    return Array.from({ length: names.count }, (_, index) => joinPath(path, names.at(index)));
+    const list = await this.#sendRequest(() => this.#nodes.names(path));
+    if (list === null || list === 'denied') return [];
+    const names = Array.from({ length: list.count }, (_, index) => list.at(index));
+    // The table sorts numbers by value, so the rows that are left out must be the last in that order.
+    if (names.length > room) names.sort(compareNaturally);
+    return names
+      .map((name) => joinPath(path, name))
+      .filter((child) => child !== this.#systemPath)
+      .slice(0, room + 1);
   }
 
   async #sendRequest<T>(request: () => Promise<T>): Promise<T | 'denied' | null> {

@@ -17,6 +17,7 @@ import ErrorNote from '#app/shared/view/components/base/ErrorNote.vue';
 import IconButton from '#app/shared/view/components/base/IconButton.vue';
 import Select from '#app/shared/view/components/base/Select.vue';
 import TextField from '#app/shared/view/components/base/TextField.vue';
+import ConfigIncompleteNote from './ConfigIncompleteNote.vue';
 import ConfigLoadStatus from './ConfigLoadStatus.vue';
 import { translatePathBetweenChroots } from './translate-chroot-path.ts';
 
@@ -81,15 +82,16 @@ onMounted(compare);
     />
     <Checkbox v-model="onlyDiffering" :label="t('configuration.onlyDiffering')" />
     <div class="about">
-      <ConfigLoadStatus
-        v-if="comparedSubtree && subscription"
-        :subscription="subscription"
-        :nodes-max="comparedSubtree.nodesMax"
-        @raise-limit="store.raiseReadLimit(tableId, 'beside')"
-      />
+      <ConfigLoadStatus v-if="comparedSubtree && subscription" :subscription="subscription" />
       <IconButton class="end" size="small" :icon="X" :label="t('configuration.endCompare')" @click="emit('end')" />
     </div>
   </div>
+  <ConfigIncompleteNote
+    v-if="comparedSubtree && subscription?.value.value"
+    :reasons="subscription.value.value.incomplete"
+    :path="comparedSubtree.path"
+    @raise-limit="store.raiseReadLimit(tableId, 'beside')"
+  />
   <ErrorNote
     v-if="comparedSubtree && subscription?.failure.value"
     compact

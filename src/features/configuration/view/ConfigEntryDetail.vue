@@ -68,7 +68,7 @@ const language = computed(() =>
 
 /** The reason why the value cannot be edited here, or null if it can be edited. */
 const notEditableReason = computed(() => {
-  const kind = row.here?.value.kind ?? 'missing';
+  const kind = row.here?.value.kind ?? (row.isUnread.here ? 'unread' : 'missing');
   if (kind !== 'read' && edit.value === undefined) return t(`configuration.detail.${kind}`);
   const isBinary = data.value !== null && form.value === null;
   if (before.value.kind === 'binary' || isBinary) return t('configuration.detail.binary');
@@ -89,7 +89,7 @@ const hasJsonError = computed(
 
 const comparedData = computed(() => (row.there?.value.kind === 'read' ? row.there.value.data : null));
 const comparedText = computed(() => {
-  if (row.there === null) return t('configuration.detail.missing');
+  if (row.there === null) return t(row.isUnread.there ? 'configuration.line.unread' : 'configuration.detail.missing');
   if (row.there.value.kind !== 'read') return t(`configuration.line.${row.there.value.kind}`);
   const { kind, form } = detectValueKind(comparedData.value);
   return kind === 'binary'
@@ -109,7 +109,7 @@ const canUseComparedValue = computed(
  * Whether the znode exists only in the compared subtree and can be copied here. A copy job creates it and shows its own
  * preview.
  */
-const canCopy = computed(() => access.value.canWrite && row.here === null && row.there !== null);
+const canCopy = computed(() => access.value.canWrite && row.here === null && !row.isUnread.here && row.there !== null);
 function copyFromCompared(): void {
   const from = store.of(tableId).beside;
   if (from === null || row.there === null) return;

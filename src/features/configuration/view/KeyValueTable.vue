@@ -28,6 +28,7 @@ import DataTable from '#app/shared/view/components/patterns/DataTable.vue';
 import FilterField from '#app/shared/view/components/patterns/FilterField.vue';
 import type { TableColumn } from '#app/shared/view/components/patterns/table-rows.ts';
 import ConfigCompareBar from './ConfigCompareBar.vue';
+import ConfigIncompleteNote from './ConfigIncompleteNote.vue';
 import ConfigLoadStatus from './ConfigLoadStatus.vue';
 import ConfigReviewDialog from './ConfigReviewDialog.vue';
 import ConfigEntryDetail from './ConfigEntryDetail.vue';
@@ -70,7 +71,9 @@ store.open(connectionId, root);
 const local = useConfigSubscription(() => state.value.here, {
   isShown,
   onValue: (value) => store.markConflicts(tableId, value),
-  onFailure: ({ code }) => store.markConflicts(tableId, { settings: [], more: code !== 'NoNode' }),
+  onFailure: ({ code }) => {
+    if (code === 'NoNode') store.markConflicts(tableId, { settings: [], incomplete: [] });
+  },
 });
 const compared = useConfigSubscription(() => state.value.beside, { isShown });
 const report = computed(() => local.value?.value.value ?? null);
@@ -78,8 +81,8 @@ const failure = computed(() => local.value?.failure.value ?? null);
 const edits = computed(() => state.value.edits);
 const editedPaths = createStableComputed(() => [...edits.value.keys()]);
 const comparedSubtree = computed(() => {
-  const settings = compared.value?.value.value?.settings;
-  return state.value.beside && settings ? { root: state.value.beside.path, settings } : null;
+  const other = compared.value?.value.value;
+  return state.value.beside && other ? { ...other, root: state.value.beside.path } : null;
 });
 const comparedName = computed(() => {
   const reading = state.value.beside;
@@ -98,7 +101,7 @@ const allRows = computed(() =>
   report.value === null && failure.value === null
     ? []
     : buildConfigRows(
-        { root, settings: report.value?.settings ?? [] },
+        { root, settings: report.value?.settings ?? [], incomplete: report.value?.incomplete ?? [] },
         report.value && comparedSubtree.value,
         editedPaths.value,
       ),
@@ -133,9 +136,15 @@ const isDetailHidden = computed(() => {
 });
 
 const title = computed(() => {
-  if (comparedSubtree.value !== null)
-    return count('configuration.title.differ', differingRows.value.length, { name: comparedName.value });
-  return count('configuration.title.values', report.value?.settings.length ?? 0, { path: root });
+  const isComplete = [report.value, comparedSubtree.value].every((side) => (side?.incomplete.length ?? 0) === 0);
+  if (comparedSubtree.value === null)
+    return count(`configuration.title.${isComplete ? 'values' : 'someValues'}`, report.value?.settings.length ?? 0, {
+      path: root,
+    });
+  const isKnown = isComplete && allRows.value.every(({ differs }) => differs !== null);
+  return count(`configuration.title.${isKnown ? 'differ' : 'someDiffer'}`, differingRows.value.length, {
+    name: comparedName.value,
+  });
 });
 
 const isEdited = ({ name }: ConfigTableRow): boolean => edits.value.has(resolveConfigRowPath(root, name));
@@ -206,14 +215,16 @@ useNodeSaveAction({ canSave: hasEdits, isSaving: () => false, isWaiting: () => r
           count('configuration.review', edits.size)
         }}</Button>
       </div>
-      <div v-if="state.here && local && report" class="bar summary">
+      <div v-if="local && report" class="bar summary">
         <h3>{{ title }}</h3>
-        <ConfigLoadStatus
-          :subscription="local"
-          :nodes-max="state.here.nodesMax"
-          @raise-limit="store.raiseReadLimit(tableId, 'here')"
-        />
+        <ConfigLoadStatus :subscription="local" />
       </div>
+      <ConfigIncompleteNote
+        v-if="report"
+        :reasons="report.incomplete"
+        :path="root"
+        @raise-limit="store.raiseReadLimit(tableId, 'here')"
+      />
       <ErrorNote v-if="failure" :failure="failure" :title="t('configuration.failed', { path: root })">
         <Button size="small" @click="refresh">{{ t('common.retry') }}</Button>
       </ErrorNote>
@@ -241,7 +252,7 @@ useNodeSaveAction({ canSave: hasEdits, isSaving: () => false, isWaiting: () => r
         <template #value="{ row }">
           <span v-if="row.here === null" class="faint" :class="{ edited: isEdited(row) }">
             <Pencil v-if="isEdited(row)" :size="12" role="img" :aria-label="t('configuration.edited')" />
-            {{ t('configuration.notHere') }}
+            {{ t(row.isUnread.here ? 'configuration.line.unread' : 'configuration.notHere') }}
           </span>
           <span
             v-else
@@ -256,7 +267,9 @@ useNodeSaveAction({ canSave: hasEdits, isSaving: () => false, isWaiting: () => r
           </span>
         </template>
         <template #there="{ row }">
-          <span v-if="row.there === null" class="faint">{{ comparedSubtree ? t('configuration.notHere') : '' }}</span>
+          <span v-if="row.there === null" class="faint">{{
+            comparedSubtree ? t(row.isUnread.there ? 'configuration.line.unread' : 'configuration.notHere') : ''
+          }}</span>
           <span
             v-else
             :class="{ faint: getComparedSummary(row).kind !== 'text', differs: row.differs && !isEdited(row) }"
@@ -264,8 +277,13 @@ useNodeSaveAction({ canSave: hasEdits, isSaving: () => false, isWaiting: () => r
           >
         </template>
       </DataTable>
-      <EmptyState v-else-if="report" compact drawing="empty" :title="t('configuration.nothing', { path: root })" />
-      <LoadingIndicator v-else-if="!failure" />
+      <EmptyState
+        v-else-if="report?.incomplete.length === 0"
+        compact
+        drawing="empty"
+        :title="t('configuration.nothing', { path: root })"
+      />
+      <LoadingIndicator v-else-if="!failure && !report" />
     </section>
     <ConfigEntryDetail
       v-if="selectedRow"

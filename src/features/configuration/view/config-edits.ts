@@ -89,10 +89,14 @@ export function reconcileConfigEdits(
   return next;
 }
 
+/** Whether a limit left znodes without a row. Unreadable znodes, and values beyond the size limit, do have rows. */
+export const hasUnvisitedZnodes = (incomplete: ConfigEntriesReport['incomplete']): boolean =>
+  incomplete.some((reason) => reason.kind === 'limit' && reason.unit !== 'bytes');
+
 /** Marks the conflicts that a live update reveals. No edit is dropped, because the user may still be typing it. */
 export function markConfigConflicts(
   edits: PendingConfigEdits,
-  { settings, more }: Pick<ConfigEntriesReport, 'settings' | 'more'>,
+  { settings, incomplete }: Pick<ConfigEntriesReport, 'settings' | 'incomplete'>,
 ): PendingConfigEdits {
   const currentNodes = [...edits.keys()].flatMap((path): [string, ConfigZnodeDataAndStat | null][] => {
     const setting = settings.find((each) => each.path === path);
@@ -101,7 +105,7 @@ export function markConfigConflicts(
     // A znode without a row can still exist as an empty parent, or below an unreadable znode.
     const mayExist = (each: ConfigEntry): boolean =>
       isInSubtree(each.path, path) || (each.value.kind !== 'read' && isInSubtree(path, each.path));
-    return more || settings.some(mayExist) ? [] : [[path, null]];
+    return hasUnvisitedZnodes(incomplete) || settings.some(mayExist) ? [] : [[path, null]];
   });
   const reconciled = reconcileConfigEdits(edits, currentNodes);
   return new Map([...edits].map(([path, edit]) => [path, reconciled.get(path) ?? { ...edit, theirs: undefined }]));

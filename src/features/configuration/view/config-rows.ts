@@ -1,14 +1,15 @@
 /** Builds the rows of the settings table, for one subtree or for two subtrees side by side. */
 
 import { sliceText } from '#core/base/slice-text.ts';
-import { joinPath } from '#core/model/znode-path.ts';
+import { getParentPath, joinPath } from '#core/model/znode-path.ts';
 import { decodeEscapesIfProperties } from '#core/values/properties-escapes.ts';
 import { findSecretSpans, maskSecretsInText } from '#core/values/secrets.ts';
 import { formatLayerChain, decodeValueAsText } from '#core/values/value-text.ts';
 import { compareNames, NATURAL_NAME_ORDER } from '#app/tree/view/rows/name-order.ts';
 import { decodeUtf8Text } from '#app/values/view/utf8-text.ts';
-import type { ConfigEntry } from './store.ts';
+import type { ConfigEntriesReport, ConfigEntry } from './store.ts';
 import {
+  hasUnvisitedZnodes,
   isSameConfigData,
   type ConfigZnodeBytes,
   type ConfigZnodeDataAndStat,
@@ -20,6 +21,8 @@ export interface ConfigTableRow {
   readonly name: string;
   readonly here: ConfigEntry | null;
   readonly there: ConfigEntry | null;
+  /** Whether a side without an entry may still have the znode, because it was not read completely. */
+  readonly isUnread: Readonly<Record<'here' | 'there', boolean>>;
   /**
    * Whether the values in `here` and `there` differ. Null if no second subtree is being compared, or if one of the
    * values was not read.
@@ -30,7 +33,7 @@ export interface ConfigTableRow {
 /** A one-line summary of a value, or the reason why there is none. */
 export type ConfigValueSummary =
   | { readonly kind: 'text'; readonly text: string }
-  | { readonly kind: 'none' | 'binary' | 'long' | 'denied' | 'hidden' };
+  | { readonly kind: 'none' | 'binary' | 'long' | 'unread' | 'denied' | 'hidden' };
 
 const MAX_SUMMARY_LENGTH = 300;
 /** The length of the text that is used to detect the format. It exceeds the sample that the detection reads. */
@@ -43,6 +46,20 @@ const toRelativePath = (root: string, path: string): string =>
 /** Returns the absolute znode path of a row. */
 export const resolveConfigRowPath = (root: string, name: string): string => (name === '' ? root : joinPath(root, name));
 
+type ConfigSide = Pick<ConfigEntriesReport, 'incomplete'> & {
+  readonly root: string;
+  readonly settings: readonly ConfigEntry[];
+};
+
+/** Returns a function that says whether a znode that the report lacks may exist all the same. */
+function createUnreadCheck({ settings, incomplete }: Omit<ConfigSide, 'root'>): (path: string) => boolean {
+  if (hasUnvisitedZnodes(incomplete)) return () => true;
+  const denied = new Set(settings.flatMap(({ path, value }) => (value.kind === 'denied' ? [path] : [])));
+  const isBelowDenied = (path: string | null): boolean =>
+    path !== null && (denied.has(path) || isBelowDenied(getParentPath(path)));
+  return isBelowDenied;
+}
+
 /**
  * Joins the settings of both subtrees by relative path, and sorts the rows in natural order.
  *
@@ -50,8 +67,8 @@ export const resolveConfigRowPath = (root: string, name: string): string => (nam
  * @param editedPaths The paths that keep their row even if the znode was deleted.
  */
 export function buildConfigRows(
-  here: { readonly root: string; readonly settings: readonly ConfigEntry[] },
-  there: typeof here | null,
+  here: ConfigSide,
+  there: ConfigSide | null,
   editedPaths: Iterable<string> = [],
 ): ConfigTableRow[] {
   const names = new Map<string, { here: ConfigEntry | null; there: ConfigEntry | null }>();
@@ -63,8 +80,17 @@ export function buildConfigRows(
     names.set(name, { here: names.get(name)?.here ?? null, there: setting });
   }
   const keys = new Map([...names.keys()].map((name) => [name, name.split('/')]));
+  const mayExistHere = createUnreadCheck(here);
+  const mayExistThere = there && createUnreadCheck(there);
   return [...names]
-    .map(([name, sides]) => ({ name, ...sides, differs: there === null ? null : differs(sides.here, sides.there) }))
+    .map(([name, sides]) => {
+      const isUnread = {
+        here: sides.here === null && mayExistHere(resolveConfigRowPath(here.root, name)),
+        there: sides.there === null && mayExistThere?.(resolveConfigRowPath(there?.root ?? '/', name)) === true,
+      };
+      const isComparable = there !== null && !isUnread.here && !isUnread.there;
+      return { name, ...sides, isUnread, differs: isComparable ? differs(sides.here, sides.there) : null };
+    })
     .sort((a, b) => comparePathSegments(keys.get(a.name) ?? [], keys.get(b.name) ?? []));
 }
 

@@ -28,7 +28,7 @@ export interface ConfigWriter {
   readonly moveEdits: (from: TabRef, to: TabRef, move: ZnodeMove) => Promise<void>;
   /** Records an edit. A new edit is based on `shown`, the znode state that the user saw. */
   readonly edit: (tableId: string, path: string, shown: ConfigZnodeDataAndStat, data: ConfigZnodeBytes) => void;
-  readonly markConflicts: (tableId: string, report: Pick<ConfigEntriesReport, 'settings' | 'more'>) => void;
+  readonly markConflicts: (tableId: string, report: Pick<ConfigEntriesReport, 'settings' | 'incomplete'>) => void;
   readonly discardEdits: (tableId: string, paths: Iterable<string>) => void;
   /**
    * Resolves a conflict in favour of the user's edit. The edit will overwrite the version that caused the conflict. If

@@ -57,7 +57,7 @@ test('reads every value below a path, skips parents without a value, and marks l
   h.ensemble.put('/config/empty');
   h.ensemble.put('/config/long', 'x'.repeat(70_000));
   h.ensemble.put('/config/closed', 's', inaccessibleAcl);
-  const { settings, nodes, more, requests } = await read(h, connectionId);
+  const { settings, nodes, incomplete, requests } = await read(h, connectionId);
   const values = settings.map(({ path, value }) => [
     path,
     value.kind === 'read' ? value.data && decodeUtf8(value.data) : value.kind,
@@ -70,15 +70,28 @@ test('reads every value below a path, skips parents without a value, and marks l
     '/config/long': 'long',
     '/config/closed': 'denied',
   });
-  expect({ nodes, more, requests }).toEqual({ nodes: 8, more: false, requests: 18 });
+  expect({ nodes, requests }).toEqual({ nodes: 8, requests: 18 });
+  expect(incomplete).toEqual([{ kind: 'denied', count: 1, path: '/config/closed' }]);
   expect((await h.fail('configuration.read', { connectionId, path: '/none', nodesMax: 10 })).code).toBe('NoNode');
 });
 
 test('stops at the znode limit and reports that there are more', async () => {
   const { h, connectionId } = await setUpSettings();
-  expect(await read(h, connectionId, '/config', 3)).toMatchObject({ nodes: 3, more: true });
-  for (let i = 0; i < 20; i++) h.ensemble.put(`/wide/n${i}`);
-  expect(await read(h, connectionId, '/wide', 10)).toMatchObject({ nodes: 1, more: true });
+  const limit = (max: number) => [{ kind: 'limit', unit: 'znodes', max }];
+  expect(await read(h, connectionId, '/config', 3)).toMatchObject({ nodes: 3, incomplete: limit(3) });
+  expect(await read(h, connectionId, '/config', 5)).toMatchObject({ nodes: 5, incomplete: [] });
+  for (let i = 0; i < 20; i++) h.ensemble.put(`/wide/n${i}`, 'value');
+  const { settings, incomplete } = await read(h, connectionId, '/wide', 4);
+  expect(settings.map(({ path }) => path).sort()).toEqual(['/wide/n0', '/wide/n1', '/wide/n2']);
+  expect(incomplete).toEqual(limit(4));
+});
+
+test('small values beyond the total size limit are reported as unread, and not as too large', async () => {
+  const { h, connectionId } = await setUpSettings();
+  for (let i = 0; i < 251; i++) h.ensemble.put(`/big/n${i}`, 'x'.repeat(64_000));
+  const { settings, incomplete } = await read(h, connectionId, '/big', 1_000);
+  expect(settings.map(({ value }) => value.kind).filter((kind) => kind !== 'read')).toEqual(['unread']);
+  expect(incomplete).toEqual([{ kind: 'limit', unit: 'bytes', max: 16_000_000 }]);
 });
 
 test('writes several values in one transaction, which History records as one operation', async () => {

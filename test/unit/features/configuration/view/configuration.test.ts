@@ -43,7 +43,7 @@ test('a value is shown on one line, and the filter does not search masked values
     summarizeConfigValue(bytes('x'), true).kind,
   ]).toEqual(['none', 'binary', 'hidden']);
   const rows = buildConfigRows(
-    { root: '/c', settings: [setting('/c/password', 'needle'), setting('/c/url', 'the needle')] },
+    { root: '/c', incomplete: [], settings: [setting('/c/password', 'needle'), setting('/c/url', 'the needle')] },
     null,
   );
   const found = filterConfigRows(rows, 'needle', ({ name, here }) => [
@@ -54,8 +54,8 @@ test('a value is shown on one line, and the filter does not search masked values
 
 test('two subtrees are aligned by their relative paths', () => {
   const rows = buildConfigRows(
-    { root: '/c', settings: [setting('/c/n10', 'a'), setting('/c/n9', 'a'), setting('/c/n1/x', 'a')] },
-    { root: '/', settings: [setting('/n9', 'b'), setting('/n10', 'a'), setting('/new', 'a')] },
+    { root: '/c', incomplete: [], settings: [setting('/c/n10', 'a'), setting('/c/n9', 'a'), setting('/c/n1/x', 'a')] },
+    { root: '/', incomplete: [], settings: [setting('/n9', 'b'), setting('/n10', 'a'), setting('/new', 'a')] },
   );
   expect(rows.map(({ name, here, there, differs }) => [name, here !== null, there !== null, differs])).toEqual([
     ['n1/x', true, false, true],
@@ -86,4 +86,24 @@ test('a no-op edit is dropped, and a conflicting edit waits for a decision and t
   expect(reconcileConfigEdits(edits, [['/c/a', null]]).get('/c/a')?.theirs).toBeNull();
   // The server already has the edited value, so the edit is dropped.
   expect(reconcileConfigEdits(edits, [['/c/a', currentValue('new', 4)]]).size).toBe(0);
+});
+
+test('a znode that one side has not read is neither missing nor different', () => {
+  const whole = { root: '/a', incomplete: [], settings: [setting('/a/closed/x', '1'), setting('/a/y', '1')] };
+  const compare = (there: Omit<Parameters<typeof buildConfigRows>[0], 'root'>) =>
+    buildConfigRows(whole, { root: '/b', ...there }).map(({ name, isUnread, differs }) => [
+      name,
+      isUnread.there,
+      differs,
+    ]);
+  expect(compare({ settings: [], incomplete: [{ kind: 'limit', unit: 'znodes', max: 1 }] })).toEqual([
+    ['closed/x', true, null],
+    ['y', true, null],
+  ]);
+  const closed = { path: '/b/closed', stat: null, value: { kind: 'denied' } } as const;
+  expect(compare({ settings: [closed], incomplete: [{ kind: 'denied', count: 1, path: closed.path }] })).toEqual([
+    ['closed', false, true],
+    ['closed/x', true, null],
+    ['y', false, true],
+  ]);
 });

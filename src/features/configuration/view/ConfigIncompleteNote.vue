@@ -1,0 +1,28 @@
+<script setup lang="ts">
+/** Says why one side of a key/value table is incomplete, and offers to raise the limit if that would help. */
+import { computed } from 'vue';
+import type { IncompleteReasons } from '#core/model/completeness.ts';
+import { useText } from '#app/shared/view/i18n/use-text.ts';
+import IncompleteNote from '#app/shared/view/components/patterns/IncompleteNote.vue';
+import { MAX_CONFIG_ZNODE_READ_LIMIT } from './configuration-state.ts';
+
+const { reasons } = defineProps<{ reasons: IncompleteReasons; path: string }>();
+const emit = defineEmits<{ raiseLimit: [] }>();
+const { t, count } = useText();
+const limit = computed(
+  () => reasons.flatMap((each) => (each.kind === 'limit' && each.unit === 'znodes' ? each.max : []))[0],
+);
+</script>
+
+<template>
+  <IncompleteNote
+    :reasons="reasons"
+    :text="limit === undefined ? undefined : t('configuration.more', { path })"
+    :action="
+      (limit ?? Infinity) < MAX_CONFIG_ZNODE_READ_LIMIT
+        ? count('configuration.further', MAX_CONFIG_ZNODE_READ_LIMIT)
+        : undefined
+    "
+    @action="emit('raiseLimit')"
+  />
+</template>
