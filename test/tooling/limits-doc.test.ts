@@ -25,7 +25,7 @@ import { MAX_ZNODES_PER_RESTORE_JOB } from '../../src/features/data-dir/core/und
 import { MAX_OPEN_CONNECTIONS } from '../../src/app/connections/service/connections-service.ts';
 import { MAX_CHILDREN_FOR_COMPLETION } from '../../src/features/console/service/completer.ts';
 import { MAX_ZNODES_PER_DELETION } from '../../src/features/console/service/writing/subtree-jobs.ts';
-import { MAX_RECIPE_SEARCH_REQUESTS } from '../../src/features/coordination/service/recipe-finder.ts';
+import { MAX_RECIPE_SEARCH_REQUESTS } from '../../src/features/coordination/service/find-below.ts';
 import { MAX_BULK_EDIT_BYTES, MAX_BULK_EDIT_NODES } from '../../src/features/bulk-edit/contract.ts';
 import { MAX_SEARCH_HITS } from '../../src/features/search/contract.ts';
 import { MAX_FILTER_LENGTH } from '../../src/core/filter/parse-filter.ts';
@@ -85,6 +85,7 @@ import { MAX_CONCURRENT_ACL_SCANS } from '../../src/app/acl/service/acl-editor-h
 import { MAX_PATHS_PER_ACL_GROUP } from '../../src/app/acl/service/scan-acls.ts';
 import { MAX_UNDOABLE_CREATES_PER_SCRIPT } from '../../src/features/console/service/commands/writing.ts';
 import { MAX_UNDOABLE_CREATES_PER_JOB } from '../../src/core/transfer/write/created-journal.ts';
+import { MAX_AUTOMATIC_SCAN_NODES } from '../../src/features/sessions/service/query-clients.ts';
 
 const formatNumber = (value: number): string => value.toLocaleString('en');
 const formatMebibytes = (bytes: number): string => `${formatNumber(bytes / 1024 ** 2)} MiB`;
@@ -145,6 +146,7 @@ const LIMITS: Readonly<Record<string, string>> = {
   'Lab events': `${formatNumber(MAX_RECENT_LAB_EVENTS)}, plus ${formatNumber(MAX_OLDER_ENSEMBLE_EVENTS)} older election and fault events`,
   'Lab event file': formatMebibytes(MAX_LAB_RECORDING_BYTES),
   'Message from a window to the backend': formatMebibytes(MAX_RENDERER_FRAME_BYTES),
+  'Znodes scanned for the owners of ephemeral znodes': formatNumber(MAX_AUTOMATIC_SCAN_NODES),
   'Listed sessions': formatNumber(MAX_REPORTED_SESSIONS),
   'Undo history': `${formatNumber(MAX_HISTORY_OPERATIONS)} operations and ${MAX_HISTORY_BYTES / 2 ** 30} GiB, of which ${formatMebibytes(MAX_OLD_HISTORY_BYTES)} for those older than 24 hours`,
   'Initial data cached per watch': `${formatNumber(MAX_BASELINE_ZNODES)} znodes, ${formatMebibytes(MAX_BASELINE_BYTES)}`,

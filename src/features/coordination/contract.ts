@@ -10,6 +10,7 @@ import { Finding } from '../../app/shared/contract/finding.ts';
 import { IncompleteConnectionListReason } from '../sessions/contract.ts';
 import { ConnectionRefSchema, CountSchema, Int64Schema, NodePathSchema } from '../../app/shared/contract/shapes.ts';
 import { SubscriptionParam } from '../../app/subscriptions/contract/subscriptions.ts';
+import { IncompleteSchema } from '../../app/shared/contract/completeness.ts';
 
 /**
  * A client that takes part in a recipe, such as a lock holder or a waiter. It is identified by the znode that it
@@ -153,8 +154,10 @@ export const RecipeReport = v.object({
   coverage: v.nullable(v.picklist(['tree', 'ephemerals', 'partial'])),
   /** The number of requests that the search sent. */
   requests: CountSchema,
-  /** Whether the search stopped at its request limit, so that other recipes may exist. */
+  /** Whether a limit cut the search short below one of `scannedPaths`. The command line then exits with 1. */
   more: v.boolean(),
+  /** All reasons why recipes may be missing, also those that affect only the rest of the tree. */
+  incomplete: IncompleteSchema,
   /** The time of the report, in Unix ms. */
   atMs: v.number(),
 });

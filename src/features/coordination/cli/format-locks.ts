@@ -6,6 +6,7 @@
 import { formatCount, formatTimeSpan, formatQuantity } from '#core/base/units.ts';
 import type { DetectedRecipe, RecipeReport, RecipeParticipantDetails } from '../contract.ts';
 import type { Finding } from '#app/shared/contract/finding.ts';
+import { formatIncompleteLines } from '#core/model/completeness.ts';
 import { formatConfidenceLabel } from '#core/model/confidence.ts';
 import { escapeForDisplay } from '#core/model/display-escape.ts';
 import { TONE_BY_SEVERITY } from '#core/model/severity.ts';
@@ -209,16 +210,16 @@ const FINDING_FORMATTERS: Readonly<Record<string, (facts: FindingValues, finding
     noServingInstance: (facts) => `${formatValue(facts, 'path')}: all instances are out of service`,
   };
 
-/** Returns the warnings to print if a search of the whole tree could not visit every znode. */
-function describeCoverage({ coverage, scannedPaths: searchedPaths }: RecipeReport): string[] {
-  if (coverage === null || coverage === 'tree') return [];
-  const searched = [
-    ...(searchedPaths.length === 0 ? [] : [searchedPaths.map(escapeForDisplay).join(', ')]),
-    ...(coverage === 'ephemerals' ? ['the parents of all ephemeral znodes'] : []),
-  ].join(' and ');
+/** Says why the list is incomplete, and how to get the rest. */
+function describeCoverage({ coverage, incomplete }: RecipeReport): string[] {
+  const has = (kind: string): boolean => incomplete.some((reason) => reason.kind === kind);
   return [
-    `the list may be incomplete, because the tree is too large or partly unreadable${searched === '' ? '' : `. The scan covered ${searched}`}`,
-    'to scan a whole subtree, add its path after the connection string',
+    ...formatIncompleteLines(incomplete),
+    ...(coverage === 'ephemerals' ? ['the parents of all ephemeral znodes were checked too'] : []),
+    ...(coverage !== null && (has('scope') || has('limit'))
+      ? ['to scan a whole subtree, add its path after the connection string']
+      : []),
+    ...(has('denied') ? ['to read more znodes, pass credentials with --auth'] : []),
   ];
 }
 
@@ -227,25 +228,20 @@ function describeCoverage({ coverage, scannedPaths: searchedPaths }: RecipeRepor
  * not be examined.
  */
 export function formatLockFindingsAndWarnings(report: RecipeReport): string {
-  const { found, findings, unreadable, unreadableTotal, more, coverage, gap, setting, atMs } = report;
-  const omitted = unreadableTotal - unreadable.length;
+  const { found, findings, incomplete, gap, setting, atMs } = report;
   return [
     ...findings.map(
       (finding) =>
         (FINDING_FORMATTERS[finding.code]?.(finding.facts, finding, atMs) ?? finding.code) +
         formatConfidenceLabel(finding.confidence),
     ),
-    ...(found.length > 0 ? [] : ['no locks, elections, queues or services found']),
-    ...describeCoverage(report),
-    ...(more && coverage === null
-      ? ['the list is incomplete, because the scan reached its limit. Pass a more specific path']
-      : []),
-    ...explainIncompleteConnectionList(gap),
-    ...(unreadableTotal === 0
+    ...(found.length > 0
       ? []
       : [
-          `no permission to read ${unreadable.map(escapeForDisplay).join(', ')}${omitted > 0 ? ` and ${formatCount(omitted)} more` : ''} (NoAuth). Use --auth to provide credentials`,
+          `no locks, elections, queues or services found${incomplete.length === 0 ? '' : ' in the znodes that were read'}`,
         ]),
+    ...describeCoverage(report),
+    ...explainIncompleteConnectionList(gap),
     ...(setting === null
       ? []
       : [`to see the address and connection state of each holder, set this in zoo.cfg on every server: ${setting}`]),

@@ -7,12 +7,15 @@
  */
 
 import type { CancelSignal } from '#core/base/signal.ts';
+import { reportLimit, type IncompleteReasons } from '#core/model/completeness.ts';
 import { joinPath } from '#core/model/znode-path.ts';
 import { mapWithConcurrency } from '#core/tasks/pool.ts';
 import { inspectRecipeNode, type RecipeMatch, type RecipeInspectOptions } from './inspect-recipe.ts';
-import type { BudgetedNodeReader } from '#app/shared/service/znodes/budgeted-reader.ts';
+import { MAX_LISTED_CHILDREN, type BudgetedNodeReader } from '#app/shared/service/znodes/budgeted-reader.ts';
 import { isEmptyRecipeParent } from './well-known-paths.ts';
 
+/** The maximum number of requests for the automatic recipe search, which runs without the user's confirmation. */
+export const MAX_RECIPE_SEARCH_REQUESTS = 1_000;
 const MAX_CONCURRENCY = 16;
 
 export interface RecipeScanResult {
@@ -22,8 +25,8 @@ export interface RecipeScanResult {
    * no longer in use.
    */
   readonly empty: readonly string[];
-  /** Whether a limit stopped the scan before it had covered everything. */
-  readonly more: boolean;
+  /** The limits that kept the scan from covering everything. */
+  readonly limits: IncompleteReasons;
 }
 
 /**
@@ -40,7 +43,8 @@ export async function findRecipesBelow(
 ): Promise<RecipeScanResult> {
   const found: RecipeMatch[] = [];
   const empty: string[] = [];
-  let more = false;
+  let widePath: string | undefined;
+  let deepPath: string | undefined;
   const rootSet = new Set(roots);
   const queues = roots.map((path) => [{ path, depth: 0 }]);
   while (!reader.isBudgetSpent && queues.some((queue) => queue.length > 0)) {
@@ -52,11 +56,17 @@ export async function findRecipesBelow(
       const inspection = await inspectRecipeNode(reader, path, options);
       if (inspection === null) return;
       if (inspection.kind === 'found') found.push(inspection.found);
-      if (inspection.names === null || (depth === maxDepth && inspection.names.length > 0)) more = true;
+      if (inspection.names === null) widePath ??= path;
+      else if (depth === maxDepth && inspection.names.length > 0) deepPath ??= path;
       else if (inspection.names.length > 0)
         for (const name of inspection.names) queue.push({ path: joinPath(path, name), depth: depth + 1 });
       else if (inspection.kind === 'folder' && isEmptyRecipeParent(path, inspection.stat)) empty.push(path);
     });
   }
-  return { found, empty, more: more || reader.isBudgetSpent };
+  const limits = [
+    ...reportLimit(reader.isBudgetSpent, 'requests', MAX_RECIPE_SEARCH_REQUESTS),
+    ...reportLimit(widePath !== undefined, 'children', MAX_LISTED_CHILDREN, widePath),
+    ...reportLimit(deepPath !== undefined, 'levels', maxDepth, deepPath),
+  ];
+  return { found, empty, limits };
 }

@@ -5,6 +5,7 @@
 
 import { isEphemeralStat } from '#core/model/stat.ts';
 import type { CancelSignal } from '#core/base/signal.ts';
+import { reportLimit } from '#core/model/completeness.ts';
 import { isInSubtree, joinPath } from '#core/model/znode-path.ts';
 import { recognizeIdGeneratorRecipe } from '#core/recipes/recognize-naming.ts';
 import { mapWithConcurrency } from '#core/tasks/pool.ts';
@@ -15,7 +16,7 @@ import { LiveSubtreeWalker } from '#core/transfer/walk/live-walk.ts';
 import { listCandidateRecipePaths } from './candidates.ts';
 import type { RecipeScanResult } from './find-below.ts';
 import { inspectRecipeNode, type RecipeMatch, type RecipeInspectOptions } from './inspect-recipe.ts';
-import type { BudgetedNodeReader } from '#app/shared/service/znodes/budgeted-reader.ts';
+import { MAX_LISTED_CHILDREN, type BudgetedNodeReader } from '#app/shared/service/znodes/budgeted-reader.ts';
 import { isEmptyRecipeParent } from './well-known-paths.ts';
 
 /** The scan stops after finding this many recipes. */
@@ -54,6 +55,7 @@ export async function scanSubtreeForRecipes(
   const empty: string[] = [];
   const tracker = new CandidateTracker();
   let nodes = 0;
+  let widePath: string | undefined;
   const inspect = async (paths: readonly string[]): Promise<void> => {
     await mapWithConcurrency(
       paths.slice(0, MAX_FOUND_RECIPES - found.length),
@@ -62,6 +64,7 @@ export async function scanSubtreeForRecipes(
       async (path) => {
         const inspection = await inspectRecipeNode(reader, path, options);
         if (inspection?.kind === 'found') found.push(inspection.found);
+        else if (inspection?.names === null) widePath ??= path;
       },
     );
   };
@@ -82,7 +85,11 @@ export async function scanSubtreeForRecipes(
     onProgress(nodes, found.length);
     if (found.length >= MAX_FOUND_RECIPES) break;
   }
-  return { found, empty, more: found.length >= MAX_FOUND_RECIPES };
+  const limits = [
+    ...reportLimit(found.length >= MAX_FOUND_RECIPES, 'results', MAX_FOUND_RECIPES),
+    ...reportLimit(widePath !== undefined, 'children', MAX_LISTED_CHILDREN, widePath),
+  ];
+  return { found, empty, limits };
 }
 
 /**

@@ -4,17 +4,19 @@ import type { CancelSignal } from '#core/base/signal.ts';
 import { onCancel } from '#core/base/signal.ts';
 import type { RecipeReport } from '../contract.ts';
 import type { Lens } from '../../lenses/core/kit/lens.ts';
+import { reportLimit } from '#core/model/completeness.ts';
 import { isInSubtree, getZnodeName, getParentPath } from '#core/model/znode-path.ts';
 import { parseRecipeNodeName } from '#core/recipes/recipe-node-names.ts';
 import { mapWithConcurrency } from '#core/tasks/pool.ts';
 import { JobController } from '#core/transfer/control.ts';
 import type { TransferEnsembleConnection } from '#core/transfer/endpoint.ts';
 import { listCandidateRecipePaths } from './candidates.ts';
-import { findRecipesBelow, type RecipeScanResult } from './find-below.ts';
+import { findRecipesBelow, MAX_RECIPE_SEARCH_REQUESTS, type RecipeScanResult } from './find-below.ts';
 import { inspectRecipeNode, type RecipeInspectOptions } from './inspect-recipe.ts';
 import {
   BudgetedNodeReader,
   createEndpointReadOperations,
+  MAX_LISTED_CHILDREN,
   type NodeReadOperations,
 } from '#app/shared/service/znodes/budgeted-reader.ts';
 import { findWellKnownRecipePaths } from './well-known-paths.ts';
@@ -22,8 +24,6 @@ import { buildRecipeReport, REQUESTS_RESERVED_FOR_REPORT, type SessionLocationLo
 import { scanSubtreeForRecipes } from './full-scan.ts';
 import { scanSmallTreeForRecipes } from './small-tree.ts';
 
-/** The maximum number of requests for the automatic recipe search, which runs without the user's confirmation. */
-export const MAX_RECIPE_SEARCH_REQUESTS = 1_000;
 /**
  * The number of requests that the tree scan must leave unused. They are needed afterwards to inspect the znodes that
  * may hold a recipe.
@@ -81,13 +81,14 @@ export async function findRecipesWithinRequestLimit(
     path === null ? [...new Set([...(await findWellKnownRecipePaths(reader)), ...(hints.also ?? [])])] : [path];
   const known = await findRecipesBelow(reader, roots, createInspectOptions(context.nowMs), MAX_DEPTH, context.signal);
   if (path !== null) return buildRecipeReport(known, { ...context, reader, scannedPaths: roots });
-  const { found, coverage } = await findElsewhere(reader, roots, context, hints);
+  const { found, coverage, limits, unreadable } = await findElsewhere(reader, roots, context, hints);
   return buildRecipeReport(
     { ...known, found: [...known.found, ...found] },
     {
       ...context,
       reader,
-      coverage: known.more || reader.unreadableTotal > 0 ? 'partial' : coverage,
+      elsewhere: { limits, unreadable },
+      coverage: known.limits.length > 0 || reader.unreadableTotal > 0 ? 'partial' : coverage,
       scannedPaths: [...roots, ...found.map(({ coordination }) => coordination.path)],
     },
   );
@@ -102,10 +103,12 @@ async function findElsewhere(
   roots: readonly string[],
   { nowMs, signal }: RecipeSearchContext,
   { listEphemerals }: RecipeSearchHints,
-): Promise<Pick<RecipeScanResult, 'found'> & Pick<RecipeReport, 'coverage'>> {
+): Promise<Pick<RecipeScanResult, 'found' | 'limits'> & Pick<RecipeReport, 'coverage' | 'unreadable'>> {
   const scanBudget = Math.max(0, reader.remaining - MIN_CANDIDATE_REQUESTS);
-  const scan = await scanSmallTreeForRecipes(reader.fork(scanBudget), new Set(roots), signal);
-  const ephemerals = scan.isComplete || reader.isBudgetSpent ? null : ((await listEphemerals?.()) ?? null);
+  const scanner = reader.fork(scanBudget);
+  const scan = await scanSmallTreeForRecipes(scanner, new Set(roots), signal);
+  const isWholeTree = scan.isSmall && scanner.unreadableTotal === 0;
+  const ephemerals = isWholeTree || reader.isBudgetSpent ? null : ((await listEphemerals?.()) ?? null);
   // Inspect the znodes that are named like locks first. A service registry may have thousands of parent znodes, which
   // could use up the request budget.
   const toCandidates = (paths: readonly string[]): string[] =>
@@ -124,9 +127,19 @@ async function findElsewhere(
     (path) => inspectRecipeNode(inspector, path, createInspectOptions(nowMs)),
   );
   const found = inspected.flatMap((result) => (result?.kind === 'found' ? [result.found] : []));
-  const hasUnlisted = inspected.some((result) => result?.names === null);
-  if (inspector.isBudgetSpent || inspector.unreadableTotal > 0 || hasUnlisted) return { found, coverage: 'partial' };
-  return { found, coverage: scan.isComplete ? 'tree' : ephemerals === null ? 'partial' : 'ephemerals' };
+  const widePath = candidates[inspected.findIndex((result) => result?.names === null)];
+  const inspectionLimits = [
+    ...reportLimit(inspector.isBudgetSpent, 'requests', MAX_RECIPE_SEARCH_REQUESTS),
+    ...reportLimit(widePath !== undefined, 'children', MAX_LISTED_CHILDREN, widePath),
+  ];
+  const isPartial = inspectionLimits.length > 0 || inspector.unreadableTotal > 0;
+  const scope = { kind: 'scope', paths: [...roots, ...found.map(({ coordination }) => coordination.path)] } as const;
+  return {
+    found,
+    coverage: isPartial ? 'partial' : isWholeTree ? 'tree' : ephemerals === null ? 'partial' : 'ephemerals',
+    limits: [...(scan.isSmall ? [] : [scope]), ...inspectionLimits],
+    unreadable: [...scanner.unreadable, ...inspector.unreadable],
+  };
 }
 
 const isLockName = (path: string): boolean => parseRecipeNodeName(getZnodeName(path))?.row?.sequential === true;
@@ -151,7 +164,7 @@ export async function readRecipeAtPath(
   });
   if (inspection?.kind !== 'found') return null;
   const report = await buildRecipeReport(
-    { found: [inspection.found], empty: [], more: false },
+    { found: [inspection.found], empty: [], limits: [] },
     { ...context, reader, scannedPaths: [path] },
   );
   return report.found.length === 0 ? null : report;

@@ -8,6 +8,7 @@ import type { DetectedRecipe, RecipeReport, RecipeParticipantDetails } from '../
 import { BUILT_IN_LENSES } from '../../lenses/core/built-in.ts';
 import type { Lens } from '../../lenses/core/kit/lens.ts';
 import { OwningProductFinder } from '../../lenses/core/ownership.ts';
+import { reportDenied, type IncompleteReasons } from '#core/model/completeness.ts';
 import { getParentPath } from '#core/model/znode-path.ts';
 import { RECOGNIZED_RECIPE_DEFAULTS } from '#core/recipes/types.ts';
 import { mapWithConcurrency } from '#core/tasks/pool.ts';
@@ -47,6 +48,8 @@ export interface RecipeReportDeps {
   readonly reader: BudgetedNodeReader;
   readonly scannedPaths: readonly string[];
   readonly coverage?: RecipeReport['coverage'];
+  /** What the search of the rest of the tree, outside the well-known paths, could not read. */
+  readonly elsewhere?: { readonly limits: IncompleteReasons; readonly unreadable: readonly string[] };
   readonly findSessionLocations: SessionLocationLookupFn;
   /** The lenses that identify the znodes of known products. The default is the built-in lenses. */
   readonly lenses?: readonly Lens[];
@@ -56,7 +59,7 @@ export interface RecipeReportDeps {
 }
 
 export async function buildRecipeReport(
-  { found: all, empty, more }: RecipeScanResult,
+  { found: all, empty, limits }: RecipeScanResult,
   deps: RecipeReportDeps,
 ): Promise<RecipeReport> {
   const { reader, scannedPaths, coverage = null, lenses = BUILT_IN_LENSES, nowMs } = deps;
@@ -96,9 +99,19 @@ export async function buildRecipeReport(
     gap,
     coverage,
     requests: reader.requests,
-    more,
+    more: limits.length > 0,
+    incomplete: listIncompleteReasons(limits, deps),
     atMs: nowMs,
   };
+}
+
+function listIncompleteReasons(limits: IncompleteReasons, { reader, elsewhere }: RecipeReportDeps): IncompleteReasons {
+  // Both searches can reach the same limit.
+  const distinct = new Map(
+    [...(elsewhere?.limits ?? []), ...limits].map((each) => [each.kind === 'limit' ? each.unit : each.kind, each]),
+  );
+  const denied = [...new Set([...reader.unreadable, ...(elsewhere?.unreadable ?? [])])];
+  return [...distinct.values(), ...reportDenied(denied, Math.max(denied.length, reader.unreadableTotal))];
 }
 
 /**

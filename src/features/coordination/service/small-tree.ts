@@ -15,8 +15,8 @@ const MAX_CONCURRENCY = 16;
 export interface SmallTreeRecipeScanResult {
   /** The paths of the znodes that may be the root of a recipe, such as a lock or a queue. */
   readonly candidates: readonly string[];
-  /** Whether the scan visited every znode of the tree. */
-  readonly isComplete: boolean;
+  /** Whether the scan visited every znode that it may read. */
+  readonly isSmall: boolean;
 }
 
 /**
@@ -45,5 +45,5 @@ export async function scanSmallTreeForRecipes(
   const fits = (): boolean => !isTooLarge && pending.length < reader.remaining;
   while (pending.length > 0 && fits())
     await mapWithConcurrency(pending.splice(0, MAX_CONCURRENCY), MAX_CONCURRENCY, signal, visit);
-  return { candidates: [...candidates], isComplete: fits() && reader.unreadableTotal === 0 };
+  return { candidates: [...candidates], isSmall: fits() };
 }

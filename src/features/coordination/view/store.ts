@@ -22,6 +22,8 @@ export interface RecipeDetectionState {
   /** The latest report, or null before the first read. */
   readonly report: RecipeReport | null;
   readonly failure: Failure | null;
+  /** The failure of the last search. It is separate, so that a live update does not erase it. */
+  readonly searchFailure: Failure | null;
   /**
    * The path below which the user searched, if that search result is shown. Null if the view shows the result of
    * following the usual recipe paths instead.
@@ -33,7 +35,14 @@ export interface RecipeDetectionState {
   readonly search: { readonly path: string; readonly nodes: number; readonly found: number } | null;
 }
 
-const EMPTY_STATE: RecipeDetectionState = { report: null, failure: null, searched: null, also: [], search: null };
+const EMPTY_STATE: RecipeDetectionState = {
+  report: null,
+  failure: null,
+  searchFailure: null,
+  searched: null,
+  also: [],
+  search: null,
+};
 const MAX_EXTRA_PATHS = 50;
 
 export const useCoordinationStore = defineStore('coordination', () => {
@@ -118,17 +127,17 @@ function createSubtreeSearches(
     searches.get(connectionId)?.abort.abort();
     const entry = { searchId: randomId(), abort: new AbortController() };
     searches.set(connectionId, entry);
-    update(connectionId, { search: { path, nodes: 0, found: 0 }, failure: null });
+    update(connectionId, { search: { path, nodes: 0, found: 0 }, searchFailure: null });
     try {
       const report = await getBackend().call(
         'coordination.search',
         { connectionId, path, searchId: entry.searchId, nodesPerSecondMax },
         { signal: entry.abort.signal },
       );
-      update(connectionId, mergeSearchResult(of(connectionId), path, report));
+      update(connectionId, { ...mergeSearchResult(of(connectionId), path, report), failure: null });
       await refresh(connectionId);
     } catch (thrown) {
-      if (!isCallCancelledError(thrown)) update(connectionId, { failure: toUiFailure(thrown) });
+      if (!isCallCancelledError(thrown)) update(connectionId, { searchFailure: toUiFailure(thrown) });
     }
     if (searches.get(connectionId) !== entry) return;
     searches.delete(connectionId);
@@ -140,17 +149,10 @@ function createSubtreeSearches(
   return { search, stopSearch };
 }
 
-/**
- * Chooses the message for an empty list of locks or services. Returns `reading` during a search. Returns `none` if the
- * whole tree or the searched subtree was examined, and `noneUsual` if only the usual paths were examined.
- */
-export function getEmptyRecipeListReason({
-  search,
-  searched,
-  report,
-}: RecipeDetectionState): 'reading' | 'none' | 'noneUsual' {
+/** Chooses the message for an empty list of locks or services. Only a complete result may say that there are none. */
+export function getEmptyRecipeListReason({ search, report }: RecipeDetectionState): 'reading' | 'none' | 'noneRead' {
   if (search !== null) return 'reading';
-  return searched !== null || report?.coverage === 'tree' ? 'none' : 'noneUsual';
+  return report?.incomplete.length === 0 ? 'none' : 'noneRead';
 }
 
 function mergeSearchResult(

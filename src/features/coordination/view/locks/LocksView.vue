@@ -23,6 +23,7 @@ import FilterField from '#app/shared/view/components/patterns/FilterField.vue';
 import type { TableColumn } from '#app/shared/view/components/patterns/table-rows.ts';
 import RefreshControl from '#app/shared/view/components/patterns/RefreshControl.vue';
 import ViewPage from '#app/shared/view/components/patterns/ViewPage.vue';
+import RecipeScanNotes from './RecipeScanNotes.vue';
 import RecipeScanStatus from './RecipeScanStatus.vue';
 import DeadlockDetail from './DeadlockDetail.vue';
 import RecipeFindingList from './RecipeFindingList.vue';
@@ -85,8 +86,7 @@ const title = computed(() => {
   if (locks.length === 0) return t('coordination.locks.title.others');
   const held = count('coordination.locks.title.held', locks.filter(({ holdersTotal }) => holdersTotal > 0).length);
   const waiting = locks.reduce((sum, { waitingTotal }) => sum + waitingTotal, 0);
-  const found = waiting === 0 ? held : count('coordination.locks.title.waits', waiting, { held });
-  return state.value.report.more ? t('coordination.locks.title.atLeast', { found }) : found;
+  return waiting === 0 ? held : count('coordination.locks.title.waits', waiting, { held });
 });
 
 const isHolderDisconnected = ({ holders }: DetectedRecipe): boolean => holders[0]?.connected === false;
@@ -218,6 +218,7 @@ function showFinding(finding: Finding): void {
         @further="searching = true"
     /></template>
 
+    <RecipeScanNotes :connection-id="connectionId" />
     <RecipeFindingList
       v-if="findings.length > 0"
       :connection-id="connectionId"
@@ -254,7 +255,7 @@ function showFinding(finding: Finding): void {
       >
     </DataTable>
     <EmptyState
-      v-else-if="state.report && !state.search"
+      v-else-if="state.report?.incomplete.length === 0 && !state.search"
       compact
       drawing="empty"
       :text="t('coordination.locks.where')"

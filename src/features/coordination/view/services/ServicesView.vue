@@ -11,6 +11,7 @@ import Button from '#app/shared/view/components/base/Button.vue';
 import EmptyState from '#app/shared/view/components/base/EmptyState.vue';
 import { useIsOnScreen } from '#app/shared/view/components/base/use-is-on-screen.ts';
 import { useReferenceTimeForAgesMs } from '#app/shared/view/components/base/use-source-time.ts';
+import RecipeScanNotes from '../locks/RecipeScanNotes.vue';
 import RecipeScanStatus from '../locks/RecipeScanStatus.vue';
 import RecipeFindingList from '../locks/RecipeFindingList.vue';
 import { selectRecipeFindings, filterRecipes } from '../locks/lock-rows.ts';
@@ -176,6 +177,7 @@ function selectNewInstance(path: string): void {
         @further="searching = true"
     /></template>
 
+    <RecipeScanNotes :connection-id="connectionId" />
     <RecipeFindingList
       v-if="findings.length > 0"
       :connection-id="connectionId"
@@ -223,7 +225,7 @@ function selectNewInstance(path: string): void {
       >
     </DataTable>
     <EmptyState
-      v-else-if="state.report && !state.search"
+      v-else-if="state.report?.incomplete.length === 0 && !state.search"
       compact
       drawing="empty"
       :text="t('coordination.services.where')"

@@ -244,12 +244,20 @@ describe('coverage', () => {
   test('without dump, the result says that it may be incomplete, and the exit code stays 0', async () => {
     const report = await findRecipesInTree(createTree(5_000), { listEphemerals: () => Promise.resolve(null) });
     expect(report).toMatchObject({ coverage: 'partial', more: false, unreadableTotal: 0 });
-    expect(formatLockFindingsAndWarnings(report)).toContain('the list may be incomplete');
+    expect(formatLockFindingsAndWarnings(report)).toMatch(
+      /^no locks.* in the znodes that were read\nIncomplete result: only commonly used paths were checked/,
+    );
   });
 
   test('an unreadable znode outside the well-known paths lowers only the coverage', async () => {
     const report = await findRecipesInTree(new MemoryTree({ '/app/private/keys': { locked: true } }));
     expect(report).toMatchObject({ coverage: 'partial', more: false, unreadableTotal: 0 });
+    expect(report.incomplete).toEqual([{ kind: 'denied', count: 1, path: '/app/private/keys' }]);
+  });
+
+  test('the limit on depth is named as such, and not as the limit on requests', async () => {
+    const report = await findRecipesInTree(new MemoryTree({ '/locks/a/b/c/d/e/f': 'x' }));
+    expect(report.incomplete).toEqual([{ kind: 'limit', unit: 'levels', max: 4, path: '/locks/a/b/c/d' }]);
   });
 
   test('thousands of locks stay within the request budget', async () => {
@@ -257,6 +265,7 @@ describe('coverage', () => {
     const tree = new MemoryTree(Object.fromEntries(paths.map((path) => [path, 1n])));
     const report = await findRecipesInTree(tree, { listEphemerals: () => Promise.resolve(paths) });
     expect(report.coverage).toBe('partial');
+    expect(report.incomplete).toContainEqual({ kind: 'limit', unit: 'requests', max: 1_000 });
     expect(report.found.length).toBeGreaterThan(200);
     expect(report.requests).toBe(tree.requestedPaths.length);
     expect(report.requests).toBeLessThanOrEqual(1_000);

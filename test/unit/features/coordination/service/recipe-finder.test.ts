@@ -5,13 +5,11 @@
 
 import { expect, test } from 'vitest';
 import type { RecipeReport } from '#features/coordination/contract.ts';
-import {
-  MAX_RECIPE_SEARCH_REQUESTS,
-  findRecipesWithinRequestLimit,
-} from '#features/coordination/service/recipe-finder.ts';
+import { findRecipesWithinRequestLimit } from '#features/coordination/service/recipe-finder.ts';
 import type { SessionConnectionStatus } from '#features/sessions/service/find-sessions.ts';
 import { toProtectedName, createKazooNodeNamePrefix } from '#test/unit/core/recipes/recipe-fixtures.ts';
 import { MemoryTree, type MemoryTreeNode } from './memory-tree.ts';
+import { MAX_RECIPE_SEARCH_REQUESTS } from '#features/coordination/service/find-below.ts';
 
 const NOW_MS = 10_000_000;
 const { signal } = new AbortController();

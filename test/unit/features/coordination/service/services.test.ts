@@ -10,7 +10,7 @@ import { toLockJson, formatLocksTable } from '#features/coordination/cli/format-
 import { dubboLens } from '#features/lenses/core/dubbo/lens.ts';
 import { LENS_READ_BUDGETS, LensReader } from '#features/lenses/core/kit/reader.ts';
 import { readLensReport } from '#features/lenses/core/read-report.ts';
-import { MAX_RECIPE_SEARCH_REQUESTS, findAllRecipesInMemory } from '#features/coordination/service/recipe-finder.ts';
+import { findAllRecipesInMemory } from '#features/coordination/service/recipe-finder.ts';
 import {
   estimateInstanceCallShare,
   getServiceInstanceState,
@@ -31,6 +31,7 @@ import {
   findRecipesInTree,
   createMemoryTreeFromFixture,
 } from './finder-helpers.ts';
+import { MAX_RECIPE_SEARCH_REQUESTS } from '#features/coordination/service/find-below.ts';
 
 type Counts = Readonly<Record<string, number>>;
 interface DubboOutcome {
