@@ -14,6 +14,7 @@ import { defineCommand } from '../../app/shared/contract/define.ts';
 import type { FailureAdviceByCode } from '../../app/shared/contract/failures.ts';
 import { ConnectionRefSchema, CountSchema, Int64Schema, NodePathSchema } from '../../app/shared/contract/shapes.ts';
 import { SessionChangeSelector, TransferZnodeDetails, WriteJobSpecSchema } from '../../app/jobs/contract/jobs.ts';
+import { IncompleteSchema } from '../../app/shared/contract/completeness.ts';
 
 export const TXN_CHANGE_KINDS = [
   'create',
@@ -79,6 +80,8 @@ export const TxnLogSummary = v.object({
   spans: v.array(ContiguousTxnRange),
   /** The bursts of deletions, largest first. */
   deletions: v.array(DeletionBurst),
+  /** Why a search of the logs may miss changes. */
+  incomplete: IncompleteSchema,
   /** The start time of each epoch. */
   electionsMs: v.array(v.number()),
 });

@@ -3,7 +3,7 @@
 import type { CancelSignal } from '#core/base/signal.ts';
 import { escapeForDisplay } from '#core/model/display-escape.ts';
 import { DataDir } from '../core/data-dir.ts';
-import { countTransactionsAfter } from '../core/inspect.ts';
+import { countTransactionsAfter } from '../core/summary.ts';
 import { rebuildLatestTree, rebuildTreeAtZxid, findZxidAtTime } from '../core/point-in-time.ts';
 import type { ReplayedTree } from '../core/replayed-tree.ts';
 import type { DataDirReadOptions } from '../core/ports.ts';

@@ -15,13 +15,14 @@ import { escapeControlCharacters, escapeForDisplay } from '#core/model/display-e
 import { formatHexId } from '#core/model/zxid.ts';
 import { searchTxnLogs, toLoggedTransactionHeader } from '../core/log-search.ts';
 import { MAX_ZXID, type DataDir } from '../core/data-dir.ts';
-import { countTransactionsAfter, inspectDataDir } from '../core/inspect.ts';
+import { inspectDataDir } from '../core/inspect.ts';
 import { isEphemeralCreateTxn, type TxnOperation } from '../core/log/txn-operations.ts';
 import { rebuildLatestTree } from '../core/point-in-time.ts';
 import { createRepairedDataDirFiles } from '../core/new-data-dir.ts';
 import type { DataDirReadOptions } from '../core/ports.ts';
 import { formatClientIdentity } from '../core/client-identity.ts';
 import {
+  countTransactionsAfter,
   findLargestDeletionBursts,
   listContiguousTxnRanges,
   summarizeTxnLogs,
@@ -51,6 +52,8 @@ import {
   formatSessionChangeCounts,
 } from './format-log.ts';
 import type { ErrorReporter } from '#app/shared/cli/report-error.ts';
+import { describeIncomplete, reportLimit } from '#core/model/completeness.ts';
+import { MAX_DELETION_BURSTS } from '../core/log/deletion-bursts.ts';
 
 const EXIT_DOES_NOT_START = 1;
 const FLUSH_LENGTH = 32 * 1024;
@@ -228,6 +231,10 @@ async function listDeletions(
     );
   if (runs.length < all.length)
     stderr('smaller deletions are not shown. Use --limit to show more, or --path and --since to narrow the search\n');
+  else if (all.length >= MAX_DELETION_BURSTS && limit > runs.length)
+    stderr(
+      `${describeIncomplete(reportLimit(true, 'results', MAX_DELETION_BURSTS))?.text} Use --path and --since to narrow the search\n`,
+    );
   if (command.json) return runs.length;
   const suspect = findSuspectLogInZxidRange(dir.suspectLogs, runs[0].firstZxid, runs[0].lastZxid);
   stderr(

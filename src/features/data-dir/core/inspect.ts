@@ -16,7 +16,7 @@ import { checkSnapshotFilesForDamage } from './inspect/snapshots.ts';
 import { predictServerStartup, mayBeMissingDataDirFiles } from './inspect/verdict.ts';
 import { rebuildLatestTree } from './point-in-time.ts';
 import type { DataDirReadOptions } from './ports.ts';
-import { listContiguousTxnRanges } from './summary.ts';
+import { countTransactionsAfter, listContiguousTxnRanges } from './summary.ts';
 
 /**
  * Checks every snapshot and log, and predicts whether a server would start from these files.
@@ -116,26 +116,4 @@ function checkTree(context: DataDirCheckContext): DataDirCheckProblem[] {
       ? createDataDirProblem('digestMismatch', { file, castsDoubt: true })
       : createDataDirProblem('unverified', { file, confidence: 'unknown', castsDoubt: true }),
   ];
-}
-
-/** Counts the logged transactions after a zxid, including damaged ones. */
-export async function countTransactionsAfter(
-  dir: DataDir,
-  zxid: bigint,
-  { signal }: DataDirReadOptions,
-): Promise<number> {
-  let lost = 0;
-  for (const log of dir.logsFrom(zxid)) {
-    const {
-      blocks,
-      damages: [damage],
-    } = await log.index(signal);
-    for (const { firstZxid, count } of blocks) if (firstZxid > zxid) lost += count;
-    if (damage !== undefined && (blocks.at(-1)?.lastZxid ?? log.zxid) >= zxid)
-      lost += damage.entriesAfter + (damage.torn ? 0 : 1);
-  }
-  // Also count the logs that have a corrupt header. Each of these logs must have contained at least one transaction.
-  for (const log of dir.unusedLogs)
-    if (log.zxid > zxid && log.file.content.kind === 'other') lost += (await log.index(signal)).damages.length;
-  return lost;
 }

@@ -65,10 +65,12 @@ export async function summarizeTxnLogs(dir: DataDir, readOptions: DataDirReadOpt
   }
   // Ignore the deletion of a single znode whose name looks like a lock znode. Such a znode is probably ephemeral, but
   // the index cannot know that if it was created in an earlier log file.
-  const deletions = bursts
-    .getLargestBursts()
-    .filter(({ nodes, path }) => nodes > 1 || parseRecipeNodeName(getZnodeName(path))?.row == null);
-  return { spans, deletions, electionsMs };
+  const deletions = bursts.getLargestBursts(
+    ({ nodes, path }) => nodes > 1 || parseRecipeNodeName(getZnodeName(path))?.row == null,
+  );
+  const hasCorruptEnd = (await countTransactionsAfter(dir, spans.at(-1)?.lastZxid ?? 0n, readOptions)) > 0;
+  const count = Math.max(0, spans.length - 1) + Number(hasCorruptEnd);
+  return { spans, deletions, electionsMs, incomplete: count === 0 ? [] : [{ kind: 'logGaps', count }] };
 }
 
 /**
@@ -157,4 +159,26 @@ export async function buildActivityHistogram(
     }
   }
   return bars;
+}
+
+/** Counts the logged transactions after a zxid, including damaged ones. */
+export async function countTransactionsAfter(
+  dir: DataDir,
+  zxid: bigint,
+  { signal }: DataDirReadOptions,
+): Promise<number> {
+  let lost = 0;
+  for (const log of dir.logsFrom(zxid)) {
+    const {
+      blocks,
+      damages: [damage],
+    } = await log.index(signal);
+    for (const { firstZxid, count } of blocks) if (firstZxid > zxid) lost += count;
+    if (damage !== undefined && (blocks.at(-1)?.lastZxid ?? log.zxid) >= zxid)
+      lost += damage.entriesAfter + (damage.torn ? 0 : 1);
+  }
+  // Also count the logs that have a corrupt header. Each of these logs must have contained at least one transaction.
+  for (const log of dir.unusedLogs)
+    if (log.zxid > zxid && log.file.content.kind === 'other') lost += (await log.index(signal)).damages.length;
+  return lost;
 }

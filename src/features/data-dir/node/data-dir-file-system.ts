@@ -27,8 +27,11 @@ import {
 } from './find-files.ts';
 import { openInRegisteredFormat } from './formats.ts';
 import { selectFilesOfOneServer } from './select-files.ts';
+import type { IncompleteReason, IncompleteReasons } from '#core/model/completeness.ts';
 
 interface Listing {
+  /** Why some subdirectories were not searched. */
+  readonly incomplete?: IncompleteReasons;
   readonly scope: DataDirFileSet['scope'];
   readonly found: readonly DataDirFileEntry[];
   /** The dataDir and dataLogDir from zoo.cfg. Empty if the opened path is not a zoo.cfg. */
@@ -59,11 +62,13 @@ async function findArchive(path: string): Promise<string | null> {
 }
 
 async function listFiles(path: string, readZooCfg: ZooCfgReader): Promise<Listing> {
-  if ((await stat(path)).isDirectory()) return { scope: 'folder', found: await findServerFiles(path), configured: [] };
+  const incomplete: IncompleteReason[] = [];
+  if ((await stat(path)).isDirectory())
+    return { scope: 'folder', found: await findServerFiles(path, incomplete), configured: [], incomplete };
   if (!isConfigFileName(path))
     return { scope: 'file', found: await statDataDirFileAndDetectType(path), configured: [] };
   const { configured, missingMyid } = await readZooCfg(path);
-  const all = (await Promise.all(configured.map(findServerFiles))).flat();
+  const all = (await Promise.all(configured.map((folder) => findServerFiles(folder)))).flat();
   // Remove duplicates. If dataLogDir is inside dataDir, its files were found twice.
   return {
     scope: 'config',
@@ -101,10 +106,10 @@ export function createLocalDataDirFileSystem(cacheFolder: string, readZooCfg: Zo
           return { ...registered, texts: [...registered.texts, ...logs.map((file) => toDataFile(file, cacheFolder))] };
         }
         const archive = await findArchive(path);
-        const { scope, found, configured, missingMyid } = await (archive === null
+        const { scope, found, configured, missingMyid, incomplete } = await (archive === null
           ? listFiles(path, readZooCfg)
           : unpack(archive));
-        const { files, texts, elsewhere, misplaced } = selectFilesOfOneServer(path, found, configured);
+        const { files, texts, elsewhere, misplaced } = selectFilesOfOneServer(path, found, configured, incomplete);
         const nearbyLogs = await findNearbyTextLogs([path, ...files.map(({ file }) => file)]);
         texts.push(...nearbyLogs.filter(({ file }) => !texts.some((text) => text.file === file)));
         return {

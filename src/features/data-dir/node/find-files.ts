@@ -3,6 +3,7 @@
 import { readdir, stat } from 'node:fs/promises';
 import { basename, dirname, join } from 'node:path';
 import { getSystemErrorCode } from '#core/base/error-info.ts';
+import { reportLimit, toIncompleteReason, type IncompleteReason } from '#core/model/completeness.ts';
 import type { DataDirFileFormat } from '../core/ports.ts';
 import { toFileError } from '#platform/files/file-error.ts';
 import { detectFileType, treatArchiveAsOtherFileType } from '#platform/files/file-content.ts';
@@ -63,17 +64,20 @@ export const statDataDirFileAndDetectType = async (file: string): Promise<DataDi
 /**
  * Searches a directory, down to `MAX_DEPTH` levels, for files that may belong to a ZooKeeper server.
  *
+ * @param incomplete Receives the first reason why a subdirectory was not searched.
  * @throws UsageError with code FileFailed if the directory cannot be read.
  */
-export async function findServerFiles(root: string): Promise<DataDirFileEntry[]> {
+export async function findServerFiles(root: string, incomplete: IncompleteReason[] = []): Promise<DataDirFileEntry[]> {
   const found = basename(root) === 'version-2' ? await statDataDirFileAndDetectType(join(root, '..', 'myid')) : [];
   const others: string[] = [];
   const folders = [{ folder: root, depth: 0 }];
   for (const { folder, depth } of folders) {
     const entries = await readdir(folder, { withFileTypes: true }).catch((error: unknown) => {
-      // Ignore unreadable subdirectories such as lost+found.
-      if (depth > 0 && basename(folder) !== 'version-2') return [];
-      throw toFileError(folder, error);
+      if (depth === 0 || basename(folder) === 'version-2') throw toFileError(folder, error);
+      const isDenied = ['EACCES', 'EPERM'].includes(getSystemErrorCode(error) ?? '');
+      if (isDenied && basename(folder) !== 'lost+found')
+        incomplete[0] ??= toIncompleteReason(toFileError(folder, error));
+      return [];
     });
     for (const entry of entries) {
       const path = join(folder, entry.name);
@@ -81,6 +85,15 @@ export async function findServerFiles(root: string): Promise<DataDirFileEntry[]>
       else if (!entry.isDirectory()) others.push(path);
       if (!isServerFileName(entry.name) && !entry.isFile() && depth < MAX_DEPTH && folders.length < MAX_FOLDERS)
         folders.push({ folder: path, depth: depth + 1 });
+      else if (entry.isDirectory() && incomplete.length === 0)
+        incomplete.push(
+          ...reportLimit(
+            true,
+            depth < MAX_DEPTH ? 'folders' : 'levels',
+            depth < MAX_DEPTH ? MAX_FOLDERS : MAX_DEPTH,
+            path,
+          ),
+        );
     }
   }
   // Now examine the files with unrecognized names. If both snapshots and logs were already found by name, examine only

@@ -9,6 +9,8 @@ import {
   TEXT_LOG_NAME_PATTERN,
   type DataDirFileEntry,
 } from './find-files.ts';
+import { joinMessages } from '#core/base/keyed-message.ts';
+import { describeIncomplete, type IncompleteReasons } from '#core/model/completeness.ts';
 
 export interface SelectedServerFiles {
   /**
@@ -64,6 +66,7 @@ export function selectFilesOfOneServer(
   path: string,
   found: readonly DataDirFileEntry[],
   configured: readonly string[],
+  incomplete: IncompleteReasons = [],
 ): SelectedServerFiles {
   const homes = { snapshot: configured[0] ?? path, log: configured.at(-1) ?? path };
   const folders = {
@@ -73,7 +76,11 @@ export function selectFilesOfOneServer(
   const selected = [folders.snapshot, folders.log].filter((folder) => folder !== null);
   if (selected.length === 0) {
     const describe = /\.(?:log|out)$/i.test(path) ? dataDirErrors.textLog : dataDirErrors.noFiles;
-    throw new UsageError('BadDataDirectory', describe({ path }));
+    const notice = describeIncomplete(incomplete);
+    throw new UsageError(
+      'BadDataDirectory',
+      notice === null ? describe({ path }) : joinMessages('sentence', [describe({ path }), notice]),
+    );
   }
   const result: SelectedServerFiles = { files: [], texts: [], elsewhere: [], misplaced: [] };
   for (const file of found) {

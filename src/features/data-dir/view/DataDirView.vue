@@ -28,6 +28,7 @@ import TxnLogSessionInfo from './TxnLogSessionInfo.vue';
 import SkippedDataFileList from './SkippedDataFileList.vue';
 import SuspectTxnLogList from './SuspectTxnLogList.vue';
 import { createRequestToRestoreDeletedZnodes, createRequestToUndoSessionChanges } from './restore-requests.ts';
+import IncompleteNote from '#app/shared/view/components/patterns/IncompleteNote.vue';
 
 const { connectionId, source } = defineProps<{ connectionId: string; source: OfflineSourceMetadata }>();
 const { t, count } = useText();
@@ -47,6 +48,7 @@ const health = useDataDirQuery('dataDir.inspect', () =>
   isCheckEnabled.value && !state.summary.busy ? { connectionId } : null,
 );
 const spans = computed(() => state.summary.value?.spans ?? []);
+const incomplete = computed(() => state.summary.value?.incomplete ?? []);
 const deletions = computed(() => state.summary.value?.deletions ?? []);
 const showsAll = ref<boolean>(false);
 const selected = ref<string | null>(null);
@@ -147,7 +149,7 @@ async function showTreeBeforeDeletion({ firstZxid, path }: DeletionBurst): Promi
       <span v-if="spans[0]">{{
         t('dataDir.covers', { from: dateTime(spans[0].firstMs), to: dateTime(spans.at(-1)?.lastMs ?? 0) })
       }}</span>
-      <span v-if="spans[0]">{{
+      <span v-if="spans.length > 1 || (spans[0] && incomplete.length === 0)">{{
         spans.length > 1 ? count('dataDir.holes', spans.length - 1) : t('dataDir.noHole')
       }}</span>
       <span>{{ count('dataDir.snapshots', source.dataDir?.snapshots ?? 0) }}</span>
@@ -156,10 +158,13 @@ async function showTreeBeforeDeletion({ firstZxid, path }: DeletionBurst): Promi
     <SuspectTxnLogList :source="source" />
     <SkippedDataFileList :connection-id="connectionId" />
     <h3 class="part-title">{{ t('dataDir.deletions.title') }}</h3>
+    <IncompleteNote :reasons="incomplete" />
     <ErrorNote v-if="state.summary.failure" :failure="state.summary.failure" :title="t('dataDir.failed')" />
     <p v-else-if="deletions.length === 0" class="line">
       {{
-        state.summary.busy ? t('dataDir.indexing', { part: Math.floor(100 * state.part) }) : t('dataDir.deletions.none')
+        state.summary.busy
+          ? t('dataDir.indexing', { part: Math.floor(100 * state.part) })
+          : t(incomplete.length === 0 ? 'dataDir.deletions.none' : 'dataDir.deletions.noneRead')
       }}
     </p>
     <template v-else>

@@ -30,6 +30,7 @@ import DataDirRestorePanel from './DataDirRestorePanel.vue';
 import TxnLogSessionInfo from './TxnLogSessionInfo.vue';
 import { canUndoTransaction, createRequestToUndoSessionChanges } from './restore-requests.ts';
 import { parsePointInTime } from './parse-point-in-time.ts';
+import IncompleteNote from '#app/shared/view/components/patterns/IncompleteNote.vue';
 
 const { connectionId } = defineProps<{ connectionId: string }>();
 const { t, count } = useText();
@@ -47,6 +48,7 @@ const searchResult = useDataDirQuery('dataDir.changes', () => ({
   connectionId,
   query: { ...query.value, ...(olderThan.value !== null && { lastZxid: olderThan.value - 1n }) },
 }));
+const incomplete = computed(() => state.summary.value?.incomplete ?? []);
 const rows = computed(() => searchResult.value?.changes ?? []);
 const selectedChange = computed(() => rows.value.find(({ zxid }) => String(zxid) === selected.value));
 /**
@@ -183,6 +185,7 @@ function openNodeHistory(path: string): void {
       <Select v-model="form.kind" :label="t('dataDir.columns.kind')" :options="kindOptions" />
       <Button type="submit" variant="primary" class="go">{{ t('dataDir.changes.search') }}</Button>
     </form>
+    <IncompleteNote :reasons="incomplete" />
     <ErrorNote v-if="searchResult.failure" :failure="searchResult.failure" :title="t('dataDir.failed')" />
     <DataTable
       v-else-if="rows.length > 0"
@@ -194,7 +197,12 @@ function openNodeHistory(path: string): void {
     >
       <template #who="{ row }"><TxnLogSessionInfo :connection-id="connectionId" :session="row.session" /></template>
     </DataTable>
-    <EmptyState v-else-if="!searchResult.busy" compact drawing="empty" :title="t('dataDir.changes.none')" />
+    <EmptyState
+      v-else-if="!searchResult.busy"
+      compact
+      drawing="empty"
+      :title="t(incomplete.length === 0 ? 'dataDir.changes.none' : 'dataDir.changes.noneRead')"
+    />
     <div v-if="changedPath && diff.value && !diff.busy" class="difference">
       <NodeDiff
         :path="changedPath"

@@ -5,7 +5,7 @@ import { UsageError } from '#core/model/errors.ts';
 import { OpCode } from '#core/wire/operations.ts';
 import type { TxnBody } from '#server/txn/transaction.ts';
 import { MAX_ZXID, type DataDir } from '../../data-dir/core/data-dir.ts';
-import { countTransactionsAfter } from '../../data-dir/core/inspect.ts';
+import { countTransactionsAfter } from '../../data-dir/core/summary.ts';
 import { searchTxnLogs, type MatchedTransaction, type TxnLogSearchOptions } from '../../data-dir/core/log-search.ts';
 import type { DataDirReadOptions } from '../../data-dir/core/ports.ts';
 import type { TrafficReport } from '../contract/report.ts';

@@ -45,8 +45,11 @@ export class DeletionBurstCollector {
   }
 
   /** Returns the largest bursts, sorted by size and then newest first. */
-  getLargestBursts(): DeletionBurst[] {
-    return this.#bursts.toSorted((a, b) => b.nodes - a.nodes || b.lastMs - a.lastMs).slice(0, MAX_DELETION_BURSTS);
+  getLargestBursts(isWanted: (burst: DeletionBurst) => boolean = () => true): DeletionBurst[] {
+    return this.#bursts
+      .filter(isWanted)
+      .sort((a, b) => b.nodes - a.nodes || b.lastMs - a.lastMs)
+      .slice(0, MAX_DELETION_BURSTS);
   }
 
   /**

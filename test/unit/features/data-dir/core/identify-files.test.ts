@@ -1,6 +1,6 @@
 /** Tests that files are identified by their content, and that skipped files are reported. */
 
-import { createWriteStream, mkdtempSync, readdirSync, rmSync, writeFileSync } from 'node:fs';
+import { chmodSync, createWriteStream, mkdirSync, mkdtempSync, readdirSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { Writable } from 'node:stream';
@@ -28,6 +28,7 @@ import {
   makeZxidInFirstEpoch,
 } from '#test/support/data-dir-files.ts';
 import { openTestDataDir, NEVER_CANCELLED_OPTIONS } from '#test/support/inspect-data-dir.ts';
+import { summarizeTxnLogs } from '#features/data-dir/core/summary.ts';
 
 let home: string;
 let files: DataDirFixture;
@@ -187,3 +188,24 @@ test('the error for a text log names the command that reads it', () => {
   expect(() => selectFilesOfOneServer('/logs/zookeeper.log', [], [])).toThrow(/use zooscope diagnose/);
   expect(() => selectFilesOfOneServer('/logs', [], [])).toThrow(/in version-2/);
 });
+
+test('the summary of the logs is incomplete if one of them is missing', async () => {
+  const summarize = async () => (await summarizeTxnLogs(await open(), NEVER_CANCELLED_OPTIONS)).incomplete;
+  expect(await summarize()).toEqual([]);
+  rmSync(join(files.dataDir, 'version-2', FIXTURE_TXN_LOG_NAMES[1]));
+  expect(await summarize()).toEqual([{ kind: 'logGaps', count: 1 }]);
+});
+
+test('a search that finds no files names the folder that was too deep', async () => {
+  mkdirSync(join(home, 'top/a/b/c/d'), { recursive: true });
+  await expect(open(join(home, 'top'))).rejects.toThrow(/no snapshot.*Incomplete result: .* 3 levels down \(.*c.d\)/);
+});
+
+test.skipIf(process.platform === 'win32' || process.getuid?.() === 0)(
+  'a search that finds no files names the folder that it may not read',
+  async () => {
+    chmodSync(files.dataDir, 0);
+    const opening = open(home).finally(() => chmodSync(files.dataDir, 0o700));
+    await expect(opening).rejects.toThrow(/no snapshot.*Incomplete result: a read failed: .*data/);
+  },
+);

@@ -118,6 +118,7 @@ export const dataDirMessages = {
   deletions: {
     title: 'Largest deletions',
     none: 'No deletions of persistent znodes were found in the transaction logs.',
+    noneRead: 'The transactions that could be read delete no persistent znodes.',
     one: '{n} {n|znode deleted|znodes deleted in {span}}',
     search: 'Search all deletions',
     list: 'List deleted znodes',
@@ -127,6 +128,7 @@ export const dataDirMessages = {
     more: 'More than {n} changes',
     about: 'Newest changes first. Times are from the leader’s clock.',
     none: 'No matching changes in the transaction logs',
+    noneRead: 'No matching changes in the transactions that could be read',
     multi: 'multi ({n} operations)',
     since: 'Since',
     sinceExample: 'yesterday 14:05',

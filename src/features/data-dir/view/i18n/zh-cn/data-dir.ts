@@ -106,6 +106,7 @@ export const dataDirMessages: TranslationOf<typeof en> = {
   deletions: {
     title: '规模最大的删除操作',
     none: '事务日志中没有删除持久节点的记录。',
+    noneRead: '可读取的事务中没有删除持久节点的操作。',
     one: '{span}内删除了 {n} 个节点',
     search: '搜索所有删除操作',
     list: '列出被删除的节点',
@@ -115,6 +116,7 @@ export const dataDirMessages: TranslationOf<typeof en> = {
     more: '超过 {n} 次变更',
     about: '按时间倒序排列，时间以 Leader 的时钟为准。',
     none: '事务日志中没有符合条件的变更',
+    noneRead: '可读取的事务中没有符合条件的变更',
     multi: 'multi（{n} 个操作）',
     since: '开始时间',
     sinceExample: '2026-01-31 14:05',
