@@ -155,7 +155,9 @@ describeWithPrerequisites(['java', 'zookeeper', 'kazoo', 'chromium'], 'search an
     await page.keyboard.press('ControlOrMeta+p');
     await getPathField(page).and(page.locator(':focus')).fill('db-7');
     await page.keyboard.press('Enter');
-    await view(page, 'Search').getByText('No znodes with a matching name').waitFor({ timeout: 60_000 });
+    await view(page, 'Search')
+      .getByText('No matches in the znodes that could be searched')
+      .waitFor({ timeout: 60_000 });
     await view(page, 'Search').getByText('Only znode names were searched, not znode data.', { exact: true }).waitFor();
     await captureScreenshotVariants(app, page, 'search-none');
     await page.getByRole('button', { name: 'Search in data' }).click();

@@ -191,8 +191,12 @@ export async function planQuotaCreation(
 ): Promise<Change> {
   if (client.capabilities.features.quotas === 'no') throw new UnsupportedError('quotas', client.capabilities);
   if (!(await znodeExists(client, path, { signal }))) throw new KeeperError(ErrorCode.NoNode, path);
-  const [other] = (await listQuotas(client, path, signal)).quotas;
+  const {
+    quotas: [other],
+    more,
+  } = await listQuotas(client, path, signal);
   if (other !== undefined) throw new UsageError('Exists', quotaErrorMessages.nested({ path: other.path }));
+  if (more) throw new UsageError('TooManyNodes', quotaErrorMessages.nestedUnknown({ path }));
   const ops: ChangeOperation[] = [];
   for (const folder of listPathsFromRoot(path)
     .slice(1)

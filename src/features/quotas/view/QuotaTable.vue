@@ -72,7 +72,7 @@ const edit = (at: string | null): void => void (at !== null && dialogs.open({ ki
         <ProportionBar v-if="getQuotaUsage(row, measure).limit !== null" v-bind="getQuotaUsage(row, measure).bar" />
       </template>
     </DataTable>
-    <p v-else-if="state.quotas">{{ t('quotas.none') }}</p>
+    <p v-else-if="state.quotas && !state.more">{{ t('quotas.none') }}</p>
     <p v-if="state.more">{{ t('quotas.more') }}</p>
   </div>
 </template>

@@ -34,7 +34,7 @@ const MAX_NAMES_PER_WIDTH_CLASS = 20_000;
  * child list as a single reply.
  */
 const MAX_TOTAL_NAMES = 1_000_000;
-const MAX_CONCURRENCY = 16;
+const MAX_CONCURRENCY = 64;
 
 /**
  * Returns the number of the group (width class) that a parent belongs to, based on its child count. The child counts in

@@ -95,6 +95,11 @@ const summary = computed(() =>
     ? undefined
     : count(byName.value ? 'search.foundByName' : 'search.found', state.counts.found),
 );
+const noneTitle = computed(() => {
+  const { unreadable, unopened, ownerUnknown } = state.counts;
+  if (unreadable > 0 || unopened !== undefined || ownerUnknown !== undefined) return t('search.noneRead');
+  return t(byName.value ? 'search.noName' : 'search.none');
+});
 const noneText = computed(() =>
   byName.value ? t('search.noNameText') : t(byValue.value ? 'search.noValueText' : 'search.noneText'),
 );
@@ -266,13 +271,7 @@ watch(
         :excerpts="byValue"
         @open="tree.goTo(connectionId, $event)"
       />
-      <EmptyState
-        v-else-if="state.phase === 'done'"
-        compact
-        drawing="empty"
-        :title="t(byName ? 'search.noName' : 'search.none')"
-        :text="noneText"
-      >
+      <EmptyState v-else-if="state.phase === 'done'" compact drawing="empty" :title="noneTitle" :text="noneText">
         <Button v-if="valueSearchFilter" size="small" @click="start(valueSearchFilter)">{{
           t('search.inValues')
         }}</Button>

@@ -185,6 +185,7 @@ export const CONSOLE_OUTPUT_TEXTS_EN = {
     'ClickHouse Keeper can report a change of any descendant as a change of {path}. For exact paths, use Watch in the window.',
   orDescendant: 'or a descendant',
   gapInWatch: 'The connection was interrupted. Changes made during the interruption are not shown.',
+  watchStatsLimit: 'Only the {most} most recently changed znodes are counted.',
   watchEnded: 'Stopped watching {path}.',
   willRecoverKeeper:
     '"{word}" puts ClickHouse Keeper into recovery mode, which replaces the cluster configuration and can lose committed writes.',

@@ -148,6 +148,7 @@ async function watch(call: CommandInvocation): Promise<void> {
           path,
           count: existing.counts.get(path),
         });
+      if (existing.counts.size >= MAX_COUNTED_PATHS) call.note('watchStatsLimit', { most: MAX_COUNTED_PATHS });
     });
   }
   activeWatches.delete(root);

@@ -177,6 +177,9 @@ watch(
             @repair="open(each.path)"
           />
         </ul>
+        <p v-if="nearLimitNodes.length > MAX_FINDINGS_SHOWN">
+          {{ count('common.andMore', nearLimitNodes.length - MAX_FINDINGS_SHOWN) }}
+        </p>
         <SkippedNodeNotes :connection-id="connectionId" :counts="report.counts" />
         <SpaceUsageTables
           v-model:selected="selected"

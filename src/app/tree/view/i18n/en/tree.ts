@@ -10,7 +10,7 @@ export const treeMessages = {
   filter: 'Filter by name',
   filterHint: 'Filter loaded znodes by name',
   clearFilter: 'Clear filter',
-  noMatch: 'No match for “{text}” in the expanded znodes',
+  noMatch: 'No match for “{text}” in the listed children of the expanded znodes',
   children: '{n} {n|child|children}',
   childrenExact: '{n} children',
   loading: 'Loading children…',

@@ -13,7 +13,7 @@ export const treeMessages: TranslationOf<typeof en> = {
   filter: '按名称筛选',
   filterHint: '按名称筛选已加载的节点',
   clearFilter: '清除筛选',
-  noMatch: '已展开的节点中没有与“{text}”匹配的结果',
+  noMatch: '已展开并列出的节点中没有与“{text}”匹配的结果',
   children: '{n} 个子节点',
   childrenExact: '{n} 个子节点',
   loading: '正在加载子节点…',

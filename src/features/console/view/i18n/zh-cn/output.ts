@@ -160,6 +160,7 @@ export const outputTranslations: TemplateTranslations<'consoleOutput', typeof CO
       'ClickHouse Keeper 可能把任意后代节点的变更报告为 {path} 的变更。如需准确路径，请使用窗口中的“监听”。',
     orDescendant: '或其后代节点',
     gapInWatch: '连接曾中断，中断期间的变更不会显示。',
+    watchStatsLimit: '只统计最近变更的 {most} 个节点。',
     watchEnded: '已停止监听 {path}。',
     willRecoverKeeper:
       '“{word}”会使 ClickHouse Keeper 进入恢复模式。该模式会替换集群配置，并可能导致已提交的数据丢失。',

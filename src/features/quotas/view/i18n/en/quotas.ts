@@ -3,7 +3,7 @@
 export const quotasMessages = {
   all: 'Quotas',
   none: 'No quotas are set here. Select a subtree to set a quota.',
-  more: 'There are too many quotas to list them all. To see the quota of a znode, use its context menu.',
+  more: 'The list is incomplete, because Zooscope reads only a part of a large quota tree. To see the quota of a znode, use its context menu.',
   edit: 'Set quota for {path}…',
   title: 'Quota for {path}',
   text: 'A quota applies to the znode and all its descendants.',

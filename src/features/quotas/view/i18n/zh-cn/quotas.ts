@@ -8,7 +8,7 @@ import type * as en from '../en/quotas.ts';
 export const quotasMessages: TranslationOf<typeof en.quotasMessages> = {
   all: '配额',
   none: '此处未设置配额。如需设置配额，请先选择一个子树。',
-  more: '配额过多，未全部列出。可通过节点的右键菜单查看单个节点的配额。',
+  more: '列表不完整，因为配额树较大时 Zooscope 只读取其中一部分。可通过节点的右键菜单查看单个节点的配额。',
   edit: '{path} 的配额…',
   title: '{path} 的配额',
   text: '配额的统计范围包括该节点及所有后代节点。',
@@ -52,6 +52,7 @@ export const quotaErrors: BackendTranslations<typeof quotaErrorMessages> = {
   messages: {
     outsideChroot: '配额存放在 {root}，位于此连接的 chroot 之外。请去掉 chroot 后再连接',
     systemPath: '无法为 {path} 设置配额：根节点和 /zookeeper 下的节点不支持配额',
+    nestedUnknown: '{path} 下的配额节点过多，无法确认其中没有配额，而配额不能嵌套。请改为给更小的子树设置配额',
     nested: '{path} 已有配额，而配额不能嵌套。请先移除该配额',
   },
 };

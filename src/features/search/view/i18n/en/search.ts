@@ -91,6 +91,7 @@ export const searchMessages = {
     version: 'Version',
   },
   none: 'No matching znodes',
+  noneRead: 'No matches in the znodes that could be searched',
   noneText:
     'If you enter text without a filter keyword, only znode names are searched. The = operator requires an exact match. Quoted text is case-sensitive.',
   noValueText:

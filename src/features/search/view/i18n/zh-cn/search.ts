@@ -91,6 +91,7 @@ export const searchMessages: TranslationOf<typeof en.searchMessages> = {
     version: '版本',
   },
   none: '没有符合条件的节点',
+  noneRead: '可搜索的节点中没有匹配项',
   noneText: '如果输入的文本不含筛选关键字，则只搜索节点名称。运算符 = 表示完全匹配。加引号的文本区分大小写。',
   noValueText:
     '使用 = 时，输入的文本必须与节点数据完全一致。加引号的文本区分大小写。对于压缩数据，只搜索解压后不超过 4 MiB 的节点。',
