@@ -123,7 +123,7 @@ export default defineConfig({
       // These start real products for minutes and rewrite test/vectors/products, so they run only when asked for.
       defineSuite('products', ['test/products/**/*.test.ts'], {
         exclude: process.env['ZOOSCOPE_PRODUCTS'] === '1' ? [] : ['**'],
-        globalSetup: apacheSetup,
+        globalSetup: systemSetup,
         testTimeout: seconds(900),
         hookTimeout: seconds(1_200),
       }),

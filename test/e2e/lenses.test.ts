@@ -144,6 +144,7 @@ describeWithPrerequisites(['java', 'zookeeper', 'kazoo', 'chromium'], 'lenses', 
     for (const product of ['ClickHouse', 'Dubbo', 'Solr', 'HDFS', 'YARN', 'Patroni']) {
       await view(page, 'Findings')
         .getByRole('button', { name: `Open ${product}` })
+        .first()
         .waitFor();
     }
     await view(page, 'Findings').getByText('No member is healthy enough').waitFor();
@@ -152,7 +153,7 @@ describeWithPrerequisites(['java', 'zookeeper', 'kazoo', 'chromium'], 'lenses', 
     expect(await applications.getByRole('button', { name: /^Dubbo/ }).count()).toBe(1);
     expect(await applications.getByRole('button', { name: /^Services.* \/services/ }).count()).toBe(0);
     await captureScreenshotVariants(app, page, 'lens-overview');
-    await button(page, 'Open Kafka').click();
+    await button(page, 'Open Kafka').first().click();
     await page.getByRole('table', { name: 'Brokers' }).getByRole('button', { name: '1', exact: true }).click();
     await page.getByRole('complementary').getByText('SSL://10.0.4.11:9093').waitFor();
     await captureScreenshotVariants(app, page, 'lens-row');
@@ -167,6 +168,42 @@ describeWithPrerequisites(['java', 'zookeeper', 'kazoo', 'chromium'], 'lenses', 
     await page.keyboard.press('Delete');
     await page.getByRole('dialog').getByText('two NameNodes could be active').waitFor();
     await captureScreenshotVariants(app, page, 'lens-delete');
+  });
+
+  test('the Overview and the report follow a recorded Kafka cluster without a click', async () => {
+    const tree = prefixPaths('/live', loadProductRecording('kafka-healthy').scene);
+    const broker = (id: number): string => `/live/kafka/brokers/ids/${id}`;
+    await createTreeOnServer(suite.other, tree);
+    onTestFinished(() => suite.other.delete('/live', { recursive: true }));
+    const { page, app } = await suite.open(`${server()}/live`, {}, { width: 1366, height: 768 });
+    const applications = view(page, 'Detected applications');
+    await applications.getByText('3 brokers, 1 topic · No problems').waitFor();
+    for (const id of [1, 2, 3]) await suite.other.delete(broker(id));
+    await applications.getByText('0 brokers, 1 topic').waitFor();
+    await view(page, 'Findings').getByText('3 partitions are offline').waitFor();
+    await captureScreenshotVariants(app, page, 'lens-live-overview');
+
+    await button(page, 'Open Kafka').first().click();
+    await view(page, 'Kafka').getByText('Live', { exact: true }).waitFor();
+    expect(await view(page, 'Kafka').innerText()).toMatch(/Leader count.*Which server is the controller\?/s);
+    await page.getByRole('table', { name: 'Brokers' }).getByRole('button', { name: '3', exact: true }).click();
+    for (const id of [1, 2, 3]) await suite.other.create(broker(id), tree[broker(id)]!.data, { ephemeral: true });
+    await getViewSummary(page, 'All 3 partitions have a leader').waitFor();
+    // The selected broker stays selected.
+    await page.getByRole('complementary').getByText('registered', { exact: true }).or(page.getByRole('complementary').getByText('controller', { exact: true })).waitFor();
+    await captureScreenshotVariants(app, page, 'lens-live-report');
+  });
+
+  test('Refresh in the Overview finds a change that no watched znode shows, and a new application', async () => {
+    await createTreeOnServer(suite.other, prefixPaths('/again', loadProductRecording('kafka-healthy').scene));
+    onTestFinished(() => suite.other.delete('/again', { recursive: true }));
+    const { page } = await suite.open(`${server()}/again`);
+    await page.getByText('3 brokers, 1 topic · No problems').waitFor();
+    await suite.other.set('/again/kafka/brokers/topics/orders/partitions/0/state', '{"leader":-1,"isr":[1]}');
+    await suite.other.run("zk.ensure_path('/again/hadoop-ha/new')");
+    await page.locator('.page > header').getByRole('button', { name: 'Refresh' }).click();
+    await view(page, 'Findings').getByText('Partition orders-0 is offline').waitFor();
+    await view(page, 'Detected applications').getByRole('button', { name: /^HDFS/ }).waitFor();
   });
 
   test('every other built-in lens and a custom lens report their problems', async () => {
@@ -199,7 +236,6 @@ describeWithPrerequisites(['java', 'zookeeper', 'kazoo', 'chromium'], 'lenses', 
     for (const [finding, scene] of Object.entries(scenesByFinding)) {
       await suite.other.delete('/service', { recursive: true });
       await createTreeOnServer(suite.other, scene);
-      await page.locator('.page > header').getByRole('button', { name: 'Refresh' }).click();
       await page.getByText(finding).waitFor();
     }
   });
@@ -267,6 +303,8 @@ describeWithPrerequisites(['java', 'zookeeper', 'kazoo', 'chromium'], 'lenses', 
     await navigateToNode(page, '/eu/kafka/controller_epoch');
     await openApplication(page, 'Kafka');
     await button(page, 'Read all znodes').waitFor();
+    await page.getByText('Zooscope stopped at its limit of 5,000 requests').waitFor();
+    await page.getByText(/^Large report: read again when/).waitFor();
     await captureScreenshotVariants(app, page, 'lens-partly');
     await button(page, 'Read all znodes').click();
     await getViewSummary(page, 'All 5,104 partitions have a leader').waitFor();
@@ -279,7 +317,6 @@ describeWithPrerequisites(['java', 'zookeeper', 'kazoo', 'chromium'], 'lenses', 
     );
     for (const name of ['cluster', 'controller_epoch', 'isr_change_notification'])
       await suite.other.delete(`/odd/eu/kafka/${name}`, { recursive: true });
-    await page.locator('.page > header').getByRole('button', { name: 'Refresh' }).click();
     await page.getByText('was not detected at /eu/kafka').waitFor();
     await captureScreenshotVariants(app, page, 'lens-gone');
   });

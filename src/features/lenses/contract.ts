@@ -4,6 +4,7 @@
  */
 
 import * as v from 'valibot';
+import { IncompleteSchema } from '../../app/shared/contract/completeness.ts';
 import { defineCommand } from '../../app/shared/contract/define.ts';
 import { Finding } from '../../app/shared/contract/finding.ts';
 import {
@@ -13,6 +14,7 @@ import {
   KeyedMessageSchema,
   NodePathSchema,
 } from '../../app/shared/contract/shapes.ts';
+import { SubscriptionParam } from '../../app/subscriptions/contract/subscriptions.ts';
 
 /**
  * A keyed message, or a plain string that needs no translation. It may contain untrusted znode names and values.
@@ -115,6 +117,15 @@ const LensQuestionAndAnswer = v.object({
 });
 export type LensQuestionAndAnswer = v.InferOutput<typeof LensQuestionAndAnswer>;
 
+export const MAX_DECISIVE_ZNODES = 40;
+
+/**
+ * A znode that identifies a product or shows which of its processes run, such as Kafka's list of brokers. `revision`
+ * changes when the znode or one of its children is created or deleted.
+ */
+const DecisiveZnode = v.object({ path: NodePathSchema, revision: v.string() });
+export type DecisiveZnode = v.InferOutput<typeof DecisiveZnode>;
+
 const LensReport = v.object({
   product: DetectedProduct,
   headline: LocalizedText,
@@ -123,12 +134,13 @@ const LensReport = v.object({
   answers: v.array(LensQuestionAndAnswer),
   tables: v.array(LensTable),
   requests: CountSchema,
-  /**
-   * The number of requests that were not sent because the limit on requests was reached. The real number may be higher.
-   */
+  /** The number of znodes that were not read because of a limit. The real number may be higher. */
   unread: CountSchema,
   /** Whether the lens could read everything that it needed. */
   whole: v.boolean(),
+  /** The limits and missing permissions that have cut the report short. */
+  incomplete: IncompleteSchema,
+  decisive: v.array(DecisiveZnode),
   /** The point in time that the report describes, in Unix ms. All ages in the report are relative to this time. */
   atMs: v.number(),
 });
@@ -144,8 +156,7 @@ export type ZnodeExplanation = v.InferOutput<typeof ZnodeExplanation>;
 
 const ProductDetectionResult = v.object({
   products: v.array(DetectedProduct),
-  /** Whether the search is incomplete, because the request budget ran out or some znodes were unreadable. */
-  more: v.boolean(),
+  incomplete: IncompleteSchema,
   requests: CountSchema,
   /**
    * The user's custom lenses: their folder, the names of the loaded lenses, and the errors of the files that failed to
@@ -174,12 +185,31 @@ export const lensesCommands = {
   /**
    * Reads the znodes of one product, such as Kafka, and returns its report. Returns null if the product is not found at
    * `root`. If `all` is true, the limit on the number of requests is higher. The call emits `lenses.progress` events
-   * and can be cancelled.
+   * and can be cancelled. `sessionsMaxAgeMs` is how old the servers' lists of their clients may be.
+   *
+   * @throws KeeperError NoAuth if the session may not read the znodes that identify the product.
    */
   'lenses.read': defineCommand(
     'read',
-    v.object({ ...ConnectionRefSchema.entries, lens: v.string(), root: NodePathSchema, all: v.boolean() }),
+    v.object({
+      ...ConnectionRefSchema.entries,
+      lens: v.string(),
+      root: NodePathSchema,
+      all: v.boolean(),
+      sessionsMaxAgeMs: v.optional(v.number()),
+      subscription: SubscriptionParam,
+    }),
     v.nullable(LensReport),
+  ),
+  /** Returns the current revisions of a report's decisive znodes. */
+  'lenses.readRevisions': defineCommand(
+    'read',
+    v.object({
+      ...ConnectionRefSchema.entries,
+      paths: v.pipe(v.array(NodePathSchema), v.maxLength(MAX_DECISIVE_ZNODES)),
+      subscription: SubscriptionParam,
+    }),
+    v.array(DecisiveZnode),
   ),
   /**
    * Explains what a product, such as Kafka, uses a znode for. `known` lists the products that were already detected. If
@@ -198,6 +228,8 @@ export const lensesEvents = {
     lens: v.string(),
     root: NodePathSchema,
     requests: CountSchema,
+    /** The product with its current summary, which is known long before the report of a large one. */
+    product: v.nullable(DetectedProduct),
   }),
 };
 

@@ -2,6 +2,7 @@
 
 import * as v from 'valibot';
 import { CONFIDENCE_LEVELS } from '../../core/model/confidence.ts';
+import { IncompleteSchema } from '../../app/shared/contract/completeness.ts';
 import { defineCommand } from '../../app/shared/contract/define.ts';
 import { ConnectionRefSchema, CountSchema, NodePathSchema } from '../../app/shared/contract/shapes.ts';
 
@@ -32,7 +33,8 @@ export const DetectedUsage = v.variant('kind', [
   v.object({
     kind: v.literal('services'),
     ...pathField,
-    services: v.array(v.object({ name: v.string(), instances: CountSchema })),
+    /** The first services. `instances` is null if they could not be counted. */
+    services: v.array(v.object({ name: v.string(), instances: v.nullable(CountSchema) })),
     more: CountSchema,
     /** Present if Dubbo has registered every sampled instance. */
     isDubbo: v.optional(v.literal(true)),
@@ -58,6 +60,7 @@ export const overviewCommands = {
       children: CountSchema,
       /** The inspected paths that this session may not read. */
       unreadable: v.array(NodePathSchema),
+      incomplete: IncompleteSchema,
     }),
   ),
 };

@@ -18,6 +18,7 @@ export function createZnodeSourceForLiveEnsemble(
   deps: LiveEnsembleZnodeSourceDeps,
   connection: ActiveEnsembleConnection,
   getWatcher?: WatcherProvider,
+  watchesStats = false,
 ): ZnodeTreeSource {
   const nowMs = (): number => deps.ports.clock.monotonicMs();
   return {
@@ -27,7 +28,7 @@ export function createZnodeSourceForLiveEnsemble(
       readZnodeStatsForTreeRows(connection, () => getSessionIdentities(deps, connection), paths, nowMs(), signal),
     read: (path, signal, newest) =>
       (newest === true ? readNodeValueAfterSync : readNodeValue)(connection, path, signal, getWatcher),
-    stat: (path, signal) => readNodeStat(connection, path, signal),
+    stat: (path, signal) => readNodeStat(connection, path, signal, watchesStats ? getWatcher : undefined),
     acl: (path, signal) => readAclWithRights(deps, connection, path, signal),
     toTransferSide: (path) => ({ kind: 'live', connectionId: connection.id, path }),
   };

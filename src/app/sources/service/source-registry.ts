@@ -59,7 +59,7 @@ export class NodeSourceRegistry {
     return subscriptions.runCall(subscription, call, policy, (reads) => {
       const getWatcher: WatcherProvider = (path) =>
         reads.reserveWatch(path) ? subscriptions.watches.getWatcher(path) : undefined;
-      const source = createZnodeSourceForLiveEnsemble(this.#deps, connection, getWatcher);
+      const source = createZnodeSourceForLiveEnsemble(this.#deps, connection, getWatcher, policy.watchesStats);
       return read(createSubscribedSource({ source, reads, getWatcher, getClient: () => connection.client }));
     });
   }

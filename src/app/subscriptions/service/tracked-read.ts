@@ -9,6 +9,8 @@ export type ZnodeObservation = Stat | 'missing' | 'denied';
 export interface SubscriptionPolicy {
   /** Whether reads of data and children set watches. Polling finds the changes that no watch reports. */
   readonly setsWatches: boolean;
+  /** Whether reads of a stat set watches too, for a result that depends on whether znodes exist. */
+  readonly watchesStats?: boolean;
   /** Decides how often the znodes are polled, and which come first if the request budget is too small for all. */
   readonly priority: 'openZnode' | 'visibleRow' | 'background';
 }

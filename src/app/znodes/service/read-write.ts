@@ -49,8 +49,10 @@ export async function readNodeStat(
   connection: ActiveEnsembleConnection,
   path: string,
   signal: CancelSignal,
+  getWatcher?: WatcherProvider,
 ): Promise<Pick<NodeReadResult, 'stat' | 'read'> | null> {
-  const { stat, reply } = await getStatWithAclFallback(connection.client, path, { signal });
+  const options = toReadOptions(getWatcher?.(path), signal);
+  const { stat, reply } = await getStatWithAclFallback(connection.client, path, options);
   return stat === null ? null : { stat, read: getServerZxidAndTimeOfReply(reply) };
 }
 

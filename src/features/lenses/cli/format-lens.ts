@@ -13,6 +13,7 @@ import type {
   DetectedProduct,
 } from '../contract.ts';
 import { formatInEnglish } from '../core/kit/phrases.ts';
+import type { IncompleteReasons } from '#core/model/completeness.ts';
 import { formatConfidenceLabel } from '#core/model/confidence.ts';
 import { toSingleLine, escapeForDisplay } from '#core/model/display-escape.ts';
 import { TONE_BY_SEVERITY } from '#core/model/severity.ts';
@@ -25,6 +26,8 @@ const REPLICA_MARKERS = { leader: '*', inSync: '', behind: '(out-of-sync)', gone
 
 const line = (phrase: LocalizedText): string => toSingleLine(formatInEnglish(phrase));
 const maskPath = (path: string | null): string | null => (path === null ? null : maskZnodeNames(path));
+export const maskReasonPaths = (reasons: IncompleteReasons): IncompleteReasons =>
+  reasons.map((each) => ('path' in each && each.path ? { ...each, path: maskZnodeNames(each.path) } : each));
 const formatProductLocation = ({ name, root, certain }: DetectedProduct): string =>
   `${certain ? '' : 'Looks like '}${line(name)} at ${escapeForDisplay(root)}`;
 
@@ -102,7 +105,7 @@ function formatFinding({ severity, confidence, title, text, steps, paths }: Lens
 /**
  * Formats a product's report as text.
  *
- * @param isDetailed Whether to include the repair steps, the questions with their answers, and the tables.
+ * @param isDetailed Whether to include the repair steps, the tables, and the questions with their answers.
  */
 export function formatLensReport(
   { product, headline, findings, answers, tables }: LensReport,
@@ -111,7 +114,8 @@ export function formatLensReport(
   const head = `${formatProductLocation(product)}${headline === product.name ? '' : `: ${line(headline)}`} (${line(product.brief)})\n${findings.map((each) => formatFinding(each, isDetailed)).join('')}`;
   if (!isDetailed) return head;
   const width = Math.max(...answers.map(({ question }) => line(question).length));
-  return `${head}\n${answers.map(({ question, answer }) => `${line(question).padEnd(width)}  ${line(answer)}\n`).join('')}${tables.map(formatShortTable).join('')}`;
+  const answerLines = answers.map(({ question, answer }) => `${line(question).padEnd(width)}  ${line(answer)}\n`);
+  return `${head}${tables.map(formatShortTable).join('')}${answers.length === 0 ? '' : '\n'}${answerLines.join('')}`;
 }
 
 /** Formats a table with one line for each detected product. */
@@ -151,10 +155,25 @@ export const toLensRowsJson = ({ columns, rows }: LensTable) =>
     is: subsets,
     cells: Object.fromEntries(columns.map(({ key }, at) => [key, toCellJson(cells[at] ?? null)])),
   }));
-export const toLensReportJson = ({ product, headline, findings, answers, tables, ...rest }: LensReport) => ({
+export const toLensReportJson = ({
+  product,
+  headline,
+  findings,
+  answers,
+  tables,
+  requests,
+  unread,
+  whole,
+  incomplete,
+  atMs,
+}: LensReport) => ({
   ...toDetectedProductJson(product),
   headline: formatInEnglish(headline),
-  ...rest,
+  requests,
+  unread,
+  whole,
+  incomplete: maskReasonPaths(incomplete),
+  atMs,
   findings: findings.map((each) => ({
     ...each,
     tone: TONE_BY_SEVERITY[each.severity],

@@ -1,6 +1,7 @@
 /** Runs `zooscope lens`. Standard output carries only results. */
 
 import { join } from 'node:path';
+import { describeIncompleteReasons } from '#core/model/completeness.ts';
 import { formatCount } from '#core/base/units.ts';
 import type { LensReport, DetectedProduct } from '../contract.ts';
 import { explainZnodeWithLenses } from '../core/explain.ts';
@@ -40,6 +41,7 @@ import type { LensCommand } from './command.ts';
 import {
   toNodeExplanationJson,
   formatNodeExplanation,
+  maskReasonPaths,
   toDetectedProductJson,
   formatDetectedProducts,
   toLensReportJson,
@@ -58,6 +60,9 @@ export interface LensCommandRunOptions extends OpenEnsembleDeps {
   readonly stdout: (text: string) => void;
   readonly reportError: ErrorReporter;
 }
+
+const formatLimits = ({ incomplete }: LensReader): string =>
+  toSingleLine(describeIncompleteReasons(maskReasonPaths(incomplete.filter(({ kind }) => kind === 'limit'))).text);
 
 /** Runs `zooscope lens` and returns the exit code. */
 export async function runLensCommand(run: LensCommandRunOptions): Promise<number> {
@@ -218,7 +223,7 @@ async function findProductsAt(
   const [deniedPath] = enclosing === null ? reader.denied : [];
   if (enclosing === null && reader.unread > 0)
     stderr(
-      `the scan for applications stopped after ${formatCount(reader.requests)} requests. If an application is missing, pass the path of its root znode\n`,
+      `the scan for applications is incomplete: ${formatLimits(reader)}. If an application is missing, pass the path of its root znode\n`,
     );
   if (deniedPath !== undefined)
     stderr(
@@ -268,7 +273,7 @@ async function reportOnProducts(
     if (report !== null) reports.push(report);
     if (reader.unread > 0)
       stderr(
-        `the report on ${toSingleLine(name)} at ${escapeForDisplay(root)} is incomplete: the request limit was reached with at least ${formatNodeCount(reader.unread)} unread${options.all ? '' : '. Use --all to raise the limit'}\n`,
+        `the report on ${toSingleLine(name)} at ${escapeForDisplay(root)} is incomplete: ${formatLimits(reader)}, which left at least ${formatNodeCount(reader.unread)} unread${options.all ? '' : '. Use --all to raise the limit'}\n`,
       );
   }
   if (!printReports(reports, run)) return EXIT_USAGE;

@@ -1,7 +1,7 @@
 /** Detects the products in a tree: at their default paths, below a path, or above a path. */
 
 import type { DetectedProduct } from '../contract.ts';
-import { isInSubtree, joinPath, listPathsFromRoot } from '#core/model/znode-path.ts';
+import { getParentPath, isInSubtree, joinPath, listPathsFromRoot } from '#core/model/znode-path.ts';
 import type { Lens } from './kit/lens.ts';
 import { expandPathPattern } from './kit/patterns.ts';
 import { compareNamesNaturally, type LensReader } from './kit/reader.ts';
@@ -22,7 +22,9 @@ export async function detectProductAt(
   expected = false,
 ): Promise<DetectedProduct | null> {
   const names = await reader.listChildren(root);
-  const recognition = names == null ? null : await lens.recognise(new LensTree(reader, root), names, expected);
+  // The summary's figures come from the znodes that identify the product, so all of those are decisive.
+  reader.recordDecisive(root, await reader.stat(root));
+  const recognition = names == null ? null : await lens.recognise(new LensTree(reader, root).decisive, names, expected);
   return (
     recognition && {
       lens: lens.id,
@@ -35,10 +37,16 @@ export async function detectProductAt(
   );
 }
 
-/** Finds the products at `/` and at the default paths that their documentation suggests. */
+/**
+ * Finds the products at `/` and at the default paths that their documentation suggests.
+ *
+ * @param onMatchSkipped Called for a possible root that is not examined, because its pattern has too many matches.
+ */
 export async function findProductsAtDefaultPaths(
   reader: LensReader,
   lenses: readonly Lens[],
+  onMatchSkipped = (path: string): void =>
+    reader.recordUnread(1, 'children', MAX_MATCHES_PER_PATTERN, getParentPath(path) ?? path),
 ): Promise<DetectedProduct[]> {
   // Detect whether `/` is really a chroot or the root of an export, in which case it has no `zookeeper` child. The real
   // name of that znode is then unknown, although some lenses use it to recognize their product.
@@ -46,9 +54,14 @@ export async function findProductsAtDefaultPaths(
   const found = await Promise.all(
     lenses.map(async (lens) => {
       const products: DetectedProduct[] = [];
+      const isCovered = (path: string): boolean => products.some(({ root }) => coversPath(lens, root, path));
+      const onSkipped = (path: string): void => {
+        if (!isCovered(path)) onMatchSkipped(path);
+      };
       for (const pattern of ['', ...lens.defaultPaths]) {
-        for (const { path } of await expandPathPattern(new LensTree(reader, '/'), pattern, MAX_MATCHES_PER_PATTERN)) {
-          const product = products.some(({ root }) => coversPath(lens, root, path))
+        const matches = await expandPathPattern(new LensTree(reader, '/'), pattern, MAX_MATCHES_PER_PATTERN, onSkipped);
+        for (const { path } of matches) {
+          const product = isCovered(path)
             ? null
             : await detectProductAt(reader, lens, path, path === '/' && isChroot && lens.mergesSubtrees !== true);
           if (product !== null) products.push(product);
@@ -76,7 +89,8 @@ export async function findProductsBelow(
   lenses: readonly Lens[],
   top: string,
 ): Promise<DetectedProduct[]> {
-  const found = top === '/' ? await findProductsAtDefaultPaths(reader, lenses) : [];
+  // The search below visits the matches that are skipped here.
+  const found = top === '/' ? await findProductsAtDefaultPaths(reader, lenses, () => undefined) : [];
   const isInsideProduct = (path: string): boolean => found.some(({ root }) => root !== '/' && isInSubtree(path, root));
   const visit = async (path: string): Promise<string[]> => {
     for (const lens of isInsideProduct(path) || reader.isBudgetExhausted ? [] : lenses) {

@@ -5,7 +5,7 @@
 
 import { defineLensTexts } from './kit/templates.ts';
 import { compareBySeverity } from '#core/model/severity.ts';
-import type { LensReport } from '../contract.ts';
+import type { DetectedProduct, LensReport } from '../contract.ts';
 import { detectProductAt } from './detect-products.ts';
 import type { Lens } from './kit/lens.ts';
 import type { LensReader } from './kit/reader.ts';
@@ -62,9 +62,15 @@ const createFindings = createLensFindingFactory(REPORT_FINDING_TEXTS);
  * @returns Null if the product is not at `root`.
  * @throws Any error from the source other than NoNode and NoAuth.
  */
-export async function readLensReport(reader: LensReader, lens: Lens, root: string): Promise<LensReport | null> {
+export async function readLensReport(
+  reader: LensReader,
+  lens: Lens,
+  root: string,
+  onDetected?: (product: DetectedProduct) => void,
+): Promise<LensReport | null> {
   const product = await detectProductAt(reader, lens, root, true);
   if (product === null) return null;
+  onDetected?.(product);
   const isPartial = reader.source.isPartial === true;
   const { headline, findings, answers, tables } = isPartial
     ? { headline: null, findings: [], answers: [], tables: [] }
@@ -93,6 +99,8 @@ export async function readLensReport(reader: LensReader, lens: Lens, root: strin
     requests: reader.requests,
     unread: reader.unread,
     whole: reader.hasReadEverything,
+    incomplete: reader.incomplete,
+    decisive: Array.from(reader.decisive, ([path, revision]) => ({ path, revision })),
     atMs: reader.source.atMs,
   };
 }

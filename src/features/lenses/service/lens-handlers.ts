@@ -4,23 +4,31 @@
  */
 
 import type { CancelSignal } from '#core/base/signal.ts';
+import type { DecisiveZnode, DetectedProduct } from '../contract.ts';
 import { explainZnodeWithLenses } from '../core/explain.ts';
 import { findEnclosingProducts, findProductsBelow, findProductsAtDefaultPaths } from '../core/detect-products.ts';
 import { splitPathSegments } from '../core/kit/patterns.ts';
-import { LENS_READ_BUDGETS, LensReader, type LensReadBudget } from '../core/kit/reader.ts';
+import { LENS_READ_BUDGETS, LensReader, toRevision, type LensZnodeSource } from '../core/kit/reader.ts';
 import { readLensReport } from '../core/read-report.ts';
+import { ErrorCode } from '#core/model/error-code.ts';
+import { isKeeperError, KeeperError } from '#core/model/errors.ts';
 import { isInSubtree } from '#core/model/znode-path.ts';
 import { createThrottle } from '#core/tasks/throttle.ts';
 import type { ConnectionsService } from '#app/connections/service/connections-service.ts';
+import type { ActiveEnsembleConnection } from '#app/connections/service/open-connection.ts';
+import type { CommandParams } from '#app/shared/contract/contract.ts';
 import type { CommandHandlersFor, ServiceEventEmitFn } from '#app/shared/service/context.ts';
 import { createNodeSourceReadOperations } from '#app/shared/service/znodes/budgeted-reader.ts';
+import type { ZnodeTreeSource } from '#app/shared/service/znodes/node-source.ts';
 import type { MonitoringCommandSender, PlatformAdapters } from '#app/shared/service/ports.ts';
 import { createServerQueryDeps } from '#app/cluster/service/queries/server-queries.ts';
 import type { NodeSourceRegistry } from '#app/sources/service/source-registry.ts';
+import { SessionQueryCache } from '../../sessions/service/session-query-cache.ts';
 import { createLensSourceForLiveEnsemble, createLensSourceForOpenedFile } from './lens-source.ts';
 import { loadLenses, type CustomLensFolder, type LensRegistry } from './lens-registry.ts';
 
 const PROGRESS_INTERVAL_MS = 250;
+const POLICY = { setsWatches: true, watchesStats: true, priority: 'background' } as const;
 
 export interface LensHandlerDeps {
   readonly ports: Pick<PlatformAdapters, 'clock'>;
@@ -38,8 +46,9 @@ export interface LensHandlerDeps {
  */
 export function createLensHandlers(
   deps: LensHandlerDeps,
-): CommandHandlersFor<'lenses.find' | 'lenses.read' | 'lenses.explain'> {
-  const { ports, lensFolder, emit } = deps;
+): CommandHandlersFor<'lenses.find' | 'lenses.read' | 'lenses.readRevisions' | 'lenses.explain'> {
+  const { ports, lensFolder, sources, emit } = deps;
+  const openSource = createSourceOpener(deps);
   /**
    * The result of the most recent load of the lens folder. This cache avoids reading the folder each time the user
    * opens a znode.
@@ -50,36 +59,45 @@ export function createLensHandlers(
   return {
     async 'lenses.find'({ connectionId, below }, { signal }) {
       const { lenses, own } = await reload();
-      const reader = await openReader(
-        deps,
-        connectionId,
-        below === null ? LENS_READ_BUDGETS.glance : LENS_READ_BUDGETS.search,
-        signal,
-      );
+      const budget = below === null ? LENS_READ_BUDGETS.glance : LENS_READ_BUDGETS.search;
+      const reader = new LensReader(await openSource({ connectionId }, signal), budget);
       const products = await (below === null
         ? findProductsAtDefaultPaths(reader, lenses)
         : findProductsBelow(reader, lenses, below));
-      return { products, own, requests: reader.requests, more: reader.unread + reader.denied.size > 0 };
+      return { products, own, requests: reader.requests, incomplete: reader.incomplete };
     },
 
-    async 'lenses.read'({ connectionId, lens: id, root, all }, { signal }) {
-      const lens = (await reload()).lenses.find((each) => each.id === id);
-      const progress = createThrottle(ports.clock, PROGRESS_INTERVAL_MS, () =>
-        emit('lenses.progress', { connectionId, lens: id, root, requests: reader.requests }),
-      );
-      const reader: LensReader = await openReader(
-        deps,
-        connectionId,
-        all ? LENS_READ_BUDGETS.all : LENS_READ_BUDGETS.first,
-        signal,
-        () => progress.request(),
-      );
-      return lens === undefined ? null : readLensReport(reader, lens, root).finally(() => progress.stop());
-    },
+    'lenses.read': (params, call) =>
+      sources.readSubscribed(params, call, POLICY, async (source) => {
+        const { connectionId, lens: id, root, all, subscription } = params;
+        const lens = (await reload()).lenses.find((each) => each.id === id);
+        if (lens === undefined) return null;
+        let product: DetectedProduct | null = null;
+        const progress = createThrottle(ports.clock, PROGRESS_INTERVAL_MS, () =>
+          emit('lenses.progress', { connectionId, lens: id, root, requests: reader.requests, product }),
+        );
+        const reader: LensReader = new LensReader(
+          await openSource(params, call.signal, source),
+          all ? LENS_READ_BUDGETS.all : LENS_READ_BUDGETS.first,
+          subscription === undefined ? () => progress.request() : undefined,
+        );
+        const report = await readLensReport(reader, lens, root, (detected) => (product = detected)).finally(() =>
+          progress.stop(),
+        );
+        // An unreadable product must not appear to be gone.
+        const [deniedPath] = reader.denied;
+        if (report === null && deniedPath !== undefined) throw new KeeperError(ErrorCode.NoAuth, deniedPath);
+        return report;
+      }),
+
+    'lenses.readRevisions': (params, call) =>
+      sources.readSubscribed(params, call, POLICY, (source) =>
+        Promise.all(params.paths.map((path) => readRevision(source, path, call.signal))),
+      ),
 
     async 'lenses.explain'({ connectionId, path, known }, { signal }) {
       const { lenses } = await (registry ?? reload());
-      const reader = await openReader(deps, connectionId, LENS_READ_BUDGETS.glance, signal);
+      const reader = new LensReader(await openSource({ connectionId }, signal), LENS_READ_BUDGETS.glance);
       const explanation = await explainZnodeWithLenses(reader, lenses, known, path);
       if (explanation !== null || known.some(({ root }) => root !== '/' && isInSubtree(path, root))) return explanation;
       const hinted = lenses.filter(({ markerNames }) =>
@@ -90,25 +108,43 @@ export function createLensHandlers(
   };
 }
 
-async function openReader(
-  { ports, askServer, askAdmin, connections, sources }: LensHandlerDeps,
-  connectionId: string,
-  budget: LensReadBudget,
-  signal: CancelSignal,
-  onRequest?: () => void,
-): Promise<LensReader> {
-  const source = sources.get(connectionId);
-  const connection = connections.find(connectionId);
-  const isPartial = sources.files.find(connectionId)?.pointInTime?.isPartial === true;
-  if (connection === undefined)
-    return new LensReader({ ...(await createLensSourceForOpenedFile(source, signal)), isPartial }, budget, onRequest);
-  return new LensReader(
-    createLensSourceForLiveEnsemble(
-      createNodeSourceReadOperations(source, signal),
-      createServerQueryDeps(connection, askServer, ports.clock, askAdmin),
-      signal,
-    ),
-    budget,
-    onRequest,
-  );
+/** Lists the children, because only that sets a watch that reports a new or deleted child. */
+async function readRevision(source: ZnodeTreeSource, path: string, signal: CancelSignal): Promise<DecisiveZnode> {
+  try {
+    const { stat } = await source.children(path, { wideAbove: LENS_READ_BUDGETS.first.children }, signal);
+    return { path, revision: toRevision(stat) };
+  } catch (error) {
+    if (!isKeeperError(error, 'NoNode', 'NoAuth')) throw error;
+    return { path, revision: error.code === 'NoNode' ? toRevision(null) : 'denied' };
+  }
+}
+
+type SourceParams = Pick<CommandParams<'lenses.read'>, 'connectionId' | 'subscription' | 'sessionsMaxAgeMs'>;
+
+function createSourceOpener({ ports, askServer, askAdmin, connections, sources }: LensHandlerDeps) {
+  const caches = new WeakMap<ActiveEnsembleConnection, SessionQueryCache>();
+  return async (
+    { connectionId, subscription, sessionsMaxAgeMs = 0 }: SourceParams,
+    signal: CancelSignal,
+    source = sources.get(connectionId),
+  ): Promise<LensZnodeSource> => {
+    const connection = connections.find(connectionId);
+    const isPartial = sources.files.find(connectionId)?.pointInTime?.isPartial === true;
+    if (connection === undefined) return { ...(await createLensSourceForOpenedFile(source, signal)), isPartial };
+    const cache = caches.get(connection) ?? new SessionQueryCache();
+    caches.set(connection, cache);
+    const queries = createServerQueryDeps(connection, askServer, ports.clock, askAdmin);
+    const nodes = createNodeSourceReadOperations(source, signal);
+    const watchChildren = async (path: string): Promise<void> => {
+      await nodes.names(path).catch((error: unknown) => {
+        if (!isKeeperError(error, 'NoNode', 'NoAuth')) throw error;
+      });
+    };
+    return {
+      ...createLensSourceForLiveEnsemble(nodes, queries, signal),
+      ...(subscription && { watchChildren }),
+      owners: async (sessions) =>
+        (await cache.lookUpSessions({ ...queries, getMaxAgeMs: () => sessionsMaxAgeMs }, sessions)).at,
+    };
+  };
 }

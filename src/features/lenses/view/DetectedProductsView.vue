@@ -13,6 +13,7 @@ import FindingRow from '#app/shared/view/components/patterns/FindingRow.vue';
 import type { TableColumn } from '#app/shared/view/components/patterns/table-rows.ts';
 import ViewPage from '#app/shared/view/components/patterns/ViewPage.vue';
 import ConfidenceBadge from '#app/shared/view/components/patterns/ConfidenceBadge.vue';
+import IncompleteNote from '#app/shared/view/components/patterns/IncompleteNote.vue';
 import RefreshControl from '#app/shared/view/components/patterns/RefreshControl.vue';
 import SlotOutlet from '#app/shared/view/components/base/SlotOutlet.vue';
 import { openDetectedApplication, useDetectedApplications } from './detected-applications.ts';
@@ -27,6 +28,12 @@ const getPathProblem = usePathValidator();
 
 const state = computed(() => lenses.of(connectionId));
 const customLenses = computed(() => state.value.search?.own);
+const title = computed(() => {
+  const { search } = state.value;
+  if (search === null) return t('lenses.reading');
+  if (applications.value.length > 0) return count('lenses.recognised', applications.value.length);
+  return t(search.incomplete.length > 0 ? 'lenses.noneInScanned' : 'lenses.noneRecognised');
+});
 const pathInput = ref<string>('/');
 const searchRoot = computed(() => unescapeDisplayText(pathInput.value.trim()).replace(/(.)\/$/, '$1'));
 const problem = computed(() => getPathProblem(searchRoot.value) ?? undefined);
@@ -65,11 +72,7 @@ onMounted(() => void lenses.find(connectionId));
 <template>
   <ViewPage
     :label="t('lenses.view.products.name')"
-    :title="
-      state.search
-        ? count(applications.length === 0 ? 'lenses.noneRecognised' : 'lenses.recognised', applications.length)
-        : t('lenses.reading')
-    "
+    :title="title"
     :waiting="!state.search && state.busy"
     :failure="state.failure"
     :failed="t('lenses.livesFailed')"
@@ -77,7 +80,6 @@ onMounted(() => void lenses.find(connectionId));
   >
     <template #tools>
       <RefreshControl
-        is-manual
         :at-ms="state.search?.atMs"
         :requests="state.search?.requests"
         @refresh="lenses.find(connectionId)"
@@ -102,9 +104,7 @@ onMounted(() => void lenses.find(connectionId));
     >
       <template #name="{ row }">{{ row.name }}<ConfidenceBadge :confidence="row.confidence" /></template>
     </DataTable>
-    <ul v-if="state.search?.more">
-      <FindingRow severity="info" :title="t('lenses.notEverywhere')" :text="t('lenses.notEverywhereText')" />
-    </ul>
+    <IncompleteNote :reasons="state.search?.incomplete ?? []" :text="t('lenses.notEverywhereText')" />
 
     <h3 class="part-title">{{ t('lenses.missing') }}</h3>
     <p>{{ t('lenses.missingText') }}</p>

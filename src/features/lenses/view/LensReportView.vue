@@ -1,15 +1,15 @@
 <script setup lang="ts">
 /**
- * Shows the lens report of one product: its problems, answers to common operator questions, and its tables. This view
+ * Shows the lens report of one product: its problems, its tables, and answers to common operator questions. This view
  * never writes.
  */
-import { computed, ref, shallowRef, watch } from 'vue';
+import { computed, ref, shallowRef } from 'vue';
 import { formatZnodePath } from '#core/values/readable-names.ts';
 import type { LensRow, LensTable } from '../contract.ts';
 import { useFormat } from '#app/shared/view/i18n/use-format.ts';
 import { useText } from '#app/shared/view/i18n/use-text.ts';
 import { useConnectionsStore } from '#app/connections/view/stores/connections.ts';
-import { parseProductTabId, LENS_REPORT_STALE_AFTER_MS, useLensesStore } from './store.ts';
+import { parseProductTabId, useLensesStore } from './store.ts';
 import { useWorkbenchStore } from '#app/workbench/view/stores/workbench.ts';
 import Button from '#app/shared/view/components/base/Button.vue';
 import EmptyState from '#app/shared/view/components/base/EmptyState.vue';
@@ -21,10 +21,13 @@ import DetailPane from '#app/shared/view/components/patterns/DetailPane.vue';
 import ViewPage from '#app/shared/view/components/patterns/ViewPage.vue';
 import ConfidenceBadge from '#app/shared/view/components/patterns/ConfidenceBadge.vue';
 import RefreshControl from '#app/shared/view/components/patterns/RefreshControl.vue';
+import IncompleteNote from '#app/shared/view/components/patterns/IncompleteNote.vue';
+import StaleBadge from '#app/shared/view/components/patterns/StaleBadge.vue';
 import SlotOutlet from '#app/shared/view/components/base/SlotOutlet.vue';
 import { lensReportToolbarSlot } from './extensions.ts';
 import LensFindingDetail from './LensFindingDetail.vue';
 import { formatLensCell, localizeLensText } from './lens-text.ts';
+import { findSameRow } from './same-row.ts';
 import LensSourceLinks from './LensSourceLinks.vue';
 import LensReportTable from './LensReportTable.vue';
 
@@ -38,21 +41,33 @@ const workbench = useWorkbenchStore();
 const productRef = computed(() => parseProductTabId(subject));
 const reportState = computed(() => lenses.getReportState(connectionId, productRef.value));
 const report = computed(() => reportState.value.report);
+const follower = computed(() => lenses.findFollower(connectionId, productRef.value));
+const subscription = computed(() => follower.value?.subscription.value);
+const isStale = computed(
+  () =>
+    !file.value && report.value && !follower.value?.isCurrent.value && subscription.value?.status.value !== 'loading',
+);
+/** Unreadable znodes have their own finding. */
+const limits = computed(() => report.value?.incomplete.filter(({ kind }) => kind === 'limit') ?? []);
 const name = computed(() => localizeLensText(lenses.getProductTitle(connectionId, productRef.value)));
 const file = computed(() => connections.byId.get(connectionId)?.source);
 const isConnected = computed(() =>
   ['connected', 'connectedReadOnly'].includes(connections.byId.get(connectionId)?.state ?? ''),
 );
 
+const decisivePaths = computed(() => report.value?.decisive.map(({ path }) => formatZnodePath(path)).join('\n'));
+
 const filter = ref<string>('');
 /** The selection is either the code of a finding or a table row. */
 const selection = shallowRef<string | { readonly table: LensTable; readonly row: LensRow } | null>(null);
 const finding = computed(() => report.value?.findings.find(({ code }) => code === selection.value));
-const selectedRow = computed(() =>
-  typeof selection.value === 'object' && report.value?.tables.includes(selection.value?.table as LensTable)
-    ? selection.value
-    : null,
-);
+const selectedRow = computed(() => {
+  if (selection.value === null || typeof selection.value === 'string') return null;
+  const { table: before, row: selected } = selection.value;
+  const table = report.value?.tables.find(({ key }) => key === before.key);
+  const row = table && findSameRow(before.rows, selected, table.rows);
+  return table && row ? { table, row } : null;
+});
 const cells = computed(() =>
   (selectedRow.value?.table.columns ?? [])
     .map((column, at) => ({
@@ -77,16 +92,7 @@ const read = (all?: boolean): void => void lenses.read(connectionId, productRef.
 const open = (path: string): void => lenses.showNode(connectionId, path);
 
 const onScreen = useIsOnScreen();
-watch(
-  [onScreen, isConnected, () => file.value?.zxid],
-  () => {
-    const isStale =
-      !report.value ||
-      (!file.value && !reportState.value.all && Date.now() - report.value.atMs > LENS_REPORT_STALE_AFTER_MS);
-    if (onScreen.value && isConnected.value && isStale && reportState.value.running === null) read();
-  },
-  { immediate: true, flush: 'post' },
-);
+lenses.follow({ connectionId, wanted: 'all', list: () => (onScreen.value ? [productRef.value] : []) });
 </script>
 
 <template>
@@ -99,14 +105,18 @@ watch(
     :refresh="read"
     @keydown.esc="selection = null"
   >
-    <template v-if="report && !report.product.certain" #badge><ConfidenceBadge confidence="inferred" /></template>
+    <template #badge>
+      <ConfidenceBadge v-if="report && !report.product.certain" confidence="inferred" />
+      <StaleBadge v-if="isStale" />
+      <StaleBadge v-else-if="subscription?.isDelayed.value" delayed />
+    </template>
     <template #tools>
       <FilterField v-if="report" v-model="filter" :label="t('lenses.filter')" />
       <SlotOutlet :of="lensReportToolbarSlot" :props="{ connectionId, lens: productRef.lens }" />
       <Button v-if="reportState.running" @click="reportState.running.abort()">{{ t('search.walk.stop') }}</Button>
       <RefreshControl
         v-else-if="isConnected"
-        is-manual
+        :busy="subscription?.isRefreshing.value"
         :at-ms="file ? null : report?.atMs"
         :requests="report?.requests"
         @refresh="read()"
@@ -117,6 +127,10 @@ watch(
         <span class="mono">{{ formatZnodePath(productRef.root) }}</span>
         <span v-if="report.product.brief">{{ localizeLensText(report.product.brief) }}</span>
         <span v-if="file || !isConnected">{{ t('lenses.asOf', { time: dateTime(report.atMs) }) }}</span>
+        <span v-else-if="follower?.followed.value === 'decisive'" :title="decisivePaths">{{
+          count('lenses.followsDecisive', report.decisive.length)
+        }}</span>
+        <span v-else-if="!isStale">{{ t('lenses.live') }}</span>
         <span v-if="reportState.running">{{ count('common.requestCount', reportState.requests) }}</span>
       </template>
       <span v-else-if="!isConnected">{{ t('lenses.unread') }}</span>
@@ -134,15 +148,13 @@ watch(
       }}</Button>
     </EmptyState>
     <template v-if="report">
+      <IncompleteNote
+        :reasons="limits"
+        :text="count(reportState.all ? 'lenses.beyond' : 'lenses.partly', report.unread)"
+        :action="reportState.all || reportState.running ? undefined : t('lenses.readAll')"
+        @action="read(true)"
+      />
       <ul :aria-label="t('lenses.findings')">
-        <FindingRow
-          v-if="report.unread > 0"
-          severity="warning"
-          :title="count('lenses.partly', report.unread)"
-          :text="t(reportState.all ? 'lenses.beyond' : 'lenses.partlyText')"
-          :repair="reportState.all || reportState.running ? undefined : t('lenses.readAll')"
-          @repair="read(true)"
-        />
         <FindingRow
           v-for="{ code, severity, confidence, title, text, steps } in filter.trim() === '' ? report.findings : []"
           :key="code"
@@ -154,6 +166,17 @@ watch(
           @repair="selection = code"
         />
       </ul>
+      <LensReportTable
+        v-for="table in report.tables"
+        :key="table.key"
+        :table="table"
+        :root="productRef.root"
+        :filter="filter"
+        :selected="selectedRow?.row ?? null"
+        :beside-detail="Boolean(finding ?? selectedRow)"
+        @update:selected="selection = $event && { table, row: $event }"
+        @open="open"
+      />
       <dl v-if="filter.trim() === '' && report.answers.length > 0">
         <template v-for="({ question, answer, path }, at) in report.answers" :key="at">
           <dt>{{ localizeLensText(question) }}</dt>
@@ -169,17 +192,6 @@ watch(
           </dd>
         </template>
       </dl>
-      <LensReportTable
-        v-for="table in report.tables"
-        :key="table.key"
-        :table="table"
-        :root="productRef.root"
-        :filter="filter"
-        :selected="selectedRow?.row ?? null"
-        :beside-detail="Boolean(finding ?? selectedRow)"
-        @update:selected="selection = $event && { table, row: $event }"
-        @open="open"
-      />
       <p v-if="filter.trim() !== ''" class="none">{{ t('common.noMatch') }}</p>
     </template>
 
@@ -207,7 +219,7 @@ dl {
   display: grid;
   grid-template-columns: fit-content(40%) 1fr;
   gap: 0 var(--s-5);
-  margin-top: var(--s-4);
+  margin-top: var(--s-6);
   line-height: var(--control-small);
 }
 

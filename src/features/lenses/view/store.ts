@@ -1,19 +1,25 @@
 /**
  * Holds the products that were detected on each connection, such as Kafka, and their latest lens reports. A report is
- * loaded when the user opens it.
+ * read and kept current while a view shows it.
  */
 
 import { defineStore } from 'pinia';
-import { shallowReactive } from 'vue';
-import type { LensReport, ZnodeExplanation, DetectedProduct, ProductDetectionResult } from '../contract.ts';
+import { onScopeDispose, shallowReactive, watch } from 'vue';
+import type { ZnodeExplanation, DetectedProduct, ProductDetectionResult } from '../contract.ts';
 import type { Failure } from '#app/shared/contract/shapes.ts';
 import { isInSubtree } from '#core/model/znode-path.ts';
 import { getBackend, toUiFailure, isCallCancelledError } from '#app/shared/view/stores/backend.ts';
 import { onConnectionClosed } from '#app/connections/view/stores/connection-state.ts';
 import { useTreeStore } from '#app/tree/view/stores/tree.ts';
 import { useWorkbenchStore } from '#app/workbench/view/stores/workbench.ts';
-
-type ProductRef = Pick<DetectedProduct, 'lens' | 'root'>;
+import {
+  EMPTY_REPORT_STATE,
+  LENS_REPORT_STALE_AFTER_MS,
+  ReportFollower,
+  type FollowedZnodes,
+  type LensReportState,
+  type ProductRef,
+} from './report-follower.ts';
 
 export interface ProductDetectionState {
   readonly products: readonly DetectedProduct[];
@@ -22,31 +28,7 @@ export interface ProductDetectionState {
   readonly busy: boolean;
 }
 
-export interface LensReportState {
-  /** The latest report. It is undefined before the first read, and null if the product no longer exists. */
-  readonly report: LensReport | null | undefined;
-  readonly failure: Failure | null;
-  /** Whether the user asked to read this report in full, which raises the limit on requests. */
-  readonly all: boolean;
-  /** Aborts the running read. It is null if no read is running. */
-  readonly running: AbortController | null;
-  readonly requests: number;
-}
-
-/**
- * When the user returns to a report that is older than this, the report is reloaded. A report that the user asked to
- * read in full is not reloaded automatically.
- */
-export const LENS_REPORT_STALE_AFTER_MS = 60_000;
-
 const EMPTY_DETECTION_STATE: ProductDetectionState = { products: [], search: null, failure: null, busy: false };
-const EMPTY_REPORT_STATE: LensReportState = {
-  report: undefined,
-  failure: null,
-  all: false,
-  running: null,
-  requests: 0,
-};
 
 /**
  * Builds a tab ID from the name of a lens and the root path of the product. For example, the `kafka` lens with the root
@@ -103,9 +85,9 @@ function createProductRegistry() {
     update(connectionId, { busy: true });
     try {
       const search = await getBackend().call('lenses.find', { connectionId, below });
-      // Remove the products that the previous search found but this one did not. Skip this if the search stopped at its
-      // limit, because a missing product may then still exist.
-      if (before?.below === below && !search.more)
+      // Remove the products that the previous search found but this one did not. Skip this if the search is
+      // incomplete, because a missing product may then still exist.
+      if (before?.below === below && search.incomplete.length === 0)
         drop(
           connectionId,
           before.products.filter((old) => !search.products.map(toProductTabId).includes(toProductTabId(old))),
@@ -124,65 +106,81 @@ function createProductRegistry() {
   return { all, names, of, seenAtMs, add, drop, find, findIfStale };
 }
 
+interface ReportViewer {
+  readonly connectionId: string;
+  readonly wanted: FollowedZnodes;
+  /** Returns the products that are on screen. */
+  readonly list: () => readonly ProductRef[];
+}
+
 /**
- * Caches the latest report for each detected product, such as Kafka. Loading a report also updates the list of
- * products: the product is added, or removed if it no longer exists.
+ * Holds the latest report for each detected product, such as Kafka. A report also updates the list of products: the
+ * product is added, or removed if it no longer exists.
  */
 function createReportCache({ add, drop }: Pick<ReturnType<typeof createProductRegistry>, 'add' | 'drop'>) {
-  const reportStates = shallowReactive(new Map<string, LensReportState>());
-  const keyOf = (connectionId: string, productRef: ProductRef): string =>
-    `${connectionId} ${toProductTabId(productRef)}`;
-  const getReportState = (connectionId: string, productRef: ProductRef): LensReportState =>
-    reportStates.get(keyOf(connectionId, productRef)) ?? EMPTY_REPORT_STATE;
-  const update = (connectionId: string, productRef: ProductRef, patch: Partial<LensReportState>): void =>
-    void reportStates.set(keyOf(connectionId, productRef), { ...getReportState(connectionId, productRef), ...patch });
+  const followers = shallowReactive(new Map<string, ReportFollower>());
+  const viewers = shallowReactive(new Set<ReportViewer>());
+  const keyOf = (connectionId: string, product: ProductRef): string => `${connectionId} ${toProductTabId(product)}`;
+  const findFollower = (connectionId: string, product: ProductRef) => followers.get(keyOf(connectionId, product));
+  const listFollowers = (connectionId: string) => [...followers].filter(([key]) => key.startsWith(`${connectionId} `));
+  const getReportState = (connectionId: string, product: ProductRef): LensReportState =>
+    findFollower(connectionId, product)?.state.value ?? EMPTY_REPORT_STATE;
 
-  function clearReports(connectionId: string): void {
-    for (const [key, { running }] of [...reportStates].filter(([each]) => each.startsWith(`${connectionId} `))) {
-      running?.abort();
-      reportStates.delete(key);
-    }
-  }
-  getBackend().on('lenses.progress', ({ connectionId, requests, ...productRef }) =>
-    update(connectionId, productRef, { requests }),
-  );
-
-  /** Loads a report. The previous report stays visible until the new one arrives. */
-  async function read(
-    connectionId: string,
-    productRef: ProductRef,
-    all = getReportState(connectionId, productRef).all,
-  ): Promise<void> {
-    getReportState(connectionId, productRef).running?.abort();
-    const running = new AbortController();
-    update(connectionId, productRef, { running, requests: 0 });
-    const outcome: Partial<LensReportState> = await getBackend()
-      .call(
-        'lenses.read',
-        { connectionId, lens: productRef.lens, root: productRef.root, all },
-        { signal: running.signal },
-      )
-      .then(
-        (report) => ({ report, all, failure: null }),
-        (thrown: unknown) => ({ failure: isCallCancelledError(thrown) ? null : toUiFailure(thrown) }),
+  function getFollower(connectionId: string, { lens, root }: ProductRef): ReportFollower {
+    const key = keyOf(connectionId, { lens, root });
+    const isWanted = (wanted: FollowedZnodes): boolean =>
+      [...viewers].some(
+        (viewer) => viewer.wanted === wanted && viewer.list().some((each) => keyOf(viewer.connectionId, each) === key),
       );
-    if (getReportState(connectionId, productRef).running !== running) return;
-    update(connectionId, productRef, { ...outcome, running: null });
-    if (outcome.report === null) drop(connectionId, [productRef]);
-    if (outcome.report) add(connectionId, [outcome.report.product]);
+    const follower =
+      followers.get(key) ??
+      new ReportFollower({
+        connectionId,
+        lens,
+        root,
+        getWanted: () => (['all', 'decisive'] as const).find(isWanted) ?? null,
+        onReport: (report) => (report ? add(connectionId, [report.product]) : drop(connectionId, [{ lens, root }])),
+      });
+    followers.set(key, follower);
+    return follower;
   }
 
-  return { getReportState, read, clearReports };
+  /** Keeps the reports of the listed products current, until the calling effect scope ends. */
+  function follow(viewer: ReportViewer): void {
+    viewers.add(viewer);
+    onScopeDispose(() => viewers.delete(viewer));
+    watch(viewer.list, (products) => products.forEach((each) => getFollower(viewer.connectionId, each)), {
+      immediate: true,
+    });
+  }
+
+  getBackend().on('lenses.progress', ({ connectionId, requests, product, ...productRef }) => {
+    const follower = findFollower(connectionId, productRef);
+    if (follower?.state.value.running == null) return;
+    follower.update({ requests });
+    if (product !== null) add(connectionId, [product]);
+  });
+  onConnectionClosed((connectionId) => {
+    for (const [key, follower] of listFollowers(connectionId)) {
+      follower.stop();
+      followers.delete(key);
+    }
+  });
+
+  return {
+    findFollower,
+    getReportState,
+    follow,
+    read: (connectionId: string, product: ProductRef, all?: boolean) => getFollower(connectionId, product).read(all),
+    clearReports: (connectionId: string) => listFollowers(connectionId).forEach(([, follower]) => follower.clear()),
+  };
 }
 
 export const useLensesStore = defineStore('lenses', () => {
   const { all: byConnection, names, of, seenAtMs, add, drop, find, findIfStale } = createProductRegistry();
-  const { getReportState, read, clearReports } = createReportCache({ add, drop });
+  const { findFollower, getReportState, follow, read, clearReports } = createReportCache({ add, drop });
 
-  onConnectionClosed((connectionId) => {
-    clearReports(connectionId);
-    byConnection.delete(connectionId);
-  });
+  onConnectionClosed((connectionId) => byConnection.delete(connectionId));
 
   /** The opened znodes that a lens has marked as secret. Each key is a connection ID followed by a path. */
   const secrets = shallowReactive(new Set<string>());
@@ -231,7 +229,9 @@ export const useLensesStore = defineStore('lenses', () => {
   return {
     of,
     seenAtMs,
+    findFollower,
     getReportState,
+    follow,
     find,
     findIfStale,
     read,

@@ -8,6 +8,7 @@ import type { CancelSignal } from '#core/base/signal.ts';
 import type { NodeReadResult } from '#app/znodes/contract/nodes.ts';
 import type { DetectedUsage } from '../contract.ts';
 import { isDubboInstance } from '../core/dubbo-instance.ts';
+import { reportDenied, reportLimit, type IncompleteReasons } from '#core/model/completeness.ts';
 import { KeeperError } from '#core/model/errors.ts';
 import { isEphemeralStat, type Stat } from '#core/model/stat.ts';
 import { joinPath, getZnodeName } from '#core/model/znode-path.ts';
@@ -53,6 +54,10 @@ class BoundedReader {
     this.#signal = signal;
   }
 
+  get hasSkippedReads(): boolean {
+    return this.#remaining < 0;
+  }
+
   /** Lists a znode's children. Returns null if the znode is unreadable or the request limit has been reached. */
   async list(path: string): Promise<ChildListing | null> {
     const children = await this.#try(path, () =>
@@ -87,7 +92,7 @@ export async function detectEnsembleUseCases(
   source: ZnodeTreeSource,
   signal: CancelSignal,
   isOwnedByProduct: OwnershipCheck = () => Promise.resolve(false),
-): Promise<{ usages: DetectedUsage[]; children: number; unreadable: string[] }> {
+): Promise<{ usages: DetectedUsage[]; children: number; unreadable: string[]; incomplete: IncompleteReasons }> {
   const reader = new BoundedReader(source, signal, isOwnedByProduct);
   const root = await reader.list('/');
   const names = new Set(root?.names);
@@ -111,6 +116,11 @@ export async function detectEnsembleUseCases(
     usages: found.filter((one) => one !== null),
     children: root?.count ?? 0,
     unreadable: reader.unreadable,
+    incomplete: [
+      ...reportLimit(root?.names === null, 'children', MAX_LISTED_CHILDREN, '/'),
+      ...reportLimit(reader.hasSkippedReads, 'requests', MAX_READS),
+      ...reportDenied(reader.unreadable),
+    ],
   };
 }
 
@@ -208,7 +218,7 @@ async function detectServices(reader: BoundedReader, path: string): Promise<Dete
   const samples: string[] = [];
   for (const name of (listed.names ?? []).slice(0, MAX_SERVICES_SHOWN)) {
     const instances = await reader.list(joinPath(path, name));
-    services.push({ name, instances: instances?.count ?? 0 });
+    services.push({ name, instances: instances?.count ?? null });
     if (instances?.names?.[0] !== undefined) samples.push(joinPath(joinPath(path, name), instances.names[0]));
   }
   const isDubbo = await areDubboInstances(reader, samples);

@@ -7,28 +7,38 @@ import { useFormat } from '#app/shared/view/i18n/use-format.ts';
 import { useText } from '#app/shared/view/i18n/use-text.ts';
 import { useConnectionsStore } from '#app/connections/view/stores/connections.ts';
 import { useWorkbenchStore } from '#app/workbench/view/stores/workbench.ts';
+import { describeIncomplete } from '#core/model/completeness.ts';
 import { formatZnodePath } from '#core/values/readable-names.ts';
 import { openDetectedApplication, useDetectedApplications } from '../../lenses/view/detected-applications.ts';
 import ScanApplicationsButton from '../../lenses/view/ScanApplicationsButton.vue';
+import { useLensesStore } from '../../lenses/view/store.ts';
 import { useRegionLabel } from '#app/workbench/view/editor-group-context.ts';
+import { listFollowedProducts } from './product-findings.ts';
 import { useOverviewStore } from './store.ts';
 
 const { connectionId } = defineProps<{ connectionId: string }>();
-const { t } = useText();
+const { t, cause } = useText();
 const toRegionLabel = useRegionLabel();
 const { number } = useFormat();
 const connections = useConnectionsStore();
+const lenses = useLensesStore();
 const overview = useOverviewStore();
 const workbench = useWorkbenchStore();
 const applications = useDetectedApplications(() => connectionId);
 
 const state = computed(() => overview.of(connectionId));
+const detection = computed(() => lenses.of(connectionId));
+const reasons = computed(() => [...(detection.value.search?.incomplete ?? []), ...(state.value.incomplete ?? [])]);
 const isConnected = computed(() => connections.byId.get(connectionId)?.state === 'connected');
 /** While there is no session, the connection's banner gives the cause. */
-const failure = computed(() => (isConnected.value && !state.value.usages ? state.value.failure : null));
+const failure = computed(() => (isConnected.value ? (state.value.failure ?? detection.value.failure) : null));
+/** Only limits are listed, because the findings name the unreadable paths. */
+const limitNotice = computed(() => describeIncomplete(reasons.value.filter(({ kind }) => kind === 'limit')));
 const emptyText = computed(() => {
-  if (state.value.usages === null) return t(isConnected.value ? 'common.loading' : 'lenses.unread');
-  return t(state.value.unreadable?.length ? 'detected.noneReadable' : 'detected.none');
+  if (state.value.usages === null || detection.value.search === null)
+    return t(isConnected.value ? 'common.loading' : 'lenses.unread');
+  if (limitNotice.value !== null) return t('lenses.noneInScanned');
+  return t(reasons.value.length > 0 ? 'detected.noneReadable' : 'detected.none');
 });
 const formatPaths = (paths: readonly string[]): string => paths.map(formatZnodePath).join(', ');
 </script>
@@ -63,6 +73,8 @@ const formatPaths = (paths: readonly string[]): string => paths.map(formatZnodeP
       </li>
     </ul>
     <p v-else-if="!failure" class="card muted empty">{{ emptyText }}</p>
+    <p v-if="limitNotice" class="muted note">{{ cause(limitNotice) }}</p>
+    <p v-if="listFollowedProducts(connectionId).length > 0" class="muted note">{{ t('detected.followsDecisive') }}</p>
   </section>
 </template>
 
@@ -141,6 +153,10 @@ li + li {
 
 .paths {
   max-width: 32%;
+}
+
+.note {
+  margin-top: var(--s-1);
 }
 
 .empty {

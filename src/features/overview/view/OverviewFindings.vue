@@ -7,6 +7,9 @@ import ViewSection from '#app/shared/view/components/patterns/ViewSection.vue';
 import { useFormat } from '#app/shared/view/i18n/use-format.ts';
 import { useText } from '#app/shared/view/i18n/use-text.ts';
 import { useHealthStore } from '../../health/view/store.ts';
+import { useLensesStore } from '../../lenses/view/store.ts';
+import { listUncheckedProducts } from './product-findings.ts';
+import { useOverviewStore } from './store.ts';
 import { useOverviewFindings } from './use-findings.ts';
 
 const { connectionId, servers, queryFailed } = defineProps<{
@@ -18,11 +21,23 @@ const { connectionId, servers, queryFailed } = defineProps<{
 const { t } = useText();
 const { number } = useFormat();
 const health = useHealthStore();
+const lenses = useLensesStore();
+const overview = useOverviewStore();
 const findings = useOverviewFindings(connectionId, () => servers);
 const emptyText = computed(() => {
   if (findings.value.length > 0) return undefined;
   if (queryFailed) return t('overview.findingsUnknown');
-  return t(servers.length > 0 ? 'overview.noFindings' : 'common.loading');
+  const detection = lenses.of(connectionId);
+  const { usages, incomplete = [], failure } = overview.of(connectionId);
+  if (servers.length === 0) return t('common.loading');
+  const unchecked = listUncheckedProducts(connectionId);
+  if (unchecked.length > 0) return t('overview.noFindingsYet', { names: unchecked.join(t('common.list')) });
+  const isComplete =
+    detection.search?.incomplete.length === 0 &&
+    usages !== null &&
+    incomplete.length === 0 &&
+    (detection.failure ?? failure) === null;
+  return t(isComplete ? 'overview.noFindings' : 'overview.noFindingsInPart');
 });
 </script>
 

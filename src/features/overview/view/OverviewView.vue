@@ -24,6 +24,7 @@ import DetectedApplications from './DetectedApplications.vue';
 import OverviewFindings from './OverviewFindings.vue';
 import OverviewServerCard from './OverviewServerCard.vue';
 import OverviewTotals from './OverviewTotals.vue';
+import { listFollowedProducts } from './product-findings.ts';
 import { useOverviewStore } from './store.ts';
 
 const { connectionId } = defineProps<{ connectionId: string }>();
@@ -56,9 +57,20 @@ function openInCluster(address: string): void {
 
 function refresh(): void {
   for (const store of [cluster, overview]) void store.refresh(connectionId);
+  if (!isConnected.value) return;
+  void lenses.find(connectionId);
+  const followed = listFollowedProducts(connectionId);
+  for (const product of lenses.of(connectionId).products)
+    if (followed.includes(product) || lenses.getReportState(connectionId, product).report)
+      void lenses.read(connectionId, product, false);
 }
 
 const onScreen = useIsOnScreen();
+lenses.follow({
+  connectionId,
+  wanted: 'decisive',
+  list: () => (onScreen.value ? listFollowedProducts(connectionId) : []),
+});
 runWhileOnScreen(
   () => {
     cluster.subscribe(connectionId, 'summary');

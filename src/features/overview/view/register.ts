@@ -2,6 +2,10 @@
 
 import { defineAsyncComponent } from 'vue';
 import { bindComponentProps } from '#app/shared/view/base/bound-component.ts';
+import { useFormat } from '#app/shared/view/i18n/use-format.ts';
+import { useText } from '#app/shared/view/i18n/use-text.ts';
+import { useAppStore } from '#app/shared/view/stores/app.ts';
+import { useConnectionsStore } from '#app/connections/view/stores/connections.ts';
 import { connectionHomePageProviders, viewListBadgeProviders } from '#app/workbench/view/extensions.ts';
 import { bulkZnodeChangeListeners } from '#app/sources/view/stores/source-events.ts';
 import { configRootPathProviders } from '../../configuration/view/extensions.ts';
@@ -33,6 +37,14 @@ connectionHomePageProviders.add(({ connectionId, source }) =>
 );
 viewListBadgeProviders.add(useViewCountBadges);
 
+/** The usages of a remote ensemble are polled rarely, so they are older than the time in the Overview's header. */
+function addReadTime(connectionId: string, text: string): string {
+  const { atMs } = useOverviewStore().of(connectionId);
+  const connection = useConnectionsStore().byId.get(connectionId);
+  if (atMs === 0 || connection?.source !== undefined || connection?.environment === 'local') return text;
+  return useText().t('lenses.dated', { text, time: useFormat().shortTime(atMs, useAppStore().nowMs) });
+}
+
 detectedApplicationProviders.add({
   list: (connectionId) =>
     listUsageApplications(
@@ -41,7 +53,7 @@ detectedApplicationProviders.add({
       useLensesStore()
         .of(connectionId)
         .products.filter(({ ordinary }) => !ordinary),
-    ),
+    ).map((application) => ({ ...application, summary: addReadTime(connectionId, application.summary) })),
   scan: (connectionId) =>
     Promise.all([useOverviewStore().refresh(connectionId), useCoordinationStore().refresh(connectionId)]),
 });

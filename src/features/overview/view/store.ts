@@ -7,6 +7,7 @@ import { defineStore } from 'pinia';
 import { watch } from 'vue';
 import type { DetectedUsage } from '../contract.ts';
 import type { Failure } from '#app/shared/contract/shapes.ts';
+import type { IncompleteReasons } from '#core/model/completeness.ts';
 import { isUserIdle } from '#app/shared/view/base/user-activity.ts';
 import { isWindowVisible } from '#app/shared/view/base/window-visibility.ts';
 import { getBackend, toUiFailure, isCallCancelledError } from '#app/shared/view/stores/backend.ts';
@@ -19,6 +20,7 @@ export type { DetectedUsage } from '../contract.ts';
 export interface OverviewState {
   readonly usages: readonly DetectedUsage[] | null;
   readonly unreadable?: readonly string[];
+  readonly incomplete?: IncompleteReasons;
   /** The wall-clock time of the last read in milliseconds, or 0 before the first read. */
   readonly atMs: number;
   readonly failure: Failure | null;
@@ -62,8 +64,8 @@ export const useOverviewStore = defineStore('overview', () => {
   async function refresh(connectionId: string): Promise<void> {
     if (connections.byId.get(connectionId)?.state !== 'connected') return;
     try {
-      const { usages, unreadable } = await getBackend().call('overview.detectUsages', { connectionId });
-      update(connectionId, { usages, unreadable, atMs: Date.now(), failure: null });
+      const { usages, unreadable, incomplete } = await getBackend().call('overview.detectUsages', { connectionId });
+      update(connectionId, { usages, unreadable, incomplete, atMs: Date.now(), failure: null });
     } catch (thrown) {
       if (!isCallCancelledError(thrown)) update(connectionId, { failure: toUiFailure(thrown) });
     }

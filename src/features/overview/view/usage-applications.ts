@@ -53,10 +53,11 @@ function describeServices(usages: readonly DetectedUsage[], total: number): stri
   const { t, count } = useText();
   if (total === 0) return t('detected.servicesUncounted');
   const listed = usages.flatMap((usage) => (usage.kind === 'services' ? usage.services : []));
-  const instances = listed.reduce((sum, service) => sum + service.instances, 0);
+  const counted = listed.flatMap(({ instances }) => instances ?? []);
+  const instances = counted.reduce((sum, each) => sum + each, 0);
   return [
     count('detected.services', total),
-    ...(listed.length === total ? [count('detected.instances', instances)] : []),
+    ...(counted.length === total ? [count('detected.instances', instances)] : []),
   ].join(t('common.list'));
 }
 

@@ -1,7 +1,7 @@
 /** Collects the Overview's findings from data that is already loaded. It sends no request to the servers. */
 
 import { computed, type ComputedRef } from 'vue';
-import { compareBySeverity, type Severity } from '#core/model/severity.ts';
+import { compareBySeverity } from '#core/model/severity.ts';
 import { getShortServerName } from '#app/cluster/core/server-names.ts';
 import type { DisplayedServer } from '#app/cluster/view/use-servers.ts';
 import { useWrongPasswordHint } from '#app/acl/view/use-wrong-password-hint.ts';
@@ -13,32 +13,21 @@ import { useClusterStore } from '#app/cluster/view/stores/cluster.ts';
 import { useEnsembleStatusStore } from '#app/cluster/view/stores/status-store.ts';
 import { useWorkbenchStore } from '#app/workbench/view/stores/workbench.ts';
 import { useHealthTextFormatter } from '#app/cluster/view/status/use-health-text.ts';
-import type { Confidence } from '#core/model/confidence.ts';
 import { escapeForDisplay } from '#core/model/display-escape.ts';
 import { listAlertsNotShownInStatus } from '../../health/view/active-alerts.ts';
 import { localizeHealthFinding } from '../../health/view/finding-text.ts';
 import { useHealthStore } from '../../health/view/store.ts';
 import { useLeaderElections } from '../../health/view/use-elections.ts';
-import { localizeLensText } from '../../lenses/view/lens-text.ts';
-import { toProductTabId, useLensesStore } from '../../lenses/view/store.ts';
+import type { OverviewFinding } from './finding.ts';
 import { findPersistentLockHolders } from './persistent-holders.ts';
+import { listProductFindings } from './product-findings.ts';
 import { useOverviewStore } from './store.ts';
-
-export interface OverviewFinding {
-  readonly key: string;
-  readonly severity: Severity;
-  readonly confidence?: Confidence;
-  readonly title: string;
-  readonly text: string;
-  readonly actionLabel: string;
-  readonly run: () => void;
-}
 
 /** An election is listed for this long. */
 const RECENT_ELECTION_MS = 24 * 3_600_000;
 
 const { t } = useText();
-const { number, time, shortTime } = useFormat();
+const { number, shortTime } = useFormat();
 
 /** Returns the findings, most severe first. */
 export function useOverviewFindings(
@@ -147,21 +136,4 @@ function listZnodeFindings(connectionId: string, passwordHint: string): Overview
       ...createAction(path),
     })),
   ];
-}
-
-/** Returns the most severe problem of each detected product, such as Kafka, whose report has been loaded. */
-function listProductFindings(connectionId: string): OverviewFinding[] {
-  const lenses = useLensesStore();
-  return lenses
-    .getProblems(connectionId)
-    .filter(({ product }, index, all) => all[index - 1]?.product !== product)
-    .map(({ product, severity, confidence, title }) => ({
-      key: toProductTabId(product),
-      severity,
-      confidence,
-      title: localizeLensText(title),
-      text: t('overview.checkedAt', { time: time(lenses.getReportState(connectionId, product).report?.atMs ?? 0) }),
-      actionLabel: t('overview.openApplication', { name: product.name }),
-      run: () => lenses.show(connectionId, product),
-    }));
 }

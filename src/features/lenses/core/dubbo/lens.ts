@@ -77,7 +77,7 @@ export const dubboLens: Lens = {
     const { hasReadEverything } = tree.reader;
     const toNames = (names: readonly string[]) => names.map((name) => ({ name }));
     return {
-      headline: tree.live === undefined ? null : summarize(services),
+      headline: tree.live === undefined ? null : summarize(services, hasReadEverything),
       findings: [...checkConsumers(services), ...checkProviders(registry)],
       tables: buildTables(registry),
       answers: [
@@ -149,12 +149,13 @@ async function hasInstances(tree: LensTree, mapped: readonly string[]): Promise<
   return false;
 }
 
-function summarize(services: readonly DubboService[]): LocalizedText {
+function summarize(services: readonly DubboService[], isComplete: boolean): LocalizedText | null {
   const failing = services.filter(({ unserved }) => unserved.length > 0).length;
   if (failing > 0) return renderLensTemplate(DUBBO_LABELS.wanting, { n: failing });
   const isOffered = ({ offers }: DubboService): boolean => offers.byInterface.length + offers.byInstance.length > 0;
   const offered = services.filter(isOffered).length;
   const possible = services.filter((service) => !isOffered(service) && service.offers.possible.length > 0).length;
+  if (offered + possible === 0 && !isComplete) return null;
   return formatLocalizedCounts(
     [DUBBO_LABELS.offered, offered === 0 && possible > 0 ? undefined : offered],
     [DUBBO_LABELS.possiblyOffered, possible || undefined],

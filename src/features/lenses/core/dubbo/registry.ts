@@ -129,7 +129,7 @@ export class DubboRegistryReader {
         name.includes('.') ||
         (await this.#tree.listChildren(name))?.some((child) => INTERFACE_FOLDERS.includes(child)) === true;
       if (!isInterface) return null;
-      const providers = await this.#tree.listChildren(`${name}/providers`);
+      const providers = await this.#tree.decisive.listChildren(`${name}/providers`);
       return this.readService(name, { providers, consumers: await this.#tree.listChildren(`${name}/consumers`) });
     });
   }

@@ -107,7 +107,7 @@ export function readHadoopElections(
   return tree.mapConcurrently(names, async (name) => {
     // The winner of an election writes the lock znode first and the ActiveBreadCrumb znode second. Read them in the
     // same order, so that a finished takeover is not reported as still in progress.
-    const stored = parseElectorZnode(tree, await readLock(tree.subtree(name)), role);
+    const stored = parseElectorZnode(tree, await readLock(tree.decisive.subtree(name)), role);
     const lock = stored === null && tree.live === undefined ? undefined : stored;
     const breadcrumb = parseElectorZnode(tree, await tree.read(`${name}/${BREADCRUMB_NAME}`), role);
     const isPersistent = lock?.session === null;

@@ -57,7 +57,7 @@ export interface HelixClusterState {
 
 export async function readHelixCluster(tree: LensTree): Promise<HelixClusterState> {
   const readLeader = async () =>
-    tree.live && (await tree.readLeader('CONTROLLER/LEADER', (path) => readHelixRecord(tree, path)));
+    tree.live && (await tree.readLeader('CONTROLLER/LEADER', (path) => readHelixRecord(tree.decisive, path)));
   const leader = await readLeader();
   const pause = await readHelixRecord(tree, 'CONTROLLER/PAUSE');
   const maintenance = await readHelixRecord(tree, 'CONTROLLER/MAINTENANCE');

@@ -92,9 +92,10 @@ export const helixLens: Lens = {
   },
 };
 
-function summarize({ leader, instances }: HelixClusterState, unavailable: number): LocalizedText {
+function summarize({ leader, instances }: HelixClusterState, unavailable: number): LocalizedText | null {
   if (unavailable > 0) return renderLensTemplate(HELIX_LABELS.unavailable, { n: unavailable });
   if (leader === null) return renderLensTemplate(HELIX_LABELS.noController);
+  if (instances.some(({ live }) => live === undefined)) return null;
   return renderLensTemplate(HELIX_LABELS.liveInstances, {
     live: instances.filter(({ live }) => live != null).length,
     n: instances.length,

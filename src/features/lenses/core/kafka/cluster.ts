@@ -62,34 +62,28 @@ export interface KafkaClusterState {
  * budget runs out.
  */
 export async function readKafkaCluster(tree: LensTree): Promise<KafkaClusterState> {
-  const [id, { controller, isMigrated, mayBeMigrated }, registered] = await Promise.all([
-    tree.readJson('cluster/id', 'id'),
-    readController(tree),
-    tree.live?.listChildren('brokers/ids'),
-  ]);
+  const [id, { controller, isMigrated, mayBeMigrated }, { registered, registrations }, deletions, plan, topics] =
+    await Promise.all([
+      tree.readJson('cluster/id', 'id'),
+      readController(tree.decisive),
+      readRegistrations(tree),
+      readChildren(tree, 'admin/delete_topics', (path) => tree.stat(path)),
+      readReassignmentPlan(tree),
+      readChildren(tree, 'brokers/topics', (path) => tree.readJson(path, 'partitions')),
+      // The reader keeps this list for `readOverrides`, which saves two round trips.
+      tree.listChildren('config'),
+      // A broker whose disk has failed stays registered, and notifies the controller through this znode.
+      tree.decisive.countChildren('log_dir_event_notification'),
+    ]);
   const alive = new Set(registered);
   const knowsBrokers = registered !== undefined && !isMigrated && !(mayBeMigrated && controller === undefined);
   const isGone = (broker: string): boolean => knowsBrokers && !alive.has(broker);
-  const registrations = await tree.mapConcurrently(registered, (name) => tree.readJson(`brokers/ids/${name}`));
-  const owners = await tree.reader.source.owners(registrations.flatMap(({ session }) => session ?? []));
-  const deletions = await tree.mapConcurrently(await tree.listChildren('admin/delete_topics'), (name) =>
-    tree.stat(`admin/delete_topics/${name}`),
-  );
-  const plan = await readReassignmentPlan(tree);
-  const topics = await tree.mapConcurrently(await tree.listChildren('brokers/topics'), (name) =>
-    tree.readJson(`brokers/topics/${name}`, 'partitions'),
-  );
   const knowsAssignments = tree.reader.hasReadEverything && !mayBeMigrated;
-  const overrides = await readOverrides(tree);
-  const findMinIsr = createMinIsrLookup(overrides, tree.reader.hasReadEverything);
-  const states = await readStates(tree, topics, isGone);
-
-  // The znodes are not read atomically, so a broker may have started after the broker list was read. Such a broker can
-  // already appear in the partition states. Read the registration of each missing broker again.
-  const missing = new Set(states.flatMap(listReplicas).filter(isGone));
-  const started = await tree.mapConcurrently([...missing], (name) => tree.readJson(`brokers/ids/${name}`));
+  const [owners, { overrides, findMinIsr, states, started, deletedTopics }] = await Promise.all([
+    tree.reader.source.owners(registrations.flatMap(({ session }) => session ?? [])),
+    readPartitionZnodes(tree, topics, deletions, isGone),
+  ]);
   for (const { name } of started) alive.add(name);
-  const deletedTopics = await findDeletedTopics(tree, states, deletions);
 
   const partitions = states.map((each) => toKafkaPartition(each, { isGone, deletedTopics, plan, findMinIsr }));
   const partitionsByBroker = groupByKeys(partitions, ({ replicas }) => replicas);
@@ -113,6 +107,34 @@ export async function readKafkaCluster(tree: LensTree): Promise<KafkaClusterStat
   const mayBeOutdated = mayBeMigrated && alive.size === 0;
   const flags = { isMigrated, mayBeOutdated, knowsAssignments };
   return { id, controller, ...flags, brokers, isGone, topics, partitions, deletions, overrides };
+}
+
+const readChildren = async <T>(tree: LensTree, parent: string, read: (path: string) => Promise<T>) =>
+  tree.mapConcurrently(await tree.listChildren(parent), (name) => read(`${parent}/${name}`));
+
+async function readRegistrations(tree: LensTree) {
+  const registered = await tree.live?.listChildren('brokers/ids');
+  const registrations = await tree.mapConcurrently(registered, (name) => tree.readJson(`brokers/ids/${name}`));
+  return { registered, registrations };
+}
+
+async function readPartitionZnodes(
+  tree: LensTree,
+  topics: readonly LensZnodeWithJson[],
+  deletions: readonly LensZnodeMetadata[],
+  isGone: KafkaClusterState['isGone'],
+) {
+  const overrides = await readOverrides(tree);
+  const findMinIsr = createMinIsrLookup(overrides, tree.reader.hasReadEverything);
+  const states = await readStates(tree, topics, isGone);
+  // The znodes are not read atomically, so a broker may have started after the broker list was read. Such a broker can
+  // already appear in the partition states. Read the registration of each missing broker again.
+  const missing = new Set(states.flatMap(listReplicas).filter(isGone));
+  const [started, deletedTopics] = await Promise.all([
+    tree.mapConcurrently([...missing], (name) => tree.readJson(`brokers/ids/${name}`)),
+    findDeletedTopics(tree, states, deletions),
+  ]);
+  return { overrides, findMinIsr, states, started, deletedTopics };
 }
 
 /**

@@ -112,7 +112,7 @@ function findBrokerProblems({ brokers, restarting, down, controller, isMigrated,
           owner?.expiresAtMs == null
             ? renderLensTemplate(KAFKA_LABELS.atTimeout)
             : renderLensTemplate(KAFKA_LABELS.within, {
-                time: formatLocalizedDuration(owner.expiresAtMs - tree.reader.source.atMs),
+                time: formatLocalizedDuration(Math.max(0, owner.expiresAtMs - tree.reader.source.atMs)),
               }),
       }),
     ),

@@ -47,11 +47,13 @@ export function matchPathPattern(pattern: string, names: readonly string[]): Pat
  * Finds the znodes that match a pattern, which must not contain `**`.
  *
  * @param maxPerLevel The maximum number of matches that are kept at each depth.
+ * @param onSkipped Called with the path of each further match.
  */
 export async function expandPathPattern(
   tree: LensTree,
   pattern: string,
   maxPerLevel = Infinity,
+  onSkipped?: (path: string) => void,
 ): Promise<PathPatternMatch[]> {
   let level: PathPatternMatch[] = [{ path: tree.root, captures: {} }];
   for (const segment of splitPathSegments(pattern)) {
@@ -67,7 +69,8 @@ export async function expandPathPattern(
         return captures === null ? [] : [{ path: joinPath(parent.path, name), captures }];
       });
     });
-    level = childMatches.flat().slice(0, maxPerLevel);
+    level = childMatches.flat();
+    for (const { path } of level.splice(maxPerLevel)) onSkipped?.(path);
   }
   return level;
 }

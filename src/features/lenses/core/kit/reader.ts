@@ -6,12 +6,14 @@
 
 import type { CancelSignal } from '#core/base/signal.ts';
 import { decodeUtf8 } from '#core/base/utf8.ts';
+import { reportDenied, reportLimit, type IncompleteReasons, type LimitUnit } from '#core/model/completeness.ts';
 import { isKeeperError } from '#core/model/errors.ts';
 import type { Stat } from '#core/model/stat.ts';
 import { findPathViolation } from '#core/model/znode-path.ts';
 import { throwIfCancelled } from '#core/tasks/cancel.ts';
 import { tryDecodePlainText } from '#core/values/charsets/unicode.ts';
 import { decodeValueLayers } from '#core/values/decode-value.ts';
+import { MAX_DECISIVE_ZNODES } from '../../contract.ts';
 
 /**
  * The result of reading a znode. It is null if the znode does not exist. It is undefined if the znode could not be
@@ -31,6 +33,8 @@ export interface LensZnodeSource {
   stat(path: string): Promise<Stat | null>;
   listChildren(path: string): Promise<readonly string[]>;
   read(path: string): Promise<{ readonly stat: Stat; readonly data: Uint8Array | null }>;
+  /** Makes a subscription notice the first child of a znode that has none, and is therefore not listed. */
+  readonly watchChildren?: (path: string) => Promise<void>;
   owners(sessions: readonly bigint[]): Promise<ReadonlyMap<bigint, SessionClientConnection>>;
   /**
    * Whether ephemeral znodes can be read from this ensemble or file. If false, a missing ephemeral znode does not prove
@@ -88,6 +92,10 @@ export const compareNamesNaturally = (
     collator.compare(a, b)
 )(new Intl.Collator('en', { numeric: true }));
 
+/** Returns a text that changes when the znode or one of its children is created or deleted. */
+export const toRevision = (stat: Stat | null): string =>
+  stat === null ? 'missing' : `${stat.czxid} ${stat.pzxid} ${stat.numChildren}`;
+
 export class LensReader {
   readonly source: LensZnodeSource;
   readonly #budget: LensReadBudget;
@@ -95,6 +103,9 @@ export class LensReader {
   readonly #stats = new Map<string, Promise<ZnodeLookupResult<Stat>>>();
   readonly #lists = new Map<string, Promise<ZnodeLookupResult<readonly string[]>>>();
   readonly #handovers = new Map<string, Promise<void>>();
+  readonly #limits = new Map<LimitUnit, IncompleteReasons>();
+  /** The revision of each decisive znode when it was first read. */
+  readonly decisive = new Map<string, string>();
   readonly denied = new Set<string>();
   /** The paths of the znodes whose data does not have the format that the product, such as Kafka, normally writes. */
   readonly malformed = new Set<string>();
@@ -123,6 +134,21 @@ export class LensReader {
     );
   }
 
+  get incomplete(): IncompleteReasons {
+    return [...[...this.#limits.values()].flat(), ...reportDenied([...this.denied].sort())];
+  }
+
+  /** Records that a limit has kept `count` znodes from being read. */
+  recordUnread(count: number, unit: LimitUnit, max: number, path?: string): void {
+    this.unread += count;
+    getOrCreate(this.#limits, unit, () => reportLimit(true, unit, max, path));
+  }
+
+  recordDecisive(path: string, stat: ZnodeLookupResult<Stat>): void {
+    if (stat === undefined || this.decisive.size >= MAX_DECISIVE_ZNODES || findPathViolation(path) !== null) return;
+    getOrCreate(this.decisive, path, () => toRevision(stat));
+  }
+
   stat(path: string): Promise<ZnodeLookupResult<Stat>> {
     return getOrCreate(this.#stats, path, () => this.#request(path, () => this.source.stat(path)));
   }
@@ -132,9 +158,12 @@ export class LensReader {
     return getOrCreate(this.#lists, path, async () => {
       const stat = await this.stat(path);
       if (stat == null) return stat;
-      if (stat.numChildren === 0) return [];
+      if (stat.numChildren === 0) {
+        await this.source.watchChildren?.(path);
+        return [];
+      }
       if (stat.numChildren > this.#budget.children) {
-        this.unread += stat.numChildren;
+        this.recordUnread(stat.numChildren, 'children', this.#budget.children, path);
         return undefined;
       }
       const names = await this.#request(path, () => this.source.listChildren(path));
@@ -177,7 +206,8 @@ export class LensReader {
     // A lens may build a path from the data of another znode, so the path may be invalid. Treat it as a missing znode.
     if (findPathViolation(path) !== null) return null;
     if (this.isBudgetExhausted) {
-      this.unread++;
+      const unit = this.requests >= this.#budget.requests ? 'requests' : 'bytes';
+      this.recordUnread(1, unit, this.#budget[unit]);
       return undefined;
     }
     this.requests++;
@@ -193,7 +223,7 @@ export class LensReader {
   }
 }
 
-function getOrCreate<T>(cache: Map<string, T>, key: string, create: () => T): T {
+function getOrCreate<K, T>(cache: Map<K, T>, key: K, create: () => T): T {
   const value = cache.get(key) ?? create();
   cache.set(key, value);
   return value;

@@ -37,10 +37,20 @@ export interface LensZnodeWithJson extends LensZnodeMetadata {
 export class LensTree {
   readonly reader: LensReader;
   readonly root: string;
+  readonly #isDecisive: boolean;
 
-  constructor(reader: LensReader, root: string) {
+  constructor(reader: LensReader, root: string, isDecisive = false) {
     this.reader = reader;
     this.root = root;
+    this.#isDecisive = isDecisive;
+  }
+
+  /**
+   * Returns this tree for reading decisive znodes. If a report is not followed as a whole, it is read again when one of
+   * those, or one of their children, is created or deleted. The znodes that `live` reads are decisive too.
+   */
+  get decisive(): LensTree {
+    return new LensTree(this.reader, this.root, true);
   }
 
   /**
@@ -48,7 +58,7 @@ export class LensTree {
    * znodes through this getter. It records when they are unavailable, so that the lens report can say so.
    */
   get live(): LensTree | undefined {
-    if (this.reader.source.hasEphemerals) return this;
+    if (this.reader.source.hasEphemerals) return this.decisive;
     this.reader.missedEphemerals = true;
     return undefined;
   }
@@ -59,7 +69,7 @@ export class LensTree {
   }
 
   subtree(path: string): LensTree {
-    return new LensTree(this.reader, this.path(path));
+    return new LensTree(this.reader, this.path(path), this.#isDecisive);
   }
 
   /**
@@ -68,22 +78,24 @@ export class LensTree {
    */
   async listChildren(path: string): Promise<readonly string[] | undefined> {
     const names = await this.reader.listChildren(this.path(path));
+    if (this.#isDecisive) await this.#readStat(path);
     return names === null ? [] : names;
   }
 
   /** Counts a znode's children without listing them. */
   async countChildren(path: string): Promise<number | undefined> {
-    const stat = await this.reader.stat(this.path(path));
+    const stat = await this.#readStat(path);
     return stat === null ? 0 : stat?.numChildren;
   }
 
   async stat(path: string): Promise<ZnodeLookupResult<LensZnodeMetadata>> {
-    const stat = await this.reader.stat(this.path(path));
+    const stat = await this.#readStat(path);
     return stat && this.#createNodeInfo(path, stat);
   }
 
   async read(path: string): Promise<ZnodeLookupResult<LensZnodeWithData>> {
     const node = await this.reader.read(this.path(path));
+    if (this.#isDecisive) this.reader.recordDecisive(this.path(path), node && node.stat);
     return node && { ...this.#createNodeInfo(path, node.stat), data: node.data, text: node.text };
   }
 
@@ -123,6 +135,12 @@ export class LensTree {
     return (await mapWithConcurrency(items ?? [], MAX_CONCURRENCY, this.reader.source.signal, task)).filter(
       (result) => result != null,
     );
+  }
+
+  async #readStat(path: string): Promise<ZnodeLookupResult<Stat>> {
+    const stat = await this.reader.stat(this.path(path));
+    if (this.#isDecisive) this.reader.recordDecisive(this.path(path), stat);
+    return stat;
   }
 
   #createNodeInfo(relative: string, stat: Stat): LensZnodeMetadata {

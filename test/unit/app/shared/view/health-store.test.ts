@@ -75,7 +75,7 @@ describe('polling the servers of an open connection', () => {
     const state = { connectionId: 'c', profileId: 'p', name: 'orders', state: 'connected', environment: 'local' };
     api.emit('connections.changed', state as ConnectionState);
     api.stub('cluster.status', () => createFakeClusterStatus('c'));
-    api.stub('overview.detectUsages', () => ({ usages: [], children: 0, unreadable: [] }));
+    api.stub('overview.detectUsages', () => ({ usages: [], children: 0, unreadable: [], incomplete: [] }));
     const countUsageReads = () => api.calls.filter(({ name }) => name === 'overview.detectUsages').length;
     vi.useFakeTimers();
     onTestFinished(() => {

@@ -18,15 +18,20 @@ const KAFKA: DetectedProduct = {
 };
 
 test.each([
-  ['stays listed if the search was incomplete', true, [KAFKA]],
-  ['is removed if the search was complete', false, []],
-])('a product that a repeated search does not find %s', async (_result, more, expected) => {
+  ['stays listed if the search was incomplete', [{ kind: 'cancelled' } as const], [KAFKA]],
+  ['is removed if the search was complete', [], []],
+])('a product that a repeated search does not find %s', async (_result, incomplete, expected) => {
   const api = createFakeApi();
   provideBackend(api);
   setActivePinia(createPinia());
   const lenses = useLensesStore();
   for (const products of [[KAFKA], []]) {
-    api.stub('lenses.find', () => ({ products, more, requests: 1, own: { folder: '', names: [], problems: [] } }));
+    api.stub('lenses.find', () => ({
+      products,
+      incomplete,
+      requests: 1,
+      own: { folder: '', names: [], problems: [] },
+    }));
     await lenses.find('c');
   }
   expect(lenses.of('c').products).toEqual(expected);
@@ -43,7 +48,10 @@ test.each([
   provideBackend(api);
   setActivePinia(createPinia());
   const product = { ...KAFKA, brief: '1 broker' };
-  api.stub('lenses.read', () => ({ product, atMs, whole: true, findings }) as unknown as LensReport);
+  api.stub(
+    'lenses.read',
+    () => ({ product, atMs, whole: true, decisive: [], requests: 1, findings }) as unknown as LensReport,
+  );
   const lenses = useLensesStore();
   const describeStatus = useDetectedProductStatus();
   await lenses.read('c', product);

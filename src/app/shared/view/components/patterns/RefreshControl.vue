@@ -12,8 +12,6 @@ import Button from '../base/Button.vue';
 const { atMs = null, requests = null } = defineProps<{
   atMs?: number | null | undefined;
   requests?: number | null | undefined;
-  /** Whether the view changes only when the user refreshes it. */
-  isManual?: boolean | undefined;
   busy?: boolean | undefined;
   disabled?: boolean | undefined;
 }>();
@@ -25,7 +23,7 @@ const cost = computed(() => (requests === null ? undefined : count('common.reque
 
 <template>
   <span v-if="atMs" class="updated numeric" :title="cost">{{
-    t(isManual ? 'common.notLiveSince' : 'common.updatedAt', { time: time(atMs) })
+    t('common.updatedAt', { time: time(atMs) })
   }}</span>
   <Button :icon="RefreshCw" :busy="busy" :disabled="disabled" :aria-description="cost" @click="emit('refresh')">{{
     t('common.refresh')

@@ -40,7 +40,6 @@ export const commonMessages = {
   },
   readAt: 'read at {time}',
   requestCount: '{n} {n|request|requests} sent',
-  notLiveSince: 'Not live: read at {time}',
   updatedAt: 'Updated {time}',
   readWith: 'read at {time} with {n} {n|request|requests}',
   openNode: 'Open znode',

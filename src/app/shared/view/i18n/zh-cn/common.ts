@@ -42,7 +42,6 @@ export const commonMessages: TranslationOf<typeof en> = {
   },
   readAt: '读取于 {time}',
   requestCount: '已发送 {n} 个请求',
-  notLiveSince: '非实时，读取于 {time}',
   updatedAt: '更新于 {time}',
   readWith: '读取于 {time}，共 {n} 个请求',
   openNode: '打开节点',

@@ -6,13 +6,13 @@ export const lensesMessages = {
   reading: 'Loading…',
   failed: 'Cannot load the {name} report',
   gone: '{name} was not detected at {path}',
-  goneText:
-    'The application’s znodes were deleted or cannot be read, or the lens that detects the application is no longer loaded.',
-  partly: 'At least {n} {n|znode has|znodes have} not been read',
-  partlyText:
-    'The findings and counts cover only the znodes that were read. Reading the rest takes one request per znode. You can cancel at any time.',
-  beyond:
-    'Zooscope reached its request limit before it could read all znodes. The findings and counts cover only the znodes that were read.',
+  goneText: 'The application’s znodes were deleted, or the lens that detects the application is no longer loaded.',
+  live: 'Live',
+  followsDecisive: 'Large report: read again when one of {n} key {n|znode|znodes} changes, or on Refresh',
+  changedSince: 'Changed since the check at {time}',
+  partly:
+    'At least {n} {n|znode has|znodes have} not been read, and the findings and counts do not cover {n|it|them}. Reading the rest takes one request per znode. You can cancel at any time.',
+  beyond: 'At least {n} {n|znode has|znodes have} not been read, and the findings and counts do not cover {n|it|them}.',
   readAll: 'Read all znodes',
   filter: 'Filter tables',
   findings: 'Findings',
@@ -45,9 +45,8 @@ export const lensesMessages = {
   noneRecognised: 'No applications detected',
   scannedCommonPaths: 'Scanned common paths',
   scannedSubtree: 'Scanned {path}',
-  notEverywhere: 'Some znodes were not scanned',
-  notEverywhereText:
-    'The subtree is too large, or some znodes cannot be read. Scan a path that is closer to the application’s root znode.',
+  noneInScanned: 'No applications detected in the znodes that were read',
+  notEverywhereText: 'If an application is missing, scan a path that is closer to its root znode.',
   missing: 'Scan another path',
   missingText:
     'A scan detects Kafka, ClickHouse, Dubbo, Solr, HDFS, YARN, HBase, Patroni and Helix under any path. Each scan sends at most 2,000 small requests.',

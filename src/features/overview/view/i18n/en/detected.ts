@@ -18,5 +18,6 @@ export const detectedMessages = {
   showAll: 'Show all',
   sessions: '{n} connected {n|session|sessions}',
   none: 'No applications detected at the usual paths.',
+  followsDecisive: 'An application is checked again when one of its key znodes changes, or on Refresh.',
   noneReadable: 'No applications detected in the znodes that this session can read.',
 };

@@ -1,0 +1,236 @@
+/**
+ * Holds the report of one product, and keeps it current while a view shows it. An open report subscribes to all of its
+ * znodes. For a summary or a large report, only the decisive znodes are subscribed, and a change causes another read.
+ */
+
+import { computed, effectScope, shallowRef, watch } from 'vue';
+import type { DecisiveZnode, DetectedProduct, LensReport } from '../contract.ts';
+import { RereadSchedule } from '../core/reread-schedule.ts';
+import { useConnectionsStore } from '#app/connections/view/stores/connections.ts';
+import type { Failure } from '#app/shared/contract/shapes.ts';
+import { isWindowVisible } from '#app/shared/view/base/window-visibility.ts';
+import { getBackend, isCallCancelledError, toUiFailure } from '#app/shared/view/stores/backend.ts';
+import { ZnodeSubscription } from '#app/subscriptions/view/znode-subscription.ts';
+
+export type ProductRef = Pick<DetectedProduct, 'lens' | 'root'>;
+/** Which of a report's znodes are followed. */
+export type FollowedZnodes = 'all' | 'decisive';
+
+export interface LensReportState {
+  /** The latest report. It is undefined before the first read, and null if the product no longer exists. */
+  readonly report: LensReport | null | undefined;
+  readonly failure: Failure | null;
+  /** Whether the user asked to read this report in full, which raises the limit on requests. */
+  readonly all: boolean;
+  /** Aborts the running read. It is null if none is running, or if the read belongs to a subscription. */
+  readonly running: AbortController | null;
+  readonly requests: number;
+  /** Whether a decisive znode has changed since the report was read. */
+  readonly hasChanged: boolean;
+}
+
+export const EMPTY_REPORT_STATE: LensReportState = {
+  report: undefined,
+  failure: null,
+  all: false,
+  running: null,
+  requests: 0,
+  hasChanged: false,
+};
+
+/** An older report is read again when it is shown, unless the user asked to read it in full. */
+export const LENS_REPORT_STALE_AFTER_MS = 60_000;
+/** A subscription has watches for this many znodes, and would have to poll the others. */
+const MAX_SUBSCRIBED_REQUESTS = 2_000;
+const MIN_INTERVAL_MS = 1_000;
+/** Ages, grace periods and the state of sessions change without a change of a znode. */
+const MAX_AGE_MS = 15_000;
+
+const fitsSubscription = ({ report, failure }: LensReportState): boolean =>
+  report == null
+    ? report === null || failure !== null
+    : report.requests <= MAX_SUBSCRIBED_REQUESTS && report.unread === 0;
+
+function hasOtherRevision(report: LensReport | null | undefined, znodes: readonly DecisiveZnode[]): boolean {
+  const revisions = new Map(report?.decisive.map(({ path, revision }) => [path, revision]));
+  return znodes.some(({ path, revision }) => (revisions.get(path) ?? revision) !== revision);
+}
+
+export interface ReportFollowerOptions extends ProductRef {
+  readonly connectionId: string;
+  /** Returns what the views on screen want to follow, or null if none shows the product. */
+  readonly getWanted: () => FollowedZnodes | null;
+  readonly onReport: (report: LensReport | null) => void;
+}
+
+export class ReportFollower {
+  readonly state = shallowRef(EMPTY_REPORT_STATE);
+  /** Null while nothing is followed: before the first read, while the report is not shown, and for a file. */
+  readonly followed = computed((): FollowedZnodes | null => {
+    const wanted = this.#options.getWanted();
+    if (wanted === null || !isWindowVisible.value || this.#isFile) return null;
+    if (wanted === 'all' && fitsSubscription(this.state.value)) return 'all';
+    return this.state.value.report ? 'decisive' : null;
+  });
+  readonly subscription = computed(() => this.followed.value && this.#subscriptions[this.followed.value]);
+  /** Whether the report is followed, and no change is known that it lacks. */
+  readonly isCurrent = computed(() => {
+    const { hasChanged, failure } = this.state.value;
+    return this.subscription.value?.status.value === 'live' && !hasChanged && failure === null;
+  });
+
+  readonly #options: ReportFollowerOptions;
+  readonly #connections = useConnectionsStore();
+  readonly #scope = effectScope(true);
+  readonly #schedule = new RereadSchedule();
+  #subscriptions!: {
+    readonly all: ZnodeSubscription<{ readonly report: LensReport | null }>;
+    readonly decisive: ZnodeSubscription<DecisiveZnode[]>;
+  };
+  /** After a failed or cancelled read, only a change, a reconnect or showing the report again causes another. */
+  #isSuspended = false;
+  #isOld = false;
+  /** The revisions that have arrived during the running read. */
+  #revisionsDuringRead: readonly DecisiveZnode[] = [];
+
+  constructor(options: ReportFollowerOptions) {
+    this.#options = options;
+    this.#scope.run(() => {
+      this.#subscribe();
+      this.#scheduleReads();
+    });
+  }
+
+  /** Reads the whole report again. The previous one stays visible until the new one arrives. */
+  read(all = this.state.value.all): Promise<void> {
+    return this.followed.value === 'all' ? this.#subscriptions.all.refresh() : this.#readOnce(all, 0);
+  }
+
+  update(patch: Partial<LensReportState>): void {
+    this.state.value = { ...this.state.value, ...patch };
+  }
+
+  clear(): void {
+    this.state.value.running?.abort();
+    this.#isSuspended = false;
+    this.state.value = EMPTY_REPORT_STATE;
+  }
+
+  stop(): void {
+    this.#scope.stop();
+    this.clear();
+  }
+
+  get #isFile(): boolean {
+    return this.#connections.byId.get(this.#options.connectionId)?.source !== undefined;
+  }
+
+  #subscribe(): void {
+    const { connectionId, lens, root } = this.#options;
+    const listPaths = (): string[] => this.state.value.report?.decisive.map(({ path }) => path) ?? [];
+    const common = { connectionId, ignoresAutoRefresh: true };
+    this.#subscriptions = {
+      all: new ZnodeSubscription({
+        ...common,
+        isShown: () => this.followed.value === 'all',
+        minIntervalMs: MIN_INTERVAL_MS,
+        getMaxAgeMs: () => MAX_AGE_MS,
+        async read(subscription, signal) {
+          const sessionsMaxAgeMs = subscription?.readsAll === false ? MAX_AGE_MS : 0;
+          const params = { connectionId, lens, root, all: false, sessionsMaxAgeMs, subscription };
+          return { report: await getBackend().call('lenses.read', params, { signal }) };
+        },
+        onValue: ({ report }) => {
+          this.state.value.running?.abort();
+          this.#accept(report, false, 0);
+        },
+        onFailure: (failure) => this.update({ failure }),
+      }),
+      decisive: new ZnodeSubscription({
+        ...common,
+        isShown: () => this.followed.value === 'decisive',
+        read: (subscription, signal) =>
+          getBackend().call('lenses.readRevisions', { connectionId, paths: listPaths(), subscription }, { signal }),
+        onValue: (znodes) => this.#onRevisions(znodes),
+      }),
+    };
+    watch(
+      () => listPaths().sort().join('\0'),
+      () => this.followed.value === 'decisive' && void this.#subscriptions.decisive.update(),
+    );
+  }
+
+  #onRevisions(znodes: readonly DecisiveZnode[]): void {
+    this.#revisionsDuringRead = znodes;
+    if (!hasOtherRevision(this.state.value.report, znodes)) return;
+    this.#isSuspended = false;
+    this.update({ hasChanged: true });
+  }
+
+  #scheduleReads(): void {
+    const { connectionId, getWanted } = this.#options;
+    const isActive = computed(() => {
+      const state = this.#connections.byId.get(connectionId)?.state;
+      return getWanted() !== null && isWindowVisible.value && (state === 'connected' || state === 'connectedReadOnly');
+    });
+    let wasActive = false;
+    watch(
+      [isActive, this.state, this.followed],
+      ([active, { report, failure, running }, followed], _before, onCleanup) => {
+        if (active && !wasActive) {
+          this.#isSuspended = false;
+          this.#isOld = failure !== null || Date.now() - (report?.atMs ?? 0) > LENS_REPORT_STALE_AFTER_MS;
+        }
+        wasActive = active;
+        if (!active || running !== null || followed === 'all' || this.#isSuspended) return;
+        const delayMs = this.#getNextReadAtMs() - performance.now();
+        if (delayMs === Infinity) return;
+        const read = (): void => void this.#readOnce(false, MAX_AGE_MS);
+        if (delayMs <= 0) return read();
+        const timer = setTimeout(read, delayMs);
+        onCleanup(() => clearTimeout(timer));
+      },
+      { immediate: true },
+    );
+  }
+
+  #getNextReadAtMs(): number {
+    const { report, hasChanged, all } = this.state.value;
+    if (report === undefined) return 0;
+    if (hasChanged) return this.#schedule.changeAllowedAtMs;
+    if (all || this.#isFile) return Infinity;
+    return this.#isOld ? this.#schedule.otherAllowedAtMs : this.#schedule.followUpAtMs;
+  }
+
+  async #readOnce(all: boolean, sessionsMaxAgeMs: number): Promise<void> {
+    const { connectionId, lens, root } = this.#options;
+    this.state.value.running?.abort();
+    const running = new AbortController();
+    this.#revisionsDuringRead = [];
+    this.update({ running, requests: 0 });
+    const outcome = await getBackend()
+      .call('lenses.read', { connectionId, lens, root, all, sessionsMaxAgeMs }, { signal: running.signal })
+      .then(
+        (report) => ({ report }),
+        (thrown: unknown) => ({ failure: isCallCancelledError(thrown) ? null : toUiFailure(thrown) }),
+      );
+    if (this.state.value.running !== running) return;
+    if ('report' in outcome) {
+      this.#accept(outcome.report, all, outcome.report?.requests ?? 0);
+      this.#onRevisions(this.#revisionsDuringRead);
+    } else {
+      this.#isSuspended = true;
+      this.#schedule.onRead(performance.now(), this.state.value.requests, false);
+      this.update({ failure: outcome.failure ?? this.state.value.failure, running: null });
+    }
+  }
+
+  /** @param requests The requests that count against the schedule. A subscription has its own budget. */
+  #accept(report: LensReport | null, all: boolean, requests: number): void {
+    const hasChanged = hasOtherRevision(this.state.value.report, report?.decisive ?? []);
+    this.#schedule.onRead(performance.now(), requests, hasChanged);
+    this.#isSuspended = this.#isOld = false;
+    this.update({ report, all, failure: null, running: null, hasChanged: false });
+    this.#options.onReport(report);
+  }
+}

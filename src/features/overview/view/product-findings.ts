@@ -1,0 +1,64 @@
+/** Selects the products that the Overview checks by itself, and turns their reports into its findings. */
+
+import { useFormat } from '#app/shared/view/i18n/use-format.ts';
+import { useText } from '#app/shared/view/i18n/use-text.ts';
+import { describeIncomplete } from '#core/model/completeness.ts';
+import type { DetectedProduct } from '../../lenses/contract.ts';
+import { localizeLensText } from '../../lenses/view/lens-text.ts';
+import { toProductTabId, useLensesStore } from '../../lenses/view/store.ts';
+import type { OverviewFinding } from './finding.ts';
+
+/** Each followed product has its own watches and its own request budget. */
+const MAX_FOLLOWED_PRODUCTS = 12;
+
+const listProducts = (connectionId: string): DetectedProduct[] =>
+  useLensesStore()
+    .of(connectionId)
+    .products.filter(({ ordinary }) => !ordinary);
+
+export const listFollowedProducts = (connectionId: string): DetectedProduct[] =>
+  listProducts(connectionId).slice(0, MAX_FOLLOWED_PRODUCTS);
+
+/** Returns the names of the products without a current report, whose problems may be missing from the findings. */
+export function listUncheckedProducts(connectionId: string): string[] {
+  const lenses = useLensesStore();
+  return listProducts(connectionId)
+    .filter((product) => {
+      const { report, hasChanged } = lenses.getReportState(connectionId, product);
+      return report == null || hasChanged;
+    })
+    .map((product) => localizeLensText(lenses.getProductTitle(connectionId, product)));
+}
+
+/** Returns each product's errors or else its first warning, and says which product was not checked completely. */
+export function listProductFindings(connectionId: string): OverviewFinding[] {
+  const { t, cause } = useText();
+  const { time } = useFormat();
+  const lenses = useLensesStore();
+  return lenses.of(connectionId).products.flatMap((product) => {
+    const { report, failure, hasChanged } = lenses.getReportState(connectionId, product);
+    const name = localizeLensText(lenses.getProductTitle(connectionId, product));
+    const create = (code: string, finding: Omit<OverviewFinding, 'key' | 'actionLabel' | 'run'>): OverviewFinding => ({
+      ...finding,
+      key: `${toProductTabId(product)} ${code}`,
+      actionLabel: t('overview.openApplication', { name: product.name }),
+      run: () => lenses.show(connectionId, product),
+    });
+    const problems = report?.findings.filter(({ severity }) => severity !== 'info') ?? [];
+    const findings = problems
+      .filter(({ severity }, index) => index === 0 || severity === 'error')
+      .map(({ code, severity, confidence, title }) => {
+        const text = t(hasChanged ? 'lenses.changedSince' : 'overview.checkedAt', { time: time(report?.atMs ?? 0) });
+        return create(code, { severity, confidence, title: localizeLensText(title), text });
+      });
+    const notice = describeIncomplete(report?.incomplete ?? []);
+    if (failure !== null) {
+      const text = cause(failure.messageKeyed ?? failure.message);
+      findings.push(create('failed', { severity: 'warning', title: t('lenses.failed', { name }), text }));
+    } else if (notice !== null) {
+      const title = t('overview.checkedInPart', { name });
+      findings.push(create('incomplete', { severity: 'info', title, text: cause(notice) }));
+    }
+    return findings;
+  });
+}
