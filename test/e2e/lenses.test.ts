@@ -109,7 +109,7 @@ describeWithPrerequisites(['java', 'zookeeper', 'kazoo', 'chromium'], 'lenses', 
       .getByRole('button', { name: /^Kafka.*3 topics/ })
       .filter({ hasNotText: 'Not scanned' })
       .waitFor();
-    const thirdBroker = await startKazoo(server(), { timeoutSeconds: 10 });
+    const thirdBroker = await startKazoo(server(), { timeoutSeconds: 30 });
     await thirdBroker.create('/kafka/brokers/ids/3', JSON.stringify(createKafkaBrokerRegistration(3)), {
       ephemeral: true,
     });
@@ -121,6 +121,13 @@ describeWithPrerequisites(['java', 'zookeeper', 'kazoo', 'chromium'], 'lenses', 
     expect(await view(page, 'Kafka').innerText()).toMatch(
       /Broker 2 is not registered.*Broker ID 3 is held by a disconnected session.*carts-v1 has been marked.*SCRAM-SHA-512\s+•/s,
     );
+    // The report is live, so give the registration to a session that does not expire during the test.
+    await suite.other.delete('/kafka/brokers/ids/3');
+    await suite.other.create('/kafka/brokers/ids/3', JSON.stringify(createKafkaBrokerRegistration(3)), {
+      ephemeral: true,
+    });
+    await page.getByText('with the same ID fails with NodeExists').waitFor({ state: 'detached' });
+    await getViewSummary(page, '1 of 16 partitions has no leader').waitFor();
     await captureScreenshotVariants(app, page, 'lens-kafka');
     await page.getByRole('listitem').filter({ hasText: 'orders-1 is offline' }).getByRole('button').click();
     await button(page, 'Copy command').click();
@@ -180,7 +187,7 @@ describeWithPrerequisites(['java', 'zookeeper', 'kazoo', 'chromium'], 'lenses', 
     await applications.getByText('3 brokers, 1 topic · No problems').waitFor();
     for (const id of [1, 2, 3]) await suite.other.delete(broker(id));
     await applications.getByText('0 brokers, 1 topic').waitFor();
-    await view(page, 'Findings').getByText('3 partitions are offline').waitFor();
+    await view(page, 'Findings').getByText('Partitions orders-0, orders-1, orders-2 are offline').waitFor();
     await captureScreenshotVariants(app, page, 'lens-live-overview');
 
     await button(page, 'Open Kafka').first().click();
@@ -190,7 +197,11 @@ describeWithPrerequisites(['java', 'zookeeper', 'kazoo', 'chromium'], 'lenses', 
     for (const id of [1, 2, 3]) await suite.other.create(broker(id), tree[broker(id)]!.data, { ephemeral: true });
     await getViewSummary(page, 'All 3 partitions have a leader').waitFor();
     // The selected broker stays selected.
-    await page.getByRole('complementary').getByText('registered', { exact: true }).or(page.getByRole('complementary').getByText('controller', { exact: true })).waitFor();
+    await page
+      .getByRole('complementary')
+      .getByText('registered', { exact: true })
+      .or(page.getByRole('complementary').getByText('controller', { exact: true }))
+      .waitFor();
     await captureScreenshotVariants(app, page, 'lens-live-report');
   });
 

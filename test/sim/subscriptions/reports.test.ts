@@ -38,9 +38,9 @@ async function showReport(tree: TreeFixture, lens: string, root: string, wanted:
   const isShown = ref(true);
   const otherWatches = await world.countWatches();
   mount(() => {
- lenses.follow({ connectionId, wanted, list: () => (isShown.value ? [{ lens, root }] : []) });
- return {};
- });
+    lenses.follow({ connectionId, wanted, list: () => (isShown.value ? [{ lens, root }] : []) });
+    return {};
+  });
   await world.advance(2_000);
   const follower = lenses.findFollower(connectionId, { lens, root }) ?? expect.unreachable();
   return {
@@ -64,7 +64,10 @@ describe.each(['all', 'decisive'] as const)('a Kafka report that follows %s znod
     await world.advance(2_000);
     expect(getBrief()).toBe('0 brokers, 1 topic');
     expect(listCodes()).toContain('offline');
-    expect(listProductFindings(world.connectionId).map(({ title }) => title)).toEqual(['Brokers 1, 2, 3 are not registered', '3 partitions are offline']);
+    expect(listProductFindings(world.connectionId).map(({ title }) => title)).toEqual([
+      'Brokers 1, 2, 3 are not registered',
+      'Partitions orders-0, orders-1, orders-2 are offline',
+    ]);
 
     await world.advance(200_000);
     await restore(`${BROKERS}/1`);
@@ -79,9 +82,9 @@ describe.each(['all', 'decisive'] as const)('a Kafka report that follows %s znod
     await world.delete(`${BROKERS}/3`);
     await world.advance(1_250);
     expect(listCodes()).toContain('offline');
-    await world.set(state, '{"leader":1,"isr":[1,2]}');
+    for (const index of [0, 1, 2]) await world.set(state.replace('/2/', `/${index}/`), '{"leader":1,"isr":[1,2]}');
     await world.advance(2_500);
-    expect(listCodes()).not.toContain('offline');
+    expect(listProductFindings(world.connectionId)).toMatchObject([{ title: 'Broker 3 may be restarting' }]);
   });
 
   test('is not current during an outage, and catches up after the reconnect', async () => {

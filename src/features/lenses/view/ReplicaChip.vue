@@ -39,7 +39,8 @@ const { t } = useText();
   height: 12px;
 }
 
-.leader {
+/* The table's own rule for `.leader` also applies to this element, and would hide the text. */
+.chip.leader {
   background: var(--accent);
   color: var(--text-on-accent);
 }

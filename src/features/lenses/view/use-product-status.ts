@@ -4,6 +4,7 @@
  */
 
 import type { DetectedProduct } from '../contract.ts';
+import { findPossibleRestart } from '../core/kit/restarts.ts';
 import { useFormat } from '#app/shared/view/i18n/use-format.ts';
 import { useText } from '#app/shared/view/i18n/use-text.ts';
 import { useAppStore } from '#app/shared/view/stores/app.ts';
@@ -52,8 +53,11 @@ export function useDetectedProductStatus(): (connectionId: string, product: Dete
     const isStale = isOld(report.atMs, LENS_REPORT_STALE_AFTER_MS);
     const time = shortTime(report.atMs, app.nowMs);
     if (hasChanged) return { verdict: t('lenses.changedSince', { time }), summary, problems, isStale };
-    const result =
-      problems > 0 ? count('lenses.troubles', problems) : t(report.whole ? 'lenses.fine' : 'lenses.inPart');
+    const restart = findPossibleRestart(report.findings);
+    const withoutProblems = restart
+      ? localizeLensText(restart.title)
+      : t(report.whole ? 'lenses.fine' : 'lenses.inPart');
+    const result = problems > 0 ? count('lenses.troubles', problems) : withoutProblems;
     const verdict = isStale && problems === 0 ? t('lenses.uncheckedSince', { time }) : addTime(result, report.atMs);
     return { verdict, summary, problems, isStale };
   };

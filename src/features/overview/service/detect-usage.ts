@@ -17,7 +17,7 @@ import { extractParticipantIdentity } from '#core/recipes/participant-identity.t
 import { parseServiceInstance } from '#core/recipes/service-instance.ts';
 import { RawChildNameList } from '#core/transfer/walk/name-list.ts';
 import type { ZnodeTreeSource } from '#app/shared/service/znodes/node-source.ts';
-import { findPathsInNamespaces } from '#app/shared/core/discovery/namespaces.ts';
+import { findPathsInNamespaces, reportSkippedNamespaces } from '#app/shared/core/discovery/namespaces.ts';
 import { PRODUCT_MARKER_PATHS, WELL_KNOWN_NODE_NAMES } from '#app/shared/core/discovery/well-known.ts';
 
 /**
@@ -118,6 +118,7 @@ export async function detectEnsembleUseCases(
     unreadable: reader.unreadable,
     incomplete: [
       ...reportLimit(root?.names === null, 'children', MAX_LISTED_CHILDREN, '/'),
+      ...reportSkippedNamespaces([...names]),
       ...reportLimit(reader.hasSkippedReads, 'requests', MAX_READS),
       ...reportDenied(reader.unreadable),
     ],

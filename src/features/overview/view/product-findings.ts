@@ -4,6 +4,7 @@ import { useFormat } from '#app/shared/view/i18n/use-format.ts';
 import { useText } from '#app/shared/view/i18n/use-text.ts';
 import { describeIncomplete } from '#core/model/completeness.ts';
 import type { DetectedProduct } from '../../lenses/contract.ts';
+import { findPossibleRestart } from '../../lenses/core/kit/restarts.ts';
 import { localizeLensText } from '../../lenses/view/lens-text.ts';
 import { toProductTabId, useLensesStore } from '../../lenses/view/store.ts';
 import type { OverviewFinding } from './finding.ts';
@@ -30,7 +31,10 @@ export function listUncheckedProducts(connectionId: string): string[] {
     .map((product) => localizeLensText(lenses.getProductTitle(connectionId, product)));
 }
 
-/** Returns each product's errors or else its first warning, and says which product was not checked completely. */
+/**
+ * Returns each product's errors, or else its first warning, or else a server that may be restarting. It also says which
+ * product was not checked completely.
+ */
 export function listProductFindings(connectionId: string): OverviewFinding[] {
   const { t, cause } = useText();
   const { time } = useFormat();
@@ -45,7 +49,8 @@ export function listProductFindings(connectionId: string): OverviewFinding[] {
       run: () => lenses.show(connectionId, product),
     });
     const problems = report?.findings.filter(({ severity }) => severity !== 'info') ?? [];
-    const findings = problems
+    const restart = findPossibleRestart(report?.findings ?? []);
+    const findings = [...problems, ...(restart ? [restart] : [])]
       .filter(({ severity }, index) => index === 0 || severity === 'error')
       .map(({ code, severity, confidence, title }) => {
         const text = t(hasChanged ? 'lenses.changedSince' : 'overview.checkedAt', { time: time(report?.atMs ?? 0) });

@@ -3,6 +3,7 @@
  * configuration, as in `/shop/locks`.
  */
 
+import { reportLimit, type IncompleteReasons } from '#core/model/completeness.ts';
 import { HBASE_ROOT_NAMES, KAFKA_ROOT_NAMES, PRODUCT_MARKER_PATHS, WELL_KNOWN_NODE_NAMES } from './well-known.ts';
 
 /** The maximum number of top-level znodes that are searched. */
@@ -30,6 +31,15 @@ const EXCLUDED_NAMES = new Set([
   ...WELL_KNOWN_NAMES,
   ...PRODUCT_MARKER_PATHS.map(({ path }) => path.slice(1)),
 ]);
+
+/** Returns the reason why `findPathsInNamespaces` leaves out some of the root's children, if it does. */
+export const reportSkippedNamespaces = (rootNames: readonly string[]): IncompleteReasons =>
+  reportLimit(
+    rootNames.filter((name) => !EXCLUDED_NAMES.has(name)).length > MAX_NAMESPACES,
+    'children',
+    MAX_NAMESPACES,
+    '/',
+  );
 
 /**
  * Returns the second-level paths that have one of the wanted names.

@@ -4,6 +4,7 @@
  */
 
 import { MS_PER_MINUTE } from '#core/base/units.ts';
+import type { LensFinding } from '../../contract.ts';
 
 /** The time allowed for a server to restart and for its replicas to catch up. */
 export const RESTART_GRACE_MS = 5 * MS_PER_MINUTE;
@@ -16,3 +17,20 @@ export const ELECTION_GRACE_MS = MS_PER_MINUTE;
  */
 export const isWithinGracePeriod = (ageMs: number | null | undefined, graceMs: number): boolean =>
   ageMs != null && ageMs < graceMs;
+
+/** The codes with which the lenses report a missing server or leader during its grace period. */
+const RESTART_CODES = new Set([
+  'brokerRestarting',
+  'controllerElection',
+  'electing',
+  'instanceOffline',
+  'leaderElection',
+  'maybeRestarting',
+  'nodeRestarting',
+  'overseerElection',
+  'restarting',
+]);
+
+/** Returns the first finding that may be a restart or an outage. It is only `info`, but rules out an all-clear. */
+export const findPossibleRestart = (findings: readonly LensFinding[]): LensFinding | undefined =>
+  findings.find(({ code }) => RESTART_CODES.has(code));

@@ -34,12 +34,18 @@ test.each([
   for (const path of paths) {
     const after = (await readFixtureReport(id, omitSubtrees(tree, path)))?.decisive ?? [];
     const changed = after.filter((now) => before.some((old) => old.path === now.path && old.revision !== now.revision));
-    expect(changed.some((znode) => isInSubtree(path, znode.path)), path).toBe(true);
+    expect(
+      changed.some((znode) => isInSubtree(path, znode.path)),
+      path,
+    ).toBe(true);
   }
 });
 
 test('a large product has a limited number of decisive znodes', async () => {
-  const providers = Array.from({ length: 100 }, (_, at) => [`/dubbo/x.Z${at}/providers/a`, createEphemeralZnodeFixture()]);
+  const providers = Array.from({ length: 100 }, (_, at) => [
+    `/dubbo/x.Z${at}/providers/a`,
+    createEphemeralZnodeFixture(),
+  ]);
   const tree = { ...HEALTHY_PRODUCT_TREES.dubbo, ...(Object.fromEntries(providers) as TreeFixture) };
   expect((await readFixtureReport('dubbo', tree))?.decisive).toHaveLength(MAX_DECISIVE_ZNODES);
 });
@@ -49,16 +55,24 @@ test.each([
   [{ requests: 25 }, [{ kind: 'limit', unit: 'requests', max: 25 }]],
   [{ bytes: 500 }, [{ kind: 'limit', unit: 'bytes', max: 500 }]],
 ])('a report with the budget %o names the limit that it has reached', async (budget, incomplete) => {
-  const report = await readFixtureReport('kafka', HEALTHY_PRODUCT_TREES.kafka, {}, { ...LENS_READ_BUDGETS.first, ...budget });
+  const report = await readFixtureReport(
+    'kafka',
+    HEALTHY_PRODUCT_TREES.kafka,
+    {},
+    { ...LENS_READ_BUDGETS.first, ...budget },
+  );
   expect(report?.incomplete).toEqual(incomplete);
 });
 
 test('a report names the znode that has too many children', async () => {
-  const brokers = Array.from({ length: 30 }, (_, at) => [`/kafka/brokers/ids/${at + 10}`, createEphemeralZnodeFixture()]);
-  const tree = { ...HEALTHY_PRODUCT_TREES.kafka, ...(Object.fromEntries(brokers) as TreeFixture) };
-  expect((await readFixtureReport('kafka', tree, {}, { ...LENS_READ_BUDGETS.first, children: 20 }))?.incomplete).toEqual([
-    { kind: 'limit', unit: 'children', max: 20, path: '/kafka/brokers/ids' },
+  const brokers = Array.from({ length: 30 }, (_, at) => [
+    `/kafka/brokers/ids/${at + 10}`,
+    createEphemeralZnodeFixture(),
   ]);
+  const tree = { ...HEALTHY_PRODUCT_TREES.kafka, ...(Object.fromEntries(brokers) as TreeFixture) };
+  expect(
+    (await readFixtureReport('kafka', tree, {}, { ...LENS_READ_BUDGETS.first, children: 20 }))?.incomplete,
+  ).toEqual([{ kind: 'limit', unit: 'children', max: 20, path: '/kafka/brokers/ids' }]);
 });
 
 test('detection at the default paths says that it has skipped installations, and a scan finds them', async () => {

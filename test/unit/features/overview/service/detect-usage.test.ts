@@ -171,3 +171,22 @@ test.each([
   const [usage] = (await detectEnsembleUseCases(source, signal)).usages;
   expect(usage?.kind === 'services' && usage.isDubbo).toBe(isDubbo);
 });
+
+const createNodes = (count: number, getPath: (index: number) => string): Record<string, string> =>
+  Object.fromEntries(Array.from({ length: count }, (_, index) => [getPath(index), '']));
+
+test.each([
+  ['a small tree', { '/config/a': '' }, []],
+  ['a wide root', createNodes(2_001, (at) => `/n${at}`), [{ unit: 'children', max: 2_000, path: '/' }]],
+  ['many namespaces', createNodes(13, (at) => `/n${at}`), [{ unit: 'children', max: 12, path: '/' }]],
+  ['many locks', createNodes(72, (at) => `/n${at % 12}/locks/l${at}`), [{ unit: 'requests', max: 52 }]],
+])('the result for %s names the limits that have cut it short', async (_tree, nodes, incomplete) => {
+  expect((await detectEnsembleUseCases(createSource(nodes).source, signal)).incomplete).toMatchObject(incomplete);
+});
+
+test('the instances of a service that was not listed are unknown, not zero', async () => {
+  const nodes = createNodes(36, (at) => `/n${at % 12}/services/s${at}/instance`);
+  const { usages } = await detectEnsembleUseCases(createSource(nodes).source, signal);
+  const counts = usages.flatMap((usage) => (usage.kind === 'services' ? usage.services : []));
+  expect(new Set(counts.map(({ instances }) => instances))).toEqual(new Set([1, null]));
+});

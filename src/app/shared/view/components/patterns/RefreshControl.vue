@@ -22,9 +22,7 @@ const cost = computed(() => (requests === null ? undefined : count('common.reque
 </script>
 
 <template>
-  <span v-if="atMs" class="updated numeric" :title="cost">{{
-    t('common.updatedAt', { time: time(atMs) })
-  }}</span>
+  <span v-if="atMs" class="updated numeric" :title="cost">{{ t('common.updatedAt', { time: time(atMs) }) }}</span>
   <Button :icon="RefreshCw" :busy="busy" :disabled="disabled" :aria-description="cost" @click="emit('refresh')">{{
     t('common.refresh')
   }}</Button>
