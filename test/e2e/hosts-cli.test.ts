@@ -129,12 +129,13 @@ describe('serve', () => {
     await vi.waitFor(() => expect(findServerPids()).toStrictEqual([]), { timeout: 10_000 });
   });
 
-  test('opens the ensemble given with --connect, and starts no local server', async () => {
-    const run = start(['serve', '--port', '0', '--connect', '127.0.0.1:1/app']);
+  test('opens the ensemble given with --connect, read-only if it is production, and starts no local server', async () => {
+    const run = start(['serve', '--port', '0', '--connect', '127.0.0.1:1/app', '--environment', 'production']);
     const api = await openApi(await waitForUrl(run));
     const [profile] = await api.call('profiles.list', {});
     expect(profile).toMatchObject({ connectString: '127.0.0.1:1/app' });
     expect(await api.call('app.info', {})).toMatchObject({ startProfileId: profile?.id });
+    expect(await api.call('connections.open', { profileId: profile!.id })).toMatchObject({ readOnly: true });
     expect(findServerPids()).toStrictEqual([]);
   });
 
