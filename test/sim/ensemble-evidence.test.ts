@@ -1,10 +1,11 @@
 /** Tests what a new session keeps with and without evidence that it is on the same ensemble. */
 
-import { expect, test } from 'vitest';
+import { expect, test, vi } from 'vitest';
 import { createSeededRandom } from '../../src/core/base/random.ts';
 import type { ZooKeeper } from '../../src/core/client/api.ts';
 import { connectZooKeeper } from '../../src/core/client/connect-zookeeper.ts';
 import { Perms } from '../../src/core/model/acl.ts';
+import { cancellableSleep } from '../../src/core/tasks/cancel.ts';
 import { createProfileDraft } from '../unit/app/shared/service/service-harness.ts';
 import { LongRunSimulation } from './week-world.ts';
 
@@ -181,4 +182,33 @@ test('a job does not write through a session of its own that reaches a younger /
   forward.isSwitched = true;
   const { read } = await startDelete('/app', null);
   expect(await read()).toMatchObject({ failure: { code: 'TargetUnconfirmed' }, counts: { remove: 0 } });
+});
+
+test('a write waits for a slow check, and is then sent to the same ensemble', async () => {
+  const { world, ui, ref, forward, create } = await setUp('+/app');
+  forward.onOpen = (client) => {
+    const exists = client.exists.bind(client);
+    vi.spyOn(client, 'exists').mockImplementation(async (path, options) => {
+      if (path === '/') await cancellableSleep(world.clock, 2_000);
+      return exists(path, options);
+    });
+  };
+  await ui.call('connections.reopen', ref);
+  await expect(create('/app/new')).resolves.toMatchObject({ path: '/app/new' });
+});
+
+test('a znode that the user has only read is evidence below an unreadable root', async () => {
+  const { ui, ref, forward, expire, readState } = await setUp('+/app !/');
+  forward.isOtherMember = true;
+  await ui.call('node.stat', { ...ref, path: '/app' });
+  await expire();
+  expect(await readState()).toMatchObject({ state: 'connected', readOnly: false });
+});
+
+test('a job runs on another member of an empty ensemble while the session of its connection is alive', async () => {
+  const { world, ui, ref, forward } = await setUp('');
+  forward.isOtherMember = true;
+  await ui.call('snapshots.take', { ...ref, path: '/' });
+  await world.advance(3_000);
+  expect(await ui.call('jobs.list', {})).toMatchObject([{ state: 'done' }]);
 });
