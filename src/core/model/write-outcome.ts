@@ -1,5 +1,6 @@
 /** Determines whether a write took effect although it failed, or although its reply was lost. */
 
+import { areBytesEqual } from '../base/bytes.ts';
 import { ZooError } from './errors.ts';
 import type { Stat } from './stat.ts';
 
@@ -37,7 +38,4 @@ export function determineWriteOutcome(
   return current.stat.version === attempt.version + 1 ? 'superseded' : 'unknown';
 }
 
-function equalData(a: Uint8Array | null, b: Uint8Array | null): boolean {
-  if (a === null || b === null) return a === b;
-  return a.length === b.length && a.every((byte, index) => byte === b[index]);
-}
+const equalData = (a: Uint8Array | null, b: Uint8Array | null): boolean => (a && b ? areBytesEqual(a, b) : a === b);

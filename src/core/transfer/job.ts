@@ -1,9 +1,9 @@
 /** The entry point of the job engine, which turns a job specification into a job that runs once. */
 
 import { ZooError } from '../model/errors.ts';
-import type { JobFactory, JobHandle, JobResult, JobProgress, SubtreeRef, JobSpec } from './api.ts';
+import type { JobFactory, JobResult, SubtreeRef, JobSpec } from './api.ts';
 import { ChangeArchive } from './archive/change-archive.ts';
-import { TransferJobRun } from './run.ts';
+import { ControllableJob, TransferJobRun } from './run.ts';
 import { runCompareJob } from './jobs/compare.ts';
 import { runDeleteJob, runSetAclJob } from './jobs/delete.ts';
 import { runDeleteMatchesJob } from './jobs/delete-matches.ts';
@@ -23,23 +23,18 @@ export const createTransferJob: JobFactory = (spec, requested, deps) => {
   return new EngineJob(spec, run, usesLog);
 };
 
-class EngineJob implements JobHandle {
+class EngineJob extends ControllableJob {
   readonly #spec: JobSpec;
-  readonly #run: TransferJobRun;
   readonly #usesLog: boolean;
 
   constructor(spec: JobSpec, run: TransferJobRun, usesLog: boolean) {
+    super(run);
     this.#spec = spec;
-    this.#run = run;
     this.#usesLog = usesLog;
   }
 
-  get progress(): JobProgress {
-    return this.#run.progress;
-  }
-
   async run(): Promise<JobResult> {
-    const run = this.#run;
+    const run = this.jobRun;
     run.start();
     try {
       const { begun, checkpoint, items } = await run.log.open();
@@ -59,24 +54,8 @@ class EngineJob implements JobHandle {
     }
   }
 
-  pause(): void {
-    this.#run.control.pause();
-  }
-
-  resume(): void {
-    this.#run.control.resume();
-  }
-
-  cancel(): void {
-    this.#run.control.cancel();
-  }
-
-  setNodesPerSecondMax(limit: number | null): void {
-    this.#run.control.setNodesPerSecondMax(limit);
-  }
-
   async #end(state: JobResult['state'], failure: ZooError | null): Promise<JobResult> {
-    const run = this.#run;
+    const run = this.jobRun;
     await run.close(state);
     const resumable =
       state !== 'done' &&

@@ -10,7 +10,9 @@ import { formatHexId } from '../model/zxid.ts';
 import type { FilterPreviewCollector } from '../filter/preview.ts';
 import type {
   TransferJobDeps,
+  JobHandle,
   JobNodeResult,
+  JobResult,
   JobOptions,
   JobPhase,
   JobProgress,
@@ -216,6 +218,37 @@ export class TransferJobRun {
 
   #emitProgress(): void {
     this.deps.onProgress(this.progress);
+  }
+}
+
+/** Gives a job the progress and the controls of its run. */
+export abstract class ControllableJob implements JobHandle {
+  protected readonly jobRun: TransferJobRun;
+
+  constructor(jobRun: TransferJobRun) {
+    this.jobRun = jobRun;
+  }
+
+  abstract run(): Promise<JobResult>;
+
+  get progress(): JobProgress {
+    return this.jobRun.progress;
+  }
+
+  pause(): void {
+    this.jobRun.control.pause();
+  }
+
+  resume(): void {
+    this.jobRun.control.resume();
+  }
+
+  cancel(): void {
+    this.jobRun.control.cancel();
+  }
+
+  setNodesPerSecondMax(limit: number | null): void {
+    this.jobRun.control.setNodesPerSecondMax(limit);
   }
 }
 

@@ -10,6 +10,7 @@ import { isKeeperError } from '#core/model/errors.ts';
 import { getKindFromStat, type Stat } from '#core/model/stat.ts';
 import type { ZnodeBeforeImage } from '#core/transfer/api.ts';
 import { readNodeWithDataAndAcl } from '../../shared/service/znodes/full-node.ts';
+import { buildNewZnodeStat } from '#core/transfer/write/perform-write.ts';
 
 /**
  * Stored in the `after` field of an undo journal entry if the znode could not be read. Such an entry is only a
@@ -21,19 +22,10 @@ const UNREADABLE = 'unreadable';
  * Used in place of a stat that could not be read. It cannot be mistaken for a real stat, because only the root znode
  * has the czxid 0.
  */
-export const UNKNOWN_STAT: Stat = {
-  czxid: 0n,
-  mzxid: 0n,
-  ctime: 0n,
-  mtime: 0n,
-  ephemeralOwner: 0n,
-  pzxid: 0n,
-  version: 0,
-  cversion: 0,
-  aversion: 0,
-  dataLength: 0,
-  numChildren: 0,
-};
+export const UNKNOWN_STAT = buildNewZnodeStat(0n);
+
+/** Stands for the ten-digit sequence number of a znode whose create reply was lost. */
+export const UNKNOWN_SEQUENCE_SUFFIX = '##########';
 
 /**
  * Reads a znode's data and ACL before a write. Before a setACL, ADMIN permission without READ is enough. An unreadable

@@ -7,15 +7,11 @@ import type { Clock } from '#core/base/clock.ts';
 import type { HistoryOperation } from '../contract/history.ts';
 import { CancelledError, ZooError } from '#core/model/errors.ts';
 import { findCommonAncestor } from '#core/model/znode-path.ts';
-import type { JobHandle, JobResult, JobNodeResult, JobProgress, JobState } from '#core/transfer/api.ts';
-import { JobController } from '#core/transfer/control.ts';
-import { TransferEnsembleConnection, type JobSessionProvider } from '#core/transfer/endpoint.ts';
-import { JobProgressMeter } from '#core/transfer/meter.ts';
+import type { JobHandle, JobResult, JobNodeResult, JobProgress } from '#core/transfer/api.ts';
+import type { TransferEnsembleConnection, JobSessionProvider } from '#core/transfer/endpoint.ts';
 import { isInRelativeSubtree, toRelativePath } from '#core/model/relative-path.ts';
 import type { TransferPlatformUtils } from '#core/transfer/ports.ts';
-import { JobResultCollector } from '#core/transfer/job-report.ts';
 import { CreateBatcher } from '#core/transfer/write/create-batcher.ts';
-import { createThrottle, type Throttle } from '#core/tasks/throttle.ts';
 import type { JournalEntry } from './journal-entry.ts';
 import type { UndoJournal, InProgressJournalOperation } from './journal.ts';
 import { createRestoredByUndoPredicate } from './restored-znodes.ts';
@@ -28,6 +24,7 @@ import {
   createUndoSuccessOutcome,
   type UndoOutcome,
 } from './undo-rules.ts';
+import { ControllableJob, TransferJobRun } from '#core/transfer/run.ts';
 
 export interface UndoJobRequest {
   readonly journal: UndoJournal;
@@ -67,7 +64,7 @@ const MAX_CONCURRENCY = 32;
 /** Small deleted znodes are recreated in multis, so more of them may be in flight. */
 const MAX_CONCURRENT_SMALL_CREATES = 256;
 const MAX_SMALL_ENTRY_BYTES = 8 * 1024;
-const PROGRESS_INTERVAL_MS = 250;
+const JOB_OPTIONS = { dryRun: false, ephemerals: false, acl: true, nodesPerSecondMax: null };
 
 /**
  * An undo step can fail for one of these reasons because an ACL has not been restored yet. Such a step is retried after
@@ -85,17 +82,10 @@ export function createUndoJob(request: UndoJobRequest, deps: UndoJobDeps): JobHa
   return new UndoJob(request, deps);
 }
 
-class UndoJob implements JobHandle {
+class UndoJob extends ControllableJob {
   readonly #request: UndoJobRequest;
-  readonly #control: JobController;
   readonly #endpoint: TransferEnsembleConnection;
-  readonly #meter: JobProgressMeter;
-  readonly #report: JobResultCollector;
-  readonly #throttle: Throttle;
-  readonly #tools: TransferPlatformUtils;
   readonly #observer: UndoDetailsListener | undefined;
-  #waiting = false;
-  #ended: JobResult['state'] | null = null;
   readonly #undone: number[] = [];
   readonly #recorder: UndoRecorder;
   #plan: UndoPlan | null = null;
@@ -113,43 +103,12 @@ class UndoJob implements JobHandle {
   readonly #deferredAcls = new Set<number>();
   readonly #retries = new Set<number>();
 
-  constructor(request: UndoJobRequest, { clock, tools, onItems, onProgress, observer }: UndoJobDeps) {
+  constructor(request: UndoJobRequest, { observer, ...deps }: UndoJobDeps) {
+    super(new TransferJobRun('', JOB_OPTIONS, { ...deps, log: null, before: null }, false));
     this.#request = request;
-    this.#tools = tools;
     this.#observer = observer;
     this.#recorder = new UndoRecorder(request.own);
-    this.#throttle = createThrottle(clock, PROGRESS_INTERVAL_MS, () => onProgress(this.progress));
-    this.#control = new JobController(clock, null, () => onProgress(this.progress));
-    this.#endpoint = new TransferEnsembleConnection(request.source, clock, this.#control.signal, {
-      onWaiting: (waiting) => {
-        this.#waiting = waiting;
-        this.#throttle.request();
-      },
-    });
-    this.#meter = new JobProgressMeter(clock);
-    this.#report = new JobResultCollector(onItems);
-  }
-
-  get progress(): JobProgress {
-    const meter = this.#meter;
-    const { pace } = this.#endpoint;
-    return {
-      state: this.#state,
-      phase: this.#ended === null ? 'running' : 'finished',
-      nodes: meter.nodes,
-      nodesTotal: meter.nodesTotal,
-      bytes: meter.bytes,
-      counts: this.#report.counts,
-      leftOut: this.#report.leftOut,
-      nodesPerSecond: meter.nodesPerSecond,
-      remainingMs: meter.remainingMs,
-      elapsedMs: meter.elapsedMs,
-      requests: this.#endpoint.requests,
-      inFlight: pace.inFlight,
-      latencyMs: pace.latencyMs,
-      sessionsLost: this.#endpoint.sessionsLost,
-      at: meter.at,
-    };
+    this.#endpoint = this.jobRun.endpoint({ kind: 'live', source: request.source, path: request.path });
   }
 
   run(): Promise<JobResult> {
@@ -157,25 +116,25 @@ class UndoJob implements JobHandle {
   }
 
   async #run(): Promise<JobResult> {
-    let failure: ZooError | null = null;
-    try {
-      await this.#undoAll();
-    } catch (error) {
+    const run = this.jobRun;
+    const failures: ZooError[] = [];
+    let state: JobResult['state'] = 'stopped';
+    const noteFailure = (error: unknown): void => {
       if (!(error instanceof ZooError)) throw error;
-      failure = error;
+      failures.push(error);
+    };
+    run.start();
+    try {
+      await this.#undoAll()
+        .catch(noteFailure)
+        .finally(() => this.#finishJournal().catch(noteFailure));
+      state = failures.length === 0 ? 'done' : run.control.cancelled ? 'cancelled' : 'stopped';
     } finally {
-      this.#report.flush();
-      await this.#endpoint.close();
-      await this.#finishJournal().catch((error: unknown) => {
-        if (!(error instanceof ZooError)) throw error;
-        failure ??= error;
-      });
+      await run.close(state);
     }
-    this.#ended = failure === null ? 'done' : this.#control.cancelled ? 'cancelled' : 'stopped';
-    this.#throttle.stop();
     return {
-      state: this.#ended,
-      failure: failure instanceof CancelledError ? null : failure,
+      state,
+      failure: failures[0] instanceof CancelledError ? null : (failures[0] ?? null),
       // An undo job cannot be resumed. The user starts it again from the History view, and the znodes that are already
       // restored are then reported as unchanged.
       resumable: false,
@@ -184,28 +143,6 @@ class UndoJob implements JobHandle {
       zxidAfter: null,
       changed: 0,
     };
-  }
-
-  pause(): void {
-    this.#control.pause();
-  }
-
-  resume(): void {
-    this.#control.resume();
-  }
-
-  cancel(): void {
-    this.#control.cancel();
-  }
-
-  setNodesPerSecondMax(limit: number | null): void {
-    this.#control.setNodesPerSecondMax(limit);
-  }
-
-  get #state(): JobState {
-    if (this.#ended !== null) return this.#ended;
-    if (this.#control.paused) return 'paused';
-    return this.#waiting ? 'waiting' : 'running';
   }
 
   async #undoAll(): Promise<void> {
@@ -217,12 +154,12 @@ class UndoJob implements JobHandle {
     this.#undoneEarlier = new Set(undone);
     this.#protectsCopies = indexes === null && (operation.renamedTo !== undefined || operation.job === 'move');
     if (indexes === null && plan.damaged > 0) this.#reportDamage(plan.damaged);
-    this.#meter.begin(plan.entries.length);
+    this.jobRun.begin('running', plan.entries.length);
     await this.#endpoint.prepare();
     const context: UndoContext = {
       endpoint: this.#endpoint,
       creates: new CreateBatcher(this.#endpoint),
-      tools: this.#tools,
+      tools: this.jobRun.deps.tools,
       identities: source.identities,
       conflicts,
       contentPending: false,
@@ -265,9 +202,9 @@ class UndoJob implements JobHandle {
         for (const entry of loaded) {
           if (entry.stage !== previous?.stage || entry.depth !== previous.depth) await waitUntil(() => running === 0);
           previous = entry;
-          if (this.#recorder.hasFullBatch) await this.#recorder.startFlush();
+          this.#recorder.created.throwFailure();
           if (!this.#hasRoom(entry, running)) await waitUntil(() => this.#hasRoom(entry, running));
-          if (!this.#control.isUnthrottled) await this.#control.acquire(1);
+          if (!this.jobRun.canStepImmediately()) await this.jobRun.step();
           if (failures.length > 0) throw failures[0];
           running++;
           this.#undoEntry(context, entry).then(onSettled, onFailed);
@@ -310,18 +247,17 @@ class UndoJob implements JobHandle {
   #reportDamage(entries: number): void {
     const message = `the undo history has ${entries} corrupt ${entries === 1 ? 'entry' : 'entries'} for this change`;
     const outcome = { action: 'fail', reason: 'HistoryDamaged', message } as const;
-    this.#report.add({ path: '', differences: [], kind: 'persistent', dataLength: 0, ...outcome });
+    this.jobRun.report.add({ path: '', differences: [], kind: 'persistent', dataLength: 0, ...outcome });
   }
 
   #reportEntry({ index }: PlannedUndoEntry, { path, action, kind, data }: JournalEntry, outcome: UndoOutcome): void {
     const { path: top } = this.#request;
     const relative = isWithinTop(top, path) ? toRelativePath(top, path) : path;
     const dataLength = data?.length ?? 0;
-    this.#report.add({ path: relative, differences: [], kind, dataLength, ...outcome });
+    this.jobRun.report.add({ path: relative, differences: [], kind, dataLength, ...outcome });
     if (action === 'create') this.#observer?.onCreatedZnode(outcome);
     if (didUndoRestoreZnode(outcome) && !this.#undoneEarlier.has(index)) this.#undone.push(index);
-    this.#meter.count(relative, dataLength);
-    this.#throttle.request();
+    this.jobRun.count(relative, dataLength);
   }
 
   async #finishJournal(): Promise<void> {

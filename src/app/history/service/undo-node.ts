@@ -16,7 +16,7 @@ import { cancellableSleep } from '#core/tasks/cancel.ts';
 import type { JournalEntry } from './journal-entry.ts';
 import { findUndoObstacle, readBeforeImageOrPlaceholder } from './read-before-image.ts';
 import { isFailedWriteOutcomeUnknown } from '#core/model/write-outcome.ts';
-import { toCreatedZnodeJournalEntry } from './created-entries.ts';
+import { createNewZnodeJournalEntry } from '#core/transfer/write/before-images.ts';
 import { identifyCurrentZnode, type RestoredByUndoPredicate } from './restored-znodes.ts';
 import type { UndoRecorder } from './undo-recorder.ts';
 import {
@@ -212,8 +212,9 @@ class NodeUndo {
 
   #recordRecreation(stat: Stat): void {
     const { tools, recorder } = this.#context;
-    const image = toCreatedZnodeJournalEntry(tools, { ...this.#entry, stat });
-    recorder.addCreated({ ...image, after: image.after ?? null, restores: String(this.#entry.stat.czxid) });
+    const entry = this.#entry;
+    const image = { ...createNewZnodeJournalEntry(tools, entry.path, entry, stat), restores: String(entry.stat.czxid) };
+    recorder.created.add(image);
   }
 
   /**

@@ -2,23 +2,22 @@
 
 import type { JournalEntry } from './journal-entry.ts';
 import type { InProgressJournalOperation } from './journal.ts';
-
-/** When an undo recreates znodes, it records them in the journal afterwards, in batches of this size. */
-const CREATED_BATCH_SIZE = 256;
+import { CreatedZnodeJournalWriter } from '#core/transfer/write/created-journal.ts';
 
 export class UndoRecorder {
+  /** Records the znodes that the undo recreates. */
+  readonly created: CreatedZnodeJournalWriter;
   readonly #operation: InProgressJournalOperation;
-  readonly #created: JournalEntry[] = [];
   /**
    * The journal entries that are collected while the previous disk write is running. They are then written together,
    * with a single fsync.
    */
   #next: { readonly images: JournalEntry[]; readonly written: Promise<void> } | null = null;
   #previous: Promise<unknown> = Promise.resolve();
-  #savingCreated: Promise<void> = Promise.resolve();
 
   constructor(operation: InProgressJournalOperation) {
     this.#operation = operation;
+    this.created = new CreatedZnodeJournalWriter(operation, Infinity);
   }
 
   /**
@@ -45,35 +44,12 @@ export class UndoRecorder {
     this.#operation.discard(path, action);
   }
 
-  addCreated(image: JournalEntry): void {
-    this.#created.push(image);
-  }
-
-  get hasFullBatch(): boolean {
-    return this.#created.length >= CREATED_BATCH_SIZE;
-  }
-
-  /**
-   * Starts to record the recreated znodes. It waits only for the previous batch, so that the disk and the server work
-   * concurrently.
-   *
-   * @throws UsageError FileFailed if the previous batch could not be written.
-   */
-  async startFlush(): Promise<void> {
-    await this.#savingCreated;
-    this.#savingCreated = this.#operation.save(this.#created.splice(0));
-    // The next flush or `end` throws the error.
-    this.#savingCreated.catch(() => undefined);
-  }
-
   /**
    * Records the remaining recreated znodes and ends the operation.
    *
    * @throws UsageError FileFailed if the journal cannot be written.
    */
   async end(): Promise<void> {
-    await this.#savingCreated
-      .finally(() => this.#operation.save(this.#created.splice(0)))
-      .finally(() => this.#operation.end());
+    await this.created.flush().finally(() => this.#operation.end());
   }
 }

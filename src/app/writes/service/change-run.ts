@@ -8,16 +8,24 @@ import { isFailedWriteOutcomeUnknown } from '#core/model/write-outcome.ts';
 import type { ZnodeBeforeImage } from '#core/transfer/api.ts';
 import { hashAcl, hashNodeData } from '#core/transfer/hashes.ts';
 import type { TransferPlatformUtils } from '#core/transfer/ports.ts';
+import { createNewZnodeJournalEntry } from '#core/transfer/write/before-images.ts';
+import { buildNewZnodeStat } from '#core/transfer/write/perform-write.ts';
 import type { UndoJournal } from '../../history/service/journal.ts';
 import type { JournalOperationWriter } from '../../history/service/operation-writer.ts';
-import { isPlaceholderBeforeImage, UNKNOWN_STAT } from '../../history/service/read-before-image.ts';
 import {
-  toCreatedZnodeJournalEntry,
-  toUnknownSequenceJournalEntry,
-  type CreatedZnode,
-} from '../../history/service/created-entries.ts';
+  createPlaceholderBeforeImage,
+  isPlaceholderBeforeImage,
+  UNKNOWN_SEQUENCE_SUFFIX,
+  UNKNOWN_STAT,
+} from '../../history/service/read-before-image.ts';
 import { listLastOverwrites, type BeforeImages } from './before-images.ts';
-import { isSequentialCreate, type AppliedTransaction, type ChangeFeedEntry, type ChangeOperation } from './change.ts';
+import {
+  isSequentialCreate,
+  type AppliedTransaction,
+  type ChangeFeedEntry,
+  type ChangeOperation,
+  type CreateOperation,
+} from './change.ts';
 import type { SendContext } from './inspect-operation.ts';
 import { sendAtMostOnce } from './send-once.ts';
 import { reportAppliedTransaction, type WriteSession } from './session.ts';
@@ -117,21 +125,24 @@ export class ChangeRun {
   #markWritten(operations: readonly ChangeOperation[], applied: AppliedTransaction | null): void {
     this.#mayHaveWritten = true;
     // A multi returns no stats, but its zxid is the czxid of every znode that it creates.
-    const stat = applied && (applied.stat ?? { ...UNKNOWN_STAT, czxid: applied.reply?.zxid ?? 0n });
-    const created = new Map<string, CreatedZnode>();
+    const stat = applied && (applied.stat ?? buildNewZnodeStat(applied.reply?.zxid ?? 0n));
+    const created = new Map<string, CreateOperation>();
     for (const [index, operation] of operations.entries()) {
       const path = applied?.paths[index] ?? operation.path;
       const earlier = created.get(path);
       if (applied === null && isSequentialCreate(operation)) {
-        this.#created.push(toUnknownSequenceJournalEntry(path));
+        this.#created.push(createPlaceholderBeforeImage(path + UNKNOWN_SEQUENCE_SUFFIX, 'create', UNKNOWN_STAT));
         continue;
       }
-      if (operation.action === 'create') created.set(path, { ...operation, path, stat, kind: toKind(operation.mode) });
+      if (operation.action === 'create') created.set(path, operation);
       else if (operation.action === 'delete') created.delete(path);
       else if (operation.action === 'setData' && earlier) created.set(path, { ...earlier, data: operation.data });
       this.#unwritten.delete(path);
     }
-    for (const znode of created.values()) this.#created.push(toCreatedZnodeJournalEntry(this.#deps.tools, znode));
+    for (const [path, { data, acl, mode, ttlMs = null }] of created)
+      this.#created.push(
+        createNewZnodeJournalEntry(this.#deps.tools, path, { data, acl, kind: toKind(mode), ttlMs }, stat),
+      );
   }
 }
 

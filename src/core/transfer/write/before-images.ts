@@ -55,7 +55,7 @@ export function createBeforeImages(
 export function createNewZnodeJournalEntry(
   tools: TransferPlatformUtils,
   path: string,
-  desired: NodeRecord,
+  desired: Pick<NodeRecord, 'data' | 'acl' | 'kind' | 'ttlMs'>,
   stat: Stat | null,
 ): ZnodeBeforeImage {
   const { data, acl, kind, ttlMs } = desired;

@@ -16,14 +16,15 @@ export class CreatedZnodeJournalWriter {
   #pending: ZnodeBeforeImage[] = [];
   #writing: Promise<void> | null = null;
   #failure: { readonly error: unknown } | null = null;
-  #count = 0;
+  #room: number;
 
-  constructor(sink: UndoBeforeImageStore) {
+  constructor(sink: UndoBeforeImageStore, maxEntries = MAX_UNDOABLE_CREATES_PER_JOB) {
+    this.#room = maxEntries;
     this.#sink = sink;
   }
 
   add(image: ZnodeBeforeImage): void {
-    if (++this.#count > MAX_UNDOABLE_CREATES_PER_JOB) return;
+    if (--this.#room < 0) return;
     this.#pending.push(image);
     this.#writing ??= this.#write();
   }

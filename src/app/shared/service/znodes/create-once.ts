@@ -3,7 +3,6 @@
  * applied the request.
  */
 
-import { areBytesEqual } from '#core/base/bytes.ts';
 import type { Clock } from '#core/base/clock.ts';
 import type { CancelSignal } from '#core/base/signal.ts';
 import type { ReplyInfo, ZooKeeper } from '#core/client/api.ts';
@@ -11,14 +10,13 @@ import { matchesRequestedAcl } from '#core/model/acl-comparison.ts';
 import type { Acl, Id } from '#core/model/acl.ts';
 import { isEphemeralMode, isSequentialMode, type CreateMode } from '#core/model/create-mode.ts';
 import { ErrorCode } from '#core/model/error-code.ts';
-import { ConnectionLostError, KeeperError, ZooError, isKeeperError } from '#core/model/errors.ts';
+import { ConnectionLostError, KeeperError, isKeeperError } from '#core/model/errors.ts';
 import { isEphemeralStat, type Stat } from '#core/model/stat.ts';
 import { formatSequenceSuffix, getParentPath } from '#core/model/znode-path.ts';
-import { withTimeout } from '#core/tasks/cancel.ts';
 import { mapWithConcurrency } from '#core/tasks/pool.ts';
+import { isSameNodeData } from '#core/transfer/record.ts';
+import { readAfterLostReply } from './after-lost-reply.ts';
 
-/** The time limit for checking the outcome after a lost reply, including the wait for the session to reconnect. */
-const CHECK_TIMEOUT_MS = 10_000;
 /** The maximum number of new siblings that are inspected to find a sequential znode whose create reply was lost. */
 const MAX_CANDIDATES = 1_000;
 const MAX_CONCURRENCY = 16;
@@ -74,17 +72,12 @@ export async function createZnodeWithoutRetry(
   } catch (error) {
     if (!(error instanceof ConnectionLostError) || error.retrySafe) throw error;
     const check = (limited: CancelSignal) => checkOutcome({ ...session, signal: limited }, request, baseline);
-    const verdict = await withTimeout(clock, CHECK_TIMEOUT_MS, signal, check, 'unknown' as const).catch(toUnknown);
+    const verdict = (await readAfterLostReply(client, clock, check)) ?? 'unknown';
     if (verdict === 'unknown') throw error;
     if (verdict === 'existed') throw new KeeperError(ErrorCode.NodeExists, path);
     if (verdict === 'notApplied') throw new ConnectionLostError(error.text, false);
     return verdict;
   }
-}
-
-function toUnknown(error: unknown): 'unknown' {
-  if (!(error instanceof ZooError)) throw error;
-  return 'unknown';
 }
 
 async function checkOutcome(
@@ -95,9 +88,6 @@ async function checkOutcome(
   const { client, signal } = session;
   const sequential = isSequentialMode(request.mode);
   const parent = getParentPath(`${request.path}0`) ?? '/';
-  await client.ready({ signal });
-  // Sync first. After reconnecting, the session may be on a server that has not applied the create yet.
-  await client.sync(parent, { signal });
   if (!sequential) {
     const found = await inspectCreatedZnode(session, request, request.path, baseline.zxid);
     if (found !== null) return found;
@@ -144,7 +134,7 @@ export async function inspectCreatedZnode(
     if (stat.version !== 0 || stat.aversion !== 0) return 'unknown';
     if (isEphemeralMode(request.mode)) return stat.ephemeralOwner === client.sessionId ? result : 'unknown';
     const [{ data }, { acl }] = await Promise.all([client.getData(path, { signal }), client.getACL(path, { signal })]);
-    const sameData = data === null || request.data === null ? data === request.data : areBytesEqual(data, request.data);
+    const sameData = isSameNodeData(data, request.data);
     const sameAcl = matchesRequestedAcl(request.acl, acl, identities);
     return sameData && sameAcl && !isEphemeralStat(stat) ? result : 'unknown';
   } catch (error) {

@@ -10,7 +10,7 @@ import { throwIfCancelled } from '#core/tasks/cancel.ts';
 import type { JobNodeResult } from '#core/transfer/api.ts';
 import { toAbsolutePath } from '#core/model/relative-path.ts';
 import { operationAffectsPath } from '#app/history/contract/history.ts';
-import { UNKNOWN_SEQUENCE_SUFFIX } from '#app/history/service/created-entries.ts';
+import { UNKNOWN_SEQUENCE_SUFFIX } from '#app/history/service/read-before-image.ts';
 import { findCommonRootOfOperation } from '#app/history/service/undo-job.ts';
 import { didUndoRestoreZnode } from '#app/history/service/undo-rules.ts';
 import { createCommandError, type ConsoleError } from '../console-error.ts';

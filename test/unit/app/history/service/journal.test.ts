@@ -294,8 +294,7 @@ test('an undo reports a failed background write of its record at the next flush 
   const operation = await openJournal(createInMemoryLogFolder()).journal.beginOperation(operationInfo);
   vi.spyOn(operation, 'save').mockRejectedValueOnce(new UsageError('FileFailed', 'the disk is full'));
   const recorder = new UndoRecorder(operation);
-  recorder.addCreated(createImage('/a'));
-  await recorder.startFlush();
-  await expect(recorder.startFlush()).rejects.toThrow('the disk is full');
+  recorder.created.add(createImage('/a'));
+  await expect(recorder.created.flush()).rejects.toThrow('the disk is full');
   await expect(recorder.end()).rejects.toThrow('the disk is full');
 });

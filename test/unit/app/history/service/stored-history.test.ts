@@ -10,7 +10,7 @@ import { silentLogger } from '#core/base/logger.ts';
 import { createSeededRandom } from '#core/base/random.ts';
 import { nodeJsTransferPlatformUtils as tools } from '#platform/transfer/tools.ts';
 import { HISTORY_INDEX_FILE, UndoJournal } from '#app/history/service/journal.ts';
-import { toCreatedZnodeJournalEntry } from '#app/history/service/created-entries.ts';
+import { createNewZnodeJournalEntry } from '#core/transfer/write/before-images.ts';
 import { createFakeClock } from '../../shared/service/fake-clock.ts';
 import { createInMemoryLogFolder } from '../../shared/service/memory-logs.ts';
 import { MAX_HISTORY_OPERATIONS } from '#app/history/service/retention.ts';
@@ -71,7 +71,7 @@ test('a full history drops old creates before the copies of deleted data', async
   const journal = openJournal(new Map([[HISTORY_INDEX_FILE, index]]));
   const operation = await journal.beginOperation({ ensemble: 'e', profileId: 'p', kind: 'create', path: '/b' });
   await operation.save([
-    toCreatedZnodeJournalEntry(tools, { path: '/b', data: null, stat: null, acl: null, kind: 'persistent' }),
+    createNewZnodeJournalEntry(tools, '/b', { data: null, acl: null, kind: 'persistent', ttlMs: null }, null),
   ]);
   await operation.end();
   const oldest = (await journal.operations()).slice(-2);
