@@ -62,6 +62,12 @@ test('a znode whose ACL was masked is not recreated, and neither is a parent for
   expect(paths()).toEqual([]);
 });
 
+test('deleteall offers undo only if it can restore a znode', async () => {
+  const { world } = await setUp({ '/masked': `world:anyone:cdrw,${BOB_DIGEST_ID}:a`, '/open': OPEN_ACL_TEXT });
+  expect((await world.runConsole('deleteall /masked')).output).not.toContain('Run "undo"');
+  expect((await world.runConsole('deleteall /open')).output).toContain('Run "undo"');
+});
+
 test('a save is refused if the znode has become unreadable', async () => {
   const { world: simulation } = await setUp({ '/t': `world:anyone:w,${BOB_DIGEST_ID}:cdrwa` });
   const params = { connectionId: simulation.connectionId, path: '/t', data: toUtf8Bytes('new'), version: 0 };

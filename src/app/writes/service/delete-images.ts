@@ -28,13 +28,13 @@ export async function readImagesBeforeDelete(
   signal: CancelSignal,
 ): Promise<(ZnodeBeforeImage | null)[]> {
   const found = useMultiRead ? await readSmallNodes(client, nodes, signal) : null;
-  const images = nodes.map(({ path, acl, czxid, aversion }): ZnodeBeforeImage | null => {
+  const images = nodes.map(({ path, acl, aclMasked = false, czxid, aversion }): ZnodeBeforeImage | null => {
     const node = found?.get(path);
     if (node === undefined || acl === undefined || node.stat.czxid !== czxid || node.stat.aversion !== aversion)
       return null;
     const { data, stat } = node;
     const kind = getKindFromStat(stat);
-    return { path, action: 'delete', data, acl, aclMasked: false, kind, ttlMs: null, stat };
+    return { path, action: 'delete', data, acl, aclMasked, kind, ttlMs: null, stat };
   });
   const unread = [...images.keys()].filter((index) => images[index] === null);
   await mapWithConcurrency(unread, MAX_CONCURRENT_NODES, signal, async (index) => {

@@ -180,7 +180,7 @@ class DeleteScanner {
     if (isAclCurrent && (known ?? findKnownAcl()) === undefined && this.#readableAcls.length < MAX_READABLE_ACLS)
       this.#readableAcls.push(first.acl);
     const aclMasked = hasMaskedDigest(first.acl);
-    const acl = isAclCurrent && !aclMasked ? (known ?? first.acl) : undefined;
+    const acl = isAclCurrent ? (known ?? first.acl) : undefined;
     return { stat, children, readable: true, aclMasked, acl };
   }
 

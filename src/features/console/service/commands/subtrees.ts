@@ -132,7 +132,7 @@ async function deleteAll(call: CommandInvocation): Promise<void> {
     planned,
   );
   pushUndoEntry(call, path, { operationId });
-  printUndoHint(call);
+  if (planned.some(({ aclMasked, ephemeral }) => aclMasked !== true && !ephemeral)) printUndoHint(call);
   check();
 }
 

@@ -318,11 +318,11 @@ describe('a deletion', () => {
 
 describe('a large deletion', () => {
   /** Previews 600 znodes, which take three batches. */
-  async function previewLargeSubtree() {
+  async function previewLargeSubtree(acl = OPEN_ACL) {
     const h = createServiceHarness();
     const connectionId = await h.open();
     h.client.capabilities = deriveCapabilities({ product: 'zookeeper', version: '3.9.3' });
-    for (let i = 0; i < 597; i++) h.ensemble.put(`/t/${i % 2}/n${i}`, `value ${i}`);
+    for (let i = 0; i < 597; i++) h.ensemble.put(`/t/${i % 2}/n${i}`, `value ${i}`, acl);
     h.ensemble.remove('/t/0/n0');
     h.ensemble.add('/t/0/ephemeral', null, OPEN_ACL, 7n);
     const { token } = await preview(h, connectionId);
@@ -330,6 +330,19 @@ describe('a large deletion', () => {
     const start = () => h.dispatcher.call('d', 'node.delete', { connectionId, path: '/t', token, jobId: 'x' });
     return { h, countJournaled, start, remove: () => run(h, connectionId, token) };
   }
+
+  test('also batches the reads of znodes whose ACL is masked, and records that undo cannot restore them', async () => {
+    const masked = [
+      { perms: 31, id: { scheme: 'digest', id: 'app:x' } },
+      { perms: 15, id: { scheme: 'world', id: 'anyone' } },
+    ];
+    const { h, remove } = await previewLargeSubtree(masked);
+    const requests: string[] = [];
+    h.ensemble.before = (operation) => void requests.push(operation);
+    expect(await remove()).toMatchObject({ deleted: 600 });
+    expect(requests).toHaveLength(6);
+    expect((await listJournaled(h)).filter(({ obstacle }) => obstacle === 'aclMasked')).toHaveLength(596);
+  });
 
   test('takes one read and one write per batch, and saves every znode for undo', async () => {
     const { h, countJournaled, remove } = await previewLargeSubtree();
