@@ -207,7 +207,7 @@ export class ChangeWriter {
               detail: feedMessages[KIND_BY_MODE[request.mode]](),
               command: consoleCommandFormatters.create(path, request.data, { ...request, parents }),
             };
-        const feedEntry = { type: 'create', path: request.path, ...description };
+        const feedEntry = { type: 'create', path: request.path, ...description } as const;
         const applied = await run.send([{ ...request, action: 'create' }], feedEntry, parent);
         if (isParent) createdParents.push(request.path);
         return { ...getWrittenState(applied), path: applied.paths[0] ?? request.path, recovered: applied.recovered };

@@ -30,8 +30,20 @@ export type ChangeOperation = CreateOperation | VersionedOperation;
 /** How History lists a change. */
 export type ChangeLabel = Omit<NewHistoryOperationFields, keyof OperationOrigin>;
 
+export const WRITE_FEED_TYPES = [
+  'create',
+  'setData',
+  'setACL',
+  'delete',
+  'deleteBelow',
+  'rename',
+  'copy',
+  'move',
+  'undo',
+] as const;
+
 export interface ChangeFeedEntry {
-  readonly type: string;
+  readonly type: (typeof WRITE_FEED_TYPES)[number];
   readonly path: string;
   readonly detail?: MessageText | null;
   /** The console command that makes the same change. */
@@ -86,7 +98,7 @@ export interface NodeToDelete {
   readonly mustRecord?: boolean;
   /** Whether the session sees masked digest hashes in the ACL. Set only if `checkAcls` is true. */
   readonly aclMasked?: boolean;
-  /** The complete ACL at `czxid` and `aversion`, if the scan has read it. */
+  /** The ACL at `czxid` and `aversion`, if the scan has read it. */
   readonly acl?: readonly Acl[] | undefined;
 }
 

@@ -29,7 +29,7 @@ import type { ConnectionsService } from '#app/connections/service/connections-se
 import type { ActiveEnsembleConnection } from '#app/connections/service/open-connection.ts';
 import type { CommandHandlersFor } from '#app/shared/service/context.ts';
 import type { ChangeWriter } from '#app/writes/service/change-writer.ts';
-import { toChangeLabel, toCreateOperation, type Change, type ChangeOperation } from '#app/writes/service/change.ts';
+import { toCreateOperation, type Change, type ChangeOperation } from '#app/writes/service/change.ts';
 import { toWriteSession } from '#app/writes/service/session.ts';
 
 /** The maximum number of znodes below /zookeeper/quota that one call lists. */
@@ -134,8 +134,8 @@ async function writeQuota(
   else if (fields.size === 0) change = await planQuotaDeletion(client, path, existing.stat.version, signal);
   else change = { operations: [{ action: 'setData', path: node, data, expected: existing.stat }] };
   const command = consoleCommandFormatters.quota(path, fields, existing !== null);
-  const feedEntry = { type: toChangeLabel(change).kind, path: node, command };
-  await writer.apply(toWriteSession(connection), { ...change, feedEntry }, { signal });
+  const type = existing === null ? 'create' : fields.size === 0 ? 'delete' : 'setData';
+  await writer.apply(toWriteSession(connection), { ...change, feedEntry: { type, path: node, command } }, { signal });
 }
 
 /**

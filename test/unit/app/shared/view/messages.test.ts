@@ -12,6 +12,7 @@ import { fillTemplate } from '#core/base/keyed-message.ts';
 import { englishMessages, chineseMessages } from '#test/support/messages.ts';
 import { flattenMessages } from './message-texts.ts';
 import { joinText } from '#app/shared/view/i18n/join-text.ts';
+import { WRITE_FEED_TYPES } from '#app/writes/service/change.ts';
 
 const SRC = join(import.meta.dirname, '../../../../../src');
 /** Every file below src, with forward slashes. */
@@ -87,7 +88,8 @@ describe('messages', () => {
     const captured = readSources(/\/service\//).flatMap((text) => [
       ...text.matchAll(/feed\s*\.add(Write\(|\(\{\s*kind: 'session',\s*type:)\s*'(\w+)'/g),
     ]);
-    expect(captured.length).toBeGreaterThan(5);
+    expect(captured.length).toBeGreaterThan(0);
+    for (const type of WRITE_FEED_TYPES) expect(english.has(`watches.writeTypes.${type}`), type).toBe(true);
     for (const [, method, type] of captured)
       expect(english.has(`watches.${method === 'Write(' ? 'writeTypes' : 'eventTypes'}.${type}`), type).toBe(true);
   });
