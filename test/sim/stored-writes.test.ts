@@ -39,15 +39,19 @@ test('the deletions that bce83a69 interrupted resume, and undoing everything res
   const world = await UndoSimulation.start(JSON.parse(gunzipSync(sample).toString()) as StoredSimulation);
   const listJobPaths = (): string[] => [...world.tree.keys()].filter((path) => path.includes('Job'));
   expect(listJobPaths()).toHaveLength(6);
+  // The sample's connection was opened on an empty tree, so its records have no evidence of their ensemble.
+  const confirmTarget = true;
   for (const job of await world.call('jobs.list', {})) {
-    await world.call('jobs.control', { jobId: job.jobId, action: 'resume' });
+    await world.call('jobs.control', { jobId: job.jobId, action: 'resume', confirmTarget });
     expect(await world.awaitJob(job)).toMatchObject({ state: 'done' });
   }
   expect(listJobPaths()).toEqual(['/t/deleteMatchesJob']);
 
   for (const { operationId } of await listOperations(world)) {
     const request = { connectionId: world.connectionId, operationId, indexes: null, conflicts: 'leave' } as const;
-    expect(await world.awaitJob(await world.call('history.undo', request))).toMatchObject({ state: 'done' });
+    expect(await world.awaitJob(await world.call('history.undo', { ...request, confirmTarget }))).toMatchObject({
+      state: 'done',
+    });
   }
   expect(describeTree(world)).toEqual(describeTree(await startWithSubtrees(SUBTREES)));
 });
