@@ -103,7 +103,7 @@ describeWithPrerequisites(['chromium'], 'a rolling restart in the window', () =>
     await view.getByText('Ready to restart 4 servers').waitFor();
     // Each server also counts the connection of the query, which is not a client.
     await page.getByRole('navigation').getByRole('button', { name: 'Sessions' }).click();
-    await page.getByText(/^1 connected client,/).waitFor();
+    await page.getByText(/^At least 1 connected client,/).waitFor();
 
     const home = createTemporaryDirectory();
     onTestFinished(() => removeTemporaryDirectory(home));
