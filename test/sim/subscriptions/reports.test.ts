@@ -7,6 +7,7 @@ import { listPathsFromRoot } from '#core/model/znode-path.ts';
 import { formatInEnglish } from '#features/lenses/core/kit/phrases.ts';
 import type { FollowedZnodes } from '#features/lenses/view/report-follower.ts';
 import { useLensesStore } from '#features/lenses/view/store.ts';
+import { useDetectedProductStatus } from '#features/lenses/view/use-product-status.ts';
 import { listProductFindings } from '#features/overview/view/product-findings.ts';
 import { loadProductRecording, type TreeFixture } from '../../support/products/tree-fixture.ts';
 import { createKafkaTopicTree } from '../../support/products/trees.ts';
@@ -93,6 +94,8 @@ describe.each(['all', 'decisive'] as const)('a Kafka report that follows %s znod
     await world.delete(`${BROKERS}/3`);
     await world.advance(2_000);
     expect(follower.isCurrent.value).toBe(false);
+    const [product] = useLensesStore().of(world.connectionId).products;
+    expect(useDetectedProductStatus()(world.connectionId, product!).summary).toMatch(/^3 brokers, 1 topic as of /);
     world.network.setDown(false);
     await world.advance(6_000);
     expect([follower.isCurrent.value, getBrief()]).toEqual([true, '2 brokers, 1 topic']);

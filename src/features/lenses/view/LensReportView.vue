@@ -130,7 +130,7 @@ lenses.follow({ connectionId, wanted: 'all', list: () => (onScreen.value ? [prod
         <span v-else-if="follower?.followed.value === 'decisive'" :title="decisivePaths">{{
           count('lenses.followsDecisive', report.decisive.length)
         }}</span>
-        <span v-else-if="!isStale">{{ t('lenses.live') }}</span>
+        <span v-else-if="follower?.isCurrent.value">{{ t('lenses.live') }}</span>
         <span v-if="reportState.running">{{ count('common.requestCount', reportState.requests) }}</span>
       </template>
       <span v-else-if="!isConnected">{{ t('lenses.unread') }}</span>

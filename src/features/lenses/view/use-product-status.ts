@@ -37,7 +37,8 @@ export function useDetectedProductStatus(): (connectionId: string, product: Dete
   return (connectionId, product) => {
     // The contents of a file do not change, so its results never become stale.
     const isLive = connections.byId.get(connectionId)?.source === undefined;
-    const isCurrent = !isLive || lenses.findFollower(connectionId, product)?.isCurrent.value === true;
+    const follower = lenses.findFollower(connectionId, product);
+    const isCurrent = !isLive || follower?.isCurrent.value === true;
     const nowMs = Math.max(app.nowMs, Date.now());
     const isOld = (atMs: number, maxAgeMs: number): boolean => !isCurrent && nowMs - atMs > maxAgeMs;
     const addTime = (text: string, atMs: number): string =>
@@ -45,7 +46,9 @@ export function useDetectedProductStatus(): (connectionId: string, product: Dete
 
     const brief = localizeLensText(product.brief);
     const seenAtMs = lenses.seenAtMs(product);
-    const summary = brief !== '' && isOld(seenAtMs, UNDATED_SUMMARY_MAX_AGE_MS) ? addTime(brief, seenAtMs) : brief;
+    const needsTime =
+      follower?.subscription.value?.status.value === 'stale' || isOld(seenAtMs, UNDATED_SUMMARY_MAX_AGE_MS);
+    const summary = brief !== '' && needsTime ? addTime(brief, seenAtMs) : brief;
     const { report, hasChanged } = lenses.getReportState(connectionId, product);
     if (report == null) return { verdict: t('lenses.unchecked'), summary, problems: 0, isStale: false };
 

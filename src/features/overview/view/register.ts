@@ -39,9 +39,10 @@ viewListBadgeProviders.add(useViewCountBadges);
 
 /** The usages of a remote ensemble are polled rarely, so they are older than the time in the Overview's header. */
 function addReadTime(connectionId: string, text: string): string {
-  const { atMs } = useOverviewStore().of(connectionId);
+  const { atMs, failure } = useOverviewStore().of(connectionId);
   const connection = useConnectionsStore().byId.get(connectionId);
-  if (atMs === 0 || connection?.source !== undefined || connection?.environment === 'local') return text;
+  const isRecent = connection?.environment === 'local' && connection.state === 'connected' && failure === null;
+  if (atMs === 0 || connection?.source !== undefined || isRecent) return text;
   return useText().t('lenses.dated', { text, time: useFormat().shortTime(atMs, useAppStore().nowMs) });
 }
 
