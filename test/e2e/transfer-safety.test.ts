@@ -8,7 +8,13 @@ import { afterAll, expect, test } from 'vitest';
 import { runCliCommand, parseFinalJsonReport, runCliAndKillAfterZnodeCount } from '../interop/transfer-support.ts';
 import { removeTemporaryDirectory, createTemporaryDirectory } from '../support/process-guard.ts';
 import { describeWithPrerequisites } from '../support/requirements.ts';
-import { getActivityRows, getReview, toggleReviewRow, waitForJobAndOpenDetail } from './support/activity.ts';
+import {
+  getActivityRows,
+  getDifferenceRow,
+  getReview,
+  toggleReviewRow,
+  waitForJobAndOpenDetail,
+} from './support/activity.ts';
 import { captureScreenshotVariants } from './support/browser.ts';
 import { setUpBrowserSuite } from './support/suite.ts';
 import { retryUntilPasses, waitUntilConnected, getTreeRow, clickTreeRowMenuItem } from './support/workbench.ts';
@@ -38,7 +44,10 @@ describeWithPrerequisites(['chromium', 'java', 'zookeeper', 'kazoo'], 'safe tran
     const rerun = await runCliCommand(options, ...copy, '--policy', 'skip', '--json');
     expect(rerun.code).toBe(0);
     expect(rerun.err).toContain('cannot be undone');
-    expect(parseFinalJsonReport(rerun)['warnings']).toEqual([{ kind: 'lockout', count: 1, paths: ['/killed/frozen'] }]);
+    expect(parseFinalJsonReport(rerun)['warnings']).toEqual([
+      { kind: 'lockout', count: 1, paths: ['/killed/frozen'] },
+      expect.objectContaining({ kind: 'widerThanParent' }),
+    ]);
     expect(await readAcl('/killed/frozen')).toEqual([READ_ONLY]);
     expect(await other.children('/killed/frozen')).toHaveLength(60);
   });
@@ -86,10 +95,13 @@ describeWithPrerequisites(['chromium', 'java', 'zookeeper', 'kazoo'], 'safe tran
     await dialog.getByRole('combobox', { name: 'Path' }).fill('/to');
     await dialog.getByRole('button', { name: 'Preview' }).click();
     const review = getReview(page);
+    // Neither the wider ACL of the root nor the open znodes below it are preselected.
+    await getDifferenceRow(page, 'dir').getByText('more permissive than its parent').waitFor();
+    await review.getByRole('button', { name: 'Copy 0 znodes' }).waitFor();
+    for (const path of ['dir', 'frozen']) await toggleReviewRow(page, path);
     await review.getByText('The ACL of 1 znode locks this session out: /to/frozen.').waitFor();
     await review.getByText('clear “Include ACLs” in Options').waitFor();
     await review.getByText('Undo may be incomplete').waitFor();
-    // The wider ACL of the root is not preselected.
     await review.getByRole('button', { name: 'Copy 3 znodes' }).waitFor();
     await toggleReviewRow(page, '/to');
     await review.getByText('1 existing znode gets a more permissive ACL: /to.').waitFor();

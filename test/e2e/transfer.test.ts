@@ -237,8 +237,9 @@ describeWithPrerequisites(['chromium', 'java', 'zookeeper', 'kazoo'], 'transfers
     await getDifferenceRow(page, 'database/extra').getByText('Only in /right').click();
     await compare.getByRole('button', { name: 'Copy to /right…' }).click();
     const review = getReview(page);
-    // The znode that only the target has is deleted only on request.
-    await review.getByRole('button', { name: 'Copy 2 znodes', exact: true }).waitFor();
+    // Neither the deletion nor the znode that allows more than its parent is preselected.
+    await review.getByRole('button', { name: 'Copy 1 znode', exact: true }).waitFor();
+    await toggleReviewRow(page, 'limits/n-4');
     await toggleReviewRow(page, 'database/extra');
     const apply = review.getByRole('button', { name: 'Copy 2 znodes and delete 1 znode' });
     await apply.waitFor();
