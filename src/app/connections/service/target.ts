@@ -7,7 +7,7 @@ import { compareWithFingerprint } from '#core/client/ensemble-fingerprint.ts';
 import { jobMessages } from '#core/messages/jobs.ts';
 import type { ParsedConnectString } from '#core/model/connect-string.ts';
 import { UsageError } from '#core/model/errors.ts';
-import { applyAddressOverrides, formatAddress } from '#core/model/server-address.ts';
+import { applyAddressOverrides, formatStoredAddress } from '#core/model/server-address.ts';
 import { withTimeout } from '#core/tasks/cancel.ts';
 import { getSshHost, type AccessSettings } from '../contract/access.ts';
 import { formatTarget, isSameTarget, type EnsembleTarget } from '../contract/target.ts';
@@ -15,7 +15,7 @@ import { formatTarget, isSameTarget, type EnsembleTarget } from '../contract/tar
 const CHECK_TIMEOUT_MS = 30_000;
 
 export function createTarget({ servers, chroot }: ParsedConnectString, access: AccessSettings): EnsembleTarget {
-  const addresses = servers.map((server) => formatAddress(applyAddressOverrides(server, access.addresses)));
+  const addresses = servers.map((server) => formatStoredAddress(applyAddressOverrides(server, access.addresses)));
   return { servers: [...new Set(addresses)].sort(), route: formatRoute(access), chroot };
 }
 

@@ -3,7 +3,7 @@
 import { compareWithFingerprint, readEnsembleFingerprint } from '../../client/ensemble-fingerprint.ts';
 import { jobMessages } from '../../messages/jobs.ts';
 import { UsageError } from '../../model/errors.ts';
-import { formatAddress, haveCommonServer } from '../../model/server-address.ts';
+import { formatStoredAddress, haveCommonServer } from '../../model/server-address.ts';
 import type { LiveSubtreeRef } from '../api.ts';
 import { MOVE_ARCHIVE_SUBTREES, type ArchiveTarget } from '../format/layout.ts';
 import { isInRelativeSubtree, splitRelativePath, toAbsolutePath } from '../../model/relative-path.ts';
@@ -16,7 +16,13 @@ export async function readArchiveTarget(
 ): Promise<ArchiveTarget> {
   const client = await run.prepare(at);
   const fingerprint = await run.endpoint(at).read('read', (session) => readEnsembleFingerprint(session, at.path));
-  return { subtree, servers: client.servers.map(formatAddress), chroot: client.chroot, path: at.path, fingerprint };
+  return {
+    subtree,
+    servers: client.servers.map(formatStoredAddress),
+    chroot: client.chroot,
+    path: at.path,
+    fingerprint,
+  };
 }
 
 /**
