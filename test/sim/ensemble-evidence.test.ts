@@ -125,7 +125,7 @@ test('no write is sent while a new session is being checked', async () => {
   const { ui, ref, forward, create } = await setUp('+/app', '+/app');
   let queued: Promise<unknown> = Promise.resolve();
   forward.isSwitched = true;
-  forward.onOpen = (client) => (queued = client.create('/app/queued', null).catch((error: unknown) => error));
+  forward.onOpen = (client) => void (queued = client.create('/app/queued', null).catch((error: unknown) => error));
   await ui.call('connections.reopen', ref);
   await expect(create('/app/called')).rejects.toThrow('read-only');
   expect(await queued).toMatchObject({ code: 'TargetUnconfirmed' });
