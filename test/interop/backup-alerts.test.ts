@@ -49,10 +49,12 @@ describeWithPrerequisites(['promtool'], 'backup alerts', () => {
     expect(await run('backup', 'run', group.server(1).dataDir, '--to', archive)).toMatch(/^0 /);
     await expect.poll(() => received, PATIENCE).toContain('firing backupNeverVerified');
 
-    const page = await (await fetch(/http:\S+/.exec(monitor.err())?.[0] ?? '')).text();
+    const scrape = async (): Promise<string> => (await fetch(/http:\S+/.exec(monitor.err())?.[0] ?? '')).text();
+    // The alert can come from a poll during the backup, when the archive was still empty.
+    await expect.poll(scrape, PATIENCE).toMatch(/^zooscope_backup_last_success_timestamp_seconds \d{10}/m);
+    const page = await scrape();
     execFileSync('promtool', ['check', 'metrics'], { input: page });
     expect(page.match(/(?<=^zooscope_backup_rule_broken\{rule=")[\w-]+(?="\} 1$)/gm)).toEqual(['backup-unverified']);
-    expect(page).toMatch(/^zooscope_backup_last_success_timestamp_seconds \d{10}/m);
 
     expect(await run('backup', 'verify', archive)).toMatch(/^0 /);
     expect(await run('check', group.connectString, '--timeout', '1', '--json', ...options)).toMatch(
