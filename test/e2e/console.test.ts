@@ -187,7 +187,8 @@ describeWithPrerequisites(['java', 'zookeeper', 'kazoo', 'chromium'], 'the conso
     await panel.getByRole('button', { name: 'Show filters' }).click();
     await panel.getByRole('button', { name: 'Include' }).click();
     await page.getByRole('menuitemcheckbox', { name: 'Your writes' }).click();
-    await panel.getByRole('button', { name: 'Copy as command' }).click();
+    // The console's write is listed too, below the newer save.
+    await panel.getByRole('button', { name: 'Copy as command' }).first().click();
     await retryUntilPasses(async () =>
       expect(await page.evaluate(() => navigator.clipboard.readText())).toBe(
         "set /config/checkout/db.properties 'two words'",
