@@ -199,6 +199,7 @@ const ADVICE_BY_REASON: Readonly<Record<string, BuiltInAdvice>> = {
   'reason.file.device': advice('request', 'hint.otherFile'),
   'reason.file.right': advice('request', 'hint.fileRights'),
   'reason.ancestorAclUnknown': advice('permission', 'hint.chooseAcl'),
+  'reason.moveAclMasked': advice('permission', null),
   'reason.editedExport': advice('request', 'hint.editedFile'),
   'reason.noParent': advice('node', 'hint.makeParent'),
 };

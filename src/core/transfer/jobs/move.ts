@@ -11,7 +11,7 @@ import { toAbsolutePath } from '../../model/relative-path.ts';
 import { createSelectionWalkFilter, filterSelectedEntries, openSubtreeForReading } from '../read-subtree.ts';
 import { throwIfRootPath, throwIfSystemPath } from '../path-guards.ts';
 import type { TransferJobRun } from '../run.ts';
-import { isSkippedEntry, type ZnodeRecordOrSkippedEntry } from '../source.ts';
+import { asNodeRecord, isSkippedEntry, type ZnodeRecordOrSkippedEntry } from '../source.ts';
 import { DestinationZnodeLookup } from '../walk/target-lookup.ts';
 import type { ZnodeEntryPair } from '../walk/pairs.ts';
 import { executeWritePlan } from '../write/execute-plan.ts';
@@ -35,7 +35,9 @@ export async function runMoveJob(run: TransferJobRun, spec: MoveSpec, from: JobC
   for (const root of roots) throwIfSystemPath(client, root);
   const phase = from?.phase ?? 'running';
   if (phase !== 'verifying' && phase !== 'removing') {
-    const { missing, counterFailures } = await copySubtree(run, { ...spec, removeExtra: false, only }, from);
+    const adaptStrategy = (strategy: NodeWriteStrategy) => refuseMaskedAcls(strategy, spec.from.path);
+    const copy = { ...spec, removeExtra: false, only, ...(run.options.acl && { adaptStrategy }) };
+    const { missing, counterFailures } = await copySubtree(run, copy, from);
     if (run.options.dryRun && missing.nodes > 0) throw createMoveIncompleteError(missing, spec.from.path, true);
     if (counterFailures > 0)
       throw new UsageError('CountersNotKept', jobMessages.countersNotKept({ n: counterFailures }));
@@ -63,6 +65,20 @@ export async function runMoveJob(run: TransferJobRun, spec: MoveSpec, from: JobC
     from: at,
   });
   run.zxidAfter = await run.endpoint(spec.from).getSyncedZxid(spec.from.path);
+}
+
+/** A move could never delete a znode whose ACL is masked, so it stops before it leaves a copy with another ACL. */
+function refuseMaskedAcls(strategy: NodeWriteStrategy, root: string): NodeWriteStrategy {
+  return {
+    ...strategy,
+    choose(relativePath, a, b, isOwnChange) {
+      const source = asNodeRecord(a);
+      if (!source?.aclMasked || source.kind === 'ephemeral') return strategy.choose(relativePath, a, b, isOwnChange);
+      const path = toAbsolutePath(root, relativePath);
+      const message = `cannot move ${path}, because the digest hashes in its ACL are hidden and would be lost. No source znode was deleted. Add credentials with ADMIN permission`;
+      throw new UsageError('MoveIncomplete', message, { key: 'reason.moveAclMasked', params: { path } });
+    },
+  };
 }
 
 async function pairWithTarget(

@@ -43,7 +43,7 @@ import { createNodeRereader, executeWritePlan } from '../write/execute-plan.ts';
 import { findOwnExportZxid, keepLaterChanges } from '../write/later-changes.ts';
 import type { UncopiedNodeSummary } from '../write/planner.ts';
 import { describeWritesForReview, limitToReviewedWrites } from '../write/review.ts';
-import { createCopyStrategy } from '../write/strategy.ts';
+import { createCopyStrategy, type NodeWriteStrategy } from '../write/strategy.ts';
 
 export async function runWriteJob(
   run: TransferJobRun,
@@ -159,7 +159,7 @@ function openSubtreeToCopyFrom(
  */
 export async function copySubtree(
   run: TransferJobRun,
-  spec: Omit<Extract<JobSpec, { kind: 'write' }>, 'kind'>,
+  spec: Omit<Extract<JobSpec, { kind: 'write' }>, 'kind'> & Pick<WriteSubtreeOptions, 'adaptStrategy'>,
   checkpoint: JobCheckpoint | null,
 ): Promise<{ readonly missing: UncopiedNodeSummary; readonly counterFailures: number }> {
   const { from, to, only } = spec;
@@ -210,6 +210,7 @@ interface WriteSubtreeOptions {
   /** The zxid after which other clients' deletions and creations are kept. */
   readonly exportZxid: bigint | null;
   readonly review?: 'list' | ReviewSelection | undefined;
+  readonly adaptStrategy?: (strategy: NodeWriteStrategy) => NodeWriteStrategy;
 }
 
 /**
@@ -241,6 +242,7 @@ async function writeSubtree(
     ? createRestoreStrategy(rules, run.deps.tools)
     : ignoreFormatLosses(createCopyStrategy(rules), only === null ? file?.metadata.format : undefined);
   if (options.exportZxid !== null) strategy = keepLaterChanges(strategy, options.exportZxid);
+  strategy = options.adaptStrategy?.(strategy) ?? strategy;
   const selection = review === 'list' ? undefined : review;
   const tokenRules = { tools: run.deps.tools, knowsKinds: source.kinds };
   if (review === 'list')

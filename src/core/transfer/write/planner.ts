@@ -180,7 +180,7 @@ export class TransferWritePlanner {
     const stays = steps.some(
       (step) => step.kind === 'note' && (step.note.action === 'leave' || step.note.action === 'fail'),
     );
-    if (!stays && !(this.#options.acls && a.aclMasked)) return;
+    if (!stays) return;
     this.missing.nodes++;
     this.missing.first ??= path;
   }

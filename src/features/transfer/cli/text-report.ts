@@ -2,6 +2,7 @@
  * Writes the human-readable report of a transfer: a line for each znode that needs attention, followed by the totals.
  */
 
+import { UsageError } from '#core/model/errors.ts';
 import { formatByteSize, formatCount, formatElapsedTime } from '#core/base/units.ts';
 import { countUncompared, formatWarningPaths, type JobWarningKind } from '#core/model/job-warnings.ts';
 import { toSingleLine, escapeForDisplay } from '#core/model/display-escape.ts';
@@ -173,7 +174,8 @@ function formatSummary(
       `  ${formatNodeCount(changed)} changed during the run, so the result is not a consistent snapshot${task.verb === 'export' && task.format !== 'zkui' ? '. Use --consistent to get one' : ''}`,
     );
   if (sessionsLost > 0) lines.push(`  sessions expired during the run: ${formatCount(sessionsLost)}`);
-  if (hasStoppedOnConflict(end))
+  const lacksAdmin = end.failure instanceof UsageError && end.failure.reason?.key === 'reason.moveAclMasked';
+  if (hasStoppedOnConflict(end) && !lacksAdmin)
     lines.push(
       `  use --policy overwrite to overwrite conflicting znodes${task.verb === 'move' ? '' : ', or --policy skip to skip them'}`,
     );

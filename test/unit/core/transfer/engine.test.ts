@@ -931,8 +931,9 @@ describe('move', () => {
       to: createLiveEnsembleSubtreeRef(ensemble.source(), '/c'),
       policy: 'skip',
     });
-    expect(end).toMatchObject({ state: 'stopped', failure: { code: 'MoveIncomplete' } });
-    expect(ensemble.nodes.has('/a/b')).toBe(true);
+    const failure = { code: 'MoveIncomplete', reason: { key: 'reason.moveAclMasked', params: { path: '/a/b' } } };
+    expect(end).toMatchObject({ state: 'stopped', failure });
+    expect([ensemble.nodes.has('/a/b'), ensemble.nodes.has('/c/b')]).toEqual([true, false]);
   });
 
   test('does not delete a znode that changed after it was copied', async () => {

@@ -276,6 +276,8 @@ export const reasonMessages = {
   existsBoth: '{path} already exists with different data and a different ACL.',
   moveIncomplete:
     'The source was not deleted, because the target does not match the source. Missing or different znodes: {nodes} (the first is {path}).',
+  moveAclMasked:
+    'Cannot move {path}, because the digest hashes in its ACL are hidden and would be lost. Add credentials with ADMIN permission.',
   moveWouldNot:
     'This move would not delete the source, because the source and the target would still differ after the znodes are copied. Missing or different znodes: {nodes} (the first is {path}).',
   secretsMissing: 'Cannot open {name} without these credentials: {what}',
