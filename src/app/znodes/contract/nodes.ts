@@ -113,6 +113,8 @@ export const RenamePreview = v.object({
   itself: v.boolean(),
   /** The number of znodes that this session cannot read, and therefore cannot copy. */
   unreadable: CountSchema,
+  /** The number of znodes whose ACL cannot be copied, because the server hides its digest hashes. */
+  aclMasked: CountSchema,
   /** Whether the rename fits in one transaction. Otherwise it needs a transfer job. */
   isAtomic: v.boolean(),
 });

@@ -13,7 +13,7 @@ import { consoleCommandFormatters } from '#core/model/console-equivalent.ts';
 import { UsageError } from '#core/model/errors.ts';
 import { isInSubtree, getParentPath, getInvalidPathText } from '#core/model/znode-path.ts';
 import type { ActiveEnsembleConnection } from '../../connections/service/open-connection.ts';
-import { scanForDeletion, type DeleteScanResult } from './delete-scan.ts';
+import { scanForDeletion, type DeleteScanOptions, type DeleteScanResult } from './delete-scan.ts';
 import { isUndeletableSystemPath } from './system-paths.ts';
 import { readBeforeImages } from '../../writes/service/before-images.ts';
 import type { ChangeWriter } from '../../writes/service/change-writer.ts';
@@ -38,13 +38,14 @@ export async function previewRename(
   { path }: CommandParams<'node.renamePreview'>,
   signal: CancelSignal,
 ): Promise<CommandResult<'node.renamePreview'>> {
-  const scan = await scanSubtree(connection, path, signal);
+  const scan = await scanSubtree(connection, path, signal, { checkAcls: true });
   const ephemeral = scan.planned.filter((node) => node.ephemeral);
   return {
     nodes: scan.found,
     ephemerals: ephemeral.length,
     itself: ephemeral.some((node) => node.path === path),
     unreadable: scan.unreadable.length,
+    aclMasked: scan.planned.filter((node) => node.aclMasked).length,
     isAtomic: fitsInOneTransaction(scan),
   };
 }
@@ -91,10 +92,11 @@ function scanSubtree(
   connection: ActiveEnsembleConnection,
   path: string,
   signal: CancelSignal,
+  options?: DeleteScanOptions,
 ): Promise<DeleteScanResult> {
   if (isUndeletableSystemPath(connection.client, path))
     throw new UsageError('BadPath', serviceMessages.renameSystemZnode({ path }));
-  return scanForDeletion(connection, [path], MAX_RENAME_NODES, signal, () => undefined);
+  return scanForDeletion(connection, [path], MAX_RENAME_NODES, signal, () => undefined, options);
 }
 
 function fitsInOneTransaction({ planned, truncated }: DeleteScanResult): boolean {

@@ -52,8 +52,11 @@ const problem = computed(() => {
     : undefined;
 });
 const blockedReason = computed(() => {
-  if (preview.value?.itself === true) return t('rename.itself');
-  return (preview.value?.unreadable ?? 0) > 0 ? count('rename.unreadable', preview.value?.unreadable ?? 0) : null;
+  if (preview.value === null) return null;
+  const { itself, unreadable, aclMasked } = preview.value;
+  if (itself) return t('rename.itself');
+  if (unreadable > 0) return count('rename.unreadable', unreadable);
+  return aclMasked > 0 ? count('rename.aclMasked', aclMasked) : null;
 });
 const canRename = computed(
   () =>

@@ -30,6 +30,7 @@ test('a rename moves values, ACLs and descendants, and History lists it under th
     ephemerals: 0,
     itself: false,
     unreadable: 0,
+    aclMasked: 0,
     isAtomic: true,
   });
   expect(await rename('/t/new')).toEqual({ nodes: 5 });
@@ -82,6 +83,13 @@ test('a rename changes and records nothing if the name is taken or a child is ad
   expect(
     (await h.call('history.list', { profileId: null, path: null, below: true, from: 0, count: 10 })).operations,
   ).toEqual([]);
+});
+
+test('the preview of a rename counts the ACLs whose digest hashes are hidden', async () => {
+  const { h, connectionId } = await setUpTree();
+  h.ensemble.put('/t/a/app', 's', [...readOnlyAcl, { perms: 31, id: { scheme: 'digest', id: 'app:hash' } }]);
+  expect(await h.call('node.renamePreview', { connectionId, path: '/t/a' })).toMatchObject({ aclMasked: 1 });
+  expect((await h.fail('node.rename', { connectionId, path: '/t/a', to: '/t/new' })).code).toBe('NotCopied');
 });
 
 test('a rename is rejected for an invalid target, an unreadable descendant or a subtree that is too large', async () => {

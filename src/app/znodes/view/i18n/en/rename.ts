@@ -14,6 +14,8 @@ export const renameMessages = {
     'Clients that use or watch the old path will see the znode as deleted. Renaming resets versions, zxids and timestamps. Container and TTL znodes become persistent.',
   itself: 'An ephemeral znode cannot be renamed, because it belongs to a client session.',
   unreadable: '{n} {n|znode|znodes} in this subtree cannot be copied, because this session cannot read {n|it|them}.',
+  aclMasked:
+    'Renaming would lose the {n|ACL of {n} znode|ACLs of {n} znodes}, because the server hides digest hashes from this session. Add credentials with ADMIN permission.',
   failed: 'The znode was not renamed',
   unconfirmed: 'The znode may or may not have been renamed',
   done: 'Renamed {from} to {to}',
