@@ -6,6 +6,8 @@ import { preselectRows, type ReviewRow } from '../../src/app/review/view/review-
 import { encodeUtf8 } from '../../src/core/base/utf8.ts';
 import { formatAcl } from '../../src/core/model/acl.ts';
 import { CreateMode } from '../../src/core/model/create-mode.ts';
+import { markOmittedZnodes } from '../../src/core/transfer/omitted-znodes.ts';
+import type { NodeRecord } from '../../src/core/transfer/record.ts';
 import { ALICE_DIGEST_ID, BOB_DIGEST_ID, OPEN_ACL_TEXT, parseAclList } from './undo/choices.ts';
 import { previewForReview } from './undo/review.ts';
 import { UndoSimulation } from './undo/world.ts';
@@ -82,6 +84,22 @@ test('a deleted znode whose ACL cannot be written is not preselected, and gets t
   expect([rows[0]?.review?.acl?.map(formatAcl).join(), preselectRows(rows).size]).toEqual([substitute, 0]);
   await apply(new Set(['a']));
   expect(simulation.tree.get('/t/a')?.acl).toBe(substitute);
+});
+
+test('a new child is a difference even if its parent changed during an incomplete export', async () => {
+  const record = (path: string, czxid: bigint, changed = false) =>
+    ({ path, stat: { czxid, ctime: 1n, pzxid: 5n }, changed }) as NodeRecord;
+  async function* pairs() {
+    yield [
+      { path: '', a: record('', 1n, true), b: record('', 1n) },
+      { path: 'during', a: null, b: record('during', 9n) },
+      { path: 'later', a: null, b: record('later', 10n) },
+    ];
+  }
+  const unknown: string[] = [];
+  for await (const batch of markOmittedZnodes(pairs(), 'a', { paths: new Set(['']), endZxid: 9n }))
+    unknown.push(...batch.filter(({ a }) => a !== null && 'left' in a).map(({ path }) => path));
+  expect(unknown).toEqual(['during']);
 });
 
 test('an unreadable znode hides no znode that was created since, and is never offered for deletion', async () => {

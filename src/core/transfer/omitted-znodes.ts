@@ -5,8 +5,14 @@ import { getRelativeParent, isInRelativeSubtree, toRelativePath } from '../model
 import { asNodeRecord, type ValidatedExportFile } from './source.ts';
 import type { ZnodeEntryPair } from './walk/pairs.ts';
 
-/** Returns the znodes that may have had more children than the file contains, relative to the subtree `below`. */
-export async function findIncompleteParents(file: ValidatedExportFile, below: string): Promise<Set<string>> {
+export interface IncompleteParents {
+  /** The znodes that may have had more children than the file contains. */
+  readonly paths: ReadonlySet<string>;
+  readonly endZxid: bigint | undefined;
+}
+
+/** The paths in the result are relative to the subtree `below`. */
+export async function findIncompleteParents(file: ValidatedExportFile, below: string): Promise<IncompleteParents> {
   const missing = new Map<string, number>();
   for await (const batch of file.records()) {
     for (const record of batch) {
@@ -22,7 +28,7 @@ export async function findIncompleteParents(file: ValidatedExportFile, below: st
       if (children > 0) missing.set(path, children);
     }
   }
-  return new Set(missing.keys());
+  return { paths: new Set(missing.keys()), endZxid: file.metadata.endZxid };
 }
 
 /**
@@ -32,7 +38,7 @@ export async function findIncompleteParents(file: ValidatedExportFile, below: st
 export async function* markOmittedZnodes(
   batches: AsyncIterable<readonly ZnodeEntryPair[]>,
   side: 'a' | 'b',
-  incompleteParents: ReadonlySet<string> = new Set(),
+  { paths: incompleteParents, endZxid }: IncompleteParents = { paths: new Set(), endZxid: undefined },
 ): AsyncGenerator<readonly ZnodeEntryPair[]> {
   /** The zxid of the last change to each parent's children, if both sides have the same znode there. */
   const exportedPzxids = new Map<string, bigint>();
@@ -42,7 +48,9 @@ export async function* markOmittedZnodes(
     const other = asNodeRecord(pair[side === 'a' ? 'b' : 'a']);
     if (exported !== null && incompleteParents.has(path)) {
       const { stat, changed } = exported;
-      if (stat !== null && !changed && isSameZnode(stat, other?.stat)) exportedPzxids.set(path, stat.pzxid);
+      // The stat of a znode that changed during the export may be older than its listing.
+      const pzxid = changed ? endZxid : stat?.pzxid;
+      if (pzxid !== undefined && isSameZnode(stat, other?.stat)) exportedPzxids.set(path, pzxid);
       return { ...pair, [side]: { ...exported, lacksChildren: true } };
     }
     const parent = getRelativeParent(path);

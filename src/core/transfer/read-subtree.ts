@@ -6,7 +6,7 @@ import type { SelectedTransferZnode, ExportFileSubtreeRef, LiveSubtreeRef, Subtr
 import { MOVE_ARCHIVE_SUBTREES } from './format/layout.ts';
 import { validateExportFile } from './format/open.ts';
 import { compareInTraversalOrder, isInRelativeSubtree, toRelativePath } from '../model/relative-path.ts';
-import { findIncompleteParents } from './omitted-znodes.ts';
+import { findIncompleteParents, type IncompleteParents } from './omitted-znodes.ts';
 import { throwIfSubtreeRootMissing, type TransferJobRun } from './run.ts';
 import {
   isSkippedEntry,
@@ -23,7 +23,7 @@ export interface OpenedSubtree {
   /** Absent for a live subtree. */
   readonly file?: ValidatedExportFile;
   /** Set for an export that could not read some znodes. See `markOmittedZnodes`. */
-  readonly incompleteParents?: ReadonlySet<string>;
+  readonly incompleteParents?: IncompleteParents;
 }
 
 export interface SubtreeReadOptions {

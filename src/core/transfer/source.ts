@@ -99,6 +99,8 @@ export interface ExportFileMetadata extends Pick<ExportPurpose, 'changes' | 'tar
   readonly isPartial?: true;
   /** Set if the export covers its whole subtree, except for znodes that it could not read. */
   readonly lacksUnreadable?: true;
+  /** The last zxid after the last read. It is set only together with `lacksUnreadable`. */
+  readonly endZxid?: bigint | undefined;
   /** The relative path of the exported subtree, if the file has absolute paths and says what was exported. */
   readonly exportedSubtree?: string;
 }

@@ -96,7 +96,9 @@ export function toExportFileInfo(
     acls: options.acl,
     ephemerals: options.ephemerals,
     ...(isPartial && { isPartial }),
-    ...(isPartial && !options.deletion && !options.selection && { lacksUnreadable: true }),
+    ...(isPartial &&
+      !options.deletion &&
+      !options.selection && { lacksUnreadable: true, endZxid: trailer?.zxid ?? undefined }),
     ...(server !== null && { server }),
     ...(options.deletion && { deletion: true }),
     ...(options.changes !== undefined && { changes: options.changes }),
