@@ -110,7 +110,7 @@ const modified = computed({ get: () => maskSecrets(texts.value[1]), set: () => u
       <pre class="mono">{{ acls.a }}</pre>
       <pre class="mono">{{ acls.b }}</pre>
     </div>
-    <p v-if="omittedAcl" class="note selectable">{{ t('jobs.compare.omittedAcl', { acl: omittedAcl }) }}</p>
+    <p v-if="omittedAcl" class="note omitted selectable">{{ t('jobs.compare.omittedAcl', { acl: omittedAcl }) }}</p>
   </div>
 </template>
 
@@ -159,6 +159,12 @@ const modified = computed({ get: () => maskSecrets(texts.value[1]), set: () => u
   font-size: var(--text-xs);
   white-space: pre-wrap;
   overflow-wrap: anywhere;
+}
+
+/* On a laptop screen, the pane scrolls, and a change of the ACL would be out of sight below the data. */
+.acls.differ,
+.omitted {
+  order: -1;
 }
 
 .acls.differ pre {
