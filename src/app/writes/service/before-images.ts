@@ -4,7 +4,7 @@ import type { CancelSignal } from '#core/base/signal.ts';
 import type { ZooKeeper } from '#core/client/api.ts';
 import { jobMessages } from '#core/messages/jobs.ts';
 import { ErrorCode } from '#core/model/error-code.ts';
-import { KeeperError, UsageError, type ZooError } from '#core/model/errors.ts';
+import { ConnectionLostError, KeeperError, UsageError, type ZooError } from '#core/model/errors.ts';
 import { mapWithConcurrency } from '#core/tasks/pool.ts';
 import type { ZnodeBeforeImage } from '#core/transfer/api.ts';
 import {
@@ -57,7 +57,10 @@ export async function readBeforeImages(
       action === 'setAcl'
         ? readAclBeforeImage(client, path, signal)
         : readBeforeImageOrPlaceholder(client, path, action === 'setData' ? action : 'delete', signal),
-  );
+  ).catch((error: unknown) => {
+    // Only reads were in flight, so the change has certainly not been applied.
+    throw error instanceof ConnectionLostError ? new ConnectionLostError(error.text, false) : error;
+  });
   return new Map(images.flatMap((image) => (image === null ? [] : [[image.path, image]])));
 }
 

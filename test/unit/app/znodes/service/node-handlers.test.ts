@@ -113,11 +113,22 @@ describe('node.write', () => {
     expect(failure.message).toMatch(/^version: /);
   });
 
-  test('reports an unknown outcome when the connection is lost', async () => {
+  test('reports that nothing was written if the connection is lost while the old data is read', async () => {
     const h = createServiceHarness();
     const connectionId = await h.open();
     h.ensemble.before = () => {
       throw new ConnectionLostError('the connection was lost', true);
+    };
+    const failure = await h.fail('node.write', { connectionId, path: '/', data: null, version: 0 });
+    expect(failure).toMatchObject({ code: 'ConnectionLoss', retrySafe: true, hint: 'hint.retry' });
+  });
+
+  test('reports an unknown outcome when the connection is lost', async () => {
+    const h = createServiceHarness();
+    const connectionId = await h.open();
+    h.ensemble.before = (operation) => {
+      if (operation === 'setData' || operation === 'sync')
+        throw new ConnectionLostError('the connection was lost', true);
     };
     expect(await h.fail('node.write', { connectionId, path: '/', data: null, version: 0 })).toMatchObject({
       kind: 'weather',
