@@ -159,7 +159,7 @@ function addServeCommand(program: Command, onParsed: (command: ParsedServeComman
     .addOption(
       new Option(
         '--environment <name>',
-        'environment of the connection that --connect creates (default: production for remote servers). production also makes an existing connection read-only',
+        'environment of the connection that --connect creates (default: production for remote servers). production also opens an existing connection read-only',
       ).choices(PROFILE_ENVIRONMENTS),
     )
     .allowExcessArguments(false)

@@ -27,7 +27,6 @@ import { createAllHandlers } from './handlers.ts';
 import type { ConnectionAccessSecrets, PlatformAdapters } from '../../shared/service/ports.ts';
 import { normalizeConnectString } from '#core/model/connect-string.ts';
 import { getProfileByName, findProfileByServersAndAccess } from '../../connections/service/profiles/find-profile.ts';
-import type { ProfilesService } from '../../connections/service/profiles/profiles-service.ts';
 import type { TargetBinding } from '../../connections/service/target-binding.ts';
 import { createServiceGraph } from './service-graph.ts';
 
@@ -63,7 +62,7 @@ export interface AppServices {
    * Finds the saved connection for the CLI's `--connect` option, or saves a new one.
    *
    * @param environment The environment of a new connection. Defaults to production unless all servers are on this
-   *   machine. `production` also applies to an existing connection, and makes it read-only.
+   *   machine. With `production`, an existing connection opens read-only in this run, and stays saved as it is.
    * @returns The profile id.
    */
   findOrCreateProfile(
@@ -118,7 +117,7 @@ export function createServices(
       await Promise.all([created, active.loadBackgroundFeatures()]);
       return created;
     },
-    findOrCreateProfile: (...args) => findOrCreateProfile(profiles, ...args),
+    findOrCreateProfile: (...args) => findOrCreateProfile(graph, ...args),
     getProfileIdByName: async (name) => getProfileByName(await profiles.list(), name).id,
     provideStartupSecrets: (profileId, secrets) => needs.provideStartupSecrets(profileId, secrets),
     setStartupTarget: (target) => void (start = target),
@@ -136,7 +135,7 @@ export function createServices(
 }
 
 async function findOrCreateProfile(
-  profiles: ProfilesService,
+  { profiles, connections }: ReturnType<typeof createServiceGraph>,
   connect: string,
   access = createPlainTcpAccessSettings(),
   environment?: ProfileEnvironment,
@@ -144,7 +143,7 @@ async function findOrCreateProfile(
   const connectString = normalizeConnectString(connect);
   const existing = findProfileByServersAndAccess(await profiles.list(), connectString, access);
   if (existing !== undefined) {
-    if (environment === 'production') await profiles.save({ ...existing, environment, readOnly: true });
+    if (environment === 'production') connections.holdReadOnly(existing.id);
     return existing.id;
   }
   const isRemote = isRemoteEnsemble(connectString, usesSshOrKubectlTunnel(access));

@@ -35,6 +35,8 @@ export interface ConnectionsService {
    * @throws UsageError SecretsMissing if a required secret is unavailable. `reopen` throws this too.
    */
   open(profileId: string, isIndirect?: boolean): Promise<ConnectionState>;
+  /** Makes a saved connection open read-only until the app ends. */
+  holdReadOnly(profileId: string): void;
   close(connectionId: string): Promise<void>;
   /** Opens a session with the saved settings. If they lead to another target, a new connection replaces this one. */
   reopen(connectionId: string): Promise<ConnectionState>;
@@ -80,6 +82,7 @@ class Connections implements ConnectionsService {
   readonly #opening = new Map<string, Promise<ConnectionState>>();
   /** The profiles that were edited since the app started, by id. */
   readonly #edited = new Map<string, ConnectionProfile>();
+  readonly #heldReadOnly = new Set<string>();
   readonly #closedListeners: ((connectionId: string) => void)[] = [];
 
   constructor(deps: ConnectionsDeps) {
@@ -146,6 +149,10 @@ class Connections implements ConnectionsService {
 
   open(profileId: string, isIndirect = false): Promise<ConnectionState> {
     return this.#openOnce(profileId, () => this.#openOrReuse(profileId, isIndirect));
+  }
+
+  holdReadOnly(profileId: string): void {
+    this.#heldReadOnly.add(profileId);
   }
 
   async reopen(connectionId: string): Promise<ConnectionState> {
@@ -294,7 +301,8 @@ class Connections implements ConnectionsService {
     );
     this.#applyLatestEdit(connection);
     connection.productionAlias.update(saved, settings.profile);
-    connection.isHeldReadOnly = isIndirect && connection.profile.environment === 'production';
+    connection.isHeldReadOnly =
+      this.#heldReadOnly.has(profileId) || (isIndirect && connection.profile.environment === 'production');
     this.#open.set(connection.id, connection);
     reportSkippedCredentials(connection, skippedCredentials);
     emit('connections.changed', connection.state());

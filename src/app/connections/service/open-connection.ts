@@ -73,7 +73,7 @@ export class ActiveEnsembleConnection {
   /** Credentials that were added at runtime and are not in the profile. They carry over to a new session. */
   added: readonly AuthCredentials[] = [];
   readonly refusedCommands: RefusedCommands = new Map();
-  /** Whether this is a production connection that was opened indirectly, as by a restart. It then needs a write permit. */
+  /** Whether a write permit is needed although the profile is writable, as for production after a restart. */
   isHeldReadOnly = false;
   /** Returns why the connection's sessions must not send a write now, or null if they may. */
   readonly checkWrite = (): UsageError | null => this.#deps.checkWrite(this);

@@ -185,11 +185,18 @@ describe('settings', () => {
       ['localhost:2184', undefined, 'local', 'production', true],
       ['zk8', undefined, 'staging', 'staging', false],
       ['localhost,127.0.0.1:2182', undefined, undefined, 'local', false],
-      ['localhost,127.0.0.1:2182', undefined, 'production', 'production', true],
     ] as const) {
       const id = await h.services.findOrCreateProfile(connect, access, given);
       const saved = (await h.call('profiles.list', {})).find((profile) => profile.id === id);
       expect(saved, `${connect} ${given}`).toMatchObject({ environment, readOnly });
     }
+  });
+
+  test('an existing connection that the command line declares production opens read-only, and stays saved as it is', async () => {
+    const h = createServiceHarness();
+    const profileId = await h.services.findOrCreateProfile('zk8', undefined, 'staging');
+    expect(await h.services.findOrCreateProfile('zk8', undefined, 'production')).toBe(profileId);
+    expect(await h.call('profiles.list', {})).toMatchObject([{ environment: 'staging', readOnly: false }]);
+    expect(await h.call('connections.open', { profileId })).toMatchObject({ readOnly: true });
   });
 });
