@@ -114,3 +114,45 @@ test.each<[WriteName, string]>([
   expect(running).toMatchObject([{ text: title }]);
   expect(await world.call('window.tasks', {})).toEqual([]);
 });
+
+/** Runs a command on a production connection, where another client recreates /t/x/a while the console asks. */
+async function recreateDuringPrompt(command: string) {
+  const world = await startWithSubtrees(['x']);
+  for (const profile of await world.call('profiles.list', {}))
+    await world.call('profiles.save', { ...profile, environment: 'production' });
+  const path = `${ROOT}/a`;
+  const recreate = () => Promise.all([world.other.delete(path, -1), world.other.create(path, encodeUtf8('theirs'))]);
+  return { world, path, ...(await world.runConsole(command, recreate)) };
+}
+
+test.each(['set /t/x/a new', 'delete /t/x/a', 'setAcl /t/x/a world:anyone:ra'])(
+  'the console refuses "%s" if the znode is recreated while it asks',
+  async (command) => {
+    const { world, path, failed } = await recreateDuringPrompt(command);
+    expect(failed).toBe(true);
+    expect(world.tree.get(path)).toMatchObject({ data: 'theirs', aversion: 0 });
+  },
+);
+
+test('undo restores the znode that a txn has deleted, and not the one from before its prompt', async () => {
+  const { world, path } = await recreateDuringPrompt("txn 'delete /t/x/a'");
+  expect(world.tree.has(path)).toBe(false);
+  await world.runConsole('undo');
+  expect(world.tree.get(path)?.data).toBe('theirs');
+});
+
+test('mirror neither deletes nor overwrites what another client writes while the console asks', async () => {
+  const world = await startWithSubtrees(['x', 'y']);
+  const write = (path: string) => world.other.setData(path, encodeUtf8(`new in ${path}`), -1);
+  await world.run(Promise.all([write('/t/x/a'), write('/t/x/b'), world.other.create('/t/y/extra', null)]));
+  const { failed } = await world.runConsole('mirror /t/x /t/y', () =>
+    Promise.all([write('/t/y/a'), world.other.create('/t/y/later', null)]),
+  );
+  expect(failed).toBe(true);
+  expect(['a', 'b', 'extra', 'later'].map((name) => world.tree.get(`/t/y/${name}`)?.data)).toEqual([
+    'new in /t/y/a',
+    'new in /t/x/b',
+    undefined,
+    null,
+  ]);
+});

@@ -77,6 +77,7 @@ export class UndoSimulation {
   readonly #dispatcher: CallDispatcher;
   readonly #jobs = new Map<string, TransferJob>();
   #consoleLines: ConsoleLine[] = [];
+  #beforeAnswer = (): Promise<unknown> => Promise.resolve();
   #server: StandaloneServer | null = null;
   #calls = 0;
 
@@ -158,8 +159,12 @@ export class UndoSimulation {
   }
 
   /** Runs a command in the UI's console, and answers every prompt with yes. */
-  async runConsole(text: string): Promise<{ readonly failed: boolean; readonly output: string }> {
+  async runConsole(
+    text: string,
+    beforeAnswer = (): Promise<unknown> => Promise.resolve(),
+  ): Promise<{ readonly failed: boolean; readonly output: string }> {
     this.#consoleLines = [];
+    this.#beforeAnswer = beforeAnswer;
     await this.call('console.run', { consoleId: 'console', connectionId: this.connectionId, text, language: 'en' });
     const lines = this.#consoleLines;
     const output = lines.map(({ parts }) => parts.map((part) => part.text).join('')).join('\n');
@@ -247,6 +252,6 @@ export class UndoSimulation {
     this.#consoleLines.push(...lines);
     if (question === null) return;
     const params = { consoleId, connectionId: this.connectionId, answer: 'y' };
-    void this.#dispatcher.call(`call-${++this.#calls}`, 'console.answer', params);
+    void this.#beforeAnswer().then(() => this.#dispatcher.call(`call-${++this.#calls}`, 'console.answer', params));
   }
 }

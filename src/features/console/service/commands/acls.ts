@@ -87,9 +87,10 @@ async function setAcl(call: CommandInvocation): Promise<void> {
     what: call.text('willSetAcl', { path }),
     preview: () => printLineDiff(call, image.acl?.map(formatAcl) ?? [], acl.map(formatAcl)),
   });
-  const expected = version === undefined && wasConfirmed ? { version: image.stat.aversion } : operation.expected;
+  const { czxid, aversion } = image.stat;
+  const expected = wasConfirmed && version !== -1 ? { czxid, version: version ?? aversion } : operation.expected;
   const { stat } = getWrittenState(
-    await applyConsoleChange(call, { operations: [{ ...operation, expected }] }, [image]),
+    await applyConsoleChange(call, { operations: [{ ...operation, expected }] }, [image], wasConfirmed),
   );
   call.printResult(null, { path, stat: toStatJson(stat) });
   call.printStat(stat);

@@ -78,11 +78,13 @@ export function warnIfNotUndoable(
  * Applies a confirmed change, and pushes it onto the undo stack if it was or may have been applied.
  *
  * @param shown The state of the znodes about which the user has been warned.
+ * @param wasConfirmed Whether the user was asked. The znodes are then read again, because a prompt can stay open for long.
  */
 export async function applyConsoleChange(
   call: CommandInvocation,
   change: Change,
   shown: readonly ZnodeBeforeImage[],
+  wasConfirmed: boolean,
 ): Promise<AppliedTransaction> {
   const { client, signal } = call;
   const { path } = toChangeLabel(change);
@@ -92,6 +94,11 @@ export async function applyConsoleChange(
   const warned = new Set(shown.filter((image) => findUndoObstacle(image) !== null).map((image) => image.path));
   let images: BeforeImages = new Map(shown.map((image) => [image.path, image]));
   for (let conflicts = 0; ; conflicts++) {
+    if (wasConfirmed || conflicts > 0) {
+      images = await readBeforeImages(client, change.operations, signal);
+      const unwarned = [...images.values()].filter((image) => !warned.has(image.path));
+      warnIfNotUndoable(call, unwarned, 'one');
+    }
     const ignoresLaterWrites = conflicts === MAX_CONFLICTS;
     if (ignoresLaterWrites) call.note('changesTooFast', { path });
     try {
@@ -107,12 +114,6 @@ export async function applyConsoleChange(
       if (ignoresLaterWrites || !isKeeperError(error, 'BadVersion') || !retriedPaths.includes(error.path ?? ''))
         throw error;
     }
-    images = await readBeforeImages(client, change.operations, signal);
-    warnIfNotUndoable(
-      call,
-      [...images.values()].filter((image) => !warned.has(image.path)),
-      'one',
-    );
   }
 }
 
@@ -135,12 +136,12 @@ export async function confirmAndApplyChange(
     if (operation.action === 'setData' && image && warnIfFormatIsLost(call, image, operation.data)) riskLevel = 'risky';
   }
   const dataBytes = shown.reduce((sum, { stat }) => sum + stat.dataLength, 0);
-  await confirmWrite(call, {
+  const wasConfirmed = await confirmWrite(call, {
     riskLevel: warnIfNotUndoable(call, shown, riskLevel),
     what,
     record: { bytes: estimateUndoBytes(operations.length, dataBytes) },
   });
-  return applyConsoleChange(call, change, shown);
+  return applyConsoleChange(call, change, shown, wasConfirmed);
 }
 
 /** In an interactive console, warns if the new data lacks the stored data's format, and returns whether it did. */

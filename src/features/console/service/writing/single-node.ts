@@ -77,10 +77,10 @@ async function confirmAndOverwrite(
     }),
     preview: () => printLineDiff(call, splitValueIntoLinesForDiff(image.data), splitValueIntoLinesForDiff(data)),
   });
-  const expected = expectTypedVersion(
-    version ?? (wasConfirmed || seen !== undefined ? currentStat?.version : undefined),
-  );
-  return { applied: await applyConsoleChange(call, { operations: [{ ...write, expected }] }, [image]), image };
+  const typed = expectTypedVersion(version ?? (wasConfirmed || seen !== undefined ? currentStat?.version : undefined));
+  const expected = { ...typed, ...(typed.version !== null && currentStat && { czxid: currentStat.czxid }) };
+  const applied = await applyConsoleChange(call, { operations: [{ ...write, expected }] }, [image], wasConfirmed);
+  return { applied, image };
 }
 
 /**

@@ -17,6 +17,7 @@ import type {
   JobNodeResult,
   LiveSubtreeRef,
   JobSpec,
+  ReviewSelection,
 } from '#core/transfer/api.ts';
 import { createTransferJob } from '#core/transfer/job.ts';
 import { toAbsolutePath } from '#core/model/relative-path.ts';
@@ -165,19 +166,17 @@ interface SampledChange {
   readonly action: keyof typeof SIGNS;
 }
 
-/** Performs a dry run of a job, and collects the first changes that the job would make. */
-async function previewJob(
-  call: CommandInvocation,
-  spec: ConfirmedJobOptions['work'],
-  root: string,
-): Promise<{ readonly preview: ConsoleJobResult; readonly sample: readonly SampledChange[] }> {
+/** Performs a dry run of a job. It collects the first changes that the job would make, and the tokens of a review. */
+async function previewJob(call: CommandInvocation, spec: ConfirmedJobOptions['work'], root: string) {
+  const rows: ReviewSelection['rows'][number][] = [];
   const sample: SampledChange[] = [];
   const masked: string[] = [];
   const preview = await runConsoleJob(
     call,
     root,
     createReadingJobRunner(call, spec),
-    ({ action, reason, path: relative }, path) => {
+    ({ action, reason, review, path: relative }, path) => {
+      if (review?.token != null) rows.push({ path: relative, token: review.token });
       if (action === 'create' && reason === 'aclMasked') masked[0] ??= toAbsolutePath(findSourceRoot(spec), relative);
       if (
         (action === 'create' || action === 'change' || (action === 'remove' && spec.kind !== 'move')) &&
@@ -189,7 +188,7 @@ async function previewJob(
   // Refuse to copy a znode if the server has hidden the digest hashes in its ACL. The copy would get ids with
   // placeholder hashes, which match no user. No client could then write to the copy or fix its ACL.
   if (masked[0] !== undefined) throw createCommandError('aclNotCopied', { path: masked[0] });
-  return { preview, sample };
+  return { preview, sample, selection: { rows, createsAfter: null, atomic: false } };
 }
 
 /** Previews a job with a dry run, asks for confirmation, and then runs it. */
@@ -199,7 +198,9 @@ export async function previewAndRunJob(
 ): Promise<void> {
   throwIfSessionReadOnly(session);
   const { path: root } = spec.kind === 'setAcl' ? spec.at : spec.to;
-  const { preview, sample } = await previewJob(call, spec, root);
+  // After a prompt, the job must overwrite and delete only what the user has seen.
+  const isReviewed = spec.kind !== 'setAcl' && spec.policy === 'overwrite' && call.output.canAsk;
+  const { preview, sample, selection } = await previewJob(call, isReviewed ? { ...spec, review: 'list' } : spec, root);
   preview.check();
   preview.warn();
   printWarnings(call, preview.warnings);
@@ -211,7 +212,7 @@ export async function previewAndRunJob(
     spec.kind === 'move'
       ? call.text('willMove', { path: spec.from.path, nodes: total })
       : call.text('willChangeMany', { path: root, ...preview.counts });
-  await confirmWrite(call, {
+  const wasConfirmed = await confirmWrite(call, {
     riskLevel,
     session,
     what,
@@ -227,7 +228,7 @@ export async function previewAndRunJob(
   let operationId: string | null = null;
   const runJob = async (listeners: ConsoleJobDeps): Promise<JobResult> => {
     const job = await writer.prepareJob([{ ...writeSession.origin, kind: 'transfer', ...label }], (before) =>
-      createConsoleJob(spec, false, listeners, before),
+      createConsoleJob(isReviewed && wasConfirmed ? { ...spec, review: selection } : spec, false, listeners, before),
     );
     const kind = spec.kind === 'write' ? 'copy' : spec.kind;
     return writer
