@@ -95,7 +95,6 @@ export const AREAS = {
     guards: {
       'app/history/service/write-recorder.ts': [],
       'app/history/service/record-multi.ts': ['sendUndoableMulti'],
-      'app/history/service/undo-recorder.ts': ['startFlush', 'end'],
       'app/history/service/journal.ts': ['forget', 'withPinned', '#getRetentionState', '#evictAfter'],
     },
     tests: [

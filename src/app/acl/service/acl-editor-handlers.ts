@@ -4,7 +4,6 @@ import { serviceMessages } from '#core/messages/service.ts';
 import type { AclScanResult } from '../contract/acl-editor.ts';
 import type { CommandParams } from '../../shared/contract/contract.ts';
 import { UsageError } from '#core/model/errors.ts';
-import { createThrottle } from '#core/tasks/throttle.ts';
 import { TransferEnsembleConnection } from '#core/transfer/endpoint.ts';
 import { throwIfSystemPath } from '#core/transfer/path-guards.ts';
 import type { ConnectionsService } from '../../connections/service/connections-service.ts';
@@ -13,10 +12,10 @@ import type { Task, TaskGroup, TaskManager } from '../../shared/service/shell/ta
 import { openLiveScanSource } from '../../shared/service/znodes/scan-source.ts';
 import { createJobSessionProvider, type JobSessionDeps } from '../../connections/service/job-sessions.ts';
 import { getSessionIdentities, type SessionIdentityLookupDeps } from '../../connections/service/identities.ts';
+import { reportNodeProgress } from '../../znodes/service/deletion-service.ts';
 import { groupZnodesByAcl } from './scan-acls.ts';
 
 export const MAX_CONCURRENT_ACL_SCANS = 4;
-const PROGRESS_INTERVAL_MS = 150;
 
 const ACL_SCANS: TaskGroup = {
   limit: {
@@ -42,20 +41,13 @@ async function scanSubtree(
   const connection = deps.connections.get(connectionId);
   throwIfSystemPath(connection.client, path);
   const endpoint = new TransferEnsembleConnection(await createJobSessionProvider(deps, connection), clock, scan.signal);
-  let done = 0;
-  const progress = createThrottle(clock, PROGRESS_INTERVAL_MS, () => {
-    deps.emit('node.progress', { jobId, done, total: null });
-  });
+  const progress = reportNodeProgress(clock, deps.emit, jobId);
   try {
     const source = await openLiveScanSource(endpoint);
     const batches = source.entries(path, { acl: true, data: false, within: null });
-    const onProgress = (scanned: number): void => {
-      done = scanned;
-      progress.request();
-    };
-    return await groupZnodesByAcl(path, batches, onProgress, { excludePaths });
+    return await groupZnodesByAcl(path, batches, progress.update, { excludePaths });
   } finally {
-    progress.stop();
+    progress.end();
     // Cancel the scan before closing its session. Otherwise, reads that are still in flight would open a new session.
     void scan.cancel();
     await endpoint.close();

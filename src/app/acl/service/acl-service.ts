@@ -33,16 +33,14 @@ export async function readAclWithRights(
 ): Promise<AclValue> {
   const { acl, stat, reply } = await connection.client.getACL(path, { signal });
   cacheNodeAcl(connection, path, acl, stat);
-  return toAclValue(deps, connection, path, acl, stat, reply);
+  return toAclValue(deps, connection, path, { acl, stat, reply });
 }
 
 async function toAclValue(
   deps: SessionIdentityLookupDeps,
   connection: ActiveEnsembleConnection,
   path: string,
-  acl: readonly Acl[],
-  stat: Stat,
-  reply: ReplyInfo,
+  { acl, stat, reply }: { readonly acl: readonly Acl[]; readonly stat: Stat; readonly reply: ReplyInfo },
 ): Promise<AclValue> {
   const identities = await getSessionIdentities(deps, connection);
   const rights = getEffectivePermissions(acl, identities);
@@ -74,34 +72,13 @@ async function writeAcl(
 ): Promise<CommandResult<'acl.write'>> {
   const operations = [{ action: 'setAcl', path, acl, expected: { ...shown, version: aversion } }] as const;
   const identities = await getSessionIdentities(deps, connection);
-  const write = writer.apply(toWriteSession(connection), { operations }, { signal, identities }).then(getWrittenState);
-  return catchConflict(
-    write.then(
-      async ({ stat, reply }) =>
-        ({ kind: 'written', value: await readBack(deps, connection, path, acl, stat, reply) }) as const,
-    ),
-    () => readAclWithRights(deps, connection, path, signal),
-  );
-}
-
-/**
- * Reads the ACL again after a write, because the server expands `auth` entries and removes duplicates. If the new ACL
- * denies this session access, returns the ACL that was sent.
- */
-async function readBack(
-  deps: SessionIdentityLookupDeps,
-  connection: ActiveEnsembleConnection,
-  path: string,
-  acl: readonly Acl[],
-  stat: Stat,
-  reply: ReplyInfo,
-): Promise<AclValue> {
-  try {
-    const current = await connection.client.getACL(path);
-    return await toAclValue(deps, connection, path, current.acl, current.stat, current.reply);
-  } catch {
-    return toAclValue(deps, connection, path, acl, stat, reply);
-  }
+  const write = async () => {
+    const applied = await writer.apply(toWriteSession(connection), { operations }, { signal, identities });
+    // The server expands `auth` entries and removes duplicates, but the new ACL may deny this session access.
+    const stored = await connection.client.getACL(path).catch(() => ({ acl, ...getWrittenState(applied) }));
+    return { kind: 'written', value: await toAclValue(deps, connection, path, stored) } as const;
+  };
+  return catchConflict(write(), () => readAclWithRights(deps, connection, path, signal));
 }
 
 /** Creates the handlers for `acl.write` and `acl.digest`. The sources service handles `acl.read`. */

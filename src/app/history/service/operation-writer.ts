@@ -18,12 +18,6 @@ export interface InProgressJournalOperation extends UndoBeforeImageStore {
   /** The number of znodes recorded so far. */
   readonly nodes: number;
   /**
-   * Writes before-images (znode states before a write) durably to the journal.
-   *
-   * @param after The hash of the new value (see JournalEntry). It applies to each image that has no `after` field.
-   */
-  save(images: readonly ZnodeBeforeImage[], after?: string | null): Promise<void>;
-  /**
    * Marks a journal entry for removal. The entry is removed when the operation ends. Call this if the write did not
    * happen, so that the History tab does not list the znode as changed.
    */
@@ -81,11 +75,11 @@ export class JournalOperationWriter implements InProgressJournalOperation {
     this.#operation = { ...this.#operation, path };
   }
 
-  async save(images: readonly ZnodeBeforeImage[], after: string | null = null): Promise<void> {
+  async save(images: readonly ZnodeBeforeImage[]): Promise<void> {
     if (images.length === 0) return;
     const log = await this.open();
     const lines = images.map((image) =>
-      formatJournalEntry({ ...image, after: image.after ?? after }, this.#journal.base64),
+      formatJournalEntry({ ...image, after: image.after ?? null }, this.#journal.base64),
     );
     await log.append(lines);
     let bytes = 0;

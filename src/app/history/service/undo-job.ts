@@ -6,18 +6,18 @@
 import type { Clock } from '#core/base/clock.ts';
 import type { HistoryOperation } from '../contract/history.ts';
 import { CancelledError, ZooError } from '#core/model/errors.ts';
-import { findCommonAncestor } from '#core/model/znode-path.ts';
+import { findCommonAncestor, isInSubtree } from '#core/model/znode-path.ts';
 import type { JobHandle, JobResult, JobNodeResult, JobProgress } from '#core/transfer/api.ts';
 import type { TransferEnsembleConnection, JobSessionProvider } from '#core/transfer/endpoint.ts';
-import { isInRelativeSubtree, toRelativePath } from '#core/model/relative-path.ts';
+import { toRelativePath } from '#core/model/relative-path.ts';
 import type { TransferPlatformUtils } from '#core/transfer/ports.ts';
 import { CreateBatcher } from '#core/transfer/write/create-batcher.ts';
+import { CreatedZnodeJournalWriter } from '#core/transfer/write/created-journal.ts';
 import type { JournalEntry } from './journal-entry.ts';
 import type { UndoJournal, InProgressJournalOperation } from './journal.ts';
 import { createRestoredByUndoPredicate } from './restored-znodes.ts';
 import { undoJournalEntry, type UndoContext } from './undo-node.ts';
 import { loadBeforeImagesForUndo, planUndo, type PlannedUndoEntry, type UndoPlan } from './undo-plan.ts';
-import { UndoRecorder } from './undo-recorder.ts';
 import {
   didUndoRestoreZnode,
   createUndoSkippedOutcome,
@@ -87,7 +87,7 @@ class UndoJob extends ControllableJob {
   readonly #endpoint: TransferEnsembleConnection;
   readonly #observer: UndoDetailsListener | undefined;
   readonly #undone: number[] = [];
-  readonly #recorder: UndoRecorder;
+  readonly #recorder: CreatedZnodeJournalWriter;
   #plan: UndoPlan | null = null;
   #undoneEarlier: ReadonlySet<number> = new Set();
   /**
@@ -107,7 +107,7 @@ class UndoJob extends ControllableJob {
     super(new TransferJobRun('', JOB_OPTIONS, { ...deps, log: null, before: null }, false));
     this.#request = request;
     this.#observer = observer;
-    this.#recorder = new UndoRecorder(request.own);
+    this.#recorder = new CreatedZnodeJournalWriter(request.own, Infinity);
     this.#endpoint = this.jobRun.endpoint({ kind: 'live', source: request.source, path: request.path });
   }
 
@@ -146,7 +146,7 @@ class UndoJob extends ControllableJob {
   }
 
   async #undoAll(): Promise<void> {
-    const { journal, operationId, indexes, path, conflicts, source } = this.#request;
+    const { journal, operationId, indexes, path, conflicts, source, own } = this.#request;
     const { operation, undone } = await journal.get(operationId);
     const plan = await planUndo(journal, operationId, indexes);
     this.#plan = plan;
@@ -164,6 +164,7 @@ class UndoJob extends ControllableJob {
       conflicts,
       contentPending: false,
       recorder: this.#recorder,
+      own,
       wasRestored: createRestoredByUndoPredicate(journal, operationId, path),
       startZxid: await this.#endpoint.getSyncedZxid(path),
     };
@@ -202,7 +203,7 @@ class UndoJob extends ControllableJob {
         for (const entry of loaded) {
           if (entry.stage !== previous?.stage || entry.depth !== previous.depth) await waitUntil(() => running === 0);
           previous = entry;
-          this.#recorder.created.throwFailure();
+          this.#recorder.throwFailure();
           if (!this.#hasRoom(entry, running)) await waitUntil(() => this.#hasRoom(entry, running));
           if (!this.jobRun.canStepImmediately()) await this.jobRun.step();
           if (failures.length > 0) throw failures[0];
@@ -252,7 +253,7 @@ class UndoJob extends ControllableJob {
 
   #reportEntry({ index }: PlannedUndoEntry, { path, action, kind, data }: JournalEntry, outcome: UndoOutcome): void {
     const { path: top } = this.#request;
-    const relative = isWithinTop(top, path) ? toRelativePath(top, path) : path;
+    const relative = isInSubtree(path, top) ? toRelativePath(top, path) : path;
     const dataLength = data?.length ?? 0;
     this.jobRun.report.add({ path: relative, differences: [], kind, dataLength, ...outcome });
     if (action === 'create') this.#observer?.onCreatedZnode(outcome);
@@ -267,9 +268,7 @@ class UndoJob extends ControllableJob {
     try {
       if (this.#undone.length > 0 || isComplete) await journal.markUndone(operationId, this.#undone, isComplete);
     } finally {
-      await this.#recorder.end();
+      await this.#recorder.flush().finally(() => this.#request.own.end());
     }
   }
 }
-
-const isWithinTop = (top: string, path: string): boolean => isInRelativeSubtree(path.slice(1), top.slice(1));

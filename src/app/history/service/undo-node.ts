@@ -12,13 +12,14 @@ import { isRetryableError, type TransferEnsembleConnection } from '#core/transfe
 import { hashAcl, hashNodeData } from '#core/transfer/hashes.ts';
 import { toCreateMode } from '#core/transfer/record.ts';
 import type { CreateBatcher } from '#core/transfer/write/create-batcher.ts';
+import type { CreatedZnodeJournalWriter } from '#core/transfer/write/created-journal.ts';
 import { cancellableSleep } from '#core/tasks/cancel.ts';
 import type { JournalEntry } from './journal-entry.ts';
 import { findUndoObstacle, readBeforeImageOrPlaceholder } from './read-before-image.ts';
 import { isFailedWriteOutcomeUnknown } from '#core/model/write-outcome.ts';
 import { createNewZnodeJournalEntry } from '#core/transfer/write/before-images.ts';
 import { identifyCurrentZnode, type RestoredByUndoPredicate } from './restored-znodes.ts';
-import type { UndoRecorder } from './undo-recorder.ts';
+import type { InProgressJournalOperation } from './journal.ts';
 import {
   decideUndo,
   INVERSE_UNDO_ACTIONS,
@@ -33,7 +34,9 @@ import {
 export interface UndoContext extends UndoDecisionInput {
   readonly endpoint: TransferEnsembleConnection;
   readonly creates: CreateBatcher;
-  readonly recorder: UndoRecorder;
+  /** The undo's own operation, and the writer that saves its entries together, with a single fsync. */
+  readonly own: Pick<InProgressJournalOperation, 'discard'>;
+  readonly recorder: CreatedZnodeJournalWriter;
   readonly wasRestored: RestoredByUndoPredicate;
   /** The zxid of the last transaction before the undo began. */
   readonly startZxid: bigint;
@@ -139,7 +142,7 @@ class NodeUndo {
 
   discardUnusedImage(): void {
     if (this.#recorded === null || this.#written || this.#stateBeforeLostWrite !== null) return;
-    this.#context.recorder.discard(this.#recorded);
+    this.#context.own.discard(this.#recorded.path, this.#recorded.action);
   }
 
   /**
@@ -192,7 +195,8 @@ class NodeUndo {
     const { kind, ttlMs } = current.stat.czxid === entry.stat.czxid ? entry : current;
     const data = entry.action === 'setAcl' ? null : current.data;
     this.#recorded = { ...current, data, kind, ttlMs, after, ...(this.#recorded !== null && { again: true }) };
-    await recorder.save(this.#recorded);
+    recorder.add(this.#recorded);
+    await recorder.flush();
   }
 
   async #write(current: ZnodeBeforeImage | undefined): Promise<UndoOutcome> {
@@ -214,7 +218,7 @@ class NodeUndo {
     const { tools, recorder } = this.#context;
     const entry = this.#entry;
     const image = { ...createNewZnodeJournalEntry(tools, entry.path, entry, stat), restores: String(entry.stat.czxid) };
-    recorder.created.add(image);
+    recorder.add(image);
   }
 
   /**

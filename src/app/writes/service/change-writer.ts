@@ -13,7 +13,6 @@ import { serviceMessages } from '#core/messages/service.ts';
 import type { SessionIdentities } from '#core/model/acl-rights.ts';
 import { hasMaskedDigest } from '#core/model/acl.ts';
 import { consoleCommandFormatters } from '#core/model/console-equivalent.ts';
-import { CreateMode } from '#core/model/create-mode.ts';
 import { CancelledError, KeeperError, UsageError, ZooError } from '#core/model/errors.ts';
 import { mapWithConcurrency } from '#core/tasks/pool.ts';
 import type { JobHandle, JobResult } from '#core/transfer/api.ts';
@@ -40,6 +39,7 @@ import type { DeleteOutcome } from '../../znodes/contract/deletion.ts';
 import { findUnexpectedZnodes, pinExpectedStates, readBeforeImages, type BeforeImages } from './before-images.ts';
 import { ChangeRun, type ChangeRecord } from './change-run.ts';
 import {
+  CREATE_MODES,
   getWrittenState,
   MAX_TRANSACTION_BYTES,
   splitIntoTransactions,
@@ -56,15 +56,7 @@ import { addFeedEntry, type WriteSession } from './session.ts';
 
 const MAX_CONCURRENT_ACL_WRITES = 32;
 const NO_IDENTITIES: SessionIdentities = { own: [], reported: null };
-const KIND_BY_MODE = {
-  [CreateMode.PERSISTENT]: 'persistent',
-  [CreateMode.EPHEMERAL]: 'ephemeral',
-  [CreateMode.PERSISTENT_SEQUENTIAL]: 'persistentSequential',
-  [CreateMode.EPHEMERAL_SEQUENTIAL]: 'ephemeralSequential',
-  [CreateMode.CONTAINER]: 'container',
-  [CreateMode.PERSISTENT_WITH_TTL]: 'ttl',
-  [CreateMode.PERSISTENT_SEQUENTIAL_WITH_TTL]: 'ttlSequential',
-} as const;
+const KINDS = Object.keys(CREATE_MODES) as (keyof typeof CREATE_MODES)[];
 
 export interface ChangeWriterDeps {
   readonly journal: UndoJournal;
@@ -204,7 +196,7 @@ export class ChangeWriter {
         const description = isParent
           ? { detail: feedMessages.missingParent() }
           : {
-              detail: feedMessages[KIND_BY_MODE[request.mode]](),
+              detail: feedMessages[KINDS.find((kind) => CREATE_MODES[kind] === request.mode) ?? 'persistent'](),
               command: consoleCommandFormatters.create(path, request.data, { ...request, parents }),
             };
         const feedEntry = { type: 'create', path: request.path, ...description } as const;

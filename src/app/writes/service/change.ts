@@ -116,6 +116,16 @@ export interface Deletion {
 export const MAX_TRANSACTION_BYTES = 400_000;
 export const MAX_TRANSACTION_NODES = 500;
 
+export const CREATE_MODES = {
+  persistent: CreateMode.PERSISTENT,
+  ephemeral: CreateMode.EPHEMERAL,
+  persistentSequential: CreateMode.PERSISTENT_SEQUENTIAL,
+  ephemeralSequential: CreateMode.EPHEMERAL_SEQUENTIAL,
+  container: CreateMode.CONTAINER,
+  ttl: CreateMode.PERSISTENT_WITH_TTL,
+  ttlSequential: CreateMode.PERSISTENT_SEQUENTIAL_WITH_TTL,
+} as const;
+
 export const toCreateOperation = (path: string, data: Uint8Array | null, acl = OPEN_ACL): CreateOperation => ({
   action: 'create',
   path,

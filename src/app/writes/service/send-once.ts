@@ -8,6 +8,7 @@ import { ErrorCode } from '#core/model/error-code.ts';
 import { CancelledError, ConnectionLostError, KeeperError, ZooError } from '#core/model/errors.ts';
 import type { Stat } from '#core/model/stat.ts';
 import { mapWithConcurrency } from '#core/tasks/pool.ts';
+import { ANY_VERSION } from '#core/transfer/write/perform-write.ts';
 import { readAfterLostReply } from '../../shared/service/znodes/after-lost-reply.ts';
 import { createZnodeWithoutRetry } from '../../shared/service/znodes/create-once.ts';
 import { InvariantError } from '#core/base/invariant.ts';
@@ -17,7 +18,6 @@ import { inspectOperation, type SendContext } from './inspect-operation.ts';
 /** Only setACL is repeated. Other requests can exceed jute.maxbuffer, which closes the connection every time. */
 const MAX_SET_ACL_ATTEMPTS = 3;
 const MAX_CONCURRENT_READS = 32;
-const ANY_VERSION = -1;
 
 /**
  * @param parent The stat of the parent of a single create, which helps to find the znode if the reply is lost.

@@ -7,7 +7,7 @@ import { serviceMessages } from '#core/messages/service.ts';
 import type { CommandParams, CommandResult } from '../../shared/contract/contract.ts';
 import type { NodeCreatePlan } from '../contract/nodes.ts';
 import { hasMaskedDigest, type Id } from '#core/model/acl.ts';
-import { CreateMode, isSequentialMode, isTtlMode, MAX_TTL_MS } from '#core/model/create-mode.ts';
+import { type CreateMode, isSequentialMode, isTtlMode, MAX_TTL_MS } from '#core/model/create-mode.ts';
 import { ErrorCode } from '#core/model/error-code.ts';
 import { KeeperError, UsageError } from '#core/model/errors.ts';
 import { listConfirmedSessionIdentities } from '#core/model/acl-rights.ts';
@@ -24,6 +24,7 @@ import {
 } from '../../shared/service/znodes/ancestors.ts';
 import type { NodeAndParentAcls } from '../../shared/service/znodes/create-with-parents.ts';
 import type { ChangeWriter } from '../../writes/service/change-writer.ts';
+import { CREATE_MODES } from '../../writes/service/change.ts';
 import { toWriteSession } from '../../writes/service/session.ts';
 
 type CreateParams = CommandParams<'node.create'>;
@@ -33,16 +34,6 @@ interface CreateDeps {
   readonly identityDeps: SessionIdentityLookupDeps;
   readonly writer: ChangeWriter;
 }
-
-const CREATE_MODES: Readonly<Record<CreateParams['kind'], CreateMode>> = {
-  persistent: CreateMode.PERSISTENT,
-  ephemeral: CreateMode.EPHEMERAL,
-  persistentSequential: CreateMode.PERSISTENT_SEQUENTIAL,
-  ephemeralSequential: CreateMode.EPHEMERAL_SEQUENTIAL,
-  container: CreateMode.CONTAINER,
-  ttl: CreateMode.PERSISTENT_WITH_TTL,
-  ttlSequential: CreateMode.PERSISTENT_SEQUENTIAL_WITH_TTL,
-};
 
 export function createNodeHandlers(deps: CreateDeps): CommandHandlersFor<'node.create' | 'node.createPlan'> {
   return {

@@ -5,13 +5,14 @@
 
 import { isKeeperError } from '#core/model/errors.ts';
 import type { CancelSignal } from '#core/base/signal.ts';
+import type { ZooKeeper } from '#core/client/api.ts';
 import { getStatWithAclFallback, isNoAuthError } from '#core/client/znode-existence.ts';
 import { equalAcls, hasMaskedDigest, type Acl } from '#core/model/acl.ts';
 import { isEphemeralStat, type Stat } from '#core/model/stat.ts';
 import { joinPath } from '#core/model/znode-path.ts';
-import type { ActiveEnsembleConnection } from '../../connections/service/open-connection.ts';
 import type { NodeToDelete } from '../../writes/service/change.ts';
-import { createCancelSource, throwIfCancelled } from '#core/tasks/cancel.ts';
+import { createCancelSource } from '#core/tasks/cancel.ts';
+import { mapWithConcurrency } from '#core/tasks/pool.ts';
 
 const MAX_CONCURRENCY = 32;
 /** The hard limit on scanned znodes, regardless of the limit that the UI requests. */
@@ -50,15 +51,47 @@ export interface DeleteScanResult {
  * @throws KeeperError NoNode if there is a single root and it does not exist, CancelledError, or a transient error.
  */
 export async function scanForDeletion(
-  connection: Pick<ActiveEnsembleConnection, 'client'>,
+  connection: { readonly client: ZooKeeper },
   roots: readonly string[],
   limit: number,
   signal: CancelSignal,
   onProgress: (done: number, found: number) => void,
   options: DeleteScanOptions = {},
 ): Promise<DeleteScanResult> {
-  const scanner = new DeleteScanner(connection, Math.min(limit, MAX_NODES), signal, onProgress, options);
-  return scanner.run(roots);
+  const maxNodes = Math.min(limit, MAX_NODES);
+  const planned: NodeToDelete[] = [];
+  const unreadable: string[] = [];
+  const closed: string[] = [];
+  const source = createCancelSource(signal);
+  const inspect = createInspector(connection.client, options.checkAcls === true, source.signal);
+  let found = roots.length;
+  let done = 0;
+  let truncated = found > maxNodes;
+  const visit = async (path: string): Promise<string[]> => {
+    if (truncated) return [];
+    const inspection = await inspect(path, roots.length === 1 && path === roots[0]);
+    const children = options.descend === false ? [] : (inspection?.children ?? []);
+    // Without an inspection, the znode was deleted after its parent was listed.
+    found += inspection === null ? -1 : children.length;
+    truncated ||= found > maxNodes;
+    if (inspection !== null) {
+      const { stat, readable } = inspection;
+      if (!readable) unreadable.push(path);
+      if (!readable && stat !== null && stat.numChildren > 0) closed.push(path);
+      else planned.push(stat === null ? toUnreadableNode(path) : toNodeToDelete(path, stat, inspection));
+    }
+    onProgress(++done, found);
+    return truncated ? [] : children.map((name) => joinPath(path, name));
+  };
+  try {
+    // Scanning level by level keeps parents before children without sorting.
+    for (let level = roots; level.length > 0;)
+      level = (await mapWithConcurrency(level, MAX_CONCURRENCY, source.signal, visit)).flat();
+  } finally {
+    source.cancel();
+    source.release();
+  }
+  return { planned, found, unreadable, closed, truncated };
 }
 
 interface NodeInspection {
@@ -69,134 +102,47 @@ interface NodeInspection {
   readonly acl?: readonly Acl[] | undefined;
 }
 
-class DeleteScanner {
-  readonly #connection: Pick<ActiveEnsembleConnection, 'client'>;
-  readonly #limit: number;
-  readonly #signal: CancelSignal;
-  readonly #onProgress: (done: number, found: number) => void;
-  readonly #options: DeleteScanOptions;
-  readonly #planned: NodeToDelete[] = [];
-  readonly #unreadable: string[] = [];
-  readonly #closed: string[] = [];
-  readonly #readableAcls: (readonly Acl[])[] = [];
-  #found = 0;
-  #done = 0;
-  #truncated = false;
-
-  constructor(
-    connection: Pick<ActiveEnsembleConnection, 'client'>,
-    limit: number,
-    signal: CancelSignal,
-    onProgress: (done: number, found: number) => void,
-    options: DeleteScanOptions,
-  ) {
-    this.#options = options;
-    this.#connection = connection;
-    this.#limit = limit;
-    this.#signal = signal;
-    this.#onProgress = onProgress;
-  }
-
-  async run(roots: readonly string[]): Promise<DeleteScanResult> {
-    const [only = ''] = roots.length === 1 ? roots : [];
-    this.#found = roots.length;
-    this.#truncated = roots.length > this.#limit;
-    // Scanning level by level keeps parents before children without sorting.
-    for (let level = [...roots]; level.length > 0 && !this.#truncated;) level = await this.#scanLevel(level, only);
-    return {
-      planned: this.#planned,
-      found: this.#found,
-      unreadable: this.#unreadable,
-      closed: this.#closed,
-      truncated: this.#truncated,
-    };
-  }
-
-  async #scanLevel(level: readonly string[], root: string): Promise<string[]> {
-    const below: string[] = [];
-    let next = 0;
-    const source = createCancelSource(this.#signal);
-    const worker = async (): Promise<void> => {
-      while (next < level.length && !this.#truncated) {
-        throwIfCancelled(source.signal);
-        const path = level[next++] as string;
-        this.#addResult(path, await this.#inspect(path, path === root, source.signal), below);
-      }
-    };
-    try {
-      await Promise.all(Array.from({ length: Math.min(MAX_CONCURRENCY, level.length) }, worker));
-    } finally {
-      source.cancel();
-      source.release();
-    }
-    return below;
-  }
-
-  #addResult(path: string, inspection: NodeInspection | null, below: string[]): void {
-    this.#done++;
-    // The znode was deleted after its parent was listed.
-    if (inspection === null) {
-      this.#found--;
-    } else {
-      const { stat, readable } = inspection;
-      const children = this.#options.descend === false ? [] : inspection.children;
-      if (!readable) this.#unreadable.push(path);
-      if (!readable && stat !== null && stat.numChildren > 0) this.#closed.push(path);
-      else this.#planned.push(stat === null ? toUnreadableNode(path) : toNodeToDelete(path, stat, inspection));
-      this.#found += children.length;
-      if (this.#found > this.#limit) this.#truncated = true;
-      else for (const name of children) below.push(joinPath(path, name));
-    }
-    this.#onProgress(this.#done, this.#found);
-  }
-
-  /** Reads a znode's stat and children. Returns null if it does not exist, except that a missing root throws NoNode. */
-  async #inspect(path: string, isRoot: boolean, signal: CancelSignal): Promise<NodeInspection | null> {
-    try {
-      if (this.#options.checkAcls === true) return await this.#inspectWithAcl(path, signal);
-      const { children, stat } = await this.#connection.client.getChildren(path, { signal });
-      return { stat, children, readable: true };
-    } catch (error) {
-      if (isKeeperError(error, 'NoNode') && !isRoot) return null;
-      if (!isNoAuthError(error)) throw error;
-    }
-    return this.#inspectUnreadable(path, signal);
-  }
+/** Returns a function that reads a znode's stat and children. A missing znode gives null, but a missing root throws. */
+function createInspector(client: ZooKeeper, checkAcls: boolean, signal: CancelSignal) {
+  const readableAcls: (readonly Acl[])[] = [];
 
   /**
    * getACL also succeeds without READ permission, so only getChildren proves that a znode is readable. A leaf needs no
    * such proof if a readable znode had the same ACL.
    */
-  async #inspectWithAcl(path: string, signal: CancelSignal): Promise<NodeInspection> {
-    const { client } = this.#connection;
+  async function inspectWithAcl(path: string): Promise<NodeInspection> {
     const first = await client.getACL(path, { signal });
-    const findKnownAcl = () => this.#readableAcls.find((acl) => equalAcls(acl, first.acl));
+    const findKnownAcl = () => readableAcls.find((acl) => equalAcls(acl, first.acl));
     const known = findKnownAcl();
     const { stat, children } =
       known !== undefined && first.stat.numChildren === 0
         ? { stat: first.stat, children: [] }
         : await client.getChildren(path, { signal });
     const isAclCurrent = stat.czxid === first.stat.czxid && stat.aversion === first.stat.aversion;
-    if (isAclCurrent && (known ?? findKnownAcl()) === undefined && this.#readableAcls.length < MAX_READABLE_ACLS)
-      this.#readableAcls.push(first.acl);
+    if (isAclCurrent && (known ?? findKnownAcl()) === undefined && readableAcls.length < MAX_READABLE_ACLS)
+      readableAcls.push(first.acl);
     const aclMasked = hasMaskedDigest(first.acl);
     const acl = isAclCurrent ? (known ?? first.acl) : undefined;
     return { stat, children, readable: true, aclMasked, acl };
   }
 
-  /**
-   * Inspects a znode for which the session has no READ permission. Such a znode can still be deleted, because deletion
-   * needs only a permission on the parent.
-   */
-  async #inspectUnreadable(path: string, signal: CancelSignal): Promise<NodeInspection | null> {
+  return async (path: string, isRoot: boolean): Promise<NodeInspection | null> => {
     try {
-      const { stat } = await getStatWithAclFallback(this.#connection.client, path, { signal });
+      if (checkAcls) return await inspectWithAcl(path);
+      return { ...(await client.getChildren(path, { signal })), readable: true };
+    } catch (error) {
+      if (isKeeperError(error, 'NoNode') && !isRoot) return null;
+      if (!isNoAuthError(error)) throw error;
+    }
+    // An unreadable znode can still be deleted, because deletion needs only a permission on the parent.
+    try {
+      const { stat } = await getStatWithAclFallback(client, path, { signal });
       return stat === null ? null : { stat, children: [], readable: false };
     } catch (error) {
       if (isNoAuthError(error)) return { stat: null, children: [], readable: false };
       throw error;
     }
-  }
+  };
 }
 
 function toNodeToDelete(path: string, stat: Stat, { readable, aclMasked = false, acl }: NodeInspection): NodeToDelete {

@@ -51,14 +51,9 @@ export function createDeletionService(
       const connection = connections.get(connectionId);
       const paths = resolveSelectedPaths(connection.client, path, only);
       const roots = descendants ? findTopmostPaths(paths) : [...paths];
-      let found = roots.length;
-      const progress = reportProgress(clock, emit, jobId, () => found);
-      const onProgress = (done: number, known: number): void => {
-        found = known;
-        progress.update(done);
-      };
+      const { update, end } = reportNodeProgress(clock, emit, jobId);
       const options = { descend: descendants, checkAcls: true };
-      const scan = await scanForDeletion(connection, roots, limit, signal, onProgress, options).finally(progress.end);
+      const scan = await scanForDeletion(connection, roots, limit, signal, update, options).finally(end);
       const plan = planDeletion(scan, { paths, expected }, descendants);
       const token = scan.truncated ? '' : createRandomId(random);
       if (!scan.truncated) previews.add({ token, connectionId, path, only, plan });
@@ -72,29 +67,21 @@ export function createDeletionService(
     async run(params, signal) {
       const session = toWriteSession(connections.get(params.connectionId));
       const { plan, path, only } = previews.take(params);
-      const progress = reportProgress(clock, emit, params.jobId, () => plan.nodes.length);
+      const { update, end } = reportNodeProgress(clock, emit, params.jobId);
+      const onProgress = (done: number): void => update(done, plan.nodes.length);
       const label = { kind: 'delete', path, ...(only !== null && { below: true as const }) } as const;
       const deletion = { label, nodes: plan.nodes, undeletable: plan.undeletable, preferAtomic: only !== null };
-      const { outcome } = await writer
-        .delete(session, deletion, { signal, onProgress: progress.update })
-        .finally(progress.end);
-      return outcome;
+      return (await writer.delete(session, deletion, { signal, onProgress }).finally(end)).outcome;
     },
   };
 }
 
 /** Emits throttled `node.progress` events for one job. */
-function reportProgress(
-  clock: PlatformAdapters['clock'],
-  emit: ServiceEventEmitFn,
-  jobId: string,
-  getTotal: () => number,
-) {
-  let done = 0;
-  const emitProgress = (): void => emit('node.progress', { jobId, done, total: getTotal() });
-  const throttle = createThrottle(clock, PROGRESS_INTERVAL_MS, emitProgress);
-  const update = (doneCount: number): void => {
-    done = doneCount;
+export function reportNodeProgress(clock: PlatformAdapters['clock'], emit: ServiceEventEmitFn, jobId: string) {
+  let progress = { jobId, done: 0, total: null as number | null };
+  const throttle = createThrottle(clock, PROGRESS_INTERVAL_MS, () => emit('node.progress', progress));
+  const update = (done: number, total: number | null = null): void => {
+    progress = { jobId, done, total };
     throttle.request();
   };
   const end = (): void => {

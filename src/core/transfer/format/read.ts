@@ -50,25 +50,6 @@ export async function* readExport(input: ExportInput, tools: TransferPlatformUti
   yield* reader.end();
 }
 
-/**
- * Validates a whole export, and returns its header and trailer.
- *
- * @throws UsageError BadExport if the file is invalid.
- */
-export async function validateExport(
-  input: ExportInput,
-  tools: TransferPlatformUtils,
-): Promise<{ readonly header: ExportHeader; readonly trailer: ExportTrailer }> {
-  let header: ExportHeader | null = null;
-  let trailer: ExportTrailer | null = null;
-  for await (const part of readExport(input, tools)) {
-    if (part.kind === 'header') header = part.header;
-    if (part.kind === 'trailer') trailer = part.trailer;
-  }
-  if (header === null || trailer === null) throw createBadExportError(0, exportFileMessages.empty());
-  return { header, trailer };
-}
-
 /** Receives each znode with its line number. */
 type NodeCollector = (node: NodeRecord, line: number) => void;
 

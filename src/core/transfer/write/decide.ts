@@ -55,8 +55,7 @@ export function decideZnodeWriteAction(
       : createSkipDecision(desired.left, desired.message, true);
   if (isEphemeralKind(desired))
     return createSkipDecision('ephemeral', 'an ephemeral znode belongs to the session that created it', true);
-  if (current === null)
-    return { action: 'create', differences: [], reason: null, message: null, blocks: false, stops: false };
+  if (current === null) return createDecision('create');
   if (isSkippedEntry(current)) {
     if (current.left === 'ephemeral') return createSkipDecision('kindDiffers', 'the target znode is ephemeral', true);
     // If the znode is unreadable, skip only the znode and not its descendants. The session may still be allowed to
@@ -70,7 +69,7 @@ function decideForTargetOnly(current: ZnodeRecordOrSkippedEntry): NodeWriteDecis
   if (isSkippedEntry(current)) return createSkipDecision(current.left, current.message, true);
   if (isEphemeralKind(current))
     return createSkipDecision('ephemeral', 'an ephemeral znode belongs to the session that created it', true);
-  return { action: 'remove', differences: [], reason: null, message: null, blocks: false, stops: false };
+  return createDecision('remove');
 }
 
 function decideForExisting(
@@ -81,8 +80,7 @@ function decideForExisting(
 ): NodeWriteDecision {
   // An implied znode has no record in the source. It is only the ancestor of znodes that the source contains, so there
   // is nothing to compare.
-  if (desired.implied === true)
-    return { action: 'same', differences: [], reason: null, message: null, blocks: false, stops: false };
+  if (desired.implied === true) return createDecision('same');
   if (isEphemeralKind(current)) return createSkipDecision('kindDiffers', 'the target znode is ephemeral', true);
   const { policy } = rules;
   const overwrites =
@@ -150,10 +148,14 @@ function isUnchangedSinceExport({ stat: exported }: NodeRecord, { stat: current 
   return exported.czxid === current.czxid && exported.mzxid === current.mzxid && exported.aversion === current.aversion;
 }
 
+export function createDecision(action: TransferZnodeAction): NodeWriteDecision {
+  return { action, differences: [], reason: null, message: null, blocks: false, stops: false };
+}
+
 export function createSkipDecision(
   reason: TransferZnodeActionReason,
   message: string | null,
   blocks: boolean,
 ): NodeWriteDecision {
-  return { action: 'leave', differences: [], reason, message, blocks, stops: false };
+  return { ...createDecision('leave'), reason, message, blocks };
 }

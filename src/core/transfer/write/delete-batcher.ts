@@ -4,8 +4,6 @@
  * flight at a time, so children are deleted before their parents even if a batch must be repeated with single requests.
  */
 
-import { getErrorText } from '../../base/keyed-message.ts';
-import { ConnectionLostError } from '../../model/errors.ts';
 import { BATCHING_THRESHOLDS } from '../batching-thresholds.ts';
 import type { TransferEnsembleConnection } from '../endpoint.ts';
 import { countDeletesThatFit, deleteZnodes, MAX_DELETES_PER_MULTI, readStatsBeforeDelete } from './delete-znodes.ts';
@@ -14,6 +12,7 @@ import {
   classifyWriteError,
   ZNODE_RECREATED,
   performNodeWrite,
+  toUnsentOutcome,
   WRITE_SUCCEEDED,
   type JobWriteOutcome,
 } from './perform-write.ts';
@@ -118,10 +117,4 @@ export class DeleteBatcher implements WriteBatcher {
     );
     return outcomes;
   }
-}
-
-/** Converts a failure to the outcome of a delete that was not sent, which is therefore safe to retry. */
-function toUnsentOutcome(failure: JobWriteOutcome): JobWriteOutcome {
-  if (failure.kind !== 'again') return failure;
-  return { kind: 'again', error: new ConnectionLostError(getErrorText(failure.error), false) };
 }

@@ -6,7 +6,7 @@
 
 import { getStatIfReadable } from '../../client/znode-existence.ts';
 import { ErrorCode } from '../../model/error-code.ts';
-import { CancelledError, ConnectionLostError, KeeperError, ZooError } from '../../model/errors.ts';
+import { CancelledError, ConnectionLostError, isKeeperError, KeeperError, ZooError } from '../../model/errors.ts';
 import type { Acl } from '../../model/acl.ts';
 import type { Stat } from '../../model/stat.ts';
 import { isRetryableError, isConnectionFailure, type TransferEnsembleConnection } from '../endpoint.ts';
@@ -63,7 +63,7 @@ export type JobWriteOutcome =
   | { readonly kind: 'again'; readonly error: ZooError; readonly partial?: boolean }
   | { readonly kind: 'ends'; readonly error: unknown; readonly partial?: boolean };
 
-export const WRITE_SUCCEEDED: JobWriteOutcome = { kind: 'done', reason: null, message: null };
+export const WRITE_SUCCEEDED = { kind: 'done', reason: null, message: null } as const;
 
 /** Builds the stat of a new znode when only its creation zxid is known. Pass 0 if even that is unknown. */
 export function buildNewZnodeStat(zxid: bigint): Stat {
@@ -71,12 +71,7 @@ export function buildNewZnodeStat(zxid: bigint): Stat {
   return { czxid: zxid, mzxid: zxid, pzxid: zxid, ctime: 0n, mtime: 0n, ephemeralOwner: 0n, ...counters };
 }
 
-export const createOutcomeForNewZnode = (stat: Stat): JobWriteOutcome => ({
-  kind: 'done',
-  reason: null,
-  message: null,
-  created: stat,
-});
+export const createOutcomeForNewZnode = (created: Stat): JobWriteOutcome => ({ ...WRITE_SUCCEEDED, created });
 
 /**
  * Sends a write immediately, without waiting for a connection, so that requests are sent in the order of the calls. The
@@ -115,14 +110,14 @@ async function writeIfSameNode(
       return removes ? ZNODE_RECREATED : { kind: 'again', error: new KeeperError(ErrorCode.BadVersion, path) };
     }
   } catch (error) {
-    const outcome = classifyWriteError(error);
-    // The connection was lost during the czxid check. The write itself was never sent, so it is safe to retry.
-    return outcome.kind === 'again' && isConnectionFailure(error)
-      ? { kind: 'again', error: new ConnectionLostError(error.text, false) }
-      : outcome;
+    return toUnsentOutcome(classifyWriteError(error));
   }
   return removes ? remove(endpoint, path, act.version) : change(endpoint, path, act);
 }
+
+/** Converts a failure to the outcome of a write that was not sent, which is therefore safe to retry. */
+export const toUnsentOutcome = (failure: JobWriteOutcome): JobWriteOutcome =>
+  failure.kind === 'again' && !failure.error.retrySafe ? { kind: 'again', error: new ConnectionLostError(failure.error.text, false) } : failure;
 
 async function create(
   endpoint: TransferEnsembleConnection,
@@ -141,8 +136,8 @@ async function create(
     );
   } catch (error) {
     // Another client created the znode first. The job must read that znode and decide again what to write.
-    if (hasErrorCode(error, ErrorCode.NodeExists)) return { kind: 'again', error };
-    if (hasErrorCode(error, ErrorCode.NoNode))
+    if (isKeeperError(error, 'NodeExists')) return { kind: 'again', error };
+    if (isKeeperError(error, 'NoNode'))
       return { ...refused('NoNode', 'the parent znode does not exist'), blocks: true };
     const outcome = classifyWriteError(error);
     return outcome.kind === 'refused' ? { ...outcome, blocks: true } : outcome;
@@ -162,10 +157,10 @@ export const ZNODE_RECREATED = skipped('changed', 'the znode was deleted and rec
 
 export function classifyDeleteError(error: unknown): JobWriteOutcome {
   // The znode is already gone, which is the desired result.
-  if (hasErrorCode(error, ErrorCode.NoNode)) return WRITE_SUCCEEDED;
-  if (hasErrorCode(error, ErrorCode.NotEmpty))
+  if (isKeeperError(error, 'NoNode')) return WRITE_SUCCEEDED;
+  if (isKeeperError(error, 'NotEmpty'))
     return skipped('hasChildren', 'the znode has children that were skipped or were created during the job');
-  if (hasErrorCode(error, ErrorCode.BadVersion)) return skipped('changed', 'the znode was modified during the job');
+  if (isKeeperError(error, 'BadVersion')) return skipped('changed', 'the znode was modified during the job');
   return classifyWriteError(error);
 }
 
@@ -220,8 +215,7 @@ function markPartial(outcome: JobWriteOutcome): JobWriteOutcome {
 }
 
 function toChangeOutcome(error: unknown): JobWriteOutcome {
-  if (hasErrorCode(error, ErrorCode.BadVersion) || hasErrorCode(error, ErrorCode.NoNode))
-    return { kind: 'again', error };
+  if (isKeeperError(error, 'BadVersion', 'NoNode')) return { kind: 'again', error };
   return classifyWriteError(error);
 }
 
@@ -252,10 +246,6 @@ export function classifyWriteError(error: unknown): JobWriteOutcome {
   if (error.code === 'RequestTooLarge') return refused('tooBig', error.message);
   if (error.code === 'BadPath' || error.code === 'BadTtl') return refused(error.code, error.message);
   return { kind: 'ends', error };
-}
-
-function hasErrorCode(error: unknown, number: number): error is KeeperError {
-  return error instanceof KeeperError && error.number === number;
 }
 
 /**

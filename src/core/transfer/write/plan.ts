@@ -3,26 +3,17 @@
  * in the order of the plan.
  */
 
-import type { JobWarningKind } from '../../model/job-warnings.ts';
-import type { PreviewedWrite, TransferZnodeAction, TransferZnodeActionReason } from '../api.ts';
+import type { JobNodeResult } from '../api.ts';
 import type { DeferredNodeAction } from '../job-log.ts';
-import type { NodeDifference, NodeKind, NodeRecord } from '../record.ts';
+import type { NodeDifference, NodeRecord } from '../record.ts';
 import type { VersionedAclWrite, NodeWriteOperation, JobWriteOutcome } from './perform-write.ts';
 
 /** What a job reports about one znode. */
-export interface NodeWriteReport {
-  readonly action: TransferZnodeAction;
-  readonly differences: readonly NodeDifference[];
-  readonly reason: TransferZnodeActionReason | null;
-  readonly message: string | null;
-  readonly kind: NodeKind;
-  readonly dataLength: number;
+export interface NodeWriteReport extends Omit<JobNodeResult, 'path'> {
   /** In a dry run, the size of the data that the znode has before it is changed. */
   readonly previousDataLength?: number;
   /** Whether the znode exists in the target. */
   readonly exists: boolean;
-  readonly warnings?: JobWarningKind[] | undefined;
-  readonly review?: PreviewedWrite | undefined;
 }
 
 /** A step for a znode that needs no request. */

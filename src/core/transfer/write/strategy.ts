@@ -7,6 +7,7 @@ import type { NodeRecord } from '../record.ts';
 import { asNodeRecord, isSkippedEntry, type SkippedNodeEntry, type ZnodeRecordOrSkippedEntry } from '../source.ts';
 import {
   decideZnodeWriteAction,
+  createDecision,
   createSkipDecision,
   type NodeWriteDecision,
   type WriteDecisionRules,
@@ -149,10 +150,6 @@ export function createAclChangeStrategy(
       };
     },
   };
-}
-
-function createDecision(action: NodeWriteDecision['action']): NodeWriteDecision {
-  return { action, differences: [], reason: null, message: null, blocks: false, stops: false };
 }
 
 /**

@@ -6,7 +6,7 @@ import { OPEN_ACL } from '#core/model/acl.ts';
 import { nodeJsTransferPlatformUtils as tools } from '#platform/transfer/tools.ts';
 import { createBadExportError } from '#core/transfer/format/layout.ts';
 import { validateExportFile } from '#core/transfer/format/open.ts';
-import { validateExport, ExportReader, readExport } from '#core/transfer/format/read.ts';
+import { ExportReader, readExport } from '#core/transfer/format/read.ts';
 import { formatExportHeaderLine, formatExportNodeLine } from '#core/transfer/format/write.ts';
 import type { NodeRecord } from '#core/transfer/record.ts';
 import {
@@ -15,6 +15,7 @@ import {
   createInMemoryExportInput,
   generateRandomNodeRecords,
   createNodeRecord,
+  validateExport,
 } from './memory-export.ts';
 import { pickValueForRegularOrSoakRun } from '#test/support/soak.ts';
 

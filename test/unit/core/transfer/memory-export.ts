@@ -6,6 +6,7 @@ import type { Acl } from '#core/model/acl.ts';
 import { describeInvalidPath } from '#core/model/znode-path.ts';
 import { nodeJsTransferPlatformUtils as tools } from '#platform/transfer/tools.ts';
 import type { ExportHeader, ExportTrailer } from '#core/transfer/format/layout.ts';
+import { readExport } from '#core/transfer/format/read.ts';
 import { formatExportHeaderLine, formatExportNodeLine, formatExportTrailerLine } from '#core/transfer/format/write.ts';
 import { compareInTraversalOrder } from '#core/model/relative-path.ts';
 import type { ExportInput } from '#core/transfer/ports.ts';
@@ -29,6 +30,16 @@ export function createInMemoryExportInput(bytes: Uint8Array, chunkBytes = bytes.
       for (let at = from; at < bytes.length; at += chunkBytes) yield bytes.slice(at, at + chunkBytes);
     },
   };
+}
+
+/** Reads a whole export, and returns its header and trailer. */
+export async function validateExport(...args: Parameters<typeof readExport>) {
+  const found = {} as { header: ExportHeader; trailer: ExportTrailer };
+  for await (const part of readExport(...args)) {
+    if (part.kind === 'header') found.header = part.header;
+    if (part.kind === 'trailer') found.trailer = part.trailer;
+  }
+  return found;
 }
 
 /** Returns the text of an export with these records, and its trailer. */

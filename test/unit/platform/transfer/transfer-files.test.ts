@@ -22,7 +22,7 @@ import { afterEach, beforeEach, describe, expect, test } from 'vitest';
 import { concatBytes } from '#core/base/bytes.ts';
 import { createSeededRandom } from '#core/base/random.ts';
 import { validateExportFile } from '#core/transfer/format/open.ts';
-import { validateExport } from '#core/transfer/format/read.ts';
+import { validateExport } from '#test/unit/core/transfer/memory-export.ts';
 import { createAppendOnlyLogFile } from '#platform/transfer/append-log.ts';
 import { createFileExportInput } from '#platform/transfer/export-input.ts';
 import { createFileExportOutput, getPartialExportPath } from '#platform/transfer/export-output.ts';

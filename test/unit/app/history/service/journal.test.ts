@@ -10,7 +10,7 @@ import { formatJournalEntry, parseJournalEntry, type JournalEntry } from '#app/h
 import { UndoJournal } from '#app/history/service/journal.ts';
 import { createFakeClock } from '../../shared/service/fake-clock.ts';
 import { createInMemoryLogFolder, type InMemoryLogFolder } from '../../shared/service/memory-logs.ts';
-import { UndoRecorder } from '#app/history/service/undo-recorder.ts';
+import { CreatedZnodeJournalWriter } from '#core/transfer/write/created-journal.ts';
 
 const { base64 } = nodeJsTransferPlatformUtils;
 const operationInfo = { ensemble: 'orders', profileId: 'p1', kind: 'delete', path: '/a' } as const;
@@ -96,7 +96,7 @@ test('operations are listed newest first with their entries, and an empty operat
   await first.end();
   await (await journal.beginOperation(operationInfo)).end();
   const second = await journal.beginOperation({ ...operationInfo, path: '/z' });
-  await second.save([createImage('/z')], 'abc');
+  await second.save([{ ...createImage('/z'), after: 'abc' }]);
   await second.end();
   expect((await journal.operations()).map(({ path, nodes, bytes, state }) => [path, nodes, bytes, state])).toEqual([
     ['/z', 1, 3, 'done'],
@@ -293,8 +293,8 @@ test('a write succeeds when the index cannot be compacted', async () => {
 test('an undo reports a failed background write of its record at the next flush and at its end', async () => {
   const operation = await openJournal(createInMemoryLogFolder()).journal.beginOperation(operationInfo);
   vi.spyOn(operation, 'save').mockRejectedValueOnce(new UsageError('FileFailed', 'the disk is full'));
-  const recorder = new UndoRecorder(operation);
-  recorder.created.add(createImage('/a'));
-  await expect(recorder.created.flush()).rejects.toThrow('the disk is full');
-  await expect(recorder.end()).rejects.toThrow('the disk is full');
+  const recorder = new CreatedZnodeJournalWriter(operation);
+  recorder.add(createImage('/a'));
+  await expect(recorder.flush()).rejects.toThrow('the disk is full');
+  await expect(recorder.flush()).rejects.toThrow('the disk is full');
 });
