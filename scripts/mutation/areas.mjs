@@ -29,7 +29,7 @@ export const AREAS = {
       'app/znodes/service/delete-plan.ts': [],
       'app/znodes/service/delete-preview-cache.ts': ['take'],
       'app/znodes/service/deletion-service.ts': ['resolveSelectedPaths'],
-      'core/transfer/cleanup/delete-batch.ts': ['findSkipReason'],
+      'core/transfer/cleanup/match-deleter.ts': ['findSkipReason'],
       'core/transfer/path-guards.ts': ['isSystemPath', 'throwIfSystemPath', 'throwIfRootPath'],
     },
     tests: [
@@ -62,20 +62,17 @@ export const AREAS = {
   },
   'delete-run': {
     guards: {
-      'app/znodes/service/delete-run.ts': [
+      'app/writes/service/delete-run.ts': [
         'run',
         '#recordBatchBefore',
-        '#deleteInMulti',
-        '#deleteOne',
         '#countUnconfirmed',
         '#resolveLostReplies',
-        '#resolveLostMulti',
-        '#findSurvivors',
         'findSkipReason',
       ],
-      'app/znodes/service/delete-images.ts': ['readImagesBeforeDelete'],
+      'app/writes/service/delete-images.ts': ['readImagesBeforeDelete'],
+      'core/transfer/write/delete-znodes.ts': [],
       'app/shared/service/znodes/after-lost-reply.ts': [],
-      'app/znodes/service/rename.ts': ['renameNode', 'fitsInOneTransaction', 'buildRenameOps'],
+      'app/znodes/service/rename.ts': ['renameNode', 'fitsInOneTransaction'],
     },
     tests: [
       'unit/app/znodes/service/rename',
@@ -93,8 +90,10 @@ export const AREAS = {
   },
   journal: {
     guards: {
-      'app/history/service/write-recorder.ts': [],
-      'app/history/service/record-multi.ts': ['sendUndoableMulti'],
+      'app/writes/service/change-writer.ts': ['apply', 'applyInParts'],
+      'app/writes/service/change-run.ts': ['saveImages', 'send', 'end', '#markWritten'],
+      'app/writes/service/before-images.ts': ['findUnexpectedZnodes', 'pinExpectedStates'],
+      'app/writes/service/send-once.ts': ['sendAtMostOnce', 'inspectTransaction'],
       'app/history/service/journal.ts': ['forget', 'withPinned', '#getRetentionState', '#evictAfter'],
     },
     tests: [
@@ -103,15 +102,17 @@ export const AREAS = {
       'unit/app/acl/service/acl',
       'unit/app/history/service/journal',
       'unit/app/history/service/undo',
+      'unit/features/configuration/service/configuration',
+      'sim/write-module',
       'sim/undo-space',
       'sim/undo-cases',
     ],
   },
   target: {
     guards: {
-      'core/client/ensemble-fingerprint.ts': ['contradictsFingerprint', 'isContradiction'],
+      'core/client/ensemble-fingerprint.ts': ['compareWithFingerprint', 'isContradiction'],
       'app/connections/service/target.ts': ['findTargetMismatch'],
-      'app/connections/service/target-binding.ts': ['matches', 'applyProfileChange', '#readFingerprint'],
+      'app/connections/service/target-binding.ts': ['matches', 'applyProfileChange', '#read'],
       'app/activity/service/history-handlers.ts': ['resolveUndoRequest'],
       'app/jobs/service/job-connections.ts': ['reopenJobConnections'],
       'features/console/service/writing/confirm-write.ts': [],
@@ -121,6 +122,7 @@ export const AREAS = {
       'unit/app/connections/service/session-settings',
       'sim/write-targets',
       'sim/connection-targets',
+      'sim/ensemble-evidence',
       'unit/features/console/service/console',
     ],
   },
@@ -130,9 +132,12 @@ export const AREAS = {
       'core/transfer/cleanup/match-filter.ts': ['matches', 'hasChanged'],
       'core/transfer/cleanup/newest-children.ts': ['findKeepingOrder', 'isWholeSubtreeMatched'],
       'core/transfer/same-ensemble.ts': ['mayBeSameEnsemble', 'haveLastingDifference', 'areDifferentZnodes'],
-      'core/transfer/import-guards.ts': ['validateImport', 'hasAllChildren'],
+      'core/transfer/import-guards.ts': ['validateImport'],
+      'core/transfer/omitted-znodes.ts': ['findIncompleteParents'],
+      'core/transfer/write/later-changes.ts': [],
     },
     tests: [
+      'unit/core/transfer/later-changes',
       'unit/core/transfer/move-children',
       'unit/core/transfer/engine',
       'unit/core/transfer/delete-matches',
@@ -162,7 +167,7 @@ export const AREAS = {
   },
   overwrite: {
     guards: {
-      'features/bulk-edit/service/write-values.ts': ['write', 'matchesPreview'],
+      'features/bulk-edit/service/bulk-writes.ts': ['writeValues', 'readChanged'],
       'features/local-ensemble/node/local-servers.ts': ['remove'],
       'platform/files/save-file.ts': ['saveFileSafely', 'overwriteInPlace'],
     },
