@@ -18,7 +18,7 @@ import {
 import type { AlertTracker } from '../core/rules/alert-tracker.ts';
 import type { AlertRuleInput } from '../core/rules/violations.ts';
 import { formatMetricValue } from '../core/units.ts';
-import { isEnsembleUnreachable } from '#app/cluster/core/ensemble-status.ts';
+import { isEnsembleUnreachable, isServerUnavailable } from '#app/cluster/core/ensemble-status.ts';
 import { SERVER_STATE_LABELS } from '#app/cluster/core/server-states.ts';
 import { formatLocalDateTime } from '#platform/runtime/local-time.ts';
 import type { HealthPollResult } from '../service/health-monitor.ts';
@@ -128,6 +128,7 @@ export class HealthMonitorOutput {
   readonly #ensemble: { readonly name: string; readonly requests: number };
   #lineOpen = false;
   #lastPrinted = { summary: '', atMs: 0 };
+  #previousStates: AlertRuleInput['states'] = new Map();
 
   constructor(
     stdout: NodeJS.WriteStream,
@@ -189,11 +190,27 @@ export class HealthMonitorOutput {
     return `${lines}${status}\n`;
   }
 
+  /**
+   * Scripts wait for `down` and `back`, so JSON has them even while no server is reachable. The history and the text
+   * output omit those, because the cause may be this computer's link.
+   */
+  #listServerChanges({ sample: { atMs }, health, states }: AlertRuleInput): object[] {
+    const previous = this.#previousStates;
+    this.#previousStates = states;
+    const doubt = isEnsembleUnreachable(health) && { confidence: 'unknown' };
+    return [...states].flatMap(([server, state]) => {
+      const isGone = isServerUnavailable(state);
+      if (!previous.has(server) || isServerUnavailable(previous.get(server)) === isGone) return [];
+      return [{ kind: isGone ? 'down' : 'back', atMs, server, ...doubt }];
+    });
+  }
+
   #formatJson(
-    { evidence: { sample, status, health, states }, events }: HealthPollResult,
+    { evidence, events }: HealthPollResult,
     messages: readonly AlertMessage[],
     { firing, pending }: AlertTracker,
   ): string {
+    const { sample, status, health, states } = evidence;
     const servers = status.servers.map(({ server, reach, role, zxid }) => ({
       server,
       reach,
@@ -218,7 +235,10 @@ export class HealthMonitorOutput {
       requestsSent: this.#ensemble.requests,
       servers,
     };
-    const eventRecords = events.filter((event) => !('finding' in event)).map((event) => ({ type: 'event', ...event }));
+    const eventRecords = [
+      ...this.#listServerChanges(evidence),
+      ...events.filter((event) => !('finding' in event) && event.kind !== 'down' && event.kind !== 'back'),
+    ].map((event) => ({ type: 'event', ...event }));
     return [sampleRecord, ...eventRecords, ...messages.map((message) => ({ type: 'alarm', ...message }))]
       .map(toJsonOutputLine)
       .join('');

@@ -1,5 +1,6 @@
 /** Tests that a failure of the operator's link, or a limit of ours, is not presented as a fact about the ensemble. */
 
+import { PassThrough } from 'node:stream';
 import { expect, test } from 'vitest';
 import type { ServerStatus } from '#app/cluster/contract/cluster.ts';
 import { createEmptyStatus } from '#app/cluster/core/empty-status.ts';
@@ -9,6 +10,7 @@ import type { ZooKeeper } from '#core/client/api.ts';
 import { ErrorCode } from '#core/model/error-code.ts';
 import { KeeperError } from '#core/model/errors.ts';
 import { cancellableSleep } from '#core/tasks/cancel.ts';
+import { HealthMonitorOutput } from '#features/health/cli/monitor-output.ts';
 import { formatTimeSeriesCsv } from '#features/health/core/exports/time-series-export.ts';
 import { HealthTimeline } from '#features/health/core/history/timeline.ts';
 import { scanForGrowth } from '#features/health/service/growth-scan.ts';
@@ -51,6 +53,28 @@ test.each(['timesOut', 'down', 'hangs'] as const)(
     expect(formatTimeSeriesCsv(timeline.getTimeSeries(40_000, 40_000, 1), String)).toContain('"zk-1:2181",,,');
   },
 );
+
+test.each([1, 3])('monitor --json prints down and back for each of %i servers if none is reachable', async (count) => {
+  const servers = new SimulatedHealthEnsemble(count);
+  const { read, monitor } = createSimulatedHealthMonitor(servers, undefined, 0);
+  const stdout = new PassThrough();
+  const output = new HealthMonitorOutput(stdout as unknown as NodeJS.WriteStream, true, { name: '', requests: 0 });
+  async function poll(): Promise<object[]> {
+    output.print(await read(10_000), monitor.alarms, false);
+    const lines = String(stdout.read()).trim().split('\n');
+    return lines.map((line) => JSON.parse(line) as { type: string }).filter(({ type }) => type === 'event');
+  }
+  const forEachServer = (event: object) => servers.all.map((_each, at) => ({ ...event, server: `zk-${at + 1}:2181` }));
+  expect(await poll()).toEqual([]);
+  for (const server of servers.all) server.state = 'down';
+  const down = forEachServer({ kind: 'down', confidence: 'unknown' });
+  expect(await poll()).toMatchObject([...down, { kind: 'unreachable' }]);
+  expect(await poll()).toEqual([]);
+  for (const server of servers.all) server.state = 'up';
+  expect(await poll()).toMatchObject([...forEachServer({ kind: 'back' }), { kind: 'reachable' }]);
+  servers.at(1).state = 'down';
+  expect(await poll()).toMatchObject([{ kind: 'down', server: 'zk-1:2181' }, ...(count === 1 ? [{}] : [])]);
+});
 
 test('a short sleep of the computer is a gap, and ends the quiet period', async () => {
   const { sleep, poll, listGaps, timeline } = createMonitor();
