@@ -28,6 +28,8 @@ export interface HealthCheckScenario {
   /** The zxid that created every znode, at time 0. */
   readonly czxid?: bigint;
   readonly backup?: MonitoredBackup;
+  /** Replaces parts of the session. */
+  readonly client?: Partial<ZooKeeper>;
   /** A callback that runs between the two samples of the health check. */
   readonly between?: () => void;
 }
@@ -96,7 +98,7 @@ export async function simulateHealthCheck(servers: SimulatedHealthEnsemble, scen
   const target = {
     ...base,
     serverQueries: queryContext,
-    client: createClient(scenario),
+    client: { ...createClient(scenario), ...scenario.client },
     ...(scenario.backup && { backup: scenario.backup }),
   };
   const cancel = createCancelSource();

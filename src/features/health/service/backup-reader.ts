@@ -6,6 +6,7 @@ import type { Clock } from '#core/base/clock.ts';
 import { getErrorText } from '#core/base/keyed-message.ts';
 import type { CancelSignal } from '#core/base/signal.ts';
 import type { ZooKeeper } from '#core/client/api.ts';
+import { toIncompleteReason, type IncompleteReason } from '#core/model/completeness.ts';
 import { getZxidCounter, getZxidEpoch } from '#core/model/zxid.ts';
 import { cancellableSleep, withTimeout } from '#core/tasks/cancel.ts';
 import type { EnsembleMatch } from '#core/client/ensemble-fingerprint.ts';
@@ -54,7 +55,7 @@ export class BackupArchiveReader {
   #committed: TransactionTime[] = [];
   /** A read that hangs, as on a lost network drive, is awaited again instead of being repeated. */
   readonly #runningReads = new Map<string, Promise<ArchiveRead>>();
-  #comparison: { key: string; atMs: number; identity: EnsembleMatch | undefined } | undefined;
+  #comparison: { key: string; atMs: number; identity?: EnsembleMatch; failure?: IncompleteReason } | undefined;
   /** The latest zxid of the ensemble's leader. */
   #leader: TransactionTime | undefined;
 
@@ -106,19 +107,21 @@ export class BackupArchiveReader {
     if (reading?.documents == null) return reading;
     const { documents, archive, atMs } = reading;
     const key = `${archive} ${documents.manifest.createdMs}`;
-    if (this.#comparison?.key !== key) this.#comparison = { key, atMs: -Infinity, identity: undefined };
+    if (this.#comparison?.key !== key) this.#comparison = { key, atMs: -Infinity };
     const comparison = this.#comparison;
     if (isClientConnected(client) && atMs - comparison.atMs >= COMPARISON_INTERVAL_MS) {
       comparison.atMs = atMs;
+      const timeout = { kind: 'timeout', ms: READ_TIMEOUT_SECONDS * MS_PER_SECOND } as const;
       const compare = (limit: CancelSignal) =>
-        compareArchiveWithEnsemble(documents, client, limit).catch(() => undefined);
-      comparison.identity =
-        (await withTimeout(clock, READ_TIMEOUT_SECONDS * MS_PER_SECOND, signal, compare, undefined)) ??
-        comparison.identity;
+        compareArchiveWithEnsemble(documents, client, limit).catch(toIncompleteReason);
+      const result = await withTimeout(clock, timeout.ms, signal, compare, timeout);
+      if (typeof result === 'string') comparison.identity = result;
+      else comparison.failure = result;
     }
     return {
       ...reading,
       identity: contradictsLeader(documents.manifest, this.#leader) ? 'other' : comparison.identity,
+      comparisonFailure: comparison.identity === undefined ? comparison.failure : undefined,
     };
   }
 

@@ -106,6 +106,8 @@ export async function runHealthCheck(
   const acls = await reader.read(['acl'], (own) => readTopAcls(client, isKeeper, own));
   const quotas =
     isKeeper || client.chroot.length > 1 ? null : await reader.read(['quotas'], (own) => readQuotas(client, own));
+  const backup = skip.includes('backup') ? null : await readBackup(target, first.status, scan, signal);
+  if (backup?.comparisonFailure) reader.incomplete.backup = [backup.comparisonFailure];
   const points = evaluateHealthChecks(rules, {
     status,
     health,
@@ -123,7 +125,7 @@ export async function runHealthCheck(
     forecasts: forecastGrowth(first.status, status, scan, history),
     isScanned: scan !== null,
     incomplete: reader.incomplete,
-    backup: skip.includes('backup') ? null : await readBackup(target, first.status, scan, signal),
+    backup,
     session: getSessionState(client, reader.lacksLogin),
   });
   return { atMs: status.atMs, requests: requests() - requestsBefore, points };

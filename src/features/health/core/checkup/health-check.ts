@@ -149,6 +149,8 @@ function checkBackup(
   if (backup?.documents == null) return 'backupUnread';
   if (isBackupStarting(backup.documents, backup.atMs)) return 'backupStarting';
   if (backup.identity === 'doubtful') return 'backupIdentity';
+  if (backup.comparisonFailure !== undefined) return null;
+  if (details.length > 0 && backup.identity === undefined) return 'noSession';
   if (details.length > 0 && backup.identity !== 'same') return 'backupUncompared';
   const { manifest, status } = backup.documents;
   // A single run cannot have the newest transactions, so the ensemble's zxid does not show whether its source is alive.

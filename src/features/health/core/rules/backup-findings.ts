@@ -3,6 +3,7 @@
 import type { Severity } from '#core/model/severity.ts';
 import { MS_PER_DAY, MS_PER_HOUR, MS_PER_MINUTE, MS_PER_SECOND } from '#core/base/units.ts';
 import type { MessageText } from '#core/base/keyed-message.ts';
+import type { IncompleteReason } from '#core/model/completeness.ts';
 import { formatHexId } from '#core/model/zxid.ts';
 import type { EnsembleMatch } from '#core/client/ensemble-fingerprint.ts';
 import type { ComparableArchive } from '#features/backup/core/archive-identity.ts';
@@ -37,6 +38,8 @@ export interface BackupReading {
   readonly documents: BackupDocuments | null;
   /** Undefined if the ensemble has not been compared with the archive. */
   readonly identity?: EnsembleMatch | undefined;
+  /** Why the last comparison with the ensemble gave no result. */
+  readonly comparisonFailure?: IncompleteReason | undefined;
   /** Why the archive is unreadable. */
   readonly readError: MessageText | null;
   /** Transactions that the ensemble is known to have committed by the given times. */

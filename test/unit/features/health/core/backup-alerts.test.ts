@@ -2,6 +2,8 @@
 
 import { expect, test } from 'vitest';
 import { MS_PER_DAY, MS_PER_HOUR, MS_PER_MINUTE } from '#core/base/units.ts';
+import type { ZooKeeper } from '#core/client/api.ts';
+import { ConnectionLostError } from '#core/model/errors.ts';
 import { makeZxid } from '#core/model/zxid.ts';
 import {
   createManifest,
@@ -15,8 +17,10 @@ import { formatHealthFinding } from '#features/health/core/messages/format-findi
 import type { BackupDocuments } from '#features/health/core/rules/backup-findings.ts';
 import { formatAlertRules, parseAlertRules } from '#features/health/core/rules/rules-file.ts';
 import { DEFAULT_ALERT_RULES } from '#features/health/core/rules/rules.ts';
+import { BackupArchiveReader } from '#features/health/service/backup-reader.ts';
 import { simulateHealthCheck } from '#test/support/health/simulated-checkup.ts';
 import { createSimulatedHealthMonitor, SimulatedHealthEnsemble } from '#test/support/health/simulated-servers.ts';
+import { createFakeClock } from '../../../app/shared/service/fake-clock.ts';
 
 const START_MS = Date.UTC(2026, 0, 1);
 
@@ -172,22 +176,50 @@ test.each<[string, Partial<Manifest>, Partial<RunStatus>]>([
   expect(await poll()).toEqual([`firing ${code}`]);
 });
 
-test.each([
-  ['its source has confirmed it', 'serving', 1, 'fine'],
-  ['its source may have stopped', 'unknown', 1, 'unknown backupFreshness'],
-  ['it shares no znode with the ensemble', 'serving', null, 'unknown backupUncompared'],
-] as const)('the check of a verified backup from cron, if %s', async (_name, sourceState, created, result) => {
-  const servers = new SimulatedHealthEnsemble();
+function createCronBackup(sourceState: RunStatus['sourceState'], created: number | null) {
   const verified = createResult('verified');
-  const snapshot = { ...createSnapshot(1, 0), oldestZnode: created && { zxid: makeZxid(1, created), timeMs: 0 } };
+  const snapshot = {
+    ...createSnapshot(1, 0),
+    oldestZnode: created === null ? null : { zxid: makeZxid(1, created), timeMs: 0 },
+  };
   const run = { follow: false, state: 'finished', startedMs: 0, lastSuccessMs: 0, error: null, hookError: null };
   const documents: BackupDocuments = {
     manifest: { ...createManifest({ kind: 'local', label: '/data' }, [], 0), snapshots: [snapshot] },
     status: { ...run, sourceState } as RunStatus,
     verification: { version: 1, results: [verified], lastVerified: verified },
   };
-  const backup = { findArchive: async () => '/backups/orders', readDocuments: async () => documents };
+  return { findArchive: async () => '/backups/orders', readDocuments: async () => documents };
+}
+
+test.each([
+  ['its source has confirmed it', 'serving', 1, 'fine'],
+  ['its source may have stopped', 'unknown', 1, 'unknown backupFreshness'],
+  ['it shares no znode with the ensemble', 'serving', null, 'unknown backupUncompared'],
+] as const)('the check of a verified backup from cron, if %s', async (_name, sourceState, created, result) => {
+  const servers = new SimulatedHealthEnsemble();
+  const backup = createCronBackup(sourceState, created);
   expect((await simulateHealthCheck(servers, { backup, czxid: makeZxid(1, 1) })).results['backup']).toBe(result);
+});
+
+test.each<[string, Partial<ZooKeeper>, string]>([
+  ['fails', { getChildren: () => Promise.reject(new ConnectionLostError('reset', false)) }, 'a read failed: '],
+  ['has no session', { state: 'connecting' }, 'znodes cannot be read without a session'],
+])('if the comparison with the ensemble %s, the backup check gives that reason', async (_name, client, reason) => {
+  const backup = createCronBackup('serving', 1);
+  const { text } = await simulateHealthCheck(new SimulatedHealthEnsemble(), { backup, client });
+  expect(text.split('\n').find((line) => /Cannot verify.*backup/.test(line))).toContain(reason);
+});
+
+test('a comparison with the ensemble that takes too long is reported as a timeout', async () => {
+  const clock = createFakeClock();
+  const { signal } = new AbortController();
+  const hang = () => new Promise(() => undefined);
+  const client = { state: 'connected', chroot: '', exists: hang, getChildren: hang } as unknown as ZooKeeper;
+  const reader = new BackupArchiveReader();
+  const reading = await reader.read(createCronBackup('serving', 1), clock, signal);
+  const identified = reader.identify(reading, client, clock, signal);
+  await clock.advance(10_000);
+  expect((await identified)?.comparisonFailure).toEqual({ kind: 'timeout', ms: 10_000 });
 });
 
 test.each([
