@@ -60,6 +60,8 @@ export interface LocateRequest<Reply extends ServerReply> extends Pick<
 > {
   /** The servers of the connection string. */
   readonly servers: readonly ServerAddress[];
+  /** One of `servers` that is being added to the ensemble. Its address says nothing about those of the members. */
+  readonly joiner?: ServerAddress | undefined;
   /** Queries one address. If it is only a guess, no credentials may be sent to it. */
   query(address: ServerAddress, isGuess: boolean): Promise<Reply>;
   /** Returns the member list, given the replies of the addresses that were already known. */
@@ -219,11 +221,12 @@ export class EnsembleModel {
     own: readonly LocatedServer<Reply>[],
     found: LocatedServer<Reply>[],
   ): Promise<Map<bigint, ServerStatus>> {
-    const { clock, signal } = request;
+    const { clock, signal, joiner } = request;
     const { usesTls } = this.#route;
     const attempts = new Map<bigint, ServerStatus>();
     const entry = [...listed, ...found].find(({ status }) => isServingInEnsemble(status));
     const usesMemberNames = listed.some(({ address }) => isConfiguredAddress(config, address));
+    const examples = listed.filter(({ address }) => !joiner || listed.length === 1 || !isSameServer(address, joiner));
     // The names in the member list can lead to another ensemble from here, and a loopback address always can.
     const isInOtherEnsemble = async ({ address, status }: QueriedServer): Promise<boolean> =>
       entry !== undefined &&
@@ -240,10 +243,11 @@ export class EnsembleModel {
     };
     for (let round = 0; round < DISCOVERY_ROUNDS; round++) {
       const otherConfigs = [...listed, ...found].flatMap((server) => server.config ?? []);
-      const candidates = listMemberCandidates({ config, otherConfigs, listed, servers: [...own, ...found], usesTls })
+      const servers = [...own, ...found];
+      const candidates = listMemberCandidates({ config, otherConfigs, listed: examples, servers, usesTls })
         .filter(({ id, address }) => !attempts.has(id) && listed.every((each) => !isSameServer(each.address, address)))
         .slice(0, MAX_DISCOVERED_SERVERS);
-      const matched = matchMembers(config, [...own, ...found]) ?? [];
+      const matched = matchMembers(config, servers) ?? [];
       const tryCandidate = async (candidate: MemberCandidate): Promise<LocatedServer<Reply>[]> => {
         const name = formatServer(candidate.address);
         let failure = this.#failures.get(name);

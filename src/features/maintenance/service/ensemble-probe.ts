@@ -16,6 +16,8 @@ export interface EnsembleProbe {
   readonly clock: Clock;
   /** The addresses to query first. The other members are found in the configuration. */
   readonly servers: readonly ServerAddress[];
+  /** One of `servers` that is being added to the ensemble. */
+  readonly joiner?: ServerAddress | undefined;
   /** What is known about the members' addresses. Without it, each observation starts from `servers`. */
   readonly model?: EnsembleModel | undefined;
   /** The settings of the route. A restart command needs them with an explicit Kubernetes context and namespace. */

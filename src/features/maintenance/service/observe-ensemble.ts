@@ -38,6 +38,7 @@ export async function observeEnsemble(probe: EnsembleProbe, signal?: CancelSigna
   try {
     const { servers, balancers } = await model.locate({
       ...toQueryDeps(probe),
+      joiner: probe.joiner,
       retry: true,
       signal,
       async query(address, isGuess) {

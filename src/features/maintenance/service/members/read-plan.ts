@@ -26,9 +26,9 @@ export async function readNextStep(
   request: MemberChangeRequest,
   signal: CancelSignal,
 ): Promise<PlannedStep> {
-  const joinerAddress = getJoinerAddress(probe, request.change);
-  const servers = [...probe.servers, ...(joinerAddress === undefined ? [] : [joinerAddress])];
-  return planFromObservation(await observeEnsemble({ ...probe, servers }, signal), request, joinerAddress);
+  const joiner = getJoinerAddress(probe, request.change);
+  const servers = [...probe.servers, ...(joiner === undefined ? [] : [joiner])];
+  return planFromObservation(await observeEnsemble({ ...probe, servers, joiner }, signal), request, joiner);
 }
 
 const getJoinerAddress = ({ usesTls }: EnsembleProbe, change: MemberChange): ServerAddress | undefined =>
