@@ -90,7 +90,7 @@ const isUnreachable = ({ isSessionEstablished }: CliEnsembleConnection, { server
   !isSessionEstablished && servers.every(({ connections }) => connections === null);
 
 /** Lists the sessions. If the servers do not list the ephemeral znodes, a tree that is not too large is scanned. */
-async function listSessions(
+export async function listSessions(
   registry: EnsembleSessionCollector,
   ensemble: CliEnsembleConnection,
   { watches, forceDump = false, deepScan = false }: { watches: boolean; forceDump?: boolean; deepScan?: boolean },
@@ -99,7 +99,7 @@ async function listSessions(
   const missing = watches ? (await registry.listWatches(signal)).incomplete : [];
   if (missing.length > 0) stderr(`watches are missing: ${describeIncompleteReasons(missing).text}\n`);
   const report = await registry.list({ forceDump }, signal);
-  const isConfirmed = (forceDump || deepScan) && report.nodesBy === 'reading';
+  const isConfirmed = deepScan && report.nodesBy === 'reading';
   if (!report.isScanDue && !isConfirmed) return report;
   const total = report.nodeCount === null ? '' : ` of about ${formatCount(report.nodeCount)}`;
   let lastProgressMs = nodeJsClock.monotonicMs();
