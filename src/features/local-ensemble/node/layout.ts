@@ -108,7 +108,7 @@ export function formatServerConfigLine(server: LocalServerLayout): string[] {
 /** Returns a zoo.cfg in which the `server.N` line of this server has another client port, if it has one at all. */
 export const replaceMemberClientPort = (text: string, id: number, port: number): string =>
   text.replace(
-    new RegExp(`^([ \\t]*server\\.${id}[ \\t=:][^;\\n]*;(?:.*:)?)\\d+`, 'm'),
+    new RegExp(`^([ \\t]*server\\.${id}[ \\t=:][^;\\n]*;(?:[^;\\n]*:)?)\\d+`, 'm'),
     (_line, start: string) => start + port,
   );
 

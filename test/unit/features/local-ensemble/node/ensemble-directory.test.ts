@@ -11,6 +11,7 @@ import {
   openEnsembleDirectory,
   type OpenEnsembleDirectoryOptions,
 } from '#features/local-ensemble/node/directory.ts';
+import { replaceMemberClientPort } from '#features/local-ensemble/node/layout.ts';
 import { createTemporaryDirectory } from '#test/support/process-guard.ts';
 
 let directory = '';
@@ -74,6 +75,16 @@ test('a clientPort that the user has edited is copied to the server lines of all
   await (await open()).write();
   for (const id of [1, 2, 3])
     expect(readFileSync(configFileOf(id), 'utf8').match(/(?<=;127\.0\.0\.1:)\d+$/gm)).toEqual(['2181', '7002', '2183']);
+});
+
+test.each([
+  [';127.0.0.1:2181;127.0.0.1:2281', ';127.0.0.1:5000;127.0.0.1:2281'],
+  [';;127.0.0.1:2281', ';;127.0.0.1:2281'],
+  [';[::1]:2181', ';[::1]:5000'],
+  [';2181', ';5000'],
+])('a new client port changes the end of a server line from %s to %s', (before, after) => {
+  const start = 'server.1=127.0.0.1:2888:3888';
+  expect(replaceMemberClientPort(start + before, 1, 5000)).toBe(start + after);
 });
 
 test('the server lines of an earlier release, which have no client addresses, stay as they are', async () => {
