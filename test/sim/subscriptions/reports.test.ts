@@ -8,7 +8,7 @@ import { formatInEnglish } from '#features/lenses/core/kit/phrases.ts';
 import type { FollowedZnodes } from '#features/lenses/view/report-follower.ts';
 import { useLensesStore } from '#features/lenses/view/store.ts';
 import { useDetectedProductStatus } from '#features/lenses/view/use-product-status.ts';
-import { listProductFindings } from '#features/overview/view/product-findings.ts';
+import { listProductFindings, listUncheckedProducts } from '#features/overview/view/product-findings.ts';
 import { loadProductRecording, type TreeFixture } from '../../support/products/tree-fixture.ts';
 import { createKafkaTopicTree } from '../../support/products/trees.ts';
 import { mount } from '../../unit/app/shared/view/connected-stores.ts';
@@ -26,7 +26,13 @@ const createLargeKafka = (partitions: number): TreeFixture => ({
   ),
 });
 
-async function showReport(tree: TreeFixture, lens: string, root: string, wanted: FollowedZnodes) {
+async function showReport(
+  tree: TreeFixture,
+  lens: string,
+  root: string,
+  wanted: FollowedZnodes,
+  prepare?: (world: SubscriptionWorld) => Promise<void>,
+) {
   const world = await SubscriptionWorld.start([]);
   const create = (path: string) =>
     world.other.create(path, tree[path]?.data ?? null, tree[path]?.session ? EPHEMERAL : {});
@@ -34,6 +40,7 @@ async function showReport(tree: TreeFixture, lens: string, root: string, wanted:
     (path) => path !== '/' && !path.startsWith('/zookeeper'),
   );
   for (let at = 0; at < paths.length; at += 500) await world.run(Promise.all(paths.slice(at, at + 500).map(create)));
+  await prepare?.(world);
   const { connectionId } = world;
   const lenses = useLensesStore();
   const isShown = ref(true);
@@ -93,12 +100,13 @@ describe.each(['all', 'decisive'] as const)('a Kafka report that follows %s znod
     world.network.setDown(true);
     await world.delete(`${BROKERS}/3`);
     await world.advance(2_000);
-    expect(follower.isCurrent.value).toBe(false);
+    expect([follower.isCurrent.value, listUncheckedProducts(world.connectionId)]).toEqual([false, ['Kafka']]);
     const [product] = useLensesStore().of(world.connectionId).products;
     expect(useDetectedProductStatus()(world.connectionId, product!).summary).toMatch(/^3 brokers, 1 topic as of /);
     world.network.setDown(false);
     await world.advance(6_000);
     expect([follower.isCurrent.value, getBrief()]).toEqual([true, '2 brokers, 1 topic']);
+    expect(listUncheckedProducts(world.connectionId)).toEqual([]);
   });
 
   test('has no watches and sends no requests while hidden, and catches up when shown', async () => {
@@ -132,6 +140,19 @@ describe.each(['all', 'decisive'] as const)('a Kafka report that follows %s znod
     expect(listProductFindings(world.connectionId)).toMatchObject([{ title: 'Cannot load the Kafka report' }]);
     expect((await world.recordRequests(() => world.advance(60_000))).length).toBeLessThan(100);
   });
+});
+
+test('a restart that began before the first read becomes a problem after its grace period', async () => {
+  const { world, listCodes } = await showReport(KAFKA, 'kafka', '/kafka', 'decisive', async (before) => {
+    await before.delete(`${BROKERS}/3`);
+    for (const index of [0, 1, 2])
+      await before.set(`/kafka/brokers/topics/orders/partitions/${index}/state`, '{"leader":1,"isr":[1,2]}');
+  });
+  expect(listCodes()).toContain('brokerRestarting');
+  await world.advance(600_000);
+  expect(listCodes()).toContain('brokerGone');
+  const idle = await world.recordRequests(() => world.advance(600_000));
+  expect(idle.filter((request) => request.startsWith('getData'))).toEqual([]);
 });
 
 test('a report with more znodes than watches follows the decisive ones, at a bounded rate', async () => {

@@ -5,6 +5,7 @@
 
 import { computed, effectScope, shallowRef, watch } from 'vue';
 import type { DecisiveZnode, DetectedProduct, LensReport } from '../contract.ts';
+import { findPossibleRestart } from '../core/kit/restarts.ts';
 import { RereadSchedule } from '../core/reread-schedule.ts';
 import { useConnectionsStore } from '#app/connections/view/stores/connections.ts';
 import type { Failure } from '#app/shared/contract/shapes.ts';
@@ -227,7 +228,11 @@ export class ReportFollower {
 
   /** @param requests The requests that count against the schedule. A subscription has its own budget. */
   #accept(report: LensReport | null, all: boolean, requests: number): void {
-    const hasChanged = hasOtherRevision(this.state.value.report, report?.decisive ?? []);
+    const before = this.state.value.report;
+    // A change can also precede the first read. Its grace period then needs the same follow-ups.
+    const hasChanged = before
+      ? hasOtherRevision(before, report?.decisive ?? [])
+      : findPossibleRestart(report?.findings ?? []) !== undefined;
     this.#schedule.onRead(performance.now(), requests, hasChanged);
     this.#isSuspended = this.#isOld = false;
     this.update({ report, all, failure: null, running: null, hasChanged: false });

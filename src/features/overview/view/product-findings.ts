@@ -25,8 +25,8 @@ export function listUncheckedProducts(connectionId: string): string[] {
   const lenses = useLensesStore();
   return listProducts(connectionId)
     .filter((product) => {
-      const { report, hasChanged } = lenses.getReportState(connectionId, product);
-      return report == null || hasChanged;
+      const follower = lenses.findFollower(connectionId, product);
+      return follower?.state.value.report == null || !follower.isCurrent.value;
     })
     .map((product) => localizeLensText(lenses.getProductTitle(connectionId, product)));
 }
