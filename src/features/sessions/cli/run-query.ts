@@ -89,16 +89,27 @@ function queryAndPrint(
 const isUnreachable = ({ isSessionEstablished }: CliEnsembleConnection, { servers }: Report): boolean =>
   !isSessionEstablished && servers.every(({ connections }) => connections === null);
 
+interface SessionListRequest {
+  readonly watches: boolean;
+  readonly forceDump?: boolean;
+  readonly deepScan?: boolean;
+  /** The address of the only client that matters. */
+  readonly address?: string;
+}
+
 /** Lists the sessions. If the servers do not list the ephemeral znodes, a tree that is not too large is scanned. */
 export async function listSessions(
   registry: EnsembleSessionCollector,
   ensemble: CliEnsembleConnection,
-  { watches, forceDump = false, deepScan = false }: { watches: boolean; forceDump?: boolean; deepScan?: boolean },
+  { watches, forceDump = false, deepScan = false, address }: SessionListRequest,
   { stderr, signal }: RunSessionsCommandOptions,
 ): Promise<Report> {
   const missing = watches ? (await registry.listWatches(signal)).incomplete : [];
   if (missing.length > 0) stderr(`watches are missing: ${describeIncompleteReasons(missing).text}\n`);
   const report = await registry.list({ forceDump }, signal);
+  // A scan reveals no addresses, so it cannot find a client that no server lists.
+  if (address !== undefined && listSessionsAt(address, report).length === 0)
+    return { ...report, scannedPaths: [], incomplete: [] };
   const isConfirmed = deepScan && report.nodesBy === 'reading';
   if (!report.isScanDue && !isConfirmed) return report;
   const total = report.nodeCount === null ? '' : ` of about ${formatCount(report.nodeCount)}`;
@@ -164,19 +175,27 @@ async function printNodeOwner(
   return EXIT_OK;
 }
 
-/** Returns the session of a client address. Prints the reason and returns null unless there is exactly one. */
-function findSessionAt(address: string, { sessions }: Report, reportError: ErrorReporter): bigint | null {
+function listSessionsAt(address: string, { sessions }: Report): bigint[] {
   // Captures and servers abbreviate IPv6 addresses differently.
   const normalize = (text: string): string => (URL.canParse(`zk://${text}`) ? new URL(`zk://${text}`).host : text);
   const wanted = normalize(address);
-  const ids = sessions.filter((each) => normalize(each.address ?? '') === wanted).map(({ session }) => session);
+  return sessions.filter((each) => normalize(each.address ?? '') === wanted).map(({ session }) => session);
+}
+
+/** Returns the session of a client address. Prints the reason and returns null unless there is exactly one. */
+export function findSessionAt(address: string, report: Report, reportError: ErrorReporter): bigint | null {
+  const ids = listSessionsAt(address, report);
   if (ids.length === 1) return ids[0] ?? null;
+  const explanation =
+    report.gap === null && report.more === 0
+      ? 'The client may have reconnected from another port. Run zooscope sessions to list the clients'
+      : 'The client may still be connected, because not all connections could be listed';
   // A client can use the same local port for its connections to different servers.
   reportError({
     code: ids.length === 0 ? 'NoSession' : 'AmbiguousSession',
     message:
       ids.length === 0
-        ? `no server lists a session from ${address}. The client may have reconnected from another port. Run zooscope sessions to list the clients`
+        ? `no server lists a session from ${address}. ${explanation}`
         : `several sessions are connected from ${address}. Specify one of them: ${ids.map((id) => formatHexId(id)).join(', ')}`,
   });
   return null;
@@ -190,7 +209,7 @@ async function printSession(
   options: RunSessionsCommandOptions,
 ): Promise<number> {
   const { command, stdout, stderr, reportError } = options;
-  const report = await listSessions(registry, ensemble, { watches }, options);
+  const report = await listSessions(registry, ensemble, { ...target, watches }, options);
   if (isUnreachable(ensemble, report)) {
     reportError(createSessionError(ensemble));
     return EXIT_QUERY_FAILED;
