@@ -68,7 +68,9 @@ describeWithPrerequisites(['chromium', 'java', 'zookeeper'], 'reviews on the pro
       const results = await Promise.all([0, 1, 2, 3].map((offset) => runReviewScenario(world, first + offset)));
       seen.push(...results.flatMap((each) => [...each]));
     }
-    expect(seen).toEqual(expect.arrayContaining(['created', 'updated', 'deleted', 'aclNotCopied', 'unknown and equal']));
+    expect(seen).toEqual(
+      expect.arrayContaining(['created', 'updated', 'deleted', 'aclNotCopied', 'unknown and equal']),
+    );
   });
 
   test('diff and import agree on an opened ACL, and name the ACLs that they could not compare', async () => {
@@ -98,7 +100,7 @@ describeWithPrerequisites(['chromium', 'java', 'zookeeper'], 'reviews on the pro
       expect(diff.out).toContain('differs    /db/url  acl');
       expect(imported.out).toContain('skipped  /apps/billing/db/url  aclMasked: the ACL differs');
     } finally {
-      await removeTemporaryDirectory(home);
+      removeTemporaryDirectory(home);
     }
   });
 
