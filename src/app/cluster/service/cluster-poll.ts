@@ -37,8 +37,8 @@ export interface ClusterPollState {
   readonly observers: Set<string>;
   /** The last known configuration of the ensemble. */
   config: string;
-  /** The model to use if the caller has none of its own. */
-  readonly model: EnsembleModel;
+  /** The model of the last poll. It is used if the caller has none of its own. */
+  model: EnsembleModel;
   /** Whether the next poll should look for unreached members again, even if that has failed recently. */
   retry: boolean;
   /** Whether a slow AdminServer may delay the polls. A poll that retries always waits for it. */
@@ -83,6 +83,12 @@ export async function pollAllServers(
   withMetrics: boolean,
 ): Promise<ClusterStatus> {
   const { clock, model = pollState.model } = queries;
+  if (model !== pollState.model) {
+    // A connection replaces its model if it may have reached another ensemble, which can have no member list at all.
+    pollState.model = model;
+    pollState.config = '';
+    pollState.observers.clear();
+  }
   const takesWrites = client.state === 'connected';
   const isConnected = takesWrites || client.state === 'connectedReadOnly';
   const current = isConnected && client.server !== null ? formatServer(client.server) : null;

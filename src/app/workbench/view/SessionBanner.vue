@@ -200,7 +200,8 @@ const ensembleHealthText = computed(() => {
     connection.state === 'connecting' && !connection.needsUserAction && managed.value === undefined
       ? healthStore.of(connection.connectionId)
       : null;
-  return view?.health.severity === 'error' ? formatHealthLine(view) : null;
+  // Servers that are behind may belong to another ensemble, to which the known member list does not apply.
+  return view?.health.severity === 'error' && !areServersBehind.value ? formatHealthLine(view) : null;
 });
 const ended = computed(() => banner.value?.severity === 'error');
 const outdated = computed(() => connection.state === 'connected' && connection.outdated);

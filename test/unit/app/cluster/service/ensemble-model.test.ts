@@ -112,6 +112,15 @@ test('one address finds every member, without further sessions, and a member tha
   expect(world.sessions).toBe(2);
 });
 
+test('the member list outlasts a lost session, but not a change to another ensemble', async () => {
+  const world = createWorld('zk1:2181', DIRECT);
+  await world.poll();
+  Object.assign(world.queries, { config: async () => '' });
+  expect((await world.poll()).rows).toEqual(ALL_UP);
+  Object.assign(world.queries, { model: new EnsembleModel() });
+  expect((await world.poll()).status.members).toBeNull();
+});
+
 test.each([
   ['nothing listens', []],
   ['another member replies', [3]],

@@ -96,7 +96,7 @@ export const workbenchMessages = {
   lostTitle: 'Not connected',
   lostText: '{reason}. Zooscope keeps retrying. Your edits are kept, and the data shown may be stale.',
   behindText:
-    'The servers reject this session because their latest zxid is older than the last zxid that the session saw. The servers may have lost data. Reopen the connection to see their current state. Your edits are kept.',
+    'The servers reject this session because their latest zxid is older than the last zxid that the session saw. The address may now lead to another ensemble, or the servers may have lost data. Reopen the connection to see their current state. Your edits are kept.',
   waitingTitle: 'Not connected yet',
   waitingText: '{reason}. Zooscope keeps retrying.',
   waitingSince: '{reason}. Zooscope has been retrying since {time}.',
