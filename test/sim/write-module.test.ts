@@ -45,6 +45,14 @@ test.each<WriteName>([
   expect(describeTree(world)).toEqual(before);
 });
 
+test('a new quota is reported as saved after its reply is lost, although the server has rewritten its stats', async () => {
+  const world = await startWithSubtrees(['x']);
+  failNextWrite(world, 'loseReply');
+  const limits = { count: 10, bytes: null, countHardLimit: null, byteHardLimit: null };
+  await world.call('quotas.write', { connectionId: world.connectionId, path: ROOT, limits, shown: null });
+  expect(await listOperations(world)).toMatchObject([{ kind: 'create' }]);
+});
+
 test.each<WriteName>(['save', 'create', 'rename', 'bulkValues'])(
   '%s reports that nothing was written after its request is lost, and leaves nothing in History',
   async (name) => {

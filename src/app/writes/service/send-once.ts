@@ -6,6 +6,7 @@ import { Op } from '#core/client/op.ts';
 import { listConfirmedSessionIdentities } from '#core/model/acl-rights.ts';
 import { ErrorCode } from '#core/model/error-code.ts';
 import { CancelledError, ConnectionLostError, KeeperError, ZooError } from '#core/model/errors.ts';
+import { parseQuotaStatsPath } from '#core/model/quota-nodes.ts';
 import type { Stat } from '#core/model/stat.ts';
 import { mapWithConcurrency } from '#core/tasks/pool.ts';
 import { ANY_VERSION } from '#core/transfer/write/perform-write.ts';
@@ -92,6 +93,9 @@ function toMultiOp(operation: ChangeOperation): MultiOp {
     : Op[operation.action](path, version);
 }
 
+/** The server replaces the data of a quota's stats znode when it creates it, so that znode is no evidence. */
+const isQuotaStats = ({ path }: ChangeOperation): boolean => parseQuotaStatsPath(path) !== null;
+
 /**
  * A transaction is atomic, so one znode that it cannot have changed proves that it was not applied.
  *
@@ -119,7 +123,7 @@ function inspectTransaction(
     // Any client may have deleted a znode, but the expected data at the next version identifies this transaction.
     const isApplied = writes.every(({ action }) => action === 'setData')
       ? outcomes.includes('applied')
-      : outcomes.every((outcome) => outcome === 'applied');
+      : outcomes.includes('applied') && writes.every((write, at) => outcomes[at] === 'applied' || isQuotaStats(write));
     if (!isApplied) return null;
     const created = evidence[writes.findIndex(({ action }) => action === 'create')]?.stat;
     return {
