@@ -38,7 +38,7 @@ export async function validateImport(file: ValidatedExportFile, placement: Impor
   }
   // A review tells the unreadable znodes from the new ones, and deletes only what the user selects.
   const needsAllZnodes = isPartial === true && !(lacksUnreadable === true && placement.isReviewed);
-  if (needsAllZnodes && (await findIncompleteParents(file, below)).size > 0)
+  if (needsAllZnodes && (await findIncompleteParents(file, below)).paths.size > 0)
     throw new UsageError('BadOptions', jobMessages.importPartial());
   if (format === 'dir') await rejectUnrelatedFolder(file, placement);
 }
