@@ -100,10 +100,8 @@ describeWithPrerequisites(['java', 'zookeeper'], 'safe writes in the console', (
       const connectionId = await app.open(`127.0.0.1:${proxy.port}`, { name: 'lossy', environment: 'production' });
       const lossy = openTestConsole(app, connectionId);
       await main.ok('create /lost {"list":[]}');
-      const appending = lossy.type('json_append /lost list 1', () => {
-        proxy.blackhole('toClient');
-        return Promise.resolve('y');
-      });
+      proxy.blackholeRepliesAfter('{"list":[1]}');
+      const appending = lossy.type('json_append /lost list 1', 'y');
       await pollUntilValueAvailable('the write', async () => (await main.ok('get /lost'))[0] === '{"list":[1]}');
       proxy.cut();
       await proxy.heal();

@@ -58,10 +58,8 @@ describeWithPrerequisites(['java', 'zookeeper'], 'undo in the console', () => {
       await app.open(proxy.connectString, { name: 'lossy', environment: 'production' }),
     );
     // The state of a znode that a transaction writes twice does not prove that the transaction was applied.
-    const sending = lossy.type("txn 'create /lost 1' 'set /one first' 'set /one lost'", () => {
-      proxy.blackhole('toClient');
-      return Promise.resolve('y');
-    });
+    proxy.blackholeRepliesAfter('first');
+    const sending = lossy.type("txn 'create /lost 1' 'set /one first' 'set /one lost'", 'y');
     await pollUntilValueAvailable('the transaction', async () => (await main.ok('get /one'))[0] === 'lost');
     proxy.cut();
     await proxy.heal();

@@ -2,7 +2,8 @@
 
 import { expect, test } from 'vitest';
 import { encodeUtf8 } from '#core/base/utf8.ts';
-import { describeTree, FIXED_WRITES, listOperations, startWithSubtrees } from './undo/fixed-writes.ts';
+import { parseAclList } from './undo/choices.ts';
+import { describeTree, FIXED_WRITES, listOperations, readChildren, startWithSubtrees } from './undo/fixed-writes.ts';
 import { CallFailed, type InjectedWriteFault, type UndoSimulation } from './undo/world.ts';
 
 type WriteName = keyof typeof FIXED_WRITES;
@@ -163,4 +164,20 @@ test('mirror neither deletes nor overwrites what another client writes while the
     undefined,
     null,
   ]);
+});
+
+test('a bulk edit sends no further transaction after one has failed', async () => {
+  const world = await startWithSubtrees(['x']);
+  const changes = (await readChildren(world, ROOT)).map((each) => ({ ...each, data: new Uint8Array(300_000) }));
+  failNextWrite(world, 'none', () => world.other.setData(`${ROOT}/a`, encodeUtf8('theirs'), -1));
+  const outcome = await world.call('bulkEdit.writeValues', { connectionId: world.connectionId, changes });
+  expect(outcome).toMatchObject({ written: 0, changed: [{ path: `${ROOT}/a` }] });
+  expect(world.tree.get(`${ROOT}/b`)?.data).toBe('old');
+});
+
+test('a bulk edit refuses an ACL whose digest hash is masked', async () => {
+  const world = await startWithSubtrees(['x']);
+  const params = { acl: parseAclList('digest:app:x:cdrwa'), nodes: await readChildren(world, ROOT) };
+  const writing = world.call('bulkEdit.writeAcl', { connectionId: world.connectionId, ...params });
+  expect(await writing.catch(toFailure)).toMatchObject({ code: 'MaskedAcl' });
 });

@@ -13,6 +13,8 @@ export interface ProxiedConnectionSettings {
   latencyMs: { readonly toServer: number; readonly toClient: number };
   chunking: { readonly bytes: number; readonly pauseMs?: number } | undefined;
   readonly link?: NetworkLink | undefined;
+  /** A connection's replies are held back once its client has sent this text. */
+  holdsRepliesAfter?: string | undefined;
 }
 
 export interface ProxyUpstream {
@@ -45,6 +47,9 @@ export class ProxiedConnection {
       toServer: new OneWayQueue(settings, 'toServer', byteCounts, flow),
       toClient: new OneWayQueue(settings, 'toClient', byteCounts, flow),
     };
+    client.on('data', (bytes: Buffer) => {
+      if (settings.holdsRepliesAfter !== undefined && bytes.includes(settings.holdsRepliesAfter)) this.hold('toClient');
+    });
     this.#lanes.toServer.readFrom(client);
     this.#lanes.toClient.writeTo(client);
     this.#watch(client);

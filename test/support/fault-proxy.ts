@@ -51,6 +51,8 @@ export interface FaultProxy {
   halfOpen(): Promise<void>;
   /** Holds back the data of existing connections, in one or both directions, without closing them. */
   blackhole(direction?: ProxyTrafficDirection | 'both'): void;
+  /** Holds back the replies on a connection, starting with the reply to a small request that contains `text`. */
+  blackholeRepliesAfter(text: string): void;
   /**
    * Restores normal forwarding. Held bytes are delivered, half-open connections are connected, and latency and chunking
    * are disabled.
@@ -165,7 +167,9 @@ export async function startFaultProxy(
         if (direction !== 'toServer') link.hold('toClient');
       }
     },
+    blackholeRepliesAfter: (text) => void (settings.holdsRepliesAfter = text),
     async heal() {
+      settings.holdsRepliesAfter = undefined;
       settings.latencyMs = { toServer: 0, toClient: 0 };
       settings.chunking = undefined;
       await setMode('forward');

@@ -28,7 +28,7 @@ async function readExpected(world: UndoSimulation, path: string) {
   return { connectionId: world.connectionId, path, version, aversion, czxid, shown: { czxid, ctime } };
 }
 
-const readChildren = async (world: UndoSimulation, root: string) => [
+export const readChildren = async (world: UndoSimulation, root: string) => [
   await readExpected(world, `${root}/a`),
   await readExpected(world, `${root}/b`),
 ];

@@ -94,3 +94,11 @@ test('missing znodes are created at another path, in another ensemble and in a r
     Array(4).fill(ensemble.dump('/app')),
   );
 });
+
+test('missing znodes are created at another path whose root was created in the same multi', async () => {
+  const { ensemble, importFile, list } = await setUp('/app/a');
+  ensemble.nodes.get('/app/b')!.czxid = ensemble.nodes.get('/app/a')!.czxid;
+  ensemble.remove('/app/b/y');
+  expect(await importFile({ path: '/app/b' })).toEqual([]);
+  expect(list()).toContain('/app/b/x');
+});
