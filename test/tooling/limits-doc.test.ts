@@ -86,6 +86,8 @@ import { MAX_PATHS_PER_ACL_GROUP } from '../../src/app/acl/service/scan-acls.ts'
 import { MAX_UNDOABLE_CREATES_PER_SCRIPT } from '../../src/features/console/service/commands/writing.ts';
 import { MAX_UNDOABLE_CREATES_PER_JOB } from '../../src/core/transfer/write/created-journal.ts';
 import { MAX_AUTOMATIC_SCAN_NODES } from '../../src/features/sessions/service/query-clients.ts';
+import { MAX_FOLLOWED_PRODUCTS } from '../../src/features/overview/view/product-findings.ts';
+import { MAX_SUBSCRIBED_REQUESTS } from '../../src/features/lenses/view/report-follower.ts';
 
 const formatNumber = (value: number): string => value.toLocaleString('en');
 const formatMebibytes = (bytes: number): string => `${formatNumber(bytes / 1024 ** 2)} MiB`;
@@ -161,6 +163,8 @@ const LIMITS: Readonly<Record<string, string>> = {
   Response: formatMebibytes(MAX_REPLY_BYTES),
   'Response to a four-letter command': formatMebibytes(DEFAULT_MAX_COMMAND_RESPONSE_BYTES),
   'Requests in flight per session': formatNumber(DEFAULT_MAX_IN_FLIGHT),
+  'Applications that the Overview checks by itself': formatNumber(MAX_FOLLOWED_PRODUCTS),
+  'Report that is watched as a whole': `${formatNumber(MAX_SUBSCRIBED_REQUESTS)} requests`,
   'Queued requests': formatNumber(DEFAULT_MAX_QUEUED_REQUESTS),
   'Requests in flight per job': formatNumber(MAX_CONCURRENT_REQUEST_LIMIT),
 };

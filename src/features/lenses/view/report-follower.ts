@@ -42,7 +42,7 @@ export const EMPTY_REPORT_STATE: LensReportState = {
 /** An older report is read again when it is shown, unless the user asked to read it in full. */
 export const LENS_REPORT_STALE_AFTER_MS = 60_000;
 /** A subscription has watches for this many znodes, and would have to poll the others. */
-const MAX_SUBSCRIBED_REQUESTS = 2_000;
+export const MAX_SUBSCRIBED_REQUESTS = 2_000;
 const MIN_INTERVAL_MS = 1_000;
 /** Ages, grace periods and the state of sessions change without a change of a znode. */
 const MAX_AGE_MS = 15_000;

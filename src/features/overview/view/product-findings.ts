@@ -10,7 +10,7 @@ import { toProductTabId, useLensesStore } from '../../lenses/view/store.ts';
 import type { OverviewFinding } from './finding.ts';
 
 /** Each followed product has its own watches and its own request budget. */
-const MAX_FOLLOWED_PRODUCTS = 12;
+export const MAX_FOLLOWED_PRODUCTS = 12;
 
 const listProducts = (connectionId: string): DetectedProduct[] =>
   useLensesStore()
