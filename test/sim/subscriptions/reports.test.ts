@@ -109,6 +109,19 @@ describe.each(['all', 'decisive'] as const)('a Kafka report that follows %s znod
     expect(listUncheckedProducts(world.connectionId)).toEqual([]);
   });
 
+  test('is unchecked, but not a finding, if a read fails because the connection is lost', async () => {
+    const { world, follower } = await show();
+    world.network.holdReplies();
+    const read = follower.read();
+    await world.advance(250);
+    world.network.setDown(true);
+    await world.run(read);
+    await world.advance(2_000);
+    expect(follower.state.value.failure?.code).toBe('ConnectionLoss');
+    expect(listProductFindings(world.connectionId)).toEqual([]);
+    expect(listUncheckedProducts(world.connectionId)).toEqual(['Kafka']);
+  });
+
   test('has no watches and sends no requests while hidden, and catches up when shown', async () => {
     const { world, isShown, countWatches, getBrief } = await show();
     await world.delete(`${BROKERS}/3`);

@@ -1,14 +1,18 @@
 /** Computes the Overview's totals. Servers that are not online are excluded. */
 
+import { isServingInEnsemble } from '#app/cluster/core/match-members.ts';
 import { findReferenceServer, type ServerRow } from '#app/cluster/core/server-rows.ts';
 import { countConnectedSessions } from './store.ts';
 
 export const TOTAL_NAMES = ['znodes', 'dataBytes', 'sessions', 'watches', 'requests', 'outstanding'] as const;
 export type EnsembleTotals = Readonly<Record<(typeof TOTAL_NAMES)[number], number | null>>;
 
-/** Whether a total is only a lower bound, because a member that is not reachable from here may add to it. */
-export const isTotalPartial = (name: keyof EnsembleTotals, rows: readonly ServerRow[]): boolean =>
-  name !== 'znodes' && name !== 'dataBytes' && rows.some(({ unreached }) => unreached !== undefined);
+/** Whether a total is only a lower bound, because a member that has not reported its part may still serve clients. */
+export function isTotalPartial(name: keyof EnsembleTotals, rows: readonly ServerRow[]): boolean {
+  if (name === 'znodes' || name === 'dataBytes') return false;
+  const hasUnknownPeers = rows.length === 1 && rows.some(({ latest }) => isServingInEnsemble(latest));
+  return hasUnknownPeers || rows.some(({ isLive, state }) => !isLive && state !== 'down' && state !== 'noQuorum');
+}
 
 /** A sum is null unless every online server reports its part, because a partial sum would look like the total. */
 export function computeEnsembleTotals(rows: readonly ServerRow[]): EnsembleTotals {

@@ -2,6 +2,7 @@
 
 import { useFormat } from '#app/shared/view/i18n/use-format.ts';
 import { useText } from '#app/shared/view/i18n/use-text.ts';
+import { useConnectionsStore } from '#app/connections/view/stores/connections.ts';
 import { describeIncomplete } from '#core/model/completeness.ts';
 import type { DetectedProduct } from '../../lenses/contract.ts';
 import { findPossibleRestart } from '../../lenses/core/kit/restarts.ts';
@@ -39,6 +40,8 @@ export function listProductFindings(connectionId: string): OverviewFinding[] {
   const { t, cause } = useText();
   const { time } = useFormat();
   const lenses = useLensesStore();
+  // Without a connection, every report fails for the same reason, which is not a problem of any product.
+  const isConnected = useConnectionsStore().byId.get(connectionId)?.state === 'connected';
   return lenses.of(connectionId).products.flatMap((product) => {
     const { report, failure, hasChanged } = lenses.getReportState(connectionId, product);
     const name = localizeLensText(lenses.getProductTitle(connectionId, product));
@@ -57,7 +60,7 @@ export function listProductFindings(connectionId: string): OverviewFinding[] {
         return create(code, { severity, confidence, title: localizeLensText(title), text });
       });
     const notice = describeIncomplete(report?.incomplete ?? []);
-    if (failure !== null) {
+    if (failure !== null && isConnected) {
       const text = cause(failure.messageKeyed ?? failure.message);
       findings.push(create('failed', { severity: 'warning', title: t('lenses.failed', { name }), text }));
     } else if (notice !== null) {

@@ -2,7 +2,7 @@
 
 import { describe, expect, test } from 'vitest';
 import type { ClusterStatus, ServerStatus } from '#app/cluster/contract/cluster.ts';
-import { deriveEnsembleStatus } from '#app/cluster/core/ensemble-status.ts';
+import { deriveEnsembleStatus, type ServerAvailability } from '#app/cluster/core/ensemble-status.ts';
 import { toEnsemblePollResult } from '#app/cluster/core/poll-result.ts';
 import { buildServerRows } from '#app/cluster/core/server-rows.ts';
 import { findLatestLeader, keepUnobservedElections, listElectionRows } from '#features/health/core/elections.ts';
@@ -29,9 +29,27 @@ test('a total is unknown if an online server does not report its part', () => {
 });
 
 test('a sum is only a lower bound while a member is not reachable from here', () => {
-  const rows = buildRows({ unreached: [{ id: 4n, host: 'zk4', attempt: null }] });
+  const servers = [leader, follower];
+  const rows = buildRows({ servers, unreached: [{ id: 4n, host: 'zk4', attempt: null }] });
   expect([isTotalPartial('sessions', rows), isTotalPartial('znodes', rows)]).toEqual([true, false]);
-  expect(isTotalPartial('sessions', buildRows({}))).toBe(false);
+  expect(isTotalPartial('sessions', buildRows({ servers }))).toBe(false);
+});
+
+test('a sum is only a lower bound while a server hangs, or while only one server of an ensemble is known', () => {
+  const rows = buildRows({});
+  const isPartialIf = (state: ServerAvailability): boolean =>
+    isTotalPartial(
+      'sessions',
+      rows.map((row) => (row.isLive ? row : { ...row, state })),
+    );
+  expect((['unresponsive', 'unreachable', 'down', 'noQuorum'] as const).map(isPartialIf)).toEqual([
+    true,
+    true,
+    false,
+    false,
+  ]);
+  expect(isTotalPartial('sessions', rows.slice(1, 2))).toBe(true);
+  expect(isTotalPartial('sessions', buildRows({ servers: [{ ...leader, role: 'standalone' }] }))).toBe(false);
 });
 
 test('after an election without a write, followers are synced only if the leader counts all of them', () => {

@@ -16,7 +16,7 @@ export const overviewMessages = {
     outstanding: 'Outstanding requests',
   },
   findings: 'Findings',
-  noFindings: 'No findings.',
+  noFindings: 'No findings. To also check settings, ACLs and limits, open the checks.',
   noFindingsYet: 'No findings so far. Not checked yet: {names}.',
   noFindingsInPart: 'No findings so far. The search for applications is not complete.',
   checkedInPart: '{name} was checked only in part',
