@@ -39,7 +39,14 @@ export async function runStatus(context: ClusterCommandContext): Promise<number>
     );
     const balancers = (observation.balancers ?? []).map((address) => `${address} is a load balancer, and has no row.`);
     stdout(
-      ['', summarize(observation), ...explainRefusal(observation), ...balancers, ...notes]
+      [
+        '',
+        summarize(observation),
+        ...explainMissingMembers(observation),
+        ...explainRefusal(observation),
+        ...balancers,
+        ...notes,
+      ]
         .map((line) => `${toSingleLine(line)}\n`)
         .join(''),
     );
@@ -103,6 +110,16 @@ export function explainRefusal(observation: EnsembleObservation): string[] {
   if (voters.some(({ state }) => state !== 'synced')) return [];
   const result = voters.map(({ id }) => decideStopVerdict(observation, id)).find(({ verdict }) => verdict !== 'safe');
   return result ? [`Stop checks for server ${result.serverId}: ${describeFailedChecks(result.checks).text}.`] : [];
+}
+
+/** Says where each member without a server was looked for, because it may be down and not just unlisted. */
+export function explainMissingMembers({ members, attempts }: EnsembleObservation): string[] {
+  return (members ?? []).flatMap(({ id, server }) => {
+    const attempt = server === null ? attempts?.get(id) : undefined;
+    if (attempt?.failure == null) return [];
+    const reason = attempt.failure.message.replace(`${attempt.server}: `, '');
+    return `Member ${id} was not found at ${attempt.server} (${reason}). It may be down, or have another client address.`;
+  });
 }
 
 function summarize(observation: EnsembleObservation): string {

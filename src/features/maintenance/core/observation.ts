@@ -47,6 +47,8 @@ export interface EnsembleObservation {
   readonly servers: readonly ObservedServer[];
   /** The addresses in the connection string that lead to more than one server. They are not among `servers`. */
   readonly balancers?: readonly string[];
+  /** For each member that was not found, the result of looking for it, if there was an address to try. */
+  readonly attempts?: ReadonlyMap<bigint, ServerStatus>;
   /** The configuration from which `members` was parsed. It is the leader's if the leader reported one. */
   readonly config: string | null;
   /** The members in the order of their IDs, or null if the member list is unknown. */

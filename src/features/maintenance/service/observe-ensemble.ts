@@ -36,7 +36,7 @@ export async function observeEnsemble(probe: EnsembleProbe, signal?: CancelSigna
     probe.model ??
     new EnsembleModel({ usesTls: probe.usesTls, openAnonymousSession: (server) => probe.openSession(server, true) });
   try {
-    const { servers, balancers } = await model.locate({
+    const { servers, balancers, attempts } = await model.locate({
       ...toQueryDeps(probe),
       joiner: probe.joiner,
       retry: true,
@@ -51,7 +51,7 @@ export async function observeEnsemble(probe: EnsembleProbe, signal?: CancelSigna
     });
     const relevant = servers.map(({ reply, knownId = null }) => Object.assign(reply, { knownId }));
     const config = selectConfig(relevant, probe) ?? selectConfig(opened, probe);
-    return { ...(await compareWithLeader(probe, relevant, config, signal)), balancers };
+    return { ...(await compareWithLeader(probe, relevant, config, signal)), balancers, attempts };
   } finally {
     await Promise.all(opened.map((server) => server.close()));
   }

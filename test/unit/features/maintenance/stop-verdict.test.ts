@@ -3,7 +3,7 @@
 import { expect, test } from 'vitest';
 import type { ZooKeeper } from '#core/client/api.ts';
 import { ConnectionLostError, ResponseTimeoutError } from '#core/model/errors.ts';
-import { explainRefusal } from '#features/maintenance/cli/run-status.ts';
+import { explainMissingMembers, explainRefusal } from '#features/maintenance/cli/run-status.ts';
 import { getEnsembleIdentity } from '#features/maintenance/core/restart-plan.ts';
 import { decideStopVerdict, describeFailedChecks } from '#features/maintenance/core/stop-verdict.ts';
 import { observeEnsemble } from '#features/maintenance/service/observe-ensemble.ts';
@@ -71,6 +71,14 @@ test('the status command explains why a voter must not stop although all voters 
   expect(explainRefusal(await observe(createServers()))).toEqual([]);
   expect(explainRefusal(await observe(createServers([1, 2])))).toEqual([
     'Stop checks for server 1: only 1 of 2 voters would remain in sync, which is not a quorum.',
+  ]);
+});
+
+test('the status command says that a member refuses connections at its guessed address', async () => {
+  const { zk1, zk3 } = createServers() as Record<'zk1' | 'zk3', FakeServer>;
+  expect(explainMissingMembers(await observe(createServers(), ['zk1']))).toEqual([]);
+  expect(explainMissingMembers(await observe({ zk1, zk3 }, ['zk1']))).toEqual([
+    'Member 2 was not found at zk2:2181 (connection refused). It may be down, or have another client address.',
   ]);
 });
 
