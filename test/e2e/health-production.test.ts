@@ -56,6 +56,9 @@ describeWithPrerequisites(['java', 'zookeeper', 'chromium'], 'health on the prod
     await expect.poll(monitor.out, WAIT).toMatch(/ALERT \(error\).*: No server is reachable from here/);
     await page.getByText('Alert: No server is reachable from here').last().waitFor(WAIT);
     await captureScreenshotVariants(app, page, 'health-link-down');
+    await page.getByRole('button', { name: 'Sessions', exact: true }).first().click();
+    await page.getByText('The number of connected clients is unknown').waitFor(WAIT);
+    await page.getByRole('button', { name: 'Health' }).first().click();
     await rig.endOutage();
     await expect.poll(monitor.out, WAIT).toContain('the ensemble is reachable again');
     await page.getByRole('listitem').getByText('reachable again').waitFor(WAIT);

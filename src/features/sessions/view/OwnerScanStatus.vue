@@ -36,20 +36,19 @@ const scan = (): void => void sessions.scan(report.connectionId, true);
     <span v-else>{{ count('sessions.scan.progressOf', state.scannedNodes, { total: number(report.nodeCount) }) }}</span>
     <button type="button" class="link" @click="sessions.stopScan(report.connectionId)">{{ t('common.cancel') }}</button>
   </p>
-  <template v-else>
-    <IncompleteNote
-      :reasons="report.incomplete"
-      :text="canFindMore ? cost : undefined"
-      :action="canFindMore ? t('sessions.scan.start') : undefined"
-      @action="scan"
-    />
-    <p v-if="report.scannedAtMs !== null && report.scannedPaths.length > 0" class="status">
-      <span>{{ t('sessions.scan.time', { time: time(report.scannedAtMs) }) }}</span>
-      <button v-if="!canFindMore" type="button" class="link" :title="cost" @click="scan">
-        {{ t('sessions.scan.again') }}
-      </button>
-    </p>
-  </template>
+  <IncompleteNote
+    v-else
+    :reasons="report.incomplete"
+    :text="canFindMore ? cost : undefined"
+    :action="canFindMore ? t('sessions.scan.start') : undefined"
+    @action="scan"
+  />
+  <p v-if="report.scannedAtMs !== null && report.scannedPaths.length > 0" class="status">
+    <span>{{ t('sessions.scan.time', { time: time(report.scannedAtMs) }) }}</span>
+    <button v-if="!canFindMore && state.scannedNodes === null" type="button" class="link" :title="cost" @click="scan">
+      {{ t('sessions.scan.again') }}
+    </button>
+  </p>
 </template>
 
 <style scoped>

@@ -74,6 +74,7 @@ const title = computed(() => {
     return count('sessions.title', known, {
       machines: count('sessions.machines', countDistinctSessionHosts(allSessions.value)),
     });
+  if (servers.every(({ connections }) => connections === null)) return count('sessions.identified', known);
   return count(
     report.value.countsAllConnections ? 'sessions.partly' : 'sessions.atLeast',
     servers.reduce((sum, server) => sum + countServerSessions(server), 0),

@@ -3,6 +3,7 @@
 import { computed, type ComputedRef } from 'vue';
 import type { ClientSession, SessionsReport } from '../contract.ts';
 import { formatHexId } from '#core/model/zxid.ts';
+import { getShortServerName } from '#app/cluster/core/server-names.ts';
 import { useFormat } from '#app/shared/view/i18n/use-format.ts';
 import { useText } from '#app/shared/view/i18n/use-text.ts';
 import type { TableColumn } from '#app/shared/view/components/patterns/table-rows.ts';
@@ -97,6 +98,7 @@ function createFullColumns(sessionsReport: SessionsReport): SessionColumn[] {
  */
 function createLimitedColumns(sessionsReport: SessionsReport): SessionColumn[] {
   const { t } = useText();
+  const addresses = sessionsReport.servers.map(({ server }) => server);
   const columns: SessionColumn[] = [
     createClientColumn(),
     {
@@ -111,7 +113,7 @@ function createLimitedColumns(sessionsReport: SessionsReport): SessionColumn[] {
       label: t('sessions.column.began'),
       width: 'minmax(90px, .9fr)',
       mono: true,
-      text: ({ beganOn }) => beganOn ?? '',
+      text: ({ beganOn }) => (beganOn === null ? '' : getShortServerName(beganOn, addresses)),
       compare: compareByText((row) => row.beganOn),
     },
     {

@@ -6,6 +6,7 @@ export const sessionsMessages = {
   machines: '{n} {n|host|hosts}',
   partly: '{n} connected {n|client|clients}, {known} identified',
   atLeast: 'At least {n} connected {n|client|clients}, {known} identified',
+  identified: '{n} {n|session|sessions} identified. The number of connected clients is unknown',
   known: '{n} {n|session|sessions}',
   answered: '{n|The server|All {n} servers} responded',
   someAnswered: '{n|1 server|{n} servers} responded',
@@ -45,7 +46,7 @@ export const sessionsMessages = {
   },
   gap: {
     title: 'A session may still be connected even if no server lists it',
-    noList: 'A server did not return a valid list of its connections.',
+    noList: 'A server could not be reached, or did not return a valid list of its connections.',
     otherPort:
       'The cons command lists only the connections on the queried port. A server may have more clients on its other port (TLS or plaintext). To see those clients, add a connection that uses the other port.',
     membersUnknown:

@@ -9,6 +9,7 @@ export const sessionsMessages: TranslationOf<typeof en> = {
   machines: '{n} 台主机',
   partly: '{n} 个客户端已连接，已识别 {known}',
   atLeast: '至少 {n} 个客户端已连接，已识别 {known}',
+  identified: '已识别 {n} 个会话，已连接的客户端数量未知',
   known: '{n} 个会话',
   answered: '全部 {n} 台服务器已响应',
   someAnswered: '{n} 台服务器已响应',
@@ -48,7 +49,7 @@ export const sessionsMessages: TranslationOf<typeof en> = {
   },
   gap: {
     title: '即使会话不在服务器返回的列表中，也可能仍处于连接状态',
-    noList: '有服务器未返回有效的连接列表。',
+    noList: '有服务器无法访问，或未返回有效的连接列表。',
     otherPort:
       'cons 只列出所查询端口上的连接。服务器的另一个端口（TLS 或明文）上可能还有客户端。若要查看这些客户端，请新建一个使用该端口的连接。',
     membersUnknown: '无法读取成员列表，集群中可能还有连接字符串未包含的服务器。',
