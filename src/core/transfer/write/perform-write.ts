@@ -117,7 +117,9 @@ async function writeIfSameNode(
 
 /** Converts a failure to the outcome of a write that was not sent, which is therefore safe to retry. */
 export const toUnsentOutcome = (failure: JobWriteOutcome): JobWriteOutcome =>
-  failure.kind === 'again' && !failure.error.retrySafe ? { kind: 'again', error: new ConnectionLostError(failure.error.text, false) } : failure;
+  failure.kind === 'again' && !failure.error.retrySafe
+    ? { kind: 'again', error: new ConnectionLostError(failure.error.text, false) }
+    : failure;
 
 async function create(
   endpoint: TransferEnsembleConnection,
