@@ -26,6 +26,8 @@ export const serviceMessages = defineMessages('service', {
   renameSystemZnode: '{path} is a system znode and cannot be renamed',
   renameTarget: 'the new path must have the same parent and a different name',
   renameTooLarge: '{path} is too large to rename in one transaction. Move the znode instead',
+  renameNewEphemerals:
+    '{path} has new ephemeral znodes, which a rename would delete. Review the rename again to confirm that',
   renameIncomplete: 'cannot rename {path} because this session cannot copy the whole subtree',
   notInExport: 'the file does not contain {path}. Paths in the file are relative to the exported znode {root}',
   aclNotInExport: 'the file does not contain the ACL of {path}',

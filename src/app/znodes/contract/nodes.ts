@@ -288,11 +288,11 @@ export const nodeCommands = {
   'node.renamePreview': defineCommand('read', v.object(nodeRefFields), RenamePreview),
   /**
    * Renames a subtree by copying and deleting it in one transaction. `to` is the full new path, which must have the
-   * same parent.
+   * same parent. `ephemerals` is the number of ephemeral descendants that the user has agreed to delete.
    */
   'node.rename': defineCommand(
     'write',
-    v.object({ ...nodeRefFields, to: NodePathSchema }),
+    v.object({ ...nodeRefFields, to: NodePathSchema, ephemerals: v.optional(CountSchema) }),
     v.object({ nodes: CountSchema }),
   ),
   'acl.read': defineCommand('read', v.object({ ...nodeRefFields, subscription: SubscriptionParam }), AclReadResult),

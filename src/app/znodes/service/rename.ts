@@ -54,14 +54,14 @@ export async function previewRename(
  * Renames a znode within its parent. Ephemeral descendants are deleted and not recreated, because they belong to other
  * sessions. If the function throws one of the errors below, nothing has changed.
  *
- * @throws UsageError BadPath, TooLargeAtOnce, NotCopied if a znode cannot be copied, or FileFailed if the undo journal
- *   cannot be written.
+ * @throws UsageError BadPath, TooLargeAtOnce, NotCopied if a znode cannot be copied or there are more ephemeral ones
+ *   than the user has seen, or FileFailed if the undo journal cannot be written.
  * @throws KeeperError NodeExists. Also BadVersion or NotEmpty if the subtree changed in the meantime.
  */
 export async function renameNode(
   connection: ActiveEnsembleConnection,
   writer: ChangeWriter,
-  { path, to }: CommandParams<'node.rename'>,
+  { path, to, ephemerals = 0 }: CommandParams<'node.rename'>,
   signal: CancelSignal,
 ): Promise<CommandResult<'node.rename'>> {
   const problem = getInvalidPathText(to);
@@ -79,6 +79,8 @@ export async function renameNode(
   const creates = complete
     .filter(({ kind }) => kind !== 'ephemeral')
     .map((image) => toCreateOperation(to + image.path.slice(path.length), image.data, image.acl ?? []));
+  if (complete.length - creates.length > ephemerals)
+    throw new UsageError('NotCopied', serviceMessages.renameNewEphemerals({ path }));
   const change: Change = {
     operations: [...creates, ...deletes.toReversed()],
     label: { kind: 'transfer', path, renamedTo: to },

@@ -54,10 +54,11 @@ const renamePreview = (connectionId: string, path: string, signal: AbortSignal):
  * Renames a znode.
  *
  * @param to The full new path.
+ * @param ephemerals The number of ephemeral descendants that the rename may delete.
  * @throws ApiError if the call fails.
  */
-const rename = async (connectionId: string, path: string, to: string): Promise<void> =>
-  void (await getBackend().call('node.rename', { connectionId, path, to }));
+const rename = async (connectionId: string, path: string, to: string, ephemerals: number): Promise<void> =>
+  void (await getBackend().call('node.rename', { connectionId, path, to, ephemerals }));
 
 /**
  * The store for creating, renaming and deleting znodes. It tracks the progress of each operation by a job ID that the

@@ -87,10 +87,13 @@ async function submit(): Promise<void> {
     emit('close');
     return;
   }
+  const { ephemerals } = preview.value;
   await attempt(async () => {
-    await rename(connectionId, path, to);
+    await rename(connectionId, path, to, ephemerals);
     emit('close');
   });
+  // The subtree may have changed, and the next attempt must rest on what the dialog shows.
+  if (failure.value?.code === 'NotCopied') await loadPreview();
 }
 
 void loadPreview();

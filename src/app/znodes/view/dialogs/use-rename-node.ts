@@ -9,10 +9,10 @@ import { useTreeStore } from '#app/tree/view/stores/tree.ts';
 import { useMovedTabsStore } from '#app/workbench/view/stores/moved-tabs.ts';
 
 /**
- * Returns a function that renames a znode in one transaction. `to` is the full new path. The function throws ApiError
- * on failure.
+ * Returns a function that renames a znode in one transaction. `to` is the full new path, and `ephemerals` the number of
+ * ephemeral descendants that the user has seen. The function throws ApiError on failure.
  */
-export function useRenameNode(): (connectionId: string, path: string, to: string) => Promise<void> {
+export function useRenameNode(): (connectionId: string, path: string, to: string, ephemerals: number) => Promise<void> {
   const { t } = useText();
   const jobs = useZnodeOperationsStore();
   const toasts = useToastsStore();
@@ -21,14 +21,20 @@ export function useRenameNode(): (connectionId: string, path: string, to: string
 
   async function undo(connectionId: string, path: string, to: string): Promise<void> {
     try {
-      await rename(connectionId, to, path, false);
+      await rename(connectionId, to, path, 0, false);
     } catch (thrown) {
       toasts.showError(t('rename.failed'), thrown, connectionId);
     }
   }
 
-  async function rename(connectionId: string, path: string, to: string, undoable: boolean): Promise<void> {
-    await jobs.rename(connectionId, path, to);
+  async function rename(
+    connectionId: string,
+    path: string,
+    to: string,
+    ephemerals: number,
+    undoable: boolean,
+  ): Promise<void> {
+    await jobs.rename(connectionId, path, to, ephemerals);
     await movedTabs.waitForTabs();
     void tree
       .of(connectionId)
@@ -43,5 +49,5 @@ export function useRenameNode(): (connectionId: string, path: string, to: string
     );
   }
 
-  return (connectionId, path, to) => rename(connectionId, path, to, true);
+  return (connectionId, path, to, ephemerals) => rename(connectionId, path, to, ephemerals, true);
 }

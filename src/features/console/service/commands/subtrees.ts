@@ -279,6 +279,7 @@ async function diff(call: CommandInvocation, from: CopyLocation, to: CopyLocatio
 
 function move(call: CommandInvocation): Promise<void> {
   const side = (name: string): LiveSubtreeRef => toLiveSubtreeRef(call, call.targetPath(call.args.text(name)));
+  if (call.output.canAsk) call.note('moveLosesMode');
   return previewAndRunJob(call, {
     work: {
       kind: 'move',

@@ -65,7 +65,10 @@ test('a rename deletes ephemeral descendants, and an ephemeral znode itself cann
   });
   expect(await h.call('node.renamePreview', { connectionId, path: '/t/a/e' })).toMatchObject({ itself: true });
   expect((await h.fail('node.rename', { connectionId, path: '/t/a/e', to: '/t/a/f' })).code).toBe('NotCopied');
-  await rename('/t/new');
+  // The user has seen a preview without the ephemeral znode.
+  await expect(rename('/t/new')).rejects.toThrow('new ephemeral znodes');
+  expect(listPaths(h)).toContain('/t/a/e');
+  await h.call('node.rename', { connectionId, path: '/t/a', to: '/t/new', ephemerals: 1 });
   expect(listPaths(h)).not.toContain('/t/new/e');
   expect(listPaths(h)).not.toContain('/t/a/e');
 });
