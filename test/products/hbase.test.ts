@@ -124,6 +124,7 @@ describe('HBase 2.6', () => {
     // The replication peer is unreachable, because no HBase cluster runs at /standby.
     await hbase.run(`add_peer ${hbase.connectString}:/standby`);
     await hbase.run('roll 10');
+    await waitForCodes('replicationBacklog');
     await record('backlog', ['replicationBacklog'], await followAdvice('replicationBacklog'));
     await hbase.run('disable_peer dr');
     await record('peer-disabled', ['peerDisabled']);
