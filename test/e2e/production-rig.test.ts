@@ -64,11 +64,11 @@ const VIEWS: Readonly<Record<string, readonly [command: string, loaded: string |
   cluster: [text.view.cluster.show, '127.0.0.13'],
   health: [text.health.view.health.show, text.health.checkup.title],
   traffic: [text.traffic.command.openTraffic, text.traffic.counters.otherSources],
-  sessions: [text.sessions.view.sessions.show, /^0x[0-9a-f]{15}/],
+  sessions: [text.sessions.view.sessions.show, text.sessions.setting.title],
   locks: [text.coordination.view.locks.show, /^\/healthy/],
   services: [text.coordination.view.services.show, /^orders/],
-  configuration: [text.configuration.view.configuration.show, /values below /, '/apps/billing'],
-  space: [text.search.view.space.show, text.search.space.tables.subtrees],
+  configuration: [text.configuration.command.asConfiguration, /values below /, '/apps/billing'],
+  space: [text.search.view.space.show, /^[\d,]+ znodes under/],
   search: [text.search.view.search.show, text.search.examplesTitle],
   products: [text.lenses.view.products.show, text.lenses.own],
   watches: [text.view.watches.show, text.watches.none],
@@ -100,7 +100,8 @@ describeWithPrerequisites(['java', 'zookeeper', 'chromium'], 'on the production 
   beforeAll(async () => {
     home = createTemporaryDirectory();
     writeFileSync(join(home, 'zkui.txt'), '/a=key=value\n');
-    rig = await startProductionRig({ roundTripMs: 300 });
+    // Some commands scan the whole tree, and a larger one would only make them repeat the same requests.
+    rig = await startProductionRig({ roundTripMs: 300, dataZnodes: 500 });
   });
   afterAll(async () => {
     await rig?.stop();
