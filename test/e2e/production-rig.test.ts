@@ -1,7 +1,6 @@
 /** Zooscope must leave no trace in the logs of a distant ensemble, and must not mistake its own effects for faults. */
 
-import { execFileSync } from 'node:child_process';
-import { writeFileSync } from 'node:fs';
+import { readdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { setTimeout as delay } from 'node:timers/promises';
 import type { Command } from 'commander';
@@ -85,10 +84,11 @@ const listCommands = (command: Command, path: string): string[] =>
 test('the tables have a row for each command and each view', () => {
   const commands = listCommands(createProgram(CLI_SYNTAXES, [], ''), '').filter((name) => !OTHER_COMMANDS.test(name));
   expect(Object.keys(READING_COMMANDS).sort()).toEqual(commands.sort());
-  const registrations = execFileSync('git', ['grep', '-hoP', String.raw`^registerView\('\K\w+`, 'src'], {
-    encoding: 'utf8',
-  });
-  const views = registrations.split('\n').filter((name) => name !== '' && !OTHER_VIEWS.test(name));
+  const sources = join(import.meta.dirname, '../../src');
+  const views = readdirSync(sources, { recursive: true, encoding: 'utf8' })
+    .filter((file) => file.endsWith('register.ts'))
+    .flatMap((file) => readFileSync(join(sources, file), 'utf8').match(/(?<=^registerView\(')\w+/gm) ?? [])
+    .filter((name) => !OTHER_VIEWS.test(name));
   expect(Object.keys(VIEWS).sort()).toEqual(views.sort());
 });
 
