@@ -177,6 +177,8 @@ export interface JobOptions {
   readonly acl: boolean;
   /** Whether new znodes get `world:anyone:cdrwa` instead of their parent's ACL. It applies only if `acl` is false. */
   readonly openAcl?: boolean;
+  /** The subtrees that an export, a write or a comparison skips. See `createExclusionMatcher` for the syntax. */
+  readonly exclude?: readonly string[] | undefined;
   /** The rate limit in znodes per second, or null for no limit. It can be changed while the job runs. */
   readonly nodesPerSecondMax: number | null;
 }
@@ -188,7 +190,7 @@ export type TransferZnodeAction = (typeof JOB_NODE_ACTIONS)[number];
 /**
  * Why a znode was skipped or failed, or a remark about it. For a failure, this is the server's error code, such as
  * NoAuth. Other values include:
- * - ephemeral, system, unreadable, vanished: the znode was skipped by rule.
+ * - ephemeral, system, unreadable, vanished, excluded: the znode was skipped by rule.
  * - exists: the policy is `skip` or `stop`.
  * - changed: the znode changed since the export or the preview.
  * - aclMasked: the ACL could not be read completely, so it was not written.

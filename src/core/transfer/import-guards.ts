@@ -27,7 +27,7 @@ export interface ImportPlacement {
 /** @throws UsageError BadOptions if the import would nest a subtree in itself, or delete what was never exported. */
 export async function validateImport(file: ValidatedExportFile, placement: ImportPlacement): Promise<void> {
   const { below, target, removeExtra } = placement;
-  const { format, changes, isPartial, lacksUnreadable, exportedSubtree } = file.metadata;
+  const { format, changes, isPartial, lacksUnreadable, excluded, exportedSubtree } = file.metadata;
   if (changes === 'move' && below === '')
     throw new UsageError('BadOptions', jobMessages.importMoveArchive(MOVE_ARCHIVE_SUBTREES));
   if (format !== 'zooscope' && format !== 'dir' && below === '') await validateThirdPartyRoot(file, placement);
@@ -36,8 +36,10 @@ export async function validateImport(file: ValidatedExportFile, placement: Impor
     const rest = splitRelativePath(exportedSubtree).slice(splitRelativePath(below).length);
     throw createOutsideExportError(exportedSubtree, toAbsolutePath(target, rest.join('/')));
   }
-  // A review tells the unreadable znodes from the new ones, and deletes only what the user selects.
-  const needsAllZnodes = isPartial === true && !(lacksUnreadable === true && placement.isReviewed);
+  // A review tells the unreadable znodes from the new ones, and deletes only what the user selects. The job
+  // itself skips what the export excluded.
+  const needsAllZnodes =
+    isPartial === true && !(lacksUnreadable === true ? placement.isReviewed : excluded !== undefined);
   if (needsAllZnodes && (await findIncompleteParents(file, below)).paths.size > 0)
     throw new UsageError('BadOptions', jobMessages.importPartial());
   if (format === 'dir') await rejectUnrelatedFolder(file, placement);

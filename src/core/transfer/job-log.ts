@@ -38,6 +38,7 @@ export interface DeferredNodeAction {
   readonly second: boolean;
   /** Whether a descendant was skipped. If so, the znode still has children and cannot be removed. */
   readonly blocked: boolean;
+  readonly hasExcluded?: true | undefined;
   /** The sequence counter that the znode must reach before it gets the ACL. */
   readonly counter?: number | undefined;
 }

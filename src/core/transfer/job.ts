@@ -1,7 +1,7 @@
 /** The entry point of the job engine, which turns a job specification into a job that runs once. */
 
 import { ZooError } from '../model/errors.ts';
-import type { JobFactory, JobResult, SubtreeRef, JobSpec } from './api.ts';
+import type { JobFactory, JobOptions, JobResult, SubtreeRef, JobSpec } from './api.ts';
 import { ChangeArchive } from './archive/change-archive.ts';
 import { ControllableJob, TransferJobRun } from './run.ts';
 import { runCompareJob } from './jobs/compare.ts';
@@ -17,7 +17,7 @@ import type { JobCheckpoint } from './job-log.ts';
 export const createTransferJob: JobFactory = (spec, requested, deps) => {
   const options = spec.kind === 'export' && spec.format === 'dir' ? { ...requested, acl: false } : requested;
   const usesLog = !options.dryRun && spec.kind !== 'compare';
-  const fingerprint = computeFingerprint(spec, options.acl, options.ephemerals);
+  const fingerprint = computeFingerprint(spec, options);
   const archive = ChangeArchive.create(spec);
   const run = new TransferJobRun(fingerprint, options, archive === null ? deps : { ...deps, before: archive }, usesLog);
   return new EngineJob(spec, run, usesLog);
@@ -119,8 +119,8 @@ function runJobSpec(run: TransferJobRun, spec: JobSpec, from: JobCheckpoint | nu
  * Returns a string that identifies a job by its settings. An interrupted job is resumed from its log only if this
  * string matches, so a job never resumes from the log of a different job.
  */
-function computeFingerprint(spec: JobSpec, acl: boolean, ephemerals: boolean): string {
-  const options = { acl, ephemerals };
+function computeFingerprint(spec: JobSpec, { acl, ephemerals, exclude }: JobOptions): string {
+  const options = { acl, ephemerals, exclude };
   switch (spec.kind) {
     case 'export':
       return JSON.stringify({

@@ -3,6 +3,7 @@
 import { exportFileMessages } from '../messages/export-file.ts';
 import { CancelledError, UsageError } from '../model/errors.ts';
 import type { SelectedTransferZnode, ExportFileSubtreeRef, LiveSubtreeRef, SubtreeRef } from './api.ts';
+import { createExclusionMatcher } from './exclusions.ts';
 import { MOVE_ARCHIVE_SUBTREES } from './format/layout.ts';
 import { validateExportFile } from './format/open.ts';
 import { compareInTraversalOrder, isInRelativeSubtree, toRelativePath } from '../model/relative-path.ts';
@@ -75,6 +76,7 @@ async function openLive(
     data,
     ephemerals,
     within: options.within ?? null,
+    isExcluded: run.exclusions.has,
     kinds: subtree.kinds ?? null,
     since,
   });
@@ -100,7 +102,12 @@ async function openFile(
     run.scheduleProgress();
     if (run.control.cancelled) throw new CancelledError();
   });
-  const { kinds, acls, changes, lacksUnreadable } = checked.metadata;
+  const { kinds, acls, changes, lacksUnreadable, excluded } = checked.metadata;
+  if (excluded !== undefined) {
+    // What the export excluded is unknown rather than missing, so the other side of the job skips it too.
+    const wasExcluded = createExclusionMatcher(excluded);
+    run.exclusions.add((path) => wasExcluded(subtree.below === '' ? path : `${subtree.below}/${path}`));
+  }
   // An archive is empty if its job wrote nothing. The same applies to each side of a move.
   const mayBeEmpty =
     changes === 'move'
@@ -109,7 +116,10 @@ async function openFile(
   const source: NodeRecordSource = {
     kinds,
     acls,
-    read: (after) => extractSubtreeEntries(checked.records(options.includesCreated), subtree.below, after, mayBeEmpty),
+    read: (after) =>
+      run.exclusions.mark(
+        extractSubtreeEntries(checked.records(options.includesCreated), subtree.below, after, mayBeEmpty),
+      ),
   };
   return {
     source,

@@ -23,6 +23,7 @@ import { TransferWarningCollector } from './notices.ts';
 import { CounterTally } from './counters/counter-tally.ts';
 import { JobController } from './control.ts';
 import { TransferEnsembleConnection, type JobSessionProvider } from './endpoint.ts';
+import { JobExclusions } from './exclusions.ts';
 import { JobResumeLog, parseCheckpointZxid, type JobCheckpoint, type DeferredNodeAction } from './job-log.ts';
 import { JobProgressMeter } from './meter.ts';
 import { JobResultCollector } from './job-report.ts';
@@ -38,6 +39,7 @@ export class TransferJobRun {
   readonly cautions = new TransferWarningCollector();
   readonly meter: JobProgressMeter;
   readonly log: JobResumeLog;
+  readonly exclusions: JobExclusions;
   readonly #endpoints = new Map<JobSessionProvider, TransferEnsembleConnection>();
   readonly #throttle: Throttle;
   #tick: CancelTimerFn = () => undefined;
@@ -57,6 +59,7 @@ export class TransferJobRun {
   constructor(fingerprint: string, options: JobOptions, deps: TransferJobDeps, usesLog: boolean) {
     this.options = options;
     this.deps = deps;
+    this.exclusions = new JobExclusions(options.exclude);
     this.control = new JobController(deps.clock, options.nodesPerSecondMax, () => this.#emitProgress());
     this.report = new JobResultCollector(deps.onItems);
     this.meter = new JobProgressMeter(deps.clock);

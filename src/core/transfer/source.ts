@@ -15,8 +15,9 @@ import type { NodeKind, NodeRecord } from './record.ts';
  * - unreadable: the session may not read its data, its children or its ACL.
  * - vanished: it was deleted between being listed and being read.
  * - notExported: it may be one of the znodes that an export could not read.
+ * - excluded: it matches one of the job's exclusions.
  */
-export type NodeSkipReason = 'ephemeral' | 'system' | 'unreadable' | 'vanished' | 'notExported';
+export type NodeSkipReason = 'ephemeral' | 'system' | 'unreadable' | 'vanished' | 'notExported' | 'excluded';
 
 /**
  * A placeholder for a znode that was skipped. It appears in the stream of znodes at the position of the missing record.
@@ -99,6 +100,8 @@ export interface ExportFileMetadata extends Pick<ExportPurpose, 'changes' | 'tar
   readonly isPartial?: true;
   /** Set if the export covers its whole subtree, except for znodes that it could not read. */
   readonly lacksUnreadable?: true;
+  /** The patterns that the export excluded. Unless `lacksUnreadable` is set, it contains all other znodes. */
+  readonly excluded?: readonly string[];
   /** The last zxid after the last read. It is set only together with `lacksUnreadable`. */
   readonly endZxid?: bigint | undefined;
   /** The relative path of the exported subtree, if the file has absolute paths and says what was exported. */

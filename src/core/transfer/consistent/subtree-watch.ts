@@ -60,7 +60,8 @@ export class SubtreeWatch {
     this.#client = client;
     this.#reader = new NodeReader(this.#endpoint, run.options.acl);
     this.#tracker = new ChangeTracker(
-      (path) => path === '' || (within(path) && !isSystemPath(client, this.#toAbsolute(path))),
+      (path) =>
+        path === '' || (within(path) && !run.exclusions.has(path) && !isSystemPath(client, this.#toAbsolute(path))),
     );
     this.#startMs = run.deps.clock.monotonicMs();
   }

@@ -40,6 +40,8 @@ export interface ExportHeaderOptions {
   readonly deletion?: true;
   /** Set if only selected znodes were exported. */
   readonly selection?: true;
+  /** The patterns that the export excluded. `selection` is set too, for readers that do not know this field. */
+  readonly excluded?: readonly string[];
   /** In a change archive, the kind of job that wrote it. */
   readonly changes?: (typeof ARCHIVED_JOB_KINDS)[number];
   readonly targets?: readonly ArchiveTarget[];
@@ -55,7 +57,7 @@ export interface ArchiveTarget {
 }
 
 /** The header options of a file that is not the export of a whole subtree. */
-export type ExportPurpose = Pick<ExportHeaderOptions, 'deletion' | 'selection' | 'changes' | 'targets'>;
+export type ExportPurpose = Pick<ExportHeaderOptions, 'deletion' | 'selection' | 'excluded' | 'changes' | 'targets'>;
 
 export interface ExportHeader {
   readonly version: number;

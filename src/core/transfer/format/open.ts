@@ -83,7 +83,9 @@ export function toExportFileInfo(
   { source, server, root, atMs, zxid, consistent, options }: ExportHeader,
   trailer: ExportTrailer | null = null,
 ): ExportFileMetadata {
-  const isPartial = options.deletion ?? options.selection ?? (trailer?.left.unreadable ?? 0) > 0;
+  const { deletion, selection, excluded } = options;
+  const hasUnreadable = (trailer?.left.unreadable ?? 0) > 0;
+  const isPartial = deletion ?? selection ?? hasUnreadable;
   return {
     format: 'zooscope',
     source,
@@ -96,11 +98,12 @@ export function toExportFileInfo(
     acls: options.acl,
     ephemerals: options.ephemerals,
     ...(isPartial && { isPartial }),
-    ...(isPartial &&
-      !options.deletion &&
-      !options.selection && { lacksUnreadable: true, endZxid: trailer?.zxid ?? undefined }),
+    ...(excluded !== undefined && { excluded }),
+    ...(hasUnreadable &&
+      !deletion &&
+      (!selection || excluded !== undefined) && { lacksUnreadable: true, endZxid: trailer?.zxid ?? undefined }),
     ...(server !== null && { server }),
-    ...(options.deletion && { deletion: true }),
+    ...(deletion && { deletion }),
     ...(options.changes !== undefined && { changes: options.changes }),
     ...(options.targets !== undefined && { targets: options.targets }),
   };

@@ -5,6 +5,7 @@ import { exportFileMessages } from '../../messages/export-file.ts';
 import { encodeUtf8 } from '../../base/utf8.ts';
 import { OPEN_ACL, parseAcl, type Acl } from '../../model/acl.ts';
 import { MAX_TTL_MS } from '../../model/create-mode.ts';
+import { isExcludePatternList } from '../exclusions.ts';
 import type { Stat } from '../../model/stat.ts';
 import { getInvalidPathText } from '../../model/znode-path.ts';
 import { parseHexId } from '../../model/zxid.ts';
@@ -65,7 +66,7 @@ export function parseExportHeader(fields: Fields): ExportHeader {
   if (problem !== null) rejectLine(prefixMessage('root', problem));
   const options = fields['options'];
   if (typeof options !== 'object' || options === null) rejectLine(exportFileMessages.missingField({ name: 'options' }));
-  const { ephemerals, acl, kinds, deletion, selection, targets } = options as Fields;
+  const { ephemerals, acl, kinds, deletion, selection, excluded, targets } = options as Fields;
   return {
     version,
     source: text(fields['source'], 'source'),
@@ -80,6 +81,7 @@ export function parseExportHeader(fields: Fields): ExportHeader {
       kinds: kinds === 'data-directory' ? 'data-directory' : 'protocol',
       ...(deletion === true && { deletion }),
       ...(selection === true && { selection }),
+      ...(isExcludePatternList(excluded) && { excluded }),
       ...(changes !== undefined && { changes }),
       ...(targets !== undefined && { targets: parseList(targets, 'targets', parseArchiveTarget) }),
     },

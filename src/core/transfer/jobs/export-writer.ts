@@ -91,7 +91,9 @@ export class ExportWriter {
 
   async writeHeader(hasKinds: boolean, settled?: SettledSubtree): Promise<void> {
     const { from, only = null } = this.#spec;
-    const purpose: ExportPurpose = only === null ? {} : { selection: true };
+    const { exclude } = this.#run.options;
+    const purpose: ExportPurpose =
+      only !== null ? { selection: true } : exclude ? { selection: true, excluded: exclude } : {};
     await this.#write(this.#encode(await formatLiveExportHeader(this.#run, from, hasKinds, purpose, settled)));
   }
 
@@ -139,11 +141,15 @@ export class ExportWriter {
       }
     });
     const { counts, leftOut, warnings } = run.report.state;
-    const { system = 0, ephemeral: seen = 0 } = leftOut;
+    const { system = 0, ephemeral: seen = 0, excluded = 0 } = leftOut;
     // Readers compare these counts with the stats. Unless znodes were selected, each other child is a skipped ephemeral.
-    const ephemeral = only === null ? this.#children - (nodes - 1) - system : seen;
-    const skipped = { ...(ephemeral > 0 && { ephemeral }), ...(system > 0 && { system }) };
-    const finalCounts = { ...counts, create: nodes, leave: ephemeral + system };
+    const ephemeral = only === null && run.options.exclude === undefined ? this.#children - (nodes - 1) - system : seen;
+    const skipped = {
+      ...(ephemeral > 0 && { ephemeral }),
+      ...(system > 0 && { system }),
+      ...(excluded > 0 && { excluded }),
+    };
+    const finalCounts = { ...counts, create: nodes, leave: ephemeral + system + excluded };
     run.report.restore({ counts: finalCounts, leftOut: skipped, changed: 0, warnings: warnings ?? [] }, []);
     run.meter.nodes = nodes;
     await this.finish();

@@ -53,7 +53,8 @@ export async function runZkuiExportJob(
       await write(text);
     }
     if (last !== null) await write(formatAndReportNode(run, from, last, false));
-    if (only !== null || (run.report.leftOut['unreadable'] ?? 0) > 0) await write(`${ZKUI_PARTIAL_COMMENT}\n`);
+    if (only !== null || run.options.exclude !== undefined || (run.report.leftOut['unreadable'] ?? 0) > 0)
+      await write(`${ZKUI_PARTIAL_COMMENT}\n`);
     run.zxidAfter = await run.endpoint(from).getSyncedZxid(from.path);
     if (!dryRun) await finish(run, to);
   } finally {

@@ -133,7 +133,7 @@ async function listChildNames(run: TransferJobRun, to: LiveSubtreeRef): Promise<
   const listed = await new NodeReader(run.endpoint(to), false).readChildren(to.path);
   if (listed.absent !== null) return [];
   const names = Array.from({ length: listed.names.count }, (_, index) => listed.names.at(index));
-  return names.filter((name) => !isSystemPath(client, toAbsolutePath(to.path, name)));
+  return names.filter((name) => !isSystemPath(client, toAbsolutePath(to.path, name)) && !run.exclusions.has(name));
 }
 
 function openSubtreeToCopyFrom(
@@ -283,6 +283,7 @@ async function* pairWithWholeTarget(
     data: true,
     ephemerals: false,
     within: createSelectionWalkFilter(only),
+    isExcluded: run.exclusions.has,
     kinds: null,
     since: null,
   };

@@ -33,6 +33,8 @@ export interface LiveWalkOptions extends NodeRecordOptions {
    * Returns whether a znode or any descendant is needed. If not, it is not read. Null means that all znodes are read.
    */
   readonly within: ((relative: string) => boolean) | null;
+  /** Selects the znodes that are reported as excluded instead of being read. */
+  readonly isExcluded?: (relative: string) => boolean;
 }
 
 const READ_AHEAD_NODES = 1_024;
@@ -220,7 +222,7 @@ export class LiveSubtreeWalker implements NodeRecordSource {
     const slot = new PrefetchedZnode(relative, path, from, index, silent);
     if (from !== null && this.#isSystem(path) && !this.#isSystem(this.#root)) {
       this.#skip(slot, 'system', null);
-    }
+    } else if (this.#options.isExcluded?.(relative) === true) this.#skip(slot, 'excluded', null);
     return slot;
   }
 

@@ -26,6 +26,8 @@ export interface DeferredWrite {
   readonly second: boolean;
   /** Whether a descendant of this znode was skipped. If so, this znode cannot be deleted. */
   blocked: boolean;
+  /** Like `blocked`, but the descendant was excluded, so keeping this znode is the intended result. */
+  hasExcluded?: true | undefined;
   /** The sequence counter that the znode must reach before it gets the ACL. */
   readonly counter?: number | undefined;
 }
@@ -41,7 +43,7 @@ export class DeferredWriteStack {
   static restore(postponed: readonly DeferredNodeAction[], at: string | null): DeferredWriteStack {
     const stack = new DeferredWriteStack();
     const names = at === null ? [] : splitRelativePath(at);
-    for (const { depth, act, version, czxid, aversion, acl, blocked, second, counter } of postponed) {
+    for (const { depth, act, version, czxid, aversion, acl, blocked, hasExcluded, second, counter } of postponed) {
       const relative = names.slice(0, depth).join('/');
       const note: NodeWriteReport = {
         action: act === 'remove' ? 'remove' : 'change',
@@ -55,7 +57,7 @@ export class DeferredWriteStack {
       const id = parseHexId(czxid);
       const before =
         id === null ? null : createPlaceholderRecord(relative, id, act === 'remove' ? version : 0, aversion);
-      stack.push({ relative, act, version, acl, before, note, second, blocked, counter });
+      stack.push({ relative, act, version, acl, before, note, second, blocked, hasExcluded, counter });
     }
     return stack;
   }
@@ -71,8 +73,8 @@ export class DeferredWriteStack {
   /**
    * Marks all ancestors of the current znode as not deletable. Call this when the current znode will not be deleted.
    */
-  blockAll(): void {
-    for (const entry of this.#entries) entry.blocked = true;
+  blockAll(reason: string | null = null): void {
+    for (const entry of this.#entries) entry[reason === 'excluded' ? 'hasExcluded' : 'blocked'] = true;
   }
 
   /**
@@ -96,7 +98,7 @@ export class DeferredWriteStack {
   }
 
   toCheckpointState(): DeferredNodeAction[] {
-    return this.#entries.map(({ relative, act, version, acl, before, second, blocked, counter }) => ({
+    return this.#entries.map(({ relative, act, version, acl, before, second, blocked, hasExcluded, counter }) => ({
       depth: splitRelativePath(relative).length,
       act,
       version,
@@ -105,6 +107,7 @@ export class DeferredWriteStack {
       acl,
       second,
       blocked,
+      hasExcluded,
       counter,
     }));
   }

@@ -16,11 +16,11 @@ export const DEFAULT_SKIPPED_ZNODE_REPORT: NodeWriteReport = {
 };
 
 /**
- * Returns true if the znode was skipped because it is ephemeral, a system znode, unreadable or deleted. Returns false
- * if it was skipped because of a conflict.
+ * Returns true if the znode was skipped because it is ephemeral, a system znode, unreadable, deleted or excluded.
+ * Returns false if it was skipped because of a conflict.
  */
 export function isSkippedByRule({ reason }: NodeWriteReport): boolean {
-  return ['ephemeral', 'system', 'unreadable', 'vanished', 'notExported'].includes(reason ?? '');
+  return ['ephemeral', 'system', 'unreadable', 'vanished', 'notExported', 'excluded'].includes(reason ?? '');
 }
 
 export function toNodeWriteReport(

@@ -208,7 +208,7 @@ export class TransferWritePlanner {
     else if (action === 'change' && want !== null && now !== null)
       this.#change(out, relative, note, want, now, hasChildren);
     else {
-      if (action !== 'same') this.#stack.blockAll();
+      if (action !== 'same') this.#stack.blockAll(note.reason);
       out.steps.push(createReportOnlyStep(relative, note, decision.action === 'leave' && isSkippedByRule(note), false));
     }
   }
@@ -368,15 +368,14 @@ export class TransferWritePlanner {
       out.steps.push(createWriteStep(this.#options, relative, act, note, before, { second, counter }));
       return;
     }
-    if (waiting.blocked) {
-      this.#stack.blockAll();
+    if (waiting.blocked || waiting.hasExcluded) {
       const left = {
         ...note,
         action: 'leave' as const,
         reason: 'hasChildren',
         message: 'some descendants were not deleted',
       };
-      out.steps.push(createReportOnlyStep(relative, left, false, false));
+      out.steps.push(createReportOnlyStep(relative, left, !waiting.blocked, false));
     } else if (this.#options.dryRun) out.steps.push(createReportOnlyStep(relative, note, false, false));
     else
       out.steps.push(

@@ -25,13 +25,21 @@ import {
   type SourceOrTargetOptionSuffix,
 } from '#app/connections/cli/access/access-options.ts';
 import type { EnvironmentVariables } from '#app/connections/cli/access/passwords.ts';
+import { createYesOption } from '#app/shared/cli/yes-option.ts';
 import { createArchiveOption, parseArchiveOption } from './archive-option.ts';
 import { applyPointInTimeOptions } from './data-dir-sides.ts';
 import type { AddTransferCommand, TransferCommandSpec } from './command-spec.ts';
 import { addDeleteCommand } from './delete-command.ts';
+import { createExcludeOption, parseExcludeOption } from './exclude-option.ts';
 import { addExportCommand } from './export-command.ts';
 import { addTransferHelp } from './help.ts';
-import type { TransferCommand, TransferCommandSettings, TransferOperationAndOperands } from './parsed-command.ts';
+import type {
+  EnsembleSubtreeArgument,
+  SubtreeOrExportFileArgument,
+  TransferCommand,
+  TransferCommandSettings,
+  TransferOperationAndOperands,
+} from './parsed-command.ts';
 import type { RawTransferOptions } from './raw-options.ts';
 import { insertConnectionPlaceholders } from './connection-placeholders.ts';
 import {
@@ -103,6 +111,7 @@ function addReadCommands(add: AddTransferCommand): void {
       options: [
         createPartOption('compare only this subtree of each export file'),
         createEditedOption(),
+        createExcludeOption(),
         new Option('--ephemerals', 'include ephemeral znodes'),
         new Option('--counters', 'count differing sequence counters as differences'),
         new Option('--strict', 'list the znodes that could not be compared in full, and exit with code 1 for them'),
@@ -120,6 +129,7 @@ function addReadCommands(add: AddTransferCommand): void {
         b,
         ...(options.counters && { counters: true }),
         ...(options.strict && { strict: true }),
+        ...parseExcludeOption(options, a, b),
       };
     },
   );
@@ -129,7 +139,11 @@ function addWriteCommands(add: AddTransferCommand): void {
   const policy = createPolicyOption();
   const inheritAcl = new Option('--inherit-acl', "give new znodes their parent's ACL instead of the source's ACL");
   const writeOptions = [inheritAcl, createKeepCountersOption(), createArchiveOption()];
-  const removeExtra = createRemoveExtraOption();
+  const mirrorOptions = [
+    createRemoveExtraOption(),
+    createYesOption('do not ask before --remove-extra deletes most of the target'),
+    createExcludeOption(),
+  ];
   add(
     {
       usage: 'import <file> <connect> <path>',
@@ -138,7 +152,7 @@ function addWriteCommands(add: AddTransferCommand): void {
       isResumable: true,
       options: [
         policy,
-        removeExtra,
+        ...mirrorOptions,
         ...writeOptions,
         createPartOption('import only this subtree of the file'),
         createEditedOption(),
@@ -146,10 +160,11 @@ function addWriteCommands(add: AddTransferCommand): void {
     },
     ([file = '', connect = '', path = ''], options) => ({
       verb: 'import',
-      from: toExportFileArgument(file, options.subpath ?? '', options.allowEdited === true),
-      to: parseEnsembleSubtreeArguments(connect, path),
-      ...parseConflictOptions(options),
-      ...parseWriteOptions(options),
+      ...parseMirrorArguments(
+        toExportFileArgument(file, options.subpath ?? '', options.allowEdited === true),
+        parseEnsembleSubtreeArguments(connect, path),
+        options,
+      ),
     }),
   );
   add(
@@ -160,7 +175,7 @@ function addWriteCommands(add: AddTransferCommand): void {
       isResumable: true,
       options: [
         policy,
-        removeExtra,
+        ...mirrorOptions,
         ...writeOptions,
         createDataDirOption(),
         createPointInTimeOption(),
@@ -170,10 +185,11 @@ function addWriteCommands(add: AddTransferCommand): void {
     },
     ([connect = '', path = '', toConnect = '', toPath = ''], options) => ({
       verb: 'copy',
-      from: parseEnsembleSubtreeArguments(connect, path),
-      to: parseEnsembleSubtreeArguments(toConnect, toPath),
-      ...parseConflictOptions(options),
-      ...parseWriteOptions(options),
+      ...parseMirrorArguments(
+        parseEnsembleSubtreeArguments(connect, path),
+        parseEnsembleSubtreeArguments(toConnect, toPath),
+        options,
+      ),
     }),
   );
   add(
@@ -193,6 +209,20 @@ function addWriteCommands(add: AddTransferCommand): void {
     }),
   );
 }
+
+/** Returns what `import` and `copy` share. The order of the keys is part of a job folder's name. */
+const parseMirrorArguments = <Source extends SubtreeOrExportFileArgument>(
+  from: Source,
+  to: EnsembleSubtreeArgument,
+  options: RawTransferOptions,
+) => ({
+  from,
+  to,
+  ...parseConflictOptions(options),
+  ...parseWriteOptions(options),
+  ...parseExcludeOption(options, from, to),
+  ...(options.yes && { yes: options.yes }),
+});
 
 const createKeepCountersOption = (): Option =>
   new Option(

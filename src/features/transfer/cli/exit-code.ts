@@ -17,9 +17,9 @@ const EXIT_STOPPED = 3;
 export const EXIT_TRANSFER_FAILED = 4;
 
 /** The reasons for which skipping a znode is documented behavior. Such skips do not count as errors. */
-const EXPECTED_SKIP_REASONS = ['ephemeral', 'system', 'vanished'];
+const EXPECTED_SKIP_REASONS = ['ephemeral', 'system', 'vanished', 'excluded', 'hasChildren'];
 /** A filtered deletion skips matches for these reasons by design. */
-const EXPECTED_MATCH_SKIP_REASONS = [...EXPECTED_SKIP_REASONS, 'hasChildren', 'changed', 'newest', 'inUse'];
+const EXPECTED_MATCH_SKIP_REASONS = [...EXPECTED_SKIP_REASONS, 'changed', 'newest', 'inUse'];
 
 /** The error codes that indicate invalid usage, provided that the job has not written anything. */
 const USAGE_CODES = [

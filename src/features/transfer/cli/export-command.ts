@@ -2,8 +2,10 @@
 
 import { InvalidArgumentError, Option } from 'commander';
 import { isDataDirConnectArgument } from '#app/shared/cli/server-files/data-dir-arguments.ts';
+import { createYesOption } from '#app/shared/cli/yes-option.ts';
 import { parseEnsembleSubtreeArguments, selectExportCompression } from './arguments.ts';
 import type { AddTransferCommand } from './command-spec.ts';
+import { createExcludeOption, parseExcludeOption } from './exclude-option.ts';
 import type { RawTransferOptions } from './raw-options.ts';
 
 export function addExportCommand(add: AddTransferCommand, dataDirOptions: readonly Option[]): void {
@@ -33,6 +35,8 @@ export function addExportCommand(add: AddTransferCommand, dataDirOptions: readon
         ).choices(['dir', 'zkui']),
         new Option('--overwrite-file', 'overwrite the output file if it exists, or the files in the output folder'),
         new Option('--remove-extra', 'with --format dir and --overwrite-file, delete the files that have no znode'),
+        createYesOption('do not ask before --remove-extra deletes most of the folder'),
+        createExcludeOption(),
         new Option('--ephemerals', 'include ephemeral znodes'),
         ...dataDirOptions,
       ],
@@ -51,6 +55,8 @@ export function addExportCommand(add: AddTransferCommand, dataDirOptions: readon
         ...(format === undefined ? {} : { format }),
         ...(consistent && { consistent }),
         ...(removeExtra && { removeExtra }),
+        ...(options.yes && { yes: true }),
+        ...parseExcludeOption(options, from),
       };
     },
   );

@@ -23,7 +23,7 @@ import type {
   ExportFileArgument,
   EnsembleSubtreeArgument,
   SubtreeOrExportFileArgument,
-  TransferCommandSettings,
+  TransferCommand,
   TransferOperationAndOperands,
 } from './parsed-command.ts';
 import type { ExportInput, ExportOutput } from '#core/transfer/ports.ts';
@@ -33,14 +33,16 @@ import { readNodeKindsFromDataDir } from './node-kinds-from-data-dir.ts';
 import type { TransferSourceAndTarget } from './transfer-sides.ts';
 
 /** Converts the command-line settings to the options that apply to every kind of job. */
-export function toTransferJobOptions({
-  dryRun,
-  ephemerals,
-  acl,
-  inheritAcl,
-  rate,
-}: TransferCommandSettings): JobOptions {
-  return { dryRun, ephemerals, acl, nodesPerSecondMax: rate, ...(acl || inheritAcl ? {} : { openAcl: true }) };
+export function toTransferJobOptions({ task, settings }: TransferCommand): JobOptions {
+  const { dryRun, ephemerals, acl, inheritAcl, rate } = settings;
+  return {
+    dryRun,
+    ephemerals,
+    acl,
+    nodesPerSecondMax: rate,
+    ...('exclude' in task && { exclude: task.exclude }),
+    ...(acl || inheritAcl ? {} : { openAcl: true }),
+  };
 }
 
 /**

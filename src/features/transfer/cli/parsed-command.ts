@@ -49,9 +49,13 @@ export type TransferOperationAndOperands =
       readonly consistent?: true;
       /** Whether to delete the files in the output folder that have no znode. */
       readonly removeExtra?: true;
+      readonly exclude?: readonly string[];
+      readonly yes?: true;
     }
   | {
       readonly verb: 'import';
+      readonly exclude?: readonly string[];
+      readonly yes?: true;
       readonly from: ExportFileArgument;
       readonly to: EnsembleSubtreeArgument;
       readonly policy: ConflictPolicy;
@@ -61,6 +65,8 @@ export type TransferOperationAndOperands =
     }
   | {
       readonly verb: 'copy';
+      readonly exclude?: readonly string[];
+      readonly yes?: true;
       readonly from: EnsembleSubtreeArgument;
       readonly to: EnsembleSubtreeArgument;
       readonly policy: ConflictPolicy;
@@ -89,6 +95,7 @@ export type TransferOperationAndOperands =
       readonly a: SubtreeOrExportFileArgument;
       readonly b: SubtreeOrExportFileArgument;
       readonly counters?: true;
+      readonly exclude?: readonly string[];
       /** Whether a znode that is not proven identical causes exit code 1. */
       readonly strict?: true;
     };

@@ -12,6 +12,7 @@ export interface RawTransferOptions extends RawConnectionCliOptions, PointInTime
   readonly consistent?: true;
   readonly policy?: ConflictPolicy;
   readonly removeExtra?: true;
+  readonly exclude?: readonly string[];
   readonly subpath?: string;
   readonly allowEdited?: true;
   readonly recursive?: true;

@@ -285,7 +285,7 @@ async function executeJob(
     createTextTransferReport({ task, dryRun: settings.dryRun, write: exportsToStdout(task) ? stderr : stdout });
   const count: IncompleteNodeCounts = { skipped: 0, withoutAcl: 0 };
   const idleTimer = createJobIdleTimer(nowMs);
-  const job: JobHandle = createJob(jobSpec, toTransferJobOptions(settings), {
+  const job: JobHandle = createJob(jobSpec, toTransferJobOptions(command), {
     clock: nodeJsClock,
     tools: nodeJsTransferPlatformUtils,
     log: folder?.log ?? null,

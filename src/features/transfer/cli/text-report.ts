@@ -34,7 +34,7 @@ export interface TextTransferReportOptions {
 }
 
 /** Znodes skipped for these reasons are counted but not listed. */
-const UNLISTED_SKIP_REASONS = ['ephemeral', 'system', 'vanished', 'newest'];
+const UNLISTED_SKIP_REASONS = ['ephemeral', 'system', 'vanished', 'newest', 'excluded'];
 const SKIP_REASON_LABELS: Readonly<Record<string, string>> = {
   vanished: 'deleted during the run',
   hasChildren: 'with remaining descendants',
@@ -94,7 +94,9 @@ function formatItem(item: JobNodeResult, task: TransferOperationAndOperands, dry
   const name = escapeForDisplay(toAbsolutePath(getReportRoot(task), path));
   if (action === 'fail') return `failed   ${name}  ${formatReason(reason, message)}`;
   if (action === 'leave')
-    return UNLISTED_SKIP_REASONS.includes(reason ?? '') ? null : `skipped  ${name}  ${formatReason(reason, message)}`;
+    return UNLISTED_SKIP_REASONS.includes(reason ?? '') && !(dryRun && reason === 'excluded')
+      ? null
+      : `skipped  ${name}  ${formatReason(reason, message)}`;
   if (action === 'same') {
     const unknown = item.warnings?.map((each) => UNCOMPARED_REASONS[each]).join();
     return unknown && task.verb === 'diff' && task.strict ? `unknown    ${name}  ${unknown}` : null;

@@ -1,0 +1,70 @@
+/**
+ * Excludes subtrees from a job. The root of each excluded subtree appears in the stream of znodes as a skipped entry.
+ * The planner never writes or deletes a skipped znode, its descendants or its ancestors, so none of them is "extra".
+ */
+
+import { invariant } from '../base/invariant.ts';
+import { createGlobPattern, decodeUnicodeEscapesInGlob, type TextPattern } from '../filter/text-pattern.ts';
+import { getRelativeParent } from '../model/relative-path.ts';
+import type { ZnodeRecordOrSkippedEntry } from './source.ts';
+
+/** Tests a path that is relative to the job's root. It must also accept the descendants of each accepted path. */
+export type ExclusionMatcher = (relative: string) => boolean;
+
+function compilePattern(pattern: string): TextPattern | null {
+  // The descendants of a match are excluded anyway, and a final `**` would also match its parent's trailing slash.
+  const glob = decodeUnicodeEscapesInGlob(pattern).replace(/\/+$/, '').replace(/\*\*$/, '*');
+  // Paths are matched with a trailing slash, so this one glob covers a znode and its descendants.
+  return createGlobPattern(`${glob}/**`, false, true);
+}
+
+export const isValidExcludePattern = (pattern: string): boolean =>
+  /[^/]/.test(pattern) && compilePattern(pattern) !== null;
+
+/** Validates stored patterns. Without valid ones, an export is merely partial, which is the safe assumption. */
+export const isExcludePatternList = (value: unknown): value is string[] =>
+  Array.isArray(value) && value.every((each) => typeof each === 'string' && isValidExcludePattern(each));
+
+/**
+ * Compiles the path globs of the filter language. A leading slash anchors a pattern at the root of the subtree, and
+ * other patterns match at any depth. The root itself is never excluded.
+ */
+export function createExclusionMatcher(patterns: readonly string[]): ExclusionMatcher {
+  const globs = patterns.map((pattern) => {
+    const glob = compilePattern(pattern);
+    invariant(glob !== null, 'an exclude pattern was not validated');
+    return glob;
+  });
+  return (relative) => relative !== '' && globs.some((glob) => glob.find(`/${relative}/`) !== null);
+}
+
+/** The exclusions of a job. They apply to all its subtrees, so add them before the job reads any of those. */
+export class JobExclusions {
+  readonly #matchers: ExclusionMatcher[] = [];
+
+  constructor(patterns: readonly string[] = []) {
+    if (patterns.length > 0) this.add(createExclusionMatcher(patterns));
+  }
+
+  add(matcher: ExclusionMatcher): void {
+    this.#matchers.push(matcher);
+  }
+
+  readonly has: ExclusionMatcher = (relative) => relative !== '' && this.#matchers.some((matches) => matches(relative));
+
+  /** Replaces each excluded subtree of a file with one skipped entry. A live walk does that itself, without reading. */
+  async *mark(
+    batches: AsyncIterable<readonly ZnodeRecordOrSkippedEntry[]>,
+  ): AsyncGenerator<readonly ZnodeRecordOrSkippedEntry[]> {
+    for await (const batch of batches) {
+      const marked = this.#matchers.length === 0 ? batch : batch.flatMap((entry) => this.#markEntry(entry));
+      if (marked.length > 0) yield marked;
+    }
+  }
+
+  #markEntry(entry: ZnodeRecordOrSkippedEntry): ZnodeRecordOrSkippedEntry[] {
+    const { path, kind } = entry;
+    if (!this.has(path)) return [entry];
+    return this.has(getRelativeParent(path) ?? '') ? [] : [{ path, left: 'excluded', kind, message: null }];
+  }
+}

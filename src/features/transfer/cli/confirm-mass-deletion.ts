@@ -1,0 +1,35 @@
+/** Asks at a terminal before `--remove-extra` deletes most of its target. */
+
+import { formatCount, formatQuantity } from '#core/base/units.ts';
+import { escapeForDisplay } from '#core/model/display-escape.ts';
+import { UsageError } from '#core/model/errors.ts';
+import { isMostOfTarget, type DeletionShare } from '#core/model/mass-deletion.ts';
+import type { Terminal } from '#app/shared/cli/terminal.ts';
+
+const MAX_EXAMPLES = 10;
+
+export interface PlannedDeletion extends DeletionShare {
+  readonly unit: 'znode' | 'file';
+  /** The folder, or the connect string and the path. */
+  readonly target: string;
+  /** Some or all of the deleted paths. */
+  readonly paths: readonly string[];
+}
+
+export const formatDeletionShare = ({ deleted, total, unit, target }: Omit<PlannedDeletion, 'paths'>): string =>
+  `${formatCount(deleted)} of the ${formatQuantity(total, unit)} in ${escapeForDisplay(target)}`;
+
+/**
+ * Returns without a question for a smaller deletion, with `--yes`, and in a script.
+ *
+ * @throws UsageError NotConfirmed
+ */
+export async function confirmMassDeletion(terminal: Terminal, yes: boolean, deletion: PlannedDeletion): Promise<void> {
+  if (yes || !terminal.isTty || !isMostOfTarget(deletion)) return;
+  const examples = deletion.paths.slice(0, MAX_EXAMPLES).map((path) => `  ${escapeForDisplay(path)}\n`);
+  const more = deletion.deleted - examples.length;
+  if (more > 0) examples.push(`  and ${formatCount(more)} more (--dry-run lists all)\n`);
+  terminal.print(`--remove-extra deletes ${formatDeletionShare(deletion)}:\n${examples.join('')}`);
+  if (/^\s*y(?:es)?\s*$/i.test((await terminal.prompt('Delete them? [y/N] ')) ?? '')) return;
+  throw new UsageError('NotConfirmed', 'the deletion was not confirmed, so nothing was changed');
+}

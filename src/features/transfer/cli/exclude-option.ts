@@ -1,0 +1,32 @@
+/** Defines the syntax of `--exclude`. */
+
+import { InvalidArgumentError, Option } from 'commander';
+import { isValidExcludePattern } from '#core/transfer/exclusions.ts';
+import type { SubtreeOrExportFileArgument } from './parsed-command.ts';
+import type { RawTransferOptions } from './raw-options.ts';
+
+export const createExcludeOption = (): Option =>
+  new Option(
+    '--exclude <pattern>',
+    "skip the znodes that match this glob, with their descendants, and never delete them. '*.tmp' matches at any depth, and /locks only directly below the subtree's root (repeatable)",
+  ).argParser((pattern: string, previous: readonly string[] = []) => {
+    if (!isValidExcludePattern(pattern))
+      throw new InvalidArgumentError("expected a name, a path or a glob, such as locks, /config/secrets or '*.tmp'");
+    return [...previous, pattern];
+  });
+
+/**
+ * Returns the patterns, relative to the root of the subtrees. Users also type a znode's full path. That must work too,
+ * because --remove-extra would otherwise delete the znode that they meant to protect.
+ */
+export function parseExcludeOption(
+  { exclude }: RawTransferOptions,
+  ...sides: readonly SubtreeOrExportFileArgument[]
+): { exclude?: readonly string[] } {
+  if (exclude === undefined) return {};
+  const roots = sides.flatMap((side) => (side.kind === 'live' ? [side.path] : []));
+  const relative = exclude.flatMap((pattern) =>
+    roots.filter((root) => pattern.startsWith(`${root}/`)).map((root) => pattern.slice(root.length)),
+  );
+  return { exclude: [...new Set([...exclude, ...relative.filter(isValidExcludePattern)])] };
+}
