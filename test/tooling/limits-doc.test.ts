@@ -4,7 +4,7 @@ import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
 import { MAX_CONNECTION_FILE_BYTES, MAX_CONNECTIONS_PER_FILE } from '../../src/features/connection-files/contract.ts';
-import { DEFAULT_MAX_IN_FLIGHT, DEFAULT_MAX_QUEUED_REQUESTS } from '../../src/core/client/engine.ts';
+import { DEFAULT_MAX_IN_FLIGHT, DEFAULT_MAX_QUEUED_REQUESTS } from '../../src/core/client/pending-calls.ts';
 import { DEFAULT_MAX_COMMAND_RESPONSE_BYTES } from '../../src/core/client/four-letter.ts';
 import { MAX_REPLY_BYTES } from '../../src/core/client/framed-connection.ts';
 import { MAX_CONSOLE_LINES } from '../../src/features/console/contract.ts';
@@ -67,7 +67,7 @@ import { MAX_WATCH_READS_PER_SECOND } from '../../src/app/watches/service/read-s
 import { MAX_USER_WATCHES } from '../../src/app/watches/service/watches-service.ts';
 import { MAX_INDEXED_NODES } from '../../src/core/transfer/format/index-file.ts';
 import { MAX_IN_MEMORY_EXPORT_BYTES } from '../../src/core/transfer/third-party/bytes.ts';
-import { MAX_CONCURRENT_REQUEST_LIMIT } from '../../src/core/transfer/concurrency-limiter.ts';
+import { MAX_WINDOW_REQUESTS } from '../../src/core/client/send-window.ts';
 import {
   MAX_VALUE_LAYERS,
   MAX_BULK_DECODED_VALUE_BYTES,
@@ -166,7 +166,7 @@ const LIMITS: Readonly<Record<string, string>> = {
   'Applications that the Overview checks by itself': formatNumber(MAX_FOLLOWED_PRODUCTS),
   'Report that is watched as a whole': `${formatNumber(MAX_SUBSCRIBED_REQUESTS)} requests`,
   'Queued requests': formatNumber(DEFAULT_MAX_QUEUED_REQUESTS),
-  'Requests in flight per job': formatNumber(MAX_CONCURRENT_REQUEST_LIMIT),
+  'Bulk requests in flight per connection': formatNumber(MAX_WINDOW_REQUESTS),
 };
 
 test('every documented limit matches its constant in the code', () => {

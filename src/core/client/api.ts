@@ -13,6 +13,7 @@ import type { ZooError } from '../model/errors.ts';
 import type { Stat } from '../model/stat.ts';
 import type { AddWatchMode, EventType, KeeperState, WatcherType } from '../model/watch.ts';
 import type { MultiOp, MultiReadOp, MultiResult } from '../wire/operations/multi.ts';
+import type { RequestScheduler } from './request-scheduler.ts';
 import type { SaslLogin } from './sasl.ts';
 import type { ServerAddress, Transport } from './transport.ts';
 
@@ -38,8 +39,10 @@ export interface ClientOptions {
    * false.
    */
   readonly canBeReadOnly?: boolean;
-  /** The maximum number of outstanding requests. Defaults to 128. */
+  /** The maximum number of outstanding requests, apart from those of `bulk`. Defaults to 128. */
   readonly maxInFlight?: number;
+  /** The scheduler that this session shares with others on the same link. By default, it has its own. */
+  readonly scheduler?: RequestScheduler;
   /** The maximum number of requests that wait to be sent. Further requests are rejected. Defaults to 100,000. */
   readonly queuedMax?: number;
   /** The server's jute.maxbuffer. The client rejects a larger request without sending it. Defaults to 1,048,575. */
@@ -134,6 +137,8 @@ export type Watcher = (event: WatchedEvent) => void;
 
 export interface CallOptions {
   readonly signal?: CancelSignal | undefined;
+  /** For a bulk read, the expected size of the values or names in the reply. Few reads of unknown size run at once. */
+  readonly replyBytes?: number | undefined;
 }
 export interface ReadOptions extends CallOptions {
   readonly watch?: Watcher | undefined;
@@ -162,6 +167,32 @@ export interface ReconfigChange {
 export interface WithStat {
   readonly stat: Stat;
   readonly reply: ReplyInfo;
+}
+
+/** Tells the producers of a session's bulk requests when to submit more. */
+export interface BulkScheduler {
+  /** The number of bulk requests that the connection may have in flight now. A multi counts as several. */
+  readonly window: number;
+  /** The number of this session's bulk requests in flight. */
+  readonly inFlight: number;
+  /** The moving average of the session's latency, or null before the first reply. */
+  readonly latencyMs: number | null;
+  /** Whether another bulk request would be sent soon. */
+  readonly hasRoom: boolean;
+  /** Resolves when there is room. Another producer may take it first. */
+  waitForRoom(): Promise<void>;
+  /**
+   * Starts `task` for each item in order, while there is room. Tasks send their requests through `bulk`, and may call
+   * `map` themselves.
+   *
+   * @returns The results in the order of the items.
+   * @throws The first error from a task, after which no further task starts, or CancelledError if the signal is aborted.
+   */
+  map<T, R>(
+    items: readonly T[],
+    signal: CancelSignal | undefined,
+    task: (item: T, index: number) => Promise<R>,
+  ): Promise<R[]>;
 }
 
 /**
@@ -200,6 +231,12 @@ export interface ZooKeeper {
   readonly watchEvents: Event<WatchedEvent>;
   /** The current numbers of outstanding requests, queued requests and registered watchers. */
   readonly load: { readonly inFlight: number; readonly queued: number; readonly watches: number };
+  /**
+   * The same session, for work with many requests. They wait for the connection's scheduler, and keep their order among
+   * themselves. Other requests overtake them while they wait.
+   */
+  readonly bulk: ZooKeeper;
+  readonly scheduler: BulkScheduler;
 
   /**
    * What is known about the features of the current server. The handshake identifies the server product and its basic

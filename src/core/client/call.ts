@@ -6,6 +6,7 @@ import type { JuteReader } from '../wire/jute/jute-reader.ts';
 import type { JuteCodec } from '../wire/jute/codec.ts';
 import type { WireOperation } from '../wire/operation.ts';
 import type { ReplyInfo, Watcher } from './api.ts';
+import type { BulkRequest } from './bulk-request.ts';
 import type { WatchKind } from './zk-watch-manager.ts';
 
 /**
@@ -77,6 +78,8 @@ export class ClientCall {
   /** The xid of the request, or 0 until the request is sent. */
   xid = 0;
   sentAtMs = 0;
+  /** What the request costs, or null if it does not wait for the scheduler. */
+  bulk: BulkRequest | null = null;
   /** The waiting caller, or null once the call is settled. */
   waiter: RequestPromiseCallbacks | null;
   /** Removes the listener from the caller's abort signal. */

@@ -38,19 +38,18 @@ import {
 } from './internal-calls.ts';
 import { readHandshake } from './handshake.ts';
 import { FramedConnection } from './framed-connection.ts';
+import { RequestScheduler } from './request-scheduler.ts';
 import { SaslAuthenticator, type SaslLoginOutcome } from './sasl-authenticator.ts';
 import { ServerCapabilityDetector } from './server-identifier.ts';
 import { SessionStateMachine, type SessionStateMachineActions, type SessionStateMachineInput } from './session.ts';
 import { isFinalPhase, isConnectedPhase } from './session-phase.ts';
+import { SessionScheduler } from './session-scheduler.ts';
 import { SessionTimer } from './session-timer.ts';
 import { DEFAULT_SESSION_TIMEOUT_MS } from './session-timing.ts';
 import { ClientStatePublisher } from './state-publisher.ts';
 import type { ServerAddress } from './transport.ts';
 import { WaiterSet } from './waiters.ts';
 import { WritableServerFinder } from './writable-server-finder.ts';
-
-export const DEFAULT_MAX_IN_FLIGHT = 128;
-export const DEFAULT_MAX_QUEUED_REQUESTS = 100_000;
 
 const encodePingFrame = (): Uint8Array =>
   encodeFrame(toFramePart(RequestHeader, { xid: ReservedXid.PING, type: PING_OPERATION.code }));
@@ -61,6 +60,7 @@ export class ClientEngine {
   readonly identifier: ServerCapabilityDetector;
   readonly session: SessionStateMachine;
   readonly exchange: RequestPipeline;
+  readonly scheduler: SessionScheduler;
   readonly deliveries: EventDispatcher;
   readonly chroot: string;
   readonly requestBytesMax: number;
@@ -110,11 +110,10 @@ export class ClientEngine {
       },
       this.#clock.monotonicMs(),
     );
+    this.scheduler = new SessionScheduler(options.scheduler ?? new RequestScheduler(this.#clock), () => this.#flush());
     this.exchange = new RequestPipeline({
-      limits: {
-        maxInFlight: options.maxInFlight ?? DEFAULT_MAX_IN_FLIGHT,
-        queuedMax: options.queuedMax ?? DEFAULT_MAX_QUEUED_REQUESTS,
-      },
+      scheduler: this.scheduler,
+      limits: options,
       chroot: target.chroot,
       clock: this.#clock,
       logger,

@@ -55,6 +55,7 @@ export function removeWatches(
   watch: Watcher | null,
   type: WatcherType,
   options: CallOptions & { readonly local?: boolean },
+  submit: (call: ClientCall) => void,
 ): Promise<void> {
   return new Promise((resolve, reject) => {
     checkPath(path);
@@ -84,7 +85,7 @@ export function removeWatches(
         { kind, path, serverPath, chroot: engine.chroot, frame, watch: null },
         { resolve: onSuccess, reject: onError },
       );
-      engine.submit(call, options.signal);
+      submit(call);
     };
     const fail = (error: Error): void => {
       if (error instanceof UnsupportedError || (options.local === true && !options.signal?.aborted)) finish();

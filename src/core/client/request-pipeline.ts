@@ -23,6 +23,7 @@ import { toClientPathWithoutChroot } from './chroot.ts';
 import type { EventDispatcher } from './event-dispatcher.ts';
 import { PendingCalls, type PendingCallLimits } from './pending-calls.ts';
 import { toRequestRecord } from './request-record.ts';
+import type { SessionScheduler } from './session-scheduler.ts';
 import type { ServerAddress } from './transport.ts';
 import { ZkWatchManager } from './zk-watch-manager.ts';
 import { OPERATIONS_BY_CODE } from '../wire/operations.ts';
@@ -35,6 +36,7 @@ const WRITE_BATCH_BYTES = 64 * 1024;
 
 export interface RequestPipelineOptions {
   readonly limits: PendingCallLimits;
+  readonly scheduler: SessionScheduler;
   readonly chroot: string;
   readonly clock: Clock;
   readonly logger: Logger;
@@ -61,7 +63,7 @@ export class RequestPipeline {
 
   constructor(options: RequestPipelineOptions) {
     this.#options = options;
-    this.pending = new PendingCalls(options.limits);
+    this.pending = new PendingCalls(options.limits, options.scheduler);
   }
 
   /**
@@ -91,11 +93,10 @@ export class RequestPipeline {
     if (send === null || this.pending.queued === 0) return null;
     let frames: Uint8Array[] = [];
     let bytes = 0;
-    let call = this.pending.peekNext();
-    for (; call !== null && (call.features.length === 0 || admit(call)); call = this.pending.peekNext()) {
+    let call = this.pending.peekNext(nowMs);
+    for (; call !== null && (call.features.length === 0 || admit(call)); call = this.pending.peekNext(nowMs)) {
       if (this.#rejectForbiddenWrite(call)) continue;
-      const { frame } = this.pending.takeNext() as { readonly frame: Uint8Array };
-      call.sentAtMs = nowMs;
+      const frame = this.pending.take(call, nowMs);
       frames.push(frame);
       bytes += frame.length;
       if (bytes >= WRITE_BATCH_BYTES) {
@@ -121,14 +122,13 @@ export class RequestPipeline {
   rejectQueued(call: ClientCall, error: ZooError): void {
     if (call.settled) return;
     call.reject(error);
-    this.pending.noteCancelled();
+    this.pending.noteCancelled(call);
     this.#record(call, 0, null, error.message, null);
   }
 
   /** Sends an internal request immediately, bypassing the queue and its limits. */
   sendNow(call: ClientCall): void {
-    call.sentAtMs = this.#options.clock.monotonicMs();
-    this.#send?.(this.pending.markSent(call));
+    this.#send?.(this.pending.markSent(call, this.#options.clock.monotonicMs()));
   }
 
   /** Sends a credential if there is a connection, and returns whether it was sent. */
@@ -170,13 +170,14 @@ export class RequestPipeline {
     call.reject(new CancelledError(sent ? clientMessages.cancelledAfterSend() : clientMessages.cancelled(), sent));
     if (sent) return;
     call.frame = null;
-    this.pending.noteCancelled();
+    this.pending.noteCancelled(call);
     this.#record(call, 0, null, 'cancelled', null);
   }
 
   /** Stops sending after a connection loss, until `attach` is called again. */
   detach(): void {
     this.#send = null;
+    this.#options.scheduler.markDisconnected();
     this.auth.onConnectionLost();
   }
 
@@ -220,7 +221,7 @@ export class RequestPipeline {
   }
 
   #onReply(xid: number, zxid: bigint, err: number, reader: JuteReader, bytes: number): void {
-    const call = this.pending.takeForReply(xid);
+    const call = this.pending.takeForReply(xid, this.#nowMs, bytes);
     if (zxid > this.lastZxid) this.lastZxid = zxid;
     const cancelled = call.settled;
     if (!cancelled) this.#settle(call, zxid, err, reader);

@@ -15,6 +15,7 @@ import type { CreateTtlRequest } from '../wire/operations/create-ttl.ts';
 import type { PathWatchRequest } from '../wire/operations/exists.ts';
 import type { PathRecord } from '../wire/operations/get-acl.ts';
 import type {
+  BulkScheduler,
   CallOptions,
   ClientState,
   CreateOptions,
@@ -50,6 +51,7 @@ import { getStatAtCreation } from './create-stat.ts';
 import type { ClientEngine } from './engine.ts';
 import { encodeRequestFrame } from './request-frame.ts';
 import { removeWatches } from './remove-watches.ts';
+import { describeBulkRequest } from './bulk-request.ts';
 import type { ServerAddress } from './transport.ts';
 import type { WatchKind } from './zk-watch-manager.ts';
 
@@ -61,13 +63,17 @@ type MultiCallResult = { readonly results: readonly MultiResult[]; readonly repl
 
 export class ZooKeeperClient implements ZooKeeper {
   readonly #engine: ClientEngine;
+  readonly bulk: ZooKeeper;
+  readonly scheduler: BulkScheduler;
   readonly chroot: string;
   readonly stateChanges: Event<StateChange>;
   readonly requests: Event<CompletedRequestRecord>;
   readonly watchEvents: Event<WatchedEvent>;
 
-  constructor(engine: ClientEngine) {
+  constructor(engine: ClientEngine, isBulk = false) {
     this.#engine = engine;
+    this.bulk = isBulk ? this : new ZooKeeperClient(engine, true);
+    this.scheduler = engine.scheduler;
     this.chroot = engine.chroot;
     this.stateChanges = engine.deliveries.guardListeners(engine.announcer.changes);
     this.requests = engine.deliveries.guardListeners(engine.exchange.requests);
@@ -140,7 +146,7 @@ export class ZooKeeperClient implements ZooKeeper {
         resolve(getStatAtCreation(this, znode, options).then((stat) => ({ ...created, stat })));
       };
       const init = { kind, path, serverPath, chroot, frame, watch: null, features: listFeaturesRequiredByAcl(acl) };
-      this.#engine.submit(new ClientCall(init, { resolve: onCreated, reject }), options.signal);
+      this.#submit(new ClientCall(init, { resolve: onCreated, reject }), options);
     });
   }
 
@@ -224,14 +230,17 @@ export class ZooKeeperClient implements ZooKeeper {
   }
 
   multiRead(ops: readonly MultiReadOp[], options: CallOptions = NO_OPTIONS): Promise<MultiCallResult> {
-    return this.#call(kinds.MULTI_READ_REQUEST_DEFINITION, null, options, () => {
+    const build = () => {
       for (const op of ops) checkPath(op.request.path);
       const unwatched = ops.map((op): MultiReadOp => ({
         type: op.type,
         request: { path: op.request.path, watch: false },
       }));
       return addChrootToOps(this.chroot, unwatched);
-    });
+    };
+    return this.#call(kinds.MULTI_READ_REQUEST_DEFINITION, null, options, build, () => ({
+      partPaths: ops.map((op) => op.request.path),
+    }));
   }
 
   addWatch(path: string, mode: AddWatchMode, watch: Watcher, options: CallOptions = NO_OPTIONS): Promise<void> {
@@ -255,7 +264,7 @@ export class ZooKeeperClient implements ZooKeeper {
     type: WatcherType,
     options: CallOptions & { readonly local?: boolean } = NO_OPTIONS,
   ): Promise<void> {
-    return removeWatches(this.#engine, path, watch, type, options);
+    return removeWatches(this.#engine, path, watch, type, options, (call) => this.#submit(call, options));
   }
 
   getEphemerals(prefix: string, options: CallOptions = NO_OPTIONS): Promise<readonly string[]> {
@@ -338,10 +347,7 @@ export class ZooKeeperClient implements ZooKeeper {
       );
       const watch = watcher === undefined ? null : { kind: watchKind, watcher };
       const waiter = { resolve: resolve as (value: unknown) => void, reject };
-      this.#engine.submit(
-        new ClientCall({ kind, path, serverPath, chroot: this.chroot, frame, watch }, waiter),
-        options.signal,
-      );
+      this.#submit(new ClientCall({ kind, path, serverPath, chroot: this.chroot, frame, watch }, waiter), options);
     });
   }
 
@@ -365,8 +371,14 @@ export class ZooKeeperClient implements ZooKeeper {
         { kind, path, serverPath, chroot: this.chroot, frame, watch: null, ...describe?.() },
         waiter,
       );
-      this.#engine.submit(call, options.signal);
+      this.#submit(call, options);
     });
+  }
+
+  #submit(call: ClientCall, { signal, replyBytes }: CallOptions): void {
+    const operations = Math.max(1, call.partPaths?.length ?? 1);
+    if (this.bulk === this) call.bulk = describeBulkRequest(call.kind.code, call.bytesOut, operations, replyBytes);
+    this.#engine.submit(call, signal);
   }
 }
 

@@ -7,7 +7,8 @@ import { getErrorText, type MessageText } from '../base/keyed-message.ts';
 import { jobMessages } from '../messages/jobs.ts';
 import type { Clock } from '../base/clock.ts';
 import type { CancelSignal } from '../base/signal.ts';
-import type { ZooKeeper } from '../client/api.ts';
+import type { BulkScheduler, ZooKeeper } from '../client/api.ts';
+import { createIdleScheduler } from '../client/session-scheduler.ts';
 import { znodeExists } from '../client/znode-existence.ts';
 import type { SessionIdentities } from '../model/acl-rights.ts';
 import type { Id } from '../model/acl.ts';
@@ -21,7 +22,6 @@ import {
   ZooError,
 } from '../model/errors.ts';
 import { cancellableSleep, throwIfCancelled, withTimeout } from '../tasks/cancel.ts';
-import { AdaptiveConcurrencyLimiter, type RequestLatencyClass } from './concurrency-limiter.ts';
 
 /** Opens and closes the sessions of a job, and describes the ensemble behind them. */
 export interface JobSessionProvider {
@@ -72,7 +72,8 @@ export interface TransferEnsembleConnectionOptions {
 
 export class TransferEnsembleConnection {
   readonly source: JobSessionProvider;
-  readonly pace: AdaptiveConcurrencyLimiter;
+  /** The scheduler of the current or most recent session. Every request of the endpoint is a bulk request. */
+  scheduler: BulkScheduler;
   readonly clock: Clock;
   readonly signal: CancelSignal;
   readonly #reconnectTimeoutMs: number;
@@ -94,7 +95,7 @@ export class TransferEnsembleConnection {
     options: TransferEnsembleConnectionOptions = {},
   ) {
     this.source = source;
-    this.pace = new AdaptiveConcurrencyLimiter(clock);
+    this.scheduler = createIdleScheduler(clock);
     this.clock = clock;
     this.signal = signal;
     this.#reconnectTimeoutMs = options.patienceMs ?? DEFAULT_RECONNECT_TIMEOUT_MS;
@@ -109,7 +110,9 @@ export class TransferEnsembleConnection {
   /** The session if it is currently connected, and null otherwise. */
   get ready(): ZooKeeper | null {
     const client = this.#verified === this.#client ? this.#client : null;
-    return client !== null && (client.state === 'connected' || client.state === 'connectedReadOnly') ? client : null;
+    return client !== null && (client.state === 'connected' || client.state === 'connectedReadOnly')
+      ? client.bulk
+      : null;
   }
 
   /**
@@ -146,10 +149,10 @@ export class TransferEnsembleConnection {
    * Sends an idempotent request, and retries it after a transient error. After MAX_ATTEMPTS attempts, the last
    * transient error is thrown. Any other error, whether from the request or from connecting, is thrown immediately.
    */
-  async read<T>(kind: RequestLatencyClass, request: (client: ZooKeeper) => Promise<T>): Promise<T> {
+  async read<T>(request: (client: ZooKeeper) => Promise<T>): Promise<T> {
     for (let attempt = 1; ; attempt++) {
       try {
-        return await this.sendOnce(kind, request);
+        return await this.sendOnce(request);
       } catch (error) {
         if (!isRetryableError(error) || attempt >= MAX_ATTEMPTS) throw error;
         if (!isConnectionFailure(error) || attempt > 2)
@@ -159,11 +162,11 @@ export class TransferEnsembleConnection {
   }
 
   /** Waits for a connection and sends a request without retrying. Transient errors are thrown like any other. */
-  sendOnce<T>(kind: RequestLatencyClass, request: (client: ZooKeeper) => Promise<T>): Promise<T> {
+  sendOnce<T>(request: (client: ZooKeeper) => Promise<T>): Promise<T> {
     const client = this.ready;
     return client === null
-      ? this.client().then((connected) => this.#send(connected, kind, request))
-      : this.#send(client, kind, request);
+      ? this.client().then((connected) => this.#send(connected, request))
+      : this.#send(client, request);
   }
 
   /**
@@ -172,15 +175,15 @@ export class TransferEnsembleConnection {
    *
    * @throws ConnectionLostError with `retrySafe` set if there is no connection.
    */
-  sendImmediately<T>(kind: RequestLatencyClass, request: (client: ZooKeeper) => Promise<T>): Promise<T> {
+  sendImmediately<T>(request: (client: ZooKeeper) => Promise<T>): Promise<T> {
     const client = this.ready;
     if (client === null) return Promise.reject(new ConnectionLostError(jobMessages.notConnected(), false));
-    return this.#send(client, kind, request);
+    return this.#send(client, request);
   }
 
-  #send<T>(client: ZooKeeper, kind: RequestLatencyClass, request: (client: ZooKeeper) => Promise<T>): Promise<T> {
+  async #send<T>(client: ZooKeeper, request: (client: ZooKeeper) => Promise<T>): Promise<T> {
     this.requests++;
-    return this.pace.run(kind, () => request(client));
+    return request(client);
   }
 
   /**
@@ -189,7 +192,7 @@ export class TransferEnsembleConnection {
    * @param path The path to send in the `sync` request. The znode does not need to exist.
    */
   async getSyncedZxid(path: string): Promise<bigint> {
-    return this.read('write', async (client) => {
+    return this.read(async (client) => {
       // A read-only server rejects `sync`. Send a read instead, and return the last zxid that this server reports.
       if (client.state === 'connectedReadOnly') {
         await znodeExists(client, path);
@@ -212,7 +215,7 @@ export class TransferEnsembleConnection {
     const { features } = await (await this.client()).identifyServer();
     if (features.whoAmI !== 'yes' || this.source.asOfMs !== undefined) return { own, reported: null };
     try {
-      const reply = await this.read('read', (client) => client.whoAmI());
+      const reply = await this.read((client) => client.whoAmI());
       return { own, reported: reply.map(({ authScheme, user }) => ({ scheme: authScheme, id: user })) };
     } catch (error) {
       if (error instanceof KeeperError) return { own, reported: null };
@@ -223,7 +226,7 @@ export class TransferEnsembleConnection {
   /** Returns the number of znodes in a subtree, including its root. Returns null if the server cannot count them. */
   async countSubtree(path: string): Promise<number | null> {
     if (this.capabilities.features.getAllChildrenNumber !== 'yes') return null;
-    return this.read('bulk', (client) => client.getAllChildrenNumber(path)).then(
+    return this.read((client) => client.getAllChildrenNumber(path)).then(
       (below) => below + 1,
       (error: unknown) => {
         if (error instanceof KeeperError) return null;
@@ -255,7 +258,7 @@ export class TransferEnsembleConnection {
           const wait = (signal: CancelSignal): Promise<boolean> => client.ready({ signal }).then(() => true);
           if (!(await withTimeout(this.clock, remainingMs, this.signal, wait, false))) continue;
           if (this.#verified !== client) await this.source.verify?.(client);
-          return (this.#verified = client);
+          return (this.#verified = client).bulk;
         } catch (error) {
           if (error instanceof CancelledError && this.signal.aborted) throw error;
           if (error instanceof AuthFailedError || this.#client?.state === 'authFailed') throw error;
@@ -291,6 +294,7 @@ export class TransferEnsembleConnection {
     }
     const client = await this.source.open();
     this.#client = client;
+    this.scheduler = client.scheduler;
     return client;
   }
 }

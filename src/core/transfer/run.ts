@@ -78,7 +78,7 @@ export class TransferJobRun {
     const endpoints = [...this.#endpoints.values()];
     const sum = (of: (endpoint: TransferEnsembleConnection) => number): number =>
       endpoints.reduce((total, each) => total + of(each), 0);
-    const latencies = endpoints.map(({ pace }) => pace.latencyMs).filter((each) => each !== null);
+    const latencies = endpoints.map(({ scheduler }) => scheduler.latencyMs).filter((each) => each !== null);
     return {
       state: this.state,
       phase: this.ended === null ? this.phase : 'finished',
@@ -91,7 +91,7 @@ export class TransferJobRun {
       remainingMs: meter.remainingMs,
       elapsedMs: meter.elapsedMs,
       requests: sum(({ requests }) => requests),
-      inFlight: sum(({ pace }) => pace.inFlight),
+      inFlight: sum(({ scheduler }) => scheduler.inFlight),
       latencyMs: latencies.length === 0 ? null : Math.max(...latencies),
       sessionsLost: sum(({ sessionsLost }) => sessionsLost),
       at: meter.at,

@@ -94,9 +94,7 @@ async function readSample({ endpoint, path }: SubtreeOnEnsemble, paths: readonly
   const isReadOnly = (await endpoint.client()).state === 'connectedReadOnly';
   const stats: SampledStat[] = [];
   for (const each of paths)
-    stats.push(
-      await endpoint.read('read', (client) => getStatIfReadable(client, each.slice(client.chroot.length) || '/')),
-    );
+    stats.push(await endpoint.read((client) => getStatIfReadable(client, each.slice(client.chroot.length) || '/')));
   return { zxid, stats, isReadOnly };
 }
 

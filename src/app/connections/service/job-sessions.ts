@@ -27,9 +27,6 @@ export interface JobSessionDeps {
   readonly askServer: MonitoringCommandSender;
 }
 
-/** The client's limit on outstanding requests. A job limits its own concurrency, and always stays below this value. */
-const MAX_IN_FLIGHT = 512;
-
 /**
  * Creates the object that opens a job's sessions to its source or destination ensemble. It can still open sessions
  * after the user has closed `connection`.
@@ -39,15 +36,22 @@ export async function createJobSessionProvider(
   connection: ActiveEnsembleConnection,
 ): Promise<JobSessionProvider> {
   const { ports } = deps;
-  const { profile, credentials, checkWrite } = connection;
+  const { profile, credentials, checkWrite, scheduler } = connection;
   // Capture the settings now, because the connection may be closed or reopened with different settings while the job
   // runs.
   const settings = connection.routeSettings;
   const routes = new Map<ZooKeeper, ConnectionRoute>();
   const open = (): ZooKeeper => {
     const route = openProfileRoute(ports, settings);
-    const session = { transport: route.transport, profile, credentials, routeSettings: settings, checkWrite };
-    const client = openConnectionSession(deps, session, { maxInFlight: MAX_IN_FLIGHT });
+    const session = {
+      transport: route.transport,
+      profile,
+      credentials,
+      routeSettings: settings,
+      checkWrite,
+      scheduler,
+    };
+    const client = openConnectionSession(deps, session);
     routes.set(client, route);
     return client;
   };

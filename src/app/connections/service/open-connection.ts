@@ -6,6 +6,7 @@
 import type { Unsubscribe } from '#core/base/emitter.ts';
 import { toTextFields, type MessageText } from '#core/base/keyed-message.ts';
 import type { CompletedRequestRecord, StateChange, WatchedEvent, ZooKeeper } from '#core/client/api.ts';
+import { RequestScheduler } from '#core/client/request-scheduler.ts';
 import { serviceMessages } from '#core/messages/service.ts';
 import type { ConnectionState, ConnectionProfile } from '../contract/connections.ts';
 import type { EventFeedEntry, RequestLogEntry } from '../../watches/contract/watches.ts';
@@ -69,6 +70,7 @@ export class ActiveEnsembleConnection {
   readonly notes = new ConnectionCache();
   readonly writePermit: TemporaryWritePermit;
   readonly binding: TargetBinding;
+  readonly scheduler: RequestScheduler;
   ensembleModel: EnsembleModel;
   /** Credentials that were added at runtime and are not in the profile. They carry over to a new session. */
   added: readonly AuthCredentials[] = [];
@@ -104,6 +106,7 @@ export class ActiveEnsembleConnection {
     const { clock } = ports;
     this.id = id;
     this.#deps = deps;
+    this.scheduler = new RequestScheduler(clock);
     this.binding = new TargetBinding(settings, {
       connectionId: id,
       clock,
@@ -303,13 +306,8 @@ export class ActiveEnsembleConnection {
     this.writePermit.set(false);
     await this.#endSession();
     this.#route.close();
-    this.#feedSender.stop();
-    this.#requestSender.stop();
-    this.#stateThrottle.stop();
-    this.feed.stop();
-    this.watches.stop();
-    this.watchValues.reads.stop();
-    this.subscriptions.stop();
+    for (const sender of [this.#feedSender, this.#requestSender, this.#stateThrottle]) sender.stop();
+    for (const part of [this.feed, this.watches, this.watchValues.reads, this.subscriptions]) part.stop();
   }
 
   async #endSession(): Promise<void> {

@@ -46,13 +46,17 @@ export interface ConnectionSessionDeps {
 /** Opens a session that sends a write only while the connection permits it. The caller must close the session. */
 export function openConnectionSession(
   { ports, openClient }: ConnectionSessionDeps,
-  connection: Pick<ActiveEnsembleConnection, 'transport' | 'profile' | 'credentials' | 'routeSettings' | 'checkWrite'>,
+  connection: Pick<
+    ActiveEnsembleConnection,
+    'transport' | 'profile' | 'credentials' | 'routeSettings' | 'checkWrite' | 'scheduler'
+  >,
   overrides: Partial<Omit<ClientOptions, 'checkWrite'>> = {},
 ): ZooKeeper {
-  const { transport, profile, credentials, routeSettings, checkWrite } = connection;
+  const { transport, profile, credentials, routeSettings, checkWrite, scheduler } = connection;
   return openClient({
     ...toClientOptions({ ...ports, transport }, profile, credentials),
     sasl: createSaslLogin(ports, routeSettings),
+    scheduler,
     ...overrides,
     checkWrite,
   });
@@ -60,12 +64,12 @@ export function openConnectionSession(
 
 /** Opens a connection's own session. If it replaces another, it sends no write before its ensemble has been checked. */
 export function openMainSession(deps: ConnectionSessionDeps, connection: ActiveEnsembleConnection): ZooKeeper {
-  const { transport, profile, credentials, routeSettings, binding } = connection;
+  const { transport, profile, credentials, routeSettings, binding, scheduler } = connection;
   const checkWrite = (): UsageError | null =>
     binding.pendingCheck === null
       ? connection.checkWrite()
       : new UsageError('TargetUnconfirmed', jobMessages.sessionUnchecked({ name: profile.name }));
-  return openConnectionSession(deps, { transport, profile, credentials, routeSettings, checkWrite });
+  return openConnectionSession(deps, { transport, profile, credentials, routeSettings, checkWrite, scheduler });
 }
 
 /**

@@ -219,10 +219,10 @@ class UndoJob extends ControllableJob {
   }
 
   #hasRoom({ image, bytes }: PlannedUndoEntry, running: number): boolean {
-    const { pace } = this.#endpoint;
-    if (running < Math.min(MAX_CONCURRENCY, pace.window)) return true;
+    const { scheduler } = this.#endpoint;
+    if (running < Math.min(MAX_CONCURRENCY, scheduler.window)) return true;
     const isSmallCreate = image?.action === 'delete' && bytes <= MAX_SMALL_ENTRY_BYTES;
-    return isSmallCreate && pace.hasRoom && running < MAX_CONCURRENT_SMALL_CREATES;
+    return isSmallCreate && scheduler.hasRoom && running < MAX_CONCURRENT_SMALL_CREATES;
   }
 
   async #undoEntry(context: UndoContext, entry: PlannedUndoEntry): Promise<void> {

@@ -161,9 +161,7 @@ class NodeUndo {
     const { endpoint, wasRestored } = this.#context;
     const { path, action, stat } = this.#entry;
     const inverse = action === 'create' ? 'delete' : action;
-    const image = await endpoint.read('read', (client) =>
-      readBeforeImageOrPlaceholder(client, path, inverse, endpoint.signal),
-    );
+    const image = await endpoint.read((client) => readBeforeImageOrPlaceholder(client, path, inverse, endpoint.signal));
     return image === null ? null : identifyCurrentZnode(image, stat.czxid, wasRestored);
   }
 
@@ -205,10 +203,10 @@ class NodeUndo {
     if (current === undefined) {
       const { path, data, kind, acl, ttlMs } = entry;
       const options = { mode: toCreateMode(kind), acl: acl ?? [], ...(ttlMs !== null && { ttlMs }) };
-      const { stat } = await endpoint.sendOnce('write', (client) => client.create(path, data, options));
+      const { stat } = await endpoint.sendOnce((client) => client.create(path, data, options));
       this.#recordRecreation(stat);
     } else {
-      await endpoint.sendOnce('write', (client) => sendInverse(client, entry, current.stat));
+      await endpoint.sendOnce((client) => sendInverse(client, entry, current.stat));
     }
     this.#written = true;
     return createUndoSuccessOutcome(INVERSE_UNDO_ACTIONS[entry.action]);

@@ -25,14 +25,10 @@ import { locateAppFiles } from '../node/app-files.ts';
 import { computeAttemptTimeoutMs } from '../../connections/cli/access/attempt-timeout.ts';
 import { createTransportDiagnostics } from '../../connections/cli/access/transport-diagnostics.ts';
 import { withTimeout } from '#core/tasks/cancel.ts';
+import { RequestScheduler } from '#core/client/request-scheduler.ts';
 import type { AuthArgument } from './arguments.ts';
 
 const CHROOT_TIMEOUT_MS = 5_000;
-/**
- * The client's limit on outstanding requests. It is slightly higher than the number of requests that a transfer
- * pipelines.
- */
-const MAX_IN_FLIGHT = 512;
 
 export interface CliSessionProviderOptions {
   /** The connect string, from the command line or from the saved connection. */
@@ -92,6 +88,7 @@ export async function createCliSessionProvider(
     sessionTimeoutMs,
     ...getAttemptTimeoutOption(servers, options.waitMs, sessionTimeoutMs),
     auth: packets,
+    scheduler: new RequestScheduler(nodeJsClock),
     sasl,
     transport,
     clock: nodeJsClock,
@@ -109,7 +106,7 @@ export async function createCliSessionProvider(
     getPermanentFailure: () => permanentFailure,
     async open() {
       if (permanentFailure !== null) throw new UsageError('Unreachable', permanentFailure);
-      const client = connectZooKeeper({ ...clientOptions, requestBytesMax, maxInFlight: MAX_IN_FLIGHT });
+      const client = connectZooKeeper({ ...clientOptions, requestBytesMax });
       // Retrying only helps with transient errors. After a permanent failure, close the client so that the next `open`
       // throws.
       void diagnostics.permanentFailure.then(async (failure) => {

@@ -110,7 +110,7 @@ export class DeleteRun {
 
   readonly #deleter: ZnodeDeleter<NodeToDelete> = {
     // The requests have no cancel signal, because cancelling one would leave its outcome unknown.
-    send: (_kind, request) => request(this.#deps.client),
+    send: (request) => request(this.#deps.client),
     maxConcurrency: MAX_CONCURRENCY,
     select: (nodes) => {
       if (!this.#canContinue) return [];

@@ -15,7 +15,7 @@ export async function readArchiveTarget(
   subtree: string,
 ): Promise<ArchiveTarget> {
   const client = await run.prepare(at);
-  const fingerprint = await run.endpoint(at).read('read', (session) => readEnsembleFingerprint(session, at.path));
+  const fingerprint = await run.endpoint(at).read((session) => readEnsembleFingerprint(session, at.path));
   return {
     subtree,
     servers: client.servers.map(formatStoredAddress),
@@ -45,7 +45,7 @@ export async function assertArchiveTarget(
   const hosts = `${servers.join(',')}${chroot}`;
   if (path !== to.path || chroot !== client.chroot || !haveCommonServer(client.servers, servers))
     throw new UsageError('BadOptions', jobMessages.archiveElsewhere({ path, hosts }));
-  const match = await run.endpoint(to).read('read', (session) => compareWithFingerprint(session, fingerprint));
+  const match = await run.endpoint(to).read((session) => compareWithFingerprint(session, fingerprint));
   if (match === 'other') throw new UsageError('BadOptions', jobMessages.archiveEnsembleReplaced({ hosts }));
   if (match !== 'same') to.source.warn?.(jobMessages.targetUnproven({ now: hosts }));
 }

@@ -72,7 +72,7 @@ export class MatchDeleter {
         ? this.#reportDeleted(deletion)
         : this.#reportNotDeleted(deletion, cause, mayBeApplied);
     return {
-      send: (kind, request) => endpoint.sendImmediately(kind, request),
+      send: (request) => endpoint.sendImmediately(request),
       maxConcurrency: MAX_CONCURRENT_SINGLE_DELETES,
       async select(targets) {
         const stats = await readStatsBeforeDelete(endpoint, targets, 'read');

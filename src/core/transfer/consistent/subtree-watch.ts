@@ -202,7 +202,7 @@ export class SubtreeWatch {
     const readQueued = async (): Promise<void> => {
       for (const path of queue) {
         await this.#step();
-        await this.#endpoint.pace.waitForRoom();
+        await this.#endpoint.scheduler.waitForRoom();
         if (this.problem !== null) return;
         if (!(await this.#read(path))) isCurrent = false;
       }
@@ -263,7 +263,7 @@ export class SubtreeWatch {
   }
 
   #send<T>(request: () => Promise<T>): Promise<T> {
-    return this.#endpoint.sendImmediately('bulk', request);
+    return this.#endpoint.sendImmediately(request);
   }
 
   #markChanged(path: string): void {

@@ -61,7 +61,7 @@ export async function advanceSequenceCounter(
       const count = await run.control.acquire(Math.min(maxSteps, wanted - counter));
       const ops = buildSteps(prefix, counter, count);
       try {
-        await endpoint.sendOnce('bulk', (client) => client.multi(ops));
+        await endpoint.sendOnce((client) => client.multi(ops));
         counter += count;
         steps += count;
         conflicts = transientFailures = 0;
@@ -84,7 +84,7 @@ export async function advanceSequenceCounter(
 }
 
 async function readCounter(endpoint: TransferEnsembleConnection, path: string): Promise<number | null> {
-  const { stat } = await endpoint.read('read', (client) => getStatWithAclFallback(client, path));
+  const { stat } = await endpoint.read((client) => getStatWithAclFallback(client, path));
   return stat === null ? null : getSequenceCounter(stat);
 }
 

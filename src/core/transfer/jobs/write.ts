@@ -117,7 +117,7 @@ const listSelectedRoots = (only: readonly SelectedTransferZnode[] | null): reado
 async function assertParentExists(run: TransferJobRun, to: LiveSubtreeRef): Promise<void> {
   const parent = getParentPath(to.path);
   if (parent === null) return;
-  if (await run.endpoint(to).read('read', (client) => znodeExists(client, parent))) return;
+  if (await run.endpoint(to).read((client) => znodeExists(client, parent))) return;
   throw new UsageError(
     'NoNode',
     `the parent of the target, ${parent}, does not exist (NoNode). Create the parent first`,

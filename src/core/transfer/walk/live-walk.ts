@@ -10,6 +10,7 @@ import { compareInTraversalOrder, isInRelativeSubtree } from '../../model/relati
 import { isSystemPath } from '../path-guards.ts';
 import type { NodeSkipReason, NodeRecordSource, ZnodeRecordOrSkippedEntry } from '../source.ts';
 import {
+  getReadAheadNodes,
   toSkippedNodeMetadata,
   NodeReader,
   NodeReadBatcher,
@@ -17,6 +18,7 @@ import {
   type ZnodeDataReadResult,
   type NodeMetadataResult,
   type ChildNamesResult,
+  type NodeReadRequest,
 } from './node-reader.ts';
 import { resolveNodeKind, toNodeRecord, type NodeRecordOptions } from './slot-record.ts';
 import { findResumeChildIndex, ChildListCursor, PrefetchedZnode, PrefetchList } from './slots.ts';
@@ -37,7 +39,6 @@ export interface LiveWalkOptions extends NodeRecordOptions {
   readonly isExcluded?: (relative: string) => boolean;
 }
 
-const READ_AHEAD_NODES = 1_024;
 /** The limits for reading data and child lists ahead. The next znode in order is read even if it exceeds them. */
 const READ_AHEAD_DATA_BYTES = 8 * 1024 * 1024;
 const READ_AHEAD_NAMES_BYTES = 8 * 1024 * 1024;
@@ -55,9 +56,8 @@ const FLUSH_BELOW_IN_FLIGHT = 16;
  */
 const MAX_BATCHED_CHILDREN = 200;
 
-interface PendingRead {
+interface PendingRead extends NodeReadRequest {
   readonly slot: PrefetchedZnode;
-  readonly part: 'data' | 'names';
 }
 
 export class LiveSubtreeWalker implements NodeRecordSource {
@@ -91,11 +91,7 @@ export class LiveSubtreeWalker implements NodeRecordSource {
     this.kinds = options.kinds !== null;
     this.acls = options.acl;
     this.#reader = new NodeReader(endpoint, options.acl);
-    this.#batch = new NodeReadBatcher(
-      endpoint,
-      ({ slot }) => slot.path,
-      (pending) => this.#sendBatch(pending),
-    );
+    this.#batch = new NodeReadBatcher(endpoint, (pending) => this.#sendBatch(pending));
   }
 
   async *read(after: string | null): AsyncGenerator<readonly ZnodeRecordOrSkippedEntry[]> {
@@ -161,17 +157,18 @@ export class LiveSubtreeWalker implements NodeRecordSource {
   /** Requests the unread parts of the queued znodes in order, within the read-ahead limits. */
   #plan(): void {
     if (this.#finished || this.#failure !== null) return;
+    const maxNodes = getReadAheadNodes(this.#endpoint);
     let nodes = 0;
     let dataBytes = 0;
     let nameBytes = 0;
-    for (let entry = this.#list.first; entry !== null && nodes < READ_AHEAD_NODES; entry = entry.next) {
+    for (let entry = this.#list.first; entry !== null && nodes < maxNodes; entry = entry.next) {
       if (!entry.isSlot) {
-        nodes += this.#expandChildren(entry, READ_AHEAD_NODES - nodes);
+        nodes += this.#expandChildren(entry, maxNodes - nodes);
         continue;
       }
       nodes++;
       if (entry.left !== null) continue;
-      if (entry.headPart === 'none' && this.#endpoint.pace.hasRoom) this.#requestMetadata(entry);
+      if (entry.headPart === 'none' && this.#endpoint.scheduler.hasRoom) this.#requestMetadata(entry);
       if (entry.head === null) continue;
       const { dataLength, numChildren } = entry.head.stat;
       if (entry.dataPart === 'none' && (nodes === 1 || dataBytes + dataLength <= READ_AHEAD_DATA_BYTES))
@@ -184,11 +181,11 @@ export class LiveSubtreeWalker implements NodeRecordSource {
     }
     // While many requests are in flight, wait for the batch to fill up instead of sending it.
     if (this.#inFlight < FLUSH_BELOW_IN_FLIGHT) this.#batch.flush();
-    this.#evict();
+    this.#evict(maxNodes);
     // Other readers on this session may use up the limit of in-flight requests. No reply would then resume this walk,
     // so wait until the limit allows a request.
-    if (this.#inFlight === 0 && !this.#endpoint.pace.hasRoom)
-      void this.#endpoint.pace.waitForRoom().then(() => this.#planSoon());
+    if (this.#inFlight === 0 && !this.#endpoint.scheduler.hasRoom)
+      void this.#endpoint.scheduler.waitForRoom().then(() => this.#planSoon());
   }
 
   /**
@@ -199,7 +196,7 @@ export class LiveSubtreeWalker implements NodeRecordSource {
   #expandChildren(cursor: ChildListCursor, maxCount: number): number {
     let created = 0;
     const { names, slot } = cursor;
-    while (created < maxCount && cursor.nextIndex < names.count && this.#endpoint.pace.hasRoom) {
+    while (created < maxCount && cursor.nextIndex < names.count && this.#endpoint.scheduler.hasRoom) {
       const index = cursor.nextIndex++;
       const name = names.at(index);
       const relative = slot.relative === '' ? name : `${slot.relative}/${name}`;
@@ -280,11 +277,11 @@ export class LiveSubtreeWalker implements NodeRecordSource {
     slot.dataPart = 'requested';
     slot.wantsData = true;
     this.#dataBytes += dataLength;
-    this.#batch.add({ slot, part: 'data' }, dataLength);
+    this.#batch.add({ slot, path: slot.path, part: 'data', replyBytes: dataLength });
   }
 
   #sendBatch(pending: readonly PendingRead[]): void {
-    this.#track(this.#reader.readMany(pending.map(({ slot, part }) => ({ path: slot.path, part }))), (results) => {
+    this.#track(this.#reader.readMany(pending), (results) => {
       pending.forEach(({ slot, part }, i) => {
         if (part === 'data') this.#onData(slot, results[i] as ZnodeDataReadResult | UnavailableNode);
         else this.#onChildren(slot, results[i] as ChildNamesResult | UnavailableNode);
@@ -324,11 +321,12 @@ export class LiveSubtreeWalker implements NodeRecordSource {
 
   #requestChildren(slot: PrefetchedZnode, numChildren: number): void {
     slot.namesPart = 'requested';
+    const replyBytes = numChildren * ESTIMATED_NAME_BYTES;
     if (this.#reader.canBatch && numChildren <= MAX_BATCHED_CHILDREN) {
-      this.#batch.add({ slot, part: 'names' }, numChildren * ESTIMATED_NAME_BYTES);
+      this.#batch.add({ slot, path: slot.path, part: 'names', replyBytes });
       return;
     }
-    this.#track(this.#reader.readChildren(slot.path), (names) => this.#onChildren(slot, names));
+    this.#track(this.#reader.readChildren(slot.path, replyBytes), (names) => this.#onChildren(slot, names));
   }
 
   #onChildren(slot: PrefetchedZnode, result: ChildNamesResult | UnavailableNode): void {
@@ -366,10 +364,10 @@ export class LiveSubtreeWalker implements NodeRecordSource {
   /**
    * If too much was read ahead, as after entering a subtree, drops the znodes needed last. They are read again later.
    */
-  #evict(): void {
+  #evict(maxNodes: number): void {
     const list = this.#list;
     while (
-      list.count > READ_AHEAD_NODES * EVICTION_FACTOR ||
+      list.count > maxNodes * EVICTION_FACTOR ||
       (this.#dataBytes > READ_AHEAD_DATA_BYTES * EVICTION_FACTOR && list.count > 1)
     ) {
       let cursor = list.last;

@@ -7,7 +7,7 @@
  */
 
 import { getStatWithAclFallback } from '../../client/znode-existence.ts';
-import type { MultiReadOp, MultiResult, ZooKeeper } from '../../client/api.ts';
+import type { MultiReadOp, MultiResult } from '../../client/api.ts';
 import { hasMaskedDigest, type Acl } from '../../model/acl.ts';
 import { ErrorCode, getServerErrorText } from '../../model/error-code.ts';
 import { KeeperError } from '../../model/errors.ts';
@@ -47,20 +47,27 @@ export interface ChildNamesResult {
 export interface NodeReadRequest {
   readonly path: string;
   readonly part: 'data' | 'names';
+  /** The expected size of the data or names. */
+  readonly replyBytes: number;
 }
 
 /**
  * The limits of one multiRead. The reply size is limited because the server and the client both hold the whole reply in
- * memory.
+ * memory, and a click waits behind it on a narrow link.
  */
 const MAX_BATCH_OPS = 64;
-const MAX_BATCH_REPLY_BYTES = 256 * 1024;
+const MAX_BATCH_REPLY_BYTES = 64 * 1024;
 /** The maximum size of one multiRead operation, excluding its path. */
 const OP_OVERHEAD_BYTES = 24;
 /** The memory overhead of a string, excluding its characters. */
 const NAME_OVERHEAD_BYTES = 24;
+const MIN_READ_AHEAD_NODES = 1_024;
 const GETDATA = 4;
 const GETCHILDREN = 8;
+
+/** A znode needs up to three round trips, for its stat, its data and its parent's list, and each should fill the window. */
+export const getReadAheadNodes = ({ scheduler }: TransferEnsembleConnection): number =>
+  Math.max(MIN_READ_AHEAD_NODES, 4 * scheduler.window);
 
 export class NodeReader {
   readonly #endpoint: TransferEnsembleConnection;
@@ -77,10 +84,10 @@ export class NodeReader {
   async readMetadata(path: string): Promise<NodeMetadataResult | UnavailableNode> {
     try {
       if (this.#acls) {
-        const { stat, acl } = await this.#endpoint.read('read', (client) => client.getACL(path));
+        const { stat, acl } = await this.#endpoint.read((client) => client.getACL(path));
         return { absent: null, stat, acl, masked: hasMaskedDigest(acl) };
       }
-      const { stat } = await this.#endpoint.read('read', (client) => getStatWithAclFallback(client, path));
+      const { stat } = await this.#endpoint.read((client) => getStatWithAclFallback(client, path));
       return stat === null ? VANISHED : { absent: null, stat, acl: null, masked: false };
     } catch (error) {
       return toUnavailableNode(error);
@@ -88,9 +95,9 @@ export class NodeReader {
   }
 
   /** Reads the names of a znode's children. */
-  async readChildren(path: string): Promise<ChildNamesResult | UnavailableNode> {
+  async readChildren(path: string, replyBytes?: number): Promise<ChildNamesResult | UnavailableNode> {
     try {
-      const { names, count } = await this.#endpoint.read('bulk', (client) => client.getChildrenRaw(path));
+      const { names, count } = await this.#endpoint.read((client) => client.getChildrenRaw(path, { replyBytes }));
       return { absent: null, names: new RawChildNameList(names, count), bytes: names.length + count * 4 };
     } catch (error) {
       return toUnavailableNode(error);
@@ -98,9 +105,9 @@ export class NodeReader {
   }
 
   /** Reads a znode's data together with the matching Stat. */
-  async readData(path: string): Promise<ZnodeDataReadResult | UnavailableNode> {
+  async readData(path: string, replyBytes?: number): Promise<ZnodeDataReadResult | UnavailableNode> {
     try {
-      const { data, stat } = await this.#endpoint.read('bulk', (client) => client.getData(path));
+      const { data, stat } = await this.#endpoint.read((client) => client.getData(path, { replyBytes }));
       return { absent: null, data, stat };
     } catch (error) {
       return toUnavailableNode(error);
@@ -121,9 +128,9 @@ export class NodeReader {
       type: part === 'data' ? GETDATA : GETCHILDREN,
       request: { path, watch: false },
     }));
-    const request = (client: ZooKeeper): ReturnType<ZooKeeper['multiRead']> => client.multiRead(ops);
+    const replyBytes = requests.reduce((sum, request) => sum + request.replyBytes, 0);
     try {
-      const { results } = await this.#endpoint.read('bulk', request);
+      const { results } = await this.#endpoint.read((client) => client.multiRead(ops, { replyBytes }));
       return requests.map(({ path }, i) => toReadResult(results[i], path));
     } catch (error) {
       // Fall back to one request per znode. Either the server does not support multiRead, or something in the network
@@ -138,7 +145,9 @@ export class NodeReader {
     requests: readonly NodeReadRequest[],
   ): Promise<(ZnodeDataReadResult | ChildNamesResult | UnavailableNode)[]> {
     return Promise.all(
-      requests.map(({ path, part }) => (part === 'data' ? this.readData(path) : this.readChildren(path))),
+      requests.map(({ path, part, replyBytes }) =>
+        part === 'data' ? this.readData(path, replyBytes) : this.readChildren(path, replyBytes),
+      ),
     );
   }
 }
@@ -167,8 +176,7 @@ export function toSkippedNodeMetadata(head: NodeMetadataResult | null): { readon
 }
 
 /** Groups reads for `readMany` into batches that fit in one request. */
-export class NodeReadBatcher<T> {
-  readonly #pathOf: (item: T) => string;
+export class NodeReadBatcher<T extends NodeReadRequest> {
   readonly #maxRequestBytes: number;
   readonly #send: (items: readonly T[]) => void;
   readonly #maxOps: number;
@@ -177,16 +185,15 @@ export class NodeReadBatcher<T> {
   #requestBytes = 0;
 
   /** @param endpoint Determines the size limits of a batch. */
-  constructor(endpoint: TransferEnsembleConnection, pathOf: (item: T) => string, send: (items: readonly T[]) => void) {
-    this.#pathOf = pathOf;
+  constructor(endpoint: TransferEnsembleConnection, send: (items: readonly T[]) => void) {
     this.#maxRequestBytes = endpoint.requestBytesMax / 2;
     this.#maxOps = endpoint.multiRead ? MAX_BATCH_OPS : 1;
     this.#send = send;
   }
 
-  /** @param replyBytes The estimated size of the item's reply. */
-  add(item: T, replyBytes: number): void {
-    const requestBytes = this.#pathOf(item).length * 3 + OP_OVERHEAD_BYTES;
+  add(item: T): void {
+    const { path, replyBytes } = item;
+    const requestBytes = path.length * 3 + OP_OVERHEAD_BYTES;
     const full =
       this.#replyBytes + replyBytes > MAX_BATCH_REPLY_BYTES ||
       this.#requestBytes + requestBytes > this.#maxRequestBytes;

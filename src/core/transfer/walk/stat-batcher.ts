@@ -18,10 +18,12 @@ export async function tryReadSmallStats(
   endpoint: TransferEnsembleConnection,
   znodes: readonly { readonly path: string; readonly dataLength: number }[],
 ): Promise<StatsByPath> {
-  const paths = znodes.filter(({ dataLength }) => dataLength <= MAX_SMALL_DATA_BYTES).map(({ path }) => path);
+  const small = znodes.filter(({ dataLength }) => dataLength <= MAX_SMALL_DATA_BYTES);
+  const paths = small.map(({ path }) => path);
+  const replyBytes = small.reduce((sum, { dataLength }) => sum + dataLength, 0);
   if (!endpoint.multiRead || paths.length < BATCHING_THRESHOLDS.minStatBatchNodes) return new Map();
   try {
-    return await endpoint.sendImmediately('bulk', (client) => readDataInBatch(client, paths));
+    return await endpoint.sendImmediately((client) => readDataInBatch(client, paths, { replyBytes }));
   } catch (error) {
     if (error instanceof ZooError) return new Map();
     throw error;

@@ -12,16 +12,17 @@ import type { NodeRecord } from '../record.ts';
 import { isSystemPath } from '../path-guards.ts';
 import { isSkippedEntry, type SkippedNodeEntry, type ZnodeRecordOrSkippedEntry } from '../source.ts';
 import {
+  getReadAheadNodes,
   NodeReadBatcher,
   toSkippedNodeMetadata,
   NodeReader,
   type UnavailableNode,
   type ZnodeDataReadResult,
   type NodeMetadataResult,
+  type NodeReadRequest,
 } from './node-reader.ts';
 import { getZnodeEntryDataSize, type ZnodeEntryStream, type ZnodeEntryPair } from './pairs.ts';
 
-const READ_AHEAD_NODES = 1_024;
 const READ_AHEAD_BYTES = 8 * 1024 * 1024;
 const BATCH_NODES = 256;
 const FLUSH_BELOW_IN_FLIGHT = 16;
@@ -43,6 +44,10 @@ interface Query {
   b: ZnodeRecordOrSkippedEntry | null;
 }
 
+interface DataRead extends NodeReadRequest {
+  readonly query: Query;
+}
+
 export interface DestinationZnodeLookupOptions {
   readonly acl: boolean;
   /** Whether to read the data of the target znodes. */
@@ -54,7 +59,7 @@ export class DestinationZnodeLookup {
   readonly #root: string;
   readonly #reader: NodeReader;
   readonly #options: DestinationZnodeLookupOptions;
-  readonly #batch: NodeReadBatcher<Query>;
+  readonly #batch: NodeReadBatcher<DataRead>;
   #chroot = '';
   #queue: Query[] = [];
   /** The most recently added znode and its ancestors. */
@@ -78,11 +83,7 @@ export class DestinationZnodeLookup {
     this.#root = root;
     this.#options = options;
     this.#reader = new NodeReader(endpoint, options.acl);
-    this.#batch = new NodeReadBatcher(
-      endpoint,
-      (query) => query.path,
-      (queries) => this.#requestData(queries),
-    );
+    this.#batch = new NodeReadBatcher(endpoint, (reads) => this.#requestData(reads));
   }
 
   /** Pairs each source znode with its target znode. Throws the same errors as `NodeRecordSource.read`. */
@@ -107,7 +108,12 @@ export class DestinationZnodeLookup {
 
   /** Pulls more batches from the source while the read-ahead limits allow it. */
   #pull(source: AsyncIterator<readonly ZnodeRecordOrSkippedEntry[]>): void {
-    if (this.#pulling || this.#ended || this.#queue.length >= READ_AHEAD_NODES || this.#bytes >= READ_AHEAD_BYTES)
+    if (
+      this.#pulling ||
+      this.#ended ||
+      this.#queue.length >= getReadAheadNodes(this.#endpoint) ||
+      this.#bytes >= READ_AHEAD_BYTES
+    )
       return;
     this.#pulling = true;
     source
@@ -168,18 +174,18 @@ export class DestinationZnodeLookup {
 
   #plan(): void {
     if (this.#finished || this.#failure !== null) return;
-    const { pace } = this.#endpoint;
+    const { scheduler } = this.#endpoint;
     this.#queue.forEach((query, index) => {
-      if (query.state === 'new') this.#begin(query, pace.hasRoom);
+      if (query.state === 'new') this.#begin(query, scheduler.hasRoom);
       if (query.state !== 'headed') return;
       const { dataLength } = (query.head as NodeMetadataResult).stat;
       if (index > 0 && this.#bytes + dataLength > READ_AHEAD_BYTES * 2) return;
       query.state = 'wanted';
       this.#bytes += dataLength;
-      this.#batch.add(query, dataLength);
+      this.#batch.add({ query, path: query.path, part: 'data', replyBytes: dataLength });
     });
     if (this.#inFlight < FLUSH_BELOW_IN_FLIGHT) this.#batch.flush();
-    if (this.#inFlight === 0 && !pace.hasRoom) void pace.waitForRoom().then(() => this.#planSoon());
+    if (this.#inFlight === 0 && !scheduler.hasRoom) void scheduler.waitForRoom().then(() => this.#planSoon());
   }
 
   /**
@@ -207,9 +213,9 @@ export class DestinationZnodeLookup {
     });
   }
 
-  #requestData(queries: readonly Query[]): void {
-    this.#track(this.#reader.readMany(queries.map(({ path }) => ({ path, part: 'data' }))), (results) => {
-      queries.forEach((query, i) => this.#onData(query, results[i] as ZnodeDataReadResult | UnavailableNode));
+  #requestData(reads: readonly DataRead[]): void {
+    this.#track(this.#reader.readMany(reads), (results) => {
+      reads.forEach(({ query }, i) => this.#onData(query, results[i] as ZnodeDataReadResult | UnavailableNode));
     });
   }
 

@@ -99,7 +99,7 @@ async function sendMulti(
     await run.step();
     await assertUnchanged(endpoint, writes);
     try {
-      const { reply } = await endpoint.sendImmediately('bulk', (client) => client.multi(ops));
+      const { reply } = await endpoint.sendImmediately((client) => client.multi(ops));
       return writes.map(() => createOutcomeForNewZnode(buildNewZnodeStat(reply.zxid)));
     } catch (error) {
       if (error instanceof KeeperError && CONFLICT_CODES.includes(error.code))
@@ -119,7 +119,7 @@ async function sendMulti(
 async function assertUnchanged(endpoint: TransferEnsembleConnection, writes: readonly WriteStep[]): Promise<void> {
   await mapWithConcurrency(writes, MAX_CONCURRENCY, undefined, async ({ path, czxid, imaged }) => {
     if (czxid === null) return;
-    const stat = await endpoint.read('read', (client) => getStatIfReadable(client, path));
+    const stat = await endpoint.read((client) => getStatIfReadable(client, path));
     if (stat === null || (stat !== undefined && getStatVersionKey(stat) !== imaged)) throw createChangedError(path);
   });
 }
@@ -130,7 +130,7 @@ async function readOutcomesAfterLostReply(
   writes: readonly WriteStep[],
 ): Promise<JobWriteOutcome[] | null> {
   // The new server may lag behind the one that received the multi.
-  await endpoint.read('write', (client) => client.sync('/'));
+  await endpoint.read((client) => client.sync('/'));
   const checks = await mapWithConcurrency(writes, MAX_CONCURRENCY, undefined, (step) => step.recheck(true));
   // An existing znode that still needs its write is proof. A missing one may have been created and deleted again.
   const isUnapplied =

@@ -1,7 +1,6 @@
 /**
  * Combines the creates of small znodes into multi requests, because the overhead of a request costs a server more than
- * the create itself. Each znode gets the same outcome as if it were created alone. A larger batch counts as more
- * requests toward the limit on concurrent requests.
+ * the create itself. Each znode gets the same outcome as if it were created alone.
  */
 
 import { Op } from '../../client/op.ts';
@@ -20,26 +19,15 @@ import {
 
 export const MAX_CREATES_PER_MULTI = 32;
 const MAX_BATCH_BYTES = 16 * 1024;
-/**
- * The number of batched creates that count as one request in the concurrency limit. For Apache's server, two creates
- * inside a multi cost no more than one separate create. Raising this number to four increases the latency for other
- * clients.
- */
-const CREATES_PER_WINDOW_SLOT = 2;
 
 interface BatchedCreate {
   readonly path: string;
   readonly act: Extract<NodeWriteOperation, { kind: 'create' }>;
-  /**
-   * The time at which this create began to count toward the limit on concurrent requests. Null if it is counted
-   * together with another create.
-   */
-  readonly startMs: number | null;
   readonly resolve: (outcome: JobWriteOutcome | Promise<JobWriteOutcome>) => void;
 }
 
 export class CreateBatcher implements WriteBatcher {
-  /** The limit on concurrent requests already bounds the batched creates. */
+  /** The scheduler already bounds the batched creates. */
   readonly hasRoom = true;
   readonly #endpoint: TransferEnsembleConnection;
   readonly #maxBytes: number;
@@ -62,12 +50,11 @@ export class CreateBatcher implements WriteBatcher {
       return performNodeWrite(this.#endpoint, path, act, czxid);
     if (this.#singleSuccesses < this.#requiredSuccesses) return this.#createSingle(path, act);
     const bytes = computeWriteRequestBytes(path, act);
-    if (bytes > this.#maxBytes / CREATES_PER_WINDOW_SLOT) return this.#createSingle(path, act);
+    if (bytes > this.#maxBytes / 2) return this.#createSingle(path, act);
     if (this.#batch.length === MAX_CREATES_PER_MULTI || this.#bytes + bytes > this.#maxBytes) void this.#send();
     if (this.#batch.length === 0) void Promise.resolve().then(() => this.#send());
     this.#bytes += bytes;
-    const startMs = this.#batch.length % CREATES_PER_WINDOW_SLOT === 0 ? this.#endpoint.pace.beginRequest() : null;
-    return new Promise((resolve) => this.#batch.push({ path, act, startMs, resolve }));
+    return new Promise((resolve) => this.#batch.push({ path, act, resolve }));
   }
 
   async #createSingle(path: string, act: NodeWriteOperation): Promise<JobWriteOutcome> {
@@ -81,13 +68,7 @@ export class CreateBatcher implements WriteBatcher {
     this.#batch = [];
     this.#bytes = 0;
     const outcome = batch.length > 1 ? await this.#createInMulti(batch) : null;
-    const { pace } = this.#endpoint;
-    const kind = outcome?.kind === 'done' ? 'write' : null;
-    for (const { startMs } of batch) if (startMs !== null) pace.endRequest(kind, startMs);
-    for (const { path, act, resolve } of batch) {
-      while (outcome === null && !pace.hasRoom) await pace.waitForRoom();
-      resolve(outcome ?? this.#createSingle(path, act));
-    }
+    for (const { path, act, resolve } of batch) resolve(outcome ?? this.#createSingle(path, act));
   }
 
   /**
@@ -97,7 +78,7 @@ export class CreateBatcher implements WriteBatcher {
   async #createInMulti(batch: readonly BatchedCreate[]): Promise<JobWriteOutcome | null> {
     try {
       const ops = batch.map(({ path, act }) => Op.create(path, act.want.data, { acl: act.acl }));
-      const { reply } = await this.#endpoint.sendImmediately('bulk', (client) => client.multi(ops));
+      const { reply } = await this.#endpoint.sendImmediately((client) => client.multi(ops));
       // A multi returns no stats, but its zxid is the czxid of every znode that it creates.
       return createOutcomeForNewZnode(buildNewZnodeStat(reply.zxid));
     } catch (error) {

@@ -48,7 +48,7 @@ export class DeleteBatcher implements WriteBatcher {
   }
 
   get #maxBatchNodes(): number {
-    return Math.min(MAX_DELETES_PER_MULTI, this.#endpoint.pace.window * DELETES_PER_WINDOW_SLOT);
+    return Math.min(MAX_DELETES_PER_MULTI, this.#endpoint.scheduler.window * DELETES_PER_WINDOW_SLOT);
   }
 
   perform(step: WriteStep): Promise<JobWriteOutcome> {
@@ -107,8 +107,8 @@ export class DeleteBatcher implements WriteBatcher {
     };
     await deleteZnodes(
       {
-        send: (kind, request) => endpoint.sendImmediately(kind, request),
-        maxConcurrency: endpoint.pace.window,
+        send: (request) => endpoint.sendImmediately(request),
+        maxConcurrency: endpoint.scheduler.window,
         select,
         onDeleted: (znodes) => settle(znodes, WRITE_SUCCEEDED),
         onFailed: (znodes, error) => settle(znodes, classifyDeleteError(error)),

@@ -25,7 +25,7 @@ export interface ZnodeToDelete {
 
 export interface ZnodeDeleter<T extends ZnodeToDelete> {
   /** Sends a request. It must not wait for a connection, because the result of `select` would be outdated by then. */
-  send(kind: 'write' | 'bulk', request: (client: ZooKeeper) => Promise<unknown>): Promise<unknown>;
+  send(request: (client: ZooKeeper) => Promise<unknown>): Promise<unknown>;
   /** The maximum number of single deletes in flight. */
   readonly maxConcurrency: number;
   /** Returns the znodes that may still be deleted, and reports the others itself. */
@@ -47,8 +47,8 @@ export async function deleteZnodes<T extends ZnodeToDelete>(
   if (first === undefined) return;
   try {
     await (selected.length === 1
-      ? deleter.send('write', (client) => client.delete(first.path, first.version))
-      : deleter.send('bulk', (client) => client.multi(selected.map(({ path, version }) => Op.delete(path, version)))));
+      ? deleter.send((client) => client.delete(first.path, first.version))
+      : deleter.send((client) => client.multi(selected.map(({ path, version }) => Op.delete(path, version)))));
   } catch (error) {
     const isRefused = error instanceof UsageError || (error instanceof KeeperError && !isRetryableError(error));
     return isRefused && selected.length > 1 ? deleteZnodesSingly(deleter, selected) : deleter.onFailed(selected, error);
@@ -88,8 +88,8 @@ export async function readStatsBeforeDelete(
   const found = await tryReadSmallStats(endpoint, znodes);
   return mapWithConcurrency(
     znodes,
-    endpoint.pace.window,
+    endpoint.scheduler.window,
     undefined,
-    async ({ path }) => found.get(path)?.stat ?? endpoint[method]('read', (client) => getStatIfReadable(client, path)),
+    async ({ path }) => found.get(path)?.stat ?? endpoint[method]((client) => getStatIfReadable(client, path)),
   );
 }

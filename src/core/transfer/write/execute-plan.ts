@@ -166,7 +166,7 @@ export function createNodeRereader(
     if (head.absent !== null) {
       // The znode is unreadable, possibly because the job's own write changed its ACL. Try to read at least the stat,
       // which can show whether that write was applied.
-      const visibleStat = await run.endpoint(target).read('read', (client) => getStatIfReadable(client, path));
+      const visibleStat = await run.endpoint(target).read((client) => getStatIfReadable(client, path));
       if (visibleStat === null) return null;
       return toUnreadableEntry(
         head.message,

@@ -26,7 +26,7 @@ export async function findOwnExportZxid(
   const { root, zxid, changes, deletion, server, source: name } = file.metadata;
   if (root === null || zxid === null || changes !== undefined || deletion === true) return null;
   const { chroot, servers } = await run.prepare(to);
-  const readStat = (path: string) => run.endpoint(to).read('read', (client) => getStatIfReadable(client, path));
+  const readStat = (path: string) => run.endpoint(to).read((client) => getStatIfReadable(client, path));
   const path = toAbsolutePath(root, below);
   // The source is a connect string, or the name of a saved connection, which does not reveal the chroot.
   const exported = (/\/.*/.exec(name ?? '')?.[0] ?? '') + path;

@@ -103,7 +103,7 @@ async function writeIfSameNode(
 ): Promise<JobWriteOutcome> {
   const removes = act.kind === 'remove';
   try {
-    const stat = await endpoint.sendImmediately('read', (client) => getStatIfReadable(client, path));
+    const stat = await endpoint.sendImmediately((client) => getStatIfReadable(client, path));
     if (stat === null)
       return removes ? WRITE_SUCCEEDED : { kind: 'again', error: new KeeperError(ErrorCode.NoNode, path) };
     if (stat !== undefined && stat.czxid !== czxid) {
@@ -134,7 +134,7 @@ async function create(
   };
   try {
     return createOutcomeForNewZnode(
-      (await endpoint.sendImmediately('write', (client) => client.create(path, desired.data, options))).stat,
+      (await endpoint.sendImmediately((client) => client.create(path, desired.data, options))).stat,
     );
   } catch (error) {
     // Another client created the znode first. The job must read that znode and decide again what to write.
@@ -148,7 +148,7 @@ async function create(
 
 async function remove(endpoint: TransferEnsembleConnection, path: string, version: number): Promise<JobWriteOutcome> {
   try {
-    await endpoint.sendImmediately('write', (client) => client.delete(path, version));
+    await endpoint.sendImmediately((client) => client.delete(path, version));
     return WRITE_SUCCEEDED;
   } catch (error) {
     return classifyDeleteError(error);
@@ -175,12 +175,12 @@ async function change(
   const { data, acl } = act;
   const setData = async (): Promise<JobWriteOutcome> => {
     if (data === null) return WRITE_SUCCEEDED;
-    await endpoint.sendImmediately('write', (client) => client.setData(path, data.value, data.version));
+    await endpoint.sendImmediately((client) => client.setData(path, data.value, data.version));
     return WRITE_SUCCEEDED;
   };
   const setAcl = async (): Promise<JobWriteOutcome> => {
     if (acl === null) return WRITE_SUCCEEDED;
-    await endpoint.sendImmediately('write', (client) => client.setACL(path, acl.value, acl.aversion));
+    await endpoint.sendImmediately((client) => client.setACL(path, acl.value, acl.aversion));
     return WRITE_SUCCEEDED;
   };
   if (act.aclFirst === true) {

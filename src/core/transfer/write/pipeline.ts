@@ -5,18 +5,17 @@
  */
 
 import { invariant } from '../../base/invariant.ts';
+import { MAX_WINDOW_BYTES, MAX_WINDOW_REQUESTS } from '../../client/send-window.ts';
 import { CancelledError, ConnectionLostError, type ZooError } from '../../model/errors.ts';
 import { isRetryableError, isConnectionFailure, type TransferEnsembleConnection } from '../endpoint.ts';
 import { isInRelativeSubtree, getRelativeParent } from '../../model/relative-path.ts';
 import { cancellableSleep } from '../../tasks/cancel.ts';
-import { mapWithConcurrency } from '../../tasks/pool.ts';
 import { createConflictError } from './decide.ts';
 import type { ZnodeRereadResult, NodeWriteReport, WriteBatcher, WritePlanStep, WriteStep } from './plan.ts';
 import { performNodeWrite, computeWriteRequestBytes, type JobWriteOutcome } from './perform-write.ts';
 
 /** The maximum number of queued steps, including finished ones that wait for earlier steps. */
-const MAX_PENDING_STEPS = 2_048;
-const MAX_IN_FLIGHT_BYTES = 4 * 1024 * 1024;
+const MAX_PENDING_STEPS = 4 * MAX_WINDOW_REQUESTS;
 /**
  * The job fails after this many retry rounds without progress. One of its requests is then probably closing the
  * connection.
@@ -24,7 +23,6 @@ const MAX_IN_FLIGHT_BYTES = 4 * 1024 * 1024;
 const MAX_RECOVERY_ROUNDS = 8;
 /** The maximum number of times that a znode is read again after conflicting writes by other clients. */
 const MAX_RECHECKS = 6;
-const RECHECK_CONCURRENCY = 32;
 /**
  * Each connection loss is blamed on the first unapplied request. A request that is blamed this many times is sent
  * alone. If the connection is still lost repeatedly, the request fails.
@@ -180,16 +178,16 @@ export class WritePipeline {
 
   #hasRoom(step: WriteStep): boolean {
     if (this.#fatal !== null) return true;
-    if (this.#needsRecovery || this.#endpoint.ready === null || !this.#endpoint.pace.hasRoom) return false;
+    if (this.#needsRecovery || this.#endpoint.ready === null || !this.#endpoint.scheduler.hasRoom) return false;
     if (this.#batcher?.hasRoom === false) return false;
-    return this.#length < MAX_PENDING_STEPS && (this.#bytes === 0 || this.#bytes + step.bytes <= MAX_IN_FLIGHT_BYTES);
+    return this.#length < MAX_PENDING_STEPS && (this.#bytes === 0 || this.#bytes + step.bytes <= MAX_WINDOW_BYTES);
   }
 
   async #makeRoom(): Promise<void> {
     try {
       if (this.#needsRecovery) await this.#recover();
       else if (this.#endpoint.ready === null) await this.#endpoint.client();
-      else if (!this.#endpoint.pace.hasRoom) await this.#endpoint.pace.waitForRoom();
+      else if (!this.#endpoint.scheduler.hasRoom) await this.#endpoint.scheduler.waitForRoom();
       else await this.#waitForChange();
     } catch (error) {
       this.#fatal ??= { error };
@@ -289,7 +287,8 @@ export class WritePipeline {
     if (this.#fatal !== null) return;
     const lost = this.#pending.slice(this.#first).filter(({ outcome }) => outcome?.kind === 'again');
     const [first] = lost;
-    const open = first !== undefined && first.blamed >= MAX_TIMES_SUSPECTED ? [first] : lost;
+    // A step that reads before it writes is never blamed, but a later request can close the connection before its write.
+    const open = first !== undefined && Math.max(first.blamed, this.#rounds) >= MAX_TIMES_SUSPECTED ? [first] : lost;
     this.#needsRecovery = open.length < lost.length;
     if (open.length === 0) return;
     const last = open
@@ -300,8 +299,8 @@ export class WritePipeline {
     if (isRetryableError(last) && !isConnectionFailure(last))
       await cancellableSleep(this.#endpoint.clock, BUSY_BACKOFF_MS * this.#rounds, this.#endpoint.signal);
     // Sync first, because the new server may lag behind the one that received the write.
-    await this.#endpoint.read('write', (client) => client.sync('/'));
-    const rechecks = await mapWithConcurrency(open, RECHECK_CONCURRENCY, undefined, async (pending) => {
+    await this.#endpoint.read((client) => client.sync('/'));
+    const rechecks = await this.#endpoint.scheduler.map(open, undefined, async (pending) => {
       const step = pending.step as WriteStep;
       if (pending.outcome === NOT_SENT)
         return {

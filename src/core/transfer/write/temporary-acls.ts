@@ -72,9 +72,9 @@ async function replaceTemporaryAcl(
   try {
     // Check that the znode still has the ACL that the job wrote. If the reply to the job's create was lost, this may be
     // another client's znode, which must not be changed.
-    const { acl } = await endpoint.sendImmediately('read', (client) => client.getACL(path));
+    const { acl } = await endpoint.sendImmediately((client) => client.getACL(path));
     if (written !== null && !matchesWrittenAcl({ acl }, written)) return true;
-    await endpoint.sendImmediately('write', (client) => client.setACL(path, final.value, final.aversion));
+    await endpoint.sendImmediately((client) => client.setACL(path, final.value, final.aversion));
     return true;
   } catch (error) {
     if (!(error instanceof ZooError)) throw error;

@@ -13,6 +13,7 @@ import { ClientCall } from '#core/client/call.ts';
 import { DELETE_REQUEST_DEFINITION } from '#core/client/call-kinds.ts';
 import { FifoQueue } from '#core/client/fifo.ts';
 import { HostProvider } from '#core/client/host-provider.ts';
+import { FakeScheduler } from '#test/support/fake-scheduler.ts';
 import { PendingCalls } from '#core/client/pending-calls.ts';
 import { encodeRequestFrame } from '#core/client/request-frame.ts';
 import { assertPhaseTransition, isFinalPhase, type SessionPhase } from '#core/client/session-phase.ts';
@@ -156,41 +157,46 @@ describe('PendingCalls', () => {
       { resolve: () => log.push(`${name} done`), reject: (error) => log.push(`${name} ${error.code}`) },
     );
 
+  const takeNext = (pending: PendingCalls) => {
+    const next = pending.peekNext(0);
+    return next && { call: next, frame: pending.take(next, 0) };
+  };
+
   test('writes the xid into the frame and wraps to 1 after 2^31 - 1', () => {
-    const pending = new PendingCalls({ maxInFlight: 9, queuedMax: 9 }, 0x7fff_fffe);
+    const pending = new PendingCalls({ maxInFlight: 9, queuedMax: 9 }, new FakeScheduler(), 0x7fff_fffe);
     for (let i = 0; i < 2; i++) pending.add(call());
-    const frames = [pending.takeNext()!, pending.takeNext()!].map(({ frame }) => Buffer.from(frame).readInt32BE(4));
+    const frames = [takeNext(pending)!, takeNext(pending)!].map(({ frame }) => Buffer.from(frame).readInt32BE(4));
     expect(frames).toEqual([0x7fff_ffff, 1]);
-    expect(pending.takeNext()).toBeNull();
+    expect(takeNext(pending)).toBeNull();
   });
 
   test('accepts replies in order and throws WireError for any other xid', () => {
-    const pending = new PendingCalls({ maxInFlight: 9, queuedMax: 9 });
+    const pending = new PendingCalls({ maxInFlight: 9, queuedMax: 9 }, new FakeScheduler());
     pending.add(call());
     pending.add(call());
-    const first = pending.takeNext()!;
-    pending.takeNext();
-    expect(() => pending.takeForReply(2)).toThrow(new WireError('xid out of order: received 2, expected 1'));
-    expect(pending.takeForReply(1)).toBe(first.call);
-    pending.takeForReply(2);
-    expect(() => pending.takeForReply(3)).toThrow('xid 3, but no request is outstanding');
+    const first = takeNext(pending)!;
+    takeNext(pending);
+    expect(() => pending.takeForReply(2, 0, 0)).toThrow(new WireError('xid out of order: received 2, expected 1'));
+    expect(pending.takeForReply(1, 0, 0)).toBe(first.call);
+    pending.takeForReply(2, 0, 0);
+    expect(() => pending.takeForReply(3, 0, 0)).toThrow('xid 3, but no request is outstanding');
   });
 
   test('bounds both queues, and frees the slots of cancelled calls immediately', () => {
-    const pending = new PendingCalls({ maxInFlight: 2, queuedMax: 1_000 });
+    const pending = new PendingCalls({ maxInFlight: 2, queuedMax: 1_000 }, new FakeScheduler());
     const calls = Array.from({ length: 1_000 }, () => call());
     for (const each of calls) pending.add(each);
     expect(() => pending.add(call())).toThrow(UsageError);
     for (const each of calls.slice(0, 999)) {
       each.reject(new UsageError('Closed', 'x'));
-      pending.noteCancelled();
+      pending.noteCancelled(each);
     }
     expect(pending.queued).toBe(1);
     pending.add(call());
-    expect(pending.takeNext()?.call).toBe(calls[999]);
-    expect(pending.takeNext()).not.toBeNull();
+    expect(takeNext(pending)?.call).toBe(calls[999]);
+    expect(takeNext(pending)).not.toBeNull();
     pending.add(call());
-    expect(pending.takeNext()).toBeNull();
+    expect(takeNext(pending)).toBeNull();
     expect([pending.inFlight, pending.queued]).toEqual([2, 1]);
     expect(pending.takeSent()).toHaveLength(2);
     expect(pending.takeQueued()).toHaveLength(1);
@@ -199,10 +205,10 @@ describe('PendingCalls', () => {
 
   test('never hands out or settles a call twice', () => {
     const log: string[] = [];
-    const pending = new PendingCalls({ maxInFlight: 9, queuedMax: 9 });
+    const pending = new PendingCalls({ maxInFlight: 9, queuedMax: 9 }, new FakeScheduler());
     const one = call(log, 'one');
-    pending.markSent(one);
-    expect(() => pending.markSent(one)).toThrow(InvariantError);
+    pending.markSent(one, 0);
+    expect(() => pending.markSent(one, 0)).toThrow(InvariantError);
     one.resolve(1);
     one.reject(new UsageError('Closed', ''));
     one.resolve(2);

@@ -6,7 +6,7 @@
 import { describe, expect, onTestFinished, test, vi } from 'vitest';
 import { OPEN_ACL, Perms, type Acl } from '#core/model/acl.ts';
 import { BATCHING_THRESHOLDS } from '#core/transfer/batching-thresholds.ts';
-import { MAX_CONCURRENT_REQUEST_LIMIT } from '#core/transfer/concurrency-limiter.ts';
+import { MAX_FAKE_BULK_REQUESTS } from '#test/support/fake-scheduler.ts';
 import {
   FakeTransferEnsemble,
   listJobOutcomesForPath,
@@ -63,7 +63,7 @@ test('a znode that another client creates meanwhile is kept, and the rest of its
   expect(listJobOutcomesForPath(items, contestedPath.slice('/a/'.length))).toEqual(['leave exists']);
   from.put(contestedPath, 'theirs');
   expect(to.dump('/a')).toEqual(from.dump('/a'));
-  expect(maxInFlight).toBeLessThanOrEqual(MAX_CONCURRENT_REQUEST_LIMIT);
+  expect(maxInFlight).toBeLessThanOrEqual(MAX_FAKE_BULK_REQUESTS);
 });
 
 test.each([

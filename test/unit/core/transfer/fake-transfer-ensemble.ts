@@ -5,6 +5,7 @@
  */
 
 import { createHash } from 'node:crypto';
+import { FakeScheduler } from '#test/support/fake-scheduler.ts';
 import { Emitter } from '#core/base/emitter.ts';
 import { randomIntBelow, type Random } from '#core/base/random.ts';
 import { encodeUtf8 } from '#core/base/utf8.ts';
@@ -247,6 +248,8 @@ export class FakeZooKeeperClientForTransfers implements ZooKeeper {
   readonly stateChanges = new Emitter<StateChange>();
   readonly requests = new Emitter<CompletedRequestRecord>();
   readonly watchEvents = new Emitter<WatchedEvent>();
+  readonly scheduler = new FakeScheduler();
+  readonly bulk: ZooKeeper = this;
   capabilities = deriveCapabilities(CURRENT_SERVER);
   identifyServer = () => Promise.resolve(this.capabilities);
   state: ClientState = 'connected';
@@ -560,10 +563,12 @@ export class FakeZooKeeperClientForTransfers implements ZooKeeper {
     if (options.signal?.aborted === true) return Promise.reject(new UsageError('Closed', 'cancelled'));
     if (this.failure !== null) return Promise.reject(this.failure);
     if (this.state === 'closed') return Promise.reject(new UsageError('Closed', 'the client is closed'));
-    return new Promise((resolve, reject) => {
-      this.#queue.push({ operation, path, work, resolve: resolve as (value: never) => void, reject });
-      this.#scheduleProcessing();
-    });
+    return this.scheduler.track(
+      new Promise((resolve, reject) => {
+        this.#queue.push({ operation, path, work, resolve: resolve as (value: never) => void, reject });
+        this.#scheduleProcessing();
+      }),
+    );
   }
 
   #scheduleProcessing(): void {

@@ -50,7 +50,8 @@ test.each(Object.keys(SERVERS))('a move onto itself is refused if the target ser
 /** The fake session answers requests only in the state `connected`, so only its callers may see another state. */
 const asReadOnly = (client: ZooKeeper): ZooKeeper =>
   new Proxy(client, {
-    get(target, key): unknown {
+    get(target, key, proxy): unknown {
+      if (key === 'bulk') return proxy;
       const value: unknown = key === 'state' ? 'connectedReadOnly' : Reflect.get(target, key);
       return typeof value === 'function' ? value.bind(target) : value;
     },

@@ -44,12 +44,12 @@ export const createNodeSourceReadOperations = (source: ZnodeTreeSource, signal: 
 
 export const createEndpointReadOperations = (endpoint: TransferEnsembleConnection): NodeReadOperations => ({
   getTraits: () => endpoint.capabilities,
-  stat: async (path) => (await endpoint.read('read', (client) => getStatWithAclFallback(client, path))).stat,
+  stat: async (path) => (await endpoint.read((client) => getStatWithAclFallback(client, path))).stat,
   async names(path) {
-    const { names, count } = await endpoint.read('bulk', (client) => client.getChildrenRaw(path));
+    const { names, count } = await endpoint.read((client) => client.getChildrenRaw(path));
     return new RawChildNameList(names, count);
   },
-  read: (path) => endpoint.read('read', (client) => client.getData(path)),
+  read: (path) => endpoint.read((client) => client.getData(path)),
 });
 
 export interface NodeChildListing {

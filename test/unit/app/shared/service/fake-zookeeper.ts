@@ -4,6 +4,7 @@
  */
 
 import { createHash } from 'node:crypto';
+import { FakeScheduler } from '#test/support/fake-scheduler.ts';
 import { Emitter } from '#core/base/emitter.ts';
 import { onCancel } from '#core/base/signal.ts';
 import type {
@@ -156,6 +157,8 @@ export class FakeZooKeeper implements ZooKeeper {
   readonly stateChanges = new Emitter<StateChange>();
   readonly requests = new Emitter<CompletedRequestRecord>();
   readonly watchEvents = new Emitter<WatchedEvent>();
+  readonly scheduler = new FakeScheduler();
+  readonly bulk: ZooKeeper = this;
   servers: ZooKeeper['servers'];
   readonly chroot;
   readonly sessionPassword = new Uint8Array(16);
@@ -426,7 +429,11 @@ export class FakeZooKeeper implements ZooKeeper {
   abandon = (): void => undefined;
   reconnect = (): void => undefined;
 
-  async #request<T extends object>(operation: string, path: string | null, options: CallOptions, work: () => T) {
+  #request<T extends object>(operation: string, path: string | null, options: CallOptions, work: () => T) {
+    return this.scheduler.track(this.#execute(operation, path, options, work));
+  }
+
+  async #execute<T extends object>(operation: string, path: string | null, options: CallOptions, work: () => T) {
     if (options.signal?.aborted === true) throw new CancelledError();
     if (this.state === 'expired' || this.state === 'closed') throw this.failure ?? new UsageError('Closed', 'closed');
     this.counts.set(operation, this.count(operation) + 1);

@@ -1,0 +1,161 @@
+/**
+ * Decides how many bulk requests, and how many of their bytes, may be in flight. Requests that are on the wire are no
+ * load on the server, so the window is what the link holds plus a short queue, as in FAST TCP. Other clients wait in the
+ * same queue, so the window shrinks when it gets longer.
+ *
+ * The window is adjusted once per round, which lasts from the sending of a request until its reply.
+ */
+
+/** The hard cap. After a network stall, this many requests reach the server at once. */
+export const MAX_WINDOW_REQUESTS = 1_024;
+export const MAX_WINDOW_BYTES = 8 * 1024 * 1024;
+const INITIAL_REQUESTS = 64;
+/** About what a link of 10 Mbit/s holds at a round-trip time of 100 ms. */
+const INITIAL_BYTES = 128 * 1024;
+/** The growth in one round, and so the most by which the window can overshoot a server's capacity. */
+const MAX_GROWTH_REQUESTS = 128;
+
+/** The queue that keeps a server busy: what it answers in this time, within the two bounds. */
+const TARGET_QUEUE_MS = 10;
+const MIN_QUEUE_REQUESTS = 32;
+export const MAX_QUEUE_REQUESTS = 96;
+
+/** Bytes may wait at a narrow link for this share of a round trip, plus a fixed time. A click waits behind them. */
+const LINK_QUEUE_ROUND_TRIPS = 0.4;
+const LINK_QUEUE_MS = 20;
+const MIN_BYTES = 16 * 1024;
+
+/** A queue that never empties would become part of the lowest latency, so one round in this interval empties it. */
+const DRAIN_INTERVAL_MS = 5_000;
+const DRAINED_REQUESTS = 4;
+/** After a pause of this length, the measurements are out of date. */
+const IDLE_RESET_MS = 5_000;
+const LOWEST_LATENCY_PERIOD_MS = 2 * DRAIN_INTERVAL_MS;
+
+/** The lowest latency of the last one or two periods. It expires because the route to the server can change. */
+export class LowestLatency {
+  #currentMs = Infinity;
+  #previousMs = Infinity;
+  #sinceMs = -Infinity;
+
+  /** Adds a sample, and returns the lowest latency. */
+  add(latencyMs: number, nowMs: number): number {
+    if (nowMs - this.#sinceMs > LOWEST_LATENCY_PERIOD_MS) {
+      this.#previousMs = this.#currentMs;
+      this.#currentMs = Infinity;
+      this.#sinceMs = nowMs;
+    }
+    this.#currentMs = Math.min(this.#currentMs, latencyMs);
+    return Math.min(this.#currentMs, this.#previousMs);
+  }
+}
+
+/** The share of the window that a request takes. */
+export interface RequestCost {
+  /** A multi counts as several requests. */
+  readonly requests: number;
+  /** The size of the request and the expected size of its reply. */
+  readonly bytes: number;
+}
+
+class Round {
+  requests = 0;
+  bytes = 0;
+  /** The latency without any queue. */
+  baseMs = 0;
+  /** The shortest wait of any request. Jitter and this process's own pauses delay only some requests; a queue delays all. */
+  shortestWaitMs = Infinity;
+  longestWaitMs = 0;
+  wasFull = false;
+  /** The time during which no request was in flight. */
+  idleMs = 0;
+  /** The first round ends with the first reply, so it shows no rate. */
+  kind: 'first' | 'normal' | 'draining' = 'normal';
+  readonly startMs: number;
+
+  constructor(startMs: number) {
+    this.startMs = startMs;
+  }
+}
+
+export class SendWindow {
+  #requests = INITIAL_REQUESTS;
+  #bytes = INITIAL_BYTES;
+  #baseMs = 0;
+  #round = new Round(0);
+  #drainedAtMs = 0;
+  #lastReplyAtMs = -Infinity;
+
+  get requests(): number {
+    return Math.floor(
+      this.#round.kind === 'draining'
+        ? Math.max(DRAINED_REQUESTS, this.#requests - 2 * MAX_QUEUE_REQUESTS)
+        : this.#requests,
+    );
+  }
+
+  get bytes(): number {
+    return this.#bytes;
+  }
+
+  /** The rate at which one window is sent in one round trip. It is infinite until the first round has ended. */
+  get requestsPerMs(): number {
+    return this.#requests / this.#baseMs;
+  }
+
+  /** Records that a request is sent while none is in flight. */
+  begin(nowMs: number): void {
+    if (nowMs - this.#lastReplyAtMs > IDLE_RESET_MS) {
+      this.#requests = INITIAL_REQUESTS;
+      this.#bytes = INITIAL_BYTES;
+      this.#drainedAtMs = nowMs;
+      this.#round = new Round(nowMs);
+      this.#round.kind = 'first';
+    } else this.#round.idleMs += nowMs - this.#lastReplyAtMs;
+  }
+
+  /** Records that a request had to wait for the window. A window that is not used does not grow. */
+  markFull(): void {
+    this.#round.wasFull = true;
+  }
+
+  /** @param baseMs The lowest latency of such requests. */
+  addReply(cost: RequestCost, sentAtMs: number, nowMs: number, baseMs: number): void {
+    const round = this.#round;
+    const waitMs = nowMs - sentAtMs - baseMs;
+    this.#lastReplyAtMs = nowMs;
+    round.requests += cost.requests;
+    round.bytes += cost.bytes;
+    round.baseMs = Math.max(round.baseMs, baseMs);
+    round.shortestWaitMs = Math.min(round.shortestWaitMs, waitMs);
+    round.longestWaitMs = Math.max(round.longestWaitMs, waitMs);
+    const elapsedMs = nowMs - round.startMs - round.idleMs;
+    if (sentAtMs < round.startMs || elapsedMs <= 0) return;
+    this.#baseMs = round.baseMs;
+    if (round.kind === 'normal') this.#adjust(round, elapsedMs);
+    else if (round.kind === 'first' && round.wasFull) this.#requests = MAX_QUEUE_REQUESTS;
+    this.#round = new Round(nowMs);
+    if (nowMs - this.#drainedAtMs < DRAIN_INTERVAL_MS) return;
+    this.#round.kind = 'draining';
+    this.#drainedAtMs = nowMs;
+  }
+
+  #adjust(round: Round, elapsedMs: number): void {
+    const { baseMs } = round;
+    const perMs = round.requests / elapsedMs;
+    const target = clamp(perMs * TARGET_QUEUE_MS, MIN_QUEUE_REQUESTS, MAX_QUEUE_REQUESTS);
+    const queued = perMs * round.shortestWaitMs;
+    // A change shows only in the round after the next, so each round corrects half of the difference.
+    const change = queued < target / 4 ? Math.min(this.#requests, MAX_GROWTH_REQUESTS) : (target - queued) / 2;
+    if (round.wasFull || change < 0) {
+      const usable = round.wasFull ? 2 * perMs * baseMs + target : Infinity;
+      this.#requests = clamp(Math.min(this.#requests + change, usable), MIN_QUEUE_REQUESTS, MAX_WINDOW_REQUESTS);
+    }
+
+    const allowedWaitMs = LINK_QUEUE_ROUND_TRIPS * baseMs + LINK_QUEUE_MS;
+    const bytes = Math.min(MAX_WINDOW_BYTES, (round.bytes / elapsedMs) * (baseMs + allowedWaitMs) + MIN_BYTES);
+    this.#bytes = round.longestWaitMs > allowedWaitMs ? bytes : Math.max(this.#bytes, bytes);
+  }
+}
+
+const clamp = (value: number, min: number, max: number): number => Math.min(max, Math.max(min, value));
