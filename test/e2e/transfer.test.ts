@@ -253,6 +253,31 @@ describeWithPrerequisites(['chromium', 'java', 'zookeeper', 'kazoo'], 'transfers
     expect(await suite.other.exists('/right/database/n-1')).not.toBeNull();
   });
 
+  test('the review asks with the numbers before it deletes most of the target', async () => {
+    const { page, app } = await suite.open();
+    for (const path of ['/few', '/few/config', '/most', '/most/config', '/most/a', '/most/b'])
+      await suite.other.create(path, 'same');
+    await getTreeRow(page, '/few').waitFor();
+    await clickTreeRowMenuItem(page, '/few', 'Compare with…');
+    const compareDialog = page.getByRole('dialog', { name: 'Compare few' });
+    await compareDialog.getByRole('combobox', { name: 'Path' }).fill('/most');
+    await compareDialog.getByRole('button', { name: 'Compare', exact: true }).click();
+    for (const name of ['a', 'b']) await getDifferenceRow(page, name).getByText('Only in /most').click();
+    await getJobTab(page, 'Compare').getByRole('button', { name: 'Copy to /most…' }).click();
+    for (const name of ['a', 'b']) await toggleReviewRow(page, name);
+    const apply = getReview(page).getByRole('button', { name: 'Delete 2 znodes' });
+    const question = page.getByRole('alertdialog', { name: 'Delete most of the target?' });
+    await apply.click();
+    await question.getByText('This deletes 2 of the 3 znodes in /most.').waitFor();
+    await captureScreenshotVariants(app, page, 'transfer-mass-deletion');
+    await page.keyboard.press('Escape');
+    await question.waitFor({ state: 'hidden' });
+    expect(await suite.other.exists('/most/a')).not.toBeNull();
+    await apply.click();
+    await question.getByRole('button', { name: 'Delete 2 znodes' }).click();
+    await expect.poll(() => suite.other.exists('/most/b'), { timeout: 20_000 }).toBeNull();
+  });
+
   test('a copy on production requires the typed name, and can be paused, resumed and cancelled', async () => {
     const { page } = await suite.open(undefined, { environment: 'production' });
     await createTree('/source');

@@ -9,8 +9,9 @@ import { escapeForDisplay } from './display-escape.ts';
  * Why a znode without a visible difference is not proven identical. It is still counted under the action `same`.
  * - aclNotCompared: on one side, the server hides the ACL or its digest hashes.
  * - childrenNotCompared: an export may lack children of the znode, because it could not read them.
+ * - dataNotCompared: the znode has data, but the other side stores none for it, as for the root of a plain folder.
  */
-export const UNCOMPARED_KINDS = ['aclNotCompared', 'childrenNotCompared'] as const;
+export const UNCOMPARED_KINDS = ['aclNotCompared', 'childrenNotCompared', 'dataNotCompared'] as const;
 export type UncomparedKind = (typeof UNCOMPARED_KINDS)[number];
 
 /**

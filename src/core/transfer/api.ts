@@ -125,6 +125,10 @@ export type JobSpec =
       readonly only: readonly SelectedTransferZnode[] | null;
       /** Whether to advance the target's sequence counters to those of the source. */
       readonly keepCounters?: boolean | undefined;
+      /** Whether to create the missing ancestors of the target. */
+      readonly parents?: boolean | undefined;
+      /** Lets a dry run end without results, as soon as it has proved that it would not delete most of the target. */
+      readonly screensDeletions?: boolean | undefined;
       /** `list` prepares a review in a dry run. A selection limits the job to the reviewed writes. */
       readonly review?: 'list' | ReviewSelection | undefined;
       /** Receives the previous state of each written znode, instead of `TransferJobDeps.before`. */
@@ -291,6 +295,10 @@ export interface JobResult {
   readonly warnings?: readonly JobWarning[];
   /** The estimated size of the job's record in the undo history. Only a dry run has it. */
   readonly undoBytes?: number;
+  /** The number of znodes below the target's root before the job. It is set if the job removed extra znodes. */
+  readonly targetNodes?: number | undefined;
+  /** The absolute paths of the target's ancestors that the job created. */
+  readonly createdParents?: readonly string[] | undefined;
   /** Absent if no sequence counter differs or was advanced. */
   readonly counters?: CounterSummary | undefined;
   /** Present after a filtered deletion that completed in one run. */

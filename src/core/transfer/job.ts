@@ -74,6 +74,8 @@ class EngineJob extends ControllableJob {
       cautions: run.cautions.finish(),
       warnings: run.report.warnings,
       ...(run.options.dryRun && { undoBytes: run.report.undoBytes }),
+      ...(run.targetNodes !== undefined && { targetNodes: run.targetNodes }),
+      ...(run.createdParents.length > 0 && { createdParents: run.createdParents }),
       counters: run.counters.summary,
       filterPreview: state === 'done' ? run.filterPreview?.preview : undefined,
     };

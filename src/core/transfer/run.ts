@@ -55,6 +55,8 @@ export class TransferJobRun {
   zxidBefore: bigint | null = null;
   zxidAfter: bigint | null = null;
   consistency: ExportConsistency | null = null;
+  targetNodes: number | undefined;
+  readonly createdParents: string[] = [];
 
   constructor(fingerprint: string, options: JobOptions, deps: TransferJobDeps, usesLog: boolean) {
     this.options = options;

@@ -104,10 +104,19 @@ export function maskSecretsInPath(path: string): string {
 }
 
 /** Masks the secrets in a text, such as the `x` in `db.password=x` or `"apiToken": "x"`. */
-export function maskSecretsInText(text: string): string {
+export const maskSecretsInText = (text: string): string => replaceSecrets(text, () => SECRET_MASK);
+
+/** Masks the secrets in the value of the znode at `path`. The lines keep their positions, also within a secret. */
+export function maskSecretsInLines(path: string, lines: readonly string[]): string[] {
+  if (isSecretName(path)) return lines.map(() => SECRET_MASK);
+  return replaceSecrets(lines.join('\n'), (secret) => secret.replace(/[^\n]+/g, SECRET_MASK)).split('\n');
+}
+
+function replaceSecrets(text: string, replace: (secret: string) => string): string {
   const spans = findSecretSpans(text);
   return (
-    spans.map(({ start }, at) => text.slice(spans[at - 1]?.end ?? 0, start) + SECRET_MASK).join('') +
-    text.slice(spans.at(-1)?.end ?? 0)
+    spans
+      .map(({ start, end }, at) => text.slice(spans[at - 1]?.end ?? 0, start) + replace(text.slice(start, end)))
+      .join('') + text.slice(spans.at(-1)?.end ?? 0)
   );
 }

@@ -278,6 +278,8 @@ export const TransferJob = v.object({
   warnings: v.optional(v.array(TransferWarningSchema)),
   /** The estimated size of the job's record in the undo history. Only a dry run has it. */
   undoBytes: v.optional(CountSchema),
+  /** The number of znodes below the target's root before the job. It is set if the job removes extra znodes. */
+  targetNodes: v.optional(CountSchema),
   counters: v.optional(CounterSummarySchema),
   filterPreview: v.optional(FilterPreviewSchema),
   failure: v.nullable(FailureSchema),

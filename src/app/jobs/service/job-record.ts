@@ -88,6 +88,7 @@ export function withJobResult(record: TransferJob, end: JobResult, atMs: number)
     ...(end.consistency !== undefined && { consistency: end.consistency }),
     ...(end.cautions !== undefined && { cautions: [...end.cautions] }),
     ...(end.warnings !== undefined && { warnings: [...end.warnings] }),
+    ...(end.targetNodes !== undefined && { targetNodes: end.targetNodes }),
     ...(end.undoBytes !== undefined && { undoBytes: end.undoBytes }),
     counters: end.counters,
     filterPreview: end.filterPreview,

@@ -13,6 +13,7 @@ import type { TransferZnodeDetails } from '../../jobs/contract/jobs.ts';
 import JobItemDiff from '../../jobs/view/JobItemDiff.vue';
 import JobProgress from '../../jobs/view/JobProgress.vue';
 import Button from '../../shared/view/components/base/Button.vue';
+import ConfirmDialog from '../../shared/view/components/base/ConfirmDialog.vue';
 import ConnectionBadge from '../../shared/view/components/base/ConnectionBadge.vue';
 import DropdownMenu from '../../shared/view/components/base/DropdownMenu.vue';
 import EmptyState from '../../shared/view/components/base/EmptyState.vue';
@@ -41,7 +42,7 @@ const work = computed(() => request.work);
 const state = useReviewPreview(() => work.value);
 const { preview, runningJob, isLoading, selected } = state;
 const applying = useReviewApply(subject, () => request, state);
-const { rows: selectedRows, typedName, production, readOnlySide, counts, busy } = applying;
+const { rows: selectedRows, typedName, production, readOnlySide, counts, busy, deletion, isConfirming } = applying;
 const frame = useTemplateRef<HTMLElement>('frame');
 const active = ref<number>(0);
 
@@ -90,7 +91,11 @@ function goBack(): void {
 </script>
 
 <template>
-  <div ref="frame" class="review" @keydown.escape="$event.defaultPrevented || busy || reviews.close(subject)">
+  <div
+    ref="frame"
+    class="review"
+    @keydown.escape="$event.defaultPrevented || busy || isConfirming || reviews.close(subject)"
+  >
     <ViewPage
       :label="formatReviewTitle(work, formatZnodePath)"
       :title="isLoading ? t('jobReview.comparing') : undefined"
@@ -123,7 +128,7 @@ function goBack(): void {
           :variant="production || counts.deletions > 0 ? 'danger' : 'primary'"
           :disabled="!applying.canApply.value"
           :busy="busy"
-          @click="applying.apply"
+          @click="applying.apply()"
           >{{ formatApplyLabel(kind, counts) }}</Button
         >
       </template>
@@ -159,7 +164,7 @@ function goBack(): void {
               connection: production.connection?.name ?? '',
             })
           "
-          @keydown.enter="applying.apply"
+          @keydown.enter.prevent="applying.apply()"
         />
       </div>
       <template v-if="shown && activeRow">
@@ -186,6 +191,13 @@ function goBack(): void {
         :title="t(isFullyCompared ? 'jobReview.none' : 'compare.inconclusive')"
       />
     </ViewPage>
+    <ConfirmDialog
+      v-model:open="isConfirming"
+      :title="t('jobReview.massDeletion.title')"
+      :text="t('jobReview.massDeletion.text', { ...deletion, path: work.path })"
+      :confirm="formatApplyLabel(kind, counts)"
+      @confirm="applying.apply(true)"
+    />
   </div>
 </template>
 

@@ -1,6 +1,7 @@
 /** Decides whether the selection of a review may be applied, describes it, and starts its job. */
 
 import { computed, ref, watch } from 'vue';
+import { isMostOfTarget } from '#core/model/mass-deletion.ts';
 import { getZnodeName } from '#core/model/znode-path.ts';
 import { matchesTypedZnodeName } from '#core/values/readable-names.ts';
 import { useConnectionsStore } from '../../connections/view/stores/connections.ts';
@@ -94,9 +95,17 @@ export function useReviewApply(subject: string, getRequest: () => ReviewRequest,
     job.state === 'running' ||
     (job.state === 'waiting' && connections.liveSessions.has(getRequest().work.connectionId));
 
-  async function apply(): Promise<void> {
+  const deletion = computed(() => ({
+    deleted: summary.counts.value.deletions,
+    total: state.preview.value?.job.targetNodes ?? Infinity,
+  }));
+  const isConfirming = ref<boolean>(false);
+
+  async function apply(isConfirmed = false): Promise<void> {
     const preview = state.preview.value;
-    if (busy.value || !canApply.value || preview === null) return;
+    const isReady = !busy.value && canApply.value && preview !== null;
+    isConfirming.value = isReady && !isConfirmed && isMostOfTarget(deletion.value);
+    if (!isReady || isConfirming.value) return;
     const { onApplied } = getRequest();
     const settings = summary.settings.value;
     await attempt(async () => {
@@ -117,5 +126,5 @@ export function useReviewApply(subject: string, getRequest: () => ReviewRequest,
     });
   }
 
-  return { ...consent, ...summary, hasWork, canApply, busy, failure, apply };
+  return { ...consent, ...summary, hasWork, canApply, busy, failure, deletion, isConfirming, apply };
 }

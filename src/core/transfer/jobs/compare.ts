@@ -118,6 +118,8 @@ export class ZnodePairComparator {
     if (a === null) return { ...item, action: b === null ? 'same' : 'create' };
     if (b === null) return { ...item, action: a.implied === true ? 'same' : 'remove' };
     const { differences, hasHiddenAcl, warnings } = compareNodeRecords(a, b, this.#rules);
+    if ((a.implied === true || b.implied === true) && (a.data?.length ?? 0) + (b.data?.length ?? 0) > 0)
+      return { ...item, action: 'same', warnings: ['dataNotCompared'] };
     const reason = a.changed || b.changed ? 'changed' : hasHiddenAcl ? 'aclMasked' : null;
     const action = differences.length === 0 ? 'same' : 'change';
     return { ...item, differences, reason, action, ...(warnings && { warnings }) };

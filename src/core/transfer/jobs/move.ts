@@ -30,7 +30,7 @@ export async function runMoveJob(run: TransferJobRun, spec: MoveSpec, from: JobC
   const only = toSelection(spec);
   const roots = (spec.children ?? ['']).map((name) => toAbsolutePath(spec.from.path, name));
   for (const root of roots) throwIfRootPath(root, 'moved');
-  await validateWriteTarget(run, spec.from, spec.to, true, only);
+  await validateWriteTarget(run, spec.from, spec.to, true, { only });
   const client = await run.prepare(spec.from);
   for (const root of roots) throwIfSystemPath(client, root);
   const phase = from?.phase ?? 'running';
@@ -52,7 +52,7 @@ export async function runMoveJob(run: TransferJobRun, spec: MoveSpec, from: JobC
     run.checkpoint(null, [], null);
     await verifyCopy(run, spec);
     // A server that was cut off from its ensemble can pass the first check, and a znode always equals itself.
-    await validateWriteTarget(run, spec.from, spec.to, true, only);
+    await validateWriteTarget(run, spec.from, spec.to, true, { only });
   }
   const at = phase === 'removing' ? from : null;
   run.begin('removing', run.meter.nodes, at?.nodes ?? 0);

@@ -39,10 +39,12 @@ import { LiveSubtreeWalker } from '../walk/live-walk.ts';
 import { NodeReader } from '../walk/node-reader.ts';
 import { DestinationZnodeLookup } from '../walk/target-lookup.ts';
 import { pairZnodeEntriesByPath, type ZnodeEntryPair } from '../walk/pairs.ts';
+import { createMissingParents } from '../write/create-parents.ts';
 import { createNodeRereader, executeWritePlan } from '../write/execute-plan.ts';
 import { findOwnExportZxid, keepLaterChanges } from '../write/later-changes.ts';
 import type { UncopiedNodeSummary } from '../write/planner.ts';
 import { describeWritesForReview, limitToReviewedWrites } from '../write/review.ts';
+import { mayDeleteMostOfTarget } from '../write/screen-deletions.ts';
 import { createCopyStrategy, type NodeWriteStrategy } from '../write/strategy.ts';
 
 export async function runWriteJob(
@@ -51,7 +53,9 @@ export async function runWriteJob(
   from: JobCheckpoint | null,
 ): Promise<void> {
   const removeExtra = spec.removeExtra && policyAllowsRemoval(spec.policy);
-  await validateWriteTarget(run, spec.from, spec.to, removeExtra, spec.only);
+  await validateWriteTarget(run, spec.from, spec.to, removeExtra, spec);
+  const isScreened = spec.screensDeletions === true && run.options.dryRun && spec.only === null;
+  if (isScreened && !(await mayDeleteMostOfTarget(run, spec.from, spec.to))) return;
   await copySubtree(run, { ...spec, removeExtra }, from);
   if (spec.from.kind === 'live') run.zxidAfter = await run.endpoint(spec.from).getSyncedZxid(spec.from.path);
 }
@@ -72,11 +76,11 @@ export async function validateWriteTarget(
   from: SubtreeRef,
   to: LiveSubtreeRef,
   removesNodes: boolean,
-  only: readonly SelectedTransferZnode[] | null = null,
+  { only = null, parents }: Partial<Pick<Extract<JobSpec, { kind: 'write' }>, 'only' | 'parents'>> = {},
 ): Promise<void> {
   const client = await run.prepare(to);
   throwIfSystemPath(client, to.path);
-  await assertParentExists(run, to);
+  if (parents !== true) await assertParentExists(run, to);
   if (from.kind === 'live' && from.source.asOfMs === undefined)
     await assertNoOverlap(run, from, to, removesNodes, only);
 }
@@ -183,11 +187,16 @@ export async function copySubtree(
   const exportZxid =
     from.kind === 'file' && spec.policy === 'unchanged' ? await findOwnExportZxid(run, opened, from.below, to) : null;
   const counters = new SequenceCounterCopier(run, from, to, spec.keepCounters === true);
+  if (spec.parents === true) await createMissingParents(run, to);
+  // A selection and a change archive cover only a part of the target, so the job's counts do not reveal its size.
+  const seesPart = only !== null || opened.file?.metadata.changes !== undefined;
+  const targetNodes = spec.removeExtra && seesPart ? await run.countSubtree(to) : null;
   run.begin('running', only === null ? opened.nodesTotal : null, checkpoint?.nodes ?? 0);
   const missing =
     checkpoint?.phase === 'counters'
       ? { nodes: 0, first: null }
       : await writeSubtree(run, opened, { ...spec, from: checkpoint, counters, exportZxid });
+  if (spec.removeExtra && run.report.counts.remove > 0) run.targetNodes = (targetNodes ?? countComparedZnodes(run)) - 1;
   if (counters.needsSecondPass) {
     const options = { data: false, acl: false, ephemerals: false, needsRoot: false };
     // A file can be streamed again without a second validation, but a live source can be read only once.
@@ -198,6 +207,12 @@ export async function copySubtree(
     await counters.synchronize(filterSelectedEntries(source.read(null), only));
   }
   return { missing, counterFailures: counters.failures };
+}
+
+/** Counts the target's znodes, without those that no job deletes, such as ephemeral and excluded ones. */
+function countComparedZnodes({ report: { counts, leftOut } }: TransferJobRun): number {
+  const skippedByRule = Object.values(leftOut).reduce((sum, nodes) => sum + nodes, 0) - (leftOut['hasChildren'] ?? 0);
+  return counts.same + counts.change + counts.remove + counts.leave - skippedByRule;
 }
 
 interface WriteSubtreeOptions {

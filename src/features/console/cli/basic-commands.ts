@@ -3,6 +3,7 @@
  * from the console's usage strings and help, and the console runs them.
  */
 
+import { fstatSync } from 'node:fs';
 import { InvalidArgumentError, Option, type Command } from 'commander';
 import { hasConnectionOption } from '#app/connections/cli/access/access-options.ts';
 import type { EnvironmentVariables } from '#app/connections/cli/access/passwords.ts';
@@ -54,13 +55,17 @@ const COMMANDS: Readonly<Record<BasicCommandName, BasicCommand>> = {
   create: {
     description: 'create a znode',
     access: 'write',
-    examples: [['Create a znode and its missing parents', 'zooscope create zk-1:2181 /app/flags/beta on -p']],
+    examples: [
+      ['Create a znode and its missing parents', 'zooscope create zk-1:2181 /app/flags/beta on -p'],
+      ['Create a znode from a file', 'zooscope create zk-1:2181 /app/config @config.json'],
+    ],
   },
   set: {
     description: 'set the data of a znode',
     access: 'write',
     examples: [
       ["Set a znode's data from a file", 'zooscope set zk-1:2181 /app/config @config.bin'],
+      ["Set a znode's data from a pipe", 'printf on | zooscope set zk-1:2181 /app/flag @-'],
       ['Set data that starts with - or @', 'zooscope set zk-1:2181 /app/options -- -Xmx1g'],
     ],
   },
@@ -70,6 +75,10 @@ const COMMANDS: Readonly<Record<BasicCommandName, BasicCommand>> = {
     examples: [['Follow the changes below /app until Ctrl+C', 'zooscope tail zk-1:2181 /app']],
   },
 };
+
+const DATA_HELP = `
+The data is text, @FILE for the content of a file, or @- for standard input.
+`;
 
 export const BASIC_COMMAND_NAMES = Object.keys(COMMANDS) as BasicCommandName[];
 
@@ -114,6 +123,16 @@ export function separateBasicCommandOptions([name = '', ...args]: readonly strin
   return [name, ...options, '--', ...positionals];
 }
 
+/** Whether standard input is a pipe or a file. Node and some shells implement a pipe as a socket. */
+function isStdinRedirected(): boolean {
+  try {
+    const stats = fstatSync(0);
+    return stats.isFIFO() || stats.isSocket() || stats.isFile();
+  } catch {
+    return false;
+  }
+}
+
 /** @param argv The command-line arguments. If they name a saved connection, no connect string is expected. */
 export function addBasicCommands(
   program: Command,
@@ -131,7 +150,7 @@ export function addBasicCommands(
       .description(description)
       // The console checks the number of arguments, because it also accepts those of zk_shell.
       .allowExcessArguments()
-      .addHelpText('after', CONSOLE_HELP_FOOTER);
+      .addHelpText('after', `${access === 'write' ? DATA_HELP : ''}${CONSOLE_HELP_FOOTER}`);
     addHelpExamples(command, examples);
     const consoleOptions = createConsoleOptions(name);
     for (const option of [...consoleOptions, ...createCommonOptions(name)]) command.addOption(option);
@@ -143,6 +162,10 @@ export function addBasicCommands(
         throw new InvalidArgumentError('Specify either a connection string, or --connection or --app-config.');
       // The system shell has passed this operator on, so the user quoted it as data.
       if (access === 'write' && isShellOperator(args[1] ?? '') && !args.includes('--')) args.unshift('--');
+      if (access === 'write' && args[1] === '-' && args[0] !== '--' && isStdinRedirected())
+        throw new InvalidArgumentError(
+          'A bare - would store a dash. Use @- to read the data from standard input, or "-- -" to store a dash.',
+        );
       const flags = consoleOptions.flatMap((option) => {
         const value = command.getOptionValue(option.attributeName()) as string | true | undefined;
         return value === undefined ? [] : [option.long ?? option.short ?? '', ...(value === true ? [] : [value])];

@@ -154,12 +154,17 @@ function addWriteCommands(add: AddTransferCommand): void {
         policy,
         ...mirrorOptions,
         ...writeOptions,
+        new Option(
+          '-p, --parents',
+          "create the target's missing parents, with the ACL of the nearest existing ancestor",
+        ),
         createPartOption('import only this subtree of the file'),
         createEditedOption(),
       ],
     },
     ([file = '', connect = '', path = ''], options) => ({
       verb: 'import',
+      ...(options.parents && { parents: true }),
       ...parseMirrorArguments(
         toExportFileArgument(file, options.subpath ?? '', options.allowEdited === true),
         parseEnsembleSubtreeArguments(connect, path),
@@ -243,7 +248,7 @@ const createPolicyOption = (): Option =>
 const createRemoveExtraOption = (): Option =>
   new Option(
     '--remove-extra',
-    'delete znodes that exist only in the target (requires --policy overwrite or unchanged)',
+    'delete znodes that exist only in the target (requires --policy overwrite or unchanged). Without --archive, they are saved to an archive in the data folder',
   );
 const createDataDirOption = (): Option =>
   new Option('--data-dir <folder>', "read a source server's data directory to identify container and TTL znodes");

@@ -1,7 +1,7 @@
 /** Asks at a terminal before `--remove-extra` deletes most of its target. */
 
 import { formatCount, formatQuantity } from '#core/base/units.ts';
-import { escapeForDisplay } from '#core/model/display-escape.ts';
+import { escapeForDisplay, toSingleLine } from '#core/model/display-escape.ts';
 import { UsageError } from '#core/model/errors.ts';
 import { isMostOfTarget, type DeletionShare } from '#core/model/mass-deletion.ts';
 import type { Terminal } from '#app/shared/cli/terminal.ts';
@@ -17,7 +17,7 @@ export interface PlannedDeletion extends DeletionShare {
 }
 
 export const formatDeletionShare = ({ deleted, total, unit, target }: Omit<PlannedDeletion, 'paths'>): string =>
-  `${formatCount(deleted)} of the ${formatQuantity(total, unit)} in ${escapeForDisplay(target)}`;
+  `${formatCount(deleted)} of the ${formatQuantity(total, unit)} in ${toSingleLine(target)}`;
 
 /**
  * Returns without a question for a smaller deletion, with `--yes`, and in a script.

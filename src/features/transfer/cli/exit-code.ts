@@ -2,8 +2,9 @@
 
 import { UsageError, type ZooError } from '#core/model/errors.ts';
 import { countUncompared } from '#core/model/job-warnings.ts';
-import type { JobResult } from '#core/transfer/api.ts';
+import type { JobNodeResult, JobResult } from '#core/transfer/api.ts';
 import { EXIT_USAGE } from '#app/shared/node/exit-codes.ts';
+import type { TransferCommand, TransferOperationAndOperands } from './parsed-command.ts';
 
 const EXIT_DONE = 0;
 /**
@@ -102,4 +103,48 @@ export function getTransferExitCode({
   return differs || counts.fail > 0 || withoutAcl > 0 || counts.leave > expectedSkips + skipped
     ? EXIT_TRANSFER_INCOMPLETE
     : EXIT_DONE;
+}
+
+/** Returns whether the znode was transferred but its ACL could not be read or set. */
+function isWithoutAcl({ action, reason }: JobNodeResult): boolean {
+  return (action === 'create' || action === 'change') && (reason === 'aclMasked' || reason === 'aclNotSet');
+}
+
+/** The numbers of znodes that `--policy skip` skipped, and of those that were written without their ACL. */
+export interface IncompleteNodeCounts {
+  skipped: number;
+  withoutAcl: number;
+}
+
+export function countIncompleteNodes(
+  count: IncompleteNodeCounts,
+  task: TransferOperationAndOperands,
+  items: readonly JobNodeResult[],
+): void {
+  if ('policy' in task && task.policy === 'skip')
+    count.skipped += items.filter(({ action, reason }) => action === 'leave' && reason === 'exists').length;
+  count.withoutAcl += items.filter(isWithoutAcl).length;
+}
+
+/**
+ * Returns the exit code of the process for a job that has ended.
+ *
+ * @param interrupted The exit code for the signal that interrupted the job, or null if the job was not interrupted.
+ */
+export function chooseExitCode(
+  { task, settings }: TransferCommand,
+  jobResult: JobResult,
+  interrupted: number | null,
+  count: IncompleteNodeCounts,
+): number {
+  if (jobResult.state === 'cancelled' && interrupted !== null) return interrupted;
+  return getTransferExitCode({
+    end: jobResult,
+    isDiff: task.verb === 'diff',
+    isStrict: task.verb === 'diff' && task.strict === true,
+    isFilteredDeletion: task.verb === 'delete' && task.where !== undefined,
+    dryRun: settings.dryRun,
+    readsFile: task.verb === 'import' || task.verb === 'diff',
+    ...count,
+  });
 }

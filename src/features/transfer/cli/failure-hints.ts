@@ -30,9 +30,12 @@ async function addMissingChrootHint(jobResult: JobResult, sides: TransferSourceA
 }
 
 /** If a command-line option can fix the job's failure, appends a hint about that option to the error message. */
-function addOptionHint(jobResult: JobResult, isExport: boolean): JobResult {
+function addOptionHint(jobResult: JobResult, verb: TransferOperationAndOperands['verb']): JobResult {
   const { failure } = jobResult;
   if (!(failure instanceof UsageError)) return jobResult;
+  const isExport = verb === 'export';
+  if (verb === 'import' && failure.reason?.key === 'reason.noParent')
+    return { ...jobResult, failure: new UsageError(failure.code, `${failure.message}, or use --parents`) };
   if (isExport && failure.code === 'FileExists') {
     return {
       ...jobResult,
@@ -66,5 +69,5 @@ export async function addFailureHints(
   { verb }: TransferOperationAndOperands,
 ): Promise<JobResult> {
   const withCause = addConnectionFailure(jobResult, sides.describeFailure());
-  return addOptionHint(await addMissingChrootHint(withCause, sides), verb === 'export');
+  return addOptionHint(await addMissingChrootHint(withCause, sides), verb);
 }

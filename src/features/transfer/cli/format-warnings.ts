@@ -3,9 +3,11 @@
 import { describeFilterPreview } from '#core/filter/preview.ts';
 import { toSingleLine } from '#core/model/display-escape.ts';
 import { formatWarningPaths, type JobWarning, type JobWarningKind } from '#core/model/job-warnings.ts';
+import { isMostOfTarget } from '#core/model/mass-deletion.ts';
 import type { JobResult } from '#core/transfer/api.ts';
 import { formatNodeCount } from '#app/shared/cli/text-format.ts';
 import { getArchiveFile } from './archive.ts';
+import { formatDeletionShare } from './confirm-mass-deletion.ts';
 import type { TransferCommand } from './parsed-command.ts';
 
 /**
@@ -79,12 +81,26 @@ export function listFilterWarnings({ task, settings }: TransferCommand, { filter
   return describeFilterPreview(filterPreview, 'deletion', String).warnings.map(({ text }) => toSingleLine(text));
 }
 
+/** Returns the warning about a job that deletes most of its target, unless the user has agreed to that. */
+export function listMassDeletionWarnings({ task, settings }: TransferCommand, result: JobResult): string[] {
+  const share = { deleted: result.progress.counts.remove, total: result.targetNodes ?? Infinity };
+  if ((task.verb !== 'import' && task.verb !== 'copy') || task.yes || !isMostOfTarget(share)) return [];
+  const deleted = formatDeletionShare({ ...share, unit: 'znode', target: `${task.to.connect} ${task.to.path}` });
+  return [
+    `--remove-extra ${settings.dryRun ? 'would delete' : 'deleted'} ${deleted}. Check that the source is the right one`,
+  ];
+}
+
 /** Returns the notices that the user must see before a command starts to write. */
-export function listWarningsBeforeTransferWrites({ task, settings }: TransferCommand): string[] {
+export function listWarningsBeforeTransferWrites({ task, settings, hasAutomaticArchive }: TransferCommand): string[] {
   if (task.verb === 'export' || task.verb === 'diff') return [];
   const notices: string[] = [];
   if (!settings.dryRun && getArchiveFile(task) === null)
     notices.push(`this ${task.verb} is not recorded in the app's Activity view and cannot be undone`);
+  if (hasAutomaticArchive)
+    notices.push(
+      `saving each znode to ${getArchiveFile(task)} before changing it. The archive is kept only if znodes are deleted`,
+    );
   if (task.verb === 'move' && settings.dataDir === null)
     notices.push('container and TTL znodes become persistent. To keep their create mode, use --data-dir');
   if (!settings.acl && !settings.inheritAcl && task.verb !== 'delete') {

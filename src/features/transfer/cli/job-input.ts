@@ -81,6 +81,7 @@ export async function prepareTransferJobSpec(
         policy: task.policy,
         removeExtra: task.removeExtra,
         only: null,
+        parents: task.parents,
         ...toWriteOptions(task),
       };
     case 'copy': {

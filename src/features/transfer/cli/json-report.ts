@@ -28,7 +28,7 @@ export function createJsonTransferReport(write: (text: string) => void, nowMs: (
       shownAtMs = nowMs();
       writeLine({ type: 'progress', ...progress });
     },
-    end(end: JobResult, isResumable: boolean, archive = null) {
+    end(end: JobResult, isResumable: boolean, archive = null, deleted) {
       const { state, failure, progress, zxidBefore, zxidAfter, changed, counters, filterPreview, consistency } = end;
       const warnings = listPrintableJobWarnings(end);
       const uncompared = countUncomparedByReason(end);
@@ -48,6 +48,9 @@ export function createJsonTransferReport(write: (text: string) => void, nowMs: (
         ...(consistency !== undefined && { consistency }),
         ...(counters !== undefined && { counters }),
         ...(filterPreview !== undefined && { filterPreview }),
+        ...(deleted?.paths.length && { deleted: { count: progress.counts.remove, paths: deleted.paths } }),
+        ...(end.targetNodes !== undefined && { targetNodes: end.targetNodes }),
+        ...(end.createdParents !== undefined && { createdParents: end.createdParents }),
         ...(archive !== null && { archive }),
       });
     },

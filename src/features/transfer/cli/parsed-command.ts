@@ -54,6 +54,7 @@ export type TransferOperationAndOperands =
     }
   | {
       readonly verb: 'import';
+      readonly parents?: true;
       readonly exclude?: readonly string[];
       readonly yes?: true;
       readonly from: ExportFileArgument;
@@ -142,6 +143,8 @@ export interface TransferCommand {
   readonly kind: 'transfer';
   readonly task: TransferOperationAndOperands;
   readonly settings: TransferCommandSettings;
+  /** Set if Zooscope, and not the user, has chosen the task's archive. */
+  readonly hasAutomaticArchive?: true;
   /**
    * For the source and the target, an identifier of the network in which their server names are resolved
    * (`JobSessionProvider.network`). This field is set after both have been opened.

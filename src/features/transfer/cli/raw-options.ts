@@ -13,6 +13,7 @@ export interface RawTransferOptions extends RawConnectionCliOptions, PointInTime
   readonly policy?: ConflictPolicy;
   readonly removeExtra?: true;
   readonly exclude?: readonly string[];
+  readonly parents?: true;
   readonly subpath?: string;
   readonly allowEdited?: true;
   readonly recursive?: true;

@@ -18,13 +18,16 @@ import { parseDeletionFilter } from '#core/transfer/cleanup/match-filter.ts';
 import { EXIT_USAGE } from '#app/shared/node/exit-codes.ts';
 import { createControlCharEscapingPrinter, type Terminal } from '#app/shared/cli/terminal.ts';
 import { getUtcOffsetMinutes } from '#platform/runtime/local-time.ts';
-import { assertArchiveIsNew, getArchiveFile, summarizeArchive } from './archive.ts';
+import { assertArchiveIsNew, discardUnneededArchive, getArchiveFile, summarizeArchive } from './archive.ts';
+import { addAutomaticArchive } from './automatic-archive.ts';
 import { confirmIfDeleting } from './confirm-delete.ts';
+import { confirmMassDeletion } from './confirm-mass-deletion.ts';
+import { DeletedZnodeList } from './deleted-znodes.ts';
 import { addFailureHints } from './failure-hints.ts';
 import { confirmFilteredDeletion } from './filtered-delete.ts';
 import { listCounterWarnings } from './format-counters.ts';
 import type { TransferCommand, TransferOperationAndOperands } from './parsed-command.ts';
-import { getTransferExitCode } from './exit-code.ts';
+import { chooseExitCode, countIncompleteNodes, type IncompleteNodeCounts } from './exit-code.ts';
 import { listenForTerminationSignals } from './interruption.ts';
 import { openTransferJobFolder, type TransferJobFolder } from './job-folder.ts';
 import { createJsonTransferReport } from './json-report.ts';
@@ -35,6 +38,7 @@ import { createJobIdleTimer } from './idle-timer.ts';
 import {
   createJobWarningPrinter,
   listFilterWarnings,
+  listMassDeletionWarnings,
   listWarningsBeforeTransferWrites,
   type JobWarningPrinter,
 } from './format-warnings.ts';
@@ -72,6 +76,8 @@ interface RunOptions extends TransferCliRunOptions {
   readonly writeRawStderr: (text: string) => void;
   /** False for the preview before a confirmation, which prints only its summary and warnings. */
   readonly listsItems?: boolean;
+  /** True for the preview before a possible mass deletion, which prints nothing unless it fails. */
+  readonly isSilent?: boolean;
 }
 
 const nowMs = (): number => nodeJsClock.monotonicMs();
@@ -171,66 +177,27 @@ async function applyResumeOption(
 const exportsToStdout = (task: TransferOperationAndOperands): boolean =>
   task.verb === 'export' && task.file === STANDARD_STREAM_ARGUMENT;
 
-/** Returns whether the znode was transferred but its ACL could not be read or set. */
-function isWithoutAcl({ action, reason }: JobNodeResult): boolean {
-  return (action === 'create' || action === 'change') && (reason === 'aclMasked' || reason === 'aclNotSet');
-}
-
 /** Prints the warnings and the failure on standard error, so that standard output stays parsable for scripts. */
 function printWarningsAndFailure(
   jobResult: JobResult,
   warnings: JobWarningPrinter,
-  { command, stderr }: TransferCliRunOptions,
+  { command, stderr, terminal }: TransferCliRunOptions,
 ): void {
   const { task, settings } = command;
+  const wasAsked = terminal.isTty && !settings.dryRun;
   const { state, failure, cautions = [] } = jobResult;
   warnings.printTotals(jobResult.warnings ?? []);
   if (!settings.quiet)
-    for (const text of [...listFilterWarnings(command, jobResult), ...listCounterWarnings(task, jobResult.counters)])
+    for (const text of [
+      ...(wasAsked ? [] : listMassDeletionWarnings(command, jobResult)),
+      ...listFilterWarnings(command, jobResult),
+      ...listCounterWarnings(task, jobResult.counters),
+    ])
       stderr(`zooscope: warning: ${text}\n`);
   if (!settings.quiet)
     for (const { key, paths } of cautions.map(getJobWarningMessageParams))
       stderr(`zooscope: ${fillTemplate(ENGLISH_JOB_WARNING_MESSAGES[`caution.${key}`], { paths })}\n`);
   if (failure !== null && state === 'stopped') stderr(`zooscope: ${toSingleLine(failure.message)}\n`);
-}
-
-/** The numbers of znodes that `--policy skip` skipped, and of those that were written without their ACL. */
-interface IncompleteNodeCounts {
-  skipped: number;
-  withoutAcl: number;
-}
-
-function countIncompleteNodes(
-  count: IncompleteNodeCounts,
-  task: TransferOperationAndOperands,
-  items: readonly JobNodeResult[],
-): void {
-  if ('policy' in task && task.policy === 'skip')
-    count.skipped += items.filter(({ action, reason }) => action === 'leave' && reason === 'exists').length;
-  count.withoutAcl += items.filter(isWithoutAcl).length;
-}
-
-/**
- * Returns the exit code of the process for a job that has ended.
- *
- * @param interrupted The exit code for the signal that interrupted the job, or null if the job was not interrupted.
- */
-function chooseExitCode(
-  { task, settings }: TransferCommand,
-  jobResult: JobResult,
-  interrupted: number | null,
-  count: IncompleteNodeCounts,
-): number {
-  if (jobResult.state === 'cancelled' && interrupted !== null) return interrupted;
-  return getTransferExitCode({
-    end: jobResult,
-    isDiff: task.verb === 'diff',
-    isStrict: task.verb === 'diff' && task.strict === true,
-    isFilteredDeletion: task.verb === 'delete' && task.where !== undefined,
-    dryRun: settings.dryRun,
-    readsFile: task.verb === 'import' || task.verb === 'diff',
-    ...count,
-  });
 }
 
 interface JobRunResult {
@@ -239,20 +206,31 @@ interface JobRunResult {
   readonly keep: boolean;
   /** Null if the process exits without waiting for the job. */
   readonly result: JobResult | null;
+  readonly deletedPaths?: readonly string[];
 }
 
 async function runJob(
   sides: TransferSourceAndTarget,
-  options: RunOptions,
+  requested: RunOptions,
   folder: TransferJobFolder | null,
 ): Promise<JobRunResult> {
-  const { command, stderr, terminal } = options;
-  const { task, settings } = command;
+  const { stderr, terminal, dataDirectory } = requested;
+  const { task, settings } = requested.command;
   const isResuming = folder !== null && folder.interrupted && settings.resume === 'resume';
+  const command =
+    folder === null
+      ? requested.command
+      : await addAutomaticArchive(requested.command, { dataDirectory, jobFolder: folder.folder }, isResuming);
+  const options = { ...requested, command };
   const bound = folder === null ? sides : bindEnsembles(sides, folder.folder, isResuming, stderr);
   // This step reads the input files and has no request in flight. A signal can therefore end the process directly, so
   // pass an abort signal that never fires.
-  const jobSpec = await prepareTransferJobSpec(bound, isResuming, { ...options, signal: new AbortController().signal });
+  const jobSpec = await prepareTransferJobSpec({ ...bound, command }, isResuming, {
+    ...options,
+    signal: new AbortController().signal,
+  });
+  const failedPreview = isResuming ? null : await confirmExtraDeletions(sides, options, jobSpec);
+  if (failedPreview !== null) return failedPreview;
   if (!settings.quiet) for (const notice of listWarningsBeforeTransferWrites(command)) stderr(`zooscope: ${notice}\n`);
   if (jobSpec.kind !== 'deleteMatches' || task.verb !== 'delete' || task.yes || settings.dryRun)
     return executeJob(sides, options, jobSpec, folder);
@@ -261,12 +239,44 @@ async function runJob(
     return executeJob(sides, options, jobSpec, folder);
   }
   const atMs = nodeJsClock.wallMs();
-  const previewCommand = { ...command, settings: { ...settings, dryRun: true } };
-  const preview = await executeJob(sides, { ...options, command: previewCommand, listsItems: false }, jobSpec, null);
+  const preview = await executeJob(sides, { ...options, command: toDryRun(command), listsItems: false }, jobSpec, null);
   const { result } = preview;
   if (result?.state !== 'done' || result.zxidBefore === null || result.progress.counts.remove === 0) return preview;
   await confirmFilteredDeletion(terminal, task.at, result.progress.counts.remove);
   return executeJob(sides, options, { ...jobSpec, baseline: { atMs, zxid: result.zxidBefore } }, folder);
+}
+
+const toDryRun = (command: TransferCommand): TransferCommand => ({
+  ...command,
+  settings: { ...command.settings, dryRun: true },
+});
+
+/**
+ * Asks at a terminal before an import or a copy deletes most of its target. Returns the preview if it has failed.
+ *
+ * @throws UsageError NotConfirmed
+ */
+async function confirmExtraDeletions(
+  sides: TransferSourceAndTarget,
+  options: RunOptions,
+  jobSpec: JobSpec,
+): Promise<JobRunResult | null> {
+  const { command, terminal } = options;
+  const { task, settings } = command;
+  if (jobSpec.kind !== 'write' || (task.verb !== 'import' && task.verb !== 'copy')) return null;
+  if (!task.removeExtra || task.yes || settings.dryRun || !terminal.isTty) return null;
+  const previewOptions = { ...options, command: toDryRun(command), listsItems: false, isSilent: true };
+  const preview = await executeJob(sides, previewOptions, { ...jobSpec, screensDeletions: true }, null);
+  const { result, deletedPaths: paths = [] } = preview;
+  if (result?.state !== 'done') return preview;
+  const share = { deleted: result.progress.counts.remove, total: result.targetNodes ?? 0 };
+  await confirmMassDeletion(terminal, false, {
+    ...share,
+    paths,
+    unit: 'znode',
+    target: `${task.to.connect} ${task.to.path}`,
+  });
+  return null;
 }
 
 async function executeJob(
@@ -284,6 +294,7 @@ async function executeJob(
     jsonOutput ??
     createTextTransferReport({ task, dryRun: settings.dryRun, write: exportsToStdout(task) ? stderr : stdout });
   const count: IncompleteNodeCounts = { skipped: 0, withoutAcl: 0 };
+  const deleted = new DeletedZnodeList();
   const idleTimer = createJobIdleTimer(nowMs);
   const job: JobHandle = createJob(jobSpec, toTransferJobOptions(command), {
     clock: nodeJsClock,
@@ -292,6 +303,7 @@ async function executeJob(
     before: null,
     onItems(items: readonly JobNodeResult[]) {
       countIncompleteNodes(count, task, items);
+      deleted.addResults(task, items);
       progressDisplay.clear();
       if (listsItems) report.items(items);
     },
@@ -301,7 +313,7 @@ async function executeJob(
     },
     onProgress(progress) {
       idleTimer.update(progress);
-      jsonOutput?.progress(progress);
+      if (!options.isSilent) jsonOutput?.progress(progress);
       if (!settings.quiet) progressDisplay.show(progress, sides.describeFailure(), idleTimer.getIdleMs());
     },
   });
@@ -328,10 +340,15 @@ async function executeJob(
     const keep = jobResult.state !== 'done' && jobResult.resumable && folder !== null && (await folder.hasProgress());
     progressDisplay.clear();
     const exitCode = chooseExitCode(command, jobResult, interrupted, count);
+    if (options.isSilent && jobResult.state === 'done')
+      return { exitCode, keep, result: jobResult, deletedPaths: deleted.paths };
     // If a usage error prevented the job from starting, print only the error and no summary.
     const hasStarted = Object.values(jobResult.progress.counts).some((nodes) => nodes > 0);
-    const archive = await summarizeArchive(command, jobResult);
-    if (jsonOutput !== null || exitCode !== EXIT_USAGE || hasStarted) report.end(jobResult, keep, archive);
+    const archive = (await discardUnneededArchive(command, jobResult))
+      ? null
+      : await summarizeArchive(command, jobResult);
+    if (jsonOutput !== null || exitCode !== EXIT_USAGE || hasStarted)
+      report.end(jobResult, keep, archive, settings.dryRun && !settings.json ? undefined : deleted);
     printWarningsAndFailure(jobResult, warnings, options);
     return { exitCode, keep, result: jobResult };
   } finally {

@@ -10,6 +10,7 @@ import { formatHexId } from '#core/model/zxid.ts';
 import type { JobResult, JobNodeResult } from '#core/transfer/api.ts';
 import { toAbsolutePath } from '#core/model/relative-path.ts';
 import type { ArchiveSummary } from './archive.ts';
+import type { DeletedZnodeList } from './deleted-znodes.ts';
 import { hasStoppedOnConflict } from './exit-code.ts';
 import { formatCounterSummary } from './format-counters.ts';
 import type { SubtreeOrExportFileArgument, TransferOperationAndOperands } from './parsed-command.ts';
@@ -24,7 +25,7 @@ export interface TransferReport {
    *
    * @param isResumable Whether the job can be continued with `--resume`.
    */
-  end(end: JobResult, isResumable: boolean, archive?: ArchiveSummary | null): void;
+  end(end: JobResult, isResumable: boolean, archive?: ArchiveSummary | null, deleted?: DeletedZnodeList): void;
 }
 
 export interface TextTransferReportOptions {
@@ -45,6 +46,7 @@ const SKIP_REASON_LABELS: Readonly<Record<string, string>> = {
 const UNCOMPARED_REASONS: Partial<Record<JobWarningKind, string>> = {
   aclNotCompared: 'digest hashes are hidden without ADMIN permission',
   childrenNotCompared: 'the export may lack children that it could not read',
+  dataNotCompared: 'the file or folder does not store the data of this znode',
 };
 
 const ACTION_LABELS = { create: 'create', change: 'update', remove: 'delete' } as const;
@@ -71,13 +73,30 @@ export function createTextTransferReport({ task, dryRun, write }: TextTransferRe
         if (line !== null) write(`${line}\n`);
       }
     },
-    end: (end, isResumable, archive = null) =>
+    end: (end, isResumable, archive = null, deleted) =>
       write(
-        [...formatSummary(end, task, dryRun, isResumable), ...formatArchive(archive)]
+        [
+          ...formatSummary(end, task, dryRun, isResumable),
+          ...formatDeleted(end, deleted, archive),
+          ...formatArchive(archive),
+        ]
           .map((line) => `${line}\n`)
           .join(''),
       ),
   };
+}
+
+function formatDeleted(
+  { progress }: JobResult,
+  deleted: DeletedZnodeList | undefined,
+  archive: ArchiveSummary | null,
+): string[] {
+  if (deleted === undefined || deleted.paths.length === 0) return [];
+  const hint =
+    archive === null
+      ? '--dry-run and --json list each znode'
+      : 'to list each znode, add --dry-run to the command below';
+  return ['  deleted:', ...deleted.format(progress.counts.remove, hint).map((line) => `    ${line}`)];
 }
 
 function formatArchive(archive: ArchiveSummary | null): string[] {
@@ -158,6 +177,8 @@ function formatSummary(
     lines.push(...notes.map(({ text }) => `  ${toSingleLine(text)}`));
     lines.push(...warnings.map(({ text }) => `  warning: ${toSingleLine(text)}`));
   }
+  for (const path of end.createdParents ?? [])
+    lines.push(`  ${dryRun ? 'would create' : 'created'} the parent ${escapeForDisplay(path)}`);
   const reasons = Object.entries(leftOut).filter(([, count]) => count > 0);
   if (reasons.length > 0)
     lines.push(

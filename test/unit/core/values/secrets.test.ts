@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { SECRET_MASK, isSecretName, maskSecretsInText } from '#core/values/secrets.ts';
+import { SECRET_MASK, isSecretName, maskSecretsInLines, maskSecretsInText } from '#core/values/secrets.ts';
 
 test('compound names such as dbpassword count as secrets, but words such as bypass do not', () => {
   expect(
@@ -28,4 +28,10 @@ test.each([
   '-----BEGIN RSA PRIVATE KEY-----\n«MIIE\nab==»\n-----END RSA PRIVATE KEY-----',
 ])('masks the secrets in %j', (marked) => {
   expect(maskSecretsInText(marked.replace(/[«»]/g, ''))).toBe(marked.replace(/«[^»]*»/g, SECRET_MASK));
+});
+
+test('masking the lines of a value keeps their positions, also within a secret of several lines', () => {
+  const lines = ['token: |', '  one', '  two', 'port: 1'];
+  expect(maskSecretsInLines('/app', lines)).toEqual(['token: ••••••', '••••••', '••••••', 'port: 1']);
+  expect(maskSecretsInLines('/app/password', ['a', 'b'])).toEqual(['••••••', '••••••']);
 });

@@ -68,6 +68,8 @@ export const CONSOLE_SAFETY_TEXTS_EN = {
     'The ACLs of {paths} ({nodes} in total) could not be compared, because digest hashes are hidden without ADMIN permission.',
   'warning.childrenNotCompared':
     'The children of {paths} ({nodes} in total) could not be compared, because the export could not read all znodes.',
+  'warning.dataNotCompared':
+    'The data of {paths} ({nodes} in total) was not compared, because the file or folder does not store it.',
   'warning.temporaryAcl':
     'A temporary ACL may remain on {paths} ({nodes} in total). Run the command again to replace it.',
   'warning.notUndoable':

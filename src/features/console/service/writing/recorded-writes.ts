@@ -144,10 +144,10 @@ export async function confirmAndApplyChange(
   return applyConsoleChange(call, change, shown, wasConfirmed);
 }
 
-/** In an interactive console, warns if the new data lacks the stored data's format, and returns whether it did. */
+/** Warns if the new data lacks the stored data's format, and returns whether it did. */
 export function warnIfFormatIsLost(call: CommandInvocation, image: ZnodeBeforeImage, data: Uint8Array | null): boolean {
-  const lost = call.output.canAsk ? findLostFormat(image.data, data) : null;
+  const lost = findLostFormat(image.data, data);
   if (lost !== null)
-    call.note(lost.canEncode ? 'losesLayers' : 'losesFormat', { path: image.path, layers: lost.layers });
+    call.warn(lost.canEncode ? 'losesLayers' : 'losesFormat', { path: image.path, layers: lost.layers });
   return lost !== null;
 }

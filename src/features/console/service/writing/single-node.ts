@@ -7,6 +7,7 @@ import { truncateText } from '#core/base/slice-text.ts';
 import { ErrorCode } from '#core/model/error-code.ts';
 import { isKeeperError, KeeperError } from '#core/model/errors.ts';
 import { findChangedLines } from '#core/model/line-diff.ts';
+import { maskSecretsInLines } from '#core/values/secrets.ts';
 import type { ZnodeBeforeImage } from '#core/transfer/api.ts';
 import { isPlaceholderBeforeImage } from '#app/history/service/read-before-image.ts';
 import { createCommandError } from '../console-error.ts';
@@ -27,12 +28,21 @@ import { getWrittenState, type AppliedTransaction } from '#app/writes/service/ch
 const MAX_DIFF_LINES = 20;
 const MAX_DIFF_LINE_LENGTH = 300;
 
-/** Prints the removed lines, followed by the added lines. */
-export function printLineDiff(call: CommandInvocation, before: readonly string[], after: readonly string[]): void {
+/**
+ * Prints the removed lines, followed by the added lines.
+ *
+ * @param mask Returns the lines to show. They are compared before that, so a changed secret still appears as a change.
+ */
+export function printLineDiff(
+  call: CommandInvocation,
+  before: readonly string[],
+  after: readonly string[],
+  mask = (lines: readonly string[]) => lines,
+): void {
   const changed = findChangedLines(before, after);
   for (const [kind, sign, lines, indexes] of [
-    ['removed', '-', before, changed.before],
-    ['added', '+', after, changed.after],
+    ['removed', '-', mask(before), changed.before],
+    ['added', '+', mask(after), changed.after],
   ] as const) {
     for (const index of [...indexes].slice(0, MAX_DIFF_LINES)) {
       const line = lines[index] ?? '';
@@ -75,7 +85,10 @@ async function confirmAndOverwrite(
       path,
       version: String(currentStat?.version ?? '?'),
     }),
-    preview: () => printLineDiff(call, splitValueIntoLinesForDiff(image.data), splitValueIntoLinesForDiff(data)),
+    preview: () =>
+      printLineDiff(call, splitValueIntoLinesForDiff(image.data), splitValueIntoLinesForDiff(data), (lines) =>
+        maskSecretsInLines(path, lines),
+      ),
   });
   const typed = expectTypedVersion(version ?? (wasConfirmed || seen !== undefined ? currentStat?.version : undefined));
   const expected = { ...typed, ...(typed.version !== null && currentStat && { czxid: currentStat.czxid }) };

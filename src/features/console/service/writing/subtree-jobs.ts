@@ -37,15 +37,16 @@ const SIGNS = { create: ['added', '+ '], change: ['note', '~ '], remove: ['remov
 /** The reasons for skipping a znode that do not count as failures. */
 const EXPECTED_SKIP_REASONS = new Set(['ephemeral', 'system', 'vanished', 'exists']);
 
-/** Prints the first MAX_LISTED_PATHS paths, followed by the number of remaining ones. */
+/** Prints the first `limit` paths, followed by the number of remaining ones. */
 export function printPathPreview(
   call: CommandInvocation,
   items: readonly { readonly path: string; readonly action: keyof typeof SIGNS }[],
   total = items.length,
+  limit = MAX_LISTED_PATHS,
 ): void {
-  for (const { path, action } of items.slice(0, MAX_LISTED_PATHS))
+  for (const { path, action } of items.slice(0, limit))
     call.print(SIGNS[action][0], [SIGNS[action][1], toZnodeLinkSegment(path)]);
-  if (total > MAX_LISTED_PATHS) call.note('andMore', { count: total - MAX_LISTED_PATHS });
+  if (total > limit) call.note('andMore', { count: total - limit });
 }
 
 export type ConsoleJobDeps = Pick<TransferJobDeps, 'clock' | 'tools' | 'onItems' | 'onProgress'>;
@@ -170,6 +171,7 @@ interface SampledChange {
 async function previewJob(call: CommandInvocation, spec: ConfirmedJobOptions['work'], root: string) {
   const rows: ReviewSelection['rows'][number][] = [];
   const sample: SampledChange[] = [];
+  const deletions: SampledChange[] = [];
   const masked: string[] = [];
   const preview = await runConsoleJob(
     call,
@@ -178,17 +180,16 @@ async function previewJob(call: CommandInvocation, spec: ConfirmedJobOptions['wo
     ({ action, reason, review, path: relative }, path) => {
       if (review?.token != null) rows.push({ path: relative, token: review.token });
       if (action === 'create' && reason === 'aclMasked') masked[0] ??= toAbsolutePath(findSourceRoot(spec), relative);
-      if (
-        (action === 'create' || action === 'change' || (action === 'remove' && spec.kind !== 'move')) &&
-        sample.length < MAX_LISTED_PATHS
-      )
+      if ((action === 'create' || action === 'change') && sample.length < MAX_LISTED_PATHS)
         sample.push({ path, action });
+      if (action === 'remove' && spec.kind !== 'move' && deletions.length < MAX_ZNODES_PER_DELETION)
+        deletions.push({ path, action });
     },
   );
   // Refuse to copy a znode if the server has hidden the digest hashes in its ACL. The copy would get ids with
   // placeholder hashes, which match no user. No client could then write to the copy or fix its ACL.
   if (masked[0] !== undefined) throw createCommandError('aclNotCopied', { path: masked[0] });
-  return { preview, sample, selection: { rows, createsAfter: null, atomic: false } };
+  return { preview, sample, deletions, selection: { rows, createsAfter: null, atomic: false } };
 }
 
 /** Previews a job with a dry run, asks for confirmation, and then runs it. */
@@ -200,7 +201,11 @@ export async function previewAndRunJob(
   const { path: root } = spec.kind === 'setAcl' ? spec.at : spec.to;
   // After a prompt, the job must overwrite and delete only what the user has seen.
   const isReviewed = spec.kind !== 'setAcl' && spec.policy === 'overwrite' && call.output.canAsk;
-  const { preview, sample, selection } = await previewJob(call, isReviewed ? { ...spec, review: 'list' } : spec, root);
+  const { preview, sample, deletions, selection } = await previewJob(
+    call,
+    isReviewed ? { ...spec, review: 'list' } : spec,
+    root,
+  );
   preview.check();
   preview.warn();
   printWarnings(call, preview.warnings);
@@ -217,7 +222,15 @@ export async function previewAndRunJob(
     session,
     what,
     record: { bytes: preview.undoBytes },
-    preview: () => printPathPreview(call, sample, total),
+    preview() {
+      printPathPreview(call, sample, create + change);
+      printPathPreview(
+        call,
+        deletions,
+        total - create - change,
+        call.scope.flags.dryRun ? MAX_ZNODES_PER_DELETION : MAX_LISTED_PATHS,
+      );
+    },
     ...(riskLevel === 'many' ? { name: getZnodeName(root) || '/' } : {}),
   });
 
@@ -235,10 +248,14 @@ export async function previewAndRunJob(
       .runJob(writeSession, { kind, path: root }, job, call.signal)
       .finally(() => (operationId = job.operationId));
   };
+  const deleted: SampledChange[] = [];
   const { counts, check, warnings } = await runConsoleJob(call, root, runJob, ({ action }, path) => {
     call.state.seen.delete(path);
     if (call.args.isEnabled('verbose')) call.printResult([`${action} `, toZnodeLinkSegment(path)], { action, path });
+    else if (action === 'remove' && spec.kind !== 'move' && deleted.length < MAX_LISTED_PATHS)
+      deleted.push({ path, action });
   });
+  if (deleted.length > 0) printPathPreview(call, deleted, counts.remove);
   const isNew = ({ kind, count }: JobWarning): boolean =>
     !preview.warnings.some((shown) => shown.kind === kind && shown.count >= count);
   printWarnings(call, warnings.filter(isNew));

@@ -118,6 +118,8 @@ export const jobsMessages = {
       'The {n|ACL of {n} znode|ACLs of {n} znodes} could not be compared in full, because digest hashes are hidden without ADMIN permission: {paths}.',
     childrenNotCompared:
       'The children of {n} {n|znode|znodes} could not be compared in full, because the export could not read all znodes: {paths}.',
+    dataNotCompared:
+      'The data of {n} {n|znode|znodes} was not compared, because the file or folder does not store it: {paths}.',
     temporaryAcl:
       '{n} {n|znode|znodes} may still have the temporary ACL that the job set in order to create children: {paths}. Resume the job to set the final {n|ACL|ACLs}.',
     notUndoable:
@@ -146,6 +148,7 @@ export const jobsMessages = {
     aclNotSaved: 'ACL cannot be restored',
     aclNotCompared: 'the ACL’s digest hashes are hidden',
     childrenNotCompared: 'the export may lack some children',
+    dataNotCompared: 'the file or folder does not store the data',
     temporaryAcl: 'temporary ACL',
     notUndoable: 'cannot be undone',
     undoLimit: 'cannot be undone',

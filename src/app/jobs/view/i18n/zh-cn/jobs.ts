@@ -96,6 +96,7 @@ export const jobsMessages: TranslationOf<typeof enTransfer> = {
     aclNotSaved: '没有 ADMIN 权限时 digest 哈希会被隐藏，因此无法从此文件恢复 {n} 个节点的 ACL：{paths}。',
     aclNotCompared: '没有 ADMIN 权限时 digest 哈希会被隐藏，因此无法完整比较 {n} 个节点的 ACL：{paths}。',
     childrenNotCompared: '导出时有节点无法读取，因此无法完整比较 {n} 个节点的子节点：{paths}。',
+    dataNotCompared: '文件或文件夹未保存这些节点的数据，因此未比较 {n} 个节点的数据：{paths}。',
     temporaryAcl:
       '任务为创建子节点设置了临时 ACL，{n} 个节点可能仍在使用临时 ACL：{paths}。继续执行任务即可设置最终的 ACL。',
     notUndoable: '当前会话无权读取 {n} 个节点的数据或完整 ACL，因此撤销时无法恢复这些节点：{paths}。',
@@ -117,6 +118,7 @@ export const jobsMessages: TranslationOf<typeof enTransfer> = {
     aclNotSaved: 'ACL 无法恢复',
     aclNotCompared: 'ACL 中的 digest 哈希已隐藏',
     childrenNotCompared: '导出文件可能缺少部分子节点',
+    dataNotCompared: '文件或文件夹未保存该数据',
     temporaryAcl: '临时 ACL',
     notUndoable: '无法撤销',
     undoLimit: '无法撤销',

@@ -32,6 +32,10 @@ export const jobReviewMessages = {
     'If the target does not need these ACLs, clear “Include ACLs” in Options. New znodes then inherit the ACL of their parent.',
   notInSnapshot:
     'This snapshot does not contain {path}. The znode was created later, is ephemeral or could not be read. Select another snapshot, or restore its parent.',
+  massDeletion: {
+    title: 'Delete most of the target?',
+    text: 'This deletes {deleted} of the {total} {total|znode|znodes} in {path}. Check that the source is the right one.',
+  },
   createParent: 'Create parent znode',
   createParentHint: 'Creates {path} immediately, with no data and the ACL of its nearest existing ancestor.',
   options: {

@@ -34,6 +34,10 @@ export const jobReviewMessages: TranslationOf<typeof en.jobReviewMessages> = {
   withoutAcls: '如果目标不需要这些 ACL，请在“选项”中取消勾选“包含 ACL”，新节点将继承父节点的 ACL。',
   notInSnapshot:
     '此快照不包含 {path}。该节点是之后创建的、是临时节点，或当时无法读取。请选择其他快照，或恢复其父节点。',
+  massDeletion: {
+    title: '删除目标中的大部分节点？',
+    text: '{path} 下共有 {total} 个节点，此操作将删除其中的 {deleted} 个。请确认来源是否正确。',
+  },
   createParent: '创建父节点',
   createParentHint: '立即创建 {path}，数据为空，ACL 与最近的已有祖先节点相同。',
   options: {

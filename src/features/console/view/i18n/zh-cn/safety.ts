@@ -56,6 +56,7 @@ export const safetyTranslations: TemplateTranslations<'consoleOutput', typeof CO
       '没有 ADMIN 权限时 digest 哈希会被隐藏，该文件无法恢复 {paths} 的 ACL（共 {nodes} 个节点）。',
     'warning.aclNotCompared': '没有 ADMIN 权限时 digest 哈希会被隐藏，无法比较 {paths} 的 ACL（共 {nodes} 个节点）。',
     'warning.childrenNotCompared': '导出时有节点无法读取，无法比较 {paths} 的子节点（共 {nodes} 个节点）。',
+    'warning.dataNotCompared': '文件或文件夹未保存 {paths} 的数据，因此未比较（共 {nodes} 个节点）。',
     'warning.temporaryAcl': '{paths} 上可能留有临时 ACL（共 {nodes} 个节点）。再次执行该命令即可替换临时 ACL。',
     'warning.notUndoable': '当前会话无法完整读取 {paths}（共 {nodes} 个节点），撤销时无法恢复。',
     'warning.undoLimit': '任务涉及的节点过多，未能全部记录，因此撤销时无法删除新建的 {paths}（共 {nodes} 个节点）。',

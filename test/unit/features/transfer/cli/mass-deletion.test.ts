@@ -1,0 +1,145 @@
+/** Tests the question, the archive and the summary of `--remove-extra`, with the real engine on a fake ensemble. */
+
+import { mkdirSync, mkdtempSync, readdirSync, rmSync, truncateSync, utimesSync, writeFileSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
+import { afterEach, beforeEach, expect, test } from 'vitest';
+import { createErrorReporter } from '#app/shared/cli/report-error.ts';
+import { isMostOfTarget } from '#core/model/mass-deletion.ts';
+import type { JobSpec } from '#core/transfer/api.ts';
+import { createTransferJob } from '#core/transfer/job.ts';
+import { runTransfer } from '#features/transfer/cli/run-transfer.ts';
+import { parseCliArguments } from '#hosts/cli/command-line.ts';
+import { createSeededRandom, FakeTransferEnsemble } from '#test/unit/core/transfer/engine-helpers.ts';
+
+let home: string;
+let ensemble: FakeTransferEnsemble;
+beforeEach(() => {
+  home = mkdtempSync(join(tmpdir(), 'zooscope-cli-'));
+  ensemble = new FakeTransferEnsemble(createSeededRandom(1));
+  put('/s', '/s/config', '/t', '/t/config');
+});
+afterEach(() => rmSync(home, { recursive: true, force: true }));
+
+const put = (...paths: string[]): void => paths.forEach((path) => ensemble.put(path, path));
+const listArchives = (): string[] => readdirSync(join(home, 'archives'));
+const range = (count: number, prefix: string): string[] => Array.from({ length: count }, (_, i) => `${prefix}${i}`);
+const MIRROR = ['--policy', 'overwrite', '--remove-extra'];
+const COPY = ['copy', 'a:1', '/s', 'a:1', '/t', ...MIRROR];
+
+function useFakeEnsemble(spec: JobSpec): JobSpec {
+  const source = ensemble.source();
+  if (spec.kind === 'export') return { ...spec, from: { ...spec.from, source } };
+  if (spec.kind !== 'write') return spec;
+  return {
+    ...spec,
+    from: spec.from.kind === 'live' ? { ...spec.from, source } : spec.from,
+    to: { ...spec.to, source },
+  };
+}
+
+/** @param answer What the user types at a terminal. Without it, the command runs in a script. */
+async function run(argv: readonly string[], answer?: string) {
+  const seen = { out: '', err: '', asked: '' };
+  const command = parseCliArguments(argv, '1', {});
+  if (command.kind !== 'transfer') throw new Error(JSON.stringify(command));
+  const output = {
+    stdout: (text: string) => void (seen.out += text),
+    stderr: (text: string) => void (seen.err += text),
+  };
+  const prompt = (question: string) => Promise.resolve(answer ?? null).finally(() => (seen.asked += question));
+  const code = await runTransfer({
+    command,
+    dataDirectory: home,
+    logger: { log: () => undefined },
+    ...output,
+    reportError: createErrorReporter(output, command.settings.json),
+    columns: null,
+    terminal: { isTty: answer !== undefined, prompt, askHidden: prompt, print: (text) => void (seen.asked += text) },
+    env: {},
+    onSignal: () => () => undefined,
+    exitNow: () => undefined,
+    createJob: (spec, options, deps) => createTransferJob(useFakeEnsemble(spec), options, deps),
+  });
+  return { ...seen, code };
+}
+
+test('most of a target is more than half', () => {
+  expect([0, 2, 3].map((deleted) => isMostOfTarget({ deleted, total: 4 }))).toEqual([false, false, true]);
+  expect(isMostOfTarget({ deleted: 0, total: 0 })).toBe(false);
+});
+
+test('a terminal asks with the numbers, and writes nothing unless the user agrees', async () => {
+  put('/t/a', '/t/a/x');
+  const before = ensemble.dump('/t');
+  const declined = await run(COPY, '');
+  expect(declined.asked).toBe(
+    '--remove-extra deletes 2 of the 3 znodes in a:1 /t:\n  /t/a/x\n  /t/a\nDelete them? [y/N] ',
+  );
+  expect([declined.code, declined.out, ensemble.dump('/t')]).toEqual([2, '', before]);
+  const agreed = await run(COPY, 'y');
+  expect(agreed.out).toContain('  deleted:\n    /t/a\n    /t/a/x\n  archive: ');
+  expect([agreed.code, ensemble.nodes.has('/t/a')]).toEqual([0, false]);
+});
+
+test.each([
+  ['a smaller deletion', ['/t/a'], []],
+  ['--yes', ['/t/a', '/t/b'], ['--yes']],
+  ['znodes that are excluded', ['/t/a', '/t/b.tmp', '/t/c.tmp'], ['--exclude', '*.tmp']],
+])('a terminal does not ask about %s', async (_title, extras, flags) => {
+  put(...extras);
+  expect(await run([...COPY, ...flags], 'n')).toMatchObject({ code: 0, asked: '' });
+  expect(ensemble.nodes.has('/t/a')).toBe(false);
+});
+
+test('a script proceeds, and its archive is on disk before the first deletion', async () => {
+  put('/t/a', '/t/b');
+  const before = ensemble.dump('/t');
+  let archivesAtDeletion: string[] | undefined;
+  ensemble.after = () => void (ensemble.nodes.has('/t/a') || (archivesAtDeletion ??= listArchives()));
+  const { out, err, code } = await run([...COPY, '--json']);
+  const end = JSON.parse(out.trimEnd().split('\n').at(-1) ?? '') as { archive: { file: string } };
+  expect(end).toMatchObject({ deleted: { count: 2, paths: ['/t/a', '/t/b'] }, targetNodes: 3 });
+  expect([code, archivesAtDeletion]).toEqual([0, [expect.stringMatching(/\.part$/)]]);
+  expect(err).toContain(end.archive.file);
+  expect(err).toContain('warning: --remove-extra deleted 2 of the 3 znodes');
+  await run(['import', end.archive.file, 'a:1', '/t', '--policy', 'unchanged', '--remove-extra']);
+  expect(ensemble.dump('/t')).toEqual(before);
+});
+
+test('the restore of an archive is measured against the whole target', async () => {
+  put('/s/a', '/s/b', ...range(5, '/t/n'));
+  const file = join(home, 'a.jsonl');
+  await run(['copy', 'a:1', '/s', 'a:1', '/t', '--policy', 'overwrite', '--archive', file]);
+  expect(await run(['import', file, 'a:1', '/t', ...MIRROR], 'n')).toMatchObject({ code: 0, asked: '' });
+  expect(ensemble.nodes.has('/t/a')).toBe(false);
+});
+
+test('a job without deletions leaves no archive, and old or oversized archives are deleted', async () => {
+  mkdirSync(join(home, 'archives'));
+  const names = ['20200101', '20200102', '20200103', '20200104'].map((day) => `${day}T000000Z-copy-0.jsonl.gz`);
+  for (const name of [...names, 'mine.jsonl.gz']) writeFileSync(join(home, 'archives', name), 'x');
+  for (const name of [names[0] ?? '', 'mine.jsonl.gz']) utimesSync(join(home, 'archives', name), 0, 0);
+  truncateSync(join(home, 'archives', names[1] ?? ''), 1024 ** 3);
+  expect((await run(COPY)).out).not.toContain('archive');
+  expect(listArchives().sort()).toEqual([...names.slice(2), 'mine.jsonl.gz']);
+});
+
+test('the summary of a large deletion lists the largest subtrees and counts the rest', async () => {
+  put(...range(60, '/t/n'), '/t/z', ...range(100, '/t/z/'));
+  const { out } = await run(COPY);
+  expect(out).toContain('  deleted:\n    /t/z and 100 descendants\n    /t/n0\n');
+  expect(out).toContain('    and 11 more\n    (to list each znode, add --dry-run to the command below)\n');
+});
+
+test('at a terminal, an ordinary import needs one more listing per parent and no second read', async () => {
+  for (const parent of range(10, '/t/p')) put(parent, ...range(50, `${parent}/`));
+  const file = join(home, 't.jsonl');
+  await run(['export', 'a:1', '/t', '-o', file]);
+  async function countRequests(answer?: string): Promise<number> {
+    ensemble.requests.clear();
+    expect(await run(['import', file, 'a:1', '/t', ...MIRROR], answer)).toMatchObject({ code: 0, asked: '' });
+    return [...ensemble.requests.values()].reduce((sum, count) => sum + count);
+  }
+  expect((await countRequests('n')) - (await countRequests())).toBeLessThanOrEqual(20);
+});
