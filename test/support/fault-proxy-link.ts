@@ -148,7 +148,8 @@ class OneWayQueue {
     source.on('data', (bytes: Buffer) => {
       this.#queuedBytes += bytes.length;
       if (this.#queuedBytes > MAX_QUEUED_BYTES) source.pause();
-      this.#enqueue(bytes);
+      const step = Math.min(bytes.length, this.#flow?.getSegmentBytes() ?? Infinity);
+      for (let at = 0; at < bytes.length; at += step) this.#enqueue(bytes.subarray(at, at + step));
     });
     source.once('end', () => this.#enqueue('end'));
   }

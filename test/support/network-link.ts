@@ -17,9 +17,15 @@ export interface LinkConditions {
 
 /** One connection across the link. */
 export interface LinkFlow {
+  /** The most bytes to pass to one `send`. A narrow link would otherwise deliver a large write in one burst. */
+  getSegmentBytes(): number;
   /** Puts bytes on the link. Call `onDelivered` when the other side has received them. */
   send(direction: ProxyTrafficDirection, bytes: number): { readonly arrivesAt: number; onDelivered(): void };
 }
+
+const PACKET_BYTES = 1_460;
+/** The time that a limited link needs for one segment. Timers cannot deliver much finer steps. */
+const SEGMENT_MS = 2;
 
 export class NetworkLink {
   #conditions: LinkConditions = { roundTripMs: 0, bitsPerSecond: Infinity };
@@ -36,6 +42,16 @@ export class NetworkLink {
   /** Changes the conditions for all bytes that are sent from now on. */
   configure(conditions: Partial<LinkConditions>): void {
     this.#conditions = { ...this.#conditions, ...conditions };
+  }
+
+  /** Blocks one direction, as a lost packet does. The bytes that are sent in the meantime then arrive together. */
+  stall(direction: ProxyTrafficDirection, ms: number): void {
+    this.#busyUntil[direction] = Math.max(this.#busyUntil[direction], this.#now()) + ms;
+  }
+
+  /** The number of sequential round trips that have completed so far. */
+  get completedRoundTrips(): number {
+    return this.#completedRoundTrips;
   }
 
   /**
@@ -55,6 +71,7 @@ export class NetworkLink {
     /** The latest round trip whose request has reached the server. */
     let received = handshake;
     return {
+      getSegmentBytes: () => Math.max(PACKET_BYTES, Math.floor((this.#conditions.bitsPerSecond * SEGMENT_MS) / 8_000)),
       send: (direction, bytes) => {
         const { roundTripMs, bitsPerSecond } = this.#conditions;
         const now = this.#now();

@@ -31,3 +31,23 @@ test('the first bytes wait for the handshake, and all connections share the band
   expect(second.send('toClient', 1_000).arrivesAt).toBe(1_251);
   expect(second.send('toServer', 1_000).arrivesAt).toBe(1_051);
 });
+
+test('the bytes that are sent during a stall arrive together, and the other direction is not affected', () => {
+  let now = 0;
+  const link = new NetworkLink({ roundTripMs: 100 }, () => now);
+  const flow = link.openFlow();
+  now = 1_000;
+  link.stall('toServer', 500);
+  const sendAt = (ms: number): number => {
+    now = ms;
+    return flow.send('toServer', 10).arrivesAt;
+  };
+  expect(flow.send('toClient', 10).arrivesAt).toBe(1_050);
+  expect([1_000, 1_400, 1_600].map(sendAt)).toEqual([1_550, 1_550, 1_650]);
+});
+
+test('only a link with limited bandwidth splits writes into segments, of at least one packet', () => {
+  const getSegmentBytes = (bitsPerSecond: number): number =>
+    new NetworkLink({ bitsPerSecond }).openFlow().getSegmentBytes();
+  expect([Infinity, 10e6, 56e3].map(getSegmentBytes)).toEqual([Infinity, 2_500, 1_460]);
+});
