@@ -30,13 +30,15 @@ const HELP = `Commands: ${Object.keys(COMMANDS).join(', ')}`;
  * Starts the rig, prints how to reach it, and runs the commands that arrive on standard input.
  *
  * @param {(line: string) => void} log
+ * @param {{ ssh?: boolean }} [options]
  * @returns {Promise<any>} The `ProductionRig` of test/support/production-rig.ts.
  */
-export async function startInteractiveRig(log) {
+export async function startInteractiveRig(log, options) {
   log('Starting the production rig…');
   await (await importSource('test/support/apache-setup.ts')).setup();
   const { startProductionRig, RIG_USERS } = await importSource('test/support/production-rig.ts');
-  const rig = await startProductionRig();
+  const rig = await startProductionRig(options);
+  if (rig.ssh !== undefined) log(`Start Zooscope with: ZOOSCOPE_SSH_CONFIG=${rig.ssh.configFile}`);
   log(`Across the link: ${rig.address} ${rig.userArguments.join(' ')}`);
   log(`Directly: ${rig.ensemble.connectString} --auth digest:${RIG_USERS.superuser}`);
   log(`Logs: ${rig.ensemble.server(1).configFile.replace(/server-1.zoo\.cfg$/, 'server-*/server.log')}`);

@@ -80,7 +80,7 @@ export interface FaultProxyOptions {
   /** The loopback address to listen on. The default is a free port on 127.0.0.1. */
   readonly listenOn?: { readonly host: string; readonly port: number };
   /** A link that all traffic crosses. Several proxies can share one, and `heal()` does not change it. */
-  readonly link?: NetworkLink;
+  readonly link?: NetworkLink | undefined;
 }
 
 const LOOPBACK_HOST = '127.0.0.1';

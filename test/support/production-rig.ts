@@ -4,13 +4,14 @@
  *
  * Member N is known to its peers and to users as 127.0.0.1N. All members have the same client port, as in a data
  * centre, so Zooscope finds them from one address. A proxy listens there, and forwards across the link to the server
- * itself, on 127.0.1.1N.
+ * itself, on 127.0.1.1N. With an SSH hop, the link is in front of sshd instead, and these proxies add no delay.
  */
 
 import { apacheLauncher } from './apache.ts';
 import { startFaultProxy, type FaultProxy } from './fault-proxy.ts';
 import { NetworkLink, type LinkConditions } from './network-link.ts';
 import { pickFreePorts } from './ports.ts';
+import { startRigSshHop, type RigSshHop } from './production-rig-ssh.ts';
 import { hashDigestCredentials, RIG_USERS, startRigClients, type RigContentOptions } from './production-rig-tree.ts';
 import { startServers, type ServerGroupHandle } from './server-group.ts';
 
@@ -20,6 +21,8 @@ export interface ProductionRigOptions extends Partial<LinkConditions>, RigConten
   /** Settings for zoo.cfg that override those of zoo_sample.cfg. */
   readonly config?: Readonly<Record<string, string>>;
   readonly jvm?: readonly string[];
+  /** Whether the user connects through an SSH bastion. */
+  readonly ssh?: boolean;
 }
 
 export interface ProductionRig extends AsyncDisposable {
@@ -27,6 +30,8 @@ export interface ProductionRig extends AsyncDisposable {
   readonly address: string;
   /** The command-line options that log in as the user, who can write but has no ADMIN permission. */
   readonly userArguments: readonly string[];
+  /** The SSH hop, if the options ask for one. `userArguments` then includes `--ssh`. */
+  readonly ssh: RigSshHop | undefined;
   /** The port of each member's AdminServer. Zooscope does not look for it on loopback addresses. */
   readonly adminPort: number;
   readonly link: NetworkLink;
@@ -58,14 +63,28 @@ const SAMPLE_CONFIG = {
   'admin.enableServer': 'true',
 };
 
+type Outage = 'silent' | 'refused' | null;
+
+async function applyOutage(proxy: FaultProxy, outage: Outage): Promise<void> {
+  if (outage === 'silent') {
+    proxy.blackhole();
+    await proxy.halfOpen();
+  } else if (outage === 'refused') {
+    proxy.cut();
+    await proxy.refuse();
+  } else {
+    await proxy.heal();
+  }
+}
+
 /** The proxies in front of the members. A member's proxies forward only while it runs and the link works. */
 class MemberProxies {
   readonly #proxies = new Map<number, FaultProxy[]>();
   readonly #running = new Set<number>();
-  #outage: 'silent' | 'refused' | null = null;
+  #outage: Outage = null;
   #updates = Promise.resolve();
 
-  async open(ports: readonly number[], link: NetworkLink): Promise<void> {
+  async open(ports: readonly number[], link: NetworkLink | undefined): Promise<void> {
     for (const id of SERVER_IDS) {
       const proxies: FaultProxy[] = [];
       this.#proxies.set(id, proxies);
@@ -82,7 +101,7 @@ class MemberProxies {
     void this.#update([id]);
   }
 
-  setOutage(outage: 'silent' | 'refused' | null): Promise<void> {
+  setOutage(outage: Outage): Promise<void> {
     this.#outage = outage;
     return this.#update(SERVER_IDS);
   }
@@ -100,16 +119,8 @@ class MemberProxies {
     }));
   }
 
-  async #apply(id: number, proxy: FaultProxy): Promise<void> {
-    if (this.#outage === 'silent') {
-      proxy.blackhole();
-      await proxy.halfOpen();
-    } else if (this.#outage === 'refused' || !this.#running.has(id)) {
-      proxy.cut();
-      await proxy.refuse();
-    } else {
-      await proxy.heal();
-    }
+  #apply(id: number, proxy: FaultProxy): Promise<void> {
+    return applyOutage(proxy, this.#outage ?? (this.#running.has(id) ? null : 'refused'));
   }
 }
 
@@ -131,7 +142,9 @@ export async function startProductionRig(options: ProductionRigOptions = {}): Pr
     for (const cleanUp of cleanups.splice(0).reverse()) await cleanUp();
   };
   try {
-    await proxies.open([port, adminPort], link).catch(explainMissingAddress);
+    const ssh = options.ssh === true ? await startRigSshHop(link) : undefined;
+    if (ssh !== undefined) cleanups.push(() => ssh.stop());
+    await proxies.open([port, adminPort], ssh === undefined ? link : undefined).catch(explainMissingAddress);
     const superDigest = hashDigestCredentials(RIG_USERS.superuser);
     const ensemble = await startServers({
       name: 'the production rig',
@@ -151,15 +164,22 @@ export async function startProductionRig(options: ProductionRigOptions = {}): Pr
     const clients = await startRigClients(ensemble.connectString, options);
     cleanups.push(() => clients.close());
     const getAddress = (id: number): string => `${getPublicHost(id)}:${port}`;
+    const setOutage = (outage: Outage): Promise<void> =>
+      ssh === undefined ? proxies.setOutage(outage) : applyOutage(ssh.proxy, outage);
     return {
       address: getAddress(1),
-      userArguments: ['--auth', `digest:${RIG_USERS.operator}`],
+      userArguments: [
+        '--auth',
+        `digest:${RIG_USERS.operator}`,
+        ...(ssh === undefined ? [] : ['--ssh', ssh.destination]),
+      ],
+      ssh,
       adminPort,
       link,
       ensemble,
       getAddress,
-      startOutage: (kind = 'silent') => proxies.setOutage(kind),
-      endOutage: () => proxies.setOutage(null),
+      startOutage: (kind = 'silent') => setOutage(kind),
+      endOutage: () => setOutage(null),
       endSessionOf: (path) => clients.endSessionOf(path),
       stop,
       [Symbol.asyncDispose]: stop,
