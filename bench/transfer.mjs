@@ -24,7 +24,8 @@ import { PipelinedSession } from '../scripts/lib/pipelined-session.mjs';
 import { readCpuMicros, readPeakBytes, runProgramAndMeasureUsage } from './lib/measured-run.mjs';
 import { startLatencyProbe } from './lib/probe-client.mjs';
 import { computeMedian, printTable } from './lib/table.mjs';
-import { MAX_WINDOW_DELETE_NODES, openConnectedWindow } from './lib/window-delete.mjs';
+import { MAX_WINDOW_DELETE_NODES } from './lib/window-connection.mjs';
+import { openConnectedWindow } from './lib/window-delete.mjs';
 
 const { values } = parseArgs({
   options: {

@@ -22,9 +22,10 @@ export async function startWebHost(hosts) {
 /**
  * Starts `zooscope serve` and waits until it prints its URL.
  * @param {string} home @param {readonly string[]} args
+ * @param {string} [program] The script of the `zooscope` command.
  */
-export async function startWebHostWithHomeDirectory(home, args) {
-  const child = spawn(process.execPath, [bin, 'serve', ...args], {
+export async function startWebHostWithHomeDirectory(home, args, program = bin) {
+  const child = spawn(process.execPath, [program, 'serve', ...args], {
     stdio: ['ignore', 'pipe', 'inherit'],
     env: { ...process.env, ZOOSCOPE_HOME: home },
   });

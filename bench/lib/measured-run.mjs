@@ -35,12 +35,15 @@ export function readCpuMicros(pid) {
 /**
  * @param {string} command
  * @param {readonly string[]} args
+ * @param {{ stdout?: number, signal?: AbortSignal }} [options] `stdout` is a file descriptor. The signal kills the
+ *   program.
  * @returns {Promise<{ ms: number, peak: number, micros: number }>}
  * @throws Error if the program exits with a code other than 0.
  */
-export async function runProgramAndMeasureUsage(command, args) {
+export async function runProgramAndMeasureUsage(command, args, { stdout, signal } = {}) {
   const beganMs = performance.now();
-  const child = spawnTrackedProcess(command, args, ['ignore', 'ignore', 'pipe']);
+  const child = spawnTrackedProcess(command, args, ['ignore', stdout ?? 'ignore', 'pipe']);
+  signal?.addEventListener('abort', () => child.kill('SIGKILL'));
   let err = '';
   child.stderr?.setEncoding('utf8').on('data', (text) => (err = (err + text).slice(-4000)));
   let peak = 0;

@@ -7,54 +7,62 @@ import {
   encodeSetDataRequest,
 } from '../../scripts/golden/raw.mjs';
 import { PipelinedSession } from '../../scripts/lib/pipelined-session.mjs';
+import { computeQuantile } from './table.mjs';
 
 const PAUSE_MS = 20;
+const PATH = '/bench-probe';
+/** @typedef {'read' | 'write'} RequestKind */
+/** @type {Record<RequestKind, [type: number, body: Uint8Array]>} */
+const REQUESTS = {
+  read: [OpCode.getData, encodePathAndWatchFlag(PATH)],
+  write: [OpCode.setData, encodeSetDataRequest(PATH, 'y')],
+};
 
-/** @param {number[]} list @param {number} share */
-const quantile = (list, share) =>
-  [...list].sort((a, b) => a - b)[Math.min(list.length - 1, Math.floor(list.length * share))] ?? NaN;
-
-/** @param {string} host @param {number} port */
-export async function startLatencyProbe(host, port) {
-  const path = '/bench-probe';
+/**
+ * @param {string} host @param {number} port
+ * @param {{ pauseMs?: number, isConcurrent?: boolean }} [options] With `isConcurrent`, reads and writes have separate
+ *   sessions, so that both meet every delay of the server.
+ */
+export async function startLatencyProbe(host, port, { pauseMs = PAUSE_MS, isConcurrent = false } = {}) {
   const session = await PipelinedSession.open(host, port);
-  await session.send(OpCode.create, encodeCreateRequest(path, 'x'));
-  await session.waitForReplies();
-  /** @type {{ read: number[], write: number[] }} */
+  await session.request(OpCode.create, encodeCreateRequest(PATH, 'x'));
+  /** @type {Record<RequestKind, number[]>} */
   let times = { read: [], write: [] };
   let ended = false;
-  const timeRequest = async (
-    /** @type {number[]} */ into,
-    /** @type {number} */ type,
-    /** @type {Uint8Array} */ body,
-  ) => {
-    const beganMs = performance.now();
-    await session.send(type, body);
-    await session.waitForReplies();
-    into.push(performance.now() - beganMs);
-  };
-  const running = (async () => {
+  const repeat = async (/** @type {PipelinedSession} */ on, /** @type {RequestKind[]} */ kinds) => {
     while (!ended) {
       const now = times;
-      await timeRequest(now.read, OpCode.getData, encodePathAndWatchFlag(path));
-      await timeRequest(now.write, OpCode.setData, encodeSetDataRequest(path, 'y'));
-      await delay(PAUSE_MS);
+      for (const kind of kinds) {
+        const beganMs = performance.now();
+        await on.request(...REQUESTS[kind]);
+        now[kind].push(performance.now() - beganMs);
+      }
+      await delay(pauseMs);
     }
-  })();
+    await on.close();
+  };
+  const running = isConcurrent
+    ? [repeat(await PipelinedSession.open(host, port), ['read']), repeat(session, ['write'])]
+    : [repeat(session, ['read', 'write'])];
+  /** Returns all latencies in milliseconds since the last call. */
+  const takeSamples = () => {
+    const taken = times;
+    times = { read: [], write: [] };
+    return taken;
+  };
   return {
+    takeSamples,
     /** Returns the median and p99 latencies in milliseconds since the last call. */
     take() {
-      const { read, write } = times;
-      times = { read: [], write: [] };
+      const { read, write } = takeSamples();
       return {
-        read: [quantile(read, 0.5), quantile(read, 0.99)],
-        write: [quantile(write, 0.5), quantile(write, 0.99)],
+        read: [computeQuantile(read, 0.5), computeQuantile(read, 0.99)],
+        write: [computeQuantile(write, 0.5), computeQuantile(write, 0.99)],
       };
     },
     async stop() {
       ended = true;
-      await running;
-      await session.close();
+      await Promise.all(running);
     },
   };
 }

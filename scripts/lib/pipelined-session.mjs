@@ -9,6 +9,7 @@ import { encodeAuthPacket, encodeConnectRequest, encodeInt, OpCode } from '../go
 const MAX_IN_FLIGHT_REQUESTS = 1000;
 /** Limits the total size of outstanding requests, so that large values are not all sent together. */
 const MAX_IN_FLIGHT_BYTES = 8 * 1024 * 1024;
+const REPLY_HEADER_BYTES = 16;
 const AUTH_XID = -4;
 const SESSION_TIMEOUT_MS = 40_000;
 const PING_INTERVAL_MS = 2_000;
@@ -17,6 +18,8 @@ export class PipelinedSession {
   #socket;
   /** @type {Buffer} */
   #buffered = Buffer.alloc(0);
+  /** @type {Buffer} */
+  #lastReply = Buffer.alloc(0);
   #xid = 0;
   /** The size in bytes of each outstanding request. @type {number[]} */
   #pending = [];
@@ -77,6 +80,34 @@ export class PipelinedSession {
   }
 
   /**
+   * Sends requests in one write, as soon as they fit into the given limit. It does not wait for the replies.
+   * @param {readonly (readonly [type: number, body: Uint8Array])[]} requests
+   * @param {number} maxInFlight
+   */
+  async sendBurst(requests, maxInFlight = requests.length) {
+    while (this.#pending.length > 0 && this.#pending.length + requests.length > maxInFlight) await this.#waitForReply();
+    if (this.#failure !== null) throw this.#failure;
+    const parts = [];
+    for (const [type, body] of requests) {
+      this.#pending.push(body.length);
+      this.#pendingBytes += body.length;
+      parts.push(encodeInt(body.length + 8), encodeInt(++this.#xid), encodeInt(type), body);
+    }
+    this.#socket.write(Buffer.concat(parts));
+  }
+
+  /**
+   * Sends a request and returns the body of its reply. No other request may be sent in the meantime.
+   * @param {number} type
+   * @param {Uint8Array} body
+   */
+  async request(type, body) {
+    await this.send(type, body);
+    await this.waitForReplies();
+    return this.#lastReply.subarray(REPLY_HEADER_BYTES);
+  }
+
+  /**
    * Waits for the replies to all outstanding requests.
    * @throws Error if a request failed or the connection was lost.
    */
@@ -128,6 +159,7 @@ export class PipelinedSession {
     const err = frame.readInt32BE(12);
     if (xid === AUTH_XID && err !== 0) this.#fail(new Error('the credentials were refused'));
     if (xid < 0) return;
+    this.#lastReply = frame;
     this.#pendingBytes -= this.#pending.shift() ?? 0;
     if (err !== 0) this.#fail(new Error(`request ${xid} was refused: ${err}`));
     this.#wake?.();

@@ -1,8 +1,6 @@
 import { PROFILE_DEFAULTS } from '#app/connections/contract/connections.ts';
-import { createBackendApiClient } from '#app/shared/view/api/api-client.ts';
-import { createWebSocketLink } from '#app/shared/view/api/websocket-link.ts';
 import { RIG_USERS } from './production-rig-tree.ts';
-import { createWebSocketLinkOptions, logInToWebHost } from './web-page.ts';
+import { connectToWebHost } from './web-host-client.ts';
 
 /**
  * Turns the connection of `zooscope serve --connect RIG` into the operator's: production, read-only until writes are
@@ -11,8 +9,7 @@ import { createWebSocketLinkOptions, logInToWebHost } from './web-page.ts';
  * @param url The URL that `serve` has printed.
  */
 export async function logInAsRigOperator(url: string): Promise<void> {
-  const page = await logInToWebHost(url);
-  const api = createBackendApiClient(createWebSocketLink(createWebSocketLinkOptions(url, () => page)));
+  const api = await connectToWebHost(url);
   try {
     const [profile] = await api.call('profiles.list', {});
     if (profile === undefined) throw new Error('The app has no saved connection. Start it with --connect.');
