@@ -63,6 +63,8 @@ export const searchCommands = {
     v.object({ scanId: v.string(), paused: v.boolean(), nodesPerSecondMax: RateLimitSchema }),
     v.null(),
   ),
+  /** Returns the connection's recent round-trip time without sending a request. It is null for a file. */
+  'search.getRoundTripMs': defineCommand('read', v.object({ connectionId: v.string() }), v.nullable(v.number())),
   /** Runs a search. All hits are emitted as events before the call resolves. The call can be cancelled. */
   'search.run': defineCommand(
     'read',

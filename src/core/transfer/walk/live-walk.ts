@@ -8,7 +8,9 @@ import { joinPath } from '../../model/znode-path.ts';
 import type { TransferEnsembleConnection } from '../endpoint.ts';
 import { compareInTraversalOrder, isInRelativeSubtree } from '../../model/relative-path.ts';
 import { isSystemPath } from '../path-guards.ts';
-import type { NodeSkipReason, NodeRecordSource, ZnodeRecordOrSkippedEntry } from '../source.ts';
+import type { NodeSkipReason, NodeRecordSource } from '../source.ts';
+import { ChildListEstimator } from './list-estimator.ts';
+import type { LiveWalkOptions } from './live-walk-options.ts';
 import {
   getReadAheadNodes,
   toSkippedNodeMetadata,
@@ -20,24 +22,10 @@ import {
   type ChildNamesResult,
   type NodeReadRequest,
 } from './node-reader.ts';
-import { resolveNodeKind, toNodeRecord, type NodeRecordOptions } from './slot-record.ts';
+import { resolveNodeKind, toNodeRecord, type LiveWalkEntry } from './slot-record.ts';
 import { findResumeChildIndex, ChildListCursor, PrefetchedZnode, PrefetchList } from './slots.ts';
 
-export interface LiveWalkOptions extends NodeRecordOptions {
-  readonly ephemerals: boolean;
-  readonly acl: boolean;
-  /**
-   * Whether to read znode data. A function decides per znode. If false, only the Stat and ACL are read, and the data is
-   * null.
-   */
-  readonly data: boolean | ((path: string, head: NodeMetadataResult) => boolean);
-  /**
-   * Returns whether a znode or any descendant is needed. If not, it is not read. Null means that all znodes are read.
-   */
-  readonly within: ((relative: string) => boolean) | null;
-  /** Selects the znodes that are reported as excluded instead of being read. */
-  readonly isExcluded?: (relative: string) => boolean;
-}
+export type { LiveWalkOptions };
 
 /** The limits for reading data and child lists ahead. The next znode in order is read even if it exceeds them. */
 const READ_AHEAD_DATA_BYTES = 8 * 1024 * 1024;
@@ -48,6 +36,8 @@ const ESTIMATED_NAME_BYTES = 40;
 const EVICTION_FACTOR = 2;
 const BATCH_NODES = 256;
 const BATCH_BYTES = 1024 * 1024;
+/** Batches of child lists fill no window, so a walk that needs only names reads a fixed number of znodes ahead. */
+const READ_AHEAD_LISTED_NODES = 8_192;
 const MAX_RETRIES = 2;
 const FLUSH_BELOW_IN_FLIGHT = 16;
 /**
@@ -69,6 +59,8 @@ export class LiveSubtreeWalker implements NodeRecordSource {
   readonly #reader: NodeReader;
   readonly #list = new PrefetchList();
   readonly #batch: NodeReadBatcher<PendingRead>;
+  /** Null unless znodes may be listed without their Stat. */
+  readonly #estimator: ChildListEstimator | null;
   #chroot = '';
   #after: string | null = null;
   #dataBytes = 0;
@@ -92,9 +84,11 @@ export class LiveSubtreeWalker implements NodeRecordSource {
     this.acls = options.acl;
     this.#reader = new NodeReader(endpoint, options.acl);
     this.#batch = new NodeReadBatcher(endpoint, (pending) => this.#sendBatch(pending));
+    const mayOnlyList = options.stat !== undefined && options.watch === undefined && endpoint.multiRead;
+    this.#estimator = mayOnlyList ? new ChildListEstimator(() => endpoint.countSubtree(root)) : null;
   }
 
-  async *read(after: string | null): AsyncGenerator<readonly ZnodeRecordOrSkippedEntry[]> {
+  async *read(after: string | null): AsyncGenerator<readonly LiveWalkEntry[]> {
     this.#after = after;
     this.#chroot = (await this.#endpoint.client()).chroot;
     this.#list.insertAfter(this.#createSlot('', this.#root, null, 0), null);
@@ -113,8 +107,8 @@ export class LiveSubtreeWalker implements NodeRecordSource {
   }
 
   /** Removes and returns the completely read znodes at the front of the list. */
-  #takeCompleted(): ZnodeRecordOrSkippedEntry[] {
-    const out: ZnodeRecordOrSkippedEntry[] = [];
+  #takeCompleted(): LiveWalkEntry[] {
+    const out: LiveWalkEntry[] = [];
     let bytes = 0;
     for (
       let entry = this.#list.first;
@@ -133,7 +127,8 @@ export class LiveSubtreeWalker implements NodeRecordSource {
         out.push(entry.left);
         continue;
       }
-      out.push(toNodeRecord(entry, this.#options, this.#chroot));
+      const record = toNodeRecord(entry, this.#options, this.#chroot);
+      out.push(this.#options.stat && entry.cursor ? { ...record, children: entry.cursor.names } : record);
       bytes += entry.data?.length ?? 0;
     }
     return out;
@@ -157,7 +152,7 @@ export class LiveSubtreeWalker implements NodeRecordSource {
   /** Requests the unread parts of the queued znodes in order, within the read-ahead limits. */
   #plan(): void {
     if (this.#finished || this.#failure !== null) return;
-    const maxNodes = getReadAheadNodes(this.#endpoint);
+    const maxNodes = this.#estimator?.isBounded === true ? READ_AHEAD_LISTED_NODES : getReadAheadNodes(this.#endpoint);
     let nodes = 0;
     let dataBytes = 0;
     let nameBytes = 0;
@@ -168,7 +163,7 @@ export class LiveSubtreeWalker implements NodeRecordSource {
       }
       nodes++;
       if (entry.left !== null) continue;
-      if (entry.headPart === 'none' && this.#endpoint.scheduler.hasRoom) this.#requestMetadata(entry);
+      if (entry.headPart === 'none' && this.#endpoint.scheduler.hasRoom) this.#startReading(entry);
       if (entry.head === null) continue;
       const { dataLength, numChildren } = entry.head.stat;
       if (entry.dataPart === 'none' && (nodes === 1 || dataBytes + dataLength <= READ_AHEAD_DATA_BYTES))
@@ -203,7 +198,7 @@ export class LiveSubtreeWalker implements NodeRecordSource {
       if (this.#options.within?.(relative) === false) continue;
       const child = this.#createSlot(relative, joinPath(slot.path, name), cursor, index);
       this.#list.insertAfter(child, cursor.prev);
-      if (child.left === null) this.#requestMetadata(child);
+      if (child.left === null) this.#startReading(child);
       created++;
     }
     return created;
@@ -217,9 +212,9 @@ export class LiveSubtreeWalker implements NodeRecordSource {
     const after = this.#after;
     const silent = after !== null && compareInTraversalOrder(relative, after) <= 0;
     const slot = new PrefetchedZnode(relative, path, from, index, silent);
-    if (from !== null && this.#isSystem(path) && !this.#isSystem(this.#root)) {
+    if (from !== null && this.#options.system !== true && this.#isSystem(path) && !this.#isSystem(this.#root))
       this.#skip(slot, 'system', null);
-    } else if (this.#options.isExcluded?.(relative) === true) this.#skip(slot, 'excluded', null);
+    else if (this.#options.isExcluded?.(relative) === true) this.#skip(slot, 'excluded', null);
     return slot;
   }
 
@@ -248,6 +243,14 @@ export class LiveSubtreeWalker implements NodeRecordSource {
       });
   }
 
+  #startReading(slot: PrefetchedZnode): void {
+    const children = this.#reader.canBatch ? (this.#estimator?.estimateChildren(slot.depth) ?? null) : null;
+    if (children === null || children > MAX_BATCHED_CHILDREN || this.#options.stat?.(slot.path) !== false)
+      return this.#requestMetadata(slot);
+    slot.headPart = slot.dataPart = 'have';
+    this.#requestChildren(slot, children);
+  }
+
   #requestMetadata(slot: PrefetchedZnode): void {
     slot.headPart = 'requested';
     this.#track(this.#reader.readMetadata(slot.path), (head) => this.#onMetadata(slot, head));
@@ -255,20 +258,18 @@ export class LiveSubtreeWalker implements NodeRecordSource {
 
   #onMetadata(slot: PrefetchedZnode, head: NodeMetadataResult | UnavailableNode): void {
     if (slot.dropped) return;
-    if (head.absent !== null) {
-      this.#skip(slot, head.absent, head.message);
-      return;
-    }
+    if (head.absent !== null) return this.#skip(slot, head.absent, head.message);
     slot.head = head;
     slot.headPart = 'have';
+    this.#estimator?.addSample(slot.depth, head.stat.numChildren);
     if (isEphemeralStat(head.stat) && !this.#options.ephemerals) {
       this.#skip(slot, 'ephemeral', null);
       return;
     }
-    const { data } = this.#options;
+    const { data, watch } = this.#options;
     if (slot.silent || !(typeof data === 'boolean' ? data : data(slot.path, head))) slot.dataPart = 'have';
     const isOnResumePath = this.#after !== null && isInRelativeSubtree(this.#after, slot.relative);
-    const needsNames = head.stat.numChildren > 0 && (!slot.silent || isOnResumePath);
+    const needsNames = (head.stat.numChildren > 0 || watch !== undefined) && (!slot.silent || isOnResumePath);
     if (!needsNames && slot.namesPart === 'none') slot.namesPart = 'have';
     this.#planSoon();
   }
@@ -291,10 +292,7 @@ export class LiveSubtreeWalker implements NodeRecordSource {
 
   #onData(slot: PrefetchedZnode, result: ZnodeDataReadResult | UnavailableNode): void {
     if (slot.dropped || slot.left !== null) return;
-    if (result.absent !== null) {
-      this.#skip(slot, result.absent, result.message);
-      return;
-    }
+    if (result.absent !== null) return this.#skip(slot, result.absent, result.message);
     const head = slot.head as NodeMetadataResult;
     const { czxid, mzxid, aversion } = head.stat;
     const same = result.stat.czxid === czxid && result.stat.aversion === aversion;
@@ -322,25 +320,31 @@ export class LiveSubtreeWalker implements NodeRecordSource {
   #requestChildren(slot: PrefetchedZnode, numChildren: number): void {
     slot.namesPart = 'requested';
     const replyBytes = numChildren * ESTIMATED_NAME_BYTES;
-    if (this.#reader.canBatch && numChildren <= MAX_BATCHED_CHILDREN) {
+    const { watch } = this.#options;
+    if (this.#reader.canBatch && watch === undefined && numChildren <= MAX_BATCHED_CHILDREN) {
       this.#batch.add({ slot, path: slot.path, part: 'names', replyBytes });
       return;
     }
-    this.#track(this.#reader.readChildren(slot.path, replyBytes), (names) => this.#onChildren(slot, names));
+    this.#track(this.#reader.readChildren(slot.path, replyBytes, watch), (names) => this.#onChildren(slot, names));
   }
 
   #onChildren(slot: PrefetchedZnode, result: ChildNamesResult | UnavailableNode): void {
     if (slot.dropped || slot.left !== null) return;
-    if (result.absent !== null) {
-      this.#skip(slot, result.absent, result.message);
-      return;
+    // The Stat may be readable, and may show that the znode has no children to miss.
+    if (result.absent === 'unreadable' && slot.head === null && slot.headPart === 'have') {
+      slot.namesPart = 'none';
+      return this.#requestMetadata(slot);
     }
+    if (result.absent !== null) return this.#skip(slot, result.absent, result.message);
     slot.namesPart = 'have';
     const { names, bytes } = result;
     slot.listed = names.count;
+    if (slot.head === null) this.#estimator?.addSample(slot.depth, names.count);
+    this.#planSoon();
+    if (names.count === 0) return;
+    this.#estimator?.addNames(names.count);
     slot.cursor = new ChildListCursor(slot, names, bytes, findResumeChildIndex(this.#after, slot, names));
     this.#list.insertAfter(slot.cursor, slot);
-    this.#planSoon();
   }
 
   /** Drops the descendants of a skipped znode, because no znode may appear without its parent. */
@@ -370,21 +374,10 @@ export class LiveSubtreeWalker implements NodeRecordSource {
       list.count > maxNodes * EVICTION_FACTOR ||
       (this.#dataBytes > READ_AHEAD_DATA_BYTES * EVICTION_FACTOR && list.count > 1)
     ) {
-      let cursor = list.last;
-      if (cursor === null || cursor.isSlot) return;
-      // The list ends with the child cursors of nested parents. Find the innermost cursor, which owns the last slot.
-      while (cursor.prev !== null && !cursor.prev.isSlot && cursor.prev.prev !== cursor.prev.slot) cursor = cursor.prev;
-      const last = cursor.prev;
-      if (last === null || last === list.first || (last.isSlot && last.from !== cursor)) return;
-      if (last.isSlot) {
-        this.#drop(last);
-        // Go back to this child's index, not back by one, as filtered children were skipped.
-        cursor.nextIndex = last.index;
-      } else {
-        last.slot.namesPart = 'none';
-        last.slot.cursor = null;
-        list.remove(last);
-      }
+      const last = list.evictLast();
+      if (last === null) return;
+      if (last.isSlot) this.#dataBytes -= last.dataBytes;
+      else this.#estimator?.addNames(-last.names.count);
     }
   }
 }

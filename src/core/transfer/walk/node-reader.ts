@@ -7,7 +7,7 @@
  */
 
 import { getStatWithAclFallback } from '../../client/znode-existence.ts';
-import type { MultiReadOp, MultiResult } from '../../client/api.ts';
+import type { MultiReadOp, MultiResult, Watcher } from '../../client/api.ts';
 import { hasMaskedDigest, type Acl } from '../../model/acl.ts';
 import { ErrorCode, getServerErrorText } from '../../model/error-code.ts';
 import { KeeperError } from '../../model/errors.ts';
@@ -95,9 +95,11 @@ export class NodeReader {
   }
 
   /** Reads the names of a znode's children. */
-  async readChildren(path: string, replyBytes?: number): Promise<ChildNamesResult | UnavailableNode> {
+  async readChildren(path: string, replyBytes?: number, watch?: Watcher): Promise<ChildNamesResult | UnavailableNode> {
     try {
-      const { names, count } = await this.#endpoint.read((client) => client.getChildrenRaw(path, { replyBytes }));
+      const { names, count } = await this.#endpoint.read((client) =>
+        client.getChildrenRaw(path, { replyBytes, watch }),
+      );
       return { absent: null, names: new RawChildNameList(names, count), bytes: names.length + count * 4 };
     } catch (error) {
       return toUnavailableNode(error);

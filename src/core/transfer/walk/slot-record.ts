@@ -3,8 +3,8 @@
 import { isEphemeralStat, type Stat } from '../../model/stat.ts';
 import { NO_ZXID } from '../../model/zxid.ts';
 import type { ZnodeKindAndTtl, NodeRecord } from '../record.ts';
-import type { NodeKindResolver } from '../source.ts';
-import type { NodeMetadataResult } from './node-reader.ts';
+import type { NodeKindResolver, SkippedNodeEntry } from '../source.ts';
+import type { SortedChildNames } from './name-list.ts';
 import type { PrefetchedZnode } from './slots.ts';
 
 export interface NodeRecordOptions {
@@ -16,6 +16,8 @@ export interface NodeRecordOptions {
   readonly since: bigint | null;
 }
 
+export type LiveWalkEntry = (NodeRecord & { readonly children?: SortedChildNames }) | SkippedNodeEntry;
+
 const PERSISTENT: ZnodeKindAndTtl = { kind: 'persistent', ttlMs: null };
 
 /**
@@ -24,7 +26,18 @@ const PERSISTENT: ZnodeKindAndTtl = { kind: 'persistent', ttlMs: null };
  * and is marked as changed.
  */
 export function toNodeRecord(slot: PrefetchedZnode, options: NodeRecordOptions, chroot: string): NodeRecord {
-  const { stat, acl, masked } = slot.head as NodeMetadataResult;
+  if (slot.head === null)
+    return {
+      path: slot.relative,
+      kind: 'persistent',
+      ttlMs: null,
+      data: null,
+      acl: null,
+      aclMasked: false,
+      stat: null,
+      changed: false,
+    };
+  const { stat, acl, masked } = slot.head;
   const { kind, ttlMs } = resolveNodeKind(options, chroot, slot.path, stat);
   return {
     path: slot.relative,

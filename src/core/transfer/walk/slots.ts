@@ -42,6 +42,8 @@ export class PrefetchedZnode {
   /** The child list that contains this znode, or null for the root. `index` is the znode's position in that list. */
   readonly from: ChildListCursor | null;
   readonly index: number;
+  /** The number of levels below the root of the walk. */
+  readonly depth: number;
   /**
    * Whether an earlier run already processed this znode. A resumed walk passes through such a znode but does not emit
    * it.
@@ -75,6 +77,7 @@ export class PrefetchedZnode {
     this.path = path;
     this.from = from;
     this.index = index;
+    this.depth = from === null ? 0 : from.slot.depth + 1;
     this.silent = silent;
   }
 
@@ -123,6 +126,26 @@ export class PrefetchList {
     if (after === null) this.#last = entry;
     else after.prev = entry;
     if (entry.isSlot) this.count++;
+  }
+
+  /** Removes the entry that is needed last, so that the walk reads it again later. Returns null if none can be spared. */
+  evictLast(): PrefetchListEntry | null {
+    let cursor = this.#last;
+    if (cursor === null || cursor.isSlot) return null;
+    // The list ends with the child cursors of nested parents. Find the innermost cursor, which owns the last slot.
+    while (cursor.prev !== null && !cursor.prev.isSlot && cursor.prev.prev !== cursor.prev.slot) cursor = cursor.prev;
+    const last = cursor.prev;
+    if (last === null || last === this.#first || (last.isSlot && last.from !== cursor)) return null;
+    // Go back to this child's index, not back by one, as filtered children were skipped.
+    if (last.isSlot) cursor.nextIndex = last.index;
+    else {
+      last.slot.namesPart = 'none';
+      last.slot.cursor = null;
+      // A znode that was listed without its Stat starts again from the beginning.
+      if (last.slot.head === null && last.slot.headPart === 'have') last.slot.headPart = 'none';
+    }
+    this.remove(last);
+    return last;
   }
 
   remove(entry: PrefetchListEntry): void {

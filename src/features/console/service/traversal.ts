@@ -1,18 +1,19 @@
 /**
- * Traverses subtrees for console commands. The number of concurrent reads is limited, and the traversal pauses while
- * the command's output has not been consumed.
+ * Traverses subtrees for console commands. A traversal pauses while the command's output has not been consumed.
  */
 
 import { onCancel } from '#core/base/signal.ts';
 import { createEmptyScanCounts, type SubtreeScanCounters } from '#app/sources/contract/scan.ts';
-import { CancelledError, isKeeperError } from '#core/model/errors.ts';
+import { CancelledError, KeeperError } from '#core/model/errors.ts';
+import { ErrorCode } from '#core/model/error-code.ts';
 import { escapeForDisplay } from '#core/model/display-escape.ts';
-import { joinPath } from '#core/model/znode-path.ts';
+import { throwIfCancelled } from '#core/tasks/cancel.ts';
 import { JobController } from '#core/transfer/control.ts';
 import { TransferEnsembleConnection } from '#core/transfer/endpoint.ts';
-import { splitRelativePath, toRelativePath } from '#core/model/relative-path.ts';
+import { splitRelativePath, toAbsolutePath, toRelativePath } from '#core/model/relative-path.ts';
 import type { NodeRecord } from '#core/transfer/record.ts';
 import { isSkippedEntry } from '#core/transfer/source.ts';
+import { sortChildNames, type SortedChildNames } from '#core/transfer/walk/name-list.ts';
 import {
   openLiveScanSource,
   recordUnreadablePath,
@@ -22,7 +23,9 @@ import {
 import { createCommandError } from './console-error.ts';
 import type { CommandInvocation } from './invocation.ts';
 
-export const MAX_CONCURRENT_READS = 32;
+/** The number of results that `readInOrderedBatches` holds before it waits for the output. */
+const RESULTS_PER_BATCH = 8_192;
+const NO_CHILDREN = sortChildNames([]);
 
 /**
  * Prepares a subtree scan that uses the console's session, and passes its `ScanContext` to `work`. The search feature
@@ -96,22 +99,26 @@ export async function forEachZnodeWithDataOrAcl(
   );
 }
 
-/** Calls `read` for the items in concurrent batches, and yields the results in the order of the items. */
+/** Calls `read`, which must use `client.bulk`, for the items concurrently, and yields the results in their order. */
 export async function* readInOrderedBatches<T, R>(
   call: CommandInvocation,
   items: readonly T[],
   read: (item: T) => Promise<R>,
 ): AsyncGenerator<R> {
-  for (let from = 0; from < items.length; from += MAX_CONCURRENT_READS) {
-    yield* await Promise.all(items.slice(from, from + MAX_CONCURRENT_READS).map(read));
+  for (let from = 0; from < items.length; from += RESULTS_PER_BATCH) {
+    yield* await call.client.scheduler.map(items.slice(from, from + RESULTS_PER_BATCH), call.signal, read);
     await call.output.drain();
   }
 }
 
+export function* iterateNames(names: SortedChildNames | null): Generator<string> {
+  for (let index = 0; names !== null && index < names.count; index++) yield names.at(index);
+}
+
 export interface NodeWithChildNames {
   readonly path: string;
-  /** The sorted child names, or null if they could not be listed. */
-  readonly children: readonly string[] | null;
+  /** The child names, or null if they could not be listed. */
+  readonly children: SortedChildNames | null;
   /**
    * One flag for each level from below the root down to this znode. A flag is true if the znode at that level is the
    * last child of its parent. The console's `tree` command uses the flags to draw its branch lines.
@@ -131,24 +138,34 @@ export async function forEachNodeWithChildNames(
   levels: number,
   visit: (node: NodeWithChildNames) => void,
 ): Promise<void> {
-  const counts = createEmptyScanCounts();
-  const list = async (path: string): Promise<Omit<NodeWithChildNames, 'lasts'>> => {
-    try {
-      return { path, children: (await call.client.getChildren(path, call.readOptions)).children.toSorted() };
-    } catch (error) {
-      if (path === root || !isKeeperError(error, 'NoNode', 'NoAuth')) throw error;
-      if (error.code === 'NoAuth') recordUnreadablePath(counts, path);
-      return { path, children: null };
+  const fields = {
+    acl: false,
+    data: false,
+    stat: () => false,
+    system: true,
+    watch: call.readOptions.watch,
+    within: levels === 0 ? null : (relative: string) => splitRelativePath(relative).length <= levels,
+  };
+  /** For each ancestor of the current znode, the number of its children that are still to come. */
+  const remaining: number[] = [];
+  await runConsoleScan(call, async ({ source, counts, onStep }) => {
+    for await (const batch of source.entries(root, fields)) {
+      throwIfCancelled(call.signal);
+      for (const entry of batch) {
+        const path = toAbsolutePath(root, entry.path);
+        const depth = splitRelativePath(entry.path).length;
+        const isUnreadable = isSkippedEntry(entry) && entry.left === 'unreadable';
+        if (depth === 0 && isSkippedEntry(entry))
+          throw new KeeperError(isUnreadable ? ErrorCode.NoAuth : ErrorCode.NoNode, root);
+        if (isUnreadable) recordUnreadablePath(counts, path);
+        const children = isSkippedEntry(entry) ? null : (entry.children ?? NO_CHILDREN);
+        remaining.length = depth;
+        if (depth > 0) (remaining[depth - 1] as number)--;
+        visit({ path, children, lasts: remaining.map((count) => count === 0) });
+        remaining.push(children?.count ?? 0);
+        counts.nodes++;
+      }
+      await onStep();
     }
-  };
-  const descend = async (node: NodeWithChildNames): Promise<void> => {
-    visit(node);
-    call.reportProgress(++counts.nodes);
-    if (node.children === null || (levels > 0 && node.lasts.length >= levels)) return;
-    let remaining = node.children.length;
-    for await (const child of readInOrderedBatches(call, node.children, (name) => list(joinPath(node.path, name))))
-      await descend({ ...child, lasts: [...node.lasts, --remaining === 0] });
-  };
-  await descend({ ...(await list(root)), lasts: [] });
-  throwIfUnreadable(counts);
+  });
 }

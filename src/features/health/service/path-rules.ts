@@ -134,6 +134,8 @@ function restrictToRule(scanSource: ScanSource, { path, deep }: PathAlertRule): 
     entries: (root, needs) =>
       scanSource.entries(root, {
         ...needs,
+        // Batching the child lists would make the server count all its znodes at every poll.
+        stat: undefined,
         within: (relative) => counts(toAbsolutePath(root, relative)) && needs.within?.(relative) !== false,
       }),
   };

@@ -212,9 +212,7 @@ async function createProgressReporter(
 ): Promise<() => void> {
   const total = (await endpoint?.countSubtree(root)) ?? 0;
   if (total >= MIN_NODES_FOR_COST_NOTICE)
-    stderr(
-      `scanning ${formatNodeCount(total)} under ${escapeForDisplay(root)} with one request per znode. Use --rate to limit the load\n`,
-    );
+    stderr(`scanning ${formatNodeCount(total)} under ${escapeForDisplay(root)}. Use --rate to limit the load\n`);
   let lastProgressMs = nodeJsClock.monotonicMs();
   return () => {
     if (nodeJsClock.monotonicMs() - lastProgressMs < PROGRESS_INTERVAL_MS) return;

@@ -9,7 +9,6 @@ import { ErrorCode } from '#core/model/error-code.ts';
 import { KeeperError } from '#core/model/errors.ts';
 import { isEphemeralStat } from '#core/model/stat.ts';
 import { joinPath } from '#core/model/znode-path.ts';
-import { mapWithConcurrency } from '#core/tasks/pool.ts';
 import type { TransferEnsembleConnection } from '#core/transfer/endpoint.ts';
 import { isSystemPath } from '#core/transfer/path-guards.ts';
 import { NodeReader } from '#core/transfer/walk/node-reader.ts';
@@ -34,7 +33,6 @@ const MAX_NAMES_PER_WIDTH_CLASS = 20_000;
  * child list as a single reply.
  */
 const MAX_TOTAL_NAMES = 1_000_000;
-const MAX_CONCURRENCY = 64;
 
 /**
  * Returns the number of the group (width class) that a parent belongs to, based on its child count. The child counts in
@@ -67,6 +65,7 @@ export async function estimateSpaceUsage(
 
 class SpaceSampler {
   readonly #context: ScanContext;
+  readonly #endpoint: TransferEnsembleConnection;
   readonly #reader: NodeReader;
   readonly #random: Random;
   readonly #isExcluded: (path: string) => boolean;
@@ -87,6 +86,7 @@ class SpaceSampler {
     isExcluded: (path: string) => boolean,
   ) {
     this.#context = context;
+    this.#endpoint = endpoint;
     this.#reader = new NodeReader(endpoint, false);
     this.#random = random;
     this.#isExcluded = isExcluded;
@@ -162,10 +162,10 @@ class SpaceSampler {
       budget -= share;
       return share;
     });
-    const drawn = await mapWithConcurrency(parents, MAX_CONCURRENCY, signal, async (parent, index) =>
+    const drawn = await this.#endpoint.scheduler.map(parents, signal, async (parent, index) =>
       (await this.#sampleChildren(parent, shares[index] as number)).map((path) => ({ folder: parent, path })),
     );
-    await mapWithConcurrency(drawn.flat(), MAX_CONCURRENCY, signal, async ({ folder: parent, path }) => {
+    await this.#endpoint.scheduler.map(drawn.flat(), signal, async ({ folder: parent, path }) => {
       const child = await this.#read(path, parent.depth + 1);
       if (child !== null) this.#samples.get(parent)?.children.push(child);
     });

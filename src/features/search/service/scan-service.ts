@@ -62,57 +62,60 @@ export class TreeScanService {
     this.#deps = deps;
   }
 
-  readonly handlers: CommandHandlersFor<'search.control' | 'search.run' | 'search.measure'> = {
-    'search.control': ({ scanId, paused, nodesPerSecondMax }) => {
-      const task = this.#deps.tasks.find(SCANS, scanId);
-      const control = task?.controller;
-      task?.setPaused(paused);
-      control?.setNodesPerSecondMax(nodesPerSecondMax);
-      if (paused) control?.pause();
-      else control?.resume();
-      return null;
-    },
-    'search.run': (params, { signal }) => {
-      const {
-        ports: { clock },
-        connections,
-        askServer,
-        askAdmin,
-      } = this.#deps;
-      const { filter, problem } = parseFilter(params.filter);
-      if (filter === null)
-        throw new UsageError(
-          'InvalidParams',
-          prefixMessage(searchErrors.invalidFilter({ position: problem.start + 1 }), problem.message),
-        );
-      const connection = connections.find(params.connectionId);
-      return this.#runScan(
-        params,
-        searchErrors.searchTitle({ filter: params.filter }),
-        signal,
-        async (context, onHit) => {
-          const owners = await findSessionIdsForFilteredHosts(
-            filter,
-            connection === undefined ? null : createServerQueryDeps(connection, askServer, clock, askAdmin),
-            signal,
+  readonly handlers: CommandHandlersFor<'search.control' | 'search.getRoundTripMs' | 'search.run' | 'search.measure'> =
+    {
+      'search.getRoundTripMs': ({ connectionId }) =>
+        this.#deps.connections.find(connectionId)?.client.scheduler.latencyMs ?? null,
+      'search.control': ({ scanId, paused, nodesPerSecondMax }) => {
+        const task = this.#deps.tasks.find(SCANS, scanId);
+        const control = task?.controller;
+        task?.setPaused(paused);
+        control?.setNodesPerSecondMax(nodesPerSecondMax);
+        if (paused) control?.pause();
+        else control?.resume();
+        return null;
+      },
+      'search.run': (params, { signal }) => {
+        const {
+          ports: { clock },
+          connections,
+          askServer,
+          askAdmin,
+        } = this.#deps;
+        const { filter, problem } = parseFilter(params.filter);
+        if (filter === null)
+          throw new UsageError(
+            'InvalidParams',
+            prefixMessage(searchErrors.invalidFilter({ position: problem.start + 1 }), problem.message),
           );
-          const time = { nowMs: clock.wallMs(), zoneMinutes: params.zoneMinutes };
-          const collector =
-            params.withPreview === true
-              ? new FilterPreviewCollector(params.filter, getFilterRootPath(filter), time)
-              : undefined;
-          await findMatchingNodes(context, filter, { ...time, ...owners }, onHit, collector);
-          return { ...context.counts, ...(collector && { filterPreview: collector.preview }) };
-        },
-      );
-    },
-    'search.measure': (params, { signal }) =>
-      this.#runScan(params, searchErrors.measureTitle({ path: params.path }), signal, (context) =>
-        params.sample
-          ? estimateSpaceUsage(context, params.path, this.#deps.ports.random)
-          : measureSpaceUsage(context, params.path),
-      ),
-  };
+        const connection = connections.find(params.connectionId);
+        return this.#runScan(
+          params,
+          searchErrors.searchTitle({ filter: params.filter }),
+          signal,
+          async (context, onHit) => {
+            const owners = await findSessionIdsForFilteredHosts(
+              filter,
+              connection === undefined ? null : createServerQueryDeps(connection, askServer, clock, askAdmin),
+              signal,
+            );
+            const time = { nowMs: clock.wallMs(), zoneMinutes: params.zoneMinutes };
+            const collector =
+              params.withPreview === true
+                ? new FilterPreviewCollector(params.filter, getFilterRootPath(filter), time)
+                : undefined;
+            await findMatchingNodes(context, filter, { ...time, ...owners }, onHit, collector);
+            return { ...context.counts, ...(collector && { filterPreview: collector.preview }) };
+          },
+        );
+      },
+      'search.measure': (params, { signal }) =>
+        this.#runScan(params, searchErrors.measureTitle({ path: params.path }), signal, (context) =>
+          params.sample
+            ? estimateSpaceUsage(context, params.path, this.#deps.ports.random)
+            : measureSpaceUsage(context, params.path),
+        ),
+    };
 
   async #openFileSource(
     { file, edited = false, at }: Extract<TransferSourceOrTarget, { kind: 'file' }>,

@@ -45,7 +45,7 @@ const parts = computed(() => {
   const { pace } = walk.state;
   const time =
     pace === 'gentle' && typeof amount === 'number'
-      ? t('search.cost.time', { time: span((amount * 1_000) / THROTTLED_SCAN_NODES_PER_SECOND), rate })
+      ? t('search.cost.time', { time: span(walk.estimateThrottledMs(amount)), rate })
       : t(`search.walk.${pace}Text`, { rate });
   return [countText, t(values ? 'search.cost.values' : 'search.cost.names'), time];
 });

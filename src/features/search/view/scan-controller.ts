@@ -5,6 +5,7 @@
 import { shallowReactive } from 'vue';
 import type { EventPayload } from '#app/shared/contract/contract.ts';
 import type { SearchHit } from '../contract.ts';
+import { estimateScanMs } from '../core/scan-time.ts';
 import { createEmptyScanCounts, type SubtreeScanCounters } from '#app/sources/contract/scan.ts';
 import type { Failure } from '#app/shared/contract/shapes.ts';
 import { randomId } from '#app/shared/view/base/random-id.ts';
@@ -21,6 +22,8 @@ export interface ScanProgressState {
   total: number | null;
   /** The recent scan rate in znodes per second, or 0 before the first measurement. */
   perSecond: number;
+  /** The connection's round-trip time when the znodes were last counted. */
+  roundTripMs: number;
   /** Whether the scan is waiting for the connection to be restored. */
   waiting: boolean;
   failure: Failure | null;
@@ -51,6 +54,7 @@ export class ScanController {
       counts: createEmptyScanCounts(),
       total: null,
       perSecond: 0,
+      roundTripMs: 0,
       waiting: false,
       failure: null,
       endedAtMs: 0,
@@ -74,9 +78,19 @@ export class ScanController {
   async countNodes(path: string): Promise<number | null> {
     if (this.#cachedCount?.path === path && Date.now() - this.#cachedCount.atMs < NODE_COUNT_CACHE_TTL_MS)
       return this.#cachedCount.nodes;
-    const { nodes } = await getBackend().call('tree.countNodes', { connectionId: this.#connectionId, path });
+    const connectionId = this.#connectionId;
+    const [{ nodes }, roundTripMs] = await Promise.all([
+      getBackend().call('tree.countNodes', { connectionId, path }),
+      getBackend().call('search.getRoundTripMs', { connectionId }),
+    ]);
+    this.state.roundTripMs = roundTripMs ?? 0;
     this.#cachedCount = { path, nodes, atMs: Date.now() };
     return nodes;
+  }
+
+  /** Returns the expected duration of a throttled scan. */
+  estimateThrottledMs(nodes: number): number {
+    return estimateScanMs(nodes, THROTTLED_SCAN_NODES_PER_SECOND, this.state.roundTripMs);
   }
 
   /**

@@ -16,11 +16,12 @@ import type { ExportInput, TransferPlatformUtils } from '#core/transfer/ports.ts
 import { extractSubtreeEntries } from '#core/transfer/read-subtree.ts';
 import { isSkippedEntry, type ZnodeRecordOrSkippedEntry } from '#core/transfer/source.ts';
 import { LiveSubtreeWalker, type LiveWalkOptions } from '#core/transfer/walk/live-walk.ts';
+import type { LiveWalkEntry } from '#core/transfer/walk/slot-record.ts';
 
 const MAX_UNREADABLE_PATHS = 20;
 
 /** Selects the znode fields that a scan reads. A file source ignores this and provides all of its fields. */
-type ScanFields = Pick<LiveWalkOptions, 'acl' | 'data' | 'within'>;
+type ScanFields = Pick<LiveWalkOptions, 'acl' | 'data' | 'within' | 'stat' | 'system' | 'watch'>;
 
 export interface ScanSource {
   /** The connection to the live ensemble, or null for a file. */
@@ -28,7 +29,7 @@ export interface ScanSource {
   /** Whether the source can distinguish container and TTL znodes from persistent ones. */
   readonly kinds: boolean;
   readonly acls: boolean;
-  entries(root: string, fields: ScanFields): AsyncIterable<readonly ZnodeRecordOrSkippedEntry[]>;
+  entries(root: string, fields: ScanFields): AsyncIterable<readonly LiveWalkEntry[]>;
 }
 
 export interface ScanContext {

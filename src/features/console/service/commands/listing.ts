@@ -18,7 +18,7 @@ export async function printChildSummaries(
 ): Promise<void> {
   const read = async (name: string) => ({
     name,
-    stat: await getStatIfReadable(call.client, joinPath(parent, name), { signal: call.signal }),
+    stat: await getStatIfReadable(call.client.bulk, joinPath(parent, name), { signal: call.signal }),
   });
   const formatTime = (atMs: bigint): string => call.host.machine.timeText(Number(atMs));
   const formatColumns = (cells: readonly string[]): string =>

@@ -18,7 +18,7 @@ import {
 } from '../formats.ts';
 import type { ConsoleCommandGroup, CommandInvocation } from '../invocation.ts';
 import { decodeStoredValue, formatValueForDisplay } from '../stored-values.ts';
-import { forEachNodeWithChildNames } from '../traversal.ts';
+import { forEachNodeWithChildNames, iterateNames } from '../traversal.ts';
 import { printChildSummaries } from './listing.ts';
 import { BASIC_COMMAND_USAGES } from './basic-usages.ts';
 
@@ -30,7 +30,7 @@ async function ls(call: CommandInvocation): Promise<void> {
     const print = (each: string): void => call.printResult([toZnodeLinkSegment(each)], { path: each });
     return forEachNodeWithChildNames(call, path, 0, (node) => {
       if (node.path === path) print(path);
-      for (const name of node.children ?? []) print(joinPath(node.path, name));
+      for (const name of iterateNames(node.children)) print(joinPath(node.path, name));
     });
   }
   const listed = await call.client.getChildren(path, call.readOptions);

@@ -12,7 +12,7 @@ import { findSessionIdsForFilteredHosts } from '#features/search/service/host-se
 import { createUsageError, createCommandError } from '../console-error.ts';
 import { toZnodeLinkSegment, toStatJson } from '../formats.ts';
 import type { ConsoleCommandGroup, CommandInvocation } from '../invocation.ts';
-import { forEachNodeWithChildNames, runConsoleScan } from '../traversal.ts';
+import { forEachNodeWithChildNames, iterateNames, runConsoleScan } from '../traversal.ts';
 
 const OPTIONS = CLI_FILTER_OPTION_DEFINITIONS.map(([flags, , words]) => ({
   flag: flags.replace(/ .*/, ''),
@@ -108,7 +108,8 @@ function childMatches(call: CommandInvocation): Promise<void> {
   const pattern = createContainsPattern(call.args.text('pattern'), false);
   const inverse = call.args.isEnabled('inverse');
   return forEachNodeWithChildNames(call, call.path(), 0, ({ path, children }) => {
-    if (children !== null && children.length > 0 && children.some((name) => pattern.find(name) !== null) !== inverse)
+    const names = [...iterateNames(children)];
+    if (names.length > 0 && names.some((name) => pattern.find(name) !== null) !== inverse)
       call.printResult([toZnodeLinkSegment(path)], { path });
   });
 }

@@ -20,13 +20,13 @@ import { createUsageError, createCommandError } from '../console-error.ts';
 import { toStatJson } from '../formats.ts';
 import type { ConsoleCommandGroup, ConsoleCommand, CommandInvocation } from '../invocation.ts';
 import type { ConsoleTextKey } from '../texts/texts.ts';
-import { MAX_CONCURRENT_READS } from '../traversal.ts';
 import { confirmWrite } from '../writing/confirm-write.ts';
 import { printLineDiff } from '../writing/single-node.ts';
 import { pushUndoEntry } from '../writing/undo-stack.ts';
 import { areServersInSyncWithLeader, haveServersDiverged, type SrvrReplyWithAddress } from './compare-servers.ts';
 
 const REPLY_TIMEOUT_MS = 5_000;
+const MAX_CONCURRENT_SERVERS = 16;
 /** The commands in Apache's FourLetterCommands that do not change the server. */
 const READ_ONLY_COMMANDS = [
   'conf',
@@ -88,7 +88,7 @@ function queryServers(
   servers: readonly ServerAddress[],
   commandName: string,
 ): Promise<{ server: string; text: string | null }[]> {
-  return mapWithConcurrency(servers, MAX_CONCURRENT_READS, call.signal, async (address) => {
+  return mapWithConcurrency(servers, MAX_CONCURRENT_SERVERS, call.signal, async (address) => {
     const server = formatAddress(address);
     try {
       const text = await call.session.serverQueries.ask(address, commandName, {

@@ -19,7 +19,6 @@ import {
   findTopmostPaths,
   findCommonAncestor,
 } from '#core/model/znode-path.ts';
-import { mapWithConcurrency } from '#core/tasks/pool.ts';
 import { wrapOutputToIgnorePartialExport } from '#core/transfer/restart-export.ts';
 import type { TransferZnodeAction, LiveSubtreeRef, SubtreeRef } from '#core/transfer/api.ts';
 import { inferExportCompression } from '#core/transfer/export-compression.ts';
@@ -33,7 +32,6 @@ import { createUsageError, createCommandError } from '../console-error.ts';
 import { saveValueToFile } from '../files.ts';
 import type { ConsoleCommandGroup, CommandInvocation } from '../invocation.ts';
 import type { ConsoleSession } from '../ports.ts';
-import { MAX_CONCURRENT_READS } from '../traversal.ts';
 import { confirmWrite } from '../writing/confirm-write.ts';
 import {
   deleteAndReportNodes,
@@ -68,8 +66,8 @@ async function selectSubtreeRoots(call: CommandInvocation): Promise<{ matches: s
   const clock = { nowMs: call.host.clock.wallMs(), zoneMinutes: call.host.machine.zoneMinutes() };
   const miss = findNearMiss(`name like ${quoteFilterText(word)}`, '/', clock);
   if (miss !== null) throw createUsageError('ambiguousGlob', { word, problem: miss.problem });
-  const lists = await mapWithConcurrency(paths, MAX_CONCURRENT_READS, call.signal, async (path) =>
-    (await call.client.getChildren(path, call.readOptions)).children.map((name) => joinPath(path, name)),
+  const lists = await call.client.scheduler.map(paths, call.signal, async (path) =>
+    (await call.client.bulk.getChildren(path, call.readOptions)).children.map((name) => joinPath(path, name)),
   );
   const children = lists.flat().sort();
   const matches = new Set(children.filter((path) => pattern.find(getZnodeName(path)) !== null));

@@ -11,7 +11,6 @@ import { useText } from '#app/shared/view/i18n/use-text.ts';
 import { formatZnodeLabel } from '#core/values/readable-names.ts';
 import { useSearchStore } from '../store.ts';
 import { useTreeStore } from '#app/tree/view/stores/tree.ts';
-import { THROTTLED_SCAN_NODES_PER_SECOND } from '../scan-controller.ts';
 import Button from '#app/shared/view/components/base/Button.vue';
 import EmptyState from '#app/shared/view/components/base/EmptyState.vue';
 import ErrorNote from '#app/shared/view/components/base/ErrorNote.vue';
@@ -97,7 +96,7 @@ const fullScanLabel = computed(() => {
   const nodes = rootSubtree.value?.nodes ?? nodeCount.value;
   return nodes === null || walk.state.pace === 'quick'
     ? t('search.space.countAll')
-    : t('search.space.countAllIn', { time: span((nodes * 1_000) / THROTTLED_SCAN_NODES_PER_SECOND) });
+    : t('search.space.countAllIn', { time: span(walk.estimateThrottledMs(nodes)) });
 });
 
 const measure = (sample: boolean): void => void store.measure(connectionId, sample);
