@@ -9,6 +9,7 @@ import { listChildren } from '../../tree/service/children.ts';
 import { readZnodeStatsForTreeRows } from '../../tree/service/row-stats.ts';
 import type { ZnodeTreeSource } from '../../shared/service/znodes/node-source.ts';
 import type { WatcherProvider } from '../../subscriptions/service/subscription-watches.ts';
+import type { SubscriptionPolicy } from '../../subscriptions/service/tracked-read.ts';
 
 export interface LiveEnsembleZnodeSourceDeps extends SessionIdentityLookupDeps {
   readonly ports: { readonly clock: Clock };
@@ -18,17 +19,21 @@ export function createZnodeSourceForLiveEnsemble(
   deps: LiveEnsembleZnodeSourceDeps,
   connection: ActiveEnsembleConnection,
   getWatcher?: WatcherProvider,
-  watchesStats = false,
+  { watchesStats = false, isBulk = false }: Pick<SubscriptionPolicy, 'watchesStats' | 'isBulk'> = {},
 ): ZnodeTreeSource {
   const nowMs = (): number => deps.ports.clock.monotonicMs();
+  const getReader = () => (isBulk ? { client: connection.client.bulk, notes: connection.notes } : connection);
   return {
+    scheduler: isBulk ? connection.client.scheduler : undefined,
     getTraits: () => connection.client.capabilities,
-    children: (path, options, signal) => listChildren(connection, path, { ...options, getWatcher }, nowMs(), signal),
+    children: (path, options, signal) => listChildren(getReader(), path, { ...options, getWatcher }, nowMs(), signal),
     readRowStats: (paths, signal) =>
       readZnodeStatsForTreeRows(connection, () => getSessionIdentities(deps, connection), paths, nowMs(), signal),
-    read: (path, signal, newest) =>
-      (newest === true ? readNodeValueAfterSync : readNodeValue)(connection, path, signal, getWatcher),
-    stat: (path, signal) => readNodeStat(connection, path, signal, watchesStats ? getWatcher : undefined),
+    read: (path, signal, newest, replyBytes) =>
+      newest === true
+        ? readNodeValueAfterSync(connection, path, signal, getWatcher)
+        : readNodeValue(getReader(), path, signal, getWatcher, replyBytes),
+    stat: (path, signal) => readNodeStat(getReader(), path, signal, watchesStats ? getWatcher : undefined),
     acl: (path, signal) => readAclWithRights(deps, connection, path, signal),
     toTransferSide: (path) => ({ kind: 'live', connectionId: connection.id, path }),
   };

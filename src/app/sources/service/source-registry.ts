@@ -54,14 +54,23 @@ export class NodeSourceRegistry {
     read: (source: ZnodeTreeSource) => Promise<T>,
   ): Promise<T> {
     const connection = this.#deps.connections.find(connectionId);
-    if (connection === undefined || subscription === undefined) return read(this.get(connectionId));
+    if (connection === undefined || subscription === undefined)
+      return read(policy.isBulk === true ? this.getBulk(connectionId) : this.get(connectionId));
     const { subscriptions } = connection;
     return subscriptions.runCall(subscription, call, policy, (reads) => {
       const getWatcher: WatcherProvider = (path) =>
         reads.reserveWatch(path) ? subscriptions.watches.getWatcher(path) : undefined;
-      const source = createZnodeSourceForLiveEnsemble(this.#deps, connection, getWatcher, policy.watchesStats);
+      const source = createZnodeSourceForLiveEnsemble(this.#deps, connection, getWatcher, policy);
       return read(createSubscribedSource({ source, reads, getWatcher, getClient: () => connection.client }));
     });
+  }
+
+  /** Like `get`, but for reading many znodes. The requests wait for the connection's scheduler. */
+  getBulk(connectionId: string): ZnodeTreeSource {
+    const connection = this.#deps.connections.find(connectionId);
+    return connection === undefined
+      ? this.get(connectionId)
+      : createZnodeSourceForLiveEnsemble(this.#deps, connection, undefined, { isBulk: true });
   }
 
   /** Returns whether a source is read-only, or null if no source with this id is open. */

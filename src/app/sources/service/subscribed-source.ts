@@ -70,14 +70,14 @@ export function createSubscribedSource(deps: SubscribedSourceDeps): ZnodeTreeSou
         observe,
         countBytes: (result) => (result.kind === 'listed' ? result.names.length : 0),
       }),
-    read: (path, signal, newest) =>
+    read: (path, signal, newest, replyBytes) =>
       reads.read<NodeReadResult>({
         name: 'data',
         path,
         aspect: 'stat',
         send: async (outdated) =>
           (outdated && (await tryReuseData(deps, outdated))) ??
-          readOrWatchCreation(deps, path, () => source.read(path, signal, newest)),
+          readOrWatchCreation(deps, path, () => source.read(path, signal, newest, replyBytes)),
         observe,
         countBytes: ({ stat }) => stat.dataLength,
       }),

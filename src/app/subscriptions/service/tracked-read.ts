@@ -11,6 +11,8 @@ export interface SubscriptionPolicy {
   readonly setsWatches: boolean;
   /** Whether reads of a stat set watches too, for a result that depends on whether znodes exist. */
   readonly watchesStats?: boolean;
+  /** Whether the call reads many znodes, so that its requests wait for the connection's scheduler. */
+  readonly isBulk?: boolean;
   /** Decides how often the znodes are polled, and which come first if the request budget is too small for all. */
   readonly priority: 'openZnode' | 'visibleRow' | 'background';
 }

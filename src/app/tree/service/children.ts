@@ -22,9 +22,9 @@ const COUNT_CACHE_TTL_MS = 30_000;
  * @throws KeeperError NoNode or NoAuth, or any other client error.
  */
 export async function listChildren(
-  connection: ActiveEnsembleConnection,
+  connection: Pick<ActiveEnsembleConnection, 'client' | 'notes'>,
   path: string,
-  { wideAbove, getWatcher }: ListChildrenOptions & { readonly getWatcher: WatcherProvider | undefined },
+  { wideAbove, replyBytes, getWatcher }: ListChildrenOptions & { readonly getWatcher: WatcherProvider | undefined },
   nowMs: number,
   signal: CancelSignal,
 ): Promise<ChildListResult> {
@@ -40,7 +40,8 @@ export async function listChildren(
       return { kind: 'wide', count: stat.numChildren, stat, read: getServerZxidAndTimeOfReply(reply) };
     }
   }
-  const { names, count, stat, reply } = await client.getChildrenRaw(path, toReadOptions(getWatcher?.(path), signal));
+  const options = { ...toReadOptions(getWatcher?.(path), signal), replyBytes };
+  const { names, count, stat, reply } = await client.getChildrenRaw(path, options);
   notes.counts.set(path, { count, atMs: nowMs });
   return { kind: 'listed', count, names: asArrayBufferBytes(names), stat, read: getServerZxidAndTimeOfReply(reply) };
 }

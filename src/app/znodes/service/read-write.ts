@@ -18,12 +18,14 @@ import { toWriteSession } from '../../writes/service/session.ts';
 
 /** Reads the data and stat of a znode. */
 export async function readNodeValue(
-  connection: ActiveEnsembleConnection,
+  connection: Pick<ActiveEnsembleConnection, 'client'>,
   path: string,
   signal: CancelSignal,
   getWatcher?: WatcherProvider,
+  replyBytes?: number,
 ): Promise<NodeReadResult> {
-  const { data, stat, reply } = await connection.client.getData(path, toReadOptions(getWatcher?.(path), signal));
+  const options = { ...toReadOptions(getWatcher?.(path), signal), replyBytes };
+  const { data, stat, reply } = await connection.client.getData(path, options);
   return { path, data: asArrayBufferBytesOrNull(data), stat, read: getServerZxidAndTimeOfReply(reply) };
 }
 
@@ -46,7 +48,7 @@ export async function readNodeValueAfterSync(
 
 /** Reads only the stat of a znode. Returns null if the znode does not exist. */
 export async function readNodeStat(
-  connection: ActiveEnsembleConnection,
+  connection: Pick<ActiveEnsembleConnection, 'client'>,
   path: string,
   signal: CancelSignal,
   getWatcher?: WatcherProvider,

@@ -14,7 +14,6 @@ import { getStatIfReadable } from '#core/client/znode-existence.ts';
 import { tryParseConnectString } from '#core/model/connect-string.ts';
 import { KeeperError } from '#core/model/errors.ts';
 import { getZxidEpoch } from '#core/model/zxid.ts';
-import { mapWithConcurrency } from '#core/tasks/pool.ts';
 import type { ArchiveFingerprint, Manifest, RecoveryPoint } from './manifest.ts';
 import { MIN_RESTORE_EPOCH_JUMP } from './same-history.ts';
 
@@ -25,7 +24,6 @@ export interface ComparableArchive {
 }
 
 const MAX_LISTED_CHILDREN = 1_000;
-const MAX_CONCURRENCY = 16;
 /** The allowed difference between the clocks of two leaders. */
 const CLOCK_TOLERANCE_MS = 600_000;
 /** Stands for a deleted znode, whose name the archive does not have. */
@@ -44,9 +42,7 @@ async function readTopZnodes(client: ZooKeeper, signal: CancelSignal) {
   const paths = listing?.children.map((name) => `/${name}`) ?? [];
   const stats = [
     root,
-    ...(await mapWithConcurrency(paths, MAX_CONCURRENCY, signal, (path) =>
-      getStatIfReadable(client, path, { signal }),
-    )),
+    ...(await client.scheduler.map(paths, signal, (path) => getStatIfReadable(client.bulk, path, { signal }))),
   ];
   const znodes = ['/', ...paths].flatMap((path, index) => {
     const stat = stats[index];

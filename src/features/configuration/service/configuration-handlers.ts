@@ -17,10 +17,15 @@ export const createConfigurationHandlers = ({
   sources,
 }: ConfigurationDeps): CommandHandlersFor<'configuration.read'> => ({
   'configuration.read': (params, call) =>
-    sources.readSubscribed(params, call, { setsWatches: true, priority: 'background' }, async (source) => {
-      const { systemPath } = source.getTraits?.() ?? SERVER_TRAITS.zookeeper;
-      const nodes = createNodeSourceReadOperations(source, call.signal);
-      const settings = await readConfigEntries(nodes, params.path, params.nodesMax, systemPath, call.signal);
-      return { ...settings, atMs: ports.clock.wallMs() };
-    }),
+    sources.readSubscribed(
+      params,
+      call,
+      { setsWatches: true, isBulk: true, priority: 'background' },
+      async (source) => {
+        const { systemPath } = source.getTraits?.() ?? SERVER_TRAITS.zookeeper;
+        const nodes = createNodeSourceReadOperations(source, call.signal);
+        const settings = await readConfigEntries(nodes, params.path, params.nodesMax, systemPath, call.signal);
+        return { ...settings, atMs: ports.clock.wallMs() };
+      },
+    ),
 });

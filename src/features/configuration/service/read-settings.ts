@@ -1,6 +1,6 @@
 /**
- * Collects the settings below a path: every znode that has a value or has no children. The number of visited znodes and
- * of concurrent requests is limited, and large values are not read.
+ * Collects the settings below a path: every znode that has a value or has no children. The number of visited znodes is
+ * limited, and large values are not read.
  */
 
 import type { CancelSignal } from '#core/base/signal.ts';
@@ -8,8 +8,9 @@ import type { ConfigEntry, ConfigEntriesReport } from '../contract.ts';
 import { reportDenied, reportLimit } from '#core/model/completeness.ts';
 import { ErrorCode } from '#core/model/error-code.ts';
 import { KeeperError } from '#core/model/errors.ts';
+import type { Stat } from '#core/model/stat.ts';
 import { joinPath } from '#core/model/znode-path.ts';
-import { mapWithConcurrency } from '#core/tasks/pool.ts';
+import { mapReads } from '#core/client/map-reads.ts';
 import type { NodeReadOperations } from '#app/shared/service/znodes/budgeted-reader.ts';
 import { asArrayBufferBytesOrNull } from '#app/shared/service/util/plain-bytes.ts';
 
@@ -19,7 +20,6 @@ export const MAX_SETTING_VALUE_BYTES = 64 * 1024;
 const MAX_TOTAL_BYTES = 16_000_000;
 /** The children of a wider znode are not listed, because the reply would have several megabytes. */
 const MAX_LISTED_CHILDREN = 100_000;
-const MAX_CONCURRENCY = 64;
 const compareNaturally = new Intl.Collator('en', { numeric: true }).compare;
 
 type SettingsScanResult = Pick<ConfigEntriesReport, 'settings' | 'nodes' | 'requests' | 'incomplete'>;
@@ -45,7 +45,7 @@ export async function readConfigEntries(
     const batch = level.slice(0, maxNodes - visitedCount);
     isCut ||= batch.length < level.length;
     visitedCount += batch.length;
-    const children = await mapWithConcurrency(batch, MAX_CONCURRENCY, signal, (path) =>
+    const children = await mapReads(batch, { scheduler: nodes.scheduler, signal }, (path) =>
       collector.visit(path, maxNodes - visitedCount),
     );
     level = children.flat();
@@ -97,13 +97,18 @@ class SettingsCollector {
       if (stat !== null) this.settings.push({ path, stat: null, value: { kind: 'denied' } });
       return [];
     }
+    const [, children] = await Promise.all([this.#readValue(path, stat), this.#listChildren(path, stat, room)]);
+    return children;
+  }
+
+  async #readValue(path: string, stat: Stat): Promise<void> {
     if (stat.dataLength > MAX_SETTING_VALUE_BYTES) this.settings.push({ path, stat, value: { kind: 'long' } });
     else if (this.#bytes + stat.dataLength > MAX_TOTAL_BYTES)
       this.settings.push({ path, stat, value: { kind: 'unread' } });
     else {
       // An empty parent is read too, so that a subscription sets a watch for its first value.
       this.#bytes += stat.dataLength;
-      const read = await this.#sendRequest(() => this.#nodes.read(path));
+      const read = await this.#sendRequest(() => this.#nodes.read(path, stat.dataLength));
       if (read === 'denied') this.settings.push({ path, stat, value: { kind: 'denied' } });
       else if (read !== null && (read.stat.dataLength > 0 || read.stat.numChildren === 0))
         this.settings.push({
@@ -112,13 +117,16 @@ class SettingsCollector {
           value: { kind: 'read', data: asArrayBufferBytesOrNull(read.data) },
         });
     }
+  }
+
+  async #listChildren(path: string, stat: Stat, room: number): Promise<string[]> {
     // An empty leaf is often a new parent, so it is listed to set a child watch.
     if (stat.numChildren === 0 && stat.dataLength > 0) return [];
     if (stat.numChildren > MAX_LISTED_CHILDREN) {
       this.widePath ??= path;
       return [];
     }
-    const list = await this.#sendRequest(() => this.#nodes.names(path));
+    const list = await this.#sendRequest(() => this.#nodes.names(path, stat.numChildren));
     if (list === null || list === 'denied') return [];
     const names = Array.from({ length: list.count }, (_, index) => list.at(index));
     // The table sorts numbers by value, so the rows that are left out must be the last in that order.

@@ -17,11 +17,13 @@ import {
   type ConfigZnodeDataAndStat,
 } from './config-edits.ts';
 import { rebasePath, isInSubtree } from '#core/model/znode-path.ts';
+import { mapWithConcurrency } from '#core/tasks/pool.ts';
 import type { TabRef } from '#app/workbench/view/editor-groups.ts';
 import type { ZnodeMove } from '#app/workbench/view/stores/moved-tabs.ts';
 import { isSameNodeData } from '#app/znodes/view/stores/node-doc.ts';
 
-const MAX_CONCURRENT_READS = 8;
+/** Each read is a call of the backend, which rejects a window that has more than 1,000 pending. */
+const MAX_PENDING_CALLS = 250;
 
 export interface ConfigWriter {
   /** Gives the edits of a moved subtree to the table in the tab `to`. */
@@ -59,14 +61,14 @@ export function createConfigWriter(state: ConfigViewStateRegistry): ConfigWriter
   async function checkConflicts(tableId: string): Promise<void> {
     flushPendingEdits();
     const paths = [...of(tableId).edits.keys()];
-    const currentNodes = new Map<string, ConfigZnodeDataAndStat | null>();
-    for (let at = 0; at < paths.length; at += MAX_CONCURRENT_READS) {
-      await Promise.all(
-        paths
-          .slice(at, at + MAX_CONCURRENT_READS)
-          .map(async (path) => currentNodes.set(path, await readCurrentValue(tableId, path))),
-      );
-    }
+    const currentNodes = new Map(
+      await mapWithConcurrency(
+        paths,
+        MAX_PENDING_CALLS,
+        undefined,
+        async (path) => [path, await readCurrentValue(tableId, path)] as const,
+      ),
+    );
     update(tableId, { edits: reconcileConfigEdits(of(tableId).edits, currentNodes) });
   }
 

@@ -36,7 +36,7 @@ import {
 } from '#app/shared/service/znodes/budgeted-reader.ts';
 
 const PROGRESS_INTERVAL_MS = 250;
-const POLICY = { setsWatches: true, priority: 'background' } as const;
+const POLICY = { setsWatches: true, isBulk: true, priority: 'background' } as const;
 /** Limits the rate of four-letter commands. Without multiRead, polling needs most of a connection's request budget. */
 const PAUSE_PER_COMMAND_MS = { withMultiRead: 500, withoutMultiRead: 2_000 };
 
@@ -127,7 +127,7 @@ const watchEmptyParents = (nodes: NodeReadOperations): NodeReadOperations => ({
   async stat(path) {
     const stat = await nodes.stat(path);
     if (stat?.numChildren === 0 && !isEphemeralStat(stat) && (stat.cversion > 0 || stat.dataLength === 0))
-      await nodes.names(path).catch((error: unknown) => {
+      await nodes.names(path, 0).catch((error: unknown) => {
         if (!isKeeperError(error, 'NoNode', 'NoAuth')) throw error;
       });
     return stat;

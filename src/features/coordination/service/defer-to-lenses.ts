@@ -5,8 +5,13 @@
 
 import type { DetectedRecipe } from '../contract.ts';
 import type { DetectedProduct } from '../../lenses/contract.ts';
-import type { OwningProductFinder } from '../../lenses/core/ownership.ts';
+import type { Lens } from '../../lenses/core/kit/lens.ts';
+import type { LensReader } from '../../lenses/core/kit/reader.ts';
+import { OwningProductFinder } from '../../lenses/core/ownership.ts';
 import type { RecipeMatch } from './inspect-recipe.ts';
+
+/** Recipes share most of their ancestors, so each needs only a few requests of its own. */
+const REQUESTS_PER_RECIPE = 8;
 
 /**
  * Finds the product, such as Kafka, that owns the znodes of each detected recipe, and records it in the recipe. If a
@@ -14,20 +19,20 @@ import type { RecipeMatch } from './inspect-recipe.ts';
  */
 export async function markRecipesOwnedByProducts(
   found: readonly RecipeMatch[],
-  ownership: OwningProductFinder,
+  reader: LensReader,
+  lenses: readonly Lens[],
 ): Promise<RecipeMatch[]> {
-  const results: RecipeMatch[] = [];
-  // Finding the owning product takes requests, and the number of requests is limited. Check the uncertain recipes
-  // first, because their classification is most likely to change.
-  for (const match of found.toSorted((a, b) => Number(isDoubtful(b)) - Number(isDoubtful(a)))) {
+  const ownership = new OwningProductFinder(reader, lenses);
+  const mark = async (match: RecipeMatch): Promise<RecipeMatch | null> => {
     const { path, holders, waiting } = match.coordination;
     const participants = [...holders.slice(0, 1), ...waiting.slice(0, 1)].map(({ node }) => node);
     const product = await ownership.findOwner(path, participants);
-    const result =
-      product === null ? match : product === undefined ? markUnverified(match) : assignProduct(match, product);
-    if (result !== null) results.push(result);
-  }
-  return results;
+    return product === null ? match : product === undefined ? markUnverified(match) : assignProduct(match, product);
+  };
+  // Finding the owning product takes requests, and the number of requests is limited. Check the uncertain recipes
+  // first, because their classification is most likely to change.
+  const ordered = found.toSorted((a, b) => Number(isDoubtful(b)) - Number(isDoubtful(a)));
+  return (await reader.map(ordered, mark, REQUESTS_PER_RECIPE)).filter((match) => match !== null);
 }
 
 const isDoubtful = ({ coordination: { confidence, holders, waiting } }: RecipeMatch): boolean =>

@@ -3,6 +3,7 @@
 import type { DetectedRecipe } from '../contract.ts';
 import {
   DubboRegistryReader,
+  USUAL_REQUESTS_PER_DUBBO_SERVICE,
   type DubboProviderAndConsumerLists,
   type DubboService,
 } from '../../lenses/core/dubbo/registry.ts';
@@ -15,10 +16,7 @@ import {
 import type { LensReader } from '../../lenses/core/kit/reader.ts';
 import { LensTree } from '../../lenses/core/kit/tree.ts';
 import { getZnodeName, getParentPath } from '#core/model/znode-path.ts';
-import { mapWithConcurrency } from '#core/tasks/pool.ts';
 import type { RecipeMatch } from './inspect-recipe.ts';
-
-const MAX_CONCURRENCY = 4;
 
 export const isDubboInterface = ({ coordination }: RecipeMatch): boolean =>
   coordination.kind === 'service' && coordination.madeBy === 'Dubbo';
@@ -51,15 +49,18 @@ export async function resolveDubboServices(found: readonly RecipeMatch[], reader
   // The number of requests is limited. So start with the interfaces that may have a problem: those with a consumer that
   // matches no provider.
   const ordered = new Set([...interfaces.filter(hasUnmatchedConsumer), ...interfaces]);
-  const resolved = await mapWithConcurrency([...ordered], MAX_CONCURRENCY, reader.source.signal, async (match) => {
+  const resolve = async (match: RecipeMatch) => {
     const path = match.coordination.path.replace(/(?<=.)\/providers$/, '');
     const root = getParentPath(path) ?? '/';
     const registry = registries.get(root) ?? new DubboRegistryReader(new LensTree(reader, root));
     registries.set(root, registry);
-    const ruleFiles = await registry.listRuleFiles();
-    const dubbo = await registry.readService(getZnodeName(path), toListing(match));
+    const [ruleFiles, dubbo] = await Promise.all([
+      registry.listRuleFiles(),
+      registry.readService(getZnodeName(path), toListing(match)),
+    ]);
     return [match, { ...match, dubbo, coordination: describe(match.coordination, dubbo, ruleFiles) }] as const;
-  });
+  };
+  const resolved = await reader.map([...ordered], resolve, USUAL_REQUESTS_PER_DUBBO_SERVICE);
   const replacements = new Map<RecipeMatch, RecipeMatch>(resolved);
   return found.map((match) => replacements.get(match) ?? match);
 }

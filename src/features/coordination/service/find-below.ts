@@ -7,16 +7,20 @@
  */
 
 import type { CancelSignal } from '#core/base/signal.ts';
+import { MIN_TASKS_TOGETHER } from '#core/client/map-reads.ts';
 import { reportLimit, type IncompleteReasons } from '#core/model/completeness.ts';
 import { joinPath } from '#core/model/znode-path.ts';
-import { mapWithConcurrency } from '#core/tasks/pool.ts';
-import { inspectRecipeNode, type RecipeMatch, type RecipeInspectOptions } from './inspect-recipe.ts';
+import {
+  inspectRecipeNode,
+  REQUESTS_PER_INSPECTION,
+  type RecipeMatch,
+  type RecipeInspectOptions,
+} from './inspect-recipe.ts';
 import { MAX_LISTED_CHILDREN, type BudgetedNodeReader } from '#app/shared/service/znodes/budgeted-reader.ts';
 import { isEmptyRecipeParent } from './well-known-paths.ts';
 
 /** The maximum number of requests for the automatic recipe search, which runs without the user's confirmation. */
 export const MAX_RECIPE_SEARCH_REQUESTS = 1_000;
-const MAX_CONCURRENCY = 16;
 
 export interface RecipeScanResult {
   readonly found: readonly RecipeMatch[];
@@ -48,10 +52,10 @@ export async function findRecipesBelow(
   const rootSet = new Set(roots);
   const queues = roots.map((path) => [{ path, depth: 0 }]);
   while (!reader.isBudgetSpent && queues.some((queue) => queue.length > 0)) {
-    const batch = queues.flatMap((queue) =>
-      queue.splice(0, queues.length === 1 ? queue.length : MAX_CONCURRENCY).map((next) => ({ ...next, queue })),
-    );
-    await mapWithConcurrency(batch, MAX_CONCURRENCY, signal, async ({ path, depth, queue }) => {
+    const active = queues.filter((queue) => queue.length > 0);
+    const share = Math.max(MIN_TASKS_TOGETHER, Math.floor(reader.remaining / REQUESTS_PER_INSPECTION / active.length));
+    const batch = active.flatMap((queue) => queue.splice(0, share).map((next) => ({ ...next, queue })));
+    await reader.map(batch, signal, async ({ path, depth, queue }) => {
       if (depth > 0 && rootSet.has(path)) return;
       const inspection = await inspectRecipeNode(reader, path, options);
       if (inspection === null) return;

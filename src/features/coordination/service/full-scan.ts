@@ -8,7 +8,6 @@ import type { CancelSignal } from '#core/base/signal.ts';
 import { reportLimit } from '#core/model/completeness.ts';
 import { isInSubtree, joinPath } from '#core/model/znode-path.ts';
 import { recognizeIdGeneratorRecipe } from '#core/recipes/recognize-naming.ts';
-import { mapWithConcurrency } from '#core/tasks/pool.ts';
 import type { JobController } from '#core/transfer/control.ts';
 import type { TransferEnsembleConnection } from '#core/transfer/endpoint.ts';
 import { isSkippedEntry, type ZnodeRecordOrSkippedEntry } from '#core/transfer/source.ts';
@@ -22,7 +21,8 @@ import { isEmptyRecipeParent } from './well-known-paths.ts';
 /** The scan stops after finding this many recipes. */
 export const MAX_FOUND_RECIPES = 10_000;
 const MAX_EMPTY_PARENTS = 100_000;
-const MAX_CONCURRENCY = 16;
+/** An inspection takes several round trips, so the candidates among this many znodes are inspected together. */
+const ZNODES_PER_INSPECTION = 5_000;
 
 export interface RecipeScanDeps {
   readonly endpoint: TransferEnsembleConnection;
@@ -56,21 +56,20 @@ export async function scanSubtreeForRecipes(
   const tracker = new CandidateTracker();
   let nodes = 0;
   let widePath: string | undefined;
-  const inspect = async (paths: readonly string[]): Promise<void> => {
-    await mapWithConcurrency(
-      paths.slice(0, MAX_FOUND_RECIPES - found.length),
-      MAX_CONCURRENCY,
-      signal,
-      async (path) => {
+  const candidates: string[] = [];
+  let inspectedNodes = 0;
+  const inspect = async (): Promise<void> => {
+    inspectedNodes = nodes;
+    while (candidates.length > 0 && found.length < MAX_FOUND_RECIPES) {
+      await reader.map(candidates.splice(0, MAX_FOUND_RECIPES - found.length), signal, async (path) => {
         const inspection = await inspectRecipeNode(reader, path, options);
-        if (inspection?.kind === 'found') found.push(inspection.found);
+        if (inspection?.kind === 'found') onProgress(nodes, found.push(inspection.found));
         else if (inspection?.names === null) widePath ??= path;
-      },
-    );
+      });
+    }
   };
   for await (const batch of walk.read(null)) {
     for (let granted = 0; granted < batch.length;) granted += await control.acquire(batch.length - granted);
-    const candidates: string[] = [];
     for (const entry of batch) {
       const path = entry.path === '' ? root : joinPath(root, entry.path);
       candidates.push(...tracker.takeNewCandidates(path, entry));
@@ -81,10 +80,12 @@ export async function scanSubtreeForRecipes(
       if (isSkippedEntry(entry) && entry.left === 'unreadable') reader.recordUnreadable(path);
     }
     nodes += batch.length;
-    await inspect(candidates);
+    // A rate limit must also spread the requests of the inspections.
+    if (!control.isUnthrottled || nodes - inspectedNodes >= ZNODES_PER_INSPECTION) await inspect();
     onProgress(nodes, found.length);
     if (found.length >= MAX_FOUND_RECIPES) break;
   }
+  await inspect();
   const limits = [
     ...reportLimit(found.length >= MAX_FOUND_RECIPES, 'results', MAX_FOUND_RECIPES),
     ...reportLimit(widePath !== undefined, 'children', MAX_LISTED_CHILDREN, widePath),

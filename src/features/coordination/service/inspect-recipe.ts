@@ -6,7 +6,6 @@
 import type { DetectedRecipe, RecipeParticipantDetails } from '../contract.ts';
 import type { DubboService } from '../../lenses/core/dubbo/registry.ts';
 import { getOwnerSession, isEphemeralStat, type Stat } from '#core/model/stat.ts';
-import { mapWithConcurrency } from '#core/tasks/pool.ts';
 import { getZnodeName } from '#core/model/znode-path.ts';
 import { parseServiceInstance } from '#core/recipes/service-instance.ts';
 import { SINGLE_ZNODE_ELECTION_PATTERNS } from '#core/recipes/recipe-node-names.ts';
@@ -49,7 +48,8 @@ export interface RecipeMatch {
   readonly dubbo?: DubboService;
 }
 
-const MAX_CONCURRENCY = 16;
+/** The usual number of requests of `inspectRecipeNode`: a stat, a child list and a few participants. */
+export const REQUESTS_PER_INSPECTION = 6;
 /**
  * The average time for which a lock is held is estimated only after at least this many lock znodes have been created
  * under its parent.
@@ -143,8 +143,13 @@ async function readParentNode(
   if (guess.wants.length === 0) return folder;
   const related: Record<string, readonly RecipeChildNode[]> = {};
   const missing: string[] = [];
-  for (const suffix of guess.wants) {
-    const below = (await reader.list(appendToPath(path, suffix), watch))?.names;
+  const lists = await Promise.all(
+    guess.wants.map(async (suffix) => ({
+      suffix,
+      below: (await reader.list(appendToPath(path, suffix), watch))?.names,
+    })),
+  );
+  for (const { suffix, below } of lists) {
     // If a child that the recipe needs exists but its children cannot be listed, give up. Treating that child as empty
     // would give a wrong result.
     if (below == null && names.includes(suffix.slice(1))) return null;
@@ -186,9 +191,8 @@ async function readParticipants(
 ): Promise<NodeValues> {
   const pathPrefix = path === '/' ? '' : path;
   const wanted = participants.filter(({ node }) => node !== '');
-  const read = await mapWithConcurrency(
+  const read = await reader.map(
     wanted,
-    MAX_CONCURRENCY,
     undefined,
     async ({ node }) => [node, await reader.read(pathPrefix + node)] as const,
   );

@@ -7,12 +7,11 @@ import type { Lens } from '../../lenses/core/kit/lens.ts';
 import { reportLimit } from '#core/model/completeness.ts';
 import { isInSubtree, getZnodeName, getParentPath } from '#core/model/znode-path.ts';
 import { parseRecipeNodeName } from '#core/recipes/recipe-node-names.ts';
-import { mapWithConcurrency } from '#core/tasks/pool.ts';
 import { JobController } from '#core/transfer/control.ts';
 import type { TransferEnsembleConnection } from '#core/transfer/endpoint.ts';
 import { listCandidateRecipePaths } from './candidates.ts';
 import { findRecipesBelow, MAX_RECIPE_SEARCH_REQUESTS, type RecipeScanResult } from './find-below.ts';
-import { inspectRecipeNode, type RecipeInspectOptions } from './inspect-recipe.ts';
+import { inspectRecipeNode, REQUESTS_PER_INSPECTION, type RecipeInspectOptions } from './inspect-recipe.ts';
 import {
   BudgetedNodeReader,
   createEndpointReadOperations,
@@ -29,7 +28,6 @@ import { scanSmallTreeForRecipes } from './small-tree.ts';
  * may hold a recipe.
  */
 const MIN_CANDIDATE_REQUESTS = 200;
-const MAX_CONCURRENCY = 16;
 const MAX_DEPTH = 4;
 /** The maximum number of holders, and of waiters, that are listed when a single recipe is read. */
 const MAX_DETAIL_PARTICIPANTS = 1_000;
@@ -120,11 +118,11 @@ async function findElsewhere(
     (candidate) => !roots.some((root) => isInSubtree(candidate, root)),
   );
   const inspector = reader.fork(reader.remaining);
-  const inspected = await mapWithConcurrency(
+  const inspected = await inspector.map(
     candidates.slice(0, inspector.remaining),
-    MAX_CONCURRENCY,
     signal,
     (path) => inspectRecipeNode(inspector, path, createInspectOptions(nowMs)),
+    REQUESTS_PER_INSPECTION,
   );
   const found = inspected.flatMap((result) => (result?.kind === 'found' ? [result.found] : []));
   const widePath = candidates[inspected.findIndex((result) => result?.names === null)];

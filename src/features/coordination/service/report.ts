@@ -7,11 +7,9 @@ import type { CancelSignal } from '#core/base/signal.ts';
 import type { DetectedRecipe, RecipeReport, RecipeParticipantDetails } from '../contract.ts';
 import { BUILT_IN_LENSES } from '../../lenses/core/built-in.ts';
 import type { Lens } from '../../lenses/core/kit/lens.ts';
-import { OwningProductFinder } from '../../lenses/core/ownership.ts';
 import { reportDenied, type IncompleteReasons } from '#core/model/completeness.ts';
 import { getParentPath } from '#core/model/znode-path.ts';
 import { RECOGNIZED_RECIPE_DEFAULTS } from '#core/recipes/types.ts';
-import { mapWithConcurrency } from '#core/tasks/pool.ts';
 import type { SessionConnectionStatus, SessionLookupResult } from '../../sessions/service/find-sessions.ts';
 import { markRecipesOwnedByProducts } from './defer-to-lenses.ts';
 import { isDubboInterface, resolveDubboServices } from './dubbo-services.ts';
@@ -42,7 +40,6 @@ const MAX_RECHECK_REQUESTS = 50;
 /** The number of requests that a search with a request limit must reserve for `buildRecipeReport`. */
 export const REQUESTS_RESERVED_FOR_REPORT = MAX_LENS_REQUESTS + MAX_RECHECK_REQUESTS;
 const REQUESTS_PER_DUBBO_INTERFACE = 50;
-const MAX_CONCURRENCY = 16;
 
 export interface RecipeReportDeps {
   readonly reader: BudgetedNodeReader;
@@ -71,10 +68,7 @@ export async function buildRecipeReport(
   // Do not report empty services for an export without ephemeral znodes, because every service would appear empty.
   const services = lensReader.source.hasEphemerals ? findEmptyServices(outermost, empty) : [];
   const idle = new Set(services.map(({ coordination }) => coordination.path));
-  const owned = await markRecipesOwnedByProducts(
-    [...outermost, ...services],
-    new OwningProductFinder(lensReader, lenses),
-  );
+  const owned = await markRecipesOwnedByProducts([...outermost, ...services], lensReader, lenses);
   // Compute the request limit for resolving Dubbo interfaces. It consists of the requests that the recipe search and
   // the product detection did not use.
   const dubboRequests =
@@ -133,7 +127,7 @@ async function locateSessions(
   const located = await findSessionLocations([...znodes.keys()], signal);
   const locations = new Map(located.at);
   const recheck = reader.fork(reader.remaining === Infinity ? Infinity : MAX_RECHECK_REQUESTS);
-  await mapWithConcurrency([...znodes], MAX_CONCURRENCY, signal, async ([session, path]) => {
+  await recheck.map([...znodes], signal, async ([session, path]) => {
     const location = locations.get(session);
     if (location?.connected !== false) return;
     if ((await recheck.list(path))?.stat.ephemeralOwner !== session)

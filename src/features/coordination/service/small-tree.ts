@@ -6,11 +6,10 @@
 import { isEphemeralStat } from '#core/model/stat.ts';
 import type { CancelSignal } from '#core/base/signal.ts';
 import { joinPath } from '#core/model/znode-path.ts';
-import { mapWithConcurrency } from '#core/tasks/pool.ts';
 import { listCandidateRecipePaths } from './candidates.ts';
 import type { BudgetedNodeReader } from '#app/shared/service/znodes/budgeted-reader.ts';
 
-const MAX_CONCURRENCY = 16;
+const MIN_ZNODES_PER_STEP = 32;
 
 export interface SmallTreeRecipeScanResult {
   /** The paths of the znodes that may be the root of a recipe, such as a lock or a queue. */
@@ -43,7 +42,8 @@ export async function scanSmallTreeForRecipes(
     else pending.push(...listed.names.map((name) => joinPath(path, name)).filter((child) => !skipped.has(child)));
   };
   const fits = (): boolean => !isTooLarge && pending.length < reader.remaining;
+  // Each step is as large as all earlier ones together, so that a large tree is noticed before much is read.
   while (pending.length > 0 && fits())
-    await mapWithConcurrency(pending.splice(0, MAX_CONCURRENCY), MAX_CONCURRENCY, signal, visit);
+    await reader.map(pending.splice(0, Math.max(MIN_ZNODES_PER_STEP, reader.requests)), signal, visit);
   return { candidates: [...candidates], isSmall: fits() };
 }

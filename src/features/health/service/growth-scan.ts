@@ -17,7 +17,6 @@ import {
 import { isKeeperError } from '#core/model/errors.ts';
 import { joinPath } from '#core/model/znode-path.ts';
 import { cancellableSleep } from '#core/tasks/cancel.ts';
-import { mapWithConcurrency } from '#core/tasks/pool.ts';
 import { RawChildNameList } from '#core/transfer/walk/name-list.ts';
 import {
   ASSUMED_BYTES_PER_CHILD,
@@ -40,8 +39,8 @@ const MAX_LISTED_NAMES = 50_000;
 const MAX_LISTED_CHILDREN = 4_000;
 const LONG_ENTRY_BYTES = 256;
 const MAX_WALK_MS = 5_000;
-/** The reads are small, and on a slow link their number in flight decides how much of the tree the walk sees. */
-const MAX_CONCURRENCY = 128;
+/** The walk decides after each step which znodes are worth reading next. Steps grow with the scheduler's window. */
+const MIN_ZNODES_PER_STEP = 128;
 const CANDIDATES_PER_KIND = 10;
 const SAMPLED_CHILDREN = 24;
 const SAMPLE_GAP_MS = 2_000;
@@ -99,7 +98,7 @@ class GrowthScan {
   }
 
   async walk(): Promise<VisitedZnode[]> {
-    const { clock } = this.#deps;
+    const { clock, client } = this.#deps;
     const deadlineMs = clock.monotonicMs() + MAX_WALK_MS;
     const visited: VisitedZnode[] = [];
     while (this.#queue.length > 0) {
@@ -110,7 +109,8 @@ class GrowthScan {
       const budget = MAX_FORECAST_ZNODES - this.#seen.size;
       if (this.#queue.sort((a, b) => a.cost - b.cost).splice(budget).length > 0)
         this.#reachLimit('znodes', MAX_FORECAST_ZNODES);
-      await mapWithConcurrency(this.#queue.splice(0, MAX_CONCURRENCY), MAX_CONCURRENCY, this.#signal, async (entry) => {
+      const step = this.#queue.splice(0, Math.max(MIN_ZNODES_PER_STEP, client.scheduler.window));
+      await client.scheduler.map(step, this.#signal, async (entry) => {
         const znode = await this.#visit(entry.path, entry.cost);
         if (znode !== null) visited.push(znode);
       });
@@ -120,15 +120,16 @@ class GrowthScan {
 
   /** Reads the sampled children of the znodes, and then each znode again. A deleted or recreated znode is dropped. */
   async sample(znodes: readonly VisitedZnode[]): Promise<SampledZnode[]> {
+    const { scheduler } = this.#deps.client;
     const wanted = znodes.flatMap((parent) => parent.sampledNames.map((name) => ({ parent, name })));
-    const children = await mapWithConcurrency(wanted, MAX_CONCURRENCY, this.#signal, async ({ parent, name }) => {
+    const children = await scheduler.map(wanted, this.#signal, async ({ parent, name }) => {
       const child = await this.#readStat(joinPath(parent.path, name));
       return child === null ? [] : [{ name, stat: child.stat }];
     });
     const listChildren = (znode: VisitedZnode): SampledZnode['children'] =>
       children.flatMap((child, index) => (wanted[index]?.parent === znode ? child : []));
     if (znodes.length > 0) await cancellableSleep(this.#deps.clock, SAMPLE_GAP_MS, this.#signal);
-    const stats = await mapWithConcurrency(znodes, MAX_CONCURRENCY, this.#signal, ({ path }) => this.#readStat(path));
+    const stats = await scheduler.map(znodes, this.#signal, ({ path }) => this.#readStat(path));
     return znodes.flatMap((first, index) => {
       const { path, bytesPerChild } = first;
       const second = stats[index];
@@ -143,7 +144,7 @@ class GrowthScan {
   }
 
   async #readStat(path: string): Promise<TimedStat | null> {
-    const stat = await getStatIfReadable(this.#deps.client, path, { signal: this.#signal });
+    const stat = await getStatIfReadable(this.#deps.client.bulk, path, { signal: this.#signal });
     if (stat === undefined) this.#denied.add(path);
     if (stat == null) return null;
     this.transactions.push(...listTransactionTimes(stat));
@@ -167,7 +168,10 @@ class GrowthScan {
     }
     this.#listedNames += numChildren;
     try {
-      const { names: bytes, count } = await client.getChildrenRaw(path, { signal: this.#signal });
+      const { names: bytes, count } = await client.bulk.getChildrenRaw(path, {
+        signal: this.#signal,
+        replyBytes: numChildren * ASSUMED_BYTES_PER_CHILD,
+      });
       if (count === 0) return unlisted;
       const names = new RawChildNameList(bytes, count);
       if (count > MAX_FORECAST_ZNODES) this.#reachLimit('znodes', MAX_FORECAST_ZNODES);

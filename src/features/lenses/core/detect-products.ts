@@ -13,6 +13,8 @@ import { LensTree } from './kit/tree.ts';
  */
 const MAX_MATCHES_PER_PATTERN = 12;
 const SIBLINGS_PER_ROUND = 12;
+/** A stat and a child list are enough to see that most znodes are not the root of a product. */
+const REQUESTS_PER_VISIT = 2;
 
 /** Returns the product whose root is this znode, or null if the lens does not recognise it. */
 export async function detectProductAt(
@@ -60,12 +62,12 @@ export async function findProductsAtDefaultPaths(
       };
       for (const pattern of ['', ...lens.defaultPaths]) {
         const matches = await expandPathPattern(new LensTree(reader, '/'), pattern, MAX_MATCHES_PER_PATTERN, onSkipped);
-        for (const { path } of matches) {
-          const product = isCovered(path)
-            ? null
-            : await detectProductAt(reader, lens, path, path === '/' && isChroot && lens.mergesSubtrees !== true);
-          if (product !== null) products.push(product);
-        }
+        // The matches of one pattern have the same depth, so none of them covers another.
+        const detected = await reader.map(
+          matches.filter(({ path }) => !isCovered(path)),
+          ({ path }) => detectProductAt(reader, lens, path, path === '/' && isChroot && lens.mergesSubtrees !== true),
+        );
+        products.push(...detected.filter((product) => product !== null));
       }
       return products;
     }),
@@ -108,6 +110,7 @@ export async function findProductsBelow(
     const childPaths = await new LensTree(reader, top).mapConcurrently(
       siblings.flatMap((paths) => paths.splice(0, SIBLINGS_PER_ROUND)),
       visit,
+      REQUESTS_PER_VISIT,
     );
     siblings = [...siblings, ...childPaths].filter((paths) => paths.length > 0);
     if (reader.isBudgetExhausted && reader.unread > 0) break;
@@ -139,14 +142,15 @@ export async function findEnclosingProducts(
   lenses: readonly Lens[],
   path: string,
 ): Promise<DetectedProduct[]> {
-  const found: DetectedProduct[] = [];
-  for (const lens of lenses) {
-    for (const root of listPathsFromRoot(path).reverse()) {
-      const product = await detectProductAt(reader, lens, root, lens.mergesSubtrees !== true);
-      if (product === null) continue;
-      found.push(await widenProductRoot(reader, lens, product, '/'));
-      break;
-    }
-  }
-  return found.sort((a, b) => b.root.length - a.root.length);
+  const roots = listPathsFromRoot(path).reverse();
+  const found = await Promise.all(
+    lenses.map(async (lens) => {
+      const products = await reader.map(roots, (root) =>
+        detectProductAt(reader, lens, root, lens.mergesSubtrees !== true),
+      );
+      const deepest = products.find((product) => product !== null);
+      return deepest === undefined ? [] : [await widenProductRoot(reader, lens, deepest, '/')];
+    }),
+  );
+  return found.flat().sort((a, b) => b.root.length - a.root.length);
 }

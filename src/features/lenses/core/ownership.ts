@@ -23,7 +23,7 @@ interface EnclosingProduct {
 export class OwningProductFinder {
   readonly #reader: LensReader;
   readonly #lenses: readonly Lens[];
-  readonly #products = new Map<string, DetectedProduct | null>();
+  readonly #products = new Map<string, Promise<DetectedProduct | null>>();
 
   constructor(reader: LensReader, lenses: readonly Lens[]) {
     this.#reader = reader;
@@ -52,13 +52,16 @@ export class OwningProductFinder {
   async *#detectAbove(path: string): AsyncGenerator<EnclosingProduct> {
     const names = splitPathSegments(path);
     for (const root of listRoots(path)) {
-      for (const lens of this.#lenses) {
-        // Some lenses recognize a product by the name of its root znode, but a chroot or a custom path changes that
-        // name. So also expect the product if the path contains one of its typical znode names.
-        const isExpected = lens.mergesSubtrees !== true && names.some((name) => lens.markerNames.includes(name));
-        const product = await this.#recognise(lens, root, isExpected);
-        if (product !== null) yield { lens, root, product };
-      }
+      const products = await Promise.all(
+        this.#lenses.map(async (lens) => {
+          // Some lenses recognize a product by the name of its root znode, but a chroot or a custom path changes that
+          // name. So also expect the product if the path contains one of its typical znode names.
+          const isExpected = lens.mergesSubtrees !== true && names.some((name) => lens.markerNames.includes(name));
+          const product = await this.#recognise(lens, root, isExpected);
+          return product === null ? [] : [{ lens, root, product }];
+        }),
+      );
+      yield* products.flat();
     }
   }
 
@@ -66,7 +69,7 @@ export class OwningProductFinder {
     const key = `${lens.id} ${isExpected} ${root}`;
     const known = this.#products.get(key);
     if (known !== undefined || this.#reader.isBudgetExhausted) return known ?? null;
-    const product = await detectProductAt(this.#reader, lens, root, isExpected);
+    const product = detectProductAt(this.#reader, lens, root, isExpected);
     this.#products.set(key, product);
     return product;
   }

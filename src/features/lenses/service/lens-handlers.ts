@@ -28,7 +28,7 @@ import { createLensSourceForLiveEnsemble, createLensSourceForOpenedFile } from '
 import { loadLenses, type CustomLensFolder, type LensRegistry } from './lens-registry.ts';
 
 const PROGRESS_INTERVAL_MS = 250;
-const POLICY = { setsWatches: true, watchesStats: true, priority: 'background' } as const;
+const POLICY = { setsWatches: true, watchesStats: true, isBulk: true, priority: 'background' } as const;
 
 export interface LensHandlerDeps {
   readonly ports: Pick<PlatformAdapters, 'clock'>;
@@ -126,7 +126,7 @@ function createSourceOpener({ ports, askServer, askAdmin, connections, sources }
   return async (
     { connectionId, subscription, sessionsMaxAgeMs = 0 }: SourceParams,
     signal: CancelSignal,
-    source = sources.get(connectionId),
+    source = sources.getBulk(connectionId),
   ): Promise<LensZnodeSource> => {
     const connection = connections.find(connectionId);
     const isPartial = sources.files.find(connectionId)?.pointInTime?.isPartial === true;
@@ -136,7 +136,7 @@ function createSourceOpener({ ports, askServer, askAdmin, connections, sources }
     const queries = createServerQueryDeps(connection, askServer, ports.clock, askAdmin);
     const nodes = createNodeSourceReadOperations(source, signal);
     const watchChildren = async (path: string): Promise<void> => {
-      await nodes.names(path).catch((error: unknown) => {
+      await nodes.names(path, 0).catch((error: unknown) => {
         if (!isKeeperError(error, 'NoNode', 'NoAuth')) throw error;
       });
     };

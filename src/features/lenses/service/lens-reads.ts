@@ -7,11 +7,12 @@ import { LENS_READ_BUDGETS, LensReader, type LensZnodeSource } from '../core/kit
 /** Adapts the app's znode read operations to the interface that lenses use. */
 export const toLensReadOperations = (
   nodes: NodeReadOperations,
-): Pick<LensZnodeSource, 'stat' | 'listChildren' | 'read'> => ({
+): Pick<LensZnodeSource, 'stat' | 'listChildren' | 'read' | 'scheduler'> => ({
+  scheduler: nodes.scheduler,
   stat: (path) => nodes.stat(path),
-  read: (path) => nodes.read(path),
-  async listChildren(path) {
-    const list = await nodes.names(path);
+  read: (path, bytes) => nodes.read(path, bytes),
+  async listChildren(path, count) {
+    const list = await nodes.names(path, count);
     return Array.from({ length: list.count }, (_, index) => list.at(index));
   },
 });

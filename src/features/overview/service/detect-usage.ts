@@ -12,6 +12,7 @@ import { reportDenied, reportLimit, type IncompleteReasons } from '#core/model/c
 import { KeeperError } from '#core/model/errors.ts';
 import { isEphemeralStat, type Stat } from '#core/model/stat.ts';
 import { joinPath, getZnodeName } from '#core/model/znode-path.ts';
+import { mapReads } from '#core/client/map-reads.ts';
 import { recognizeRecipe } from '#core/recipes/recognize.ts';
 import { extractParticipantIdentity } from '#core/recipes/participant-identity.ts';
 import { parseServiceInstance } from '#core/recipes/service-instance.ts';
@@ -25,6 +26,8 @@ import { PRODUCT_MARKER_PATHS, WELL_KNOWN_NODE_NAMES } from '#app/shared/core/di
  * use. A typical ensemble needs about a third of this number.
  */
 const MAX_READS = 52;
+/** The usual number of requests for one path. */
+const READS_PER_USAGE = 6;
 /** If a znode has more children than this, only their number is reported. */
 const MAX_LISTED_CHILDREN = 2_000;
 const MAX_INSPECTED_LOCKS = 5;
@@ -56,6 +59,12 @@ class BoundedReader {
 
   get hasSkippedReads(): boolean {
     return this.#remaining < 0;
+  }
+
+  /** Runs as many tasks concurrently as the remaining requests probably allow. */
+  map<T, R>(items: readonly T[], task: (item: T) => Promise<R>): Promise<R[]> {
+    const countAffordable = (): number => this.#remaining / READS_PER_USAGE;
+    return mapReads(items, { scheduler: this.#source.scheduler, signal: this.#signal, countAffordable }, task);
   }
 
   /** Lists a znode's children. Returns null if the znode is unreadable or the request limit has been reached. */
@@ -104,14 +113,15 @@ export async function detectEnsembleUseCases(
     Object.values(WELL_KNOWN_NODE_NAMES).flat(),
     async (path) => (await reader.list(path))?.names,
   );
-  for (const paths of [[...names].map((name) => `/${name}`), nested]) {
-    for (const [kind, detect] of Object.entries(DETECTORS) as [keyof typeof WELL_KNOWN_NODE_NAMES, UsageDetector][]) {
-      for (const path of WELL_KNOWN_NODE_NAMES[kind].flatMap((name) =>
-        paths.filter((each) => getZnodeName(each) === name),
-      ))
-        found.push(await detect(reader, path));
-    }
-  }
+  const detectors = Object.entries(DETECTORS) as [keyof typeof WELL_KNOWN_NODE_NAMES, UsageDetector][];
+  const detections = [[...names].map((name) => `/${name}`), nested].flatMap((paths) =>
+    detectors.flatMap(([kind, detect]) =>
+      WELL_KNOWN_NODE_NAMES[kind]
+        .flatMap((name) => paths.filter((each) => getZnodeName(each) === name))
+        .map((path) => ({ detect, path })),
+    ),
+  );
+  found.push(...(await reader.map(detections, ({ detect, path }) => detect(reader, path))));
   return {
     usages: found.filter((one) => one !== null),
     children: root?.count ?? 0,
@@ -183,9 +193,12 @@ async function detectLocks(reader: BoundedReader, path: string): Promise<Detecte
   const inspected = directContenders.length > 0 ? [''] : names.slice(0, MAX_INSPECTED_LOCKS);
   const queues: { readonly name: string; readonly at: string; readonly line: readonly string[] }[] = [];
   let isComplete = listed.names !== null && (directContenders.length > 0 || inspected.length === names.length);
-  for (const name of inspected) {
+  const lists = await Promise.all(
+    inspected.map(async (name) => (name === '' ? listed : reader.list(joinPath(path, name)))),
+  );
+  for (const [index, name] of inspected.entries()) {
     const at = name === '' ? path : joinPath(path, name);
-    const children = name === '' ? listed : await reader.list(at);
+    const children = lists[index];
     const contenders = listContenders(at, children?.names ?? []);
     if (contenders.length > 0) queues.push({ name, at, line: contenders });
     // This child has no contenders, but may still contain held locks: it could be unreadable, a semaphore, or the
@@ -193,11 +206,11 @@ async function detectLocks(reader: BoundedReader, path: string): Promise<Detecte
     else if (children?.count !== 0) isComplete = false;
   }
   const shown = queues.toSorted((a, b) => b.line.length - a.line.length).slice(0, MAX_LOCKS_SHOWN);
-  const locks = [];
-  for (const { name, at, line: contenders } of shown) {
-    const holder = await readHolder(reader, at, contenders);
-    if (holder !== null) locks.push({ name, holder, waiting: contenders.length - 1 });
-  }
+  const holders = await Promise.all(shown.map(({ at, line }) => readHolder(reader, at, line)));
+  const locks = shown.flatMap(({ name, line }, index) => {
+    const holder = holders[index];
+    return holder == null ? [] : [{ name, holder, waiting: line.length - 1 }];
+  });
   return {
     kind: 'locks',
     path,
@@ -217,8 +230,10 @@ async function detectServices(reader: BoundedReader, path: string): Promise<Dete
   if (listed === null || listed.count === 0) return null;
   const services = [];
   const samples: string[] = [];
-  for (const name of (listed.names ?? []).slice(0, MAX_SERVICES_SHOWN)) {
-    const instances = await reader.list(joinPath(path, name));
+  const names = (listed.names ?? []).slice(0, MAX_SERVICES_SHOWN);
+  const lists = await Promise.all(names.map((name) => reader.list(joinPath(path, name))));
+  for (const [index, name] of names.entries()) {
+    const instances = lists[index];
     services.push({ name, instances: instances?.count ?? null });
     if (instances?.names?.[0] !== undefined) samples.push(joinPath(joinPath(path, name), instances.names[0]));
   }
@@ -229,16 +244,12 @@ async function detectServices(reader: BoundedReader, path: string): Promise<Dete
 /** Dubbo 3 registers each application in `/services`, with its `host:port` as the name of the instance's znode. */
 async function areDubboInstances(reader: BoundedReader, paths: readonly string[]): Promise<boolean> {
   if (paths.length === 0 || !paths.every((path) => /:\d+$/.test(path))) return false;
-  for (const path of paths) {
-    const value = (await reader.read(path))?.data ?? null;
-    const instance = parseServiceInstance({ name: getZnodeName(path), value });
-    if (
-      !isDubboInstance(
-        instance?.framework,
-        instance?.says.map(([name]) => name),
-      )
-    )
-      return false;
-  }
-  return true;
+  const nodes = await Promise.all(paths.map(reader.read));
+  return paths.every((path, index) => {
+    const instance = parseServiceInstance({ name: getZnodeName(path), value: nodes[index]?.data ?? null });
+    return isDubboInstance(
+      instance?.framework,
+      instance?.says.map(([name]) => name),
+    );
+  });
 }

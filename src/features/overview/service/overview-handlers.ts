@@ -16,16 +16,17 @@ export const createOverviewHandlers = (
   lensFolder: CustomLensFolder | undefined,
 ): CommandHandlersFor<'overview.detectUsages'> => ({
   'overview.detectUsages'({ connectionId }, { signal }) {
-    const source = sources.get(connectionId);
-    let ownership: OwningProductFinder | undefined;
-    return detectEnsembleUseCases(source, signal, async (path, holder) => {
-      // `createLensSourceForOpenedFile` is meant for files, and provides no session information. It is sufficient for a live
-      // connection here, because recognizing a product does not need sessions.
-      ownership ??= new OwningProductFinder(
+    const source = sources.getBulk(connectionId);
+    // `createLensSourceForOpenedFile` provides no session information, which recognizing a product does not need.
+    const createFinder = async (): Promise<OwningProductFinder> =>
+      new OwningProductFinder(
         new LensReader(await createLensSourceForOpenedFile(source, signal), LENS_READ_BUDGETS.glance),
         (await loadLenses(lensFolder)).lenses,
       );
-      return (await ownership.findOwner(path, [holder])) != null;
+    let ownership: Promise<OwningProductFinder> | undefined;
+    return detectEnsembleUseCases(source, signal, async (path, holder) => {
+      const finder = await (ownership ??= createFinder());
+      return (await finder.findOwner(path, [holder])) != null;
     });
   },
 });

@@ -24,7 +24,6 @@ import {
   getQuotaStatsPath,
 } from '#core/model/quota-nodes.ts';
 import { joinPath, listPathsFromRoot } from '#core/model/znode-path.ts';
-import { mapWithConcurrency } from '#core/tasks/pool.ts';
 import type { ConnectionsService } from '#app/connections/service/connections-service.ts';
 import type { ActiveEnsembleConnection } from '#app/connections/service/open-connection.ts';
 import type { CommandHandlersFor } from '#app/shared/service/context.ts';
@@ -34,7 +33,8 @@ import { toWriteSession } from '#app/writes/service/session.ts';
 
 /** The maximum number of znodes below /zookeeper/quota that one call lists. */
 export const MAX_LISTED_QUOTA_NODES = 500;
-const MAX_CONCURRENCY = 16;
+/** The expected size of a quota's value, or of a child list below /zookeeper/quota. */
+const REPLY_BYTES = 256;
 
 export function createQuotaHandlers(
   connections: ConnectionsService,
@@ -60,12 +60,14 @@ function ignoreNoNode(error: unknown): null {
 }
 
 async function readQuota(client: ZooKeeper, path: string, signal: CancelSignal): Promise<Quota | null> {
-  const node = await client.getData(getQuotaLimitsPath(path), { signal }).catch(ignoreNoNode);
-  if (node === null) return null;
-  const limits = parseQuota(node.data);
-  const used = parseQuota(
-    (await client.getData(getQuotaStatsPath(path), { signal }).catch(ignoreNoNode))?.data ?? null,
+  const [node, stats] = await Promise.all(
+    [getQuotaLimitsPath(path), getQuotaStatsPath(path)].map((each) =>
+      client.bulk.getData(each, { signal, replyBytes: REPLY_BYTES }).catch(ignoreNoNode),
+    ),
   );
+  if (node == null) return null;
+  const limits = parseQuota(node.data);
+  const used = parseQuota(stats?.data ?? null);
   const readField = (fields: ReadonlyMap<string, number>, key: string): number | null =>
     (fields.get(key) ?? -1) < 0 ? null : (fields.get(key) ?? null);
   return {
@@ -93,22 +95,15 @@ export async function listQuotas(
   let level = [path === '/' ? QUOTA_ROOT : QUOTA_ROOT + path];
   let remaining = MAX_LISTED_QUOTA_NODES;
   while (level.length > 0 && remaining >= 0) {
-    const lists = await mapWithConcurrency(
-      level.slice(0, remaining),
-      MAX_CONCURRENCY,
-      signal,
-      async (folder) =>
-        (await client.getChildren(folder, { signal }).catch(ignoreNoNode))?.children.map((name) =>
-          joinPath(folder, name),
-        ) ?? [],
-    );
+    const lists = await client.scheduler.map(level.slice(0, remaining), signal, async (folder) => {
+      const listed = await client.bulk.getChildren(folder, { signal, replyBytes: REPLY_BYTES }).catch(ignoreNoNode);
+      return listed?.children.map((name) => joinPath(folder, name)) ?? [];
+    });
     remaining -= level.length;
     limited.push(...lists.flat().flatMap((node) => parseQuotaLimitsPath(node) ?? []));
     level = lists.flat().filter((node) => !/\/zookeeper_(?:limits|stats)$/.test(node));
   }
-  const quotas = await mapWithConcurrency(limited.sort(), MAX_CONCURRENCY, signal, (each) =>
-    readQuota(client, each, signal),
-  );
+  const quotas = await client.scheduler.map(limited.sort(), signal, (each) => readQuota(client, each, signal));
   return { quotas: quotas.filter((quota) => quota !== null), more: remaining < 0 };
 }
 
@@ -171,9 +166,12 @@ export async function planQuotaDeletion(
   signal: CancelSignal,
 ): Promise<Change> {
   const nodes = [getQuotaLimitsPath(path), getQuotaStatsPath(path)];
-  for (const ancestor of listPathsFromRoot(path).slice(1).reverse()) {
-    if ((await client.exists(QUOTA_ROOT + ancestor, { signal })).stat?.numChildren !== (ancestor === path ? 2 : 1))
-      break;
+  const ancestors = listPathsFromRoot(path).slice(1).reverse();
+  const replies = await client.scheduler.map(ancestors, signal, (each) =>
+    client.bulk.exists(QUOTA_ROOT + each, { signal }),
+  );
+  for (const [index, ancestor] of ancestors.entries()) {
+    if (replies[index]?.stat?.numChildren !== (ancestor === path ? 2 : 1)) break;
     nodes.push(QUOTA_ROOT + ancestor);
   }
   return { operations: nodes.map((node, index) => toDeleteOperation(node, index === 0 ? version : null)) };
@@ -190,21 +188,22 @@ export async function planQuotaCreation(
   signal: CancelSignal,
 ): Promise<Change> {
   if (client.capabilities.features.quotas === 'no') throw new UnsupportedError('quotas', client.capabilities);
-  if (!(await znodeExists(client, path, { signal }))) throw new KeeperError(ErrorCode.NoNode, path);
-  const {
-    quotas: [other],
-    more,
-  } = await listQuotas(client, path, signal);
+  const folders = listPathsFromRoot(path)
+    .slice(1)
+    .map((each) => QUOTA_ROOT + each);
+  const [[exists, hasStats, ...hasFolder], { quotas, more }] = await Promise.all([
+    client.scheduler.map([path, getQuotaStatsPath(path), ...folders], signal, (each) =>
+      znodeExists(client.bulk, each, { signal }),
+    ),
+    listQuotas(client, path, signal),
+  ]);
+  if (!exists) throw new KeeperError(ErrorCode.NoNode, path);
+  const [other] = quotas;
   if (other !== undefined) throw new UsageError('Exists', quotaErrorMessages.nested({ path: other.path }));
   if (more) throw new UsageError('TooManyNodes', quotaErrorMessages.nestedUnknown({ path }));
-  const ops: ChangeOperation[] = [];
-  for (const folder of listPathsFromRoot(path)
-    .slice(1)
-    .map((each) => QUOTA_ROOT + each)) {
-    if (ops.length > 0 || !(await znodeExists(client, folder, { signal }))) ops.push(toCreateOperation(folder, null));
-  }
-  if (ops.length === 0 && (await znodeExists(client, getQuotaStatsPath(path), { signal })))
-    ops.push(toDeleteOperation(getQuotaStatsPath(path), null));
+  const missing = hasFolder.includes(false) ? folders.slice(hasFolder.indexOf(false)) : [];
+  const ops: ChangeOperation[] = missing.map((folder) => toCreateOperation(folder, null));
+  if (ops.length === 0 && hasStats) ops.push(toDeleteOperation(getQuotaStatsPath(path), null));
   ops.push(
     toCreateOperation(getQuotaLimitsPath(path), limits),
     toCreateOperation(getQuotaStatsPath(path), encodeQuotaStats(0, 0)),

@@ -11,7 +11,6 @@ import type { ClientSession, SessionLastSeen, ZnodeOwnerAndWatchers, SessionsRep
 import type { IncompleteReasons } from '#core/model/completeness.ts';
 import { KeeperError, ZooError } from '#core/model/errors.ts';
 import { getOwnerSession } from '#core/model/stat.ts';
-import { mapWithConcurrency } from '#core/tasks/pool.ts';
 import type { TransferEnsembleConnection } from '#core/transfer/endpoint.ts';
 import {
   MAX_AUTOMATIC_SCAN_NODES,
@@ -42,7 +41,7 @@ const MAX_PATHS_PER_SESSION = 1_000;
 
 export type SessionCollectorZooKeeperClient = Pick<
   ZooKeeper,
-  'getData' | 'getChildren' | 'chroot' | 'sessionId' | 'state'
+  'getData' | 'bulk' | 'scheduler' | 'chroot' | 'sessionId' | 'state'
 >;
 
 export interface ClientRegistryDeps {
@@ -282,9 +281,9 @@ export class EnsembleSessionCollector {
     const unknown = [...(owned?.ephemerals ?? [])].flatMap(([session, [path]]) =>
       path === undefined || this.#hints.has(session) ? [] : [{ session, path }],
     );
-    await mapWithConcurrency(unknown.slice(0, MAX_NAME_READS), MAX_NAME_READS, signal, async ({ session, path }) => {
+    await client.scheduler.map(unknown.slice(0, MAX_NAME_READS), signal, async ({ session, path }) => {
       try {
-        this.#hints.set(session, parseClientIdentityHint((await client.getData(path, { signal })).data));
+        this.#hints.set(session, parseClientIdentityHint((await client.bulk.getData(path, { signal })).data));
       } catch (error) {
         // Ignore ZooKeeper errors. The znode may be deleted or unreadable, and a lost connection is reported
         // elsewhere.

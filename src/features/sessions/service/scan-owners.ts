@@ -11,7 +11,6 @@ import { toAbsolutePath } from '#core/model/relative-path.ts';
 import { getOwnerSession, type Stat } from '#core/model/stat.ts';
 import { isInSubtree, joinPath } from '#core/model/znode-path.ts';
 import { throwIfCancelled } from '#core/tasks/cancel.ts';
-import { mapWithConcurrency } from '#core/tasks/pool.ts';
 import type { TransferEnsembleConnection } from '#core/transfer/endpoint.ts';
 import { isSkippedEntry } from '#core/transfer/source.ts';
 import { openLiveScanSource } from '#app/shared/service/znodes/scan-source.ts';
@@ -25,7 +24,6 @@ import {
 import { MAX_PARSED_BYTES, parseClientIdentityHint, type ClientIdentityHint } from './client-name.ts';
 
 const MAX_READS = 300;
-const MAX_CONCURRENCY = 64;
 /** The full scan reads the data of this many znodes of each session, which may name the client. */
 const MAX_VALUES_PER_SESSION = 3;
 /** The maximum number of children that are read under one znode. */
@@ -33,7 +31,7 @@ const MAX_SAMPLED_CHILDREN = 100;
 /** These top-level znodes are not expected to have ephemeral descendants. */
 const SKIPPED_ROOTS = ['zookeeper', ...WELL_KNOWN_NODE_NAMES.config];
 
-export type EphemeralOwnerScanClient = Pick<ZooKeeper, 'getData' | 'getChildren'>;
+export type EphemeralOwnerScanClient = Pick<ZooKeeper, 'bulk' | 'scheduler'>;
 
 /** Collects the result of a scan, so that a scan that ends early still has one. */
 export class EphemeralOwners {
@@ -118,7 +116,7 @@ export async function scanWellKnownEphemeralOwners(
   signal: CancelSignal | undefined,
 ): Promise<{ readonly scannedPaths: readonly string[]; readonly incomplete: IncompleteReasons }> {
   const denyRoot = (): void => owners.addDenied('/');
-  const top = (await readOrNull(() => client.getChildren('/', { signal }), denyRoot))?.children ?? null;
+  const top = (await readOrNull(() => client.bulk.getChildren('/', { signal }), denyRoot))?.children ?? null;
   const names = (top ?? []).filter((name) => !SKIPPED_ROOTS.includes(name));
   const roots = [
     ...names.filter((name) => WELL_KNOWN_ROOTS.has(name)).map((name) => `/${name}`),
@@ -136,9 +134,9 @@ export async function scanWellKnownEphemeralOwners(
   for (let level: readonly string[] = roots; level.length > 0 && remaining >= 0;) {
     const batch = level.slice(0, remaining);
     remaining -= level.length;
-    const below = await mapWithConcurrency(batch, MAX_CONCURRENCY, signal, async (path) => {
+    const below = await client.scheduler.map(batch, signal, async (path) => {
       const node = await readOrNull(
-        () => client.getData(path, { signal }),
+        () => client.bulk.getData(path, { signal }),
         () => owners.addDenied(path),
       );
       if (node === null) return [];
@@ -184,14 +182,14 @@ const listChildren = async (
   client: EphemeralOwnerScanClient,
   path: string,
   signal: CancelSignal | undefined,
-): Promise<readonly string[]> => (await readOrNull(() => client.getChildren(path, { signal })))?.children ?? [];
+): Promise<readonly string[]> => (await readOrNull(() => client.bulk.getChildren(path, { signal })))?.children ?? [];
 
 async function listChildrenIfFew(
   client: EphemeralOwnerScanClient,
   path: string,
   signal: CancelSignal | undefined,
 ): Promise<readonly string[]> {
-  const count = (await readOrNull(() => client.getData(path, { signal })))?.stat.numChildren ?? 0;
+  const count = (await readOrNull(() => client.bulk.getData(path, { signal })))?.stat.numChildren ?? 0;
   return count === 0 || count > MAX_CHILDREN_OF_APP_NAMESPACE ? [] : listChildren(client, path, signal);
 }
 

@@ -7,6 +7,7 @@ import type { CancelSignal } from '#core/base/signal.ts';
 import type { ServerTraits } from '#core/model/capabilities.ts';
 import { KeeperError } from '#core/model/errors.ts';
 import type { Stat } from '#core/model/stat.ts';
+import { mapReads, type ReadTaskScheduler } from '#core/client/map-reads.ts';
 import type { TransferEnsembleConnection } from '#core/transfer/endpoint.ts';
 import { RawChildNameList } from '#core/transfer/walk/name-list.ts';
 import type { ZnodeTreeSource } from './node-source.ts';
@@ -15,6 +16,9 @@ import { getStatWithAclFallback } from '#core/client/znode-existence.ts';
 /** If a znode has more children than this, only their number is reported. */
 export const MAX_LISTED_CHILDREN = 20_000;
 const MAX_UNREADABLE_PATHS = 100;
+const ESTIMATED_NAME_BYTES = 64;
+
+const estimateListBytes = (count: number | undefined): number | undefined => count && count * ESTIMATED_NAME_BYTES;
 
 /** The basic reads on a connection or file. Each method sends one request. */
 export interface NodeReadOperations {
@@ -25,31 +29,39 @@ export interface NodeReadOperations {
    * This field is undefined for a file.
    */
   readonly getTraits?: () => ServerTraits;
+  /** The scheduler for which the reads wait. It is undefined for a file. */
+  readonly scheduler?: ReadTaskScheduler | undefined;
   stat(path: string): Promise<Stat | null>;
-  names(path: string): Promise<RawChildNameList>;
-  read(path: string): Promise<{ readonly stat: Stat; readonly data: Uint8Array | null }>;
+  /** @param count The expected number of children. */
+  names(path: string, count?: number): Promise<RawChildNameList>;
+  /** @param bytes The expected size of the value. More reads of a known size run concurrently. */
+  read(path: string, bytes?: number): Promise<{ readonly stat: Stat; readonly data: Uint8Array | null }>;
 }
 
 export const createNodeSourceReadOperations = (source: ZnodeTreeSource, signal: CancelSignal): NodeReadOperations => ({
   lacksEphemerals: source.lacksEphemerals === true,
+  scheduler: source.scheduler,
   stat: async (path) => (await source.stat(path, signal))?.stat ?? null,
-  async names(path) {
-    const listed = await source.children(path, { wideAbove: null }, signal);
+  async names(path, count) {
+    const listed = await source.children(path, { wideAbove: null, replyBytes: estimateListBytes(count) }, signal);
     return listed.kind === 'listed'
       ? new RawChildNameList(listed.names, listed.count)
       : new RawChildNameList(new Uint8Array(4), 0);
   },
-  read: (path) => source.read(path, signal),
+  read: (path, bytes) => source.read(path, signal, false, bytes),
 });
 
 export const createEndpointReadOperations = (endpoint: TransferEnsembleConnection): NodeReadOperations => ({
   getTraits: () => endpoint.capabilities,
+  // The endpoint has another scheduler after each new session.
+  scheduler: { map: (items, signal, task) => endpoint.scheduler.map(items, signal, task) },
   stat: async (path) => (await endpoint.read((client) => getStatWithAclFallback(client, path))).stat,
-  async names(path) {
-    const { names, count } = await endpoint.read((client) => client.getChildrenRaw(path));
+  async names(path, expectedCount) {
+    const replyBytes = estimateListBytes(expectedCount);
+    const { names, count } = await endpoint.read((client) => client.getChildrenRaw(path, { replyBytes }));
     return new RawChildNameList(names, count);
   },
-  read: (path) => endpoint.read((client) => client.getData(path)),
+  read: (path, replyBytes) => endpoint.read((client) => client.getData(path, { replyBytes })),
 });
 
 export interface NodeChildListing {
@@ -107,6 +119,21 @@ export class BudgetedNodeReader {
   }
 
   /**
+   * Runs tasks concurrently. If the budget runs out, the first tasks are complete.
+   *
+   * @param requestsPerItem The number of requests that a task usually sends.
+   */
+  map<T, R>(
+    items: readonly T[],
+    signal: CancelSignal | undefined,
+    task: (item: T) => Promise<R>,
+    requestsPerItem = 1,
+  ): Promise<R[]> {
+    const countAffordable = (): number => this.remaining / requestsPerItem;
+    return mapReads(items, { scheduler: this.nodes.scheduler, signal, countAffordable }, task);
+  }
+
+  /**
    * Returns a znode's stat and child names, or null if it is missing or unreadable, or the budget is spent.
    *
    * @param listsEmpty Whether to list a znode without children too, so that a subscription sets a child watch on it.
@@ -116,7 +143,7 @@ export class BudgetedNodeReader {
     if (stat === null) return null;
     if (stat.numChildren > maxChildren) return { stat, names: null };
     if (stat.numChildren === 0 && !listsEmpty) return { stat, names: [] };
-    const list = await this.#sendRequest(path, () => this.nodes.names(path));
+    const list = await this.#sendRequest(path, () => this.nodes.names(path, stat.numChildren));
     return list && { stat, names: Array.from({ length: list.count }, (_, index) => list.at(index)) };
   }
 

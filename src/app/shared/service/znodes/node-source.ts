@@ -9,13 +9,18 @@ import type { CommandResult } from '../../contract/contract.ts';
 import type { ChildListResult, NodeReadResult, TreeRowStat } from '#app/znodes/contract/nodes.ts';
 import type { TransferSourceOrTarget } from '#app/jobs/contract/jobs.ts';
 import type { ServerTraits } from '#core/model/capabilities.ts';
+import type { ReadTaskScheduler } from '#core/client/map-reads.ts';
 
 export interface ListChildrenOptions {
   /** If a znode has more children than this limit, the children are only counted, not listed. Null means no limit. */
   readonly wideAbove: number | null;
+  /** The expected size of the list, for the scheduler of a bulk source. */
+  readonly replyBytes?: number | undefined;
 }
 
 export interface ZnodeTreeSource {
+  /** The scheduler for which the reads wait. It is set only for a bulk source of a live ensemble. */
+  readonly scheduler?: ReadTaskScheduler | undefined;
   /** True if the source does not include ephemeral znodes, as in some export files. */
   readonly lacksEphemerals?: boolean;
   /**
@@ -38,8 +43,9 @@ export interface ZnodeTreeSource {
    * Reads the data and stat of a znode.
    *
    * @param newest Whether to sync with the leader first. This has no effect on a file.
+   * @param replyBytes The expected size of the data, for the scheduler of a bulk source.
    */
-  read(path: string, signal: CancelSignal, newest?: boolean): Promise<NodeReadResult>;
+  read(path: string, signal: CancelSignal, newest?: boolean, replyBytes?: number): Promise<NodeReadResult>;
   /** Returns the stat of a znode, or null if it does not exist. */
   stat(path: string, signal: CancelSignal): Promise<Pick<NodeReadResult, 'stat' | 'read'> | null>;
   /**

@@ -31,31 +31,30 @@ export interface ClickHouseDdlTask {
  * queues, because the ClickHouse Kubernetes operator creates one for each installation.
  */
 export async function readClickHouseDdlTasks(tree: LensTree): Promise<ClickHouseDdlTask[]> {
-  const tasks: ClickHouseDdlTask[] = [];
   const queues =
     (await tree.stat('task_queue')) === null
       ? await expandPathPattern(tree, '*/task_queue/ddl', MAX_TASKS_READ)
       : [{ path: tree.path('task_queue/ddl') }];
-  for (const { path } of queues) {
+  const tasks = await tree.mapConcurrently(queues, async ({ path }) => {
     const names =
       (await tree.listChildren(path))?.filter((name) => name.startsWith('query-')).slice(-MAX_TASKS_READ) ?? [];
-    tasks.push(
-      ...(await tree.mapConcurrently(names, (name) =>
-        readTask(tree.subtree(`${path}/${name}`), names.slice(-MAX_TASKS_WITH_RESULTS).includes(name)),
-      )),
+    return tree.mapConcurrently(names, (name) =>
+      readTask(tree.subtree(`${path}/${name}`), names.slice(-MAX_TASKS_WITH_RESULTS).includes(name)),
     );
-  }
-  return tasks;
+  });
+  return tasks.flat();
 }
 
 async function readTask(tree: LensTree, withResults: boolean): Promise<ClickHouseDdlTask | null> {
-  const node = await tree.read('');
-  const finished = await tree.listChildren('finished');
+  const [node, finished] = await Promise.all([tree.read(''), tree.listChildren('finished')]);
   if (node == null || finished === undefined) return null;
   const failedOn = [];
   let hasSucceeded = false;
-  for (const host of withResults ? finished : []) {
-    const code = asInteger((await tree.read(`finished/${host}`))?.text.split('\n', 1)[0]);
+  const results = await tree.reader.map(withResults ? finished : [], async (host) => ({
+    host,
+    code: asInteger((await tree.read(`finished/${host}`))?.text.split('\n', 1)[0]),
+  }));
+  for (const { host, code } of results) {
     if (code === 0) hasSucceeded = true;
     else if (code !== undefined) failedOn.push(`${decodeClickHouseHostName(host)} (${code})`);
   }

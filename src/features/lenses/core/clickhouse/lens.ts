@@ -57,8 +57,11 @@ export const clickHouseLens: Lens = {
   },
 
   async read(tree) {
-    const tasks = isClickHouseTable((await tree.listChildren('')) ?? []) ? [] : await readClickHouseDdlTasks(tree);
-    const tables = await readClickHouseTables(tree);
+    const isTable = isClickHouseTable((await tree.listChildren('')) ?? []);
+    const [tasks, tables] = await Promise.all([
+      isTable ? [] : readClickHouseDdlTasks(tree),
+      readClickHouseTables(tree),
+    ]);
     const tableReplicas = listClickHouseReplicas(tables);
     const known = tableReplicas.filter(({ active }) => active !== undefined);
     const inactive = tableReplicas.filter(({ active }) => active === null);

@@ -4,7 +4,7 @@ import { MS_PER_DAY, MS_PER_MINUTE } from '#core/base/units.ts';
 import { getZnodeName } from '#core/model/znode-path.ts';
 import { asInteger } from '../kit/fields.ts';
 import type { ZnodeLookupResult } from '../kit/reader.ts';
-import type { LensZnodeMetadata, LensTree, LensZnodeWithData } from '../kit/tree.ts';
+import { SMALL_VALUE_BYTES, type LensZnodeMetadata, type LensTree, type LensZnodeWithData } from '../kit/tree.ts';
 import { describeReplicationLogEntry } from './entries.ts';
 
 /** A replication log or queue with more entries than this is counted but not listed. */
@@ -72,14 +72,21 @@ export async function readClickHouseReplica(
   tree: LensTree,
   hasMutations: boolean,
 ): Promise<ClickHouseReplicaZnodes | null> {
-  const node = await tree.stat('');
+  const readText = async (path: string): Promise<string | undefined> =>
+    (await tree.read(path, SMALL_VALUE_BYTES))?.text;
+  const [node, names, host, pointer, active, lost, queued, parts, mutated] = await Promise.all([
+    tree.stat(''),
+    tree.listChildren(''),
+    readText('host'),
+    readText('log_pointer'),
+    tree.live?.stat('is_active'),
+    readText('is_lost'),
+    tree.countChildren('queue'),
+    tree.countChildren('parts'),
+    hasMutations ? readText('mutation_pointer') : undefined,
+  ]);
   if (node === null) return null;
-  const names = await tree.listChildren('');
-  const host = (await tree.read('host'))?.text;
-  const pointer = (await tree.read('log_pointer'))?.text;
-  const active = await tree.live?.stat('is_active');
-  const isMarkedLost = (await tree.read('is_lost'))?.text.trim() === '1';
-  const queued = await tree.countChildren('queue');
+  const isMarkedLost = lost?.trim() === '1';
   const first = (queued ?? 0) > MAX_LISTED_REPLICATION_ENTRIES ? undefined : (await tree.listChildren('queue'))?.[0];
   const oldest = first === undefined ? undefined : await tree.read(`queue/${first}`);
   const isNew = host === '' && (node?.ageMs ?? Infinity) < MS_PER_MINUTE;
@@ -97,8 +104,8 @@ export async function readClickHouseReplica(
     lacks: REQUIRED_ZNODES.filter((name) => names?.includes(name) === false),
     pointer: pointer === '' ? 0 : asInteger(pointer),
     insertDelayMs: queued ? await measureInsertDelay(tree, oldest) : 0,
-    parts: await tree.countChildren('parts'),
-    mutated: hasMutations ? (await tree.read('mutation_pointer'))?.text : undefined,
+    parts,
+    mutated,
   };
 }
 

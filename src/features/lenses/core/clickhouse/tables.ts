@@ -3,6 +3,7 @@
  * table is recognized by the names of its child znodes.
  */
 
+import { MIN_TASKS_TOGETHER } from '#core/client/map-reads.ts';
 import { joinPath, splitSequenceSuffix } from '#core/model/znode-path.ts';
 import { countExpectedNamesFound } from '../kit/lens.ts';
 import type { LensTree, LensZnodeWithData } from '../kit/tree.ts';
@@ -52,6 +53,9 @@ export function listTableCandidatePaths(path: string, names: readonly string[]):
   return names.filter((name) => !isTop || !SKIPPED_SUBTREES.includes(name)).map((name) => joinPath(path, name));
 }
 
+/** The usual number of requests for a table with three replicas. */
+const REQUESTS_PER_TABLE = 50;
+
 /**
  * Finds and reads all replicated tables. Each table is read as soon as it is found. If the limit on requests is
  * reached, the result then contains some complete tables instead of many incomplete ones.
@@ -60,7 +64,8 @@ export async function readClickHouseTables(tree: LensTree): Promise<ClickHouseTa
   const tables: ClickHouseTable[] = [];
   const pendingPaths = [tree.root];
   while (pendingPaths.length > 0) {
-    const childPaths = await tree.mapConcurrently(pendingPaths.splice(-64), async (path) => {
+    const count = Math.max(MIN_TASKS_TOGETHER, Math.floor(tree.reader.remainingRequests / REQUESTS_PER_TABLE));
+    const childPaths = await tree.mapConcurrently(pendingPaths.splice(-count), async (path) => {
       const names = (await tree.listChildren(path)) ?? [];
       if (!isClickHouseTable(names)) return listTableCandidatePaths(path, names);
       tables.push(await readTable(tree.subtree(path), names));
@@ -72,25 +77,27 @@ export async function readClickHouseTables(tree: LensTree): Promise<ClickHouseTa
 }
 
 async function readTable(tree: LensTree, names: readonly string[]): Promise<ClickHouseTable> {
-  const listed = await tree.listChildren('replicas');
-  const mutationNames = (await tree.listChildren('mutations')) ?? [];
-  const replicaZnodes: ClickHouseReplicaZnodes[] = [];
-  for (const name of listed ?? []) {
-    const replica = await readClickHouseReplica(tree.subtree(`replicas/${name}`), mutationNames.length > 0);
-    if (replica !== null) replicaZnodes.push(replica);
-  }
+  const [listed, mutationNames = [], log, blocks, partitions] = await Promise.all([
+    tree.listChildren('replicas'),
+    tree.listChildren('mutations'),
+    tree.countChildren('log'),
+    tree.countChildren('blocks'),
+    tree.countChildren('block_numbers'),
+  ]);
+  const replicaZnodes = await tree.mapConcurrently(listed, (name) =>
+    readClickHouseReplica(tree.subtree(`replicas/${name}`), mutationNames.length > 0),
+  );
   const next = await findNextEntry(tree, replicaZnodes);
-  const replicas: ClickHouseReplica[] = [];
-  for (const replica of replicaZnodes) replicas.push(await measureReplicationBacklog(tree, replica, next));
+  const replicas = await tree.mapConcurrently(replicaZnodes, (each) => measureReplicationBacklog(tree, each, next));
   const listPendingReplicas = (mutation: string): string[] =>
     replicas.filter(({ mutated }) => mutated !== undefined && mutated < mutation).map(({ name }) => name);
-  const mutations = [];
-  for (const name of mutationNames
-    .filter((each) => listPendingReplicas(each).length > 0)
-    .slice(0, MAX_MUTATIONS_READ)) {
-    const node = await tree.read(`mutations/${name}`);
-    if (node) mutations.push({ ...node, waitsFor: listPendingReplicas(name) });
-  }
+  const mutations = await tree.mapConcurrently(
+    mutationNames.filter((each) => listPendingReplicas(each).length > 0).slice(0, MAX_MUTATIONS_READ),
+    async (name) => {
+      const node = await tree.read(`mutations/${name}`);
+      return node && { ...node, waitsFor: listPendingReplicas(name) };
+    },
+  );
   const hostValue = replicas.find(({ host }) => getClickHouseField(host, 'table') !== '')?.host;
   const database = getClickHouseField(hostValue, 'database') || 'DATABASE';
   const table = getClickHouseField(hostValue, 'table') || 'TABLE';
@@ -104,9 +111,9 @@ async function readTable(tree: LensTree, names: readonly string[]): Promise<Clic
     // Missing children are normal while a table is being dropped. DROP TABLE first creates the child `dropped`, and
     // then deletes the other znodes one by one.
     lacks: names.includes('dropped') ? [] : TABLE_CHILDREN.filter((name) => !names.includes(name)),
-    log: await tree.countChildren('log'),
-    blocks: await tree.countChildren('blocks'),
-    partitions: await tree.countChildren('block_numbers'),
+    log,
+    blocks,
+    partitions,
     isOffline: replicas.length > 0 && replicas.every(({ active }) => active === null),
   };
 }

@@ -22,7 +22,7 @@ import {
   formatNamesOrNone,
   buildLensTable,
 } from '../kit/report.ts';
-import type { LensZnodeMetadata, LensTree } from '../kit/tree.ts';
+import type { LensZnodeMetadata, LensZnodeWithData, LensTree } from '../kit/tree.ts';
 import type { CustomLensDefinition, CustomLensSelector } from './lens-file.ts';
 
 const MAX_CONFIRMATION_NODES = 5;
@@ -78,13 +78,14 @@ export function createCustomLens(id: string, file: CustomLensDefinition): Lens {
 
     async read(tree) {
       const evaluator = new CustomLensEvaluator(file, tree);
-      const findings: LensFinding[] = [];
-      const tables: LensTable[] = [];
-      const answers: LensQuestionAndAnswer[] = [];
-      for (const [index, rule] of file.findings.entries())
-        findings.push(...(await evaluator.evaluateFinding(`finding${index + 1}`, rule)));
-      for (const table of file.tables) tables.push(await evaluator.buildTable(table));
-      for (const question of file.questions) answers.push(await evaluator.answerQuestion(question));
+      // Findings come first, because they matter most if the budget runs out.
+      const findings = (
+        await Promise.all(file.findings.map((rule, index) => evaluator.evaluateFinding(`finding${index + 1}`, rule)))
+      ).flat();
+      const [tables, answers] = await Promise.all([
+        Promise.all(file.tables.map((table) => evaluator.buildTable(table))),
+        Promise.all(file.questions.map((question) => evaluator.answerQuestion(question))),
+      ]);
       const keys = toJsonKeys(file.tables.map(({ title }) => title.en));
       const headline =
         findings.length === 0 ? null : renderLensTemplate(COMMON_LENS_TEXTS.findings, { n: findings.length });
@@ -125,7 +126,7 @@ function selectForms({ en, translations = {} }: LensTemplate, n: number): LensTe
 class CustomLensEvaluator {
   readonly #file: CustomLensDefinition;
   readonly #tree: LensTree;
-  readonly #nodeCache = new Map<string, ZnodeLookupResult<NodeWithText>>();
+  readonly #nodeCache = new Map<string, Promise<ZnodeLookupResult<NodeWithText>>>();
 
   constructor(file: CustomLensDefinition, tree: LensTree) {
     this.#file = file;
@@ -179,8 +180,11 @@ class CustomLensEvaluator {
     const keyed = columns.map((column, index) => ({ ...column, key: keys[index] ?? '' }));
     const rows = await this.#tree.mapConcurrently(await this.select(selection), async (row) => {
       const cells: Record<string, string | number | null> = {};
-      for (const { key, child, show } of keyed) {
-        const node = child === undefined ? row : await this.#readNode(joinPath(row.path, child));
+      const nodes = await Promise.all(
+        keyed.map(async ({ child }) => (child === undefined ? row : this.#readNode(joinPath(row.path, child)))),
+      );
+      for (const [index, { key, show }] of keyed.entries()) {
+        const node = nodes[index];
         cells[key] = node == null ? null : this.#formatCell(show, node, row.captures);
       }
       return { path: row.path, session: row.session, cells };
@@ -217,15 +221,13 @@ class CustomLensEvaluator {
     );
   }
 
-  async #readNode(path: string): Promise<ZnodeLookupResult<NodeWithText>> {
-    if (!this.#nodeCache.has(path)) {
-      const node = await this.#tree.read(path);
-      this.#nodeCache.set(
-        path,
-        node && { ...node, text: decodeValueAsText(node.data, { bytesMax: MAX_BULK_DECODED_VALUE_BYTES }).text ?? '' },
-      );
-    }
-    return this.#nodeCache.get(path);
+  #readNode(path: string): Promise<ZnodeLookupResult<NodeWithText>> {
+    const decode = ({ data }: LensZnodeWithData): string =>
+      decodeValueAsText(data, { bytesMax: MAX_BULK_DECODED_VALUE_BYTES }).text ?? '';
+    const read =
+      this.#nodeCache.get(path) ?? this.#tree.read(path).then((node) => node && { ...node, text: decode(node) });
+    this.#nodeCache.set(path, read);
+    return read;
   }
 
   #formatCell(

@@ -85,8 +85,10 @@ export class DubboApplicationReader {
     const folders = [this.#tree.path(application)];
     if (this.#isDefaultRoot || hasOldRelease) folders.push(`${this.#servicesPath}/${application}`);
     const instances: DubboInstance[] = [];
-    for (const folder of folders) {
-      const addresses = await this.#tree.live?.listChildren(folder);
+    const lists = await Promise.all(
+      folders.map(async (folder) => ({ folder, addresses: await this.#tree.live?.listChildren(folder) })),
+    );
+    for (const { folder, addresses } of lists) {
       if (addresses === undefined) return undefined;
       for (const [index, address] of addresses.entries()) {
         const isInspectable = index < MAX_INSPECTED_INSTANCES;

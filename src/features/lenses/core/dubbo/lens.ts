@@ -103,9 +103,14 @@ export const dubboLens: Lens = {
 
 async function readRegistry(tree: LensTree): Promise<Registry> {
   const reader = new DubboRegistryReader(tree);
-  const ruleFiles = (await reader.listRuleFiles()).map((path) => ({ name: getZnodeName(path), path }));
-  const listed = new Set(await tree.listChildren(''));
-  const services = (await reader.readServices()).map((service) => ({
+  const [rulePaths, names, read] = await Promise.all([
+    reader.listRuleFiles(),
+    tree.listChildren(''),
+    reader.readServices(),
+  ]);
+  const ruleFiles = rulePaths.map((path) => ({ name: getZnodeName(path), path }));
+  const listed = new Set(names);
+  const services = read.map((service) => ({
     ...service,
     path: tree.path(listed.has(service.name) ? service.name : `mapping/${service.name}`),
   }));

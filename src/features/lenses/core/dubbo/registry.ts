@@ -24,6 +24,7 @@ import {
   type DubboUrl,
 } from './url.ts';
 
+export const USUAL_REQUESTS_PER_DUBBO_SERVICE = 16;
 /** The names of the znodes directly below the registry's root that do not represent a Dubbo service interface. */
 export const DUBBO_RESERVED_NAMES = ['config', 'mapping', 'metadata'];
 const INTERFACE_FOLDERS = ['providers', 'consumers', 'configurators', 'routers'];
@@ -123,15 +124,19 @@ export class DubboRegistryReader {
   async readServices(): Promise<DubboService[]> {
     const mapped = new Set(await this.#tree.listChildren('mapping'));
     const listed = (await this.#tree.listChildren(''))?.filter((name) => !DUBBO_RESERVED_NAMES.includes(name)) ?? [];
-    return this.#tree.mapConcurrently([...new Set([...listed, ...mapped])], async (name) => {
+    const read = async (name: string): Promise<DubboService | null> => {
       const isInterface =
         mapped.has(name) ||
         name.includes('.') ||
         (await this.#tree.listChildren(name))?.some((child) => INTERFACE_FOLDERS.includes(child)) === true;
       if (!isInterface) return null;
-      const providers = await this.#tree.decisive.listChildren(`${name}/providers`);
-      return this.readService(name, { providers, consumers: await this.#tree.listChildren(`${name}/consumers`) });
-    });
+      const [providers, consumers] = await Promise.all([
+        this.#tree.decisive.listChildren(`${name}/providers`),
+        this.#tree.listChildren(`${name}/consumers`),
+      ]);
+      return this.readService(name, { providers, consumers });
+    };
+    return this.#tree.mapConcurrently([...new Set([...listed, ...mapped])], read, USUAL_REQUESTS_PER_DUBBO_SERVICE);
   }
 
   /** Returns the paths of the YAML rule files, which exist since Dubbo 2.7. */
@@ -145,15 +150,20 @@ export class DubboRegistryReader {
 
   async readService(name: string, listing: DubboProviderAndConsumerLists): Promise<DubboService> {
     const consumers = this.#parseEntries(name, 'consumers', listing.consumers);
+    const [configurators, routers, mapping] = await Promise.all([
+      this.#tree.listChildren(`${name}/configurators`),
+      this.#tree.listChildren(`${name}/routers`),
+      this.#applications.readMapping(name),
+    ]);
     const rules = [
-      ...this.#parseEntries(name, 'configurators', await this.#tree.listChildren(`${name}/configurators`)),
-      ...this.#parseEntries(name, 'routers', await this.#tree.listChildren(`${name}/routers`)),
+      ...this.#parseEntries(name, 'configurators', configurators),
+      ...this.#parseEntries(name, 'routers', routers),
     ];
-    const mapping = await this.#applications.readMapping(name);
     const providedBy = consumers.flatMap((consumer) => splitCommaList(getDubboUrlParam(consumer, 'provided-by')));
     const applications = [...new Set([...(mapping ?? []), ...providedBy])];
-    const lists: (DubboInstance[] | undefined)[] = [];
-    for (const application of applications) lists.push(await this.#applications.listInstances(application, consumers));
+    const lists = await this.#tree.reader.map(applications, (each) =>
+      this.#applications.listInstances(each, consumers),
+    );
     const running = lists.flatMap((list) => list ?? []);
     const addresses = new Set(running.map(({ address }) => address));
     const providers = this.#parseEntries(name, 'providers', listing.providers).map((entry): DubboProvider => {
@@ -205,8 +215,11 @@ export class DubboRegistryReader {
     const instances = running.filter(({ address }) => withUrl.has(address));
     let count = providers.length;
     const unpublished = new Map<string, Set<string | undefined>>();
-    for (const instance of running.filter(({ address }) => !withUrl.has(address))) {
-      const { exports, protocols = [undefined] } = await this.#applications.inspect(instance);
+    const inspected = await this.#tree.mapConcurrently(
+      running.filter(({ address }) => !withUrl.has(address)),
+      async (instance) => ({ instance, ...(await this.#applications.inspect(instance)) }),
+    );
+    for (const { instance, exports, protocols = [undefined] } of inspected) {
       const exported = exports?.filter((each) => each['name'] === name && !isExportDisabled(each['params']));
       if (exported?.length !== 0) instances.push(instance);
       if (exported !== undefined && exported.length > 0) count++;
@@ -249,8 +262,7 @@ export class DubboRegistryReader {
     ).values()) {
       if (same.length === 1) continue;
       same.sort((a, b) => Number(getDubboUrlParam(a, 'timestamp')) - Number(getDubboUrlParam(b, 'timestamp')));
-      const nodes = [];
-      for (const { path } of same) nodes.push(await this.#tree.stat(path));
+      const nodes = await this.#tree.reader.map(same, ({ path }) => this.#tree.stat(path));
       const isRecent = (nodes.at(-1)?.ageMs ?? Infinity) < SESSION_EXPIRY_GRACE_MS;
       duplicates.push({
         providers: same,

@@ -35,8 +35,8 @@ export async function readYarnRecoveryState(
   elections: readonly HadoopElection[],
 ): Promise<YarnRecoveryState | null> {
   // Read EpochNode before the master key. A recovery that ends between the two reads is then seen as finished.
-  const epoch = await store.stat('EpochNode');
-  const keyName = (await store.listChildren(MASTER_KEYS))?.at(-1);
+  const [epoch, keyNames] = await Promise.all([store.stat('EpochNode'), store.listChildren(MASTER_KEYS)]);
+  const keyName = keyNames?.at(-1);
   const key = keyName === undefined ? undefined : await store.stat(`${MASTER_KEYS}/${keyName}`);
   if (epoch?.unchangedMs == null || key == null) return null;
 
@@ -109,8 +109,8 @@ async function listSplitApplications(
  * @param tree The subtree at RMAppRoot.
  */
 export async function readYarnApplications(tree: LensTree): Promise<YarnStoredApplications> {
-  const flat = (await tree.listChildren(''))?.filter((name) => name.startsWith('application_'));
-  const split = await listSplitApplications(tree);
+  const [names, split] = await Promise.all([tree.listChildren(''), listSplitApplications(tree)]);
+  const flat = names?.filter((name) => name.startsWith('application_'));
   const all = [...(flat ?? []).map((name) => ({ name, path: name })), ...split.applications];
   all.sort((a, b) => compareNamesNaturally(a.name, b.name));
   const newest = await tree.mapConcurrently(all.slice(-MAX_SIZED_APPLICATIONS), async ({ name, path }) => {

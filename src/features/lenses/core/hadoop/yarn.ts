@@ -67,10 +67,11 @@ export const yarnLens: Lens = {
   ],
 
   async recognise(tree, names) {
-    const hasStore =
-      names.includes('rmstore') &&
-      countExpectedNamesFound((await tree.listChildren(STORE_PATH)) ?? [], ['RMAppRoot', 'RMVersionNode']) === 2;
-    const clusters = names.includes(ELECTION_PATH) ? ((await tree.listChildren(ELECTION_PATH)) ?? []) : [];
+    const [stored = [], clusters = []] = await Promise.all([
+      names.includes('rmstore') ? tree.listChildren(STORE_PATH) : [],
+      names.includes(ELECTION_PATH) ? tree.listChildren(ELECTION_PATH) : [],
+    ]);
+    const hasStore = countExpectedNamesFound(stored, ['RMAppRoot', 'RMVersionNode']) === 2;
     const certain =
       hasStore || (await checkElectionsBelongToHadoop(tree.subtree(ELECTION_PATH), clusters, RESOURCE_MANAGER));
     return certain === null
@@ -103,8 +104,10 @@ export const yarnLens: Lens = {
     if ((await tree.stat(APPS_PATH)) === null) return { ...summary, findings };
 
     const store = tree.subtree(STORE_PATH);
-    const recovery = await readYarnRecoveryState(store, elections);
-    const { count, flatCount, newest } = await readYarnApplications(tree.subtree(APPS_PATH));
+    const [recovery, { count, flatCount, newest }] = await Promise.all([
+      readYarnRecoveryState(store, elections),
+      readYarnApplications(tree.subtree(APPS_PATH)),
+    ]);
     const subject = { name: '', path: store.root, confidence: recovery?.confidence };
     const isCrowded = flatCount !== undefined && flatCount >= MANY_APPLICATIONS;
     return {

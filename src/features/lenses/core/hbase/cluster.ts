@@ -110,26 +110,37 @@ async function readQueues(tree: LensTree): Promise<HBaseReplicationQueue[]> {
  * the request budget.
  */
 export async function readHBaseCluster(tree: LensTree): Promise<HBaseClusterState> {
-  const running = await tree.stat('running');
-  const meta = await readValue(tree, HBASE_META_NODE_NAME, decodeHBaseMetaLocation);
-  const replicaNames = (await tree.listChildren(''))?.filter((name) => name.startsWith(`${HBASE_META_NODE_NAME}-`));
-  const switches = await tree.mapConcurrently(
-    HBASE_ON_OFF_SWITCH_PATHS,
-    async (name) => [name, await readValue(tree, name, decodeHBaseOnOffSwitch)] as const,
-  );
   const { live } = tree;
+  const replicaNames = (await tree.listChildren(''))?.filter((name) => name.startsWith(`${HBASE_META_NODE_NAME}-`));
+  const [running, meta, switches, master, backupMasters, draining, metaReplicas, peers] = await Promise.all([
+    tree.stat('running'),
+    readValue(tree, HBASE_META_NODE_NAME, decodeHBaseMetaLocation),
+    tree.mapConcurrently(
+      HBASE_ON_OFF_SWITCH_PATHS,
+      async (name) => [name, await readValue(tree, name, decodeHBaseOnOffSwitch)] as const,
+    ),
+    live?.readLeader('master', (path) => readValue(live, path, decodeHBaseMaster)),
+    readChildren(live, 'backup-masters', decodeHBaseMaster),
+    tree.listChildren('draining'),
+    tree.mapConcurrently(replicaNames, (name) => readValue(tree, name, decodeHBaseMetaLocation)),
+    readPeers(tree),
+  ]);
+  const [regionServers, queues] = await Promise.all([
+    readChildren(live, 'rs', decodeHBaseRegionServer),
+    readQueues(tree.subtree('replication/rs')),
+  ]);
   return {
     root: tree.root,
     isRunning: running === undefined ? undefined : running !== null,
     meta,
     switches: new Map(switches),
-    master: live && (await live.readLeader('master', (path) => readValue(live, path, decodeHBaseMaster))),
-    backupMasters: await readChildren(live, 'backup-masters', decodeHBaseMaster),
-    draining: await tree.listChildren('draining'),
-    metaReplicas: await tree.mapConcurrently(replicaNames, (name) => readValue(tree, name, decodeHBaseMetaLocation)),
-    regionServers: await readChildren(live, 'rs', decodeHBaseRegionServer),
-    peers: await readPeers(tree),
-    queues: await readQueues(tree.subtree('replication/rs')),
+    master,
+    backupMasters,
+    draining,
+    metaReplicas,
+    regionServers,
+    peers,
+    queues,
   };
 }
 

@@ -112,10 +112,12 @@ export const hbaseLens: Lens = {
 
   async recognise(tree, names) {
     if (countExpectedNamesFound(names, ['hbaseid', 'rs']) < 2) return null;
-    const id = await tree.read('hbaseid');
+    const [id, regionServers] = await Promise.all([
+      tree.read('hbaseid'),
+      tree.reader.source.hasEphemerals ? tree.countChildren('rs') : undefined,
+    ]);
     const certain = id != null && decodeHBaseClusterId(id.data) !== null;
     if (!certain && id != null && id.data.length > 0) return null;
-    const regionServers = tree.reader.source.hasEphemerals ? await tree.countChildren('rs') : undefined;
     return { certain, brief: formatLocalizedCounts([HBASE_LABELS.regionServers, regionServers]) };
   },
 

@@ -55,17 +55,28 @@ export interface HelixClusterState {
   readonly resources: readonly HelixResource[];
 }
 
+/** The usual number of requests for an instance or a resource. */
+const REQUESTS_PER_RECORD = 4;
+
 export async function readHelixCluster(tree: LensTree): Promise<HelixClusterState> {
   const readLeader = async () =>
     tree.live && (await tree.readLeader('CONTROLLER/LEADER', (path) => readHelixRecord(tree.decisive, path)));
-  const leader = await readLeader();
-  const pause = await readHelixRecord(tree, 'CONTROLLER/PAUSE');
-  const maintenance = await readHelixRecord(tree, 'CONTROLLER/MAINTENANCE');
-  const [name = 'CLUSTER'] = (await tree.listChildren('CONFIGS/CLUSTER')) ?? [];
-  const live = await tree.live?.listChildren('LIVEINSTANCES');
+  const [leader, pause, maintenance, [name = 'CLUSTER'] = [], live, configured] = await Promise.all([
+    readLeader(),
+    readHelixRecord(tree, 'CONTROLLER/PAUSE'),
+    readHelixRecord(tree, 'CONTROLLER/MAINTENANCE'),
+    tree.listChildren('CONFIGS/CLUSTER'),
+    tree.live?.listChildren('LIVEINSTANCES'),
+    tree.listChildren('CONFIGS/PARTICIPANT'),
+    // The reader keeps this list for `readResources`.
+    tree.listChildren('IDEALSTATES'),
+  ]);
   const liveNames = live && new Set(live);
-  const configured = await tree.listChildren('CONFIGS/PARTICIPANT');
-  const instances = await tree.mapConcurrently(configured, (each) => readInstance(tree, each, liveNames));
+  const instances = await tree.mapConcurrently(
+    configured,
+    (each) => readInstance(tree, each, liveNames),
+    REQUESTS_PER_RECORD,
+  );
   const resources = await readResources(tree);
   // If the cluster had no leading controller at the first read, read again. A standby controller takes over very
   // quickly.
@@ -78,20 +89,20 @@ async function readInstance(
   liveNames: HelixClusterState['liveNames'],
 ): Promise<HelixInstance> {
   const path = tree.path(`CONFIGS/PARTICIPANT/${name}`);
-  const config = await readHelixRecord(tree, path);
-  const live = liveNames && (liveNames.has(name) ? await readHelixRecord(tree, `LIVEINSTANCES/${name}`) : null);
+  const [config, live, messages] = await Promise.all([
+    readHelixRecord(tree, path),
+    liveNames && (liveNames.has(name) ? readHelixRecord(tree, `LIVEINSTANCES/${name}`) : null),
+    tree.listChildren(`INSTANCES/${name}/MESSAGES`),
+  ]);
   const history = live === null ? await readHelixRecord(tree, `INSTANCES/${name}/HISTORY`) : null;
   const isMarkedOffline = (asInteger(history?.simple.get('LAST_OFFLINE_TIME')) ?? -1) > 0;
-  const messages = await tree.listChildren(`INSTANCES/${name}/MESSAGES`);
-  const transitions: HelixRecord[] = [];
-  for (const id of live == null ? [] : (messages ?? []).slice(0, MAX_MESSAGES_PER_INSTANCE)) {
-    const message = await readHelixRecord(tree, `INSTANCES/${name}/MESSAGES/${id}`);
-    if (
-      message?.simple.get('MSG_TYPE') === 'STATE_TRANSITION' &&
-      message.simple.get('TGT_SESSION_ID') === live?.simple.get('SESSION_ID')
-    )
-      transitions.push(message);
-  }
+  const records = await tree.mapConcurrently(live == null ? [] : messages?.slice(0, MAX_MESSAGES_PER_INSTANCE), (id) =>
+    readHelixRecord(tree, `INSTANCES/${name}/MESSAGES/${id}`),
+  );
+  const transitions = records.filter(
+    ({ simple }) =>
+      simple.get('MSG_TYPE') === 'STATE_TRANSITION' && simple.get('TGT_SESSION_ID') === live?.simple.get('SESSION_ID'),
+  );
   return {
     name,
     path,
@@ -107,16 +118,20 @@ async function readInstance(
 
 async function readResources(tree: LensTree): Promise<HelixResource[]> {
   const models = new Map<string, Promise<HelixStateModel | undefined>>();
-  return tree.mapConcurrently(await tree.listChildren('IDEALSTATES'), async (name) => {
+  const readResource = async (name: string): Promise<HelixResource | null> => {
     const ideal = await readHelixRecord(tree, `IDEALSTATES/${name}`);
     const modelName = ideal?.simple.get('STATE_MODEL_DEF_REF') ?? '';
     // Resources of the task framework are jobs, which have no replicas to check.
     if (ideal == null || modelName === 'Task') return null;
     const hasView = ideal.simple.get('EXTERNAL_VIEW_DISABLED') !== 'true';
-    const view = hasView ? await readHelixRecord(tree, `EXTERNALVIEW/${name}`) : undefined;
     if (modelName !== '' && !models.has(modelName)) models.set(modelName, readStateModel(tree, modelName));
-    return { name, ideal, view, model: await models.get(modelName) };
-  });
+    const [view, model] = await Promise.all([
+      hasView ? readHelixRecord(tree, `EXTERNALVIEW/${name}`) : undefined,
+      models.get(modelName),
+    ]);
+    return { name, ideal, view, model };
+  };
+  return tree.mapConcurrently(await tree.listChildren('IDEALSTATES'), readResource, REQUESTS_PER_RECORD);
 }
 
 async function readStateModel(tree: LensTree, name: string): Promise<HelixStateModel | undefined> {

@@ -54,11 +54,14 @@ export const helixLens: Lens = {
 
   async recognise(tree, names) {
     if (countExpectedNamesFound(names, REQUIRED_CHILDREN) < REQUIRED_CHILDREN.length) return null;
-    const [name] = (await tree.listChildren('CONFIGS/CLUSTER')) ?? [];
+    const [[name] = [], resources] = await Promise.all([
+      tree.listChildren('CONFIGS/CLUSTER'),
+      tree.countChildren('IDEALSTATES'),
+    ]);
     const config = name === undefined ? null : await tree.read(`CONFIGS/CLUSTER/${name}`);
     const certain = tryParseJsonObject(config?.text ?? '')?.['simpleFields'] !== undefined;
     if (!certain && config != null && config.text !== '') return null;
-    return { certain, brief: formatLocalizedCounts([HELIX_LABELS.resources, await tree.countChildren('IDEALSTATES')]) };
+    return { certain, brief: formatLocalizedCounts([HELIX_LABELS.resources, resources]) };
   },
 
   async read(tree) {

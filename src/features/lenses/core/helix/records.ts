@@ -26,8 +26,7 @@ export async function readHelixRecord(tree: LensTree, path: string): Promise<Zno
   let { unchangedMs } = info;
   const buckets = node.stat.numChildren === 0 ? [] : await tree.listChildren(path);
   if (buckets === undefined) return undefined;
-  for (const name of buckets) {
-    const bucket = await tree.readJson(`${path}/${name}`, 'id');
+  for (const bucket of await tree.reader.map(buckets, (name) => tree.readJson(`${path}/${name}`, 'id'))) {
     if (bucket == null) return undefined;
     documents.push(bucket.json);
     if (unchangedMs !== null) unchangedMs = Math.min(unchangedMs, bucket.unchangedMs ?? Infinity);

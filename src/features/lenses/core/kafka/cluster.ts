@@ -8,10 +8,9 @@ import {
   asStringArray,
   type UntypedJsonObject,
 } from '../kit/fields.ts';
-import { expandPathPattern } from '../kit/patterns.ts';
 import { compareNamesNaturally, type SessionClientConnection, type ZnodeLookupResult } from '../kit/reader.ts';
 import { groupByKeys } from '../kit/report.ts';
-import type { LensZnodeWithJson, LensZnodeMetadata, LensTree } from '../kit/tree.ts';
+import { SMALL_VALUE_BYTES, type LensZnodeWithJson, type LensZnodeMetadata, type LensTree } from '../kit/tree.ts';
 import {
   toKafkaPartition,
   type KafkaPartition,
@@ -62,26 +61,32 @@ export interface KafkaClusterState {
  * budget runs out.
  */
 export async function readKafkaCluster(tree: LensTree): Promise<KafkaClusterState> {
-  const [id, { controller, isMigrated, mayBeMigrated }, { registered, registrations }, deletions, plan, topics] =
-    await Promise.all([
-      tree.readJson('cluster/id', 'id'),
-      readController(tree.decisive),
-      readRegistrations(tree),
-      readChildren(tree, 'admin/delete_topics', (path) => tree.stat(path)),
-      readReassignmentPlan(tree),
-      readChildren(tree, 'brokers/topics', (path) => tree.readJson(path, 'partitions')),
-      // The reader keeps this list for `readOverrides`, which saves two round trips.
-      tree.listChildren('config'),
-      // A broker whose disk has failed stays registered, and notifies the controller through this znode.
-      tree.decisive.countChildren('log_dir_event_notification'),
-    ]);
+  const [
+    id,
+    { controller, isMigrated, mayBeMigrated },
+    { registered, registrations },
+    deletions,
+    plan,
+    topics,
+    configs,
+  ] = await Promise.all([
+    tree.readJson('cluster/id', 'id'),
+    readController(tree.decisive),
+    readRegistrations(tree),
+    readChildren(tree, 'admin/delete_topics', (path) => tree.stat(path)),
+    readReassignmentPlan(tree),
+    readChildren(tree, 'brokers/topics', (path) => tree.readJson(path, 'partitions')),
+    listConfigEntities(tree),
+    // A broker whose disk has failed stays registered, and notifies the controller through this znode.
+    tree.decisive.countChildren('log_dir_event_notification'),
+  ]);
   const alive = new Set(registered);
   const knowsBrokers = registered !== undefined && !isMigrated && !(mayBeMigrated && controller === undefined);
   const isGone = (broker: string): boolean => knowsBrokers && !alive.has(broker);
-  const knowsAssignments = tree.reader.hasReadEverything && !mayBeMigrated;
+  const knowsAssignments = tree.reader.hasReadEverythingExcept(tree.path('config')) && !mayBeMigrated;
   const [owners, { overrides, findMinIsr, states, started, deletedTopics }] = await Promise.all([
     tree.reader.source.owners(registrations.flatMap(({ session }) => session ?? [])),
-    readPartitionZnodes(tree, topics, deletions, isGone),
+    readPartitionZnodes(tree, { topics, deletions, configs }, isGone),
   ]);
   for (const { name } of started) alive.add(name);
 
@@ -120,11 +125,10 @@ async function readRegistrations(tree: LensTree) {
 
 async function readPartitionZnodes(
   tree: LensTree,
-  topics: readonly LensZnodeWithJson[],
-  deletions: readonly LensZnodeMetadata[],
+  { topics, deletions, configs }: Pick<KafkaClusterState, 'topics' | 'deletions'> & { configs: readonly string[] },
   isGone: KafkaClusterState['isGone'],
 ) {
-  const overrides = await readOverrides(tree);
+  const overrides = await readOverrides(tree, configs);
   const findMinIsr = createMinIsrLookup(overrides, tree.reader.hasReadEverything);
   const states = await readStates(tree, topics, isGone);
   // The znodes are not read atomically, so a broker may have started after the broker list was read. Such a broker can
@@ -184,7 +188,7 @@ function readStates(
     async ({ topic, index }) => ({
       topic,
       index,
-      state: await tree.readJson(`${topic.path}/partitions/${index}/state`, 'leader'),
+      state: await tree.readJson(`${topic.path}/partitions/${index}/state`, 'leader', SMALL_VALUE_BYTES),
     }),
   );
 }
@@ -217,10 +221,17 @@ function getBrokerAddresses({ endpoints, host, port }: UntypedJsonObject): strin
   return addresses.length > 0 || typeof host !== 'string' ? addresses : [`${host}:${asStringOrEmpty(port)}`];
 }
 
-async function readOverrides(tree: LensTree): Promise<KafkaConfigOverride[]> {
-  const entities = await expandPathPattern(tree, 'config/{brokers,clients,ips,topics,users}/*');
-  return tree.mapConcurrently(entities, async ({ path }) => {
-    const znode = await tree.readJson(path);
+/** Returns the paths of the znodes that hold configuration overrides. */
+async function listConfigEntities(tree: LensTree): Promise<string[]> {
+  const lists = await tree.mapConcurrently(['brokers', 'clients', 'ips', 'topics', 'users'], async (type) =>
+    (await tree.listChildren(`config/${type}`))?.map((name) => tree.path(`config/${type}/${name}`)),
+  );
+  return lists.flat();
+}
+
+function readOverrides(tree: LensTree, paths: readonly string[]): Promise<KafkaConfigOverride[]> {
+  return tree.mapConcurrently(paths, async (path) => {
+    const znode = await tree.readJson(path, undefined, SMALL_VALUE_BYTES);
     const config = znode === undefined ? undefined : asObjectOrEmpty(znode?.json['config']);
     return { path, entity: path.slice(tree.path('config/').length), config };
   });

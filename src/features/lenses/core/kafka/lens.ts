@@ -43,14 +43,15 @@ export const kafkaLens: Lens = {
       ]) < 2
     )
       return null;
-    if (countExpectedNamesFound((await tree.listChildren('brokers')) ?? ['ids', 'topics'], ['ids', 'topics']) < 2)
-      return null;
-    const [id, epoch, brokers, topics] = await Promise.all([
+    const [idsNode, topicsNode, id, epoch, brokers, topics] = await Promise.all([
+      tree.stat('brokers/ids'),
+      tree.stat('brokers/topics'),
       tree.readJson('cluster/id', 'id'),
       tree.read('controller_epoch'),
       tree.live?.countChildren('brokers/ids'),
       tree.countChildren('brokers/topics'),
     ]);
+    if (idsNode === null || topicsNode === null) return null;
     const certain = id != null || asInteger(epoch?.text) !== undefined;
     if (!certain && (epoch?.text || !names.includes('isr_change_notification'))) return null;
     return { certain, brief: formatLocalizedCounts([KAFKA_LABELS.brokers, brokers], [KAFKA_LABELS.topics, topics]) };

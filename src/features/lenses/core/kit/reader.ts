@@ -9,8 +9,9 @@ import { decodeUtf8 } from '#core/base/utf8.ts';
 import { reportDenied, reportLimit, type IncompleteReasons, type LimitUnit } from '#core/model/completeness.ts';
 import { isKeeperError } from '#core/model/errors.ts';
 import type { Stat } from '#core/model/stat.ts';
-import { findPathViolation } from '#core/model/znode-path.ts';
+import { findPathViolation, isInSubtree } from '#core/model/znode-path.ts';
 import { throwIfCancelled } from '#core/tasks/cancel.ts';
+import { mapReads, type ReadTaskScheduler } from '#core/client/map-reads.ts';
 import { tryDecodePlainText } from '#core/values/charsets/unicode.ts';
 import { decodeValueLayers } from '#core/values/decode-value.ts';
 import { MAX_DECISIVE_ZNODES } from '../../contract.ts';
@@ -31,8 +32,12 @@ export interface SessionClientConnection {
 /** The read-only interface through which lenses read znodes, from either a live ensemble or a file. */
 export interface LensZnodeSource {
   stat(path: string): Promise<Stat | null>;
-  listChildren(path: string): Promise<readonly string[]>;
-  read(path: string): Promise<{ readonly stat: Stat; readonly data: Uint8Array | null }>;
+  /** @param count The expected number of children. */
+  listChildren(path: string, count?: number): Promise<readonly string[]>;
+  /** @param bytes The expected size of the value. More reads of a known size run concurrently. */
+  read(path: string, bytes?: number): Promise<{ readonly stat: Stat; readonly data: Uint8Array | null }>;
+  /** The scheduler for which the reads wait. It is undefined for a file. */
+  readonly scheduler?: ReadTaskScheduler | undefined;
   /** Makes a subscription notice the first child of a znode that has none, and is therefore not listed. */
   readonly watchChildren?: (path: string) => Promise<void>;
   owners(sessions: readonly bigint[]): Promise<ReadonlyMap<bigint, SessionClientConnection>>;
@@ -125,10 +130,23 @@ export class LensReader {
     return this.requests >= this.#budget.requests || this.#bytes >= this.#budget.bytes;
   }
 
+  get remainingRequests(): number {
+    return this.#budget.requests - this.requests;
+  }
+
   /** Whether every read so far has returned a definite, well-formed result. */
   get hasReadEverything(): boolean {
+    return this.hasReadEverythingExcept(null);
+  }
+
+  /** Like `hasReadEverything`, but ignores the denied and malformed znodes of one subtree. */
+  hasReadEverythingExcept(subtree: string | null): boolean {
+    const isComplete = (paths: ReadonlySet<string>): boolean =>
+      subtree === null ? paths.size === 0 : [...paths].every((path) => isInSubtree(path, subtree));
     return (
-      this.unread + this.denied.size + this.malformed.size === 0 &&
+      this.unread === 0 &&
+      isComplete(this.denied) &&
+      isComplete(this.malformed) &&
       !this.missedEphemerals &&
       this.source.isPartial !== true
     );
@@ -149,6 +167,17 @@ export class LensReader {
     getOrCreate(this.decisive, path, () => toRevision(stat));
   }
 
+  /**
+   * Runs tasks concurrently. If the budget runs out, the first tasks are complete.
+   *
+   * @param requestsPerItem The number of requests that a task usually sends.
+   */
+  map<T, R>(items: readonly T[], task: (item: T) => Promise<R>, requestsPerItem = 1): Promise<R[]> {
+    const { scheduler, signal } = this.source;
+    const countAffordable = (): number => this.remainingRequests / requestsPerItem;
+    return mapReads(items, { scheduler, signal, countAffordable }, task);
+  }
+
   stat(path: string): Promise<ZnodeLookupResult<Stat>> {
     return getOrCreate(this.#stats, path, () => this.#request(path, () => this.source.stat(path)));
   }
@@ -166,7 +195,7 @@ export class LensReader {
         this.recordUnread(stat.numChildren, 'children', this.#budget.children, path);
         return undefined;
       }
-      const names = await this.#request(path, () => this.source.listChildren(path));
+      const names = await this.#request(path, () => this.source.listChildren(path, stat.numChildren));
       for (const name of names ?? []) this.#bytes += name.length;
       return names && names.toSorted(compareNamesNaturally);
     });
@@ -175,11 +204,14 @@ export class LensReader {
   /**
    * Reads a znode. In the result, `text` is the data as a string, decompressed if necessary. Solr, for example,
    * compresses a large state.json.
+   *
+   * @param bytes The size of the value that the product writes, if that is predictable.
    */
   async read(
     path: string,
+    bytes?: number,
   ): Promise<ZnodeLookupResult<{ readonly stat: Stat; readonly data: Uint8Array; readonly text: string }>> {
-    const node = await this.#request(path, () => this.source.read(path));
+    const node = await this.#request(path, () => this.source.read(path, bytes));
     if (node == null) return node;
     const data = node.data ?? new Uint8Array();
     const text = tryDecodePlainText(data) ?? decodeUtf8(decodeValueLayers(data).bytes);

@@ -5,11 +5,11 @@
 
 import { getOwnerSession, type Stat } from '#core/model/stat.ts';
 import { joinPath, getZnodeName } from '#core/model/znode-path.ts';
-import { mapWithConcurrency } from '#core/tasks/pool.ts';
 import { tryParseJsonObject, type UntypedJsonObject } from './fields.ts';
 import type { LensReader, ZnodeLookupResult } from './reader.ts';
 
-const MAX_CONCURRENCY = 32;
+/** The expected size of a value that holds a number, an address or a few JSON fields. */
+export const SMALL_VALUE_BYTES = 256;
 
 export interface LensZnodeMetadata {
   readonly path: string;
@@ -93,8 +93,8 @@ export class LensTree {
     return stat && this.#createNodeInfo(path, stat);
   }
 
-  async read(path: string): Promise<ZnodeLookupResult<LensZnodeWithData>> {
-    const node = await this.reader.read(this.path(path));
+  async read(path: string, bytes?: number): Promise<ZnodeLookupResult<LensZnodeWithData>> {
+    const node = await this.reader.read(this.path(path), bytes);
     if (this.#isDecisive) this.reader.recordDecisive(this.path(path), node && node.stat);
     return node && { ...this.#createNodeInfo(path, node.stat), data: node.data, text: node.text };
   }
@@ -117,8 +117,8 @@ export class LensTree {
    * Reads a znode as a JSON object, treating an empty value as `{}`. If the value is not an object or lacks
    * `requiredField`, it is recorded as malformed and the result is undefined.
    */
-  async readJson(path: string, requiredField?: string): Promise<ZnodeLookupResult<LensZnodeWithJson>> {
-    const node = await this.read(path);
+  async readJson(path: string, requiredField?: string, bytes?: number): Promise<ZnodeLookupResult<LensZnodeWithJson>> {
+    const node = await this.read(path, bytes);
     if (node == null) return node;
     const json = node.text.trim() === '' ? {} : tryParseJsonObject(node.text);
     if (json !== null && (requiredField === undefined || json[requiredField] != null))
@@ -127,14 +127,13 @@ export class LensTree {
     return undefined;
   }
 
-  /** Maps items with limited concurrency, and drops null and undefined results. Do not nest calls to this method. */
+  /** Like `LensReader.map`, but drops null and undefined results. */
   async mapConcurrently<Item, Result>(
     items: readonly Item[] | undefined,
     task: (item: Item) => Promise<Result>,
+    requestsPerItem?: number,
   ): Promise<NonNullable<Result>[]> {
-    return (await mapWithConcurrency(items ?? [], MAX_CONCURRENCY, this.reader.source.signal, task)).filter(
-      (result) => result != null,
-    );
+    return (await this.reader.map(items ?? [], task, requestsPerItem)).filter((result) => result != null);
   }
 
   async #readStat(path: string): Promise<ZnodeLookupResult<Stat>> {

@@ -55,11 +55,13 @@ export async function readSolrCloudState(tree: LensTree): Promise<SolrCloudState
     tree.readJson('clusterprops.json'),
     tree.readJson('clusterstate.json'),
   ]);
-  const live =
-    nodes &&
-    new Map(await tree.mapConcurrently(nodes, async (name) => [name, await tree.stat(`live_nodes/${name}`)] as const));
-  const overseer = await tree.live?.readJson('overseer_elect/leader', 'id');
-  const candidates = ((await tree.live?.listChildren('overseer_elect/election')) ?? []).map(parseSolrElectionNodeName);
+  const [liveNodes, overseer, candidateNames = []] = await Promise.all([
+    nodes && tree.mapConcurrently(nodes, async (name) => [name, await tree.stat(`live_nodes/${name}`)] as const),
+    tree.live?.readJson('overseer_elect/leader', 'id'),
+    tree.live?.listChildren('overseer_elect/election'),
+  ]);
+  const live = liveNodes && new Map(liveNodes);
+  const candidates = candidateNames.map(parseSolrElectionNodeName);
   const queues = await tree.mapConcurrently(['queue', 'collection-queue-work'], (name) =>
     readQueue(tree.subtree(`overseer/${name}`)),
   );

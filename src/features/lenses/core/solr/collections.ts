@@ -103,16 +103,16 @@ async function readPerReplicaStates(tree: LensTree): Promise<SolrCollectionZnode
   const entries = names
     .map((name) => name.split(':'))
     .sort(([, a], [, b]) => (asInteger(a) ?? 0) - (asInteger(b) ?? 0));
-  const states = new Map<string, PublishedState>();
-  for (const [id = '', parts] of new Map(entries.map((entry) => [entry[0], entry]))) {
+  const newest = new Map(entries.map((entry) => [entry[0] ?? '', entry]));
+  const states = await tree.mapConcurrently([...newest], async ([id, parts]): Promise<[string, PublishedState]> => {
     const [, , letter = '', leader] = parts;
     // Read the age of the state znode only for replicas that are not active (`A`). If the znode was deleted after it
     // was listed, the replica's state has just changed, so the age is 0.
     const child = letter === 'A' ? undefined : await tree.stat(parts.join(':'));
     const unchangedMs = child === null ? 0 : child?.ageMs;
-    states.set(id, { state: STATES_BY_LETTER.get(letter) ?? letter, leads: leader === 'L', unchangedMs });
-  }
-  return states;
+    return [id, { state: STATES_BY_LETTER.get(letter) ?? letter, leads: leader === 'L', unchangedMs }];
+  });
+  return new Map(states);
 }
 
 /**

@@ -174,9 +174,14 @@ async function readLimits(tree: LensTree): Promise<QuotaLimit[]> {
 }
 
 async function readQuotaLimits(tree: LensTree, name: string, path: string): Promise<QuotaLimit[]> {
-  const limits = parseQuota((await tree.read(path))?.data ?? null);
-  const stats = parseQuota((await tree.read(getQuotaStatsPath(name)))?.data ?? null);
-  const isOrphan = (await tree.stat(name)) === null;
+  const [limitsNode, statsNode, limited] = await Promise.all([
+    tree.read(path),
+    tree.read(getQuotaStatsPath(name)),
+    tree.stat(name),
+  ]);
+  const limits = parseQuota(limitsNode?.data ?? null);
+  const stats = parseQuota(statsNode?.data ?? null);
+  const isOrphan = limited === null;
   return MEASURES.flatMap(([measure, hard]) => {
     // Servers ignore the soft limit if a hard limit is set (ZooKeeperServer.checkQuota).
     const isHard = (limits.get(hard) ?? -1) >= 0;

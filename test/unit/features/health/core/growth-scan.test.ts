@@ -7,6 +7,7 @@ import type { ZooKeeper } from '#core/client/api.ts';
 import { checkForecasts, createForecast } from '#features/health/core/forecasts/forecasts.ts';
 import { formatHealthFinding } from '#features/health/core/messages/format-findings.ts';
 import { scanForGrowth } from '#features/health/service/growth-scan.ts';
+import { FakeScheduler } from '#test/support/fake-scheduler.ts';
 
 /** Scans a tree in which `/queue` is ten days old and gains `added` children between the two samples. */
 async function scanQueue(count: number, added: number, juteMaxBuffer = 1_048_575) {
@@ -21,8 +22,12 @@ async function scanQueue(count: number, added: number, juteMaxBuffer = 1_048_575
       return () => undefined;
     },
   };
-  const client = {
+  const client: ZooKeeper = {
     chroot: '',
+    scheduler: new FakeScheduler(),
+    get bulk() {
+      return client;
+    },
     capabilities: { systemPath: '/zookeeper' },
     exists(path: string) {
       const numChildren = path === '/' ? 1 : count + (elapsedMs > 0 ? added : 0);

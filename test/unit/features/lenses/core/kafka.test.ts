@@ -182,6 +182,11 @@ describe('topics', () => {
     expect(await findProblems(load('disk-failed'), LATER)).toEqual(['deletionSlow', 'underReplicated']);
   });
 
+  test('unreadable user configurations do not hide a slow deletion', async () => {
+    const denied = (path: string): boolean => path === '/kafka/config/users';
+    expect(await findProblems(load('disk-failed'), { ...LATER, denied })).toContain('deletionSlow');
+  });
+
   test('the state of a deletion is unknown in a file without ephemeral znodes', async () => {
     expect((await readFixtureReport('kafka', load('broker-lost'), { hasEphemerals: false }))?.findings).toContainEqual(
       expect.objectContaining({ code: 'deletionPending', confidence: 'unknown' }),

@@ -1,0 +1,77 @@
+/** Counts the sequential round trips of the lenses, which decide how long a report takes on a distant ensemble. */
+
+import { expect, test } from 'vitest';
+import { BUILT_IN_LENSES } from '#features/lenses/core/built-in.ts';
+import { findEnclosingProducts, findProductsAtDefaultPaths } from '#features/lenses/core/detect-products.ts';
+import { LENS_READ_BUDGETS, LensReader } from '#features/lenses/core/kit/reader.ts';
+import { readLensReport } from '#features/lenses/core/read-report.ts';
+import { createFixtureLensSource, type TreeFixture } from '#test/support/products/tree-fixture.ts';
+import {
+  BROKEN_PRODUCT_TREES,
+  createKafkaTopicTree,
+  HEALTHY_PRODUCT_TREES,
+  ROOT_PATH_BY_PRODUCT,
+  type LensId,
+} from '#test/support/products/trees.ts';
+import { RoundTripCounter, UNLIMITED_SCHEDULER } from '#test/support/round-trips.ts';
+
+async function countRoundTrips(tree: TreeFixture, read: (reader: LensReader) => Promise<unknown>): Promise<number> {
+  const link = new RoundTripCounter();
+  const source = createFixtureLensSource(tree);
+  const distant = {
+    ...source,
+    scheduler: UNLIMITED_SCHEDULER,
+    stat: link.delay((path: string) => source.stat(path)),
+    listChildren: link.delay((path: string) => source.listChildren(path)),
+    read: link.delay((path: string) => source.read(path)),
+  };
+  expect(await read(new LensReader(distant, LENS_READ_BUDGETS.first))).not.toBeNull();
+  return link.count;
+}
+
+const countReportRoundTrips = (id: LensId, tree: TreeFixture): Promise<number> =>
+  countRoundTrips(tree, (reader) =>
+    readLensReport(
+      reader,
+      BUILT_IN_LENSES.find((lens) => lens.id === id)!,
+      ROOT_PATH_BY_PRODUCT[id],
+    ),
+  );
+const ALL_PRODUCTS = Object.assign({}, ...Object.values(HEALTHY_PRODUCT_TREES)) as TreeFixture;
+
+test.each<[LensId, healthy: number, broken: number]>([
+  ['kafka', 7, 10],
+  ['clickhouse', 16, 18],
+  ['dubbo', 12, 11],
+  ['solr', 10, 14],
+  ['hdfs', 6, 12],
+  ['yarn', 11, 15],
+  ['hbase', 8, 12],
+  ['patroni', 7, 7],
+  ['helix', 10, 12],
+  ['zookeeper', 8, 8],
+])('the %s report takes at most %i round trips, or %i with problems', async (id, healthy, broken) => {
+  expect(await countReportRoundTrips(id, HEALTHY_PRODUCT_TREES[id])).toBeLessThanOrEqual(healthy);
+  expect(await countReportRoundTrips(id, BROKEN_PRODUCT_TREES[id])).toBeLessThanOrEqual(broken);
+});
+
+test.each([72, 2_000])('the Kafka report takes no more round trips with %i partitions', async (length) => {
+  const topic = createKafkaTopicTree(
+    'wide',
+    Array.from({ length }, () => [[1], 1, [1]]),
+  );
+  expect(await countReportRoundTrips('kafka', { ...HEALTHY_PRODUCT_TREES.kafka, ...topic })).toBeLessThanOrEqual(7);
+});
+
+test('detection examines all products concurrently', async () => {
+  expect(
+    await countRoundTrips(ALL_PRODUCTS, (reader) => findProductsAtDefaultPaths(reader, BUILT_IN_LENSES)),
+  ).toBeLessThanOrEqual(11);
+});
+
+test('finding the product above a deep path examines all ancestors concurrently', async () => {
+  const path = '/kafka/brokers/topics/orders/partitions/0/state';
+  expect(
+    await countRoundTrips(ALL_PRODUCTS, (reader) => findEnclosingProducts(reader, BUILT_IN_LENSES, path)),
+  ).toBeLessThanOrEqual(7);
+});
