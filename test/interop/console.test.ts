@@ -11,6 +11,7 @@ import { afterAll, beforeAll, expect, onTestFinished, test } from 'vitest';
 import { encodeUtf8 } from '../../src/core/base/utf8.ts';
 import type { ProfileDraft } from '../../src/app/connections/contract/connections.ts';
 import { WORLD_ANYONE_ID, OPEN_ACL } from '../../src/core/model/acl.ts';
+import { Trash } from '../../src/platform/files/trash.ts';
 import { createNodeExportFiles } from '../../src/platform/transfer/export-files.ts';
 import { ALL_CONSOLE_COMMANDS } from '../../src/features/console/service/commands/registry.ts';
 import { startApacheStandalone } from '../support/apache.ts';
@@ -23,7 +24,10 @@ import { createProfileDraft, startInteropApp, pollUntilValueAvailable } from './
 
 describeWithPrerequisites(['java', 'zookeeper'], 'the console', () => {
   const folder = mkdtempSync(join(tmpdir(), 'zooscope-console-'));
-  const app = startInteropApp(undefined, { ...createInMemoryTransferStorage(), files: createNodeExportFiles(folder) });
+  const app = startInteropApp(undefined, {
+    ...createInMemoryTransferStorage(),
+    files: createNodeExportFiles(folder, new Trash(folder)),
+  });
   let group: ServerGroupHandle;
   let other: TestConsole;
   let opened = 0;

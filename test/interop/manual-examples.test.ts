@@ -182,7 +182,7 @@ const RUNNERS: Readonly<Record<string, BlockRunner>> = {
 };
 
 describeWithPrerequisites(
-  ['shell', 'openssl', 'sshd', 'kubectl', 'java', 'zookeeper'],
+  ['shell', 'git', 'openssl', 'sshd', 'kubectl', 'java', 'zookeeper'],
   'the examples of the manual',
   () => {
     let fixtures: UserManualTestFixtures;

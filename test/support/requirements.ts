@@ -30,6 +30,7 @@ export type PrerequisiteName =
   | 'redis'
   | 'tcpdump'
   | 'sudo'
+  | 'git'
   | 'shell'
   | 'interactiveShells'
   | 'powershell'
@@ -92,6 +93,7 @@ export interface Prerequisites {
   /** tcpdump, with the permission to capture on Linux's loopback interface. */
   readonly tcpdump: object;
   readonly sudo: object;
+  readonly git: object;
   /** The shell tools that the manual's examples use. */
   readonly shell: object;
   /** The shells that completion is tested in, and the `script` of util-linux, which gives them a terminal. */
@@ -130,6 +132,7 @@ const INSTALL_HINTS: Readonly<Record<PrerequisiteName, string>> = {
   sqlite: 'sqlite3 not found (on Debian: apt install sqlite3)',
   redis: 'redis-server not found (on Debian: apt install redis-server)',
   tcpdump: 'tcpdump not found, or not permitted to capture (on Debian: apt install tcpdump, and run the tests as root)',
+  git: 'git not found (on Debian: apt install git)',
   sudo: 'sudo not found (on Debian: apt install sudo)',
   shell: 'bash, jq, curl or sha256sum not found (on Debian: apt install jq curl)',
   interactiveShells: 'bash, zsh, fish or the script of Linux not found (on Debian: apt install zsh fish bsdutils)',
@@ -168,6 +171,7 @@ const FINDERS: { readonly [Name in PrerequisiteName]: () => Prerequisites[Name] 
   sqlite: () => (spawnSync('sqlite3', ['--version']).status === 0 ? {} : undefined),
   redis: () => (spawnSync('redis-server', ['--version']).status === 0 ? {} : undefined),
   tcpdump: () => (spawnSync('tcpdump', ['-i', 'lo', '--list-data-link-types']).status === 0 ? {} : undefined),
+  git: () => (findOnPath('git').length > 0 ? {} : undefined),
   sudo: () => (findOnPath('sudo').length > 0 ? {} : undefined),
   shell: () => (['bash', 'jq', 'curl', 'sha256sum'].every((name) => findOnPath(name).length > 0) ? {} : undefined),
   interactiveShells: () =>

@@ -75,6 +75,10 @@ export const exportFileMessages = defineMessages('exportFile', {
   concurrentExport: 'another export is also writing to {file}. Wait for it to finish, or use another file name',
   partialTooShort: 'cannot resume the export: {file} is shorter than the recorded progress. Restart the export',
   partialKept: 'The partial export is in {file}',
+  trashFailed:
+    'Nothing was replaced, because the previous content could not be saved in {folder}. Make room there, or move the previous content away',
+  folderDeletesMost:
+    'nothing was written yet, because the export would delete {n} of the {total} {total|file|files} in {folder}',
   folderNotEmpty: 'the folder {folder} is not empty',
   folderHasExtra:
     'nothing was written, because the folder has {n} {n|entry|entries} without a znode, such as {file}. Choose another folder',
@@ -88,6 +92,7 @@ export const exportFileMessages = defineMessages('exportFile', {
     '{file} belongs to a data directory or a backup archive, not to a plain folder. Open it as a data directory, or use `zooscope copy`',
   folderUnfinished: 'an export to {folder} did not finish. Repeat that export',
   folderLink: '{file} is a link that leaves the folder or forms a loop. Replace it with a copy',
+  folderSkipStray: 'To skip it, use `zooscope import --skip-ignored`',
   folderSpecialFile: '{file} is not a regular file. Remove it from the folder',
   folderMetadata: 'the file zknode.json in {folder} is invalid. Restore it, or export the folder again',
   folderTooLarge: '{folder} exceeds the limit of {bytes} bytes for a folder. Import its subfolders separately',

@@ -19,8 +19,17 @@ export type UncomparedKind = (typeof UNCOMPARED_KINDS)[number];
  * - widerThanParent: the ACL of a new znode may grant access that its parent's ACL does not.
  * - aclNotCopied: the source's ACL cannot be written. A new znode gets a substitute, and an existing one keeps its ACL.
  * - aclNotSaved: an export lacks the digest hashes of the znode's ACL.
+ * - strayFile: a new znode comes from a file that git ignores, or that an editor or the system created.
+ * - lineEndings: a file in a folder differs from its znode only in its line endings.
  */
-export const ADDED_WARNING_KINDS = ['widerThanParent', 'aclNotCopied', 'aclNotSaved', ...UNCOMPARED_KINDS] as const;
+export const ADDED_WARNING_KINDS = [
+  'widerThanParent',
+  'aclNotCopied',
+  'aclNotSaved',
+  'strayFile',
+  'lineEndings',
+  ...UNCOMPARED_KINDS,
+] as const;
 
 /**
  * The kinds of warning that any job that writes can report.
@@ -86,7 +95,11 @@ export const countUncompared = (warnings: readonly JobWarning[] = []): number =>
 export const hasAclRisk = (warnings: readonly JobWarningKind[] = []): boolean =>
   warnings.some((kind) => kind === 'widensAccess' || kind === 'widerThanParent' || kind === 'aclNotCopied');
 
+/** Whether a review makes a write only if the user selects it. */
+export const needsExplicitSelection = (warnings: readonly JobWarningKind[] = []): boolean =>
+  hasAclRisk(warnings) || warnings.includes('strayFile');
+
 /** Lists the paths of a warning for display. */
-export function formatWarningPaths({ count, paths }: JobWarning): string {
+export function formatWarningPaths({ count, paths }: Omit<JobWarning, 'kind'>): string {
   return [...paths.map((path) => escapeForDisplay(path)), ...(count > paths.length ? ['…'] : [])].join(', ');
 }

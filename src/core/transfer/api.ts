@@ -8,12 +8,19 @@ import type { Acl } from '../model/acl.ts';
 import type { ZooError } from '../model/errors.ts';
 import type { ConsistencyMode, ExportConsistency } from '../model/export-consistency.ts';
 import type { JobWarning, JobWarningKind } from '../model/job-warnings.ts';
+import type { LocalFileChanges } from '../model/local-file-changes.ts';
 import type { CounterSummary } from '../model/sequence-counters.ts';
 import type { Stat } from '../model/stat.ts';
 import type { FilterPreview } from '../filter/preview.ts';
 import type { MatchDeletionOptions } from './cleanup/deletion-spec.ts';
 import type { JobSessionProvider } from './endpoint.ts';
-import type { AppendOnlyLog, ExportInput, ExportOutput, TransferPlatformUtils } from './ports.ts';
+import type {
+  AppendOnlyLog,
+  ExportInput,
+  ExportOutput,
+  LocalDeletionConfirmer,
+  TransferPlatformUtils,
+} from './ports.ts';
 import type { NodeDifference, NodeKind } from './record.ts';
 import type { NodeKindResolver } from './source.ts';
 
@@ -183,6 +190,8 @@ export interface JobOptions {
   readonly openAcl?: boolean;
   /** The subtrees that an export, a write or a comparison skips. See `createExclusionMatcher` for the syntax. */
   readonly exclude?: readonly string[] | undefined;
+  /** Whether to skip a folder's stray files, and the znodes that the folder lacks because git ignores them. */
+  readonly skipIgnored?: boolean | undefined;
   /** The rate limit in znodes per second, or null for no limit. It can be changed while the job runs. */
   readonly nodesPerSecondMax: number | null;
 }
@@ -291,6 +300,8 @@ export interface JobResult {
   readonly changed: number;
   /** Present after an export that tried to be consistent. */
   readonly consistency?: ExportConsistency;
+  /** Present after an export to a folder, or over an existing file. */
+  readonly localFiles?: LocalFileChanges | undefined;
   readonly cautions?: readonly TransferJobNotice[];
   readonly warnings?: readonly JobWarning[];
   /** The estimated size of the job's record in the undo history. Only a dry run has it. */
@@ -370,6 +381,9 @@ export interface TransferJobDeps {
   readonly onItems: (items: readonly JobNodeResult[]) => void;
   /** Called by a filtered deletion before it deletes a batch, with all warnings up to and including that batch. */
   readonly onWarnings?: ((warnings: readonly JobWarning[]) => void) | undefined;
+  readonly confirmLocalDeletion?: LocalDeletionConfirmer | undefined;
+  /** Asks whether to create znodes from stray files. It receives their absolute paths, and may throw to end the job. */
+  readonly confirmStrayFiles?: ((paths: readonly string[]) => Promise<boolean>) | undefined;
   /** How long to wait for an unreachable ensemble. The default is DEFAULT_RECONNECT_TIMEOUT_MS. */
   readonly patienceMs?: number | undefined;
   /** Called on every change of state, and otherwise at most four times per second. */

@@ -3,6 +3,7 @@
  * its subtree in three ways: its paths start at another root, it omits znodes, or its format loses information.
  */
 
+import { areBytesEqual } from '../base/bytes.ts';
 import { jobMessages } from '../messages/jobs.ts';
 import { UsageError } from '../model/errors.ts';
 import { MOVE_ARCHIVE_SUBTREES } from './format/layout.ts';
@@ -88,6 +89,13 @@ async function validateThirdPartyRoot(file: ValidatedExportFile, placement: Impo
   if (subtree !== '') throw createOutsideExportError(subtree, toAbsolutePath(target, subtree));
 }
 
+const removeCrBeforeLf = (data: Uint8Array): Uint8Array =>
+  data.filter((byte, at) => byte !== 13 || data[at + 1] !== 10);
+
+/** Such a change is usually the work of git on another machine, and not of the user. */
+const isSameWithoutCr = (a: Uint8Array | null | undefined, b: Uint8Array | null): boolean =>
+  a != null && b !== null && areBytesEqual(removeCrBeforeLf(a), removeCrBeforeLf(b));
+
 /** Makes a strategy ignore the differences that only result from what the file's format cannot store. */
 export function ignoreFormatLosses(
   strategy: NodeWriteStrategy,
@@ -100,6 +108,8 @@ export function ignoreFormatLosses(
       if (b === null || isSkippedEntry(b)) return strategy.choose(path, a, b, isOwnChange);
       const mayBeNull = a !== null && !isSkippedEntry(a) && a.data?.length === 0 && b.data === null;
       const choice = strategy.choose(path, mayBeNull ? { ...a, data: null } : a, b, isOwnChange);
+      if (format === 'dir' && choice?.decision.action === 'change' && isSameWithoutCr(choice.want?.data, b.data))
+        return { ...choice, decision: { ...choice.decision, warnings: ['lineEndings'] } };
       if (format !== 'zkui' || choice?.decision.action !== 'remove') return choice;
       const line = formatZkuiLine(`/${path}`, b.data);
       if (!('unfit' in line)) return choice;

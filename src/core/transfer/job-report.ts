@@ -8,6 +8,8 @@ import { JOB_NODE_ACTIONS, type TransferZnodeAction, type JobCounts, type JobNod
 
 const BATCH_SIZE = 200;
 const MAX_WARNING_PATHS = 3;
+/** Any stray file may be the one with a secret, so their warning names more paths. */
+const MAX_STRAY_PATHS = 100;
 /** The maximum number of per-znode results in a job's log. Further results are only counted. */
 export const MAX_ZNODE_RESULTS_IN_JOB_LOG = 10_000;
 
@@ -79,7 +81,11 @@ export class JobResultCollector {
    */
   warn(kind: JobWarningKind, path: string): void {
     const { count, paths } = this.#warnings.get(kind) ?? { count: 0, paths: [] };
-    this.#warnings.set(kind, { kind, count: count + 1, paths: count < MAX_WARNING_PATHS ? [...paths, path] : paths });
+    const isListed =
+      kind === 'strayFile'
+        ? paths.length < MAX_STRAY_PATHS && !paths.some((each) => path.startsWith(`${each}/`))
+        : count < MAX_WARNING_PATHS;
+    this.#warnings.set(kind, { kind, count: count + 1, paths: isListed ? [...paths, path] : paths });
   }
 
   get warnings(): JobWarning[] {

@@ -29,7 +29,9 @@ class EngineJob extends ControllableJob {
 
   constructor(spec: JobSpec, run: TransferJobRun, usesLog: boolean) {
     super(run);
-    this.#spec = spec;
+    // A dry run replaces an output that can predict its effect with one that only does that.
+    const isPreviewed = run.options.dryRun && spec.kind === 'export';
+    this.#spec = isPreviewed && spec.to.preview ? { ...spec, to: spec.to.preview(), consistency: 'off' } : spec;
     this.#usesLog = usesLog;
   }
 
@@ -71,6 +73,7 @@ class EngineJob extends ControllableJob {
       zxidAfter: run.zxidAfter,
       changed: run.report.changed,
       ...(run.consistency !== null && { consistency: run.consistency }),
+      localFiles: this.#spec.kind === 'export' ? this.#spec.to.getLocalChanges?.() : undefined,
       cautions: run.cautions.finish(),
       warnings: run.report.warnings,
       ...(run.options.dryRun && { undoBytes: run.report.undoBytes }),
@@ -96,6 +99,7 @@ const NON_RESUMABLE_CODES = new Set([
   'NothingWritten',
   'NotConsistent',
   'FolderHasExtraFiles',
+  'NotConfirmed',
 ]);
 
 function runJobSpec(run: TransferJobRun, spec: JobSpec, from: JobCheckpoint | null): Promise<void> {
@@ -121,8 +125,8 @@ function runJobSpec(run: TransferJobRun, spec: JobSpec, from: JobCheckpoint | nu
  * Returns a string that identifies a job by its settings. An interrupted job is resumed from its log only if this
  * string matches, so a job never resumes from the log of a different job.
  */
-function computeFingerprint(spec: JobSpec, { acl, ephemerals, exclude }: JobOptions): string {
-  const options = { acl, ephemerals, exclude };
+function computeFingerprint(spec: JobSpec, { acl, ephemerals, exclude, skipIgnored }: JobOptions): string {
+  const options = { acl, ephemerals, exclude, skipIgnored };
   switch (spec.kind) {
     case 'export':
       return JSON.stringify({

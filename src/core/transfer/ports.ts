@@ -3,6 +3,7 @@
  */
 
 import type { CancelSignal } from '../base/signal.ts';
+import type { LocalFileChanges } from '../model/local-file-changes.ts';
 
 /** An incremental SHA-256 hash. */
 export interface Sha256Hasher {
@@ -28,11 +29,22 @@ export interface TransferPlatformUtils {
 
 export type ExportCompression = 'none' | 'gzip' | 'zstd';
 
+/** What a job needs to know about the stray files of a folder. The paths are those of znodes, relative to the folder. */
+export interface FolderStrays {
+  /** Why a stray entry could not be read. Its record is only a placeholder. */
+  readonly errors: ReadonlyMap<string, Error>;
+  /** Whether the folder lacks this znode, and its file would be stray. */
+  readonly isIgnoredAndMissing: (path: string) => boolean;
+}
+
 export interface ExportFolderContent {
   /** The znodes in any order, with relative paths. `data` is null for a folder without a data file. */
-  readonly nodes: readonly { readonly path: string; readonly data: Uint8Array | null }[];
+  readonly nodes: readonly { readonly path: string; readonly data: Uint8Array | null; readonly isStray: boolean }[];
   /** Whether the export that wrote the folder omitted znodes. */
   readonly isPartial: boolean;
+  /** Set if it omitted only the znodes that match these patterns. */
+  readonly excluded: readonly string[] | undefined;
+  readonly strays: FolderStrays;
 }
 
 export interface ExportFolderInput {
@@ -60,6 +72,9 @@ export interface ExportInput {
    */
   chunks(from?: number): AsyncIterable<Uint8Array>;
 }
+
+/** Is called before an export deletes files that have no znode. It throws to leave the folder unchanged. */
+export type LocalDeletionConfirmer = (planned: LocalFileChanges) => Promise<void>;
 
 /** An export that is being written. It has a temporary name until it is complete. */
 export interface ExportOutput {
@@ -102,7 +117,11 @@ export interface ExportOutput {
    *
    * @throws UsageError FileFailed if the file cannot be written.
    */
-  finish(signal?: CancelSignal): Promise<void>;
+  finish(signal?: CancelSignal, confirm?: LocalDeletionConfirmer): Promise<void>;
+  /** Returns an output that writes nothing, but finds the same problems and local changes. A dry run uses it. */
+  readonly preview?: (() => ExportOutput) | undefined;
+  /** Returns what `finish` did, or would have done, to existing files. */
+  readonly getLocalChanges?: (() => LocalFileChanges | undefined) | undefined;
   /**
    * Closes the unfinished file, so that the export can be resumed later. If the export failed right at its start, no
    * file is left behind. The returned promise never rejects.

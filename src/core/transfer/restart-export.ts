@@ -14,7 +14,9 @@ export function wrapOutputToIgnorePartialExport(output: ExportOutput): ExportOut
     write: (lines) => output.write(lines),
     checkpoint: () => output.checkpoint(),
     rewrite: output.rewrite?.bind(output),
-    finish: (signal) => output.finish(signal),
+    finish: (signal, confirm) => output.finish(signal, confirm),
+    preview: output.preview?.bind(output),
+    getLocalChanges: output.getLocalChanges?.bind(output),
     close: () => output.close(),
   };
 }

@@ -5,7 +5,7 @@
 
 import type { Stat } from '../model/stat.ts';
 import type { ExportPurpose } from './format/layout.ts';
-import type { ExportInput, TransferPlatformUtils } from './ports.ts';
+import type { ExportInput, FolderStrays, TransferPlatformUtils } from './ports.ts';
 import type { NodeKind, NodeRecord } from './record.ts';
 
 /**
@@ -113,6 +113,8 @@ export interface ValidatedExportFile {
   readonly metadata: ExportFileMetadata;
   readonly nodes: number;
   readonly bytes: number;
+  /** Present for a folder. */
+  readonly strays?: FolderStrays | undefined;
   /**
    * Streams the znodes in traversal order, starting with the root (path ''). Each call starts a new stream.
    *

@@ -62,7 +62,7 @@ export const snapshotCommands = {
   'snapshots.save': defineCommand(
     'admin',
     v.object({ id: v.string(), file: v.nullable(v.string()), overwrite: v.boolean() }),
-    v.object({ file: v.string() }),
+    v.object({ file: v.string(), trash: v.nullable(v.string()) }),
   ),
 };
 

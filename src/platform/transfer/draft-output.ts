@@ -35,14 +35,16 @@ export function wrapOutputWithDraft(output: ExportOutput, folder: string): Expor
     write: (lines) => (draft ?? output).write(lines),
     checkpoint: () => Promise.resolve(),
     rewrite,
-    async finish(signal) {
+    preview: output.preview?.bind(output),
+    getLocalChanges: output.getLocalChanges?.bind(output),
+    async finish(signal, confirm) {
       await rewrite(async (chunks) => {
         for await (const chunk of chunks) {
           throwIfCancelled(signal);
           await output.write(chunk);
         }
       });
-      await output.finish();
+      await output.finish(signal, confirm);
     },
     async close() {
       await draft?.close();

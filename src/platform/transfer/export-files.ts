@@ -9,6 +9,7 @@ import { createFileExportOutput } from './export-output.ts';
 import { createFolderExportOutput } from './folder-output.ts';
 import { toFileError } from '../files/file-error.ts';
 import { localHomeDirectoryAccess } from '../files/home-folder.ts';
+import type { Trash } from '../files/trash.ts';
 
 /** Matches the names of export files. An unfinished export has a different extension. */
 const EXPORT_NAME_PATTERN = /\.(jsonl?|txt)(\.gz|\.zst)?$/i;
@@ -19,13 +20,18 @@ const EXPORT_NAME_PATTERN = /\.(jsonl?|txt)(\.gz|\.zst)?$/i;
  * @param folder The absolute path of the default export folder. It is created by the first export.
  * @param showFileDialog Opens the native file dialog, if the host has one.
  */
-export function createNodeExportFiles(folder: string, showFileDialog?: ExportFileSystem['choose']): ExportFileSystem {
+export function createNodeExportFiles(
+  folder: string,
+  trash: Trash,
+  showFileDialog?: ExportFileSystem['choose'],
+): ExportFileSystem {
   return {
     folder,
     isAbsolute,
     expandHome: (file) => localHomeDirectoryAccess.expand(file),
     input: createFileExportInput,
-    output: (options) => (options.format === 'dir' ? createFolderExportOutput : createFileExportOutput)(options),
+    output: (options) =>
+      (options.format === 'dir' ? createFolderExportOutput : createFileExportOutput)({ ...options, trash }),
     async list() {
       const names = await readdir(folder).catch((error: unknown) => {
         if (getSystemErrorCode(error) === 'ENOENT') return [];

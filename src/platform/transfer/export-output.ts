@@ -8,13 +8,15 @@
 
 import { randomBytes } from 'node:crypto';
 import { link, open, rm, stat, type FileHandle } from 'node:fs/promises';
-import { dirname, resolve } from 'node:path';
+import { basename, dirname, resolve } from 'node:path';
 import { exportFileMessages } from '../../core/messages/export-file.ts';
 import { getSystemErrorCode } from '../../core/base/error-info.ts';
 import { UsageError, ZooError } from '../../core/model/errors.ts';
+import type { LocalFileChanges } from '../../core/model/local-file-changes.ts';
 import type { ExportCompression, ExportOutput } from '../../core/transfer/ports.ts';
 import { makeDirectoryRecursive } from '../files/make-directory.ts';
 import { renameWithRetry } from '../files/rename.ts';
+import type { Trash } from '../files/trash.ts';
 import { getExportFileCodec, type ExportFileCodec } from './export-file-codec.ts';
 import { syncDirectory, writeFullyAt } from '../files/file-bytes.ts';
 import { toFileError } from '../files/file-error.ts';
@@ -35,6 +37,8 @@ export interface FileExportOutputOptions {
   readonly compression: ExportCompression;
   /** Whether an existing file may be replaced. */
   readonly overwrite: boolean;
+  /** Receives the replaced file. */
+  readonly trash?: Trash | undefined;
 }
 
 /**
@@ -57,6 +61,8 @@ class FileExportOutput implements ExportOutput {
   #file: string;
   #isResolved = false;
   readonly #overwrite: boolean;
+  readonly #trash: Trash | undefined;
+  #changes: LocalFileChanges | undefined;
   readonly #codec: ExportFileCodec;
   #handle: FileHandle | null = null;
   #offset = 0;
@@ -67,10 +73,11 @@ class FileExportOutput implements ExportOutput {
   /** The write of the previous batch, which runs while the next batch is collected. */
   #writing: Promise<void> = Promise.resolve();
 
-  constructor({ file, compression, overwrite }: FileExportOutputOptions) {
+  constructor({ file, compression, overwrite, trash }: FileExportOutputOptions) {
     this.name = file;
     this.#file = resolve(file);
     this.#overwrite = overwrite;
+    this.#trash = trash;
     this.#codec = getExportFileCodec(compression);
   }
 
@@ -142,12 +149,13 @@ class FileExportOutput implements ExportOutput {
       await this.#rejectConcurrentExport();
       await this.#handle?.close();
       this.#handle = null;
-      // Check the target again, because it may have been replaced by a link, a pipe or a device in the meantime.
-      if (this.#overwrite)
-        await renameWithRetry(this.#partialPath, await resolveOutputFileSymlinks(this.#file, this.name));
-      else await this.#publishNew();
+      await (this.#overwrite ? this.#publishOverExisting() : this.#publishNew());
       await syncDirectory(dirname(this.#file));
     });
+  }
+
+  getLocalChanges(): LocalFileChanges | undefined {
+    return this.#changes;
   }
 
   async close(): Promise<void> {
@@ -241,6 +249,15 @@ class FileExportOutput implements ExportOutput {
     const opened = await this.#handle?.stat({ bigint: true });
     const existing = await stat(this.#partialPath, { bigint: true }).catch(() => null);
     return opened?.ino === existing?.ino && opened?.dev === existing?.dev;
+  }
+
+  async #publishOverExisting(): Promise<void> {
+    // Check the target again, because it may have been replaced by a link, a pipe or a device in the meantime.
+    const file = await resolveOutputFileSymlinks(this.#file, this.name);
+    const paths = [basename(file)];
+    const trash = (await this.#trash?.save(dirname(file), paths)) ?? null;
+    await renameWithRetry(this.#partialPath, file);
+    if (trash !== null) this.#changes = { isApplied: true, total: 1, overwritten: { count: 1, paths }, trash };
   }
 
   /** Gives the partial file its final name, unless another file has taken that name in the meantime. */

@@ -1,10 +1,14 @@
 /**
  * Defines how a subtree maps to a folder (docs/reference/export-format.md#folders). As in `solr zk cp`, a znode with
- * children is a folder, and any other znode is a file.
+ * children is a folder, and any other znode is a file. Children that are not exported do not count, because git
+ * drops an empty folder.
  */
 
 import { createHash } from 'node:crypto';
+import { readFile, stat } from 'node:fs/promises';
+import { join } from 'node:path';
 import { encodeUtf8 } from '../../core/base/utf8.ts';
+import { isExcludePatternList } from '../../core/transfer/exclusions.ts';
 import { findWindowsNameProblem } from '../files/windows-names.ts';
 
 /** Holds the data of the znode whose folder contains it (Solr's ZkMaintenanceUtils). */
@@ -13,27 +17,47 @@ export const METADATA_FILE_NAME = 'zknode.json';
 /** An export is written to this subfolder, and moved into place when it is complete. */
 export const STAGING_FOLDER_NAME = '.zooscope-part';
 export const GIT_NAMES = ['.git', '.gitattributes', '.gitignore', '.gitmodules'];
+export const PLACEHOLDER_NAME = '.gitkeep';
 /** These entries are not znodes. An import skips them, and an export keeps them. */
-export const IGNORED_NAMES = [...GIT_NAMES, '.gitkeep', '.DS_Store'];
+export const IGNORED_NAMES = [...GIT_NAMES, PLACEHOLDER_NAME, '.DS_Store'];
+
+/** Whether an export writes entries with this name. */
+export const isContentName = (name: string): boolean => name !== STAGING_FOLDER_NAME && !IGNORED_NAMES.includes(name);
+/** Whether an entry with this name stands for a znode. */
+export const isZnodeName = (name: string): boolean =>
+  isContentName(name) && name !== DATA_FILE_NAME && name !== METADATA_FILE_NAME;
 
 export interface FolderMetadata {
   /** Maps file names to the names of their znodes, where the two differ. */
   readonly names?: Readonly<Record<string, string>>;
   /** Set in the top folder if znodes were not selected or not readable. */
   readonly partial?: boolean;
+  /** Set with `partial` if the export omitted only the znodes that match these patterns. */
+  readonly excluded?: readonly string[];
 }
 
 /** Returns null if the file is invalid. */
 export function parseFolderMetadata(bytes: Uint8Array): FolderMetadata | null {
   try {
-    const { names = {}, partial } = JSON.parse(
-      new TextDecoder('utf-8', { fatal: true }).decode(bytes),
-    ) as FolderMetadata;
+    const {
+      names = {},
+      partial,
+      excluded,
+    } = JSON.parse(new TextDecoder('utf-8', { fatal: true }).decode(bytes)) as FolderMetadata;
     const isValid = Object.values<unknown>(names).every((name) => typeof name === 'string' && /^[^/]+$/.test(name));
-    return isValid && typeof names === 'object' ? { names, partial: partial === true } : null;
+    return isValid && typeof names === 'object'
+      ? { names, partial: partial === true, ...(isExcludePatternList(excluded) && { excluded }) }
+      : null;
   } catch {
     return null;
   }
+}
+
+/** Treats a missing or invalid file as empty. */
+export async function readFolderMetadata(folder: string): Promise<FolderMetadata> {
+  const file = join(folder, METADATA_FILE_NAME);
+  const bytes = (await stat(file).catch(() => null))?.isFile() === true ? await readFile(file).catch(() => null) : null;
+  return (bytes && parseFolderMetadata(bytes)) ?? {};
 }
 
 const MAX_NAME_BYTES = 255;

@@ -1,30 +1,37 @@
 /** Writes the lines of an export as a folder. The folder's earlier content changes only when the export is complete. */
 
 import { randomBytes } from 'node:crypto';
-import { lstat, mkdir, readdir, rm, rmdir, writeFile } from 'node:fs/promises';
-import { dirname, join, resolve } from 'node:path';
+import { chmod, lstat, mkdir, readdir, rm, rmdir, writeFile } from 'node:fs/promises';
+import { dirname, join, relative, resolve } from 'node:path';
+import { EMPTY_BYTES } from '../../core/base/bytes.ts';
+import type { CancelSignal } from '../../core/base/signal.ts';
+import { encodeUtf8 } from '../../core/base/utf8.ts';
 import { exportFileMessages } from '../../core/messages/export-file.ts';
 import { UsageError } from '../../core/model/errors.ts';
+import type { LocalFileChanges } from '../../core/model/local-file-changes.ts';
+import { createExclusionMatcher, type ExclusionMatcher } from '../../core/transfer/exclusions.ts';
 import { ExportReader } from '../../core/transfer/format/read.ts';
 import { toExportFileInfo } from '../../core/transfer/format/open.ts';
-import type { ExportOutput } from '../../core/transfer/ports.ts';
+import type { ExportOutput, LocalDeletionConfirmer } from '../../core/transfer/ports.ts';
 import type { NodeRecord } from '../../core/transfer/record.ts';
 import { isInRelativeSubtree } from '../../core/model/relative-path.ts';
 import { toFileError } from '../files/file-error.ts';
 import { makeDirectoryRecursive } from '../files/make-directory.ts';
 import { renameWithRetry } from '../files/rename.ts';
+import type { Trash } from '../files/trash.ts';
 import { wrapOutputWithDraft } from './draft-output.ts';
 import { rejectBackupArchive, rejectServerFile } from './folder-input.ts';
 import {
   DATA_FILE_NAME,
   FolderNamer,
-  GIT_NAMES,
-  IGNORED_NAMES,
+  isContentName,
   METADATA_FILE_NAME,
+  readFolderMetadata,
   STAGING_FOLDER_NAME,
   toStoredName,
   type FolderMetadata,
 } from './folder-layout.ts';
+import { describeExportedFile, planMerge, type ExportedFolder, type MergePlan } from './folder-merge.ts';
 import { nodeJsTransferPlatformUtils } from './tools.ts';
 
 export interface FolderExportOutputOptions {
@@ -33,6 +40,7 @@ export interface FolderExportOutputOptions {
   readonly overwrite: boolean;
   /** Whether to delete the files that are not part of the export. Otherwise they make the export fail. */
   readonly removeExtra?: boolean | undefined;
+  readonly trash: Trash;
   /** False writes each file as its znode is read, which rules out a consistent export. The default is true. */
   readonly isRewritable?: boolean;
 }
@@ -50,13 +58,14 @@ export function createFolderExportOutput(options: FolderExportOutputOptions): Ex
 
 /** @throws UsageError FileExists if the folder has any content that an export would replace. */
 export async function rejectNonEmptyFolder(folder: string): Promise<void> {
-  if ((await listContent(folder).catch(() => [])).length > 0)
+  if ((await listContent(folder)).length > 0)
     throw new UsageError('FileExists', exportFileMessages.folderNotEmpty({ folder }));
 }
 
 interface OpenFolder {
   readonly path: string;
   readonly folder: string;
+  readonly entries: ExportedFolder;
   readonly namer: FolderNamer;
 }
 
@@ -66,17 +75,22 @@ class FolderExportOutput implements ExportOutput {
   readonly #folder: string;
   readonly #staging: string;
   readonly #reader = new ExportReader(nodeJsTransferPlatformUtils);
+  readonly #isDryRun: boolean;
+  readonly #exported: ExportedFolder = new Map();
+  #changes: LocalFileChanges | undefined;
   /** The folders of the last znode's ancestors. */
   readonly #open: OpenFolder[] = [];
-  /** The last znode. The next one shows whether it has children, which its stat does not if it changed. */
+  /** The last znode. The next one shows whether the export has any of its children. */
   #last: NodeRecord | null = null;
-  #isPartial = false;
+  #extent: Pick<FolderMetadata, 'partial' | 'excluded'> = {};
+  #isExcluded: ExclusionMatcher | null = null;
   #isNew = false;
   #hasBegun = false;
   /** Whether an earlier export left its staging folder. That mark stays until an export succeeds. */
   #wasUnfinished: boolean | undefined;
 
-  constructor(options: FolderExportOutputOptions) {
+  constructor(options: FolderExportOutputOptions, isDryRun = false) {
+    this.#isDryRun = isDryRun;
     this.name = options.file;
     this.#options = options;
     this.#folder = resolve(options.file);
@@ -90,6 +104,7 @@ class FolderExportOutput implements ExportOutput {
     return this.#withFileErrors(async () => {
       if (!this.#options.overwrite) await rejectNonEmptyFolder(this.name);
       await rejectBackupArchive(this.name);
+      if (this.#isDryRun) return;
       this.#isNew = (await lstat(this.#folder).catch(() => null)) === null;
       this.#wasUnfinished ??= (await lstat(dirname(this.#staging)).catch(() => null)) !== null;
       await makeDirectoryRecursive(this.#folder, FOLDER_MODE);
@@ -103,8 +118,12 @@ class FolderExportOutput implements ExportOutput {
     return this.#withFileErrors(async () => {
       for (const part of this.#reader.push(lines)) {
         if (part.kind === 'nodes') for (const node of part.nodes) await this.#advance(node);
-        if (part.kind === 'trailer' && this.#reader.header !== null)
-          this.#isPartial = toExportFileInfo(this.#reader.header, part.trailer).isPartial === true;
+        else if (this.#reader.header !== null) {
+          const trailer = part.kind === 'trailer' ? part.trailer : null;
+          const { isPartial, excluded, lacksUnreadable } = toExportFileInfo(this.#reader.header, trailer);
+          this.#isExcluded = excluded === undefined ? null : createExclusionMatcher(excluded);
+          this.#extent = isPartial ? { partial: true, ...(excluded && !lacksUnreadable && { excluded }) } : {};
+        }
       }
     });
   }
@@ -113,17 +132,36 @@ class FolderExportOutput implements ExportOutput {
     return Promise.resolve();
   }
 
-  finish(): Promise<void> {
+  preview(): ExportOutput {
+    return new FolderExportOutput(this.#options, true);
+  }
+
+  getLocalChanges(): LocalFileChanges | undefined {
+    return this.#changes;
+  }
+
+  finish(_signal?: CancelSignal, confirm?: LocalDeletionConfirmer): Promise<void> {
     return this.#withFileErrors(async () => {
       await this.#advance(null);
       if (!this.#options.overwrite) await rejectNonEmptyFolder(this.name);
-      const plan: MergePlan = { extra: [], gitFiles: [], removals: [], moves: [] };
-      await planMerge(this.#staging, this.name, plan);
-      await this.#validateRemovals(plan);
+      const plan = await planMerge(this.#exported, this.#folder, this.#isExcluded);
+      const lists = Object.entries(plan.lists).filter(([, paths]) => paths.length > 0);
+      const changes: LocalFileChanges = {
+        ...Object.fromEntries(lists.map(([kind, paths]) => [kind, { count: paths.length, paths }])),
+        isApplied: false,
+        total: plan.total,
+        trash: null,
+      };
+      await this.#validateRemovals(plan, changes);
+      if (this.#isDryRun) return;
+      if (plan.extra.length > 0) await confirm?.(changes);
+      // A destination may have been created since the plan, or may differ from a stray file only in case.
+      const saved = new Set([...plan.removedFiles, ...plan.moves.map(({ to }) => to)]);
+      this.#changes = { ...changes, trash: await this.#options.trash.save(this.#folder, saved) };
       // If this step is interrupted, the staging folder remains and marks the folder as unfinished.
       this.#hasBegun = false;
-      for (const each of plan.removals) await rm(each, { recursive: true });
-      for (const { from, to } of plan.moves) await renameWithRetry(from, to);
+      await applyMerge(plan, this.#staging, this.#folder);
+      this.#changes = { ...this.#changes, isApplied: true };
       await rm(this.#staging, { recursive: true });
       await rmdir(dirname(this.#staging));
     });
@@ -136,19 +174,24 @@ class FolderExportOutput implements ExportOutput {
     if (this.#isNew) await rmdir(this.#folder).catch(() => undefined);
   }
 
-  /** Deleted files cannot be recovered, so this refuses whatever suggests a mistake. */
-  async #validateRemovals({ extra, gitFiles: [gitFile] }: MergePlan): Promise<void> {
-    const [file] = extra;
-    if (file !== undefined) {
-      if (this.#options.removeExtra !== true)
+  /** Refuses whatever suggests a mistake, and otherwise publishes the planned changes. */
+  async #validateRemovals({ extra, gitFiles: [gitFile] }: MergePlan, changes: LocalFileChanges): Promise<void> {
+    const locate = (path: string): string => join(this.name, path);
+    if (extra[0] !== undefined) {
+      const file = locate(extra[0]);
+      if (this.#options.removeExtra !== true) {
+        this.#changes = changes;
         throw new UsageError('FolderHasExtraFiles', exportFileMessages.folderHasExtra({ file, n: extra.length }));
-      for (const each of extra) rejectServerFile(each);
-      if (this.#isPartial) throw new UsageError('BadOptions', exportFileMessages.folderPartialExport({ file }));
-      const exported = new Set((await listContent(this.#staging)).map(({ name }) => toStoredName(name)));
-      if (!(await listContent(this.name)).some(({ name }) => exported.has(toStoredName(name))))
+      }
+      for (const each of extra) rejectServerFile(locate(each));
+      if (this.#extent.partial === true && this.#extent.excluded === undefined)
+        throw new UsageError('BadOptions', exportFileMessages.folderPartialExport({ file }));
+      if (!(await listContent(this.name)).some((name) => this.#exported.has(name)))
         throw new UsageError('BadOptions', exportFileMessages.folderUnrelated({ folder: this.name }));
     }
-    if (gitFile !== undefined) throw new UsageError('BadOptions', exportFileMessages.folderGitFile({ file: gitFile }));
+    if (gitFile !== undefined)
+      throw new UsageError('BadOptions', exportFileMessages.folderGitFile({ file: locate(gitFile) }));
+    this.#changes = changes;
   }
 
   /** Writes the last znode, and completes the folders that do not contain the next one. */
@@ -160,24 +203,40 @@ class FolderExportOutput implements ExportOutput {
     if (last !== null) await this.#writeNode(last, containsNext(last));
     for (let top = this.#open.at(-1); top !== undefined && !containsNext(top); top = this.#open.at(-1)) {
       this.#open.pop();
+      const names = [...(await this.#listExcludedNames(top)), ...top.namer.renamed];
       const metadata: FolderMetadata = {
-        ...(top.namer.renamed.size > 0 && { names: Object.fromEntries(top.namer.renamed) }),
-        ...(top.path === '' && this.#isPartial && { partial: true }),
+        ...(names.length > 0 && { names: Object.fromEntries(names) }),
+        ...(top.path === '' && this.#extent),
       };
       if (Object.keys(metadata).length > 0)
-        await writeFile(join(top.folder, METADATA_FILE_NAME), `${JSON.stringify(metadata, null, 2)}\n`, FILE_OPTIONS);
+        await this.#writeFile(top, METADATA_FILE_NAME, encodeUtf8(`${JSON.stringify(metadata, null, 2)}\n`));
     }
   }
 
-  async #writeNode({ path, data, stat }: NodeRecord, hasChildren: boolean): Promise<void> {
+  /** The files of excluded znodes stay in the folder, so their entries in the metadata must stay too. */
+  async #listExcludedNames({ path, folder }: OpenFolder): Promise<[string, string][]> {
+    if (this.#isExcluded === null) return [];
+    const { names = {} } = await readFolderMetadata(join(this.#folder, relative(this.#staging, folder)));
+    return Object.entries(names).filter(([, znode]) => this.#isExcluded?.(path === '' ? znode : `${path}/${znode}`));
+  }
+
+  async #writeNode({ path, data }: NodeRecord, hasChildren: boolean): Promise<void> {
     const parent = this.#open.at(-1);
-    const name = path.slice(path.lastIndexOf('/') + 1);
-    const file = parent === undefined ? this.#staging : join(parent.folder, parent.namer.choose(name));
-    if (parent !== undefined && !hasChildren && (stat?.numChildren ?? 0) === 0)
-      return writeFile(file, data ?? '', FILE_OPTIONS);
-    if (parent !== undefined) await mkdir(file, FOLDER_MODE);
-    if (data !== null && data.length > 0) await writeFile(join(file, DATA_FILE_NAME), data, FILE_OPTIONS);
-    this.#open.push({ path, folder: file, namer: new FolderNamer() });
+    let opened: OpenFolder = { path, folder: this.#staging, entries: this.#exported, namer: new FolderNamer() };
+    if (parent !== undefined) {
+      const name = parent.namer.choose(path.slice(path.lastIndexOf('/') + 1));
+      if (!hasChildren) return this.#writeFile(parent, name, data ?? EMPTY_BYTES);
+      opened = { ...opened, folder: join(parent.folder, name), entries: new Map() };
+      parent.entries.set(name, opened.entries);
+      if (!this.#isDryRun) await mkdir(opened.folder, FOLDER_MODE);
+    }
+    if (data !== null && data.length > 0) await this.#writeFile(opened, DATA_FILE_NAME, data);
+    this.#open.push(opened);
+  }
+
+  async #writeFile({ folder, entries }: OpenFolder, name: string, data: Uint8Array): Promise<void> {
+    entries.set(name, describeExportedFile(data));
+    if (!this.#isDryRun) await writeFile(join(folder, name), data, FILE_OPTIONS);
   }
 
   async #withFileErrors(work: () => Promise<void>): Promise<void> {
@@ -189,39 +248,15 @@ class FolderExportOutput implements ExportOutput {
   }
 }
 
-interface MergePlan {
-  /** The entries for which the export has no znode. */
-  readonly extra: string[];
-  /** Git's files in the folders that would be removed. */
-  readonly gitFiles: string[];
-  /** The extra and the replaced entries. A folder follows its content. */
-  readonly removals: string[];
-  readonly moves: { readonly from: string; readonly to: string }[];
-}
-
-const listContent = async (folder: string) =>
-  (await readdir(folder, { withFileTypes: true })).filter(
-    ({ name }) => name !== STAGING_FOLDER_NAME && !IGNORED_NAMES.includes(name),
-  );
-
-/** Plans how to give `target` the content of `staged`. A link in `target` counts as a file, and is never followed. */
-async function planMerge(staged: string | null, target: string, plan: MergePlan): Promise<void> {
-  const entries = staged === null ? [] : await listContent(staged);
-  if (staged === null)
-    for (const name of await readdir(target)) if (GIT_NAMES.includes(name)) plan.gitFiles.push(join(target, name));
-  const fresh = new Map(entries.map((entry) => [toStoredName(entry.name), entry]));
-  for (const existing of await listContent(target)) {
-    const file = join(target, existing.name);
-    const match = fresh.get(toStoredName(existing.name));
-    if (staged !== null && existing.isDirectory() && match?.isDirectory() === true) {
-      fresh.delete(toStoredName(existing.name));
-      await planMerge(join(staged, match.name), file, plan);
-      continue;
-    }
-    if (existing.isDirectory()) await planMerge(null, file, plan);
-    const isKnown = match !== undefined || existing.name === DATA_FILE_NAME || existing.name === METADATA_FILE_NAME;
-    if (!isKnown) plan.extra.push(file);
-    plan.removals.push(file);
+async function applyMerge(plan: MergePlan, staging: string, folder: string): Promise<void> {
+  for (const path of plan.removedFiles) await rm(join(folder, path), { force: true });
+  for (const path of plan.removedFolders) await rmdir(join(folder, path));
+  for (const { from, to, isExecutable } of plan.moves) {
+    if (isExecutable === true) await chmod(join(staging, from), FOLDER_MODE);
+    await renameWithRetry(join(staging, from), join(folder, to));
   }
-  for (const { name } of fresh.values()) plan.moves.push({ from: join(staged ?? '', name), to: join(target, name) });
+  for (const path of plan.placeholders) await writeFile(join(folder, path), '', { ...FILE_OPTIONS, flag: 'a' });
 }
+
+const listContent = async (folder: string): Promise<string[]> =>
+  (await readdir(folder).catch(() => [])).filter(isContentName).map(toStoredName);

@@ -35,6 +35,7 @@ export interface SkippedManualCommand {
 
 const IMPORT_CONNECTIONS_COMMAND = 'zooscope connections import saved.json';
 const EXPORT_COMMAND = 'zooscope export zk1 /app -o app.jsonl';
+const EXPORT_FOLDER_COMMAND = 'zooscope export zk1 /app --format dir -o zk-config/app';
 const BACKUP_COMMAND = 'zooscope backup run /etc/zookeeper/conf/zoo.cfg --to ./archive';
 const CREATE_JOBS_COMMAND = "printf 'create -p /jobs/job-%s\\n' 1 2 3 4 5 6 7 | zooscope sh zk1";
 const EXPORT_EXPECTATION: ManualCommandExpectation = { check: 'cat app.jsonl', says: /"path":"config".*"end":true/s };
@@ -201,9 +202,34 @@ export const MANUAL_COMMAND_EXPECTATIONS: Readonly<Record<string, ManualCommandE
   },
   'zooscope export zk1 /app -o app-backup.jsonl.gz': { says: /\d written/ },
   'zooscope export zk1 /app -o app-consistent.jsonl': { says: /consistent at zxid 0x/ },
+  'git init zk-config': { says: /Initialized empty Git repository/ },
+  "echo '* -text'": { check: 'git -C zk-config check-attr text app/config', says: /text: unset/ },
   'zooscope export zk1 /app --format dir': { says: /\d written/ },
-  'zooscope diff app-folder': { says: /\d identical/ },
-  'zooscope import app-folder': { says: /\d identical/ },
+  'git -C zk-config add': { check: 'git -C zk-config status --short', says: /^A +app\/config$/m },
+  'git -C zk-config commit': {
+    given: 'git config --global user.name Anna; git config --global user.email anna@example.com',
+    check: 'git clone zk-config clone; zooscope diff clone/app zk1 /app',
+    says: /app\/config.*\d identical/s,
+  },
+  'zooscope export zk1 /app --format dir -o zk-config/app --overwrite-file': {
+    given: `${EXPORT_FOLDER_COMMAND}; touch zk-config/app/old zk-config/app/.env`,
+    check: 'ls -A zk-config/app home/trash/*',
+    says: /deleted 1 of 2 files:\n +zk-config\/app\/old\n.* in the trash: .*^old$.*^\.env$/ms,
+  },
+  'zooscope import zk-config/app': {
+    check: 'zooscope sh zk1 ls /app; zooscope sh zk1 get /app/config',
+    says: /\[config\]\nedited/,
+  },
+  'zooscope import zk-config/app zk1 /app --policy overwrite --remove-extra --skip-ignored --dry-run': {
+    given: `${EXPORT_FOLDER_COMMAND}; echo edited > zk-config/app/config; touch zk-config/app/config~`,
+    says: /update +\/app\/config.*skipped +\/app\/config~/s,
+  },
+  'npx --no zooscope diff app zk1 /app': {
+    given:
+      'zooscope export zk1 /app --format dir -o app; zooscope diff app zk1 /app --skip-ignored; zooscope sh zk1 set /app/config drift',
+    exitCode: 1,
+    says: /differs +\/config/,
+  },
   'zooscope import app-backup.jsonl.gz': { check: 'zooscope sh zk1 get /app-restored/config', says: /"port": 8080/ },
   'zooscope export zk1 /app -o -': { check: 'zooscope sh zk9 get /app/config', says: /"port": 8080/ },
   'zooscope import app.jsonl zk1:2181 /app --resume': {

@@ -8,6 +8,7 @@ import { CONSISTENCY_MODES, INCONSISTENCY_REASONS } from '#core/model/export-con
 import { JOB_WARNING_KINDS } from '#core/model/job-warnings.ts';
 import { defineCommand } from '../../shared/contract/define.ts';
 import { CounterSummarySchema } from './counters.ts';
+import { LocalFileChangesSchema } from './local-files.ts';
 import { PreviewedWriteSchema, ReviewSelection } from './review.ts';
 import {
   AclSchema,
@@ -68,6 +69,8 @@ export const ExportJobSpecSchema = v.object({
   overwriteFile: v.boolean(),
   /** Whether an export to a folder deletes the files that have no znode. Otherwise they make it fail. */
   removeExtra: v.optional(v.boolean()),
+  /** The number of files that the user agreed to delete. Without it, the export does not delete most of a folder. */
+  confirmedDeletions: v.optional(CountSchema),
   /** Set by the backend if `connectionId` refers to an opened data directory, which is then the source. */
   from: v.optional(FileSideSchema),
   /** The file format. The default is Zooscope's own format, which is lossless. For `dir`, `file` is a folder. */
@@ -281,6 +284,7 @@ export const TransferJob = v.object({
   /** The number of znodes below the target's root before the job. It is set if the job removes extra znodes. */
   targetNodes: v.optional(CountSchema),
   counters: v.optional(CounterSummarySchema),
+  localFiles: v.optional(LocalFileChangesSchema),
   filterPreview: v.optional(FilterPreviewSchema),
   failure: v.nullable(FailureSchema),
   resumable: v.boolean(),

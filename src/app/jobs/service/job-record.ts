@@ -7,8 +7,12 @@ import * as v from 'valibot';
 import { TransferZnodeResult, TransferJob, type AnyTransferJobSpec } from '../contract/jobs.ts';
 import { ReviewSelection } from '../contract/review.ts';
 import { ADDED_WARNING_KINDS } from '#core/model/job-warnings.ts';
+import { limitFileLists } from '#core/model/local-file-changes.ts';
 import type { JobResult, JobProgress } from '#core/transfer/api.ts';
 import { toFailure } from '../../shared/service/failure.ts';
+
+/** A record is sent with every event and stored, so its lists of files are limited. */
+const MAX_LISTED_FILES = 1_000;
 
 /** The fields of a job that are known when it starts. */
 export interface InitialJobFields {
@@ -90,6 +94,7 @@ export function withJobResult(record: TransferJob, end: JobResult, atMs: number)
     ...(end.warnings !== undefined && { warnings: [...end.warnings] }),
     ...(end.targetNodes !== undefined && { targetNodes: end.targetNodes }),
     ...(end.undoBytes !== undefined && { undoBytes: end.undoBytes }),
+    ...(end.localFiles !== undefined && { localFiles: limitFileLists(end.localFiles, MAX_LISTED_FILES) }),
     counters: end.counters,
     filterPreview: end.filterPreview,
   };

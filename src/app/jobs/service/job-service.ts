@@ -35,7 +35,12 @@ import { listJournalOperations } from './job-journal.ts';
 import { createJobRecord, withJobResult, withJobProgress, type InitialJobFields } from './job-record.ts';
 import { JobStore, MAX_STORED_PROBLEM_ITEMS } from './job-store.ts';
 import type { JobSessionDeps } from '../../connections/service/job-sessions.ts';
-import { toTransferEngineJobSpec, toJobOptions, type JobSpecConversionDeps } from './job-work.ts';
+import {
+  createLocalDeletionCheck,
+  toTransferEngineJobSpec,
+  toJobOptions,
+  type JobSpecConversionDeps,
+} from './job-work.ts';
 import type { ChangeWriter } from '../../writes/service/change-writer.ts';
 import type { JournaledJob } from '../../writes/service/journaled-job.ts';
 
@@ -227,6 +232,7 @@ export class JobService {
         tools: ports.transfer.tools,
         log: isPersisted(record) ? this.#store.engineLog(record.jobId) : null,
         before,
+        confirmLocalDeletion: createLocalDeletionCheck(work),
         ...this.#listeners(entry),
       }),
     );

@@ -2,8 +2,11 @@
 
 import type { AnyTransferJobSpec, TransferJob, TransferSourceOrTarget, TransferJobSpec } from '../contract/jobs.ts';
 import type { ReviewSelection } from '../contract/review.ts';
+import { exportFileMessages } from '#core/messages/export-file.ts';
 import { jobMessages } from '#core/messages/jobs.ts';
 import { UsageError } from '#core/model/errors.ts';
+import { isMostOfTarget } from '#core/model/mass-deletion.ts';
+import type { LocalDeletionConfirmer } from '#core/transfer/ports.ts';
 import { resolveEnteredPath } from '../../shared/service/entered-path.ts';
 import type { ActiveEnsembleConnection } from '../../connections/service/open-connection.ts';
 import type { AppLifecycleHooks } from '../../shared/service/hooks.ts';
@@ -81,6 +84,16 @@ export function replaceConnectionIds<W extends AnyTransferJobSpec>(
 export function toJobOptions(work: TransferJobSpec, dryRun: boolean, nodesPerSecondMax: number | null): JobOptions {
   return { dryRun, ephemerals: work.ephemerals, acl: work.kind === 'setAcl' || work.acl, nodesPerSecondMax };
 }
+
+/** Stops an export that would delete most of its folder. The job's tab then lists the files, and asks the user. */
+export const createLocalDeletionCheck =
+  (work: TransferJobSpec): LocalDeletionConfirmer =>
+  ({ deleted: { count: n } = { count: 0 }, total }) =>
+    work.kind === 'export' && n > (work.confirmedDeletions ?? 0) && isMostOfTarget({ deleted: n, total })
+      ? Promise.reject(
+          new UsageError('FolderHasExtraFiles', exportFileMessages.folderDeletesMost({ n, total, folder: work.file })),
+        )
+      : Promise.resolve();
 
 function toEngineReview(work: TransferJobSpec, dryRun: boolean, selection: ReviewSelection | undefined) {
   if (!('reviewed' in work) || work.reviewed !== true) return undefined;

@@ -35,6 +35,8 @@ import JobConsistencyNotes from './JobConsistencyNotes.vue';
 import JobCounterNotes from './JobCounterNotes.vue';
 import JobFilter from './JobFilter.vue';
 import JobCounts from './JobCounts.vue';
+import JobLocalFiles from './JobLocalFiles.vue';
+import ConfirmFileDeletionButton from './ConfirmFileDeletionButton.vue';
 import JobProgress from './JobProgress.vue';
 import JobWarnings from './JobWarnings.vue';
 import ReviewConflictsButton from '../../review/view/ReviewConflictsButton.vue';
@@ -204,7 +206,11 @@ async function exportReport(to: 'clipboard' | 'file'): Promise<void> {
       </ErrorNote>
       <ErrorNote v-else-if="job.failure" :failure="job.failure">
         <template v-if="hasFailedOnConflict(job)" #default><ReviewConflictsButton :job="job" /></template>
+        <template v-else-if="job.failure.code === 'FolderHasExtraFiles' && job.localFiles" #default
+          ><ConfirmFileDeletionButton :job="job"
+        /></template>
       </ErrorNote>
+      <JobLocalFiles v-if="job.localFiles" :changes="job.localFiles" />
       <JobWarnings :warnings="job.warnings" />
       <JobCounterNotes :job="job" />
       <JobConsistencyNotes :job="job" />

@@ -47,6 +47,8 @@ export function useJobOutcomeReporter(): (job: TransferJob, hasWaited?: boolean)
     if (job.state !== 'done' || job.work.kind === 'compare' || job.counts.leave + job.counts.fail > expectedSkips)
       return showJob();
     if (job.warnings?.some(({ kind }) => kind === 'temporaryAcl' || kind === 'aclNotSaved') === true) return showJob();
+    const { deleted, gitIgnored, lineEndings, trash = null } = job.localFiles ?? {};
+    if ((deleted ?? gitIgnored ?? lineEndings) !== undefined) return showJob();
     const consistencyNotes = job.consistency === undefined ? [] : [describeConsistency(job.consistency)];
     const skippedNotes =
       expectedSkips > 0 ? [t('jobs.job.leftOut', { list: count('jobs.leftOut.ephemeral', expectedSkips) })] : [];
@@ -54,6 +56,7 @@ export function useJobOutcomeReporter(): (job: TransferJob, hasWaited?: boolean)
       count(`jobs.job.ended.${getJobKind(job)}`, countWrittenNodes(job)),
       ...skippedNotes,
       ...consistencyNotes,
+      ...(trash === null ? [] : [t('jobs.localFiles.trash', { folder: trash })]),
     ].join(t('common.sentences'));
     const action = download.isOffered(job)
       ? { label: t('jobs.job.download'), run: () => download.start(job) }

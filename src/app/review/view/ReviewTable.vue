@@ -1,7 +1,7 @@
 <script setup lang="ts">
 /** The differences of a review: what differs, what the job will do about it, and when the znode was last modified. */
 import { computed } from 'vue';
-import { hasAclRisk } from '#core/model/job-warnings.ts';
+import { needsExplicitSelection } from '#core/model/job-warnings.ts';
 import DifferenceList from '../../compare/view/DifferenceList.vue';
 import { useFormat } from '../../shared/view/i18n/use-format.ts';
 import { useText } from '../../shared/view/i18n/use-text.ts';
@@ -27,7 +27,9 @@ const describeEffect = (row: ReviewRow): string =>
 function getEffectClass(row: ReviewRow): string {
   if (row.action === 'fail') return 'danger';
   if (!selected.has(row.path))
-    return isSelectable(row) && (preview.changed.has(row.path) || hasAclRisk(row.warnings)) ? 'warning' : 'muted';
+    return isSelectable(row) && (preview.changed.has(row.path) || needsExplicitSelection(row.warnings))
+      ? 'warning'
+      : 'muted';
   return row.action === 'remove' ? 'danger' : row.warnings?.length ? 'warning' : '';
 }
 </script>

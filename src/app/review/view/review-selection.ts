@@ -1,6 +1,6 @@
 /** Pure functions that decide which rows of a review are selected, and whether they can be applied atomically. */
 
-import { hasAclRisk } from '#core/model/job-warnings.ts';
+import { needsExplicitSelection } from '#core/model/job-warnings.ts';
 import { getRelativeParent } from '#core/model/relative-path.ts';
 import { setDifferencesChecked } from '../../compare/view/difference-selection.ts';
 import type { TransferJobSpec, TransferZnodeDetails, TransferZnodeResult } from '../../jobs/contract/jobs.ts';
@@ -47,7 +47,7 @@ export function listShownRows(rows: readonly ReviewRow[], kind: ReviewableJobSpe
 }
 
 const isSafeDefault = (row: ReviewRow): boolean =>
-  isSelectable(row) && row.action !== 'remove' && !hasAclRisk(row.warnings);
+  isSelectable(row) && row.action !== 'remove' && !needsExplicitSelection(row.warnings);
 
 /** Removes each create whose parent stays missing, and each deletion whose child stays. */
 function dropIncomplete(rows: readonly ReviewRow[], selected: Set<string>): Set<string> {

@@ -1,6 +1,6 @@
 /** Describes a review and its rows in the UI's language. */
 
-import { hasAclRisk } from '#core/model/job-warnings.ts';
+import { needsExplicitSelection } from '#core/model/job-warnings.ts';
 import { getTransferJobKind } from '../../jobs/contract/jobs.ts';
 import { useZnodeJobResultFormatter } from '../../jobs/view/use-item-description.ts';
 import { useText } from '../../shared/view/i18n/use-text.ts';
@@ -39,7 +39,7 @@ export function describeRowEffect(row: ReviewRow, isSelected: boolean, hasChange
   if (!isSelected) {
     if (hasChanged) return t('jobReview.effects.changed');
     if (row.action === 'remove') return t('jobReview.effects.keepExtra');
-    if (hasAclRisk(row.warnings)) return t('jobReview.effects.risk', { notes });
+    if (needsExplicitSelection(row.warnings)) return t('jobReview.effects.risk', { notes });
     return t(`jobReview.effects.${row.action === 'change' ? 'keep' : 'omit'}`);
   }
   const effect = row.action === 'create' || row.action === 'remove' ? row.action : (getChangedPart(row) ?? 'data');

@@ -25,6 +25,7 @@ import { createNodeTcpTransport } from '#platform/network/node-transport.ts';
 import { kubectlContextAndServerLister } from '#platform/routes/kubernetes/lookups.ts';
 import { createNodeJsRouteFactory } from '#platform/routes/node-route.ts';
 import { createLocalSshEnvironment, createSshTunnelOpener } from '#platform/routes/ssh/ssh-route.ts';
+import { Trash } from '#platform/files/trash.ts';
 import { createNodeExportFiles } from '#platform/transfer/export-files.ts';
 import { createLogFolderOnDisk } from '#platform/transfer/log-folder.ts';
 import { isZstdSupported } from '#platform/transfer/zstd-members.ts';
@@ -195,7 +196,7 @@ function createPorts({
     logger,
     transfer: {
       tools: nodeJsTransferPlatformUtils,
-      files: createNodeExportFiles(getExportFolder(), chooseFile),
+      files: createNodeExportFiles(getExportFolder(), new Trash(dataDirectory), chooseFile),
       jobs: createLogFolderOnDisk(join(dataDirectory, 'jobs')),
       history: createLogFolderOnDisk(join(dataDirectory, 'history')),
     },

@@ -2,7 +2,7 @@
 
 import { EMPTY_BYTES } from '../../base/bytes.ts';
 import { invariant } from '../../base/invariant.ts';
-import type { ExportInput, TransferPlatformUtils } from '../ports.ts';
+import type { ExportInput, FolderStrays, TransferPlatformUtils } from '../ports.ts';
 import type { NodeRecord } from '../record.ts';
 import type { ExportFileMetadata } from '../source.ts';
 import {
@@ -16,17 +16,21 @@ export async function readExportFolder(
   { folder }: ExportInput,
   tools: TransferPlatformUtils,
   onNodes: (nodes: number) => void,
-): Promise<{ readonly metadata: ExportFileMetadata; readonly records: readonly NodeRecord[] }> {
+): Promise<{
+  readonly metadata: ExportFileMetadata;
+  readonly records: readonly NodeRecord[];
+  readonly strays: FolderStrays;
+}> {
   invariant(folder !== undefined, 'the input is not a folder');
-  const { nodes, isPartial } = await folder.read(onNodes);
+  const { nodes, isPartial, excluded, strays } = await folder.read(onNodes);
   const sorter = new ExportNodeSorter(tools);
-  for (const { path, data } of nodes) {
+  for (const { path, data, isStray } of nodes) {
     // Solr stores in the root of a configset whether it is trusted, and its own upload keeps that data.
     const record =
       path === '' && data === null
         ? createImpliedParentRecord(path)
         : createThirdPartyZnodeRecord(path, data ?? EMPTY_BYTES);
-    sorter.add({ record, line: 0 });
+    sorter.add({ record: isStray ? { ...record, isStray } : record, line: 0 });
   }
   const metadata = {
     format: 'dir',
@@ -37,5 +41,9 @@ export async function readExportFolder(
     kinds: false,
     acls: false,
   } as const;
-  return { metadata: { ...metadata, ...(isPartial && { isPartial }) }, records: await sorter.toSortedRecords() };
+  return {
+    metadata: { ...metadata, ...(isPartial && { isPartial }), ...(excluded && { excluded }) },
+    records: await sorter.toSortedRecords(),
+    strays,
+  };
 }

@@ -34,10 +34,10 @@ export const validateExportFile: ExportFileValidator = async (input, tools, onNo
       if (!isExportOrderError(input, error)) throw error;
     }
   }
-  const { metadata: info, records } = await loadExportIntoMemory(input, tools, format, onNodes);
+  const { metadata: info, records, strays } = await loadExportIntoMemory(input, tools, format, onNodes);
   onNodes(records.length);
   const bytes = records.reduce((sum, { data }) => sum + (data?.length ?? 0), 0);
-  return { metadata: info, nodes: records.length, bytes, records: () => toBatches(records) };
+  return { metadata: info, nodes: records.length, bytes, strays, records: () => toBatches(records) };
 };
 
 /**
@@ -50,7 +50,7 @@ export async function loadExportIntoMemory(
   tools: TransferPlatformUtils,
   format: ExportFileMetadata['format'],
   onNodes: (nodes: number) => void,
-): Promise<{ readonly metadata: ExportFileMetadata; readonly records: readonly NodeRecord[] }> {
+): Promise<Pick<ValidatedExportFile, 'metadata' | 'strays'> & { readonly records: readonly NodeRecord[] }> {
   if (format === 'dir') return readExportFolder(input, tools, onNodes);
   if (format !== 'zooscope') return readThirdPartyExport(normalizeTextStream(input.chunks()), tools, format, onNodes);
   if (await isChangeArchive(input, tools)) {

@@ -11,6 +11,7 @@ import { openSubtreeForReading, type OpenedSubtree } from '../read-subtree.ts';
 import { compareNodeRecords, type NodeComparisonRules, type NodeRecord } from '../record.ts';
 import type { TransferJobRun } from '../run.ts';
 import { asNodeRecord, isSkippedEntry, replaceNullData, type ZnodeRecordOrSkippedEntry } from '../source.ts';
+import { excludeStrayFiles } from '../stray-files.ts';
 import { pairZnodeEntriesByPath, type ZnodeEntryPair } from '../walk/pairs.ts';
 import { toSkippedNodeResult } from './report-skipped.ts';
 import { adaptEntriesToTargetStorage } from './write.ts';
@@ -27,6 +28,8 @@ export async function runCompareJob(
     });
   const left = await open(a);
   const right = await open(b);
+  await excludeStrayFiles(run, left, [a, b]);
+  await excludeStrayFiles(run, right, [b, a]);
   const total =
     left.nodesTotal === null && right.nodesTotal === null
       ? null

@@ -164,7 +164,7 @@ export class ExportWriter {
       this.#hash,
     );
     await this.#spec.to.write(encodeUtf8(trailer));
-    await this.#spec.to.finish(this.#run.control.signal);
+    await this.#spec.to.finish(this.#run.control.signal, this.#run.deps.confirmLocalDeletion);
     meter.nodesTotal = meter.nodes;
   }
 

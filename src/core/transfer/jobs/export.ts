@@ -25,7 +25,7 @@ export async function runExportJob(
   spec: ExportSpec,
   checkpoint: JobCheckpoint | null,
 ): Promise<void> {
-  if (run.options.dryRun) return previewExport(run, spec);
+  if (run.options.dryRun && spec.to.preview === undefined) return previewExport(run, spec);
   try {
     if (spec.consistency === 'require') return await exportOrFail(run, spec);
     const partial = await resumePartialExport(run, spec.to, checkpoint);

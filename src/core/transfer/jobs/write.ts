@@ -35,6 +35,7 @@ import { describeSubtreeOverlap, isSystemPath, throwIfSystemPath } from '../path
 import type { TransferJobRun } from '../run.ts';
 import { mayBeSameEnsemble } from '../same-ensemble.ts';
 import { isSkippedEntry, replaceNullData, type ZnodeRecordOrSkippedEntry } from '../source.ts';
+import { excludeStrayFiles } from '../stray-files.ts';
 import { LiveSubtreeWalker } from '../walk/live-walk.ts';
 import { NodeReader } from '../walk/node-reader.ts';
 import { DestinationZnodeLookup } from '../walk/target-lookup.ts';
@@ -168,6 +169,7 @@ export async function copySubtree(
 ): Promise<{ readonly missing: UncopiedNodeSummary; readonly counterFailures: number }> {
   const { from, to, only } = spec;
   const opened = await openSubtreeToCopyFrom(run, from, only);
+  await excludeStrayFiles(run, opened, [from, to], spec.review !== undefined);
   // With a selection, the user has chosen each znode to write or delete.
   if (from.kind === 'file' && opened.file !== undefined && only === null) {
     const { chroot } = await run.prepare(to);

@@ -55,7 +55,7 @@ export function decideZnodeWriteAction(
       : createSkipDecision(desired.left, desired.message, true);
   if (isEphemeralKind(desired))
     return createSkipDecision('ephemeral', 'an ephemeral znode belongs to the session that created it', true);
-  if (current === null) return createDecision('create');
+  if (current === null) return { ...createDecision('create'), ...(desired.isStray && { warnings: ['strayFile'] }) };
   if (isSkippedEntry(current)) {
     if (current.left === 'ephemeral') return createSkipDecision('kindDiffers', 'the target znode is ephemeral', true);
     // If the znode is unreadable, skip only the znode and not its descendants. The session may still be allowed to

@@ -4,7 +4,7 @@
  */
 
 import type { Acl } from '../../model/acl.ts';
-import { hasAclRisk } from '../../model/job-warnings.ts';
+import { needsExplicitSelection } from '../../model/job-warnings.ts';
 import type { PreviewedWrite, ReviewSelection } from '../api.ts';
 import { hashAcl, hashNodeData } from '../hashes.ts';
 import type { TransferPlatformUtils } from '../ports.ts';
@@ -54,7 +54,7 @@ function computeToken(
 /** Identifies the data, mode and ACL of a new znode. The last part is present only if the user must be warned. */
 function computeCreateToken(rules: ReviewTokenRules, report: NodeWriteReport, want: NodeRecord, acl: readonly Acl[]) {
   const token = `create ${describeData(rules, want)} ${want.kind}:${want.ttlMs} ${describeAcl(rules, acl)}`;
-  return hasAclRisk(report.warnings) ? `${token} risk` : token;
+  return needsExplicitSelection(report.warnings) ? `${token} risk` : token;
 }
 
 /** The tokens that older releases stored for a create identify at most its data. */
@@ -146,8 +146,10 @@ export function limitToReviewedWrites(
     reviewCreate(path, report, want, acl) {
       const token = tokens.get(path);
       if (token === undefined) {
-        const message = 'the review did not list the znode, and its ACL needs confirmation';
-        return hasAclRisk(report.warnings) ? { ...report, action: 'leave', reason: 'notListed', message } : report;
+        const message = 'the review did not list the znode, and it needs confirmation';
+        return needsExplicitSelection(report.warnings)
+          ? { ...report, action: 'leave', reason: 'notListed', message }
+          : report;
       }
       const now = computeCreateToken(rules, report, want, acl);
       const isAsPreviewed = OLD_CREATE_TOKEN.test(token) ? now.startsWith(token) : token.startsWith(now);

@@ -5,7 +5,8 @@
 
 import { formatQuantity } from '#core/base/units.ts';
 import { existsSync } from 'node:fs';
-import { join } from 'node:path';
+import { realpath } from 'node:fs/promises';
+import { basename, dirname, join } from 'node:path';
 import type { Logger } from '#core/base/logger.ts';
 import { summarizeConnectionAccess } from '#app/connections/contract/access-summary.ts';
 import { MAX_CONNECTION_FILE_BYTES } from '../contract.ts';
@@ -16,6 +17,7 @@ import { localHomeDirectoryAccess } from '#platform/files/home-folder.ts';
 import { acquireInstanceLock } from '#platform/files/instance-lock.ts';
 import { cryptoRandomGenerator } from '#platform/runtime/node-random.ts';
 import { createJsonFileStore } from '#platform/files/json-file-store.ts';
+import { Trash } from '#platform/files/trash.ts';
 import type { SecretVault } from '#platform/secrets/vault.ts';
 import { getProfileByName } from '#app/connections/service/profiles/find-profile.ts';
 import { selectDraftsToSave, planConnectionImport } from '../service/import-plan.ts';
@@ -114,7 +116,7 @@ function toTableCells(draft: ProfileDraft): string[] {
 async function runExport(
   { names, output, overwriteFile }: ConnectionExportArguments,
   saved: readonly ConnectionProfile[],
-  { stdout, stderr }: ConnectionsCommandOptions,
+  { stdout, stderr, dataDirectory }: ConnectionsCommandOptions,
 ): Promise<void> {
   const named = names.flatMap((name) =>
     saved.some(({ group }) => group === name)
@@ -131,7 +133,10 @@ async function runExport(
   if (output === null) return stdout(text);
   if (!overwriteFile && existsSync(output))
     throw new UsageError('FileExists', `${output} already exists. Use --overwrite-file to replace it`);
+  const file = await realpath(output).catch(() => null);
+  const trash = file === null ? null : await new Trash(dataDirectory).save(dirname(file), [basename(file)], true);
   await writeOutputFile(output, text, overwriteFile);
+  if (trash !== null) stderr(`zooscope: the previous content is in the trash: ${toSingleLine(trash)}\n`);
   stderr(
     `zooscope: exported ${formatQuantity(selected.length, 'connection')} to ${toSingleLine(output)}, without passwords\n`,
   );

@@ -16,6 +16,7 @@ import { nodeJsClock } from '#platform/runtime/node-clock.ts';
 import { nodeSha1Hasher } from '#platform/runtime/node-hash.ts';
 import { cryptoRandomGenerator } from '#platform/runtime/node-random.ts';
 import { installNodeUtf8Codec } from '#platform/runtime/node-text.ts';
+import { Trash } from '#platform/files/trash.ts';
 import { createNodeExportFiles } from '#platform/transfer/export-files.ts';
 import { toFileError } from '#platform/files/file-error.ts';
 import { nodeJsTransferPlatformUtils } from '#platform/transfer/tools.ts';
@@ -109,7 +110,7 @@ function createConsoleHost(options: RunShOptions, output: TerminalOutput, signal
     clock: nodeJsClock,
     hash: nodeSha1Hasher,
     tools: nodeJsTransferPlatformUtils,
-    exports: createNodeExportFiles(process.cwd()),
+    exports: createNodeExportFiles(process.cwd(), new Trash(dataDirectory)),
     machine: {
       ...machine,
       readFile: (name, maxBytes) => (name === '-' ? readInput(maxBytes) : machine.readFile(name, maxBytes)),

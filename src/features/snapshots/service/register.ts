@@ -20,7 +20,7 @@ export function createSnapshotsFeature(folder: SnapshotFolder): BackendFeature {
         'snapshots.listOwn': ({ connectionId }) => service.listOwn(connectionId),
         'snapshots.rename': ({ id, name }) => service.rename(id, name).then(() => null),
         'snapshots.delete': ({ id }) => service.delete(id).then(() => null),
-        'snapshots.save': async ({ id, file, overwrite }) => ({ file: await service.save(id, file, overwrite) }),
+        'snapshots.save': ({ id, file, overwrite }) => service.save(id, file, overwrite),
       };
     },
   });

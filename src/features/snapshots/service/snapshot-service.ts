@@ -118,7 +118,7 @@ export class SnapshotService {
     await this.settle();
   }
 
-  async save(id: string, entered: string | null, overwrite: boolean): Promise<string> {
+  async save(id: string, entered: string | null, overwrite: boolean): Promise<{ file: string; trash: string | null }> {
     const { files } = this.#app.ports.transfer;
     const { fileName, connectionName, path, atMs, content } = await this.#get(id);
     if (content === null) throw new UsageError('FileFailed', snapshotErrors.incomplete());
@@ -135,7 +135,7 @@ export class SnapshotService {
     } finally {
       await output.close();
     }
-    return file;
+    return { file, trash: output.getLocalChanges?.()?.trash ?? null };
   }
 
   /** Brings the unfinished snapshots in line with their jobs. It also recovers from a crash between the two. */

@@ -79,7 +79,11 @@ async function save({ id, file: own }: SubtreeSnapshot): Promise<void> {
   const store = useSnapshotsStore();
   if (useAppStore().info?.host === 'web') return jobs.download((await store.save(id, null, false)).file);
   const { file, replace = false } = await jobs.chooseFile('save', `${(await jobs.files()).folder}/${getBaseName(own)}`);
-  if (file !== null) useToastsStore().show(useText().t('snapshots.saved', await store.save(id, file, replace)));
+  if (file === null) return;
+  const { t } = useText();
+  const { file: saved, trash } = await store.save(id, file, replace);
+  const notes = trash === null ? [] : [t('jobs.localFiles.trash', { folder: trash })];
+  useToastsStore().show([t('snapshots.saved', { file: saved }), ...notes].join(t('common.sentences')));
 }
 
 /** Starts an empty local ensemble, and restores the snapshot at the path that it had on its servers. */

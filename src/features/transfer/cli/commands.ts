@@ -30,7 +30,7 @@ import { createArchiveOption, parseArchiveOption } from './archive-option.ts';
 import { applyPointInTimeOptions } from './data-dir-sides.ts';
 import type { AddTransferCommand, TransferCommandSpec } from './command-spec.ts';
 import { addDeleteCommand } from './delete-command.ts';
-import { createExcludeOption, parseExcludeOption } from './exclude-option.ts';
+import { createExcludeOption, createSkipIgnoredOption, parseExcludeOption } from './exclude-option.ts';
 import { addExportCommand } from './export-command.ts';
 import { addTransferHelp } from './help.ts';
 import type {
@@ -112,6 +112,7 @@ function addReadCommands(add: AddTransferCommand): void {
         createPartOption('compare only this subtree of each export file'),
         createEditedOption(),
         createExcludeOption(),
+        createSkipIgnoredOption(),
         new Option('--ephemerals', 'include ephemeral znodes'),
         new Option('--counters', 'count differing sequence counters as differences'),
         new Option('--strict', 'list the znodes that could not be compared in full, and exit with code 1 for them'),
@@ -130,6 +131,7 @@ function addReadCommands(add: AddTransferCommand): void {
         ...(options.counters && { counters: true }),
         ...(options.strict && { strict: true }),
         ...parseExcludeOption(options, a, b),
+        ...(options.skipIgnored && { skipIgnored: true }),
       };
     },
   );
@@ -158,6 +160,7 @@ function addWriteCommands(add: AddTransferCommand): void {
           '-p, --parents',
           "create the target's missing parents, with the ACL of the nearest existing ancestor",
         ),
+        createSkipIgnoredOption(),
         createPartOption('import only this subtree of the file'),
         createEditedOption(),
       ],
@@ -170,6 +173,7 @@ function addWriteCommands(add: AddTransferCommand): void {
         parseEnsembleSubtreeArguments(connect, path),
         options,
       ),
+      ...(options.skipIgnored && { skipIgnored: true }),
     }),
   );
   add(

@@ -1,4 +1,4 @@
-/** Defines the syntax of `--exclude`. */
+/** Defines the syntax of `--exclude` and `--skip-ignored`. */
 
 import { InvalidArgumentError, Option } from 'commander';
 import { isValidExcludePattern } from '#core/transfer/exclusions.ts';
@@ -14,6 +14,12 @@ export const createExcludeOption = (): Option =>
       throw new InvalidArgumentError("expected a name, a path or a glob, such as locks, /config/secrets or '*.tmp'");
     return [...previous, pattern];
   });
+
+export const createSkipIgnoredOption = (): Option =>
+  new Option(
+    '--skip-ignored',
+    "skip a folder's files that git ignores, and those of editors and systems, unless their znodes exist. A znode whose file would be ignored is never deleted",
+  );
 
 /**
  * Returns the patterns, relative to the root of the subtrees. Users also type a znode's full path. That must work too,

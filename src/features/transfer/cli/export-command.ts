@@ -33,8 +33,14 @@ export function addExportCommand(add: AddTransferCommand, dataDirOptions: readon
           '--format <format>',
           'dir writes a folder with a file for each znode, and zkui writes path=name=value lines without binary data. Neither keeps ACLs or create modes',
         ).choices(['dir', 'zkui']),
-        new Option('--overwrite-file', 'overwrite the output file if it exists, or the files in the output folder'),
-        new Option('--remove-extra', 'with --format dir and --overwrite-file, delete the files that have no znode'),
+        new Option(
+          '--overwrite-file',
+          'overwrite the output file if it exists, or the files in the output folder. The previous content goes to the trash in the data folder',
+        ),
+        new Option(
+          '--remove-extra',
+          'with --format dir and --overwrite-file, move the files that have no znode to the trash, except those that git ignores',
+        ),
         createYesOption('do not ask before --remove-extra deletes most of the folder'),
         createExcludeOption(),
         new Option('--ephemerals', 'include ephemeral znodes'),

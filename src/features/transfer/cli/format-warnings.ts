@@ -27,6 +27,10 @@ const WARNING_FORMATTERS: Partial<Record<JobWarningKind, (nodes: string, paths: 
     `the source's ACLs of ${nodes} cannot be written, because digest hashes are hidden without ADMIN permission: ${paths}. Digest users may be locked out.`,
   aclNotSaved: (nodes, paths) =>
     `the export cannot restore the ACLs of ${nodes}, because digest hashes are hidden without ADMIN permission: ${paths}.`,
+  strayFile: (nodes, paths) =>
+    `creating ${nodes} from files that git ignores, or that an editor or the system created: ${paths}. Use --skip-ignored to skip such files.`,
+  lineEndings: (nodes, paths) =>
+    `only the line endings of ${nodes} change: ${paths}. If git converted them, add the line "* -text" to .gitattributes and check the files out again.`,
   temporaryAcl: (nodes, paths) =>
     `a temporary ACL may remain on ${nodes}: ${paths}. Run the command again with --resume to set the final ACLs.`,
   counterReset: (nodes, paths) =>
@@ -63,9 +67,10 @@ export interface JobWarningPrinter {
 export function createJobWarningPrinter(write: (text: string) => void, isQuiet: boolean): JobWarningPrinter {
   const printedCounts = new Map<JobWarningKind, number>();
   const print = (warning: JobWarning): void => {
-    // A znode that still has its temporary ACL grants more access than the user requested. Print that warning even with
-    // --quiet.
-    if (!(warning.kind in WARNING_FORMATTERS) || (isQuiet && warning.kind !== 'temporaryAcl')) return;
+    // A znode that still has its temporary ACL grants more access than the user requested, and a stray file may hold a
+    // secret. Print those warnings even with --quiet.
+    const isUrgent = warning.kind === 'temporaryAcl' || warning.kind === 'strayFile';
+    if (!(warning.kind in WARNING_FORMATTERS) || (isQuiet && !isUrgent)) return;
     printedCounts.set(warning.kind, warning.count);
     write(`zooscope: ${formatCliJobWarning(warning)}\n`);
   };

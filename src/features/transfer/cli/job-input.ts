@@ -5,6 +5,7 @@ import { stat } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { Readable } from 'node:stream';
 import { UsageError } from '#core/model/errors.ts';
+import { Trash } from '#platform/files/trash.ts';
 import { wrapOutputWithDraft } from '#platform/transfer/draft-output.ts';
 import { createFolderExportOutput, rejectNonEmptyFolder } from '#platform/transfer/folder-output.ts';
 import { createFileExportInput } from '#platform/transfer/export-input.ts';
@@ -41,6 +42,7 @@ export function toTransferJobOptions({ task, settings }: TransferCommand): JobOp
     acl,
     nodesPerSecondMax: rate,
     ...('exclude' in task && { exclude: task.exclude }),
+    ...('skipIgnored' in task && { skipIgnored: task.skipIgnored }),
     ...(acl || inheritAcl ? {} : { openAcl: true }),
   };
 }
@@ -64,7 +66,7 @@ export async function prepareTransferJobSpec(
   ): Promise<SubtreeRef> => (side.kind === 'file' ? openFileSide(side) : openLive(side));
   switch (task.verb) {
     case 'export': {
-      const output = await createExportOutput(task, settings.dryRun);
+      const output = await createExportOutput(task, settings.dryRun, new Trash(deps.dataDirectory));
       return {
         kind: 'export',
         from: await openSource(task.from),
@@ -129,6 +131,7 @@ const toWriteOptions = ({ keepCounters, archive }: { readonly keepCounters?: tru
 async function createExportOutput(
   task: Extract<TransferOperationAndOperands, { verb: 'export' }>,
   dryRun: boolean,
+  trash: Trash,
 ): Promise<ExportOutput> {
   const { file, compression, overwriteFile, removeExtra } = task;
   if (file === STANDARD_STREAM_ARGUMENT) {
@@ -142,11 +145,12 @@ async function createExportOutput(
       file,
       overwrite: overwriteFile,
       removeExtra,
+      trash,
       isRewritable: task.consistent === true,
     });
   }
   if (dryRun && !overwriteFile) await rejectExistingFile(file);
-  return createFileExportOutput({ file, compression, overwrite: overwriteFile });
+  return createFileExportOutput({ file, compression, overwrite: overwriteFile, trash });
 }
 
 /**

@@ -46,6 +46,7 @@ export function createJsonTransferReport(write: (text: string) => void, nowMs: (
         ...(warnings.length > 0 && { warnings }),
         ...(Object.keys(uncompared).length > 0 && { uncompared }),
         ...(consistency !== undefined && { consistency }),
+        ...(end.localFiles !== undefined && { localFiles: end.localFiles }),
         ...(counters !== undefined && { counters }),
         ...(filterPreview !== undefined && { filterPreview }),
         ...(deleted?.paths.length && { deleted: { count: progress.counts.remove, paths: deleted.paths } }),

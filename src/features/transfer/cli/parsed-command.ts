@@ -55,6 +55,7 @@ export type TransferOperationAndOperands =
   | {
       readonly verb: 'import';
       readonly parents?: true;
+      readonly skipIgnored?: true;
       readonly exclude?: readonly string[];
       readonly yes?: true;
       readonly from: ExportFileArgument;
@@ -93,6 +94,7 @@ export type TransferOperationAndOperands =
     }
   | {
       readonly verb: 'diff';
+      readonly skipIgnored?: true;
       readonly a: SubtreeOrExportFileArgument;
       readonly b: SubtreeOrExportFileArgument;
       readonly counters?: true;

@@ -30,6 +30,8 @@ export interface TransferProgressLine {
   show(progress: JobProgress, failure: string | null, silentMs?: number): void;
   /** Erases the progress line so that other output can be printed. */
   clear(): void;
+  /** Shows no progress until `work`, such as a prompt, has ended. */
+  readonly hideDuring: <T>(work: () => Promise<T>) => Promise<T>;
 }
 
 export interface TransferProgressLineOptions {
@@ -51,8 +53,14 @@ export function createTransferProgressLine({
   let state = '';
   let written = '';
   let reportedFailure: string | null = null;
+  let isHidden = false;
+  const clear = (): void => {
+    if (columns !== null && shown !== '') write('\r\u001b[K');
+    shown = '';
+  };
   return {
     show(progress, failure, silentMs = 0) {
+      if (isHidden) return;
       const text = escapeControlCharacters(formatProgress(progress, failure, silentMs));
       const isWaiting = progress.state === 'waiting';
       if (columns !== null) {
@@ -84,9 +92,11 @@ export function createTransferProgressLine({
       reportedFailure = waitReason;
       write(`zooscope: ${text}\n`);
     },
-    clear() {
-      if (columns !== null && shown !== '') write('\r\u001b[K');
-      shown = '';
+    clear,
+    hideDuring(work) {
+      clear();
+      isHidden = true;
+      return work().finally(() => (isHidden = false));
     },
   };
 }

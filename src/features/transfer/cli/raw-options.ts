@@ -14,6 +14,7 @@ export interface RawTransferOptions extends RawConnectionCliOptions, PointInTime
   readonly removeExtra?: true;
   readonly exclude?: readonly string[];
   readonly parents?: true;
+  readonly skipIgnored?: true;
   readonly subpath?: string;
   readonly allowEdited?: true;
   readonly recursive?: true;

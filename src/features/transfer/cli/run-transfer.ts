@@ -31,6 +31,7 @@ import { chooseExitCode, countIncompleteNodes, type IncompleteNodeCounts } from 
 import { listenForTerminationSignals } from './interruption.ts';
 import { openTransferJobFolder, type TransferJobFolder } from './job-folder.ts';
 import { createJsonTransferReport } from './json-report.ts';
+import { createFolderPrompts, listGitWarnings } from './local-files.ts';
 import { createTransferProgressLine } from './progress.ts';
 import { createTextTransferReport } from './text-report.ts';
 import { openTransferSourceAndTarget, type TransferSourceAndTarget } from './transfer-sides.ts';
@@ -192,6 +193,7 @@ function printWarningsAndFailure(
       ...(wasAsked ? [] : listMassDeletionWarnings(command, jobResult)),
       ...listFilterWarnings(command, jobResult),
       ...listCounterWarnings(task, jobResult.counters),
+      ...listGitWarnings(jobResult.localFiles),
     ])
       stderr(`zooscope: warning: ${text}\n`);
   if (!settings.quiet)
@@ -301,6 +303,7 @@ async function executeJob(
     tools: nodeJsTransferPlatformUtils,
     log: folder?.log ?? null,
     before: null,
+    ...createFolderPrompts(command, options.terminal, progressDisplay.hideDuring),
     onItems(items: readonly JobNodeResult[]) {
       countIncompleteNodes(count, task, items);
       deleted.addResults(task, items);
@@ -334,6 +337,7 @@ async function executeJob(
         result: null,
       };
     }
+    if (ended.failure?.code === 'NotConfirmed') throw ended.failure;
     const jobResult = await addFailureHints(ended, sides, task);
     // Keep the job's folder for --resume only if the job has recorded some progress. Otherwise there is nothing to
     // resume, and the user can simply run the command again.

@@ -13,6 +13,7 @@ import type { ArchiveSummary } from './archive.ts';
 import type { DeletedZnodeList } from './deleted-znodes.ts';
 import { hasStoppedOnConflict } from './exit-code.ts';
 import { formatCounterSummary } from './format-counters.ts';
+import { formatLocalFileChanges } from './local-files.ts';
 import type { SubtreeOrExportFileArgument, TransferOperationAndOperands } from './parsed-command.ts';
 import { formatNodeCount } from '#app/shared/cli/text-format.ts';
 import { describeFilterPreview } from '#core/filter/preview.ts';
@@ -57,6 +58,8 @@ const ITEM_WARNINGS: Partial<Record<JobWarningKind, string>> = {
   possibleLockout: 'may lock this session out',
   widensAccess: 'more permissive ACL',
   widerThanParent: 'more permissive than its parent',
+  strayFile: 'stray file',
+  lineEndings: 'only line endings',
   counterReset: 'resets a sequence counter',
   inUse: 'in use',
   heldLock: 'lock or election',
@@ -167,7 +170,7 @@ function formatSummary(
   const { leftOut, nodes, bytes, elapsedMs, sessionsLost } = progress;
   const rate = elapsedMs > 0 ? `, ${formatCount((nodes * 1000) / elapsedMs)}/s` : '';
   const noCounts = state === 'done' ? 'nothing to do' : 'no znodes were processed';
-  const lines = [
+  let lines = [
     `${formatTitle(task)}: ${dryRun && hasStoppedOnConflict(end) ? 'would stop at a conflict' : state}${dryRun ? ' (dry run, nothing was written)' : ''}`,
     `  ${formatNodeCount(nodes)}, ${formatByteSize(bytes)}, in ${formatElapsedTime(elapsedMs)}${rate}`,
     `  ${formatCounts(task, end, state === 'done' && !dryRun) || noCounts}`,
@@ -188,6 +191,7 @@ function formatSummary(
     const reason = UNCOMPARED_REASONS[warning.kind];
     if (reason !== undefined) lines.push(`  could not be compared, because ${reason}: ${formatWarningPaths(warning)}`);
   }
+  if (task.verb === 'export') lines = lines.concat(formatLocalFileChanges(end.localFiles, task.file));
   lines.push(...formatCounterSummary(task, end.counters, dryRun).map((line) => `  ${line}`));
   if (end.consistency?.consistent === true) lines.push(`  consistent at zxid ${formatHexId(end.consistency.zxid)}`);
   else if (zxidBefore !== null && zxidAfter !== null)

@@ -1,31 +1,41 @@
 /** Tests exports to folders and imports from them, on real files. */
 
-import { existsSync, mkdirSync, mkdtempSync, readdirSync, readFileSync, rmSync, statSync } from 'node:fs';
-import { symlinkSync, truncateSync, writeFileSync } from 'node:fs';
-import { tmpdir } from 'node:os';
-import { dirname, join, sep } from 'node:path';
-import { afterEach, beforeEach, describe, expect, test } from 'vitest';
+import { existsSync, readdirSync, readFileSync, rmSync, symlinkSync, truncateSync } from 'node:fs';
+import { join } from 'node:path';
+import { describe, expect, test } from 'vitest';
 import { readExportFileMetadata } from '#app/jobs/service/export-info.ts';
 import { randomIntBelow } from '#core/base/random.ts';
 import { encodeUtf8 } from '#core/base/utf8.ts';
-import type { JobSpec } from '#core/transfer/api.ts';
 import { wrapOutputToIgnorePartialExport } from '#core/transfer/restart-export.ts';
 import { MAX_IN_MEMORY_EXPORT_BYTES } from '#core/transfer/third-party/bytes.ts';
 import { findWindowsNameProblem } from '#platform/files/windows-names.ts';
 import { wrapOutputWithDraft } from '#platform/transfer/draft-output.ts';
 import { createNodeExportFiles } from '#platform/transfer/export-files.ts';
 import { createFileExportInput } from '#platform/transfer/export-input.ts';
-import { createFolderExportOutput, type FolderExportOutputOptions } from '#platform/transfer/folder-output.ts';
+import { createFolderExportOutput } from '#platform/transfer/folder-output.ts';
 import { nodeJsTransferPlatformUtils } from '#platform/transfer/tools.ts';
 import { posixTest } from '#test/support/platform.ts';
 import {
   createExportFileSubtreeRef,
-  createLiveEnsembleSubtreeRef,
   createSeededRandom,
-  FakeTransferEnsemble,
   MemoryExportFile,
   runTransferJob,
 } from '../../core/transfer/engine-helpers.ts';
+import {
+  ensemble,
+  exportFolder,
+  folder,
+  folderSide,
+  home,
+  importFolder,
+  live,
+  putZnodes,
+  readFiles,
+  readZnodes,
+  setUpFolderTests,
+  trash,
+  writeFiles,
+} from './folder-fixture.ts';
 
 // prettier-ignore
 const HARD_NAMES = [
@@ -34,56 +44,7 @@ const HARD_NAMES = [
   '.zooscope-part', '__proto__', '%2F', '100%', '配置', '配'.repeat(100), 'x'.repeat(300), `${'x'.repeat(300)}y`,
 ];
 
-let home: string;
-let folder: string;
-let ensemble: FakeTransferEnsemble;
-beforeEach(() => {
-  home = mkdtempSync(join(tmpdir(), 'zooscope-folders-'));
-  folder = join(home, 'conf');
-  ensemble = new FakeTransferEnsemble(createSeededRandom(1));
-});
-afterEach(() => rmSync(home, { recursive: true, force: true }));
-
-const live = (path: string) => createLiveEnsembleSubtreeRef(ensemble.source(), path);
-const folderSide = () => createExportFileSubtreeRef(createFileExportInput(folder));
-
-async function exportFolder(options: Partial<FolderExportOutputOptions> = {}, only?: string) {
-  const to = createFolderExportOutput({ file: folder, overwrite: false, ...options });
-  const selection = only === undefined ? null : [{ path: only, below: true }];
-  return (await runTransferJob({ kind: 'export', from: live('/src'), to, format: 'dir', only: selection })).end;
-}
-
-async function importFolder(path: string, options: Partial<Extract<JobSpec, { kind: 'write' }>> = {}) {
-  const defaults = { policy: 'stop', removeExtra: false, only: null } as const;
-  return (await runTransferJob({ kind: 'write', from: folderSide(), to: live(path), ...defaults, ...options })).end;
-}
-
-function putZnodes(znodes: Record<string, string | null>): void {
-  for (const [path, data] of Object.entries(znodes)) ensemble.put(path, data);
-}
-
-function writeFiles(files: Record<string, string>): void {
-  for (const [name, text] of Object.entries(files)) {
-    mkdirSync(dirname(join(folder, name)), { recursive: true });
-    writeFileSync(join(folder, name), text);
-  }
-}
-
-/** Returns the content of each file, and null for each folder. */
-function readFiles(): Record<string, string | null> {
-  const entries = readdirSync(folder, { recursive: true, encoding: 'utf8' }).map((name) => [
-    name.replaceAll(sep, '/'),
-    statSync(join(folder, name)).isFile() ? readFileSync(join(folder, name), 'utf8') : null,
-  ]);
-  return Object.fromEntries(entries) as Record<string, string | null>;
-}
-
-function readZnodes(root: string): Record<string, string> {
-  const below = [...ensemble.nodes].filter(([path]) => `${path}/`.startsWith(`${root}/`));
-  return Object.fromEntries(
-    below.map(([path, { data }]) => [path.slice(root.length), Buffer.from(data ?? []).toString()]),
-  );
-}
+setUpFolderTests();
 
 describe('an export to a folder', () => {
   test("has Solr's layout, and then equals its subtree although null data became empty", async () => {
@@ -92,7 +53,7 @@ describe('an export to a folder', () => {
     expect(readFiles()).toEqual({ 'zknode.data': 'root', lang: null, 'lang/en.txt': 'the\r\n', null: '' });
     const { end } = await runTransferJob({ kind: 'compare', a: folderSide(), b: live('/src') });
     expect([end.progress.counts.same, (await importFolder('/src')).progress.counts.same]).toEqual([4, 4]);
-    const storage = { files: createNodeExportFiles(home), tools: nodeJsTransferPlatformUtils };
+    const storage = { files: createNodeExportFiles(home, trash), tools: nodeJsTransferPlatformUtils };
     expect(await readExportFileMetadata(storage as never, folder)).toMatchObject({
       format: 'dir',
       root: null,
@@ -118,7 +79,7 @@ describe('an export to a folder', () => {
 
   test('changes an existing folder only on request, and keeps the files of git', async () => {
     putZnodes({ '/src': '', '/src/a': 'new', '/src/b': '', '/src/b/c': 'new' });
-    const git = { '.git/HEAD': 'head', '.gitignore': 'x' };
+    const git = { '.git/HEAD': 'head', '.gitignore': '*.log' };
     writeFiles({ ...git, 'zknode.data': 'old', 'a/x': 'old', b: 'old', 'old/y': 'old', 'old/.gitkeep': '' });
     const before = readFiles();
     expect((await exportFolder()).failure?.code).toBe('FileExists');
@@ -131,13 +92,13 @@ describe('an export to a folder', () => {
   test.each([
     ['an unrelated folder', { 'tax/2025.pdf': 'x' }, 'no name in common'],
     ['another repository', { a: 'old', 'project/.git': '', 'project/main.c': 'x' }, '.git'],
-    ["a folder with git's files that a file would replace", { 'a/.gitignore': '', b: 'old' }, '.gitignore'],
+    ["a folder with git's files", { 'c/.gitignore': '', b: 'old' }, '.gitignore'],
     ['the file of a znode that it omitted', { a: 'old', b: 'old' }, 'not selected', 'a'],
   ])('changes nothing if it would delete %s', async (_title, files, text, only?: string) => {
     putZnodes({ '/src': '', '/src/a': 'new', '/src/b': 'new' });
     writeFiles(files);
     const before = readFiles();
-    expect((await exportFolder({ overwrite: true, removeExtra: true }, only)).failure?.message).toContain(text);
+    expect((await exportFolder({ overwrite: true, removeExtra: true, only })).failure?.message).toContain(text);
     expect(readFiles()).toEqual(before);
   });
 
@@ -169,8 +130,8 @@ describe('an export to a folder', () => {
 
   test('fails if another export to the same folder has begun', async () => {
     putZnodes({ '/src': '', '/src/a': 'a', '/src/b': 'b' });
-    const first = createFolderExportOutput({ file: folder, overwrite: true, isRewritable: false });
-    const second = createFolderExportOutput({ file: folder, overwrite: true });
+    const first = createFolderExportOutput({ file: folder, overwrite: true, trash, isRewritable: false });
+    const second = createFolderExportOutput({ file: folder, overwrite: true, trash });
     const to = { ...wrapOutputToIgnorePartialExport(first), finish: () => second.begin(0).then(() => first.finish()) };
     const { end } = await runTransferJob({ kind: 'export', from: live('/src'), to, format: 'dir' });
     await second.close();
@@ -179,7 +140,7 @@ describe('an export to a folder', () => {
 
   test('of a selection cannot delete the znodes that it omitted', async () => {
     putZnodes({ '/conf': '', '/src': '', '/src/a': '', '/src/a/x': 'x', '/src/a/y': 'y' });
-    await exportFolder({}, 'a/x');
+    await exportFolder({ only: 'a/x' });
     for (const [source, target] of [
       [folder, '/src'],
       [join(folder, 'a'), '/src/a'],

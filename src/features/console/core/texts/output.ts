@@ -175,6 +175,7 @@ export const CONSOLE_OUTPUT_TEXTS_EN = {
   wholeExport:
     'To write an export file, the source must be a znode on an ensemble, and the destination must be json://FILE without a znode path.',
   fileExists: '{file} already exists. Use "-f" to overwrite the file.',
+  trashed: 'The previous file is in {folder}.',
   exported: "Exported {nodes} {nodes|znode|znodes} to {file} in Zooscope's export format.",
   noQuota: 'Quota does not exist for {path}',
   quotaInChroot:

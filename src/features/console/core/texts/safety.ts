@@ -60,6 +60,9 @@ export const CONSOLE_SAFETY_TEXTS_EN = {
   'warning.widensAccess': 'The ACL becomes more permissive on {paths} ({nodes} in total).',
   'warning.widerThanParent':
     'The ACLs of {paths} ({nodes} in total) may be more permissive than those of their parents.',
+  'warning.strayFile':
+    'The znodes {paths} ({nodes} in total) come from files that git ignores, or that an editor or the system created.',
+  'warning.lineEndings': 'Only the line endings of {paths} ({nodes} in total) change.',
   'warning.aclNotCopied':
     'The source ACLs of {paths} ({nodes} in total) cannot be written, because digest hashes are hidden without ADMIN permission.',
   'warning.aclNotSaved':

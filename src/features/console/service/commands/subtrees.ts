@@ -253,6 +253,8 @@ async function copy(call: CommandInvocation, from: CopyLocation, to: CopyLocatio
   printWarnings(call, warnings);
   check();
   call.note('exported', { nodes: counts.create, file });
+  const trash = output.getLocalChanges?.()?.trash;
+  if (trash != null) call.note('trashed', { folder: trash });
 }
 
 async function diff(call: CommandInvocation, from: CopyLocation, to: CopyLocation): Promise<void> {

@@ -95,6 +95,19 @@ export const jobsMessages = {
     },
     acls: 'ACL changes send no event, so each ACL is as it was when its znode was read.',
   },
+  localFiles: {
+    deleted: 'Deleted {n} of {total} {total|file|files}:',
+    toDelete: 'The export would delete {n} of {total} {total|file|files}:',
+    more: 'and {n} more',
+    confirm: 'Move {n} {n|file|files} to trash and export',
+    overwritten: 'Overwrote {n} {n|file|files}: {paths}',
+    kept: 'Left {n} ignored {n|entry|entries} in place: {paths}',
+    gitIgnored:
+      'Git ignores {n} exported {n|entry|entries}, so a clone will lack {n|it|them}: {paths}. Change the ignore rule.',
+    lineEndings:
+      'Git would convert the line endings of {n} {n|file|files}: {paths}. Add the line “* -text” to a .gitattributes file in the folder.',
+    trash: 'The previous content is in {folder}',
+  },
   cautions: {
     secrets: 'The export may contain secrets in {paths}. The file is not encrypted, so store it securely.',
     moreSecrets:
@@ -120,6 +133,9 @@ export const jobsMessages = {
       'The children of {n} {n|znode|znodes} could not be compared in full, because the export could not read all znodes: {paths}.',
     dataNotCompared:
       'The data of {n} {n|znode|znodes} was not compared, because the file or folder does not store it: {paths}.',
+    strayFile:
+      '{n} new {n|znode comes from a file|znodes come from files} that git ignores, or that an editor or the system created: {paths}.',
+    lineEndings: 'Only the line endings of {n} {n|znode|znodes} change: {paths}. Git may have converted them.',
     temporaryAcl:
       '{n} {n|znode|znodes} may still have the temporary ACL that the job set in order to create children: {paths}. Resume the job to set the final {n|ACL|ACLs}.',
     notUndoable:
@@ -149,6 +165,8 @@ export const jobsMessages = {
     aclNotCompared: 'the ACL’s digest hashes are hidden',
     childrenNotCompared: 'the export may lack some children',
     dataNotCompared: 'the file or folder does not store the data',
+    strayFile: 'ignored or temporary file',
+    lineEndings: 'only line endings',
     temporaryAcl: 'temporary ACL',
     notUndoable: 'cannot be undone',
     undoLimit: 'cannot be undone',
@@ -177,8 +195,8 @@ export const jobsMessages = {
     system: 'system znode',
     unreadable: 'no READ permission',
     notExported: 'it may have been unreadable during the export',
-    excluded: 'excluded from the export',
-    notListed: 'not listed in the review, and its ACL needs confirmation',
+    excluded: 'excluded',
+    notListed: 'not listed in the review, and it needs confirmation',
     vanished: 'deleted by another client',
     exists: 'already exists',
     changed: 'modified in the meantime',

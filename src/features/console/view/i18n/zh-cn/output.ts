@@ -151,6 +151,7 @@ export const outputTranslations: TemplateTranslations<'consoleOutput', typeof CO
     oneValueInFile: 'file:// 只能用于在文件与当前集群之间复制单个节点的数据。复制子树请使用 json://。',
     wholeExport: '写入导出文件时，源必须是集群中的节点，目标必须是不带节点路径的“json://文件”。',
     fileExists: '{file} 已存在。如需覆盖，请使用“-f”。',
+    trashed: '原文件已保存到 {folder}。',
     exported: '已将 {nodes} 个节点导出到 {file}（Zooscope 导出格式）。',
     noQuota: '{path} 未设置配额',
     quotaInChroot: '配额保存在 /zookeeper/quota 中，不在 chroot 范围内。请去掉 chroot 后重新连接。',

@@ -51,6 +51,8 @@ export const safetyTranslations: TemplateTranslations<'consoleOutput', typeof CO
     'warning.possibleLockout': '新的 ACL 可能使当前会话无法访问 {paths}（共 {nodes} 个节点）。',
     'warning.widensAccess': '{paths} 的 ACL 将变得更宽松（共 {nodes} 个节点）。',
     'warning.widerThanParent': '{paths} 的 ACL 可能比其父节点更宽松（共 {nodes} 个节点）。',
+    'warning.strayFile': '{paths} 来自 git 忽略的文件，或编辑器、系统生成的文件（共 {nodes} 个节点）。',
+    'warning.lineEndings': '{paths} 仅换行符发生变化（共 {nodes} 个节点）。',
     'warning.aclNotCopied': '没有 ADMIN 权限时 digest 哈希会被隐藏，无法写入 {paths} 的源 ACL（共 {nodes} 个节点）。',
     'warning.aclNotSaved':
       '没有 ADMIN 权限时 digest 哈希会被隐藏，该文件无法恢复 {paths} 的 ACL（共 {nodes} 个节点）。',

@@ -20,7 +20,7 @@ export const transferMessages = {
     dirLimits:
       'A folder keeps only names and data. It does not store ACLs, stats or create modes, and stores null data as empty.',
     overwriteFolder: 'Overwrite existing files',
-    removeExtraFiles: 'Delete the files that have no znode, except .git',
+    removeExtraFiles: 'Move files without a znode to the trash, unless git ignores them',
     infoFolder: 'Folder. Its files and subfolders become znodes, and .git is skipped.',
     compression: 'Compression',
     compressions: { gzip: 'gzip', zstd: 'zstd (smaller and faster)', none: 'None' },

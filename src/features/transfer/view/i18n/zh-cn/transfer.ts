@@ -22,7 +22,7 @@ export const transferMessages: TranslationOf<typeof en.transferMessages> = {
       'zkui 格式不保存 ACL 和节点类型，null 数据会保存为空字符串。以下节点会被跳过并列入报告：路径包含 = 的节点、数据为二进制的节点，以及数据包含回车符或字面量 \\n 的节点。',
     dirLimits: '文件夹只保存名称和数据，不保存 ACL、Stat 和节点类型，null 数据会保存为空数据。',
     overwriteFolder: '覆盖已有文件',
-    removeExtraFiles: '删除没有对应节点的文件（.git 除外）',
+    removeExtraFiles: '将没有对应节点的文件移入回收站（git 忽略的文件除外）',
     infoFolder: '文件夹。其中的文件和子文件夹会成为节点，.git 会被跳过。',
     compression: '压缩',
     compressions: { gzip: 'gzip', zstd: 'zstd（体积更小，速度更快）', none: '不压缩' },
