@@ -106,6 +106,11 @@ export class JobController {
     }
   }
 
+  /** Resolves when the job is resumed or cancelled, for work that has already counted against the rate limit. */
+  async waitWhilePaused(): Promise<void> {
+    while (this.#paused) await this.#wait(null);
+  }
+
   #refillTokens(): void {
     const nowMs = this.#clock.monotonicMs();
     const perSecond = this.#perSecondMax;

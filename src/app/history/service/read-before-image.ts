@@ -65,6 +65,56 @@ export async function readAclBeforeImage(
   }
 }
 
+/** The state of a znode's ACL at an earlier read, and the size of its data. */
+export type KnownAcl = Pick<ZnodeBeforeImage, 'path' | 'acl' | 'aclMasked'> &
+  Pick<Stat, 'czxid' | 'aversion' | 'dataLength'>;
+
+/** Combines a known ACL with the current data. Returns null if the ACL may have changed in between. */
+export function toImageWithKnownAcl(
+  { path, acl, aclMasked, czxid, aversion }: KnownAcl,
+  action: ZnodeBeforeImage['action'],
+  { data, stat }: Pick<ZnodeBeforeImage, 'data' | 'stat'>,
+): ZnodeBeforeImage | null {
+  if (stat.czxid !== czxid || stat.aversion !== aversion) return null;
+  return { path, action, data, acl, aclMasked, kind: getKindFromStat(stat), ttlMs: null, stat };
+}
+
+/** Like `readBeforeImageOrPlaceholder`, but with one request unless the znode's ACL has changed. */
+export async function readBeforeImageWithKnownAcl(
+  client: ZooKeeper,
+  known: KnownAcl,
+  action: ZnodeBeforeImage['action'],
+  signal: CancelSignal,
+): Promise<ZnodeBeforeImage | null> {
+  try {
+    const value = await client.getData(known.path, { signal, replyBytes: known.dataLength });
+    const image = toImageWithKnownAcl(known, action, value);
+    if (image !== null) return image;
+  } catch (error) {
+    if (isKeeperError(error, 'NoNode')) return null;
+    if (!isKeeperError(error, 'NoAuth')) throw error;
+  }
+  return readBeforeImageOrPlaceholder(client, known.path, action, signal);
+}
+
+/**
+ * Reads one of many before-images. The ACL comes first, because its stat has the size of the data, and the scheduler
+ * sends only a few reads of unknown size at a time. The image for a setACL has no data.
+ */
+export async function readBeforeImageInBulk(
+  client: ZooKeeper,
+  path: string,
+  action: ZnodeBeforeImage['action'],
+  signal: CancelSignal,
+): Promise<ZnodeBeforeImage | null> {
+  const head = await readAclBeforeImage(client, path, signal);
+  if (head === null || action === 'setAcl') return head;
+  if (isPlaceholderBeforeImage(head)) return readBeforeImageOrPlaceholder(client, path, action, signal);
+  const { czxid, aversion, dataLength } = head.stat;
+  const known = { path, acl: head.acl, aclMasked: head.aclMasked, czxid, aversion, dataLength };
+  return readBeforeImageWithKnownAcl(client, known, action, signal);
+}
+
 async function readPlaceholder(
   client: ZooKeeper,
   path: string,

@@ -60,10 +60,10 @@ export interface UndoDetailsListener {
   onCreatedZnode(outcome: UndoOutcome): void;
 }
 
-const MAX_CONCURRENCY = 32;
-/** Small deleted znodes are recreated in multis, so more of them may be in flight. */
-const MAX_CONCURRENT_SMALL_CREATES = 256;
-const MAX_SMALL_ENTRY_BYTES = 8 * 1024;
+/** Two batched creates count as one request, and other entries also wait for the disk. */
+const ENTRIES_PER_WINDOW_SLOT = 3;
+/** The limit for the recorded data of the entries in progress, which is copied into their requests. */
+const MAX_RUNNING_BYTES = 16 * 1024 * 1024;
 const JOB_OPTIONS = { dryRun: false, ephemerals: false, acl: true, nodesPerSecondMax: null };
 
 /**
@@ -185,17 +185,25 @@ class UndoJob extends ControllableJob {
     const failures: unknown[] = [];
     let previous: PlannedUndoEntry | null = null;
     let running = 0;
+    let runningBytes = 0;
     let wake: (() => void) | undefined;
     const waitUntil = async (isReady: () => boolean): Promise<void> => {
       while (!isReady()) await new Promise<void>((resolve) => (wake = resolve));
     };
-    const onSettled = (): void => {
+    const endpoint = this.#endpoint;
+    const hasRoom = (): boolean =>
+      running < ENTRIES_PER_WINDOW_SLOT * endpoint.scheduler.window && runningBytes < MAX_RUNNING_BYTES;
+    const start = async (entry: PlannedUndoEntry): Promise<void> => {
+      running++;
+      runningBytes += entry.bytes;
+      try {
+        await this.#undoEntry(context, entry);
+      } catch (error) {
+        failures.push(error);
+      }
       running--;
+      runningBytes -= entry.bytes;
       wake?.();
-    };
-    const onFailed = (error: unknown): void => {
-      failures.push(error);
-      onSettled();
     };
     try {
       for await (const loaded of loadBeforeImagesForUndo(journal, operationId, entries)) {
@@ -204,11 +212,11 @@ class UndoJob extends ControllableJob {
           if (entry.stage !== previous?.stage || entry.depth !== previous.depth) await waitUntil(() => running === 0);
           previous = entry;
           this.#recorder.throwFailure();
-          if (!this.#hasRoom(entry, running)) await waitUntil(() => this.#hasRoom(entry, running));
+          if (!hasRoom()) await waitUntil(hasRoom);
+          if (!endpoint.scheduler.hasRoom) await endpoint.scheduler.waitForRoom();
           if (!this.jobRun.canStepImmediately()) await this.jobRun.step();
           if (failures.length > 0) throw failures[0];
-          running++;
-          this.#undoEntry(context, entry).then(onSettled, onFailed);
+          void start(entry);
         }
       }
     } finally {
@@ -216,13 +224,6 @@ class UndoJob extends ControllableJob {
       await waitUntil(() => running === 0);
     }
     if (failures.length > 0) throw failures[0];
-  }
-
-  #hasRoom({ image, bytes }: PlannedUndoEntry, running: number): boolean {
-    const { scheduler } = this.#endpoint;
-    if (running < Math.min(MAX_CONCURRENCY, scheduler.window)) return true;
-    const isSmallCreate = image?.action === 'delete' && bytes <= MAX_SMALL_ENTRY_BYTES;
-    return isSmallCreate && scheduler.hasRoom && running < MAX_CONCURRENT_SMALL_CREATES;
   }
 
   async #undoEntry(context: UndoContext, entry: PlannedUndoEntry): Promise<void> {

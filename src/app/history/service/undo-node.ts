@@ -15,7 +15,7 @@ import type { CreateBatcher } from '#core/transfer/write/create-batcher.ts';
 import type { CreatedZnodeJournalWriter } from '#core/transfer/write/created-journal.ts';
 import { cancellableSleep } from '#core/tasks/cancel.ts';
 import type { JournalEntry } from './journal-entry.ts';
-import { findUndoObstacle, readBeforeImageOrPlaceholder } from './read-before-image.ts';
+import { findUndoObstacle, readBeforeImageInBulk } from './read-before-image.ts';
 import { isFailedWriteOutcomeUnknown } from '#core/model/write-outcome.ts';
 import { createNewZnodeJournalEntry } from '#core/transfer/write/before-images.ts';
 import { identifyCurrentZnode, type RestoredByUndoPredicate } from './restored-znodes.ts';
@@ -76,7 +76,7 @@ class NodeUndo {
    * An undo also records the znode's state in the journal before it writes. This is the most recent entry that it
    * recorded.
    */
-  #recorded: JournalEntry | null = null;
+  #recorded: Pick<JournalEntry, 'path' | 'action' | 'stat'> | null = null;
   /** The state of the znode just before a write whose reply was lost. */
   #stateBeforeLostWrite: string | null = null;
   #written = false;
@@ -95,27 +95,39 @@ class NodeUndo {
       if (outcome !== null) return outcome;
     }
     for (;;) {
-      const current = await this.#readCurrent();
-      const decision = decideUndo(this.#context, entry, current);
-      if (decision === 'defer') return decision;
-      if (typeof decision !== 'string') return decision.action === 'same' ? this.#confirm(current) : decision;
-      if (![null, getStateKey(entry, current?.image)].includes(this.#stateBeforeLostWrite))
-        return createUndoSkippedOutcome('changed');
-      if (decision === 'replace') return this.#replace();
-      await this.#record(current?.image);
+      const step = await this.#prepareWrite();
+      if (step === 'replace') return this.#replace();
+      if (step === 'defer' || 'action' in step) return step;
       try {
-        return await this.#write(current?.image);
+        return await this.#write(step.stat);
       } catch (error) {
         if (isKeeperError(error, 'NoNode') && entry.action === 'delete')
           return createUndoSkippedOutcome('parentMissing');
         if (isRetryableError(error)) {
-          await this.#backOff(error, getStateKey(entry, current?.image));
+          await this.#backOff(error, getStateKey(entry, step.stat));
           continue;
         }
         const isConflict = isKeeperError(error, 'BadVersion', 'NoNode', 'NodeExists', 'NotEmpty');
         if (!isConflict || ++this.#conflicts === MAX_ATTEMPTS) throw error;
       }
     }
+  }
+
+  /**
+   * Reads the znode, decides, and records its state if it is to be written. Only the stat is returned, so that the
+   * writes that wait for the scheduler do not hold the old values in memory.
+   */
+  async #prepareWrite(): Promise<UndoOutcome | 'defer' | 'replace' | { readonly stat: Stat | undefined }> {
+    const current = await this.#readCurrent();
+    const stat = current?.image.stat;
+    const decision = decideUndo(this.#context, this.#entry, current);
+    if (decision === 'defer') return decision;
+    if (typeof decision !== 'string') return decision.action === 'same' ? this.#confirm(current) : decision;
+    if (![null, getStateKey(this.#entry, stat)].includes(this.#stateBeforeLostWrite))
+      return createUndoSkippedOutcome('changed');
+    if (decision === 'replace') return decision;
+    await this.#record(current?.image);
+    return { stat };
   }
 
   /**
@@ -161,7 +173,7 @@ class NodeUndo {
     const { endpoint, wasRestored } = this.#context;
     const { path, action, stat } = this.#entry;
     const inverse = action === 'create' ? 'delete' : action;
-    const image = await endpoint.read((client) => readBeforeImageOrPlaceholder(client, path, inverse, endpoint.signal));
+    const image = await endpoint.read((client) => readBeforeImageInBulk(client, path, inverse, endpoint.signal));
     return image === null ? null : identifyCurrentZnode(image, stat.czxid, wasRestored);
   }
 
@@ -184,7 +196,7 @@ class NodeUndo {
     if (current === undefined) return;
     const entry = this.#entry;
     const { tools, recorder } = this.#context;
-    if (this.#recorded !== null && getStateKey(entry, this.#recorded) === getStateKey(entry, current)) return;
+    if (this.#recorded !== null && getStateKey(entry, this.#recorded.stat) === getStateKey(entry, current.stat)) return;
     let after = current.after ?? null;
     if (entry.action === 'setData') after = hashNodeData(tools, entry.data);
     if (entry.action === 'setAcl') after = hashAcl(tools, entry.acl ?? []);
@@ -192,12 +204,12 @@ class NodeUndo {
     // been recreated, take the kind and TTL from the journal entry.
     const { kind, ttlMs } = current.stat.czxid === entry.stat.czxid ? entry : current;
     const data = entry.action === 'setAcl' ? null : current.data;
-    this.#recorded = { ...current, data, kind, ttlMs, after, ...(this.#recorded !== null && { again: true }) };
-    recorder.add(this.#recorded);
+    recorder.add({ ...current, data, kind, ttlMs, after, ...(this.#recorded !== null && { again: true }) });
+    this.#recorded = { path: current.path, action: current.action, stat: current.stat };
     await recorder.flush();
   }
 
-  async #write(current: ZnodeBeforeImage | undefined): Promise<UndoOutcome> {
+  async #write(current: Stat | undefined): Promise<UndoOutcome> {
     const { endpoint } = this.#context;
     const entry = this.#entry;
     if (current === undefined) {
@@ -206,7 +218,7 @@ class NodeUndo {
       const { stat } = await endpoint.sendOnce((client) => client.create(path, data, options));
       this.#recordRecreation(stat);
     } else {
-      await endpoint.sendOnce((client) => sendInverse(client, entry, current.stat));
+      await endpoint.sendOnce((client) => sendInverse(client, entry, current));
     }
     this.#written = true;
     return createUndoSuccessOutcome(INVERSE_UNDO_ACTIONS[entry.action]);
@@ -246,8 +258,8 @@ function sendInverse(client: ZooKeeper, { action, path, data, acl }: JournalEntr
  * Returns a string that changes if the znode is recreated or modified. It contains the czxid, and either the ACL
  * version (for a setAcl entry) or the data version.
  */
-function getStateKey(entry: JournalEntry, current: ZnodeBeforeImage | undefined): string {
+function getStateKey(entry: JournalEntry, current: Stat | undefined): string {
   if (current === undefined) return 'absent';
-  const { czxid, version, aversion } = current.stat;
+  const { czxid, version, aversion } = current;
   return `${czxid} ${entry.action === 'setAcl' ? aversion : version}`;
 }

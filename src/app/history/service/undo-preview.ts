@@ -6,7 +6,7 @@ import { getParentPath } from '#core/model/znode-path.ts';
 import type { UndoPreview, UndoRequest } from '../contract/history.ts';
 import type { JournalEntry } from './journal-entry.ts';
 import type { UndoJournal } from './journal.ts';
-import { readBeforeImageOrPlaceholder } from './read-before-image.ts';
+import { readBeforeImageInBulk } from './read-before-image.ts';
 import {
   createRestoredByUndoPredicate,
   identifyCurrentZnode,
@@ -18,7 +18,6 @@ import { decideUndo, INVERSE_UNDO_ACTIONS, type CurrentZnodeAtUndoPath, type Und
 import { estimateUndoBytes } from '#core/model/undo-size.ts';
 
 const MAX_PREVIEW_ENTRIES = 100;
-const BATCH_SIZE = 10;
 
 export interface UndoPreviewDeps extends Pick<UndoDecisionInput, 'tools' | 'identities'> {
   readonly journal: UndoJournal;
@@ -43,11 +42,12 @@ export async function previewUndo(
   const items: UndoPreview['items'] = [];
   const deletedPaths = new Set<string>();
   let replacedBytes = 0;
-  const batch: { readonly index: number; readonly image: JournalEntry }[] = [];
-
-  async function checkBatch(): Promise<void> {
-    const entries = batch.splice(0);
-    const current = await Promise.all(entries.map(({ image }) => readCurrent(client, image, wasRestored, signal)));
+  const checked = pending.slice(0, MAX_PREVIEW_ENTRIES);
+  for await (const loaded of loadBeforeImagesForUndo(journal, operationId, checked)) {
+    const entries = loaded.flatMap(({ index, image }) => (image === null ? [] : [{ index, image }]));
+    const current = await client.scheduler.map(entries, signal, ({ image }) =>
+      readCurrent(client.bulk, image, wasRestored, signal),
+    );
     for (const [at, { index, image }] of entries.entries()) {
       const decision = decideUndo(rules, image, applyDeletions(current[at] ?? null, deletedPaths));
       const action = decision === 'replace' ? 'change' : INVERSE_UNDO_ACTIONS[image.action];
@@ -58,15 +58,6 @@ export async function previewUndo(
       items.push({ index, path: image.path, action: outcome.action, reason: outcome.reason });
     }
   }
-
-  const checked = pending.slice(0, MAX_PREVIEW_ENTRIES);
-  for await (const loaded of loadBeforeImagesForUndo(journal, operationId, checked)) {
-    for (const { index, image } of loaded) {
-      if (image !== null) batch.push({ index, image });
-      if (batch.length === BATCH_SIZE) await checkBatch();
-    }
-  }
-  await checkBatch();
   const undoBytes = estimateUndoBytes(pending.length, (replacedBytes * pending.length) / Math.max(1, items.length));
   return { items, total: pending.length, undoBytes };
 }
@@ -77,7 +68,7 @@ async function readCurrent(
   wasRestored: RestoredByUndoPredicate,
   signal: CancelSignal,
 ): Promise<CurrentZnodeAtUndoPath | null> {
-  const image = await readBeforeImageOrPlaceholder(client, path, action === 'create' ? 'delete' : action, signal);
+  const image = await readBeforeImageInBulk(client, path, action === 'create' ? 'delete' : action, signal);
   return image === null ? null : identifyCurrentZnode(image, stat.czxid, wasRestored);
 }
 

@@ -5,16 +5,17 @@ import type { ZooKeeper } from '#core/client/api.ts';
 import { jobMessages } from '#core/messages/jobs.ts';
 import { ErrorCode } from '#core/model/error-code.ts';
 import { ConnectionLostError, KeeperError, UsageError, type ZooError } from '#core/model/errors.ts';
-import { mapWithConcurrency } from '#core/tasks/pool.ts';
 import type { ZnodeBeforeImage } from '#core/transfer/api.ts';
 import {
   isPlaceholderBeforeImage,
   readAclBeforeImage,
+  readBeforeImageInBulk,
   readBeforeImageOrPlaceholder,
 } from '../../history/service/read-before-image.ts';
 import { isSequentialCreate, type ChangeOperation, type VersionedOperation } from './change.ts';
 
-const MAX_CONCURRENT_READS = 32;
+/** More znodes than this are read through the scheduler, which takes one more round trip. */
+const MAX_INTERACTIVE_READS = 16;
 
 /** The state of each existing znode that a change overwrites or deletes, by path. A missing znode has no entry. */
 export type BeforeImages = ReadonlyMap<string, ZnodeBeforeImage>;
@@ -49,15 +50,16 @@ export async function readBeforeImages(
   operations: readonly ChangeOperation[],
   signal: CancelSignal,
 ): Promise<BeforeImages> {
-  const images = await mapWithConcurrency(
-    listLastOverwrites(operations),
-    MAX_CONCURRENT_READS,
-    signal,
-    ({ path, action }) =>
-      action === 'setAcl'
-        ? readAclBeforeImage(client, path, signal)
-        : readBeforeImageOrPlaceholder(client, path, action === 'setData' ? action : 'delete', signal),
-  ).catch((error: unknown) => {
+  const overwrites = listLastOverwrites(operations);
+  const isBulk = overwrites.length > MAX_INTERACTIVE_READS;
+  const read = ({ path, action }: VersionedOperation): Promise<ZnodeBeforeImage | null> => {
+    const recorded = action === 'check' ? 'delete' : action;
+    if (isBulk) return readBeforeImageInBulk(client.bulk, path, recorded, signal);
+    if (action === 'setAcl') return readAclBeforeImage(client, path, signal);
+    return readBeforeImageOrPlaceholder(client, path, recorded, signal);
+  };
+  const reading = isBulk ? client.scheduler.map(overwrites, signal, read) : Promise.all(overwrites.map(read));
+  const images = await reading.catch((error: unknown) => {
     // Only reads were in flight, so the change has certainly not been applied.
     throw error instanceof ConnectionLostError ? new ConnectionLostError(error.text, false) : error;
   });

@@ -14,7 +14,6 @@ import type { SessionIdentities } from '#core/model/acl-rights.ts';
 import { hasMaskedDigest } from '#core/model/acl.ts';
 import { consoleCommandFormatters } from '#core/model/console-equivalent.ts';
 import { CancelledError, KeeperError, UsageError, ZooError } from '#core/model/errors.ts';
-import { mapWithConcurrency } from '#core/tasks/pool.ts';
 import type { JobHandle, JobResult } from '#core/transfer/api.ts';
 import type { TransferPlatformUtils } from '#core/transfer/ports.ts';
 import { formatZnodePath } from '#core/values/readable-names.ts';
@@ -54,7 +53,6 @@ import { DeleteRun, describeDeletion } from './delete-run.ts';
 import { combineUndoRecordsOfMove, toJournaledJob, type JournaledJob } from './journaled-job.ts';
 import { addFeedEntry, type WriteSession } from './session.ts';
 
-const MAX_CONCURRENT_ACL_WRITES = 32;
 const NO_IDENTITIES: SessionIdentities = { own: [], reported: null };
 const KINDS = Object.keys(CREATE_MODES) as (keyof typeof CREATE_MODES)[];
 
@@ -144,27 +142,25 @@ export class ChangeWriter {
       if (unexpected.length > 0) return result;
       const maxBytes = Math.min(MAX_TRANSACTION_BYTES, (session.connection?.profile.juteMaxBuffer ?? Infinity) / 2);
       const transactions = splitIntoTransactions(pinExpectedStates(operations, images), maxBytes);
-      await this.#run(session, await this.#open(session, label), { ...options, signal }, async (run) => {
+      const bulk = { ...session, client: session.client.bulk };
+      await this.#run(bulk, await this.#open(session, label), { ...options, signal }, async (run) => {
         await run.saveImages(operations, images);
         let isStopped = false;
-        // No task throws, so that the journal's operation ends only after every request has finished.
-        await mapWithConcurrency(
-          transactions,
-          isAcl ? MAX_CONCURRENT_ACL_WRITES : 1,
-          undefined,
-          async (transaction) => {
-            if (isStopped) return;
-            try {
-              if (signal.aborted) throw new CancelledError();
-              await run.send(transaction);
-              task.setProgress((result.written += transaction.length) / operations.length);
-            } catch (error) {
-              if (!(error instanceof ZooError)) throw error;
-              result.failures.push({ paths: transaction.map(({ path }) => path), error });
-              isStopped ||= !isAcl || !(error instanceof KeeperError);
-            }
-          },
-        );
+        // A ZooError is not thrown, so that the journal's operation ends only after every request has finished.
+        const send = async (transaction: readonly ChangeOperation[]): Promise<void> => {
+          if (isStopped) return;
+          try {
+            if (signal.aborted) throw new CancelledError();
+            await run.send(transaction);
+            task.setProgress((result.written += transaction.length) / operations.length);
+          } catch (error) {
+            if (!(error instanceof ZooError)) throw error;
+            result.failures.push({ paths: transaction.map(({ path }) => path), error });
+            isStopped ||= !isAcl || !(error instanceof KeeperError);
+          }
+        };
+        if (isAcl) await session.client.scheduler.map(transactions, undefined, send);
+        else for (const transaction of transactions) await send(transaction);
       });
       return result;
     });
@@ -224,7 +220,8 @@ export class ChangeWriter {
         session.connection?.notes.onNodeDeleted(path);
         listeners.onDeleted?.(path);
       };
-      const run = new DeleteRun({ client: session.client, clock, record, signal, onProgress, onDeleted }, deletion);
+      const client = session.client.bulk;
+      const run = new DeleteRun({ client, clock, record, signal, onProgress, onDeleted }, deletion);
       const outcome = await run.run().finally(() => record.end());
       if (outcome.deleted > 0) addFeedEntry(session, describeDeletion(deletion, outcome), null);
       return { outcome, operationId: record.nodes > 0 ? record.operationId : null };

@@ -1,7 +1,7 @@
 /**
  * Deletes the znodes that the user saw in a preview, children before parents. Each znode is first saved in the undo
  * journal, and is then deleted with the version from the preview. A znode that has changed or gained children since the
- * preview is skipped and reported. A large deletion sends each batch as one multi, and meanwhile saves the next batch.
+ * preview is skipped and reported. A large deletion sends each batch as one multi, and has several in flight.
  *
  * If the connection is lost, the run finds out which of the outstanding deletes were applied, and then stops.
  */
@@ -18,18 +18,19 @@ import { findTopmostPaths, getParentPath } from '#core/model/znode-path.ts';
 import { isPlaceholderBeforeImage } from '../../history/service/read-before-image.ts';
 import type { InProgressJournalOperation } from '../../history/service/journal.ts';
 import { toFailure, createFailure } from '../../shared/service/failure.ts';
-import { mapWithConcurrency } from '#core/tasks/pool.ts';
 import type { ZnodeBeforeImage } from '#core/transfer/api.ts';
 import { BATCHING_THRESHOLDS } from '#core/transfer/batching-thresholds.ts';
 import { readAfterLostReply } from '../../shared/service/znodes/after-lost-reply.ts';
 import { readImagesBeforeDelete } from './delete-images.ts';
 import type { ChangeFeedEntry, Deletion, NodeToDelete } from './change.ts';
 import { inspectDelete } from './inspect-operation.ts';
+import { DeleteQueue } from '#core/transfer/write/delete-queue.ts';
 import { deleteZnodes, deleteZnodesSingly, type ZnodeDeleter } from '#core/transfer/write/delete-znodes.ts';
 import { feedMessages } from '#core/messages/feed.ts';
 import { consoleCommandFormatters } from '#core/model/console-equivalent.ts';
 
 export interface DeleteRunDeps {
+  /** The session's `bulk` client. */
   readonly client: ZooKeeper;
   readonly clock: Clock;
   /** The operation in which each znode is recorded before it is deleted. */
@@ -40,11 +41,8 @@ export interface DeleteRunDeps {
   readonly onDeleted: (path: string) => void;
 }
 
-const MAX_CONCURRENCY = 32;
-/** The limit for the data in one batch that is written to the journal. */
-const MAX_BATCH_BYTES = 4 * 1024 * 1024;
-/** The limit for the paths in a batch of a large deletion. It keeps the requests far below the default jute.maxbuffer. */
-const MAX_BATCH_PATH_LENGTH = 32 * 1024;
+/** The size limit for a multi of a large deletion. It is far below the default jute.maxbuffer. */
+const MAX_MULTI_BYTES = 36 * 1024;
 /** The maximum number of znodes that `DeleteOutcome.left` lists as not deleted. */
 const MAX_REPORTED_SKIPS = 1_000;
 
@@ -80,17 +78,18 @@ export class DeleteRun {
   }
 
   async run(): Promise<DeleteOutcome> {
-    let end = this.#planned.length;
-    let start = await this.#recordBatchBefore(end);
-    while (start < end && this.#canContinue) {
-      const batch = this.#planned.slice(start, end).reverse();
-      const isAtomic = this.#preferAtomic && batch.length === this.#planned.length && this.#skipped.size === 0;
-      end = start;
-      [start] = await Promise.all([
-        this.#recordBatchBefore(end),
-        (isAtomic || this.#isLarge ? deleteZnodes : deleteZnodesSingly)(this.#deleter, batch),
-      ]);
-    }
+    const { client } = this.#deps;
+    const limits = {
+      nodes: BATCHING_THRESHOLDS.interactiveBatchNodes,
+      requestBytes: this.#isLarge ? MAX_MULTI_BYTES : Infinity,
+      chroot: client.chroot,
+    };
+    await new DeleteQueue<NodeToDelete>({
+      session: client,
+      getLimits: () => limits,
+      countDataBytes: ({ dataLength }) => dataLength,
+      run: (batch) => this.#runBatch(batch),
+    }).runAll(this.#planned.toReversed());
     await this.#resolveLostReplies();
     // If every planned znode is known to be deleted, report the run as complete, even if the connection was lost.
     if (this.#deleted + this.#alreadyGone === this.#planned.length) this.#stopped = null;
@@ -108,10 +107,17 @@ export class DeleteRun {
     };
   }
 
-  readonly #deleter: ZnodeDeleter<NodeToDelete> = {
+  async #runBatch(batch: readonly NodeToDelete[]): Promise<void> {
+    // History lists parents before their children.
+    if (!this.#canContinue || !(await this.#recordBatch(batch.toReversed()))) return;
+    const isAtomic = this.#preferAtomic && batch.length === this.#planned.length && this.#skipped.size === 0;
+    const deleter = { ...this.#deleter, scheduler: this.#deps.client.scheduler };
+    await (isAtomic || this.#isLarge ? deleteZnodes : deleteZnodesSingly)(deleter, batch);
+  }
+
+  readonly #deleter: Omit<ZnodeDeleter<NodeToDelete>, 'scheduler'> = {
     // The requests have no cancel signal, because cancelling one would leave its outcome unknown.
     send: (request) => request(this.#deps.client),
-    maxConcurrency: MAX_CONCURRENCY,
     select: (nodes) => {
       if (!this.#canContinue) return [];
       const selected = nodes.filter((node) => !this.#skipIfNecessary(node));
@@ -141,29 +147,12 @@ export class DeleteRun {
     return this.#planned.length > BATCHING_THRESHOLDS.interactiveBatchNodes;
   }
 
-  /** Returns the start index of the batch that ends at `end`. */
-  #findBatchStart(end: number): number {
-    const maxNodes = BATCHING_THRESHOLDS.interactiveBatchNodes;
-    let start = end;
-    let bytes = 0;
-    let pathRoom = this.#isLarge ? MAX_BATCH_PATH_LENGTH : Infinity;
-    while (start > 0 && end - start < maxNodes && bytes < MAX_BATCH_BYTES && pathRoom > 0) {
-      const { path, dataLength } = this.#planned[--start] as NodeToDelete;
-      bytes += dataLength;
-      pathRoom -= path.length;
-    }
-    return start;
-  }
-
   /**
-   * Reads the batch that ends at `end`, checks that its znodes still match the plan, and saves them in the undo journal.
+   * Reads a batch, checks that its znodes still match the plan, and saves them in the undo journal.
    *
-   * @returns The start index of the batch, or `end` if nothing was saved. Only a saved batch may be deleted.
+   * @returns Whether the batch was saved. Only then may it be deleted.
    */
-  async #recordBatchBefore(end: number): Promise<number> {
-    if (end === 0) return end;
-    const start = this.#findBatchStart(end);
-    const nodes = this.#planned.slice(start, end);
+  async #recordBatch(nodes: readonly NodeToDelete[]): Promise<boolean> {
     try {
       const found = await readImagesBeforeDelete(this.#deps.client, nodes, this.#isLarge, this.#deps.signal);
       const images: ZnodeBeforeImage[] = [];
@@ -175,11 +164,11 @@ export class DeleteRun {
       });
       await this.#deps.record.save(images);
       for (const { path, stat } of images) this.#recorded.set(path, stat.czxid);
-      return start;
+      return true;
     } catch (error) {
       if (!(error instanceof ZooError)) throw error;
       if (error.kind !== 'cancelled') this.#stopped ??= toFailure(error);
-      return end;
+      return false;
     }
   }
 
@@ -224,7 +213,7 @@ export class DeleteRun {
     const { client, clock } = this.#deps;
     const lost = this.#lostReplies.flatMap(({ nodes }) => nodes);
     const inspected = await readAfterLostReply(client, clock, (signal) =>
-      mapWithConcurrency(lost, MAX_CONCURRENCY, signal, async ({ path, czxid }) => {
+      client.scheduler.map(lost, signal, async ({ path, czxid }) => {
         return [path, await inspectDelete(client, path, czxid ?? this.#recorded.get(path), signal)] as const;
       }),
     );

@@ -8,7 +8,6 @@ import { ErrorCode } from '#core/model/error-code.ts';
 import { CancelledError, ConnectionLostError, KeeperError, ZooError } from '#core/model/errors.ts';
 import { parseQuotaStatsPath } from '#core/model/quota-nodes.ts';
 import type { Stat } from '#core/model/stat.ts';
-import { mapWithConcurrency } from '#core/tasks/pool.ts';
 import { ANY_VERSION } from '#core/transfer/write/perform-write.ts';
 import { readAfterLostReply } from '../../shared/service/znodes/after-lost-reply.ts';
 import { createZnodeWithoutRetry } from '../../shared/service/znodes/create-once.ts';
@@ -18,7 +17,6 @@ import { inspectOperation, type SendContext } from './inspect-operation.ts';
 
 /** Only setACL is repeated. Other requests can exceed jute.maxbuffer, which closes the connection every time. */
 const MAX_SET_ACL_ATTEMPTS = 3;
-const MAX_CONCURRENT_READS = 32;
 
 /**
  * @param parent The stat of the parent of a single create, which helps to find the znode if the reply is lost.
@@ -109,10 +107,10 @@ function inspectTransaction(
   const writes = operations.filter(({ action }) => action !== 'check');
   const paths = writes.map(({ path }) => path);
   return readAfterLostReply(context.client, context.clock, async (signal, reply) => {
-    const evidence = await mapWithConcurrency(writes, MAX_CONCURRENT_READS, signal, async (operation) =>
+    const evidence = await context.client.scheduler.map(writes, signal, async (operation) =>
       // The state of a znode shows only the last of several writes to it.
       paths.indexOf(operation.path) === paths.lastIndexOf(operation.path)
-        ? inspectOperation({ ...context, signal }, operation, sentAfterZxid)
+        ? inspectOperation({ ...context, client: context.client.bulk, signal }, operation, sentAfterZxid)
         : null,
     );
     const outcomes = evidence.map((each) => each?.outcome);

@@ -1,6 +1,6 @@
 /**
  * Scans a subtree breadth first to find what a deletion would remove. It reads no data, and most znodes cost one
- * request. Both the requests in flight and the number of znodes are limited.
+ * request. The number of znodes is limited.
  */
 
 import { isKeeperError } from '#core/model/errors.ts';
@@ -12,9 +12,9 @@ import { isEphemeralStat, type Stat } from '#core/model/stat.ts';
 import { joinPath } from '#core/model/znode-path.ts';
 import type { NodeToDelete } from '../../writes/service/change.ts';
 import { createCancelSource } from '#core/tasks/cancel.ts';
-import { mapWithConcurrency } from '#core/tasks/pool.ts';
 
-const MAX_CONCURRENCY = 32;
+/** The estimated size of a child's name in a reply. */
+const ESTIMATED_NAME_BYTES = 40;
 /** The hard limit on scanned znodes, regardless of the limit that the UI requests. */
 const MAX_NODES = 500_000;
 /** The number of distinct ACLs that the scan remembers as readable. */
@@ -63,7 +63,7 @@ export async function scanForDeletion(
   const unreadable: string[] = [];
   const closed: string[] = [];
   const source = createCancelSource(signal);
-  const inspect = createInspector(connection.client, options.checkAcls === true, source.signal);
+  const inspect = createInspector(connection.client.bulk, options.checkAcls === true, source.signal);
   let found = roots.length;
   let done = 0;
   let truncated = found > maxNodes;
@@ -86,7 +86,7 @@ export async function scanForDeletion(
   try {
     // Scanning level by level keeps parents before children without sorting.
     for (let level = roots; level.length > 0;)
-      level = (await mapWithConcurrency(level, MAX_CONCURRENCY, source.signal, visit)).flat();
+      level = (await connection.client.scheduler.map(level, source.signal, visit)).flat();
   } finally {
     source.cancel();
     source.release();
@@ -117,7 +117,7 @@ function createInspector(client: ZooKeeper, checkAcls: boolean, signal: CancelSi
     const { stat, children } =
       known !== undefined && first.stat.numChildren === 0
         ? { stat: first.stat, children: [] }
-        : await client.getChildren(path, { signal });
+        : await client.getChildren(path, { signal, replyBytes: first.stat.numChildren * ESTIMATED_NAME_BYTES });
     const isAclCurrent = stat.czxid === first.stat.czxid && stat.aversion === first.stat.aversion;
     if (isAclCurrent && (known ?? findKnownAcl()) === undefined && readableAcls.length < MAX_READABLE_ACLS)
       readableAcls.push(first.acl);

@@ -14,7 +14,7 @@ import type { NodeKind, NodeRecord } from '../record.ts';
 import { isInRelativeSubtree, toAbsolutePath } from '../../model/relative-path.ts';
 import { isSkippedEntry, type ZnodeRecordOrSkippedEntry } from '../source.ts';
 import type { MatchSkipReason, OpenZnodeState, PlannedDeletion } from './checkpoint.ts';
-import type { ChildUsageClassifier, ZnodeUsageInspector } from './deletion-spec.ts';
+import type { ChildUsage, ZnodeUsageInspector } from './deletion-spec.ts';
 import type { LiveNodeRecord } from './match-filter.ts';
 import {
   findKeepingOrder,
@@ -47,7 +47,7 @@ interface OpenZnode {
   readonly state: OpenZnodeState;
   /** Null if a resumed job could not read the znode again. Nothing in its subtree is deleted then. */
   readonly record: LiveNodeRecord | null;
-  classifyChild?: ChildUsageClassifier | undefined;
+  childUsage?: ChildUsage | undefined;
 }
 
 const createBatch = (): DeletionBatch => ({ deletions: [], deleted: [], archived: [], bytes: 0 });
@@ -62,6 +62,8 @@ export class DeletionPlanner {
   readonly #inspectUsage: ZnodeUsageInspector | undefined;
   readonly #open: OpenZnode[] = [];
   #batch = createBatch();
+  /** The batch's deletions by index, for each parent whose children may belong to an application. */
+  readonly #unclassified = new Map<ChildUsage, number[]>();
 
   constructor(deps: ChildRankingDeps, spec: MatchDeletionSpec, inspectUsage: ZnodeUsageInspector | undefined) {
     this.#deps = deps;
@@ -73,9 +75,20 @@ export class DeletionPlanner {
     return this.#batch;
   }
 
-  takeBatch(): DeletionBatch {
+  async takeBatch(): Promise<DeletionBatch> {
+    const { run, root } = this.#deps;
     const batch = this.#batch;
     this.#batch = createBatch();
+    for (const [usage, indexes] of this.#unclassified) {
+      const isOwned = await usage.isOwned;
+      for (const index of indexes) {
+        const deletion = batch.deletions[index] as PlannedDeletion;
+        if (!isOwned(getZnodeName(deletion.path))) continue;
+        run.report.warn('applicationData', toAbsolutePath(root, deletion.path));
+        batch.deletions[index] = { ...deletion, warnings: ['applicationData', ...(deletion.warnings ?? [])] };
+      }
+    }
+    this.#unclassified.clear();
     return batch;
   }
 
@@ -153,14 +166,14 @@ export class DeletionPlanner {
     if (matcher.hasChanged(record) || this.#isBelowLostZnode) return skip('changed');
     const path = toAbsolutePath(root, record.path);
     const name = getZnodeName(path);
-    parent.classifyChild ??= await this.#inspectUsage?.(toAbsolutePath(root, parent.state.path), name);
-    const usage = parent.classifyChild?.(name) ?? null;
-    if (usage === 'needed' && !this.#spec.includeInUse) {
+    parent.childUsage ??= await this.#inspectUsage?.(toAbsolutePath(root, parent.state.path), name);
+    const isNeeded = parent.childUsage?.isNeeded(name) === true;
+    if (isNeeded && !this.#spec.includeInUse) {
       run.report.warn('inUseSkipped', path);
       return skip('inUse');
     }
     const warnings: JobWarningKind[] = [];
-    if (usage !== null) warnings.push(usage === 'needed' ? 'inUse' : 'applicationData');
+    if (isNeeded) warnings.push('inUse');
     if (record.kind === 'ephemeral' && isLockZnode(path, name)) warnings.push('heldLock');
     const isSaved = this.#spec.archive !== null || this.#spec.isUndoable;
     if (isSaved && (record.kind === 'ephemeral' || record.aclMasked)) warnings.push('notRestorable');
@@ -194,6 +207,10 @@ export class DeletionPlanner {
     if (record !== null && run.deps.before !== null) this.#batch.deleted.push(record);
     const parent = this.#open.at(-2);
     if (parent !== undefined) parent.state.deletedChildren++;
+    if (parent?.childUsage === undefined) return;
+    const indexes = this.#unclassified.get(parent.childUsage) ?? [];
+    indexes.push(this.#batch.deletions.length - 1);
+    this.#unclassified.set(parent.childUsage, indexes);
   }
 
   #addToPreview(path: string, outcome: 'selected' | 'kept'): void {

@@ -9,14 +9,15 @@ export interface DeletionBaseline {
   readonly zxid: bigint;
 }
 
-/**
- * Classifies the children of one znode by name. `needed` means that an application is known to still need the child,
- * and `owned` that the child belongs to an application. Null means that neither is known.
- */
-export type ChildUsageClassifier = (name: string) => 'needed' | 'owned' | null;
+/** How applications use the children of one znode, by name. False can also mean that it is not known. */
+export interface ChildUsage {
+  isNeeded(name: string): boolean;
+  /** Whether a child belongs to an application. That causes only a warning, so the scan does not wait for it. */
+  readonly isOwned: Promise<(name: string) => boolean>;
+}
 
 /** Finds out how applications use the children of the znode at an absolute path. `child` is the name of one of them. */
-export type ZnodeUsageInspector = (parent: string, child: string) => Promise<ChildUsageClassifier>;
+export type ZnodeUsageInspector = (parent: string, child: string) => Promise<ChildUsage>;
 
 export type ZnodeUsageInspectorFactory = (endpoint: TransferEnsembleConnection) => ZnodeUsageInspector;
 

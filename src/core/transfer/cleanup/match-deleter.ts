@@ -2,15 +2,15 @@
 
 import { KeeperError } from '../../model/errors.ts';
 import type { Stat } from '../../model/stat.ts';
-import { cancellableSleep } from '../../tasks/cancel.ts';
+import { cancellableSleep, throwIfCancelled } from '../../tasks/cancel.ts';
 import { isRetryableError } from '../endpoint.ts';
 import { splitRelativePath, toAbsolutePath } from '../../model/relative-path.ts';
 import type { PlannedDeletion } from './checkpoint.ts';
 import { isSameZnodeVersion, MATCH_SKIP_MESSAGES } from './deletion-planner.ts';
 import type { ChildRankingDeps } from './newest-children.ts';
 import { estimateUndoBytes } from '../../model/undo-size.ts';
+import { DeleteQueue, MAX_DELETES_PER_MULTI } from '../write/delete-queue.ts';
 import {
-  countDeletesThatFit,
   deleteZnodes,
   deleteZnodesSingly,
   readStatsBeforeDelete,
@@ -21,7 +21,6 @@ import {
 const MAX_MULTI_BYTES = 128 * 1024;
 const MAX_ATTEMPTS = 8;
 const RETRY_DELAY_MS = 200;
-const MAX_CONCURRENT_SINGLE_DELETES = 16;
 const SKIP_REASON_BY_ERROR: Readonly<Record<string, string>> = {
   NoNode: 'vanished',
   BadVersion: 'changed',
@@ -40,29 +39,39 @@ export class MatchDeleter {
   }
 
   /**
-   * Deletes znodes level by level, the deepest first, and reports each outcome. A dry run only reports them.
+   * Deletes znodes level by level, the deepest first, and reports each outcome. A dry run only reports them. A level
+   * waits for the one below it, because the stat of a parent is checked after its children are gone.
    *
    * @param mayBeApplied Whether an interrupted run may have deleted some of them already.
+   * @throws CancelledError after the requests in flight have been answered.
    */
   async delete(deletions: readonly PlannedDeletion[], mayBeApplied: boolean): Promise<void> {
     const { run, endpoint, root } = this.#deps;
     if (run.options.dryRun) return deletions.forEach((deletion) => this.#reportDeleted(deletion));
     const { chroot } = await endpoint.client();
-    const maxBytes = Math.min(MAX_MULTI_BYTES, endpoint.requestBytesMax / 2);
+    const requestBytes = Math.min(MAX_MULTI_BYTES, endpoint.requestBytesMax / 2);
     const levels = new Map<number, Target[]>();
     for (const deletion of deletions) {
       const depth = splitRelativePath(deletion.path).length;
       const level = levels.get(depth) ?? [];
       levels.set(depth, level);
-      level.push({ ...deletion, path: toAbsolutePath(root, deletion.path), deletion });
+      const { path, version, dataLength } = deletion;
+      level.push({ path: toAbsolutePath(root, path), version, dataLength, deletion });
     }
-    for (const [, level] of [...levels].sort(([a], [b]) => b - a)) {
-      while (level.length > 0)
-        await deleteZnodes(
-          this.#createDeleter(mayBeApplied, 1),
-          level.splice(0, countDeletesThatFit(level, chroot, maxBytes)),
-        );
-    }
+    const queue = new DeleteQueue<Target>({
+      session: endpoint,
+      getLimits: () => ({ nodes: MAX_DELETES_PER_MULTI, requestBytes, chroot }),
+      run: (batch) => this.#runBatch(batch, mayBeApplied),
+    });
+    for (const [, level] of [...levels].sort(([a], [b]) => b - a)) await queue.runAll(level);
+    throwIfCancelled(run.control.signal);
+  }
+
+  async #runBatch(batch: readonly Target[], mayBeApplied: boolean): Promise<void> {
+    const { control, deps } = this.#deps.run;
+    await control.waitWhilePaused();
+    if (!control.cancelled) return deleteZnodes(this.#createDeleter(mayBeApplied, 1), batch);
+    if (!mayBeApplied) for (const { path } of batch) deps.before?.discard?.(path, 'delete');
   }
 
   #createDeleter(mayBeApplied: boolean, attempt: number): ZnodeDeleter<Target> {
@@ -73,7 +82,7 @@ export class MatchDeleter {
         : this.#reportNotDeleted(deletion, cause, mayBeApplied);
     return {
       send: (request) => endpoint.sendImmediately(request),
-      maxConcurrency: MAX_CONCURRENT_SINGLE_DELETES,
+      scheduler: endpoint.scheduler,
       async select(targets) {
         const stats = await readStatsBeforeDelete(endpoint, targets, 'read');
         return targets.filter((target, index) => {

@@ -1,7 +1,7 @@
 /**
- * Deletes the znodes that match a filter. The job alternates between scanning and deleting, in batches. For each batch
- * it first saves the znodes, then a checkpoint that lists them, and only then deletes them. So a resumed job knows
- * exactly which deletions may have happened.
+ * Deletes the znodes that match a filter, in batches. For each batch the job first saves the znodes, then a checkpoint
+ * that lists them, and only then deletes them. So a resumed job knows exactly which deletions may have happened. The
+ * scan collects the next batch in the meantime, so a slower link results in larger batches.
  */
 
 import { getKindFromStat } from '../../model/stat.ts';
@@ -27,8 +27,11 @@ import { LiveSubtreeWalker } from '../walk/live-walk.ts';
 import { NodeReader } from '../walk/node-reader.ts';
 import { createBeforeImages } from '../write/before-images.ts';
 
-const MAX_BATCH_NODES = 2_048;
-const MAX_BATCH_BYTES = 4 * 1024 * 1024;
+/** A batch of this size starts as soon as the previous one has ended. */
+const PREFERRED_BATCH_NODES = 2_048;
+/** At these sizes, the scan waits for the previous batch. */
+const MAX_BATCH_NODES = 16_384;
+const MAX_BATCH_BYTES = 8 * 1024 * 1024;
 /** A slow or rate-limited scan deletes its matches at least this often, so that deletions do not come in bursts. */
 const MAX_BATCH_AGE_MS = 250;
 /** While nothing matches, the scan saves its position this often. */
@@ -81,6 +84,9 @@ class MatchDeletion {
   readonly #deleter: MatchDeleter;
   readonly #readsAcl: boolean;
   #committedAtMs: number;
+  /** The deletion of the previous batch, until it has succeeded. */
+  #deleting: Promise<void> | null = null;
+  #hasFailed = false;
 
   constructor(deps: ChildRankingDeps, spec: MatchDeletionSpec, clock: DeletionClock, archive: DeletionArchive | null) {
     const { run, endpoint, matcher } = deps;
@@ -103,19 +109,26 @@ class MatchDeletion {
     if (saved?.isScanned !== true) {
       const remaining = await run.countSubtree(this.#spec.at);
       run.begin('running', remaining === null ? null : remaining + run.report.counts.remove, nodes);
-      await this.#scan(checkpoint?.at ?? null);
-      this.#planner.closeBefore(null);
-      await this.#commit(null);
+      try {
+        await this.#scan(checkpoint?.at ?? null);
+        this.#planner.closeBefore(null);
+        await this.#commit(null);
+      } finally {
+        // The result must count the deletes in flight, even if the scan has failed or was cancelled.
+        await this.#deleting;
+      }
     }
     await this.#saveCheckpoint(null, []);
   }
 
   async #resume({ open, pending }: DeletionCheckpoint): Promise<void> {
     // Undo treats each run as a separate operation, so this run must save whatever it still deletes.
-    for (const deletion of this.#deps.run.deps.before === null ? [] : pending) {
-      const record = await this.#readAgain(deletion.path);
-      if (record !== null && isSameZnodeVersion(deletion, record.stat)) await this.#saveForUndo([record]);
-    }
+    const unsaved = this.#deps.run.deps.before === null ? [] : pending;
+    const records = await this.#deps.endpoint.scheduler.map(unsaved, undefined, async (deletion) => {
+      const record = await this.#readAgain(deletion.path, deletion.dataLength);
+      return record !== null && isSameZnodeVersion(deletion, record.stat) ? [record] : [];
+    });
+    await this.#saveForUndo(records.flat());
     await this.#deleter.delete(pending, true);
     for (const state of open) this.#planner.restore(state, await this.#readAgain(state.path));
   }
@@ -149,7 +162,9 @@ class MatchDeletion {
 
   #isBatchDue(): boolean {
     const { deletions, bytes } = this.#planner.batch;
-    if (deletions.length >= MAX_BATCH_NODES || bytes >= MAX_BATCH_BYTES) return true;
+    if (deletions.length >= MAX_BATCH_NODES || bytes >= MAX_BATCH_BYTES || this.#hasFailed) return true;
+    if (this.#deleting !== null) return false;
+    if (deletions.length >= PREFERRED_BATCH_NODES) return true;
     const ageMs = this.#deps.run.deps.clock.monotonicMs() - this.#committedAtMs;
     return ageMs >= (deletions.length > 0 ? MAX_BATCH_AGE_MS : IDLE_CHECKPOINT_INTERVAL_MS);
   }
@@ -157,13 +172,20 @@ class MatchDeletion {
   /** @param at The last visited path, or null after the end of the traversal. */
   async #commit(at: string | null): Promise<void> {
     const { run } = this.#deps;
-    const { deletions, deleted, archived } = this.#planner.takeBatch();
+    // A checkpoint lists only its own batch as pending, so the previous one must be complete.
+    await this.#deleting;
+    const { deletions, deleted, archived } = await this.#planner.takeBatch();
     await this.#archive?.append(archived);
     await this.#saveForUndo(deleted);
     await this.#saveCheckpoint(at, deletions);
     if (deletions.length > 0) run.deps.onWarnings?.(run.report.warnings);
-    await this.#deleter.delete(deletions, false);
     this.#committedAtMs = run.deps.clock.monotonicMs();
+    if (deletions.length === 0) return;
+    this.#deleting = this.#deleter.delete(deletions, false);
+    this.#deleting.then(
+      () => (this.#deleting = null),
+      () => (this.#hasFailed = true),
+    );
   }
 
   async #saveCheckpoint(at: string | null, pending: readonly PlannedDeletion[]): Promise<void> {
@@ -187,10 +209,10 @@ class MatchDeletion {
   }
 
   /** Reads a znode that an interrupted run has already visited. Returns null if it is missing or unreadable. */
-  async #readAgain(path: string): Promise<LiveNodeRecord | null> {
+  async #readAgain(path: string, dataLength?: number): Promise<LiveNodeRecord | null> {
     const reader = new NodeReader(this.#deps.endpoint, this.#readsAcl);
     const absolute = toAbsolutePath(this.#deps.root, path);
-    const [head, value] = await Promise.all([reader.readMetadata(absolute), reader.readData(absolute)]);
+    const [head, value] = await Promise.all([reader.readMetadata(absolute), reader.readData(absolute, dataLength)]);
     if (head.absent !== null || value.absent !== null) return null;
     const { data, stat } = value;
     const kind = getKindFromStat(stat);

@@ -14,7 +14,8 @@ export const MAX_UNDOABLE_CREATES_PER_JOB = 250_000;
 export class CreatedZnodeJournalWriter {
   readonly #sink: UndoBeforeImageStore;
   #pending: ZnodeBeforeImage[] = [];
-  #writing: Promise<void> | null = null;
+  /** Settles when all entries that have been added so far are written. */
+  #writing: Promise<void> = Promise.resolve();
   #failure: { readonly error: unknown } | null = null;
   #room: number;
 
@@ -25,8 +26,7 @@ export class CreatedZnodeJournalWriter {
 
   add(image: ZnodeBeforeImage): void {
     if (--this.#room < 0) return;
-    this.#pending.push(image);
-    this.#writing ??= this.#write();
+    if (this.#pending.push(image) === 1) this.#writing = this.#writing.then(() => this.#write());
   }
 
   /** Rethrows the error of a failed journal write, so that the job stops creating znodes that cannot be undone. */
@@ -35,7 +35,7 @@ export class CreatedZnodeJournalWriter {
   }
 
   /**
-   * Waits until all entries are durable.
+   * Waits until the entries that were added before the call are durable.
    *
    * @throws UsageError FileFailed if a write has failed.
    */
@@ -44,15 +44,12 @@ export class CreatedZnodeJournalWriter {
     this.throwFailure();
   }
 
-  /** Writes the pending entries in batches. Entries that are added during one write form the next batch. */
+  /** Writes the pending entries. Those that are added in the meantime form the next batch. */
   async #write(): Promise<void> {
-    while (this.#pending.length > 0) {
-      const images = this.#pending;
-      this.#pending = [];
-      await this.#sink.save(images).catch((error: unknown) => {
-        this.#failure ??= { error };
-      });
-    }
-    this.#writing = null;
+    const images = this.#pending;
+    this.#pending = [];
+    await this.#sink.save(images).catch((error: unknown) => {
+      this.#failure ??= { error };
+    });
   }
 }

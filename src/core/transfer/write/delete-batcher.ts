@@ -1,12 +1,12 @@
 /**
  * Combines the deletes of a job into multi requests. Each znode has the same checks and the same outcome as if it were
- * deleted alone: its czxid is read just before the request, and the request carries its version. Only one batch is in
- * flight at a time, so children are deleted before their parents even if a batch must be repeated with single requests.
+ * deleted alone: its czxid is read just before the request, and the request carries its version.
  */
 
 import { BATCHING_THRESHOLDS } from '../batching-thresholds.ts';
 import type { TransferEnsembleConnection } from '../endpoint.ts';
-import { countDeletesThatFit, deleteZnodes, MAX_DELETES_PER_MULTI, readStatsBeforeDelete } from './delete-znodes.ts';
+import { DeleteQueue, DELETES_PER_WINDOW_SLOT, MAX_DELETES_PER_MULTI } from './delete-queue.ts';
+import { deleteZnodes, readStatsBeforeDelete } from './delete-znodes.ts';
 import {
   classifyDeleteError,
   classifyWriteError,
@@ -19,8 +19,6 @@ import {
 import type { WriteBatcher, WriteStep } from './plan.ts';
 
 const MAX_BATCH_BYTES = 64 * 1024;
-/** A batch has at most this many deletes for each request that the concurrency limit allows. */
-const DELETES_PER_WINDOW_SLOT = 4;
 
 interface QueuedDelete {
   readonly czxid: bigint | null;
@@ -33,32 +31,34 @@ interface QueuedDelete {
 /** Only for plans that mix no other writes with their deletes, because those writes would overtake queued deletes. */
 export class DeleteBatcher implements WriteBatcher {
   readonly #endpoint: TransferEnsembleConnection;
-  readonly #queue: QueuedDelete[] = [];
-  #isDraining = false;
+  readonly #queue: DeleteQueue<QueuedDelete>;
   #successes = 0;
   #requiredSuccesses = BATCHING_THRESHOLDS.deletesBeforeBatching;
 
   constructor(endpoint: TransferEnsembleConnection) {
     this.#endpoint = endpoint;
+    this.#queue = new DeleteQueue({
+      session: endpoint,
+      getLimits: () => ({
+        nodes: Math.min(MAX_DELETES_PER_MULTI, endpoint.scheduler.window * DELETES_PER_WINDOW_SLOT),
+        requestBytes: Math.min(MAX_BATCH_BYTES, endpoint.requestBytesMax / 4),
+        chroot: endpoint.ready?.chroot ?? '',
+      }),
+      run: (batch) => this.#runBatch(batch),
+    });
   }
 
-  /** The queue holds one batch, which limits how many znodes are still deleted after a job is paused or cancelled. */
+  /** Only one batch waits, which limits how many znodes are still deleted after a job is paused or cancelled. */
   get hasRoom(): boolean {
-    return this.#queue.length < this.#maxBatchNodes;
-  }
-
-  get #maxBatchNodes(): number {
-    return Math.min(MAX_DELETES_PER_MULTI, this.#endpoint.scheduler.window * DELETES_PER_WINDOW_SLOT);
+    return this.#queue.hasRoom;
   }
 
   perform(step: WriteStep): Promise<JobWriteOutcome> {
     const { path, act, czxid, note } = step;
     if (act.kind !== 'remove') return performNodeWrite(this.#endpoint, path, act, czxid);
-    if (!this.#isDraining && this.#successes < this.#requiredSuccesses) return this.#deleteSingle(step);
-    if (!this.#isDraining) void Promise.resolve().then(() => this.#drain());
-    this.#isDraining = true;
+    if (this.#queue.isIdle && this.#successes < this.#requiredSuccesses) return this.#deleteSingle(step);
     const { version } = act;
-    return new Promise((resolve) => this.#queue.push({ czxid, path, version, dataLength: note.dataLength, resolve }));
+    return new Promise((resolve) => this.#queue.add({ czxid, path, version, dataLength: note.dataLength, resolve }));
   }
 
   async #deleteSingle({ path, act, czxid }: WriteStep): Promise<JobWriteOutcome> {
@@ -67,22 +67,16 @@ export class DeleteBatcher implements WriteBatcher {
     return outcome;
   }
 
-  async #drain(): Promise<void> {
-    while (this.#queue.length > 0) {
-      const endpoint = this.#endpoint;
-      const maxBytes = Math.min(MAX_BATCH_BYTES, endpoint.requestBytesMax / 4);
-      const count = countDeletesThatFit(this.#queue, endpoint.ready?.chroot ?? '', maxBytes);
-      const batch = this.#queue.splice(0, Math.min(count, this.#maxBatchNodes));
-      const outcomes = await this.#deleteBatch(batch);
-      for (const each of batch) each.resolve(outcomes.get(each) as JobWriteOutcome);
-      const failure = [...outcomes.values()].find((each) => each.kind === 'again' || each.kind === 'ends');
-      if (failure === undefined) continue;
-      // The queue may hold parents of the znodes that must be retried, so the pipeline must resend it in order.
-      for (const { resolve } of this.#queue.splice(0)) resolve(toUnsentOutcome(failure));
-      this.#requiredSuccesses *= 2;
-      this.#successes = 0;
-    }
-    this.#isDraining = false;
+  async #runBatch(batch: readonly QueuedDelete[]): Promise<void> {
+    const outcomes = await this.#deleteBatch(batch);
+    for (const each of batch) each.resolve(outcomes.get(each) as JobWriteOutcome);
+    const failure = [...outcomes.values()].find((each) => each.kind === 'again' || each.kind === 'ends');
+    if (failure === undefined) return;
+    // The queue may hold parents of the znodes that must be retried, so the pipeline must resend it in order.
+    for (const { resolve } of this.#queue.takeWaiting()) resolve(toUnsentOutcome(failure));
+    // The batches that one lost connection takes with it count as one failure.
+    if (this.#successes >= this.#requiredSuccesses) this.#requiredSuccesses *= 2;
+    this.#successes = 0;
   }
 
   async #deleteBatch(batch: readonly QueuedDelete[]): Promise<Map<QueuedDelete, JobWriteOutcome>> {
@@ -108,7 +102,7 @@ export class DeleteBatcher implements WriteBatcher {
     await deleteZnodes(
       {
         send: (request) => endpoint.sendImmediately(request),
-        maxConcurrency: endpoint.scheduler.window,
+        scheduler: endpoint.scheduler,
         select,
         onDeleted: (znodes) => settle(znodes, WRITE_SUCCEEDED),
         onFailed: (znodes, error) => settle(znodes, classifyDeleteError(error)),

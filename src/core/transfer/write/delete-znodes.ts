@@ -3,19 +3,13 @@
  * absence of children, so the caller checks the rest of each stat just before the request.
  */
 
-import { encodeUtf8 } from '../../base/utf8.ts';
-import type { ZooKeeper } from '../../client/api.ts';
+import type { BulkScheduler, ZooKeeper } from '../../client/api.ts';
 import { Op } from '../../client/op.ts';
 import { getStatIfReadable } from '../../client/znode-existence.ts';
 import { KeeperError, UsageError } from '../../model/errors.ts';
 import type { Stat } from '../../model/stat.ts';
-import { mapWithConcurrency } from '../../tasks/pool.ts';
 import { isRetryableError, type TransferEnsembleConnection } from '../endpoint.ts';
 import { tryReadSmallStats } from '../walk/stat-batcher.ts';
-
-export const MAX_DELETES_PER_MULTI = 256;
-/** The size of one delete in a multi, without its path. */
-const DELETE_OVERHEAD_BYTES = 17;
 
 export interface ZnodeToDelete {
   /** The absolute path. */
@@ -26,8 +20,7 @@ export interface ZnodeToDelete {
 export interface ZnodeDeleter<T extends ZnodeToDelete> {
   /** Sends a request. It must not wait for a connection, because the result of `select` would be outdated by then. */
   send(request: (client: ZooKeeper) => Promise<unknown>): Promise<unknown>;
-  /** The maximum number of single deletes in flight. */
-  readonly maxConcurrency: number;
+  readonly scheduler: BulkScheduler;
   /** Returns the znodes that may still be deleted, and reports the others itself. */
   select(znodes: readonly T[]): readonly T[] | Promise<readonly T[]>;
   onDeleted(znodes: readonly T[]): void;
@@ -61,17 +54,7 @@ export async function deleteZnodesSingly<T extends ZnodeToDelete>(
   deleter: ZnodeDeleter<T>,
   znodes: readonly T[],
 ): Promise<void> {
-  await mapWithConcurrency(znodes, deleter.maxConcurrency, undefined, (znode) => deleteZnodes(deleter, [znode]));
-}
-
-/** Returns how many of the leading znodes fit into one multi, and at least one. */
-export function countDeletesThatFit(znodes: readonly ZnodeToDelete[], chroot: string, maxBytes: number): number {
-  const overhead = encodeUtf8(chroot).length + DELETE_OVERHEAD_BYTES;
-  let room = maxBytes;
-  const count = znodes.findIndex(
-    ({ path }, index) => index === MAX_DELETES_PER_MULTI || (room -= overhead + encodeUtf8(path).length) < 0,
-  );
-  return count < 0 ? znodes.length : Math.max(count, 1);
+  await deleter.scheduler.map(znodes, undefined, (znode) => deleteZnodes(deleter, [znode]));
 }
 
 /**
@@ -86,9 +69,9 @@ export async function readStatsBeforeDelete(
   method: 'read' | 'sendImmediately',
 ): Promise<(Stat | null | undefined)[]> {
   const found = await tryReadSmallStats(endpoint, znodes);
-  return mapWithConcurrency(
+  if (found.size === znodes.length) return znodes.map(({ path }) => found.get(path)?.stat);
+  return endpoint.scheduler.map(
     znodes,
-    endpoint.scheduler.window,
     undefined,
     async ({ path }) => found.get(path)?.stat ?? endpoint[method]((client) => getStatIfReadable(client, path)),
   );

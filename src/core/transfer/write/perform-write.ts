@@ -270,7 +270,7 @@ function aclBytes(acl: readonly Acl[]): number {
   return acl.reduce((sum, { id }) => sum + 12 + utf8Length(id.scheme) + utf8Length(id.id), 4);
 }
 
-function utf8Length(text: string): number {
+export function utf8Length(text: string): number {
   let bytes = 0;
   for (let i = 0; i < text.length; i++) {
     const unit = text.charCodeAt(i);

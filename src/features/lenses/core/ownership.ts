@@ -42,10 +42,13 @@ export class OwningProductFinder {
     return isUnknown ? undefined : null;
   }
 
-  /** Lists the products whose root is an ancestor of a znode, as far as the request budget allows. */
+  /** Lists the products whose root is an ancestor of a znode, down to its owner or until the request budget ends. */
   async listProductsAbove(path: string): Promise<EnclosingProduct[]> {
     const products: EnclosingProduct[] = [];
-    for await (const product of this.#detectAbove(path)) products.push(product);
+    for await (const product of this.#detectAbove(path)) {
+      products.push(product);
+      if (describesPath(product.lens, product.root, path)) break;
+    }
     return products;
   }
 

@@ -31,21 +31,34 @@ export function createZnodeUsageInspector(
     const reader = new LensReader(source, LENS_READ_BUDGETS.glance);
     return { lenses, reader, finder: new OwningProductFinder(reader, lenses) };
   };
-  let detection: ReturnType<typeof createDetection> | undefined;
+  let loading: ReturnType<typeof loadLenses> | undefined;
+  let ordinary: ReturnType<typeof createDetection> | undefined;
+  let typical: ReturnType<typeof createDetection> | undefined;
+  let typicalQueue: Promise<unknown> = Promise.resolve();
+  /** Typical paths take turns, so that each can have a whole budget. Ordinary paths are inspected concurrently. */
+  const listProducts = (lenses: readonly Lens[], path: string) => {
+    const names = splitPathSegments(path);
+    if (!lenses.some(({ markerNames }) => markerNames.some((name) => names.includes(name))))
+      return (ordinary ??= createDetection(lenses)).finder.listProductsAbove(path);
+    const listing = typicalQueue.then(() => {
+      if (typical === undefined || typical.reader.isBudgetExhausted) typical = createDetection(lenses);
+      return typical.finder.listProductsAbove(path);
+    });
+    typicalQueue = listing;
+    return listing;
+  };
   return async (parent, child) => {
-    detection ??= createDetection((await loadLenses(folder)).lenses);
-    const { lenses } = detection;
+    const { lenses } = await (loading ??= loadLenses(folder));
     const parentTree = new LensTree(new LensReader(source, LENS_READ_BUDGETS.search), parent);
     for (const lens of lenses) {
       const isNeeded = await lens.findNeededChildren?.(parentTree);
-      if (isNeeded != null) return (name) => (isNeeded(name) ? 'needed' : null);
+      if (isNeeded != null) return { isNeeded, isOwned: Promise.resolve(() => false) };
     }
-    const path = joinPath(parent, child);
-    const names = splitPathSegments(path);
-    const looksTypical = lenses.some(({ markerNames }) => markerNames.some((name) => names.includes(name)));
-    if (detection.reader.isBudgetExhausted && looksTypical) detection = createDetection(lenses);
-    const products = await detection.finder.listProductsAbove(path);
-    return (name) =>
-      products.some(({ lens, root }) => describesPath(lens, root, joinPath(parent, name))) ? 'owned' : null;
+    const isOwned = listProducts(lenses, joinPath(parent, child)).then(
+      (products) => (name: string) => products.some(({ lens, root }) => describesPath(lens, root, joinPath(parent, name))),
+    );
+    // The job awaits the result only if it selects one of the children.
+    isOwned.catch(() => undefined);
+    return { isNeeded: () => false, isOwned };
   };
 }

@@ -13,13 +13,11 @@ import { ErrorCode } from '#core/model/error-code.ts';
 import { ConnectionLostError, KeeperError, isKeeperError } from '#core/model/errors.ts';
 import { isEphemeralStat, type Stat } from '#core/model/stat.ts';
 import { formatSequenceSuffix, getParentPath } from '#core/model/znode-path.ts';
-import { mapWithConcurrency } from '#core/tasks/pool.ts';
 import { isSameNodeData } from '#core/transfer/record.ts';
 import { readAfterLostReply } from './after-lost-reply.ts';
 
 /** The maximum number of new siblings that are inspected to find a sequential znode whose create reply was lost. */
 const MAX_CANDIDATES = 1_000;
-const MAX_CONCURRENCY = 16;
 
 export interface ZnodeCreationDeps {
   readonly client: ZooKeeper;
@@ -104,8 +102,8 @@ async function checkOutcome(
   // created, because a matching one could be another client's.
   if (!sequential || count < 0 || count > (isEphemeralMode(request.mode) ? MAX_CANDIDATES : 1)) return 'unknown';
   const paths = Array.from({ length: count }, (_, index) => request.path + formatSequenceSuffix(first + index));
-  const inspect = (path: string) => inspectCreatedZnode(session, request, path, baseline.zxid);
-  const verdicts = await mapWithConcurrency(paths, MAX_CONCURRENCY, signal, inspect);
+  const inspect = (path: string) => inspectCreatedZnode({ ...session, client: client.bulk }, request, path, baseline.zxid);
+  const verdicts = await client.scheduler.map(paths, signal, inspect);
   const [match, ...others] = verdicts.filter((verdict) => verdict !== null && typeof verdict === 'object');
   return match === undefined || others.length > 0 ? 'unknown' : match;
 }

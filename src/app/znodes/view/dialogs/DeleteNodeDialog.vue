@@ -223,7 +223,7 @@ onBeforeUnmount(() => {
       <Spinner />
       <span>{{ t('node.delete.counting') }}</span>
       <span v-if="progress" class="numeric muted">{{
-        count('node.delete.counted', progress.total ?? progress.done)
+        count('node.delete.counted', progress.done)
       }}</span>
     </div>
     <template v-if="preview && phase !== 'counting' && phase !== 'done'">

@@ -53,10 +53,12 @@ import { estimateUndoBytes } from '#core/model/undo-size.ts';
  */
 async function selectSubtreeRoots(call: CommandInvocation): Promise<{ matches: string[]; kept: string[] }> {
   const paths = call.args.texts('path').map((typed) => call.targetPath(typed));
-  for (const path of paths) {
-    if (await znodeExists(call.client, path, call.readOptions)) continue;
-    if (path.includes('*')) call.note('noWildcards');
-    throw new KeeperError(ErrorCode.NoNode, path);
+  const { bulk, scheduler } = call.client;
+  const existing = await scheduler.map(paths, call.signal, (path) => znodeExists(bulk, path, call.readOptions));
+  const missing = paths[existing.indexOf(false)];
+  if (missing !== undefined) {
+    if (missing.includes('*')) call.note('noWildcards');
+    throw new KeeperError(ErrorCode.NoNode, missing);
   }
   if (!call.args.has('--name')) return { matches: paths, kept: [] };
   if (call.args.texts('--name').length > 1) throw createUsageError('repeatedGlob');
@@ -66,8 +68,8 @@ async function selectSubtreeRoots(call: CommandInvocation): Promise<{ matches: s
   const clock = { nowMs: call.host.clock.wallMs(), zoneMinutes: call.host.machine.zoneMinutes() };
   const miss = findNearMiss(`name like ${quoteFilterText(word)}`, '/', clock);
   if (miss !== null) throw createUsageError('ambiguousGlob', { word, problem: miss.problem });
-  const lists = await call.client.scheduler.map(paths, call.signal, async (path) =>
-    (await call.client.bulk.getChildren(path, call.readOptions)).children.map((name) => joinPath(path, name)),
+  const lists = await scheduler.map(paths, call.signal, async (path) =>
+    (await bulk.getChildren(path, call.readOptions)).children.map((name) => joinPath(path, name)),
   );
   const children = lists.flat().sort();
   const matches = new Set(children.filter((path) => pattern.find(getZnodeName(path)) !== null));

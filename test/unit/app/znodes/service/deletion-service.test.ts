@@ -2,6 +2,7 @@ import { describe, expect, test } from 'vitest';
 import { OPEN_ACL, Perms, type Acl } from '#core/model/acl.ts';
 import { deriveCapabilities } from '#core/model/capabilities.ts';
 import { ConnectionLostError } from '#core/model/errors.ts';
+import { MAX_FAKE_BULK_REQUESTS } from '#test/support/fake-scheduler.ts';
 import { flushAsyncWork } from '../../shared/service/fake-clock.ts';
 import { createServiceHarness, type ServiceHarness } from '../../shared/service/service-harness.ts';
 
@@ -68,7 +69,7 @@ describe('the delete preview', () => {
     const connectionId = await h.open();
     for (let i = 0; i < 300; i++) h.ensemble.put(`/t/n${i}`);
     await preview(h, connectionId);
-    expect(h.client.maxInFlight).toBe(32);
+    expect(h.client.maxInFlight).toBe(MAX_FAKE_BULK_REQUESTS);
   });
 
   test('reports znodes whose children cannot be listed', async () => {
@@ -292,7 +293,7 @@ describe('a deletion', () => {
     const { deleted, untouched } = (outcome as { value: { deleted: number; untouched: number } }).value;
     expect(deleted + untouched).toBe(201);
     expect(remainingPaths(h).length).toBe(untouched);
-    expect(h.client.maxInFlight).toBeLessThanOrEqual(32);
+    expect(h.client.maxInFlight).toBeLessThanOrEqual(MAX_FAKE_BULK_REQUESTS);
   });
 
   test('stops when the connection is lost, and determines the outcome of the requests in flight', async () => {
@@ -317,7 +318,7 @@ describe('a deletion', () => {
 });
 
 describe('a large deletion', () => {
-  /** Previews 600 znodes, which take three batches. */
+  /** Previews 600 znodes, which take three batches. The first two are in flight together. */
   async function previewLargeSubtree(acl = OPEN_ACL) {
     const h = createServiceHarness();
     const connectionId = await h.open();
@@ -362,23 +363,26 @@ describe('a large deletion', () => {
     h.ensemble.put('/t/0/n2', 'recreated');
     await h.client.setACL('/t/0/n4', [{ perms: Perms.READ, id: { scheme: 'world', id: 'anyone' } }], -1);
     h.ensemble.before = (operation) => {
-      if (operation === 'multi' && h.client.count('multi') === 1) h.ensemble.put('/t/1/n595', 'changed');
+      if (operation !== 'multi') return;
+      h.ensemble.before = () => undefined;
+      h.ensemble.put('/t/1/n595', 'changed');
     };
     expect(await remove()).toMatchObject({ deleted: 594, leftCount: 6 });
     expect(remainingPaths(h)).toEqual(['/t', '/t/0', '/t/0/n2', '/t/0/n4', '/t/1', '/t/1/n595']);
     expect(await countJournaled()).toBe(594);
   });
 
-  test.each([false, true])('stops after a lost reply, and counts the batch once (applied: %s)', async (applied) => {
+  test.each([false, true])('stops after a lost reply, and counts each batch once (applied: %s)', async (applied) => {
     const { h, countJournaled, remove } = await previewLargeSubtree();
     const multi = h.client.multi;
     h.client.multi = async (ops) => {
       if (applied) await multi(ops);
       throw new ConnectionLostError('the connection was lost', true);
     };
-    const deleted = applied ? 256 : 0;
-    const stopped = { code: 'ConnectionLoss' };
-    expect(await remove()).toMatchObject({ deleted, leftCount: 256 - deleted, untouched: 344, stopped });
+    const deleted = applied ? 512 : 0;
+    // Without the wait for the server, the first batch fails before the second is sent.
+    const rest = applied ? { leftCount: 0, untouched: 88 } : { leftCount: 256, untouched: 344 };
+    expect(await remove()).toMatchObject({ deleted, ...rest, stopped: { code: 'ConnectionLoss' } });
     expect(remainingPaths(h)).toHaveLength(600 - deleted);
     expect(await countJournaled()).toBe(deleted);
   });
@@ -392,15 +396,16 @@ describe('a large deletion', () => {
       h.ensemble.put('/t/1/n595', 'recreated', inaccessibleAcl);
       throw new ConnectionLostError('the connection was lost', true);
     };
-    expect((await remove()).unconfirmed).toHaveLength(256);
-    expect(await countJournaled()).toBe(256);
+    const { unconfirmed, deleted } = await remove();
+    expect([unconfirmed?.length, deleted]).toEqual([256, 256]);
+    expect(await countJournaled()).toBe(512);
   });
 
-  test('finishes only the batch in flight when it is cancelled', async () => {
+  test('finishes only the batches in flight when it is cancelled', async () => {
     const { h, countJournaled, start } = await previewLargeSubtree();
     h.ensemble.before = (operation) => void (operation === 'multi' && h.dispatcher.cancel('d'));
-    expect(await start()).toMatchObject({ value: { cancelled: true, deleted: 256, untouched: 344 } });
-    expect(remainingPaths(h)).toHaveLength(344);
-    expect(await countJournaled()).toBe(256);
+    expect(await start()).toMatchObject({ value: { cancelled: true, deleted: 512, untouched: 88 } });
+    expect(remainingPaths(h)).toHaveLength(88);
+    expect(await countJournaled()).toBe(512);
   });
 });

@@ -1,0 +1,134 @@
+/** Counts the round trips of bulk writes over a slow link, and interrupts them while a wide window is in flight. */
+
+import { describe, expect, test } from 'vitest';
+import type { TransferJob, TransferJobSpec } from '#app/jobs/contract/jobs.ts';
+import { DistantApp, listTreePaths } from './distant-app.ts';
+import { parseAclList } from './undo/choices.ts';
+
+const PATHS = listTreePaths(4, 10, 100);
+const NEW_ACL = parseAclList('world:anyone:cdrwa,ip:10.0.0.1:r');
+const JOBS = {
+  delete: { kind: 'delete', acl: true },
+  deleteMatches: {
+    kind: 'deleteMatches',
+    filter: 'name like n*',
+    keepNewest: 0,
+    includeInUse: false,
+    zoneMinutes: 0,
+    baseline: null,
+    acl: true,
+  },
+  setAcl: { kind: 'setAcl', acl: NEW_ACL, mode: 'replace' },
+} as const;
+
+const toTarget = ({ connectionId }: DistantApp) => ({ connectionId, path: '/t', jobId: 'job' });
+const preview = (app: DistantApp) => app.call('node.deletePreview', { ...toTarget(app), limit: 100_000 });
+
+function startJob(app: DistantApp, name: keyof typeof JOBS): Promise<TransferJob> {
+  const { connectionId } = app;
+  const work: TransferJobSpec = { connectionId, path: '/t', ephemerals: false, ...JOBS[name] };
+  return app.call('jobs.write', { connectionId, work, previewId: null, nodesPerSecondMax: null });
+}
+
+const runJob = async (app: DistantApp, name: keyof typeof JOBS) => app.awaitJob(await startJob(app, name));
+
+async function readLastOperation(app: DistantApp) {
+  const query = { profileId: null, path: null, below: false, from: 0, count: 1 };
+  const { operationId = '', nodes } = (await app.call('history.list', query)).operations[0] ?? {};
+  return { nodes, request: { connectionId: app.connectionId, operationId, indexes: null, conflicts: 'leave' as const } };
+}
+
+const undo = async (app: DistantApp) =>
+  app.awaitJob(await app.call('history.undo', (await readLastOperation(app)).request));
+
+/** Returns the number of znodes of `PATHS` that no longer exist. */
+const countDeleted = (app: DistantApp): number => PATHS.filter((path) => !app.exists(path)).length;
+
+/** Calls `interrupt` once, as soon as the server has deleted 1,500 znodes. */
+function interruptDeletion(app: DistantApp, interrupt: (disconnect: () => void) => void): void {
+  app.onDelivered = (disconnect) => {
+    if (countDeleted(app) < 1_500) return;
+    app.onDelivered = () => undefined;
+    interrupt(disconnect);
+  };
+}
+
+describe('the round trips for 4,045 znodes', () => {
+  test('of a deletion in the window, its preview and its undo', async () => {
+    const app = await DistantApp.start(PATHS);
+    const { token, roundTrips } = await app.measure(() => preview(app));
+    expect.soft(roundTrips).toBeLessThanOrEqual(20);
+    const deletion = await app.measure(() => app.call('node.delete', { ...toTarget(app), token }));
+    expect(deletion.deleted).toBe(PATHS.length);
+    expect.soft(deletion.roundTrips).toBeLessThanOrEqual(12);
+
+    const { request } = await readLastOperation(app);
+    expect.soft((await app.measure(() => app.call('history.previewUndo', request))).roundTrips).toBeLessThanOrEqual(1);
+    const restoration = await app.measure(() => undo(app));
+    expect(restoration.counts.create).toBe(PATHS.length);
+    expect.soft(restoration.roundTrips).toBeLessThanOrEqual(20);
+    const removal = await app.measure(() => undo(app));
+    expect(removal.counts.remove).toBe(PATHS.length);
+    expect.soft(removal.roundTrips).toBeLessThanOrEqual(40);
+  });
+
+  test.each([
+    ['delete', 38, PATHS.length],
+    ['deleteMatches', 55, PATHS.length - 1],
+  ] as const)('of the job %s', async (name, maxRoundTrips, deleted) => {
+    const app = await DistantApp.start(PATHS);
+    const { counts, roundTrips } = await app.measure(() => runJob(app, name));
+    expect([counts.remove, countDeleted(app)]).toEqual([deleted, deleted]);
+    expect.soft(roundTrips).toBeLessThanOrEqual(maxRoundTrips);
+  });
+
+  test('of a recursive ACL change, its scan and its undo', async () => {
+    const app = await DistantApp.start(PATHS);
+    const scan = await app.measure(() => app.call('acl.scan', toTarget(app)));
+    const change = await app.measure(() => runJob(app, 'setAcl'));
+    const reversal = await app.measure(() => undo(app));
+    expect([scan.scanned, change.counts.change, reversal.counts.change]).toEqual(Array(3).fill(PATHS.length));
+    expect.soft(scan.roundTrips).toBeLessThanOrEqual(28);
+    expect.soft(change.roundTrips).toBeLessThanOrEqual(38);
+    expect.soft(reversal.roundTrips).toBeLessThanOrEqual(28);
+  });
+});
+
+describe('with several multis in flight', () => {
+  test('a deletion in the window that loses its connection reports and records exactly what it deleted', async () => {
+    const app = await DistantApp.start(PATHS);
+    const { token } = await preview(app);
+    interruptDeletion(app, (disconnect) => disconnect());
+    const outcome = await app.call('node.delete', { ...toTarget(app), token });
+    const { deleted, leftCount = 0, untouched = 0 } = outcome;
+    expect(outcome.stopped?.code).toBe('ConnectionLoss');
+    expect(outcome.unconfirmed).toBeUndefined();
+    expect(deleted).toBeGreaterThanOrEqual(1_500);
+    expect(leftCount).toBeGreaterThan(256);
+    expect(deleted + leftCount + untouched).toBe(PATHS.length);
+    expect([countDeleted(app), (await readLastOperation(app)).nodes]).toEqual([deleted, deleted]);
+    await undo(app);
+    expect(countDeleted(app)).toBe(0);
+  });
+
+  test.each([
+    ['delete', PATHS.length],
+    ['deleteMatches', PATHS.length - 1],
+  ] as const)('the job %s deletes and counts each znode once after losing its connection', async (name, deleted) => {
+    const app = await DistantApp.start(PATHS);
+    interruptDeletion(app, (disconnect) => disconnect());
+    const { state, counts } = await runJob(app, name);
+    expect({ state, ...counts }).toMatchObject({ state: 'done', remove: deleted, leave: 0, fail: 0 });
+    expect([countDeleted(app), (await readLastOperation(app)).nodes]).toEqual([deleted, deleted]);
+  });
+
+  test('a cancelled filtered deletion starts no further multi, and reports and records what it deleted', async () => {
+    const app = await DistantApp.start(PATHS);
+    const job = await startJob(app, 'deleteMatches');
+    interruptDeletion(app, () => void app.dispatcher.call('cancel', 'jobs.control', { jobId: job.jobId, action: 'cancel' }));
+    const { state, counts } = await app.awaitJob(job);
+    expect(state).toBe('cancelled');
+    expect(counts.remove).toBeLessThan(4_000);
+    expect([countDeleted(app), (await readLastOperation(app)).nodes]).toEqual([counts.remove, counts.remove]);
+  });
+});
