@@ -11,7 +11,8 @@ const REST_MS = 3_000;
 const STALL_MS = 500;
 const STALL_INTERVAL_MS = 2_000;
 const BURST_SIZES = [128, 256, 512, 1_024, 2_048];
-const BURSTS_PER_SIZE = 12;
+/** Bursts of one size are repeated for this long. */
+const BURST_SERIES_MS = 3_000;
 const BURST_PAUSE_MS = 150;
 
 /** @typedef {import('./tree.mjs').RawRequest} RawRequest */
@@ -101,7 +102,8 @@ async function measureBursts({ loopback }, tree, source, batchSize, record) {
     for (const size of BURST_SIZES)
       await record(`bursts of ${size} ${batchSize > 1 ? `× ${batchSize} ` : ''}${name}`, async () => {
         const times = [];
-        for (; times.length < BURSTS_PER_SIZE; await delay(BURST_PAUSE_MS)) times.push(await sendBurst(size));
+        const endMs = performance.now() + BURST_SERIES_MS;
+        for (; performance.now() < endMs; await delay(BURST_PAUSE_MS)) times.push(await sendBurst(size));
         return computeMedian(times).toFixed(0);
       });
   }

@@ -1,5 +1,5 @@
 /** Starts the ensemble and the link, and runs the app against either side of the link. */
-import { closeSync, mkdtempSync, openSync, readFileSync } from 'node:fs';
+import { closeSync, openSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { setTimeout as delay } from 'node:timers/promises';
 import { LOOPBACK_HOST, tempWorkDirectory } from '../../scripts/golden/launch.mjs';
@@ -84,7 +84,8 @@ let clientModule;
  */
 async function startBackend(cli, port) {
   const { connectToWebHost } = await (clientModule ??= importSource('test/support/web-host-client.ts'));
-  const home = mkdtempSync(join(tempWorkDirectory, 'window-'));
+  // A restarted backend has the same folder, so that it can still undo an earlier job.
+  const home = join(tempWorkDirectory, 'window');
   // Without --connect, the first run would start a local ensemble.
   const host = await startWebHostWithHomeDirectory(home, ['--port', '0', '--connect', `${LOOPBACK_HOST}:${port}`], cli);
   const kill = () => process.kill(host.pid, 'SIGKILL');

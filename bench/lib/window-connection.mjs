@@ -8,10 +8,12 @@ const POLL_MS = 50;
 /** @typedef {(command: string, params: object) => Promise<any>} CallBackend */
 /** @typedef {Awaited<ReturnType<typeof openWindowConnection>>} WindowConnection */
 
-/** Saves a connection and opens it. @param {CallBackend} call @param {string} connectString */
+/** Saves a connection, or updates the one of an earlier call, and opens it. @param {CallBackend} call @param {string} connectString */
 export async function openWindowConnection(call, connectString) {
+  const name = `bench ${connectString}`;
+  const id = (await call('profiles.list', {})).find((/** @type {any} */ each) => each.name === name)?.id ?? null;
   const { id: profileId } = await call('profiles.save', {
-    ...{ id: null, name: connectString, group: null, colour: 'blue', environment: 'development', readOnly: false },
+    ...{ id, name, group: null, colour: 'blue', environment: 'development', readOnly: false },
     ...{ connectString, sessionTimeoutMs: 30_000, connectTimeoutMs: 5_000, canBeReadOnly: false },
     ...{ juteMaxBuffer: 1_048_575, auth: [] },
   });
