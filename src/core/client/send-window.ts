@@ -12,11 +12,13 @@ export const MAX_WINDOW_BYTES = 8 * 1024 * 1024;
 const INITIAL_REQUESTS = 64;
 /** About what a link of 10 Mbit/s holds at a round-trip time of 100 ms. */
 const INITIAL_BYTES = 128 * 1024;
-/** The growth in one round, and so the most by which the window can overshoot a server's capacity. */
+/** The growth in one round. The window can overshoot a server's capacity by twice as much. */
 const MAX_GROWTH_REQUESTS = 128;
+const SPEED_UP_FACTOR = 1.1;
 
 /** The queue that keeps a server busy: what it answers in this time, within the two bounds. */
 const TARGET_QUEUE_MS = 10;
+const TARGET_QUEUE_ROUND_TRIPS = 0.1;
 const MIN_QUEUE_REQUESTS = 32;
 export const MAX_QUEUE_REQUESTS = 96;
 
@@ -63,14 +65,17 @@ class Round {
   bytes = 0;
   /** The latency without any queue. */
   baseMs = 0;
-  /** The shortest wait of any request. Jitter and this process's own pauses delay only some requests; a queue delays all. */
+  /**
+   * The shortest wait in the later half of the round. A queue delays all requests, but jitter and this process's own
+   * pauses delay only some.
+   */
   shortestWaitMs = Infinity;
   longestWaitMs = 0;
   wasFull = false;
   /** The time during which no request was in flight. */
   idleMs = 0;
-  /** The first round ends with the first reply, so it shows no rate. */
-  kind: 'first' | 'normal' | 'draining' = 'normal';
+  /** Only a normal round shows the rate and the queue. The first one ends with the first reply. */
+  kind: 'first' | 'normal' | 'draining' | 'refilling' = 'normal';
   readonly startMs: number;
 
   constructor(startMs: number) {
@@ -82,6 +87,7 @@ export class SendWindow {
   #requests = INITIAL_REQUESTS;
   #bytes = INITIAL_BYTES;
   #baseMs = 0;
+  #highestPerMs = 0;
   #round = new Round(0);
   #drainedAtMs = 0;
   #lastReplyAtMs = -Infinity;
@@ -108,6 +114,7 @@ export class SendWindow {
     if (nowMs - this.#lastReplyAtMs > IDLE_RESET_MS) {
       this.#requests = INITIAL_REQUESTS;
       this.#bytes = INITIAL_BYTES;
+      this.#highestPerMs = 0;
       this.#drainedAtMs = nowMs;
       this.#round = new Round(nowMs);
       this.#round.kind = 'first';
@@ -127,14 +134,16 @@ export class SendWindow {
     round.requests += cost.requests;
     round.bytes += cost.bytes;
     round.baseMs = Math.max(round.baseMs, baseMs);
-    round.shortestWaitMs = Math.min(round.shortestWaitMs, waitMs);
     round.longestWaitMs = Math.max(round.longestWaitMs, waitMs);
     const elapsedMs = nowMs - round.startMs - round.idleMs;
+    if (elapsedMs >= baseMs / 2 || sentAtMs >= round.startMs)
+      round.shortestWaitMs = Math.min(round.shortestWaitMs, waitMs);
     if (sentAtMs < round.startMs || elapsedMs <= 0) return;
     this.#baseMs = round.baseMs;
     if (round.kind === 'normal') this.#adjust(round, elapsedMs);
     else if (round.kind === 'first' && round.wasFull) this.#requests = MAX_QUEUE_REQUESTS;
     this.#round = new Round(nowMs);
+    if (round.kind === 'draining') this.#round.kind = 'refilling';
     if (nowMs - this.#drainedAtMs < DRAIN_INTERVAL_MS) return;
     this.#round.kind = 'draining';
     this.#drainedAtMs = nowMs;
@@ -143,13 +152,22 @@ export class SendWindow {
   #adjust(round: Round, elapsedMs: number): void {
     const { baseMs } = round;
     const perMs = round.requests / elapsedMs;
-    const target = clamp(perMs * TARGET_QUEUE_MS, MIN_QUEUE_REQUESTS, MAX_QUEUE_REQUESTS);
+    const target = clamp(
+      perMs * (TARGET_QUEUE_MS + TARGET_QUEUE_ROUND_TRIPS * baseMs),
+      MIN_QUEUE_REQUESTS,
+      MAX_QUEUE_REQUESTS,
+    );
     const queued = perMs * round.shortestWaitMs;
-    // A change shows only in the round after the next, so each round corrects half of the difference.
-    const change = queued < target / 4 ? Math.min(this.#requests, MAX_GROWTH_REQUESTS) : (target - queued) / 2;
-    if (round.wasFull || change < 0) {
-      const usable = round.wasFull ? 2 * perMs * baseMs + target : Infinity;
-      this.#requests = clamp(Math.min(this.#requests + change, usable), MIN_QUEUE_REQUESTS, MAX_WINDOW_REQUESTS);
+    const onWire = perMs * baseMs;
+    // Jitter can look like a short queue, but a busy server would not have answered faster than before.
+    const isFaster = perMs > SPEED_UP_FACTOR * this.#highestPerMs && queued < MAX_QUEUE_REQUESTS;
+    this.#highestPerMs = Math.max(this.#highestPerMs, perMs);
+    if (queued > target && !isFaster) this.#requests = Math.min(this.#requests, onWire + target);
+    else if (round.wasFull) {
+      // A change shows only in the round after the next, so the last steps are small.
+      const growth =
+        isFaster || queued < target / 4 ? Math.min(this.#requests, MAX_GROWTH_REQUESTS) : (target - queued) / 2;
+      this.#requests = Math.min(this.#requests + growth, 2 * onWire + target, MAX_WINDOW_REQUESTS);
     }
 
     const allowedWaitMs = LINK_QUEUE_ROUND_TRIPS * baseMs + LINK_QUEUE_MS;

@@ -81,6 +81,8 @@ export class SessionScheduler implements BulkScheduler {
       };
       const resume = (): void => {
         isPaused = false;
+        // Another producer may have taken the room, and could do so every time.
+        if (next < items.length) run(next++).catch(reject);
         start();
       };
       throwIfCancelled(signal);

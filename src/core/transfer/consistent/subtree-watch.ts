@@ -28,7 +28,6 @@ import { ChangeTracker, type ZnodePatch } from './change-tracker.ts';
 export const MIN_SETTLE_MS = 10_000;
 const MAX_ROUNDS = 1_000;
 const MAX_TRACKED_BYTES = 96 * 1024 * 1024;
-const MAX_CONCURRENT_ZNODES = 64;
 const GETDATA = 4;
 
 export interface SettledSubtree {
@@ -207,7 +206,7 @@ export class SubtreeWatch {
         if (!(await this.#read(path))) isCurrent = false;
       }
     };
-    await Promise.all(Array.from({ length: Math.min(paths.size, MAX_CONCURRENT_ZNODES) }, readQueued));
+    await Promise.all(Array.from({ length: Math.min(paths.size, this.#endpoint.scheduler.window) }, readQueued));
     return isCurrent && this.problem === null;
   }
 

@@ -61,7 +61,7 @@ export async function advanceSequenceCounter(
       const count = await run.control.acquire(Math.min(maxSteps, wanted - counter));
       const ops = buildSteps(prefix, counter, count);
       try {
-        await endpoint.sendOnce((client) => client.multi(ops));
+        await endpoint.sendOnce((client) => client.multi(ops, { signal: endpoint.signal }));
         counter += count;
         steps += count;
         conflicts = transientFailures = 0;

@@ -7,7 +7,6 @@
 
 import { jobMessages } from '../../messages/jobs.ts';
 import { UsageError } from '../../model/errors.ts';
-import { mapWithConcurrency } from '../../tasks/pool.ts';
 import type { LiveSubtreeRef, SubtreeRef } from '../api.ts';
 import { toAbsolutePath } from '../../model/relative-path.ts';
 import type { TransferJobRun } from '../run.ts';
@@ -17,7 +16,6 @@ import { advanceSequenceCounter, type CounterAdvanceResult } from './advance-cou
 import { CounterPairTracker, type CounterPair } from './counter-pairs.ts';
 import { CounterTally } from './counter-tally.ts';
 
-const MAX_CONCURRENCY = 4;
 const MAX_REMEMBERED_PATHS = 100_000;
 /** ClickHouse numbers its inserts below `block_numbers`. Those parents are usually empty, so only the path shows it. */
 const CLICKHOUSE_PATH = /\/(clickhouse|block_numbers)(\/|$)/;
@@ -89,7 +87,7 @@ export class SequenceCounterCopier {
     run.checkpoint(null, [], null, { nodes });
     const tracker = new CounterPairTracker(false);
     const settle = (completed: readonly CounterPair[]): Promise<unknown> =>
-      mapWithConcurrency(completed, MAX_CONCURRENCY, run.control.signal, (pair) => this.#settle(pair));
+      run.endpoint(this.#to).scheduler.map(completed, run.control.signal, (pair) => this.#settle(pair));
     const lookup = new DestinationZnodeLookup(run.endpoint(this.#to), this.#to.path, { acl: false, data: false });
     try {
       for await (const pairs of lookup.pairs(entries)) {

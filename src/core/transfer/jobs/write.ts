@@ -9,7 +9,6 @@ import { hasMaskedDigest } from '../../model/acl.ts';
 import { UsageError } from '../../model/errors.ts';
 import { haveCommonServer } from '../../model/server-address.ts';
 import { getParentPath } from '../../model/znode-path.ts';
-import { mapWithConcurrency } from '../../tasks/pool.ts';
 import type {
   ReviewSelection,
   SelectedTransferZnode,
@@ -282,7 +281,6 @@ export function adaptEntriesToTargetStorage(
   return storesNull ? batches : replaceNullData(batches);
 }
 
-const MAX_CONCURRENT_LOOKUPS = 32;
 const isUnreadable = ({ b }: ZnodeEntryPair): boolean => b !== null && isSkippedEntry(b) && b.left === 'unreadable';
 
 /**
@@ -317,7 +315,7 @@ async function* pairWithWholeTarget(
   };
   for await (const batch of pairZnodeEntriesByPath(entries, existing)) {
     const isComplete = unreadable === null && !batch.some(isUnreadable);
-    yield isComplete ? batch : await mapWithConcurrency(batch, MAX_CONCURRENT_LOOKUPS, undefined, completePair);
+    yield isComplete ? batch : await run.endpoint(to).scheduler.map(batch, undefined, completePair);
   }
 }
 

@@ -5,13 +5,10 @@ import { hasMaskedDigest, type Acl, type Id } from '../../model/acl.ts';
 import { inheritAcl, intersectAcls } from '../../model/inherited-acl.ts';
 import { getRelativeParent, isInRelativeSubtree, toAbsolutePath } from '../../model/relative-path.ts';
 import { getParentPath } from '../../model/znode-path.ts';
-import { mapWithConcurrency } from '../../tasks/pool.ts';
 import { asNodeRecord } from '../source.ts';
 import type { NodeReader } from '../walk/node-reader.ts';
 import type { ZnodeEntryPair } from '../walk/pairs.ts';
 import type { NodeWriteRefusal } from './acl-rules.ts';
-
-const MAX_CONCURRENCY = 32;
 
 /** The ACL may be masked. It is null if the session may not read it. */
 type ParentAcl = readonly Acl[] | null;
@@ -58,10 +55,12 @@ export class AncestorAclTracker {
     const parents = new Set(missing.map(({ path }) => getRelativeParent(path)));
     for (const parent of this.#loaded.keys()) if (!parents.has(parent)) this.#loaded.delete(parent);
     const unread = [...parents].filter((parent) => !known.has(parent) && !this.#loaded.has(parent));
-    await mapWithConcurrency(unread, MAX_CONCURRENCY, undefined, async (parent) => {
-      const path = parent === null ? getParentPath(this.#root) : toAbsolutePath(this.#root, parent);
-      this.#loaded.set(parent, await this.#readNearestAcl(path));
-    });
+    await Promise.all(
+      unread.map(async (parent) => {
+        const path = parent === null ? getParentPath(this.#root) : toAbsolutePath(this.#root, parent);
+        this.#loaded.set(parent, await this.#readNearestAcl(path));
+      }),
+    );
   }
 
   /** Advances the walk to a znode. */

@@ -6,7 +6,6 @@ import { Op } from '../../client/op.ts';
 import { getStatIfReadable } from '../../client/znode-existence.ts';
 import { jobMessages } from '../../messages/jobs.ts';
 import { KeeperError, UsageError, ZooError } from '../../model/errors.ts';
-import { mapWithConcurrency } from '../../tasks/pool.ts';
 import type { ReviewSelection } from '../api.ts';
 import { isRetryableError, type TransferEnsembleConnection } from '../endpoint.ts';
 import { toAbsolutePath } from '../../model/relative-path.ts';
@@ -22,7 +21,6 @@ import type { WritePipelineHooks } from './pipeline.ts';
 import type { WritePlanStep, WriteStep } from './plan.ts';
 
 const MAX_ATTEMPTS = 4;
-const MAX_CONCURRENCY = 32;
 const CONFLICT_CODES = ['BadVersion', 'NoNode', 'NodeExists', 'NotEmpty'];
 const NOT_WRITTEN = { kind: 'refused', action: 'leave', reason: 'changed', message: null, blocks: false } as const;
 
@@ -117,7 +115,7 @@ async function sendMulti(
 
 /** The versions in a multi reveal neither a recreated znode nor a new ACL, so the stats are read just before it. */
 async function assertUnchanged(endpoint: TransferEnsembleConnection, writes: readonly WriteStep[]): Promise<void> {
-  await mapWithConcurrency(writes, MAX_CONCURRENCY, undefined, async ({ path, czxid, imaged }) => {
+  await endpoint.scheduler.map(writes, undefined, async ({ path, czxid, imaged }) => {
     if (czxid === null) return;
     const stat = await endpoint.read((client) => getStatIfReadable(client, path));
     if (stat === null || (stat !== undefined && getStatVersionKey(stat) !== imaged)) throw createChangedError(path);
@@ -131,7 +129,7 @@ async function readOutcomesAfterLostReply(
 ): Promise<JobWriteOutcome[] | null> {
   // The new server may lag behind the one that received the multi.
   await endpoint.read((client) => client.sync('/'));
-  const checks = await mapWithConcurrency(writes, MAX_CONCURRENCY, undefined, (step) => step.recheck(true));
+  const checks = await endpoint.scheduler.map(writes, undefined, (step) => step.recheck(true));
   // An existing znode that still needs its write is proof. A missing one may have been created and deleted again.
   const isUnapplied =
     checks.every(({ outcome }) => outcome === null) ||

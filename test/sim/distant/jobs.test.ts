@@ -1,0 +1,44 @@
+/** Counts the round trips of jobs at 100 ms. With 128 requests in flight, an export would need about 50. */
+
+import { expect, test } from 'vitest';
+import type { JobSpec } from '#core/transfer/api.ts';
+import {
+  createExportFileSubtreeRef,
+  createLiveEnsembleSubtreeRef,
+  MemoryExportFile,
+  runTransferJob,
+} from '../../unit/core/transfer/engine-helpers.ts';
+import { DistantServer, listTreePaths } from './server.ts';
+
+const WRITE = { kind: 'write', policy: 'overwrite', removeExtra: false, only: null } as const;
+
+test('jobs fill the link', async () => {
+  const server = await DistantServer.start({ roundTripMs: 100 });
+  const paths = listTreePaths('/t', [10, 20, 21]);
+  await server.populate(paths);
+  const live = (path: string) =>
+    createLiveEnsembleSubtreeRef(
+      {
+        name: 'zk',
+        open: () => Promise.resolve(server.connect()),
+        close: (client) => client.close(),
+        requestBytesMax: 1_048_575,
+        identities: [],
+      },
+      path,
+    );
+  const countRoundTrips = async (spec: JobSpec): Promise<number> => {
+    const job = runTransferJob(spec, {}, { clock: server.clock });
+    const durationMs = await server.measureMs(job);
+    expect((await job).end).toMatchObject({ state: 'done', progress: { nodes: paths.length } });
+    return Math.round(durationMs / 100);
+  };
+  const file = new MemoryExportFile();
+  const counts = {
+    export: await countRoundTrips({ kind: 'export', from: live('/t'), to: file }),
+    import: await countRoundTrips({ ...WRITE, from: createExportFileSubtreeRef(file), to: live('/imported') }),
+    copy: await countRoundTrips({ ...WRITE, from: live('/t'), to: live('/copy') }),
+    diff: await countRoundTrips({ kind: 'compare', a: live('/imported'), b: live('/copy') }),
+  };
+  for (const [name, count] of Object.entries(counts)) expect(count, name).toBeLessThanOrEqual(40);
+}, 120_000);
