@@ -41,6 +41,12 @@ describe('the window', () => {
     expect(await server.measureMs(readStats(client, 10_000))).toBeLessThan(22 * 140);
   });
 
+  test('grows although an SSH server delays small packets', async () => {
+    const { server, client } = await start({ roundTripMs: 100 }, 15);
+    server.usesNagle = true;
+    expect(await server.measureMs(readStats(client, 10_000))).toBeLessThan(2_200);
+  });
+
   test.each([
     { roundTripMs: 1, requestsPerMs: 10 },
     { roundTripMs: 1, requestsPerMs: 0.5 },
@@ -109,7 +115,7 @@ describe('large values', () => {
       const server = await DistantServer.start(NARROW);
       await server.populate(['/value'], valueBytes);
       const job = server.connect();
-    const window = server.connect();
+      const window = server.connect();
       await server.run(Promise.all([job.exists('/'), window.exists('/')]));
       const state = { isDone: false };
       const startMs = server.clock.nowMs;

@@ -15,6 +15,7 @@ import { SimDisk } from '../sim-disk.ts';
 import { InMemoryNetwork, type InMemoryConnection } from '../undo/network.ts';
 
 const TIMEOUT_MS = 600_000;
+const SEGMENT_BYTES = 1_448;
 const PACKET_BYTES = 16 * 1024;
 /** The size of the operations in a multi that cost the server as much as one request. */
 const BYTES_PER_REQUEST = new Map<number, number>([
@@ -34,6 +35,8 @@ export class DistantServer {
   requestsPerMs = Infinity;
   /** Each packet is delayed by up to this much. Later packets wait for it, as in TCP. */
   jitterMs = 0;
+  /** Whether an incomplete segment of replies waits while another one is unacknowledged, as it does behind sshd. */
+  usesNagle = false;
   /** Until this time, no request reaches the server. */
   stalledUntilMs = 0;
   /** The number of requests that waited in the server, for each millisecond. */
@@ -45,10 +48,12 @@ export class DistantServer {
   readonly #random = createSeededRandom(2);
   readonly #packets = { toServer: new FifoQueue<Packet>(), toClient: new FifoQueue<Packet>() };
   readonly #requests = new FifoQueue<{ readonly connection: InMemoryConnection; readonly frame: Buffer }>();
+  readonly #roundTripMs: number;
   #replyBytes = 0;
   #credit = 0;
 
   private constructor(conditions: Partial<LinkConditions>) {
+    this.#roundTripMs = conditions.roundTripMs ?? 0;
     this.link = new NetworkLink(conditions, () => this.clock.nowMs);
   }
 
@@ -126,12 +131,22 @@ export class DistantServer {
         this.#replyBytes -= part.length;
         if (isOpen) events.onData(part);
       };
+      let held: Uint8Array = new Uint8Array();
+      let isAwaitingAck = false;
+      const sendReplies = (): void => {
+        const bytes = concatBytes([held, ...replies.splice(0)]);
+        const rest = bytes.length % SEGMENT_BYTES;
+        held = bytes.subarray(bytes.length - (isAwaitingAck ? rest : 0));
+        send('toClient', bytes.subarray(0, bytes.length - held.length), receiveReply);
+        if (!this.usesNagle || isAwaitingAck || rest === 0) return;
+        isAwaitingAck = true;
+        this.clock.after(this.#roundTripMs, () => ((isAwaitingAck = false), sendReplies()));
+      };
       const connection = this.#network.transportFor('app').connect(address, {
         ...events,
         onData: (chunk) => {
           this.maxReplyBytes = Math.max(this.maxReplyBytes, (this.#replyBytes += chunk.length));
-          if (replies.push(chunk) === 1)
-            setImmediate(() => send('toClient', concatBytes(replies.splice(0)), receiveReply));
+          if (replies.push(chunk) === 1) setImmediate(sendReplies);
         },
         onClose: (reason) => {
           const deliver = (): void => void (isOpen && ((isOpen = false), events.onClose(reason)));
