@@ -79,6 +79,19 @@ describeWithPrerequisites(['java', 'zookeeper', 'kazoo'], 'deletions by import a
     expect((await fixture.client.getACL('/base/a')).acl).toEqual(acl);
   });
 
+  test('--parents guesses no ACL if the server hides that of the ancestor', async () => {
+    const acl = [
+      { perms: 15, id: { scheme: 'world', id: 'anyone' } },
+      { perms: 31, id: { scheme: 'digest', id: 'app:hash' } },
+    ];
+    await fixture.client.create('/masked', null, { acl });
+    const command = ['import', createFolder('masked'), fixture.hosts, '/masked/a/b', '--parents'];
+    expect((await runCliCommand(fixture.options, ...command)).err).toContain('would inherit the ACL of /masked');
+    expect(await list('/masked')).toEqual([]);
+    await run(...command, '--no-acl');
+    expect(await read('/masked/a/b/config')).toBe('new');
+  });
+
   test("diff says that it did not compare the root's data with a folder", async () => {
     await create('/root');
     const sides = [createFolder('root'), fixture.hosts, '/root'];

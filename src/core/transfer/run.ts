@@ -81,16 +81,18 @@ export class TransferJobRun {
     const sum = (of: (endpoint: TransferEnsembleConnection) => number): number =>
       endpoints.reduce((total, each) => total + of(each), 0);
     const latencies = endpoints.map(({ scheduler }) => scheduler.latencyMs).filter((each) => each !== null);
+    // The total is the size of the source, so a job that deletes extra znodes can pass it.
+    const isTotalKnown = meter.nodes <= (meter.nodesTotal ?? 0) || this.ended !== null;
     return {
       state: this.state,
       phase: this.ended === null ? this.phase : 'finished',
       nodes: meter.nodes,
-      nodesTotal: meter.nodesTotal,
+      nodesTotal: isTotalKnown ? meter.nodesTotal : null,
       bytes: meter.bytes,
       counts: this.report.counts,
       leftOut: this.report.leftOut,
       nodesPerSecond: meter.nodesPerSecond,
-      remainingMs: meter.remainingMs,
+      remainingMs: isTotalKnown ? meter.remainingMs : null,
       elapsedMs: meter.elapsedMs,
       requests: sum(({ requests }) => requests),
       inFlight: sum(({ scheduler }) => scheduler.inFlight),

@@ -2,6 +2,7 @@
 
 import { znodeExists } from '../../client/znode-existence.ts';
 import { listAuthenticatedIdentities } from '../../model/acl-rights.ts';
+import { OPEN_ACL } from '../../model/acl.ts';
 import { isKeeperError, UsageError } from '../../model/errors.ts';
 import { inheritAcl } from '../../model/inherited-acl.ts';
 import { getParentPath } from '../../model/znode-path.ts';
@@ -10,7 +11,8 @@ import type { TransferJobRun } from '../run.ts';
 import { NodeReader } from '../walk/node-reader.ts';
 
 /**
- * The new znodes have no data, and inherit the ACL of the nearest existing ancestor. A dry run only reports them.
+ * The new znodes have no data, and inherit the ACL of the nearest existing ancestor, unless the job has `openAcl`. A dry
+ * run only reports them.
  *
  * @throws UsageError BadOptions if that ACL is not known in full, or NoNode if the chroot is missing.
  */
@@ -27,7 +29,8 @@ export async function createMissingParents(run: TransferJobRun, to: LiveSubtreeR
     new NodeReader(endpoint, true).readMetadata(nearest),
     endpoint.readIdentities(),
   ]);
-  const inherited = inheritAcl(head.absent === null ? head.acl : null, listAuthenticatedIdentities(session));
+  const ancestorAcl = run.options.openAcl === true ? OPEN_ACL : head.absent === null ? head.acl : null;
+  const inherited = inheritAcl(ancestorAcl, listAuthenticatedIdentities(session));
   if (inherited.kind !== 'known')
     throw new UsageError(
       'BadOptions',

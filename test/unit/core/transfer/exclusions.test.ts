@@ -12,6 +12,7 @@ import {
   MemoryAppendLog,
   MemoryExportFile,
   runTransferJob,
+  startTransferJob,
 } from './engine-helpers.ts';
 
 function setUp(...paths: string[]) {
@@ -81,6 +82,15 @@ test('an export remembers its exclusions, so they are neither extra nor differen
     expect(end.failure).toBeNull();
     expect(list('/s')).toEqual(before);
   }
+});
+
+test('the progress has no total once the deletions exceed the size of the source', async () => {
+  const { ensemble, live, mirror } = setUp('/s', '/t', ...Array.from({ length: 2_000 }, (_, index) => `/t/n${index}`));
+  const { job } = startTransferJob(mirror(live('/s'), '/t'));
+  const totals = new Set<number | null>();
+  ensemble.after = () => void (job.progress.nodes > 1 && totals.add(job.progress.nodesTotal));
+  await job.run();
+  expect([...totals]).toEqual([null]);
 });
 
 test('an interrupted job resumes only with its exclusions', async () => {
