@@ -189,7 +189,13 @@ async function previewJob(call: CommandInvocation, spec: ConfirmedJobOptions['wo
   // Refuse to copy a znode if the server has hidden the digest hashes in its ACL. The copy would get ids with
   // placeholder hashes, which match no user. No client could then write to the copy or fix its ACL.
   if (masked[0] !== undefined) throw createCommandError('aclNotCopied', { path: masked[0] });
-  return { preview, sample, deletions, selection: { rows, createsAfter: null, atomic: false } };
+  const print = (): void => {
+    const { create, change, remove } = preview.counts;
+    printPathPreview(call, sample, create + change);
+    if (deletions.length > 0)
+      printPathPreview(call, deletions, remove, call.scope.flags.dryRun ? deletions.length : MAX_LISTED_PATHS);
+  };
+  return { preview, print, selection: { rows, createsAfter: null, atomic: false } };
 }
 
 /** Previews a job with a dry run, asks for confirmation, and then runs it. */
@@ -201,11 +207,7 @@ export async function previewAndRunJob(
   const { path: root } = spec.kind === 'setAcl' ? spec.at : spec.to;
   // After a prompt, the job must overwrite and delete only what the user has seen.
   const isReviewed = spec.kind !== 'setAcl' && spec.policy === 'overwrite' && call.output.canAsk;
-  const { preview, sample, deletions, selection } = await previewJob(
-    call,
-    isReviewed ? { ...spec, review: 'list' } : spec,
-    root,
-  );
+  const { preview, print, selection } = await previewJob(call, isReviewed ? { ...spec, review: 'list' } : spec, root);
   preview.check();
   preview.warn();
   printWarnings(call, preview.warnings);
@@ -222,15 +224,7 @@ export async function previewAndRunJob(
     session,
     what,
     record: { bytes: preview.undoBytes },
-    preview() {
-      printPathPreview(call, sample, create + change);
-      printPathPreview(
-        call,
-        deletions,
-        total - create - change,
-        call.scope.flags.dryRun ? MAX_ZNODES_PER_DELETION : MAX_LISTED_PATHS,
-      );
-    },
+    preview: print,
     ...(riskLevel === 'many' ? { name: getZnodeName(root) || '/' } : {}),
   });
 
