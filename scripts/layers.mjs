@@ -15,6 +15,7 @@ const NODE_PACKAGES = [
   'age-encryption',
   'birpc',
   'commander',
+  'ignore',
   'tar-stream',
   'valibot',
   'ws',

@@ -2,7 +2,7 @@
  * Tests imports and copies on Apache ZooKeeper: ACL warnings, temporary ACLs after a kill, and undo of created znodes.
  */
 
-import { writeFileSync } from 'node:fs';
+import { mkdirSync, readdirSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { afterAll, expect, test } from 'vitest';
 import { runCliCommand, parseFinalJsonReport, runCliAndKillAfterZnodeCount } from '../interop/transfer-support.ts';
@@ -17,7 +17,13 @@ import {
 } from './support/activity.ts';
 import { captureScreenshotVariants } from './support/browser.ts';
 import { setUpBrowserSuite } from './support/suite.ts';
-import { retryUntilPasses, waitUntilConnected, getTreeRow, clickTreeRowMenuItem } from './support/workbench.ts';
+import {
+  retryUntilPasses,
+  waitUntilConnected,
+  getTreeRow,
+  clickTreeRowMenuItem,
+  selectDropdownOption,
+} from './support/workbench.ts';
 
 const OPEN = { perms: 31, scheme: 'world', id: 'anyone' };
 const READ_ONLY = { ...OPEN, perms: 1 };
@@ -78,6 +84,45 @@ describeWithPrerequisites(['chromium', 'java', 'zookeeper', 'kazoo'], 'safe tran
     await getReview(page).getByText('would write to /shop/shop').waitFor();
     await captureScreenshotVariants(app, page, 'transfer-nested-import');
     expect(await suite.other.children('/shop')).toEqual(['key']);
+  });
+
+  test('an export asks before it deletes most of a folder, and an import leaves its stray files unselected', async () => {
+    await suite.other.create('/work');
+    await suite.other.create('/work/config', 'new');
+    const folder = join(options.home, 'work');
+    mkdirSync(folder);
+    for (const name of ['config', 'README.md', 'deploy.sh', '.env']) writeFileSync(join(folder, name), 'mine');
+    const { page, app } = await suite.open();
+    await getTreeRow(page, '/work').waitFor();
+    await clickTreeRowMenuItem(page, '/work', 'Export…');
+    const dialog = page.getByRole('dialog');
+    await selectDropdownOption(dialog, 'Format', 'Folder');
+    await dialog.getByLabel('Folder on this machine').fill(folder);
+    await dialog.getByRole('checkbox', { name: /^Overwrite/ }).click();
+    await dialog.getByRole('checkbox', { name: /^Move files without a znode/ }).click();
+    await dialog.getByRole('button', { name: 'Export', exact: true }).click();
+    await page.getByText('The export would delete 2 of 3 files:').waitFor();
+    expect(readdirSync(folder)).toHaveLength(4);
+    await captureScreenshotVariants(app, page, 'transfer-folder-confirm');
+    await page.getByRole('button', { name: 'Move 2 files to trash and export' }).click();
+    const trash = /is in (.*)/.exec(await page.getByText('The previous content is in').innerText())?.[1] ?? '';
+    expect([readdirSync(folder), readdirSync(trash)]).toEqual([
+      ['.env', 'config'],
+      ['README.md', 'config', 'deploy.sh'],
+    ]);
+    await captureScreenshotVariants(app, page, 'transfer-folder-trash');
+
+    writeFileSync(join(folder, 'added'), '');
+    await clickTreeRowMenuItem(page, '/work', 'Import here…');
+    await dialog.getByLabel('File on this machine').fill(folder);
+    await dialog.getByText('Its files and subfolders become znodes').waitFor();
+    await dialog.getByRole('button', { name: 'Preview' }).click();
+    await getDifferenceRow(page, '.env').getByText('git-ignored or temporary file').waitFor();
+    await captureScreenshotVariants(app, page, 'transfer-folder-stray');
+    await getReview(page).getByRole('button', { name: 'Import 1 znode' }).click();
+    await retryUntilPasses(async () =>
+      expect((await suite.other.children('/work')).toSorted()).toEqual(['added', 'config']),
+    );
   });
 
   test('a preview warns about ACLs, and undo deletes what the copy created', async () => {

@@ -89,7 +89,7 @@ describe.runIf(existsSync('/dev/full'))('when output cannot be written', () => {
       expect((await runShell(`${SMALL_DISK} zooscope connections export -o ${output}`)).code).toBe(1);
     }
     expect(readFileSync(join(home, 'team.json'), 'utf8')).toBe('old');
-    expect(readdirSync(home)).toEqual(before);
+    expect(readdirSync(home).filter((name) => name !== 'trash')).toEqual(before);
   });
 });
 

@@ -214,7 +214,7 @@ async function exportReport(to: 'clipboard' | 'file'): Promise<void> {
       <JobWarnings :warnings="job.warnings" />
       <JobCounterNotes :job="job" />
       <JobConsistencyNotes :job="job" />
-      <JobCounts v-model:filter="filter" :job="job" :words="labelSet" />
+      <JobCounts v-if="job.localFiles?.isApplied !== false" v-model:filter="filter" :job="job" :words="labelSet" />
     </div>
     <template v-if="hasReport">
       <div class="report-head">

@@ -96,7 +96,8 @@ export function addTransferCommands(
     });
   };
   addReadCommands(add);
-  addWriteCommands(add);
+  addMirrorCommands(add);
+  addMoveCommand(add);
   addDeleteCommand(add);
 }
 
@@ -137,14 +138,19 @@ function addReadCommands(add: AddTransferCommand): void {
   );
 }
 
-function addWriteCommands(add: AddTransferCommand): void {
-  const policy = createPolicyOption();
-  const inheritAcl = new Option('--inherit-acl', "give new znodes their parent's ACL instead of the source's ACL");
-  const writeOptions = [inheritAcl, createKeepCountersOption(), createArchiveOption()];
+const createWriteOptions = (): Option[] => [
+  new Option('--inherit-acl', "give new znodes their parent's ACL instead of the source's ACL"),
+  createKeepCountersOption(),
+  createArchiveOption(),
+];
+
+function addMirrorCommands(add: AddTransferCommand): void {
   const mirrorOptions = [
+    createPolicyOption(),
     createRemoveExtraOption(),
     createYesOption('do not ask before --remove-extra deletes most of the target'),
     createExcludeOption(),
+    ...createWriteOptions(),
   ];
   add(
     {
@@ -153,9 +159,7 @@ function addWriteCommands(add: AddTransferCommand): void {
       hasTwoEnsembles: false,
       isResumable: true,
       options: [
-        policy,
         ...mirrorOptions,
-        ...writeOptions,
         new Option(
           '-p, --parents',
           "create the target's missing parents, with the ACL of the nearest existing ancestor",
@@ -183,9 +187,7 @@ function addWriteCommands(add: AddTransferCommand): void {
       hasTwoEnsembles: true,
       isResumable: true,
       options: [
-        policy,
         ...mirrorOptions,
-        ...writeOptions,
         createDataDirOption(),
         createPointInTimeOption(),
         createIdentityOption(),
@@ -201,13 +203,16 @@ function addWriteCommands(add: AddTransferCommand): void {
       ),
     }),
   );
+}
+
+function addMoveCommand(add: AddTransferCommand): void {
   add(
     {
       usage: 'move <connect> <path> <to-connect> <to-path>',
       description: 'copy a subtree, verify the copy, then delete the source',
       hasTwoEnsembles: true,
       isResumable: true,
-      options: [policy, ...writeOptions, createDataDirOption()],
+      options: [createPolicyOption(), ...createWriteOptions(), createDataDirOption()],
     },
     ([connect = '', path = '', toConnect = '', toPath = ''], options) => ({
       verb: 'move',

@@ -33,7 +33,7 @@ import { openTransferJobFolder, type TransferJobFolder } from './job-folder.ts';
 import { createJsonTransferReport } from './json-report.ts';
 import { createFolderPrompts, listGitWarnings } from './local-files.ts';
 import { createTransferProgressLine } from './progress.ts';
-import { createTextTransferReport } from './text-report.ts';
+import { createTextTransferReport, type TransferReport } from './text-report.ts';
 import { openTransferSourceAndTarget, type TransferSourceAndTarget } from './transfer-sides.ts';
 import { createJobIdleTimer } from './idle-timer.ts';
 import {
@@ -337,25 +337,46 @@ async function executeJob(
         result: null,
       };
     }
-    if (ended.failure?.code === 'NotConfirmed') throw ended.failure;
-    const jobResult = await addFailureHints(ended, sides, task);
-    // Keep the job's folder for --resume only if the job has recorded some progress. Otherwise there is nothing to
-    // resume, and the user can simply run the command again.
-    const keep = jobResult.state !== 'done' && jobResult.resumable && folder !== null && (await folder.hasProgress());
     progressDisplay.clear();
-    const exitCode = chooseExitCode(command, jobResult, interrupted, count);
-    if (options.isSilent && jobResult.state === 'done')
-      return { exitCode, keep, result: jobResult, deletedPaths: deleted.paths };
-    // If a usage error prevented the job from starting, print only the error and no summary.
-    const hasStarted = Object.values(jobResult.progress.counts).some((nodes) => nodes > 0);
-    const archive = (await discardUnneededArchive(command, jobResult))
-      ? null
-      : await summarizeArchive(command, jobResult);
-    if (jsonOutput !== null || exitCode !== EXIT_USAGE || hasStarted)
-      report.end(jobResult, keep, archive, settings.dryRun && !settings.json ? undefined : deleted);
-    printWarningsAndFailure(jobResult, warnings, options);
-    return { exitCode, keep, result: jobResult };
+    return await reportJobEnd(sides, options, folder, { ended, interrupted, count, deleted, report, warnings });
   } finally {
     interruption.stop();
   }
+}
+
+interface EndedJob {
+  readonly ended: JobResult;
+  /** The exit code for the signal that interrupted the job, if any. */
+  readonly interrupted: number | null;
+  readonly count: IncompleteNodeCounts;
+  readonly deleted: DeletedZnodeList;
+  readonly report: TransferReport;
+  readonly warnings: JobWarningPrinter;
+}
+
+async function reportJobEnd(
+  sides: TransferSourceAndTarget,
+  options: RunOptions,
+  folder: TransferJobFolder | null,
+  { ended, interrupted, count, deleted, report, warnings }: EndedJob,
+): Promise<JobRunResult> {
+  const { command } = options;
+  const { task, settings } = command;
+  if (ended.failure?.code === 'NotConfirmed') throw ended.failure;
+  const jobResult = await addFailureHints(ended, sides, task);
+  // Keep the job's folder for --resume only if the job has recorded some progress. Otherwise there is nothing to
+  // resume, and the user can simply run the command again.
+  const keep = jobResult.state !== 'done' && jobResult.resumable && folder !== null && (await folder.hasProgress());
+  const exitCode = chooseExitCode(command, jobResult, interrupted, count);
+  if (options.isSilent && jobResult.state === 'done')
+    return { exitCode, keep, result: jobResult, deletedPaths: deleted.paths };
+  // If a usage error prevented the job from starting, print only the error and no summary.
+  const hasStarted = Object.values(jobResult.progress.counts).some((nodes) => nodes > 0);
+  const archive = (await discardUnneededArchive(command, jobResult))
+    ? null
+    : await summarizeArchive(command, jobResult);
+  if (settings.json || exitCode !== EXIT_USAGE || hasStarted)
+    report.end(jobResult, keep, archive, settings.dryRun && !settings.json ? undefined : deleted);
+  printWarningsAndFailure(jobResult, warnings, options);
+  return { exitCode, keep, result: jobResult };
 }

@@ -165,7 +165,7 @@ export const jobsMessages = {
     aclNotCompared: 'the ACL’s digest hashes are hidden',
     childrenNotCompared: 'the export may lack some children',
     dataNotCompared: 'the file or folder does not store the data',
-    strayFile: 'ignored or temporary file',
+    strayFile: 'uploads a git-ignored or temporary file',
     lineEndings: 'only line endings',
     temporaryAcl: 'temporary ACL',
     notUndoable: 'cannot be undone',

@@ -132,7 +132,7 @@ export const jobsMessages: TranslationOf<typeof enTransfer> = {
     aclNotCompared: 'ACL 中的 digest 哈希已隐藏',
     childrenNotCompared: '导出文件可能缺少部分子节点',
     dataNotCompared: '文件或文件夹未保存该数据',
-    strayFile: '被忽略的文件或临时文件',
+    strayFile: '将上传 git 忽略的文件或临时文件',
     lineEndings: '仅换行符不同',
     temporaryAcl: '临时 ACL',
     notUndoable: '无法撤销',
