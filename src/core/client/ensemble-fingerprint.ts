@@ -53,6 +53,10 @@ export const listFingerprintZnodes = (fingerprint: EnsembleFingerprint | undefin
   ...(fingerprint?.nested ?? []),
 ];
 
+/** Whether both fingerprints have recorded the same znode, so that neither contradicts the other's ensemble. */
+export const haveCommonZnode = (a: EnsembleFingerprint, b: EnsembleFingerprint): boolean =>
+  a.znodes.some((x) => b.znodes.some((y) => x.path === y.path && x.czxid === y.czxid && x.ctime === y.ctime));
+
 const toRecordedZnode = (path: string, stat: Stat | null | undefined): EnsembleFingerprint['znodes'] =>
   !stat || stat.czxid === 0n ? [] : [{ path, czxid: String(stat.czxid), ctime: String(stat.ctime) }];
 

@@ -34,3 +34,18 @@ export async function mapWithConcurrency<T, R>(
   await Promise.all(Array.from({ length: Math.min(maxConcurrency, items.length) }, worker));
   return results;
 }
+
+/** Like `Promise.all`, but leaves no task running. If both fail, it throws the error of the first. */
+export async function waitForBoth<A, B>(first: Promise<A>, second: Promise<B>): Promise<[A, B]> {
+  await Promise.allSettled([first, second]);
+  return [await first, await second];
+}
+
+export const MAX_CONCURRENT_SERVERS = 16;
+
+/** Like `mapWithConcurrency`, for tasks that each connect to one server. */
+export const mapServers = <T, R>(
+  servers: readonly T[],
+  signal: CancelSignal | undefined,
+  task: (server: T, index: number) => Promise<R>,
+): Promise<R[]> => mapWithConcurrency(servers, MAX_CONCURRENT_SERVERS, signal, task);

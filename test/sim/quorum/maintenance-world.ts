@@ -33,6 +33,8 @@ export class MaintenanceWorld {
   readonly network: SimNetwork;
   readonly members: readonly SimEnsembleMember[];
   readonly clock: Clock;
+  /** If set, Zooscope receives replies only at multiples of this time, so that the elapsed time counts round trips. */
+  roundTripMs: number | null = null;
   readonly #scheduler = new SimScheduler();
 
   constructor(seed: number, shape: SimulatedEnsembleShape) {
@@ -138,14 +140,18 @@ export class MaintenanceWorld {
       connect: (address, events) => {
         let socket: SimSocket | null = null;
         let isClosed = false;
-        const report = (notify: () => void): void => (isClosed ? undefined : notify());
+        const report = (notify: () => void): void => {
+          const deliver = (): void => (isClosed ? undefined : notify());
+          if (this.roundTripMs === null) deliver();
+          else this.clock.after(this.roundTripMs - (this.clock.monotonicMs() % this.roundTripMs), deliver);
+        };
         this.network.connect(
           from,
           address,
           10_000,
           (opened) => {
             socket = opened;
-            queueMicrotask(() => (isClosed ? opened.close() : events.onOpen()));
+            queueMicrotask(() => (isClosed ? opened.close() : report(() => events.onOpen())));
             return {
               onData: (bytes) => report(() => events.onData(bytes)),
               onClose: () => report(() => events.onClose(null)),

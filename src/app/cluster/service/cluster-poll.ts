@@ -5,7 +5,7 @@ import type { ZooKeeper } from '#core/client/api.ts';
 import type { ServerAddress } from '#core/client/transport.ts';
 import type { ClusterStatus, ServerStatus } from '../contract/cluster.ts';
 import { withTimeout, type CancelSource } from '#core/tasks/cancel.ts';
-import { mapWithConcurrency } from '#core/tasks/pool.ts';
+import { mapServers } from '#core/tasks/pool.ts';
 import { getServerId } from '../core/match-members.ts';
 import { queryAdminServerMetrics, type ServerQueryDeps } from './queries/server-queries.ts';
 import {
@@ -23,7 +23,6 @@ import {
 } from '../../ensemble/service/server-status.ts';
 import { addLagAndRecentLatency } from '../../ensemble/service/compare-polls.ts';
 
-const MAX_CONCURRENT_SERVERS = 16;
 /** How long a poll that someone is watching waits for an AdminServer, in addition to its two round trips. */
 const ADMIN_SERVER_WAIT_MS = 750;
 
@@ -97,26 +96,25 @@ export async function pollAllServers(
     ...queries,
     current: name === current,
     figures: withMetrics,
+    isProbablyUp:
+      pollState.servers.length === 0 ||
+      pollState.servers.some(({ server, reach }) => server === name && reach === 'up'),
     signal,
   });
   const { retry } = pollState;
   pollState.retry = false;
-  const config = readConfig(queries, pollState);
-  const [located] = await Promise.all([
-    model.locate({
-      ...queries,
-      retry,
-      signal,
-      query: async (address) => ({ status: await queryServerStatus(address, getQueryDeps(formatServer(address))) }),
-      selectConfig: () => config,
-    }),
-    config,
-  ]);
+  const located = await model.locate({
+    ...queries,
+    retry,
+    signal,
+    query: async (address) => ({ status: await queryServerStatus(address, getQueryDeps(formatServer(address))) }),
+    sessionConfig: readConfig(queries, pollState),
+  });
   const distinct = listDistinctServers(located);
   const own = { ...queries, servers: distinct.map(({ address }) => address) };
   const needsCount = !withMetrics && mayHaveUnseenMembers(located);
   const currentId = located.servers.flatMap((each) => (each.status.current ? (getServerId(each) ?? []) : []))[0];
-  const servers = await mapWithConcurrency(distinct, MAX_CONCURRENT_SERVERS, signal, async (server) => {
+  const servers = await mapServers(distinct, signal, async (server) => {
     const { address, isGuess } = server;
     let status: ServerStatus = { ...server.status, ...(isGuess && { isGuess }) };
     if (getServerId(server) === currentId) status.current = true;

@@ -19,6 +19,6 @@ export function locateServers(
     query: async (address) => ({
       status: await queryServerStatus(address, { ...context, current: false, figures: false, signal }),
     }),
-    selectConfig: () => withTimeout(clock, SERVER_QUERY_TIMEOUT_MS, signal, () => context.config(), ''),
+    sessionConfig: withTimeout(clock, SERVER_QUERY_TIMEOUT_MS, signal, () => context.config(), ''),
   });
 }

@@ -9,12 +9,10 @@ import type { HostAddressOverride } from '#core/model/server-address.ts';
 import { parseConfigMembers } from '../../connections/service/ensemble-servers.ts';
 import type { ActiveEnsembleConnection } from '../../connections/service/open-connection.ts';
 import type { MonitoringCommandSender } from '../../shared/service/ports.ts';
-import { mapWithConcurrency } from '#core/tasks/pool.ts';
+import { mapServers } from '#core/tasks/pool.ts';
 import { createServerQueryDeps, queryFourLetterCommand } from './queries/server-queries.ts';
 import { parseEnsembleConfig } from '../core/parse-config.ts';
 import { parseConfIdentity } from '../../ensemble/service/identify-server.ts';
-
-const MAX_CONCURRENT_SERVERS = 16;
 
 /**
  * Finds the address of each member whose host name cannot be resolved. The function asks each server for its ID with
@@ -32,9 +30,8 @@ export async function findMemberAddresses(
   if (unknownNames.length === 0) return [];
   const config = await connection.config();
   const queries = createServerQueryDeps(connection, askServer, clock);
-  const ids = await mapWithConcurrency(
+  const ids = await mapServers(
     servers,
-    MAX_CONCURRENT_SERVERS,
     undefined,
     async (server) => parseConfIdentity((await queryFourLetterCommand(queries, server, 'conf', undefined)) ?? '').id,
   );

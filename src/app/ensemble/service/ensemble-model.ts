@@ -3,11 +3,12 @@
  * session list and maintenance all locate the members through it, and each one benefits from what the others found.
  */
 
+import { createDeferred } from '#core/base/deferred.ts';
 import type { CancelSignal } from '#core/base/signal.ts';
 import { formatServer } from '#core/client/connect-string.ts';
 import type { ServerAddress } from '#core/client/transport.ts';
-import { isLoopback, isSameServer } from '#core/model/server-address.ts';
-import { mapWithConcurrency } from '#core/tasks/pool.ts';
+import { isSameServer } from '#core/model/server-address.ts';
+import { mapServers, MAX_CONCURRENT_SERVERS } from '#core/tasks/pool.ts';
 import type { ServerStatus } from '../../cluster/contract/cluster.ts';
 import {
   areDistinctMemberAddresses,
@@ -24,17 +25,12 @@ import {
   type MemberCandidate,
   type QueriedServer,
 } from '../../cluster/core/match-members.ts';
+import { createEmptyStatus } from '../../cluster/core/empty-status.ts';
 import { parseMemberList } from '../../cluster/core/parse-config.ts';
+import { CandidateProbes, type RespondingServer } from './candidate-probes.ts';
 import { mayHaveRestarted } from './compare-polls.ts';
-import {
-  haveDifferentData,
-  identifyServer,
-  shareTransactions,
-  type IdentifyServerDeps,
-  type ServerIdentity,
-} from './identify-server.ts';
+import { identifyServer, shareTransactions, type IdentifyServerDeps, type ServerIdentity } from './identify-server.ts';
 
-const MAX_CONCURRENT_SERVERS = 16;
 /** The member list comes from a server, so the number of addresses that it can add is limited. */
 const MAX_DISCOVERED_SERVERS = 255;
 /** The second round uses the hosts that the servers of the first round list for each other. */
@@ -62,10 +58,14 @@ export interface LocateRequest<Reply extends ServerReply> extends Pick<
   readonly servers: readonly ServerAddress[];
   /** One of `servers` that is being added to the ensemble. Its address says nothing about those of the members. */
   readonly joiner?: ServerAddress | undefined;
-  /** Queries one address. If it is only a guess, no credentials may be sent to it. */
-  query(address: ServerAddress, isGuess: boolean): Promise<Reply>;
-  /** Returns the member list, given the replies of the addresses that were already known. */
-  selectConfig(replies: readonly Reply[]): Promise<string | null> | string | null;
+  /** Queries the status of one address, without credentials. */
+  query(address: ServerAddress): Promise<Reply>;
+  /** Adds the server's identity to a reply. If the address is only a guess, no credentials may be sent to it. */
+  inspect?(reply: Reply, isGuess: boolean): Promise<void>;
+  /** The member list that the caller's session has read. It lets the search start before any server has replied. */
+  readonly sessionConfig: Promise<string>;
+  /** Returns the member list, given the replies of the addresses that were already known. The default is `sessionConfig`. */
+  readonly selectConfig?: (replies: readonly Reply[]) => Promise<string | null> | string | null;
   /** Whether to repeat failed attempts immediately. */
   readonly retry: boolean;
   readonly signal: CancelSignal | undefined;
@@ -138,20 +138,40 @@ export class EnsembleModel {
    * @throws CancelledError if the signal is aborted.
    */
   async locate<Reply extends ServerReply>(request: LocateRequest<Reply>): Promise<LocatedEnsemble<Reply>> {
+    const probes = new CandidateProbes({ ...request, ...this.#route });
+    try {
+      return await this.#locate(request, probes);
+    } finally {
+      await probes.waitForAll();
+    }
+  }
+
+  async #locate<Reply extends ServerReply>(
+    request: LocateRequest<Reply>,
+    probes: CandidateProbes<Reply>,
+  ): Promise<LocatedEnsemble<Reply>> {
     const addresses = request.servers.filter(
       (server, index, all) => all.findIndex((each) => isSameServer(each, server)) === index,
     );
     const remembered = this.#discovered.filter(({ address }) => !addresses.some((each) => isSameServer(each, address)));
     const targets = [...addresses.map((address) => ({ address, isGuess: this.isGuess(address) })), ...remembered];
-    const replies = await mapWithConcurrency(targets, MAX_CONCURRENT_SERVERS, request.signal, async (target) => ({
-      ...target,
-      reply: await request.query(target.address, target.isGuess),
-    }));
-    const text = (await request.selectConfig(replies.map(({ reply }) => reply))) ?? '';
+    const { promise: firstStatus, settle: onStatus } = createDeferred<RespondingServer[]>();
+    const [replies] = await Promise.all([
+      mapServers(targets, request.signal, async (target) => {
+        const reply = await request.query(target.address);
+        onStatus([{ ...target, status: reply.status }]);
+        await request.inspect?.(reply, target.isGuess);
+        return { ...target, reply };
+      }).finally(() => onStatus([])),
+      request.sessionConfig,
+      targets.length === 1 && this.#probeEarly(request, probes, firstStatus),
+    ]);
+    const { selectConfig = () => request.sessionConfig } = request;
+    const text = (await selectConfig(replies.map(({ reply }) => reply))) ?? '';
     const config = parseMemberList(text).length > 0 ? text : '';
     const moved = this.#forgetMovedMembers(config);
     const isSelfEvident = areDistinctMemberAddresses(config, addresses);
-    const known = await mapWithConcurrency(replies, MAX_CONCURRENT_SERVERS, request.signal, (each, index) =>
+    const known = await mapServers(replies, request.signal, (each, index) =>
       this.#identify(request, config, each, isSelfEvident && index < addresses.length),
     );
     const listed = known.slice(0, addresses.length);
@@ -166,7 +186,7 @@ export class EnsembleModel {
       const isMember = config === '' || (getServerId(server) === remembered[index]?.id && !isForeign);
       return isMember && !isBalancer(server) && own.every((other) => !haveSameId(other, server));
     });
-    const attempts = await this.#discover(request, config, listed, own, found);
+    const attempts = await this.#discover(request, probes, config, listed, own, found);
     const matched = matchMembers(config, [...found, ...standIns]) ?? [];
     const needed = standIns.filter(
       (standIn) =>
@@ -181,6 +201,23 @@ export class EnsembleModel {
     for (const server of listed) this.#redundant[distinct.includes(server) ? 'delete' : 'add'](server.status.server);
     this.#detectRestarts(request, distinct);
     return located;
+  }
+
+  /** Probes the addresses that the session's member list suggests, while the only known address is being queried. */
+  async #probeEarly<Reply extends ServerReply>(
+    { sessionConfig, servers }: LocateRequest<Reply>,
+    probes: CandidateProbes<Reply>,
+    known: Promise<readonly RespondingServer[]>,
+  ): Promise<void> {
+    const config = await sessionConfig;
+    const status = (address: ServerAddress): ServerStatus => createEmptyStatus(formatServer(address), false, 0);
+    const listed = servers.slice(0, 1).map((address) => ({ address, status: status(address), id: null }));
+    const own = listed.filter(({ address }) => isConfiguredAddress(config, address));
+    const { usesTls } = this.#route;
+    const candidates = listMemberCandidates({ config, otherConfigs: [], listed, servers: own, usesTls });
+    for (const { address } of candidates.slice(0, MAX_CONCURRENT_SERVERS - 1))
+      if (!this.#failures.has(formatServer(address)) && !servers.some((each) => isSameServer(each, address)))
+        probes.start(address, config, known);
   }
 
   /** Forgets the refusals of restarted servers, because they may have a new configuration. */
@@ -216,6 +253,7 @@ export class EnsembleModel {
   /** Tries the addresses that the configuration suggests, and adds the members that it finds to `found`. */
   async #discover<Reply extends ServerReply>(
     request: LocateRequest<Reply>,
+    probes: CandidateProbes<Reply>,
     config: string,
     listed: readonly LocatedServer<Reply>[],
     own: readonly LocatedServer<Reply>[],
@@ -225,14 +263,7 @@ export class EnsembleModel {
     const { usesTls } = this.#route;
     const attempts = new Map<bigint, ServerStatus>();
     const entry = [...listed, ...found].find(({ status }) => isServingInEnsemble(status));
-    const usesMemberNames = listed.some(({ address }) => isConfiguredAddress(config, address));
     const examples = listed.filter(({ address }) => !joiner || listed.length === 1 || !isSameServer(address, joiner));
-    // The names in the member list can lead to another ensemble from here, and a loopback address always can.
-    const isInOtherEnsemble = async ({ address, status }: QueriedServer): Promise<boolean> =>
-      entry !== undefined &&
-      isServingInEnsemble(status) &&
-      (!usesMemberNames || isLoopback(address.host)) &&
-      haveDifferentData({ ...request, ...this.#route }, [entry.address, address], signal);
     // After a static configuration is edited, Apache's leader can still report the old addresses from its snapshot.
     const confirm = async ({ address, status }: QueriedServer): Promise<boolean> => {
       const record = this.#records.get(status.server);
@@ -252,7 +283,9 @@ export class EnsembleModel {
         const name = formatServer(candidate.address);
         let failure = this.#failures.get(name);
         if (failure === undefined || isQuickFailure(failure.status) || isRetryDue(request, failure.atMs)) {
-          const reply = await request.query(candidate.address, candidate.isGuess);
+          const probe = probes.start(candidate.address, config, Promise.resolve(entry ? [entry] : []));
+          const reply = await probe.reply;
+          await request.inspect?.(reply, candidate.isGuess);
           const server = await this.#identify(request, config, { ...candidate, reply }, false);
           const isBalancer = this.#records.get(name)?.isBalancer === true;
           this.#failures.delete(name);
@@ -260,14 +293,14 @@ export class EnsembleModel {
           // If the member is offline, its address in the connection string is the better one.
           const isRedundant = id === null && matched.some((each) => each.id === candidate.id && each.server !== null);
           const fits = !isBalancer && !isRedundant && isCandidateAccepted(candidate, { ...server, id });
-          const mayBelong = fits && !(await isInOtherEnsemble(server));
+          const mayBelong = fits && !(await probe.isInOtherEnsemble);
           if (mayBelong && (!this.#needsConfirmation(server, config) || (await confirm(server)))) return [server];
           this.#failures.set(name, (failure = { status: reply.status, atMs: clock.monotonicMs() }));
         }
         attempts.set(candidate.id, failure.status);
         return [];
       };
-      found.push(...(await mapWithConcurrency(candidates, MAX_CONCURRENT_SERVERS, signal, tryCandidate)).flat());
+      found.push(...(await mapServers(candidates, signal, tryCandidate)).flat());
     }
     return attempts;
   }
@@ -311,12 +344,8 @@ export class EnsembleModel {
       // A query that asks for the identity itself has already failed to get it.
       const first = reply.id === undefined ? await sample() : { id, config: reply.config ?? null };
       const needsSamples = first.id !== null && (before?.id == null ? !isConfigured : before.id !== first.id);
-      let isBalancer = false;
-      for (let count = 1; needsSamples && count < IDENTITY_SAMPLES && !isBalancer; count++) {
-        const next = await sample();
-        if (next.id === null) break;
-        isBalancer = next.id !== first.id;
-      }
+      const samples = await Promise.all(Array.from({ length: needsSamples ? IDENTITY_SAMPLES - 1 : 0 }, sample));
+      const isBalancer = samples.some((next) => next.id !== null && next.id !== first.id);
       const hasFailed = first.id === null;
       const identity = hasFailed && before !== undefined ? before : first;
       const attempt = { atMs: request.clock.monotonicMs(), isOutdated: false, hasFailed, ensembleConfig: config };

@@ -4,16 +4,21 @@ import type { Clock } from '#core/base/clock.ts';
 import type { CancelSignal } from '#core/base/signal.ts';
 import { decodeUtf8 } from '#core/base/utf8.ts';
 import type { ZooKeeper } from '#core/client/api.ts';
-import { contradictsFingerprint, readEnsembleFingerprint } from '#core/client/ensemble-fingerprint.ts';
+import { contradictsFingerprint, haveCommonZnode, readEnsembleFingerprint } from '#core/client/ensemble-fingerprint.ts';
 import type { ServerAddress } from '#core/client/transport.ts';
 import { ignoreZooErrorUnlessCancelled, withTimeout } from '#core/tasks/cancel.ts';
 import { getServerIdFromSession } from '../../cluster/core/match-members.ts';
 import { parseMemberList } from '../../cluster/core/parse-config.ts';
 import { parseSrvr } from './parse-srvr.ts';
-import { sendUnlessRefused, SERVER_QUERY_TIMEOUT_MS, type FourLetterDeps } from './refused-commands.ts';
+import {
+  getRefusedCommands,
+  sendUnlessRefused,
+  SERVER_QUERY_TIMEOUT_MS,
+  type FourLetterDeps,
+} from './refused-commands.ts';
 
 const CLOSE_TIMEOUT_MS = 1_000;
-/** A comparison of two servers takes up to 25 round trips, and both servers have just replied to `srvr`. */
+/** A comparison of two servers takes up to 15 round trips, and both servers have just replied to `srvr`. */
 const COMPARISON_TIMEOUT_MS = 10_000;
 
 export interface ServerIdentity {
@@ -52,14 +57,21 @@ export async function identifyServer(
   signal: CancelSignal | undefined,
 ): Promise<ServerIdentity> {
   const { clock, openAnonymousSession } = deps;
-  const conf = await sendUnlessRefused(deps, address, 'conf', signal).catch(
-    (error: unknown) => ignoreZooErrorUnlessCancelled(error) ?? '',
-  );
-  if (conf !== null || openAnonymousSession === undefined) return parseConfIdentity(conf ?? '');
-  const client = await openAnonymousSession(address);
-  const config = await readConfigZnode(clock, client, signal);
-  // A server that requires a login rejects the read, but has already granted the session.
-  return { id: client.sessionId === 0n ? null : getServerIdFromSession(client.sessionId, ensembleConfig), config };
+  const identifyBySession = async (): Promise<ServerIdentity> => {
+    if (openAnonymousSession === undefined) return parseConfIdentity('');
+    const client = await openAnonymousSession(address);
+    const config = await readConfigZnode(clock, client, signal);
+    // A server that requires a login rejects the read, but has already granted the session.
+    return { id: client.sessionId === 0n ? null : getServerIdFromSession(client.sessionId, ensembleConfig), config };
+  };
+  const [conf, bySession] = await Promise.all([
+    sendUnlessRefused(deps, address, 'conf', signal).catch(
+      (error: unknown) => ignoreZooErrorUnlessCancelled(error) ?? '',
+    ),
+    // A server that refuses `mntr` rarely allows `conf`, so the session does not wait for that reply.
+    getRefusedCommands(deps, address).has('mntr') ? identifyBySession() : null,
+  ]);
+  return conf === null ? (bySession ?? identifyBySession()) : parseConfIdentity(conf);
 }
 
 /**
@@ -101,20 +113,26 @@ export async function haveDifferentData(
   if (openAnonymousSession === undefined) return false;
   const clients: ZooKeeper[] = [];
   const compare = async (timeoutSignal: CancelSignal): Promise<boolean> => {
-    const [first, second] = clients as [ZooKeeper, ZooKeeper];
     const options = { signal: timeoutSignal };
-    await Promise.all(clients.map((client) => client.ready(options)));
-    return (
-      (await contradictsFingerprint(second, await readEnsembleFingerprint(first), options)) ||
-      contradictsFingerprint(first, await readEnsembleFingerprint(second), options)
-    );
+    const read = async (client: ZooKeeper) => {
+      await client.ready(options);
+      return { client, fingerprint: await readEnsembleFingerprint(client) };
+    };
+    const [first, second] = await Promise.all([read(clients[0] as ZooKeeper), read(clients[1] as ZooKeeper)]);
+    if (haveCommonZnode(first.fingerprint, second.fingerprint)) return false;
+    const contradictions = await Promise.all([
+      contradictsFingerprint(second.client, first.fingerprint, options),
+      contradictsFingerprint(first.client, second.fingerprint, options),
+    ]);
+    return contradictions.includes(true);
   };
   try {
     for (const address of addresses) clients.push(await openAnonymousSession(address));
     const comparison = withTimeout(clock, COMPARISON_TIMEOUT_MS, signal, compare, false);
     return (await comparison.catch(ignoreZooErrorUnlessCancelled)) === true;
   } finally {
-    await Promise.all(clients.map((client) => closeProbeSession(clock, client)));
+    // The requests to close are sent now, and the caller's next round trip covers their replies.
+    for (const client of clients) void closeProbeSession(clock, client);
   }
 }
 

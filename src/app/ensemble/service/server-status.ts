@@ -34,6 +34,8 @@ export interface ServerQueryDeps extends FourLetterDeps {
   readonly current: boolean;
   /** Whether to fetch metrics with `mntr`. If false, only `srvr` is sent. */
   readonly figures: boolean;
+  /** Whether the server is probably up. `mntr` is then sent without waiting for the reply to `srvr`. */
+  readonly isProbablyUp?: boolean;
   readonly signal: CancelSignal | undefined;
 }
 
@@ -47,9 +49,13 @@ export async function queryServerStatus(server: ServerAddress, deps: ServerQuery
   const emptyStatus = createEmptyStatus(formatServer(server), deps.current, clock.wallMs());
   const startedMs = clock.monotonicMs();
   try {
-    let text = await sendUnlessRefused(deps, server, 'srvr', signal);
+    const srvr = sendUnlessRefused(deps, server, 'srvr', signal);
+    let earlyMntr = deps.figures && deps.isProbablyUp === true ? sendUnlessRefused(deps, server, 'mntr', signal) : null;
+    earlyMntr?.catch(() => undefined);
+    let text = await srvr;
     let roundTripMs = clock.monotonicMs() - startedMs;
     if (text === '') {
+      earlyMntr = null;
       await cancellableSleep(clock, RETRY_DELAY_MS, signal);
       const retryStartedMs = clock.monotonicMs();
       text = await sendUnlessRefused(deps, server, 'srvr', signal);
@@ -64,10 +70,13 @@ export async function queryServerStatus(server: ServerAddress, deps: ServerQuery
         refused: listRefused(server, deps),
         ...describeUnusableReply(text),
       };
+    const mntr = deps.figures
+      ? await (earlyMntr ?? sendUnlessRefused(deps, server, 'mntr', signal)).catch(ignoreZooErrorUnlessCancelled)
+      : null;
     const details =
       report.product === 'keeper'
-        ? await queryKeeperDetails(server, report, deps)
-        : await queryZooKeeperDetails(server, report, text ?? '', deps);
+        ? await queryKeeperDetails(server, report, mntr, deps)
+        : toZooKeeperDetails(report, text ?? '', mntr ?? '');
     return { ...emptyStatus, ...details, roundTripMs, refused: listRefused(server, deps) };
   } catch (error) {
     ignoreZooErrorUnlessCancelled(error);
@@ -75,13 +84,8 @@ export async function queryServerStatus(server: ServerAddress, deps: ServerQuery
   }
 }
 
-async function queryZooKeeperDetails(
-  server: ServerAddress,
-  report: SrvrReport,
-  srvr: string,
-  deps: ServerQueryDeps,
-): Promise<Partial<ServerStatus>> {
-  const mntr = new Map([...parseProposalSizes(srvr), ...parseMntr(deps.figures ? await queryMntr(server, deps) : '')]);
+function toZooKeeperDetails(report: SrvrReport, srvr: string, mntrText: string): Partial<ServerStatus> {
+  const mntr = new Map([...parseProposalSizes(srvr), ...parseMntr(mntrText)]);
   const { zxid } = report;
   return {
     ...toServerStatus(report, mntr),
@@ -101,17 +105,17 @@ async function queryZooKeeperDetails(
 async function queryKeeperDetails(
   server: ServerAddress,
   report: SrvrReport,
+  mntr: string | null | undefined,
   deps: ServerQueryDeps,
 ): Promise<Partial<ServerStatus>> {
-  const query = async (command: 'mntr' | 'lgif'): Promise<string> => {
-    if (!deps.figures) return '';
-    const text = await sendUnlessRefused(deps, server, command, deps.signal).catch(ignoreZooErrorUnlessCancelled);
-    // ClickHouse Keeper closes the connection without a reply if a command is disabled or unknown.
-    if (text === '') getRefusedCommands(deps, server).add(command);
-    return text ?? '';
-  };
-  const mntr = parseMntr(await query('mntr'));
-  return { ...toServerStatus(report, mntr), product: 'keeper', lag: parseClickHouseKeeperLag(await query('lgif')) };
+  const lgif = deps.figures
+    ? await sendUnlessRefused(deps, server, 'lgif', deps.signal).catch(ignoreZooErrorUnlessCancelled)
+    : null;
+  // ClickHouse Keeper closes the connection without a reply if a command is disabled or unknown.
+  if (mntr === '') getRefusedCommands(deps, server).add('mntr');
+  if (lgif === '') getRefusedCommands(deps, server).add('lgif');
+  const status = toServerStatus(report, parseMntr(mntr ?? ''));
+  return { ...status, product: 'keeper', lag: parseClickHouseKeeperLag(lgif ?? '') };
 }
 
 /**

@@ -9,7 +9,7 @@ import { parseConnectString } from '#core/client/connect-string.ts';
 import type { ServerAddress } from '#core/client/transport.ts';
 import type { ClusterStatus, ServerStatus } from '#app/cluster/contract/cluster.ts';
 import type { ServerMetricValues } from '../core/sampler.ts';
-import { mapWithConcurrency } from '#core/tasks/pool.ts';
+import { mapServers } from '#core/tasks/pool.ts';
 import {
   queryVerifiedAdminServer,
   withLocatedServers,
@@ -23,8 +23,6 @@ import {
   parseCons,
   type ParsedConsConnection,
 } from '#app/cluster/service/queries/parse-cons.ts';
-
-const MAX_CONCURRENT_SERVERS = 16;
 
 /** Queries one server. Every method may throw CancelledError. */
 export class ServerDetailsReader {
@@ -138,9 +136,8 @@ export async function queryServingServers<T>(
     .flatMap((status) => parseConnectString(status.server).servers.map((address) => ({ address, status })));
   const located = withLocatedServers(queryContext);
   return new Map(
-    await mapWithConcurrency(
+    await mapServers(
       serving,
-      MAX_CONCURRENT_SERVERS,
       signal,
       async ({ address, status }) =>
         [status.server, await fetchOne(new ServerDetailsReader(located, address, status, signal), status)] as const,

@@ -5,6 +5,7 @@ import { toSingleLine } from '#core/model/display-escape.ts';
 import type { MaintenanceCheck } from '../contract/stop-verdict.ts';
 import { checkMessages } from '../core/check-messages.ts';
 import { decideStopVerdict, describeFailedChecks } from '../core/stop-verdict.ts';
+import type { EnsembleProbe } from '../service/ensemble-probe.ts';
 import { observeUntil } from '../service/wait-until.ts';
 import { toJsonServerId, type ClusterCommandContext } from './run-cluster.ts';
 
@@ -20,7 +21,7 @@ export async function runCanStop(
   { server, wait = 0, hold = 0 }: CanStopOptions,
   { ensemble, probe, json, signal, stdout, printMessage }: ClusterCommandContext,
 ): Promise<number> {
-  releaseMainSession(ensemble);
+  releaseMainSession(ensemble, probe);
   let lastReason = '';
   const observation = await observeUntil(
     probe,
@@ -56,8 +57,10 @@ export async function runCanStop(
 }
 
 /** Closes the connection's own session, which would otherwise report each server that it loses. */
-export function releaseMainSession({ client }: ClusterCommandContext['ensemble']): void {
-  if (client.state === 'connected') void client.close();
+export function releaseMainSession({ client }: ClusterCommandContext['ensemble'], probe: EnsembleProbe): void {
+  const close = (): Promise<void> => client.close();
+  // The session is still reading the member list.
+  if (client.state === 'connected') void Promise.resolve(probe.config?.()).then(close, close);
   else client.abandon();
 }
 

@@ -36,11 +36,12 @@ export function runClusterCommand(
     },
     async answer(ensemble, printMessage) {
       // This is read now, because some commands close the connection's own session.
-      const config = await readSessionConfig(ensemble.serverQueries, deps.signal);
+      const config = readSessionConfig(ensemble.serverQueries, deps.signal);
+      config.catch(() => undefined);
       const probe: EnsembleProbe = {
         ...ensemble.serverQueries,
         fallbackConfig,
-        config: () => Promise.resolve(config),
+        config: () => config,
         access: ensemble.access,
         usesTls: ensemble.access?.tls != null,
         openSession: (server, isAnonymous) => ensemble.openSession(formatServer(server), isAnonymous),

@@ -55,7 +55,7 @@ export interface RestartOptions {
 
 export async function runRestart(options: RestartOptions, context: ClusterCommandContext): Promise<number> {
   const { ensemble, probe, signal, json, stdout, printMessage } = context;
-  releaseMainSession(ensemble);
+  releaseMainSession(ensemble, probe);
   if (!options.dryRun) await confirmDisruption(context, 'This restarts every server.', options.yes === true);
   const ports = createMaintenancePorts(context.dataDirectory);
   let lock: { release(): Promise<void> } | undefined;

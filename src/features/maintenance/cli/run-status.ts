@@ -21,7 +21,7 @@ const VERDICT_CELLS = { safe: 'yes', unsafe: 'no', unknown: 'unknown' };
 
 export async function runStatus(context: ClusterCommandContext): Promise<number> {
   const { ensemble, probe, json, signal, stdout, printMessage } = context;
-  releaseMainSession(ensemble);
+  releaseMainSession(ensemble, probe);
   const observation = await observeEnsemble(probe, signal);
   const members = observation.members ?? [];
   const others = observation.servers.filter((each) =>

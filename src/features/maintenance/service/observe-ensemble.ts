@@ -13,15 +13,16 @@ import { readConfigZnode, toMemberConfig } from '#app/ensemble/service/identify-
 import { SERVER_QUERY_TIMEOUT_MS } from '#app/ensemble/service/server-status.ts';
 import type { CancelSignal } from '#core/base/signal.ts';
 import { cancellableSleep, withTimeout } from '#core/tasks/cancel.ts';
-import { mapWithConcurrency } from '#core/tasks/pool.ts';
+import { mapServers } from '#core/tasks/pool.ts';
 import { isForeignServer, listObservedMembers } from '../core/observed-members.ts';
 import type { EnsembleObservation, ObservedServer, ServerSyncState } from '../core/observation.ts';
 import { toQueryDeps, type EnsembleProbe } from './ensemble-probe.ts';
-import { querySrvr, ServerInspector } from './server-inspector.ts';
+import { ServerInspector, type RequestOutcome } from './server-inspector.ts';
 
-const MAX_CONCURRENT_SERVERS = 16;
 const CATCH_UP_TIMEOUT_MS = 2_000;
 const CATCH_UP_POLL_MS = 200;
+/** This is less than one poll, so all statuses are read again after any wait for a server. */
+const MAX_STATUS_AGE_MS = 100;
 /** A round-robin balancer does not pick the same server twice in a row. */
 const EXTRA_CONFIG_ATTEMPTS = 2;
 
@@ -35,19 +36,22 @@ export async function observeEnsemble(probe: EnsembleProbe, signal?: CancelSigna
   const model =
     probe.model ??
     new EnsembleModel({ usesTls: probe.usesTls, openAnonymousSession: (server) => probe.openSession(server, true) });
+  const sessionConfig = readSessionConfig(probe, signal);
   try {
     const { servers, balancers, attempts } = await model.locate({
       ...toQueryDeps(probe),
       joiner: probe.joiner,
       retry: true,
       signal,
-      async query(address, isGuess) {
-        const server = new ServerInspector(probe, address, await querySrvr(probe, address, signal), signal);
+      sessionConfig,
+      async query(address) {
+        const server = await ServerInspector.start(probe, address, signal);
         opened.push(server);
-        await server.identify(isGuess);
         return server;
       },
-      selectConfig: (replies) => selectConfig(replies, probe) ?? findConfigBehindBalancer(probe, replies, signal),
+      inspect: (server, isGuess) => server.identify(isGuess),
+      selectConfig: (replies) =>
+        selectConfig(replies, probe) ?? findConfigBehindBalancer(probe, replies, sessionConfig, signal),
     });
     const relevant = servers.map(({ reply, knownId = null }) => Object.assign(reply, { knownId }));
     const config = selectConfig(relevant, probe) ?? selectConfig(opened, probe);
@@ -67,10 +71,11 @@ function selectConfig(servers: readonly ServerInspector[], { fallbackConfig }: E
 async function findConfigBehindBalancer(
   probe: EnsembleProbe,
   [only, ...others]: readonly ServerInspector[],
+  sessionConfig: Promise<string>,
   signal: CancelSignal | undefined,
 ): Promise<string | null> {
   if (only === undefined || others.length > 0) return null;
-  let config = toMemberConfig(await readSessionConfig(probe, signal));
+  let config = toMemberConfig(await sessionConfig);
   for (let attempt = 0; config === null && only.hangs && attempt < EXTRA_CONFIG_ATTEMPTS; attempt++)
     config = await readConfigZnode(probe.clock, await probe.openSession(only.address, false), signal);
   return config;
@@ -90,21 +95,28 @@ async function compareWithLeader(
   const serving = servers.filter(({ status }) => isServingInEnsemble(status));
   const leader = serving.find(({ status }) => status.role === 'leader');
   const atStart = leader?.status;
-  await leader?.refreshStatus();
+  const [syncs] = await Promise.all([
+    mapServers(leader === undefined ? [] : serving, signal, (server) => server.sync()),
+    leader?.refreshStatus(),
+  ]);
   const reference = leader?.status;
   // A follower with an older epoch could also belong to a deposed leader that did not respond. That cannot lead to a
   // wrong verdict while only one server is silent.
   const acceptsOldEpoch = servers.length - serving.length <= 1;
-  const caughtUp = await mapWithConcurrency(serving, MAX_CONCURRENT_SERVERS, signal, async (server) =>
-    reference?.role === 'leader' && (await hasCaughtUp(probe, server, reference, acceptsOldEpoch, signal))
+  const refreshAll = async (): Promise<boolean | undefined> => {
+    const refresh = mapServers(serving, signal, (server) => server.refreshStatus());
+    return (await Promise.all([leader?.hasConfigChanged(), refresh]))[0];
+  };
+  let hasConfigChanged = await refreshAll();
+  const refreshedAtMs = probe.clock.monotonicMs();
+  const caughtUp = await mapServers(serving, signal, async (server, index) =>
+    reference?.role === 'leader' &&
+    (await hasCaughtUp(probe, server, syncs[index] ?? 'noReply', reference, acceptsOldEpoch, signal))
       ? { server, config: server.config, status: server.status }
       : null,
   );
   // Waiting for a slow server takes seconds, in which another one can fail.
-  const [hasConfigChanged] = await Promise.all([
-    leader?.hasConfigChanged(),
-    mapWithConcurrency(serving, MAX_CONCURRENT_SERVERS, signal, (server) => server.refreshStatus()),
-  ]);
+  if (probe.clock.monotonicMs() - refreshedAtMs >= MAX_STATUS_AGE_MS) hasConfigChanged = await refreshAll();
   const synced = caughtUp.flatMap((each) =>
     each === null || leader === undefined || isForeignServer(each, leader) ? [] : each.server,
   );
@@ -153,18 +165,18 @@ type ServerIdentity = Pick<ServerInspector, 'id' | 'config' | 'status'>;
 const isSameLeader = (a: ServerIdentity, b: ServerIdentity): boolean =>
   a === b || (a.id !== null && a.id === b.id && a.config === b.config && a.status.epoch === b.status.epoch);
 
+/** Starts from the server's current status, which must have been read after the leader's. */
 async function hasCaughtUp(
   { clock }: EnsembleProbe,
   server: ServerInspector,
+  sync: RequestOutcome,
   leader: ServerStatus,
   acceptsOldEpoch: boolean,
   signal: CancelSignal | undefined,
 ): Promise<boolean> {
-  const sync = await server.sync();
   if (sync === 'noReply' || leader.zxid === null) return false;
   const deadlineMs = clock.monotonicMs() + CATCH_UP_TIMEOUT_MS;
   for (;;) {
-    await server.refreshStatus();
     const { zxid, epoch } = server.status;
     if (zxid === null || (epoch ?? 0) > (leader.epoch ?? 0)) return false;
     if (zxid >= leader.zxid && !(await server.isLogStalled())) return true;
@@ -172,6 +184,7 @@ async function hasCaughtUp(
     if (sync === 'ok' && leader.counter === 0 && acceptsOldEpoch) return true;
     if (clock.monotonicMs() >= deadlineMs) return false;
     await cancellableSleep(clock, CATCH_UP_POLL_MS, signal);
+    await server.refreshStatus();
   }
 }
 

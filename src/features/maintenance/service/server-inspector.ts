@@ -40,11 +40,32 @@ export class ServerInspector {
   readonly #signal: CancelSignal | undefined;
   #client: ZooKeeper | null = null;
   #configZnode: string | null = null;
+  #mntrAtStart: string | null = null;
   #logAtStart: LogProgress | null = null;
   /** Why the session cannot be used, or `ok` if it can. */
   #session: RequestOutcome = 'noReply';
 
-  constructor(probe: EnsembleProbe, address: ServerAddress, status: ServerStatus, signal: CancelSignal | undefined) {
+  /** Reads the status. `mntr` is sent at the same time, because its reply must precede the session. */
+  static async start(
+    probe: EnsembleProbe,
+    address: ServerAddress,
+    signal: CancelSignal | undefined,
+  ): Promise<ServerInspector> {
+    const [status, mntr] = await Promise.all([
+      querySrvr(probe, address, signal),
+      queryFourLetterCommand(toQueryDeps(probe), address, 'mntr', signal),
+    ]);
+    const inspector = new ServerInspector(probe, address, status, signal);
+    inspector.#mntrAtStart = mntr;
+    return inspector;
+  }
+
+  private constructor(
+    probe: EnsembleProbe,
+    address: ServerAddress,
+    status: ServerStatus,
+    signal: CancelSignal | undefined,
+  ) {
     this.#probe = probe;
     this.address = address;
     this.status = status;
@@ -63,7 +84,12 @@ export class ServerInspector {
   /** Finds the server's myid and its own member list. */
   async identify(isAnonymous: boolean): Promise<void> {
     if (!isServingInEnsemble(this.status)) return;
-    this.#logAtStart = await this.#readLogProgress();
+    this.#logAtStart = await this.#readLogProgress(this.#mntrAtStart);
+    const readConf = (): Promise<string | null> =>
+      queryFourLetterCommand(toQueryDeps(this.#probe), this.address, 'conf', this.#signal);
+    // A server that leads immediately after its start can have an outdated config znode from its snapshot.
+    const leaderConf = this.status.role === 'leader' ? readConf() : null;
+    leaderConf?.catch(() => undefined);
     const client = (this.#client = await this.#probe.openSession(this.address, isAnonymous));
     this.#session = 'ok';
     this.#session = await this.#request((_client, signal) => client.ready({ signal }));
@@ -73,10 +99,8 @@ export class ServerInspector {
       this.sessionId = client.sessionId;
       this.id = getServerIdFromSession(client.sessionId, this.config);
     }
-    // A server that leads immediately after its start can have an outdated config znode from its snapshot.
-    if (this.id !== null && this.config !== null && this.status.role !== 'leader') return;
-    const conf = await queryFourLetterCommand(toQueryDeps(this.#probe), this.address, 'conf', this.#signal);
-    const { id, config } = parseConfIdentity(conf ?? '');
+    if (this.id !== null && this.config !== null && leaderConf === null) return;
+    const { id, config } = parseConfIdentity((await (leaderConf ?? readConf())) ?? '');
     this.id = id ?? this.id;
     this.config = config ?? this.config;
     // A dynamic configuration has a version, and changes only together with its znode.
@@ -94,10 +118,10 @@ export class ServerInspector {
   }
 
   /** Reads the counters of Apache's SyncRequestProcessor, which it has had since 3.6. */
-  async #readLogProgress(): Promise<LogProgress | null> {
+  async #readLogProgress(knownMntr: string | null = null): Promise<LogProgress | null> {
     if (this.status.product !== 'zookeeper' || this.status.role === 'observer') return null;
     const context = { ...toQueryDeps(this.#probe), servers: [this.address] };
-    const mntr = await queryFourLetterCommand(context, this.address, 'mntr', this.#signal);
+    const mntr = knownMntr ?? (await queryFourLetterCommand(context, this.address, 'mntr', this.#signal));
     const metrics =
       mntr === null ? await queryAdminServerMetrics(context, this.address, this.#signal) : parseMntr(mntr);
     const queued = parseReportNumber(metrics?.get('sync_processor_request_queued'));

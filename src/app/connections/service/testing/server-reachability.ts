@@ -13,7 +13,7 @@ import { observeTransport } from '../route.ts';
 import { createFailure } from '#app/shared/service/failure.ts';
 import type { PlatformAdapters } from '#app/shared/service/ports.ts';
 import { createCancelSource, throwIfCancelled, withTimeout } from '#core/tasks/cancel.ts';
-import { mapWithConcurrency } from '#core/tasks/pool.ts';
+import { mapServers } from '#core/tasks/pool.ts';
 import {
   ConnectionAttemptTrace,
   type ConnectionNetworkLayer,
@@ -22,7 +22,6 @@ import {
 import type { ConnectionTestStepResult, ConnectionTestReport } from './connection-test-report.ts';
 import { checkNameResolution } from './connection-test-steps.ts';
 
-const MAX_CONCURRENT_SERVERS = 8;
 /**
  * The time allowed for opening a tunnel. It is long because the user may need to enter a passphrase or touch a security
  * key.
@@ -51,7 +50,7 @@ export async function findReachableServers(
   const source = createCancelSource(parent);
   const { signal } = source;
   try {
-    const reached = await mapWithConcurrency(servers, MAX_CONCURRENT_SERVERS, signal, async (server) =>
+    const reached = await mapServers(servers, signal, async (server) =>
       (await testServer(deps, server, signal)) ? [server] : [],
     );
     return reached.flat();

@@ -51,7 +51,7 @@ export async function runMemberCommand(
   if (problem !== null) throw new UsageError('InvalidParams', problem);
   if (options.exec !== undefined) fillStepCommand(options.exec, { id: 1n, host: 'host-0' }, 1, 'file');
   const connectionFailure = ensemble.isSessionEstablished ? null : createSessionError(ensemble).message;
-  releaseMainSession(ensemble);
+  releaseMainSession(ensemble, probe);
   const finish = (state: ResultState, ...details: [message: string, clients?: Parameters<typeof printResult>[3]]) => {
     printResult(context, state, ...details);
     return EXIT_CODES[state];

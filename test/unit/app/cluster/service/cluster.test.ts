@@ -228,9 +228,13 @@ describe('cluster.status', () => {
     const log = await h.call('requests.history', { connectionId, afterSeq: before });
     expect(log.map(({ operation, server, result }) => [operation, server, result]).sort()).toEqual([
       ['mntr', 'zk1:2181', 'Ok'],
+      ['mntr', 'zk2:2181', 'ConnectionLoss'],
       ['srvr', 'zk1:2181', 'Ok'],
       ['srvr', 'zk2:2181', 'ConnectionLoss'],
     ]);
+    await h.call('cluster.status', { connectionId });
+    const later = await h.call('requests.history', { connectionId, afterSeq: log.at(-1)?.seq ?? 0 });
+    expect(later.filter(({ server }) => server === 'zk2:2181').map(({ operation }) => operation)).toEqual(['srvr']);
     expect(log.find(({ operation }) => operation === 'srvr')).toMatchObject({ path: null, bytesOut: 4, zxid: null });
   });
 
