@@ -15,6 +15,7 @@ import type { MonitoredBackup } from '#features/health/service/monitor-target.ts
 import { runHealthCheck } from '#features/health/service/run-health-check.ts';
 import type { ServerQueryDeps } from '#app/cluster/service/queries/server-queries.ts';
 import { createCancelSource } from '#core/tasks/cancel.ts';
+import { FakeScheduler } from '../fake-scheduler.ts';
 import { createSimulatedHealthMonitor, type SimulatedHealthEnsemble } from './simulated-servers.ts';
 
 export interface HealthCheckScenario {
@@ -95,10 +96,11 @@ export async function simulateHealthCheck(servers: SimulatedHealthEnsemble, scen
       return servers.answer(Number(host.slice(3)), command, nowMs);
     },
   };
+  const client = { ...createClient(scenario), ...scenario.client, scheduler: new FakeScheduler() };
   const target = {
     ...base,
     serverQueries: queryContext,
-    client: { ...createClient(scenario), ...scenario.client },
+    client: Object.assign(client, { bulk: client }),
     ...(scenario.backup && { backup: scenario.backup }),
   };
   const cancel = createCancelSource();

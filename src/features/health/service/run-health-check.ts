@@ -23,7 +23,6 @@ import type { PathRuleResult } from '../core/rules/violations.ts';
 import type { AlertRulesConfig } from '../core/rules/rules.ts';
 import { computeMetricsSinceServerStart, HealthSampler, type HealthSamplerInput } from '../core/sampler.ts';
 import { cancellableSleep, ignoreZooErrorUnlessCancelled, withTimeout } from '#core/tasks/cancel.ts';
-import { mapWithConcurrency } from '#core/tasks/pool.ts';
 import { parseMemberList } from '#app/cluster/core/parse-config.ts';
 import { listQuotas, MAX_LISTED_QUOTA_NODES } from '../../quotas/service/quota-handlers.ts';
 import { getRefusedCommands } from '#app/cluster/service/queries/server-queries.ts';
@@ -39,7 +38,6 @@ import { isClientConnected, type HealthMonitorTarget } from './monitor-target.ts
 export const MAX_CHECKED_ACLS = 100;
 /** The health check lists the children of the root znode only if there are at most this many. */
 const MAX_ROOT_CHILDREN = 10_000;
-const MAX_CONCURRENCY = 50;
 const POLL_GAP_MS = 1_000;
 const READ_TIMEOUT_MS = 15_000;
 
@@ -86,26 +84,18 @@ export async function runHealthCheck(
   await cancellableSleep(serverQueries.clock, POLL_GAP_MS, signal);
   const { status, health, states } = await read();
   const isKeeper = status.isKeeper === true;
-  const resourceUsage = await queryServingServers(serverQueries, status, signal, (query, own) =>
-    query.fetchResourceUsage(own),
-  );
+  // These reads follow the polls, so that the polls do not measure their load.
+  const needsScan = !isKeeper && FORECAST_CHECK_NAMES.some((check) => !skip.includes(check));
+  const [{ resourceUsage, details }, paths, scan, acls, quotas, config] = await Promise.all([
+    queryServers(target, status, signal),
+    checkPathRules(target, rules, reader),
+    needsScan ? reader.read(['sequences', 'growth'], (own) => scanForGrowth(toScanDeps(target, history), own)) : null,
+    reader.read(['acl'], (own) => readTopAcls(client, isKeeper, own)),
+    isKeeper || client.chroot.length > 1 ? null : reader.read(['quotas'], (own) => readQuotas(client, own)),
+    reader.read(['voters', 'hosts', 'listed'], () => serverQueries.config()),
+  ]);
   const { sample: recent } = sampler.takeSample({ status, health, states, packetBytesMax, beside: resourceUsage });
   const values = fillMissingValues(recent, status, packetBytesMax);
-  const details = await queryServingServers(serverQueries, status, signal, (query, own) =>
-    fetchServerDetails(target, query, own),
-  );
-  const paths = new Map<string, PathRuleResult>();
-  for (const rule of rules.paths) {
-    const result = await reader.read(['path'], (own) => checkPathAlertRule(target, rule, rules.probe, own));
-    if (result !== null) paths.set(rule.text, result);
-  }
-  const needsScan = !isKeeper && FORECAST_CHECK_NAMES.some((check) => !skip.includes(check));
-  const scan = needsScan
-    ? await reader.read(['sequences', 'growth'], (own) => scanForGrowth(toScanDeps(target, history), own))
-    : null;
-  const acls = await reader.read(['acl'], (own) => readTopAcls(client, isKeeper, own));
-  const quotas =
-    isKeeper || client.chroot.length > 1 ? null : await reader.read(['quotas'], (own) => readQuotas(client, own));
   const backup = skip.includes('backup') ? null : await readBackup(target, first.status, scan, signal);
   if (backup?.comparisonFailure) reader.incomplete.backup = [backup.comparisonFailure];
   const points = evaluateHealthChecks(rules, {
@@ -119,7 +109,7 @@ export async function runHealthCheck(
     probes: new Map(),
     busiest: null,
     details: [...details.values()],
-    members: parseMemberList((await reader.read(['voters', 'hosts', 'listed'], () => serverQueries.config())) ?? ''),
+    members: parseMemberList(config ?? ''),
     acls: acls?.byPath ?? null,
     quotas: quotas?.quotas ?? null,
     forecasts: forecastGrowth(first.status, status, scan, history),
@@ -129,6 +119,28 @@ export async function runHealthCheck(
     session: getSessionState(client, reader.lacksLogin),
   });
   return { atMs: status.atMs, requests: requests() - requestsBefore, points };
+}
+
+/** Each server gets one command at a time, because these connections count towards its `maxClientCnxns`. */
+async function queryServers(target: HealthMonitorTarget, status: ClusterStatus, signal: CancelSignal) {
+  const { serverQueries } = target;
+  const resourceUsage = await queryServingServers(serverQueries, status, signal, (query, own) =>
+    query.fetchResourceUsage(own),
+  );
+  const details = await queryServingServers(serverQueries, status, signal, (query, own) =>
+    fetchServerDetails(target, query, own),
+  );
+  return { resourceUsage, details };
+}
+
+/** The rules run one after another, because each can scan a subtree and has its own time limit. */
+async function checkPathRules(target: HealthMonitorTarget, rules: AlertRulesConfig, reader: CheckInputReader) {
+  const paths = new Map<string, PathRuleResult>();
+  for (const rule of rules.paths) {
+    const result = await reader.read(['path'], (own) => checkPathAlertRule(target, rule, rules.probe, own));
+    if (result !== null) paths.set(rule.text, result);
+  }
+  return paths;
 }
 
 /** Reads znodes for the checks within a time limit, and records why a result is incomplete. */
@@ -256,8 +268,8 @@ async function readTopAcls(client: ZooKeeper, isKeeper: boolean, signal: CancelS
   const paths = names.slice(0, MAX_CHECKED_ACLS).map((name) => `/${name}`);
   // ClickHouse Keeper returns an empty ACL for a znode that is open to everyone.
   const orOpen = ({ acl }: typeof root): typeof OPEN_ACL => (acl.length === 0 ? OPEN_ACL : acl);
-  const acls = await mapWithConcurrency(paths, MAX_CONCURRENCY, signal, (path) =>
-    client.getACL(path, { signal }).then(orOpen, (error: unknown) => {
+  const acls = await client.scheduler.map(paths, signal, (path) =>
+    client.bulk.getACL(path, { signal }).then(orOpen, (error: unknown) => {
       if (isKeeperError(error, 'NoNode')) return [];
       if (isKeeperError(error, 'NoAuth')) return null;
       throw error;
