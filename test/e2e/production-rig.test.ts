@@ -155,6 +155,19 @@ describeWithPrerequisites(['java', 'zookeeper', 'chromium'], 'on the production 
     expect(listWarnings(readLogs())).toEqual([]);
   }, 300_000);
 
+  // The bounds have room for chains of requests that drift apart. test/sim has exact counts.
+  test.each([
+    ['cluster status RIG', /3 of 3 voters/, 18],
+    ['monitor RIG --count 1', /3 of 3 online/, 15],
+    ['diff RIG /apps/billing RIG /apps/payments', /config\.yaml/, 14],
+    ['export RIG /apps/shop/db --consistent -o FILE', /3 written/, 14],
+  ])('%s waits for few round trips', async (command, output, max) => {
+    const placeholders: Record<string, string> = { RIG: rig.address, FILE: join(home, 'db.jsonl') };
+    const argv = command.split(' ').map((word) => placeholders[word] ?? word);
+    const count = await rig.link.countRoundTrips(async () => expect(await run(...argv)).toMatch(output));
+    expect(count).toBeLessThanOrEqual(max);
+  });
+
   test('no view causes a warning in the logs of healthy servers at 300 ms', async () => {
     const readLogs = followLogs();
     const app = await startWebApp(rig.address);

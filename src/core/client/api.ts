@@ -7,7 +7,7 @@ import type { Logger } from '../base/logger.ts';
 import type { Random } from '../base/random.ts';
 import type { CancelSignal } from '../base/signal.ts';
 import type { Acl } from '../model/acl.ts';
-import type { ServerCapabilities, ProbedServerProperties } from '../model/capabilities.ts';
+import type { Feature, ServerCapabilities, ProbedServerProperties } from '../model/capabilities.ts';
 import type { CreateMode } from '../model/create-mode.ts';
 import type { ZooError } from '../model/errors.ts';
 import type { Stat } from '../model/stat.ts';
@@ -248,8 +248,10 @@ export interface ZooKeeper {
    * Determines the version and the features of the current server. This costs one `srvr` command and at most one read
    * per connection. If the client is not connected, the result is the current `capabilities`, without waiting. The
    * promise never rejects.
+   *
+   * @param expected A feature that the caller will soon need. Its other probes then run at the same time.
    */
-  identifyServer(): Promise<ServerCapabilities>;
+  identifyServer(expected?: Feature): Promise<ServerCapabilities>;
 
   /** Resolves once the client is connected. Rejects if the session ends or the signal is aborted first. */
   ready(options?: CallOptions): Promise<void>;

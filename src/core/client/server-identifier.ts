@@ -37,6 +37,13 @@ const OLD_PEER_TTL_MS = 60_000;
 
 type Probe = 'srvr' | 'configZnode' | 'keeperFlags' | 'peers';
 
+const LIKELY_RESULTS: Readonly<Record<Probe, Partial<ProbedServerProperties>>> = {
+  srvr: { version: '999' },
+  configZnode: { configZnode: 'present' },
+  keeperFlags: { keeperFlags: new Uint8Array() },
+  peers: { oldestPeerVersion: null },
+};
+
 /** Returns the next probe that must run before support for the feature is known, or null if no probe is needed. */
 export function chooseCapabilityProbe(feature: Feature, evidence: ProbedServerProperties): Probe | null {
   const { since, keeperFlag, keeperSince, replicated = false } = FEATURE_SUPPORT_RULES[feature];
@@ -158,14 +165,29 @@ export class ServerCapabilityDetector {
    */
   probeFor(feature: Feature): Promise<void> {
     const probe = chooseCapabilityProbe(feature, this.evidence);
+    if (probe === 'srvr') this.#startLikelyProbes(feature);
     return probe === null ? Promise.resolve() : this.#run(this.#current, probe);
   }
 
-  /** Runs all probes for the connected server. This method does not wait for a connection and never rejects. */
-  async identify(): Promise<ServerCapabilities> {
+  /** Starts all the probes that the feature needs on a recent ensemble, so that none waits for another's result. */
+  #startLikelyProbes(feature: Feature): void {
+    let { evidence } = this;
+    for (let probe; (probe = chooseCapabilityProbe(feature, evidence)) !== null;) {
+      this.#run(this.#current, probe).catch(ignoreZooError);
+      evidence = { ...evidence, ...LIKELY_RESULTS[probe] };
+    }
+  }
+
+  /**
+   * Runs all probes for the connected server. This method does not wait for a connection and never rejects.
+   *
+   * @param expected A feature whose further probes start now and finish in the background.
+   */
+  async identify(expected?: Feature): Promise<ServerCapabilities> {
     const current = this.#current;
     const run = (probe: Probe): Promise<void> => this.#run(current, probe).catch(ignoreZooError);
     if (this.#deps.knownServer !== undefined) return current.capabilities;
+    if (expected !== undefined) this.#startLikelyProbes(expected);
     if (current.evidence.version === undefined || current.srvrUnanswered) await run('srvr');
     const { product, version, configZnode, keeperFlags } = current.evidence;
     if (product === 'keeper' && keeperFlags === undefined) await run('keeperFlags');

@@ -113,8 +113,8 @@ export class ZooKeeperClient implements ZooKeeper {
     return this.#engine.identifier.capabilities;
   }
 
-  identifyServer(): Promise<ServerCapabilities> {
-    return this.#engine.connected ? this.#engine.identifier.identify() : Promise.resolve(this.capabilities);
+  identifyServer(expected?: Feature): Promise<ServerCapabilities> {
+    return this.#engine.connected ? this.#engine.identifier.identify(expected) : Promise.resolve(this.capabilities);
   }
 
   ready(options: CallOptions = NO_OPTIONS): Promise<void> {

@@ -12,7 +12,7 @@ import { createIdleScheduler } from '../client/session-scheduler.ts';
 import { znodeExists } from '../client/znode-existence.ts';
 import type { SessionIdentities } from '../model/acl-rights.ts';
 import type { Id } from '../model/acl.ts';
-import { deriveCapabilities, type ServerCapabilities } from '../model/capabilities.ts';
+import { deriveCapabilities, type Feature, type ServerCapabilities } from '../model/capabilities.ts';
 import {
   AuthFailedError,
   CancelledError,
@@ -83,6 +83,8 @@ export class TransferEnsembleConnection {
   #connecting: Promise<ZooKeeper> | null = null;
   #capabilities: ServerCapabilities | null = null;
   #identities: Promise<SessionIdentities> | null = null;
+  /** Set by `prepare`, so that a server is identified while its session is being verified. */
+  #preparation: { readonly expected: Feature | undefined } | null = null;
   /** The number of sessions that ended and had to be replaced. */
   sessionsLost = 0;
   /** The number of requests sent. */
@@ -138,8 +140,13 @@ export class TransferEnsembleConnection {
     return this.source.singleReads !== true && this.#capabilities?.features.multiRead === 'yes';
   }
 
-  /** Connects and detects the server's capabilities. Throws the same errors as `client`. */
-  async prepare(): Promise<ZooKeeper> {
+  /**
+   * Connects and detects the server's capabilities. Throws the same errors as `client`.
+   *
+   * @param expected A feature that the job will need. Only the first call can name one.
+   */
+  async prepare(expected?: Feature): Promise<ZooKeeper> {
+    if (this.source.singleReads !== true) this.#preparation ??= { expected };
     const client = await this.client();
     this.#capabilities ??= this.source.singleReads === true ? client.capabilities : await client.identifyServer();
     return client;
@@ -257,6 +264,8 @@ export class TransferEnsembleConnection {
           const client = await this.#getOrOpenSession();
           const wait = (signal: CancelSignal): Promise<boolean> => client.ready({ signal }).then(() => true);
           if (!(await withTimeout(this.clock, remainingMs, this.signal, wait, false))) continue;
+          if (this.#verified === null && this.#preparation !== null)
+            void client.identifyServer(this.#preparation.expected);
           if (this.#verified !== client) await this.source.verify?.(client);
           return (this.#verified = client).bulk;
         } catch (error) {

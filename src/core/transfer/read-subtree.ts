@@ -2,6 +2,7 @@
 
 import { exportFileMessages } from '../messages/export-file.ts';
 import { CancelledError, UsageError } from '../model/errors.ts';
+import { waitForBoth } from '../tasks/pool.ts';
 import type { SelectedTransferZnode, ExportFileSubtreeRef, LiveSubtreeRef, SubtreeRef } from './api.ts';
 import { createExclusionMatcher } from './exclusions.ts';
 import { MOVE_ARCHIVE_SUBTREES } from './format/layout.ts';
@@ -37,6 +38,8 @@ export interface SubtreeReadOptions {
   readonly needsRoot: boolean | 'unread';
   /** Znodes modified after this zxid are marked as changed. The default is the current last zxid. */
   readonly since?: bigint | null;
+  /** The result of `getSyncedZxid`, if the caller has just sent a sync. */
+  readonly syncedZxid?: bigint | null | undefined;
   /** The size of a live subtree, if the caller has already counted it. */
   readonly nodesTotal?: number | null | undefined;
   /**
@@ -67,7 +70,11 @@ async function openLive(
 ): Promise<OpenedSubtree> {
   const endpoint = run.endpoint(subtree);
   await endpoint.prepare();
-  const last = await endpoint.getSyncedZxid(subtree.path);
+  // A server handles a session's requests in order, so it counts after the sync.
+  const [last, nodesTotal] = await waitForBoth(
+    Promise.resolve(options.syncedZxid ?? endpoint.getSyncedZxid(subtree.path)),
+    Promise.resolve(options.nodesTotal ?? run.countSubtree(subtree)),
+  );
   run.zxidBefore ??= last;
   const since = options.since ?? last;
   const { acl, data, ephemerals } = options;
@@ -88,7 +95,7 @@ async function openLive(
         ? walk.read(after)
         : throwIfSubtreeRootMissing(walk.read(after), subtree.path, options.needsRoot !== 'unread'),
   };
-  return { source, nodesTotal: options.nodesTotal ?? (await run.countSubtree(subtree)) };
+  return { source, nodesTotal };
 }
 
 async function openFile(

@@ -3,6 +3,7 @@
 import type { CancelTimerFn } from '../base/clock.ts';
 import { createThrottle, type Throttle } from '../tasks/throttle.ts';
 import type { ZooKeeper } from '../client/api.ts';
+import type { Feature } from '../model/capabilities.ts';
 import { CancelledError, KeeperError } from '../model/errors.ts';
 import { ErrorCode } from '../model/error-code.ts';
 import type { ExportConsistency } from '../model/export-consistency.ts';
@@ -118,8 +119,8 @@ export class TransferJobRun {
   }
 
   /** Connects to a subtree's ensemble. Throws the same errors as `TransferEnsembleConnection.prepare`. */
-  prepare(subtree: LiveSubtreeRef): Promise<ZooKeeper> {
-    return this.endpoint(subtree).prepare();
+  prepare(subtree: LiveSubtreeRef, expected?: Feature): Promise<ZooKeeper> {
+    return this.endpoint(subtree).prepare(expected);
   }
 
   /** Starts a phase and resets the znode count. */

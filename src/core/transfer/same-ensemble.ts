@@ -92,9 +92,9 @@ function listCommonPaths(sides: readonly SubtreeLocation[]): string[] {
 async function readSample({ endpoint, path }: SubtreeOnEnsemble, paths: readonly string[]): Promise<EnsembleSample> {
   const zxid = await endpoint.getSyncedZxid(path);
   const isReadOnly = (await endpoint.client()).state === 'connectedReadOnly';
-  const stats: SampledStat[] = [];
-  for (const each of paths)
-    stats.push(await endpoint.read((client) => getStatIfReadable(client, each.slice(client.chroot.length) || '/')));
+  const stats = await Promise.all(
+    paths.map((each) => endpoint.read((client) => getStatIfReadable(client, each.slice(client.chroot.length) || '/'))),
+  );
   return { zxid, stats, isReadOnly };
 }
 

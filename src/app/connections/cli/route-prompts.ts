@@ -4,6 +4,9 @@ import { onCancel, type CancelSignal } from '#core/base/signal.ts';
 import type { RoutePrompter, RoutePromptAnswer, RoutePromptRequest } from '../../shared/service/ports.ts';
 import type { Terminal } from '../../shared/cli/terminal.ts';
 
+/** The two sides of a transfer connect concurrently, and share the terminal. */
+const lastPrompts = new WeakMap<Terminal, Promise<unknown>>();
+
 /**
  * Creates the function that asks the user questions on the terminal, such as an SSH password, while a connection is
  * opened. Prompts from several connections are queued and shown one at a time.
@@ -13,11 +16,11 @@ import type { Terminal } from '../../shared/cli/terminal.ts';
  */
 export function createTerminalRoutePrompter(terminal: Terminal): RoutePrompter | undefined {
   if (!terminal.isTty) return undefined;
-  let last: Promise<unknown> = Promise.resolve();
   return (question, signal) => {
     if (question.kind === 'notice') return showNotice(terminal, question, signal);
+    const last = lastPrompts.get(terminal) ?? Promise.resolve();
     const answer = last.then(() => (signal.aborted ? null : promptOnTerminal(terminal, question, signal)));
-    last = answer;
+    lastPrompts.set(terminal, answer);
     return answer;
   };
 }

@@ -49,6 +49,8 @@ export class SubtreeWatch {
   #stopWatching: (() => void) | null = null;
   /** The number of descendants that the events imply. */
   #descendants = 0;
+  /** The zxid of the sync that followed the watch, or null if the watch could not be set. */
+  syncedZxid: bigint | null = null;
   /** Why consistency can no longer be proved, or null while it still can. */
   problem: InconsistencyReason | null = null;
 
@@ -75,7 +77,7 @@ export class SubtreeWatch {
     from: LiveSubtreeRef,
     within: ((path: string) => boolean) | null,
   ): Promise<SubtreeWatch> {
-    const watch = new SubtreeWatch(run, from, await run.prepare(from), within ?? (() => true));
+    const watch = new SubtreeWatch(run, from, await run.prepare(from, 'persistentWatches'), within ?? (() => true));
     await watch.#register().catch((error: unknown) => watch.#giveUpAfter(error, 'unsupported'));
     return watch;
   }
@@ -134,10 +136,13 @@ export class SubtreeWatch {
       stopListening();
       client.removeWatches(path, watcher, WatcherType.Any).catch(() => undefined);
     };
-    await this.#send(() => client.addWatch(path, AddWatchMode.PERSISTENT_RECURSIVE, watcher));
-    // A follower that is behind may not have the root yet.
-    await this.#send(() => client.sync(path));
-    await this.#send(() => client.getAllChildrenNumber(path).then((count) => (this.#descendants = count)));
+    const [, synced] = await Promise.all([
+      this.#send(() => client.addWatch(path, AddWatchMode.PERSISTENT_RECURSIVE, watcher)),
+      // A follower that is behind may not have the root yet. It handles the count after the sync.
+      this.#send(() => client.sync(path)),
+      this.#send(() => client.getAllChildrenNumber(path).then((count) => (this.#descendants = count))),
+    ]);
+    this.syncedZxid = synced.zxid;
   }
 
   #onEvent({ type, path }: WatchedEvent): void {
@@ -152,10 +157,15 @@ export class SubtreeWatch {
   async #runRounds(): Promise<SettledSubtree | undefined> {
     for (let round = 0; round < MAX_ROUNDS && this.problem === null; round++) {
       await this.#step();
-      const { zxid, atMs, outdated } = await this.#fixZxid();
+      const fixed = this.#fixZxid();
+      // The first round usually succeeds, so its count is sent right behind it if there has been any transaction.
+      const count = round === 0 && this.#client.lastZxid !== this.#run.zxidBefore ? this.#isCountExpected() : null;
+      count?.catch(() => undefined);
+      const { zxid, atMs, outdated } = await fixed;
       if (!(await this.#readAll(outdated))) continue;
       const { patches } = this.#tracker;
-      if (zxid !== this.#run.zxidBefore && patches.get('') !== null) await this.#checkCount();
+      const needsCount = zxid !== this.#run.zxidBefore && patches.get('') !== null;
+      if (needsCount && !(await (count ?? this.#isCountExpected()))) this.#giveUp('unreadable');
       return { zxid, atMs, patches };
     }
     this.#giveUp('busy');
@@ -245,11 +255,10 @@ export class SubtreeWatch {
    * Newer servers send no event for a znode that the session may not read (CVE-2024-23944). If such a znode was
    * created, the server counts more znodes than the events imply.
    */
-  async #checkCount(): Promise<void> {
-    const isExpected = await this.#send(() =>
+  #isCountExpected(): Promise<boolean> {
+    return this.#send(() =>
       this.#client.getAllChildrenNumber(this.#from.path).then((count) => count === this.#descendants),
     );
-    if (!isExpected) this.#giveUp('unreadable');
   }
 
   /** Waits while the job is paused or rate-limited. A pause does not count against the deadline. */

@@ -3,6 +3,7 @@
 import { getErrorText, prefixMessage } from '../../base/keyed-message.ts';
 import { UsageError } from '../../model/errors.ts';
 import { getSequenceCounter } from '../../model/sequence-counters.ts';
+import { waitForBoth } from '../../tasks/pool.ts';
 import type { JobNodeResult, SubtreeRef, JobSpec } from '../api.ts';
 import { revealsCounters } from '../counters/counter-copier.ts';
 import { isInRelativeSubtree, toAbsolutePath } from '../../model/relative-path.ts';
@@ -26,8 +27,9 @@ export async function runCompareJob(
     openSubtreeForReading(run, side, options).catch((error: unknown) => {
       throw a.kind === 'file' && b.kind === 'file' ? addFileNameToError(side, error) : error;
     });
-  const left = await open(a);
-  const right = await open(b);
+  // Validating a file reports its own progress, so only two ensembles are opened concurrently.
+  const [left, right] =
+    a.kind === 'live' && b.kind === 'live' ? await waitForBoth(open(a), open(b)) : [await open(a), await open(b)];
   await excludeStrayFiles(run, left, [a, b]);
   await excludeStrayFiles(run, right, [b, a]);
   const total =

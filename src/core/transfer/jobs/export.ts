@@ -108,6 +108,7 @@ async function writeExport(
       ...options,
       since: partial === null ? null : run.zxidBefore,
       nodesTotal: watch?.nodesTotal,
+      syncedZxid: watch?.syncedZxid,
     });
     run.begin('running', only === null ? nodesTotal : null, partial?.nodes ?? 0);
     if (partial === null) await writer.writeHeader(source.kinds);

@@ -9,6 +9,7 @@ import { hasMaskedDigest } from '../../model/acl.ts';
 import { UsageError } from '../../model/errors.ts';
 import { haveCommonServer } from '../../model/server-address.ts';
 import { getParentPath } from '../../model/znode-path.ts';
+import { waitForBoth } from '../../tasks/pool.ts';
 import type {
   ReviewSelection,
   SelectedTransferZnode,
@@ -78,11 +79,15 @@ export async function validateWriteTarget(
   removesNodes: boolean,
   { only = null, parents }: Partial<Pick<Extract<JobSpec, { kind: 'write' }>, 'only' | 'parents'>> = {},
 ): Promise<void> {
-  const client = await run.prepare(to);
-  throwIfSystemPath(client, to.path);
-  if (parents !== true) await assertParentExists(run, to);
-  if (from.kind === 'live' && from.source.asOfMs === undefined)
-    await assertNoOverlap(run, from, to, removesNodes, only);
+  const checkTarget = async (): Promise<void> => {
+    throwIfSystemPath(await run.prepare(to, run.options.dryRun ? undefined : 'create2'), to.path);
+    // The plan needs the identities later, and reports their error then.
+    const identities = Promise.allSettled([run.endpoint(to).readIdentities()]);
+    await waitForBoth(parents === true ? Promise.resolve() : assertParentExists(run, to), identities);
+  };
+  if (from.kind !== 'live' || from.source.asOfMs !== undefined) return checkTarget();
+  await waitForBoth(checkTarget(), run.prepare(from));
+  await assertNoOverlap(run, from, to, removesNodes, only);
 }
 
 /** @throws UsageError IntoItself if the source and the target overlap, and may be in the same ensemble. */

@@ -70,13 +70,14 @@ export class SnapshotService {
     // An unreadable list must fail the call before a file exists that nothing would list.
     await this.#document.get();
     await this.#folder.create();
-    await connection.binding.refresh(path);
+    const refreshed = connection.binding.refresh(path);
     const atMs = ports.clock.wallMs();
     const suffix = createRandomId(ports.random).slice(0, FILE_SUFFIX_LENGTH);
     const fileName = `${formatExportFileStem(connectionName, path, atMs)}-${suffix}.jsonl.gz`;
     const options = { compression: 'gzip', overwriteFile: false, acl: true, ephemerals: false } as const;
     const file = this.#folder.resolve(fileName);
     const { jobId: id } = await transfers.start({ kind: 'export', connectionId, path, file, ...options }, false, null);
+    await refreshed;
     const snapshot = { id, name: '', atMs, connectionName, target: connection.target, path, content: null, fileName };
     await this.#update((snapshots) => [snapshot, ...snapshots]);
     await this.settle();
