@@ -63,7 +63,11 @@ import { MAX_RUNNING_JOBS } from '../../src/app/jobs/service/job-service.ts';
 import { MAX_BASELINE_BYTES } from '../../src/app/watches/service/baseline.ts';
 import { MAX_COMPARISON_BYTES } from '../../src/app/watches/service/gap-comparison.ts';
 import { MAX_KNOWN_ZNODES } from '../../src/app/watches/service/known-znodes.ts';
-import { MAX_WATCH_READS_PER_SECOND } from '../../src/app/watches/service/read-scheduler.ts';
+import { MAX_CONCURRENT_SERVERS } from '../../src/core/tasks/pool.ts';
+import {
+  MAX_WATCH_BYTES_PER_SECOND,
+  MAX_WATCH_READS_PER_SECOND,
+} from '../../src/app/watches/service/read-scheduler.ts';
 import { MAX_USER_WATCHES } from '../../src/app/watches/service/watches-service.ts';
 import { MAX_INDEXED_NODES } from '../../src/core/transfer/format/index-file.ts';
 import { MAX_IN_MEMORY_EXPORT_BYTES } from '../../src/core/transfer/third-party/bytes.ts';
@@ -154,7 +158,7 @@ const LIMITS: Readonly<Record<string, string>> = {
   'Undo history': `${formatNumber(MAX_HISTORY_OPERATIONS)} operations and ${MAX_HISTORY_BYTES / 2 ** 30} GiB, of which ${formatMebibytes(MAX_OLD_HISTORY_BYTES)} for those older than 24 hours`,
   'Initial data cached per watch': `${formatNumber(MAX_BASELINE_ZNODES)} znodes, ${formatMebibytes(MAX_BASELINE_BYTES)}`,
   'Watched znodes compared after a disconnection': `${formatNumber(MAX_KNOWN_ZNODES)} znodes, of which ${formatNumber(MAX_BASELINE_ZNODES)} new, and ${formatMebibytes(MAX_COMPARISON_BYTES)}`,
-  'Data reads triggered by watches, per connection': `${MAX_WATCH_READS_PER_SECOND} per second`,
+  'Data reads triggered by watches, per connection': `${MAX_WATCH_READS_PER_SECOND} and ${formatMebibytes(MAX_WATCH_BYTES_PER_SECOND)} per second`,
   'Data in watch events': `${MAX_WATCH_VALUE_BYTES / 1024} KiB each, ${formatMebibytes(MAX_RETAINED_VALUE_BYTES)} in total`,
   'Watch events or logged requests per connection': formatNumber(
     Math.max(MAX_EVENT_FEED_ENTRIES, MAX_REQUEST_LOG_ENTRIES),
@@ -163,6 +167,7 @@ const LIMITS: Readonly<Record<string, string>> = {
   Request: `${formatNumber(DEFAULT_JUTE_MAX_BUFFER)} bytes, or the connection's \`jute.maxbuffer\``,
   Response: formatMebibytes(MAX_REPLY_BYTES),
   'Response to a four-letter command': formatMebibytes(DEFAULT_MAX_COMMAND_RESPONSE_BYTES),
+  'Servers queried concurrently': formatNumber(MAX_CONCURRENT_SERVERS),
   'Requests in flight per session': formatNumber(DEFAULT_MAX_IN_FLIGHT),
   'Applications that the Overview checks by itself': formatNumber(MAX_FOLLOWED_PRODUCTS),
   'Report that is watched as a whole': `${formatNumber(MAX_SUBSCRIBED_REQUESTS)} requests`,

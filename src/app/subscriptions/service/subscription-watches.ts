@@ -8,7 +8,11 @@ import { createThrottle, type Throttle } from '#core/tasks/throttle.ts';
 import { ignoreZooError } from './znode-poller.ts';
 
 const REMOVAL_DELAY_MS = 250;
-const MAX_REMOVALS_IN_FLIGHT = 250;
+/**
+ * Removals cannot be bulk requests, because a later read could overtake one and then lose its watch. A round is smaller
+ * than the session's own limit, so that a click is not queued behind it.
+ */
+const MAX_REMOVALS_PER_ROUND = 100;
 
 /** Returns the watcher, if any, for a read of data or children. Call it when the request is sent, and not earlier. */
 export type WatcherProvider = (path: string) => Watcher | undefined;
@@ -64,7 +68,7 @@ export class SubscriptionWatches {
     // The client registers a watch only when its reply arrives. A removal that is sent before then could take that
     // watch, which may be the user's, from the server too.
     const isIdle = client.load.inFlight + client.load.queued === 0;
-    for (const path of isIdle ? unneeded.splice(0, MAX_REMOVALS_IN_FLIGHT) : []) {
+    for (const path of isIdle ? unneeded.splice(0, MAX_REMOVALS_PER_ROUND) : []) {
       this.#paths.delete(path);
       // If the watch has already fired, this fails without a request.
       client.removeWatches(path, WATCHER, WatcherType.Any, { local: true }).catch(ignoreZooError);

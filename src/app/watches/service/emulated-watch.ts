@@ -101,7 +101,7 @@ export class EmulatedPersistentWatch {
     const { client, values } = this.#deps;
     let reply;
     try {
-      reply = await client.getData(path, { watch: this.#watcher });
+      reply = await client.bulk.getData(path, { watch: this.#watcher });
     } catch (error) {
       if (!isKeeperError(error, 'NoNode')) throw error;
       return this.#onMissing(path);
@@ -131,7 +131,7 @@ export class EmulatedPersistentWatch {
     // An unknown child of a truncated znode may have been left out earlier, so it must not be reported as created.
     // Listing such a znode again would be useless, and the list can grow without limit.
     if (this.#truncatedParents.has(path)) return;
-    const { children, stat } = await client.getChildren(path, { watch: this.#watcher });
+    const { children, stat } = await client.bulk.getChildren(path, { watch: this.#watcher });
     values.reads.countBytes(children.reduce((sum, name) => sum + name.length, 0));
     if (this.#truncatedParents.has(path)) return;
     const paths = recursive ? children.map((name) => joinPath(path, name)) : [];

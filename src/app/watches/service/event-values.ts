@@ -60,8 +60,8 @@ export class WatchEventValues {
   /** The running baseline reads. An event for the same path makes the reply unusable as an old value. */
   readonly #baselineReads = new Set<{ readonly path: string; isOvertaken: boolean }>();
 
-  constructor(clock: Clock, connection: KnownZnodesDeps) {
-    this.reads = new WatchReadScheduler(clock);
+  constructor(clock: Clock, connection: KnownZnodesDeps & { readonly client: ZooKeeper }) {
+    this.reads = new WatchReadScheduler(clock, connection);
     this.known = new KnownZnodes(connection, this.cache);
     this.#feed = connection.feed;
   }
@@ -89,7 +89,7 @@ export class WatchEventValues {
     const read = { path, isOvertaken: false };
     this.#baselineReads.add(read);
     try {
-      const reply = await client.getData(path);
+      const reply = await client.bulk.getData(path);
       this.reads.countBytes(reply.stat.dataLength);
       const value = toWatchedValue(reply);
       if (read.isOvertaken) this.known.onValue(path, value);
@@ -131,7 +131,7 @@ export class WatchEventValues {
 
   async #readValue(client: ZooKeeper, path: string): Promise<WatchedValue | MissingValueReason> {
     try {
-      const reply = await client.getData(path);
+      const reply = await client.bulk.getData(path);
       this.reads.countBytes(reply.stat.dataLength);
       const value = toWatchedValue(reply);
       this.known.onValue(path, value);

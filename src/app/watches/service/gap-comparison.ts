@@ -5,7 +5,7 @@ import { ConnectionLostError, isKeeperError, ZooError } from '#core/model/errors
 import { joinPath } from '#core/model/znode-path.ts';
 import { MAX_BASELINE_ZNODES, type GapComparisonSummary } from '../contract/watches.ts';
 import type { ConnectionEventFeed } from './activity-feed.ts';
-import { BASELINE_BATCH_SIZE, MAX_LISTED_CHILDREN } from './baseline.ts';
+import { MAX_LISTED_CHILDREN, ScanByteBudget } from './baseline.ts';
 import type { WatchEventValues } from './event-values.ts';
 import { MAX_KNOWN_ZNODES, type WatchGap } from './known-znodes.ts';
 
@@ -101,13 +101,13 @@ export class GapComparison {
     const found = new Set(queue);
     const maxZnodes = Math.min(MAX_KNOWN_ZNODES, found.size + MAX_BASELINE_ZNODES);
     const skipped = queue.splice(maxZnodes);
-    let bytes = 0;
+    const budget = new ScanByteBudget(MAX_COMPARISON_BYTES);
 
     const queueChildren = async (path: string): Promise<void> => {
-      const { children, stat } = await client.getChildren(path);
+      const { children, stat } = await client.bulk.getChildren(path);
       const size = children.reduce((sum, name) => sum + name.length, 0);
       reads.countBytes(size);
-      bytes += size;
+      budget.spend(size);
       const added = children.map((name) => joinPath(path, name)).filter((child) => !found.has(child));
       const accepted = added.slice(0, Math.max(0, maxZnodes - found.size));
       if (accepted.length < added.length) skipped.push(path);
@@ -119,7 +119,7 @@ export class GapComparison {
       if (!known.isWatched(path)) return;
       try {
         const { numChildren, dataLength } = await reads.run('scan', () => values.readBaseline(client, path));
-        bytes += dataLength;
+        budget.spend(dataLength);
         for (const { emulation } of known.findWatches(path)) emulation?.include(path);
         if (numChildren === 0 || !known.canDetectNewChildren(path) || gap !== this.#gap) return;
         if (numChildren > MAX_LISTED_CHILDREN) skipped.push(path);
@@ -129,9 +129,9 @@ export class GapComparison {
         if (!isKeeperError(error, 'NoNode')) skipped.push(path);
       }
     };
-    const canContinue = (): boolean => queue.length > 0 && bytes < MAX_COMPARISON_BYTES && gap === this.#gap;
+    const canContinue = (): boolean => queue.length > 0 && !budget.isSpent && gap === this.#gap;
 
-    while (canContinue()) await Promise.all(queue.splice(0, BASELINE_BATCH_SIZE).map(visit));
+    while (canContinue()) await Promise.all(budget.takeBatch(queue).map(visit));
     if (gap !== this.#gap) return;
     for (const path of [...skipped, ...queue]) gap.unknown.add(path);
     this.#finish(gap);

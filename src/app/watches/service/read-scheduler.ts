@@ -1,27 +1,30 @@
-/** Limits the reads that the watches of one connection send, by concurrency, rate and bytes. */
+/** Limits the reads that the watches of one connection send, by rate and bytes. They must be bulk requests. */
 
 import type { CancelTimerFn, Clock } from '#core/base/clock.ts';
+import type { ZooKeeper } from '#core/client/api.ts';
 
-export const MAX_CONCURRENT_WATCH_READS = 16;
 export const MAX_WATCH_READS_PER_SECOND = 500;
+export const MAX_WATCH_BYTES_PER_SECOND = 5 * 1024 * 1024;
 const WINDOW_MS = 200;
 const MAX_READS_PER_WINDOW = (MAX_WATCH_READS_PER_SECOND * WINDOW_MS) / 1_000;
-/** No further read starts in a window after its replies have reached this size. */
-const MAX_BYTES_PER_WINDOW = 1024 * 1024;
+/** No further read starts in a window after its replies have reached this size. An excess counts for the next ones. */
+const MAX_BYTES_PER_WINDOW = (MAX_WATCH_BYTES_PER_SECOND * WINDOW_MS) / 1_000;
 
 /** Event reads and subtree scans take turns, so that neither can starve the other. */
 type ReadQueueName = 'event' | 'scan';
 
 export class WatchReadScheduler {
   readonly #clock: Clock;
+  readonly #connection: { readonly client: ZooKeeper };
   readonly #queues: Record<ReadQueueName, (() => void)[]> = { event: [], scan: [] };
   #lastQueue: ReadQueueName = 'scan';
-  #inFlight = 0;
+  #isWaitingForRoom = false;
   #window = { startMs: Number.NEGATIVE_INFINITY, reads: 0, bytes: 0 };
   #cancelTimer: CancelTimerFn | null = null;
   #stopped = false;
 
-  constructor(clock: Clock) {
+  constructor(clock: Clock, connection: { readonly client: ZooKeeper }) {
+    this.#connection = connection;
     this.#clock = clock;
   }
 
@@ -34,14 +37,7 @@ export class WatchReadScheduler {
   run<T>(queue: ReadQueueName, read: () => Promise<T>): Promise<T> {
     return new Promise<T>((resolve, reject) => {
       if (this.#stopped) return;
-      this.#queues[queue].push(() => {
-        void read()
-          .then(resolve, reject)
-          .finally(() => {
-            this.#inFlight--;
-            this.#startReads();
-          });
-      });
+      this.#queues[queue].push(() => void read().then(resolve, reject));
       this.#startReads();
     });
   }
@@ -60,13 +56,22 @@ export class WatchReadScheduler {
 
   #startReads(): void {
     const { event, scan } = this.#queues;
-    while (
-      this.#cancelTimer === null &&
-      this.#inFlight < MAX_CONCURRENT_WATCH_READS &&
-      event.length + scan.length > 0
-    ) {
+    while (this.#cancelTimer === null && !this.#isWaitingForRoom && event.length + scan.length > 0) {
+      const { scheduler } = this.#connection.client;
+      if (!scheduler.hasRoom) {
+        this.#isWaitingForRoom = true;
+        void scheduler.waitForRoom().then(() => {
+          this.#isWaitingForRoom = false;
+          this.#startReads();
+        });
+        return;
+      }
       const nowMs = this.#clock.monotonicMs();
-      if (nowMs >= this.#window.startMs + WINDOW_MS) this.#window = { startMs: nowMs, reads: 0, bytes: 0 };
+      const windows = Math.floor((nowMs - this.#window.startMs) / WINDOW_MS);
+      if (windows > 0) {
+        const bytes = Math.max(0, this.#window.bytes - windows * MAX_BYTES_PER_WINDOW);
+        this.#window = { startMs: nowMs, reads: 0, bytes };
+      }
       if (this.#window.reads >= MAX_READS_PER_WINDOW || this.#window.bytes >= MAX_BYTES_PER_WINDOW) {
         this.#cancelTimer = this.#clock.after(Math.ceil(this.#window.startMs + WINDOW_MS - nowMs), () => {
           this.#cancelTimer = null;
@@ -76,7 +81,6 @@ export class WatchReadScheduler {
       }
       this.#lastQueue = scan.length === 0 || (event.length > 0 && this.#lastQueue === 'scan') ? 'event' : 'scan';
       this.#window.reads++;
-      this.#inFlight++;
       this.#queues[this.#lastQueue].shift()?.();
     }
   }

@@ -3,10 +3,10 @@ import { MAX_BASELINE_ZNODES } from '#app/watches/contract/watches.ts';
 import { MAX_LISTED_CHILDREN } from '#app/watches/service/baseline.ts';
 import { MAX_COMPARISON_BYTES } from '#app/watches/service/gap-comparison.ts';
 import { MAX_KNOWN_ZNODES } from '#app/watches/service/known-znodes.ts';
-import { MAX_CONCURRENT_WATCH_READS } from '#app/watches/service/read-scheduler.ts';
 import { Perms } from '#core/model/acl.ts';
 import { ErrorCode } from '#core/model/error-code.ts';
 import { ConnectionLostError, KeeperError } from '#core/model/errors.ts';
+import { MAX_FAKE_BULK_REQUESTS } from '#test/support/fake-scheduler.ts';
 import { openGapFixture, OUTAGES, RELEASES } from './watch-gap-fixture.ts';
 
 const LOCKED = [{ perms: Perms.ALL, id: { scheme: 'digest', id: 'bob:x' } }];
@@ -223,7 +223,7 @@ describe('the limits', () => {
     // The other reads are those of the four old znodes and of the ensemble configuration.
     expect([summary?.changes, h.client.count('getData')]).toEqual([changes, changes + 5]);
     expect(summary?.unknown).toBeGreaterThan(0);
-    expect(h.client.maxInFlight).toBeLessThanOrEqual(MAX_CONCURRENT_WATCH_READS);
+    expect(h.client.maxInFlight).toBeLessThanOrEqual(MAX_FAKE_BULK_REQUESTS);
   });
 
   test('on tracked znodes do not cause a creation to be listed again', async () => {

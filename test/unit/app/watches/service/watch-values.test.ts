@@ -7,11 +7,13 @@ import {
   MAX_WATCH_VALUE_BYTES,
   type UserWatchStatus,
 } from '#app/watches/contract/watches.ts';
-import { MAX_CONCURRENT_WATCH_READS, MAX_WATCH_READS_PER_SECOND } from '#app/watches/service/read-scheduler.ts';
+import { MAX_WATCH_READS_PER_SECOND, WatchReadScheduler } from '#app/watches/service/read-scheduler.ts';
+import type { ZooKeeper } from '#core/client/api.ts';
 import { Perms } from '#core/model/acl.ts';
 import { ErrorCode } from '#core/model/error-code.ts';
 import { KeeperError } from '#core/model/errors.ts';
-import { flushAsyncWork } from '../../shared/service/fake-clock.ts';
+import { FakeScheduler, MAX_FAKE_BULK_REQUESTS } from '#test/support/fake-scheduler.ts';
+import { createFakeClock, flushAsyncWork } from '../../shared/service/fake-clock.ts';
 import { createServiceHarness } from '../../shared/service/service-harness.ts';
 
 const LOCKED = [{ perms: Perms.ALL, id: { scheme: 'digest', id: 'bob:x' } }];
@@ -100,7 +102,7 @@ describe.each(['3.5', '3.8', '3.9'] as const)('a recursive watch on %s', (releas
     const reads = client.count('getData');
     expect((await watch('/a')).baseline).toEqual({ znodes: MAX_BASELINE_ZNODES, state: 'incomplete' });
     expect(client.count('getData') - reads).toBe(MAX_BASELINE_ZNODES);
-    expect(client.maxInFlight).toBeLessThanOrEqual(MAX_CONCURRENT_WATCH_READS);
+    expect(client.maxInFlight).toBeLessThanOrEqual(MAX_FAKE_BULK_REQUESTS);
   });
 
   test('reports an incomplete baseline if a znode is unreadable', async () => {
@@ -225,7 +227,7 @@ describe('a flood of events', () => {
     }
     // Two seconds touch at most eleven of the limiter's windows of 200 ms.
     expect(client.count('getData') - reads).toBeLessThanOrEqual(2.2 * MAX_WATCH_READS_PER_SECOND);
-    expect(client.maxInFlight).toBeLessThanOrEqual(MAX_CONCURRENT_WATCH_READS);
+    expect(client.maxInFlight).toBeLessThanOrEqual(MAX_FAKE_BULK_REQUESTS);
     await settle();
     const feed = await readFeed();
     expect(feed).toHaveLength(MAX_EVENT_FEED_ENTRIES);
@@ -247,4 +249,16 @@ describe('a flood of events', () => {
     );
     expect([feed.at(-190)?.after?.length, feed.at(-1)?.after?.length]).toEqual([undefined, MAX_WATCH_VALUE_BYTES]);
   });
+});
+
+test('replies that exceed the byte budget of the watches delay the next read until the average rate fits', async () => {
+  const clock = createFakeClock();
+  const reads = new WatchReadScheduler(clock, { client: { scheduler: new FakeScheduler() } as unknown as ZooKeeper });
+  await reads.run('event', async () => reads.countBytes(10 * 1024 * 1024));
+  let isSent = false;
+  void reads.run('event', async () => (isSent = true));
+  await clock.advance(1_900);
+  expect(isSent).toBe(false);
+  await clock.advance(200);
+  expect(isSent).toBe(true);
 });
