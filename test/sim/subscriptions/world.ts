@@ -46,10 +46,10 @@ class AppNetwork {
         const connection = transport.connect(this.#isDown ? { ...server, port: 1 } : server, {
           onOpen: () => {
             this.#cuts.add(cut);
-            events.onOpen();
+            this.#deliver(() => events.onOpen());
           },
-          onClose: (reason) => events.onClose(reason),
-          onData: (bytes) => (this.#held === null ? events.onData(bytes) : this.#held.push(() => events.onData(bytes))),
+          onClose: (reason) => this.#deliver(() => events.onClose(reason)),
+          onData: (bytes) => this.#deliver(() => events.onData(bytes)),
         });
         const close = (): void => {
           this.#cuts.delete(cut);
@@ -64,17 +64,23 @@ class AppNetwork {
     };
   }
 
+  #deliver(event: () => void): void {
+    if (this.#held === null) event();
+    else this.#held.push(event);
+  }
+
   setDown(isDown: boolean): void {
     this.#isDown = isDown;
     if (isDown) for (const cut of this.#cuts) cut();
   }
 
-  /** Holds back everything that the server sends, until the returned function is called. */
-  holdReplies(): () => void {
+  /** Holds back everything that the server sends, until the returned function is called. It returns the count. */
+  holdReplies(): () => number {
     const held = (this.#held = [] as (() => void)[]);
     return () => {
       this.#held = null;
       for (const deliver of held) deliver();
+      return held.length;
     };
   }
 }
@@ -182,6 +188,21 @@ export class SubscriptionWorld {
     return this.requests.slice(before);
   }
 
+  /** Returns the number of sequential round trips that `work` waits for. A TCP handshake is one. */
+  async countRoundTrips(work: () => Promise<unknown>): Promise<number> {
+    let release = this.network.holdReplies();
+    const progress = { isSettled: false };
+    const result = work().finally(() => (progress.isSettled = true));
+    let count = 0;
+    for (await this.advance(20); !progress.isSettled; await this.advance(20)) {
+      if (release() > 0) count++;
+      release = this.network.holdReplies();
+    }
+    release();
+    await result;
+    return count;
+  }
+
   openEditor(path: string, isShown = () => true) {
     const { connectionId } = this;
     const nodes = useNodeStore();
@@ -202,10 +223,15 @@ export class SubscriptionWorld {
     return table;
   }
 
-  async openTree(expanded: readonly string[]) {
+  createTree() {
     const tree = mount(() => new ZnodeTreeController({ connectionId: this.connectionId, saveState: () => undefined }));
     tree.shownViews.value = 1;
     tree.setVisibleRows(0, 39);
+    return tree;
+  }
+
+  async openTree(expanded: readonly string[]) {
+    const tree = this.createTree();
     await this.run(tree.start(expanded, []));
     await this.advance(100);
     return tree;

@@ -1,4 +1,4 @@
-/** Reads the values of the visible rows of a comparison, a few at a time. */
+/** Reads the values of the visible rows of a comparison. */
 
 import { onScopeDispose, shallowReactive, watch } from 'vue';
 import { useAppStore } from '../../shared/view/stores/app.ts';
@@ -6,7 +6,8 @@ import { useJobsStore, type TransferZnodeResult } from '../../jobs/view/stores/j
 import { resolveSidePath, type ComparisonSide } from './compare-sides.ts';
 import { summarizeDifference, type ZnodeSummary } from './difference-summary.ts';
 
-const MAX_CONCURRENCY = 3;
+/** Each row of a file is found by reading that file again. */
+const MAX_CONCURRENT_FILE_READS = 3;
 const MAX_CACHED_SUMMARIES = 500;
 const UNKNOWN = { a: { kind: 'unknown' }, b: { kind: 'unknown' } } as const;
 
@@ -37,8 +38,10 @@ export function useDifferenceSummaries(
   }
 
   function readNext(): void {
-    for (const row of isDisposed ? [] : visibleRows()) {
-      if (inFlight.size >= MAX_CONCURRENCY) return;
+    const rows = isDisposed ? [] : visibleRows();
+    const isLive = sides().every(({ source }) => source.kind === 'live');
+    for (const row of rows) {
+      if (inFlight.size >= (isLive ? rows.length : MAX_CONCURRENT_FILE_READS)) return;
       if (!summaries.has(row.path) && !inFlight.has(row.path)) void read(row);
     }
   }

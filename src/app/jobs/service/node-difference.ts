@@ -73,7 +73,7 @@ async function readLive(
   path: string,
   signal: CancelSignal,
 ): Promise<TransferZnodeDetails | null> {
-  const node = await readNodeWithDataAndAcl(connections.get(connectionId).client, path, signal);
+  const node = await readNodeWithDataAndAcl(connections.get(connectionId).client.bulk, path, signal);
   return node === null ? null : toZnodeForTransferUi(node);
 }
 

@@ -126,7 +126,7 @@ export function createSourceHandlers(
       nodes: await countSubtreeNodes(files, connections, connectionId, path, signal),
     }),
     'node.summaries': (params, call) =>
-      sources.readSubscribed(params, call, VISIBLE_ROWS, (source) =>
+      sources.readSubscribed(params, call, { ...VISIBLE_ROWS, isBulk: true }, (source) =>
         readZnodeDataSummaries(source, params.paths, call.signal),
       ),
     'node.read': (params, call) =>

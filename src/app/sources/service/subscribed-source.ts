@@ -5,11 +5,9 @@ import { isNoAuthError } from '#core/client/znode-existence.ts';
 import { isKeeperError } from '#core/model/errors.ts';
 import type { Stat } from '#core/model/stat.ts';
 import { hasAspectChanged } from '#core/model/znode-aspect.ts';
-import { mapWithConcurrency } from '#core/tasks/pool.ts';
 import type { NodeReadResult, TreeRowStat } from '../../znodes/contract/nodes.ts';
 import { getServerZxidAndTimeOfReply } from '../../connections/service/read-info.ts';
 import type { ZnodeTreeSource } from '../../shared/service/znodes/node-source.ts';
-import { MAX_CONCURRENT_ROWS } from '../../tree/service/row-stats.ts';
 import type { SubscriptionReads } from '../../subscriptions/service/subscription-reads.ts';
 import type { WatcherProvider } from '../../subscriptions/service/subscription-watches.ts';
 
@@ -92,14 +90,16 @@ export function createSubscribedSource(deps: SubscribedSourceDeps): ZnodeTreeSou
     acl: (path, signal) =>
       reads.read({ name: 'acl', path, aspect: 'acl', send: () => source.acl(path, signal), observe }),
     readRowStats: (paths, signal) =>
-      mapWithConcurrency(paths, MAX_CONCURRENT_ROWS, signal, (path) =>
-        reads.read({
-          name: 'row',
-          path,
-          aspect: 'stat',
-          send: async () => (await source.readRowStats([path], signal))[0] as TreeRowStat,
-          observe: ({ stat, error }) => stat ?? (error === 'NoAuth' ? 'denied' : 'missing'),
-        }),
+      Promise.all(
+        paths.map((path) =>
+          reads.read({
+            name: 'row',
+            path,
+            aspect: 'stat',
+            send: async () => (await source.readRowStats([path], signal))[0] as TreeRowStat,
+            observe: ({ stat, error }) => stat ?? (error === 'NoAuth' ? 'denied' : 'missing'),
+          }),
+        ),
       ),
   };
 }

@@ -3,7 +3,6 @@
 import type { CancelSignal } from '#core/base/signal.ts';
 import type { NodeRowSummary } from '../../znodes/contract/nodes.ts';
 import { KeeperError } from '#core/model/errors.ts';
-import { mapWithConcurrency } from '#core/tasks/pool.ts';
 import { decodeEscapesIfProperties } from '#core/values/properties-escapes.ts';
 import { maskSecretsInText } from '#core/values/secrets.ts';
 import { formatLayerChain, decodeValueAsText } from '#core/values/value-text.ts';
@@ -13,7 +12,6 @@ import type { ZnodeTreeSource } from '../../shared/service/znodes/node-source.ts
 const MAX_VALUE_BYTES = 4_096;
 const MAX_DECOMPRESSED_BYTES = 256 * 1024;
 const MAX_SUMMARY_LENGTH = 200;
-const MAX_CONCURRENCY = 16;
 
 /**
  * Returns one summary for each path, in the same order.
@@ -26,14 +24,15 @@ export async function readZnodeDataSummaries(
   signal: CancelSignal,
 ): Promise<NodeRowSummary[]> {
   const rows = await source.readRowStats(paths, signal);
-  return mapWithConcurrency(paths, MAX_CONCURRENCY, signal, async (path, index) => {
+  const summarize = async (path: string, index: number): Promise<NodeRowSummary> => {
     const row = rows[index] ?? { stat: null, locked: null, error: null };
     const length = row.stat?.dataLength ?? 0;
     if (row.locked === true) return { ...row, value: { kind: 'denied' } };
     if (row.stat === null || length === 0) return { ...row, value: { kind: 'none' } };
     if (length > MAX_VALUE_BYTES) return { ...row, value: { kind: 'long' } };
-    return { ...row, ...(await readValueSummary(source, path, signal)) };
-  });
+    return { ...row, ...(await readValueSummary(source, path, length, signal)) };
+  };
+  return Promise.all(paths.map(summarize));
 }
 
 function summarizeText(fullText: string): NodeRowSummary['value'] {
@@ -48,10 +47,11 @@ function summarizeText(fullText: string): NodeRowSummary['value'] {
 async function readValueSummary(
   source: ZnodeTreeSource,
   path: string,
+  length: number,
   signal: CancelSignal,
 ): Promise<Pick<NodeRowSummary, 'value' | 'layers'>> {
   try {
-    const { data } = await source.read(path, signal);
+    const { data } = await source.read(path, signal, false, length);
     if (data === null || data.length === 0) return { value: { kind: 'none' } };
     const {
       text,

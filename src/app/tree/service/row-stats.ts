@@ -17,12 +17,8 @@ import { getEffectivePermissions } from '#core/model/acl-rights.ts';
 import type { CachedSessionIdentities } from '../../connections/service/connection-cache.ts';
 import type { ActiveEnsembleConnection } from '../../connections/service/open-connection.ts';
 import { cacheNodeAcl } from '../../znodes/service/remember-acl.ts';
-import { mapWithConcurrency } from '#core/tasks/pool.ts';
 
 type RowResult = InferOutput<typeof TreeRowStat>;
-
-/** The maximum number of rows that are read concurrently. Each row has at most two requests in flight. */
-export const MAX_CONCURRENT_ROWS = 48;
 
 /**
  * Reads the stat and lock state of each path with pipelined requests, and returns them in the same order.
@@ -37,7 +33,7 @@ export async function readZnodeStatsForTreeRows(
   nowMs: number,
   signal: CancelSignal,
 ): Promise<RowResult[]> {
-  return mapWithConcurrency(paths, MAX_CONCURRENT_ROWS, signal, async (path) => {
+  const readRow = async (path: string): Promise<RowResult> => {
     const cached = connection.notes.locks.get(path);
     // Send both requests together, so that a row takes a single round trip.
     const [stat, lock] = await Promise.all([
@@ -51,7 +47,9 @@ export async function readZnodeStatsForTreeRows(
     const locked = lock === undefined ? await readIsLocked(connection, identities, path, signal) : lock;
     connection.notes.locks.set(path, { czxid: stat.czxid, aversion: stat.aversion, locked });
     return { stat, locked, error: null };
-  });
+  };
+  // These are no bulk requests, because the user is waiting for the rows, and the screen bounds their number.
+  return Promise.all(paths.map(readRow));
 }
 
 /** Returns the stat of a znode, or the name of the server error, such as `NoNode`. */

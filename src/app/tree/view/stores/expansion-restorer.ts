@@ -12,14 +12,16 @@ import { isInSubtree, listPathsFromRoot } from '#core/model/znode-path.ts';
  */
 const UNLISTED_NOTE_KINDS = ['failed', 'wide', 'denied'];
 
+/** Lists a znode immediately, and expands it after the promise has resolved. It must never reject. */
+type OpenFn = (path: string, after: Promise<void>) => Promise<void>;
+
 export class TreeExpansionRestorer {
   readonly #model: FlatTree;
-  readonly #open: (path: string) => Promise<void>;
+  readonly #open: OpenFn;
   readonly #pending = new Set<string>();
   #running = false;
 
-  /** @param open Lists and expands a znode. It must never reject. */
-  constructor(model: FlatTree, open: (path: string) => Promise<void>) {
+  constructor(model: FlatTree, open: OpenFn) {
     this.#model = model;
     this.#open = open;
   }
@@ -35,15 +37,19 @@ export class TreeExpansionRestorer {
   }
 
   /**
-   * Expands every queued path that is now in the tree, from the top down. Paths below a znode that could not be listed
-   * stay queued.
+   * Lists the queued paths concurrently, and expands them from the top down. Paths below a znode that could not be
+   * listed stay queued.
    */
   async resume(): Promise<void> {
     if (this.#running) return;
     this.#running = true;
-    for (let path = this.#next(); path !== undefined; path = this.#next()) {
-      await this.#open(path);
-      this.#pending.delete(path);
+    for (let paths = this.#listNext(); paths.length > 0; paths = this.#listNext()) {
+      let previous = Promise.resolve();
+      for (const path of paths)
+        previous = this.#open(path, previous).then(() => {
+          if (this.#model.locate(path) !== null) this.#pending.delete(path);
+        });
+      await previous;
     }
     this.#running = false;
   }
@@ -53,13 +59,16 @@ export class TreeExpansionRestorer {
     for (const path of this.#pending) if (isInSubtree(path, node)) this.#pending.delete(path);
   }
 
-  #next(): string | undefined {
+  /** Returns the queued paths that have a collapsed row, together with the queued paths below them. */
+  #listNext(): string[] {
+    const paths: string[] = [];
     for (const path of this.#pending) {
       const nodeRef = this.#model.locate(path);
-      if (nodeRef !== null && !this.#model.isExpanded(nodeRef)) return path;
-      if (nodeRef !== null || this.#isGone(path)) this.#pending.delete(path);
+      if (nodeRef === null ? paths.some((each) => isInSubtree(path, each)) : !this.#model.isExpanded(nodeRef))
+        paths.push(path);
+      else if (nodeRef !== null || this.#isGone(path)) this.#pending.delete(path);
     }
-    return undefined;
+    return paths;
   }
 
   /**

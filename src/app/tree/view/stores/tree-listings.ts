@@ -19,6 +19,8 @@ interface SubscribedListing extends ChildListSubscription {
   readonly scope: EffectScope;
   /** Whether the znode and all its ancestors are expanded, or the znode is being expanded. */
   readonly isNeeded: ShallowRef<boolean>;
+  /** Applies the latest result to the model. */
+  readonly apply: () => void;
 }
 
 /** Chooses the status row that is shown above, or instead of, a znode's children. */
@@ -49,12 +51,21 @@ export class TreeListings {
     return listing?.isNeeded.value === true ? listing : undefined;
   }
 
-  /** Adds znodes to `opening` and lists their children. With `all`, it does so however many there are. */
+  /**
+   * Adds znodes to `opening` and lists their children. With `all`, it does so however many there are. A znode needs no
+   * row yet, so the levels of a path can be listed concurrently.
+   */
   async open(paths: readonly string[], all = false): Promise<void> {
     for (const path of paths) this.opening.add(path);
     this.reconcile();
     const lists = paths.flatMap((path) => this.find(path) ?? []);
     await Promise.all(lists.map((list) => (all ? list.refresh(true) : list.subscription.update())));
+  }
+
+  /** Gives a znode the children that were listed before it had a row. */
+  attach(path: string): void {
+    const { model } = this.#deps;
+    if (model.locateAll(path).some((node) => model.listingOf(node) === undefined)) this.#byPath.get(path)?.apply();
   }
 
   listNeeded(): ChildListSubscription[] {
@@ -113,6 +124,6 @@ export class TreeListings {
       }),
     ) as ChildListSubscription;
     scope.run(() => watch(list.subscription.awaitsRefresh, (awaitsRefresh) => awaitsRefresh && apply()));
-    return { ...list, scope, isNeeded };
+    return { ...list, scope, isNeeded, apply };
   }
 }

@@ -35,6 +35,15 @@ interface TreeNodeInfo {
   readonly loading: boolean;
 }
 
+interface OpenOptions {
+  readonly all?: boolean;
+  readonly skipsLeaf?: boolean;
+  /** Tells the rows apart if the znode also has one below an extra root. */
+  readonly depth?: number;
+  /** Resolves when the znode's ancestors have been expanded. */
+  readonly after?: Promise<unknown> | undefined;
+}
+
 export class ZnodeTreeController {
   readonly model: FlatTree;
   /** A counter that increases whenever the rows change. */
@@ -72,7 +81,7 @@ export class ZnodeTreeController {
   constructor(options: ConnectionTreeOptions) {
     this.#options = options;
     this.model = new FlatTree(options.order);
-    this.#restorer = new TreeExpansionRestorer(this.model, (path) => this.#open(path));
+    this.#restorer = new TreeExpansionRestorer(this.model, (path, after) => this.#open(path, { after }));
     const { connectionId } = options;
     const isShown = (): boolean => this.shownViews.value > 0;
     this.#listings = new TreeListings({
@@ -182,18 +191,18 @@ export class ZnodeTreeController {
     this.#saveState();
   }
 
-  /** @param options `depth` tells the rows apart if the znode also has one below an extra root. */
-  async #open(
-    path: string,
-    {
-      all = false,
-      skipsLeaf = false,
-      depth,
-    }: { readonly all?: boolean; readonly skipsLeaf?: boolean; readonly depth?: number } = {},
-  ): Promise<void> {
-    await this.#listings.open([path], all);
+  /** Lists a znode immediately, and expands it once `after` has given it a row. */
+  async expandAfter(path: string, after: Promise<unknown>): Promise<void> {
+    await this.#open(path, { after });
+    this.#saveState();
+  }
+
+  async #open(path: string, { all = false, skipsLeaf = false, depth, after }: OpenOptions = {}): Promise<void> {
+    await Promise.all([this.#listings.open([path], all), after]);
     // The user may have collapsed the znode meanwhile.
-    if (!this.#listings.opening.delete(path)) return;
+    if (!this.#listings.opening.has(path)) return;
+    this.#listings.attach(path);
+    this.#listings.opening.delete(path);
     const node = this.model.locateAll(path).find(({ listing }) => listing.depth === (depth ?? listing.depth));
     const isSkipped = skipsLeaf && this.getChildList(path)?.count === 0;
     this.#change(() => node && !isSkipped && this.model.expand(node));
@@ -210,7 +219,7 @@ export class ZnodeTreeController {
   collapse(node: TreeNodeRef): void {
     const path = this.model.pathOf(node);
     this.#restorer.cancelSubtree(path);
-    this.#listings.opening.delete(path);
+    for (const each of this.#listings.opening) if (isInSubtree(each, path)) this.#listings.opening.delete(each);
     this.#change(() => this.model.collapse(node));
     const cursor = this.cursor.value;
     if (cursor !== null && cursor !== path && isInSubtree(getZnodePathFromRowKey(cursor), path))

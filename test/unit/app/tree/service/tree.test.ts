@@ -1,4 +1,5 @@
 import { describe, expect, test } from 'vitest';
+import { createDeferred } from '#core/base/deferred.ts';
 import { Perms, type Acl } from '#core/model/acl.ts';
 import { flushAsyncWork } from '../../shared/service/fake-clock.ts';
 import { encodeJuteStringVector } from '../../shared/service/fake-zookeeper.ts';
@@ -143,7 +144,7 @@ describe('tree.stats', () => {
       ['exists', 100],
       ['getACL', 100],
     ]);
-    expect(h.client.maxInFlight).toBeLessThanOrEqual(96);
+    expect(h.client.maxInFlight).toBe(2 * paths.length);
     await h.call('tree.stats', { connectionId, paths });
     expect([...h.client.counts]).toEqual([
       ['exists', 200],
@@ -175,17 +176,22 @@ describe('tree.stats', () => {
     expect((await h.call('tree.stats', { connectionId, paths: ['/a'] }))[0]?.locked).toBe(false);
   });
 
-  test('stops sending requests when it is cancelled', async () => {
+  test('cancels its outstanding requests when it is cancelled', async () => {
     const h = createServiceHarness();
     const connectionId = await h.open();
     const paths = Array.from({ length: 500 }, (_, index) => `/a/n${index}`);
     for (const path of paths) h.ensemble.put(path);
+    const replies = createDeferred<void>();
+    h.ensemble.before = () => replies.promise;
+    const answered: string[] = [];
+    h.client.requests.on(({ path, err }) => void (err === 0 && path?.startsWith('/a/') && answered.push(path)));
     const outcome = h.dispatcher.call('stats', 'tree.stats', { connectionId, paths });
     await flushAsyncWork();
     h.dispatcher.cancel('stats');
+    replies.settle();
     expect(await outcome).toMatchObject({ ok: false, failure: { kind: 'cancelled' } });
     await flushAsyncWork();
-    expect(h.client.count('exists')).toBeLessThan(500);
+    expect(answered).toEqual([]);
   });
 
   test('accepts at most 500 paths', async () => {
