@@ -5,7 +5,7 @@ import { describeIncompleteReasons } from '#core/model/completeness.ts';
 import { formatCount } from '#core/base/units.ts';
 import type { LensReport, DetectedProduct } from '../contract.ts';
 import { explainZnodeWithLenses } from '../core/explain.ts';
-import { findEnclosingProducts, findProductsBelow } from '../core/detect-products.ts';
+import { findEnclosingProducts, findProductByMarkers, findProductsBelow } from '../core/detect-products.ts';
 import type { Lens } from '../core/kit/lens.ts';
 import { LENS_READ_BUDGETS, LensReader, type LensZnodeSource } from '../core/kit/reader.ts';
 import { readLensReport } from '../core/read-report.ts';
@@ -25,6 +25,7 @@ import {
 import { loadLenses } from '../service/lens-registry.ts';
 import { createExportFileSource } from '#app/sources/service/file-source.ts';
 import { createCancelSource } from '#core/tasks/cancel.ts';
+import { mapWithConcurrency } from '#core/tasks/pool.ts';
 import { indexExportFile } from '#core/transfer/format/index-file.ts';
 import { EXIT_USAGE, getExitCodeForSignal } from '#app/shared/node/exit-codes.ts';
 import { readTreeFromDataDir } from '../../data-dir/cli/open-data-dir.ts';
@@ -53,6 +54,8 @@ import { describeMissingZnode, type ErrorReporter } from '#app/shared/cli/report
 
 const EXIT_INCOMPLETE = 1;
 const EXIT_FINDINGS = 3;
+/** Limits the memory for the values that reports hold. With `--all`, one report may use all of it. */
+const MAX_CONCURRENT_REPORTS = LENS_READ_BUDGETS.all.bytes / LENS_READ_BUDGETS.first.bytes;
 const REQUESTS_PER_PROGRESS_LINE = 25_000;
 
 export interface LensCommandRunOptions extends OpenEnsembleDeps {
@@ -200,6 +203,8 @@ async function findProductsAt(
         ? 'the chroot path does not exist (NoNode). Check the connection string'
         : `znode ${escapeForDisplay(path)} does not exist (NoNode)`,
     );
+  const marked = path === '/' ? null : await findProductByMarkers(reader, lenses, path);
+  if (marked !== null) return [marked];
   const enclosing =
     path === '/'
       ? null
@@ -259,8 +264,7 @@ async function reportOnProducts(
     );
     return 0;
   }
-  const reports: LensReport[] = [];
-  for (const { lens: id, name, root } of products) {
+  const readProduct = async ({ lens: id, name, root }: DetectedProduct) => {
     const reader: LensReader = new LensReader(
       source,
       options.all ? LENS_READ_BUDGETS.all : LENS_READ_BUDGETS.first,
@@ -269,13 +273,14 @@ async function reportOnProducts(
           stderr(`${formatCount(reader.requests)} requests sent\n`);
       },
     );
-    const report = await readLensReport(reader, lenses.find((lens) => lens.id === id) as Lens, root);
-    if (report !== null) reports.push(report);
+    const report = await readLensReport(reader, lenses.find((lens) => lens.id === id) as Lens, root, { isExpected: true });
     if (reader.unread > 0)
       stderr(
         `the report on ${toSingleLine(name)} at ${escapeForDisplay(root)} is incomplete: ${formatLimits(reader)}, which left at least ${formatNodeCount(reader.unread)} unread${options.all ? '' : '. Use --all to raise the limit'}\n`,
       );
-  }
+    return report;
+  };
+  const reports = (await mapWithConcurrency(products, options.all ? 1 : MAX_CONCURRENT_REPORTS, source.signal, readProduct)).filter((report) => report !== null);
   if (!printReports(reports, run)) return EXIT_USAGE;
   if (options.check && reports.some(({ findings }) => findings.some(({ severity }) => severity !== 'info')))
     return EXIT_FINDINGS;

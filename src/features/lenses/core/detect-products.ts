@@ -40,6 +40,23 @@ export async function detectProductAt(
 }
 
 /**
+ * Returns the product whose root is certainly this znode, or null. Only the lenses whose marker names are among its
+ * children are tried, which takes fewer round trips than ruling out the others.
+ */
+export async function findProductByMarkers(
+  reader: LensReader,
+  lenses: readonly Lens[],
+  root: string,
+): Promise<DetectedProduct | null> {
+  const names = (await reader.listChildren(root)) ?? [];
+  const products = await reader.map(
+    lenses.filter((lens) => lens.mergesSubtrees !== true && lens.markerNames.some((name) => names.includes(name))),
+    (lens) => detectProductAt(reader, lens, root, true),
+  );
+  return products.find((product) => product?.certain === true) ?? null;
+}
+
+/**
  * Finds the products at `/` and at the default paths that their documentation suggests.
  *
  * @param onMatchSkipped Called for a possible root that is not examined, because its pattern has too many matches.

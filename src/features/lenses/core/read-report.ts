@@ -7,7 +7,7 @@ import { defineLensTexts } from './kit/templates.ts';
 import { compareBySeverity } from '#core/model/severity.ts';
 import type { DetectedProduct, LensReport } from '../contract.ts';
 import { detectProductAt } from './detect-products.ts';
-import type { Lens } from './kit/lens.ts';
+import type { Lens, LensReadResult } from './kit/lens.ts';
 import type { LensReader } from './kit/reader.ts';
 import { createLensFindingFactory, capFindingConfidence } from './kit/report.ts';
 import { LensTree } from './kit/tree.ts';
@@ -56,6 +56,12 @@ export const REPORT_FINDING_TEXTS = defineLensTexts('reportFindings', {
 });
 const createFindings = createLensFindingFactory(REPORT_FINDING_TEXTS);
 
+interface LensReportOptions {
+  readonly onDetected?: (product: DetectedProduct) => void;
+  /** Whether the product was just detected. It is then read while the detection is repeated. */
+  readonly isExpected?: boolean;
+}
+
 /**
  * Runs a lens on the product at `root` and returns its report.
  *
@@ -66,15 +72,15 @@ export async function readLensReport(
   reader: LensReader,
   lens: Lens,
   root: string,
-  onDetected?: (product: DetectedProduct) => void,
+  { onDetected, isExpected = false }: LensReportOptions = {},
 ): Promise<LensReport | null> {
-  const product = await detectProductAt(reader, lens, root, true);
+  const isPartial = reader.source.isPartial === true;
+  const read = async (): Promise<LensReadResult> =>
+    isPartial ? { headline: null, findings: [], answers: [], tables: [] } : lens.read(new LensTree(reader, root));
+  const [product, result] = await Promise.all([detectProductAt(reader, lens, root, true), isExpected ? read() : null]);
   if (product === null) return null;
   onDetected?.(product);
-  const isPartial = reader.source.isPartial === true;
-  const { headline, findings, answers, tables } = isPartial
-    ? { headline: null, findings: [], answers: [], tables: [] }
-    : await lens.read(new LensTree(reader, root));
+  const { headline, findings, answers, tables } = result ?? (await read());
   const reportPaths = (code: Parameters<typeof createFindings>[0], paths: Iterable<string>) =>
     createFindings(
       code,

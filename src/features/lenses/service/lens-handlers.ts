@@ -81,7 +81,7 @@ export function createLensHandlers(
           all ? LENS_READ_BUDGETS.all : LENS_READ_BUDGETS.first,
           subscription === undefined ? () => progress.request() : undefined,
         );
-        const report = await readLensReport(reader, lens, root, (detected) => (product = detected)).finally(() =>
+        const report = await readLensReport(reader, lens, root, { onDetected: (detected) => (product = detected) }).finally(() =>
           progress.stop(),
         );
         // An unreadable product must not appear to be gone.

@@ -9,7 +9,7 @@ import { cancellableSleep } from '#core/tasks/cancel.ts';
 import { createNodeSourceReadOperations, type NodeReadOperations } from '#app/shared/service/znodes/budgeted-reader.ts';
 import { toLensReadOperations } from './lens-reads.ts';
 import type { ServerQueryDeps } from '#app/cluster/service/queries/server-queries.ts';
-import { lookUpSessions } from '../../sessions/service/find-sessions.ts';
+import { lookUpSessionsUnlessRefused } from '../../sessions/service/find-sessions.ts';
 import type { ZnodeTreeSource } from '#app/shared/service/znodes/node-source.ts';
 
 /**
@@ -26,7 +26,7 @@ export const createLensSourceForLiveEnsemble = (
   hasEphemerals: true,
   atMs: queryContext.clock.wallMs(),
   sleep: (ms) => cancellableSleep(queryContext.clock, ms, signal),
-  owners: async (sessions) => (await lookUpSessions(queryContext, sessions, signal)).at,
+  owners: (sessions) => lookUpSessionsUnlessRefused(queryContext, sessions, signal),
 });
 
 /** Creates the object that supplies a lens with the znodes of a data directory, as they were at one point in time. */

@@ -5,9 +5,11 @@
  */
 
 import type { CancelSignal } from '#core/base/signal.ts';
+import { createCancelSource } from '#core/tasks/cancel.ts';
 import type { IncompleteConnectionListReason } from '../contract.ts';
 import { queryEnsembleClients, type EnsembleClientsSnapshot } from './query-clients.ts';
-import type { ServerQueryDeps } from '#app/cluster/service/queries/server-queries.ts';
+import { listClientConnections } from './list-connections.ts';
+import { getRefusedCommands, type ServerQueryDeps } from '#app/cluster/service/queries/server-queries.ts';
 import type { ParsedConsConnection } from '#app/cluster/service/queries/parse-cons.ts';
 import { suggestFourLetterWhitelistLine } from './whitelist-setting.ts';
 
@@ -53,6 +55,27 @@ export async function lookUpSessions(
 ): Promise<SessionLookupResult> {
   if (sessions.length === 0) return { at: new Map(), setting: null };
   return findSessionsInSnapshot(await queryEnsembleClients(context, false, signal), sessions);
+}
+
+/**
+ * Like `lookUpSessions`, but gives up as soon as the first server refuses to list its clients. No session can then be
+ * proven disconnected, and locating the other members would take most of the round trips.
+ *
+ * @returns No entries if it gives up.
+ */
+export async function lookUpSessionsUnlessRefused(
+  context: ServerQueryDeps,
+  sessions: readonly bigint[],
+  parent: CancelSignal,
+): Promise<SessionLookupResult['at']> {
+  const [server] = context.servers;
+  if (server === undefined || sessions.length === 0) return new Map();
+  const { signal, cancel } = createCancelSource(parent);
+  const lookup = lookUpSessions(context, sessions, signal).then(({ at }) => at);
+  const probe = listClientConnections(context, server, null, signal).then(({ listSource }) =>
+    listSource === null && getRefusedCommands(context, server).has('cons') ? new Map<never, never>() : lookup,
+  );
+  return Promise.race([lookup, probe]).finally(() => cancel());
 }
 
 export function findSessionsInSnapshot(

@@ -78,10 +78,21 @@ export async function queryEnsembleClients(
   const located = await locateServers(listed, signal);
   const distinct = listDistinctServers(located);
   const context = { ...listed, servers: distinct.map(({ address }) => address) };
-  const first = await mapWithConcurrency(distinct, MAX_CONCURRENT_SERVER_QUERIES, signal, ({ address, status }) =>
-    queryServerClients(context, address, status, signal),
-  );
-  const { dump, skippedDump } = await queryDump(context, first.find(isLeader), forceDump, signal);
+  const mapServers = <T>(query: (server: (typeof distinct)[number]) => Promise<T>): Promise<T[]> =>
+    mapWithConcurrency(distinct, MAX_CONCURRENT_SERVER_QUERIES, signal, query);
+  const lists = await mapServers(({ address, status }) => queryServerClients(context, address, status, signal));
+  // `dump` must follow the lists. A session that ends between them would otherwise appear to be disconnected.
+  const [{ dump, skippedDump }, watchCounts] = await Promise.all([
+    queryDump(context, lists.find(isLeader), forceDump, signal),
+    mapServers(async ({ address, status }) => {
+      const wchs = isSilent(status) ? null : await queryFourLetterCommand(context, address, 'wchs', signal);
+      return wchs === null ? null : parseWatchSummary(wchs)?.watches;
+    }),
+  ]);
+  const first = lists.map((list, index): ServerReply => {
+    const refused = [...getRefusedCommands(context, list.address)].filter((word) => word !== 'admin');
+    return { ...list, watches: watchCounts[index] ?? null, refused };
+  });
   const members =
     located.members?.map((member) => ({ ...member, server: member.server?.status.server ?? null })) ?? null;
   const mustRecheck = findIncompleteListReason(first, members) === null && hasUnlistedSession(first, dump);
@@ -172,37 +183,24 @@ function listAgain(
   });
 }
 
+/**
+ * A server that did not reply to `srvr` in time gets no more commands. Each would wait just as long, and would delay the
+ * view that needs the result, such as the list of lock holders.
+ */
+const isSilent = (status: ServerStatus): boolean =>
+  status.silence === 'timeout' || (status.reach === 'down' && !isRefused(status));
+
 async function queryServerClients(
   context: ServerQueryDeps,
   address: ServerAddress,
   status: ServerStatus,
   signal: CancelSignal | undefined,
-): Promise<ServerReply> {
-  const { server } = status;
-  // If the server did not reply to `srvr` in time, send it no more commands. Each command would wait just as long, and
-  // would delay the view that needs the result, such as the list of lock holders.
-  if (status.silence === 'timeout' || (status.reach === 'down' && !isRefused(status)))
-    return {
-      ...UNAVAILABLE_CONNECTION_LIST,
-      server,
-      address,
-      report: null,
-      connections: null,
-      watches: null,
-      refused: [],
-    };
-  const report = toSrvrReport(status);
-  const list = await listClientConnections(context, address, report, signal);
-  const wchs = await queryFourLetterCommand(context, address, 'wchs', signal);
-  return {
-    ...list,
-    server,
-    address,
-    report,
-    connections: report?.connections ?? null,
-    watches: wchs === null ? null : (parseWatchSummary(wchs)?.watches ?? null),
-    refused: [...getRefusedCommands(context, address)].filter((word) => word !== 'admin'),
-  };
+): Promise<Omit<ServerReply, 'watches' | 'refused'>> {
+  const report = isSilent(status) ? null : toSrvrReport(status);
+  const list = isSilent(status)
+    ? UNAVAILABLE_CONNECTION_LIST
+    : await listClientConnections(context, address, report, signal);
+  return { ...list, server: status.server, address, report, connections: report?.connections ?? null };
 }
 
 async function queryDump(

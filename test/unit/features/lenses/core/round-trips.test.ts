@@ -3,6 +3,7 @@
 import { expect, test } from 'vitest';
 import { BUILT_IN_LENSES } from '#features/lenses/core/built-in.ts';
 import { findEnclosingProducts, findProductsAtDefaultPaths } from '#features/lenses/core/detect-products.ts';
+import { kafkaLens } from '#features/lenses/core/kafka/lens.ts';
 import { LENS_READ_BUDGETS, LensReader } from '#features/lenses/core/kit/reader.ts';
 import { readLensReport } from '#features/lenses/core/read-report.ts';
 import { createFixtureLensSource, type TreeFixture } from '#test/support/products/tree-fixture.ts';
@@ -74,4 +75,10 @@ test('finding the product above a deep path examines all ancestors concurrently'
   expect(
     await countRoundTrips(ALL_PRODUCTS, (reader) => findEnclosingProducts(reader, BUILT_IN_LENSES, path)),
   ).toBeLessThanOrEqual(7);
+});
+
+test('the command finds Kafka at its path in three round trips, and reads its report in four more', async () => {
+  const find = (reader: LensReader) => findProductByMarkers(reader, BUILT_IN_LENSES, '/kafka');
+  const read = (reader: LensReader) => readLensReport(reader, kafkaLens, '/kafka', { isExpected: true });
+  expect([await countRoundTrips(ALL_PRODUCTS, find), await countRoundTrips(ALL_PRODUCTS, read)]).toEqual([3, 4]);
 });

@@ -2,7 +2,8 @@ import { expect, test } from 'vitest';
 import type { ServerAddress } from '#core/client/transport.ts';
 import { ConnectionLostError } from '#core/model/errors.ts';
 import { parseCons } from '#app/cluster/service/queries/parse-cons.ts';
-import { lookUpSessions } from '#features/sessions/service/find-sessions.ts';
+import { lookUpSessions, lookUpSessionsUnlessRefused } from '#features/sessions/service/find-sessions.ts';
+import { createCancelSource } from '#core/tasks/cancel.ts';
 import { createFakeClock } from '#test/unit/app/shared/service/fake-clock.ts';
 import { readRecordedReply } from './recorded-replies.ts';
 
@@ -70,4 +71,14 @@ test('reports no session as disconnected if the servers refuse the commands or a
   expect((await lookUpSessions(createQueryContext([]), [7n])).setting).toMatch(/^4lw.commands.whitelist=.*cons,dump/);
   const threeMembers = 'server.1=zk-1:2888:3888;2181\nserver.2=zk-2:2888:3888;2181\nserver.3=zk-3:2888:3888;2181';
   expect((await lookUpSessions(createQueryContext(['cons'], threeMembers), [7n])).at.get(7n)).toEqual(unknownLocation);
+});
+
+test.each([
+  [['cons'], [{ server: 'zk-3:2181', connected: true }]],
+  [[], []],
+])('a lookup that may give up, with the commands %j allowed, finds %j', async (allowed, expected) => {
+  const context = createQueryContext(allowed);
+  const found = await lookUpSessionsUnlessRefused(context, [last?.session ?? 0n], createCancelSource().signal);
+  expect([...found.values()]).toMatchObject(expected);
+  expect(context.sentCommands.includes('zk-3 dump')).toBe(allowed.length > 0);
 });
