@@ -204,7 +204,7 @@ async function findProductsAt(
         : `znode ${escapeForDisplay(path)} does not exist (NoNode)`,
     );
   const marked = path === '/' ? null : await findProductByMarkers(reader, lenses, path);
-  if (marked !== null) return [marked];
+  if (marked !== null && (await explainZnodeWithLenses(reader, lenses, [marked], path)) !== null) return [marked];
   const enclosing =
     path === '/'
       ? null
@@ -273,14 +273,18 @@ async function reportOnProducts(
           stderr(`${formatCount(reader.requests)} requests sent\n`);
       },
     );
-    const report = await readLensReport(reader, lenses.find((lens) => lens.id === id) as Lens, root, { isExpected: true });
+    const report = await readLensReport(reader, lenses.find((lens) => lens.id === id) as Lens, root, {
+      isExpected: true,
+    });
     if (reader.unread > 0)
       stderr(
         `the report on ${toSingleLine(name)} at ${escapeForDisplay(root)} is incomplete: ${formatLimits(reader)}, which left at least ${formatNodeCount(reader.unread)} unread${options.all ? '' : '. Use --all to raise the limit'}\n`,
       );
     return report;
   };
-  const reports = (await mapWithConcurrency(products, options.all ? 1 : MAX_CONCURRENT_REPORTS, source.signal, readProduct)).filter((report) => report !== null);
+  const reports = (
+    await mapWithConcurrency(products, options.all ? 1 : MAX_CONCURRENT_REPORTS, source.signal, readProduct)
+  ).filter((report) => report !== null);
   if (!printReports(reports, run)) return EXIT_USAGE;
   if (options.check && reports.some(({ findings }) => findings.some(({ severity }) => severity !== 'info')))
     return EXIT_FINDINGS;

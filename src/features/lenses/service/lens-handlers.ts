@@ -81,9 +81,9 @@ export function createLensHandlers(
           all ? LENS_READ_BUDGETS.all : LENS_READ_BUDGETS.first,
           subscription === undefined ? () => progress.request() : undefined,
         );
-        const report = await readLensReport(reader, lens, root, { onDetected: (detected) => (product = detected) }).finally(() =>
-          progress.stop(),
-        );
+        const report = await readLensReport(reader, lens, root, {
+          onDetected: (detected) => (product = detected),
+        }).finally(() => progress.stop());
         // An unreadable product must not appear to be gone.
         const [deniedPath] = reader.denied;
         if (report === null && deniedPath !== undefined) throw new KeeperError(ErrorCode.NoAuth, deniedPath);

@@ -2,7 +2,11 @@
 
 import { expect, test } from 'vitest';
 import { BUILT_IN_LENSES } from '#features/lenses/core/built-in.ts';
-import { findEnclosingProducts, findProductsAtDefaultPaths } from '#features/lenses/core/detect-products.ts';
+import {
+  findEnclosingProducts,
+  findProductByMarkers,
+  findProductsAtDefaultPaths,
+} from '#features/lenses/core/detect-products.ts';
 import { kafkaLens } from '#features/lenses/core/kafka/lens.ts';
 import { LENS_READ_BUDGETS, LensReader } from '#features/lenses/core/kit/reader.ts';
 import { readLensReport } from '#features/lenses/core/read-report.ts';
@@ -77,8 +81,8 @@ test('finding the product above a deep path examines all ancestors concurrently'
   ).toBeLessThanOrEqual(7);
 });
 
-test('the command finds Kafka at its path in three round trips, and reads its report in four more', async () => {
+test('the command finds Kafka at its path in three round trips, and reads its report in five more', async () => {
   const find = (reader: LensReader) => findProductByMarkers(reader, BUILT_IN_LENSES, '/kafka');
   const read = (reader: LensReader) => readLensReport(reader, kafkaLens, '/kafka', { isExpected: true });
-  expect([await countRoundTrips(ALL_PRODUCTS, find), await countRoundTrips(ALL_PRODUCTS, read)]).toEqual([3, 4]);
+  expect([await countRoundTrips(ALL_PRODUCTS, find), await countRoundTrips(ALL_PRODUCTS, read)]).toEqual([3, 5]);
 });

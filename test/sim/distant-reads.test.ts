@@ -1,0 +1,95 @@
+/** Counts the round trips of the scans, with the real client and scheduler on a simulated link. */
+
+import { beforeAll, expect, test } from 'vitest';
+import { encodeUtf8 } from '#core/base/utf8.ts';
+import { parseAcl, type Acl } from '#core/model/acl.ts';
+import type { EventPayload } from '#app/shared/contract/contract.ts';
+import { DistantApp, listTreePaths } from './distant-app.ts';
+
+const TREE = listTreePaths(10, 20, 25);
+const LOCKS = Array.from({ length: 200 }, (_, index) => [`/locks/l${index}`, `/locks/l${index}/lock-0000000001`]);
+const SCAN = { scanId: 'scan', nodesPerSecondMax: null };
+let app: DistantApp;
+let output: string[] = [];
+
+beforeAll(async () => {
+  app = await DistantApp.start([...TREE, '/locks', ...LOCKS.flat(), '/s', '/s/a', '/s/a/x', '/s/c']);
+  app.dispatcher.onEvent((name, payload) => {
+    if (name !== 'console.output') return;
+    for (const { parts } of (payload as EventPayload<'console.output'>).lines)
+      output.push(parts.map(({ text }) => text).join(''));
+  });
+  await runConsole('ls /');
+}, 120_000);
+
+async function runConsole(text: string): Promise<{ readonly roundTrips: number }> {
+  output = [];
+  const { connectionId } = app;
+  return app.measure(() => app.call('console.run', { connectionId, consoleId: 'console', text, language: 'en' }));
+}
+
+/** Lets the scheduler forget its window, so that each test starts slowly. */
+const pause = (): Promise<void> => app.run(new Promise<void>((resolve) => app.clock.after(6_000, resolve)));
+
+test('a search by name visits 5,000 znodes in a few round trips, and its hits have stats', async () => {
+  await pause();
+  const stats: unknown[] = [];
+  app.dispatcher.onEvent((name, payload) => {
+    if (name === 'search.progress')
+      stats.push(...(payload as EventPayload<'search.progress'>).hits.map(({ stat }) => stat));
+  });
+  const params = { ...SCAN, connectionId: app.connectionId, filter: 'below /t name n24', zoneMinutes: 0 };
+  const result = await app.measure(() => app.call('search.run', params));
+  expect(result).toMatchObject({ nodes: TREE.length, found: 200 });
+  expect(stats).toMatchObject(Array(200).fill({ numChildren: 0 }));
+  expect(result.roundTrips).toBeLessThanOrEqual(22);
+});
+
+test('the size analysis fills the scheduler’s window', async () => {
+  await pause();
+  const params = { ...SCAN, connectionId: app.connectionId, path: '/t', sample: false };
+  const { total, roundTrips } = await app.measure(() => app.call('search.measure', params));
+  expect(total.nodes).toBe(TREE.length);
+  expect(roundTrips).toBeLessThanOrEqual(36);
+});
+
+test('the console lists all parents of a level together', async () => {
+  await pause();
+  const { roundTrips } = await runConsole('child_count /t');
+  expect(output).toEqual(Array.from({ length: 10 }, (_, index) => `/t/n${index}: 520`));
+  expect(roundTrips).toBeLessThanOrEqual(18);
+});
+
+test('a scan inspects its locks together', async () => {
+  await pause();
+  const params = { connectionId: app.connectionId, path: '/locks', searchId: 'scan', nodesPerSecondMax: null };
+  const { found, roundTrips } = await app.measure(() => app.call('coordination.search', params));
+  expect(found).toHaveLength(LOCKS.length);
+  expect(roundTrips).toBeLessThanOrEqual(30);
+});
+
+test('the key/value table reads its values together', async () => {
+  await pause();
+  const params = { connectionId: app.connectionId, path: '/t/n0', nodesMax: 5_000 };
+  const { settings, roundTrips } = await app.measure(() => app.call('configuration.read', params));
+  expect(settings).toHaveLength(521);
+  expect(roundTrips).toBeLessThanOrEqual(14);
+});
+
+test('tree draws the branches around an unreadable znode, and reports it', async () => {
+  await app.run(app.other.create('/s/b', encodeUtf8(''), { acl: [parseAcl('digest:other:hash:cdrwa') as Acl] }));
+  await runConsole('tree /s');
+  expect(output.slice(0, 5)).toEqual(['/s', '├── a', '│   └── x', '├── b', '└── c']);
+  expect(output[5]).toContain('/s/b');
+  await runConsole('tree /s/b');
+  expect(output.join()).toMatch(/^Insufficient permission/);
+});
+
+test('ls -R -w also watches the leaves, and tree includes /zookeeper', async () => {
+  await runConsole('ls -R -w /s/a');
+  await app.run(app.other.create('/s/a/x/new', null));
+  await pause();
+  expect(output.join('\n')).toMatch(/NodeChildrenChanged.*\/s\/a\/x/);
+  await runConsole('tree / 1');
+  expect(output.at(-1)).toBe('└── zookeeper');
+});
