@@ -199,7 +199,8 @@ class Workflow {
   }
 
   async #export(caller: Caller): Promise<void> {
-    const [znodes, before] = [await this.#readZnodes(), readFiles(this.#folder)];
+    const znodes = await this.#readZnodes();
+    const before = readFiles(this.#folder);
     const ignored = this.#findIgnored(
       [...before.keys()].filter((path) => !isGitFile(path) && !path.endsWith('zknode.data')),
     );
@@ -269,7 +270,8 @@ class Workflow {
   }
 
   async #import(caller: Caller, skipsIgnored: boolean): Promise<void> {
-    const [before, files] = [await this.#readZnodes(), readFiles(this.#folder)];
+    const before = await this.#readZnodes();
+    const files = readFiles(this.#folder);
     const args = [
       'import',
       this.#folder,

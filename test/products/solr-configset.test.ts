@@ -3,6 +3,7 @@
 import { cpSync, mkdirSync, readdirSync, readFileSync, statSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, onTestFinished, test } from 'vitest';
+import { CreateMode } from '../../src/core/model/create-mode.ts';
 import { connectTestClient, toUtf8Bytes } from '../interop/client-support.ts';
 import { runCliExpectingSuccess } from '../interop/transfer-support.ts';
 import { startApacheStandalone } from '../support/apache.ts';
@@ -43,6 +44,11 @@ test('Solr creates a collection from an imported folder, and its download equals
   await solr.runCommand(`bin/solr zk downconfig -n shop -d ${theirs} -z ${connect}`);
   expect(readFolder(ours)).toEqual(readFolder(join(theirs, 'conf')));
 
+  // Solr downloads the parent of ephemeral znodes as a folder. We write a file, which git keeps.
+  await client.create('/configs/shop/live', null);
+  await client.create('/configs/shop/live/one', null, { mode: CreateMode.EPHEMERAL });
+  await zooscope('export', connect, '/configs/shop', '--format', 'dir', '-o', ours, '--overwrite-file');
+  expect(readFileSync(join(ours, 'live'), 'utf8')).toBe('');
   await solr.runCommand(`bin/solr zk upconfig -n again -d ${ours} -z ${connect}`);
   await zooscope('diff', ours, connect, '/configs/again');
 });

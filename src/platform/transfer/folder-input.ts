@@ -164,7 +164,8 @@ class FolderReader {
 
   /** Lock links, sockets and dependency folders cannot be read as znodes. That matters only if the job needs them. */
   async #readStrayEntry(entry: Entry): Promise<void> {
-    const [count, bytes] = [this.#nodes.length, this.#bytes.stray];
+    const count = this.#nodes.length;
+    const bytes = this.#bytes.stray;
     try {
       await this.#readEntry(entry, null);
     } catch (thrown) {

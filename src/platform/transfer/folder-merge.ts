@@ -169,7 +169,8 @@ class MergePlanner {
       plan.removedFiles.push(path);
       return true;
     }
-    const [extraBefore, deletedBefore] = [plan.extra.length, plan.lists.deleted.length];
+    const extraBefore = plan.extra.length;
+    const deletedBefore = plan.lists.deleted.length;
     const isRemoved = await this.#removeFolder(path, await rules.descend(toStoredName(entry.name)).load());
     // The folder stands for a znode, even if it has no file that stands for one.
     if (isRemoved && plan.lists.deleted.length === deletedBefore) this.#delete(`${path}/`, true);
