@@ -64,12 +64,15 @@ export const AREAS = {
     guards: {
       'app/writes/service/delete-run.ts': [
         'run',
-        '#recordBatchBefore',
+        '#runBatch',
+        '#recordBatch',
         '#countUnconfirmed',
         '#resolveLostReplies',
         'findSkipReason',
       ],
       'app/writes/service/delete-images.ts': ['readImagesBeforeDelete'],
+      'app/history/service/read-before-image.ts': ['toImageWithKnownAcl'],
+      'core/transfer/write/delete-queue.ts': ['#takeBatch'],
       'core/transfer/write/delete-znodes.ts': [],
       'app/shared/service/znodes/after-lost-reply.ts': [],
       'app/znodes/service/rename.ts': ['renameNode', 'fitsInOneTransaction'],
@@ -78,12 +81,13 @@ export const AREAS = {
       'unit/app/znodes/service/rename',
       'unit/app/znodes/service/delete-selection',
       'unit/app/znodes/service/deletion-service',
+      'unit/core/transfer/delete-queue',
     ],
   },
   'undo-job': {
     guards: {
       'app/history/service/undo-job.ts': ['#undoAll', '#undoEntry', '#finishJournal'],
-      'app/history/service/undo-node.ts': ['run', 'discardUnusedImage', '#replace', 'sendInverse', 'getStateKey'],
+      'app/history/service/undo-node.ts': ['run', '#prepareWrite', 'discardUnusedImage', '#replace', 'sendInverse', 'getStateKey'],
       'app/history/service/restored-znodes.ts': ['identifyCurrentZnode', 'createRestoredByUndoPredicate'],
     },
     tests: ['unit/app/history/service/undo', 'sim/undo-cases'],

@@ -57,19 +57,19 @@ describe('the round trips for 4,045 znodes', () => {
   test('of a deletion in the window, its preview and its undo', async () => {
     const app = await DistantApp.start(PATHS);
     const { token, roundTrips } = await app.measure(() => preview(app));
-    expect.soft(roundTrips).toBeLessThanOrEqual(20);
+    expect(roundTrips).toBeLessThanOrEqual(20);
     const deletion = await app.measure(() => app.call('node.delete', { ...toTarget(app), token }));
     expect(deletion.deleted).toBe(PATHS.length);
-    expect.soft(deletion.roundTrips).toBeLessThanOrEqual(12);
+    expect(deletion.roundTrips).toBeLessThanOrEqual(12);
 
     const { request } = await readLastOperation(app);
-    expect.soft((await app.measure(() => app.call('history.previewUndo', request))).roundTrips).toBeLessThanOrEqual(1);
+    expect((await app.measure(() => app.call('history.previewUndo', request))).roundTrips).toBeLessThanOrEqual(1);
     const restoration = await app.measure(() => undo(app));
     expect(restoration.counts.create).toBe(PATHS.length);
-    expect.soft(restoration.roundTrips).toBeLessThanOrEqual(20);
+    expect(restoration.roundTrips).toBeLessThanOrEqual(20);
     const removal = await app.measure(() => undo(app));
     expect(removal.counts.remove).toBe(PATHS.length);
-    expect.soft(removal.roundTrips).toBeLessThanOrEqual(40);
+    expect(removal.roundTrips).toBeLessThanOrEqual(40);
   });
 
   test.each([
@@ -79,7 +79,7 @@ describe('the round trips for 4,045 znodes', () => {
     const app = await DistantApp.start(PATHS);
     const { counts, roundTrips } = await app.measure(() => runJob(app, name));
     expect([counts.remove, countDeleted(app)]).toEqual([deleted, deleted]);
-    expect.soft(roundTrips).toBeLessThanOrEqual(maxRoundTrips);
+    expect(roundTrips).toBeLessThanOrEqual(maxRoundTrips);
   });
 
   test('of a recursive ACL change, its scan and its undo', async () => {
@@ -88,9 +88,26 @@ describe('the round trips for 4,045 znodes', () => {
     const change = await app.measure(() => runJob(app, 'setAcl'));
     const reversal = await app.measure(() => undo(app));
     expect([scan.scanned, change.counts.change, reversal.counts.change]).toEqual(Array(3).fill(PATHS.length));
-    expect.soft(scan.roundTrips).toBeLessThanOrEqual(28);
-    expect.soft(change.roundTrips).toBeLessThanOrEqual(38);
-    expect.soft(reversal.roundTrips).toBeLessThanOrEqual(28);
+    expect(scan.roundTrips).toBeLessThanOrEqual(28);
+    expect(change.roundTrips).toBeLessThanOrEqual(38);
+    expect(reversal.roundTrips).toBeLessThanOrEqual(28);
+  });
+
+  test('of a bulk edit of ACLs and of values', async () => {
+    const app = await DistantApp.start(PATHS);
+    const { connectionId } = app;
+    const read = async (part: 'acl' | 'value') => {
+      const { nodes, roundTrips } = await app.measure(() => app.call('bulkEdit.read', { connectionId, paths: PATHS, part }));
+      expect(roundTrips).toBeLessThanOrEqual(20);
+      return nodes.flatMap((node) => ('stat' in node ? [{ path: node.path, ...node.stat }] : []));
+    };
+    const nodes = (await read('acl')).map(({ path, aversion, czxid }) => ({ path, aversion, czxid }));
+    const acls = await app.measure(() => app.call('bulkEdit.writeAcl', { connectionId, acl: NEW_ACL, nodes }));
+    const changes = (await read('value')).map(({ path, version, czxid, ctime }) => ({ path, version, data: null, shown: { czxid, ctime } }));
+    const values = await app.measure(() => app.call('bulkEdit.writeValues', { connectionId, changes }));
+    expect([acls.written, values.written]).toEqual([PATHS.length, PATHS.length]);
+    expect(acls.roundTrips).toBeLessThanOrEqual(14);
+    expect(values.roundTrips).toBeLessThanOrEqual(27);
   });
 });
 

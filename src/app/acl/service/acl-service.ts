@@ -30,8 +30,9 @@ export async function readAclWithRights(
   connection: ActiveEnsembleConnection,
   path: string,
   signal: CancelSignal,
+  client = connection.client,
 ): Promise<AclValue> {
-  const { acl, stat, reply } = await connection.client.getACL(path, { signal });
+  const { acl, stat, reply } = await client.getACL(path, { signal });
   cacheNodeAcl(connection, path, acl, stat);
   return toAclValue(deps, connection, path, { acl, stat, reply });
 }

@@ -34,7 +34,7 @@ export function createZnodeSourceForLiveEnsemble(
         ? readNodeValueAfterSync(connection, path, signal, getWatcher)
         : readNodeValue(getReader(), path, signal, getWatcher, replyBytes),
     stat: (path, signal) => readNodeStat(getReader(), path, signal, watchesStats ? getWatcher : undefined),
-    acl: (path, signal) => readAclWithRights(deps, connection, path, signal),
+    acl: (path, signal) => readAclWithRights(deps, connection, path, signal, getReader().client),
     toTransferSide: (path) => ({ kind: 'live', connectionId: connection.id, path }),
   };
 }

@@ -2,15 +2,13 @@
 
 import { MAX_BULK_EDIT_BYTES, type BulkEditNode } from '../contract.ts';
 import { isKeeperError } from '#core/model/errors.ts';
-import { mapWithConcurrency } from '#core/tasks/pool.ts';
+import { mapReads } from '#core/client/map-reads.ts';
 import { getSessionIdentities, type SessionIdentityLookupDeps } from '#app/connections/service/identities.ts';
 import type { ConnectionsService } from '#app/connections/service/connections-service.ts';
 import type { CommandHandlersFor } from '#app/shared/service/context.ts';
 import type { NodeSourceRegistry } from '#app/sources/service/source-registry.ts';
 import type { ChangeWriter } from '#app/writes/service/change-writer.ts';
 import { writeAcls, writeValues } from './bulk-writes.ts';
-
-const MAX_CONCURRENCY = 16;
 
 export interface BulkEditDeps {
   readonly connections: ConnectionsService;
@@ -26,7 +24,7 @@ export const createBulkEditHandlers = ({
   identityDeps,
 }: BulkEditDeps): CommandHandlersFor<'bulkEdit.read' | 'bulkEdit.writeValues' | 'bulkEdit.writeAcl'> => ({
   async 'bulkEdit.read'({ connectionId, paths, part }, { signal }) {
-    const source = sources.get(connectionId);
+    const source = sources.getBulk(connectionId);
     let bytes = 0;
     let identities: string[] | null = null;
     const read = async (path: string): Promise<BulkEditNode> => {
@@ -35,13 +33,17 @@ export const createBulkEditHandlers = ({
         identities = value.identities;
         return { kind: part, path, stat: value.stat, acl: value.acl };
       }
-      const value = bytes > MAX_BULK_EDIT_BYTES ? null : await source.read(path, signal);
-      bytes += value?.data?.length ?? 0;
-      return value === null || bytes > MAX_BULK_EDIT_BYTES
-        ? { kind: 'beyond', path }
-        : { kind: part, path, stat: value.stat, data: value.data };
+      if (bytes > MAX_BULK_EDIT_BYTES) return { kind: 'beyond', path };
+      // The size comes first, so that no value is read beyond the limit, and the scheduler can send many reads at once.
+      const size = (await source.stat(path, signal))?.stat.dataLength;
+      if (size === undefined) return { kind: 'gone', path };
+      if ((bytes += size) > MAX_BULK_EDIT_BYTES) return { kind: 'beyond', path };
+      const { stat, data } = await source.read(path, signal, false, size);
+      const growth = stat.dataLength - size;
+      bytes += growth;
+      return growth > 0 && bytes > MAX_BULK_EDIT_BYTES ? { kind: 'beyond', path } : { kind: part, path, stat, data };
     };
-    const nodes = await mapWithConcurrency(paths, MAX_CONCURRENCY, signal, (path) =>
+    const nodes = await mapReads(paths, { scheduler: source.scheduler, signal }, (path) =>
       read(path).catch((error: unknown): BulkEditNode => {
         if (!isKeeperError(error, 'NoNode', 'NoAuth')) throw error;
         return { kind: error.code === 'NoNode' ? 'gone' : 'denied', path };

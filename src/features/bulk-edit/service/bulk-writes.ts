@@ -3,7 +3,6 @@
 import type { CancelSignal } from '#core/base/signal.ts';
 import type { SessionIdentities } from '#core/model/acl-rights.ts';
 import { isKeeperError, KeeperError } from '#core/model/errors.ts';
-import { mapWithConcurrency } from '#core/tasks/pool.ts';
 import type { ActiveEnsembleConnection } from '#app/connections/service/open-connection.ts';
 import type { CommandParams, CommandResult } from '#app/shared/contract/contract.ts';
 import { toFailure } from '#app/shared/service/failure.ts';
@@ -11,8 +10,6 @@ import type { ChangeWriter } from '#app/writes/service/change-writer.ts';
 import { toWriteSession } from '#app/writes/service/session.ts';
 import { readNodeValue } from '#app/znodes/service/read-write.ts';
 import type { BulkValueChange, BulkWriteOutcome } from '../contract.ts';
-
-const MAX_CONCURRENT_READS = 16;
 
 /** @throws UsageError FileFailed, KeeperError or a transient error, but only if no znode was written. */
 export async function writeValues(
@@ -53,8 +50,9 @@ async function readChanged(
   changes: readonly BulkValueChange[],
   signal: CancelSignal,
 ): Promise<BulkWriteOutcome['changed']> {
-  const changed = await mapWithConcurrency(changes, MAX_CONCURRENT_READS, signal, async ({ path, version, shown }) => {
-    const current = await readNodeValue(connection, path, signal).catch((error: unknown) => {
+  const { bulk, scheduler } = connection.client;
+  const changed = await scheduler.map(changes, signal, async ({ path, version, shown }) => {
+    const current = await readNodeValue({ client: bulk }, path, signal).catch((error: unknown) => {
       if (isKeeperError(error, 'NoNode')) return null;
       throw error;
     });
