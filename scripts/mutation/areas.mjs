@@ -87,7 +87,14 @@ export const AREAS = {
   'undo-job': {
     guards: {
       'app/history/service/undo-job.ts': ['#undoAll', '#undoEntry', '#finishJournal'],
-      'app/history/service/undo-node.ts': ['run', '#prepareWrite', 'discardUnusedImage', '#replace', 'sendInverse', 'getStateKey'],
+      'app/history/service/undo-node.ts': [
+        'run',
+        '#prepareWrite',
+        'discardUnusedImage',
+        '#replace',
+        'sendInverse',
+        'getStateKey',
+      ],
       'app/history/service/restored-znodes.ts': ['identifyCurrentZnode', 'createRestoredByUndoPredicate'],
     },
     tests: ['unit/app/history/service/undo', 'sim/undo-cases'],

@@ -52,7 +52,13 @@ export class DistantApp {
     });
     const random = createSeededRandom(2);
     const direct = this.#network.transportFor('other');
-    this.other = connectZooKeeper({ connectString: 'zk:2181', clock, random, transport: direct, connectTimeoutMs: 500 });
+    this.other = connectZooKeeper({
+      connectString: 'zk:2181',
+      clock,
+      random,
+      transport: direct,
+      connectTimeoutMs: 500,
+    });
   }
 
   /** Starts the server with the given znodes, which must list parents first, and connects the app. */

@@ -35,7 +35,10 @@ const runJob = async (app: DistantApp, name: keyof typeof JOBS) => app.awaitJob(
 async function readLastOperation(app: DistantApp) {
   const query = { profileId: null, path: null, below: false, from: 0, count: 1 };
   const { operationId = '', nodes } = (await app.call('history.list', query)).operations[0] ?? {};
-  return { nodes, request: { connectionId: app.connectionId, operationId, indexes: null, conflicts: 'leave' as const } };
+  return {
+    nodes,
+    request: { connectionId: app.connectionId, operationId, indexes: null, conflicts: 'leave' as const },
+  };
 }
 
 const undo = async (app: DistantApp) =>
@@ -97,13 +100,20 @@ describe('the round trips for 4,045 znodes', () => {
     const app = await DistantApp.start(PATHS);
     const { connectionId } = app;
     const read = async (part: 'acl' | 'value') => {
-      const { nodes, roundTrips } = await app.measure(() => app.call('bulkEdit.read', { connectionId, paths: PATHS, part }));
+      const { nodes, roundTrips } = await app.measure(() =>
+        app.call('bulkEdit.read', { connectionId, paths: PATHS, part }),
+      );
       expect(roundTrips).toBeLessThanOrEqual(20);
       return nodes.flatMap((node) => ('stat' in node ? [{ path: node.path, ...node.stat }] : []));
     };
     const nodes = (await read('acl')).map(({ path, aversion, czxid }) => ({ path, aversion, czxid }));
     const acls = await app.measure(() => app.call('bulkEdit.writeAcl', { connectionId, acl: NEW_ACL, nodes }));
-    const changes = (await read('value')).map(({ path, version, czxid, ctime }) => ({ path, version, data: null, shown: { czxid, ctime } }));
+    const changes = (await read('value')).map(({ path, version, czxid, ctime }) => ({
+      path,
+      version,
+      data: null,
+      shown: { czxid, ctime },
+    }));
     const values = await app.measure(() => app.call('bulkEdit.writeValues', { connectionId, changes }));
     expect([acls.written, values.written]).toEqual([PATHS.length, PATHS.length]);
     expect(acls.roundTrips).toBeLessThanOrEqual(14);
@@ -142,7 +152,10 @@ describe('with several multis in flight', () => {
   test('a cancelled filtered deletion starts no further multi, and reports and records what it deleted', async () => {
     const app = await DistantApp.start(PATHS);
     const job = await startJob(app, 'deleteMatches');
-    interruptDeletion(app, () => void app.dispatcher.call('cancel', 'jobs.control', { jobId: job.jobId, action: 'cancel' }));
+    interruptDeletion(
+      app,
+      () => void app.dispatcher.call('cancel', 'jobs.control', { jobId: job.jobId, action: 'cancel' }),
+    );
     const { state, counts } = await app.awaitJob(job);
     expect(state).toBe('cancelled');
     expect(counts.remove).toBeLessThan(4_000);

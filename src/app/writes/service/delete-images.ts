@@ -5,7 +5,12 @@ import type { ZooKeeper } from '#core/client/api.ts';
 import { readDataInBatch } from '#core/client/batch-read.ts';
 import { ZooError } from '#core/model/errors.ts';
 import type { ZnodeBeforeImage } from '#core/transfer/api.ts';
-import { readBeforeImageInBulk, readBeforeImageWithKnownAcl, toImageWithKnownAcl, type KnownAcl } from '../../history/service/read-before-image.ts';
+import {
+  readBeforeImageInBulk,
+  readBeforeImageWithKnownAcl,
+  toImageWithKnownAcl,
+  type KnownAcl,
+} from '../../history/service/read-before-image.ts';
 import type { NodeToDelete } from './change.ts';
 
 /** Larger values are read separately, which limits the size of a batch's reply. */

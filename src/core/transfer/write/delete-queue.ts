@@ -110,7 +110,8 @@ export class DeleteQueue<T extends { readonly path: string }> {
       nodes += batch.znodes.length;
       dataBytes += batch.dataBytes;
     }
-    const isWindowFull = this.#running.size > 1 && nodes >= DELETES_PER_WINDOW_SLOT * this.#deps.session.scheduler.window;
+    const isWindowFull =
+      this.#running.size > 1 && nodes >= DELETES_PER_WINDOW_SLOT * this.#deps.session.scheduler.window;
     return !isWindowFull && dataBytes < MAX_RUNNING_DATA_BYTES;
   }
 

@@ -55,7 +55,8 @@ export function createZnodeUsageInspector(
       if (isNeeded != null) return { isNeeded, isOwned: Promise.resolve(() => false) };
     }
     const isOwned = listProducts(lenses, joinPath(parent, child)).then(
-      (products) => (name: string) => products.some(({ lens, root }) => describesPath(lens, root, joinPath(parent, name))),
+      (products) => (name: string) =>
+        products.some(({ lens, root }) => describesPath(lens, root, joinPath(parent, name))),
     );
     // The job awaits the result only if it selects one of the children.
     isOwned.catch(() => undefined);

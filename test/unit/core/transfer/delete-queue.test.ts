@@ -15,7 +15,8 @@ function createQueue(nodes: number, deps: Partial<DeleteQueueDeps<Znode>> = {}) 
   const queue = new DeleteQueue<Znode>({
     session: { scheduler: new FakeScheduler() },
     getLimits: () => ({ nodes, requestBytes: Infinity, chroot: '' }),
-    run: (batch) => new Promise((resolve, reject) => running.push({ paths: batch.map(({ path }) => path), resolve, reject })),
+    run: (batch) =>
+      new Promise((resolve, reject) => running.push({ paths: batch.map(({ path }) => path), resolve, reject })),
     ...deps,
   });
   return { queue, running };
@@ -23,28 +24,31 @@ function createQueue(nodes: number, deps: Partial<DeleteQueueDeps<Znode>> = {}) 
 
 const listLeaves = (count: number): Znode[] => Array.from({ length: count }, (_, index) => ({ path: `/t/${index}` }));
 
-test.each([1, 2, 3, 4, 5])('a znode never overtakes a descendant, whichever batch ends first (seed %d)', async (seed) => {
-  const random = createSeededRandom(seed);
-  const listChildrenFirst = (path: string, depth: number): string[] => [
-    ...Array.from({ length: depth === 0 ? 0 : 1 + randomIntBelow(random, 4) }, (_, index) =>
-      listChildrenFirst(`${path}/${index}`, depth - 1),
-    ).flat(),
-    path,
-  ];
-  const remaining = new Set(listChildrenFirst('/t', 5));
-  const { queue, running } = createQueue(4);
-  for (const path of remaining) queue.add({ path });
-  expect(running.length).toBeGreaterThan(1);
-  for (await flushPromises(); running.length > 0; await flushPromises()) {
-    const [batch] = running.splice(randomIntBelow(random, running.length), 1);
-    for (const path of batch?.paths ?? []) {
-      expect([...remaining].filter((each) => isInSubtree(each, path))).toEqual([path]);
-      remaining.delete(path);
+test.each([1, 2, 3, 4, 5])(
+  'a znode never overtakes a descendant, whichever batch ends first (seed %d)',
+  async (seed) => {
+    const random = createSeededRandom(seed);
+    const listChildrenFirst = (path: string, depth: number): string[] => [
+      ...Array.from({ length: depth === 0 ? 0 : 1 + randomIntBelow(random, 4) }, (_, index) =>
+        listChildrenFirst(`${path}/${index}`, depth - 1),
+      ).flat(),
+      path,
+    ];
+    const remaining = new Set(listChildrenFirst('/t', 5));
+    const { queue, running } = createQueue(4);
+    for (const path of remaining) queue.add({ path });
+    expect(running.length).toBeGreaterThan(1);
+    for (await flushPromises(); running.length > 0; await flushPromises()) {
+      const [batch] = running.splice(randomIntBelow(random, running.length), 1);
+      for (const path of batch?.paths ?? []) {
+        expect([...remaining].filter((each) => isInSubtree(each, path))).toEqual([path]);
+        remaining.delete(path);
+      }
+      batch?.resolve();
     }
-    batch?.resolve();
-  }
-  expect([...remaining]).toEqual([]);
-});
+    expect([...remaining]).toEqual([]);
+  },
+);
 
 test("the running batches are limited by the scheduler's window, and by their data", () => {
   const small = createQueue(32);

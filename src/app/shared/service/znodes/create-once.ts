@@ -102,7 +102,8 @@ async function checkOutcome(
   // created, because a matching one could be another client's.
   if (!sequential || count < 0 || count > (isEphemeralMode(request.mode) ? MAX_CANDIDATES : 1)) return 'unknown';
   const paths = Array.from({ length: count }, (_, index) => request.path + formatSequenceSuffix(first + index));
-  const inspect = (path: string) => inspectCreatedZnode({ ...session, client: client.bulk }, request, path, baseline.zxid);
+  const inspect = (path: string) =>
+    inspectCreatedZnode({ ...session, client: client.bulk }, request, path, baseline.zxid);
   const verdicts = await client.scheduler.map(paths, signal, inspect);
   const [match, ...others] = verdicts.filter((verdict) => verdict !== null && typeof verdict === 'object');
   return match === undefined || others.length > 0 ? 'unknown' : match;

@@ -222,9 +222,7 @@ onBeforeUnmount(() => {
     <div v-if="phase === 'counting' && !failure" class="busy" role="status">
       <Spinner />
       <span>{{ t('node.delete.counting') }}</span>
-      <span v-if="progress" class="numeric muted">{{
-        count('node.delete.counted', progress.done)
-      }}</span>
+      <span v-if="progress" class="numeric muted">{{ count('node.delete.counted', progress.done) }}</span>
     </div>
     <template v-if="preview && phase !== 'counting' && phase !== 'done'">
       <NoticeBar
