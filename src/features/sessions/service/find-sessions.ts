@@ -70,14 +70,15 @@ export async function lookUpSessionsUnlessRefused(
 ): Promise<SessionLookupResult['at']> {
   const [server] = context.servers;
   if (server === undefined || sessions.length === 0) return new Map();
-  const { signal, cancel, release } = createCancelSource(parent);
+  const source = createCancelSource(parent);
+  const { signal } = source;
   const lookup = lookUpSessions(context, sessions, signal).then(({ at }) => at);
   const probe = listClientConnections(context, server, null, signal).then(({ listSource }) =>
     listSource === null && getRefusedCommands(context, server).has('cons') ? new Map<never, never>() : lookup,
   );
   return Promise.race([lookup, probe]).finally(() => {
-    cancel();
-    release();
+    source.cancel();
+    source.release();
   });
 }
 

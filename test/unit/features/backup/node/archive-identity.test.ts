@@ -10,6 +10,7 @@ import { ARCHIVE_START_MS } from '#test/support/backup/archive-builder.ts';
 import { MemoryArchive } from '#test/support/backup/memory-archive.ts';
 import { ScriptedSource } from '#test/support/backup/scripted-source.ts';
 import { createTemporaryDirectory, removeTemporaryDirectory } from '#test/support/process-guard.ts';
+import { FakeScheduler } from '#test/support/fake-scheduler.ts';
 
 const { signal } = new AbortController();
 let folder: string;
@@ -32,6 +33,10 @@ function createClient(counter: number, seconds: number, deletions = 0): ZooKeepe
     chroot: '',
     sessionId: 1n,
     lastZxid: czxid,
+    scheduler: new FakeScheduler(),
+    get bulk() {
+      return this;
+    },
     exists: async (path: string) => ({ stat: stats[path] ?? null }),
     getChildren: async () => ({ children: ['app'] }),
     sync: async () => undefined,

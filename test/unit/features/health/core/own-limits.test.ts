@@ -18,6 +18,7 @@ import { buildChartGaps } from '#features/health/view/chart-geometry.ts';
 import { simulateHealthCheck } from '#test/support/health/simulated-checkup.ts';
 import { createSimulatedHealthMonitor, SimulatedHealthEnsemble } from '#test/support/health/simulated-servers.ts';
 import { createFakeClock } from '../../../app/shared/service/fake-clock.ts';
+import { UNLIMITED_SCHEDULER } from '#test/support/round-trips.ts';
 
 function createMonitor() {
   const servers = new SimulatedHealthEnsemble();
@@ -133,6 +134,10 @@ async function scanSlowly(width: number, depth: number) {
   const client = {
     chroot: '',
     capabilities: { systemPath: '/zookeeper' },
+    scheduler: { ...UNLIMITED_SCHEDULER, window: 64 },
+    get bulk() {
+      return this;
+    },
     async exists(path: string) {
       await cancellableSleep(clock, 300, undefined);
       const numChildren = Math.floor(path.length / 4) < depth ? width : 0;
