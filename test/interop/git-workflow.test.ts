@@ -23,7 +23,7 @@ import { connectTestClient, fromUtf8Bytes, toUtf8Bytes } from './client-support.
 
 const STEPS = 20;
 const NAMES = ['a', 'b', 'c', 'config', 'live_nodes', 'é x', 'tmp', 'app.log'];
-const LITTER = ['.env', 'config~', '.a.swp', 'Thumbs.db', '.idea'];
+const LITTER = ['.env', 'config~', '.a.swp', 'Thumbs.db', '.idea', 'tls.key'];
 const DATA = ['', 'one\n', 'two\n', 'three', 'dos\r\n', '\0binary\r\n'];
 const GIT_FILES = {
   '.gitignore': ['', '*.log\n', 'tmp/\n', '\uFEFF/b\r\n*.log\r\n', '!app.log\n!tmp/\n'],
@@ -79,6 +79,8 @@ class Workflow {
   async run(): Promise<void> {
     mkdirSync(this.#folder, { recursive: true });
     this.#git(['init', '--quiet']);
+    mkdirSync(join(this.#repository, '.git/info'), { recursive: true });
+    writeFileSync(join(this.#repository, '.git/info/exclude'), '*.key\n.env\n');
     await this.#client.create(this.#root, null);
     for (let step = 0; step < STEPS; step++) {
       for (let edits = randomIntBelow(this.#random, 4); edits > 0; edits--) await this.#editZnode();
@@ -339,6 +341,7 @@ describeWithPrerequisites(['java', 'zookeeper', 'git'], 'a subtree in git', () =
       await new Workflow(seed, client, server.connectString, home).run().catch((error: unknown) => {
         throw new Error(`seed ${seed} failed`, { cause: error });
       });
-    expect(Object.entries(reached).filter(([, times]) => times === 0)).toEqual([]);
+    if (process.env['GIT_SEEDS'] === undefined)
+      expect(Object.entries(reached).filter(([, times]) => times === 0)).toEqual([]);
   });
 });
