@@ -66,7 +66,7 @@ describe('a usage error', () => {
     [['du', 'zk1', '--jsno'], /'--jsno'\. Did you mean --json\?/],
     [['du', 'zk1', '--ssl'], /'--ssl'\. Did you mean --tls\?/],
     [['delete', 'zk1', '/a', '--force'], /Did you mean --yes\?/],
-    [['export', 'zk1', '/a', '-o', 'a', '--force=1'], /Did you mean --overwrite-file\?/],
+    [['export', 'zk1', '/a', '-o', 'a', '--force=1'], /Did you mean --overwrite-file or --yes\?/],
     [['export', 'zk1', '/a', '-o', 'a', '--anev'], /^(?!.*--anew)/],
     [['export', 'zk1', '/a', '--ouput', 'a'], /'--ouput'\. Did you mean --output\?/],
     [['export', 'zk1', '/a'], /required option '-o, --output <file>' not specified/],
