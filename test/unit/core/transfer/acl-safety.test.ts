@@ -247,6 +247,19 @@ describe.each([true, false])('warnings with dryRun %s', (dryRun) => {
     ]);
   });
 
+  test.each([
+    ['', ['aclNotCopied']],
+    [',world:anyone:w', ['aclNotCopied', 'widerThanParent']],
+  ])('compare a hidden ACL%s with its parent, and not its substitute', async (more, kinds) => {
+    const shared = 'digest:app:hash:cdrwa,digest:alice:hash:cdrw';
+    const session = createEnsembleWithAcls({ '/p': `v ${shared}`, '/p/a': `v ${shared}${more}` }).source({
+      ids: [ALICE_IDENTITY],
+    });
+    const spec = createWriteJobSpec(createLiveEnsembleSubtreeRef(session, '/p/a'), session, '/p/b');
+    const { end } = await runTransferJob(spec, { dryRun });
+    expect(end.warnings?.map(({ kind }) => kind).sort()).toEqual(kinds);
+  });
+
   test('are tentative where the server does not report the address', async () => {
     const work = createCopyJobSpec(
       createEnsembleWithAcls({ '/a': `v ${LOCAL}` }),
