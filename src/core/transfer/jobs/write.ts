@@ -253,8 +253,8 @@ async function writeSubtree(
   );
   // A change archive names the znodes to delete, so the rest of the target is never read.
   const isRestore = file?.metadata.changes !== undefined;
-  // Undo needs the ACL of each deleted znode, so read ACLs even if they are not copied.
-  const readsAcl = acl || (removeExtra && run.deps.before !== null);
+  // Undo needs the ACL of each deleted znode, and a preview must say if it is hidden, even if ACLs are not copied.
+  const readsAcl = acl || (removeExtra && (run.deps.before !== null || run.options.dryRun));
   const pairs =
     removeExtra && !isRestore
       ? pairWithWholeTarget(run, entries, options, readsAcl)

@@ -23,7 +23,7 @@ interface Ancestor {
 const UNKNOWN_PARENT_ACL: NodeWriteRefusal = {
   reason: 'parentAclUnknown',
   message:
-    "the znode would inherit its parent's ACL, which this session cannot read in full. Add credentials with ADMIN permission on the parent",
+    "the znode would inherit its parent's ACL, which this session cannot read in full. Add credentials with ADMIN permission on the parent, or create the znode first",
 };
 
 const DISJOINT_ACLS: NodeWriteRefusal = {

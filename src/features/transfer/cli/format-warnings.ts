@@ -1,9 +1,11 @@
 /** Formats the warnings that transfer commands print on standard error. */
 
+import { fillTemplate } from '#core/base/keyed-message.ts';
 import { describeFilterPreview } from '#core/filter/preview.ts';
 import { toSingleLine } from '#core/model/display-escape.ts';
 import { formatWarningPaths, type JobWarning, type JobWarningKind } from '#core/model/job-warnings.ts';
 import { isMostOfTarget } from '#core/model/mass-deletion.ts';
+import { getJobWarningMessageParams, ENGLISH_JOB_WARNING_MESSAGES } from '#core/model/warning-message.ts';
 import type { JobResult } from '#core/transfer/api.ts';
 import { formatNodeCount } from '#app/shared/cli/text-format.ts';
 import { getArchiveFile } from './archive.ts';
@@ -24,7 +26,7 @@ const WARNING_FORMATTERS: Partial<Record<JobWarningKind, (nodes: string, paths: 
   widerThanParent: (nodes, paths) =>
     `the source's ACLs of ${nodes} may be more permissive than the ACL of the parent in the target: ${paths}. Use --inherit-acl to give new znodes their parent's ACL.`,
   aclNotCopied: (nodes, paths) =>
-    `the source's ACLs of ${nodes} cannot be written, because digest hashes are hidden without ADMIN permission: ${paths}. Digest users may be locked out.`,
+    `the source's ACLs of ${nodes} cannot be written, because digest hashes are hidden without ADMIN permission: ${paths}. Digest users may be locked out, because a new znode grants all permissions to this session's user instead of them. Use setAcl to add them again.`,
   aclNotSaved: (nodes, paths) =>
     `the export cannot restore the ACLs of ${nodes}, because digest hashes are hidden without ADMIN permission: ${paths}.`,
   strayFile: (nodes, paths) =>
@@ -46,7 +48,7 @@ const WARNING_FORMATTERS: Partial<Record<JobWarningKind, (nodes: string, paths: 
   keptByNumber: (nodes, paths) =>
     `also keeping ${nodes} with the highest sequence numbers: ${paths}. The numbers disagree with the creation order, as after a copy or an import, so the newest matches by both orders are kept. To delete more, narrow --where and omit --keep-newest.`,
   notRestorable: (nodes, paths) =>
-    `the archive cannot fully restore ${nodes}: ${paths}. An import skips ephemeral znodes, and reading a digest ACL requires ADMIN permission.`,
+    `the archive cannot fully restore ${nodes}: ${paths}. Digest hashes are hidden without ADMIN permission, so other digest users lose their access to a restored znode. Ephemeral and unreadable znodes are not restored.`,
 };
 
 export function listPrintableJobWarnings({ warnings = [] }: JobResult): JobWarning[] {
@@ -55,6 +57,26 @@ export function listPrintableJobWarnings({ warnings = [] }: JobResult): JobWarni
 
 function formatCliJobWarning(warning: JobWarning): string {
   return `warning: ${WARNING_FORMATTERS[warning.kind]?.(formatNodeCount(warning.count), formatWarningPaths(warning))}`;
+}
+
+/** Returns the warning about the previewed deletions that an archive could not fully restore. */
+export const listRestoreWarnings = ({ warnings = [] }: JobResult): string[] =>
+  warnings
+    .filter(({ kind }) => kind === 'notUndoable')
+    .map((warning) => formatCliJobWarning({ ...warning, kind: 'notRestorable' }));
+
+/** Returns the notices about a job's output. The secrets of a job that is not an export are in its archive. */
+export function listCautions({ task, settings }: TransferCommand, result: JobResult, hasArchive: boolean): string[] {
+  // A dry run lacks the automatic archive, so its job has not warned about that.
+  const lacksArchive =
+    settings.dryRun && (task.verb === 'import' || task.verb === 'copy') && task.archive === undefined;
+  const cautions = (result.cautions ?? []).map(getJobWarningMessageParams).flatMap(({ key, paths }) => {
+    if (key === 'sequence' || task.verb === 'export')
+      return fillTemplate(ENGLISH_JOB_WARNING_MESSAGES[`caution.${key}`], { paths });
+    const others = key === 'moreSecrets' ? ' and other znodes' : '';
+    return hasArchive ? `the archive is not encrypted, and may contain secrets in ${paths}${others}` : [];
+  });
+  return [...(lacksArchive ? listRestoreWarnings(result) : []), ...cautions];
 }
 
 export interface JobWarningPrinter {

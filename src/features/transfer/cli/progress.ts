@@ -119,7 +119,7 @@ const PHASE_LABELS: Readonly<Record<JobProgress['phase'], string>> = {
 function formatProgress(progress: JobProgress, failure: string | null, silentMs = 0): string {
   const { state, phase, nodes, nodesTotal, bytes, nodesPerSecond, remainingMs, counts } = progress;
   const share =
-    nodesTotal === null || nodesTotal === 0
+    nodesTotal === null || nodesTotal === 0 || nodes > nodesTotal
       ? ''
       : ` of ${formatCount(nodesTotal)} (${Math.floor((nodes / nodesTotal) * 100)}%)`;
   if (state === 'waiting' && failure !== null) {

@@ -4,9 +4,7 @@
  * asks for that.
  */
 
-import { fillTemplate } from '#core/base/keyed-message.ts';
 import type { Logger } from '#core/base/logger.ts';
-import { getJobWarningMessageParams, ENGLISH_JOB_WARNING_MESSAGES } from '#core/model/warning-message.ts';
 import { toSingleLine } from '#core/model/display-escape.ts';
 import { UsageError } from '#core/model/errors.ts';
 import { toFileError } from '#platform/files/file-error.ts';
@@ -38,8 +36,10 @@ import { openTransferSourceAndTarget, type TransferSourceAndTarget } from './tra
 import { createJobIdleTimer } from './idle-timer.ts';
 import {
   createJobWarningPrinter,
+  listCautions,
   listFilterWarnings,
   listMassDeletionWarnings,
+  listRestoreWarnings,
   listWarningsBeforeTransferWrites,
   type JobWarningPrinter,
 } from './format-warnings.ts';
@@ -125,6 +125,10 @@ async function runWithSides(sides: TransferSourceAndTarget, options: RunOptions)
     const outcome = await runJob(sides, options, folder);
     keep = outcome.keep;
     return outcome.exitCode;
+  } catch (error) {
+    // A declined question must not make the next run look interrupted.
+    if (error instanceof UsageError && error.code === 'NotConfirmed') keep = await folder.hasProgress();
+    throw error;
   } finally {
     await folder.release(keep);
   }
@@ -183,10 +187,11 @@ function printWarningsAndFailure(
   jobResult: JobResult,
   warnings: JobWarningPrinter,
   { command, stderr, terminal }: TransferCliRunOptions,
+  hasArchive: boolean,
 ): void {
   const { task, settings } = command;
   const wasAsked = terminal.isTty && !settings.dryRun;
-  const { state, failure, cautions = [] } = jobResult;
+  const { state, failure } = jobResult;
   warnings.printTotals(jobResult.warnings ?? []);
   if (!settings.quiet)
     for (const text of [
@@ -196,9 +201,7 @@ function printWarningsAndFailure(
       ...listGitWarnings(jobResult.localFiles),
     ])
       stderr(`zooscope: warning: ${text}\n`);
-  if (!settings.quiet)
-    for (const { key, paths } of cautions.map(getJobWarningMessageParams))
-      stderr(`zooscope: ${fillTemplate(ENGLISH_JOB_WARNING_MESSAGES[`caution.${key}`], { paths })}\n`);
+  if (!settings.quiet) for (const text of listCautions(command, jobResult, hasArchive)) stderr(`zooscope: ${text}\n`);
   if (failure !== null && state === 'stopped') stderr(`zooscope: ${toSingleLine(failure.message)}\n`);
 }
 
@@ -275,6 +278,7 @@ async function confirmExtraDeletions(
   await confirmMassDeletion(terminal, false, {
     ...share,
     paths,
+    warnings: listRestoreWarnings(result),
     unit: 'znode',
     target: `${task.to.connect} ${task.to.path}`,
   });
@@ -377,6 +381,6 @@ async function reportJobEnd(
     : await summarizeArchive(command, jobResult);
   if (settings.json || exitCode !== EXIT_USAGE || hasStarted)
     report.end(jobResult, keep, archive, settings.dryRun && !settings.json ? undefined : deleted);
-  printWarningsAndFailure(jobResult, warnings, options);
+  printWarningsAndFailure(jobResult, warnings, options, archive !== null);
   return { exitCode, keep, result: jobResult };
 }

@@ -39,6 +39,7 @@ export interface TextTransferReportOptions {
 const UNLISTED_SKIP_REASONS = ['ephemeral', 'system', 'vanished', 'newest', 'excluded'];
 const SKIP_REASON_LABELS: Readonly<Record<string, string>> = {
   vanished: 'deleted during the run',
+  below: 'below a skipped or failed znode',
   hasChildren: 'with remaining descendants',
   newest: 'kept as newest',
   inUse: 'in use',

@@ -5,6 +5,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterEach, beforeEach, expect, test } from 'vitest';
 import { createErrorReporter } from '#app/shared/cli/report-error.ts';
+import { parseAcl, type Acl } from '#core/model/acl.ts';
 import { isMostOfTarget } from '#core/model/mass-deletion.ts';
 import type { JobSpec } from '#core/transfer/api.ts';
 import { createTransferJob } from '#core/transfer/job.ts';
@@ -38,8 +39,8 @@ function useFakeEnsemble(spec: JobSpec): JobSpec {
   };
 }
 
-/** @param answer What the user types at a terminal. Without it, the command runs in a script. */
-async function run(argv: readonly string[], answer?: string) {
+/** @param answer What the user types at a terminal, or null for Ctrl+C. Without it, the command runs in a script. */
+async function run(argv: readonly string[], answer?: string | null) {
   const seen = { out: '', err: '', asked: '' };
   const command = parseCliArguments(argv, '1', {});
   if (command.kind !== 'transfer') throw new Error(JSON.stringify(command));
@@ -105,6 +106,36 @@ test('a script proceeds, and its archive is on disk before the first deletion', 
   expect(err).toContain('warning: --remove-extra deleted 2 of the 3 znodes');
   await run(['import', end.archive.file, 'a:1', '/t', '--policy', 'unchanged', '--remove-extra']);
   expect(ensemble.dump('/t')).toEqual(before);
+});
+
+/** Creates a folder with these files, and returns the command that makes /t equal to it. */
+function mirrorFolder(...names: string[]): string[] {
+  const folder = mkdtempSync(join(home, 'folder-'));
+  for (const name of names) writeFileSync(join(folder, name), 'new');
+  return ['import', folder, 'a:1', '/t', ...MIRROR];
+}
+
+test('without ADMIN, the dry run and the question warn that the archive cannot restore the ACLs', async () => {
+  const acl = ['digest:app:hash:cdrwa', 'world:anyone:cdrw'].map((entry) => parseAcl(entry) as Acl);
+  for (const path of ['/t/a', '/t/b']) ensemble.put(path, path, acl);
+  const command = mirrorFolder('config');
+  const warning = 'warning: the archive cannot fully restore 2 znodes: /t/a, /t/b.';
+  expect((await run([...command, '--dry-run'])).err).toContain(warning);
+  expect((await run(command, 'n')).asked).toContain(warning);
+  expect((await run(command)).err.split(warning)).toHaveLength(2);
+});
+
+test('the notice about secrets names the archive, and is omitted if the archive is not kept', async () => {
+  put('/t/password');
+  expect((await run(mirrorFolder('config', 'password'))).err).not.toContain('secrets');
+  expect((await run(mirrorFolder('config'))).err).toContain('the archive is not encrypted, and may contain secrets in');
+});
+
+test('an import that is cancelled at a question can be repeated without --restart', async () => {
+  const command = mirrorFolder('config', '.env');
+  expect(await run(command, null)).toMatchObject({ code: 2, err: expect.stringContaining('cancelled') });
+  expect(readdirSync(join(home, 'transfers'))).toEqual([]);
+  expect((await run(command, 'n')).code).toBe(0);
 });
 
 test('the restore of an archive is measured against the whole target', async () => {

@@ -16,6 +16,7 @@ function recordProgress(
     readonly state: JobProgress['state'];
     readonly trouble?: string;
     readonly nodes?: number;
+    readonly nodesTotal?: number;
   },
 ): string[] {
   const written: string[] = [];
@@ -26,12 +27,12 @@ function recordProgress(
     nowMs: () => nowMs,
   });
   for (; nowMs <= ms; nowMs += 250) {
-    const { state, trouble, nodes = 0 } = getState(nowMs);
+    const { state, trouble, nodes = 0, nodesTotal = null } = getState(nowMs);
     const progress = {
       state,
       phase: 'running',
       nodes,
-      nodesTotal: null,
+      nodesTotal,
       bytes: 0,
       nodesPerSecond: 0,
       remainingMs: null,
@@ -51,6 +52,12 @@ test('an unresponsive ensemble is reported within two seconds, and its reason as
     ...(ms < 5_000 ? {} : { trouble: 'a:1: refused' }),
   }));
   expect(lines).toEqual(['2 zooscope: 0 znodes, 0/s, waiting for the ensemble', '5 zooscope: waiting: a:1: refused']);
+});
+
+test('a total that deletions have exceeded is not shown', () => {
+  expect(recordProgress(10_000, () => ({ state: 'running', nodes: 7, nodesTotal: 2 }))).toEqual([
+    '10 zooscope: 7 znodes, 0/s',
+  ]);
 });
 
 test('a refused connection is reported after one second', () => {
