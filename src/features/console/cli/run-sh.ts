@@ -246,6 +246,7 @@ export async function runShCommand(options: RunShOptions): Promise<number> {
   const shell = new ConsoleShell(createConsoleHost(options, output, signal), output);
   shell.state.flags = { json: command.at.json, yes: command.yes, dryRun: command.dryRun };
   if (command.zkcli) shell.state.quoting = 'zkcli';
+  if (command.warning !== undefined) stderr(`zooscope: warning: ${command.warning}\n`);
   try {
     await checkArgumentEncoding([...command.texts, ...command.words], stderr);
     const outcome = await (command.words.length > 0
