@@ -23,6 +23,8 @@ export interface ImportPlacement {
   readonly isReviewed: boolean;
   /** Returns the names of the target's children, without the server's own subtree. */
   listTargetChildren(): Promise<readonly string[]>;
+  /** Returns whether the import could delete any of those children. It never deletes an ephemeral one. */
+  hasDeletableChild(): Promise<boolean>;
 }
 
 /** @throws UsageError BadOptions if the import would nest a subtree in itself, or delete what was never exported. */
@@ -54,7 +56,8 @@ async function rejectUnrelatedFolder(file: ValidatedExportFile, placement: Impor
   );
   if (existing.size === 0) return;
   for await (const batch of file.records()) if (batch.some(({ path }) => existing.has(path))) return;
-  throw new UsageError('BadOptions', jobMessages.importUnrelatedFolder({ target }));
+  if (await placement.hasDeletableChild())
+    throw new UsageError('BadOptions', jobMessages.importUnrelatedFolder({ target }));
 }
 
 const createOutsideExportError = (subtree: string, target: string): UsageError =>

@@ -6,6 +6,7 @@ import { getErrorText, joinMessages, prefixMessage, type MessageText } from '../
 import { exportFileMessages } from '../../core/messages/export-file.ts';
 import { UsageError } from '../../core/model/errors.ts';
 import { getInvalidPathText } from '../../core/model/znode-path.ts';
+import { createExclusionMatcher, type ExclusionMatcher } from '../../core/transfer/exclusions.ts';
 import type { ExportFolderContent, ExportFolderInput } from '../../core/transfer/ports.ts';
 import { MAX_IN_MEMORY_EXPORT_BYTES } from '../../core/transfer/third-party/bytes.ts';
 import { detectFileType } from '../files/file-content.ts';
@@ -84,6 +85,7 @@ class FolderReader {
   #current: string;
   #isPartial = false;
   #excluded: readonly string[] | undefined;
+  #isExcluded: ExclusionMatcher = () => false;
 
   constructor(folder: string, onNodes: (nodes: number) => void) {
     this.#folder = this.#current = folder;
@@ -124,8 +126,10 @@ class FolderReader {
     const isStray = rules === null;
     if (names.includes(STAGING_FOLDER_NAME)) reject(exportFileMessages.folderUnfinished({ folder }));
     const metadata = names.includes(METADATA_FILE_NAME) ? await this.#readMetadata(folder, isStray) : {};
-    if (path === '' && metadata.excluded !== undefined) this.#excluded = metadata.excluded;
-    else this.#isPartial ||= metadata.partial === true && !isStray;
+    if (path === '' && metadata.excluded !== undefined) {
+      this.#excluded = metadata.excluded;
+      this.#isExcluded = createExclusionMatcher(metadata.excluded);
+    } else this.#isPartial ||= metadata.partial === true && !isStray;
     const data = names.includes(DATA_FILE_NAME) ? await this.#readFile(join(folder, DATA_FILE_NAME), isStray) : null;
     const node = this.#add(path, data, isStray);
     const start = this.#nodes.length;
@@ -146,7 +150,7 @@ class FolderReader {
     // An export leaves such a folder behind when it removes the files of a deleted znode.
     const hasOwnFiles = names.some((name) => !isZnodeName(name) && name !== '.DS_Store');
     const descendants = path === '' || hasOwnFiles ? [] : this.#nodes.slice(start);
-    node.isStray ||= descendants.length > 0 && descendants.every((each) => each.isStray);
+    node.isStray ||= descendants.length > 0 && descendants.every((each) => each.isStray || this.#isExcluded(each.path));
   }
 
   /** @param rules The rules of the entry's parent, or null if the entry is stray. */

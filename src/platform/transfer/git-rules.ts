@@ -185,14 +185,23 @@ async function readLayer(depth: number, ignoreFile: string, attributesFile: stri
   return [{ depth, ignored: ignored.length === 0 ? null : new Patterns(ignored), attributes }];
 }
 
+/** In a linked worktree or a submodule, `.git` is a file that points to the folder (gitrepository-layout(5)). */
+async function findGitFolder(root: string): Promise<string> {
+  const [pointer = '.git'] = await readLines(join(root, '.git'));
+  const folder = resolve(root, pointer.replace(/^gitdir: /, ''));
+  const [common = ''] = await readLines(join(folder, 'commondir'));
+  return resolve(folder, common);
+}
+
 /** Reads the system's, the user's and the repository's settings. It does not follow `include`. */
 async function readSettings(root: string): Promise<Pick<Position, 'config' | 'layers'>> {
   const { env, platform } = process;
   const userFolder = join(env['XDG_CONFIG_HOME'] || join(homedir(), '.config'), 'git');
   const system = platform === 'win32' ? join(env['ProgramFiles'] ?? '', 'Git/etc/gitconfig') : '/etc/gitconfig';
   const user = env['GIT_CONFIG_GLOBAL'] ?? [join(userFolder, 'config'), join(homedir(), '.gitconfig')];
+  const git = await findGitFolder(root);
   const config = new Map<string, string>();
-  for (const file of [env['GIT_CONFIG_SYSTEM'] ?? system, user, join(root, '.git/config')].flat()) {
+  for (const file of [env['GIT_CONFIG_SYSTEM'] ?? system, user, join(git, 'config')].flat()) {
     let section = '';
     for (const line of await readLines(file)) {
       section = /^\s*\[(.*?)\]/.exec(line)?.[1]?.toLowerCase() ?? section;
@@ -204,7 +213,7 @@ async function readSettings(root: string): Promise<Pick<Position, 'config' | 'la
     resolve(root, localHomeDirectoryAccess.expand(config.get(key) ?? join(userFolder, name)));
   const layers = [
     ...(await readLayer(0, locate('excludesfile', 'ignore'), locate('attributesfile', 'attributes'))),
-    ...(await readLayer(0, join(root, '.git/info/exclude'), join(root, '.git/info/attributes'))),
+    ...(await readLayer(0, join(git, 'info/exclude'), join(git, 'info/attributes'))),
   ];
   return { config, layers };
 }

@@ -137,6 +137,14 @@ async function assertParentExists(run: TransferJobRun, to: LiveSubtreeRef): Prom
   );
 }
 
+async function hasDeletableChild(run: TransferJobRun, to: LiveSubtreeRef): Promise<boolean> {
+  const options = { data: false, acl: false, ephemerals: false, kinds: null, since: null };
+  const scope = { within: (path: string) => !path.includes('/'), isExcluded: run.exclusions.has };
+  for await (const batch of new LiveSubtreeWalker(run.endpoint(to), to.path, { ...options, ...scope }).read(null))
+    if (batch.some((entry) => entry.path !== '' && !isSkippedEntry(entry))) return true;
+  return false;
+}
+
 async function listChildNames(run: TransferJobRun, to: LiveSubtreeRef): Promise<string[]> {
   const client = await run.prepare(to);
   const listed = await new NodeReader(run.endpoint(to), false).readChildren(to.path);
@@ -184,6 +192,7 @@ export async function copySubtree(
       removeExtra: spec.removeExtra,
       isReviewed: spec.review !== undefined,
       listTargetChildren: () => listChildNames(run, to),
+      hasDeletableChild: () => hasDeletableChild(run, to),
     });
   }
   const targets = opened.file?.metadata.targets;

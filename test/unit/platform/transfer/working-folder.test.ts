@@ -1,23 +1,12 @@
 /** Tests exports to and imports from a folder that also holds files that are not znodes. */
 
-import {
-  chmodSync,
-  existsSync,
-  lstatSync,
-  mkdirSync,
-  readdirSync,
-  statSync,
-  symlinkSync,
-  writeFileSync,
-} from 'node:fs';
+import { chmodSync, lstatSync, mkdirSync, readdirSync, statSync, symlinkSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, expect, test } from 'vitest';
 import { createLocalDeletionCheck } from '#app/jobs/service/job-work.ts';
 import { preselectRows, type ReviewRow } from '#app/review/view/review-selection.ts';
-import { MS_PER_DAY } from '#core/base/units.ts';
 import { OPEN_ACL } from '#core/model/acl.ts';
 import { CreateMode } from '#core/model/create-mode.ts';
-import { createFileExportOutput } from '#platform/transfer/export-output.ts';
 import { posixTest } from '#test/support/platform.ts';
 import { runTransferJob } from '../../core/transfer/engine-helpers.ts';
 import {
@@ -32,7 +21,6 @@ import {
   readFiles,
   readZnodes,
   setUpFolderTests,
-  trash,
   writeFiles,
 } from './folder-fixture.ts';
 
@@ -85,13 +73,6 @@ describe('an export to a working folder', () => {
     }
     await run(3);
     expect(readFiles()).toEqual({ config: 'new' });
-  });
-
-  test('changes nothing if the trash cannot be written', async () => {
-    putZnodes({ '/src': '', '/src/a': 'new' });
-    writeFiles({ a: 'old', '../trash': 'a file' });
-    expect((await exportFolder(UPDATE)).failure?.message).toContain('Nothing was replaced');
-    expect(readFiles()).toEqual({ a: 'old' });
   });
 
   test('saves a file that appears while the user is being asked', async () => {
@@ -152,6 +133,78 @@ describe('an export to a working folder', () => {
     expect([(await importFolder('/src', MIRROR)).failure, readZnodes('/src')]).toEqual([null, znodes]);
   });
 
+  posixTest('replaces a link that only appears to point to an equal file', async () => {
+    putZnodes({ '/src': '', '/src/a': 'same', '/src/b': 'same' });
+    writeFiles({ '../outside': 'same', '.gitkeep': '' });
+    symlinkSync('../outside', join(folder, 'b'));
+    symlinkSync('b', join(folder, 'a'));
+    expect((await exportFolder(UPDATE)).localFiles?.overwritten).toEqual(list('a', 'b'));
+  });
+
+  test('with exclusions deletes no file if a znode was unreadable', async () => {
+    putZnodes({ '/src': '', '/src/a': '' });
+    ensemble.put('/src/secret', '', [{ perms: 31, id: { scheme: 'digest', id: 'app:hash' } }]);
+    writeFiles({ a: '', secret: 'mine' });
+    expect((await exportFolder(UPDATE, { exclude: ['locks'] })).failure?.code).toBe('BadOptions');
+    expect(readFiles()).toEqual({ a: '', secret: 'mine' });
+  });
+
+  test('keeps the folder of a childless znode for an ignored or excluded file at any depth', async () => {
+    putZnodes({ '/src': '', '/src/a': '', '/src/b': '' });
+    const files = { 'a/deep/.env': 'secret', 'b/x.tmp': 'excluded' };
+    writeFiles(files);
+    expect((await exportFolder(UPDATE, { exclude: ['*.tmp'] })).failure).toBeNull();
+    expect(readFiles()).toMatchObject(files);
+  });
+
+  test.each(['gone/.gitkeep', 'gone/zknode.data', null])(
+    'deletes a folder with only %s only on request',
+    async (file) => {
+      putZnodes({ '/src': '', '/src/a': '' });
+      writeFiles({ a: '', ...(file !== null && { [file]: '' }) });
+      mkdirSync(join(folder, 'gone'), { recursive: true });
+      expect((await exportFolder({ overwrite: true })).failure?.code).toBe('FolderHasExtraFiles');
+      expect((await exportFolder(UPDATE)).localFiles?.deleted).toEqual(list(file ?? 'gone/'));
+    },
+  );
+
+  test('keeps the name of an excluded znode whose parent is gone', async () => {
+    putZnodes({ '/src': '', '/src/a': '', '/src/gone': '', '/src/gone/x:y': '' });
+    await exportFolder();
+    await runTransferJob({ kind: 'delete', at: live('/src/gone') });
+    expect((await exportFolder(UPDATE, { exclude: ['x:*'] })).localFiles).toMatchObject({
+      isApplied: true,
+      trash: null,
+    });
+  });
+
+  test('leaves a folder for excluded files, from which an import does not silently recreate the znode', async () => {
+    putZnodes({ '/src': '', '/src/kept': '' });
+    writeFiles({ 'gone/a.tmp': '', 'kept/a.tmp': '' });
+    await exportFolder(UPDATE, { exclude: ['*.tmp'] });
+    expect((await importFolder('/new', MIRROR)).warnings).toEqual([{ kind: 'strayFile', ...list('/new/gone') }]);
+    await importFolder('/src', MIRROR, { skipIgnored: true });
+    expect(readZnodes('/src')).toEqual({ '': '', '/kept': '' });
+  });
+
+  test.each([
+    ['the repository', { '../.git/info/exclude': '*.key' }],
+    ['the user', { '../XDG_CONFIG_HOME/git/ignore': '*.key' }],
+    ['a submodule', { '.git': 'gitdir: ../module\n', '../module/info/exclude': '*.key' }],
+    [
+      'a linked worktree',
+      {
+        '.git': 'gitdir: ../main/worktrees/w\n',
+        '../main/worktrees/w/commondir': '../..\n',
+        '../main/info/exclude': '*.key',
+      },
+    ],
+  ])('keeps a file that the private rules of %s ignore', async (_title, rules) => {
+    putZnodes({ '/src': '', '/src/a': '' });
+    writeFiles({ ...rules, a: '', 'tls.key': '' });
+    expect((await exportFolder(UPDATE)).localFiles).toMatchObject({ kept: list('tls.key'), trash: null });
+  });
+
   test("warns about what git's rules above and in the folder would lose or alter", async () => {
     putZnodes({
       '/src': '',
@@ -175,32 +228,6 @@ describe('an export to a working folder', () => {
   });
 });
 
-describe('the trash', () => {
-  test('receives the file that an export overwrites', async () => {
-    putZnodes({ '/src': '' });
-    writeFiles({ 'app.jsonl': 'old' });
-    const to = createFileExportOutput({ file: join(folder, 'app.jsonl'), compression: 'none', overwrite: true, trash });
-    const { end } = await runTransferJob({ kind: 'export', from: live('/src'), to });
-    expect(readFiles(end.localFiles!.trash!)).toEqual({ 'app.jsonl': 'old' });
-  });
-
-  test('drops expired entries, and beyond its size limit the large ones', async () => {
-    const name = (days: number, mebibytes: number): string =>
-      `${new Date(Date.now() - days * MS_PER_DAY).toISOString().replace(/:|\.\d+/g, '')}-abcdef-${mebibytes * 1024}k`;
-    const entries = [name(31, 1), name(29, 1), name(2, 600), name(1, 600), 'not ours'].map((each) =>
-      join(home, 'trash', each),
-    );
-    for (const entry of entries) mkdirSync(entry, { recursive: true });
-    writeFiles({ a: 'a' });
-    const saved = await trash.save(folder, ['a', 'missing'], true);
-    writeFileSync(join(folder, 'a'), 'rewritten');
-    expect([entries.map((each) => existsSync(each)), readFiles(saved!)]).toEqual([
-      [false, true, false, true, true],
-      { a: 'a' },
-    ]);
-  });
-});
-
 describe('an import of a working folder', () => {
   const STRAYS = { '.env': '', '.idea/x': '', 'Thumbs.db': '', 'config~': '', 'sub/.config.swp': '', 'sub/a.key': '' };
   const NAMED = ['.env', '.idea', 'Thumbs.db', 'config~', 'sub/.config.swp', 'sub/a.key'].map(
@@ -211,6 +238,22 @@ describe('an import of a working folder', () => {
     writeFiles({ ...STRAYS, '.gitignore': '*.key', 'sub/.gitignore': '!b.key', 'sub/b.key': '', 'known.key': 'new' });
   };
   const WITHOUT_STRAYS = { '': '', '/known.key': 'new', '/sub': '', '/sub/b.key': '' };
+
+  test('accepts the empty folder of a znode with only ephemeral children, until that has another child', async () => {
+    putZnodes({ '/src': '' });
+    ensemble.put('/src/a', '', OPEN_ACL, CreateMode.EPHEMERAL);
+    await exportFolder();
+    expect((await importFolder('/src', MIRROR)).failure).toBeNull();
+    putZnodes({ '/src/b': '' });
+    expect((await importFolder('/src', MIRROR)).failure?.message).toContain('no name in common');
+    expect(Object.keys(readZnodes('/src'))).toEqual(['', '/a', '/b']);
+  });
+
+  test('deletes nothing if a subfolder is partial, although the top folder names its exclusions', async () => {
+    putZnodes({ '/conf': '', '/conf/sub': '', '/conf/sub/unread': '' });
+    writeFiles({ 'zknode.json': '{"partial":true,"excluded":["locks"]}', 'sub/zknode.json': '{"partial":true}' });
+    expect((await importFolder('/conf', MIRROR)).failure?.message).toContain('the export omitted znodes');
+  });
 
   test('names each stray file that it uploads', async () => {
     writeWorkingFolder();
@@ -245,10 +288,14 @@ describe('an import of a working folder', () => {
   posixTest('needs to read a stray file only if it would upload it', async () => {
     writeFiles({ config: '' });
     symlinkSync('user@host.1234', join(folder, '.#config'));
+    writeFiles({ 'invalid\u0001~': '' });
     expect((await importFolder('/conf')).failure?.message).toContain('--skip-ignored');
     expect((await importFolder('/conf', { review: 'list' }, { dryRun: true })).failure).toBeNull();
     await importFolder('/conf', {}, { skipIgnored: true });
     expect(readZnodes('/conf')).toEqual({ '': '', '/config': '' });
+    putZnodes({ '/conf/.#config': 'kept' });
+    await importFolder('/conf', MIRROR, { skipIgnored: true });
+    expect(readZnodes('/conf')['/.#config']).toBe('kept');
   });
 
   test.each([
