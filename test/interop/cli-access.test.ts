@@ -185,6 +185,9 @@ describeWithPrerequisites(['java', 'zookeeper', 'openssl', 'sshd', 'kazoo'], 'CL
     expect(
       ['payments', KEY_PASSWORD, SASL_PASSWORD, BASTION_KEY_PASSPHRASE].filter((text) => out.includes(text)),
     ).toEqual(['payments']);
+    writeFileSync(join(home, 'team.json'), 'mine');
+    const { err } = await run(['connections', 'export', '-o', join(home, 'team.json'), '--overwrite-file']);
+    expect(readFileSync(join(/in the trash: (.*)/.exec(err)?.[1] ?? '', 'team.json'), 'utf8')).toBe('mine');
   });
 
   describe('a saved connection replaces the connect string, the options and the passwords', () => {

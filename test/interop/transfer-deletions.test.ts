@@ -1,7 +1,7 @@
 /** Tests the guards of `--remove-extra`, and the options that a folder in git needs, through the command line. */
 
 import { execFile } from 'node:child_process';
-import { mkdirSync, readdirSync, writeFileSync } from 'node:fs';
+import { mkdirSync, readdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { promisify } from 'node:util';
 import { gzipSync } from 'node:zlib';
@@ -50,7 +50,7 @@ describeWithPrerequisites(['java', 'zookeeper', 'kazoo'], 'deletions by import a
     expect(err).toMatch(/--remove-extra deleted \d+ of the \d+ znodes/);
     expect(out).toMatch(/ {2}deleted:\n(?: {4}\/wrong\/n\d+\n)+ {2}archive: /);
     expect(await list('/wrong')).toEqual(['config']);
-    expect(readdirSync(join(fixture.options.home, 'archives'))).toHaveLength(1);
+    expect(readdirSync(join(fixture.options.home, 'trash'))).toHaveLength(1);
     await runShell(/^ +zooscope import .*/m.exec(out)?.[0] ?? 'false');
     expect(await dump('/wrong')).toEqual(before);
   });
@@ -109,6 +109,14 @@ describeWithPrerequisites(['java', 'zookeeper', 'kazoo'], 'deletions by import a
     expect(await listDeleted('--yes')).toHaveLength(10);
   });
 
+  test("the console's export overwrites a file without a writable data folder, and names the trash", async () => {
+    await create('/console');
+    const file = join(createFolder('exported'), 'config');
+    const { stderr } = await runShell(`export TMPDIR="$ZOOSCOPE_HOME" ZOOSCOPE_HOME=/dev/null/home
+      zooscope sh $ZK -c 'cp /console json://${file.replaceAll('/', '!')}/ true true'`);
+    expect(readFileSync(join(/\/\S+\/trash\/\S+k/.exec(stderr)?.[0] ?? '', 'config'), 'utf8')).toBe('new');
+  });
+
   test('set and create refuse a bare dash after a pipe, and store it after --', async () => {
     await create('/dash');
     for (const command of ['set $ZK /dash -', 'create $ZK /dash/new -'])
@@ -122,6 +130,8 @@ describeWithPrerequisites(['java', 'zookeeper', 'kazoo'], 'deletions by import a
       echo 'create /dash/b -' | zooscope sh $ZK
       zooscope create $ZK /dash/c - </dev/null`);
     expect(await Promise.all(['/dash', '/dash/a', '/dash/b', '/dash/c'].map(read))).toEqual(['-', 'new', '-', '-']);
+    const { stderr } = await runShell('zooscope set $ZK /dash/a - <"$CLI"');
+    expect([await read('/dash/a'), stderr]).toEqual(['-', expect.stringContaining('warning: a bare - stores a dash')]);
   });
 
   test('a scripted set warns about a lost format, and its dry run masks secrets', async () => {

@@ -46,11 +46,11 @@ export async function acquireInstanceLock(directory: string, onStop?: () => void
   }
 }
 
-const getPrivateLockDirectory = (): string => join(tmpdir(), `zooscope-${process.getuid?.() ?? 'locks'}`);
+const getPrivateTempDirectory = (): string => join(tmpdir(), `zooscope-${process.getuid?.() ?? 'locks'}`);
 
-/** Returns this user's directory for locks that belong to no data directory, and creates it if it is missing. */
-export async function openPrivateLockDirectory(): Promise<string> {
-  const directory = getPrivateLockDirectory();
+/** Returns this user's directory for locks and files outside a data directory, and creates it if it is missing. */
+export async function openPrivateTempDirectory(): Promise<string> {
+  const directory = getPrivateTempDirectory();
   // On Windows, the temporary directory is already private.
   if (process.platform !== 'win32') await ensurePrivateDirectory(directory);
   return directory;
@@ -134,7 +134,7 @@ function getLockPaths(directory: string): readonly [string] | readonly [string, 
   const key = process.platform === 'win32' ? canonicalizeWindowsPath(directory) : directory;
   const name = `zooscope-${createHash('sha256').update(key).digest('hex').slice(0, 16)}`;
   if (process.platform === 'win32') return [`\\\\.\\pipe\\${name}`];
-  return [join(directory, 'instance.sock'), join(getPrivateLockDirectory(), `${name}.sock`)];
+  return [join(directory, 'instance.sock'), join(getPrivateTempDirectory(), `${name}.sock`)];
 }
 
 /**

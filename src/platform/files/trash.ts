@@ -1,30 +1,52 @@
-/** Keeps the files that exports delete or overwrite, in the data folder. Each export gets its own subfolder. */
+/**
+ * Keeps what a command destroys: the files that an export deletes or overwrites, and the archive of the znodes that
+ * `--remove-extra` deletes. Each command adds one entry, which is a subfolder or an archive.
+ */
 
 import { randomBytes } from 'node:crypto';
 import { constants, type Stats } from 'node:fs';
-import { chmod, copyFile, link, lstat, open, readdir, readlink, rm, symlink, writeFile } from 'node:fs/promises';
-import { dirname, join } from 'node:path';
+import {
+  access,
+  chmod,
+  copyFile,
+  link,
+  lstat,
+  open,
+  readdir,
+  readlink,
+  rm,
+  symlink,
+  writeFile,
+} from 'node:fs/promises';
+import { dirname, join, resolve } from 'node:path';
 import { getSystemErrorCode } from '../../core/base/error-info.ts';
-import { MS_PER_DAY } from '../../core/base/units.ts';
+import { MS_PER_DAY, MS_PER_HOUR } from '../../core/base/units.ts';
 import { exportFileMessages } from '../../core/messages/export-file.ts';
 import { syncDirectory } from './file-bytes.ts';
 import { toFileError } from './file-error.ts';
+import { openPrivateTempDirectory } from './instance-lock.ts';
 import { makeDirectoryRecursive } from './make-directory.ts';
+import { isInsideFolder } from './windows-names.ts';
 
 export const MAX_TRASH_AGE_MS = 30 * MS_PER_DAY;
-/** The newest subfolder does not count, so that one large file neither is refused nor displaces everything else. */
-export const MAX_TRASH_BYTES = 1024 ** 3;
+/** Recent entries have their own limit, so that a script's next command does not delete what the last one has named. */
+export const MAX_TRASH_BYTES = { recent: 4 * 1024 ** 3, older: 1024 ** 3 };
+const RECENT_MS = MS_PER_HOUR;
 /** Each file counts as whole blocks of this size, which also limits the number of files. */
 const BLOCK_BYTES = 4096;
 const OWNER_ONLY = 0o700;
 /** A subfolder's name has its UTC time and its size, so pruning does not have to read any content. */
-const ENTRY_PATTERN = /^(\d{4}-\d\d-\d\dT\d\d)(\d\d)(\d\d)Z-[\da-f]{6}-(\d+)k$/;
+const ENTRY_PATTERN = /^(\d{4}-\d\d-\d\dT\d\d)(\d\d)(\d\d)Z-[\da-f]{6}(?:-(\d+)k|\.jsonl\.gz(\.part)?)$/;
+
+const toBlockBytes = (size: number): number => (Math.floor(size / BLOCK_BYTES) + 1) * BLOCK_BYTES;
+const createEntryName = (suffix: string): string =>
+  `${new Date().toISOString().replace(/:|\.\d+/g, '')}-${randomBytes(3).toString('hex')}${suffix}`;
 
 export class Trash {
   readonly #folder: string;
 
   constructor(dataDirectory: string) {
-    this.#folder = join(dataDirectory, 'trash');
+    this.#folder = resolve(dataDirectory, 'trash');
   }
 
   /**
@@ -36,45 +58,91 @@ export class Trash {
    * @throws UsageError FileFailed.
    */
   async save(root: string, paths: Iterable<string>, mayBeRewritten = false): Promise<string | null> {
-    let entry: string | null = null;
     try {
       const files = await statFiles(root, paths);
       if (files.length === 0) return null;
-      const blocks = files.reduce((sum, { stats }) => sum + Math.floor(stats.size / BLOCK_BYTES) + 1, 0);
-      const time = new Date().toISOString().replace(/:|\.\d+/g, '');
-      await this.#prune();
-      entry = join(this.#folder, `${time}-${randomBytes(3).toString('hex')}-${(blocks * BLOCK_BYTES) / 1024}k`);
-      const folders = new Set<string>();
-      for (const { path, stats } of files) {
-        const to = join(entry, path);
-        if (!folders.has(dirname(to))) await makeDirectoryRecursive(dirname(to), OWNER_ONLY);
-        folders.add(dirname(to));
-        await duplicateFile(join(root, path), to, stats, !mayBeRewritten);
-      }
-      for (const folder of folders) await syncDirectory(folder);
-      return entry;
+      const bytes = files.reduce((sum, { stats }) => sum + toBlockBytes(stats.size), 0);
+      return await this.#withFallback(async (folder) => {
+        await pruneTrash(folder, [root]);
+        const entry = join(folder, createEntryName(`-${bytes / 1024}k`));
+        await duplicateFiles(root, entry, files, !mayBeRewritten).catch(async (error: unknown) => {
+          await rm(entry, { recursive: true, force: true }).catch(() => undefined);
+          throw error;
+        });
+        return entry;
+      });
     } catch (error) {
-      if (entry !== null) await rm(entry, { recursive: true, force: true }).catch(() => undefined);
       throw toFileError(root, error, exportFileMessages.trashFailed({ folder: this.#folder }));
     }
   }
 
-  /** Large and old subfolders go first, so a frequent export of a large file does not displace a user's own script. */
-  async #prune(): Promise<void> {
-    const entries = (await readdir(this.#folder).catch(() => [])).flatMap((name) => {
-      const [, hour, minute, second, kibibytes] = ENTRY_PATTERN.exec(name) ?? [];
-      const ageMs = Date.now() - Date.parse(`${hour}:${minute}:${second}Z`);
-      return kibibytes === undefined ? [] : [{ name, ageMs: Math.max(1, ageMs), bytes: Number(kibibytes) * 1024 }];
+  /**
+   * Returns the path for a new archive. A caller that keeps the archive must then call `pruneTrash`.
+   *
+   * @throws UsageError FileFailed.
+   */
+  chooseArchiveFile(): Promise<string> {
+    return this.#withFallback(async (folder) => {
+      await makeDirectoryRecursive(folder, OWNER_ONLY);
+      await access(folder, constants.W_OK);
+      return join(folder, createEntryName('.jsonl.gz'));
+    }).catch((error: unknown) => {
+      throw toFileError(this.#folder, error, 'Use --archive to choose another file');
     });
-    let keptBytes = 0;
-    for (const { name, ageMs, bytes } of entries.sort((a, b) => a.ageMs * a.bytes - b.ageMs * b.bytes)) {
-      if (ageMs <= MAX_TRASH_AGE_MS && keptBytes + bytes <= MAX_TRASH_BYTES) keptBytes += bytes;
-      else await rm(join(this.#folder, name), { recursive: true, force: true }).catch(() => undefined);
+  }
+
+  /** A container's home is often read-only or small, which must not make a script fail. */
+  async #withFallback(addEntry: (folder: string) => Promise<string>): Promise<string> {
+    try {
+      return await addEntry(this.#folder);
+    } catch (error) {
+      return openPrivateTempDirectory()
+        .then((temp) => addEntry(join(temp, 'trash')))
+        .catch(() => {
+          throw error;
+        });
     }
   }
 }
 
-async function statFiles(root: string, paths: Iterable<string>): Promise<{ path: string; stats: Stats }[]> {
+/**
+ * Deletes the expired entries. Beyond a size limit, large and old entries go first, so that a frequent export of a
+ * large file does not displace a user's own script.
+ *
+ * @param inUse The entries that contain these paths neither count nor are deleted.
+ */
+export async function pruneTrash(folder: string, inUse: readonly string[]): Promise<void> {
+  const entries = [];
+  for (const name of await readdir(folder).catch(() => [])) {
+    const path = join(folder, name);
+    const [match, hour, minute, second, kibibytes, unfinished] = ENTRY_PATTERN.exec(name) ?? [];
+    if (match === undefined || inUse.some((each) => resolve(each) === path || isInsideFolder(path, each))) continue;
+    const size = kibibytes === undefined ? ((await lstat(path).catch(() => null))?.size ?? 0) : null;
+    const ageMs = Math.max(1, Date.now() - Date.parse(`${hour}:${minute}:${second}Z`));
+    // A running or interrupted job needs its unfinished archive.
+    const group = ageMs < RECENT_MS || unfinished !== undefined ? 'recent' : 'older';
+    entries.push({ path, ageMs, group, bytes: size === null ? Number(kibibytes) * 1024 : toBlockBytes(size) } as const);
+  }
+  const room = { ...MAX_TRASH_BYTES };
+  for (const { path, ageMs, group, bytes } of entries.sort((a, b) => a.ageMs * a.bytes - b.ageMs * b.bytes)) {
+    if (ageMs <= MAX_TRASH_AGE_MS && bytes <= room[group]) room[group] -= bytes;
+    else await rm(path, { recursive: true, force: true }).catch(() => undefined);
+  }
+}
+
+interface LocalFile {
+  readonly path: string;
+  readonly stats: Stats;
+}
+
+async function duplicateFiles(from: string, to: string, files: readonly LocalFile[], mayLink: boolean): Promise<void> {
+  const folders = new Set(files.map(({ path }) => dirname(join(to, path))));
+  for (const folder of folders) await makeDirectoryRecursive(folder, OWNER_ONLY);
+  for (const { path, stats } of files) await duplicateFile(join(from, path), join(to, path), stats, mayLink);
+  for (const folder of folders) await syncDirectory(folder);
+}
+
+async function statFiles(root: string, paths: Iterable<string>): Promise<LocalFile[]> {
   const files = [];
   for (const path of paths) {
     const stats = await lstat(join(root, path)).catch((error: unknown) => {

@@ -10,12 +10,12 @@ import {
   acquireInstanceLock,
   askLockHolderToStop,
   isInstanceLockHeld,
-  openPrivateLockDirectory,
+  openPrivateTempDirectory,
   type InstanceLock,
 } from '../files/instance-lock.ts';
 
 const getLockDirectory = async (port: number): Promise<string> =>
-  join(await openPrivateLockDirectory(), `port-${port}`);
+  join(await openPrivateTempDirectory(), `port-${port}`);
 
 /**
  * Accepts restart requests for a server. If that is not possible, the server simply counts as not local.

@@ -1,6 +1,6 @@
 /** Implements `--archive`: the checks of its file, and the commands that restore from that file. */
 
-import { lstat, rm } from 'node:fs/promises';
+import { lstat } from 'node:fs/promises';
 import { getServersOption, type ConnectionAccessArguments } from '#app/connections/cli/access/access-options.ts';
 import { quoteFileArgument, quoteZnodePath } from '#app/shared/cli/shell-quoting.ts';
 import { UsageError } from '#core/model/errors.ts';
@@ -43,24 +43,6 @@ export async function assertArchiveIsNew(file: string): Promise<void> {
       'FileExists',
       `${partial} may hold znodes that an interrupted run has deleted or overwritten. Continue that run with --resume, or use another file name`,
     );
-}
-
-/** Deletes an automatic archive that holds no deleted znode. The counts of a resumed run may miss some deletions. */
-export async function discardUnneededArchive(
-  { task, settings, hasAutomaticArchive }: TransferCommand,
-  { state, progress }: JobResult,
-): Promise<boolean> {
-  const file = getArchiveFile(task);
-  if (
-    file === null ||
-    !hasAutomaticArchive ||
-    state !== 'done' ||
-    progress.counts.remove > 0 ||
-    settings.resume === 'resume'
-  )
-    return false;
-  await rm(file, { force: true }).catch(() => undefined);
-  return true;
 }
 
 /** Returns null if the job has left no archive. */

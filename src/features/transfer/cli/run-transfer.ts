@@ -16,8 +16,8 @@ import { parseDeletionFilter } from '#core/transfer/cleanup/match-filter.ts';
 import { EXIT_USAGE } from '#app/shared/node/exit-codes.ts';
 import { createControlCharEscapingPrinter, type Terminal } from '#app/shared/cli/terminal.ts';
 import { getUtcOffsetMinutes } from '#platform/runtime/local-time.ts';
-import { assertArchiveIsNew, discardUnneededArchive, getArchiveFile, summarizeArchive } from './archive.ts';
-import { addAutomaticArchive } from './automatic-archive.ts';
+import { assertArchiveIsNew, getArchiveFile, summarizeArchive } from './archive.ts';
+import { addAutomaticArchive, settleAutomaticArchive } from './automatic-archive.ts';
 import { confirmIfDeleting } from './confirm-delete.ts';
 import { confirmMassDeletion } from './confirm-mass-deletion.ts';
 import { DeletedZnodeList } from './deleted-znodes.ts';
@@ -214,6 +214,9 @@ interface JobRunResult {
   readonly deletedPaths?: readonly string[];
 }
 
+const isResumedRun = ({ settings }: TransferCommand, folder: TransferJobFolder | null): boolean =>
+  folder?.interrupted === true && settings.resume === 'resume';
+
 async function runJob(
   sides: TransferSourceAndTarget,
   requested: RunOptions,
@@ -221,7 +224,7 @@ async function runJob(
 ): Promise<JobRunResult> {
   const { stderr, terminal, dataDirectory } = requested;
   const { task, settings } = requested.command;
-  const isResuming = folder !== null && folder.interrupted && settings.resume === 'resume';
+  const isResuming = isResumedRun(requested.command, folder);
   const command =
     folder === null
       ? requested.command
@@ -376,7 +379,7 @@ async function reportJobEnd(
     return { exitCode, keep, result: jobResult, deletedPaths: deleted.paths };
   // If a usage error prevented the job from starting, print only the error and no summary.
   const hasStarted = Object.values(jobResult.progress.counts).some((nodes) => nodes > 0);
-  const archive = (await discardUnneededArchive(command, jobResult))
+  const archive = (await settleAutomaticArchive(command, jobResult, isResumedRun(command, folder)))
     ? null
     : await summarizeArchive(command, jobResult);
   if (settings.json || exitCode !== EXIT_USAGE || hasStarted)

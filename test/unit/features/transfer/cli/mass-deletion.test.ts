@@ -1,16 +1,18 @@
 /** Tests the question, the archive and the summary of `--remove-extra`, with the real engine on a fake ensemble. */
 
-import { mkdirSync, mkdtempSync, readdirSync, rmSync, truncateSync, utimesSync, writeFileSync } from 'node:fs';
+import { mkdirSync, mkdtempSync, readdirSync, rmSync, statSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
-import { join } from 'node:path';
-import { afterEach, beforeEach, expect, test } from 'vitest';
+import { basename, dirname, join } from 'node:path';
+import { afterEach, beforeEach, expect, test, vi } from 'vitest';
 import { createErrorReporter } from '#app/shared/cli/report-error.ts';
 import { parseAcl, type Acl } from '#core/model/acl.ts';
 import { isMostOfTarget } from '#core/model/mass-deletion.ts';
-import type { JobSpec } from '#core/transfer/api.ts';
+import type { JobResult, JobSpec } from '#core/transfer/api.ts';
 import { createTransferJob } from '#core/transfer/job.ts';
+import { addAutomaticArchive, settleAutomaticArchive } from '#features/transfer/cli/automatic-archive.ts';
 import { runTransfer } from '#features/transfer/cli/run-transfer.ts';
 import { parseCliArguments } from '#hosts/cli/command-line.ts';
+import { posixTest } from '#test/support/platform.ts';
 import { createSeededRandom, FakeTransferEnsemble } from '#test/unit/core/transfer/engine-helpers.ts';
 
 let home: string;
@@ -20,11 +22,15 @@ beforeEach(() => {
   ensemble = new FakeTransferEnsemble(createSeededRandom(1));
   put('/s', '/s/config', '/t', '/t/config');
 });
-afterEach(() => rmSync(home, { recursive: true, force: true }));
+afterEach(() => {
+  vi.unstubAllEnvs();
+  rmSync(home, { recursive: true, force: true });
+});
 
 const put = (...paths: string[]): void => paths.forEach((path) => ensemble.put(path, path));
-const listArchives = (): string[] => readdirSync(join(home, 'archives'));
+const listArchives = (): string[] => readdirSync(join(home, 'trash'));
 const range = (count: number, prefix: string): string[] => Array.from({ length: count }, (_, i) => `${prefix}${i}`);
+const EXPIRED = '2020-01-01T000000Z-abcdef-4k';
 const MIRROR = ['--policy', 'overwrite', '--remove-extra'];
 const COPY = ['copy', 'a:1', '/s', 'a:1', '/t', ...MIRROR];
 
@@ -146,14 +152,35 @@ test('the restore of an archive is measured against the whole target', async () 
   expect(ensemble.nodes.has('/t/a')).toBe(false);
 });
 
-test('a job without deletions leaves no archive, and old or oversized archives are deleted', async () => {
-  mkdirSync(join(home, 'archives'));
-  const names = ['20200101', '20200102', '20200103', '20200104'].map((day) => `${day}T000000Z-copy-0.jsonl.gz`);
-  for (const name of [...names, 'mine.jsonl.gz']) writeFileSync(join(home, 'archives', name), 'x');
-  for (const name of [names[0] ?? '', 'mine.jsonl.gz']) utimesSync(join(home, 'archives', name), 0, 0);
-  truncateSync(join(home, 'archives', names[1] ?? ''), 1024 ** 3);
-  expect((await run(COPY)).out).not.toContain('archive');
-  expect(listArchives().sort()).toEqual([...names.slice(2), 'mine.jsonl.gz']);
+test.each([[[]], [['--resume']]])('a job without deletions leaves the trash as it was (%j)', async (flags) => {
+  mkdirSync(join(home, 'trash', EXPIRED), { recursive: true });
+  expect((await run([...COPY, ...flags])).out).not.toContain('archive');
+  expect(listArchives()).toEqual([EXPIRED]);
+});
+
+test('a refused job leaves no archive', async () => {
+  mkdirSync(join(home, 'empty'));
+  expect((await run(['import', join(home, 'empty'), 'a:1', '/t', ...MIRROR])).code).toBe(2);
+  expect(listArchives()).toEqual([]);
+});
+
+test('a new archive displaces the expired entries, except the one that is being restored', async () => {
+  const source = join(home, 'trash', '2020-01-02T000000Z-abcdef.jsonl.gz');
+  mkdirSync(join(home, 'trash', EXPIRED), { recursive: true });
+  await run(['export', 'a:1', '/t', '-o', source]);
+  put('/t/a');
+  expect((await run(['import', source, 'a:1', '/t', ...MIRROR])).code).toBe(0);
+  expect(listArchives().sort()).toEqual([basename(source), expect.stringMatching(/\.gz$/)]);
+});
+
+posixTest('only the owner may read an archive, also if it has to go to the temporary folder', async () => {
+  vi.stubEnv('TMPDIR', home);
+  writeFileSync(join(home, 'trash'), 'not a folder');
+  put('/t/a');
+  const { code, out } = await run(COPY);
+  const file = /archive: (.*)/.exec(out)?.[1] ?? '';
+  expect([code, dirname(file)]).toEqual([0, join(home, `zooscope-${process.getuid?.()}`, 'trash')]);
+  expect([file, dirname(file)].map((path) => statSync(path).mode & 0o777)).toEqual([0o600, 0o700]);
 });
 
 test('the summary of a large deletion lists the largest subtrees and counts the rest', async () => {
@@ -173,4 +200,46 @@ test('at a terminal, an ordinary import needs one more listing per parent and no
     return [...ensemble.requests.values()].reduce((sum, count) => sum + count);
   }
   expect((await countRequests('n')) - (await countRequests())).toBeLessThanOrEqual(20);
+});
+
+test("an export asks at a terminal before it deletes most files, and names them, the trash and git's losses", async () => {
+  const folder = join(home, 'conf');
+  const fill = (): void => ['config', 'a', 'b'].forEach((name) => writeFileSync(join(folder, name), ''));
+  const command = ['export', 'a:1', '/s', '--format', 'dir', '-o', folder, '--overwrite-file', '--remove-extra'];
+  mkdirSync(folder);
+  fill();
+  expect(await run(command, 'n')).toMatchObject({ code: 2, asked: expect.stringContaining('2 of the 3 files') });
+  expect(readdirSync(folder)).toEqual(['a', 'b', 'config']);
+  expect(await run([...command, '--yes'], 'n')).toMatchObject({ code: 0, asked: '' });
+  fill();
+  writeFileSync(join(folder, '.gitignore'), 'config');
+  const { out, err } = await run(command);
+  const listed = `    ${join(folder, 'a')}\n    ${join(folder, 'b')}\n`;
+  expect(out).toContain(`${listed}  the previous content is in the trash: ${join(home, 'trash')}`);
+  expect(err).toContain('a clone will lack their znodes: config');
+});
+
+test.each([
+  ['skips it if the user declines', [], '', false],
+  ['uploads it if the user agrees', [], 'y', true],
+  ['uploads it with --yes', ['--yes'], 'n', true],
+  ['names it in a quiet script', ['--quiet'], undefined, true],
+])('an import with a stray file %s', async (_title, flags, answer, isUploaded) => {
+  mkdirSync(join(home, 'conf'));
+  writeFileSync(join(home, 'conf', '.env'), '');
+  const { code, err } = await run(['import', join(home, 'conf'), 'a:1', '/t', ...flags], answer);
+  expect([code, ensemble.nodes.has('/t/.env'), err.includes('/t/.env')]).toEqual([0, isUploaded, isUploaded]);
+});
+
+test('the archive of a run that has stopped or was resumed stays, although that run counted no deletion', async () => {
+  const command = parseCliArguments(COPY, '1', {});
+  if (command.kind !== 'transfer') throw new Error(JSON.stringify(command));
+  const archived = await addAutomaticArchive(command, { dataDirectory: home, jobFolder: home }, false);
+  const settle = (state: JobResult['state'], isResumed: boolean) =>
+    settleAutomaticArchive(archived, { state, progress: { counts: { remove: 0 } } } as JobResult, isResumed);
+  expect([await settle('stopped', false), await settle('done', true), await settle('done', false)]).toEqual([
+    false,
+    false,
+    true,
+  ]);
 });
