@@ -7,14 +7,19 @@
  */
 
 /** The hard cap. After a network stall, this many requests reach the server at once. */
-export const MAX_WINDOW_REQUESTS = 1_024;
+export const MAX_WINDOW_REQUESTS = 2_048;
 export const MAX_WINDOW_BYTES = 8 * 1024 * 1024;
-const INITIAL_REQUESTS = 64;
+const INITIAL_REQUESTS = 96;
 /** About what a link of 10 Mbit/s holds at a round-trip time of 100 ms. */
 const INITIAL_BYTES = 128 * 1024;
 /** The growth in one round. The window can overshoot a server's capacity by twice as much. */
-const MAX_GROWTH_REQUESTS = 128;
+const MAX_GROWTH_REQUESTS = 256;
+/** The window may be this many times what the highest rate needs: until a queue has formed, and afterwards. */
+const STARTUP_GAIN = 4;
+const PROBING_GAIN = 1.25;
+const FIRST_REDUCTION_FACTOR = 0.75;
 const SPEED_UP_FACTOR = 1.1;
+const HIGHEST_RATE_DECAY = 0.98;
 
 /** The queue that keeps a server busy: what it answers in this time, within the two bounds. */
 const TARGET_QUEUE_MS = 10;
@@ -88,6 +93,8 @@ export class SendWindow {
   #bytes = INITIAL_BYTES;
   #baseMs = 0;
   #highestPerMs = 0;
+  #hasSeenQueue = false;
+  #isQueueing = false;
   #round = new Round(0);
   #drainedAtMs = 0;
   #lastReplyAtMs = -Infinity;
@@ -115,6 +122,7 @@ export class SendWindow {
       this.#requests = INITIAL_REQUESTS;
       this.#bytes = INITIAL_BYTES;
       this.#highestPerMs = 0;
+      this.#hasSeenQueue = false;
       this.#drainedAtMs = nowMs;
       this.#round = new Round(nowMs);
       this.#round.kind = 'first';
@@ -140,8 +148,10 @@ export class SendWindow {
       round.shortestWaitMs = Math.min(round.shortestWaitMs, waitMs);
     if (sentAtMs < round.startMs || elapsedMs <= 0) return;
     this.#baseMs = round.baseMs;
-    if (round.kind === 'normal') this.#adjust(round, elapsedMs);
-    else if (round.kind === 'first' && round.wasFull) this.#requests = MAX_QUEUE_REQUESTS;
+    if (round.kind === 'normal') {
+      this.#adjustRequests(round, elapsedMs);
+      this.#adjustBytes(round, elapsedMs);
+    }
     this.#round = new Round(nowMs);
     if (round.kind === 'draining') this.#round.kind = 'refilling';
     if (nowMs - this.#drainedAtMs < DRAIN_INTERVAL_MS) return;
@@ -149,30 +159,37 @@ export class SendWindow {
     this.#drainedAtMs = nowMs;
   }
 
-  #adjust(round: Round, elapsedMs: number): void {
-    const { baseMs } = round;
-    const perMs = round.requests / elapsedMs;
-    const target = clamp(
-      perMs * (TARGET_QUEUE_MS + TARGET_QUEUE_ROUND_TRIPS * baseMs),
-      MIN_QUEUE_REQUESTS,
-      MAX_QUEUE_REQUESTS,
-    );
-    const queued = perMs * round.shortestWaitMs;
-    const onWire = perMs * baseMs;
+  #adjustRequests({ requests, baseMs, shortestWaitMs, wasFull }: Round, elapsedMs: number): void {
+    const perMs = requests / elapsedMs;
+    const targetMs = TARGET_QUEUE_MS + TARGET_QUEUE_ROUND_TRIPS * baseMs;
+    const target = clamp(perMs * targetMs, MIN_QUEUE_REQUESTS, MAX_QUEUE_REQUESTS);
+    const queued = perMs * shortestWaitMs;
     // Jitter can look like a short queue, but a busy server would not have answered faster than before.
     const isFaster = perMs > SPEED_UP_FACTOR * this.#highestPerMs && queued < MAX_QUEUE_REQUESTS;
-    this.#highestPerMs = Math.max(this.#highestPerMs, perMs);
-    if (queued > target && !isFaster) this.#requests = Math.min(this.#requests, onWire + target);
-    else if (round.wasFull) {
+    this.#highestPerMs = Math.max(this.#highestPerMs * (wasFull ? HIGHEST_RATE_DECAY : 1), perMs);
+    const wasQueueing = this.#isQueueing;
+    this.#isQueueing = queued > target && !isFaster;
+    if (this.#isQueueing) {
+      // One round with a short wait may only be a pause of the server, such as a slow disk write.
+      const least = wasQueueing || shortestWaitMs > baseMs / 2 ? 0 : FIRST_REDUCTION_FACTOR * this.#requests;
+      this.#requests = Math.min(this.#requests, Math.max(least, perMs * baseMs + target));
+      this.#hasSeenQueue = true;
+    } else if (wasFull) {
       // A change shows only in the round after the next, so the last steps are small.
-      const growth =
-        isFaster || queued < target / 4 ? Math.min(this.#requests, MAX_GROWTH_REQUESTS) : (target - queued) / 2;
-      this.#requests = Math.min(this.#requests + growth, 2 * onWire + target, MAX_WINDOW_REQUESTS);
+      const hasNoQueue = isFaster || queued < target / 4;
+      const growth = hasNoQueue ? Math.min(this.#requests, MAX_GROWTH_REQUESTS) : (target - queued) / 2;
+      const gain = this.#hasSeenQueue ? PROBING_GAIN : STARTUP_GAIN;
+      const limit = Math.max(gain * this.#highestPerMs * baseMs + target, Math.min(this.#requests, INITIAL_REQUESTS));
+      this.#requests = Math.min(this.#requests + growth, limit, MAX_WINDOW_REQUESTS);
     }
+  }
 
+  #adjustBytes({ bytes, baseMs, longestWaitMs }: Round, elapsedMs: number): void {
+    // If few bytes were in flight, any wait has another cause.
+    if (bytes < this.#bytes / 2) return;
     const allowedWaitMs = LINK_QUEUE_ROUND_TRIPS * baseMs + LINK_QUEUE_MS;
-    const bytes = Math.min(MAX_WINDOW_BYTES, (round.bytes / elapsedMs) * (baseMs + allowedWaitMs) + MIN_BYTES);
-    this.#bytes = round.longestWaitMs > allowedWaitMs ? bytes : Math.max(this.#bytes, bytes);
+    const measured = (bytes / elapsedMs) * (baseMs + allowedWaitMs) + MIN_BYTES;
+    this.#bytes = clamp(measured, longestWaitMs > allowedWaitMs ? 0 : this.#bytes, MAX_WINDOW_BYTES);
   }
 }
 

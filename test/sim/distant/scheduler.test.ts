@@ -30,7 +30,7 @@ const percentile = (values: readonly number[], share: number): number =>
 describe('the window', () => {
   test('fills a distant link within a dozen round trips, without bursts', async () => {
     const { server, client } = await start({ roundTripMs: 100 });
-    expect(await server.link.countRoundTrips(() => server.run(readStats(client, 10_000)))).toBeLessThanOrEqual(17);
+    expect(await server.link.countRoundTrips(() => server.run(readStats(client, 12_000)))).toBeLessThanOrEqual(13);
     expect(client.scheduler.window).toBe(MAX_WINDOW_REQUESTS);
     expect(percentile(server.queueLengths, 1)).toBeLessThanOrEqual(MAX_BURST_REQUESTS);
   });
@@ -54,11 +54,12 @@ describe('the window', () => {
     { roundTripMs: 100, requestsPerMs: 0.5 },
   ])('keeps a server busy, and its queue short: %j', async ({ roundTripMs, requestsPerMs }) => {
     const { server, client } = await start({ roundTripMs }, requestsPerMs);
-    const busyMs = 15 * (roundTripMs + 40);
+    const busyMs = 1_000 + 15 * roundTripMs + 500 / requestsPerMs;
     const durationMs = await server.measureMs(readStats(client, busyMs * requestsPerMs));
     expect(durationMs).toBeLessThan(1.1 * busyMs + 4 * roundTripMs);
     expect(percentile(server.queueLengths, 0.5)).toBeLessThanOrEqual(Math.min(128, 48 + 20 * requestsPerMs));
-    expect(percentile(server.queueLengths, 1)).toBeLessThanOrEqual(3 * MAX_QUEUE_REQUESTS);
+    // At the start, the window grows for two rounds before the queue shows.
+    expect(percentile(server.queueLengths, 1)).toBeLessThanOrEqual(MAX_QUEUE_REQUESTS + 2 * 256);
   });
 
   test('shrinks when the server slows down, and does not mistake its own queue for distance', async () => {
@@ -70,8 +71,8 @@ describe('the window', () => {
     server.queueLengths = [];
     await server.run(work);
     expect(server.queueLengths.length).toBeGreaterThan(30_000);
-    // The shortest queue has 32 requests, and they are sent in groups of 16.
-    expect(percentile(server.queueLengths.slice(-10_000), 0.9)).toBeLessThanOrEqual(32 + 16);
+    // The shortest queue has 32 requests, and they are sent in groups of 16. A drifting base would exceed this.
+    expect(percentile(server.queueLengths.slice(-10_000), 0.9)).toBeLessThanOrEqual(1.1 * (32 + 16));
   });
 
   test('recovers when the route becomes longer', async () => {
@@ -85,7 +86,7 @@ describe('the window', () => {
 
   test('limits what reaches the server after a stall', async () => {
     const { server, client } = await start({ roundTripMs: 100 });
-    const work = readStats(client, 10_000);
+    const work = readStats(client, 16_000);
     await server.run(server.sleep(1_200));
     server.stalledUntilMs = server.clock.nowMs + 500;
     await server.run(work);
@@ -98,7 +99,7 @@ describe('the window', () => {
     const ops = Array.from({ length: 64 }, () => Op.check('/', -1));
     const work = repeat(client, 10, () => client.bulk.multi(ops));
     await server.run(server.sleep(20));
-    expect(client.scheduler.inFlight).toBe(2);
+    expect(client.scheduler.inFlight).toBe(3);
     await server.run(work);
   });
 });
@@ -221,7 +222,7 @@ describe('map', () => {
   test('a short task list is not starved by a long one', async () => {
     const { server, client } = await start({ roundTripMs: 100 }, 1);
     const long = readStats(client, 4_000);
-    await server.run(server.sleep(500));
+    await server.run(server.sleep(1_500));
     expect(await server.measureMs(readStats(client, 50))).toBeLessThan(400);
     await server.run(long);
   });

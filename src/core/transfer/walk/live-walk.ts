@@ -13,6 +13,7 @@ import { ChildListEstimator } from './list-estimator.ts';
 import type { LiveWalkOptions } from './live-walk-options.ts';
 import {
   getReadAheadNodes,
+  isPlanDue,
   toSkippedNodeMetadata,
   NodeReader,
   NodeReadBatcher,
@@ -66,6 +67,7 @@ export class LiveSubtreeWalker implements NodeRecordSource {
   #dataBytes = 0;
   /** The number of requests in flight. */
   #inFlight = 0;
+  #newReplies = 0;
   #failure: { readonly error: unknown } | null = null;
   #planScheduled = false;
   #finished = false;
@@ -135,11 +137,12 @@ export class LiveSubtreeWalker implements NodeRecordSource {
   }
 
   #planSoon(): void {
-    if (this.#planScheduled) return;
+    if (this.#planScheduled || (this.#failure === null && !isPlanDue(this.#newReplies, this.#inFlight))) return;
     this.#planScheduled = true;
     // Replies arrive in bursts, so one microtask handles them all together.
     void Promise.resolve().then(() => {
       this.#planScheduled = false;
+      this.#newReplies = 0;
       this.#plan();
       const { first } = this.#list;
       // Wake the consumer only if it can make progress, because each wake-up scans the whole list again.
@@ -235,7 +238,9 @@ export class LiveSubtreeWalker implements NodeRecordSource {
     pending
       .then((reply) => {
         this.#inFlight--;
+        this.#newReplies++;
         onReply(reply);
+        this.#planSoon();
       })
       .catch((error: unknown) => {
         this.#failure ??= { error };
@@ -271,7 +276,6 @@ export class LiveSubtreeWalker implements NodeRecordSource {
     const isOnResumePath = this.#after !== null && isInRelativeSubtree(this.#after, slot.relative);
     const needsNames = (head.stat.numChildren > 0 || watch !== undefined) && (!slot.silent || isOnResumePath);
     if (!needsNames && slot.namesPart === 'none') slot.namesPart = 'have';
-    this.#planSoon();
   }
 
   #queueDataRead(slot: PrefetchedZnode, dataLength: number): void {
@@ -304,7 +308,6 @@ export class LiveSubtreeWalker implements NodeRecordSource {
     // The znode was recreated or its ACL changed between the two replies. Read it again, so that data and ACL are
     // consistent.
     if (!same && slot.retries < MAX_RETRIES) this.#reread(slot);
-    this.#planSoon();
   }
 
   #reread(slot: PrefetchedZnode): void {
@@ -340,7 +343,6 @@ export class LiveSubtreeWalker implements NodeRecordSource {
     const { names, bytes } = result;
     slot.listed = names.count;
     if (slot.head === null) this.#estimator?.addSample(slot.depth, names.count);
-    this.#planSoon();
     if (names.count === 0) return;
     this.#estimator?.addNames(names.count);
     slot.cursor = new ChildListCursor(slot, names, bytes, findResumeChildIndex(this.#after, slot, names));

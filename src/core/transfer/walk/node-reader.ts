@@ -62,12 +62,21 @@ const OP_OVERHEAD_BYTES = 24;
 /** The memory overhead of a string, excluding its characters. */
 const NAME_OVERHEAD_BYTES = 24;
 const MIN_READ_AHEAD_NODES = 1_024;
+const MAX_READ_AHEAD_NODES = 8_192;
+/** For each millisecond of latency. This is four round trips of a server that answers 15,000 requests per second. */
+const READ_AHEAD_NODES_PER_MS = 60;
 const GETDATA = 4;
 const GETCHILDREN = 8;
 
 /** A znode needs up to three round trips, for its stat, its data and its parent's list, and each should fill the window. */
 export const getReadAheadNodes = ({ scheduler }: TransferEnsembleConnection): number =>
-  Math.max(MIN_READ_AHEAD_NODES, 4 * scheduler.window);
+  Math.min(
+    MAX_READ_AHEAD_NODES,
+    Math.max(MIN_READ_AHEAD_NODES, Math.ceil(READ_AHEAD_NODES_PER_MS * (scheduler.latencyMs ?? 0))),
+  );
+
+/** Planning scans everything that was read ahead, so it waits for a share of the outstanding replies. */
+export const isPlanDue = (newReplies: number, inFlight: number): boolean => newReplies >= Math.floor(inFlight / 16);
 
 export class NodeReader {
   readonly #endpoint: TransferEnsembleConnection;

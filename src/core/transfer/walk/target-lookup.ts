@@ -13,6 +13,7 @@ import { isSystemPath } from '../path-guards.ts';
 import { isSkippedEntry, type SkippedNodeEntry, type ZnodeRecordOrSkippedEntry } from '../source.ts';
 import {
   getReadAheadNodes,
+  isPlanDue,
   NodeReadBatcher,
   toSkippedNodeMetadata,
   NodeReader,
@@ -66,6 +67,7 @@ export class DestinationZnodeLookup {
   readonly #ancestors: NodeExistence[] = [];
   #bytes = 0;
   #inFlight = 0;
+  #newReplies = 0;
   #pulling = false;
   #ended = false;
   #finished = false;
@@ -168,6 +170,7 @@ export class DestinationZnodeLookup {
     this.#planScheduled = true;
     void Promise.resolve().then(() => {
       this.#planScheduled = false;
+      this.#newReplies = 0;
       this.#plan();
     });
   }
@@ -261,7 +264,7 @@ export class DestinationZnodeLookup {
       .then((reply) => {
         this.#inFlight--;
         onReply(reply);
-        this.#planSoon();
+        if (isPlanDue(++this.#newReplies, this.#inFlight)) this.#planSoon();
       })
       .catch((error: unknown) => this.#fail(error));
   }
