@@ -14,10 +14,14 @@ import { DEFAULT_MAX_COMMAND_RESPONSE_BYTES } from './four-letter.ts';
 import { runOneShotRequest, type OneShotRequestOptions } from './one-shot.ts';
 import type { ServerAddress, Transport } from './transport.ts';
 
+/** The first request makes Apache load the classes of Jetty and Jackson, which takes seconds on a busy host. */
+const RESPONSE_TIMEOUT_MS = 10_000;
+
 /**
  * Runs a read-only AdminServer command.
  *
  * @param address The host and the port of the AdminServer.
+ * @param options `timeoutMs` limits only connecting, which is where a firewall shows.
  * @returns The response body, which is JSON if the peer really is an AdminServer.
  * @throws WireError if the response is too long or is not an HTTP 200 response.
  * @throws UsageError (BadWord) if the command name is invalid.
@@ -33,7 +37,8 @@ export function sendAdminServerCommand(
   if (!/^[a-z_]+$/.test(command))
     return Promise.reject(new UsageError('BadWord', `'${command}' is not a valid AdminServer command`));
   const server = formatServer(address);
-  return runOneShotRequest<string>(transport, clock, address, options, ({ write, succeed, fail }) => {
+  const limits = { responseTimeoutMs: RESPONSE_TIMEOUT_MS, ...options };
+  return runOneShotRequest<string>(transport, clock, address, limits, ({ write, succeed, fail }) => {
     const chunks: Uint8Array[] = [];
     let length = 0;
     return {

@@ -12,6 +12,8 @@ import type { Connection, ServerAddress, Transport } from './transport.ts';
 export interface OneShotRequestOptions {
   /** The total timeout for connecting and receiving the response. Time spent waiting for a tunnel does not count. */
   readonly timeoutMs: number;
+  /** If set, the response has this timeout of its own, and `timeoutMs` limits only connecting. */
+  readonly responseTimeoutMs?: number | undefined;
   readonly signal?: CancelSignal | undefined;
 }
 
@@ -62,9 +64,8 @@ export function runOneShotRequest<T>(
       succeed: (value) => finish(() => resolve(value)),
       fail,
     });
-    const startTimer = (): (() => void) =>
-      clock.after(options.timeoutMs, () => {
-        const ms = options.timeoutMs;
+    const startTimer = (ms = options.timeoutMs): (() => void) =>
+      clock.after(ms, () => {
         if (opened) fail(new ResponseTimeoutError(server, ms));
         else fail(new ConnectionLostError(prefixMessage(server, networkMessages.connectTimedOut({ ms })), false));
       });
@@ -80,7 +81,12 @@ export function runOneShotRequest<T>(
       },
       onOpen: () => {
         opened = true;
-        if (!done) handlers.opened?.();
+        if (done) return;
+        if (options.responseTimeoutMs !== undefined) {
+          cancelTimer();
+          cancelTimer = startTimer(options.responseTimeoutMs);
+        }
+        handlers.opened?.();
       },
       onData: (chunk) => {
         if (!done) handlers.data?.(chunk);
