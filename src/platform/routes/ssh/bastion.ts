@@ -72,7 +72,8 @@ export class SshBastion {
     await waitForLoginShellPath();
     if (this.#consumerCount === 0)
       throw createSshTunnelError(this.#destination.destination, 'TunnelClosed', sshMessages.connectionClosed());
-    if (this.#refusal !== null && performance.now() < this.#refusal.untilMs) throw this.#refusal.error;
+    const refusal = this.#getRefusal();
+    if (refusal !== null) throw refusal;
     this.#tunnel ??= this.#open();
     const onStepAndResetBackoff = (step: ConnectProgressStep): void => {
       this.#backoffMs = INITIAL_BACKOFF_MS;
@@ -80,6 +81,9 @@ export class SshBastion {
     };
     return this.#tunnel.stream(server, onStepAndResetBackoff, stopSsh);
   }
+
+  readonly #getRefusal = (): DialError | null =>
+    this.#refusal !== null && performance.now() < this.#refusal.untilMs ? this.#refusal.error : null;
 
   #open(): SshTunnel {
     const { ssh, node, folders, shares } = this.#host;
@@ -92,7 +96,8 @@ export class SshBastion {
       }
       return error;
     };
-    const deps = { ssh, node, to: this.#destination, folder, answers: this.#responder, recordLoginFailure: refuse };
+    const failures = { recordLoginFailure: refuse, getRefusal: this.#getRefusal };
+    const deps = { ssh, node, to: this.#destination, folder, answers: this.#responder, ...failures };
     return shares ? new MultiplexedSshTunnel(deps) : new PerStreamLoginTunnel(deps);
   }
 

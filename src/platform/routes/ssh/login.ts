@@ -13,7 +13,7 @@ import { parseSshPrompt, type SshPrompt } from './ssh-prompts.ts';
 import { SSH_LOGIN_REFUSED_CODES, SshOutputParser, createSshTunnelError } from './ssh-output-parser.ts';
 import type { SshTunnelDeps } from './tunnel.ts';
 
-type SshLoginDeps = Omit<SshTunnelDeps, 'recordLoginFailure'>;
+type SshLoginDeps = Omit<SshTunnelDeps, 'recordLoginFailure' | 'getRefusal'>;
 
 /** The state of one ssh process that is logging in, including the listener for its prompts. */
 export class SshLogin {

@@ -27,7 +27,7 @@ export class PerStreamLoginTunnel implements SshTunnel {
     const { ssh, to, recordLoginFailure } = this.#deps;
     onStep({ layer: 'tunnel', detail: to.destination, waits: true });
     const releaseTurn = await this.#waitForTurn();
-    const login = await SshLogin.open(this.#deps, stopSsh).catch((error: unknown) => {
+    const login = await this.#openLogin(stopSsh).catch((error: unknown) => {
       releaseTurn();
       throw error;
     });
@@ -79,6 +79,12 @@ export class PerStreamLoginTunnel implements SshTunnel {
 
   close(): void {
     // There is nothing to close, because each stream stops its own ssh process.
+  }
+
+  /** The login that this one has waited for may have been cancelled or refused, and must not be repeated then. */
+  #openLogin(stopSsh: () => void): Promise<SshLogin> {
+    const refusal = this.#deps.getRefusal();
+    return refusal === null ? SshLogin.open(this.#deps, stopSsh) : Promise.reject(refusal);
   }
 
   /**

@@ -32,6 +32,8 @@ export interface SshTunnelDeps extends Pick<LocalSshEnvironment, 'ssh' | 'node'>
    * @param needsUserAction True if a retry is pointless until the user does something.
    */
   readonly recordLoginFailure: (error: DialError, needsUserAction: boolean) => DialError;
+  /** Returns the failure of an earlier login if no login may be tried yet, or else null. */
+  readonly getRefusal: () => DialError | null;
 }
 
 /** Opens streams to servers through an SSH host. */
