@@ -38,6 +38,8 @@ interface ScanParams {
 
 const NODE_COUNT_CACHE_TTL_MS = 60_000;
 const RATE_WINDOW_MS = 1_000;
+/** A scan first descends level by level. On a distant link, the rate of that part would predict hours. */
+const STARTUP_NODES = 500;
 
 export class ScanController {
   readonly state: ScanProgressState;
@@ -149,7 +151,8 @@ export class ScanController {
     Object.assign(this.state, { counts, waiting });
     const sinceMs = Date.now() - this.#rateSample.atMs;
     if (sinceMs < RATE_WINDOW_MS) return;
-    this.state.perSecond = ((counts.nodes - this.#rateSample.nodes) * 1_000) / sinceMs;
+    if (this.#rateSample.nodes >= STARTUP_NODES)
+      this.state.perSecond = ((counts.nodes - this.#rateSample.nodes) * 1_000) / sinceMs;
     this.#rateSample = { atMs: Date.now(), nodes: counts.nodes };
   }
 
