@@ -262,9 +262,12 @@ export class TransferWritePlanner {
     const want: NodeRecord = inherits || grant.masked ? { ...source, acl, defaultAcl: true } : source;
     const act: NodeWriteOperation = { kind: 'create', want, acl: grant.acl };
     const warnings = findAclWarnings(null, acl, session);
-    // A substitute ACL has its own warning, so this one describes the ACL of the source.
-    const compared = (grant.masked ? source.acl : null) ?? acl;
-    if (!openAcl && ancestors.isWiderThanParent(relative, expandAuthSchemeAclEntries(compared, session)))
+    // A substitute ACL has its own warning, so it counts only if the ACL of the source is wider too.
+    const compared = grant.masked && source.acl !== null ? [acl, source.acl] : [acl];
+    if (
+      !openAcl &&
+      compared.every((each) => ancestors.isWiderThanParent(relative, expandAuthSchemeAclEntries(each, session)))
+    )
       warnings.push('widerThanParent');
     const report = addReportWarnings(grant.masked ? { ...planned, ...SUBSTITUTE_ACL_REPORT } : planned, warnings);
     const note = strategy.reviewCreate?.(relative, report, want, acl) ?? report;

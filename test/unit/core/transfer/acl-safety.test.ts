@@ -252,7 +252,11 @@ describe.each([true, false])('warnings with dryRun %s', (dryRun) => {
     [',world:anyone:w', ['aclNotCopied', 'widerThanParent']],
   ])('compare a hidden ACL%s with its parent, and not its substitute', async (more, kinds) => {
     const shared = 'digest:app:hash:cdrwa,digest:alice:hash:cdrw';
-    const session = createEnsembleWithAcls({ '/p': `v ${shared}`, '/p/a': `v ${shared}${more}` }).source({
+    const session = createEnsembleWithAcls({
+      '/p': `v ${shared}`,
+      '/p/a': `v ${shared}${more}`,
+      '/p/a/c': `v ${shared}`,
+    }).source({
       ids: [ALICE_IDENTITY],
     });
     const spec = createWriteJobSpec(createLiveEnsembleSubtreeRef(session, '/p/a'), session, '/p/b');
