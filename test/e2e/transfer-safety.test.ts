@@ -20,6 +20,7 @@ import { setUpBrowserSuite } from './support/suite.ts';
 import {
   retryUntilPasses,
   waitUntilConnected,
+  getToast,
   getTreeRow,
   clickTreeRowMenuItem,
   selectDropdownOption,
@@ -110,6 +111,7 @@ describeWithPrerequisites(['chromium', 'java', 'zookeeper', 'kazoo'], 'safe tran
       ['.env', 'config'],
       ['README.md', 'config', 'deploy.sh'],
     ]);
+    expect(await page.getByRole('tab', { name: /^(Export work|Activity)/ }).count()).toBe(1);
     await captureScreenshotVariants(app, page, 'transfer-folder-trash');
 
     writeFileSync(join(folder, 'added'), '');
@@ -123,6 +125,32 @@ describeWithPrerequisites(['chromium', 'java', 'zookeeper', 'kazoo'], 'safe tran
     await retryUntilPasses(async () =>
       expect((await suite.other.children('/work')).toSorted()).toEqual(['added', 'config']),
     );
+  });
+
+  test('the import of a folder says which deletions cannot be undone without ADMIN, and counts them apart', async () => {
+    const hidden = [
+      { ...OPEN, perms: 15 },
+      { perms: 31, scheme: 'digest', id: 'app:hash' },
+    ];
+    for (const path of ['/owned', '/owned/config', '/owned/open']) await suite.other.create(path);
+    await suite.other.create('/owned/hidden', '', { acl: hidden });
+    const folder = join(options.home, 'owned');
+    mkdirSync(folder);
+    writeFileSync(join(folder, 'config'), 'new');
+    const { page } = await suite.open();
+    await getTreeRow(page, '/owned').waitFor();
+    await clickTreeRowMenuItem(page, '/owned', 'Import here…');
+    const dialog = page.getByRole('dialog');
+    await dialog.getByLabel('File on this machine').fill(folder);
+    await dialog.getByText('Its files and subfolders become znodes').waitFor();
+    await dialog.getByRole('button', { name: 'Preview' }).click();
+    for (const name of ['hidden', 'open']) await toggleReviewRow(page, name);
+    await getReview(page).getByText('Undo may be incomplete').waitFor();
+    await getReview(page).locator('.apply').click();
+    const question = page.getByRole('alertdialog');
+    await question.getByText('Undo cannot restore 1 of them.').waitFor();
+    await question.getByRole('button', { name: /delete/i }).click();
+    await getToast(page, 'Imported 1 znode. Deleted 2 znodes').waitFor();
   });
 
   test('a preview warns about ACLs, and undo deletes what the copy created', async () => {

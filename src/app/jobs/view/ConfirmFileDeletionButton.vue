@@ -4,6 +4,7 @@ import { useActivityStore } from '../../activity/view/stores/activity.ts';
 import Button from '../../shared/view/components/base/Button.vue';
 import { useText } from '../../shared/view/i18n/use-text.ts';
 import { useToastsStore } from '../../shared/view/stores/toasts.ts';
+import { useWorkbenchStore } from '../../workbench/view/stores/workbench.ts';
 import { useJobsStore, type TransferJob } from './stores/jobs.ts';
 
 const { job } = defineProps<{ job: TransferJob }>();
@@ -11,6 +12,7 @@ const { t, count } = useText();
 const activity = useActivityStore();
 const jobs = useJobsStore();
 const toasts = useToastsStore();
+const workbench = useWorkbenchStore();
 
 async function exportAgain(): Promise<void> {
   const { jobId, work, localFiles, nodesPerSecondMax } = job;
@@ -18,6 +20,7 @@ async function exportAgain(): Promise<void> {
   try {
     const confirmed = { ...work, removeExtra: true, confirmedDeletions: localFiles?.deleted?.count };
     activity.showJob((await jobs.startReadJob(confirmed, false, nodesPerSecondMax)).jobId);
+    if (workbench.shownId !== null) workbench.closeTab(workbench.shownId, `activity:${jobId}`);
     await jobs.control(jobId, 'forget');
   } catch (thrown) {
     toasts.showError(t('jobs.form.failed'), thrown);

@@ -52,8 +52,11 @@ export function useJobOutcomeReporter(): (job: TransferJob, hasWaited?: boolean)
     const consistencyNotes = job.consistency === undefined ? [] : [describeConsistency(job.consistency)];
     const skippedNotes =
       expectedSkips > 0 ? [t('jobs.job.leftOut', { list: count('jobs.leftOut.ephemeral', expectedSkips) })] : [];
+    const deletions = job.work.kind === 'write' ? job.counts.remove : 0;
+    const writes = countWrittenNodes(job) - deletions;
     const message = [
-      count(`jobs.job.ended.${getJobKind(job)}`, countWrittenNodes(job)),
+      ...(writes > 0 || deletions === 0 ? [count(`jobs.job.ended.${getJobKind(job)}`, writes)] : []),
+      ...(deletions > 0 ? [count('jobs.job.ended.delete', deletions)] : []),
       ...skippedNotes,
       ...consistencyNotes,
       ...(trash === null ? [] : [t('jobs.localFiles.trash', { folder: trash })]),

@@ -57,6 +57,14 @@ const isFullyCompared = computed(
   () => countUncompared(shown.value?.job.warnings) === 0 && (work.value.kind === 'move' || work.value.removeExtra),
 );
 
+const massDeletionText = computed(() => {
+  const lost = selectedRows.value.filter(({ warnings }) => warnings?.includes('notUndoable')).length;
+  return [
+    t('jobReview.massDeletion.text', { ...deletion.value, path: work.value.path }),
+    ...(lost > 0 ? [t('jobReview.massDeletion.notUndoable', { lost })] : []),
+  ].join(' ');
+});
+
 function predict(source: TransferZnodeDetails | null, target: TransferZnodeDetails | null) {
   const row = activeRow.value;
   return row !== undefined && isSelectable(row)
@@ -194,7 +202,7 @@ function goBack(): void {
     <ConfirmDialog
       v-model:open="isConfirming"
       :title="t('jobReview.massDeletion.title')"
-      :text="t('jobReview.massDeletion.text', { ...deletion, path: work.path })"
+      :text="massDeletionText"
       :confirm="formatApplyLabel(kind, counts)"
       @confirm="applying.apply(true)"
     />

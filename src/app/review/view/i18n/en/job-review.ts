@@ -35,6 +35,7 @@ export const jobReviewMessages = {
   massDeletion: {
     title: 'Delete most of the target?',
     text: 'This deletes {deleted} of the {total} {total|znode|znodes} in {path}. Check that the source is the right one.',
+    notUndoable: 'Undo cannot restore {lost} of them.',
   },
   createParent: 'Create parent znode',
   createParentHint: 'Creates {path} immediately, with no data and the ACL of its nearest existing ancestor.',

@@ -37,6 +37,7 @@ export const jobReviewMessages: TranslationOf<typeof en.jobReviewMessages> = {
   massDeletion: {
     title: '删除目标中的大部分节点？',
     text: '{path} 下共有 {total} 个节点，此操作将删除其中的 {deleted} 个。请确认来源是否正确。',
+    notUndoable: '其中 {lost} 个节点无法通过撤销恢复。',
   },
   createParent: '创建父节点',
   createParentHint: '立即创建 {path}，数据为空，ACL 与最近的已有祖先节点相同。',
