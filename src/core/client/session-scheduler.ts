@@ -9,7 +9,7 @@ import { throwIfCancelled } from '../tasks/cancel.ts';
 import { OpCode, OPERATIONS_BY_CODE } from '../wire/operations.ts';
 import type { BulkScheduler } from './api.ts';
 import type { BulkRequest } from './bulk-request.ts';
-import { RequestScheduler } from './request-scheduler.ts';
+import { MAX_UNSIZED_READS, RequestScheduler } from './request-scheduler.ts';
 import { LowestLatency } from './send-window.ts';
 
 /** The number of requests that may wait beyond the window, so that a reply can be followed by a request at once. */
@@ -23,6 +23,8 @@ export class SessionScheduler implements BulkScheduler {
   /** A write takes longer than a read even on an idle server. */
   #lowest = { read: new LowestLatency(), write: new LowestLatency() };
   #queuedRequests = 0;
+  /** The reads of unknown size that are queued or in flight. */
+  #unsizedReads = 0;
   /** The recent size of one value or child list that no caller predicted. */
   #unsizedBytes = INITIAL_UNSIZED_BYTES;
   #producers: (() => void)[] = [];
@@ -40,7 +42,10 @@ export class SessionScheduler implements BulkScheduler {
   }
 
   get hasRoom(): boolean {
-    return this.#queuedRequests < this.#shared.freeRequests + BACKLOG_REQUESTS;
+    return (
+      this.#queuedRequests < this.#shared.freeRequests + BACKLOG_REQUESTS &&
+      this.#unsizedReads < MAX_UNSIZED_READS + BACKLOG_REQUESTS
+    );
   }
 
   waitForRoom(): Promise<void> {
@@ -92,11 +97,17 @@ export class SessionScheduler implements BulkScheduler {
 
   enqueue(request: BulkRequest): void {
     this.#queuedRequests += request.requests;
+    if (request.isUnsized) this.#unsizedReads++;
   }
 
-  /** Records that a request has left the queue, whether it was sent or not. */
+  /** Records that a request has left the queue without being sent. */
   dequeue(request: BulkRequest): void {
     this.#queuedRequests -= request.requests;
+    this.#finish(request);
+  }
+
+  #finish(request: BulkRequest): void {
+    if (request.isUnsized) this.#unsizedReads--;
     this.#wakeProducers();
   }
 
@@ -108,7 +119,8 @@ export class SessionScheduler implements BulkScheduler {
     if (request.isUnsized) request.bytes += Math.ceil(request.operations * this.#unsizedBytes);
     this.inFlight++;
     this.#shared.markSent(request, nowMs);
-    this.dequeue(request);
+    this.#queuedRequests -= request.requests;
+    this.#wakeProducers();
   }
 
   /** Records any reply, because interactive requests also show the link's delay. */
@@ -124,12 +136,13 @@ export class SessionScheduler implements BulkScheduler {
     }
     this.inFlight--;
     this.#shared.markAnswered(request, sentAtMs, nowMs, baseMs);
-    this.#wakeProducers();
+    this.#finish(request);
   }
 
   markLost(request: BulkRequest): void {
     this.inFlight--;
     this.#shared.release(request);
+    this.#finish(request);
   }
 
   /** The next connection may reach a server at another distance. */

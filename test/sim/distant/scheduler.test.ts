@@ -147,6 +147,14 @@ describe('large values', () => {
     await server.run(repeat(client, 500, () => client.bulk.getData('/')));
     expect(maxInFlight).toBe(MAX_UNSIZED_READS);
   });
+
+  test('few reads of unknown size are queued, so other bulk requests do not wait behind them', async () => {
+    const { server, client } = await start({ roundTripMs: 100 });
+    await server.run(readStats(client, 5_000));
+    const work = repeat(client, 1_000, () => client.bulk.getData('/'));
+    expect(await server.measureMs(client.bulk.exists('/'))).toBeLessThan(250);
+    await server.run(work);
+  });
 });
 
 describe('sessions', () => {
