@@ -89,6 +89,7 @@ export const LENS_READ_BUDGETS = {
  */
 const HANDOVER_POLL_MS = 500;
 const HANDOVER_POLLS = 4;
+const RESERVED_BYTES_PER_NAME = 16;
 
 /** Compares names with numbers in numeric order, so that `b2` sorts before `b10`. */
 export const compareNamesNaturally = (
@@ -195,7 +196,8 @@ export class LensReader {
         this.recordUnread(stat.numChildren, 'children', this.#budget.children, path);
         return undefined;
       }
-      const names = await this.#request(path, () => this.source.listChildren(path, stat.numChildren));
+      const list = () => this.source.listChildren(path, stat.numChildren);
+      const names = await this.#request(path, list, stat.numChildren * RESERVED_BYTES_PER_NAME);
       for (const name of names ?? []) this.#bytes += name.length;
       return names && names.toSorted(compareNamesNaturally);
     });
@@ -211,7 +213,7 @@ export class LensReader {
     path: string,
     bytes?: number,
   ): Promise<ZnodeLookupResult<{ readonly stat: Stat; readonly data: Uint8Array; readonly text: string }>> {
-    const node = await this.#request(path, () => this.source.read(path, bytes));
+    const node = await this.#request(path, () => this.source.read(path, bytes), bytes);
     if (node == null) return node;
     const data = node.data ?? new Uint8Array();
     const text = tryDecodePlainText(data) ?? decodeUtf8(decodeValueLayers(data).bytes);
@@ -233,7 +235,8 @@ export class LensReader {
     });
   }
 
-  async #request<T>(path: string, send: () => Promise<T>): Promise<ZnodeLookupResult<T>> {
+  /** @param reservedBytes Counts against the budget until the reply arrives, because many requests run concurrently. */
+  async #request<T>(path: string, send: () => Promise<T>, reservedBytes = 0): Promise<ZnodeLookupResult<T>> {
     throwIfCancelled(this.source.signal);
     // A lens may build a path from the data of another znode, so the path may be invalid. Treat it as a missing znode.
     if (findPathViolation(path) !== null) return null;
@@ -244,6 +247,7 @@ export class LensReader {
     }
     this.requests++;
     this.#onRequest?.();
+    this.#bytes += reservedBytes;
     try {
       return await send();
     } catch (error) {
@@ -251,6 +255,8 @@ export class LensReader {
       if (!isKeeperError(error, 'NoAuth')) throw error;
       this.denied.add(path);
       return undefined;
+    } finally {
+      this.#bytes -= reservedBytes;
     }
   }
 }

@@ -10,7 +10,11 @@ import {
 import { kafkaLens } from '#features/lenses/core/kafka/lens.ts';
 import { LENS_READ_BUDGETS, LensReader } from '#features/lenses/core/kit/reader.ts';
 import { readLensReport } from '#features/lenses/core/read-report.ts';
-import { createFixtureLensSource, type TreeFixture } from '#test/support/products/tree-fixture.ts';
+import {
+  createFixtureLensSource,
+  createSequentialZnodeFixtures,
+  type TreeFixture,
+} from '#test/support/products/tree-fixture.ts';
 import {
   BROKEN_PRODUCT_TREES,
   createKafkaTopicTree,
@@ -85,4 +89,14 @@ test('the command finds Kafka at its path in three round trips, and reads its re
   const find = (reader: LensReader) => findProductByMarkers(reader, BUILT_IN_LENSES, '/kafka');
   const read = (reader: LensReader) => readLensReport(reader, kafkaLens, '/kafka', { isExpected: true });
   expect([await countRoundTrips(ALL_PRODUCTS, find), await countRoundTrips(ALL_PRODUCTS, read)]).toEqual([3, 5]);
+});
+
+test('concurrent child lists do not overshoot the byte budget', async () => {
+  const parents = Array.from({ length: 50 }, (_, at) => `/p${at}`);
+  const tree = Object.assign({}, ...parents.map((path) => createSequentialZnodeFixtures(`${path}/entry-`, 100)));
+  const source = { ...createFixtureLensSource(tree), scheduler: UNLIMITED_SCHEDULER };
+  const reader = new LensReader(source, { ...LENS_READ_BUDGETS.first, bytes: 16_000 });
+  const lists = await reader.map(parents, (path) => reader.listChildren(path));
+  expect(lists.filter((names) => names !== undefined)).toHaveLength(10);
+  expect(reader.incomplete).toMatchObject([{ kind: 'limit', unit: 'bytes' }]);
 });
