@@ -49,6 +49,10 @@ export class JobController {
     return this.#paused;
   }
 
+  get nodesPerSecondMax(): number | null {
+    return this.#perSecondMax;
+  }
+
   pause(): void {
     if (this.#paused || this.cancelled) return;
     this.#paused = true;
@@ -109,6 +113,12 @@ export class JobController {
   /** Resolves when the job is resumed or cancelled, for work that has already counted against the rate limit. */
   async waitWhilePaused(): Promise<void> {
     while (this.#paused) await this.#wait(null);
+  }
+
+  /** Returns a function that tells whether the job was paused or cancelled at this or any earlier call. */
+  createInterruptionCheck(): () => boolean {
+    let isInterrupted = false;
+    return () => (isInterrupted ||= this.#paused || this.cancelled);
   }
 
   #refillTokens(): void {

@@ -74,6 +74,8 @@ export class TransferEnsembleConnection {
   readonly source: JobSessionProvider;
   /** The scheduler of the current or most recent session. Every request of the endpoint is a bulk request. */
   scheduler: BulkScheduler;
+  /** The controller of the work that uses the endpoint. Its rate limit also limits how far walks read ahead. */
+  control: { readonly nodesPerSecondMax: number | null } | null = null;
   readonly clock: Clock;
   readonly signal: CancelSignal;
   readonly #reconnectTimeoutMs: number;

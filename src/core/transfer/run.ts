@@ -114,6 +114,7 @@ export class TransferJobRun {
         this.#throttle.request();
       },
     });
+    endpoint.control = this.control;
     this.#endpoints.set(subtree.source, endpoint);
     return endpoint;
   }

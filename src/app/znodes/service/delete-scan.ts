@@ -3,7 +3,7 @@
  * request. The number of znodes is limited.
  */
 
-import { isKeeperError } from '#core/model/errors.ts';
+import { CancelledError, isKeeperError } from '#core/model/errors.ts';
 import type { CancelSignal } from '#core/base/signal.ts';
 import type { ZooKeeper } from '#core/client/api.ts';
 import { getStatWithAclFallback, isNoAuthError } from '#core/client/znode-existence.ts';
@@ -68,7 +68,6 @@ export async function scanForDeletion(
   let done = 0;
   let truncated = found > maxNodes;
   const visit = async (path: string): Promise<string[]> => {
-    if (truncated) return [];
     const inspection = await inspect(path, roots.length === 1 && path === roots[0]);
     const children = options.descend === false ? [] : (inspection?.children ?? []);
     // Without an inspection, the znode was deleted after its parent was listed.
@@ -81,12 +80,16 @@ export async function scanForDeletion(
       else planned.push(stat === null ? toUnreadableNode(path) : toNodeToDelete(path, stat, inspection));
     }
     onProgress(++done, found);
+    // The queued requests could list millions of further names.
+    if (truncated) source.cancel();
     return truncated ? [] : children.map((name) => joinPath(path, name));
   };
   try {
     // Scanning level by level keeps parents before children without sorting.
-    for (let level = roots; level.length > 0;)
+    for (let level = roots; level.length > 0 && !truncated;)
       level = (await connection.client.scheduler.map(level, source.signal, visit)).flat();
+  } catch (error) {
+    if (!truncated || !(error instanceof CancelledError)) throw error;
   } finally {
     source.cancel();
     source.release();

@@ -155,7 +155,10 @@ export class LiveSubtreeWalker implements NodeRecordSource {
   /** Requests the unread parts of the queued znodes in order, within the read-ahead limits. */
   #plan(): void {
     if (this.#finished || this.#failure !== null) return;
-    const maxNodes = this.#estimator?.isBounded === true ? READ_AHEAD_LISTED_NODES : getReadAheadNodes(this.#endpoint);
+    const maxNodes = getReadAheadNodes(
+      this.#endpoint,
+      this.#estimator?.isBounded ? READ_AHEAD_LISTED_NODES : undefined,
+    );
     let nodes = 0;
     let dataBytes = 0;
     let nameBytes = 0;

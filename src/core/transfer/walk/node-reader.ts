@@ -68,12 +68,15 @@ const READ_AHEAD_NODES_PER_MS = 60;
 const GETDATA = 4;
 const GETCHILDREN = 8;
 
-/** A znode needs up to three round trips, for its stat, its data and its parent's list, and each should fill the window. */
-export const getReadAheadNodes = ({ scheduler }: TransferEnsembleConnection): number =>
-  Math.min(
-    MAX_READ_AHEAD_NODES,
-    Math.max(MIN_READ_AHEAD_NODES, Math.ceil(READ_AHEAD_NODES_PER_MS * (scheduler.latencyMs ?? 0))),
-  );
+/**
+ * A znode needs up to three round trips, for its stat, its data and its parent's list, and each should fill the window.
+ * Reading ahead is not rate-limited, so a job with a limit reads only one second's znodes ahead.
+ */
+export const getReadAheadNodes = (
+  { scheduler, control }: TransferEnsembleConnection,
+  wanted = Math.ceil(READ_AHEAD_NODES_PER_MS * (scheduler.latencyMs ?? 0)),
+): number =>
+  Math.max(MIN_READ_AHEAD_NODES, Math.min(wanted, MAX_READ_AHEAD_NODES, control?.nodesPerSecondMax ?? Infinity));
 
 /** Planning scans everything that was read ahead, so it waits for a share of the outstanding replies. */
 export const isPlanDue = (newReplies: number, inFlight: number): boolean => newReplies >= Math.floor(inFlight / 16);

@@ -201,7 +201,7 @@ export async function scanForAllRecipes(
   { path, nodesPerSecondMax, onProgress }: RecipeScanOptions,
   context: RecipeSearchContext,
 ): Promise<RecipeReport> {
-  const control = new JobController(endpoint.clock, nodesPerSecondMax, () => undefined);
+  const control = (endpoint.control = new JobController(endpoint.clock, nodesPerSecondMax, () => undefined));
   const stop = onCancel(context.signal, () => control.cancel());
   try {
     const reader = new BudgetedNodeReader(createEndpointReadOperations(endpoint), Infinity);

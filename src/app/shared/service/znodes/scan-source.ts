@@ -101,6 +101,7 @@ export async function scanSubtree(
   fields: ScanFields,
   visit: (path: string, entry: ZnodeRecordOrSkippedEntry) => void,
 ): Promise<void> {
+  if (source.endpoint !== null) source.endpoint.control = control;
   for await (const batch of source.entries(root, fields)) {
     for (let index = 0; index < batch.length;) {
       for (const end = index + (await control.acquire(batch.length - index)); index < end; index++) {
