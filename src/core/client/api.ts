@@ -139,6 +139,11 @@ export interface CallOptions {
   readonly signal?: CancelSignal | undefined;
   /** For a bulk read, the expected size of the values or names in the reply. Few reads of unknown size run at once. */
   readonly replyBytes?: number | undefined;
+  /**
+   * Called just before the request is sent. If it returns true, the request fails with a CancelledError instead. Unlike
+   * `signal`, it never abandons a request that was sent, so the outcome of a write stays known.
+   */
+  readonly isWithdrawn?: (() => boolean) | undefined;
 }
 export interface ReadOptions extends CallOptions {
   readonly watch?: Watcher | undefined;

@@ -80,6 +80,7 @@ export class ClientCall {
   sentAtMs = 0;
   /** What the request costs, or null if it does not wait for the scheduler. */
   bulk: BulkRequest | null = null;
+  isWithdrawn: (() => boolean) | undefined;
   /** The waiting caller, or null once the call is settled. */
   waiter: RequestPromiseCallbacks | null;
   /** Removes the listener from the caller's abort signal. */

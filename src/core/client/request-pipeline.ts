@@ -95,7 +95,8 @@ export class RequestPipeline {
     let bytes = 0;
     let call = this.pending.peekNext(nowMs);
     for (; call !== null && (call.features.length === 0 || admit(call)); call = this.pending.peekNext(nowMs)) {
-      if (this.#rejectForbiddenWrite(call)) continue;
+      if (call.isWithdrawn?.() === true) this.cancel(call);
+      if (call.settled || this.#rejectForbiddenWrite(call)) continue;
       const frame = this.pending.take(call, nowMs);
       frames.push(frame);
       bytes += frame.length;

@@ -375,7 +375,8 @@ export class ZooKeeperClient implements ZooKeeper {
     });
   }
 
-  #submit(call: ClientCall, { signal, replyBytes }: CallOptions): void {
+  #submit(call: ClientCall, { signal, replyBytes, isWithdrawn }: CallOptions): void {
+    call.isWithdrawn = isWithdrawn;
     const operations = Math.max(1, call.partPaths?.length ?? 1);
     if (this.bulk === this) call.bulk = describeBulkRequest(call.kind.code, call.bytesOut, operations, replyBytes);
     this.#engine.submit(call, signal);

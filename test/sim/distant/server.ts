@@ -8,7 +8,9 @@ import { FifoQueue } from '#core/client/fifo.ts';
 import { Op } from '#core/client/op.ts';
 import { RequestScheduler } from '#core/client/request-scheduler.ts';
 import type { Transport } from '#core/client/transport.ts';
+import type { Stat } from '#core/model/stat.ts';
 import { OpCode } from '#core/wire/operations.ts';
+import type { StandaloneServer } from '#server/standalone-server.ts';
 import { NetworkLink, type LinkConditions } from '../../support/network-link.ts';
 import { FakeClock, flushPromises } from '../../unit/core/client/fake-clock.ts';
 import { SimDisk } from '../sim-disk.ts';
@@ -43,12 +45,18 @@ export class DistantServer {
   queueLengths: number[] = [];
   /** The most reply bytes that the server had sent and the link had not yet delivered. */
   maxReplyBytes = 0;
+  /** The size of all requests that have crossed the link. */
+  requestBytes = 0;
+  /** Called after the server has handled requests that crossed the link. */
+  onServed: () => void = () => undefined;
+  readonly #disconnectors: (() => void)[] = [];
   readonly #network = new InMemoryNetwork();
   readonly #disk = new SimDisk(createSeededRandom(1));
   readonly #random = createSeededRandom(2);
   readonly #packets = { toServer: new FifoQueue<Packet>(), toClient: new FifoQueue<Packet>() };
   readonly #requests = new FifoQueue<{ readonly connection: InMemoryConnection; readonly frame: Buffer }>();
   readonly #roundTripMs: number;
+  #server: StandaloneServer | null = null;
   #replyBytes = 0;
   #credit = 0;
 
@@ -59,7 +67,7 @@ export class DistantServer {
 
   static async start(conditions: Partial<LinkConditions>): Promise<DistantServer> {
     const server = new DistantServer(conditions);
-    await server.run(server.#network.startServer(server.clock, server.#disk));
+    server.#server = await server.run(server.#network.startServer(server.clock, server.#disk));
     return server;
   }
 
@@ -97,10 +105,23 @@ export class DistantServer {
   async run<T>(work: Promise<T>): Promise<T> {
     const state = { isDone: false };
     void Promise.allSettled([work]).then(() => (state.isDone = true));
-    const deadlineMs = this.clock.nowMs + TIMEOUT_MS;
-    for (await flushPromises(); !state.isDone; await this.#tick())
-      if (this.clock.nowMs > deadlineMs) throw new Error(`not finished within ${TIMEOUT_MS} ms`);
+    await this.runUntil(() => state.isDone);
     return work;
+  }
+
+  async runUntil(isDone: () => boolean): Promise<void> {
+    const deadlineMs = this.clock.nowMs + TIMEOUT_MS;
+    for (await flushPromises(); !isDone(); await this.#tick())
+      if (this.clock.nowMs > deadlineMs) throw new Error(`not finished within ${TIMEOUT_MS} ms`);
+  }
+
+  getStat(path: string): Stat | undefined {
+    return this.#server?.view.tree.getNodeForReply(path)?.stat;
+  }
+
+  /** Closes every connection across the link, and loses everything that is on it. */
+  disconnect(): void {
+    for (const disconnect of this.#disconnectors.splice(0)) disconnect();
   }
 
   /** Returns the simulated time that the work takes. */
@@ -153,9 +174,11 @@ export class DistantServer {
           setImmediate(() => this.#packets.toClient.push({ atMs: flow.send('toClient', 0).arrivesAt, deliver }));
         },
       });
+      const close = (): void => ((isOpen = false), connection.close());
+      this.#disconnectors.push(() => isOpen && (close(), events.onClose('connection reset')));
       return {
         write: (bytes) => send('toServer', bytes, (part) => isOpen && connection.write(part)),
-        close: () => ((isOpen = false), connection.close()),
+        close,
       };
     },
   };
@@ -165,8 +188,10 @@ export class DistantServer {
     for (let each; (each = this.#network.findPending()) !== undefined;)
       if (each.author === 'other') each.deliverNext();
       else for (const frame of each.frames.splice(0)) this.#requests.push({ connection: each, frame });
+    const isBusy = this.#requests.length > 0;
     this.#serve();
     for (await flushPromises(); this.#disk.waiting > 0; await flushPromises()) this.#disk.step();
+    if (isBusy) this.onServed();
     this.#deliverDue(this.#packets.toClient);
     await this.clock.advance(1);
   }
@@ -182,6 +207,7 @@ export class DistantServer {
       const { connection, frame } = next;
       const unit = frame.length < 12 ? undefined : BYTES_PER_REQUEST.get(frame.readInt32BE(8));
       this.#credit -= Math.ceil(frame.length / (unit ?? Infinity)) || 1;
+      this.requestBytes += frame.length;
       if (connection.closed) continue;
       connection.frames.push(frame);
       connection.deliverNext();

@@ -4,7 +4,7 @@
  * so it is applied at most once.
  */
 
-import type { ZooKeeper } from '#core/client/api.ts';
+import type { CallOptions, ZooKeeper } from '#core/client/api.ts';
 import { isKeeperError, KeeperError, UsageError } from '#core/model/errors.ts';
 import type { Stat } from '#core/model/stat.ts';
 import type { ZnodeBeforeImage } from '#core/transfer/api.ts';
@@ -212,13 +212,14 @@ class NodeUndo {
   async #write(current: Stat | undefined): Promise<UndoOutcome> {
     const { endpoint } = this.#context;
     const entry = this.#entry;
+    const isWithdrawn = (): boolean => endpoint.signal.aborted;
     if (current === undefined) {
       const { path, data, kind, acl, ttlMs } = entry;
-      const options = { mode: toCreateMode(kind), acl: acl ?? [], ...(ttlMs !== null && { ttlMs }) };
+      const options = { mode: toCreateMode(kind), acl: acl ?? [], isWithdrawn, ...(ttlMs !== null && { ttlMs }) };
       const { stat } = await endpoint.sendOnce((client) => client.create(path, data, options));
       this.#recordRecreation(stat);
     } else {
-      await endpoint.sendOnce((client) => sendInverse(client, entry, current));
+      await endpoint.sendOnce((client) => sendInverse(client, entry, current, { isWithdrawn }));
     }
     this.#written = true;
     return createUndoSuccessOutcome(INVERSE_UNDO_ACTIONS[entry.action]);
@@ -248,10 +249,15 @@ class NodeUndo {
   }
 }
 
-function sendInverse(client: ZooKeeper, { action, path, data, acl }: JournalEntry, current: Stat): Promise<unknown> {
-  if (action === 'create') return client.delete(path, current.version);
-  if (action === 'setData') return client.setData(path, data, current.version);
-  return client.setACL(path, acl ?? [], current.aversion);
+function sendInverse(
+  client: ZooKeeper,
+  { action, path, data, acl }: JournalEntry,
+  current: Stat,
+  options: CallOptions,
+): Promise<unknown> {
+  if (action === 'create') return client.delete(path, current.version, options);
+  if (action === 'setData') return client.setData(path, data, current.version, options);
+  return client.setACL(path, acl ?? [], current.aversion, options);
 }
 
 /**

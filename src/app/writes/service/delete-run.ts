@@ -118,6 +118,7 @@ export class DeleteRun {
   readonly #deleter: Omit<ZnodeDeleter<NodeToDelete>, 'scheduler'> = {
     // The requests have no cancel signal, because cancelling one would leave its outcome unknown.
     send: (request) => request(this.#deps.client),
+    isWithdrawn: () => !this.#canContinue,
     select: (nodes) => {
       if (!this.#canContinue) return [];
       const selected = nodes.filter((node) => !this.#skipIfNecessary(node));
@@ -130,6 +131,7 @@ export class DeleteRun {
     },
     onFailed: (nodes, error) => {
       if (!(error instanceof ZooError)) throw error;
+      if (error.kind === 'cancelled') return;
       if (error.kind === 'weather') this.#stopped ??= toFailure(error, nodes.length === 1 ? nodes[0]?.path : undefined);
       if (isKeeperError(error, 'NoNode')) this.#alreadyGone++;
       else if (!error.retrySafe) this.#lostReplies.push({ nodes, error });

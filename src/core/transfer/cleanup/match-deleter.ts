@@ -1,6 +1,6 @@
 /** Deletes the znodes that a filtered deletion has selected, if their whole stat is still as planned. */
 
-import { KeeperError } from '../../model/errors.ts';
+import { CancelledError, KeeperError } from '../../model/errors.ts';
 import type { Stat } from '../../model/stat.ts';
 import { cancellableSleep, throwIfCancelled } from '../../tasks/cancel.ts';
 import { isRetryableError } from '../endpoint.ts';
@@ -75,7 +75,7 @@ export class MatchDeleter {
   }
 
   #createDeleter(mayBeApplied: boolean, attempt: number): ZnodeDeleter<Target> {
-    const { endpoint, root } = this.#deps;
+    const { run, endpoint, root } = this.#deps;
     const skip = ({ deletion }: Target, cause: string | KeeperError): void =>
       cause === 'vanished' && mayBeApplied
         ? this.#reportDeleted(deletion)
@@ -83,6 +83,7 @@ export class MatchDeleter {
     return {
       send: (request) => endpoint.sendImmediately(request),
       scheduler: endpoint.scheduler,
+      isWithdrawn: run.control.createInterruptionCheck(),
       async select(targets) {
         const stats = await readStatsBeforeDelete(endpoint, targets, 'read');
         return targets.filter((target, index) => {
@@ -93,6 +94,8 @@ export class MatchDeleter {
       },
       onDeleted: (targets) => targets.forEach(({ deletion }) => this.#reportDeleted(deletion)),
       onFailed: async (targets, error) => {
+        // After a pause, the stats must be checked again.
+        if (error instanceof CancelledError) return this.#runBatch(targets, mayBeApplied);
         if (error instanceof KeeperError && !isRetryableError(error))
           return targets.forEach((target) => skip(target, SKIP_REASON_BY_ERROR[error.code] ?? error));
         if (!isRetryableError(error) || attempt === MAX_ATTEMPTS) throw error;

@@ -4,6 +4,7 @@
  */
 
 import { BATCHING_THRESHOLDS } from '../batching-thresholds.ts';
+import type { JobController } from '../control.ts';
 import type { TransferEnsembleConnection } from '../endpoint.ts';
 import { DeleteQueue, DELETES_PER_WINDOW_SLOT, MAX_DELETES_PER_MULTI } from './delete-queue.ts';
 import { deleteZnodes, readStatsBeforeDelete } from './delete-znodes.ts';
@@ -14,6 +15,7 @@ import {
   performNodeWrite,
   toUnsentOutcome,
   WRITE_SUCCEEDED,
+  WRITE_WITHDRAWN,
   type JobWriteOutcome,
 } from './perform-write.ts';
 import type { WriteBatcher, WriteStep } from './plan.ts';
@@ -31,12 +33,14 @@ interface QueuedDelete {
 /** Only for plans that mix no other writes with their deletes, because those writes would overtake queued deletes. */
 export class DeleteBatcher implements WriteBatcher {
   readonly #endpoint: TransferEnsembleConnection;
+  readonly #control: JobController;
   readonly #queue: DeleteQueue<QueuedDelete>;
   #successes = 0;
   #requiredSuccesses = BATCHING_THRESHOLDS.deletesBeforeBatching;
 
-  constructor(endpoint: TransferEnsembleConnection) {
+  constructor(endpoint: TransferEnsembleConnection, control: JobController) {
     this.#endpoint = endpoint;
+    this.#control = control;
     this.#queue = new DeleteQueue({
       session: endpoint,
       getLimits: () => ({
@@ -48,7 +52,6 @@ export class DeleteBatcher implements WriteBatcher {
     });
   }
 
-  /** Only one batch waits, which limits how many znodes are still deleted after a job is paused or cancelled. */
   get hasRoom(): boolean {
     return this.#queue.hasRoom;
   }
@@ -68,12 +71,16 @@ export class DeleteBatcher implements WriteBatcher {
   }
 
   async #runBatch(batch: readonly QueuedDelete[]): Promise<void> {
+    await this.#control.waitWhilePaused();
+    if (this.#control.cancelled) return batch.forEach(({ resolve }) => resolve(WRITE_WITHDRAWN));
     const outcomes = await this.#deleteBatch(batch);
-    for (const each of batch) each.resolve(outcomes.get(each) as JobWriteOutcome);
+    for (const [{ resolve }, outcome] of outcomes) if (outcome.kind !== 'withdrawn') resolve(outcome);
+    const withdrawn = batch.filter((each) => outcomes.get(each)?.kind === 'withdrawn');
     const failure = [...outcomes.values()].find((each) => each.kind === 'again' || each.kind === 'ends');
-    if (failure === undefined) return;
+    // After a pause, the czxids must be checked again.
+    if (failure === undefined) return withdrawn.length === 0 ? undefined : this.#runBatch(withdrawn);
     // The queue may hold parents of the znodes that must be retried, so the pipeline must resend it in order.
-    for (const { resolve } of this.#queue.takeWaiting()) resolve(toUnsentOutcome(failure));
+    for (const { resolve } of [...withdrawn, ...this.#queue.takeWaiting()]) resolve(toUnsentOutcome(failure));
     // The batches that one lost connection takes with it count as one failure.
     if (this.#successes >= this.#requiredSuccesses) this.#requiredSuccesses *= 2;
     this.#successes = 0;
@@ -103,6 +110,7 @@ export class DeleteBatcher implements WriteBatcher {
       {
         send: (request) => endpoint.sendImmediately(request),
         scheduler: endpoint.scheduler,
+        isWithdrawn: this.#control.createInterruptionCheck(),
         select,
         onDeleted: (znodes) => settle(znodes, WRITE_SUCCEEDED),
         onFailed: (znodes, error) => settle(znodes, classifyDeleteError(error)),

@@ -21,6 +21,8 @@ export interface ZnodeDeleter<T extends ZnodeToDelete> {
   /** Sends a request. It must not wait for a connection, because the result of `select` would be outdated by then. */
   send(request: (client: ZooKeeper) => Promise<unknown>): Promise<unknown>;
   readonly scheduler: BulkScheduler;
+  /** Whether to send no further deletes. `onFailed` then receives a CancelledError. It must not turn false again. */
+  readonly isWithdrawn: () => boolean;
   /** Returns the znodes that may still be deleted, and reports the others itself. */
   select(znodes: readonly T[]): readonly T[] | Promise<readonly T[]>;
   onDeleted(znodes: readonly T[]): void;
@@ -38,10 +40,14 @@ export async function deleteZnodes<T extends ZnodeToDelete>(
   const selected = selection instanceof Promise ? await selection : selection;
   const [first] = selected;
   if (first === undefined) return;
+  const options = { isWithdrawn: deleter.isWithdrawn };
+  const toOp = ({ path, version }: T) => Op.delete(path, version);
   try {
-    await (selected.length === 1
-      ? deleter.send((client) => client.delete(first.path, first.version))
-      : deleter.send((client) => client.multi(selected.map(({ path, version }) => Op.delete(path, version)))));
+    await deleter.send((client) =>
+      selected.length === 1
+        ? client.delete(first.path, first.version, options)
+        : client.multi(selected.map(toOp), options),
+    );
   } catch (error) {
     const isRefused = error instanceof UsageError || (error instanceof KeeperError && !isRetryableError(error));
     return isRefused && selected.length > 1 ? deleteZnodesSingly(deleter, selected) : deleter.onFailed(selected, error);

@@ -83,7 +83,7 @@ export async function executeWritePlan(
   const temporary = new TemporaryAclTracker();
   if (from !== null) temporary.restore(target.path, from.at, from.postponed);
   const hooks = createWritePipelineHooks({ run, root: target.path, planner, created, temporary });
-  const batcher = strategy.childrenFirst ? new DeleteBatcher(endpoint) : new CreateBatcher(endpoint);
+  const batcher = strategy.childrenFirst ? new DeleteBatcher(endpoint, run.control) : new CreateBatcher(endpoint);
   const pipeline = new WritePipeline(endpoint, hooks, batcher);
   try {
     const plan = planner.steps(isArchived ? limitLookahead(run, pairs) : pairs);

@@ -4,6 +4,7 @@
  * another write for that znode.
  */
 
+import type { CallOptions } from '../../client/api.ts';
 import { getStatIfReadable } from '../../client/znode-existence.ts';
 import { ErrorCode } from '../../model/error-code.ts';
 import { CancelledError, ConnectionLostError, isKeeperError, KeeperError, ZooError } from '../../model/errors.ts';
@@ -61,7 +62,11 @@ export type JobWriteOutcome =
    * setACL has succeeded.
    */
   | { readonly kind: 'again'; readonly error: ZooError; readonly partial?: boolean }
-  | { readonly kind: 'ends'; readonly error: unknown; readonly partial?: boolean };
+  | { readonly kind: 'ends'; readonly error: unknown; readonly partial?: boolean }
+  /** The job was cancelled before the write was sent. */
+  | { readonly kind: 'withdrawn' };
+
+export const WRITE_WITHDRAWN = { kind: 'withdrawn' } as const;
 
 export const WRITE_SUCCEEDED = { kind: 'done', reason: null, message: null } as const;
 
@@ -112,7 +117,11 @@ async function writeIfSameNode(
   } catch (error) {
     return toUnsentOutcome(classifyWriteError(error));
   }
-  return removes ? remove(endpoint, path, act.version) : change(endpoint, path, act);
+  const isWithdrawn = (): boolean => endpoint.signal.aborted;
+  if (isWithdrawn()) return WRITE_WITHDRAWN;
+  if (removes) return remove(endpoint, path, act.version, { isWithdrawn });
+  // Of two requests, the second must not be withdrawn alone.
+  return change(endpoint, path, act, act.data === null || act.acl === null ? { isWithdrawn } : {});
 }
 
 /** Converts a failure to the outcome of a write that was not sent, which is therefore safe to retry. */
@@ -146,9 +155,14 @@ async function create(
   }
 }
 
-async function remove(endpoint: TransferEnsembleConnection, path: string, version: number): Promise<JobWriteOutcome> {
+async function remove(
+  endpoint: TransferEnsembleConnection,
+  path: string,
+  version: number,
+  options: CallOptions = {},
+): Promise<JobWriteOutcome> {
   try {
-    await endpoint.sendImmediately((client) => client.delete(path, version));
+    await endpoint.sendImmediately((client) => client.delete(path, version, options));
     return WRITE_SUCCEEDED;
   } catch (error) {
     return classifyDeleteError(error);
@@ -158,6 +172,7 @@ async function remove(endpoint: TransferEnsembleConnection, path: string, versio
 export const ZNODE_RECREATED = skipped('changed', 'the znode was deleted and recreated during the job');
 
 export function classifyDeleteError(error: unknown): JobWriteOutcome {
+  if (error instanceof CancelledError) return WRITE_WITHDRAWN;
   // The znode is already gone, which is the desired result.
   if (isKeeperError(error, 'NoNode')) return WRITE_SUCCEEDED;
   if (isKeeperError(error, 'NotEmpty'))
@@ -171,16 +186,17 @@ async function change(
   endpoint: TransferEnsembleConnection,
   path: string,
   act: Extract<NodeWriteOperation, { kind: 'change' }>,
+  options: CallOptions = {},
 ): Promise<JobWriteOutcome> {
   const { data, acl } = act;
   const setData = async (): Promise<JobWriteOutcome> => {
     if (data === null) return WRITE_SUCCEEDED;
-    await endpoint.sendImmediately((client) => client.setData(path, data.value, data.version));
+    await endpoint.sendImmediately((client) => client.setData(path, data.value, data.version, options));
     return WRITE_SUCCEEDED;
   };
   const setAcl = async (): Promise<JobWriteOutcome> => {
     if (acl === null) return WRITE_SUCCEEDED;
-    await endpoint.sendImmediately((client) => client.setACL(path, acl.value, acl.aversion));
+    await endpoint.sendImmediately((client) => client.setACL(path, acl.value, acl.aversion, options));
     return WRITE_SUCCEEDED;
   };
   if (act.aclFirst === true) {
@@ -192,6 +208,7 @@ async function change(
     setData().catch(toChangeOutcome),
     setAcl().catch(toChangeOutcome),
   ]);
+  if (dataResult.kind === 'withdrawn' || aclResult.kind === 'withdrawn') return WRITE_WITHDRAWN;
   const worst =
     [dataResult, aclResult].find(({ kind }) => kind === 'ends') ??
     [dataResult, aclResult].find(({ kind }) => kind === 'again');
@@ -213,10 +230,11 @@ async function change(
 }
 
 function markPartial(outcome: JobWriteOutcome): JobWriteOutcome {
-  return outcome.kind === 'done' ? outcome : { ...outcome, partial: true };
+  return outcome.kind === 'done' || outcome.kind === 'withdrawn' ? outcome : { ...outcome, partial: true };
 }
 
 function toChangeOutcome(error: unknown): JobWriteOutcome {
+  if (error instanceof CancelledError) return WRITE_WITHDRAWN;
   if (isKeeperError(error, 'BadVersion', 'NoNode')) return { kind: 'again', error };
   return classifyWriteError(error);
 }

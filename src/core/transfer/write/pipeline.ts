@@ -80,6 +80,8 @@ export class WritePipeline {
   #bytes = 0;
   #inFlight = 0;
   #needsRecovery = false;
+  /** Whether a settled write was withdrawn. A resumed job must start before it, so no later checkpoint is saved. */
+  #hasWithdrawn = false;
   #rounds = 0;
   #fatal: { readonly error: unknown } | null = null;
   /** The path of a failed znode whose subtree is being skipped. */
@@ -157,6 +159,7 @@ export class WritePipeline {
   async drain(): Promise<void> {
     while (this.#length > 0 && this.#fatal === null) await this.#makeRoom();
     if (this.#fatal !== null) throw this.#fatal.error;
+    if (this.#hasWithdrawn) throw new CancelledError();
   }
 
   /** Waits for all outstanding replies, whatever their outcome. */
@@ -240,8 +243,9 @@ export class WritePipeline {
   /** @returns False if the step must wait. */
   #settleFirst(pending: PendingStep): boolean {
     const { step, sent, outcome } = pending;
-    if (step.kind === 'mark') this.#hooks.onCheckpoint(step);
-    else if (step.kind === 'note') this.#hooks.onSettled(step, step.note);
+    if (step.kind === 'mark') {
+      if (!this.#hasWithdrawn) this.#hooks.onCheckpoint(step);
+    } else if (step.kind === 'note') this.#hooks.onSettled(step, step.note);
     else if (!sent) {
       if (this.#waitingFollowUps.get(step.relative) === pending) return false;
       this.#suppress(step);
@@ -250,7 +254,9 @@ export class WritePipeline {
       if (outcome === null || outcome.kind === 'ends' || (outcome.kind === 'again' && !blocked)) return false;
       this.#bytes -= step.bytes;
       this.#hooks.onFinalOutcome(step, outcome, mayBeApplied(pending));
-      if (blocked && outcome.kind !== 'done') this.#suppress(step);
+      this.#hasWithdrawn ||= outcome.kind === 'withdrawn';
+      if (outcome.kind === 'withdrawn' && step.leads) this.#resolveFollowUp(step, false);
+      else if (blocked && outcome.kind !== 'done') this.#suppress(step);
       else if (outcome.kind === 'done' || outcome.kind === 'refused') this.#settleWrite(step, outcome);
     }
     return true;

@@ -4,9 +4,11 @@ import { beforeAll, expect, test } from 'vitest';
 import { encodeUtf8 } from '#core/base/utf8.ts';
 import { parseAcl, type Acl } from '#core/model/acl.ts';
 import type { EventPayload } from '#app/shared/contract/contract.ts';
-import { DistantApp, listTreePaths } from './distant-app.ts';
+import { scanForDeletion } from '#app/znodes/service/delete-scan.ts';
+import { DistantApp } from './app.ts';
+import { DistantServer, listTreePaths } from './server.ts';
 
-const TREE = listTreePaths(10, 20, 25);
+const TREE = listTreePaths('/t', [10, 20, 25]);
 const LOCKS = Array.from({ length: 200 }, (_, index) => [`/locks/l${index}`, `/locks/l${index}/lock-0000000001`]);
 const SCAN = { scanId: 'scan', nodesPerSecondMax: null };
 let app: DistantApp;
@@ -29,7 +31,7 @@ async function runConsole(text: string): Promise<{ readonly roundTrips: number }
 }
 
 /** Lets the scheduler forget its window, so that each test starts slowly. */
-const pause = (): Promise<void> => app.run(new Promise<void>((resolve) => app.clock.after(6_000, resolve)));
+const pause = (): Promise<void> => app.sleep(6_000);
 
 test('a search by name visits 5,000 znodes in a few round trips, and its hits have stats', async () => {
   await pause();
@@ -51,6 +53,30 @@ test('the size analysis fills the scheduler’s window', async () => {
   const { total, roundTrips } = await app.measure(() => app.call('search.measure', params));
   expect(total.nodes).toBe(TREE.length);
   expect(roundTrips).toBeLessThanOrEqual(36);
+});
+
+test.each(['name n24', 'size > 100'])('a search for %s with a low rate does not read far ahead', async (condition) => {
+  await pause();
+  const params = { ...SCAN, connectionId: app.connectionId, filter: `below /t ${condition}`, zoneMinutes: 0 };
+  const search = app.dispatcher.call('search', 'search.run', { ...params, nodesPerSecondMax: 50 });
+  const startBytes = app.server.requestBytes;
+  await app.sleep(3_000);
+  // Each read of a znode has about 25 bytes.
+  expect((app.server.requestBytes - startBytes) / 25).toBeLessThan(2_500);
+  app.dispatcher.cancel('search');
+  await app.server.run(search);
+});
+
+test('a deletion scan that reaches its limit drops its queued requests', async () => {
+  const server = await DistantServer.start({ roundTripMs: 100 });
+  await server.populate(listTreePaths('/t', [300, 2]));
+  server.requestsPerMs = 1;
+  const client = server.connect();
+  let unsent = 0;
+  client.requests.on(({ xid }) => (unsent += xid === 0 ? 1 : 0));
+  const scan = scanForDeletion({ client }, ['/t'], 310, new AbortController().signal, () => undefined);
+  expect(await server.run(scan)).toMatchObject({ truncated: true });
+  expect(unsent).toBeGreaterThan(0);
 });
 
 test('the console lists all parents of a level together', async () => {
@@ -77,7 +103,9 @@ test('the key/value table reads its values together', async () => {
 });
 
 test('tree draws the branches around an unreadable znode, and reports it', async () => {
-  await app.run(app.other.create('/s/b', encodeUtf8(''), { acl: [parseAcl('digest:other:hash:cdrwa') as Acl] }));
+  await app.server.run(
+    app.server.connectDirectly().create('/s/b', encodeUtf8(''), { acl: [parseAcl('digest:other:hash:cdrwa') as Acl] }),
+  );
   await runConsole('tree /s');
   expect(output.slice(0, 5)).toEqual(['/s', '├── a', '│   └── x', '├── b', '└── c']);
   expect(output[5]).toContain('/s/b');
@@ -87,7 +115,7 @@ test('tree draws the branches around an unreadable znode, and reports it', async
 
 test('ls -R -w also watches the leaves, and tree includes /zookeeper', async () => {
   await runConsole('ls -R -w /s/a');
-  await app.run(app.other.create('/s/a/x/new', null));
+  await app.server.run(app.server.connectDirectly().create('/s/a/x/new', null));
   await pause();
   expect(output.join('\n')).toMatch(/NodeChildrenChanged.*\/s\/a\/x/);
   await runConsole('tree / 1');

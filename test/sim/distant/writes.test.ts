@@ -2,10 +2,11 @@
 
 import { describe, expect, test } from 'vitest';
 import type { TransferJob, TransferJobSpec } from '#app/jobs/contract/jobs.ts';
-import { DistantApp, listTreePaths } from './distant-app.ts';
-import { parseAclList } from './undo/choices.ts';
+import { DistantApp } from './app.ts';
+import { listTreePaths } from './server.ts';
+import { parseAclList } from '../undo/choices.ts';
 
-const PATHS = listTreePaths(4, 10, 100);
+const PATHS = listTreePaths('/t', [4, 10, 100]);
 const NEW_ACL = parseAclList('world:anyone:cdrwa,ip:10.0.0.1:r');
 const JOBS = {
   delete: { kind: 'delete', acl: true },
@@ -45,14 +46,14 @@ const undo = async (app: DistantApp) =>
   app.awaitJob(await app.call('history.undo', (await readLastOperation(app)).request));
 
 /** Returns the number of znodes of `PATHS` that no longer exist. */
-const countDeleted = (app: DistantApp): number => PATHS.filter((path) => !app.exists(path)).length;
+const countDeleted = (app: DistantApp): number => PATHS.filter((path) => app.server.getStat(path) === undefined).length;
 
 /** Calls `interrupt` once, as soon as the server has deleted 1,500 znodes. */
-function interruptDeletion(app: DistantApp, interrupt: (disconnect: () => void) => void): void {
-  app.onDelivered = (disconnect) => {
+function interruptDeletion(app: DistantApp, interrupt: () => void): void {
+  app.server.onServed = () => {
     if (countDeleted(app) < 1_500) return;
-    app.onDelivered = () => undefined;
-    interrupt(disconnect);
+    app.server.onServed = () => undefined;
+    interrupt();
   };
 }
 
@@ -125,7 +126,7 @@ describe('with several multis in flight', () => {
   test('a deletion in the window that loses its connection reports and records exactly what it deleted', async () => {
     const app = await DistantApp.start(PATHS);
     const { token } = await preview(app);
-    interruptDeletion(app, (disconnect) => disconnect());
+    interruptDeletion(app, () => app.server.disconnect());
     const outcome = await app.call('node.delete', { ...toTarget(app), token });
     const { deleted, leftCount = 0, untouched = 0 } = outcome;
     expect(outcome.stopped?.code).toBe('ConnectionLoss');
@@ -143,22 +144,71 @@ describe('with several multis in flight', () => {
     ['deleteMatches', PATHS.length - 1],
   ] as const)('the job %s deletes and counts each znode once after losing its connection', async (name, deleted) => {
     const app = await DistantApp.start(PATHS);
-    interruptDeletion(app, (disconnect) => disconnect());
+    interruptDeletion(app, () => app.server.disconnect());
     const { state, counts } = await runJob(app, name);
     expect({ state, ...counts }).toMatchObject({ state: 'done', remove: deleted, leave: 0, fail: 0 });
     expect([countDeleted(app), (await readLastOperation(app)).nodes]).toEqual([deleted, deleted]);
   });
+});
 
-  test('a cancelled filtered deletion starts no further multi, and reports and records what it deleted', async () => {
+describe('after the user interrupts it, only the writes on the wire are applied by', () => {
+  /** Interrupts after the given number of writes. Returns that number after the requests on the wire have arrived. */
+  async function interruptAt(app: DistantApp, count: number, countWrites: () => number, interrupt: () => unknown) {
+    await app.server.runUntil(() => app.server.clock.nowMs % 10 === 0 && countWrites() >= count);
+    interrupt();
+    await app.sleep(52);
+    return countWrites();
+  }
+
+  const control = (app: DistantApp, { jobId }: TransferJob, action: 'pause' | 'resume' | 'cancel') =>
+    app.dispatcher.call(action, 'jobs.control', { jobId, action });
+
+  test('a deletion in the window', async () => {
     const app = await DistantApp.start(PATHS);
-    const job = await startJob(app, 'deleteMatches');
-    interruptDeletion(
+    const { token } = await preview(app);
+    const deletion = app.dispatcher.call('delete', 'node.delete', { ...toTarget(app), token });
+    const deleted = await interruptAt(
       app,
-      () => void app.dispatcher.call('cancel', 'jobs.control', { jobId: job.jobId, action: 'cancel' }),
+      1,
+      () => countDeleted(app),
+      () => app.dispatcher.cancel('delete'),
     );
+    const value = { deleted, cancelled: true, leftCount: 0, untouched: PATHS.length - deleted };
+    expect(await app.server.run(deletion)).toMatchObject({ value });
+    expect([countDeleted(app), (await readLastOperation(app)).nodes]).toEqual([deleted, deleted]);
+  });
+
+  test.each([
+    ['delete', PATHS.length],
+    ['deleteMatches', PATHS.length - 1],
+  ] as const)('the job %s, which can be resumed', async (name, total) => {
+    const app = await DistantApp.start(PATHS);
+    const job = await startJob(app, name);
+    const count = (): number => countDeleted(app);
+    const atPause = await interruptAt(app, 1_500, count, () => control(app, job, 'pause'));
+    await app.sleep(1_000);
+    expect(count()).toBe(atPause);
+
+    void control(app, job, 'resume');
+    const atCancel = await interruptAt(app, atPause + 1, count, () => control(app, job, 'cancel'));
     const { state, counts } = await app.awaitJob(job);
-    expect(state).toBe('cancelled');
-    expect(counts.remove).toBeLessThan(4_000);
-    expect([countDeleted(app), (await readLastOperation(app)).nodes]).toEqual([counts.remove, counts.remove]);
+    expect([state, counts.remove, counts.leave + counts.fail, count()]).toEqual(['cancelled', atCancel, 0, atCancel]);
+    expect(atCancel).toBeLessThan(total);
+
+    await app.server.run(control(app, job, 'resume'));
+    await app.server.runUntil(() => app.server.clock.nowMs % 10 === 0 && count() === total);
+  });
+
+  test('a recursive ACL change and its undo', async () => {
+    const app = await DistantApp.start(PATHS);
+    const countWrites = (): number => PATHS.reduce((sum, path) => sum + (app.server.getStat(path)?.aversion ?? 0), 0);
+    const job = await startJob(app, 'setAcl');
+    const changed = await interruptAt(app, 2_500, countWrites, () => control(app, job, 'cancel'));
+    const { state, counts } = await app.awaitJob(job);
+    expect([state, counts.change, countWrites()]).toEqual(['cancelled', changed, changed]);
+
+    const reversal = await app.call('history.undo', (await readLastOperation(app)).request);
+    const written = await interruptAt(app, changed + 200, countWrites, () => control(app, reversal, 'cancel'));
+    expect([(await app.awaitJob(reversal)).counts.change, countWrites()]).toEqual([written - changed, written]);
   });
 });
