@@ -15,7 +15,12 @@ test('the slow first levels of a distant scan give no rate', async () => {
     Promise.resolve(
       [2, 5, 87, 805, 2_805].map((nodes) => {
         vi.advanceTimersByTime(1_000);
-        api.emit('search.progress', { scanId, counts: { ...controller.state.counts, nodes }, hits: [], waiting: false });
+        api.emit('search.progress', {
+          scanId,
+          counts: { ...controller.state.counts, nodes },
+          hits: [],
+          waiting: false,
+        });
         return controller.state.perSecond;
       }),
     ),
