@@ -110,14 +110,13 @@ describe('the delete preview', () => {
     const h = createServiceHarness();
     const connectionId = await h.open();
     for (let i = 0; i < 300; i++) h.ensemble.put(`/t/n${i}`);
+    h.ensemble.before = async (_operation, path) => void (path === '/t/n0' && h.dispatcher.cancel('p'));
     const outcome = h.dispatcher.call('p', 'node.deletePreview', {
       connectionId,
       path: '/t',
       limit: 1_000,
       jobId: 'look',
     });
-    await flushAsyncWork();
-    h.dispatcher.cancel('p');
     expect(await outcome).toMatchObject({ ok: false, failure: { kind: 'cancelled' } });
     for (const path of ['/', '/zookeeper', '/zookeeper/config']) {
       expect((await h.fail('node.deletePreview', { connectionId, path, limit: 10, jobId: 'x' })).code).toBe('BadPath');
