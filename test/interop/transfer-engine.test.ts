@@ -392,8 +392,8 @@ for (const topology of SERVER_TOPOLOGIES.filter(({ name }) => TOPOLOGY_NAMES.inc
         ),
       );
       const session = await connect();
-      const multi = session.multi.bind(session);
-      vi.spyOn(session, 'multi')
+      const multi = session.bulk.multi.bind(session.bulk);
+      vi.spyOn(session.bulk, 'multi')
         .mockImplementationOnce(multi)
         .mockImplementationOnce((ops) => {
           void session.create(ops[1]!.request.path, encodeUtf8('in the way'));

@@ -171,7 +171,7 @@ describe('a search by the address of the owner', () => {
     const filter = parseFilter(text).filter!;
     const entries = ['a', 'b'].map((path, index) => ({ path, stat: { ephemeralOwner: BigInt(index + 1) } }));
     const scanContext = {
-      source: { entries: () => [entries] },
+      source: { endpoint: null, entries: () => [entries] },
       control: { acquire: (count: number) => count },
       counts: createEmptyScanCounts(),
       onStep: () => undefined,
