@@ -3,7 +3,6 @@ import { OPEN_ACL, Perms, type Acl } from '#core/model/acl.ts';
 import { deriveCapabilities } from '#core/model/capabilities.ts';
 import { ConnectionLostError } from '#core/model/errors.ts';
 import { MAX_FAKE_BULK_REQUESTS } from '#test/support/fake-scheduler.ts';
-import { flushAsyncWork } from '../../shared/service/fake-clock.ts';
 import { createServiceHarness, type ServiceHarness } from '../../shared/service/service-harness.ts';
 
 const inaccessibleAcl: Acl[] = [{ perms: Perms.ALL, id: { scheme: 'digest', id: 'bob:x' } }];
