@@ -217,7 +217,10 @@ export const MANUAL_COMMAND_EXPECTATIONS: Readonly<Record<string, ManualCommandE
     says: /deleted 1 of 2 files:\n +zk-config\/app\/old\n.* in the trash: .*^old$.*^\.env$/ms,
   },
   'zooscope import zk-config/app': {
-    check: 'zooscope sh zk1 ls /app; zooscope sh zk1 get /app/config',
+    // The other examples need the original value.
+    given: EXPORT_COMMAND,
+    check:
+      'zooscope sh zk1 ls /app; zooscope sh zk1 get /app/config; zooscope import app.jsonl zk1 /app --policy overwrite',
     says: /\[config\]\nedited/,
   },
   'zooscope import zk-config/app zk1 /app --policy overwrite --remove-extra --skip-ignored --dry-run': {
@@ -226,7 +229,7 @@ export const MANUAL_COMMAND_EXPECTATIONS: Readonly<Record<string, ManualCommandE
   },
   'npx --no zooscope diff app zk1 /app': {
     given:
-      'zooscope export zk1 /app --format dir -o app; zooscope diff app zk1 /app --skip-ignored; zooscope sh zk1 set /app/config drift',
+      'zooscope export zk1 /app --format dir -o app; zooscope diff app zk1 /app --skip-ignored; echo drift > app/config',
     exitCode: 1,
     says: /differs +\/config/,
   },
