@@ -17,11 +17,14 @@ const MAX_GROWTH_REQUESTS = 256;
 /** The window may be this many times what the highest rate needs: until a queue has formed, and afterwards. */
 const STARTUP_GAIN = 4;
 const PROBING_GAIN = 1.25;
+/** The share of the window that is kept after the first round with a short queue. */
 const FIRST_REDUCTION_FACTOR = 0.75;
+/** A round counts as faster if its rate exceeds the highest one by this factor. */
 const SPEED_UP_FACTOR = 1.1;
+/** Each full round lowers the highest rate by this factor, so that one lucky round is forgotten. */
 const HIGHEST_RATE_DECAY = 0.98;
 
-/** The queue that keeps a server busy: what it answers in this time, within the two bounds. */
+/** The queue that keeps a server busy: what it answers in this time plus this share of a round trip, within the two bounds. */
 const TARGET_QUEUE_MS = 10;
 const TARGET_QUEUE_ROUND_TRIPS = 0.1;
 const MIN_QUEUE_REQUESTS = 32;
