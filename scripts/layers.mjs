@@ -50,7 +50,7 @@ export const SOURCE_CODE_LAYERS = [
 export const FOLDER_ORDER = {
   core: ['base', 'messages', 'model', 'tasks', 'values', 'filter', 'wire', 'client', 'recipes', 'transfer'],
   server: ['txn', 'config', 'replication', 'log', 'tree', 'watches', 'processors', 'admin', 'clients', 'roles', '', 'peer'],
-  app: ['shared', 'secrets', 'subscriptions', 'watches', 'ensemble', 'connections', 'cluster', 'history', 'writes', 'znodes', 'tree', 'acl', 'sources', 'jobs', 'activity', 'backend'],
+  app: ['shared', 'secrets', 'subscriptions', 'watches', 'connections', 'ensemble', 'history', 'writes', 'znodes', 'tree', 'acl', 'sources', 'jobs', 'activity', 'backend'],
 };
 
 export const WRITE_MODULE = 'src/app/writes/service/';

@@ -1,6 +1,6 @@
 /** The features of the backend, in the order of their activation. List a feature after those whose services it uses. */
 
-import type { NodeFeatures } from '../app/shared/node/features.ts';
+import type { NodeFeatures } from '../app/backend/node/features.ts';
 
 export const BACKEND_FEATURES: NodeFeatures = {
   localEnsemble: { when: 'start', load: () => import('../features/local-ensemble/node/register.ts') },

@@ -2,7 +2,7 @@ import { describe, expect, test } from 'vitest';
 import { encodeUtf8 } from '../../src/core/base/utf8.ts';
 import type { CommandName, EventName } from '../../src/app/shared/contract/contract.ts';
 import { PLAYGROUND_CLIENT_IDS } from '../../src/features/playground/contract.ts';
-import { createCallDispatcher } from '../../src/app/shared/node/dispatcher.ts';
+import { createCallDispatcher } from '../../src/app/backend/node/dispatcher.ts';
 import type { CommandHandlers } from '../../src/app/shared/service/context.ts';
 import { InvariantError } from '../../src/core/base/invariant.ts';
 import { silentLogger } from '../../src/core/base/logger.ts';

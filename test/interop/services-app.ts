@@ -14,7 +14,7 @@ import type {
 import type { Failure } from '../../src/app/shared/contract/shapes.ts';
 import { silentLogger } from '../../src/core/base/logger.ts';
 import { CONFIG_NODE_PATH } from '../../src/core/model/znode-path.ts';
-import { createCallDispatcher, type CallDispatcher } from '../../src/app/shared/node/dispatcher.ts';
+import { createCallDispatcher, type CallDispatcher } from '../../src/app/backend/node/dispatcher.ts';
 import { createNodeJsConsoleEnvironment } from '../../src/features/console/node/console-machine.ts';
 import { openExternalLockStore } from '../../src/features/comparisons/node/lock-stores.ts';
 import { nodeJsClock } from '../../src/platform/runtime/node-clock.ts';

@@ -11,7 +11,7 @@ import { afterAll, beforeAll, describe, expect, test } from 'vitest';
 import { silentLogger } from '../../src/core/base/logger.ts';
 import { locateAppFiles } from '../../src/app/shared/node/app-files.ts';
 import { openAppSecrets } from '../../src/app/secrets/node/app-secrets.ts';
-import { composeApp, type ComposedApp } from '../../src/app/shared/node/compose.ts';
+import { composeApp, type ComposedApp } from '../../src/app/backend/node/compose.ts';
 import { serveRendererRpc } from '../../src/app/shared/node/renderer-session.ts';
 import { cryptoRandomGenerator } from '../../src/platform/runtime/node-random.ts';
 import { createJsonFileStore } from '../../src/platform/files/json-file-store.ts';

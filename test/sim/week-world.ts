@@ -12,7 +12,7 @@ import type { CommandName, CommandParams, CommandResult } from '../../src/app/sh
 import type { SocketHandler } from '../../src/server/clients/listener.ts';
 import { parseZooCfg } from '../../src/server/config/zoo-cfg.ts';
 import { StandaloneServer } from '../../src/server/standalone-server.ts';
-import { createCallDispatcher } from '../../src/app/shared/node/dispatcher.ts';
+import { createCallDispatcher } from '../../src/app/backend/node/dispatcher.ts';
 import { nodeJsMessageDigests } from '../../src/platform/runtime/node-digests.ts';
 import { nodeGzip } from '../../src/platform/runtime/node-gzip.ts';
 import type { LogFolder } from '../../src/app/shared/service/ports.ts';

@@ -1,6 +1,6 @@
 /** A sample cluster status for unit tests: a leader, a follower and a server that is down. */
 
-import type { ClusterStatus, ServerStatus } from '../../src/app/cluster/contract/cluster.ts';
+import type { ClusterStatus, ServerStatus } from '../../src/app/ensemble/contract/cluster.ts';
 
 function createServerStatus(name: string, fields: Partial<ServerStatus>): ServerStatus {
   return {

@@ -14,7 +14,7 @@ import { readPasswordsFromEnv, type EnvironmentVariables } from '../../app/conne
 import type { ConnectionAccessArguments } from '../../app/connections/cli/access/access-options.ts';
 import { writeWebAppAddressFile } from './served-address.ts';
 import { openAppSecrets } from '../../app/secrets/node/app-secrets.ts';
-import { composeApp, type ComposedApp, type StartupOptions } from '../../app/shared/node/compose.ts';
+import { composeApp, type ComposedApp, type StartupOptions } from '../../app/backend/node/compose.ts';
 import type { AppFilePaths } from '../../app/shared/node/app-files.ts';
 import type { ProfileEnvironment } from '../../app/connections/contract/connections.ts';
 import type { Logger } from '../../core/base/logger.ts';

@@ -13,7 +13,7 @@ import type { DocumentStore } from '../../app/shared/service/ports.ts';
 import type { RendererWindowBridge } from '../../app/shared/service/shell/window-bridge.ts';
 import type { AppFilePaths } from '../../app/shared/node/app-files.ts';
 import { openAppSecrets } from '../../app/secrets/node/app-secrets.ts';
-import { composeApp, type ComposedApp } from '../../app/shared/node/compose.ts';
+import { composeApp, type ComposedApp } from '../../app/backend/node/compose.ts';
 import { EXIT_DESKTOP_FAILED } from '../../app/shared/node/exit-codes.ts';
 import type { RendererDispatcher } from '../../app/shared/node/renderer-session.ts';
 import { createWindowFocusCallback } from './activation.ts';

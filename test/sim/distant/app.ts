@@ -2,7 +2,7 @@
 
 import type { TransferJob } from '#app/jobs/contract/jobs.ts';
 import type { CommandName, CommandParams, CommandResult } from '#app/shared/contract/contract.ts';
-import { createCallDispatcher, type CallDispatcher } from '#app/shared/node/dispatcher.ts';
+import { createCallDispatcher, type CallDispatcher } from '#app/backend/node/dispatcher.ts';
 import { createTestServices, type TestBackendPorts } from '../../support/features.ts';
 import { createInMemoryTransferStorage } from '../../unit/app/shared/service/memory-logs.ts';
 import { createProfileDraft, createServiceHarness } from '../../unit/app/shared/service/service-harness.ts';

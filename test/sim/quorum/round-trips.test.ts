@@ -1,7 +1,7 @@
 /** Counts the sequential round trips in which the members of an ensemble are found and observed from one address. */
 
 import { expect, test } from 'vitest';
-import { createClusterPollState, pollAllServers } from '#app/cluster/service/cluster-poll.ts';
+import { createClusterPollState, pollAllServers } from '#app/ensemble/service/cluster-poll.ts';
 import { EnsembleModel } from '#app/ensemble/service/ensemble-model.ts';
 import { decodeUtf8 } from '#core/base/utf8.ts';
 import type { ZooKeeper } from '#core/client/api.ts';

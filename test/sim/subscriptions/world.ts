@@ -5,7 +5,7 @@
 
 import { createPinia, setActivePinia } from 'pinia';
 import { expect, onTestFinished, vi } from 'vitest';
-import { createCallDispatcher } from '#app/shared/node/dispatcher.ts';
+import { createCallDispatcher } from '#app/backend/node/dispatcher.ts';
 import { ApiError } from '#app/shared/view/api/api-client.ts';
 import { useAclStore } from '#app/acl/view/stores/acl.ts';
 import { useAppStore } from '#app/shared/view/stores/app.ts';

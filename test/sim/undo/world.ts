@@ -9,7 +9,7 @@ import type { CommandName, EventPayload, CommandParams, CommandResult } from '#a
 import type { Failure } from '#app/shared/contract/shapes.ts';
 import type { TransferJob } from '#app/jobs/contract/jobs.ts';
 import type { StandaloneServer } from '#server/standalone-server.ts';
-import { createCallDispatcher, type CallDispatcher } from '#app/shared/node/dispatcher.ts';
+import { createCallDispatcher, type CallDispatcher } from '#app/backend/node/dispatcher.ts';
 import { formatAcl } from '#core/model/acl.ts';
 import { joinPath } from '#core/model/znode-path.ts';
 import { FakeClock, flushPromises } from '../../unit/core/client/fake-clock.ts';

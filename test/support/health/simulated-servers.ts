@@ -8,7 +8,7 @@ import { silentLogger } from '#core/base/logger.ts';
 import type { ZooKeeper } from '#core/client/api.ts';
 import { ConnectionLostError, ResponseTimeoutError } from '#core/model/errors.ts';
 import { DEFAULT_ALERT_RULES } from '#features/health/core/rules/rules.ts';
-import { pollAllServers, createClusterPollState } from '#app/cluster/service/cluster-poll.ts';
+import { pollAllServers, createClusterPollState } from '#app/ensemble/service/cluster-poll.ts';
 import { HealthMonitor, type HealthPollResult } from '#features/health/service/health-monitor.ts';
 import type { HealthMonitorTarget } from '#features/health/service/monitor-target.ts';
 import { createCancelSource } from '#core/tasks/cancel.ts';

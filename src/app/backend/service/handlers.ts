@@ -16,7 +16,7 @@ import {
 import type { UserNotificationService } from '../../shared/service/shell/notices.ts';
 import type { TaskManager } from '../../shared/service/shell/tasks.ts';
 import type { createWindowBridge } from '../../shared/service/shell/window-bridge.ts';
-import { createClusterHandlers, type ClusterService } from '../../cluster/service/cluster-service.ts';
+import { createClusterHandlers, type ClusterService } from '../../ensemble/service/cluster-service.ts';
 import { createConnectionHandlers } from '../../connections/service/connection-handlers.ts';
 import type { ConnectionsService } from '../../connections/service/connections-service.ts';
 import type { CommandHandlersFor, ServiceEventEmitFn } from '../../shared/service/context.ts';

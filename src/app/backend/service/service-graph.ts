@@ -9,7 +9,7 @@ import { createSettingsService } from '../../shared/service/shell/app-service.ts
 import { createUserNotificationService, type UserNotificationService } from '../../shared/service/shell/notices.ts';
 import { TaskManager } from '../../shared/service/shell/tasks.ts';
 import { createWindowBridge } from '../../shared/service/shell/window-bridge.ts';
-import { createClusterService } from '../../cluster/service/cluster-service.ts';
+import { createClusterService } from '../../ensemble/service/cluster-service.ts';
 import { createConnectionsService } from '../../connections/service/connections-service.ts';
 import type { ServiceEvent, ServiceEventEmitFn } from '../../shared/service/context.ts';
 import type { BackendHandlerDeps } from './handlers.ts';

@@ -4,8 +4,8 @@ import { formatServer } from '#core/client/connect-string.ts';
 import type { ServerAddress } from '#core/client/transport.ts';
 import { isLoopback } from '#core/model/server-address.ts';
 import type { CancelSignal } from '#core/base/signal.ts';
-import type { ServerStatus } from '../../cluster/contract/cluster.ts';
-import { isConfiguredAddress, isServingInEnsemble, type QueriedServer } from '../../cluster/core/match-members.ts';
+import type { ServerStatus } from '../contract/cluster.ts';
+import { isConfiguredAddress, isServingInEnsemble, type QueriedServer } from '../core/match-members.ts';
 import { haveDifferentData, type IdentifyServerDeps } from './identify-server.ts';
 
 export type RespondingServer = Pick<QueriedServer, 'address' | 'status'>;

@@ -4,7 +4,7 @@
  * either, because a server reports only the average over its whole uptime.
  */
 
-import type { ServerStatus } from '../../cluster/contract/cluster.ts';
+import type { ServerStatus } from '../contract/cluster.ts';
 import { getZxidEpoch } from '#core/model/zxid.ts';
 
 /**

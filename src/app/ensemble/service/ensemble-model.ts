@@ -9,7 +9,7 @@ import { formatServer } from '#core/client/connect-string.ts';
 import type { ServerAddress } from '#core/client/transport.ts';
 import { isSameServer } from '#core/model/server-address.ts';
 import { mapServers, MAX_CONCURRENT_SERVERS } from '#core/tasks/pool.ts';
-import type { ServerStatus } from '../../cluster/contract/cluster.ts';
+import type { ServerStatus } from '../contract/cluster.ts';
 import {
   areDistinctMemberAddresses,
   getServerId,
@@ -24,9 +24,9 @@ import {
   type MatchedMember,
   type MemberCandidate,
   type QueriedServer,
-} from '../../cluster/core/match-members.ts';
-import { createEmptyStatus } from '../../cluster/core/empty-status.ts';
-import { parseMemberList } from '../../cluster/core/parse-config.ts';
+} from '../core/match-members.ts';
+import { createEmptyStatus } from '../core/empty-status.ts';
+import { parseMemberList } from '../core/parse-config.ts';
 import { CandidateProbes, type RespondingServer } from './candidate-probes.ts';
 import { mayHaveRestarted } from './compare-polls.ts';
 import { identifyServer, shareTransactions, type IdentifyServerDeps, type ServerIdentity } from './identify-server.ts';

@@ -7,8 +7,8 @@ import type { ZooKeeper } from '#core/client/api.ts';
 import { contradictsFingerprint, haveCommonZnode, readEnsembleFingerprint } from '#core/client/ensemble-fingerprint.ts';
 import type { ServerAddress } from '#core/client/transport.ts';
 import { ignoreZooErrorUnlessCancelled, withTimeout } from '#core/tasks/cancel.ts';
-import { getServerIdFromSession } from '../../cluster/core/match-members.ts';
-import { parseMemberList } from '../../cluster/core/parse-config.ts';
+import { getServerIdFromSession } from '../core/match-members.ts';
+import { parseMemberList } from '../core/parse-config.ts';
 import { parseSrvr } from './parse-srvr.ts';
 import {
   getRefusedCommands,

@@ -4,7 +4,7 @@
  * layout.
  */
 
-import type { ServerStatus } from '../../cluster/contract/cluster.ts';
+import type { ServerStatus } from '../contract/cluster.ts';
 import { parseHexId } from '#core/model/zxid.ts';
 
 export type ReportedServerRole = NonNullable<ServerStatus['role']>;

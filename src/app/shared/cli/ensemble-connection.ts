@@ -25,7 +25,7 @@ import { createNodeJsRouteFactory } from '#platform/routes/node-route.ts';
 import { createLocalSshEnvironment, createSshTunnelOpener } from '#platform/routes/ssh/ssh-route.ts';
 import { EnsembleModel } from '../../ensemble/service/ensemble-model.ts';
 import { explainLoginFailure } from '../../connections/service/testing/clock-skew.ts';
-import type { ServerQueryDeps } from '../../cluster/service/queries/server-queries.ts';
+import type { ServerQueryDeps } from '../../ensemble/service/queries/server-queries.ts';
 import { withTimeout } from '#core/tasks/cancel.ts';
 import { DEFAULT_JUTE_MAX_BUFFER } from '#core/wire/framing.ts';
 import { openAppSecrets } from '../../secrets/node/app-secrets.ts';

@@ -4,7 +4,7 @@ import type { InferOutput } from 'valibot';
 import { kerberosAndKubeLookupCommands } from '../../connections/contract/access-lookups.ts';
 import { aclEditorCommands } from '../../acl/contract/acl-editor.ts';
 import { appCommands, appEvents } from './app.ts';
-import { clusterCommands, clusterEvents } from '../../cluster/contract/cluster.ts';
+import { clusterCommands, clusterEvents } from '../../ensemble/contract/cluster.ts';
 import { connectionCommands, connectionEvents } from '../../connections/contract/connections.ts';
 import type { InferCommandParams, InferCommandResult } from './define.ts';
 import { historyCommands, historyEvents } from '../../history/contract/history.ts';

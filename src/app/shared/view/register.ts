@@ -7,7 +7,7 @@ import { appStartHooks } from './base/start-hooks.ts';
 import { useMovedTabsStore } from '../../workbench/view/stores/moved-tabs.ts';
 import '../../activity/view/register.ts';
 import '../../watches/view/register.ts';
-import '../../cluster/view/register.ts';
+import '../../ensemble/view/register.ts';
 
 appStartHooks.add(() => void useMovedTabsStore());
 

@@ -5,7 +5,7 @@ import type { ConnectionState } from '../../connections/contract/connections.ts'
 import { useWorkbenchStore } from './stores/workbench.ts';
 import SlotOutlet from '../../shared/view/components/base/SlotOutlet.vue';
 import OpenedFileBanner from '../../sources/view/OpenedFileBanner.vue';
-import { useUnresolvedHostsToast } from '../../cluster/view/use-membership-changes.ts';
+import { useUnresolvedHostsToast } from '../../ensemble/view/use-membership-changes.ts';
 import { EDITOR_GROUP_KEY } from './editor-group-context.ts';
 import { offlineSourceBarSlot } from './extensions.ts';
 import ProductionAliasBanner from './ProductionAliasBanner.vue';

@@ -8,15 +8,15 @@ import type { ConnectionState } from '../../connections/contract/connections.ts'
 import { escapeForDisplay } from '#core/model/display-escape.ts';
 import { useFormat } from '../../shared/view/i18n/use-format.ts';
 import { useText } from '../../shared/view/i18n/use-text.ts';
-import { useClusterStore } from '../../cluster/view/stores/cluster.ts';
+import { useClusterStore } from '../../ensemble/view/stores/cluster.ts';
 import { getConnectionHealth, useConnectionsStore } from '../../connections/view/stores/connections.ts';
-import { useEnsembleStatusStore } from '../../cluster/view/stores/status-store.ts';
+import { useEnsembleStatusStore } from '../../ensemble/view/stores/status-store.ts';
 import { useProfilesStore } from '../../connections/view/stores/profiles.ts';
 import { useToastsStore } from '../../shared/view/stores/toasts.ts';
 import Banner from '../../shared/view/components/base/Banner.vue';
 import Button from '../../shared/view/components/base/Button.vue';
 import { useCommandHandler } from '../../shared/view/components/base/use-command.ts';
-import { useHealthTextFormatter } from '../../cluster/view/status/use-health-text.ts';
+import { useHealthTextFormatter } from '../../ensemble/view/status/use-health-text.ts';
 import { managedServerProviders } from './extensions.ts';
 import { areServerZxidsOlderThanSession } from './servers-behind-session.ts';
 import { useEndSession } from './use-end-session.ts';

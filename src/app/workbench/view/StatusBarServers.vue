@@ -5,9 +5,9 @@ import { formatHexId } from '#core/model/zxid.ts';
 import { useText } from '../../shared/view/i18n/use-text.ts';
 import { useCommandsStore } from '../../shared/view/stores/commands.ts';
 import { useConnectionsStore } from '../../connections/view/stores/connections.ts';
-import { listCurrentZxids } from '../../cluster/core/server-rows.ts';
-import ServerStateDot from '../../cluster/view/ServerStateDot.vue';
-import { useDisplayedServers, type DisplayedServer } from '../../cluster/view/use-servers.ts';
+import { listCurrentZxids } from '../../ensemble/core/server-rows.ts';
+import ServerStateDot from '../../ensemble/view/ServerStateDot.vue';
+import { useDisplayedServers, type DisplayedServer } from '../../ensemble/view/use-servers.ts';
 
 const { connectionId } = defineProps<{ connectionId: string }>();
 const { t } = useText();

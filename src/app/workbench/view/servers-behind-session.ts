@@ -1,6 +1,6 @@
 /** Detects servers that are running but refuse to resume a session. */
 
-import type { ServerStatus } from '../../cluster/contract/cluster.ts';
+import type { ServerStatus } from '../../ensemble/contract/cluster.ts';
 import type { ConnectionState } from '../../connections/contract/connections.ts';
 
 /**

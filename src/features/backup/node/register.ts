@@ -1,6 +1,6 @@
 import { homedir, userInfo } from 'node:os';
 import { isAbsolute, join, resolve } from 'node:path';
-import type { BackendFeatureFactory, FeatureHostContext } from '#app/shared/node/features.ts';
+import type { BackendFeatureFactory, FeatureHostContext } from '#app/backend/node/features.ts';
 import { UsageError } from '#core/model/errors.ts';
 import { localHomeDirectoryAccess } from '#platform/files/home-folder.ts';
 import { getLocalServerPaths } from '../../local-ensemble/node/layout.ts';

@@ -1,4 +1,4 @@
-import type { BackendFeatureFactory } from '#app/shared/node/features.ts';
+import type { BackendFeatureFactory } from '#app/backend/node/features.ts';
 import { createBulkEditFeature } from '../service/register.ts';
 
 export const createBackend: BackendFeatureFactory = createBulkEditFeature;

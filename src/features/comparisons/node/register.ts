@@ -1,4 +1,4 @@
-import type { BackendFeatureFactory } from '#app/shared/node/features.ts';
+import type { BackendFeatureFactory } from '#app/backend/node/features.ts';
 import { createComparisonsFeature } from '../service/register.ts';
 import { openExternalLockStore } from './lock-stores.ts';
 

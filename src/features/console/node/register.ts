@@ -1,4 +1,4 @@
-import type { BackendFeatureFactory } from '#app/shared/node/features.ts';
+import type { BackendFeatureFactory } from '#app/backend/node/features.ts';
 import { createConsoleFeature } from '../service/register.ts';
 import { createNodeJsConsoleEnvironment } from './console-machine.ts';
 

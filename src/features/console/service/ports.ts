@@ -8,7 +8,7 @@ import type { JobSessionProvider } from '#core/transfer/endpoint.ts';
 import type { TransferPlatformUtils } from '#core/transfer/ports.ts';
 import type { UndoJournal } from '#app/history/service/journal.ts';
 import type { ExportFileSystem, Sha1Hasher, LogFolder } from '#app/shared/service/ports.ts';
-import type { ServerQueryDeps } from '#app/cluster/service/queries/server-queries.ts';
+import type { ServerQueryDeps } from '#app/ensemble/service/queries/server-queries.ts';
 import type { EnsembleTarget } from '#app/connections/contract/target.ts';
 import type { ChangeWriter } from '#app/writes/service/change-writer.ts';
 import type { ActiveEnsembleConnection } from '#app/connections/service/open-connection.ts';

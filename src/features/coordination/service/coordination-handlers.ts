@@ -14,7 +14,7 @@ import type { CommandHandlersFor, ServiceEventEmitFn } from '#app/shared/service
 import type { TaskManager } from '#app/shared/service/shell/tasks.ts';
 import { loadLenses, type CustomLensFolder } from '../../lenses/service/lens-registry.ts';
 import type { MonitoringCommandSender } from '#app/shared/service/ports.ts';
-import { createServerQueryDeps } from '#app/cluster/service/queries/server-queries.ts';
+import { createServerQueryDeps } from '#app/ensemble/service/queries/server-queries.ts';
 import type { ZnodeTreeSource } from '#app/shared/service/znodes/node-source.ts';
 import { isKeeperError } from '#core/model/errors.ts';
 import { isEphemeralStat } from '#core/model/stat.ts';

@@ -13,7 +13,7 @@ import {
   type OpenEnsembleDeps,
 } from '#app/shared/cli/ensemble-connection.ts';
 import { isDataDirConnectArgument } from '#app/shared/cli/server-files/data-dir-arguments.ts';
-import type { ServerQueryDeps } from '#app/cluster/service/queries/server-queries.ts';
+import type { ServerQueryDeps } from '#app/ensemble/service/queries/server-queries.ts';
 import type { ReplayedTree } from '../core/replayed-tree.ts';
 import type { OpenDataDirDeps } from './open-data-dir.ts';
 

@@ -1,4 +1,4 @@
-import type { BackendFeatureFactory } from '#app/shared/node/features.ts';
+import type { BackendFeatureFactory } from '#app/backend/node/features.ts';
 import { createDataDirFeature } from '../service/register.ts';
 import { createDataDirFileSystemWithIndexCache } from './app-data-dir-file-system.ts';
 

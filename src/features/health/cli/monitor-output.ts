@@ -18,8 +18,8 @@ import {
 import type { AlertTracker } from '../core/rules/alert-tracker.ts';
 import type { AlertRuleInput } from '../core/rules/violations.ts';
 import { formatMetricValue } from '../core/units.ts';
-import { isEnsembleUnreachable, isServerUnavailable } from '#app/cluster/core/ensemble-status.ts';
-import { SERVER_STATE_LABELS } from '#app/cluster/core/server-states.ts';
+import { isEnsembleUnreachable, isServerUnavailable } from '#app/ensemble/core/ensemble-status.ts';
+import { SERVER_STATE_LABELS } from '#app/ensemble/core/server-states.ts';
 import { formatLocalDateTime } from '#platform/runtime/local-time.ts';
 import type { HealthPollResult } from '../service/health-monitor.ts';
 import { toAlertMessage, type AlertMessage } from '../service/alert-outbox.ts';

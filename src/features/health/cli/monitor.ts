@@ -12,7 +12,7 @@ import { formatHealthMetricsPage } from '../core/exports/metrics-page.ts';
 import { createHealthFinding } from '../core/rules/create-finding.ts';
 import { markFindingIfClickHouseKeeper, type AlertRuleInput } from '../core/rules/violations.ts';
 import { formatHealthFinding, CLICKHOUSE_KEEPER_4LW_COMMANDS } from '../core/messages/format-findings.ts';
-import { FOUR_LETTER_WHITELIST_CONFIG_LINE } from '#app/cluster/core/whitelist.ts';
+import { FOUR_LETTER_WHITELIST_CONFIG_LINE } from '#app/ensemble/core/whitelist.ts';
 import { getExitCodeForSignal } from '#app/shared/node/exit-codes.ts';
 import { nodeJsClock } from '#platform/runtime/node-clock.ts';
 import { listenExclusively } from '#platform/network/listen-exclusively.ts';

@@ -3,7 +3,7 @@
  * shown.
  */
 
-import { isEnsembleLeaderless, type EnsembleStatus } from '#app/cluster/core/ensemble-status.ts';
+import { isEnsembleLeaderless, type EnsembleStatus } from '#app/ensemble/core/ensemble-status.ts';
 import type { HealthAlert } from '../contract.ts';
 import { AVAILABILITY_RULE_NAMES, isBackupRule } from './rules/rules.ts';
 

@@ -1,6 +1,6 @@
 /** Lists an ensemble's leader elections for the Cluster view. */
 
-import type { ClusterStatus, ServerStatus } from '#app/cluster/contract/cluster.ts';
+import type { ClusterStatus, ServerStatus } from '#app/ensemble/contract/cluster.ts';
 import type { LeaderElection } from '../contract.ts';
 
 export interface ElectionRow {

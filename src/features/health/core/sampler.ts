@@ -4,7 +4,7 @@
  */
 
 import { MS_PER_SECOND } from '#core/base/units.ts';
-import type { ClusterStatus, ServerStatus } from '#app/cluster/contract/cluster.ts';
+import type { ClusterStatus, ServerStatus } from '#app/ensemble/contract/cluster.ts';
 import type { HealthEvent } from '../contract.ts';
 import type { EnsembleHealth } from '#core/model/ensemble-health.ts';
 import {
@@ -12,13 +12,13 @@ import {
   isEnsembleLeaderless,
   isEnsembleUnreachable,
   type EnsembleStatus,
-} from '#app/cluster/core/ensemble-status.ts';
+} from '#app/ensemble/core/ensemble-status.ts';
 import { HEALTH_METRIC_NAMES, roundMetricValue, type HealthMetricName, type HealthSample } from './metrics.ts';
 import {
   MNTR_ERROR_METRIC_NAMES,
   MNTR_LATENCY_METRIC_NAMES,
   MNTR_SIZE_METRIC_NAMES,
-} from '#app/cluster/core/mntr-metrics.ts';
+} from '#app/ensemble/core/mntr-metrics.ts';
 
 /**
  * If two polls are further apart than this, the samples are considered to have a gap. The slowest regular polling

@@ -1,5 +1,5 @@
 import { join } from 'node:path';
-import type { BackendFeatureFactory } from '#app/shared/node/features.ts';
+import type { BackendFeatureFactory } from '#app/backend/node/features.ts';
 import { createHealthFeature } from '../service/register.ts';
 import { createLogFolderOnDisk } from '#platform/transfer/log-folder.ts';
 import { readComparableArchive } from '../../backup/node/comparable-archive.ts';

@@ -9,7 +9,7 @@
 import { MS_PER_MINUTE, MS_PER_SECOND } from '#core/base/units.ts';
 import type { Logger } from '#core/base/logger.ts';
 import type { CancelSignal } from '#core/base/signal.ts';
-import type { ClusterStatus } from '#app/cluster/contract/cluster.ts';
+import type { ClusterStatus } from '#app/ensemble/contract/cluster.ts';
 import { CancelledError } from '#core/model/errors.ts';
 import { getMetricValueFromSample, type HealthSample } from '../core/metrics.ts';
 import type { BusiestClient, WriteProbeResult } from '../core/rules/violations.ts';

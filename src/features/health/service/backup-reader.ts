@@ -1,7 +1,7 @@
 /** Reads the backup archive of a monitored ensemble, and remembers which transactions the archive must contain. */
 
 import { MS_PER_MINUTE, MS_PER_SECOND } from '#core/base/units.ts';
-import type { ClusterStatus } from '#app/cluster/contract/cluster.ts';
+import type { ClusterStatus } from '#app/ensemble/contract/cluster.ts';
 import type { Clock } from '#core/base/clock.ts';
 import { getErrorText } from '#core/base/keyed-message.ts';
 import type { CancelSignal } from '#core/base/signal.ts';

@@ -1,7 +1,7 @@
 /** Repeats the measurements behind the forecasts while a connection is open, so that slow growth becomes visible. */
 
 import { MS_PER_MINUTE } from '#core/base/units.ts';
-import type { ClusterStatus } from '#app/cluster/contract/cluster.ts';
+import type { ClusterStatus } from '#app/ensemble/contract/cluster.ts';
 import type { ZooKeeper } from '#core/client/api.ts';
 import { getStatIfReadable } from '#core/client/znode-existence.ts';
 import type { GrowthRecord } from '../core/forecasts/growth-history.ts';

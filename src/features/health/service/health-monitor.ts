@@ -1,10 +1,10 @@
 /** Monitors one ensemble. It turns the status polls that the caller already makes into samples, events and alerts. */
 
 import type { Logger } from '#core/base/logger.ts';
-import type { ClusterStatus } from '#app/cluster/contract/cluster.ts';
+import type { ClusterStatus } from '#app/ensemble/contract/cluster.ts';
 import type { AlertTransition, HealthEvent } from '../contract.ts';
-import { deriveEnsembleStatus } from '#app/cluster/core/ensemble-status.ts';
-import { toEnsemblePollResult } from '#app/cluster/core/poll-result.ts';
+import { deriveEnsembleStatus } from '#app/ensemble/core/ensemble-status.ts';
+import { toEnsemblePollResult } from '#app/ensemble/core/poll-result.ts';
 import { AlertTracker } from '../core/rules/alert-tracker.ts';
 import type { AlertRuleInput } from '../core/rules/violations.ts';
 import {

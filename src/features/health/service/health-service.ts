@@ -10,13 +10,13 @@ import { getTransferJobKind, type TransferJob } from '#app/jobs/contract/jobs.ts
 import { UsageError } from '#core/model/errors.ts';
 import { parseAlertRules, formatRuleParseProblem } from '../core/rules/rules-file.ts';
 import type { AlertRulesConfig } from '../core/rules/rules.ts';
-import type { ClusterService } from '#app/cluster/service/cluster-service.ts';
+import type { ClusterService } from '#app/ensemble/service/cluster-service.ts';
 import type { ConnectionsService } from '#app/connections/service/connections-service.ts';
 import type { ActiveEnsembleConnection } from '#app/connections/service/open-connection.ts';
 import type { CommandHandlersFor, ServiceEvent, ServiceEventEmitFn } from '#app/shared/service/context.ts';
 import type { MonitoringCommandSender, PlatformAdapters } from '#app/shared/service/ports.ts';
 import type { ProfilesService } from '#app/connections/service/profiles/profiles-service.ts';
-import { createServerQueryDeps } from '#app/cluster/service/queries/server-queries.ts';
+import { createServerQueryDeps } from '#app/ensemble/service/queries/server-queries.ts';
 import { forgetRefusedCommands } from '#app/ensemble/service/refused-commands.ts';
 import { createJobStartDetector } from './job-starts.ts';
 import { MonitoredConnection } from './monitored-connection.ts';

@@ -2,7 +2,7 @@
 
 import type { ZooKeeper } from '#core/client/api.ts';
 import type { ServerAddress } from '#core/client/transport.ts';
-import type { ServerQueryDeps } from '#app/cluster/service/queries/server-queries.ts';
+import type { ServerQueryDeps } from '#app/ensemble/service/queries/server-queries.ts';
 import type { BackupDocuments } from '../core/rules/backup-findings.ts';
 
 /** Gives access to the backup archive of an ensemble. */

@@ -7,7 +7,7 @@ import { MS_PER_SECOND } from '#core/base/units.ts';
 import type { CancelSignal } from '#core/base/signal.ts';
 import { parseConnectString } from '#core/client/connect-string.ts';
 import type { ServerAddress } from '#core/client/transport.ts';
-import type { ClusterStatus, ServerStatus } from '#app/cluster/contract/cluster.ts';
+import type { ClusterStatus, ServerStatus } from '#app/ensemble/contract/cluster.ts';
 import type { ServerMetricValues } from '../core/sampler.ts';
 import { mapServers } from '#core/tasks/pool.ts';
 import {
@@ -16,13 +16,13 @@ import {
   queryFourLetterCommand,
   getRefusedCommands,
   type ServerQueryDeps,
-} from '#app/cluster/service/queries/server-queries.ts';
-import { parseAdminConnectionsReply } from '#app/cluster/service/queries/parse-admin.ts';
+} from '#app/ensemble/service/queries/server-queries.ts';
+import { parseAdminConnectionsReply } from '#app/ensemble/service/queries/parse-admin.ts';
 import {
   hasUnreadableConsLine,
   parseCons,
   type ParsedConsConnection,
-} from '#app/cluster/service/queries/parse-cons.ts';
+} from '#app/ensemble/service/queries/parse-cons.ts';
 
 /** Queries one server. Every method may throw CancelledError. */
 export class ServerDetailsReader {

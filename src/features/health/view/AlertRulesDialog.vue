@@ -14,7 +14,7 @@ import { parseMetricValue, type MetricUnit } from '../core/units.ts';
 import { localizeAlertRuleParseProblem } from './finding-text.ts';
 import { useText } from '#app/shared/view/i18n/use-text.ts';
 import { toUiFailure } from '#app/shared/view/stores/backend.ts';
-import { useClusterStore } from '#app/cluster/view/stores/cluster.ts';
+import { useClusterStore } from '#app/ensemble/view/stores/cluster.ts';
 import { getNotificationPermission, useHealthStore } from './store.ts';
 import Button from '#app/shared/view/components/base/Button.vue';
 import Checkbox from '#app/shared/view/components/base/Checkbox.vue';

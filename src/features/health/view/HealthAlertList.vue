@@ -9,7 +9,7 @@ import type { AlertRuleName } from '../core/rules/rules.ts';
 import { localizeHealthFinding } from './finding-text.ts';
 import { useFormat } from '#app/shared/view/i18n/use-format.ts';
 import { useText } from '#app/shared/view/i18n/use-text.ts';
-import { useEnsembleStatusStore } from '#app/cluster/view/stores/status-store.ts';
+import { useEnsembleStatusStore } from '#app/ensemble/view/stores/status-store.ts';
 import { useHealthStore } from './store.ts';
 import { useToastsStore } from '#app/shared/view/stores/toasts.ts';
 import EmptyState from '#app/shared/view/components/base/EmptyState.vue';

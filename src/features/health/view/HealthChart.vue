@@ -7,7 +7,7 @@ import { DOWNSAMPLE_INTERVAL_MS } from '../core/history/timeline.ts';
 import { HEALTH_METRICS } from '../core/metrics.ts';
 import type { AlertRulesConfig } from '../core/rules/rules.ts';
 import { localizeMetricValue } from './finding-text.ts';
-import { getShortServerName } from '#app/cluster/core/server-names.ts';
+import { getShortServerName } from '#app/ensemble/core/server-names.ts';
 import { useFormat } from '#app/shared/view/i18n/use-format.ts';
 import { useText } from '#app/shared/view/i18n/use-text.ts';
 import { buildTimeAxisLabels, useChartWidth } from './chart-axis.ts';

@@ -2,13 +2,13 @@
 /** The Cluster view's list of the leader elections that health monitoring has seen. */
 import { computed, ref } from 'vue';
 import { MS_PER_DAY } from '#core/base/units.ts';
-import { getShortServerName } from '#app/cluster/core/server-names.ts';
-import { NO_VALUE } from '#app/cluster/view/server-fields.ts';
+import { getShortServerName } from '#app/ensemble/core/server-names.ts';
+import { NO_VALUE } from '#app/ensemble/view/server-fields.ts';
 import ViewSection from '#app/shared/view/components/patterns/ViewSection.vue';
 import { useFormat } from '#app/shared/view/i18n/use-format.ts';
 import { useText } from '#app/shared/view/i18n/use-text.ts';
 import { useAppStore } from '#app/shared/view/stores/app.ts';
-import { useClusterStore } from '#app/cluster/view/stores/cluster.ts';
+import { useClusterStore } from '#app/ensemble/view/stores/cluster.ts';
 import type { ElectionRow } from '../core/elections.ts';
 import { DOWNSAMPLED_RETENTION_MS } from '../core/history/timeline.ts';
 import { useElectionRows } from './use-elections.ts';

@@ -1,6 +1,6 @@
 /** Provides the firing alerts of a connection to the parts of the UI outside the Health view. */
 
-import { useEnsembleStatusStore, type FiringHealthAlert } from '#app/cluster/view/stores/status-store.ts';
+import { useEnsembleStatusStore, type FiringHealthAlert } from '#app/ensemble/view/stores/status-store.ts';
 import type { HealthAlert } from '../contract.ts';
 import { hasAlertRecovered, isCriticalAlert, isAlertImpliedByEnsembleHealth } from '../core/alert-status.ts';
 import { useHealthStore } from './store.ts';

@@ -1,7 +1,7 @@
 /** Formats a health event as a short localized text. */
 
 import type { HealthEvent } from '../contract.ts';
-import { getShortServerName } from '#app/cluster/core/server-names.ts';
+import { getShortServerName } from '#app/ensemble/core/server-names.ts';
 import { formatConfidenceLabelSuffix, localizeHealthFinding, localizeMetricValue } from './finding-text.ts';
 import { useText } from '#app/shared/view/i18n/use-text.ts';
 

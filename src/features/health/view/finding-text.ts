@@ -3,7 +3,7 @@
 import { translateUnit } from '#app/shared/view/i18n/use-format.ts';
 import { formatMetricValue, type MetricUnit } from '../core/units.ts';
 import type { Confidence } from '#core/model/confidence.ts';
-import { getShortServerName } from '#app/cluster/core/server-names.ts';
+import { getShortServerName } from '#app/ensemble/core/server-names.ts';
 import type { AlertRuleParseProblem } from '../core/rules/rules-file.ts';
 import { getFindingTemplateParams, type HealthFindingText } from '../core/messages/format-findings.ts';
 import { formatForecast, type ForecastText } from '../core/messages/format-forecasts.ts';

@@ -4,7 +4,7 @@ import { defineStore } from 'pinia';
 import { computed, watch, type ComputedRef } from 'vue';
 import { useIsOnScreen } from '#app/shared/view/components/base/use-is-on-screen.ts';
 import { getBackend } from '#app/shared/view/stores/backend.ts';
-import { useClusterStore } from '#app/cluster/view/stores/cluster.ts';
+import { useClusterStore } from '#app/ensemble/view/stores/cluster.ts';
 import { usePerConnectionState } from '#app/connections/view/stores/connection-state.ts';
 import type { LeaderElection } from '../contract.ts';
 import { findLatestLeader, keepUnobservedElections, listElectionRows, type ElectionRow } from '../core/elections.ts';

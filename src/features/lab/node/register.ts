@@ -1,4 +1,4 @@
-import type { BackendFeatureFactory } from '#app/shared/node/features.ts';
+import type { BackendFeatureFactory } from '#app/backend/node/features.ts';
 import { createLabFeature } from '../service/register.ts';
 import { nodeJsLabHostSystem } from './lab-machine.ts';
 

@@ -1,4 +1,4 @@
-import type { BackendFeatureFactory } from '#app/shared/node/features.ts';
+import type { BackendFeatureFactory } from '#app/backend/node/features.ts';
 import { createLensesFeature } from '../service/register.ts';
 import { createCustomLensFolder } from './lens-folder.ts';
 

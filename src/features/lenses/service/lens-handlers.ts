@@ -21,7 +21,7 @@ import type { CommandHandlersFor, ServiceEventEmitFn } from '#app/shared/service
 import { createNodeSourceReadOperations } from '#app/shared/service/znodes/budgeted-reader.ts';
 import type { ZnodeTreeSource } from '#app/shared/service/znodes/node-source.ts';
 import type { MonitoringCommandSender, PlatformAdapters } from '#app/shared/service/ports.ts';
-import { createServerQueryDeps } from '#app/cluster/service/queries/server-queries.ts';
+import { createServerQueryDeps } from '#app/ensemble/service/queries/server-queries.ts';
 import type { NodeSourceRegistry } from '#app/sources/service/source-registry.ts';
 import { SessionQueryCache } from '../../sessions/service/session-query-cache.ts';
 import { createLensSourceForLiveEnsemble, createLensSourceForOpenedFile } from './lens-source.ts';

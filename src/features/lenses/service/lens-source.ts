@@ -8,7 +8,7 @@ import type { ReplayedTree } from '../../data-dir/core/replayed-tree.ts';
 import { cancellableSleep } from '#core/tasks/cancel.ts';
 import { createNodeSourceReadOperations, type NodeReadOperations } from '#app/shared/service/znodes/budgeted-reader.ts';
 import { toLensReadOperations } from './lens-reads.ts';
-import type { ServerQueryDeps } from '#app/cluster/service/queries/server-queries.ts';
+import type { ServerQueryDeps } from '#app/ensemble/service/queries/server-queries.ts';
 import { lookUpSessionsUnlessRefused } from '../../sessions/service/find-sessions.ts';
 import type { ZnodeTreeSource } from '#app/shared/service/znodes/node-source.ts';
 

@@ -1,6 +1,6 @@
 import { readFile } from 'node:fs/promises';
 import { join } from 'node:path';
-import type { BackendFeatureFactory } from '#app/shared/node/features.ts';
+import type { BackendFeatureFactory } from '#app/backend/node/features.ts';
 import { createLocalEnsembleFeature } from '../service/register.ts';
 import { createGuardProcessCommand } from './guard-command.ts';
 import { createLocalServerManager } from './local-servers.ts';

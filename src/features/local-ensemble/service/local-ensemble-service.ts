@@ -3,7 +3,7 @@
  * request, and a server that exits unexpectedly is marked `failed`.
  */
 
-import { isOutageDeliberate } from '#app/cluster/core/poll-result.ts';
+import { isOutageDeliberate } from '#app/ensemble/core/poll-result.ts';
 import { Emitter, type Event } from '#core/base/emitter.ts';
 import { onCancel, type CancelSignal } from '#core/base/signal.ts';
 import type {

@@ -7,13 +7,13 @@ import { computed } from 'vue';
 import type { LocalEnsembleStatus } from '../contract.ts';
 import { useText } from '#app/shared/view/i18n/use-text.ts';
 import { useAppStore } from '#app/shared/view/stores/app.ts';
-import { useEnsembleStatusStore } from '#app/cluster/view/stores/status-store.ts';
+import { useEnsembleStatusStore } from '#app/ensemble/view/stores/status-store.ts';
 import IconButton from '#app/shared/view/components/base/IconButton.vue';
 import DropdownMenu from '#app/shared/view/components/base/DropdownMenu.vue';
 import Spinner from '#app/shared/view/components/base/Spinner.vue';
 import type { MenuItem } from '#app/shared/view/components/base/menu-item.ts';
 import Button from '#app/shared/view/components/base/Button.vue';
-import HealthSummaryLine from '#app/cluster/view/status/HealthSummaryLine.vue';
+import HealthSummaryLine from '#app/ensemble/view/status/HealthSummaryLine.vue';
 import LocalServerFailureNote from './LocalServerFailureNote.vue';
 import LocalServerRow from './LocalServerRow.vue';
 

@@ -3,7 +3,7 @@
 import { bindComponentProps } from '#app/shared/view/base/bound-component.ts';
 import { registerCommand } from '#app/shared/view/base/commands.ts';
 import { appStartHooks } from '#app/shared/view/base/start-hooks.ts';
-import { serverControlProviders } from '#app/cluster/view/extensions.ts';
+import { serverControlProviders } from '#app/ensemble/view/extensions.ts';
 import { startPageSections } from '#app/connections/view/start/extensions.ts';
 import { managedServerProviders } from '#app/workbench/view/extensions.ts';
 import { registerDialog } from '#app/shared/view/stores/dialogs.ts';

@@ -1,6 +1,6 @@
 /** Provides the state and the menu of a local server for Overview and Cluster. */
 
-import type { ServerControlsFinder } from '#app/cluster/view/extensions.ts';
+import type { ServerControlsFinder } from '#app/ensemble/view/extensions.ts';
 import { useText } from '#app/shared/view/i18n/use-text.ts';
 import type { LocalServerStatus } from '../contract.ts';
 import { useLocalEnsemblesStore } from './store.ts';

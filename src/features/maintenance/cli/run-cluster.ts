@@ -3,7 +3,7 @@
 import { connectEnsembleWithoutLoginCheck, type CliEnsembleConnection } from '#app/shared/cli/ensemble-connection.ts';
 import type { EnsembleConnectionArguments } from '#app/shared/cli/one-ensemble-options.ts';
 import { runQueryCommand, type MessagePrinter, type QueryCommandDeps } from '#app/shared/cli/run-query.ts';
-import { parseMemberList } from '#app/cluster/core/parse-config.ts';
+import { parseMemberList } from '#app/ensemble/core/parse-config.ts';
 import { getErrorMessage } from '#core/base/error-info.ts';
 import { formatServer } from '#core/client/connect-string.ts';
 import { UsageError } from '#core/model/errors.ts';

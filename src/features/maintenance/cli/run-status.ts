@@ -5,7 +5,7 @@ import { toJsonOutputLine } from '#app/shared/cli/json.ts';
 import { EXIT_QUERY_FAILED } from '#app/shared/cli/run-query.ts';
 import { formatTextTable } from '#app/shared/cli/table.ts';
 import { parseMntr, parseReportNumber } from '#app/ensemble/service/parse-srvr.ts';
-import { queryFourLetterCommand } from '#app/cluster/service/queries/server-queries.ts';
+import { queryFourLetterCommand } from '#app/ensemble/service/queries/server-queries.ts';
 import { toSingleLine } from '#core/model/display-escape.ts';
 import { formatHexId } from '#core/model/zxid.ts';
 import { checkMessages } from '../core/check-messages.ts';

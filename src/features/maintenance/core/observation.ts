@@ -1,6 +1,6 @@
 /** Defines what one observation of an ensemble found: its members, their roles and which of them have caught up. */
 
-import type { ClusterMember, ServerStatus } from '#app/cluster/contract/cluster.ts';
+import type { ClusterMember, ServerStatus } from '#app/ensemble/contract/cluster.ts';
 import type { ServerAddress } from '#core/client/transport.ts';
 import { createHierarchicalVerifier, createMajorityVerifier, type QuorumVerifier } from '#core/model/quorum.ts';
 import { formatAddress } from '#core/model/server-address.ts';

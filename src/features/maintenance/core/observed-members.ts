@@ -1,6 +1,6 @@
 /** Adds the state of each member to the ensemble model's matching of members and servers. */
 
-import { haveNoCommonMember, matchMembers } from '#app/cluster/core/match-members.ts';
+import { haveNoCommonMember, matchMembers } from '#app/ensemble/core/match-members.ts';
 import type { ObservedMember, ObservedServer } from './observation.ts';
 
 /** Returns the members of `config`, each with its server and state. */

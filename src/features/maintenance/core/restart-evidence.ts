@@ -1,7 +1,7 @@
 /** Decides whether a server has really restarted, using only what `srvr` and a session reveal. */
 
-import { isServingInEnsemble } from '#app/cluster/core/match-members.ts';
-import type { ServerStatus } from '#app/cluster/contract/cluster.ts';
+import { isServingInEnsemble } from '#app/ensemble/core/match-members.ts';
+import type { ServerStatus } from '#app/ensemble/contract/cluster.ts';
 import type { KeyedMessage } from '#core/base/keyed-message.ts';
 import { formatHexId, parseHexId } from '#core/model/zxid.ts';
 import type { RestartAttempt, RestartBaseline } from '../contract/restart-run.ts';

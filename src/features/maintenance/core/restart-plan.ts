@@ -1,6 +1,6 @@
 /** Decides the order of a rolling restart. */
 
-import { listQuorumAddresses } from '#app/cluster/core/match-members.ts';
+import { listQuorumAddresses } from '#app/ensemble/core/match-members.ts';
 import type { RestartSettings, RestartStep } from '../contract/restart-run.ts';
 import { formatMemberName, isLeader, type EnsembleObservation, type ObservedMember } from './observation.ts';
 

@@ -1,7 +1,7 @@
 /** Decides from an observation whether a server can be stopped without losing the quorum. */
 
-import { isServingInEnsemble } from '#app/cluster/core/match-members.ts';
-import { parseEnsembleConfig } from '#app/cluster/core/parse-config.ts';
+import { isServingInEnsemble } from '#app/ensemble/core/match-members.ts';
+import { parseEnsembleConfig } from '#app/ensemble/core/parse-config.ts';
 import { joinMessages, type KeyedMessage, type MessageText } from '#core/base/keyed-message.ts';
 import type { MaintenanceCheck, StopVerdict } from '../contract/stop-verdict.ts';
 import { checkMessages } from './check-messages.ts';

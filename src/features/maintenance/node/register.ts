@@ -1,4 +1,4 @@
-import type { BackendFeatureFactory } from '#app/shared/node/features.ts';
+import type { BackendFeatureFactory } from '#app/backend/node/features.ts';
 import { createMembersFeature } from '../service/members/register.ts';
 import { createMaintenanceFeature } from '../service/register.ts';
 import { createMaintenancePorts } from './maintenance-ports.ts';

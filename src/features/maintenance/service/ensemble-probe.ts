@@ -2,7 +2,7 @@
 
 import type { AccessSettings } from '#app/connections/contract/access.ts';
 import type { EnsembleModel } from '#app/ensemble/service/ensemble-model.ts';
-import { createServerQueryDeps, type ServerQueryDeps } from '#app/cluster/service/queries/server-queries.ts';
+import { createServerQueryDeps, type ServerQueryDeps } from '#app/ensemble/service/queries/server-queries.ts';
 import type { ActiveEnsembleConnection } from '#app/connections/service/open-connection.ts';
 import type { MonitoringCommandSender } from '#app/shared/service/ports.ts';
 import type { SharedBackendServices } from '#app/backend/service/service-graph.ts';

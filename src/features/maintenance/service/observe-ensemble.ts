@@ -5,8 +5,8 @@
  * read afterwards has heard from this leader during the observation, even if the ensemble is idle.
  */
 
-import type { ServerStatus } from '#app/cluster/contract/cluster.ts';
-import { isOffline, isServingInEnsemble } from '#app/cluster/core/match-members.ts';
+import type { ServerStatus } from '#app/ensemble/contract/cluster.ts';
+import { isOffline, isServingInEnsemble } from '#app/ensemble/core/match-members.ts';
 import { EnsembleModel } from '#app/ensemble/service/ensemble-model.ts';
 import { addLagAndRecentLatency } from '#app/ensemble/service/compare-polls.ts';
 import { readConfigZnode, toMemberConfig } from '#app/ensemble/service/identify-server.ts';

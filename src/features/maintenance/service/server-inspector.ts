@@ -1,11 +1,11 @@
 /** Queries one server during an observation, with `srvr` and a session of its own. */
 
-import type { ServerStatus } from '#app/cluster/contract/cluster.ts';
-import { getServerIdFromSession, isServingInEnsemble } from '#app/cluster/core/match-members.ts';
+import type { ServerStatus } from '#app/ensemble/contract/cluster.ts';
+import { getServerIdFromSession, isServingInEnsemble } from '#app/ensemble/core/match-members.ts';
 import { closeProbeSession, parseConfIdentity, toMemberConfig } from '#app/ensemble/service/identify-server.ts';
 import { queryServerStatus } from '#app/ensemble/service/server-status.ts';
 import { parseMntr, parseReportNumber } from '#app/ensemble/service/parse-srvr.ts';
-import { queryAdminServerMetrics, queryFourLetterCommand } from '#app/cluster/service/queries/server-queries.ts';
+import { queryAdminServerMetrics, queryFourLetterCommand } from '#app/ensemble/service/queries/server-queries.ts';
 import type { CancelSignal } from '#core/base/signal.ts';
 import { decodeUtf8 } from '#core/base/utf8.ts';
 import type { ZooKeeper } from '#core/client/api.ts';

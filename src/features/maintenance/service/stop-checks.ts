@@ -1,6 +1,6 @@
 /** Decides for every member of an ensemble whether it can be stopped. */
 
-import { getMemberPlaceholder } from '#app/cluster/core/server-rows.ts';
+import { getMemberPlaceholder } from '#app/ensemble/core/server-rows.ts';
 import type { CancelSignal } from '#core/base/signal.ts';
 import type { StopChecks } from '../contract.ts';
 import { decideStopVerdict } from '../core/stop-verdict.ts';

@@ -1,12 +1,12 @@
 <script setup lang="ts">
 /** The pane beside a rolling restart: its progress, the ensemble, and the settings or the form for them (the slot). */
 import { computed } from 'vue';
-import { getShortServerName } from '#app/cluster/core/server-names.ts';
-import { NO_VALUE } from '#app/cluster/view/server-fields.ts';
+import { getShortServerName } from '#app/ensemble/core/server-names.ts';
+import { NO_VALUE } from '#app/ensemble/view/server-fields.ts';
 import { useRegionLabel } from '#app/workbench/view/editor-group-context.ts';
 import { useFormat } from '#app/shared/view/i18n/use-format.ts';
 import { useText } from '#app/shared/view/i18n/use-text.ts';
-import { useClusterStore } from '#app/cluster/view/stores/cluster.ts';
+import { useClusterStore } from '#app/ensemble/view/stores/cluster.ts';
 import type { RestartRun } from '../contract/restart-run.ts';
 
 const { connectionId, run } = defineProps<{ connectionId: string; run: RestartRun | null }>();

@@ -13,7 +13,7 @@ import ViewPage from '#app/shared/view/components/patterns/ViewPage.vue';
 import ViewSection from '#app/shared/view/components/patterns/ViewSection.vue';
 import { useFormat } from '#app/shared/view/i18n/use-format.ts';
 import { useText } from '#app/shared/view/i18n/use-text.ts';
-import { useClusterStore } from '#app/cluster/view/stores/cluster.ts';
+import { useClusterStore } from '#app/ensemble/view/stores/cluster.ts';
 import { useConnectionsStore } from '#app/connections/view/stores/connections.ts';
 import type { KeyedMessage } from '#core/base/keyed-message.ts';
 import { matchesTypedConfirmation } from '#core/model/display-escape.ts';

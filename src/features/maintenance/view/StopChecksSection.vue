@@ -1,14 +1,14 @@
 <script setup lang="ts">
 /** The Cluster view's checks for stopping the selected server. It keeps the checks of all servers up to date. */
 import { computed, onBeforeUnmount, watch } from 'vue';
-import { getShortServerName } from '#app/cluster/core/server-names.ts';
+import { getShortServerName } from '#app/ensemble/core/server-names.ts';
 import ErrorNote from '#app/shared/view/components/base/ErrorNote.vue';
 import { useCopyToClipboard } from '#app/shared/view/components/base/use-copy-to-clipboard.ts';
 import { useIsOnScreen } from '#app/shared/view/components/base/use-is-on-screen.ts';
 import ViewSection from '#app/shared/view/components/patterns/ViewSection.vue';
 import { useFormat } from '#app/shared/view/i18n/use-format.ts';
 import { useText } from '#app/shared/view/i18n/use-text.ts';
-import { useClusterStore } from '#app/cluster/view/stores/cluster.ts';
+import { useClusterStore } from '#app/ensemble/view/stores/cluster.ts';
 import { useConnectionsStore } from '#app/connections/view/stores/connections.ts';
 import CheckList from './CheckList.vue';
 import { useStopChecksStore } from './stop-checks-store.ts';

@@ -4,7 +4,7 @@ import { ListRestart } from '@lucide/vue';
 import { defineAsyncComponent, h } from 'vue';
 import { appStartHooks } from '#app/shared/view/base/start-hooks.ts';
 import { hasLiveServers, registerView } from '#app/shared/view/base/views.ts';
-import { clusterActionSlot, clusterSectionSlot, memberColumnProviders } from '#app/cluster/view/extensions.ts';
+import { clusterActionSlot, clusterSectionSlot, memberColumnProviders } from '#app/ensemble/view/extensions.ts';
 import { statusBarWarningProviders } from '#app/workbench/view/extensions.ts';
 import { useText } from '#app/shared/view/i18n/use-text.ts';
 import { useWorkbenchStore } from '#app/workbench/view/stores/workbench.ts';

@@ -1,11 +1,11 @@
 /** Holds the latest stop checks of each connection. */
 
 import { defineStore } from 'pinia';
-import type { ClusterStatus } from '#app/cluster/contract/cluster.ts';
+import type { ClusterStatus } from '#app/ensemble/contract/cluster.ts';
 import type { Failure } from '#app/shared/contract/shapes.ts';
 import { useAppStore } from '#app/shared/view/stores/app.ts';
 import { getBackend, isCallCancelledError, toUiFailure } from '#app/shared/view/stores/backend.ts';
-import { findServerOutliers } from '#app/cluster/view/stores/cluster-outliers.ts';
+import { findServerOutliers } from '#app/ensemble/view/stores/cluster-outliers.ts';
 import { usePerConnectionState } from '#app/connections/view/stores/connection-state.ts';
 import type { StopChecks } from '../contract.ts';
 import type { StopVerdict } from '../contract/stop-verdict.ts';

@@ -1,7 +1,7 @@
 <script setup lang="ts">
 /** The Overview's list of findings, each with a link to the view that explains it. */
 import { computed } from 'vue';
-import type { DisplayedServer } from '#app/cluster/view/use-servers.ts';
+import type { DisplayedServer } from '#app/ensemble/view/use-servers.ts';
 import FindingRow from '#app/shared/view/components/patterns/FindingRow.vue';
 import ViewSection from '#app/shared/view/components/patterns/ViewSection.vue';
 import { useFormat } from '#app/shared/view/i18n/use-format.ts';

@@ -5,10 +5,10 @@ import { computed } from 'vue';
 import Badge from '#app/shared/view/components/base/Badge.vue';
 import DropdownMenu from '#app/shared/view/components/base/DropdownMenu.vue';
 import IconButton from '#app/shared/view/components/base/IconButton.vue';
-import ServerRole from '#app/cluster/view/ServerRole.vue';
-import ServerStateDot from '#app/cluster/view/ServerStateDot.vue';
-import { NO_VALUE, explainServerField, formatServerField, isOutlierField } from '#app/cluster/view/server-fields.ts';
-import type { DisplayedServer } from '#app/cluster/view/use-servers.ts';
+import ServerRole from '#app/ensemble/view/ServerRole.vue';
+import ServerStateDot from '#app/ensemble/view/ServerStateDot.vue';
+import { NO_VALUE, explainServerField, formatServerField, isOutlierField } from '#app/ensemble/view/server-fields.ts';
+import type { DisplayedServer } from '#app/ensemble/view/use-servers.ts';
 import { useText } from '#app/shared/view/i18n/use-text.ts';
 import LatencySparkline from './LatencySparkline.vue';
 

@@ -1,9 +1,9 @@
 <script setup lang="ts">
 /** The row of ensemble-wide totals. A total that needs a disabled command is omitted. */
 import { computed } from 'vue';
-import type { ServerRow } from '#app/cluster/core/server-rows.ts';
+import type { ServerRow } from '#app/ensemble/core/server-rows.ts';
 import GlossaryTerm from '#app/shared/view/components/base/GlossaryTerm.vue';
-import { NO_VALUE } from '#app/cluster/view/server-fields.ts';
+import { NO_VALUE } from '#app/ensemble/view/server-fields.ts';
 import { useFormat } from '#app/shared/view/i18n/use-format.ts';
 import { useText } from '#app/shared/view/i18n/use-text.ts';
 import { computeEnsembleTotals, isTotalPartial, TOTAL_NAMES } from './ensemble-totals.ts';

@@ -2,18 +2,18 @@
 /** The first page of a connection: its servers, totals, findings, detected applications and recent activity. */
 import { Copy } from '@lucide/vue';
 import { computed, watch } from 'vue';
-import { findReferenceServer } from '#app/cluster/core/server-rows.ts';
+import { findReferenceServer } from '#app/ensemble/core/server-rows.ts';
 import RecentActivity from '#app/activity/view/RecentActivity.vue';
 import Button from '#app/shared/view/components/base/Button.vue';
 import { useCopyToClipboard } from '#app/shared/view/components/base/use-copy-to-clipboard.ts';
 import { useIsOnScreen, runWhileOnScreen } from '#app/shared/view/components/base/use-is-on-screen.ts';
-import { useDisplayedServers } from '#app/cluster/view/use-servers.ts';
+import { useDisplayedServers } from '#app/ensemble/view/use-servers.ts';
 import RefreshControl from '#app/shared/view/components/patterns/RefreshControl.vue';
 import ViewPage from '#app/shared/view/components/patterns/ViewPage.vue';
 import ViewSection from '#app/shared/view/components/patterns/ViewSection.vue';
-import EnsembleStatusLine from '#app/cluster/view/status/EnsembleStatusLine.vue';
+import EnsembleStatusLine from '#app/ensemble/view/status/EnsembleStatusLine.vue';
 import { useText } from '#app/shared/view/i18n/use-text.ts';
-import { useClusterStore } from '#app/cluster/view/stores/cluster.ts';
+import { useClusterStore } from '#app/ensemble/view/stores/cluster.ts';
 import { useCommandsStore } from '#app/shared/view/stores/commands.ts';
 import { useConnectionsStore } from '#app/connections/view/stores/connections.ts';
 import { useProfilesStore } from '#app/connections/view/stores/profiles.ts';

@@ -1,7 +1,7 @@
 /** Computes the Overview's totals. Servers that are not online are excluded. */
 
-import { isServingInEnsemble } from '#app/cluster/core/match-members.ts';
-import { findReferenceServer, type ServerRow } from '#app/cluster/core/server-rows.ts';
+import { isServingInEnsemble } from '#app/ensemble/core/match-members.ts';
+import { findReferenceServer, type ServerRow } from '#app/ensemble/core/server-rows.ts';
 import { countConnectedSessions } from './store.ts';
 
 export const TOTAL_NAMES = ['znodes', 'dataBytes', 'sessions', 'watches', 'requests', 'outstanding'] as const;

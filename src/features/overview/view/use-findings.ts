@@ -2,17 +2,17 @@
 
 import { computed, type ComputedRef } from 'vue';
 import { compareBySeverity } from '#core/model/severity.ts';
-import { getShortServerName } from '#app/cluster/core/server-names.ts';
-import type { DisplayedServer } from '#app/cluster/view/use-servers.ts';
+import { getShortServerName } from '#app/ensemble/core/server-names.ts';
+import type { DisplayedServer } from '#app/ensemble/view/use-servers.ts';
 import { useWrongPasswordHint } from '#app/acl/view/use-wrong-password-hint.ts';
 import { joinText } from '#app/shared/view/i18n/join-text.ts';
 import { useFormat } from '#app/shared/view/i18n/use-format.ts';
 import { useText } from '#app/shared/view/i18n/use-text.ts';
 import { useAppStore } from '#app/shared/view/stores/app.ts';
-import { useClusterStore } from '#app/cluster/view/stores/cluster.ts';
-import { useEnsembleStatusStore } from '#app/cluster/view/stores/status-store.ts';
+import { useClusterStore } from '#app/ensemble/view/stores/cluster.ts';
+import { useEnsembleStatusStore } from '#app/ensemble/view/stores/status-store.ts';
 import { useWorkbenchStore } from '#app/workbench/view/stores/workbench.ts';
-import { useHealthTextFormatter } from '#app/cluster/view/status/use-health-text.ts';
+import { useHealthTextFormatter } from '#app/ensemble/view/status/use-health-text.ts';
 import { escapeForDisplay } from '#core/model/display-escape.ts';
 import { listAlertsNotShownInStatus } from '../../health/view/active-alerts.ts';
 import { localizeHealthFinding } from '../../health/view/finding-text.ts';

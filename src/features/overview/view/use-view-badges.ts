@@ -5,7 +5,7 @@ import type { ConnectionState } from '#app/connections/contract/connections.ts';
 import { HOME_VIEW } from '#app/shared/view/base/views.ts';
 import type { BadgesByViewName } from '#app/workbench/view/extensions.ts';
 import { useText } from '#app/shared/view/i18n/use-text.ts';
-import { useClusterStore } from '#app/cluster/view/stores/cluster.ts';
+import { useClusterStore } from '#app/ensemble/view/stores/cluster.ts';
 import { useWorkbenchStore } from '#app/workbench/view/stores/workbench.ts';
 import { countConnectedSessions, useOverviewStore } from './store.ts';
 

@@ -29,7 +29,7 @@ import { findSessionIdsForFilteredHosts } from '../service/host-sessions.ts';
 import { measureSpaceUsage } from '../service/measure-space.ts';
 import { estimateSpaceUsage } from '../service/sample-space.ts';
 import { createScanSourceForReplayedTree } from '../../data-dir/service/tree-scan-source.ts';
-import type { ServerQueryDeps } from '#app/cluster/service/queries/server-queries.ts';
+import type { ServerQueryDeps } from '#app/ensemble/service/queries/server-queries.ts';
 import { JobController } from '#core/transfer/control.ts';
 import { DEFAULT_JUTE_MAX_BUFFER } from '#core/wire/framing.ts';
 import { EXIT_USAGE, getExitCodeForSignal } from '#app/shared/node/exit-codes.ts';

@@ -11,7 +11,7 @@ import { UsageError } from '#core/model/errors.ts';
 import { matchesIpPattern } from '#core/model/ip-address.ts';
 import { splitAddress } from '#core/model/server-address.ts';
 import { queryEnsembleClients } from '../../sessions/service/query-clients.ts';
-import type { ServerQueryDeps } from '#app/cluster/service/queries/server-queries.ts';
+import type { ServerQueryDeps } from '#app/ensemble/service/queries/server-queries.ts';
 import { indexConnectionsBySession } from '../../sessions/service/find-sessions.ts';
 
 /**

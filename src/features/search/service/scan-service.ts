@@ -18,7 +18,7 @@ import type { ConnectionsService } from '#app/connections/service/connections-se
 import type { CommandHandlersFor, ServiceEventEmitFn } from '#app/shared/service/context.ts';
 import type { MonitoringCommandSender, PlatformAdapters } from '#app/shared/service/ports.ts';
 import type { TaskGroup, TaskManager } from '#app/shared/service/shell/tasks.ts';
-import { createServerQueryDeps } from '#app/cluster/service/queries/server-queries.ts';
+import { createServerQueryDeps } from '#app/ensemble/service/queries/server-queries.ts';
 import type { NodeSourceRegistry } from '#app/sources/service/source-registry.ts';
 import { createJobSessionProvider, type JobSessionDeps } from '#app/connections/service/job-sessions.ts';
 import { findMatchingNodes } from './find-nodes.ts';

@@ -12,7 +12,7 @@ import type {
   RawEnsembleConnectionOptions,
 } from '#app/shared/cli/one-ensemble-options.ts';
 import { addReadOnlySubcommand } from '#app/shared/cli/query-command.ts';
-import { formatClientAddress } from '#app/cluster/service/queries/parse-cons.ts';
+import { formatClientAddress } from '#app/ensemble/service/queries/parse-cons.ts';
 
 /** `address` is a client's `IP:PORT`, in the form in which `sessions` and `top` print it. */
 type WhoTarget = { readonly path: string } | { readonly session: bigint } | { readonly address: string };

@@ -1,5 +1,5 @@
 import { join } from 'node:path';
-import type { BackendFeatureFactory } from '#app/shared/node/features.ts';
+import type { BackendFeatureFactory } from '#app/backend/node/features.ts';
 import { createLogFolderOnDisk } from '#platform/transfer/log-folder.ts';
 import { createSessionsFeature } from '../service/register.ts';
 

@@ -19,7 +19,7 @@ import {
   type EnsembleClientsSnapshot,
 } from './query-clients.ts';
 import { queryWatchersOfPath, queryWatchesBySession } from './query-watches.ts';
-import type { ServerQueryDeps } from '#app/cluster/service/queries/server-queries.ts';
+import type { ServerQueryDeps } from '#app/ensemble/service/queries/server-queries.ts';
 import { indexConnectionsBySession } from './find-sessions.ts';
 import { EphemeralOwners, scanAllEphemeralOwners, scanWellKnownEphemeralOwners } from './scan-owners.ts';
 import type { SessionHistory } from './session-history.ts';

@@ -9,8 +9,8 @@ import { createCancelSource } from '#core/tasks/cancel.ts';
 import type { IncompleteConnectionListReason } from '../contract.ts';
 import { queryEnsembleClients, type EnsembleClientsSnapshot } from './query-clients.ts';
 import { listClientConnections } from './list-connections.ts';
-import { getRefusedCommands, type ServerQueryDeps } from '#app/cluster/service/queries/server-queries.ts';
-import type { ParsedConsConnection } from '#app/cluster/service/queries/parse-cons.ts';
+import { getRefusedCommands, type ServerQueryDeps } from '#app/ensemble/service/queries/server-queries.ts';
+import type { ParsedConsConnection } from '#app/ensemble/service/queries/parse-cons.ts';
 import { suggestFourLetterWhitelistLine } from './whitelist-setting.ts';
 
 export interface SessionConnectionStatus {

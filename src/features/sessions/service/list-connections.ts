@@ -8,13 +8,13 @@ import {
   queryAdminServer,
   queryFourLetterCommand,
   type ServerQueryDeps,
-} from '#app/cluster/service/queries/server-queries.ts';
-import { parseAdminConnectionsReply } from '#app/cluster/service/queries/parse-admin.ts';
+} from '#app/ensemble/service/queries/server-queries.ts';
+import { parseAdminConnectionsReply } from '#app/ensemble/service/queries/parse-admin.ts';
 import {
   hasUnreadableConsLine,
   parseCons,
   type ParsedConsConnection,
-} from '#app/cluster/service/queries/parse-cons.ts';
+} from '#app/ensemble/service/queries/parse-cons.ts';
 
 export interface ClientConnectionList {
   readonly listSource: ServerConnectionSummary['listSource'];

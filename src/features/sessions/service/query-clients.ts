@@ -7,23 +7,23 @@
 
 import type { CancelSignal } from '#core/base/signal.ts';
 import type { ServerAddress } from '#core/client/transport.ts';
-import type { ClusterMember, ServerStatus } from '#app/cluster/contract/cluster.ts';
+import type { ClusterMember, ServerStatus } from '#app/ensemble/contract/cluster.ts';
 import type { IncompleteConnectionListReason, ServerConnectionSummary } from '../contract.ts';
 import { SERVER_TRAITS } from '#core/model/capabilities.ts';
 import { mapWithConcurrency } from '#core/tasks/pool.ts';
-import { isRefused } from '#app/cluster/core/match-members.ts';
+import { isRefused } from '#app/ensemble/core/match-members.ts';
 import { parseReportNumber, parseMntr, parseSrvr, type SrvrReport } from '#app/ensemble/service/parse-srvr.ts';
 import { listDistinctServers } from '#app/ensemble/service/ensemble-model.ts';
-import { locateServers } from '#app/cluster/service/locate-servers.ts';
+import { locateServers } from '#app/ensemble/service/locate-servers.ts';
 import {
   queryAdminServer,
   queryFourLetterCommand,
   getRefusedCommands,
   withLocatedServers,
   type ServerQueryDeps,
-} from '#app/cluster/service/queries/server-queries.ts';
+} from '#app/ensemble/service/queries/server-queries.ts';
 import { listClientConnections, UNAVAILABLE_CONNECTION_LIST, type ClientConnectionList } from './list-connections.ts';
-import { parseAdminDumpEphemerals } from '#app/cluster/service/queries/parse-admin.ts';
+import { parseAdminDumpEphemerals } from '#app/ensemble/service/queries/parse-admin.ts';
 import { parseSessionDump, type SessionDump } from './parse-dump.ts';
 import { parseWatchSummary } from './parse-watches.ts';
 

@@ -13,8 +13,8 @@ import {
   withLocatedServers,
   queryFourLetterCommand,
   type ServerQueryDeps,
-} from '#app/cluster/service/queries/server-queries.ts';
-import { parseAdminWatchesByPath, parseAdminWatchesBySession } from '#app/cluster/service/queries/parse-admin.ts';
+} from '#app/ensemble/service/queries/server-queries.ts';
+import { parseAdminWatchesByPath, parseAdminWatchesBySession } from '#app/ensemble/service/queries/parse-admin.ts';
 import { isWatchListReply, parseWatchesByPath, parseWatchesBySession } from './parse-watches.ts';
 
 const MAX_QUOTED_LENGTH = 80;

@@ -1,6 +1,6 @@
 /** Reuses the replies to four-letter commands, so that a live view does not send them again with every change. */
 
-import type { ServerQueryDeps } from '#app/cluster/service/queries/server-queries.ts';
+import type { ServerQueryDeps } from '#app/ensemble/service/queries/server-queries.ts';
 import { listEphemeralPaths } from './client-registry.ts';
 import { findSessionsInSnapshot, type SessionLookupResult } from './find-sessions.ts';
 import { queryEnsembleClients, type EnsembleClientsSnapshot } from './query-clients.ts';

@@ -10,7 +10,7 @@ import type { TaskManager } from '#app/shared/service/shell/tasks.ts';
 import type { ConnectionsService } from '#app/connections/service/connections-service.ts';
 import type { CommandHandlersFor, ServiceEventEmitFn } from '#app/shared/service/context.ts';
 import type { MonitoringCommandSender, LogFolder } from '#app/shared/service/ports.ts';
-import { createServerQueryDeps } from '#app/cluster/service/queries/server-queries.ts';
+import { createServerQueryDeps } from '#app/ensemble/service/queries/server-queries.ts';
 import { EnsembleSessionCollector } from './client-registry.ts';
 import { SessionHistory } from './session-history.ts';
 

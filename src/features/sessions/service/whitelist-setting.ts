@@ -1,6 +1,6 @@
 /** Suggests the four-letter command whitelist that servers need in order to report their clients. */
 
-import { FOUR_LETTER_WHITELIST_CONFIG_LINE } from '#app/cluster/core/whitelist.ts';
+import { FOUR_LETTER_WHITELIST_CONFIG_LINE } from '#app/ensemble/core/whitelist.ts';
 import type { EnsembleClientsSnapshot } from './query-clients.ts';
 
 const WATCH_COMMANDS = ['wchc', 'wchp'];

@@ -8,7 +8,7 @@ import { computed } from 'vue';
 import { useText } from '#app/shared/view/i18n/use-text.ts';
 import { useWorkbenchStore } from '#app/workbench/view/stores/workbench.ts';
 import IconButton from '#app/shared/view/components/base/IconButton.vue';
-import EnableCommandHint from '#app/cluster/view/EnableCommandHint.vue';
+import EnableCommandHint from '#app/ensemble/view/EnableCommandHint.vue';
 
 const { connectionId } = defineProps<{ connectionId: string; title: string; text: string; setting: string }>();
 const { t } = useText();

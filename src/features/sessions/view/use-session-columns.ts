@@ -3,7 +3,7 @@
 import { computed, type ComputedRef } from 'vue';
 import type { ClientSession, SessionsReport } from '../contract.ts';
 import { formatHexId } from '#core/model/zxid.ts';
-import { getShortServerName } from '#app/cluster/core/server-names.ts';
+import { getShortServerName } from '#app/ensemble/core/server-names.ts';
 import { useFormat } from '#app/shared/view/i18n/use-format.ts';
 import { useText } from '#app/shared/view/i18n/use-text.ts';
 import type { TableColumn } from '#app/shared/view/components/patterns/table-rows.ts';

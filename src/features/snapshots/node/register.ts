@@ -1,6 +1,6 @@
 import { rm } from 'node:fs/promises';
 import { join } from 'node:path';
-import type { BackendFeatureFactory } from '#app/shared/node/features.ts';
+import type { BackendFeatureFactory } from '#app/backend/node/features.ts';
 import { toFileError } from '#platform/files/file-error.ts';
 import { makeDirectoryRecursive } from '#platform/files/make-directory.ts';
 import { getPartialExportPath } from '#platform/transfer/export-output.ts';

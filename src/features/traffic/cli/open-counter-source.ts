@@ -8,7 +8,7 @@ import {
 import type { EnsembleConnectionArguments } from '#app/shared/cli/one-ensemble-options.ts';
 import { EnsembleModel } from '#app/ensemble/service/ensemble-model.ts';
 import { parseConfIdentity } from '#app/ensemble/service/identify-server.ts';
-import { queryFourLetterCommand, type ServerQueryDeps } from '#app/cluster/service/queries/server-queries.ts';
+import { queryFourLetterCommand, type ServerQueryDeps } from '#app/ensemble/service/queries/server-queries.ts';
 import type { CancelSignal } from '#core/base/signal.ts';
 import { UsageError } from '#core/model/errors.ts';
 import { CounterSource } from '../service/counter-source.ts';

@@ -2,7 +2,7 @@
 
 import { rm } from 'node:fs/promises';
 import { dirname, isAbsolute, resolve } from 'node:path';
-import type { FeatureHostContext } from '#app/shared/node/features.ts';
+import type { FeatureHostContext } from '#app/backend/node/features.ts';
 import type { SharedBackendServices } from '#app/backend/service/service-graph.ts';
 import { UsageError } from '#core/model/errors.ts';
 import { toFileError } from '#platform/files/file-error.ts';

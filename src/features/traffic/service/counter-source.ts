@@ -1,13 +1,13 @@
 /** The live traffic source. It samples the counters of every server, and reports their differences. */
 
-import { parseMemberList } from '#app/cluster/core/parse-config.ts';
-import { locateServers } from '#app/cluster/service/locate-servers.ts';
+import { parseMemberList } from '#app/ensemble/core/parse-config.ts';
+import { locateServers } from '#app/ensemble/service/locate-servers.ts';
 import { SERVER_QUERY_TIMEOUT_MS } from '#app/ensemble/service/server-status.ts';
 import {
   findAdminPort,
   withLocatedServers,
   type ServerQueryDeps,
-} from '#app/cluster/service/queries/server-queries.ts';
+} from '#app/ensemble/service/queries/server-queries.ts';
 import { joinMessages, prefixMessage, type MessageText } from '#core/base/keyed-message.ts';
 import type { CancelSignal } from '#core/base/signal.ts';
 import { formatServer } from '#core/client/connect-string.ts';

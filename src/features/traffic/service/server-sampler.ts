@@ -1,6 +1,6 @@
 /** Reads the counters of one server, with four-letter commands or from its AdminServer. It needs no session. */
 
-import { parseMemberList } from '#app/cluster/core/parse-config.ts';
+import { parseMemberList } from '#app/ensemble/core/parse-config.ts';
 import { isWhitelistRefusal, parseMntr, parseReportNumber, parseSrvr } from '#app/ensemble/service/parse-srvr.ts';
 import { SERVER_QUERY_TIMEOUT_MS } from '#app/ensemble/service/server-status.ts';
 import {
@@ -8,7 +8,7 @@ import {
   queryAdminServer,
   queryFourLetterCommand,
   type ServerQueryDeps,
-} from '#app/cluster/service/queries/server-queries.ts';
+} from '#app/ensemble/service/queries/server-queries.ts';
 import { getErrorText, removeMessagePrefix, type MessageText } from '#core/base/keyed-message.ts';
 import type { CancelSignal } from '#core/base/signal.ts';
 import { formatServer } from '#core/client/connect-string.ts';

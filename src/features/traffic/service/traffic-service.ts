@@ -2,7 +2,7 @@
 
 import type { CommandParams, CommandResult } from '#app/shared/contract/contract.ts';
 import type { ActiveEnsembleConnection } from '#app/connections/service/open-connection.ts';
-import { createServerQueryDeps } from '#app/cluster/service/queries/server-queries.ts';
+import { createServerQueryDeps } from '#app/ensemble/service/queries/server-queries.ts';
 import type { SharedBackendServices } from '#app/backend/service/service-graph.ts';
 import type { Task, TaskGroup } from '#app/shared/service/shell/tasks.ts';
 import { KeyedError } from '#core/base/keyed-message.ts';

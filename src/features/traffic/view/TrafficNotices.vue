@@ -3,7 +3,7 @@
 import { Info, TriangleAlert } from '@lucide/vue';
 import { computed, ref } from 'vue';
 import Button from '#app/shared/view/components/base/Button.vue';
-import EnableCommandHint from '#app/cluster/view/EnableCommandHint.vue';
+import EnableCommandHint from '#app/ensemble/view/EnableCommandHint.vue';
 import ConfidenceBadge from '#app/shared/view/components/patterns/ConfidenceBadge.vue';
 import { useText } from '#app/shared/view/i18n/use-text.ts';
 import type { TrafficFinding, TrafficSource } from '../contract/report.ts';

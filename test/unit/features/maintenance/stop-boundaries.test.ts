@@ -1,7 +1,7 @@
 /** Tests the stop check on both sides of each boundary, and that a restart obeys it. */
 
 import { describe, expect, test, vi } from 'vitest';
-import { parseEnsembleConfig } from '#app/cluster/core/parse-config.ts';
+import { parseEnsembleConfig } from '#app/ensemble/core/parse-config.ts';
 import { createCancelSource } from '#core/tasks/cancel.ts';
 import {
   createQuorumVerifier,

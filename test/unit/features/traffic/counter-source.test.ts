@@ -2,7 +2,7 @@
 
 import * as v from 'valibot';
 import { describe, expect, test } from 'vitest';
-import type { ServerQueryDeps } from '#app/cluster/service/queries/server-queries.ts';
+import type { ServerQueryDeps } from '#app/ensemble/service/queries/server-queries.ts';
 import { toEnglish } from '#core/base/keyed-message.ts';
 import { createSeededRandom, randomIntBelow } from '#core/base/random.ts';
 import { ConnectionLostError } from '#core/model/errors.ts';

@@ -7,7 +7,7 @@ import { abbreviateConnectString } from '../connect-string.ts';
 import { useFormat } from '#app/shared/view/i18n/use-format.ts';
 import { useText } from '#app/shared/view/i18n/use-text.ts';
 import { useAppStore } from '#app/shared/view/stores/app.ts';
-import { useEnsembleStatusStore } from '#app/cluster/view/stores/status-store.ts';
+import { useEnsembleStatusStore } from '#app/ensemble/view/stores/status-store.ts';
 import ColourDot from '#app/shared/view/components/base/ColourDot.vue';
 import ContextMenu from '#app/shared/view/components/base/ContextMenu.vue';
 import EnvironmentBadge from '#app/shared/view/components/base/EnvironmentBadge.vue';
@@ -15,7 +15,7 @@ import IconButton from '#app/shared/view/components/base/IconButton.vue';
 import DropdownMenu from '#app/shared/view/components/base/DropdownMenu.vue';
 import Spinner from '#app/shared/view/components/base/Spinner.vue';
 import type { MenuItem } from '#app/shared/view/components/base/menu-item.ts';
-import HealthSummaryLine from '#app/cluster/view/status/HealthSummaryLine.vue';
+import HealthSummaryLine from '#app/ensemble/view/status/HealthSummaryLine.vue';
 
 const { profile } = defineProps<{
   profile: ConnectionProfile;

@@ -3,7 +3,7 @@
  * registers the list here.
  */
 
-import type { ManagedEnsembleStatus } from '#app/cluster/core/poll-result.ts';
+import type { ManagedEnsembleStatus } from '#app/ensemble/core/poll-result.ts';
 import { defineExtensionPoint } from '#app/shared/view/base/extension-point.ts';
 
 export const localEnsembleProviders = defineExtensionPoint<() => readonly ManagedEnsembleStatus[]>();

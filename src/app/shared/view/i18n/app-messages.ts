@@ -2,7 +2,7 @@
 
 import { accessMessages } from '#app/connections/view/i18n/en/access.ts';
 import { aclEditorMessages } from '#app/acl/view/i18n/en/acl-editor.ts';
-import { clusterMessages } from '#app/cluster/view/i18n/en/cluster.ts';
+import { clusterMessages } from '#app/ensemble/view/i18n/en/cluster.ts';
 import { activityMessages } from '#app/activity/view/i18n/en/activity.ts';
 import { jobReviewMessages } from '#app/review/view/i18n/en/job-review.ts';
 import { compareMessages } from '#app/compare/view/i18n/en/compare.ts';
@@ -13,7 +13,7 @@ import { desktopMessages } from '#app/workbench/view/i18n/en/desktop.ts';
 import { errorMessages, hintMessages, reasonMessages } from './en/failures.ts';
 import { fileMessages } from '#app/sources/view/i18n/en/files.ts';
 import { filterMessages } from './en/filter.ts';
-import { statusMessages } from '#app/cluster/view/i18n/en/health.ts';
+import { statusMessages } from '#app/ensemble/view/i18n/en/health.ts';
 import { editorMenuMessages, helpMessages } from '#app/help/view/i18n/en/help.ts';
 import { historyMessages } from '#app/history/view/i18n/en/history.ts';
 import { loginMessages } from '#app/connections/view/i18n/en/login.ts';

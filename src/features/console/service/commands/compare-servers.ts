@@ -1,7 +1,7 @@
 /** Implements the check of `chkzk`: the servers must have one leader, and be close to its zxid and znode count. */
 
 import { getZxidCounter } from '#core/model/zxid.ts';
-import { compareNodeCounts, type ServerNodeCount } from '#app/cluster/core/divergence.ts';
+import { compareNodeCounts, type ServerNodeCount } from '#app/ensemble/core/divergence.ts';
 import type { SrvrReport } from '#app/ensemble/service/parse-srvr.ts';
 
 /**

@@ -7,7 +7,7 @@ import { parseConnectString } from '#core/client/connect-string.ts';
 import { formatAddress } from '#core/model/server-address.ts';
 import type { ActiveEnsembleConnection } from '#app/connections/service/open-connection.ts';
 import type { MonitoringCommandSender, PlatformAdapters } from '#app/shared/service/ports.ts';
-import { createServerQueryDeps } from '#app/cluster/service/queries/server-queries.ts';
+import { createServerQueryDeps } from '#app/ensemble/service/queries/server-queries.ts';
 import { createJobSessionProvider, type JobSessionDeps } from '#app/connections/service/job-sessions.ts';
 import { createCommandError } from '../console-error.ts';
 import { areHostsInEnsemble, createProviderForExistingSession } from '../session-source.ts';

@@ -1,6 +1,6 @@
 /** Defines the input of the health checks, and the outcome of one check. */
 
-import type { ServerStatus } from '#app/cluster/contract/cluster.ts';
+import type { ServerStatus } from '#app/ensemble/contract/cluster.ts';
 import type { Forecast, HealthCheckResult, HealthFinding } from '../../contract.ts';
 import type { Quota } from '#features/quotas/contract.ts';
 import type { Acl } from '#core/model/acl.ts';

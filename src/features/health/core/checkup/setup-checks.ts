@@ -13,7 +13,7 @@ import type { AlertRuleName } from '../rules/rules.ts';
 import { getMntrMetric } from '../sampler.ts';
 import type { HealthCheckName } from '../messages/health-checks.ts';
 import { CLICKHOUSE_KEEPER_4LW_COMMANDS } from '../messages/format-findings.ts';
-import { FOUR_LETTER_WHITELIST_CONFIG_LINE } from '#app/cluster/core/whitelist.ts';
+import { FOUR_LETTER_WHITELIST_CONFIG_LINE } from '#app/ensemble/core/whitelist.ts';
 import type { HealthCheckOutcome, HealthCheckInput, HealthCheckServerDetails } from './check-input.ts';
 import type { ForecastCheckName } from './forecast-checks.ts';
 import { findSecurityAdvisories } from './security-advisories.ts';

@@ -3,7 +3,7 @@
  * the leader's uptime, and the times, versions and zxids in stats.
  */
 
-import type { ClusterStatus, ServerStatus } from '#app/cluster/contract/cluster.ts';
+import type { ClusterStatus, ServerStatus } from '#app/ensemble/contract/cluster.ts';
 import { getSequenceCounter } from '#core/model/sequence-counters.ts';
 import type { Stat } from '#core/model/stat.ts';
 import { getZxidCounter, getZxidEpoch } from '#core/model/zxid.ts';

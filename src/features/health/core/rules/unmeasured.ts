@@ -1,6 +1,6 @@
 /** Finds the rules that cannot fire, so that "no alert" is not mistaken for "no problem". */
 
-import type { ServerStatus } from '#app/cluster/contract/cluster.ts';
+import type { ServerStatus } from '#app/ensemble/contract/cluster.ts';
 import { getMetricValueFromSample, type HealthMetricName } from '../metrics.ts';
 import { getMntrMetric } from '../sampler.ts';
 import type { AlertRuleInput } from './violations.ts';

@@ -1,15 +1,15 @@
 /** Finds the alert rules that are violated in one sample. `AlertTracker` tracks how long the violations last. */
 
 import type { MessageText } from '#core/base/keyed-message.ts';
-import type { ClusterStatus, ServerStatus } from '#app/cluster/contract/cluster.ts';
+import type { ClusterStatus, ServerStatus } from '#app/ensemble/contract/cluster.ts';
 import type { HealthFinding } from '../../contract.ts';
 import { formatHexId } from '#core/model/zxid.ts';
-import { isEnsembleLeaderless, isEnsembleUnreachable } from '#app/cluster/core/ensemble-status.ts';
-import { listRefusingMembers } from '#app/cluster/core/match-members.ts';
+import { isEnsembleLeaderless, isEnsembleUnreachable } from '#app/ensemble/core/ensemble-status.ts';
+import { listRefusingMembers } from '#app/ensemble/core/match-members.ts';
 import { HEALTH_METRICS, getMetricValueFromSample, type HealthSample } from '../metrics.ts';
 import type { HealthSamplerInput } from '../sampler.ts';
 import type { HealthFindingCode } from '../messages/format-findings.ts';
-import { compareNodeCounts } from '#app/cluster/core/divergence.ts';
+import { compareNodeCounts } from '#app/ensemble/core/divergence.ts';
 import { evaluateBackupRule, type BackupReading } from './backup-findings.ts';
 import { createHealthFinding, withReason } from './create-finding.ts';
 import {

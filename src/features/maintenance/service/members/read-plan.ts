@@ -1,7 +1,7 @@
 /** Observes an ensemble, and derives the next step and the preview of a membership change. It changes nothing. */
 
 import { parseSrvr } from '#app/ensemble/service/parse-srvr.ts';
-import { queryFourLetterCommand } from '#app/cluster/service/queries/server-queries.ts';
+import { queryFourLetterCommand } from '#app/ensemble/service/queries/server-queries.ts';
 import type { CancelSignal } from '#core/base/signal.ts';
 import type { ServerAddress } from '#core/client/transport.ts';
 import { listClientConnections } from '#features/sessions/service/list-connections.ts';

@@ -9,7 +9,7 @@ import ErrorNote from '#app/shared/view/components/base/ErrorNote.vue';
 import TextField from '#app/shared/view/components/base/TextField.vue';
 import { useZnodeEditRestrictions } from '#app/znodes/view/use-node-access.ts';
 import { useText } from '#app/shared/view/i18n/use-text.ts';
-import { useClusterStore } from '#app/cluster/view/stores/cluster.ts';
+import { useClusterStore } from '#app/ensemble/view/stores/cluster.ts';
 import { useConnectionsStore } from '#app/connections/view/stores/connections.ts';
 import { matchesTypedConfirmation } from '#core/model/display-escape.ts';
 import { splitAddress } from '#core/model/server-address.ts';

@@ -3,7 +3,7 @@
 import { defineAsyncComponent } from 'vue';
 import { bindComponentProps } from '#app/shared/view/base/bound-component.ts';
 import { registerCommand } from '#app/shared/view/base/commands.ts';
-import { clusterActionSlot } from '#app/cluster/view/extensions.ts';
+import { clusterActionSlot } from '#app/ensemble/view/extensions.ts';
 import { registerDialog } from '#app/shared/view/stores/dialogs.ts';
 
 declare module '#app/shared/view/base/commands.ts' {

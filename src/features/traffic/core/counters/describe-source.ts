@@ -1,6 +1,6 @@
 /** Names the counters that a report is based on, what they cannot see, and the settings that would show more. */
 
-import { FOUR_LETTER_WHITELIST_CONFIG_LINE } from '#app/cluster/core/whitelist.ts';
+import { FOUR_LETTER_WHITELIST_CONFIG_LINE } from '#app/ensemble/core/whitelist.ts';
 import { joinMessages, type KeyedMessage } from '#core/base/keyed-message.ts';
 import { counterMessages } from '../../contract/counter-messages.ts';
 import type { TrafficSource } from '../../contract/report.ts';

@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest';
-import { createCallDispatcher } from '#app/shared/node/dispatcher.ts';
+import { createCallDispatcher } from '#app/backend/node/dispatcher.ts';
 import { defineFeature, type BackendFeature } from '#app/backend/service/feature.ts';
 import type { SharedBackendServices } from '#app/backend/service/service-graph.ts';
 import { ServiceKey, ServiceRegistry } from '#app/shared/service/service-registry.ts';

@@ -21,7 +21,7 @@ import type { ApacheInstallationSearchReport } from '#features/local-ensemble/co
 import type { Failure } from '#app/shared/contract/shapes.ts';
 import { createNodeJsConsoleEnvironment } from '#features/console/node/console-machine.ts';
 import { nodeJsMessageDigests } from '#platform/runtime/node-digests.ts';
-import { createCallDispatcher, type CallDispatcher } from '#app/shared/node/dispatcher.ts';
+import { createCallDispatcher, type CallDispatcher } from '#app/backend/node/dispatcher.ts';
 import type {
   MonitoringCommandSender,
   DnsLookupResult,

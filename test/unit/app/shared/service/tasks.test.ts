@@ -1,7 +1,7 @@
 /** Tests the lifecycle of long-running tasks, and that the features run their work as tasks. */
 
 import { expect, test, vi } from 'vitest';
-import { createCallDispatcher } from '#app/shared/node/dispatcher.ts';
+import { createCallDispatcher } from '#app/backend/node/dispatcher.ts';
 import { createServices } from '#app/backend/service/services.ts';
 import { TaskManager, type Task, type TaskGroup } from '#app/shared/service/shell/tasks.ts';
 import { toEnglish } from '#core/base/keyed-message.ts';

@@ -1,7 +1,7 @@
 /** Tests small pure functions of the znode view and the panels. */
 
 import { describe, expect, it } from 'vitest';
-import type { ServerStatus } from '#app/cluster/contract/cluster.ts';
+import type { ServerStatus } from '#app/ensemble/contract/cluster.ts';
 import type { AclReadResult } from '#app/znodes/contract/nodes.ts';
 import { chooseInitialTab } from '#app/znodes/view/node-tabs.ts';
 import {
@@ -22,7 +22,7 @@ import {
   getCurrentAclEntries,
   INITIAL_ACL_EDITOR_STATE,
 } from '#app/acl/view/stores/acl-doc.ts';
-import { findServerOutliers } from '#app/cluster/view/stores/cluster-outliers.ts';
+import { findServerOutliers } from '#app/ensemble/view/stores/cluster-outliers.ts';
 import { NODE_CREATE_MODES } from '#app/jobs/view/stores/node-jobs.ts';
 import { createNodeReadResult } from '../../shared/view/fake-api.ts';
 

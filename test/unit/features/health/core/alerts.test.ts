@@ -4,7 +4,7 @@ import { expect, test } from 'vitest';
 import { MS_PER_HOUR, MS_PER_MINUTE } from '#core/base/units.ts';
 import { getMetricValueFromSample } from '#features/health/core/metrics.ts';
 import { parseAlertRules } from '#features/health/core/rules/rules-file.ts';
-import { pickHealthMetrics } from '#app/cluster/core/mntr-metrics.ts';
+import { pickHealthMetrics } from '#app/ensemble/core/mntr-metrics.ts';
 import { parseMetricValue } from '#features/health/core/units.ts';
 import { formatHealthFinding } from '#features/health/core/messages/format-findings.ts';
 import { createSimulatedHealthMonitor, SimulatedHealthEnsemble } from '#test/support/health/simulated-servers.ts';

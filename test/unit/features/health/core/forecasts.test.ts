@@ -2,7 +2,7 @@
 
 import { describe, expect, test } from 'vitest';
 import { MS_PER_DAY, MS_PER_HOUR, MS_PER_MINUTE } from '#core/base/units.ts';
-import type { ClusterStatus } from '#app/cluster/contract/cluster.ts';
+import type { ClusterStatus } from '#app/ensemble/contract/cluster.ts';
 import type { Stat } from '#core/model/stat.ts';
 import { formatSequenceSuffix } from '#core/model/znode-path.ts';
 import { makeZxid } from '#core/model/zxid.ts';

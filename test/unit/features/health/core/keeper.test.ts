@@ -2,7 +2,7 @@
 
 import { expect, test } from 'vitest';
 import { formatHealthFinding } from '#features/health/core/messages/format-findings.ts';
-import { parseEnsembleConfig } from '#app/cluster/core/parse-config.ts';
+import { parseEnsembleConfig } from '#app/ensemble/core/parse-config.ts';
 import { startFakeKeeper } from '#test/support/keeper.ts';
 import { runLiveHealthCheck } from '#test/support/health/live-checkup.ts';
 import { simulateHealthCheck } from '#test/support/health/simulated-checkup.ts';

@@ -2,9 +2,9 @@
 
 import { PassThrough } from 'node:stream';
 import { expect, test } from 'vitest';
-import type { ServerStatus } from '#app/cluster/contract/cluster.ts';
-import { createEmptyStatus } from '#app/cluster/core/empty-status.ts';
-import { buildServerRows, listCurrentZxids } from '#app/cluster/core/server-rows.ts';
+import type { ServerStatus } from '#app/ensemble/contract/cluster.ts';
+import { createEmptyStatus } from '#app/ensemble/core/empty-status.ts';
+import { buildServerRows, listCurrentZxids } from '#app/ensemble/core/server-rows.ts';
 import { addLagAndRecentLatency } from '#app/ensemble/service/compare-polls.ts';
 import type { ZooKeeper } from '#core/client/api.ts';
 import { ErrorCode } from '#core/model/error-code.ts';

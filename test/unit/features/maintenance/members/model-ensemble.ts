@@ -3,7 +3,7 @@
  * server's code, which is independent of the planner's.
  */
 
-import type { ServerStatus } from '#app/cluster/contract/cluster.ts';
+import type { ServerStatus } from '#app/ensemble/contract/cluster.ts';
 import type { MemberChange } from '#features/maintenance/contract/members.ts';
 import { listObservedMembers } from '#features/maintenance/core/observed-members.ts';
 import { parseJoiner } from '#features/maintenance/core/members/change.ts';

@@ -1,12 +1,12 @@
 /** Tests the counts and warnings that the UI derives from the overview of an ensemble. */
 
 import { expect, test } from 'vitest';
-import type { ServerStatus } from '#app/cluster/contract/cluster.ts';
+import type { ServerStatus } from '#app/ensemble/contract/cluster.ts';
 import { prefixMessage, toTextFields } from '#core/base/keyed-message.ts';
 import { networkMessages } from '#core/messages/network.ts';
 import type { DetectedRecipe } from '#features/coordination/contract.ts';
 import type { DetectedUsage } from '#features/overview/contract.ts';
-import { useHealthTextFormatter } from '#app/cluster/view/status/use-health-text.ts';
+import { useHealthTextFormatter } from '#app/ensemble/view/status/use-health-text.ts';
 import { findPersistentLockHolders } from '#features/overview/view/persistent-holders.ts';
 import { computeViewBadgeCounts } from '#features/overview/view/view-counts.ts';
 import { countServerSessions } from '#features/sessions/view/session-text.ts';

@@ -6,7 +6,7 @@ import {
   formatSessionTableNotes,
 } from '#features/sessions/cli/format-sessions.ts';
 import { parseClientIdentityHint, guessClientName } from '#features/sessions/service/client-name.ts';
-import { parseCons } from '#app/cluster/service/queries/parse-cons.ts';
+import { parseCons } from '#app/ensemble/service/queries/parse-cons.ts';
 import {
   createServiceHarness,
   toUtf8Bytes,

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import type { ServerAddress } from '#core/client/transport.ts';
 import { ConnectionLostError } from '#core/model/errors.ts';
-import { parseCons } from '#app/cluster/service/queries/parse-cons.ts';
+import { parseCons } from '#app/ensemble/service/queries/parse-cons.ts';
 import { lookUpSessions, lookUpSessionsUnlessRefused } from '#features/sessions/service/find-sessions.ts';
 import { createCancelSource } from '#core/tasks/cancel.ts';
 import { createFakeClock } from '#test/unit/app/shared/service/fake-clock.ts';

@@ -9,7 +9,7 @@ import { findMatchingNodes } from '#features/search/service/find-nodes.ts';
 import type { ScanContext } from '#app/shared/service/znodes/scan-source.ts';
 import { findSessionIdsForFilteredHosts } from '#features/search/service/host-sessions.ts';
 import { queryEnsembleClients } from '#features/sessions/service/query-clients.ts';
-import type { ServerQueryDeps } from '#app/cluster/service/queries/server-queries.ts';
+import type { ServerQueryDeps } from '#app/ensemble/service/queries/server-queries.ts';
 import { lookUpSessions } from '#features/sessions/service/find-sessions.ts';
 import { parseSessionDump } from '#features/sessions/service/parse-dump.ts';
 import { createServiceHarness } from '#test/unit/app/shared/service/service-harness.ts';

@@ -7,8 +7,8 @@ import {
   parseAdminServerReply,
   parseAdminWatchesByPath,
   parseAdminWatchesBySession,
-} from '#app/cluster/service/queries/parse-admin.ts';
-import { parseCons } from '#app/cluster/service/queries/parse-cons.ts';
+} from '#app/ensemble/service/queries/parse-admin.ts';
+import { parseCons } from '#app/ensemble/service/queries/parse-cons.ts';
 import { parseSessionDump } from '#features/sessions/service/parse-dump.ts';
 import {
   parseWatchesByPath,

@@ -12,7 +12,7 @@ import type { MonitoringCommandSender } from '../../shared/service/ports.ts';
 import { mapServers } from '#core/tasks/pool.ts';
 import { createServerQueryDeps, queryFourLetterCommand } from './queries/server-queries.ts';
 import { parseEnsembleConfig } from '../core/parse-config.ts';
-import { parseConfIdentity } from '../../ensemble/service/identify-server.ts';
+import { parseConfIdentity } from './identify-server.ts';
 
 /**
  * Finds the address of each member whose host name cannot be resolved. The function asks each server for its ID with

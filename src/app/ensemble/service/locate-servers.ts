@@ -3,8 +3,8 @@
 import type { CancelSignal } from '#core/base/signal.ts';
 import { withTimeout } from '#core/tasks/cancel.ts';
 import type { ServerQueryDeps } from './queries/server-queries.ts';
-import { EnsembleModel, type LocatedEnsemble, type ServerReply } from '../../ensemble/service/ensemble-model.ts';
-import { queryServerStatus, SERVER_QUERY_TIMEOUT_MS } from '../../ensemble/service/server-status.ts';
+import { EnsembleModel, type LocatedEnsemble, type ServerReply } from './ensemble-model.ts';
+import { queryServerStatus, SERVER_QUERY_TIMEOUT_MS } from './server-status.ts';
 
 /** @throws CancelledError if the signal is aborted. */
 export function locateServers(

@@ -37,14 +37,14 @@ import type {
   NativeWindowFunctions,
   PlatformAdapters,
   SecretStore,
-} from '../service/ports.ts';
-import type { StartupConnectionOrFile } from '../service/shell/app-service.ts';
-import type { RendererWindowBridge } from '../service/shell/window-bridge.ts';
-import { createServices, type AppServices } from '../../backend/service/services.ts';
-import type { AppFilePaths } from './app-files.ts';
+} from '../../shared/service/ports.ts';
+import type { StartupConnectionOrFile } from '../../shared/service/shell/app-service.ts';
+import type { RendererWindowBridge } from '../../shared/service/shell/window-bridge.ts';
+import { createServices, type AppServices } from '../service/services.ts';
+import type { AppFilePaths } from '../../shared/node/app-files.ts';
 import { createCallDispatcher } from './dispatcher.ts';
 import type { FeatureHostContext, NodeFeatures } from './features.ts';
-import type { RendererDispatcherFactory } from './renderer-session.ts';
+import type { RendererDispatcherFactory } from '../../shared/node/renderer-session.ts';
 
 export interface ComposeAppOptions {
   readonly host: AppRuntimeInfo['host'];

@@ -9,13 +9,13 @@ import { formatServer } from '#core/client/connect-string.ts';
 import type { ServerAddress } from '#core/client/transport.ts';
 import { CancelledError, ConnectionLostError, ZooError } from '#core/model/errors.ts';
 import { isLoopback } from '#core/model/server-address.ts';
-import type { EnsembleModel } from '#app/ensemble/service/ensemble-model.ts';
+import type { EnsembleModel } from '../ensemble-model.ts';
 import {
   getRefusedCommands,
   sendUnlessRefused,
   SERVER_QUERY_TIMEOUT_MS,
   type FourLetterDeps,
-} from '#app/ensemble/service/refused-commands.ts';
+} from '../refused-commands.ts';
 import type { ActiveEnsembleConnection } from '#app/connections/service/open-connection.ts';
 import type { MonitoringCommandSender } from '#app/shared/service/ports.ts';
 import { parseAdminClientPort, parseAdminServerReply } from './parse-admin.ts';

@@ -7,7 +7,7 @@ import { afterEach, beforeEach, describe, expect, test, vi } from 'vitest';
 import { silentLogger } from '#core/base/logger.ts';
 import { PROFILE_DEFAULTS } from '#app/connections/contract/connections.ts';
 import { locateAppFiles } from '#app/shared/node/app-files.ts';
-import { composeApp, type ComposedApp } from '#app/shared/node/compose.ts';
+import { composeApp, type ComposedApp } from '#app/backend/node/compose.ts';
 import { serveRendererRpc } from '#app/shared/node/renderer-session.ts';
 import { createMemorySecretStore } from '#platform/secrets/memory-secrets.ts';
 import { createBackendApiClient, type BackendApiClient } from '#app/shared/view/api/api-client.ts';

@@ -5,7 +5,7 @@ import { ignoreZooErrorUnlessCancelled } from '#core/tasks/cancel.ts';
 import type { CancelSignal } from '#core/base/signal.ts';
 import { maskSecretsInText } from '#core/values/secrets.ts';
 import type { CommandReport, ServerReports } from '../contract/cluster.ts';
-import { sendUnlessRefused, type FourLetterDeps } from '../../ensemble/service/refused-commands.ts';
+import { sendUnlessRefused, type FourLetterDeps } from './refused-commands.ts';
 
 /** ZooKeeper 3.9 reports about 600 metrics, and more for each top-level znode. */
 export const MAX_REPORT_ENTRIES = 2_000;

@@ -24,7 +24,7 @@ import {
   createClusterPollState,
   type ClusterPollState,
 } from './cluster-poll.ts';
-import { forgetRefusedCommands } from '../../ensemble/service/refused-commands.ts';
+import { forgetRefusedCommands } from './refused-commands.ts';
 import { createServerQueryDeps } from './queries/server-queries.ts';
 import { findMemberAddresses } from './member-addresses.ts';
 import { trackServers, type TrackedServer } from './server-history.ts';

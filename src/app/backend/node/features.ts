@@ -1,9 +1,9 @@
 /** Defines how a host lists the backends of its features. */
 
 import type { Logger } from '#core/base/logger.ts';
-import type { BackendFeature } from '../../backend/service/feature.ts';
-import type { AppRuntimeInfo } from '../service/ports.ts';
-import type { AppFilePaths } from './app-files.ts';
+import type { BackendFeature } from '../service/feature.ts';
+import type { AppRuntimeInfo } from '../../shared/service/ports.ts';
+import type { AppFilePaths } from '../../shared/node/app-files.ts';
 
 /** The information about the host that a feature needs to create its Node.js adapters. */
 export interface FeatureHostContext {

@@ -1,13 +1,13 @@
 /** Tests how members are located. The same set-ups run on Apache's servers in test/interop/ensemble-addresses.test.ts. */
 
 import { expect, test, vi } from 'vitest';
-import { deriveEnsembleStatus } from '#app/cluster/core/ensemble-status.ts';
-import { listRefusingMembers } from '#app/cluster/core/match-members.ts';
-import { toEnsemblePollResult } from '#app/cluster/core/poll-result.ts';
-import { buildServerRows } from '#app/cluster/core/server-rows.ts';
-import { createClusterPollState, pollAllServers } from '#app/cluster/service/cluster-poll.ts';
+import { deriveEnsembleStatus } from '#app/ensemble/core/ensemble-status.ts';
+import { listRefusingMembers } from '#app/ensemble/core/match-members.ts';
+import { toEnsemblePollResult } from '#app/ensemble/core/poll-result.ts';
+import { buildServerRows } from '#app/ensemble/core/server-rows.ts';
+import { createClusterPollState, pollAllServers } from '#app/ensemble/service/cluster-poll.ts';
 import { EnsembleModel } from '#app/ensemble/service/ensemble-model.ts';
-import { withLocatedServers, type ServerQueryDeps } from '#app/cluster/service/queries/server-queries.ts';
+import { withLocatedServers, type ServerQueryDeps } from '#app/ensemble/service/queries/server-queries.ts';
 import type { ZooKeeper } from '#core/client/api.ts';
 import { formatServer, parseConnectString } from '#core/client/connect-string.ts';
 import type { ServerAddress } from '#core/client/transport.ts';

@@ -8,13 +8,13 @@ import { setMaxListeners } from 'node:events';
 import * as v from 'valibot';
 import { serviceMessages } from '#core/messages/service.ts';
 import { throwIfCancelled } from '#core/tasks/cancel.ts';
-import type { CommandName, CommandParams } from '../contract/contract.ts';
-import type { BackendCommandDefinition } from '../contract/define.ts';
-import type { Failure } from '../contract/shapes.ts';
-import type { RpcCallOutcome } from '../contract/wire-api.ts';
-import type { CallingRenderer, RendererCallContext, CommandHandler } from '../service/context.ts';
-import { createFailure, toFailure } from '../service/failure.ts';
-import type { AppServices } from '../../backend/service/services.ts';
+import type { CommandName, CommandParams } from '../../shared/contract/contract.ts';
+import type { BackendCommandDefinition } from '../../shared/contract/define.ts';
+import type { Failure } from '../../shared/contract/shapes.ts';
+import type { RpcCallOutcome } from '../../shared/contract/wire-api.ts';
+import type { CallingRenderer, RendererCallContext, CommandHandler } from '../../shared/service/context.ts';
+import { createFailure, toFailure } from '../../shared/service/failure.ts';
+import type { AppServices } from '../service/services.ts';
 
 /** The maximum number of concurrent calls from one renderer. Further calls are rejected. */
 const MAX_CONCURRENT_CALLS = 1_000;

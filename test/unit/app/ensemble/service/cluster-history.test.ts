@@ -1,9 +1,9 @@
 /** Tests what the cluster service remembers across polls, and its reading of `conf` and `mntr`. */
 
 import { describe, expect, test } from 'vitest';
-import type { ServerStatus } from '#app/cluster/contract/cluster.ts';
-import { MAX_LATENCY_SAMPLES, trackServers } from '#app/cluster/service/server-history.ts';
-import { MAX_REPORT_ENTRIES, parseCommandReport } from '#app/cluster/service/server-reports.ts';
+import type { ServerStatus } from '#app/ensemble/contract/cluster.ts';
+import { MAX_LATENCY_SAMPLES, trackServers } from '#app/ensemble/service/server-history.ts';
+import { MAX_REPORT_ENTRIES, parseCommandReport } from '#app/ensemble/service/server-reports.ts';
 import { SECRET_MASK } from '#core/values/secrets.ts';
 import { createFakeClusterStatus } from '#test/support/fake-cluster.ts';
 import { createServiceHarness } from '../../shared/service/service-harness.ts';

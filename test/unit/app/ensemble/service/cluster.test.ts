@@ -1,6 +1,6 @@
 import { describe, expect, test } from 'vitest';
-import type { ServerStatus } from '#app/cluster/contract/cluster.ts';
-import { parseEnsembleConfig } from '#app/cluster/core/parse-config.ts';
+import type { ServerStatus } from '#app/ensemble/contract/cluster.ts';
+import { parseEnsembleConfig } from '#app/ensemble/core/parse-config.ts';
 import { parseMntr, parseSrvr } from '#app/ensemble/service/parse-srvr.ts';
 import { ResponseTimeoutError } from '#core/model/errors.ts';
 import { flushAsyncWork } from '../../shared/service/fake-clock.ts';
@@ -316,7 +316,7 @@ describe('cluster.watch', () => {
     const h = createServiceHarness();
     stubServers(h, [['zk1:2181', 'standalone', '0x1']]);
     const connectionId = await h.open({ connectString: 'zk1:2181' });
-    const { createCallDispatcher } = await import('#app/shared/node/dispatcher.ts');
+    const { createCallDispatcher } = await import('#app/backend/node/dispatcher.ts');
     const other = createCallDispatcher(h.services);
     await h.call('cluster.watch', { connectionId, on: true });
     await other.call('1', 'cluster.watch', { connectionId, on: true });

@@ -1,10 +1,10 @@
 /** Tests the server values, totals and elections that Overview and Cluster show. */
 
 import { describe, expect, test } from 'vitest';
-import type { ClusterStatus, ServerStatus } from '#app/cluster/contract/cluster.ts';
-import { deriveEnsembleStatus, type ServerAvailability } from '#app/cluster/core/ensemble-status.ts';
-import { toEnsemblePollResult } from '#app/cluster/core/poll-result.ts';
-import { buildServerRows } from '#app/cluster/core/server-rows.ts';
+import type { ClusterStatus, ServerStatus } from '#app/ensemble/contract/cluster.ts';
+import { deriveEnsembleStatus, type ServerAvailability } from '#app/ensemble/core/ensemble-status.ts';
+import { toEnsemblePollResult } from '#app/ensemble/core/poll-result.ts';
+import { buildServerRows } from '#app/ensemble/core/server-rows.ts';
 import { findLatestLeader, keepUnobservedElections, listElectionRows } from '#features/health/core/elections.ts';
 import { computeEnsembleTotals, isTotalPartial } from '#features/overview/view/ensemble-totals.ts';
 import { createFakeClusterStatus } from '#test/support/fake-cluster.ts';

@@ -8,20 +8,15 @@ import { withTimeout, type CancelSource } from '#core/tasks/cancel.ts';
 import { mapServers } from '#core/tasks/pool.ts';
 import { getServerId } from '../core/match-members.ts';
 import { queryAdminServerMetrics, type ServerQueryDeps } from './queries/server-queries.ts';
-import {
-  EnsembleModel,
-  listDistinctServers,
-  type LocatedEnsemble,
-  type ServerReply,
-} from '../../ensemble/service/ensemble-model.ts';
+import { EnsembleModel, listDistinctServers, type LocatedEnsemble, type ServerReply } from './ensemble-model.ts';
 import {
   queryServerStatus,
   SERVER_QUERY_TIMEOUT_MS,
   addMetrics,
   addSyncedFollowerCount,
   type ServerQueryDeps as StatusQueryDeps,
-} from '../../ensemble/service/server-status.ts';
-import { addLagAndRecentLatency } from '../../ensemble/service/compare-polls.ts';
+} from './server-status.ts';
+import { addLagAndRecentLatency } from './compare-polls.ts';
 
 /** How long a poll that someone is watching waits for an AdminServer, in addition to its two round trips. */
 const ADMIN_SERVER_WAIT_MS = 750;
