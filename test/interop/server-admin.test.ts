@@ -4,7 +4,7 @@
  */
 
 import { afterAll, beforeAll, expect, test } from 'vitest';
-import { createServerQueryContext } from '../../src/app/shared/cli/ensemble-connection.ts';
+import { createServerQueryContext } from '../../src/app/ensemble/cli/ensemble-connection.ts';
 import { Op } from '../../src/core/client/op.ts';
 import { CreateMode } from '../../src/core/model/create-mode.ts';
 import { CounterSource } from '../../src/features/traffic/service/counter-source.ts';

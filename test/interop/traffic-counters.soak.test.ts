@@ -2,7 +2,7 @@
 
 import { delimiter } from 'node:path';
 import { expect, test } from 'vitest';
-import { createServerQueryContext } from '../../src/app/shared/cli/ensemble-connection.ts';
+import { createServerQueryContext } from '../../src/app/ensemble/cli/ensemble-connection.ts';
 import type { ZooKeeper } from '../../src/core/client/api.ts';
 import type { TrafficReport } from '../../src/features/traffic/contract/report.ts';
 import { CounterSource } from '../../src/features/traffic/service/counter-source.ts';

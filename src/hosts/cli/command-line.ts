@@ -1,8 +1,8 @@
 /** Parses the arguments of `zooscope` into a command to run, or into text to print and an exit code. */
 
-import type { EnvironmentVariables } from '../../app/connections/cli/access/passwords.ts';
+import type { EnvironmentVariables } from '../../app/shared/cli/run-context.ts';
 import { DEPRECATED_COMMANDS } from '../../app/shared/cli/deprecated-aliases.ts';
-import { formatUnknownCommandError } from '../../app/shared/cli/usage-help.ts';
+import { formatUnknownCommandError } from './usage-help.ts';
 import { maskSecretsInUsageError } from '../../app/shared/cli/mask-arguments.ts';
 import type { CliCommandRegistration, CommandSyntax } from '../../app/shared/cli/registration.ts';
 import { CLI_FEATURES } from './features.ts';

@@ -2,9 +2,9 @@
 
 import { Command, CommanderError } from 'commander';
 import { EXIT_USAGE } from '../../app/shared/node/exit-codes.ts';
-import type { EnvironmentVariables } from '../../app/connections/cli/access/passwords.ts';
+import type { EnvironmentVariables } from '../../app/shared/cli/run-context.ts';
 import { addDeprecatedOptions } from '../../app/shared/cli/deprecated-aliases.ts';
-import { groupCommandsInHelp, formatUsageError } from '../../app/shared/cli/usage-help.ts';
+import { groupCommandsInHelp, formatUsageError } from './usage-help.ts';
 import { createPasswordMasker, maskSecretsInUsageError } from '../../app/shared/cli/mask-arguments.ts';
 import type { CommandSyntax, ParsedCommand } from '../../app/shared/cli/registration.ts';
 import { formatJsonError } from '../../app/shared/cli/report-error.ts';

@@ -3,11 +3,9 @@
 import { resolve } from 'node:path';
 import { InvalidArgumentError } from 'commander';
 import { formatExactDuration, MS_PER_DAY, parseByteSize, parseDuration, type DurationUnit } from '#core/base/units.ts';
-import { getErrorMessage } from '#core/base/error-info.ts';
 import { toSingleLine, unescapeDisplayText } from '#core/model/display-escape.ts';
 import { formatConnectStringProblem, tryParseConnectString } from '#core/model/connect-string.ts';
 import { describeInvalidPath } from '#core/model/znode-path.ts';
-import { readPasswordFileLines } from '../../secrets/node/password-file.ts';
 import { isDataDirOrArchive, looksLikeDataDirPath } from './server-files/data-dir-arguments.ts';
 
 /** Replaces the `<connect>` argument when the command uses a saved connection. */
@@ -78,35 +76,6 @@ export function parseAuthArguments(texts: readonly string[]): readonly AuthArgum
       );
     return { scheme, credentials: text.slice(at + 1) };
   });
-}
-
-/**
- * Reads credentials, one per line, from the environment variable `name` or from the file that `name_FILE` points to.
- *
- * @throws InvalidArgumentError if the file cannot be read or a line is malformed.
- */
-export function readAuthFromEnv(
-  env: Readonly<Record<string, string | undefined>>,
-  name: string,
-): readonly AuthArgument[] {
-  const value = env[name] ?? '';
-  const file = value === '' ? env[`${name}_FILE`] : undefined;
-  const lines = file === undefined || file === '' ? value.split(/\r?\n/) : readAuthFile(file, `${name}_FILE`);
-  const auth = parseAuthArguments(lines.filter((line) => line !== ''));
-  // A secret that was not mounted or a variable that was not set would otherwise look like a missing permission.
-  if (file !== undefined && auth.length === 0)
-    process.stderr.write(
-      `zooscope: warning: ${name}_FILE ${file === '' ? 'is empty' : `names the empty file ${toSingleLine(file)}`}, so it adds no credentials. The file needs a line such as digest:USER:PASSWORD\n`,
-    );
-  return auth;
-}
-
-function readAuthFile(file: string, variable: string): readonly string[] {
-  try {
-    return readPasswordFileLines(file, variable);
-  } catch (error) {
-    throw new InvalidArgumentError(getErrorMessage(error));
-  }
 }
 
 /**

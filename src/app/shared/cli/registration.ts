@@ -1,8 +1,7 @@
 /** Defines the types with which a feature registers its CLI commands. */
 
 import type { Command } from 'commander';
-import type { EnvironmentVariables } from '../../connections/cli/access/passwords.ts';
-import type { CliRunContext } from './run-context.ts';
+import type { CliRunContext, EnvironmentVariables } from './run-context.ts';
 
 /** The headings in `zooscope --help` that several features share. A feature may also use a heading of its own. */
 export const HELP_GROUPS = {

@@ -5,11 +5,12 @@ import type { Logger } from '#core/base/logger.ts';
 import { resolveAppDataDirectory } from '#platform/files/data-directory.ts';
 import type { AppFilePaths } from '../node/app-files.ts';
 import { parseLogLevel, createStreamLogger } from '../node/stream-logger.ts';
-import type { EnvironmentVariables } from '../../connections/cli/access/passwords.ts';
 import { createErrorReporter, type ErrorReporter } from './report-error.ts';
 import { createControlCharEscapingPrinter, createProcessTerminal, type Terminal } from './terminal.ts';
 
 export const EXIT_FAILED = 1;
+
+export type EnvironmentVariables = Readonly<Record<string, string | undefined>>;
 
 interface CommandDeps {
   readonly dataDirectory: string;

@@ -1,7 +1,7 @@
 /** Defines `zooscope backup`. The syntax of each subcommand is in its own file. */
 
 import type { Command } from 'commander';
-import type { EnvironmentVariables } from '#app/connections/cli/access/passwords.ts';
+import type { EnvironmentVariables } from '#app/shared/cli/run-context.ts';
 import { addHelpExamples } from '#app/shared/cli/help-examples.ts';
 import { addListCommand, type ListTask } from './list-command.ts';
 import { addRunCommand, type RunTask } from './run-command.ts';

@@ -1,7 +1,7 @@
 /** Creates every backup source except a local directory, from settings whose secrets are already known. */
 
 import type { AuthArgument } from '#app/shared/cli/arguments.ts';
-import { createCliSessionProvider } from '#app/shared/cli/ensemble-source.ts';
+import { createCliSessionProvider } from '#app/connections/cli/ensemble-source.ts';
 import type { RouteSettings } from '#app/shared/service/ports.ts';
 import type { MessageText } from '#core/base/keyed-message.ts';
 import type { Logger } from '#core/base/logger.ts';

@@ -1,7 +1,7 @@
 /** Creates the source that the command line names, and asks for the passwords that it needs. */
 
 import { createPasswordProviders } from '#app/connections/cli/access/passwords.ts';
-import { resolveEnsembleTarget, type OpenEnsembleDeps } from '#app/shared/cli/ensemble-connection.ts';
+import { resolveEnsembleTarget, type OpenEnsembleDeps } from '#app/ensemble/cli/ensemble-connection.ts';
 import type { MessageText } from '#core/base/keyed-message.ts';
 import { UsageError } from '#core/model/errors.ts';
 import type { BackupSource } from '../core/source.ts';

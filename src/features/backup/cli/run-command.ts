@@ -1,7 +1,7 @@
 /** Defines the syntax of `zooscope backup run`. */
 
 import { InvalidArgumentError, type Command } from 'commander';
-import type { EnvironmentVariables } from '#app/connections/cli/access/passwords.ts';
+import type { EnvironmentVariables } from '#app/shared/cli/run-context.ts';
 import { addHelpExamples, type HelpExample } from '#app/shared/cli/help-examples.ts';
 import { DEFAULT_SNAPSHOT_INTERVAL_MS, type BackupRunOptions } from '../core/run-options.ts';
 import { parsePeriodArgument } from './duration.ts';

@@ -3,14 +3,14 @@
 import { existsSync } from 'node:fs';
 import { InvalidArgumentError, Option, type Command } from 'commander';
 import { parseConnectionCliOptions } from '#app/connections/cli/access/access-options.ts';
-import type { EnvironmentVariables } from '#app/connections/cli/access/passwords.ts';
+import type { EnvironmentVariables } from '#app/shared/cli/run-context.ts';
 import { SAVED_CONNECTION_PLACEHOLDER } from '#app/shared/cli/arguments.ts';
 import {
   createEnsembleConnectionOptions,
   parseEnsembleConnectionArguments,
   type EnsembleConnectionArguments,
   type RawEnsembleConnectionOptions,
-} from '#app/shared/cli/one-ensemble-options.ts';
+} from '#app/connections/cli/one-ensemble-options.ts';
 import { MIN_SNAPSHOT_INTERVAL_MS } from '../core/admin-server.ts';
 import { parseBackupSource, type BackupSourceAddress } from '../core/source-address.ts';
 import { parsePeriodArgument } from './duration.ts';

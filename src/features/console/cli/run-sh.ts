@@ -25,7 +25,7 @@ import type { ConsolePlatformDeps } from '../service/ports.ts';
 import { ConsoleShell } from '../service/shell.ts';
 import { HISTORY_INDEX_FILE, UndoJournal } from '#app/history/service/journal.ts';
 import { EXIT_USAGE, getExitCodeForSignal } from '#app/shared/node/exit-codes.ts';
-import type { OpenEnsembleDeps } from '#app/shared/cli/ensemble-connection.ts';
+import type { OpenEnsembleDeps } from '#app/ensemble/cli/ensemble-connection.ts';
 import { checkPipedInput } from '#app/shared/cli/windows-pipes.ts';
 import { checkArgumentEncoding, hasReplacementCharacter, REPLACEMENT_CHARACTER_WARNING } from './argument-encoding.ts';
 import type { ParsedConsoleCommand } from './command.ts';

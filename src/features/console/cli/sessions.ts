@@ -11,11 +11,11 @@ import { areHostsInEnsemble, createProviderForExistingSession } from '../service
 import type { ConsolePlatformDeps } from '../service/ports.ts';
 import { createCancelSource } from '#core/tasks/cancel.ts';
 import { checkIfEnsembleIsProduction } from '#app/connections/cli/access/production-warning.ts';
-import { toTransferEndpoint } from '#app/shared/cli/session-endpoint.ts';
-import type { CliEnsembleConnection, OpenEnsembleDeps } from '#app/shared/cli/ensemble-connection.ts';
-import { computeDigestIdentities } from '#app/shared/cli/ensemble-source.ts';
+import { toTransferEndpoint } from '#app/ensemble/cli/session-endpoint.ts';
+import type { CliEnsembleConnection, OpenEnsembleDeps } from '#app/ensemble/cli/ensemble-connection.ts';
+import { computeDigestIdentities } from '#app/connections/cli/ensemble-source.ts';
 import { SAVED_CONNECTION_PLACEHOLDER } from '#app/shared/cli/arguments.ts';
-import type { EnsembleConnectionArguments } from '#app/shared/cli/one-ensemble-options.ts';
+import type { EnsembleConnectionArguments } from '#app/connections/cli/one-ensemble-options.ts';
 import { connectEnsembleOrDataDir, type EnsembleOrDataDir } from '../../data-dir/cli/ensemble-or-files.ts';
 import type { ParsedConsoleCommand } from './command.ts';
 import { createTarget } from '#app/connections/service/target.ts';

@@ -1,13 +1,13 @@
 /** The arguments and options of `zooscope locks`. */
 
 import { Option, type Command } from 'commander';
-import type { EnvironmentVariables } from '#app/connections/cli/access/passwords.ts';
+import type { EnvironmentVariables } from '#app/shared/cli/run-context.ts';
 import { parsePathArgument, parseRateArgument } from '#app/shared/cli/arguments.ts';
 import type {
   EnsembleConnectionArguments,
   RawEnsembleConnectionOptions,
-} from '#app/shared/cli/one-ensemble-options.ts';
-import { addReadOnlySubcommand } from '#app/shared/cli/query-command.ts';
+} from '#app/connections/cli/one-ensemble-options.ts';
+import { addReadOnlySubcommand } from '#app/connections/cli/query-command.ts';
 
 /**
  * The arguments of `zooscope locks`. A null `path` searches the well-known paths. `rate` is the maximum number of

@@ -19,11 +19,11 @@ import { listEphemeralPaths } from '../../sessions/service/client-registry.ts';
 import { lookUpSessions } from '../../sessions/service/find-sessions.ts';
 import type { TransferEnsembleConnection } from '#core/transfer/endpoint.ts';
 import { formatNodeCount } from '#app/shared/cli/text-format.ts';
-import { toTransferEndpoint } from '#app/shared/cli/session-endpoint.ts';
+import { toTransferEndpoint } from '#app/ensemble/cli/session-endpoint.ts';
 import { toJsonOutputLine } from '#app/shared/cli/json.ts';
 import { toLockJson, formatLockFindingsAndWarnings, formatLocksTable, formatLockQueueTable } from './format-locks.ts';
-import { createSessionError } from '#app/shared/cli/ensemble-connection.ts';
-import { EXIT_QUERY_FAILED, runQueryCommand, type QueryCommandDeps } from '#app/shared/cli/run-query.ts';
+import { createSessionError } from '#app/ensemble/cli/ensemble-connection.ts';
+import { EXIT_QUERY_FAILED, runQueryCommand, type QueryCommandDeps } from '#app/ensemble/cli/run-query.ts';
 import { openEnsembleOrDataDir, type EnsembleOrDataDir } from '../../data-dir/cli/ensemble-or-files.ts';
 import type { LocksCommand } from './command.ts';
 

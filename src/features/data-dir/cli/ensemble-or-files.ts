@@ -5,13 +5,13 @@
 
 import { UsageError } from '#core/model/errors.ts';
 import { nodeJsClock } from '#platform/runtime/node-clock.ts';
-import type { EnsembleConnectionArguments } from '#app/shared/cli/one-ensemble-options.ts';
+import type { EnsembleConnectionArguments } from '#app/connections/cli/one-ensemble-options.ts';
 import {
   connectEnsembleWithoutLoginCheck,
   connectEnsembleAndCheckLogin,
   type CliEnsembleConnection,
   type OpenEnsembleDeps,
-} from '#app/shared/cli/ensemble-connection.ts';
+} from '#app/ensemble/cli/ensemble-connection.ts';
 import { isDataDirConnectArgument } from '#app/shared/cli/server-files/data-dir-arguments.ts';
 import type { ServerQueryDeps } from '#app/ensemble/service/queries/server-queries.ts';
 import type { ReplayedTree } from '../core/replayed-tree.ts';

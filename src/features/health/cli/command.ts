@@ -13,12 +13,12 @@ import {
   createDurationParser,
 } from '#app/shared/cli/arguments.ts';
 import { WEBHOOK_FORMATS, type WebhookFormat } from '../core/webhooks/webhook.ts';
-import type { EnvironmentVariables } from '#app/connections/cli/access/passwords.ts';
+import type { EnvironmentVariables } from '#app/shared/cli/run-context.ts';
 import {
   parseEnsembleConnectionArguments,
   createEnsembleConnectionOptions,
   type EnsembleConnectionArguments,
-} from '#app/shared/cli/one-ensemble-options.ts';
+} from '#app/connections/cli/one-ensemble-options.ts';
 
 export const HEALTH_COMMAND_NAMES = ['check', 'monitor', 'rules'] as const;
 

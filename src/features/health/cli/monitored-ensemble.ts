@@ -15,7 +15,7 @@ import { isClientConnected, type HealthMonitorTarget, type MonitoredBackup } fro
 import type { MonitoringCommandSender } from '#app/shared/service/ports.ts';
 import type { ServerQueryDeps } from '#app/ensemble/service/queries/server-queries.ts';
 import { createCancelSource } from '#core/tasks/cancel.ts';
-import type { CliEnsembleConnection } from '#app/shared/cli/ensemble-connection.ts';
+import type { CliEnsembleConnection } from '#app/ensemble/cli/ensemble-connection.ts';
 import { readComparableArchive } from '../../backup/node/comparable-archive.ts';
 import type { HealthCommandOptions } from './command.ts';
 

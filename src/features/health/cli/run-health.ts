@@ -19,7 +19,7 @@ import { installNodeUtf8Codec } from '#platform/runtime/node-text.ts';
 import { toFileError } from '#platform/files/file-error.ts';
 import { DEFAULT_JUTE_MAX_BUFFER } from '#core/wire/framing.ts';
 import { EXIT_USAGE, getExitCodeForSignal } from '#app/shared/node/exit-codes.ts';
-import { connectEnsembleAndCheckLogin, type OpenEnsembleDeps } from '#app/shared/cli/ensemble-connection.ts';
+import { connectEnsembleAndCheckLogin, type OpenEnsembleDeps } from '#app/ensemble/cli/ensemble-connection.ts';
 import { runCheckCommand } from './check.ts';
 import type { HealthCommand, HealthCommandOptions } from './command.ts';
 import { runHealthMonitor, sendTestAlert } from './monitor.ts';

@@ -4,12 +4,12 @@ import { Option, type Command } from 'commander';
 import { hasConnectionOption } from '#app/connections/cli/access/access-options.ts';
 import { addHelpExamples } from '#app/shared/cli/help-examples.ts';
 import { parsePathArgument, SAVED_CONNECTION_PLACEHOLDER } from '#app/shared/cli/arguments.ts';
-import type { EnvironmentVariables } from '#app/connections/cli/access/passwords.ts';
+import type { EnvironmentVariables } from '#app/shared/cli/run-context.ts';
 import {
   parseEnsembleConnectionArguments,
   createEnsembleConnectionOptions,
   type EnsembleConnectionArguments,
-} from '#app/shared/cli/one-ensemble-options.ts';
+} from '#app/connections/cli/one-ensemble-options.ts';
 import { createIdentityOption } from '#app/shared/cli/server-files/data-dir-arguments.ts';
 
 interface LensOptions {

@@ -30,13 +30,13 @@ import { indexExportFile } from '#core/transfer/format/index-file.ts';
 import { EXIT_USAGE, getExitCodeForSignal } from '#app/shared/node/exit-codes.ts';
 import { readTreeFromDataDir } from '../../data-dir/cli/open-data-dir.ts';
 import { isDataDirConnectArgument } from '#app/shared/cli/server-files/data-dir-arguments.ts';
-import { toTransferEndpoint } from '#app/shared/cli/session-endpoint.ts';
+import { toTransferEndpoint } from '#app/ensemble/cli/session-endpoint.ts';
 import { toJsonOutputLine } from '#app/shared/cli/json.ts';
 import {
   createSessionError,
   connectEnsembleAndCheckLogin,
   type OpenEnsembleDeps,
-} from '#app/shared/cli/ensemble-connection.ts';
+} from '#app/ensemble/cli/ensemble-connection.ts';
 import { formatNodeCount } from '#app/shared/cli/text-format.ts';
 import type { LensCommand } from './command.ts';
 import {

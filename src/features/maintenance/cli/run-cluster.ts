@@ -1,8 +1,8 @@
 /** Connects to the ensemble for a subcommand of `zooscope cluster`, and converts failures to exit codes. */
 
-import { connectEnsembleWithoutLoginCheck, type CliEnsembleConnection } from '#app/shared/cli/ensemble-connection.ts';
-import type { EnsembleConnectionArguments } from '#app/shared/cli/one-ensemble-options.ts';
-import { runQueryCommand, type MessagePrinter, type QueryCommandDeps } from '#app/shared/cli/run-query.ts';
+import { connectEnsembleWithoutLoginCheck, type CliEnsembleConnection } from '#app/ensemble/cli/ensemble-connection.ts';
+import type { EnsembleConnectionArguments } from '#app/connections/cli/one-ensemble-options.ts';
+import { runQueryCommand, type MessagePrinter, type QueryCommandDeps } from '#app/ensemble/cli/run-query.ts';
 import { parseMemberList } from '#app/ensemble/core/parse-config.ts';
 import { getErrorMessage } from '#core/base/error-info.ts';
 import { formatServer } from '#core/client/connect-string.ts';

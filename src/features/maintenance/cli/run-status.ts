@@ -2,7 +2,7 @@
 
 import { formatTimeSpan } from '#core/base/units.ts';
 import { toJsonOutputLine } from '#app/shared/cli/json.ts';
-import { EXIT_QUERY_FAILED } from '#app/shared/cli/run-query.ts';
+import { EXIT_QUERY_FAILED } from '#app/ensemble/cli/run-query.ts';
 import { formatTextTable } from '#app/shared/cli/table.ts';
 import { parseMntr, parseReportNumber } from '#app/ensemble/service/parse-srvr.ts';
 import { queryFourLetterCommand } from '#app/ensemble/service/queries/server-queries.ts';

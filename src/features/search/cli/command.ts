@@ -6,12 +6,12 @@ import { FILTER_KEYWORD_EXAMPLES } from '#core/filter/filter.ts';
 import { CLI_FILTER_OPTION_DEFINITIONS, joinFilterArguments } from '#core/filter/find-options.ts';
 import { hasConnectionOption } from '#app/connections/cli/access/access-options.ts';
 import { parsePathArgument, parseRateArgument, SAVED_CONNECTION_PLACEHOLDER } from '#app/shared/cli/arguments.ts';
-import type { EnvironmentVariables } from '#app/connections/cli/access/passwords.ts';
+import type { EnvironmentVariables } from '#app/shared/cli/run-context.ts';
 import {
   parseEnsembleConnectionArguments,
   createEnsembleConnectionOptions,
   type EnsembleConnectionArguments,
-} from '#app/shared/cli/one-ensemble-options.ts';
+} from '#app/connections/cli/one-ensemble-options.ts';
 import { createIdentityOption } from '#app/shared/cli/server-files/data-dir-arguments.ts';
 
 export const SEARCH_COMMAND_NAMES = ['find', 'du'] as const;

@@ -33,8 +33,8 @@ import type { ServerQueryDeps } from '#app/ensemble/service/queries/server-queri
 import { JobController } from '#core/transfer/control.ts';
 import { DEFAULT_JUTE_MAX_BUFFER } from '#core/wire/framing.ts';
 import { EXIT_USAGE, getExitCodeForSignal } from '#app/shared/node/exit-codes.ts';
-import { toTransferEndpoint } from '#app/shared/cli/session-endpoint.ts';
-import { createSessionError, type OpenEnsembleDeps } from '#app/shared/cli/ensemble-connection.ts';
+import { toTransferEndpoint } from '#app/ensemble/cli/session-endpoint.ts';
+import { createSessionError, type OpenEnsembleDeps } from '#app/ensemble/cli/ensemble-connection.ts';
 import { formatNodeCount } from '#app/shared/cli/text-format.ts';
 import { openEnsembleOrDataDir } from '../../data-dir/cli/ensemble-or-files.ts';
 import type { SearchCommand } from './command.ts';

@@ -5,13 +5,13 @@
 
 import { InvalidArgumentError, Option, type Command } from 'commander';
 import { parseHexId } from '#core/model/zxid.ts';
-import type { EnvironmentVariables } from '#app/connections/cli/access/passwords.ts';
+import type { EnvironmentVariables } from '#app/shared/cli/run-context.ts';
 import { parsePathArgument } from '#app/shared/cli/arguments.ts';
 import type {
   EnsembleConnectionArguments,
   RawEnsembleConnectionOptions,
-} from '#app/shared/cli/one-ensemble-options.ts';
-import { addReadOnlySubcommand } from '#app/shared/cli/query-command.ts';
+} from '#app/connections/cli/one-ensemble-options.ts';
+import { addReadOnlySubcommand } from '#app/connections/cli/query-command.ts';
 import { formatClientAddress } from '#app/ensemble/service/queries/parse-cons.ts';
 
 /** `address` is a client's `IP:PORT`, in the form in which `sessions` and `top` print it. */

@@ -14,15 +14,15 @@ import {
   createSessionError,
   connectEnsembleAndCheckLogin,
   type CliEnsembleConnection,
-} from '#app/shared/cli/ensemble-connection.ts';
-import { toTransferEndpoint } from '#app/shared/cli/session-endpoint.ts';
+} from '#app/ensemble/cli/ensemble-connection.ts';
+import { toTransferEndpoint } from '#app/ensemble/cli/session-endpoint.ts';
 import { toJsonOutputLine } from '#app/shared/cli/json.ts';
 import {
   EXIT_QUERY_FAILED,
   runQueryCommand,
   type QueryCommandDeps,
   type MessagePrinter,
-} from '#app/shared/cli/run-query.ts';
+} from '#app/ensemble/cli/run-query.ts';
 import {
   formatSessionLastSeen,
   formatNodeOwnerAndWatchers,

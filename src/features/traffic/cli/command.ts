@@ -2,7 +2,7 @@
 
 import { InvalidArgumentError, Option, type Command } from 'commander';
 import { hasConnectionOption } from '#app/connections/cli/access/access-options.ts';
-import type { EnvironmentVariables } from '#app/connections/cli/access/passwords.ts';
+import type { EnvironmentVariables } from '#app/shared/cli/run-context.ts';
 import { parsePort, SAVED_CONNECTION_PLACEHOLDER, createDurationParser } from '#app/shared/cli/arguments.ts';
 import { addHelpExamples, type HelpExample } from '#app/shared/cli/help-examples.ts';
 import {
@@ -10,7 +10,7 @@ import {
   parseEnsembleConnectionArguments,
   type EnsembleConnectionArguments,
   type RawEnsembleConnectionOptions,
-} from '#app/shared/cli/one-ensemble-options.ts';
+} from '#app/connections/cli/one-ensemble-options.ts';
 import {
   createIdentityOption,
   looksLikeDataDirPath,

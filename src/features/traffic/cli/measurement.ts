@@ -1,6 +1,6 @@
 /** What the sources of `zooscope top` share. */
 
-import type { QueryCommandDeps } from '#app/shared/cli/run-query.ts';
+import type { QueryCommandDeps } from '#app/ensemble/cli/run-query.ts';
 import type { TrafficReport } from '../contract/report.ts';
 
 export type TopDeps = QueryCommandDeps;

@@ -4,8 +4,8 @@ import {
   createServerQueryContext,
   resolveEnsembleTarget,
   type OpenEnsembleDeps,
-} from '#app/shared/cli/ensemble-connection.ts';
-import type { EnsembleConnectionArguments } from '#app/shared/cli/one-ensemble-options.ts';
+} from '#app/ensemble/cli/ensemble-connection.ts';
+import type { EnsembleConnectionArguments } from '#app/connections/cli/one-ensemble-options.ts';
 import { EnsembleModel } from '#app/ensemble/service/ensemble-model.ts';
 import { parseConfIdentity } from '#app/ensemble/service/identify-server.ts';
 import { queryFourLetterCommand, type ServerQueryDeps } from '#app/ensemble/service/queries/server-queries.ts';

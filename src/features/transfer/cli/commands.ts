@@ -12,19 +12,19 @@ import {
 } from '#app/shared/cli/server-files/data-dir-arguments.ts';
 import {
   parseAuthArguments,
-  readAuthFromEnv,
   parseByteLimitArgument,
   parseRateArgument,
   parseTimeoutArgument,
   type AuthArgument,
 } from '#app/shared/cli/arguments.ts';
+import { readAuthFromEnv } from '#app/connections/cli/one-ensemble-options.ts';
 import {
   createConnectionCliOptions,
   hasConnectionOption,
   parseConnectionCliOptions,
   type SourceOrTargetOptionSuffix,
 } from '#app/connections/cli/access/access-options.ts';
-import type { EnvironmentVariables } from '#app/connections/cli/access/passwords.ts';
+import type { EnvironmentVariables } from '#app/shared/cli/run-context.ts';
 import { createYesOption } from '#app/shared/cli/yes-option.ts';
 import { createArchiveOption, parseArchiveOption } from './archive-option.ts';
 import { applyPointInTimeOptions } from './data-dir-sides.ts';

@@ -18,11 +18,8 @@ import type { JobSessionProvider } from '#core/transfer/endpoint.ts';
 import { DEFAULT_JUTE_MAX_BUFFER } from '#core/wire/framing.ts';
 import { openAppSecrets } from '#app/secrets/node/app-secrets.ts';
 import { resolveEnsembleAccess, type ResolvedEnsembleAccess } from '#app/connections/cli/access/resolve-access.ts';
-import {
-  createPasswordProviders,
-  type EnvironmentVariables,
-  type TransferSourceOrTargetLabel,
-} from '#app/connections/cli/access/passwords.ts';
+import { createPasswordProviders, type TransferSourceOrTargetLabel } from '#app/connections/cli/access/passwords.ts';
+import type { EnvironmentVariables } from '#app/shared/cli/run-context.ts';
 import { checkIfEnsembleIsProduction } from '#app/connections/cli/access/production-warning.ts';
 import { withPassphrasePrompt } from '#app/connections/cli/access/passphrase-prompt.ts';
 import { joinFailureTextsOfTwoEnsembles } from '#app/connections/cli/access/connection-failures.ts';
@@ -37,9 +34,9 @@ import type {
   TransferCommandSettings,
   TransferOperationAndOperands,
 } from './parsed-command.ts';
-import { createCliSessionProvider, type CliSessionProvider } from '#app/shared/cli/ensemble-source.ts';
+import { createCliSessionProvider, type CliSessionProvider } from '#app/connections/cli/ensemble-source.ts';
 import { SAVED_CONNECTION_PLACEHOLDER } from '#app/shared/cli/arguments.ts';
-import { DEFAULT_CONNECT_TIMEOUT_MS } from '#app/shared/cli/one-ensemble-options.ts';
+import { DEFAULT_CONNECT_TIMEOUT_MS } from '#app/connections/cli/one-ensemble-options.ts';
 
 export interface TransferSourceAndTarget {
   readonly command: TransferCommand;

@@ -4,7 +4,7 @@ import { mkdirSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { generateIdentity, identityToRecipient } from 'age-encryption';
 import { beforeEach, expect, test } from 'vitest';
-import { parseEnsembleConnectionArguments } from '#app/shared/cli/one-ensemble-options.ts';
+import { parseEnsembleConnectionArguments } from '#app/connections/cli/one-ensemble-options.ts';
 import { requireDataDirForOption } from '#app/shared/cli/server-files/data-dir-arguments.ts';
 import type { CliRunContext } from '#app/shared/cli/run-context.ts';
 import { createSeededRandom } from '#core/base/random.ts';

@@ -1,6 +1,6 @@
 import { Command } from 'commander';
 import { expect, test } from 'vitest';
-import { formatUnknownCommandError } from '#app/shared/cli/usage-help.ts';
+import { formatUnknownCommandError } from '#hosts/cli/usage-help.ts';
 import type { CommandSyntax } from '#app/shared/cli/registration.ts';
 import { CLI_REGISTRATIONS } from '#hosts/cli/command-line.ts';
 import { parseCommandLineArguments } from '#hosts/cli/program.ts';

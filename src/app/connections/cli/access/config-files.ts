@@ -14,7 +14,7 @@ import {
   type AppConfigProblem,
 } from '../../core/app-config/parse-app-config.ts';
 import type { ConnectionAccessArguments } from './access-options.ts';
-import type { EnvironmentVariables } from './passwords.ts';
+import type { EnvironmentVariables } from '#app/shared/cli/run-context.ts';
 
 type DirectArguments = Extract<ConnectionAccessArguments, { connection: null }>;
 

@@ -7,9 +7,9 @@ import { CONNECTION_PASSWORD_NAMES, type ConnectionPasswordName } from '../../co
 import { UsageError } from '#core/model/errors.ts';
 import type { ConnectionAccessSecrets } from '#app/shared/service/ports.ts';
 import { readPasswordFile } from '#app/secrets/node/password-file.ts';
+import type { EnvironmentVariables } from '#app/shared/cli/run-context.ts';
 import type { Terminal } from '#app/shared/cli/terminal.ts';
 
-export type EnvironmentVariables = Readonly<Record<string, string | undefined>>;
 export type TransferSourceOrTargetLabel = 'FROM' | 'TO';
 
 const PASSWORD_VARIABLES: Readonly<Record<ConnectionPasswordName, string>> = {

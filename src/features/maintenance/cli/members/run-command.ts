@@ -1,6 +1,6 @@
 /** Runs `zooscope cluster add`, `remove`, `replace` and `promote`. */
 
-import { createSessionError } from '#app/shared/cli/ensemble-connection.ts';
+import { createSessionError } from '#app/ensemble/cli/ensemble-connection.ts';
 import { UsageError } from '#core/model/errors.ts';
 import { cancellableSleep, throwIfCancelled } from '#core/tasks/cancel.ts';
 import type { MemberChange, MemberChangePreview } from '../../contract/members.ts';

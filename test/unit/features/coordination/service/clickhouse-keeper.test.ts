@@ -10,7 +10,7 @@ import { startFakeKeeper } from '#test/support/keeper.ts';
 import { DEFAULT_KEEPER_COMMANDS } from '#test/support/keeper/four-letter.ts';
 import { removeTemporaryDirectory, createTemporaryDirectory } from '#test/support/process-guard.ts';
 import { runLocksCommand } from '#features/coordination/cli/locks.ts';
-import type { QueryCommandDeps } from '#app/shared/cli/run-query.ts';
+import type { QueryCommandDeps } from '#app/ensemble/cli/run-query.ts';
 
 const dataDirectory = createTemporaryDirectory();
 afterAll(() => removeTemporaryDirectory(dataDirectory));

@@ -1,5 +1,5 @@
 import { expect, test, vi } from 'vitest';
-import type { CliEnsembleConnection } from '#app/shared/cli/ensemble-connection.ts';
+import type { CliEnsembleConnection } from '#app/ensemble/cli/ensemble-connection.ts';
 import { findSessionAt, listSessions, type RunSessionsCommandOptions } from '#features/sessions/cli/run-query.ts';
 import type { EnsembleSessionCollector } from '#features/sessions/service/client-registry.ts';
 

@@ -11,7 +11,7 @@ import {
   extractPasswordsFromEnv,
 } from '#app/connections/cli/access/passwords.ts';
 import type { Terminal } from '#app/shared/cli/terminal.ts';
-import { readAuthFromEnv } from '#app/shared/cli/arguments.ts';
+import { readAuthFromEnv } from '#app/connections/cli/one-ensemble-options.ts';
 import { createMemorySecretStore } from '#platform/secrets/memory-secrets.ts';
 import { createTemporaryDirectory } from '#test/support/process-guard.ts';
 

@@ -14,7 +14,7 @@ import { ErrorCode } from '#core/model/error-code.ts';
 import { createTemporaryDirectory } from '#test/support/process-guard.ts';
 import { createFakeClock } from '#test/unit/app/shared/service/fake-clock.ts';
 import { runLocksCommand } from '#features/coordination/cli/locks.ts';
-import type { QueryCommandDeps } from '#app/shared/cli/run-query.ts';
+import type { QueryCommandDeps } from '#app/ensemble/cli/run-query.ts';
 import { createErrorReporter } from '#app/shared/cli/report-error.ts';
 
 const CLOSE_SESSION = -11;

@@ -1,17 +1,17 @@
 /** Declares query commands. A query command reads from one ensemble, prints the result and changes nothing. */
 
 import { InvalidArgumentError, type Command, type Option } from 'commander';
-import { hasConnectionOption } from '../../connections/cli/access/access-options.ts';
-import type { EnvironmentVariables } from '../../connections/cli/access/passwords.ts';
-import { SAVED_CONNECTION_PLACEHOLDER } from './arguments.ts';
-import { addHelpExamples, type HelpExample } from './help-examples.ts';
+import { hasConnectionOption } from './access/access-options.ts';
+import type { EnvironmentVariables } from '../../shared/cli/run-context.ts';
+import { SAVED_CONNECTION_PLACEHOLDER } from '../../shared/cli/arguments.ts';
+import { addHelpExamples, type HelpExample } from '../../shared/cli/help-examples.ts';
 import {
   parseEnsembleConnectionArguments,
   createEnsembleConnectionOptions,
   type EnsembleConnectionArguments,
   type RawEnsembleConnectionOptions,
 } from './one-ensemble-options.ts';
-import { createIdentityOption, looksLikeDataDirPath } from './server-files/data-dir-arguments.ts';
+import { createIdentityOption, looksLikeDataDirPath } from '../../shared/cli/server-files/data-dir-arguments.ts';
 
 const HELP_FOOTER =
   '\nThis command is read-only.\nExit codes: 0 success, 1 not found or query failed, 2 usage error, 130 interrupted.\nDocumentation: docs/';

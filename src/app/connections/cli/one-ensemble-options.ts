@@ -2,26 +2,28 @@
 
 import { existsSync } from 'node:fs';
 import { resolve } from 'node:path';
-import { Option } from 'commander';
+import { InvalidArgumentError, Option } from 'commander';
+import { getErrorMessage } from '#core/base/error-info.ts';
+import { toSingleLine } from '#core/model/display-escape.ts';
+import { readPasswordFileLines } from '../../secrets/node/password-file.ts';
 import {
   createConnectionCliOptions,
   parseConnectionCliOptions,
   type RawConnectionCliOptions,
   type ConnectionAccessArguments,
-} from '../../connections/cli/access/access-options.ts';
-import type { EnvironmentVariables } from '../../connections/cli/access/passwords.ts';
+} from './access/access-options.ts';
+import type { EnvironmentVariables } from '../../shared/cli/run-context.ts';
 import {
   parseAuthArguments,
-  readAuthFromEnv,
   parseTimeoutArgument,
   parseSourceArgument,
   type AuthArgument,
-} from './arguments.ts';
+} from '../../shared/cli/arguments.ts';
 import {
   createPointInTimeOption,
   requireDataDirForOption,
   type PointInTimeArgument,
-} from './server-files/data-dir-arguments.ts';
+} from '../../shared/cli/server-files/data-dir-arguments.ts';
 
 /** The parsed CLI arguments that say which ensemble a command uses, and how to connect to it. */
 export interface EnsembleConnectionArguments {
@@ -86,4 +88,30 @@ export function parseEnsembleConnectionArguments(
     timeoutMs: options.timeout ?? DEFAULT_CONNECT_TIMEOUT_MS,
     json: options.json === true,
   };
+}
+
+/**
+ * Reads credentials, one per line, from the environment variable `name` or from the file that `name_FILE` points to.
+ *
+ * @throws InvalidArgumentError if the file cannot be read or a line is malformed.
+ */
+export function readAuthFromEnv(env: EnvironmentVariables, name: string): readonly AuthArgument[] {
+  const value = env[name] ?? '';
+  const file = value === '' ? env[`${name}_FILE`] : undefined;
+  const lines = file === undefined || file === '' ? value.split(/\r?\n/) : readAuthFile(file, `${name}_FILE`);
+  const auth = parseAuthArguments(lines.filter((line) => line !== ''));
+  // A secret that was not mounted or a variable that was not set would otherwise look like a missing permission.
+  if (file !== undefined && auth.length === 0)
+    process.stderr.write(
+      `zooscope: warning: ${name}_FILE ${file === '' ? 'is empty' : `names the empty file ${toSingleLine(file)}`}, so it adds no credentials. The file needs a line such as digest:USER:PASSWORD\n`,
+    );
+  return auth;
+}
+
+function readAuthFile(file: string, variable: string): readonly string[] {
+  try {
+    return readPasswordFileLines(file, variable);
+  } catch (error) {
+    throw new InvalidArgumentError(getErrorMessage(error));
+  }
 }

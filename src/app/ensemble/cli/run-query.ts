@@ -8,9 +8,9 @@ import { znodeExists } from '#core/client/znode-existence.ts';
 import { CancelledError, KeeperError, UsageError, ZooError } from '#core/model/errors.ts';
 import { toSingleLine, escapeForDisplay } from '#core/model/display-escape.ts';
 import { installNodeUtf8Codec } from '#platform/runtime/node-text.ts';
-import { EXIT_USAGE, getExitCodeForSignal } from '../node/exit-codes.ts';
+import { EXIT_USAGE, getExitCodeForSignal } from '../../shared/node/exit-codes.ts';
 import type { CliEnsembleConnection, OpenEnsembleDeps } from './ensemble-connection.ts';
-import { describeMissingZnode, type ErrorReporter } from './report-error.ts';
+import { describeMissingZnode, type ErrorReporter } from '../../shared/cli/report-error.ts';
 
 export const EXIT_QUERY_FAILED = 1;
 /**

@@ -3,9 +3,9 @@
 import type { Command } from 'commander';
 import { formatConnectStringProblem } from '#core/model/connect-string.ts';
 import { toSingleLine } from '#core/model/display-escape.ts';
-import { PASSWORD_INPUT_HELP_TEXT } from '../../connections/cli/access/access-options.ts';
+import { PASSWORD_INPUT_HELP_TEXT } from '../../app/connections/cli/access/access-options.ts';
 import { suggestCommands, suggestOptionsBySynonym } from './command-suggestions.ts';
-import type { CommandSyntax, ParsedCommand } from './registration.ts';
+import type { CommandSyntax, ParsedCommand } from '../../app/shared/cli/registration.ts';
 
 const LOGIN_PROBLEM = formatConnectStringProblem({ what: 'login', entry: '' });
 const LOGIN_ADVICE = 'Set ZOOSCOPE_AUTH=digest:USER:PASSWORD, or use --sasl USER or --connection NAME.';
