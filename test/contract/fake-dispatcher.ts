@@ -5,7 +5,7 @@ import type { RpcCallOutcome } from '../../src/app/shared/contract/wire-api.ts';
 import type { RendererDispatcher, RendererDispatcherFactory } from '../../src/app/shared/node/renderer-session.ts';
 
 export const SAMPLE_BAD_VERSION_FAILURE: Failure = {
-  kind: 'answer',
+  kind: 'server',
   code: 'BadVersion',
   message: 'version 3 was shown, version 4 stands there: /a/b',
   layer: 'node',

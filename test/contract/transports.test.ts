@@ -242,7 +242,7 @@ describe.each(TEST_TRANSPORTS)('$name', (kind) => {
     const waiting = expectApiError(bad.call('wait', {}));
     await vi.waitFor(() => expect(dispatchers.running.size).toBe(1));
     bad.view.sendRaw(frame);
-    expect((await waiting).failure).toMatchObject({ kind: 'weather', code: 'ConnectionLost' });
+    expect((await waiting).failure).toMatchObject({ kind: 'transient', code: 'ConnectionLost' });
     await vi.waitFor(() => expect(dispatchers.running.size).toBe(0));
     expect(await good.call('echo', 2)).toBe(2);
     expect(logged.filter(([level]) => level === 'warn')).toHaveLength(1);
@@ -255,9 +255,9 @@ describe.each(TEST_TRANSPORTS)('$name', (kind) => {
     const waiting = expectApiError(call('wait', {}));
     await vi.waitFor(() => expect(dispatchers.running.size).toBe(1));
     api.close();
-    expect((await waiting).failure).toMatchObject({ kind: 'weather', code: 'ConnectionLost', retrySafe: false });
+    expect((await waiting).failure).toMatchObject({ kind: 'transient', code: 'ConnectionLost', retrySafe: false });
     const { failure } = await expectApiError(call('echo', 1));
-    expect(failure).toMatchObject({ kind: 'weather', code: 'ConnectionLost', retrySafe: true, hint: 'hint.appLost' });
+    expect(failure).toMatchObject({ kind: 'transient', code: 'ConnectionLost', retrySafe: true, hint: 'hint.appLost' });
     expect(api.linkState.kind).toBe('closed');
   });
 });

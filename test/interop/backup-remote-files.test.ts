@@ -172,7 +172,8 @@ describeWithPrerequisites(['sshd', 'kubectl', 'busybox'], 'files on another mach
     });
     shells.push(shell);
     await expect(shell.run('sleep 2', 10)).rejects.toThrow(/did not respond/);
-    for (; nowMs <= 50_000; nowMs += 500) await expect(shell.run(':', 10)).rejects.toMatchObject({ kind: 'weather' });
+    for (; nowMs <= 50_000; nowMs += 500)
+      await expect(shell.run(':', 10)).rejects.toMatchObject({ category: 'transient' });
     expect(attemptsMs).toEqual([0, 0, 1_000, 3_000, 7_000, 15_000, 30_000, 45_000]);
   });
 });

@@ -282,9 +282,9 @@ async function settleRequest<T>(call: Promise<T>): Promise<RequestOutcome<T> | n
   } catch (error) {
     if (!(error instanceof ZooError)) throw error;
     if (error.code === 'BadVersion') return { refused: error.code };
-    if (error.kind === 'weather') return error.retrySafe ? null : { unknown: true };
+    if (error.category === 'transient') return error.retrySafe ? null : { unknown: true };
     // A closed client sends nothing.
-    if (error.kind === 'usage' && error.code === 'Closed') return null;
+    if (error.category === 'usage' && error.code === 'Closed') return null;
     throw error;
   }
 }

@@ -60,7 +60,7 @@ export function createFakeClusterStatus(connectionId: string): ClusterStatus {
         ephemerals: null,
         dataBytes: null,
         failure: {
-          kind: 'weather',
+          kind: 'transient',
           code: 'SocketFailed',
           message: 'connection refused',
           layer: 'socket',

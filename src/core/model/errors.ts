@@ -1,8 +1,8 @@
 /**
- * Defines the error classes. Each has one of four kinds, which callers handle differently:
- * - answer: the server rejected the request with an error code. A retry gives the same result.
+ * Defines the error classes. Each has one of four categories, which callers handle differently:
+ * - server: the server rejected the request with an error code. A retry gives the same result.
  * - usage: the client rejected the request before sending it.
- * - weather: a transient failure of the connection, the session or the peer. `retrySafe` says whether the request
+ * - transient: a transient failure of the connection, the session or the peer. `retrySafe` says whether the request
  *   certainly had no effect.
  * - cancelled: the caller cancelled the operation.
  *
@@ -15,13 +15,23 @@ import { networkMessages } from '../messages/network.ts';
 import { getErrorCodeName, getServerErrorText, type ErrorCode, type ServerErrorName } from './error-code.ts';
 import type { FailureCode, NonUiErrorCode, LibraryCompatibilityErrorCode } from './failure-codes.ts';
 
-export type ZooErrorKind = 'answer' | 'usage' | 'weather' | 'cancelled';
+/** The released name of each category. Only `error.kind` in `zooscope/client` and stored jobs use these names. */
+export const RELEASED_KIND = {
+  server: 'answer',
+  usage: 'usage',
+  transient: 'weather',
+  cancelled: 'cancelled',
+} as const;
 
-const CATEGORY_BY_KIND = { answer: 'server', usage: 'usage', weather: 'transient', cancelled: 'cancelled' } as const;
-export type ErrorCategory = (typeof CATEGORY_BY_KIND)[ZooErrorKind];
+export type ErrorCategory = keyof typeof RELEASED_KIND;
+export type ZooErrorKind = (typeof RELEASED_KIND)[ErrorCategory];
+
+export const CATEGORY_BY_RELEASED_KIND = Object.fromEntries(
+  Object.entries(RELEASED_KIND).map(([category, kind]) => [kind, category]),
+) as Readonly<Record<ZooErrorKind, ErrorCategory>>;
 
 export abstract class ZooError extends KeyedError {
-  /** The form of `category` that is stored and sent to the UI. Users of `zooscope/client` should read `category`. */
+  /** The released form of `category`. Read `category` instead. */
   abstract readonly kind: ZooErrorKind;
   /**
    * A machine-readable identifier: the name of the ZooKeeper error code for server errors, and a Zooscope code
@@ -32,7 +42,7 @@ export abstract class ZooError extends KeyedError {
   abstract readonly retrySafe: boolean;
 
   get category(): ErrorCategory {
-    return CATEGORY_BY_KIND[this.kind];
+    return CATEGORY_BY_RELEASED_KIND[this.kind];
   }
 }
 
@@ -44,7 +54,7 @@ export function describeKeeperError(number: number, path: string | null): Messag
 /** The server replied with an error code (KeeperException in Apache's client). */
 export class KeeperError extends ZooError {
   override readonly name = 'KeeperError';
-  readonly kind = 'answer';
+  readonly kind = RELEASED_KIND.server;
   readonly code: ServerErrorName;
   readonly retrySafe = true;
   readonly number: number;
@@ -78,7 +88,7 @@ export interface TranslatableMessage {
  */
 export class UsageError extends ZooError {
   override readonly name = 'UsageError';
-  readonly kind = 'usage';
+  readonly kind = RELEASED_KIND.usage;
   readonly retrySafe = true;
   readonly code: FailureCode | NonUiErrorCode | LibraryCompatibilityErrorCode;
   readonly reason: TranslatableMessage | null;
@@ -98,7 +108,7 @@ export class UsageError extends ZooError {
 /** The received bytes violate the protocol: they are truncated, too large or malformed. */
 export class WireError extends ZooError {
   override readonly name = 'WireError';
-  readonly kind = 'weather';
+  readonly kind = RELEASED_KIND.transient;
   readonly code = 'Malformed';
   readonly retrySafe = false;
 }
@@ -106,7 +116,7 @@ export class WireError extends ZooError {
 /** The connection was lost before the reply arrived. */
 export class ConnectionLostError extends ZooError {
   override readonly name = 'ConnectionLostError';
-  readonly kind = 'weather';
+  readonly kind = RELEASED_KIND.transient;
   readonly code = 'ConnectionLoss';
   readonly retrySafe: boolean;
 
@@ -127,7 +137,7 @@ export class ResponseTimeoutError extends ConnectionLostError {
 /** The session has expired. Its ephemeral znodes and watches are gone, and a new session is needed. */
 export class SessionExpiredError extends ZooError {
   override readonly name = 'SessionExpiredError';
-  readonly kind = 'weather';
+  readonly kind = RELEASED_KIND.transient;
   readonly code = 'SessionExpired';
   readonly retrySafe = false;
 }
@@ -135,7 +145,7 @@ export class SessionExpiredError extends ZooError {
 /** The server refused the credentials and closed the connection. */
 export class AuthFailedError extends ZooError {
   override readonly name = 'AuthFailedError';
-  readonly kind = 'answer';
+  readonly kind = RELEASED_KIND.server;
   readonly code = 'AuthFailed';
   readonly retrySafe = true;
 }
@@ -143,7 +153,7 @@ export class AuthFailedError extends ZooError {
 /** The caller cancelled the operation. A request that was already sent may still take effect. */
 export class CancelledError extends ZooError {
   override readonly name = 'CancelledError';
-  readonly kind = 'cancelled';
+  readonly kind = RELEASED_KIND.cancelled;
   readonly code = 'Cancelled';
   readonly retrySafe: boolean;
 

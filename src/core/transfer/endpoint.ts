@@ -277,7 +277,7 @@ export class TransferEnsembleConnection {
             throw error;
           // If the session provider refused to open a session, throw its error. If an existing session has ended, wait
           // and then open a new one.
-          if (error.kind === 'usage' && this.#client === null) throw error;
+          if (error.category === 'usage' && this.#client === null) throw error;
           lastFailure = getErrorText(error);
           await cancellableSleep(this.clock, RETRY_DELAY_MS, this.signal);
         }
@@ -315,7 +315,7 @@ export class TransferEnsembleConnection {
  * request, unless the error has `retrySafe` set.
  */
 export function isConnectionFailure(error: unknown): error is ZooError {
-  return error instanceof ZooError && error.kind === 'weather';
+  return error instanceof ZooError && error.category === 'transient';
 }
 
 /** The error codes of a server that is temporarily unable to serve. The same request may succeed later. */

@@ -52,7 +52,7 @@ class EngineJob extends ControllableJob {
         await this.#end('stopped', null);
         throw error;
       }
-      return await this.#end(error.kind === 'cancelled' && run.control.cancelled ? 'cancelled' : 'stopped', error);
+      return await this.#end(error.category === 'cancelled' && run.control.cancelled ? 'cancelled' : 'stopped', error);
     }
   }
 

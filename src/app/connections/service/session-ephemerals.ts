@@ -38,7 +38,7 @@ export async function summarizeSessionEphemerals(
 }
 
 function fallBackToCreated(error: unknown, created: readonly string[]): readonly string[] {
-  if (error instanceof ZooError && error.kind !== 'cancelled') return created;
+  if (error instanceof ZooError && error.category !== 'cancelled') return created;
   throw error;
 }
 

@@ -168,11 +168,11 @@ const listRefused = (server: ServerAddress, deps: ServerQueryDeps): string[] =>
  * @param text The reply, or null if the command is not allowed.
  */
 function describeUnusableReply(text: string | null): Partial<ServerStatus> {
-  const silent = (message: MessageText): Failure => createFailure('answer', 'ServerSilent', message);
+  const silent = (message: MessageText): Failure => createFailure('server', 'ServerSilent', message);
   if (text === null) return { failure: silent(serviceMessages.srvrNotAllowed()) };
   // A ZooKeeper or Keeper server without a leader sends this text in reply to every command.
   if (/not currently serving requests/.test(text))
-    return { failure: createFailure('answer', 'NotServing', serviceMessages.notServing()) };
+    return { failure: createFailure('server', 'NotServing', serviceMessages.notServing()) };
   const reply = text.trim().slice(0, 200);
   return reply === ''
     ? { silence: 'closed', failure: silent(serviceMessages.emptyResponse()) }

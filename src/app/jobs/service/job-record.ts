@@ -6,6 +6,7 @@
 import * as v from 'valibot';
 import { TransferZnodeResult, TransferJob, type AnyTransferJobSpec } from '../contract/jobs.ts';
 import { ReviewSelection } from '../contract/review.ts';
+import { CATEGORY_BY_RELEASED_KIND, RELEASED_KIND } from '#core/model/errors.ts';
 import { ADDED_WARNING_KINDS } from '#core/model/job-warnings.ts';
 import { limitFileLists } from '#core/model/local-file-changes.ts';
 import type { JobResult, JobProgress } from '#core/transfer/api.ts';
@@ -114,6 +115,13 @@ const MOVE_CHILDREN_KIND = 'moveChildren';
 /** Precedes the stored kind of a reviewed job. An older release would ignore its selection, and write every znode. */
 const REVIEWED_PREFIX = 'reviewed:';
 
+/** Renames the kind of a failure. A stored job has the released names, because an older release rejects any other. */
+function renameFailureKind(failure: unknown, names: Readonly<Record<string, string>>): unknown {
+  return v.is(v.object({ kind: v.string() }), failure)
+    ? { ...failure, kind: names[failure.kind] ?? failure.kind }
+    : failure;
+}
+
 /** Serializes a job as one line of JSON, without a line ending. */
 export function serializeStoredJob(job: StoredJob): string {
   const { work } = job.record;
@@ -121,7 +129,8 @@ export function serializeStoredJob(job: StoredJob): string {
   const prefix = 'reviewed' in work && work.reviewed === true ? REVIEWED_PREFIX : '';
   // An older release rejects a record that has an unknown kind of warning, but ignores an unknown field.
   const warnings = job.record.warnings?.filter((each) => !ADDED_WARNING_KINDS.some((added) => added === each.kind));
-  const record = { ...job.record, warnings, work: { ...work, kind: prefix + kind } };
+  const failure = renameFailureKind(job.record.failure, RELEASED_KIND);
+  const record = { ...job.record, warnings, failure, work: { ...work, kind: prefix + kind } };
   const stored = {
     ...job,
     record,
@@ -140,6 +149,7 @@ const StoredJobSchema = v.object({
 export function parseStoredJob(text: string): StoredJob | null {
   try {
     const value: unknown = JSON.parse(text, (key, field: unknown) => {
+      if (key === 'failure') return renameFailureKind(field, CATEGORY_BY_RELEASED_KIND);
       if (key === 'kind' && typeof field === 'string')
         return field.replace(REVIEWED_PREFIX, '').replace(MOVE_CHILDREN_KIND, 'move');
       const match = typeof field === 'string' ? BIGINT_PATTERN.exec(field) : null;

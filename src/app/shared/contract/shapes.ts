@@ -95,11 +95,8 @@ export const TranslationSchema = v.object({ language: LanguageTagSchema, templat
 
 /** An error, serialized with all its details for the UI. */
 export const FailureSchema = v.object({
-  /**
-   * The category: a server error (`answer`), a usage error, a transient error (`weather`), a cancellation, a call that
-   * the dispatcher rejected (`denied`), or a bug in Zooscope.
-   */
-  kind: v.picklist(['answer', 'usage', 'weather', 'cancelled', 'denied', 'bug']),
+  /** The error's category, `denied` for a call that the dispatcher rejected, or `bug`. */
+  kind: v.picklist(['server', 'usage', 'transient', 'cancelled', 'denied', 'bug']),
   /** The error code, such as NoNode, BadVersion, ConnectionLoss, ReadOnlyConnection or InvalidParams. */
   code: v.string(),
   message: v.string(),

@@ -11,7 +11,7 @@ import type { FailureHintKey } from '../contract/hints.ts';
 import type { Failure, FailureLayer } from '../contract/shapes.ts';
 import { UnsupportedError } from '#core/model/capabilities.ts';
 import type { BuiltInFailureCode, FailureCode } from '#core/model/failure-codes.ts';
-import { KeeperError, UsageError, ZooError, type TranslatableMessage } from '#core/model/errors.ts';
+import { KeeperError, UsageError, ZooError, type ErrorCategory, type TranslatableMessage } from '#core/model/errors.ts';
 
 interface BuiltInAdvice {
   readonly layer: FailureLayer;
@@ -205,10 +205,10 @@ const ADVICE_BY_REASON: Readonly<Record<string, BuiltInAdvice>> = {
 };
 
 /** The default advice for an error code that has no entry above, such as a code from a newer server. */
-const ADVICE_BY_KIND: Readonly<Record<ZooError['kind'], BuiltInAdvice>> = {
-  answer: advice('request', null),
+const ADVICE_BY_CATEGORY: Readonly<Record<ErrorCategory, BuiltInAdvice>> = {
+  server: advice('request', null),
   usage: advice('request', null),
-  weather: advice('session', 'hint.retry'),
+  transient: advice('session', 'hint.retry'),
   cancelled: advice('app', null),
 };
 
@@ -235,9 +235,10 @@ export function registerFailures(table: FailureAdviceByCode): void {
 export function toFailure(error: unknown, path: string | null = null): Failure {
   if (!(error instanceof ZooError)) return toBugFailure(error, path);
   const reason = error instanceof UsageError || error instanceof UnsupportedError ? error.reason : null;
-  const { layer, hint } = ADVICE_BY_REASON[reason?.key ?? ''] ?? findAdvice(error.code) ?? ADVICE_BY_KIND[error.kind];
+  const { layer, hint } =
+    ADVICE_BY_REASON[reason?.key ?? ''] ?? findAdvice(error.code) ?? ADVICE_BY_CATEGORY[error.category];
   return {
-    kind: error.kind,
+    kind: error.category,
     code: error.code,
     ...toTextFields('message', error.text),
     layer,
@@ -263,7 +264,7 @@ export function createFailure(
   path: string | null = null,
   reason: TranslatableMessage | null = null,
 ): Failure {
-  const { layer, hint } = findAdvice(code) ?? ADVICE_BY_KIND.usage;
+  const { layer, hint } = findAdvice(code) ?? ADVICE_BY_CATEGORY.usage;
   return {
     kind,
     code,

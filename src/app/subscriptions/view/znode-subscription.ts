@@ -265,7 +265,7 @@ export class ZnodeSubscription<T> {
       this.value.value = result.value;
       this.failure.value = null;
       this.#options.onValue?.(result.value);
-    } else if (result.failure.kind === 'weather' && !isRequested && this.#hasResult) {
+    } else if (result.failure.kind === 'transient' && !isRequested && this.#hasResult) {
       // The connection's banner already gives the reason.
       this.#isOverdue.value = true;
     } else {

@@ -58,7 +58,7 @@ async function readSmallNodes(client: ZooKeeper, nodes: readonly NodeToDelete[],
     if (paths.length === 0 || (await client.identifyServer()).features.multiRead !== 'yes') return null;
     return await readDataInBatch(client, paths, { signal, replyBytes });
   } catch (error) {
-    if (error instanceof ZooError && (error.kind === 'answer' || error.kind === 'usage')) return null;
+    if (error instanceof ZooError && (error.category === 'server' || error.category === 'usage')) return null;
     throw error;
   }
 }

@@ -74,7 +74,7 @@ export class DeleteRun {
     this.#planned = nodes;
     this.#preferAtomic = preferAtomic && undeletable.length === 0;
     for (const path of undeletable)
-      this.#reportNotDeleted(path, createFailure('answer', 'NotEmpty', serviceMessages.childrenUnlistable(), path));
+      this.#reportNotDeleted(path, createFailure('server', 'NotEmpty', serviceMessages.childrenUnlistable(), path));
   }
 
   async run(): Promise<DeleteOutcome> {
@@ -131,8 +131,9 @@ export class DeleteRun {
     },
     onFailed: (nodes, error) => {
       if (!(error instanceof ZooError)) throw error;
-      if (error.kind === 'cancelled') return;
-      if (error.kind === 'weather') this.#stopped ??= toFailure(error, nodes.length === 1 ? nodes[0]?.path : undefined);
+      if (error.category === 'cancelled') return;
+      if (error.category === 'transient')
+        this.#stopped ??= toFailure(error, nodes.length === 1 ? nodes[0]?.path : undefined);
       if (isKeeperError(error, 'NoNode')) this.#alreadyGone++;
       else if (!error.retrySafe) this.#lostReplies.push({ nodes, error });
       else for (const { path } of nodes) this.#reportNotDeleted(path, toFailure(error, path));
@@ -169,7 +170,7 @@ export class DeleteRun {
       return true;
     } catch (error) {
       if (!(error instanceof ZooError)) throw error;
-      if (error.kind !== 'cancelled') this.#stopped ??= toFailure(error);
+      if (error.category !== 'cancelled') this.#stopped ??= toFailure(error);
       return false;
     }
   }
@@ -185,7 +186,7 @@ export class DeleteRun {
     if (reason === 'gone') this.#alreadyGone++;
     else if (reason !== undefined) this.#reportNotDeleted(path, toSkipFailure(path, reason));
     else if (this.#blocked.has(path))
-      this.#reportNotDeleted(path, createFailure('answer', 'NotEmpty', serviceMessages.descendantSkipped(), path));
+      this.#reportNotDeleted(path, createFailure('server', 'NotEmpty', serviceMessages.descendantSkipped(), path));
     else return false;
     return true;
   }
@@ -267,7 +268,7 @@ function findSkipReason(node: NodeToDelete, image: ZnodeBeforeImage | null): Ski
 
 function toSkipFailure(path: string, reason: Exclude<SkipReason, 'gone'>): Failure {
   if (reason === 'recreated') {
-    return createFailure('answer', 'BadVersion', serviceMessages.recreated(), path);
+    return createFailure('server', 'BadVersion', serviceMessages.recreated(), path);
   }
   return toFailure(new KeeperError(reason === 'modified' ? ErrorCode.BadVersion : ErrorCode.NoAuth, path), path);
 }

@@ -55,7 +55,7 @@ export class WatchDeliveryProbe {
         if (error instanceof CancelledError || !(error instanceof ZooError)) throw error;
         if (isKeeperError(error, 'NoNode'))
           return { kind: 'refused', reason: healthErrors.probeParentMissing({ path: parent }) };
-        const isRefusal = error.kind === 'answer' || error instanceof AuthFailedError;
+        const isRefusal = error.category === 'server' || error instanceof AuthFailedError;
         return isRefusal
           ? { kind: 'refused', reason: healthErrors.probeRejected({ path: parent, code: error.code }) }
           : FAILED;

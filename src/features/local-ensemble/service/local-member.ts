@@ -218,7 +218,7 @@ export class LocalEnsembleMember {
     this.#process = null;
     if (this.#ending === null) {
       const { text, reason } = describeServerExit(this.id, exit, this.#state !== 'starting');
-      this.#setState('failed', createFailure('weather', 'LocalServerFailed', text, null, reason));
+      this.#setState('failed', createFailure('transient', 'LocalServerFailed', text, null, reason));
     } else this.#setState(this.#ending, null);
   }
 

@@ -147,12 +147,12 @@ describe('errors', () => {
       new CancelledError('x', true),
       new CancelledError(),
     ];
-    expect(errors.map((error) => [error.kind, error.code, error.retrySafe])).toEqual([
-      ['answer', 'NoNode', true],
+    expect(errors.map((error) => [error.category, error.code, error.retrySafe])).toEqual([
+      ['server', 'NoNode', true],
       ['usage', 'BadPath', true],
-      ['weather', 'Malformed', false],
-      ['weather', 'ConnectionLoss', false],
-      ['weather', 'ConnectionLoss', true],
+      ['transient', 'Malformed', false],
+      ['transient', 'ConnectionLoss', false],
+      ['transient', 'ConnectionLoss', true],
       ['cancelled', 'Cancelled', false],
       ['cancelled', 'Cancelled', true],
     ]);

@@ -2,7 +2,7 @@
 
 import { readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
-import { parseStoredJob } from '#app/jobs/service/job-record.ts';
+import { parseStoredJob, serializeStoredJob } from '#app/jobs/service/job-record.ts';
 import { JobResumeLog } from '#core/transfer/job-log.ts';
 import {
   createLiveEnsembleSubtreeRef,
@@ -32,6 +32,16 @@ test('a stored job keeps its failure in English and with its message key', () =>
     message: 'permission denied by the ACL (NoAuth): /a',
     messageKeyed: { key: expect.any(String), text: 'permission denied by the ACL (NoAuth): /a' },
   });
+});
+
+test.each([
+  ['answer', 'server'],
+  ['weather', 'transient'],
+  ['bug', 'bug'],
+])('a failure that is stored as %s loads as %s, and is stored unchanged', (stored, kind) => {
+  const job = parseStoredJob(readFixture('job.json', '8297b212').replace('"kind":"answer"', `"kind":"${stored}"`));
+  expect(job?.record.failure?.kind).toBe(kind);
+  expect(JSON.parse(serializeStoredJob(job!))).toMatchObject({ record: { failure: { kind: stored } } });
 });
 
 test('a stored copy job keeps the profile IDs of its connections', () => {

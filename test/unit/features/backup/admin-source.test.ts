@@ -79,7 +79,7 @@ test('a snapshot that is too short, too long or cut off fails', async () => {
   await expect(capture((response) => begin(response, 9).end(SNAPSHOT))).rejects.toThrow(/17 of 9 bytes/);
   await expect(
     capture((response) => begin(response, 99).write(SNAPSHOT, () => response.destroy())),
-  ).rejects.toMatchObject({ kind: 'weather' });
+  ).rejects.toMatchObject({ category: 'transient' });
 });
 
 test('credentials are not sent to another web server, an old release or a server without a quorum', async () => {

@@ -22,7 +22,7 @@ import type { ConnectionTestStepResult } from './connection-test-report.ts';
 const TIMED_OUT = Symbol('late');
 
 function failed(code: FailureCode, message: MessageText): ConnectionTestStepResult {
-  return { outcome: 'failed', detail: message, failure: createFailure('weather', code, message) };
+  return { outcome: 'failed', detail: message, failure: createFailure('transient', code, message) };
 }
 
 /** Checks that the host name resolves to an address. */
@@ -87,7 +87,7 @@ export async function checkSessionEstablished(
   };
   if (state !== 'connectedReadOnly') return { outcome: 'ok', said: { key: 'session', values } };
   const problem = connectionTestMessages.readOnlyServer();
-  return { outcome: 'warning', detail: problem, failure: createFailure('weather', 'NotReadOnly', problem) };
+  return { outcome: 'warning', detail: problem, failure: createFailure('transient', 'NotReadOnly', problem) };
 }
 
 /**

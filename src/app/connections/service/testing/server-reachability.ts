@@ -140,7 +140,7 @@ function toTimeoutResult(layer: ConnectionNetworkLayer, address: string, limitMs
     layer === 'tls'
       ? connectionTestMessages.tlsTimedOut({ server: address, ms: limitMs })
       : connectionTestMessages.connectTimedOut({ server: address, ms: limitMs });
-  return { outcome: 'failed', detail, failure: createFailure('weather', 'SocketTimeout', detail) };
+  return { outcome: 'failed', detail, failure: createFailure('transient', 'SocketTimeout', detail) };
 }
 
 function toStepResult(layer: ConnectionNetworkLayer, end: NetworkLayerCheckResult): ConnectionTestStepResult {
@@ -150,7 +150,7 @@ function toStepResult(layer: ConnectionNetworkLayer, end: NetworkLayerCheckResul
     return {
       outcome: 'failed',
       detail: reason,
-      failure: createFailure('weather', failure?.code ?? 'SocketFailed', reason),
+      failure: createFailure('transient', failure?.code ?? 'SocketFailed', reason),
       ...(certificate === undefined ? {} : { certificate }),
     };
   }

@@ -185,7 +185,7 @@ function createConnectionLostFailure(state: BackendConnectionState, unsent: bool
   const problem = unsent ? serviceMessages.backendNotConnected() : serviceMessages.backendLost();
   const message = state.reason === null ? problem : joinMessages('colon', [problem, state.reason]);
   return createFailure({
-    kind: 'weather',
+    kind: 'transient',
     code: CONNECTION_LOST_CODE,
     ...toTextFields('message', message),
     hint: 'hint.appLost',

@@ -24,7 +24,7 @@ function describeFailure(status: number, text: string): MessageText {
 function createFileError(status: number, text: string): ApiError {
   const lost = status === 0;
   return new ApiError({
-    kind: lost ? 'weather' : 'usage',
+    kind: lost ? 'transient' : 'usage',
     code: lost ? 'ConnectionLost' : 'FileFailed',
     layer: 'app',
     hint: null,

@@ -80,11 +80,13 @@ async function runExport(
   );
   const { state, failure, progress, consistency } = await job.run().finally(onCancel(signal, () => job.cancel()));
   if (state === 'cancelled') throw new CancelledError();
-  if (failure?.kind === 'usage') throw failure;
+  if (failure?.category === 'usage') throw failure;
   if (failure !== null) {
-    const cause = (failure.kind === 'weather' ? source.describeFailure() : null) ?? getErrorText(failure);
+    const cause = (failure.category === 'transient' ? source.describeFailure() : null) ?? getErrorText(failure);
     const message = errors.exportFailed({ source: connect, cause });
-    throw failure.kind === 'weather' ? new ConnectionLostError(message, false) : new UsageError('Unreachable', message);
+    throw failure.category === 'transient'
+      ? new ConnectionLostError(message, false)
+      : new UsageError('Unreachable', message);
   }
   const unreadable = progress.leftOut['unreadable'] ?? 0;
   const paths = unreadablePaths.map((path, index) => (index < MAX_LISTED_PATHS ? path : '…')).join(', ');

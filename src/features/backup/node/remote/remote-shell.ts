@@ -90,7 +90,7 @@ export class RemoteShell {
       this.#throwIfClosed();
       const error = cause instanceof DialError ? toZooError(cause) : cause;
       if (!(error instanceof ZooError)) throw error;
-      const [firstMs, maxMs] = error.kind === 'usage' ? REFUSED_BACKOFF_MS : BACKOFF_MS;
+      const [firstMs, maxMs] = error.category === 'usage' ? REFUSED_BACKOFF_MS : BACKOFF_MS;
       const count = this.#failure?.count ?? 0;
       this.#failure = { error, count: count + 1, untilMs: monotonicMs() + Math.min(maxMs, firstMs * 2 ** count) };
       throw error;

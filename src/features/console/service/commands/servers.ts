@@ -101,7 +101,7 @@ function queryServers(
       if (!isWhitelistRefusal(text) && !refusedByKeeper) return { server, text };
       call.note(refusedByKeeper ? 'wordRefusedByKeeper' : 'wordRefused', { server, word: commandName });
     } catch (error) {
-      if (!(error instanceof ZooError) || error.kind === 'cancelled') throw error;
+      if (!(error instanceof ZooError) || error.category === 'cancelled') throw error;
       call.print('note', error.message.includes(server) ? error.message : `${server}: ${error.message}`);
     }
     return { server, text: null };

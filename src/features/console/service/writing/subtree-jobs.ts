@@ -292,7 +292,7 @@ export async function deleteAndReportNodes(
     check() {
       throwIfCancelled(signal);
       if (stopped !== null)
-        throw new ConsoleError(stopped.kind === 'weather' ? 'unreached' : 'failed', 'stopped', {
+        throw new ConsoleError(stopped.kind === 'transient' ? 'unreached' : 'failed', 'stopped', {
           reason: stopped.messageKeyed ?? stopped.message,
         });
       if (leftCount > 0) throw createCommandError('notAll', { nodes: leftCount });

@@ -251,7 +251,7 @@ describe('connection state', () => {
     h.ensemble.refusedSchemes.add('sasl');
     const connectionId = await h.open();
     expect(await h.fail('connections.addAuth', { connectionId, scheme: 'sasl', user: '', secret: 'x' })).toMatchObject({
-      kind: 'answer',
+      kind: 'server',
       code: 'AuthFailed',
       layer: 'auth',
       hint: 'hint.checkCredentials',

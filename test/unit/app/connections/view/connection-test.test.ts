@@ -24,7 +24,7 @@ const createStep = (
   failure:
     code === undefined
       ? null
-      : { kind: 'weather', code, message: '', layer: 'socket', path: null, retrySafe: true, hint: null },
+      : { kind: 'transient', code, message: '', layer: 'socket', path: null, retrySafe: true, hint: null },
 });
 
 describe('the automatic connection test', () => {

@@ -20,18 +20,18 @@ describe('toFailure', () => {
   test.each([
     [
       new KeeperError(ErrorCode.BadVersion, '/a'),
-      { kind: 'answer', code: 'BadVersion', layer: 'node', hint: 'hint.compare', path: '/a', retrySafe: true },
+      { kind: 'server', code: 'BadVersion', layer: 'node', hint: 'hint.compare', path: '/a', retrySafe: true },
     ],
     [new KeeperError(ErrorCode.NoAuth, '/a'), { layer: 'permission', hint: 'hint.addAuth' }],
     [new KeeperError(-999), { code: 'Error-999', layer: 'request', hint: null, path: null }],
     [
       new ConnectionLostError('lost', true),
-      { kind: 'weather', layer: 'socket', retrySafe: false, hint: 'hint.lookThenRetry' },
+      { kind: 'transient', layer: 'socket', retrySafe: false, hint: 'hint.lookThenRetry' },
     ],
-    [new ConnectionLostError('lost', false), { kind: 'weather', retrySafe: true }],
-    [new SessionExpiredError('over'), { kind: 'weather', layer: 'session', hint: 'hint.reopen' }],
-    [new AuthFailedError('no'), { kind: 'answer', layer: 'auth', hint: 'hint.checkCredentials' }],
-    [new WireError('nonsense'), { kind: 'weather', code: 'Malformed', hint: 'hint.checkServer' }],
+    [new ConnectionLostError('lost', false), { kind: 'transient', retrySafe: true }],
+    [new SessionExpiredError('over'), { kind: 'transient', layer: 'session', hint: 'hint.reopen' }],
+    [new AuthFailedError('no'), { kind: 'server', layer: 'auth', hint: 'hint.checkCredentials' }],
+    [new WireError('nonsense'), { kind: 'transient', code: 'Malformed', hint: 'hint.checkServer' }],
     [new CancelledError(), { kind: 'cancelled', code: 'Cancelled', hint: null }],
     [new UsageError('RequestTooLarge', 'too large'), { kind: 'usage', hint: 'hint.tooBig' }],
     [

@@ -60,7 +60,7 @@ export function createFakeApi(): FakeApi {
   };
 }
 
-export function createApiError(code: string, message = code, kind: Failure['kind'] = 'answer'): ApiError {
+export function createApiError(code: string, message = code, kind: Failure['kind'] = 'server'): ApiError {
   return new ApiError({ kind, code, message, layer: 'node', hint: null, path: null, retrySafe: true });
 }
 

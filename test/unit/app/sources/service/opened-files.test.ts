@@ -88,7 +88,7 @@ test('an opened file serves the tree and znode calls', async () => {
   expect(await h.call('acl.read', target)).toMatchObject({ acl: OPEN_ENTRIES, masked: false, identities: null });
   expect(await h.fail('acl.read', { connectionId, path: '/config/配置' })).toMatchObject({ code: 'NotInFile' });
   expect(await h.fail('node.read', { connectionId, path: '/none' })).toMatchObject({
-    kind: 'answer',
+    kind: 'server',
     code: 'NoNode',
   });
 });

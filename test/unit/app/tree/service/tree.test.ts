@@ -71,7 +71,7 @@ describe('tree.children', () => {
       code: 'NoNode',
     });
     expect(await h.fail('tree.children', { ...common, path: '/locked', wideAbove: null })).toMatchObject({
-      kind: 'answer',
+      kind: 'server',
       code: 'NoAuth',
       layer: 'permission',
       hint: 'hint.addAuth',

@@ -131,7 +131,7 @@ describe('node.write', () => {
         throw new ConnectionLostError('the connection was lost', true);
     };
     expect(await h.fail('node.write', { connectionId, path: '/', data: null, version: 0 })).toMatchObject({
-      kind: 'weather',
+      kind: 'transient',
       code: 'ConnectionLoss',
       retrySafe: false,
       hint: 'hint.lookThenRetry',

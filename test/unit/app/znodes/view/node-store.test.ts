@@ -131,7 +131,7 @@ describe('the node store', () => {
     const close = await openNode();
     api.stub('node.read', () => createNodeReadResult('one', 0));
     api.stub('node.write', () => {
-      throw createApiError('ConnectionLoss', 'lost', 'weather');
+      throw createApiError('ConnectionLoss', 'lost', 'transient');
     });
     store.edit('c', '/a', toUtf8Bytes('mine'));
     await store.save('c', '/a');

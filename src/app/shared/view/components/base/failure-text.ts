@@ -30,7 +30,7 @@ function describeProblem({ kind, code, reason, message, messageKeyed }: Failure,
   const text = cause(messageKeyed ?? message);
   if (category === undefined) return [text];
   // These messages add only the path, or the internal name of the rejected call.
-  if (kind === 'answer' || kind === 'denied' || code === 'NotUndoable') return [category];
+  if (kind === 'server' || kind === 'denied' || code === 'NotUndoable') return [category];
   // The category would repeat a message that has the code, or a usage error's message, which names the problem.
   const isComplete = text.includes(code) || (kind === 'usage' && (hasHeading || code === 'ReadOnlyConnection'));
   if (isComplete && messageKeyed !== undefined)
