@@ -8,6 +8,7 @@ import { isCreateMode } from '../core/model/create-mode.ts';
 import { WireError } from '../core/model/errors.ts';
 import { formatHexId } from '../core/model/zxid.ts';
 import { nullableUstringCodec } from '../core/wire/jute/codec.ts';
+import { OpCode } from '../core/wire/op-code.ts';
 import { CreateRequest } from '../core/wire/operations/create.ts';
 import { CreateTtlRequest } from '../core/wire/operations/create-ttl.ts';
 import { DeleteRequest } from '../core/wire/operations/delete.ts';
@@ -16,7 +17,7 @@ import { SetAclRequest } from '../core/wire/operations/set-acl.ts';
 import { SetDataRequest } from '../core/wire/operations/set-data.ts';
 import type { AccessControl } from './processors/auth/access-control.ts';
 import { decodeRequestBody } from './processors/prepare/prepare-context.ts';
-import { OpCode, type ServerRequest } from './processors/server-request.ts';
+import type { ServerRequest } from './processors/server-request.ts';
 import type { TxnApplyResult } from './tree/tree-reader.ts';
 import type { TreeChange } from './tree/tree-change.ts';
 import type { Transaction, TxnBody } from './txn/transaction.ts';
@@ -119,7 +120,7 @@ export class AuditLogger {
     const action = toAuditedAction(request);
     if (action === null) return;
     const { operation, mode, acl } = action;
-    const failed = result.type === -1;
+    const failed = result.type === OpCode.error;
     const znode = failed || !('path' in body) ? action.path : body.path;
     this.#write(
       { ...this.#describeRequester(request), operation, znode, mode, ...(acl === undefined ? {} : { acl }) },
@@ -130,7 +131,7 @@ export class AuditLogger {
   /** Logs each operation of a successful multi. A failed multi is logged as a single failure. */
   #logMulti(request: ServerRequest, bodies: readonly TxnBody[], results: readonly TxnApplyResult[]): void {
     const requester = this.#describeRequester(request);
-    if (results.some(({ type }) => type === -1)) {
+    if (results.some(({ type }) => type === OpCode.error)) {
       this.#write({ ...requester, operation: 'multiOperation' }, 'failure');
       return;
     }

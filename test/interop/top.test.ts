@@ -10,7 +10,7 @@ import { afterAll, beforeAll, expect, test, vi } from 'vitest';
 import type { ZooKeeper } from '../../src/core/client/api.ts';
 import { connectZooKeeper } from '../../src/core/client/connect-zookeeper.ts';
 import { formatHexId } from '../../src/core/model/zxid.ts';
-import { OpCode } from '../../src/core/wire/operations.ts';
+import { OpCode } from '../../src/core/wire/op-code.ts';
 import { CLI_LAUNCHER_PATH, spawnCli } from '../e2e/cli-process.ts';
 import { startApacheStandalone } from '../support/apache.ts';
 import { createTemporaryDirectory, killChildOnExit, removeTemporaryDirectory } from '../support/process-guard.ts';

@@ -10,7 +10,7 @@ import { describeInvalidCreatePath, getInvalidPathText } from '../model/znode-pa
 import { isSequentialMode, isTtlMode, MAX_TTL_MS, type CreateMode } from '../model/create-mode.ts';
 import { KeeperError, UsageError } from '../model/errors.ts';
 import { ErrorCode } from '../model/error-code.ts';
-import { OpCode } from '../wire/operations.ts';
+import { OpCode } from '../wire/op-code.ts';
 import type { AuthInfo, MultiOp } from './api.ts';
 
 const PATH_NOT_A_STRING = 'path must be a string';

@@ -1,6 +1,6 @@
 /** Estimates the share of the scheduler's window that a bulk request takes. */
 
-import { OpCode } from '../wire/operations.ts';
+import { OpCode } from '../wire/op-code.ts';
 import type { ScheduledRequest } from './request-scheduler.ts';
 
 /** On Apache's server, this many operations in a multi cost about as much as one request. With four writes, other clients wait longer. */

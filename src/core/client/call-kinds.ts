@@ -7,7 +7,7 @@ import { ErrorCode } from '../model/error-code.ts';
 import { WireError } from '../model/errors.ts';
 import type { Stat } from '../model/stat.ts';
 import type { WireOperation } from '../wire/operation.ts';
-import { OpCode } from '../wire/operations.ts';
+import { OpCode } from '../wire/op-code.ts';
 import { CREATE_OPERATION } from '../wire/operations/create.ts';
 import { CREATE2_OPERATION, type Create2Response } from '../wire/operations/create2.ts';
 import { CREATE_CONTAINER_OPERATION } from '../wire/operations/create-container.ts';

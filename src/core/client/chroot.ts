@@ -1,6 +1,6 @@
 /** Converts between client paths and server paths. A server path has the chroot as its prefix. */
 
-import { OpCode } from '../wire/operations.ts';
+import { OpCode } from '../wire/op-code.ts';
 import type { MultiOp, MultiReadOp, MultiResult } from '../wire/operations/multi.ts';
 
 /**

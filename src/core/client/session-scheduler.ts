@@ -6,7 +6,8 @@
 import type { Clock } from '../base/clock.ts';
 import type { CancelSignal } from '../base/signal.ts';
 import { throwIfCancelled } from '../tasks/cancel.ts';
-import { OpCode, OPERATIONS_BY_CODE } from '../wire/operations.ts';
+import { OpCode } from '../wire/op-code.ts';
+import { OPERATIONS_BY_CODE } from '../wire/operations.ts';
 import type { BulkScheduler } from './api.ts';
 import type { BulkRequest } from './bulk-request.ts';
 import { MAX_UNSIZED_READS, RequestScheduler } from './request-scheduler.ts';

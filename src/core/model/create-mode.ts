@@ -18,19 +18,23 @@ export function isCreateMode(flags: number): flags is CreateMode {
 }
 
 export function isSequentialMode(mode: CreateMode): boolean {
-  return mode === 2 || mode === 3 || mode === 6;
+  return (
+    mode === CreateMode.PERSISTENT_SEQUENTIAL ||
+    mode === CreateMode.EPHEMERAL_SEQUENTIAL ||
+    mode === CreateMode.PERSISTENT_SEQUENTIAL_WITH_TTL
+  );
 }
 
 export function isEphemeralMode(mode: CreateMode): boolean {
-  return mode === 1 || mode === 3;
+  return mode === CreateMode.EPHEMERAL || mode === CreateMode.EPHEMERAL_SEQUENTIAL;
 }
 
 export function isTtlMode(mode: CreateMode): boolean {
-  return mode === 5 || mode === 6;
+  return mode === CreateMode.PERSISTENT_WITH_TTL || mode === CreateMode.PERSISTENT_SEQUENTIAL_WITH_TTL;
 }
 
 export function isContainerMode(mode: CreateMode): boolean {
-  return mode === 4;
+  return mode === CreateMode.CONTAINER;
 }
 
 /** The maximum time to live: 2^40 - 1 ms (EphemeralType.TTL). */

@@ -1,4 +1,4 @@
-/** The table of all operations of the client protocol (ZooDefs.OpCode). */
+/** The table of all operations of the client protocol. */
 
 import type { WireOperation } from './operation.ts';
 import { CHECK_OPERATION } from './operations/check.ts';
@@ -37,53 +37,40 @@ import {
 } from './operations/watches.ts';
 
 /** Every operation that a client may send, plus the internal createSession. */
-const TABLE = {
-  create: CREATE_OPERATION,
-  delete: DELETE_OPERATION,
-  exists: EXISTS_OPERATION,
-  getData: GET_DATA_OPERATION,
-  setData: SET_DATA_OPERATION,
-  getAcl: GET_ACL_OPERATION,
-  setAcl: SET_ACL_OPERATION,
-  getChildren: GET_CHILDREN_OPERATION,
-  sync: SYNC_OPERATION,
-  ping: PING_OPERATION,
-  getChildren2: GET_CHILDREN2_OPERATION,
-  check: CHECK_OPERATION,
-  multi: MULTI_OPERATION,
-  create2: CREATE2_OPERATION,
-  reconfig: RECONFIG_OPERATION,
-  checkWatches: CHECK_WATCHES_OPERATION,
-  removeWatches: REMOVE_WATCHES_OPERATION,
-  createContainer: CREATE_CONTAINER_OPERATION,
-  createTtl: CREATE_TTL_OPERATION,
-  multiRead: MULTI_READ_OPERATION,
-  auth: AUTH_OPERATION,
-  setWatches: SET_WATCHES_OPERATION,
-  sasl: SASL_OPERATION,
-  getEphemerals: GET_EPHEMERALS_OPERATION,
-  getAllChildrenNumber: GET_ALL_CHILDREN_NUMBER_OPERATION,
-  setWatches2: SET_WATCHES2_OPERATION,
-  addWatch: ADD_WATCH_OPERATION,
-  whoAmI: WHO_AM_I_OPERATION,
-  closeSession: CLOSE_SESSION_OPERATION,
-  createSession: CREATE_SESSION_OPERATION,
-};
-type Table = typeof TABLE;
-/** The opcodes that only servers use. */
-const SERVER_ONLY_CODES = { error: -1, notification: 0, deleteContainer: 20 } as const;
+const OPERATIONS: readonly WireOperation[] = [
+  CREATE_OPERATION,
+  DELETE_OPERATION,
+  EXISTS_OPERATION,
+  GET_DATA_OPERATION,
+  SET_DATA_OPERATION,
+  GET_ACL_OPERATION,
+  SET_ACL_OPERATION,
+  GET_CHILDREN_OPERATION,
+  SYNC_OPERATION,
+  PING_OPERATION,
+  GET_CHILDREN2_OPERATION,
+  CHECK_OPERATION,
+  MULTI_OPERATION,
+  CREATE2_OPERATION,
+  RECONFIG_OPERATION,
+  CHECK_WATCHES_OPERATION,
+  REMOVE_WATCHES_OPERATION,
+  CREATE_CONTAINER_OPERATION,
+  CREATE_TTL_OPERATION,
+  MULTI_READ_OPERATION,
+  AUTH_OPERATION,
+  SET_WATCHES_OPERATION,
+  SASL_OPERATION,
+  GET_EPHEMERALS_OPERATION,
+  GET_ALL_CHILDREN_NUMBER_OPERATION,
+  SET_WATCHES2_OPERATION,
+  ADD_WATCH_OPERATION,
+  WHO_AM_I_OPERATION,
+  CLOSE_SESSION_OPERATION,
+  CREATE_SESSION_OPERATION,
+];
 
-/** The opcodes by name (ZooDefs.OpCode). */
-export const OpCode = {
-  ...(Object.fromEntries(Object.entries(TABLE).map(([name, { code }]) => [name, code])) as {
-    readonly [Name in keyof Table]: Table[Name]['code'];
-  }),
-  ...SERVER_ONLY_CODES,
-};
-
-export const OPERATIONS_BY_CODE: ReadonlyMap<number, WireOperation> = new Map(
-  (Object.values(TABLE) as unknown as WireOperation[]).map((op) => [op.code, op]),
-);
+export const OPERATIONS_BY_CODE: ReadonlyMap<number, WireOperation> = new Map(OPERATIONS.map((op) => [op.code, op]));
 
 /** Returns the operation's name, or `op<code>` for an unknown opcode. */
 export function getOperationName(code: number): string {

@@ -8,7 +8,8 @@ import type { TxnOrRequestSummary, ServerEventSink } from '../../core/model/serv
 import { getWatchEventName, type EventType } from '../../core/model/watch.ts';
 import { formatHexId } from '../../core/model/zxid.ts';
 import { JuteReader } from '../../core/wire/jute/jute-reader.ts';
-import { OpCode, getOperationName } from '../../core/wire/operations.ts';
+import { OpCode } from '../../core/wire/op-code.ts';
+import { getOperationName } from '../../core/wire/operations.ts';
 import { needsCommit, type ServerRequest } from '../processors/server-request.ts';
 
 function readRequestPath(body: Uint8Array): { readonly path?: string } {

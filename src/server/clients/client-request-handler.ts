@@ -10,6 +10,7 @@ import { formatHexId } from '../../core/model/zxid.ts';
 import { encodeFrame, toFramePart } from '../../core/wire/framing.ts';
 import { encodeJute } from '../../core/wire/jute/encode.ts';
 import { intCodec } from '../../core/wire/jute/codec.ts';
+import { OpCode } from '../../core/wire/op-code.ts';
 import { ConnectResponse, type ConnectRequest } from '../../core/wire/records/connect.ts';
 import { getOperationLabel } from '../../core/wire/operations.ts';
 import { handleAuthPacket, handleSaslToken, type AuthDeps, type AuthReply } from './client-authentication.ts';
@@ -20,7 +21,7 @@ import type { DecodedClientMessage, FourLetterCommandRequest } from '../processo
 import { buildConnectResponse, decideConnectReply, type HandshakeServerState } from '../processors/connect-decision.ts';
 import { encodeReplyFrame } from '../processors/reply/reply-frames.ts';
 import type { EncodedReply, FinalRequestProcessor } from '../processors/reply/final-request-processor.ts';
-import { OpCode, needsCommit, type ServerRequest } from '../processors/server-request.ts';
+import { needsCommit, type ServerRequest } from '../processors/server-request.ts';
 import type { ServerSessionStore } from '../processors/sessions.ts';
 import type { TxnApplyResult } from '../tree/tree-reader.ts';
 import type { Transaction } from '../txn/transaction.ts';

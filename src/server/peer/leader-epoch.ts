@@ -7,7 +7,7 @@ import { ErrorCode } from '../../core/model/error-code.ts';
 import { makeZxid } from '../../core/model/zxid.ts';
 import type { CancelTimerFn } from '../../core/base/clock.ts';
 import { decodeUtf8 } from '../../core/base/utf8.ts';
-import { OpCode } from '../../core/wire/operations.ts';
+import { OpCode } from '../../core/wire/op-code.ts';
 import { LeaderRole } from '../roles/leader-role.ts';
 import type { SocketListener } from '../clients/listener.ts';
 import { LeaderSessionTracker } from '../processors/leader-session-tracker.ts';

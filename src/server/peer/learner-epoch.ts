@@ -6,7 +6,7 @@
 import type { CancelTimerFn } from '../../core/base/clock.ts';
 import { decodeUtf8 } from '../../core/base/utf8.ts';
 import { CONFIG_NODE_PATH } from '../../core/model/znode-path.ts';
-import { OpCode } from '../../core/wire/operations.ts';
+import { OpCode } from '../../core/wire/op-code.ts';
 import type { LearnerAdminStatus } from '../admin/ensemble-view.ts';
 import { LearnerRole } from '../roles/learner-role.ts';
 import type { ClientSocket, SocketHandler } from '../clients/listener.ts';

@@ -10,7 +10,7 @@ import { JuteReader } from '../../core/wire/jute/jute-reader.ts';
 import { OPERATIONS_BY_CODE } from '../../core/wire/operations.ts';
 import { SaslToken } from '../../core/wire/operations/session.ts';
 import { WireError } from '../../core/model/errors.ts';
-import { OpCode } from './server-request.ts';
+import { OpCode } from '../../core/wire/op-code.ts';
 
 /** A four-letter command as received from a client. */
 export interface FourLetterCommandRequest {

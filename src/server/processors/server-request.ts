@@ -2,10 +2,9 @@
 
 import type { Id } from '../../core/model/acl.ts';
 import type { ErrorCode } from '../../core/model/error-code.ts';
-import { OpCode, OPERATIONS_BY_CODE } from '../../core/wire/operations.ts';
+import { OpCode } from '../../core/wire/op-code.ts';
+import { OPERATIONS_BY_CODE } from '../../core/wire/operations.ts';
 import type { ClientConnectionId } from '../watches/server-watches.ts';
-
-export { OpCode };
 
 export interface ServerRequest {
   /**

@@ -14,7 +14,8 @@ import { MultiRequest } from '../../core/wire/operations/multi.ts';
 import { isCreateMode, isEphemeralMode } from '../../core/model/create-mode.ts';
 import { ErrorCode } from '../../core/model/error-code.ts';
 import { WireError } from '../../core/model/errors.ts';
-import { OpCode, type ServerRequest } from './server-request.ts';
+import { OpCode } from '../../core/wire/op-code.ts';
+import type { ServerRequest } from './server-request.ts';
 import type { ServerSessionStore } from './sessions.ts';
 
 export class LocalSessionUpgrader {

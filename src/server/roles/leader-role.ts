@@ -3,6 +3,7 @@
  * here and then proposed. Commits are matched to the local requests that are waiting for them.
  */
 
+import { OpCode } from '../../core/wire/op-code.ts';
 import {
   NO_ROLE_EFFECTS,
   type CommittedWrite,
@@ -12,7 +13,7 @@ import {
 } from './server-role.ts';
 import { CommitProcessor } from '../processors/commit-processor.ts';
 import type { PrepRequestProcessor } from '../processors/prepare/prep-request-processor.ts';
-import { needsCommit, OpCode, type ServerRequest } from '../processors/server-request.ts';
+import { needsCommit, type ServerRequest } from '../processors/server-request.ts';
 import type { Transaction } from '../txn/transaction.ts';
 
 export class LeaderRole implements ServerRole {

@@ -4,6 +4,7 @@
  * waiting for them.
  */
 
+import { OpCode } from '../../core/wire/op-code.ts';
 import {
   NO_ROLE_EFFECTS,
   type CommittedWrite,
@@ -12,7 +13,7 @@ import {
   type ServerRoleInputEvent,
 } from './server-role.ts';
 import { CommitProcessor } from '../processors/commit-processor.ts';
-import { needsCommit, OpCode, type ServerRequest } from '../processors/server-request.ts';
+import { needsCommit, type ServerRequest } from '../processors/server-request.ts';
 import type { Transaction } from '../txn/transaction.ts';
 
 export class LearnerRole implements ServerRole {

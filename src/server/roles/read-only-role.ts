@@ -4,8 +4,9 @@
  */
 
 import { ErrorCode } from '../../core/model/error-code.ts';
+import { OpCode } from '../../core/wire/op-code.ts';
 import { NO_ROLE_EFFECTS, type ServerRoleEffects, type ServerRole, type ServerRoleInputEvent } from './server-role.ts';
-import { isWriteOpcode, OpCode } from '../processors/server-request.ts';
+import { isWriteOpcode } from '../processors/server-request.ts';
 
 /**
  * A read-only server accepts these operations. All its sessions are local, so opening or closing one needs no

@@ -8,6 +8,7 @@ import { CONTAINER_EPHEMERAL_OWNER, encodeTtlOwner } from '../../core/model/crea
 import { ErrorCode } from '../../core/model/error-code.ts';
 import type { Stat } from '../../core/model/stat.ts';
 import { CONFIG_NODE_PATH } from '../../core/model/znode-path.ts';
+import { OpCode } from '../../core/wire/op-code.ts';
 import type { Transaction, TxnBody, TxnHeader } from '../txn/transaction.ts';
 import type {
   AppliedTxn,
@@ -30,9 +31,9 @@ export interface DataTreeOptions {
   readonly hashSeed?: number;
 }
 
-type CreateBody = Extract<TxnBody, { readonly type: 1 | 15 | 19 | 21 }>;
+type CreateBody = Extract<TxnBody, { readonly type: OpCode<'create' | 'create2' | 'createContainer' | 'createTtl'> }>;
 
-const REPLAY_RESULT: TxnApplyResult = { type: -1, err: 0 };
+const REPLAY_RESULT: TxnApplyResult = { type: OpCode.error, err: 0 };
 
 export class DataTree implements MutableTree {
   /** The internal state, which is exposed only for the snapshot loader and the tree scan. */
@@ -210,34 +211,34 @@ export class DataTree implements MutableTree {
 
   #apply(header: TxnHeader, body: TxnBody, context: TreeTransactionContext): TxnApplyResult {
     switch (body.type) {
-      case 1:
-      case 15:
-      case 19:
-      case 21:
+      case OpCode.create:
+      case OpCode.create2:
+      case OpCode.createContainer:
+      case OpCode.createTtl:
         return this.#create(header, body, context);
-      case 2:
-      case 20: {
+      case OpCode.delete:
+      case OpCode.deleteContainer: {
         const err = this.state.delete(body.path, context);
-        return err === 0 ? { type: body.type, err: 0 } : { type: -1, err };
+        return err === 0 ? { type: body.type, err: 0 } : { type: OpCode.error, err };
       }
-      case 5:
-      case 16: {
+      case OpCode.setData:
+      case OpCode.reconfig: {
         const id = this.state.setData(body.path, body.data, body.version, context);
         return this.#toUpdateResult(body.type, body.path, id, body.data, context);
       }
-      case 7: {
+      case OpCode.setAcl: {
         const id = this.state.setAcl(body.path, body.acl, body.version);
         return this.#toUpdateResult(7, body.path, id, null, context);
       }
-      case 13:
-      case -10:
+      case OpCode.check:
+      case OpCode.createSession:
         return { type: body.type, err: 0 };
-      case -11:
+      case OpCode.closeSession:
         this.#closeSession(header.sessionId, body.paths, context);
-        return { type: -11, err: 0 };
-      case -1:
-        return { type: -1, err: body.err };
-      case 14:
+        return { type: OpCode.closeSession, err: 0 };
+      case OpCode.error:
+        return { type: OpCode.error, err: body.err };
+      case OpCode.multi:
         return this.#multi(header, body.parts, context);
     }
   }
@@ -246,19 +247,19 @@ export class DataTree implements MutableTree {
     const { path, data, acl, parentCVersion } = body;
     const owner = getStoredEphemeralOwner(header, body);
     const id = this.state.create({ path, data, acl, owner, parentCVersion }, context);
-    if (id < 0) return { type: -1, err: id };
+    if (id < 0) return { type: OpCode.error, err: id };
     if (context.changes === null) return REPLAY_RESULT;
     return { type: body.type, err: 0, path, stat: this.#stat(id) };
   }
 
   #toUpdateResult(
-    type: 5 | 16 | 7,
+    type: OpCode<'setData' | 'reconfig' | 'setAcl'>,
     path: string,
     id: number,
     data: Uint8Array | null,
     context: TreeTransactionContext,
   ): TxnApplyResult {
-    if (id < 0) return { type: -1, err: id };
+    if (id < 0) return { type: OpCode.error, err: id };
     if (context.changes === null) return REPLAY_RESULT;
     return { type, err: 0, path, stat: this.#stat(id), data };
   }
@@ -269,18 +270,18 @@ export class DataTree implements MutableTree {
    * RuntimeInconsistency.
    */
   #multi(header: TxnHeader, parts: readonly TxnBody[], context: TreeTransactionContext): TxnApplyResult {
-    if (!parts.some((part) => part.type === -1)) {
-      return { type: 14, err: 0, parts: parts.map((part) => this.#apply(header, part, context)) };
+    if (!parts.some((part) => part.type === OpCode.error)) {
+      return { type: OpCode.multi, err: 0, parts: parts.map((part) => this.#apply(header, part, context)) };
     }
     let failed = false;
     const results = parts.map((part): TxnApplyResult => {
-      if (part.type === -1) {
+      if (part.type === OpCode.error) {
         failed = true;
-        return { type: -1, err: part.err };
+        return { type: OpCode.error, err: part.err };
       }
-      return { type: -1, err: failed ? ErrorCode.RuntimeInconsistency : 0 };
+      return { type: OpCode.error, err: failed ? ErrorCode.RuntimeInconsistency : 0 };
     });
-    return { type: 14, err: 0, parts: results };
+    return { type: OpCode.multi, err: 0, parts: results };
   }
 
   /**
@@ -320,7 +321,7 @@ export class DataTree implements MutableTree {
 
 /** Returns the `ephemeralOwner` that a create transaction stores. */
 export function getStoredEphemeralOwner(header: TxnHeader, body: CreateBody): bigint {
-  if (body.type === 19) return CONTAINER_EPHEMERAL_OWNER;
-  if (body.type === 21) return encodeTtlOwner(body.ttlMs);
+  if (body.type === OpCode.createContainer) return CONTAINER_EPHEMERAL_OWNER;
+  if (body.type === OpCode.createTtl) return encodeTtlOwner(body.ttlMs);
   return body.ephemeral ? header.sessionId : 0n;
 }

@@ -3,6 +3,7 @@
  * are tracked elsewhere.
  */
 
+import { OpCode } from '../../core/wire/op-code.ts';
 import type { Transaction } from '../txn/transaction.ts';
 
 export class SessionTable {
@@ -35,7 +36,7 @@ export class SessionTable {
 
   /** Applies a createSession or closeSession transaction, and ignores all other types. */
   apply(txn: Transaction): void {
-    if (txn.body.type === -10) this.add(txn.header.sessionId, txn.body.timeoutMs);
-    else if (txn.body.type === -11) this.remove(txn.header.sessionId);
+    if (txn.body.type === OpCode.createSession) this.add(txn.header.sessionId, txn.body.timeoutMs);
+    else if (txn.body.type === OpCode.closeSession) this.remove(txn.header.sessionId);
   }
 }

@@ -2,6 +2,7 @@
 
 import type { Acl } from '../../core/model/acl.ts';
 import type { Stat } from '../../core/model/stat.ts';
+import type { OpCode } from '../../core/wire/op-code.ts';
 import type { Transaction } from '../txn/transaction.ts';
 import type { TreeChange } from './tree-change.ts';
 
@@ -54,18 +55,26 @@ export interface NodeSummary extends PersistedNodeFields {
 
 /** The result of applying a transaction or one operation of a multi, with the fields that the reply needs. */
 export type TxnApplyResult =
-  | { readonly type: 1 | 15 | 19 | 21; readonly err: 0; readonly path: string; readonly stat: Stat }
   | {
-      readonly type: 5 | 16 | 7;
+      readonly type: OpCode<'create' | 'create2' | 'createContainer' | 'createTtl'>;
+      readonly err: 0;
+      readonly path: string;
+      readonly stat: Stat;
+    }
+  | {
+      readonly type: OpCode<'setData' | 'reconfig' | 'setAcl'>;
       readonly err: 0;
       readonly path: string;
       readonly stat: Stat;
       readonly data: Uint8Array | null;
     }
-  | { readonly type: 2 | 20 | 13 | -10 | -11; readonly err: 0 }
-  | { readonly type: 14; readonly err: 0; readonly parts: readonly TxnApplyResult[] }
+  | {
+      readonly type: OpCode<'delete' | 'deleteContainer' | 'check' | 'createSession' | 'closeSession'>;
+      readonly err: 0;
+    }
+  | { readonly type: OpCode<'multi'>; readonly err: 0; readonly parts: readonly TxnApplyResult[] }
   /** The result of a failed operation, or of an error transaction (ErrorTxn). */
-  | { readonly type: -1; readonly err: number };
+  | { readonly type: OpCode<'error'>; readonly err: number };
 
 export interface AppliedTxn {
   readonly result: TxnApplyResult;

@@ -9,11 +9,12 @@ import { WireError } from '../../core/model/errors.ts';
 import { ustringCodec, defineVectorCodec, type JuteCodec } from '../../core/wire/jute/codec.ts';
 import { JuteReader } from '../../core/wire/jute/jute-reader.ts';
 import { JuteWriter } from '../../core/wire/jute/jute-writer.ts';
+import { OpCode } from '../../core/wire/op-code.ts';
 import { AclRecord } from '../../core/wire/records/shared.ts';
 import { TREE_DIGEST_VERSION } from './tree-digest.ts';
 import type { Transaction, TxnBody, TxnHeader } from './transaction.ts';
 
-type TxnPart = Exclude<TxnBody, { readonly type: 14 | -10 | -11 }>;
+type TxnPart = Exclude<TxnBody, { readonly type: OpCode<'multi' | 'createSession' | 'closeSession'> }>;
 
 const HEADER_BYTES = 32;
 /** The size of a TxnDigest, which is an int (version) and a long (treeDigest). */
@@ -47,7 +48,8 @@ export function encodeTransactionIntoSharedBuffer(txn: Transaction): Uint8Array 
   if (lastEncoded?.txn === txn) return lastEncoded.bytes;
   // A `check` operation (type 13) may be logged only inside a multi. Apache's server fails to start if its log contains
   // a standalone `check` (ZOOKEEPER-2623).
-  if (txn.body.type === 13) invariant(false, `a check outside a multi must not be logged: zxid ${txn.header.zxid}`);
+  if (txn.body.type === OpCode.check)
+    invariant(false, `a check outside a multi must not be logged: zxid ${txn.header.zxid}`);
   if (txn.body.type !== txn.header.type)
     invariant(false, `the transaction header has type ${txn.header.type}, but the body has type ${txn.body.type}`);
   const writer = scratch;
@@ -67,7 +69,7 @@ export function encodeTransactionIntoSharedBuffer(txn: Transaction): Uint8Array 
 
 function writeBody(writer: JuteWriter, body: TxnBody): void {
   switch (body.type) {
-    case 14:
+    case OpCode.multi:
       writer.int(body.parts.length);
       for (const part of body.parts) {
         writer.int(part.type);
@@ -77,13 +79,13 @@ function writeBody(writer: JuteWriter, body: TxnBody): void {
         writer.intAt(lengthAt, writer.length - lengthAt - 4);
       }
       return;
-    case -10:
+    case OpCode.createSession:
       writer.int(body.timeoutMs);
       return;
-    case -11:
+    case OpCode.closeSession:
       if (body.paths !== null) pathList.write(writer, body.paths);
       return;
-    case -1:
+    case OpCode.error:
       writer.int(body.err);
       return;
     default:
@@ -96,34 +98,34 @@ type PathBody = Extract<TxnBody, { readonly path: string }>;
 function writePathBody(writer: JuteWriter, body: PathBody): void {
   writer.ustring(body.path);
   switch (body.type) {
-    case 1:
-    case 15:
+    case OpCode.create:
+    case OpCode.create2:
       writer.buffer(body.data);
       aclList.write(writer, body.acl);
       writer.bool(body.ephemeral);
       writer.int(body.parentCVersion);
       return;
-    case 19:
-    case 21:
+    case OpCode.createContainer:
+    case OpCode.createTtl:
       writer.buffer(body.data);
       aclList.write(writer, body.acl);
       writer.int(body.parentCVersion);
-      if (body.type === 21) writer.long(body.ttlMs);
+      if (body.type === OpCode.createTtl) writer.long(body.ttlMs);
       return;
-    case 5:
-    case 16:
+    case OpCode.setData:
+    case OpCode.reconfig:
       writer.buffer(body.data);
       writer.int(body.version);
       return;
-    case 7:
+    case OpCode.setAcl:
       aclList.write(writer, body.acl);
       writer.int(body.version);
       return;
-    case 13:
+    case OpCode.check:
       writer.int(body.version);
       break;
-    case 2:
-    case 20:
+    case OpCode.delete:
+    case OpCode.deleteContainer:
   }
 }
 
@@ -150,11 +152,11 @@ export function decodeTransaction(bytes: Uint8Array): Transaction {
 
 function readBody(bytes: Uint8Array, reader: JuteReader, type: number): TxnBody {
   switch (type) {
-    case 14:
+    case OpCode.multi:
       return readMulti(reader);
-    case -10:
+    case OpCode.createSession:
       return { type, timeoutMs: reader.int() };
-    case -11:
+    case OpCode.closeSession:
       return { type, paths: readClosedPaths(bytes, reader) };
     default:
       return readPart(reader, type);
@@ -192,44 +194,44 @@ function readMulti(reader: JuteReader): TxnBody {
     if (data === null) throw new WireError(`operation ${i} of a multi has no record`);
     parts.push(readPart(new JuteReader(data), type));
   }
-  return { type: 14, parts };
+  return { type: OpCode.multi, parts };
 }
 
 function readPart(reader: JuteReader, type: number): TxnPart {
   switch (type) {
-    case 1:
-    case 15:
-    case 19:
-    case 21:
+    case OpCode.create:
+    case OpCode.create2:
+    case OpCode.createContainer:
+    case OpCode.createTtl:
       return readCreate(reader, type);
-    case 2:
-    case 20:
+    case OpCode.delete:
+    case OpCode.deleteContainer:
       return { type, path: ustringCodec.read(reader) };
-    case 5:
-    case 16:
+    case OpCode.setData:
+    case OpCode.reconfig:
       return { type, path: ustringCodec.read(reader), data: reader.buffer(), version: reader.int() };
-    case 7:
+    case OpCode.setAcl:
       return { type, path: ustringCodec.read(reader), acl: aclList.read(reader), version: reader.int() };
-    case 13:
+    case OpCode.check:
       return { type, path: ustringCodec.read(reader), version: reader.int() };
-    case -1:
+    case OpCode.error:
       return { type, err: reader.int() };
     default:
       throw new WireError(`unknown transaction type ${type}`);
   }
 }
 
-function readCreate(reader: JuteReader, type: 1 | 15 | 19 | 21): TxnPart {
+function readCreate(reader: JuteReader, type: OpCode<'create' | 'create2' | 'createContainer' | 'createTtl'>): TxnPart {
   const path = ustringCodec.read(reader);
   const data = reader.buffer();
   const acl = aclList.read(reader);
-  if (type === 1 || type === 15) {
+  if (type === OpCode.create || type === OpCode.create2) {
     const ephemeral = reader.bool();
     const parentCVersion = reader.remaining === 0 ? NO_PARENT_CVERSION : reader.int();
     return { type, path, data, acl, ephemeral, parentCVersion };
   }
   const parentCVersion = reader.int();
-  return type === 19
+  return type === OpCode.createContainer
     ? { type, path, data, acl, parentCVersion }
     : { type, path, data, acl, parentCVersion, ttlMs: reader.long() };
 }

@@ -4,6 +4,7 @@
  */
 
 import type { Acl } from '../../core/model/acl.ts';
+import type { OpCode } from '../../core/wire/op-code.ts';
 
 export interface TxnHeader {
   /** The session that made the request, or 0 for the server itself. */
@@ -21,7 +22,7 @@ export interface TxnHeader {
  */
 export type TxnBody =
   | {
-      readonly type: 1 | 15;
+      readonly type: OpCode<'create' | 'create2'>;
       readonly path: string;
       readonly data: Uint8Array | null;
       readonly acl: readonly Acl[];
@@ -29,32 +30,37 @@ export type TxnBody =
       readonly parentCVersion: number;
     }
   | {
-      readonly type: 19;
+      readonly type: OpCode<'createContainer'>;
       readonly path: string;
       readonly data: Uint8Array | null;
       readonly acl: readonly Acl[];
       readonly parentCVersion: number;
     }
   | {
-      readonly type: 21;
+      readonly type: OpCode<'createTtl'>;
       readonly path: string;
       readonly data: Uint8Array | null;
       readonly acl: readonly Acl[];
       readonly parentCVersion: number;
       readonly ttlMs: bigint;
     }
-  | { readonly type: 2 | 20; readonly path: string }
-  | { readonly type: 5 | 16; readonly path: string; readonly data: Uint8Array | null; readonly version: number }
-  | { readonly type: 7; readonly path: string; readonly acl: readonly Acl[]; readonly version: number }
-  | { readonly type: 13; readonly path: string; readonly version: number }
-  | { readonly type: -1; readonly err: number }
-  | { readonly type: -10; readonly timeoutMs: number }
+  | { readonly type: OpCode<'delete' | 'deleteContainer'>; readonly path: string }
+  | {
+      readonly type: OpCode<'setData' | 'reconfig'>;
+      readonly path: string;
+      readonly data: Uint8Array | null;
+      readonly version: number;
+    }
+  | { readonly type: OpCode<'setAcl'>; readonly path: string; readonly acl: readonly Acl[]; readonly version: number }
+  | { readonly type: OpCode<'check'>; readonly path: string; readonly version: number }
+  | { readonly type: OpCode<'error'>; readonly err: number }
+  | { readonly type: OpCode<'createSession'>; readonly timeoutMs: number }
   /**
    * A closeSession transaction. `paths` lists the session's ephemeral znodes. It is null if the transaction has no such
    * list, as in versions before 3.6. The data tree then looks up the znodes itself.
    */
-  | { readonly type: -11; readonly paths: readonly string[] | null }
-  | { readonly type: 14; readonly parts: readonly TxnBody[] };
+  | { readonly type: OpCode<'closeSession'>; readonly paths: readonly string[] | null }
+  | { readonly type: OpCode<'multi'>; readonly parts: readonly TxnBody[] };
 
 export interface Transaction {
   readonly header: TxnHeader;

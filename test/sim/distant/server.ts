@@ -9,7 +9,7 @@ import { Op } from '#core/client/op.ts';
 import { RequestScheduler } from '#core/client/request-scheduler.ts';
 import type { Transport } from '#core/client/transport.ts';
 import type { Stat } from '#core/model/stat.ts';
-import { OpCode } from '#core/wire/operations.ts';
+import { OpCode } from '#core/wire/op-code.ts';
 import type { StandaloneServer } from '#server/standalone-server.ts';
 import { NetworkLink, type LinkConditions } from '../../support/network-link.ts';
 import { FakeClock, flushPromises } from '../../unit/core/client/fake-clock.ts';

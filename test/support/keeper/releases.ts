@@ -3,7 +3,7 @@
  * code.
  */
 
-import { OpCode } from '#core/wire/operations.ts';
+import { OpCode } from '#core/wire/op-code.ts';
 
 export interface KeeperRelease {
   readonly version: string;

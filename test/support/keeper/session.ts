@@ -9,7 +9,8 @@ import { AddWatchMode, EventType, KeeperState, WatcherType } from '#core/model/w
 import { listPathsFromRoot } from '#core/model/znode-path.ts';
 import { encodeFrame, toFramePart, type FramePart } from '#core/wire/framing.ts';
 import { JuteReader } from '#core/wire/jute/jute-reader.ts';
-import { OpCode, OPERATIONS_BY_CODE } from '#core/wire/operations.ts';
+import { OpCode } from '#core/wire/op-code.ts';
+import { OPERATIONS_BY_CODE } from '#core/wire/operations.ts';
 import {
   ErrorResponse,
   MultiHeader,

@@ -12,6 +12,7 @@ import { ANY_VERSION } from '#core/transfer/write/perform-write.ts';
 import { readAfterLostReply } from '../../shared/service/znodes/after-lost-reply.ts';
 import { createZnodeWithoutRetry } from '../../shared/service/znodes/create-once.ts';
 import { InvariantError } from '#core/base/invariant.ts';
+import { OpCode } from '#core/wire/op-code.ts';
 import type { AppliedTransaction, ChangeOperation } from './change.ts';
 import { inspectOperation, type SendContext } from './inspect-operation.ts';
 
@@ -83,7 +84,10 @@ async function send(
 function toMultiOp(operation: ChangeOperation): MultiOp {
   const { path } = operation;
   if (operation.action === 'create')
-    return { type: 1, request: { path, data: operation.data, acl: [...operation.acl], flags: operation.mode } };
+    return {
+      type: OpCode.create,
+      request: { path, data: operation.data, acl: [...operation.acl], flags: operation.mode },
+    };
   if (operation.action === 'setAcl') throw new InvariantError('a multi cannot contain setACL');
   const version = operation.expected.version ?? ANY_VERSION;
   return operation.action === 'setData'

@@ -12,6 +12,7 @@ import { hasMaskedDigest, type Acl } from '../../model/acl.ts';
 import { ErrorCode, getServerErrorText } from '../../model/error-code.ts';
 import { KeeperError } from '../../model/errors.ts';
 import type { Stat } from '../../model/stat.ts';
+import { OpCode } from '../../wire/op-code.ts';
 import { isConnectionFailure, type TransferEnsembleConnection } from '../endpoint.ts';
 import type { SkippedNodeMetadata } from '../source.ts';
 import { RawChildNameList, sortChildNames, type SortedChildNames } from './name-list.ts';
@@ -175,7 +176,7 @@ function toReadResult(
     const bytes = result.children.reduce((sum, name) => sum + name.length * 2 + NAME_OVERHEAD_BYTES, 0);
     return { absent: null, names: sortChildNames(result.children), bytes };
   }
-  const err = result?.type === -1 ? result.err : ErrorCode.MarshallingError;
+  const err = result?.type === OpCode.error ? result.err : ErrorCode.MarshallingError;
   return err === ErrorCode.NoNode
     ? VANISHED
     : { absent: 'unreadable', message: `${getServerErrorText(err).text}: ${path}` };

@@ -5,6 +5,7 @@
 
 import { Perms } from '../../model/acl.ts';
 import { intCodec, defineRecordCodec, ustringCodec, type InferCodecValue } from '../jute/codec.ts';
+import { OpCode } from '../op-code.ts';
 import { defineOperation } from '../operation.ts';
 
 export const CheckVersionRequest = defineRecordCodec('CheckVersionRequest', { path: ustringCodec, version: intCodec });
@@ -12,7 +13,7 @@ export type CheckVersionRequest = InferCodecValue<typeof CheckVersionRequest>;
 
 export const CHECK_OPERATION = defineOperation({
   name: 'check',
-  code: 13,
+  code: OpCode.check,
   request: CheckVersionRequest,
   response: null,
   writes: true,

@@ -4,13 +4,14 @@
  */
 
 import { Perms } from '../../model/acl.ts';
+import { OpCode } from '../op-code.ts';
 import { defineOperation } from '../operation.ts';
 import { CreateRequest } from './create.ts';
 import { Create2Response } from './create2.ts';
 
 export const CREATE_CONTAINER_OPERATION = defineOperation({
   name: 'createContainer',
-  code: 19,
+  code: OpCode.createContainer,
   request: CreateRequest,
   response: Create2Response,
   writes: true,

@@ -13,6 +13,7 @@ import {
   ustringCodec,
   type InferCodecValue,
 } from '../jute/codec.ts';
+import { OpCode } from '../op-code.ts';
 import { defineOperation } from '../operation.ts';
 import { RequestAclEntryCodec } from '../records/shared.ts';
 import { Create2Response } from './create2.ts';
@@ -28,7 +29,7 @@ export type CreateTtlRequest = InferCodecValue<typeof CreateTtlRequest>;
 
 export const CREATE_TTL_OPERATION = defineOperation({
   name: 'createTTL',
-  code: 21,
+  code: OpCode.createTtl,
   request: CreateTtlRequest,
   response: Create2Response,
   writes: true,

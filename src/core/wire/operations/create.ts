@@ -9,6 +9,7 @@ import {
   ustringCodec,
   type InferCodecValue,
 } from '../jute/codec.ts';
+import { OpCode } from '../op-code.ts';
 import { defineOperation } from '../operation.ts';
 import { RequestAclEntryCodec } from '../records/shared.ts';
 
@@ -25,7 +26,7 @@ const CreateResponse = defineRecordCodec('CreateResponse', { path: ustringCodec 
 
 export const CREATE_OPERATION = defineOperation({
   name: 'create',
-  code: 1,
+  code: OpCode.create,
   request: CreateRequest,
   response: CreateResponse,
   writes: true,

@@ -2,6 +2,7 @@
 
 import { Perms } from '../../model/acl.ts';
 import { defineRecordCodec, ustringCodec, type InferCodecValue } from '../jute/codec.ts';
+import { OpCode } from '../op-code.ts';
 import { defineOperation } from '../operation.ts';
 import { StatRecord } from '../records/shared.ts';
 import { CreateRequest } from './create.ts';
@@ -12,7 +13,7 @@ export type Create2Response = InferCodecValue<typeof Create2Response>;
 
 export const CREATE2_OPERATION = defineOperation({
   name: 'create2',
-  code: 15,
+  code: OpCode.create2,
   request: CreateRequest,
   response: Create2Response,
   writes: true,

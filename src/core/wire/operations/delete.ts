@@ -2,6 +2,7 @@
 
 import { Perms } from '../../model/acl.ts';
 import { intCodec, defineRecordCodec, ustringCodec, type InferCodecValue } from '../jute/codec.ts';
+import { OpCode } from '../op-code.ts';
 import { defineOperation } from '../operation.ts';
 
 export const DeleteRequest = defineRecordCodec('DeleteRequest', { path: ustringCodec, version: intCodec });
@@ -9,7 +10,7 @@ export type DeleteRequest = InferCodecValue<typeof DeleteRequest>;
 
 export const DELETE_OPERATION = defineOperation({
   name: 'delete',
-  code: 2,
+  code: OpCode.delete,
   request: DeleteRequest,
   response: null,
   writes: true,

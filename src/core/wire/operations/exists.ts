@@ -4,6 +4,7 @@
  */
 
 import { boolCodec, defineRecordCodec, ustringCodec, type InferCodecValue } from '../jute/codec.ts';
+import { OpCode } from '../op-code.ts';
 import { defineOperation } from '../operation.ts';
 import { StatRecord } from '../records/shared.ts';
 
@@ -16,7 +17,7 @@ export const StatResponse = defineRecordCodec('StatResponse', { stat: StatRecord
 
 export const EXISTS_OPERATION = defineOperation({
   name: 'exists',
-  code: 3,
+  code: OpCode.exists,
   request: PathWatchRequest,
   response: StatResponse,
   writes: false,

@@ -2,6 +2,7 @@
 
 import { Perms } from '../../model/acl.ts';
 import { defineRecordCodec, ustringCodec, defineVectorCodec, type InferCodecValue } from '../jute/codec.ts';
+import { OpCode } from '../op-code.ts';
 import { defineOperation } from '../operation.ts';
 import { AclRecord, StatRecord } from '../records/shared.ts';
 
@@ -17,7 +18,7 @@ export type GetAclResponse = InferCodecValue<typeof GetAclResponse>;
 
 export const GET_ACL_OPERATION = defineOperation({
   name: 'getACL',
-  code: 6,
+  code: OpCode.getAcl,
   request: PathRecord,
   response: GetAclResponse,
   writes: false,

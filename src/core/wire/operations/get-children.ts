@@ -5,6 +5,7 @@
 
 import { Perms } from '../../model/acl.ts';
 import { defineRecordCodec, ustringVectorCodec, type InferCodecValue } from '../jute/codec.ts';
+import { OpCode } from '../op-code.ts';
 import { defineOperation } from '../operation.ts';
 import { StatRecord } from '../records/shared.ts';
 import { PathWatchRequest } from './exists.ts';
@@ -18,7 +19,7 @@ export type GetChildren2Response = InferCodecValue<typeof GetChildren2Response>;
 
 export const GET_CHILDREN_OPERATION = defineOperation({
   name: 'getChildren',
-  code: 8,
+  code: OpCode.getChildren,
   request: PathWatchRequest,
   response: GetChildrenResponse,
   writes: false,
@@ -29,7 +30,7 @@ export const GET_CHILDREN_OPERATION = defineOperation({
 
 export const GET_CHILDREN2_OPERATION = defineOperation({
   name: 'getChildren2',
-  code: 12,
+  code: OpCode.getChildren2,
   request: PathWatchRequest,
   response: GetChildren2Response,
   writes: false,

@@ -2,6 +2,7 @@
 
 import { Perms } from '../../model/acl.ts';
 import { bufferCodec, defineRecordCodec, type InferCodecValue } from '../jute/codec.ts';
+import { OpCode } from '../op-code.ts';
 import { defineOperation } from '../operation.ts';
 import { StatRecord } from '../records/shared.ts';
 import { PathWatchRequest } from './exists.ts';
@@ -11,7 +12,7 @@ export type GetDataResponse = InferCodecValue<typeof GetDataResponse>;
 
 export const GET_DATA_OPERATION = defineOperation({
   name: 'getData',
-  code: 4,
+  code: OpCode.getData,
   request: PathWatchRequest,
   response: GetDataResponse,
   writes: false,

@@ -7,6 +7,7 @@
 import type { Stat } from '../../model/stat.ts';
 import { WireError } from '../../model/errors.ts';
 import type { JuteCodec } from '../jute/codec.ts';
+import { OpCode } from '../op-code.ts';
 import { defineOperation } from '../operation.ts';
 import { ErrorResponse, MultiHeader } from '../records/headers.ts';
 import { CHECK_OPERATION, type CheckVersionRequest } from './check.ts';
@@ -22,24 +23,24 @@ import { SET_DATA_OPERATION, type SetDataRequest } from './set-data.ts';
 
 /** One operation in a multi. `type` is its opcode. */
 export type MultiOp =
-  | { readonly type: 1 | 15 | 19; readonly request: CreateRequest }
-  | { readonly type: 21; readonly request: CreateTtlRequest }
-  | { readonly type: 2; readonly request: DeleteRequest }
-  | { readonly type: 5; readonly request: SetDataRequest }
-  | { readonly type: 13; readonly request: CheckVersionRequest };
+  | { readonly type: OpCode<'create' | 'create2' | 'createContainer'>; readonly request: CreateRequest }
+  | { readonly type: OpCode<'createTtl'>; readonly request: CreateTtlRequest }
+  | { readonly type: OpCode<'delete'>; readonly request: DeleteRequest }
+  | { readonly type: OpCode<'setData'>; readonly request: SetDataRequest }
+  | { readonly type: OpCode<'check'>; readonly request: CheckVersionRequest };
 
 /** One operation in a multiRead. */
-export type MultiReadOp = { readonly type: 4 | 8; readonly request: PathWatchRequest };
+export type MultiReadOp = { readonly type: OpCode<'getData' | 'getChildren'>; readonly request: PathWatchRequest };
 
-/** The result of one operation. Type -1 is a failure, and its `err` is 0 for an operation that was rolled back. */
+/** The result of one operation. In an error result, `err` is 0 for an operation that was rolled back. */
 export type MultiResult =
-  | { readonly type: 1; readonly path: string }
-  | { readonly type: 15; readonly path: string; readonly stat: Stat }
-  | { readonly type: 2 | 13 }
-  | { readonly type: 5; readonly stat: Stat }
-  | { readonly type: 4; readonly data: Uint8Array | null; readonly stat: Stat }
-  | { readonly type: 8; readonly children: readonly string[] }
-  | { readonly type: -1; readonly err: number };
+  | { readonly type: OpCode<'create'>; readonly path: string }
+  | { readonly type: OpCode<'create2'>; readonly path: string; readonly stat: Stat }
+  | { readonly type: OpCode<'delete' | 'check'> }
+  | { readonly type: OpCode<'setData'>; readonly stat: Stat }
+  | { readonly type: OpCode<'getData'>; readonly data: Uint8Array | null; readonly stat: Stat }
+  | { readonly type: OpCode<'getChildren'>; readonly children: readonly string[] }
+  | { readonly type: OpCode<'error'>; readonly err: number };
 
 const END_HEADER: MultiHeader = { type: -1, done: true, err: -1 };
 
@@ -104,15 +105,15 @@ export const MultiResponse: JuteCodec<readonly MultiResult[]> = {
       const header = MultiHeader.read(r);
       if (header.done) return results;
       // ClickHouse Keeper reports a failed read with the type of the operation, and without a body.
-      const failedWithoutBody = header.type !== -1 && header.err !== 0;
-      results.push(failedWithoutBody ? { type: -1, err: header.err } : readResult(header.type, r));
+      const failedWithoutBody = header.type !== OpCode.error && header.err !== 0;
+      results.push(failedWithoutBody ? { type: OpCode.error, err: header.err } : readResult(header.type, r));
     }
   },
   write(w, results) {
     for (const result of results) {
-      const err = result.type === -1 ? result.err : 0;
+      const err = result.type === OpCode.error ? result.err : 0;
       MultiHeader.write(w, { type: result.type, done: false, err });
-      if (result.type === -1) ErrorResponse.write(w, { err });
+      if (result.type === OpCode.error) ErrorResponse.write(w, { err });
       else RESULT_CODECS.get(result.type)?.write(w, result);
     }
     MultiHeader.write(w, END_HEADER);
@@ -120,8 +121,8 @@ export const MultiResponse: JuteCodec<readonly MultiResult[]> = {
 };
 
 function readResult(type: number, r: Parameters<JuteCodec<unknown>['read']>[0]): MultiResult {
-  if (type === -1) return { type, err: ErrorResponse.read(r).err };
-  if (type === DELETE_OPERATION.code || type === CHECK_OPERATION.code) return { type: type as 2 | 13 };
+  if (type === OpCode.error) return { type, err: ErrorResponse.read(r).err };
+  if (type === OpCode.delete || type === OpCode.check) return { type };
   const codec = RESULT_CODECS.get(type);
   if (codec === undefined) throw new WireError(`unexpected result type ${type} in a multi response`);
   return { type, ...(codec.read(r) as object) } as MultiResult;
@@ -132,7 +133,7 @@ export const MultiReadRequest = requestCodec<MultiReadOp>('multiRead', READ_OP_C
 
 export const MULTI_OPERATION = defineOperation({
   name: 'multi',
-  code: 14,
+  code: OpCode.multi,
   request: MultiRequest,
   response: MultiResponse,
   writes: true,
@@ -143,7 +144,7 @@ export const MULTI_OPERATION = defineOperation({
 
 export const MULTI_READ_OPERATION = defineOperation({
   name: 'multiRead',
-  code: 22,
+  code: OpCode.multiRead,
   request: MultiReadRequest,
   response: MultiResponse,
   writes: false,

@@ -2,6 +2,7 @@
 
 import { Perms } from '../../model/acl.ts';
 import { intCodec, nullAsEmptyStringCodec, defineRecordCodec, ustringCodec, defineVectorCodec } from '../jute/codec.ts';
+import { OpCode } from '../op-code.ts';
 import { defineOperation } from '../operation.ts';
 import { PathRecord } from './get-acl.ts';
 
@@ -13,7 +14,7 @@ const GetEphemeralsResponse = defineRecordCodec('GetEphemeralsResponse', {
 /** Lists the session's own ephemeral znodes whose paths start with a prefix. */
 export const GET_EPHEMERALS_OPERATION = defineOperation({
   name: 'getEphemerals',
-  code: 103,
+  code: OpCode.getEphemerals,
   request: GetEphemeralsRequest,
   response: GetEphemeralsResponse,
   writes: false,
@@ -27,7 +28,7 @@ const GetAllChildrenNumberResponse = defineRecordCodec('GetAllChildrenNumberResp
 /** Counts all descendants of a znode, excluding the znode itself. */
 export const GET_ALL_CHILDREN_NUMBER_OPERATION = defineOperation({
   name: 'getAllChildrenNumber',
-  code: 104,
+  code: OpCode.getAllChildrenNumber,
   request: PathRecord,
   response: GetAllChildrenNumberResponse,
   writes: false,
@@ -41,7 +42,7 @@ export const WhoAmIResponse = defineRecordCodec('WhoAmIResponse', { clientInfo: 
 
 export const WHO_AM_I_OPERATION = defineOperation({
   name: 'whoAmI',
-  code: 107,
+  code: OpCode.whoAmI,
   request: null,
   response: WhoAmIResponse,
   writes: false,

@@ -2,6 +2,7 @@
 
 import { Perms } from '../../model/acl.ts';
 import { longCodec, nullableUstringCodec, defineRecordCodec, type InferCodecValue } from '../jute/codec.ts';
+import { OpCode } from '../op-code.ts';
 import { defineOperation } from '../operation.ts';
 import { GetDataResponse } from './get-data.ts';
 
@@ -15,7 +16,7 @@ export type ReconfigRequest = InferCodecValue<typeof ReconfigRequest>;
 
 export const RECONFIG_OPERATION = defineOperation({
   name: 'reconfig',
-  code: 16,
+  code: OpCode.reconfig,
   request: ReconfigRequest,
   response: GetDataResponse,
   writes: true,

@@ -1,6 +1,7 @@
 /** The operations that manage the session: ping, auth, sasl, closeSession and the internal createSession. */
 
 import { bufferCodec, intCodec, defineRecordCodec } from '../jute/codec.ts';
+import { OpCode } from '../op-code.ts';
 import { defineOperation } from '../operation.ts';
 import { AuthPacket } from '../records/headers.ts';
 
@@ -8,7 +9,7 @@ const defaults = { writes: false, permission: null, since: '3.0' } as const;
 
 export const PING_OPERATION = defineOperation({
   name: 'ping',
-  code: 11,
+  code: OpCode.ping,
   request: null,
   response: null,
   ...defaults,
@@ -17,7 +18,7 @@ export const PING_OPERATION = defineOperation({
 
 export const AUTH_OPERATION = defineOperation({
   name: 'auth',
-  code: 100,
+  code: OpCode.auth,
   request: AuthPacket,
   response: null,
   ...defaults,
@@ -28,7 +29,7 @@ export const SaslToken = defineRecordCodec('SaslToken', { token: bufferCodec });
 
 export const SASL_OPERATION = defineOperation({
   name: 'sasl',
-  code: 102,
+  code: OpCode.sasl,
   request: SaslToken,
   response: SaslToken,
   ...defaults,
@@ -39,7 +40,7 @@ export const SASL_OPERATION = defineOperation({
 /** Closes the session. The reply has no body, and the server closes the connection after sending it. */
 export const CLOSE_SESSION_OPERATION = defineOperation({
   name: 'closeSession',
-  code: -11,
+  code: OpCode.closeSession,
   request: null,
   response: null,
   ...defaults,
@@ -50,7 +51,7 @@ export const CLOSE_SESSION_OPERATION = defineOperation({
 /** Creates a session. This operation is used only between servers, and is rejected if a client sends it. */
 export const CREATE_SESSION_OPERATION = defineOperation({
   name: 'createSession',
-  code: -10,
+  code: OpCode.createSession,
   request: defineRecordCodec('CreateSessionRequest', { timeoutMs: intCodec }),
   response: null,
   ...defaults,

@@ -8,6 +8,7 @@ import {
   ustringCodec,
   type InferCodecValue,
 } from '../jute/codec.ts';
+import { OpCode } from '../op-code.ts';
 import { defineOperation } from '../operation.ts';
 import { RequestAclEntryCodec } from '../records/shared.ts';
 import { StatResponse } from './exists.ts';
@@ -21,7 +22,7 @@ export type SetAclRequest = InferCodecValue<typeof SetAclRequest>;
 
 export const SET_ACL_OPERATION = defineOperation({
   name: 'setACL',
-  code: 7,
+  code: OpCode.setAcl,
   request: SetAclRequest,
   response: StatResponse,
   writes: true,

@@ -2,6 +2,7 @@
 
 import { Perms } from '../../model/acl.ts';
 import { bufferCodec, intCodec, defineRecordCodec, ustringCodec, type InferCodecValue } from '../jute/codec.ts';
+import { OpCode } from '../op-code.ts';
 import { defineOperation } from '../operation.ts';
 import { StatResponse } from './exists.ts';
 
@@ -14,7 +15,7 @@ export type SetDataRequest = InferCodecValue<typeof SetDataRequest>;
 
 export const SET_DATA_OPERATION = defineOperation({
   name: 'setData',
-  code: 5,
+  code: OpCode.setData,
   request: SetDataRequest,
   response: StatResponse,
   writes: true,

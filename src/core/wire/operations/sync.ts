@@ -1,11 +1,12 @@
 /** The sync operation makes the connected server catch up with the leader before it answers later reads. */
 
+import { OpCode } from '../op-code.ts';
 import { defineOperation } from '../operation.ts';
 import { PathRecord } from './get-acl.ts';
 
 export const SYNC_OPERATION = defineOperation({
   name: 'sync',
-  code: 9,
+  code: OpCode.sync,
   request: PathRecord,
   response: PathRecord,
   writes: false,

@@ -8,6 +8,7 @@ import {
   defineVectorCodec,
   type InferCodecValue,
 } from '../jute/codec.ts';
+import { OpCode } from '../op-code.ts';
 import { defineOperation } from '../operation.ts';
 import { ErrorResponse } from '../records/headers.ts';
 
@@ -16,7 +17,7 @@ const WatchesRequest = defineRecordCodec('CheckWatchesRequest', { path: ustringC
 
 export const CHECK_WATCHES_OPERATION = defineOperation({
   name: 'checkWatches',
-  code: 17,
+  code: OpCode.checkWatches,
   request: WatchesRequest,
   response: null,
   writes: false,
@@ -27,7 +28,7 @@ export const CHECK_WATCHES_OPERATION = defineOperation({
 
 export const REMOVE_WATCHES_OPERATION = defineOperation({
   name: 'removeWatches',
-  code: 18,
+  code: OpCode.removeWatches,
   request: WatchesRequest,
   response: null,
   writes: false,
@@ -48,7 +49,7 @@ export type SetWatchesRequest = InferCodecValue<typeof SetWatchesRequest>;
 
 export const SET_WATCHES_OPERATION = defineOperation({
   name: 'setWatches',
-  code: 101,
+  code: OpCode.setWatches,
   request: SetWatchesRequest,
   response: null,
   writes: false,
@@ -66,7 +67,7 @@ export type SetWatches2Request = InferCodecValue<typeof SetWatches2Request>;
 
 export const SET_WATCHES2_OPERATION = defineOperation({
   name: 'setWatches2',
-  code: 105,
+  code: OpCode.setWatches2,
   request: SetWatches2Request,
   response: null,
   writes: false,
@@ -81,7 +82,7 @@ const AddWatchRequest = defineRecordCodec('AddWatchRequest', { path: ustringCode
 /** Adds a persistent watch. This is the only operation whose successful reply is an ErrorResponse, with the code 0. */
 export const ADD_WATCH_OPERATION = defineOperation({
   name: 'addWatch',
-  code: 106,
+  code: OpCode.addWatch,
   request: AddWatchRequest,
   response: ErrorResponse,
   writes: false,

@@ -6,7 +6,7 @@
 import { TXN_CHANGE_KINDS, type TxnSearchFilter, type LoggedTransaction } from '../contract.ts';
 import type { TxnHeader } from '#server/txn/transaction.ts';
 import { isInSubtree } from '#core/model/znode-path.ts';
-import { OpCode } from '#core/wire/operations.ts';
+import { OpCode } from '#core/wire/op-code.ts';
 import { MAX_ZXID, type DataDir } from './data-dir.ts';
 import { BloomFilterKeyKind, bloomMayContain, toPathBloomKey, toSessionBloomKey } from './log/bloom.ts';
 import { getChangeKindBit } from './log/index-builder.ts';

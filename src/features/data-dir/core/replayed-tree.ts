@@ -12,7 +12,7 @@ import type { Transaction } from '#server/txn/transaction.ts';
 import { findSuspectLogInZxidRange, type SuspectTxnLog } from './suspect-logs.ts';
 import { CONFIG_NODE_PATH, listPathsFromRoot } from '#core/model/znode-path.ts';
 import { getZxidCounter, getZxidEpoch } from '#core/model/zxid.ts';
-import { OpCode } from '#core/wire/operations.ts';
+import { OpCode } from '#core/wire/op-code.ts';
 import type { SnapshotFile } from './catalog.ts';
 import { MAX_ZXID, type DataDir } from './data-dir.ts';
 import type { TxnLogBlock } from './log/index-format.ts';

@@ -14,7 +14,7 @@ import type {
 import { getZnodeName } from '#core/model/znode-path.ts';
 import { getZxidCounter, getZxidEpoch } from '#core/model/zxid.ts';
 import { parseRecipeNodeName } from '#core/recipes/recipe-node-names.ts';
-import { OpCode } from '#core/wire/operations.ts';
+import { OpCode } from '#core/wire/op-code.ts';
 import { searchTxnLogs, toLoggedTransactionHeader } from './log-search.ts';
 import { MAX_ZXID, type DataDir } from './data-dir.ts';
 import { getCommonAncestorPath, DeletionBurstCollector } from './log/deletion-bursts.ts';

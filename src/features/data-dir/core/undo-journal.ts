@@ -6,7 +6,7 @@
 import { equalAcls } from '#core/model/acl.ts';
 import { getQuotaStatsPath, QUOTA_ROOT } from '#core/model/quota-nodes.ts';
 import { getParentPath, isInSubtree, joinPath } from '#core/model/znode-path.ts';
-import { OpCode } from '#core/wire/operations.ts';
+import { OpCode } from '#core/wire/op-code.ts';
 import type { DataTree } from '#server/tree/data-tree.ts';
 import { NODE_RECORD_FIELD_OFFSETS as FIELDS } from '#server/tree/node-records.ts';
 import type { NodeWithData } from '#server/tree/tree-reader.ts';

@@ -6,13 +6,12 @@ import { PROFILE_DEFAULTS } from '#app/connections/contract/connections.ts';
 import { KeeperError, ZooError } from '#core/model/errors.ts';
 import { toClientOptions, type ZooKeeperClientPlatformDeps } from '#app/connections/service/sessions.ts';
 import { cancellableSleep, throwIfCancelled, withTimeout } from '#core/tasks/cancel.ts';
+import { OpCode } from '#core/wire/op-code.ts';
 
 const POLL_MS = 40;
 const ATTEMPT_TIMEOUT_MS = 5_000;
 /** How long to wait after the first write for the remaining servers to sync with the leader. */
 const CATCH_UP_TIMEOUT_MS = 3_000;
-/** The value of Apache's OpCode.check. */
-const CHECK_OPCODE = 13;
 
 export interface LocalClientDeps {
   readonly ports: ZooKeeperClientPlatformDeps;
@@ -90,7 +89,7 @@ async function tryCommit(
       signal,
       async (timeoutSignal) => {
         await client.ready({ signal: timeoutSignal });
-        await client.multi([{ type: CHECK_OPCODE, request: { path: '/', version: -1 } }], { signal: timeoutSignal });
+        await client.multi([{ type: OpCode.check, request: { path: '/', version: -1 } }], { signal: timeoutSignal });
         return true;
       },
       false,

@@ -2,7 +2,7 @@
 
 import type { KeyedMessage } from '#core/base/keyed-message.ts';
 import { UsageError } from '#core/model/errors.ts';
-import { OpCode } from '#core/wire/operations.ts';
+import { OpCode } from '#core/wire/op-code.ts';
 import type { TxnBody } from '#server/txn/transaction.ts';
 import { MAX_ZXID, type DataDir } from '../../data-dir/core/data-dir.ts';
 import { countTransactionsAfter } from '../../data-dir/core/summary.ts';

@@ -25,6 +25,7 @@ import { UsageError } from '#core/model/errors.ts';
 import { nodeGzip } from '#platform/runtime/node-gzip.ts';
 import { readFileHandleChunks } from '#platform/files/file-bytes.ts';
 import type { NodeKindResolver } from '#core/transfer/source.ts';
+import { OpCode } from '#core/wire/op-code.ts';
 
 /** The subdirectory of dataDir in which a server stores snapshots and transaction logs. */
 const VERSION_FOLDER = 'version-2';
@@ -149,9 +150,11 @@ class KindCollector implements SnapshotLoadTarget, NodeKindResolver {
   }
 
   #applyTxn(body: TxnBody, czxid: bigint): void {
-    if (body.type === 14) for (const part of body.parts) this.#applyTxn(part, czxid);
-    else if (body.type === 19) this.#specialNodes.set(body.path, { czxid, kind: 'container', ttlMs: null });
-    else if (body.type === 21) this.#specialNodes.set(body.path, { czxid, kind: 'ttl', ttlMs: body.ttlMs });
-    else if (body.type === 2 || body.type === 20) this.#specialNodes.delete(body.path);
+    if (body.type === OpCode.multi) for (const part of body.parts) this.#applyTxn(part, czxid);
+    else if (body.type === OpCode.createContainer)
+      this.#specialNodes.set(body.path, { czxid, kind: 'container', ttlMs: null });
+    else if (body.type === OpCode.createTtl)
+      this.#specialNodes.set(body.path, { czxid, kind: 'ttl', ttlMs: body.ttlMs });
+    else if (body.type === OpCode.delete || body.type === OpCode.deleteContainer) this.#specialNodes.delete(body.path);
   }
 }

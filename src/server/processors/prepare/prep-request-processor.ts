@@ -4,6 +4,7 @@
  * every transaction can be applied unconditionally.
  */
 
+import { OpCode } from '../../../core/wire/op-code.ts';
 import { decodeUtf8 } from '#core/base/utf8.ts';
 import { ErrorCode } from '#core/model/error-code.ts';
 import { KeeperError, WireError } from '#core/model/errors.ts';
@@ -16,7 +17,7 @@ import { SetAclRequest } from '#core/wire/operations/set-acl.ts';
 import { SetDataRequest } from '#core/wire/operations/set-data.ts';
 import { intCodec } from '#core/wire/jute/codec.ts';
 import type { Transaction, TxnBody } from '../../txn/transaction.ts';
-import { OpCode, type ServerRequest } from '../server-request.ts';
+import type { ServerRequest } from '../server-request.ts';
 import { decodeRequestBody, PrepRequestContext, type PrepProcessorDeps } from './prepare-context.ts';
 import { prepareCreateTxn } from './prepare-create.ts';
 import { prepareDeleteTxn, prepareDeleteContainerTxn } from './prepare-delete.ts';
@@ -66,7 +67,7 @@ export class PrepRequestProcessor {
    * (SerializeUtils.deserializeTxn).
    */
   #mustOmitDigest(body: TxnBody): boolean {
-    return body.type === -11 && body.paths === null && this.#deps.options.closeSessionPaths;
+    return body.type === OpCode.closeSession && body.paths === null && this.#deps.options.closeSessionPaths;
   }
 
   /** Removes the changes of an applied transaction from the outstanding changes. */
@@ -78,8 +79,8 @@ export class PrepRequestProcessor {
     try {
       return prepareBody(context);
     } catch (error) {
-      if (error instanceof KeeperError) return { type: -1, err: error.number };
-      if (error instanceof WireError) return { type: -1, err: ErrorCode.MarshallingError };
+      if (error instanceof KeeperError) return { type: OpCode.error, err: error.number };
+      if (error instanceof WireError) return { type: OpCode.error, err: ErrorCode.MarshallingError };
       throw error;
     }
   }

@@ -1,5 +1,6 @@
 /** Prepares the check operation of a multi (PrepRequestProcessor.pRequest2Txn). */
 
+import { OpCode } from '../../../core/wire/op-code.ts';
 import { getRequiredPerms } from '#core/wire/operation.ts';
 import { CHECK_OPERATION, type CheckVersionRequest } from '#core/wire/operations/check.ts';
 import type { TxnBody } from '../../txn/transaction.ts';
@@ -22,5 +23,5 @@ export function prepareCheckTxn(context: PrepRequestContext, request: CheckVersi
   assertPathValid(path);
   const node = context.outstanding.get(path);
   assertAccessAllowed(context, node.acl, getRequiredPerms(CHECK_OPERATION));
-  return { type: 13, path, version: checkAndIncrementVersion(node.version, request.version) };
+  return { type: OpCode.check, path, version: checkAndIncrementVersion(node.version, request.version) };
 }

@@ -1,5 +1,6 @@
 /** Prepares create, create2, createContainer and createTTL requests (PrepRequestProcessor.pRequest2TxnCreate). */
 
+import { OpCode } from '../../../core/wire/op-code.ts';
 import { ErrorCode } from '#core/model/error-code.ts';
 import type { Acl } from '#core/model/acl.ts';
 import {
@@ -18,7 +19,6 @@ import { getRequiredPerms } from '#core/wire/operation.ts';
 import { CREATE_OPERATION } from '#core/wire/operations/create.ts';
 import type { NodeSummary } from '../../tree/tree-reader.ts';
 import type { TxnBody } from '../../txn/transaction.ts';
-import { OpCode } from '../server-request.ts';
 import {
   assertAccessAllowed,
   assertPathValid,
@@ -76,9 +76,16 @@ export function prepareCreateTxn(
   parentAfter.pzxid = zxid;
   outstanding.update(zxid, parent, parentAfter);
   outstanding.add(zxid, newNode(context, path, data, acl, getEphemeralOwner(context, type, mode, ttlMs)));
-  if (type === OpCode.createContainer) return { type: 19, path, data, acl, parentCVersion };
-  if (type === OpCode.createTtl) return { type: 21, path, data, acl, parentCVersion, ttlMs };
-  return { type: type as 1 | 15, path, data, acl, ephemeral: isEphemeralMode(mode), parentCVersion };
+  if (type === OpCode.createContainer) return { type: OpCode.createContainer, path, data, acl, parentCVersion };
+  if (type === OpCode.createTtl) return { type: OpCode.createTtl, path, data, acl, parentCVersion, ttlMs };
+  return {
+    type: type as OpCode<'create' | 'create2'>,
+    path,
+    data,
+    acl,
+    ephemeral: isEphemeralMode(mode),
+    parentCVersion,
+  };
 }
 
 /** Validates the flags, the TTL and the session. These checks run before the path is validated. */

@@ -3,6 +3,7 @@
  * (PrepRequestProcessor.pRequest2Txn).
  */
 
+import { OpCode } from '../../../core/wire/op-code.ts';
 import { ErrorCode } from '#core/model/error-code.ts';
 import { classifyEphemeralOwner } from '#core/model/create-mode.ts';
 import { getRequiredPerms } from '#core/wire/operation.ts';
@@ -34,7 +35,7 @@ export function prepareDeleteTxn(context: PrepRequestContext, request: DeleteReq
   checkAndIncrementVersion(node.version, request.version);
   if (node.childCount > 0) rejectRequest(ErrorCode.NotEmpty);
   recordOutstandingZnodeDeletion(context, parent, node);
-  return { type: 2, path };
+  return { type: OpCode.delete, path };
 }
 
 /**
@@ -48,7 +49,7 @@ export function prepareDeleteContainerTxn(context: PrepRequestContext, path: str
   if (classifyEphemeralOwner(node.ephemeralOwner, context.options.extendedTypes) === 'session')
     rejectRequest(ErrorCode.BadVersion);
   recordOutstandingZnodeDeletion(context, parent, node);
-  return { type: 20, path };
+  return { type: OpCode.deleteContainer, path };
 }
 
 function getValidatedParent(context: PrepRequestContext, path: string): NodeSummary {

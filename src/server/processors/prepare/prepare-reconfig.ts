@@ -3,6 +3,7 @@
  * (PrepRequestProcessor.pRequest2Txn).
  */
 
+import { OpCode } from '../../../core/wire/op-code.ts';
 import { ErrorCode } from '#core/model/error-code.ts';
 import { CONFIG_NODE_PATH } from '#core/model/znode-path.ts';
 import { getRequiredPerms } from '#core/wire/operation.ts';
@@ -35,5 +36,5 @@ export function prepareReconfigTxn(context: PrepRequestContext, request: Reconfi
   after.mzxid = zxid;
   after.mtime = timeMs;
   outstanding.update(zxid, node, after);
-  return { type: 16, path: CONFIG_NODE_PATH, data, version: CONFIG_ZNODE_VERSION };
+  return { type: OpCode.reconfig, path: CONFIG_NODE_PATH, data, version: CONFIG_ZNODE_VERSION };
 }

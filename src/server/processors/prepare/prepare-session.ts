@@ -1,5 +1,6 @@
 /** Prepares createSession and closeSession requests (PrepRequestProcessor.pRequest2Txn). */
 
+import { OpCode } from '../../../core/wire/op-code.ts';
 import { encodeUtf8 } from '#core/base/utf8.ts';
 import type { TxnBody } from '../../txn/transaction.ts';
 import type { PrepRequestContext } from './prepare-context.ts';
@@ -16,7 +17,7 @@ export function prepareCreateSessionTxn(context: PrepRequestContext, timeoutMs: 
   const { sessionId, owner = 0 } = context.request;
   context.sessions.track(sessionId, timeoutMs, context.nowMs);
   context.sessions.setOwner(sessionId, owner);
-  return { type: -10, timeoutMs };
+  return { type: OpCode.createSession, timeoutMs };
 }
 
 /**
@@ -34,7 +35,7 @@ export function prepareCloseSessionTxn(context: PrepRequestContext): TxnBody {
   }
   context.sessions.setClosing(request.sessionId);
   return {
-    type: -11,
+    type: OpCode.closeSession,
     paths: context.options.closeSessionPaths && fitsInMaxBuffer(paths, context.options.requestBytesMax) ? paths : null,
   };
 }

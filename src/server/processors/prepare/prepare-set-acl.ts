@@ -3,6 +3,7 @@
  * (PrepRequestProcessor.pRequest2Txn).
  */
 
+import { OpCode } from '../../../core/wire/op-code.ts';
 import { getRequiredPerms } from '#core/wire/operation.ts';
 import { SET_ACL_OPERATION, type SetAclRequest } from '#core/wire/operations/set-acl.ts';
 import type { TxnBody } from '../../txn/transaction.ts';
@@ -33,5 +34,5 @@ export function prepareSetAclTxn(context: PrepRequestContext, request: SetAclReq
   after.acl = acl;
   after.aversion = version;
   context.outstanding.update(context.zxid, node, after);
-  return { type: 7, path, acl, version };
+  return { type: OpCode.setAcl, path, acl, version };
 }

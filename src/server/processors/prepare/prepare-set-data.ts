@@ -1,5 +1,6 @@
 /** Prepares a setData request (PrepRequestProcessor.pRequest2Txn). */
 
+import { OpCode } from '../../../core/wire/op-code.ts';
 import { getRequiredPerms } from '#core/wire/operation.ts';
 import { SET_DATA_OPERATION, type SetDataRequest } from '#core/wire/operations/set-data.ts';
 import type { TxnBody } from '../../txn/transaction.ts';
@@ -36,5 +37,5 @@ export function prepareSetDataTxn(context: PrepRequestContext, request: SetDataR
   after.mtime = timeMs;
   after.mzxid = zxid;
   outstanding.update(zxid, node, after);
-  return { type: 5, path, data, version };
+  return { type: OpCode.setData, path, data, version };
 }

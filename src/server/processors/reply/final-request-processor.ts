@@ -3,6 +3,7 @@
  * changes into watch events. The events of a change are always sent before any reply that reflects it.
  */
 
+import { OpCode } from '../../../core/wire/op-code.ts';
 import { ErrorCode } from '#core/model/error-code.ts';
 import type { Id } from '#core/model/acl.ts';
 import { Perms } from '#core/model/acl.ts';
@@ -14,7 +15,7 @@ import type { ClientConnectionId, WatchNotification, ServerWatchRegistry } from 
 import type { AccessControl } from '../auth/access-control.ts';
 import { isRejectedByEagerAclCheck } from '../eager-acl-check.ts';
 import type { NamespaceStats } from '../namespace-stats.ts';
-import { OpCode, type ServerRequest } from '../server-request.ts';
+import type { ServerRequest } from '../server-request.ts';
 import { encodeWatchEventFrame, encodeReplyFrame } from './reply-frames.ts';
 import { ZNODE_READ_HANDLERS } from './read-handlers.ts';
 import type {

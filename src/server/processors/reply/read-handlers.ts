@@ -1,5 +1,6 @@
 /** The handlers of requests that read znodes, by opcode (FinalRequestProcessor). */
 
+import { OpCode } from '../../../core/wire/op-code.ts';
 import { sortLikeClonedHashSet } from '#core/base/java-hash.ts';
 import { ErrorCode } from '#core/model/error-code.ts';
 import { Perms, type Acl, type Id } from '#core/model/acl.ts';
@@ -19,7 +20,6 @@ import {
 } from '#core/wire/operations/queries.ts';
 import { StatRecord } from '#core/wire/records/shared.ts';
 import type { ZnodeFieldsForReadReply } from '../../tree/tree-reader.ts';
-import { OpCode } from '../server-request.ts';
 import {
   createReplyPayload,
   readRequestBody,

@@ -1,7 +1,8 @@
 /** Builds the reply to a write from the result of applying its transaction (FinalRequestProcessor). */
 
 import { invariant } from '#core/base/invariant.ts';
-import { OpCode, OPERATIONS_BY_CODE } from '#core/wire/operations.ts';
+import { OpCode } from '#core/wire/op-code.ts';
+import { OPERATIONS_BY_CODE } from '#core/wire/operations.ts';
 import { MultiRequest, MultiResponse, type MultiResult } from '#core/wire/operations/multi.ts';
 import type { TxnApplyResult } from '../../tree/tree-reader.ts';
 import type { ServerRequest } from '../server-request.ts';

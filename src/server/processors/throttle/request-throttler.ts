@@ -4,10 +4,11 @@
  * connection is closed. If it waits too long, it is rejected.
  */
 
+import { OpCode } from '../../../core/wire/op-code.ts';
 import type { CancelTimerFn, Clock } from '#core/base/clock.ts';
 import { ErrorCode } from '#core/model/error-code.ts';
 import type { ClientConnectionId } from '../../watches/server-watches.ts';
-import { OpCode, type ServerRequest } from '../server-request.ts';
+import type { ServerRequest } from '../server-request.ts';
 import type { ServerStats } from '../server-stats.ts';
 
 export interface RequestThrottlerOptions {

@@ -9,7 +9,7 @@ import { MIN_IN_FLIGHT_TO_DELAY_FLUSH, MAX_FLUSH_DELAY_MS } from '#core/client/f
 import { encodeRequestFrame } from '#core/client/request-frame.ts';
 import { encodeFrame, toFramePart } from '#core/wire/framing.ts';
 import { bufferCodec, intCodec } from '#core/wire/jute/codec.ts';
-import { OpCode } from '#core/wire/operations.ts';
+import { OpCode } from '#core/wire/op-code.ts';
 import { createClientFixture } from './client-fixture.ts';
 import { flushPromises } from './fake-clock.ts';
 

@@ -6,7 +6,7 @@ import { describe, expect, it, onTestFinished } from 'vitest';
 import { createSeededRandom, randomIntBelow } from '#core/base/random.ts';
 import { ErrorCode } from '#core/model/error-code.ts';
 import { EventType } from '#core/model/watch.ts';
-import { OpCode } from '#core/wire/operations.ts';
+import { OpCode } from '#core/wire/op-code.ts';
 import { formatTrafficReport, formatTrafficScreen } from '#features/traffic/cli/format-report.ts';
 import { TrafficReport, type TrafficFigures } from '#features/traffic/contract/report.ts';
 import { toPathPattern } from '#features/traffic/core/aggregate/path-patterns.ts';

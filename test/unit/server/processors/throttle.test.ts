@@ -5,8 +5,9 @@
 
 import { describe, expect, test } from 'vitest';
 import { createSeededRandom } from '#core/base/random.ts';
+import { OpCode } from '#core/wire/op-code.ts';
 import { readThrottleSettings } from '#server/config/throttle-settings.ts';
-import { OpCode, type ServerRequest } from '#server/processors/server-request.ts';
+import type { ServerRequest } from '#server/processors/server-request.ts';
 import { ServerStats } from '#server/processors/server-stats.ts';
 import { ConnectionThrottle } from '#server/processors/throttle/connection-throttle.ts';
 import { LargeRequestLimiter } from '#server/processors/throttle/large-request-limiter.ts';

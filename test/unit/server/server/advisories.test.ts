@@ -14,7 +14,7 @@ import { OPEN_ACL } from '#core/model/acl.ts';
 import { ErrorCode } from '#core/model/error-code.ts';
 import { EventType } from '#core/model/watch.ts';
 import { nodeJsMessageDigests } from '#platform/runtime/node-digests.ts';
-import { OpCode } from '#core/wire/operations.ts';
+import { OpCode } from '#core/wire/op-code.ts';
 import {
   CLIENT_SASL_SERVICE,
   computeDigestMd5Proof,

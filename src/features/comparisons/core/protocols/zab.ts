@@ -17,6 +17,7 @@ import type { LeaderMessage, LearnerMessage } from '#server/replication/messages
 import { parseMembershipText } from '#server/replication/quorum/membership.ts';
 import type { Transaction } from '#server/txn/transaction.ts';
 import { getZxidCounter, getZxidEpoch, makeZxid } from '#core/model/zxid.ts';
+import { OpCode } from '#core/wire/op-code.ts';
 import { decodeElectionNotification, PEER_STATE } from '#core/wire/quorum/notification.ts';
 import {
   SIMULATED_LEADER_ID,
@@ -42,8 +43,8 @@ const EARLIER_ZXID = makeZxid(1, 1);
 const WRITE_ZXID = makeZxid(1, 2);
 
 const setData = (zxid: bigint): Transaction => ({
-  header: { sessionId: 1n, cxid: 1, zxid, timeMs: 0n, type: 5 },
-  body: { type: 5, path: '/x', data: null, version: getZxidCounter(zxid) },
+  header: { sessionId: 1n, cxid: 1, zxid, timeMs: 0n, type: OpCode.setData },
+  body: { type: OpCode.setData, path: '/x', data: null, version: getZxidCounter(zxid) },
   digest: null,
 });
 

@@ -4,7 +4,7 @@ import { TXN_CHANGE_KINDS, type TxnChangeKind } from '../../contract.ts';
 import { toDataView } from '#core/base/bytes.ts';
 import { decodeUtf8 } from '#core/base/utf8.ts';
 import type { LogCorruption, TxnLogEntry } from '#server/log/log-format.ts';
-import { OpCode } from '#core/wire/operations.ts';
+import { OpCode } from '#core/wire/op-code.ts';
 import { BloomFilterKeyKind, BloomKeySet, toPathBloomKey } from './bloom.ts';
 import { DeletionBurstCollector } from './deletion-bursts.ts';
 import type { TxnLogBlock, TxnLogIndex } from './index-format.ts';

@@ -6,7 +6,7 @@
 import type { TxnLogEntry } from '#server/log/log-format.ts';
 import type { TxnBody } from '#server/txn/transaction.ts';
 import { formatHexId } from '#core/model/zxid.ts';
-import { OpCode } from '#core/wire/operations.ts';
+import { OpCode } from '#core/wire/op-code.ts';
 import { listTxnOperations } from './txn-operations.ts';
 
 function countValueBytes(body: TxnBody): number {

@@ -2,7 +2,7 @@
 
 import type { TxnChangeKind } from '../../contract.ts';
 import type { TxnBody } from '#server/txn/transaction.ts';
-import { OpCode } from '#core/wire/operations.ts';
+import { OpCode } from '#core/wire/op-code.ts';
 
 export interface TxnOperation {
   readonly kind: TxnChangeKind;
@@ -10,7 +10,9 @@ export interface TxnOperation {
   readonly body: TxnBody;
 }
 
-export const CHANGE_KIND_BY_TXN_TYPE: Readonly<Record<Exclude<TxnBody['type'], 13 | 14>, TxnChangeKind>> = {
+export const CHANGE_KIND_BY_TXN_TYPE: Readonly<
+  Record<Exclude<TxnBody['type'], OpCode<'check' | 'multi'>>, TxnChangeKind>
+> = {
   [OpCode.create]: 'create',
   [OpCode.create2]: 'create',
   [OpCode.createContainer]: 'create',

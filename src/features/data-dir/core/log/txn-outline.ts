@@ -3,7 +3,7 @@
  * about ten objects per transaction.
  */
 
-import { OpCode } from '#core/wire/operations.ts';
+import { OpCode } from '#core/wire/op-code.ts';
 
 export const TXN_HEADER_OFFSETS = { session: 0, zxid: 12, timeMs: 20, type: 28 } as const;
 const HEADER_BYTES = 32;

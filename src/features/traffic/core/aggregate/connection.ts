@@ -1,6 +1,6 @@
 /** Passes the traffic of one connection to the tallies and to the detectors. */
 
-import { OpCode } from '#core/wire/operations.ts';
+import { OpCode } from '#core/wire/op-code.ts';
 import type { Burst, HerdDetector } from '../findings/herd.ts';
 import { Reader, type ReadHistory, type RepeatedReadDetector } from '../findings/repeated-reads.ts';
 import type { SessionUsage, ShortSessionDetector } from '../findings/short-sessions.ts';

@@ -1,6 +1,7 @@
 /** Classifies the operations on the wire. */
 
-import { getOperationName, OpCode, OPERATIONS_BY_CODE } from '#core/wire/operations.ts';
+import { OpCode } from '#core/wire/op-code.ts';
+import { getOperationName, OPERATIONS_BY_CODE } from '#core/wire/operations.ts';
 
 export type AccessKind = 'read' | 'write' | 'other';
 

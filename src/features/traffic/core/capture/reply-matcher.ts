@@ -1,6 +1,6 @@
 /** Reports the frames of one connection to the sink, and matches each reply to its request by xid. */
 
-import { OpCode } from '#core/wire/operations.ts';
+import { OpCode } from '#core/wire/op-code.ts';
 import { ReservedXid } from '#core/wire/records/headers.ts';
 import type { ConnectionSink, PendingRequest } from '../sink.ts';
 import type { Frame } from './frame-parser.ts';

@@ -3,7 +3,7 @@
  * `core/wire` cannot be used here, because they need the whole frame in memory and would decode values and credentials.
  */
 
-import { OpCode } from '#core/wire/operations.ts';
+import { OpCode } from '#core/wire/op-code.ts';
 
 /** A number stands for that many bytes. `buffers` and `acls` are vectors, and `rest` is anything. */
 export type Field = number | 'path' | 'pathAndWatch' | 'buffer' | 'buffers' | 'acls' | 'createMode' | 'parts' | 'rest';

@@ -1,7 +1,7 @@
 /** Parses the frames that a client sends. It reads no value, password or token. */
 
 import { toDataView } from '#core/base/bytes.ts';
-import { OpCode } from '#core/wire/operations.ts';
+import { OpCode } from '#core/wire/op-code.ts';
 import { ReservedXid } from '#core/wire/records/headers.ts';
 import { Evidence, Frame, FrameParser, MAX_FRAME_BYTES, type MultiPart } from './frame-parser.ts';
 import { getView, readInt32 } from './integers.ts';
@@ -22,7 +22,12 @@ const MAX_OPCODE = 1000;
 
 export function isPlausibleRequestHeader(bytes: Uint8Array, at: number): boolean {
   const operation = readInt32(bytes, at + 8);
-  if (operation === 0 || operation > MAX_OPCODE || readInt32(bytes, at) < 8 || !REQUEST_LAYOUTS.has(operation))
+  if (
+    operation === OpCode.notification ||
+    operation > MAX_OPCODE ||
+    readInt32(bytes, at) < 8 ||
+    !REQUEST_LAYOUTS.has(operation)
+  )
     return false;
   const xid = readInt32(bytes, at + 4);
   if (operation === OpCode.ping) return xid >= 0 || xid === ReservedXid.PING;

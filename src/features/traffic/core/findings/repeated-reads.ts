@@ -3,7 +3,7 @@
 import { joinMessages } from '#core/base/keyed-message.ts';
 import { ErrorCode } from '#core/model/error-code.ts';
 import { isInSubtree } from '#core/model/znode-path.ts';
-import { OpCode } from '#core/wire/operations.ts';
+import { OpCode } from '#core/wire/op-code.ts';
 import type { TrafficFinding } from '../../contract/report.ts';
 import { AdmissionSampler, selectSurvivors } from '../aggregate/bounded-table.ts';
 import type { ClientIdentity } from '../aggregate/client-identity.ts';
