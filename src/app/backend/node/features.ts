@@ -27,7 +27,7 @@ export interface NodeFeature {
    * - `call`: before the first of its own calls, and after the background features.
    */
   readonly when: 'start' | 'background' | 'call';
-  /** Imports the feature's node/register.ts. */
+  /** Imports the feature's node/register.ts, or its service/register.ts if it needs no ports of its own. */
   readonly load: () => Promise<{ readonly createBackend: BackendFeatureFactory }>;
 }
 

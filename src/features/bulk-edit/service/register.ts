@@ -2,7 +2,7 @@ import { defineFeature, type BackendFeature } from '#app/backend/service/feature
 import { bulkEditCommands } from '../contract.ts';
 import { createBulkEditHandlers } from './bulk-edit-handlers.ts';
 
-export function createBulkEditFeature(): BackendFeature {
+export function createBackend(): BackendFeature {
   return defineFeature({
     commands: bulkEditCommands,
     activate: createBulkEditHandlers,

@@ -2,7 +2,7 @@ import { defineFeature, type BackendFeature } from '#app/backend/service/feature
 import { configurationCommands } from '../contract.ts';
 import { createConfigurationHandlers } from './configuration-handlers.ts';
 
-export function createConfigurationFeature(): BackendFeature {
+export function createBackend(): BackendFeature {
   return defineFeature({
     commands: configurationCommands,
     activate: createConfigurationHandlers,

@@ -2,7 +2,7 @@ import { defineFeature, type BackendFeature } from '#app/backend/service/feature
 import { connectionFileCommands } from '../contract.ts';
 import { createProfileImportExportHandlers } from './handlers.ts';
 
-export function createConnectionFilesFeature(): BackendFeature {
+export function createBackend(): BackendFeature {
   return defineFeature({
     commands: connectionFileCommands,
     activate: ({ profiles, ports }) => createProfileImportExportHandlers(profiles, ports.home),

@@ -3,7 +3,7 @@ import { coordinationCommands, coordinationEvents } from '../contract.ts';
 import { CUSTOM_LENS_FOLDER_KEY } from '../../lenses/service/lens-registry.ts';
 import { createCoordinationHandlers } from './coordination-handlers.ts';
 
-export function createCoordinationFeature(): BackendFeature {
+export function createBackend(): BackendFeature {
   return defineFeature({
     commands: coordinationCommands,
     events: coordinationEvents,

@@ -2,7 +2,7 @@ import { defineFeature, type BackendFeature } from '#app/backend/service/feature
 import { playgroundFailureAdvice, playgroundCommands, playgroundEvents } from '../contract.ts';
 import { createPlaygroundService } from './playground-service.ts';
 
-export function createPlaygroundFeature(): BackendFeature {
+export function createBackend(): BackendFeature {
   return defineFeature({
     commands: playgroundCommands,
     events: playgroundEvents,

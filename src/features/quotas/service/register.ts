@@ -2,7 +2,7 @@ import { defineFeature, type BackendFeature } from '#app/backend/service/feature
 import { quotaCommands } from '../contract.ts';
 import { createQuotaHandlers } from './quota-handlers.ts';
 
-export function createQuotasFeature(): BackendFeature {
+export function createBackend(): BackendFeature {
   return defineFeature({
     commands: quotaCommands,
     activate: ({ connections, writer }) => createQuotaHandlers(connections, writer),

@@ -2,7 +2,7 @@ import { defineFeature, type BackendFeature } from '#app/backend/service/feature
 import { searchCommands, searchEvents, searchFailures } from '../contract.ts';
 import { TreeScanService } from './scan-service.ts';
 
-export function createSearchFeature(): BackendFeature {
+export function createBackend(): BackendFeature {
   return defineFeature({
     commands: searchCommands,
     events: searchEvents,

@@ -5,7 +5,7 @@ import type { SharedBackendServices } from '#app/backend/service/service-graph.t
 import { ServiceKey, ServiceRegistry } from '#app/shared/service/service-registry.ts';
 import { createServices } from '#app/backend/service/services.ts';
 import { quotaCommands } from '#features/quotas/contract.ts';
-import { createQuotasFeature } from '#features/quotas/service/register.ts';
+import { createBackend as createQuotasFeature } from '#features/quotas/service/register.ts';
 import { flushAsyncWork } from './fake-clock.ts';
 import { createServiceHarness, createProfileDraft } from './service-harness.ts';
 
