@@ -9,13 +9,8 @@ import { mapServers } from '#core/tasks/pool.ts';
 import { getServerId } from '../core/match-members.ts';
 import { queryAdminServerMetrics, type ServerQueryDeps } from './queries/server-queries.ts';
 import { EnsembleModel, listDistinctServers, type LocatedEnsemble, type ServerReply } from './ensemble-model.ts';
-import {
-  queryServerStatus,
-  SERVER_QUERY_TIMEOUT_MS,
-  addMetrics,
-  addSyncedFollowerCount,
-  type ServerQueryDeps as StatusQueryDeps,
-} from './server-status.ts';
+import { queryServerStatus, addMetrics, addSyncedFollowerCount, type StatusQueryDeps } from './server-status.ts';
+import { SERVER_QUERY_TIMEOUT_MS } from './refused-commands.ts';
 import { addLagAndRecentLatency } from './compare-polls.ts';
 
 /** How long a poll that someone is watching waits for an AdminServer, in addition to its two round trips. */

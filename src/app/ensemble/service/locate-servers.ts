@@ -4,7 +4,8 @@ import type { CancelSignal } from '#core/base/signal.ts';
 import { withTimeout } from '#core/tasks/cancel.ts';
 import type { ServerQueryDeps } from './queries/server-queries.ts';
 import { EnsembleModel, type LocatedEnsemble, type ServerReply } from './ensemble-model.ts';
-import { queryServerStatus, SERVER_QUERY_TIMEOUT_MS } from './server-status.ts';
+import { queryServerStatus } from './server-status.ts';
+import { SERVER_QUERY_TIMEOUT_MS } from './refused-commands.ts';
 
 /** @throws CancelledError if the signal is aborted. */
 export function locateServers(

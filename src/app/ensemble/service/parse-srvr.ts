@@ -108,3 +108,6 @@ export function parseReportNumber(text: string | undefined): number | null {
 export function isWhitelistRefusal(text: string): boolean {
   return text.includes('is not executed because it is not in the whitelist');
 }
+
+/** A ZooKeeper or Keeper server without a leader sends this reply to every command. */
+export const isNotServingReply = (text: string): boolean => text.includes('not currently serving requests');

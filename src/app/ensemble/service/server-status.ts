@@ -18,10 +18,15 @@ import { pickHealthMetrics } from '../core/mntr-metrics.ts';
 import { createFailure, toFailure } from '../../shared/service/failure.ts';
 import { cancellableSleep, ignoreZooErrorUnlessCancelled } from '#core/tasks/cancel.ts';
 import { parseClickHouseKeeperLag } from '../core/parse-keeper.ts';
-import { parseReportNumber, parseMntr, parseProposalSizes, parseSrvr, type SrvrReport } from './parse-srvr.ts';
+import {
+  isNotServingReply,
+  parseReportNumber,
+  parseMntr,
+  parseProposalSizes,
+  parseSrvr,
+  type SrvrReport,
+} from './parse-srvr.ts';
 import { getRefusedCommands, sendUnlessRefused, type FourLetterDeps } from './refused-commands.ts';
-
-export { SERVER_QUERY_TIMEOUT_MS } from './refused-commands.ts';
 
 /**
  * The delay before retrying after an empty reply. A server that changes its role closes all connections and accepts new
@@ -29,7 +34,7 @@ export { SERVER_QUERY_TIMEOUT_MS } from './refused-commands.ts';
  */
 const RETRY_DELAY_MS = 100;
 
-export interface ServerQueryDeps extends FourLetterDeps {
+export interface StatusQueryDeps extends FourLetterDeps {
   readonly clock: Clock;
   readonly current: boolean;
   /** Whether to fetch metrics with `mntr`. If false, only `srvr` is sent. */
@@ -44,7 +49,7 @@ export interface ServerQueryDeps extends FourLetterDeps {
  *
  * @throws CancelledError if the signal is aborted.
  */
-export async function queryServerStatus(server: ServerAddress, deps: ServerQueryDeps): Promise<ServerStatus> {
+export async function queryServerStatus(server: ServerAddress, deps: StatusQueryDeps): Promise<ServerStatus> {
   const { clock, signal } = deps;
   const emptyStatus = createEmptyStatus(formatServer(server), deps.current, clock.wallMs());
   const startedMs = clock.monotonicMs();
@@ -106,7 +111,7 @@ async function queryKeeperDetails(
   server: ServerAddress,
   report: SrvrReport,
   mntr: string | null | undefined,
-  deps: ServerQueryDeps,
+  deps: StatusQueryDeps,
 ): Promise<Partial<ServerStatus>> {
   const lgif = deps.figures
     ? await sendUnlessRefused(deps, server, 'lgif', deps.signal).catch(ignoreZooErrorUnlessCancelled)
@@ -131,7 +136,7 @@ function describeError(error: unknown): Partial<ServerStatus> {
 }
 
 /** Returns the reply to `mntr`, or an empty string if the command fails or has been refused. */
-async function queryMntr(server: ServerAddress, deps: ServerQueryDeps): Promise<string> {
+async function queryMntr(server: ServerAddress, deps: StatusQueryDeps): Promise<string> {
   return (await sendUnlessRefused(deps, server, 'mntr', deps.signal).catch(ignoreZooErrorUnlessCancelled)) ?? '';
 }
 
@@ -143,7 +148,7 @@ async function queryMntr(server: ServerAddress, deps: ServerQueryDeps): Promise<
 export async function addSyncedFollowerCount(
   status: ServerStatus,
   server: ServerAddress,
-  deps: ServerQueryDeps,
+  deps: StatusQueryDeps,
 ): Promise<ServerStatus> {
   const syncedFollowers = countSyncedVoters(parseMntr(await queryMntr(server, deps)));
   return { ...status, syncedFollowers, refused: listRefused(server, deps) };
@@ -159,7 +164,7 @@ function countSyncedVoters(mntr: ReadonlyMap<string, string>): number | null {
 }
 
 /** Returns the refused commands among those that a status consists of. */
-const listRefused = (server: ServerAddress, deps: ServerQueryDeps): string[] =>
+const listRefused = (server: ServerAddress, deps: StatusQueryDeps): string[] =>
   ['srvr', 'mntr', 'lgif'].filter((command) => getRefusedCommands(deps, server).has(command));
 
 /**
@@ -170,9 +175,7 @@ const listRefused = (server: ServerAddress, deps: ServerQueryDeps): string[] =>
 function describeUnusableReply(text: string | null): Partial<ServerStatus> {
   const silent = (message: MessageText): Failure => createFailure('server', 'ServerSilent', message);
   if (text === null) return { failure: silent(serviceMessages.srvrNotAllowed()) };
-  // A ZooKeeper or Keeper server without a leader sends this text in reply to every command.
-  if (/not currently serving requests/.test(text))
-    return { failure: createFailure('server', 'NotServing', serviceMessages.notServing()) };
+  if (isNotServingReply(text)) return { failure: createFailure('server', 'NotServing', serviceMessages.notServing()) };
   const reply = text.trim().slice(0, 200);
   return reply === ''
     ? { silence: 'closed', failure: silent(serviceMessages.emptyResponse()) }

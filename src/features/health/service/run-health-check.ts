@@ -25,7 +25,7 @@ import { computeMetricsSinceServerStart, HealthSampler, type HealthSamplerInput 
 import { cancellableSleep, ignoreZooErrorUnlessCancelled, withTimeout } from '#core/tasks/cancel.ts';
 import { parseMemberList } from '#app/ensemble/core/parse-config.ts';
 import { listQuotas, MAX_LISTED_QUOTA_NODES } from '../../quotas/service/quota-handlers.ts';
-import { getRefusedCommands } from '#app/ensemble/service/queries/server-queries.ts';
+import { getRefusedCommands } from '#app/ensemble/service/refused-commands.ts';
 import { BackupArchiveReader } from './backup-reader.ts';
 import { PROBE_NODE_PREFIX } from './delivery-probe.ts';
 import { scanForGrowth, type GrowthScanDeps, type GrowthScanResult } from './growth-scan.ts';

@@ -14,9 +14,9 @@ import {
   queryVerifiedAdminServer,
   withLocatedServers,
   queryFourLetterCommand,
-  getRefusedCommands,
   type ServerQueryDeps,
 } from '#app/ensemble/service/queries/server-queries.ts';
+import { getRefusedCommands } from '#app/ensemble/service/refused-commands.ts';
 import { parseAdminConnectionsReply } from '#app/ensemble/service/queries/parse-admin.ts';
 import {
   hasUnreadableConsLine,

@@ -10,7 +10,7 @@ import { isOffline, isServingInEnsemble } from '#app/ensemble/core/match-members
 import { EnsembleModel } from '#app/ensemble/service/ensemble-model.ts';
 import { addLagAndRecentLatency } from '#app/ensemble/service/compare-polls.ts';
 import { readConfigZnode, toMemberConfig } from '#app/ensemble/service/identify-server.ts';
-import { SERVER_QUERY_TIMEOUT_MS } from '#app/ensemble/service/server-status.ts';
+import { SERVER_QUERY_TIMEOUT_MS } from '#app/ensemble/service/refused-commands.ts';
 import type { CancelSignal } from '#core/base/signal.ts';
 import { cancellableSleep, withTimeout } from '#core/tasks/cancel.ts';
 import { mapServers } from '#core/tasks/pool.ts';

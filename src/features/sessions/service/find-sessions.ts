@@ -9,7 +9,8 @@ import { createCancelSource } from '#core/tasks/cancel.ts';
 import type { IncompleteConnectionListReason } from '../contract.ts';
 import { queryEnsembleClients, type EnsembleClientsSnapshot } from './query-clients.ts';
 import { listClientConnections } from './list-connections.ts';
-import { getRefusedCommands, type ServerQueryDeps } from '#app/ensemble/service/queries/server-queries.ts';
+import type { ServerQueryDeps } from '#app/ensemble/service/queries/server-queries.ts';
+import { getRefusedCommands } from '#app/ensemble/service/refused-commands.ts';
 import type { ParsedConsConnection } from '#app/ensemble/service/queries/parse-cons.ts';
 import { suggestFourLetterWhitelistLine } from './whitelist-setting.ts';
 

@@ -18,10 +18,10 @@ import { locateServers } from '#app/ensemble/service/locate-servers.ts';
 import {
   queryAdminServer,
   queryFourLetterCommand,
-  getRefusedCommands,
   withLocatedServers,
   type ServerQueryDeps,
 } from '#app/ensemble/service/queries/server-queries.ts';
+import { getRefusedCommands } from '#app/ensemble/service/refused-commands.ts';
 import { listClientConnections, UNAVAILABLE_CONNECTION_LIST, type ClientConnectionList } from './list-connections.ts';
 import { parseAdminDumpEphemerals } from '#app/ensemble/service/queries/parse-admin.ts';
 import { parseSessionDump, type SessionDump } from './parse-dump.ts';

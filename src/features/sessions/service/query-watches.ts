@@ -8,12 +8,12 @@ import { formatServer } from '#core/client/connect-string.ts';
 import { prefixMessage } from '#core/base/keyed-message.ts';
 import { toIncompleteReason, type IncompleteReason, type IncompleteReasons } from '#core/model/completeness.ts';
 import {
-  getRefusedCommands,
   queryAdminServer,
   withLocatedServers,
   queryFourLetterCommand,
   type ServerQueryDeps,
 } from '#app/ensemble/service/queries/server-queries.ts';
+import { getRefusedCommands } from '#app/ensemble/service/refused-commands.ts';
 import { parseAdminWatchesByPath, parseAdminWatchesBySession } from '#app/ensemble/service/queries/parse-admin.ts';
 import { isWatchListReply, parseWatchesByPath, parseWatchesBySession } from './parse-watches.ts';
 

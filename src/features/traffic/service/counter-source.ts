@@ -2,7 +2,7 @@
 
 import { parseMemberList } from '#app/ensemble/core/parse-config.ts';
 import { locateServers } from '#app/ensemble/service/locate-servers.ts';
-import { SERVER_QUERY_TIMEOUT_MS } from '#app/ensemble/service/server-status.ts';
+import { SERVER_QUERY_TIMEOUT_MS } from '#app/ensemble/service/refused-commands.ts';
 import {
   findAdminPort,
   withLocatedServers,

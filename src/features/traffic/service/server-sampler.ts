@@ -2,9 +2,8 @@
 
 import { parseMemberList } from '#app/ensemble/core/parse-config.ts';
 import { isWhitelistRefusal, parseMntr, parseReportNumber, parseSrvr } from '#app/ensemble/service/parse-srvr.ts';
-import { SERVER_QUERY_TIMEOUT_MS } from '#app/ensemble/service/server-status.ts';
+import { SERVER_QUERY_TIMEOUT_MS, getRefusedCommands } from '#app/ensemble/service/refused-commands.ts';
 import {
-  getRefusedCommands,
   queryAdminServer,
   queryFourLetterCommand,
   type ServerQueryDeps,

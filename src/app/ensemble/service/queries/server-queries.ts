@@ -7,9 +7,11 @@ import type { Clock } from '#core/base/clock.ts';
 import type { CancelSignal } from '#core/base/signal.ts';
 import { formatServer } from '#core/client/connect-string.ts';
 import type { ServerAddress } from '#core/client/transport.ts';
-import { CancelledError, ConnectionLostError, ZooError } from '#core/model/errors.ts';
+import { ConnectionLostError } from '#core/model/errors.ts';
 import { isLoopback } from '#core/model/server-address.ts';
+import { ignoreZooErrorUnlessCancelled } from '#core/tasks/cancel.ts';
 import type { EnsembleModel } from '../ensemble-model.ts';
+import { isNotServingReply } from '../parse-srvr.ts';
 import {
   getRefusedCommands,
   sendUnlessRefused,
@@ -20,8 +22,6 @@ import type { ActiveEnsembleConnection } from '#app/connections/service/open-con
 import type { MonitoringCommandSender } from '#app/shared/service/ports.ts';
 import { parseAdminClientPort, parseAdminServerReply } from './parse-admin.ts';
 import { withRequestLogging } from './request-logging.ts';
-
-export { getRefusedCommands };
 
 /** The default port of Apache's AdminServer. */
 const ADMIN_PORT = 8080;
@@ -101,8 +101,8 @@ export async function queryFourLetterCommand(
   command: string,
   signal: CancelSignal | undefined,
 ): Promise<string | null> {
-  const text = await replyOrNull(() => sendUnlessRefused(context, server, command, signal));
-  return text === null || /not currently serving requests/.test(text) ? null : text;
+  const text = await sendUnlessRefused(context, server, command, signal).catch(ignoreZooErrorUnlessCancelled);
+  return text === null || isNotServingReply(text) ? null : text;
 }
 
 /**
@@ -120,9 +120,9 @@ export async function queryAdminServer(
   const refused = getRefusedCommands(context, server);
   const port = findAdminPort(context, server);
   if (context.askAdmin === rejectAdminQuery || refused.has('admin') || port === undefined) return null;
-  const text = await replyOrNull(() =>
-    context.askAdmin({ host: server.host, port }, command, { timeoutMs: SERVER_QUERY_TIMEOUT_MS, signal }),
-  );
+  const text = await context
+    .askAdmin({ host: server.host, port }, command, { timeoutMs: SERVER_QUERY_TIMEOUT_MS, signal })
+    .catch(ignoreZooErrorUnlessCancelled);
   const fields = text === null ? null : parseAdminServerReply(text);
   if (fields === null) refused.add('admin');
   return fields;
@@ -181,13 +181,4 @@ export function findAdminPort({ servers, adminPorts }: ServerQueryDeps, server: 
     return adminPorts[servers.findIndex((each) => formatServer(each) === formatServer(server))] ?? adminPorts[0];
   const isOnlyServerOnHost = servers.filter(({ host }) => host === server.host).length === 1;
   return isOnlyServerOnHost && !isLoopback(server.host) ? ADMIN_PORT : undefined;
-}
-
-async function replyOrNull(ask: () => Promise<string | null>): Promise<string | null> {
-  try {
-    return await ask();
-  } catch (error) {
-    if (error instanceof CancelledError || !(error instanceof ZooError)) throw error;
-    return null;
-  }
 }
