@@ -4,7 +4,6 @@
  * every transaction can be applied unconditionally.
  */
 
-import { OpCode } from '../../../core/wire/op-code.ts';
 import { decodeUtf8 } from '#core/base/utf8.ts';
 import { ErrorCode } from '#core/model/error-code.ts';
 import { KeeperError, WireError } from '#core/model/errors.ts';
@@ -16,6 +15,7 @@ import { ReconfigRequest } from '#core/wire/operations/reconfig.ts';
 import { SetAclRequest } from '#core/wire/operations/set-acl.ts';
 import { SetDataRequest } from '#core/wire/operations/set-data.ts';
 import { intCodec } from '#core/wire/jute/codec.ts';
+import { OpCode } from '#core/wire/op-code.ts';
 import type { Transaction, TxnBody } from '../../txn/transaction.ts';
 import type { ServerRequest } from '../server-request.ts';
 import { decodeRequestBody, PrepRequestContext, type PrepProcessorDeps } from './prepare-context.ts';

@@ -1,6 +1,6 @@
 /** Prepares the check operation of a multi (PrepRequestProcessor.pRequest2Txn). */
 
-import { OpCode } from '../../../core/wire/op-code.ts';
+import { OpCode } from '#core/wire/op-code.ts';
 import { getRequiredPerms } from '#core/wire/operation.ts';
 import { CHECK_OPERATION, type CheckVersionRequest } from '#core/wire/operations/check.ts';
 import type { TxnBody } from '../../txn/transaction.ts';

@@ -1,6 +1,5 @@
 /** Prepares create, create2, createContainer and createTTL requests (PrepRequestProcessor.pRequest2TxnCreate). */
 
-import { OpCode } from '../../../core/wire/op-code.ts';
 import { ErrorCode } from '#core/model/error-code.ts';
 import type { Acl } from '#core/model/acl.ts';
 import {
@@ -15,6 +14,7 @@ import {
   type CreateMode,
 } from '#core/model/create-mode.ts';
 import { formatSequenceSuffix } from '#core/model/znode-path.ts';
+import { OpCode } from '#core/wire/op-code.ts';
 import { getRequiredPerms } from '#core/wire/operation.ts';
 import { CREATE_OPERATION } from '#core/wire/operations/create.ts';
 import type { NodeSummary } from '../../tree/tree-reader.ts';

@@ -3,9 +3,9 @@
  * (PrepRequestProcessor.pRequest2Txn).
  */
 
-import { OpCode } from '../../../core/wire/op-code.ts';
 import { ErrorCode } from '#core/model/error-code.ts';
 import { classifyEphemeralOwner } from '#core/model/create-mode.ts';
+import { OpCode } from '#core/wire/op-code.ts';
 import { getRequiredPerms } from '#core/wire/operation.ts';
 import { DELETE_OPERATION, type DeleteRequest } from '#core/wire/operations/delete.ts';
 import type { NodeSummary } from '../../tree/tree-reader.ts';

@@ -6,10 +6,10 @@
  * operations by RuntimeInconsistency (-2).
  */
 
-import { OpCode } from '../../../core/wire/op-code.ts';
 import { ErrorCode } from '#core/model/error-code.ts';
 import { CreateMode, isCreateMode, isTtlMode } from '#core/model/create-mode.ts';
 import { KeeperError } from '#core/model/errors.ts';
+import { OpCode } from '#core/wire/op-code.ts';
 import type { MultiOp } from '#core/wire/operations/multi.ts';
 import type { TxnBody } from '../../txn/transaction.ts';
 import { prepareCheckTxn } from './prepare-check.ts';

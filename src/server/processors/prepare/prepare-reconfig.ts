@@ -3,9 +3,9 @@
  * (PrepRequestProcessor.pRequest2Txn).
  */
 
-import { OpCode } from '../../../core/wire/op-code.ts';
 import { ErrorCode } from '#core/model/error-code.ts';
 import { CONFIG_NODE_PATH } from '#core/model/znode-path.ts';
+import { OpCode } from '#core/wire/op-code.ts';
 import { getRequiredPerms } from '#core/wire/operation.ts';
 import { RECONFIG_OPERATION, type ReconfigRequest } from '#core/wire/operations/reconfig.ts';
 import type { TxnBody } from '../../txn/transaction.ts';

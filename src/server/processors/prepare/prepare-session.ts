@@ -1,7 +1,7 @@
 /** Prepares createSession and closeSession requests (PrepRequestProcessor.pRequest2Txn). */
 
-import { OpCode } from '../../../core/wire/op-code.ts';
 import { encodeUtf8 } from '#core/base/utf8.ts';
+import { OpCode } from '#core/wire/op-code.ts';
 import type { TxnBody } from '../../txn/transaction.ts';
 import type { PrepRequestContext } from './prepare-context.ts';
 import { getParentPathWithoutValidation } from './prepare-context.ts';

@@ -3,7 +3,7 @@
  * (PrepRequestProcessor.pRequest2Txn).
  */
 
-import { OpCode } from '../../../core/wire/op-code.ts';
+import { OpCode } from '#core/wire/op-code.ts';
 import { getRequiredPerms } from '#core/wire/operation.ts';
 import { SET_ACL_OPERATION, type SetAclRequest } from '#core/wire/operations/set-acl.ts';
 import type { TxnBody } from '../../txn/transaction.ts';

@@ -1,6 +1,6 @@
 /** Prepares a setData request (PrepRequestProcessor.pRequest2Txn). */
 
-import { OpCode } from '../../../core/wire/op-code.ts';
+import { OpCode } from '#core/wire/op-code.ts';
 import { getRequiredPerms } from '#core/wire/operation.ts';
 import { SET_DATA_OPERATION, type SetDataRequest } from '#core/wire/operations/set-data.ts';
 import type { TxnBody } from '../../txn/transaction.ts';

@@ -3,11 +3,11 @@
  * changes into watch events. The events of a change are always sent before any reply that reflects it.
  */
 
-import { OpCode } from '../../../core/wire/op-code.ts';
 import { ErrorCode } from '#core/model/error-code.ts';
 import type { Id } from '#core/model/acl.ts';
 import { Perms } from '#core/model/acl.ts';
 import { KeeperError, WireError } from '#core/model/errors.ts';
+import { OpCode } from '#core/wire/op-code.ts';
 import { ReservedXid } from '#core/wire/records/headers.ts';
 import type { TxnApplyResult, TreeReader } from '../../tree/tree-reader.ts';
 import type { TreeChange } from '../../tree/tree-change.ts';

@@ -1,12 +1,12 @@
 /** The handlers of requests that read znodes, by opcode (FinalRequestProcessor). */
 
-import { OpCode } from '../../../core/wire/op-code.ts';
 import { sortLikeClonedHashSet } from '#core/base/java-hash.ts';
 import { ErrorCode } from '#core/model/error-code.ts';
 import { Perms, type Acl, type Id } from '#core/model/acl.ts';
 import { KeeperError } from '#core/model/errors.ts';
 import { rejectRequest } from '../reject-request.ts';
 import { nullableUstringCodec, type JuteCodec } from '#core/wire/jute/codec.ts';
+import { OpCode } from '#core/wire/op-code.ts';
 import { getRequiredPerms, type WireOperation } from '#core/wire/operation.ts';
 import { EXISTS_OPERATION, PathWatchRequest } from '#core/wire/operations/exists.ts';
 import { GET_ACL_OPERATION } from '#core/wire/operations/get-acl.ts';

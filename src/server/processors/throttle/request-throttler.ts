@@ -4,9 +4,9 @@
  * connection is closed. If it waits too long, it is rejected.
  */
 
-import { OpCode } from '../../../core/wire/op-code.ts';
 import type { CancelTimerFn, Clock } from '#core/base/clock.ts';
 import { ErrorCode } from '#core/model/error-code.ts';
+import { OpCode } from '#core/wire/op-code.ts';
 import type { ClientConnectionId } from '../../watches/server-watches.ts';
 import type { ServerRequest } from '../server-request.ts';
 import type { ServerStats } from '../server-stats.ts';
