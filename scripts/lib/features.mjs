@@ -11,7 +11,7 @@ import { readRepositoryFile } from './sources.mjs';
  */
 
 /** Matches the files that register a feature with the app. Hosts may import them from any feature. */
-const REGISTRATION_FILE = /^(node|cli|view)\/register\.ts$/;
+const REGISTRATION_FILE = /^(service|node|cli|view)\/register\.ts$/;
 
 /** @param {string} file */
 const featureOf = (file) => /^src\/features\/([^/]+)\//.exec(file)?.[1];

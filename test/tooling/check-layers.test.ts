@@ -156,7 +156,9 @@ describe('the feature rules', () => {
     'src/features/search/feature.json': manifest(['data-dir'], []),
     'src/features/search/core/a.ts': "import '../../data-dir/core/public.ts';\nexport const call = 'dataDir.open';\n",
     'src/features/search/node/register.ts': empty,
-    'src/hosts/features.ts': "import '../features/search/node/register.ts';\n",
+    'src/features/data-dir/service/register.ts': empty,
+    'src/hosts/features.ts':
+      "import '../features/search/node/register.ts';\nimport '../features/data-dir/service/register.ts';\n",
   };
 
   test('accept a declared dependency on an exported file, and a host that imports a registration', () => {
