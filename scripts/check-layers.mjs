@@ -5,7 +5,15 @@
 import { existsSync } from 'node:fs';
 import { isBuiltin } from 'node:module';
 import { join, posix } from 'node:path';
-import { findSourceLayerOfFile, FOLDER_ORDER, WRITE_MODULE, WRITE_MODULE_NAMES } from './layers.mjs';
+import {
+  findSourceLayerOfFile,
+  FOLDER_ORDER,
+  ORDER_EXCEPTIONS,
+  UNORDERED_FILES,
+  WINDOW_SUBJECT,
+  WRITE_MODULE,
+  WRITE_MODULE_NAMES,
+} from './layers.mjs';
 import { reportCheckResult, getRepositoryRootFromArgs } from './lib/check-command.mjs';
 import { findCycles } from './lib/cycles.mjs';
 import { checkFeatureBoundaries } from './lib/features.mjs';
@@ -43,7 +51,7 @@ export function checkImportLayerRules(root) {
     graph.set(file, checkFile(root, file, problems));
   }
   for (const cycle of findCycles(graph)) problems.push(`import cycle: ${cycle.join(' -> ')}`);
-  problems.push(...checkFeatureBoundaries(root, graph));
+  problems.push(...checkFeatureBoundaries(root, graph), ...findUnusedExceptions(graph));
   const edges = [...graph.values()].reduce((sum, targets) => sum + targets.length, 0);
   return { problems, files: files.length, edges };
 }
@@ -106,9 +114,10 @@ function checkImport(layer, file, target, { specifier, kind }) {
   if (targetLayer === undefined) return `${layer.name} may not import ${target}, which is in no layer`;
   if (file.endsWith('.vue') && BACKEND_ACCESS.test(target)) return 'a component may not call the backend; use a store';
   if (layer.runtime === 'browser' && BACKEND_ONLY.test(target)) return `${layer.name} may not import ${target}`;
-  if (targetLayer === layer)
-    return getFolderRank(target) > getFolderRank(file) ? `'${specifier}' comes later in FOLDER_ORDER` : undefined;
-  if (layer.imports.includes(targetLayer.name)) return undefined;
+  if (file.startsWith('src/features/') && target.startsWith(WINDOW_SUBJECT))
+    return `a feature may not import ${WINDOW_SUBJECT}`;
+  if (targetLayer === layer || layer.imports.includes(targetLayer.name))
+    return breaksFolderOrder(file, target) ? `'${specifier}' comes later in FOLDER_ORDER` : undefined;
   if (!layer.types?.includes(targetLayer.name))
     return `${layer.name} may not import ${targetLayer.name} ('${specifier}')`;
   return kind === 'types'
@@ -116,16 +125,32 @@ function checkImport(layer, file, target, { specifier, kind }) {
     : `${layer.name} may import only types of ${targetLayer.name}: use 'import type' ('${specifier}')`;
 }
 
+/** @param {string} file @param {string} target */
+function breaksFolderOrder(file, target) {
+  const [, area, folder = ''] = target.split('/');
+  if (!file.startsWith(`src/${area}/`) || UNORDERED_FILES.test(target)) return false;
+  return getFolderRank(target) > getFolderRank(file) && !ORDER_EXCEPTIONS[file]?.includes(folder);
+}
+
+/** @param {Map<string, string[]>} graph */
+function findUnusedExceptions(graph) {
+  /** @param {string} target @param {string} subject */
+  const isOrderedIn = (target, subject) => target.startsWith(`src/app/${subject}/`) && !UNORDERED_FILES.test(target);
+  return Object.entries(ORDER_EXCEPTIONS).flatMap(([file, subjects]) =>
+    subjects
+      .filter((subject) => graph.get(file)?.some((target) => isOrderedIn(target, subject)) === false)
+      .map((subject) => `${file}: no longer imports ${subject}; remove that from ORDER_EXCEPTIONS`),
+  );
+}
+
 /**
  * Returns the index of a file's folder in FOLDER_ORDER, or -1 if the folder is not listed there. Returns 0 if the
- * file's layer defines no folder order. The features' services come after all of the shell's.
+ * file's area defines no folder order.
  * @param {string} file
  */
 function getFolderRank(file) {
-  const [, layer, folder = '', part] = posix.dirname(file).split('/');
-  if (layer === 'features' && part === 'service') return Infinity;
-  const isOrdered = layer === 'core' || layer === 'server' || (layer === 'app' && part === 'service');
-  return isOrdered ? FOLDER_ORDER[layer].indexOf(folder) : 0;
+  const [, area, folder = ''] = posix.dirname(file).split('/');
+  return area === 'core' || area === 'server' || area === 'app' ? FOLDER_ORDER[area].indexOf(folder) : 0;
 }
 
 /** @param {Layer} layer @param {string} specifier */

@@ -5,7 +5,8 @@
  * 2. Only hosts and features import features.
  * 3. A feature imports only the features in `dependsOn` of its feature.json, and only their `exports`.
  * 4. There are no cycles, between files or between features.
- * 5. Only the write module records changes in the undo journal and the event feed.
+ * 5. The folders of src/core, src/server and src/app follow FOLDER_ORDER.
+ * 6. Only the write module records changes in the undo journal and the event feed.
  */
 
 const PURE = ['core', 'server', 'contract', 'logic', 'service'];
@@ -21,7 +22,7 @@ const NODE_PACKAGES = [
   'yauzl',
   'yazl',
 ];
-const UI_PACKAGES = ['@lucide/vue', '@rgrove/parse-xml', 'monaco-editor', 'pinia', 'reka-ui', 'vue'];
+const UI_PACKAGES = ['@lucide/vue', '@rgrove/parse-xml', '@vueuse/core', 'monaco-editor', 'pinia', 'reka-ui', 'vue'];
 
 /**
  * The layers of src/. A file belongs to the first layer whose `at` pattern matches its path. @type {readonly Layer[]}
@@ -43,14 +44,34 @@ export const SOURCE_CODE_LAYERS = [
 ];
 
 /**
- * The order of the folders in src/core and src/server, and of the subjects' services in src/app. A folder may import
- * only the folders listed before it. The empty name stands for the files directly in src/server.
+ * The order of the folders in src/core and src/server, and of the subjects in src/app. A folder may import only the
+ * folders listed before it. The empty name stands for the files directly in src/server.
  */
 // prettier-ignore
 export const FOLDER_ORDER = {
   core: ['base', 'messages', 'model', 'tasks', 'values', 'filter', 'wire', 'client', 'recipes', 'transfer'],
   server: ['txn', 'config', 'replication', 'log', 'tree', 'watches', 'processors', 'admin', 'clients', 'roles', '', 'peer'],
-  app: ['shared', 'secrets', 'subscriptions', 'watches', 'connections', 'ensemble', 'history', 'writes', 'znodes', 'tree', 'acl', 'sources', 'jobs', 'activity', 'backend'],
+  app: ['shared', 'secrets', 'subscriptions', 'connections', 'workbench', 'ensemble', 'values', 'history', 'writes', 'sources', 'jobs', 'znodes', 'acl', 'tree', 'compare', 'activity', 'watches', 'explorer', 'help', 'backend', 'window'],
+};
+
+/** Every subject may import any contract and any English messages, because these only declare data. */
+export const UNORDERED_FILES = /^src\/app\/[^/]+\/(contract|view\/i18n\/en)\//;
+
+/** The frame of the window uses all subjects, so no feature may use it. */
+export const WINDOW_SUBJECT = 'src/app/window/';
+
+/**
+ * The files that may import later subjects, with those subjects. An entry that is no longer needed is an error.
+ * @type {Readonly<Record<string, readonly string[]>>}
+ */
+export const ORDER_EXCEPTIONS = {
+  // An open connection owns the model of its ensemble, and its sessions connect to the members that the model locates.
+  'src/app/connections/service/open-connection.ts': ['ensemble'],
+  'src/app/connections/service/sessions.ts': ['ensemble'],
+  // An open connection owns its subscriptions in the backend, but in the UI a subscription follows the connection's state.
+  'src/app/subscriptions/view/znode-subscription.ts': ['connections'],
+  // Jobs read from sources and the editors start jobs, but a live source delegates to the editors' services.
+  'src/app/sources/service/live-source.ts': ['znodes', 'acl', 'tree'],
 };
 
 export const WRITE_MODULE = 'src/app/writes/service/';
@@ -60,7 +81,10 @@ export const WRITE_MODULE_NAMES = {
   beginOperation: ['src/app/history/service/journal.ts'],
   JournalOperationWriter: ['src/app/history/service/journal.ts', 'src/app/history/service/operation-writer.ts'],
   // A chroot lies outside the connection's paths, so History cannot record its creation.
-  addWrite: ['src/app/watches/service/activity-feed.ts', 'src/app/connections/service/connections-service.ts'],
+  addWrite: [
+    'src/app/connections/service/watches/activity-feed.ts',
+    'src/app/connections/service/connections-service.ts',
+  ],
 };
 
 /**

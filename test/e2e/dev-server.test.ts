@@ -154,7 +154,7 @@ describeWithPrerequisites(['chromium'], 'the dev server', () => {
 
   test('shows an edit of a component without reloading the page', async () => {
     const loadedAt = await page.evaluate(() => performance.timeOrigin);
-    const file = join(root, 'src/app/shared/view/App.vue');
+    const file = join(root, 'src/app/window/view/App.vue');
     writeFileSync(file, readFileSync(file, 'utf8').replace('<main ', '<p>Edited component</p><main '));
     await page.getByText('Edited component').waitFor();
     expect(await page.evaluate(() => performance.timeOrigin)).toBe(loadedAt);

@@ -2,7 +2,7 @@
 
 import { expect, test } from 'vitest';
 import { parseStoredJob, serializeStoredJob } from '../../src/app/jobs/service/job-record.ts';
-import { preselectRows, type ReviewRow } from '../../src/app/review/view/review-selection.ts';
+import { preselectRows, type ReviewRow } from '../../src/app/compare/view/review/review-selection.ts';
 import { encodeUtf8 } from '../../src/core/base/utf8.ts';
 import { formatAcl } from '../../src/core/model/acl.ts';
 import { CreateMode } from '../../src/core/model/create-mode.ts';

@@ -7,7 +7,7 @@ import {
   listShownRows,
   preselectRows,
   setRowsSelected,
-} from '../../src/app/review/view/review-selection.ts';
+} from '../../src/app/compare/view/review/review-selection.ts';
 import { encodeUtf8 } from '../../src/core/base/utf8.ts';
 import { CreateMode } from '../../src/core/model/create-mode.ts';
 import { KeeperError } from '../../src/core/model/errors.ts';

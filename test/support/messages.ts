@@ -1,8 +1,5 @@
-/** Loads all English and Chinese UI messages of the app and its features, without loading any Vue component. */
+/** Loads all English and Chinese UI messages of the app and its features. */
 
-import { existsSync, readdirSync } from 'node:fs';
-import { join } from 'node:path';
-import { pathToFileURL } from 'node:url';
 import type { MessageParam } from '../../src/core/base/keyed-message.ts';
 import { translateMessage } from '../../src/app/shared/view/i18n/backend-messages.ts';
 import { getLanguageInfo, loadLanguage } from '../../src/app/shared/view/i18n/i18n.ts';
@@ -10,16 +7,8 @@ import '../../src/features/lab/view/walkthrough-messages.ts';
 import '../../src/hosts/renderer/languages.ts';
 import { messageCatalogs, type Messages } from '../../src/app/shared/view/i18n/messages.ts';
 import type { TranslationOf } from '../../src/app/shared/view/i18n/message-types.ts';
-// This import adds the types of the message namespaces that the features declare.
-import type {} from '../../src/hosts/renderer/features.ts';
-
-const FEATURES = join(import.meta.dirname, '../../src/features');
-
-for (const feature of readdirSync(FEATURES)) {
-  const file = join(FEATURES, feature, 'view/messages.ts');
-  // With a relative template, Vitest would cache the list of matching files, and miss a new feature.
-  if (existsSync(file)) await import(pathToFileURL(file).href);
-}
+import '../../src/hosts/renderer/features.ts';
+import '../../src/features/log-analysis/view/messages.ts';
 
 await loadLanguage('zh-CN');
 

@@ -90,6 +90,9 @@ describe('the layer rules', () => {
     ['a glob', 'app/shared/view/a.ts', "export const x = import.meta.glob('./pages/*.vue');", 'import.meta.glob'],
     ['a missing extension', 'core/wire/a.ts', "import './x';", "'./x' is not a file"],
     ['a service of a later subject', 'app/shared/service/a.ts', "import '../../jobs/service/x.ts';", 'FOLDER_ORDER'],
+    ['a view of a later subject', 'app/tree/view/a.ts', "import '../../window/view/x.ts';", 'FOLDER_ORDER'],
+    ['a later subject from another part', 'app/shared/cli/a.ts', "import '../../jobs/service/x.ts';", 'FOLDER_ORDER'],
+    ['an exception that is not needed', 'app/connections/service/sessions.ts', 'export {};', 'ORDER_EXCEPTIONS'],
     ['an import that climbs three folders', 'app/shared/node/a.ts', "import '../../../platform/x.ts';", 'use an alias'],
     ['a file outside src', 'hosts/a.ts', "import '../../test/x.ts';", 'hosts may not import test/x.ts'],
   ])('reject %s', (_what, file, text, problem) => {
@@ -100,6 +103,7 @@ describe('the layer rules', () => {
       'app/shared/view/api',
       'app/shared/service',
       'app/jobs/service',
+      'app/window/view',
     ];
     const problems = findProblems({
       ...Object.fromEntries(targets.map((target) => [`src/${target}/x.ts`, empty])),
@@ -107,6 +111,15 @@ describe('the layer rules', () => {
       [`src/${file}`]: `${text}\n`,
     });
     expect(problems).toEqual([expect.stringContaining(problem)]);
+  });
+
+  test('reject the frame of the window in a feature', () => {
+    const problems = findProblems({
+      'src/app/window/view/x.ts': empty,
+      'src/features/ping/feature.json': JSON.stringify({ dependsOn: [], exports: [] }),
+      'src/features/ping/view/a.ts': "import '#app/window/view/x.ts';\n",
+    });
+    expect(problems).toEqual([expect.stringContaining('a feature may not import src/app/window/')]);
   });
 
   test('report the path of a cycle that passes through types and .vue files', () => {

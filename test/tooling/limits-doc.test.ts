@@ -62,14 +62,14 @@ import { MAX_OPEN_FILES } from '../../src/app/sources/service/opened-files.ts';
 import { MAX_REVIEW_ROWS } from '../../src/app/jobs/contract/review.ts';
 import { MAX_JOB_ITEMS } from '../../src/app/jobs/service/job-items.ts';
 import { MAX_RUNNING_JOBS } from '../../src/app/jobs/service/job-service.ts';
-import { MAX_BASELINE_BYTES } from '../../src/app/watches/service/baseline.ts';
-import { MAX_COMPARISON_BYTES } from '../../src/app/watches/service/gap-comparison.ts';
-import { MAX_KNOWN_ZNODES } from '../../src/app/watches/service/known-znodes.ts';
+import { MAX_BASELINE_BYTES } from '../../src/app/connections/service/watches/baseline.ts';
+import { MAX_COMPARISON_BYTES } from '../../src/app/connections/service/watches/gap-comparison.ts';
+import { MAX_KNOWN_ZNODES } from '../../src/app/connections/service/watches/known-znodes.ts';
 import { MAX_CONCURRENT_SERVERS } from '../../src/core/tasks/pool.ts';
 import {
   MAX_WATCH_BYTES_PER_SECOND,
   MAX_WATCH_READS_PER_SECOND,
-} from '../../src/app/watches/service/read-scheduler.ts';
+} from '../../src/app/connections/service/watches/read-scheduler.ts';
 import { MAX_USER_WATCHES } from '../../src/app/watches/service/watches-service.ts';
 import { MAX_INDEXED_NODES } from '../../src/core/transfer/format/index-file.ts';
 import { MAX_IN_MEMORY_EXPORT_BYTES } from '../../src/core/transfer/third-party/bytes.ts';

@@ -4,7 +4,7 @@
 import './features.ts';
 import './languages.ts';
 import { openLinkToBackendHost } from '../../app/shared/view/api/open-link.ts';
-import { startUi } from '../../app/shared/view/start-view.ts';
+import { startUi } from '../../app/window/view/start-view.ts';
 
 const element = document.querySelector('#app');
 if (element !== null) {

@@ -5,16 +5,15 @@
 
 import { createHash } from 'node:crypto';
 import { expect } from 'vitest';
-import type { TransferJob, TransferSourceOrTarget } from '#app/jobs/contract/jobs.ts';
+import type { ReviewableJobSpec, TransferJob, TransferSourceOrTarget } from '#app/jobs/contract/jobs.ts';
 import {
   isSelectable,
   planReviewedJob,
   predictZnode,
   preselectRows,
   setRowsSelected,
-  type ReviewableJobSpec,
   type ReviewRow,
-} from '#app/review/view/review-selection.ts';
+} from '#app/compare/view/review/review-selection.ts';
 import type { CommandName, CommandParams, CommandResult } from '#app/shared/contract/contract.ts';
 import { decodeUtf8, encodeUtf8 } from '#core/base/utf8.ts';
 import type { ZooKeeper } from '#core/client/api.ts';

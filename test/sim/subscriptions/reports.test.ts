@@ -7,7 +7,7 @@ import { listPathsFromRoot } from '#core/model/znode-path.ts';
 import { formatInEnglish } from '#features/lenses/core/kit/phrases.ts';
 import type { FollowedZnodes } from '#features/lenses/view/report-follower.ts';
 import { useLensesStore } from '#features/lenses/view/store.ts';
-import { useDetectedProductStatus } from '#features/lenses/view/use-product-status.ts';
+import { useDetectedProductStatus } from '#features/lenses/view/use-detected-product-status.ts';
 import { listProductFindings, listUncheckedProducts } from '#features/overview/view/product-findings.ts';
 import { loadProductRecording, type TreeFixture } from '../../support/products/tree-fixture.ts';
 import { createKafkaTopicTree } from '../../support/products/trees.ts';

@@ -10,7 +10,7 @@ import { ApiError } from '#app/shared/view/api/api-client.ts';
 import { useAclStore } from '#app/acl/view/stores/acl.ts';
 import { useAppStore } from '#app/shared/view/stores/app.ts';
 import { provideBackend } from '#app/shared/view/stores/backend.ts';
-import { useChildrenTable } from '#app/znodes/view/stores/children-table.ts';
+import { useChildrenTable } from '#app/explorer/view/stores/children-table.ts';
 import { useConnectionsStore } from '#app/connections/view/stores/connections.ts';
 import { getCurrentNodeData, useNodeStore } from '#app/znodes/view/stores/node.ts';
 import { ZnodeTreeController } from '#app/tree/view/stores/tree-session.ts';

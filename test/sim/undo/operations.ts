@@ -4,7 +4,7 @@
  */
 
 import type { TransferJobSpec } from '#app/jobs/contract/jobs.ts';
-import { setRowsSelected } from '#app/review/view/review-selection.ts';
+import { setRowsSelected } from '#app/compare/view/review/review-selection.ts';
 import { isInSubtree, joinPath, getParentPath, getZnodeName } from '#core/model/znode-path.ts';
 import { toUtf8Bytes } from '../../unit/app/shared/service/service-harness.ts';
 import { ALICE_DIGEST_ID, parseAclList, type RandomScenarioGenerator } from './choices.ts';

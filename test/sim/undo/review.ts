@@ -1,7 +1,7 @@
 /** Previews and applies a job as the review screen does. */
 
-import type { TransferJob } from '#app/jobs/contract/jobs.ts';
-import { planReviewedJob, type ReviewableJobSpec, type ReviewRow } from '#app/review/view/review-selection.ts';
+import type { ReviewableJobSpec, TransferJob } from '#app/jobs/contract/jobs.ts';
+import { planReviewedJob, type ReviewRow } from '#app/compare/view/review/review-selection.ts';
 import type { UndoSimulation } from './world.ts';
 
 export async function previewForReview(simulation: UndoSimulation, spec: ReviewableJobSpec) {

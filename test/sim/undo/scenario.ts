@@ -5,7 +5,7 @@
 
 import { encodeUtf8 } from '#core/base/utf8.ts';
 import type { HistoryOperation } from '#app/history/contract/history.ts';
-import { buildActivityEntries, type ActivityEntry } from '#app/activity/view/activity-entries.ts';
+import { buildActivityEntries, type ActivityEntry } from '#app/jobs/view/activity-entries.ts';
 import { CreateMode } from '#core/model/create-mode.ts';
 import { KeeperError } from '#core/model/errors.ts';
 import { joinPath } from '#core/model/znode-path.ts';

@@ -14,7 +14,7 @@ import Checkbox from '../../shared/view/components/base/Checkbox.vue';
 import Dialog from '../../shared/view/components/base/Dialog.vue';
 import TextField from '../../shared/view/components/base/TextField.vue';
 import AclWarnings from './AclWarnings.vue';
-import type { ZnodeEditRestrictions } from '../../znodes/view/use-node-access.ts';
+import type { ZnodeEditRestrictions } from '../../znodes/view/use-znode-edit-restrictions.ts';
 import { estimateUndoBytes } from '#core/model/undo-size.ts';
 import HistorySpaceWarning from '../../history/view/HistorySpaceWarning.vue';
 

@@ -16,7 +16,7 @@ import {
 } from './stores/acl-preview.ts';
 import { MAX_ACL_SCAN_GROUPS, MAX_ACL_SCAN_NODES, useAclScan } from './stores/acl-scan.ts';
 import { useAclStore } from './stores/acl.ts';
-import { useActivityStore } from '../../activity/view/stores/activity.ts';
+import { useActivityStore } from '../../jobs/view/stores/activity.ts';
 import Button from '../../shared/view/components/base/Button.vue';
 import ErrorNote from '../../shared/view/components/base/ErrorNote.vue';
 import Spinner from '../../shared/view/components/base/Spinner.vue';
@@ -25,9 +25,9 @@ import AclExclusions from './AclExclusions.vue';
 import AclPreviewTable from './AclPreviewTable.vue';
 import AclWarnings from './AclWarnings.vue';
 import AddCredentialsButton from './AddCredentialsButton.vue';
-import NoticeBar from '../../znodes/view/NoticeBar.vue';
-import { useApplySubtreeAcl } from './use-apply-acl.ts';
-import type { ZnodeEditRestrictions } from '../../znodes/view/use-node-access.ts';
+import NoticeBar from '../../shared/view/components/base/NoticeBar.vue';
+import { useApplySubtreeAcl } from './use-apply-subtree-acl.ts';
+import type { ZnodeEditRestrictions } from '../../znodes/view/use-znode-edit-restrictions.ts';
 
 const { connectionId, path, access, change } = defineProps<{
   connectionId: string;

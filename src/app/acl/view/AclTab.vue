@@ -21,9 +21,9 @@ import Button from '../../shared/view/components/base/Button.vue';
 import ConfirmDialog from '../../shared/view/components/base/ConfirmDialog.vue';
 import EmptyState from '../../shared/view/components/base/EmptyState.vue';
 import ErrorNote from '../../shared/view/components/base/ErrorNote.vue';
-import { useCommandHandler } from '../../shared/view/components/base/use-command.ts';
+import { useCommandHandler } from '../../shared/view/components/base/use-command-handler.ts';
 import LoadingIndicator from '../../shared/view/components/base/LoadingIndicator.vue';
-import { useUndoToastAction } from '../../history/view/use-undo-action.ts';
+import { useUndoToastAction } from '../../jobs/view/use-undo-toast-action.ts';
 import AddCredentialsButton from './AddCredentialsButton.vue';
 import AclForm from './AclForm.vue';
 import AclSessionPermissions from './AclSessionPermissions.vue';
@@ -31,10 +31,10 @@ import AclSubtreeEditor from './AclSubtreeEditor.vue';
 import AclTable from './AclTable.vue';
 import AclWarnings from './AclWarnings.vue';
 import { useNodeSaveAction } from '../../znodes/view/node-save-action.ts';
-import NoticeBar from '../../znodes/view/NoticeBar.vue';
+import NoticeBar from '../../shared/view/components/base/NoticeBar.vue';
 import NodeTabToolbar from '../../znodes/view/NodeTabToolbar.vue';
-import SaveReviewDialog from '../../znodes/view/dialogs/SaveReviewDialog.vue';
-import type { ZnodeEditRestrictions } from '../../znodes/view/use-node-access.ts';
+import SaveReviewDialog from '../../znodes/view/SaveReviewDialog.vue';
+import type { ZnodeEditRestrictions } from '../../znodes/view/use-znode-edit-restrictions.ts';
 
 const { connectionId, path, access, gone } = defineProps<{
   connectionId: string;

@@ -27,7 +27,7 @@ const {
   identities?: readonly string[] | null | undefined;
 }>();
 const acl = defineModel<readonly Acl[]>({ required: true });
-const { t, any } = useText();
+const { t, tryTranslate } = useText();
 const acls = useAclStore();
 const toasts = useToastsStore();
 
@@ -67,7 +67,7 @@ function getSchemeOptions(scheme: string): readonly { value: string; label: stri
 }
 
 function getIdPlaceholder(scheme: string): string {
-  return any(`node.acl.${scheme}Placeholder`) ?? '';
+  return tryTranslate(`node.acl.${scheme}Placeholder`) ?? '';
 }
 
 /** Replaces the plaintext password in a digest entry with its hash. */

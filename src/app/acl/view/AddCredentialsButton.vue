@@ -7,7 +7,7 @@ import { KeyRound } from '@lucide/vue';
 import { computed, reactive, ref, watch } from 'vue';
 import { useText } from '../../shared/view/i18n/use-text.ts';
 import { useConnectionsStore } from '../../connections/view/stores/connections.ts';
-import { useCredentialsStore } from '../../connections/view/stores/credentials.ts';
+import { useCredentialsStore } from './stores/credentials.ts';
 import { useToastsStore } from '../../shared/view/stores/toasts.ts';
 import Button from '../../shared/view/components/base/Button.vue';
 import Checkbox from '../../shared/view/components/base/Checkbox.vue';
@@ -15,7 +15,7 @@ import Dialog from '../../shared/view/components/base/Dialog.vue';
 import ErrorNote from '../../shared/view/components/base/ErrorNote.vue';
 import Select from '../../shared/view/components/base/Select.vue';
 import TextField from '../../shared/view/components/base/TextField.vue';
-import { useAsyncActionState } from '../../shared/view/components/base/use-attempt.ts';
+import { useRequest } from '../../shared/view/base/use-request.ts';
 import { validateAuthScheme } from '../../connections/view/validate-auth-scheme.ts';
 import PasswordStorageNote from '../../secrets/view/PasswordStorageNote.vue';
 
@@ -38,7 +38,7 @@ const toasts = useToastsStore();
 
 const open = ref<boolean>(false);
 const form = reactive({ kind: 'digest' as 'digest' | 'other', scheme: '', user: '', secret: '', keep: false });
-const { busy, failure, attempt } = useAsyncActionState();
+const { busy, failure, attempt } = useRequest();
 /** True if the server accepted the credentials but access to the znode is still denied. */
 const isStillDenied = ref<boolean>(false);
 const name = computed(() => connections.byId.get(connectionId)?.name ?? '');

@@ -7,7 +7,7 @@ import { useText } from '../../shared/view/i18n/use-text.ts';
 import { useAclStore } from './stores/acl.ts';
 import type { NodeEditorState } from '../../znodes/view/stores/node.ts';
 import { formatAclIdentity } from './acl-text.ts';
-import type { ZnodeEditRestrictions } from '../../znodes/view/use-node-access.ts';
+import type { ZnodeEditRestrictions } from '../../znodes/view/use-znode-edit-restrictions.ts';
 
 const { doc, access } = defineProps<{ doc: NodeEditorState; access: ZnodeEditRestrictions }>();
 const emit = defineEmits<{ edit: [] }>();

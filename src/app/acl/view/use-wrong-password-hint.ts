@@ -4,7 +4,7 @@
  */
 
 import { useText } from '../../shared/view/i18n/use-text.ts';
-import { useCredentialsStore } from '../../connections/view/stores/credentials.ts';
+import { useCredentialsStore } from './stores/credentials.ts';
 
 /**
  * Returns a function that gives the wrong-password hint for a connection. The hint is empty if the connection has no

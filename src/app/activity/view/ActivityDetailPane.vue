@@ -3,10 +3,10 @@
 import { Download } from '@lucide/vue';
 import { computed } from 'vue';
 import { formatPathsInText } from '#core/values/readable-names.ts';
-import { isEntryRunning, type ActivityEntry } from './activity-entries.ts';
+import { isEntryRunning, type ActivityEntry } from '../../jobs/view/activity-entries.ts';
 import { useFormat } from '../../shared/view/i18n/use-format.ts';
 import { useText } from '../../shared/view/i18n/use-text.ts';
-import { useActivityStore } from './stores/activity.ts';
+import { useActivityStore } from '../../jobs/view/stores/activity.ts';
 import Button from '../../shared/view/components/base/Button.vue';
 import CopyAsCommandButton from '../../shared/view/components/base/CopyAsCommandButton.vue';
 import ErrorNote from '../../shared/view/components/base/ErrorNote.vue';
@@ -14,7 +14,7 @@ import { jobToConsoleCommand } from '../../shared/view/components/base/job-comma
 import { useExportDownload } from '../../jobs/view/use-export-download.ts';
 import DetailPane from '../../shared/view/components/patterns/DetailPane.vue';
 import DetailSection from '../../shared/view/components/patterns/DetailSection.vue';
-import type { ActivityEntryText } from './activity-text.ts';
+import type { ActivityEntryText } from '../../jobs/view/activity-text.ts';
 import ActivityOperationSection from './ActivityOperationSection.vue';
 
 const { entry, text } = defineProps<{ entry: ActivityEntry; text: ActivityEntryText }>();

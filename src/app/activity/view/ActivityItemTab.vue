@@ -4,13 +4,13 @@ import { History } from '@lucide/vue';
 import { computed, defineAsyncComponent } from 'vue';
 import { useText } from '../../shared/view/i18n/use-text.ts';
 import { useActivityListStore } from './stores/activity-list.ts';
-import { OPERATION_SUBJECT_PREFIX, useActivityStore } from './stores/activity.ts';
+import { OPERATION_SUBJECT_PREFIX, useActivityStore } from '../../jobs/view/stores/activity.ts';
 import { useJobsStore } from '../../jobs/view/stores/jobs.ts';
 import Button from '../../shared/view/components/base/Button.vue';
 import EmptyState from '../../shared/view/components/base/EmptyState.vue';
 import LoadingIndicator from '../../shared/view/components/base/LoadingIndicator.vue';
-import HistoryOperationDetail from '../../history/view/HistoryOperationDetail.vue';
-import JobDetail from '../../jobs/view/JobDetail.vue';
+import HistoryOperationDetail from './HistoryOperationDetail.vue';
+import JobDetail from './JobDetail.vue';
 
 const CompareView = defineAsyncComponent(() => import('../../compare/view/CompareView.vue'));
 

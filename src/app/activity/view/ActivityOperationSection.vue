@@ -6,14 +6,14 @@ import { formatZnodePath } from '#core/values/readable-names.ts';
 import { listNeighbours } from '../../shared/view/base/distinct-name-part.ts';
 import { translateDefaultLocalName } from '../../shared/view/i18n/default-local-names.ts';
 import { useText } from '../../shared/view/i18n/use-text.ts';
-import { useActivityStore } from './stores/activity.ts';
+import { useActivityStore } from '../../jobs/view/stores/activity.ts';
 import { useHistoryStore, type HistoryEntry, type HistoryOperation } from '../../history/view/stores/history.ts';
 import Button from '../../shared/view/components/base/Button.vue';
 import ErrorNote from '../../shared/view/components/base/ErrorNote.vue';
 import NodeName from '../../shared/view/components/base/NodeName.vue';
-import { useAsyncActionState } from '../../shared/view/components/base/use-attempt.ts';
+import { useRequest } from '../../shared/view/base/use-request.ts';
 import { formatUndoSummary } from '../../history/view/operation-text.ts';
-import { useUndoPreview } from './use-activity-actions.ts';
+import { useUndoPreview } from './activity-actions.ts';
 
 const MAX_LISTED_ZNODES = 6;
 
@@ -22,7 +22,7 @@ const { t, count } = useText();
 const history = useHistoryStore();
 const activity = useActivityStore();
 const previewUndo = useUndoPreview();
-const { failure, attempt } = useAsyncActionState();
+const { failure, attempt } = useRequest();
 const entries = shallowRef<readonly HistoryEntry[]>([]);
 
 void attempt(async () => {

@@ -4,7 +4,7 @@ import { ArrowLeft } from '@lucide/vue';
 import { defineAsyncComponent } from 'vue';
 import Button from '../../shared/view/components/base/Button.vue';
 import { useText } from '../../shared/view/i18n/use-text.ts';
-import { useActivityPageStore } from './stores/activity-page.ts';
+import { useActivityPageStore } from '../../workbench/view/stores/activity-page.ts';
 
 const ActivityView = defineAsyncComponent(() => import('./ActivityView.vue'));
 const ActivityItemTab = defineAsyncComponent(() => import('./ActivityItemTab.vue'));

@@ -3,10 +3,10 @@
 import { Undo2 } from '@lucide/vue';
 import { computed } from 'vue';
 import { formatPathsInText } from '#core/values/readable-names.ts';
-import { findOperationToUndo, isEntryRunning, type ActivityEntry } from './activity-entries.ts';
+import { findOperationToUndo, isEntryRunning, type ActivityEntry } from '../../jobs/view/activity-entries.ts';
 import { useFormat } from '../../shared/view/i18n/use-format.ts';
 import { useText } from '../../shared/view/i18n/use-text.ts';
-import { useActivityStore } from './stores/activity.ts';
+import { useActivityStore } from '../../jobs/view/stores/activity.ts';
 import { useAppStore } from '../../shared/view/stores/app.ts';
 import { canResumeJob } from '../../jobs/view/stores/jobs.ts';
 import Button from '../../shared/view/components/base/Button.vue';
@@ -14,9 +14,9 @@ import NodeName from '../../shared/view/components/base/NodeName.vue';
 import DataTable from '../../shared/view/components/patterns/DataTable.vue';
 import type { TableColumn } from '../../shared/view/components/patterns/table-rows.ts';
 import ActivityKindIcon from './ActivityKindIcon.vue';
-import ActivityStatusIcon from './ActivityStatusIcon.vue';
-import type { ActivityEntryText } from './activity-text.ts';
-import { useUndoPreview } from './use-activity-actions.ts';
+import ActivityStatusIcon from '../../jobs/view/ActivityStatusIcon.vue';
+import type { ActivityEntryText } from '../../jobs/view/activity-text.ts';
+import { useUndoPreview } from './activity-actions.ts';
 
 export interface ActivityTableRow extends ActivityEntryText {
   readonly entry: ActivityEntry;

@@ -12,11 +12,11 @@ import {
   isEntryRunning,
   isInCategory,
   type ActivityCategory,
-} from './activity-entries.ts';
+} from '../../jobs/view/activity-entries.ts';
 import { useFormat } from '../../shared/view/i18n/use-format.ts';
 import { useText } from '../../shared/view/i18n/use-text.ts';
 import { useActivityListStore } from './stores/activity-list.ts';
-import { useActivityStore } from './stores/activity.ts';
+import { useActivityStore } from '../../jobs/view/stores/activity.ts';
 import { useConnectionsStore } from '../../connections/view/stores/connections.ts';
 import { useToastsStore } from '../../shared/view/stores/toasts.ts';
 import Button from '../../shared/view/components/base/Button.vue';
@@ -25,13 +25,13 @@ import ConfirmDialog from '../../shared/view/components/base/ConfirmDialog.vue';
 import EmptyState from '../../shared/view/components/base/EmptyState.vue';
 import SegmentedSwitch from '../../shared/view/components/base/SegmentedSwitch.vue';
 import Select from '../../shared/view/components/base/Select.vue';
-import { saveLocalFileOrShowError } from '../../znodes/view/local-files.ts';
+import { saveLocalFileOrShowError } from '../../shared/view/base/local-files.ts';
 import FilterField from '../../shared/view/components/patterns/FilterField.vue';
 import ViewPage from '../../shared/view/components/patterns/ViewPage.vue';
 import ActivityDetailPane from './ActivityDetailPane.vue';
-import ActivityStatusIcon from './ActivityStatusIcon.vue';
+import ActivityStatusIcon from '../../jobs/view/ActivityStatusIcon.vue';
 import ActivityTable from './ActivityTable.vue';
-import { useActivityEntryText } from './use-activity-actions.ts';
+import { useActivityEntryText } from './activity-actions.ts';
 
 const PERIOD_DAYS = { all: Infinity, day: 1, week: 7, month: 30 } as const;
 const PERIODS = ['all', 'day', 'week', 'month'] as const;

@@ -2,16 +2,16 @@
 /** The newest jobs and writes of a connection. A click selects the entry in Activity. */
 import { computed } from 'vue';
 import { formatPathsInText } from '#core/values/readable-names.ts';
-import { involvesProfile } from './activity-entries.ts';
+import { involvesProfile } from '../../jobs/view/activity-entries.ts';
 import { useFormat } from '../../shared/view/i18n/use-format.ts';
 import { useText } from '../../shared/view/i18n/use-text.ts';
 import { useActivityListStore } from './stores/activity-list.ts';
-import { useActivityStore } from './stores/activity.ts';
+import { useActivityStore } from '../../jobs/view/stores/activity.ts';
 import { useConnectionsStore } from '../../connections/view/stores/connections.ts';
 import NodeName from '../../shared/view/components/base/NodeName.vue';
 import ActivityKindIcon from './ActivityKindIcon.vue';
-import ActivityStatusIcon from './ActivityStatusIcon.vue';
-import { useActivityEntryText } from './use-activity-actions.ts';
+import ActivityStatusIcon from '../../jobs/view/ActivityStatusIcon.vue';
+import { useActivityEntryText } from './activity-actions.ts';
 
 const MAX_ROWS = 4;
 

@@ -7,12 +7,12 @@ import { formatZnodeLabel } from '#core/values/readable-names.ts';
 import { registerView } from '../../shared/view/base/views.ts';
 import { useText } from '../../shared/view/i18n/use-text.ts';
 import { useActivityListStore } from './stores/activity-list.ts';
-import { OPERATION_SUBJECT_PREFIX, useActivityStore } from './stores/activity.ts';
+import { OPERATION_SUBJECT_PREFIX, useActivityStore } from '../../jobs/view/stores/activity.ts';
 import { isJobActive, useJobsStore } from '../../jobs/view/stores/jobs.ts';
 import { formatOperationName } from '../../history/view/operation-text.ts';
 import { getJobKind } from '../../jobs/view/job-display.ts';
-import { formatReviewTitle } from '../../review/view/review-text.ts';
-import { useReviewsStore } from '../../review/view/stores/reviews.ts';
+import { formatReviewTitle } from '../../compare/view/review/review-text.ts';
+import { useReviewsStore } from '../../jobs/view/stores/reviews.ts';
 import { viewListBadgeProviders } from '../../workbench/view/extensions.ts';
 
 const { t, count } = useText();

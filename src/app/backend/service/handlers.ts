@@ -35,7 +35,7 @@ import { createRoutePromptHandlers, type RoutePromptService } from '../../connec
 import { type NodeSourceRegistry, createSourceHandlers } from '../../sources/service/source-registry.ts';
 import { createJobHandlers } from '../../jobs/service/handlers.ts';
 import type { JobService } from '../../jobs/service/job-service.ts';
-import { createWatchHandlers } from '../../connections/service/watch-handlers.ts';
+import { createWatchHandlers } from '../../watches/service/watch-handlers.ts';
 import type { ChangeWriter } from '../../writes/service/change-writer.ts';
 
 /** The dependencies that handlers share: the platform interfaces and the services that live as long as the app. */

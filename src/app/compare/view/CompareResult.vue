@@ -7,7 +7,7 @@ import { ONLY_ON_SIDE_ACTIONS, planDifferenceCopy } from './difference-selection
 import { useFormat } from '../../shared/view/i18n/use-format.ts';
 import { useText } from '../../shared/view/i18n/use-text.ts';
 import { useConnectionsStore } from '../../connections/view/stores/connections.ts';
-import { useReviewsStore } from '../../review/view/stores/reviews.ts';
+import { useReviewsStore } from '../../jobs/view/stores/reviews.ts';
 import { buildJobToResolveDifferences } from './stores/difference-job.ts';
 import type { TransferJob, TransferZnodeResult } from '../../jobs/view/stores/jobs.ts';
 import { useWorkbenchStore } from '../../workbench/view/stores/workbench.ts';

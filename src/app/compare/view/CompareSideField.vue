@@ -8,11 +8,11 @@ import { useConnectionsStore } from '../../connections/view/stores/connections.t
 import { useDialogsStore } from '../../shared/view/stores/dialogs.ts';
 import type { TransferSourceOrTarget } from '../../jobs/view/stores/jobs.ts';
 import Badge from '../../shared/view/components/base/Badge.vue';
-import ConnectionBadge from '../../shared/view/components/base/ConnectionBadge.vue';
+import ConnectionBadge from '../../connections/view/ConnectionBadge.vue';
 import DropdownMenu from '../../shared/view/components/base/DropdownMenu.vue';
 import type { MenuItem } from '../../shared/view/components/base/menu-item.ts';
 import { formatTransferSide } from '../../jobs/view/job-display.ts';
-import NodePathField from '../../workbench/view/NodePathField.vue';
+import NodePathField from '../../tree/view/path-field/NodePathField.vue';
 
 const { position, other } = defineProps<{ position: 'left' | 'right'; other: TransferSourceOrTarget }>();
 const side = defineModel<TransferSourceOrTarget>({ required: true });

@@ -1,7 +1,7 @@
 <script setup lang="ts">
 /** Names one side of a comparison: the badge of its connection, or else its path or file name. */
 import { useConnectionsStore } from '../../connections/view/stores/connections.ts';
-import ConnectionBadge from '../../shared/view/components/base/ConnectionBadge.vue';
+import ConnectionBadge from '../../connections/view/ConnectionBadge.vue';
 import type { ComparisonSide } from './compare-sides.ts';
 
 defineProps<{ side: ComparisonSide }>();

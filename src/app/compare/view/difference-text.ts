@@ -3,7 +3,7 @@
 import { ONLY_ON_SIDE_ACTIONS } from './difference-selection.ts';
 import { useText } from '../../shared/view/i18n/use-text.ts';
 import type { TransferZnodeResult } from '../../jobs/view/stores/jobs.ts';
-import { useZnodeJobResultFormatter } from '../../jobs/view/use-item-description.ts';
+import { useZnodeJobResultFormatter } from '../../jobs/view/use-znode-job-result-formatter.ts';
 import type { ComparisonSide } from './compare-sides.ts';
 
 export function describeDifference(item: TransferZnodeResult, sides: readonly ComparisonSide[]): string {

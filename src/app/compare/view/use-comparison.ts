@@ -2,12 +2,12 @@
 
 import { computed, ref, shallowRef, watch } from 'vue';
 import { describeInvalidPath, isInSubtree } from '#core/model/znode-path.ts';
-import { useActivityStore } from '../../activity/view/stores/activity.ts';
+import { useActivityStore } from '../../jobs/view/stores/activity.ts';
 import { useConnectionsStore } from '../../connections/view/stores/connections.ts';
 import { useHistoryStore } from '../../history/view/stores/history.ts';
 import { isJobActive, useJobsStore, type TransferSourceOrTarget } from '../../jobs/view/stores/jobs.ts';
 import { useWorkbenchStore } from '../../workbench/view/stores/workbench.ts';
-import { useAsyncActionState } from '../../shared/view/components/base/use-attempt.ts';
+import { useRequest } from '../../shared/view/base/use-request.ts';
 import { useIsOnScreen } from '../../shared/view/components/base/use-is-on-screen.ts';
 import { describeComparisonSides, type CompareJobSpec } from './compare-sides.ts';
 
@@ -35,7 +35,7 @@ export function useComparison(connectionId: string | undefined, subject: string 
   const connections = useConnectionsStore();
   const history = useHistoryStore();
   const onScreen = useIsOnScreen();
-  const { busy, failure, attempt } = useAsyncActionState();
+  const { busy, failure, attempt } = useRequest();
 
   const ownJobId = ref<string>('');
   const jobId = computed(() =>

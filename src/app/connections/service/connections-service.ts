@@ -13,7 +13,7 @@ import type { ServiceEventEmitFn } from '../../shared/service/context.ts';
 import type { ConnectionRoute, RouteSettings } from '../../shared/service/ports.ts';
 import { toAuthInfo, type AuthCredentials } from './profiles/credentials.ts';
 import { createRandomId } from '../../shared/service/util/ids.ts';
-import { retryUnreadableWatches } from '../../watches/service/set-watch.ts';
+import { retryUnreadableWatches } from './watches/set-watch.ts';
 import { createChrootZnode } from './chroot.ts';
 import { ActiveEnsembleConnection } from './open-connection.ts';
 import { summarizeSessionEphemerals } from './session-ephemerals.ts';

@@ -36,7 +36,7 @@ const {
   offersTls?: boolean;
 }>();
 const emit = defineEmits<{ accept: [server: string, fingerprint: string]; useTls: [] }>();
-const { t, any, cause, count } = useText();
+const { t, tryTranslate, translateBackend, count } = useText();
 const { duration } = useFormat();
 const icons = { ok: CircleCheck, warning: TriangleAlert, failed: CircleX, skipped: CircleMinus } as const;
 
@@ -54,7 +54,7 @@ const verdict = computed(() => {
 
 /** Returns the translated text of what the step found. */
 function formatStepDetail({ said, detail, detailKeyed }: ConnectionTestStep): string {
-  if (said === null) return cause(detailKeyed ?? detail);
+  if (said === null) return translateBackend(detailKeyed ?? detail);
   const { key, values } = said;
   return key === 'children'
     ? count('connection.said.children', Number(values['n']))
@@ -81,7 +81,9 @@ function formatStepDetail({ said, detail, detailKeyed }: ConnectionTestStep): st
       <li v-if="brief" class="brief" :class="brief.outcome">
         <component :is="icons[brief.outcome]" class="icon" :size="14" aria-hidden="true" />
         <span class="mono truncate" :title="server ?? undefined">{{ server }}</span>
-        <span class="detail truncate">{{ brief.code ? any(`error.${brief.code}`) : t('connection.reached') }}</span>
+        <span class="detail truncate">{{
+          brief.code ? tryTranslate(`error.${brief.code}`) : t('connection.reached')
+        }}</span>
         <span class="took numeric">{{ duration(brief.tookMs) }}</span>
       </li>
       <template v-else>

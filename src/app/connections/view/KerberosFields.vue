@@ -10,7 +10,7 @@ import { kerberosAndKubectlQueries } from './stores/access-lookups.ts';
 import LocalPathField from '../../shared/view/components/base/LocalPathField.vue';
 import TextField from '../../shared/view/components/base/TextField.vue';
 import { toKerberosAccessSettings, type KerberosForm } from './access-form.ts';
-import { useRestartableRequest } from './use-latest-request.ts';
+import { useRestartableRequest } from './use-restartable-request.ts';
 
 const DEFAULT_SERVER_PRINCIPAL = 'zookeeper/_HOST';
 
@@ -18,7 +18,7 @@ const DEFAULT_SERVER_PRINCIPAL = 'zookeeper/_HOST';
 defineProps<{ problem: string | undefined }>();
 const emit = defineEmits<{ blur: [] }>();
 const form = defineModel<KerberosForm>({ required: true });
-const { t, cause } = useText();
+const { t, translateBackend } = useText();
 const { dateTime } = useFormat();
 
 const fields = {
@@ -55,7 +55,7 @@ onBeforeUnmount(() => window.removeEventListener('focus', run));
 
 const status = computed(() => {
   const { principals: [principal] = [], untilMs = null, problem: identityProblem = null } = identity.value ?? {};
-  if (identityProblem !== null) return cause(identity.value?.problemKeyed ?? identityProblem);
+  if (identityProblem !== null) return translateBackend(identity.value?.problemKeyed ?? identityProblem);
   if (principal === undefined)
     return t(form.value.keytab.trim() === '' ? 'access.kerberos.byTicket' : 'access.kerberos.byKeytab');
   return untilMs === null

@@ -14,7 +14,7 @@ import LocalPathField from '../../shared/view/components/base/LocalPathField.vue
 import Select from '../../shared/view/components/base/Select.vue';
 import TextField from '../../shared/view/components/base/TextField.vue';
 import { toKubernetesAccessSettings, type KubernetesForm } from './access-form.ts';
-import { useRestartableRequest } from './use-latest-request.ts';
+import { useRestartableRequest } from './use-restartable-request.ts';
 
 const DEFAULT_KUBECONFIG = '~/.kube/config';
 

@@ -12,7 +12,7 @@ import Dialog from '../../shared/view/components/base/Dialog.vue';
 import EnvironmentBadge from '../../shared/view/components/base/EnvironmentBadge.vue';
 import ErrorNote from '../../shared/view/components/base/ErrorNote.vue';
 import TextField from '../../shared/view/components/base/TextField.vue';
-import { useAsyncActionState } from '../../shared/view/components/base/use-attempt.ts';
+import { useRequest } from '../../shared/view/base/use-request.ts';
 
 const { question } = defineProps<{ question: MissingSecretsPrompt }>();
 const { t } = useText();
@@ -30,7 +30,7 @@ watch(locked, (isLocked) => {
 
 const enteredSecrets = reactive<Record<string, string>>({});
 const remember = ref<boolean>(true);
-const { busy, failure, attempt } = useAsyncActionState();
+const { busy, failure, attempt } = useRequest();
 const environment = computed(() => profiles.byId(question.profileId)?.environment);
 const filled = computed(() => question.needs.filter(({ id }) => (enteredSecrets[id] ?? '') !== ''));
 

@@ -21,7 +21,7 @@ import MembershipNotices from './MembershipNotices.vue';
 import ServerInspector from './ServerInspector.vue';
 import { clusterActionSlot, clusterSectionSlot } from './extensions.ts';
 import { useMembershipChanges } from './use-membership-changes.ts';
-import { listDisabledCommands, useDisplayedServers } from './use-servers.ts';
+import { listDisabledCommands, useDisplayedServers } from './use-displayed-servers.ts';
 
 const { connectionId } = defineProps<{ connectionId: string }>();
 const { t, count } = useText();

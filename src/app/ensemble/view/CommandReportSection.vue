@@ -8,7 +8,7 @@ import { useText } from '../../shared/view/i18n/use-text.ts';
 import IconButton from '../../shared/view/components/base/IconButton.vue';
 import { useCopyToClipboard } from '../../shared/view/components/base/use-copy-to-clipboard.ts';
 import FilterField from '../../shared/view/components/patterns/FilterField.vue';
-import { useRegionLabel } from '../../workbench/view/editor-group-context.ts';
+import { useRegionLabel } from '../../shared/view/base/editor-group-context.ts';
 
 const MAIN_KEYS = {
   mntr: /^zk_(server_state|learners|followers|synced_followers|pending_syncs|avg_latency|outstanding_requests|num_alive_connections|znode_count|ephemerals_count|watch_count|open_file_descriptor_count)$/,

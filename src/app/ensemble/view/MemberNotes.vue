@@ -7,7 +7,7 @@ import { joinText } from '../../shared/view/i18n/join-text.ts';
 import { useText } from '../../shared/view/i18n/use-text.ts';
 import EnableCommandHint from './EnableCommandHint.vue';
 import { explainNewEpoch } from './server-fields.ts';
-import { listDisabledCommands, type DisplayedServer } from './use-servers.ts';
+import { listDisabledCommands, type DisplayedServer } from './use-displayed-servers.ts';
 
 const { status, servers } = defineProps<{ status: ClusterStatus; servers: readonly DisplayedServer[] }>();
 const { t, count } = useText();

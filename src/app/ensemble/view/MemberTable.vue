@@ -20,7 +20,7 @@ import {
   type ServerValueField,
 } from './server-fields.ts';
 import { useFittingColumns } from './use-fitting-columns.ts';
-import type { DisplayedServer } from './use-servers.ts';
+import type { DisplayedServer } from './use-displayed-servers.ts';
 
 const LEADING_COLUMNS = ['myid', 'server', 'role'] as const;
 const COLUMNS = [...LEADING_COLUMNS, ...VALUE_FIELDS] as const;

@@ -8,7 +8,7 @@ import Badge from '../../shared/view/components/base/Badge.vue';
 import ErrorNote from '../../shared/view/components/base/ErrorNote.vue';
 import IconButton from '../../shared/view/components/base/IconButton.vue';
 import LoadingIndicator from '../../shared/view/components/base/LoadingIndicator.vue';
-import { useRegionLabel } from '../../workbench/view/editor-group-context.ts';
+import { useRegionLabel } from '../../shared/view/base/editor-group-context.ts';
 import CommandReportSection from './CommandReportSection.vue';
 import EnableCommandHint from './EnableCommandHint.vue';
 import ServerRole from './ServerRole.vue';
@@ -22,7 +22,7 @@ import {
   isOutlierField,
 } from './server-fields.ts';
 import { useServerReports } from './use-server-reports.ts';
-import type { DisplayedServer } from './use-servers.ts';
+import type { DisplayedServer } from './use-displayed-servers.ts';
 
 const COMMANDS = ['mntr', 'conf'] as const;
 

@@ -5,7 +5,7 @@ import { computed } from 'vue';
 import { useText } from '../../shared/view/i18n/use-text.ts';
 import GlossaryTerm from '../../shared/view/components/base/GlossaryTerm.vue';
 import { NO_VALUE } from './server-fields.ts';
-import type { DisplayedServer } from './use-servers.ts';
+import type { DisplayedServer } from './use-displayed-servers.ts';
 
 const { server } = defineProps<{
   server: DisplayedServer;

@@ -1,6 +1,6 @@
 <script setup lang="ts">
 /** A dot in the colour of a server's state. A server that is not online also has its state as text nearby. */
-import type { DisplayedServer } from './use-servers.ts';
+import type { DisplayedServer } from './use-displayed-servers.ts';
 
 defineProps<{ server: DisplayedServer }>();
 </script>

@@ -4,7 +4,7 @@ import { Network } from '@lucide/vue';
 import { computed, defineAsyncComponent } from 'vue';
 import { hasLiveServers, registerView } from '../../shared/view/base/views.ts';
 import { useEnsembleStatusStore } from './stores/status-store.ts';
-import { useHealthTextFormatter } from './status/use-health-text.ts';
+import { useHealthTextFormatter } from './status/use-health-text-formatter.ts';
 import { viewListBadgeProviders, type BadgesByViewName } from '../../workbench/view/extensions.ts';
 
 registerView('cluster', {

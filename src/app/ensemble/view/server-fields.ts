@@ -5,7 +5,7 @@ import { joinText } from '../../shared/view/i18n/join-text.ts';
 import { useFormat } from '../../shared/view/i18n/use-format.ts';
 import { useText } from '../../shared/view/i18n/use-text.ts';
 import type { ServerOutlierKind } from './stores/cluster.ts';
-import type { DisplayedServer } from './use-servers.ts';
+import type { DisplayedServer } from './use-displayed-servers.ts';
 
 /** The columns of the member table after myid, server and role. */
 export const VALUE_FIELDS = [

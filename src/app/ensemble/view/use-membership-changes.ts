@@ -8,8 +8,7 @@ import { markNoticeShownIfFirstTime } from '../../shared/view/base/one-time-noti
 import { useText } from '../../shared/view/i18n/use-text.ts';
 import { useClusterStore } from './stores/cluster.ts';
 import { useConnectionsStore } from '../../connections/view/stores/connections.ts';
-import { useDialogsStore } from '../../shared/view/stores/dialogs.ts';
-import { toProfileDraft, useProfilesStore } from '../../connections/view/stores/profiles.ts';
+import { editProfile, toProfileDraft, useProfilesStore } from '../../connections/view/stores/profiles.ts';
 import { useToastsStore } from '../../shared/view/stores/toasts.ts';
 
 export interface MembershipChangesState {
@@ -35,7 +34,6 @@ export function useMembershipChanges(connectionId: () => string): MembershipChan
   const connections = useConnectionsStore();
   const profiles = useProfilesStore();
   const cluster = useClusterStore();
-  const dialogs = useDialogsStore();
   const toasts = useToastsStore();
 
   const connection = computed(() => connections.byId.get(connectionId()));
@@ -54,11 +52,7 @@ export function useMembershipChanges(connectionId: () => string): MembershipChan
       const mappings = await cluster.findMemberAddresses(connectionId());
       if (profile.value === undefined) return;
       const { access } = profile.value;
-      dialogs.editProfile(
-        profile.value,
-        { access: { ...access, addresses: [...access.addresses, ...mappings] } },
-        true,
-      );
+      editProfile(profile.value, { access: { ...access, addresses: [...access.addresses, ...mappings] } }, true);
     } catch (thrown) {
       toasts.showError(t('cluster.membership.lookupFailed'), thrown, connectionId());
     }
@@ -69,7 +63,7 @@ export function useMembershipChanges(connectionId: () => string): MembershipChan
     const { access } = profile.value;
     const isNew = name !== undefined && access.addresses.every((each) => each.name !== name);
     const addresses = isNew ? [...access.addresses, { name, address: '' }] : access.addresses;
-    dialogs.editProfile(profile.value, { access: { ...access, addresses } }, name !== undefined);
+    editProfile(profile.value, { access: { ...access, addresses } }, name !== undefined);
   }
 
   async function saveCurrentServers(): Promise<void> {

@@ -6,7 +6,7 @@ import type { Failure } from '../../shared/contract/shapes.ts';
 import { isCallCancelledError, toUiFailure } from '../../shared/view/stores/backend.ts';
 import { useClusterStore } from './stores/cluster.ts';
 import { useIsOnScreen } from '../../shared/view/components/base/use-is-on-screen.ts';
-import type { DisplayedServer } from './use-servers.ts';
+import type { DisplayedServer } from './use-displayed-servers.ts';
 
 export interface ServerReportsState {
   readonly reports: Readonly<Ref<ServerReports | null>>;

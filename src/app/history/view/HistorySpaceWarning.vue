@@ -10,7 +10,7 @@ const { bytes, undoes = undefined } = defineProps<{
   /** For an undo, the operation that it reverts. */
   undoes?: string | undefined;
 }>();
-const { cause } = useText();
+const { translateBackend } = useText();
 const history = useHistoryStore();
 const warnings = shallowRef<HistoryForecast>([]);
 
@@ -25,7 +25,9 @@ watch([() => bytes, () => undoes, () => history.version], () => void load(), { i
 </script>
 
 <template>
-  <p v-for="warning in warnings" :key="warning.key" class="warning selectable" role="alert">{{ cause(warning) }}</p>
+  <p v-for="warning in warnings" :key="warning.key" class="warning selectable" role="alert">
+    {{ translateBackend(warning) }}
+  </p>
 </template>
 
 <style scoped>

@@ -13,9 +13,9 @@ function getKindKey({ kind, below, renamedTo }: HistoryOperation): HistoryOperat
 
 /** Returns the translated name of an operation. An operation made by a job has the same name as in the job list. */
 export function formatOperationName(operation: HistoryOperation): string {
-  const { t, any } = useText();
+  const { t, tryTranslate } = useText();
   return (
-    (operation.job === undefined ? undefined : any(`jobs.kinds.${operation.job}`)) ??
+    (operation.job === undefined ? undefined : tryTranslate(`jobs.kinds.${operation.job}`)) ??
     t(`history.kinds.${getKindKey(operation)}`)
   );
 }

@@ -167,6 +167,8 @@ const AnyJobSpecSchema = v.variant('kind', [
 ]);
 export type AnyTransferJobSpec = v.InferOutput<typeof AnyJobSpecSchema>;
 
+export type ReviewableJobSpec = Extract<TransferJobSpec, { kind: 'write' | 'move' }>;
+
 export const TransferAction = v.picklist(['create', 'change', 'remove', 'same', 'leave', 'fail']);
 export type TransferAction = v.InferOutput<typeof TransferAction>;
 export const TransferCountsSchema = v.object({

@@ -4,7 +4,7 @@ import { prefixMessage, toTextFields, type MessageText } from '#core/base/keyed-
 import { jobMessages } from '#core/messages/jobs.ts';
 import { formatZnodePath } from '#core/values/readable-names.ts';
 import { getTransferJobKind, countWrittenNodes, type TransferJob } from '../contract/jobs.ts';
-import type { EventFeedEntryInput } from '../../watches/service/activity-feed.ts';
+import type { EventFeedEntryInput } from '../../connections/service/watches/activity-feed.ts';
 import { getJobConnectionIds } from './job-work.ts';
 
 /** Returns the path of the znode or file that a job works on, escaped for display. */

@@ -1,6 +1,6 @@
 <script setup lang="ts">
 /** Repeats an export that stopped before deleting files, and allows it to delete the files that the job lists. */
-import { useActivityStore } from '../../activity/view/stores/activity.ts';
+import { useActivityStore } from './stores/activity.ts';
 import Button from '../../shared/view/components/base/Button.vue';
 import { useText } from '../../shared/view/i18n/use-text.ts';
 import { useToastsStore } from '../../shared/view/stores/toasts.ts';

@@ -14,7 +14,7 @@ const { job } = defineProps<{
   /** Whether to show only the phrase for a status line. */
   brief?: boolean | undefined;
 }>();
-const { t, any, count } = useText();
+const { t, tryTranslate, count } = useText();
 const { number } = useFormat();
 const connections = useConnectionsStore();
 
@@ -79,7 +79,7 @@ const skippedText = computed(() =>
     .map(([reason, n]) =>
       isKnown(reason)
         ? count(`jobs.leftOut.${reason}`, n)
-        : `${number(n)} (${any(`jobs.reasons.${reason}`) ?? reason})`,
+        : `${number(n)} (${tryTranslate(`jobs.reasons.${reason}`) ?? reason})`,
     )
     .join('; '),
 );

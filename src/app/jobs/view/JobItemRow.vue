@@ -6,7 +6,7 @@ import { useFormat } from '../../shared/view/i18n/use-format.ts';
 import { useText } from '../../shared/view/i18n/use-text.ts';
 import type { TransferZnodeResult } from './stores/jobs.ts';
 import NodeName from '../../shared/view/components/base/NodeName.vue';
-import { useZnodeJobResultFormatter } from './use-item-description.ts';
+import { useZnodeJobResultFormatter } from './use-znode-job-result-formatter.ts';
 
 const { item, words } = defineProps<{
   item: TransferZnodeResult;

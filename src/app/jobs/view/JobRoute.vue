@@ -7,7 +7,7 @@ import { translateDefaultLocalName } from '../../shared/view/i18n/default-local-
 import { useText } from '../../shared/view/i18n/use-text.ts';
 import { useConnectionsStore } from '../../connections/view/stores/connections.ts';
 import type { TransferJob } from './stores/jobs.ts';
-import ConnectionBadge from '../../shared/view/components/base/ConnectionBadge.vue';
+import ConnectionBadge from '../../connections/view/ConnectionBadge.vue';
 import { listJobSourceAndTarget } from './job-display.ts';
 import { isOtherTarget } from '../../connections/contract/target.ts';
 

@@ -13,11 +13,11 @@ import Checkbox from '../../shared/view/components/base/Checkbox.vue';
 import Dialog from '../../shared/view/components/base/Dialog.vue';
 import ErrorNote from '../../shared/view/components/base/ErrorNote.vue';
 import TextField from '../../shared/view/components/base/TextField.vue';
-import { useAsyncActionState } from '../../shared/view/components/base/use-attempt.ts';
+import { useRequest } from '../../shared/view/base/use-request.ts';
 
 const { state } = defineProps<{ state: SecretStorageState }>();
 const emit = defineEmits<{ close: [] }>();
-const { t, cause } = useText();
+const { t, translateBackend } = useText();
 const passwordStorage = usePasswordStorageStore();
 const kinds = ['keychain', 'passphrase', 'memory'] as const;
 const kind = ref<SecretStorageState['kind']>(state.isConfigured ? state.kind : 'passphrase');
@@ -25,7 +25,7 @@ const currentPassphrase = ref<string>('');
 const passphrase = ref<string>('');
 const repeated = ref<string>('');
 const startOver = ref<boolean>(false);
-const { busy, failure, attempt } = useAsyncActionState();
+const { busy, failure, attempt } = useRequest();
 
 const hasPassphrase = computed(() => state.kind === 'passphrase' && state.isConfigured);
 const isMismatch = computed(
@@ -71,7 +71,9 @@ async function save(): Promise<void> {
           <span class="name">{{ t(`passwords.kinds.${each}`) }}</span>
           <span class="what">{{
             each === 'keychain' && state.keychainProblem
-              ? t('passwords.noKeychain', { why: cause(state.keychainProblemKeyed ?? state.keychainProblem) })
+              ? t('passwords.noKeychain', {
+                  why: translateBackend(state.keychainProblemKeyed ?? state.keychainProblem),
+                })
               : t(`passwords.hints.${each}`)
           }}</span>
         </RadioGroupItem>

@@ -6,7 +6,7 @@
 import { CircleAlert, Eye, Lock, RefreshCw, Zap } from '@lucide/vue';
 import { computed } from 'vue';
 import { escapeForDisplay } from '#core/model/display-escape.ts';
-import { splitAtMatch } from './rows/name-filter.ts';
+import { splitAtMatch } from '../../shared/view/names/name-filter.ts';
 import NodeName from '../../shared/view/components/base/NodeName.vue';
 import Spinner from '../../shared/view/components/base/Spinner.vue';
 import { useFormat } from '../../shared/view/i18n/use-format.ts';
@@ -25,7 +25,7 @@ const { view, chroot } = defineProps<{
 }>();
 const emit = defineEmits<{ toggle: []; note: [] }>();
 
-const { t, any } = useText();
+const { t, tryTranslate } = useText();
 const { number } = useFormat();
 
 const title = computed(() =>
@@ -39,7 +39,7 @@ const noteText = computed(() => {
   if (note === null) return '';
   if (note.kind === 'wide') return t('tree.wide', { count: number(note.count) });
   if (note.kind === 'stale') return t('tree.changed');
-  if (note.kind === 'failed') return t('tree.failed', { why: any(`error.${note.why}`) ?? note.why });
+  if (note.kind === 'failed') return t('tree.failed', { why: tryTranslate(`error.${note.why}`) ?? note.why });
   if (note.kind === 'gone' && view.ofRoot) return t('tree.missing');
   return t(note.kind === 'denied' && view.path === '/' ? 'tree.rootLocked' : `tree.${note.kind}`);
 });

@@ -5,9 +5,9 @@
 
 import { shallowRef } from 'vue';
 import type { ZnodeCommandTarget } from '../../shared/view/base/commands.ts';
-import type { PasteSource } from '../../znodes/view/paste-plan.ts';
+import type { PasteSource } from '#app/shared/view/base/znode-clipboard.ts';
 import { useConnectionsStore } from '../../connections/view/stores/connections.ts';
-import { describePasteProblem, usePasteStore } from '../../znodes/view/stores/paste.ts';
+import { describePasteProblem, usePasteStore } from './stores/paste.ts';
 import { getZnodePathFromRowKey, useTreeStore } from './stores/tree.ts';
 import { useWorkbenchStore } from '../../workbench/view/stores/workbench.ts';
 

@@ -1,9 +1,9 @@
 /** Starts dragging the rows of a tree, and marks the rows that are cut, are dragged or would receive a drop. */
 
 import { computed, type Ref } from 'vue';
-import { findSubtreeRoots, isInAnySubtree } from '../../znodes/view/paste-plan.ts';
+import { findSubtreeRoots, isInAnySubtree } from './paste-plan.ts';
 import type { RowSelection } from '../../shared/view/base/row-selection.ts';
-import { znodeClipboard } from '../../znodes/view/znode-clipboard.ts';
+import { znodeClipboard } from '../../shared/view/base/znode-clipboard.ts';
 import { useText } from '../../shared/view/i18n/use-text.ts';
 import { findRowPath, TreeDrag, treeDragState } from './tree-drag.ts';
 import type { TreeRowViewModel } from './tree-row-view.ts';

@@ -2,7 +2,7 @@
 
 import { computed, onScopeDispose, ref, watch } from 'vue';
 import { unescapeDisplayText } from '#core/model/display-escape.ts';
-import { createNameFilter } from './rows/name-filter.ts';
+import { createNameFilter } from '../../shared/view/names/name-filter.ts';
 import type { ZnodeTreeController } from './stores/tree.ts';
 
 const FILTER_DELAY_MS = 90;

@@ -2,7 +2,7 @@
 /** Tells the user that secrets are masked, with a button that shows or hides them. */
 import { useText } from '../../shared/view/i18n/use-text.ts';
 import Button from '../../shared/view/components/base/Button.vue';
-import NoticeBar from '../../znodes/view/NoticeBar.vue';
+import NoticeBar from '../../shared/view/components/base/NoticeBar.vue';
 import type { SecretMasking } from './use-secret-masking.ts';
 
 const { secrets } = defineProps<{ secrets: SecretMasking; editable?: boolean }>();

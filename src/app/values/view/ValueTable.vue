@@ -3,7 +3,7 @@
 import { computed, ref } from 'vue';
 import { escapeForDisplay } from '#core/model/display-escape.ts';
 import { SECRET_MASK, isSecretName, maskSecretsInText } from '#core/values/secrets.ts';
-import { compareNames, NATURAL_NAME_ORDER } from '../../tree/view/rows/name-order.ts';
+import { compareNames, NATURAL_NAME_ORDER } from '../../shared/view/names/name-order.ts';
 import { findJsonTables } from './json-tables.ts';
 import { useText } from '../../shared/view/i18n/use-text.ts';
 import Select from '../../shared/view/components/base/Select.vue';

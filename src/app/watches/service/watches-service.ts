@@ -7,9 +7,9 @@ import type { UserWatchStatus } from '../contract/watches.ts';
 import { UsageError, ZooError, isKeeperError } from '#core/model/errors.ts';
 import { WatcherType } from '#core/model/watch.ts';
 import { createCancelSource } from '#core/tasks/cancel.ts';
-import { tryAcrossReconnects } from './gap-comparison.ts';
-import { setWatchOnServer, type WatchedConnection } from './set-watch.ts';
-import type { UserWatch } from './user-watches.ts';
+import { tryAcrossReconnects } from '../../connections/service/watches/gap-comparison.ts';
+import { setWatchOnServer, type WatchedConnection } from '../../connections/service/watches/set-watch.ts';
+import type { UserWatch } from '../../connections/service/watches/user-watches.ts';
 
 export const MAX_USER_WATCHES = 1_000;
 

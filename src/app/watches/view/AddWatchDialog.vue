@@ -1,7 +1,7 @@
 <script setup lang="ts">
 /** Sets a watch with any path and mode. The Watch button of a znode needs no dialog. */
 import { computed, ref } from 'vue';
-import { usePathValidator } from '../../shared/view/i18n/use-path-problem.ts';
+import { usePathValidator } from '../../shared/view/i18n/use-path-validator.ts';
 import { useText } from '../../shared/view/i18n/use-text.ts';
 import { useWatchesStore, type UserWatchKind } from './stores/watches.ts';
 import Button from '../../shared/view/components/base/Button.vue';
@@ -9,8 +9,8 @@ import Dialog from '../../shared/view/components/base/Dialog.vue';
 import ErrorNote from '../../shared/view/components/base/ErrorNote.vue';
 import FormField from '../../shared/view/components/base/FormField.vue';
 import Select from '../../shared/view/components/base/Select.vue';
-import { useAsyncActionState } from '../../shared/view/components/base/use-attempt.ts';
-import NodePathField from '../../workbench/view/NodePathField.vue';
+import { useRequest } from '../../shared/view/base/use-request.ts';
+import NodePathField from '../../tree/view/path-field/NodePathField.vue';
 
 const MODES = ['recursive', 'persistent', 'data', 'children', 'exists'] as const satisfies readonly UserWatchKind[];
 
@@ -19,7 +19,7 @@ const emit = defineEmits<{ close: [] }>();
 const { t } = useText();
 const watches = useWatchesStore();
 const findPathProblem = usePathValidator();
-const { busy, failure, attempt } = useAsyncActionState();
+const { busy, failure, attempt } = useRequest();
 
 const open = computed({ get: () => true, set: (next) => next || emit('close') });
 const path = ref<string>(initialPath);

@@ -13,18 +13,18 @@ import { isSameNodeData } from '../../znodes/view/stores/node.ts';
 import { useToastsStore } from '../../shared/view/stores/toasts.ts';
 import { useWatchEventsStore, type NodeReadResult } from './stores/watch-events.ts';
 import Button from '../../shared/view/components/base/Button.vue';
-import ConnectionBadge from '../../shared/view/components/base/ConnectionBadge.vue';
+import ConnectionBadge from '../../connections/view/ConnectionBadge.vue';
 import Dialog from '../../shared/view/components/base/Dialog.vue';
 import ErrorNote from '../../shared/view/components/base/ErrorNote.vue';
 import LoadingIndicator from '../../shared/view/components/base/LoadingIndicator.vue';
-import { useAsyncActionState } from '../../shared/view/components/base/use-attempt.ts';
+import { useRequest } from '../../shared/view/base/use-request.ts';
 import AllowWritesButton from '../../connections/view/AllowWritesButton.vue';
-import { useUndoToastAction } from '../../history/view/use-undo-action.ts';
-import CreateNodeNotes from '../../znodes/view/dialogs/CreateNodeNotes.vue';
+import { useUndoToastAction } from '../../jobs/view/use-undo-toast-action.ts';
+import CreateNodeNotes from '../../acl/view/CreateNodeNotes.vue';
 import NewNodeAclFields from '../../acl/view/NewNodeAclFields.vue';
-import NoticeBar from '../../znodes/view/NoticeBar.vue';
+import NoticeBar from '../../shared/view/components/base/NoticeBar.vue';
 import { useNewNodeAcl } from '../../acl/view/use-new-node-acl.ts';
-import { useZnodeEditRestrictions } from '../../znodes/view/use-node-access.ts';
+import { useZnodeEditRestrictions } from '../../znodes/view/use-znode-edit-restrictions.ts';
 import ValueDiff from './ValueDiff.vue';
 
 const { entry } = defineProps<{ entry: EventFeedEntry }>();
@@ -41,7 +41,7 @@ const access = useZnodeEditRestrictions(
   () => connectionId,
   () => path,
 );
-const { busy, failure, attempt } = useAsyncActionState();
+const { busy, failure, attempt } = useRequest();
 
 const open = computed({ get: () => true, set: (next) => next || emit('close') });
 /** The previewed value. It is null if the znode does not exist, and undefined until it has been read. */
@@ -79,7 +79,7 @@ const canRestore = computed(
   () => access.value.canWrite && (current.value === null ? aclForm.ready.value : !!current.value && !isUnchanged.value),
 );
 
-const load = (): Promise<void> =>
+const load = (): Promise<boolean> =>
   attempt(async () => {
     current.value = await events.readCurrentValue(connectionId, path);
   });
@@ -98,7 +98,7 @@ async function write(): Promise<boolean> {
   return true;
 }
 
-const restore = (): Promise<void> =>
+const restore = (): Promise<boolean> =>
   attempt(async () => {
     if (!(await write())) return;
     toasts.show(t('watches.restore.done', { path }), 'success', undoAction(connectionId, path), connectionId);

@@ -27,7 +27,7 @@ export const hasValueChange = ({ watchId, type }: EventFeedEntry): boolean =>
 
 /** Returns a short label for the entry's type. An unknown type is shown untranslated. */
 export function formatEventType({ kind, type }: EventFeedEntry): string {
-  return useText().any(`watches.${kind === 'write' ? 'writeTypes' : 'eventTypes'}.${type}`) ?? type;
+  return useText().tryTranslate(`watches.${kind === 'write' ? 'writeTypes' : 'eventTypes'}.${type}`) ?? type;
 }
 
 /** Says why one side of an event has no data. Returns null if it has data. */
@@ -69,10 +69,10 @@ export function describeChange(entry: EventFeedEntry, mode: MaskingMode): Change
 
 /** Returns the text for the Change column of an entry that has no values. */
 export function describeEntryDetail({ kind, watchId, detail, detailKeyed, server, path }: EventFeedEntry): string {
-  const { t, cause } = useText();
+  const { t, translateBackend } = useText();
   if (kind === 'watch') return watchId === null ? t('watches.events.appWatch') : '';
   const showsServer = server !== null && path === null && !detail?.includes(server);
-  return [detail === null ? '' : cause(detailKeyed ?? detail), showsServer ? server : '']
+  return [detail === null ? '' : translateBackend(detailKeyed ?? detail), showsServer ? server : '']
     .filter((part) => part !== '')
     .join(' · ');
 }

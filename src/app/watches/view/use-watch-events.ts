@@ -12,7 +12,7 @@ import { isSequencedLogGap, useEventFeedStore, type EventFeedEntry, type EventFe
 import { useToastsStore } from '../../shared/view/stores/toasts.ts';
 import { useWatchEventsStore, type WatchEventListState } from './stores/watch-events.ts';
 import { isSecretZnode } from '../../znodes/view/extensions.ts';
-import { saveLocalFileOrShowError } from '../../znodes/view/local-files.ts';
+import { saveLocalFileOrShowError } from '../../shared/view/base/local-files.ts';
 
 export function getMaskingMode(connectionId: string, path: string): MaskingMode {
   if (!useAppStore().settings.hideSecrets) return 'none';

@@ -1,6 +1,6 @@
 /** Copies a `zk://` link to a znode or view. */
 
-import { formatZkLink, toLinkableTab } from '../../shared/view/base/links.ts';
+import { formatZkLink, toLinkableTab } from './links.ts';
 import { useText } from '../../shared/view/i18n/use-text.ts';
 import { useConnectionsStore } from '../../connections/view/stores/connections.ts';
 import { useProfilesStore } from '../../connections/view/stores/profiles.ts';

@@ -7,7 +7,7 @@ import ErrorNote from '#app/shared/view/components/base/ErrorNote.vue';
 import LocalPathField from '#app/shared/view/components/base/LocalPathField.vue';
 import SegmentedSwitch from '#app/shared/view/components/base/SegmentedSwitch.vue';
 import TextField from '#app/shared/view/components/base/TextField.vue';
-import { useAsyncActionState } from '#app/shared/view/components/base/use-attempt.ts';
+import { useRequest } from '#app/shared/view/base/use-request.ts';
 import ViewSection from '#app/shared/view/components/patterns/ViewSection.vue';
 import { useFormat } from '#app/shared/view/i18n/use-format.ts';
 import { useText } from '#app/shared/view/i18n/use-text.ts';
@@ -141,7 +141,7 @@ const isReadable = computed(() => !overview.isEncrypted || identityFile.value.tr
 
 const toRequest = ({ zxid, atMs }: ArchivePoint): RestorePreviewRequest['at'] => (zxid === null ? { atMs } : { zxid });
 const restoring = shallowRef<{ at: RestorePreviewRequest['at']; newerAtMs: number | null } | null>(null);
-const { busy, failure, attempt } = useAsyncActionState();
+const { busy, failure, attempt } = useRequest();
 let abort = new AbortController();
 const cancelBrowsing = (): void => abort.abort();
 onBeforeUnmount(cancelBrowsing);

@@ -6,7 +6,7 @@ import Button from '#app/shared/view/components/base/Button.vue';
 import ErrorNote from '#app/shared/view/components/base/ErrorNote.vue';
 import LocalPathField from '#app/shared/view/components/base/LocalPathField.vue';
 import TextField from '#app/shared/view/components/base/TextField.vue';
-import { useAsyncActionState } from '#app/shared/view/components/base/use-attempt.ts';
+import { useRequest } from '#app/shared/view/base/use-request.ts';
 import { useText } from '#app/shared/view/i18n/use-text.ts';
 import { useBackupStore } from './store.ts';
 
@@ -14,11 +14,11 @@ const { archive } = defineProps<{ archive: string }>();
 const recipient = defineModel<string>({ required: true });
 const { t } = useText();
 const store = useBackupStore();
-const { busy, failure, attempt } = useAsyncActionState();
+const { busy, failure, attempt } = useRequest();
 const identityFile = ref<string>('');
 const writtenFile = ref<string | null>(null);
 
-const generate = (): Promise<void> =>
+const generate = (): Promise<boolean> =>
   attempt(async () => {
     const request = { archive, identityFile: identityFile.value.trim() };
     recipient.value = (await store.call('backup.generateKey', request)).recipient;

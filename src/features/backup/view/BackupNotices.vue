@@ -12,7 +12,7 @@ import BackupProgress from './BackupProgress.vue';
 import { useBackupStore } from './store.ts';
 
 const { overview, tasks } = defineProps<{ overview: ArchiveOverview | null; tasks: readonly BackupTask[] }>();
-const { t, count, cause } = useText();
+const { t, count, translateBackend } = useText();
 const format = useFormat();
 const store = useBackupStore();
 const toasts = useToastsStore();
@@ -36,7 +36,7 @@ const stop = ({ archive, kind }: BackupTask): Promise<unknown> =>
     <slot />
     <template v-for="task in tasks" :key="task.kind">
       <BackupNotice v-if="task.failure" severity="error" :title="t(`backup.taskFailed.${task.kind}`)">
-        {{ cause(task.failure.messageKeyed ?? task.failure.message) }}
+        {{ translateBackend(task.failure.messageKeyed ?? task.failure.message) }}
         <template #actions
           ><Button size="small" @click="stop(task)">{{ t('common.dismiss') }}</Button></template
         >
@@ -53,22 +53,24 @@ const stop = ({ archive, kind }: BackupTask): Promise<unknown> =>
         <Button size="small" @click="stop(task)">{{ t('common.cancel') }}</Button>
       </BackupProgress>
       <BackupNotice v-if="task.warning" severity="warning" :title="t('backup.warning')">
-        {{ cause(task.warning) }}
+        {{ translateBackend(task.warning) }}
         <template v-if="!task.isRunning && !task.failure" #actions>
           <Button size="small" @click="stop(task)">{{ t('common.dismiss') }}</Button>
         </template>
       </BackupNotice>
     </template>
-    <BackupNotice v-if="lastError" severity="error" :title="t('backup.lastError')">{{ cause(lastError) }}</BackupNotice>
+    <BackupNotice v-if="lastError" severity="error" :title="t('backup.lastError')">{{
+      translateBackend(lastError)
+    }}</BackupNotice>
     <BackupNotice
       v-if="lastVerification?.outcome === 'failed'"
       severity="error"
       :title="t('backup.verified.failed', { time: format.dateTime(lastVerification.atMs) })"
     >
-      {{ cause(lastVerification.problem ?? '') }}
+      {{ translateBackend(lastVerification.problem ?? '') }}
     </BackupNotice>
     <BackupNotice v-if="overview?.hookError" severity="warning" :title="t('backup.warning')">{{
-      cause(overview.hookError)
+      translateBackend(overview.hookError)
     }}</BackupNotice>
     <BackupNotice
       v-if="overview?.damagedFiles"

@@ -8,7 +8,7 @@ import Dialog from '#app/shared/view/components/base/Dialog.vue';
 import ErrorNote from '#app/shared/view/components/base/ErrorNote.vue';
 import LocalPathField from '#app/shared/view/components/base/LocalPathField.vue';
 import TextField from '#app/shared/view/components/base/TextField.vue';
-import { useAsyncActionState } from '#app/shared/view/components/base/use-attempt.ts';
+import { useRequest } from '#app/shared/view/base/use-request.ts';
 import { useFormat } from '#app/shared/view/i18n/use-format.ts';
 import { useText } from '#app/shared/view/i18n/use-text.ts';
 import { useProfilesStore } from '#app/connections/view/stores/profiles.ts';
@@ -30,7 +30,7 @@ const { t } = useText();
 const format = useFormat();
 const profiles = useProfilesStore();
 const store = useBackupStore();
-const { busy, failure, attempt } = useAsyncActionState();
+const { busy, failure, attempt } = useRequest();
 const formId = useId();
 
 const initial = saved ?? suggested;
@@ -86,7 +86,7 @@ const removesPoints = computed(() => {
   return !isAlreadyApplied && (earliestMs.value ?? Infinity) < Date.now() - keepDays * 86_400_000;
 });
 
-const submit = (setup: BackupSetup | null): Promise<void> =>
+const submit = (setup: BackupSetup | null): Promise<boolean> =>
   attempt(async () => {
     isRemoving.value = false;
     await store.call('backup.setSetup', { profileId, setup });

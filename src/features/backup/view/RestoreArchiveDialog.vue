@@ -7,7 +7,7 @@ import Checkbox from '#app/shared/view/components/base/Checkbox.vue';
 import Dialog from '#app/shared/view/components/base/Dialog.vue';
 import LocalPathField from '#app/shared/view/components/base/LocalPathField.vue';
 import TextField from '#app/shared/view/components/base/TextField.vue';
-import { useAsyncActionState } from '#app/shared/view/components/base/use-attempt.ts';
+import { useRequest } from '#app/shared/view/base/use-request.ts';
 import { useCopyToClipboard } from '#app/shared/view/components/base/use-copy-to-clipboard.ts';
 import { useFormat } from '#app/shared/view/i18n/use-format.ts';
 import { useText } from '#app/shared/view/i18n/use-text.ts';
@@ -24,11 +24,11 @@ const { archive, at } = defineProps<{
   newerAtMs: number | null;
 }>();
 const emit = defineEmits<{ close: [] }>();
-const { t, count, cause } = useText();
+const { t, count, translateBackend } = useText();
 const format = useFormat();
 const copyText = useCopyToClipboard();
 const store = useBackupStore();
-const { busy, failure, attempt } = useAsyncActionState();
+const { busy, failure, attempt } = useRequest();
 
 const plan = shallowRef<ArchiveRestorePlan | null>(null);
 const result = shallowRef<CommandResult<'backup.restore'> | null>(null);
@@ -46,7 +46,7 @@ onBeforeUnmount(() => {
 
 const isEpochValid = computed(() => /^\d{1,10}$/.test(epoch.value.trim()));
 const canRestore = computed(() => plan.value !== null && folder.value.trim() !== '' && isEpochValid.value);
-const steps = computed(() => result.value?.steps.map(cause) ?? []);
+const steps = computed(() => result.value?.steps.map(translateBackend) ?? []);
 
 void attempt(async () => {
   plan.value = await store.call('backup.planRestore', { ...store.withIdentity(archive), at }, abort.signal);
@@ -89,7 +89,7 @@ function restore(): void {
         :key="name + root"
         severity="warning"
         :title="t('backup.restore.product', { name, path: root })"
-        >{{ cause(warning) }}</BackupNotice
+        >{{ translateBackend(warning) }}</BackupNotice
       >
       <section v-if="result" role="status">
         <h3 class="part-title">{{ t('backup.restore.steps') }}</h3>
@@ -106,7 +106,7 @@ function restore(): void {
           :key="index"
           severity="warning"
           :title="t('backup.warning')"
-          >{{ cause(warning) }}</BackupNotice
+          >{{ translateBackend(warning) }}</BackupNotice
         >
         <LocalPathField
           v-model="folder"
@@ -144,7 +144,7 @@ function restore(): void {
         :progress="progress"
       />
       <BackupNotice v-if="failure" severity="error" :title="t('backup.restore.failed')">{{
-        cause(failure.messageKeyed ?? failure.message)
+        translateBackend(failure.messageKeyed ?? failure.message)
       }}</BackupNotice>
     </template>
     <template #footer>

@@ -7,7 +7,7 @@ import Dialog from '#app/shared/view/components/base/Dialog.vue';
 import ErrorNote from '#app/shared/view/components/base/ErrorNote.vue';
 import LoadingIndicator from '#app/shared/view/components/base/LoadingIndicator.vue';
 import SegmentedField from '#app/shared/view/components/base/SegmentedField.vue';
-import { useAsyncActionState } from '#app/shared/view/components/base/use-attempt.ts';
+import { useRequest } from '#app/shared/view/base/use-request.ts';
 import { useCopyToClipboard } from '#app/shared/view/components/base/use-copy-to-clipboard.ts';
 import { useText } from '#app/shared/view/i18n/use-text.ts';
 import { useAppStore } from '#app/shared/view/stores/app.ts';
@@ -19,7 +19,7 @@ const emit = defineEmits<{ close: [] }>();
 const { t } = useText();
 const app = useAppStore();
 const copyText = useCopyToClipboard();
-const { busy, failure, attempt } = useAsyncActionState();
+const { busy, failure, attempt } = useRequest();
 const texts = shallowRef<CommandResult<'backup.unattended'> | null>(null);
 const scheduler = ref<'systemd' | 'cron'>(app.info?.platform === 'darwin' ? 'cron' : 'systemd');
 const options = computed(() =>

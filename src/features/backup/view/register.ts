@@ -2,14 +2,23 @@
 
 import { DatabaseBackup } from '@lucide/vue';
 import { defineAsyncComponent } from 'vue';
-import { bindComponentProps } from '#app/shared/view/base/bound-component.ts';
 import { registerCommand } from '#app/shared/view/base/commands.ts';
 import { appStartHooks } from '#app/shared/view/base/start-hooks.ts';
 import { registerView } from '#app/shared/view/base/views.ts';
 import { useCommandsStore } from '#app/shared/view/stores/commands.ts';
 import { registerDialog, useDialogsStore } from '#app/shared/view/stores/dialogs.ts';
 import { useBackupStore } from './store.ts';
-import './messages.ts';
+import { registerMessages } from '#app/shared/view/i18n/messages.ts';
+import { backupMessages } from './i18n/en/backup.ts';
+import './i18n/en/backend-wording.ts';
+
+declare module '#app/shared/view/i18n/messages.ts' {
+  interface FeatureMessages {
+    backup: typeof backupMessages;
+  }
+}
+
+registerMessages('backup', backupMessages);
 
 declare module '#app/shared/view/base/views.ts' {
   interface Views {
@@ -24,7 +33,7 @@ declare module '#app/shared/view/base/commands.ts' {
 }
 
 declare module '#app/shared/view/stores/dialogs.ts' {
-  interface FeatureDialogs {
+  interface Dialogs {
     openBackupArchive: object;
   }
 }
@@ -43,7 +52,7 @@ registerView('backups', {
 
 const OpenArchiveDialog = defineAsyncComponent(() => import('./OpenArchiveDialog.vue'));
 
-registerDialog('openBackupArchive', () => bindComponentProps(OpenArchiveDialog, {}));
+registerDialog('openBackupArchive', OpenArchiveDialog);
 registerCommand('openBackupArchive', {
   title: 'backup.command.openBackupArchive',
   keywords: ['restore', 'disaster', 'decrypt', 'age', '恢复', '灾备', '解密'],

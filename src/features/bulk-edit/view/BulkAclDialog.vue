@@ -22,16 +22,16 @@ import Checkbox from '#app/shared/view/components/base/Checkbox.vue';
 import AclEntryButtons from '#app/acl/view/AclEntryButtons.vue';
 import AclTable from '#app/acl/view/AclTable.vue';
 import AclWarnings from '#app/acl/view/AclWarnings.vue';
-import NoticeBar from '#app/znodes/view/NoticeBar.vue';
-import type { FilterPreview } from '#core/filter/preview.ts';
+import NoticeBar from '#app/shared/view/components/base/NoticeBar.vue';
+import type { ZnodesSelectedFromSearch } from '#app/shared/view/stores/dialogs.ts';
 import BulkEditDialog from './BulkEditDialog.vue';
 import { previewAclChange, type NodeChangePreview, type SkippedNodePreview } from './preview-rows.ts';
 
 const {
   connectionId,
   paths,
-  filterPreview = undefined,
-} = defineProps<{ connectionId: string; paths: readonly string[]; filterPreview?: FilterPreview | undefined }>();
+  found = undefined,
+} = defineProps<{ connectionId: string; paths: readonly string[]; found?: ZnodesSelectedFromSearch | undefined }>();
 const emit = defineEmits<{ close: [] }>();
 const { t } = useText();
 const { state, writeAcl } = useBulkEdit(connectionId, paths, 'acl');
@@ -99,7 +99,7 @@ const write = (checked: readonly NodeChangePreview[]): ReturnType<typeof writeAc
     v-model:left-out="excludedRows"
     of="acls"
     :connection-id="connectionId"
-    :filter-preview="filterPreview"
+    :filter-preview="found?.filterPreview"
     :selected-count="paths.length"
     :state="state"
     :nodes="rows"

@@ -9,15 +9,14 @@ import {
   createSetPropertyEdit,
 } from '#app/values/view/value-edits.ts';
 import { useText } from '#app/shared/view/i18n/use-text.ts';
-import type { ZnodeDataSearchTerm } from '#app/shared/view/stores/dialogs.ts';
+import type { ZnodesSelectedFromSearch } from '#app/shared/view/stores/dialogs.ts';
 import { useBulkEdit } from './store.ts';
 import Checkbox from '#app/shared/view/components/base/Checkbox.vue';
 import SegmentedSwitch from '#app/shared/view/components/base/SegmentedSwitch.vue';
 import TextField from '#app/shared/view/components/base/TextField.vue';
-import { useZnodeEditRestrictions } from '#app/znodes/view/use-node-access.ts';
+import { useZnodeEditRestrictions } from '#app/znodes/view/use-znode-edit-restrictions.ts';
 import BulkEditDialog from './BulkEditDialog.vue';
-import NoticeBar from '#app/znodes/view/NoticeBar.vue';
-import type { FilterPreview } from '#core/filter/preview.ts';
+import NoticeBar from '#app/shared/view/components/base/NoticeBar.vue';
 import { createCachingValueDecoder, previewValueEdit } from './preview-rows.ts';
 
 const EDIT_MODES = ['replace', 'property', 'field'] as const;
@@ -25,14 +24,13 @@ const EDIT_MODES = ['replace', 'property', 'field'] as const;
 const {
   connectionId,
   paths,
-  sought = undefined,
-  filterPreview = undefined,
+  found = undefined,
 } = defineProps<{
   connectionId: string;
   paths: readonly string[];
-  sought?: ZnodeDataSearchTerm | undefined;
-  filterPreview?: FilterPreview | undefined;
+  found?: ZnodesSelectedFromSearch | undefined;
 }>();
+const sought = found?.sought;
 const emit = defineEmits<{ close: [] }>();
 const { t, count } = useText();
 const access = useZnodeEditRestrictions(
@@ -93,7 +91,7 @@ const uneditableNodes = computed(() =>
   <BulkEditDialog
     of="values"
     :connection-id="connectionId"
-    :filter-preview="filterPreview"
+    :filter-preview="found?.filterPreview"
     :selected-count="paths.length"
     :state="state"
     :nodes="nodes"

@@ -2,14 +2,22 @@
 
 import { KeyRound, Replace } from '@lucide/vue';
 import { defineAsyncComponent } from 'vue';
-import { bindComponentProps } from '#app/shared/view/base/bound-component.ts';
-import { nodeSelectionActions } from '#app/znodes/view/use-bulk-node-commands.ts';
+import { nodeSelectionActions } from '#app/explorer/view/use-bulk-node-commands.ts';
 import { useText } from '#app/shared/view/i18n/use-text.ts';
 import { registerDialog, useDialogsStore } from '#app/shared/view/stores/dialogs.ts';
-import './messages.ts';
+import { registerMessages } from '#app/shared/view/i18n/messages.ts';
+import { bulkEditMessages } from './i18n/en/bulk-edit.ts';
+
+declare module '#app/shared/view/i18n/messages.ts' {
+  interface FeatureMessages {
+    bulkEdit: typeof bulkEditMessages;
+  }
+}
+
+registerMessages('bulkEdit', bulkEditMessages);
 
 declare module '#app/shared/view/stores/dialogs.ts' {
-  interface FeatureDialogs {
+  interface Dialogs {
     changeAcls: {
       readonly connectionId: string;
       readonly paths: readonly string[];
@@ -21,12 +29,8 @@ declare module '#app/shared/view/stores/dialogs.ts' {
 const ValuesDialog = defineAsyncComponent(() => import('./BulkValueDialog.vue'));
 const AclsDialog = defineAsyncComponent(() => import('./BulkAclDialog.vue'));
 
-registerDialog('changeValues', ({ connectionId, paths, found }) =>
-  bindComponentProps(ValuesDialog, { connectionId, paths, sought: found?.sought, filterPreview: found?.filterPreview }),
-);
-registerDialog('changeAcls', ({ connectionId, paths, found }) =>
-  bindComponentProps(AclsDialog, { connectionId, paths, filterPreview: found?.filterPreview }),
-);
+registerDialog('changeValues', ValuesDialog);
+registerDialog('changeAcls', AclsDialog);
 
 for (const [kind, icon, order] of [
   ['changeValues', Replace, 10],

@@ -6,7 +6,7 @@
 import { X } from '@lucide/vue';
 import { computed, onMounted, ref, watch } from 'vue';
 import { escapeForDisplay } from '#core/model/display-escape.ts';
-import { normalizeTypedPath } from '#app/workbench/view/path-completion.ts';
+import { normalizeTypedPath } from '#app/tree/view/path-field/path-completion.ts';
 import { useText } from '#app/shared/view/i18n/use-text.ts';
 import type { ConfigSubscription } from './config-subtree.ts';
 import { toConfigTableId } from './configuration-state.ts';

@@ -16,10 +16,10 @@ import { formatZnodeLabel, formatZnodePath } from '#core/values/readable-names.t
 import { toConfigTableId } from './configuration-state.ts';
 import { useConfigurationStore } from './store.ts';
 import { isSameConfigData, toConfigZnodeDataAndStat, type ConfigZnodeBytes } from './config-edits.ts';
-import { useReviewsStore } from '#app/review/view/stores/reviews.ts';
+import { useReviewsStore } from '#app/jobs/view/stores/reviews.ts';
 import { useWorkbenchStore } from '#app/workbench/view/stores/workbench.ts';
 import Button from '#app/shared/view/components/base/Button.vue';
-import { useZnodeEditRestrictions } from '#app/znodes/view/use-node-access.ts';
+import { useZnodeEditRestrictions } from '#app/znodes/view/use-znode-edit-restrictions.ts';
 import DetailSection from '#app/shared/view/components/patterns/DetailSection.vue';
 import DetailPane from '#app/shared/view/components/patterns/DetailPane.vue';
 import ConfigEntryWatchers from './ConfigEntryWatchers.vue';

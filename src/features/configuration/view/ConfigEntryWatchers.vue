@@ -11,7 +11,7 @@ import { useConfigurationStore } from './store.ts';
 import { useSessionsStore } from '../../sessions/view/store.ts';
 import Button from '#app/shared/view/components/base/Button.vue';
 import ErrorNote from '#app/shared/view/components/base/ErrorNote.vue';
-import { useAsyncActionState } from '#app/shared/view/components/base/use-attempt.ts';
+import { useRequest } from '#app/shared/view/base/use-request.ts';
 import DetailSection from '#app/shared/view/components/patterns/DetailSection.vue';
 
 const { connectionId, path } = defineProps<{ connectionId: string; path: string }>();
@@ -19,7 +19,7 @@ const { t } = useText();
 const store = useConfigurationStore();
 const sessions = useSessionsStore();
 const nodeSessions = shallowRef<Awaited<ReturnType<typeof store.fetchWatchers>> | null>(null);
-const { busy, failure, attempt } = useAsyncActionState();
+const { busy, failure, attempt } = useRequest();
 const watchers = computed(() => nodeSessions.value?.watchers ?? null);
 
 async function loadWatchers(): Promise<void> {

@@ -16,9 +16,9 @@ import Button from '#app/shared/view/components/base/Button.vue';
 import Dialog from '#app/shared/view/components/base/Dialog.vue';
 import ErrorNote from '#app/shared/view/components/base/ErrorNote.vue';
 import TextField from '#app/shared/view/components/base/TextField.vue';
-import { useAsyncActionState } from '#app/shared/view/components/base/use-attempt.ts';
-import { useUndoToastAction } from '#app/history/view/use-undo-action.ts';
-import { useZnodeEditRestrictions } from '#app/znodes/view/use-node-access.ts';
+import { useRequest } from '#app/shared/view/base/use-request.ts';
+import { useUndoToastAction } from '#app/jobs/view/use-undo-toast-action.ts';
+import { useZnodeEditRestrictions } from '#app/znodes/view/use-znode-edit-restrictions.ts';
 import ConfigEditDiff from './ConfigEditDiff.vue';
 import { estimateUndoBytes } from '#core/model/undo-size.ts';
 import HistorySpaceWarning from '#app/history/view/HistorySpaceWarning.vue';
@@ -43,7 +43,7 @@ const access = useZnodeEditRestrictions(
 const name = computed(() => getZnodeName(root) || '/');
 const hasConflicts = computed(() => edits.value.some(({ theirs }) => theirs !== undefined));
 const typedName = ref<string>('');
-const { busy, failure, attempt } = useAsyncActionState();
+const { busy, failure, attempt } = useRequest();
 const hadConcurrentChange = ref<boolean>(false);
 const unconfirmedCount = ref<number>(0);
 const canApply = computed(
@@ -56,7 +56,7 @@ const canApply = computed(
 );
 const open = computed({ get: () => true, set: (next) => next || emit('close') });
 
-const apply = (): Promise<void> =>
+const apply = (): Promise<boolean> =>
   attempt(async () => {
     const { written, path, changed, refused, stopped, unconfirmed = [] } = await store.write(tableId, subscription);
     if (written > 0)

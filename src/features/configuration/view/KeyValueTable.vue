@@ -18,7 +18,7 @@ import { useConfigurationStore } from './store.ts';
 import { useConnectionsStore } from '#app/connections/view/stores/connections.ts';
 import Button from '#app/shared/view/components/base/Button.vue';
 import EmptyState from '#app/shared/view/components/base/EmptyState.vue';
-import { useCommandHandler } from '#app/shared/view/components/base/use-command.ts';
+import { useCommandHandler } from '#app/shared/view/components/base/use-command-handler.ts';
 import { useIsOnScreen } from '#app/shared/view/components/base/use-is-on-screen.ts';
 import ErrorNote from '#app/shared/view/components/base/ErrorNote.vue';
 import LoadingIndicator from '#app/shared/view/components/base/LoadingIndicator.vue';

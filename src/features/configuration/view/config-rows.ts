@@ -5,7 +5,7 @@ import { getParentPath, joinPath } from '#core/model/znode-path.ts';
 import { decodeEscapesIfProperties } from '#core/values/properties-escapes.ts';
 import { findSecretSpans, maskSecretsInText } from '#core/values/secrets.ts';
 import { formatLayerChain, decodeValueAsText } from '#core/values/value-text.ts';
-import { compareNames, NATURAL_NAME_ORDER } from '#app/tree/view/rows/name-order.ts';
+import { compareNames, NATURAL_NAME_ORDER } from '#app/shared/view/names/name-order.ts';
 import { decodeUtf8Text } from '#app/values/view/utf8-text.ts';
 import type { ConfigEntriesReport, ConfigEntry } from './store.ts';
 import {

@@ -19,7 +19,7 @@ import {
 import { rebasePath, isInSubtree } from '#core/model/znode-path.ts';
 import { mapWithConcurrency } from '#core/tasks/pool.ts';
 import type { TabRef } from '#app/workbench/view/editor-groups.ts';
-import type { ZnodeMove } from '#app/workbench/view/stores/moved-tabs.ts';
+import type { ZnodeMove } from '#app/explorer/view/stores/moved-tabs.ts';
 import { isSameNodeData } from '#app/znodes/view/stores/node-doc.ts';
 
 /** Each read is a call of the backend, which rejects a window that has more than 1,000 pending. */

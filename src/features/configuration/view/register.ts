@@ -6,11 +6,20 @@ import { hasCommandTargetZnode } from '#app/shared/view/base/app-commands.ts';
 import { registerNodeCommand } from '#app/shared/view/base/commands.ts';
 import { registerView } from '#app/shared/view/base/views.ts';
 import { childrenModeExtensions, znodeWatchTabSlot } from '#app/znodes/view/extensions.ts';
-import { draftMovers } from '#app/workbench/view/stores/moved-tabs.ts';
-import { unsavedDescendantProviders } from '#app/workbench/view/stores/unsaved.ts';
+import { draftMovers } from '#app/explorer/view/stores/moved-tabs.ts';
+import { unsavedDescendantProviders } from '#app/explorer/view/stores/unsaved.ts';
 import { toConfigTableId } from './configuration-state.ts';
 import { KEY_VALUE_MODE, useConfigurationStore } from './store.ts';
-import './messages.ts';
+import { registerMessages } from '#app/shared/view/i18n/messages.ts';
+import { configurationMessages } from './i18n/en/configuration.ts';
+
+declare module '#app/shared/view/i18n/messages.ts' {
+  interface FeatureMessages {
+    configuration: typeof configurationMessages;
+  }
+}
+
+registerMessages('configuration', configurationMessages);
 
 declare module '#app/shared/view/base/views.ts' {
   interface Views {

@@ -5,7 +5,7 @@ import type { ZnodeOwnerAndWatchers } from '../../sessions/contract.ts';
 import { getBackend } from '#app/shared/view/stores/backend.ts';
 import { onTabClosed } from '#app/workbench/view/stores/closed-tabs.ts';
 import { onConnectionClosed } from '#app/connections/view/stores/connection-state.ts';
-import { nodeTabRequest } from '#app/znodes/view/node-tabs.ts';
+import { nodeTabRequest } from '#app/explorer/view/node-tabs.ts';
 import {
   createConfigViewStateRegistry,
   getTableConnectionId,

@@ -14,7 +14,7 @@ import EnvironmentBadge from '#app/shared/view/components/base/EnvironmentBadge.
 
 const { entries } = defineProps<{ label: string; entries: readonly Omit<ConnectionImportEntry, 'passwords'>[] }>();
 const checkedIndexes = defineModel<number[]>({ required: true });
-const { t, cause } = useText();
+const { t, translateBackend } = useText();
 
 const selectableIndexes = computed(() => entries.flatMap(({ state }, index) => (state === 'new' ? index : [])));
 const checkedSet = computed(() => new Set(checkedIndexes.value));
@@ -48,7 +48,9 @@ function setChecked(index: number, checked: boolean): void {
           </template>
         </div>
         <p v-if="draft" class="mono selectable">{{ toSingleLine(summarizeProfileDraft(draft)) }}</p>
-        <p v-for="note in notes" :key="note.text" class="selectable" :class="state">{{ toSingleLine(cause(note)) }}</p>
+        <p v-for="note in notes" :key="note.text" class="selectable" :class="state">
+          {{ toSingleLine(translateBackend(note)) }}
+        </p>
       </li>
     </ul>
   </div>

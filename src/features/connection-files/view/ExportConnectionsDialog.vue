@@ -12,9 +12,9 @@ import Button from '#app/shared/view/components/base/Button.vue';
 import Dialog from '#app/shared/view/components/base/Dialog.vue';
 import EmptyState from '#app/shared/view/components/base/EmptyState.vue';
 import ErrorNote from '#app/shared/view/components/base/ErrorNote.vue';
-import { saveBytesToLocalFile } from '#app/znodes/view/local-files.ts';
+import { saveBytesToLocalFile } from '#app/shared/view/base/local-files.ts';
 import ConnectionChecklist from './ConnectionChecklist.vue';
-import { useRestartableRequest } from '#app/connections/view/use-latest-request.ts';
+import { useRestartableRequest } from '#app/connections/view/use-restartable-request.ts';
 
 const FILE_NAME = 'zooscope-connections.json';
 

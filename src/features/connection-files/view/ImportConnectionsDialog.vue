@@ -14,9 +14,9 @@ import Dialog from '#app/shared/view/components/base/Dialog.vue';
 import ErrorNote from '#app/shared/view/components/base/ErrorNote.vue';
 import TextField from '#app/shared/view/components/base/TextField.vue';
 import PasswordStorageNote from '#app/secrets/view/PasswordStorageNote.vue';
-import { pickLocalFile } from '#app/znodes/view/local-files.ts';
+import { pickLocalFile } from '#app/shared/view/base/local-files.ts';
 import ConnectionChecklist from './ConnectionChecklist.vue';
-import { useRestartableRequest } from '#app/connections/view/use-latest-request.ts';
+import { useRestartableRequest } from '#app/connections/view/use-restartable-request.ts';
 
 const emit = defineEmits<{ close: [] }>();
 const { t, count } = useText();

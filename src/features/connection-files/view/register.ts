@@ -2,12 +2,20 @@
 
 import { defineAsyncComponent } from 'vue';
 import { connectionListActions } from '#app/connections/view/start/extensions.ts';
-import { bindComponentProps } from '#app/shared/view/base/bound-component.ts';
 import { registerCommand } from '#app/shared/view/base/commands.ts';
 import { appStartHooks } from '#app/shared/view/base/start-hooks.ts';
 import { useCommandsStore } from '#app/shared/view/stores/commands.ts';
 import { registerDialog, useDialogsStore } from '#app/shared/view/stores/dialogs.ts';
-import './messages.ts';
+import { registerMessages } from '#app/shared/view/i18n/messages.ts';
+import { connectionFilesMessages } from './i18n/en/connection-files.ts';
+
+declare module '#app/shared/view/i18n/messages.ts' {
+  interface FeatureMessages {
+    connectionFiles: typeof connectionFilesMessages;
+  }
+}
+
+registerMessages('connectionFiles', connectionFilesMessages);
 
 declare module '#app/shared/view/base/commands.ts' {
   interface FeatureCommands {
@@ -17,7 +25,7 @@ declare module '#app/shared/view/base/commands.ts' {
 }
 
 declare module '#app/shared/view/stores/dialogs.ts' {
-  interface FeatureDialogs {
+  interface Dialogs {
     importConnections: object;
     exportConnections: object;
   }
@@ -26,8 +34,8 @@ declare module '#app/shared/view/stores/dialogs.ts' {
 const ImportDialog = defineAsyncComponent(() => import('./ImportConnectionsDialog.vue'));
 const ExportDialog = defineAsyncComponent(() => import('./ExportConnectionsDialog.vue'));
 
-registerDialog('importConnections', () => bindComponentProps(ImportDialog, {}));
-registerDialog('exportConnections', () => bindComponentProps(ExportDialog, {}));
+registerDialog('importConnections', ImportDialog);
+registerDialog('exportConnections', ExportDialog);
 
 for (const kind of ['importConnections', 'exportConnections'] as const) {
   const title = `connectionFiles.command.${kind}` as const;

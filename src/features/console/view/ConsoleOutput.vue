@@ -8,7 +8,7 @@ import type { ConsoleLineWithRenderKey } from './store.ts';
 import { useWorkbenchStore } from '#app/workbench/view/stores/workbench.ts';
 
 const { connectionId, lines } = defineProps<{ connectionId: string; lines: readonly ConsoleLineWithRenderKey[] }>();
-const { t, cause } = useText();
+const { t, translateBackend } = useText();
 const workbench = useWorkbenchStore();
 </script>
 
@@ -17,7 +17,7 @@ const workbench = useWorkbenchStore();
     <div v-for="line in lines" :key="line.key" v-memo="[line]" class="line" :class="line.kind">
       <template v-for="({ text, textKeyed, path, strong }, at) in line.parts" :key="at">
         <span v-if="path" role="link" class="link" @click="workbench.openNode(connectionId, path)">{{ text }}</span>
-        <span v-else :class="{ strong }">{{ textKeyed ? cause(textKeyed) : text }}</span>
+        <span v-else :class="{ strong }">{{ textKeyed ? translateBackend(textKeyed) : text }}</span>
       </template>
     </div>
   </div>

@@ -3,7 +3,16 @@
 import { Terminal } from '@lucide/vue';
 import { defineAsyncComponent } from 'vue';
 import { hasLiveServers, registerView } from '#app/shared/view/base/views.ts';
-import './messages.ts';
+import { registerMessages } from '#app/shared/view/i18n/messages.ts';
+import { consoleMessages } from './i18n/en/console.ts';
+
+declare module '#app/shared/view/i18n/messages.ts' {
+  interface FeatureMessages {
+    console: typeof consoleMessages;
+  }
+}
+
+registerMessages('console', consoleMessages);
 
 declare module '#app/shared/view/base/views.ts' {
   interface Views {

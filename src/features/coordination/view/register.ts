@@ -7,7 +7,16 @@ import { pointInTimeChangedListeners } from '#app/sources/view/stores/source-eve
 import { lensReportToolbarSlot, missingApplicationSlot } from '../../lenses/view/extensions.ts';
 import { locksAndServicesToolbarSlot } from './extensions.ts';
 import { useCoordinationStore } from './store.ts';
-import './messages.ts';
+import { registerMessages } from '#app/shared/view/i18n/messages.ts';
+import { coordinationMessages } from './i18n/en/coordination.ts';
+
+declare module '#app/shared/view/i18n/messages.ts' {
+  interface FeatureMessages {
+    coordination: typeof coordinationMessages;
+  }
+}
+
+registerMessages('coordination', coordinationMessages);
 
 declare module '#app/shared/view/base/views.ts' {
   interface Views {

@@ -21,7 +21,7 @@ const { connectionId, inspection, path } = defineProps<{
   inspection: DataDirInspection;
   path: string;
 }>();
-const { t, count, cause } = useText();
+const { t, count, translateBackend } = useText();
 const { bytes, dateTime } = useFormat();
 const dataDirs = useDataDirStore();
 
@@ -90,7 +90,7 @@ async function repair(): Promise<void> {
             bytes: String(problem.bytes),
           })
         "
-        :text="cause(problem.detail)"
+        :text="translateBackend(problem.detail)"
       />
     </ul>
     <p v-for="remedy in inspection.remedies" :key="remedy">{{ t(`dataDir.health.remedies.${remedy}`) }}</p>

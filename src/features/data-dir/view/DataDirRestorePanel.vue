@@ -15,7 +15,7 @@ import { useProfilesStore } from '#app/connections/view/stores/profiles.ts';
 import Button from '#app/shared/view/components/base/Button.vue';
 import ErrorNote from '#app/shared/view/components/base/ErrorNote.vue';
 import Select from '#app/shared/view/components/base/Select.vue';
-import NoticeBar from '#app/znodes/view/NoticeBar.vue';
+import NoticeBar from '#app/shared/view/components/base/NoticeBar.vue';
 import DetailSection from '#app/shared/view/components/patterns/DetailSection.vue';
 
 const { connectionId, offers } = defineProps<{

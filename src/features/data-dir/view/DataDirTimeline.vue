@@ -17,12 +17,12 @@ import { useWorkbenchStore } from '#app/workbench/view/stores/workbench.ts';
 import IconButton from '#app/shared/view/components/base/IconButton.vue';
 import Spinner from '#app/shared/view/components/base/Spinner.vue';
 import SegmentedSwitch from '#app/shared/view/components/base/SegmentedSwitch.vue';
-import NoticeBar from '#app/znodes/view/NoticeBar.vue';
+import NoticeBar from '#app/shared/view/components/base/NoticeBar.vue';
 import TxnHistogram from './TxnHistogram.vue';
 import { parsePointInTime } from './parse-point-in-time.ts';
 
 const { connectionId, source } = defineProps<{ connectionId: string; source: OfflineSourceMetadata }>();
-const { t, cause } = useText();
+const { t, translateBackend } = useText();
 const { time, date } = useFormat();
 const dataDirs = useDataDirStore();
 const workbench = useWorkbenchStore();
@@ -106,7 +106,7 @@ function goToEnteredTime(): void {
       </div>
     </div>
     <p v-if="state.summary.failure" class="note selectable">
-      {{ cause(state.summary.failure.messageKeyed ?? state.summary.failure.message) }}
+      {{ translateBackend(state.summary.failure.messageKeyed ?? state.summary.failure.message) }}
     </p>
     <p v-else-if="!state.summary.value" class="note numeric">
       <Spinner />{{ t('dataDir.indexing', { part: Math.floor(100 * state.part) }) }}

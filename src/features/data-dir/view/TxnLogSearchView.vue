@@ -19,7 +19,7 @@ import EmptyState from '#app/shared/view/components/base/EmptyState.vue';
 import ErrorNote from '#app/shared/view/components/base/ErrorNote.vue';
 import Select from '#app/shared/view/components/base/Select.vue';
 import TextField from '#app/shared/view/components/base/TextField.vue';
-import { chosenTabs } from '#app/znodes/view/node-tabs.ts';
+import { chosenTabs } from '#app/explorer/view/node-tabs.ts';
 import NodeDiff from '#app/jobs/view/NodeDiff.vue';
 import DataTable from '#app/shared/view/components/patterns/DataTable.vue';
 import DetailSection from '#app/shared/view/components/patterns/DetailSection.vue';

@@ -8,9 +8,18 @@ import { znodeViewTabExtensions } from '#app/znodes/view/extensions.ts';
 import { treeDecorators } from '#app/tree/view/decorations.ts';
 import { connectionHomePageProviders, offlineSourceBarSlot } from '#app/workbench/view/extensions.ts';
 import { fileOpenedListeners } from '#app/sources/view/stores/source-events.ts';
-import { useChangedInLiveEnsembleBadges } from './use-live-node-status.ts';
+import { useChangedInLiveEnsembleBadges } from './use-changed-in-live-ensemble-badges.ts';
 import { useDataDirStore } from './store.ts';
-import './messages.ts';
+import { registerMessages } from '#app/shared/view/i18n/messages.ts';
+import { dataDirMessages } from './i18n/en/data-dir.ts';
+
+declare module '#app/shared/view/i18n/messages.ts' {
+  interface FeatureMessages {
+    dataDir: typeof dataDirMessages;
+  }
+}
+
+registerMessages('dataDir', dataDirMessages);
 
 declare module '#app/shared/view/base/views.ts' {
   interface Views {

@@ -23,7 +23,7 @@ import ErrorNote from '#app/shared/view/components/base/ErrorNote.vue';
 import DropdownMenu from '#app/shared/view/components/base/DropdownMenu.vue';
 import SegmentedSwitch from '#app/shared/view/components/base/SegmentedSwitch.vue';
 import TextField from '#app/shared/view/components/base/TextField.vue';
-import { pickLocalFile } from '#app/znodes/view/local-files.ts';
+import { pickLocalFile } from '#app/shared/view/base/local-files.ts';
 import { toAlertRulesForm, parseAlertRulesForm } from './rules-form.ts';
 import { saveTextAsFile } from './save-files.ts';
 
@@ -44,7 +44,7 @@ const EXAMPLES =
 
 const { connection, rules } = defineProps<{ connection: ConnectionState; rules: AlertRulesConfig }>();
 const emit = defineEmits<{ close: [] }>();
-const { t, cause } = useText();
+const { t, translateBackend } = useText();
 const healthStore = useHealthStore();
 const cluster = useClusterStore();
 const open = computed({ get: () => true, set: (next) => next || emit('close') });
@@ -98,7 +98,7 @@ const save = withValidRules((enteredRules) =>
 );
 const sendTest = withValidRules(async (enteredRules) => {
   const result = await healthStore.testDelivery(connection.connectionId, formatAlertRules(enteredRules, false));
-  errorMessages.value = result.failures.map(cause);
+  errorMessages.value = result.failures.map(translateBackend);
   deliveredTo.value = result.delivered;
 });
 

@@ -17,7 +17,7 @@ import FindingRow from '#app/shared/view/components/patterns/FindingRow.vue';
 import HealthFindingAdvice from './HealthFindingAdvice.vue';
 
 const { state, servers } = defineProps<{ state: HealthMonitorState; servers: readonly string[] }>();
-const { t, cause } = useText();
+const { t, translateBackend } = useText();
 const { shortTime, time } = useFormat();
 const healthStore = useHealthStore();
 const ensembleStatus = useEnsembleStatusStore();
@@ -84,7 +84,7 @@ function toggleSilence({ key, silentUntilMs }: HealthAlert): void {
       :key="index"
       severity="warning"
       :title="t(`health.troubles.${part}`)"
-      :text="cause(reasonKeyed ?? reason)"
+      :text="translateBackend(reasonKeyed ?? reason)"
     />
   </ul>
 </template>

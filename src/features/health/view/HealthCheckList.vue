@@ -21,7 +21,7 @@ import { describeIncompleteReasons } from '#core/model/completeness.ts';
 import Button from '#app/shared/view/components/base/Button.vue';
 import ErrorNote from '#app/shared/view/components/base/ErrorNote.vue';
 import FindingRow from '#app/shared/view/components/patterns/FindingRow.vue';
-import { useRegionLabel } from '#app/workbench/view/editor-group-context.ts';
+import { useRegionLabel } from '#app/shared/view/base/editor-group-context.ts';
 import HealthFindingAdvice from './HealthFindingAdvice.vue';
 import HealthForecasts from './HealthForecasts.vue';
 import { saveTextAsFile } from './save-files.ts';
@@ -33,7 +33,7 @@ const { connectionId, name, servers } = defineProps<{
   name: string;
   servers: readonly string[];
 }>();
-const { t, count, cause } = useText();
+const { t, count, translateBackend } = useText();
 const toRegionLabel = useRegionLabel();
 const { time, dateTime, span } = useFormat();
 const healthStore = useHealthStore();
@@ -53,7 +53,9 @@ const formatter: HealthReportFormatter = {
     t('health.notKnown', {
       point,
       reason:
-        incomplete.length > 0 ? cause(describeIncompleteReasons(incomplete)) : t(`health.reasons.${reason}`, { needs }),
+        incomplete.length > 0
+          ? translateBackend(describeIncompleteReasons(incomplete))
+          : t(`health.reasons.${reason}`, { needs }),
     }),
   confidence: formatConfidenceLabelSuffix,
   finding: (finding) => localizeHealthFinding(finding, servers),

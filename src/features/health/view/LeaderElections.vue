@@ -11,7 +11,7 @@ import { useAppStore } from '#app/shared/view/stores/app.ts';
 import { useClusterStore } from '#app/ensemble/view/stores/cluster.ts';
 import type { ElectionRow } from '../core/elections.ts';
 import { DOWNSAMPLED_RETENTION_MS } from '../core/history/timeline.ts';
-import { useElectionRows } from './use-elections.ts';
+import { useElectionRows } from './elections.ts';
 
 const ROWS_AT_FIRST = 5;
 

@@ -11,8 +11,8 @@ import { useText } from '#app/shared/view/i18n/use-text.ts';
  * @param servers The addresses of all servers in the ensemble, which are needed to shorten server names.
  */
 export function formatHealthEvent(event: HealthEvent, servers: readonly string[]): string {
-  const { t, any } = useText();
-  if (event.kind === 'job') return any(`jobs.kinds.${event.job}`) ?? event.job;
+  const { t, tryTranslate } = useText();
+  if (event.kind === 'job') return tryTranslate(`jobs.kinds.${event.job}`) ?? event.job;
   if (event.kind === 'majorityLost')
     return t('health.events.majorityLost') + formatConfidenceLabelSuffix(event.confidence);
   if (!('server' in event || 'finding' in event)) return t(`health.events.${event.kind}`);

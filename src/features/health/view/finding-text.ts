@@ -10,7 +10,7 @@ import { formatForecast, type ForecastText } from '../core/messages/format-forec
 import type { Forecast } from '../contract.ts';
 import { useText } from '#app/shared/view/i18n/use-text.ts';
 
-const { t, any, cause } = useText();
+const { t, tryTranslate, translateBackend } = useText();
 
 /** Like `formatMetricValue`, but with the duration units of the UI language. */
 export const localizeMetricValue = (value: number, unit: MetricUnit): string =>
@@ -30,16 +30,22 @@ export function localizeHealthFinding(
     (server) => getShortServerName(server, servers),
     localizeMetricValue,
   );
-  if (finding.reasonKeyed !== undefined) params['reason'] = cause(finding.reasonKeyed);
+  if (finding.reasonKeyed !== undefined) params['reason'] = translateBackend(finding.reasonKeyed);
   const translateField = (name: keyof HealthFindingText): string =>
-    (params['product'] === 'keeper' ? any(`health.keeperFindings.${finding.code}.${name}`, params) : undefined) ??
-    any(`health.findings.${finding.code}.${name}`, params) ??
+    (params['product'] === 'keeper'
+      ? tryTranslate(`health.keeperFindings.${finding.code}.${name}`, params)
+      : undefined) ??
+    tryTranslate(`health.findings.${finding.code}.${name}`, params) ??
     finding.code;
   return { title: translateField('title'), why: translateField('why'), next: translateField('next') };
 }
 
 export const localizeForecast = (forecast: Forecast): ForecastText =>
-  formatForecast(forecast, (key, params) => any(`health.forecasts.${key}`, params) ?? key, localizeMetricValue);
+  formatForecast(
+    forecast,
+    (key, params) => tryTranslate(`health.forecasts.${key}`, params) ?? key,
+    localizeMetricValue,
+  );
 
 /**
  * Returns a label that says how certain a finding is, with a leading space, to be appended to the finding's text.

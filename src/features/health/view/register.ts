@@ -11,7 +11,17 @@ import { firingAlertProviders } from '#app/ensemble/view/stores/status-store.ts'
 import { backupNoticeSlot } from '../../backup/view/extensions.ts';
 import { listStatusIndicatorAlerts } from './active-alerts.ts';
 import { useHealthStore } from './store.ts';
-import './messages.ts';
+import { registerMessages } from '#app/shared/view/i18n/messages.ts';
+import { healthMessages } from './i18n/en/health.ts';
+import './i18n/en/backend-wording.ts';
+
+declare module '#app/shared/view/i18n/messages.ts' {
+  interface FeatureMessages {
+    health: typeof healthMessages;
+  }
+}
+
+registerMessages('health', healthMessages);
 
 declare module '#app/shared/view/base/views.ts' {
   interface Views {

@@ -1,6 +1,6 @@
 /** Saves text and the health chart as files. */
 
-import { saveLocalFileOrShowError } from '#app/znodes/view/local-files.ts';
+import { saveLocalFileOrShowError } from '#app/shared/view/base/local-files.ts';
 
 const INLINED_STYLE_PROPERTIES = [
   'fill',

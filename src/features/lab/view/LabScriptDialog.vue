@@ -7,7 +7,7 @@ import Button from '#app/shared/view/components/base/Button.vue';
 import Dialog from '#app/shared/view/components/base/Dialog.vue';
 import ErrorNote from '#app/shared/view/components/base/ErrorNote.vue';
 import TextField from '#app/shared/view/components/base/TextField.vue';
-import { pickLocalFile, saveLocalFileOrShowError } from '#app/znodes/view/local-files.ts';
+import { pickLocalFile, saveLocalFileOrShowError } from '#app/shared/view/base/local-files.ts';
 
 const { labId } = defineProps<{ labId: string }>();
 const open = defineModel<boolean>('open', { required: true });

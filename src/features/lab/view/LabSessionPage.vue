@@ -23,7 +23,7 @@ import EmptyState from '#app/shared/view/components/base/EmptyState.vue';
 import ErrorNote from '#app/shared/view/components/base/ErrorNote.vue';
 import DropdownMenu from '#app/shared/view/components/base/DropdownMenu.vue';
 import type { MenuItem } from '#app/shared/view/components/base/menu-item.ts';
-import { pickLocalFile } from '#app/znodes/view/local-files.ts';
+import { pickLocalFile } from '#app/shared/view/base/local-files.ts';
 import ViewPage from '#app/shared/view/components/patterns/ViewPage.vue';
 import LabTimelineSection from './LabTimelineSection.vue';
 import LabRecordingViewer from './LabRecordingViewer.vue';

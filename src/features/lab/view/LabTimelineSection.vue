@@ -23,7 +23,7 @@ import Button from '#app/shared/view/components/base/Button.vue';
 import Checkbox from '#app/shared/view/components/base/Checkbox.vue';
 import IconButton from '#app/shared/view/components/base/IconButton.vue';
 import DropdownMenu from '#app/shared/view/components/base/DropdownMenu.vue';
-import { saveLocalFileOrShowError } from '#app/znodes/view/local-files.ts';
+import { saveLocalFileOrShowError } from '#app/shared/view/base/local-files.ts';
 import LabTimelineChart from './LabTimelineChart.vue';
 
 /** The number of marks that are drawn on each side of the selected mark. */

@@ -19,7 +19,7 @@ import Spinner from '#app/shared/view/components/base/Spinner.vue';
 import LabGlossary from './LabGlossary.vue';
 
 const { labId } = defineProps<{ labId: string; voters: number }>();
-const { t, any } = useText();
+const { t, tryTranslate } = useText();
 const labSession = useLabStore().of(labId);
 const { viewState } = labSession;
 const guess = ref<number | null>(null);
@@ -28,8 +28,10 @@ const currentWalkthrough = computed(() => WALKTHROUGHS[viewState.walk?.index ?? 
 function getStepText(step: WalkthroughStep, name: 'action' | 'question' | 'why' | `answers.${number}`): string {
   const walkthrough = currentWalkthrough.value;
   return (
-    any(`walkthroughs.${walkthrough?.id}.steps.${walkthrough?.steps.indexOf(step)}.${name}`, viewState.state?.names) ??
-    ''
+    tryTranslate(
+      `walkthroughs.${walkthrough?.id}.steps.${walkthrough?.steps.indexOf(step)}.${name}`,
+      viewState.state?.names,
+    ) ?? ''
   );
 }
 const answerOf = (step: WalkthroughStep, at = 0): { answer: string } => ({
@@ -78,7 +80,7 @@ async function runStep(step: WalkthroughStep): Promise<void> {
         {{ t('lab.walkOf', { n: viewState.walk.index + 1, all: WALKTHROUGHS.length }) }}
         <Button size="small" variant="ghost" @click="labSession.leaveWalkthrough()">{{ t('lab.all') }}</Button>
       </p>
-      <h2>{{ any(`walkthroughs.${currentWalkthrough.id}.title`) }}</h2>
+      <h2>{{ tryTranslate(`walkthroughs.${currentWalkthrough.id}.title`) }}</h2>
       <p v-if="viewState.walk.guesses.length === 0" class="muted">{{ t('lab.guessFirst') }}</p>
       <Spinner v-if="viewState.walk.phase === 'preparing'" />
       <ol v-else ref="steps" aria-live="polite">
@@ -142,7 +144,7 @@ async function runStep(step: WalkthroughStep): Promise<void> {
             :disabled="voters !== WALKTHROUGH_VOTER_COUNT"
             @click="startWalkthrough(at)"
           >
-            {{ any(`walkthroughs.${id}.title`) }}
+            {{ tryTranslate(`walkthroughs.${id}.title`) }}
           </button>
         </li>
       </ol>

@@ -9,7 +9,17 @@ import { useConnectionsStore } from '#app/connections/view/stores/connections.ts
 import { useWorkbenchStore } from '#app/workbench/view/stores/workbench.ts';
 import { canUsePlayground } from '../../playground/view/can-use-playground.ts';
 import { findWritableLocalEnsemble } from './find-lab-ensemble.ts';
-import './messages.ts';
+import { registerMessages } from '#app/shared/view/i18n/messages.ts';
+import { labMessages } from './i18n/en/lab.ts';
+import './i18n/en/backend-wording.ts';
+
+declare module '#app/shared/view/i18n/messages.ts' {
+  interface FeatureMessages {
+    lab: typeof labMessages;
+  }
+}
+
+registerMessages('lab', labMessages);
 
 declare module '#app/shared/view/base/views.ts' {
   interface Views {

@@ -2,7 +2,7 @@
 /** Lists all detected applications and the user's custom lenses, and offers to scan other paths. */
 import { computed, onMounted, ref } from 'vue';
 import { unescapeDisplayText } from '#core/model/display-escape.ts';
-import { usePathValidator } from '#app/shared/view/i18n/use-path-problem.ts';
+import { usePathValidator } from '#app/shared/view/i18n/use-path-validator.ts';
 import { useText } from '#app/shared/view/i18n/use-text.ts';
 import { formatZnodePath } from '#core/values/readable-names.ts';
 import { useLensesStore } from './store.ts';
@@ -21,7 +21,7 @@ import { missingApplicationSlot, type DetectedApplication } from './extensions.t
 import ScanApplicationsButton from './ScanApplicationsButton.vue';
 
 const { connectionId } = defineProps<{ connectionId: string }>();
-const { t, count, cause } = useText();
+const { t, count, translateBackend } = useText();
 const lenses = useLensesStore();
 const applications = useDetectedApplications(() => connectionId, true);
 const getPathProblem = usePathValidator();
@@ -126,7 +126,7 @@ onMounted(() => void lenses.find(connectionId));
           :key="each.file"
           severity="error"
           :title="t('lenses.notLoaded', { path: each.file })"
-          :text="cause(each.problemKeyed ?? each.problem)"
+          :text="translateBackend(each.problemKeyed ?? each.problem)"
         />
       </ul>
     </template>

@@ -10,7 +10,7 @@ import { useWorkbenchStore } from '#app/workbench/view/stores/workbench.ts';
 import { detectedApplicationProviders, type DetectedApplication } from './extensions.ts';
 import { localizeLensText } from './lens-text.ts';
 import { toProductTabId, useLensesStore } from './store.ts';
-import { useDetectedProductStatus } from './use-product-status.ts';
+import { useDetectedProductStatus } from './use-detected-product-status.ts';
 
 /**
  * Returns the applications of a connection.

@@ -11,7 +11,16 @@ import LensNodeExplanation from './LensNodeExplanation.vue';
 import { parseProductTabId, useLensesStore } from './store.ts';
 import { useDetectedSidebarRows } from './detected-applications.ts';
 import { useLensProblemDecorations } from './use-lens-problem-decorations.ts';
-import './messages.ts';
+import { registerMessages } from '#app/shared/view/i18n/messages.ts';
+import { lensesMessages } from './i18n/en/lenses.ts';
+
+declare module '#app/shared/view/i18n/messages.ts' {
+  interface FeatureMessages {
+    lenses: typeof lensesMessages;
+  }
+}
+
+registerMessages('lenses', lensesMessages);
 
 declare module '#app/shared/view/base/views.ts' {
   interface Views {

@@ -9,7 +9,7 @@ import Badge from '#app/shared/view/components/base/Badge.vue';
 import IconButton from '#app/shared/view/components/base/IconButton.vue';
 import DropdownMenu from '#app/shared/view/components/base/DropdownMenu.vue';
 import LocalServerFailureNote from './LocalServerFailureNote.vue';
-import { useLocalServerMenu } from './use-server-menu.ts';
+import { useLocalServerMenu } from './use-local-server-menu.ts';
 
 const { lab, server } = defineProps<{ lab: LocalEnsembleStatus; server: LocalServerStatus }>();
 const { t } = useText();

@@ -9,7 +9,7 @@ import Button from '#app/shared/view/components/base/Button.vue';
 import Dialog from '#app/shared/view/components/base/Dialog.vue';
 import ErrorNote from '#app/shared/view/components/base/ErrorNote.vue';
 import TextField from '#app/shared/view/components/base/TextField.vue';
-import { useAsyncActionState } from '#app/shared/view/components/base/use-attempt.ts';
+import { useRequest } from '#app/shared/view/base/use-request.ts';
 
 const { lab } = defineProps<{ lab: LocalEnsembleStatus }>();
 const emit = defineEmits<{ close: [] }>();
@@ -17,7 +17,7 @@ const { t } = useText();
 const store = useLocalEnsemblesStore();
 const toasts = useToastsStore();
 const typedName = ref<string>('');
-const { busy, failure, attempt } = useAsyncActionState();
+const { busy, failure, attempt } = useRequest();
 const nameField = useTemplateRef<InstanceType<typeof TextField>>('nameField');
 const open = computed({ get: () => true, set: (next) => next || busy.value || emit('close') });
 

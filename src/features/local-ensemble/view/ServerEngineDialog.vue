@@ -10,7 +10,7 @@ import { useLocalEnsemblesStore } from './store.ts';
 import Button from '#app/shared/view/components/base/Button.vue';
 import Dialog from '#app/shared/view/components/base/Dialog.vue';
 import ErrorNote from '#app/shared/view/components/base/ErrorNote.vue';
-import { useAsyncActionState } from '#app/shared/view/components/base/use-attempt.ts';
+import { useRequest } from '#app/shared/view/base/use-request.ts';
 import ServerEnginePicker from './ServerEnginePicker.vue';
 
 const { lab } = defineProps<{ lab: LocalEnsembleStatus }>();
@@ -22,7 +22,7 @@ const open = computed({ get: () => true, set: (next) => next || emit('close') })
 const engine = ref<LocalServerEngineName>(lab.engine);
 const folder = ref<string>(lab.zookeeper ?? '');
 const ready = ref<boolean>(true);
-const { busy, failure, attempt } = useAsyncActionState();
+const { busy, failure, attempt } = useRequest();
 
 async function save(): Promise<void> {
   if (!ready.value || busy.value) return;

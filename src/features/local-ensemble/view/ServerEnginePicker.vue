@@ -21,7 +21,7 @@ const engine = defineModel<LocalServerEngineName>('engine', { required: true });
 const folder = defineModel<string>('folder', { required: true });
 /** The `ready` event reports whether everything that the selected engine needs was found. */
 const emit = defineEmits<{ ready: [is: boolean] }>();
-const { t, cause } = useText();
+const { t, translateBackend } = useText();
 const store = useLocalEnsemblesStore();
 
 const DETECT_DEBOUNCE_MS = 250;
@@ -48,7 +48,7 @@ const requirements = computed(() => {
         zookeeper === null
           ? t('localEnsemble.noZooKeeper')
           : t('localEnsemble.foundZooKeeper', { version: version(zookeeper.version) }),
-      locations: zookeeper === null ? zookeeperSearchFailures.map(cause) : [zookeeper.folder],
+      locations: zookeeper === null ? zookeeperSearchFailures.map(translateBackend) : [zookeeper.folder],
       help: zookeeper === null ? t('localEnsemble.noZooKeeperHelp') : '',
     },
     {
@@ -56,7 +56,7 @@ const requirements = computed(() => {
       there: java !== null,
       title:
         java === null ? t('localEnsemble.noJava') : t('localEnsemble.foundJava', { version: version(java.version) }),
-      locations: java === null ? javaSearchFailures.map(cause) : [java.file],
+      locations: java === null ? javaSearchFailures.map(translateBackend) : [java.file],
       help: java === null ? t('localEnsemble.noJavaHelp') : '',
     },
   ];

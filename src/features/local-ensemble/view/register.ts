@@ -1,19 +1,28 @@
 /** Adds the local-ensemble feature to the UI. */
 
-import { bindComponentProps } from '#app/shared/view/base/bound-component.ts';
 import { registerCommand } from '#app/shared/view/base/commands.ts';
 import { appStartHooks } from '#app/shared/view/base/start-hooks.ts';
 import { serverControlProviders } from '#app/ensemble/view/extensions.ts';
 import { startPageSections } from '#app/connections/view/start/extensions.ts';
 import { managedServerProviders } from '#app/workbench/view/extensions.ts';
 import { registerDialog } from '#app/shared/view/stores/dialogs.ts';
-import { localEnsembleProviders } from '#app/connections/view/stores/local-servers.ts';
+import { localEnsembleProviders } from '#app/ensemble/view/stores/local-servers.ts';
 import { findLocalServersForConnection } from './managed-servers.ts';
 import LocalServerFilesDialog from './LocalServerFilesDialog.vue';
 import { useLocalEnsemblesStore } from './store.ts';
-import { useLocalServerControls } from './use-server-controls.ts';
-import { useStartPageSectionForLocalEnsembles } from './use-start-section.ts';
-import './messages.ts';
+import { useLocalServerControls } from './use-local-server-controls.ts';
+import { useStartPageSectionForLocalEnsembles } from './use-start-page-section-for-local-ensembles.ts';
+import { registerMessages } from '#app/shared/view/i18n/messages.ts';
+import { localEnsembleMessages } from './i18n/en/local-ensemble.ts';
+import './i18n/en/backend-wording.ts';
+
+declare module '#app/shared/view/i18n/messages.ts' {
+  interface FeatureMessages {
+    localEnsemble: typeof localEnsembleMessages;
+  }
+}
+
+registerMessages('localEnsemble', localEnsembleMessages);
 
 declare module '#app/shared/view/base/commands.ts' {
   interface FeatureCommands {
@@ -23,7 +32,7 @@ declare module '#app/shared/view/base/commands.ts' {
 }
 
 declare module '#app/shared/view/stores/dialogs.ts' {
-  interface FeatureDialogs {
+  interface Dialogs {
     serverFiles: { readonly labId: string; readonly serverId: number };
   }
 }
@@ -41,7 +50,7 @@ registerCommand('startLocalServer', {
   keywords: ['standalone', 'embedded', 'demo', '单机', '内置'],
   menu: 'file:new',
 });
-registerDialog('serverFiles', ({ labId, serverId }) => bindComponentProps(LocalServerFilesDialog, { labId, serverId }));
+registerDialog('serverFiles', LocalServerFilesDialog);
 
 appStartHooks.add(() => useLocalEnsemblesStore().start());
 startPageSections.add(useStartPageSectionForLocalEnsembles);

@@ -18,7 +18,7 @@ import {
   saveWorkbenchLayout,
 } from '#app/workbench/view/stores/layout.ts';
 import { deleteFromMapRef, setInMapRef } from '#app/shared/view/stores/map-ref.ts';
-import { useServerRolePolling } from './use-role-polling.ts';
+import { useServerRolePolling } from './use-server-role-polling.ts';
 
 /** The default options, used by the buttons that create a local ensemble with one click. */
 export const DEFAULT_LOCAL_ENSEMBLE_OPTIONS: LocalEnsembleOptions = {

@@ -7,7 +7,7 @@ import type { Incident } from '../contract/report.ts';
 const CONFIDENCE_VARIANTS = { high: 'accent', medium: 'warning', low: 'neutral' } as const;
 
 defineProps<{ incident: Incident | null }>();
-const { t, cause } = useText();
+const { t, translateBackend } = useText();
 </script>
 
 <template>
@@ -22,20 +22,20 @@ const { t, cause } = useText();
           }}</Badge>
         </template>
       </p>
-      <h3>{{ cause(incident.title) }}</h3>
-      <p>{{ cause(incident.explanation) }}</p>
+      <h3>{{ translateBackend(incident.title) }}</h3>
+      <p>{{ translateBackend(incident.explanation) }}</p>
     </div>
     <div class="advice">
       <template v-if="incident.nextSteps.length > 0">
         <h4>{{ t('logAnalysis.cause.nextSteps') }}</h4>
         <ul>
-          <li v-for="(step, index) in incident.nextSteps" :key="index">{{ cause(step) }}</li>
+          <li v-for="(step, index) in incident.nextSteps" :key="index">{{ translateBackend(step) }}</li>
         </ul>
       </template>
       <template v-if="incident.notRuledOut.length > 0">
         <h4>{{ t('logAnalysis.cause.notRuledOut') }}</h4>
         <ul>
-          <li v-for="({ text }, index) in incident.notRuledOut" :key="index">{{ cause(text) }}</li>
+          <li v-for="({ text }, index) in incident.notRuledOut" :key="index">{{ translateBackend(text) }}</li>
         </ul>
       </template>
     </div>

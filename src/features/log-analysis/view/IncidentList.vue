@@ -7,7 +7,7 @@ import { formatLogDateTime } from './time-range.ts';
 
 defineProps<{ incidents: readonly Incident[]; omitted: number }>();
 const selected = defineModel<number>({ required: true });
-const { t, count, cause } = useText();
+const { t, count, translateBackend } = useText();
 const name = useId();
 const list = useTemplateRef<HTMLElement>('list');
 
@@ -24,8 +24,8 @@ onMounted(() => list.value?.querySelector('.selected')?.scrollIntoView({ block: 
       >
         <input v-model="selected" type="radio" :name="name" :value="index" />
         <span v-if="start !== null" class="time numeric">{{ formatLogDateTime(start) }}</span>
-        <span class="title">{{ cause(title) }}</span>
-        <span class="impact">{{ cause(impactText) }}</span>
+        <span class="title">{{ translateBackend(title) }}</span>
+        <span class="impact">{{ translateBackend(impactText) }}</span>
       </label>
     </div>
     <p v-if="omitted > 0" class="omitted">{{ count('logAnalysis.omitted', omitted) }}</p>

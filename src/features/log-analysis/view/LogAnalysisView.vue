@@ -37,7 +37,7 @@ import { useLaneName } from './use-lane-name.ts';
 
 // The workbench passes a connectionId, which this view does not need.
 defineOptions({ inheritAttrs: false });
-const { t, count, cause } = useText();
+const { t, count, translateBackend } = useText();
 const formatLaneName = useLaneName();
 const app = useAppStore();
 const toasts = useToastsStore();
@@ -66,7 +66,7 @@ const status = computed(() => {
     return { icon: CircleHelp, variant: 'unknown', text: t('logAnalysis.status.noneInPart') };
   if (first === undefined) return { icon: CircleCheck, variant: 'good', text: t('logAnalysis.status.none') };
   const total = incidents.length + omittedIncidents;
-  const impact = cause(first.impactText);
+  const impact = translateBackend(first.impactText);
   const start = first.outage?.start ?? first.start;
   const text =
     total > 1 || first.impact === 'unknown'

@@ -15,7 +15,7 @@ import { getIncidentRange, getLogExtent, type TimeRange } from './time-range.ts'
 import UnexplainedErrorList from './UnexplainedErrorList.vue';
 
 const { report } = defineProps<{ report: LogReport }>();
-const { t, cause } = useText();
+const { t, translateBackend } = useText();
 
 /** The first selection is the incident that `zooscope diagnose` puts first. */
 const incidentIndex = ref<number>(report.incidents.findIndex((one) => one === rankIncidents(report.incidents)[0]));
@@ -60,14 +60,14 @@ watch(
   <ViewSection v-if="report.observations.length > 0" :title="t('logAnalysis.observations')">
     <ul class="notes">
       <li v-for="({ text, example }, index) in report.observations" :key="index">
-        <span class="selectable">{{ cause(text) }}</span>
+        <span class="selectable">{{ translateBackend(text) }}</span>
         <button type="button" class="link" @click="opened = example">{{ t('logAnalysis.showLine') }}</button>
       </li>
     </ul>
   </ViewSection>
   <ViewSection v-if="report.limitations.length > 0" :title="t('logAnalysis.limitations')">
     <ul class="notes">
-      <li v-for="(text, index) in report.limitations" :key="index" class="selectable">{{ cause(text) }}</li>
+      <li v-for="(text, index) in report.limitations" :key="index" class="selectable">{{ translateBackend(text) }}</li>
     </ul>
   </ViewSection>
   <LogExcerptDialog v-if="opened" :input="opened.input" :line="opened.line" @close="opened = null" />

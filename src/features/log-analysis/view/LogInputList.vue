@@ -16,7 +16,7 @@ import { useLogAnalysisStore } from './store.ts';
 
 const MAX_PROBLEMS = 20;
 
-const { t, cause } = useText();
+const { t, translateBackend } = useText();
 const { number } = useFormat();
 const store = useLogAnalysisStore();
 const labels = computed(() => labelLogs(store.logs.map(({ name }) => name)));
@@ -82,7 +82,7 @@ const columns = computed((): TableColumn<LogInput>[] => [
         :rows-at-first="20"
       />
       <p v-for="({ message }, index) in problems.slice(0, MAX_PROBLEMS)" :key="index" class="problem selectable">
-        <TriangleAlert :size="13" aria-hidden="true" />{{ cause(message) }}
+        <TriangleAlert :size="13" aria-hidden="true" />{{ translateBackend(message) }}
       </p>
       <p v-if="problems.length > MAX_PROBLEMS" class="problem">
         {{ t('common.andMore', { n: number(problems.length - MAX_PROBLEMS) }) }}

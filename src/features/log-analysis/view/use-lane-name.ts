@@ -5,9 +5,9 @@ import { escapeControlCharacters } from '#core/model/display-escape.ts';
 import { toLaneText } from '../core/messages/report-messages.ts';
 
 export function useLaneName(): (name: string) => string {
-  const { cause } = useText();
+  const { translateBackend } = useText();
   return (name) => {
     const text = toLaneText(name);
-    return typeof text === 'string' ? escapeControlCharacters(text) : cause(text);
+    return typeof text === 'string' ? escapeControlCharacters(text) : translateBackend(text);
   };
 }

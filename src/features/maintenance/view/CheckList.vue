@@ -13,11 +13,11 @@ const { checks, isRunning = false } = defineProps<{
   /** A remark after the checks. */
   note?: string | undefined;
 }>();
-const { t, cause } = useText();
+const { t, translateBackend } = useText();
 const running = computed(() => (isRunning ? checks.find(({ state }) => state === 'pending') : undefined));
 
 function describe({ state, detail }: MaintenanceCheck): string {
-  const text = detail === null ? '' : cause(detail);
+  const text = detail === null ? '' : translateBackend(detail);
   return state === 'waived' ? t('maintenance.stop.waived', { detail: text }) : text;
 }
 </script>
@@ -27,7 +27,7 @@ function describe({ state, detail }: MaintenanceCheck): string {
     <li v-for="check in checks" :key="check.name">
       <span class="name">
         <CheckIcon :state="check === running ? 'running' : check.state" labelled />{{
-          cause(checkMessages[check.name]())
+          translateBackend(checkMessages[check.name]())
         }}
       </span>
       <span class="detail numeric">{{ describe(check) }}</span>

@@ -1,18 +1,19 @@
 <script setup lang="ts">
 /** The log of a rolling restart, newest entry first. */
-import { saveLocalFileOrShowError } from '#app/znodes/view/local-files.ts';
+import { saveLocalFileOrShowError } from '#app/shared/view/base/local-files.ts';
 import ViewSection from '#app/shared/view/components/patterns/ViewSection.vue';
 import { useFormat } from '#app/shared/view/i18n/use-format.ts';
 import { useText } from '#app/shared/view/i18n/use-text.ts';
 import type { RestartLogEntry } from '../contract/restart-run.ts';
 
 const { entries } = defineProps<{ entries: readonly RestartLogEntry[] }>();
-const { t, cause } = useText();
+const { t, translateBackend } = useText();
 const { time } = useFormat();
 
 function exportLog(): void {
   const lines = entries.map(
-    ({ atMs, server, message }) => `${new Date(atMs).toISOString()}\t${cause(server)}\t${cause(message)}\n`,
+    ({ atMs, server, message }) =>
+      `${new Date(atMs).toISOString()}\t${translateBackend(server)}\t${translateBackend(message)}\n`,
   );
   saveLocalFileOrShowError('rolling-restart.log', new TextEncoder().encode(lines.join('')));
 }
@@ -34,8 +35,8 @@ function exportLog(): void {
       <tbody>
         <tr v-for="({ atMs, server, message }, index) in entries.toReversed()" :key="entries.length - index">
           <td class="time numeric">{{ time(atMs) }}</td>
-          <td class="server">{{ cause(server) }}</td>
-          <td class="message">{{ cause(message) }}</td>
+          <td class="server">{{ translateBackend(server) }}</td>
+          <td class="message">{{ translateBackend(message) }}</td>
         </tr>
       </tbody>
     </table>

@@ -3,7 +3,7 @@
 import { computed } from 'vue';
 import { getShortServerName } from '#app/ensemble/core/server-names.ts';
 import { NO_VALUE } from '#app/ensemble/view/server-fields.ts';
-import { useRegionLabel } from '#app/workbench/view/editor-group-context.ts';
+import { useRegionLabel } from '#app/shared/view/base/editor-group-context.ts';
 import { useFormat } from '#app/shared/view/i18n/use-format.ts';
 import { useText } from '#app/shared/view/i18n/use-text.ts';
 import { useClusterStore } from '#app/ensemble/view/stores/cluster.ts';

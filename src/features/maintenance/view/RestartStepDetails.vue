@@ -8,7 +8,7 @@ import type { RestartStep } from '../contract/restart-run.ts';
 import CheckList from './CheckList.vue';
 
 defineProps<{ step: RestartStep; isRunning: boolean; nowMs: number }>();
-const { t, cause } = useText();
+const { t, translateBackend } = useText();
 const { time, span } = useFormat();
 const showsOutput = ref<boolean>(false);
 </script>
@@ -33,7 +33,7 @@ const showsOutput = ref<boolean>(false);
     <div v-if="step.attempt?.command" class="command">
       <p>
         <Terminal :size="14" aria-hidden="true" />
-        <code class="mono selectable">{{ cause(step.attempt.command) }}</code>
+        <code class="mono selectable">{{ translateBackend(step.attempt.command) }}</code>
         <span v-if="step.attempt.commandMs !== null">{{
           t('maintenance.plan.finishedIn', { time: span(step.attempt.commandMs) })
         }}</span>
@@ -47,7 +47,7 @@ const showsOutput = ref<boolean>(false);
           {{ t(showsOutput ? 'maintenance.plan.hideOutput' : 'maintenance.plan.showOutput') }}
         </button>
       </p>
-      <pre v-if="showsOutput" class="mono selectable">{{ cause(step.attempt.output) }}</pre>
+      <pre v-if="showsOutput" class="mono selectable">{{ translateBackend(step.attempt.output) }}</pre>
     </div>
   </div>
 </template>

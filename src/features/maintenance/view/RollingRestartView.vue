@@ -6,7 +6,7 @@ import Banner from '#app/shared/view/components/base/Banner.vue';
 import Button from '#app/shared/view/components/base/Button.vue';
 import ConfirmDialog from '#app/shared/view/components/base/ConfirmDialog.vue';
 import ErrorNote from '#app/shared/view/components/base/ErrorNote.vue';
-import { useAsyncActionState } from '#app/shared/view/components/base/use-attempt.ts';
+import { useRequest } from '#app/shared/view/base/use-request.ts';
 import { runWhileOnScreen, useIsOnScreen } from '#app/shared/view/components/base/use-is-on-screen.ts';
 import RefreshControl from '#app/shared/view/components/patterns/RefreshControl.vue';
 import ViewPage from '#app/shared/view/components/patterns/ViewPage.vue';
@@ -28,13 +28,13 @@ import { useRestartStore } from './restart-store.ts';
 import { useRestartForm } from './use-restart-form.ts';
 
 const { connectionId } = defineProps<{ connectionId: string }>();
-const { t, count, cause } = useText();
+const { t, count, translateBackend } = useText();
 const { time, span } = useFormat();
 const store = useRestartStore();
 const cluster = useClusterStore();
 const connections = useConnectionsStore();
-const loading = useAsyncActionState();
-const action = useAsyncActionState();
+const loading = useRequest();
+const action = useRequest();
 const isOnScreen = useIsOnScreen();
 const isAbortOpen = ref<boolean>(false);
 const nowMs = ref<number>(Date.now());
@@ -78,7 +78,7 @@ const title = computed(() => {
   }
   const { state, log } = run.value;
   const last = log.at(-1)?.message;
-  if (last?.key === 'maintenanceRestart.logDoneWithSkipped') return cause(last);
+  if (last?.key === 'maintenanceRestart.logDoneWithSkipped') return translateBackend(last);
   const phase =
     current.value?.phase === 'restarting' || current.value?.phase === 'verifying' ? current.value.phase : 'checking';
   const params = { step: getStepNumber(run.value), total, name: current.value?.name ?? '' };
@@ -107,7 +107,7 @@ const awaitsUser = computed(
 
 /** Backend messages begin in lower case, unless they begin with the name of a server. */
 function toSentence(message: KeyedMessage): string {
-  const text = cause(message);
+  const text = translateBackend(message);
   const startsWithName = steps.value.some(({ name }) => text.startsWith(`${name} `));
   return t('maintenance.restart.sentence', {
     text: startsWithName ? text : text.charAt(0).toUpperCase() + text.slice(1),

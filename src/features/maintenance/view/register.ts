@@ -11,7 +11,18 @@ import { useWorkbenchStore } from '#app/workbench/view/stores/workbench.ts';
 import { getStepNumber, isRunActive, isRunFinished } from '../contract/restart-run.ts';
 import { useRestartStore } from './restart-store.ts';
 import './members/register.ts';
-import './messages.ts';
+import { registerMessages } from '#app/shared/view/i18n/messages.ts';
+import { maintenanceMessages } from './i18n/en/maintenance.ts';
+import './members/messages.ts';
+import './i18n/en/backend-wording.ts';
+
+declare module '#app/shared/view/i18n/messages.ts' {
+  interface FeatureMessages {
+    maintenance: typeof maintenanceMessages;
+  }
+}
+
+registerMessages('maintenance', maintenanceMessages);
 
 declare module '#app/shared/view/base/views.ts' {
   interface Views {

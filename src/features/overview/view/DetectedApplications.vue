@@ -12,12 +12,12 @@ import { formatZnodePath } from '#core/values/readable-names.ts';
 import { openDetectedApplication, useDetectedApplications } from '../../lenses/view/detected-applications.ts';
 import ScanApplicationsButton from '../../lenses/view/ScanApplicationsButton.vue';
 import { useLensesStore } from '../../lenses/view/store.ts';
-import { useRegionLabel } from '#app/workbench/view/editor-group-context.ts';
+import { useRegionLabel } from '#app/shared/view/base/editor-group-context.ts';
 import { listFollowedProducts } from './product-findings.ts';
 import { useOverviewStore } from './store.ts';
 
 const { connectionId } = defineProps<{ connectionId: string }>();
-const { t, cause } = useText();
+const { t, translateBackend } = useText();
 const toRegionLabel = useRegionLabel();
 const { number } = useFormat();
 const connections = useConnectionsStore();
@@ -73,7 +73,7 @@ const formatPaths = (paths: readonly string[]): string => paths.map(formatZnodeP
       </li>
     </ul>
     <p v-else-if="!failure" class="card muted empty">{{ emptyText }}</p>
-    <p v-if="limitNotice" class="muted note">{{ cause(limitNotice) }}</p>
+    <p v-if="limitNotice" class="muted note">{{ translateBackend(limitNotice) }}</p>
     <p v-if="listFollowedProducts(connectionId).length > 0" class="muted note">{{ t('detected.followsDecisive') }}</p>
   </section>
 </template>

@@ -1,7 +1,7 @@
 <script setup lang="ts">
 /** The Overview's list of findings, each with a link to the view that explains it. */
 import { computed } from 'vue';
-import type { DisplayedServer } from '#app/ensemble/view/use-servers.ts';
+import type { DisplayedServer } from '#app/ensemble/view/use-displayed-servers.ts';
 import FindingRow from '#app/shared/view/components/patterns/FindingRow.vue';
 import ViewSection from '#app/shared/view/components/patterns/ViewSection.vue';
 import { useFormat } from '#app/shared/view/i18n/use-format.ts';
@@ -10,7 +10,7 @@ import { useHealthStore } from '../../health/view/store.ts';
 import { useLensesStore } from '../../lenses/view/store.ts';
 import { listUncheckedProducts } from './product-findings.ts';
 import { useOverviewStore } from './store.ts';
-import { useOverviewFindings } from './use-findings.ts';
+import { useOverviewFindings } from './use-overview-findings.ts';
 
 const { connectionId, servers, queryFailed } = defineProps<{
   connectionId: string;

@@ -8,7 +8,7 @@ import IconButton from '#app/shared/view/components/base/IconButton.vue';
 import ServerRole from '#app/ensemble/view/ServerRole.vue';
 import ServerStateDot from '#app/ensemble/view/ServerStateDot.vue';
 import { NO_VALUE, explainServerField, formatServerField, isOutlierField } from '#app/ensemble/view/server-fields.ts';
-import type { DisplayedServer } from '#app/ensemble/view/use-servers.ts';
+import type { DisplayedServer } from '#app/ensemble/view/use-displayed-servers.ts';
 import { useText } from '#app/shared/view/i18n/use-text.ts';
 import LatencySparkline from './LatencySparkline.vue';
 

@@ -7,7 +7,7 @@ import RecentActivity from '#app/activity/view/RecentActivity.vue';
 import Button from '#app/shared/view/components/base/Button.vue';
 import { useCopyToClipboard } from '#app/shared/view/components/base/use-copy-to-clipboard.ts';
 import { useIsOnScreen, runWhileOnScreen } from '#app/shared/view/components/base/use-is-on-screen.ts';
-import { useDisplayedServers } from '#app/ensemble/view/use-servers.ts';
+import { useDisplayedServers } from '#app/ensemble/view/use-displayed-servers.ts';
 import RefreshControl from '#app/shared/view/components/patterns/RefreshControl.vue';
 import ViewPage from '#app/shared/view/components/patterns/ViewPage.vue';
 import ViewSection from '#app/shared/view/components/patterns/ViewSection.vue';

@@ -37,7 +37,7 @@ export function listUncheckedProducts(connectionId: string): string[] {
  * product was not checked completely.
  */
 export function listProductFindings(connectionId: string): OverviewFinding[] {
-  const { t, cause } = useText();
+  const { t, translateBackend } = useText();
   const { time } = useFormat();
   const lenses = useLensesStore();
   // Without a connection, every report fails for the same reason, which is not a problem of any product.
@@ -61,11 +61,11 @@ export function listProductFindings(connectionId: string): OverviewFinding[] {
       });
     const notice = describeIncomplete(report?.incomplete ?? []);
     if (failure !== null && isConnected) {
-      const text = cause(failure.messageKeyed ?? failure.message);
+      const text = translateBackend(failure.messageKeyed ?? failure.message);
       findings.push(create('failed', { severity: 'warning', title: t('lenses.failed', { name }), text }));
     } else if (notice !== null) {
       const title = t('overview.checkedInPart', { name });
-      findings.push(create('incomplete', { severity: 'info', title, text: cause(notice) }));
+      findings.push(create('incomplete', { severity: 'info', title, text: translateBackend(notice) }));
     }
     return findings;
   });

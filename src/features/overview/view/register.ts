@@ -15,8 +15,20 @@ import { useLensesStore } from '../../lenses/view/store.ts';
 import { applicationPathProviders } from '../../sessions/view/extensions.ts';
 import { useOverviewStore } from './store.ts';
 import { listUsageApplications } from './usage-applications.ts';
-import { useViewCountBadges } from './use-view-badges.ts';
-import './messages.ts';
+import { useViewCountBadges } from './use-view-count-badges.ts';
+import { registerMessages } from '#app/shared/view/i18n/messages.ts';
+import { overviewMessages } from './i18n/en/overview.ts';
+import { detectedMessages } from './i18n/en/detected.ts';
+
+declare module '#app/shared/view/i18n/messages.ts' {
+  interface FeatureMessages {
+    overview: typeof overviewMessages;
+    detected: typeof detectedMessages;
+  }
+}
+
+registerMessages('overview', overviewMessages);
+registerMessages('detected', detectedMessages);
 
 bulkZnodeChangeListeners.add((connectionId) => void useOverviewStore().refresh(connectionId));
 configRootPathProviders.add((connectionId) => {

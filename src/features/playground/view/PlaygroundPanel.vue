@@ -7,12 +7,12 @@
 import { computed, onMounted } from 'vue';
 import { unescapeDisplayText, escapeForDisplay } from '#core/model/display-escape.ts';
 import { useFormat } from '#app/shared/view/i18n/use-format.ts';
-import { usePathValidator } from '#app/shared/view/i18n/use-path-problem.ts';
+import { usePathValidator } from '#app/shared/view/i18n/use-path-validator.ts';
 import { useText } from '#app/shared/view/i18n/use-text.ts';
 import { CLIENTS, RECIPES, usePlaygroundStore } from './store.ts';
 import Select from '#app/shared/view/components/base/Select.vue';
 import TextField from '#app/shared/view/components/base/TextField.vue';
-import { useCurrentTimeMs } from '#app/shared/view/components/base/use-current-time.ts';
+import { useCurrentTimeMs } from '#app/shared/view/components/base/use-current-time-ms.ts';
 import PlaygroundClientCard from './PlaygroundClientCard.vue';
 import { getPlaygroundExplanationKey, isPlaygroundClientActive } from './playground-explanation.ts';
 

@@ -5,7 +5,16 @@ import { defineAsyncComponent } from 'vue';
 import { registerView } from '#app/shared/view/base/views.ts';
 import { locksAndServicesToolbarSlot } from '../../coordination/view/extensions.ts';
 import { canUsePlayground } from './can-use-playground.ts';
-import './messages.ts';
+import { registerMessages } from '#app/shared/view/i18n/messages.ts';
+import { playgroundMessages } from './i18n/en/playground.ts';
+
+declare module '#app/shared/view/i18n/messages.ts' {
+  interface FeatureMessages {
+    playground: typeof playgroundMessages;
+  }
+}
+
+registerMessages('playground', playgroundMessages);
 
 declare module '#app/shared/view/base/views.ts' {
   interface Views {

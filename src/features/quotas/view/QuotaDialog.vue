@@ -17,8 +17,8 @@ import Button from '#app/shared/view/components/base/Button.vue';
 import Dialog from '#app/shared/view/components/base/Dialog.vue';
 import ErrorNote from '#app/shared/view/components/base/ErrorNote.vue';
 import TextField from '#app/shared/view/components/base/TextField.vue';
-import { useAsyncActionState } from '#app/shared/view/components/base/use-attempt.ts';
-import { useZnodeEditRestrictions } from '#app/znodes/view/use-node-access.ts';
+import { useRequest } from '#app/shared/view/base/use-request.ts';
+import { useZnodeEditRestrictions } from '#app/znodes/view/use-znode-edit-restrictions.ts';
 import FindingRow from '#app/shared/view/components/patterns/FindingRow.vue';
 
 const MEASURE_BY_LIMIT = { count: 'count', countHardLimit: 'count', bytes: 'bytes', byteHardLimit: 'bytes' } as const;
@@ -41,7 +41,7 @@ const { state, reachable, write, countNodes } = useQuotas(connectionId, () => pa
 const open = computed({ get: () => true, set: (next) => next || emit('close') });
 const inputs = reactive(mapLimits(() => ''));
 const typedName = ref<string>('');
-const { busy, failure, attempt } = useAsyncActionState();
+const { busy, failure, attempt } = useRequest();
 
 const ownQuota = computed(() => state.quotas?.find((quota) => quota.path === path));
 const conflictingQuota = computed(() => (ownQuota.value === undefined ? state.quotas?.[0] : undefined));

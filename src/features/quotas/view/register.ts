@@ -2,11 +2,19 @@
 
 import { Ruler } from '@lucide/vue';
 import { defineAsyncComponent } from 'vue';
-import { bindComponentProps } from '#app/shared/view/base/bound-component.ts';
 import { registerNodeCommand } from '#app/shared/view/base/commands.ts';
 import { registerDialog, useDialogsStore } from '#app/shared/view/stores/dialogs.ts';
 import { mayHaveQuota, resolveQuotaTargetPath } from '#core/model/quota-nodes.ts';
-import './messages.ts';
+import { registerMessages } from '#app/shared/view/i18n/messages.ts';
+import { quotasMessages } from './i18n/en/quotas.ts';
+
+declare module '#app/shared/view/i18n/messages.ts' {
+  interface FeatureMessages {
+    quotas: typeof quotasMessages;
+  }
+}
+
+registerMessages('quotas', quotasMessages);
 
 declare module '#app/shared/view/base/commands.ts' {
   interface FeatureNodeCommands {
@@ -15,14 +23,14 @@ declare module '#app/shared/view/base/commands.ts' {
 }
 
 declare module '#app/shared/view/stores/dialogs.ts' {
-  interface FeatureDialogs {
+  interface Dialogs {
     quota: { readonly connectionId: string; readonly path: string };
   }
 }
 
 const QuotaDialog = defineAsyncComponent(() => import('./QuotaDialog.vue'));
 
-registerDialog('quota', ({ connectionId, path }) => bindComponentProps(QuotaDialog, { key: path, connectionId, path }));
+registerDialog('quota', QuotaDialog);
 
 registerNodeCommand('editQuota', {
   title: 'quotas.command.editQuota',

@@ -12,7 +12,7 @@ import { quoteFilterTextIfNeeded } from '#core/filter/tokenizer.ts';
 import { escapeForDisplay } from '#core/model/display-escape.ts';
 import { useText } from '#app/shared/view/i18n/use-text.ts';
 import Button from '#app/shared/view/components/base/Button.vue';
-import { usePathCompletion } from '#app/workbench/view/use-path-completion.ts';
+import { usePathCompletion } from '#app/tree/view/path-field/use-path-completion.ts';
 import HighlightedFilterText from './HighlightedFilterText.vue';
 
 const MAX_PATH_COMPLETIONS = 12;
@@ -20,7 +20,7 @@ const MAX_PATH_COMPLETIONS = 12;
 const { connectionId, problem } = defineProps<{ connectionId: string; problem: FilterProblem | null }>();
 const filterText = defineModel<string>({ required: true });
 const emit = defineEmits<{ start: [] }>();
-const { t, any } = useText();
+const { t, tryTranslate } = useText();
 const id = useId();
 const input = useTemplateRef<HTMLInputElement>('input');
 const caret = ref<number>(0);
@@ -159,7 +159,7 @@ defineExpose({ focus: () => input.value?.focus() });
           @click="acceptCompletion(choice)"
         >
           <span class="word mono truncate">{{ choice }}</span>
-          <span v-if="!completions.isPath" class="meaning truncate">{{ any(`search.words.${choice}`) }}</span>
+          <span v-if="!completions.isPath" class="meaning truncate">{{ tryTranslate(`search.words.${choice}`) }}</span>
           <span class="mono">{{ FILTER_KEYWORD_EXAMPLES[choice as FilterKeyword] }}</span>
         </li>
       </ul>

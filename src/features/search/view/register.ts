@@ -6,13 +6,23 @@ import { hasCommandTargetZnode } from '#app/shared/view/base/app-commands.ts';
 import { registerNodeCommand } from '#app/shared/view/base/commands.ts';
 import { registerView } from '#app/shared/view/base/views.ts';
 import { nodeNameSearchProviders } from '#app/workbench/view/extensions.ts';
-import { pathSuggestionProviders } from '#app/workbench/view/stores/path-completion.ts';
+import { pathSuggestionProviders } from '#app/tree/view/stores/path-completion.ts';
 import { pointInTimeChangedListeners } from '#app/sources/view/stores/source-events.ts';
 import { quoteFilterTextIfNeeded } from '#core/filter/tokenizer.ts';
 import { escapeForDisplay } from '#core/model/display-escape.ts';
 import { useSearchStore } from './store.ts';
-import './messages.ts';
+import { registerMessages } from '#app/shared/view/i18n/messages.ts';
+import { searchMessages } from './i18n/en/search.ts';
+import './i18n/en/backend-wording.ts';
 import { treeFilterSlot } from '#app/tree/view/decorations.ts';
+
+declare module '#app/shared/view/i18n/messages.ts' {
+  interface FeatureMessages {
+    search: typeof searchMessages;
+  }
+}
+
+registerMessages('search', searchMessages);
 
 declare module '#app/shared/view/base/views.ts' {
   interface Views {

@@ -13,7 +13,7 @@ import { useSessionsStore, type ClientSession } from './store.ts';
 import EmptyState from '#app/shared/view/components/base/EmptyState.vue';
 import Select from '#app/shared/view/components/base/Select.vue';
 import { runWhileOnScreen } from '#app/shared/view/components/base/use-is-on-screen.ts';
-import { useCurrentTimeMs } from '#app/shared/view/components/base/use-current-time.ts';
+import { useCurrentTimeMs } from '#app/shared/view/components/base/use-current-time-ms.ts';
 import ConfidenceBadge from '#app/shared/view/components/patterns/ConfidenceBadge.vue';
 import DataTable from '#app/shared/view/components/patterns/DataTable.vue';
 import FilterField from '#app/shared/view/components/patterns/FilterField.vue';
@@ -31,7 +31,7 @@ import {
 import OwnerScanStatus from './OwnerScanStatus.vue';
 import SessionDetail from './SessionDetail.vue';
 import SessionListNotes from './SessionListNotes.vue';
-import { useSessionTableColumns } from './use-session-columns.ts';
+import { useSessionTableColumns } from './use-session-table-columns.ts';
 
 type Grouping = 'load' | 'machine' | 'server';
 

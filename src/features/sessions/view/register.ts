@@ -5,7 +5,16 @@ import { defineAsyncComponent } from 'vue';
 import { hasLiveServers, registerView } from '#app/shared/view/base/views.ts';
 import { ephemeralOwnerLinkExtensions } from '#app/znodes/view/extensions.ts';
 import { useSessionsStore } from './store.ts';
-import './messages.ts';
+import { registerMessages } from '#app/shared/view/i18n/messages.ts';
+import { sessionsMessages } from './i18n/en/sessions.ts';
+
+declare module '#app/shared/view/i18n/messages.ts' {
+  interface FeatureMessages {
+    sessions: typeof sessionsMessages;
+  }
+}
+
+registerMessages('sessions', sessionsMessages);
 
 declare module '#app/shared/view/base/views.ts' {
   interface Views {

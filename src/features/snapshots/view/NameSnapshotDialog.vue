@@ -5,7 +5,7 @@ import Button from '#app/shared/view/components/base/Button.vue';
 import Dialog from '#app/shared/view/components/base/Dialog.vue';
 import ErrorNote from '#app/shared/view/components/base/ErrorNote.vue';
 import TextField from '#app/shared/view/components/base/TextField.vue';
-import { useAsyncActionState } from '#app/shared/view/components/base/use-attempt.ts';
+import { useRequest } from '#app/shared/view/base/use-request.ts';
 import { useText } from '#app/shared/view/i18n/use-text.ts';
 import { MAX_SNAPSHOT_NAME_LENGTH } from '../contract.ts';
 import { useSnapshotsStore } from './store.ts';
@@ -14,7 +14,7 @@ const { id, name } = defineProps<{ id: string; name: string }>();
 const emit = defineEmits<{ close: [] }>();
 const { t } = useText();
 const store = useSnapshotsStore();
-const { busy, failure, attempt } = useAsyncActionState();
+const { busy, failure, attempt } = useRequest();
 const text = ref<string>(name);
 const isTooLong = computed(() => text.value.length > MAX_SNAPSHOT_NAME_LENGTH);
 

@@ -2,12 +2,12 @@
 /** Warns in a review if the snapshot is of another ensemble, or lacks znodes that could not be read. */
 import { computed, onWatcherCleanup, ref, watchEffect } from 'vue';
 import { formatTarget } from '#app/connections/contract/target.ts';
-import { heldReviews } from '#app/review/view/extensions.ts';
-import type { ReviewableJobSpec } from '#app/review/view/review-selection.ts';
+import { heldReviews } from '#app/compare/view/review/extensions.ts';
+import type { ReviewableJobSpec } from '#app/jobs/contract/jobs.ts';
 import Checkbox from '#app/shared/view/components/base/Checkbox.vue';
 import { translateDefaultLocalName } from '#app/shared/view/i18n/default-local-names.ts';
 import { useText } from '#app/shared/view/i18n/use-text.ts';
-import NoticeBar from '#app/znodes/view/NoticeBar.vue';
+import NoticeBar from '#app/shared/view/components/base/NoticeBar.vue';
 import { findSnapshotOfJob } from './snapshot-jobs.ts';
 import { useOwnSnapshots, useSnapshotsStore } from './store.ts';
 

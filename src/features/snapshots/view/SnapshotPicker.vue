@@ -2,8 +2,8 @@
 /** Lets a review switch to another snapshot that covers the same znode, and save the selected one. */
 import { Download } from '@lucide/vue';
 import { computed, watch } from 'vue';
-import type { ReviewableJobSpec } from '#app/review/view/review-selection.ts';
-import { useReviewsStore } from '#app/review/view/stores/reviews.ts';
+import type { ReviewableJobSpec } from '#app/jobs/contract/jobs.ts';
+import { useReviewsStore } from '#app/jobs/view/stores/reviews.ts';
 import IconButton from '#app/shared/view/components/base/IconButton.vue';
 import Select from '#app/shared/view/components/base/Select.vue';
 import { useFormat } from '#app/shared/view/i18n/use-format.ts';

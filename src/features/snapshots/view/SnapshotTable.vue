@@ -2,7 +2,7 @@
 /** A list of snapshots with their actions. An unfinished one shows the progress of its job. */
 import { Ellipsis } from '@lucide/vue';
 import { computed, shallowRef } from 'vue';
-import { useActivityStore } from '#app/activity/view/stores/activity.ts';
+import { useActivityStore } from '#app/jobs/view/stores/activity.ts';
 import { formatTarget } from '#app/connections/contract/target.ts';
 import { useConnectionsStore } from '#app/connections/view/stores/connections.ts';
 import { describeConsistency } from '#app/jobs/view/consistency-text.ts';

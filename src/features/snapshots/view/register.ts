@@ -2,14 +2,22 @@
 
 import { Camera, RotateCcw } from '@lucide/vue';
 import { defineAsyncComponent } from 'vue';
-import { reviewNoticeSlot, reviewSourceSlot, type ReviewSlotProps } from '#app/review/view/extensions.ts';
+import { reviewNoticeSlot, reviewSourceSlot, type ReviewSlotProps } from '#app/compare/view/review/extensions.ts';
 import { hasCommandTargetZnode } from '#app/shared/view/base/app-commands.ts';
-import { bindComponentProps } from '#app/shared/view/base/bound-component.ts';
 import { registerNodeCommand } from '#app/shared/view/base/commands.ts';
 import { registerDialog } from '#app/shared/view/stores/dialogs.ts';
 import { znodeHistorySlot } from '#app/znodes/view/extensions.ts';
 import { backupSectionSlot } from '../../backup/view/extensions.ts';
-import './messages.ts';
+import { registerMessages } from '#app/shared/view/i18n/messages.ts';
+import { snapshotsMessages } from './i18n/en/snapshots.ts';
+
+declare module '#app/shared/view/i18n/messages.ts' {
+  interface FeatureMessages {
+    snapshots: typeof snapshotsMessages;
+  }
+}
+
+registerMessages('snapshots', snapshotsMessages);
 
 declare module '#app/shared/view/base/commands.ts' {
   interface FeatureNodeCommands {
@@ -19,7 +27,7 @@ declare module '#app/shared/view/base/commands.ts' {
 }
 
 declare module '#app/shared/view/stores/dialogs.ts' {
-  interface FeatureDialogs {
+  interface Dialogs {
     nameSnapshot: { readonly id: string; readonly name: string };
   }
 }
@@ -28,7 +36,7 @@ const NameSnapshotDialog = defineAsyncComponent(() => import('./NameSnapshotDial
 const loadActions = async () => (await import('./use-snapshot-actions.ts')).useSnapshotActions();
 const when = ({ work: { from } }: ReviewSlotProps): boolean => from.kind === 'file' && from.snapshot !== undefined;
 
-registerDialog('nameSnapshot', ({ id, name }) => bindComponentProps(NameSnapshotDialog, { id, name }));
+registerDialog('nameSnapshot', NameSnapshotDialog);
 znodeHistorySlot.add(defineAsyncComponent(() => import('./ZnodeSnapshots.vue')));
 backupSectionSlot.add(defineAsyncComponent(() => import('./AllSnapshots.vue')));
 reviewSourceSlot.add(

@@ -1,6 +1,6 @@
 /** Builds the jobs that read a snapshot. */
 
-import type { ReviewableJobSpec } from '#app/review/view/review-selection.ts';
+import type { ReviewableJobSpec } from '#app/jobs/contract/jobs.ts';
 import { useFormat } from '#app/shared/view/i18n/use-format.ts';
 import { useText } from '#app/shared/view/i18n/use-text.ts';
 import { isInSubtree } from '#core/model/znode-path.ts';

@@ -1,13 +1,13 @@
 /** The user's actions on snapshots. Each shows its own failure. */
 
-import { useActivityStore } from '#app/activity/view/stores/activity.ts';
+import { useActivityStore } from '#app/jobs/view/stores/activity.ts';
 import { useConnectionsStore } from '#app/connections/view/stores/connections.ts';
 import { describeConsistency } from '#app/jobs/view/consistency-text.ts';
 import { getBaseName } from '#app/jobs/view/job-display.ts';
 import { countWrittenNodes, isJobActive, useJobsStore } from '#app/jobs/view/stores/jobs.ts';
 import { useZnodeOperationsStore } from '#app/jobs/view/stores/node-jobs.ts';
-import { useJobOutcomeReporter, waitForQuickJob } from '#app/jobs/view/use-job-outcome.ts';
-import { useReviewsStore } from '#app/review/view/stores/reviews.ts';
+import { useJobOutcomeReporter, waitForQuickJob } from '#app/jobs/view/use-job-outcome-reporter.ts';
+import { useReviewsStore } from '#app/jobs/view/stores/reviews.ts';
 import { useText } from '#app/shared/view/i18n/use-text.ts';
 import { useAppStore } from '#app/shared/view/stores/app.ts';
 import { useDialogsStore } from '#app/shared/view/stores/dialogs.ts';

@@ -19,7 +19,7 @@ const { connectionId, source, findings } = defineProps<{
   source: TrafficSource;
   findings: readonly TrafficFinding[];
 }>();
-const { t, count, cause } = useText();
+const { t, count, translateBackend } = useText();
 const { names, listActions } = useTrafficLinks(connectionId);
 const showsAll = ref(false);
 
@@ -27,13 +27,13 @@ const limits = computed(() => source.notVisible.filter(({ key }) => !SETTING_ADV
 const disabledTitle = computed(() => {
   const { commands, servers } = source.notVisible.find(({ key }) => key === 'trafficCounters.disabled')?.params ?? {};
   if (typeof commands !== 'object' || typeof servers !== 'object') return null;
-  const params = { command: cause(commands), servers: cause(servers) };
+  const params = { command: translateBackend(commands), servers: translateBackend(servers) };
   return count('cluster.disabled.title', Object.keys(commands.params).length, params);
 });
 const cards = computed(() =>
   findings.slice(0, showsAll.value ? undefined : COLLAPSED_FINDING_COUNT).map((finding) => ({
     key: [finding.kind, finding.clientId ?? finding.client, finding.path].join(' '),
-    title: cause(finding.title),
+    title: translateBackend(finding.title),
     name: finding.sessionId === null ? undefined : names.value.get(finding.sessionId),
     confidence: finding.confidence,
     text: formatSentences([finding.evidence, finding.advice]),

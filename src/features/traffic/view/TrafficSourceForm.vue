@@ -4,7 +4,7 @@ import { Play, Upload } from '@lucide/vue';
 import { computed, ref } from 'vue';
 import Button from '#app/shared/view/components/base/Button.vue';
 import LocalPathField from '#app/shared/view/components/base/LocalPathField.vue';
-import { pickLocalFile } from '#app/znodes/view/local-files.ts';
+import { pickLocalFile } from '#app/shared/view/base/local-files.ts';
 import { useText } from '#app/shared/view/i18n/use-text.ts';
 import { useAppStore } from '#app/shared/view/stores/app.ts';
 import { useConnectionsStore } from '#app/connections/view/stores/connections.ts';

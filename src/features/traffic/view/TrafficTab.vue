@@ -11,7 +11,7 @@ import { useText } from '#app/shared/view/i18n/use-text.ts';
 import { useAppStore } from '#app/shared/view/stores/app.ts';
 import { toUiFailure } from '#app/shared/view/stores/backend.ts';
 import { useConnectionsStore } from '#app/connections/view/stores/connections.ts';
-import { useRequestsToOpenStore } from '#app/workbench/view/stores/open-requests.ts';
+import { useRequestsToOpenStore } from '#app/shared/view/stores/open-requests.ts';
 import LiveCaptureDialog from './LiveCaptureDialog.vue';
 import { TRAFFIC_RANGES_MS, useTrafficStore } from './store.ts';
 import TrafficReportView from './TrafficReportView.vue';

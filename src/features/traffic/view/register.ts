@@ -12,7 +12,16 @@ import { useWorkbenchStore } from '#app/workbench/view/stores/workbench.ts';
 import { healthTabExtensions } from '../../health/view/extensions.ts';
 import { useHealthStore } from '../../health/view/store.ts';
 import { useTrafficStore } from './store.ts';
-import './messages.ts';
+import { registerMessages } from '#app/shared/view/i18n/messages.ts';
+import { trafficMessages } from './i18n/en/traffic.ts';
+
+declare module '#app/shared/view/i18n/messages.ts' {
+  interface FeatureMessages {
+    traffic: typeof trafficMessages;
+  }
+}
+
+registerMessages('traffic', trafficMessages);
 
 declare module '#app/shared/view/base/views.ts' {
   interface Views {

@@ -17,9 +17,9 @@ export const formatLatency = (ms: number | null | undefined): string =>
 
 /** Translates messages, and joins them as sentences with a final full stop. */
 export function formatSentences(messages: readonly KeyedMessage[]): string {
-  const { t, cause } = useText();
+  const { t, translateBackend } = useText();
   return messages
-    .map((message) => cause(message).replace(/[.。]$/, '') + t('common.sentences'))
+    .map((message) => translateBackend(message).replace(/[.。]$/, '') + t('common.sentences'))
     .join('')
     .trim();
 }

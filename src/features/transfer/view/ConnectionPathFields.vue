@@ -1,12 +1,12 @@
 <script setup lang="ts">
 /** The fields that select an open connection and a znode path on it. */
 import { computed } from 'vue';
-import { usePathValidator } from '#app/shared/view/i18n/use-path-problem.ts';
+import { usePathValidator } from '#app/shared/view/i18n/use-path-validator.ts';
 import { useText } from '#app/shared/view/i18n/use-text.ts';
 import { getSourceCapabilities, useConnectionsStore } from '#app/connections/view/stores/connections.ts';
 import FormField from '#app/shared/view/components/base/FormField.vue';
 import Select from '#app/shared/view/components/base/Select.vue';
-import NodePathField from '#app/workbench/view/NodePathField.vue';
+import NodePathField from '#app/tree/view/path-field/NodePathField.vue';
 
 const { writing = false } = defineProps<{
   /** Whether only writable connections can be selected. */

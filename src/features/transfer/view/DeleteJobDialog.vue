@@ -11,14 +11,14 @@ import { useConnectionsStore } from '#app/connections/view/stores/connections.ts
 import JobFilter from '#app/jobs/view/JobFilter.vue';
 import { parseJobRateLimit } from '#app/jobs/view/read-rate.ts';
 import { isJobActive, useJobsStore } from '#app/jobs/view/stores/jobs.ts';
-import { useJobOutcomeReporter } from '#app/jobs/view/use-job-outcome.ts';
+import { useJobOutcomeReporter } from '#app/jobs/view/use-job-outcome-reporter.ts';
 import Button from '#app/shared/view/components/base/Button.vue';
-import ConnectionBadge from '#app/shared/view/components/base/ConnectionBadge.vue';
+import ConnectionBadge from '#app/connections/view/ConnectionBadge.vue';
 import Dialog from '#app/shared/view/components/base/Dialog.vue';
 import ErrorNote from '#app/shared/view/components/base/ErrorNote.vue';
 import NodeName from '#app/shared/view/components/base/NodeName.vue';
 import TextField from '#app/shared/view/components/base/TextField.vue';
-import { useAsyncActionState } from '#app/shared/view/components/base/use-attempt.ts';
+import { useRequest } from '#app/shared/view/base/use-request.ts';
 import { useText } from '#app/shared/view/i18n/use-text.ts';
 import DeletionPreviewPane from './DeletionPreviewPane.vue';
 import {
@@ -44,7 +44,7 @@ const { t, count } = useText();
 const jobs = useJobsStore();
 const connections = useConnectionsStore();
 const showJobResult = useJobOutcomeReporter();
-const { busy, failure, attempt } = useAsyncActionState();
+const { busy, failure, attempt } = useRequest();
 
 const form = ref<TransferForm>(createTransferForm({ otherId: connectionId, otherPath: path }));
 const previewed = shallowRef<DeletionJobSpec | null>(null);

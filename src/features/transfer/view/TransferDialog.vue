@@ -9,31 +9,31 @@ import { getZnodeName } from '#core/model/znode-path.ts';
 import { listSelectedPathsForTransfer } from '#app/shared/view/base/selection-choices.ts';
 import { useText } from '#app/shared/view/i18n/use-text.ts';
 import { useJobsStore } from '#app/jobs/view/stores/jobs.ts';
-import type { ReviewableJobSpec } from '#app/review/view/review-selection.ts';
-import { useReviewsStore, withAllDifferences } from '#app/review/view/stores/reviews.ts';
+import type { ReviewableJobSpec } from '#app/jobs/contract/jobs.ts';
+import { useReviewsStore, withAllDifferences } from '#app/jobs/view/stores/reviews.ts';
 import Button from '#app/shared/view/components/base/Button.vue';
 import Checkbox from '#app/shared/view/components/base/Checkbox.vue';
 import Dialog from '#app/shared/view/components/base/Dialog.vue';
 import ErrorNote from '#app/shared/view/components/base/ErrorNote.vue';
-import { useAsyncActionState } from '#app/shared/view/components/base/use-attempt.ts';
+import { useRequest } from '#app/shared/view/base/use-request.ts';
 import { useDialogsStore, type TransferFormValues } from '#app/shared/view/stores/dialogs.ts';
 import { formatZnodeLabel } from '#core/values/readable-names.ts';
-import { useDefaultTransferDestination } from './use-transfer-target.ts';
+import { useDefaultTransferDestination } from './use-default-transfer-destination.ts';
 import TransferFormFields from './TransferFormFields.vue';
-import ConnectionBadge from '#app/shared/view/components/base/ConnectionBadge.vue';
+import ConnectionBadge from '#app/connections/view/ConnectionBadge.vue';
 import { parseJobRateLimit } from '#app/jobs/view/read-rate.ts';
 import { createTransferForm, buildTransferJobSpec, type TransferForm, type TransferFormKind } from './transfer-form.ts';
-import { useJobOutcomeReporter } from '#app/jobs/view/use-job-outcome.ts';
+import { useJobOutcomeReporter } from '#app/jobs/view/use-job-outcome-reporter.ts';
 
 const {
-  kind,
+  what: kind,
   connectionId,
   path,
   only = undefined,
   exact = false,
   initial = {},
 } = defineProps<{
-  kind: TransferFormKind;
+  what: TransferFormKind;
   connectionId: string;
   path: string;
   /** Limits an export, a copy or a move to these znodes. The paths are relative to `path`. */
@@ -69,7 +69,7 @@ watch(
     if (form.value.otherPath === suggested(before)) form.value.otherPath = suggested(now);
   },
 );
-const { busy, failure, attempt } = useAsyncActionState();
+const { busy, failure, attempt } = useRequest();
 const isFileRejected = ref<boolean>(false);
 const withDescendants = ref<boolean>(initial.withDescendants ?? !exact);
 

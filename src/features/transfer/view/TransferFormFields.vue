@@ -15,7 +15,7 @@ import Checkbox from '#app/shared/view/components/base/Checkbox.vue';
 import ErrorNote from '#app/shared/view/components/base/ErrorNote.vue';
 import Select from '#app/shared/view/components/base/Select.vue';
 import TextField from '#app/shared/view/components/base/TextField.vue';
-import FilePickerField from '#app/sources/view/FilePickerField.vue';
+import FilePickerField from '#app/jobs/view/FilePickerField.vue';
 import DeleteMatchesFields from './DeleteMatchesFields.vue';
 import ImportTargetFields from './ImportTargetFields.vue';
 import ConnectionPathFields from './ConnectionPathFields.vue';

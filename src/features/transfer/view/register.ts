@@ -7,13 +7,21 @@ import {
   hasCommandTargetZnode,
   canModifyTargetZnode,
 } from '#app/shared/view/base/app-commands.ts';
-import { bindComponentProps } from '#app/shared/view/base/bound-component.ts';
 import { registerNodeCommand, type ZnodeCommandTarget } from '#app/shared/view/base/commands.ts';
 import { groupUnderCommonParent } from '#app/shared/view/base/common-parent.ts';
-import { registerSelectionCommand, type SelectedZnodes } from '#app/znodes/view/use-bulk-node-commands.ts';
+import { registerSelectionCommand, type SelectedZnodes } from '#app/explorer/view/use-bulk-node-commands.ts';
 import { registerDialog, useDialogsStore } from '#app/shared/view/stores/dialogs.ts';
 import type { TransferFormKind } from './transfer-form.ts';
-import './messages.ts';
+import { registerMessages } from '#app/shared/view/i18n/messages.ts';
+import { transferMessages } from './i18n/en/transfer.ts';
+
+declare module '#app/shared/view/i18n/messages.ts' {
+  interface FeatureMessages {
+    transfer: typeof transferMessages;
+  }
+}
+
+registerMessages('transfer', transferMessages);
 
 declare module '#app/shared/view/base/commands.ts' {
   interface FeatureNodeCommands {
@@ -28,13 +36,9 @@ declare module '#app/shared/view/base/commands.ts' {
 const TransferDialog = defineAsyncComponent(() => import('./TransferDialog.vue'));
 const DeleteJobDialog = defineAsyncComponent(() => import('./DeleteJobDialog.vue'));
 
-registerDialog('transfer', ({ what, connectionId, path, only, exact, initial }) =>
-  bindComponentProps(TransferDialog, { kind: what, connectionId, path, only, exact, initial }),
-);
+registerDialog('transfer', TransferDialog);
 
-registerDialog('deleteJob', ({ connectionId, path, filter }) =>
-  bindComponentProps(DeleteJobDialog, { connectionId, path, filter }),
-);
+registerDialog('deleteJob', DeleteJobDialog);
 
 const openForNode =
   (what: TransferFormKind) =>

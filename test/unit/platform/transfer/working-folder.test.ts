@@ -4,7 +4,7 @@ import { chmodSync, lstatSync, mkdirSync, readdirSync, statSync, symlinkSync, wr
 import { join } from 'node:path';
 import { describe, expect, test } from 'vitest';
 import { createLocalDeletionCheck } from '#app/jobs/service/job-work.ts';
-import { preselectRows, type ReviewRow } from '#app/review/view/review-selection.ts';
+import { preselectRows, type ReviewRow } from '#app/compare/view/review/review-selection.ts';
 import { OPEN_ACL } from '#core/model/acl.ts';
 import { CreateMode } from '#core/model/create-mode.ts';
 import { posixTest } from '#test/support/platform.ts';

@@ -3,7 +3,7 @@
 import { defineStore } from 'pinia';
 import { computed, shallowRef } from 'vue';
 import type { Failure } from '#app/shared/contract/shapes.ts';
-import { buildActivityEntries, isEntryRunning, type ActivityEntry } from '../activity-entries.ts';
+import { buildActivityEntries, isEntryRunning, type ActivityEntry } from '#app/jobs/view/activity-entries.ts';
 import { getBackend, onHostReconnect, toUiFailure } from '#app/shared/view/stores/backend.ts';
 import { useHistoryStore, type HistoryOperation } from '#app/history/view/stores/history.ts';
 import { useJobsStore } from '#app/jobs/view/stores/jobs.ts';

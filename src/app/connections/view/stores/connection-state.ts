@@ -1,6 +1,7 @@
 /** State that a store keeps for each connection, and its cleanup when the connection closes. */
 
 import { shallowRef, type ShallowRef } from 'vue';
+import { createRequest, type RequestOptions, type RequestState } from '#app/shared/view/base/use-request.ts';
 import { useConnectionsStore } from './connections.ts';
 import { deleteFromMapRef, setInMapRef } from '#app/shared/view/stores/map-ref.ts';
 
@@ -47,5 +48,23 @@ export function usePerConnectionState<T extends object>(
     of,
     set,
     put: (connectionId, fields) => set(connectionId, { ...of(connectionId), ...fields }),
+  };
+}
+
+/** Keeps one `useRequest` state for each connection, and cancels it when the connection closes. Call this in a store. */
+export function usePerConnectionRequest<Result = void>(
+  options?: RequestOptions,
+): (connectionId: string) => RequestState<Result> {
+  const connections = useConnectionsStore();
+  const requests = new Map<string, RequestState<Result>>();
+  onConnectionClosed((connectionId) => {
+    requests.get(connectionId)?.cancel();
+    requests.delete(connectionId);
+  });
+  return (connectionId) => {
+    const request = requests.get(connectionId) ?? createRequest<Result>(options);
+    // A view can render once more after its connection has closed.
+    if (connections.byId.has(connectionId)) requests.set(connectionId, request);
+    return request;
   };
 }

@@ -10,6 +10,8 @@ import { LIVE_ENSEMBLE_CAPABILITIES, type ZnodeSourceCapabilities } from '#app/s
 import { withTranslatedLocalName } from '#app/shared/view/i18n/default-local-names.ts';
 import { activeLanguage } from '#app/shared/view/i18n/i18n.ts';
 import { getBackend, onHostReconnect } from '#app/shared/view/stores/backend.ts';
+import type { NameToConfirm } from '#app/shared/view/components/base/use-typed-confirmation.ts';
+import { useDialogsStore } from '#app/shared/view/stores/dialogs.ts';
 import { deleteFromMapRef, setInMapRef } from '#app/shared/view/stores/map-ref.ts';
 
 export { TEMPORARY_WRITE_ACCESS_MINUTES } from '../../contract/connections.ts';
@@ -135,6 +137,8 @@ function createConnectionRegistry() {
   function drop(connectionId: string): void {
     if (!byId.value.has(connectionId)) return;
     deleteFromMapRef(byId, connectionId);
+    // A dialog's preview was made for one target, so it must not outlive its connection.
+    useDialogsStore().closeFor(connectionId);
     for (const listener of closedListeners) listener(connectionId);
   }
 
@@ -237,3 +241,13 @@ export const useConnectionsStore = defineStore('connections', () => {
     onClosed,
   };
 });
+
+/**
+ * Returns the name that the user must type before a write, or undefined outside production.
+ *
+ * @param name The znode's name. By default, the user types the name of the connection.
+ */
+export function getProductionConfirmation(connectionId: string, name?: string): NameToConfirm | undefined {
+  const state = useConnectionsStore().byId.get(connectionId);
+  return state?.environment === 'production' ? { name: name ?? state.name, connectionName: state.name } : undefined;
+}

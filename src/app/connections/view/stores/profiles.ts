@@ -13,6 +13,7 @@ import type { Failure } from '#app/shared/contract/shapes.ts';
 import { randomId } from '#app/shared/view/base/random-id.ts';
 import { withTranslatedLocalName } from '#app/shared/view/i18n/default-local-names.ts';
 import { getBackend, toUiFailure } from '#app/shared/view/stores/backend.ts';
+import { useDialogsStore } from '#app/shared/view/stores/dialogs.ts';
 
 /**
  * Converts a profile to a draft for the connection dialog. The draft has no secrets, because the UI can never read
@@ -41,6 +42,25 @@ export function toProfileDraft(profile: ConnectionProfile): ProfileDraft {
 /** Creates the draft for a new connection, with default settings. */
 export function createEmptyProfileDraft(): ProfileDraft {
   return { ...PROFILE_DEFAULTS, id: null, auth: [] };
+}
+
+/**
+ * Opens the connection dialog for a saved connection.
+ *
+ * @param overrides Values to show instead of the saved ones.
+ */
+export function editProfile(
+  profile: ConnectionProfile,
+  overrides: Partial<ProfileDraft> = {},
+  atAddresses?: boolean,
+): void {
+  const savedAuth = profile.auth.filter(({ hasSecret }) => hasSecret).map(({ id }) => id);
+  useDialogsStore().open({
+    kind: 'connection',
+    draft: { ...toProfileDraft(profile), ...overrides },
+    savedAuth,
+    atAddresses,
+  });
 }
 
 /**

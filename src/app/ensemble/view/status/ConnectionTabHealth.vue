@@ -5,7 +5,7 @@
  */
 import { computed } from 'vue';
 import type { EnsembleHealthSummary } from '../stores/status-store.ts';
-import { useHealthTextFormatter } from './use-health-text.ts';
+import { useHealthTextFormatter } from './use-health-text-formatter.ts';
 
 const { view } = defineProps<{ view: EnsembleHealthSummary | null }>();
 const { formatBrief, formatFull } = useHealthTextFormatter();

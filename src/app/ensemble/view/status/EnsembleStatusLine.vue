@@ -9,7 +9,7 @@ import { useAppStore } from '#app/shared/view/stores/app.ts';
 import { useEnsembleStatusStore } from '../stores/status-store.ts';
 import ConfidenceBadge from '#app/shared/view/components/patterns/ConfidenceBadge.vue';
 import HealthStatusIcon from './HealthStatusIcon.vue';
-import { useHealthTextFormatter } from './use-health-text.ts';
+import { useHealthTextFormatter } from './use-health-text-formatter.ts';
 
 const { connectionId, compact = false } = defineProps<{
   connectionId: string;

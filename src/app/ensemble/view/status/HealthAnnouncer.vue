@@ -8,8 +8,8 @@ import { computed, onBeforeUnmount, ref, watch } from 'vue';
 import { useText } from '#app/shared/view/i18n/use-text.ts';
 import { useConnectionsStore } from '#app/connections/view/stores/connections.ts';
 import { useEnsembleStatusStore } from '../stores/status-store.ts';
-import { listLocalEnsembles } from '#app/connections/view/stores/local-servers.ts';
-import { useHealthTextFormatter } from './use-health-text.ts';
+import { listLocalEnsembles } from '../stores/local-servers.ts';
+import { useHealthTextFormatter } from './use-health-text-formatter.ts';
 
 const ANNOUNCE_DEBOUNCE_MS = 1_500;
 

@@ -4,7 +4,7 @@ import { computed } from 'vue';
 import type { EnsembleHealthSummary } from '../stores/status-store.ts';
 import ConfidenceBadge from '#app/shared/view/components/patterns/ConfidenceBadge.vue';
 import HealthStatusIcon from './HealthStatusIcon.vue';
-import { useHealthTextFormatter } from './use-health-text.ts';
+import { useHealthTextFormatter } from './use-health-text-formatter.ts';
 
 const { view } = defineProps<{ view: EnsembleHealthSummary }>();
 const { formatLine, formatFull } = useHealthTextFormatter();

@@ -16,7 +16,7 @@ import { useAppStore } from '#app/shared/view/stores/app.ts';
 import { findServerOutliers } from './cluster-outliers.ts';
 import { useClusterStore } from './cluster.ts';
 import { useConnectionsStore } from '#app/connections/view/stores/connections.ts';
-import { listLocalEnsembles } from '#app/connections/view/stores/local-servers.ts';
+import { listLocalEnsembles } from './local-servers.ts';
 
 export type { EnsembleHealth, EnsembleHealthVerdict } from '#core/model/ensemble-health.ts';
 

@@ -22,7 +22,7 @@ import {
   Undo2,
 } from '@lucide/vue';
 import type { Component } from 'vue';
-import { znodeClipboard } from '#app/znodes/view/znode-clipboard.ts';
+import { znodeClipboard } from './znode-clipboard.ts';
 
 /** The znode that a command acts on. */
 export interface CommandTargetZnode {

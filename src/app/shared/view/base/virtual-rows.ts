@@ -14,7 +14,7 @@ import {
   type ComputedRef,
   type Ref,
 } from 'vue';
-import { ScrollPositionMapper } from '#app/tree/view/rows/scroll-map.ts';
+import { ScrollPositionMapper } from './scroll-map.ts';
 
 /** The number of extra rows that are rendered above and below the viewport. */
 const OVERSCAN_ROWS = 8;

@@ -4,7 +4,7 @@ import { accessMessages } from '#app/connections/view/i18n/en/access.ts';
 import { aclEditorMessages } from '#app/acl/view/i18n/en/acl-editor.ts';
 import { clusterMessages } from '#app/ensemble/view/i18n/en/cluster.ts';
 import { activityMessages } from '#app/activity/view/i18n/en/activity.ts';
-import { jobReviewMessages } from '#app/review/view/i18n/en/job-review.ts';
+import { jobReviewMessages } from '#app/compare/view/i18n/en/job-review.ts';
 import { compareMessages } from '#app/compare/view/i18n/en/compare.ts';
 import { commandMessages } from '#app/workbench/view/i18n/en/commands.ts';
 import { commonMessages } from './en/common.ts';

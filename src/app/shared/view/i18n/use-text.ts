@@ -15,9 +15,9 @@ export interface Translator {
   /** Like `t` with the parameter `n`, which is formatted with digit grouping. */
   readonly count: (key: MessageKey, n: number, params?: MessageParams) => string;
   /** Returns the message for a key that is built at run time, or undefined if the key does not exist. */
-  readonly any: (key: string, params?: MessageParams) => string | undefined;
+  readonly tryTranslate: (key: string, params?: MessageParams) => string | undefined;
   /** Translates a keyed message from the backend. Text without a key is shown unchanged. */
-  readonly cause: (message: MessageText) => string;
+  readonly translateBackend: (message: MessageText) => string;
   readonly language: ComputedRef<string>;
 }
 
@@ -47,8 +47,8 @@ function translate(key: string, params: MessageParams = {}, format = formatParam
 const translator: Translator = {
   t: (key: string, params) => translate(key, params) ?? key,
   count: (key: string, n, params) => translate(key, { ...params, n }, formatCountedParam) ?? key,
-  any: (key, params) => translate(key, params),
-  cause: (message) => formatPathsInText(translateMessage(getLanguageInfo(language.value), message)),
+  tryTranslate: (key, params) => translate(key, params),
+  translateBackend: (message) => formatPathsInText(translateMessage(getLanguageInfo(language.value), message)),
   language,
 };
 

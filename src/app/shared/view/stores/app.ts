@@ -69,7 +69,7 @@ async function copyDetails(): Promise<void> {
 const windowActions = { showLogs, readDetails, copyDetails, readManualPage, choosePath, saveFile };
 
 function showNotice({ message, messageKeyed, level }: AppNotice): void {
-  if (level !== 'info') useToastsStore().showSticky(useText().cause(messageKeyed ?? message));
+  if (level !== 'info') useToastsStore().showSticky(useText().translateBackend(messageKeyed ?? message));
 }
 
 function reconnect(): void {

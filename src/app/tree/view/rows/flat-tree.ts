@@ -12,11 +12,16 @@ import {
   type ChildListing,
   type ChildListingStatusRow,
 } from './listing.ts';
-import { NameMatchCache } from './name-filter.ts';
-import { findNameIndex, NATURAL_NAME_ORDER, isSameNameOrder, type NameSortOrder } from './name-order.ts';
-import type { ChildNames } from './child-names.ts';
+import { NameMatchCache } from '#app/shared/view/names/name-filter.ts';
+import {
+  findNameIndex,
+  NATURAL_NAME_ORDER,
+  isSameNameOrder,
+  type NameSortOrder,
+} from '#app/shared/view/names/name-order.ts';
+import type { ChildNames } from '#app/shared/view/names/child-names.ts';
 import { TreeRowList } from './row-list.ts';
-import { sortNames } from './sort-names.ts';
+import { sortNames } from '#app/shared/view/names/sort-names.ts';
 
 /** Identifies a node in the tree by its parent's listing and its index in that listing. */
 export interface TreeNodeRef {

@@ -1,7 +1,7 @@
 /** The child listing of one znode: the names of its children, and the listings below it. */
 
-import { findNameIndex, type NameSortOrder } from './name-order.ts';
-import type { ChildNames } from './child-names.ts';
+import { findNameIndex, type NameSortOrder } from '#app/shared/view/names/name-order.ts';
+import type { ChildNames } from '#app/shared/view/names/child-names.ts';
 
 /**
  * A status row that the tree shows under a znode instead of its children. The exception is `stale`, which is shown

@@ -3,9 +3,9 @@
 import type { Stat } from '#core/model/stat.ts';
 import { hasAspectChanged } from '#core/model/znode-aspect.ts';
 import { runTimeSlicedTask } from '#app/shared/view/base/time-slicing.ts';
-import type { ChildNames } from '../rows/child-names.ts';
-import type { NameSortOrder } from '../rows/name-order.ts';
-import { sortJuteNameVector } from '../rows/sort-names.ts';
+import type { ChildNames } from '#app/shared/view/names/child-names.ts';
+import type { NameSortOrder } from '#app/shared/view/names/name-order.ts';
+import { sortJuteNameVector } from '#app/shared/view/names/sort-names.ts';
 import { useAppStore } from '#app/shared/view/stores/app.ts';
 import { getBackend } from '#app/shared/view/stores/backend.ts';
 import { ZnodeSubscription, type SubscriptionOptions } from '#app/subscriptions/view/znode-subscription.ts';

@@ -1,6 +1,6 @@
 /** The options of a connection's tree, and the state that the tree saves. */
 
-import type { NameSortOrder } from '../rows/name-order.ts';
+import type { NameSortOrder } from '#app/shared/view/names/name-order.ts';
 
 /** The tree state that is restored the next time the user opens the connection. */
 interface SavedTreeState {

@@ -1,7 +1,7 @@
 /** Saves the workbench layout of each profile as one small entry in localStorage. */
 
 import { isNonZnodeTabPath } from '../tab-set.ts';
-import { NATURAL_NAME_ORDER, type NameSortOrder } from '#app/tree/view/rows/name-order.ts';
+import { NATURAL_NAME_ORDER, type NameSortOrder } from '#app/shared/view/names/name-order.ts';
 import { findView } from '#app/shared/view/base/views.ts';
 import { parseViewTabId, type ViewName } from '#app/shared/view/i18n/command-name.ts';
 

@@ -20,7 +20,7 @@ import {
 } from '../editor-groups.ts';
 import { HOME_VIEW, listConnectionViews } from '#app/shared/view/base/views.ts';
 import type { ViewName } from '#app/shared/view/i18n/command-name.ts';
-import { useActivityPageStore } from '#app/activity/view/stores/activity-page.ts';
+import { useActivityPageStore } from './activity-page.ts';
 import { onConnectionClosed } from '#app/connections/view/stores/connection-state.ts';
 import { useConnectionsStore } from '#app/connections/view/stores/connections.ts';
 import { startLayoutAutosave } from './layout-autosave.ts';

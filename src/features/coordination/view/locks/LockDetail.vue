@@ -18,7 +18,7 @@ import ErrorNote from '#app/shared/view/components/base/ErrorNote.vue';
 import { useIsOnScreen } from '#app/shared/view/components/base/use-is-on-screen.ts';
 import StaleBadge from '#app/shared/view/components/patterns/StaleBadge.vue';
 import AllowWritesButton from '#app/connections/view/AllowWritesButton.vue';
-import { useZnodeEditRestrictions } from '#app/znodes/view/use-node-access.ts';
+import { useZnodeEditRestrictions } from '#app/znodes/view/use-znode-edit-restrictions.ts';
 import ConfidenceBadge from '#app/shared/view/components/patterns/ConfidenceBadge.vue';
 import DetailSection from '#app/shared/view/components/patterns/DetailSection.vue';
 import DetailPane from '#app/shared/view/components/patterns/DetailPane.vue';

@@ -11,8 +11,8 @@ import { useCoordinationStore, getEmptyRecipeListReason, type DetectedRecipe, ty
 import { useWorkbenchStore } from '#app/workbench/view/stores/workbench.ts';
 import EmptyState from '#app/shared/view/components/base/EmptyState.vue';
 import { useIsOnScreen } from '#app/shared/view/components/base/use-is-on-screen.ts';
-import { useReferenceTimeForAgesMs } from '#app/shared/view/components/base/use-source-time.ts';
-import { useZnodeEditRestrictions } from '#app/znodes/view/use-node-access.ts';
+import { useReferenceTimeForAgesMs } from '#app/connections/view/use-reference-time-for-ages-ms.ts';
+import { useZnodeEditRestrictions } from '#app/znodes/view/use-znode-edit-restrictions.ts';
 import SlotOutlet from '#app/shared/view/components/base/SlotOutlet.vue';
 import { locksAndServicesToolbarSlot } from '../extensions.ts';
 import SessionListGapNote from '#features/sessions/view/SessionListGapNote.vue';

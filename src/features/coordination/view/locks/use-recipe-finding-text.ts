@@ -17,7 +17,7 @@ export function useRecipeFindingText(): (
   scannedPaths: readonly string[],
   nowMs: number,
 ) => RecipeFindingText {
-  const { any, t, count } = useText();
+  const { tryTranslate, t, count } = useText();
   const { span } = useFormat();
   const toTextParams = (facts: Finding['facts']): MessageParams => {
     const spans = Object.entries(facts).filter(([name]) => name.endsWith('Ms') && !name.endsWith('AtMs'));
@@ -68,8 +68,8 @@ export function useRecipeFindingText(): (
         };
       default:
         return {
-          title: any(`coordination.finding.${code}.title`, params) ?? code,
-          text: any(`coordination.finding.${code}.text`, params) ?? '',
+          title: tryTranslate(`coordination.finding.${code}.title`, params) ?? code,
+          text: tryTranslate(`coordination.finding.${code}.text`, params) ?? '',
         };
     }
   };

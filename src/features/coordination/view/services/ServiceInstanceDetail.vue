@@ -13,7 +13,7 @@ import { useDialogsStore } from '#app/shared/view/stores/dialogs.ts';
 import { useSessionsStore } from '#features/sessions/view/store.ts';
 import { useWorkbenchStore } from '#app/workbench/view/stores/workbench.ts';
 import Button from '#app/shared/view/components/base/Button.vue';
-import { useZnodeEditRestrictions } from '#app/znodes/view/use-node-access.ts';
+import { useZnodeEditRestrictions } from '#app/znodes/view/use-znode-edit-restrictions.ts';
 import DetailSection from '#app/shared/view/components/patterns/DetailSection.vue';
 import DetailPane from '#app/shared/view/components/patterns/DetailPane.vue';
 import { isSecretName } from '#core/values/secrets.ts';

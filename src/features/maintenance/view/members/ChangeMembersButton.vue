@@ -2,7 +2,7 @@
 /** The Cluster view's button that opens the Change members dialog. */
 import { UserCog } from '@lucide/vue';
 import Button from '#app/shared/view/components/base/Button.vue';
-import { useCommandHandler } from '#app/shared/view/components/base/use-command.ts';
+import { useCommandHandler } from '#app/shared/view/components/base/use-command-handler.ts';
 import { useText } from '#app/shared/view/i18n/use-text.ts';
 import { useDialogsStore } from '#app/shared/view/stores/dialogs.ts';
 

@@ -7,7 +7,7 @@ import Checkbox from '#app/shared/view/components/base/Checkbox.vue';
 import Dialog from '#app/shared/view/components/base/Dialog.vue';
 import ErrorNote from '#app/shared/view/components/base/ErrorNote.vue';
 import TextField from '#app/shared/view/components/base/TextField.vue';
-import { useZnodeEditRestrictions } from '#app/znodes/view/use-node-access.ts';
+import { useZnodeEditRestrictions } from '#app/znodes/view/use-znode-edit-restrictions.ts';
 import { useText } from '#app/shared/view/i18n/use-text.ts';
 import { useClusterStore } from '#app/ensemble/view/stores/cluster.ts';
 import { useConnectionsStore } from '#app/connections/view/stores/connections.ts';
@@ -23,7 +23,7 @@ import { useMemberPlan } from './use-member-plan.ts';
 
 const { connectionId } = defineProps<{ connectionId: string }>();
 const emit = defineEmits<{ close: [] }>();
-const { t, cause } = useText();
+const { t, translateBackend } = useText();
 const cluster = useClusterStore();
 const stopChecks = useStopChecksStore();
 const connections = useConnectionsStore();
@@ -73,7 +73,7 @@ const isReady = computed(() => next.value?.kind === 'reconfig' || next.value?.ki
 const status = computed(() => {
   const step = rejection.value ?? next.value;
   if (step === undefined) return null;
-  const text = t('maintenanceMembers.sentence', { text: cause(step.message) });
+  const text = t('maintenanceMembers.sentence', { text: translateBackend(step.message) });
   if (step === rejection.value || step.kind === 'refused') return { variant: 'danger', icon: CircleX, text };
   if (step.kind === 'done') return { variant: 'success', icon: CircleCheck, text };
   if (step.kind === 'wait') return { variant: 'warning', icon: Hourglass, text };

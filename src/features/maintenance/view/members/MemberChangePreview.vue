@@ -12,8 +12,9 @@ const QUORUM_ROWS = ['voters', 'observers', 'quorum', 'toleratedFailures'] as co
 const MAX_SHOWN_CLIENTS = 20;
 
 const { preview, clients } = defineProps<{ preview: MemberChangePreview; clients: RemainingClients | null }>();
-const { t, count, cause } = useText();
-const toSentence = (message: KeyedMessage): string => t('maintenanceMembers.sentence', { text: cause(message) });
+const { t, count, translateBackend } = useText();
+const toSentence = (message: KeyedMessage): string =>
+  t('maintenanceMembers.sentence', { text: translateBackend(message) });
 const shownClients = computed(() => clients?.clients?.slice(0, MAX_SHOWN_CLIENTS) ?? []);
 const moreClients = computed(() => (clients?.clients == null ? 0 : (clients.count ?? 0) - shownClients.value.length));
 const findings = computed(() => [
@@ -58,7 +59,7 @@ const findings = computed(() => [
     <p>{{ toSentence(clients.message) }}</p>
     <ul v-if="shownClients.length > 0" class="clients mono">
       <li v-for="{ address, session } in shownClients" :key="address">
-        {{ cause(address) }} <span class="muted">{{ formatHexId(session) }}</span>
+        {{ translateBackend(address) }} <span class="muted">{{ formatHexId(session) }}</span>
       </li>
     </ul>
     <p v-if="moreClients > 0" class="muted">{{ count('maintenanceMembers.moreClients', moreClients) }}</p>
@@ -68,10 +69,10 @@ const findings = computed(() => [
     <ol class="steps">
       <li v-for="(step, index) in preview.steps" :key="index">
         <details v-if="'host' in step">
-          <summary>{{ cause(step.message) }}</summary>
+          <summary>{{ translateBackend(step.message) }}</summary>
           <MemberLines :text="step.configuration" />
         </details>
-        <template v-else>{{ cause(step.message) }}</template>
+        <template v-else>{{ translateBackend(step.message) }}</template>
       </li>
     </ol>
   </section>

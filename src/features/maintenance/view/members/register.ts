@@ -1,7 +1,6 @@
 /** Adds the Change members dialog to the Cluster view and to the command palette. */
 
 import { defineAsyncComponent } from 'vue';
-import { bindComponentProps } from '#app/shared/view/base/bound-component.ts';
 import { registerCommand } from '#app/shared/view/base/commands.ts';
 import { clusterActionSlot } from '#app/ensemble/view/extensions.ts';
 import { registerDialog } from '#app/shared/view/stores/dialogs.ts';
@@ -13,14 +12,14 @@ declare module '#app/shared/view/base/commands.ts' {
 }
 
 declare module '#app/shared/view/stores/dialogs.ts' {
-  interface FeatureDialogs {
+  interface Dialogs {
     changeMembers: { readonly connectionId: string };
   }
 }
 
 const MemberChangeDialog = defineAsyncComponent(() => import('./MemberChangeDialog.vue'));
 
-registerDialog('changeMembers', ({ connectionId }) => bindComponentProps(MemberChangeDialog, { connectionId }));
+registerDialog('changeMembers', MemberChangeDialog);
 registerCommand('changeMembers', {
   title: 'maintenanceMembers.open',
   keywords: ['reconfig', 'membership', 'promote', 'observer', 'migrate', '扩容', '缩容', '迁移'],

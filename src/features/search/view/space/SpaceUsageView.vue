@@ -15,7 +15,7 @@ import Button from '#app/shared/view/components/base/Button.vue';
 import EmptyState from '#app/shared/view/components/base/EmptyState.vue';
 import ErrorNote from '#app/shared/view/components/base/ErrorNote.vue';
 import SegmentedSwitch from '#app/shared/view/components/base/SegmentedSwitch.vue';
-import { useZnodeEditRestrictions } from '#app/znodes/view/use-node-access.ts';
+import { useZnodeEditRestrictions } from '#app/znodes/view/use-znode-edit-restrictions.ts';
 import QuotaTable from '#features/quotas/view/QuotaTable.vue';
 import SkippedNodeNotes from '../SkippedNodeNotes.vue';
 import { formatScanProgress } from '../scan-progress-text.ts';

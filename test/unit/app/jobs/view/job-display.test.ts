@@ -1,6 +1,6 @@
 import { describe, expect, test } from 'vitest';
 import { createFakeTransferItems, createFakeTransferJobs } from '#test/support/fake-transfers.ts';
-import { useZnodeJobResultFormatter } from '#app/jobs/view/use-item-description.ts';
+import { useZnodeJobResultFormatter } from '#app/jobs/view/use-znode-job-result-formatter.ts';
 import {
   getJobKind,
   getDisplayedJobNodeCount,

@@ -3,7 +3,7 @@
 import { createPinia } from 'pinia';
 import { expect, test } from 'vitest';
 import { createRenderer, defineComponent, h, KeepAlive, nextTick, ref } from 'vue';
-import { useCommandHandler } from '#app/shared/view/components/base/use-command.ts';
+import { useCommandHandler } from '#app/shared/view/components/base/use-command-handler.ts';
 import { useCommandsStore } from '#app/shared/view/stores/commands.ts';
 
 const ignore = (): void => undefined;

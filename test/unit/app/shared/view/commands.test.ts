@@ -13,7 +13,6 @@ import { closeTab, isNonZnodeTabPath, EMPTY_TAB_SET, openTab } from '#app/workbe
 import { listConnectionViews } from '#app/shared/view/base/views.ts';
 import { getCommandLabelKey } from '#app/shared/view/i18n/command-name.ts';
 import { findTemplate } from '#app/shared/view/i18n/messages.ts';
-import { findRegisteredDialog } from '#app/shared/view/stores/dialogs.ts';
 import './load-features.ts';
 
 describe('commands', () => {
@@ -93,13 +92,6 @@ describe('commands', () => {
     ]);
     expect(listEnabled(null, false)).toEqual([]);
   });
-});
-
-test('a registered dialog gets its props from the request', () => {
-  const node = { connectionId: 'c', path: '/a' };
-  expect(findRegisteredDialog({ kind: 'quota', ...node })?.props).toEqual({ key: '/a', ...node });
-  expect(findRegisteredDialog({ kind: 'transfer', what: 'copy', ...node })?.props).toEqual({ kind: 'copy', ...node });
-  expect(findRegisteredDialog({ kind: 'settings' })).toBeUndefined();
 });
 
 describe('views', () => {

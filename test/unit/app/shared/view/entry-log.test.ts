@@ -6,7 +6,7 @@ import {
   type SequencedLog,
 } from '#app/shared/view/stores/entry-log.ts';
 import { createConnectionLogTracker } from '#app/shared/view/stores/entry-tracker.ts';
-import { computeRequestTotals, type RequestLogRow } from '#app/connections/view/stores/requests.ts';
+import { computeRequestTotals, type RequestLogRow } from '#app/watches/view/stores/requests.ts';
 import { flushMicrotasks } from './fake-api.ts';
 
 interface Entry {

@@ -3,7 +3,7 @@ import { beforeEach, describe, expect, it } from 'vitest';
 import { provideBackend } from '#app/shared/view/stores/backend.ts';
 import { pointInTimeChangedListeners } from '#app/sources/view/stores/source-events.ts';
 import type { SearchHit } from '#features/search/contract.ts';
-import { pathSuggestionProviders } from '#app/workbench/view/stores/path-completion.ts';
+import { pathSuggestionProviders } from '#app/tree/view/stores/path-completion.ts';
 import { useSearchStore } from '#features/search/view/store.ts';
 import { createFakeApi } from './fake-api.ts';
 import './load-features.ts';

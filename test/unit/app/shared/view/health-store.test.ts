@@ -9,8 +9,8 @@ import type { LocalEnsembleStatus } from '#features/local-ensemble/contract.ts';
 import { createHealthFinding } from '#features/health/core/rules/create-finding.ts';
 import { recordUserActivity } from '#app/shared/view/base/user-activity.ts';
 import { isWindowVisible } from '#app/shared/view/base/window-visibility.ts';
-import { useDisplayedServers } from '#app/ensemble/view/use-servers.ts';
-import { useHealthTextFormatter } from '#app/ensemble/view/status/use-health-text.ts';
+import { useDisplayedServers } from '#app/ensemble/view/use-displayed-servers.ts';
+import { useHealthTextFormatter } from '#app/ensemble/view/status/use-health-text-formatter.ts';
 import { useAppStore } from '#app/shared/view/stores/app.ts';
 import { provideBackend } from '#app/shared/view/stores/backend.ts';
 import { useClusterStore } from '#app/ensemble/view/stores/cluster.ts';
@@ -19,7 +19,7 @@ import { useEnsembleStatusStore } from '#app/ensemble/view/stores/status-store.t
 import { useToastsStore } from '#app/shared/view/stores/toasts.ts';
 import { useHealthStore } from '#features/health/view/store.ts';
 import { useStopChecksStore } from '#features/maintenance/view/stop-checks-store.ts';
-import { useOverviewFindings } from '#features/overview/view/use-findings.ts';
+import { useOverviewFindings } from '#features/overview/view/use-overview-findings.ts';
 import { useOverviewStore } from '#features/overview/view/store.ts';
 import { useLocalEnsemblesStore } from '#features/local-ensemble/view/store.ts';
 import { createFakeClusterStatus } from '#test/support/fake-cluster.ts';
@@ -27,7 +27,7 @@ import { createFakeApi, flushMicrotasks, type FakeApi } from './fake-api.ts';
 import './load-features.ts';
 
 vi.mock('#app/shared/view/base/window-visibility.ts', () => ({ isWindowVisible: ref(true) }));
-vi.mock('#features/health/view/use-elections.ts', () => ({ useLeaderElections: () => ref([]) }));
+vi.mock('#features/health/view/elections.ts', () => ({ useLeaderElections: () => ref([]) }));
 const page = { show: (on: boolean) => void ((isWindowVisible as Ref<boolean>).value = on) };
 
 let api: FakeApi;

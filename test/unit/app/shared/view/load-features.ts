@@ -3,5 +3,5 @@
  * Test files share processes, so without the import a test's result may depend on which files ran before it.
  */
 
-import '#app/shared/view/register.ts';
+import '#app/window/view/register.ts';
 import '#hosts/renderer/features.ts';

@@ -42,7 +42,7 @@ const { useText } = await importCopy<typeof import('#app/shared/view/i18n/use-te
 const { localizeLensText } = await importCopy<typeof import('#features/lenses/view/lens-text.ts')>(
   'features/lenses/view/lens-text.ts',
 );
-const { t, count, any, cause, language } = useText();
+const { t, count, tryTranslate, translateBackend, language } = useText();
 
 beforeAll(async () => {
   vi.stubGlobal('navigator', { languages: ['de', 'ru-RU', 'en'] });
@@ -75,12 +75,17 @@ test('a count selects the plural form of the language', () => {
 test('a missing message is shown in English, with English plural forms', () => {
   expect([t('panels.requests'), t('panels.requestsPanel.failedOnly')]).toEqual(['Запросы', 'Failed only']);
   expect(count('panels.requestsPanel.totals', 21)).toBe('21 requests shown');
-  expect([any('walkthroughs.barrier.title'), any('walkthroughs.observers.title')]).toEqual(['Барьеры', 'Observers']);
-  expect(cause(networkMessages.reset())).toBe(networkMessages.reset().text);
+  expect([tryTranslate('walkthroughs.barrier.title'), tryTranslate('walkthroughs.observers.title')]).toEqual([
+    'Барьеры',
+    'Observers',
+  ]);
+  expect(translateBackend(networkMessages.reset())).toBe(networkMessages.reset().text);
 });
 
 test('backend messages, lenses, the console and the main process use the language', () => {
-  expect(cause(prefixMessage('zk1', networkMessages.noResponse({ ms: 20 })))).toBe('zk1: нет ответа за 20 мс');
+  expect(translateBackend(prefixMessage('zk1', networkMessages.noResponse({ ms: 20 })))).toBe(
+    'zk1: нет ответа за 20 мс',
+  );
   const counts = formatLocalizedCounts([KAFKA_LABELS.brokers, 3], [KAFKA_LABELS.topics, 21]);
   expect(localizeLensText(counts)).toBe('3 брокера, 21 topics');
   const consoleTexts = getTranslation('ru', 'consoleOutput');

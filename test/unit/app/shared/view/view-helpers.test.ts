@@ -12,8 +12,8 @@ import {
   parsePathCompletionQuery,
   getPathCompletions,
   normalizeTypedPath,
-} from '#app/workbench/view/path-completion.ts';
-import { ScrollPositionMapper } from '#app/tree/view/rows/scroll-map.ts';
+} from '#app/tree/view/path-field/path-completion.ts';
+import { ScrollPositionMapper } from '#app/shared/view/base/scroll-map.ts';
 import { findTypeaheadRow } from '#app/tree/view/rows/typeahead.ts';
 import { englishMessages } from '#test/support/messages.ts';
 import './load-features.ts';

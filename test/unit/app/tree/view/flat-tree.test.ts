@@ -1,9 +1,9 @@
 import { describe, expect, test, vi } from 'vitest';
 import { runSlicedTaskWithoutPausing } from '#app/shared/view/base/time-slicing.ts';
-import type { ChildNames } from '#app/tree/view/rows/child-names.ts';
+import type { ChildNames } from '#app/shared/view/names/child-names.ts';
 import { FlatTree, STATUS_NOTE_ROW_INDEX, type TreeNodeRef } from '#app/tree/view/rows/flat-tree.ts';
 import type { ChildListingStatusRow } from '#app/tree/view/rows/listing.ts';
-import { compareNames, NATURAL_NAME_ORDER } from '#app/tree/view/rows/name-order.ts';
+import { compareNames, NATURAL_NAME_ORDER } from '#app/shared/view/names/name-order.ts';
 import { TreeRowList } from '#app/tree/view/rows/row-list.ts';
 
 /** A simple reference implementation of the tree, which uses objects and recomputes all rows on every call. */

@@ -1,7 +1,7 @@
 import { beforeEach, describe, expect, test, vi } from 'vitest';
 import { nextTick } from 'vue';
 import type { CommandResult } from '#app/shared/contract/contract.ts';
-import { NATURAL_NAME_ORDER } from '#app/tree/view/rows/name-order.ts';
+import { NATURAL_NAME_ORDER } from '#app/shared/view/names/name-order.ts';
 import { buildTreeRowViewModel } from '#app/tree/view/tree-row-view.ts';
 import { useAppStore } from '#app/shared/view/stores/app.ts';
 import { resolveTypedPath } from '#app/tree/view/stores/existence.ts';

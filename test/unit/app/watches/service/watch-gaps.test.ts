@@ -1,8 +1,8 @@
 import { describe, expect, test } from 'vitest';
 import { MAX_BASELINE_ZNODES } from '#app/watches/contract/watches.ts';
-import { MAX_LISTED_CHILDREN } from '#app/watches/service/baseline.ts';
-import { MAX_COMPARISON_BYTES } from '#app/watches/service/gap-comparison.ts';
-import { MAX_KNOWN_ZNODES } from '#app/watches/service/known-znodes.ts';
+import { MAX_LISTED_CHILDREN } from '#app/connections/service/watches/baseline.ts';
+import { MAX_COMPARISON_BYTES } from '#app/connections/service/watches/gap-comparison.ts';
+import { MAX_KNOWN_ZNODES } from '#app/connections/service/watches/known-znodes.ts';
 import { Perms } from '#core/model/acl.ts';
 import { ErrorCode } from '#core/model/error-code.ts';
 import { ConnectionLostError, KeeperError } from '#core/model/errors.ts';

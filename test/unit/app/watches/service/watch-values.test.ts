@@ -7,7 +7,7 @@ import {
   MAX_WATCH_VALUE_BYTES,
   type UserWatchStatus,
 } from '#app/watches/contract/watches.ts';
-import { MAX_WATCH_READS_PER_SECOND, WatchReadScheduler } from '#app/watches/service/read-scheduler.ts';
+import { MAX_WATCH_READS_PER_SECOND, WatchReadScheduler } from '#app/connections/service/watches/read-scheduler.ts';
 import type { ZooKeeper } from '#core/client/api.ts';
 import { Perms } from '#core/model/acl.ts';
 import { ErrorCode } from '#core/model/error-code.ts';

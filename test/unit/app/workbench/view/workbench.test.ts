@@ -20,7 +20,7 @@ import {
   validateProfileForm,
 } from '#app/connections/view/profile-form.ts';
 import { groupProfiles, profileMatchesSearch } from '#app/connections/view/start/profile-groups.ts';
-import { areServerZxidsOlderThanSession } from '#app/workbench/view/servers-behind-session.ts';
+import { areServerZxidsOlderThanSession } from '#app/window/view/servers-behind-session.ts';
 import {
   DEFAULT_WORKBENCH_LAYOUT,
   loadWorkbenchLayout,

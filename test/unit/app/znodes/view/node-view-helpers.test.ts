@@ -3,7 +3,7 @@
 import { describe, expect, it } from 'vitest';
 import type { ServerStatus } from '#app/ensemble/contract/cluster.ts';
 import type { AclReadResult } from '#app/znodes/contract/nodes.ts';
-import { chooseInitialTab } from '#app/znodes/view/node-tabs.ts';
+import { chooseInitialTab } from '#app/explorer/view/node-tabs.ts';
 import {
   isSequentialCreateMode,
   validateNewNodePath,
@@ -12,7 +12,7 @@ import {
   predictSequentialPath,
   parseTtlMs,
   normalizeNewNodePath,
-} from '#app/znodes/view/dialogs/new-node-form.ts';
+} from '#app/explorer/view/dialogs/new-node-form.ts';
 import { findChangedLines } from '#core/model/line-diff.ts';
 import {
   applyAclReadResult,

@@ -2,8 +2,8 @@
 
 import { beforeEach, expect, test, vi } from 'vitest';
 import { computed, reactive, ref, shallowRef, toRef } from 'vue';
-import { saveAndCloseRequest, type NodeViewTab } from '#app/znodes/view/node-tabs.ts';
-import { useSaveAndClose } from '#app/znodes/view/use-save-and-close.ts';
+import { saveAndCloseRequest, type NodeViewTab } from '#app/explorer/view/node-tabs.ts';
+import { useSaveAndClose } from '#app/explorer/view/use-save-and-close.ts';
 import { useToastsStore } from '#app/shared/view/stores/toasts.ts';
 import { useWorkbenchStore } from '#app/workbench/view/stores/workbench.ts';
 import { connectStores, mount } from '../../shared/view/connected-stores.ts';

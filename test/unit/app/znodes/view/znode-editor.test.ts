@@ -2,11 +2,11 @@
 
 import { describe, expect, test } from 'vitest';
 import { ref } from 'vue';
-import { layOutNodeMenu } from '#app/znodes/view/node-menu-layout.ts';
-import { buildStatRows, formatStatRows } from '#app/znodes/view/stat-rows.ts';
-import { useTextLayout } from '#app/znodes/view/use-text-layout.ts';
+import { layOutNodeMenu } from '#app/explorer/view/node-menu-layout.ts';
+import { buildStatRows, formatStatRows } from '#app/explorer/view/stat-rows.ts';
+import { useTextLayout } from '#app/explorer/view/use-text-layout.ts';
 import { decodePropertiesEscapes, encodePropertiesEdit } from '#core/values/properties-escapes.ts';
-import { loadInspectorPreferences } from '#app/znodes/view/stores/inspector-preferences.ts';
+import { loadInspectorPreferences } from '#app/explorer/view/stores/inspector-preferences.ts';
 import { createNodeReadResult } from '../../shared/view/fake-api.ts';
 
 describe('escapes in properties', () => {

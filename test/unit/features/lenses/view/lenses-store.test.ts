@@ -1,11 +1,11 @@
 import { createPinia, setActivePinia } from 'pinia';
 import { expect, onTestFinished, test, vi } from 'vitest';
 import type { LensReport, DetectedProduct } from '#features/lenses/contract.ts';
-import { useDetectedProductStatus } from '#features/lenses/view/use-product-status.ts';
+import { useDetectedProductStatus } from '#features/lenses/view/use-detected-product-status.ts';
 import { useAppStore } from '#app/shared/view/stores/app.ts';
 import { provideBackend } from '#app/shared/view/stores/backend.ts';
 import { useLensesStore } from '#features/lenses/view/store.ts';
-import '#features/lenses/view/messages.ts';
+import '#test/unit/app/shared/view/load-features.ts';
 import { createFakeApi } from '#test/unit/app/shared/view/fake-api.ts';
 
 const KAFKA: DetectedProduct = {

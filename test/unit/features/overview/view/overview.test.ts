@@ -6,7 +6,7 @@ import { prefixMessage, toTextFields } from '#core/base/keyed-message.ts';
 import { networkMessages } from '#core/messages/network.ts';
 import type { DetectedRecipe } from '#features/coordination/contract.ts';
 import type { DetectedUsage } from '#features/overview/contract.ts';
-import { useHealthTextFormatter } from '#app/ensemble/view/status/use-health-text.ts';
+import { useHealthTextFormatter } from '#app/ensemble/view/status/use-health-text-formatter.ts';
 import { findPersistentLockHolders } from '#features/overview/view/persistent-holders.ts';
 import { computeViewBadgeCounts } from '#features/overview/view/view-counts.ts';
 import { countServerSessions } from '#features/sessions/view/session-text.ts';

@@ -15,7 +15,8 @@ import {
 import { useSlots } from 'vue';
 import { useText } from '../../i18n/use-text.ts';
 import Button from './Button.vue';
-import DialogConnectionBadge from './DialogConnectionBadge.vue';
+import { dialogTitleSlot } from '../../stores/dialogs.ts';
+import SlotOutlet from './SlotOutlet.vue';
 
 const {
   danger = true,
@@ -47,7 +48,7 @@ function focusAction(event: Event): void {
     <AlertDialogPortal>
       <AlertDialogOverlay class="scrim" />
       <AlertDialogContent class="confirm dialog-surface" @open-auto-focus="focusAction">
-        <DialogConnectionBadge />
+        <SlotOutlet :of="dialogTitleSlot" :props="{}" />
         <AlertDialogTitle class="heading">{{ title }}</AlertDialogTitle>
         <AlertDialogDescription class="text selectable">{{ text }}</AlertDialogDescription>
         <slot />

@@ -15,15 +15,18 @@ import {
 } from 'reka-ui';
 import { useTemplateRef, watch } from 'vue';
 import { useText } from '../../i18n/use-text.ts';
-import DialogConnectionBadge from './DialogConnectionBadge.vue';
+import { dialogTitleSlot } from '../../stores/dialogs.ts';
+import SlotOutlet from './SlotOutlet.vue';
 
 const {
+  open = true,
   width = 480,
   description = undefined,
   persistent = false,
   canConfirm = false,
 } = defineProps<{
   title: string;
+  open?: boolean | undefined;
   description?: string | undefined;
   width?: number | undefined;
   /** Whether the dialog stays open on a click outside it. Use this for forms, so that typed text is not lost. */
@@ -34,7 +37,7 @@ const {
    */
   canConfirm?: boolean | undefined;
 }>();
-const open = defineModel<boolean>('open', { required: true });
+const emit = defineEmits<{ close: []; 'update:open': [open: boolean] }>();
 const { t } = useText();
 const body = useTemplateRef<HTMLElement>('body');
 const footer = useTemplateRef<HTMLElement>('footer');
@@ -56,6 +59,7 @@ function setInitialFocus(event: Event): void {
   (
     first?.querySelector<HTMLElement>(CONTROL_SELECTOR) ??
     first ??
+    footer.value?.querySelector<HTMLElement>('[data-cancel]') ??
     footer.value?.querySelector<HTMLElement>('.secondary:not(:disabled)') ??
     dialog
   ).focus();
@@ -73,13 +77,18 @@ watch(
   { flush: 'post' },
 );
 
+function requestClose(): void {
+  emit('update:open', false);
+  emit('close');
+}
+
 function preventCloseIfPersistent(event: Event): void {
   if (persistent) event.preventDefault();
 }
 </script>
 
 <template>
-  <DialogRoot v-model:open="open">
+  <DialogRoot :open="open" @update:open="$event || requestClose()">
     <DialogPortal>
       <DialogOverlay class="scrim" />
       <DialogContent
@@ -91,7 +100,7 @@ function preventCloseIfPersistent(event: Event): void {
       >
         <header>
           <DialogTitle class="heading">{{ title }}</DialogTitle>
-          <DialogConnectionBadge />
+          <SlotOutlet :of="dialogTitleSlot" :props="{}" />
           <slot name="header" />
           <DialogClose class="close" :aria-label="t('common.close')"><X :size="16" aria-hidden="true" /></DialogClose>
         </header>

@@ -21,14 +21,14 @@ const {
   compact?: boolean | undefined;
 }>();
 
-const { t, any } = useText();
+const { t, tryTranslate } = useText();
 const copyText = useCopyToClipboard();
 const lines = computed(() => describeFailure(failure, title));
 const namesPath = computed(() =>
   lines.value.some((line) => line.split(/[.,:]?(?:\s|$)|[，。：（]/).includes(formatZnodePath(failure.path ?? ''))),
 );
 const cause = computed(() => formatPathsInText(String(failure.reason?.params['cause'] ?? '')));
-const hint = computed(() => (failure.hint === null ? undefined : any(failure.hint)));
+const hint = computed(() => (failure.hint === null ? undefined : tryTranslate(failure.hint)));
 const copied = ref<boolean>(false);
 
 async function copy(): Promise<void> {

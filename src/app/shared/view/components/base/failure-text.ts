@@ -23,11 +23,11 @@ export function describeFailure(failure: Failure, operation?: string): string[] 
 }
 
 function describeProblem({ kind, code, reason, message, messageKeyed }: Failure, hasHeading: boolean): string[] {
-  const { any, cause } = useText();
-  const reasonText = reason && any(reason.key, reason.params);
+  const { tryTranslate, translateBackend } = useText();
+  const reasonText = reason && tryTranslate(reason.key, reason.params);
   if (reasonText !== undefined) return [reasonText];
-  const category = any(`error.${code}`);
-  const text = cause(messageKeyed ?? message);
+  const category = tryTranslate(`error.${code}`);
+  const text = translateBackend(messageKeyed ?? message);
   if (category === undefined) return [text];
   // These messages add only the path, or the internal name of the rejected call.
   if (kind === 'server' || kind === 'denied' || code === 'NotUndoable') return [category];

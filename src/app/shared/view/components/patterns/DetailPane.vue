@@ -5,7 +5,7 @@
 import { X } from '@lucide/vue';
 import { useText } from '../../i18n/use-text.ts';
 import IconButton from '../base/IconButton.vue';
-import { useRegionLabel } from '#app/workbench/view/editor-group-context.ts';
+import { useRegionLabel } from '../../base/editor-group-context.ts';
 
 const { title, address = undefined } = defineProps<{
   title: string;

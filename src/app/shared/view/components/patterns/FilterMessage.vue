@@ -4,13 +4,16 @@ import type { KeyedMessage } from '#core/base/keyed-message.ts';
 import { useText } from '../../i18n/use-text.ts';
 
 defineProps<{ message: KeyedMessage }>();
-const { cause } = useText();
+const { translateBackend } = useText();
 </script>
 
 <template>
-  <span v-for="(part, at) in cause(message).split(/`(.+?)`(?!`)/)" :key="at" :class="{ 'mono syntax': at % 2 === 1 }">{{
-    part
-  }}</span>
+  <span
+    v-for="(part, at) in translateBackend(message).split(/`(.+?)`(?!`)/)"
+    :key="at"
+    :class="{ 'mono syntax': at % 2 === 1 }"
+    >{{ part }}</span
+  >
 </template>
 
 <style scoped>

@@ -17,13 +17,19 @@ const {
   action?: string | undefined;
 }>();
 const emit = defineEmits<{ action: [] }>();
-const { cause } = useText();
+const { translateBackend } = useText();
 const notice = computed(() => describeIncomplete(reasons));
 </script>
 
 <template>
   <ul v-if="notice" class="incomplete-note">
-    <FindingRow severity="info" :title="cause(notice)" :text="text" :repair="action" @repair="emit('action')" />
+    <FindingRow
+      severity="info"
+      :title="translateBackend(notice)"
+      :text="text"
+      :repair="action"
+      @repair="emit('action')"
+    />
   </ul>
 </template>
 

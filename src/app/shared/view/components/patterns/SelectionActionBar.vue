@@ -6,7 +6,7 @@
 import { Ellipsis, X } from '@lucide/vue';
 import { computed } from 'vue';
 import { useText } from '../../i18n/use-text.ts';
-import { useCommandHandler } from '../base/use-command.ts';
+import { useCommandHandler } from '../base/use-command-handler.ts';
 import Button from '../base/Button.vue';
 import IconButton from '../base/IconButton.vue';
 import DropdownMenu from '../base/DropdownMenu.vue';

@@ -7,9 +7,9 @@ import type { Failure } from '#app/shared/contract/shapes.ts';
 import { useText } from '../../i18n/use-text.ts';
 import Button from '../base/Button.vue';
 import ErrorNote from '../base/ErrorNote.vue';
-import { useCommandHandler } from '../base/use-command.ts';
+import { useCommandHandler } from '../base/use-command-handler.ts';
 import ViewHeader from './ViewHeader.vue';
-import { useRegionLabel } from '#app/workbench/view/editor-group-context.ts';
+import { useRegionLabel } from '../../base/editor-group-context.ts';
 
 const HEADER_SLOTS = ['badge', 'tools', 'status', 'about'] as const;
 

@@ -1,6 +1,6 @@
 <script setup lang="ts">
 /** A section of a view: a heading with an optional note and links (the `actions` slot), above a bordered box. */
-import { useRegionLabel } from '#app/workbench/view/editor-group-context.ts';
+import { useRegionLabel } from '../../base/editor-group-context.ts';
 
 defineProps<{
   title: string;

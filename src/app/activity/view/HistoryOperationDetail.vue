@@ -1,0 +1,289 @@
+<script setup lang="ts">
+/**
+ * Shows the znodes that one operation changed, compares the selected znode's previous and current state, and offers
+ * undo.
+ */
+import { Undo2 } from '@lucide/vue';
+import { computed, defineAsyncComponent, ref, shallowRef, watch } from 'vue';
+import { formatPathsInText, formatZnodePath } from '#core/values/readable-names.ts';
+import type { Failure } from '../../shared/contract/shapes.ts';
+import { translateDefaultLocalName } from '../../shared/view/i18n/default-local-names.ts';
+import { useFormat } from '../../shared/view/i18n/use-format.ts';
+import { useText } from '../../shared/view/i18n/use-text.ts';
+import { toUiFailure } from '../../shared/view/stores/backend.ts';
+import { useConnectionsStore } from '../../connections/view/stores/connections.ts';
+import { useDialogsStore } from '../../shared/view/stores/dialogs.ts';
+import {
+  useHistoryStore,
+  type HistoryEntriesPage,
+  type HistoryEntry,
+  type HistoryOperation,
+} from '../../history/view/stores/history.ts';
+import { useZnodeReaderStore } from './stores/node-snapshot.ts';
+import type { TransferZnodeDetails } from '../../jobs/view/stores/jobs.ts';
+import Button from '../../shared/view/components/base/Button.vue';
+import ErrorNote from '../../shared/view/components/base/ErrorNote.vue';
+import NodeName from '../../shared/view/components/base/NodeName.vue';
+import { useIsOnScreen } from '../../shared/view/components/base/use-is-on-screen.ts';
+import { formatOperationName, formatOperationPath } from '../../history/view/operation-text.ts';
+import { formatTarget, isOtherTarget } from '../../connections/contract/target.ts';
+
+const NodeDiff = defineAsyncComponent(() => import('../../jobs/view/NodeDiff.vue'));
+
+const { operation } = defineProps<{ operation: HistoryOperation }>();
+const { t, count } = useText();
+const { bytes, dateTime, number } = useFormat();
+const history = useHistoryStore();
+const connections = useConnectionsStore();
+const dialogs = useDialogsStore();
+const nodeSnapshots = useZnodeReaderStore();
+
+const PAGE_SIZE = 500;
+const page = shallowRef<HistoryEntriesPage | null>(null);
+const failure = shallowRef<Failure | null>(null);
+const selectedIndex = ref<number>(0);
+const previousNode = shallowRef<TransferZnodeDetails | null>(null);
+const currentNode = shallowRef<TransferZnodeDetails | null>(null);
+/**
+ * The ID of the open connection that the operation belongs to. Watchers depend only on this ID, because the other
+ * connection state changes with every request. This component's own requests would otherwise trigger them again.
+ */
+const connectionId = computed(
+  () => connections.list.find(({ profileId }) => profileId === operation.profileId)?.connectionId,
+);
+const isElsewhere = computed(() =>
+  isOtherTarget(operation.target, connections.byId.get(connectionId.value ?? '')?.target),
+);
+/** The session for reading the znode's current state. A new session triggers another read. */
+const session = computed(() => connections.liveSessions.get(connectionId.value ?? ''));
+const onScreen = useIsOnScreen();
+const entry = computed<HistoryEntry | undefined>(() =>
+  page.value?.entries.find(({ index }) => index === selectedIndex.value),
+);
+
+async function loadMore(): Promise<void> {
+  try {
+    const from = page.value?.entries.length ?? 0;
+    const next = await history.listEntries(operation.operationId, from, PAGE_SIZE);
+    page.value = { ...next, entries: [...(page.value?.entries ?? []), ...next.entries] };
+    // Entry 0 is missing if its line in the journal is damaged, so select the first entry that was loaded.
+    if (entry.value === undefined) selectedIndex.value = next.entries[0]?.index ?? 0;
+  } catch (thrown) {
+    failure.value = toUiFailure(thrown);
+  }
+}
+void loadMore();
+
+/**
+ * Reloads the entries after an undo. The operation's state stays `partly` after a second partial undo, so in that state
+ * the number of undos is watched instead.
+ */
+watch(
+  () => (operation.state === 'partly' ? history.undoCounts.get(operation.operationId) : operation.state),
+  async () => {
+    page.value = null;
+    await loadMore();
+  },
+);
+
+let latestRequestId = 0;
+watch(
+  [entry, session, onScreen],
+  async ([selectedEntry, activeSession, isOnScreen], [previousEntry]) => {
+    // Keep showing the loaded values while there is no session.
+    if (!isOnScreen || (selectedEntry === previousEntry && activeSession === undefined)) return;
+    const requestId = ++latestRequestId;
+    previousNode.value = null;
+    currentNode.value = null;
+    if (selectedEntry === undefined) return;
+    try {
+      const recordedNode = await history.readRecordedNode(operation.operationId, selectedEntry.index);
+      const liveNode =
+        connectionId.value === undefined || activeSession === undefined
+          ? null
+          : await nodeSnapshots.read(connectionId.value, selectedEntry.path);
+      if (requestId !== latestRequestId) return;
+      previousNode.value = recordedNode;
+      currentNode.value = liveNode;
+      failure.value = null;
+    } catch (thrown) {
+      if (requestId === latestRequestId) failure.value = toUiFailure(thrown);
+    }
+  },
+  { immediate: true },
+);
+
+function describeEntry({ action, undone, obstacle }: HistoryEntry): string {
+  if (undone) return t(action === 'create' ? 'history.takenAway' : 'history.undone');
+  const done = t(`history.actions.${action}`);
+  return obstacle === undefined ? done : t(`history.obstacles.${obstacle}`, { action: done });
+}
+
+function undo(indexes: readonly number[] | null): void {
+  if (connectionId.value !== undefined)
+    dialogs.open({ kind: 'undo', connectionId: connectionId.value, operation, indexes });
+}
+</script>
+
+<template>
+  <section class="operation" :aria-label="formatZnodePath(operation.path)">
+    <header>
+      <h2>{{ formatOperationName(operation) }}</h2>
+      <span class="mono truncate muted">{{ formatPathsInText(formatOperationPath(operation)) }}</span>
+      <span class="muted small numeric"
+        >{{ translateDefaultLocalName(operation.ensemble) }}, {{ dateTime(operation.atMs) }}</span
+      >
+      <span class="fill" />
+      <Button
+        v-if="entry && operation.nodes > 1"
+        size="small"
+        :disabled="!connectionId || entry.undone"
+        @click="undo([entry.index])"
+      >
+        {{ t(entry.action === 'create' ? 'history.takeAway' : 'history.undoOne') }}
+      </Button>
+      <Button
+        size="small"
+        variant="primary"
+        :icon="Undo2"
+        :disabled="!connectionId || operation.state === 'undone'"
+        @click="undo(null)"
+      >
+        {{ t(operation.nodes > 1 ? 'history.undoAll' : 'history.undoAsks') }}
+      </Button>
+    </header>
+    <p v-if="!connectionId" class="line">
+      {{ t('history.notConnected', { name: translateDefaultLocalName(operation.ensemble) }) }}
+    </p>
+    <p v-else-if="isElsewhere && operation.target" class="line problem">
+      {{ t('history.otherTarget', { target: formatTarget(operation.target) }) }}
+    </p>
+    <p v-if="operation.state !== 'done'" class="line">{{ t(`history.states.${operation.state}`) }}</p>
+    <p v-if="page?.damaged" class="line problem">{{ count('history.damaged', page.damaged) }}</p>
+    <ErrorNote v-if="failure" class="note" :failure="failure" :title="t('history.failed')" />
+    <div class="entries" role="listbox" :aria-label="t('history.entries')">
+      <button
+        v-for="each in page?.entries ?? []"
+        :key="each.index"
+        type="button"
+        class="entry"
+        role="option"
+        :class="{ selected: each.index === selectedIndex, undone: each.undone }"
+        :aria-selected="each.index === selectedIndex"
+        @click="selectedIndex = each.index"
+      >
+        <NodeName :path="each.path" />
+        <span class="small" :class="each.obstacle && !each.undone ? 'problem' : 'muted'">{{
+          describeEntry(each)
+        }}</span>
+        <span class="small muted numeric">{{
+          each.action === 'create' || each.obstacle === 'notRecorded' ? '' : bytes(each.dataLength)
+        }}</span>
+      </button>
+      <Button v-if="page && page.entries.length < page.total" size="small" variant="ghost" @click="loadMore">
+        {{ number(page.entries.length) }} / {{ count('history.nodes', page.total) }}
+      </Button>
+    </div>
+    <NodeDiff
+      v-if="previousNode && entry?.obstacle !== 'notRecorded'"
+      class="sides"
+      :path="entry?.path ?? ''"
+      :a="entry?.action === 'create' ? null : previousNode"
+      :b="currentNode"
+      :label-a="t('history.was')"
+      :label-b="t('history.now')"
+    />
+  </section>
+</template>
+
+<style scoped>
+.operation {
+  display: flex;
+  flex-direction: column;
+  height: 100%;
+}
+
+header {
+  display: flex;
+  flex: none;
+  flex-wrap: wrap;
+  align-items: center;
+  gap: var(--s-1) var(--s-2);
+  min-height: 40px;
+  padding: var(--s-1) var(--s-4);
+  border-bottom: 1px solid var(--line);
+  white-space: nowrap;
+}
+
+h2 {
+  font-size: var(--text-md);
+  font-weight: var(--weight-strong);
+}
+
+.fill {
+  flex: 1;
+}
+
+.muted {
+  color: var(--text-muted);
+}
+
+.small {
+  font-size: var(--text-sm);
+}
+
+.line,
+.note {
+  margin: var(--s-2) var(--s-4) 0;
+  color: var(--text-muted);
+  font-size: var(--text-sm);
+}
+
+.problem {
+  color: var(--danger);
+}
+
+.entries {
+  flex: 0 1 auto;
+  min-height: 26px;
+  max-height: 38%;
+  overflow: auto;
+  border-bottom: 1px solid var(--line);
+}
+
+.entry {
+  display: grid;
+  grid-template-columns: 1fr minmax(110px, auto) 76px;
+  gap: var(--s-3);
+  width: 100%;
+  height: 22px;
+  align-items: center;
+  padding: 0 var(--s-4);
+  text-align: start;
+}
+
+.entry .numeric {
+  text-align: end;
+}
+
+.entry:hover {
+  background: var(--bg-hover);
+}
+
+.entry.selected {
+  background: var(--bg-selected);
+}
+
+.entry:focus-visible {
+  outline-offset: -2px;
+}
+
+.entry.undone .mono {
+  color: var(--text-muted);
+}
+
+.sides {
+  flex: 1;
+  padding: var(--s-2) var(--s-4) var(--s-3);
+}
+</style>

@@ -1,0 +1,197 @@
+<script setup lang="ts">
+/** Previews an undo, and asks how to handle znodes that have changed since the operation. */
+import { computed, onWatcherCleanup, ref, shallowRef, watch } from 'vue';
+import { getZnodeName } from '#core/model/znode-path.ts';
+import { formatPathsInText, formatZnodeLabel, matchesTypedZnodeName } from '#core/values/readable-names.ts';
+import type { Failure } from '../../shared/contract/shapes.ts';
+import { useText } from '../../shared/view/i18n/use-text.ts';
+import { toUiFailure } from '../../shared/view/stores/backend.ts';
+import { useConnectionsStore } from '../../connections/view/stores/connections.ts';
+import { useHistoryStore, type HistoryOperation, type UndoPreview } from '../../history/view/stores/history.ts';
+import { useJobsStore } from '../../jobs/view/stores/jobs.ts';
+import Button from '../../shared/view/components/base/Button.vue';
+import AllowWritesButton from '../../connections/view/AllowWritesButton.vue';
+import ConnectionBadge from '../../connections/view/ConnectionBadge.vue';
+import Dialog from '../../shared/view/components/base/Dialog.vue';
+import ErrorNote from '../../shared/view/components/base/ErrorNote.vue';
+import LoadingIndicator from '../../shared/view/components/base/LoadingIndicator.vue';
+import Select from '../../shared/view/components/base/Select.vue';
+import TextField from '../../shared/view/components/base/TextField.vue';
+import { useRequest } from '../../shared/view/base/use-request.ts';
+import JobRoute from '../../jobs/view/JobRoute.vue';
+import { useJobOutcomeReporter } from '../../jobs/view/use-job-outcome-reporter.ts';
+import { formatOperationName, formatOperationPath, formatUndoSummary } from '../../history/view/operation-text.ts';
+import UndoPreviewList from './UndoPreviewList.vue';
+import Checkbox from '../../shared/view/components/base/Checkbox.vue';
+import HistorySpaceWarning from '../../history/view/HistorySpaceWarning.vue';
+
+const { connectionId, operation, indexes } = defineProps<{
+  connectionId: string;
+  operation: HistoryOperation;
+  indexes: readonly number[] | null;
+}>();
+const emit = defineEmits<{ close: [] }>();
+const { t, count } = useText();
+const history = useHistoryStore();
+const reportJobOutcome = useJobOutcomeReporter();
+const connections = useConnectionsStore();
+const jobs = useJobsStore();
+
+const conflicts = ref<'leave' | 'overwrite'>('leave');
+const typedName = ref<string>('');
+const { busy, failure, attempt } = useRequest();
+const name = computed(() => getZnodeName(operation.path) || '/');
+/** The path of a move's operation is the common ancestor of both sides, which is not what was moved. */
+const moveJob = computed(() => (operation.job === 'move' ? jobs.byId.get(operation.jobId ?? '') : undefined));
+const connection = computed(() => connections.byId.get(connectionId));
+const servers = computed(() => (connection.value ? connection.value.servers.join(', ') + connection.value.chroot : ''));
+const preview = shallowRef<UndoPreview | null>(null);
+const previewFailure = shallowRef<Failure | null>(null);
+/** Why the connection may not be the ensemble on which the operation ran. */
+const targetMismatch = shallowRef<Failure | null>(null);
+const confirmTarget = ref<boolean>(false);
+const nodeCount = computed(() => preview.value?.total ?? indexes?.length ?? operation.nodes);
+/** The number of znodes to revert, without those that the preview found to be skipped. */
+const changeCount = computed(
+  () => nodeCount.value - (preview.value?.items.filter(({ reason }) => reason !== null).length ?? 0),
+);
+/** The summary of a create states its exceptions itself, so only it counts the skipped znodes too. */
+const summaryCount = computed(() => (operation.kind === 'create' ? nodeCount.value : changeCount.value));
+/** Whether the operation can mix creates, updates and deletes, as a job or an undo can. */
+const isMixed = computed(() => operation.kind === 'transfer' || operation.kind === 'undo');
+const mayRecreate = computed(() => operation.kind === 'delete' || (isMixed.value && operation.job !== 'setAcl'));
+/**
+ * Whether the user must type the znode's name to confirm the undo. This is required if the connection is marked as
+ * production and the undo affects more than one znode. All recursive operations follow the same rule.
+ */
+const requiresTypedName = computed(() => connection.value?.environment === 'production' && nodeCount.value > 1);
+const canUndo = computed(
+  () =>
+    connection.value?.readOnly === false &&
+    preview.value !== null &&
+    changeCount.value > 0 &&
+    (!requiresTypedName.value || matchesTypedZnodeName(typedName.value, name.value)),
+);
+const open = computed({ get: () => true, set: (next) => next || emit('close') });
+
+const describeChoice = (choice: 'leave' | 'overwrite'): string =>
+  t(`history.conflictChoices.${choice === 'overwrite' && operation.kind === 'create' ? 'delete' : choice}`);
+
+async function loadPreview(): Promise<void> {
+  const controller = new AbortController();
+  onWatcherCleanup(() => controller.abort());
+  preview.value = null;
+  previewFailure.value = null;
+  const request = {
+    connectionId,
+    operationId: operation.operationId,
+    conflicts: conflicts.value,
+    confirmTarget: confirmTarget.value,
+  };
+  try {
+    const result = await history.previewUndo({ ...request, indexes: indexes && [...indexes] }, controller.signal);
+    if (!controller.signal.aborted) preview.value = result;
+  } catch (thrown) {
+    if (controller.signal.aborted) return;
+    const cause = toUiFailure(thrown);
+    if (cause.code === 'TargetUnconfirmed' || cause.code === 'OtherEnsemble') targetMismatch.value = cause;
+    else previewFailure.value = cause;
+  }
+}
+watch([conflicts, confirmTarget, () => connections.liveSessions.get(connectionId)], () => void loadPreview(), {
+  immediate: true,
+});
+
+async function undo(): Promise<void> {
+  if (!canUndo.value || busy.value) return;
+  await attempt(async () => {
+    const job = await history.undo(connectionId, operation.operationId, indexes, conflicts.value, confirmTarget.value);
+    await reportJobOutcome(job);
+    emit('close');
+  });
+}
+</script>
+
+<template>
+  <Dialog
+    v-model:open="open"
+    :title="t(operation.kind === 'undo' ? 'history.redoTitle' : 'history.undoTitle', { name: formatZnodeLabel(name) })"
+    :width="600"
+    :can-confirm="preview !== null && targetMismatch === null"
+  >
+    <div v-if="moveJob" class="path">
+      <span>{{ formatOperationName(operation) }}</span>
+      <JobRoute :job="moveJob" />
+    </div>
+    <p v-else class="path">
+      <ConnectionBadge :connection-id="connectionId" />
+      <span>{{ formatOperationName(operation) }}</span>
+      <span class="mono">{{ formatPathsInText(formatOperationPath(operation)) }}</span>
+    </p>
+    <p v-if="summaryCount > 0">{{ formatUndoSummary(operation, summaryCount) }}</p>
+    <p v-if="mayRecreate" class="limits">{{ t('history.limits') }}</p>
+    <template v-if="targetMismatch">
+      <ErrorNote class="field" :failure="targetMismatch" />
+      <Checkbox v-model="confirmTarget" class="field" :label="t('history.confirmTarget', { servers })" />
+    </template>
+    <UndoPreviewList v-if="preview" :preview="preview" />
+    <ErrorNote v-else-if="previewFailure" class="field" :failure="previewFailure" :title="t('history.previewFailed')" />
+    <LoadingIndicator v-else-if="!targetMismatch || confirmTarget" class="loading" />
+    <HistorySpaceWarning v-if="preview" :bytes="preview.undoBytes" :undoes="operation.operationId" />
+    <p v-if="connection?.readOnly" class="problem">
+      {{ t('history.readOnly') }} <AllowWritesButton :connection-id="connectionId" />
+    </p>
+    <Select
+      v-model="conflicts"
+      class="field"
+      :label="t('history.conflicts')"
+      :options="(['leave', 'overwrite'] as const).map((value) => ({ value, label: describeChoice(value) }))"
+    />
+    <ErrorNote v-if="failure" class="field" :failure="failure" :title="t('history.undoFailed')" />
+    <template #confirm>
+      <TextField
+        v-if="requiresTypedName"
+        v-model="typedName"
+        mono
+        :label="t('common.typeName', { name: formatZnodeLabel(name), connection: connection?.name ?? '' })"
+        @keydown.enter="undo"
+      />
+    </template>
+    <template #footer>
+      <Button @click="emit('close')">{{ t('common.cancel') }}</Button>
+      <Button :variant="targetMismatch ? 'danger' : 'primary'" :disabled="!canUndo" :busy="busy" @click="undo">{{
+        count('history.undoCount', changeCount)
+      }}</Button>
+    </template>
+  </Dialog>
+</template>
+
+<style scoped>
+.loading {
+  height: 64px;
+}
+
+.path {
+  display: flex;
+  flex-wrap: wrap;
+  align-items: center;
+  gap: 0 var(--s-2);
+  margin-bottom: var(--s-2);
+  color: var(--text-muted);
+  overflow-wrap: anywhere;
+}
+
+.limits {
+  margin-top: var(--s-2);
+  color: var(--text-muted);
+}
+
+.problem {
+  margin-top: var(--s-2);
+  color: var(--danger);
+}
+
+.field {
+  margin-top: var(--s-3);
+}
+</style>

@@ -1,0 +1,77 @@
+<script setup lang="ts">
+/** Shows why a preview failed, with the way out, and the warnings that apply to the selected rows. */
+import { computed } from 'vue';
+import { isUncomparedKind, JOB_WARNING_KINDS, type JobWarning } from '#core/model/job-warnings.ts';
+import { toAbsolutePath } from '#core/model/relative-path.ts';
+import HistorySpaceWarning from '#app/history/view/HistorySpaceWarning.vue';
+import JobCounterNotes from '#app/jobs/view/JobCounterNotes.vue';
+import JobWarnings from '#app/jobs/view/JobWarnings.vue';
+import Button from '#app/shared/view/components/base/Button.vue';
+import ErrorNote from '#app/shared/view/components/base/ErrorNote.vue';
+import { useText } from '#app/shared/view/i18n/use-text.ts';
+import NoticeBar from '#app/shared/view/components/base/NoticeBar.vue';
+import CreateParentButton from './CreateParentButton.vue';
+import type { ReviewRow } from './review-selection.ts';
+import type { ReviewableJobSpec } from '#app/jobs/contract/jobs.ts';
+import { isFromSnapshot } from './review-text.ts';
+import type { FinishedPreview } from './use-review-preview.ts';
+
+const MAX_WARNING_PATHS = 3;
+
+const { preview, selectedRows } = defineProps<{ preview: FinishedPreview; selectedRows: readonly ReviewRow[] }>();
+const emit = defineEmits<{ change: [work: ReviewableJobSpec]; refresh: [] }>();
+const { t, count } = useText();
+
+const reasonKey = computed(() => preview.job.failure?.reason?.key);
+const warnings = computed((): readonly JobWarning[] => {
+  if (preview.isCut) return preview.job.warnings ?? [];
+  return JOB_WARNING_KINDS.flatMap((kind) => {
+    if (isUncomparedKind(kind)) return preview.job.warnings?.find((each) => each.kind === kind) ?? [];
+    const rows = selectedRows.filter((row) => row.warnings?.includes(kind));
+    const paths = rows.slice(0, MAX_WARNING_PATHS).map(({ path }) => toAbsolutePath(preview.work.path, path));
+    return rows.length === 0 ? [] : { kind, count: rows.length, paths };
+  });
+});
+const isLockedOut = computed(() => preview.work.acl && warnings.value.some(({ kind }) => kind === 'lockout'));
+const hidesModes = computed(() => preview.rows.some(({ review }) => review?.isModeUnknown));
+/** Counters that are only higher than the source's are normal after any write, and need no attention. */
+const showsCounters = computed(() => preview.work.keepCounters === true || Boolean(preview.job.counters?.behind.count));
+
+function acceptEditedFile(): void {
+  const { work } = preview;
+  if (work.kind === 'write' && work.from.kind === 'file')
+    emit('change', { ...work, from: { ...work.from, edited: true } });
+}
+</script>
+
+<template>
+  <NoticeBar
+    v-if="preview.job.failure?.code === 'NotInFile' && isFromSnapshot(preview.work)"
+    :text="t('jobReview.notInSnapshot', { path: preview.work.path })"
+  />
+  <ErrorNote v-else-if="preview.job.failure" :failure="preview.job.failure" :title="t('jobReview.failed')">
+    <template v-if="reasonKey === 'reason.editedExport'" #default>
+      <Button size="small" @click="acceptEditedFile">{{ t('jobs.preview.takeEdited') }}</Button>
+    </template>
+  </ErrorNote>
+  <CreateParentButton
+    v-if="reasonKey === 'reason.noParent'"
+    :connection-id="preview.work.connectionId"
+    :path="preview.work.path"
+    @created="emit('refresh')"
+  />
+  <NoticeBar
+    v-if="preview.isCut"
+    severity="warning"
+    :text="count('jobReview.cut', preview.unlistedCreates, { listed: preview.rows.length })"
+  />
+  <JobWarnings :warnings="warnings" />
+  <NoticeBar v-if="isLockedOut" :text="t('jobReview.withoutAcls')" />
+  <NoticeBar
+    v-if="hidesModes"
+    :severity="preview.work.kind === 'move' ? 'warning' : 'info'"
+    :text="t('jobReview.modeUnknown')"
+  />
+  <HistorySpaceWarning :bytes="preview.job.undoBytes ?? 0" />
+  <JobCounterNotes v-if="showsCounters" :job="preview.job" />
+</template>

@@ -1,0 +1,81 @@
+<script setup lang="ts">
+/** The status line of a review: the source's consistency, the counts, and whether the job is atomic and undoable. */
+import { computed, shallowRef, watch } from 'vue';
+import { countUncompared, hasAclRisk } from '#core/model/job-warnings.ts';
+import { formatHexId } from '#core/model/zxid.ts';
+import type { ExportFileSummary } from '#app/jobs/contract/export-files.ts';
+import { countWrittenNodes, useJobsStore } from '#app/jobs/view/stores/jobs.ts';
+import { useText } from '#app/shared/view/i18n/use-text.ts';
+import type { AtomicityObstacle, ReviewRow } from './review-selection.ts';
+import { isUncomparedRow } from './review-text.ts';
+import type { FinishedPreview } from './use-review-preview.ts';
+
+const { preview, selectedRows } = defineProps<{
+  preview: FinishedPreview;
+  selectedRows: readonly ReviewRow[];
+  obstacle: AtomicityObstacle | null;
+}>();
+const { t, count } = useText();
+const jobs = useJobsStore();
+const info = shallowRef<ExportFileSummary | null>(null);
+
+const file = computed(() => {
+  const { work } = preview.job;
+  return work.kind === 'write' && work.from.kind === 'file' && work.from.at === undefined ? work.from.file : null;
+});
+watch(
+  file,
+  async (requested) => {
+    info.value = null;
+    const found = requested === null ? null : await jobs.fileInfo(requested).catch(() => null);
+    if (requested === file.value) info.value = found;
+  },
+  { immediate: true },
+);
+const ephemerals = computed(() => preview.rows.length - preview.shownRows.length);
+const unproven = computed(() => countUncompared(preview.job.warnings));
+const uncompared = computed(() => preview.rows.filter(isUncomparedRow).length);
+/** These znodes differ too, although the job cannot write them. */
+const unwritable = computed(
+  () =>
+    preview.rows.filter(
+      ({ action, differences, reason }) =>
+        action === 'fail' || (action === 'leave' && (differences.length > 0 || reason === 'hasChildren')),
+    ).length,
+);
+const skipped = computed(
+  () => preview.job.counts.leave + preview.job.counts.fail - ephemerals.value - uncompared.value,
+);
+const omitsExtra = computed(() => preview.work.kind === 'write' && !preview.work.removeExtra);
+const isUndoable = computed(
+  () =>
+    preview.job.warnings?.some(({ kind }) => kind === 'undoLimit') !== true &&
+    selectedRows.every(({ warnings = [] }) => warnings.every((kind) => hasAclRisk([kind]))),
+);
+</script>
+
+<template>
+  <span v-if="info?.consistent && info.zxid !== null">{{
+    t('jobs.consistency.at', { zxid: formatHexId(info.zxid) })
+  }}</span>
+  <span v-else-if="info?.format === 'zooscope'" class="warning">{{ t('jobs.consistency.unproven') }}</span>
+  <span>{{ count('compare.differences', countWrittenNodes(preview.job) + unwritable) }}</span>
+  <span>{{ count('jobReview.identical', preview.job.counts.same - unproven) }}</span>
+  <span v-if="unproven + uncompared > 0" class="warning">{{ count('compare.uncompared', unproven + uncompared) }}</span>
+  <span v-if="skipped > 0">{{ count('jobReview.skipped', skipped) }}</span>
+  <span v-if="ephemerals > 0">{{ count('jobReview.ephemerals', ephemerals) }}</span>
+  <span v-if="omitsExtra">{{ t('jobReview.extraOmitted') }}</span>
+  <span v-if="!preview.work.acl">{{ t('jobReview.aclsOmitted') }}</span>
+  <template v-if="selectedRows.length > 0">
+    <span>{{ t(`jobReview.atomicity.${obstacle ?? 'atomic'}`) }}</span>
+    <span :class="{ warning: !isUndoable }">{{
+      t(isUndoable ? 'jobReview.undoable' : 'jobReview.partlyUndoable')
+    }}</span>
+  </template>
+</template>
+
+<style scoped>
+.warning {
+  color: var(--warning);
+}
+</style>

@@ -1,0 +1,88 @@
+<script setup lang="ts">
+/** The differences of a review: what differs, what the job will do about it, and when the znode was last modified. */
+import { computed } from 'vue';
+import { needsExplicitSelection } from '#core/model/job-warnings.ts';
+import DifferenceList from '../DifferenceList.vue';
+import { useFormat } from '#app/shared/view/i18n/use-format.ts';
+import { useText } from '#app/shared/view/i18n/use-text.ts';
+import { isSelectable, type ReviewRow } from './review-selection.ts';
+import { describeRowDifference, describeRowEffect, getReviewKind, isFromSnapshot } from './review-text.ts';
+import type { FinishedPreview } from './use-review-preview.ts';
+
+const { preview, selected } = defineProps<{ preview: FinishedPreview; selected: ReadonlySet<string> }>();
+const active = defineModel<number>('active', { required: true });
+const emit = defineEmits<{ check: [rows: readonly ReviewRow[], isChecked: boolean] }>();
+const { t } = useText();
+const { shortTime, dateTime } = useFormat();
+
+const kind = computed(() => getReviewKind(preview.work));
+const differenceHeading = computed(() => {
+  if (kind.value !== 'putBack') return t('compare.difference');
+  return t(`jobReview.columns.${isFromSnapshot(preview.work) ? 'sinceSnapshot' : 'sinceThen'}`);
+});
+
+const describeEffect = (row: ReviewRow): string =>
+  describeRowEffect(row, selected.has(row.path), preview.changed.has(row.path));
+
+function getEffectClass(row: ReviewRow): string {
+  if (row.action === 'fail') return 'danger';
+  if (!selected.has(row.path))
+    return isSelectable(row) && (preview.changed.has(row.path) || needsExplicitSelection(row.warnings))
+      ? 'warning'
+      : 'muted';
+  return row.action === 'remove' ? 'danger' : row.warnings?.length ? 'warning' : '';
+}
+</script>
+
+<template>
+  <DifferenceList
+    v-model:active="active"
+    class="review-table"
+    :rows="preview.shownRows"
+    :checked="selected"
+    :can-check="isSelectable"
+    :root="preview.work.path"
+    @check="(rows, isChecked) => emit('check', rows, isChecked)"
+  >
+    <template #head>
+      <span class="truncate">{{ differenceHeading }}</span>
+      <span class="truncate">{{ t(`jobReview.columns.${kind}`) }}</span>
+      <span class="truncate">{{ t('jobReview.columns.modified') }}</span>
+    </template>
+    <template #default="{ row }">
+      <span class="truncate">{{ describeRowDifference(row, kind) }}</span>
+      <span class="truncate" :class="getEffectClass(row)" :title="describeEffect(row)">{{ describeEffect(row) }}</span>
+      <span v-if="row.review?.modifiedMs" class="truncate numeric" :title="dateTime(row.review.modifiedMs)">{{
+        shortTime(row.review.modifiedMs, preview.job.startedAtMs)
+      }}</span>
+      <span v-else>–</span>
+    </template>
+  </DifferenceList>
+</template>
+
+<style scoped>
+.review-table {
+  --columns: minmax(0, 8fr) minmax(0, 5fr) minmax(0, 10fr) minmax(0, 3fr);
+}
+
+/* Most rows are checked, so the highlight marks the row whose diff is shown. */
+.review-table :deep(.rows .row) {
+  background: none;
+}
+
+.review-table :deep(.rows .row.active) {
+  background: var(--bg-selected);
+}
+
+.muted {
+  color: var(--text-muted);
+}
+
+.danger {
+  color: var(--danger);
+}
+
+.warning {
+  color: var(--warning);
+}
+</style>

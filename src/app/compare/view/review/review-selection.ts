@@ -1,0 +1,152 @@
+/** Pure functions that decide which rows of a review are selected, and whether they can be applied atomically. */
+
+import { needsExplicitSelection } from '#core/model/job-warnings.ts';
+import { getRelativeParent } from '#core/model/relative-path.ts';
+import { setDifferencesChecked } from '../difference-selection.ts';
+import type { ReviewableJobSpec, TransferZnodeDetails, TransferZnodeResult } from '#app/jobs/contract/jobs.ts';
+import type { ReviewSelection } from '#app/jobs/contract/review.ts';
+
+export type ReviewRow = TransferZnodeResult;
+
+/** The differences that a preview found, in tree order. */
+export interface ReviewList {
+  readonly rows: readonly ReviewRow[];
+  /** The number of missing znodes that did not fit in the list. They are created without being selected. */
+  readonly unlistedCreates: number;
+}
+
+export const isSelectable = ({ action, review }: ReviewRow): boolean =>
+  review?.token != null && action !== 'leave' && action !== 'fail';
+
+/** Returns the znode as the job leaves it if the row is selected. The result has no stat, which no job copies. */
+export function predictZnode(
+  { action, differences, review }: ReviewRow,
+  source: TransferZnodeDetails | null,
+  target: TransferZnodeDetails | null,
+): TransferZnodeDetails | null {
+  const base = action === 'create' ? source : target;
+  if (action === 'remove' || base === null) return null;
+  const { data } = differences.includes('data') ? (source ?? base) : base;
+  return { ...base, data, stat: null, ...(review?.acl && { acl: review.acl, aclMasked: false }) };
+}
+
+/**
+ * Omits the ephemeral znodes, which no job writes or deletes. A service registry has thousands of them, and they would
+ * bury the differences. Those that prevent a deletion are shown, and so are all of those that a move leaves behind.
+ */
+export function listShownRows(rows: readonly ReviewRow[], kind: ReviewableJobSpec['kind']): readonly ReviewRow[] {
+  if (kind === 'move') return rows;
+  const undeletable = new Set<string | null>(
+    rows.filter(({ reason }) => reason === 'hasChildren').map(({ path }) => path),
+  );
+  return rows.filter(
+    ({ path, action, reason }) =>
+      action !== 'leave' || reason !== 'ephemeral' || undeletable.has(getRelativeParent(path)),
+  );
+}
+
+const isSafeDefault = (row: ReviewRow): boolean =>
+  isSelectable(row) && row.action !== 'remove' && !needsExplicitSelection(row.warnings);
+
+/** Removes each create whose parent stays missing, and each deletion whose child stays. */
+function dropIncomplete(rows: readonly ReviewRow[], selected: Set<string>): Set<string> {
+  const actions = new Map(rows.map(({ path, action }) => [path, action]));
+  for (const { path, action } of rows) {
+    const parent = getRelativeParent(path);
+    if (action === 'create' && parent !== null && actions.get(parent) === 'create' && !selected.has(parent))
+      selected.delete(path);
+  }
+  for (const { path } of rows.toReversed()) {
+    const parent = getRelativeParent(path);
+    if (parent !== null && actions.get(parent) === 'remove' && !selected.has(path)) selected.delete(parent);
+  }
+  return selected;
+}
+
+export interface EarlierReview {
+  readonly rows: readonly ReviewRow[];
+  readonly selected: ReadonlySet<string>;
+  /** The rows that were ever cleared. They stay so, even if other options alter or hide them in between. */
+  readonly cleared?: ReadonlySet<string>;
+  /** Whether the same job was previewed again, so that a new or altered row is the work of another client. */
+  readonly isRefresh: boolean;
+}
+
+/** Returns the rows that start selected. A row that the user has already seen keeps its state. */
+export function preselectRows(rows: readonly ReviewRow[], earlier: EarlierReview | null = null): Set<string> {
+  const tokens = new Map(earlier?.rows.map(({ path, review }) => [path, review?.token]));
+  const starts = (row: ReviewRow): boolean =>
+    earlier !== null && isSelectable(row) && tokens.get(row.path) === row.review?.token
+      ? earlier.selected.has(row.path)
+      : earlier?.isRefresh !== true && earlier?.cleared?.has(row.path) !== true && isSafeDefault(row);
+  return dropIncomplete(rows, new Set(rows.filter(starts).map(({ path }) => path)));
+}
+
+/** Returns the rows that another client has changed since the user first saw the list. */
+export function findChangedRows(
+  rows: readonly ReviewRow[],
+  earlier: { readonly rows: readonly ReviewRow[]; readonly changed: ReadonlySet<string> },
+): Set<string> {
+  const tokens = new Map(earlier.rows.map(({ path, review }) => [path, review?.token]));
+  const hasChanged = ({ path, review }: ReviewRow): boolean =>
+    earlier.changed.has(path) || tokens.get(path) !== review?.token;
+  return new Set(rows.filter(hasChanged).map(({ path }) => path));
+}
+
+/** Selects or clears rows, together with the ancestors and descendants that depend on them. */
+export function setRowsSelected(
+  rows: readonly ReviewRow[],
+  selected: ReadonlySet<string>,
+  changed: readonly ReviewRow[],
+  isSelected: boolean,
+): Set<string> {
+  const next = setDifferencesChecked(rows.filter(isSelectable), selected, changed, isSelected);
+  const missing = new Set(rows.filter(({ action }) => action === 'create').map(({ path }) => path));
+  for (const { path } of isSelected ? changed.filter(isSelectable) : [])
+    for (let at = getRelativeParent(path); at !== null && missing.has(at) && !next.has(at); at = getRelativeParent(at))
+      next.add(at);
+  return dropIncomplete(rows, next);
+}
+
+export type AtomicityObstacle = 'move' | 'counters' | 'rate' | 'acl' | 'mode' | 'size';
+
+export interface ReviewSettings {
+  readonly work: ReviewableJobSpec;
+  readonly nodesPerSecondMax: number | null;
+  /** The target's jute.maxbuffer. */
+  readonly requestBytesMax: number;
+}
+
+/** Returns why the selected rows cannot be written in one multi, or null if they can. */
+export function findAtomicityObstacle(
+  { rows, unlistedCreates }: ReviewList,
+  { work, nodesPerSecondMax, requestBytesMax }: ReviewSettings,
+): AtomicityObstacle | null {
+  if (work.kind === 'move') return 'move';
+  if (work.keepCounters === true) return 'counters';
+  if (nodesPerSecondMax !== null) return 'rate';
+  const unfit = rows.find(({ review }) => review?.multiBytes == null);
+  if (unfit !== undefined) return unfit.action === 'create' && unfit.kind !== 'persistent' ? 'mode' : 'acl';
+  const bytes = rows.reduce((sum, { review }) => sum + (review?.multiBytes ?? 0), 0);
+  // The transaction must fit too, and it is larger than the request if the server expands or inherits ACLs.
+  return unlistedCreates > 0 || bytes > requestBytesMax / 2 ? 'size' : null;
+}
+
+/** Returns the job that applies the selected rows. */
+export function planReviewedJob(
+  { rows, unlistedCreates }: ReviewList,
+  selected: ReadonlySet<string>,
+  settings: ReviewSettings,
+): { readonly work: ReviewableJobSpec; readonly selection: ReviewSelection } {
+  const chosen = rows.filter(({ path }) => selected.has(path));
+  const { work } = settings;
+  return {
+    // Without deletions, the job need not scan the whole target.
+    work: work.kind === 'write' ? { ...work, removeExtra: chosen.some(({ action }) => action === 'remove') } : work,
+    selection: {
+      rows: chosen.map(({ path, review }) => ({ path, token: review?.token ?? '' })),
+      createsAfter: unlistedCreates > 0 ? (rows.at(-1)?.path ?? null) : null,
+      atomic: findAtomicityObstacle({ rows: chosen, unlistedCreates }, settings) === null,
+    },
+  };
+}

@@ -1,0 +1,111 @@
+/** Runs the dry run of a review, loads its differences, and tracks which ones are selected. */
+
+import { computed, onBeforeUnmount, ref, shallowRef, watch } from 'vue';
+import { MAX_REVIEW_ROWS } from '#app/jobs/contract/review.ts';
+import { isJobActive, useJobsStore, type TransferJob } from '#app/jobs/view/stores/jobs.ts';
+import type { Failure } from '#app/shared/contract/shapes.ts';
+import { useIsOnScreen } from '#app/shared/view/components/base/use-is-on-screen.ts';
+import { toUiFailure } from '#app/shared/view/stores/backend.ts';
+import {
+  findChangedRows,
+  listShownRows,
+  preselectRows,
+  setRowsSelected,
+  type ReviewList,
+  type ReviewRow,
+} from './review-selection.ts';
+import type { ReviewableJobSpec } from '#app/jobs/contract/jobs.ts';
+
+const PAGE_SIZE = 1_000;
+
+export interface FinishedPreview extends ReviewList {
+  readonly job: TransferJob;
+  /** The request that was previewed. Only this one may be applied. */
+  readonly work: ReviewableJobSpec;
+  readonly isCut: boolean;
+  readonly shownRows: readonly ReviewRow[];
+  /** The paths of the rows that a refresh has found altered, and has therefore cleared. */
+  readonly changed: ReadonlySet<string>;
+}
+
+async function loadRows(job: TransferJob, isCurrent: () => boolean): Promise<ReviewList & { isCut: boolean }> {
+  const rows: ReviewRow[] = [];
+  let total = 1;
+  while (rows.length < Math.min(total, MAX_REVIEW_ROWS) && isCurrent()) {
+    const page = await useJobsStore().items(job.jobId, null, rows.length, PAGE_SIZE);
+    rows.push(...page.items);
+    total = page.total;
+  }
+  const unlistedCreates = job.counts.create - rows.filter(({ action }) => action === 'create').length;
+  return { rows, unlistedCreates, isCut: rows.length < total };
+}
+
+export function useReviewPreview(getWork: () => ReviewableJobSpec) {
+  const jobs = useJobsStore();
+  const onScreen = useIsOnScreen();
+  const jobId = ref<string>('');
+  const isLoading = ref<boolean>(true);
+  const preview = shallowRef<FinishedPreview | null>(null);
+  const failure = shallowRef<Failure | null>(null);
+  const selected = shallowRef<ReadonlySet<string>>(new Set());
+  const runningJob = computed(() => (isLoading.value ? jobs.byId.get(jobId.value) : undefined));
+  const cleared = new Set<string>();
+  let generation = 0;
+
+  function cancel(id: string): void {
+    const job = jobs.byId.get(id);
+    if (job !== undefined && isJobActive(job)) void jobs.control(id, 'cancel').catch(() => undefined);
+  }
+
+  function show(next: Omit<FinishedPreview, 'shownRows' | 'changed'>): void {
+    const last = preview.value;
+    const isRefresh = last?.work === next.work && last.job.state === 'done';
+    selected.value = preselectRows(
+      next.rows,
+      last && { rows: last.rows, selected: selected.value, cleared, isRefresh },
+    );
+    const changed = isRefresh ? findChangedRows(next.rows, last) : new Set<string>();
+    for (const path of changed) cleared.add(path);
+    preview.value = { ...next, shownRows: listShownRows(next.rows, next.work.kind), changed };
+  }
+
+  async function refresh(): Promise<void> {
+    const current = ++generation;
+    const isCurrent = (): boolean => current === generation;
+    const work = getWork();
+    cancel(jobId.value);
+    isLoading.value = true;
+    failure.value = null;
+    try {
+      const started = await jobs.startReadJob(work, true);
+      if (!isCurrent()) return cancel(started.jobId);
+      jobId.value = started.jobId;
+      const job = (await jobs.waitForEnd(started.jobId)) ?? started;
+      const list = await loadRows(job, isCurrent);
+      if (isCurrent()) show({ ...list, job, work });
+    } catch (thrown) {
+      if (isCurrent()) failure.value = toUiFailure(thrown);
+    }
+    if (isCurrent()) isLoading.value = false;
+  }
+
+  watch(getWork, refresh, { immediate: true });
+  // The backend keeps only the latest previews, and the diffs are read through this one.
+  watch(
+    () => onScreen.value && !isLoading.value && failure.value === null && !jobs.byId.has(jobId.value),
+    (isEvicted) => void (isEvicted && refresh()),
+  );
+  onBeforeUnmount(() => {
+    generation++;
+    cancel(jobId.value);
+  });
+
+  function select(rows: readonly ReviewRow[], isSelected: boolean): void {
+    const before = selected.value;
+    selected.value = setRowsSelected(preview.value?.rows ?? [], before, rows, isSelected);
+    for (const path of [...before, ...rows.map((row) => row.path)]) cleared.add(path);
+    for (const path of selected.value) cleared.delete(path);
+  }
+
+  return { preview, runningJob, isLoading, failure, selected, select, refresh };
+}

@@ -1,0 +1,167 @@
+/**
+ * Emulates a persistent or recursive watch on servers without a reliable one, as Curator's TreeCache does: it sets
+ * one-time watches on each znode, and sets them again after every event. `KnownZnodes` reports the differences between
+ * consecutive reads, so changes in quick succession become one event.
+ */
+
+import type { WatchedEvent, Watcher, ZooKeeper } from '#core/client/api.ts';
+import { ConnectionLostError, isKeeperError, ZooError } from '#core/model/errors.ts';
+import type { Stat } from '#core/model/stat.ts';
+import { EventType, WatcherType } from '#core/model/watch.ts';
+import { joinPath } from '#core/model/znode-path.ts';
+import { MAX_BASELINE_ZNODES, type WatchBaseline } from '#app/watches/contract/watches.ts';
+import { MAX_BASELINE_BYTES, MAX_LISTED_CHILDREN } from './baseline.ts';
+import type { WatchEventValues } from './event-values.ts';
+import { toWatchedValue } from './value-cache.ts';
+
+const MAX_ATTEMPTS = 3;
+
+export interface EmulatedWatchDeps {
+  readonly client: ZooKeeper;
+  readonly values: WatchEventValues;
+  readonly root: string;
+  readonly recursive: boolean;
+  /** Called with each one-time event that this watch receives, which must not be listed a second time. */
+  readonly onServerEvent: (event: WatchedEvent) => void;
+  readonly onChildrenChanged: () => void;
+  readonly onProgress: (baseline: WatchBaseline) => void;
+}
+
+export class EmulatedPersistentWatch {
+  readonly #deps: EmulatedWatchDeps;
+  /** The last Stat of each watched znode, or null until its first read. */
+  readonly #stats = new Map<string, Stat | null>();
+  /** The znodes of which some children were left out because of the limits. */
+  readonly #truncatedParents = new Set<string>();
+  #initialReads = 0;
+  #initialBytes = 0;
+  #isComplete = true;
+  #stopped = false;
+
+  constructor(deps: EmulatedWatchDeps) {
+    this.#deps = deps;
+  }
+
+  /** Sets the watch on the root, and continues with its descendants in the background. @throws ZooError */
+  async start(): Promise<void> {
+    await this.#readData(this.#deps.root, true);
+    this.#reportProgress();
+  }
+
+  /** Stops reporting, and removes the one-time watches in the background. */
+  stop(): void {
+    const { client, values, root } = this.#deps;
+    this.#stopped = true;
+    for (const path of new Set([root, ...this.#stats.keys()])) {
+      values.reads
+        .run('scan', () => client.removeWatches(path, this.#watcher, WatcherType.Any, { local: true }))
+        .catch(() => undefined);
+    }
+  }
+
+  /** Watches a znode that the comparison has read. It could otherwise be deleted unnoticed, before it is listed here. */
+  include(path: string): void {
+    if (this.#stats.has(path) || this.#stats.size >= MAX_BASELINE_ZNODES) return;
+    this.#stats.set(path, null);
+    this.#schedule(false, () => this.#readData(path, false));
+  }
+
+  readonly #watcher: Watcher = (event) => {
+    const { type, path } = event;
+    if (this.#stopped || path === null || type < EventType.NodeCreated || type > EventType.NodeChildrenChanged) return;
+    this.#deps.onServerEvent(event);
+    if (type === EventType.NodeChildrenChanged) {
+      if (!this.#deps.recursive) this.#deps.onChildrenChanged();
+      return this.#schedule(false, () => this.#readChildren(path, false));
+    }
+    if (type === EventType.NodeDeleted) this.#onDeleted(path, 'event');
+    if (type === EventType.NodeDataChanged) this.#markChanged(path);
+    if (type !== EventType.NodeDeleted || path === this.#deps.root)
+      this.#schedule(false, () => this.#readData(path, false));
+  };
+
+  /** A failed read sets no watch, so it is retried after a connection loss, and otherwise leaves a znode unwatched. */
+  #schedule(isInitial: boolean, read: () => Promise<void>, attempt = 1): void {
+    if (isInitial) this.#initialReads++;
+    void this.#deps.values.reads.run('scan', async () => {
+      try {
+        if (!this.#stopped) await read();
+      } catch (error) {
+        if (!(error instanceof ZooError)) throw error;
+        if (error instanceof ConnectionLostError && attempt < MAX_ATTEMPTS)
+          this.#schedule(isInitial, read, attempt + 1);
+        else if (!isKeeperError(error, 'NoNode')) this.#isComplete = false;
+      }
+      if (isInitial) this.#initialReads--;
+      this.#reportProgress();
+    });
+  }
+
+  async #readData(path: string, isInitial: boolean): Promise<void> {
+    const { client, values } = this.#deps;
+    let reply;
+    try {
+      reply = await client.bulk.getData(path, { watch: this.#watcher });
+    } catch (error) {
+      if (!isKeeperError(error, 'NoNode')) throw error;
+      return this.#onMissing(path);
+    }
+    if (this.#stopped) return;
+    const { stat } = reply;
+    values.reads.countBytes(stat.dataLength);
+    if (isInitial) this.#initialBytes += stat.dataLength;
+    const isNew = this.#stats.get(path)?.czxid !== stat.czxid;
+    this.#stats.set(path, stat);
+    values.store(path, toWatchedValue(reply));
+    if (!isNew) return;
+    this.#truncatedParents.delete(path);
+    if (stat.numChildren > MAX_LISTED_CHILDREN) this.#isComplete = false;
+    else this.#schedule(isInitial, () => this.#readChildren(path, isInitial));
+  }
+
+  async #onMissing(path: string): Promise<void> {
+    this.#onDeleted(path, 'read');
+    if (path !== this.#deps.root) return;
+    const { stat } = await this.#deps.client.exists(path, { watch: this.#watcher });
+    if (stat !== null) this.#schedule(false, () => this.#readData(path, false));
+  }
+
+  async #readChildren(path: string, isInitial: boolean): Promise<void> {
+    const { client, values, recursive } = this.#deps;
+    // An unknown child of a truncated znode may have been left out earlier, so it must not be reported as created.
+    // Listing such a znode again would be useless, and the list can grow without limit.
+    if (this.#truncatedParents.has(path)) return;
+    const { children, stat } = await client.bulk.getChildren(path, { watch: this.#watcher });
+    values.reads.countBytes(children.reduce((sum, name) => sum + name.length, 0));
+    if (this.#truncatedParents.has(path)) return;
+    const paths = recursive ? children.map((name) => joinPath(path, name)) : [];
+    for (const child of paths) {
+      if (this.#stats.has(child)) continue;
+      if (this.#stats.size >= MAX_BASELINE_ZNODES || (isInitial && this.#initialBytes >= MAX_BASELINE_BYTES)) {
+        this.#isComplete = false;
+        this.#truncatedParents.add(path);
+        break;
+      }
+      this.#stats.set(child, null);
+      this.#schedule(isInitial, () => this.#readData(child, isInitial));
+    }
+    const watched = paths.filter((child) => this.#stats.has(child));
+    values.known.onChildren(path, watched, stat);
+  }
+
+  #markChanged(path: string): void {
+    const cached = this.#deps.values.cache.get(path);
+    if (cached !== undefined) cached.interrupted = true;
+  }
+
+  #onDeleted(path: string, source: 'read' | 'event'): void {
+    this.#deps.values.known.onMissing(path, source);
+    this.#stats.delete(path);
+    this.#truncatedParents.delete(path);
+  }
+
+  #reportProgress(): void {
+    const state = this.#initialReads > 0 ? 'reading' : this.#isComplete ? 'complete' : 'incomplete';
+    this.#deps.onProgress({ znodes: this.#stats.size, state });
+  }
+}

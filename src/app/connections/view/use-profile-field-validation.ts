@@ -1,0 +1,29 @@
+/** Validates the connection form, and decides which of its errors are shown. */
+
+import { computed, reactive, ref } from 'vue';
+import { usePathValidator } from '../../shared/view/i18n/use-path-validator.ts';
+import { useText } from '../../shared/view/i18n/use-text.ts';
+import { validateProfileForm, type ProfileForm } from './profile-form.ts';
+
+export function useProfileFieldValidation(form: ProfileForm) {
+  const { t } = useText();
+  const problems = computed(() => validateProfileForm(form));
+  /**
+   * The fields that the user has visited and left. Until the user tries to save, errors are shown only for these
+   * fields.
+   */
+  const touched = reactive(new Set<string>());
+  const attempted = ref<boolean>(false);
+  const pathProblem = usePathValidator();
+
+  function problem(field: string): string | undefined {
+    const found = problems.value.get(field);
+    if (found === undefined || (!attempted.value && !touched.has(field))) return undefined;
+    const { key, params } = found;
+    return key === 'connection.problem.chroot'
+      ? t(key, { why: pathProblem(String(params?.['why'])) ?? '' })
+      : t(key, params);
+  }
+
+  return { problems, touched, attempted, problem };
+}

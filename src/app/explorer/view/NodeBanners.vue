@@ -1,0 +1,126 @@
+<script setup lang="ts">
+/**
+ * Shows banners for an open znode when it changes on the server or when a read or save fails, with the available
+ * actions.
+ */
+import { computed, onBeforeUnmount, ref, watch } from 'vue';
+import { useFormat } from '../../shared/view/i18n/use-format.ts';
+import { useText } from '../../shared/view/i18n/use-text.ts';
+import {
+  getCurrentNodeData,
+  hasUnsavedData,
+  useNodeStore,
+  type NodeEditorState,
+} from '../../znodes/view/stores/node.ts';
+import Button from '../../shared/view/components/base/Button.vue';
+import ErrorNote from '../../shared/view/components/base/ErrorNote.vue';
+import AddCredentialsButton from '../../acl/view/AddCredentialsButton.vue';
+import NoticeBar from '../../shared/view/components/base/NoticeBar.vue';
+import { DEFAULT_JUTE_MAX_BUFFER } from '../../znodes/view/use-znode-edit-restrictions.ts';
+
+const { doc } = defineProps<{
+  doc: NodeEditorState;
+  /** Whether the znode has changed on the server, and Auto-refresh is off. */
+  awaitsRefresh: boolean;
+}>();
+const emit = defineEmits<{ refresh: [] }>();
+const { t } = useText();
+const { bytes, time } = useFormat();
+const nodes = useNodeStore();
+
+const FLASH_MS = 2_400;
+
+const dirty = computed(() => hasUnsavedData(doc));
+const remoteChange = computed(() => (dirty.value && !doc.theirsSeen ? doc.theirs : null));
+/** Whether the save may have exceeded jute.maxbuffer. A server then closes the connection without giving a reason. */
+const mayBeTooLarge = computed(
+  () =>
+    dirty.value &&
+    doc.saveFailure?.code === 'ConnectionLoss' &&
+    (getCurrentNodeData(doc)?.length ?? 0) >= DEFAULT_JUTE_MAX_BUFFER,
+);
+const failure = computed(() => doc.saveFailure ?? doc.failure);
+const failureTitle = computed(() => {
+  if (doc.saveFailure === null) return 'node.banner.readFailed';
+  return doc.saveFailure.retrySafe ? 'node.banner.saveFailed' : 'node.banner.saveUnconfirmed';
+});
+const flash = ref<boolean>(false);
+let timer: ReturnType<typeof setTimeout> | undefined;
+
+watch(
+  () => doc.refreshes,
+  () => {
+    flash.value = true;
+    clearTimeout(timer);
+    timer = setTimeout(() => {
+      flash.value = false;
+    }, FLASH_MS);
+  },
+);
+onBeforeUnmount(() => clearTimeout(timer));
+</script>
+
+<template>
+  <NoticeBar
+    v-if="remoteChange"
+    severity="warning"
+    :text="
+      t('node.banner.changed', { version: remoteChange.stat.version, time: time(Number(remoteChange.stat.mtime)) })
+    "
+  >
+    <Button size="small" @click="nodes.compare(doc.connectionId, doc.path)">{{ t('node.banner.compare') }}</Button>
+    <Button size="small" @click="nodes.revert(doc.connectionId, doc.path)">{{ t('node.conflict.takeTheirs') }}</Button>
+    <Button size="small" @click="nodes.keepEditing(doc.connectionId, doc.path)">{{ t('node.banner.keepMine') }}</Button>
+  </NoticeBar>
+  <NoticeBar v-else-if="awaitsRefresh" severity="warning" :text="t('node.banner.stale')">
+    <Button size="small" @click="emit('refresh')">{{ t('node.banner.showNow') }}</Button>
+  </NoticeBar>
+  <NoticeBar
+    v-if="mayBeTooLarge"
+    severity="warning"
+    :text="t('node.banner.perhapsTooLarge', { size: bytes(getCurrentNodeData(doc)?.length ?? 0) })"
+  />
+  <div v-if="failure && doc.base" class="failure">
+    <ErrorNote :failure="failure" :title="t(failureTitle)">
+      <AddCredentialsButton v-if="failure.code === 'NoAuth'" small :connection-id="doc.connectionId" :path="doc.path" />
+      <Button v-if="doc.saveFailure" size="small" @click="nodes.dismissFailure(doc.connectionId, doc.path)">{{
+        t('common.dismiss')
+      }}</Button>
+    </ErrorNote>
+  </div>
+  <div v-if="flash && doc.base && !dirty" class="flash" role="status">
+    {{ t('node.banner.updated', { version: doc.base.stat.version }) }}
+  </div>
+</template>
+
+<style scoped>
+.failure {
+  flex: none;
+  padding: var(--s-2);
+  border-bottom: 1px solid var(--line);
+}
+
+.flash {
+  position: absolute;
+  top: 40px;
+  right: var(--s-4);
+  z-index: var(--layer-sticky);
+  padding: 2px 8px;
+  border-radius: var(--radius-m);
+  background: var(--accent-soft);
+  box-shadow: var(--shadow-raised);
+  color: var(--accent);
+  font-size: var(--text-xs);
+  animation: fade 2.4s ease-out forwards;
+}
+
+@keyframes fade {
+  70% {
+    opacity: 1;
+  }
+
+  100% {
+    opacity: 0;
+  }
+}
+</style>

@@ -1,0 +1,176 @@
+<script setup lang="ts">
+/** The header of the znode editor: the path as its title, the toolbar, and the status line in the default slot. */
+import { Ellipsis, LockOpen, Plus, RefreshCw, Save } from '@lucide/vue';
+import { computed } from 'vue';
+import { isEphemeralStat } from '#core/model/stat.ts';
+import { formatZnodeLabel, formatZnodePath } from '#core/values/readable-names.ts';
+import { useText } from '../../shared/view/i18n/use-text.ts';
+import { useCommandsStore } from '../../shared/view/stores/commands.ts';
+import type { NodeEditorState } from '../../znodes/view/stores/node.ts';
+import { useTreeStore } from '../../tree/view/stores/tree.ts';
+import Button from '../../shared/view/components/base/Button.vue';
+import DropdownMenu from '../../shared/view/components/base/DropdownMenu.vue';
+import IconButton from '../../shared/view/components/base/IconButton.vue';
+import { joinMenuGroups, type MenuAction } from '../../shared/view/components/base/menu-item.ts';
+import AllowWritesButton from '../../connections/view/AllowWritesButton.vue';
+import type { NodeSaveAction } from '../../znodes/view/node-save-action.ts';
+import type { ZnodeEditRestrictions } from '../../znodes/view/use-znode-edit-restrictions.ts';
+import { useNodeMenu } from './use-node-menu.ts';
+
+const { doc, access, saveAction } = defineProps<{
+  doc: NodeEditorState;
+  access: ZnodeEditRestrictions;
+  saveAction: NodeSaveAction | null;
+}>();
+const emit = defineEmits<{ refresh: [] }>();
+const { t, tryTranslate } = useText();
+const commands = useCommandsStore();
+const tree = useTreeStore();
+const { buildHeader } = useNodeMenu();
+
+const segments = computed(() => {
+  const names = doc.path.split('/');
+  return names.map((name, at) => ({
+    path: names.slice(0, at + 1).join('/') || '/',
+    label: formatZnodeLabel(name) + (at < names.length - 1 ? '/' : ''),
+  }));
+});
+const isAbsent = computed(() => doc.gone || (doc.base === null && doc.failure?.code === 'NoNode'));
+const isEphemeral = computed(() => isEphemeralStat(doc.base?.stat));
+const menus = computed(() =>
+  buildHeader({ connectionId: doc.connectionId, path: doc.path, readOnly: access.readOnly }),
+);
+const actions = computed((): MenuAction[] => [
+  // A watch on a znode that does not exist is still useful, because it reports the znode's creation.
+  ...menus.value.toolbar.map((action) => ({
+    ...action,
+    disabled:
+      action.disabled === true ||
+      (isAbsent.value && action.id !== 'watchNode' && action.id !== 'unwatchNode') ||
+      (isEphemeral.value && action.id === 'createChild'),
+  })),
+  ...(access.capabilities.watch
+    ? [{ id: 'refresh', label: t('common.refresh'), icon: RefreshCw, run: () => emit('refresh') }]
+    : []),
+]);
+const canSave = computed(() => saveAction?.canSave() ?? false);
+</script>
+
+<template>
+  <header class="node-header">
+    <h2 class="mono selectable" :title="formatZnodePath(doc.path)">
+      <a
+        v-for="{ path, label } in segments.slice(0, -1)"
+        :key="path"
+        class="ancestor"
+        role="link"
+        tabindex="0"
+        @click="tree.goTo(doc.connectionId, path)"
+        @keydown.enter="tree.goTo(doc.connectionId, path)"
+        >{{ label }}</a><span class="name">{{ segments.at(-1)?.label }}</span>
+    </h2>
+    <slot />
+    <div class="toolbar" role="group" :aria-label="t('node.toolbar.label')">
+      <div class="wide">
+        <Button
+          v-for="action in actions"
+          :key="action.id"
+          :class="{ destructive: action.danger }"
+          :icon="action.id === 'createChild' ? Plus : action.icon"
+          :disabled="action.disabled"
+          :title="action.disabled ? access.readOnlyReason : undefined"
+          @click="action.run()"
+        >
+          {{ tryTranslate(`node.toolbar.${action.id}`) ?? action.label }}
+        </Button>
+        <DropdownMenu :items="menus.menu" align="end">
+          <IconButton :icon="Ellipsis" :label="t('node.actions')" />
+        </DropdownMenu>
+      </div>
+      <div class="narrow">
+        <DropdownMenu :items="joinMenuGroups([actions, menus.menu])" align="end">
+          <IconButton :icon="Ellipsis" :label="t('node.actions')" />
+        </DropdownMenu>
+      </div>
+      <AllowWritesButton v-slot="{ ask }" :connection-id="doc.connectionId">
+        <Button :icon="LockOpen" @click="ask">{{ t('connection.permit.offer') }}</Button>
+      </AllowWritesButton>
+      <Button
+        v-if="!access.readOnly"
+        :variant="canSave || saveAction?.isSaving() ? 'primary' : 'secondary'"
+        :icon="Save"
+        :busy="saveAction?.isSaving()"
+        :disabled="!canSave"
+        :title="access.canWrite ? commands.getShortcutLabel('save') : t('node.data.notConnected')"
+        @click="saveAction?.save()"
+      >
+        {{ t('node.data.save') }}
+      </Button>
+    </div>
+  </header>
+</template>
+
+<style scoped>
+.node-header {
+  display: grid;
+  flex: none;
+  grid-template-columns: minmax(0, 1fr) auto;
+  align-items: center;
+  gap: 0 var(--s-4);
+  padding: 10px var(--s-6) 0;
+}
+
+h2 {
+  grid-column: 1 / -1;
+  max-height: 3lh;
+  overflow: auto;
+  font-size: var(--text-md);
+  font-weight: var(--weight-strong);
+  line-height: var(--row);
+  word-break: break-all;
+}
+
+.ancestor {
+  color: var(--text-muted);
+  font-weight: normal;
+  outline-offset: -2px;
+}
+
+.ancestor:hover {
+  color: var(--text);
+  cursor: pointer;
+  text-decoration: underline;
+}
+
+.toolbar,
+.wide {
+  display: flex;
+  align-items: center;
+  gap: var(--s-1);
+}
+
+.destructive {
+  color: var(--danger);
+}
+
+.narrow {
+  display: none;
+}
+
+/* Without their icons, the buttons leave enough room for the status line. */
+@container znode (width < 1100px) {
+  .wide :deep(.button > .icon) {
+    display: none;
+  }
+}
+
+@container znode (width < 720px) {
+  .wide {
+    display: none;
+  }
+
+  .narrow {
+    display: flex;
+  }
+}
+</style>

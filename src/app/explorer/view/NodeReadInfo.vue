@@ -1,0 +1,57 @@
+<script setup lang="ts">
+/** Shows the version of a znode, when it was read, and from which server or file. */
+import { Unplug } from '@lucide/vue';
+import { computed } from 'vue';
+import type { NodeReadResult } from '../../znodes/contract/nodes.ts';
+import { useFormat } from '../../shared/view/i18n/use-format.ts';
+import { useText } from '../../shared/view/i18n/use-text.ts';
+import { useConnectionsStore } from '../../connections/view/stores/connections.ts';
+import type { ZnodeEditRestrictions } from '../../znodes/view/use-znode-edit-restrictions.ts';
+
+const { connectionId, value, access } = defineProps<{
+  connectionId: string;
+  value: NodeReadResult;
+  access: ZnodeEditRestrictions;
+}>();
+const { t } = useText();
+const { time, dateTime } = useFormat();
+const connections = useConnectionsStore();
+
+const text = computed(() => {
+  const { stat, read, newest } = value;
+  const { source } = connections.byId.get(connectionId) ?? {};
+  if (source !== undefined) return formatFileInfo(source.atMs);
+  const params = { version: stat.version, time: time(read.atMs), server: read.server };
+  if (!access.connected) return t('node.staleInfo', params);
+  return t(newest === true ? 'node.newestInfo' : 'node.readInfo', params);
+});
+
+function formatFileInfo(atMs: number | null): string {
+  const file = value.read.server;
+  if (value.noStat === true || atMs === null) return t('file.readInfoForeign', { file });
+  return t('file.readInfo', { version: value.stat.version, time: dateTime(Number(value.stat.mtime)), file });
+}
+</script>
+
+<template>
+  <span class="read-info" :class="{ old: !access.connected }">
+    <Unplug v-if="!access.connected" :size="12" aria-hidden="true" />
+    <span class="numeric truncate selectable" :title="text">{{ text }}</span>
+  </span>
+</template>
+
+<style scoped>
+.read-info {
+  display: flex;
+  flex: 0 1 auto;
+  align-items: center;
+  gap: 4px;
+  min-width: 0;
+  color: var(--text-muted);
+  font-size: var(--text-xs);
+}
+
+.old {
+  color: var(--warning);
+}
+</style>

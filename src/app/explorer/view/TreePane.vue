@@ -1,0 +1,328 @@
+<script setup lang="ts">
+/** The znode tree with its toolbar, filter, sort options and context menu. */
+import { Columns2, Ellipsis, ListFilter, RefreshCw, SearchX, SquarePlus, X } from '@lucide/vue';
+import { computed, ref, shallowRef, useTemplateRef, watch } from 'vue';
+import type { ConnectionState } from '../../connections/contract/connections.ts';
+import { EMPTY_ROW_SELECTION, pruneRowSelection, type RowSelection } from '../../shared/view/base/row-selection.ts';
+import { useText } from '../../shared/view/i18n/use-text.ts';
+import { useCommandsStore } from '../../shared/view/stores/commands.ts';
+import { getSourceCapabilities, getConnectionHealth } from '../../connections/view/stores/connections.ts';
+import { getZnodePathFromRowKey, useTreeStore } from '../../tree/view/stores/tree.ts';
+import { useWatchesStore } from '../../watches/view/stores/watches.ts';
+import { useWorkbenchStore } from '../../workbench/view/stores/workbench.ts';
+import ContextMenu from '../../shared/view/components/base/ContextMenu.vue';
+import EmptyState from '../../shared/view/components/base/EmptyState.vue';
+import IconButton from '../../shared/view/components/base/IconButton.vue';
+import DropdownMenu from '../../shared/view/components/base/DropdownMenu.vue';
+import { joinMenuGroups, type MenuItem } from '../../shared/view/components/base/menu-item.ts';
+import { useCommandHandler } from '../../shared/view/components/base/use-command-handler.ts';
+import { runWhileOnScreen } from '../../shared/view/components/base/use-is-on-screen.ts';
+import { useBulkNodeCommands } from './use-bulk-node-commands.ts';
+import { useNodeMenu } from './use-node-menu.ts';
+import SelectionActionBar from '../../shared/view/components/patterns/SelectionActionBar.vue';
+import { treeFilterSlot, useTreeDecorations } from '../../tree/view/decorations.ts';
+import TreeList from '../../tree/view/TreeList.vue';
+import TreeToolbar from '../../tree/view/TreeToolbar.vue';
+import { useTreeCommands } from './use-tree-commands.ts';
+import SlotOutlet from '../../shared/view/components/base/SlotOutlet.vue';
+import { useTreeFilter } from '../../tree/view/use-tree-filter.ts';
+
+const { connection } = defineProps<{ connection: ConnectionState }>();
+const { t } = useText();
+const workbench = useWorkbenchStore();
+const commands = useCommandsStore();
+const watches = useWatchesStore();
+
+const id = computed(() => connection.connectionId);
+const tree = useTreeStore().of(connection.connectionId);
+const list = useTemplateRef<{ focus: () => void }>('list');
+const filterInput = useTemplateRef<HTMLInputElement>('filterInput');
+const selected = computed(() => workbench.activePath(id.value));
+const decorations = useTreeDecorations(connection);
+const watched = computed(() => new Set(watches.getActive(id.value).map(({ path }) => path)));
+const rowCount = computed(() => {
+  void tree.version.value;
+  return tree.model.rowCount;
+});
+const capabilities = getSourceCapabilities(connection);
+if (capabilities.watch) void watches.track(connection.connectionId).catch(() => undefined);
+
+const { filter, query, isSearchRequested, applyFilterNow, onFilterEnter, findFirstMatch } = useTreeFilter(tree);
+watch(selected, (path) => {
+  // The cursor may be on the znode's status row, and stays there.
+  if (path === null || (tree.cursor.value !== path && getCursorPath() === path)) return;
+  // Commands act on the cursor, so it follows the open znode even if that has no row.
+  tree.moveCursor(path);
+  tree.selectIfListed(path);
+});
+runWhileOnScreen(
+  () => tree.shownViews.value++,
+  () => tree.shownViews.value--,
+);
+
+function open(path: string, keep: boolean): void {
+  workbench.openNode(id.value, path, keep);
+}
+
+function enterTree(): void {
+  const match = findFirstMatch();
+  if (match !== null) {
+    tree.select(match);
+    open(match, false);
+  }
+  list.value?.focus();
+}
+
+/**
+ * Handles a click on a status row in the tree. For "access denied", it opens the "Go to path" dialog. For any other
+ * status, such as "too many children", it lists the children.
+ */
+function onNote(path: string): void {
+  const position = tree.model.locate(path);
+  const note = position === null ? null : tree.model.listingOf(position)?.note;
+  if (note?.kind === 'denied') commands.run('goToPath');
+  else if (note?.kind === 'wide' || tree.getChildList(path)?.isOutdated === true) void tree.listAnyway(path);
+  else void tree.refresh(path);
+}
+
+const { buildTreeGroups } = useNodeMenu();
+const getBulkCommands = useBulkNodeCommands({ inTree: true });
+const selection = shallowRef<RowSelection>(EMPTY_ROW_SELECTION);
+const selectionActions = computed(() =>
+  selection.value.names.size === 0
+    ? []
+    : getBulkCommands(id.value, [...selection.value.names].sort(), connection.readOnly),
+);
+watch(selected, () => (selection.value = EMPTY_ROW_SELECTION));
+// Deselect znodes that no longer have a row, so that no action affects znodes that the user cannot see.
+watch(
+  tree.version,
+  () =>
+    (selection.value = pruneRowSelection(
+      selection.value,
+      [...selection.value.names].filter((path) => tree.rowOf(path) >= 0),
+    )),
+);
+const menuPath = ref<string | null>(null);
+const getCursorPath = (): string | null => {
+  const key = tree.cursor.value;
+  return key === null ? null : getZnodePathFromRowKey(key);
+};
+
+/**
+ * Called when a context menu opens on a row. If the row is not selected, the selection is cleared, because the menu
+ * acts only on that row.
+ */
+function onMenu(path: string | null): void {
+  menuPath.value = path;
+  if (path !== null && !selection.value.names.has(path)) selection.value = EMPTY_ROW_SELECTION;
+}
+
+const menu = computed<MenuItem[]>(() => {
+  const path = menuPath.value;
+  if (path === null) return [];
+  if (selection.value.names.has(path)) return selectionActions.value;
+  return joinMenuGroups([
+    [
+      { id: 'openTab', label: t('tree.menu.openInNewTab'), icon: SquarePlus, run: () => open(path, true) },
+      {
+        id: 'openBeside',
+        label: t('tree.menu.openBeside'),
+        icon: Columns2,
+        run: () => workbench.openBeside(id.value, path),
+      },
+    ],
+    ...buildTreeGroups({ connectionId: id.value, path, readOnly: connection.readOnly }),
+    tree.isExtraRoot(path)
+      ? [{ id: 'unroot', label: t('tree.menu.removeRoot'), icon: X, run: () => tree.removeRoot(path) }]
+      : [],
+  ]);
+});
+
+/** This is computed separately from the menu, so that a change to the rows does not render the whole pane again. */
+const sortOrder = computed(() => {
+  void tree.version.value;
+  return tree.model.order;
+});
+const options = computed<MenuItem[]>(() => {
+  const order = sortOrder.value;
+  return [
+    { id: 'refresh', label: t('tree.refreshAll'), icon: RefreshCw, run: () => void tree.refreshAll() },
+    { kind: 'separator', id: 's1' },
+    {
+      id: 'natural',
+      label: t('tree.sortNatural'),
+      checked: order.by === 'natural',
+      run: () => void tree.setOrder({ ...order, by: 'natural' }),
+    },
+    {
+      id: 'unit',
+      label: t('tree.sortCodeUnit'),
+      checked: order.by === 'codeUnit',
+      run: () => void tree.setOrder({ ...order, by: 'codeUnit' }),
+    },
+    { kind: 'separator', id: 's2' },
+    {
+      id: 'case',
+      label: t('tree.sortIgnoreCase'),
+      checked: order.ignoreCase,
+      run: () => void tree.setOrder({ ...order, ignoreCase: !order.ignoreCase }),
+    },
+    {
+      id: 'descending',
+      label: t('tree.sortDescending'),
+      checked: order.descending,
+      run: () => void tree.setOrder({ ...order, descending: !order.descending }),
+    },
+  ];
+});
+
+const { onKey: onTreeKey, findToolbarAction } = useTreeCommands({
+  connection: () => connection,
+  cursor: getCursorPath,
+  selection: () => selection.value.names,
+  selectionActions: () => selectionActions.value,
+});
+
+function onBodyKey(event: KeyboardEvent): void {
+  onTreeKey(event);
+  if (event.key === 'Escape' && !event.defaultPrevented) filter.value = '';
+}
+
+useCommandHandler('focusTree', () => list.value?.focus());
+useCommandHandler('filterTree', () => filterInput.value?.select());
+</script>
+
+<template>
+  <section class="pane" :aria-label="t('tree.title')">
+    <header>
+      <div class="filter">
+        <ListFilter :size="13" aria-hidden="true" />
+        <input
+          ref="filterInput"
+          v-model="filter"
+          type="text"
+          :placeholder="t('tree.filter')"
+          :aria-label="t('tree.filterHint')"
+          spellcheck="false"
+          autocomplete="off"
+          @blur="applyFilterNow"
+          @keydown.enter="onFilterEnter"
+          @keydown.escape="filter = ''"
+          @keydown.down.prevent="enterTree"
+        />
+        <button v-if="filter" type="button" class="clear" :aria-label="t('tree.clearFilter')" @click="filter = ''">
+          <X :size="13" aria-hidden="true" />
+        </button>
+      </div>
+      <TreeToolbar :connection="connection" :tree="tree" :find-action="findToolbarAction">
+        <DropdownMenu :items="options" align="end">
+          <IconButton size="small" :icon="Ellipsis" :label="t('tree.options')" />
+        </DropdownMenu>
+      </TreeToolbar>
+    </header>
+    <SlotOutlet
+      v-if="query"
+      :of="treeFilterSlot"
+      :props="{ connectionId: id, query, isRequested: isSearchRequested }"
+    />
+    <ContextMenu :items="menu">
+      <div class="body" @keydown="onBodyKey">
+        <EmptyState
+          v-if="rowCount === 0 && filter"
+          compact
+          :icon="SearchX"
+          :title="t('tree.noMatch', { text: filter })"
+        />
+        <TreeList
+          v-else
+          ref="list"
+          v-model:selection="selection"
+          :connection-id="id"
+          :decorations="decorations"
+          :tree="tree"
+          :label="t('tree.label', { name: connection.name })"
+          :selected="selected"
+          :watched="watched"
+          :query="query"
+          :chroot="connection.chroot === '/' ? '' : connection.chroot"
+          :class="{ idle: getConnectionHealth(connection) !== 'fine' }"
+          @open="open"
+          @note="onNote"
+          @menu="onMenu"
+        />
+      </div>
+    </ContextMenu>
+    <SelectionActionBar
+      v-if="selectionActions.length > 0"
+      narrow
+      :count="selection.names.size"
+      :items="selectionActions"
+      @clear="selection = EMPTY_ROW_SELECTION"
+    />
+  </section>
+</template>
+
+<style scoped>
+.pane {
+  display: flex;
+  flex-direction: column;
+  height: 100%;
+  background: var(--bg-sunken);
+}
+
+header {
+  display: flex;
+  flex: none;
+  align-items: center;
+  flex-wrap: wrap;
+  gap: var(--s-1);
+  padding: var(--s-2) var(--s-2) 6px;
+}
+
+.filter {
+  display: flex;
+  flex: 1 1 100px;
+  align-items: center;
+  gap: 5px;
+  min-width: 0;
+  height: 24px;
+  padding: 0 6px;
+  border: 1px solid var(--line-field);
+  border-radius: var(--radius-m);
+  background: var(--bg-field);
+  color: var(--text-faint);
+}
+
+.filter:focus-within {
+  border-color: var(--focus);
+}
+
+.filter input {
+  flex: 1;
+  min-width: 0;
+  border: 0;
+  background: none;
+  color: var(--text);
+  font-size: var(--text-sm);
+}
+
+.filter input:focus-visible {
+  outline: none;
+}
+
+.clear {
+  color: var(--text-muted);
+}
+
+.body {
+  display: flex;
+  flex: 1;
+  flex-direction: column;
+  min-height: 0;
+}
+
+.idle {
+  opacity: 0.75;
+}
+</style>

@@ -1,0 +1,336 @@
+<script setup lang="ts">
+/** Creates a znode of any kind, with its data and ACL. The form keeps its input if the server rejects the request. */
+import { computed, defineAsyncComponent, onMounted, ref, useTemplateRef, watch } from 'vue';
+import { MS_PER_UNIT, type DurationUnit } from '#core/base/units.ts';
+import type { Failure } from '#app/shared/contract/shapes.ts';
+import { findJsonSyntaxProblem } from '#core/values/json-text.ts';
+import { encodeUtf8Text } from '#app/values/view/utf8-text.ts';
+import { getMaxCreateDataBytes } from '#app/values/view/value-size.ts';
+import { escapeForDisplay } from '#core/model/display-escape.ts';
+import { useFormat } from '#app/shared/view/i18n/use-format.ts';
+import { usePathValidator } from '#app/shared/view/i18n/use-path-validator.ts';
+import { useText } from '#app/shared/view/i18n/use-text.ts';
+import { toUiFailure } from '#app/shared/view/stores/backend.ts';
+import { useConnectionsStore } from '#app/connections/view/stores/connections.ts';
+import { NODE_CREATE_MODES, useZnodeOperationsStore, type ZnodeCreateMode } from '#app/jobs/view/stores/node-jobs.ts';
+import { useToastsStore } from '#app/shared/view/stores/toasts.ts';
+import { useTreeStore } from '#app/tree/view/stores/tree.ts';
+import { useWorkbenchStore } from '#app/workbench/view/stores/workbench.ts';
+import Button from '#app/shared/view/components/base/Button.vue';
+import Checkbox from '#app/shared/view/components/base/Checkbox.vue';
+import Dialog from '#app/shared/view/components/base/Dialog.vue';
+import DiscardChangesDialog from '#app/shared/view/components/base/DiscardChangesDialog.vue';
+import Select from '#app/shared/view/components/base/Select.vue';
+import TextField from '#app/shared/view/components/base/TextField.vue';
+import CreateNodeNotes from '#app/acl/view/CreateNodeNotes.vue';
+import {
+  isSequentialCreateMode,
+  isTtlCreateMode,
+  unescapePathInput,
+  validateNewNodePath,
+  getParentOfTypedPath,
+  predictSequentialPath,
+  MAX_TTL_DAYS,
+  parseTtlMs,
+  normalizeNewNodePath,
+} from './new-node-form.ts';
+import NewNodeAclFields from '#app/acl/view/NewNodeAclFields.vue';
+import { useNewNodeAcl } from '#app/acl/view/use-new-node-acl.ts';
+import { useZnodeEditRestrictions } from '#app/znodes/view/use-znode-edit-restrictions.ts';
+
+const MonacoEditor = defineAsyncComponent(() => import('#app/values/view/editor/MonacoEditor.vue'));
+
+const {
+  connectionId,
+  parent,
+  name = '',
+} = defineProps<{
+  connectionId: string;
+  parent: string;
+  /** The initial name of the new znode. */
+  name?: string | undefined;
+}>();
+const emit = defineEmits<{ close: [] }>();
+const { t } = useText();
+const getPathProblem = usePathValidator();
+const { number } = useFormat();
+const connections = useConnectionsStore();
+const jobs = useZnodeOperationsStore();
+const toasts = useToastsStore();
+const tree = useTreeStore();
+const workbench = useWorkbenchStore();
+
+const DATA_MODES = ['null', 'empty', 'text', 'json'] as const;
+
+const path = ref<string>(escapeForDisplay(`${parent === '/' ? '' : parent}/${name}`));
+const kind = ref<ZnodeCreateMode>('persistent');
+const ttl = ref<string>('1');
+const ttlUnit = ref<DurationUnit>('h');
+const dataMode = ref<(typeof DATA_MODES)[number]>('text');
+const text = ref<string>('');
+const createParents = ref<boolean>(false);
+const busy = ref<boolean>(false);
+const failure = ref<Failure | null>(null);
+/** The parent of the typed path, after the server has reported that it does not exist. */
+const missingParent = ref<string | null>(null);
+/**
+ * The path of the last create request if it is unknown whether that request succeeded, and otherwise null. If the znode
+ * is sequential, a retry could create a second znode.
+ */
+const unconfirmedPath = ref<string | null>(null);
+const expectedPath = ref<string>('');
+const touched = ref<boolean>(false);
+const pathField = useTemplateRef<InstanceType<typeof TextField>>('pathField');
+const editor =
+  useTemplateRef<InstanceType<(typeof import('#app/values/view/editor/MonacoEditor.vue'))['default']>>('editor');
+
+const access = useZnodeEditRestrictions(
+  () => connectionId,
+  () => normalizeNewNodePath(path.value, sequential.value),
+);
+const sequential = computed(() => isSequentialCreateMode(kind.value));
+const withTtl = computed(() => isTtlCreateMode(kind.value));
+const hasText = computed(() => dataMode.value === 'text' || dataMode.value === 'json');
+const data = computed(() =>
+  dataMode.value === 'null'
+    ? null
+    : hasText.value
+      ? (encodeUtf8Text(text.value, false) as Uint8Array<ArrayBuffer>)
+      : new Uint8Array(0),
+);
+const pathFault = computed(() => validateNewNodePath(path.value, parent, sequential.value));
+const requestedPath = computed(() => normalizeNewNodePath(path.value, sequential.value));
+const typedParent = computed(() =>
+  pathFault.value === null ? getParentOfTypedPath(escapeForDisplay(requestedPath.value)) : null,
+);
+const aclForm = useNewNodeAcl({
+  connectionId,
+  parent: () => (pathFault.value?.kind === 'unnamed' ? parent : typedParent.value),
+  createsParents: () => createParents.value,
+});
+
+const pathProblem = computed(() => {
+  if (pathFault.value?.kind === 'bad')
+    return t('node.create.problemPath', { why: getPathProblem(pathFault.value.path) ?? '' });
+  if (missingParent.value !== null && !createParents.value)
+    return t('node.create.noParent', { path: missingParent.value });
+  return touched.value && pathFault.value !== null ? t('node.create.needsName') : undefined;
+});
+const pathHint = computed(() => {
+  if (pathFault.value !== null) return undefined;
+  if (sequential.value)
+    return t('node.create.preview', { path: expectedPath.value || `${unescapePathInput(path.value)}…` });
+  return undefined;
+});
+const ttlMs = computed(() => (withTtl.value ? parseTtlMs(ttl.value, ttlUnit.value) : null));
+const ttlProblem = computed(() =>
+  withTtl.value && ttlMs.value === null ? t('node.create.ttlProblem', { max: number(MAX_TTL_DAYS) }) : undefined,
+);
+const excessBytes = computed(
+  () =>
+    (data.value?.length ?? 0) -
+    getMaxCreateDataBytes(access.value.sentPath, aclForm.preview.value.acl ?? [], access.value.juteMaxBuffer),
+);
+const dataProblem = computed(() => {
+  if (excessBytes.value > 0) return t('node.create.tooLarge', { over: number(excessBytes.value) });
+  if (dataMode.value !== 'json') return undefined;
+  const error = findJsonSyntaxProblem(text.value);
+  if (error === null) return undefined;
+  return t('node.create.jsonInvalid', {
+    what: t('node.data.problemAt', {
+      line: error.line,
+      column: error.column,
+      what: t(`node.data.jsonProblem.${error.fault}`),
+    }),
+  });
+});
+const mayDuplicate = computed(() => sequential.value && unconfirmedPath.value === requestedPath.value);
+const canCreate = computed(
+  () =>
+    pathFault.value === null &&
+    ttlProblem.value === undefined &&
+    excessBytes.value <= 0 &&
+    aclForm.ready.value &&
+    access.value.canWrite &&
+    !busy.value,
+);
+
+/**
+ * The dialog predicts the name of a sequential znode from its parent's stat. The prediction is wrong if another client
+ * creates a znode first. This counter identifies the latest stat request, so that replies to older requests are
+ * ignored.
+ */
+let latestRequestId = 0;
+watch([path, sequential, unconfirmedPath], async () => {
+  const requestId = ++latestRequestId;
+  expectedPath.value = '';
+  missingParent.value = null;
+  const sequenceParent = sequential.value ? getParentOfTypedPath(path.value) : null;
+  // The name cannot be predicted for ClickHouse Keeper, because its stat does not reveal the next sequence number.
+  if (sequenceParent === null || connections.byId.get(connectionId)?.product === 'keeper') return;
+  const stat = await jobs.tryReadStat(connectionId, sequenceParent);
+  if (requestId === latestRequestId && stat !== null)
+    expectedPath.value = predictSequentialPath(unescapePathInput(path.value), stat);
+});
+
+/**
+ * Submits the form on Enter. If the previous create may have succeeded, Enter does nothing, and the user must click the
+ * button to create the znode anyway.
+ */
+function submit(): void {
+  if (!mayDuplicate.value) void create();
+}
+
+async function create(): Promise<void> {
+  editor.value?.flush();
+  touched.value = true;
+  if (!canCreate.value) return;
+  busy.value = true;
+  failure.value = null;
+  const sentPath = requestedPath.value;
+  try {
+    const created = await jobs.create({
+      connectionId,
+      path: sentPath,
+      kind: kind.value,
+      data: data.value,
+      ttlMs: ttlMs.value,
+      parents: createParents.value,
+      ...aclForm.request.value,
+    });
+    workbench.openNode(connectionId, created.path, true);
+    void tree.of(connectionId).showCreated(created.path);
+    const message = t(created.recovered ? 'node.create.recovered' : 'node.create.created', { path: created.path });
+    toasts.show(message, 'success', undefined, connectionId);
+    emit('close');
+  } catch (thrown) {
+    const error = toUiFailure(thrown);
+    // The server reports NoNode with the new znode's path, although it is the parent that is missing.
+    if (error.code === 'NoNode' && !createParents.value)
+      missingParent.value = getParentOfTypedPath(escapeForDisplay(sentPath));
+    else failure.value = error;
+    if (!error.retrySafe) {
+      unconfirmedPath.value = sentPath;
+    }
+    void aclForm.refresh();
+  } finally {
+    busy.value = false;
+  }
+}
+
+// Move the caret to the end of the path field. Use a timer, because the dialog first focuses that field and selects its
+// text.
+onMounted(() => setTimeout(() => pathField.value?.focusEnd()));
+
+const isConfirmingDiscard = ref<boolean>(false);
+/**
+ * Closes the dialog. It asks for confirmation first if the user has entered a value or edited the ACL. A path alone
+ * needs no confirmation, because it is quick to type again.
+ */
+function close(): void {
+  editor.value?.flush();
+  if (text.value === '' && !aclForm.edited.value) emit('close');
+  else isConfirmingDiscard.value = true;
+}
+const open = computed({ get: () => true, set: (next) => next || close() });
+const toOptions = <V extends string>(values: readonly V[], label: (value: V) => string) =>
+  values.map((value) => ({ value, label: label(value) }));
+</script>
+
+<template>
+  <Dialog v-model:open="open" persistent :title="t('node.create.title')" :width="620">
+    <form id="create-node" class="form" @submit.prevent="submit" @keydown.ctrl.enter="submit">
+      <TextField
+        ref="pathField"
+        v-model="path"
+        mono
+        :label="t('node.create.path')"
+        :problem="pathProblem"
+        :hint="pathHint"
+        @blur="touched = true"
+      />
+      <div class="pair">
+        <Select
+          v-model="kind"
+          class="wide"
+          :label="t('node.create.kind')"
+          :options="toOptions(NODE_CREATE_MODES, (value) => t(`node.create.kinds.${value}`))"
+          :hint="t(`node.create.kindTexts.${kind}`)"
+        />
+        <template v-if="withTtl">
+          <TextField v-model="ttl" class="ttl" :label="t('node.create.ttl')" :problem="ttlProblem" />
+          <Select
+            v-model="ttlUnit"
+            class="unit"
+            :label="t('node.create.ttlUnit')"
+            :options="toOptions(Object.keys(MS_PER_UNIT) as DurationUnit[], (value) => t(`node.create.units.${value}`))"
+          />
+        </template>
+      </div>
+      <Checkbox v-model="createParents" :label="t('node.create.parents')" :hint="t('node.create.parentsHint')" />
+      <Select
+        v-model="dataMode"
+        :label="t('node.create.data')"
+        :options="toOptions(DATA_MODES, (value) => t(`node.create.dataModes.${value}`))"
+        :problem="dataProblem"
+      />
+      <div v-if="hasText" class="frame">
+        <MonacoEditor
+          ref="editor"
+          v-model="text"
+          class="editor"
+          :language="dataMode === 'json' ? 'json' : 'plaintext'"
+          :label="t('node.create.data')"
+        />
+      </div>
+      <NewNodeAclFields :form="aclForm" />
+    </form>
+    <template v-if="failure || mayDuplicate || aclForm.hasWarnings.value" #confirm>
+      <CreateNodeNotes :form="aclForm" :failure="failure" :duplicate-below="mayDuplicate ? typedParent : null" />
+    </template>
+    <template #footer>
+      <Button @click="close">{{ t('common.cancel') }}</Button>
+      <button type="submit" form="create-node" hidden />
+      <Button variant="primary" :busy="busy" :disabled="!canCreate" @click="create">
+        {{ t(mayDuplicate ? 'node.create.submitAnyway' : 'node.create.submit') }}
+      </Button>
+    </template>
+  </Dialog>
+  <DiscardChangesDialog v-model:open="isConfirmingDiscard" @discard="emit('close')" />
+</template>
+
+<style scoped>
+.form {
+  display: flex;
+  flex-direction: column;
+  gap: var(--s-3);
+}
+
+.pair {
+  display: flex;
+  gap: var(--s-3);
+}
+
+.wide {
+  flex: 1;
+}
+
+.ttl {
+  width: 96px;
+}
+
+.unit {
+  width: 110px;
+}
+
+.frame {
+  height: 148px;
+  overflow: hidden;
+  border: 1px solid var(--line-strong);
+  border-radius: var(--radius-m);
+}
+
+.editor {
+  height: 100%;
+}
+</style>

@@ -1,0 +1,74 @@
+<script setup lang="ts">
+/**
+ * A dialog that recreates a deleted znode. The user must first confirm the ACL, because the last known ACL may be
+ * outdated. ZooKeeper sends no watch event when an ACL changes.
+ */
+import { computed, shallowRef } from 'vue';
+import type { Failure } from '#app/shared/contract/shapes.ts';
+import { getParentPath } from '#core/model/znode-path.ts';
+import { useText } from '#app/shared/view/i18n/use-text.ts';
+import { useAclStore } from '#app/acl/view/stores/acl.ts';
+import { useNodeStore, type NodeEditorState } from '#app/znodes/view/stores/node.ts';
+import Button from '#app/shared/view/components/base/Button.vue';
+import Dialog from '#app/shared/view/components/base/Dialog.vue';
+import CreateNodeNotes from '#app/acl/view/CreateNodeNotes.vue';
+import NewNodeAclFields from '#app/acl/view/NewNodeAclFields.vue';
+import { useNewNodeAcl } from '#app/acl/view/use-new-node-acl.ts';
+import type { ZnodeEditRestrictions } from '#app/znodes/view/use-znode-edit-restrictions.ts';
+
+const { doc, access } = defineProps<{ doc: NodeEditorState; access: ZnodeEditRestrictions }>();
+const emit = defineEmits<{ close: [] }>();
+const { t } = useText();
+const nodes = useNodeStore();
+const { connectionId, path, base } = doc;
+
+const aclTabValue = useAclStore().doc(connectionId, path)?.base;
+const shownAcl = aclTabValue
+  ? { acl: aclTabValue.acl, czxid: aclTabValue.stat.czxid, aversion: aclTabValue.stat.aversion }
+  : null;
+const aclForm = useNewNodeAcl({
+  connectionId,
+  parent: () => getParentPath(path),
+  createsParents: () => true,
+  deleted: base === null ? undefined : { path, stat: base.stat, shown: shownAcl },
+});
+const failure = shallowRef<Failure | null>(null);
+const open = computed({ get: () => true, set: (next) => next || emit('close') });
+const canCreate = computed(() => aclForm.ready.value && access.canWrite);
+
+async function create(): Promise<void> {
+  const created = await nodes.recreate(connectionId, path, aclForm.request.value);
+  if (created === null) {
+    failure.value = nodes.doc(connectionId, path)?.saveFailure ?? null;
+    nodes.dismissFailure(connectionId, path);
+    return aclForm.refresh();
+  }
+  emit('close');
+}
+</script>
+
+<template>
+  <Dialog v-model:open="open" persistent :title="t('node.create.againTitle', { path })" :width="620">
+    <div class="form">
+      <p>{{ t('node.create.againText') }}</p>
+      <NewNodeAclFields :form="aclForm" />
+    </div>
+    <template v-if="failure || aclForm.hasWarnings.value" #confirm>
+      <CreateNodeNotes :form="aclForm" :failure="failure" />
+    </template>
+    <template #footer>
+      <Button @click="emit('close')">{{ t('common.cancel') }}</Button>
+      <Button variant="primary" :busy="doc.busy === 'saving'" :disabled="!canCreate" @click="create">
+        {{ t('node.create.submit') }}
+      </Button>
+    </template>
+  </Dialog>
+</template>
+
+<style scoped>
+.form {
+  display: flex;
+  flex-direction: column;
+  gap: var(--s-3);
+}
+</style>

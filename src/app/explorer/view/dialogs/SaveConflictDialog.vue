@@ -1,0 +1,262 @@
+<script setup lang="ts">
+/**
+ * Compares the original value, the user's edit and the server's current value. It opens after a version conflict on
+ * save, or on request. Closing the dialog returns to the edit, so nothing is lost.
+ */
+import { computed, defineAsyncComponent, ref, watch } from 'vue';
+import { formatZnodeLabel } from '#core/values/readable-names.ts';
+import { formatHexDump } from '#app/values/view/hex-text.ts';
+import { reencodeEditedValue, getLayerNames, buildValueDiffSides } from '#app/values/view/layered-value.ts';
+import { isEditableLineEnding, encodeUtf8Text, decodeUtf8Text } from '#app/values/view/utf8-text.ts';
+import { detectValueKind } from '#app/values/view/value-kind.ts';
+import { toMonacoLanguage, resolveViewMode } from '#app/values/view/view-mode.ts';
+import { joinText } from '#app/shared/view/i18n/join-text.ts';
+import { useFormat } from '#app/shared/view/i18n/use-format.ts';
+import { useText } from '#app/shared/view/i18n/use-text.ts';
+import { getZnodeName } from '#core/model/znode-path.ts';
+import {
+  getCurrentNodeData,
+  isSameNodeData,
+  useNodeStore,
+  type NodeEditorState,
+} from '#app/znodes/view/stores/node.ts';
+import { getDraftEncodingError } from '#app/znodes/view/stores/node-doc.ts';
+import { useToastsStore } from '#app/shared/view/stores/toasts.ts';
+import Button from '#app/shared/view/components/base/Button.vue';
+import Dialog from '#app/shared/view/components/base/Dialog.vue';
+import ErrorNote from '#app/shared/view/components/base/ErrorNote.vue';
+import Select from '#app/shared/view/components/base/Select.vue';
+import { useValueErrorFormatter } from '#app/values/view/use-value-error-formatter.ts';
+import NoticeBar from '#app/shared/view/components/base/NoticeBar.vue';
+import type { ZnodeEditRestrictions } from '#app/znodes/view/use-znode-edit-restrictions.ts';
+
+const MonacoDiff = defineAsyncComponent(() => import('#app/values/view/editor/MonacoDiff.vue'));
+
+const { doc, access } = defineProps<{ doc: NodeEditorState; access: ZnodeEditRestrictions }>();
+const { t } = useText();
+const { dateTime, bytes } = useFormat();
+const nodes = useNodeStore();
+const toasts = useToastsStore();
+const formatFault = useValueErrorFormatter();
+
+const MAX_HEX_BYTES = 128 * 1024;
+const PAIRS = ['theirsMine', 'baseMine', 'baseTheirs'] as const;
+type Pair = (typeof PAIRS)[number];
+
+const pair = ref<Pair>('theirsMine');
+const firstVersion = doc.conflict?.stat.version;
+const draftLayers = computed(() => doc.draft?.within);
+const encodingError = computed(() => getDraftEncodingError(doc));
+const size = computed(() => getCurrentNodeData(doc)?.length ?? 0);
+/** The user's edit, the original data and the server's current data, each decoded for comparison. */
+const sides = computed(() =>
+  buildValueDiffSides(
+    [getCurrentNodeData(doc), doc.base?.data ?? null, doc.conflict?.data ?? null],
+    draftLayers.value && getLayerNames(draftLayers.value),
+  ),
+);
+const mine = computed(() => sides.value[0].data);
+const base = computed(() => sides.value[1].data);
+const theirs = computed(() => sides.value[2].data);
+/**
+ * The encoding layers of the value, such as gzip or Base64. Text that the user types in this dialog is encoded with the
+ * same layers.
+ */
+const decodedLayers = computed(() =>
+  encodingError.value === null ? sides.value[0].opened : (draftLayers.value ?? null),
+);
+const theirsVersion = computed(() => doc.conflict?.stat.version ?? 0);
+/**
+ * The user's edited value decoded as UTF-8, or null if it is not text. The result includes details that the text editor
+ * would lose, such as the byte order mark.
+ */
+const mineText = computed(() => (mine.value === null ? null : decodeUtf8Text(mine.value)));
+const isText = computed(() =>
+  [mine.value, base.value, theirs.value].every((data) => data === null || decodeUtf8Text(data) !== null),
+);
+const editable = computed(
+  () =>
+    pair.value === 'theirsMine' &&
+    decodedLayers.value !== null &&
+    isText.value &&
+    mineText.value !== null &&
+    isEditableLineEnding(mineText.value.lineEnding),
+);
+const isTruncated = computed(
+  () => !isText.value && [mine.value, base.value, theirs.value].some((data) => (data?.length ?? 0) > MAX_HEX_BYTES),
+);
+const language = computed(() => {
+  const detected = detectValueKind(mine.value);
+  return isText.value ? toMonacoLanguage(resolveViewMode('auto', detected, 0).mode) : 'plaintext';
+});
+const isSameData = computed(() => isSameNodeData(getCurrentNodeData(doc), doc.conflict?.data ?? null));
+
+function toDisplayText(data: Uint8Array | null): string {
+  if (data === null) return t('node.conflict.nulls.null');
+  if (data.length === 0) return t('node.conflict.nulls.empty');
+  if (!isText.value) return formatHexDump(data, MAX_HEX_BYTES);
+  return decodeUtf8Text(data)?.text ?? '';
+}
+
+const original = computed(() => toDisplayText(pair.value === 'theirsMine' ? theirs.value : base.value));
+/** The text in the right pane. Typing in that pane updates the user's edit. */
+const modified = computed({
+  get: () => toDisplayText(pair.value === 'baseTheirs' ? theirs.value : mine.value),
+  set: (text) => {
+    if (!editable.value || decodedLayers.value === null) return;
+    const { data, edit } = reencodeEditedValue(decodedLayers.value, encodeUtf8Text(text, mineText.value?.bom ?? false));
+    nodes.edit(doc.connectionId, doc.path, data, edit);
+  },
+});
+const formatLayers = (side: 0 | 1 | 2): string =>
+  sides.value[side].chain === '' ? '' : `, ${sides.value[side].chain}`;
+const baseLabel = computed(() => t('node.conflict.base', { version: doc.base?.stat.version ?? '' }) + formatLayers(1));
+const theirsLabel = computed(() => t('node.conflict.theirs', { version: theirsVersion.value }) + formatLayers(2));
+const originalLabel = computed(() => (pair.value === 'theirsMine' ? theirsLabel.value : baseLabel.value));
+const modifiedLabel = computed(() =>
+  pair.value === 'baseTheirs' ? theirsLabel.value : t('node.conflict.mine') + formatLayers(0),
+);
+const tooLarge = computed(() => size.value > access.maxDataBytes);
+const note = computed(() => {
+  if (isSameData.value) return t('node.conflict.same');
+  if (isTruncated.value) return t('node.conflict.hexCut', { size: bytes(MAX_HEX_BYTES) });
+  if (!isText.value) return t('node.conflict.asHex');
+  return editable.value ? t('node.conflict.editable') : '';
+});
+
+const open = computed({ get: () => true, set: (next) => next || cancel() });
+
+function cancel(): void {
+  nodes.keepEditing(doc.connectionId, doc.path);
+}
+
+async function overwrite(): Promise<void> {
+  if (await nodes.overwrite(doc.connectionId, doc.path)) {
+    const version = nodes.doc(doc.connectionId, doc.path)?.base?.stat.version ?? '';
+    toasts.show(t('node.data.saved', { path: doc.path, version }), 'success', undefined, doc.connectionId);
+  }
+}
+
+const hasChangedAgain = ref<boolean>(false);
+watch(theirsVersion, (version) => {
+  hasChangedAgain.value = version !== firstVersion;
+});
+</script>
+
+<template>
+  <Dialog
+    v-model:open="open"
+    persistent
+    :width="1080"
+    :title="t('node.conflict.title', { name: formatZnodeLabel(getZnodeName(doc.path)) || '/' })"
+  >
+    <p class="text">
+      {{
+        hasChangedAgain
+          ? t('node.conflict.again', { theirs: theirsVersion })
+          : t('node.conflict.text', {
+              base: doc.base?.stat.version ?? '',
+              theirs: theirsVersion,
+              time: dateTime(Number(doc.conflict?.stat.mtime ?? 0n)),
+            })
+      }}
+    </p>
+    <div class="choice">
+      <Select
+        v-model="pair"
+        class="pair"
+        hide-label
+        size="small"
+        :label="t('node.conflict.pair')"
+        :options="PAIRS.map((value) => ({ value, label: t(`node.conflict.pairs.${value}`) }))"
+      />
+      <span class="note">{{ note }}</span>
+    </div>
+    <div class="frame">
+      <MonacoDiff
+        :key="`${pair} ${theirsVersion}`"
+        v-model:modified="modified"
+        class="diff"
+        :original="original"
+        :language="language"
+        :read-only="!editable"
+        :original-label="originalLabel"
+        :modified-label="modifiedLabel"
+      />
+    </div>
+    <NoticeBar
+      v-if="tooLarge"
+      severity="error"
+      :text="
+        t('node.data.tooLarge', {
+          size,
+          over: size - access.maxDataBytes,
+          limit: access.juteMaxBuffer,
+          needed: access.juteMaxBuffer + size - access.maxDataBytes,
+        })
+      "
+    />
+    <NoticeBar
+      v-if="encodingError"
+      severity="error"
+      :text="joinText(formatFault(encodingError), t('value.unwritable'))"
+    />
+    <ErrorNote
+      v-if="doc.saveFailure"
+      class="failure"
+      :failure="doc.saveFailure"
+      :title="t(doc.saveFailure.retrySafe ? 'node.banner.saveFailed' : 'node.banner.saveUnconfirmed')"
+    />
+    <template #footer>
+      <Button @click="cancel">{{ t('node.conflict.cancel') }}</Button>
+      <Button @click="nodes.revert(doc.connectionId, doc.path)">{{ t('node.conflict.takeTheirs') }}</Button>
+      <Button
+        v-if="!access.readOnly"
+        variant="danger"
+        :busy="doc.busy === 'saving'"
+        :disabled="!access.canWrite || tooLarge || encodingError !== null"
+        @click="overwrite"
+      >
+        {{ t('node.conflict.overwrite', { version: theirsVersion }) }}
+      </Button>
+    </template>
+  </Dialog>
+</template>
+
+<style scoped>
+.text {
+  margin-bottom: var(--s-3);
+  color: var(--text-muted);
+}
+
+.choice {
+  display: flex;
+  align-items: center;
+  gap: var(--s-3);
+  margin-bottom: var(--s-2);
+}
+
+.pair {
+  width: 220px;
+}
+
+.note {
+  color: var(--text-faint);
+  font-size: var(--text-sm);
+}
+
+.frame {
+  height: min(460px, 52vh);
+  overflow: hidden;
+  border: 1px solid var(--line);
+  border-radius: var(--radius-m);
+}
+
+.diff {
+  height: 100%;
+}
+
+.failure {
+  margin-top: var(--s-2);
+}
+</style>

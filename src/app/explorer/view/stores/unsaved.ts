@@ -1,0 +1,61 @@
+/**
+ * Reports which znodes have unsaved edits, including text that the user typed a moment ago. The app uses this store to
+ * ask for confirmation before it closes a tab, a connection or the window.
+ */
+
+import { defineStore } from 'pinia';
+import { computed } from 'vue';
+import { defineExtensionPoint } from '#app/shared/view/base/extension-point.ts';
+import { flushPendingEdits } from '#app/shared/view/base/pending-edits.ts';
+import { useAclStore } from '#app/acl/view/stores/acl.ts';
+import { useConnectionsStore } from '#app/connections/view/stores/connections.ts';
+import { useNodeStore } from '#app/znodes/view/stores/node.ts';
+import { useWorkbenchStore } from '#app/workbench/view/stores/workbench.ts';
+
+/**
+ * Features that edit a subtree inside a znode's tab register a function here. It returns the paths of the znodes with
+ * unsaved edits in that tab.
+ */
+export const unsavedDescendantProviders =
+  defineExtensionPoint<(connectionId: string, path: string) => readonly string[]>();
+
+export const listUnsavedDescendants = (connectionId: string, path: string): string[] =>
+  unsavedDescendantProviders.items.flatMap((listPaths) => listPaths(connectionId, path));
+
+export const useUnsavedEditsStore = defineStore('unsaved', () => {
+  const nodes = useNodeStore();
+  const acls = useAclStore();
+  const workbench = useWorkbenchStore();
+  const connections = useConnectionsStore();
+
+  function listUnsavedInTab(connectionId: string, path: string): string[] {
+    const isEdited = nodes.isNodeDirty(connectionId, path) || acls.isAclDirty(connectionId, path);
+    return [...new Set([...(isEdited ? [path] : []), ...listUnsavedDescendants(connectionId, path)])];
+  }
+
+  function isUnsaved(connectionId: string, path: string): boolean {
+    flushPendingEdits();
+    const dirty = listUnsavedInTab(connectionId, path).length > 0;
+    // Update the tab's dirty flag now. Otherwise the flag would only change on the next render, and the caller could
+    // read a stale value.
+    workbench.setDirty(connectionId, path, dirty);
+    return dirty;
+  }
+
+  const of = (connectionId: string): readonly string[] =>
+    workbench
+      .tabsOf(connectionId)
+      .filter(({ path }) => isUnsaved(connectionId, path))
+      .flatMap(({ path }) => listUnsavedInTab(connectionId, path));
+
+  const hasAny = (): boolean => connections.list.some(({ connectionId }) => of(connectionId).length > 0);
+
+  /** The number of tabs that are marked as having unsaved edits. */
+  const count = computed(
+    () =>
+      connections.list.flatMap(({ connectionId }) => workbench.tabsOf(connectionId)).filter(({ dirty }) => dirty)
+        .length,
+  );
+
+  return { isUnsaved, of, hasAny, count };
+});

@@ -1,0 +1,95 @@
+/**
+ * Runs commands on one znode, for the toolbars, the tree's shortcuts, the command palette and the menus. The
+ * command registry defines each command's icon, order and conditions. This module implements the built-in commands.
+ */
+
+import { getZnodeName } from '#core/model/znode-path.ts';
+import type { BuiltInNodeCommandId } from '../../shared/view/base/app-commands.ts';
+import { getCommandDefinition, type NodeCommandId } from '../../shared/view/base/commands.ts';
+import { getCommandLabelKey } from '../../shared/view/i18n/command-name.ts';
+import { useText } from '../../shared/view/i18n/use-text.ts';
+import { useAclStore } from '../../acl/view/stores/acl.ts';
+import { useActivityStore } from '../../jobs/view/stores/activity.ts';
+import { useConnectionsStore } from '../../connections/view/stores/connections.ts';
+import { useDialogsStore } from '../../shared/view/stores/dialogs.ts';
+import { useNodeStore } from '../../znodes/view/stores/node.ts';
+import { useToastsStore } from '../../shared/view/stores/toasts.ts';
+import { useTreeStore } from '../../tree/view/stores/tree.ts';
+import { useWorkbenchStore } from '../../workbench/view/stores/workbench.ts';
+import { useCopyToClipboard } from '../../shared/view/components/base/use-copy-to-clipboard.ts';
+import { useStartWatch } from '../../watches/view/use-start-watch.ts';
+import { usePasteStore } from '../../tree/view/stores/paste.ts';
+import { useUndoLastWrite } from '../../activity/view/use-undo-last-write.ts';
+
+interface NodeRef {
+  readonly connectionId: string;
+  readonly path: string;
+}
+
+export interface ZnodeCommandController {
+  readonly run: (id: NodeCommandId, node: NodeRef) => void;
+}
+
+/** Returns the handler of each built-in znode command. */
+function useNodeCommandHandlers(): Readonly<Record<BuiltInNodeCommandId, (node: NodeRef) => void>> {
+  const { t } = useText();
+  const copy = useCopyToClipboard();
+  const connections = useConnectionsStore();
+  const dialogs = useDialogsStore();
+  const startWatch = useStartWatch();
+  const activity = useActivityStore();
+  const toasts = useToastsStore();
+  const trees = useTreeStore();
+  const workbench = useWorkbenchStore();
+  const nodes = useNodeStore();
+  const acls = useAclStore();
+  const paste = usePasteStore();
+  const undoLastWrite = useUndoLastWrite();
+
+  async function readNewest(connectionId: string, path: string): Promise<void> {
+    workbench.openNode(connectionId, path);
+    if (connections.byId.get(connectionId)?.state === 'connectedReadOnly')
+      return toasts.show(t('node.newest.noLeader'), 'info', undefined, connectionId);
+    const value = await nodes.readNewest(connectionId, path);
+    if (value === null) return;
+    void acls.refresh(connectionId, path);
+    toasts.show(
+      t('node.newest.done', { path, version: value.stat.version, server: value.read.server }),
+      'success',
+      undefined,
+      connectionId,
+    );
+  }
+  return {
+    refreshBranch: ({ connectionId, path }) => void trees.of(connectionId).refresh(path),
+    readNewest: ({ connectionId, path }) => void readNewest(connectionId, path),
+    createChild: ({ connectionId, path }) => dialogs.open({ kind: 'createNode', connectionId, parent: path }),
+    renameNode: (node) => dialogs.open({ kind: 'renameNode', ...node }),
+    watchNode: ({ connectionId, path }) => void startWatch(connectionId, path),
+    deleteNode: (node) => dialogs.open({ kind: 'deleteNode', ...node }),
+    cutNodes: ({ connectionId, path }) => paste.setClipboard('move', connectionId, [path]),
+    copyNodes: ({ connectionId, path }) => paste.setClipboard('copy', connectionId, [path]),
+    pasteNodes: (node) => void paste.paste(node),
+    duplicateNodes: ({ connectionId, path }) => void paste.duplicate(connectionId, [path]),
+    undoLastWrite: ({ connectionId }) => void undoLastWrite(connectionId),
+    setAclBelow: ({ connectionId, path }) => {
+      workbench.openNode(connectionId, path, true);
+      acls.showSubtreeEditor(connectionId, path);
+    },
+    subtreeHistory: ({ path }) => activity.showHistory(path),
+    copyPath: ({ path }) => void copy(path),
+    copyName: ({ path }) => void copy(getZnodeName(path)),
+    collapseAll: ({ connectionId }) => trees.of(connectionId).collapseAll(),
+  };
+}
+
+/** The label of a command in the context menu of a znode, which may be shorter than its name. */
+export function getNodeCommandMenuLabel(id: NodeCommandId): string {
+  const { t, tryTranslate } = useText();
+  return tryTranslate(`tree.menu.${id}`) ?? t(getCommandDefinition(id)?.menuTitle ?? getCommandLabelKey(id));
+}
+
+export function useNodeCommands(): ZnodeCommandController {
+  const handlers: Partial<Record<NodeCommandId, (node: NodeRef) => void>> = useNodeCommandHandlers();
+  return { run: (id, node) => (handlers[id] ?? getCommandDefinition(id)?.run)?.(node) };
+}

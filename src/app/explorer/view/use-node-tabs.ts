@@ -1,0 +1,104 @@
+/** Holds the sub-tabs of the znode editor and the selected one. */
+
+import { computed, ref, watch, type Ref } from 'vue';
+import { useFormat } from '../../shared/view/i18n/use-format.ts';
+import { useText } from '../../shared/view/i18n/use-text.ts';
+import { useAclStore } from '../../acl/view/stores/acl.ts';
+import { getSourceCapabilities, useConnectionsStore } from '../../connections/view/stores/connections.ts';
+import { getServerValue, type NodeEditorState } from '../../znodes/view/stores/node.ts';
+import { childrenModeExtensions, znodeViewTabExtensions } from '../../znodes/view/extensions.ts';
+import { chooseInitialTab, chosenModes, chosenTabs, nodeTabRequest, type NodeViewTab } from './node-tabs.ts';
+import { useTreeStore } from '../../tree/view/stores/tree.ts';
+import { listUnsavedDescendants } from './stores/unsaved.ts';
+
+function useAvailableTabs(connectionId: string, doc: Readonly<Ref<NodeEditorState | null>>) {
+  const { t } = useText();
+  const { number } = useFormat();
+  const connections = useConnectionsStore();
+
+  const addedTabs = computed(() => {
+    const connection = connections.byId.get(connectionId);
+    return connection === undefined ? [] : znodeViewTabExtensions.items.filter(({ when }) => when(connection));
+  });
+  const childCount = computed(() => getServerValue(doc.value)?.stat.numChildren);
+  const isLive = computed(() => getSourceCapabilities(connections.byId.get(connectionId)).write);
+  const tabs = computed((): { value: NodeViewTab; label: string; note?: string | undefined }[] => [
+    { value: 'data', label: t('node.tabs.data') },
+    {
+      value: 'children',
+      label: t('node.tabs.children'),
+      note: childCount.value === undefined ? undefined : number(childCount.value),
+    },
+    { value: 'acl', label: t('node.tabs.acl') },
+    // A znode in a file never changes, so it has no watchers and no history.
+    ...(isLive.value ? (['watch', 'history'] as const) : []).map((value) => ({
+      value,
+      label: t(`node.tabs.${value}`),
+    })),
+    ...addedTabs.value.map(({ id, label }) => ({ value: id, label: t(label) })),
+  ]);
+  return { tabs, addedTabs };
+}
+
+export function useNodeTabs(connectionId: string, path: string, doc: Readonly<Ref<NodeEditorState | null>>) {
+  const acls = useAclStore();
+  const { tabs, addedTabs } = useAvailableTabs(connectionId, doc);
+  const editedTabs = computed(() => [
+    ...(doc.value?.draft != null ? (['data'] as const) : []),
+    ...(listUnsavedDescendants(connectionId, path).length > 0 ? (['children'] as const) : []),
+    ...(acls.isAclDirty(connectionId, path) ? (['acl'] as const) : []),
+  ]);
+
+  const chosenTab = chosenTabs.get(connectionId) ?? 'data';
+  // Until the znode has been read, its row in the tree predicts the sub-tab.
+  const expectedTab = chooseInitialTab(chosenTab, useTreeStore().of(connectionId).getStat(path));
+  const selectedTab = ref<NodeViewTab | null>(editedTabs.value[0] ?? null);
+  const activeTab = computed<NodeViewTab>({
+    get: () => tabs.value.find(({ value }) => value === (selectedTab.value ?? expectedTab))?.value ?? 'data',
+    set(tab) {
+      selectedTab.value = tab;
+      chosenTabs.set(connectionId, tab);
+    },
+  });
+  const findEditedMode = () => childrenModeExtensions.items.find(({ hasEdits }) => hasEdits(connectionId, path))?.id;
+  const selectedMode = ref<string>(findEditedMode() ?? chosenModes.get(connectionId) ?? 'list');
+  const childrenMode = computed<string>({
+    get: () => selectedMode.value,
+    set(mode) {
+      selectedMode.value = mode;
+      chosenModes.set(connectionId, mode);
+    },
+  });
+
+  function showEdits(tab: NodeViewTab): void {
+    selectedTab.value = tab;
+    selectedMode.value = findEditedMode() ?? selectedMode.value;
+  }
+
+  watch(
+    [() => acls.tabRequest, nodeTabRequest],
+    ([aclRequest, request]) => {
+      if (aclRequest?.connectionId === connectionId && aclRequest.path === path) {
+        selectedTab.value = 'acl';
+        acls.tabRequest = null;
+      }
+      if (request?.connectionId !== connectionId || request.path !== path) return;
+      selectedTab.value = request.tab;
+      selectedMode.value = request.childrenMode ?? selectedMode.value;
+      nodeTabRequest.value = null;
+    },
+    { immediate: true },
+  );
+  // Only the first read selects a sub-tab, so that another client's write never switches it.
+  watch(
+    doc,
+    (state) => {
+      if (state?.base != null) selectedTab.value ??= chooseInitialTab(chosenTab, state.base.stat);
+      else if (state?.failure?.code === 'NoNode')
+        selectedTab.value ??= addedTabs.value.find(({ isPreferred }) => isPreferred)?.id ?? null;
+    },
+    { immediate: true },
+  );
+
+  return { tabs, addedTabs, editedTabs, activeTab, childrenMode, showEdits };
+}

@@ -1,0 +1,111 @@
+/**
+ * Decides whether another display replaces the value editor. That can be a binary value decoded to JSON, a table, or
+ * read-only text with its secrets masked.
+ */
+
+import { computed, shallowRef, watch, type ComputedRef, type Ref } from 'vue';
+import { decodeBinaryValueAsJson, type BinaryValueAsJson } from '#core/values/readers.ts';
+import { flushPendingEdits } from '../../shared/view/base/pending-edits.ts';
+import { hasJsonTable } from '../../values/view/json-tables.ts';
+import { hasUnsavedData, type NodeEditorState } from '../../znodes/view/stores/node.ts';
+import type { ValueLayout } from '../../values/view/stores/value-view-preferences.ts';
+import { isSecretZnode } from '../../znodes/view/extensions.ts';
+import type { ValueEditorModel } from './use-value-editor-model.ts';
+import type { ValueLayersModel } from './use-value-layers.ts';
+import { useSecretMasking, type SecretMasking } from '../../values/view/use-secret-masking.ts';
+import type { ValueViewSettings } from '../../values/view/use-value-view-settings.ts';
+
+export interface ValueDisplayState {
+  readonly binaryAsJson: Readonly<Ref<BinaryValueAsJson | null>>;
+  readonly secrets: SecretMasking;
+  /** The layouts that are available for this value. */
+  readonly layouts: ComputedRef<readonly ValueLayout[]>;
+  readonly layout: Ref<ValueLayout>;
+  /** The read-only text that replaces the editor, or null if the editor is shown. */
+  readonly readOnlyText: ComputedRef<string | null>;
+}
+
+/**
+ * Decides how to display a znode's data. The decision is based on the last detected format, and not on the text that is
+ * currently in the editor. So the editor is never replaced by another display while the user is typing.
+ */
+export function useValueDisplayState(
+  doc: () => NodeEditorState,
+  view: ValueEditorModel,
+  layers: ValueLayersModel,
+  { choice, update }: ValueViewSettings,
+): ValueDisplayState {
+  const binaryAsJson = useBinaryAsJson(view, layers, choice);
+
+  const detectedText = computed(
+    () =>
+      binaryAsJson.value?.text ??
+      (view.detected.value.kind === 'binary' ? null : (view.detected.value.form?.text ?? '')),
+  );
+  const isWhollySecret = (): boolean => isSecretZnode(doc().connectionId, doc().path);
+  const secrets = useSecretMasking(
+    () => doc().path,
+    () => [detectedText.value],
+    isWhollySecret,
+  );
+  watch(
+    () => hasUnsavedData(doc()),
+    (dirty) => {
+      secrets.revealed.value ||= dirty;
+    },
+    { immediate: true },
+  );
+
+  const hasTable = computed(
+    () => (binaryAsJson.value !== null || view.shown.value.mode === 'json') && hasJsonTable(detectedText.value ?? ''),
+  );
+  const layouts = computed<readonly ValueLayout[]>(() => {
+    if (secrets.hidden.value && isWhollySecret()) return [];
+    const textLayouts: ValueLayout[] =
+      binaryAsJson.value !== null ? ['formatted'] : view.canFormat.value ? ['stored', 'formatted'] : [];
+    return hasTable.value ? [...textLayouts, 'table'] : textLayouts;
+  });
+  const layout = computed<ValueLayout>({
+    get: () =>
+      choice.value.look === 'table' && layouts.value.includes('table')
+        ? 'table'
+        : binaryAsJson.value === null
+          ? view.layout.value
+          : 'formatted',
+    set(next) {
+      flushPendingEdits();
+      update({ look: next });
+      if (next !== 'table') view.layout.value = next;
+    },
+  });
+  const readOnlyText = computed(() =>
+    binaryAsJson.value === null && !secrets.hidden.value
+      ? null
+      : secrets.mask(binaryAsJson.value?.text ?? view.formatted.value ?? view.text.value),
+  );
+  return { binaryAsJson, secrets, layouts, layout, readOnlyText };
+}
+
+/**
+ * Decodes a binary value to JSON. The result is null if no decoder recognizes the format, or if the view mode is not
+ * `auto`.
+ */
+function useBinaryAsJson(
+  view: ValueEditorModel,
+  layers: ValueLayersModel,
+  choice: ValueViewSettings['choice'],
+): Readonly<Ref<BinaryValueAsJson | null>> {
+  const binaryAsJson = shallowRef<BinaryValueAsJson | null>(null);
+  watch(
+    [view.detected, () => choice.value.reader],
+    ([{ kind }, reader]) => {
+      const { bytes, stopped } = layers.opened.value;
+      const read = (): BinaryValueAsJson | null =>
+        (reader && decodeBinaryValueAsJson(bytes, reader)) ??
+        (kind === 'binary' && stopped === null ? decodeBinaryValueAsJson(bytes) : null);
+      binaryAsJson.value = view.mode.value === 'auto' && bytes.length > 0 ? read() : null;
+    },
+    { immediate: true },
+  );
+  return binaryAsJson;
+}

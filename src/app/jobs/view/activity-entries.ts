@@ -1,0 +1,117 @@
+/** Merges jobs and undo journal operations into one list, in which each write or job appears exactly once. */
+
+import { operationAffectsPath, type HistoryOperation } from '../../history/contract/history.ts';
+import type { TransferJob } from '../contract/jobs.ts';
+import { isInSubtree } from '#core/model/znode-path.ts';
+
+/** A job with the operations that it wrote, or a write that has no job in the list. */
+export type ActivityEntry = {
+  /** The job's ID, or else the operation's. */
+  readonly key: string;
+  readonly atMs: number;
+  /** The operations in the order in which they must be undone. */
+  readonly operations: readonly HistoryOperation[];
+} & (
+  | { readonly job: TransferJob }
+  | { readonly job: null; readonly operations: readonly [HistoryOperation, ...HistoryOperation[]] }
+);
+
+export const ACTIVITY_CATEGORIES = ['all', 'running', 'changes', 'failed'] as const;
+export type ActivityCategory = (typeof ACTIVITY_CATEGORIES)[number];
+
+export const isEntryRunning = ({ job }: ActivityEntry): boolean =>
+  job?.state === 'running' || job?.state === 'paused' || job?.state === 'waiting';
+
+/**
+ * Returns the entries, running jobs first and then newest first. Previews are omitted.
+ *
+ * @param operations The journal's operations, newest first.
+ */
+export function buildActivityEntries(
+  jobs: readonly TransferJob[],
+  operations: readonly HistoryOperation[],
+): ActivityEntry[] {
+  const listedJobs = new Map(jobs.filter(({ dryRun }) => !dryRun).map((job) => [job.jobId, job]));
+  // Operations from older releases have no job ID, so the job's own link identifies them.
+  const jobIdByOperation = new Map([...listedJobs.values()].map((job) => [job.operationId, job.jobId]));
+  const groups = new Map<string, [HistoryOperation, ...HistoryOperation[]]>();
+  for (const operation of operations) {
+    if (operation.nodes === 0) continue;
+    const key = operation.jobId ?? jobIdByOperation.get(operation.operationId) ?? operation.operationId;
+    const group = groups.get(key);
+    if (group === undefined) groups.set(key, [operation]);
+    else group.push(operation);
+  }
+  const entries: ActivityEntry[] = [];
+  for (const [key, job] of listedJobs)
+    entries.push({ key, atMs: job.startedAtMs, job, operations: sortForUndo(job, groups.get(key) ?? []) });
+  for (const [key, group] of groups)
+    if (!listedJobs.has(key)) entries.push({ key, atMs: group[0].atMs, job: null, operations: group });
+  return entries.sort((a, b) => Number(isEntryRunning(b)) - Number(isEntryRunning(a)) || b.atMs - a.atMs);
+}
+
+/** The source of a move is restored before the copies are deleted, so that the data always exists somewhere. */
+function sortForUndo({ work, profiles }: TransferJob, operations: HistoryOperation[]): HistoryOperation[] {
+  if (work.kind !== 'move') return operations;
+  const source = profiles?.[work.from.connectionId];
+  return operations.toSorted((a, b) => Number(b.profileId === source) - Number(a.profileId === source));
+}
+
+/** Returns the operation that the entry's Undo button reverts next, or undefined if there is nothing to undo. */
+export const findOperationToUndo = (entry: ActivityEntry): HistoryOperation | undefined =>
+  isEntryRunning(entry) ? undefined : entry.operations.find(({ state }) => state !== 'undone');
+
+/**
+ * Returns the latest write to a saved connection that no undo has touched, so that repeated undos go back in time.
+ * Returns `running` while a job writes to that connection.
+ */
+export function findLastWrite(
+  entries: readonly ActivityEntry[],
+  profileId: string,
+): HistoryOperation | 'running' | undefined {
+  const byId = new Map(entries.flatMap(({ operations }) => operations).map((each) => [each.operationId, each]));
+  // The undo of an undo repeats the original write.
+  const isUndo = (operation: HistoryOperation | undefined): boolean =>
+    operation?.kind === 'undo' && !isUndo(byId.get(operation.undoes ?? ''));
+  for (const entry of entries) {
+    if (isEntryRunning(entry) && isInCategory(entry, 'changes') && involvesProfile(entry, profileId)) return 'running';
+    const next = findOperationToUndo(entry);
+    if (next === undefined || next.state === 'partly' || isUndo(next)) continue;
+    if (entry.operations.some((operation) => operation.profileId === profileId)) return next;
+  }
+  return undefined;
+}
+
+/** Returns whether an entry read from or wrote to a saved connection. A job on files only belongs to every one. */
+export function involvesProfile({ job, operations }: ActivityEntry, profileId: string): boolean {
+  const profileIds = [...Object.values(job?.profiles ?? {}), ...operations.map((operation) => operation.profileId)];
+  return profileIds.length === 0 || profileIds.includes(profileId);
+}
+
+/** Returns whether an entry may have affected a znode at or below `path`. */
+export function affectsSubtree({ job, operations }: ActivityEntry, path: string): boolean {
+  if (operations.some((operation) => operationAffectsPath(operation, path, true))) return true;
+  if (job === null) return false;
+  const { work } = job;
+  const sides = work.kind === 'compare' ? [work.a, work.b] : [work];
+  return sides.some((side) => 'path' in side && isInSubtree(side.path, path));
+}
+
+export function isInCategory(entry: ActivityEntry, category: ActivityCategory): boolean {
+  const { job, operations } = entry;
+  switch (category) {
+    case 'all':
+      return true;
+    case 'running':
+      return isEntryRunning(entry);
+    case 'changes':
+      return job === null || (job.work.kind !== 'export' && job.work.kind !== 'compare');
+    case 'failed':
+      return job === null
+        ? operations.some(({ state }) => state === 'kept')
+        : job.state === 'stopped' ||
+            job.state === 'interrupted' ||
+            job.counts.fail > 0 ||
+            (job.work.kind === 'undo' && job.counts.leave > 0);
+  }
+}

@@ -1,0 +1,77 @@
+/**
+ * Reports the outcome of a job that has just started. A job that finishes quickly and skips nothing only shows a toast,
+ * so the user stays in the current view. Any other job opens its tab.
+ */
+
+import { translateDefaultLocalName } from '../../shared/view/i18n/default-local-names.ts';
+import { useText } from '../../shared/view/i18n/use-text.ts';
+import { useActivityStore } from './stores/activity.ts';
+import { useToastsStore } from '../../shared/view/stores/toasts.ts';
+import { countWrittenNodes, useJobsStore, type TransferJob } from './stores/jobs.ts';
+import { useWorkbenchStore } from '../../workbench/view/stores/workbench.ts';
+import { describeConsistency } from './consistency-text.ts';
+import { getJobKind } from './job-display.ts';
+import { useExportDownload } from './use-export-download.ts';
+
+const QUICK_JOB_TIMEOUT_MS = 2_000;
+
+/** Waits briefly for a job to end. The user expects a rate-limited job to be slow, so it is returned immediately. */
+export async function waitForQuickJob(job: TransferJob): Promise<TransferJob> {
+  if (job.nodesPerSecondMax !== null) return job;
+  const timeout = new Promise<undefined>((resolve) => {
+    setTimeout(() => resolve(undefined), QUICK_JOB_TIMEOUT_MS);
+  });
+  return (await Promise.race([useJobsStore().waitForEnd(job.jobId), timeout])) ?? job;
+}
+
+/** Returns a function that waits briefly for a job, unless `hasWaited`, and then shows a toast or the job's tab. */
+export function useJobOutcomeReporter(): (job: TransferJob, hasWaited?: boolean) => Promise<void> {
+  const { t, count } = useText();
+  const activity = useActivityStore();
+  const toasts = useToastsStore();
+  const download = useExportDownload();
+  const workbench = useWorkbenchStore();
+  /**
+   * Returns whether a connection is on screen. A toast that belongs to a connection is visible only while that
+   * connection is on screen. So a job on a hidden connection needs a global toast.
+   */
+  const isShown = (connectionId: string): boolean => !activity.shown && workbench.shownId === connectionId;
+
+  return async (started, hasWaited = false) => {
+    const { jobId, work } = started;
+    if (work.kind === 'compare') return activity.showJob(jobId);
+    const job = hasWaited ? started : await waitForQuickJob(started);
+    const showJob = (): void => activity.showJob(jobId);
+    // An export skips ephemeral znodes as the user requested, so they do not count as a problem.
+    const expectedSkips = job.work.kind === 'export' ? (job.leftOut['ephemeral'] ?? 0) : 0;
+    if (job.state !== 'done' || job.work.kind === 'compare' || job.counts.leave + job.counts.fail > expectedSkips)
+      return showJob();
+    if (job.warnings?.some(({ kind }) => kind === 'temporaryAcl' || kind === 'aclNotSaved') === true) return showJob();
+    const { deleted, gitIgnored, lineEndings, trash = null } = job.localFiles ?? {};
+    if ((deleted ?? gitIgnored ?? lineEndings) !== undefined) return showJob();
+    const consistencyNotes = job.consistency === undefined ? [] : [describeConsistency(job.consistency)];
+    const skippedNotes =
+      expectedSkips > 0 ? [t('jobs.job.leftOut', { list: count('jobs.leftOut.ephemeral', expectedSkips) })] : [];
+    const deletions = job.work.kind === 'write' ? job.counts.remove : 0;
+    const writes = countWrittenNodes(job) - deletions;
+    const message = [
+      ...(writes > 0 || deletions === 0 ? [count(`jobs.job.ended.${getJobKind(job)}`, writes)] : []),
+      ...(deletions > 0 ? [count('jobs.job.ended.delete', deletions)] : []),
+      ...skippedNotes,
+      ...consistencyNotes,
+      ...(trash === null ? [] : [t('jobs.localFiles.trash', { folder: trash })]),
+    ].join(t('common.sentences'));
+    const action = download.isOffered(job)
+      ? { label: t('jobs.job.download'), run: () => download.start(job) }
+      : { label: t('jobs.job.show'), run: showJob };
+    const { connectionId } = job.work;
+    if (isShown(connectionId)) return toasts.show(message, 'success', action, connectionId);
+    // A global toast has no connection badge, so its text names the connection.
+    const name = job.work.kind === 'export' ? job.fromName : job.toName;
+    toasts.show(
+      name === null ? message : t('activity.onConnection', { name: translateDefaultLocalName(name), text: message }),
+      'success',
+      action,
+    );
+  };
+}

@@ -1,0 +1,47 @@
+/**
+ * Provides the Undo button for the toast that follows a save or a delete. It undoes a single znode immediately, and
+ * asks for confirmation for several znodes or on production.
+ */
+
+import { useText } from '../../shared/view/i18n/use-text.ts';
+import { useConnectionsStore } from '../../connections/view/stores/connections.ts';
+import { useDialogsStore } from '../../shared/view/stores/dialogs.ts';
+import { useHistoryStore } from '../../history/view/stores/history.ts';
+import { useToastsStore, type Toast } from '../../shared/view/stores/toasts.ts';
+import { useJobOutcomeReporter } from './use-job-outcome-reporter.ts';
+
+/**
+ * Returns a function that builds the toast's Undo action for the latest operation on a znode. That function returns
+ * undefined if the history has no such operation.
+ */
+export function useUndoToastAction(): (connectionId: string, path: string) => Toast['action'] {
+  const { t } = useText();
+  const dialogs = useDialogsStore();
+  const history = useHistoryStore();
+  const connections = useConnectionsStore();
+  const toasts = useToastsStore();
+  const reportJobOutcome = useJobOutcomeReporter();
+  return (connectionId, path) => {
+    const operation = history.newest;
+    // Compare the profile as well as the path, because the newest operation may have changed the same path on another
+    // connection.
+    if (
+      operation === null ||
+      operation.path !== path ||
+      operation.profileId !== connections.byId.get(connectionId)?.profileId
+    )
+      return undefined;
+    if (operation.nodes > 1 || connections.byId.get(connectionId)?.environment === 'production') {
+      return {
+        label: t('history.undoAsks'),
+        run: () => dialogs.open({ kind: 'undo', connectionId, operation, indexes: null }),
+      };
+    }
+    const undo = (): Promise<void> =>
+      history.undo(connectionId, operation.operationId, null, 'leave').then(reportJobOutcome);
+    return {
+      label: t('history.undo'),
+      run: () => void undo().catch((thrown: unknown) => toasts.showError(t('history.undoFailed'), thrown)),
+    };
+  };
+}

@@ -1,0 +1,125 @@
+<script setup lang="ts">
+/**
+ * A dialog with a main action. It owns the footer, the Enter key, the busy state, the failure and the production
+ * prompt, and emits `close` after the action has succeeded. Other attributes, such as `width`, go to `Dialog`.
+ */
+import { computed, onBeforeUnmount, useId, useTemplateRef, watch } from 'vue';
+import type { Failure } from '#app/shared/contract/shapes.ts';
+import { useRequest } from '../../base/use-request.ts';
+import { useText } from '../../i18n/use-text.ts';
+import { isCallCancelledError } from '../../stores/backend.ts';
+import { useToastsStore } from '../../stores/toasts.ts';
+import Button from './Button.vue';
+import Dialog from './Dialog.vue';
+import ErrorNote from './ErrorNote.vue';
+import TypedConfirmation from './TypedConfirmation.vue';
+import { useTypedConfirmation, type NameToConfirm } from './use-typed-confirmation.ts';
+
+/** Returns false to keep the dialog open. `signal` is aborted when the dialog closes, so pass it only to reads. */
+type Action = (signal: AbortSignal) => unknown;
+
+const {
+  title,
+  submit = undefined,
+  action = undefined,
+  disabled = false,
+  busy = false,
+  danger = false,
+  cancel = undefined,
+  confirmation = undefined,
+  failure = null,
+  failureTitle = undefined,
+  persistent = true,
+} = defineProps<{
+  title: string;
+  /** The label of the main button. Without it, the dialog can only be closed. */
+  submit?: string | undefined;
+  action?: Action | undefined;
+  disabled?: boolean | undefined;
+  /** Whether other work than the action keeps the main button busy. */
+  busy?: boolean | undefined;
+  danger?: boolean | undefined;
+  /** The label of the button that closes the dialog. */
+  cancel?: string | undefined;
+  /** The name that the user must type first. `getProductionConfirmation` returns it. */
+  confirmation?: NameToConfirm | undefined;
+  /** The failure of other work than the action, such as a preview. */
+  failure?: Failure | null | undefined;
+  /** Names the operation that failed. */
+  failureTitle?: string | ((failure: Failure) => string) | undefined;
+  persistent?: boolean | undefined;
+}>();
+const emit = defineEmits<{ close: [] }>();
+const { t } = useText();
+const toasts = useToastsStore();
+const formId = useId();
+const request = useRequest();
+const closing = new AbortController();
+const { typedName, isConfirmed } = useTypedConfirmation(() => confirmation);
+const isBusy = computed(() => busy || request.busy.value);
+const isBlocked = computed(() => isBusy.value || !isConfirmed.value);
+const shownFailure = computed(() => request.failure.value ?? failure);
+const failureNote = useTemplateRef<HTMLElement>('failureNote');
+
+/** Runs the main action or that of another button, unless one is running or the name has not been typed. */
+async function run(work: Action | undefined): Promise<void> {
+  if (isBlocked.value || work === undefined) return;
+  await request.attempt(async () => {
+    try {
+      if ((await work(closing.signal)) !== false) emit('close');
+    } catch (error) {
+      // A write continues after its dialog has closed, and its failure must not go unnoticed.
+      if (closing.signal.aborted && !isCallCancelledError(error)) toasts.showError(title, error);
+      throw error;
+    }
+  });
+}
+
+function submitForm(): void {
+  if (submit !== undefined && !disabled) void run(action);
+}
+
+/** An Enter key that is still held from opening the dialog must not submit it. */
+function ignoreHeldEnter(event: KeyboardEvent): void {
+  if (event.repeat && event.target instanceof HTMLInputElement) event.preventDefault();
+}
+
+watch(failureNote, (note) => note?.scrollIntoView({ block: 'nearest' }));
+onBeforeUnmount(() => closing.abort());
+defineExpose({ submit: submitForm, clearFailure: request.clear });
+</script>
+
+<template>
+  <Dialog :title="title" :persistent="persistent" @close="emit('close')">
+    <template #header><slot name="header" /></template>
+    <form :id="formId" class="stack gap-3" novalidate @submit.prevent="submitForm" @keydown.enter="ignoreHeldEnter">
+      <slot :busy="isBusy" />
+      <div v-if="shownFailure" ref="failureNote">
+        <ErrorNote
+          :failure="shownFailure"
+          :title="typeof failureTitle === 'function' ? failureTitle(shownFailure) : failureTitle"
+        >
+          <template v-if="$slots['failure']" #default><slot name="failure" :failure="shownFailure" /></template>
+        </ErrorNote>
+      </div>
+    </form>
+    <template v-if="confirmation" #confirm>
+      <form @submit.prevent="submitForm"><TypedConfirmation v-model="typedName" :of="confirmation" /></form>
+    </template>
+    <template #footer>
+      <div v-if="$slots['aside']" class="hstack grow"><slot name="aside" :run="run" :blocked="isBlocked" /></div>
+      <Button data-cancel @click="emit('close')">{{ cancel ?? t(submit ? 'common.cancel' : 'common.close') }}</Button>
+      <slot name="buttons" :run="run" :blocked="isBlocked" />
+      <Button
+        v-if="submit"
+        type="submit"
+        :form="formId"
+        :variant="danger ? 'danger' : 'primary'"
+        :disabled="disabled || !isConfirmed"
+        :busy="isBusy"
+      >
+        {{ submit }}
+      </Button>
+    </template>
+  </Dialog>
+</template>

@@ -1,0 +1,29 @@
+/**
+ * Registers a command handler while the component is mounted. For a component inside KeepAlive, the handler is also
+ * removed while the component is deactivated. Inside an editor group, it is enabled only while that group has the
+ * focus.
+ */
+
+import { useCommandsStore, type UiCommandHandler, type CommandId } from '../../stores/commands.ts';
+import { useEditorGroup } from '../../base/editor-group-context.ts';
+import { runWhileOnScreen } from './use-is-on-screen.ts';
+
+export function useCommandHandler(
+  id: CommandId,
+  run: () => void,
+  enabled?: () => boolean,
+  keys?: readonly string[],
+): void {
+  const commands = useCommandsStore();
+  const { isFocused } = useEditorGroup();
+  const handler: UiCommandHandler = { run, enabled: () => isFocused.value && (enabled?.() ?? true), keys };
+  let dispose: (() => void) | null = null;
+  const register = (): void => {
+    dispose ??= commands.register(id, handler);
+  };
+  const unregister = (): void => {
+    dispose?.();
+    dispose = null;
+  };
+  runWhileOnScreen(register, unregister);
+}

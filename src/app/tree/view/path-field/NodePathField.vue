@@ -1,0 +1,369 @@
+<script setup lang="ts">
+/**
+ * A znode path field with autocompletion (the ARIA combobox pattern). The arrow keys highlight a suggestion, Tab
+ * completes it, Enter navigates and Escape cancels.
+ *
+ * Unless the field is part of a form, text without a leading slash is not completed. `findChoices` supplies the
+ * suggestions for such text.
+ */
+import { Star } from '@lucide/vue';
+import { computed, nextTick, ref, toRef, useId, useTemplateRef, watch } from 'vue';
+import { unescapeDisplayText, escapeForDisplay } from '#core/model/display-escape.ts';
+import { describeInvalidPath } from '#core/model/znode-path.ts';
+import { normalizeTypedPath, type PathFieldChoice } from './path-completion.ts';
+import { usePathValidator } from '#app/shared/view/i18n/use-path-validator.ts';
+import { useText } from '#app/shared/view/i18n/use-text.ts';
+import { useWorkbenchStore } from '#app/workbench/view/stores/workbench.ts';
+import NodeName from '#app/shared/view/components/base/NodeName.vue';
+import Spinner from '#app/shared/view/components/base/Spinner.vue';
+import { usePathCompletion } from './use-path-completion.ts';
+
+const {
+  connectionId,
+  path,
+  recent = [],
+  keep = false,
+  placeholder = undefined,
+  findChoices = undefined,
+} = defineProps<{
+  /** The connection whose paths are completed, or null if there is none. */
+  connectionId: string | null;
+  /** The path shown while the user is not typing. */
+  path: string;
+  label: string;
+  placeholder?: string | undefined;
+  /** The paths to suggest before the user types. */
+  recent?: readonly string[] | undefined;
+  /**
+   * Whether the input is part of a form. If so, the input emits the path while the user types, and keeps its text when
+   * it loses the focus.
+   */
+  keep?: boolean | undefined;
+  findChoices?: ((text: string) => readonly PathFieldChoice[]) | undefined;
+}>();
+const emit = defineEmits<{ go: [path: string]; leave: [] }>();
+const { t } = useText();
+const getPathProblem = usePathValidator();
+const workbench = useWorkbenchStore();
+const id = useId();
+const input = useTemplateRef<HTMLInputElement>('input');
+const listbox = useTemplateRef<HTMLElement>('listbox');
+
+const inputText = ref<string>(escapeForDisplay(path));
+const focused = ref<boolean>(false);
+/** Whether the user has typed since the field got the focus. */
+const edited = ref<boolean>(false);
+const activeIndex = ref<number>(-1);
+const active = computed(() => focused.value && edited.value);
+const { completedPaths, note, busy } = usePathCompletion(() => connectionId, inputText, active);
+const favourites = computed(() => (keep ? [] : (workbench.getWorkspace(connectionId ?? '')?.favourites ?? [])));
+const isQuery = computed(
+  () => !keep && (connectionId === null || (edited.value && /^\s*[^\s/]/.test(inputText.value))),
+);
+const suggestions = computed((): readonly PathFieldChoice[] => {
+  if (!focused.value) return [];
+  if (isQuery.value) return findChoices?.(inputText.value) ?? [];
+  return edited.value ? completedPaths.value : [...new Set([...favourites.value, ...recent])];
+});
+const open = computed(() => focused.value && (suggestions.value.length > 0 || note.value !== null || isQuery.value));
+const problem = computed(() =>
+  edited.value && !isQuery.value && inputText.value.trim() !== ''
+    ? getPathProblem(normalizeTypedPath(inputText.value))
+    : null,
+);
+const isDisabled = (choice: PathFieldChoice): boolean =>
+  typeof choice !== 'string' && choice.unavailableReason !== undefined;
+const getChoiceKey = (choice: PathFieldChoice): string => (typeof choice === 'string' ? choice : choice.id);
+
+watch(
+  toRef(() => path),
+  (next) => {
+    if (!focused.value) inputText.value = escapeForDisplay(next);
+  },
+);
+// Compare the keys, because the list is rebuilt whenever the state of a command changes.
+watch(
+  () => [inputText.value, ...suggestions.value.map(getChoiceKey)].join('\n'),
+  () => {
+    const [first] = suggestions.value;
+    const canPreselect = isQuery.value && first !== undefined && (typeof first === 'string' || first.isRisky !== true);
+    activeIndex.value = canPreselect && !isDisabled(first) ? 0 : -1;
+  },
+);
+
+/**
+ * Returns the normalized path that the user typed. A trailing space is removed, unless the suggestions contain a znode
+ * whose path really ends with that space.
+ */
+function getTypedPath(): string {
+  const exact = unescapeDisplayText(inputText.value);
+  return completedPaths.value.includes(exact) ? exact : normalizeTypedPath(inputText.value);
+}
+
+function go(target: PathFieldChoice): void {
+  if (isDisabled(target)) return;
+  if (typeof target !== 'string') {
+    input.value?.blur();
+    emit('leave');
+    return target.run();
+  }
+  if (describeInvalidPath(target) !== null) return;
+  inputText.value = escapeForDisplay(target);
+  edited.value = false;
+  input.value?.blur();
+  emit('go', target);
+}
+
+function complete(to: string): void {
+  inputText.value = `${escapeForDisplay(to)}/`;
+  edited.value = true;
+  void nextTick(() => input.value?.setSelectionRange(inputText.value.length, inputText.value.length));
+}
+
+function moveHighlight(step: number): void {
+  const { length } = suggestions.value;
+  if (length === 0) return;
+  activeIndex.value = (activeIndex.value + step + (activeIndex.value === -1 && step < 0 ? 1 : 0) + length) % length;
+  void nextTick(() => listbox.value?.querySelector('[aria-selected="true"]')?.scrollIntoView({ block: 'nearest' }));
+}
+
+function onTab(event: KeyboardEvent): void {
+  const only = suggestions.value.length === 1 ? suggestions.value[0] : undefined;
+  const suggestion =
+    suggestions.value[activeIndex.value] ?? (edited.value ? (only ?? suggestions.value[0]) : undefined);
+  if (typeof suggestion !== 'string' || event.shiftKey) return;
+  event.preventDefault();
+  complete(suggestion);
+}
+
+function onKey(event: KeyboardEvent): void {
+  switch (event.key) {
+    case 'ArrowDown':
+      edited.value ||= suggestions.value.length === 0;
+      moveHighlight(1);
+      break;
+    case 'ArrowUp':
+      moveHighlight(-1);
+      break;
+    case 'Enter':
+      if (activeIndex.value !== -1 || !isQuery.value) go(suggestions.value[activeIndex.value] ?? getTypedPath());
+      break;
+    case 'Escape':
+      // In a form with no suggestions to dismiss, Escape closes the surrounding dialog.
+      if (keep && !open.value) return;
+      inputText.value = escapeForDisplay(path);
+      edited.value = false;
+      input.value?.blur();
+      emit('leave');
+      break;
+    case 'Tab':
+      onTab(event);
+      return;
+    default:
+      return;
+  }
+  event.preventDefault();
+}
+
+function onFocus(): void {
+  focused.value = true;
+  input.value?.select();
+}
+
+function onBlur(): void {
+  focused.value = false;
+  edited.value = false;
+  if (!keep) inputText.value = escapeForDisplay(path);
+}
+
+if (keep) {
+  watch(inputText, (text) => {
+    const target = normalizeTypedPath(text);
+    if (target !== path) emit('go', target);
+  });
+}
+
+/** Focuses the field with `text` selected in it. */
+async function focus(text: string): Promise<void> {
+  inputText.value = escapeForDisplay(text);
+  await nextTick();
+  input.value?.focus();
+}
+
+defineExpose({ focus });
+</script>
+
+<template>
+  <div class="path-field">
+    <div class="box" :class="{ focused, bad: problem }">
+      <slot name="start" />
+      <input
+        ref="input"
+        v-model="inputText"
+        class="mono"
+        type="text"
+        role="combobox"
+        autocomplete="off"
+        spellcheck="false"
+        :aria-label="label"
+        aria-autocomplete="list"
+        :aria-expanded="open"
+        :aria-controls="`${id}-list`"
+        :aria-activedescendant="activeIndex === -1 ? undefined : `${id}-${activeIndex}`"
+        :aria-invalid="problem ? true : undefined"
+        :placeholder="placeholder ?? t('workbench.pathPlaceholder')"
+        @input="edited = true"
+        @focus="onFocus"
+        @blur="onBlur"
+        @keydown="onKey"
+      />
+      <Spinner v-if="busy && active" :size="12" />
+      <slot v-if="!focused" name="end" />
+    </div>
+    <div v-if="open || problem" class="popup" @mousedown.prevent>
+      <p v-if="problem" class="note problem" role="alert">{{ t('workbench.pathInvalid', { why: problem }) }}</p>
+      <p v-if="!edited && !isQuery && suggestions.length > 0" class="caption">
+        {{ t(favourites.length > 0 ? 'workbench.favouritesAndRecent' : 'workbench.recentPaths') }}
+      </p>
+      <ul :id="`${id}-list`" ref="listbox" role="listbox" :aria-label="label">
+        <li
+          v-for="(suggestion, at) in suggestions"
+          :id="`${id}-${at}`"
+          :key="getChoiceKey(suggestion)"
+          class="choice"
+          role="option"
+          :class="{ selected: at === activeIndex }"
+          :aria-selected="at === activeIndex"
+          :aria-disabled="isDisabled(suggestion) || undefined"
+          @click="go(suggestion)"
+        >
+          <template v-if="typeof suggestion === 'string'">
+            <NodeName :path="suggestion" :neighbours="suggestions.filter((each) => typeof each === 'string')" />
+            <Star
+              v-if="favourites.includes(suggestion)"
+              class="sign"
+              :size="12"
+              role="img"
+              :aria-label="t('workbench.favourite')"
+            />
+          </template>
+          <template v-else>
+            <component :is="suggestion.icon" class="sign" :size="12" aria-hidden="true" />
+            <span class="truncate">{{ suggestion.label }}</span>
+            <span v-if="suggestion.unavailableReason" class="reason">{{ suggestion.unavailableReason }}</span>
+            <kbd v-else-if="suggestion.keys">{{ suggestion.keys }}</kbd>
+          </template>
+        </li>
+      </ul>
+      <p v-if="note" class="note">{{ note }}</p>
+      <p v-else-if="isQuery && suggestions.length === 0" class="note">{{ t('workbench.paletteEmpty') }}</p>
+    </div>
+  </div>
+</template>
+
+<style scoped>
+.path-field {
+  position: relative;
+  flex: 1;
+  min-width: 0;
+}
+
+.box {
+  display: flex;
+  align-items: center;
+  gap: var(--s-1);
+  height: var(--control);
+  padding: 0 var(--s-2);
+  border: 1px solid var(--line-field);
+  border-radius: var(--radius-m);
+  background: var(--bg-field);
+}
+
+.box.focused {
+  border-color: var(--focus);
+}
+
+.box.bad {
+  border-color: var(--danger);
+}
+
+input {
+  flex: 1;
+  min-width: 0;
+  height: 100%;
+  padding: 0;
+  border: 0;
+  background: none;
+}
+
+input:focus-visible {
+  outline: none;
+}
+
+.popup {
+  position: absolute;
+  top: calc(100% + 2px);
+  right: 0;
+  left: 0;
+  z-index: var(--layer-menu);
+  display: flex;
+  flex-direction: column;
+  max-height: 320px;
+  padding: 3px;
+  border: 1px solid var(--line-strong);
+  border-radius: var(--radius-m);
+  background: var(--bg-raised);
+  box-shadow: var(--shadow-raised);
+}
+
+ul {
+  min-height: 0;
+  overflow: auto;
+}
+
+.choice {
+  display: flex;
+  align-items: center;
+  gap: 6px;
+  padding: 0 var(--s-2);
+  border-radius: var(--radius-s);
+  line-height: 22px;
+}
+
+.choice:hover {
+  background: var(--bg-hover);
+}
+
+.choice.selected {
+  background: var(--bg-selected);
+}
+
+.choice[aria-disabled] {
+  color: var(--text-muted);
+}
+
+.caption,
+.note {
+  padding: 2px var(--s-2);
+  color: var(--text-faint);
+  font-size: var(--text-sm);
+}
+
+.problem {
+  color: var(--danger);
+}
+
+.sign {
+  flex: none;
+  color: var(--accent);
+}
+
+.reason,
+kbd {
+  margin-inline-start: auto;
+  color: var(--text-muted);
+  font: inherit;
+  font-size: var(--text-sm);
+  white-space: nowrap;
+}
+</style>

@@ -1,0 +1,152 @@
+<script setup lang="ts">
+/** The root component: the top bar, the current page, and the dialogs and toasts above them. */
+import { computed, onBeforeUnmount, onMounted, watchEffect } from 'vue';
+import { isCaretMovementKey } from '../../shared/view/base/key-bindings.ts';
+import UiProviders from '../../shared/view/components/base/UiProviders.vue';
+import ToastArea from './ToastArea.vue';
+import { useCommandHandler } from '../../shared/view/components/base/use-command-handler.ts';
+import HealthAnnouncer from '../../ensemble/view/status/HealthAnnouncer.vue';
+import { useHealthTextFormatter } from '../../ensemble/view/status/use-health-text-formatter.ts';
+import { useEditorPreload } from '../../explorer/view/use-editor-preload.ts';
+import AppDialogs from './dialogs/AppDialogs.vue';
+import BackendLostBanner from './BackendLostBanner.vue';
+import TopBar from './TopBar.vue';
+import { useOpenFileAndLinkHandler } from './use-open-file-and-link-handler.ts';
+import { useUnsavedChangesGuard } from './use-unsaved-changes-guard.ts';
+import { useDiagnosticsCommands } from './use-diagnostics-commands.ts';
+import { useWorkbenchCommands } from './use-workbench-commands.ts';
+import { languages } from '../../shared/view/i18n/i18n.ts';
+import { useText } from '../../shared/view/i18n/use-text.ts';
+import ActivityPage from '../../activity/view/ActivityPage.vue';
+import StandaloneViewPage from './pages/StandaloneViewPage.vue';
+import StartPage from './pages/StartPage.vue';
+import WorkbenchPage from './pages/WorkbenchPage.vue';
+import { useActivityStore } from '../../jobs/view/stores/activity.ts';
+import { useAppStore } from '../../shared/view/stores/app.ts';
+import { isMac, useCommandsStore } from '../../shared/view/stores/commands.ts';
+import { useConnectionsStore } from '../../connections/view/stores/connections.ts';
+import { useDialogsStore } from '../../shared/view/stores/dialogs.ts';
+import { useEnsembleStatusStore } from '../../ensemble/view/stores/status-store.ts';
+import { createEmptyProfileDraft } from '../../connections/view/stores/profiles.ts';
+import { useSecretsStore } from '../../secrets/view/stores/secrets.ts';
+import { useStandaloneViewStore } from '../../workbench/view/stores/standalone-view.ts';
+import { useWorkbenchStore } from '../../workbench/view/stores/workbench.ts';
+
+const { t } = useText();
+const app = useAppStore();
+const commands = useCommandsStore();
+const connections = useConnectionsStore();
+const dialogs = useDialogsStore();
+const secrets = useSecretsStore();
+const workbench = useWorkbenchStore();
+const activity = useActivityStore();
+const standaloneView = useStandaloneViewStore();
+const health = useEnsembleStatusStore();
+const { formatBrief } = useHealthTextFormatter();
+const hasMultipleConnections = computed(() => connections.list.length > 1);
+
+watchEffect(() => {
+  const { shown } = workbench;
+  const titleParts =
+    shown === undefined
+      ? []
+      : [shown.name, ...(shown.source === undefined ? [t(`connection.environments.${shown.environment}`)] : [])];
+  // The warning goes in the title so that it is visible even when the page is a background tab.
+  const unhealthy = connections.list
+    .flatMap(({ connectionId }) => health.of(connectionId) ?? [])
+    .find((view) => view.health.severity === 'error');
+  document.title = [
+    ...(unhealthy === undefined ? [] : [`⚠ ${formatBrief(unhealthy)}`]),
+    ...titleParts,
+    t('common.appName'),
+  ].join(' · ');
+});
+
+useUnsavedChangesGuard();
+useOpenFileAndLinkHandler();
+useDiagnosticsCommands();
+useWorkbenchCommands();
+useEditorPreload();
+
+function onKey(event: KeyboardEvent): void {
+  const inTextField = event.target instanceof Element && event.target.matches('input, textarea, [role=textbox]');
+  if (inTextField && isCaretMovementKey(event, isMac)) return;
+  if (
+    !event.defaultPrevented &&
+    dialogs.current === null &&
+    secrets.prompt === null &&
+    commands.handleKeyPress(event, ['global'])
+  )
+    event.preventDefault();
+}
+
+onMounted(() => window.addEventListener('keydown', onKey));
+onBeforeUnmount(() => window.removeEventListener('keydown', onKey));
+
+useCommandHandler('showPalette', () => dialogs.open({ kind: 'palette' }));
+useCommandHandler('newConnection', () =>
+  dialogs.open({ kind: 'connection', draft: createEmptyProfileDraft(), savedAuth: [] }),
+);
+useCommandHandler('openFile', () => dialogs.open({ kind: 'openFile', file: null }));
+useCommandHandler('openDataDirectory', () => dialogs.open({ kind: 'openFile', file: null }));
+useCommandHandler('settings', () => dialogs.open({ kind: 'settings' }));
+useCommandHandler('showShortcuts', () => dialogs.open({ kind: 'shortcuts' }));
+useCommandHandler('showAbout', () => dialogs.open({ kind: 'about' }));
+useCommandHandler(
+  'showManual',
+  () => dialogs.open({ kind: 'manual' }),
+  () => app.info?.host === 'electron',
+);
+useCommandHandler('startPage', () => workbench.show(null));
+useCommandHandler('showActivity', () => activity.show());
+useCommandHandler(
+  'nextConnection',
+  () => workbench.stepConnection(1),
+  () => hasMultipleConnections.value,
+);
+useCommandHandler(
+  'previousConnection',
+  () => workbench.stepConnection(-1),
+  () => hasMultipleConnections.value,
+);
+useCommandHandler('themeSystem', () => void app.updateSettings({ theme: 'system' }, t('common.settings')));
+useCommandHandler('themeLight', () => void app.updateSettings({ theme: 'light' }, t('common.settings')));
+useCommandHandler('themeDark', () => void app.updateSettings({ theme: 'dark' }, t('common.settings')));
+useCommandHandler('languageSystem', () => void app.updateSettings({ language: 'system' }, t('common.settings')));
+for (const { tag } of languages)
+  useCommandHandler(`language.${tag}`, () => void app.updateSettings({ language: tag }, t('common.settings')));
+</script>
+
+<template>
+  <UiProviders>
+    <div class="window">
+      <TopBar />
+      <BackendLostBanner />
+      <main class="page">
+        <h1 class="sr-only">{{ t('common.appName') }}</h1>
+        <KeepAlive>
+          <ActivityPage v-if="activity.shown" />
+          <WorkbenchPage v-else-if="workbench.shown" />
+          <StandaloneViewPage v-else-if="standaloneView.name" :name="standaloneView.name" />
+          <StartPage v-else />
+        </KeepAlive>
+      </main>
+    </div>
+    <AppDialogs />
+    <HealthAnnouncer />
+    <ToastArea />
+  </UiProviders>
+</template>
+
+<style scoped>
+.window {
+  display: flex;
+  flex-direction: column;
+  height: 100%;
+}
+
+.page {
+  flex: 1;
+  min-height: 0;
+}
+</style>

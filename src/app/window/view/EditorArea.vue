@@ -1,0 +1,126 @@
+<script setup lang="ts">
+/** The one or two editor groups. It keeps the focused group and the keyboard focus together. */
+import { computed, nextTick, useTemplateRef, watch } from 'vue';
+import { getOtherSide, listGroupTabs, type EditorSide } from '../../workbench/view/editor-groups.ts';
+import { useText } from '../../shared/view/i18n/use-text.ts';
+import { useConnectionsStore } from '../../connections/view/stores/connections.ts';
+import { useWorkbenchStore } from '../../workbench/view/stores/workbench.ts';
+import Splitter from '../../shared/view/components/base/Splitter.vue';
+import { useCommandHandler } from '../../shared/view/components/base/use-command-handler.ts';
+import EditorGroup from './EditorGroup.vue';
+import { draggedTab } from '../../workbench/view/tab-drag.ts';
+
+const MAX_CACHED_CONNECTIONS = 8;
+
+const rightShare = defineModel<number>('rightShare', { required: true });
+const { t } = useText();
+const connections = useConnectionsStore();
+const workbench = useWorkbenchStore();
+const area = useTemplateRef<HTMLElement>('area');
+const left = computed(() => connections.byId.get(workbench.leftId ?? ''));
+const right = computed(() => connections.byId.get(workbench.rightId ?? ''));
+
+function getGroupAttributes(side: EditorSide) {
+  const focus = (): void => workbench.focusGroup(side);
+  return {
+    'data-side': side,
+    ...(right.value && { role: 'region', 'aria-label': t(`workbench.group.${side}`) }),
+    onPointerdownCapture: focus,
+    onKeydownCapture: focus,
+    onFocusin: focus,
+  };
+}
+
+/** The drop area covers the other group, or the place where the right group will appear. */
+const dropStyle = computed(() =>
+  draggedTab.value?.from === 'left'
+    ? { right: 0, width: `${rightShare.value}%` }
+    : { left: 0, width: `${100 - rightShare.value}%` },
+);
+
+function onDrop(): void {
+  if (draggedTab.value !== null) workbench.moveTab(draggedTab.value.tab, getOtherSide(draggedTab.value.from));
+  draggedTab.value = null;
+}
+
+function moveKeyboardFocus(): void {
+  const group = area.value?.querySelector<HTMLElement>(`[data-side="${workbench.groups.focus}"]`);
+  if (group && !group.contains(document.activeElement))
+    (group.querySelector<HTMLElement>('[role="tab"][aria-selected="true"]') ?? group).focus({ preventScroll: true });
+}
+
+// Without this, the user could type into one group while Save goes to the other.
+watch(
+  () => workbench.groups.focus,
+  () => {
+    if (document.activeElement === document.body || area.value?.contains(document.activeElement)) moveKeyboardFocus();
+  },
+  { flush: 'post' },
+);
+
+// Closing the tab that had the focus would leave a keyboard user at the start of the window.
+watch(
+  () => listGroupTabs(workbench.groups, workbench.groups.focus, workbench.leftId ?? '').length,
+  (count, before) => {
+    if (count < before && document.activeElement === document.body) moveKeyboardFocus();
+  },
+  { flush: 'post' },
+);
+
+useCommandHandler(
+  'focusOtherGroup',
+  () => {
+    workbench.focusGroup(getOtherSide(workbench.groups.focus));
+    void nextTick(moveKeyboardFocus);
+  },
+  () => right.value !== undefined,
+);
+</script>
+
+<template>
+  <div ref="area" class="editor-area">
+    <Splitter
+      v-model="rightShare"
+      direction="horizontal"
+      of="second"
+      :label="t('workbench.resize.groups')"
+      :min="20"
+      :max="80"
+      :single="!right"
+    >
+      <template #first>
+        <div class="editor-group" tabindex="-1" v-bind="getGroupAttributes('left')">
+          <KeepAlive :max="MAX_CACHED_CONNECTIONS">
+            <EditorGroup v-if="left" :key="left.connectionId" side="left" :connection="left" />
+          </KeepAlive>
+        </div>
+      </template>
+      <template #second>
+        <div class="editor-group" tabindex="-1" v-bind="getGroupAttributes('right')">
+          <EditorGroup v-if="right" side="right" :connection="right" />
+        </div>
+      </template>
+    </Splitter>
+    <div v-if="draggedTab" class="drop" :style="dropStyle" @dragover.prevent @drop.prevent="onDrop" />
+  </div>
+</template>
+
+<style scoped>
+.editor-area {
+  position: relative;
+  height: 100%;
+}
+
+.editor-group {
+  height: 100%;
+  outline: none;
+}
+
+.drop {
+  position: absolute;
+  inset-block: 32px 0;
+  z-index: var(--layer-toast);
+  border: 2px dashed var(--accent);
+  background: var(--bg-press);
+}
+</style>

@@ -1,0 +1,265 @@
+<script setup lang="ts">
+/**
+ * The status bar of the focused connection. It shows the session's state and server, the servers' roles, whether
+ * writes are allowed, and the identity and ID of the session.
+ */
+import { Lock, LockOpen } from '@lucide/vue';
+import { computed } from 'vue';
+import type { ConnectionState } from '../../connections/contract/connections.ts';
+import { formatHexId } from '#core/model/zxid.ts';
+import { joinText } from '../../shared/view/i18n/join-text.ts';
+import { useFormat } from '../../shared/view/i18n/use-format.ts';
+import { useText } from '../../shared/view/i18n/use-text.ts';
+import { useAppStore } from '../../shared/view/stores/app.ts';
+import { useCommandsStore } from '../../shared/view/stores/commands.ts';
+import { getConnectionHealth, useConnectionsStore } from '../../connections/view/stores/connections.ts';
+import { useEnsembleStatusStore } from '../../ensemble/view/stores/status-store.ts';
+import { useProfilesStore } from '../../connections/view/stores/profiles.ts';
+import { useToastsStore } from '../../shared/view/stores/toasts.ts';
+import Spinner from '../../shared/view/components/base/Spinner.vue';
+import Tooltip from '../../shared/view/components/base/Tooltip.vue';
+import { useCopyToClipboard } from '../../shared/view/components/base/use-copy-to-clipboard.ts';
+import AllowWritesButton from '../../connections/view/AllowWritesButton.vue';
+import EnsembleStatusLine from '../../ensemble/view/status/EnsembleStatusLine.vue';
+import { statusBarWarningProviders } from '../../workbench/view/extensions.ts';
+import RunningJobsIndicator from './RunningJobsIndicator.vue';
+import StatusBarServers from './StatusBarServers.vue';
+
+const { connection } = defineProps<{ connection: ConnectionState }>();
+const { t, translateBackend, count } = useText();
+const copyText = useCopyToClipboard();
+const { time, duration, bytes, number } = useFormat();
+const app = useAppStore();
+const commands = useCommandsStore();
+const profiles = useProfilesStore();
+const healthStore = useEnsembleStatusStore();
+
+/** The health of the connection. It is unknown while the UI has no link to the backend. */
+const health = computed(() => {
+  if (app.link.kind !== 'open') return 'unknown';
+  const state = getConnectionHealth(connection);
+  return state !== 'fine' && healthStore.of(connection.connectionId)?.isStopped === true ? 'stopped' : state;
+});
+const stateLabel = computed(() => {
+  if (health.value === 'unknown') return t('connection.state.unknown');
+  if (health.value === 'stopped') return t('workbench.stopped');
+  return t(`connection.state.${health.value === 'lost' ? 'reconnecting' : connection.state}`);
+});
+const stateSinceText = computed(() => {
+  const params = { time: time(connection.sinceMs) };
+  if (health.value === 'lost') return t('workbench.disconnectedSince', params);
+  if (health.value === 'unknown' || health.value === 'stopped') return stateLabel.value;
+  if (health.value === 'waiting') return t('workbench.connectingSince', params);
+  return joinText(stateLabel.value, t('workbench.since', params));
+});
+// Show no ensemble health while the connection waits for user input, because it is unknown then. A banner elsewhere
+// explains what input is needed.
+const ensemble = computed(() =>
+  connection.needsUserAction || health.value === 'stopped' ? null : healthStore.of(connection.connectionId),
+);
+const warnings = computed(() =>
+  statusBarWarningProviders.items.flatMap((findWarning) => findWarning(connection) ?? []),
+);
+const sessionDetails = computed(() => {
+  const { bytesIn, bytesOut, requests } = connection.totals;
+  return [
+    t('workbench.sessionTimeout', { time: duration(connection.sessionTimeoutMs) }),
+    count('workbench.requests', requests),
+    t('workbench.traffic', { out: bytes(bytesOut), in: bytes(bytesIn) }),
+    count('workbench.watches', connection.load.watches),
+    t('workbench.copySession'),
+  ].join(' · ');
+});
+/** The user names that the connection is configured to authenticate with. */
+const identities = computed(() => {
+  const profile = profiles.ofConnection(connection);
+  const sasl = profile?.access.sasl;
+  return [
+    ...(sasl?.mechanism === 'DIGEST-MD5' ? [`sasl:${sasl.user}`] : []),
+    ...(profile?.auth ?? []).filter(({ user }) => user !== '').map(({ scheme, user }) => `${scheme}:${user}`),
+  ].join(' ');
+});
+
+async function copySessionId(): Promise<void> {
+  await copyText(formatHexId(connection.sessionId));
+}
+
+async function revokeWrites(): Promise<void> {
+  await useConnectionsStore()
+    .allowWrites(connection.connectionId, false)
+    .catch((thrown: unknown) => useToastsStore().showError(t('connection.permit.failed'), thrown));
+}
+</script>
+
+<template>
+  <section class="status status-bar" :class="health" :aria-label="t('workbench.status')">
+    <span class="state" role="status">
+      <Spinner v-if="health === 'waiting' || health === 'lost'" :size="10" />
+      <span v-else class="lamp" :class="health" aria-hidden="true" />
+      <Tooltip
+        :text="
+          connection.reason
+            ? `${stateSinceText}${t('common.colon')}${translateBackend(connection.reasonKeyed ?? connection.reason)}`
+            : stateSinceText
+        "
+        side="top"
+      >
+        <span>{{ health === 'fine' ? stateLabel : stateSinceText }}</span>
+      </Tooltip>
+      <span v-if="connection.server && health === 'fine'" class="to">{{ t('workbench.toServer') }}</span>
+      <span v-if="connection.server" class="mono">{{ connection.server }}</span>
+    </span>
+    <!-- The sentence would repeat the servers' roles, but it gives their time once they are outdated. -->
+    <button v-if="ensemble?.oldSinceMs" type="button" class="ensemble" @click="commands.run('showCluster')">
+      <EnsembleStatusLine :connection-id="connection.connectionId" compact />
+    </button>
+    <AllowWritesButton v-slot="{ ask }" :connection-id="connection.connectionId">
+      <button type="button" class="read-only" :title="t('connection.permit.offer')" @click="ask">
+        <Lock :size="13" aria-hidden="true" />{{ t('common.readOnly') }}
+      </button>
+    </AllowWritesButton>
+    <button
+      v-if="connection.writableUntilMs"
+      type="button"
+      class="read-only lifted"
+      :title="t('connection.permit.end')"
+      @click="revokeWrites"
+    >
+      <LockOpen :size="13" aria-hidden="true" />{{
+        t('connection.permit.until', { time: time(connection.writableUntilMs) })
+      }}
+    </button>
+    <button
+      v-for="{ icon, label, tooltip, run } in warnings"
+      :key="label"
+      type="button"
+      class="read-only lifted"
+      :title="tooltip"
+      @click="run"
+    >
+      <component :is="icon" :size="13" aria-hidden="true" />{{ label }}
+    </button>
+    <div class="middle">
+      <StatusBarServers v-if="ensemble" :connection-id="connection.connectionId" />
+      <span v-else class="gap" />
+      <RunningJobsIndicator />
+      <span v-if="connection.load.queued > 0">{{ t('workbench.queued', { n: number(connection.load.queued) }) }}</span>
+      <span v-if="connection.load.inFlight > 0">{{
+        t('workbench.inFlight', { n: number(connection.load.inFlight) })
+      }}</span>
+    </div>
+    <span v-if="identities" class="identity mono truncate" :title="t('workbench.identity')">{{ identities }}</span>
+    <span v-if="connection.sessionId !== 0n" class="own">
+      {{ t('workbench.ownSession') }}
+      <Tooltip :text="sessionDetails" side="top">
+        <button type="button" class="session mono" @click="copySessionId">
+          {{ formatHexId(connection.sessionId) }}
+        </button>
+      </Tooltip>
+    </span>
+  </section>
+</template>
+
+<style scoped>
+.status {
+  gap: var(--s-4);
+}
+
+.status .mono {
+  font-size: var(--text-xs);
+}
+
+.state {
+  display: flex;
+  align-items: center;
+  gap: var(--s-1);
+}
+
+.lamp {
+  margin-inline-end: 2px;
+  width: 8px;
+  height: 8px;
+  border-radius: 50%;
+  background: var(--success);
+}
+
+.lamp.ended {
+  background: var(--danger);
+}
+
+.lamp.stopped,
+.lamp.unknown {
+  border: 1.5px solid currentColor;
+  background: none;
+}
+
+.status.unknown .state {
+  color: var(--text-muted);
+}
+
+.status.lost .state,
+.status.waiting .state {
+  color: var(--warning);
+}
+
+.status.ended .state {
+  color: var(--danger);
+}
+
+.ensemble {
+  min-width: 0;
+}
+
+.read-only {
+  display: flex;
+  align-items: center;
+  gap: 5px;
+}
+
+.lifted {
+  color: var(--warning);
+}
+
+/* Chinese has no space between the state and the preposition. */
+.to:lang(zh) {
+  margin-left: calc(-1 * var(--s-1));
+}
+
+/* The request counts come and go inside this container, so they do not change which servers fit into it. */
+.middle {
+  display: flex;
+  flex: 1;
+  align-items: center;
+  gap: inherit;
+  height: 100%;
+  overflow: hidden;
+  container: servers / inline-size;
+}
+
+.gap {
+  flex: 1;
+}
+
+button {
+  display: flex;
+  align-items: center;
+  height: 100%;
+}
+
+button:hover {
+  color: var(--text);
+}
+
+.own {
+  display: flex;
+  align-items: center;
+  gap: var(--s-1);
+}
+
+@media (max-width: 1020px) {
+  .identity,
+  .own {
+    display: none;
+  }
+}
+</style>

@@ -1,0 +1,122 @@
+<script setup lang="ts">
+/** Back, Forward, and the field that opens a path, runs a command or follows a `zk://` link. */
+import { ArrowLeft, ArrowRight, Search } from '@lucide/vue';
+import { computed, useTemplateRef } from 'vue';
+import { useText } from '../../shared/view/i18n/use-text.ts';
+import { useCommandsStore } from '../../shared/view/stores/commands.ts';
+import { useTreeStore } from '../../tree/view/stores/tree.ts';
+import { useWorkbenchStore } from '../../workbench/view/stores/workbench.ts';
+import IconButton from '../../shared/view/components/base/IconButton.vue';
+import { useCommandHandler } from '../../shared/view/components/base/use-command-handler.ts';
+import NodePathField from '../../tree/view/path-field/NodePathField.vue';
+import { usePathFieldChoices } from './use-path-field-choices.ts';
+
+const MAX_RECENT_PATHS = 12;
+const STEPS = [
+  { command: 'back', step: -1, icon: ArrowLeft },
+  { command: 'forward', step: 1, icon: ArrowRight },
+] as const;
+
+const { t } = useText();
+const commands = useCommandsStore();
+const tree = useTreeStore();
+const workbench = useWorkbenchStore();
+const findChoices = usePathFieldChoices();
+const field = useTemplateRef<{ focus: (text: string) => Promise<void> }>('field');
+const recent = computed(() => workbench.getWorkspace(workbench.shownId ?? '')?.recent.slice(0, MAX_RECENT_PATHS) ?? []);
+const label = computed(() => t(workbench.shownId === null ? 'workbench.commandField' : 'workbench.pathField'));
+
+/** The element that had the focus before the command moved it to the field. It is null after a click. */
+let previousFocus: Element | null = null;
+
+function focusField(): void {
+  previousFocus = document.activeElement;
+  void field.value?.focus(workbench.activePath(workbench.shownId ?? '') ?? '');
+}
+
+function go(path: string): void {
+  if (workbench.shownId !== null) void tree.goTo(workbench.shownId, path);
+  if (previousFocus !== null) commands.run('focusTree');
+  previousFocus = null;
+}
+
+function restoreFocus(): void {
+  if (previousFocus instanceof HTMLElement) previousFocus.focus();
+  previousFocus = null;
+}
+
+useCommandHandler('goToPath', focusField);
+</script>
+
+<template>
+  <nav class="navigation" :aria-label="t('workbench.pathBar')" @pointerdown="previousFocus = null">
+    <IconButton
+      v-for="{ command, step, icon } in STEPS"
+      :key="command"
+      :icon="icon"
+      :label="t(`command.${command}`)"
+      :keys="commands.getShortcutLabel(command)"
+      :disabled="!workbench.canGo(step)"
+      @click="workbench.go(step)"
+    />
+    <NodePathField
+      ref="field"
+      class="field"
+      path=""
+      :connection-id="workbench.shownId"
+      :label="label"
+      :placeholder="label"
+      :recent="recent"
+      :find-choices="findChoices"
+      @go="go"
+      @leave="restoreFocus"
+    >
+      <template #start><Search class="hint" :size="14" aria-hidden="true" /></template>
+      <template #end
+        ><kbd class="hint" aria-hidden="true">{{ commands.getShortcutLabel('goToPath') }}</kbd></template
+      >
+    </NodePathField>
+  </nav>
+</template>
+
+<style scoped>
+.navigation {
+  display: flex;
+  flex: 0 10000 clamp(420px, 28vw, 640px);
+  align-items: center;
+  gap: 2px;
+  min-width: 220px;
+  margin-inline: var(--s-2);
+}
+
+.field {
+  margin-inline-start: var(--s-1);
+}
+
+.field :deep(.box) {
+  gap: 6px;
+  height: var(--control-small);
+}
+
+.field :deep(input) {
+  font-size: var(--text-sm);
+  text-overflow: ellipsis;
+}
+
+.field :deep(input::placeholder) {
+  font-family: var(--font-ui);
+}
+
+.field :deep(.popup) {
+  left: auto;
+  width: max(100%, min(560px, 70vw));
+  max-height: min(420px, 70vh);
+}
+
+.hint {
+  flex: none;
+  color: var(--text-faint);
+  font: inherit;
+  font-size: var(--text-xs);
+}
+</style>

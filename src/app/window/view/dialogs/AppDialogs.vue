@@ -1,0 +1,34 @@
+<script setup lang="ts">
+/** Renders the dialog that the dialogs store requests, and the questions that can appear above it. */
+import { computed } from 'vue';
+import MissingSecretsDialog from '#app/connections/view/MissingSecretsDialog.vue';
+import RoutePromptDialog from '#app/connections/view/RoutePromptDialog.vue';
+import { useRoutePromptsStore } from '#app/connections/view/stores/route-prompts.ts';
+import PasswordDialogs from '#app/secrets/view/PasswordDialogs.vue';
+import { useSecretsStore } from '#app/secrets/view/stores/secrets.ts';
+import { findDialogComponent, useDialogsStore } from '#app/shared/view/stores/dialogs.ts';
+import { useWindowCloseStore } from '../stores/window-close.ts';
+import CloseWindowDialog from './CloseWindowDialog.vue';
+
+const dialogs = useDialogsStore();
+const windowClose = useWindowCloseStore();
+const secrets = useSecretsStore();
+const routePrompts = useRoutePromptsStore();
+
+/** Each request gets a new component, which cannot close the dialog that replaces it. */
+const shown = computed(() => {
+  const request = dialogs.current;
+  if (request === null) return null;
+  const { kind, ...props } = request;
+  const onClose = (): void => (dialogs.current === request ? dialogs.close() : undefined);
+  return { component: findDialogComponent(kind), key: Symbol(kind), props: { ...props, onClose } };
+});
+</script>
+
+<template>
+  <component :is="shown.component" v-if="shown" :key="shown.key" v-bind="shown.props" />
+  <CloseWindowDialog v-if="windowClose.losses" :losses="windowClose.losses" />
+  <MissingSecretsDialog v-if="secrets.prompt" :key="secrets.prompt.profileId" :question="secrets.prompt" />
+  <RoutePromptDialog v-if="routePrompts.shown" :key="routePrompts.shown.id" :question="routePrompts.shown" />
+  <PasswordDialogs />
+</template>

@@ -1,0 +1,389 @@
+<script setup lang="ts">
+/** Creates or edits a saved connection, and can test it step by step before it is saved. */
+import { ChevronRight, Plug, Square } from '@lucide/vue';
+import { CollapsibleContent, CollapsibleRoot, CollapsibleTrigger } from 'reka-ui';
+import { computed, nextTick, onMounted, reactive, ref, shallowRef, useTemplateRef } from 'vue';
+import type { RequiredSecret, ProfileDraft } from '#app/connections/contract/connections.ts';
+import type { Failure } from '#app/shared/contract/shapes.ts';
+import { validateConnectString } from '#app/connections/view/connect-string.ts';
+import { suggestConnectionName } from '#app/connections/view/default-connection-name.ts';
+import { useText } from '#app/shared/view/i18n/use-text.ts';
+import { toUiFailure } from '#app/shared/view/stores/backend.ts';
+import { useConnectionsStore } from '#app/connections/view/stores/connections.ts';
+import { useProfilesStore } from '#app/connections/view/stores/profiles.ts';
+import { useSecretsStore } from '#app/secrets/view/stores/secrets.ts';
+import { useToastsStore } from '#app/shared/view/stores/toasts.ts';
+import { useWorkbenchStore } from '#app/workbench/view/stores/workbench.ts';
+import Button from '#app/shared/view/components/base/Button.vue';
+import Checkbox from '#app/shared/view/components/base/Checkbox.vue';
+import Dialog from '#app/shared/view/components/base/Dialog.vue';
+import DiscardChangesDialog from '#app/shared/view/components/base/DiscardChangesDialog.vue';
+import ErrorNote from '#app/shared/view/components/base/ErrorNote.vue';
+import TextField from '#app/shared/view/components/base/TextField.vue';
+import { useEndSession } from '../use-end-session.ts';
+import AccessFields from '#app/connections/view/AccessFields.vue';
+import AppConfigNote from '#app/connections/view/AppConfigNote.vue';
+import AuthFields from '#app/connections/view/AuthFields.vue';
+import ColourPicker from '#app/connections/view/ColourPicker.vue';
+import { formToProfileDraft, toProfileForm } from '#app/connections/view/profile-form.ts';
+import EnvironmentPicker from '#app/connections/view/EnvironmentPicker.vue';
+import ConnectionTestSteps from '#app/connections/view/ConnectionTestSteps.vue';
+import { useConnectStringHint } from '#app/connections/view/use-connect-string-hint.ts';
+import { useEnvironmentDefaults } from '#app/connections/view/use-environment-defaults.ts';
+import { useProfileFieldValidation } from '#app/connections/view/use-profile-field-validation.ts';
+import { useConnectionTest } from '#app/connections/view/use-connection-test.ts';
+import { useAppConfig, useDroppedFile } from '#app/connections/view/use-app-config.ts';
+import { useAutoConnectionTest } from '#app/connections/view/use-auto-connection-test.ts';
+
+const {
+  draft,
+  savedAuth,
+  atAddresses = false,
+  configFile = undefined,
+} = defineProps<{
+  draft: ProfileDraft;
+  savedAuth: readonly string[];
+  /** Whether to focus the address mappings field on opening. */
+  atAddresses?: boolean | undefined;
+  configFile?: File | undefined;
+}>();
+const emit = defineEmits<{ close: [] }>();
+const { t } = useText();
+const profiles = useProfilesStore();
+const workbench = useWorkbenchStore();
+const toasts = useToastsStore();
+const secrets = useSecretsStore();
+const connections = useConnectionsStore();
+const endSession = useEndSession();
+
+const savedSecrets = (draft.id === null ? undefined : profiles.byId(draft.id))?.keptSecrets ?? [];
+const form = reactive(toProfileForm(draft, savedAuth, savedSecrets));
+const isSetByUser = useEnvironmentDefaults(form, draft);
+const initialFormJson = JSON.stringify(form);
+const { problems, touched, attempted, problem: getFieldError } = useProfileFieldValidation(form);
+const advanced = ref<boolean>(atAddresses);
+const confirming = ref<boolean>(false);
+const saving = ref<'save' | 'open' | null>(null);
+const saveFailure = shallowRef<Failure | null>(null);
+const test = useConnectionTest();
+const { idle, planned } = useAutoConnectionTest(form, test);
+const connectHint = useConnectStringHint(form, () => draft.id === null);
+const { report, ...appConfig } = useAppConfig(form);
+useDroppedFile(appConfig.loadFile, configFile);
+/** While the user has to select an ensemble, the list asks for it, and the empty servers field is not an error. */
+const awaitsEnsemble = computed(
+  () => report.value?.config.kind === 'found' && report.value.applied === null && form.connectString === '',
+);
+/** Secrets that were saved but are now missing. Without a keychain, they are lost on exit. */
+const missingSecrets = shallowRef<readonly RequiredSecret[]>([]);
+const body = useTemplateRef<HTMLElement>('body');
+const addresses = useTemplateRef<InstanceType<typeof TextField>>('addresses');
+
+/** Returns the draft if the form is valid. Otherwise shows the errors and returns null. */
+async function validate(): Promise<ProfileDraft | null> {
+  appConfig.commitField();
+  await appConfig.waitUntilLoaded();
+  attempted.value = true;
+  if (problems.value.size === 0) return formToProfileDraft(form);
+  if (
+    ['sessionTimeoutMs', 'connectTimeoutMs', 'juteMaxBuffer', 'access.addresses'].some((field) =>
+      problems.value.has(field),
+    )
+  )
+    advanced.value = true;
+  void nextTick(() => body.value?.querySelector<HTMLElement>('[aria-invalid="true"]')?.focus());
+  return null;
+}
+
+/** Selects the suggested address of a new connection, also on the first click, so that typing replaces it. */
+function selectDefaultAddress(event: Event): void {
+  const { target } = event;
+  if (draft.id !== null || !(target instanceof HTMLTextAreaElement) || target.value !== draft.connectString) return;
+  event.preventDefault();
+  target.focus();
+  target.select();
+}
+
+async function runTest(): Promise<void> {
+  const valid = await validate();
+  if (valid !== null) await test.run(valid);
+}
+
+/** Opens the connection. If it is already open, its session is renewed if the settings changed. */
+async function open(profileId: string): Promise<void> {
+  const existing = connections.list.find((state) => state.profileId === profileId);
+  await workbench.openProfile(profileId, true);
+  if (existing !== undefined) await endSession.renew(existing.connectionId);
+}
+
+async function save(andOpen: boolean): Promise<void> {
+  const valid = await validate();
+  if (valid === null) return;
+  saving.value = andOpen ? 'open' : 'save';
+  saveFailure.value = null;
+  try {
+    const saved = await profiles.save(valid);
+    emit('close');
+    if (andOpen) await open(saved.id).catch((thrown: unknown) => toasts.showError(t('start.openFailed'), thrown));
+  } catch (thrown) {
+    saveFailure.value = toUiFailure(thrown);
+  } finally {
+    saving.value = null;
+  }
+}
+
+onMounted(async () => {
+  // Use a timer, so that the focus moves after the dialog has set its initial focus.
+  if (atAddresses)
+    setTimeout(() => {
+      addresses.value?.focusEnd();
+      (addresses.value?.$el as HTMLElement | undefined)?.scrollIntoView({ block: 'center' });
+    });
+  // The result only affects placeholder texts, so ignore errors. They are reported on connect.
+  if (draft.id !== null) missingSecrets.value = await secrets.getRequiredSecrets(draft.id).catch(() => []);
+});
+
+/** Saves the form on Enter in the servers field. A connect string needs no line breaks. */
+function submit(event: KeyboardEvent): void {
+  event.preventDefault();
+  void save(true);
+}
+
+function onServersBlur(): void {
+  appConfig.commitField();
+  touched.add('connectString');
+}
+
+/** Replaces the servers in the connect string and keeps its chroot. */
+function setServers(servers: readonly string[]): void {
+  const before = validateConnectString(form.connectString);
+  form.connectString = servers.join(',') + ((before.ok ? before.chroot : null) ?? '');
+}
+
+function trustCertificate(server: string, fingerprint: string): void {
+  form.access.accepted = [...form.access.accepted.filter((entry) => entry.server !== server), { server, fingerprint }];
+  void runTest();
+}
+
+function close(): void {
+  if (JSON.stringify(form) === initialFormJson) emit('close');
+  else confirming.value = true;
+}
+</script>
+
+<template>
+  <Dialog
+    open
+    :width="1056"
+    persistent
+    :title="form.id === null ? t('connection.newTitle') : t('connection.editTitle')"
+    @update:open="close"
+  >
+    <div class="columns">
+      <form ref="body" class="form" @submit.prevent="save(true)">
+        <div @paste="appConfig.onPaste" @drop="appConfig.onDropText" @keydown.enter="submit">
+          <TextField
+            v-model="form.connectString"
+            mono
+            :rows="2"
+            :label="t('connection.connectString')"
+            :placeholder="t('connection.connectStringPlaceholder')"
+            :hint="connectHint"
+            :problem="awaitsEnsemble ? undefined : getFieldError('connectString')"
+            @focusin="selectDefaultAddress"
+            @mousedown.left.once="selectDefaultAddress"
+            @focusout="onServersBlur"
+          />
+        </div>
+        <AppConfigNote v-if="report" :report="report" @select="appConfig.select" @undo="appConfig.undo" />
+        <div class="pair">
+          <TextField
+            v-model="form.name"
+            :label="t('connection.name')"
+            :placeholder="suggestConnectionName(form.connectString)"
+            :problem="getFieldError('name')"
+            @focusout="touched.add('name')"
+          />
+          <EnvironmentPicker v-model="form.environment" @update:model-value="isSetByUser.environment = true" />
+        </div>
+        <Checkbox
+          v-model="form.readOnly"
+          @click="isSetByUser.readOnly = true"
+          :label="t('connection.readOnly')"
+          :hint="t('connection.readOnlyHint')"
+        />
+        <AccessFields
+          v-model="form.access"
+          :kept="savedSecrets"
+          :problem="(field) => getFieldError(`access.${field}`)"
+          @blur="touched.add(`access.${$event}`)"
+          @servers="setServers"
+        >
+          <AuthFields
+            v-model="form.auth"
+            :problem="getFieldError"
+            :needs="missingSecrets"
+            @blur="touched.add($event)"
+          />
+        </AccessFields>
+        <CollapsibleRoot v-model:open="advanced" class="advanced">
+          <CollapsibleTrigger class="advanced-toggle">
+            <ChevronRight :size="14" aria-hidden="true" :class="{ open: advanced }" />
+            {{ t('connection.advanced') }}
+          </CollapsibleTrigger>
+          <CollapsibleContent class="advanced-fields">
+            <div class="pair">
+              <TextField
+                v-model="form.group"
+                :label="t('connection.group')"
+                :placeholder="t('connection.groupPlaceholder')"
+                :suggestions="profiles.groups"
+              />
+              <ColourPicker v-model="form.colour" />
+            </div>
+            <div class="triple">
+              <TextField
+                v-model="form.sessionTimeoutMs"
+                mono
+                :label="t('connection.sessionTimeout')"
+                :hint="t('connection.sessionTimeoutHint')"
+                :problem="getFieldError('sessionTimeoutMs')"
+                @focusout="touched.add('sessionTimeoutMs')"
+              />
+              <TextField
+                v-model="form.connectTimeoutMs"
+                mono
+                :label="t('connection.connectTimeout')"
+                :problem="getFieldError('connectTimeoutMs')"
+                @focusout="touched.add('connectTimeoutMs')"
+              />
+              <TextField
+                v-model="form.juteMaxBuffer"
+                mono
+                :label="t('connection.juteMaxBuffer')"
+                :hint="t('connection.juteMaxBufferHint')"
+                :problem="getFieldError('juteMaxBuffer')"
+                @focusout="touched.add('juteMaxBuffer')"
+              />
+            </div>
+            <TextField
+              ref="addresses"
+              v-model="form.access.addresses"
+              mono
+              :rows="Math.min(8, Math.max(2, form.access.addresses.split('\n').length))"
+              :label="t('access.addresses')"
+              :hint="t('access.addressesHint')"
+              :problem="getFieldError('access.addresses')"
+              @focusout="touched.add('access.addresses')"
+            />
+            <Checkbox
+              v-model="form.canBeReadOnly"
+              :label="t('connection.canBeReadOnly')"
+              :hint="t('connection.canBeReadOnlyHint')"
+            />
+          </CollapsibleContent>
+        </CollapsibleRoot>
+        <ErrorNote v-if="saveFailure" :failure="saveFailure" :title="t('start.saveFailed')" />
+        <button type="submit" hidden />
+      </form>
+      <ConnectionTestSteps
+        class="test-column"
+        :steps="test.steps.value"
+        :running="test.running.value"
+        :failure="test.failure.value"
+        :planned="planned"
+        :idle="idle"
+        offers-tls
+        @accept="trustCertificate"
+        @use-tls="form.access.encryption = 'tls'"
+      />
+    </div>
+    <template #footer>
+      <Button v-if="test.running.value" class="try" :icon="Square" @click="test.stop">{{
+        t('connection.testStop')
+      }}</Button>
+      <Button v-else class="try" :icon="Plug" @click="runTest">{{
+        test.ran.value ? t('connection.testAgain') : t('connection.test')
+      }}</Button>
+      <Button @click="close">{{ t('common.cancel') }}</Button>
+      <Button :busy="saving === 'save'" :disabled="saving !== null" @click="save(false)">{{
+        t('connection.save')
+      }}</Button>
+      <Button variant="primary" :busy="saving === 'open'" :disabled="saving !== null" @click="save(true)">{{
+        t('connection.saveAndOpen')
+      }}</Button>
+    </template>
+  </Dialog>
+  <DiscardChangesDialog v-model:open="confirming" @discard="emit('close')" />
+</template>
+
+<style scoped>
+.columns {
+  display: grid;
+  grid-template-columns: minmax(0, 576px) minmax(0, 1fr);
+  gap: var(--s-6);
+}
+
+.test-column {
+  position: sticky;
+  top: 0;
+  align-self: start;
+  max-height: calc(100vh - 220px);
+  overflow: auto;
+}
+
+.advanced-fields > * + * {
+  margin-top: var(--s-3);
+}
+
+@media (width < 1000px) {
+  .columns {
+    grid-template-columns: minmax(0, 1fr);
+  }
+}
+
+.form {
+  display: flex;
+  flex-direction: column;
+  gap: var(--s-4);
+}
+
+.pair {
+  display: grid;
+  grid-template-columns: minmax(0, 1.35fr) minmax(max-content, 1fr);
+  gap: var(--s-4);
+}
+
+/* A hint wraps within its field, instead of widening the column. */
+.pair :deep(.note) {
+  contain: inline-size;
+}
+
+.triple {
+  display: grid;
+  grid-template-columns: repeat(3, minmax(0, 1fr));
+  gap: var(--s-3);
+  margin: var(--s-2) 0 var(--s-3);
+}
+
+.advanced-toggle {
+  display: flex;
+  align-items: center;
+  gap: var(--s-1);
+  height: 24px;
+  border-radius: var(--radius-s);
+  color: var(--text-muted);
+}
+
+.advanced-toggle:hover {
+  color: var(--text);
+}
+
+.advanced-toggle .open {
+  transform: rotate(90deg);
+}
+
+.try {
+  margin-inline-end: auto;
+}
+</style>

@@ -1,0 +1,95 @@
+<script setup lang="ts">
+/** Asks for confirmation before a session is closed or replaced, and lists what would be lost. */
+import { computed, ref } from 'vue';
+import { formatZnodePath } from '#core/values/readable-names.ts';
+import type { SessionCloseImpact } from '#app/connections/contract/connections.ts';
+import { useText } from '#app/shared/view/i18n/use-text.ts';
+import { useConnectionsStore } from '#app/connections/view/stores/connections.ts';
+import { useToastsStore } from '#app/shared/view/stores/toasts.ts';
+import { useWatchesStore } from '#app/watches/view/stores/watches.ts';
+import { useWorkbenchStore } from '#app/workbench/view/stores/workbench.ts';
+import ConfirmDialog from '#app/shared/view/components/base/ConfirmDialog.vue';
+import AffectedItemsList from './AffectedItemsList.vue';
+
+const { connectionId, renew, ephemerals } = defineProps<{
+  connectionId: string;
+  /** Whether a new session replaces the current one. */
+  renew: boolean;
+  ephemerals: SessionCloseImpact['ephemerals'];
+}>();
+const emit = defineEmits<{ close: [] }>();
+const { t, count } = useText();
+const connections = useConnectionsStore();
+const workbench = useWorkbenchStore();
+const watches = useWatchesStore();
+const toasts = useToastsStore();
+const busy = ref<boolean>(false);
+
+const name = computed(() => connections.byId.get(connectionId)?.name ?? '');
+const keepsEdits = computed(() => renew && connections.byId.get(connectionId)?.retargeted !== true);
+const unsavedPaths = computed(() =>
+  workbench
+    .tabsOf(connectionId)
+    .filter((tab) => tab.dirty)
+    .map(({ path }) => path),
+);
+const watchCount = computed(() => watches.getActive(connectionId).length);
+const losses = computed(() => [
+  ...(keepsEdits.value || unsavedPaths.value.length === 0
+    ? []
+    : [
+        {
+          id: 'edits',
+          title: count('workbench.ending.edits', unsavedPaths.value.length),
+          paths: unsavedPaths.value,
+          all: unsavedPaths.value.length,
+        },
+      ]),
+  ...(ephemerals.count === 0
+    ? []
+    : [
+        {
+          id: 'ephemerals',
+          title: count('workbench.ending.ephemerals', ephemerals.count),
+          paths: ephemerals.first,
+          all: ephemerals.count,
+        },
+      ]),
+]);
+const text = computed(() => {
+  if (renew) return t(keepsEdits.value ? 'workbench.ending.renewText' : 'workbench.ending.retargetText');
+  return watchCount.value > 0 ? count('workbench.ending.watches', watchCount.value) : '';
+});
+
+async function endSession(): Promise<void> {
+  busy.value = true;
+  try {
+    await (renew ? workbench.reopen(connectionId) : connections.close(connectionId));
+  } catch (thrown) {
+    toasts.showError(t(renew ? 'workbench.reopenFailed' : 'workbench.closeFailed'), thrown, connectionId);
+  } finally {
+    busy.value = false;
+    emit('close');
+  }
+}
+</script>
+
+<template>
+  <ConfirmDialog
+    open
+    :title="t(renew ? 'workbench.ending.renewTitle' : 'workbench.closeConnectionTitle', { name })"
+    :text="text"
+    :confirm="t(renew ? 'workbench.ending.renew' : 'common.close')"
+    :busy="busy"
+    @update:open="emit('close')"
+    @confirm="endSession"
+  >
+    <AffectedItemsList
+      v-for="loss in losses"
+      :key="loss.id"
+      :title="loss.title"
+      :names="loss.paths.map(formatZnodePath)"
+      :all="loss.all"
+    />
+  </ConfirmDialog>
+</template>

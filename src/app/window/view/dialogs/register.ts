@@ -1,0 +1,37 @@
+/** Registers the shell's dialogs. Those that people type into at once are not loaded lazily. */
+
+import { defineAsyncComponent } from 'vue';
+import UndoDialog from '#app/activity/view/UndoDialog.vue';
+import RemoveConnectionDialog from '#app/connections/view/RemoveConnectionDialog.vue';
+import CreateNodeDialog from '#app/explorer/view/dialogs/CreateNodeDialog.vue';
+import DeleteNodeDialog from '#app/explorer/view/dialogs/DeleteNodeDialog.vue';
+import RenameNodeDialog from '#app/explorer/view/dialogs/RenameNodeDialog.vue';
+import { dialogTitleSlot, registerDialog } from '#app/shared/view/stores/dialogs.ts';
+import CommandPalette from '../CommandPalette.vue';
+import CloseTabDialog from './CloseTabDialog.vue';
+import ConnectionDialog from './ConnectionDialog.vue';
+import DialogConnectionBadge from './DialogConnectionBadge.vue';
+import EndSessionDialog from './EndSessionDialog.vue';
+import OpenFileDialog from './OpenFileDialog.vue';
+import SettingsDialog from './SettingsDialog.vue';
+
+const AboutDialog = defineAsyncComponent(() => import('#app/help/view/AboutDialog.vue'));
+const ManualDialog = defineAsyncComponent(() => import('#app/help/view/ManualDialog.vue'));
+const ShortcutsDialog = defineAsyncComponent(() => import('#app/help/view/ShortcutsDialog.vue'));
+
+dialogTitleSlot.add(DialogConnectionBadge);
+
+registerDialog('about', AboutDialog);
+registerDialog('closeTab', CloseTabDialog);
+registerDialog('connection', ConnectionDialog);
+registerDialog('createNode', CreateNodeDialog);
+registerDialog('deleteNode', DeleteNodeDialog);
+registerDialog('endSession', EndSessionDialog);
+registerDialog('manual', ManualDialog);
+registerDialog('openFile', OpenFileDialog);
+registerDialog('palette', CommandPalette);
+registerDialog('removeProfile', RemoveConnectionDialog);
+registerDialog('renameNode', RenameNodeDialog);
+registerDialog('settings', SettingsDialog);
+registerDialog('shortcuts', ShortcutsDialog);
+registerDialog('undo', UndoDialog);

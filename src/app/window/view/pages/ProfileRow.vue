@@ -1,0 +1,171 @@
+<script setup lang="ts">
+/** One saved connection on the start page. A click opens it, and its menu has the other actions. */
+import { Copy, Ellipsis, FilePen, FolderOpen, Link2, Lock, Trash2 } from '@lucide/vue';
+import { computed } from 'vue';
+import type { ConnectionProfile } from '#app/connections/contract/connections.ts';
+import { abbreviateConnectString } from '#app/connections/view/connect-string.ts';
+import { useFormat } from '#app/shared/view/i18n/use-format.ts';
+import { useText } from '#app/shared/view/i18n/use-text.ts';
+import { useAppStore } from '#app/shared/view/stores/app.ts';
+import { useEnsembleStatusStore } from '#app/ensemble/view/stores/status-store.ts';
+import ColourDot from '#app/shared/view/components/base/ColourDot.vue';
+import ContextMenu from '#app/shared/view/components/base/ContextMenu.vue';
+import EnvironmentBadge from '#app/shared/view/components/base/EnvironmentBadge.vue';
+import IconButton from '#app/shared/view/components/base/IconButton.vue';
+import DropdownMenu from '#app/shared/view/components/base/DropdownMenu.vue';
+import Spinner from '#app/shared/view/components/base/Spinner.vue';
+import type { MenuItem } from '#app/shared/view/components/base/menu-item.ts';
+import HealthSummaryLine from '#app/ensemble/view/status/HealthSummaryLine.vue';
+
+const { profile } = defineProps<{
+  profile: ConnectionProfile;
+  /** The group name to show in the row. It is null if the row is already listed under its group. */
+  group: string | null;
+  isOpen: boolean;
+  busy: boolean;
+}>();
+const emit = defineEmits<{ open: []; edit: []; duplicate: []; remove: []; copy: [] }>();
+const { t } = useText();
+const { ago, dateTime } = useFormat();
+const app = useAppStore();
+const healthStore = useEnsembleStatusStore();
+
+const lastOpenedText = computed(() =>
+  profile.lastOpenedMs === null ? t('start.never') : ago(profile.lastOpenedMs, app.nowMs),
+);
+/**
+ * The ensemble's health. It is available only for an open connection, because the app never connects unless the user
+ * asks it to.
+ */
+const ensemble = computed(() => healthStore.ofProfile(profile.id));
+const openedAt = computed(() => (profile.lastOpenedMs === null ? undefined : dateTime(profile.lastOpenedMs)));
+const menu = computed<MenuItem[]>(() => [
+  { id: 'open', label: t('start.open'), icon: FolderOpen, run: () => emit('open') },
+  { kind: 'separator', id: 's1' },
+  { id: 'edit', label: t('start.edit'), icon: FilePen, run: () => emit('edit') },
+  { id: 'duplicate', label: t('start.duplicate'), icon: Copy, run: () => emit('duplicate') },
+  { id: 'copy', label: t('start.copyConnectString'), icon: Link2, run: () => emit('copy') },
+  { kind: 'separator', id: 's2' },
+  { id: 'remove', label: t('start.remove'), icon: Trash2, danger: true, run: () => emit('remove') },
+]);
+</script>
+
+<template>
+  <ContextMenu :items="menu">
+    <tr class="profile" @dblclick.prevent @click="emit('open')">
+      <td class="name">
+        <button type="button" class="open" @click.stop="emit('open')">
+          <Spinner v-if="busy" :size="10" />
+          <ColourDot v-else :colour="profile.colour" :size="9" />
+          <span class="truncate" :title="profile.name">{{ profile.name }}</span>
+          <span v-if="group" class="of truncate">{{ group }}</span>
+        </button>
+        <span v-if="isOpen" class="is-open">{{ t('start.opened') }}</span>
+      </td>
+      <td class="servers">
+        <span class="mono truncate" :title="profile.connectString">{{
+          abbreviateConnectString(profile.connectString)
+        }}</span>
+        <HealthSummaryLine v-if="ensemble" class="ensemble" :view="ensemble" />
+      </td>
+      <td class="environment">
+        <EnvironmentBadge :environment="profile.environment" />
+        <Lock v-if="profile.readOnly" :size="12" :aria-label="t('common.readOnly')" />
+      </td>
+      <td class="when truncate" :title="openedAt">{{ lastOpenedText }}</td>
+      <td class="more" @click.stop>
+        <DropdownMenu :items="menu" align="end">
+          <IconButton size="small" :icon="Ellipsis" :label="t('common.more')" />
+        </DropdownMenu>
+      </td>
+    </tr>
+  </ContextMenu>
+</template>
+
+<style scoped>
+.profile {
+  height: 32px;
+}
+
+.profile:hover {
+  background: var(--bg-hover);
+}
+
+td {
+  padding: 0 var(--s-2);
+  border-bottom: 1px solid var(--line);
+}
+
+.name {
+  max-width: 0;
+}
+
+.open {
+  display: inline-flex;
+  align-items: center;
+  gap: var(--s-2);
+  max-width: 100%;
+  height: 24px;
+  padding: 0 var(--s-1);
+  border-radius: var(--radius-s);
+  font-weight: var(--weight-medium);
+  vertical-align: middle;
+}
+
+.of {
+  color: var(--text-muted);
+  font-size: var(--text-sm);
+  font-weight: normal;
+}
+
+.name:has(.is-open) .open {
+  max-width: calc(100% - 72px);
+}
+
+.is-open {
+  margin-inline-start: var(--s-1);
+  color: var(--success);
+  font-size: var(--text-xs);
+  white-space: nowrap;
+}
+
+.servers {
+  max-width: 0;
+  color: var(--text-muted);
+}
+
+.servers .truncate {
+  display: block;
+}
+
+.ensemble {
+  display: flex;
+  font-size: var(--text-sm);
+}
+
+/* A cell with two lines needs vertical padding. */
+.servers:has(.ensemble) {
+  padding-block: 5px;
+}
+
+.environment {
+  white-space: nowrap;
+}
+
+.environment svg {
+  display: inline-block;
+  margin-inline-start: 6px;
+  color: var(--text-muted);
+  vertical-align: -2px;
+}
+
+.when {
+  max-width: 0;
+  color: var(--text-muted);
+  font-size: var(--text-sm);
+}
+
+.more {
+  padding: 0 var(--s-1);
+}
+</style>

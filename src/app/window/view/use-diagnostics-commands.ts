@@ -1,0 +1,31 @@
+/**
+ * Registers the commands that help with a bug report: showing the logs and copying the version details. They exist only
+ * in the desktop app.
+ */
+
+import { useText } from '../../shared/view/i18n/use-text.ts';
+import { useAppStore } from '../../shared/view/stores/app.ts';
+import { useToastsStore } from '../../shared/view/stores/toasts.ts';
+import { useCommandHandler } from '../../shared/view/components/base/use-command-handler.ts';
+
+export function useDiagnosticsCommands(): void {
+  const { t } = useText();
+  const app = useAppStore();
+  const toasts = useToastsStore();
+  const isDesktop = (): boolean => app.info?.host === 'electron';
+
+  useCommandHandler(
+    'showLogs',
+    () => void app.showLogs().catch((thrown: unknown) => toasts.showError(t('command.showLogs'), thrown)),
+    isDesktop,
+  );
+  useCommandHandler(
+    'copyDetails',
+    () =>
+      void app.copyDetails().then(
+        () => toasts.show(t('common.copied')),
+        (thrown: unknown) => toasts.showError(t('command.copyDetails'), thrown),
+      ),
+    isDesktop,
+  );
+}

@@ -1,0 +1,62 @@
+/** Closes or renews the session of a connection. It asks for confirmation only if something would be lost. */
+
+import { useText } from '../../shared/view/i18n/use-text.ts';
+import { getConnectionHealth, useConnectionsStore } from '../../connections/view/stores/connections.ts';
+import { useDialogsStore } from '../../shared/view/stores/dialogs.ts';
+import { useToastsStore } from '../../shared/view/stores/toasts.ts';
+import { useUnsavedEditsStore } from '../../explorer/view/stores/unsaved.ts';
+import { useWatchesStore } from '../../watches/view/stores/watches.ts';
+import { useWorkbenchStore } from '../../workbench/view/stores/workbench.ts';
+
+export interface EndSessionActions {
+  readonly close: (connectionId: string) => Promise<void>;
+  /**
+   * Replaces the session with a new one that uses the saved settings. Unsaved edits are kept, unless the settings
+   * lead to another target. Nothing happens if the current session is alive and already uses the saved settings.
+   *
+   * @param refused Whether the servers refuse to resume the current session, or have been replaced.
+   */
+  readonly renew: (connectionId: string, refused?: boolean) => Promise<void>;
+}
+
+export function useEndSession(): EndSessionActions {
+  const { t } = useText();
+  const connections = useConnectionsStore();
+  const dialogs = useDialogsStore();
+  const toasts = useToastsStore();
+  const watches = useWatchesStore();
+  const workbench = useWorkbenchStore();
+  const unsaved = useUnsavedEditsStore();
+  return {
+    async close(connectionId) {
+      try {
+        // A connection that shows a file has no ZooKeeper session, so it can be closed without confirmation.
+        if (connections.byId.get(connectionId)?.source !== undefined) return await connections.close(connectionId);
+        const { ephemerals } = await connections.getCloseImpact(connectionId);
+        const wouldLoseState =
+          unsaved.of(connectionId).length > 0 || watches.getActive(connectionId).length > 0 || ephemerals.count > 0;
+        if (wouldLoseState) dialogs.open({ kind: 'endSession', connectionId, renew: false, ephemerals });
+        else await connections.close(connectionId);
+      } catch (thrown) {
+        toasts.showError(t('workbench.closeFailed'), thrown, connectionId);
+      }
+    },
+    async renew(connectionId, refused = false) {
+      try {
+        const { ephemerals, outdated, retargeted = false } = await connections.getCloseImpact(connectionId);
+        const state = connections.byId.get(connectionId);
+        if (
+          !outdated &&
+          !refused &&
+          (state === undefined || (getConnectionHealth(state) !== 'ended' && !state.needsUserAction))
+        )
+          return;
+        if (ephemerals.count > 0 || (retargeted && unsaved.of(connectionId).length > 0))
+          dialogs.open({ kind: 'endSession', connectionId, renew: true, ephemerals });
+        else await workbench.reopen(connectionId);
+      } catch (thrown) {
+        toasts.showError(t('workbench.reopenFailed'), thrown, connectionId);
+      }
+    },
+  };
+}

@@ -1,0 +1,117 @@
+/**
+ * Handles the commands that act on the focused connection, group or tab. The root component registers them first, so
+ * that a view or the tree can override them.
+ */
+
+import { getParentPath } from '#core/model/znode-path.ts';
+import { getActiveTab, listGroupTabs } from '../../workbench/view/editor-groups.ts';
+import { listConnectionViews, type ViewName } from '../../shared/view/base/views.ts';
+import { useActivityPageStore } from '../../workbench/view/stores/activity-page.ts';
+import type { CommandId } from '../../shared/view/stores/commands.ts';
+import { editProfile, useProfilesStore } from '../../connections/view/stores/profiles.ts';
+import { useStandaloneViewStore } from '../../workbench/view/stores/standalone-view.ts';
+import { useTreeStore } from '../../tree/view/stores/tree.ts';
+import { useWorkbenchStore } from '../../workbench/view/stores/workbench.ts';
+import { useCommandHandler } from '../../shared/view/components/base/use-command-handler.ts';
+import { useCopyToClipboard } from '../../shared/view/components/base/use-copy-to-clipboard.ts';
+import { useCopyLink } from '../../workbench/view/use-copy-link.ts';
+import { useEndSession } from './use-end-session.ts';
+import { useTabClosing } from './use-tab-closing.ts';
+
+/** Registers a command that is enabled while `getTarget` returns something to act on. */
+function handle<Target>(
+  id: CommandId,
+  getTarget: () => Target | null | undefined | false,
+  run: (target: Target) => unknown,
+  keys?: readonly string[],
+): void {
+  const runOnTarget = (): void => {
+    const target = getTarget();
+    if (target) run(target);
+  };
+  useCommandHandler(id, runOnTarget, () => Boolean(getTarget()), keys);
+}
+
+function showStandalone(name: ViewName): void {
+  useActivityPageStore().hide();
+  useStandaloneViewStore().name = name;
+}
+
+function useConnectionCommands(): void {
+  const workbench = useWorkbenchStore();
+  const profiles = useProfilesStore();
+  const tree = useTreeStore();
+  const getId = (): string | null => workbench.shownId;
+  const getLiveWorkspace = () => workbench.shown?.source === undefined && workbench.getWorkspace(getId() ?? '');
+
+  handle('closeConnection', getId, useEndSession().close);
+  handle(
+    'editConnection',
+    () => profiles.byId(workbench.shown?.profileId ?? ''),
+    (profile) => editProfile(profile),
+  );
+  handle('togglePanel', getLiveWorkspace, (workspace) => (workspace.panelOpen = !workspace.panelOpen));
+  handle('refresh', getId, (id) => tree.of(id).refreshAll());
+  for (const { name, command, location, isAvailable, keys, standaloneLabel } of listConnectionViews(undefined)) {
+    const show = location === 'panel' ? workbench.showPanel : workbench.openView;
+    const getTarget = () => workbench.shown && (isAvailable?.(workbench.shown) ?? true) && getId();
+    if (standaloneLabel !== undefined) handle(command, () => getId() === null && name, showStandalone, keys);
+    handle(command, getTarget, (id) => show(id, name), keys);
+  }
+}
+
+function useTabCommands(): void {
+  const workbench = useWorkbenchStore();
+  const tree = useTreeStore();
+  const closing = useTabClosing();
+  const copyText = useCopyToClipboard();
+  const copyLink = useCopyLink();
+  const getTab = () => workbench.shownId !== null && getActiveTab(workbench.groups, workbench.groups.focus);
+  const getNode = () => {
+    const tab = getTab();
+    return tab && tab.path.startsWith('/') && tab;
+  };
+  const hasSeveralTabs = (): boolean =>
+    workbench.shownId !== null && listGroupTabs(workbench.groups, workbench.groups.focus).length > 1;
+  const getSplitFocus = () => workbench.shownId !== null && workbench.rightId !== null && workbench.groups.focus;
+  const getParent = () => {
+    const node = getNode();
+    const path = node ? getParentPath(node.path) : null;
+    return node && path !== null && { ...node, path };
+  };
+
+  handle('closeTab', getTab, (tab) => closing.close(tab));
+  handle('nextTab', hasSeveralTabs, () => workbench.stepTab(1));
+  handle('previousTab', hasSeveralTabs, () => workbench.stepTab(-1));
+  handle(
+    'back',
+    () => workbench.canGo(-1),
+    () => workbench.go(-1),
+  );
+  handle(
+    'forward',
+    () => workbench.canGo(1),
+    () => workbench.go(1),
+  );
+  handle('splitEditor', getTab, ({ connectionId, path }) => workbench.openBeside(connectionId, path));
+  handle('joinGroups', getSplitFocus, workbench.joinGroups);
+  handle('closeGroup', getSplitFocus, closing.closeGroup);
+  handle('goToParent', getParent, ({ connectionId, path }) => tree.goTo(connectionId, path));
+  handle('copyPath', getNode, ({ path }) => copyText(path));
+  handle(
+    'copyLink',
+    () => workbench.shown?.source === undefined && getTab(),
+    (tab) => copyLink(tab.connectionId, tab.path),
+  );
+  handle('toggleFavourite', getNode, ({ connectionId, path }) => {
+    const workspace = workbench.getWorkspace(connectionId);
+    if (workspace === undefined) return;
+    const others = workspace.favourites.filter((other) => other !== path);
+    workspace.favourites = others.length < workspace.favourites.length ? others : [path, ...others];
+  });
+}
+
+export function useWorkbenchCommands(): void {
+  useConnectionCommands();
+  useTabCommands();
+}
