@@ -16,6 +16,10 @@ export interface NodeEditorState {
   readonly path: string;
   /** The value that is shown, or that the edit started from. It is null until the first read. */
   readonly base: NodeReadResult | null;
+  /** Whether `base` is from the cache or from before the tab was hidden, and the read that checks it has not replied. */
+  readonly isProvisional: boolean;
+  /** Whether `base` is from the cache, and no read has succeeded since. It cannot be the base of a save. */
+  readonly isCached: boolean;
   /** The edited data, or null if it equals the base value. */
   readonly draft: { readonly data: ZnodeValueBytes; readonly within?: LayeredValueEdit | undefined } | null;
   /** The value on the server, if it has changed since the edit started. */
@@ -40,11 +44,17 @@ export interface NodeEditorState {
   readonly refreshes: number;
 }
 
-export function createNodeEditorState(connectionId: string, path: string): NodeEditorState {
+export function createNodeEditorState(
+  connectionId: string,
+  path: string,
+  cached: NodeReadResult | null = null,
+): NodeEditorState {
   return {
     connectionId,
     path,
-    base: null,
+    base: cached,
+    isProvisional: cached !== null,
+    isCached: cached !== null,
     draft: null,
     theirs: null,
     theirsSeen: false,
@@ -82,6 +92,12 @@ export function isSameNodeData(a: ZnodeValueBytes, b: ZnodeValueBytes): boolean 
 /** Returns whether two stats refer to the same data write of the same znode. */
 const isSameWrite = (a: Stat, b: Stat): boolean => a.mzxid === b.mzxid && a.czxid === b.czxid && a.ctime === b.ctime;
 
+const CONFIRMED = { isProvisional: false, isCached: false } as const;
+
+/** Marks the value of a tab that is shown again, because the znode was not followed while the tab was hidden. */
+export const markProvisional = (doc: NodeEditorState): NodeEditorState =>
+  doc.base === null ? doc : { ...doc, isProvisional: true };
+
 /** Applies the result of a read. An unsaved edit is kept, and a newer server value is recorded in `theirs`. */
 export function applyZnodeReadResult(doc: NodeEditorState, value: NodeReadResult): NodeEditorState {
   if (doc.isMoved === true) {
@@ -89,7 +105,7 @@ export function applyZnodeReadResult(doc: NodeEditorState, value: NodeReadResult
     const base = doc.base !== null && isSameNodeData(doc.base.data, value.data) ? value : doc.base;
     return applyZnodeReadResult({ ...doc, base, isMoved: false }, value);
   }
-  const next: NodeEditorState = { ...doc, failure: null, gone: false };
+  const next: NodeEditorState = { ...doc, ...CONFIRMED, failure: null, gone: false };
   if (doc.base === null) return resetToValue(next, value);
   // The server updates quota statistics without a transaction, so equal stats do not prove equal data.
   const changed = !isSameNodeData(doc.base.data, value.data);
@@ -106,10 +122,12 @@ export function applyZnodeReadResult(doc: NodeEditorState, value: NodeReadResult
 
 /** Applies a failed read. If the error is NoNode and an earlier read had succeeded, the znode is marked as deleted. */
 export function applyNodeReadFailure(doc: NodeEditorState, failure: Failure): NodeEditorState {
-  if (failure.code === 'NoNode' && doc.base !== null) return markNodeDeleted(doc);
-  // Without READ permission, the value that was read earlier cannot be kept current.
-  if (failure.code === 'NoAuth') return { ...doc, base: doc.draft === null ? null : doc.base, gone: false, failure };
-  return { ...doc, failure };
+  if (failure.code !== 'NoNode' && failure.code !== 'NoAuth') return { ...doc, failure };
+  // A cached value may not be the znode's last one. Without READ permission, no value can be kept current.
+  const dropsBase = doc.draft === null && (doc.isCached || failure.code === 'NoAuth');
+  if (dropsBase || doc.base === null) return { ...doc, ...CONFIRMED, base: null, gone: false, failure };
+  const next = { ...doc, isProvisional: false };
+  return failure.code === 'NoNode' ? markNodeDeleted(next) : { ...next, gone: false, failure };
 }
 
 /** Marks the znode as deleted. The last value that was read stays visible. */
@@ -141,6 +159,7 @@ export function applyNodeWriteOutcome(
       const newerDraft = doc.draft !== null && !isSameNodeData(doc.draft.data, sent) ? doc.draft : null;
       return {
         ...next,
+        ...CONFIRMED,
         base,
         draft: newerDraft,
         theirs: null,
@@ -155,7 +174,8 @@ export function applyNodeWriteOutcome(
 /** Discards the edit, and shows the server's newer value if there is one, otherwise the base value. */
 export function revertNodeEdit(doc: NodeEditorState): NodeEditorState {
   const value = doc.theirs ?? doc.base;
-  if (doc.failure?.code === 'NoAuth' && value !== null) return { ...resetToValue(doc, value), base: null };
+  if (doc.failure?.code === 'NoAuth' && value !== null)
+    return { ...resetToValue(doc, value), ...CONFIRMED, base: null };
   // `refreshes` counts how often a newer server value has replaced the displayed data. Returning to the base value does
   // not count.
   return value === null

@@ -26,8 +26,8 @@ export const useNodeStore = defineStore('node', () => {
       getBackend().call('node.read', { ...params, newest: syncRequests.delete(toTabKey(params)) }, { signal }),
     applyValue: applyZnodeReadResult,
     applyFailure: applyNodeReadFailure,
-    applyMove: ({ base, draft }, _from, to) =>
-      draft && { ...createNodeEditorState(to.connectionId, to.path), base, draft, isMoved: true },
+    applyMove: ({ base, draft, isCached }, _from, to) =>
+      draft && { ...createNodeEditorState(to.connectionId, to.path), base, draft, isCached, isMoved: true },
   });
   const { doc, use, subscriptionOf, refresh, moveDraft } = nodes;
 
