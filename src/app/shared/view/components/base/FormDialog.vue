@@ -103,8 +103,11 @@ defineExpose({ submit: submitForm, clearFailure: request.clear });
         </ErrorNote>
       </div>
     </form>
-    <template v-if="confirmation" #confirm>
-      <form @submit.prevent="submitForm"><TypedConfirmation v-model="typedName" :of="confirmation" /></form>
+    <template v-if="confirmation || $slots['confirm']" #confirm>
+      <form class="stack" @submit.prevent="submitForm">
+        <slot name="confirm" />
+        <TypedConfirmation v-if="confirmation" v-model="typedName" :of="confirmation" />
+      </form>
     </template>
     <template #footer>
       <div v-if="$slots['aside']" class="hstack grow"><slot name="aside" :run="run" :blocked="isBlocked" /></div>
