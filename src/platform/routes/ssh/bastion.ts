@@ -76,7 +76,8 @@ export class SshBastion {
     if (refusal !== null) throw refusal;
     this.#tunnel ??= this.#open();
     const onStepAndResetBackoff = (step: ConnectProgressStep): void => {
-      this.#backoffMs = INITIAL_BACKOFF_MS;
+      // A step that waits comes before the login, so it does not show that the login has succeeded.
+      if (step.waits !== true) this.#backoffMs = INITIAL_BACKOFF_MS;
       onStep(step);
     };
     return this.#tunnel.stream(server, onStepAndResetBackoff, stopSsh);
