@@ -413,3 +413,17 @@ test('a follower that never comes back is an incident, unless the other servers 
   expect(analyseStop()).toEqual(['server-stopped medium']);
   expect(analyseStop([20.1, 'the server process stopped normally'])).toEqual([]);
 });
+
+test('a lost leader is no incident if all servers were shut down', () => {
+  const lost: Entry = [20, 'stopped leading or following reason="the connection was closed"'];
+  const analyseLoss = (...later: Entry[]): string[] =>
+    listVerdicts(
+      analyse(
+        server(1, ...elect(1, FOLLOWING), lost, ...later),
+        server(2, ...elect(1, FOLLOWING), lost, ...later),
+        server(3, ...elect(1, LEADING), ...later),
+      ),
+    );
+  expect(analyseLoss()).toHaveLength(1);
+  expect(analyseLoss([20.1, 'the server process stopped normally'])).toEqual([]);
+});

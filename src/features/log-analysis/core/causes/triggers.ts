@@ -184,9 +184,15 @@ const wasMember: Condition = ({ lane, at }) =>
   findEvents(lane, ['following', 'leading', 'observing'], -Infinity, at).length > 0 ||
   findEvents(lane, ['routine-warning'], -Infinity, at).some(({ detail }) => detail !== null);
 
+/** Whether another server stopped normally at that time. In a shutdown, this one can end before it notices that. */
+const isNearNormalStop: Condition = ({ lane, at }, { servers }) =>
+  servers.some((other) => other !== lane && findEvents(other, ['stopped'], at - 1500, at + 1500).length > 0);
+
 const isUnexplainedLoss: Condition = (event, timeline) =>
   beginsLongElection(event, timeline) ||
-  (findPeerStops(event, timeline).length === 0 && !isNearReconfig(event, timeline));
+  (findPeerStops(event, timeline).length === 0 &&
+    !isNearNormalStop(event, timeline) &&
+    !isNearReconfig(event, timeline));
 
 /** A failed attempt to join a leader is normal when the vote changes, so it counts only if it repeats or persists. */
 const isLastingJoinFailure: Condition = (event, timeline) =>
