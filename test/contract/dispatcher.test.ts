@@ -263,7 +263,7 @@ describe('events', () => {
     const names = new Set(harness.events.map(({ name }) => name));
     const missing = (Object.keys(EVENTS) as EventName[]).filter((name) => !names.has(name));
     // This test cannot trigger the events listed below. They occur only with damaged files, health monitoring, scans,
-    // backups, snapshots, captures, rolling restarts, the console, the playground, SSH prompts, slow polls or a desktop
+    // backups, snapshots, captures, rolling restarts, the console, the playground, SSH prompts, polls or a desktop
     // window.
     expect(missing.toSorted()).toEqual([
       'app.notice',
@@ -285,6 +285,7 @@ describe('events', () => {
       'sessions.progress',
       'snapshots.changed',
       'subscriptions.polling',
+      'subscriptions.values',
       'traffic.progress',
       'window.closing',
       'window.menuCommand',

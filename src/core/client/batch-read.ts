@@ -8,7 +8,7 @@ import type { CallOptions, MultiReadOp, ZooKeeper } from './api.ts';
 
 const GETDATA = 4;
 
-interface DataAndStat {
+export interface DataAndStat {
   readonly data: Uint8Array | null;
   readonly stat: Stat;
 }

@@ -112,6 +112,7 @@ const canSave = computed(() => saveAction?.canSave() ?? false);
 
 <style scoped>
 .node-header {
+  position: relative;
   display: grid;
   flex: none;
   grid-template-columns: minmax(0, 1fr) auto;

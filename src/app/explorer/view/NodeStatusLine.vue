@@ -13,6 +13,7 @@ import Spinner from '../../shared/view/components/base/Spinner.vue';
 import { useEditorGroup } from '../../shared/view/base/editor-group-context.ts';
 import { ephemeralOwnerLinkExtensions } from '../../znodes/view/extensions.ts';
 import type { ZnodeEditRestrictions } from '../../znodes/view/use-znode-edit-restrictions.ts';
+import ProvisionalBadge from '../../znodes/view/ProvisionalBadge.vue';
 import StaleBadge from '../../shared/view/components/patterns/StaleBadge.vue';
 
 const { doc, activeTab } = defineProps<{
@@ -54,6 +55,7 @@ const summary = computed((): string[] => {
   <div class="status-line">
     <ConnectionBadge v-if="showsConnection" :connection-id="doc.connectionId" />
     <StaleBadge v-if="isStale" />
+    <ProvisionalBadge v-else-if="doc.isProvisional && access.capabilities.watch" :key="doc.path" />
     <strong v-if="editedTabs.length > 0" class="edited">{{ t('node.status.unsaved') }}</strong>
     <template v-for="tab in editedTabs" :key="tab">
       <button v-if="tab !== activeTab" type="button" class="link" @click="emit('showTab', tab)">

@@ -102,6 +102,7 @@ type SourceCommandName =
   | 'node.read'
   | 'node.stat'
   | 'acl.read'
+  | 'subscriptions.readAhead'
   | 'subscriptions.end'
   | 'connections.list'
   | 'connections.close'
@@ -136,6 +137,10 @@ export function createSourceHandlers(
     'node.stat': ({ connectionId, path }, { signal }) => sources.get(connectionId).stat(path, signal),
     'acl.read': (params, call) =>
       sources.readSubscribed(params, call, OPEN_ZNODE, (source) => source.acl(params.path, call.signal)),
+    'subscriptions.readAhead': async ({ connectionId, paths, isLikely }) => {
+      await connections.find(connectionId)?.subscriptions.values.readAhead(paths, isLikely);
+      return null;
+    },
     'subscriptions.end': ({ connectionId, id }) => {
       connections.find(connectionId)?.subscriptions.end(id);
       return null;

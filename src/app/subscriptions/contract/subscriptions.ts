@@ -6,6 +6,7 @@
 
 import * as v from 'valibot';
 import { defineCommand } from '../../shared/contract/define.ts';
+import { NodeDataSchema, NodePathSchema, ReadServerZxidAndTime, StatSchema } from '../../shared/contract/shapes.ts';
 
 export const SubscriptionParam = v.optional(
   v.object({
@@ -19,7 +20,30 @@ export const SubscriptionParam = v.optional(
 );
 export type SubscriptionParam = v.InferOutput<typeof SubscriptionParam>;
 
+export const MAX_READ_AHEAD_PATHS = 100;
+
+export const CachedValue = v.object({
+  path: NodePathSchema,
+  data: NodeDataSchema,
+  stat: StatSchema,
+  read: ReadServerZxidAndTime,
+});
+export type CachedValue = v.InferOutput<typeof CachedValue>;
+
 export const subscriptionCommands = {
+  /**
+   * Reads the small values of subscribed znodes, and emits them as `subscriptions.values`. `isLikely` means that the user
+   * is about to open one of them. The znodes then need no subscription, and can be larger. A file is ignored.
+   */
+  'subscriptions.readAhead': defineCommand(
+    'read',
+    v.object({
+      connectionId: v.string(),
+      paths: v.pipe(v.array(NodePathSchema), v.maxLength(MAX_READ_AHEAD_PATHS)),
+      isLikely: v.boolean(),
+    }),
+    v.null(),
+  ),
   /** Ends a subscription, with its watches and polls. An unknown subscription or connection is ignored. */
   'subscriptions.end': defineCommand('read', v.object({ connectionId: v.string(), id: v.string() }), v.null()),
 };
@@ -37,4 +61,8 @@ export const subscriptionEvents = {
   'subscriptions.polling': v.object({ id: v.string(), state: PollingState }),
   /** The result of the subscription's latest call, which may not have arrived yet, is outdated. */
   'subscriptions.outdated': v.object({ id: v.string(), cause: OutdatedCause }),
+  /** Values for the UI's cache, which were polled or read ahead. */
+  'subscriptions.values': v.object({ connectionId: v.string(), values: v.array(CachedValue) }),
+  /** The cached values of a subtree must be dropped, because of a write by the app or a change of the session. */
+  'subscriptions.invalidated': v.object({ connectionId: v.string(), root: v.string() }),
 };

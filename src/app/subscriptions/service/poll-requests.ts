@@ -1,7 +1,7 @@
 /** Chooses the znodes for one round of polling within a request budget, and reads their stats. */
 
 import type { ZooKeeper } from '#core/client/api.ts';
-import { multiReadData } from '#core/client/batch-read.ts';
+import { multiReadData, type DataAndStat } from '#core/client/batch-read.ts';
 import { getStatWithAclFallback, isNoAuthError } from '#core/client/znode-existence.ts';
 import { ErrorCode } from '#core/model/error-code.ts';
 import { KeeperError } from '#core/model/errors.ts';
@@ -17,9 +17,9 @@ const POLL_INTERVALS_MS: Readonly<Record<SubscriptionPolicy['priority'], number>
   background: 9_000,
 };
 /** A multiRead returns a stat only together with the data, so a znode with more data gets its own `exists`. */
-const MAX_BATCHED_DATA_BYTES = 1_024;
+export const MAX_BATCHED_DATA_BYTES = 1_024;
 const MAX_BATCH_ZNODES = 100;
-const MAX_BATCH_PATH_LENGTH = 64 * 1_024;
+export const MAX_BATCH_PATH_LENGTH = 64 * 1_024;
 
 /** Returns the shortest interval that a read of the znode needs, or Infinity if none can become outdated. */
 function getPollIntervalMs({ reads }: TrackedZnode): number {
@@ -85,12 +85,14 @@ export function planPollRound(znodes: Iterable<TrackedZnode>, options: PollRound
 /**
  * Sends one request of a round.
  *
+ * @param values Receives the values that the reply contains.
  * @returns An observation for each znode. `dataDenied` means that its stat or ACL may still be readable.
  * @throws A transient error, such as ConnectionLostError.
  */
 export async function sendPollRequest(
   client: ZooKeeper,
   znodes: readonly TrackedZnode[],
+  values: Map<string, DataAndStat>,
 ): Promise<(ZnodeObservation | 'dataDenied' | 'failed')[]> {
   const single = znodes.length === 1 ? znodes[0] : undefined;
   try {
@@ -105,7 +107,10 @@ export async function sendPollRequest(
     );
     return znodes.map((znode, index) => {
       const result = results[index];
-      if (typeof result === 'object') return result.stat;
+      if (typeof result === 'object') {
+        values.set(znode.path, result);
+        return result.stat;
+      }
       if (result === ErrorCode.NoNode) return 'missing';
       if (result !== ErrorCode.NoAuth) return 'failed';
       return needsAclFallback(znode) ? 'dataDenied' : 'denied';

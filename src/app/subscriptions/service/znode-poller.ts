@@ -2,6 +2,7 @@
 
 import type { CancelTimerFn, Clock } from '#core/base/clock.ts';
 import type { ZooKeeper } from '#core/client/api.ts';
+import type { DataAndStat } from '#core/client/batch-read.ts';
 import { ZooError } from '#core/model/errors.ts';
 import { parseQuotaStatsPath } from '#core/model/quota-nodes.ts';
 import { MAX_REQUESTS_PER_ROUND, POLL_ROUND_MS, planPollRound, sendPollRequest } from './poll-requests.ts';
@@ -14,6 +15,7 @@ export interface ZnodePollerDeps {
   readonly clock: Clock;
   readonly getClient: () => ZooKeeper;
   readonly znodes: ReadonlyMap<string, TrackedZnode>;
+  readonly onValues: (values: ReadonlyMap<string, DataAndStat>) => void;
   /** Called after each round, and when a round is overdue. */
   readonly onRound: (isStalled: boolean) => void;
 }
@@ -57,7 +59,9 @@ export class ZnodePoller {
   }
 
   async #observe(client: ZooKeeper, znodes: readonly TrackedZnode[]): Promise<void> {
-    const observations = await sendPollRequest(client, znodes);
+    const values = new Map<string, DataAndStat>();
+    const observations = await sendPollRequest(client, znodes, values);
+    this.#deps.onValues(values);
     const nowMs = this.#deps.clock.monotonicMs();
     znodes.forEach((znode, index) => {
       const observation = observations[index] ?? 'failed';

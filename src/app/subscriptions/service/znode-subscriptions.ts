@@ -15,6 +15,7 @@ import type { RendererCallContext, ServiceEventEmitFn } from '../../shared/servi
 import { SubscriptionReads } from './subscription-reads.ts';
 import { SubscriptionWatches } from './subscription-watches.ts';
 import { applyObservation, markOutdated, type SubscriptionPolicy, type TrackedZnode } from './tracked-read.ts';
+import { ValueFeed } from './value-feed.ts';
 import { ZnodePoller } from './znode-poller.ts';
 
 const OWN_WRITE_POLL_INTERVAL_MS = 250;
@@ -27,12 +28,14 @@ interface Subscription {
 }
 
 interface SubscribedConnection {
+  readonly id: string;
   readonly client: ZooKeeper;
   readonly watches: { covers(path: string): boolean };
 }
 
 export class ZnodeSubscriptions {
   readonly watches: SubscriptionWatches;
+  readonly values: ValueFeed;
   readonly #clock: Clock;
   readonly #emit: ServiceEventEmitFn;
   readonly #subscriptions = new Map<string, Subscription>();
@@ -45,10 +48,12 @@ export class ZnodeSubscriptions {
     this.#clock = clock;
     this.#emit = emit;
     const getClient = (): ZooKeeper => connection.client;
+    this.values = new ValueFeed({ connectionId: connection.id, clock, emit, getClient, znodes: this.#znodes });
     this.#poller = new ZnodePoller({
       clock,
       getClient,
       znodes: this.#znodes,
+      onValues: (values) => this.values.onPolled(values),
       onRound: (isStalled) => this.#reportPolling(isStalled),
     });
     this.#ownWritePoll = createThrottle(clock, OWN_WRITE_POLL_INTERVAL_MS, () => void this.#pollOwnWrites());
@@ -102,6 +107,7 @@ export class ZnodeSubscriptions {
   /** Call this when the session's state or credentials have changed. Every znode is read again once it is connected. */
   onSessionChanged(isConnected = true): void {
     this.#poller.onConnectionChanged();
+    this.values.invalidate('/');
     for (const znode of this.#znodes.values()) znode.batchProblem = null;
     for (const [id, { reads }] of this.#subscriptions) {
       reads.discardResults();
@@ -111,6 +117,7 @@ export class ZnodeSubscriptions {
 
   /** Call this when the app has written to a subtree, so that the change is shown before the next round of polling. */
   onOwnWrite(root: string): void {
+    this.values.invalidate(root);
     if (this.#znodes.size === 0) return;
     this.#writtenRoots.add(root);
     this.#ownWritePoll.request();
@@ -118,6 +125,7 @@ export class ZnodeSubscriptions {
 
   stop(): void {
     for (const id of this.#subscriptions.keys()) this.end(id);
+    this.values.invalidate('/');
     this.#poller.stop();
     this.#ownWritePoll.stop();
     this.watches.stop();

@@ -22,6 +22,8 @@ export interface SubscriptionOptions<T> {
   readonly isShown: () => boolean;
   /** Makes one backend call, and passes both arguments to it. */
   readonly read: (subscription: SubscriptionParam, signal: AbortSignal) => Promise<T>;
+  /** Called when the subscription is shown, before the read that checks its earlier result. */
+  readonly onShown?: () => void;
   readonly onValue?: (value: T) => void;
   readonly onFailure?: (failure: Failure) => void;
   /** If true, the result follows the server even while the Auto-refresh setting is off. */
@@ -152,6 +154,7 @@ export class ZnodeSubscription<T> {
     const stopPollingEvents = backend.on('subscriptions.polling', (event) => {
       if (event.id === id) this.#polling.value = event.state;
     });
+    this.#options.onShown?.();
     this.#markOutdated();
     void this.#enqueue(false, false);
     return () => {

@@ -3,6 +3,7 @@
  * Renders the rows of the tree, handles mouse and keyboard input, and reports the visible rows so that their child
  * counts are loaded.
  */
+import { useTimeoutFn } from '@vueuse/core';
 import { computed, onMounted, useTemplateRef, watch } from 'vue';
 import { escapeForDisplay } from '#core/model/display-escape.ts';
 import type { RowSelection } from '../../shared/view/base/row-selection.ts';
@@ -13,6 +14,7 @@ import VirtualList from '../../shared/view/components/base/VirtualList.vue';
 import type { TreeDecorations } from './decorations.ts';
 import { buildTreeRowViewModel, type TreeRowViewModel } from './tree-row-view.ts';
 import { createTreeKeyHandler } from './tree-keys.ts';
+import { findRowPath } from './tree-drag.ts';
 import TreeRow from './TreeRow.vue';
 import { useTreeDrag } from './use-tree-drag.ts';
 import { useTreeSelection } from './use-tree-selection.ts';
@@ -23,6 +25,8 @@ import { formatZnodeLabel } from '#core/values/readable-names.ts';
 
 const ROW_PX = 22;
 const COMFORTABLE_ROW_PX = 26;
+/** A row that the pointer only crosses is not read ahead. */
+const HOVER_DELAY_MS = 50;
 
 const { connectionId, tree, selected, watched, decorations, chroot } = defineProps<{
   connectionId: string;
@@ -123,20 +127,29 @@ const handleKey = createTreeKeyHandler(tree, {
   runStatusRowAction: (row) => emit('note', tree.model.at(row).listing.path),
 });
 
+const hover = useTimeoutFn((path: string | null) => path && tree.readAhead.readRow(path), HOVER_DELAY_MS, {
+  immediate: false,
+});
+
 let isPreviewPending = false;
+let direction: 1 | -1 = 1;
 /** Shows the znode to which the keyboard has moved the cursor, unless the user is selecting several rows. */
 function previewCursorRow(): void {
-  if (isPreviewPending && tree.cursor.value !== null && selection.value.names.size === 0)
+  if (isPreviewPending && tree.cursor.value !== null && selection.value.names.size === 0) {
     emit('open', getZnodePathFromRowKey(tree.cursor.value), false);
+    tree.readAhead.readFrom(active.value, direction);
+  }
   isPreviewPending = false;
 }
 
 function onKey(event: KeyboardEvent): void {
   const before = tree.cursor.value;
+  const rowBefore = active.value;
   // The parent passes a changed selection back only with the next render, so `selection` is still the old one here.
   const isSelecting = selectionHandlers.handleKey(event);
   const isHandled = isSelecting || handleKey(event);
   isPreviewPending = !isSelecting && (isPreviewPending || tree.cursor.value !== before);
+  if (active.value !== rowBefore) direction = active.value > rowBefore ? 1 : -1;
   // A held key previews only the row on which it is released, so that it does not read every znode on the way.
   if (!event.repeat) previewCursorRow();
   if (!isHandled) return;
@@ -185,6 +198,8 @@ defineExpose({ focus: () => list.value?.focus() });
     @keydown="onKey"
     @keyup="previewCursorRow"
     @blur="previewCursorRow"
+    @pointerover="hover.start(findRowPath($event.target as Element))"
+    @pointerleave="hover.stop()"
     @contextmenu="onContextMenu"
     @focus="tree.ensureCursor()"
   >

@@ -34,6 +34,7 @@ const title = computed(() =>
     .map(escapeForDisplay)
     .join('\n'),
 );
+const count = computed(() => view.count ?? view.provisionalCount);
 const noteText = computed(() => {
   const { note } = view;
   if (note === null) return '';
@@ -63,7 +64,7 @@ const action = computed(() => {
         <Spinner v-if="view.loading" :size="11" />
         <!-- This is Lucide's ChevronRight. Its component would add two component instances to every row. -->
         <svg
-          v-else-if="view.expandable"
+          v-else-if="view.expandable && view.provisionalCount !== 0"
           class="chevron"
           :class="{ open: view.expanded, unknown: view.count === null }"
           viewBox="0 0 24 24"
@@ -94,11 +95,12 @@ const action = computed(() => {
         <span v-if="view.gone" class="word">{{ t(view.ofRoot ? 'tree.marks.missing' : 'tree.marks.gone') }}</span>
         {{ ' '
         }}<span
-          v-if="view.count"
+          v-if="count"
           class="count numeric"
+          :class="{ unknown: view.count === null }"
           aria-hidden="true"
-          :title="t('tree.childrenExact', { n: number(view.count) })"
-          >{{ number(view.count) }}</span
+          :title="t('tree.childrenExact', { n: number(count) })"
+          >{{ number(count) }}</span
         >
       </span>
     </template>
@@ -152,7 +154,7 @@ const action = computed(() => {
   transform: rotate(90deg);
 }
 
-.chevron.unknown {
+.unknown {
   opacity: 0.5;
 }
 

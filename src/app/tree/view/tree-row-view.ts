@@ -1,5 +1,6 @@
 /** Computes the plain values that the template needs to render one row of the tree. */
 
+import { isEphemeralStat } from '#core/model/stat.ts';
 import { decodeReadableName, type ReadableName } from '#core/values/readable-names.ts';
 import { STATUS_NOTE_ROW_INDEX } from './rows/flat-tree.ts';
 import type { ChildListingStatusRow } from './rows/listing.ts';
@@ -25,6 +26,8 @@ export interface TreeRowViewModel {
   readonly loading: boolean;
   /** The number of children, or null if it is unknown. */
   readonly count: number | null;
+  /** The number of children according to the cache, while `count` is unknown. */
+  readonly provisionalCount: number | null;
   readonly ephemeral: boolean;
   readonly locked: boolean;
   readonly gone: boolean;
@@ -54,6 +57,7 @@ export function buildTreeRowViewModel(tree: ZnodeTreeController, row: number): T
     expanded: false,
     loading: false,
     count: null,
+    provisionalCount: null,
     ephemeral: false,
     locked: false,
     gone: false,
@@ -69,10 +73,13 @@ export function buildTreeRowViewModel(tree: ZnodeTreeController, row: number): T
   const readable = decodeReadableName(name);
   const neighbours = [index - 1, index + 1].flatMap((at) => (at < 0 ? [] : (listing.names.at(at) ?? [])));
   const info = tree.getNodeInfo(path);
+  const cachedStat = info.count === null ? tree.readAhead.getProvisionalStat(path) : null;
   const expanded = childListing?.expanded ?? false;
   return {
     ...base,
     ...info,
+    provisionalCount: cachedStat?.numChildren ?? null,
+    ephemeral: info.ephemeral || isEphemeralStat(cachedStat),
     path,
     name,
     note: null,

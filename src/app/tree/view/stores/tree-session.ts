@@ -21,6 +21,7 @@ import { TreeListings } from './tree-listings.ts';
 import type { ConnectionTreeOptions } from './tree-options.ts';
 import { isEphemeralStat, type Stat } from '#core/model/stat.ts';
 import { trackChangedRows } from './changed-rows.ts';
+import { TreeReadAhead } from './read-ahead.ts';
 import { TreeMatchExpander } from './match-expander.ts';
 
 const MAX_SAVED_EXPANDED = 100;
@@ -66,6 +67,7 @@ export class ZnodeTreeController {
   /** A counter that increases when the tree drops its filter to reveal a znode. */
   readonly filterResets = shallowRef(0);
   readonly matches: TreeMatchExpander;
+  readonly readAhead: TreeReadAhead;
   readonly hasJustChanged: (path: string) => boolean;
   readonly #options: ConnectionTreeOptions;
   readonly #listings: TreeListings;
@@ -96,6 +98,8 @@ export class ZnodeTreeController {
     this.hasJustChanged = trackChangedRows(this.#rows.value, (path) =>
       this.getChildList(listPathsFromRoot(path).at(-2) ?? ''),
     );
+    const getChildList = (path: string): ChildList | null => this.getChildList(path);
+    this.readAhead = new TreeReadAhead({ connectionId, model: this.model, rows: this.#rows.value, getChildList });
     this.matches = new TreeMatchExpander(this.model, (paths) => this.#openAll(paths));
     this.model.setRoots(['/']);
   }

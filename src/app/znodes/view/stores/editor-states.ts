@@ -16,6 +16,7 @@ import { useWorkbenchStore } from '#app/workbench/view/stores/workbench.ts';
 export interface EditorStateRules<State, Value> {
   readonly create: (connectionId: string, path: string) => State;
   readonly read: (params: TabRef & { readonly subscription: SubscriptionParam }, signal: AbortSignal) => Promise<Value>;
+  readonly applyShown?: (state: State) => State;
   readonly applyValue: (state: State, value: Value) => State;
   readonly applyFailure: (state: State, failure: Failure) => State;
   /** Returns the state for the new location of a moved znode, or null if the state has no draft. */
@@ -91,7 +92,7 @@ export class EditorStates<State, Value> {
   }
 
   #create(connectionId: string, path: string): OpenEditor<State, Value> {
-    const { create, read, applyValue, applyFailure } = this.#rules;
+    const { create, read, applyShown, applyValue, applyFailure } = this.#rules;
     const views: OpenEditor<State, Value>['views'] = shallowReactive(new Set());
     const apply = (step: (state: State) => State): void => {
       // Text that was typed a moment ago must become a draft first, or the result would replace it.
@@ -102,6 +103,7 @@ export class EditorStates<State, Value> {
       connectionId,
       isShown: () => [...views].some(({ isShown }) => isShown()),
       read: (param, signal) => read({ connectionId, path, subscription: param }, signal),
+      onShown: () => applyShown && this.change(connectionId, path, applyShown),
       onValue: (value) => apply((state) => applyValue(state, value)),
       onFailure: (failure) => apply((state) => applyFailure(state, failure)),
     });

@@ -18,7 +18,7 @@ export interface NodeEditorState {
   readonly base: NodeReadResult | null;
   /** Whether `base` is from the cache or from before the tab was hidden, and the read that checks it has not replied. */
   readonly isProvisional: boolean;
-  /** Whether `base` is from the cache, and no read has succeeded since. It cannot be the base of a save. */
+  /** Whether `base` is from the cache, and no read has confirmed it. It then cannot be the base of a save. */
   readonly isCached: boolean;
   /** The edited data, or null if it equals the base value. */
   readonly draft: { readonly data: ZnodeValueBytes; readonly within?: LayeredValueEdit | undefined } | null;
@@ -117,7 +117,7 @@ export function applyZnodeReadResult(doc: NodeEditorState, value: NodeReadResult
   // The server already has the edited data, so there is nothing left to save.
   if (isSameNodeData(doc.draft.data, value.data)) return resetToValue(next, value);
   const isKnownChange = doc.theirs !== null && isSameWrite(doc.theirs.stat, value.stat);
-  return { ...next, theirs: value, theirsSeen: isKnownChange && doc.theirsSeen };
+  return { ...next, isCached: doc.isCached, theirs: value, theirsSeen: isKnownChange && doc.theirsSeen };
 }
 
 /** Applies a failed read. If the error is NoNode and an earlier read had succeeded, the znode is marked as deleted. */
@@ -180,7 +180,7 @@ export function revertNodeEdit(doc: NodeEditorState): NodeEditorState {
   // not count.
   return value === null
     ? doc
-    : { ...resetToValue(doc, value), refreshes: doc.refreshes + (doc.theirs === null ? 0 : 1) };
+    : { ...resetToValue(doc, value), ...(doc.theirs && { isCached: false, refreshes: doc.refreshes + 1 }) };
 }
 
 function resetToValue(doc: NodeEditorState, value: NodeReadResult): NodeEditorState {

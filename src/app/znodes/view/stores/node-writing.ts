@@ -63,7 +63,8 @@ export function createNodeEditorWriteActions(nodes: OpenZnodeRegistry): NodeEdit
       nodes.change(connectionId, path, (before) => applyNodeEdit(before, data, within)),
     save(connectionId, path) {
       const doc = getFlushedState(connectionId, path);
-      return doc?.base && hasUnsavedData(doc) ? write(nodes, doc, doc.base.stat) : Promise.resolve(false);
+      if (!doc?.base || !hasUnsavedData(doc)) return Promise.resolve(false);
+      return doc.isCached ? confirmAndWrite(nodes, doc) : write(nodes, doc, doc.base.stat);
     },
     overwrite(connectionId, path) {
       const doc = getFlushedState(connectionId, path);
@@ -93,6 +94,26 @@ export function createNodeEditorWriteActions(nodes: OpenZnodeRegistry): NodeEdit
     dismissFailure: (connectionId, path) =>
       nodes.change(connectionId, path, (before) => ({ ...before, saveFailure: null })),
   };
+}
+
+/** Saves an edit of a cached value, if a read shows that the value is current. Otherwise it reports the conflict. */
+async function confirmAndWrite(
+  nodes: OpenZnodeRegistry,
+  { connectionId, path, busy }: NodeEditorState,
+): Promise<boolean> {
+  if (busy === 'saving') return false;
+  nodes.change(connectionId, path, (before) => ({ ...before, busy: 'saving', saveFailure: null }));
+  await nodes.subscriptionOf(connectionId, path)?.update();
+  nodes.change(connectionId, path, (before) => ({ ...before, busy: 'idle' }));
+  const doc = nodes.doc(connectionId, path);
+  if (!doc?.base || !hasUnsavedData(doc)) return false;
+  if (!doc.isCached) return write(nodes, doc, doc.base.stat);
+  nodes.change(connectionId, path, (before) =>
+    before.theirs === null
+      ? { ...before, saveFailure: before.failure }
+      : { ...before, theirsSeen: true, conflict: before.theirs },
+  );
+  return false;
 }
 
 async function write(

@@ -4,8 +4,16 @@ import { defineStore } from 'pinia';
 import type { NodeReadResult } from '../../contract/nodes.ts';
 import { toTabKey } from '#app/workbench/view/editor-groups.ts';
 import { getBackend } from '#app/shared/view/stores/backend.ts';
+import { useConnectionsStore } from '#app/connections/view/stores/connections.ts';
+import { useValueCacheStore } from '#app/subscriptions/view/value-cache.ts';
 import { EditorStates } from './editor-states.ts';
-import { applyNodeReadFailure, applyZnodeReadResult, createNodeEditorState } from './node-doc.ts';
+import {
+  applyNodeReadFailure,
+  applyZnodeReadResult,
+  createNodeEditorState,
+  markProvisional,
+  type NodeEditorState,
+} from './node-doc.ts';
 import { createNodeEditorWriteActions } from './node-writing.ts';
 
 export {
@@ -20,12 +28,22 @@ export {
 export const useNodeStore = defineStore('node', () => {
   /** The znodes whose next read must first sync with the leader. */
   const syncRequests = new Set<string>();
-  const nodes = new EditorStates({
-    create: createNodeEditorState,
+  const connections = useConnectionsStore();
+  const cache = useValueCacheStore();
+  const nodes = new EditorStates<NodeEditorState, NodeReadResult>({
+    create: (connectionId, path) => createNodeEditorState(connectionId, path, cache.get(connectionId, path)),
     read: (params, signal) =>
       getBackend().call('node.read', { ...params, newest: syncRequests.delete(toTabKey(params)) }, { signal }),
-    applyValue: applyZnodeReadResult,
-    applyFailure: applyNodeReadFailure,
+    applyShown: markProvisional,
+    applyValue(state, value) {
+      // A file needs no round trip, and nothing would drop its values when the user chooses another point in time.
+      if (connections.byId.get(state.connectionId)?.source === undefined) cache.set(state.connectionId, value);
+      return applyZnodeReadResult(state, value);
+    },
+    applyFailure(state, failure) {
+      cache.delete(state.connectionId, state.path);
+      return applyNodeReadFailure(state, failure);
+    },
     applyMove: ({ base, draft, isCached }, _from, to) =>
       draft && { ...createNodeEditorState(to.connectionId, to.path), base, draft, isCached, isMoved: true },
   });

@@ -15,6 +15,8 @@ export const nodeMessages = {
   },
   status: {
     unsaved: 'Unsaved changes',
+    provisional: 'Cached',
+    provisionalHint: 'This value was read earlier. Zooscope is checking it with the server.',
     editBase: 'Your edit is based on version {version}',
     showEdits: 'Show in {tab}',
     null: 'No data',

@@ -17,6 +17,8 @@ export const nodeMessages: TranslationOf<typeof en> = {
   },
   status: {
     unsaved: '有未保存的修改',
+    provisional: '缓存',
+    provisionalHint: '这是之前读取的值，Zooscope 正在向服务器确认。',
     editBase: '您的修改基于版本 {version}',
     showEdits: '在“{tab}”中查看',
     null: '无数据',
