@@ -77,7 +77,7 @@ export class SshBastion {
     this.#tunnel ??= this.#open();
     const onStepAndResetBackoff = (step: ConnectProgressStep): void => {
       // A step that waits comes before the login, so it does not show that the login has succeeded.
-      if (step.waits !== true) this.#backoffMs = INITIAL_BACKOFF_MS;
+      if (step.layer !== 'tunnel' || step.waits !== true) this.#backoffMs = INITIAL_BACKOFF_MS;
       onStep(step);
     };
     return this.#tunnel.stream(server, onStepAndResetBackoff, stopSsh);
