@@ -1,7 +1,7 @@
 <script setup lang="ts">
 /** The recovery points of an archive: figures, the timeline, gaps and snapshots, and the actions on a selected point. */
 import { FolderClock, RotateCcw } from '@lucide/vue';
-import { computed, onBeforeUnmount, ref, shallowRef, watch } from 'vue';
+import { computed, ref, shallowRef, watch } from 'vue';
 import Button from '#app/shared/view/components/base/Button.vue';
 import ErrorNote from '#app/shared/view/components/base/ErrorNote.vue';
 import LocalPathField from '#app/shared/view/components/base/LocalPathField.vue';
@@ -141,10 +141,7 @@ const isReadable = computed(() => !overview.isEncrypted || identityFile.value.tr
 
 const toRequest = ({ zxid, atMs }: ArchivePoint): RestorePreviewRequest['at'] => (zxid === null ? { atMs } : { zxid });
 const restoring = shallowRef<{ at: RestorePreviewRequest['at']; newerAtMs: number | null } | null>(null);
-const { busy, failure, attempt } = useRequest();
-let abort = new AbortController();
-const cancelBrowsing = (): void => abort.abort();
-onBeforeUnmount(cancelBrowsing);
+const { busy, failure, load, cancel: cancelBrowsing } = useRequest();
 watch(identityFile, () => (failure.value = null));
 
 function openRestore(at: ArchivePoint): void {
@@ -152,14 +149,12 @@ function openRestore(at: ArchivePoint): void {
 }
 
 function browse(at: ArchivePoint): void {
-  if (busy.value) return;
-  abort = new AbortController();
-  void attempt(() => store.browse(connectionId, archive, toRequest(at), abort.signal));
+  if (!busy.value) void load((signal) => store.browse(connectionId, archive, toRequest(at), signal));
 }
 </script>
 
 <template>
-  <div class="contents">
+  <div class="stack gap-4">
     <ArchiveFigures :archive="archive" :overview="overview" :now-ms="nowMs" />
     <ViewSection :title="t('backup.window.title')" :note="t('backup.window.zone', { zone: formatTimeZone(nowMs) })">
       <template #actions>
@@ -172,7 +167,7 @@ function browse(at: ArchivePoint): void {
         :point-label="pointLabel"
         @pick="pick"
       />
-      <div class="selection">
+      <div class="selection hstack wrap">
         <TextField
           v-model="text"
           class="time"
@@ -181,7 +176,7 @@ function browse(at: ArchivePoint): void {
           @focusout="frozenText = null"
         />
         <p :class="{ problem: !point }" class="selectable">{{ description }}</p>
-        <div class="buttons">
+        <div class="hstack wrap">
           <Button v-if="latest && !isLatestSelected" @click="pick(null)">{{ t('backup.window.selectLatest') }}</Button>
           <Button :icon="FolderClock" :disabled="!point || !isReadable" :busy="busy" @click="point && browse(point)">{{
             t('backup.browseAt')
@@ -205,7 +200,7 @@ function browse(at: ArchivePoint): void {
     <BackupProgress v-if="busy" :label="t('backup.working.open')" :progress="null">
       <Button size="small" @click="cancelBrowsing">{{ t('common.cancel') }}</Button>
     </BackupProgress>
-    <ErrorNote v-if="failure && failure.kind !== 'cancelled'" :failure="failure" :title="t('backup.openFailed')" />
+    <ErrorNote v-if="failure" :failure="failure" :title="t('backup.openFailed')" />
     <ArchiveGaps v-if="overview.gaps.length > 0" :gaps="overview.gaps" :now-ms="nowMs" />
     <ArchiveSnapshots
       :overview="overview"
@@ -226,22 +221,8 @@ function browse(at: ArchivePoint): void {
 </template>
 
 <style scoped>
-.contents {
-  display: grid;
-  grid-template-columns: minmax(0, 1fr);
-  gap: var(--s-4);
-}
-
 .periods {
   margin-bottom: 6px;
-}
-
-.selection,
-.buttons {
-  display: flex;
-  flex-wrap: wrap;
-  align-items: center;
-  gap: var(--s-2);
 }
 
 .selection {

@@ -67,14 +67,14 @@ const figures = computed(() => {
 <template>
   <dl>
     <div v-for="({ label, value, note, icon, variant }, index) in figures" :key="label">
-      <dt>{{ label }}</dt>
+      <dt class="text-note">{{ label }}</dt>
       <dd class="value numeric">
         <component :is="icon" v-if="icon" :style="{ color: `var(--${variant})` }" :size="16" aria-hidden="true" />{{
           value
         }}
       </dd>
       <!-- The first note says what was verified, so it wraps instead of being cut off. -->
-      <dd class="note selectable" :class="{ truncate: index > 0 }" :title="note">{{ note }}</dd>
+      <dd class="text-note selectable" :class="{ truncate: index > 0 }" :title="note">{{ note }}</dd>
     </div>
   </dl>
 </template>
@@ -84,7 +84,6 @@ dl {
   display: grid;
   grid-template-columns: repeat(4, minmax(0, 1fr));
   gap: 1px;
-  margin: 0;
   overflow: hidden;
   border: 1px solid var(--line);
   border-radius: var(--radius-l);
@@ -94,16 +93,6 @@ dl {
 dl > div {
   padding: var(--s-2) var(--s-4);
   background: var(--bg-sheet);
-}
-
-dd {
-  margin: 0;
-}
-
-dt,
-.note {
-  color: var(--text-muted);
-  font-size: var(--text-sm);
 }
 
 .value {

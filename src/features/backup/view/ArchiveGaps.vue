@@ -26,7 +26,7 @@ const lines = computed(() =>
       v-for="({ period, reason, provisional }, index) in isExpanded ? lines : lines.slice(0, 1)"
       :key="index"
       class="line"
-      ><strong>{{ period }}</strong> {{ reason }} {{ provisional }}</span
+      ><strong class="text-strong">{{ period }}</strong> {{ reason }} {{ provisional }}</span
     >
     <template v-if="gaps.length > 1" #actions>
       <button type="button" class="link" :aria-expanded="isExpanded" @click="isExpanded = !isExpanded">
@@ -39,9 +39,5 @@ const lines = computed(() =>
 <style scoped>
 .line {
   display: block;
-}
-
-strong {
-  font-weight: var(--weight-strong);
 }
 </style>

@@ -87,7 +87,7 @@ function select(name: string | null): void {
           {{ t(`backup.table.${verification.outcome}`, { time: format.shortTime(verification.atMs, nowMs) }) }}
         </span>
         <!-- A verification does not record which exports it has restored. -->
-        <span v-else-if="!isUsable || overview.contents !== 'exports'" class="unverified">{{
+        <span v-else-if="!isUsable || overview.contents !== 'exports'" class="muted">{{
           t(isUsable ? 'backup.table.unverified' : 'backup.table.incomplete')
         }}</span>
       </template>
@@ -134,9 +134,5 @@ function select(name: string | null): void {
 
 .failed svg {
   color: var(--danger);
-}
-
-.unverified {
-  color: var(--text-muted);
 }
 </style>

@@ -27,7 +27,7 @@ const generate = (): Promise<boolean> =>
 </script>
 
 <template>
-  <div class="fields">
+  <div class="stack gap-3 break-anywhere">
     <TextField v-model="recipient" mono :label="t('backup.setup.recipient')" :hint="t('backup.setup.recipientHint')" />
     <div v-if="recipient.trim() === ''" class="generate">
       <LocalPathField v-model="identityFile" :label="t('backup.setup.newKeyFile')" />
@@ -43,12 +43,6 @@ const generate = (): Promise<boolean> =>
 </template>
 
 <style scoped>
-.fields {
-  display: grid;
-  gap: var(--s-3);
-  overflow-wrap: anywhere;
-}
-
 .generate {
   display: grid;
   grid-template-columns: minmax(0, 1fr) auto;

@@ -23,10 +23,6 @@ const { title = undefined } = defineProps<{ severity: Severity; title?: string |
   border-radius: var(--radius-l);
 }
 
-.notice > :deep(svg) {
-  flex: none;
-}
-
 strong {
   margin-inline-end: 0.4em;
 }

@@ -9,8 +9,9 @@ const format = useFormat();
 </script>
 
 <template>
-  <div class="progress">
+  <div class="progress hstack">
     <div
+      class="hstack"
       role="progressbar"
       :aria-label="label"
       :aria-valuenow="progress === null ? undefined : Math.round(progress * 100)"
@@ -26,13 +27,6 @@ const format = useFormat();
 </template>
 
 <style scoped>
-.progress,
-.progress > div {
-  display: flex;
-  align-items: center;
-  gap: var(--s-2);
-}
-
 .progress .bar {
   width: 120px;
 }

@@ -1,11 +1,10 @@
 <script setup lang="ts">
 /** Edits the backup set-up of a saved connection. */
-import { computed, reactive, ref, useId, watch } from 'vue';
+import { computed, reactive, ref, watch } from 'vue';
 import Button from '#app/shared/view/components/base/Button.vue';
 import Checkbox from '#app/shared/view/components/base/Checkbox.vue';
 import ConfirmDialog from '#app/shared/view/components/base/ConfirmDialog.vue';
-import Dialog from '#app/shared/view/components/base/Dialog.vue';
-import ErrorNote from '#app/shared/view/components/base/ErrorNote.vue';
+import FormDialog from '#app/shared/view/components/base/FormDialog.vue';
 import LocalPathField from '#app/shared/view/components/base/LocalPathField.vue';
 import TextField from '#app/shared/view/components/base/TextField.vue';
 import { useRequest } from '#app/shared/view/base/use-request.ts';
@@ -30,8 +29,6 @@ const { t } = useText();
 const format = useFormat();
 const profiles = useProfilesStore();
 const store = useBackupStore();
-const { busy, failure, attempt } = useRequest();
-const formId = useId();
 
 const initial = saved ?? suggested;
 const form = reactive({
@@ -71,13 +68,10 @@ watch(
 );
 
 /** The earliest recovery point of the archive that the folder already holds. */
-const earliestMs = ref<number | undefined>();
+const { result: earliestMs, load } = useRequest<number | undefined>();
 watch(
   () => form.archive,
-  async (archive) => {
-    const overview = await store.call('backup.describe', { archive }).catch(() => null);
-    if (archive === form.archive) earliestMs.value = overview?.ranges[0]?.from.atMs;
-  },
+  (archive) => load(async () => (await store.call('backup.describe', { archive }))?.ranges[0]?.from.atMs),
   { immediate: true },
 );
 const removesPoints = computed(() => {
@@ -86,27 +80,33 @@ const removesPoints = computed(() => {
   return !isAlreadyApplied && (earliestMs.value ?? Infinity) < Date.now() - keepDays * 86_400_000;
 });
 
-const submit = (setup: BackupSetup | null): Promise<boolean> =>
-  attempt(async () => {
-    isRemoving.value = false;
-    await store.call('backup.setSetup', { profileId, setup });
-    emit('close');
-  });
+function remove(): Promise<unknown> {
+  isRemoving.value = false;
+  return store.call('backup.setSetup', { profileId, setup: null });
+}
 
-function save(): void {
-  if (!canSave.value || busy.value) return;
-  void submit({
+function save(): Promise<unknown> {
+  const setup = {
     ...form,
     keepDays: toNumber(form.keepDays, initial.keepDays),
     intervalMinutes: toNumber(form.intervalMinutes, initial.intervalMinutes),
     recipient: encrypts.value ? form.recipient : '',
-  });
+  };
+  return store.call('backup.setSetup', { profileId, setup });
 }
 </script>
 
 <template>
-  <Dialog open persistent :title="t('backup.setup.title')" :width="720" @update:open="emit('close')">
-    <form :id="formId" @submit.prevent="save">
+  <FormDialog
+    :title="t('backup.setup.title')"
+    :width="720"
+    :submit="t('common.save')"
+    :action="save"
+    :disabled="!canSave"
+    :failure-title="t('backup.setup.failed')"
+    @close="emit('close')"
+  >
+    <div class="setup">
       <BackupSourceChoice v-model="form.kind" class="wide" />
       <template v-if="hostKind">
         <TextField
@@ -180,29 +180,22 @@ function save(): void {
           }}</BackupNotice>
         </template>
       </template>
-    </form>
-    <ConfirmDialog
-      v-model:open="isRemoving"
-      :title="t('backup.setup.removeTitle')"
-      :text="t('backup.setup.removeText')"
-      :confirm="t('common.remove')"
-      @confirm="submit(null)"
-    />
-    <template #confirm><ErrorNote v-if="failure" :failure="failure" :title="t('backup.setup.failed')" /></template>
-    <template #footer>
-      <Button v-if="saved" class="remove" variant="ghost" @click="isRemoving = true">{{
-        t('backup.setup.remove')
-      }}</Button>
-      <Button @click="emit('close')">{{ t('common.cancel') }}</Button>
-      <Button variant="primary" type="submit" :form="formId" :disabled="!canSave" :busy="busy">{{
-        t('common.save')
-      }}</Button>
+    </div>
+    <template v-if="saved" #aside="{ run }">
+      <Button variant="ghost" @click="isRemoving = true">{{ t('backup.setup.remove') }}</Button>
+      <ConfirmDialog
+        v-model:open="isRemoving"
+        :title="t('backup.setup.removeTitle')"
+        :text="t('backup.setup.removeText')"
+        :confirm="t('common.remove')"
+        @confirm="run(remove)"
+      />
     </template>
-  </Dialog>
+  </FormDialog>
 </template>
 
 <style scoped>
-form {
+.setup {
   display: grid;
   grid-template-columns: repeat(2, minmax(0, 1fr));
   align-items: start;
@@ -215,9 +208,5 @@ form {
 
 .wide {
   grid-column: 1 / -1;
-}
-
-.remove {
-  margin-inline-end: auto;
 }
 </style>

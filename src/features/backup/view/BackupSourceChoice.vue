@@ -27,7 +27,7 @@ const id = useId();
         :aria-describedby="`${id}-${kind}-needs ${id}-${kind}-gives`"
       />
       <span>{{ t(`backup.kinds.${kind}.name`) }}</span>
-      <span v-for="part in ['needs', 'gives'] as const" :id="`${id}-${kind}-${part}`" :key="part" class="note">{{
+      <span v-for="part in ['needs', 'gives'] as const" :id="`${id}-${kind}-${part}`" :key="part" class="text-note">{{
         t(`backup.kinds.${kind}.${part}`)
       }}</span>
     </label>
@@ -68,12 +68,6 @@ label:has(:checked) {
 }
 
 input {
-  margin: 0;
   accent-color: var(--accent);
-}
-
-.note {
-  color: var(--text-muted);
-  font-size: var(--text-sm);
 }
 </style>

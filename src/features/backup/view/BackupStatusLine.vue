@@ -51,7 +51,6 @@ strong {
 }
 
 svg {
-  flex: none;
   color: var(--success);
 }
 

@@ -93,7 +93,9 @@ watch(overview, (current) => {
       <BackupStatusLine :overview="overview" :own-run="ownRun" :is-unreadable="failure !== null" />
     </template>
     <template v-if="archive" #about>
-      <span v-if="overview" class="source selectable">{{ t('backup.source', { source: overview.source }) }}</span>
+      <span v-if="overview" class="break-anywhere selectable">{{
+        t('backup.source', { source: overview.source })
+      }}</span>
       <span v-if="overview?.syncedMs && !isLocked">{{
         t('backup.lastBackup', { time: format.shortTime(overview.syncedMs, loaded?.atMs ?? 0) })
       }}</span>
@@ -150,9 +152,5 @@ watch(overview, (current) => {
 .page > .empty {
   height: auto;
   min-height: 40%;
-}
-
-.source {
-  overflow-wrap: anywhere;
 }
 </style>

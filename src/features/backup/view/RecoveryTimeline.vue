@@ -291,7 +291,6 @@ function onKey(event: KeyboardEvent): void {
   left: -6px;
   width: 11px;
   height: 11px;
-  box-sizing: border-box;
   border: 2px solid var(--text);
   border-radius: 50%;
   background: var(--bg-sheet);

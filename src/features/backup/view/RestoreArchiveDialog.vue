@@ -1,10 +1,10 @@
 <script setup lang="ts">
 /** Previews a point of an archive, writes it as a data directory, and lists the steps that remain. */
-import { computed, onBeforeUnmount, ref, shallowRef } from 'vue';
+import { computed, onBeforeUnmount, ref, shallowRef, watch } from 'vue';
 import type { CommandResult } from '#app/shared/contract/contract.ts';
 import Button from '#app/shared/view/components/base/Button.vue';
 import Checkbox from '#app/shared/view/components/base/Checkbox.vue';
-import Dialog from '#app/shared/view/components/base/Dialog.vue';
+import FormDialog from '#app/shared/view/components/base/FormDialog.vue';
 import LocalPathField from '#app/shared/view/components/base/LocalPathField.vue';
 import TextField from '#app/shared/view/components/base/TextField.vue';
 import { useRequest } from '#app/shared/view/base/use-request.ts';
@@ -28,152 +28,123 @@ const { t, count, translateBackend } = useText();
 const format = useFormat();
 const copyText = useCopyToClipboard();
 const store = useBackupStore();
-const { busy, failure, attempt } = useRequest();
-
-const plan = shallowRef<ArchiveRestorePlan | null>(null);
+const { result: plan, busy: isPlanning, failure, load } = useRequest<ArchiveRestorePlan>();
 const result = shallowRef<CommandResult<'backup.restore'> | null>(null);
 const progress = ref<number | null>(null);
 const folder = ref<string>('');
 const dropsSessions = ref<boolean>(true);
 const epoch = ref<string>('');
 
-const abort = new AbortController();
-const stopListening = store.onRestoreProgress(archive, (fraction) => (progress.value = fraction));
-onBeforeUnmount(() => {
-  abort.abort();
-  stopListening();
-});
+onBeforeUnmount(store.onRestoreProgress(archive, (fraction) => (progress.value = fraction)));
 
 const isEpochValid = computed(() => /^\d{1,10}$/.test(epoch.value.trim()));
 const canRestore = computed(() => plan.value !== null && folder.value.trim() !== '' && isEpochValid.value);
 const steps = computed(() => result.value?.steps.map(translateBackend) ?? []);
 
-void attempt(async () => {
-  plan.value = await store.call('backup.planRestore', { ...store.withIdentity(archive), at }, abort.signal);
-  epoch.value = String(plan.value.epoch);
-});
+watch(plan, (loaded) => (epoch.value = String(loaded?.epoch ?? '')));
+void load((signal) => store.call('backup.planRestore', { ...store.withIdentity(archive), at }, signal));
 
-function restore(): void {
+/** The restore writes only a new local folder, so closing the dialog cancels it. The dialog stays open for the steps. */
+async function restore(signal: AbortSignal): Promise<false> {
   const zxid = plan.value?.zxid;
-  if (zxid === undefined || !canRestore.value || busy.value) return;
+  if (zxid === undefined) return false;
   progress.value = null;
   const options = { to: folder.value, keepSessions: !dropsSessions.value, epoch: Number(epoch.value) };
   // The zxid of the preview is restored, even if the archive has grown since.
-  void attempt(async () => {
-    result.value = await store.call(
-      'backup.restore',
-      { ...store.withIdentity(archive), at: { zxid }, ...options },
-      abort.signal,
-    );
-  });
+  result.value = await store.call(
+    'backup.restore',
+    { ...store.withIdentity(archive), at: { zxid }, ...options },
+    signal,
+  );
+  return false;
 }
 </script>
 
 <template>
-  <Dialog
-    open
-    persistent
+  <FormDialog
     :title="t(result ? 'backup.restore.done' : 'backup.restore.title')"
     :description="result ? t('backup.restore.written', { folder: result.directory }) : t('backup.restore.text')"
     :width="640"
-    @update:open="emit('close')"
+    :submit="result ? undefined : t('backup.restore.write')"
+    :action="restore"
+    :disabled="!canRestore"
+    :failure="failure"
+    :failure-title="t('backup.restore.failed')"
+    @close="emit('close')"
   >
-    <div class="form">
-      <p v-if="plan" class="selectable">
-        <strong>{{ format.dateTime(plan.atMs) }}</strong> ·
-        <span class="mono">{{ `zxid ${formatHexId(plan.zxid)}` }}</span> ·
-        {{ count('backup.restore.znodes', plan.znodes) }}
-      </p>
+    <p v-if="plan" class="selectable">
+      <strong class="text-strong">{{ format.dateTime(plan.atMs) }}</strong> ·
+      <span class="mono">{{ `zxid ${formatHexId(plan.zxid)}` }}</span> ·
+      {{ count('backup.restore.znodes', plan.znodes) }}
+    </p>
+    <BackupNotice
+      v-for="{ name, root, warning } in plan?.products"
+      :key="name + root"
+      severity="warning"
+      :title="t('backup.restore.product', { name, path: root })"
+      >{{ translateBackend(warning) }}</BackupNotice
+    >
+    <section v-if="result" role="status">
+      <h3 class="part-title">{{ t('backup.restore.steps') }}</h3>
+      <ol class="selectable">
+        <li v-for="step in steps" :key="step">{{ step }}</li>
+      </ol>
+    </section>
+    <template v-else>
+      <BackupNotice v-if="newerAtMs !== null" severity="warning">{{
+        t('backup.restore.notLatest', { time: format.dateTime(newerAtMs) })
+      }}</BackupNotice>
       <BackupNotice
-        v-for="{ name, root, warning } in plan?.products"
-        :key="name + root"
+        v-for="(warning, index) in plan?.warnings"
+        :key="index"
         severity="warning"
-        :title="t('backup.restore.product', { name, path: root })"
+        :title="t('backup.warning')"
         >{{ translateBackend(warning) }}</BackupNotice
       >
-      <section v-if="result" role="status">
-        <h3 class="part-title">{{ t('backup.restore.steps') }}</h3>
-        <ol class="selectable">
-          <li v-for="step in steps" :key="step">{{ step }}</li>
-        </ol>
-      </section>
-      <template v-else>
-        <BackupNotice v-if="newerAtMs !== null" severity="warning">{{
-          t('backup.restore.notLatest', { time: format.dateTime(newerAtMs) })
-        }}</BackupNotice>
-        <BackupNotice
-          v-for="(warning, index) in plan?.warnings"
-          :key="index"
-          severity="warning"
-          :title="t('backup.warning')"
-          >{{ translateBackend(warning) }}</BackupNotice
-        >
-        <LocalPathField
-          v-model="folder"
-          kind="folder"
-          :label="t('backup.restore.folder')"
-          :hint="t('backup.restore.folderHint')"
-          @keydown.enter.exact="($event.target as HTMLElement).matches('input') && restore()"
+      <LocalPathField
+        v-model="folder"
+        kind="folder"
+        :label="t('backup.restore.folder')"
+        :hint="t('backup.restore.folderHint')"
+      />
+      <template v-if="plan">
+        <Checkbox
+          v-model="dropsSessions"
+          :label="t('backup.restore.dropSessions')"
+          :hint="
+            t('backup.restore.sessionCounts', {
+              sessions: format.number(plan.sessions),
+              ephemerals: format.number(plan.ephemerals),
+            })
+          "
         />
-        <template v-if="plan">
-          <Checkbox
-            v-model="dropsSessions"
-            :label="t('backup.restore.dropSessions')"
-            :hint="
-              t('backup.restore.sessionCounts', {
-                sessions: format.number(plan.sessions),
-                ephemerals: format.number(plan.ephemerals),
-              })
-            "
-          />
-          <BackupNotice v-if="!dropsSessions" severity="error">{{ t('backup.restore.keptSessions') }}</BackupNotice>
-          <TextField
-            v-model="epoch"
-            class="epoch"
-            :label="t('backup.restore.epoch')"
-            :hint="t('backup.restore.epochHint', { highest: plan.highestEpoch })"
-            :problem="isEpochValid ? undefined : t('backup.setup.notWhole')"
-          />
-        </template>
+        <BackupNotice v-if="!dropsSessions" severity="error">{{ t('backup.restore.keptSessions') }}</BackupNotice>
+        <TextField
+          v-model="epoch"
+          class="epoch"
+          :label="t('backup.restore.epoch')"
+          :hint="t('backup.restore.epochHint', { highest: plan.highestEpoch })"
+          :problem="isEpochValid ? undefined : t('backup.setup.notWhole')"
+        />
       </template>
-    </div>
-    <template #confirm>
+    </template>
+    <template #aside="{ blocked }">
       <BackupProgress
-        v-if="busy"
+        v-if="isPlanning || blocked"
         :label="t(plan ? 'backup.working.restore' : 'backup.working.plan')"
         :progress="progress"
       />
-      <BackupNotice v-if="failure" severity="error" :title="t('backup.restore.failed')">{{
-        translateBackend(failure.messageKeyed ?? failure.message)
-      }}</BackupNotice>
-    </template>
-    <template #footer>
-      <Button v-if="result" @click="copyText(steps.map((step, index) => `${index + 1}. ${step}`).join('\n'))">{{
-        t('backup.restore.copySteps')
-      }}</Button>
-      <Button v-else @click="emit('close')">{{ t('common.cancel') }}</Button>
       <Button
-        variant="primary"
-        :disabled="!result && !canRestore"
-        :busy="busy && plan !== null"
-        @click="result ? emit('close') : restore()"
-        >{{ t(result ? 'common.close' : 'backup.restore.write') }}</Button
+        v-else-if="result"
+        class="push-end"
+        @click="copyText(steps.map((step, index) => `${index + 1}. ${step}`).join('\n'))"
+        >{{ t('backup.restore.copySteps') }}</Button
       >
     </template>
-  </Dialog>
+  </FormDialog>
 </template>
 
 <style scoped>
-.form {
-  display: grid;
-  grid-template-columns: minmax(0, 1fr);
-  gap: var(--s-3);
-}
-
-strong {
-  font-weight: var(--weight-strong);
-}
-
 .epoch :deep(input) {
   width: 140px;
 }

@@ -1,13 +1,11 @@
 <script setup lang="ts">
 /** Shows the problems in a server's data files, how to recover from them, and the list of files. */
-import { computed, ref, shallowRef } from 'vue';
+import { computed, ref } from 'vue';
 import type { DataDirInspection } from '../contract.ts';
-import type { Failure } from '#app/shared/contract/shapes.ts';
 import { escapeForDisplay } from '#core/model/display-escape.ts';
 import { formatHexId } from '#core/model/zxid.ts';
 import { useFormat } from '#app/shared/view/i18n/use-format.ts';
 import { useText } from '#app/shared/view/i18n/use-text.ts';
-import { toUiFailure } from '#app/shared/view/stores/backend.ts';
 import { useDataDirStore } from './store.ts';
 import Button from '#app/shared/view/components/base/Button.vue';
 import ErrorNote from '#app/shared/view/components/base/ErrorNote.vue';
@@ -15,6 +13,7 @@ import LocalPathField from '#app/shared/view/components/base/LocalPathField.vue'
 import DataTable from '#app/shared/view/components/patterns/DataTable.vue';
 import FindingRow from '#app/shared/view/components/patterns/FindingRow.vue';
 import type { TableColumn } from '#app/shared/view/components/patterns/table-rows.ts';
+import { useRequest } from '#app/shared/view/base/use-request.ts';
 
 const { connectionId, inspection, path } = defineProps<{
   connectionId: string;
@@ -27,8 +26,8 @@ const dataDirs = useDataDirStore();
 
 const folder = ref<string>(`${path.replace(/[\\/]version-2(?:[\\/].*)?$/, '')}-repaired`);
 const showFiles = ref<boolean>(false);
-const state = ref<'idle' | 'writing' | 'written'>('idle');
-const failure = shallowRef<Failure | null>(null);
+const isWritten = ref<boolean>(false);
+const { busy, failure, attempt } = useRequest();
 const columns = computed<TableColumn<DataDirInspection['files'][number]>[]>(() => [
   {
     key: 'name',
@@ -57,16 +56,13 @@ const columns = computed<TableColumn<DataDirInspection['files'][number]>[]>(() =
 ]);
 
 async function repair(): Promise<void> {
-  state.value = 'writing';
-  failure.value = null;
-  failure.value = await dataDirs.repair(connectionId, folder.value.trim()).catch(toUiFailure);
-  state.value = failure.value === null ? 'written' : 'idle';
+  isWritten.value = await attempt(() => dataDirs.repair(connectionId, folder.value.trim()));
 }
 </script>
 
 <template>
-  <div class="health">
-    <p v-if="inspection.starts && inspection.confidence !== 'unknown'" class="assumption">
+  <div class="health stack gap-3">
+    <p v-if="inspection.starts && inspection.confidence !== 'unknown'" class="muted">
       {{ t('dataDir.health.assumption') }}
     </p>
     <p v-if="inspection.whole" class="selectable">
@@ -95,12 +91,12 @@ async function repair(): Promise<void> {
     </ul>
     <p v-for="remedy in inspection.remedies" :key="remedy">{{ t(`dataDir.health.remedies.${remedy}`) }}</p>
     <template v-if="inspection.remedies.includes('repairedCopy')">
-      <p v-if="state === 'written'" class="selectable" role="status">
+      <p v-if="isWritten" class="selectable" role="status">
         <strong>{{ t('dataDir.health.written', { folder }) }}</strong>
       </p>
       <form v-else @submit.prevent="repair">
         <LocalPathField v-model="folder" kind="folder" :label="t('dataDir.health.folder')" />
-        <Button type="submit" :busy="state === 'writing'">{{ t('dataDir.health.repair') }}</Button>
+        <Button type="submit" :busy="busy">{{ t('dataDir.health.repair') }}</Button>
       </form>
       <ErrorNote v-if="failure" :failure="failure" :title="t('dataDir.health.notWritten')" />
     </template>
@@ -115,7 +111,7 @@ async function repair(): Promise<void> {
       :key-of="(file) => file.name"
     >
       <template #sound="{ row }"
-        ><span :class="{ damaged: !row.sound }">{{
+        ><span :class="{ 'text-danger': !row.sound }">{{
           t(row.sound ? 'dataDir.health.sound' : 'dataDir.health.damaged')
         }}</span></template
       >
@@ -124,28 +120,10 @@ async function repair(): Promise<void> {
 </template>
 
 <style scoped>
-.health {
-  display: grid;
-  gap: var(--s-3);
-}
-
-ul {
-  margin: 0;
-  padding: 0;
-}
-
 form {
   display: grid;
   grid-template-columns: minmax(0, 480px) max-content;
   align-items: end;
   gap: var(--s-2);
-}
-
-.assumption {
-  color: var(--text-muted);
-}
-
-.damaged {
-  color: var(--danger);
 }
 </style>

@@ -1,13 +1,11 @@
 <script setup lang="ts">
 /** Lets the user select the target ensemble and what to restore. Each button opens the preview of a restore job. */
-import { computed, onBeforeUnmount, ref, shallowRef } from 'vue';
+import { computed, ref } from 'vue';
 import type { RestoreRequest } from '../contract.ts';
-import type { Failure } from '#app/shared/contract/shapes.ts';
 import { findSuspectLogInZxidRange } from '../core/suspect-logs.ts';
 import { escapeForDisplay } from '#core/model/display-escape.ts';
 import { joinText } from '#app/shared/view/i18n/join-text.ts';
 import { useText } from '#app/shared/view/i18n/use-text.ts';
-import { toUiFailure } from '#app/shared/view/stores/backend.ts';
 import { useCommandsStore } from '#app/shared/view/stores/commands.ts';
 import { useConnectionsStore } from '#app/connections/view/stores/connections.ts';
 import { useDataDirStore } from './store.ts';
@@ -17,6 +15,7 @@ import ErrorNote from '#app/shared/view/components/base/ErrorNote.vue';
 import Select from '#app/shared/view/components/base/Select.vue';
 import NoticeBar from '#app/shared/view/components/base/NoticeBar.vue';
 import DetailSection from '#app/shared/view/components/patterns/DetailSection.vue';
+import { useRequest } from '#app/shared/view/base/use-request.ts';
 
 const { connectionId, offers } = defineProps<{
   connectionId: string;
@@ -47,30 +46,26 @@ const target = computed({
   set: (id) => (dataDirs.of(connectionId).targetProfileId = id),
 });
 const hasTarget = computed(() => options.value.some(({ value }) => value === target.value));
-const busyIndex = ref<number | null>(null);
-const failure = shallowRef<Failure | null>(null);
-const unmountAbort = new AbortController();
-onBeforeUnmount(() => unmountAbort.abort());
+const { busy, failure, load } = useRequest();
+const clickedIndex = ref<number | null>(null);
 
-async function openPreview(request: RestoreRequest, at: number): Promise<void> {
-  busyIndex.value = at;
-  failure.value = null;
-  await dataDirs
-    .previewRestore(connectionId, request, unmountAbort.signal)
-    .catch((thrown: unknown) => (failure.value = toUiFailure(thrown)));
-  busyIndex.value = null;
+function openPreview(request: RestoreRequest, at: number): void {
+  clickedIndex.value = at;
+  void load((signal) => dataDirs.previewRestore(connectionId, request, signal));
 }
 </script>
 
 <template>
   <DetailSection :title="t('dataDir.restore.title')">
-    <div class="put-back">
+    <div class="stack">
       <NoticeBar
         v-if="suspectLog"
         severity="warning"
         :text="t('dataDir.suspect.restore', { name: escapeForDisplay(suspectLog.name) })"
       />
-      <p>{{ joinText(text, t(options.length > 0 ? 'dataDir.restore.preview' : 'dataDir.restore.noTarget')) }}</p>
+      <p class="text-note">
+        {{ joinText(text, t(options.length > 0 ? 'dataDir.restore.preview' : 'dataDir.restore.noTarget')) }}
+      </p>
       <Select
         v-if="options.length > 0"
         v-model="target"
@@ -78,7 +73,7 @@ async function openPreview(request: RestoreRequest, at: number): Promise<void> {
         :label="t('dataDir.restore.into')"
         :options="options"
       />
-      <div class="buttons">
+      <div class="hstack wrap">
         <Button v-if="options.length === 0" size="small" @click="commands.run('newConnection')">{{
           t('command.newConnection')
         }}</Button>
@@ -88,7 +83,7 @@ async function openPreview(request: RestoreRequest, at: number): Promise<void> {
           size="small"
           :variant="at === 0 && !suspectLog ? 'primary' : 'secondary'"
           :disabled="!hasTarget"
-          :busy="busyIndex === at"
+          :busy="busy && clickedIndex === at"
           @click="openPreview(request, at)"
         >
           {{ label }}
@@ -98,21 +93,3 @@ async function openPreview(request: RestoreRequest, at: number): Promise<void> {
     </div>
   </DetailSection>
 </template>
-
-<style scoped>
-.put-back {
-  display: grid;
-  gap: var(--s-2);
-}
-
-p {
-  color: var(--text-muted);
-  font-size: var(--text-sm);
-}
-
-.buttons {
-  display: flex;
-  flex-wrap: wrap;
-  gap: var(--s-2);
-}
-</style>

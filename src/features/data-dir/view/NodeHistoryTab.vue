@@ -78,8 +78,8 @@ const restoreOptions = computed(() => {
   <div class="node-history">
     <div class="story">
       <ErrorNote v-if="history.failure" :failure="history.failure" :title="t('dataDir.failed')" />
-      <p v-else-if="history.busy" class="muted">{{ t('dataDir.searching') }}</p>
-      <p v-else-if="events.length === 0" class="muted">{{ t('dataDir.nodeHistory.none') }}</p>
+      <p v-else-if="history.busy" class="text-note">{{ t('dataDir.searching') }}</p>
+      <p v-else-if="events.length === 0" class="text-note">{{ t('dataDir.nodeHistory.none') }}</p>
       <ul v-else :aria-label="t('dataDir.nodeHistory.tab')">
         <li v-if="lastZxid !== undefined">
           <button type="button" class="link" @click="lastZxid = undefined">{{ t('dataDir.newest') }}</button>
@@ -93,9 +93,9 @@ const restoreOptions = computed(() => {
             @click="selectedZxid = event.zxid"
           >
             <span class="dot" :class="{ end: isDeletion(event), begin: event.kind === 'create' }" />
-            <span class="numeric muted">{{ dateTime(event.atMs) }}</span>
+            <span class="numeric text-note">{{ dateTime(event.atMs) }}</span>
             <span class="truncate">{{ formatEventTitle(event) }}</span>
-            <span class="who muted truncate"
+            <span class="who text-note truncate"
               ><TxnLogSessionInfo :connection-id="connectionId" :session="event.session"
             /></span>
           </button>
@@ -105,7 +105,7 @@ const restoreOptions = computed(() => {
             {{ t('dataDir.older') }}
           </button>
         </li>
-        <li v-else-if="events.at(-1)?.kind !== 'create'" class="muted">{{ t('dataDir.nodeHistory.older') }}</li>
+        <li v-else-if="events.at(-1)?.kind !== 'create'" class="text-note">{{ t('dataDir.nodeHistory.older') }}</li>
       </ul>
       <DataDirRestorePanel
         v-if="restoreOptions.length > 0"
@@ -140,7 +140,7 @@ const restoreOptions = computed(() => {
       <ErrorNote v-if="diff.failure" :failure="diff.failure" :title="t('dataDir.failed')" />
       <LoadingIndicator v-else-if="diff.busy || !diff.value" />
       <template v-else>
-        <p v-if="diff.value.before === null && selectedEvent.kind !== 'create'" class="muted">
+        <p v-if="diff.value.before === null && selectedEvent.kind !== 'create'" class="text-note">
           {{ t('dataDir.nodeHistory.unknownBefore') }}
         </p>
         <NodeDiff
@@ -180,12 +180,10 @@ const restoreOptions = computed(() => {
 ul {
   min-height: 48px;
   margin: 0 0 var(--s-6);
-  padding: 0;
   overflow: auto;
-  list-style: none;
 }
 
-li.muted,
+li.text-note,
 li > .link {
   padding: var(--s-2);
 }
@@ -226,11 +224,6 @@ li > .link {
 
 .who {
   grid-column: 3;
-}
-
-.muted {
-  color: var(--text-muted);
-  font-size: var(--text-sm);
 }
 
 header {

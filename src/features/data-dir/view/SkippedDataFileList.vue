@@ -44,6 +44,5 @@ section {
 
 ul {
   margin: var(--s-2) 0;
-  padding: 0;
 }
 </style>

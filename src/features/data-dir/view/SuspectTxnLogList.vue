@@ -34,6 +34,5 @@ const logs = computed(() => source.dataDir?.suspectLogs ?? []);
 <style scoped>
 ul {
   margin: 0 0 var(--s-6);
-  padding: 0;
 }
 </style>

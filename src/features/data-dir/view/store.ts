@@ -4,7 +4,7 @@
  */
 
 import { defineStore } from 'pinia';
-import { computed, effectScope, onScopeDispose, shallowReactive, watch, type EffectScope } from 'vue';
+import { computed, effectScope, onScopeDispose, proxyRefs, shallowReactive, watch, type EffectScope } from 'vue';
 import type { ConnectionState } from '#app/connections/contract/connections.ts';
 import type { CommandName, CommandParams, CommandResult } from '#app/shared/contract/contract.ts';
 import type {
@@ -16,7 +16,7 @@ import type {
 } from '../contract.ts';
 import type { Failure } from '#app/shared/contract/shapes.ts';
 import { useText } from '#app/shared/view/i18n/use-text.ts';
-import { getBackend, toUiFailure, isCallCancelledError } from '#app/shared/view/stores/backend.ts';
+import { getBackend, isCallCancelledError } from '#app/shared/view/stores/backend.ts';
 import { onConnectionClosed } from '#app/connections/view/stores/connection-state.ts';
 import { useConnectionsStore } from '#app/connections/view/stores/connections.ts';
 import type { ReviewableJobSpec } from '#app/jobs/contract/jobs.ts';
@@ -25,6 +25,7 @@ import { useProfilesStore } from '#app/connections/view/stores/profiles.ts';
 import { pointInTimeChangedListeners } from '#app/sources/view/stores/source-events.ts';
 import { useToastsStore } from '#app/shared/view/stores/toasts.ts';
 import { useWorkbenchStore } from '#app/workbench/view/stores/workbench.ts';
+import { useRequest } from '#app/shared/view/base/use-request.ts';
 
 export { TXN_CHANGE_KINDS } from '../contract.ts';
 
@@ -47,34 +48,21 @@ export function useDataDirQuery<N extends DataDirCallName>(
   getParams: () => CommandParams<N> | null,
 ): DataDirQueryState<CommandResult<N>> {
   const connections = useConnectionsStore();
-  const queried = shallowReactive({
-    value: null as CommandResult<N> | null,
-    failure: null as Failure | null,
-    busy: false,
-  });
+  const { result, failure, busy, load, clear } = useRequest<CommandResult<N>>();
   const currentParams = computed(getParams);
   const openedMs = computed(
     () => connections.byId.get(currentParams.value?.connectionId ?? '')?.source?.dataDir?.openedMs,
   );
   watch(
     [currentParams, openedMs],
-    async (_now, _before, onCleanup) => {
+    () => {
       const params = openedMs.value === undefined ? null : currentParams.value;
-      Object.assign(queried, { failure: null, busy: params !== null, ...(params === null && { value: null }) });
-      if (params === null) return;
-      const abort = new AbortController();
-      onCleanup(() => abort.abort());
-      const outcome = await getBackend()
-        .call(name, params, { signal: abort.signal })
-        .then(
-          (value) => ({ value }),
-          (thrown: unknown) => ({ value: null, failure: toUiFailure(thrown) }),
-        );
-      if (!abort.signal.aborted) Object.assign(queried, outcome, { busy: false });
+      if (params === null) clear();
+      else void load((signal) => getBackend().call(name, params, { signal }));
     },
     { immediate: true },
   );
-  return queried;
+  return proxyRefs({ value: result, failure, busy });
 }
 
 export interface DataDirViewState {

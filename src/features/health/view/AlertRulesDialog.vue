@@ -3,9 +3,8 @@
  * Edits the alert rules of one connection: thresholds, path rules, the write probe and notifications. The rules can
  * also be exported for other tools.
  */
-import { computed, reactive, ref, shallowRef, watch } from 'vue';
+import { computed, reactive, ref, watch } from 'vue';
 import type { ConnectionState } from '#app/connections/contract/connections.ts';
-import type { Failure } from '#app/shared/contract/shapes.ts';
 import { buildGrafanaDashboard } from '../core/exports/grafana-dashboard.ts';
 import { formatPrometheusRules } from '../core/exports/prometheus-rules.ts';
 import { formatAlertRules, parseAlertRulesFile, MAX_RULES_FILE_BYTES } from '../core/rules/rules-file.ts';
@@ -13,17 +12,16 @@ import { DEFAULT_ALERT_RULES, type AlertRuleName, type AlertRulesConfig } from '
 import { parseMetricValue, type MetricUnit } from '../core/units.ts';
 import { localizeAlertRuleParseProblem } from './finding-text.ts';
 import { useText } from '#app/shared/view/i18n/use-text.ts';
-import { toUiFailure } from '#app/shared/view/stores/backend.ts';
 import { useClusterStore } from '#app/ensemble/view/stores/cluster.ts';
 import { getNotificationPermission, useHealthStore } from './store.ts';
 import Button from '#app/shared/view/components/base/Button.vue';
 import Checkbox from '#app/shared/view/components/base/Checkbox.vue';
-import Dialog from '#app/shared/view/components/base/Dialog.vue';
-import ErrorNote from '#app/shared/view/components/base/ErrorNote.vue';
+import FormDialog from '#app/shared/view/components/base/FormDialog.vue';
 import DropdownMenu from '#app/shared/view/components/base/DropdownMenu.vue';
 import SegmentedSwitch from '#app/shared/view/components/base/SegmentedSwitch.vue';
 import TextField from '#app/shared/view/components/base/TextField.vue';
 import { pickLocalFile } from '#app/shared/view/base/local-files.ts';
+import { useRequest } from '#app/shared/view/base/use-request.ts';
 import { toAlertRulesForm, parseAlertRulesForm } from './rules-form.ts';
 import { saveTextAsFile } from './save-files.ts';
 
@@ -47,12 +45,10 @@ const emit = defineEmits<{ close: [] }>();
 const { t, translateBackend } = useText();
 const healthStore = useHealthStore();
 const cluster = useClusterStore();
-const open = computed({ get: () => true, set: (next) => next || emit('close') });
 const activeTab = ref<(typeof TABS)[number]>('limits');
 const form = reactive(toAlertRulesForm(rules));
 const parsedForm = computed(() => parseAlertRulesForm(form));
-const busy = ref<boolean>(false);
-const failure = shallowRef<Failure | null>(null);
+const { busy, failure, attempt } = useRequest();
 const errorMessages = ref<readonly string[]>([]);
 /** The receivers that accepted the last test alert. */
 const deliveredTo = ref<readonly string[]>([]);
@@ -79,28 +75,30 @@ function getInactiveRuleHint(name: AlertRuleName): string | undefined {
     : undefined;
 }
 
-async function runWhileBusy(work: () => Promise<unknown> | void): Promise<void> {
-  busy.value = true;
-  failure.value = null;
+function runWhileBusy(work: () => unknown): Promise<boolean> {
   errorMessages.value = [];
   deliveredTo.value = [];
-  await work()?.catch((thrown: unknown) => (failure.value = toUiFailure(thrown)));
-  busy.value = false;
+  return attempt(work);
 }
 
-/** Wraps an action so that it runs only if the form is valid. Otherwise, the first tab with an error is shown. */
-const withValidRules = (work: (enteredRules: AlertRulesConfig) => Promise<unknown> | void) => (): void => {
-  if (parsedForm.value.wrongPart === null) void runWhileBusy(() => work(parsedForm.value.rules));
-  else activeTab.value = parsedForm.value.wrongPart;
-};
-const save = withValidRules((enteredRules) =>
-  healthStore.saveRules(connection.connectionId, formatAlertRules(enteredRules, false)).then(() => emit('close')),
-);
-const sendTest = withValidRules(async (enteredRules) => {
-  const result = await healthStore.testDelivery(connection.connectionId, formatAlertRules(enteredRules, false));
-  errorMessages.value = result.failures.map(translateBackend);
-  deliveredTo.value = result.delivered;
-});
+/** Runs an action only if the form is valid. Otherwise, the first tab with an error is shown. */
+async function withValidRules(work: (enteredRules: AlertRulesConfig) => unknown): Promise<boolean> {
+  if (parsedForm.value.wrongPart === null) return runWhileBusy(() => work(parsedForm.value.rules));
+  activeTab.value = parsedForm.value.wrongPart;
+  return false;
+}
+
+const save = (): Promise<boolean> =>
+  withValidRules((enteredRules) =>
+    healthStore.saveRules(connection.connectionId, formatAlertRules(enteredRules, false)),
+  );
+
+const sendTest = (): Promise<boolean> =>
+  withValidRules(async (enteredRules) => {
+    const result = await healthStore.testDelivery(connection.connectionId, formatAlertRules(enteredRules, false));
+    errorMessages.value = result.failures.map(translateBackend);
+    deliveredTo.value = result.delivered;
+  });
 
 async function load(): Promise<void> {
   const file = await pickLocalFile();
@@ -129,7 +127,7 @@ const fileMenuItems = computed(() => {
   ) => ({
     id,
     label: t(`health.rules.${id}`),
-    run: withValidRules((enteredRules) => saveTextAsFile(connection.name + suffix, text(enteredRules))),
+    run: () => void withValidRules((enteredRules) => saveTextAsFile(connection.name + suffix, text(enteredRules))),
   });
   return [
     { id: 'load', label: t('health.rules.load'), run: () => void runWhileBusy(load) },
@@ -142,12 +140,16 @@ const fileMenuItems = computed(() => {
 </script>
 
 <template>
-  <Dialog
-    v-model:open="open"
-    persistent
+  <FormDialog
     :width="620"
     :title="t('health.rules.title', { name: connection.name })"
     :description="t('health.rules.about')"
+    :submit="t('common.save')"
+    :action="save"
+    :disabled="busy"
+    :failure="failure"
+    :failure-title="t('health.actionFailed')"
+    @close="emit('close')"
   >
     <div class="parts">
       <SegmentedSwitch
@@ -249,18 +251,15 @@ const fileMenuItems = computed(() => {
         {{ deliveredTo.length > 0 ? t('health.rules.tested', { receivers: deliveredTo.join(t('common.list')) }) : '' }}
       </p>
     </div>
-    <p v-for="message in errorMessages" :key="message" class="complaint selectable" role="alert">{{ message }}</p>
-    <ErrorNote v-if="failure" :failure="failure" :title="t('health.actionFailed')" />
-    <template #footer>
-      <span class="files"
-        ><DropdownMenu :items="fileMenuItems"
-          ><Button>{{ t('health.rules.files') }}</Button></DropdownMenu
-        ></span
+    <p v-for="message in errorMessages" :key="message" class="text-danger break-anywhere selectable" role="alert">
+      {{ message }}
+    </p>
+    <template #aside>
+      <DropdownMenu :items="fileMenuItems"
+        ><Button>{{ t('health.rules.files') }}</Button></DropdownMenu
       >
-      <Button @click="emit('close')">{{ t('common.cancel') }}</Button>
-      <Button variant="primary" :disabled="busy" @click="save">{{ t('common.save') }}</Button>
     </template>
-  </Dialog>
+  </FormDialog>
 </template>
 
 <style scoped>
@@ -268,7 +267,6 @@ const fileMenuItems = computed(() => {
   display: flex;
   align-items: center;
   justify-content: space-between;
-  margin-bottom: var(--s-3);
 }
 
 .part {
@@ -285,15 +283,5 @@ const fileMenuItems = computed(() => {
   grid-template-columns: 1fr 130px 130px;
   gap: var(--s-1) var(--s-2);
   align-items: center;
-}
-
-.complaint {
-  margin-top: var(--s-2);
-  color: var(--danger);
-  overflow-wrap: anywhere;
-}
-
-.files {
-  margin-inline-end: auto;
 }
 </style>

@@ -58,7 +58,7 @@ function toggleSilence({ key, silentUntilMs }: HealthAlert): void {
         :title="title"
         :text="isRecovered(alert) ? t('health.alarms.recovered') : why"
         >{{ title }}
-        <span class="muted since">{{ t('health.alarms.since', toTimeParam(alert.sinceMs)) }}</span></FindingRow
+        <span class="text-note since">{{ t('health.alarms.since', toTimeParam(alert.sinceMs)) }}</span></FindingRow
       >
       <HealthFindingAdvice :connection-id="state.connectionId" :finding="alert" :point="alert.rule" :advice="next">
         <button type="button" class="link" @click="toggleSilence(alert)">
@@ -90,11 +90,6 @@ function toggleSilence({ key, silentUntilMs }: HealthAlert): void {
 </template>
 
 <style scoped>
-.muted {
-  color: var(--text-muted);
-  font-size: var(--text-sm);
-}
-
 .since {
   white-space: nowrap;
 }

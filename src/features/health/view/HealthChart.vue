@@ -284,7 +284,6 @@ function onKey(event: KeyboardEvent): void {
 }
 
 svg {
-  display: block;
   background: var(--bg-sheet);
   font-variant-numeric: tabular-nums;
 }

@@ -4,9 +4,8 @@
  * are collapsed.
  */
 import { Download } from '@lucide/vue';
-import { computed, onBeforeUnmount, ref, shallowRef } from 'vue';
+import { computed, ref } from 'vue';
 import type { HealthCheckReport, HealthFinding } from '../contract.ts';
-import type { Failure } from '#app/shared/contract/shapes.ts';
 import {
   formatHealthCheckLine,
   formatHealthCheckReport,
@@ -15,13 +14,13 @@ import {
 import { formatConfidenceLabelSuffix, localizeForecast, localizeHealthFinding } from './finding-text.ts';
 import { useFormat } from '#app/shared/view/i18n/use-format.ts';
 import { useText } from '#app/shared/view/i18n/use-text.ts';
-import { toUiFailure, isCallCancelledError } from '#app/shared/view/stores/backend.ts';
 import { useHealthStore } from './store.ts';
 import { describeIncompleteReasons } from '#core/model/completeness.ts';
 import Button from '#app/shared/view/components/base/Button.vue';
 import ErrorNote from '#app/shared/view/components/base/ErrorNote.vue';
 import FindingRow from '#app/shared/view/components/patterns/FindingRow.vue';
 import { useRegionLabel } from '#app/shared/view/base/editor-group-context.ts';
+import { useRequest } from '#app/shared/view/base/use-request.ts';
 import HealthFindingAdvice from './HealthFindingAdvice.vue';
 import HealthForecasts from './HealthForecasts.vue';
 import { saveTextAsFile } from './save-files.ts';
@@ -37,8 +36,7 @@ const { t, count, translateBackend } = useText();
 const toRegionLabel = useRegionLabel();
 const { time, dateTime, span } = useFormat();
 const healthStore = useHealthStore();
-const running = shallowRef<AbortController | null>(null);
-const failure = shallowRef<Failure | null>(null);
+const { busy: running, failure, load, cancel } = useRequest<unknown>();
 const expandedIndex = ref<number>(-1);
 
 const report = computed(() => healthStore.getCheckReport(connectionId));
@@ -84,17 +82,10 @@ const formatSummary = ({ points }: HealthCheckReport): string =>
     unknown: getChecksInState('unknown').length,
   });
 
-async function run(): Promise<void> {
-  const controller = new AbortController();
-  running.value = controller;
-  failure.value = null;
+function run(): void {
   expandedIndex.value = -1;
-  await healthStore
-    .runChecks(connectionId, controller.signal)
-    .catch((thrown: unknown) => (failure.value = isCallCancelledError(thrown) ? null : toUiFailure(thrown)));
-  running.value = null;
+  void load((signal) => healthStore.runChecks(connectionId, signal));
 }
-onBeforeUnmount(() => running.value?.abort());
 
 function saveReport(completedReport: HealthCheckReport): void {
   const text = formatHealthCheckReport(completedReport, formatter);
@@ -106,18 +97,18 @@ function saveReport(completedReport: HealthCheckReport): void {
 </script>
 
 <template>
-  <section class="checkup" :aria-label="toRegionLabel(t('health.checkup.title'))">
-    <div class="toolbar">
-      <p role="status" :class="{ muted: running || !report }">
+  <section class="stack" :aria-label="toRegionLabel(t('health.checkup.title'))">
+    <div class="toolbar hstack wrap">
+      <p role="status" :class="{ 'text-note': running || !report }">
         {{ running ? t('health.checkup.running') : report ? formatSummary(report) : t('health.checkup.about') }}
       </p>
       <template v-if="report">
-        <span class="muted numeric" :title="count('common.requestCount', report.requests)">{{
+        <span class="text-note numeric" :title="count('common.requestCount', report.requests)">{{
           t('health.checkup.time', { time: time(report.atMs) })
         }}</span>
         <Button size="small" :icon="Download" @click="saveReport(report)">{{ t('health.checkup.report') }}</Button>
       </template>
-      <Button size="small" :variant="running ? 'secondary' : 'primary'" @click="running ? running.abort() : run()">{{
+      <Button size="small" :variant="running ? 'secondary' : 'primary'" @click="running ? cancel() : run()">{{
         t(running ? 'common.cancel' : 'health.checkup.run')
       }}</Button>
     </div>
@@ -153,7 +144,7 @@ function saveReport(completedReport: HealthCheckReport): void {
       <details
         v-for="state in COLLAPSED_STATES.filter((each) => getChecksInState(each).length > 0)"
         :key="state"
-        class="muted"
+        class="text-note"
       >
         <summary>
           {{
@@ -172,25 +163,8 @@ function saveReport(completedReport: HealthCheckReport): void {
 </template>
 
 <style scoped>
-.checkup {
-  display: grid;
-  gap: var(--s-2);
-}
-
-.toolbar {
-  display: flex;
-  flex-wrap: wrap;
-  align-items: center;
-  gap: var(--s-2);
-}
-
 .toolbar p {
   flex: 1 1 240px;
-}
-
-.muted {
-  color: var(--text-muted);
-  font-size: var(--text-sm);
 }
 
 .forecasts {

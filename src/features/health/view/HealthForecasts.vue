@@ -23,7 +23,7 @@ const rows = computed(() =>
 
 <template>
   <ViewSection :title="t('health.forecasts.heading')" :note="t('health.forecastTable.note')">
-    <table class="numeric selectable" :aria-label="t('health.forecasts.heading')">
+    <table class="plain-table numeric selectable" :aria-label="t('health.forecasts.heading')">
       <thead class="table-head">
         <tr>
           <th v-for="column in COLUMNS" :key="column" scope="col">{{ t(`health.forecastTable.${column}`) }}</th>
@@ -39,18 +39,8 @@ const rows = computed(() =>
 </template>
 
 <style scoped>
-table {
-  width: 100%;
-  font-size: var(--text-sm);
-}
-
-thead {
-  background: var(--bg-sunken);
-}
-
 th,
 td {
-  height: var(--control);
   padding: var(--s-1) var(--s-3);
 }
 

@@ -97,7 +97,7 @@ const exportMenuItems = computed(() =>
     <Checkbox v-model="compare" :label="t('health.compare')" />
     <span v-if="chartData?.before?.points.length === 0" class="muted">{{ t('health.notCompared') }}</span>
     <button v-if="zoom" type="button" class="link" @click="zoom = null">{{ t('health.zoomOut') }}</button>
-    <span class="spacer" />
+    <span class="grow" />
     <DropdownMenu :items="exportMenuItems" align="end"
       ><Button size="small" :icon="Download">{{ t('health.save.menu') }}</Button></DropdownMenu
     >
@@ -143,14 +143,6 @@ const exportMenuItems = computed(() =>
   align-items: center;
   gap: var(--s-2) var(--s-4);
   margin-bottom: var(--s-3);
-}
-
-.spacer {
-  flex: 1;
-}
-
-.muted {
-  color: var(--text-muted);
 }
 
 .part {

@@ -3,7 +3,6 @@
 import { Bell, SlidersHorizontal } from '@lucide/vue';
 import { computed, defineAsyncComponent, ref, watch } from 'vue';
 import { MS_PER_MINUTE } from '#core/base/units.ts';
-import type { Failure } from '#app/shared/contract/shapes.ts';
 import { hasAlertRecovered, isAlertImpliedByEnsembleHealth } from '../core/alert-status.ts';
 import { parseAlertRules } from '../core/rules/rules-file.ts';
 import { AVAILABILITY_RULE_NAMES } from '../core/rules/rules.ts';
@@ -20,11 +19,11 @@ import HealthAlertList from './HealthAlertList.vue';
 import HealthCheckList from './HealthCheckList.vue';
 import Tabs from '#app/shared/view/components/base/Tabs.vue';
 import EnsembleStatusLine from '#app/ensemble/view/status/EnsembleStatusLine.vue';
-import { toUiFailure } from '#app/shared/view/stores/backend.ts';
 import { useClusterStore } from '#app/ensemble/view/stores/cluster.ts';
 import { runWhileOnScreen } from '#app/shared/view/components/base/use-is-on-screen.ts';
 import HealthMetrics from './HealthMetrics.vue';
 import SlotOutlet from '#app/shared/view/components/base/SlotOutlet.vue';
+import { useRequest } from '#app/shared/view/base/use-request.ts';
 import { healthActionSlot, healthTabExtensions, type HealthSection } from './extensions.ts';
 import { useHealthStore } from './store.ts';
 
@@ -39,7 +38,7 @@ const connections = useConnectionsStore();
 const ensembleStatus = useEnsembleStatusStore();
 const healthStore = useHealthStore();
 const editing = ref<boolean>(false);
-const failure = ref<Failure | null>(null);
+const { failure, load } = useRequest<unknown>();
 
 const connection = computed(() => connections.byId.get(connectionId));
 const servers = computed(() => connection.value?.servers ?? []);
@@ -91,24 +90,21 @@ runWhileOnScreen(
   () => cluster.unsubscribe(connectionId),
 );
 
-function load(): void {
-  failure.value = null;
-  healthStore.read(connectionId).catch((thrown: unknown) => (failure.value = toUiFailure(thrown)));
-}
+const refresh = (): void => void load(() => healthStore.read(connectionId));
 // The Metrics section loads the state itself. Afterwards, the backend sends every change.
 watch(
   section,
   () => {
-    if (section.value !== 'metrics' && state.value === undefined) load();
+    if (section.value !== 'metrics' && state.value === undefined) refresh();
   },
   { immediate: true },
 );
 </script>
 
 <template>
-  <ViewPage :label="t('health.view.health.name')" :failure="failure" :failed="t('health.failed')" :refresh="load">
+  <ViewPage :label="t('health.view.health.name')" :failure="failure" :failed="t('health.failed')" :refresh="refresh">
     <template #tools>
-      <span v-if="state?.atMs" class="updated numeric">{{
+      <span v-if="state?.atMs" class="text-note numeric">{{
         t('common.updatedAt', { time: format.time(state.atMs) })
       }}</span>
       <SlotOutlet :of="healthActionSlot" :props="{ connectionId }" />
@@ -142,11 +138,6 @@ watch(
 </template>
 
 <style scoped>
-.updated {
-  color: var(--text-muted);
-  font-size: var(--text-sm);
-}
-
 .alert {
   display: inline-flex;
   align-items: center;

@@ -47,7 +47,7 @@ function formatElectionTime({ atMs, isObserved }: ElectionRow): string {
         {{ t(showsAll ? 'cluster.report.showLess' : 'cluster.report.showAll') }}
       </button>
     </template>
-    <table class="numeric selectable" :aria-label="t('cluster.elections.title')">
+    <table class="plain-table numeric selectable" :aria-label="t('cluster.elections.title')">
       <thead class="table-head">
         <tr>
           <th scope="col">{{ t('cluster.field.epoch') }}</th>
@@ -60,7 +60,7 @@ function formatElectionTime({ atMs, isObserved }: ElectionRow): string {
         <tr v-for="(row, index) in showsAll ? rows : rows.slice(0, ROWS_AT_FIRST)" :key="index">
           <td>{{ row.epoch ?? NO_VALUE }}</td>
           <td :title="row.server">{{ getShortServerName(row.server, addresses) || NO_VALUE }}</td>
-          <td :class="{ inferred: !row.isObserved }">{{ formatElectionTime(row) }}</td>
+          <td :class="{ muted: !row.isObserved }">{{ formatElectionTime(row) }}</td>
           <td>{{ row.leaderlessMs === null ? NO_VALUE : duration(row.leaderlessMs) }}</td>
         </tr>
       </tbody>
@@ -69,21 +69,6 @@ function formatElectionTime({ atMs, isObserved }: ElectionRow): string {
 </template>
 
 <style scoped>
-table {
-  width: 100%;
-  font-size: var(--text-sm);
-}
-
-thead {
-  background: var(--bg-sunken);
-}
-
-th,
-td {
-  height: var(--control);
-  padding: 0 var(--s-3);
-}
-
 td {
   border-top: 1px solid var(--line);
 }
@@ -94,9 +79,5 @@ tr > :first-child {
 
 tr > :last-child {
   text-align: end;
-}
-
-.inferred {
-  color: var(--text-muted);
 }
 </style>

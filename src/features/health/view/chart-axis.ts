@@ -1,6 +1,7 @@
 /** The width and the time labels of a chart. */
 
-import { onBeforeUnmount, onMounted, ref, type Ref } from 'vue';
+import { useResizeObserver } from '@vueuse/core';
+import { ref, type Ref } from 'vue';
 import { MS_PER_DAY, MS_PER_MINUTE } from '#core/base/units.ts';
 import { useFormat } from '#app/shared/view/i18n/use-format.ts';
 import { useText } from '#app/shared/view/i18n/use-text.ts';
@@ -9,11 +10,9 @@ import { computeTimeAxisTicks, timeToChartX, type ChartTimeAxis } from './chart-
 /** Follows the width of the element that contains a chart. */
 export function useChartWidth(frame: Readonly<Ref<HTMLElement | null>>): Readonly<Ref<number>> {
   const width = ref<number>(700);
-  const observer = new ResizeObserver(() =>
+  useResizeObserver(frame, () =>
     requestAnimationFrame(() => (width.value = Math.max(400, frame.value?.clientWidth || width.value))),
   );
-  onMounted(() => observer.observe(frame.value as HTMLElement));
-  onBeforeUnmount(() => observer.disconnect());
   return width;
 }
 

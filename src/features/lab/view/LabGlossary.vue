@@ -16,16 +16,12 @@ const rows = computed(() =>
 
 <template>
   <p v-for="{ term, word, meaning } in rows" :key="term" class="selectable">
-    {{ word }}<span>{{ meaning }}</span>
+    {{ word }}<span class="muted">{{ meaning }}</span>
   </p>
 </template>
 
 <style scoped>
 p {
   margin-bottom: var(--s-1);
-}
-
-span {
-  color: var(--text-muted);
 }
 </style>

@@ -10,22 +10,15 @@ import TextField from '#app/shared/view/components/base/TextField.vue';
 import { pickLocalFile, saveLocalFileOrShowError } from '#app/shared/view/base/local-files.ts';
 
 const { labId } = defineProps<{ labId: string }>();
-const open = defineModel<boolean>('open', { required: true });
+const emit = defineEmits<{ run: []; close: [] }>();
 const { t } = useText();
 const labSession = useLabStore().of(labId);
 const syntaxHelp = Object.values(LAB_SCRIPT_GRAMMAR).join('\n');
 const save = (): void => saveLocalFileOrShowError('faults.lab', new TextEncoder().encode(labSession.viewState.script));
-
-/** Closes the dialog so that the servers are visible while the script runs. Reopens it if the script is invalid. */
-async function run(): Promise<void> {
-  open.value = false;
-  await labSession.play();
-  if (labSession.viewState.failure?.code === 'BadLabScript') open.value = true;
-}
 </script>
 
 <template>
-  <Dialog v-model:open="open" :title="t('lab.scriptTitle')" :description="t('lab.scriptAbout')" :width="620">
+  <Dialog :title="t('lab.scriptTitle')" :description="t('lab.scriptAbout')" :width="620" @close="emit('close')">
     <TextField v-model="labSession.viewState.script" :label="t('lab.scriptTitle')" hide-label mono :rows="12" />
     <ErrorNote v-if="labSession.viewState.failure" class="mistakes" :failure="labSession.viewState.failure" />
     <details>
@@ -35,7 +28,7 @@ async function run(): Promise<void> {
     <template #footer>
       <Button @click="pickLocalFile().then(labSession.openScript)">{{ t('lab.openScript') }}</Button>
       <Button @click="save">{{ t('lab.save') }}</Button>
-      <Button variant="primary" @click="run">{{ t('lab.run') }}</Button>
+      <Button variant="primary" @click="emit('run')">{{ t('lab.run') }}</Button>
     </template>
   </Dialog>
 </template>

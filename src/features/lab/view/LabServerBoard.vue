@@ -168,14 +168,14 @@ function remove(): void {
           <p>
             <strong>{{ t('lab.server', { id: server.id }) }}</strong><span class="role">{{ formatRole(server) }}</span>
           </p>
-          <p class="details">
+          <p class="text-note">
             <span class="mono selectable">{{ addressOf(server) }}</span>
             <span v-if="server.epoch !== null">{{ t('lab.epoch', { n: server.epoch }) }}</span>
           </p>
-          <p v-if="getUnappliedZxids(server)" class="details" :title="t('lab.unappliedAbout')">
+          <p v-if="getUnappliedZxids(server)" class="text-note" :title="t('lab.unappliedAbout')">
             {{ t('lab.unapplied', getUnappliedZxids(server) ?? {}) }}
           </p>
-          <p v-else class="details">
+          <p v-else class="text-note">
             <span v-if="server.zxid !== null" :title="t('lab.term.zxid')"
               >{{ t('lab.zxid') }} <span class="mono">{{ formatHexId(server.zxid) }}</span></span
             >
@@ -205,7 +205,7 @@ function remove(): void {
             ><Button size="small" variant="ghost" :disabled="disabled">{{ t('lab.more') }}</Button></DropdownMenu
           >
         </div>
-        <p class="clients" :class="{ some: formatClients(server) }">{{ formatClients(server) }}</p>
+        <p class="clients text-note" :class="{ some: formatClients(server) }">{{ formatClients(server) }}</p>
       </div>
     </div>
     <ConfirmDialog
@@ -303,12 +303,6 @@ function remove(): void {
 .looking .role,
 .apart .role {
   color: var(--danger);
-}
-
-.details,
-.clients {
-  color: var(--text-muted);
-  font-size: var(--text-sm);
 }
 
 .clients {

@@ -4,7 +4,8 @@
  * page is visible.
  */
 import { Microscope } from '@lucide/vue';
-import { computed, onActivated, onDeactivated, onUnmounted, ref } from 'vue';
+import { useTimeoutPoll } from '@vueuse/core';
+import { computed, ref } from 'vue';
 import type { LocalEnsembleStatus } from '../../local-ensemble/contract.ts';
 import {
   isServerIsolated,
@@ -25,6 +26,7 @@ import DropdownMenu from '#app/shared/view/components/base/DropdownMenu.vue';
 import type { MenuItem } from '#app/shared/view/components/base/menu-item.ts';
 import { pickLocalFile } from '#app/shared/view/base/local-files.ts';
 import ViewPage from '#app/shared/view/components/patterns/ViewPage.vue';
+import { useIsOnScreen } from '#app/shared/view/components/base/use-is-on-screen.ts';
 import LabTimelineSection from './LabTimelineSection.vue';
 import LabRecordingViewer from './LabRecordingViewer.vue';
 import LabScriptDialog from './LabScriptDialog.vue';
@@ -38,20 +40,20 @@ const { t } = useText();
 const labSession = useLabStore().of(lab.labId);
 const { viewState } = labSession;
 const isScriptDialogOpen = ref(false);
-let active = true;
-let isPolling = false;
+const isOnScreen = useIsOnScreen();
 
 async function poll(): Promise<void> {
-  if (!active || isPolling || !isWindowVisible.value) return;
-  isPolling = true;
-  await labSession.read();
-  isPolling = false;
+  if (isOnScreen.value && isWindowVisible.value) await labSession.read();
 }
-void poll();
-const timer = setInterval(() => void poll(), POLL_INTERVAL_MS);
-onActivated(() => (active = true));
-onDeactivated(() => (active = false));
-onUnmounted(() => clearInterval(timer));
+
+useTimeoutPoll(poll, POLL_INTERVAL_MS, { immediateCallback: true });
+
+/** Closes the dialog so that the servers are visible while the script runs. Reopens it if the script is invalid. */
+async function runScript(): Promise<void> {
+  isScriptDialogOpen.value = false;
+  await labSession.play();
+  if (viewState.failure?.code === 'BadLabScript') isScriptDialogOpen.value = true;
+}
 
 const openRecording = (): Promise<void> => pickLocalFile().then(labSession.openRecording);
 
@@ -200,7 +202,12 @@ const menuItems = computed<MenuItem[]>(() => {
       <Button size="small" variant="ghost" @click="openRecording">{{ t('lab.openSaved') }}</Button>
       <template #note><LabRecordingError v-if="viewState.unopened" :failure="viewState.unopened" /></template>
     </LabTimelineSection>
-    <LabScriptDialog v-model:open="isScriptDialogOpen" :lab-id="lab.labId" />
+    <LabScriptDialog
+      v-if="isScriptDialogOpen"
+      :lab-id="lab.labId"
+      @run="runScript"
+      @close="isScriptDialogOpen = false"
+    />
     <template #detail><LabWalkthroughPane :lab-id="lab.labId" :voters="voters" /></template>
   </ViewPage>
 </template>

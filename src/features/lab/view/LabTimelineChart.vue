@@ -169,7 +169,6 @@ watch([() => selected ?? deciding, () => layout.width], scrollToFocusedMark, { f
 }
 
 .names {
-  flex: none;
   font-size: var(--text-sm);
 }
 

@@ -157,8 +157,8 @@ const exportMenuItems = computed(() => [
       </li>
     </ol>
     <p v-if="outside" class="muted outside">{{ t('lab.apache') }}</p>
-    <div class="controls">
-      <h3>{{ t('lab.lanes') }}</h3>
+    <div class="hstack wrap">
+      <h3 class="part-title">{{ t('lab.lanes') }}</h3>
       <Badge v-if="live && paused && selectedMark" variant="warning">{{
         t('lab.heldAt', { time: time(selectedMark.event.at) })
       }}</Badge>
@@ -180,7 +180,7 @@ const exportMenuItems = computed(() => [
       :servers="servers"
       @choose="selectMark"
     />
-    <div class="controls">
+    <div class="hstack wrap">
       <IconButton size="small" :icon="ChevronLeft" :label="t('lab.back')" @click="selectMark(marks[index - 1])" />
       <IconButton size="small" :icon="ChevronRight" :label="t('lab.forth')" @click="selectMark(marks[index + 1])" />
       <input
@@ -194,8 +194,8 @@ const exportMenuItems = computed(() => [
       <Checkbox v-if="!outside" v-model="showReads" :label="t('lab.reads')" />
     </div>
     <p class="sentence selectable" role="status">{{ paused && selectedMark ? describeMark(selectedMark) : '' }}</p>
-    <div class="controls">
-      <h3>{{ t('lab.story') }}</h3>
+    <div class="hstack wrap">
+      <h3 class="part-title">{{ t('lab.story') }}</h3>
       <DropdownMenu :items="exportMenuItems" align="end"
         ><Button size="small" variant="ghost">{{ t('lab.save') }}</Button></DropdownMenu
       >
@@ -219,21 +219,10 @@ const exportMenuItems = computed(() => [
 <style scoped>
 h3 {
   margin-right: auto;
-  color: var(--text-muted);
-  font-size: var(--text-sm);
-  font-weight: var(--weight-strong);
 }
 
 .muted {
   flex: none;
-  color: var(--text-muted);
-}
-
-.controls {
-  display: flex;
-  flex-wrap: wrap;
-  align-items: center;
-  gap: var(--s-2);
 }
 
 input {
@@ -249,10 +238,7 @@ input {
 ol {
   position: relative;
   max-height: 300px;
-  margin: 0;
-  padding: 0;
   overflow: auto;
-  list-style: none;
 }
 
 .gist {

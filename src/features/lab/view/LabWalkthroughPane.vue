@@ -94,10 +94,10 @@ async function runStep(step: WalkthroughStep): Promise<void> {
             {{ getStepText(step, 'question') }}
           </p>
           <template v-if="at < viewState.walk.guesses.length">
-            <p v-if="viewState.walk.guesses[at] !== step.right" class="wrong">
+            <p v-if="viewState.walk.guesses[at] !== step.right" class="text-warning">
               {{ t('lab.wrong', answerOf(step, viewState.walk.guesses[at])) }}
             </p>
-            <p class="verdict">
+            <p class="verdict text-success">
               {{
                 t(viewState.walk.guesses[at] === step.right ? 'lab.right' : 'lab.answer', answerOf(step, step.right))
               }}
@@ -190,10 +190,6 @@ ol {
   justify-content: space-between;
 }
 
-.muted {
-  color: var(--text-muted);
-}
-
 .step,
 .head {
   scroll-margin: var(--s-3);
@@ -201,14 +197,6 @@ ol {
 
 .step {
   margin-bottom: var(--s-4);
-}
-
-.wrong {
-  color: var(--warning);
-}
-
-.verdict {
-  color: var(--success);
 }
 
 .choice:enabled {

@@ -116,7 +116,7 @@ const menu = computed<MenuItem[]>(() => {
 
 <template>
   <li class="lab" :aria-label="lab.name">
-    <div class="line">
+    <div class="line hstack">
       <Spinner v-if="starting" class="spinner" :size="10" />
       <span v-else class="state" :class="lab.state" aria-hidden="true" />
       <button type="button" class="name truncate" :title="lab.name" :disabled="starting" @click="emit('open')">
@@ -165,9 +165,6 @@ const menu = computed<MenuItem[]>(() => {
 }
 
 .line {
-  display: flex;
-  align-items: center;
-  gap: var(--s-2);
   min-height: 24px;
 }
 

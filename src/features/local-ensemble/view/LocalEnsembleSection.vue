@@ -4,11 +4,9 @@
  * its role.
  */
 import { Play, Plus, SlidersHorizontal, Waypoints } from '@lucide/vue';
-import { computed, ref, shallowRef, watch } from 'vue';
-import type { LocalEnsembleStatus, LocalEnsembleOptions } from '../contract.ts';
-import type { Failure } from '#app/shared/contract/shapes.ts';
+import { computed, ref, watch } from 'vue';
+import type { LocalEnsembleStatus } from '../contract.ts';
 import { useText } from '#app/shared/view/i18n/use-text.ts';
-import { toUiFailure } from '#app/shared/view/stores/backend.ts';
 import { DEFAULT_LOCAL_ENSEMBLE_OPTIONS, isErrorShownInServerList, useLocalEnsemblesStore } from './store.ts';
 import { useToastsStore } from '#app/shared/view/stores/toasts.ts';
 import { useWorkbenchStore } from '#app/workbench/view/stores/workbench.ts';
@@ -38,7 +36,6 @@ const ensembleToRemove = ref<LocalEnsembleStatus | null>(null);
 const ensembleToSwitch = ref<LocalEnsembleStatus | null>(null);
 /** The initial server count for the options dialog, or null while the dialog is closed. */
 const dialogServerCount = ref<number | null>(opensDialogInitially ? DEFAULT_LOCAL_ENSEMBLE_OPTIONS.servers : null);
-const createFailure = shallowRef<Failure | null>(null);
 const knownFolder = computed(() => store.ensembles.find(({ zookeeper }) => zookeeper !== null)?.zookeeper ?? null);
 /** Whether an ensemble is being created but does not appear in the list yet. */
 const isCreating = computed(
@@ -68,25 +65,8 @@ async function stop(): Promise<void> {
   if (ensemble !== null) await runOrShowError(t('localEnsemble.stopFailed'), () => store.stop(ensemble.labId));
 }
 
-/**
- * Creates and opens an ensemble. A failure is shown in the options dialog while that is still open, and otherwise in a
- * toast.
- */
-async function create(options: LocalEnsembleOptions): Promise<void> {
-  createFailure.value = null;
-  try {
-    const { profileId } = await store.create(options);
-    dialogServerCount.value = null;
-    await workbench.openProfile(profileId, true);
-  } catch (thrown) {
-    if (dialogServerCount.value !== null) createFailure.value = toUiFailure(thrown);
-    else toasts.showError(t('localEnsemble.createFailed'), thrown);
-  }
-}
-
 function openCreateDialog(servers: number | null): void {
   dialogServerCount.value = servers;
-  createFailure.value = null;
 }
 
 watch(
@@ -103,7 +83,7 @@ runWhileOnScreen(store.subscribe, store.unsubscribe);
 <template>
   <section :aria-label="t('localEnsemble.title')">
     <h2>{{ t('localEnsemble.title') }}</h2>
-    <div v-if="store.ensembles.length === 0" class="buttons">
+    <div v-if="store.ensembles.length === 0" class="buttons stack">
       <Button
         :icon="Waypoints"
         :busy="store.creating !== null && store.creating.servers > 1"
@@ -147,14 +127,14 @@ runWhileOnScreen(store.subscribe, store.unsubscribe);
         "
         @copy="copy"
       />
-      <li v-if="isCreating" class="making" role="status">
+      <li v-if="isCreating" class="making hstack text-note" role="status">
         <Spinner :size="10" />
         <span>{{ t('localEnsemble.making') }}</span>
       </li>
     </ul>
     <p v-else class="note">{{ t('localEnsemble.empty') }}</p>
     <!-- Creating another ensemble is a secondary action, because the user usually wants to start an existing one. -->
-    <div v-if="store.ensembles.length > 0" class="another">
+    <div v-if="store.ensembles.length > 0" class="another hstack wrap">
       <Button
         size="small"
         :icon="Plus"
@@ -176,10 +156,7 @@ runWhileOnScreen(store.subscribe, store.unsubscribe);
     <NewLocalEnsembleDialog
       v-if="dialogServerCount !== null"
       :initial-server-count="dialogServerCount"
-      :busy="store.creating !== null"
-      :failure="createFailure"
       :known-folder="knownFolder"
-      @create="create"
       @close="openCreateDialog(null)"
     />
     <ServerEngineDialog v-if="ensembleToSwitch" :lab="ensembleToSwitch" @close="ensembleToSwitch = null" />
@@ -209,26 +186,15 @@ h2 {
 }
 
 .buttons {
-  display: flex;
-  flex-direction: column;
-  gap: var(--s-2);
   padding: var(--s-3) 0 var(--s-2);
 }
 
 .another {
-  display: flex;
-  flex-wrap: wrap;
-  gap: var(--s-2);
   margin-top: var(--s-3);
 }
 
 .making {
-  display: flex;
-  align-items: center;
-  gap: var(--s-2);
   min-height: 36px;
   border-bottom: 1px solid var(--line);
-  color: var(--text-muted);
-  font-size: var(--text-sm);
 }
 </style>

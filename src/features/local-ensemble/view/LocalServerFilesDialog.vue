@@ -1,12 +1,11 @@
 <script setup lang="ts">
 /** Shows the live log and the configuration of a local server, both read-only. */
 import { Copy } from '@lucide/vue';
-import { computed, nextTick, onBeforeUnmount, ref, shallowRef, useTemplateRef, watch } from 'vue';
+import { useTimeoutPoll } from '@vueuse/core';
+import { computed, nextTick, ref, useTemplateRef, watch } from 'vue';
 import { escapeForDisplay } from '#core/model/display-escape.ts';
 import type { LocalServerConfigAndLog } from '../contract.ts';
-import type { Failure } from '#app/shared/contract/shapes.ts';
 import { useText } from '#app/shared/view/i18n/use-text.ts';
-import { toUiFailure } from '#app/shared/view/stores/backend.ts';
 import { useLocalEnsemblesStore } from './store.ts';
 import Dialog from '#app/shared/view/components/base/Dialog.vue';
 import ErrorNote from '#app/shared/view/components/base/ErrorNote.vue';
@@ -14,6 +13,7 @@ import IconButton from '#app/shared/view/components/base/IconButton.vue';
 import Spinner from '#app/shared/view/components/base/Spinner.vue';
 import Tabs from '#app/shared/view/components/base/Tabs.vue';
 import { useCopyToClipboard } from '#app/shared/view/components/base/use-copy-to-clipboard.ts';
+import { useRequest } from '#app/shared/view/base/use-request.ts';
 
 const { labId, serverId } = defineProps<{ labId: string; serverId: number }>();
 const emit = defineEmits<{ close: [] }>();
@@ -24,11 +24,9 @@ const store = useLocalEnsemblesStore();
 /** Frequent polling is cheap, because the files are local and are polled only while the dialog is open. */
 const POLL_INTERVAL_MS = 1_500;
 const NEAR_END_PX = 24;
-const open = computed({ get: () => true, set: (next) => next || emit('close') });
 const name = computed(() => store.byId.get(labId)?.name ?? '');
 const tab = ref<'log' | 'config'>('log');
-const files = shallowRef<LocalServerConfigAndLog | null>(null);
-const failure = shallowRef<Failure | null>(null);
+const { result: files, failure, load } = useRequest<LocalServerConfigAndLog>({ keepsResult: true });
 const logArea = useTemplateRef<HTMLElement>('logArea');
 const activeFile = computed(() => {
   if (files.value === null) return { file: '', text: '' };
@@ -36,23 +34,13 @@ const activeFile = computed(() => {
   return tab.value === 'log' ? { file: logFile, text: log } : { file: configFile, text: config };
 });
 
-let isUnmounted = false;
-let timer: ReturnType<typeof setTimeout> | undefined;
 async function read(): Promise<void> {
   const area = logArea.value;
   // Do not scroll to the end if the user has scrolled up.
   const shouldAutoScroll = area === null || area.scrollHeight - area.scrollTop - area.clientHeight < NEAR_END_PX;
-  try {
-    const latest = await store.readServerFiles(labId, serverId);
-    if (isUnmounted) return;
-    const isUnchanged = files.value?.log === latest.log && files.value.config === latest.config;
-    if (!isUnchanged) files.value = latest;
-    failure.value = null;
-    if (!isUnchanged && shouldAutoScroll) await scrollToEnd();
-  } catch (thrown) {
-    failure.value = toUiFailure(thrown);
-  }
-  if (!isUnmounted) timer = setTimeout(() => void read(), POLL_INTERVAL_MS);
+  const previousLog = files.value?.log;
+  await load(() => store.readServerFiles(labId, serverId));
+  if (files.value?.log !== previousLog && shouldAutoScroll) await scrollToEnd();
 }
 
 async function scrollToEnd(): Promise<void> {
@@ -60,20 +48,12 @@ async function scrollToEnd(): Promise<void> {
   if (logArea.value !== null) logArea.value.scrollTop = logArea.value.scrollHeight;
 }
 
-async function copy(): Promise<void> {
-  await copyText(activeFile.value.text);
-}
-
 watch(tab, () => void scrollToEnd());
-onBeforeUnmount(() => {
-  isUnmounted = true;
-  clearTimeout(timer);
-});
-void read();
+useTimeoutPoll(read, POLL_INTERVAL_MS, { immediateCallback: true });
 </script>
 
 <template>
-  <Dialog v-model:open="open" :width="860" :title="t('localEnsemble.filesTitle', { id: serverId, name })">
+  <Dialog :width="860" :title="t('localEnsemble.filesTitle', { id: serverId, name })" @close="emit('close')">
     <div class="files">
       <ErrorNote v-if="failure" compact :failure="failure" :title="t('localEnsemble.filesFailed')" />
       <Tabs
@@ -90,10 +70,10 @@ void read();
             :icon="Copy"
             :label="t('common.copy')"
             :disabled="activeFile.text === ''"
-            @click="copy"
+            @click="copyText(activeFile.text)"
         /></template>
         <template #log>
-          <p v-if="files?.cut" class="cut">{{ t('localEnsemble.logCut') }}</p>
+          <p v-if="files?.cut" class="cut text-note">{{ t('localEnsemble.logCut') }}</p>
           <pre
             v-if="files && files.log"
             ref="logArea"
@@ -101,8 +81,8 @@ void read();
             tabindex="0"
             :aria-label="t('localEnsemble.log')"
             >{{ files.log }}</pre>
-          <p v-else-if="files" class="text none">{{ t('localEnsemble.logEmpty') }}</p>
-          <div v-else class="text none"><Spinner :label="t('common.loading')" /></div>
+          <p v-else-if="files" class="text muted">{{ t('localEnsemble.logEmpty') }}</p>
+          <div v-else class="text muted"><Spinner :label="t('common.loading')" /></div>
         </template>
         <template #config>
           <pre class="text mono selectable" tabindex="0" :aria-label="t('localEnsemble.configuration')">{{
@@ -143,15 +123,9 @@ void read();
   white-space: pre-wrap;
 }
 
-.none {
-  color: var(--text-muted);
-}
-
 .cut {
   flex: none;
   padding: var(--s-1) var(--s-2);
-  color: var(--text-muted);
-  font-size: var(--text-sm);
 }
 
 .file {

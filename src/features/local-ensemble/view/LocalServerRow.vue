@@ -31,7 +31,7 @@ const tooltip = computed(() =>
 
 <template>
   <li>
-    <div class="line" :class="server.state" :title="tooltip">
+    <div class="line hstack text-note" :class="server.state" :title="tooltip">
       <span
         class="state"
         :class="[server.state, { leaderless: server.state === 'running' && server.role === null }]"
@@ -68,13 +68,8 @@ const tooltip = computed(() =>
 
 <style scoped>
 .line {
-  display: flex;
-  align-items: center;
-  gap: var(--s-2);
   min-height: 24px;
   padding-inline-start: 16px;
-  color: var(--text-muted);
-  font-size: var(--text-sm);
 }
 
 .state {
@@ -123,7 +118,6 @@ const tooltip = computed(() =>
 }
 
 .crown {
-  flex: none;
   color: var(--accent);
 }
 

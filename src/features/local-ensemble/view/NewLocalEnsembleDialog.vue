@@ -3,34 +3,33 @@
  * Asks for the options of a new local ensemble. The buttons that create an ensemble with one click use the same default
  * values as this dialog.
  */
-import { computed, ref, useTemplateRef, watch } from 'vue';
-import type { LocalServerEngineName, LocalEnsembleOptions } from '../contract.ts';
-import type { Failure } from '#app/shared/contract/shapes.ts';
+import { computed, ref } from 'vue';
+import type { LocalServerEngineName } from '../contract.ts';
 import { useText } from '#app/shared/view/i18n/use-text.ts';
 import { useAppStore } from '#app/shared/view/stores/app.ts';
 import { useLocalEnsemblesStore, DEFAULT_LOCAL_ENSEMBLE_OPTIONS, STANDARD_CLIENT_PORT } from './store.ts';
 import Button from '#app/shared/view/components/base/Button.vue';
 import Checkbox from '#app/shared/view/components/base/Checkbox.vue';
 import SegmentedField from '#app/shared/view/components/base/SegmentedField.vue';
-import Dialog from '#app/shared/view/components/base/Dialog.vue';
-import ErrorNote from '#app/shared/view/components/base/ErrorNote.vue';
+import FormDialog from '#app/shared/view/components/base/FormDialog.vue';
 import TextField from '#app/shared/view/components/base/TextField.vue';
+import { useWorkbenchStore } from '#app/workbench/view/stores/workbench.ts';
 import ServerEnginePicker from './ServerEnginePicker.vue';
 import KeepRunningOnExitField from './KeepRunningOnExitField.vue';
 
-const { busy, failure, knownFolder, initialServerCount } = defineProps<{
-  busy: boolean;
-  failure: Failure | null;
+const { knownFolder, initialServerCount } = defineProps<{
   /** The Apache ZooKeeper directory that another local ensemble already uses, if any. */
   knownFolder: string | null;
   /** The initially selected number of servers. */
   initialServerCount: number;
 }>();
-const emit = defineEmits<{ create: [options: LocalEnsembleOptions]; close: [] }>();
+const emit = defineEmits<{ close: [] }>();
 const { t, count } = useText();
 
 const MAX_NAME_LENGTH = 200;
-const open = computed({ get: () => true, set: (next) => next || emit('close') });
+const store = useLocalEnsemblesStore();
+const workbench = useWorkbenchStore();
+const busy = computed(() => store.creating !== null);
 const name = ref<string>('');
 const servers = ref<number>(initialServerCount);
 const observers = ref<number>(DEFAULT_LOCAL_ENSEMBLE_OPTIONS.observers);
@@ -40,7 +39,7 @@ const folder = ref<string>(knownFolder ?? '');
 const app = useAppStore();
 const stays = ref<boolean>(DEFAULT_LOCAL_ENSEMBLE_OPTIONS.stays);
 /** Only the first ensemble gets sample data by default. Later ones are usually for the user's own data. */
-const sampleTree = ref<boolean>(useLocalEnsemblesStore().ensembles.length === 0);
+const sampleTree = ref<boolean>(store.ensembles.length === 0);
 const engineReady = ref<boolean>(true);
 
 const toOptions = (...values: number[]): { value: number; label: string }[] =>
@@ -60,18 +59,14 @@ const portHint = computed(() => {
     ? t('localEnsemble.portHintOne')
     : t('localEnsemble.portHintLast', { last: firstPort.value + totalServers.value - 1 });
 });
-const note = useTemplateRef<HTMLElement>('note');
-// Scroll to the error, which could be out of view on a small screen.
-watch(note, (element) => element?.scrollIntoView({ block: 'nearest' }), { flush: 'post' });
 const ready = computed(
   () => portProblem.value === undefined && engineReady.value && name.value.trim().length <= MAX_NAME_LENGTH,
 );
 
-function create(): void {
-  if (!ready.value || busy) return;
+async function create(): Promise<void> {
   const trimmedName = name.value.trim();
   const trimmedFolder = folder.value.trim();
-  emit('create', {
+  const { profileId } = await store.create({
     name: trimmedName === '' ? null : trimmedName,
     servers: servers.value,
     observers: servers.value === 1 ? 0 : observers.value,
@@ -81,88 +76,81 @@ function create(): void {
     stays: stays.value,
     sampleTree: sampleTree.value,
   });
+  await workbench.openProfile(profileId, true);
 }
 </script>
 
 <template>
-  <Dialog v-model:open="open" persistent :width="520" :title="t('localEnsemble.newTitle')">
-    <form id="new-lab" class="form" @submit.prevent="create">
-      <TextField
-        v-model="name"
-        :label="t('localEnsemble.name')"
-        :placeholder="t('localEnsemble.namePlaceholder')"
+  <FormDialog
+    :width="520"
+    :title="t('localEnsemble.newTitle')"
+    :submit="t('localEnsemble.create')"
+    :action="create"
+    :disabled="!ready"
+    :busy="busy"
+    :failure-title="t('localEnsemble.createFailed')"
+    @close="emit('close')"
+  >
+    <TextField
+      v-model="name"
+      :label="t('localEnsemble.name')"
+      :placeholder="t('localEnsemble.namePlaceholder')"
+      :disabled="busy"
+    />
+    <div class="pair">
+      <SegmentedField
+        v-model="servers"
+        :label="t('localEnsemble.servers')"
+        :options="toOptions(1, 3, 5)"
+        :hint="
+          t(
+            servers === 1
+              ? 'localEnsemble.oneHint'
+              : servers === 3
+                ? 'localEnsemble.threeHint'
+                : 'localEnsemble.fiveHint',
+          )
+        "
         :disabled="busy"
       />
-      <div class="pair">
-        <SegmentedField
-          v-model="servers"
-          :label="t('localEnsemble.servers')"
-          :options="toOptions(1, 3, 5)"
-          :hint="
-            t(
-              servers === 1
-                ? 'localEnsemble.oneHint'
-                : servers === 3
-                  ? 'localEnsemble.threeHint'
-                  : 'localEnsemble.fiveHint',
-            )
-          "
-          :disabled="busy"
-        />
-        <SegmentedField
-          v-model="observers"
-          :label="t('localEnsemble.observers')"
-          :options="toOptions(0, 1, 2, 3)"
-          :hint="t(servers === 1 ? 'localEnsemble.observersNone' : 'localEnsemble.observersHint')"
-          :disabled="busy || servers === 1"
-        />
-      </div>
-      <TextField
-        v-model="port"
-        class="port"
-        mono
-        :label="t('localEnsemble.clientPort')"
-        :placeholder="t('localEnsemble.anyPort')"
-        :hint="portHint"
-        :problem="portProblem"
-        :disabled="busy"
+      <SegmentedField
+        v-model="observers"
+        :label="t('localEnsemble.observers')"
+        :options="toOptions(0, 1, 2, 3)"
+        :hint="t(servers === 1 ? 'localEnsemble.observersNone' : 'localEnsemble.observersHint')"
+        :disabled="busy || servers === 1"
       />
-      <Button class="standard" size="small" :disabled="busy" @click="port = String(STANDARD_CLIENT_PORT)">{{
-        count('localEnsemble.useStandardPorts', totalServers, { last: String(STANDARD_CLIENT_PORT + totalServers - 1) })
-      }}</Button>
-      <ServerEnginePicker
-        v-model:engine="engine"
-        v-model:folder="folder"
-        :disabled="busy"
-        @ready="engineReady = $event"
-      />
-      <KeepRunningOnExitField v-if="app.info?.serversMayStay !== false" v-model="stays" :disabled="busy" />
-      <Checkbox
-        v-model="sampleTree"
-        :label="t('localEnsemble.sampleTree')"
-        :hint="t('localEnsemble.sampleTreeHint')"
-        :disabled="busy"
-      />
-    </form>
-    <div v-if="failure" ref="note" class="failure">
-      <ErrorNote :failure="failure" :title="t('localEnsemble.createFailed')" />
     </div>
-    <template #footer>
-      <Button :disabled="busy" @click="emit('close')">{{ t('common.cancel') }}</Button>
-      <Button variant="primary" type="submit" form="new-lab" :busy="busy" :disabled="!ready">{{
-        t('localEnsemble.create')
-      }}</Button>
-    </template>
-  </Dialog>
+    <TextField
+      v-model="port"
+      class="port"
+      mono
+      :label="t('localEnsemble.clientPort')"
+      :placeholder="t('localEnsemble.anyPort')"
+      :hint="portHint"
+      :problem="portProblem"
+      :disabled="busy"
+    />
+    <Button class="standard" size="small" :disabled="busy" @click="port = String(STANDARD_CLIENT_PORT)">{{
+      count('localEnsemble.useStandardPorts', totalServers, { last: String(STANDARD_CLIENT_PORT + totalServers - 1) })
+    }}</Button>
+    <ServerEnginePicker
+      v-model:engine="engine"
+      v-model:folder="folder"
+      :disabled="busy"
+      @ready="engineReady = $event"
+    />
+    <KeepRunningOnExitField v-if="app.info?.serversMayStay !== false" v-model="stays" :disabled="busy" />
+    <Checkbox
+      v-model="sampleTree"
+      :label="t('localEnsemble.sampleTree')"
+      :hint="t('localEnsemble.sampleTreeHint')"
+      :disabled="busy"
+    />
+  </FormDialog>
 </template>
 
 <style scoped>
-.form {
-  display: flex;
-  flex-direction: column;
-  gap: var(--s-3);
-}
-
 .standard {
   align-self: start;
   margin-top: calc(-1 * var(--s-1));
@@ -172,9 +160,5 @@ function create(): void {
   display: grid;
   grid-template-columns: 1fr 1fr;
   gap: var(--s-3);
-}
-
-.failure {
-  margin-top: var(--s-3);
 }
 </style>

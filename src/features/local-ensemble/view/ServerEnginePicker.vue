@@ -4,16 +4,16 @@
  * detected installation and Java runtime. If they were not found, it shows the paths that were searched.
  */
 import { CircleCheck, CircleX } from '@lucide/vue';
-import { computed, onBeforeUnmount, ref, shallowRef, watch } from 'vue';
+import { promiseTimeout } from '@vueuse/core';
+import { computed, watch } from 'vue';
 import type { ApacheInstallationSearchReport, LocalServerEngineName } from '../contract.ts';
-import type { Failure } from '#app/shared/contract/shapes.ts';
 import { useText } from '#app/shared/view/i18n/use-text.ts';
-import { toUiFailure } from '#app/shared/view/stores/backend.ts';
 import { useLocalEnsemblesStore } from './store.ts';
 import SegmentedField from '#app/shared/view/components/base/SegmentedField.vue';
 import ErrorNote from '#app/shared/view/components/base/ErrorNote.vue';
 import LocalPathField from '#app/shared/view/components/base/LocalPathField.vue';
 import Spinner from '#app/shared/view/components/base/Spinner.vue';
+import { useRequest } from '#app/shared/view/base/use-request.ts';
 
 const { disabled = false } = defineProps<{ disabled?: boolean | undefined }>();
 const engine = defineModel<LocalServerEngineName>('engine', { required: true });
@@ -25,9 +25,7 @@ const { t, translateBackend } = useText();
 const store = useLocalEnsemblesStore();
 
 const DETECT_DEBOUNCE_MS = 250;
-const installation = shallowRef<ApacheInstallationSearchReport | null>(null);
-const failure = shallowRef<Failure | null>(null);
-const detecting = ref<boolean>(false);
+const { result: installation, failure, busy: detecting, load, cancel } = useRequest<ApacheInstallationSearchReport>();
 const ready = computed(
   () =>
     engine.value === 'embedded' ||
@@ -62,42 +60,24 @@ const requirements = computed(() => {
   ];
 });
 
-let timer: ReturnType<typeof setTimeout> | undefined;
-let latestRequestId = 0;
 watch(
   [engine, folder],
   ([currentEngine, folderPath], before) => {
-    clearTimeout(timer);
-    latestRequestId++;
-    detecting.value = currentEngine === 'apache';
-    if (currentEngine === 'apache')
-      timer = setTimeout(
-        () => void detectInstallation(folderPath, latestRequestId),
-        before[1] === folderPath ? 0 : DETECT_DEBOUNCE_MS,
-      );
+    if (currentEngine !== 'apache') return cancel();
+    // The delay is part of the request, so that the engine is not reported as ready for the previous folder.
+    void load(async (signal) => {
+      await promiseTimeout(before[1] === folderPath ? 0 : DETECT_DEBOUNCE_MS);
+      signal.throwIfAborted();
+      return store.findApache(folderPath.trim() || null);
+    });
   },
   { immediate: true },
 );
-onBeforeUnmount(() => clearTimeout(timer));
 watch(ready, (isReady) => emit('ready', isReady), { immediate: true });
-
-async function detectInstallation(folderPath: string, requestId: number): Promise<void> {
-  try {
-    const result = await store.findApache(folderPath.trim() === '' ? null : folderPath.trim());
-    if (requestId !== latestRequestId) return;
-    installation.value = result;
-    failure.value = null;
-  } catch (thrown) {
-    if (requestId !== latestRequestId) return;
-    installation.value = null;
-    failure.value = toUiFailure(thrown);
-  }
-  detecting.value = false;
-}
 </script>
 
 <template>
-  <div class="engine">
+  <div class="stack">
     <SegmentedField
       v-model="engine"
       :label="t('localEnsemble.engine')"
@@ -118,7 +98,7 @@ async function detectInstallation(folderPath: string, requestId: number): Promis
         :disabled="disabled"
       />
       <ErrorNote v-if="failure" compact :failure="failure" />
-      <ul v-else class="parts" role="status" :class="{ looking: detecting }">
+      <ul v-else class="stack" role="status" :class="{ looking: detecting }">
         <li v-if="requirements.length === 0" class="part">
           <Spinner :size="12" /><span class="title">{{ t('localEnsemble.looking') }}</span>
         </li>
@@ -144,13 +124,6 @@ async function detectInstallation(folderPath: string, requestId: number): Promis
 </template>
 
 <style scoped>
-.engine,
-.parts {
-  display: flex;
-  flex-direction: column;
-  gap: var(--s-2);
-}
-
 .looking {
   opacity: 0.6;
 }
@@ -162,7 +135,6 @@ async function detectInstallation(folderPath: string, requestId: number): Promis
 
 .there,
 .missing {
-  flex: none;
   margin-top: 2px;
   color: var(--success);
 }

@@ -13,7 +13,7 @@ const { t, translateBackend } = useText();
 <template>
   <div v-if="incident" class="card selectable">
     <div class="cause">
-      <p class="caption">
+      <p class="hstack text-sm">
         <template v-if="incident.cause === 'unknown'">{{ t('logAnalysis.cause.inconclusive') }}</template>
         <template v-else>
           {{ t('logAnalysis.cause.likely') }}
@@ -69,13 +69,6 @@ const { t, translateBackend } = useText();
   flex: 2;
   border-inline-start: 1px solid var(--line);
   background: var(--bg-sunken);
-  font-size: var(--text-sm);
-}
-
-.caption {
-  display: flex;
-  align-items: center;
-  gap: var(--s-2);
   font-size: var(--text-sm);
 }
 

@@ -23,12 +23,12 @@ onMounted(() => list.value?.querySelector('.selected')?.scrollIntoView({ block: 
         :class="{ selected: index === selected }"
       >
         <input v-model="selected" type="radio" :name="name" :value="index" />
-        <span v-if="start !== null" class="time numeric">{{ formatLogDateTime(start) }}</span>
+        <span v-if="start !== null" class="text-note numeric">{{ formatLogDateTime(start) }}</span>
         <span class="title">{{ translateBackend(title) }}</span>
-        <span class="impact">{{ translateBackend(impactText) }}</span>
+        <span class="text-note">{{ translateBackend(impactText) }}</span>
       </label>
     </div>
-    <p v-if="omitted > 0" class="omitted">{{ count('logAnalysis.omitted', omitted) }}</p>
+    <p v-if="omitted > 0" class="omitted text-note">{{ count('logAnalysis.omitted', omitted) }}</p>
   </div>
 </template>
 
@@ -58,20 +58,12 @@ label + label {
 
 input {
   flex: none;
-  margin: 0;
   accent-color: var(--accent);
 }
 
 .title {
   flex: 1;
   overflow-wrap: anywhere;
-}
-
-.time,
-.impact,
-.omitted {
-  color: var(--text-muted);
-  font-size: var(--text-sm);
 }
 
 .omitted {

@@ -64,7 +64,7 @@ const status = computed(() => {
   const [first] = incidents;
   if (first === undefined && !hasReadAllLogs(store.result))
     return { icon: CircleHelp, variant: 'unknown', text: t('logAnalysis.status.noneInPart') };
-  if (first === undefined) return { icon: CircleCheck, variant: 'good', text: t('logAnalysis.status.none') };
+  if (first === undefined) return { icon: CircleCheck, variant: 'text-success', text: t('logAnalysis.status.none') };
   const total = incidents.length + omittedIncidents;
   const impact = translateBackend(first.impactText);
   const start = first.outage?.start ?? first.start;
@@ -74,7 +74,7 @@ const status = computed(() => {
       : start === null
         ? t('logAnalysis.status.one', { impact })
         : t('logAnalysis.status.oneAt', { impact, time: formatLogDateTime(start) });
-  return { icon: TriangleAlert, variant: 'warning', text };
+  return { icon: TriangleAlert, variant: 'text-warning', text };
 });
 
 async function addFiles(): Promise<void> {
@@ -198,7 +198,7 @@ watch(
           >{{ label }}</Button
         >
       </EmptyState>
-      <div v-else class="sections">
+      <div v-else class="stack gap-4">
         <LogTaskProgress v-if="store.progress !== null" :label="t('logAnalysis.reading')" :share="store.progress">
           <Button size="small" @click="store.cancel">{{ t('common.cancel') }}</Button>
         </LogTaskProgress>
@@ -233,29 +233,11 @@ watch(
   font-weight: var(--weight-strong);
 }
 
-.status svg {
-  flex: none;
-}
-
-.good {
-  color: var(--success);
-}
-
-.warning {
-  color: var(--warning);
-}
-
 .log-analysis .drop-zone {
   height: auto;
   min-height: 340px;
   border: 1px dashed var(--line-strong);
   border-radius: var(--radius-l);
-}
-
-.sections {
-  display: flex;
-  flex-direction: column;
-  gap: var(--s-4);
 }
 
 .note {

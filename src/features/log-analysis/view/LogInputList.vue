@@ -61,8 +61,8 @@ const columns = computed((): TableColumn<LogInput>[] => [
         {{ t('logAnalysis.inputs.removeAll') }}
       </button>
     </template>
-    <div class="content">
-      <ul class="added">
+    <div class="content stack text-sm">
+      <ul class="added hstack wrap">
         <li v-for="{ log, label } in added" :key="log.id">
           <NodeName :name="label" :neighbours="labels" :title="escapeControlCharacters(log.name)" proportional />
           <IconButton
@@ -93,17 +93,7 @@ const columns = computed((): TableColumn<LogInput>[] => [
 
 <style scoped>
 .content {
-  display: flex;
-  flex-direction: column;
-  gap: var(--s-2);
   padding: var(--s-2) var(--s-3);
-  font-size: var(--text-sm);
-}
-
-.added {
-  display: flex;
-  flex-wrap: wrap;
-  gap: var(--s-2);
 }
 
 .added li {
@@ -124,7 +114,6 @@ const columns = computed((): TableColumn<LogInput>[] => [
 }
 
 .problem svg {
-  flex: none;
   margin-top: 2px;
   color: var(--warning);
 }

@@ -63,7 +63,7 @@ function onKey(event: KeyboardEvent): void {
 </script>
 
 <template>
-  <p v-if="rows.length === 0" class="note">{{ t('logAnalysis.lines.none') }}</p>
+  <p v-if="rows.length === 0" class="note muted">{{ t('logAnalysis.lines.none') }}</p>
   <div v-else class="scroller">
     <table ref="table" :aria-label="t('logAnalysis.lines.title')" @keydown="onKey">
       <thead class="table-head">
@@ -90,7 +90,7 @@ function onKey(event: KeyboardEvent): void {
           </td>
           <td class="message mono selectable">
             <div :class="{ clamped: index < 0 }" :title="parts.join('')">
-              <b v-if="(row.count ?? 1) > 1" class="repeats">{{ `${number(row.count ?? 1)}× ` }}</b>
+              <b v-if="(row.count ?? 1) > 1" class="muted">{{ `${number(row.count ?? 1)}× ` }}</b>
               <span v-for="(part, position) in parts" :key="position" :class="{ duration: position % 2 === 1 }">{{
                 part
               }}</span>
@@ -126,7 +126,6 @@ function onKey(event: KeyboardEvent): void {
 
 table {
   width: 100%;
-  border-collapse: collapse;
 }
 
 thead {
@@ -137,8 +136,6 @@ th,
 td {
   height: var(--row-list);
   padding: var(--s-1) 0 var(--s-1) var(--s-3);
-  font-weight: inherit;
-  text-align: start;
   white-space: nowrap;
 }
 
@@ -182,10 +179,6 @@ tr.selected {
   font-weight: var(--weight-strong);
 }
 
-.repeats {
-  color: var(--text-muted);
-}
-
 .source {
   padding-inline-end: var(--s-3);
   text-align: end;
@@ -198,9 +191,5 @@ tr.selected {
 
 .note {
   padding: var(--s-2) var(--s-3);
-}
-
-p.note {
-  color: var(--text-muted);
 }
 </style>

@@ -1,7 +1,7 @@
 <script setup lang="ts">
 /** Lists the evidence of an incident, the recognised events, or all lines in the timeline's range, with the noise folded. */
 import { ChevronDown, ChevronRight } from '@lucide/vue';
-import { computed, ref, shallowRef, watch } from 'vue';
+import { computed, ref, watch } from 'vue';
 import Checkbox from '#app/shared/view/components/base/Checkbox.vue';
 import ErrorNote from '#app/shared/view/components/base/ErrorNote.vue';
 import SegmentedSwitch from '#app/shared/view/components/base/SegmentedSwitch.vue';
@@ -11,7 +11,7 @@ import { useFormat } from '#app/shared/view/i18n/use-format.ts';
 import { useText } from '#app/shared/view/i18n/use-text.ts';
 import type { LogRange } from '../contract.ts';
 import type { Incident, LogLine, LogReport } from '../contract/report.ts';
-import { createLogTask } from './log-task.ts';
+import { useLogTask } from './log-task.ts';
 import LogLineTable from './LogLineTable.vue';
 import LogTaskProgress from './LogTaskProgress.vue';
 import { useLogAnalysisStore } from './store.ts';
@@ -32,10 +32,9 @@ const emit = defineEmits<{ open: [line: Pick<LogLine, 'input' | 'line'>] }>();
 const { t, count } = useText();
 const { number } = useFormat();
 const store = useLogAnalysisStore();
-const { progress, failure, run, cancel } = createLogTask();
+const { result: inRange, progress, failure, run, cancel } = useLogTask<LogRange>();
 const firstMode: Mode = incident === null ? 'events' : 'evidence';
 const mode = ref<Mode>(firstMode);
-const inRange = shallowRef<LogRange | null>(null);
 const isNoiseOpen = ref<boolean>(false);
 const listsNoise = ref<boolean>(false);
 
@@ -71,7 +70,7 @@ async function readRange(): Promise<void> {
     })),
     foldedPhrases: listsNoise.value ? [] : report.noise.map(({ phrase }) => phrase),
   };
-  inRange.value = (await run((context) => store.readRange(context, request))) ?? inRange.value;
+  await run((context) => store.readRange(context, request));
 }
 
 watch([() => range, listsNoise], () => (inRange.value = null));
@@ -127,7 +126,7 @@ watch(
           noise.map((one) => `${one.phrase} (${number(one.count)})`).join(' · ')
         }}</span>
       </button>
-      <div v-if="isNoiseOpen" class="padded noise">
+      <div v-if="isNoiseOpen" class="padded noise stack gap-1">
         <p v-for="one in noise" :key="one.phrase">
           <span class="numeric">{{ number(one.count) }}</span><span class="mono selectable">{{ one.phrase }}</span>
         </p>
@@ -176,11 +175,6 @@ watch(
 strong {
   color: var(--text);
   font-weight: var(--weight-strong);
-}
-
-.noise {
-  display: grid;
-  gap: var(--s-1);
 }
 
 .noise .numeric {

@@ -1,7 +1,8 @@
 <script setup lang="ts">
 /** A timeline with a lane for each server and client. It shows their states and stalls, and the evidence markers. */
 import { ChevronLeft, ChevronRight, Scan, ZoomIn, ZoomOut } from '@lucide/vue';
-import { computed, onBeforeUnmount, onMounted, ref, useTemplateRef } from 'vue';
+import { useResizeObserver } from '@vueuse/core';
+import { computed, ref, useTemplateRef } from 'vue';
 import IconButton from '#app/shared/view/components/base/IconButton.vue';
 import { useFormat } from '#app/shared/view/i18n/use-format.ts';
 import { useText } from '#app/shared/view/i18n/use-text.ts';
@@ -28,9 +29,7 @@ const axis = useTemplateRef<HTMLElement>('axis');
 const widthPx = ref<number>(800);
 const showsAllLanes = ref<boolean>(false);
 
-const observer = new ResizeObserver(([entry]) => (widthPx.value = entry?.contentRect.width || widthPx.value));
-onMounted(() => axis.value && observer.observe(axis.value));
-onBeforeUnmount(() => observer.disconnect());
+useResizeObserver(axis, ([entry]) => (widthPx.value = entry?.contentRect.width || widthPx.value));
 
 const shownLanes = computed(() =>
   lanes.filter(
@@ -70,8 +69,8 @@ function onKey(event: KeyboardEvent): void {
   <div class="timeline" @keydown="onKey">
     <div class="heading">
       <h3>{{ t('logAnalysis.timeline.title') }}</h3>
-      <span class="date numeric">{{ formatLogDate(range.start) }}</span>
-      <ul class="legend">
+      <span class="date text-note numeric">{{ formatLogDate(range.start) }}</span>
+      <ul class="legend text-note">
         <li v-for="name in LEGEND" :key="name"><i :class="name" />{{ t(`logAnalysis.timeline.legend.${name}`) }}</li>
       </ul>
       <span class="controls">
@@ -151,12 +150,6 @@ function onKey(event: KeyboardEvent): void {
 h3 {
   font-size: inherit;
   font-weight: var(--weight-strong);
-}
-
-.date,
-.legend {
-  color: var(--text-muted);
-  font-size: var(--text-sm);
 }
 
 .date {

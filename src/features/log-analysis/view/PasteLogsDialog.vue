@@ -1,8 +1,7 @@
 <script setup lang="ts">
 /** A dialog into which the user pastes log lines. */
 import { ref } from 'vue';
-import Button from '#app/shared/view/components/base/Button.vue';
-import Dialog from '#app/shared/view/components/base/Dialog.vue';
+import FormDialog from '#app/shared/view/components/base/FormDialog.vue';
 import TextField from '#app/shared/view/components/base/TextField.vue';
 import { useText } from '#app/shared/view/i18n/use-text.ts';
 
@@ -10,15 +9,17 @@ defineProps<{ maxLength: number }>();
 const emit = defineEmits<{ add: [text: string]; close: [] }>();
 const { t } = useText();
 const text = ref<string>('');
-
-function submit(): void {
-  emit('add', text.value);
-  emit('close');
-}
 </script>
 
 <template>
-  <Dialog open :title="t('logAnalysis.paste.title')" :width="820" persistent @update:open="emit('close')">
+  <FormDialog
+    :title="t('logAnalysis.paste.title')"
+    :width="820"
+    :submit="t('logAnalysis.paste.submit')"
+    :action="() => emit('add', text)"
+    :disabled="text.trim() === '' || text.length > maxLength"
+    @close="emit('close')"
+  >
     <TextField
       v-model="text"
       mono
@@ -27,11 +28,5 @@ function submit(): void {
       :hint="t('logAnalysis.paste.hint')"
       :problem="text.length > maxLength ? t('logAnalysis.paste.tooLong') : undefined"
     />
-    <template #footer>
-      <Button @click="emit('close')">{{ t('common.cancel') }}</Button>
-      <Button variant="primary" :disabled="text.trim() === '' || text.length > maxLength" @click="submit">{{
-        t('logAnalysis.paste.submit')
-      }}</Button>
-    </template>
-  </Dialog>
+  </FormDialog>
 </template>

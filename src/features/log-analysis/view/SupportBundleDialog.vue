@@ -1,12 +1,11 @@
 <script setup lang="ts">
 /** Shows the contents of a support bundle, and saves it. Closing the dialog cancels the work. */
 import { TriangleAlert } from '@lucide/vue';
-import { computed, onBeforeUnmount, ref, shallowRef, watch } from 'vue';
+import { computed, ref, watch } from 'vue';
 import { escapeControlCharacters } from '#core/model/display-escape.ts';
 import Button from '#app/shared/view/components/base/Button.vue';
 import Checkbox from '#app/shared/view/components/base/Checkbox.vue';
-import Dialog from '#app/shared/view/components/base/Dialog.vue';
-import ErrorNote from '#app/shared/view/components/base/ErrorNote.vue';
+import FormDialog from '#app/shared/view/components/base/FormDialog.vue';
 import DataTable from '#app/shared/view/components/patterns/DataTable.vue';
 import type { TableColumn } from '#app/shared/view/components/patterns/table-rows.ts';
 import { useFormat } from '#app/shared/view/i18n/use-format.ts';
@@ -17,7 +16,7 @@ import { useToastsStore } from '#app/shared/view/stores/toasts.ts';
 import { BUNDLE_REPORT_NAME, type BundleContents } from '../contract.ts';
 import { selectBundleInputs } from '../core/bundle/entries.ts';
 import type { LogReport } from '../contract/report.ts';
-import { createLogTask } from './log-task.ts';
+import { useLogTask } from './log-task.ts';
 import LogExcerptText from './LogExcerptText.vue';
 import LogTaskProgress from './LogTaskProgress.vue';
 import { useLogAnalysisStore } from './store.ts';
@@ -32,10 +31,12 @@ const app = useAppStore();
 const jobs = useJobsStore();
 const toasts = useToastsStore();
 const store = useLogAnalysisStore();
-const { progress, failure, run, cancel } = createLogTask();
+const planning = useLogTask<{ contents: BundleContents; suggestedFile: string }>();
+const saving = useLogTask<string | null>();
 const { inputs, skipped } = selectBundleInputs(report);
 const hideHosts = ref<boolean>(false);
-const plan = shallowRef<{ contents: BundleContents; suggestedFile: string } | null>(null);
+const plan = planning.result;
+const progress = computed(() => planning.progress.value ?? saving.progress.value);
 const selected = ref<string | null>(null);
 
 const files = computed(() => plan.value?.contents.files ?? []);
@@ -80,19 +81,18 @@ const removedText = computed(() => {
 });
 
 async function loadPlan(): Promise<void> {
-  plan.value = null;
-  const loaded = await run((context) => store.planBundle(context, { inputs, hideHosts: hideHosts.value }));
-  if (loaded === undefined) return;
-  plan.value = loaded;
+  planning.clear();
+  saving.clear();
+  if (!(await planning.run((context) => store.planBundle(context, { inputs, hideHosts: hideHosts.value })))) return;
   selected.value = (files.value.find(({ secrets }) => secrets > 0) ?? files.value[0])?.name ?? null;
 }
 watch(hideHosts, loadPlan, { immediate: true });
-onBeforeUnmount(cancel);
 
-async function save(suggestedFile: string): Promise<void> {
+async function save(): Promise<boolean> {
+  const suggestedFile = plan.value?.suggestedFile ?? '';
   const isDesktop = app.info?.host === 'electron';
   const listed = { files: files.value.map(({ input, lines }) => ({ input, lines })), hideHosts: hideHosts.value };
-  const saved = await run(async (context) => {
+  await saving.run(async (context) => {
     const { file, replace = false } = isDesktop
       ? await jobs.chooseFile('save', suggestedFile)
       : { file: suggestedFile, replace: false };
@@ -101,84 +101,76 @@ async function save(suggestedFile: string): Promise<void> {
     if (!isDesktop) await jobs.download(file);
     return file;
   });
-  if (!saved) return;
-  toasts.show(t('logAnalysis.bundle.saved', { file: saved }));
-  emit('close');
+  const file = saving.result.value;
+  if (file !== null) toasts.show(t('logAnalysis.bundle.saved', { file }));
+  return file !== null;
 }
 </script>
 
 <template>
-  <Dialog open :title="t('logAnalysis.bundle.title')" :width="900" persistent @update:open="emit('close')">
-    <div class="bundle">
-      <p class="review"><TriangleAlert :size="14" aria-hidden="true" />{{ t('logAnalysis.bundle.review') }}</p>
-      <Checkbox
-        v-model="hideHosts"
-        :label="t('logAnalysis.bundle.hideHosts')"
-        :hint="t('logAnalysis.bundle.hideHostsHint')"
-        :disabled="plan !== null && progress !== null"
-      />
-      <template v-if="plan">
-        <div class="files">
-          <DataTable
-            v-model:selected="selected"
-            :label="t('logAnalysis.bundle.contents')"
-            :columns="columns"
-            :rows="files"
-            :key-of="({ name }) => name"
-          />
-        </div>
-        <div class="totals" role="status">
-          <p>
-            {{
-              count('logAnalysis.bundle.total', files.length, {
-                size: bytes(files.reduce((sum, file) => sum + file.bytes, 0)),
-                report: BUNDLE_REPORT_NAME,
-              })
-            }}
-          </p>
-          <p v-if="skipped.length > 0">{{ count('logAnalysis.bundle.skipped', skipped.length) }}</p>
-          <p>{{ removedText }}</p>
-          <p v-if="plan.contents.replacedHosts !== null">
-            {{ count('logAnalysis.bundle.replaced', plan.contents.replacedHosts) }}
-          </p>
-        </div>
-        <div v-if="previewed">
-          <h3 class="part-title">{{ t('logAnalysis.bundle.preview', { name: previewed.name }) }}</h3>
-          <LogExcerptText
-            :key="previewed.name"
-            class="preview"
-            :label="t('logAnalysis.bundle.preview', { name: previewed.name })"
-            :lines="previewed.preview"
-          />
-        </div>
-      </template>
-    </div>
-    <template v-if="failure || progress !== null" #confirm>
-      <ErrorNote v-if="failure" :failure="failure" :title="t('logAnalysis.bundle.failed')">
-        <Button v-if="!plan" size="small" @click="loadPlan">{{ t('common.retry') }}</Button>
-      </ErrorNote>
-      <LogTaskProgress
-        v-else
-        :label="t(plan ? 'logAnalysis.bundle.saving' : 'logAnalysis.reading')"
-        :share="progress ?? 0"
-      />
+  <FormDialog
+    :title="t('logAnalysis.bundle.title')"
+    :width="900"
+    :submit="t(app.info?.host === 'electron' ? 'logAnalysis.bundle.save' : 'logAnalysis.bundle.download')"
+    :action="save"
+    :disabled="!plan"
+    :failure="planning.failure.value ?? saving.failure.value"
+    :failure-title="t('logAnalysis.bundle.failed')"
+    @close="emit('close')"
+  >
+    <p class="review"><TriangleAlert :size="14" aria-hidden="true" />{{ t('logAnalysis.bundle.review') }}</p>
+    <Checkbox
+      v-model="hideHosts"
+      :label="t('logAnalysis.bundle.hideHosts')"
+      :hint="t('logAnalysis.bundle.hideHostsHint')"
+      :disabled="plan !== null && progress !== null"
+      @keydown.enter.prevent
+    />
+    <template v-if="plan">
+      <div class="files">
+        <DataTable
+          v-model:selected="selected"
+          :label="t('logAnalysis.bundle.contents')"
+          :columns="columns"
+          :rows="files"
+          :key-of="({ name }) => name"
+        />
+      </div>
+      <div class="text-note" role="status">
+        <p>
+          {{
+            count('logAnalysis.bundle.total', files.length, {
+              size: bytes(files.reduce((sum, file) => sum + file.bytes, 0)),
+              report: BUNDLE_REPORT_NAME,
+            })
+          }}
+        </p>
+        <p v-if="skipped.length > 0">{{ count('logAnalysis.bundle.skipped', skipped.length) }}</p>
+        <p>{{ removedText }}</p>
+        <p v-if="plan.contents.replacedHosts !== null">
+          {{ count('logAnalysis.bundle.replaced', plan.contents.replacedHosts) }}
+        </p>
+      </div>
+      <div v-if="previewed">
+        <h3 class="part-title">{{ t('logAnalysis.bundle.preview', { name: previewed.name }) }}</h3>
+        <LogExcerptText
+          :key="previewed.name"
+          class="preview"
+          :label="t('logAnalysis.bundle.preview', { name: previewed.name })"
+          :lines="previewed.preview"
+        />
+      </div>
     </template>
-    <template #footer>
-      <Button @click="emit('close')">{{ t('common.cancel') }}</Button>
-      <Button variant="primary" :disabled="!plan || progress !== null" @click="plan && save(plan.suggestedFile)">{{
-        t(app.info?.host === 'electron' ? 'logAnalysis.bundle.save' : 'logAnalysis.bundle.download')
-      }}</Button>
+    <template v-if="!plan" #failure
+      ><Button size="small" @click="loadPlan">{{ t('common.retry') }}</Button></template
+    >
+    <template v-if="progress !== null" #aside>
+      <LogTaskProgress :label="t(plan ? 'logAnalysis.bundle.saving' : 'logAnalysis.reading')" :share="progress" />
     </template>
-  </Dialog>
+  </FormDialog>
 </template>
 
 <style scoped>
-.bundle {
-  display: flex;
-  flex-direction: column;
-  gap: var(--s-3);
-}
-
 .review {
   display: flex;
   gap: var(--s-2);
@@ -188,7 +180,6 @@ async function save(suggestedFile: string): Promise<void> {
 }
 
 .review svg {
-  flex: none;
   margin-top: 2px;
   color: var(--warning);
 }
@@ -197,11 +188,6 @@ async function save(suggestedFile: string): Promise<void> {
   max-height: 180px;
   padding: 0 var(--s-2);
   overflow: hidden auto;
-  font-size: var(--text-sm);
-}
-
-.totals {
-  color: var(--text-muted);
   font-size: var(--text-sm);
 }
 

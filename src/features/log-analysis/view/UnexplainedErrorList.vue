@@ -43,11 +43,11 @@ function describe({ count: times, start, end, lanes }: UnexplainedError): string
     <ul>
       <li v-for="(error, index) in shown" :key="index">
         <div class="selectable">
-          <p class="cause">{{ escapeControlCharacters(error.cause) }}</p>
+          <p class="text-strong">{{ escapeControlCharacters(error.cause) }}</p>
           <p v-if="!error.cause.includes(error.example.message)">
             {{ escapeControlCharacters(error.example.message) }}
           </p>
-          <p class="details">{{ describe(error) }}</p>
+          <p class="muted">{{ describe(error) }}</p>
         </div>
         <button type="button" class="link" @click="$emit('open', error.example)">
           {{ t('logAnalysis.showLine') }}
@@ -70,14 +70,6 @@ li {
 
 li + li {
   border-top: 1px solid var(--line);
-}
-
-.cause {
-  font-weight: var(--weight-strong);
-}
-
-.details {
-  color: var(--text-muted);
 }
 
 .link {

@@ -1,9 +1,9 @@
 /** Tracks a long call to the backend: its progress, its failure and its cancellation. */
 
-import { ref, shallowRef } from 'vue';
-import type { Failure } from '#app/shared/contract/shapes.ts';
+import { computed, ref } from 'vue';
 import { randomId } from '#app/shared/view/base/random-id.ts';
-import { getBackend, isCallCancelledError, toUiFailure } from '#app/shared/view/stores/backend.ts';
+import { getBackend } from '#app/shared/view/stores/backend.ts';
+import { useRequest } from '#app/shared/view/base/use-request.ts';
 
 export interface LogTaskContext {
   readonly taskId: string;
@@ -11,41 +11,24 @@ export interface LogTaskContext {
   readonly setProgress: (share: number) => void;
 }
 
-export function createLogTask() {
+export function useLogTask<Result>() {
+  const { result, failure, busy, load, cancel, clear } = useRequest<Result>();
+  const share = ref<number>(0);
   /** The finished share, or null if the task is not running. */
-  const progress = ref<number | null>(null);
-  const failure = shallowRef<Failure | null>(null);
-  let current: AbortController | null = null;
+  const progress = computed(() => (busy.value ? share.value : null));
 
-  function cancel(): void {
-    current?.abort();
-    current = null;
-    progress.value = null;
-  }
+  /** Cancels the previous run. Resolves to false if this run fails or is cancelled. */
+  const run = (work: (context: LogTaskContext) => Promise<Result>): Promise<boolean> =>
+    load((signal) => {
+      const taskId = randomId();
+      const setProgress = (next: number): void => void (signal.aborted || (share.value = next));
+      const stop = getBackend().on(
+        'logAnalysis.progress',
+        (event) => event.taskId === taskId && setProgress(event.share),
+      );
+      setProgress(0);
+      return work({ taskId, signal, setProgress }).finally(stop);
+    });
 
-  /** Cancels the previous run. Resolves to undefined if this run fails or is cancelled. */
-  async function run<Result>(work: (context: LogTaskContext) => Promise<Result>): Promise<Result | undefined> {
-    cancel();
-    const { signal } = (current = new AbortController());
-    const taskId = randomId();
-    const setProgress = (share: number): void => void (signal.aborted || (progress.value = share));
-    const stop = getBackend().on(
-      'logAnalysis.progress',
-      (event) => event.taskId === taskId && setProgress(event.share),
-    );
-    progress.value = 0;
-    failure.value = null;
-    try {
-      const result = await work({ taskId, signal, setProgress });
-      return signal.aborted ? undefined : result;
-    } catch (thrown) {
-      if (!signal.aborted && !isCallCancelledError(thrown)) failure.value = toUiFailure(thrown);
-      return undefined;
-    } finally {
-      stop();
-      if (!signal.aborted) progress.value = current = null;
-    }
-  }
-
-  return { progress, failure, run, cancel };
+  return { result, progress, failure, run, cancel, clear };
 }

@@ -10,7 +10,7 @@ import type { BundlePlanRequest, BundleSaveRequest, LogRangeRequest, WindowLogSo
 import type { LogAnalysisResult } from '../contract/report.ts';
 import type { DroppedItem } from './dropped-logs.ts';
 import { listFolder, type LocalLogFile } from './local-logs.ts';
-import { createLogTask, type LogTaskContext } from './log-task.ts';
+import { useLogTask, type LogTaskContext } from './log-task.ts';
 
 /** A file, a folder or a pasted text. */
 export interface AddedLog {
@@ -112,9 +112,7 @@ function createItemLog({ file, folder }: DroppedItem): AddedLog {
 
 export const useLogAnalysisStore = defineStore('logAnalysis', () => {
   const logs = shallowRef<readonly AddedLog[]>([]);
-  /** Null while the logs have not been analysed, so that a result never describes another set of logs. */
-  const result = shallowRef<LogAnalysisResult | null>(null);
-  const task = createLogTask();
+  const task = useLogTask<LogAnalysisResult>();
   const { readReport, ...calls } = createCalls(() => logs.value);
   let pasteCount = 0;
 
@@ -123,11 +121,9 @@ export const useLogAnalysisStore = defineStore('logAnalysis', () => {
   });
 
   async function analyse(): Promise<void> {
-    result.value = null;
-    task.failure.value = null;
-    if (logs.value.length === 0) return task.cancel();
-    const report = await task.run(readReport);
-    if (report !== undefined) result.value = report;
+    // A result must never describe another set of logs.
+    task.clear();
+    if (logs.value.length > 0) await task.run(readReport);
   }
 
   function add(...added: readonly AddedLog[]): void {
@@ -156,7 +152,7 @@ export const useLogAnalysisStore = defineStore('logAnalysis', () => {
 
   return {
     logs,
-    result,
+    result: task.result,
     progress: task.progress,
     failure: task.failure,
     cancel: task.cancel,

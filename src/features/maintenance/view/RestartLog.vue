@@ -34,9 +34,9 @@ function exportLog(): void {
       </thead>
       <tbody>
         <tr v-for="({ atMs, server, message }, index) in entries.toReversed()" :key="entries.length - index">
-          <td class="time numeric">{{ time(atMs) }}</td>
+          <td class="time muted numeric">{{ time(atMs) }}</td>
           <td class="server">{{ translateBackend(server) }}</td>
-          <td class="message">{{ translateBackend(message) }}</td>
+          <td class="break-anywhere">{{ translateBackend(message) }}</td>
         </tr>
       </tbody>
     </table>
@@ -63,13 +63,5 @@ tr + tr {
   width: 1%;
   padding-inline-end: var(--s-2);
   white-space: nowrap;
-}
-
-.time {
-  color: var(--text-muted);
-}
-
-.message {
-  overflow-wrap: anywhere;
 }
 </style>

@@ -80,7 +80,7 @@ watch(
 
 <template>
   <div class="frame" tabindex="0" role="group" :aria-label="t('maintenance.plan.order')">
-    <table :aria-label="t('maintenance.plan.title')">
+    <table class="plain-table" :aria-label="t('maintenance.plan.title')">
       <thead class="table-head">
         <tr>
           <th v-for="column in COLUMNS" :key="column" scope="col" :class="column">
@@ -138,20 +138,13 @@ watch(
 }
 
 table {
-  width: 100%;
-  font-size: var(--text-sm);
   font-variant-numeric: tabular-nums;
   white-space: nowrap;
-}
-
-thead {
-  background: var(--bg-sunken);
 }
 
 th,
 td {
   height: 36px;
-  padding: 0 var(--s-3);
 }
 
 @container (width < 760px) {
@@ -171,10 +164,6 @@ td {
 
 thead th {
   height: var(--control);
-}
-
-tbody {
-  border-top: 1px solid var(--line);
 }
 
 .current {
@@ -199,10 +188,6 @@ tbody {
   display: flex;
   align-items: center;
   gap: 6px;
-}
-
-.muted {
-  color: var(--text-muted);
 }
 
 .duration {

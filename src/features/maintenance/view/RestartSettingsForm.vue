@@ -10,11 +10,7 @@ import { isInRange, SETTLE_SECONDS, TIMEOUT_MINUTES, type RestartForm } from './
 const EXAMPLE_COMMAND = 'ssh {host} sudo systemctl restart zookeeper';
 const PLACEHOLDERS = '{host} {port} {id} {pod}';
 
-const { isLocal } = defineProps<{
-  isLocal: boolean;
-  /** The connection's name, if the user must type it. */
-  nameToConfirm: string | null;
-}>();
+const { isLocal } = defineProps<{ isLocal: boolean }>();
 const form = defineModel<RestartForm>({ required: true });
 const { t } = useText();
 const methods = computed(() =>
@@ -27,7 +23,7 @@ const describeProblem = (text: string, range: typeof TIMEOUT_MINUTES): string | 
 </script>
 
 <template>
-  <div class="fields">
+  <div class="stack gap-3">
     <SegmentedField
       v-model="form.method"
       :label="t('maintenance.settings.method')"
@@ -55,19 +51,6 @@ const describeProblem = (text: string, range: typeof TIMEOUT_MINUTES): string | 
     />
     <Checkbox v-model="form.confirmLeader" :label="t('maintenance.settings.confirmLeader')" />
     <Checkbox v-model="form.skipOfflineObservers" :label="t('maintenance.settings.skipOfflineObservers')" />
-    <TextField
-      v-if="nameToConfirm !== null"
-      v-model="form.typedName"
-      mono
-      :label="t('common.typeName', { name: nameToConfirm, connection: nameToConfirm })"
-    />
+    <slot />
   </div>
 </template>
-
-<style scoped>
-.fields {
-  display: flex;
-  flex-direction: column;
-  gap: var(--s-3);
-}
-</style>

@@ -31,7 +31,7 @@ const showsOutput = ref<boolean>(false);
       <CheckList :checks="step.postChecks" :is-running="isRunning" />
     </div>
     <div v-if="step.attempt?.command" class="command">
-      <p>
+      <p class="hstack">
         <Terminal :size="14" aria-hidden="true" />
         <code class="mono selectable">{{ translateBackend(step.attempt.command) }}</code>
         <span v-if="step.attempt.commandMs !== null">{{
@@ -84,12 +84,6 @@ h4 span,
   border: 1px solid var(--line);
   border-radius: var(--radius-l);
   background: var(--bg-sunken);
-}
-
-.command p {
-  display: flex;
-  align-items: center;
-  gap: var(--s-2);
 }
 
 .command p > * {

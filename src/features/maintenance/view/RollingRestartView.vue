@@ -14,9 +14,10 @@ import ViewSection from '#app/shared/view/components/patterns/ViewSection.vue';
 import { useFormat } from '#app/shared/view/i18n/use-format.ts';
 import { useText } from '#app/shared/view/i18n/use-text.ts';
 import { useClusterStore } from '#app/ensemble/view/stores/cluster.ts';
-import { useConnectionsStore } from '#app/connections/view/stores/connections.ts';
+import { getProductionConfirmation, useConnectionsStore } from '#app/connections/view/stores/connections.ts';
+import TypedConfirmation from '#app/shared/view/components/base/TypedConfirmation.vue';
+import { useTypedConfirmation } from '#app/shared/view/components/base/use-typed-confirmation.ts';
 import type { KeyedMessage } from '#core/base/keyed-message.ts';
-import { matchesTypedConfirmation } from '#core/model/display-escape.ts';
 import { getStepNumber, isRunActive, isRunFinished } from '../contract/restart-run.ts';
 import { isCommandAmbiguous } from '../core/restart-command.ts';
 import { restartMessages } from '../core/restart-messages.ts';
@@ -53,10 +54,8 @@ const { form, settings } = useRestartForm(
   () => run.value?.settings,
   () => plan.value?.isLocal === true,
 );
-const nameToConfirm = computed(() => (connection.value?.environment === 'production' ? connection.value.name : null));
-const isConfirmed = computed(
-  () => nameToConfirm.value === null || matchesTypedConfirmation(form.typedName, nameToConfirm.value),
-);
+const confirmation = computed(() => getProductionConfirmation(connectionId));
+const { typedName, isConfirmed } = useTypedConfirmation(() => confirmation.value);
 const canStart = computed(
   () =>
     settings.value !== null &&
@@ -127,7 +126,7 @@ async function abort(): Promise<void> {
 }
 
 function planAgain(): void {
-  form.typedName = '';
+  typedName.value = '';
   store.dismiss(connectionId);
   void refresh();
 }
@@ -192,7 +191,7 @@ runWhileOnScreen(
         t('maintenance.restart.elapsed', { time: span((isActive ? nowMs : run.updatedAtMs) - run.startedAtMs) })
       }}</span>
     </template>
-    <div class="sections">
+    <div class="sections stack gap-4">
       <ErrorNote
         v-if="action.failure.value"
         :failure="action.failure.value"
@@ -230,24 +229,15 @@ runWhileOnScreen(
     />
     <template #detail>
       <RestartSidePane v-if="steps.length > 0" :connection-id="connectionId" :run="run">
-        <RestartSettingsForm
-          v-if="isEditable"
-          :model-value="form"
-          :is-local="plan?.isLocal === true"
-          :name-to-confirm="nameToConfirm"
-        />
+        <RestartSettingsForm v-if="isEditable" :model-value="form" :is-local="plan?.isLocal === true">
+          <TypedConfirmation v-if="confirmation" v-model="typedName" :of="confirmation" />
+        </RestartSettingsForm>
       </RestartSidePane>
     </template>
   </ViewPage>
 </template>
 
 <style scoped>
-.sections {
-  display: flex;
-  flex-direction: column;
-  gap: var(--s-4);
-}
-
 .sections > .banner {
   border: 1px solid var(--line);
   border-radius: var(--radius-l);

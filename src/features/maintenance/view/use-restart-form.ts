@@ -13,8 +13,6 @@ export interface RestartForm {
   settleSeconds: string;
   confirmLeader: boolean;
   skipOfflineObservers: boolean;
-  /** The connection's name, which confirms a restart in production. */
-  typedName: string;
 }
 
 export const isInRange = (text: string, { min, max }: typeof TIMEOUT_MINUTES): boolean =>
@@ -32,7 +30,6 @@ export function useRestartForm(stored: () => RestartSettings | undefined, isLoca
     settleSeconds: String(DEFAULT_SETTLE_MS / 1_000),
     confirmLeader: true,
     skipOfflineObservers: false,
-    typedName: '',
   });
   watch(
     [() => JSON.stringify(stored()), isLocal],

@@ -31,7 +31,6 @@ pre {
   min-width: 0;
   margin: 0;
   padding: 3px 0;
-  font-size: var(--text-sm);
   white-space: pre-wrap;
   overflow-wrap: anywhere;
 }

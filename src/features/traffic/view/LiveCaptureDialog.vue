@@ -1,16 +1,14 @@
 <script setup lang="ts">
 /** Shows the host and the exact script of a live capture, and starts it when the user confirms. */
 import { computed, ref } from 'vue';
-import Button from '#app/shared/view/components/base/Button.vue';
 import Checkbox from '#app/shared/view/components/base/Checkbox.vue';
-import Dialog from '#app/shared/view/components/base/Dialog.vue';
+import FormDialog from '#app/shared/view/components/base/FormDialog.vue';
 import Select from '#app/shared/view/components/base/Select.vue';
 import TextField from '#app/shared/view/components/base/TextField.vue';
 import FindingRow from '#app/shared/view/components/patterns/FindingRow.vue';
 import { useFormat } from '#app/shared/view/i18n/use-format.ts';
 import { useText } from '#app/shared/view/i18n/use-text.ts';
-import { useConnectionsStore } from '#app/connections/view/stores/connections.ts';
-import { matchesTypedConfirmation } from '#core/model/display-escape.ts';
+import { getProductionConfirmation } from '#app/connections/view/stores/connections.ts';
 import { INTERFACE_NAME_PATTERN, MAX_CAPTURE_SECONDS, type TrafficSourceInfo } from '../contract.ts';
 import {
   buildRemoteCaptureScript,
@@ -29,13 +27,11 @@ const { connectionId, info, sshHost } = defineProps<{
 }>();
 const { t } = useText();
 const { span } = useFormat();
-const connections = useConnectionsStore();
 const store = useTrafficStore();
 const previous = store.of(connectionId).capture;
 const networkInterface = ref(previous?.networkInterface ?? 'any');
 const seconds = ref(String(previous?.seconds ?? 60));
 const sudo = ref(previous?.sudo ?? false);
-const typedName = ref('');
 
 const durations = computed(() => DURATIONS_SECONDS.map((value) => ({ value: `${value}`, label: span(value * 1_000) })));
 const request = computed(() => {
@@ -43,70 +39,61 @@ const request = computed(() => {
   if (!INTERFACE_NAME_PATTERN.test(name)) return null;
   return { sshHost, ports: info.ports, networkInterface: name, seconds: Number(seconds.value), sudo: sudo.value };
 });
-const nameToConfirm = computed(() => {
-  const connection = connections.byId.get(connectionId);
-  return connection?.environment === 'production' ? connection.name : null;
-});
-const isConfirmed = computed(
-  () => nameToConfirm.value === null || matchesTypedConfirmation(typedName.value, nameToConfirm.value),
-);
 const close = (): void => store.put(connectionId, { isConfirmingCapture: false });
+
+/** The dialog closes immediately, and the tab shows the progress and the failure of the capture. */
+function start(): void {
+  if (request.value !== null) void store.startCapture(connectionId, request.value);
+}
 </script>
 
 <template>
-  <Dialog open persistent :title="t('traffic.live.title', { host: sshHost })" :width="680" @update:open="close">
-    <div class="form">
-      <p>{{ t('traffic.live.effects') }}</p>
-      <ul v-if="!info.isSshHostServer">
-        <FindingRow
-          severity="warning"
-          :title="t('traffic.live.maybeJumpHost', { host: sshHost })"
-          :text="t('traffic.live.jumpHostSees')"
-        />
-      </ul>
-      <div class="fields">
-        <TextField
-          v-model="networkInterface"
-          mono
-          :label="t('traffic.live.interface')"
-          :problem="request ? undefined : t('traffic.live.badInterface')"
-        />
-        <Select v-model="seconds" :label="t('traffic.live.duration')" :options="durations" />
-      </div>
-      <Checkbox v-model="sudo" :label="t('traffic.live.sudo')" :hint="t('traffic.live.sudoHint')" />
-      <template v-if="request">
-        <CommandBox :text="formatTcpdumpCommand(request)" :copy-label="t('traffic.copyCommand')" />
-        <p>{{ t('traffic.live.script', { shell: getRemoteShellCommand(sudo).join(' '), host: sshHost }) }}</p>
-        <CommandBox :text="buildRemoteCaptureScript(request)" :copy-label="t('traffic.live.copyScript')" />
-      </template>
-    </div>
-    <template v-if="nameToConfirm !== null" #confirm>
-      <TextField
-        v-model="typedName"
-        mono
-        :label="t('common.typeName', { name: nameToConfirm, connection: nameToConfirm })"
+  <FormDialog
+    :title="t('traffic.live.title', { host: sshHost })"
+    :width="680"
+    :submit="t('traffic.live.confirm')"
+    :action="start"
+    :disabled="request === null"
+    :confirmation="getProductionConfirmation(connectionId)"
+    @close="close"
+  >
+    <p>{{ t('traffic.live.effects') }}</p>
+    <ul v-if="!info.isSshHostServer">
+      <FindingRow
+        severity="warning"
+        :title="t('traffic.live.maybeJumpHost', { host: sshHost })"
+        :text="t('traffic.live.jumpHostSees')"
       />
+    </ul>
+    <!-- These fields change the script below. Enter must not run it before the user has read it. -->
+    <div class="fields">
+      <TextField
+        v-model="networkInterface"
+        mono
+        :label="t('traffic.live.interface')"
+        :problem="request ? undefined : t('traffic.live.badInterface')"
+        @keydown.enter.prevent
+      />
+      <Select v-model="seconds" :label="t('traffic.live.duration')" :options="durations" />
+    </div>
+    <Checkbox
+      v-model="sudo"
+      :label="t('traffic.live.sudo')"
+      :hint="t('traffic.live.sudoHint')"
+      @keydown.enter.prevent
+    />
+    <template v-if="request">
+      <CommandBox :text="formatTcpdumpCommand(request)" :copy-label="t('traffic.copyCommand')" />
+      <p>{{ t('traffic.live.script', { shell: getRemoteShellCommand(sudo).join(' '), host: sshHost }) }}</p>
+      <CommandBox :text="buildRemoteCaptureScript(request)" :copy-label="t('traffic.live.copyScript')" />
     </template>
-    <template #footer>
-      <Button @click="close">{{ t('common.cancel') }}</Button>
-      <Button
-        variant="primary"
-        :disabled="request === null || !isConfirmed"
-        @click="request && store.startCapture(connectionId, request)"
-        >{{ t('traffic.live.confirm') }}</Button
-      >
-    </template>
-  </Dialog>
+  </FormDialog>
 </template>
 
 <style scoped>
-.form,
 .fields {
   display: grid;
   gap: var(--s-3);
-}
-
-.fields {
   grid-template-columns: 1fr 1fr;
   align-items: start;
 }

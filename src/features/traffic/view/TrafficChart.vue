@@ -194,7 +194,6 @@ h3 {
 }
 
 svg {
-  display: block;
   fill: var(--text-muted);
   font-size: var(--text-xs);
   font-variant-numeric: tabular-nums;

@@ -49,7 +49,7 @@ const operations = computed(() => (row.client ?? row.path)?.operations ?? []);
 
 <template>
   <section class="details" :aria-label="t('traffic.details')" @keydown.esc.stop="emit('close')">
-    <header>
+    <header class="hstack">
       <h3 class="selectable">
         <PathPattern v-if="row.path" :path="row.path.path" :kind="row.path.kind" full />
         <template v-else>{{ row.name }}</template>
@@ -82,9 +82,6 @@ const operations = computed(() => (row.client ?? row.path)?.operations ?? []);
 }
 
 header {
-  display: flex;
-  align-items: center;
-  gap: var(--s-2);
   margin-bottom: var(--s-2);
 }
 

@@ -56,7 +56,7 @@ const cards = computed(() =>
       </p>
     </div>
   </div>
-  <ul v-if="cards.length > 0" :aria-label="t('traffic.findings')">
+  <ul v-if="cards.length > 0" class="stack" :aria-label="t('traffic.findings')">
     <li v-for="card in cards" :key="card.key" class="notice finding">
       <TriangleAlert :size="16" role="img" :aria-label="t('common.severity.warning')" />
       <div class="text selectable">
@@ -77,11 +77,6 @@ const cards = computed(() =>
 </template>
 
 <style scoped>
-ul {
-  display: grid;
-  gap: var(--s-2);
-}
-
 .notice {
   display: flex;
   flex-wrap: wrap;
@@ -98,7 +93,6 @@ ul {
 }
 
 .source svg {
-  flex: none;
   color: var(--accent);
 }
 

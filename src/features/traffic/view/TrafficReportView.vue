@@ -4,7 +4,8 @@
  * notices above them stay in place, so that an update cannot move a row away from a click. Keyboard focus in a table
  * also holds the rows.
  */
-import { computed, nextTick, onBeforeUnmount, ref, useTemplateRef, watch } from 'vue';
+import { useTimeoutFn } from '@vueuse/core';
+import { computed, nextTick, ref, useTemplateRef, watch } from 'vue';
 import type { TableColumn } from '#app/shared/view/components/patterns/table-rows.ts';
 import { useFormat } from '#app/shared/view/i18n/use-format.ts';
 import { useText } from '#app/shared/view/i18n/use-text.ts';
@@ -115,13 +116,11 @@ const operationColumns = computed(() => [
   createColumn('errors', (figures) => (figures.errors ? format.number(countErrors(figures) ?? 0) : UNKNOWN_FIGURE)),
 ]);
 
-let releaseTimer: ReturnType<typeof setTimeout> | undefined;
-onBeforeUnmount(() => clearTimeout(releaseTimer));
+const releaseTimer = useTimeoutFn(() => (hasPointer.value = false), POINTER_HOLD_MS, { immediate: false });
 
 function holdForPointer(): void {
   hasPointer.value = true;
-  clearTimeout(releaseTimer);
-  releaseTimer = setTimeout(() => (hasPointer.value = false), POINTER_HOLD_MS);
+  releaseTimer.start();
 }
 
 function trackFocus({ target }: FocusEvent): void {

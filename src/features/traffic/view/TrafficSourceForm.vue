@@ -58,7 +58,7 @@ async function upload(): Promise<void> {
     <p>{{ t(`traffic.${source}.about`) }}</p>
     <p v-if="source !== 'logs' && info?.ports.length === 0">{{ t('traffic.onlyTls') }}</p>
     <template v-if="source === 'live'">
-      <div v-if="captureHost" class="buttons">
+      <div v-if="captureHost" class="hstack wrap">
         <Button variant="primary" :icon="Play" @click="store.put(connectionId, { isConfirmingCapture: true })">{{
           t('traffic.live.start')
         }}</Button>
@@ -72,7 +72,7 @@ async function upload(): Promise<void> {
       <p v-if="source === 'live'" class="muted">{{ t('traffic.live.thenOpenFile') }}</p>
     </template>
     <ul v-else-if="knownLogs.length > 0">
-      <li v-for="known in knownLogs" :key="known.path" class="buttons">
+      <li v-for="known in knownLogs" :key="known.path" class="hstack wrap">
         <Button size="small" @click="read(known.path)">{{ known.label }}</Button>
         <span class="mono muted">{{ escapeControlCharacters(known.path) }}</span>
       </li>
@@ -90,7 +90,7 @@ async function upload(): Promise<void> {
         :label="t('traffic.logs.keyFile')"
         :hint="t('traffic.logs.keyHint')"
       />
-      <div class="buttons">
+      <div class="hstack wrap">
         <Button variant="primary" type="submit" :disabled="path.trim() === ''">{{ t('traffic.analyse') }}</Button>
         <Button v-if="source === 'file' && app.info?.host === 'web'" :icon="Upload" @click="upload">{{
           t('traffic.file.upload')
@@ -109,15 +109,7 @@ ul {
   max-width: 720px;
 }
 
-.buttons {
-  display: flex;
-  flex-wrap: wrap;
-  align-items: center;
-  gap: var(--s-2);
-}
-
 .muted {
-  color: var(--text-muted);
   overflow-wrap: anywhere;
 }
 </style>

@@ -1,7 +1,6 @@
 <script setup lang="ts">
 /** The Traffic tab of the Health view. It shows the report of the selected source, or the way to get one. */
-import { computed, shallowRef, watch } from 'vue';
-import type { Failure } from '#app/shared/contract/shapes.ts';
+import { computed, watch } from 'vue';
 import Button from '#app/shared/view/components/base/Button.vue';
 import EmptyState from '#app/shared/view/components/base/EmptyState.vue';
 import ErrorNote from '#app/shared/view/components/base/ErrorNote.vue';
@@ -9,9 +8,9 @@ import LoadingIndicator from '#app/shared/view/components/base/LoadingIndicator.
 import { useFormat } from '#app/shared/view/i18n/use-format.ts';
 import { useText } from '#app/shared/view/i18n/use-text.ts';
 import { useAppStore } from '#app/shared/view/stores/app.ts';
-import { toUiFailure } from '#app/shared/view/stores/backend.ts';
 import { useConnectionsStore } from '#app/connections/view/stores/connections.ts';
 import { useRequestsToOpenStore } from '#app/shared/view/stores/open-requests.ts';
+import { useRequest } from '#app/shared/view/base/use-request.ts';
 import LiveCaptureDialog from './LiveCaptureDialog.vue';
 import { TRAFFIC_RANGES_MS, useTrafficStore } from './store.ts';
 import TrafficReportView from './TrafficReportView.vue';
@@ -32,8 +31,8 @@ const state = computed(() => store.of(connectionId));
 const source = computed(() => state.value.source);
 const current = computed(() => state.value[source.value]);
 const connection = computed(() => connections.byId.get(connectionId));
-const infoFailure = shallowRef<Failure | null>(null);
-const failure = computed(() => current.value.failure ?? infoFailure.value);
+const sourceInfo = useRequest();
+const failure = computed(() => current.value.failure ?? sourceInfo.failure.value);
 const isLive = computed(() =>
   source.value === 'counters' ? !isPaused.value && !current.value.failure : current.value.activity !== null,
 );
@@ -50,9 +49,9 @@ const progressText = computed(() => {
 watch(
   () => [source.value, state.value.isConfirmingCapture].join(),
   () => {
-    infoFailure.value = null;
+    sourceInfo.clear();
     if (source.value === 'counters' || connection.value?.source !== undefined) return;
-    store.loadSourceInfo(connectionId).catch((thrown: unknown) => (infoFailure.value = toUiFailure(thrown)));
+    void sourceInfo.load(() => store.loadSourceInfo(connectionId));
   },
   { immediate: true },
 );
@@ -95,7 +94,7 @@ function onDrop(event: DragEvent): void {
       />
       <LoadingIndicator v-else-if="!failure" :text="progressText" />
     </template>
-    <div v-else-if="current.activity" class="progress">
+    <div v-else-if="current.activity" class="hstack gap-3">
       <LoadingIndicator :text="progressText" />
       <Button v-if="source !== 'live'" size="small" @click="store.cancel(connectionId, source)">{{
         t('common.cancel')
@@ -131,15 +130,5 @@ function onDrop(event: DragEvent): void {
 .stale :deep(.traffic-chart) {
   color: var(--text-muted);
   filter: grayscale(1);
-}
-
-.progress {
-  display: flex;
-  align-items: center;
-  gap: var(--s-3);
-}
-
-.muted {
-  color: var(--text-muted);
 }
 </style>

@@ -100,7 +100,7 @@ function select(key: string | null): void {
       @update:selected="select"
     >
       <template #name="{ row }">
-        <span class="name" :class="{ remainder: row.key === REMAINDER_KEY, flagged: row.hasFinding && row.client }">
+        <span class="name" :class="{ muted: row.key === REMAINDER_KEY, 'text-strong': row.hasFinding && row.client }">
           <PathPattern
             v-if="row.path"
             class="truncate"
@@ -157,20 +157,11 @@ function select(key: string | null): void {
 }
 
 .name svg {
-  flex: none;
   color: var(--warning);
 }
 
 /* Addresses and session IDs differ at their ends, so they are shortened at the start. */
 .identifier {
   direction: rtl;
-}
-
-.flagged {
-  font-weight: var(--weight-strong);
-}
-
-.remainder {
-  color: var(--text-muted);
 }
 </style>

@@ -61,7 +61,7 @@ const exportItems = computed(() =>
 <template>
   <div class="traffic-tools">
     <template v-if="connection?.source === undefined">
-      <span class="caption" aria-hidden="true">{{ t('traffic.source') }}</span>
+      <span class="text-note" aria-hidden="true">{{ t('traffic.source') }}</span>
       <Select v-model="source" class="source" size="small" hide-label :label="t('traffic.source')" :options="sources" />
     </template>
     <Select
@@ -116,11 +116,6 @@ const exportItems = computed(() =>
   align-items: center;
   gap: var(--s-1) var(--s-2);
   padding: var(--s-1) 0;
-}
-
-.caption {
-  color: var(--text-muted);
-  font-size: var(--text-sm);
 }
 
 .source {

@@ -6,12 +6,12 @@ import Button from '#app/shared/view/components/base/Button.vue';
 import Checkbox from '#app/shared/view/components/base/Checkbox.vue';
 import Dialog from '#app/shared/view/components/base/Dialog.vue';
 import ErrorNote from '#app/shared/view/components/base/ErrorNote.vue';
-import TextField from '#app/shared/view/components/base/TextField.vue';
 import { useZnodeEditRestrictions } from '#app/znodes/view/use-znode-edit-restrictions.ts';
 import { useText } from '#app/shared/view/i18n/use-text.ts';
 import { useClusterStore } from '#app/ensemble/view/stores/cluster.ts';
-import { useConnectionsStore } from '#app/connections/view/stores/connections.ts';
-import { matchesTypedConfirmation } from '#core/model/display-escape.ts';
+import { getProductionConfirmation, useConnectionsStore } from '#app/connections/view/stores/connections.ts';
+import TypedConfirmation from '#app/shared/view/components/base/TypedConfirmation.vue';
+import { useTypedConfirmation } from '#app/shared/view/components/base/use-typed-confirmation.ts';
 import { splitAddress } from '#core/model/server-address.ts';
 import type { MemberChange } from '../../contract/members.ts';
 import { parseMemberConfiguration, type ConfiguredMember } from '../../core/members/configuration.ts';
@@ -31,11 +31,11 @@ const access = useZnodeEditRestrictions(
   () => connectionId,
   () => '/',
 );
-const open = computed({ get: () => true, set: (next) => next || emit('close') });
 const change = shallowRef<MemberChange | null>(null);
 const useRestarts = ref<boolean>(false);
 const offersRestarts = ref<boolean>(false);
-const typedName = ref<string>('');
+const confirmation = computed(() => getProductionConfirmation(connectionId));
+const { typedName, isConfirmed } = useTypedConfirmation(() => confirmation.value);
 const request = computed(() => change.value && { change: change.value, useRestarts: useRestarts.value });
 const { plan, failure, busy, rejection, preview, apply } = useMemberPlan(connectionId, () => request.value);
 
@@ -82,11 +82,6 @@ const status = computed(() => {
   const hint = access.value.readOnlyReason || t('maintenanceMembers.noUndo');
   return { variant: 'accent', icon: CircleCheck, text: t('maintenanceMembers.ready'), hint };
 });
-const canApply = computed(
-  () =>
-    access.value.canWrite &&
-    (!access.value.production || matchesTypedConfirmation(typedName.value, access.value.connectionName)),
-);
 
 function previewOnEnter({ target }: KeyboardEvent): void {
   if (target instanceof HTMLInputElement && request.value !== null && busy.value === null) void preview();
@@ -94,9 +89,9 @@ function previewOnEnter({ target }: KeyboardEvent): void {
 </script>
 
 <template>
-  <Dialog v-model:open="open" :width="760" :title="t('maintenanceMembers.title')" persistent>
-    <div class="content">
-      <p v-if="isLocal" class="muted">{{ t('maintenanceMembers.local') }}</p>
+  <Dialog :width="760" :title="t('maintenanceMembers.title')" persistent @close="emit('close')">
+    <div class="stack gap-4">
+      <p v-if="isLocal" class="text-note">{{ t('maintenanceMembers.local') }}</p>
       <MemberChangeForm
         v-model="change"
         :members="members"
@@ -111,22 +106,18 @@ function previewOnEnter({ target }: KeyboardEvent): void {
       <div role="status">
         <div v-if="status" class="status" :class="status.variant">
           <component :is="status.icon" :size="16" aria-hidden="true" />
-          <div class="selectable">
+          <div class="stack grow break-anywhere selectable">
             <p>{{ status.text }}</p>
             <MemberLines v-if="status.lines" :text="status.lines" />
-            <p v-if="status.hint" class="muted">{{ status.hint }}</p>
+            <p v-if="status.hint" class="text-note">{{ status.hint }}</p>
           </div>
         </div>
-        <p v-else-if="!failure" class="muted">{{ t('maintenanceMembers.previewHint') }}</p>
+        <p v-else-if="!failure" class="text-note">{{ t('maintenanceMembers.previewHint') }}</p>
       </div>
       <MemberChangePreview v-if="plan?.preview" :preview="plan.preview" :clients="plan.clients" />
     </div>
-    <template v-if="isReady && access.production && !access.readOnly" #confirm>
-      <TextField
-        v-model="typedName"
-        mono
-        :label="t('common.typeName', { name: access.connectionName, connection: access.connectionName })"
-      />
+    <template v-if="isReady && confirmation && !access.readOnly" #confirm>
+      <TypedConfirmation v-model="typedName" :of="confirmation" />
     </template>
     <template #footer>
       <Button @click="emit('close')">{{ t(plan ? 'common.close' : 'common.cancel') }}</Button>
@@ -140,7 +131,7 @@ function previewOnEnter({ target }: KeyboardEvent): void {
       <Button
         v-if="plan?.preview?.method === 'reconfig' && next?.kind !== 'done'"
         :variant="change?.kind === 'remove' || change?.kind === 'replace' ? 'danger' : 'primary'"
-        :disabled="!isReady || !canApply || busy === 'preview'"
+        :disabled="!isReady || !access.canWrite || !isConfirmed || busy === 'preview'"
         :busy="busy === 'apply'"
         @click="apply"
         >{{ t('maintenanceMembers.apply') }}</Button
@@ -150,13 +141,6 @@ function previewOnEnter({ target }: KeyboardEvent): void {
 </template>
 
 <style scoped>
-.content,
-.status > div {
-  display: flex;
-  flex-direction: column;
-  gap: var(--s-4);
-}
-
 .status {
   display: flex;
   gap: var(--s-2);
@@ -166,16 +150,8 @@ function previewOnEnter({ target }: KeyboardEvent): void {
 }
 
 .status > svg {
-  flex: none;
   margin-block-start: 1px;
   color: var(--variant);
-}
-
-.status > div {
-  flex: 1;
-  gap: var(--s-2);
-  min-width: 0;
-  overflow-wrap: anywhere;
 }
 
 .accent {
@@ -196,10 +172,5 @@ function previewOnEnter({ target }: KeyboardEvent): void {
 .danger {
   --variant: var(--danger);
   --badge-background: var(--danger-soft);
-}
-
-.muted {
-  color: var(--text-muted);
-  font-size: var(--text-sm);
 }
 </style>

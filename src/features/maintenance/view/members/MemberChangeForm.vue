@@ -86,7 +86,7 @@ watchEffect(() => {
 </script>
 
 <template>
-  <div class="form">
+  <div class="stack gap-3">
     <div class="row">
       <SegmentedField
         v-model="kind"
@@ -125,17 +125,9 @@ watchEffect(() => {
 </template>
 
 <style scoped>
-.form,
 .row {
   display: flex;
   gap: var(--s-3);
-}
-
-.form {
-  flex-direction: column;
-}
-
-.row {
   flex-wrap: wrap;
   align-items: start;
 }

@@ -27,7 +27,7 @@ const findings = computed(() => [
   <div class="result">
     <section v-if="preview.steps.length > 0">
       <h3 class="part-title">{{ t('maintenanceMembers.quorum.title') }}</h3>
-      <table>
+      <table class="text-sm">
         <thead>
           <tr>
             <td />
@@ -39,7 +39,7 @@ const findings = computed(() => [
           <tr v-for="row in QUORUM_ROWS" :key="row">
             <th scope="row">{{ t(`maintenanceMembers.quorum.${row}`) }}</th>
             <td class="numeric">{{ preview.before[row] ?? t('maintenanceMembers.quorum.weighted') }}</td>
-            <td class="numeric" :class="{ changed: preview.before[row] !== preview.after[row] }">
+            <td class="numeric" :class="{ 'text-strong': preview.before[row] !== preview.after[row] }">
               {{ preview.after[row] ?? t('maintenanceMembers.quorum.weighted') }}
             </td>
           </tr>
@@ -94,11 +94,6 @@ h3 {
   margin-block-end: var(--s-2);
 }
 
-table {
-  border-collapse: collapse;
-  font-size: var(--text-sm);
-}
-
 tbody tr {
   border-block-start: 1px solid var(--line);
 }
@@ -122,14 +117,6 @@ th[scope='row'] {
 
 .findings > li {
   min-height: 0;
-}
-
-.changed {
-  font-weight: var(--weight-strong);
-}
-
-.muted {
-  color: var(--text-muted);
 }
 
 .clients {
