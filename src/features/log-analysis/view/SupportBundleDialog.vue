@@ -164,7 +164,7 @@ async function save(): Promise<boolean> {
     <template v-if="!plan" #failure
       ><Button size="small" @click="loadPlan">{{ t('common.retry') }}</Button></template
     >
-    <template v-if="progress !== null" #aside>
+    <template v-if="progress !== null" #confirm>
       <LogTaskProgress :label="t(plan ? 'logAnalysis.bundle.saving' : 'logAnalysis.reading')" :share="progress" />
     </template>
   </FormDialog>

@@ -113,7 +113,7 @@ function toSentence(message: KeyedMessage): string {
   });
 }
 
-const refresh = (): Promise<void> => loading.attempt(() => store.load(connectionId, form.skipOfflineObservers));
+const refresh = (): Promise<boolean> => loading.attempt(() => store.load(connectionId, form.skipOfflineObservers));
 
 async function start(): Promise<void> {
   const values = settings.value;
