@@ -69,7 +69,8 @@ async function run(work: Action | undefined): Promise<void> {
       if ((await work(closing.signal)) !== false) emit('close');
     } catch (error) {
       // A write continues after its dialog has closed, and its failure must not go unnoticed.
-      if (closing.signal.aborted && !isCallCancelledError(error)) toasts.showError(title, error);
+      if (closing.signal.aborted && !isCallCancelledError(error))
+        toasts.showError(typeof failureTitle === 'string' ? failureTitle : title, error);
       throw error;
     }
   });
