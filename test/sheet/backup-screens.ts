@@ -4,18 +4,11 @@ import { join } from 'node:path';
 import type { Page } from 'playwright-core';
 import { writeSampleArchive } from '../support/backup-sample.ts';
 import { englishMessages } from '../support/messages.ts';
+import { clickButton, waitForVisibleText } from './steps.ts';
 
 type Step = (context: { readonly page: Page; readonly dataDir: string }) => Promise<unknown>;
 
 const { backup, common } = englishMessages;
-const click =
-  (name: string): Step =>
-  ({ page }) =>
-    page.getByRole('button', { name, exact: true }).last().click();
-const waitFor =
-  (text: string): Step =>
-  ({ page }) =>
-    page.getByText(text).first().waitFor();
 const fillFolder =
   (label: string, name: string): Step =>
   ({ page, dataDir }) =>
@@ -28,41 +21,51 @@ const selectSource =
 export const BACKUP_SCREENS: Readonly<Record<string, readonly Step[]>> = {
   none: [
     ({ page }) => page.getByRole('navigation').getByRole('button', { name: 'Backups' }).click(),
-    waitFor(backup.none),
+    waitForVisibleText(backup.none),
   ],
-  setup: [click(backup.setUp), selectSource(backup.kinds.ssh.name)],
-  empty: [click(backup.setUp), fillFolder(backup.setup.archive, 'archive'), click(common.save), waitFor(backup.empty)],
-  following: [click(backup.startFollowing), waitFor(backup.figures.digest)],
-  unattended: [click(backup.stopFollowing), click(backup.unattended.open), waitFor('ExecStart')],
+  setup: [clickButton(backup.setUp), selectSource(backup.kinds.ssh.name)],
+  empty: [
+    clickButton(backup.setUp),
+    fillFolder(backup.setup.archive, 'archive'),
+    clickButton(common.save),
+    waitForVisibleText(backup.empty),
+  ],
+  following: [clickButton(backup.startFollowing), waitForVisibleText(backup.figures.digest)],
+  unattended: [clickButton(backup.stopFollowing), clickButton(backup.unattended.open), waitForVisibleText('ExecStart')],
   restore: [
     // The subtree snapshots further down have buttons with the same name.
     ({ page }) => page.getByRole('button', { name: backup.restore.open, exact: true }).first().click(),
-    waitFor(backup.restore.dropSessions),
+    waitForVisibleText(backup.restore.dropSessions),
   ],
   failing: [
-    click(backup.settings),
+    clickButton(backup.settings),
     fillFolder(backup.setup.path, 'missing'),
-    click(common.save),
-    click(backup.backUpNow),
-    waitFor(backup.taskFailed.once),
+    clickButton(common.save),
+    clickButton(backup.backUpNow),
+    waitForVisibleText(backup.taskFailed.once),
   ],
   exports: [
-    click(backup.settings),
+    clickButton(backup.settings),
     selectSource(backup.kinds.export.name),
     fillFolder(backup.setup.archive, 'exports'),
-    click(common.save),
-    click(backup.backUpNow),
-    waitFor(backup.figures.latest),
+    clickButton(common.save),
+    clickButton(backup.backUpNow),
+    waitForVisibleText(backup.figures.latest),
   ],
   week: [
     ({ dataDir }) => writeSampleArchive(join(dataDir, '../week')),
-    click(backup.settings),
+    clickButton(backup.settings),
     selectSource(backup.kinds.external.name),
     fillFolder(backup.setup.archive, 'week'),
-    click(common.save),
-    waitFor(backup.gapReasons.purged),
+    clickButton(common.save),
+    waitForVisibleText(backup.gapReasons.purged),
     ({ page }) => page.getByRole('slider').click({ position: { x: 700, y: 80 } }),
   ],
-  removed: [click(backup.settings), click(backup.setup.remove), click(common.remove), waitFor(backup.none)],
-  open: [click(backup.command.openBackupArchive)],
+  removed: [
+    clickButton(backup.settings),
+    clickButton(backup.setup.remove),
+    clickButton(common.remove),
+    waitForVisibleText(backup.none),
+  ],
+  open: [clickButton(backup.command.openBackupArchive)],
 };

@@ -1,12 +1,18 @@
-/** Takes the README's screenshot of the desktop app, with its window frame, as out/sheet/desktop.png. */
+/**
+ * Takes the README's screenshot of the desktop app, with its window frame, as out/sheet/desktop.png. It also saves the
+ * two dialogs that only the desktop app has.
+ */
 
 import { mkdirSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, onTestFinished, test } from 'vitest';
 import { launchApp } from '../desktop/support/app.ts';
 import { DesktopSession } from '../desktop/support/session.ts';
+import { closeWindow } from '../desktop/support/window.ts';
 import { navigateToNode, readEditorText, waitForEditorText } from '../e2e/support/workbench.ts';
 import { describeWithPrerequisites } from '../support/requirements.ts';
+import { saveScreenshot } from './capture.ts';
+import { runCommand } from './steps.ts';
 
 const FOLDER = join(import.meta.dirname, '../../out/sheet');
 const PATH = '/config/app/features.json';
@@ -25,5 +31,15 @@ describeWithPrerequisites(['electron', 'desktop'], 'the desktop app', () => {
     expect(await readEditorText(page, PATH)).toContain('"');
     mkdirSync(FOLDER, { recursive: true });
     await session.saveWindowScreenshot(await session.waitForWindow(/Zooscope/), join(FOLDER, 'desktop.png'));
+
+    await runCommand('Manual')({ page });
+    await page.getByRole('dialog').getByRole('link').first().waitFor();
+    await saveScreenshot(page, 'desktop-manual');
+    await page.keyboard.press('Escape');
+    await runCommand('New child…')({ page });
+    await page.getByRole('dialog', { name: 'New znode' }).waitFor();
+    await closeWindow(session);
+    await page.getByRole('alertdialog', { name: 'Close Zooscope?' }).waitFor();
+    await saveScreenshot(page, 'desktop-close');
   });
 });

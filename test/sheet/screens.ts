@@ -7,9 +7,7 @@ import type { Page } from 'playwright-core';
 import { englishMessages } from '../support/messages.ts';
 import {
   createAndOpenConnection,
-  navigateToNode,
   selectDropdownOption,
-  selectNodeTab,
   pasteIntoEditor,
   getTreeRow,
   waitForEditorText,
@@ -17,6 +15,18 @@ import {
 import type { ServerGroupHandle } from '../support/server-group.ts';
 import { BACKUP_SCREENS } from './backup-screens.ts';
 import { LOG_SCREENS } from './log-screens.ts';
+import {
+  clickButton,
+  clickFirstRow,
+  fill,
+  openDialog,
+  openNode,
+  openTab,
+  pressKey,
+  runCommand,
+  selectRadio,
+  waitForVisibleText,
+} from './steps.ts';
 
 export interface ScreenNavigationContext {
   readonly page: Page;
@@ -34,50 +44,10 @@ type Step = (context: ScreenNavigationContext) => Promise<unknown>;
 const { command, view, traffic } = englishMessages;
 const SAMPLE_NODE_PATH = '/config/app/features.json';
 
-const runCommand =
-  (name: string): Step =>
-  async ({ page }) => {
-    await page.keyboard.press('F1');
-    await page.getByRole('dialog').getByRole('combobox').fill(name);
-    await page.getByRole('option', { name }).first().click();
-  };
-const clickButton =
-  (name: string | RegExp): Step =>
-  ({ page }) =>
-    page.getByRole('button', { name, exact: true }).last().click();
-const selectRadio =
-  (name: string): Step =>
-  ({ page }) =>
-    page.getByRole('radio', { name }).click();
-const waitForVisibleText =
-  (text: string | RegExp): Step =>
-  ({ page }) =>
-    page.getByText(text).first().waitFor();
-const fill =
-  (label: string, text: string): Step =>
-  ({ page }) =>
-    page.getByLabel(label, { exact: true }).last().fill(text);
-const pressKey =
-  (name: string): Step =>
-  ({ page }) =>
-    page.keyboard.press(name);
-const openNode =
-  (path: string): Step =>
-  ({ page }) =>
-    navigateToNode(page, path);
-const openTab =
-  (name: string): Step =>
-  ({ page }) =>
-    selectNodeTab(page, name);
 const selectTrafficSource =
   (name: string): Step =>
   ({ page }) =>
     selectDropdownOption(page, traffic.source, name);
-const clickFirstRow: Step = ({ page }) => page.locator('[data-row]').first().click();
-const openDialog = (name: string): Step[] => [
-  runCommand(name),
-  ({ page }) => page.getByRole('dialog').getByRole('button').first().waitFor(),
-];
 const search = (filter: string): Step[] => [
   runCommand(englishMessages.search.view.search.show),
   fill(englishMessages.search.field, filter),
@@ -297,7 +267,7 @@ export const SCREEN_NAVIGATION_STEPS: Readonly<Record<string, Readonly<Record<st
     lostWatches: [runCommand(view.watches.show)],
     failing: [
       runCommand(englishMessages.lenses.view.products.show),
-      ({ page }) => page.locator('.page .error-note').waitFor(),
+      ({ page }) => page.locator('[role=alert][data-code]').last().waitFor(),
     ],
   },
   lab: {
