@@ -16,7 +16,7 @@ import SegmentedSwitch from '#app/shared/view/components/base/SegmentedSwitch.vu
 const { connectionId } = defineProps<{ connectionId: string }>();
 const { t } = useText();
 const { duration } = useFormat();
-const { state, run, reset } = useLockSafetyComparison(connectionId);
+const { race, isRunning, failure, run, reset } = useLockSafetyComparison(connectionId);
 const holderScenario = ref<LockHolderFault>('dies');
 const scenarioOptions = computed(() =>
   (['dies', 'slow', 'paused'] as const).map((value) => ({ value, label: t(`comparisons.fates.${value}`) })),
@@ -25,18 +25,18 @@ watch(holderScenario, reset);
 
 const LOCK_KINDS: readonly LockBackend[] = ['table', 'redis', 'zookeeper'];
 const rows = computed(() =>
-  LOCK_KINDS.map((kind) => ({ kind, trial: state.race?.trials.find((trial) => trial.kind === kind) })),
+  LOCK_KINDS.map((kind) => ({ kind, trial: race.value?.trials.find((trial) => trial.kind === kind) })),
 );
 
-const getBarStyle = (race: LockComparisonResult, fromMs: number, toMs: number | null) => ({
-  width: `${(100 * Math.max(0, Math.min(toMs ?? Infinity, race.elapsedMs) - fromMs)) / race.totalMs}%`,
+const getBarStyle = ({ elapsedMs, totalMs }: LockComparisonResult, fromMs: number, toMs: number | null) => ({
+  width: `${(100 * Math.max(0, Math.min(toMs ?? Infinity, elapsedMs) - fromMs)) / totalMs}%`,
 });
 
 function describeOutcome(
   { holderUntilMs, totalMs }: LockComparisonResult,
   { kind, enteredMs, requests }: LockBackendTestResult,
 ): string {
-  if (enteredMs === null && state.running !== null) return t('comparisons.entry.waiting', { requests });
+  if (enteredMs === null && isRunning.value) return t('comparisons.entry.waiting', { requests });
   const values = { requests, time: duration(enteredMs ?? totalMs) };
   if (enteredMs === null)
     return t(
@@ -52,21 +52,21 @@ function describeOutcome(
 
 <template>
   <div class="selectable">
-    <div class="choice">
+    <div class="choice hstack wrap gap-3">
       <SegmentedSwitch v-model="holderScenario" :label="t('comparisons.holderFault')" :options="scenarioOptions" />
       <Button
         size="small"
-        :variant="state.running ? 'secondary' : 'primary'"
-        :icon="state.running ? Square : Play"
-        @click="state.running ? reset() : run(holderScenario)"
+        :variant="isRunning ? 'secondary' : 'primary'"
+        :icon="isRunning ? Square : Play"
+        @click="isRunning ? reset() : run(holderScenario)"
       >
-        {{ t(state.running ? 'comparisons.stop' : 'comparisons.run') }}
+        {{ t(isRunning ? 'comparisons.stop' : 'comparisons.run') }}
       </Button>
-      <span class="muted">{{
-        state.race ? t('comparisons.lease', { time: duration(state.race.leaseMs) }) : t('comparisons.guess')
+      <span class="text-note">{{
+        race ? t('comparisons.lease', { time: duration(race.leaseMs) }) : t('comparisons.guess')
       }}</span>
     </div>
-    <ErrorNote v-if="state.failure" :failure="state.failure" :title="t('comparisons.failed')" />
+    <ErrorNote v-if="failure" :failure="failure" :title="t('comparisons.failed')" />
     <section v-for="{ kind, trial } in rows" :key="kind" class="lock" :aria-label="t(`comparisons.names.${kind}`)">
       <div>
         <h3>
@@ -75,28 +75,28 @@ function describeOutcome(
             kind === 'zookeeper' ? t('comparisons.thisEnsemble') : (trial.program ?? t('comparisons.model'))
           }}</Badge>
         </h3>
-        <p class="muted">{{ t(`comparisons.rules.${kind}`) }}</p>
-        <p v-if="trial?.program === null" class="muted">
+        <p class="text-note">{{ t(`comparisons.rules.${kind}`) }}</p>
+        <p v-if="trial?.program === null" class="text-note">
           {{ t('comparisons.install', { program: kind === 'table' ? 'sqlite3' : 'redis-server' }) }}
         </p>
       </div>
-      <div v-if="state.race && trial">
+      <div v-if="race && trial">
         <div class="track" aria-hidden="true">
           <span
             :class="holderScenario"
-            :style="getBarStyle(state.race, 0, holderScenario === 'dies' ? null : state.race.holderUntilMs)"
+            :style="getBarStyle(race, 0, holderScenario === 'dies' ? null : race.holderUntilMs)"
             >{{ t(`comparisons.bars.${holderScenario}`) }}</span
           >
         </div>
         <div class="track" aria-hidden="true">
-          <span :style="getBarStyle(state.race, 0, trial.enteredMs)">{{ t('comparisons.bars.waits') }}</span>
-          <span v-if="trial.enteredMs !== null" class="holds" :style="getBarStyle(state.race, trial.enteredMs, null)">{{
+          <span :style="getBarStyle(race, 0, trial.enteredMs)">{{ t('comparisons.bars.waits') }}</span>
+          <span v-if="trial.enteredMs !== null" class="holds" :style="getBarStyle(race, trial.enteredMs, null)">{{
             t('comparisons.bars.holds')
           }}</span>
         </div>
-        <p role="status" :aria-busy="state.running !== null">
-          {{ describeOutcome(state.race, trial) }}
-          <strong v-if="trial.twoHolders && !state.running">{{
+        <p role="status" :aria-busy="isRunning">
+          {{ describeOutcome(race, trial) }}
+          <strong v-if="trial.twoHolders && !isRunning">{{
             t(trial.holderNotified ? 'comparisons.twoHoldersUntilNotified' : 'comparisons.twoHolders')
           }}</strong>
         </p>
@@ -107,10 +107,6 @@ function describeOutcome(
 
 <style scoped>
 .choice {
-  display: flex;
-  flex-wrap: wrap;
-  align-items: center;
-  gap: var(--s-3);
   margin-bottom: var(--s-4);
 }
 
@@ -127,11 +123,6 @@ h3 {
   margin-bottom: var(--s-1);
   font-size: inherit;
   font-weight: var(--weight-strong);
-}
-
-.muted {
-  color: var(--text-muted);
-  font-size: var(--text-sm);
 }
 
 strong {

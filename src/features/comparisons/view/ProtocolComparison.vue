@@ -17,10 +17,10 @@ const fault = ref<SimulatedLeaderFault>('killed');
 const faultOptions = computed(() =>
   (['killed', 'cut', 'none'] as const).map((value) => ({ value, label: t(`comparisons.faults.${value}`) })),
 );
-const { state, run, protocols } = useProtocolComparison(() => fault.value);
+const { runs, failure, run, protocols } = useProtocolComparison(() => fault.value);
 const columns = computed(() =>
   protocols.flatMap((protocol) => {
-    const ran = state.runs[protocol];
+    const ran = runs[protocol];
     return ran === undefined ? [] : [{ protocol, ran }];
   }),
 );
@@ -49,7 +49,7 @@ const onFaultTimeInput = (protocol: CommitProtocolName, event: Event): void =>
     <div class="choice">
       <SegmentedSwitch v-model="fault" :label="t('comparisons.fault')" :options="faultOptions" />
     </div>
-    <ErrorNote v-if="state.failure" :failure="state.failure" :title="t('comparisons.failed')" />
+    <ErrorNote v-if="failure" :failure="failure" :title="t('comparisons.failed')" />
     <div class="columns">
       <section
         v-for="{ protocol, ran } in columns"
@@ -67,8 +67,8 @@ const onFaultTimeInput = (protocol: CommitProtocolName, event: Event): void =>
           <strong v-if="fault !== 'none'" :class="ran.verdict">{{ t(`comparisons.verdicts.${ran.verdict}`) }}</strong>
           {{ describeOutcome(ran) }}
         </p>
-        <p class="muted">{{ t(`comparisons.rules.${protocol}`) }}</p>
-        <label v-if="fault !== 'none'" class="muted">
+        <p class="text-note">{{ t(`comparisons.rules.${protocol}`) }}</p>
+        <label v-if="fault !== 'none'" class="text-note">
           {{
             t(ran.moment === ran.worstMoment ? 'comparisons.worstMoment' : 'comparisons.moment', {
               n: ran.moment,
@@ -123,11 +123,6 @@ h3,
 strong {
   font-size: inherit;
   font-weight: var(--weight-strong);
-}
-
-.muted {
-  color: var(--text-muted);
-  font-size: var(--text-sm);
 }
 
 .disagrees {

@@ -52,9 +52,7 @@ const { t } = useText();
 }
 
 ol {
-  margin: 0;
   padding: var(--s-1) 0 var(--s-2);
-  list-style: none;
 }
 
 li {

@@ -3,7 +3,7 @@
  * started it is unmounted.
  */
 
-import { onScopeDispose, shallowReactive, watch } from 'vue';
+import { shallowReactive, watch } from 'vue';
 import {
   COMMIT_PROTOCOL_NAMES,
   type LockHolderFault,
@@ -12,70 +12,44 @@ import {
   type CommitProtocolName,
   type ProtocolSimulationResult,
 } from '../contract.ts';
-import type { Failure } from '#app/shared/contract/shapes.ts';
 import { randomId } from '#app/shared/view/base/random-id.ts';
-import { getBackend, toUiFailure } from '#app/shared/view/stores/backend.ts';
+import { useRequest } from '#app/shared/view/base/use-request.ts';
+import { getBackend } from '#app/shared/view/stores/backend.ts';
 
 export function useProtocolComparison(fault: () => SimulatedLeaderFault) {
-  const state = shallowReactive<{
-    runs: Partial<Record<CommitProtocolName, ProtocolSimulationResult>>;
-    failure: Failure | null;
-  }>({
-    runs: {},
-    failure: null,
-  });
+  const runs = shallowReactive<Partial<Record<CommitProtocolName, ProtocolSimulationResult>>>({});
+  // The protocols run concurrently, and `load` would cancel all but the last.
+  const { failure, attempt } = useRequest();
 
   /**
    * Runs one protocol. Replies arrive in the order of the calls, so an older result cannot replace a newer one.
    *
    * @param moment The step at which the fault occurs, or null for the worst case.
    */
-  async function run(protocol: CommitProtocolName, moment: number | null): Promise<void> {
-    try {
-      const result = await getBackend().call('comparisons.protocol', { protocol, fault: fault(), moment });
-      Object.assign(state, { runs: { ...state.runs, [protocol]: result }, failure: null });
-    } catch (thrown) {
-      state.failure = toUiFailure(thrown);
-    }
-  }
+  const run = (protocol: CommitProtocolName, moment: number | null): Promise<boolean> =>
+    attempt(async () => {
+      runs[protocol] = await getBackend().call('comparisons.protocol', { protocol, fault: fault(), moment });
+    });
 
   watch(fault, () => COMMIT_PROTOCOL_NAMES.forEach((protocol) => void run(protocol, null)), { immediate: true });
-  return { state, run, protocols: COMMIT_PROTOCOL_NAMES };
+  return { runs, failure, run, protocols: COMMIT_PROTOCOL_NAMES };
 }
 
 export function useLockSafetyComparison(connectionId: string) {
-  const state = shallowReactive<{
-    race: LockComparisonResult | null;
-    running: AbortController | null;
-    failure: Failure | null;
-  }>({
-    race: null,
-    running: null,
-    failure: null,
-  });
+  const { result: race, busy: isRunning, failure, load, clear: reset } = useRequest<LockComparisonResult>();
 
-  function reset(): void {
-    state.running?.abort();
-    Object.assign(state, { race: null, running: null, failure: null });
-  }
-
-  async function run(holderFault: LockHolderFault): Promise<void> {
+  function run(holderFault: LockHolderFault): void {
     reset();
-    const running = (state.running = new AbortController());
-    const raceId = randomId();
-    const unsubscribe = getBackend().on('comparisons.race', (event) => {
-      if (event.raceId === raceId && state.running === running) state.race = event.race;
+    void load((signal) => {
+      const raceId = randomId();
+      const unsubscribe = getBackend().on('comparisons.race', (event) => {
+        if (event.raceId === raceId && !signal.aborted) race.value = event.race;
+      });
+      return getBackend()
+        .call('comparisons.locks', { connectionId, raceId, holderFault }, { signal })
+        .finally(unsubscribe);
     });
-    const outcome = await getBackend()
-      .call('comparisons.locks', { connectionId, raceId, holderFault }, { signal: running.signal })
-      .then(
-        (race) => ({ race }),
-        (thrown: unknown) => ({ race: null, failure: toUiFailure(thrown) }),
-      );
-    unsubscribe();
-    if (state.running === running) Object.assign(state, { running: null }, outcome);
   }
 
-  onScopeDispose(reset);
-  return { state, run, reset };
+  return { race, isRunning, failure, run, reset };
 }

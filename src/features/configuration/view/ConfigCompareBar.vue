@@ -81,9 +81,9 @@ onMounted(compare);
       @change="compare"
     />
     <Checkbox v-model="onlyDiffering" :label="t('configuration.onlyDiffering')" />
-    <div class="about">
+    <div class="about hstack gap-3 muted">
       <ConfigLoadStatus v-if="comparedSubtree && subscription" :subscription="subscription" />
-      <IconButton class="end" size="small" :icon="X" :label="t('configuration.endCompare')" @click="emit('end')" />
+      <IconButton class="push-end" size="small" :icon="X" :label="t('configuration.endCompare')" @click="emit('end')" />
     </div>
   </div>
   <ConfigIncompleteNote
@@ -120,14 +120,6 @@ onMounted(compare);
 }
 
 .about {
-  display: flex;
   flex: 1 0 100%;
-  align-items: center;
-  gap: var(--s-3);
-  color: var(--text-muted);
-}
-
-.end {
-  margin-inline-start: auto;
 }
 </style>

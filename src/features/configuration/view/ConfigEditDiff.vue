@@ -103,7 +103,7 @@ const sides = computed(() => {
       <div v-if="edit.theirs && !hidden" class="mono selectable lines">
         <div v-for="(line, at) in toDisplayLines(edit.theirs.data).slice(0, MAX_LINES_SHOWN)" :key="at">{{ line }}</div>
       </div>
-      <p class="choices">
+      <p class="choices hstack">
         <Button size="small" @click="emit('giveUp')">{{ t('node.conflict.takeTheirs') }}</Button>
         <Button v-if="edit.theirs" size="small" @click="emit('keepMine')">{{ t('node.banner.keepMine') }}</Button>
       </p>
@@ -138,10 +138,6 @@ header {
   background: var(--success-soft);
 }
 
-.muted {
-  color: var(--text-muted);
-}
-
 .theirs {
   margin-top: var(--s-2);
   padding: var(--s-2);
@@ -150,8 +146,6 @@ header {
 }
 
 .choices {
-  display: flex;
-  gap: var(--s-2);
   margin-top: var(--s-2);
 }
 </style>

@@ -168,10 +168,10 @@ const metadata = computed(() => {
         :read-only-reason="access.readOnlyReason"
         :label="t('configuration.detail.label', { path })"
       />
-      <p v-if="edit?.theirs !== undefined" class="problem" role="status">
+      <p v-if="edit?.theirs !== undefined" class="text-warning" role="status">
         {{ t(edit.theirs ? 'configuration.detail.conflict' : 'configuration.change.gone') }}
       </p>
-      <p v-if="hasJsonError" class="problem">{{ t('configuration.detail.badJson') }}</p>
+      <p v-if="hasJsonError" class="text-warning">{{ t('configuration.detail.badJson') }}</p>
       <Button v-if="edit" size="small" @click="store.discardEdits(tableId, [path])">{{ t('node.data.revert') }}</Button>
     </DetailSection>
     <DetailSection v-if="besideName" :title="t('configuration.detail.there', { name: besideName })">
@@ -192,9 +192,8 @@ const metadata = computed(() => {
   flex: none;
 }
 
-.muted {
+p {
   margin-bottom: var(--s-2);
-  color: var(--text-muted);
 }
 
 .editor {
@@ -203,11 +202,6 @@ const metadata = computed(() => {
   overflow: hidden;
   border: 1px solid var(--line-field);
   border-radius: var(--radius-m);
-}
-
-.problem {
-  margin-bottom: var(--s-2);
-  color: var(--warning);
 }
 
 .there {

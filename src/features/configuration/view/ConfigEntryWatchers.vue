@@ -3,11 +3,12 @@
  * Lists the sessions that watch a znode's data. The query puts load on the servers, so it runs only when the user
  * requests it.
  */
-import { computed, shallowRef } from 'vue';
+import { computed } from 'vue';
 import { formatHexId } from '#core/model/zxid.ts';
 import { useText } from '#app/shared/view/i18n/use-text.ts';
 import { formatZnodeLabel } from '#core/values/readable-names.ts';
 import { useConfigurationStore } from './store.ts';
+import type { ZnodeOwnerAndWatchers } from '../../sessions/contract.ts';
 import { useSessionsStore } from '../../sessions/view/store.ts';
 import Button from '#app/shared/view/components/base/Button.vue';
 import ErrorNote from '#app/shared/view/components/base/ErrorNote.vue';
@@ -18,15 +19,9 @@ const { connectionId, path } = defineProps<{ connectionId: string; path: string 
 const { t } = useText();
 const store = useConfigurationStore();
 const sessions = useSessionsStore();
-const nodeSessions = shallowRef<Awaited<ReturnType<typeof store.fetchWatchers>> | null>(null);
-const { busy, failure, attempt } = useRequest();
+const { result: nodeSessions, busy, failure, load } = useRequest<ZnodeOwnerAndWatchers>({ keepsResult: true });
 const watchers = computed(() => nodeSessions.value?.watchers ?? null);
-
-async function loadWatchers(): Promise<void> {
-  await attempt(async () => {
-    nodeSessions.value = await store.fetchWatchers(connectionId, path);
-  });
-}
+const loadWatchers = (): Promise<boolean> => load(() => store.fetchWatchers(connectionId, path));
 </script>
 
 <template>
@@ -46,7 +41,7 @@ async function loadWatchers(): Promise<void> {
         >
           {{ own ? t('sessions.thisWindow') : formatZnodeLabel(who ?? formatHexId(session)) }}
         </button>
-        <span class="mono address">{{ address }}</span>
+        <span class="mono muted address">{{ address }}</span>
       </li>
     </ul>
     <p v-if="watchers !== null && !nodeSessions?.listsAllWatchers" class="muted">{{ t('sessions.someWatchers') }}</p>
@@ -60,9 +55,8 @@ async function loadWatchers(): Promise<void> {
 </template>
 
 <style scoped>
-.muted {
+p {
   margin-bottom: var(--s-2);
-  color: var(--text-muted);
   overflow-wrap: anywhere;
 }
 
@@ -75,7 +69,5 @@ li {
 
 .address {
   flex: none;
-  color: var(--text-muted);
-  line-height: 26px;
 }
 </style>

@@ -7,15 +7,12 @@
 import { computed, ref } from 'vue';
 import { getZnodeName } from '#core/model/znode-path.ts';
 import { useText } from '#app/shared/view/i18n/use-text.ts';
-import { formatZnodeLabel, matchesTypedZnodeName } from '#core/values/readable-names.ts';
+import { getProductionConfirmation } from '#app/connections/view/stores/connections.ts';
 import type { ConfigSubscription } from './config-subtree.ts';
 import { toConfigTableId } from './configuration-state.ts';
 import { useConfigurationStore } from './store.ts';
 import { useToastsStore } from '#app/shared/view/stores/toasts.ts';
-import Button from '#app/shared/view/components/base/Button.vue';
-import Dialog from '#app/shared/view/components/base/Dialog.vue';
-import ErrorNote from '#app/shared/view/components/base/ErrorNote.vue';
-import TextField from '#app/shared/view/components/base/TextField.vue';
+import FormDialog from '#app/shared/view/components/base/FormDialog.vue';
 import { useRequest } from '#app/shared/view/base/use-request.ts';
 import { useUndoToastAction } from '#app/jobs/view/use-undo-toast-action.ts';
 import { useZnodeEditRestrictions } from '#app/znodes/view/use-znode-edit-restrictions.ts';
@@ -40,49 +37,48 @@ const access = useZnodeEditRestrictions(
   () => connectionId,
   () => root,
 );
-const name = computed(() => getZnodeName(root) || '/');
 const hasConflicts = computed(() => edits.value.some(({ theirs }) => theirs !== undefined));
-const typedName = ref<string>('');
-const { busy, failure, attempt } = useRequest();
+const { busy, failure, load } = useRequest();
 const hadConcurrentChange = ref<boolean>(false);
 const unconfirmedCount = ref<number>(0);
-const canApply = computed(
-  () =>
-    !busy.value &&
-    access.value.canWrite &&
-    !hasConflicts.value &&
-    edits.value.length > 0 &&
-    (!access.value.production || matchesTypedZnodeName(typedName.value, name.value)),
-);
-const open = computed({ get: () => true, set: (next) => next || emit('close') });
 
-const apply = (): Promise<boolean> =>
-  attempt(async () => {
-    const { written, path, changed, refused, stopped, unconfirmed = [] } = await store.write(tableId, subscription);
-    if (written > 0)
-      toasts.show(count('configuration.change.done', written), 'success', undoAction(connectionId, path), connectionId);
-    hadConcurrentChange.value = changed.length > 0;
-    failure.value = refused ?? stopped ?? null;
-    unconfirmedCount.value = unconfirmed.length;
-    if (edits.value.length === 0) emit('close');
-  });
+/** Returns whether every edit was written. */
+async function apply(): Promise<boolean> {
+  failure.value = null;
+  const { written, path, changed, refused, stopped, unconfirmed = [] } = await store.write(tableId, subscription);
+  if (written > 0)
+    toasts.show(count('configuration.change.done', written), 'success', undoAction(connectionId, path), connectionId);
+  hadConcurrentChange.value = changed.length > 0;
+  failure.value = refused ?? stopped ?? null;
+  unconfirmedCount.value = unconfirmed.length;
+  return edits.value.length === 0;
+}
+
 function discardEdit(path: string): void {
   store.discardEdits(tableId, [path]);
   if (edits.value.length === 0) emit('close');
 }
-void attempt(() => store.checkConflicts(tableId));
+void load(() => store.checkConflicts(tableId));
 </script>
 
 <template>
-  <Dialog
-    v-model:open="open"
-    persistent
+  <FormDialog
     :width="760"
     :title="count('configuration.change.title', edits.length, { name: access.connectionName })"
     :description="t('configuration.change.text')"
+    :submit="count('configuration.change.apply', edits.length)"
+    :action="apply"
+    :disabled="!access.canWrite || hasConflicts || edits.length === 0"
+    :busy="busy"
+    :confirmation="hasConflicts ? undefined : getProductionConfirmation(connectionId, getZnodeName(root) || '/')"
+    :failure="failure"
+    :failure-title="t('configuration.change.failed')"
+    @close="emit('close')"
   >
-    <p v-if="hadConcurrentChange" class="notice" role="alert">{{ t('configuration.change.late') }}</p>
-    <p v-if="unconfirmedCount > 0" class="notice" role="alert">{{ count('bulkEdit.unconfirmed', unconfirmedCount) }}</p>
+    <p v-if="hadConcurrentChange" class="text-warning" role="alert">{{ t('configuration.change.late') }}</p>
+    <p v-if="unconfirmedCount > 0" class="text-warning" role="alert">
+      {{ count('bulkEdit.unconfirmed', unconfirmedCount) }}
+    </p>
     <ul class="changes">
       <ConfigEditDiff
         v-for="edit in edits"
@@ -97,36 +93,12 @@ void attempt(() => store.checkConflicts(tableId));
     <HistorySpaceWarning
       :bytes="edits.reduce((sum, { before }) => sum + estimateUndoBytes(1, before.stat.dataLength), 0)"
     />
-    <p v-if="hasConflicts" class="notice">{{ t('configuration.change.open') }}</p>
-    <TextField
-      v-else-if="access.production"
-      v-model="typedName"
-      class="name"
-      mono
-      :label="t('common.typeName', { name: formatZnodeLabel(name), connection: access.connectionName })"
-      @keydown.enter="canApply && apply()"
-    />
-    <ErrorNote v-if="failure" :failure="failure" :title="t('configuration.change.failed')" />
-    <template #footer>
-      <Button @click="emit('close')">{{ t('common.cancel') }}</Button>
-      <Button variant="primary" :disabled="!canApply" :busy="busy" @click="apply">{{
-        count('configuration.change.apply', edits.length)
-      }}</Button>
-    </template>
-  </Dialog>
+    <p v-if="hasConflicts" class="text-warning">{{ t('configuration.change.open') }}</p>
+  </FormDialog>
 </template>
 
 <style scoped>
 .changes {
   border-top: 1px solid var(--line);
-}
-
-.notice {
-  margin: var(--s-2) 0;
-  color: var(--warning);
-}
-
-.name {
-  margin-top: var(--s-3);
 }
 </style>

@@ -35,7 +35,7 @@ function setChecked(index: number, checked: boolean): void {
     <Checkbox v-model="allChecked" :label="label" :disabled="selectableIndexes.length === 0" />
     <ul tabindex="0" :aria-label="t('start.connections')">
       <li v-for="({ name, state, draft, notes }, index) in entries" :key="index">
-        <div class="head">
+        <div class="head hstack">
           <Checkbox
             :model-value="checkedSet.has(index)"
             :label="toSingleLine(draft?.group ? `${draft.group}/${name}` : name)"
@@ -71,12 +71,6 @@ li {
 
 li + li {
   border-top: 1px solid var(--line);
-}
-
-.head {
-  display: flex;
-  align-items: center;
-  gap: var(--s-2);
 }
 
 .head > :first-child {

@@ -8,13 +8,10 @@ import { useText } from '#app/shared/view/i18n/use-text.ts';
 import { connectionImportExportApi } from './api.ts';
 import { toProfileDraft, useProfilesStore } from '#app/connections/view/stores/profiles.ts';
 import { useToastsStore } from '#app/shared/view/stores/toasts.ts';
-import Button from '#app/shared/view/components/base/Button.vue';
-import Dialog from '#app/shared/view/components/base/Dialog.vue';
+import FormDialog from '#app/shared/view/components/base/FormDialog.vue';
 import EmptyState from '#app/shared/view/components/base/EmptyState.vue';
-import ErrorNote from '#app/shared/view/components/base/ErrorNote.vue';
 import { saveBytesToLocalFile } from '#app/shared/view/base/local-files.ts';
 import ConnectionChecklist from './ConnectionChecklist.vue';
-import { useRestartableRequest } from '#app/connections/view/use-restartable-request.ts';
 
 const FILE_NAME = 'zooscope-connections.json';
 
@@ -31,33 +28,28 @@ const entries = profiles.map((profile) => ({
 }));
 const checkedIndexes = ref<number[]>([...profiles.keys()]);
 
-const { run, busy, failure } = useRestartableRequest(async () => {
+async function exportChecked(): Promise<boolean> {
   const text = await connectionImportExportApi.export(
     checkedIndexes.value.flatMap((index) => profiles[index]?.id ?? []),
   );
   const name = await saveBytesToLocalFile(FILE_NAME, new TextEncoder().encode(text));
-  if (name === null) return;
-  toasts.show(t('connectionFiles.exported', { name }));
-  emit('close');
-});
+  if (name !== null) toasts.show(t('connectionFiles.exported', { name }));
+  return name !== null;
+}
 </script>
 
 <template>
-  <Dialog
-    open
+  <FormDialog
     :width="720"
     :title="t('connectionFiles.exportTitle')"
     :description="t('connectionFiles.exportText')"
-    @update:open="emit('close')"
+    :persistent="false"
+    :submit="count('connectionFiles.export', checkedIndexes.length)"
+    :action="exportChecked"
+    :disabled="checkedIndexes.length === 0"
+    @close="emit('close')"
   >
     <EmptyState v-if="entries.length === 0" compact :title="t('start.emptyTitle')" />
     <ConnectionChecklist v-else v-model="checkedIndexes" :entries="entries" :label="t('connectionFiles.all')" />
-    <ErrorNote v-if="failure" :failure="failure" />
-    <template #footer>
-      <Button @click="emit('close')">{{ t('common.cancel') }}</Button>
-      <Button variant="primary" :disabled="checkedIndexes.length === 0" :busy="busy" @click="run">{{
-        count('connectionFiles.export', checkedIndexes.length)
-      }}</Button>
-    </template>
-  </Dialog>
+  </FormDialog>
 </template>

@@ -64,7 +64,7 @@ onMounted(() => {
 
 <template>
   <div ref="scroller" class="console mono selectable" @click="focus">
-    <p v-if="state.lines.length === 0" class="welcome">
+    <p v-if="state.lines.length === 0" class="welcome muted">
       {{ t('console.welcome') }}
       <button
         v-for="example in EXAMPLES"
@@ -123,7 +123,6 @@ onMounted(() => {
   height: 100%;
   padding: var(--s-2) var(--s-4) var(--s-3);
   overflow-y: auto;
-  font-size: var(--text-sm);
   line-height: 19px;
   cursor: text;
 }
@@ -131,11 +130,6 @@ onMounted(() => {
 .welcome,
 .stop {
   font-family: var(--font-ui);
-}
-
-.welcome,
-.muted {
-  color: var(--text-muted);
 }
 
 .example {

@@ -1,6 +1,7 @@
 /** Handles the keys of the console input: completion, command history and cancellation. */
 
-import { computed, onScopeDispose, shallowRef, watch } from 'vue';
+import { useTimeoutFn } from '@vueuse/core';
+import { computed, shallowRef, watch } from 'vue';
 import type { ConsoleCompletions } from '../contract.ts';
 import { useConsoleStore } from './store.ts';
 import { maskZnodeNames } from '#core/values/readable-names.ts';
@@ -42,10 +43,10 @@ function useCompletions(connectionId: string) {
       ? current.value.words.map((word) => maskZnodeNames(word.replace(/.*\//, '')))
       : [],
   );
-  let timer: ReturnType<typeof setTimeout> | undefined;
+  const pause = useTimeoutFn(() => void requestCompletions(false), COMPLETION_DEBOUNCE_MS, { immediate: false });
 
   async function requestCompletions(isExplicit: boolean): Promise<void> {
-    clearTimeout(timer);
+    pause.stop();
     const text = state.draft;
     if (text.trim() === '' || state.running !== null) return;
     completions.value = { ...(await store.complete(connectionId, text)), text, listed: isExplicit };
@@ -54,12 +55,8 @@ function useCompletions(connectionId: string) {
 
   watch(
     () => state.draft,
-    () => {
-      clearTimeout(timer);
-      timer = setTimeout(() => void requestCompletions(false), COMPLETION_DEBOUNCE_MS);
-    },
+    () => pause.start(),
   );
-  onScopeDispose(() => clearTimeout(timer));
   return { inlineCompletion, listedCompletions, acceptCompletion: () => requestCompletions(true) };
 }
 

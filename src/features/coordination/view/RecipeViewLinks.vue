@@ -11,7 +11,7 @@ const workbench = useWorkbenchStore();
 
 <template>
   <p class="text">{{ t('coordination.otherPaths') }}</p>
-  <div class="actions">
+  <div class="hstack">
     <Button @click="workbench.openView(connectionId, 'locks')">{{ t('coordination.openLocks') }}</Button>
     <Button @click="workbench.openView(connectionId, 'services')">{{ t('coordination.openServices') }}</Button>
   </div>
@@ -20,10 +20,5 @@ const workbench = useWorkbenchStore();
 <style scoped>
 .text {
   margin: var(--s-4) 0 var(--s-2);
-}
-
-.actions {
-  display: flex;
-  gap: var(--s-2);
 }
 </style>

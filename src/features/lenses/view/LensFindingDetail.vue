@@ -22,13 +22,13 @@ async function copy(command: string): Promise<void> {
 
 <template>
   <DetailPane :title="localizeLensText(finding.title)">
-    <p class="selectable words">{{ localizeLensText(finding.text) }}</p>
+    <p class="selectable break-anywhere">{{ localizeLensText(finding.text) }}</p>
     <p v-if="finding.confidence !== 'confirmed'" class="confidence">
       {{ t(`common.confidenceHint.${finding.confidence}`) }}
     </p>
     <DetailSection v-if="finding.steps.length > 0" :title="t('lenses.fixSteps')">
-      <div v-for="({ text, command, destructive }, at) in finding.steps" :key="at" class="step words">
-        <p v-if="destructive" class="destructive">{{ t('lenses.destructiveStep') }}</p>
+      <div v-for="({ text, command, destructive }, at) in finding.steps" :key="at" class="step break-anywhere">
+        <p v-if="destructive" class="text-danger">{{ t('lenses.destructiveStep') }}</p>
         <p class="selectable">{{ localizeLensText(text) }}</p>
         <template v-if="command">
           <code class="mono selectable">{{ toSingleLine(command) }}</code>
@@ -43,17 +43,9 @@ async function copy(command: string): Promise<void> {
 </template>
 
 <style scoped>
-.words {
-  overflow-wrap: anywhere;
-}
-
 .confidence {
   margin-top: var(--s-2);
   color: var(--text-muted);
-}
-
-.destructive {
-  color: var(--danger);
 }
 
 .step + .step {

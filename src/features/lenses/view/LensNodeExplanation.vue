@@ -3,8 +3,9 @@
  * A line above an open znode that explains its purpose in the product that wrote it, such as Kafka. It renders nothing
  * if no lens knows the znode.
  */
-import { computed, shallowRef, watch } from 'vue';
+import { computed, watch } from 'vue';
 import type { ZnodeExplanation } from '../contract.ts';
+import { useRequest } from '#app/shared/view/base/use-request.ts';
 import { useText } from '#app/shared/view/i18n/use-text.ts';
 import { useLensesStore } from './store.ts';
 import { formatProductName, localizeLensText } from './lens-text.ts';
@@ -20,15 +21,10 @@ const { connectionId, path, mzxid } = defineProps<{
 const { t } = useText();
 const lenses = useLensesStore();
 
-const explanation = shallowRef<ZnodeExplanation | null>(null);
+const { result: explanation, load } = useRequest<ZnodeExplanation | null>();
 const problems = computed(() => lenses.getProblems(connectionId).filter(({ paths }) => paths.includes(path)));
 
-let latestRequestId = 0;
-async function loadExplanation(): Promise<void> {
-  const requestId = ++latestRequestId;
-  const result = await lenses.explain(connectionId, path);
-  if (requestId === latestRequestId) explanation.value = result;
-}
+const loadExplanation = (): Promise<boolean> => load(() => lenses.explain(connectionId, path));
 watch(
   () => lenses.of(connectionId).products.length,
   () => explanation.value ?? void loadExplanation(),

@@ -42,7 +42,6 @@ const lenses = useLensesStore();
   display: block;
   padding: var(--s-1) 0;
   font-weight: normal;
-  text-align: start;
   white-space: normal;
   overflow-wrap: anywhere;
 }

@@ -47,7 +47,7 @@ const formatPaths = (paths: readonly string[]): string => paths.map(formatZnodeP
   <section class="detected" :aria-label="toRegionLabel(t('lenses.view.products.name'))">
     <div class="heading">
       <h3>{{ t('lenses.view.products.name') }}</h3>
-      <span v-if="applications.length > 0" class="muted">{{ number(applications.length) }}</span>
+      <span v-if="applications.length > 0" class="text-note">{{ number(applications.length) }}</span>
       <button type="button" class="link all" @click="workbench.openView(connectionId, 'products')">
         {{ t('detected.showAll') }}
       </button>
@@ -57,24 +57,26 @@ const formatPaths = (paths: readonly string[]): string => paths.map(formatZnodeP
     <ul v-if="applications.length > 0" class="card">
       <li v-for="application in applications" :key="application.id">
         <button type="button" class="row" @click="openDetectedApplication(connectionId, application)">
-          <component :is="application.icon" class="icon" :size="16" :stroke-width="1.75" aria-hidden="true" />
+          <component :is="application.icon" class="muted" :size="16" :stroke-width="1.75" aria-hidden="true" />
           <span class="text">
             <span class="name truncate"
               >{{ application.name }}<ConfidenceBadge :confidence="application.confidence"
             /></span>
-            <span class="muted truncate">{{
+            <span class="text-note truncate">{{
               [application.summary, application.status].filter(Boolean).join(' · ')
             }}</span>
           </span>
-          <span class="mono truncate muted paths" :title="formatPaths(application.paths)">{{
+          <span class="mono truncate text-note paths" :title="formatPaths(application.paths)">{{
             formatPaths(application.paths)
           }}</span>
         </button>
       </li>
     </ul>
-    <p v-else-if="!failure" class="card muted empty">{{ emptyText }}</p>
-    <p v-if="limitNotice" class="muted note">{{ translateBackend(limitNotice) }}</p>
-    <p v-if="listFollowedProducts(connectionId).length > 0" class="muted note">{{ t('detected.followsDecisive') }}</p>
+    <p v-else-if="!failure" class="card text-note empty">{{ emptyText }}</p>
+    <p v-if="limitNotice" class="text-note note">{{ translateBackend(limitNotice) }}</p>
+    <p v-if="listFollowedProducts(connectionId).length > 0" class="text-note note">
+      {{ t('detected.followsDecisive') }}
+    </p>
   </section>
 </template>
 
@@ -120,7 +122,6 @@ li + li {
   gap: 10px;
   width: 100%;
   padding: 6px var(--s-3);
-  text-align: start;
 }
 
 .row:hover {
@@ -131,11 +132,6 @@ li + li {
   outline-offset: -2px;
 }
 
-.icon {
-  flex: none;
-  color: var(--text-muted);
-}
-
 .text {
   display: grid;
   flex: 1;
@@ -144,11 +140,6 @@ li + li {
 
 .name {
   font-weight: var(--weight-medium);
-}
-
-.muted {
-  color: var(--text-muted);
-  font-size: var(--text-sm);
 }
 
 .paths {

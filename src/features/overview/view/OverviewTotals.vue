@@ -33,7 +33,7 @@ const items = computed(() => {
 <template>
   <dl class="totals">
     <div v-for="{ name, term, text } in items" :key="name" v-memo="[text, language]">
-      <dt class="truncate">
+      <dt class="truncate text-note">
         <GlossaryTerm v-if="term" :word="term">{{ t(`overview.totals.${name}`) }}</GlossaryTerm>
         <template v-else>{{ t(`overview.totals.${name}`) }}</template>
       </dt>
@@ -58,11 +58,6 @@ const items = computed(() => {
 .totals > div {
   padding: var(--s-2) var(--s-4) 6px;
   background: var(--bg-sheet);
-}
-
-dt {
-  color: var(--text-muted);
-  font-size: var(--text-sm);
 }
 
 dd {

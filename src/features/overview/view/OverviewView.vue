@@ -116,7 +116,7 @@ watch(isConnected, (connected) => {
       </EnsembleStatusLine>
     </template>
 
-    <div class="sections">
+    <div class="stack gap-4">
       <ul v-if="servers.length > 0" class="cards" :aria-label="t('overview.servers')">
         <OverviewServerCard
           v-for="server in servers"
@@ -152,12 +152,6 @@ watch(isConnected, (connected) => {
 </template>
 
 <style scoped>
-.sections {
-  display: flex;
-  flex-direction: column;
-  gap: var(--s-4);
-}
-
 .cards {
   display: grid;
   grid-template-columns: repeat(auto-fit, minmax(200px, 1fr));

@@ -93,12 +93,14 @@ const enqueueEntry = (): Promise<void> =>
 <template>
   <section class="card" :class="[state, { counts: recipe === 'counter' }]" :aria-label="t(`playground.who.${who}`)">
     <p class="head">
-      <span class="name">{{ t(`playground.who.${who}`) }}</span><span v-if="session" class="mono selectable session">{{
-        session
-      }}</span>
+      <span class="text-strong">{{ t(`playground.who.${who}`) }}</span><span
+        v-if="session"
+        class="mono selectable muted"
+        >{{ session }}</span
+      >
     </p>
-    <p class="state" role="status">{{ statusText }}</p>
-    <p v-if="nodeName || fencingToken" class="details">
+    <p class="state numeric" role="status">{{ statusText }}</p>
+    <p v-if="nodeName || fencingToken" class="details text-note">
       <span v-if="client?.node" class="truncate"
         >{{ t('playground.node') }}
         <button type="button" class="link mono" @click="workbench.openNode(connectionId, client.node)">
@@ -110,7 +112,7 @@ const enqueueEntry = (): Promise<void> =>
       >
     </p>
     <ErrorNote v-if="client?.failure" compact :failure="client.failure" />
-    <div class="actions">
+    <div class="actions hstack wrap">
       <Button
         v-if="recipe === 'counter'"
         size="small"
@@ -171,20 +173,6 @@ const enqueueEntry = (): Promise<void> =>
   justify-content: space-between;
 }
 
-.name {
-  font-weight: var(--weight-strong);
-}
-
-.session,
-.details {
-  color: var(--text-muted);
-  font-size: var(--text-sm);
-}
-
-.state {
-  font-variant-numeric: tabular-nums;
-}
-
 .idle .state,
 .over .state {
   color: var(--text-muted);
@@ -201,9 +189,6 @@ const enqueueEntry = (): Promise<void> =>
 }
 
 .actions {
-  display: flex;
-  flex-wrap: wrap;
-  gap: var(--s-2);
   margin-top: auto;
   padding-top: var(--s-1);
 }

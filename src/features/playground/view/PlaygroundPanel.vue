@@ -54,7 +54,7 @@ onMounted(() => void playground.load(connectionId).catch(() => undefined));
 
 <template>
   <section class="playground" :aria-label="t('playground.label')">
-    <div class="choice">
+    <div class="stack">
       <Select v-model="recipe" :label="t('playground.what')" :options="options" />
       <TextField
         v-model="pathInput"
@@ -88,12 +88,6 @@ onMounted(() => void playground.load(connectionId).catch(() => undefined));
   gap: var(--s-5);
   max-width: 1080px;
   padding: var(--s-2) var(--s-3);
-}
-
-.choice {
-  display: flex;
-  flex-direction: column;
-  gap: var(--s-2);
 }
 
 .clients {

@@ -1,12 +1,10 @@
 <script setup lang="ts">
 /** Shows the expected size and duration of a search before it starts. */
-import { computed, ref, watch } from 'vue';
+import { computed, watch } from 'vue';
 import { useFormat } from '#app/shared/view/i18n/use-format.ts';
 import { useText } from '#app/shared/view/i18n/use-text.ts';
-import { toUiFailure } from '#app/shared/view/stores/backend.ts';
+import { useRequest } from '#app/shared/view/base/use-request.ts';
 import { THROTTLED_SCAN_NODES_PER_SECOND, type ScanController } from './scan-controller.ts';
-
-const COUNT_DEBOUNCE_MS = 400;
 
 const { walk, root, values, live } = defineProps<{
   walk: ScanController;
@@ -16,24 +14,18 @@ const { walk, root, values, live } = defineProps<{
 }>();
 const { t, count } = useText();
 const { span, number } = useFormat();
-const nodeCount = ref<number | 'counting' | 'unknown' | 'missing'>('counting');
-
+const { result, failure, load, loadDebounced } = useRequest<number | 'unknown'>();
+const countNodes = async (): Promise<number | 'unknown'> => (await walk.countNodes(root)) ?? 'unknown';
+void load(countNodes);
 watch(
   () => root,
-  (path, before, onCleanup) => {
-    nodeCount.value = 'counting';
-    const loadCount = async (): Promise<void> => {
-      const result = await walk
-        .countNodes(path)
-        .catch((thrown: unknown) => (toUiFailure(thrown).code === 'NoNode' ? ('missing' as const) : null));
-      if (path === root) nodeCount.value = result ?? 'unknown';
-    };
-    const timer = setTimeout(() => void loadCount(), before === undefined ? 0 : COUNT_DEBOUNCE_MS);
-    onCleanup(() => clearTimeout(timer));
-  },
-  { immediate: true },
+  () => loadDebounced(countNodes),
 );
 
+const nodeCount = computed(() => {
+  if (failure.value === null) return result.value ?? 'counting';
+  return failure.value.code === 'NoNode' ? 'missing' : 'unknown';
+});
 const parts = computed(() => {
   const amount = nodeCount.value;
   const countText =

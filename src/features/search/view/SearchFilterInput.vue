@@ -159,7 +159,7 @@ defineExpose({ focus: () => input.value?.focus() });
           @click="acceptCompletion(choice)"
         >
           <span class="word mono truncate">{{ choice }}</span>
-          <span v-if="!completions.isPath" class="meaning truncate">{{ tryTranslate(`search.words.${choice}`) }}</span>
+          <span v-if="!completions.isPath" class="grow truncate">{{ tryTranslate(`search.words.${choice}`) }}</span>
           <span class="mono">{{ FILTER_KEYWORD_EXAMPLES[choice as FilterKeyword] }}</span>
         </li>
       </ul>
@@ -268,10 +268,6 @@ li[aria-selected='true'] {
 .word {
   min-width: 72px;
   color: var(--accent);
-}
-
-.meaning {
-  flex: 1;
 }
 
 .offers p {

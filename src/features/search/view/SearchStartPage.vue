@@ -48,7 +48,7 @@ const columns = computed(() => [
   <div class="start">
     <div v-for="(lists, at) in columns" :key="at">
       <template v-for="list in lists" :key="list.title">
-        <h2>{{ list.title }}</h2>
+        <h2 class="part-title">{{ list.title }}</h2>
         <button v-for="{ filter, meaning } in list.rows" :key="filter" type="button" @click="emit('fill', filter)">
           <HighlightedFilterText class="truncate" :text="filter" /><span class="meaning truncate">{{ meaning }}</span>
         </button>
@@ -68,9 +68,6 @@ const columns = computed(() => [
 
 h2 {
   margin-top: var(--s-5);
-  color: var(--text-muted);
-  font-size: var(--text-sm);
-  font-weight: var(--weight-strong);
   line-height: var(--row-roomy);
 }
 

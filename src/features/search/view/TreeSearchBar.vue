@@ -46,7 +46,7 @@ onScopeDispose(() => scan.stop());
 </script>
 
 <template>
-  <div class="tree-search">
+  <div class="tree-search hstack wrap">
     <ErrorNote
       v-if="scan.state.phase === 'failed' && scan.state.failure"
       compact
@@ -64,11 +64,7 @@ onScopeDispose(() => scan.stop());
 
 <style scoped>
 .tree-search {
-  display: flex;
   flex: none;
-  flex-wrap: wrap;
-  align-items: center;
-  gap: var(--s-2);
   padding: 0 var(--s-2) 6px;
 }
 

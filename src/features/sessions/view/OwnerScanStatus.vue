@@ -30,7 +30,7 @@ const scan = (): void => void sessions.scan(report.connectionId, true);
   <ErrorNote v-if="state.scanFailure" :failure="state.scanFailure" :title="t('sessions.scan.failed')">
     <Button size="small" @click="scan">{{ t('common.retry') }}</Button>
   </ErrorNote>
-  <p v-if="state.scannedNodes !== null" class="status">
+  <p v-if="state.scannedNodes !== null" class="status hstack gap-3 muted">
     <Spinner />
     <span v-if="report.nodeCount === null">{{ count('sessions.scan.progress', state.scannedNodes) }}</span>
     <span v-else>{{ count('sessions.scan.progressOf', state.scannedNodes, { total: number(report.nodeCount) }) }}</span>
@@ -43,7 +43,7 @@ const scan = (): void => void sessions.scan(report.connectionId, true);
     :action="canFindMore ? t('sessions.scan.start') : undefined"
     @action="scan"
   />
-  <p v-if="report.scannedAtMs !== null && report.scannedPaths.length > 0" class="status">
+  <p v-if="report.scannedAtMs !== null && report.scannedPaths.length > 0" class="status hstack gap-3 muted">
     <span>{{ t('sessions.scan.time', { time: time(report.scannedAtMs) }) }}</span>
     <button v-if="!canFindMore && state.scannedNodes === null" type="button" class="link" :title="cost" @click="scan">
       {{ t('sessions.scan.again') }}
@@ -53,10 +53,6 @@ const scan = (): void => void sessions.scan(report.connectionId, true);
 
 <style scoped>
 .status {
-  display: flex;
-  align-items: center;
-  gap: var(--s-3);
   padding: var(--s-2) 0;
-  color: var(--text-muted);
 }
 </style>

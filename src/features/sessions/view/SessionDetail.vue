@@ -81,8 +81,8 @@ const open = (path: string): void => workbench.openNode(connectionId, path);
     :address="client?.address ?? undefined"
     @close="sessions.select(connectionId, null)"
   >
-    <p v-if="!client && !hasEnded" class="muted">{{ t('sessions.detail.endedUnknown') }}</p>
-    <p v-if="isNameInferred" class="muted">{{ t('sessions.detail.nameInferred') }}</p>
+    <p v-if="!client && !hasEnded" class="text-note">{{ t('sessions.detail.endedUnknown') }}</p>
+    <p v-if="isNameInferred" class="text-note">{{ t('sessions.detail.nameInferred') }}</p>
     <DetailSection :fields="rows" />
     <template v-if="client">
       <DetailSection
@@ -96,13 +96,13 @@ const open = (path: string): void => workbench.openNode(connectionId, path);
             </button>
           </li>
         </ul>
-        <p v-else class="muted">
+        <p v-else class="text-note">
           {{ t(client.ephemerals === null ? 'sessions.detail.nodesUnknown' : 'sessions.detail.noNodes') }}
         </p>
-        <p v-if="state.paths && (client.ephemerals ?? 0) > state.paths.nodes.length" class="muted">
+        <p v-if="state.paths && (client.ephemerals ?? 0) > state.paths.nodes.length" class="text-note">
           {{ count('common.andMore', (client.ephemerals ?? 0) - state.paths.nodes.length) }}
         </p>
-        <p v-if="client.ephemerals !== null && !client.countsAllEphemerals" class="muted">
+        <p v-if="client.ephemerals !== null && !client.countsAllEphemerals" class="text-note">
           {{ t('sessions.detail.nodesPartial') }}
         </p>
       </DetailSection>
@@ -117,9 +117,9 @@ const open = (path: string): void => workbench.openNode(connectionId, path);
             </button>
           </li>
         </ul>
-        <p v-else-if="state.paths?.watched" class="muted">{{ t('sessions.detail.noWatches') }}</p>
+        <p v-else-if="state.paths?.watched" class="text-note">{{ t('sessions.detail.noWatches') }}</p>
         <template v-else>
-          <p class="muted">{{ t('sessions.detail.warning') }}</p>
+          <p class="text-note">{{ t('sessions.detail.warning') }}</p>
           <Button
             size="small"
             class="list"
@@ -129,7 +129,7 @@ const open = (path: string): void => workbench.openNode(connectionId, path);
           >
           <IncompleteNote :reasons="state.watchesIncomplete" />
         </template>
-        <p v-if="state.paths?.watched && (client.watches ?? 0) > state.paths.watched.length" class="muted">
+        <p v-if="state.paths?.watched && (client.watches ?? 0) > state.paths.watched.length" class="text-note">
           {{ count('common.andMore', (client.watches ?? 0) - state.paths.watched.length) }}
         </p>
         <ErrorNote
@@ -139,17 +139,12 @@ const open = (path: string): void => workbench.openNode(connectionId, path);
           :title="t('sessions.detail.listFailed')"
         />
       </DetailSection>
-      <p v-if="!client.own" class="muted">{{ t('sessions.detail.cannotEnd') }}</p>
+      <p v-if="!client.own" class="text-note">{{ t('sessions.detail.cannotEnd') }}</p>
     </template>
   </DetailPane>
 </template>
 
 <style scoped>
-.muted {
-  color: var(--text-muted);
-  font-size: var(--text-sm);
-}
-
 .paths li {
   display: flex;
   align-items: center;

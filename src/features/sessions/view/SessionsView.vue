@@ -180,11 +180,11 @@ runWhileOnScreen(
           }}</span></template
         >
         <template #since="{ row }">
-          <span v-if="row.connected === false" class="error">{{ t('sessions.gone') }}</span>
+          <span v-if="row.connected === false" class="text-danger">{{ t('sessions.gone') }}</span>
           <template v-else>{{ row.sinceMs === null ? '' : span(report.atMs - row.sinceMs) }}</template>
         </template>
         <template #load="{ row }">
-          <span v-if="row.connected === false" class="error">{{ formatExpiry(row) }}</span>
+          <span v-if="row.connected === false" class="text-danger">{{ formatExpiry(row) }}</span>
           <span v-else-if="row.requests !== null" class="load">
             <ProportionBar :share="getSessionRequestLoad(row) / maxLoad" />
             <span class="figure">{{ number(Math.round(getSessionRequestLoad(row) * 10) / 10) }}</span>
@@ -197,7 +197,7 @@ runWhileOnScreen(
         drawing="empty"
         :text="t(report.gap === null ? 'sessions.none' : 'sessions.noneIdentified')"
       />
-      <p v-if="report.more > 0" class="scan-note">{{ count('sessions.more', report.more) }}</p>
+      <p v-if="report.more > 0" class="scan-note muted">{{ count('sessions.more', report.more) }}</p>
     </template>
     <template #detail
       ><SessionDetail
@@ -221,17 +221,8 @@ strong {
   min-width: 0;
 }
 
-.muted,
-.scan-note {
-  color: var(--text-muted);
-}
-
 .scan-note {
   padding: var(--s-1) 0;
-}
-
-.error {
-  color: var(--danger);
 }
 
 .load {

@@ -118,12 +118,12 @@ function confirmDelete(snapshot: SubtreeSnapshot): void {
       ><span :title="dateTime(row.atMs)">{{ shortTime(row.atMs, Date.now()) }}</span></template
     >
     <template #state="{ row }"
-      ><span :class="{ warning: !row.content?.zxid && !isRunning(row) }" :title="describeState(row)">{{
+      ><span :class="{ 'text-warning': !row.content?.zxid && !isRunning(row) }" :title="describeState(row)">{{
         describeState(row)
       }}</span></template
     >
     <template #actions="{ row }">
-      <span class="actions" @click.stop>
+      <span class="hstack gap-1" @click.stop>
         <Button v-if="row.content" size="small" :disabled="!isLive" @click="actions.restore(row, connectionId, path)">{{
           t('snapshots.actions.restore')
         }}</Button>
@@ -145,15 +145,3 @@ function confirmDelete(snapshot: SubtreeSnapshot): void {
     @confirm="confirmDelete(deleting)"
   />
 </template>
-
-<style scoped>
-.actions {
-  display: flex;
-  align-items: center;
-  gap: var(--s-1);
-}
-
-.warning {
-  color: var(--warning);
-}
-</style>

@@ -4,22 +4,16 @@ import { defineStore } from 'pinia';
 import { computed, shallowRef, watch } from 'vue';
 import { isSameTarget } from '#app/connections/contract/target.ts';
 import { useConnectionsStore } from '#app/connections/view/stores/connections.ts';
-import type { Failure } from '#app/shared/contract/shapes.ts';
-import { getBackend, onHostReconnect, toUiFailure } from '#app/shared/view/stores/backend.ts';
+import { useRequest } from '#app/shared/view/base/use-request.ts';
+import { getBackend, onHostReconnect } from '#app/shared/view/stores/backend.ts';
 import type { SubtreeSnapshot } from '../contract.ts';
 
 export const useSnapshotsStore = defineStore('snapshots', () => {
   const all = shallowRef<readonly SubtreeSnapshot[]>([]);
-  const failure = shallowRef<Failure | null>(null);
-
-  async function reload(): Promise<void> {
-    try {
-      all.value = await getBackend().call('snapshots.list', {});
-      failure.value = null;
-    } catch (thrown) {
-      failure.value = toUiFailure(thrown);
-    }
-  }
+  const { failure, attempt } = useRequest();
+  // A restore waits for this list, so a later reload must not cancel it.
+  const reload = (): Promise<boolean> =>
+    attempt(async () => (all.value = await getBackend().call('snapshots.list', {})));
 
   /** @throws ApiError if the ensemble does not respond. */
   const listOwnIds = async (connectionId: string): Promise<ReadonlySet<string>> =>
@@ -46,28 +40,19 @@ export const useSnapshotsStore = defineStore('snapshots', () => {
 export function useOwnSnapshots(connectionId: string) {
   const connections = useConnectionsStore();
   const store = useSnapshotsStore();
-  const ids = shallowRef<ReadonlySet<string> | null>(null);
-  const failure = shallowRef<Failure | null>(null);
+  const { result: ids, failure, load, clear } = useRequest<ReadonlySet<string>>({ keepsResult: true });
   const candidates = computed(() => {
     const target = connections.byId.get(connectionId)?.target;
     return store.all.filter((snapshot) => target !== undefined && isSameTarget(snapshot.target, target));
   });
   // A new session may have reached another ensemble at the same address.
   const sessionId = computed(() => connections.byId.get(connectionId)?.sessionId);
-  let generation = 0;
 
   watch(
     [() => candidates.value.map(({ id }) => id).join(), sessionId],
-    async (now, before) => {
-      const current = ++generation;
-      if (now[1] !== before[1]) ids.value = null;
-      failure.value = null;
-      try {
-        const found = candidates.value.length === 0 ? new Set<string>() : await store.listOwnIds(connectionId);
-        if (current === generation) ids.value = found;
-      } catch (thrown) {
-        if (current === generation) failure.value = toUiFailure(thrown);
-      }
+    (now, before) => {
+      if (now[1] !== before[1]) clear();
+      void load(async () => (candidates.value.length === 0 ? new Set<string>() : store.listOwnIds(connectionId)));
     },
     { immediate: true },
   );

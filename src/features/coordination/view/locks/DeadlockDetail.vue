@@ -49,7 +49,7 @@ const formatLockName = (path: string): string => formatZnodeLabel(getLockDisplay
         <p>
           <strong>{{ escapeForDisplay(getParticipantName(link.holder)) }}</strong>
           {{ ' ' }}
-          <span class="mono machine">{{ getParticipantHost(link.holder) }}</span>
+          <span class="mono muted">{{ getParticipantHost(link.holder) }}</span>
         </p>
         <button type="button" class="holds" @click="workbench.openNode(connectionId, link.path)">
           {{ t('coordination.locks.ring.holds', { path: formatLockName(link.path) }) }}
@@ -60,15 +60,15 @@ const formatLockName = (path: string): string => formatZnodeLabel(getLockDisplay
       </li>
     </ol>
     <DetailSection :title="t('coordination.locks.ring.toEnd')">
-      <p class="text">{{ t('coordination.locks.ring.howToEnd') }}</p>
-      <div class="buttons">
+      <p class="muted">{{ t('coordination.locks.ring.howToEnd') }}</p>
+      <div class="buttons hstack wrap">
         <Button v-for="link in cycle" :key="link.path" size="small" @click="emit('show', link.path)">
           {{ t('coordination.locks.ring.showLock', { name: formatLockName(link.path) }) }}
         </Button>
       </div>
     </DetailSection>
     <DetailSection :title="t('coordination.locks.ring.again')"
-      ><p class="text">{{ t('coordination.locks.ring.howNotAgain') }}</p></DetailSection
+      ><p class="muted">{{ t('coordination.locks.ring.howNotAgain') }}</p></DetailSection
     >
   </DetailPane>
 </template>
@@ -81,16 +81,10 @@ li {
   padding-bottom: var(--s-4);
 }
 
-.machine,
-.text {
-  color: var(--text-muted);
-}
-
 .holds,
 .wants {
   padding: 2px 0 2px var(--s-3);
   border-inline-start: 1.5px solid var(--text-muted);
-  text-align: start;
 }
 
 .wants {
@@ -99,9 +93,6 @@ li {
 }
 
 .buttons {
-  display: flex;
-  flex-wrap: wrap;
-  gap: var(--s-2);
   margin-top: var(--s-2);
 }
 </style>

@@ -142,7 +142,7 @@ function breakLock(): void {
     </DetailSection>
     <DetailSection v-if="canBreak" :title="t('coordination.locks.detail.ifUrgent')">
       <p class="consequence">{{ consequence }}</p>
-      <div class="buttons">
+      <div class="hstack wrap">
         <Button
           class="harmful"
           size="small"
@@ -158,11 +158,6 @@ function breakLock(): void {
 </template>
 
 <style scoped>
-.buttons {
-  display: flex;
-  flex-wrap: wrap;
-  gap: var(--s-2);
-}
 .open {
   flex: none;
 }

@@ -48,7 +48,7 @@ function describeParticipant(participant: RecipeParticipantDetails, at: number, 
           at - lock.holders.length + 1
         }}</template></span
       >
-      <div class="says">
+      <div class="grow">
         <button
           type="button"
           class="name"
@@ -63,7 +63,7 @@ function describeParticipant(participant: RecipeParticipantDetails, at: number, 
             )
           }}
         </button>
-        <p v-if="hasServers && participant.session !== null" class="mono where">
+        <p v-if="hasServers && participant.session !== null" class="mono text-note">
           <button
             type="button"
             class="client"
@@ -73,7 +73,7 @@ function describeParticipant(participant: RecipeParticipantDetails, at: number, 
             {{ formatAddressAndSession(participant) }}
           </button>
         </p>
-        <p v-else class="mono where">{{ formatAddressAndSession(participant) }}</p>
+        <p v-else class="mono text-note">{{ formatAddressAndSession(participant) }}</p>
         <p v-if="participant.connected === false" class="gone">
           <span>{{ t('coordination.locks.detail.noConnection') }}</span><strong
             v-if="formatTimeToExpiry(participant)"
@@ -90,17 +90,17 @@ function describeParticipant(participant: RecipeParticipantDetails, at: number, 
           v-else-if="
             hasServers && participant.session !== null && participant.connected === null && at < lock.holders.length
           "
-          class="where"
+          class="text-note"
         >
           {{ t('coordination.locks.detail.connectionUnknown') }}
         </p>
-        <p v-else-if="participant.connected && at < lock.holders.length" class="where">
+        <p v-else-if="participant.connected && at < lock.holders.length" class="text-note">
           {{ t('coordination.locks.detail.connected', { server: participant.server ?? '' }) }}
         </p>
       </div>
     </li>
   </ol>
-  <p v-if="lock.waitingTotal > lock.waiting.length" class="more">
+  <p v-if="lock.waitingTotal > lock.waiting.length" class="muted">
     {{ count('coordination.locks.detail.moreWait', lock.waitingTotal - lock.waiting.length) }}
   </p>
 </template>
@@ -140,19 +140,12 @@ li:not(:last-child)::before {
   color: var(--text-on-accent);
 }
 
-.says {
-  flex: 1;
-  min-width: 0;
-}
-
 .name {
-  text-align: start;
   overflow-wrap: anywhere;
 }
 
 .client {
   color: var(--accent);
-  text-align: start;
 }
 
 .client:hover,
@@ -164,19 +157,10 @@ li:not(:last-child)::before {
   font-weight: var(--weight-strong);
 }
 
-.where {
-  color: var(--text-muted);
-  font-size: var(--text-sm);
-}
-
 .gone {
   display: flex;
   justify-content: space-between;
   color: var(--danger);
   font-size: var(--text-sm);
-}
-
-.more {
-  color: var(--text-muted);
 }
 </style>

@@ -249,7 +249,7 @@ function showFinding(finding: Finding): void {
     >
       <template #holder="{ row }"
         ><ConfidenceBadge class="leading-badge" :confidence="row.confidence" /><span
-          :class="{ error: isHolderDisconnected(row) || isDeadlocked(row), free: row.holdersTotal === 0 }"
+          :class="{ 'text-danger': isHolderDisconnected(row) || isDeadlocked(row), free: row.holdersTotal === 0 }"
           >{{ formatHolder(row) }}</span
         ></template
       >
@@ -293,9 +293,5 @@ function showFinding(finding: Finding): void {
 /* The badge comes first, so that a truncated cell still shows it. */
 .leading-badge.confidence {
   margin: 0 var(--s-2) 0 0;
-}
-
-.error {
-  color: var(--danger);
 }
 </style>

@@ -3,20 +3,17 @@
  * A dialog that adds a service instance to a service registry by hand, for an instance that does not register itself.
  * It shows a preview of the znode before creating it.
  */
-import { computed, ref, shallowRef } from 'vue';
-import type { Failure } from '#app/shared/contract/shapes.ts';
+import { computed, ref } from 'vue';
 import { unescapeDisplayText, escapeForDisplay } from '#core/model/display-escape.ts';
 import { getParentPath } from '#core/model/znode-path.ts';
 import { usePathValidator } from '#app/shared/view/i18n/use-path-validator.ts';
 import { useText } from '#app/shared/view/i18n/use-text.ts';
-import { toUiFailure } from '#app/shared/view/stores/backend.ts';
 import { formatZnodePath } from '#core/values/readable-names.ts';
 import type { DetectedRecipe } from '../store.ts';
 import { useZnodeOperationsStore } from '#app/jobs/view/stores/node-jobs.ts';
 import { useToastsStore } from '#app/shared/view/stores/toasts.ts';
-import Button from '#app/shared/view/components/base/Button.vue';
 import Checkbox from '#app/shared/view/components/base/Checkbox.vue';
-import Dialog from '#app/shared/view/components/base/Dialog.vue';
+import FormDialog from '#app/shared/view/components/base/FormDialog.vue';
 import TextField from '#app/shared/view/components/base/TextField.vue';
 import CreateNodeNotes from '#app/acl/view/CreateNodeNotes.vue';
 import NewNodeAclFields from '#app/acl/view/NewNodeAclFields.vue';
@@ -40,14 +37,11 @@ const access = useZnodeEditRestrictions(
   () => connectionId,
   () => '/',
 );
-const open = computed({ get: () => true, set: (next) => next || emit('close') });
 
 const folderInput = ref<string>(escapeForDisplay(first));
 const address = ref<string>('');
 const persistent = ref<boolean>(true);
 const submitted = ref<boolean>(false);
-const busy = ref<boolean>(false);
-const failure = shallowRef<Failure | null>(null);
 
 // Returns true if the service's instances use a format that this dialog cannot write. For example, an instance of a
 // Dubbo application needs a special payload.
@@ -105,11 +99,9 @@ const aclForm = useNewNodeAcl({
   createsParents: () => true,
 });
 
-async function register(): Promise<void> {
+async function register(): Promise<boolean> {
   submitted.value = true;
-  if (node.value === null || busy.value || !access.value.canWrite || !aclForm.ready.value) return;
-  busy.value = true;
-  failure.value = null;
+  if (node.value === null) return false;
   try {
     const { path, value } = node.value;
     const { recovered } = await jobs.create({
@@ -124,64 +116,46 @@ async function register(): Promise<void> {
     const message = t(recovered ? 'node.create.recovered' : 'node.create.created', { path });
     toasts.show(message, 'success', undefined, connectionId);
     emit('registered', path);
-    emit('close');
-  } catch (thrown) {
-    failure.value = toUiFailure(thrown);
+    return true;
+  } catch (error) {
     void aclForm.refresh();
-  } finally {
-    busy.value = false;
+    throw error;
   }
 }
 </script>
 
 <template>
-  <Dialog
-    v-model:open="open"
-    persistent
+  <FormDialog
     :title="t('coordination.services.register.title', { name: access.connectionName })"
     :width="560"
+    :submit="t('coordination.services.register.submit')"
+    :action="register"
+    :disabled="!access.canWrite || !aclForm.ready.value"
+    :failure-title="({ retrySafe }) => t(retrySafe ? 'node.create.failed' : 'node.create.unconfirmed')"
+    @close="emit('close')"
   >
-    <form class="form" @submit.prevent="register">
-      <TextField
-        v-model="folderInput"
-        mono
-        :label="t('coordination.services.register.folder')"
-        :suggestions="suggestions"
-        :problem="submitted ? folderProblem : undefined"
-      />
-      <TextField
-        v-model="address"
-        mono
-        :label="t('coordination.services.register.address')"
-        :hint="addressHint"
-        :problem="submitted && !folderProblem && !node ? addressHint : undefined"
-      />
-      <Checkbox
-        v-model="persistent"
-        :label="t('coordination.services.register.persistent')"
-        :hint="t('coordination.services.register.persistentHint')"
-      />
-      <DetailSection v-if="node" :fields="preview" />
-      <NewNodeAclFields v-if="node" :form="aclForm" />
-      <p>{{ t('coordination.services.register.afterwards') }}</p>
-      <button type="submit" hidden />
-    </form>
-    <template v-if="failure || aclForm.hasWarnings.value" #confirm>
-      <CreateNodeNotes :form="aclForm" :failure="failure" />
-    </template>
-    <template #footer>
-      <Button @click="emit('close')">{{ t('common.cancel') }}</Button>
-      <Button variant="primary" :busy="busy" :disabled="!access.canWrite || !aclForm.ready.value" @click="register">
-        {{ t('coordination.services.register.submit') }}
-      </Button>
-    </template>
-  </Dialog>
+    <TextField
+      v-model="folderInput"
+      mono
+      :label="t('coordination.services.register.folder')"
+      :suggestions="suggestions"
+      :problem="submitted ? folderProblem : undefined"
+    />
+    <TextField
+      v-model="address"
+      mono
+      :label="t('coordination.services.register.address')"
+      :hint="addressHint"
+      :problem="submitted && !folderProblem && !node ? addressHint : undefined"
+    />
+    <Checkbox
+      v-model="persistent"
+      :label="t('coordination.services.register.persistent')"
+      :hint="t('coordination.services.register.persistentHint')"
+    />
+    <DetailSection v-if="node" :fields="preview" />
+    <NewNodeAclFields v-if="node" :form="aclForm" />
+    <p>{{ t('coordination.services.register.afterwards') }}</p>
+    <template v-if="aclForm.hasWarnings.value" #confirm><CreateNodeNotes :form="aclForm" :failure="null" /></template>
+  </FormDialog>
 </template>
-
-<style scoped>
-.form {
-  display: flex;
-  flex-direction: column;
-  gap: var(--s-3);
-}
-</style>

@@ -106,7 +106,7 @@ const isHidden = (name: string): boolean => isSecretName(name) && !revealedSecre
     <DetailSection v-if="metadata.length > 0" :title="t('coordination.services.detail.says')">
       <dl>
         <template v-for="{ name, value } in metadata" :key="name">
-          <dt>{{ escapeForDisplay(name) }}</dt>
+          <dt class="muted">{{ escapeForDisplay(name) }}</dt>
           <dd v-if="isHidden(name)">
             {{ t('coordination.services.detail.hidden') }}
             <button type="button" class="link" @click="revealedSecrets = new Set([...revealedSecrets, name])">
@@ -121,11 +121,11 @@ const isHidden = (name: string): boolean => isSecretName(name) && !revealedSecre
       <p>
         {{ loadBalancingText }}
       </p>
-      <p class="after">{{ t('coordination.services.choice.unmeasured') }}</p>
+      <p class="muted">{{ t('coordination.services.choice.unmeasured') }}</p>
     </DetailSection>
     <DetailSection>
-      <p v-if="access.canWrite && isProvider" class="after">{{ t('coordination.services.detail.afterwards') }}</p>
-      <div class="buttons">
+      <p v-if="access.canWrite && isProvider" class="muted">{{ t('coordination.services.detail.afterwards') }}</p>
+      <div class="buttons hstack wrap">
         <Button
           v-if="instance.session !== null && access.capabilities.servers"
           size="small"
@@ -153,20 +153,12 @@ dl {
 }
 
 dt,
-.after {
-  color: var(--text-muted);
-}
-
-dt,
 dd {
   min-width: 0;
   overflow-wrap: anywhere;
 }
 
 .buttons {
-  display: flex;
-  flex-wrap: wrap;
-  gap: var(--s-2);
   margin-top: var(--s-2);
 }
 

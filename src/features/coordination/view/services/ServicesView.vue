@@ -216,7 +216,7 @@ function selectNewInstance(path: string): void {
           >{{ describeApplications(row.service.dubbo)
           }}<ConfidenceBadge :confidence="row.service.dubbo.exportConfidence"
         /></span>
-        <span v-else class="error">{{ t('coordination.services.none') }}</span>
+        <span v-else class="text-danger">{{ t('coordination.services.none') }}</span>
       </template>
       <template #state="{ row }"
         ><span v-if="row.instance" class="state" :class="getServiceInstanceState(row.instance)">{{
@@ -259,10 +259,6 @@ function selectNewInstance(path: string): void {
 <style scoped>
 .id {
   color: var(--text-faint);
-}
-
-.error {
-  color: var(--danger);
 }
 
 .state::before {

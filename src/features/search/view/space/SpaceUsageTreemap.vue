@@ -3,7 +3,8 @@
  * Shows the parts of a subtree as a treemap. A click selects a tile and a double click drills down. The table below
  * offers the same actions by keyboard.
  */
-import { computed, onBeforeUnmount, onMounted, ref, useTemplateRef } from 'vue';
+import { useResizeObserver } from '@vueuse/core';
+import { computed, ref, useTemplateRef } from 'vue';
 import NodeName from '#app/shared/view/components/base/NodeName.vue';
 import { formatZnodeLabel } from '#core/values/readable-names.ts';
 import type { SubtreeSize } from '../../contract.ts';
@@ -32,9 +33,7 @@ const { t } = useText();
 const { bytes, number } = useFormat();
 const map = useTemplateRef<HTMLElement>('map');
 const width = ref<number>(800);
-const observer = new ResizeObserver(([entry]) => (width.value = entry?.contentRect.width || width.value));
-onMounted(() => map.value && observer.observe(map.value));
-onBeforeUnmount(() => observer.disconnect());
+useResizeObserver(map, ([entry]) => (width.value = entry?.contentRect.width || width.value));
 
 const toRelativePath = (path: string): string => path.slice(whole.path.length).replace(/^\//, '');
 const tiles = computed(() => {
