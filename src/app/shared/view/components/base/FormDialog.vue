@@ -30,6 +30,7 @@ const {
   failure = null,
   failureTitle = undefined,
   persistent = true,
+  ignoresEnter = false,
 } = defineProps<{
   title: string;
   /** The label of the main button. Without it, the dialog can only be closed. */
@@ -48,6 +49,8 @@ const {
   /** Names the operation that failed. */
   failureTitle?: string | ((failure: Failure) => string) | undefined;
   persistent?: boolean | undefined;
+  /** Whether Enter in a field of the body does nothing. Set this if the fields shape a preview that must be read. */
+  ignoresEnter?: boolean | undefined;
 }>();
 const emit = defineEmits<{ close: [] }>();
 const { t } = useText();
@@ -81,8 +84,8 @@ function submitForm(): void {
 }
 
 /** An Enter key that is still held from opening the dialog must not submit it. */
-function ignoreHeldEnter(event: KeyboardEvent): void {
-  if (event.repeat && event.target instanceof HTMLInputElement) event.preventDefault();
+function filterEnter(event: KeyboardEvent, isIgnored = false): void {
+  if ((isIgnored || event.repeat) && event.target instanceof HTMLInputElement) event.preventDefault();
 }
 
 watch(failureNote, (note) => note?.scrollIntoView({ block: 'nearest' }));
@@ -93,7 +96,13 @@ defineExpose({ submit: submitForm, clearFailure: request.clear });
 <template>
   <Dialog :title="title" :persistent="persistent" @close="emit('close')">
     <template #header><slot name="header" /></template>
-    <form :id="formId" class="stack gap-3" novalidate @submit.prevent="submitForm" @keydown.enter="ignoreHeldEnter">
+    <form
+      :id="formId"
+      class="stack gap-3"
+      novalidate
+      @submit.prevent="submitForm"
+      @keydown.enter="filterEnter($event, ignoresEnter)"
+    >
       <slot :busy="isBusy" />
       <div v-if="shownFailure" ref="failureNote">
         <ErrorNote
@@ -105,7 +114,7 @@ defineExpose({ submit: submitForm, clearFailure: request.clear });
       </div>
     </form>
     <template v-if="confirmation || $slots['confirm']" #confirm>
-      <form class="stack" @submit.prevent="submitForm">
+      <form class="stack" @submit.prevent="submitForm" @keydown.enter="filterEnter">
         <slot name="confirm" />
         <TypedConfirmation v-if="confirmation" v-model="typedName" :of="confirmation" />
       </form>
@@ -114,8 +123,10 @@ defineExpose({ submit: submitForm, clearFailure: request.clear });
       <div v-if="$slots['aside']" class="hstack grow"><slot name="aside" :run="run" :blocked="isBlocked" /></div>
       <Button data-cancel @click="emit('close')">{{ cancel ?? t(submit ? 'common.cancel' : 'common.close') }}</Button>
       <slot name="buttons" :run="run" :blocked="isBlocked" />
+      <!-- The key replaces a button that becomes destructive, so that it does not keep the focus. -->
       <Button
         v-if="submit"
+        :key="String(danger)"
         type="submit"
         :form="formId"
         :variant="danger ? 'danger' : 'primary'"
