@@ -1,9 +1,13 @@
-/** Tests that the dialogs that create znodes show the inherited ACL and never fall back to an open one. */
+/**
+ * Tests that the dialogs that create znodes show the inherited ACL and never fall back to an open one, and that a form
+ * dialog writes only when the user means it.
+ */
 
 import type { Locator, Page } from 'playwright-core';
 import { expect, onTestFinished, test } from 'vitest';
 import { formatAcl, parseAcl, type Acl } from '../../src/core/model/acl.ts';
 import { startCreateRequestFaultProxy } from '../support/create-fault-proxy.ts';
+import { startFaultProxy } from '../support/fault-proxy.ts';
 import { describeWithPrerequisites } from '../support/requirements.ts';
 import { captureScreenshotVariants } from './support/browser.ts';
 import { setUpBrowserSuite } from './support/suite.ts';
@@ -16,6 +20,20 @@ import {
   getToast,
   waitForEditorText,
 } from './support/workbench.ts';
+
+/** Returns a function that counts the calls of a command that the page has sent from now on. */
+async function countCalls(page: Page, command: string): Promise<() => Promise<number>> {
+  const counter = await page.evaluateHandle((text) => {
+    const state = { calls: 0 };
+    const send: WebSocket['send'] = Reflect.get(WebSocket.prototype, 'send');
+    WebSocket.prototype.send = function (this: WebSocket, frame: Uint8Array<ArrayBuffer>): void {
+      if (new TextDecoder().decode(frame).includes(text)) state.calls += 1;
+      send.call(this, frame);
+    };
+    return state;
+  }, command);
+  return () => counter.evaluate(({ calls }) => calls);
+}
 
 describeWithPrerequisites(['java', 'zookeeper', 'kazoo', 'chromium'], 'creating znodes in the UI', () => {
   const suite = setUpBrowserSuite();
@@ -133,5 +151,50 @@ describeWithPrerequisites(['java', 'zookeeper', 'kazoo', 'chromium'], 'creating 
     await dialog.getByRole('button', { name: 'Create anyway' }).click();
     await getToast(page, 'Created /queue/job-0000000002').waitFor();
     expect((await suite.other.children('/queue')).sort()).toEqual(['job-0000000000', 'job-0000000002', 'other']);
+  });
+
+  test('a form dialog writes once, only after its confirmation, and always reports a failure', async () => {
+    await using proxy = await startFaultProxy({ port: suite.server.clientPort });
+    for (const path of ['/draft', '/taken']) await suite.other.create(path, '');
+    const { page, app } = await suite.open(proxy.connectString, { environment: 'production', readOnly: false });
+    await clickTreeRowMenuItem(page, '/draft', 'Rename');
+    const dialog = page.getByRole('dialog', { name: 'Rename draft' });
+    const name = dialog.getByLabel('Name', { exact: true });
+    const confirmation = dialog.getByLabel(/^Type “draft” to confirm/);
+    const button = dialog.getByRole('button', { name: 'Rename' });
+    await confirmation.waitFor();
+    const countRenames = await countCalls(page, 'node.rename');
+
+    await name.fill('taken');
+    await name.press('Enter');
+    await confirmation.fill('draf');
+    await confirmation.press('Enter');
+    expect([await button.isDisabled(), await countRenames()]).toEqual([true, 0]);
+
+    // While a key is down, each further `down` is an automatic repeat.
+    await page.keyboard.down('Enter');
+    await confirmation.fill('draft');
+    for (const field of [confirmation, name]) {
+      await field.focus();
+      await page.keyboard.down('Enter');
+    }
+    await page.keyboard.up('Enter');
+    expect([await button.isDisabled(), await countRenames()]).toEqual([false, 0]);
+
+    proxy.blackhole('toServer');
+    await confirmation.press('Enter');
+    await confirmation.press('Enter');
+    expect(await countRenames()).toBe(1);
+    await proxy.heal();
+    await dialog.getByText('The znode was not renamed').waitFor();
+    expect([await name.inputValue(), await confirmation.inputValue()]).toEqual(['taken', 'draft']);
+    await captureScreenshotVariants(app, page, 'rename-failed');
+
+    proxy.blackhole('toServer');
+    await button.click();
+    await dialog.getByRole('button', { name: 'Cancel' }).click();
+    await dialog.waitFor({ state: 'detached' });
+    await proxy.heal();
+    await getToast(page, 'Rename draft').waitFor();
   });
 });

@@ -156,8 +156,8 @@ export const EDIT_ACTIONS: ModelActions = {
       const { page } = driver;
       await selectRow(driver, path);
       await page.keyboard.press('F2');
-      await page.locator('#rename-node p.muted').waitFor();
-      await page.locator('#rename-node input').fill(name);
+      await page.locator('[role=dialog] p.text-note').waitFor();
+      await page.getByRole('dialog').getByLabel('Name', { exact: true }).fill(name);
       await clickDialogButton(driver, 'Rename');
       await expectMove(driver, path, posix.join(path, '..', name));
     },

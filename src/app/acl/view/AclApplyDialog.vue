@@ -6,19 +6,18 @@
 import { computed, ref } from 'vue';
 import { risksLockout } from '#core/model/acl-change.ts';
 import { getZnodeName } from '#core/model/znode-path.ts';
-import { formatZnodeLabel, matchesTypedZnodeName } from '#core/values/readable-names.ts';
 import { useText } from '../../shared/view/i18n/use-text.ts';
 import { sumZnodeCounts, type AssessedAclChange } from './stores/acl-preview.ts';
-import Button from '../../shared/view/components/base/Button.vue';
 import Checkbox from '../../shared/view/components/base/Checkbox.vue';
-import Dialog from '../../shared/view/components/base/Dialog.vue';
-import TextField from '../../shared/view/components/base/TextField.vue';
+import FormDialog from '../../shared/view/components/base/FormDialog.vue';
 import AclWarnings from './AclWarnings.vue';
 import type { ZnodeEditRestrictions } from '../../znodes/view/use-znode-edit-restrictions.ts';
 import { estimateUndoBytes } from '#core/model/undo-size.ts';
 import HistorySpaceWarning from '../../history/view/HistorySpaceWarning.vue';
+import { getProductionConfirmation } from '../../connections/view/stores/connections.ts';
 
-const { path, access, changes } = defineProps<{
+const { changes } = defineProps<{
+  connectionId: string;
   path: string;
   access: ZnodeEditRestrictions;
   changes: readonly AssessedAclChange[];
@@ -26,57 +25,25 @@ const { path, access, changes } = defineProps<{
 const emit = defineEmits<{ confirm: []; close: [] }>();
 const { t, count } = useText();
 
-const open = computed({ get: () => true, set: (next) => next || emit('close') });
-const typedName = ref<string>('');
 const lockoutAccepted = ref<boolean>(false);
-const name = computed(() => getZnodeName(path) || '/');
 const total = computed(() => sumZnodeCounts(changes));
 const locksOut = computed(() => changes.some(({ assessment }) => risksLockout(assessment)));
-const canConfirm = computed(
-  () =>
-    (!locksOut.value || lockoutAccepted.value) &&
-    (!access.production || matchesTypedZnodeName(typedName.value, name.value)),
-);
 </script>
 
 <template>
-  <Dialog
-    v-model:open="open"
-    persistent
+  <FormDialog
     :width="560"
     :title="count('aclEditor.confirmTitle', total, { connection: access.connectionName })"
     :description="t('aclEditor.confirmText', { path })"
+    :submit="count('aclEditor.confirm', total)"
+    :action="() => emit('confirm')"
+    :danger="access.production || locksOut"
+    :disabled="locksOut && !lockoutAccepted"
+    :confirmation="getProductionConfirmation(connectionId, getZnodeName(path) || '/')"
+    @close="emit('close')"
   >
-    <div class="content">
-      <AclWarnings :changes="changes" />
-      <HistorySpaceWarning :bytes="estimateUndoBytes(total)" />
-      <Checkbox v-if="locksOut" v-model="lockoutAccepted" :label="t('aclEditor.acceptLockout')" />
-    </div>
-    <template #confirm>
-      <TextField
-        v-if="access.production"
-        v-model="typedName"
-        mono
-        :label="t('common.typeName', { name: formatZnodeLabel(name), connection: access.connectionName })"
-        @keydown.enter="canConfirm && emit('confirm')"
-      />
-    </template>
-    <template #footer>
-      <Button @click="emit('close')">{{ t('common.cancel') }}</Button>
-      <Button
-        :variant="access.production || locksOut ? 'danger' : 'primary'"
-        :disabled="!canConfirm"
-        @click="emit('confirm')"
-      >
-        {{ count('aclEditor.confirm', total) }}
-      </Button>
-    </template>
-  </Dialog>
+    <AclWarnings :changes="changes" />
+    <HistorySpaceWarning :bytes="estimateUndoBytes(total)" />
+    <Checkbox v-if="locksOut" v-model="lockoutAccepted" :label="t('aclEditor.acceptLockout')" />
+  </FormDialog>
 </template>
-
-<style scoped>
-.content {
-  display: grid;
-  gap: var(--s-3);
-}
-</style>

@@ -50,20 +50,12 @@ const templates = computed<MenuItem[]>(() => {
 </script>
 
 <template>
-  <div class="entry-buttons">
+  <div class="hstack wrap">
     <Button :icon="Plus" @click="add(NEW_ACL_ENTRY)">{{ t('node.acl.add') }}</Button>
     <Button :icon="UserPlus" @click="addingUser = true">{{ t('node.acl.addDigest') }}</Button>
     <DropdownMenu :items="templates"
       ><Button :icon="ChevronDown">{{ t('node.acl.templates') }}</Button></DropdownMenu
     >
-    <DigestIdDialog v-model:open="addingUser" @add="add" />
+    <DigestIdDialog v-if="addingUser" @add="add" @close="addingUser = false" />
   </div>
 </template>
-
-<style scoped>
-.entry-buttons {
-  display: flex;
-  flex-wrap: wrap;
-  gap: var(--s-2);
-}
-</style>

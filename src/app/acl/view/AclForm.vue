@@ -37,7 +37,7 @@ const modes = computed(() => ACL_CHANGE_MODES.map((value) => ({ value, label: t(
     <div v-if="live" class="options">
       <AclEntryButtons v-if="!readOnly" v-model="entries" :connection-id="connectionId" :path="path" />
       <Checkbox
-        class="descendants"
+        class="push-end"
         :label="t('aclEditor.descendants')"
         :disabled="readOnly && subtreeMode === null"
         :model-value="subtreeMode !== null"
@@ -75,10 +75,6 @@ const modes = computed(() => ACL_CHANGE_MODES.map((value) => ({ value, label: t(
   flex-wrap: wrap;
   align-items: center;
   gap: var(--s-2) var(--s-4);
-}
-
-.descendants {
-  margin-inline-start: auto;
 }
 
 .mode {

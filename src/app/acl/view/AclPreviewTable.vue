@@ -93,8 +93,8 @@ function listBadges({ assessment, denied }: AclChangeGroup) {
                 {{ text }}
               </Badge>
             </div>
-            <p class="effect selectable">{{ describeAclChange(group.assessment) }}</p>
-            <p v-if="group.denied" class="effect">{{ t('aclEditor.deniedText') }}</p>
+            <p class="muted break-anywhere selectable">{{ describeAclChange(group.assessment) }}</p>
+            <p v-if="group.denied" class="muted break-anywhere">{{ t('aclEditor.deniedText') }}</p>
           </template>
         </AclPreviewRow>
         <tr v-if="preview.groups.length > limit">
@@ -106,16 +106,16 @@ function listBadges({ assessment, denied }: AclChangeGroup) {
         </tr>
         <AclPreviewRow v-for="row in skippedRows" :key="row.text" v-bind="rowProps" :sample="row.sample">
           <template #before
-            ><span class="effect">{{ row.label }}</span></template
+            ><span class="muted break-anywhere">{{ row.label }}</span></template
           >
           <template #effect>
             <Badge variant="warning">{{ t('aclEditor.badges.skipped') }}</Badge>
-            <p class="effect">{{ row.text }}</p>
+            <p class="muted break-anywhere">{{ row.text }}</p>
           </template>
         </AclPreviewRow>
         <AclPreviewRow v-if="preview.unchanged.count > 0" v-bind="rowProps" :sample="preview.unchanged">
           <template #before
-            ><span class="effect">{{ t('aclEditor.sameAcl') }}</span></template
+            ><span class="muted break-anywhere">{{ t('aclEditor.sameAcl') }}</span></template
           >
           <template #effect
             ><Badge>{{ t('aclEditor.badges.unchanged') }}</Badge></template
@@ -158,11 +158,6 @@ th {
   flex-wrap: wrap;
   gap: var(--s-1);
   margin-bottom: 2px;
-}
-
-.effect {
-  color: var(--text-muted);
-  overflow-wrap: anywhere;
 }
 
 .more {

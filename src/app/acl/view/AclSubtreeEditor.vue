@@ -200,6 +200,7 @@ onBeforeMount(() => void startScan(excludePaths.value));
     </footer>
     <AclApplyDialog
       v-if="confirming"
+      :connection-id="connectionId"
       :path="path"
       :access="access"
       :changes="included"
@@ -267,10 +268,6 @@ footer {
 
 footer svg {
   color: var(--success);
-}
-
-.muted {
-  color: var(--text-muted);
 }
 
 .actions {

@@ -66,11 +66,11 @@ const warnings = computed(() => [
 </script>
 
 <template>
-  <div v-if="warnings.length > 0" class="acl-warnings">
+  <div v-if="warnings.length > 0" class="stack">
     <div v-for="warning in warnings" :key="warning.title" class="callout" :class="warning.severity" role="status">
       <component :is="warning.severity === 'error' ? CircleAlert : TriangleAlert" :size="15" aria-hidden="true" />
-      <p class="selectable">
-        <strong>{{ warning.title }}</strong> {{ warning.text }}
+      <p class="selectable grow break-anywhere">
+        <strong class="text-strong">{{ warning.title }}</strong> {{ warning.text }}
       </p>
       <Button v-if="excludable" size="small" @click="emit('exclude', warning.affected)">
         {{ count('aclEditor.exclude', sumZnodeCounts(warning.affected)) }}
@@ -80,11 +80,6 @@ const warnings = computed(() => [
 </template>
 
 <style scoped>
-.acl-warnings {
-  display: grid;
-  gap: var(--s-2);
-}
-
 .callout {
   display: flex;
   align-items: center;
@@ -106,15 +101,5 @@ const warnings = computed(() => [
 
 .callout.error > svg {
   color: var(--danger);
-}
-
-p {
-  flex: 1;
-  min-width: 0;
-  overflow-wrap: anywhere;
-}
-
-strong {
-  font-weight: var(--weight-strong);
 }
 </style>

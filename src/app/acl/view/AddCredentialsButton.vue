@@ -11,11 +11,9 @@ import { useCredentialsStore } from './stores/credentials.ts';
 import { useToastsStore } from '../../shared/view/stores/toasts.ts';
 import Button from '../../shared/view/components/base/Button.vue';
 import Checkbox from '../../shared/view/components/base/Checkbox.vue';
-import Dialog from '../../shared/view/components/base/Dialog.vue';
-import ErrorNote from '../../shared/view/components/base/ErrorNote.vue';
+import FormDialog from '../../shared/view/components/base/FormDialog.vue';
 import Select from '../../shared/view/components/base/Select.vue';
 import TextField from '../../shared/view/components/base/TextField.vue';
-import { useRequest } from '../../shared/view/base/use-request.ts';
 import { validateAuthScheme } from '../../connections/view/validate-auth-scheme.ts';
 import PasswordStorageNote from '../../secrets/view/PasswordStorageNote.vue';
 
@@ -38,7 +36,6 @@ const toasts = useToastsStore();
 
 const open = ref<boolean>(false);
 const form = reactive({ kind: 'digest' as 'digest' | 'other', scheme: '', user: '', secret: '', keep: false });
-const { busy, failure, attempt } = useRequest();
 /** True if the server accepted the credentials but access to the znode is still denied. */
 const isStillDenied = ref<boolean>(false);
 const name = computed(() => connections.byId.get(connectionId)?.name ?? '');
@@ -61,28 +58,24 @@ const kinds = computed(() => [
 
 watch(open, () => {
   Object.assign(form, { user: credentials.digestUsersOf(connectionId)[0] ?? '', secret: '', keep: false });
-  failure.value = null;
   isStillDenied.value = false;
 });
 
-async function add(): Promise<void> {
-  if (!isValid.value || busy.value) return;
+async function add(): Promise<boolean> {
   isStillDenied.value = false;
   const entered = {
     scheme: isDigest.value ? 'digest' : form.scheme.trim(),
     user: isDigest.value ? form.user : '',
     secret: form.secret,
   };
-  await attempt(async () => {
-    isStillDenied.value = !(await credentials.add(connectionId, path, entered));
-    if (isStillDenied.value) return;
-    if (form.keep)
-      await credentials
-        .saveToProfile(connectionId, entered)
-        .catch((thrown: unknown) => toasts.showError(t('login.notKept'), thrown));
-    open.value = false;
-    emit('added');
-  });
+  isStillDenied.value = !(await credentials.add(connectionId, path, entered));
+  if (isStillDenied.value) return false;
+  if (form.keep)
+    await credentials
+      .saveToProfile(connectionId, entered)
+      .catch((thrown: unknown) => toasts.showError(t('login.notKept'), thrown));
+  emit('added');
+  return true;
 }
 </script>
 
@@ -94,55 +87,52 @@ async function add(): Promise<void> {
     @click="open = true"
     >{{ t('login.offer') }}</Button
   >
-  <Dialog v-model:open="open" :title="t('login.title')" :description="t('login.text', { name })" :width="420">
-    <form class="form" @submit.prevent="add">
-      <div class="who">
-        <Select v-model="form.kind" :label="t('connection.scheme')" :options="kinds" />
-        <TextField
-          v-if="isDigest"
-          v-model="form.user"
-          data-first
-          mono
-          :label="t('connection.user')"
-          :problem="userProblem"
-        />
-        <TextField
-          v-else
-          v-model="form.scheme"
-          mono
-          :label="t('connection.schemeName')"
-          :problem="schemeProblemKey === null ? undefined : t(schemeProblemKey)"
-        />
-      </div>
+  <FormDialog
+    v-if="open"
+    :persistent="false"
+    :title="t('login.title')"
+    :description="t('login.text', { name })"
+    :width="420"
+    :submit="t('login.add')"
+    :action="add"
+    :disabled="!isValid"
+    :failure-title="t('login.failed')"
+    @close="open = false"
+  >
+    <div class="who">
+      <Select v-model="form.kind" :label="t('connection.scheme')" :options="kinds" />
       <TextField
-        v-model="form.secret"
-        type="password"
-        :label="t(isDigest ? 'connection.password' : 'connection.authText')"
+        v-if="isDigest"
+        v-model="form.user"
+        data-first
+        mono
+        :label="t('connection.user')"
+        :problem="userProblem"
       />
-      <Checkbox
-        v-if="canSave"
-        v-model="form.keep"
-        :label="t(credentials.digestUsersOf(connectionId).includes(form.user) ? 'login.replace' : 'login.keep')"
+      <TextField
+        v-else
+        v-model="form.scheme"
+        mono
+        :label="t('connection.schemeName')"
+        :problem="schemeProblemKey === null ? undefined : t(schemeProblemKey)"
       />
-      <PasswordStorageNote v-if="canSave && form.keep" />
-      <p v-if="isStillDenied" class="still" role="alert">{{ t('login.still', { path }) }}</p>
-      <ErrorNote v-if="failure" :failure="failure" :title="t('login.failed')" />
-      <button type="submit" hidden />
-    </form>
-    <template #footer>
-      <Button @click="open = false">{{ t('common.cancel') }}</Button>
-      <Button variant="primary" :busy="busy" :disabled="!isValid" @click="add">{{ t('login.add') }}</Button>
-    </template>
-  </Dialog>
+    </div>
+    <TextField
+      v-model="form.secret"
+      type="password"
+      :label="t(isDigest ? 'connection.password' : 'connection.authText')"
+    />
+    <Checkbox
+      v-if="canSave"
+      v-model="form.keep"
+      :label="t(credentials.digestUsersOf(connectionId).includes(form.user) ? 'login.replace' : 'login.keep')"
+    />
+    <PasswordStorageNote v-if="canSave && form.keep" />
+    <p v-if="isStillDenied" class="still" role="alert">{{ t('login.still', { path }) }}</p>
+  </FormDialog>
 </template>
 
 <style scoped>
-.form {
-  display: flex;
-  flex-direction: column;
-  gap: var(--s-3);
-}
-
 .who {
   display: grid;
   grid-template-columns: 112px minmax(0, 1fr);

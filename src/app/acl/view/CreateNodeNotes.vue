@@ -1,25 +1,18 @@
 <script setup lang="ts">
 /**
- * Shows the ACL warnings for a new znode, the checkbox with which the user accepts them, and any error from the create
- * request. These appear directly above the dialog's buttons, so that they cannot scroll out of view.
+ * Shows the ACL warnings for a new znode, and the checkbox with which the user accepts them. These appear directly
+ * above the dialog's buttons, so that they cannot scroll out of view.
  */
 import { computed } from 'vue';
-import type { Failure } from '#app/shared/contract/shapes.ts';
 import { formatAcl } from '#core/model/acl.ts';
 import { escapeForDisplay } from '#core/model/display-escape.ts';
 import { useText } from '#app/shared/view/i18n/use-text.ts';
 import Checkbox from '#app/shared/view/components/base/Checkbox.vue';
-import ErrorNote from '#app/shared/view/components/base/ErrorNote.vue';
 import NoticeBar from '../../shared/view/components/base/NoticeBar.vue';
 import type { NewNodeAclForm } from './use-new-node-acl.ts';
 
-const {
-  form,
-  failure,
-  duplicateBelow = null,
-} = defineProps<{
+const { form, duplicateBelow = null } = defineProps<{
   form: NewNodeAclForm;
-  failure: Failure | null;
   /** The parent path under which a retry could create a duplicate znode, or null if there is no such risk. */
   duplicateBelow?: string | null | undefined;
 }>();
@@ -44,12 +37,7 @@ const notes = computed(() => {
 </script>
 
 <template>
-  <div class="create-notes">
-    <ErrorNote
-      v-if="failure"
-      :failure="failure"
-      :title="t(failure.retrySafe ? 'node.create.failed' : 'node.create.unconfirmed')"
-    />
+  <div class="stack">
     <div v-if="notes.length > 0" class="warnings">
       <NoticeBar v-for="{ severity, text } in notes" :key="text" :severity="severity" :text="text" />
     </div>
@@ -63,12 +51,6 @@ const notes = computed(() => {
 </template>
 
 <style scoped>
-.create-notes {
-  display: flex;
-  flex-direction: column;
-  gap: var(--s-2);
-}
-
 .warnings {
   overflow: hidden;
   border-radius: var(--radius-m);

@@ -44,7 +44,7 @@ const formatEntries = (acl: readonly Acl[]): string[] => acl.map((entry) => esca
 </script>
 
 <template>
-  <div class="new-acl">
+  <div class="stack">
     <Select
       :model-value="choice"
       :label="t('node.create.acl')"
@@ -64,8 +64,8 @@ const formatEntries = (acl: readonly Acl[]): string[] => acl.map((entry) => esca
     </template>
     <dl v-if="rows.length > 0" class="rows">
       <template v-for="row in rows" :key="row.label">
-        <dt>{{ row.label }}</dt>
-        <dd class="mono selectable">
+        <dt class="muted break-anywhere">{{ row.label }}</dt>
+        <dd class="mono selectable break-anywhere">
           <div v-for="(entry, index) in formatEntries(row.acl)" :key="index">{{ entry }}</div>
         </dd>
       </template>
@@ -77,28 +77,11 @@ const formatEntries = (acl: readonly Acl[]): string[] => acl.map((entry) => esca
 </template>
 
 <style scoped>
-.new-acl {
-  display: flex;
-  flex-direction: column;
-  gap: var(--s-2);
-}
-
 .rows {
   display: grid;
   grid-template-columns: fit-content(40%) minmax(0, 1fr);
   align-items: baseline;
   gap: var(--s-1) var(--s-3);
-  margin: 0;
   font-size: var(--text-sm);
-}
-
-dt {
-  color: var(--text-muted);
-  overflow-wrap: anywhere;
-}
-
-dd {
-  margin: 0;
-  overflow-wrap: anywhere;
 }
 </style>

@@ -1,15 +1,14 @@
 /** Runs the job that applies an ACL change to a subtree, and reports how its result compares with the preview. */
 
-import { computed, ref, shallowRef, watch } from 'vue';
-import type { Failure } from '../../shared/contract/shapes.ts';
+import { computed, ref, watch } from 'vue';
 import { useFormat } from '../../shared/view/i18n/use-format.ts';
 import { useText } from '../../shared/view/i18n/use-text.ts';
 import { useAclStore } from './stores/acl.ts';
 import { useActivityStore } from '../../jobs/view/stores/activity.ts';
-import { toUiFailure } from '../../shared/view/stores/backend.ts';
 import { useToastsStore } from '../../shared/view/stores/toasts.ts';
 import { useJobsStore, type TransferJob, type TransferJobSpec } from '../../jobs/view/stores/jobs.ts';
 import { useUndoToastAction } from '../../jobs/view/use-undo-toast-action.ts';
+import { useRequest } from '../../shared/view/base/use-request.ts';
 
 type SetAclJobSpec = Extract<TransferJobSpec, { kind: 'setAcl' }>;
 
@@ -36,8 +35,7 @@ export function useApplySubtreeAcl() {
   const jobs = useJobsStore();
   const undoAction = useUndoToastAction();
 
-  const applying = ref<boolean>(false);
-  const failure = shallowRef<Failure | null>(null);
+  const { busy: applying, failure, attempt } = useRequest();
   const jobId = ref<string | null>(null);
   const job = computed(() => (jobId.value === null ? undefined : jobs.byId.get(jobId.value)));
 
@@ -66,18 +64,12 @@ export function useApplySubtreeAcl() {
    * @param expected The number of znodes that should change according to the preview.
    */
   async function apply(spec: SetAclJobSpec, expected: number): Promise<void> {
-    applying.value = true;
-    failure.value = null;
-    try {
+    await attempt(async () => {
       jobId.value = (await jobs.startWriteJob(spec, null, null)).jobId;
       const ended = await waitForFinalRecord(jobId.value);
       if (ended !== undefined) report(spec, ended, expected);
-    } catch (thrown) {
-      failure.value = toUiFailure(thrown);
-    } finally {
-      applying.value = false;
-      jobId.value = null;
-    }
+    });
+    jobId.value = null;
   }
 
   return { applying, failure, job, apply };

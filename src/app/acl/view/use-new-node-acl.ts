@@ -3,14 +3,12 @@
  * preview of the ACLs that the new znode and its missing parents will get.
  */
 
-import { computed, onScopeDispose, ref, shallowRef, watch, type Ref } from 'vue';
-import type { Failure } from '../../shared/contract/shapes.ts';
+import { computed, ref, shallowRef, watch, type Ref } from 'vue';
 import { hasMaskedDigest, type Acl } from '#core/model/acl.ts';
 import { listConfirmedSessionIdentities } from '#core/model/acl-rights.ts';
 import { inheritAcl } from '#core/model/inherited-acl.ts';
 import type { Stat } from '#core/model/stat.ts';
 import { hasBlockingAclProblem } from './stores/acl.ts';
-import { toUiFailure } from '../../shared/view/stores/backend.ts';
 import {
   readNodeCreatePlan,
   type NodeCreatePlan,
@@ -23,6 +21,7 @@ import {
   previewNewNodeAcl,
   type LastKnownAcl,
 } from './new-node-acl.ts';
+import { useRequest } from '../../shared/view/base/use-request.ts';
 
 const CHOICES = ['previous', 'inherit', 'open', 'readOnly', 'creator', 'own'] as const;
 /**
@@ -126,35 +125,17 @@ function suggestEntries(plan: NodeCreatePlan | null): readonly Acl[] {
 }
 
 function useCreatePlan({ connectionId, parent, deleted }: NewNodeAclOptions) {
-  const plan = shallowRef<NodeCreatePlan | null>(null);
-  const failure = shallowRef<Failure | null>(null);
-  let latestRequestId = 0;
+  const { result: plan, failure, load, clear } = useRequest<NodeCreatePlan>();
 
   async function refresh(): Promise<void> {
-    const requestId = ++latestRequestId;
     const path = parent();
-    failure.value = null;
-    if (path === null) {
-      plan.value = null;
-      return;
-    }
-    try {
-      const loadedPlan = await readNodeCreatePlan({
-        connectionId,
-        parent: path,
-        ...(deleted && { deleted: deleted.path }),
-      });
-      if (requestId === latestRequestId) plan.value = loadedPlan;
-    } catch (thrown) {
-      if (requestId !== latestRequestId) return;
-      plan.value = null;
-      failure.value = toUiFailure(thrown);
-    }
+    if (path === null) clear();
+    else
+      await load(() => readNodeCreatePlan({ connectionId, parent: path, ...(deleted && { deleted: deleted.path }) }));
   }
 
   // When the parent path changes, request a new preview (`plan`). The old preview stays visible until the new one
   // arrives, so that the dialog's layout does not jump on every keystroke.
   watch(parent, refresh, { immediate: true });
-  onScopeDispose(() => latestRequestId++);
   return { plan, failure, refresh };
 }

@@ -48,7 +48,7 @@ const fields = computed(() => {
   >
     <DetailSection :fields="fields" />
     <ErrorNote v-if="entry.job?.failure" :failure="entry.job.failure" />
-    <div v-if="entry.job" class="buttons">
+    <div v-if="entry.job" class="hstack wrap">
       <Button size="small" @click="activity.showJob(entry.key)">{{
         t(entry.job.work.kind === 'compare' ? 'activity.openComparison' : 'activity.openJob')
       }}</Button>
@@ -58,7 +58,7 @@ const fields = computed(() => {
       <CopyAsCommandButton v-if="command" :command="command" />
     </div>
     <template v-if="!isEntryRunning(entry)">
-      <p v-if="entry.operations.length > 1" class="note">{{ t('activity.parts', { n: entry.operations.length }) }}</p>
+      <p v-if="entry.operations.length > 1" class="muted">{{ t('activity.parts', { n: entry.operations.length }) }}</p>
       <ActivityOperationSection
         v-for="operation in entry.operations"
         :key="operation.operationId"
@@ -92,15 +92,5 @@ aside.activity-detail {
 
 .activity-detail :deep(dl) {
   grid-template-columns: 84px 1fr;
-}
-
-.buttons {
-  display: flex;
-  flex-wrap: wrap;
-  gap: var(--s-2);
-}
-
-.note {
-  color: var(--text-muted);
 }
 </style>

@@ -1,13 +1,13 @@
 <script setup lang="ts">
 /** The part of the Activity detail pane that lists the first znodes of an operation and explains its undo. */
 import { Undo2 } from '@lucide/vue';
-import { shallowRef } from 'vue';
+import { computed } from 'vue';
 import { formatZnodePath } from '#core/values/readable-names.ts';
 import { listNeighbours } from '../../shared/view/base/distinct-name-part.ts';
 import { translateDefaultLocalName } from '../../shared/view/i18n/default-local-names.ts';
 import { useText } from '../../shared/view/i18n/use-text.ts';
 import { useActivityStore } from '../../jobs/view/stores/activity.ts';
-import { useHistoryStore, type HistoryEntry, type HistoryOperation } from '../../history/view/stores/history.ts';
+import { useHistoryStore, type HistoryEntriesPage, type HistoryOperation } from '../../history/view/stores/history.ts';
 import Button from '../../shared/view/components/base/Button.vue';
 import ErrorNote from '../../shared/view/components/base/ErrorNote.vue';
 import NodeName from '../../shared/view/components/base/NodeName.vue';
@@ -22,12 +22,9 @@ const { t, count } = useText();
 const history = useHistoryStore();
 const activity = useActivityStore();
 const previewUndo = useUndoPreview();
-const { failure, attempt } = useRequest();
-const entries = shallowRef<readonly HistoryEntry[]>([]);
-
-void attempt(async () => {
-  entries.value = (await history.listEntries(operation.operationId, 0, MAX_LISTED_ZNODES)).entries;
-});
+const { result: page, failure, load } = useRequest<HistoryEntriesPage>();
+const entries = computed(() => page.value?.entries ?? []);
+void load(() => history.listEntries(operation.operationId, 0, MAX_LISTED_ZNODES));
 
 function toRelativePath(path: string): string {
   const prefix = operation.path === '/' ? '/' : `${operation.path}/`;

@@ -20,7 +20,7 @@ const page = useActivityPageStore();
         t('view.activity.show')
       }}</Button>
     </nav>
-    <div class="content">
+    <div class="grow">
       <ActivityItemTab v-if="page.subject !== null" :key="page.subject" :subject="page.subject" />
       <ActivityView v-else />
     </div>
@@ -39,10 +39,5 @@ const page = useActivityPageStore();
 nav {
   padding: var(--s-1) var(--s-4);
   border-bottom: 1px solid var(--line);
-}
-
-.content {
-  flex: 1;
-  min-height: 0;
 }
 </style>

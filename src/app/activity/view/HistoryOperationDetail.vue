@@ -4,13 +4,11 @@
  * undo.
  */
 import { Undo2 } from '@lucide/vue';
-import { computed, defineAsyncComponent, ref, shallowRef, watch } from 'vue';
+import { computed, defineAsyncComponent, ref, watch } from 'vue';
 import { formatPathsInText, formatZnodePath } from '#core/values/readable-names.ts';
-import type { Failure } from '../../shared/contract/shapes.ts';
 import { translateDefaultLocalName } from '../../shared/view/i18n/default-local-names.ts';
 import { useFormat } from '../../shared/view/i18n/use-format.ts';
 import { useText } from '../../shared/view/i18n/use-text.ts';
-import { toUiFailure } from '../../shared/view/stores/backend.ts';
 import { useConnectionsStore } from '../../connections/view/stores/connections.ts';
 import { useDialogsStore } from '../../shared/view/stores/dialogs.ts';
 import {
@@ -19,7 +17,7 @@ import {
   type HistoryEntry,
   type HistoryOperation,
 } from '../../history/view/stores/history.ts';
-import { useZnodeReaderStore } from './stores/node-snapshot.ts';
+import { readZnodeDetails } from './stores/node-snapshot.ts';
 import type { TransferZnodeDetails } from '../../jobs/view/stores/jobs.ts';
 import Button from '../../shared/view/components/base/Button.vue';
 import ErrorNote from '../../shared/view/components/base/ErrorNote.vue';
@@ -27,6 +25,7 @@ import NodeName from '../../shared/view/components/base/NodeName.vue';
 import { useIsOnScreen } from '../../shared/view/components/base/use-is-on-screen.ts';
 import { formatOperationName, formatOperationPath } from '../../history/view/operation-text.ts';
 import { formatTarget, isOtherTarget } from '../../connections/contract/target.ts';
+import { useRequest } from '../../shared/view/base/use-request.ts';
 
 const NodeDiff = defineAsyncComponent(() => import('../../jobs/view/NodeDiff.vue'));
 
@@ -36,14 +35,13 @@ const { bytes, dateTime, number } = useFormat();
 const history = useHistoryStore();
 const connections = useConnectionsStore();
 const dialogs = useDialogsStore();
-const nodeSnapshots = useZnodeReaderStore();
 
 const PAGE_SIZE = 500;
-const page = shallowRef<HistoryEntriesPage | null>(null);
-const failure = shallowRef<Failure | null>(null);
+const { result: page, ...pageRequest } = useRequest<HistoryEntriesPage>({ keepsResult: true });
 const selectedIndex = ref<number>(0);
-const previousNode = shallowRef<TransferZnodeDetails | null>(null);
-const currentNode = shallowRef<TransferZnodeDetails | null>(null);
+const { result: versions, ...versionsRequest } =
+  useRequest<Record<'previous' | 'current', TransferZnodeDetails | null>>();
+const failure = computed(() => pageRequest.failure.value ?? versionsRequest.failure.value);
 /**
  * The ID of the open connection that the operation belongs to. Watchers depend only on this ID, because the other
  * connection state changes with every request. This component's own requests would otherwise trigger them again.
@@ -62,15 +60,13 @@ const entry = computed<HistoryEntry | undefined>(() =>
 );
 
 async function loadMore(): Promise<void> {
-  try {
-    const from = page.value?.entries.length ?? 0;
-    const next = await history.listEntries(operation.operationId, from, PAGE_SIZE);
-    page.value = { ...next, entries: [...(page.value?.entries ?? []), ...next.entries] };
-    // Entry 0 is missing if its line in the journal is damaged, so select the first entry that was loaded.
-    if (entry.value === undefined) selectedIndex.value = next.entries[0]?.index ?? 0;
-  } catch (thrown) {
-    failure.value = toUiFailure(thrown);
-  }
+  const loaded = page.value?.entries ?? [];
+  const hasLoaded = await pageRequest.load(async () => {
+    const next = await history.listEntries(operation.operationId, loaded.length, PAGE_SIZE);
+    return { ...next, entries: [...loaded, ...next.entries] };
+  });
+  // Entry 0 is missing if its line in the journal is damaged, so select the first entry that was loaded.
+  if (hasLoaded && entry.value === undefined) selectedIndex.value = page.value?.entries[0]?.index ?? 0;
 }
 void loadMore();
 
@@ -86,29 +82,20 @@ watch(
   },
 );
 
-let latestRequestId = 0;
 watch(
   [entry, session, onScreen],
-  async ([selectedEntry, activeSession, isOnScreen], [previousEntry]) => {
+  ([selectedEntry, activeSession, isOnScreen], [previousEntry]) => {
     // Keep showing the loaded values while there is no session.
     if (!isOnScreen || (selectedEntry === previousEntry && activeSession === undefined)) return;
-    const requestId = ++latestRequestId;
-    previousNode.value = null;
-    currentNode.value = null;
+    versionsRequest.clear();
     if (selectedEntry === undefined) return;
-    try {
-      const recordedNode = await history.readRecordedNode(operation.operationId, selectedEntry.index);
-      const liveNode =
+    void versionsRequest.load(async () => ({
+      previous: await history.readRecordedNode(operation.operationId, selectedEntry.index),
+      current:
         connectionId.value === undefined || activeSession === undefined
           ? null
-          : await nodeSnapshots.read(connectionId.value, selectedEntry.path);
-      if (requestId !== latestRequestId) return;
-      previousNode.value = recordedNode;
-      currentNode.value = liveNode;
-      failure.value = null;
-    } catch (thrown) {
-      if (requestId === latestRequestId) failure.value = toUiFailure(thrown);
-    }
+          : await readZnodeDetails(connectionId.value, selectedEntry.path),
+    }));
   },
   { immediate: true },
 );
@@ -130,10 +117,10 @@ function undo(indexes: readonly number[] | null): void {
     <header>
       <h2>{{ formatOperationName(operation) }}</h2>
       <span class="mono truncate muted">{{ formatPathsInText(formatOperationPath(operation)) }}</span>
-      <span class="muted small numeric"
+      <span class="text-note numeric"
         >{{ translateDefaultLocalName(operation.ensemble) }}, {{ dateTime(operation.atMs) }}</span
       >
-      <span class="fill" />
+      <span class="grow" />
       <Button
         v-if="entry && operation.nodes > 1"
         size="small"
@@ -173,10 +160,10 @@ function undo(indexes: readonly number[] | null): void {
         @click="selectedIndex = each.index"
       >
         <NodeName :path="each.path" />
-        <span class="small" :class="each.obstacle && !each.undone ? 'problem' : 'muted'">{{
+        <span class="text-sm" :class="each.obstacle && !each.undone ? 'problem' : 'muted'">{{
           describeEntry(each)
         }}</span>
-        <span class="small muted numeric">{{
+        <span class="text-note numeric">{{
           each.action === 'create' || each.obstacle === 'notRecorded' ? '' : bytes(each.dataLength)
         }}</span>
       </button>
@@ -185,11 +172,11 @@ function undo(indexes: readonly number[] | null): void {
       </Button>
     </div>
     <NodeDiff
-      v-if="previousNode && entry?.obstacle !== 'notRecorded'"
+      v-if="versions && entry?.obstacle !== 'notRecorded'"
       class="sides"
       :path="entry?.path ?? ''"
-      :a="entry?.action === 'create' ? null : previousNode"
-      :b="currentNode"
+      :a="entry?.action === 'create' ? null : versions.previous"
+      :b="versions.current"
       :label-a="t('history.was')"
       :label-b="t('history.now')"
     />
@@ -218,18 +205,6 @@ header {
 h2 {
   font-size: var(--text-md);
   font-weight: var(--weight-strong);
-}
-
-.fill {
-  flex: 1;
-}
-
-.muted {
-  color: var(--text-muted);
-}
-
-.small {
-  font-size: var(--text-sm);
 }
 
 .line,

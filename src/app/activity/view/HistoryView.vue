@@ -73,12 +73,9 @@ const selected = computed(
 }
 
 .list {
-  margin: 0;
-  padding: 0;
   overflow: auto;
   border-inline-end: 1px solid var(--line);
   background: var(--bg-sunken);
-  list-style: none;
 }
 
 .note {

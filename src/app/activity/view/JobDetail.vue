@@ -1,7 +1,7 @@
 <script setup lang="ts">
 /** The tab of a job. It shows the job's progress, results and skipped znodes, with the buttons that control it. */
 import { Copy, Download, FolderOpen, Pause, Play, Square, Trash2, Undo2 } from '@lucide/vue';
-import { computed, ref, shallowRef, watch } from 'vue';
+import { computed, ref, watch } from 'vue';
 import { useFormat } from '../../shared/view/i18n/use-format.ts';
 import { useText } from '../../shared/view/i18n/use-text.ts';
 import { findOperationToUndo } from '../../jobs/view/activity-entries.ts';
@@ -50,9 +50,8 @@ import {
   getJobKind,
   getJobRootZnode,
 } from '../../jobs/view/job-display.ts';
-import type { Failure } from '../../shared/contract/shapes.ts';
-import { toUiFailure } from '../../shared/view/stores/backend.ts';
 import { maskZnodeNames } from '#core/values/readable-names.ts';
+import { useRequest } from '../../shared/view/base/use-request.ts';
 
 const { job } = defineProps<{ job: TransferJob }>();
 const { t } = useText();
@@ -91,7 +90,7 @@ const actions = computed<readonly TransferAction[]>(() => (filter.value === null
 const refresh = computed(() => `${job.state} ${job.counts.leave + job.counts.fail}`);
 
 /** Why the job could not be resumed. */
-const resumeFailure = shallowRef<Failure | null>(null);
+const { failure: resumeFailure, attempt } = useRequest();
 // The user confirms the address in the message, so the message must not outlive a change of the connections.
 watch(
   [() => connections.list.map(({ connectionId }) => connectionId), () => job.jobId],
@@ -102,12 +101,9 @@ watch(
 
 async function control(action: JobControlAction, confirmTarget?: true): Promise<void> {
   resumeFailure.value = null;
-  try {
-    await jobs.control(job.jobId, action, confirmTarget);
-  } catch (thrown) {
-    if (action === 'resume') resumeFailure.value = toUiFailure(thrown);
-    else toasts.showError(t('jobs.job.controlFailed'), thrown);
-  }
+  const send = (): Promise<void> => jobs.control(job.jobId, action, confirmTarget);
+  if (action === 'resume') await attempt(send);
+  else await send().catch((thrown: unknown) => toasts.showError(t('jobs.job.controlFailed'), thrown));
 }
 
 function open(item: TransferZnodeResult): void {
@@ -180,7 +176,7 @@ async function exportReport(to: 'clipboard' | 'file'): Promise<void> {
       >
     </template>
     <template #about>
-      <span v-if="isJobIncomplete(job)" class="incomplete">{{ t('jobs.job.incomplete') }}</span>
+      <span v-if="isJobIncomplete(job)" class="text-danger">{{ t('jobs.job.incomplete') }}</span>
       <span v-if="running && job.phase !== 'running'">{{ t(`jobs.job.phases.${job.phase}`) }}</span>
       <span>{{ t('jobs.job.started') }} {{ dateTime(job.startedAtMs) }}</span>
       <button type="button" class="link" @click="activity.showHistory('', job.jobId, true)">
@@ -218,7 +214,7 @@ async function exportReport(to: 'clipboard' | 'file'): Promise<void> {
     </div>
     <template v-if="hasReport">
       <div class="report-head">
-        <h3 class="part-title">{{ t('jobs.job.report') }}</h3>
+        <h3 class="part-title grow">{{ t('jobs.job.report') }}</h3>
         <Button
           size="small"
           variant="ghost"
@@ -257,10 +253,6 @@ async function exportReport(to: 'clipboard' | 'file'): Promise<void> {
   font-weight: var(--weight-strong);
 }
 
-.incomplete {
-  color: var(--danger);
-}
-
 .details {
   display: flex;
   flex-direction: column;
@@ -277,14 +269,6 @@ async function exportReport(to: 'clipboard' | 'file'): Promise<void> {
   align-items: center;
   gap: var(--s-2);
   margin-bottom: var(--s-1);
-}
-
-h3 {
-  flex: 1;
-}
-
-.muted {
-  color: var(--text-muted);
 }
 
 .list {

@@ -52,12 +52,9 @@ const rows = computed(() =>
 
 <style scoped>
 .recent-activity {
-  margin: 0;
-  padding: 0;
   overflow: hidden;
   border: 1px solid var(--line);
   border-radius: var(--radius-l);
-  list-style: none;
 }
 
 li + li {

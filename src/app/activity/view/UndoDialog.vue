@@ -1,22 +1,19 @@
 <script setup lang="ts">
 /** Previews an undo, and asks how to handle znodes that have changed since the operation. */
-import { computed, onWatcherCleanup, ref, shallowRef, watch } from 'vue';
+import { computed, ref, shallowRef, watch } from 'vue';
 import { getZnodeName } from '#core/model/znode-path.ts';
-import { formatPathsInText, formatZnodeLabel, matchesTypedZnodeName } from '#core/values/readable-names.ts';
+import { formatPathsInText, formatZnodeLabel } from '#core/values/readable-names.ts';
 import type { Failure } from '../../shared/contract/shapes.ts';
 import { useText } from '../../shared/view/i18n/use-text.ts';
-import { toUiFailure } from '../../shared/view/stores/backend.ts';
-import { useConnectionsStore } from '../../connections/view/stores/connections.ts';
+import { getProductionConfirmation, useConnectionsStore } from '../../connections/view/stores/connections.ts';
 import { useHistoryStore, type HistoryOperation, type UndoPreview } from '../../history/view/stores/history.ts';
 import { useJobsStore } from '../../jobs/view/stores/jobs.ts';
-import Button from '../../shared/view/components/base/Button.vue';
 import AllowWritesButton from '../../connections/view/AllowWritesButton.vue';
 import ConnectionBadge from '../../connections/view/ConnectionBadge.vue';
-import Dialog from '../../shared/view/components/base/Dialog.vue';
+import FormDialog from '../../shared/view/components/base/FormDialog.vue';
 import ErrorNote from '../../shared/view/components/base/ErrorNote.vue';
 import LoadingIndicator from '../../shared/view/components/base/LoadingIndicator.vue';
 import Select from '../../shared/view/components/base/Select.vue';
-import TextField from '../../shared/view/components/base/TextField.vue';
 import { useRequest } from '../../shared/view/base/use-request.ts';
 import JobRoute from '../../jobs/view/JobRoute.vue';
 import { useJobOutcomeReporter } from '../../jobs/view/use-job-outcome-reporter.ts';
@@ -38,15 +35,12 @@ const connections = useConnectionsStore();
 const jobs = useJobsStore();
 
 const conflicts = ref<'leave' | 'overwrite'>('leave');
-const typedName = ref<string>('');
-const { busy, failure, attempt } = useRequest();
 const name = computed(() => getZnodeName(operation.path) || '/');
 /** The path of a move's operation is the common ancestor of both sides, which is not what was moved. */
 const moveJob = computed(() => (operation.job === 'move' ? jobs.byId.get(operation.jobId ?? '') : undefined));
 const connection = computed(() => connections.byId.get(connectionId));
 const servers = computed(() => (connection.value ? connection.value.servers.join(', ') + connection.value.chroot : ''));
-const preview = shallowRef<UndoPreview | null>(null);
-const previewFailure = shallowRef<Failure | null>(null);
+const { result: preview, failure: previewFailure, load, clear } = useRequest<UndoPreview>();
 /** Why the connection may not be the ensemble on which the operation ran. */
 const targetMismatch = shallowRef<Failure | null>(null);
 const confirmTarget = ref<boolean>(false);
@@ -60,110 +54,83 @@ const summaryCount = computed(() => (operation.kind === 'create' ? nodeCount.val
 /** Whether the operation can mix creates, updates and deletes, as a job or an undo can. */
 const isMixed = computed(() => operation.kind === 'transfer' || operation.kind === 'undo');
 const mayRecreate = computed(() => operation.kind === 'delete' || (isMixed.value && operation.job !== 'setAcl'));
-/**
- * Whether the user must type the znode's name to confirm the undo. This is required if the connection is marked as
- * production and the undo affects more than one znode. All recursive operations follow the same rule.
- */
-const requiresTypedName = computed(() => connection.value?.environment === 'production' && nodeCount.value > 1);
-const canUndo = computed(
-  () =>
-    connection.value?.readOnly === false &&
-    preview.value !== null &&
-    changeCount.value > 0 &&
-    (!requiresTypedName.value || matchesTypedZnodeName(typedName.value, name.value)),
+/** Like all recursive operations, an undo of more than one znode needs the typed name in production. */
+const confirmation = computed(() =>
+  nodeCount.value > 1 ? getProductionConfirmation(connectionId, name.value) : undefined,
 );
-const open = computed({ get: () => true, set: (next) => next || emit('close') });
+const canUndo = computed(() => connection.value?.readOnly === false && preview.value !== null && changeCount.value > 0);
 
 const describeChoice = (choice: 'leave' | 'overwrite'): string =>
   t(`history.conflictChoices.${choice === 'overwrite' && operation.kind === 'create' ? 'delete' : choice}`);
 
 async function loadPreview(): Promise<void> {
-  const controller = new AbortController();
-  onWatcherCleanup(() => controller.abort());
-  preview.value = null;
-  previewFailure.value = null;
+  clear();
   const request = {
     connectionId,
     operationId: operation.operationId,
     conflicts: conflicts.value,
     confirmTarget: confirmTarget.value,
   };
-  try {
-    const result = await history.previewUndo({ ...request, indexes: indexes && [...indexes] }, controller.signal);
-    if (!controller.signal.aborted) preview.value = result;
-  } catch (thrown) {
-    if (controller.signal.aborted) return;
-    const cause = toUiFailure(thrown);
-    if (cause.code === 'TargetUnconfirmed' || cause.code === 'OtherEnsemble') targetMismatch.value = cause;
-    else previewFailure.value = cause;
-  }
+  await load((signal) => history.previewUndo({ ...request, indexes: indexes && [...indexes] }, signal));
+  const failure = previewFailure.value;
+  if (failure?.code !== 'TargetUnconfirmed' && failure?.code !== 'OtherEnsemble') return;
+  targetMismatch.value = failure;
+  previewFailure.value = null;
 }
 watch([conflicts, confirmTarget, () => connections.liveSessions.get(connectionId)], () => void loadPreview(), {
   immediate: true,
 });
 
 async function undo(): Promise<void> {
-  if (!canUndo.value || busy.value) return;
-  await attempt(async () => {
-    const job = await history.undo(connectionId, operation.operationId, indexes, conflicts.value, confirmTarget.value);
-    await reportJobOutcome(job);
-    emit('close');
-  });
+  const job = await history.undo(connectionId, operation.operationId, indexes, conflicts.value, confirmTarget.value);
+  await reportJobOutcome(job);
 }
 </script>
 
 <template>
-  <Dialog
-    v-model:open="open"
+  <FormDialog
+    :persistent="false"
     :title="t(operation.kind === 'undo' ? 'history.redoTitle' : 'history.undoTitle', { name: formatZnodeLabel(name) })"
     :width="600"
     :can-confirm="preview !== null && targetMismatch === null"
+    :submit="count('history.undoCount', changeCount)"
+    :action="undo"
+    :danger="targetMismatch !== null"
+    :disabled="!canUndo"
+    :confirmation="confirmation"
+    :failure-title="t('history.undoFailed')"
+    @close="emit('close')"
   >
-    <div v-if="moveJob" class="path">
-      <span>{{ formatOperationName(operation) }}</span>
-      <JobRoute :job="moveJob" />
+    <div class="stack">
+      <div v-if="moveJob" class="path">
+        <span>{{ formatOperationName(operation) }}</span>
+        <JobRoute :job="moveJob" />
+      </div>
+      <p v-else class="path">
+        <ConnectionBadge :connection-id="connectionId" />
+        <span>{{ formatOperationName(operation) }}</span>
+        <span class="mono">{{ formatPathsInText(formatOperationPath(operation)) }}</span>
+      </p>
+      <p v-if="summaryCount > 0">{{ formatUndoSummary(operation, summaryCount) }}</p>
+      <p v-if="mayRecreate" class="muted">{{ t('history.limits') }}</p>
     </div>
-    <p v-else class="path">
-      <ConnectionBadge :connection-id="connectionId" />
-      <span>{{ formatOperationName(operation) }}</span>
-      <span class="mono">{{ formatPathsInText(formatOperationPath(operation)) }}</span>
-    </p>
-    <p v-if="summaryCount > 0">{{ formatUndoSummary(operation, summaryCount) }}</p>
-    <p v-if="mayRecreate" class="limits">{{ t('history.limits') }}</p>
     <template v-if="targetMismatch">
-      <ErrorNote class="field" :failure="targetMismatch" />
-      <Checkbox v-model="confirmTarget" class="field" :label="t('history.confirmTarget', { servers })" />
+      <ErrorNote :failure="targetMismatch" />
+      <Checkbox v-model="confirmTarget" :label="t('history.confirmTarget', { servers })" />
     </template>
     <UndoPreviewList v-if="preview" :preview="preview" />
-    <ErrorNote v-else-if="previewFailure" class="field" :failure="previewFailure" :title="t('history.previewFailed')" />
+    <ErrorNote v-else-if="previewFailure" :failure="previewFailure" :title="t('history.previewFailed')" />
     <LoadingIndicator v-else-if="!targetMismatch || confirmTarget" class="loading" />
     <HistorySpaceWarning v-if="preview" :bytes="preview.undoBytes" :undoes="operation.operationId" />
-    <p v-if="connection?.readOnly" class="problem">
+    <p v-if="connection?.readOnly" class="text-danger">
       {{ t('history.readOnly') }} <AllowWritesButton :connection-id="connectionId" />
     </p>
     <Select
       v-model="conflicts"
-      class="field"
       :label="t('history.conflicts')"
       :options="(['leave', 'overwrite'] as const).map((value) => ({ value, label: describeChoice(value) }))"
     />
-    <ErrorNote v-if="failure" class="field" :failure="failure" :title="t('history.undoFailed')" />
-    <template #confirm>
-      <TextField
-        v-if="requiresTypedName"
-        v-model="typedName"
-        mono
-        :label="t('common.typeName', { name: formatZnodeLabel(name), connection: connection?.name ?? '' })"
-        @keydown.enter="undo"
-      />
-    </template>
-    <template #footer>
-      <Button @click="emit('close')">{{ t('common.cancel') }}</Button>
-      <Button :variant="targetMismatch ? 'danger' : 'primary'" :disabled="!canUndo" :busy="busy" @click="undo">{{
-        count('history.undoCount', changeCount)
-      }}</Button>
-    </template>
-  </Dialog>
+  </FormDialog>
 </template>
 
 <style scoped>
@@ -176,22 +143,7 @@ async function undo(): Promise<void> {
   flex-wrap: wrap;
   align-items: center;
   gap: 0 var(--s-2);
-  margin-bottom: var(--s-2);
   color: var(--text-muted);
   overflow-wrap: anywhere;
-}
-
-.limits {
-  margin-top: var(--s-2);
-  color: var(--text-muted);
-}
-
-.problem {
-  margin-top: var(--s-2);
-  color: var(--danger);
-}
-
-.field {
-  margin-top: var(--s-3);
 }
 </style>

@@ -18,12 +18,12 @@ const items = computed(() => preview.items.toSorted((a, b) => Number(b.reason !=
 <template>
   <ul v-if="items.length > 0" class="undo-preview" tabindex="0" :aria-label="t('history.preview')">
     <li v-for="(item, at) in items" :key="item.index">
-      <span class="action" :class="item.action">{{ t(`history.previewActions.${item.action}`) }}</span>
+      <span class="text-sm" :class="item.action">{{ t(`history.previewActions.${item.action}`) }}</span>
       <NodeName :path="item.path" :neighbours="listNeighbours(items, at, ({ path }) => path)" />
-      <span class="reason">{{ describeItem({ ...item, differences: [], message: null }) }}</span>
+      <span class="text-note">{{ describeItem({ ...item, differences: [], message: null }) }}</span>
     </li>
   </ul>
-  <p v-if="preview.total > items.length" class="reason">
+  <p v-if="preview.total > items.length" class="text-note">
     {{ t('history.previewCut', { checked: number(items.length), total: number(preview.total) }) }}
   </p>
 </template>
@@ -31,12 +31,10 @@ const items = computed(() => preview.items.toSorted((a, b) => Number(b.reason !=
 <style scoped>
 .undo-preview {
   max-height: 184px;
-  margin: var(--s-3) 0 var(--s-1);
   padding: var(--s-1) 0;
   overflow: auto;
   border: 1px solid var(--line);
   border-radius: var(--radius-m);
-  list-style: none;
 }
 
 li {
@@ -46,15 +44,6 @@ li {
   gap: var(--s-2);
   min-height: var(--row);
   padding: 0 var(--s-3);
-}
-
-.action,
-.reason {
-  font-size: var(--text-sm);
-}
-
-.reason {
-  color: var(--text-muted);
 }
 
 .remove,

@@ -101,7 +101,7 @@ function openZnode({ path, action }: TransferZnodeResult, requested?: Comparison
 </script>
 
 <template>
-  <div class="filters">
+  <div class="filters hstack wrap">
     <SegmentedSwitch v-model="filter" class="chips" :label="t('compare.filter')" :options="filters" />
     <FilterField
       v-if="pathFilter || (loaded?.items.length ?? 0) >= MIN_ROWS_FOR_PATH_FILTER"
@@ -146,13 +146,13 @@ function openZnode({ path, action }: TransferZnodeResult, requested?: Comparison
       @check="setChecked"
       @open="openZnode"
     />
-    <div class="selection full-width">
+    <div class="selection hstack wrap full-width">
       <template v-if="checkedRows.length > 0">
         <strong role="status">{{ count('compare.selected', checkedRows.length) }}</strong>
         <button type="button" class="link" @click="checkedPaths = new Set()">{{ t('compare.clearSelection') }}</button>
       </template>
       <span v-else class="muted">{{ t('compare.selectHint') }}</span>
-      <div class="copy-buttons">
+      <div class="hstack wrap push-end">
         <Button
           v-for="side in sides"
           :key="side.key"
@@ -186,15 +186,6 @@ function openZnode({ path, action }: TransferZnodeResult, requested?: Comparison
 </template>
 
 <style scoped>
-.filters,
-.selection,
-.copy-buttons {
-  display: flex;
-  flex-wrap: wrap;
-  align-items: center;
-  gap: var(--s-2);
-}
-
 .filters {
   margin-bottom: var(--s-2);
 }
@@ -221,10 +212,6 @@ function openZnode({ path, action }: TransferZnodeResult, requested?: Comparison
   padding: var(--s-2) var(--s-6);
   border-bottom: 1px solid var(--line);
   background: var(--bg-sunken);
-}
-
-.copy-buttons {
-  margin-inline-start: auto;
 }
 
 strong,

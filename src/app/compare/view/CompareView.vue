@@ -136,10 +136,10 @@ function exportDifferences(): void {
     </template>
     <template v-if="job && !isRunning" #about>
       <span>{{ count('compare.identicalCount', job.counts.same - unproven) }}</span>
-      <span v-if="uncompared > 0" class="warning">{{ count('compare.uncompared', uncompared) }}</span>
-      <span v-if="isEdited" class="warning">{{ t('compare.edited') }}</span>
-      <span v-else-if="isOutdated" class="warning">{{ t('compare.outdated') }}</span>
-      <span v-else-if="job.state !== 'done'" class="warning">{{ t('compare.partial') }}</span>
+      <span v-if="uncompared > 0" class="text-warning">{{ count('compare.uncompared', uncompared) }}</span>
+      <span v-if="isEdited" class="text-warning">{{ t('compare.edited') }}</span>
+      <span v-else-if="isOutdated" class="text-warning">{{ t('compare.outdated') }}</span>
+      <span v-else-if="job.state !== 'done'" class="text-warning">{{ t('compare.partial') }}</span>
       <JobConsistencyNotes v-else-if="job.changed === 0" brief :job="job" />
     </template>
     <div class="sides">
@@ -179,7 +179,7 @@ function exportDifferences(): void {
     <JobConsistencyNotes v-if="job && !isRunning && job.changed > 0" class="block" :job="job" />
     <JobWarnings v-if="job && !isRunning" class="block" :warnings="job.warnings" />
     <JobCounterNotes v-if="job && !isRunning" class="block" :job="job" />
-    <div v-if="job && isRunning && (!showsResult || job.elapsedMs > SLOW_REFRESH_MS)" class="block progress">
+    <div v-if="job && isRunning && (!showsResult || job.elapsedMs > SLOW_REFRESH_MS)" class="block stack">
       <JobProgress :job="job" />
       <JobRateField :job="job" />
     </div>
@@ -212,10 +212,6 @@ function exportDifferences(): void {
   color: var(--accent);
 }
 
-.warning {
-  color: var(--warning);
-}
-
 .sides {
   display: grid;
   grid-template-columns: minmax(0, 1fr) auto minmax(0, 1fr);
@@ -235,12 +231,6 @@ function exportDifferences(): void {
 
 .block {
   margin-bottom: var(--s-3);
-}
-
-.progress {
-  display: flex;
-  flex-direction: column;
-  gap: var(--s-2);
 }
 
 .sides ~ .empty {

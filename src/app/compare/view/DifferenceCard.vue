@@ -1,11 +1,9 @@
 <script setup lang="ts">
 /** One difference, which expands to the current data and ACL of both sides. The values are read when it expands. */
 import { ChevronDown, ChevronRight } from '@lucide/vue';
-import { onWatcherCleanup, ref, shallowRef, watch } from 'vue';
+import { ref, watch } from 'vue';
 import { formatZnodePath } from '#core/values/readable-names.ts';
-import type { Failure } from '../../shared/contract/shapes.ts';
 import { useText } from '../../shared/view/i18n/use-text.ts';
-import { toUiFailure } from '../../shared/view/stores/backend.ts';
 import { useJobsStore, type TransferZnodeResult } from '../../jobs/view/stores/jobs.ts';
 import ErrorNote from '../../shared/view/components/base/ErrorNote.vue';
 import LoadingIndicator from '../../shared/view/components/base/LoadingIndicator.vue';
@@ -13,6 +11,7 @@ import { resolveSidePath, type ComparisonSide } from './compare-sides.ts';
 import type { ZnodePair } from './difference-summary.ts';
 import { describeDifference } from './difference-text.ts';
 import DifferenceValues from './DifferenceValues.vue';
+import { useRequest } from '../../shared/view/base/use-request.ts';
 
 const { jobId, item, startsExpanded } = defineProps<{
   jobId: string;
@@ -24,29 +23,17 @@ const emit = defineEmits<{ open: [side: ComparisonSide] }>();
 const { t } = useText();
 const jobs = useJobsStore();
 const isExpanded = ref<boolean>(startsExpanded);
-const pair = shallowRef<ZnodePair | null>(null);
-const failure = shallowRef<Failure | null>(null);
-
-async function load(): Promise<void> {
-  const request = { isCurrent: true };
-  onWatcherCleanup(() => (request.isCurrent = false));
-  if (!isExpanded.value) return;
-  failure.value = null;
-  try {
-    const result = await jobs.difference(jobId, item.path);
-    if (request.isCurrent) pair.value = result;
-  } catch (thrown) {
-    if (request.isCurrent) failure.value = toUiFailure(thrown);
-  }
-}
-watch([isExpanded, () => jobId], () => void load(), { immediate: true });
+const { result: pair, failure, load } = useRequest<ZnodePair>();
+watch([isExpanded, () => jobId], () => isExpanded.value && load(() => jobs.difference(jobId, item.path)), {
+  immediate: true,
+});
 </script>
 
 <template>
   <div class="card">
     <button type="button" class="heading" :aria-expanded="isExpanded" @click="isExpanded = !isExpanded">
       <component :is="isExpanded ? ChevronDown : ChevronRight" :size="14" aria-hidden="true" />
-      <span class="path mono truncate">{{
+      <span class="grow mono truncate">{{
         formatZnodePath(sides[0].badgeId || !item.path ? resolveSidePath(sides[0], item.path) : item.path)
       }}</span>
       <span class="kind truncate">{{ describeDifference(item, sides) }}</span>
@@ -76,14 +63,6 @@ watch([isExpanded, () => jobId], () => void load(), { immediate: true });
   padding: 0 var(--s-3) 0 var(--s-2);
   text-align: start;
   outline-offset: -2px;
-}
-
-.heading > svg {
-  flex: none;
-}
-
-.path {
-  flex: 1;
 }
 
 .kind {

@@ -91,13 +91,9 @@ function formatValue({ path }: TransferZnodeResult, { key }: ComparisonSide): st
   min-width: 0;
 }
 
-.muted,
-.skipped {
-  color: var(--text-muted);
-}
-
 .skipped {
   grid-column: 3 / -1;
+  color: var(--text-muted);
 }
 
 @container page (max-width: 560px) {

@@ -84,7 +84,7 @@ const columns = computed(() => {
     <div v-for="({ side, node, lines, acl }, at) in columns" :key="side.key" class="column">
       <div class="about">
         <CompareSideName :side="side" />
-        <span class="details truncate">{{ node ? describeNode(node) : '' }}</span>
+        <span class="grow muted truncate">{{ node ? describeNode(node) : '' }}</span>
         <IconButton
           v-if="node && side.source.kind === 'live'"
           size="small"
@@ -141,11 +141,6 @@ const columns = computed(() => {
   padding: 0 var(--s-1) 0 var(--s-3);
   border-bottom: 1px solid var(--line);
   background: var(--bg-sunken);
-}
-
-.details {
-  flex: 1;
-  color: var(--text-muted);
 }
 
 .value {

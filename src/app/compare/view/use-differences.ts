@@ -1,10 +1,9 @@
 /** Loads the differences that a comparison found, and tracks which ones are checked. */
 
 import { computed, ref, shallowRef, watch } from 'vue';
-import type { Failure } from '../../shared/contract/shapes.ts';
 import { canCheckDifference, setDifferencesChecked } from './difference-selection.ts';
-import { toUiFailure } from '../../shared/view/stores/backend.ts';
 import { useJobsStore, type TransferAction, type TransferZnodeResult } from '../../jobs/view/stores/jobs.ts';
+import { useRequest } from '../../shared/view/base/use-request.ts';
 
 const MAX_LOADED_DIFFERENCES = 20_000;
 const PAGE_SIZE = 1_000;
@@ -32,7 +31,7 @@ interface LoadedDifferences {
 export function useDifferences(finishedJobId: () => string | null, resultKey: () => string) {
   const jobs = useJobsStore();
   const loaded = shallowRef<LoadedDifferences | null>(null);
-  const failure = shallowRef<Failure | null>(null);
+  const { failure, load, cancel } = useRequest();
   const filter = ref<DifferenceFilter>('all');
   const pathFilter = ref<string>('');
   const checkedPaths = shallowRef<ReadonlySet<string>>(new Set());
@@ -44,27 +43,18 @@ export function useDifferences(finishedJobId: () => string | null, resultKey: ()
   const checkedRows = computed(() =>
     rows.value.filter((row) => checkedPaths.value.has(row.path) && canCheckDifference(row)),
   );
-  let generation = 0;
 
-  async function load(): Promise<void> {
-    const current = ++generation;
-    const jobId = finishedJobId();
-    if (jobId === null) return;
-    failure.value = null;
+  async function readPages(jobId: string, signal: AbortSignal): Promise<void> {
     const items: TransferZnodeResult[] = [];
     let total = 1;
-    try {
-      for (let from = 0; from < Math.min(total, MAX_LOADED_DIFFERENCES); from += PAGE_SIZE) {
-        const page = await jobs.items(jobId, DIFFERENCE_FILTERS[filter.value], from, PAGE_SIZE);
-        if (current !== generation) return;
-        items.push(...page.items);
-        total = page.total;
-      }
-      loaded.value = { jobId, items, total };
-      checkedPaths.value = new Set(items.map(({ path }) => path).filter((path) => checkedPaths.value.has(path)));
-    } catch (thrown) {
-      if (current === generation) failure.value = toUiFailure(thrown);
+    for (let from = 0; from < Math.min(total, MAX_LOADED_DIFFERENCES); from += PAGE_SIZE) {
+      const page = await jobs.items(jobId, DIFFERENCE_FILTERS[filter.value], from, PAGE_SIZE);
+      if (signal.aborted) return;
+      items.push(...page.items);
+      total = page.total;
     }
+    loaded.value = { jobId, items, total };
+    checkedPaths.value = new Set(items.map(({ path }) => path).filter((path) => checkedPaths.value.has(path)));
   }
 
   watch(resultKey, () => {
@@ -72,7 +62,11 @@ export function useDifferences(finishedJobId: () => string | null, resultKey: ()
     filter.value = 'all';
     checkedPaths.value = new Set();
   });
-  watch([finishedJobId, filter], () => void load(), { immediate: true });
+  watch(
+    [finishedJobId, filter],
+    ([jobId]) => (jobId === null ? cancel() : load((signal) => readPages(jobId, signal))),
+    { immediate: true },
+  );
 
   function setChecked(changed: readonly TransferZnodeResult[], isChecked: boolean): void {
     checkedPaths.value = setDifferencesChecked(rows.value, checkedPaths.value, changed, isChecked);

@@ -1,8 +1,9 @@
 <script setup lang="ts">
 /** Warns in a preview if the operation will not fit in the undo history, or will push out earlier operations. */
-import { onWatcherCleanup, shallowRef, watch } from 'vue';
+import { watch } from 'vue';
 import { useText } from '../../shared/view/i18n/use-text.ts';
 import { useHistoryStore, type HistoryForecast } from './stores/history.ts';
+import { useRequest } from '../../shared/view/base/use-request.ts';
 
 const { bytes, undoes = undefined } = defineProps<{
   /** The result of `estimateUndoBytes`. */
@@ -12,16 +13,11 @@ const { bytes, undoes = undefined } = defineProps<{
 }>();
 const { translateBackend } = useText();
 const history = useHistoryStore();
-const warnings = shallowRef<HistoryForecast>([]);
-
-async function load(): Promise<void> {
-  const controller = new AbortController();
-  onWatcherCleanup(() => controller.abort());
-  // If the history is unreadable, the write itself fails and reports the reason.
-  const result = await history.forecast(bytes, undoes).catch(() => []);
-  if (!controller.signal.aborted) warnings.value = result;
-}
-watch([() => bytes, () => undoes, () => history.version], () => void load(), { immediate: true });
+// The failure is not shown. If the history is unreadable, the write itself fails and reports the reason.
+const { result: warnings, load } = useRequest<HistoryForecast>();
+watch([() => bytes, () => undoes, () => history.version], () => load(() => history.forecast(bytes, undoes)), {
+  immediate: true,
+});
 </script>
 
 <template>

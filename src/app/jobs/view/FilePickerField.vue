@@ -123,7 +123,7 @@ if (mode === 'open') {
     <div class="row">
       <TextField
         v-model="file"
-        class="name"
+        class="grow"
         mono
         :label="t(mode === 'folder' ? 'jobs.form.folder' : 'jobs.form.file')"
         :hint="hint"
@@ -164,10 +164,6 @@ if (mode === 'open') {
 .row {
   display: flex;
   gap: var(--s-2);
-}
-
-.name {
-  flex: 1;
 }
 
 .browse {

@@ -93,7 +93,7 @@ const skippedText = computed(() =>
     v-else-if="
       job.consistency || (hasReadSource && job.changed > 0) || isConsistent || skippedText || job.cautions?.length
     "
-    class="consistency"
+    class="text-note"
   >
     <p v-if="job.consistency">
       <strong>{{ describeConsistency(job.consistency) }}</strong>
@@ -117,11 +117,6 @@ const skippedText = computed(() =>
 </template>
 
 <style scoped>
-.consistency {
-  color: var(--text-muted);
-  font-size: var(--text-sm);
-}
-
 strong {
   color: var(--warning);
   font-weight: var(--weight-medium);

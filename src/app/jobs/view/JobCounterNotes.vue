@@ -52,7 +52,7 @@ const notes = computed(() => {
 </script>
 
 <template>
-  <div v-if="notes.length > 0" class="counter-notes">
+  <div v-if="notes.length > 0" class="stack gap-1 text-note">
     <p v-for="{ isWarning, text } in notes" :key="text" :class="{ warning: isWarning }">
       <component :is="isWarning ? TriangleAlert : Info" :size="14" aria-hidden="true" />
       <span class="selectable">{{ text }}</span>
@@ -61,13 +61,6 @@ const notes = computed(() => {
 </template>
 
 <style scoped>
-.counter-notes {
-  display: grid;
-  gap: var(--s-1);
-  color: var(--text-muted);
-  font-size: var(--text-sm);
-}
-
 p {
   display: flex;
   gap: var(--s-2);
@@ -80,7 +73,6 @@ p {
 }
 
 svg {
-  flex: none;
   margin-top: 2px;
 }
 </style>

@@ -36,7 +36,7 @@ function toggleFilter(action: TransferAction): void {
 </script>
 
 <template>
-  <div v-if="shownActions.length > 0" class="counts" role="group" :aria-label="t('jobs.items.filter')">
+  <div v-if="shownActions.length > 0" class="hstack wrap" role="group" :aria-label="t('jobs.items.filter')">
     <button
       v-for="action in shownActions"
       :key="action"
@@ -54,12 +54,6 @@ function toggleFilter(action: TransferAction): void {
 </template>
 
 <style scoped>
-.counts {
-  display: flex;
-  flex-wrap: wrap;
-  gap: var(--s-2);
-}
-
 .count {
   display: flex;
   align-items: baseline;

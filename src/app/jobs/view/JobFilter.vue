@@ -23,8 +23,4 @@ const { t, count } = useText();
   gap: 0 var(--s-2);
   overflow-wrap: anywhere;
 }
-
-.muted {
-  color: var(--text-muted);
-}
 </style>

@@ -1,13 +1,12 @@
 <script setup lang="ts">
 /** Shows a side-by-side diff of one znode of a job. Both versions are loaded when the znode is selected. */
-import { defineAsyncComponent, shallowRef, watch } from 'vue';
-import type { Failure } from '../../shared/contract/shapes.ts';
+import { defineAsyncComponent, watch } from 'vue';
 import { useText } from '../../shared/view/i18n/use-text.ts';
-import { toUiFailure } from '../../shared/view/stores/backend.ts';
 import { useJobsStore, type TransferZnodeDetails } from './stores/jobs.ts';
 import EmptyState from '../../shared/view/components/base/EmptyState.vue';
 import ErrorNote from '../../shared/view/components/base/ErrorNote.vue';
 import LoadingIndicator from '../../shared/view/components/base/LoadingIndicator.vue';
+import { useRequest } from '../../shared/view/base/use-request.ts';
 
 const NodeDiff = defineAsyncComponent(() => import('./NodeDiff.vue'));
 
@@ -22,23 +21,18 @@ const { jobId, path, labelA, labelB, predict } = defineProps<{
 }>();
 const { t } = useText();
 const jobs = useJobsStore();
-const sides = shallowRef<{ path: string; a: TransferZnodeDetails | null; b: TransferZnodeDetails | null } | null>(null);
-const failure = shallowRef<Failure | null>(null);
+const {
+  result: sides,
+  failure,
+  load,
+  clear,
+} = useRequest<{ path: string } & Record<'a' | 'b', TransferZnodeDetails | null>>();
 
 watch(
-  () => [jobId, path] as const,
-  async ([requestedJobId, requestedPath]) => {
-    failure.value = null;
-    if (requestedPath === null) {
-      sides.value = null;
-      return;
-    }
-    try {
-      const difference = await jobs.difference(requestedJobId, requestedPath);
-      if (path === requestedPath && jobId === requestedJobId) sides.value = { path: requestedPath, ...difference };
-    } catch (thrown) {
-      if (path === requestedPath && jobId === requestedJobId) failure.value = toUiFailure(thrown);
-    }
+  [() => jobId, () => path],
+  ([, requested]) => {
+    if (requested === null) clear();
+    else void load(async () => ({ path: requested, ...(await jobs.difference(jobId, requested)) }));
   },
   { immediate: true },
 );

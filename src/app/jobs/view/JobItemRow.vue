@@ -34,12 +34,12 @@ const ICONS = {
   </span>
   <NodeName :path="item.path || t('jobs.items.root')" class="path" :neighbours="neighbours" />
   <span
-    class="what truncate"
-    :class="{ warning: item.warnings }"
+    class="text-sm truncate"
+    :class="item.warnings ? 'text-warning' : 'muted'"
     :title="item.message === null ? undefined : formatPathsInText(item.message)"
     >{{ formatPathsInText(describeItem(item)) }}</span
   >
-  <span class="size numeric">{{ item.dataLength > 0 ? bytes(item.dataLength) : '' }}</span>
+  <span class="size text-sm numeric">{{ item.dataLength > 0 ? bytes(item.dataLength) : '' }}</span>
 </template>
 
 <style scoped>
@@ -63,18 +63,5 @@ const ICONS = {
 .remove,
 .fail {
   color: var(--danger);
-}
-
-.what {
-  color: var(--text-muted);
-}
-
-.what,
-.size {
-  font-size: var(--text-sm);
-}
-
-.what.warning {
-  color: var(--warning);
 }
 </style>

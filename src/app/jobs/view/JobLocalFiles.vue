@@ -23,7 +23,7 @@ const notes = computed(() =>
 </script>
 
 <template>
-  <div v-if="changes.deleted || notes.length > 0" class="local-files selectable">
+  <div v-if="changes.deleted || notes.length > 0" class="stack gap-1 text-sm break-anywhere selectable">
     <template v-if="changes.deleted">
       <p>
         <strong>{{
@@ -45,13 +45,6 @@ const notes = computed(() =>
 </template>
 
 <style scoped>
-.local-files {
-  display: grid;
-  gap: var(--s-1);
-  font-size: var(--text-sm);
-  overflow-wrap: anywhere;
-}
-
 strong,
 .warning {
   font-weight: var(--weight-medium);
@@ -63,10 +56,8 @@ strong,
 
 ul {
   max-height: 160px;
-  margin: 0;
   padding: var(--s-1) var(--s-2);
   overflow-y: auto;
   border: 1px solid var(--line);
-  list-style: none;
 }
 </style>

@@ -94,12 +94,6 @@ const statistics = computed(() => {
   }
 }
 
-@media (prefers-reduced-motion: reduce) {
-  .bar.unknown span {
-    animation: none;
-  }
-}
-
 .numbers {
   display: flex;
   flex-wrap: wrap;

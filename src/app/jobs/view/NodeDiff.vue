@@ -88,7 +88,7 @@ const modified = computed({ get: () => maskSecrets(texts.value[1]), set: () => u
 
 <template>
   <div class="sides">
-    <p v-if="isTruncated" class="note">{{ t('jobs.compare.hexCut', { size: bytes(MAX_HEX_BYTES) }) }}</p>
+    <p v-if="isTruncated" class="text-note">{{ t('jobs.compare.hexCut', { size: bytes(MAX_HEX_BYTES) }) }}</p>
     <HiddenSecretsNotice :secrets="secrets" />
     <p v-if="original === '' && modified === ''" class="valueless">
       <span>{{ labels.a }}</span><span>{{ labels.b }}</span>
@@ -110,7 +110,9 @@ const modified = computed({ get: () => maskSecrets(texts.value[1]), set: () => u
       <pre class="mono">{{ acls.a }}</pre>
       <pre class="mono">{{ acls.b }}</pre>
     </div>
-    <p v-if="omittedAcl" class="note omitted selectable">{{ t('jobs.compare.omittedAcl', { acl: omittedAcl }) }}</p>
+    <p v-if="omittedAcl" class="text-note omitted selectable">
+      {{ t('jobs.compare.omittedAcl', { acl: omittedAcl }) }}
+    </p>
   </div>
 </template>
 
@@ -169,10 +171,5 @@ const modified = computed({ get: () => maskSecrets(texts.value[1]), set: () => u
 
 .acls.differ pre {
   color: var(--warning);
-}
-
-.note {
-  color: var(--text-muted);
-  font-size: var(--text-sm);
 }
 </style>

@@ -42,7 +42,6 @@ const { number } = useFormat();
 const LINE_HEIGHT_PX = 20;
 /** The height of the diff's labels, padding and scroll bar. */
 const EXTRA_HEIGHT_PX = 56;
-const open = computed({ get: () => true, set: (next) => next || emit('back') });
 
 /**
  * The old and new value. They are captured when the dialog opens, so that the diff does not change while the user
@@ -95,11 +94,11 @@ const notes = computed<readonly string[]>(() => {
 
 <template>
   <Dialog
-    v-model:open="open"
     persistent
     :width="difference.kind === 'text' ? 960 : 640"
     :title="title"
     :description="t('review.text', { connection: connectionName })"
+    @close="emit('back')"
   >
     <!--
       Enter triggers the save even while the diff editor has the focus. The editor is read-only, so it does not need
@@ -121,9 +120,9 @@ const notes = computed<readonly string[]>(() => {
         :modified-label="afterLabel"
       />
     </div>
-    <dl v-else class="sides">
+    <dl v-else>
       <template v-for="side in ['before', 'after'] as const" :key="side">
-        <dt>{{ side === 'before' ? beforeLabel : afterLabel }}</dt>
+        <dt class="text-note">{{ side === 'before' ? beforeLabel : afterLabel }}</dt>
         <dd v-if="difference.kind === 'firstDifference'">
           <pre class="mono selectable">{{ difference[side] || t('review.ends') }}</pre>
         </dd>
@@ -137,7 +136,7 @@ const notes = computed<readonly string[]>(() => {
     <p v-for="note in notes" :key="note" class="note">{{ note }}</p>
     <HistorySpaceWarning :bytes="estimateUndoBytes(1, before?.length)" />
     <template #footer>
-      <span class="keys">{{ t('review.keys') }}</span>
+      <span class="text-note grow">{{ t('review.keys') }}</span>
       <Button @click="emit('back')">{{ t('review.back') }}</Button>
       <Button data-first variant="primary" @click="emit('save')">{{ t('review.save') }}</Button>
     </template>
@@ -161,11 +160,6 @@ const notes = computed<readonly string[]>(() => {
   height: 100%;
 }
 
-dt {
-  color: var(--text-muted);
-  font-size: var(--text-sm);
-}
-
 dd {
   margin: var(--s-1) 0 var(--s-3);
   padding: var(--s-2);
@@ -178,11 +172,5 @@ dd {
 
 .note {
   margin-top: var(--s-2);
-}
-
-.keys {
-  flex: 1;
-  color: var(--text-muted);
-  font-size: var(--text-sm);
 }
 </style>

@@ -7,16 +7,13 @@
  * production connection, the user must confirm by typing the connection name.
  */
 import { computed, ref, watch } from 'vue';
-import { matchesTypedConfirmation, escapeForDisplay } from '#core/model/display-escape.ts';
 import { EMPTY_ROW_SELECTION, toggleRowSelection, type RowSelection } from '#app/shared/view/base/row-selection.ts';
 import { useText } from '#app/shared/view/i18n/use-text.ts';
 import { MAX_BULK_EDIT_NODES, type BulkEditState, type BulkWriteResult } from './store.ts';
 import { useToastsStore } from '#app/shared/view/stores/toasts.ts';
-import Button from '#app/shared/view/components/base/Button.vue';
 import Checkbox from '#app/shared/view/components/base/Checkbox.vue';
-import Dialog from '#app/shared/view/components/base/Dialog.vue';
+import FormDialog from '#app/shared/view/components/base/FormDialog.vue';
 import ErrorNote from '#app/shared/view/components/base/ErrorNote.vue';
-import TextField from '#app/shared/view/components/base/TextField.vue';
 import { useUndoToastAction } from '#app/jobs/view/use-undo-toast-action.ts';
 import { useZnodeEditRestrictions } from '#app/znodes/view/use-znode-edit-restrictions.ts';
 import FindingRow from '#app/shared/view/components/patterns/FindingRow.vue';
@@ -26,6 +23,7 @@ import { isPreviewOfChangedZnode, type NodeChangePreview, type SkippedNodePrevie
 import BulkEditPreview from './BulkEditPreview.vue';
 import { estimateUndoBytes } from '#core/model/undo-size.ts';
 import HistorySpaceWarning from '#app/history/view/HistorySpaceWarning.vue';
+import { getProductionConfirmation } from '#app/connections/view/stores/connections.ts';
 
 const {
   connectionId,
@@ -53,10 +51,8 @@ const access = useZnodeEditRestrictions(
   () => connectionId,
   () => '/',
 );
-const open = computed({ get: () => true, set: (next) => next || emit('close') });
 const leftOut = defineModel<RowSelection>('leftOut', { default: () => EMPTY_ROW_SELECTION });
 const showSecrets = ref<boolean>(false);
-const typedName = ref<string>('');
 
 const sortedNodes = computed(() => {
   const flaggedPaths = new Set([...state.late, ...state.uncertain, ...state.refused.map(({ path }) => path)]);
@@ -76,16 +72,20 @@ watch(
   (refused) => excludePaths(refused.flatMap(({ path }) => path ?? [])),
 );
 watch(() => state.uncertain, excludePaths);
+const alerts = computed(() =>
+  (
+    [
+      { kind: 'late', total: state.late.length },
+      { kind: 'unconfirmed', total: state.unconfirmed },
+      { kind: 'uncertain', total: state.uncertain.length },
+    ] as const
+  ).filter(({ total }) => total > 0),
+);
 const canApply = computed(
-  () =>
-    !blocked &&
-    state.busy === null &&
-    access.value.canWrite &&
-    includedNodes.value.length > 0 &&
-    (!access.value.production || matchesTypedConfirmation(typedName.value, access.value.connectionName)),
+  () => !blocked && state.busy === null && access.value.canWrite && includedNodes.value.length > 0,
 );
 
-async function apply(): Promise<void> {
+async function apply(): Promise<boolean> {
   const outcome = await write(includedNodes.value);
   if (outcome !== null && outcome.written > 0)
     toasts.show(
@@ -94,46 +94,28 @@ async function apply(): Promise<void> {
       undoAction(connectionId, outcome.path),
       connectionId,
     );
-  if (outcome?.whole === true) emit('close');
+  return outcome?.whole === true;
 }
 </script>
 
 <template>
-  <Dialog
-    v-model:open="open"
-    persistent
+  <FormDialog
+    ignores-enter
     :width="900"
     :title="count(`bulkEdit.${of}.title`, selectedCount, { name: access.connectionName })"
     :description="t(`bulkEdit.${of}.text`)"
+    :submit="count('bulkEdit.apply', includedNodes.length)"
+    :action="apply"
+    :disabled="!canApply"
+    :confirmation="getProductionConfirmation(connectionId)"
+    @close="emit('close')"
   >
     <p v-if="selectedCount > MAX_BULK_EDIT_NODES" role="alert">{{ count('bulkEdit.tooMany', MAX_BULK_EDIT_NODES) }}</p>
-    <div v-else class="many">
+    <template v-else>
       <slot />
-      <div v-if="state.late.length > 0" role="alert">
+      <div v-for="{ kind, total } in alerts" :key="kind" role="alert">
         <ul>
-          <FindingRow
-            severity="warning"
-            :title="count('bulkEdit.late', state.late.length)"
-            :text="t('bulkEdit.lateText')"
-          />
-        </ul>
-      </div>
-      <div v-if="state.unconfirmed > 0" role="alert">
-        <ul>
-          <FindingRow
-            severity="warning"
-            :title="count('bulkEdit.unconfirmed', state.unconfirmed)"
-            :text="t('bulkEdit.unconfirmedText')"
-          />
-        </ul>
-      </div>
-      <div v-if="state.uncertain.length > 0" role="alert">
-        <ul>
-          <FindingRow
-            severity="warning"
-            :title="count('bulkEdit.uncertain', state.uncertain.length)"
-            :text="t('bulkEdit.uncertainText')"
-          />
+          <FindingRow severity="warning" :title="count(`bulkEdit.${kind}`, total)" :text="t(`bulkEdit.${kind}Text`)" />
         </ul>
       </div>
       <ErrorNote
@@ -167,34 +149,11 @@ async function apply(): Promise<void> {
         :revealed="showSecrets || of === 'acls'"
         @toggle="leftOut = toggleRowSelection(leftOut, $event)"
       />
-    </div>
-    <template #confirm>
-      <TextField
-        v-if="access.production"
-        v-model="typedName"
-        mono
-        :label="
-          t('common.typeName', { name: escapeForDisplay(access.connectionName), connection: access.connectionName })
-        "
-        @keydown.enter="canApply && apply()"
-      />
     </template>
-    <template #footer>
-      <Button @click="emit('close')">{{ t('common.cancel') }}</Button>
-      <Button variant="primary" :disabled="!canApply" :busy="state.busy === 'writing'" @click="apply">{{
-        count('bulkEdit.apply', includedNodes.length)
-      }}</Button>
-    </template>
-  </Dialog>
+  </FormDialog>
 </template>
 
 <style scoped>
-.many {
-  display: grid;
-  grid-template-columns: minmax(0, 1fr);
-  gap: var(--s-3);
-}
-
 .sum {
   display: flex;
   justify-content: space-between;

@@ -77,14 +77,14 @@ function toggle(at: number): void {
         :neighbours="listNeighbours(nodes, nodes.indexOf(item.node), ({ path }) => path)"
         class="path"
       />
-      <span v-if="late.includes(item.node.path)" class="late">{{ t('bulkEdit.readAgain') }}</span>
-      <span v-if="isPreviewOfChangedZnode(item.node)" class="why">{{
+      <span v-if="late.includes(item.node.path)" class="text-sm text-warning">{{ t('bulkEdit.readAgain') }}</span>
+      <span v-if="isPreviewOfChangedZnode(item.node)" class="text-note">{{
         isIncluded(item) ? '' : t('bulkEdit.leftOut')
       }}</span>
-      <span v-else-if="item.node.stays" class="why">{{ t(`bulkEdit.stays.${item.node.stays}`) }}</span>
+      <span v-else-if="item.node.stays" class="text-note">{{ t(`bulkEdit.stays.${item.node.stays}`) }}</span>
     </span>
     <span v-else-if="isPreviewOfChangedZnode(item.node)" class="line change">
-      <span class="mono why">{{ sideOf(item) === 'goes' ? '-' : '+' }}</span>
+      <span class="mono text-note">{{ sideOf(item) === 'goes' ? '-' : '+' }}</span>
       <HighlightedText
         :variant="sideOf(item)"
         :text="formatSnippetForDisplay(item.node.path, item.node.getDiff((item.line - 1) >> 1)[sideOf(item)], revealed)"
@@ -127,15 +127,5 @@ function toggle(at: number): void {
 
 .unseen {
   visibility: hidden;
-}
-
-.why,
-.late {
-  color: var(--text-muted);
-  font-size: var(--text-sm);
-}
-
-.late {
-  color: var(--warning);
 }
 </style>

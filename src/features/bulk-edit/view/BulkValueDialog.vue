@@ -117,7 +117,7 @@ const uneditableNodes = computed(() =>
         @keydown.delete="hasReplacement ||= awaitsReplacement"
       />
     </div>
-    <p v-if="layers.size > 0" class="layers">{{ t('value.many', { layers: [...layers].join(', ') }) }}</p>
+    <p v-if="layers.size > 0" class="text-note">{{ t('value.many', { layers: [...layers].join(', ') }) }}</p>
     <NoticeBar
       v-if="uneditableNodes.length > 0"
       severity="warning"
@@ -138,10 +138,5 @@ const uneditableNodes = computed(() =>
   grid-template-columns: 1fr 1fr;
   gap: var(--s-3);
   align-items: start;
-}
-
-.layers {
-  color: var(--text-muted);
-  font-size: var(--text-sm);
 }
 </style>

@@ -5,7 +5,6 @@
  */
 import { computed, reactive, ref, watch } from 'vue';
 import { COUNT_UNITS, parseAmountWithUnit, SIZE_UNITS } from '#core/base/units.ts';
-import { formatZnodeLabel, matchesTypedZnodeName } from '#core/values/readable-names.ts';
 import type { QuotaLimits } from '../contract.ts';
 import { getZnodeName } from '#core/model/znode-path.ts';
 import { useFormat } from '#app/shared/view/i18n/use-format.ts';
@@ -14,12 +13,12 @@ import { useDialogsStore } from '#app/shared/view/stores/dialogs.ts';
 import { useQuotas } from './store.ts';
 import { useToastsStore } from '#app/shared/view/stores/toasts.ts';
 import Button from '#app/shared/view/components/base/Button.vue';
-import Dialog from '#app/shared/view/components/base/Dialog.vue';
+import FormDialog from '#app/shared/view/components/base/FormDialog.vue';
 import ErrorNote from '#app/shared/view/components/base/ErrorNote.vue';
 import TextField from '#app/shared/view/components/base/TextField.vue';
-import { useRequest } from '#app/shared/view/base/use-request.ts';
 import { useZnodeEditRestrictions } from '#app/znodes/view/use-znode-edit-restrictions.ts';
 import FindingRow from '#app/shared/view/components/patterns/FindingRow.vue';
+import { getProductionConfirmation } from '#app/connections/view/stores/connections.ts';
 
 const MEASURE_BY_LIMIT = { count: 'count', countHardLimit: 'count', bytes: 'bytes', byteHardLimit: 'bytes' } as const;
 type LimitKey = keyof QuotaLimits;
@@ -37,14 +36,11 @@ const access = useZnodeEditRestrictions(
   () => connectionId,
   () => path,
 );
-const { state, reachable, write, countNodes } = useQuotas(connectionId, () => path);
-const open = computed({ get: () => true, set: (next) => next || emit('close') });
+const { quotas, failure, reachable, write, countNodes } = useQuotas(connectionId, () => path);
 const inputs = reactive(mapLimits(() => ''));
-const typedName = ref<string>('');
-const { busy, failure, attempt } = useRequest();
 
-const ownQuota = computed(() => state.quotas?.find((quota) => quota.path === path));
-const conflictingQuota = computed(() => (ownQuota.value === undefined ? state.quotas?.[0] : undefined));
+const ownQuota = computed(() => quotas.value?.find((quota) => quota.path === path));
+const conflictingQuota = computed(() => (ownQuota.value === undefined ? quotas.value?.[0] : undefined));
 watch(
   () => ownQuota.value?.mzxid,
   () =>
@@ -56,7 +52,7 @@ watch(
 
 const nodeCount = ref<number | null>(null);
 watch(
-  () => state.quotas?.length === 0,
+  () => quotas.value?.length === 0,
   async (isNew) => (nodeCount.value = isNew ? await countNodes() : null),
 );
 const used = computed(() => ownQuota.value?.used ?? { count: nodeCount.value, bytes: null });
@@ -71,11 +67,10 @@ const limits = computed(() =>
     return Number.isSafeInteger(amount) && amount >= 0 ? amount : NaN;
   }),
 );
-const canEdit = computed(
-  () =>
-    access.value.canWrite &&
-    !busy.value &&
-    (!access.value.production || matchesTypedZnodeName(typedName.value, getZnodeName(path))),
+const showsForm = computed(() => reachable && failure.value === null && conflictingQuota.value === undefined);
+const canEdit = computed(() => showsForm.value && access.value.canWrite);
+const confirmation = computed(() =>
+  showsForm.value && !access.value.readOnly ? getProductionConfirmation(connectionId, getZnodeName(path)) : undefined,
 );
 const canSave = computed(
   () =>
@@ -85,23 +80,31 @@ const canSave = computed(
 );
 
 async function save(next: QuotaLimits): Promise<void> {
-  await attempt(async () => {
-    await write(next, ownQuota.value);
-    toasts.show(
-      t(LIMIT_KEYS.every((key) => next[key] === null) ? 'quotas.removed' : 'quotas.saved', { path }),
-      'success',
-      undefined,
-      connectionId,
-    );
-    emit('close');
-  });
+  await write(next, ownQuota.value);
+  toasts.show(
+    t(LIMIT_KEYS.every((key) => next[key] === null) ? 'quotas.removed' : 'quotas.saved', { path }),
+    'success',
+    undefined,
+    connectionId,
+  );
 }
 </script>
 
 <template>
-  <Dialog v-model:open="open" :width="520" :title="t('quotas.title', { path })" :description="t('quotas.text')">
+  <FormDialog
+    :persistent="false"
+    :width="520"
+    :title="t('quotas.title', { path })"
+    :description="t('quotas.text')"
+    :submit="t('common.save')"
+    :action="() => save(limits)"
+    :disabled="!canSave"
+    :confirmation="confirmation"
+    :failure-title="({ retrySafe }) => t(retrySafe ? 'quotas.failed' : 'quotas.unconfirmed')"
+    @close="emit('close')"
+  >
     <p v-if="!reachable">{{ t('quotas.chroot') }}</p>
-    <ErrorNote v-else-if="state.failure" :failure="state.failure" :title="t('quotas.notRead')" />
+    <ErrorNote v-else-if="failure" :failure="failure" :title="t('quotas.notRead')" />
     <ul v-else-if="conflictingQuota">
       <FindingRow
         severity="info"
@@ -111,7 +114,7 @@ async function save(next: QuotaLimits): Promise<void> {
         @repair="dialogs.open({ kind: 'quota', connectionId, path: conflictingQuota.path })"
       />
     </ul>
-    <div v-else class="form" @keydown.enter="canSave && save(limits)">
+    <div v-else class="form">
       <p v-if="used.count !== null" class="wide">
         {{ count(ownQuota ? 'quotas.used' : 'quotas.usedNodes', used.count, { size: bytes(used.bytes ?? 0) }) }}
       </p>
@@ -125,31 +128,14 @@ async function save(next: QuotaLimits): Promise<void> {
         :problem="Number.isNaN(limits[key]) ? t(`quotas.bad.${MEASURE_BY_LIMIT[key]}`) : undefined"
         :hint="(limits[key] ?? Infinity) < (used[MEASURE_BY_LIMIT[key]] ?? 0) ? t('quotas.exceeded') : undefined"
       />
-      <p class="wide muted">{{ access.readOnlyReason || t('quotas.effect') }}</p>
-      <div v-if="access.production && !access.readOnly" class="wide">
-        <TextField
-          v-model="typedName"
-          mono
-          :label="
-            t('common.typeName', { name: formatZnodeLabel(getZnodeName(path)), connection: access.connectionName })
-          "
-        />
-      </div>
-      <ErrorNote
-        v-if="failure"
-        class="wide"
-        :failure="failure"
-        :title="t(failure.retrySafe ? 'quotas.failed' : 'quotas.unconfirmed')"
-      />
+      <p class="wide text-note">{{ access.readOnlyReason || t('quotas.effect') }}</p>
     </div>
-    <template #footer>
-      <Button v-if="ownQuota" class="remove" :disabled="!canEdit" @click="save(mapLimits(() => null))">{{
-        t('quotas.remove')
-      }}</Button>
-      <Button @click="emit('close')">{{ t('common.cancel') }}</Button>
-      <Button variant="primary" :disabled="!canSave" :busy="busy" @click="save(limits)">{{ t('common.save') }}</Button>
+    <template v-if="ownQuota" #aside="{ run, blocked }">
+      <Button :disabled="blocked || !canEdit" @click="run(() => save(mapLimits(() => null)))">
+        {{ t('quotas.remove') }}
+      </Button>
     </template>
-  </Dialog>
+  </FormDialog>
 </template>
 
 <style scoped>
@@ -162,14 +148,5 @@ async function save(next: QuotaLimits): Promise<void> {
 
 .wide {
   grid-column: 1 / -1;
-}
-
-.muted {
-  color: var(--text-muted);
-  font-size: var(--text-sm);
-}
-
-.remove {
-  margin-inline-end: auto;
 }
 </style>

@@ -21,9 +21,9 @@ const { connectionId, path, selected } = defineProps<{ connectionId: string; pat
 const { t } = useText();
 const { bytes, number } = useFormat();
 const dialogs = useDialogsStore();
-const { state, reachable } = useQuotas(connectionId, () => '/');
+const { quotas, hasMore, failure, reachable } = useQuotas(connectionId, () => '/');
 const rows = computed(
-  () => state.quotas?.filter((quota) => isInSubtree(quota.path, path) || isInSubtree(path, quota.path)) ?? [],
+  () => quotas.value?.filter((quota) => isInSubtree(quota.path, path) || isInSubtree(path, quota.path)) ?? [],
 );
 const editPath = computed(() => (selected !== null && isInSubtree(selected, path) ? selected : path));
 const columns = computed<TableColumn<Quota>[]>(() => [
@@ -57,7 +57,7 @@ const edit = (at: string | null): void => void (at !== null && dialogs.open({ ki
         {{ t('quotas.edit', { path: editPath }) }}
       </button>
     </div>
-    <ErrorNote v-if="state.failure" compact :failure="state.failure" :title="t('quotas.notRead')" />
+    <ErrorNote v-if="failure" compact :failure="failure" :title="t('quotas.notRead')" />
     <DataTable
       v-else-if="rows.length > 0"
       :selected="null"
@@ -72,8 +72,8 @@ const edit = (at: string | null): void => void (at !== null && dialogs.open({ ki
         <ProportionBar v-if="getQuotaUsage(row, measure).limit !== null" v-bind="getQuotaUsage(row, measure).bar" />
       </template>
     </DataTable>
-    <p v-else-if="state.quotas && !state.more">{{ t('quotas.none') }}</p>
-    <p v-if="state.more">{{ t('quotas.more') }}</p>
+    <p v-else-if="quotas && !hasMore">{{ t('quotas.none') }}</p>
+    <p v-if="hasMore">{{ t('quotas.more') }}</p>
   </div>
 </template>
 

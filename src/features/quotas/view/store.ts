@@ -1,10 +1,11 @@
 /** Loads and writes the quotas on a path, its ancestors and its descendants. */
 
-import { ref, shallowReactive, watch } from 'vue';
+import { computed, ref, watch } from 'vue';
 import type { Quota, QuotaLimits } from '../contract.ts';
-import type { Failure } from '#app/shared/contract/shapes.ts';
-import { getBackend, toUiFailure } from '#app/shared/view/stores/backend.ts';
+import type { CommandResult } from '#app/shared/contract/contract.ts';
+import { getBackend } from '#app/shared/view/stores/backend.ts';
 import { getSourceCapabilities, useConnectionsStore } from '#app/connections/view/stores/connections.ts';
+import { useRequest } from '#app/shared/view/base/use-request.ts';
 
 /** Incremented after each quota write from this window, so that all components that show quotas reload them. */
 const writeCount = ref(0);
@@ -16,22 +17,11 @@ export function useQuotas(connectionId: string, path: () => string) {
    * /zookeeper/quota.
    */
   const reachable = getSourceCapabilities(connection).servers && (connection?.chroot.length ?? 0) <= 1;
-  const state = shallowReactive<{ quotas: readonly Quota[] | null; more: boolean; failure: Failure | null }>({
-    quotas: null,
-    more: false,
-    failure: null,
-  });
-  let latestRequestId = 0;
-
-  async function read(): Promise<void> {
-    if (!reachable) return;
-    const requestId = ++latestRequestId;
-    const result = await getBackend()
-      .call('quotas.list', { connectionId, path: path() })
-      .catch((thrown: unknown) => ({ failure: toUiFailure(thrown) }));
-    if (requestId === latestRequestId) Object.assign(state, { failure: null }, result);
-  }
-  watch([path, writeCount], read, { immediate: true });
+  const { result, failure, load } = useRequest<CommandResult<'quotas.list'>>({ keepsResult: true });
+  const quotas = computed(() => result.value?.quotas ?? null);
+  const hasMore = computed(() => result.value?.more === true);
+  const read = (): unknown => load(() => getBackend().call('quotas.list', { connectionId, path: path() }));
+  if (reachable) watch([path, writeCount], read, { immediate: true });
 
   /**
    * Writes the limits.
@@ -55,5 +45,5 @@ export function useQuotas(connectionId: string, path: () => string) {
         ({ nodes }) => nodes,
         () => null,
       );
-  return { state, reachable, write, countNodes };
+  return { quotas, hasMore, failure, reachable, write, countNodes };
 }

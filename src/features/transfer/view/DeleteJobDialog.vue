@@ -5,19 +5,17 @@
  */
 import { computed, onBeforeUnmount, ref, shallowRef } from 'vue';
 import { getZnodeName } from '#core/model/znode-path.ts';
-import { formatZnodeLabel, matchesTypedZnodeName } from '#core/values/readable-names.ts';
+import { formatZnodeLabel } from '#core/values/readable-names.ts';
 import AllowWritesButton from '#app/connections/view/AllowWritesButton.vue';
-import { useConnectionsStore } from '#app/connections/view/stores/connections.ts';
+import { getProductionConfirmation, useConnectionsStore } from '#app/connections/view/stores/connections.ts';
 import JobFilter from '#app/jobs/view/JobFilter.vue';
 import { parseJobRateLimit } from '#app/jobs/view/read-rate.ts';
 import { isJobActive, useJobsStore } from '#app/jobs/view/stores/jobs.ts';
 import { useJobOutcomeReporter } from '#app/jobs/view/use-job-outcome-reporter.ts';
 import Button from '#app/shared/view/components/base/Button.vue';
 import ConnectionBadge from '#app/connections/view/ConnectionBadge.vue';
-import Dialog from '#app/shared/view/components/base/Dialog.vue';
-import ErrorNote from '#app/shared/view/components/base/ErrorNote.vue';
+import FormDialog from '#app/shared/view/components/base/FormDialog.vue';
 import NodeName from '#app/shared/view/components/base/NodeName.vue';
-import TextField from '#app/shared/view/components/base/TextField.vue';
 import { useRequest } from '#app/shared/view/base/use-request.ts';
 import { useText } from '#app/shared/view/i18n/use-text.ts';
 import DeletionPreviewPane from './DeletionPreviewPane.vue';
@@ -49,7 +47,6 @@ const { busy, failure, attempt } = useRequest();
 const form = ref<TransferForm>(createTransferForm({ otherId: connectionId, otherPath: path }));
 const previewed = shallowRef<DeletionJobSpec | null>(null);
 const previewId = ref<string>('');
-const typedName = ref<string>('');
 
 const name = computed(() => getZnodeName(path) || '/');
 const spec = computed((): DeletionJobSpec | null =>
@@ -60,25 +57,31 @@ const spec = computed((): DeletionJobSpec | null =>
 const preview = computed(() => jobs.byId.get(previewId.value));
 const deletions = computed(() => preview.value?.counts.remove ?? 0);
 const hasWork = computed(() => preview.value?.state === 'done' && deletions.value > 0);
-const connection = computed(() => connections.byId.get(connectionId));
-const isProduction = computed(() => connection.value?.environment === 'production');
-const canDelete = computed(
-  () =>
-    hasWork.value &&
-    connection.value?.readOnly === false &&
-    (!isProduction.value || matchesTypedZnodeName(typedName.value, name.value)),
+const canDelete = computed(() => hasWork.value && connections.byId.get(connectionId)?.readOnly === false);
+/** The question is withdrawn between two previews, so each preview needs its own answer. */
+const confirmation = computed(() => (hasWork.value ? getProductionConfirmation(connectionId, name.value) : undefined));
+const step = computed(() =>
+  previewed.value === null
+    ? { submit: t('jobs.form.start.preview'), action: startPreview, disabled: spec.value === null, width: 620 }
+    : {
+        submit: count('jobReview.apply.delete', deletions.value),
+        action: remove,
+        disabled: !canDelete.value,
+        danger: true,
+        width: 860,
+      },
 );
 
-async function startPreview(): Promise<void> {
+async function startPreview(): Promise<false> {
   const requested = spec.value;
-  if (busy.value || requested === null) return;
-  typedName.value = '';
+  if (requested === null) return false;
   previewed.value = requested;
   await attempt(async () => {
     const { jobId } = await jobs.startReadJob(requested, true);
     // The preview must describe the job that would run, so ignore the reply if the user has gone back meanwhile.
     if (previewed.value === requested) previewId.value = jobId;
   });
+  return false;
 }
 
 /** Ties a filtered deletion to its preview, so that it deletes nothing that appeared or changed afterwards. */
@@ -90,13 +93,9 @@ function withPreviewBaseline(requested: DeletionJobSpec): DeletionJobSpec {
 
 async function remove(): Promise<void> {
   const requested = previewed.value;
-  // The button is disabled while the job starts, but Enter in the confirmation field still calls this function.
-  if (busy.value || !canDelete.value || requested === null) return;
-  await attempt(async () => {
-    const rate = parseJobRateLimit(form.value.rate);
-    await showJobResult(await jobs.startWriteJob(withPreviewBaseline(requested), previewId.value, rate));
-    emit('close');
-  });
+  if (requested === null) return;
+  const rate = parseJobRateLimit(form.value.rate);
+  await showJobResult(await jobs.startWriteJob(withPreviewBaseline(requested), previewId.value, rate));
 }
 
 function discardPreview(): void {
@@ -106,81 +105,41 @@ function discardPreview(): void {
   if (job !== undefined && isJobActive(job)) void jobs.control(job.jobId, 'cancel').catch(() => undefined);
 }
 
-const open = computed({ get: () => true, set: (next) => next || emit('close') });
 onBeforeUnmount(discardPreview);
 if (filter === undefined) void startPreview();
 </script>
 
 <template>
-  <Dialog
-    v-model:open="open"
-    persistent
+  <FormDialog
+    v-bind="step"
     :title="t(`transfer.titles.${filter === undefined ? 'delete' : 'deleteMatches'}`, { name: formatZnodeLabel(name) })"
-    :width="previewed === null ? 620 : 860"
+    :ignores-enter="previewed !== null"
+    :busy="busy"
+    :confirmation="confirmation"
+    :failure="failure"
+    :failure-title="t('jobs.form.failed')"
+    @close="emit('close')"
   >
-    <p class="route source"><ConnectionBadge :connection-id="connectionId" /><NodeName :path="path" full /></p>
+    <p class="hstack break-anywhere"><ConnectionBadge :connection-id="connectionId" /><NodeName :path="path" full /></p>
     <JobFilter
       v-if="filter !== undefined"
-      class="route"
       :filter="filter"
       :keep-newest="previewed?.kind === 'deleteMatches' ? previewed.keepNewest : 0"
     />
-    <form v-if="previewed === null" @submit.prevent="startPreview">
-      <TransferFormFields v-model="form" kind="deleteMatches" :path="path" />
-      <button type="submit" hidden />
-    </form>
-    <template v-else>
+    <TransferFormFields v-if="previewed === null" v-model="form" kind="deleteMatches" :path="path" />
+    <div v-else class="stack">
       <p class="nothing-yet">{{ t('transfer.preview.title') }}</p>
       <DeletionPreviewPane v-if="preview" :job="preview" />
+    </div>
+    <template v-if="previewed !== null" #aside>
+      <Button v-if="filter !== undefined" @click="discardPreview">{{ t('jobReview.back') }}</Button>
+      <span class="push-end"><AllowWritesButton v-if="preview" :connection-id="connectionId" /></span>
     </template>
-    <ErrorNote v-if="failure" class="failure" :failure="failure" :title="t('jobs.form.failed')" />
-    <template #confirm>
-      <TextField
-        v-if="isProduction && hasWork"
-        v-model="typedName"
-        mono
-        :label="t('common.typeName', { name: formatZnodeLabel(name), connection: connection?.name ?? '' })"
-        @keydown.enter="remove"
-      />
-    </template>
-    <template #footer>
-      <Button v-if="previewed !== null && filter !== undefined" class="aside" @click="discardPreview">{{
-        t('jobReview.back')
-      }}</Button>
-      <AllowWritesButton v-if="preview" :connection-id="connectionId" />
-      <Button @click="emit('close')">{{ t('common.cancel') }}</Button>
-      <Button v-if="previewed === null" variant="primary" :disabled="spec === null" :busy="busy" @click="startPreview">
-        {{ t('jobs.form.start.preview') }}
-      </Button>
-      <Button v-else variant="danger" :disabled="!canDelete" :busy="busy" @click="remove">
-        {{ count('jobReview.apply.delete', deletions) }}
-      </Button>
-    </template>
-  </Dialog>
+  </FormDialog>
 </template>
 
 <style scoped>
-.route {
-  margin-bottom: var(--s-3);
-}
-
-.source {
-  display: flex;
-  align-items: center;
-  gap: var(--s-2);
-  overflow-wrap: anywhere;
-}
-
 .nothing-yet {
-  margin-bottom: var(--s-2);
   font-weight: var(--weight-medium);
-}
-
-.failure {
-  margin-top: var(--s-3);
-}
-
-.aside {
-  margin-inline-end: auto;
 }
 </style>

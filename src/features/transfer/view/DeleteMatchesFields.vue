@@ -11,7 +11,7 @@ const { t } = useText();
 </script>
 
 <template>
-  <p class="intro">{{ t('transfer.matches.intro', { path }) }}</p>
+  <p class="muted break-anywhere">{{ t('transfer.matches.intro', { path }) }}</p>
   <TextField
     v-model="form.keepNewest"
     class="count"
@@ -24,11 +24,6 @@ const { t } = useText();
 </template>
 
 <style scoped>
-.intro {
-  color: var(--text-muted);
-  overflow-wrap: anywhere;
-}
-
 .count :deep(input) {
   max-width: 160px;
 }

@@ -33,11 +33,11 @@ const hasUndoWarning = computed(
 </script>
 
 <template>
-  <div class="preview">
+  <div class="stack gap-3">
     <div v-if="isBuilding" class="making" role="status">
       <Spinner />
       <span>{{ t('transfer.preview.making') }}</span>
-      <span class="numeric muted">{{ count('jobs.preview.scanned', job.nodes) }}</span>
+      <span class="numeric text-note">{{ count('jobs.preview.scanned', job.nodes) }}</span>
     </div>
     <template v-else>
       <ErrorNote v-if="job.failure" :failure="job.failure" :title="t('jobReview.failed')" />
@@ -49,7 +49,7 @@ const hasUndoWarning = computed(
         {{ t('transfer.preview.nothing') }}
       </p>
       <template v-else-if="changeCount + skippedCount > 0 || filter !== null">
-        <p v-if="!job.failure" class="muted">
+        <p v-if="!job.failure" class="text-note">
           {{
             joinText(
               t('transfer.preview.takesNow'),
@@ -82,12 +82,6 @@ const hasUndoWarning = computed(
 </template>
 
 <style scoped>
-.preview {
-  display: flex;
-  flex-direction: column;
-  gap: var(--s-3);
-}
-
 .making {
   display: flex;
   align-items: center;
@@ -116,11 +110,6 @@ const hasUndoWarning = computed(
 
 .difference {
   border-top: 1px solid var(--line);
-}
-
-.muted {
-  color: var(--text-muted);
-  font-size: var(--text-sm);
 }
 
 .nothing {

@@ -11,11 +11,8 @@ import { useText } from '#app/shared/view/i18n/use-text.ts';
 import { useJobsStore } from '#app/jobs/view/stores/jobs.ts';
 import type { ReviewableJobSpec } from '#app/jobs/contract/jobs.ts';
 import { useReviewsStore, withAllDifferences } from '#app/jobs/view/stores/reviews.ts';
-import Button from '#app/shared/view/components/base/Button.vue';
 import Checkbox from '#app/shared/view/components/base/Checkbox.vue';
-import Dialog from '#app/shared/view/components/base/Dialog.vue';
-import ErrorNote from '#app/shared/view/components/base/ErrorNote.vue';
-import { useRequest } from '#app/shared/view/base/use-request.ts';
+import FormDialog from '#app/shared/view/components/base/FormDialog.vue';
 import { useDialogsStore, type TransferFormValues } from '#app/shared/view/stores/dialogs.ts';
 import { formatZnodeLabel } from '#core/values/readable-names.ts';
 import { useDefaultTransferDestination } from './use-default-transfer-destination.ts';
@@ -69,7 +66,6 @@ watch(
     if (form.value.otherPath === suggested(before)) form.value.otherPath = suggested(now);
   },
 );
-const { busy, failure, attempt } = useRequest();
 const isFileRejected = ref<boolean>(false);
 const withDescendants = ref<boolean>(initial.withDescendants ?? !exact);
 
@@ -97,15 +93,10 @@ function review(work: ReviewableJobSpec): void {
 
 async function submit(): Promise<void> {
   const work = spec.value;
-  if (busy.value || work === null || isFileRejected.value) return;
-  await attempt(async () => {
-    if (work.kind === 'write' || work.kind === 'move') review(work);
-    else await showJobResult(await jobs.startReadJob(work, false, parseJobRateLimit(form.value.rate)));
-    emit('close');
-  });
+  if (work === null) return;
+  if (work.kind === 'write' || work.kind === 'move') review(work);
+  else await showJobResult(await jobs.startReadJob(work, false, parseJobRateLimit(form.value.rate)));
 }
-
-const open = computed({ get: () => true, set: (next) => next || emit('close') });
 
 if (kind === 'export') {
   jobs.suggestFile(connectionId, path).then(
@@ -118,47 +109,30 @@ if (kind === 'export') {
 </script>
 
 <template>
-  <Dialog v-model:open="open" persistent :title="title" :width="620">
-    <p v-if="kind !== 'import'" class="source">
+  <FormDialog
+    :title="title"
+    :width="620"
+    :submit="t(`jobs.form.start.${kind === 'export' || kind === 'compare' ? kind : 'preview'}`)"
+    :action="submit"
+    :disabled="spec === null || isFileRejected"
+    :failure-title="t('jobs.form.failed')"
+    @close="emit('close')"
+  >
+    <p v-if="kind !== 'import'" class="hstack break-anywhere">
       <ConnectionBadge :connection-id="connectionId" /><NodeName :path="path" full />
     </p>
-    <form @submit.prevent="submit">
-      <TransferFormFields
-        v-model="form"
-        :kind="kind"
-        :path="path"
-        :many="only !== undefined"
-        @refused="isFileRejected = $event"
-      />
-      <Checkbox
-        v-if="exact"
-        v-model="withDescendants"
-        class="below"
-        :label="t('transfer.form.withDescendants')"
-        :hint="t('transfer.form.parentsIncluded')"
-      />
-      <button type="submit" hidden />
-    </form>
-    <ErrorNote v-if="failure" class="below" :failure="failure" :title="t('jobs.form.failed')" />
-    <template #footer>
-      <Button @click="emit('close')">{{ t('common.cancel') }}</Button>
-      <Button variant="primary" :disabled="spec === null || isFileRejected" :busy="busy" @click="submit">
-        {{ t(`jobs.form.start.${kind === 'export' || kind === 'compare' ? kind : 'preview'}`) }}
-      </Button>
-    </template>
-  </Dialog>
+    <TransferFormFields
+      v-model="form"
+      :kind="kind"
+      :path="path"
+      :many="only !== undefined"
+      @refused="isFileRejected = $event"
+    />
+    <Checkbox
+      v-if="exact"
+      v-model="withDescendants"
+      :label="t('transfer.form.withDescendants')"
+      :hint="t('transfer.form.parentsIncluded')"
+    />
+  </FormDialog>
 </template>
-
-<style scoped>
-.source {
-  display: flex;
-  align-items: center;
-  gap: var(--s-2);
-  margin-bottom: var(--s-3);
-  overflow-wrap: anywhere;
-}
-
-.below {
-  margin-top: var(--s-3);
-}
-</style>

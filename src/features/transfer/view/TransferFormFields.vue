@@ -1,11 +1,10 @@
 <script setup lang="ts">
 /** The form fields for one kind of transfer. */
-import { computed, onBeforeMount, ref, shallowRef, watch } from 'vue';
+import { useTimeoutFn } from '@vueuse/core';
+import { computed, onBeforeMount, ref, watch } from 'vue';
 import type { ExportFileSummary } from '#app/jobs/contract/export-files.ts';
-import type { Failure } from '#app/shared/contract/shapes.ts';
 import { useFormat } from '#app/shared/view/i18n/use-format.ts';
 import { useText } from '#app/shared/view/i18n/use-text.ts';
-import { toUiFailure } from '#app/shared/view/stores/backend.ts';
 import { useAppStore } from '#app/shared/view/stores/app.ts';
 import { useConnectionsStore } from '#app/connections/view/stores/connections.ts';
 import { useJobsStore } from '#app/jobs/view/stores/jobs.ts';
@@ -30,6 +29,7 @@ import {
   type TransferForm,
   type TransferFormKind,
 } from './transfer-form.ts';
+import { useRequest } from '#app/shared/view/base/use-request.ts';
 
 const {
   kind,
@@ -80,8 +80,7 @@ watch(
 );
 
 const FILE_INFO_DEBOUNCE_MS = 200;
-const info = shallowRef<ExportFileSummary | null>(null);
-const fileFailure = shallowRef<Failure | null>(null);
+const { result: info, failure: fileFailure, load, clear } = useRequest<ExportFileSummary>();
 const readsFile = computed(() => kind === 'import' || (kind === 'compare' && form.value.against === 'file'));
 const isWriteJob = computed(() => kind === 'import' || kind === 'copy' || kind === 'move');
 const infoText = computed(() => {
@@ -122,33 +121,21 @@ const suggestedPaths = computed(() => {
   return suggestTransferTargetPaths(path, otherPath, workbench.getWorkspace(otherId)?.lastFolder ?? null);
 });
 
-const requestedFile = ref<string>('');
 watch(fileFailure, (failure) => emit('refused', failure !== null));
-let timer: ReturnType<typeof setTimeout> | undefined;
-watch(
-  () => (readsFile.value ? form.value.file.trim() : ''),
-  (file) => {
-    clearTimeout(timer);
-    info.value = null;
-    fileFailure.value = null;
-    requestedFile.value = file;
-    if (file !== '') timer = setTimeout(() => void loadFileInfo(file), FILE_INFO_DEBOUNCE_MS);
-  },
-  { immediate: true },
+const fileToRead = computed(() => (readsFile.value ? form.value.file.trim() : ''));
+// The pause is shorter than that of `loadDebounced`, because the default target of an import depends on the reply.
+const infoTimer = useTimeoutFn(
+  () => fileToRead.value !== '' && load(() => transfers.fileInfo(fileToRead.value)),
+  FILE_INFO_DEBOUNCE_MS,
 );
-
-async function loadFileInfo(file: string): Promise<void> {
-  try {
-    const fileInfo = await transfers.fileInfo(file);
-    if (requestedFile.value === file) info.value = fileInfo;
-  } catch (thrown) {
-    if (requestedFile.value === file) fileFailure.value = toUiFailure(thrown);
-  }
-}
+watch(fileToRead, () => {
+  clear();
+  infoTimer.start();
+});
 </script>
 
 <template>
-  <div class="fields">
+  <div class="stack gap-3">
     <Select
       v-if="kind === 'compare'"
       v-model="form.against"
@@ -201,7 +188,7 @@ async function loadFileInfo(file: string): Promise<void> {
       >
     </div>
     <DeleteMatchesFields v-if="kind === 'deleteMatches'" v-model="form" :path="path" />
-    <div v-else-if="!isWriteJob" class="checks">
+    <div v-else-if="!isWriteJob" class="stack">
       <Checkbox v-if="form.format === 'zooscope'" v-model="form.acl" :label="t('transfer.form.acl')" />
       <Checkbox
         v-model="form.ephemerals"
@@ -233,12 +220,6 @@ async function loadFileInfo(file: string): Promise<void> {
 </template>
 
 <style scoped>
-.fields {
-  display: flex;
-  flex-direction: column;
-  gap: var(--s-3);
-}
-
 .info {
   margin-top: calc(-1 * var(--s-2));
   color: var(--text-muted);
@@ -251,12 +232,6 @@ async function loadFileInfo(file: string): Promise<void> {
   flex-wrap: wrap;
   gap: var(--s-2);
   margin-top: calc(-1 * var(--s-1));
-}
-
-.checks {
-  display: flex;
-  flex-direction: column;
-  gap: var(--s-2);
 }
 
 summary {

@@ -1,11 +1,12 @@
 /** Scans the ACLs of a subtree for the preview of an ACL change. The scan is cancelled when the preview closes. */
 
-import { onScopeDispose, shallowReactive } from 'vue';
+import { onScopeDispose, reactive } from 'vue';
 import type { AclScanResult } from '../../contract/acl-editor.ts';
 import type { Failure } from '#app/shared/contract/shapes.ts';
 import { randomId } from '#app/shared/view/base/random-id.ts';
 import { onAclsChanged } from './acl-changes.ts';
-import { getBackend, toUiFailure, isCallCancelledError } from '#app/shared/view/stores/backend.ts';
+import { getBackend } from '#app/shared/view/stores/backend.ts';
+import { useRequest } from '#app/shared/view/base/use-request.ts';
 
 export { MAX_ACL_SCAN_GROUPS, MAX_ACL_SCAN_NODES } from '../../contract/acl-editor.ts';
 
@@ -31,36 +32,26 @@ export interface AclScanner {
 
 /** Creates an ACL scanner. A running scan is cancelled when the caller's Vue effect scope is disposed. */
 export function useAclScan(connectionId: string, path: string): AclScanner {
-  const initial: AclScanState = { running: false, scanned: 0, result: null, failure: null, outdated: false };
-  const state = shallowReactive({ ...initial });
-  let current: { readonly jobId: string; readonly abort: AbortController } | null = null;
+  const { busy: running, result, failure, load, clear } = useRequest<AclScanResult>();
+  const state = reactive({ running, result, failure, scanned: 0, outdated: false });
+  let currentJobId = '';
 
   function stop(): void {
-    current?.abort.abort();
-    current = null;
-    if (state.running) Object.assign(state, { running: false, result: null });
+    if (running.value) clear();
   }
 
   async function start(excludePaths: readonly string[], { keepResult } = { keepResult: false }): Promise<void> {
-    const previous = keepResult ? state.result : null;
-    stop();
-    const scan = { jobId: randomId(), abort: new AbortController() };
-    current = scan;
-    Object.assign(state, initial, { running: true, result: previous });
-    try {
-      const params = { connectionId, path, jobId: scan.jobId, excludePaths: [...excludePaths] };
-      const result = await getBackend().call('acl.scan', params, { signal: scan.abort.signal });
-      if (current === scan) Object.assign(state, { running: false, result });
-    } catch (error) {
-      const failure = isCallCancelledError(error) ? null : toUiFailure(error);
-      if (current === scan) Object.assign(state, { running: false, result: null, failure });
-    }
+    if (!keepResult) clear();
+    currentJobId = randomId();
+    state.scanned = 0;
+    state.outdated = false;
+    const params = { connectionId, path, jobId: currentJobId, excludePaths: [...excludePaths] };
+    await load((signal) => getBackend().call('acl.scan', params, { signal }));
   }
 
-  onScopeDispose(stop);
   onScopeDispose(
     getBackend().on('node.progress', ({ jobId, done }) => {
-      if (jobId === current?.jobId) state.scanned = done;
+      if (jobId === currentJobId) state.scanned = done;
     }),
   );
   onAclsChanged((mayAffect) => {

@@ -2,12 +2,12 @@
 
 import { defineStore } from 'pinia';
 import { computed, shallowRef } from 'vue';
-import type { Failure } from '#app/shared/contract/shapes.ts';
 import { buildActivityEntries, isEntryRunning, type ActivityEntry } from '#app/jobs/view/activity-entries.ts';
-import { getBackend, onHostReconnect, toUiFailure } from '#app/shared/view/stores/backend.ts';
+import { getBackend, onHostReconnect } from '#app/shared/view/stores/backend.ts';
 import { useHistoryStore, type HistoryOperation } from '#app/history/view/stores/history.ts';
 import { useJobsStore } from '#app/jobs/view/stores/jobs.ts';
 import { setInMapRef } from '#app/shared/view/stores/map-ref.ts';
+import { useRequest } from '#app/shared/view/base/use-request.ts';
 
 const PAGE_SIZE = 500;
 
@@ -16,28 +16,24 @@ function createOperationMirror() {
   const history = useHistoryStore();
   const byId = shallowRef<ReadonlyMap<string, HistoryOperation>>(new Map());
   const isLoaded = shallowRef<boolean>(false);
-  const failure = shallowRef<Failure | null>(null);
-  let generation = 0;
+  const { busy, failure, load } = useRequest({ keepsResult: true });
   /** The operations that changed during the current load. They are newer than the pages. */
   let changed: HistoryOperation[] | null = null;
 
   async function reload(): Promise<void> {
-    const current = ++generation;
     const loaded: HistoryOperation[] = [];
-    changed = [];
-    try {
+    const newer: HistoryOperation[] = [];
+    changed = newer;
+    await load(async (signal) => {
       for (let from = 0, total = 1; from < total; from += PAGE_SIZE) {
         const page = await history.list(null, from, PAGE_SIZE);
-        if (current !== generation) return;
+        if (signal.aborted) return;
         loaded.push(...page.operations);
         total = page.total;
       }
-      byId.value = new Map([...loaded.reverse(), ...changed].map((operation) => [operation.operationId, operation]));
-      failure.value = null;
-    } catch (thrown) {
-      if (current !== generation) return;
-      failure.value = toUiFailure(thrown);
-    }
+      byId.value = new Map([...loaded.reverse(), ...newer].map((operation) => [operation.operationId, operation]));
+    });
+    if (busy.value) return;
     changed = null;
     isLoaded.value = true;
   }

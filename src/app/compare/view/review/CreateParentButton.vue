@@ -42,23 +42,9 @@ async function create(): Promise<void> {
 </script>
 
 <template>
-  <div class="create-parent">
+  <div class="hstack gap-3">
     <Button :disabled="!isWritable" :busy="busy" @click="create">{{ t('jobReview.createParent') }}</Button>
-    <p>{{ t('jobReview.createParentHint', { path: parent }) }}</p>
+    <p class="text-note break-anywhere">{{ t('jobReview.createParentHint', { path: parent }) }}</p>
   </div>
   <ErrorNote v-if="failure" :failure="failure" />
 </template>
-
-<style scoped>
-.create-parent {
-  display: flex;
-  align-items: center;
-  gap: var(--s-3);
-}
-
-.create-parent p {
-  color: var(--text-muted);
-  font-size: var(--text-sm);
-  overflow-wrap: anywhere;
-}
-</style>

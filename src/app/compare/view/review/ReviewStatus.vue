@@ -1,6 +1,6 @@
 <script setup lang="ts">
 /** The status line of a review: the source's consistency, the counts, and whether the job is atomic and undoable. */
-import { computed, shallowRef, watch } from 'vue';
+import { computed, watch } from 'vue';
 import { countUncompared, hasAclRisk } from '#core/model/job-warnings.ts';
 import { formatHexId } from '#core/model/zxid.ts';
 import type { ExportFileSummary } from '#app/jobs/contract/export-files.ts';
@@ -9,6 +9,7 @@ import { useText } from '#app/shared/view/i18n/use-text.ts';
 import type { AtomicityObstacle, ReviewRow } from './review-selection.ts';
 import { isUncomparedRow } from './review-text.ts';
 import type { FinishedPreview } from './use-review-preview.ts';
+import { useRequest } from '#app/shared/view/base/use-request.ts';
 
 const { preview, selectedRows } = defineProps<{
   preview: FinishedPreview;
@@ -17,7 +18,7 @@ const { preview, selectedRows } = defineProps<{
 }>();
 const { t, count } = useText();
 const jobs = useJobsStore();
-const info = shallowRef<ExportFileSummary | null>(null);
+const { result: info, load, clear } = useRequest<ExportFileSummary>();
 
 const file = computed(() => {
   const { work } = preview.job;
@@ -25,10 +26,9 @@ const file = computed(() => {
 });
 watch(
   file,
-  async (requested) => {
-    info.value = null;
-    const found = requested === null ? null : await jobs.fileInfo(requested).catch(() => null);
-    if (requested === file.value) info.value = found;
+  (requested) => {
+    clear();
+    if (requested !== null) void load(() => jobs.fileInfo(requested));
   },
   { immediate: true },
 );
@@ -58,24 +58,20 @@ const isUndoable = computed(
   <span v-if="info?.consistent && info.zxid !== null">{{
     t('jobs.consistency.at', { zxid: formatHexId(info.zxid) })
   }}</span>
-  <span v-else-if="info?.format === 'zooscope'" class="warning">{{ t('jobs.consistency.unproven') }}</span>
+  <span v-else-if="info?.format === 'zooscope'" class="text-warning">{{ t('jobs.consistency.unproven') }}</span>
   <span>{{ count('compare.differences', countWrittenNodes(preview.job) + unwritable) }}</span>
   <span>{{ count('jobReview.identical', preview.job.counts.same - unproven) }}</span>
-  <span v-if="unproven + uncompared > 0" class="warning">{{ count('compare.uncompared', unproven + uncompared) }}</span>
+  <span v-if="unproven + uncompared > 0" class="text-warning">{{
+    count('compare.uncompared', unproven + uncompared)
+  }}</span>
   <span v-if="skipped > 0">{{ count('jobReview.skipped', skipped) }}</span>
   <span v-if="ephemerals > 0">{{ count('jobReview.ephemerals', ephemerals) }}</span>
   <span v-if="omitsExtra">{{ t('jobReview.extraOmitted') }}</span>
   <span v-if="!preview.work.acl">{{ t('jobReview.aclsOmitted') }}</span>
   <template v-if="selectedRows.length > 0">
     <span>{{ t(`jobReview.atomicity.${obstacle ?? 'atomic'}`) }}</span>
-    <span :class="{ warning: !isUndoable }">{{
+    <span :class="{ 'text-warning': !isUndoable }">{{
       t(isUndoable ? 'jobReview.undoable' : 'jobReview.partlyUndoable')
     }}</span>
   </template>
 </template>
-
-<style scoped>
-.warning {
-  color: var(--warning);
-}
-</style>

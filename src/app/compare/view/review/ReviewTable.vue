@@ -25,12 +25,12 @@ const describeEffect = (row: ReviewRow): string =>
   describeRowEffect(row, selected.has(row.path), preview.changed.has(row.path));
 
 function getEffectClass(row: ReviewRow): string {
-  if (row.action === 'fail') return 'danger';
+  if (row.action === 'fail') return 'text-danger';
   if (!selected.has(row.path))
     return isSelectable(row) && (preview.changed.has(row.path) || needsExplicitSelection(row.warnings))
-      ? 'warning'
+      ? 'text-warning'
       : 'muted';
-  return row.action === 'remove' ? 'danger' : row.warnings?.length ? 'warning' : '';
+  return row.action === 'remove' ? 'text-danger' : row.warnings?.length ? 'text-warning' : '';
 }
 </script>
 
@@ -72,17 +72,5 @@ function getEffectClass(row: ReviewRow): string {
 
 .review-table :deep(.rows .row.active) {
   background: var(--bg-selected);
-}
-
-.muted {
-  color: var(--text-muted);
-}
-
-.danger {
-  color: var(--danger);
-}
-
-.warning {
-  color: var(--warning);
 }
 </style>

@@ -6,7 +6,7 @@
 import { CircleCheck, CircleHelp, RefreshCw, SlidersHorizontal } from '@lucide/vue';
 import { computed, nextTick, ref, useTemplateRef, watch } from 'vue';
 import { countUncompared } from '#core/model/job-warnings.ts';
-import { formatZnodeLabel, formatZnodePath } from '#core/values/readable-names.ts';
+import { formatZnodePath } from '#core/values/readable-names.ts';
 import AllowWritesButton from '#app/connections/view/AllowWritesButton.vue';
 import { formatTransferSide } from '#app/jobs/view/job-display.ts';
 import type { ReviewableJobSpec, TransferZnodeDetails } from '#app/jobs/contract/jobs.ts';
@@ -20,7 +20,6 @@ import EmptyState from '#app/shared/view/components/base/EmptyState.vue';
 import ErrorNote from '#app/shared/view/components/base/ErrorNote.vue';
 import IconButton from '#app/shared/view/components/base/IconButton.vue';
 import SlotOutlet from '#app/shared/view/components/base/SlotOutlet.vue';
-import TextField from '#app/shared/view/components/base/TextField.vue';
 import ViewPage from '#app/shared/view/components/patterns/ViewPage.vue';
 import { useText } from '#app/shared/view/i18n/use-text.ts';
 import NoticeBar from '#app/shared/view/components/base/NoticeBar.vue';
@@ -34,6 +33,7 @@ import ReviewTable from './ReviewTable.vue';
 import { useReviewsStore, type ReviewRequest } from '#app/jobs/view/stores/reviews.ts';
 import { useReviewApply } from './use-review-apply.ts';
 import { useReviewPreview } from './use-review-preview.ts';
+import TypedConfirmation from '#app/shared/view/components/base/TypedConfirmation.vue';
 
 const { subject, request } = defineProps<{ subject: string; request: ReviewRequest }>();
 const { t } = useText();
@@ -42,7 +42,7 @@ const work = computed(() => request.work);
 const state = useReviewPreview(() => work.value);
 const { preview, runningJob, isLoading, selected } = state;
 const applying = useReviewApply(subject, () => request, state);
-const { rows: selectedRows, typedName, production, readOnlySide, counts, busy, deletion, isConfirming } = applying;
+const { rows: selectedRows, typedName, confirmation, readOnlySide, counts, busy, deletion, isConfirming } = applying;
 const frame = useTemplateRef<HTMLElement>('frame');
 const active = ref<number>(0);
 
@@ -133,7 +133,7 @@ function goBack(): void {
         <AllowWritesButton v-if="readOnlySide" :connection-id="readOnlySide.connectionId" />
         <Button
           class="apply"
-          :variant="production || counts.deletions > 0 ? 'danger' : 'primary'"
+          :variant="confirmation || counts.deletions > 0 ? 'danger' : 'primary'"
           :disabled="!applying.canApply.value"
           :busy="busy"
           @click="applying.apply()"
@@ -149,7 +149,7 @@ function goBack(): void {
           :obstacle="applying.obstacle.value"
         />
       </template>
-      <div class="notes">
+      <div class="notes stack">
         <SlotOutlet :of="reviewNoticeSlot" :props="slotProps" />
         <ErrorNote v-if="applying.failure.value" :failure="applying.failure.value" />
         <JobProgress v-if="runningJob && !shown" :job="runningJob" />
@@ -161,17 +161,11 @@ function goBack(): void {
           @refresh="state.refresh"
         />
         <NoticeBar v-if="shown && applying.isPartialMove.value" severity="warning" :text="t('jobReview.partialMove')" />
-        <TextField
-          v-if="production && shown?.job.state === 'done' && (shown.shownRows.length > 0 || applying.hasWork.value)"
+        <TypedConfirmation
+          v-if="confirmation && shown?.job.state === 'done' && (shown.shownRows.length > 0 || applying.hasWork.value)"
           v-model="typedName"
           class="consent"
-          mono
-          :label="
-            t('common.typeName', {
-              name: formatZnodeLabel(production.name),
-              connection: production.connection?.name ?? '',
-            })
-          "
+          :of="confirmation"
           @keydown.enter.prevent="applying.apply()"
         />
       </div>
@@ -241,16 +235,6 @@ function goBack(): void {
 
   /* A long name is truncated, instead of moving the buttons onto a second line. */
   width: 180px;
-}
-
-.muted {
-  color: var(--text-muted);
-}
-
-.notes {
-  display: flex;
-  flex-direction: column;
-  gap: var(--s-2);
 }
 
 .notes:has(> *) {

@@ -3,8 +3,7 @@
 import { computed, ref, watch } from 'vue';
 import { isMostOfTarget } from '#core/model/mass-deletion.ts';
 import { getZnodeName } from '#core/model/znode-path.ts';
-import { matchesTypedZnodeName } from '#core/values/readable-names.ts';
-import { useConnectionsStore } from '#app/connections/view/stores/connections.ts';
+import { getProductionConfirmation, useConnectionsStore } from '#app/connections/view/stores/connections.ts';
 import { useJobsStore, type TransferJob } from '#app/jobs/view/stores/jobs.ts';
 import { useJobOutcomeReporter, waitForQuickJob } from '#app/jobs/view/use-job-outcome-reporter.ts';
 import { useRequest } from '#app/shared/view/base/use-request.ts';
@@ -12,6 +11,7 @@ import { heldReviews } from './extensions.ts';
 import { findAtomicityObstacle, isSelectable, planReviewedJob } from './review-selection.ts';
 import { useReviewsStore, type ReviewRequest } from '#app/jobs/view/stores/reviews.ts';
 import type { useReviewPreview } from './use-review-preview.ts';
+import { useTypedConfirmation } from '#app/shared/view/components/base/use-typed-confirmation.ts';
 
 /** The review stays open until an atomic job of at most this size ends, so that a refusal keeps the user's choices. */
 const MAX_NODES_TO_AWAIT = 2_000;
@@ -21,23 +21,21 @@ type PreviewState = ReturnType<typeof useReviewPreview>;
 /** Checks the connections that a job writes to. A move also writes to its source. */
 function useWriteConsent(getRequest: () => ReviewRequest) {
   const connections = useConnectionsStore();
-  const typedName = ref<string>('');
   const sides = computed(() => {
     const { work } = getRequest();
-    return (work.kind === 'move' ? [work, work.from] : [work]).map(({ connectionId, path }) => ({
-      connectionId,
-      name: getZnodeName(path) || '/',
-      connection: connections.byId.get(connectionId),
-    }));
+    return work.kind === 'move' ? [work, work.from] : [work];
   });
-  const production = computed(() => sides.value.find(({ connection }) => connection?.environment === 'production'));
-  const readOnlySide = computed(() => sides.value.find(({ connection }) => connection?.readOnly !== false));
-  const isGiven = computed(
-    () =>
-      readOnlySide.value === undefined &&
-      (production.value === undefined || matchesTypedZnodeName(typedName.value, production.value.name)),
+  const confirmation = computed(() =>
+    sides.value
+      .map(({ connectionId, path }) => getProductionConfirmation(connectionId, getZnodeName(path) || '/'))
+      .find((each) => each !== undefined),
   );
-  return { typedName, production, readOnlySide, isGiven };
+  const { typedName, isConfirmed } = useTypedConfirmation(() => confirmation.value);
+  const readOnlySide = computed(() =>
+    sides.value.find(({ connectionId }) => connections.byId.get(connectionId)?.readOnly !== false),
+  );
+  const isGiven = computed(() => readOnlySide.value === undefined && isConfirmed.value);
+  return { typedName, confirmation, readOnlySide, isGiven };
 }
 
 function useSelectionSummary(getRequest: () => ReviewRequest, { preview, selected }: PreviewState) {

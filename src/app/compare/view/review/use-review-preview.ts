@@ -3,9 +3,7 @@
 import { computed, onBeforeUnmount, ref, shallowRef, watch } from 'vue';
 import { MAX_REVIEW_ROWS } from '#app/jobs/contract/review.ts';
 import { isJobActive, useJobsStore, type TransferJob } from '#app/jobs/view/stores/jobs.ts';
-import type { Failure } from '#app/shared/contract/shapes.ts';
 import { useIsOnScreen } from '#app/shared/view/components/base/use-is-on-screen.ts';
-import { toUiFailure } from '#app/shared/view/stores/backend.ts';
 import {
   findChangedRows,
   listShownRows,
@@ -15,6 +13,7 @@ import {
   type ReviewRow,
 } from './review-selection.ts';
 import type { ReviewableJobSpec } from '#app/jobs/contract/jobs.ts';
+import { useRequest } from '#app/shared/view/base/use-request.ts';
 
 const PAGE_SIZE = 1_000;
 
@@ -28,10 +27,10 @@ export interface FinishedPreview extends ReviewList {
   readonly changed: ReadonlySet<string>;
 }
 
-async function loadRows(job: TransferJob, isCurrent: () => boolean): Promise<ReviewList & { isCut: boolean }> {
+async function loadRows(job: TransferJob, signal: AbortSignal): Promise<ReviewList & { isCut: boolean }> {
   const rows: ReviewRow[] = [];
   let total = 1;
-  while (rows.length < Math.min(total, MAX_REVIEW_ROWS) && isCurrent()) {
+  while (rows.length < Math.min(total, MAX_REVIEW_ROWS) && !signal.aborted) {
     const page = await useJobsStore().items(job.jobId, null, rows.length, PAGE_SIZE);
     rows.push(...page.items);
     total = page.total;
@@ -44,13 +43,11 @@ export function useReviewPreview(getWork: () => ReviewableJobSpec) {
   const jobs = useJobsStore();
   const onScreen = useIsOnScreen();
   const jobId = ref<string>('');
-  const isLoading = ref<boolean>(true);
+  const { busy: isLoading, failure, load } = useRequest();
   const preview = shallowRef<FinishedPreview | null>(null);
-  const failure = shallowRef<Failure | null>(null);
   const selected = shallowRef<ReadonlySet<string>>(new Set());
   const runningJob = computed(() => (isLoading.value ? jobs.byId.get(jobId.value) : undefined));
   const cleared = new Set<string>();
-  let generation = 0;
 
   function cancel(id: string): void {
     const job = jobs.byId.get(id);
@@ -70,23 +67,16 @@ export function useReviewPreview(getWork: () => ReviewableJobSpec) {
   }
 
   async function refresh(): Promise<void> {
-    const current = ++generation;
-    const isCurrent = (): boolean => current === generation;
     const work = getWork();
     cancel(jobId.value);
-    isLoading.value = true;
-    failure.value = null;
-    try {
+    await load(async (signal) => {
       const started = await jobs.startReadJob(work, true);
-      if (!isCurrent()) return cancel(started.jobId);
+      if (signal.aborted) return cancel(started.jobId);
       jobId.value = started.jobId;
       const job = (await jobs.waitForEnd(started.jobId)) ?? started;
-      const list = await loadRows(job, isCurrent);
-      if (isCurrent()) show({ ...list, job, work });
-    } catch (thrown) {
-      if (isCurrent()) failure.value = toUiFailure(thrown);
-    }
-    if (isCurrent()) isLoading.value = false;
+      const list = await loadRows(job, signal);
+      if (!signal.aborted) show({ ...list, job, work });
+    });
   }
 
   watch(getWork, refresh, { immediate: true });
@@ -95,10 +85,7 @@ export function useReviewPreview(getWork: () => ReviewableJobSpec) {
     () => onScreen.value && !isLoading.value && failure.value === null && !jobs.byId.has(jobId.value),
     (isEvicted) => void (isEvicted && refresh()),
   );
-  onBeforeUnmount(() => {
-    generation++;
-    cancel(jobId.value);
-  });
+  onBeforeUnmount(() => cancel(jobId.value));
 
   function select(rows: readonly ReviewRow[], isSelected: boolean): void {
     const before = selected.value;

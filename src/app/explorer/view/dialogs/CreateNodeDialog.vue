@@ -2,7 +2,7 @@
 /** Creates a znode of any kind, with its data and ACL. The form keeps its input if the server rejects the request. */
 import { computed, defineAsyncComponent, onMounted, ref, useTemplateRef, watch } from 'vue';
 import { MS_PER_UNIT, type DurationUnit } from '#core/base/units.ts';
-import type { Failure } from '#app/shared/contract/shapes.ts';
+import type { Stat } from '#core/model/stat.ts';
 import { findJsonSyntaxProblem } from '#core/values/json-text.ts';
 import { encodeUtf8Text } from '#app/values/view/utf8-text.ts';
 import { getMaxCreateDataBytes } from '#app/values/view/value-size.ts';
@@ -18,7 +18,7 @@ import { useTreeStore } from '#app/tree/view/stores/tree.ts';
 import { useWorkbenchStore } from '#app/workbench/view/stores/workbench.ts';
 import Button from '#app/shared/view/components/base/Button.vue';
 import Checkbox from '#app/shared/view/components/base/Checkbox.vue';
-import Dialog from '#app/shared/view/components/base/Dialog.vue';
+import FormDialog from '#app/shared/view/components/base/FormDialog.vue';
 import DiscardChangesDialog from '#app/shared/view/components/base/DiscardChangesDialog.vue';
 import Select from '#app/shared/view/components/base/Select.vue';
 import TextField from '#app/shared/view/components/base/TextField.vue';
@@ -37,6 +37,7 @@ import {
 import NewNodeAclFields from '#app/acl/view/NewNodeAclFields.vue';
 import { useNewNodeAcl } from '#app/acl/view/use-new-node-acl.ts';
 import { useZnodeEditRestrictions } from '#app/znodes/view/use-znode-edit-restrictions.ts';
+import { useRequest } from '#app/shared/view/base/use-request.ts';
 
 const MonacoEditor = defineAsyncComponent(() => import('#app/values/view/editor/MonacoEditor.vue'));
 
@@ -69,8 +70,6 @@ const ttlUnit = ref<DurationUnit>('h');
 const dataMode = ref<(typeof DATA_MODES)[number]>('text');
 const text = ref<string>('');
 const createParents = ref<boolean>(false);
-const busy = ref<boolean>(false);
-const failure = ref<Failure | null>(null);
 /** The parent of the typed path, after the server has reported that it does not exist. */
 const missingParent = ref<string | null>(null);
 /**
@@ -78,8 +77,9 @@ const missingParent = ref<string | null>(null);
  * is sequential, a retry could create a second znode.
  */
 const unconfirmedPath = ref<string | null>(null);
-const expectedPath = ref<string>('');
+const { result: parentStat, load: loadParentStat, clear: clearParentStat } = useRequest<Stat | null>();
 const touched = ref<boolean>(false);
+const dialog = useTemplateRef<InstanceType<typeof FormDialog>>('dialog');
 const pathField = useTemplateRef<InstanceType<typeof TextField>>('pathField');
 const editor =
   useTemplateRef<InstanceType<(typeof import('#app/values/view/editor/MonacoEditor.vue'))['default']>>('editor');
@@ -117,10 +117,11 @@ const pathProblem = computed(() => {
   return touched.value && pathFault.value !== null ? t('node.create.needsName') : undefined;
 });
 const pathHint = computed(() => {
-  if (pathFault.value !== null) return undefined;
-  if (sequential.value)
-    return t('node.create.preview', { path: expectedPath.value || `${unescapePathInput(path.value)}…` });
-  return undefined;
+  if (pathFault.value !== null || !sequential.value) return undefined;
+  const prefix = unescapePathInput(path.value);
+  return t('node.create.preview', {
+    path: parentStat.value === null ? `${prefix}…` : predictSequentialPath(prefix, parentStat.value),
+  });
 });
 const ttlMs = computed(() => (withTtl.value ? parseTtlMs(ttl.value, ttlUnit.value) : null));
 const ttlProblem = computed(() =>
@@ -151,42 +152,24 @@ const canCreate = computed(
     ttlProblem.value === undefined &&
     excessBytes.value <= 0 &&
     aclForm.ready.value &&
-    access.value.canWrite &&
-    !busy.value,
+    access.value.canWrite,
 );
 
-/**
- * The dialog predicts the name of a sequential znode from its parent's stat. The prediction is wrong if another client
- * creates a znode first. This counter identifies the latest stat request, so that replies to older requests are
- * ignored.
- */
-let latestRequestId = 0;
-watch([path, sequential, unconfirmedPath], async () => {
-  const requestId = ++latestRequestId;
-  expectedPath.value = '';
+// The dialog predicts the name of a sequential znode from its parent's stat. The prediction is wrong if another client
+// creates a znode first.
+watch([path, sequential, unconfirmedPath], () => {
+  clearParentStat();
   missingParent.value = null;
   const sequenceParent = sequential.value ? getParentOfTypedPath(path.value) : null;
   // The name cannot be predicted for ClickHouse Keeper, because its stat does not reveal the next sequence number.
   if (sequenceParent === null || connections.byId.get(connectionId)?.product === 'keeper') return;
-  const stat = await jobs.tryReadStat(connectionId, sequenceParent);
-  if (requestId === latestRequestId && stat !== null)
-    expectedPath.value = predictSequentialPath(unescapePathInput(path.value), stat);
+  void loadParentStat(() => jobs.tryReadStat(connectionId, sequenceParent));
 });
 
-/**
- * Submits the form on Enter. If the previous create may have succeeded, Enter does nothing, and the user must click the
- * button to create the znode anyway.
- */
-function submit(): void {
-  if (!mayDuplicate.value) void create();
-}
-
-async function create(): Promise<void> {
+/** Closes the dialog itself after a success, because `close` would ask whether to discard the input. */
+async function create(): Promise<false> {
   editor.value?.flush();
-  touched.value = true;
-  if (!canCreate.value) return;
-  busy.value = true;
-  failure.value = null;
+  if (!canCreate.value) return false;
   const sentPath = requestedPath.value;
   try {
     const created = await jobs.create({
@@ -205,17 +188,13 @@ async function create(): Promise<void> {
     emit('close');
   } catch (thrown) {
     const error = toUiFailure(thrown);
-    // The server reports NoNode with the new znode's path, although it is the parent that is missing.
-    if (error.code === 'NoNode' && !createParents.value)
-      missingParent.value = getParentOfTypedPath(escapeForDisplay(sentPath));
-    else failure.value = error;
-    if (!error.retrySafe) {
-      unconfirmedPath.value = sentPath;
-    }
+    if (!error.retrySafe) unconfirmedPath.value = sentPath;
     void aclForm.refresh();
-  } finally {
-    busy.value = false;
+    if (error.code !== 'NoNode' || createParents.value) throw thrown;
+    // The server reports NoNode with the new znode's path, although it is the parent that is missing.
+    missingParent.value = getParentOfTypedPath(escapeForDisplay(sentPath));
   }
+  return false;
 }
 
 // Move the caret to the end of the path field. Use a timer, because the dialog first focuses that field and selects its
@@ -232,14 +211,23 @@ function close(): void {
   if (text.value === '' && !aclForm.edited.value) emit('close');
   else isConfirmingDiscard.value = true;
 }
-const open = computed({ get: () => true, set: (next) => next || close() });
 const toOptions = <V extends string>(values: readonly V[], label: (value: V) => string) =>
   values.map((value) => ({ value, label: label(value) }));
 </script>
 
 <template>
-  <Dialog v-model:open="open" persistent :title="t('node.create.title')" :width="620">
-    <form id="create-node" class="form" @submit.prevent="submit" @keydown.ctrl.enter="submit">
+  <FormDialog
+    ref="dialog"
+    :title="t('node.create.title')"
+    :width="620"
+    :submit="mayDuplicate ? undefined : t('node.create.submit')"
+    :cancel="t('common.cancel')"
+    :action="create"
+    :disabled="!canCreate"
+    :failure-title="({ retrySafe }) => t(retrySafe ? 'node.create.failed' : 'node.create.unconfirmed')"
+    @close="close"
+  >
+    <div class="stack gap-3" @keydown.ctrl.enter="dialog?.submit()">
       <TextField
         ref="pathField"
         v-model="path"
@@ -248,11 +236,12 @@ const toOptions = <V extends string>(values: readonly V[], label: (value: V) => 
         :problem="pathProblem"
         :hint="pathHint"
         @blur="touched = true"
+        @keydown.enter="touched = true"
       />
       <div class="pair">
         <Select
           v-model="kind"
-          class="wide"
+          class="grow"
           :label="t('node.create.kind')"
           :options="toOptions(NODE_CREATE_MODES, (value) => t(`node.create.kinds.${value}`))"
           :hint="t(`node.create.kindTexts.${kind}`)"
@@ -284,35 +273,24 @@ const toOptions = <V extends string>(values: readonly V[], label: (value: V) => 
         />
       </div>
       <NewNodeAclFields :form="aclForm" />
-    </form>
-    <template v-if="failure || mayDuplicate || aclForm.hasWarnings.value" #confirm>
-      <CreateNodeNotes :form="aclForm" :failure="failure" :duplicate-below="mayDuplicate ? typedParent : null" />
+    </div>
+    <template v-if="mayDuplicate || aclForm.hasWarnings.value" #confirm>
+      <CreateNodeNotes :form="aclForm" :duplicate-below="mayDuplicate ? typedParent : null" />
     </template>
-    <template #footer>
-      <Button @click="close">{{ t('common.cancel') }}</Button>
-      <button type="submit" form="create-node" hidden />
-      <Button variant="primary" :busy="busy" :disabled="!canCreate" @click="create">
-        {{ t(mayDuplicate ? 'node.create.submitAnyway' : 'node.create.submit') }}
+    <!-- If the previous create may have succeeded, the form has no main action, so that Enter cannot repeat it. -->
+    <template v-if="mayDuplicate" #buttons="{ run, blocked }">
+      <Button variant="primary" :busy="blocked" :disabled="!canCreate" @click="run(create)">
+        {{ t('node.create.submitAnyway') }}
       </Button>
     </template>
-  </Dialog>
+  </FormDialog>
   <DiscardChangesDialog v-model:open="isConfirmingDiscard" @discard="emit('close')" />
 </template>
 
 <style scoped>
-.form {
-  display: flex;
-  flex-direction: column;
-  gap: var(--s-3);
-}
-
 .pair {
   display: flex;
   gap: var(--s-3);
-}
-
-.wide {
-  flex: 1;
 }
 
 .ttl {

@@ -3,15 +3,15 @@
  * Deletes a znode or a selection of znodes. It shows a plan, deletes exactly the znodes in that plan, and reports the
  * result. On production, the user must type the znode's name.
  */
-import { computed, onBeforeUnmount, ref, shallowRef, useTemplateRef, watch } from 'vue';
+import { computed, ref, shallowRef, watch } from 'vue';
 import { escapeForDisplay } from '#core/model/display-escape.ts';
-import { formatZnodeLabel, matchesTypedZnodeName } from '#core/values/readable-names.ts';
+import { formatZnodeLabel } from '#core/values/readable-names.ts';
 import type { DeletePreview } from '#app/znodes/contract/nodes.ts';
 import type { Failure } from '#app/shared/contract/shapes.ts';
 import { joinPath, getZnodeName } from '#core/model/znode-path.ts';
 import { useFormat } from '#app/shared/view/i18n/use-format.ts';
 import { useText } from '#app/shared/view/i18n/use-text.ts';
-import { toUiFailure, isCallCancelledError } from '#app/shared/view/stores/backend.ts';
+import { toUiFailure } from '#app/shared/view/stores/backend.ts';
 import {
   useDialogsStore,
   type LockBrokenByDeletion,
@@ -31,7 +31,6 @@ import ErrorNote from '#app/shared/view/components/base/ErrorNote.vue';
 import NodeName from '#app/shared/view/components/base/NodeName.vue';
 import SlotOutlet from '#app/shared/view/components/base/SlotOutlet.vue';
 import Spinner from '#app/shared/view/components/base/Spinner.vue';
-import TextField from '#app/shared/view/components/base/TextField.vue';
 import FilterPreviewNotes from '#app/shared/view/components/patterns/FilterPreviewNotes.vue';
 import DeletePlanSummary from './DeletePlanSummary.vue';
 import DeleteReport from './DeleteReport.vue';
@@ -39,6 +38,10 @@ import { znodeViewBannerSlot } from '#app/znodes/view/extensions.ts';
 import NoticeBar from '#app/shared/view/components/base/NoticeBar.vue';
 import { useUndoToastAction } from '#app/jobs/view/use-undo-toast-action.ts';
 import { useZnodeEditRestrictions } from '#app/znodes/view/use-znode-edit-restrictions.ts';
+import { useRequest } from '#app/shared/view/base/use-request.ts';
+import { getProductionConfirmation } from '#app/connections/view/stores/connections.ts';
+import TypedConfirmation from '#app/shared/view/components/base/TypedConfirmation.vue';
+import { useTypedConfirmation } from '#app/shared/view/components/base/use-typed-confirmation.ts';
 
 const {
   connectionId,
@@ -70,11 +73,16 @@ const access = useZnodeEditRestrictions(
   () => path,
 );
 
-const phase = ref<'counting' | 'ready' | 'deleting' | 'done'>('counting');
-const preview = shallowRef<DeletePreview | null>(null);
+const { result: preview, failure: previewFailure, ...counting } = useRequest<DeletePreview>();
+const isDeleting = ref<boolean>(false);
+const deleteFailure = shallowRef<Failure | null>(null);
 const report = shallowRef<ZnodeDeletionReport | null>(null);
-const failure = ref<Failure | null>(null);
-const typedName = ref<string>('');
+const failure = computed(() => deleteFailure.value ?? previewFailure.value);
+const phase = computed(() => {
+  if (preview.value === null) return 'counting';
+  if (report.value !== null || deleteFailure.value !== null) return 'done';
+  return isDeleting.value ? 'deleting' : 'ready';
+});
 const stopping = ref<boolean>(false);
 const jobId = ref<string>('');
 /**
@@ -82,8 +90,7 @@ const jobId = ref<string>('');
  * results, because the search matched only those znodes.
  */
 const withDescendants = ref<boolean>(found === undefined);
-const nameField = useTemplateRef<InstanceType<typeof TextField>>('nameField');
-let abort = new AbortController();
+let deletionController = new AbortController();
 
 const name = computed(() => getZnodeName(breaks?.lock ?? path) || '/');
 const rootPaths = computed(() => only?.map((relative) => joinPath(path, relative)) ?? [path]);
@@ -99,14 +106,12 @@ const offersDescendants = computed(
   () => found !== undefined && (withDescendants.value || preview.value?.selection?.canIncludeDescendants === true),
 );
 const progress = computed(() => jobs.progress.get(jobId.value) ?? null);
+const hasPlan = computed(() => phase.value === 'ready' && preview.value?.truncated === false);
+/** The question is withdrawn between two plans, so each plan needs its own answer. */
+const confirmation = computed(() => (hasPlan.value ? getProductionConfirmation(connectionId, name.value) : undefined));
+const { typedName, isConfirmed } = useTypedConfirmation(() => confirmation.value);
 const canDelete = computed(
-  () =>
-    phase.value === 'ready' &&
-    preview.value !== null &&
-    preview.value.nodes > 0 &&
-    !preview.value.truncated &&
-    access.value.canWrite &&
-    (!access.value.production || matchesTypedZnodeName(typedName.value, name.value)),
+  () => hasPlan.value && preview.value?.nodes !== 0 && access.value.canWrite && isConfirmed.value,
 );
 const percent = computed(() => {
   const total = progress.value?.total ?? preview.value?.nodes ?? 0;
@@ -129,38 +134,26 @@ function getPlannedPaths({ selection }: DeletePreview): string[] {
   return rootPaths.value.filter((rootPath) => !skipped.has(rootPath));
 }
 
-async function countNodes(): Promise<void> {
-  phase.value = 'counting';
-  failure.value = null;
-  typedName.value = '';
-  preview.value = null;
-  abort.abort();
-  abort = new AbortController();
+function countNodes(): void {
+  counting.clear();
+  deleteFailure.value = null;
+  report.value = null;
   jobId.value = jobs.newJobId();
-  try {
-    const { signal } = abort;
-    const plan = await jobs.previewDelete({ connectionId, path, ...buildSelectionRequest() }, jobId.value, signal);
-    if (signal.aborted) return;
-    preview.value = plan;
-    phase.value = 'ready';
-  } catch (thrown) {
-    if (!isCallCancelledError(thrown)) failure.value = toUiFailure(thrown);
-  }
+  const request = { connectionId, path, ...buildSelectionRequest() };
+  void counting.load((signal) => jobs.previewDelete(request, jobId.value, signal));
 }
 
 async function remove(): Promise<void> {
   const plan = preview.value;
   if (!canDelete.value || plan === null) return;
-  phase.value = 'deleting';
-  failure.value = null;
   stopping.value = false;
-  abort = new AbortController();
+  deletionController = new AbortController();
   jobId.value = jobs.newJobId();
   const closeDeletedTabs = tree.prepareForDelete(connectionId, getPlannedPaths(plan));
+  isDeleting.value = true;
   try {
-    const outcome = await jobs.remove(connectionId, path, plan.token, jobId.value, abort.signal);
+    const outcome = await jobs.remove(connectionId, path, plan.token, jobId.value, deletionController.signal);
     report.value = outcome;
-    phase.value = 'done';
     const irreversible = plan.ephemerals + (plan.unrecorded ?? 0) + (plan.maskedAcls ?? 0);
     const undoable = outcome.deleted > 0 && plan.nodes > irreversible;
     const undo = undoable ? undoAction(connectionId, path) : undefined;
@@ -176,14 +169,15 @@ async function remove(): Promise<void> {
       toasts.show(count('node.delete.toastMany', outcome.deleted, { path }), 'info', undo, connectionId);
     }
   } catch (thrown) {
-    failure.value = toUiFailure(thrown);
-    phase.value = 'done';
+    // Unlike `useRequest`, this also reports a cancellation, because some znodes may have been deleted.
+    deleteFailure.value = toUiFailure(thrown);
   }
+  isDeleting.value = false;
 }
 
 function stop(): void {
   stopping.value = true;
-  abort.abort();
+  deletionController.abort();
 }
 
 /**
@@ -199,17 +193,12 @@ function deleteAsJob(): void {
 function close(): void {
   if (phase.value !== 'deleting') emit('close');
 }
-const open = computed({ get: () => true, set: (next) => next || close() });
 
-watch(nameField, (field) => field?.focus());
-watch(withDescendants, () => void countNodes(), { immediate: true });
-onBeforeUnmount(() => {
-  if (phase.value === 'counting') abort.abort();
-});
+watch(withDescendants, countNodes, { immediate: true });
 </script>
 
 <template>
-  <Dialog v-model:open="open" persistent :title="title" :width="560">
+  <Dialog persistent :title="title" :width="560" :can-confirm="confirmation !== undefined" @close="close">
     <p class="path"><NodeName :path="path" full /></p>
     <SlotOutlet :of="znodeViewBannerSlot" :props="{ connectionId, path, mzxid: undefined, inDialog: true }" />
     <Checkbox
@@ -222,7 +211,7 @@ onBeforeUnmount(() => {
     <div v-if="phase === 'counting' && !failure" class="busy" role="status">
       <Spinner />
       <span>{{ t('node.delete.counting') }}</span>
-      <span v-if="progress" class="numeric muted">{{ count('node.delete.counted', progress.done) }}</span>
+      <span v-if="progress" class="numeric text-note">{{ count('node.delete.counted', progress.done) }}</span>
     </div>
     <template v-if="preview && phase !== 'counting' && phase !== 'done'">
       <NoticeBar
@@ -237,15 +226,6 @@ onBeforeUnmount(() => {
       <DeletePlanSummary v-else :preview="preview" />
       <FilterPreviewNotes v-if="found?.filterPreview" class="filter" :preview="found.filterPreview" source="search" />
     </template>
-    <TextField
-      v-if="phase === 'ready' && access.production && preview && !preview.truncated"
-      ref="nameField"
-      v-model="typedName"
-      class="typed"
-      mono
-      :label="t('common.typeName', { name: formatZnodeLabel(name), connection: access.connectionName })"
-      @keydown.enter="remove"
-    />
     <div v-if="phase === 'deleting'" class="busy" role="status">
       <div
         class="bar"
@@ -257,7 +237,7 @@ onBeforeUnmount(() => {
       >
         <span :style="{ width: `${percent}%` }" />
       </div>
-      <span class="numeric muted">
+      <span class="numeric text-note">
         {{
           stopping
             ? t('node.delete.stopping')
@@ -271,20 +251,15 @@ onBeforeUnmount(() => {
       :failure="failure"
       :title="phase === 'counting' ? t('node.delete.previewFailed') : t('node.delete.failed')"
     />
+    <template v-if="confirmation" #confirm>
+      <TypedConfirmation v-model="typedName" :of="confirmation" @keydown.enter="remove" />
+    </template>
     <template #footer>
       <Button v-if="phase === 'deleting'" :disabled="stopping" @click="stop">{{ t('node.delete.stop') }}</Button>
       <template v-else>
-        <Button
-          v-if="failure || report"
-          variant="ghost"
-          @click="
-            report = null;
-            countNodes();
-          "
-          >{{ t('node.delete.again') }}</Button
-        >
+        <Button v-if="failure || report" variant="ghost" @click="countNodes">{{ t('node.delete.again') }}</Button>
         <Button @click="close">{{ phase === 'done' ? t('common.close') : t('common.cancel') }}</Button>
-        <Button v-if="phase === 'ready' && !preview?.truncated" variant="danger" :disabled="!canDelete" @click="remove">
+        <Button v-if="hasPlan" variant="danger" :disabled="!canDelete" @click="remove">
           {{ count('node.delete.confirm', preview?.nodes ?? 0) }}
         </Button>
       </template>
@@ -303,13 +278,7 @@ onBeforeUnmount(() => {
   margin-bottom: var(--s-3);
 }
 
-.muted {
-  color: var(--text-muted);
-  font-size: var(--text-sm);
-}
-
-.filter,
-.typed {
+.filter {
   margin-top: var(--s-3);
 }
 

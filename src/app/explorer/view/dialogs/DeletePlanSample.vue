@@ -48,8 +48,7 @@ const rows = computed(() => {
           :title="formatZnodePath(row.path)"
         />
         <Badge v-if="row.ephemeral" variant="warning">{{ t('node.delete.ephemeral') }}</Badge>
-        <span class="fill" />
-        <span class="size numeric">{{ row.version < 0 ? t('common.unknown') : bytes(row.dataLength) }}</span>
+        <span class="size numeric push-end">{{ row.version < 0 ? t('common.unknown') : bytes(row.dataLength) }}</span>
       </li>
     </ul>
     <p v-if="preview.nodes > rows.length" class="more">
@@ -74,10 +73,6 @@ li {
   gap: var(--s-2);
   height: var(--row);
   padding-right: var(--s-3);
-}
-
-.fill {
-  flex: 1;
 }
 
 .size,

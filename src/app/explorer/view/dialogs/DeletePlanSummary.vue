@@ -56,7 +56,7 @@ const undoNote = computed(() => {
   <HistorySpaceWarning :bytes="estimateUndoBytes(preview.nodes, preview.bytes)" />
   <template v-if="preview.nodes > 0">
     <DeletePlanSample :preview="preview" />
-    <p class="muted">{{ undoNote }}</p>
+    <p class="text-note">{{ undoNote }}</p>
   </template>
 </template>
 
@@ -69,10 +69,5 @@ const undoNote = computed(() => {
   margin-top: var(--s-1);
   color: var(--warning);
   overflow-wrap: anywhere;
-}
-
-.muted {
-  color: var(--text-muted);
-  font-size: var(--text-sm);
 }
 </style>

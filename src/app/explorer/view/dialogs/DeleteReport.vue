@@ -31,7 +31,7 @@ const skippedCount = computed(() => report.leftCount ?? report.left.length);
       <ul tabindex="0">
         <li v-for="row in report.left" :key="row.path">
           <NodeName :path="row.path" full />
-          <span class="why">{{
+          <span class="text-note">{{
             tryTranslate(`error.${row.failure.code}`) ??
             translateBackend(row.failure.messageKeyed ?? row.failure.message)
           }}</span>
@@ -70,10 +70,5 @@ li {
   gap: 0 var(--s-3);
   padding: 2px 0;
   overflow-wrap: anywhere;
-}
-
-.why {
-  color: var(--text-muted);
-  font-size: var(--text-sm);
 }
 </style>

@@ -9,8 +9,7 @@ import { getParentPath } from '#core/model/znode-path.ts';
 import { useText } from '#app/shared/view/i18n/use-text.ts';
 import { useAclStore } from '#app/acl/view/stores/acl.ts';
 import { useNodeStore, type NodeEditorState } from '#app/znodes/view/stores/node.ts';
-import Button from '#app/shared/view/components/base/Button.vue';
-import Dialog from '#app/shared/view/components/base/Dialog.vue';
+import FormDialog from '#app/shared/view/components/base/FormDialog.vue';
 import CreateNodeNotes from '#app/acl/view/CreateNodeNotes.vue';
 import NewNodeAclFields from '#app/acl/view/NewNodeAclFields.vue';
 import { useNewNodeAcl } from '#app/acl/view/use-new-node-acl.ts';
@@ -33,42 +32,34 @@ const aclForm = useNewNodeAcl({
   deleted: base === null ? undefined : { path, stat: base.stat, shown: shownAcl },
 });
 const failure = shallowRef<Failure | null>(null);
-const open = computed({ get: () => true, set: (next) => next || emit('close') });
 const canCreate = computed(() => aclForm.ready.value && access.canWrite);
 
-async function create(): Promise<void> {
+async function create(): Promise<boolean> {
   const created = await nodes.recreate(connectionId, path, aclForm.request.value);
   if (created === null) {
     failure.value = nodes.doc(connectionId, path)?.saveFailure ?? null;
     nodes.dismissFailure(connectionId, path);
-    return aclForm.refresh();
+    void aclForm.refresh();
   }
-  emit('close');
+  return created !== null;
 }
 </script>
 
 <template>
-  <Dialog v-model:open="open" persistent :title="t('node.create.againTitle', { path })" :width="620">
-    <div class="form">
-      <p>{{ t('node.create.againText') }}</p>
-      <NewNodeAclFields :form="aclForm" />
-    </div>
-    <template v-if="failure || aclForm.hasWarnings.value" #confirm>
-      <CreateNodeNotes :form="aclForm" :failure="failure" />
-    </template>
-    <template #footer>
-      <Button @click="emit('close')">{{ t('common.cancel') }}</Button>
-      <Button variant="primary" :busy="doc.busy === 'saving'" :disabled="!canCreate" @click="create">
-        {{ t('node.create.submit') }}
-      </Button>
-    </template>
-  </Dialog>
+  <FormDialog
+    ignores-enter
+    :title="t('node.create.againTitle', { path })"
+    :width="620"
+    :submit="t('node.create.submit')"
+    :action="create"
+    :disabled="!canCreate"
+    :busy="doc.busy === 'saving'"
+    :failure="failure"
+    :failure-title="({ retrySafe }) => t(retrySafe ? 'node.create.failed' : 'node.create.unconfirmed')"
+    @close="emit('close')"
+  >
+    <p>{{ t('node.create.againText') }}</p>
+    <NewNodeAclFields :form="aclForm" />
+    <template v-if="aclForm.hasWarnings.value" #confirm><CreateNodeNotes :form="aclForm" /></template>
+  </FormDialog>
 </template>
-
-<style scoped>
-.form {
-  display: flex;
-  flex-direction: column;
-  gap: var(--s-3);
-}
-</style>

@@ -3,19 +3,17 @@
  * Renames a znode. ZooKeeper has no rename operation, so the subtree is copied and deleted: in one multi if it fits,
  * and otherwise as a job with a preview. The dialog first explains how this affects other clients.
  */
-import { computed, onBeforeUnmount, onMounted, ref, shallowRef, useTemplateRef } from 'vue';
-import { formatZnodeLabel, matchesTypedZnodeName } from '#core/values/readable-names.ts';
+import { computed, onMounted, ref, useTemplateRef } from 'vue';
+import { formatZnodeLabel } from '#core/values/readable-names.ts';
 import type { RenamePreview } from '#app/znodes/contract/nodes.ts';
 import { escapeForDisplay } from '#core/model/display-escape.ts';
 import { getZnodeName } from '#core/model/znode-path.ts';
 import { usePathValidator } from '#app/shared/view/i18n/use-path-validator.ts';
 import { useText } from '#app/shared/view/i18n/use-text.ts';
-import { toUiFailure, isCallCancelledError } from '#app/shared/view/stores/backend.ts';
+import { toUiFailure } from '#app/shared/view/stores/backend.ts';
 import { useReviewsStore } from '#app/jobs/view/stores/reviews.ts';
 import { useZnodeOperationsStore } from '#app/jobs/view/stores/node-jobs.ts';
-import Button from '#app/shared/view/components/base/Button.vue';
-import Dialog from '#app/shared/view/components/base/Dialog.vue';
-import ErrorNote from '#app/shared/view/components/base/ErrorNote.vue';
+import FormDialog from '#app/shared/view/components/base/FormDialog.vue';
 import TextField from '#app/shared/view/components/base/TextField.vue';
 import { useRequest } from '#app/shared/view/base/use-request.ts';
 import { resolveRenameTarget } from './new-node-form.ts';
@@ -23,6 +21,7 @@ import { useZnodeEditRestrictions } from '#app/znodes/view/use-znode-edit-restri
 import { useRenameNode } from './use-rename-node.ts';
 import { estimateUndoBytes } from '#core/model/undo-size.ts';
 import HistorySpaceWarning from '#app/history/view/HistorySpaceWarning.vue';
+import { getProductionConfirmation } from '#app/connections/view/stores/connections.ts';
 
 const { connectionId, path } = defineProps<{ connectionId: string; path: string }>();
 const emit = defineEmits<{ close: [] }>();
@@ -38,11 +37,8 @@ const access = useZnodeEditRestrictions(
 
 const oldName = getZnodeName(path);
 const name = ref<string>(escapeForDisplay(oldName));
-const typedName = ref<string>('');
-const preview = shallowRef<RenamePreview | null>(null);
-const { busy, failure, attempt } = useRequest();
+const { result: preview, failure: previewFailure, load, clear } = useRequest<RenamePreview>();
 const field = useTemplateRef<InstanceType<typeof TextField>>('field');
-const abort = new AbortController();
 
 const target = computed(() => resolveRenameTarget(path, name.value));
 const problem = computed(() => {
@@ -59,44 +55,40 @@ const blockedReason = computed(() => {
   return aclMasked > 0 ? count('rename.aclMasked', aclMasked) : null;
 });
 const canRename = computed(
-  () =>
-    preview.value !== null &&
-    blockedReason.value === null &&
-    target.value.kind === 'fits' &&
-    access.value.canWrite &&
-    !busy.value &&
-    (!access.value.production || !preview.value.isAtomic || matchesTypedZnodeName(typedName.value, oldName)),
+  () => preview.value !== null && blockedReason.value === null && target.value.kind === 'fits' && access.value.canWrite,
+);
+/** A job asks for the name on its review screen. */
+const confirmation = computed(() =>
+  preview.value?.isAtomic && blockedReason.value === null
+    ? getProductionConfirmation(connectionId, oldName)
+    : undefined,
 );
 
-async function loadPreview(): Promise<void> {
-  try {
-    preview.value = await jobs.renamePreview(connectionId, path, abort.signal);
-  } catch (thrown) {
-    if (!isCallCancelledError(thrown)) failure.value = toUiFailure(thrown);
-  }
+function loadPreview(): void {
+  clear();
+  void load((signal) => jobs.renamePreview(connectionId, path, signal));
 }
 
 async function submit(): Promise<void> {
-  if (!canRename.value || preview.value === null) return;
+  if (preview.value === null) return;
   const { path: to } = target.value;
   if (!preview.value.isAtomic) {
     const from = { kind: 'live' as const, connectionId, path };
     reviews.open({
       work: { kind: 'move', from, connectionId, path: to, policy: 'overwrite', acl: true, ephemerals: false },
     });
-    emit('close');
     return;
   }
-  const { ephemerals } = preview.value;
-  await attempt(async () => {
-    await rename(connectionId, path, to, ephemerals);
-    emit('close');
-  });
-  // The subtree may have changed, and the next attempt must rest on what the dialog shows.
-  if (failure.value?.code === 'NotCopied') await loadPreview();
+  try {
+    await rename(connectionId, path, to, preview.value.ephemerals);
+  } catch (thrown) {
+    // The subtree may have changed, and the next attempt must rest on what the dialog shows.
+    if (toUiFailure(thrown).code === 'NotCopied') loadPreview();
+    throw thrown;
+  }
 }
 
-void loadPreview();
+loadPreview();
 // Focus the name field in a timer, so that this happens after the dialog has set its own initial focus.
 onMounted(() =>
   setTimeout(() => {
@@ -104,58 +96,29 @@ onMounted(() =>
     field.value?.select();
   }),
 );
-onBeforeUnmount(() => abort.abort());
-const open = computed({ get: () => true, set: (next) => next || emit('close') });
 </script>
 
 <template>
-  <Dialog v-model:open="open" persistent :title="t('rename.title', { name: formatZnodeLabel(oldName) })" :width="500">
-    <form id="rename-node" class="form" @submit.prevent="submit">
-      <TextField ref="field" v-model="name" mono :label="t('common.name')" :problem="problem" />
-      <p v-if="blockedReason" class="warn" role="status">{{ blockedReason }}</p>
-      <template v-else-if="preview">
-        <p>{{ preview.isAtomic ? count('rename.atomic', preview.nodes) : t('rename.byJob') }}</p>
-        <p v-if="preview.ephemerals > 0" class="warn">
-          {{ count(preview.isAtomic ? 'rename.ephemerals' : 'rename.ephemeralsStay', preview.ephemerals) }}
-        </p>
-        <HistorySpaceWarning v-if="preview.isAtomic" :bytes="estimateUndoBytes(2 * preview.nodes)" />
-        <p class="muted">{{ t('rename.others') }}</p>
-      </template>
-      <TextField
-        v-if="access.production && preview?.isAtomic && !blockedReason"
-        v-model="typedName"
-        mono
-        :label="t('common.typeName', { name: formatZnodeLabel(oldName), connection: access.connectionName })"
-      />
-      <ErrorNote
-        v-if="failure"
-        :failure="failure"
-        :title="t(failure.retrySafe ? 'rename.failed' : 'rename.unconfirmed')"
-      />
-    </form>
-    <template #footer>
-      <Button @click="emit('close')">{{ t('common.cancel') }}</Button>
-      <button type="submit" form="rename-node" hidden />
-      <Button variant="primary" :busy="busy" :disabled="!canRename" @click="submit">{{
-        t(preview?.isAtomic === false ? 'jobs.form.start.preview' : 'rename.submit')
-      }}</Button>
+  <FormDialog
+    :title="t('rename.title', { name: formatZnodeLabel(oldName) })"
+    :width="500"
+    :submit="t(preview?.isAtomic === false ? 'jobs.form.start.preview' : 'rename.submit')"
+    :action="submit"
+    :disabled="!canRename"
+    :confirmation="confirmation"
+    :failure="previewFailure"
+    :failure-title="({ retrySafe }) => t(retrySafe ? 'rename.failed' : 'rename.unconfirmed')"
+    @close="emit('close')"
+  >
+    <TextField ref="field" v-model="name" mono :label="t('common.name')" :problem="problem" />
+    <p v-if="blockedReason" class="text-warning" role="status">{{ blockedReason }}</p>
+    <template v-else-if="preview">
+      <p>{{ preview.isAtomic ? count('rename.atomic', preview.nodes) : t('rename.byJob') }}</p>
+      <p v-if="preview.ephemerals > 0" class="text-warning">
+        {{ count(preview.isAtomic ? 'rename.ephemerals' : 'rename.ephemeralsStay', preview.ephemerals) }}
+      </p>
+      <HistorySpaceWarning v-if="preview.isAtomic" :bytes="estimateUndoBytes(2 * preview.nodes)" />
+      <p class="text-note">{{ t('rename.others') }}</p>
     </template>
-  </Dialog>
+  </FormDialog>
 </template>
-
-<style scoped>
-.form {
-  display: flex;
-  flex-direction: column;
-  gap: var(--s-2);
-}
-
-.warn {
-  color: var(--warning);
-}
-
-.muted {
-  color: var(--text-muted);
-  font-size: var(--text-sm);
-}
-</style>

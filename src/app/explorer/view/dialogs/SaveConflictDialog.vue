@@ -23,8 +23,7 @@ import {
 import { getDraftEncodingError } from '#app/znodes/view/stores/node-doc.ts';
 import { useToastsStore } from '#app/shared/view/stores/toasts.ts';
 import Button from '#app/shared/view/components/base/Button.vue';
-import Dialog from '#app/shared/view/components/base/Dialog.vue';
-import ErrorNote from '#app/shared/view/components/base/ErrorNote.vue';
+import FormDialog from '#app/shared/view/components/base/FormDialog.vue';
 import Select from '#app/shared/view/components/base/Select.vue';
 import { useValueErrorFormatter } from '#app/values/view/use-value-error-formatter.ts';
 import NoticeBar from '#app/shared/view/components/base/NoticeBar.vue';
@@ -124,17 +123,17 @@ const note = computed(() => {
   return editable.value ? t('node.conflict.editable') : '';
 });
 
-const open = computed({ get: () => true, set: (next) => next || cancel() });
-
 function cancel(): void {
   nodes.keepEditing(doc.connectionId, doc.path);
 }
 
-async function overwrite(): Promise<void> {
+/** The store closes the dialog when the conflict is resolved. */
+async function overwrite(): Promise<false> {
   if (await nodes.overwrite(doc.connectionId, doc.path)) {
     const version = nodes.doc(doc.connectionId, doc.path)?.base?.stat.version ?? '';
     toasts.show(t('node.data.saved', { path: doc.path, version }), 'success', undefined, doc.connectionId);
   }
+  return false;
 }
 
 const hasChangedAgain = ref<boolean>(false);
@@ -144,13 +143,21 @@ watch(theirsVersion, (version) => {
 </script>
 
 <template>
-  <Dialog
-    v-model:open="open"
-    persistent
+  <FormDialog
+    danger
+    ignores-enter
     :width="1080"
     :title="t('node.conflict.title', { name: formatZnodeLabel(getZnodeName(doc.path)) || '/' })"
+    :submit="access.readOnly ? undefined : t('node.conflict.overwrite', { version: theirsVersion })"
+    :cancel="t('node.conflict.cancel')"
+    :action="overwrite"
+    :disabled="!access.canWrite || tooLarge || encodingError !== null"
+    :busy="doc.busy === 'saving'"
+    :failure="doc.saveFailure"
+    :failure-title="({ retrySafe }) => t(retrySafe ? 'node.banner.saveFailed' : 'node.banner.saveUnconfirmed')"
+    @close="cancel"
   >
-    <p class="text">
+    <p class="muted">
       {{
         hasChangedAgain
           ? t('node.conflict.again', { theirs: theirsVersion })
@@ -161,7 +168,7 @@ watch(theirsVersion, (version) => {
             })
       }}
     </p>
-    <div class="choice">
+    <div class="hstack gap-3">
       <Select
         v-model="pair"
         class="pair"
@@ -201,41 +208,13 @@ watch(theirsVersion, (version) => {
       severity="error"
       :text="joinText(formatFault(encodingError), t('value.unwritable'))"
     />
-    <ErrorNote
-      v-if="doc.saveFailure"
-      class="failure"
-      :failure="doc.saveFailure"
-      :title="t(doc.saveFailure.retrySafe ? 'node.banner.saveFailed' : 'node.banner.saveUnconfirmed')"
-    />
-    <template #footer>
-      <Button @click="cancel">{{ t('node.conflict.cancel') }}</Button>
+    <template #buttons>
       <Button @click="nodes.revert(doc.connectionId, doc.path)">{{ t('node.conflict.takeTheirs') }}</Button>
-      <Button
-        v-if="!access.readOnly"
-        variant="danger"
-        :busy="doc.busy === 'saving'"
-        :disabled="!access.canWrite || tooLarge || encodingError !== null"
-        @click="overwrite"
-      >
-        {{ t('node.conflict.overwrite', { version: theirsVersion }) }}
-      </Button>
     </template>
-  </Dialog>
+  </FormDialog>
 </template>
 
 <style scoped>
-.text {
-  margin-bottom: var(--s-3);
-  color: var(--text-muted);
-}
-
-.choice {
-  display: flex;
-  align-items: center;
-  gap: var(--s-3);
-  margin-bottom: var(--s-2);
-}
-
 .pair {
   width: 220px;
 }
@@ -254,9 +233,5 @@ watch(theirsVersion, (version) => {
 
 .diff {
   height: 100%;
-}
-
-.failure {
-  margin-top: var(--s-2);
 }
 </style>
