@@ -67,7 +67,7 @@ describe('shared UI code', () => {
       'footers that the pattern does not find',
     ).toEqual([]);
     const footers = allFooters.filter(({ footer }) => actionVariant.test(footer));
-    expect(footers.length).toBeGreaterThan(20);
+    expect(footers.map(({ name }) => name)).toContain('FormDialog.vue');
     expect(footers.filter(({ footer }) => !actionVariant.test(footer.slice(footer.lastIndexOf('<Button'))))).toEqual(
       [],
     );
