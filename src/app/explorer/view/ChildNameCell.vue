@@ -23,7 +23,7 @@ const readable = computed(() => decodeReadableName(name));
 </script>
 
 <template>
-  <span class="named mono" :title="formatZnodePath(name)">
+  <span class="named hstack mono" :title="formatZnodePath(name)">
     <NodeName :name="name" :neighbours="neighbours" />
     <span v-if="readable" class="decoded truncate">{{ escapeForDisplay(readable.detail) }}</span>
     <Zap
@@ -39,9 +39,6 @@ const readable = computed(() => decodeReadableName(name));
 
 <style scoped>
 .named {
-  display: flex;
-  align-items: center;
-  gap: var(--s-2);
   min-width: 0;
 }
 

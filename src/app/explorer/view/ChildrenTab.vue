@@ -153,7 +153,7 @@ useCommandHandler('focusNode', () => list.value?.focus());
   <div class="children">
     <div class="bar">
       <FilterField v-model="filter" :label="t('node.children.filter')" />
-      <span v-if="filter" class="found numeric">{{ count('node.children.found', names.length) }}</span>
+      <span v-if="filter" class="text-note numeric">{{ count('node.children.found', names.length) }}</span>
       <template v-if="isStale">
         <StaleBadge />
         <Button size="small" @click="table.list(isOutdated)">{{ t('common.refresh') }}</Button>
@@ -274,11 +274,6 @@ useCommandHandler('focusNode', () => list.value?.focus());
   align-items: center;
   gap: var(--s-3);
   padding: var(--s-2) var(--s-6);
-}
-
-.found {
-  color: var(--text-muted);
-  font-size: var(--text-sm);
 }
 
 .row {

@@ -3,7 +3,8 @@
  * Shows banners for an open znode when it changes on the server or when a read or save fails, with the available
  * actions.
  */
-import { computed, onBeforeUnmount, ref, watch } from 'vue';
+import { refAutoReset } from '@vueuse/core';
+import { computed, watch } from 'vue';
 import { useFormat } from '../../shared/view/i18n/use-format.ts';
 import { useText } from '../../shared/view/i18n/use-text.ts';
 import {
@@ -44,20 +45,11 @@ const failureTitle = computed(() => {
   if (doc.saveFailure === null) return 'node.banner.readFailed';
   return doc.saveFailure.retrySafe ? 'node.banner.saveFailed' : 'node.banner.saveUnconfirmed';
 });
-const flash = ref<boolean>(false);
-let timer: ReturnType<typeof setTimeout> | undefined;
-
+const flash = refAutoReset(false, FLASH_MS);
 watch(
   () => doc.refreshes,
-  () => {
-    flash.value = true;
-    clearTimeout(timer);
-    timer = setTimeout(() => {
-      flash.value = false;
-    }, FLASH_MS);
-  },
+  () => (flash.value = true),
 );
-onBeforeUnmount(() => clearTimeout(timer));
 </script>
 
 <template>

@@ -48,12 +48,12 @@ const sizeTitle = computed(() =>
 <template>
   <footer class="status view-footer">
     <span v-for="label in formatLabels" :key="label">{{ label }}</span>
-    <button v-if="problem" type="button" class="problem truncate" @click="emit('goTo', problem.line, problem.column)">
+    <button v-if="problem" type="button" class="problem hstack gap-1 text-warning truncate" @click="emit('goTo', problem.line, problem.column)">
       <TriangleAlert :size="12" aria-hidden="true" />
       <span class="truncate">{{ problem.text }}</span>
     </button>
     <slot />
-    <span class="fill" />
+    <span class="grow" />
     <span v-if="exitHint" aria-hidden="true">{{ exitHint }}</span>
     <span v-if="cursor" class="numeric">{{ cursor }}</span>
     <span v-if="!access.capabilities.write" class="numeric">{{ bytes(size) }}</span>
@@ -71,16 +71,8 @@ const sizeTitle = computed(() =>
   overflow-x: clip;
 }
 
-.fill {
-  flex: 1;
-}
-
 .problem {
-  display: flex;
-  align-items: center;
-  gap: 4px;
   min-width: 0;
-  color: var(--warning);
 }
 
 .problem:hover span {

@@ -70,8 +70,8 @@ const canSave = computed(() => saveAction?.canSave() ?? false);
         >{{ label }}</a><span class="name">{{ segments.at(-1)?.label }}</span>
     </h2>
     <slot />
-    <div class="toolbar" role="group" :aria-label="t('node.toolbar.label')">
-      <div class="wide">
+    <div class="hstack gap-1" role="group" :aria-label="t('node.toolbar.label')">
+      <div class="wide hstack gap-1">
         <Button
           v-for="action in actions"
           :key="action.id"
@@ -141,13 +141,6 @@ h2 {
   color: var(--text);
   cursor: pointer;
   text-decoration: underline;
-}
-
-.toolbar,
-.wide {
-  display: flex;
-  align-items: center;
-  gap: var(--s-1);
 }
 
 .destructive {

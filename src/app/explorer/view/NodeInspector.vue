@@ -65,7 +65,7 @@ function onPointerMove(event: PointerEvent): void {
         <header>
           <h3>{{ t('file.noStatTitle') }}</h3>
         </header>
-        <p class="note">{{ t('file.noStatText') }}</p>
+        <p class="muted break-anywhere">{{ t('file.noStatText') }}</p>
       </section>
       <InspectorStat
         v-else-if="stat"
@@ -80,11 +80,11 @@ function onPointerMove(event: PointerEvent): void {
           <h3>{{ t('node.inspector.storedName') }}</h3>
           <button type="button" class="link" @click="copyText(name)">{{ t('command.copyName') }}</button>
         </header>
-        <p class="note mono selectable">{{ escapeForDisplay(maskZnodeNames(name)) }}</p>
+        <p class="muted break-anywhere mono selectable">{{ escapeForDisplay(maskZnodeNames(name)) }}</p>
         <header class="decoded">
           <h3>{{ t('node.inspector.decodedName') }}</h3>
         </header>
-        <p class="note mono selectable">{{ escapeForDisplay(readable.decoded) }}</p>
+        <p class="muted break-anywhere mono selectable">{{ escapeForDisplay(readable.decoded) }}</p>
       </section>
       <section v-if="doc.base" class="source">
         <NodeReadInfo :connection-id="doc.connectionId" :value="doc.base" :access="access" />
@@ -149,11 +149,6 @@ function onPointerMove(event: PointerEvent): void {
 
 .decoded {
   margin-top: var(--s-2);
-}
-
-.note {
-  color: var(--text-muted);
-  overflow-wrap: anywhere;
 }
 
 .source :deep(.truncate) {

@@ -34,7 +34,7 @@ function formatFileInfo(atMs: number | null): string {
 </script>
 
 <template>
-  <span class="read-info" :class="{ old: !access.connected }">
+  <span class="read-info hstack gap-1" :class="access.connected ? 'muted' : 'text-warning'">
     <Unplug v-if="!access.connected" :size="12" aria-hidden="true" />
     <span class="numeric truncate selectable" :title="text">{{ text }}</span>
   </span>
@@ -42,16 +42,7 @@ function formatFileInfo(atMs: number | null): string {
 
 <style scoped>
 .read-info {
-  display: flex;
-  flex: 0 1 auto;
-  align-items: center;
-  gap: 4px;
   min-width: 0;
-  color: var(--text-muted);
   font-size: var(--text-xs);
-}
-
-.old {
-  color: var(--warning);
 }
 </style>

@@ -133,8 +133,8 @@ useCommandHandler(
       </div>
       <Tabs v-model="activeTab" :label="t('node.tabs.label')" :tabs="tabs" keep-mounted="data">
         <template #end>
-          <div class="end">
-            <div ref="tools" class="tools" />
+          <div class="end hstack gap-1 push-end">
+            <div ref="tools" class="tools hstack wrap gap-1" />
             <IconButton
               :icon="PanelRight"
               :label="t(inspector.isShownOn(pane) ? 'node.inspector.hide' : 'node.inspector.show')"
@@ -270,20 +270,12 @@ useCommandHandler(
   border-bottom: 0;
 }
 
-.end,
-.tools {
-  display: flex;
-  align-items: center;
-  gap: var(--s-1);
+.end {
   min-width: 0;
 }
 
-.end {
-  margin-inline-start: auto;
-}
-
 .tools {
-  flex-wrap: wrap;
+  min-width: 0;
   justify-content: flex-end;
   padding-block: var(--s-1);
 }

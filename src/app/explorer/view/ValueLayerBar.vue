@@ -155,7 +155,7 @@ const storeMenu = computed<MenuItem[]>(() => [
       }}</span>
       <button type="button" class="link" @click="readAs(undefined)">{{ t('value.recognise') }}</button>
     </template>
-    <span class="menus">
+    <span class="hstack gap-1 push-end">
       <DropdownMenu :items="readMenu" align="end"
         ><Button size="small" variant="ghost" :title="t('value.readAsTitle')">{{
           t('value.readAs')
@@ -185,13 +185,10 @@ const storeMenu = computed<MenuItem[]>(() => [
 
 ol,
 li,
-.chip,
-.menus {
+.chip {
   display: flex;
   align-items: center;
   gap: var(--s-1);
-  margin: 0;
-  padding: 0;
 }
 
 .chip {
@@ -215,9 +212,5 @@ button.chip {
 
 button.chip:hover {
   background: var(--bg-hover);
-}
-
-.menus {
-  margin-left: auto;
 }
 </style>

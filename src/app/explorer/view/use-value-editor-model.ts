@@ -3,6 +3,7 @@
  * bytes change only when the user edits the value. A text edit preserves the byte order mark and the line endings.
  */
 
+import { useTimeoutFn } from '@vueuse/core';
 import { computed, ref, shallowRef, watch, type ComputedRef, type Ref, type ShallowRef } from 'vue';
 import { findJsonSyntaxProblem, type JsonSyntaxProblem } from '#core/values/json-text.ts';
 import { encodeUtf8Text, detectLineEnding, convertLineEndings, type LineEnding } from '../../values/view/utf8-text.ts';
@@ -74,17 +75,12 @@ function findSyntaxError(text: string, mode: ResolvedViewMode): ValueSyntaxError
 /** Checks the syntax of JSON and XML, either immediately or after a pause in typing. */
 function useSyntaxCheck(text: Readonly<Ref<string>>, mode: () => ResolvedViewMode) {
   const problem = shallowRef<ValueSyntaxError | null>(null);
-  let timer: ReturnType<typeof setTimeout> | undefined;
 
   function checkNow(): void {
     problem.value = findSyntaxError(text.value, mode());
   }
 
-  function checkSoon(): void {
-    clearTimeout(timer);
-    timer = setTimeout(checkNow, SYNTAX_CHECK_DELAY_MS);
-  }
-
+  const { start: checkSoon } = useTimeoutFn(checkNow, SYNTAX_CHECK_DELAY_MS, { immediate: false });
   return { problem, checkNow, checkSoon };
 }
 

@@ -74,7 +74,7 @@ const columns = computed(() =>
 
 <template>
   <div class="value-table">
-    <div class="bar">
+    <div class="bar hstack gap-3">
       <Select
         v-if="tables.length > 1"
         :model-value="table.path"
@@ -85,7 +85,7 @@ const columns = computed(() =>
         @update:model-value="selectedPath = $event"
       />
       <span v-else-if="table.path !== '$'" class="mono truncate">{{ escapeForDisplay(table.path) }}</span>
-      <span class="count numeric">{{ count('value.table.rows', filteredRows.length) }}</span>
+      <span class="count text-note numeric">{{ count('value.table.rows', filteredRows.length) }}</span>
       <FilterField v-model="filter" :label="t('value.table.filter')" />
     </div>
     <div class="rows">
@@ -112,16 +112,11 @@ const columns = computed(() =>
 }
 
 .bar {
-  display: flex;
-  align-items: center;
-  gap: var(--s-3);
   padding: var(--s-3) var(--s-6) var(--s-2);
 }
 
 .count {
   margin-right: auto;
-  color: var(--text-muted);
-  font-size: var(--text-sm);
 }
 
 .rows {

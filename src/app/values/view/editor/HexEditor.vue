@@ -6,6 +6,7 @@
  * Insert or Ctrl+I toggles insert mode. Delete, Backspace and Ctrl+A, C, X, V, Z and Y work as usual, with hex text on
  * the clipboard. Tab moves the focus out.
  */
+import { useResizeObserver } from '@vueuse/core';
 import { computed, nextTick, ref, shallowRef, useTemplateRef, watch } from 'vue';
 import { useText } from '#app/shared/view/i18n/use-text.ts';
 import { EMPTY_SCREEN_READER_TEXT, useHexCursor } from './hex-cursor.ts';
@@ -168,9 +169,7 @@ function onScroll(): void {
   height.value = scroller.value?.clientHeight ?? 400;
 }
 
-watch(scroller, (box) => {
-  if (box) new ResizeObserver(onScroll).observe(box);
-});
+useResizeObserver(scroller, onScroll);
 watch(bytes, (next) => {
   if (next === state.value.bytes) return;
   state.value = createHexEditorState(next);

@@ -186,10 +186,7 @@ onBeforeUnmount(() => {
 }
 
 .heads span {
-  overflow: hidden;
   padding: 0 var(--s-2);
-  text-overflow: ellipsis;
-  white-space: nowrap;
 }
 
 .surface,
