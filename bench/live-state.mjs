@@ -2,22 +2,34 @@
 /**
  * Measures how soon the desktop app shows the state of an Apache server on the loopback interface, and how many
  * requests it sends at rest. The baseline is the time until a bare client has read a change after its watch event.
+ * Clicks are also measured across a slow link, against a bare page that only swaps Monaco models.
  *
- *   node bench/live-state.mjs [--samples 30] [--polled-samples 5]
+ *   node bench/live-state.mjs [--samples 30] [--polled-samples 5] [--round-trip 200] [--clicks-only] [--profile DIR]
  */
+import { mkdirSync, writeFileSync } from 'node:fs';
+import { join } from 'node:path';
 import { setTimeout as delay } from 'node:timers/promises';
 import { parseArgs } from 'node:util';
 import { cleanUpProcessesAndFiles, sendFourLetterCommand, startApacheServer } from '../scripts/golden/launch.mjs';
+import { launchBareMonacoPage } from './lib/bare-monaco.mjs';
 import { launchConnectedApp } from './lib/connected-app.mjs';
 import { startDesktop } from './lib/desktop.mjs';
 import { openSession } from './lib/health-monitor.mjs';
+import { startSlowLink } from './lib/slow-link.mjs';
 import { computeMedian, formatRatio, printTable } from './lib/table.mjs';
 
 const { values } = parseArgs({
-  options: { samples: { type: 'string', default: '30' }, 'polled-samples': { type: 'string', default: '5' } },
+  options: {
+    samples: { type: 'string', default: '30' },
+    'polled-samples': { type: 'string', default: '5' },
+    'round-trip': { type: 'string', default: '200' },
+    'clicks-only': { type: 'boolean', default: false },
+    profile: { type: 'string' },
+  },
 });
 const SAMPLES = Number(values.samples);
 const POLLED_SAMPLES = Number(values['polled-samples']);
+const ROUND_TRIP_MS = Number(values['round-trip']);
 const SERVICES = 8;
 const REST_MS = 20_000;
 const HELD_KEY_MS = 10_000;
@@ -29,18 +41,30 @@ const HELD_KEY_MS = 10_000;
  */
 function waitForText({ click, within, text }) {
   return new Promise((resolve, reject) => {
-    const startMs = Date.now();
-    const onFrame = () => {
+    const getNowMs = () => performance.timeOrigin + performance.now();
+    const probe = document.body.appendChild(document.createElement('div'));
+    probe.style.cssText = 'position: fixed; height: 1px';
+    let frames = 0;
+    const requestFrame = () => requestAnimationFrame(() => (probe.style.width = `${++frames}px`));
+    // A resize observer runs after all animation frame callbacks, in which Monaco renders, and before the paint.
+    const observer = new ResizeObserver(() => {
+      const isShown = document.querySelector(within)?.textContent?.includes(text) === true;
+      if (!isShown && getNowMs() - startMs < 30_000) return void requestFrame();
+      observer.disconnect();
+      if (!isShown) return reject(new Error(`${within} did not show ${text}`));
       const { port1, port2 } = new MessageChannel();
-      // A message that is posted during a frame arrives after that frame's layout and paint.
-      port1.onmessage = () => resolve({ startMs, endMs: Date.now() });
-      if (document.querySelector(within)?.textContent?.includes(text)) port2.postMessage(null);
-      else if (Date.now() - startMs > 30_000) reject(new Error(`${within} did not show ${text}`));
-      else requestAnimationFrame(onFrame);
-    };
+      // A message that is posted during a frame arrives after that frame's paint.
+      port1.onmessage = () => {
+        resolve({ startMs, endMs: getNowMs() });
+        probe.remove();
+      };
+      port2.postMessage(null);
+    });
+    observer.observe(probe);
+    requestFrame();
+    const startMs = getNowMs();
     for (const type of click === undefined ? [] : ['mousedown', 'click'])
       document.querySelector(click ?? '')?.dispatchEvent(new MouseEvent(type, { bubbles: true }));
-    requestAnimationFrame(onFrame);
   });
 }
 
@@ -51,9 +75,10 @@ const { port } = await startApacheServer({ name: 'live', options: ['-Dzookeeper.
 const other = await openSession(`127.0.0.1:${port}`);
 for (let n = 0; n < SERVICES; n++) await other.create(`/service-${n}`, toValue(`team-${n}`));
 for (let n = 0; n < 40; n++) await other.create(`/service-0/key-${n}`, Buffer.from('on'));
+await other.create('/uncached', null);
+for (let n = 0; n < SAMPLES; n++)
+  await other.create(`/uncached/large-${n}`, Buffer.concat([toValue(`large-${n}`), Buffer.alloc(1_100, ' ')]));
 const desktop = await startDesktop();
-const { page, quit } = await launchConnectedApp(desktop, port);
-await delay(3_000);
 
 /** @type {[string, number[]][]} */
 const results = [];
@@ -76,12 +101,86 @@ async function measureWrite(write, within, text) {
   return (await shown).endMs - startMs;
 }
 
-/** @param {number} n */
-async function clickService(n) {
-  const click = `[data-key="/service-${n}"]`;
-  const { startMs, endMs } = await page.evaluate(waitForText, { click, within: '.data-tab', text: `team-${n}` });
-  return endMs - startMs;
+/** @typedef {Awaited<ReturnType<typeof desktop.launch>>['page']} Page */
+
+/**
+ * Clicks through znodes, after one round to warm up. The main thread's CPU time includes the work after the paint.
+ * @param {Page} target @param {string} name @param {string} prefix The start of the znodes' paths.
+ */
+async function sampleClicks(target, name, prefix) {
+  // A click also expands the znode, and the children of the first service would push the others out of view.
+  const click = async (/** @type {number} */ n) => {
+    const at = 1 + (n % (SERVICES - 1));
+    const options = { click: `[data-key="${prefix}${at}"]`, within: '.view-lines', text: `"team-${at}"` };
+    const { startMs, endMs } = await target.evaluate(waitForText, options);
+    return endMs - startMs;
+  };
+  const readCpuMs = async () => {
+    /** @type {{ metrics: { name: string, value: number }[] }} */
+    const { metrics } = await target.call('Performance.getMetrics');
+    return 1000 * (metrics.find((metric) => metric.name === 'ThreadTime')?.value ?? NaN);
+  };
+  for (let n = 0; n < SERVICES - 1; n++) await click(n).then(() => delay(2 * ROUND_TRIP_MS));
+  await target.call('Performance.enable');
+  if (values.profile !== undefined) for (const step of ['enable', 'start']) await target.call(`Profiler.${step}`);
+  const beforeMs = await readCpuMs();
+  await sample(name, SAMPLES, click);
+  cpuTimes.set(name, ((await readCpuMs()) - beforeMs) / SAMPLES);
+  if (values.profile === undefined) return;
+  mkdirSync(values.profile, { recursive: true });
+  const { profile } = await target.call('Profiler.stop');
+  writeFileSync(join(values.profile, `${name.replaceAll(/\W+/g, '-')}.cpuprofile`), JSON.stringify(profile));
 }
+
+/** Clicks each znode once. Their values are too large to be read ahead. @param {Page} target @param {string} name */
+async function sampleUncachedClicks(target, name) {
+  await target.evaluate(waitForText, { click: '[data-key="/uncached"]', within: '[role=tree]', text: 'large-0' });
+  await sample(name, SAMPLES, async (n) => {
+    const click = `[data-key="/uncached/large-${n}"]`;
+    await target.evaluate((row) => document.querySelector(row)?.scrollIntoView({ block: 'center' }), click);
+    await delay(2 * ROUND_TRIP_MS);
+    const { startMs, endMs } = await target.evaluate(waitForText, {
+      click,
+      within: '.view-lines',
+      text: `"large-${n}"`,
+    });
+    return endMs - startMs;
+  });
+}
+
+/** The main thread's CPU time per click, by the name of the row. @type {Map<string, number>} */
+const cpuTimes = new Map();
+async function measureClicks() {
+  const texts = Object.fromEntries(
+    Array.from({ length: SERVICES }, (_, n) => [`/service-${n}`, String(toValue(`team-${n}`))]),
+  );
+  const bare = await launchBareMonacoPage(desktop, texts);
+  await sampleClicks(bare.page, 'bare Monaco page', '/service-');
+  await bare.quit();
+  const slowLink = await startSlowLink(port, ROUND_TRIP_MS);
+  for (const [link, linkPort] of Object.entries({ loopback: port, [`${ROUND_TRIP_MS} ms`]: slowLink.port })) {
+    const app = await launchConnectedApp(desktop, linkPort);
+    await delay(3_000);
+    await sampleClicks(app.page, `cached znode, ${link}`, '/service-');
+    await sampleUncachedClicks(app.page, `uncached znode, ${link}`);
+    await app.quit();
+  }
+  await slowLink.close();
+  const clicks = results.splice(0);
+  const bareMs = computeMedian(clicks[0]?.[1] ?? []);
+  printTable([
+    ['click', 'median, ms', 'longest, ms', 'times the bare page', 'main thread, ms'],
+    ...clicks.map((result) => [...formatResult(result, bareMs), cpuTimes.get(result[0])?.toFixed(1) ?? '']),
+  ]);
+}
+
+/** @param {[string, number[]]} result @param {number} baselineMs */
+const formatResult = ([name, times], baselineMs) => [
+  name,
+  computeMedian(times).toFixed(1),
+  Math.max(...times).toFixed(0),
+  formatRatio(computeMedian(times), baselineMs),
+];
 
 const countReceived = async () => Number(/Received: (\d+)/.exec(await sendFourLetterCommand(port, 'srvr'))?.[1]);
 
@@ -120,6 +219,11 @@ async function measureRequestsPerSecond() {
   return (((await countReceived()) - before - 1) / (REST_MS / 1000)).toFixed(2);
 }
 
+await measureClicks();
+if (values['clicks-only']) process.exit(0);
+
+const { page, quit } = await launchConnectedApp(desktop, port);
+await delay(3_000);
 await sample('bare client: write, event and read', SAMPLES, async () => {
   const path = '/service-0/key-39';
   /** @type {() => void} */
@@ -133,9 +237,7 @@ await sample('bare client: write, event and read', SAMPLES, async () => {
 await sample('child count of a row, no znode open', POLLED_SAMPLES, (n) =>
   measureWrite(() => other.create(`/service-1/c-${n}`, null), '[data-key="/service-1"] .count', String(n + 1)),
 );
-// A click also expands the znode, and the children of the first service would push the others out of view.
-await sample('click to data', SAMPLES, (n) => clickService(1 + (n % (SERVICES - 1))));
-await clickService(0);
+await page.evaluate(waitForText, { click: '[data-key="/service-0"]', within: '.data-tab', text: 'team-0' });
 await sample('data of the open znode', SAMPLES, (n) =>
   measureWrite(() => other.setData('/service-0', toValue(`write-${n}`), -1), '.data-tab', `write-${n}`),
 );
@@ -159,12 +261,7 @@ await other.close();
 const baselineMs = computeMedian(results[0]?.[1] ?? []);
 printTable([
   ['', 'median, ms', 'longest, ms', 'times the bare client'],
-  ...results.map(([name, times]) => [
-    name,
-    computeMedian(times).toFixed(1),
-    Math.max(...times).toFixed(0),
-    formatRatio(computeMedian(times), baselineMs),
-  ]),
+  ...results.map((result) => formatResult(result, baselineMs)),
 ]);
 console.log(`requests per second at rest, with pings: ${await measureRequestsPerSecond()}`);
 console.log(`Down held for ${HELD_KEY_MS / 1000} s: ${await measureHeldKey()}`);

@@ -56,7 +56,7 @@ const permissions = computed(() => {
     <p v-else-if="state?.failure">
       {{ t(state.failure.code === 'NoAuth' ? 'node.inspector.aclDenied' : 'node.inspector.aclFailed') }}
     </p>
-    <p v-else>{{ t('common.loading') }}</p>
+    <p v-else class="loading">{{ t('common.loading') }}</p>
   </section>
 </template>
 
@@ -72,6 +72,10 @@ dt,
 p {
   color: var(--text-muted);
   overflow-wrap: anywhere;
+}
+
+.loading {
+  line-height: var(--row);
 }
 
 dd {

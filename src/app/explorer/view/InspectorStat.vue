@@ -1,7 +1,7 @@
 <script setup lang="ts">
 /** The Stat section of the inspector. Each field has a tooltip that explains it, and a copy button. */
 import { Check, Copy } from '@lucide/vue';
-import { computed, ref } from 'vue';
+import { computed, ref, watch } from 'vue';
 import type { Stat } from '#core/model/stat.ts';
 import { getZnodeName, splitSequenceSuffix } from '#core/model/znode-path.ts';
 import { useFormat } from '../../shared/view/i18n/use-format.ts';
@@ -11,11 +11,12 @@ import Badge from '../../shared/view/components/base/Badge.vue';
 import IconButton from '../../shared/view/components/base/IconButton.vue';
 import Tooltip from '../../shared/view/components/base/Tooltip.vue';
 import { useCopyToClipboard } from '../../shared/view/components/base/use-copy-to-clipboard.ts';
-import { buildStatRows, formatStatRows, type StatRow } from './stat-rows.ts';
+import { buildStatRows, EMPTY_STAT_ROWS, formatStatRows, type StatRow } from './stat-rows.ts';
 
 const { connectionId, stat, path } = defineProps<{
   connectionId: string;
-  stat: Stat;
+  /** Undefined while the znode is loading. The rows then keep their place, without values. */
+  stat: Stat | undefined;
   path: string;
   sessionId: bigint;
 }>();
@@ -28,10 +29,14 @@ const connections = useConnectionsStore();
 const MAIN_FIELDS: readonly (keyof Stat)[] = ['mzxid', 'mtime', 'version', 'dataLength'];
 
 const hasEpochs = computed(() => connections.byId.get(connectionId)?.product !== 'keeper');
-const rows = computed(() => buildStatRows(stat, hasEpochs.value));
+const rows = computed(() => (stat === undefined ? EMPTY_STAT_ROWS : buildStatRows(stat, hasEpochs.value)));
 const sequence = computed(() => splitSequenceSuffix(getZnodeName(path))?.sequence);
 const expanded = ref<boolean>(false);
 const copied = ref<string>('');
+watch(
+  () => path,
+  () => (copied.value = ''),
+);
 
 const formatValue = (row: StatRow): string =>
   row.kind === 'count' ? number(row.value) : row.kind === 'time' ? dateTime(row.atMs) : row.text;
@@ -64,12 +69,13 @@ async function copy({ field, text }: StatRow): Promise<void> {
         type="button"
         class="link"
         :aria-label="t('node.stat.copyAllLabel')"
+        :disabled="!stat"
         @click="copyText(formatStatRows(rows))"
       >
         {{ t('node.stat.copyAll') }}
       </button>
     </header>
-    <table :aria-label="t('node.stat.label', { path })">
+    <table :aria-label="t('node.stat.label', { path })" :aria-hidden="!stat || undefined" :inert="!stat">
       <tbody>
         <tr v-for="row in rows" :key="row.field" :class="{ secondary: !MAIN_FIELDS.includes(row.field) }">
           <th scope="row">
@@ -90,7 +96,7 @@ async function copy({ field, text }: StatRow): Promise<void> {
               <span v-if="row.kind === 'zxid'" class="detail mono" :title="formatDetail(row)">{{
                 `${row.epoch}:${row.counter}`
               }}</span>
-              <span v-else-if="row.field === 'dataLength' && stat.dataLength >= 1000" class="detail">{{
+              <span v-else-if="row.field === 'dataLength' && stat && stat.dataLength >= 1000" class="detail">{{
                 bytes(stat.dataLength)
               }}</span>
               <span
@@ -100,7 +106,7 @@ async function copy({ field, text }: StatRow): Promise<void> {
                 >{{ formatValue(row) }}</span
               >
               <Badge
-                v-if="row.field === 'ephemeralOwner' && sessionId !== 0n && stat.ephemeralOwner === sessionId"
+                v-if="row.field === 'ephemeralOwner' && sessionId !== 0n && stat?.ephemeralOwner === sessionId"
                 variant="accent"
                 >{{ t('node.stat.thisSession') }}</Badge
               >

@@ -48,7 +48,12 @@ const sizeTitle = computed(() =>
 <template>
   <footer class="status view-footer">
     <span v-for="label in formatLabels" :key="label">{{ label }}</span>
-    <button v-if="problem" type="button" class="problem hstack gap-1 text-warning truncate" @click="emit('goTo', problem.line, problem.column)">
+    <button
+      v-if="problem"
+      type="button"
+      class="problem hstack gap-1 text-warning truncate"
+      @click="emit('goTo', problem.line, problem.column)"
+    >
       <TriangleAlert :size="12" aria-hidden="true" />
       <span class="truncate">{{ problem.text }}</span>
     </button>

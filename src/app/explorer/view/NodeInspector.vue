@@ -68,13 +68,12 @@ function onPointerMove(event: PointerEvent): void {
         <p class="muted break-anywhere">{{ t('file.noStatText') }}</p>
       </section>
       <InspectorStat
-        v-else-if="stat"
+        v-else-if="stat || !doc.failure"
         :connection-id="doc.connectionId"
         :stat="stat"
         :path="doc.path"
         :session-id="access.sessionId"
       />
-      <InspectorAcl v-if="access.capabilities.acls" :doc="doc" :access="access" @edit="emit('editAcl')" />
       <section v-if="readable">
         <header>
           <h3>{{ t('node.inspector.storedName') }}</h3>
@@ -86,8 +85,10 @@ function onPointerMove(event: PointerEvent): void {
         </header>
         <p class="muted break-anywhere mono selectable">{{ escapeForDisplay(readable.decoded) }}</p>
       </section>
-      <section v-if="doc.base" class="source">
-        <NodeReadInfo :connection-id="doc.connectionId" :value="doc.base" :access="access" />
+      <!-- The ACL arrives later, so no section follows directly below it. -->
+      <InspectorAcl v-if="access.capabilities.acls" :doc="doc" :access="access" @edit="emit('editAcl')" />
+      <section v-if="doc.base || !doc.failure" class="source">
+        <NodeReadInfo v-if="doc.base" :connection-id="doc.connectionId" :value="doc.base" :access="access" />
       </section>
     </div>
   </section>
@@ -121,12 +122,15 @@ function onPointerMove(event: PointerEvent): void {
 }
 
 .sections {
+  display: flex;
   flex: 1;
+  flex-direction: column;
   min-width: 0;
   overflow: auto;
 }
 
 .sections > * {
+  flex: none;
   padding: 10px var(--s-4);
 }
 
@@ -149,6 +153,13 @@ function onPointerMove(event: PointerEvent): void {
 
 .decoded {
   margin-top: var(--s-2);
+}
+
+.source {
+  box-sizing: content-box;
+  min-height: 1lh;
+  margin-top: auto;
+  font-size: var(--text-xs);
 }
 
 .source :deep(.truncate) {

@@ -1,10 +1,7 @@
 <script setup lang="ts">
-/**
- * Replaces the content of a znode that is still loading or could not be read. It gives the reason and offers next
- * steps.
- */
+/** Replaces the content of a znode that could not be read. It gives the reason and offers next steps. */
+import { computed } from 'vue';
 import { getZnodeName, getParentPath } from '#core/model/znode-path.ts';
-import type { Failure } from '../../shared/contract/shapes.ts';
 import { joinText } from '../../shared/view/i18n/join-text.ts';
 import { useText } from '../../shared/view/i18n/use-text.ts';
 import { useConnectionsStore } from '../../connections/view/stores/connections.ts';
@@ -12,17 +9,19 @@ import { useDialogsStore } from '../../shared/view/stores/dialogs.ts';
 import Button from '../../shared/view/components/base/Button.vue';
 import EmptyState from '../../shared/view/components/base/EmptyState.vue';
 import ErrorNote from '../../shared/view/components/base/ErrorNote.vue';
-import LoadingIndicator from '../../shared/view/components/base/LoadingIndicator.vue';
 import OpenNearestAncestorButton from '../../tree/view/OpenNearestAncestorButton.vue';
 import AddCredentialsButton from '../../acl/view/AddCredentialsButton.vue';
 import { useWrongPasswordHint } from '../../acl/view/use-wrong-password-hint.ts';
+import type { ZnodeTab } from './znode-tab.ts';
 
-defineProps<{ connectionId: string; path: string; failure: Failure | null; readOnly: boolean; aclShown: boolean }>();
-const emit = defineEmits<{ retry: []; showAcl: [] }>();
+const { tab } = defineProps<{ tab: ZnodeTab }>();
 const { t } = useText();
 const dialogs = useDialogsStore();
 const connections = useConnectionsStore();
 const getPasswordHint = useWrongPasswordHint();
+const connectionId = computed(() => tab.connectionId);
+const path = computed(() => tab.path);
+const failure = computed(() => tab.doc.failure);
 </script>
 
 <template>
@@ -34,7 +33,7 @@ const getPasswordHint = useWrongPasswordHint();
   >
     <OpenNearestAncestorButton :connection-id="connectionId" :path="path" />
     <Button
-      v-if="!readOnly && path !== '/'"
+      v-if="!tab.access.readOnly && path !== '/'"
       @click="
         dialogs.open({ kind: 'createNode', connectionId, parent: getParentPath(path) ?? '/', name: getZnodeName(path) })
       "
@@ -46,24 +45,25 @@ const getPasswordHint = useWrongPasswordHint();
       @click="dialogs.open({ kind: 'openFile', file: null })"
       >{{ t('file.recoverFromLogs') }}</Button
     >
-    <Button @click="emit('retry')">{{ t('common.retry') }}</Button>
+    <Button @click="tab.refresh">{{ t('common.retry') }}</Button>
   </EmptyState>
   <EmptyState
     v-else-if="failure?.code === 'NoAuth'"
     drawing="denied"
     :title="t('node.denied.title')"
-    :text="joinText(t(aclShown ? 'node.denied.text' : 'node.denied.textLocked'), getPasswordHint(connectionId))"
+    :text="
+      joinText(t(tab.isAclReadable ? 'node.denied.text' : 'node.denied.textLocked'), getPasswordHint(connectionId))
+    "
   >
     <AddCredentialsButton primary :connection-id="connectionId" :path="path" />
-    <Button v-if="aclShown" @click="emit('showAcl')">{{ t('node.denied.showAcl') }}</Button>
-    <Button @click="emit('retry')">{{ t('common.retry') }}</Button>
+    <Button v-if="tab.isAclReadable" @click="tab.selectTab('acl')">{{ t('node.denied.showAcl') }}</Button>
+    <Button @click="tab.refresh">{{ t('common.retry') }}</Button>
   </EmptyState>
   <div v-else-if="failure" class="failure">
     <ErrorNote :failure="failure" :title="t('node.failedTitle')">
-      <Button size="small" @click="emit('retry')">{{ t('common.retry') }}</Button>
+      <Button size="small" @click="tab.refresh">{{ t('common.retry') }}</Button>
     </ErrorNote>
   </div>
-  <LoadingIndicator v-else />
 </template>
 
 <style scoped>

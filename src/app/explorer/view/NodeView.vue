@@ -1,217 +1,157 @@
 <script setup lang="ts">
-/** The znode editor: a header with the toolbar, the sub-tabs, and the inspector. */
+/**
+ * The znode pane: a header with the toolbar, the sub-tabs, and the inspector. An editor group has one pane, and a click
+ * only swaps its `ZnodeTab`. A child component that holds state of one znode therefore needs the tab's key.
+ */
 import { PanelRight } from '@lucide/vue';
 import { computed, provide, ref, useTemplateRef, watch } from 'vue';
 import { useText } from '../../shared/view/i18n/use-text.ts';
-import { useAclStore } from '../../acl/view/stores/acl.ts';
-import { useConnectionsStore } from '../../connections/view/stores/connections.ts';
 import { useInspectorPreferencesStore } from './stores/inspector-preferences.ts';
-import { useNodeStore } from '../../znodes/view/stores/node.ts';
-import { useTreeStore } from '../../tree/view/stores/tree.ts';
-import { useWorkbenchStore } from '../../workbench/view/stores/workbench.ts';
-import EmptyState from '../../shared/view/components/base/EmptyState.vue';
 import IconButton from '../../shared/view/components/base/IconButton.vue';
 import SlotOutlet from '../../shared/view/components/base/SlotOutlet.vue';
 import Tabs from '../../shared/view/components/base/Tabs.vue';
 import { useCommandHandler } from '../../shared/view/components/base/use-command-handler.ts';
-import { useIsOnScreen } from '../../shared/view/components/base/use-is-on-screen.ts';
-import HistoryView from '../../activity/view/HistoryView.vue';
 import { useRegionLabel } from '../../shared/view/base/editor-group-context.ts';
-import AclTab from '../../acl/view/AclTab.vue';
-import { znodeHistorySlot, znodeViewBannerSlot } from '../../znodes/view/extensions.ts';
+import { znodeViewBannerSlot } from '../../znodes/view/extensions.ts';
 import { provideNodeSaveAction } from '../../znodes/view/node-save-action.ts';
 import { ZNODE_TAB_TOOLBAR_INJECTION_KEY } from '../../znodes/view/node-tab-toolbar.ts';
 import NodeBanners from './NodeBanners.vue';
-import NodeChildren from './NodeChildren.vue';
 import NodeDataTab from './NodeDataTab.vue';
 import NodeDeletedBanner from './NodeDeletedBanner.vue';
 import NodeHeader from './NodeHeader.vue';
 import NodeInspector from './NodeInspector.vue';
 import NodeReadPlaceholder from './NodeReadPlaceholder.vue';
 import NodeStatusLine from './NodeStatusLine.vue';
-import NodeWatchTab from '../../watches/view/NodeWatchTab.vue';
+import NodeSubTab from './NodeSubTab.vue';
 import SaveConflictDialog from './dialogs/SaveConflictDialog.vue';
-import { useZnodeEditRestrictions } from '../../znodes/view/use-znode-edit-restrictions.ts';
 import { useNodeCommands } from './use-node-commands.ts';
-import { useNodeTabs } from './use-node-tabs.ts';
-import { useSaveAndClose } from './use-save-and-close.ts';
+import { useZnodeTabs } from './znode-tab.ts';
 
-const { connectionId, path } = defineProps<{ connectionId: string; path: string }>();
+const { connectionId, path, listKeptKeys } = defineProps<{
+  connectionId: string;
+  path: string;
+  /** Returns the keys of the group's tabs that keep their state. It is a function, because a hidden pane gets no props. */
+  listKeptKeys: () => readonly string[];
+}>();
 
 const { t } = useText();
 const toRegionLabel = useRegionLabel();
-const nodes = useNodeStore();
-const acls = useAclStore();
-const workbench = useWorkbenchStore();
-const connections = useConnectionsStore();
 const inspector = useInspectorPreferencesStore();
 const nodeCommands = useNodeCommands();
-const access = useZnodeEditRestrictions(
-  () => connectionId,
-  () => path,
-);
-
-const onScreen = useIsOnScreen();
-const dataSubscription = nodes.use(connectionId, path, () => onScreen.value);
-const aclSubscription = acls.use(connectionId, path, () => onScreen.value && access.value.capabilities.acls);
-const doc = computed(() => nodes.doc(connectionId, path));
-const { tabs, addedTabs, editedTabs, activeTab, childrenMode, showEdits } = useNodeTabs(connectionId, path, doc);
+const root = useTemplateRef<HTMLElement>('root');
 const saveAction = provideNodeSaveAction();
-useSaveAndClose(connectionId, path, { editedTabs, activeTab, saveAction, showEdits });
 provide(ZNODE_TAB_TOOLBAR_INJECTION_KEY, useTemplateRef<HTMLElement>('tools'));
-
-const isStale = computed(
-  () =>
-    access.value.capabilities.watch &&
-    (doc.value?.base != null || missing.value || denied.value) &&
-    [dataSubscription, aclSubscription].some(({ status }) => status.value === 'stale'),
+const { tabs, current: tab } = useZnodeTabs(
+  () => ({ connectionId, path }),
+  () => listKeptKeys(),
+  saveAction,
 );
-const profileId = computed(() => connections.byId.get(connectionId)?.profileId);
-const missing = computed(() => doc.value?.base === null && doc.value.failure?.code === 'NoNode');
-const denied = computed(() => doc.value?.base === null && doc.value.failure?.code === 'NoAuth');
-/**
- * Whether the znode's ACL could be read. The ACL can be readable even if the data is not: ADMIN permission is enough,
- * and old servers show the ACL to every client.
- */
-const isAclReadable = computed(() => acls.doc(connectionId, path)?.base != null);
-const canInspect = computed(() => doc.value?.base != null || (denied.value && isAclReadable.value));
-const placeholderProps = computed(() => ({
-  connectionId,
-  path,
-  failure: doc.value?.failure ?? null,
-  readOnly: access.value.readOnly,
-  aclShown: isAclReadable.value,
-  onRetry: refresh,
-  onShowAcl: () => (activeTab.value = 'acl'),
-}));
+
 /** The inspector is shown or hidden separately for each sub-tab, and for each mode of Children. */
-const pane = computed(() =>
-  activeTab.value === 'children' && childrenMode.value !== 'list' ? childrenMode.value : activeTab.value,
-);
+const pane = computed(() => {
+  const { activeTab = 'data', childrenMode = 'list' } = tab.value ?? {};
+  return activeTab === 'children' && childrenMode !== 'list' ? childrenMode : activeTab;
+});
+const showsData = computed(() => tab.value?.activeTab === 'data');
+const isUnreadable = computed(() => tab.value?.doc.base === null && !tab.value.isLoading);
 
-/** Counts the user's refresh requests. The Children tab reloads when it changes. */
-const refreshCount = ref<number>(0);
-function refresh(): void {
-  refreshCount.value++;
-  void dataSubscription.refresh();
-  const tree = useTreeStore().of(connectionId);
-  if (tree.isStale.value) void tree.refresh(path);
-  if (access.value.capabilities.acls) void aclSubscription.refresh();
-}
+/** The key of the components that have menus. Changing it closes them. */
+const menuKey = ref<number>(0);
+// An open menu or a focused button was meant for the previous znode, and must not act on this one.
+watch(tab, () => {
+  if (root.value?.querySelector(':is([aria-haspopup], [role=combobox])[aria-expanded=true]')) menuKey.value++;
+  root.value?.querySelector<HTMLElement>(':focus')?.blur();
+});
 
-watch(
-  () => editedTabs.value.length > 0,
-  (dirty) => workbench.setDirty(connectionId, path, dirty),
-);
-useCommandHandler('refresh', refresh);
+useCommandHandler('refresh', () => tab.value?.refresh());
 useCommandHandler(
   'readNewest',
   () => nodeCommands.run('readNewest', { connectionId, path }),
-  () => access.value.capabilities.watch,
+  () => tab.value?.access.capabilities.watch === true,
 );
 </script>
 
 <template>
-  <section class="node-view" :aria-label="toRegionLabel(t('node.label', { path }))">
-    <template v-if="doc">
-      <NodeHeader :doc="doc" :access="access" :save-action="saveAction" @refresh="refresh">
+  <section ref="root" class="node-view" :aria-label="toRegionLabel(t('node.label', { path }))">
+    <template v-if="tab">
+      <NodeHeader
+        :key="`${menuKey} ${tab.connectionId}`"
+        :doc="tab.doc"
+        :access="tab.access"
+        :save-action="saveAction"
+        @refresh="tab.refresh"
+      >
         <NodeStatusLine
-          :doc="doc"
-          :access="access"
-          :active-tab="activeTab"
-          :edited-tabs="editedTabs"
-          :is-stale="isStale"
-          :is-refreshing="dataSubscription.isRefreshing.value"
-          @show-tab="showEdits"
+          :doc="tab.doc"
+          :access="tab.access"
+          :active-tab="tab.activeTab"
+          :edited-tabs="tab.editedTabs"
+          :is-stale="tab.isStale"
+          :is-refreshing="tab.subscription.isRefreshing.value"
+          @show-tab="tab.showEdits"
         />
       </NodeHeader>
       <div class="banners">
         <SlotOutlet
+          :key="tab.id"
           :of="znodeViewBannerSlot"
-          :props="{ connectionId, path, mzxid: doc.base?.stat.mzxid, inDialog: false }"
+          :props="{ connectionId: tab.connectionId, path: tab.path, mzxid: tab.doc.base?.stat.mzxid, inDialog: false }"
         />
       </div>
-      <Tabs v-model="activeTab" :label="t('node.tabs.label')" :tabs="tabs" keep-mounted="data">
+      <Tabs
+        :model-value="tab.activeTab"
+        :label="t('node.tabs.label')"
+        :tabs="tab.tabs"
+        @update:model-value="tab.selectTab"
+      >
         <template #end>
           <div class="end hstack gap-1 push-end">
             <div ref="tools" class="tools hstack wrap gap-1" />
             <IconButton
               :icon="PanelRight"
               :label="t(inspector.isShownOn(pane) ? 'node.inspector.hide' : 'node.inspector.show')"
-              :disabled="!canInspect"
+              :disabled="!tab.canInspect"
               @click="inspector.toggle(pane)"
             />
           </div>
         </template>
-        <template v-for="{ value: tab } in tabs" :key="tab" #[tab]>
-          <div class="body">
-            <div class="content">
-              <NodeDeletedBanner
-                v-if="tab === activeTab && ['data', 'children', 'acl'].includes(tab)"
-                :doc="doc"
-                :access="access"
-              />
-              <template v-if="tab === 'data'">
-                <NodeBanners
-                  v-if="tab === activeTab"
-                  :doc="doc"
-                  :awaits-refresh="dataSubscription.awaitsRefresh.value"
-                  @refresh="refresh"
-                />
-                <!-- The editor keeps its undo stack, cursor and scroll position while another sub-tab is shown. -->
-                <KeepAlive v-if="doc.base">
-                  <NodeDataTab
-                    v-if="tab === activeTab"
-                    :doc="doc"
-                    :access="access"
-                    @show-children="activeTab = 'children'"
-                  />
-                </KeepAlive>
-                <NodeReadPlaceholder v-else-if="tab === activeTab" v-bind="placeholderProps" />
-              </template>
-              <template v-else-if="tab === 'children'">
-                <NodeChildren
-                  v-if="doc.base && doc.failure?.code !== 'NoAuth'"
-                  v-model:mode="childrenMode"
-                  :doc="doc"
-                  :access="access"
-                  :refreshed="refreshCount"
-                />
-                <NodeReadPlaceholder v-else v-bind="placeholderProps" />
-              </template>
-              <template v-else-if="tab === 'acl'">
-                <NodeReadPlaceholder v-if="missing" v-bind="placeholderProps" />
-                <AclTab
-                  v-else-if="access.capabilities.acls"
-                  :connection-id="connectionId"
-                  :path="path"
-                  :access="access"
-                  :gone="doc.gone"
-                />
-                <EmptyState v-else :title="t('file.noAclsTitle')" :text="t('file.noAclsText')" />
-              </template>
-              <NodeWatchTab v-else-if="tab === 'watch'" :connection-id="connectionId" :path="path" />
-              <div v-else-if="tab === 'history'" class="history-tab">
-                <SlotOutlet :of="znodeHistorySlot" :props="{ connectionId, path }" />
-                <HistoryView v-if="profileId" class="operations" :of="{ profileId, path }" />
-              </div>
-              <component
-                :is="addedTabs.find(({ id }) => id === tab)?.component"
-                v-else
-                :connection-id="connectionId"
-                :path="path"
-              />
-            </div>
-            <NodeInspector
-              v-if="tab === activeTab && canInspect && inspector.isShownOn(pane)"
-              :doc="doc"
-              :access="access"
-              @edit-acl="activeTab = 'acl'"
+        <div class="body">
+          <div class="content">
+            <NodeDeletedBanner
+              v-if="tab.isShown && ['data', 'children', 'acl'].includes(tab.activeTab)"
+              :key="`deleted ${tab.id}`"
+              :doc="tab.doc"
+              :access="tab.access"
             />
+            <NodeBanners
+              v-if="showsData"
+              :key="`banners ${tab.id}`"
+              :doc="tab.doc"
+              :awaits-refresh="tab.subscription.awaitsRefresh.value"
+              @refresh="tab.refresh"
+            />
+            <KeepAlive :key="`data ${menuKey}`">
+              <NodeDataTab v-if="showsData && !isUnreadable" :tab="tab" :open-tabs="tabs" />
+            </KeepAlive>
+            <NodeReadPlaceholder v-if="showsData && isUnreadable" :key="`unreadable ${tab.id}`" :tab="tab" />
+            <KeepAlive v-for="{ id } in tabs" :key="id">
+              <NodeSubTab v-if="id === tab.id && !showsData" :tab="tab" />
+            </KeepAlive>
           </div>
-        </template>
+          <NodeInspector
+            v-if="tab.canInspect && inspector.isShownOn(pane)"
+            :doc="tab.doc"
+            :access="tab.access"
+            @edit-acl="tab.selectTab('acl')"
+          />
+        </div>
       </Tabs>
-      <SaveConflictDialog v-if="doc.conflict && doc.base" :doc="doc" :access="access" />
+      <SaveConflictDialog
+        v-if="tab.isShown && tab.doc.conflict && tab.doc.base"
+        :key="tab.id"
+        :doc="tab.doc"
+        :access="tab.access"
+      />
     </template>
   </section>
 </template>
@@ -249,16 +189,6 @@ useCommandHandler(
 .node-view > :deep(.tabs > .bar > .list > .tab) {
   padding: 0;
   font-size: var(--text-md);
-}
-
-.history-tab {
-  display: flex;
-  flex-direction: column;
-  height: 100%;
-}
-
-.operations {
-  min-height: 0;
 }
 
 .banners {

@@ -6,10 +6,11 @@ import { useText } from '../../shared/view/i18n/use-text.ts';
 import Select from '../../shared/view/components/base/Select.vue';
 import type { ValueEditorModel } from './use-value-editor-model.ts';
 
-const { view, hasReading } = defineProps<{
+const { view, hasReading, isLoading } = defineProps<{
   view: ValueEditorModel;
   /** Whether the value is in a binary format that is displayed as JSON. */
   hasReading: boolean;
+  isLoading: boolean;
   disabled: boolean;
 }>();
 const mode = defineModel<ValueViewMode>({ required: true });
@@ -26,7 +27,7 @@ const options = computed(() =>
   VALUE_VIEW_MODES.map((value) => ({
     value,
     label:
-      value === 'auto'
+      value === 'auto' && !isLoading
         ? t('node.data.autoAs', { mode: t(`node.data.modes.${autoMode.value}`) })
         : t(`node.data.modes.${value}`),
   })),

@@ -15,13 +15,35 @@ export type StatRow = {
   | { readonly kind: 'plain' }
 );
 
+const STAT_NAMES: Readonly<Record<keyof Stat, string>> = {
+  czxid: 'cZxid',
+  mzxid: 'mZxid',
+  pzxid: 'pZxid',
+  ctime: 'ctime',
+  mtime: 'mtime',
+  version: 'dataVersion',
+  cversion: 'cversion',
+  aversion: 'aclVersion',
+  ephemeralOwner: 'ephemeralOwner',
+  dataLength: 'dataLength',
+  numChildren: 'numChildren',
+};
+
+/** The rows without values, for a znode that is still loading. */
+export const EMPTY_STAT_ROWS = Object.entries(STAT_NAMES).map(([field, name]): StatRow => ({
+  field: field as keyof Stat,
+  name,
+  kind: 'plain',
+  text: '',
+}));
+
 /** The largest timestamp that `Date` can represent. A badly wrong server clock can exceed it. */
 const MAX_DATE_MS = 8.64e15;
 
 /** @param hasEpochs False for ClickHouse Keeper, whose zxids are plain counters. */
 export function buildStatRows(stat: Stat, hasEpochs: boolean): StatRow[] {
-  const zxid = (field: 'czxid' | 'mzxid' | 'pzxid', name: string): StatRow => {
-    const row = { field, name, text: formatHexId(stat[field]) };
+  const zxid = (field: 'czxid' | 'mzxid' | 'pzxid'): StatRow => {
+    const row = { field, name: STAT_NAMES[field], text: formatHexId(stat[field]) };
     return hasEpochs
       ? { ...row, kind: 'zxid', epoch: getZxidEpoch(stat[field]), counter: getZxidCounter(stat[field]) }
       : { ...row, kind: 'plain' };
@@ -29,28 +51,28 @@ export function buildStatRows(stat: Stat, hasEpochs: boolean): StatRow[] {
   const time = (field: 'ctime' | 'mtime'): StatRow => {
     const atMs = Number(stat[field]);
     return Math.abs(atMs) <= MAX_DATE_MS
-      ? { field, name: field, kind: 'time', atMs, text: new Date(atMs).toISOString() }
-      : { field, name: field, kind: 'plain', text: String(stat[field]) };
+      ? { field, name: STAT_NAMES[field], kind: 'time', atMs, text: new Date(atMs).toISOString() }
+      : { field, name: STAT_NAMES[field], kind: 'plain', text: String(stat[field]) };
   };
-  const count = (field: 'version' | 'cversion' | 'aversion' | 'dataLength' | 'numChildren', name: string): StatRow => ({
+  const count = (field: 'version' | 'cversion' | 'aversion' | 'dataLength' | 'numChildren'): StatRow => ({
     field,
-    name,
+    name: STAT_NAMES[field],
     kind: 'count',
     value: stat[field],
     text: String(stat[field]),
   });
   return [
-    zxid('czxid', 'cZxid'),
-    zxid('mzxid', 'mZxid'),
-    zxid('pzxid', 'pZxid'),
+    zxid('czxid'),
+    zxid('mzxid'),
+    zxid('pzxid'),
     time('ctime'),
     time('mtime'),
-    count('version', 'dataVersion'),
-    count('cversion', 'cversion'),
-    count('aversion', 'aclVersion'),
-    { field: 'ephemeralOwner', name: 'ephemeralOwner', kind: 'plain', text: formatHexId(stat.ephemeralOwner) },
-    count('dataLength', 'dataLength'),
-    count('numChildren', 'numChildren'),
+    count('version'),
+    count('cversion'),
+    count('aversion'),
+    { field: 'ephemeralOwner', name: STAT_NAMES.ephemeralOwner, kind: 'plain', text: formatHexId(stat.ephemeralOwner) },
+    count('dataLength'),
+    count('numChildren'),
   ];
 }
 

@@ -11,7 +11,7 @@ import { chooseInitialTab, chosenModes, chosenTabs, nodeTabRequest, type NodeVie
 import { useTreeStore } from '../../tree/view/stores/tree.ts';
 import { listUnsavedDescendants } from './stores/unsaved.ts';
 
-function useAvailableTabs(connectionId: string, doc: Readonly<Ref<NodeEditorState | null>>) {
+function useAvailableTabs(connectionId: string, path: string, doc: Readonly<Ref<NodeEditorState>>) {
   const { t } = useText();
   const { number } = useFormat();
   const connections = useConnectionsStore();
@@ -20,7 +20,11 @@ function useAvailableTabs(connectionId: string, doc: Readonly<Ref<NodeEditorStat
     const connection = connections.byId.get(connectionId);
     return connection === undefined ? [] : znodeViewTabExtensions.items.filter(({ when }) => when(connection));
   });
-  const childCount = computed(() => getServerValue(doc.value)?.stat.numChildren);
+  // The row in the tree provides the count until the znode has been read, so that the labels after it do not move.
+  const expectedStat = useTreeStore().of(connectionId).getStat(path);
+  const childCount = computed(
+    () => (getServerValue(doc.value)?.stat ?? (doc.value.failure === null ? expectedStat : null))?.numChildren,
+  );
   const isLive = computed(() => getSourceCapabilities(connections.byId.get(connectionId)).write);
   const tabs = computed((): { value: NodeViewTab; label: string; note?: string | undefined }[] => [
     { value: 'data', label: t('node.tabs.data') },
@@ -40,11 +44,11 @@ function useAvailableTabs(connectionId: string, doc: Readonly<Ref<NodeEditorStat
   return { tabs, addedTabs };
 }
 
-export function useNodeTabs(connectionId: string, path: string, doc: Readonly<Ref<NodeEditorState | null>>) {
+export function useNodeTabs(connectionId: string, path: string, doc: Readonly<Ref<NodeEditorState>>) {
   const acls = useAclStore();
-  const { tabs, addedTabs } = useAvailableTabs(connectionId, doc);
+  const { tabs, addedTabs } = useAvailableTabs(connectionId, path, doc);
   const editedTabs = computed(() => [
-    ...(doc.value?.draft != null ? (['data'] as const) : []),
+    ...(doc.value.draft !== null ? (['data'] as const) : []),
     ...(listUnsavedDescendants(connectionId, path).length > 0 ? (['children'] as const) : []),
     ...(acls.isAclDirty(connectionId, path) ? (['acl'] as const) : []),
   ]);
@@ -53,22 +57,21 @@ export function useNodeTabs(connectionId: string, path: string, doc: Readonly<Re
   // Until the znode has been read, its row in the tree predicts the sub-tab.
   const expectedTab = chooseInitialTab(chosenTab, useTreeStore().of(connectionId).getStat(path));
   const selectedTab = ref<NodeViewTab | null>(editedTabs.value[0] ?? null);
-  const activeTab = computed<NodeViewTab>({
-    get: () => tabs.value.find(({ value }) => value === (selectedTab.value ?? expectedTab))?.value ?? 'data',
-    set(tab) {
-      selectedTab.value = tab;
-      chosenTabs.set(connectionId, tab);
-    },
-  });
+  const activeTab = computed<NodeViewTab>(
+    () => tabs.value.find(({ value }) => value === (selectedTab.value ?? expectedTab))?.value ?? 'data',
+  );
   const findEditedMode = () => childrenModeExtensions.items.find(({ hasEdits }) => hasEdits(connectionId, path))?.id;
   const selectedMode = ref<string>(findEditedMode() ?? chosenModes.get(connectionId) ?? 'list');
-  const childrenMode = computed<string>({
-    get: () => selectedMode.value,
-    set(mode) {
-      selectedMode.value = mode;
-      chosenModes.set(connectionId, mode);
-    },
-  });
+
+  function selectTab(tab: NodeViewTab): void {
+    selectedTab.value = tab;
+    chosenTabs.set(connectionId, tab);
+  }
+
+  function selectChildrenMode(mode: string): void {
+    selectedMode.value = mode;
+    chosenModes.set(connectionId, mode);
+  }
 
   function showEdits(tab: NodeViewTab): void {
     selectedTab.value = tab;
@@ -93,12 +96,21 @@ export function useNodeTabs(connectionId: string, path: string, doc: Readonly<Re
   watch(
     doc,
     (state) => {
-      if (state?.base != null) selectedTab.value ??= chooseInitialTab(chosenTab, state.base.stat);
-      else if (state?.failure?.code === 'NoNode')
+      if (state.base !== null) selectedTab.value ??= chooseInitialTab(chosenTab, state.base.stat);
+      else if (state.failure?.code === 'NoNode')
         selectedTab.value ??= addedTabs.value.find(({ isPreferred }) => isPreferred)?.id ?? null;
     },
     { immediate: true },
   );
 
-  return { tabs, addedTabs, editedTabs, activeTab, childrenMode, showEdits };
+  return {
+    tabs,
+    addedTabs,
+    editedTabs,
+    activeTab,
+    selectTab,
+    childrenMode: selectedMode,
+    selectChildrenMode,
+    showEdits,
+  };
 }

@@ -4,7 +4,6 @@ import { nextTick, onScopeDispose, shallowRef, watch, type Ref } from 'vue';
 import { useText } from '../../shared/view/i18n/use-text.ts';
 import { useToastsStore } from '../../shared/view/stores/toasts.ts';
 import { useWorkbenchStore } from '../../workbench/view/stores/workbench.ts';
-import { useIsOnScreen } from '../../shared/view/components/base/use-is-on-screen.ts';
 import type { NodeSaveAction } from '../../znodes/view/node-save-action.ts';
 import { saveAndCloseRequest, type NodeViewTab } from './node-tabs.ts';
 
@@ -13,23 +12,23 @@ interface SaveAndCloseOptions {
   readonly activeTab: Readonly<Ref<NodeViewTab>>;
   readonly saveAction: Readonly<Ref<NodeSaveAction | null>>;
   readonly showEdits: (tab: NodeViewTab) => void;
+  readonly isShown: Readonly<Ref<boolean>>;
 }
 
 export function useSaveAndClose(
   connectionId: string,
   path: string,
-  { editedTabs, activeTab, saveAction, showEdits }: SaveAndCloseOptions,
+  { editedTabs, activeTab, saveAction, showEdits, isShown }: SaveAndCloseOptions,
 ): void {
   const { t } = useText();
   const toasts = useToastsStore();
   const workbench = useWorkbenchStore();
-  const onScreen = useIsOnScreen();
   const isDisposed = shallowRef(false);
   onScopeDispose(() => (isDisposed.value = true));
 
   /** Resolves with the sub-tab's action when it is idle, or with null if the user has left the sub-tab. */
   async function waitUntilIdle(tab: NodeViewTab): Promise<NodeSaveAction | null> {
-    const hasLeft = (): boolean => isDisposed.value || !onScreen.value || activeTab.value !== tab;
+    const hasLeft = (): boolean => isDisposed.value || !isShown.value || activeTab.value !== tab;
     const isDone = (): boolean =>
       hasLeft() || (saveAction.value?.isSaving() === false && !saveAction.value.isWaiting());
     await nextTick();
@@ -53,9 +52,9 @@ export function useSaveAndClose(
   }
 
   watch(
-    [saveAndCloseRequest, onScreen],
-    ([request, isOnScreen]) => {
-      if (!isOnScreen || request?.connectionId !== connectionId || request.path !== path) return;
+    [saveAndCloseRequest, isShown],
+    ([request, shown]) => {
+      if (!shown || request?.connectionId !== connectionId || request.path !== path) return;
       saveAndCloseRequest.value = null;
       void saveAndClose();
     },

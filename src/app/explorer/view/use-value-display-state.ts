@@ -34,6 +34,7 @@ export function useValueDisplayState(
   view: ValueEditorModel,
   layers: ValueLayersModel,
   { choice, update }: ValueViewSettings,
+  isShown: Readonly<Ref<boolean>>,
 ): ValueDisplayState {
   const binaryAsJson = useBinaryAsJson(view, layers, choice);
 
@@ -47,6 +48,7 @@ export function useValueDisplayState(
     () => doc().path,
     () => [detectedText.value],
     isWhollySecret,
+    isShown,
   );
   watch(
     () => hasUnsavedData(doc()),

@@ -3,7 +3,7 @@
  * gzip or Base64. These layers are not detected again while the user types.
  */
 
-import { computed, onUnmounted, shallowRef, type ComputedRef } from 'vue';
+import { computed, onScopeDispose, shallowRef, type ComputedRef } from 'vue';
 import { areBytesEqual } from '#core/base/bytes.ts';
 import { VALUE_LAYER_CODECS, type ValueLayerName } from '#core/values/layers.ts';
 import { encodeValueLayers, decodeValueLayers, type DecodedValue } from '#core/values/decode-value.ts';
@@ -80,7 +80,7 @@ function usePendingContent(commit: (content: Uint8Array) => void) {
     // Register this flush callback now and not during setup. It then runs after the text editor's own flush callback.
     unregister = onFlushPendingEdits(flush);
   }
-  onUnmounted(flush);
+  onScopeDispose(flush);
   return { pending, schedule };
 }
 

@@ -1,7 +1,8 @@
 /** Masks the secrets in a displayed value until the user reveals them. */
 
-import { computed, onDeactivated, ref, watch, type ComputedRef, type Ref } from 'vue';
+import { computed, ref, watch, type ComputedRef, type Ref } from 'vue';
 import { SECRET_MASK, isSecretName, findSecretSpans, maskSecretsInText } from '#core/values/secrets.ts';
+import { useIsOnScreen } from '../../shared/view/components/base/use-is-on-screen.ts';
 import { useAppStore } from '../../shared/view/stores/app.ts';
 
 export interface SecretMasking {
@@ -18,11 +19,13 @@ export interface SecretMasking {
  *
  * @param texts Returns the displayed texts, with null for a binary value.
  * @param isWholeValueSecret Returns whether the entire value is a secret.
+ * @param isShown The secrets are masked again when this becomes false.
  */
 export function useSecretMasking(
   path: () => string,
   texts: () => readonly (string | null)[],
   isWholeValueSecret = () => isSecretName(path()),
+  isShown = useIsOnScreen(),
 ): SecretMasking {
   const app = useAppStore();
   const revealed = ref<boolean>(false);
@@ -36,7 +39,7 @@ export function useSecretMasking(
     revealed.value = false;
   }
   watch(path, hide);
-  onDeactivated(hide);
+  watch(isShown, (shown) => shown || hide());
   return {
     revealed,
     present,

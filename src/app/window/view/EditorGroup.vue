@@ -20,7 +20,7 @@ import { EDITOR_GROUP_KEY } from '../../shared/view/base/editor-group-context.ts
 import EditorTabs from './EditorTabs.vue';
 import EnvironmentLine from './EnvironmentLine.vue';
 
-/** The maximum number of tabs whose state KeepAlive retains. */
+/** The maximum number of tabs that keep their state. */
 const MAX_CACHED_TABS = 12;
 
 /** @property connection The connection of the left group, or that of the right group's active tab. */
@@ -45,7 +45,7 @@ const content = computed(() => {
   if (active.value === null || showsFailure.value) return null;
   const { connectionId: id, path } = active.value;
   const key = toTabKey(active.value);
-  if (!isNonZnodeTabPath(path)) return { key, component: NodeView, props: { connectionId: id, path } };
+  if (!isNonZnodeTabPath(path)) return { key, znode: { connectionId: id, path } };
   const { name, subject } = parseViewTabId(path);
   const { component, each } = getView(name);
   return each === undefined || subject === ''
@@ -59,6 +59,8 @@ const cachedKeys = computed<readonly string[]>((before = []) => {
   const shown = content.value === null ? [] : [content.value.key];
   return [...before.filter((key) => open.has(key) && key !== shown[0]), ...shown].slice(-MAX_CACHED_TABS);
 });
+
+const listKeptKeys = (): readonly string[] => cachedKeys.value;
 
 function editConnection(): void {
   const profile = profiles.byId(connection.profileId);
@@ -85,9 +87,13 @@ provide(EDITOR_GROUP_KEY, {
       @edit="editConnection"
     />
     <div class="view">
-      <!-- A shared KeepAlive cannot remove a single entry, so each tab has its own. -->
+      <!-- All znodes share one pane, which keeps the state of their tabs. -->
+      <KeepAlive>
+        <NodeView v-if="content?.znode" v-bind="content.znode" :list-kept-keys="listKeptKeys" />
+      </KeepAlive>
+      <!-- A shared KeepAlive cannot remove a single entry, so each view has its own. -->
       <KeepAlive v-for="key in cachedKeys.toSorted()" :key="key">
-        <component :is="content.component" v-if="content?.key === key" v-bind="content.props" />
+        <component :is="content.component" v-if="content?.key === key && content.component" v-bind="content.props" />
       </KeepAlive>
       <ConnectionUnreachableView
         v-if="showsFailure"

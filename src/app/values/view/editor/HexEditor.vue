@@ -7,7 +7,7 @@
  * the clipboard. Tab moves the focus out.
  */
 import { useResizeObserver } from '@vueuse/core';
-import { computed, nextTick, ref, shallowRef, useTemplateRef, watch } from 'vue';
+import { computed, nextTick, onActivated, ref, shallowRef, useTemplateRef, watch } from 'vue';
 import { useText } from '#app/shared/view/i18n/use-text.ts';
 import { EMPTY_SCREEN_READER_TEXT, useHexCursor } from './hex-cursor.ts';
 import {
@@ -165,10 +165,13 @@ function reveal(): void {
 }
 
 function onScroll(): void {
-  top.value = scroller.value?.scrollTop ?? 0;
-  height.value = scroller.value?.clientHeight ?? 400;
+  if (scroller.value?.isConnected !== true) return;
+  top.value = scroller.value.scrollTop;
+  height.value = scroller.value.clientHeight;
 }
 
+// The browser resets the scroll position of an element that KeepAlive has removed from the page.
+onActivated(() => scroller.value?.scrollTo({ top: top.value }));
 useResizeObserver(scroller, onScroll);
 watch(bytes, (next) => {
   if (next === state.value.bytes) return;

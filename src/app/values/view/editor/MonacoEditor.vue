@@ -4,19 +4,30 @@
  * Monaco would convert mixed line endings, so text with mixed endings must be `readOnly`. Mounting the editor and
  * changing its theme or language never modify the text.
  *
+ * With `document`, one editor shows several texts in turn. The edits then go to the document in which they were made.
+ *
  * Edits to a large text are emitted at most five times per second. Call `flush` or `flushPendingEdits` before using the
  * text.
  */
 import { computed, nextTick, onBeforeUnmount, ref, shallowRef, useId, useTemplateRef, watch } from 'vue';
 import type { editor } from 'monaco-editor/editor';
 import { onFlushPendingEdits } from '#app/shared/view/base/pending-edits.ts';
+import { useIsOnScreen } from '#app/shared/view/components/base/use-is-on-screen.ts';
 import { useText } from '#app/shared/view/i18n/use-text.ts';
 import { getAllowedEditorFeatures } from '../view-mode.ts';
 import { getSharedEditorOptions } from './editor-options.ts';
 import { useMonaco } from './load-monaco.ts';
 import { preserveLeadingByteOrderMark, restoreLineEndings } from './monaco-text.ts';
 import { enableTabFocusEscape, type EditorKeyboardState } from './tab-focus-escape.ts';
-import { parkModel, takeParkedModel, type EditorIdentity } from './parked-models.ts';
+import {
+  borrowModel,
+  disposeUnusedModels,
+  isSameDocument,
+  returnModel,
+  type DocumentModel,
+  type EditorDocument,
+} from './editor-models.ts';
+import type { Monaco } from './monaco-type.ts';
 
 const {
   language = 'plaintext',
@@ -27,7 +38,7 @@ const {
   readOnlyReason = '',
   problem = null,
   revision = 0,
-  identity = undefined,
+  document = undefined,
 } = defineProps<{
   language?: string | undefined;
   readOnly?: boolean | undefined;
@@ -41,12 +52,11 @@ const {
   readOnlyReason?: string | undefined;
   /** Changes when the text comes from another client. That clears the undo stack, so Undo cannot revert the write. */
   revision?: number | undefined;
-  /** Set this to keep the undo stack when the editor is mounted again. */
-  identity?: EditorIdentity | undefined;
+  /** The document that the text belongs to. Null hides the editor. */
+  document?: EditorDocument | null | undefined;
 }>();
 const text = defineModel<string>({ required: true });
 const emit = defineEmits<{
-  ready: [];
   cursor: [position: { line: number; column: number }];
   keyboard: [state: EditorKeyboardState];
 }>();
@@ -56,96 +66,160 @@ const EMIT_THROTTLE_MS = 200;
 /** The number of characters that are shown as plain text while Monaco loads. */
 const MAX_PREVIEW_LENGTH = 8_000;
 
-const getInitialFeatures = () => getAllowedEditorFeatures(text.value);
 const { t } = useText();
 const tabHintId = useId();
 const tabMovesFocus = ref<boolean>(false);
 const host = useTemplateRef<HTMLDivElement>('host');
 const { monaco, failed } = useMonaco();
 const instance = shallowRef<editor.IStandaloneCodeEditor | null>(null);
-/**
- * The editor features that are fast enough for this text. They are determined when the text is replaced, not on every
- * keystroke.
- */
-const allowedFeatures = ref<ReturnType<typeof getAllowedEditorFeatures>>(getInitialFeatures());
-const effectiveLanguage = computed(() => (allowedFeatures.value.language ? language : 'plaintext'));
-const effectiveWrap = computed(() => wrap && allowedFeatures.value.wrap);
+const onScreen = useIsOnScreen();
+let isUnmounted = false;
+const ownDocument: EditorDocument = {
+  owner: {},
+  slot: '',
+  isOpen: () => !isUnmounted,
+  onEdit: (edited) => (text.value = edited),
+};
+const shownDocument = computed(() => (!onScreen.value ? null : document === undefined ? ownDocument : document));
 const plainText = computed({
   get: () => text.value.replaceAll('\r\n', '\n'),
-  set: (typed) => (text.value = restoreLineEndings(typed, text.value)),
+  set: (typed) => shownDocument.value?.onEdit(restoreLineEndings(typed, text.value)),
 });
-let lastEmitted = '';
-let timer: ReturnType<typeof setTimeout> | null = null;
+/** The document that Monaco shows. It lags behind the props until `update` has run. */
+let attached: { readonly document: EditorDocument; readonly state: DocumentModel } | null = null;
+/** The features that are fast enough for the text. They are determined when it is replaced, not on every keystroke. */
+let allowedFeatures = getAllowedEditorFeatures('');
+let timer: ReturnType<typeof setTimeout> | undefined;
 let isReplacing = false;
+let wasHidden = false;
+
+function cancelEmit(): void {
+  clearTimeout(timer);
+  timer = undefined;
+}
 
 function emitText(): void {
-  if (timer !== null) clearTimeout(timer);
-  timer = null;
-  const model = instance.value?.getModel();
-  if (!model) return;
-  lastEmitted = model.getValue();
-  text.value = lastEmitted;
+  cancelEmit();
+  if (attached === null) return;
+  attached.state.text = attached.state.model.getValue();
+  attached.document.onEdit(attached.state.text);
+}
+
+function flush(): void {
+  if (timer !== undefined) emitText();
 }
 
 function onContentChange(): void {
-  const length = instance.value?.getModel()?.getValueLength() ?? 0;
-  if (length <= LARGE_TEXT_LENGTH) emitText();
+  if (readOnly || isReplacing) return;
+  if ((attached?.state.model.getValueLength() ?? 0) <= LARGE_TEXT_LENGTH) emitText();
   else timer ??= setTimeout(emitText, EMIT_THROTTLE_MS);
 }
 
-function replaceText(next: string, isUndoable: boolean): void {
-  const model = instance.value?.getModel();
-  if (!monaco.value || !model) return;
-  allowedFeatures.value = getAllowedEditorFeatures(next);
+const getLineEnding = ({ editor: { EndOfLineSequence } }: Monaco): editor.EndOfLineSequence =>
+  text.value.includes('\r\n') ? EndOfLineSequence.CRLF : EndOfLineSequence.LF;
+
+function createModel(api: Monaco): DocumentModel {
+  const model = api.editor.createModel(preserveLeadingByteOrderMark(text.value), getLanguage());
+  // On Windows, Monaco would otherwise use \r\n for new lines in a text that has no line breaks yet.
+  if (!text.value.includes('\r\n')) model.setEOL(getLineEnding(api));
+  model.updateOptions({ tabSize: 2 });
+  return { model, text: text.value, revision, viewState: null };
+}
+
+function replaceText(api: Monaco, codeEditor: editor.ICodeEditor, state: DocumentModel): void {
+  const { model } = state;
   // Do not emit the replacement as a user edit. Null data is shown as empty text, so emitting that text would change
   // the data from null to empty.
   isReplacing = true;
-  const eol = next.includes('\r\n')
-    ? monaco.value.editor.EndOfLineSequence.CRLF
-    : monaco.value.editor.EndOfLineSequence.LF;
-  if (!isUndoable) {
-    const viewState = instance.value?.saveViewState() ?? null;
-    model.setValue(preserveLeadingByteOrderMark(next));
-    model.setEOL(eol);
-    instance.value?.restoreViewState(viewState);
+  if (state.revision !== revision || text.value.length > LARGE_TEXT_LENGTH) {
+    const viewState = codeEditor.saveViewState();
+    model.setValue(preserveLeadingByteOrderMark(text.value));
+    model.setEOL(getLineEnding(api));
+    codeEditor.restoreViewState(viewState);
   } else {
-    model.setEOL(eol);
+    model.setEOL(getLineEnding(api));
     model.pushStackElement();
-    model.pushEditOperations([], [{ range: model.getFullModelRange(), text: next }], () => null);
+    model.pushEditOperations([], [{ range: model.getFullModelRange(), text: text.value }], () => null);
     model.pushStackElement();
   }
   isReplacing = false;
-  lastEmitted = next;
-  if (timer !== null) clearTimeout(timer);
-  timer = null;
+  Object.assign(state, { text: text.value, revision });
+  cancelEmit();
+}
+
+const getLanguage = (): string => (allowedFeatures.language ? language : 'plaintext');
+const getOptions = (): editor.IEditorOptions => ({
+  readOnly,
+  ...(readOnlyReason === '' ? {} : { readOnlyMessage: { value: readOnlyReason } }),
+  wordWrap: wrap && allowedFeatures.wrap ? 'on' : 'off',
+  folding: allowedFeatures.language,
+  occurrencesHighlight: allowedFeatures.language ? 'singleFile' : 'off',
+  ariaLabel: label,
+  placeholder,
+});
+
+/** Removing the model also drops the focus, so that a user who is still typing does not edit the next document. */
+function detach(): void {
+  if (attached === null) return;
+  flush();
+  const { state } = attached;
+  attached = null;
+  state.viewState = instance.value?.saveViewState() ?? null;
+  instance.value?.setModel(null);
+  returnModel(state);
+}
+
+function attach(api: Monaco, codeEditor: editor.ICodeEditor, next: EditorDocument): DocumentModel {
+  const state = borrowModel(next, () => createModel(api), detach);
+  attached = { document: next, state };
+  // Monaco's own resize observer would report the size one frame too late.
+  if (wasHidden) codeEditor.layout();
+  codeEditor.setModel(state.model);
+  codeEditor.restoreViewState(state.viewState);
+  // This highlights the visible lines now. Otherwise the first frame would show them without colours.
+  codeEditor.handleInitialized?.();
+  // Monaco renders a new text field for each model, so the attribute has to be set through the DOM.
+  host.value?.querySelector('[role=textbox]')?.setAttribute('aria-describedby', tabHintId);
+  return state;
+}
+
+function markProblem(api: Monaco, model: editor.ITextModel): void {
+  if (problem === null && api.editor.getModelMarkers({ resource: model.uri }).length === 0) return;
+  const { line = 1, column = 1, text: message = '' } = problem ?? {};
+  const range = { startLineNumber: line, startColumn: column, endLineNumber: line, endColumn: column + 1 };
+  const severity = api.MarkerSeverity.Warning;
+  api.editor.setModelMarkers(model, 'value', problem === null ? [] : [{ ...range, message, severity }]);
+}
+
+/** Applies all props in one step, so that the text of one document never enters the model of another. */
+function update(): void {
+  const api = monaco.value;
+  const codeEditor = instance.value;
+  const next = shownDocument.value;
+  if (api === null || codeEditor === null) return;
+  if (attached !== null && !isSameDocument(attached.document, next)) detach();
+  if (next !== null) {
+    if (attached?.state.text !== text.value) allowedFeatures = getAllowedEditorFeatures(text.value);
+    codeEditor.updateOptions(getOptions());
+    const state = attached?.state ?? attach(api, codeEditor, next);
+    attached = { document: next, state };
+    if (state.text !== text.value || state.revision !== revision) replaceText(api, codeEditor, state);
+    api.editor.setModelLanguage(state.model, getLanguage());
+    markProblem(api, state.model);
+  }
+  wasHidden = next === null;
 }
 
 function create(): void {
   if (!monaco.value || !host.value || instance.value) return;
-  allowedFeatures.value = getAllowedEditorFeatures(text.value);
-  const model =
-    (identity && takeParkedModel(identity, revision, text.value)) ??
-    monaco.value.editor.createModel(preserveLeadingByteOrderMark(text.value));
-  monaco.value.editor.setModelLanguage(model, effectiveLanguage.value);
-  // On Windows, Monaco would otherwise use \r\n for new lines in a text that has no line breaks yet.
-  if (!text.value.includes('\r\n')) model.setEOL(monaco.value.editor.EndOfLineSequence.LF);
-  model.updateOptions({ tabSize: 2 });
   const codeEditor = monaco.value.editor.create(host.value, {
     ...getSharedEditorOptions(),
-    model,
+    model: null,
     automaticLayout: true,
-    readOnly,
-    ...(readOnlyReason === '' ? {} : { readOnlyMessage: { value: readOnlyReason } }),
-    wordWrap: effectiveWrap.value ? 'on' : 'off',
-    folding: allowedFeatures.value.language,
-    occurrencesHighlight: allowedFeatures.value.language ? 'singleFile' : 'off',
-    ariaLabel: label,
-    placeholder,
   });
-  lastEmitted = text.value;
-  codeEditor.onDidChangeModelContent(() => {
-    if (!readOnly && !isReplacing) onContentChange();
-  });
+  codeEditor.onDidChangeModelContent(onContentChange);
+  // The click that takes the focus may replace a preview tab, unless an edit has already pinned that tab.
+  codeEditor.onDidBlurEditorText(flush);
   codeEditor.onDidChangeCursorPosition(({ position }) =>
     emit('cursor', { line: position.lineNumber, column: position.column }),
   );
@@ -153,57 +227,23 @@ function create(): void {
     tabMovesFocus.value = state === 'leaving';
     emit('keyboard', state);
   });
-  // Monaco renders the text field itself, so the attribute has to be set through the DOM.
-  host.value.querySelector('[role=textbox]')?.setAttribute('aria-describedby', tabHintId);
   instance.value = codeEditor;
-  emit('ready');
+  update();
 }
 
 // Creating an editor takes longer than a frame, so the plain text is painted first.
 watch([monaco, host], () => requestAnimationFrame(() => setTimeout(create)));
-watch([text, () => revision], ([next], [, previousRevision]) => {
-  if (revision !== previousRevision) replaceText(next, false);
-  else if (next !== lastEmitted) replaceText(next, next.length <= LARGE_TEXT_LENGTH);
+watch(() => [shownDocument.value, text.value, revision, problem, language, wrap, getOptions()], update, {
+  flush: 'post',
 });
-watch(effectiveLanguage, (next) => {
-  const model = instance.value?.getModel();
-  if (monaco.value && model) monaco.value.editor.setModelLanguage(model, next);
-});
-watch(
-  () => ({ readOnly, wordWrap: effectiveWrap.value, rich: allowedFeatures.value.language, label, placeholder }),
-  (now) => {
-    instance.value?.updateOptions({
-      readOnly: now.readOnly,
-      wordWrap: now.wordWrap ? 'on' : 'off',
-      folding: now.rich,
-      occurrencesHighlight: now.rich ? 'singleFile' : 'off',
-      ariaLabel: now.label,
-      placeholder: now.placeholder,
-    });
-  },
-);
-
-watch([instance, () => problem], ([codeEditor, fault]) => {
-  const model = codeEditor?.getModel();
-  if (!monaco.value || !model) return;
-  const { line = 1, column = 1, text: message = '' } = fault ?? {};
-  const range = { startLineNumber: line, startColumn: column, endLineNumber: line, endColumn: column + 1 };
-  const severity = monaco.value.MarkerSeverity.Warning;
-  monaco.value.editor.setModelMarkers(model, 'value', fault === null ? [] : [{ ...range, message, severity }]);
-});
-
-function flush(): void {
-  if (timer !== null) emitText();
-}
 
 const unregisterFlush = onFlushPendingEdits(flush);
 onBeforeUnmount(() => {
-  flush();
+  isUnmounted = true;
   unregisterFlush();
-  const model = instance.value?.getModel();
+  detach();
+  disposeUnusedModels();
   instance.value?.dispose();
-  if (identity && model?.canUndo() === true) parkModel({ ...identity, model, revision });
-  else model?.dispose();
 });
 
 defineExpose({
@@ -226,9 +266,10 @@ defineExpose({
 </script>
 
 <template>
-  <div class="monaco-host">
+  <div v-show="document !== null" class="monaco-host">
     <textarea
       v-if="failed"
+      :key="label"
       v-model="plainText"
       class="plain mono"
       :aria-label="label"

@@ -11,7 +11,6 @@ import { createFakeApi } from '../../shared/view/fake-api.ts';
 import '../../shared/view/load-features.ts';
 
 const onScreen = ref(true);
-vi.mock('#app/shared/view/components/base/use-is-on-screen.ts', () => ({ useIsOnScreen: () => onScreen }));
 
 const settle = () => vi.advanceTimersByTimeAsync(0);
 const isOpen = (): boolean =>
@@ -43,6 +42,7 @@ function openEditor(edited: NodeViewTab[]) {
       editedTabs: computed(() => state.edited),
       activeTab: toRef(state, 'active'),
       saveAction,
+      isShown: onScreen,
       showEdits: (tab) => (state.active = tab),
     });
     return {};

@@ -1,5 +1,8 @@
 <script setup lang="ts" generic="Value extends string">
-/** A tab bar with one panel per tab. Each panel is a slot named after its tab, and only the active panel is mounted. */
+/**
+ * A tab bar with one panel per tab. Each panel is a slot named after its tab, and only the active panel is mounted.
+ * Alternatively, the default slot is one panel that stays mounted for all tabs.
+ */
 import type { Component } from 'vue';
 import { TabsContent, TabsList, TabsRoot, TabsTrigger } from 'reka-ui';
 
@@ -11,11 +14,9 @@ export interface TabDefinition<V extends string> {
   readonly note?: string | undefined;
 }
 
-const { tabs, keepMounted = undefined } = defineProps<{
+defineProps<{
   label: string;
   tabs: readonly TabDefinition<Value>[];
-  /** A tab whose panel is only hidden while another tab is active. */
-  keepMounted?: Value | undefined;
 }>();
 const model = defineModel<Value>({ required: true });
 </script>
@@ -32,15 +33,9 @@ const model = defineModel<Value>({ required: true });
       </TabsList>
       <slot name="end" />
     </div>
-    <TabsContent
-      v-for="tab in tabs.filter(({ value }) => value === model || value === keepMounted)"
-      v-show="tab.value === model"
-      :key="tab.value"
-      class="panel"
-      :value="tab.value"
-      :force-mount="tab.value === keepMounted"
-    >
-      <slot :name="tab.value" />
+    <TabsContent v-if="$slots['default']" class="panel" :value="model" force-mount><slot /></TabsContent>
+    <TabsContent v-else-if="tabs.some(({ value }) => value === model)" :key="model" class="panel" :value="model">
+      <slot :name="model" />
     </TabsContent>
   </TabsRoot>
 </template>

@@ -1,0 +1,199 @@
+/** Tests that one pane shows all znodes of a group in turn, without a blank frame and without mixing their state. */
+
+import type { Page } from 'playwright-core';
+import { beforeAll, expect, onTestFinished, test } from 'vitest';
+import { startFaultProxy } from '../support/fault-proxy.ts';
+import { describeWithPrerequisites } from '../support/requirements.ts';
+import { captureScreenshotVariants } from './support/browser.ts';
+import { setUpBrowserSuite } from './support/suite.ts';
+import {
+  getEditedBadge,
+  getTreeRow,
+  getValueEditor,
+  getZnodeDetailPane,
+  navigateToNode,
+  readEditorText,
+  retryUntilPasses,
+  runPaletteCommand,
+  saveNodeValue,
+  selectNodeTab,
+  waitForEditorText,
+} from './support/workbench.ts';
+
+const LAPTOP = { width: 1366, height: 768 };
+const LEAVES = 12;
+
+interface Frame {
+  readonly path: string;
+  /** The first line of the editor, or the text that replaces it. */
+  readonly content: string;
+  readonly dataLength: string;
+  /** The positions of the pane's parts. */
+  readonly layout: string;
+}
+
+interface Recording {
+  readonly frames: Frame[];
+  /** The distinct elements that have been the header, the inspector or the editor's container. */
+  readonly elements: Set<Element>;
+  maxEditors: number;
+}
+
+/** Runs in the page, and records what each frame paints. */
+function startRecording(): void {
+  const recording: Recording = { frames: [], elements: new Set(), maxEditors: 0 };
+  Object.assign(window, { recording });
+  const find = (selector: string) => document.querySelector(`.node-view ${selector}`);
+  const read = (selector: string) => find(selector)?.textContent.replaceAll('\u00a0', ' ').trim() ?? '';
+  const probe = document.body.appendChild(document.createElement('div'));
+  probe.style.cssText = 'position: fixed; height: 1px';
+  // A resize observer runs after all animation frame callbacks, in which Monaco renders, and before the paint.
+  new ResizeObserver(() => {
+    const parts = ['.node-header', '.tabs > .bar', '.view-footer', '.inspector', '.inspector > * > :nth-child(2) h3'];
+    const isEditorVisible = (find('.monaco-editor')?.clientHeight ?? 0) > 100;
+    recording.frames.push({
+      path: read('h2'),
+      content: read('.waiting') + (isEditorVisible ? read('.view-line') : ''),
+      dataLength: read('.stat tr:nth-child(10) .selectable'),
+      layout: JSON.stringify(parts.map((part) => find(part)?.getBoundingClientRect())),
+    });
+    for (const part of ['.node-header', '.inspector', '.monaco-host']) recording.elements.add(find(part) ?? probe);
+    recording.maxEditors = Math.max(recording.maxEditors, document.querySelectorAll('.monaco-editor').length);
+    requestAnimationFrame(() => (probe.style.width = `${(recording.frames.length % 2) + 1}px`));
+  }).observe(probe);
+}
+
+const readRecording = (page: Page) =>
+  page.evaluate(() => {
+    const { frames, elements, maxEditors } = (window as unknown as { recording: Recording }).recording;
+    return { frames, elements: elements.size, maxEditors };
+  });
+
+const getTab = (page: Page, path: string) => page.locator(`.tab-bar [role=tab][title^="${path}"]`);
+
+async function typeAtEnd(page: Page, path: string, text: string): Promise<void> {
+  await getValueEditor(page, path).focus();
+  await page.keyboard.press('ControlOrMeta+End');
+  await page.keyboard.insertText(text);
+}
+
+describeWithPrerequisites(['java', 'zookeeper', 'kazoo', 'chromium'], 'the znode pane', () => {
+  const suite = setUpBrowserSuite();
+  const read = async (path: string) => String((await suite.other.get(path)).data);
+  const leaves = Array.from({ length: LEAVES }, (_, n) => `/leaves/leaf-${n}`);
+  // Every second value is too large to be read ahead. No two have the same length.
+  const values = new Map(leaves.map((path, n) => [path, `value of ${path}\n${'x'.repeat(n + (n % 2) * 1_100)}`]));
+  beforeAll(async () => {
+    await suite.other.create('/leaves');
+    for (const [path, value] of values) await suite.other.create(path, value);
+    await suite.other.create('/lines', Array.from({ length: 300 }, (_, n) => `line ${n + 1}`).join('\n'));
+    await suite.other.create('/large', 'a line of a large value\n'.repeat(10_000));
+    for (const name of ['first', 'second']) await suite.other.create(`/${name}`, name);
+    for (const name of ['a', 'b']) await suite.other.create(`/secret-${name}`, `password=hunter-${name}`);
+  });
+
+  test('every frame shows the value of its own path or says that it is loading, and nothing moves', async () => {
+    const proxy = await startFaultProxy({ port: suite.server.clientPort });
+    onTestFinished(() => proxy.close());
+    const { app, page } = await suite.open(`127.0.0.1:${proxy.port}`, {}, LAPTOP);
+    const show = async (path: string): Promise<void> => {
+      await getTreeRow(page, path).click();
+      await waitForEditorText(page, path, `value of ${path}\n`);
+    };
+    await navigateToNode(page, '/leaves/leaf-0');
+    await show('/leaves/leaf-0');
+    await page.evaluate(startRecording);
+    proxy.setLatency(100);
+    for (const path of [...leaves.slice(1, 5), ...leaves.slice(0, 3)]) await show(path);
+    // Repeating `down` holds the key. Separate presses open each row on the way.
+    for (let n = 0; n < 4; n++) await page.keyboard.down('ArrowDown');
+    await page.keyboard.up('ArrowDown');
+    for (let n = 0; n < 4; n++) await page.keyboard.press('ArrowDown');
+    await waitForEditorText(page, '/leaves/leaf-10', 'value of /leaves/leaf-10');
+
+    const { frames, elements, maxEditors } = await readRecording(page);
+    const isLoading = ({ content, dataLength }: Frame): boolean => content === 'Loading…' && dataLength === '';
+    const isCorrect = ({ path, content, dataLength }: Frame): boolean =>
+      content === `value of ${path}` && dataLength === values.get(path)?.length.toLocaleString('en');
+    expect(frames.filter((frame) => !isLoading(frame) && !isCorrect(frame))).toEqual([]);
+    expect(frames.some(isLoading)).toBe(true);
+    expect(new Set(frames.filter(isCorrect).map(({ path }) => path)).size).toBeGreaterThanOrEqual(5);
+    expect([...new Set(frames.map(({ layout }) => layout))]).toHaveLength(1);
+    expect({ elements, maxEditors }).toEqual({ elements: 3, maxEditors: 1 });
+
+    proxy.blackhole('toClient');
+    await getTreeRow(page, '/large').click();
+    await getZnodeDetailPane(page, '/large').locator('.waiting').waitFor();
+    await captureScreenshotVariants(app, page, 'znode-loading');
+  });
+
+  test('the draft, undo stack, cursor and scroll position stay with their znode, also in the other group', async () => {
+    const { page } = await suite.open(undefined, {}, LAPTOP);
+    await navigateToNode(page, '/lines');
+    await waitForEditorText(page, '/lines', 'line 1\n');
+    await typeAtEnd(page, '/lines', ' edited');
+    await navigateToNode(page, '/first');
+    await waitForEditorText(page, '/first', /^first$/);
+    await getValueEditor(page, '/first').focus();
+    await page.keyboard.press('ControlOrMeta+z');
+    expect(await readEditorText(page, '/first')).toBe('first');
+    await selectNodeTab(page, 'ACL');
+
+    await getTab(page, '/lines').click();
+    await waitForEditorText(page, '/lines', /line 300 edited$/);
+    await getValueEditor(page, '/lines').focus();
+    await page.keyboard.insertText('!');
+    await waitForEditorText(page, '/lines', /line 300 edited!$/);
+    await runPaletteCommand(page, 'Split');
+    await page.locator('[data-side=right] .monaco-editor').waitFor();
+    await getZnodeDetailPane(page, '/first').getByRole('tab', { name: 'ACL', selected: true }).waitFor();
+    await retryUntilPasses(async () => {
+      await getValueEditor(page, '/lines').press('ControlOrMeta+z');
+      expect(await readEditorText(page, '/lines')).toMatch(/line 300$/);
+    });
+    await getEditedBadge(page, '/lines').waitFor({ state: 'detached' });
+  });
+
+  test('an edit that is still pending, and keys typed after a switch, never reach the next znode', async () => {
+    const { page } = await suite.open(undefined, {}, LAPTOP);
+    await navigateToNode(page, '/second');
+    await getTab(page, '/second').dblclick();
+    await navigateToNode(page, '/large');
+    await waitForEditorText(page, '/large', 'a line of a large value');
+    await getTab(page, '/large').dblclick();
+    await getValueEditor(page, '/large').focus();
+    // The edit and the switch happen in one task, so the edit of the large text has not been reported yet.
+    await page.evaluate(() => {
+      const clipboardData = new DataTransfer();
+      clipboardData.setData('text/plain', 'pending ');
+      document.activeElement?.dispatchEvent(new ClipboardEvent('paste', { clipboardData, bubbles: true }));
+      document.querySelector<HTMLElement>('.tab-bar [title="/second"]')?.click();
+    });
+    await waitForEditorText(page, '/second', /^second$/);
+    await page.keyboard.type('typed');
+    expect(await readEditorText(page, '/second')).toBe('second');
+    expect(await getEditedBadge(page, '/second').count()).toBe(0);
+
+    await getTab(page, '/large').click();
+    await saveNodeValue(page, '/large');
+    expect((await read('/large')).slice(0, 14)).toBe('pending a line');
+    expect(await read('/second')).toBe('second');
+  });
+
+  test('revealed secrets and an open menu do not carry over to the next znode', async () => {
+    const { page } = await suite.open(undefined, {}, LAPTOP);
+    await navigateToNode(page, '/secret-b');
+    await getTab(page, '/secret-b').dblclick();
+    await navigateToNode(page, '/secret-a');
+    await page.getByRole('button', { name: 'Show secrets' }).click();
+    await waitForEditorText(page, '/secret-a', 'hunter-a');
+    await getZnodeDetailPane(page, '/secret-a').locator('.node-header [aria-haspopup]:visible').click();
+    await page.getByRole('menu').waitFor();
+    for (const path of ['/secret-b', '/secret-a']) {
+      await getTab(page, path).dispatchEvent('click');
+      await getZnodeDetailPane(page, path).getByRole('button', { name: 'Show secrets' }).waitFor();
+      expect(await page.getByRole('menu').count()).toBe(0);
+      await retryUntilPasses(async () => expect(await readEditorText(page, path)).toContain('••'));
+    }
+  });
+});
