@@ -53,9 +53,34 @@ const commonJsScope: Plugin = {
   },
 };
 
+/** These modules are slow to load, and most commands never use them. Loading them must have no side effect. */
+const lazyPackages = ['re2js', 'pako', 'diff', 'jsonc-parser', '@noble/hashes'];
+const lazyBuiltins = ['child_process', 'crypto', 'dns', 'fs/promises', 'process', 'readline', 'tls'];
+
+/** Gives each lazy package a chunk of its own. */
+const lazyChunks = lazyPackages.map((name) => ({
+  name: `lazy-${name.replace(/\W/g, '')}`,
+  test: (file: string) => file.replaceAll('\\', '/').includes(`/node_modules/${name}/`),
+}));
+
+/**
+ * Loads a lazy module when one of its exports is first read. Their callers are synchronous, so they cannot use
+ * `import()`. The first read replaces the proxy with the module, so later reads cost nothing.
+ */
+const lazyRequires: Plugin = {
+  name: 'lazy-requires',
+  renderChunk: (code) =>
+    code.replace(/\b(?:let|const|var) ([\w$]+) = require\("([^"]+)"\);$/gm, (line, name: string, id: string) => {
+      const isLazy = id.includes('/lazy-') || lazyBuiltins.some((builtin) => id === `node:${builtin}`);
+      // A default or namespace import reassigns the variable to a copy of all exports, which needs the real module.
+      if (!isLazy || code.includes(`\n${name} = `)) return line;
+      return `let ${name} = new Proxy({}, { get: (_, key) => (${name} = require("${id}"))[key] });`;
+    }),
+};
+
 export default defineConfig({
   main: {
-    plugins: [commonJsScope],
+    plugins: [commonJsScope, lazyRequires],
     build: {
       outDir: at('out/main'),
       license,
@@ -78,6 +103,7 @@ export default defineConfig({
           // This only escapes non-ASCII characters, which make a whole file slower to load.
           minify: { compress: false, mangle: false, codegen: { removeWhitespace: false, asciiOnly: true } },
           comments: { legal: true, annotation: false, jsdoc: false },
+          codeSplitting: { groups: lazyChunks },
           entryFileNames: '[name].js',
           chunkFileNames: 'chunks/[name]-[hash].js',
         },

@@ -1,5 +1,6 @@
 /**
- * Measures one `get` from process start to exit. `zooscope sh` and zkCli run in turns against one Apache server.
+ * Measures short commands from process start to exit: one `get` with zkCli and with `zooscope sh` against one Apache
+ * server, `--version` and shell completion. The commands run in turns with a bare Node.
  *
  * npm run bench:console
  *
@@ -27,40 +28,58 @@ const cli = join(tempWorkDirectory, 'app/bin/zooscope.js');
 const env = { PATH: process.env['PATH'], ZOOSCOPE_HOME: join(tempWorkDirectory, 'home') };
 
 /**
- * @param {readonly string[]} command
+ * @typedef {object} Case
+ * @property {readonly string[]} command
+ * @property {RegExp} prints
+ * @property {string} [line] The line that the shell completes.
+ */
+
+/**
+ * @param {Case} measured
  * @returns {number} The run time in milliseconds.
  */
-function measureCommand([program = '', ...args]) {
+function measureCommand({ command: [program = '', ...args], prints, line }) {
   const start = performance.now();
-  const printed = execFileSync(program, args, { env, encoding: 'utf8', stdio: ['ignore', 'pipe', 'ignore'] });
-  if (!printed.includes('the-value')) throw new Error(`${program} printed: ${printed}`);
+  const printed = execFileSync(program, args, {
+    env: { ...env, ZOOSCOPE_COMPLETION_LINE: line },
+    encoding: 'utf8',
+    stdio: ['ignore', 'pipe', 'ignore'],
+  });
+  if (!prints.test(printed)) throw new Error(`${program} printed: ${printed}`);
   return performance.now() - start;
 }
+
+const zooscope = [process.execPath, cli];
+const complete = [...zooscope, 'completion', 'bash', '--suggest'];
 
 try {
   const server = await startApacheServer({ name: 'bench-console' });
   const connect = `${LOOPBACK_HOST}:${server.port}`;
-  measureCommand([process.execPath, cli, 'sh', connect, '-c', 'create /a the-value; get /a']);
-  const commands = Object.entries({
-    zkCli: [
-      'java',
-      '-Xmx256m',
-      '-cp',
-      getZooKeeperClasspath(),
-      'org.apache.zookeeper.ZooKeeperMain',
-      '-server',
-      connect,
-      'get',
-      '/a',
-    ],
-    'zooscope sh': [process.execPath, cli, 'sh', connect, '-c', 'get /a'],
-    'Node alone': [process.execPath, '-p', '"the-value"'],
+  const zkCli = ['java', '-Xmx256m', '-cp', getZooKeeperClasspath(), 'org.apache.zookeeper.ZooKeeperMain'];
+  measureCommand({ command: [...zooscope, 'sh', connect, '-c', 'create /a the-value; get /a'], prints: /the-value/ });
+  /** @type {[string, Case][]} */
+  const cases = Object.entries({
+    zkCli: { command: [...zkCli, '-server', connect, 'get', '/a'], prints: /the-value/ },
+    'Node alone': { command: [process.execPath, '-p', '"the-value"'], prints: /the-value/ },
+    'zooscope sh': { command: [...zooscope, 'sh', connect, '-c', 'get /a'], prints: /the-value/ },
+    'zooscope --version': { command: [...zooscope, '--version'], prints: /^\d+\./ },
+    // Bash gets only the rest of each word.
+    'complete a command': { command: complete, line: 'zooscope ex', prints: /^port$/m },
+    'complete an option': { command: complete, line: 'zooscope export --', prints: /^json$/m },
+    'list all commands': { command: complete, line: 'zooscope ', prints: /^backup$/m },
   });
-  const rounds = Array.from({ length: ROUNDS }, () => commands.map(([, command]) => measureCommand(command)));
-  const medians = commands.map((_, at) => computeMedian(rounds.map((round) => round[at] ?? NaN)));
+  const runRound = () => cases.map(([, each]) => measureCommand(each));
+  runRound();
+  const rounds = Array.from({ length: ROUNDS }, runRound);
+  const medians = cases.map((_, at) => computeMedian(rounds.map((round) => round[at] ?? NaN)));
   printTable([
-    ['', 'ms', 'zkCli takes'],
-    ...commands.map(([name], at) => [name, medians[at]?.toFixed(0) ?? '', `${formatRatio(medians[0], medians[at])}x`]),
+    ['', 'ms', 'times Node alone', 'zkCli takes'],
+    ...cases.map(([name], at) => [
+      name,
+      medians[at]?.toFixed(0) ?? '',
+      `${formatRatio(medians[at], medians[1])}x`,
+      name === 'zooscope sh' ? `${formatRatio(medians[0], medians[at])}x` : '',
+    ]),
   ]);
   await server.kill();
 } finally {

@@ -6,7 +6,7 @@ import { setTimeout as delay } from 'node:timers/promises';
 import type { Command } from 'commander';
 import type { Page } from 'playwright-core';
 import { afterAll, beforeAll, expect, test } from 'vitest';
-import { CLI_SYNTAXES } from '../../src/hosts/cli/command-line.ts';
+import { CLI_SYNTAXES } from '../support/command-line.ts';
 import { createProgram } from '../../src/hosts/cli/program.ts';
 import { englishMessages as text } from '../support/messages.ts';
 import { createTemporaryDirectory, removeTemporaryDirectory } from '../support/process-guard.ts';

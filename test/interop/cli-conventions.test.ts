@@ -6,7 +6,8 @@ import type { Command } from 'commander';
 import { afterAll, beforeAll, describe, expect, test, vi } from 'vitest';
 import { PROFILE_DEFAULTS } from '../../src/app/connections/contract/connections.ts';
 import { findOption } from '../../src/app/shared/cli/scan-arguments.ts';
-import { CLI_SYNTAXES, parseCliArguments } from '../../src/hosts/cli/command-line.ts';
+import { CLI_SYNTAXES, parseCliArguments } from '../support/command-line.ts';
+import { loadCommands } from '../../src/hosts/cli/features.ts';
 import { suggestCompletions } from '../../src/hosts/cli/completion/suggest.ts';
 import { createProgram } from '../../src/hosts/cli/program.ts';
 import { spawnCli } from '../e2e/cli-process.ts';
@@ -143,11 +144,11 @@ describe.each(COMMANDS)('zooscope $name', ({ name, command }) => {
 
   test('completes its options, file names and the saved connections', async () => {
     const flags = command.options.filter(({ hidden }) => !hidden).map(({ long, short }) => ({ value: long ?? short }));
-    expect(await suggestCompletions(CLI_SYNTAXES, path, '-', home)).toMatchObject([...flags, { value: '--help' }]);
+    expect(await suggestCompletions(loadCommands, path, '-', home)).toMatchObject([...flags, { value: '--help' }]);
     for (const { short = '', long = short } of command.options.filter(({ flags }) => flags.endsWith('<file>')))
-      expect(await suggestCompletions(CLI_SYNTAXES, [...path, long], '', home), long).toBe('files');
+      expect(await suggestCompletions(loadCommands, [...path, long], '', home), long).toBe('files');
     if (has('--connection'))
-      expect(await suggestCompletions(CLI_SYNTAXES, [...path, '--connection'], 'o', home)).toMatchObject([
+      expect(await suggestCompletions(loadCommands, [...path, '--connection'], 'o', home)).toMatchObject([
         { value: 'orders' },
       ]);
   });

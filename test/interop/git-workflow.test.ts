@@ -14,7 +14,7 @@ import type { ZooKeeper } from '../../src/core/client/api.ts';
 import { CreateMode } from '../../src/core/model/create-mode.ts';
 import { createTransferJob } from '../../src/core/transfer/job.ts';
 import { runTransfer } from '../../src/features/transfer/cli/run-transfer.ts';
-import { parseCliArguments } from '../../src/hosts/cli/command-line.ts';
+import { parseCliArguments } from '../support/command-line.ts';
 import { startApacheStandalone } from '../support/apache.ts';
 import { createTemporaryDirectory, removeTemporaryDirectory } from '../support/process-guard.ts';
 import { describeWithPrerequisites } from '../support/requirements.ts';

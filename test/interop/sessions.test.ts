@@ -12,7 +12,7 @@ import type { ZooKeeper } from '../../src/core/client/api.ts';
 import { connectZooKeeper } from '../../src/core/client/connect-zookeeper.ts';
 import { CreateMode } from '../../src/core/model/create-mode.ts';
 import { formatHexId } from '../../src/core/model/zxid.ts';
-import { parseCliArguments } from '../../src/hosts/cli/command-line.ts';
+import { parseCliArguments } from '../support/command-line.ts';
 import { runSessionsCommand } from '../../src/features/sessions/cli/run-query.ts';
 import { startApacheStandalone } from '../support/apache.ts';
 import { startEmbeddedStandalone } from '../support/embedded.ts';

@@ -3,7 +3,7 @@
 import { readdirSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
-import { parseCliArguments } from '../../src/hosts/cli/command-line.ts';
+import { parseCliArguments } from '../support/command-line.ts';
 import { parseServerCommandLine } from '../../src/hosts/server/command-line.ts';
 import { extractZooscopeCalls, listSubcommandHelp, readCommandHelp } from '../support/manual/command-help.ts';
 import { renderCommandPages } from '../support/manual/command-pages.ts';

@@ -7,7 +7,7 @@ import { existsSync, readdirSync, readFileSync } from 'node:fs';
 import { basename, dirname, join, posix } from 'node:path';
 import { expect, test } from 'vitest';
 import { locateAppFiles } from '../../src/app/shared/node/app-files.ts';
-import { parseCliArguments } from '../../src/hosts/cli/command-line.ts';
+import { parseCliArguments } from '../support/command-line.ts';
 import { englishMessages } from '../support/messages.ts';
 import { extractZooscopeCalls } from '../support/manual/command-help.ts';
 import { findManualCommandPrefix, MANUAL_COMMAND_EXPECTATIONS } from '../support/manual/expected.ts';

@@ -1,40 +1,65 @@
-/** Lists the features that add CLI commands. */
+/** Lists the names of all CLI commands, and loads their registrations on demand. */
 
-import { connectionsCli } from '../../features/connection-files/cli/register.ts';
-import { backupCli } from '../../features/backup/cli/register.ts';
-import { basicCommandsCli, consoleCli } from '../../features/console/cli/register.ts';
-import { coordinationCli } from '../../features/coordination/cli/register.ts';
-import { dataDirCli } from '../../features/data-dir/cli/register.ts';
-import { healthCli } from '../../features/health/cli/register.ts';
-import { labCli } from '../../features/lab/cli/register.ts';
-import { lensesCli } from '../../features/lenses/cli/register.ts';
-import { demoCli, localEnsembleCli } from '../../features/local-ensemble/cli/register.ts';
-import { logAnalysisCli } from '../../features/log-analysis/cli/register.ts';
-import { maintenanceCli } from '../../features/maintenance/cli/register.ts';
-import { searchCli } from '../../features/search/cli/register.ts';
-import { sessionsCli } from '../../features/sessions/cli/register.ts';
-import { trafficCli } from '../../features/traffic/cli/register.ts';
-import { transferCli } from '../../features/transfer/cli/register.ts';
+import type { CliCommandRegistration } from '#app/shared/cli/registration.ts';
+import { BASIC_COMMAND_USAGES } from '#features/console/service/commands/basic-usages.ts';
+import type { ParsedCompletionCommand } from './completion/register.ts';
+
+/** A test checks that `names` are exactly the commands that the registration defines. */
+const COMMANDS = [
+  { names: ['open'], load: async () => (await import('./host-commands.ts')).openCommandRegistration },
+  { names: ['serve'], load: async () => (await import('./host-commands.ts')).serveCommandRegistration },
+  { names: ['server'], load: async () => (await import('./host-commands.ts')).serverCommandSyntax },
+  { names: ['version'], load: async () => (await import('./host-commands.ts')).versionCommandRegistration },
+  {
+    names: ['completion'],
+    load: async (): Promise<CliCommandRegistration<ParsedCompletionCommand>> =>
+      (await import('./completion/register.ts')).createCompletionRegistration(loadCommands),
+  },
+  {
+    names: ['ensemble'],
+    load: async () => (await import('#features/local-ensemble/cli/register.ts')).localEnsembleCli,
+  },
+  { names: ['demo'], load: async () => (await import('#features/local-ensemble/cli/register.ts')).demoCli },
+  { names: ['lab'], load: async () => (await import('#features/lab/cli/register.ts')).labCli },
+  { names: ['sh'], load: async () => (await import('#features/console/cli/register.ts')).consoleCli },
+  {
+    names: Object.keys(BASIC_COMMAND_USAGES),
+    load: async () => (await import('#features/console/cli/register.ts')).basicCommandsCli,
+  },
+  {
+    names: ['connections'],
+    load: async () => (await import('#features/connection-files/cli/register.ts')).connectionsCli,
+  },
+  {
+    names: ['export', 'import', 'copy', 'move', 'delete', 'diff'],
+    load: async () => (await import('#features/transfer/cli/register.ts')).transferCli,
+  },
+  { names: ['sessions', 'who'], load: async () => (await import('#features/sessions/cli/register.ts')).sessionsCli },
+  { names: ['top'], load: async () => (await import('#features/traffic/cli/register.ts')).trafficCli },
+  { names: ['locks'], load: async () => (await import('#features/coordination/cli/register.ts')).coordinationCli },
+  { names: ['find', 'du'], load: async () => (await import('#features/search/cli/register.ts')).searchCli },
+  { names: ['lens'], load: async () => (await import('#features/lenses/cli/register.ts')).lensesCli },
+  {
+    names: ['check', 'monitor', 'rules'],
+    load: async () => (await import('#features/health/cli/register.ts')).healthCli,
+  },
+  { names: ['diagnose'], load: async () => (await import('#features/log-analysis/cli/register.ts')).logAnalysisCli },
+  { names: ['cluster'], load: async () => (await import('#features/maintenance/cli/register.ts')).maintenanceCli },
+  { names: ['log', 'inspect'], load: async () => (await import('#features/data-dir/cli/register.ts')).dataDirCli },
+  { names: ['backup'], load: async () => (await import('#features/backup/cli/register.ts')).backupCli },
+] as const;
+
+export type LoadedCommand = Awaited<ReturnType<(typeof COMMANDS)[number]['load']>> & {
+  readonly names: readonly string[];
+};
 
 /**
- * The CLI registrations of all features. The help text is sorted by each registration's `order` field.
+ * Loads the registrations of the commands whose names match. If none matches, it loads all of them, because the help, an
+ * alias or a suggestion may need any.
  */
-export const CLI_FEATURES = [
-  localEnsembleCli,
-  demoCli,
-  labCli,
-  consoleCli,
-  basicCommandsCli,
-  connectionsCli,
-  transferCli,
-  sessionsCli,
-  trafficCli,
-  coordinationCli,
-  searchCli,
-  lensesCli,
-  healthCli,
-  logAnalysisCli,
-  maintenanceCli,
-  dataDirCli,
-  backupCli,
-] as const;
+export function loadCommands(matches: (name: string) => boolean = () => true): Promise<LoadedCommand[]> {
+  const chosen = COMMANDS.filter(({ names }) => names.some(matches));
+  return Promise.all(
+    (chosen.length > 0 ? chosen : COMMANDS).map(async ({ names, load }) => ({ ...(await load()), names })),
+  );
+}

@@ -64,7 +64,6 @@ interface RawServeOptions extends RawConnectionCliOptions {
 
 export const openCommandRegistration: CliCommandRegistration<ParsedOpenCommand> = {
   kind: 'open',
-  names: ['open'],
   group: HELP_GROUPS.app,
   order: 100,
   define: addOpenCommand,
@@ -82,7 +81,6 @@ export const openCommandRegistration: CliCommandRegistration<ParsedOpenCommand> 
 
 export const serveCommandRegistration: CliCommandRegistration<ParsedServeCommand> = {
   kind: 'serve',
-  names: ['serve'],
   group: HELP_GROUPS.app,
   order: 110,
   define: addServeCommand,
@@ -94,7 +92,6 @@ export const serveCommandRegistration: CliCommandRegistration<ParsedServeCommand
 
 export const versionCommandRegistration: CliCommandRegistration<ParsedVersionCommand> = {
   kind: 'version',
-  names: ['version'],
   group: HELP_GROUPS.app,
   order: 150,
   define(program, onParsed) {
@@ -111,7 +108,6 @@ export const versionCommandRegistration: CliCommandRegistration<ParsedVersionCom
 
 /** Adds `server` to the help. It declares no options, because the server parses its own arguments. */
 export const serverCommandSyntax: CommandSyntax<ParsedServerCommand> = {
-  names: ['server'],
   group: HELP_GROUPS.localServers,
   order: 690,
   define(program) {

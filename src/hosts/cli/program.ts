@@ -6,7 +6,7 @@ import type { EnvironmentVariables } from '../../app/shared/cli/run-context.ts';
 import { addDeprecatedOptions } from '../../app/shared/cli/deprecated-aliases.ts';
 import { groupCommandsInHelp, formatUsageError } from './usage-help.ts';
 import { createPasswordMasker, maskSecretsInUsageError } from '../../app/shared/cli/mask-arguments.ts';
-import type { CommandSyntax, ParsedCommand } from '../../app/shared/cli/registration.ts';
+import type { NamedCommandSyntax, ParsedCommand } from '../../app/shared/cli/registration.ts';
 import { formatJsonError } from '../../app/shared/cli/report-error.ts';
 import { findOption, scanArguments, type ScannedArguments } from '../../app/shared/cli/scan-arguments.ts';
 
@@ -24,7 +24,7 @@ export interface EarlyExitParseResult {
  * @param argv The arguments that will be parsed. An option in them can change which arguments a command takes.
  */
 export function createProgram<Parsed extends ParsedCommand>(
-  syntaxes: readonly CommandSyntax<Parsed>[],
+  syntaxes: readonly NamedCommandSyntax<Parsed>[],
   argv: readonly string[],
   version: string,
   env: EnvironmentVariables = {},
@@ -49,7 +49,7 @@ export function createProgram<Parsed extends ParsedCommand>(
  * @returns The parsed command, or undefined if no command was selected.
  */
 export function parseCommandLineArguments<Parsed extends ParsedCommand>(
-  syntaxes: readonly CommandSyntax<Parsed>[],
+  syntaxes: readonly NamedCommandSyntax<Parsed>[],
   argv: readonly string[],
   version: string,
   env: EnvironmentVariables,

@@ -3,10 +3,13 @@
 import { invariant } from '../../core/base/invariant.ts';
 import { isSystemError } from '../../core/base/error-info.ts';
 import { UsageError } from '../../core/model/errors.ts';
-import { locateAppFiles } from '../../app/shared/node/app-files.ts';
+import type { AppFilePaths } from '../../app/shared/node/app-files.ts';
 import { extractPasswordsFromEnv } from '../../app/connections/cli/access/passwords.ts';
+import type { CliCommandRegistration, ParsedCommand } from '../../app/shared/cli/registration.ts';
 import { createCliRunContext, EXIT_FAILED, stderr, stdout } from '../../app/shared/cli/run-context.ts';
-import { parseCliArguments, CLI_REGISTRATIONS } from './command-line.ts';
+import '../../features/backup/node/register-archive-format.ts';
+import { parseCliArguments } from './command-line.ts';
+import { loadCommands } from './features.ts';
 
 /**
  * Runs the CLI.
@@ -14,9 +17,9 @@ import { parseCliArguments, CLI_REGISTRATIONS } from './command-line.ts';
  * @param argv The arguments, without node and the script.
  * @returns The exit code, after the command has finished.
  */
-export async function runCli(argv: readonly string[]): Promise<number> {
-  const files = locateAppFiles(import.meta.dirname);
-  const command = parseCliArguments(argv, files.version, process.env);
+export async function runCli(argv: readonly string[], files: AppFilePaths): Promise<number> {
+  const loaded = await loadCommands((name) => name === (argv[0] ?? 'open'));
+  const command = parseCliArguments(loaded, argv, files.version, process.env);
   // Remove the passwords from the environment, so that child processes do not inherit them. `open` keeps them, because
   // the desktop app may need them. The app does not pass them on to its own children.
   const passwords = command.kind === 'open' ? process.env : extractPasswordsFromEnv(process.env);
@@ -26,7 +29,8 @@ export async function runCli(argv: readonly string[]): Promise<number> {
     return command.exitCode;
   }
   if (command.kind === 'server') return (await import('../server/server-main.ts')).runServerMain(command.argv);
-  const registration = CLI_REGISTRATIONS.find(({ kind }) => kind === command.kind);
+  const registrations: CliCommandRegistration<ParsedCommand>[] = loaded.filter((each) => 'run' in each);
+  const registration = registrations.find(({ kind }) => kind === command.kind);
   invariant(registration !== undefined, `no registration for the command ${command.kind}`);
   const context = createCliRunContext(files, passwords, 'json' in command && command.json);
   try {

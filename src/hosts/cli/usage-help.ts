@@ -5,7 +5,7 @@ import { formatConnectStringProblem } from '#core/model/connect-string.ts';
 import { toSingleLine } from '#core/model/display-escape.ts';
 import { PASSWORD_INPUT_HELP_TEXT } from '../../app/connections/cli/access/access-options.ts';
 import { suggestCommands, suggestOptionsBySynonym } from './command-suggestions.ts';
-import type { CommandSyntax, ParsedCommand } from '../../app/shared/cli/registration.ts';
+import type { NamedCommandSyntax, ParsedCommand } from '../../app/shared/cli/registration.ts';
 
 const LOGIN_PROBLEM = formatConnectStringProblem({ what: 'login', entry: '' });
 const LOGIN_ADVICE = 'Set ZOOSCOPE_AUTH=digest:USER:PASSWORD, or use --sasl USER or --connection NAME.';
@@ -14,7 +14,7 @@ const LOGIN_ADVICE = 'Set ZOOSCOPE_AUTH=digest:USER:PASSWORD, or use --sasl USER
  * Groups the commands in the help by purpose. Only their names are listed, without arguments, so that the list fits in
  * a terminal.
  */
-export function groupCommandsInHelp(program: Command, syntaxes: readonly CommandSyntax<ParsedCommand>[]): void {
+export function groupCommandsInHelp(program: Command, syntaxes: readonly NamedCommandSyntax<ParsedCommand>[]): void {
   for (const { group, names } of syntaxes) {
     for (const command of program.commands) if (names.includes(command.name())) command.helpGroup(group);
   }
@@ -30,7 +30,7 @@ const formatSuggestion = (names: readonly string[]): string => `Did you mean ${n
  *
  * @param known The syntax of every registered command.
  */
-export function formatUnknownCommandError(name: string, known: readonly CommandSyntax<ParsedCommand>[]): string {
+export function formatUnknownCommandError(name: string, known: readonly NamedCommandSyntax<ParsedCommand>[]): string {
   const [alternative] = known.flatMap((syntax) => syntax.suggestAlternative?.(name) ?? []);
   const similar = suggestCommands(
     name,

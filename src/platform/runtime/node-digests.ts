@@ -12,20 +12,22 @@ function toNodeHashName(algorithm: string): string {
   return name.replace(/^sha-/, 'sha').replace('/', '-');
 }
 
-const supportedHashes = new Set(getHashes().map((name) => name.toLowerCase()));
+let supportedHashes: ReadonlySet<string> | undefined;
 
 /** Electron's cryptography library lacks these. */
-const SHA3_FUNCTIONS = new Map([
-  ['sha3-224', sha3_224],
-  ['sha3-256', sha3_256],
-  ['sha3-384', sha3_384],
-  ['sha3-512', sha3_512],
-]);
+const getSha3Function = (name: string) =>
+  new Map([
+    ['sha3-224', sha3_224],
+    ['sha3-256', sha3_256],
+    ['sha3-384', sha3_384],
+    ['sha3-512', sha3_512],
+  ]).get(name);
 
 export const nodeJsMessageDigests: HashFunctionProvider = {
   digest(algorithm, bytes) {
     const name = toNodeHashName(algorithm);
+    supportedHashes ??= new Set(getHashes().map((each) => each.toLowerCase()));
     if (supportedHashes.has(name)) return Uint8Array.from(createHash(name).update(bytes).digest());
-    return SHA3_FUNCTIONS.get(name)?.(bytes) ?? null;
+    return getSha3Function(name)?.(bytes) ?? null;
   },
 };

@@ -1,6 +1,6 @@
 /** Parses the `--help` output of every command, for the generated reference pages and the tests of the examples. */
 
-import { parseCliArguments } from '#hosts/cli/command-line.ts';
+import { parseCliArguments } from '../command-line.ts';
 import { SERVER_HELP_TEXT } from '#hosts/server/command-line.ts';
 
 export interface HelpList {

@@ -3,7 +3,7 @@
 import { Command } from 'commander';
 import { vi } from 'vitest';
 import { DEPRECATED_COMMANDS, DEPRECATED_VALUES } from '#app/shared/cli/deprecated-aliases.ts';
-import { parseCliArguments } from '#hosts/cli/command-line.ts';
+import { parseCliArguments } from '../command-line.ts';
 import * as library from '#hosts/library/client.ts';
 import { parseCommandUsage } from '#features/console/service/usage.ts';
 import { ALL_CONSOLE_COMMANDS } from '#features/console/service/commands/registry.ts';

@@ -22,14 +22,12 @@ import { nodeJsClock } from '#platform/runtime/node-clock.ts';
 import { cryptoRandomGenerator } from '#platform/runtime/node-random.ts';
 import { createJsonFileStore } from '#platform/files/json-file-store.ts';
 import { createNodeJsRouteFactory } from '#platform/routes/node-route.ts';
-import { createLocalSshEnvironment, createSshTunnelOpener } from '#platform/routes/ssh/ssh-route.ts';
 import { EnsembleModel } from '../service/ensemble-model.ts';
 import { explainLoginFailure } from '../../connections/service/testing/clock-skew.ts';
 import type { ServerQueryDeps } from '../service/queries/server-queries.ts';
 import { withTimeout } from '#core/tasks/cancel.ts';
 import { DEFAULT_JUTE_MAX_BUFFER } from '#core/wire/framing.ts';
-import { openAppSecrets } from '../../secrets/node/app-secrets.ts';
-import { resolveEnsembleAccess, type ResolveEnsembleAccessDeps } from '../../connections/cli/access/resolve-access.ts';
+import type { ResolveEnsembleAccessDeps } from '../../connections/cli/access/resolve-access.ts';
 import { createPasswordProviders } from '../../connections/cli/access/passwords.ts';
 import type { EnvironmentVariables } from '../../shared/cli/run-context.ts';
 import { withPassphrasePrompt } from '../../connections/cli/access/passphrase-prompt.ts';
@@ -207,30 +205,20 @@ interface ResolvedTarget {
 /** Combines the command's options with the saved connection, if any. The caller must close `options.route`. */
 export async function resolveEnsembleTarget(
   target: EnsembleConnectionArguments,
-  { dataDirectory, env, terminal, logger }: OpenEnsembleDeps,
+  deps: OpenEnsembleDeps,
   { isRouteOnly = false }: Pick<ResolveEnsembleAccessDeps, 'isRouteOnly'> = {},
 ): Promise<ResolvedTarget> {
-  const resolvedAccess =
-    target.access === null
-      ? null
-      : await resolveEnsembleAccess(target.access, target.connect, {
-          store: createJsonFileStore(join(dataDirectory, 'profiles.json')),
-          secrets: withPassphrasePrompt(terminal, openAppSecrets({ dataDirectory, logger })),
-          passwords: createPasswordProviders(env, terminal)('FROM'),
-          hasAuth: target.auth.length > 0,
-          isRouteOnly,
-          env,
-          terminal,
-        });
+  const resolvedAccess = await resolveAccessOptions(target, deps, isRouteOnly);
   const connect = resolvedAccess?.connectString ?? target.connect;
-  const ask = createTerminalRoutePrompter(terminal);
+  const ask = createTerminalRoutePrompter(deps.terminal);
   const settings = {
     ...(resolvedAccess?.route ?? { name: connect, access: createPlainTcpAccessSettings(), secrets: {} }),
     ...(ask === undefined ? {} : { ask }),
   };
+  const ssh = settings.access.ssh === null ? null : await import('#platform/routes/ssh/ssh-route.ts');
   const route = createNodeJsRouteFactory({
     random: cryptoRandomGenerator,
-    openTunnel: createSshTunnelOpener(createLocalSshEnvironment(dataDirectory)),
+    ...(ssh && { openTunnel: ssh.createSshTunnelOpener(ssh.createLocalSshEnvironment(deps.dataDirectory)) }),
   })(settings);
   const limits = {
     sessionTimeoutMs: SESSION_TIMEOUT_MS,
@@ -245,6 +233,26 @@ export async function resolveEnsembleTarget(
     isFromCommandLine: resolvedAccess?.profile == null,
   };
   return { connect, profile: resolvedAccess?.profile ?? undefined, options };
+}
+
+/** Returns null for a plain TCP connection, and then loads neither the saved connections nor the password vault. */
+async function resolveAccessOptions(
+  { access, connect, auth }: EnsembleConnectionArguments,
+  { dataDirectory, env, terminal, logger }: OpenEnsembleDeps,
+  isRouteOnly: boolean,
+) {
+  if (access === null) return null;
+  const { resolveEnsembleAccess } = await import('../../connections/cli/access/resolve-access.ts');
+  const { openAppSecrets } = await import('../../secrets/node/app-secrets.ts');
+  return resolveEnsembleAccess(access, connect, {
+    store: createJsonFileStore(join(dataDirectory, 'profiles.json')),
+    secrets: withPassphrasePrompt(terminal, openAppSecrets({ dataDirectory, logger })),
+    passwords: createPasswordProviders(env, terminal)('FROM'),
+    hasAuth: auth.length > 0,
+    isRouteOnly,
+    env,
+    terminal,
+  });
 }
 
 const withLikelyCause = (failure: string | null): string | null =>

@@ -37,8 +37,6 @@ export interface CompletionPlace {
 
 /** The syntax and help of one or more commands. */
 export interface CommandSyntax<Parsed extends ParsedCommand> {
-  /** The names of the commands that `define` adds. */
-  readonly names: readonly string[];
   /** The heading under which `zooscope --help` lists these commands. */
   readonly group: string;
   /**
@@ -59,23 +57,28 @@ export interface CommandSyntax<Parsed extends ParsedCommand> {
     argv: readonly string[],
     env: EnvironmentVariables,
   ): void;
-  /** Rewrites the arguments before they are parsed. It is called only if the first argument is one of `names`. */
+  /** Rewrites the arguments before they are parsed. It is called only if the first argument names one of these commands. */
   rewriteArguments?(argv: readonly string[]): readonly string[];
   /**
    * Called when the user types an unknown command. Returns a suggestion if one of this feature's commands does what the
    * user probably meant.
    */
   suggestAlternative?(unknown: string): string | undefined;
-  /** Returns values to complete that are not an option's fixed choices. It is called for the commands of all features. */
+  /** Returns values to complete for one of these commands, other than an option's fixed choices. */
   suggestValues?(place: CompletionPlace): Promise<readonly Suggestion[]>;
+}
+
+export interface NamedCommandSyntax<Parsed extends ParsedCommand> extends CommandSyntax<Parsed> {
+  /** The names of the commands that `define` adds. */
+  readonly names: readonly string[];
 }
 
 export interface CliCommandRegistration<Parsed extends ParsedCommand> extends CommandSyntax<Parsed> {
   /** The `kind` of the parsed commands that `run` handles. It must be unique among all registrations. */
   readonly kind: Parsed['kind'];
   /**
-   * Runs the command. Every registration is loaded at startup, so this method should load its implementation lazily
-   * with `import()`.
+   * Runs the command. The help and shell completion load the registration too, so this method should load its
+   * implementation lazily with `import()`.
    *
    * @returns The exit code.
    */

@@ -2,6 +2,7 @@
 
 import { createInterface } from 'node:readline';
 import { Writable } from 'node:stream';
+import { isatty } from 'node:tty';
 import { onCancel, type CancelSignal } from '#core/base/signal.ts';
 import { escapeControlCharacters } from '#core/model/display-escape.ts';
 
@@ -33,7 +34,8 @@ export const createControlCharEscapingPrinter =
 /** Returns the terminal of this process. Prompts are written to standard error. */
 export function createProcessTerminal(): Terminal {
   return {
-    isTty: process.stdin.isTTY && process.stderr.isTTY,
+    // Reading `process.stdin.isTTY` would open the stream, which most commands never use.
+    isTty: isatty(0) && isatty(2),
     prompt: (question, signal) => promptLine(escapeControlCharacters(question), false, signal),
     askHidden: (question, signal) => promptLine(escapeControlCharacters(question), true, signal),
     print: createControlCharEscapingPrinter((text) => void process.stderr.write(text)),

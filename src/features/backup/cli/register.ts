@@ -1,12 +1,10 @@
 /** Registers `zooscope backup`. */
 
 import type { CliCommandRegistration } from '#app/shared/cli/registration.ts';
-import '../node/register-archive-format.ts';
 import { addBackupCommand, type BackupCommand } from './command.ts';
 
 export const backupCli: CliCommandRegistration<BackupCommand> = {
   kind: 'backup',
-  names: ['backup'],
   group: 'Snapshots and transaction logs:',
   order: 510,
   define: addBackupCommand,

@@ -6,14 +6,12 @@ import { addConnectionsCommand, type ParsedConnectionsCliCommand } from './comma
 
 export const connectionsCli: CliCommandRegistration<ParsedConnectionsCliCommand> = {
   kind: 'connections',
-  names: ['connections'],
   group: HELP_GROUPS.app,
   order: 130,
   define: addConnectionsCommand,
   async suggestValues({ command, name, dataDirectory }) {
-    const isExport = command === 'connections export' && name === 'names';
-    if (!isExport && !name.startsWith('--connection')) return [];
-    return (await import('./suggest-connections.ts')).suggestSavedConnections(dataDirectory);
+    if (command !== 'connections export' || name !== 'names') return [];
+    return (await import('#app/connections/cli/suggest-connections.ts')).suggestSavedConnections(dataDirectory);
   },
   async run(command, { deps }) {
     const { runConnectionsCommand } = await import('./run-connections.ts');

@@ -81,7 +81,7 @@ const DATA_HELP = `
 The data is text, @FILE for the content of a file, or @- for standard input.
 `;
 
-export const BASIC_COMMAND_NAMES = Object.keys(COMMANDS) as BasicCommandName[];
+const BASIC_COMMAND_NAMES = Object.keys(COMMANDS) as BasicCommandName[];
 
 /** Creates an option for each flag in the console command's usage, described by the line of its help. */
 function createConsoleOptions(name: BasicCommandName): Option[] {

@@ -9,23 +9,17 @@ import {
   type ParsedConsoleCommand,
   type ParsedShellSubcommand,
 } from './command.ts';
-import {
-  addBasicCommands,
-  BASIC_COMMAND_NAMES,
-  separateBasicCommandOptions,
-  type ParsedBasicCommand,
-} from './basic-commands.ts';
+import { addBasicCommands, separateBasicCommandOptions, type ParsedBasicCommand } from './basic-commands.ts';
 
 export const consoleCli: CliCommandRegistration<ParsedShellSubcommand> = {
   kind: 'sh',
-  names: ['sh'],
   group: HELP_GROUPS.app,
   order: 120,
   define: addShellSubcommand,
   rewriteArguments: normalizeShellSubcommandArguments,
   suggestAlternative: suggestShellForZkCliCommand,
-  async suggestValues({ command, name, isRepeated }) {
-    if (command !== 'sh' || name !== 'command' || isRepeated) return [];
+  async suggestValues({ name, isRepeated }) {
+    if (name !== 'command' || isRepeated) return [];
     const { CONSOLE_COMMAND_NAMES } = await import('../service/commands/registry.ts');
     return CONSOLE_COMMAND_NAMES.map((value) => ({ value }));
   },
@@ -34,7 +28,6 @@ export const consoleCli: CliCommandRegistration<ParsedShellSubcommand> = {
 
 export const basicCommandsCli: CliCommandRegistration<ParsedBasicCommand> = {
   kind: 'basic',
-  names: BASIC_COMMAND_NAMES,
   group: 'Znodes:',
   order: 190,
   define: addBasicCommands,
@@ -42,7 +35,7 @@ export const basicCommandsCli: CliCommandRegistration<ParsedBasicCommand> = {
   run: runInConsole,
 };
 
-export async function runInConsole(command: ParsedConsoleCommand, context: CliRunContext): Promise<number> {
+async function runInConsole(command: ParsedConsoleCommand, context: CliRunContext): Promise<number> {
   const { runShCommand } = await import('./run-sh.ts');
   return runShCommand({ ...createClientCommandDeps(context), command, version: context.files.version });
 }

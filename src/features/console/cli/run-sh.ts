@@ -17,7 +17,6 @@ import { nodeSha1Hasher } from '#platform/runtime/node-hash.ts';
 import { cryptoRandomGenerator } from '#platform/runtime/node-random.ts';
 import { installNodeUtf8Codec } from '#platform/runtime/node-text.ts';
 import { Trash } from '#platform/files/trash.ts';
-import { createNodeExportFiles } from '#platform/transfer/export-files.ts';
 import { toFileError } from '#platform/files/file-error.ts';
 import { nodeJsTransferPlatformUtils } from '#platform/transfer/tools.ts';
 import { describeCommandError, type CommandOutcome } from '../service/console-error.ts';
@@ -110,7 +109,11 @@ function createConsoleHost(options: RunShOptions, output: TerminalOutput, signal
     clock: nodeJsClock,
     hash: nodeSha1Hasher,
     tools: nodeJsTransferPlatformUtils,
-    exports: createNodeExportFiles(process.cwd(), new Trash(dataDirectory)),
+    loadJobFactory: async () => (await import('#core/transfer/job.ts')).createTransferJob,
+    async loadExports() {
+      const { createNodeExportFiles } = await import('#platform/transfer/export-files.ts');
+      return createNodeExportFiles(process.cwd(), new Trash(dataDirectory));
+    },
     machine: {
       ...machine,
       readFile: (name, maxBytes) => (name === '-' ? readInput(maxBytes) : machine.readFile(name, maxBytes)),

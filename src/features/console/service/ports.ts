@@ -5,6 +5,7 @@ import type { CancelSignal } from '#core/base/signal.ts';
 import type { ZooKeeper } from '#core/client/api.ts';
 import type { ConsoleLine } from '../contract.ts';
 import type { JobSessionProvider } from '#core/transfer/endpoint.ts';
+import type { createTransferJob } from '#core/transfer/job.ts';
 import type { TransferPlatformUtils } from '#core/transfer/ports.ts';
 import type { UndoJournal } from '#app/history/service/journal.ts';
 import type { ExportFileSystem, Sha1Hasher, LogFolder } from '#app/shared/service/ports.ts';
@@ -42,7 +43,9 @@ export interface ConsolePlatformDeps {
   readonly journal: UndoJournal;
   readonly writer: ChangeWriter;
   readonly machine: ConsoleEnvironment;
-  readonly exports: Pick<ExportFileSystem, 'input' | 'output' | 'exists'>;
+  /** `zooscope sh` loads the transfer jobs and the export formats on first use, because most commands need neither. */
+  loadJobFactory(): Promise<typeof createTransferJob>;
+  loadExports(): Promise<Pick<ExportFileSystem, 'input' | 'output' | 'exists'>>;
   /**
    * Opens a new session.
    *

@@ -6,7 +6,6 @@ import { addLocksCommand, type LocksCommand } from './command.ts';
 
 export const coordinationCli: CliCommandRegistration<LocksCommand> = {
   kind: 'locks',
-  names: ['locks'],
   group: HELP_GROUPS.contents,
   order: 310,
   define: addLocksCommand,

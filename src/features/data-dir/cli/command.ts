@@ -12,8 +12,6 @@ import {
 } from '#app/shared/cli/server-files/data-dir-arguments.ts';
 import { parseEpochArgument } from './epoch-argument.ts';
 
-export const DATA_DIR_COMMAND_NAMES = ['log', 'inspect'] as const;
-
 export interface LogCommandArguments {
   readonly verb: 'log';
   readonly query: TxnSearchFilter;

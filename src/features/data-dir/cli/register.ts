@@ -2,11 +2,10 @@
 
 import type { CliCommandRegistration } from '#app/shared/cli/registration.ts';
 import { createTerminationSignal } from '#app/shared/cli/run-context.ts';
-import { addDataDirCommands, DATA_DIR_COMMAND_NAMES, type DataDirCommand } from './command.ts';
+import { addDataDirCommands, type DataDirCommand } from './command.ts';
 
 export const dataDirCli: CliCommandRegistration<DataDirCommand> = {
   kind: 'dataDir',
-  names: DATA_DIR_COMMAND_NAMES,
   group: 'Snapshots and transaction logs:',
   order: 500,
   define: addDataDirCommands,

@@ -20,8 +20,6 @@ import {
   type EnsembleConnectionArguments,
 } from '#app/connections/cli/one-ensemble-options.ts';
 
-export const HEALTH_COMMAND_NAMES = ['check', 'monitor', 'rules'] as const;
-
 /** The options of `check`, `monitor` and `rules`. Each command accepts a subset. */
 export interface HealthCommandOptions {
   readonly rules?: string;

@@ -2,11 +2,10 @@
 
 import type { CliCommandRegistration } from '#app/shared/cli/registration.ts';
 import { createClientCommandDeps, createTerminationSignal } from '#app/shared/cli/run-context.ts';
-import { addHealthCommands, HEALTH_COMMAND_NAMES, type HealthCommand } from './command.ts';
+import { addHealthCommands, type HealthCommand } from './command.ts';
 
 export const healthCli: CliCommandRegistration<HealthCommand> = {
   kind: 'monitoring',
-  names: HEALTH_COMMAND_NAMES,
   group: 'Health:',
   order: 400,
   define: addHealthCommands,

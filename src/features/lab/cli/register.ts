@@ -6,7 +6,6 @@ import { addLabCommand, type LabCommand } from './command.ts';
 
 export const labCli: CliCommandRegistration<LabCommand> = {
   kind: 'lab',
-  names: ['lab'],
   group: HELP_GROUPS.localServers,
   order: 620,
   define: addLabCommand,

@@ -6,7 +6,6 @@ import { addLensCommand, type LensCommand } from './command.ts';
 
 export const lensesCli: CliCommandRegistration<LensCommand> = {
   kind: 'lens',
-  names: ['lens'],
   group: HELP_GROUPS.contents,
   order: 330,
   define: addLensCommand,

@@ -7,7 +7,6 @@ import { addDemoCommand, type DemoCommand } from './demo/command.ts';
 
 export const localEnsembleCli: CliCommandRegistration<EnsembleCommand> = {
   kind: 'ensemble',
-  names: ['ensemble'],
   group: HELP_GROUPS.localServers,
   order: 600,
   define: addEnsembleCommand,
@@ -19,7 +18,6 @@ export const localEnsembleCli: CliCommandRegistration<EnsembleCommand> = {
 
 export const demoCli: CliCommandRegistration<DemoCommand> = {
   kind: 'demo',
-  names: ['demo'],
   group: HELP_GROUPS.localServers,
   order: 610,
   define: addDemoCommand,

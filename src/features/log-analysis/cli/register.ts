@@ -5,7 +5,6 @@ import { addDiagnoseCommand, type DiagnoseCommand } from './command.ts';
 
 export const logAnalysisCli: CliCommandRegistration<DiagnoseCommand> = {
   kind: 'diagnose',
-  names: ['diagnose'],
   group: 'Health:',
   order: 420,
   define: addDiagnoseCommand,

@@ -13,7 +13,6 @@ const SUBCOMMANDS: readonly ClusterSubcommand[] = [statusCommand, canStopCommand
 
 export const maintenanceCli: CliCommandRegistration<ParsedClusterCommand> = {
   kind: 'cluster',
-  names: ['cluster'],
   group: 'Maintenance:',
   order: 450,
   define(program, onParsed, argv, env) {

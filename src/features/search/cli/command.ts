@@ -14,8 +14,6 @@ import {
 } from '#app/connections/cli/one-ensemble-options.ts';
 import { createIdentityOption } from '#app/shared/cli/server-files/data-dir-arguments.ts';
 
-export const SEARCH_COMMAND_NAMES = ['find', 'du'] as const;
-
 /** The arguments of `find`. `filters` holds expressions in the filter language, and a znode must match all of them. */
 export interface FindCommandArguments {
   readonly verb: 'find';

@@ -2,11 +2,10 @@
 
 import { HELP_GROUPS, type CliCommandRegistration } from '#app/shared/cli/registration.ts';
 import { createClientCommandDeps, createTerminationSignal } from '#app/shared/cli/run-context.ts';
-import { addSearchCommands, SEARCH_COMMAND_NAMES, type SearchCommand } from './command.ts';
+import { addSearchCommands, type SearchCommand } from './command.ts';
 
 export const searchCli: CliCommandRegistration<SearchCommand> = {
   kind: 'search',
-  names: SEARCH_COMMAND_NAMES,
   group: HELP_GROUPS.contents,
   order: 320,
   define: addSearchCommands,

@@ -18,13 +18,9 @@ import { cryptoRandomGenerator } from '#platform/runtime/node-random.ts';
 import { installNodeUtf8Codec } from '#platform/runtime/node-text.ts';
 import { createFileExportInput } from '#platform/transfer/export-input.ts';
 import { nodeJsTransferPlatformUtils } from '#platform/transfer/tools.ts';
+import { openFileScanSource } from '../service/file-scan-source.ts';
 import { findMatchingNodes } from '../service/find-nodes.ts';
-import {
-  openFileScanSource,
-  openLiveScanSource,
-  type ScanSource,
-  type ScanContext,
-} from '#app/shared/service/znodes/scan-source.ts';
+import { openLiveScanSource, type ScanSource, type ScanContext } from '#app/shared/service/znodes/scan-source.ts';
 import { findSessionIdsForFilteredHosts } from '../service/host-sessions.ts';
 import { measureSpaceUsage } from '../service/measure-space.ts';
 import { estimateSpaceUsage } from '../service/sample-space.ts';

@@ -21,13 +21,9 @@ import type { TaskGroup, TaskManager } from '#app/shared/service/shell/tasks.ts'
 import { createServerQueryDeps } from '#app/ensemble/service/queries/server-queries.ts';
 import type { NodeSourceRegistry } from '#app/sources/service/source-registry.ts';
 import { createJobSessionProvider, type JobSessionDeps } from '#app/connections/service/job-sessions.ts';
+import { openFileScanSource } from './file-scan-source.ts';
 import { findMatchingNodes } from './find-nodes.ts';
-import {
-  openFileScanSource,
-  openLiveScanSource,
-  type ScanSource,
-  type ScanContext,
-} from '#app/shared/service/znodes/scan-source.ts';
+import { openLiveScanSource, type ScanSource, type ScanContext } from '#app/shared/service/znodes/scan-source.ts';
 import { getFilterRootPath } from '#core/filter/matcher.ts';
 import { FilterPreviewCollector } from '#core/filter/preview.ts';
 import { findSessionIdsForFilteredHosts } from './host-sessions.ts';

@@ -31,8 +31,6 @@ export interface SessionsCommand {
   readonly at: EnsembleConnectionArguments;
 }
 
-export const SESSIONS_COMMAND_NAMES = ['sessions', 'who'] as const;
-
 interface RawOptions extends RawEnsembleConnectionOptions {
   readonly watches?: true;
   readonly allEphemerals?: true;

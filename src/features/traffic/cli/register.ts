@@ -6,7 +6,6 @@ import { addTopCommand, type TopCommand } from './command.ts';
 
 export const trafficCli: CliCommandRegistration<TopCommand> = {
   kind: 'top',
-  names: ['top'],
   group: HELP_GROUPS.contents,
   order: 305,
   define: addTopCommand,

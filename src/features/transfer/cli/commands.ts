@@ -52,8 +52,6 @@ import {
 
 type OnParsed = (command: TransferCommand) => void;
 
-export const TRANSFER_COMMAND_NAMES = ['export', 'import', 'copy', 'move', 'delete', 'diff'] as const;
-
 const DEFAULT_SESSION_TIMEOUT_MS = 30_000;
 
 /**

@@ -3,12 +3,11 @@
 import { createPasswordMasker } from '#app/shared/cli/mask-arguments.ts';
 import type { CliCommandRegistration } from '#app/shared/cli/registration.ts';
 import { rawOutputWriters } from '#app/shared/cli/run-context.ts';
-import { addTransferCommands, TRANSFER_COMMAND_NAMES } from './commands.ts';
+import { addTransferCommands } from './commands.ts';
 import type { TransferCommand } from './parsed-command.ts';
 
 export const transferCli: CliCommandRegistration<TransferCommand> = {
   kind: 'transfer',
-  names: TRANSFER_COMMAND_NAMES,
   group: 'Backup and transfer:',
   order: 200,
   define: addTransferCommands,

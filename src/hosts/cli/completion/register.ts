@@ -2,15 +2,10 @@
 
 import { Argument, Option } from 'commander';
 import { addHelpExamples } from '#app/shared/cli/help-examples.ts';
-import {
-  HELP_GROUPS,
-  type CliCommandRegistration,
-  type CommandSyntax,
-  type ParsedCommand,
-} from '#app/shared/cli/registration.ts';
+import { HELP_GROUPS, type CliCommandRegistration } from '#app/shared/cli/registration.ts';
 import { rawOutputWriters } from '#app/shared/cli/run-context.ts';
 import { COMPLETION_SCRIPTS, formatSuggestion, LINE_VARIABLE, type CompletionShell } from './scripts.ts';
-import { splitTypedLine, suggestCompletions } from './suggest.ts';
+import { splitTypedLine, suggestCompletions, type SyntaxLoader } from './suggest.ts';
 
 export interface ParsedCompletionCommand {
   readonly kind: 'completion';
@@ -19,12 +14,10 @@ export interface ParsedCompletionCommand {
   readonly suggest: boolean;
 }
 
-/** @param listSyntaxes Returns all commands, including this one. */
 export const createCompletionRegistration = (
-  listSyntaxes: () => readonly CommandSyntax<ParsedCommand>[],
+  loadSyntaxes: SyntaxLoader,
 ): CliCommandRegistration<ParsedCompletionCommand> => ({
   kind: 'completion',
-  names: ['completion'],
   group: HELP_GROUPS.app,
   order: 140,
   define(program, onParsed) {
@@ -47,7 +40,7 @@ export const createCompletionRegistration = (
     const words = splitTypedLine(env[LINE_VARIABLE] ?? '', shell === 'powershell' ? '`' : '\\');
     const word = words.pop() ?? { text: '', openQuote: '' };
     const before = words.slice(1).map(({ text }) => text);
-    const found = await suggestCompletions(listSyntaxes(), before, word.text, deps.dataDirectory);
+    const found = await suggestCompletions(loadSyntaxes, before, word.text, deps.dataDirectory);
     const lines = found === 'files' ? [found] : ['words', ...found.map((each) => formatSuggestion(shell, each, word))];
     rawOutputWriters.stdout(`${lines.join('\n')}\n`);
     return 0;

@@ -2,7 +2,7 @@
 
 import type { Argument, Command, Option } from 'commander';
 import { DEPRECATED_COMMANDS } from '#app/shared/cli/deprecated-aliases.ts';
-import type { CommandSyntax, ParsedCommand, Suggestion } from '#app/shared/cli/registration.ts';
+import type { NamedCommandSyntax, ParsedCommand, Suggestion } from '#app/shared/cli/registration.ts';
 import { findOption, scanArguments } from '#app/shared/cli/scan-arguments.ts';
 import { createProgram } from '../program.ts';
 
@@ -12,6 +12,11 @@ export interface TypedWord {
   /** The quote that is still open at the end of the word, or an empty string. */
   readonly openQuote: string;
 }
+
+/** Loads the syntax of the commands whose names match, or of all commands if none does. */
+export type SyntaxLoader = (
+  matches: (name: string) => boolean,
+) => Promise<readonly NamedCommandSyntax<ParsedCommand>[]>;
 
 /** The names of the arguments and option values that can be a file or a folder. */
 const FILE_PLACEHOLDER = /file|folder|dir|script|archive|export|source|sides|words|connect|recipient/;
@@ -48,7 +53,7 @@ export function splitTypedLine(line: string, escape: string): TypedWord[] {
  * @param before The arguments before the cursor's word, without the program name.
  */
 export async function suggestCompletions(
-  syntaxes: readonly CommandSyntax<ParsedCommand>[],
+  loadSyntaxes: SyntaxLoader,
   before: readonly string[],
   typed: string,
   dataDirectory: string,
@@ -56,6 +61,7 @@ export async function suggestCompletions(
   const argv = before
     .slice(before[0] === 'help' ? 1 : 0)
     .map((each, at) => (at === 0 && DEPRECATED_COMMANDS.get(each)) || each);
+  const syntaxes = await loadSyntaxes((name) => (argv.length > 0 ? name === argv[0] : name.startsWith(typed)));
   const { command, positionals, pendingOption, hasTerminator } = scanArguments(createProgram(syntaxes, argv, ''), argv);
   const keepMatches = (all: readonly Suggestion[]): Suggestion[] =>
     all.filter(({ value }) => value.startsWith(typed) && !/\p{Cc}/u.test(value));
@@ -64,8 +70,10 @@ export async function suggestCompletions(
     const name = 'flags' in input ? (input.long ?? input.flags) : input.name();
     const isRepeated = !('flags' in input) && positionals.length >= command.registeredArguments.length;
     const place = { command: getCommandPath(command), name, isRepeated, dataDirectory };
-    const provided = await Promise.all(syntaxes.map(async (syntax) => (await syntax.suggestValues?.(place)) ?? []));
-    const values = [...(input.argChoices ?? []).map((value) => ({ value })), ...provided.flat()];
+    const provided = name.startsWith('--connection')
+      ? await (await import('#app/connections/cli/suggest-connections.ts')).suggestSavedConnections(dataDirectory)
+      : await syntaxes.find(({ names }) => names.includes(place.command.split(' ')[0] ?? ''))?.suggestValues?.(place);
+    const values = [...(input.argChoices ?? []).map((value) => ({ value })), ...(provided ?? [])];
     const placeholder = 'flags' in input ? input.flags.replace(/^[^<[]*/, '') : name;
     if (values.length === 0 && (FILE_PLACEHOLDER.test(placeholder) || typed.startsWith('@'))) return 'files';
     return keepMatches(values.map((each) => ({ ...each, value: prefix + each.value })));

@@ -5,7 +5,7 @@
 
 import { X509Certificate } from 'node:crypto';
 import { readFile } from 'node:fs/promises';
-import * as tls from 'node:tls';
+import { rootCertificates } from 'node:tls';
 import { isPem, readPem, decodePemText } from '../../key-files/pem.ts';
 
 /** The locations of the system CA bundle on Debian, Red Hat, SUSE, Alpine and macOS. */
@@ -36,12 +36,12 @@ async function readAll(): Promise<readonly string[]> {
     (file) => file !== undefined && file !== '',
   );
   const extra = await Promise.all(extraFiles.map((file) => readCaFile(file as string)));
-  const all = [...tls.rootCertificates, ...(await readSystemStore()), ...extra.flat()];
+  const all = [...rootCertificates, ...(await readSystemStore()), ...extra.flat()];
   return [...new Map(all.map((pem) => [pem.replace(/\s/g, ''), pem])).values()];
 }
 
 async function readSystemStore(): Promise<readonly string[]> {
-  const listed = (tls as TlsWithCaList).getCACertificates?.('system');
+  const listed = ((await import('node:tls')) as TlsWithCaList).getCACertificates?.('system');
   if (listed !== undefined && listed.length > 0) return listed;
   for (const file of SYSTEM_CA_BUNDLES) {
     const found = await readCaFile(file);

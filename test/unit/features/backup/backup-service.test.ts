@@ -8,7 +8,7 @@ import { waitForAbort } from '#core/tasks/cancel.ts';
 import type { BackupSetup } from '#features/backup/contract.ts';
 import { suggestSetup } from '#features/backup/core/setup.ts';
 import type { BackupPlatform, BackupRunRequest } from '#features/backup/service/ports.ts';
-import { parseCliArguments } from '#hosts/cli/command-line.ts';
+import { parseCliArguments } from '#test/support/command-line.ts';
 import {
   createMemoryDocumentStore,
   createProfileDraft,

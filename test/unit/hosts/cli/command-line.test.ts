@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest';
-import { parseCliArguments } from '#hosts/cli/command-line.ts';
+import { parseCliArguments } from '#test/support/command-line.ts';
 
 const parse = (...argv: string[]) => parseCliArguments(argv, '1.2.3');
 

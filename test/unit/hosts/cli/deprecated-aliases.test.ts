@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import { DEPRECATED_COMMANDS, DEPRECATED_OPTIONS } from '#app/shared/cli/deprecated-aliases.ts';
-import { parseCliArguments } from '#hosts/cli/command-line.ts';
+import { parseCliArguments } from '#test/support/command-line.ts';
 import { readCommandHelp } from '#test/support/manual/command-help.ts';
 
 const parse = (...argv: string[]) => parseCliArguments(argv, '1');

@@ -1,11 +1,11 @@
 import { Command } from 'commander';
 import { expect, test } from 'vitest';
 import { formatUnknownCommandError } from '#hosts/cli/usage-help.ts';
-import type { CommandSyntax } from '#app/shared/cli/registration.ts';
-import { CLI_REGISTRATIONS } from '#hosts/cli/command-line.ts';
+import type { NamedCommandSyntax } from '#app/shared/cli/registration.ts';
+import { CLI_SYNTAXES } from '#test/support/command-line.ts';
 import { parseCommandLineArguments } from '#hosts/cli/program.ts';
 
-type Syntax = CommandSyntax<{ readonly kind: string; readonly text: string }>;
+type Syntax = NamedCommandSyntax<{ readonly kind: string; readonly text: string }>;
 
 const createSyntax = (name: string, group: string, order: number): Syntax => ({
   names: [name],
@@ -16,13 +16,13 @@ const createSyntax = (name: string, group: string, order: number): Syntax => ({
 });
 
 test('no two registrations share a kind, a command name or a position', () => {
-  const kinds = CLI_REGISTRATIONS.map(({ kind }) => kind);
-  const names = CLI_REGISTRATIONS.flatMap((registration) => registration.names);
-  const orders = CLI_REGISTRATIONS.map(({ order }) => order);
+  const kinds = CLI_SYNTAXES.flatMap((syntax) => ('kind' in syntax ? syntax.kind : []));
+  const names = CLI_SYNTAXES.flatMap((registration) => registration.names);
+  const orders = CLI_SYNTAXES.map(({ order }) => order);
   for (const list of [kinds, names, orders]) expect([...new Set<unknown>(list)]).toEqual(list);
 });
 
-test.each(CLI_REGISTRATIONS)('the registration $kind names exactly the commands that it defines', (registration) => {
+test.each(CLI_SYNTAXES)('the entry $names lists exactly the commands that it defines', (registration) => {
   const program = new Command();
   registration.define(program, () => undefined, [], {});
   expect(program.commands.map((command) => command.name()).sort()).toEqual(registration.names.toSorted());

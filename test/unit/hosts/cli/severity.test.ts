@@ -13,7 +13,7 @@ import { createCustomLens } from '#features/lenses/core/custom/custom-lens.ts';
 import { parseCustomLensFile, type CustomLensDefinition } from '#features/lenses/core/custom/lens-file.ts';
 import { LENS_READ_BUDGETS, LensReader } from '#features/lenses/core/kit/reader.ts';
 import { readLensReport } from '#features/lenses/core/read-report.ts';
-import { parseCliArguments } from '#hosts/cli/command-line.ts';
+import { parseCliArguments } from '#test/support/command-line.ts';
 import { createFixtureLensSource } from '#test/support/products/tree-fixture.ts';
 import { CANAL_TREE } from '#test/support/products/trees.ts';
 

@@ -2,10 +2,10 @@
 
 import { Command } from 'commander';
 import { expect, test } from 'vitest';
-import { CLI_REGISTRATIONS, parseCliArguments } from '#hosts/cli/command-line.ts';
+import { CLI_SYNTAXES, parseCliArguments } from '#test/support/command-line.ts';
 
 const program = new Command();
-for (const registration of CLI_REGISTRATIONS) registration.define(program, () => undefined, [], {});
+for (const registration of CLI_SYNTAXES) registration.define(program, () => undefined, [], {});
 
 const OPTIONS = program.commands
   .flatMap((command) => [command, ...command.commands])

@@ -3,17 +3,12 @@
  * can limit the scan rate.
  */
 
-import { serviceMessages } from '#core/messages/service.ts';
 import type { SubtreeScanCounters } from '#app/sources/contract/scan.ts';
 import { ErrorCode } from '#core/model/error-code.ts';
-import { KeeperError, UsageError } from '#core/model/errors.ts';
-import { throwIfCancelled } from '#core/tasks/cancel.ts';
+import { KeeperError } from '#core/model/errors.ts';
 import type { JobController } from '#core/transfer/control.ts';
 import type { TransferEnsembleConnection } from '#core/transfer/endpoint.ts';
-import { validateExportFile } from '#core/transfer/format/open.ts';
-import { toAbsolutePath, toRelativePath } from '#core/model/relative-path.ts';
-import type { ExportInput, TransferPlatformUtils } from '#core/transfer/ports.ts';
-import { extractSubtreeEntries } from '#core/transfer/read-subtree.ts';
+import { toAbsolutePath } from '#core/model/relative-path.ts';
 import { isSkippedEntry, type ZnodeRecordOrSkippedEntry } from '#core/transfer/source.ts';
 import { LiveSubtreeWalker, type LiveWalkOptions } from '#core/transfer/walk/live-walk.ts';
 import type { LiveWalkEntry } from '#core/transfer/walk/slot-record.ts';
@@ -54,39 +49,6 @@ export async function openLiveScanSource(endpoint: TransferEnsembleConnection): 
     acls: true,
     entries: (root, fields) =>
       new LiveSubtreeWalker(endpoint, root, { ...fields, ephemerals: true, kinds: null, since: null }).read(null),
-  };
-}
-
-/**
- * Validates an export file and returns a scan source for it.
- *
- * @throws UsageError (BadExport, FileFailed) or CancelledError.
- */
-export async function openFileScanSource(
-  input: ExportInput,
-  tools: TransferPlatformUtils,
-  { signal }: JobController,
-): Promise<ScanSource> {
-  const checked = await validateExportFile(input, tools, () => throwIfCancelled(signal));
-  return {
-    endpoint: null,
-    kinds: checked.metadata.kinds,
-    acls: checked.metadata.acls,
-    async *entries(root) {
-      try {
-        for await (const batch of extractSubtreeEntries(checked.records(), toRelativePath('/', root), null)) {
-          yield batch;
-          await tools.yieldToEventLoop();
-        }
-      } catch (error) {
-        if (!(error instanceof UsageError) || error.code !== 'NotInFile' || (checked.metadata.root ?? '/') === '/')
-          throw error;
-        throw new UsageError(
-          'NotInFile',
-          serviceMessages.notInExport({ path: root, root: checked.metadata.root ?? '/' }),
-        );
-      }
-    },
   };
 }
 

@@ -174,12 +174,12 @@ async function withLocations(
   }
 }
 
-function toSubtreeRef(call: CommandInvocation, location: CopyLocation): SubtreeRef {
+async function toSubtreeRef(call: CommandInvocation, location: CopyLocation): Promise<SubtreeRef> {
   if (location.kind === 'live') return toLiveSubtreeRef(call, location.path, location.session);
   if (location.kind === 'file') throw createUsageError('oneValueInFile');
   return {
     kind: 'file',
-    input: call.host.exports.input(call.host.machine.locate(location.file)),
+    input: (await call.host.loadExports()).input(call.host.machine.locate(location.file)),
     below: toRelativePath('/', location.path),
   };
 }
@@ -190,8 +190,9 @@ async function copyValue(
   to: CopyLocation,
   overwrite: boolean,
 ): Promise<void> {
-  const { machine, exports } = call.host;
+  const { machine } = call.host;
   if (from.kind === 'live' && to.kind === 'file') {
+    const exports = await call.host.loadExports();
     if (!overwrite && (await exports.exists(machine.locate(to.file))))
       throw createCommandError('fileExists', { file: to.file });
     return saveValueToFile(
@@ -218,7 +219,7 @@ async function copy(call: CommandInvocation, from: CopyLocation, to: CopyLocatio
   const overwrite = mirrors || args.isEnabled('-f', 'overwrite');
   if (to.kind !== 'live' && call.scope.flags.dryRun) return call.note('dryRun');
   if (!recursive && (from.kind === 'file' || to.kind === 'file')) return copyValue(call, from, to, overwrite);
-  const source = toSubtreeRef(call, from);
+  const source = await toSubtreeRef(call, from);
   const only = recursive ? null : [{ path: '', below: false }];
   if (to.kind === 'live') {
     return previewAndRunJob(call, {
@@ -238,9 +239,10 @@ async function copy(call: CommandInvocation, from: CopyLocation, to: CopyLocatio
   if (to.kind === 'file') throw createUsageError('oneValueInFile');
   if (source.kind !== 'live' || to.path !== '/') throw createUsageError('wholeExport');
   const file = host.machine.locate(to.file);
-  if (!overwrite && (await host.exports.exists(file))) throw createCommandError('fileExists', { file });
+  const exports = await host.loadExports();
+  if (!overwrite && (await exports.exists(file))) throw createCommandError('fileExists', { file });
   const output = wrapOutputToIgnorePartialExport(
-    host.exports.output({
+    exports.output({
       file,
       overwrite,
       compression: inferExportCompression(file),
@@ -264,7 +266,11 @@ async function diff(call: CommandInvocation, from: CopyLocation, to: CopyLocatio
   const { counts, warnings, check } = await runConsoleJob(
     call,
     from.path,
-    createReadingJobRunner(call, { kind: 'compare', a: toSubtreeRef(call, from), b: toSubtreeRef(call, to) }),
+    createReadingJobRunner(call, {
+      kind: 'compare',
+      a: await toSubtreeRef(call, from),
+      b: await toSubtreeRef(call, to),
+    }),
     ({ path, action, differences }) => {
       const what =
         differences.some((each) => each !== 'data') && action === 'change' ? ` (${differences.join(', ')})` : '';

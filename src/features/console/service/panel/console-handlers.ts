@@ -3,6 +3,7 @@
  * console's window or the console's connection closes.
  */
 
+import { createTransferJob } from '#core/transfer/job.ts';
 import type { CancelSignal } from '#core/base/signal.ts';
 import type { CommandParams, CommandResult } from '#app/shared/contract/contract.ts';
 import { UsageError } from '#core/model/errors.ts';
@@ -136,7 +137,8 @@ export class ConsoleService {
         journal,
         writer,
         machine,
-        exports: files,
+        loadJobFactory: () => Promise.resolve(createTransferJob),
+        loadExports: () => Promise.resolve(files),
         open: (hosts) => openConsolePanelSession(this.#deps, connection, hosts),
       },
       output,

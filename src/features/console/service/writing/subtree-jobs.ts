@@ -19,7 +19,6 @@ import type {
   JobSpec,
   ReviewSelection,
 } from '#core/transfer/api.ts';
-import { createTransferJob } from '#core/transfer/job.ts';
 import { toAbsolutePath } from '#core/model/relative-path.ts';
 import { ConsoleError, createCommandError } from '../console-error.ts';
 import { toZnodeLinkSegment } from '../formats.ts';
@@ -121,17 +120,21 @@ export function printWarnings(call: CommandInvocation, warnings: readonly JobWar
   }
 }
 
-const createConsoleJob = (spec: JobSpec, dryRun: boolean, deps: ConsoleJobDeps, before: UndoBeforeImageStore | null) =>
-  createTransferJob(
-    spec,
-    { dryRun, ephemerals: spec.kind === 'setAcl', acl: true, nodesPerSecondMax: null },
-    { ...deps, log: null, before },
-  );
+async function loadJobFactory({ host }: CommandInvocation) {
+  const createTransferJob = await host.loadJobFactory();
+  return (spec: JobSpec, dryRun: boolean, deps: ConsoleJobDeps, before: UndoBeforeImageStore | null) =>
+    createTransferJob(
+      spec,
+      { dryRun, ephemerals: spec.kind === 'setAcl', acl: true, nodesPerSecondMax: null },
+      { ...deps, log: null, before },
+    );
+}
 
 /** Returns the argument of `runConsoleJob` for a job that writes no znodes: an export, a comparison or a dry run. */
 export const createReadingJobRunner =
   (call: CommandInvocation, spec: JobSpec) =>
-  (listeners: ConsoleJobDeps): Promise<JobResult> => {
+  async (listeners: ConsoleJobDeps): Promise<JobResult> => {
+    const createConsoleJob = await loadJobFactory(call);
     const job = createConsoleJob(spec, spec.kind !== 'export' && spec.kind !== 'compare', listeners, null);
     return job.run().finally(onCancel(call.signal, () => job.cancel()));
   };
@@ -234,6 +237,7 @@ export async function previewAndRunJob(
   const label = moved ? { path: findCommonAncestor([moved.from, root]), job: 'move', moved } : { path: root };
   let operationId: string | null = null;
   const runJob = async (listeners: ConsoleJobDeps): Promise<JobResult> => {
+    const createConsoleJob = await loadJobFactory(call);
     const job = await writer.prepareJob([{ ...writeSession.origin, kind: 'transfer', ...label }], (before) =>
       createConsoleJob(isReviewed && wasConfirmed ? { ...spec, review: selection } : spec, false, listeners, before),
     );

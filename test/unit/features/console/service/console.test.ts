@@ -6,7 +6,7 @@ import { join } from 'node:path';
 import { Readable } from 'node:stream';
 import { expect, onTestFinished, test } from 'vitest';
 import { randomIntBelow, createSeededRandom } from '#core/base/random.ts';
-import { parseCliArguments } from '#hosts/cli/command-line.ts';
+import { parseCliArguments } from '#test/support/command-line.ts';
 import { readScriptCommands } from '#features/console/cli/input.ts';
 import { quoteCommandArgument, tokenizeCommands } from '#core/model/command-tokenizer.ts';
 import { createMultiProcessLogFolder } from '#features/console/node/shared-log.ts';

@@ -2,7 +2,7 @@
 
 import { afterAll, expect, test } from 'vitest';
 import { silentLogger } from '#core/base/logger.ts';
-import { parseCliArguments } from '#hosts/cli/command-line.ts';
+import { parseCliArguments } from '#test/support/command-line.ts';
 import { runSessionsCommand } from '#features/sessions/cli/run-query.ts';
 import { connect, acquireLock } from '#hosts/library/client.ts';
 import { formatHexId } from '#core/model/zxid.ts';

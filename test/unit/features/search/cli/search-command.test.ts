@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { parseCliArguments } from '#hosts/cli/command-line.ts';
+import { parseCliArguments } from '#test/support/command-line.ts';
 
 test.each([
   [

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import type { JobResult } from '#core/transfer/api.ts';
 import { summarizeArchive } from '#features/transfer/cli/archive.ts';
-import { parseCliArguments } from '#hosts/cli/command-line.ts';
+import { parseCliArguments } from '#test/support/command-line.ts';
 
 test.each([
   [

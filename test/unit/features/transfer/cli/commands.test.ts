@@ -1,7 +1,7 @@
 import { describe, expect, test } from 'vitest';
 import type { ResolvedEnsembleAccess } from '#app/connections/cli/access/resolve-access.ts';
 import { resolveMaxRequestBytes } from '#features/transfer/cli/transfer-sides.ts';
-import { parseCliArguments } from '#hosts/cli/command-line.ts';
+import { parseCliArguments } from '#test/support/command-line.ts';
 
 const parse = (argv: readonly string[], env: Record<string, string> = {}) => parseCliArguments(argv, '1.2.3', env);
 const SETTINGS = {

@@ -5,7 +5,7 @@ import type { Terminal } from '#app/shared/cli/terminal.ts';
 import { silentLogger } from '#core/base/logger.ts';
 import { openTransferJobFolder } from '#features/transfer/cli/job-folder.ts';
 import { openTransferSourceAndTarget } from '#features/transfer/cli/transfer-sides.ts';
-import { parseCliArguments } from '#hosts/cli/command-line.ts';
+import { parseCliArguments } from '#test/support/command-line.ts';
 import { createTemporaryDirectory, removeTemporaryDirectory } from '#test/support/process-guard.ts';
 
 vi.mock('#app/connections/cli/access/resolve-access.ts', { spy: true });

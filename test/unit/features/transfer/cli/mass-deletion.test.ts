@@ -11,7 +11,7 @@ import type { JobResult, JobSpec } from '#core/transfer/api.ts';
 import { createTransferJob } from '#core/transfer/job.ts';
 import { addAutomaticArchive, settleAutomaticArchive } from '#features/transfer/cli/automatic-archive.ts';
 import { runTransfer } from '#features/transfer/cli/run-transfer.ts';
-import { parseCliArguments } from '#hosts/cli/command-line.ts';
+import { parseCliArguments } from '#test/support/command-line.ts';
 import { posixTest } from '#test/support/platform.ts';
 import { createSeededRandom, FakeTransferEnsemble } from '#test/unit/core/transfer/engine-helpers.ts';
 

@@ -2,7 +2,7 @@ import { mkdtempSync, readdirSync, rmSync, existsSync, writeFileSync } from 'nod
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterEach, beforeEach, describe, expect, test } from 'vitest';
-import { parseCliArguments } from '#hosts/cli/command-line.ts';
+import { parseCliArguments } from '#test/support/command-line.ts';
 import { runTransfer, type TransferCliRunOptions } from '#features/transfer/cli/run-transfer.ts';
 import { installNodeUtf8Codec } from '#platform/runtime/node-text.ts';
 import { pickFreePort } from '#test/support/ports.ts';

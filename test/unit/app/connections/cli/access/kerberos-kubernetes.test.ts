@@ -1,7 +1,7 @@
 /** Tests the command-line options for Kerberos and Kubernetes. */
 
 import { expect, test } from 'vitest';
-import { parseCliArguments } from '#hosts/cli/command-line.ts';
+import { parseCliArguments } from '#test/support/command-line.ts';
 import { openTransferJobFolder } from '#features/transfer/cli/job-folder.ts';
 import type { TransferCommand } from '#features/transfer/cli/parsed-command.ts';
 import { removeTemporaryDirectory, createTemporaryDirectory } from '#test/support/process-guard.ts';

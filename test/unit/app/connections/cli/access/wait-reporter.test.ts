@@ -7,7 +7,7 @@ import { Emitter } from '#core/base/emitter.ts';
 import { silentLogger } from '#core/base/logger.ts';
 import type { ClientState, CompletedRequestRecord } from '#core/client/api.ts';
 import { startPrintingWaitStatus } from '#app/connections/cli/access/wait-reporter.ts';
-import { parseCliArguments } from '#hosts/cli/command-line.ts';
+import { parseCliArguments } from '#test/support/command-line.ts';
 import { runDemoCommand } from '#features/local-ensemble/cli/demo/run-demo.ts';
 import { runSessionsCommand } from '#features/sessions/cli/run-query.ts';
 import { ErrorCode } from '#core/model/error-code.ts';

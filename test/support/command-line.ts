@@ -1,0 +1,10 @@
+/** Loads all CLI commands, so that a test can parse any command line. */
+
+import type { EnvironmentVariables } from '#app/shared/cli/run-context.ts';
+import { parseCliArguments as parseWithSyntaxes, type CliCommand } from '#hosts/cli/command-line.ts';
+import { loadCommands } from '#hosts/cli/features.ts';
+
+export const CLI_SYNTAXES = await loadCommands();
+
+export const parseCliArguments = (args: readonly string[], version: string, env?: EnvironmentVariables): CliCommand =>
+  parseWithSyntaxes(CLI_SYNTAXES, args, version, env);
