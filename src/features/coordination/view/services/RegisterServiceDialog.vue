@@ -156,6 +156,6 @@ async function register(): Promise<boolean> {
     <DetailSection v-if="node" :fields="preview" />
     <NewNodeAclFields v-if="node" :form="aclForm" />
     <p>{{ t('coordination.services.register.afterwards') }}</p>
-    <template v-if="aclForm.hasWarnings.value" #confirm><CreateNodeNotes :form="aclForm" :failure="null" /></template>
+    <template v-if="aclForm.hasWarnings.value" #confirm><CreateNodeNotes :form="aclForm" /></template>
   </FormDialog>
 </template>
