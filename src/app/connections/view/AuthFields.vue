@@ -41,8 +41,8 @@ function getSecretPlaceholder(entry: CredentialsForm): string | undefined {
 </script>
 
 <template>
-  <section class="auth" :aria-label="t('connection.auth')">
-    <p class="caption">{{ t('connection.authCaption') }}</p>
+  <section class="auth stack" :aria-label="t('connection.auth')">
+    <p class="text-note">{{ t('connection.authCaption') }}</p>
     <p v-if="entries.length === 0" class="none">{{ t('connection.authNone') }}</p>
     <div
       v-for="(entry, at) in entries"
@@ -93,15 +93,7 @@ function getSecretPlaceholder(entry: CredentialsForm): string | undefined {
 
 <style scoped>
 .auth {
-  display: flex;
-  flex-direction: column;
   align-items: flex-start;
-  gap: var(--s-2);
-}
-
-.caption {
-  color: var(--text-muted);
-  font-size: var(--text-sm);
 }
 
 .none {

@@ -55,13 +55,13 @@ async function copy(): Promise<void> {
         <span class="name truncate" :title="entry.names.join(', ')">{{
           at === 0 ? entry.subject : t('access.certificate.signedBy', { issuer: entry.subject })
         }}</span>
-        <span class="until numeric">{{ t('access.certificate.until', { date: date(entry.untilMs) }) }}</span>
+        <span class="muted numeric">{{ t('access.certificate.until', { date: date(entry.untilMs) }) }}</span>
       </li>
     </ol>
     <p v-if="serverCertificate" class="fingerprint mono">
       {{ t('access.certificate.fingerprint') }} {{ serverCertificate.fingerprint }}
     </p>
-    <div class="actions">
+    <div class="hstack">
       <Button
         v-if="report.problem !== null && !report.accepted && serverCertificate"
         size="small"
@@ -70,7 +70,7 @@ async function copy(): Promise<void> {
       >
       <Button size="small" @click="copy">{{ t(copied ? 'common.copied' : 'access.certificate.copy') }}</Button>
     </div>
-    <p v-if="report.problem !== null && !report.accepted" class="hint">{{ t('access.certificate.acceptHint') }}</p>
+    <p v-if="report.problem !== null && !report.accepted" class="muted">{{ t('access.certificate.acceptHint') }}</p>
   </section>
 </template>
 
@@ -101,19 +101,9 @@ li:first-child .name {
   font-weight: var(--weight-medium);
 }
 
-.until,
-.hint {
-  color: var(--text-muted);
-}
-
 .fingerprint {
   color: var(--text-muted);
   font-size: var(--text-xs);
   overflow-wrap: anywhere;
-}
-
-.actions {
-  display: flex;
-  gap: var(--s-2);
 }
 </style>

@@ -15,7 +15,7 @@ const model = defineModel<Value>({ required: true });
 <template>
   <section class="setting" :aria-label="label">
     <span class="label" aria-hidden="true">{{ label }}</span>
-    <div class="content">
+    <div class="stack gap-3">
       <RadioGroupRoot v-model="model" class="choices" orientation="horizontal" :aria-label="label">
         <RadioGroupItem v-for="option in options" :key="option.value" class="choice" :value="option.value">{{
           option.label
@@ -37,12 +37,6 @@ const model = defineModel<Value>({ required: true });
 
 .label {
   line-height: var(--control);
-}
-
-.content {
-  display: flex;
-  flex-direction: column;
-  gap: var(--s-3);
 }
 
 .choices {

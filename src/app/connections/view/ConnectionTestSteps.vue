@@ -81,10 +81,10 @@ function formatStepDetail({ said, detail, detailKeyed }: ConnectionTestStep): st
       <li v-if="brief" class="brief" :class="brief.outcome">
         <component :is="icons[brief.outcome]" class="icon" :size="14" aria-hidden="true" />
         <span class="mono truncate" :title="server ?? undefined">{{ server }}</span>
-        <span class="detail truncate">{{
+        <span class="muted truncate">{{
           brief.code ? tryTranslate(`error.${brief.code}`) : t('connection.reached')
         }}</span>
-        <span class="took numeric">{{ duration(brief.tookMs) }}</span>
+        <span class="took muted numeric">{{ duration(brief.tookMs) }}</span>
       </li>
       <template v-else>
         <li v-if="server" role="presentation" class="server mono truncate" :title="server">{{ server }}</li>
@@ -92,11 +92,11 @@ function formatStepDetail({ said, detail, detailKeyed }: ConnectionTestStep): st
           <Spinner v-if="entry.outcome === 'running'" class="icon" :size="13" />
           <component :is="icons[entry.outcome]" v-else class="icon" :size="14" aria-hidden="true" />
           <span class="step">{{ t(`connection.steps.${entry.step}`) }}</span>
-          <span class="detail truncate" :title="formatStepDetail(entry)">{{
+          <span class="muted truncate" :title="formatStepDetail(entry)">{{
             entry.failure ? '' : formatStepDetail(entry)
           }}</span>
           <span class="sr-only">{{ t(`connection.outcomes.${entry.outcome}`) }}</span>
-          <span class="took numeric">{{
+          <span class="took muted numeric">{{
             entry.tookMs === null || entry.outcome === 'skipped' ? '' : duration(entry.tookMs)
           }}</span>
           <ErrorNote
@@ -170,11 +170,6 @@ ol + ol {
 
 .skipped {
   color: var(--text-faint);
-}
-
-.detail,
-.took {
-  color: var(--text-muted);
 }
 
 .took {

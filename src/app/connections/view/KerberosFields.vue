@@ -3,14 +3,16 @@
  * The Kerberos settings of a connection, with the client and server principals that would be used. A user with a ticket
  * and the default principal names needs to fill in nothing.
  */
-import { computed, nextTick, onBeforeUnmount, ref, useTemplateRef, watch, watchEffect } from 'vue';
+import { useEventListener } from '@vueuse/core';
+import { computed, nextTick, ref, useTemplateRef, watch, watchEffect } from 'vue';
 import { useFormat } from '../../shared/view/i18n/use-format.ts';
 import { useText } from '../../shared/view/i18n/use-text.ts';
 import { kerberosAndKubectlQueries } from './stores/access-lookups.ts';
 import LocalPathField from '../../shared/view/components/base/LocalPathField.vue';
 import TextField from '../../shared/view/components/base/TextField.vue';
 import { toKerberosAccessSettings, type KerberosForm } from './access-form.ts';
-import { useRestartableRequest } from './use-restartable-request.ts';
+import { useRequest } from '../../shared/view/base/use-request.ts';
+import type { KerberosIdentity } from '../contract/access-lookups.ts';
 
 const DEFAULT_SERVER_PRINCIPAL = 'zookeeper/_HOST';
 
@@ -37,21 +39,19 @@ async function expand(section: keyof typeof fields): Promise<void> {
   fields[section].value?.focus();
 }
 
-const {
-  result: identity,
-  run,
-  runDebounced,
-} = useRestartableRequest((signal) =>
+const { result: identity, load, loadDebounced } = useRequest<KerberosIdentity>();
+const readIdentity = (signal: AbortSignal) =>
   kerberosAndKubectlQueries.kerberosIdentity(
     { ...toKerberosAccessSettings(form.value), serverPrincipal: null },
     signal,
-  ),
+  );
+watch(
+  () => [form.value.keytab, form.value.principal, form.value.configFile],
+  () => loadDebounced(readIdentity),
 );
-watch(() => [form.value.keytab, form.value.principal, form.value.configFile], runDebounced);
-run();
+void load(readIdentity);
 // Check again when the window regains focus, because the user may have just run kinit.
-window.addEventListener('focus', run);
-onBeforeUnmount(() => window.removeEventListener('focus', run));
+useEventListener('focus', () => load(readIdentity));
 
 const status = computed(() => {
   const { principals: [principal] = [], untilMs = null, problem: identityProblem = null } = identity.value ?? {};

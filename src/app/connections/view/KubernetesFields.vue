@@ -5,7 +5,7 @@
  */
 import { Check, Search } from '@lucide/vue';
 import { computed, shallowRef, useTemplateRef, watch } from 'vue';
-import type { KubeServerGroup } from '../contract/access-lookups.ts';
+import type { KubeContext, KubeServerGroup } from '../contract/access-lookups.ts';
 import { useText } from '../../shared/view/i18n/use-text.ts';
 import { kerberosAndKubectlQueries } from './stores/access-lookups.ts';
 import Button from '../../shared/view/components/base/Button.vue';
@@ -14,7 +14,7 @@ import LocalPathField from '../../shared/view/components/base/LocalPathField.vue
 import Select from '../../shared/view/components/base/Select.vue';
 import TextField from '../../shared/view/components/base/TextField.vue';
 import { toKubernetesAccessSettings, type KubernetesForm } from './access-form.ts';
-import { useRestartableRequest } from './use-restartable-request.ts';
+import { useRequest } from '../../shared/view/base/use-request.ts';
 
 const DEFAULT_KUBECONFIG = '~/.kube/config';
 
@@ -24,12 +24,8 @@ const emit = defineEmits<{ blur: []; servers: [servers: readonly string[]] }>();
 const form = defineModel<KubernetesForm>({ required: true });
 const { t, count } = useText();
 
-const contexts = useRestartableRequest((signal) =>
-  kerberosAndKubectlQueries.kubeContexts({ ...toKubernetesAccessSettings(form.value), namespace: null }, signal),
-);
-const servers = useRestartableRequest((signal) =>
-  kerberosAndKubectlQueries.kubeServers(toKubernetesAccessSettings(form.value), signal),
-);
+const contexts = useRequest<readonly KubeContext[]>();
+const servers = useRequest<readonly KubeServerGroup[]>();
 const selectedServers = shallowRef<KubeServerGroup | null>(null);
 const knownContexts = computed(() => contexts.result.value ?? []);
 const options = computed(() =>
@@ -43,8 +39,16 @@ const failure = computed(() => contexts.failure.value ?? servers.failure.value);
 const answers = useTemplateRef<HTMLElement>('answers');
 watch([servers.result, servers.failure], () => answers.value?.scrollIntoView({ block: 'nearest' }), { flush: 'post' });
 
-contexts.run();
-watch(() => form.value.kubeconfig, contexts.runDebounced);
+const readContexts = (signal: AbortSignal) =>
+  kerberosAndKubectlQueries.kubeContexts({ ...toKubernetesAccessSettings(form.value), namespace: null }, signal);
+const findServers = (signal: AbortSignal) =>
+  kerberosAndKubectlQueries.kubeServers(toKubernetesAccessSettings(form.value), signal);
+
+void contexts.load(readContexts);
+watch(
+  () => form.value.kubeconfig,
+  () => contexts.loadDebounced(readContexts),
+);
 watch(form, servers.clear, { deep: true });
 
 /**
@@ -100,7 +104,7 @@ function formatServersLabel({ kind, name, servers: all }: KubeServerGroup): stri
       :icon="Search"
       :busy="servers.busy.value"
       :disabled="problem !== undefined"
-      @click="servers.run"
+      @click="servers.load(findServers)"
       >{{ t('access.kubernetes.find') }}</Button
     >
     <Button

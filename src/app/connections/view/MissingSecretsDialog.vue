@@ -8,11 +8,9 @@ import { useProfilesStore } from './stores/profiles.ts';
 import { useSecretsStore, type MissingSecretsPrompt } from '../../secrets/view/stores/secrets.ts';
 import Button from '../../shared/view/components/base/Button.vue';
 import Checkbox from '../../shared/view/components/base/Checkbox.vue';
-import Dialog from '../../shared/view/components/base/Dialog.vue';
+import FormDialog from '../../shared/view/components/base/FormDialog.vue';
 import EnvironmentBadge from '../../shared/view/components/base/EnvironmentBadge.vue';
-import ErrorNote from '../../shared/view/components/base/ErrorNote.vue';
 import TextField from '../../shared/view/components/base/TextField.vue';
-import { useRequest } from '../../shared/view/base/use-request.ts';
 
 const { question } = defineProps<{ question: MissingSecretsPrompt }>();
 const { t } = useText();
@@ -30,7 +28,6 @@ watch(locked, (isLocked) => {
 
 const enteredSecrets = reactive<Record<string, string>>({});
 const remember = ref<boolean>(true);
-const { busy, failure, attempt } = useRequest();
 const environment = computed(() => profiles.byId(question.profileId)?.environment);
 const filled = computed(() => question.needs.filter(({ id }) => (enteredSecrets[id] ?? '') !== ''));
 
@@ -41,69 +38,44 @@ function getSecretLabel({ kind, scheme, user }: RequiredSecret): string {
     : t(`connection.secrets.${kind}`);
 }
 
-async function submitSecrets(entries: readonly RequiredSecret[]): Promise<void> {
-  if (busy.value) return;
-  await attempt(async () => {
-    await secrets.submit(new Map(entries.map(({ id }) => [id, enteredSecrets[id] ?? ''])), remember.value);
-  });
-}
-
-function submit(): void {
-  if (filled.value.length > 0) void submitSecrets(filled.value);
-}
+const submitSecrets = (entries: readonly RequiredSecret[]): Promise<void> =>
+  secrets.submit(new Map(entries.map(({ id }) => [id, enteredSecrets[id] ?? ''])), remember.value);
 </script>
 
 <template>
-  <Dialog
-    open
-    persistent
+  <FormDialog
     :width="420"
     :title="t('connection.secrets.title', { name: question.name })"
     :description="t(locked ? 'connection.secrets.locked' : 'connection.secrets.text')"
-    @update:open="secrets.cancel"
+    :submit="t('connection.secrets.connect')"
+    :action="() => submitSecrets(filled)"
+    :disabled="filled.length === 0"
+    @close="secrets.cancel"
   >
     <template v-if="environment" #header><EnvironmentBadge :environment="environment" /></template>
-    <form class="form" @submit.prevent="submit">
-      <TextField
-        v-for="need in question.needs"
-        :key="need.id"
-        :model-value="enteredSecrets[need.id] ?? ''"
-        type="password"
-        :label="getSecretLabel(need)"
-        @update:model-value="enteredSecrets[need.id] = $event"
-      />
-      <p v-if="question.needs.length > 1" class="hint">{{ t('connection.secrets.someHint') }}</p>
-      <Checkbox v-model="remember" :label="t('connection.secrets.keep')" />
-      <ErrorNote v-if="failure" :failure="failure" />
-      <button type="submit" hidden />
-    </form>
-    <template #footer>
+    <TextField
+      v-for="need in question.needs"
+      :key="need.id"
+      :model-value="enteredSecrets[need.id] ?? ''"
+      type="password"
+      :label="getSecretLabel(need)"
+      @update:model-value="enteredSecrets[need.id] = $event"
+    />
+    <p v-if="question.needs.length > 1" class="hint">{{ t('connection.secrets.someHint') }}</p>
+    <Checkbox v-model="remember" :label="t('connection.secrets.keep')" />
+    <template #aside="{ run, blocked }">
       <Button v-if="locked" @click="passwordStorage.isUnlockRequested = true">{{
         t('connection.secrets.unlock')
       }}</Button>
-      <Button class="without" :disabled="busy" @click="submitSecrets([])">{{ t('connection.secrets.without') }}</Button>
-      <Button @click="secrets.cancel">{{ t('common.cancel') }}</Button>
-      <Button variant="primary" :busy="busy" :disabled="filled.length === 0" @click="submit">{{
-        t('connection.secrets.connect')
-      }}</Button>
+      <Button :disabled="blocked" @click="run(() => submitSecrets([]))">{{ t('connection.secrets.without') }}</Button>
     </template>
-  </Dialog>
+  </FormDialog>
 </template>
 
 <style scoped>
-.form {
-  display: flex;
-  flex-direction: column;
-  gap: var(--s-3);
-}
-
 .hint {
   margin-top: calc(-1 * var(--s-1));
   color: var(--text-faint);
   font-size: var(--text-sm);
-}
-
-.without {
-  margin-inline-end: auto;
 }
 </style>

@@ -11,7 +11,7 @@ import { useRoutePromptsStore } from './stores/route-prompts.ts';
 import { useToastsStore } from '../../shared/view/stores/toasts.ts';
 import Button from '../../shared/view/components/base/Button.vue';
 import Checkbox from '../../shared/view/components/base/Checkbox.vue';
-import Dialog from '../../shared/view/components/base/Dialog.vue';
+import FormDialog from '../../shared/view/components/base/FormDialog.vue';
 import TextField from '../../shared/view/components/base/TextField.vue';
 
 const { question } = defineProps<{ question: ConnectionRoutePrompt }>();
@@ -21,7 +21,6 @@ const toasts = useToastsStore();
 const text = ref<string>('');
 const remember = ref<boolean>(false);
 const isRevealed = ref<boolean>(false);
-const busy = ref<boolean>(false);
 
 const needsTextInput = computed(
   () => question.kind !== 'hostKey' && question.kind !== 'confirm' && question.kind !== 'notice',
@@ -33,90 +32,73 @@ const label = computed(() => {
     : question.text;
 });
 
-async function respond(response: string | null): Promise<void> {
-  if (busy.value) return;
-  busy.value = true;
-  try {
-    await routePrompts.answer(question.id, response, remember.value);
-  } catch (thrown) {
-    toasts.showError(t('question.answerFailed'), thrown);
-    busy.value = false;
-  }
+const submitLabel = computed(() => {
+  if (needsTextInput.value) return t('question.go');
+  if (question.kind === 'notice') return undefined;
+  return t(question.kind === 'hostKey' ? 'question.trust' : 'question.yes');
+});
+
+/** Returns false, because the store closes the dialog. Its `close` event cancels the prompt. */
+async function respond(response: string | null): Promise<false> {
+  await routePrompts.answer(question.id, response, remember.value);
+  return false;
+}
+
+function cancel(): void {
+  respond(null).catch((thrown: unknown) => toasts.showError(t('question.answerFailed'), thrown));
 }
 </script>
 
 <template>
-  <Dialog open :title="t(`question.title.${question.kind}`)" :width="480" persistent @update:open="respond(null)">
-    <form id="question-form" class="form" @submit.prevent="respond(text)">
-      <p class="muted">{{ t('question.forWhom', { connection: question.connection, through: question.through }) }}</p>
+  <FormDialog
+    :title="t(`question.title.${question.kind}`)"
+    :submit="submitLabel"
+    :cancel="t('common.cancel')"
+    :action="() => respond(needsTextInput ? text : 'yes')"
+    :failure-title="t('question.answerFailed')"
+    @close="cancel"
+  >
+    <p class="muted">{{ t('question.forWhom', { connection: question.connection, through: question.through }) }}</p>
 
-      <template v-if="question.kind === 'hostKey' && question.fingerprint">
-        <p>
-          {{
-            t('question.hostKeyNew', {
-              about: question.about ?? question.through,
-              keyType: question.fingerprint.keyType,
-            })
-          }}
-        </p>
-        <output class="fingerprint mono selectable">{{ question.fingerprint.value }}</output>
-        <p>{{ t('question.hostKeyMeaning') }}</p>
-        <p class="muted">{{ t('question.hostKeyKept') }}</p>
-      </template>
-
-      <template v-else-if="needsTextInput">
-        <TextField
-          v-model="text"
-          :type="isRevealed ? 'text' : 'password'"
-          :label="label"
-          :problem="question.refused ? t('question.refused') : undefined"
-        />
-        <Checkbox v-if="question.kind === 'code'" v-model="isRevealed" :label="t('question.show')" />
-        <Checkbox
-          v-if="question.canKeep"
-          v-model="remember"
-          :label="t('question.keep')"
-          :hint="t('question.keepHint')"
-        />
-      </template>
-
-      <template v-else>
-        <p v-if="question.kind === 'notice' && question.text.includes('user presence')">{{ t('question.touch') }}</p>
-        <p class="words selectable" :class="{ muted: question.kind === 'notice' }">
-          {{ escapeControlCharacters(question.text) }}
-        </p>
-      </template>
-    </form>
-    <template #footer>
-      <Button @click="respond(null)">{{ t('common.cancel') }}</Button>
-      <Button v-if="question.kind === 'hostKey'" variant="primary" :busy="busy" @click="respond('yes')">{{
-        t('question.trust')
-      }}</Button>
-      <template v-else-if="question.kind === 'confirm'">
-        <Button :disabled="busy" @click="respond('no')">{{ t('question.no') }}</Button>
-        <Button variant="primary" :busy="busy" @click="respond('yes')">{{ t('question.yes') }}</Button>
-      </template>
-      <template v-else-if="needsTextInput">
-        <button type="submit" form="question-form" hidden />
-        <Button variant="primary" :busy="busy" @click="respond(text)">{{ t('question.go') }}</Button>
-      </template>
+    <template v-if="question.kind === 'hostKey' && question.fingerprint">
+      <p>
+        {{
+          t('question.hostKeyNew', {
+            about: question.about ?? question.through,
+            keyType: question.fingerprint.keyType,
+          })
+        }}
+      </p>
+      <output class="fingerprint mono selectable">{{ question.fingerprint.value }}</output>
+      <p>{{ t('question.hostKeyMeaning') }}</p>
+      <p class="muted">{{ t('question.hostKeyKept') }}</p>
     </template>
-  </Dialog>
+
+    <template v-else-if="needsTextInput">
+      <TextField
+        v-model="text"
+        :type="isRevealed ? 'text' : 'password'"
+        :label="label"
+        :problem="question.refused ? t('question.refused') : undefined"
+      />
+      <Checkbox v-if="question.kind === 'code'" v-model="isRevealed" :label="t('question.show')" />
+      <Checkbox v-if="question.canKeep" v-model="remember" :label="t('question.keep')" :hint="t('question.keepHint')" />
+    </template>
+
+    <template v-else>
+      <p v-if="question.kind === 'notice' && question.text.includes('user presence')">{{ t('question.touch') }}</p>
+      <p class="words selectable" :class="{ muted: question.kind === 'notice' }">
+        {{ escapeControlCharacters(question.text) }}
+      </p>
+    </template>
+    <template v-if="question.kind === 'confirm'" #buttons="{ run, blocked }">
+      <Button :disabled="blocked" @click="run(() => respond('no'))">{{ t('question.no') }}</Button>
+    </template>
+  </FormDialog>
 </template>
 
 <style scoped>
-.form {
-  display: flex;
-  flex-direction: column;
-  gap: var(--s-3);
-}
-
-.muted {
-  color: var(--text-muted);
-}
-
-.muted,
-.words {
+p {
   overflow-wrap: anywhere;
 }
 

@@ -3,7 +3,8 @@
  * on the dialog. The text itself never stays in the field, because it may contain passwords.
  */
 
-import { computed, onBeforeUnmount, onMounted, shallowRef, watch } from 'vue';
+import { useEventListener } from '@vueuse/core';
+import { computed, shallowRef, watch } from 'vue';
 import { normalizeConnectString } from '#core/model/connect-string.ts';
 import type { AppConnectionSettings } from '../core/app-config/client-settings.ts';
 import type { AppConfig } from '../core/app-config/parse-app-config.ts';
@@ -148,8 +149,7 @@ export function useDroppedFile(onFile: (file: File) => void, initial: File | und
     onFile(file);
   }
   if (initial !== undefined) onFile(initial);
-  onMounted(() => document.addEventListener('drop', onDrop));
-  onBeforeUnmount(() => document.removeEventListener('drop', onDrop));
+  useEventListener(document, 'drop', onDrop);
 }
 
 /** Reads at most one byte more than the parser accepts, so that a large file is refused quickly. */

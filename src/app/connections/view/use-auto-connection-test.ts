@@ -4,8 +4,9 @@
  * test.
  */
 
-import { computed, onBeforeUnmount, watch, type ComputedRef } from 'vue';
-import type { ConnectionTestStep } from '../contract/connections.ts';
+import { useTimeoutFn } from '@vueuse/core';
+import { computed, watch, type ComputedRef } from 'vue';
+import type { ConnectionTestStep, ProfileDraft } from '../contract/connections.ts';
 import { useText } from '../../shared/view/i18n/use-text.ts';
 import { formToProfileDraft, validateProfileForm, type ProfileForm } from './profile-form.ts';
 import {
@@ -32,12 +33,14 @@ export function useAutoConnectionTest(
   const { t } = useText();
   const initialConnectString = form.connectString;
   const validDraft = computed(() => (validateProfileForm(form).size === 0 ? formToProfileDraft(form) : null));
-  let timer: ReturnType<typeof setTimeout> | undefined;
+  const timer = useTimeoutFn((draft: ProfileDraft) => test.ran.value || test.run(draft), DEBOUNCE_MS, {
+    immediate: false,
+  });
 
   watch(
     () => (validDraft.value === null ? '' : serializeSettingsThatAffectTest(validDraft.value)),
     () => {
-      clearTimeout(timer);
+      timer.stop();
       const draft = validDraft.value;
       test.clearIfOutdated(draft);
       if (
@@ -47,12 +50,9 @@ export function useAutoConnectionTest(
         !isConnectStringComplete(draft.connectString)
       )
         return;
-      timer = setTimeout(() => {
-        if (!test.ran.value) void test.run(draft);
-      }, DEBOUNCE_MS);
+      timer.start(draft);
     },
   );
-  onBeforeUnmount(() => clearTimeout(timer));
 
   return {
     idle: computed(() => {

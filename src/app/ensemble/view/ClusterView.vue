@@ -88,7 +88,7 @@ runWhileOnScreen(
         <span>{{ pollingText }}</span>
       </EnsembleStatusLine>
     </template>
-    <div ref="sections" class="sections">
+    <div ref="sections" class="stack gap-4">
       <MembershipNotices :connection-id="connectionId" />
       <template v-if="state.status">
         <ViewSection :title="t('cluster.members')" :note="membersNote">
@@ -123,12 +123,6 @@ runWhileOnScreen(
 </template>
 
 <style scoped>
-.sections {
-  display: flex;
-  flex-direction: column;
-  gap: var(--s-4);
-}
-
 .columns {
   display: grid;
   grid-template-columns: repeat(auto-fit, minmax(min(480px, 100%), 1fr));

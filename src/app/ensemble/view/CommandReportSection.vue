@@ -48,7 +48,7 @@ const copyOutput = (): Promise<boolean> =>
         </button>
       </template>
     </div>
-    <p v-if="report.state === 'unavailable'" class="note">{{ t('cluster.report.unavailable', { command }) }}</p>
+    <p v-if="report.state === 'unavailable'" class="text-note">{{ t('cluster.report.unavailable', { command }) }}</p>
     <template v-else>
       <FilterField v-if="showsAll" v-model="filter" class="search" :label="t('cluster.report.filter', { command })" />
       <dl v-if="entries.length > 0" class="mono selectable" :class="{ stale: isStale }">
@@ -57,8 +57,10 @@ const copyOutput = (): Promise<boolean> =>
           <dd>{{ escapeControlCharacters(value) }}</dd>
         </div>
       </dl>
-      <p v-else-if="showsAll" class="note">{{ t('common.noMatch') }}</p>
-      <p v-if="showsAll && report.omitted > 0" class="note">{{ count('cluster.report.omitted', report.omitted) }}</p>
+      <p v-else-if="showsAll" class="text-note">{{ t('common.noMatch') }}</p>
+      <p v-if="showsAll && report.omitted > 0" class="text-note">
+        {{ count('cluster.report.omitted', report.omitted) }}
+      </p>
     </template>
   </section>
 </template>
@@ -96,8 +98,7 @@ dl > div {
   overflow-wrap: anywhere;
 }
 
-dt,
-.note {
+dt {
   color: var(--text-muted);
 }
 
@@ -108,9 +109,5 @@ dd {
 
 .stale dd {
   color: var(--text-faint);
-}
-
-.note {
-  font-size: var(--text-sm);
 }
 </style>

@@ -26,7 +26,7 @@ const setting = computed(() => (isKeeper ? 'four_letter_word_white_list' : line)
 </script>
 
 <template>
-  <details class="hint selectable">
+  <details class="text-note selectable">
     <summary>
       <Info :size="14" aria-hidden="true" />
       <span
@@ -44,11 +44,6 @@ const setting = computed(() => (isKeeper ? 'four_letter_word_white_list' : line)
 </template>
 
 <style scoped>
-.hint {
-  color: var(--text-muted);
-  font-size: var(--text-sm);
-}
-
 summary {
   display: flex;
   gap: var(--s-2);
@@ -58,7 +53,6 @@ summary {
 }
 
 summary > svg {
-  flex: none;
   margin-top: 2px;
   color: var(--info);
 }

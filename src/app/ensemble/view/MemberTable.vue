@@ -48,7 +48,7 @@ function moveFocus(event: KeyboardEvent, step: number): void {
 
 <template>
   <div class="frame">
-    <table ref="table" :aria-label="label">
+    <table ref="table" class="plain-table numeric" :aria-label="label">
       <thead class="table-head">
         <tr>
           <th v-for="column in LEADING_COLUMNS" :key="column" scope="col" :class="getColumnClasses(column)">
@@ -149,14 +149,7 @@ function moveFocus(event: KeyboardEvent, step: number): void {
 }
 
 table {
-  width: 100%;
-  font-size: var(--text-sm);
-  font-variant-numeric: tabular-nums;
   white-space: nowrap;
-}
-
-thead {
-  background: var(--bg-sunken);
 }
 
 th,
@@ -177,10 +170,6 @@ tr > :first-child {
 tr > :last-child,
 tr > :nth-last-child(1 of :not(.secondary, .omitted)) {
   padding-inline-end: var(--s-3);
-}
-
-tbody {
-  border-top: 1px solid var(--line);
 }
 
 tbody:hover {

@@ -4,24 +4,17 @@
  * notice that offers a fix.
  */
 import { Info } from '@lucide/vue';
-import { ref } from 'vue';
 import { useText } from '../../shared/view/i18n/use-text.ts';
 import Button from '../../shared/view/components/base/Button.vue';
 import { useMembershipChanges } from './use-membership-changes.ts';
+import { useRequest } from '../../shared/view/base/use-request.ts';
 
 const { connectionId } = defineProps<{ connectionId: string }>();
 const { t } = useText();
 const { changes, unresolvedHostsText, editAddressMappings, saveCurrentServers } = useMembershipChanges(
   () => connectionId,
 );
-const busy = ref<boolean>(false);
-
-async function run(work: () => Promise<void>): Promise<void> {
-  busy.value = true;
-  await work().finally(() => {
-    busy.value = false;
-  });
-}
+const { busy, attempt } = useRequest();
 </script>
 
 <template>
@@ -37,12 +30,12 @@ async function run(work: () => Promise<void>): Promise<void> {
         t('cluster.membership.removed', { servers: changes.removed.join(t('common.list')) })
       }}</template>
     </p>
-    <Button size="small" :busy="busy" @click="run(saveCurrentServers)">{{ t('cluster.membership.update') }}</Button>
+    <Button size="small" :busy="busy" @click="attempt(saveCurrentServers)">{{ t('cluster.membership.update') }}</Button>
   </div>
   <div v-if="unresolvedHostsText" class="notice" role="status">
     <Info :size="14" aria-hidden="true" />
     <p class="selectable">{{ unresolvedHostsText }}</p>
-    <Button size="small" :busy="busy" @click="run(editAddressMappings)">{{
+    <Button size="small" :busy="busy" @click="attempt(editAddressMappings)">{{
       t('cluster.membership.addOverrides')
     }}</Button>
   </div>
@@ -62,7 +55,6 @@ async function run(work: () => Promise<void>): Promise<void> {
 }
 
 .notice > svg {
-  flex: none;
   color: var(--accent);
 }
 

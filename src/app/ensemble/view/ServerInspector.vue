@@ -55,7 +55,7 @@ const readTimeText = computed(() =>
 <template>
   <aside class="inspector" tabindex="0" :aria-label="toRegionLabel(server.address)" @keydown.esc.stop="emit('close')">
     <div class="block">
-      <div class="heading">
+      <div class="hstack">
         <h3 class="truncate selectable">{{ server.name }}</h3>
         <ServerRole v-if="server.isLive" :server="server" />
         <Badge v-else :variant="server.variant">{{ server.stateLabel }}</Badge>
@@ -68,11 +68,11 @@ const readTimeText = computed(() =>
         <dd class="mono">{{ server.address }}</dd>
         <dt>{{ t('cluster.field.zxid') }}</dt>
         <dd class="mono">
-          <span class="parts">{{ formatZxidParts(server) }}</span> {{ formatServerField(server, 'zxid') }}
+          <span class="muted">{{ formatZxidParts(server) }}</span> {{ formatServerField(server, 'zxid') }}
         </dd>
         <template v-for="field in [...OPTIONAL_FIELDS, ...SECONDARY_FIELDS]" :key="field">
           <dt>{{ t(`cluster.field.${field}`) }}</dt>
-          <dd :class="{ warning: isOutlierField(server, field) }" :title="explainServerField(server, field)">
+          <dd :class="{ 'text-warning': isOutlierField(server, field) }" :title="explainServerField(server, field)">
             {{ formatServerField(server, field) }}
           </dd>
           <template v-if="field === 'latency'">
@@ -81,8 +81,8 @@ const readTimeText = computed(() =>
           </template>
         </template>
       </dl>
-      <p v-if="server.lastKnownText" class="warning">{{ server.lastKnownText }}</p>
-      <p v-for="kind in server.outliers" :key="kind" class="warning">{{ t(`cluster.outlier.${kind}`) }}</p>
+      <p v-if="server.lastKnownText" class="text-warning">{{ server.lastKnownText }}</p>
+      <p v-for="kind in server.outliers" :key="kind" class="text-warning">{{ t(`cluster.outlier.${kind}`) }}</p>
     </div>
     <div v-if="failure" class="block"><ErrorNote compact :failure="failure" :title="t('cluster.report.failed')" /></div>
     <template v-if="reports">
@@ -106,7 +106,7 @@ const readTimeText = computed(() =>
           })
         "
       />
-      <p v-if="enabled.length > 0" class="block" :class="isStale ? 'warning' : 'parts'">{{ readTimeText }}</p>
+      <p v-if="enabled.length > 0" class="block" :class="isStale ? 'text-warning' : 'muted'">{{ readTimeText }}</p>
     </template>
     <div v-else-if="!failure" class="block"><LoadingIndicator /></div>
   </aside>
@@ -134,12 +134,6 @@ const readTimeText = computed(() =>
   border-top: 1px solid var(--line);
 }
 
-.heading {
-  display: flex;
-  align-items: center;
-  gap: var(--s-2);
-}
-
 h3 {
   font-size: var(--text-md);
   font-weight: var(--weight-strong);
@@ -158,8 +152,7 @@ dl {
   line-height: var(--row);
 }
 
-dt,
-.parts {
+dt {
   color: var(--text-muted);
 }
 
@@ -171,10 +164,6 @@ dd {
 
 .stale dd {
   color: var(--text-faint);
-}
-
-.warning {
-  color: var(--warning);
 }
 
 /* In a wide group, the pane stays next to the table, so it does not reach the window's edge. */

@@ -1,6 +1,7 @@
 /** Omits columns of a table until it fits its frame. The widths depend on the host names, zxids and language. */
 
-import { nextTick, onMounted, onScopeDispose, shallowRef, type ShallowRef } from 'vue';
+import { useResizeObserver } from '@vueuse/core';
+import { nextTick, onScopeDispose, shallowRef, type ShallowRef } from 'vue';
 
 /**
  * Returns the columns to hide.
@@ -25,16 +26,13 @@ export function useFittingColumns<Column>(
   }
 
   // Resizing the table inside the callback would raise a ResizeObserver loop error.
-  const observer = new ResizeObserver(() => {
-    cancelAnimationFrame(request);
-    request = requestAnimationFrame(() => void fit());
-  });
-  onMounted(() => {
-    for (const element of [table.value, table.value?.parentElement]) if (element) observer.observe(element);
-  });
-  onScopeDispose(() => {
-    observer.disconnect();
-    cancelAnimationFrame(request);
-  });
+  useResizeObserver(
+    () => [table.value, table.value?.parentElement],
+    () => {
+      cancelAnimationFrame(request);
+      request = requestAnimationFrame(() => void fit());
+    },
+  );
+  onScopeDispose(() => cancelAnimationFrame(request));
   return hidden;
 }

@@ -1,12 +1,12 @@
 /** Loads the `conf` and `mntr` output of the server that the Cluster view has selected. */
 
-import { onScopeDispose, ref, shallowRef, watch, type Ref } from 'vue';
+import { ref, watch, type Ref } from 'vue';
 import type { ServerReports } from '../contract/cluster.ts';
 import type { Failure } from '../../shared/contract/shapes.ts';
-import { isCallCancelledError, toUiFailure } from '../../shared/view/stores/backend.ts';
 import { useClusterStore } from './stores/cluster.ts';
 import { useIsOnScreen } from '../../shared/view/components/base/use-is-on-screen.ts';
 import type { DisplayedServer } from './use-displayed-servers.ts';
+import { useRequest } from '../../shared/view/base/use-request.ts';
 
 export interface ServerReportsState {
   readonly reports: Readonly<Ref<ServerReports | null>>;
@@ -26,29 +26,23 @@ export function useServerReports(
 ): ServerReportsState {
   const cluster = useClusterStore();
   const onScreen = useIsOnScreen();
-  const reports = shallowRef<ServerReports | null>(null);
+  const { result: reports, failure, load, cancel } = useRequest<ServerReports>({ keepsResult: true });
   const isStale = ref<boolean>(false);
-  const failure = shallowRef<Failure | null>(null);
-  let running: AbortController | undefined;
 
-  async function read(): Promise<void> {
-    running?.abort();
-    if (!onScreen.value || server().unreached !== undefined) return;
-    running = new AbortController();
-    const { signal } = running;
-    try {
-      const result = await cluster.readServerReports(connectionId, server().address, signal);
-      if (signal.aborted) return;
-      isStale.value = reports.value !== null && hasReply(reports.value) && !hasReply(result);
-      if (!isStale.value) reports.value = result;
-      failure.value = null;
-    } catch (error) {
-      if (!signal.aborted && !isCallCancelledError(error)) failure.value = toUiFailure(error);
-    }
+  async function read(signal: AbortSignal): Promise<ServerReports> {
+    const reply = await cluster.readServerReports(connectionId, server().address, signal);
+    if (signal.aborted) return reply;
+    const previous = reports.value;
+    const kept = previous !== null && hasReply(previous) && !hasReply(reply) ? previous : reply;
+    isStale.value = kept !== reply;
+    return kept;
   }
 
-  watch([onScreen, refreshCount, () => server().state, () => server().latest.role], read, { immediate: true });
-  onScopeDispose(() => running?.abort());
+  watch(
+    [onScreen, refreshCount, () => server().state, () => server().latest.role],
+    () => (onScreen.value && server().unreached === undefined ? load(read) : cancel()),
+    { immediate: true },
+  );
   return { reports, isStale, failure };
 }
 

@@ -3,8 +3,7 @@
 import { ref } from 'vue';
 import { useText } from '../../shared/view/i18n/use-text.ts';
 import { useAppStore } from '../../shared/view/stores/app.ts';
-import Button from '../../shared/view/components/base/Button.vue';
-import Dialog from '../../shared/view/components/base/Dialog.vue';
+import FormDialog from '../../shared/view/components/base/FormDialog.vue';
 
 const emit = defineEmits<{ close: [] }>();
 const { t } = useText();
@@ -19,12 +18,15 @@ app.readDetails().then(
 </script>
 
 <template>
-  <Dialog open :width="520" :title="t('help.about')" :description="t('help.aboutText')" @update:open="emit('close')">
+  <FormDialog
+    :width="520"
+    :title="t('help.about')"
+    :description="t('help.aboutText')"
+    :persistent="false"
+    @close="emit('close')"
+  >
     <p class="details mono selectable">{{ details }}</p>
-    <template #footer>
-      <Button @click="emit('close')">{{ t('common.close') }}</Button>
-    </template>
-  </Dialog>
+  </FormDialog>
 </template>
 
 <style scoped>

@@ -1,15 +1,17 @@
 <script setup lang="ts">
 /** Shows the manual that is installed with the desktop app. It needs no network. */
-import { nextTick, shallowRef, useTemplateRef, type VNodeChild } from 'vue';
-import type { Failure } from '../../shared/contract/shapes.ts';
+import { computed, nextTick, useTemplateRef, type VNodeChild } from 'vue';
 import { useText } from '../../shared/view/i18n/use-text.ts';
 import { useAppStore } from '../../shared/view/stores/app.ts';
-import { toUiFailure } from '../../shared/view/stores/backend.ts';
 import Button from '../../shared/view/components/base/Button.vue';
 import Dialog from '../../shared/view/components/base/Dialog.vue';
 import ErrorNote from '../../shared/view/components/base/ErrorNote.vue';
 import type { ManualPageLocation } from './manual-links.ts';
 import { renderMarkdown } from './render-markdown.ts';
+import { useRequest } from '../../shared/view/base/use-request.ts';
+
+/** The navigation history. The last entry is the current location. */
+type Trail = readonly ManualPageLocation[];
 
 const CONTENTS: ManualPageLocation = { page: 'README', anchor: '' };
 
@@ -17,21 +19,12 @@ const emit = defineEmits<{ close: [] }>();
 const { t } = useText();
 const app = useAppStore();
 const article = useTemplateRef<HTMLElement>('article');
-const markdown = shallowRef<string>('');
-const failure = shallowRef<Failure | null>(null);
-/** The navigation history. The last entry is the current location. */
-const trail = shallowRef<readonly ManualPageLocation[]>([]);
+const { result, failure, load } = useRequest<{ markdown: string; trail: Trail }>({ keepsResult: true });
+const trail = computed(() => result.value?.trail ?? []);
 
-async function show(next: readonly ManualPageLocation[]): Promise<void> {
+async function show(next: Trail): Promise<void> {
   const { page, anchor } = next.at(-1) ?? CONTENTS;
-  try {
-    markdown.value = await app.readManualPage(page);
-  } catch (thrown) {
-    failure.value = toUiFailure(thrown);
-    return;
-  }
-  failure.value = null;
-  trail.value = next;
+  if (!(await load(async () => ({ markdown: await app.readManualPage(page), trail: next })))) return;
   await nextTick();
   article.value?.focus();
   article.value?.scrollTo(0, 0);
@@ -43,13 +36,13 @@ function navigate(location: ManualPageLocation): void {
 }
 
 const ManualPage = (): VNodeChild =>
-  renderMarkdown(markdown.value, { page: (trail.value.at(-1) ?? CONTENTS).page, navigate });
+  renderMarkdown(result.value?.markdown ?? '', { page: (trail.value.at(-1) ?? CONTENTS).page, navigate });
 
 void show([CONTENTS]);
 </script>
 
 <template>
-  <Dialog open :width="920" :title="t('help.manual')" @update:open="emit('close')">
+  <Dialog :width="920" :title="t('help.manual')" @close="emit('close')">
     <ErrorNote v-if="failure" :failure="failure" />
     <article ref="article" class="manual selectable" lang="en" tabindex="0" data-first><ManualPage /></article>
     <template #footer>
@@ -103,7 +96,6 @@ void show([CONTENTS]);
 
 .manual :deep(table) {
   width: 100%;
-  border-collapse: collapse;
 }
 
 .manual :deep(:is(th, td)) {

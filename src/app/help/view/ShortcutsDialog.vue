@@ -5,8 +5,7 @@ import { adaptShortcutsToPlatform, listKeyBindings, formatShortcut } from '../..
 import { getCommandLabelKey, type CommandId } from '../../shared/view/i18n/command-name.ts';
 import { useText } from '../../shared/view/i18n/use-text.ts';
 import { isMac } from '../../shared/view/stores/commands.ts';
-import Button from '../../shared/view/components/base/Button.vue';
-import Dialog from '../../shared/view/components/base/Dialog.vue';
+import FormDialog from '../../shared/view/components/base/FormDialog.vue';
 import { listConnectionViews } from '../../shared/view/base/views.ts';
 
 const emit = defineEmits<{ close: [] }>();
@@ -32,7 +31,7 @@ const sections = computed(() =>
 </script>
 
 <template>
-  <Dialog open :width="560" :title="t('help.shortcuts')" @update:open="emit('close')">
+  <FormDialog :width="560" :title="t('help.shortcuts')" :persistent="false" @close="emit('close')">
     <table v-for="section in sections" :key="section.title" class="selectable" tabindex="0" data-first>
       <caption class="part-title">
         {{
@@ -48,27 +47,17 @@ const sections = computed(() =>
         </tr>
       </tbody>
     </table>
-    <template #footer>
-      <Button @click="emit('close')">{{ t('common.close') }}</Button>
-    </template>
-  </Dialog>
+  </FormDialog>
 </template>
 
 <style scoped>
 table {
   width: 100%;
-  margin-bottom: var(--s-3);
-  border-collapse: collapse;
   outline: none;
 }
 
-caption,
-th {
+caption {
   text-align: start;
-}
-
-th {
-  font-weight: inherit;
 }
 
 tr {

@@ -8,12 +8,9 @@ import { computed, ref } from 'vue';
 import type { SecretStorageState } from '../contract/secrets.ts';
 import { useText } from '../../shared/view/i18n/use-text.ts';
 import { usePasswordStorageStore } from './stores/password-storage.ts';
-import Button from '../../shared/view/components/base/Button.vue';
 import Checkbox from '../../shared/view/components/base/Checkbox.vue';
-import Dialog from '../../shared/view/components/base/Dialog.vue';
-import ErrorNote from '../../shared/view/components/base/ErrorNote.vue';
+import FormDialog from '../../shared/view/components/base/FormDialog.vue';
 import TextField from '../../shared/view/components/base/TextField.vue';
-import { useRequest } from '../../shared/view/base/use-request.ts';
 
 const { state } = defineProps<{ state: SecretStorageState }>();
 const emit = defineEmits<{ close: [] }>();
@@ -25,7 +22,6 @@ const currentPassphrase = ref<string>('');
 const passphrase = ref<string>('');
 const repeated = ref<string>('');
 const startOver = ref<boolean>(false);
-const { busy, failure, attempt } = useRequest();
 
 const hasPassphrase = computed(() => state.kind === 'passphrase' && state.isConfigured);
 const isMismatch = computed(
@@ -36,97 +32,74 @@ const isValid = computed(() => {
   return kind.value !== 'passphrase' || (passphrase.value !== '' && repeated.value === passphrase.value);
 });
 
-async function save(): Promise<void> {
-  if (busy.value || !isValid.value) return;
-  await attempt(async () => {
-    await passwordStorage.changeStorage({
-      kind: kind.value,
-      ...(kind.value === 'passphrase' ? { passphrase: passphrase.value } : {}),
-      ...(hasPassphrase.value && !startOver.value ? { current: currentPassphrase.value } : {}),
-      discardExisting: startOver.value,
-    });
-    emit('close');
+const save = (): Promise<void> =>
+  passwordStorage.changeStorage({
+    kind: kind.value,
+    ...(kind.value === 'passphrase' ? { passphrase: passphrase.value } : {}),
+    ...(hasPassphrase.value && !startOver.value ? { current: currentPassphrase.value } : {}),
+    discardExisting: startOver.value,
   });
-}
 </script>
 
 <template>
-  <Dialog
-    open
-    persistent
+  <FormDialog
+    v-slot="{ busy }"
     :width="460"
     :title="t('passwords.title')"
     :description="t('passwords.text')"
-    @update:open="busy || emit('close')"
+    :submit="t('common.save')"
+    :action="save"
+    :disabled="!isValid"
+    :failure-title="t('passwords.keepFailed')"
+    @close="emit('close')"
   >
-    <form id="keep-secrets" class="form" @submit.prevent="save">
-      <RadioGroupRoot v-model="kind" class="kinds" :aria-label="t('passwords.title')" :disabled="busy">
-        <RadioGroupItem
-          v-for="each in kinds"
-          :key="each"
-          class="kind"
-          :value="each"
-          :disabled="each === 'keychain' && state.keychainProblem !== null"
-        >
-          <span class="name">{{ t(`passwords.kinds.${each}`) }}</span>
-          <span class="what">{{
-            each === 'keychain' && state.keychainProblem
-              ? t('passwords.noKeychain', {
-                  why: translateBackend(state.keychainProblemKeyed ?? state.keychainProblem),
-                })
-              : t(`passwords.hints.${each}`)
-          }}</span>
-        </RadioGroupItem>
-      </RadioGroupRoot>
-      <template v-if="hasPassphrase">
-        <TextField
-          v-model="currentPassphrase"
-          type="password"
-          :label="t('passwords.current')"
-          :disabled="busy || startOver"
-        />
-        <Checkbox v-model="startOver" :label="t('passwords.startOver')" :hint="t('passwords.startOverHint')" />
-      </template>
-      <div v-if="kind === 'passphrase'" class="pair">
-        <TextField v-model="passphrase" type="password" :label="t('passwords.new')" :disabled="busy" />
-        <TextField
-          v-model="repeated"
-          type="password"
-          :label="t('passwords.repeat')"
-          :disabled="busy"
-          :problem="isMismatch ? t('passwords.differs') : undefined"
-        />
-      </div>
-    </form>
-    <ErrorNote v-if="failure" class="failure" :failure="failure" :title="t('passwords.keepFailed')" />
-    <template #footer>
-      <Button :disabled="busy" @click="emit('close')">{{ t('common.cancel') }}</Button>
-      <Button variant="primary" type="submit" form="keep-secrets" :busy="busy" :disabled="!isValid">{{
-        t('common.save')
-      }}</Button>
+    <RadioGroupRoot v-model="kind" class="stack gap-1" :aria-label="t('passwords.title')" :disabled="busy">
+      <RadioGroupItem
+        v-for="each in kinds"
+        :key="each"
+        class="kind"
+        :value="each"
+        :disabled="each === 'keychain' && state.keychainProblem !== null"
+      >
+        <span class="name">{{ t(`passwords.kinds.${each}`) }}</span>
+        <span class="text-note">{{
+          each === 'keychain' && state.keychainProblem
+            ? t('passwords.noKeychain', {
+                why: translateBackend(state.keychainProblemKeyed ?? state.keychainProblem),
+              })
+            : t(`passwords.hints.${each}`)
+        }}</span>
+      </RadioGroupItem>
+    </RadioGroupRoot>
+    <template v-if="hasPassphrase">
+      <TextField
+        v-model="currentPassphrase"
+        type="password"
+        :label="t('passwords.current')"
+        :disabled="busy || startOver"
+      />
+      <Checkbox v-model="startOver" :label="t('passwords.startOver')" :hint="t('passwords.startOverHint')" />
     </template>
-  </Dialog>
+    <div v-if="kind === 'passphrase'" class="pair">
+      <TextField v-model="passphrase" type="password" :label="t('passwords.new')" :disabled="busy" />
+      <TextField
+        v-model="repeated"
+        type="password"
+        :label="t('passwords.repeat')"
+        :disabled="busy"
+        :problem="isMismatch ? t('passwords.differs') : undefined"
+      />
+    </div>
+  </FormDialog>
 </template>
 
 <style scoped>
-.form,
-.kinds {
-  display: flex;
-  flex-direction: column;
-  gap: var(--s-3);
-}
-
-.kinds {
-  gap: var(--s-1);
-}
-
 .kind {
   display: flex;
   flex-direction: column;
   padding: var(--s-2) var(--s-3);
   border: 1px solid var(--line);
   border-radius: var(--radius-m);
-  text-align: start;
 }
 
 .kind:hover:not(:disabled) {
@@ -142,11 +115,6 @@ async function save(): Promise<void> {
   font-weight: var(--weight-medium);
 }
 
-.what {
-  color: var(--text-muted);
-  font-size: var(--text-sm);
-}
-
 .kind:disabled .name {
   color: var(--text-faint);
 }
@@ -155,9 +123,5 @@ async function save(): Promise<void> {
   display: grid;
   grid-template-columns: 1fr 1fr;
   gap: var(--s-3);
-}
-
-.failure {
-  margin-top: var(--s-3);
 }
 </style>

@@ -10,18 +10,13 @@ const location = computed(() => passwordStorage.state?.location);
 </script>
 
 <template>
-  <p v-if="location" class="location">
+  <p v-if="location" class="text-note">
     {{ t(`passwords.kept.${location}`) }}
     <button type="button" @click="passwordStorage.isChoosingStorage = true">{{ t('passwords.change') }}</button>
   </p>
 </template>
 
 <style scoped>
-.location {
-  color: var(--text-muted);
-  font-size: var(--text-sm);
-}
-
 button {
   color: var(--accent);
 }

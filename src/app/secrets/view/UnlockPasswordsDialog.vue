@@ -4,78 +4,59 @@
  * without them.
  */
 import { ref } from 'vue';
-import type { Failure } from '../../shared/contract/shapes.ts';
 import { useText } from '../../shared/view/i18n/use-text.ts';
 import { toUiFailure } from '../../shared/view/stores/backend.ts';
 import { usePasswordStorageStore } from './stores/password-storage.ts';
 import Button from '../../shared/view/components/base/Button.vue';
-import Dialog from '../../shared/view/components/base/Dialog.vue';
-import ErrorNote from '../../shared/view/components/base/ErrorNote.vue';
+import FormDialog from '../../shared/view/components/base/FormDialog.vue';
 import TextField from '../../shared/view/components/base/TextField.vue';
+import { useRequest } from '../../shared/view/base/use-request.ts';
 
 const { t } = useText();
 const passwordStorage = usePasswordStorageStore();
 const enteredPassphrase = ref<string>('');
-const busy = ref<boolean>(false);
-const failure = ref<Failure | null>(null);
 const isWrongPassphrase = ref<boolean>(false);
+const { failure, attempt } = useRequest();
 
-async function unlock(passphrase: string | null): Promise<void> {
-  if (busy.value || passphrase === '') return;
-  busy.value = true;
-  failure.value = null;
+/** Returns false, because the store closes the dialog. Its `close` event means "Not now". */
+async function unlock(): Promise<false> {
   isWrongPassphrase.value = false;
-  try {
-    await passwordStorage.unlock(passphrase);
-  } catch (thrown) {
-    const error = toUiFailure(thrown);
-    if (error.code === 'WrongPassphrase') isWrongPassphrase.value = true;
-    else failure.value = error;
-  } finally {
-    busy.value = false;
-  }
+  await passwordStorage.unlock(enteredPassphrase.value).catch((thrown: unknown) => {
+    if (toUiFailure(thrown).code !== 'WrongPassphrase') throw thrown;
+    isWrongPassphrase.value = true;
+  });
+  return false;
 }
+
+const stayLocked = (): Promise<boolean> => attempt(() => passwordStorage.unlock(null));
 
 function onPassphraseForgotten(): void {
   passwordStorage.isChoosingStorage = true;
-  void unlock(null);
+  void stayLocked();
 }
 </script>
 
 <template>
-  <Dialog
-    open
-    persistent
+  <FormDialog
     :width="420"
     :title="t('passwords.unlockTitle')"
     :description="t('passwords.unlockText')"
-    @update:open="unlock(null)"
+    :submit="t('passwords.unlock')"
+    :cancel="t('passwords.notNow')"
+    :action="unlock"
+    :disabled="enteredPassphrase === ''"
+    :failure="failure"
+    :failure-title="t('passwords.unlockFailed')"
+    @close="stayLocked"
   >
-    <form id="unlock-secrets" @submit.prevent="unlock(enteredPassphrase)">
-      <TextField
-        v-model="enteredPassphrase"
-        type="password"
-        :label="t('passwords.passphrase')"
-        :problem="isWrongPassphrase ? t('passwords.wrong') : undefined"
-      />
-    </form>
-    <ErrorNote v-if="failure" class="failure" :failure="failure" :title="t('passwords.unlockFailed')" />
-    <template #footer>
-      <Button class="left" variant="ghost" @click="onPassphraseForgotten">{{ t('passwords.forgotten') }}</Button>
-      <Button :disabled="busy" @click="unlock(null)">{{ t('passwords.notNow') }}</Button>
-      <Button variant="primary" type="submit" form="unlock-secrets" :busy="busy" :disabled="enteredPassphrase === ''">{{
-        t('passwords.unlock')
-      }}</Button>
+    <TextField
+      v-model="enteredPassphrase"
+      type="password"
+      :label="t('passwords.passphrase')"
+      :problem="isWrongPassphrase ? t('passwords.wrong') : undefined"
+    />
+    <template #aside="{ blocked }">
+      <Button variant="ghost" :disabled="blocked" @click="onPassphraseForgotten">{{ t('passwords.forgotten') }}</Button>
     </template>
-  </Dialog>
+  </FormDialog>
 </template>
-
-<style scoped>
-.left {
-  margin-inline-end: auto;
-}
-
-.failure {
-  margin-top: var(--s-3);
-}
-</style>

@@ -4,12 +4,9 @@ import { computed, ref } from 'vue';
 import { usePathValidator } from '../../shared/view/i18n/use-path-validator.ts';
 import { useText } from '../../shared/view/i18n/use-text.ts';
 import { useWatchesStore, type UserWatchKind } from './stores/watches.ts';
-import Button from '../../shared/view/components/base/Button.vue';
-import Dialog from '../../shared/view/components/base/Dialog.vue';
-import ErrorNote from '../../shared/view/components/base/ErrorNote.vue';
+import FormDialog from '../../shared/view/components/base/FormDialog.vue';
 import FormField from '../../shared/view/components/base/FormField.vue';
 import Select from '../../shared/view/components/base/Select.vue';
-import { useRequest } from '../../shared/view/base/use-request.ts';
 import NodePathField from '../../tree/view/path-field/NodePathField.vue';
 
 const MODES = ['recursive', 'persistent', 'data', 'children', 'exists'] as const satisfies readonly UserWatchKind[];
@@ -19,26 +16,24 @@ const emit = defineEmits<{ close: [] }>();
 const { t } = useText();
 const watches = useWatchesStore();
 const findPathProblem = usePathValidator();
-const { busy, failure, attempt } = useRequest();
 
-const open = computed({ get: () => true, set: (next) => next || emit('close') });
 const path = ref<string>(initialPath);
 const kind = ref<UserWatchKind>('recursive');
 const options = computed(() => MODES.map((value) => ({ value, label: t(`watches.modes.${value}`) })));
 const problem = computed(() => findPathProblem(path.value) ?? undefined);
-
-async function add(): Promise<void> {
-  if (busy.value || problem.value !== undefined) return;
-  await attempt(async () => {
-    await watches.add(connectionId, path.value, kind.value);
-    emit('close');
-  });
-}
 </script>
 
 <template>
-  <Dialog v-model:open="open" persistent :title="t('watches.add.title')" :width="520">
-    <form class="form" @submit.prevent="add">
+  <FormDialog
+    :width="520"
+    :title="t('watches.add.title')"
+    :submit="t('watches.add.title')"
+    :action="() => watches.add(connectionId, path, kind)"
+    :disabled="problem !== undefined"
+    :failure-title="t('watches.addFailed')"
+    @close="emit('close')"
+  >
+    <div class="fields stack gap-3">
       <FormField :label="t('common.path')" :problem="problem">
         <NodePathField keep :connection-id="connectionId" :path="path" :label="t('common.path')" @go="path = $event" />
       </FormField>
@@ -48,22 +43,12 @@ async function add(): Promise<void> {
         :options="options"
         :hint="t(`watches.modeHints.${kind}`)"
       />
-      <ErrorNote v-if="failure" :failure="failure" :title="t('watches.addFailed')" />
-    </form>
-    <template #footer>
-      <Button @click="emit('close')">{{ t('common.cancel') }}</Button>
-      <Button variant="primary" :busy="busy" :disabled="problem !== undefined" @click="add">{{
-        t('watches.add.title')
-      }}</Button>
-    </template>
-  </Dialog>
+    </div>
+  </FormDialog>
 </template>
 
 <style scoped>
-.form {
-  display: flex;
-  flex-direction: column;
-  gap: var(--s-3);
+.fields {
   min-height: 160px;
 }
 </style>

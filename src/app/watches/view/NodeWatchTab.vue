@@ -84,10 +84,6 @@ Promise.all([store.track(connectionId), feed.track(connectionId)]).catch((thrown
   margin-bottom: var(--s-2);
 }
 
-.muted {
-  color: var(--text-muted);
-}
-
 .recent {
   display: flex;
   flex: 1 0 180px;

@@ -101,7 +101,9 @@ requests
     />
     <footer v-if="totals.requests > 0" class="totals view-footer numeric">
       <span>{{ count('panels.requestsPanel.totals', totals.requests) }}</span>
-      <span v-if="totals.failed > 0" class="failed">{{ count('panels.requestsPanel.failed', totals.failed) }}</span>
+      <span v-if="totals.failed > 0" class="text-danger">{{
+        count('panels.requestsPanel.failed', totals.failed)
+      }}</span>
       <span>{{ t('panels.requestsPanel.bytes', { out: bytes(totals.bytesOut), in: bytes(totals.bytesIn) }) }}</span>
       <span v-if="totals.averageMs !== null">{{
         t('panels.requestsPanel.average', { time: duration(totals.averageMs) })
@@ -137,10 +139,6 @@ requests
 
 .list {
   flex: 1;
-}
-
-.failed {
-  color: var(--danger);
 }
 </style>
 

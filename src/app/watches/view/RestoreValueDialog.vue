@@ -43,7 +43,6 @@ const access = useZnodeEditRestrictions(
 );
 const { busy, failure, attempt } = useRequest();
 
-const open = computed({ get: () => true, set: (next) => next || emit('close') });
 /** The previewed value. It is null if the znode does not exist, and undefined until it has been read. */
 const current = shallowRef<NodeReadResult | null | undefined>(undefined);
 const hasConflict = ref<boolean>(false);
@@ -109,9 +108,9 @@ void load();
 </script>
 
 <template>
-  <Dialog v-model:open="open" persistent :title="t('watches.restore.title', { path })" :width="860">
-    <div class="body">
-      <p class="target">
+  <Dialog persistent :title="t('watches.restore.title', { path })" :width="860" @close="emit('close')">
+    <div class="body stack gap-3">
+      <p class="hstack">
         <ConnectionBadge :connection-id="connectionId" />
         {{ t(current === null ? 'watches.restore.createText' : 'watches.restore.text') }}
       </p>
@@ -148,15 +147,5 @@ void load();
 <style scoped>
 .body {
   --diff-max-height: 40vh;
-
-  display: flex;
-  flex-direction: column;
-  gap: var(--s-3);
-}
-
-.target {
-  display: flex;
-  align-items: center;
-  gap: var(--s-2);
 }
 </style>

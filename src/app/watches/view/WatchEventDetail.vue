@@ -1,6 +1,7 @@
 <script setup lang="ts">
 /** The expanded part of an event row: the diff and its actions. It reports its height to the virtual list. */
-import { computed, onBeforeUnmount, onMounted, useTemplateRef } from 'vue';
+import { useResizeObserver } from '@vueuse/core';
+import { computed, useTemplateRef } from 'vue';
 import { useText } from '../../shared/view/i18n/use-text.ts';
 import type { EventFeedEntry } from './stores/feed.ts';
 import { describeMissingValue } from './event-text.ts';
@@ -25,9 +26,7 @@ const after = computed(() => ({
 }));
 
 // The height is 0 while the tab is hidden.
-const observer = new ResizeObserver(() => root.value?.offsetHeight && emit('resize', root.value.offsetHeight));
-onMounted(() => root.value && observer.observe(root.value));
-onBeforeUnmount(() => observer.disconnect());
+useResizeObserver(root, () => root.value?.offsetHeight && emit('resize', root.value.offsetHeight));
 </script>
 
 <template>

@@ -175,7 +175,6 @@ watch(
 }
 
 .gap svg {
-  flex: none;
   color: var(--warning);
 }
 

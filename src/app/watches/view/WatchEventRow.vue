@@ -125,10 +125,6 @@ const timeTitle = computed(
   min-width: 0;
 }
 
-svg {
-  flex: none;
-}
-
 .time {
   gap: 0;
 }

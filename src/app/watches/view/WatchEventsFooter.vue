@@ -40,10 +40,6 @@ const warning = computed(() => {
   font-size: var(--text-xs);
 }
 
-svg {
-  flex: none;
-}
-
 .warning {
   color: var(--warning);
 }

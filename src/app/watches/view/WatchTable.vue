@@ -50,7 +50,7 @@ const restart = ({ path, kind }: UserWatchStatus): Promise<void> =>
 
 <template>
   <div class="frame">
-    <table :aria-label="t('watches.yours')">
+    <table class="plain-table numeric" :aria-label="t('watches.yours')">
       <thead class="table-head">
         <tr>
           <th v-for="column in COLUMNS" :key="column" scope="col" :class="column">
@@ -113,29 +113,14 @@ const restart = ({ path, kind }: UserWatchStatus): Promise<void> =>
   container: watches / inline-size;
 }
 
-table {
-  width: 100%;
-  border-collapse: collapse;
-  font-size: var(--text-sm);
-  font-variant-numeric: tabular-nums;
-}
-
 thead {
   position: sticky;
   top: 0;
-  background: var(--bg-sunken);
-}
-
-tbody {
-  border-top: 1px solid var(--line);
 }
 
 th,
 td {
   height: 26px;
-  padding: 0 var(--s-3);
-  font-weight: inherit;
-  text-align: start;
   white-space: nowrap;
 }
 
@@ -158,7 +143,6 @@ td {
 }
 
 .path svg {
-  flex: none;
   color: var(--accent);
 }
 
@@ -176,7 +160,6 @@ td {
   margin-inline-start: var(--s-3);
 }
 
-.muted,
 .ended,
 .ended svg {
   color: var(--text-muted);

@@ -56,7 +56,7 @@ const resumablePaths = computed(() => store.getResumable(connectionId).map(({ pa
 const isEmpty = computed(() => rows.value.length === 0);
 const isFiltered = computed(() => state.value.text !== '' || state.value.type !== 'all');
 
-const load = (): Promise<void> => loading.attempt(() => store.track(connectionId));
+const load = (): Promise<boolean> => loading.attempt(() => store.track(connectionId));
 
 function dock(): void {
   workbench.showPanel(connectionId, 'feed');

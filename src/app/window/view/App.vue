@@ -1,6 +1,7 @@
 <script setup lang="ts">
 /** The root component: the top bar, the current page, and the dialogs and toasts above them. */
-import { computed, onBeforeUnmount, onMounted, watchEffect } from 'vue';
+import { useEventListener } from '@vueuse/core';
+import { computed, watchEffect } from 'vue';
 import { isCaretMovementKey } from '../../shared/view/base/key-bindings.ts';
 import UiProviders from '../../shared/view/components/base/UiProviders.vue';
 import ToastArea from './ToastArea.vue';
@@ -80,8 +81,7 @@ function onKey(event: KeyboardEvent): void {
     event.preventDefault();
 }
 
-onMounted(() => window.addEventListener('keydown', onKey));
-onBeforeUnmount(() => window.removeEventListener('keydown', onKey));
+useEventListener('keydown', onKey);
 
 useCommandHandler('showPalette', () => dialogs.open({ kind: 'palette' }));
 useCommandHandler('newConnection', () =>

@@ -33,7 +33,7 @@ const isAction = (item: MenuItem): item is MenuAction => item.kind === undefined
   <DropdownMenuSub>
     <DropdownMenuSubTrigger class="menu-item">
       <span v-if="indented" class="indent" />
-      <span class="name">{{ menu.label }}</span>
+      <span class="grow">{{ menu.label }}</span>
       <ChevronRight :size="14" aria-hidden="true" />
     </DropdownMenuSubTrigger>
     <DropdownMenuPortal>
@@ -60,9 +60,5 @@ const isAction = (item: MenuItem): item is MenuAction => item.kind === undefined
 <style scoped>
 .indent {
   width: 14px;
-}
-
-.name {
-  flex: 1;
 }
 </style>

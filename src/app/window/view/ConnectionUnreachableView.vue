@@ -102,7 +102,7 @@ onBeforeUnmount(() => cluster.unsubscribe(connection.connectionId));
         <h2>{{ title }}</h2>
         <p class="selectable">{{ t('workbench.waitingSince', { reason, time: time(connection.sinceMs) }) }}</p>
       </div>
-      <div class="actions">
+      <div class="actions hstack wrap">
         <Button variant="primary" :icon="RotateCw" :busy="busy" @click="reconnectNow">{{
           t('workbench.reconnectNow')
         }}</Button>
@@ -167,9 +167,6 @@ p {
 }
 
 .actions {
-  display: flex;
-  flex-wrap: wrap;
-  gap: var(--s-2);
   margin-top: var(--s-4);
 }
 </style>

@@ -1,6 +1,7 @@
 <script setup lang="ts">
 /** The tab bar of an editor group. A preview tab is in italics, and a dot marks unsaved edits. */
 import { Columns2, Ellipsis, File, X } from '@lucide/vue';
+import { useResizeObserver } from '@vueuse/core';
 import { computed, nextTick, shallowRef, useTemplateRef, watch } from 'vue';
 import { escapeControlCharacters, escapeForDisplay } from '#core/model/display-escape.ts';
 import { formatPathsInText, formatZnodePath } from '#core/values/readable-names.ts';
@@ -90,12 +91,7 @@ const revealActiveTab = (): void => findActiveElement()?.scrollIntoView({ block:
 watch(activeKey, () => void requestAnimationFrame(revealActiveTab), { immediate: true });
 
 // A split or a smaller window narrows the strip, which can hide the active tab.
-watch(strip, (element, _previous, onCleanup) => {
-  if (element === null) return;
-  const observer = new ResizeObserver(revealActiveTab);
-  observer.observe(element);
-  onCleanup(() => observer.disconnect());
-});
+useResizeObserver(strip, revealActiveTab);
 </script>
 
 <template>
@@ -177,10 +173,6 @@ watch(strip, (element, _previous, onCleanup) => {
   height: 100%;
   overflow: auto hidden;
   scrollbar-width: none;
-}
-
-.tab > svg {
-  flex: none;
 }
 
 .tab {

@@ -16,7 +16,7 @@ const { bytes } = useFormat();
   <section class="status status-bar" :aria-label="t('workbench.status')">
     <span class="mono truncate selectable">{{ escapeForDisplay(source.file) }}</span>
     <span class="read-only"><Lock :size="11" aria-hidden="true" />{{ t('common.readOnly') }}</span>
-    <span class="gap" />
+    <span class="grow" />
     <RunningJobsIndicator />
     <span class="numeric">{{ count('file.nodes', source.nodes) }}</span>
     <span class="numeric">{{ bytes(source.bytes) }}</span>
@@ -34,9 +34,5 @@ const { bytes } = useFormat();
   display: flex;
   align-items: center;
   gap: 3px;
-}
-
-.gap {
-  flex: 1;
 }
 </style>

@@ -1,7 +1,7 @@
 <script setup lang="ts">
 /** A banner at the top of a connection that reports a lost, expired or degraded session, with actions to recover. */
 import { CirclePause, FolderX, KeyRound, Settings2, TimerOff, TriangleAlert, Unplug } from '@lucide/vue';
-import { computed, onBeforeUnmount, ref, watch, type Component } from 'vue';
+import { computed, watch, type Component } from 'vue';
 import type { Severity } from '#core/model/severity.ts';
 import { formatZnodePath } from '#core/values/readable-names.ts';
 import type { ConnectionState } from '../../connections/contract/connections.ts';
@@ -20,6 +20,8 @@ import { useHealthTextFormatter } from '../../ensemble/view/status/use-health-te
 import { managedServerProviders } from '../../workbench/view/extensions.ts';
 import { areServerZxidsOlderThanSession } from './servers-behind-session.ts';
 import { useEndSession } from './use-end-session.ts';
+import { useHasLasted } from '../../shared/view/base/use-has-lasted.ts';
+import { useRequest } from '../../shared/view/base/use-request.ts';
 
 /**
  * How long a disconnection must last before the banner appears. The banner shifts the whole layout, so it is not shown
@@ -49,23 +51,8 @@ const managed = computed(() =>
 const areServersBehind = computed(() =>
   areServerZxidsOlderThanSession(connection, cluster.of(connection.connectionId).status?.servers ?? []),
 );
-const busy = ref<boolean>(false);
-
-const showsConnectionLost = ref<boolean>(false);
-let timer: ReturnType<typeof setTimeout> | undefined;
-watch(
-  () => connection.state === 'connecting',
-  (isConnecting) => {
-    clearTimeout(timer);
-    showsConnectionLost.value = false;
-    if (!isConnecting) return;
-    timer = setTimeout(() => {
-      showsConnectionLost.value = true;
-    }, SHOW_LOST_AFTER_MS);
-  },
-  { immediate: true },
-);
-onBeforeUnmount(() => clearTimeout(timer));
+const { busy, attempt } = useRequest();
+const showsConnectionLost = useHasLasted(() => connection.state === 'connecting', SHOW_LOST_AFTER_MS);
 
 /**
  * Whether the client was in read-only mode when it was last connected. The state `connecting` does not reset this flag,
@@ -211,25 +198,15 @@ const outdated = computed(() => connection.state === 'connected' && connection.o
 const chrootMissing = computed(() => connection.state === 'connected' && connection.chrootMissing === true);
 
 async function createChroot(): Promise<void> {
-  busy.value = true;
-  try {
-    await connections.createChroot(connection.connectionId);
-  } catch (thrown) {
-    toasts.showError(
-      t('workbench.chrootFailed', { chroot: escapeForDisplay(connection.chroot) }),
-      thrown,
-      connection.connectionId,
-    );
-  } finally {
-    busy.value = false;
-  }
+  const { connectionId, chroot } = connection;
+  const title = t('workbench.chrootFailed', { chroot: escapeForDisplay(chroot) });
+  await attempt(() =>
+    connections.createChroot(connectionId).catch((error) => toasts.showError(title, error, connectionId)),
+  );
 }
 
-async function reopen(): Promise<void> {
-  busy.value = true;
-  await endSession.renew(connection.connectionId, areServersBehind.value || connection.replaced);
-  busy.value = false;
-}
+const reopen = (): Promise<boolean> =>
+  attempt(() => endSession.renew(connection.connectionId, areServersBehind.value || connection.replaced));
 
 const canReopen = computed(() => ended.value || outdated.value || connection.needsUserAction || areServersBehind.value);
 useCommandHandler(

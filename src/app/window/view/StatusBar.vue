@@ -93,7 +93,7 @@ async function revokeWrites(): Promise<void> {
 
 <template>
   <section class="status status-bar" :class="health" :aria-label="t('workbench.status')">
-    <span class="state" role="status">
+    <span class="state hstack gap-1" role="status">
       <Spinner v-if="health === 'waiting' || health === 'lost'" :size="10" />
       <span v-else class="lamp" :class="health" aria-hidden="true" />
       <Tooltip
@@ -121,7 +121,7 @@ async function revokeWrites(): Promise<void> {
     <button
       v-if="connection.writableUntilMs"
       type="button"
-      class="read-only lifted"
+      class="read-only text-warning"
       :title="t('connection.permit.end')"
       @click="revokeWrites"
     >
@@ -133,7 +133,7 @@ async function revokeWrites(): Promise<void> {
       v-for="{ icon, label, tooltip, run } in warnings"
       :key="label"
       type="button"
-      class="read-only lifted"
+      class="read-only text-warning"
       :title="tooltip"
       @click="run"
     >
@@ -141,7 +141,7 @@ async function revokeWrites(): Promise<void> {
     </button>
     <div class="middle">
       <StatusBarServers v-if="ensemble" :connection-id="connection.connectionId" />
-      <span v-else class="gap" />
+      <span v-else class="grow" />
       <RunningJobsIndicator />
       <span v-if="connection.load.queued > 0">{{ t('workbench.queued', { n: number(connection.load.queued) }) }}</span>
       <span v-if="connection.load.inFlight > 0">{{
@@ -149,7 +149,7 @@ async function revokeWrites(): Promise<void> {
       }}</span>
     </div>
     <span v-if="identities" class="identity mono truncate" :title="t('workbench.identity')">{{ identities }}</span>
-    <span v-if="connection.sessionId !== 0n" class="own">
+    <span v-if="connection.sessionId !== 0n" class="own hstack gap-1">
       {{ t('workbench.ownSession') }}
       <Tooltip :text="sessionDetails" side="top">
         <button type="button" class="session mono" @click="copySessionId">
@@ -167,12 +167,6 @@ async function revokeWrites(): Promise<void> {
 
 .status .mono {
   font-size: var(--text-xs);
-}
-
-.state {
-  display: flex;
-  align-items: center;
-  gap: var(--s-1);
 }
 
 .lamp {
@@ -216,10 +210,6 @@ async function revokeWrites(): Promise<void> {
   gap: 5px;
 }
 
-.lifted {
-  color: var(--warning);
-}
-
 /* Chinese has no space between the state and the preposition. */
 .to:lang(zh) {
   margin-left: calc(-1 * var(--s-1));
@@ -236,10 +226,6 @@ async function revokeWrites(): Promise<void> {
   container: servers / inline-size;
 }
 
-.gap {
-  flex: 1;
-}
-
 button {
   display: flex;
   align-items: center;
@@ -248,12 +234,6 @@ button {
 
 button:hover {
   color: var(--text);
-}
-
-.own {
-  display: flex;
-  align-items: center;
-  gap: var(--s-1);
 }
 
 @media (max-width: 1020px) {

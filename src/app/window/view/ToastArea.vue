@@ -48,7 +48,7 @@ const icons = { info: Info, success: CircleCheck, warning: TriangleAlert, error:
             <span v-if="getConnectionName(toast)" class="of truncate">{{ getConnectionName(toast) }}</span>
             {{ toast.text }}
           </p>
-          <button v-if="toast.action" type="button" class="action" @click="store.runAction(toast.id)">
+          <button v-if="toast.action" type="button" class="link" @click="store.runAction(toast.id)">
             {{ toast.action.label }}
           </button>
         </div>
@@ -143,11 +143,6 @@ const icons = { info: Info, success: CircleCheck, warning: TriangleAlert, error:
 
 .error .icon {
   color: var(--danger);
-}
-
-.action {
-  color: var(--accent);
-  font-weight: var(--weight-medium);
 }
 
 .dismiss {

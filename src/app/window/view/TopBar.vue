@@ -149,12 +149,7 @@ watch(
           @contextmenu="menuTarget = connection.connectionId"
           @auxclick="(event) => event.button === 1 && close(connection)"
         >
-          <CircleStop
-            v-if="healthStore.of(connection.connectionId)?.isStopped"
-            class="file"
-            :size="13"
-            aria-hidden="true"
-          />
+          <CircleStop v-if="healthStore.of(connection.connectionId)?.isStopped" :size="13" aria-hidden="true" />
           <Spinner
             v-else-if="getConnectionHealth(connection) === 'waiting' || getConnectionHealth(connection) === 'lost'"
             :size="9"
@@ -165,7 +160,7 @@ watch(
             :size="12"
             aria-hidden="true"
           />
-          <FileText v-else-if="connection.source" class="file" :size="12" aria-hidden="true" />
+          <FileText v-else-if="connection.source" :size="12" aria-hidden="true" />
           <HealthStatusIcon v-else :severity="healthStore.of(connection.connectionId)?.severity ?? 'unknown'" />
           <span class="name truncate" :class="getConnectionHealth(connection)" :title="connection.name">{{
             connection.name
@@ -217,7 +212,7 @@ watch(
       :keys="commands.getShortcutLabel('newConnection')"
       @click="commands.run('newConnection')"
     />
-    <span class="gap" />
+    <span class="grow" />
     <TitleBarNavigation />
     <IconButton
       v-if="workbench.shownId === null"
@@ -335,12 +330,7 @@ watch(
 }
 
 .unplugged {
-  flex: none;
   color: var(--danger);
-}
-
-.file {
-  flex: none;
 }
 
 .name.ended {
@@ -364,10 +354,6 @@ watch(
 
 .another {
   margin-inline-start: var(--s-1);
-}
-
-.gap {
-  flex: 1;
 }
 
 .location {

@@ -3,7 +3,8 @@
  * itself, a file is only opened for reading, and a dropped folder only opens the import dialog.
  */
 
-import { onBeforeUnmount, onMounted, watch } from 'vue';
+import { useEventListener } from '@vueuse/core';
+import { watch } from 'vue';
 import { joinPath } from '#core/model/znode-path.ts';
 import { getBaseName } from '../../jobs/view/job-display.ts';
 import { useJobsStore } from '../../jobs/view/stores/jobs.ts';
@@ -81,6 +82,5 @@ export function useOpenFileAndLinkHandler(): void {
     else openRequests.addFiles(files);
   }
 
-  onMounted(() => DRAG_EVENTS.forEach((name) => window.addEventListener(name, onDrag)));
-  onBeforeUnmount(() => DRAG_EVENTS.forEach((name) => window.removeEventListener(name, onDrag)));
+  useEventListener([...DRAG_EVENTS], onDrag);
 }

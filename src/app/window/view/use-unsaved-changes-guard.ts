@@ -3,16 +3,12 @@
  * app shows its close confirmation dialog.
  */
 
-import { onBeforeUnmount, onMounted } from 'vue';
+import { useEventListener } from '@vueuse/core';
 import { useUnsavedEditsStore } from '../../explorer/view/stores/unsaved.ts';
 
 export function useUnsavedChangesGuard(): void {
   const unsaved = useUnsavedEditsStore();
-
-  function onBeforeUnload(event: BeforeUnloadEvent): void {
+  useEventListener('beforeunload', (event) => {
     if (unsaved.hasAny()) event.preventDefault();
-  }
-
-  onMounted(() => window.addEventListener('beforeunload', onBeforeUnload));
-  onBeforeUnmount(() => window.removeEventListener('beforeunload', onBeforeUnload));
+  });
 }

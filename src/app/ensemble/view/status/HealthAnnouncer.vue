@@ -4,7 +4,8 @@
  * regions, so each change is announced only once, by this component. States that last only briefly, such as a leader
  * election, are not announced.
  */
-import { computed, onBeforeUnmount, ref, watch } from 'vue';
+import { useTimeoutFn } from '@vueuse/core';
+import { computed, ref, watch } from 'vue';
 import { useText } from '#app/shared/view/i18n/use-text.ts';
 import { useConnectionsStore } from '#app/connections/view/stores/connections.ts';
 import { useEnsembleStatusStore } from '../stores/status-store.ts';
@@ -38,7 +39,6 @@ const currentTexts = computed<ReadonlyMap<string, string>>(() => {
   return texts;
 });
 let announcedTexts = new Map<string, string>();
-let timer: ReturnType<typeof setTimeout> | undefined;
 
 /**
  * Announces each changed health status to screen readers. The first status of an ensemble is not announced, because it
@@ -52,13 +52,10 @@ function announceChanges(): void {
   if (changed.length > 0) announcement.value = changed.map(([, text]) => text).join(t('common.sentences'));
 }
 
+const timer = useTimeoutFn(announceChanges, ANNOUNCE_DEBOUNCE_MS);
 watch(
   () => [...currentTexts.value.values()].join('\n'),
-  () => {
-    clearTimeout(timer);
-    timer = setTimeout(announceChanges, ANNOUNCE_DEBOUNCE_MS);
-  },
-  { immediate: true },
+  () => timer.start(),
 );
 // A change of language changes the texts but not the health, so it is not announced.
 watch(
@@ -68,7 +65,6 @@ watch(
   },
   { flush: 'post' },
 );
-onBeforeUnmount(() => clearTimeout(timer));
 </script>
 
 <template>

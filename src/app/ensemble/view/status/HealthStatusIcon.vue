@@ -16,7 +16,6 @@ const ICONS = { ok: CircleCheck, warning: TriangleAlert, error: CircleAlert, unk
 
 <style scoped>
 .mark {
-  flex: none;
   color: var(--text-faint);
 }
 

@@ -3,6 +3,7 @@
  * where. `ScrollPositionMapper` scales the positions when the rows exceed the maximum height of an element.
  */
 
+import { useResizeObserver } from '@vueuse/core';
 import {
   computed,
   nextTick,
@@ -96,18 +97,9 @@ function useRowOffsets({ count, heights }: VirtualRowsOptions): {
 /** Tracks the height of an element while it is mounted. */
 function useHeight(element: Readonly<Ref<HTMLElement | null>>): Readonly<Ref<number>> {
   const height = ref<number>(400);
-  const observer = new ResizeObserver(() => {
+  useResizeObserver(element, () => {
     height.value = element.value?.clientHeight ?? height.value;
   });
-  watch(
-    element,
-    (now, before) => {
-      if (before) observer.unobserve(before);
-      if (now) observer.observe(now);
-    },
-    { immediate: true, flush: 'post' },
-  );
-  onBeforeUnmount(() => observer.disconnect());
   return height;
 }
 

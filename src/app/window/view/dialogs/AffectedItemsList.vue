@@ -34,8 +34,6 @@ ul {
   padding: var(--s-1) var(--s-2);
   border-radius: var(--radius-m);
   background: var(--bg-sunken);
-  font-size: var(--text-sm);
-  list-style: none;
 }
 
 .more {

@@ -4,11 +4,9 @@ import { ChevronRight, Plug, Square } from '@lucide/vue';
 import { CollapsibleContent, CollapsibleRoot, CollapsibleTrigger } from 'reka-ui';
 import { computed, nextTick, onMounted, reactive, ref, shallowRef, useTemplateRef } from 'vue';
 import type { RequiredSecret, ProfileDraft } from '#app/connections/contract/connections.ts';
-import type { Failure } from '#app/shared/contract/shapes.ts';
 import { validateConnectString } from '#app/connections/view/connect-string.ts';
 import { suggestConnectionName } from '#app/connections/view/default-connection-name.ts';
 import { useText } from '#app/shared/view/i18n/use-text.ts';
-import { toUiFailure } from '#app/shared/view/stores/backend.ts';
 import { useConnectionsStore } from '#app/connections/view/stores/connections.ts';
 import { useProfilesStore } from '#app/connections/view/stores/profiles.ts';
 import { useSecretsStore } from '#app/secrets/view/stores/secrets.ts';
@@ -16,9 +14,8 @@ import { useToastsStore } from '#app/shared/view/stores/toasts.ts';
 import { useWorkbenchStore } from '#app/workbench/view/stores/workbench.ts';
 import Button from '#app/shared/view/components/base/Button.vue';
 import Checkbox from '#app/shared/view/components/base/Checkbox.vue';
-import Dialog from '#app/shared/view/components/base/Dialog.vue';
+import FormDialog from '#app/shared/view/components/base/FormDialog.vue';
 import DiscardChangesDialog from '#app/shared/view/components/base/DiscardChangesDialog.vue';
-import ErrorNote from '#app/shared/view/components/base/ErrorNote.vue';
 import TextField from '#app/shared/view/components/base/TextField.vue';
 import { useEndSession } from '../use-end-session.ts';
 import AccessFields from '#app/connections/view/AccessFields.vue';
@@ -63,8 +60,6 @@ const initialFormJson = JSON.stringify(form);
 const { problems, touched, attempted, problem: getFieldError } = useProfileFieldValidation(form);
 const advanced = ref<boolean>(atAddresses);
 const confirming = ref<boolean>(false);
-const saving = ref<'save' | 'open' | null>(null);
-const saveFailure = shallowRef<Failure | null>(null);
 const test = useConnectionTest();
 const { idle, planned } = useAutoConnectionTest(form, test);
 const connectHint = useConnectStringHint(form, () => draft.id === null);
@@ -76,6 +71,7 @@ const awaitsEnsemble = computed(
 );
 /** Secrets that were saved but are now missing. Without a keychain, they are lost on exit. */
 const missingSecrets = shallowRef<readonly RequiredSecret[]>([]);
+const dialog = useTemplateRef<InstanceType<typeof FormDialog>>('dialog');
 const body = useTemplateRef<HTMLElement>('body');
 const addresses = useTemplateRef<InstanceType<typeof TextField>>('addresses');
 
@@ -116,20 +112,14 @@ async function open(profileId: string): Promise<void> {
   if (existing !== undefined) await endSession.renew(existing.connectionId);
 }
 
-async function save(andOpen: boolean): Promise<void> {
+/** Closes the dialog itself and returns false, because the dialog's `close` event would ask about unsaved changes. */
+async function save(andOpen: boolean): Promise<false> {
   const valid = await validate();
-  if (valid === null) return;
-  saving.value = andOpen ? 'open' : 'save';
-  saveFailure.value = null;
-  try {
-    const saved = await profiles.save(valid);
-    emit('close');
-    if (andOpen) await open(saved.id).catch((thrown: unknown) => toasts.showError(t('start.openFailed'), thrown));
-  } catch (thrown) {
-    saveFailure.value = toUiFailure(thrown);
-  } finally {
-    saving.value = null;
-  }
+  if (valid === null) return false;
+  const saved = await profiles.save(valid);
+  emit('close');
+  if (andOpen) await open(saved.id).catch((thrown: unknown) => toasts.showError(t('start.openFailed'), thrown));
+  return false;
 }
 
 onMounted(async () => {
@@ -142,12 +132,6 @@ onMounted(async () => {
   // The result only affects placeholder texts, so ignore errors. They are reported on connect.
   if (draft.id !== null) missingSecrets.value = await secrets.getRequiredSecrets(draft.id).catch(() => []);
 });
-
-/** Saves the form on Enter in the servers field. A connect string needs no line breaks. */
-function submit(event: KeyboardEvent): void {
-  event.preventDefault();
-  void save(true);
-}
 
 function onServersBlur(): void {
   appConfig.commitField();
@@ -172,16 +156,19 @@ function close(): void {
 </script>
 
 <template>
-  <Dialog
-    open
+  <FormDialog
+    ref="dialog"
     :width="1056"
-    persistent
     :title="form.id === null ? t('connection.newTitle') : t('connection.editTitle')"
-    @update:open="close"
+    :submit="t('connection.saveAndOpen')"
+    :action="() => save(true)"
+    :failure-title="t('start.saveFailed')"
+    @close="close"
   >
     <div class="columns">
-      <form ref="body" class="form" @submit.prevent="save(true)">
-        <div @paste="appConfig.onPaste" @drop="appConfig.onDropText" @keydown.enter="submit">
+      <div ref="body" class="stack gap-4">
+        <!-- Enter in the servers field saves the form, because a connect string needs no line breaks. -->
+        <div @paste="appConfig.onPaste" @drop="appConfig.onDropText" @keydown.enter.prevent="dialog?.submit()">
           <TextField
             v-model="form.connectString"
             mono
@@ -283,9 +270,7 @@ function close(): void {
             />
           </CollapsibleContent>
         </CollapsibleRoot>
-        <ErrorNote v-if="saveFailure" :failure="saveFailure" :title="t('start.saveFailed')" />
-        <button type="submit" hidden />
-      </form>
+      </div>
       <ConnectionTestSteps
         class="test-column"
         :steps="test.steps.value"
@@ -298,22 +283,16 @@ function close(): void {
         @use-tls="form.access.encryption = 'tls'"
       />
     </div>
-    <template #footer>
-      <Button v-if="test.running.value" class="try" :icon="Square" @click="test.stop">{{
-        t('connection.testStop')
-      }}</Button>
-      <Button v-else class="try" :icon="Plug" @click="runTest">{{
+    <template #aside>
+      <Button v-if="test.running.value" :icon="Square" @click="test.stop">{{ t('connection.testStop') }}</Button>
+      <Button v-else :icon="Plug" @click="runTest">{{
         test.ran.value ? t('connection.testAgain') : t('connection.test')
       }}</Button>
-      <Button @click="close">{{ t('common.cancel') }}</Button>
-      <Button :busy="saving === 'save'" :disabled="saving !== null" @click="save(false)">{{
-        t('connection.save')
-      }}</Button>
-      <Button variant="primary" :busy="saving === 'open'" :disabled="saving !== null" @click="save(true)">{{
-        t('connection.saveAndOpen')
-      }}</Button>
     </template>
-  </Dialog>
+    <template #buttons="{ run, blocked }">
+      <Button :disabled="blocked" @click="run(() => save(false))">{{ t('connection.save') }}</Button>
+    </template>
+  </FormDialog>
   <DiscardChangesDialog v-model:open="confirming" @discard="emit('close')" />
 </template>
 
@@ -340,12 +319,6 @@ function close(): void {
   .columns {
     grid-template-columns: minmax(0, 1fr);
   }
-}
-
-.form {
-  display: flex;
-  flex-direction: column;
-  gap: var(--s-4);
 }
 
 .pair {
@@ -381,9 +354,5 @@ function close(): void {
 
 .advanced-toggle .open {
   transform: rotate(90deg);
-}
-
-.try {
-  margin-inline-end: auto;
 }
 </style>

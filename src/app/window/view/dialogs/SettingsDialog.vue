@@ -1,13 +1,12 @@
 <script setup lang="ts">
 /** Edits the app settings, which apply to all connections. */
-import { computed, reactive, ref } from 'vue';
+import { computed, reactive } from 'vue';
 import type { AppSettings } from '#app/shared/contract/app.ts';
 import { languages } from '#app/shared/view/i18n/i18n.ts';
 import { useText } from '#app/shared/view/i18n/use-text.ts';
 import { useAppStore } from '#app/shared/view/stores/app.ts';
-import Button from '#app/shared/view/components/base/Button.vue';
 import Checkbox from '#app/shared/view/components/base/Checkbox.vue';
-import Dialog from '#app/shared/view/components/base/Dialog.vue';
+import FormDialog from '#app/shared/view/components/base/FormDialog.vue';
 import Select from '#app/shared/view/components/base/Select.vue';
 import TextField from '#app/shared/view/components/base/TextField.vue';
 
@@ -24,7 +23,6 @@ const form = reactive({
   wideNodeChildren: String(initial.wideNodeChildren),
   clusterPollMs: String(initial.clusterPollMs),
 });
-const busy = ref<boolean>(false);
 
 const themes = computed(() =>
   (['system', 'light', 'dark'] as const).map((value) => ({ value, label: t(`start.themes.${value}`) })),
@@ -43,57 +41,49 @@ const pollProblem = computed(() =>
 );
 
 async function save(): Promise<void> {
-  if (wideProblem.value !== undefined || pollProblem.value !== undefined) return;
   const next: AppSettings = {
     ...form,
     wideNodeChildren: Number(form.wideNodeChildren),
     clusterPollMs: Number(form.clusterPollMs),
   };
-  busy.value = true;
   await app.updateSettings(next, t('settings.failed'));
-  emit('close');
 }
 </script>
 
 <template>
-  <Dialog open :width="440" :title="t('settings.title')" @update:open="emit('close')">
-    <form id="settings" class="form" @submit.prevent="save">
-      <div class="pair">
-        <Select v-model="form.theme" :label="t('start.theme')" :options="themes" />
-        <Select v-model="form.language" :label="t('start.language')" :options="languageOptions" />
-      </div>
-      <Checkbox v-model="form.comfortable" :label="t('settings.comfortable')" />
-      <Checkbox v-model="form.hideSecrets" :label="t('value.secrets.setting')" :hint="t('value.secrets.settingHint')" />
-      <Checkbox v-model="form.liveRefresh" :label="t('settings.liveRefresh')" :hint="t('settings.liveRefreshHint')" />
-      <TextField
-        v-model="form.wideNodeChildren"
-        mono
-        :label="t('settings.wideNodeChildren')"
-        :hint="t('settings.wideNodeChildrenHint')"
-        :problem="wideProblem"
-      />
-      <TextField
-        v-model="form.clusterPollMs"
-        mono
-        :label="t('settings.clusterPollMs')"
-        :hint="t('settings.clusterPollHint')"
-        :problem="pollProblem"
-      />
-    </form>
-    <template #footer>
-      <Button @click="emit('close')">{{ t('common.cancel') }}</Button>
-      <Button variant="primary" :busy="busy" @click="save">{{ t('common.save') }}</Button>
-    </template>
-  </Dialog>
+  <FormDialog
+    :width="440"
+    :title="t('settings.title')"
+    :submit="t('common.save')"
+    :action="save"
+    :disabled="wideProblem !== undefined || pollProblem !== undefined"
+    @close="emit('close')"
+  >
+    <div class="pair">
+      <Select v-model="form.theme" :label="t('start.theme')" :options="themes" />
+      <Select v-model="form.language" :label="t('start.language')" :options="languageOptions" />
+    </div>
+    <Checkbox v-model="form.comfortable" :label="t('settings.comfortable')" />
+    <Checkbox v-model="form.hideSecrets" :label="t('value.secrets.setting')" :hint="t('value.secrets.settingHint')" />
+    <Checkbox v-model="form.liveRefresh" :label="t('settings.liveRefresh')" :hint="t('settings.liveRefreshHint')" />
+    <TextField
+      v-model="form.wideNodeChildren"
+      mono
+      :label="t('settings.wideNodeChildren')"
+      :hint="t('settings.wideNodeChildrenHint')"
+      :problem="wideProblem"
+    />
+    <TextField
+      v-model="form.clusterPollMs"
+      mono
+      :label="t('settings.clusterPollMs')"
+      :hint="t('settings.clusterPollHint')"
+      :problem="pollProblem"
+    />
+  </FormDialog>
 </template>
 
 <style scoped>
-.form {
-  display: flex;
-  flex-direction: column;
-  gap: var(--s-4);
-}
-
 .pair {
   display: grid;
   grid-template-columns: 1fr 1fr;

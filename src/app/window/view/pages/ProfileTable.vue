@@ -20,7 +20,7 @@ const { t } = useText();
   <table class="profiles">
     <colgroup>
       <col class="c-name" />
-      <col class="c-servers" />
+      <col />
       <col class="c-environment" />
       <col class="c-when" />
       <col class="c-more" />
@@ -63,10 +63,6 @@ const { t } = useText();
 
 .c-name {
   width: 34%;
-}
-
-.c-servers {
-  width: auto;
 }
 
 .c-environment {

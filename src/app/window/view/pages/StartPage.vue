@@ -115,7 +115,7 @@ async function copy(profile: ConnectionProfile): Promise<void> {
       <header>
         <div class="title">
           <h1>{{ t('common.appName') }}</h1>
-          <p>
+          <p class="muted">
             {{ t('start.tagline') }}<span v-if="app.info" class="version">{{ app.info.version }}</span>
           </p>
         </div>
@@ -231,10 +231,6 @@ h1 {
   font-size: var(--text-lg);
   font-weight: var(--weight-strong);
   line-height: var(--line-tight);
-}
-
-.title p {
-  color: var(--text-muted);
 }
 
 .version {

@@ -58,7 +58,7 @@ watch(
       </KeepAlive>
       <Splitter
         v-model="workspace.treePx"
-        class="panes"
+        class="grow"
         direction="horizontal"
         unit="px"
         :label="t('workbench.resize.sidebar')"
@@ -116,10 +116,5 @@ watch(
 
 .columns {
   display: flex;
-}
-
-.panes {
-  flex: 1;
-  min-width: 0;
 }
 </style>

@@ -21,7 +21,7 @@ const { dateTime, shortTime } = useFormat();
       <span class="kind">{{ kind }}</span>
       <span class="path mono truncate">{{ location }}</span>
     </span>
-    <span class="line small">
+    <span class="line text-note">
       <slot />
       <span class="when numeric" :title="dateTime(atMs)">{{ shortTime(atMs, nowMs) }}</span>
     </span>
@@ -38,7 +38,6 @@ const { dateTime, shortTime } = useFormat();
   width: 100%;
   padding: 6px var(--s-3);
   border-bottom: 1px solid var(--line);
-  text-align: start;
 }
 
 .work:hover {
@@ -71,11 +70,6 @@ const { dateTime, shortTime } = useFormat();
 
 .path {
   min-width: 0;
-}
-
-.small {
-  color: var(--text-muted);
-  font-size: var(--text-sm);
 }
 
 .when {

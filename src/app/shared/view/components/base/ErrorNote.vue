@@ -39,7 +39,7 @@ async function copy(): Promise<void> {
 <template>
   <div class="error-note" :class="{ compact }" role="alert" :data-code="failure.code">
     <CircleX class="icon" :size="15" aria-hidden="true" />
-    <div class="words selectable">
+    <div class="grow break-anywhere selectable">
       <p class="title">{{ lines[0] }}</p>
       <p v-if="lines[1]">{{ lines[1] }}</p>
       <p v-if="failure.path && !namesPath" class="mono cause">{{ formatZnodePath(failure.path) }}</p>
@@ -69,12 +69,6 @@ async function copy(): Promise<void> {
 .icon {
   margin-top: 2px;
   color: var(--danger);
-}
-
-.words {
-  flex: 1;
-  min-width: 0;
-  overflow-wrap: anywhere;
 }
 
 .title {

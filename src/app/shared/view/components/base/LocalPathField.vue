@@ -44,7 +44,7 @@ defineExpose({ focus: () => field.value?.focus() });
     <TextField
       ref="field"
       v-model="path"
-      class="text"
+      class="grow"
       mono
       :label="label"
       :hint="hint"
@@ -62,10 +62,6 @@ defineExpose({ focus: () => field.value?.focus() });
   display: flex;
   gap: var(--s-1);
   min-width: 0;
-}
-
-.text {
-  flex: 1;
 }
 
 /* The margin is the height of the field's label. */

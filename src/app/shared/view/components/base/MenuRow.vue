@@ -11,7 +11,7 @@ defineProps<{ item: Pick<MenuAction, 'label' | 'icon' | 'keys' | 'checked'> }>()
     <Check v-if="item.checked" :size="14" aria-hidden="true" />
     <component :is="item.icon" v-else-if="item.icon" :size="14" aria-hidden="true" />
   </span>
-  <span class="text truncate">{{ item.label }}</span>
+  <span class="grow truncate">{{ item.label }}</span>
   <kbd v-if="item.keys">{{ item.keys }}</kbd>
 </template>
 
@@ -20,10 +20,6 @@ defineProps<{ item: Pick<MenuAction, 'label' | 'icon' | 'keys' | 'checked'> }>()
   flex: none;
   width: 14px;
   color: var(--text-muted);
-}
-
-.text {
-  flex: 1;
 }
 
 kbd {

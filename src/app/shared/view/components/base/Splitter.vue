@@ -5,7 +5,8 @@
  * `single`, the second pane is removed and the first stays mounted.
  */
 import { SplitterGroup, SplitterPanel, SplitterResizeHandle } from 'reka-ui';
-import { computed, onBeforeMount, onBeforeUnmount, onMounted, ref, useId, useTemplateRef, watch } from 'vue';
+import { useResizeObserver } from '@vueuse/core';
+import { computed, onBeforeMount, ref, useId, useTemplateRef, watch } from 'vue';
 
 /** The distance that the divider moves on one press of an arrow key. */
 const KEY_STEP_PX = 16;
@@ -66,12 +67,10 @@ function onLayout(sizes: number[]): void {
   if (Math.abs(newSize - size.value) > ROUNDING_TOLERANCE[unit]) size.value = newSize;
 }
 
-const observer = new ResizeObserver(([entry]) => {
+useResizeObserver(frame, ([entry]) => {
   if (entry !== undefined)
     framePx.value = direction === 'horizontal' ? entry.contentRect.width : entry.contentRect.height;
 });
-onMounted(() => frame.value && observer.observe(frame.value));
-onBeforeUnmount(() => observer.disconnect());
 </script>
 
 <template>

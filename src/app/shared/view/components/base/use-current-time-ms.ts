@@ -1,13 +1,13 @@
 /** Provides the current time for countdowns. It updates every second while the window is visible. */
 
-import { onScopeDispose, readonly, ref, type Ref } from 'vue';
+import { useIntervalFn } from '@vueuse/core';
+import { readonly, ref, type Ref } from 'vue';
 import { isWindowVisible } from '../../base/window-visibility.ts';
 
 export function useCurrentTimeMs(): Readonly<Ref<number>> {
   const nowMs = ref<number>(Date.now());
-  const timer = setInterval(() => {
+  useIntervalFn(() => {
     if (isWindowVisible.value) nowMs.value = Date.now();
   }, 1_000);
-  onScopeDispose(() => clearInterval(timer));
   return readonly(nowMs);
 }

@@ -13,7 +13,7 @@ defineProps<{
   <section class="panel-frame" :aria-label="label">
     <div class="toolbar">
       <slot name="toolbar-start" />
-      <span class="fill" />
+      <span class="grow" />
       <slot name="toolbar-end" />
     </div>
     <slot />
@@ -35,9 +35,5 @@ defineProps<{
   align-items: center;
   height: 34px;
   border-bottom: 1px solid var(--line);
-}
-
-.fill {
-  flex: 1;
 }
 </style>

@@ -35,12 +35,12 @@ const ICONS = { error: CircleAlert, warning: TriangleAlert, info: Info } as cons
       role="img"
       :aria-label="t(`common.severity.${severity}`)"
     />
-    <div class="says selectable">
+    <div class="says grow break-anywhere selectable">
       <p>
         <slot>{{ title }}</slot>
         <ConfidenceBadge :confidence="confidence" />
       </p>
-      <p v-if="text" class="text">{{ text }}</p>
+      <p v-if="text" class="text-note">{{ text }}</p>
     </div>
     <button v-if="repair" type="button" class="link" @click="emit('repair')">{{ repair }}</button>
     <slot name="end" />
@@ -57,7 +57,6 @@ const ICONS = { error: CircleAlert, warning: TriangleAlert, info: Info } as cons
 }
 
 .sign {
-  flex: none;
   width: 20px;
   margin-top: 2px;
 }
@@ -72,17 +71,6 @@ const ICONS = { error: CircleAlert, warning: TriangleAlert, info: Info } as cons
 
 .sign.info {
   color: var(--text-muted);
-}
-
-.says {
-  flex: 1;
-  min-width: 0;
-  overflow-wrap: anywhere;
-}
-
-.text {
-  color: var(--text-muted);
-  font-size: var(--text-sm);
 }
 
 .link {

@@ -55,7 +55,7 @@ for (const id of narrow ? [] : (['exportNode', 'copyNode', 'deleteNode'] as cons
       {{ item.label }}
     </Button>
     <slot />
-    <span class="fill" />
+    <span class="grow" />
     <IconButton size="small" :icon="X" :label="text.t('common.chooseNone')" @click="emit('clear')" />
   </div>
 </template>
@@ -81,9 +81,5 @@ for (const id of narrow ? [] : (['exportNode', 'copyNode', 'deleteNode'] as cons
 
 .destroys:enabled {
   color: var(--danger);
-}
-
-.fill {
-  flex: 1;
 }
 </style>

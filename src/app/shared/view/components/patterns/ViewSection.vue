@@ -17,10 +17,10 @@ const toRegionLabel = useRegionLabel();
   <section class="view-section" :aria-label="toRegionLabel(title)">
     <div class="heading">
       <h3>{{ title }}</h3>
-      <span v-if="note" class="note">{{ note }}</span>
+      <span v-if="note" class="text-note">{{ note }}</span>
       <span class="actions"><slot name="actions" /></span>
     </div>
-    <p v-if="emptyText" class="box note empty">{{ emptyText }}</p>
+    <p v-if="emptyText" class="box text-note empty">{{ emptyText }}</p>
     <div v-else :class="{ box: !plain }"><slot /></div>
     <slot name="footer" />
   </section>
@@ -42,11 +42,6 @@ const toRegionLabel = useRegionLabel();
 h3 {
   font-size: inherit;
   font-weight: var(--weight-strong);
-}
-
-.note {
-  color: var(--text-muted);
-  font-size: var(--text-sm);
 }
 
 .actions {
