@@ -3,7 +3,7 @@
  * Restores the old value of a watch event after a preview against the znode's current value. The write expects the
  * previewed version. A deleted znode is recreated with an ACL that the user confirms.
  */
-import { computed, ref, shallowRef } from 'vue';
+import { computed, ref, shallowRef, useTemplateRef } from 'vue';
 import { isEphemeralStat } from '#core/model/stat.ts';
 import { getParentPath } from '#core/model/znode-path.ts';
 import { useText } from '../../shared/view/i18n/use-text.ts';
@@ -14,8 +14,7 @@ import { useToastsStore } from '../../shared/view/stores/toasts.ts';
 import { useWatchEventsStore, type NodeReadResult } from './stores/watch-events.ts';
 import Button from '../../shared/view/components/base/Button.vue';
 import ConnectionBadge from '../../connections/view/ConnectionBadge.vue';
-import Dialog from '../../shared/view/components/base/Dialog.vue';
-import ErrorNote from '../../shared/view/components/base/ErrorNote.vue';
+import FormDialog from '../../shared/view/components/base/FormDialog.vue';
 import LoadingIndicator from '../../shared/view/components/base/LoadingIndicator.vue';
 import { useRequest } from '../../shared/view/base/use-request.ts';
 import AllowWritesButton from '../../connections/view/AllowWritesButton.vue';
@@ -41,7 +40,8 @@ const access = useZnodeEditRestrictions(
   () => connectionId,
   () => path,
 );
-const { busy, failure, attempt } = useRequest();
+const preview = useRequest();
+const dialog = useTemplateRef<InstanceType<typeof FormDialog>>('dialog');
 
 /** The previewed value. It is null if the znode does not exist, and undefined until it has been read. */
 const current = shallowRef<NodeReadResult | null | undefined>(undefined);
@@ -78,10 +78,10 @@ const canRestore = computed(
   () => access.value.canWrite && (current.value === null ? aclForm.ready.value : !!current.value && !isUnchanged.value),
 );
 
-const load = (): Promise<boolean> =>
-  attempt(async () => {
-    current.value = await events.readCurrentValue(connectionId, path);
-  });
+function load(): void {
+  dialog.value?.clearFailure();
+  void preview.attempt(async () => (current.value = await events.readCurrentValue(connectionId, path)));
+}
 
 /** Returns whether the value was written. */
 async function write(): Promise<boolean> {
@@ -97,55 +97,63 @@ async function write(): Promise<boolean> {
   return true;
 }
 
-const restore = (): Promise<boolean> =>
-  attempt(async () => {
-    if (!(await write())) return;
-    toasts.show(t('watches.restore.done', { path }), 'success', undoAction(connectionId, path), connectionId);
-    emit('close');
-  });
+async function restore(): Promise<boolean> {
+  if (!(await write())) return false;
+  toasts.show(t('watches.restore.done', { path }), 'success', undoAction(connectionId, path), connectionId);
+  return true;
+}
 
-void load();
+/** Enter in a field of the ACL must not recreate the znode. */
+function ignoreEnterInField(event: KeyboardEvent): void {
+  if (event.target instanceof HTMLInputElement) event.preventDefault();
+}
+
+load();
 </script>
 
 <template>
-  <Dialog persistent :title="t('watches.restore.title', { path })" :width="860" @close="emit('close')">
-    <div class="body stack gap-3">
-      <p class="hstack">
-        <ConnectionBadge :connection-id="connectionId" />
-        {{ t(current === null ? 'watches.restore.createText' : 'watches.restore.text') }}
-      </p>
-      <NoticeBar v-if="access.readOnly" severity="warning" :text="access.readOnlyReason">
-        <AllowWritesButton :connection-id="connectionId" />
-      </NoticeBar>
-      <NoticeBar v-for="warning in warnings" :key="warning" severity="warning" :text="warning" />
-      <NoticeBar v-if="isUnchanged" :text="t('watches.restore.unchanged')" />
-      <ValueDiff
-        v-if="current !== undefined"
-        :connection-id="connectionId"
-        :path="path"
-        :before="currentColumn"
-        :after="restoredColumn"
-      />
-      <LoadingIndicator v-else-if="!failure" />
-      <NewNodeAclFields v-if="current === null" :form="aclForm" />
-      <ErrorNote v-if="failure" :failure="failure" :title="t('watches.restore.failed')">
-        <Button size="small" @click="load">{{ t('common.refresh') }}</Button>
-      </ErrorNote>
-    </div>
+  <FormDialog
+    ref="dialog"
+    :width="860"
+    :title="t('watches.restore.title', { path })"
+    :submit="t('watches.restore.submit')"
+    :action="restore"
+    :disabled="!canRestore"
+    :busy="preview.busy.value"
+    :failure="preview.failure.value"
+    :failure-title="t('watches.restore.failed')"
+    @close="emit('close')"
+  >
+    <p class="hstack">
+      <ConnectionBadge :connection-id="connectionId" />
+      {{ t(current === null ? 'watches.restore.createText' : 'watches.restore.text') }}
+    </p>
+    <NoticeBar v-if="access.readOnly" severity="warning" :text="access.readOnlyReason">
+      <AllowWritesButton :connection-id="connectionId" />
+    </NoticeBar>
+    <NoticeBar v-for="warning in warnings" :key="warning" severity="warning" :text="warning" />
+    <NoticeBar v-if="isUnchanged" :text="t('watches.restore.unchanged')" />
+    <ValueDiff
+      v-if="current !== undefined"
+      class="diff"
+      :connection-id="connectionId"
+      :path="path"
+      :before="currentColumn"
+      :after="restoredColumn"
+    />
+    <LoadingIndicator v-else-if="!preview.failure.value" />
+    <NewNodeAclFields v-if="current === null" :form="aclForm" @keydown.enter="ignoreEnterInField" />
+    <template #failure>
+      <Button size="small" @click="load">{{ t('common.refresh') }}</Button>
+    </template>
     <template v-if="current === null && aclForm.hasWarnings.value" #confirm>
       <CreateNodeNotes :form="aclForm" :failure="null" />
     </template>
-    <template #footer>
-      <Button data-first @click="emit('close')">{{ t('common.cancel') }}</Button>
-      <Button variant="primary" :busy="busy" :disabled="!canRestore" @click="restore">{{
-        t('watches.restore.submit')
-      }}</Button>
-    </template>
-  </Dialog>
+  </FormDialog>
 </template>
 
 <style scoped>
-.body {
+.diff {
   --diff-max-height: 40vh;
 }
 </style>

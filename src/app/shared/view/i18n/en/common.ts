@@ -41,7 +41,6 @@ export const commonMessages = {
   readAt: 'read at {time}',
   requestCount: '{n} {n|request|requests} sent',
   updatedAt: 'Updated {time}',
-  readWith: 'read at {time} with {n} {n|request|requests}',
   openNode: 'Open znode',
   noMatch: 'Nothing matches the filter',
   typeName: 'Type “{name}” to confirm on the production connection “{connection}”',

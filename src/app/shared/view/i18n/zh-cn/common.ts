@@ -43,7 +43,6 @@ export const commonMessages: TranslationOf<typeof en> = {
   readAt: '读取于 {time}',
   requestCount: '已发送 {n} 个请求',
   updatedAt: '更新于 {time}',
-  readWith: '读取于 {time}，共 {n} 个请求',
   openNode: '打开节点',
   noMatch: '没有符合筛选条件的内容',
   typeName: '{connection} 是生产环境，请输入“{name}”以确认',
