@@ -80,14 +80,14 @@ function onKey(event: KeyboardEvent): void {
       spellcheck="false"
       :aria-label="t('workbench.palette')"
       :aria-controls="id"
-      :aria-activedescendant="activeIndex !== -1 && matches.length > 0 ? `${id}-${activeIndex}` : undefined"
+      :aria-activedescendant="activeIndex !== -1 && matches.length > 0 ? `${id}-option-${activeIndex}` : undefined"
       :placeholder="t('workbench.palettePlaceholder')"
       @keydown="onKey"
     />
     <ul :id="id" ref="listbox" role="listbox" :aria-label="t('workbench.palette')">
       <li
         v-for="(entry, at) in matches"
-        :id="`${id}-${at}`"
+        :id="`${id}-option-${at}`"
         :key="entry.command"
         role="option"
         class="choice"

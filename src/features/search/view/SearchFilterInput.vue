@@ -132,7 +132,7 @@ defineExpose({ focus: () => input.value?.focus() });
           :placeholder="t('search.placeholder')"
           :aria-expanded="choices.length > 0"
           :aria-controls="`${id}-list`"
-          :aria-activedescendant="activeIndex < 0 ? undefined : `${id}-${activeIndex}`"
+          :aria-activedescendant="activeIndex < 0 ? undefined : `${id}-option-${activeIndex}`"
           :aria-invalid="visibleProblem !== null"
           @input="onInput"
           @keydown="onKey"
@@ -152,7 +152,7 @@ defineExpose({ focus: () => input.value?.focus() });
       <ul :id="`${id}-list`" role="listbox" :aria-label="t('search.offers')">
         <li
           v-for="(choice, at) in choices"
-          :id="`${id}-${at}`"
+          :id="`${id}-option-${at}`"
           :key="choice"
           role="option"
           :aria-selected="at === activeIndex"

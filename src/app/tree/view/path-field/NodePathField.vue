@@ -209,7 +209,7 @@ defineExpose({ focus });
         aria-autocomplete="list"
         :aria-expanded="open"
         :aria-controls="`${id}-list`"
-        :aria-activedescendant="activeIndex === -1 ? undefined : `${id}-${activeIndex}`"
+        :aria-activedescendant="activeIndex === -1 ? undefined : `${id}-option-${activeIndex}`"
         :aria-invalid="problem ? true : undefined"
         :placeholder="placeholder ?? t('workbench.pathPlaceholder')"
         @input="edited = true"
@@ -228,7 +228,7 @@ defineExpose({ focus });
       <ul :id="`${id}-list`" ref="listbox" role="listbox" :aria-label="label">
         <li
           v-for="(suggestion, at) in suggestions"
-          :id="`${id}-${at}`"
+          :id="`${id}-option-${at}`"
           :key="getChoiceKey(suggestion)"
           class="choice"
           role="option"

@@ -68,7 +68,8 @@ const elementPoolSize = computed(() =>
 );
 const keyFor = (item: Item, at: number): string | number => keyOf?.(item) ?? at % elementPoolSize.value;
 const heightOf = (at: number): number => (typeof rowPx === 'number' ? rowPx : rowPx(at));
-const idOf = (at: number): string => `${listId}-${at}`;
+/** Without the word, this could equal the `useId` of an async component, such as `v-20-8`. */
+const idOf = (at: number): string => `${listId}-row-${at}`;
 const activeId = computed(() =>
   keyOf === undefined && rows.value.some(({ at }) => at === active) ? idOf(active) : undefined,
 );
