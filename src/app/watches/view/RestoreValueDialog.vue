@@ -147,7 +147,7 @@ load();
       <Button size="small" @click="load">{{ t('common.refresh') }}</Button>
     </template>
     <template v-if="current === null && aclForm.hasWarnings.value" #confirm>
-      <CreateNodeNotes :form="aclForm" :failure="null" />
+      <CreateNodeNotes :form="aclForm" />
     </template>
   </FormDialog>
 </template>
