@@ -44,7 +44,7 @@ const submitSecrets = (entries: readonly RequiredSecret[]): Promise<void> =>
 
 <template>
   <FormDialog
-    :width="420"
+    :width="locked ? 520 : 420"
     :title="t('connection.secrets.title', { name: question.name })"
     :description="t(locked ? 'connection.secrets.locked' : 'connection.secrets.text')"
     :submit="t('connection.secrets.connect')"
