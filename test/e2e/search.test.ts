@@ -96,6 +96,8 @@ describeWithPrerequisites(['java', 'zookeeper', 'kazoo', 'chromium'], 'search an
     const confirmButton = dialog.getByRole('button', { name: 'Change 30 znodes' });
     expect(await confirmButton.isDisabled()).toBe(true);
     await dialog.getByLabel('Type “orders” to confirm').fill('orders');
+    // Enter in a field of the edit must not write, or the conflict below would not occur.
+    await dialog.getByLabel('New value').press('Enter');
     const before = PATHS.map((_, index) => (index === 11 ? `${ORIGINAL_VALUE}pool = 9\r\n` : ORIGINAL_VALUE));
     await suite.other.set(PATHS[11]!, before[11]!);
     await confirmButton.click();
