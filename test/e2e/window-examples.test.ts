@@ -30,6 +30,9 @@ const EXAMPLES = {
   'an open znode comes back when it is recreated with its parent': `select ${A}; delete /billing; create ${A}; select ${A}`,
   'a watched, expanded znode shows a child that was created during a disconnect': `watch /billing recursive; expand /billing; disconnect; create /billing/tax; recover`,
   'an edited leaf that becomes unreadable says so in its Children tab': `select ${A}; edit; show List; setAcl ${A} private`,
+  'an edit of a cached value is saved once the value is confirmed': `select ${A}; select ${B}; selectUnconfirmed ${A} same save; undo; save`,
+  'an edit of an outdated cached value is kept, and overwrites nothing': `select ${A}; select ${B}; selectUnconfirmed ${A} changed save; saveConflict keep`,
+  'undo does not bring back an outdated cached value': `select ${A}; select ${B}; selectUnconfirmed ${A} changed view; undo; edit; save`,
   'closed tabs leave no watches on the server': `connection chroot; ${OPEN_AND_CLOSE_TABS}; checkWatches`,
 };
 

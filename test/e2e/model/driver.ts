@@ -10,6 +10,7 @@ import { PROFILE_DEFAULTS } from '#app/connections/contract/connections.ts';
 import type { BackendApiClient } from '#app/shared/view/api/api-client.ts';
 import { startFaultProxy, type FaultProxy } from '../../support/fault-proxy.ts';
 import { startKazoo, type KazooClient } from '../../support/kazoo.ts';
+import { NetworkLink } from '../../support/network-link.ts';
 import { startWebApp, type WebAppProcess } from '../support/app.ts';
 import { captureScreenshot, openAppPage, type AppPage } from '../support/browser.ts';
 import { WindowModel, type ServerZnode } from './model.ts';
@@ -25,6 +26,7 @@ import {
 } from './window-reader.ts';
 
 export const SETTLE_TIMEOUT_MS = Number(process.env['ZOOSCOPE_MODEL_SETTLE_SECONDS'] ?? 30) * 1000;
+const ROUND_TRIP_MS = Number(process.env['ZOOSCOPE_MODEL_ROUND_TRIP_MS'] ?? 0);
 const IGNORED_CHECKS = process.env['ZOOSCOPE_MODEL_IGNORE']?.split(',') ?? [];
 /** The limit for loading the page, and for a session to expire or reconnect. */
 export const CONNECT_TIMEOUT_MS = 90_000;
@@ -80,7 +82,8 @@ export class WindowDriver {
 
   async start(): Promise<void> {
     const leader = `127.0.0.1:${this.servers.leaderPort}`;
-    this.proxies = await Promise.all(this.servers.ports.map((port) => startFaultProxy({ port })));
+    const options = ROUND_TRIP_MS > 0 ? { link: new NetworkLink({ roundTripMs: ROUND_TRIP_MS }) } : {};
+    this.proxies = await Promise.all(this.servers.ports.map((port) => startFaultProxy({ port }, options)));
     this.#kazoo = await startKazoo(leader, { auth: [['digest', 'deploy:deploy-secret']] });
     await this.#kazoo.run(readFileSync(new URL('other_client.py', import.meta.url), 'utf8'), this.root);
     await this.callOtherClient('clear');
@@ -253,7 +256,10 @@ export class WindowDriver {
     const changes = (await this.callOtherClient('read_changes')) as Record<string, ServerZnode | null>;
     for (const [path, znode] of Object.entries(changes)) {
       if (znode === null) this.model.server.delete(path);
-      else this.model.server.set(path, znode);
+      else {
+        this.model.server.set(path, znode);
+        this.model.pastValues.add(`${path} ${znode.data}`);
+      }
     }
   }
 

@@ -5,7 +5,7 @@ import { Perms } from '#core/model/acl.ts';
 import { ZNODE_NAMES, type ModelActions } from './action.ts';
 import { clickDialogButton, isReachable, selectRow } from './browse-actions.ts';
 import type { WindowDriver } from './driver.ts';
-import { permits, toKey } from './model.ts';
+import { permits, toKey, type EditorModel } from './model.ts';
 import { expectMove } from './transfer-actions.ts';
 
 /** Monaco renders only what is in view, so a value must stay short. */
@@ -34,7 +34,20 @@ function expectSaved({ model, focused }: WindowDriver): void {
   Object.assign(editor, { base: { data, mzxid: '' }, draft: null, canUndo: false });
 }
 
-async function save(driver: WindowDriver): Promise<void> {
+export const canType = (driver: WindowDriver): boolean =>
+  hasEditor(driver) && driver.focused!.text!.length < MAX_TEXT_LENGTH;
+
+export async function typeText(driver: WindowDriver, editor: EditorModel): Promise<void> {
+  const typed = `_${driver.model.nextSerial()}`;
+  await focusEditor(driver);
+  await driver.page.keyboard.press('End');
+  await driver.page.keyboard.insertText(typed);
+  editor.draft = (editor.draft ?? editor.base.data) + typed;
+  editor.history.add(editor.draft);
+  editor.canUndo = true;
+}
+
+export async function save(driver: WindowDriver): Promise<void> {
   expectSaved(driver);
   await driver.page.keyboard.press('ControlOrMeta+s');
 }
@@ -44,19 +57,8 @@ export const EDIT_ACTIONS: ModelActions = {
     weight: 16,
     duringFault: true,
     // During a fault, the model cannot know which version a new draft would start from.
-    canRun: (driver) =>
-      (driver.model.fault === null ? hasEditor(driver) : hasDraft(driver)) &&
-      driver.focused!.text!.length < MAX_TEXT_LENGTH,
-    async run(driver) {
-      const editor = driver.model.getEditor(driver.focused!);
-      const typed = `_${driver.model.nextSerial()}`;
-      await focusEditor(driver);
-      await driver.page.keyboard.press('End');
-      await driver.page.keyboard.insertText(typed);
-      editor.draft = (editor.draft ?? editor.base.data) + typed;
-      editor.history.add(editor.draft);
-      editor.canUndo = true;
-    },
+    canRun: (driver) => canType(driver) && (driver.model.fault === null || hasDraft(driver)),
+    run: (driver) => typeText(driver, driver.model.getEditor(driver.focused!)),
   },
   undo: {
     weight: 7,

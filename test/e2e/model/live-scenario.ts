@@ -2,6 +2,7 @@
 
 import type { ModelActions, ModelScenario } from './action.ts';
 import { BROWSE_ACTIONS } from './browse-actions.ts';
+import { CACHE_ACTIONS } from './cache-actions.ts';
 import type { WindowDriver } from './driver.ts';
 import { EDIT_ACTIONS } from './edit-actions.ts';
 import { FAULT_ACTIONS, OTHER_CLIENT_ACTIONS } from './outside-actions.ts';
@@ -11,6 +12,7 @@ import { checkWatches } from './watch-check.ts';
 const ACTIONS: ModelActions = {
   ...BROWSE_ACTIONS,
   ...EDIT_ACTIONS,
+  ...CACHE_ACTIONS,
   ...TRANSFER_ACTIONS,
   ...OTHER_CLIENT_ACTIONS,
   ...FAULT_ACTIONS,

@@ -41,6 +41,8 @@ export class WindowModel {
   readonly server = new Map<string, ServerZnode>();
   /** The result of the requested writes. The versions reveal a write that was repeated. */
   readonly expected = new Map<string, { data: string; version: number; aversion: number }>();
+  /** Every value that a path has had, as the path, a space and the data. The cache may hold any of them. */
+  readonly pastValues = new Set<string>();
   readonly editors = new Map<string, EditorModel>();
   /** The open tabs and expanded rows by `toKey`, including those that are now out of view. */
   readonly tabs = new Map<string, ZnodeRef>();
@@ -70,6 +72,7 @@ export class WindowModel {
 
   expectSet(path: string, data: string): void {
     const znode = this.expected.get(path)!;
+    this.pastValues.add(`${path} ${data}`);
     this.expected.set(path, { ...znode, data, version: znode.version + 1 });
   }
 

@@ -36,6 +36,7 @@ function* checkRow(model: WindowModel, path: string, row: ShownRow, next: ShownR
     return;
   }
   if (row.isLoading) yield `loading: the row of ${path} is loading`;
+  if (row.isProvisional && canRead) yield `provisional: the row of ${path} is not confirmed`;
   if (row.isGone) yield `rows: ${path} is marked as deleted`;
   if (row.isLocked && canRead) yield `denied: the row of ${path} is marked as unreadable`;
   const parent = posix.dirname(path);
@@ -106,6 +107,7 @@ function* checkZnode(model: WindowModel, view: ShownZnode): Problems {
   const key = toKey(view);
   const znode = model.server.get(view.path);
   if (view.isLoading) yield `loading: ${view.subTab} of ${key} is loading`;
+  if (view.isProvisional) yield `provisional: ${key} is not confirmed`;
   const saysMissing = /^(No longer exists|Does not exist)/.test(view.summary);
   if (saysMissing !== (znode === undefined))
     return yield `existence: ${key} ${znode ? 'exists' : 'does not exist'}, but says "${view.summary}"`;
@@ -124,6 +126,17 @@ function* checkZnode(model: WindowModel, view: ShownZnode): Problems {
   if (view.subTab === 'Data') yield* checkData(model, view, znode);
   if (view.subTab === 'List') yield* checkChildren(model, view, znode);
   if (view.subTab === 'Key/value') yield* checkValues(model, view);
+}
+
+/** Checks a znode that was opened after the server's last reply. It may show one of its own values, but only marked. */
+export function* checkUnconfirmed(model: WindowModel, view: ShownZnode): Problems {
+  const key = toKey(view);
+  // Only the Data tab has a text, and the editor may still be drawing it.
+  if (view.subTab === 'Data' && view.isProvisional && view.text === null) yield `provisional: ${key} shows no text`;
+  if (view.text === null) return;
+  if (!view.isProvisional && !view.isStale) yield `provisional: ${key} shows "${view.text}" as confirmed`;
+  if (!model.pastValues.has(`${view.path} ${view.text}`))
+    yield `provisional: ${key} never had the value "${view.text}"`;
 }
 
 function* checkDrafts(model: WindowModel, shown: WindowSnapshot): Problems {

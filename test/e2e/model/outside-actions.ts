@@ -24,6 +24,12 @@ async function createWithParents(driver: WindowDriver, path: string): Promise<vo
   await driver.create(path, createValue(driver));
 }
 
+export async function setByOtherClient(driver: WindowDriver, path: string): Promise<void> {
+  const data = createValue(driver);
+  driver.model.expectSet(path, data);
+  await driver.callOtherClient('set_data', path, data);
+}
+
 async function deleteSubtree(driver: WindowDriver, path: string): Promise<void> {
   driver.model.expectDelete(path);
   await driver.callOtherClient('delete', path);
@@ -40,11 +46,7 @@ export const OTHER_CLIENT_ACTIONS: ModelActions = {
     duringFault: true,
     choose: (driver, pick) => [chooseTarget(driver, pick)],
     canRun: ({ model }, path) => model.expected.has(path),
-    async run(driver, path) {
-      const data = createValue(driver);
-      driver.model.expectSet(path, data);
-      await driver.callOtherClient('set_data', path, data);
-    },
+    run: setByOtherClient,
   },
   create: {
     weight: 11,

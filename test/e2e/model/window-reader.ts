@@ -63,6 +63,7 @@ function readRows(root: string, connection: ConnectionName) {
       isLocked: row.querySelector('.locked') !== null,
       isGone: row.querySelector('.gone') !== null,
       isLoading: row.ariaBusy === 'true',
+      isProvisional: row.querySelector('.unknown') !== null,
     }));
 }
 
@@ -90,6 +91,8 @@ function readZnode(view: HTMLElement, root: string, focused: ConnectionName) {
     subTab: subTab !== 'Children' ? subTab : findShown(view, '.key-values').length > 0 ? 'Key/value' : 'List',
     summary: readText(view.querySelector('.status-line .summary')),
     isEdited: view.querySelector('.status-line .edited') !== null,
+    isProvisional: view.querySelector('[data-provisional]') !== null,
+    isStale: view.querySelector('.status-line [data-stale]') !== null,
     childCount: readText(view.querySelector('[role=tab] .note')),
     text: lines.length === 0 ? null : lines.map(readText).join(''),
     stat: readPairs(findAll(findShown(view, '.stat')[0] ?? null, 'tr'), 'th', '.selectable'),
