@@ -195,12 +195,13 @@ useCommandHandler('filterTree', () => filterInput.value?.select());
 
 <template>
   <section class="pane" :aria-label="t('tree.title')">
-    <header>
+    <header class="hstack wrap gap-1">
       <div class="filter">
         <ListFilter :size="13" aria-hidden="true" />
         <input
           ref="filterInput"
           v-model="filter"
+          class="grow text-sm"
           type="text"
           :placeholder="t('tree.filter')"
           :aria-label="t('tree.filterHint')"
@@ -211,7 +212,7 @@ useCommandHandler('filterTree', () => filterInput.value?.select());
           @keydown.escape="filter = ''"
           @keydown.down.prevent="enterTree"
         />
-        <button v-if="filter" type="button" class="clear" :aria-label="t('tree.clearFilter')" @click="filter = ''">
+        <button v-if="filter" type="button" class="muted" :aria-label="t('tree.clearFilter')" @click="filter = ''">
           <X :size="13" aria-hidden="true" />
         </button>
       </div>
@@ -272,11 +273,7 @@ useCommandHandler('filterTree', () => filterInput.value?.select());
 }
 
 header {
-  display: flex;
   flex: none;
-  align-items: center;
-  flex-wrap: wrap;
-  gap: var(--s-1);
   padding: var(--s-2) var(--s-2) 6px;
 }
 
@@ -299,20 +296,13 @@ header {
 }
 
 .filter input {
-  flex: 1;
-  min-width: 0;
   border: 0;
   background: none;
   color: var(--text);
-  font-size: var(--text-sm);
 }
 
 .filter input:focus-visible {
   outline: none;
-}
-
-.clear {
-  color: var(--text-muted);
 }
 
 .body {

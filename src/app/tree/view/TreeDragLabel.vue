@@ -8,7 +8,12 @@ const { count } = useText();
 </script>
 
 <template>
-  <div v-if="drag" class="drag-label" role="status" :style="{ translate: `${drag.x}px ${drag.y}px` }">
+  <div
+    v-if="drag"
+    class="drag-label hstack gap-1 text-sm"
+    role="status"
+    :style="{ translate: `${drag.x}px ${drag.y}px` }"
+  >
     <component
       :is="drag.problem ? Ban : drag.source.kind === 'copy' ? CopyPlus : MoveRight"
       :size="13"
@@ -24,15 +29,11 @@ const { count } = useText();
   top: var(--s-4);
   left: var(--s-4);
   z-index: 100;
-  display: flex;
-  align-items: center;
-  gap: var(--s-1);
   padding: var(--s-1) var(--s-2);
   border-radius: var(--radius-m);
   background: var(--bg-raised);
   box-shadow: var(--shadow-raised);
   color: var(--text);
-  font-size: var(--text-sm);
   pointer-events: none;
 }
 

@@ -56,7 +56,7 @@ const action = computed(() => {
 <template>
   <div
     class="row"
-    :class="{ gone: view.gone, note: view.note !== null, locked: view.locked }"
+    :class="{ gone: view.gone, 'text-note': view.note !== null, locked: view.locked }"
     :style="{ '--level': view.level }"
   >
     <template v-if="view.note === null">
@@ -83,15 +83,17 @@ const action = computed(() => {
         </NodeName>
         <span v-if="view.readable" class="decoded truncate">{{ ` ${escapeForDisplay(view.readable.detail)}` }}</span>
       </span>
-      <span class="marks">
-        <RefreshCw v-if="view.stale" class="stale" :size="12" :aria-label="t('tree.marks.stale')" />
+      <span class="marks push-end">
+        <RefreshCw v-if="view.stale" class="stale text-warning" :size="12" :aria-label="t('tree.marks.stale')" />
         <span v-if="trouble" role="img" :title="trouble" :aria-label="trouble"
-          ><CircleAlert class="trouble" :size="12"
+          ><CircleAlert class="text-warning" :size="12"
         /></span>
         <Eye v-if="watched" class="watched" :size="12" :aria-label="t('tree.marks.watched')" />
-        <Zap v-if="view.ephemeral" class="ephemeral" :size="12" :aria-label="t('tree.marks.ephemeral')" />
-        <Lock v-if="view.locked" class="lock" :size="12" :aria-label="t('tree.marks.locked')" />
-        <span v-if="badge" class="word" :class="{ alert: badge.isAlert }" :title="badge.tooltip">{{ badge.text }}</span>
+        <Zap v-if="view.ephemeral" class="text-warning" :size="12" :aria-label="t('tree.marks.ephemeral')" />
+        <Lock v-if="view.locked" :size="12" :aria-label="t('tree.marks.locked')" />
+        <span v-if="badge" class="word" :class="{ 'text-danger': badge.isAlert }" :title="badge.tooltip">{{
+          badge.text
+        }}</span>
         <span v-if="view.gone" class="word">{{ t(view.ofRoot ? 'tree.marks.missing' : 'tree.marks.gone') }}</span>
         {{ ' '
         }}<span
@@ -107,10 +109,10 @@ const action = computed(() => {
     <template v-else>
       <span class="twisty" aria-hidden="true">
         <Lock v-if="view.note.kind === 'denied'" :size="12" />
-        <CircleAlert v-else-if="view.note.kind === 'failed'" class="alert" :size="12" />
+        <CircleAlert v-else-if="view.note.kind === 'failed'" class="text-danger" :size="12" />
       </span>
       <span class="name truncate" :title="noteText">{{ noteText }}</span>
-      <button v-if="action" type="button" class="action" tabindex="-1" @click.stop="emit('note')" @dblclick.stop>
+      <button v-if="action" type="button" class="action link" tabindex="-1" @click.stop="emit('note')" @dblclick.stop>
         {{ action }}
       </button>
     </template>
@@ -190,14 +192,8 @@ const action = computed(() => {
   flex: none;
   align-items: center;
   gap: 5px;
-  margin-inline-start: auto;
   padding-inline-start: var(--s-2);
   color: var(--text-faint);
-}
-
-.ephemeral,
-.stale {
-  color: var(--warning);
 }
 
 .watched {
@@ -223,28 +219,8 @@ const action = computed(() => {
   text-decoration: line-through;
 }
 
-.note {
-  color: var(--text-muted);
-  font-size: var(--text-sm);
-}
-
-.alert {
-  color: var(--danger);
-}
-
 .action {
   flex: none;
   margin-inline-start: var(--s-2);
-  color: var(--accent);
-  font-weight: var(--weight-medium);
-}
-
-.action:hover {
-  text-decoration: underline;
-}
-
-.trouble {
-  display: block;
-  color: var(--warning);
 }
 </style>

@@ -1,6 +1,7 @@
 /** Connects the filter field with the tree. */
 
-import { computed, onScopeDispose, ref, watch } from 'vue';
+import { useTimeoutFn } from '@vueuse/core';
+import { computed, ref, watch } from 'vue';
 import { unescapeDisplayText } from '#core/model/display-escape.ts';
 import { createNameFilter } from '../../shared/view/names/name-filter.ts';
 import type { ZnodeTreeController } from './stores/tree.ts';
@@ -11,18 +12,20 @@ export function useTreeFilter(tree: ZnodeTreeController) {
   const filter = ref<string>(tree.model.query);
   const query = computed(() => unescapeDisplayText(filter.value.trim()));
   const isSearchRequested = ref<boolean>(false);
-  let timer: ReturnType<typeof setTimeout> | undefined;
-  watch(query, (text) => {
+  const debounce = useTimeoutFn(
+    () => void tree.setQueryInBackground(query.value),
+    () => (query.value === '' ? 0 : FILTER_DELAY_MS),
+    { immediate: false },
+  );
+  watch(query, () => {
     isSearchRequested.value = false;
-    clearTimeout(timer);
-    timer = setTimeout(() => void tree.setQueryInBackground(text), text === '' ? 0 : FILTER_DELAY_MS);
+    debounce.start();
   });
-  onScopeDispose(() => clearTimeout(timer));
   watch(tree.filterResets, () => (filter.value = ''));
 
   /** Applies the filter without the usual delay, so that the tree is up to date when the user leaves the field. */
   function applyFilterNow(): void {
-    clearTimeout(timer);
+    debounce.stop();
     tree.setQuery(query.value);
   }
 

@@ -7,7 +7,7 @@
  * suggestions for such text.
  */
 import { Star } from '@lucide/vue';
-import { computed, nextTick, ref, toRef, useId, useTemplateRef, watch } from 'vue';
+import { computed, nextTick, ref, useId, useTemplateRef, watch } from 'vue';
 import { unescapeDisplayText, escapeForDisplay } from '#core/model/display-escape.ts';
 import { describeInvalidPath } from '#core/model/znode-path.ts';
 import { normalizeTypedPath, type PathFieldChoice } from './path-completion.ts';
@@ -76,7 +76,7 @@ const isDisabled = (choice: PathFieldChoice): boolean =>
 const getChoiceKey = (choice: PathFieldChoice): string => (typeof choice === 'string' ? choice : choice.id);
 
 watch(
-  toRef(() => path),
+  () => path,
   (next) => {
     if (!focused.value) inputText.value = escapeForDisplay(next);
   },
@@ -194,13 +194,13 @@ defineExpose({ focus });
 </script>
 
 <template>
-  <div class="path-field">
-    <div class="box" :class="{ focused, bad: problem }">
+  <div class="path-field grow">
+    <div class="box hstack gap-1" :class="{ focused, bad: problem }">
       <slot name="start" />
       <input
         ref="input"
         v-model="inputText"
-        class="mono"
+        class="mono grow"
         type="text"
         role="combobox"
         autocomplete="off"
@@ -250,8 +250,10 @@ defineExpose({ focus });
           <template v-else>
             <component :is="suggestion.icon" class="sign" :size="12" aria-hidden="true" />
             <span class="truncate">{{ suggestion.label }}</span>
-            <span v-if="suggestion.unavailableReason" class="reason">{{ suggestion.unavailableReason }}</span>
-            <kbd v-else-if="suggestion.keys">{{ suggestion.keys }}</kbd>
+            <span v-if="suggestion.unavailableReason" class="reason text-note push-end">{{
+              suggestion.unavailableReason
+            }}</span>
+            <kbd v-else-if="suggestion.keys" class="text-note push-end">{{ suggestion.keys }}</kbd>
           </template>
         </li>
       </ul>
@@ -264,14 +266,9 @@ defineExpose({ focus });
 <style scoped>
 .path-field {
   position: relative;
-  flex: 1;
-  min-width: 0;
 }
 
 .box {
-  display: flex;
-  align-items: center;
-  gap: var(--s-1);
   height: var(--control);
   padding: 0 var(--s-2);
   border: 1px solid var(--line-field);
@@ -288,8 +285,6 @@ defineExpose({ focus });
 }
 
 input {
-  flex: 1;
-  min-width: 0;
   height: 100%;
   padding: 0;
   border: 0;
@@ -360,10 +355,7 @@ ul {
 
 .reason,
 kbd {
-  margin-inline-start: auto;
-  color: var(--text-muted);
-  font: inherit;
-  font-size: var(--text-sm);
+  font-family: inherit;
   white-space: nowrap;
 }
 </style>
