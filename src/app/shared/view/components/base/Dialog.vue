@@ -1,7 +1,7 @@
 <script setup lang="ts">
 /**
  * A modal dialog with a title, a scrolling body and a `footer` slot for buttons. Escape or a click on the backdrop
- * closes it.
+ * emits `close`. Most dialogs use `FormDialog` instead.
  */
 import { X } from '@lucide/vue';
 import {
@@ -19,14 +19,12 @@ import { dialogTitleSlot } from '../../stores/dialogs.ts';
 import SlotOutlet from './SlotOutlet.vue';
 
 const {
-  open = true,
   width = 480,
   description = undefined,
   persistent = false,
   canConfirm = false,
 } = defineProps<{
   title: string;
-  open?: boolean | undefined;
   description?: string | undefined;
   width?: number | undefined;
   /** Whether the dialog stays open on a click outside it. Use this for forms, so that typed text is not lost. */
@@ -37,7 +35,7 @@ const {
    */
   canConfirm?: boolean | undefined;
 }>();
-const emit = defineEmits<{ close: []; 'update:open': [open: boolean] }>();
+const emit = defineEmits<{ close: [] }>();
 const { t } = useText();
 const body = useTemplateRef<HTMLElement>('body');
 const footer = useTemplateRef<HTMLElement>('footer');
@@ -55,7 +53,9 @@ function setInitialFocus(event: Event): void {
   event.preventDefault();
   const dialog = event.target as HTMLElement;
   const first =
-    dialog.querySelector<HTMLElement>('[data-first]') ?? body.value?.querySelector<HTMLElement>(CONTROL_SELECTOR);
+    dialog.querySelector<HTMLElement>('[data-first]') ??
+    body.value?.querySelector<HTMLElement>(CONTROL_SELECTOR) ??
+    dialog.querySelector<HTMLElement>('.consent input');
   (
     first?.querySelector<HTMLElement>(CONTROL_SELECTOR) ??
     first ??
@@ -77,18 +77,13 @@ watch(
   { flush: 'post' },
 );
 
-function requestClose(): void {
-  emit('update:open', false);
-  emit('close');
-}
-
 function preventCloseIfPersistent(event: Event): void {
   if (persistent) event.preventDefault();
 }
 </script>
 
 <template>
-  <DialogRoot :open="open" @update:open="$event || requestClose()">
+  <DialogRoot open @update:open="emit('close')">
     <DialogPortal>
       <DialogOverlay class="scrim" />
       <DialogContent
@@ -176,6 +171,7 @@ footer {
   display: flex;
   flex: none;
   align-items: center;
+  flex-wrap: wrap;
   justify-content: flex-end;
   gap: var(--s-2);
   padding: var(--s-3) var(--s-4);

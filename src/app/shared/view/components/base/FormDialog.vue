@@ -55,7 +55,7 @@ const {
 const emit = defineEmits<{ close: [] }>();
 const { t } = useText();
 const toasts = useToastsStore();
-const formId = useId();
+const formId = `form-${useId()}`;
 const request = useRequest();
 const closing = new AbortController();
 const { typedName, isConfirmed } = useTypedConfirmation(() => confirmation);
@@ -120,7 +120,7 @@ defineExpose({ submit: submitForm, clearFailure: request.clear });
       </form>
     </template>
     <template #footer>
-      <div v-if="$slots['aside']" class="hstack grow"><slot name="aside" :run="run" :blocked="isBlocked" /></div>
+      <div v-if="$slots['aside']" class="aside hstack"><slot name="aside" :run="run" :blocked="isBlocked" /></div>
       <Button data-cancel @click="emit('close')">{{ cancel ?? t(submit ? 'common.cancel' : 'common.close') }}</Button>
       <slot name="buttons" :run="run" :blocked="isBlocked" />
       <!-- The key replaces a button that becomes destructive, so that it does not keep the focus. -->
@@ -138,3 +138,9 @@ defineExpose({ submit: submitForm, clearFailure: request.clear });
     </template>
   </Dialog>
 </template>
+
+<style scoped>
+.aside {
+  margin-inline-end: auto;
+}
+</style>
