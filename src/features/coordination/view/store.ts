@@ -9,8 +9,8 @@ import { effectScope, onScopeDispose, shallowReactive } from 'vue';
 import type { RecipeReport } from '../contract.ts';
 import type { Failure } from '#app/shared/contract/shapes.ts';
 import { randomId } from '#app/shared/view/base/random-id.ts';
-import { getBackend, toUiFailure, isCallCancelledError } from '#app/shared/view/stores/backend.ts';
-import { usePerConnectionState } from '#app/connections/view/stores/connection-state.ts';
+import { getBackend } from '#app/shared/view/stores/backend.ts';
+import { usePerConnectionRequest, usePerConnectionState } from '#app/connections/view/stores/connection-state.ts';
 import { useConnectionsStore } from '#app/connections/view/stores/connections.ts';
 import type { ZnodeSubscription } from '#app/subscriptions/view/znode-subscription.ts';
 import { subscribeToRecipes } from './recipe-subscriptions.ts';
@@ -113,55 +113,32 @@ function createSubtreeSearches(
   update: (connectionId: string, patch: Partial<RecipeDetectionState>) => void,
   refresh: (connectionId: string) => Promise<void>,
 ) {
-  const searches = new Map<string, { readonly searchId: string; readonly abort: AbortController }>();
+  const getRequest = usePerConnectionRequest<unknown>();
+  const searchIds = new Map<string, string>();
 
   getBackend().on('coordination.progress', ({ searchId, nodes, found }) => {
-    for (const [connectionId, each] of searches) {
+    for (const [connectionId, id] of searchIds) {
       const { search } = of(connectionId);
-      if (each.searchId === searchId && search !== null) update(connectionId, { search: { ...search, nodes, found } });
+      if (id === searchId && search !== null) update(connectionId, { search: { ...search, nodes, found } });
     }
   });
 
   /** Scans the whole subtree at `path` for recipes. */
   async function search(connectionId: string, path: string, nodesPerSecondMax: number | null): Promise<void> {
-    searches.get(connectionId)?.abort.abort();
-    const entry = { searchId: randomId(), abort: new AbortController() };
-    searches.set(connectionId, entry);
+    const { load, failure } = getRequest(connectionId);
+    const searchId = randomId();
+    searchIds.set(connectionId, searchId);
     update(connectionId, { search: { path, nodes: 0, found: 0 }, searchFailure: null });
-    try {
-      const report = await getBackend().call(
-        'coordination.search',
-        { connectionId, path, searchId: entry.searchId, nodesPerSecondMax },
-        { signal: entry.abort.signal },
-      );
+    await load(async (signal) => {
+      const params = { connectionId, path, searchId, nodesPerSecondMax };
+      const report = await getBackend().call('coordination.search', params, { signal });
       update(connectionId, { ...mergeSearchResult(of(connectionId), path, report), failure: null });
       await refresh(connectionId);
-    } catch (thrown) {
-      if (!isCallCancelledError(thrown)) update(connectionId, { searchFailure: toUiFailure(thrown) });
-    }
-    if (searches.get(connectionId) !== entry) return;
-    searches.delete(connectionId);
-    update(connectionId, { search: null });
+    });
+    if (searchIds.get(connectionId) !== searchId) return;
+    searchIds.delete(connectionId);
+    update(connectionId, { search: null, searchFailure: failure.value });
   }
 
-  const stopSearch = (connectionId: string): void => searches.get(connectionId)?.abort.abort();
-
-  return { search, stopSearch };
-}
-
-/** Chooses the message for an empty list of locks or services. Only a complete result may say that there are none. */
-export function getEmptyRecipeListReason({ search, report }: RecipeDetectionState): 'reading' | 'none' | 'noneRead' {
-  if (search !== null) return 'reading';
-  return report?.incomplete.length === 0 ? 'none' : 'noneRead';
-}
-
-function mergeSearchResult(
-  before: RecipeDetectionState,
-  path: string,
-  report: RecipeReport,
-): Partial<RecipeDetectionState> {
-  const extraPaths = [...new Set([...before.also, ...report.found.map((recipe) => recipe.path)])];
-  return report.found.length === 0 || extraPaths.length > MAX_EXTRA_PATHS
-    ? { report, searched: path }
-    : { report, searched: null, also: extraPaths };
+  return { search, stopSearch: (connectionId: string): void => getRequest(connectionId).cancel() };
 }

@@ -11,7 +11,7 @@ import { applicationPathProviders } from './extensions.ts';
 import type { Failure } from '#app/shared/contract/shapes.ts';
 import { isWindowVisible } from '#app/shared/view/base/window-visibility.ts';
 import { getBackend, toUiFailure, isCallCancelledError } from '#app/shared/view/stores/backend.ts';
-import { usePerConnectionState } from '#app/connections/view/stores/connection-state.ts';
+import { usePerConnectionRequest, usePerConnectionState } from '#app/connections/view/stores/connection-state.ts';
 import { useConnectionsStore } from '#app/connections/view/stores/connections.ts';
 import { useWorkbenchStore } from '#app/workbench/view/stores/workbench.ts';
 
@@ -97,30 +97,26 @@ function createPoller(refresh: (connectionId: string) => Promise<void>) {
 
 /** Runs at most one scan for the owners of ephemeral znodes per connection, and stores its progress through `update`. */
 function createOwnerScans(
+  of: (connectionId: string) => SessionsViewState,
   update: (connectionId: string, patch: Partial<SessionsViewState>) => void,
   onEnd: (connectionId: string) => Promise<void>,
 ) {
-  const scans = new Map<string, AbortController>();
+  const getRequest = usePerConnectionRequest<unknown>();
   getBackend().on('sessions.progress', ({ connectionId, nodes }) => {
-    if (scans.has(connectionId)) update(connectionId, { scannedNodes: nodes });
+    if (getRequest(connectionId).busy.value) update(connectionId, { scannedNodes: nodes });
   });
 
   async function scan(connectionId: string, isConfirmed: boolean): Promise<void> {
-    if (scans.has(connectionId)) return;
-    const abort = new AbortController();
-    scans.set(connectionId, abort);
+    if (of(connectionId).scannedNodes !== null) return;
+    const { load, failure } = getRequest(connectionId);
     update(connectionId, { scannedNodes: 0, scanFailure: null });
-    try {
-      await getBackend().call('sessions.scan', { connectionId, isConfirmed }, { signal: abort.signal });
-    } catch (thrown) {
-      if (!isCallCancelledError(thrown)) update(connectionId, { scanFailure: toUiFailure(thrown) });
-    }
+    await load((signal) => getBackend().call('sessions.scan', { connectionId, isConfirmed }, { signal }));
+    update(connectionId, { scanFailure: failure.value });
     await onEnd(connectionId);
-    scans.delete(connectionId);
     update(connectionId, { scannedNodes: null });
   }
 
-  return { scan, stopScan: (connectionId: string): void => scans.get(connectionId)?.abort() };
+  return { scan, stopScan: (connectionId: string): void => getRequest(connectionId).cancel() };
 }
 
 export const useSessionsStore = defineStore('sessions', () => {
@@ -191,5 +187,5 @@ export const useSessionsStore = defineStore('sessions', () => {
   /** Shows the result of an action, even if a poll is in flight. */
   const reload = (connectionId: string): Promise<void> => refresh(connectionId, { rescan: false });
 
-  return { of, subscribe, unsubscribe, refresh, select, show, listWatches, ...createOwnerScans(update, reload) };
+  return { of, subscribe, unsubscribe, refresh, select, show, listWatches, ...createOwnerScans(of, update, reload) };
 });

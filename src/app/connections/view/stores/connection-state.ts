@@ -63,7 +63,7 @@ export function usePerConnectionRequest<Result = void>(
   });
   return (connectionId) => {
     const request = requests.get(connectionId) ?? createRequest<Result>(options);
-    // A view can render once more after its connection has closed.
+    // A late event must not leave state behind for a closed connection.
     if (connections.byId.has(connectionId)) requests.set(connectionId, request);
     return request;
   };

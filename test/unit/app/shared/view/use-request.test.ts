@@ -19,7 +19,8 @@ afterEach(() => vi.useRealTimers());
 describe('a read', () => {
   test.each(['reply', 'error'])('cancels the previous one, and ignores its late %s', async (outcome) => {
     const request = createRequest<string>();
-    const [first, second] = [createCall(), createCall()];
+    const first = createCall();
+    const second = createCall();
     const runs = [request.load(first.run), request.load(second.run)];
     expect([first.signal.aborted, second.signal.aborted]).toEqual([true, false]);
     if (outcome === 'reply') first.resolve('old');
