@@ -158,6 +158,8 @@ const ProductDetectionResult = v.object({
   products: v.array(DetectedProduct),
   incomplete: IncompleteSchema,
   requests: CountSchema,
+  /** For each lens ID, the patterns of the znodes that hold secrets, relative to the product's root. */
+  secretPatterns: v.optional(v.record(v.string(), v.array(v.string()))),
   /**
    * The user's custom lenses: their folder, the names of the loaded lenses, and the errors of the files that failed to
    * load.

@@ -93,7 +93,6 @@ useCommandHandler(
       </NodeHeader>
       <div class="banners">
         <SlotOutlet
-          :key="tab.id"
           :of="znodeViewBannerSlot"
           :props="{ connectionId: tab.connectionId, path: tab.path, mzxid: tab.doc.base?.stat.mzxid, inDialog: false }"
         />

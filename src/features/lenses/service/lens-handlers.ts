@@ -64,7 +64,10 @@ export function createLensHandlers(
       const products = await (below === null
         ? findProductsAtDefaultPaths(reader, lenses)
         : findProductsBelow(reader, lenses, below));
-      return { products, own, requests: reader.requests, incomplete: reader.incomplete };
+      const secretPatterns = Object.fromEntries(
+        lenses.map(({ id, nodes }) => [id, nodes.filter(([, , value]) => value === 'secret').map(([path]) => path)]),
+      );
+      return { products, own, secretPatterns, requests: reader.requests, incomplete: reader.incomplete };
     },
 
     'lenses.read': (params, call) =>

@@ -21,23 +21,28 @@ const { connectionId, path, mzxid } = defineProps<{
 const { t } = useText();
 const lenses = useLensesStore();
 
-const { result: explanation, load } = useRequest<ZnodeExplanation | null>();
+const { result, load } = useRequest<{ readonly key: string; readonly explanation: ZnodeExplanation | null }>();
+const key = computed(() => connectionId + path);
+const explanation = computed(() => result.value?.explanation ?? null);
+/** The previous znode's line keeps its space until the reply arrives, so that the editor below does not jump. */
+const isPending = computed(() => result.value?.key !== key.value);
 const problems = computed(() => lenses.getProblems(connectionId).filter(({ paths }) => paths.includes(path)));
 
-const loadExplanation = (): Promise<boolean> => load(() => lenses.explain(connectionId, path));
+const loadExplanation = (): Promise<boolean> =>
+  load(async () => ({ key: key.value, explanation: await lenses.explain(connectionId, path) }));
+watch(key, loadExplanation, { immediate: true });
 watch(
   () => lenses.of(connectionId).products.length,
-  () => explanation.value ?? void loadExplanation(),
-  { immediate: true },
+  () => (isPending.value || explanation.value === null) && loadExplanation(),
 );
 watch(
   () => mzxid,
-  () => explanation.value?.fields.length && void loadExplanation(),
+  () => !isPending.value && explanation.value?.fields.length && loadExplanation(),
 );
 </script>
 
 <template>
-  <div v-if="explanation" class="meaning" :class="{ plain: inDialog }" role="note" :aria-label="t('lenses.whatIsIt')">
+  <div v-if="explanation" class="meaning" :class="{ plain: inDialog, pending: isPending }" role="note" :aria-label="t('lenses.whatIsIt')">
     <strong v-if="inDialog">{{ formatProductName(explanation.product) }}</strong>
     <button v-else type="button" class="link" @click="lenses.show(connectionId, explanation.product)">
       {{ formatProductName(explanation.product) }}
@@ -68,6 +73,10 @@ watch(
   overflow: auto;
   color: var(--text-muted);
   overflow-wrap: anywhere;
+}
+
+.pending {
+  visibility: hidden;
 }
 
 .plain {

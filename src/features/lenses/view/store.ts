@@ -7,6 +7,7 @@ import { defineStore } from 'pinia';
 import { onScopeDispose, shallowReactive, watch } from 'vue';
 import type { ZnodeExplanation, DetectedProduct, ProductDetectionResult } from '../contract.ts';
 import type { Failure } from '#app/shared/contract/shapes.ts';
+import { matchPathPattern, splitPathSegments } from '../core/kit/patterns.ts';
 import { isInSubtree } from '#core/model/znode-path.ts';
 import { getBackend, toUiFailure, isCallCancelledError } from '#app/shared/view/stores/backend.ts';
 import { onConnectionClosed } from '#app/connections/view/stores/connection-state.ts';
@@ -49,6 +50,16 @@ const dedupeProducts = (products: readonly DetectedProduct[]): DetectedProduct[]
     ({ lens, root }) =>
       !products.some(
         (other) => other.lens === lens && other.root !== '/' && other.root !== root && isInSubtree(root, other.root),
+      ),
+  );
+
+/** Decides without a call, because a cached value is painted before its explanation arrives. */
+const matchesSecretPattern = ({ products, search }: ProductDetectionState, path: string): boolean =>
+  products.some(
+    ({ lens, root }) =>
+      isInSubtree(path, root) &&
+      search?.secretPatterns?.[lens]?.some(
+        (pattern) => matchPathPattern(pattern, splitPathSegments(path.slice(root.length))) !== null,
       ),
   );
 
@@ -184,7 +195,8 @@ export const useLensesStore = defineStore('lenses', () => {
 
   /** The opened znodes that a lens has marked as secret. Each key is a connection ID followed by a path. */
   const secrets = shallowReactive(new Set<string>());
-  const isSecret = (connectionId: string, path: string): boolean => secrets.has(connectionId + path);
+  const isSecret = (connectionId: string, path: string): boolean =>
+    secrets.has(connectionId + path) || matchesSecretPattern(of(connectionId), path);
 
   /**
    * Returns an explanation of what a znode means to its product, such as Kafka. Returns null if no lens recognizes the

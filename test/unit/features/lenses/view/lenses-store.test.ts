@@ -61,3 +61,21 @@ test.each([
   useAppStore().nowMs = atMs + 100_000;
   expect(readStatus()).toMatchObject({ verdict: stale, summary: '1 broker as of 09:23', isStale: true });
 });
+
+test('a secret znode of a detected product is known before its explanation arrives', async () => {
+  const api = createFakeApi();
+  provideBackend(api);
+  setActivePinia(createPinia());
+  api.stub('lenses.find', () => ({
+    products: [{ ...KAFKA, root: '/prod' }],
+    secretPatterns: { kafka: ['config/users/{user}/**'] },
+    incomplete: [],
+    requests: 1,
+    own: { folder: '', names: [], problems: [] },
+  }));
+  const lenses = useLensesStore();
+  await lenses.find('c');
+
+  const paths = ['/prod/config/users/ann', '/prod/config/topics/orders', '/test/config/users/ann'];
+  expect(paths.map((path) => lenses.isSecret('c', path))).toEqual([true, false, false]);
+});
