@@ -71,10 +71,11 @@ const exitHint = computed(() =>
 
 const save = (): void => void model.value.save();
 useCommandHandler('save', save);
+// This stays enabled while a znode loads, because each change of a command's state rebuilds the native menus.
 useCommandHandler(
   'focusNode',
   () => editor.value?.focus(),
-  () => model.value.editorProps.document !== null,
+  () => !showsViewer.value,
 );
 useNodeSaveAction({
   canSave: () => model.value.canSave,

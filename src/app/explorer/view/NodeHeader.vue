@@ -28,8 +28,11 @@ const commands = useCommandsStore();
 const tree = useTreeStore();
 const { buildHeader } = useNodeMenu();
 
+// `doc` is replaced by every read and keystroke, which must not rebuild the menus.
+const connectionId = computed(() => doc.connectionId);
+const path = computed(() => doc.path);
 const segments = computed(() => {
-  const names = doc.path.split('/');
+  const names = path.value.split('/');
   return names.map((name, at) => ({
     path: names.slice(0, at + 1).join('/') || '/',
     label: formatZnodeLabel(name) + (at < names.length - 1 ? '/' : ''),
@@ -38,7 +41,7 @@ const segments = computed(() => {
 const isAbsent = computed(() => doc.gone || (doc.base === null && doc.failure?.code === 'NoNode'));
 const isEphemeral = computed(() => isEphemeralStat(doc.base?.stat));
 const menus = computed(() =>
-  buildHeader({ connectionId: doc.connectionId, path: doc.path, readOnly: access.readOnly }),
+  buildHeader({ connectionId: connectionId.value, path: path.value, readOnly: access.readOnly }),
 );
 const actions = computed((): MenuAction[] => [
   // A watch on a znode that does not exist is still useful, because it reports the znode's creation.
@@ -58,16 +61,16 @@ const canSave = computed(() => saveAction?.canSave() ?? false);
 
 <template>
   <header class="node-header">
-    <h2 class="mono selectable" :title="formatZnodePath(doc.path)">
+    <h2 class="mono selectable" :title="formatZnodePath(path)">
       <a
-        v-for="{ path, label } in segments.slice(0, -1)"
-        :key="path"
+        v-for="ancestor in segments.slice(0, -1)"
+        :key="ancestor.path"
         class="ancestor"
         role="link"
         tabindex="0"
-        @click="tree.goTo(doc.connectionId, path)"
-        @keydown.enter="tree.goTo(doc.connectionId, path)"
-        >{{ label }}</a><span class="name">{{ segments.at(-1)?.label }}</span>
+        @click="tree.goTo(connectionId, ancestor.path)"
+        @keydown.enter="tree.goTo(connectionId, ancestor.path)"
+        >{{ ancestor.label }}</a><span class="name">{{ segments.at(-1)?.label }}</span>
     </h2>
     <slot />
     <div class="hstack gap-1" role="group" :aria-label="t('node.toolbar.label')">
@@ -92,7 +95,7 @@ const canSave = computed(() => saveAction?.canSave() ?? false);
           <IconButton :icon="Ellipsis" :label="t('node.actions')" />
         </DropdownMenu>
       </div>
-      <AllowWritesButton v-slot="{ ask }" :connection-id="doc.connectionId">
+      <AllowWritesButton v-slot="{ ask }" :connection-id="connectionId">
         <Button :icon="LockOpen" @click="ask">{{ t('connection.permit.offer') }}</Button>
       </AllowWritesButton>
       <Button

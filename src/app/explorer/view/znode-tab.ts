@@ -32,7 +32,7 @@ function useZnodeState({ connectionId, path }: TabRef, isShown: Readonly<Ref<boo
   const aclSubscription = acls.use(connectionId, path, () => isShown.value && access.value.capabilities.acls);
   // A hidden pane still holds a closed tab, whose state the store has dropped.
   const doc = computed<NodeEditorState>(
-    () => nodes.doc(connectionId, path) ?? createNodeEditorState(connectionId, path),
+    (previous) => nodes.doc(connectionId, path) ?? previous ?? createNodeEditorState(connectionId, path),
   );
   const isUnreadable = (code: string): boolean => doc.value.base === null && doc.value.failure?.code === code;
   const isLoading = computed(() => doc.value.base === null && doc.value.failure === null);
