@@ -77,7 +77,12 @@ async function copy({ field, text }: StatRow): Promise<void> {
     </header>
     <table :aria-label="t('node.stat.label', { path })" :aria-hidden="!stat || undefined" :inert="!stat">
       <tbody>
-        <tr v-for="row in rows" :key="row.field" v-memo="[row.text, row.kind, copied === row.field, sessionId, language]" :class="{ secondary: !MAIN_FIELDS.includes(row.field) }">
+        <tr
+          v-for="row in rows"
+          :key="row.field"
+          v-memo="[row.text, row.kind, copied === row.field, sessionId, language]"
+          :class="{ secondary: !MAIN_FIELDS.includes(row.field) }"
+        >
           <th scope="row">
             <Tooltip side="left" :text="explain(row)"
               ><span tabindex="0">{{ row.name }}</span></Tooltip

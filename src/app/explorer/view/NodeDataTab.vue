@@ -69,6 +69,7 @@ const exitHint = computed(() =>
     : t(keyboard.value === 'leaving' ? 'node.data.leaving' : 'node.data.exitHint'),
 );
 
+const getMenu = () => model.value.menu;
 const save = (): void => void model.value.save();
 useCommandHandler('save', save);
 // This stays enabled while a znode loads, because each change of a command's state rebuilds the native menus.
@@ -112,7 +113,7 @@ useNodeSaveAction({
         />
         <IconButton :icon="Search" :label="t('node.data.find')" :disabled="!doc.base" @click="editor?.find()" />
       </template>
-      <DropdownMenu :items="model.menu">
+      <DropdownMenu :items="getMenu">
         <IconButton :icon="FileCog" :label="t('node.data.more')" :disabled="!doc.base" />
       </DropdownMenu>
       <template v-if="dirty">

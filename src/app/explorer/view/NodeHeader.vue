@@ -56,6 +56,8 @@ const actions = computed((): MenuAction[] => [
     ? [{ id: 'refresh', label: t('common.refresh'), icon: RefreshCw, run: () => emit('refresh') }]
     : []),
 ]);
+const getWideMenu = () => menus.value.menu;
+const getNarrowMenu = () => joinMenuGroups([actions.value, menus.value.menu]);
 const canSave = computed(() => saveAction?.canSave() ?? false);
 </script>
 
@@ -86,12 +88,12 @@ const canSave = computed(() => saveAction?.canSave() ?? false);
         >
           {{ tryTranslate(`node.toolbar.${action.id}`) ?? action.label }}
         </Button>
-        <DropdownMenu :items="menus.menu" align="end">
+        <DropdownMenu :items="getWideMenu" align="end">
           <IconButton :icon="Ellipsis" :label="t('node.actions')" />
         </DropdownMenu>
       </div>
       <div class="narrow">
-        <DropdownMenu :items="joinMenuGroups([actions, menus.menu])" align="end">
+        <DropdownMenu :items="getNarrowMenu" align="end">
           <IconButton :icon="Ellipsis" :label="t('node.actions')" />
         </DropdownMenu>
       </div>

@@ -42,7 +42,13 @@ watch(
 </script>
 
 <template>
-  <div v-if="explanation" class="meaning" :class="{ plain: inDialog, pending: isPending }" role="note" :aria-label="t('lenses.whatIsIt')">
+  <div
+    v-if="explanation"
+    class="meaning"
+    :class="{ plain: inDialog, pending: isPending }"
+    role="note"
+    :aria-label="t('lenses.whatIsIt')"
+  >
     <strong v-if="inDialog">{{ formatProductName(explanation.product) }}</strong>
     <button v-else type="button" class="link" @click="lenses.show(connectionId, explanation.product)">
       {{ formatProductName(explanation.product) }}

@@ -1,7 +1,7 @@
 <script setup lang="ts">
 /** A drop-down menu that opens next to the button in its slot. */
 import { DropdownMenuContent, DropdownMenuPortal, DropdownMenuRoot, DropdownMenuTrigger } from 'reka-ui';
-import { ref } from 'vue';
+import { ref, toValue } from 'vue';
 import MenuEntries from './MenuEntries.vue';
 import type { MenuItem } from './menu-item.ts';
 import { useDeferredMenuAction } from './use-deferred-menu-action.ts';
@@ -11,7 +11,8 @@ const {
   align = 'start',
   side = 'bottom',
 } = defineProps<{
-  items: readonly MenuItem[];
+  /** A function is called only while the menu is open, which saves rendering if the items change often. */
+  items: readonly MenuItem[] | (() => readonly MenuItem[]);
   align?: 'start' | 'center' | 'end' | undefined;
   side?: 'bottom' | 'right' | undefined;
 }>();
@@ -33,7 +34,7 @@ const wasOpened = ref<boolean>(false);
         @interact-outside="deferredAction.onInteractOutside"
         @close-auto-focus="deferredAction.onClosed"
       >
-        <MenuEntries :items="items" :select="deferredAction.select" />
+        <MenuEntries :items="toValue(items)" :select="deferredAction.select" />
       </DropdownMenuContent>
     </DropdownMenuPortal>
   </DropdownMenuRoot>
