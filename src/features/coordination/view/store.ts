@@ -142,3 +142,20 @@ function createSubtreeSearches(
 
   return { search, stopSearch: (connectionId: string): void => getRequest(connectionId).cancel() };
 }
+
+/** Chooses the message for an empty list of locks or services. Only a complete result may say that there are none. */
+export function getEmptyRecipeListReason({ search, report }: RecipeDetectionState): 'reading' | 'none' | 'noneRead' {
+  if (search !== null) return 'reading';
+  return report?.incomplete.length === 0 ? 'none' : 'noneRead';
+}
+
+function mergeSearchResult(
+  before: RecipeDetectionState,
+  path: string,
+  report: RecipeReport,
+): Partial<RecipeDetectionState> {
+  const extraPaths = [...new Set([...before.also, ...report.found.map((recipe) => recipe.path)])];
+  return report.found.length === 0 || extraPaths.length > MAX_EXTRA_PATHS
+    ? { report, searched: path }
+    : { report, searched: null, also: extraPaths };
+}
