@@ -41,7 +41,7 @@ export const AREAS = {
   },
   'read-only': {
     guards: {
-      'app/shared/node/dispatcher.ts': ['authorize'],
+      'app/backend/node/dispatcher.ts': ['authorize'],
       'app/connections/service/connections-service.ts': ['#checkWrite'],
       'app/connections/service/open-connection.ts': ['readOnly'],
       'app/connections/service/write-permit.ts': [],
