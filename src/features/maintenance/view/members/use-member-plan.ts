@@ -1,9 +1,12 @@
 /** Loads the plan of a membership change, follows it while the user does the steps, and sends the `reconfig`. */
 
 import { onScopeDispose, ref, shallowRef, watch } from 'vue';
+import type { CommandParams } from '#app/shared/contract/contract.ts';
 import type { Failure } from '#app/shared/contract/shapes.ts';
 import { isWindowVisible } from '#app/shared/view/base/window-visibility.ts';
+import { useText } from '#app/shared/view/i18n/use-text.ts';
 import { getBackend, toUiFailure } from '#app/shared/view/stores/backend.ts';
+import { useToastsStore } from '#app/shared/view/stores/toasts.ts';
 import type { MemberChangePlan, MemberStep } from '../../contract/members.ts';
 import type { MemberChangeRequest } from '../../core/members/plan.ts';
 
@@ -12,6 +15,24 @@ const POLL_MS = 2_000;
 /** During an election there is no preview. The previous one is kept, so that the dialog does not collapse. */
 const mergePlans = (previous: MemberChangePlan | null, latest: MemberChangePlan): MemberChangePlan =>
   latest.preview === null && latest.next.kind === 'wait' ? { ...(previous ?? latest), next: latest.next } : latest;
+
+/** Sends the `reconfig`. Closing the dialog must not stop it halfway, so a toast then reports the result. */
+async function reconfigure(
+  params: CommandParams<'maintenance.reconfigure'>,
+  closing: AbortSignal,
+): Promise<MemberStep> {
+  const { t, translateBackend } = useText();
+  const toasts = useToastsStore();
+  try {
+    const step = await getBackend().call('maintenance.reconfigure', params);
+    const text = t('maintenanceMembers.sentence', { text: translateBackend(step.message) });
+    if (closing.aborted) toasts.showSticky(text, undefined, params.connectionId);
+    return step;
+  } catch (error) {
+    if (closing.aborted) toasts.showError(t('maintenanceMembers.applyFailed'), error, params.connectionId);
+    throw error;
+  }
+}
 
 /** @param request The change in the form, or null while the form is incomplete. */
 export function useMemberPlan(connectionId: string, request: () => MemberChangeRequest | null) {
@@ -67,11 +88,8 @@ export function useMemberPlan(connectionId: string, request: () => MemberChangeR
       const change = request()?.change;
       const configuration = plan.value?.preview?.configuration;
       if (change === undefined || configuration === undefined) return;
-      const step = await getBackend().call(
-        'maintenance.reconfigure',
-        { connectionId, change, configuration },
-        { signal },
-      );
+      const step = await reconfigure({ connectionId, change, configuration }, signal);
+      if (signal.aborted) return;
       await load(signal);
       if (!signal.aborted && step.kind !== 'done' && plan.value?.next.kind !== 'done') rejection.value = step;
     });
