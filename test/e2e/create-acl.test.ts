@@ -9,6 +9,7 @@ import { formatAcl, parseAcl, type Acl } from '../../src/core/model/acl.ts';
 import { startCreateRequestFaultProxy } from '../support/create-fault-proxy.ts';
 import { startFaultProxy } from '../support/fault-proxy.ts';
 import { describeWithPrerequisites } from '../support/requirements.ts';
+import { interceptCalls } from './support/backend-calls.ts';
 import { captureScreenshotVariants } from './support/browser.ts';
 import { setUpBrowserSuite } from './support/suite.ts';
 import {
@@ -20,20 +21,6 @@ import {
   getToast,
   waitForEditorText,
 } from './support/workbench.ts';
-
-/** Returns a function that counts the calls of a command that the page has sent from now on. */
-async function countCalls(page: Page, command: string): Promise<() => Promise<number>> {
-  const counter = await page.evaluateHandle((text) => {
-    const state = { calls: 0 };
-    const send: WebSocket['send'] = Reflect.get(WebSocket.prototype, 'send');
-    WebSocket.prototype.send = function (this: WebSocket, frame: Uint8Array<ArrayBuffer>): void {
-      if (new TextDecoder().decode(frame).includes(text)) state.calls += 1;
-      send.call(this, frame);
-    };
-    return state;
-  }, command);
-  return () => counter.evaluate(({ calls }) => calls);
-}
 
 describeWithPrerequisites(['java', 'zookeeper', 'kazoo', 'chromium'], 'creating znodes in the UI', () => {
   const suite = setUpBrowserSuite();
@@ -163,13 +150,21 @@ describeWithPrerequisites(['java', 'zookeeper', 'kazoo', 'chromium'], 'creating 
     const confirmation = dialog.getByLabel(/^Type “draft” to confirm/);
     const button = dialog.getByRole('button', { name: 'Rename' });
     await confirmation.waitFor();
-    const countRenames = await countCalls(page, 'node.rename');
+    const { count: countRenames } = await interceptCalls(page, 'node.rename');
 
     await name.fill('taken');
     await name.press('Enter');
     await confirmation.fill('draf');
     await confirmation.press('Enter');
     expect([await button.isDisabled(), await countRenames()]).toEqual([true, 0]);
+
+    // The typed name does not override an invalid form.
+    await name.fill('a/b');
+    await confirmation.fill('draft');
+    await confirmation.press('Enter');
+    expect([await button.isDisabled(), await countRenames()]).toEqual([true, 0]);
+    await name.fill('taken');
+    await confirmation.fill('');
 
     // While a key is down, each further `down` is an automatic repeat.
     await page.keyboard.down('Enter');
@@ -196,5 +191,46 @@ describeWithPrerequisites(['java', 'zookeeper', 'kazoo', 'chromium'], 'creating 
     await dialog.waitFor({ state: 'detached' });
     await proxy.heal();
     await getToast(page, 'Rename draft').waitFor();
+  });
+
+  test('the Delete dialog cannot be closed while it runs, and a new preview clears the typed name', async () => {
+    await suite.other.create('/retired', '');
+    const { page } = await suite.open(undefined, { environment: 'production', readOnly: false });
+    await clickTreeRowMenuItem(page, '/retired', 'Delete');
+    const dialog = page.getByRole('dialog');
+    const confirmation = dialog.getByLabel(/^Type “retired” to confirm/);
+    await confirmation.fill('retired');
+    await suite.other.create('/retired/late', '');
+    const deletion = await interceptCalls(page, 'node.delete', { holds: true });
+    await confirmation.press('Enter');
+    await dialog.getByRole('progressbar').waitFor();
+    await page.keyboard.press('Escape');
+    await dialog.getByRole('button', { name: 'Close' }).click();
+    expect(await dialog.getByRole('progressbar').count()).toBe(1);
+    await deletion.release();
+
+    await dialog.getByRole('button', { name: 'Refresh' }).click();
+    expect(await confirmation.inputValue()).toBe('');
+    expect(await dialog.getByRole('button', { name: 'Delete 2 znodes' }).isDisabled()).toBe(true);
+  });
+
+  test('a bulk edit reports that it is incomplete after its dialog has been closed', async () => {
+    for (const path of ['/one', '/two']) await suite.other.create(path, 'old');
+    const { page } = await suite.open();
+    await getTreeRow(page, '/one').click();
+    await getTreeRow(page, '/two').click({ modifiers: ['ControlOrMeta'] });
+    await clickTreeRowMenuItem(page, '/two', 'Change values…');
+    const dialog = page.getByRole('dialog');
+    await dialog.getByLabel('Find').fill('old');
+    const write = await interceptCalls(page, 'bulkEdit.writeValues', { holds: true });
+    const button = dialog.getByRole('button', { name: 'Change 2 znodes' });
+    await button.waitFor();
+    await dialog.getByLabel('Find').press('Enter');
+    expect(await write.count()).toBe(0);
+    await button.click();
+    await suite.other.set('/two', 'newer');
+    await dialog.getByRole('button', { name: 'Cancel' }).click();
+    await write.release();
+    await getToast(page, 'The bulk edit was stopped').waitFor();
   });
 });

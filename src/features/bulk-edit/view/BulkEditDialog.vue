@@ -85,7 +85,7 @@ const canApply = computed(
   () => !blocked && state.busy === null && access.value.canWrite && includedNodes.value.length > 0,
 );
 
-async function apply(): Promise<boolean> {
+async function apply(closing: AbortSignal): Promise<boolean> {
   const outcome = await write(includedNodes.value);
   if (outcome !== null && outcome.written > 0)
     toasts.show(
@@ -94,7 +94,10 @@ async function apply(): Promise<boolean> {
       undoAction(connectionId, outcome.path),
       connectionId,
     );
-  return outcome?.whole === true;
+  const isComplete = outcome?.whole === true;
+  // Closing the dialog stops the write, and hides the list of what remains.
+  if (!isComplete && closing.aborted) toasts.showSticky(t('bulkEdit.interrupted'), undefined, connectionId);
+  return isComplete;
 }
 </script>
 

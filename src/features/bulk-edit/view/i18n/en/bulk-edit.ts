@@ -62,6 +62,7 @@ export const bulkEditMessages = {
   unconfirmed: '{n} {n|znode|znodes} may have been written, but the server’s reply was lost',
   unconfirmedText:
     'Try again after the connection is restored. Znodes that already have the change are not changed twice.',
+  interrupted: 'The bulk edit was stopped. Some znodes may have been changed. Check Activity for details.',
   uncertain: '{n} {n|znode is|znodes are} excluded because {n|it|they} may already have this change',
   uncertainText:
     'The server’s reply to your change was lost. Another client has changed these znodes since then. Check the value of each znode before you select it again.',

@@ -63,6 +63,7 @@ export const bulkEditMessages: TranslationOf<typeof en.bulkEditMessages> = {
   done: '已修改 {n} 个节点',
   unconfirmed: '未收到响应，{n} 个节点可能已写入',
   unconfirmedText: '请在连接恢复后重试。已包含此修改的节点不会被重复修改。',
+  interrupted: '批量修改已停止，部分节点可能已被修改。请在“操作记录”中查看详情。',
   uncertain: '{n} 个节点可能已包含此修改，已排除',
   uncertainText:
     '未收到服务器对此次修改的响应，此后其他客户端又修改过这些节点。请先检查各节点的值，再决定是否重新勾选。',
