@@ -103,17 +103,13 @@ async function restore(): Promise<boolean> {
   return true;
 }
 
-/** Enter in a field of the ACL must not recreate the znode. */
-function ignoreEnterInField(event: KeyboardEvent): void {
-  if (event.target instanceof HTMLInputElement) event.preventDefault();
-}
-
 load();
 </script>
 
 <template>
   <FormDialog
     ref="dialog"
+    ignores-enter
     :width="860"
     :title="t('watches.restore.title', { path })"
     :submit="t('watches.restore.submit')"
@@ -142,7 +138,7 @@ load();
       :after="restoredColumn"
     />
     <LoadingIndicator v-else-if="!preview.failure.value" />
-    <NewNodeAclFields v-if="current === null" :form="aclForm" @keydown.enter="ignoreEnterInField" />
+    <NewNodeAclFields v-if="current === null" :form="aclForm" />
     <template #failure>
       <Button size="small" @click="load">{{ t('common.refresh') }}</Button>
     </template>

@@ -124,7 +124,6 @@ async function save(): Promise<boolean> {
       :label="t('logAnalysis.bundle.hideHosts')"
       :hint="t('logAnalysis.bundle.hideHostsHint')"
       :disabled="plan !== null && progress !== null"
-      @keydown.enter.prevent
     />
     <template v-if="plan">
       <div class="files">

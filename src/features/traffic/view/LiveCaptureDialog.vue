@@ -49,6 +49,7 @@ function start(): void {
 
 <template>
   <FormDialog
+    ignores-enter
     :title="t('traffic.live.title', { host: sshHost })"
     :width="680"
     :submit="t('traffic.live.confirm')"
@@ -65,23 +66,16 @@ function start(): void {
         :text="t('traffic.live.jumpHostSees')"
       />
     </ul>
-    <!-- These fields change the script below. Enter must not run it before the user has read it. -->
     <div class="fields">
       <TextField
         v-model="networkInterface"
         mono
         :label="t('traffic.live.interface')"
         :problem="request ? undefined : t('traffic.live.badInterface')"
-        @keydown.enter.prevent
       />
       <Select v-model="seconds" :label="t('traffic.live.duration')" :options="durations" />
     </div>
-    <Checkbox
-      v-model="sudo"
-      :label="t('traffic.live.sudo')"
-      :hint="t('traffic.live.sudoHint')"
-      @keydown.enter.prevent
-    />
+    <Checkbox v-model="sudo" :label="t('traffic.live.sudo')" :hint="t('traffic.live.sudoHint')" />
     <template v-if="request">
       <CommandBox :text="formatTcpdumpCommand(request)" :copy-label="t('traffic.copyCommand')" />
       <p>{{ t('traffic.live.script', { shell: getRemoteShellCommand(sudo).join(' '), host: sshHost }) }}</p>
