@@ -4,6 +4,7 @@ import type { Page } from 'playwright-core';
 import { afterEach, beforeEach, expect, test } from 'vitest';
 import { describeWithPrerequisites } from '../support/requirements.ts';
 import { startWebApp, type WebAppProcess } from './support/app.ts';
+import { interceptCalls } from './support/backend-calls.ts';
 import { captureScreenshotVariants, openAppPage, type AppPage } from './support/browser.ts';
 import { setUpBrowserSuite } from './support/suite.ts';
 import { navigateToNode, waitUntilConnected, waitForEditorText } from './support/workbench.ts';
@@ -80,7 +81,12 @@ describeWithPrerequisites(['chromium', 'java', 'zookeeper', 'kazoo'], 'passwords
     await captureScreenshotVariants(locked, page, 'trouble-secrets-locked');
     await loginDialog(page).getByRole('button', { name: 'Unlock…' }).click();
     await page.getByLabel('Passphrase', { exact: true }).fill('opens all');
+    // Escape means "Not now", which must not overtake the passphrase while that is being checked.
+    const unlock = await interceptCalls(page, 'secrets.unlock', { holds: true });
     await page.keyboard.press('Enter');
+    await page.keyboard.press('Escape');
+    expect([await unlock.count(), await page.getByRole('button', { name: 'Not now' }).isDisabled()]).toEqual([1, true]);
+    await unlock.release();
     await waitUntilConnected(page);
     await lockedPage.close();
     await locked.stop();

@@ -50,6 +50,7 @@ const save = (): Promise<void> =>
     :submit="t('common.save')"
     :action="save"
     :disabled="!isValid"
+    stays-open-while-busy
     :failure-title="t('passwords.keepFailed')"
     @close="emit('close')"
   >

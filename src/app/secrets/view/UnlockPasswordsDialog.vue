@@ -46,6 +46,7 @@ function onPassphraseForgotten(): void {
     :action="unlock"
     :disabled="enteredPassphrase === ''"
     :failure="failure"
+    stays-open-while-busy
     :failure-title="t('passwords.unlockFailed')"
     @close="stayLocked"
   >

@@ -33,6 +33,7 @@ async function remove(): Promise<void> {
     :action="remove"
     :disabled="typedName !== lab.name"
     danger
+    stays-open-while-busy
     :failure-title="t('localEnsemble.deleteFailed')"
     :persistent="false"
     @close="emit('close')"

@@ -31,6 +31,7 @@ const {
   failureTitle = undefined,
   persistent = true,
   ignoresEnter = false,
+  staysOpenWhileBusy = false,
 } = defineProps<{
   title: string;
   /** The label of the main button. Without it, the dialog can only be closed. */
@@ -51,6 +52,8 @@ const {
   persistent?: boolean | undefined;
   /** Whether Enter in a field of the body does nothing. Set this if the fields shape a preview that must be read. */
   ignoresEnter?: boolean | undefined;
+  /** Whether the user must wait for the action. Set this only for local work, which no slow server can delay. */
+  staysOpenWhileBusy?: boolean | undefined;
 }>();
 const emit = defineEmits<{ close: [] }>();
 const { t } = useText();
@@ -61,6 +64,7 @@ const closing = new AbortController();
 const { typedName, isConfirmed } = useTypedConfirmation(() => confirmation);
 const isBusy = computed(() => busy || request.busy.value);
 const isBlocked = computed(() => isBusy.value || !isConfirmed.value);
+const canClose = computed(() => !staysOpenWhileBusy || !request.busy.value);
 const shownFailure = computed(() => request.failure.value ?? failure);
 const failureNote = useTemplateRef<HTMLElement>('failureNote');
 
@@ -94,7 +98,7 @@ defineExpose({ submit: submitForm, clearFailure: request.clear });
 </script>
 
 <template>
-  <Dialog :title="title" :persistent="persistent" @close="emit('close')">
+  <Dialog :title="title" :persistent="persistent" @close="canClose && emit('close')">
     <template #header><slot name="header" /></template>
     <form
       :id="formId"
@@ -121,7 +125,9 @@ defineExpose({ submit: submitForm, clearFailure: request.clear });
     </template>
     <template #footer>
       <div v-if="$slots['aside']" class="aside hstack"><slot name="aside" :run="run" :blocked="isBlocked" /></div>
-      <Button data-cancel @click="emit('close')">{{ cancel ?? t(submit ? 'common.cancel' : 'common.close') }}</Button>
+      <Button data-cancel :disabled="!canClose" @click="emit('close')">
+        {{ cancel ?? t(submit ? 'common.cancel' : 'common.close') }}
+      </Button>
       <slot name="buttons" :run="run" :blocked="isBlocked" />
       <!-- The key replaces a button that becomes destructive, so that it does not keep the focus. -->
       <Button
