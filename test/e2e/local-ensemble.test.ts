@@ -8,6 +8,7 @@ import { afterAll, beforeAll, expect, onTestFinished, test } from 'vitest';
 import { describeWithPrerequisites } from '../support/requirements.ts';
 import { findLowContrastTexts, findAxeViolations } from './support/accessibility.ts';
 import { startWebApp, type WebAppProcess } from './support/app.ts';
+import { interceptCalls } from './support/backend-calls.ts';
 import {
   closeAppPages,
   captureScreenshotVariants,
@@ -449,8 +450,11 @@ async function startAnotherEnsemble(page: Page, servers: number): Promise<void> 
     .getByRole('radiogroup', { name: 'Voting members' })
     .getByRole('radio', { name: String(servers) })
     .click();
+  // The dialog closes before the app connects, so that a failure to connect cannot lead to a second ensemble.
+  const connect = await interceptCalls(page, 'connections.open', { holds: true });
   await dialog.getByRole('button', { name: 'Start', exact: true }).click();
   await dialog.waitFor({ state: 'detached' });
+  await connect.release();
 }
 const localServersSection = (page: Page): Locator => page.getByRole('region', { name: 'Local servers' });
 const ensembleItem = (page: Page, name = 'Local ensemble'): Locator =>

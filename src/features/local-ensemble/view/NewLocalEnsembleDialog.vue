@@ -76,6 +76,8 @@ async function create(): Promise<void> {
     stays: stays.value,
     sampleTree: sampleTree.value,
   });
+  // The ensemble exists now. If connecting fails, the dialog must not offer to create a second one.
+  emit('close');
   await workbench.openProfile(profileId, true);
 }
 </script>
