@@ -145,6 +145,9 @@ describeWithPrerequisites(['java', 'zookeeper', 'kazoo', 'chromium'], 'lenses', 
     );
     await page.getByRole('tree').getByRole('img', { name: 'Partition orders-1 is offline' }).waitFor();
     await captureScreenshotVariants(app, page, 'lens-node');
+    await page.getByRole('heading').getByRole('link', { name: 'brokers/' }).click();
+    await page.getByRole('option', { name: 'ids' }).click();
+    await page.getByRole('note', { name: 'About this znode' }).getByText('for each running broker').waitFor();
     await sidebar(page, 'Overview').click();
     await button(page, 'Scan for applications').click();
     // The products are read one after another, so wait for each result instead of only the last.
