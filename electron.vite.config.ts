@@ -78,6 +78,23 @@ const lazyRequires: Plugin = {
     }),
 };
 
+/**
+ * Tells V8 to compile all functions of the scripts that a launch runs. Chromium caches a script's code as soon as it has
+ * loaded, so the functions that draw the window would otherwise be compiled again at every launch.
+ */
+const compileHints: Plugin = {
+  name: 'compile-hints',
+  generateBundle: {
+    // The comment must be the first line, and Vite adds a line of its own in this hook.
+    order: 'post',
+    handler(_options, bundle) {
+      for (const chunk of Object.values(bundle))
+        if (chunk.type === 'chunk' && (chunk.isEntry || chunk.name === 'znode-pane'))
+          chunk.code = `//# allFunctionsCalledOnLoad\n${chunk.code}`;
+    },
+  },
+};
+
 export default defineConfig({
   main: {
     plugins: [commonJsScope, lazyRequires],
@@ -125,7 +142,7 @@ export default defineConfig({
   renderer: {
     root: at('src/hosts/renderer'),
     base: './',
-    plugins: [vue(), notices],
+    plugins: [vue(), notices, compileHints],
     worker: { format: 'es' },
     define: {
       __VUE_PROD_DEVTOOLS__: 'false',
@@ -143,6 +160,8 @@ export default defineConfig({
           codeSplitting: {
             groups: [
               { name: 'window', tags: ['$initial'] },
+              // The same holds for the znode pane, which shares about 30 modules with other views.
+              { name: 'znode-pane', test: /[/\\]NodeView\.vue/ },
               // Each translation is one script.
               { name: (file) => /[/\\]i18n[/\\](?!en[/\\])([\w-]+)[/\\]/.exec(file)?.[1] ?? null },
             ],

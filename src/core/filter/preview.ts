@@ -1,8 +1,5 @@
 /** Collects what a preview says about a filter: its resolved dates, sample paths and ineffective exclusions. */
 
-import { joinMessages, type KeyedMessage } from '../base/keyed-message.ts';
-import { filterMessages } from '../messages/filter.ts';
-import { escapeForDisplay } from '../model/display-escape.ts';
 import { getParentPath, listPathsFromRoot } from '../model/znode-path.ts';
 import { toFilterCandidate } from './candidate.ts';
 import { evaluateFilter, resolveFilterTime, type FilterClock, type FilterEvaluationContext } from './matcher.ts';
@@ -76,28 +73,4 @@ export class FilterPreviewCollector {
   #excludes({ node, isNegated }: WrittenCondition, path: string): boolean {
     return evaluateFilter(node, toFilterCandidate(path, undefined), this.#context) === isNegated;
   }
-}
-
-/** Returns the lines of a preview. A search has no samples of selected znodes, because the user selects those. */
-export function describeFilterPreview(
-  { times, selected, kept, unusedExclusions, belowExcluded }: FilterPreview,
-  source: 'deletion' | 'search',
-  formatTime: (atMs: number) => string,
-): { readonly notes: KeyedMessage[]; readonly warnings: KeyedMessage[] } {
-  const list = (key: 'selected' | 'kept' | 'unmatched' | 'belowExcluded', paths: string[]): KeyedMessage[] =>
-    paths.length === 0 ? [] : [filterMessages[key]({ paths: joinMessages('list', paths.map(escapeForDisplay)) })];
-  const keepsNothing = source === 'deletion' && selected.length > 0 && kept.length === 0;
-  return {
-    notes: [
-      ...times.map(({ condition, field, before, atMs }) =>
-        filterMessages[`${field}${before ? 'Before' : 'After'}`]({ condition, time: formatTime(atMs) }),
-      ),
-      ...(source === 'search' ? list('unmatched', kept) : [...list('selected', selected), ...list('kept', kept)]),
-    ],
-    warnings: [
-      ...(keepsNothing ? [filterMessages.keptNone()] : []),
-      ...unusedExclusions.map((condition) => filterMessages.unusedExclusion({ condition })),
-      ...list('belowExcluded', belowExcluded),
-    ],
-  };
 }

@@ -11,6 +11,7 @@ import { useHealthTextFormatter } from '../../ensemble/view/status/use-health-te
 import { useEditorPreload } from '../../explorer/view/use-editor-preload.ts';
 import AppDialogs from './dialogs/AppDialogs.vue';
 import BackendLostBanner from './BackendLostBanner.vue';
+import { usePreviousConnectionsStore } from './stores/previous-connections.ts';
 import TopBar from './TopBar.vue';
 import { useOpenFileAndLinkHandler } from './use-open-file-and-link-handler.ts';
 import { useUnsavedChangesGuard } from './use-unsaved-changes-guard.ts';
@@ -38,6 +39,7 @@ const app = useAppStore();
 const commands = useCommandsStore();
 const connections = useConnectionsStore();
 const dialogs = useDialogsStore();
+const previous = usePreviousConnectionsStore();
 const secrets = useSecretsStore();
 const workbench = useWorkbenchStore();
 const activity = useActivityStore();
@@ -128,7 +130,7 @@ for (const { tag } of languages)
           <ActivityPage v-if="activity.shown" />
           <WorkbenchPage v-else-if="workbench.shown" />
           <StandaloneViewPage v-else-if="standaloneView.name" :name="standaloneView.name" />
-          <StartPage v-else />
+          <StartPage v-else-if="!previous.isRestoring" />
         </KeepAlive>
       </main>
     </div>

@@ -14,7 +14,7 @@ import Button from '../../shared/view/components/base/Button.vue';
 import EmptyState from '../../shared/view/components/base/EmptyState.vue';
 import ConnectionUnreachableView from './ConnectionUnreachableView.vue';
 import { useIsConnectionUnreachable } from '../../ensemble/view/use-is-connection-unreachable.ts';
-import { znodeWatchTabSlot } from '../../znodes/view/extensions.ts';
+import { loadNodeView } from '../../explorer/view/load-node-view.ts';
 import ConnectionBanners from './ConnectionBanners.vue';
 import { EDITOR_GROUP_KEY } from '../../shared/view/base/editor-group-context.ts';
 import EditorTabs from './EditorTabs.vue';
@@ -29,7 +29,7 @@ const { t } = useText();
 const commands = useCommandsStore();
 const profiles = useProfilesStore();
 const workbench = useWorkbenchStore();
-const NodeView = defineAsyncComponent(() => znodeWatchTabSlot.loadWith(import('../../explorer/view/NodeView.vue')));
+const NodeView = defineAsyncComponent(loadNodeView);
 
 const connectionId = computed(() => connection.connectionId);
 const tabs = computed(() => listGroupTabs(workbench.groups, side, connectionId.value));

@@ -9,6 +9,7 @@ import { registerLanguageCommands } from '../../shared/view/base/commands.ts';
 import { appStartHooks } from '../../shared/view/base/start-hooks.ts';
 import { applyLanguage } from '../../shared/view/i18n/i18n.ts';
 import { useText } from '../../shared/view/i18n/use-text.ts';
+import { loadNodeView } from '../../explorer/view/load-node-view.ts';
 import { useAppStore } from '../../shared/view/stores/app.ts';
 import { provideBackend } from '../../shared/view/stores/backend.ts';
 import { useActivityStore } from '../../jobs/view/stores/activity.ts';
@@ -48,6 +49,9 @@ export async function startUi(link: BackendConnection, element: Element): Promis
   const toasts = useToastsStore();
   useWindowCloseStore().start();
   useMenusStore().start();
+  const previous = usePreviousConnectionsStore();
+  // The pane then loads while the backend starts. A failure is reported when a znode is shown.
+  if (previous.isRestoring) loadNodeView().catch(() => undefined);
   app.mount(element);
   const started = [
     useAppStore().start(),
@@ -63,12 +67,12 @@ export async function startUi(link: BackendConnection, element: Element): Promis
     if (result.status === 'rejected') toasts.showError(useText().t('start.loadFailed'), result.reason);
   }
   notifyInterruptedJobs();
-  const previous = usePreviousConnectionsStore();
   // If the backend has open connections, only the page was reloaded.
   const isRestart = useConnectionsStore().list.length === 0;
   previous.start();
   await showInitialPage(toasts);
   if (isRestart) void previous.reopenAll();
+  else previous.isRestoring = false;
   useAppStore().isStartingUp = false;
   await useRequestsToOpenStore().start();
   return app;

@@ -16,6 +16,7 @@ import { EMPTY_ROW_SELECTION, type RowSelection } from '#app/shared/view/base/ro
 import { useText } from '#app/shared/view/i18n/use-text.ts';
 import { useDialogsStore } from '#app/shared/view/stores/dialogs.ts';
 import { useHistoryStore } from '#app/history/view/stores/history.ts';
+import { runSearch } from './run-search.ts';
 import { useSearchStore } from './store.ts';
 import { useTreeStore } from '#app/tree/view/stores/tree.ts';
 import { useWorkbenchStore } from '#app/workbench/view/stores/workbench.ts';
@@ -137,7 +138,7 @@ function start(filterText = search.typed): void {
   selection.value = EMPTY_ROW_SELECTION;
   lastWriteBeforeSearch.value = history.newest;
   if (filterText.trim() === '') walk.stop('idle');
-  else if (parsedInput.value.filter !== null) void store.run(connectionId, cost.value.root);
+  else if (parsedInput.value.filter !== null) void runSearch(connectionId, cost.value.root);
 }
 
 // Repeat the search so that it does not show the replaced text. On a production connection, or after a stopped scan,

@@ -12,11 +12,7 @@ import { useConnectionsStore } from '#app/connections/view/stores/connections.ts
 import { ScanController } from './scan-controller.ts';
 import { useWorkbenchStore } from '#app/workbench/view/stores/workbench.ts';
 import type { KeyedMessage } from '#core/base/keyed-message.ts';
-import { findNearMiss } from '#core/filter/near-misses/find-near-miss.ts';
-import { describeNearMiss } from '#core/filter/near-misses/near-miss.ts';
-import { createFilterPreview, type FilterPreview } from '#core/filter/preview.ts';
-
-const MAX_RECENT_SEARCHES = 8;
+import type { FilterPreview } from '#core/filter/preview.ts';
 
 export interface SearchViewState {
   readonly walk: ScanController;
@@ -81,29 +77,6 @@ function stopScansOnTabClose(states: ViewStates, isTabOpen: (view: keyof ViewSta
   return () => scope.stop();
 }
 
-/** Returns the recent searches with `filter` first. */
-function addRecentSearch(searches: readonly string[], filter: string): string[] {
-  return [filter, ...searches.filter((other) => other !== filter)].slice(0, MAX_RECENT_SEARCHES);
-}
-
-/** Scans a subtree, and appends the hits to the view's state as they arrive. */
-async function collectHits(search: SearchViewState, root: string, filter: string): Promise<void> {
-  const zoneMinutes = -new Date().getTimezoneOffset();
-  const clock = { nowMs: Date.now(), zoneMinutes };
-  const miss = findNearMiss(filter, root, clock);
-  search.nearMiss = miss && describeNearMiss(miss);
-  search.filterPreview = createFilterPreview(filter, clock);
-  const result = await search.walk.run(
-    root,
-    (params, signal) =>
-      getBackend().call('search.run', { ...params, filter, zoneMinutes, withPreview: true }, { signal }),
-    (hits) => {
-      search.hits = search.hits.concat(hits);
-    },
-  );
-  if (result?.filterPreview !== undefined) search.filterPreview = result.filterPreview;
-}
-
 export const useSearchStore = defineStore('search', () => {
   const connections = useConnectionsStore();
   const workbench = useWorkbenchStore();
@@ -125,20 +98,6 @@ export const useSearchStore = defineStore('search', () => {
     states.delete(connectionId);
   });
 
-  /**
-   * Runs a search with the filter that the user has typed.
-   *
-   * @param root The path of the subtree to search, as given in the filter.
-   */
-  async function run(connectionId: string, root: string): Promise<void> {
-    const { search } = of(connectionId);
-    const filter = search.typed.trim();
-    Object.assign(search, { ran: filter, hits: [] });
-    const workspace = workbench.getWorkspace(connectionId);
-    if (workspace !== undefined) workspace.searches = addRecentSearch(workspace.searches, filter);
-    await collectHits(search, root, filter);
-  }
-
   async function measure(connectionId: string, sample: boolean): Promise<void> {
     const { space } = of(connectionId);
     const { path } = space;
@@ -150,7 +109,6 @@ export const useSearchStore = defineStore('search', () => {
 
   return {
     of,
-    run,
     measure,
     showSearch(connectionId: string, filterText: string, action: SearchViewState['pendingAction']): void {
       const { search } = of(connectionId);

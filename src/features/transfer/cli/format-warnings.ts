@@ -1,7 +1,7 @@
 /** Formats the warnings that transfer commands print on standard error. */
 
 import { fillTemplate } from '#core/base/keyed-message.ts';
-import { describeFilterPreview } from '#core/filter/preview.ts';
+import { describeFilterPreview } from '#core/filter/describe-preview.ts';
 import { toSingleLine } from '#core/model/display-escape.ts';
 import { formatWarningPaths, type JobWarning, type JobWarningKind } from '#core/model/job-warnings.ts';
 import { isMostOfTarget } from '#core/model/mass-deletion.ts';

@@ -16,7 +16,7 @@ import { formatCounterSummary } from './format-counters.ts';
 import { formatLocalFileChanges } from './local-files.ts';
 import type { SubtreeOrExportFileArgument, TransferOperationAndOperands } from './parsed-command.ts';
 import { formatNodeCount } from '#app/shared/cli/text-format.ts';
-import { describeFilterPreview } from '#core/filter/preview.ts';
+import { describeFilterPreview } from '#core/filter/describe-preview.ts';
 import { formatLocalDateTimeWithOffset } from '#platform/runtime/local-time.ts';
 
 export interface TransferReport {

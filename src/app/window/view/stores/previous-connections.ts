@@ -1,7 +1,7 @@
 /** Remembers the open connections in localStorage, and reopens them after a restart. */
 
 import { defineStore } from 'pinia';
-import { computed, shallowReactive, watch } from 'vue';
+import { computed, ref, shallowReactive, watch } from 'vue';
 import type { ConnectionProfile } from '#app/connections/contract/connections.ts';
 import { useText } from '#app/shared/view/i18n/use-text.ts';
 import { useConnectionsStore } from '#app/connections/view/stores/connections.ts';
@@ -90,6 +90,8 @@ export const usePreviousConnectionsStore = defineStore('previousConnections', ()
   const openingIds = shallowReactive(new Set<string>());
   /** The connections that were open before the restart, and are not open yet. */
   const waiting = computed(() => [...waitingIds].flatMap((id) => profiles.byId(id) ?? []));
+  /** Whether the connection that was shown before the restart may still reopen. The start page waits for that. */
+  const isRestoring = ref<boolean>(previous.profileIds.includes(previous.shown ?? ''));
 
   function start(): void {
     for (const id of previous.profileIds) waitingIds.add(id);
@@ -127,6 +129,7 @@ export const usePreviousConnectionsStore = defineStore('previousConnections', ()
     for (const profile of waiting.value)
       if (!(await mayPrompt(profile).catch(() => true)) && waitingIds.has(profile.id))
         await reopen(profile, () => profile.id === previous.shown && workbench.shownId === null);
+    isRestoring.value = false;
   }
 
   function dismiss(profileId: string): void {
@@ -134,5 +137,5 @@ export const usePreviousConnectionsStore = defineStore('previousConnections', ()
     forgetProfile(profileId);
   }
 
-  return { waiting, openingIds, start, reopen, openChosen, reopenAll, dismiss };
+  return { waiting, openingIds, isRestoring, start, reopen, openChosen, reopenAll, dismiss };
 });

@@ -81,6 +81,15 @@ test.each([
   expect([opened, previous.waiting.map(({ id }) => id)]).toEqual([['orders'], ['billing']]);
 });
 
+test('the start page waits while the shown connection may reopen, and no longer if that fails', async () => {
+  const { api, previous } = await restart();
+  api.stub('connections.open', () => Promise.reject(createApiError('Io')));
+  const reopened = previous.reopenAll();
+  expect(previous.isRestoring).toBe(true);
+  await reopened;
+  expect(previous.isRestoring).toBe(false);
+});
+
 test('a chosen connection gets its saved write permission, unless it was open before the restart', async () => {
   const { previous, opened } = await restart();
   await previous.openChosen('billing');

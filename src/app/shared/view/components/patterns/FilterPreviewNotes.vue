@@ -1,7 +1,8 @@
 <script setup lang="ts">
 /** Shows how a filter was understood: its dates, sample paths and ineffective exclusions. */
 import { computed } from 'vue';
-import { describeFilterPreview, type FilterPreview } from '#core/filter/preview.ts';
+import { describeFilterPreview } from '#core/filter/describe-preview.ts';
+import type { FilterPreview } from '#core/filter/preview.ts';
 import FilterMessage from './FilterMessage.vue';
 import FindingRow from './FindingRow.vue';
 import { useFormat } from '../../i18n/use-format.ts';
