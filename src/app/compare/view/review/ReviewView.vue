@@ -4,6 +4,7 @@
  * target, and writes only the rows that the user selects.
  */
 import { CircleCheck, CircleHelp, RefreshCw, SlidersHorizontal } from '@lucide/vue';
+import { until } from '@vueuse/core';
 import { computed, nextTick, ref, useTemplateRef, watch } from 'vue';
 import { countUncompared } from '#core/model/job-warnings.ts';
 import { formatZnodePath } from '#core/values/readable-names.ts';
@@ -81,6 +82,7 @@ watch(preview, async (now) => {
   if (isFirstResult && isExtraRefused) return change({ ...now.work, removeExtra: false });
   if (!isFirstResult || now.job.state !== 'done') return;
   isFirstResult = false;
+  await until(isLoading).toBe(false);
   await nextTick();
   if (document.activeElement?.closest('input, textarea, .monaco-editor, [role=dialog]')) return;
   // Enter may confirm straight away only if nothing is overwritten.
