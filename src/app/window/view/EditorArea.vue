@@ -9,8 +9,7 @@ import Splitter from '../../shared/view/components/base/Splitter.vue';
 import { useCommandHandler } from '../../shared/view/components/base/use-command-handler.ts';
 import EditorGroup from './EditorGroup.vue';
 import { draggedTab } from '../../workbench/view/tab-drag.ts';
-
-const MAX_CACHED_CONNECTIONS = 8;
+import { useCachedConnectionIds } from './use-cached-connection-ids.ts';
 
 const rightShare = defineModel<number>('rightShare', { required: true });
 const { t } = useText();
@@ -19,6 +18,7 @@ const workbench = useWorkbenchStore();
 const area = useTemplateRef<HTMLElement>('area');
 const left = computed(() => connections.byId.get(workbench.leftId ?? ''));
 const right = computed(() => connections.byId.get(workbench.rightId ?? ''));
+const cachedIds = useCachedConnectionIds(() => workbench.leftId);
 
 function getGroupAttributes(side: EditorSide) {
   const focus = (): void => workbench.focusGroup(side);
@@ -90,8 +90,8 @@ useCommandHandler(
     >
       <template #first>
         <div class="editor-group" tabindex="-1" v-bind="getGroupAttributes('left')">
-          <KeepAlive :max="MAX_CACHED_CONNECTIONS">
-            <EditorGroup v-if="left" :key="left.connectionId" side="left" :connection="left" />
+          <KeepAlive v-for="id in cachedIds" :key="id">
+            <EditorGroup v-if="left?.connectionId === id" side="left" :connection="left" />
           </KeepAlive>
         </div>
       </template>

@@ -16,12 +16,12 @@ import { useText } from '#app/shared/view/i18n/use-text.ts';
 import { TREE_WIDTH_LIMITS_PX } from '#app/workbench/view/stores/layout.ts';
 import { useWorkbenchStore, type ConnectionWorkspace } from '#app/workbench/view/stores/workbench.ts';
 import ViewRail from '../ViewRail.vue';
-
-const MAX_CACHED_CONNECTIONS = 8;
+import { useCachedConnectionIds } from '../use-cached-connection-ids.ts';
 
 const { t } = useText();
 const workbench = useWorkbenchStore();
 const main = useTemplateRef<HTMLElement>('main');
+const cachedIds = useCachedConnectionIds(() => workbench.shownId);
 
 // Both values are retained while the start page is shown, so that the cached components below stay alive.
 const connection = computed<ConnectionState | undefined>((previous) => workbench.shown ?? previous);
@@ -53,8 +53,8 @@ watch(
 <template>
   <div v-if="connection && workspace" class="workbench">
     <div class="fill columns">
-      <KeepAlive :max="MAX_CACHED_CONNECTIONS">
-        <ViewRail v-if="workbench.shown" :key="connection.connectionId" :connection="connection" />
+      <KeepAlive v-for="id in cachedIds" :key="id">
+        <ViewRail v-if="workbench.shownId === id" :connection="connection" />
       </KeepAlive>
       <Splitter
         v-model="workspace.treePx"
@@ -66,8 +66,8 @@ watch(
         :max="TREE_WIDTH_LIMITS_PX.max"
       >
         <template #first>
-          <KeepAlive :max="MAX_CACHED_CONNECTIONS">
-            <WorkbenchSidebar v-if="workbench.shown" :key="connection.connectionId" :connection="connection" />
+          <KeepAlive v-for="id in cachedIds" :key="id">
+            <WorkbenchSidebar v-if="workbench.shownId === id" :connection="connection" />
           </KeepAlive>
         </template>
         <template #second>
