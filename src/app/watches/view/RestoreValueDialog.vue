@@ -97,8 +97,8 @@ async function write(): Promise<boolean> {
   return true;
 }
 
-async function restore(): Promise<boolean> {
-  if (!(await write())) return false;
+async function restore(): Promise<true | 'incomplete'> {
+  if (!(await write())) return 'incomplete';
   toasts.show(t('watches.restore.done', { path }), 'success', undoAction(connectionId, path), connectionId);
   return true;
 }

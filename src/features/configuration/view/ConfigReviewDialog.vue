@@ -42,8 +42,7 @@ const { busy, failure, load } = useRequest();
 const hadConcurrentChange = ref<boolean>(false);
 const unconfirmedCount = ref<number>(0);
 
-/** Returns whether every edit was written. */
-async function apply(): Promise<boolean> {
+async function apply(): Promise<true | 'incomplete'> {
   failure.value = null;
   const { written, path, changed, refused, stopped, unconfirmed = [] } = await store.write(tableId, subscription);
   if (written > 0)
@@ -51,7 +50,7 @@ async function apply(): Promise<boolean> {
   hadConcurrentChange.value = changed.length > 0;
   failure.value = refused ?? stopped ?? null;
   unconfirmedCount.value = unconfirmed.length;
-  return edits.value.length === 0;
+  return edits.value.length === 0 || 'incomplete';
 }
 
 function discardEdit(path: string): void {

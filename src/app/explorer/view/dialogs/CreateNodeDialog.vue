@@ -167,7 +167,7 @@ watch([path, sequential, unconfirmedPath], () => {
 });
 
 /** Closes the dialog itself after a success, because `close` would ask whether to discard the input. */
-async function create(): Promise<false> {
+async function create(closed: AbortSignal): Promise<false> {
   editor.value?.flush();
   if (!canCreate.value) return false;
   const sentPath = requestedPath.value;
@@ -190,7 +190,7 @@ async function create(): Promise<false> {
     const error = toUiFailure(thrown);
     if (!error.retrySafe) unconfirmedPath.value = sentPath;
     void aclForm.refresh();
-    if (error.code !== 'NoNode' || createParents.value) throw thrown;
+    if (error.code !== 'NoNode' || createParents.value || closed.aborted) throw thrown;
     // The server reports NoNode with the new znode's path, although it is the parent that is missing.
     missingParent.value = getParentOfTypedPath(escapeForDisplay(sentPath));
   }

@@ -34,14 +34,14 @@ const aclForm = useNewNodeAcl({
 const failure = shallowRef<Failure | null>(null);
 const canCreate = computed(() => aclForm.ready.value && access.canWrite);
 
-async function create(): Promise<boolean> {
+async function create(): Promise<true | 'incomplete'> {
   const created = await nodes.recreate(connectionId, path, aclForm.request.value);
   if (created === null) {
     failure.value = nodes.doc(connectionId, path)?.saveFailure ?? null;
     nodes.dismissFailure(connectionId, path);
     void aclForm.refresh();
   }
-  return created !== null;
+  return created !== null || 'incomplete';
 }
 </script>
 

@@ -36,7 +36,7 @@ const {
   recent?: readonly string[] | undefined;
   /**
    * Whether the input is part of a form. If so, the input emits the path while the user types, and keeps its text when
-   * it loses the focus.
+   * it loses the focus, and keeps the focus on Enter and Escape.
    */
   keep?: boolean | undefined;
   findChoices?: ((text: string) => readonly PathFieldChoice[]) | undefined;
@@ -110,7 +110,7 @@ function go(target: PathFieldChoice): void {
   if (describeInvalidPath(target) !== null) return;
   inputText.value = escapeForDisplay(target);
   edited.value = false;
-  input.value?.blur();
+  if (!keep) input.value?.blur();
   emit('go', target);
 }
 
@@ -146,6 +146,8 @@ function onKey(event: KeyboardEvent): void {
       moveHighlight(-1);
       break;
     case 'Enter':
+      // Without a highlighted suggestion, Enter also submits the surrounding form.
+      if (keep && activeIndex.value === -1) return go(getTypedPath());
       if (activeIndex.value !== -1 || !isQuery.value) go(suggestions.value[activeIndex.value] ?? getTypedPath());
       break;
     case 'Escape':
@@ -153,7 +155,7 @@ function onKey(event: KeyboardEvent): void {
       if (keep && !open.value) return;
       inputText.value = escapeForDisplay(path);
       edited.value = false;
-      input.value?.blur();
+      if (!keep) input.value?.blur();
       emit('leave');
       break;
     case 'Tab':

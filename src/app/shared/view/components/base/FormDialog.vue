@@ -3,11 +3,11 @@
  * A dialog with a main action. It owns the footer, the Enter key, the busy state, the failure and the production
  * prompt, and emits `close` after the action has succeeded. Other attributes, such as `width`, go to `Dialog`.
  */
-import { computed, onBeforeUnmount, useId, useTemplateRef, watch } from 'vue';
+import { computed, nextTick, onBeforeUnmount, useId, useTemplateRef, watch } from 'vue';
 import type { Failure } from '#app/shared/contract/shapes.ts';
 import { useRequest } from '../../base/use-request.ts';
 import { useText } from '../../i18n/use-text.ts';
-import { isCallCancelledError } from '../../stores/backend.ts';
+import { toUiFailure } from '../../stores/backend.ts';
 import { useToastsStore } from '../../stores/toasts.ts';
 import Button from './Button.vue';
 import Dialog from './Dialog.vue';
@@ -15,7 +15,10 @@ import ErrorNote from './ErrorNote.vue';
 import TypedConfirmation from './TypedConfirmation.vue';
 import { useTypedConfirmation, type NameToConfirm } from './use-typed-confirmation.ts';
 
-/** Returns false to keep the dialog open. `signal` is aborted when the dialog closes, so pass it only to reads. */
+/**
+ * Returns false to keep the dialog open, or `'incomplete'` if the dialog itself shows why a write has not succeeded.
+ * `signal` is aborted when the dialog closes, so pass it only to reads.
+ */
 type Action = (signal: AbortSignal) => unknown;
 
 const {
@@ -67,29 +70,43 @@ const isBlocked = computed(() => isBusy.value || !isConfirmed.value);
 const canClose = computed(() => !staysOpenWhileBusy || !request.busy.value);
 const shownFailure = computed(() => request.failure.value ?? failure);
 const failureNote = useTemplateRef<HTMLElement>('failureNote');
+const prompt = useTemplateRef<HTMLElement>('prompt');
+
+const getFailureTitle = (cause: Failure): string | undefined =>
+  typeof failureTitle === 'function' ? failureTitle(cause) : failureTitle;
 
 /** Runs the main action or that of another button, unless one is running or the name has not been typed. */
 async function run(work: Action | undefined): Promise<void> {
   if (isBlocked.value || work === undefined) return;
+  const focused = document.activeElement as HTMLElement | null;
+  // A write continues after its dialog has closed, and its failure must not go unnoticed.
   await request.attempt(async () => {
     try {
-      if ((await work(closing.signal)) !== false) emit('close');
+      const outcome = await work(closing.signal);
+      if (outcome !== false && outcome !== 'incomplete') emit('close');
+      else if (outcome === 'incomplete' && closing.signal.aborted) toasts.showSticky(t('common.incomplete', { title }));
     } catch (error) {
-      // A write continues after its dialog has closed, and its failure must not go unnoticed.
-      if (closing.signal.aborted && !isCallCancelledError(error))
-        toasts.showError(typeof failureTitle === 'string' ? failureTitle : title, error);
+      if (closing.signal.aborted) toasts.showError(getFailureTitle(toUiFailure(error)) ?? title, error);
       throw error;
     }
   });
+  // A button loses the focus while it is busy.
+  await nextTick();
+  if (!closing.signal.aborted && document.activeElement === document.body) focused?.focus();
 }
 
 function submitForm(): void {
   if (submit !== undefined && !disabled) void run(action);
 }
 
-/** An Enter key that is still held from opening the dialog must not submit it. */
+/**
+ * An Enter key that is still held from opening the dialog must not submit it. While the production prompt is
+ * unanswered, Enter moves the focus there.
+ */
 function filterEnter(event: KeyboardEvent, isIgnored = false): void {
-  if ((isIgnored || event.repeat) && event.target instanceof HTMLInputElement) event.preventDefault();
+  if (!(event.target instanceof HTMLInputElement) || event.defaultPrevented) return;
+  if (isIgnored || event.repeat) event.preventDefault();
+  else if (!isConfirmed.value) prompt.value?.querySelector<HTMLElement>('.text-input')?.focus();
 }
 
 watch(failureNote, (note) => note?.scrollIntoView({ block: 'nearest' }));
@@ -109,16 +126,13 @@ defineExpose({ submit: submitForm, clearFailure: request.clear });
     >
       <slot :busy="isBusy" />
       <div v-if="shownFailure" ref="failureNote">
-        <ErrorNote
-          :failure="shownFailure"
-          :title="typeof failureTitle === 'function' ? failureTitle(shownFailure) : failureTitle"
-        >
+        <ErrorNote :failure="shownFailure" :title="getFailureTitle(shownFailure)">
           <template v-if="$slots['failure']" #default><slot name="failure" :failure="shownFailure" /></template>
         </ErrorNote>
       </div>
     </form>
     <template v-if="confirmation || $slots['confirm']" #confirm>
-      <form class="stack" @submit.prevent="submitForm" @keydown.enter="filterEnter">
+      <form ref="prompt" class="stack" @submit.prevent="submitForm" @keydown.enter="filterEnter">
         <slot name="confirm" />
         <TypedConfirmation v-if="confirmation" v-model="typedName" :of="confirmation" />
       </form>

@@ -44,6 +44,7 @@ export const commonMessages = {
   openNode: 'Open znode',
   noMatch: 'Nothing matches the filter',
   typeName: 'Type “{name}” to confirm on the production connection “{connection}”',
+  incomplete: '“{title}” did not complete after its dialog was closed. Check the current state before you try again.',
   notCopied: 'Copy failed, because the browser does not allow this page to write to the clipboard.',
   andMore: 'and {n} more',
   units: { us: 'µs', ms: 'ms', s: 's', min: 'min', h: 'h', d: 'd' },

@@ -46,6 +46,7 @@ export const commonMessages: TranslationOf<typeof en> = {
   openNode: '打开节点',
   noMatch: '没有符合筛选条件的内容',
   typeName: '{connection} 是生产环境，请输入“{name}”以确认',
+  incomplete: '对话框关闭后，“{title}”未能完成。请先检查当前状态再重试。',
   notCopied: '复制失败：浏览器不允许此页面写入剪贴板。',
   andMore: '另有 {n} 个',
   units: { us: '微秒', ms: '毫秒', s: '秒', min: '分钟', h: '小时', d: '天' },
