@@ -168,7 +168,11 @@ function close(): void {
     <div class="columns">
       <div ref="body" class="stack gap-4">
         <!-- Enter in the servers field saves the form, because a connect string needs no line breaks. -->
-        <div @paste="appConfig.onPaste" @drop="appConfig.onDropText" @keydown.enter.prevent="$event.repeat || dialog?.submit()">
+        <div
+          @paste="appConfig.onPaste"
+          @drop="appConfig.onDropText"
+          @keydown.enter.prevent="$event.repeat || dialog?.submit()"
+        >
           <TextField
             v-model="form.connectString"
             mono
