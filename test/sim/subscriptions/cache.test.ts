@@ -63,6 +63,17 @@ describe('a cached value', () => {
     expect(toText((await world.run(world.other.getData('/a'))).data)).toBe('mine');
   });
 
+  test('is saved without the text that is typed while it is being confirmed', async () => {
+    const world = await startAfterVisit();
+    const editor = world.openEditor('/a');
+    editor.type('mine');
+    const saved = editor.save();
+    editor.type('mine, half typ');
+    expect(await world.run(saved)).toBe(true);
+    expect(toText((await world.run(world.other.getData('/a'))).data)).toBe('mine');
+    expect(toText(editor.getDoc().draft?.data)).toBe('mine, half typ');
+  });
+
   test('that is outdated keeps the typed text, and a save reports the conflict without a write call', async () => {
     const world = await startAfterVisit();
     await world.set('/a', 'two');

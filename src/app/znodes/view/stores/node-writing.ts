@@ -99,7 +99,7 @@ export function createNodeEditorWriteActions(nodes: OpenZnodeRegistry): NodeEdit
 /** Saves an edit of a cached value, if a read shows that the value is current. Otherwise it reports the conflict. */
 async function confirmAndWrite(
   nodes: OpenZnodeRegistry,
-  { connectionId, path, busy }: NodeEditorState,
+  { connectionId, path, busy, draft }: NodeEditorState,
 ): Promise<boolean> {
   if (busy === 'saving') return false;
   nodes.change(connectionId, path, (before) => ({ ...before, busy: 'saving', saveFailure: null }));
@@ -107,7 +107,8 @@ async function confirmAndWrite(
   nodes.change(connectionId, path, (before) => ({ ...before, busy: 'idle' }));
   const doc = nodes.doc(connectionId, path);
   if (!doc?.base || !hasUnsavedData(doc)) return false;
-  if (!doc.isCached) return write(nodes, doc, doc.base.stat);
+  // Text that was typed during the read has not been saved or reviewed by the user, so it stays a draft.
+  if (!doc.isCached) return write(nodes, { ...doc, draft }, doc.base.stat);
   nodes.change(connectionId, path, (before) =>
     before.theirs === null
       ? { ...before, saveFailure: before.failure }
