@@ -158,8 +158,6 @@ const ProductDetectionResult = v.object({
   products: v.array(DetectedProduct),
   incomplete: IncompleteSchema,
   requests: CountSchema,
-  /** For each lens ID, the patterns of the znodes that hold secrets, relative to the product's root. */
-  secretPatterns: v.optional(v.record(v.string(), v.array(v.string()))),
   /**
    * The user's custom lenses: their folder, the names of the loaded lenses, and the errors of the files that failed to
    * load.
@@ -203,6 +201,8 @@ export const lensesCommands = {
     }),
     v.nullable(LensReport),
   ),
+  /** Returns the patterns of the znodes that hold secrets, by lens ID and relative to a product's root. */
+  'lenses.listSecretPatterns': defineCommand('read', v.object({}), v.record(v.string(), v.array(v.string()))),
   /** Returns the current revisions of a report's decisive znodes. */
   'lenses.readRevisions': defineCommand(
     'read',

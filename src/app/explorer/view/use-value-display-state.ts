@@ -43,11 +43,11 @@ export function useValueDisplayState(
       binaryAsJson.value?.text ??
       (view.detected.value.kind === 'binary' ? null : (view.detected.value.form?.text ?? '')),
   );
-  const isWhollySecret = (): boolean => isSecretZnode(doc().connectionId, doc().path);
+  const isWhollySecret = computed(() => isSecretZnode(doc().connectionId, doc().path));
   const secrets = useSecretMasking(
     () => doc().path,
     () => [detectedText.value],
-    isWhollySecret,
+    () => isWhollySecret.value,
     isShown,
   );
   watch(
@@ -62,7 +62,7 @@ export function useValueDisplayState(
     () => (binaryAsJson.value !== null || view.shown.value.mode === 'json') && hasJsonTable(detectedText.value ?? ''),
   );
   const layouts = computed<readonly ValueLayout[]>(() => {
-    if (secrets.hidden.value && isWhollySecret()) return [];
+    if (secrets.hidden.value && isWhollySecret.value) return [];
     const textLayouts: ValueLayout[] =
       binaryAsJson.value !== null ? ['formatted'] : view.canFormat.value ? ['stored', 'formatted'] : [];
     return hasTable.value ? [...textLayouts, 'table'] : textLayouts;

@@ -4,7 +4,7 @@
  */
 
 import type { CancelSignal } from '#core/base/signal.ts';
-import type { DecisiveZnode, DetectedProduct } from '../contract.ts';
+import type { DecisiveZnode, DetectedProduct, lensesCommands } from '../contract.ts';
 import { explainZnodeWithLenses } from '../core/explain.ts';
 import { findEnclosingProducts, findProductsBelow, findProductsAtDefaultPaths } from '../core/detect-products.ts';
 import { splitPathSegments } from '../core/kit/patterns.ts';
@@ -46,7 +46,7 @@ export interface LensHandlerDeps {
  */
 export function createLensHandlers(
   deps: LensHandlerDeps,
-): CommandHandlersFor<'lenses.find' | 'lenses.read' | 'lenses.readRevisions' | 'lenses.explain'> {
+): CommandHandlersFor<keyof typeof lensesCommands> {
   const { ports, lensFolder, sources, emit } = deps;
   const openSource = createSourceOpener(deps);
   /**
@@ -64,10 +64,14 @@ export function createLensHandlers(
       const products = await (below === null
         ? findProductsAtDefaultPaths(reader, lenses)
         : findProductsBelow(reader, lenses, below));
-      const secretPatterns = Object.fromEntries(
+      return { products, own, requests: reader.requests, incomplete: reader.incomplete };
+    },
+
+    async 'lenses.listSecretPatterns'() {
+      const { lenses } = await (registry ?? reload());
+      return Object.fromEntries(
         lenses.map(({ id, nodes }) => [id, nodes.filter(([, , value]) => value === 'secret').map(([path]) => path)]),
       );
-      return { products, own, secretPatterns, requests: reader.requests, incomplete: reader.incomplete };
     },
 
     'lenses.read': (params, call) =>

@@ -7,7 +7,6 @@ import { defineStore } from 'pinia';
 import { onScopeDispose, shallowReactive, watch } from 'vue';
 import type { ZnodeExplanation, DetectedProduct, ProductDetectionResult } from '../contract.ts';
 import type { Failure } from '#app/shared/contract/shapes.ts';
-import { matchPathPattern, splitPathSegments } from '../core/kit/patterns.ts';
 import { isInSubtree } from '#core/model/znode-path.ts';
 import { getBackend, toUiFailure, isCallCancelledError } from '#app/shared/view/stores/backend.ts';
 import { onConnectionClosed } from '#app/connections/view/stores/connection-state.ts';
@@ -21,6 +20,7 @@ import {
   type LensReportState,
   type ProductRef,
 } from './report-follower.ts';
+import { SecretZnodes } from './secret-znodes.ts';
 
 export interface ProductDetectionState {
   readonly products: readonly DetectedProduct[];
@@ -53,17 +53,7 @@ const dedupeProducts = (products: readonly DetectedProduct[]): DetectedProduct[]
       ),
   );
 
-/** Decides without a call, because a cached value is painted before its explanation arrives. */
-const matchesSecretPattern = ({ products, search }: ProductDetectionState, path: string): boolean =>
-  products.some(
-    ({ lens, root }) =>
-      isInSubtree(path, root) &&
-      search?.secretPatterns?.[lens]?.some(
-        (pattern) => matchPathPattern(pattern, splitPathSegments(path.slice(root.length))) !== null,
-      ),
-  );
-
-function createProductRegistry() {
+function createProductRegistry(secrets: SecretZnodes) {
   const all = shallowReactive(new Map<string, ProductDetectionState>());
   const of = (connectionId: string): ProductDetectionState => all.get(connectionId) ?? EMPTY_DETECTION_STATE;
   const update = (connectionId: string, patch: Partial<ProductDetectionState>): void =>
@@ -95,7 +85,11 @@ function createProductRegistry() {
     if (busy && below === null) return;
     update(connectionId, { busy: true });
     try {
-      const search = await getBackend().call('lenses.find', { connectionId, below });
+      // The search loads the custom lenses again, so their patterns are requested after it.
+      const [search] = await Promise.all([
+        getBackend().call('lenses.find', { connectionId, below }),
+        secrets.loadPatterns(),
+      ]);
       // Remove the products that the previous search found but this one did not. Skip this if the search is
       // incomplete, because a missing product may then still exist.
       if (before?.below === below && search.incomplete.length === 0)
@@ -188,15 +182,14 @@ function createReportCache({ add, drop }: Pick<ReturnType<typeof createProductRe
 }
 
 export const useLensesStore = defineStore('lenses', () => {
-  const { all: byConnection, names, of, seenAtMs, add, drop, find, findIfStale } = createProductRegistry();
+  const secrets = new SecretZnodes();
+  const { all: byConnection, names, of, seenAtMs, add, drop, find, findIfStale } = createProductRegistry(secrets);
   const { findFollower, getReportState, follow, read, clearReports } = createReportCache({ add, drop });
 
   onConnectionClosed((connectionId) => byConnection.delete(connectionId));
 
-  /** The opened znodes that a lens has marked as secret. Each key is a connection ID followed by a path. */
-  const secrets = shallowReactive(new Set<string>());
   const isSecret = (connectionId: string, path: string): boolean =>
-    secrets.has(connectionId + path) || matchesSecretPattern(of(connectionId), path);
+    secrets.has(connectionId, path, of(connectionId).products);
 
   /**
    * Returns an explanation of what a znode means to its product, such as Kafka. Returns null if no lens recognizes the
@@ -204,12 +197,15 @@ export const useLensesStore = defineStore('lenses', () => {
    */
   async function explain(connectionId: string, path: string): Promise<ZnodeExplanation | null> {
     const known = of(connectionId).products.filter(({ root }) => isInSubtree(path, root));
+    secrets.onExplaining(connectionId, path);
     const explanation = await getBackend()
       .call('lenses.explain', { connectionId, path, known })
-      .catch(() => null);
+      .catch(() => undefined);
+    // After an error, a znode that could be a secret stays masked.
+    if (explanation === undefined) return null;
     if (explanation !== null && !known.map(toProductTabId).includes(toProductTabId(explanation.product)))
       add(connectionId, [explanation.product]);
-    if (explanation?.secret === true) secrets.add(connectionId + path);
+    secrets.onExplained(connectionId, path, explanation?.secret === true);
     return explanation;
   }
 

@@ -6,7 +6,7 @@ import { useAppStore } from '#app/shared/view/stores/app.ts';
 import { provideBackend } from '#app/shared/view/stores/backend.ts';
 import { useLensesStore } from '#features/lenses/view/store.ts';
 import '#test/unit/app/shared/view/load-features.ts';
-import { createFakeApi } from '#test/unit/app/shared/view/fake-api.ts';
+import { createFakeApi, flushMicrotasks } from '#test/unit/app/shared/view/fake-api.ts';
 
 const KAFKA: DetectedProduct = {
   lens: 'kafka',
@@ -62,20 +62,43 @@ test.each([
   expect(readStatus()).toMatchObject({ verdict: stale, summary: '1 broker as of 09:23', isStale: true });
 });
 
-test('a secret znode of a detected product is known before its explanation arrives', async () => {
+function setUpSecrets() {
   const api = createFakeApi();
   provideBackend(api);
   setActivePinia(createPinia());
+  api.stub('lenses.listSecretPatterns', () => ({ kafka: ['config/users/{user}/**'], custom: ['**'] }));
+  return { api, lenses: useLensesStore() };
+}
+
+test('a secret znode of a detected product is known before its explanation arrives', async () => {
+  const { api, lenses } = setUpSecrets();
   api.stub('lenses.find', () => ({
     products: [{ ...KAFKA, root: '/prod' }],
-    secretPatterns: { kafka: ['config/users/{user}/**'] },
     incomplete: [],
     requests: 1,
     own: { folder: '', names: [], problems: [] },
   }));
-  const lenses = useLensesStore();
   await lenses.find('c');
 
   const paths = ['/prod/config/users/ann', '/prod/config/topics/orders', '/test/config/users/ann'];
   expect(paths.map((path) => lenses.isSecret('c', path))).toEqual([true, false, false]);
+});
+
+test('a znode that could be the secret of an undetected product is masked until its first explanation', async () => {
+  const { api, lenses } = setUpSecrets();
+  api.stub('lenses.find', () => new Promise(() => undefined));
+  api.stub('lenses.explain', ({ path }) =>
+    path.startsWith('/kafka/') ? { product: KAFKA, text: '', fields: [], secret: true } : null,
+  );
+  void lenses.find('c');
+  await flushMicrotasks();
+  const paths = ['/kafka/config/users/ann', '/shop/config/users/ann', '/shop/orders'];
+  const explainAll = () => Promise.all(paths.map((path) => lenses.explain('c', path)));
+  const listMasked = (): boolean[] => paths.map((path) => lenses.isSecret('c', path));
+
+  const explained = explainAll();
+  expect(listMasked()).toEqual([true, true, false]);
+  await explained;
+  void explainAll();
+  expect(listMasked()).toEqual([true, false, false]);
 });
