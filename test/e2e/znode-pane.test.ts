@@ -22,6 +22,8 @@ import {
 
 const LAPTOP = { width: 1366, height: 768 };
 const LEAVES = 12;
+const WRITE_AND_ADMIN = 18;
+const ALL_PERMISSIONS = 31;
 
 interface Frame {
   readonly path: string;
@@ -178,6 +180,42 @@ describeWithPrerequisites(['java', 'zookeeper', 'kazoo', 'chromium'], 'the znode
     await saveNodeValue(page, '/large');
     expect((await read('/large')).slice(0, 14)).toBe('pending a line');
     expect(await read('/second')).toBe('second');
+  });
+
+  test('undo does not bring back the value from before a znode was unreadable', async () => {
+    const setPermissions = (perms: number) => suite.other.setAcl('/hidden', [{ perms, scheme: 'world', id: 'anyone' }]);
+    await suite.other.create('/hidden', 'old');
+    const { page } = await suite.open(undefined, {}, LAPTOP);
+    await navigateToNode(page, '/hidden');
+    await waitForEditorText(page, '/hidden', 'old');
+    await setPermissions(WRITE_AND_ADMIN);
+    await page.getByText('No permission to read the data').waitFor();
+    await suite.other.set('/hidden', 'new');
+    await setPermissions(ALL_PERMISSIONS);
+    await waitForEditorText(page, '/hidden', 'new');
+    await getValueEditor(page, '/hidden').press('ControlOrMeta+z');
+    await page.keyboard.type('!');
+    await waitForEditorText(page, '/hidden', '!');
+    expect(await readEditorText(page, '/hidden')).toContain('new');
+  });
+
+  test('a secret of a product at an unusual path is masked from its first frame', async () => {
+    const names = ['', '/brokers', '/brokers/ids', '/brokers/topics', '/admin', '/config', '/config/users'];
+    for (const name of names) await suite.other.create(`/events${name}`, '');
+    await suite.other.create('/events/controller_epoch', '1');
+    const path = '/events/config/users/ann';
+    await suite.other.create(path, 'hunter');
+    const proxy = await startFaultProxy({ port: suite.server.clientPort });
+    onTestFinished(() => proxy.close());
+    const { page } = await suite.open(`127.0.0.1:${proxy.port}`, {}, LAPTOP);
+    await navigateToNode(page, '/first');
+    await waitForEditorText(page, '/first', 'first');
+    await page.evaluate(startRecording);
+    proxy.setLatency(100);
+    await navigateToNode(page, path);
+    await getZnodeDetailPane(page, path).getByText('SCRAM credentials of user ann').waitFor();
+    expect(await readEditorText(page, path)).toContain('••');
+    expect((await readRecording(page)).frames.filter(({ content }) => content.includes('hunter'))).toEqual([]);
   });
 
   test('revealed secrets and an open menu do not carry over to the next znode', async () => {
