@@ -215,7 +215,7 @@ export const lensesCommands = {
   ),
   /**
    * Explains what a product, such as Kafka, uses a znode for. `known` lists the products that were already detected. If
-   * the path belongs to none of them, the call reads znodes only if a name in the path is typical of some product.
+   * the path belongs to none of them, the call reads znodes only if the path is typical of some product.
    */
   'lenses.explain': defineCommand(
     'read',

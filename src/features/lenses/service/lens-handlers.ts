@@ -7,7 +7,8 @@ import type { CancelSignal } from '#core/base/signal.ts';
 import type { DecisiveZnode, DetectedProduct, lensesCommands } from '../contract.ts';
 import { explainZnodeWithLenses } from '../core/explain.ts';
 import { findEnclosingProducts, findProductsBelow, findProductsAtDefaultPaths } from '../core/detect-products.ts';
-import { splitPathSegments } from '../core/kit/patterns.ts';
+import type { Lens } from '../core/kit/lens.ts';
+import { matchesBelowAnyRoot, splitPathSegments } from '../core/kit/patterns.ts';
 import { LENS_READ_BUDGETS, LensReader, toRevision, type LensZnodeSource } from '../core/kit/reader.ts';
 import { readLensReport } from '../core/read-report.ts';
 import { ErrorCode } from '#core/model/error-code.ts';
@@ -69,9 +70,7 @@ export function createLensHandlers(
 
     async 'lenses.listSecretPatterns'() {
       const { lenses } = await (registry ?? reload());
-      return Object.fromEntries(
-        lenses.map(({ id, nodes }) => [id, nodes.filter(([, , value]) => value === 'secret').map(([path]) => path)]),
-      );
+      return Object.fromEntries(lenses.map((lens) => [lens.id, listSecretPatterns(lens)]));
     },
 
     'lenses.read': (params, call) =>
@@ -107,13 +106,19 @@ export function createLensHandlers(
       const reader = new LensReader(await openSource({ connectionId }, signal), LENS_READ_BUDGETS.glance);
       const explanation = await explainZnodeWithLenses(reader, lenses, known, path);
       if (explanation !== null || known.some(({ root }) => root !== '/' && isInSubtree(path, root))) return explanation;
-      const hinted = lenses.filter(({ markerNames }) =>
-        splitPathSegments(path).some((name) => markerNames.includes(name)),
-      );
+      const hinted = lenses.filter((lens) => isTypicalPath(lens, path));
       return explainZnodeWithLenses(reader, lenses, await findEnclosingProducts(reader, hinted, path), path);
     },
   };
 }
+
+const listSecretPatterns = ({ nodes }: Lens): string[] =>
+  nodes.filter(([, , value]) => value === 'secret').map(([pattern]) => pattern);
+
+/** Whether a path justifies the reads that detect the lens's product around it. */
+const isTypicalPath = (lens: Lens, path: string): boolean =>
+  splitPathSegments(path).some((name) => lens.markerNames.includes(name)) ||
+  listSecretPatterns(lens).some((pattern) => matchesBelowAnyRoot(pattern, path));
 
 /** Lists the children, because only that sets a watch that reports a new or deleted child. */
 async function readRevision(source: ZnodeTreeSource, path: string, signal: CancelSignal): Promise<DecisiveZnode> {

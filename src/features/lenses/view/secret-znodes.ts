@@ -1,9 +1,9 @@
 /** Decides which znodes hold a product's secrets. It needs no round trip, because a cached value is painted at once. */
 
 import { shallowReactive, shallowRef } from 'vue';
-import { isInSubtree, listPathsFromRoot } from '#core/model/znode-path.ts';
+import { isInSubtree } from '#core/model/znode-path.ts';
 import { getBackend } from '#app/shared/view/stores/backend.ts';
-import { isLiteralPatternSegment, matchPathPattern, splitPathSegments } from '../core/kit/patterns.ts';
+import { matchesBelowAnyRoot, matchPathPattern, splitPathSegments } from '../core/kit/patterns.ts';
 import type { ProductRef } from './report-follower.ts';
 
 const matchesBelow = (root: string, pattern: string, path: string): boolean =>
@@ -40,11 +40,10 @@ export class SecretZnodes {
     else this.#states.delete(key);
   }
 
-  /** Assumes an undetected product at each ancestor. A pattern without a literal name would then match every znode. */
+  /** Whether the znode would be a secret of a product that has not been detected yet. */
   #couldBeSecret(path: string): boolean {
     return Object.values(this.#patternsByLens.value)
       .flat()
-      .filter((pattern) => splitPathSegments(pattern).some(isLiteralPatternSegment))
-      .some((pattern) => listPathsFromRoot(path).some((root) => matchesBelow(root, pattern, path)));
+      .some((pattern) => matchesBelowAnyRoot(pattern, path));
   }
 }

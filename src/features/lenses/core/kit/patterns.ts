@@ -43,6 +43,12 @@ export function matchPathPattern(pattern: string, names: readonly string[]): Pat
   );
 }
 
+/** Whether a path matches a pattern below any of its ancestors. A pattern without a literal name never does. */
+export function matchesBelowAnyRoot(pattern: string, path: string): boolean {
+  if (!splitPathSegments(pattern).some(isLiteralPatternSegment)) return false;
+  return splitPathSegments(path).some((_name, at, names) => matchPathPattern(pattern, names.slice(at)) !== null);
+}
+
 /**
  * Finds the znodes that match a pattern, which must not contain `**`.
  *
