@@ -79,7 +79,8 @@ function useEditorProps(
   const { view, layout, isHex, readOnlyText, binaryAsJson, binaryFormatNote, layerChainKey } = displayed;
   const owner = nodes.subscriptionOf(connectionId, path) ?? {};
   // A znode that becomes unreadable loses its undo stack, because other clients can change it unnoticed.
-  const isOpen = (): boolean => nodes.subscriptionOf(connectionId, path) === owner && nodes.doc(connectionId, path)?.base !== null;
+  const isOpen = (): boolean =>
+    nodes.subscriptionOf(connectionId, path) === owner && nodes.doc(connectionId, path)?.base !== null;
   // Each layout has its own document, so that formatting and masking never enter the undo stack of the stored text.
   const getDocument = (name: string, onEdit: EditorDocument['onEdit']): EditorDocument | null =>
     doc.value.base === null || isHex.value || layout.value === 'table'

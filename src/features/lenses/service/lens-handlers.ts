@@ -45,9 +45,7 @@ export interface LensHandlerDeps {
  * Creates the handlers of the `lenses.*` calls. All requests use the connection's own session, and so appear in its
  * request log.
  */
-export function createLensHandlers(
-  deps: LensHandlerDeps,
-): CommandHandlersFor<keyof typeof lensesCommands> {
+export function createLensHandlers(deps: LensHandlerDeps): CommandHandlersFor<keyof typeof lensesCommands> {
   const { ports, lensFolder, sources, emit } = deps;
   const openSource = createSourceOpener(deps);
   /**

@@ -53,7 +53,8 @@ const dedupeProducts = (products: readonly DetectedProduct[]): DetectedProduct[]
       ),
   );
 
-function createProductRegistry(secrets: SecretZnodes) {
+function createProductRegistry() {
+  const secrets = new SecretZnodes();
   const all = shallowReactive(new Map<string, ProductDetectionState>());
   const of = (connectionId: string): ProductDetectionState => all.get(connectionId) ?? EMPTY_DETECTION_STATE;
   const update = (connectionId: string, patch: Partial<ProductDetectionState>): void =>
@@ -108,7 +109,7 @@ function createProductRegistry(secrets: SecretZnodes) {
   function findIfStale(connectionId: string): void {
     if (Date.now() - (of(connectionId).search?.atMs ?? 0) > LENS_REPORT_STALE_AFTER_MS) void find(connectionId);
   }
-  return { all, names, of, seenAtMs, add, drop, find, findIfStale };
+  return { all, names, secrets, of, seenAtMs, add, drop, find, findIfStale };
 }
 
 interface ReportViewer {
@@ -182,8 +183,7 @@ function createReportCache({ add, drop }: Pick<ReturnType<typeof createProductRe
 }
 
 export const useLensesStore = defineStore('lenses', () => {
-  const secrets = new SecretZnodes();
-  const { all: byConnection, names, of, seenAtMs, add, drop, find, findIfStale } = createProductRegistry(secrets);
+  const { all: byConnection, names, secrets, of, seenAtMs, add, drop, find, findIfStale } = createProductRegistry();
   const { findFollower, getReportState, follow, read, clearReports } = createReportCache({ add, drop });
 
   onConnectionClosed((connectionId) => byConnection.delete(connectionId));
