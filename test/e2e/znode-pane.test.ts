@@ -1,5 +1,6 @@
 /** Tests that one pane shows all znodes of a group in turn, without a blank frame and without mixing their state. */
 
+import { gzipSync } from 'node:zlib';
 import type { Page } from 'playwright-core';
 import { beforeAll, expect, onTestFinished, test } from 'vitest';
 import { startFaultProxy } from '../support/fault-proxy.ts';
@@ -127,6 +128,37 @@ describeWithPrerequisites(['java', 'zookeeper', 'kazoo', 'chromium'], 'the znode
     await getTreeRow(page, '/large').click();
     await getZnodeDetailPane(page, '/large').locator('.waiting').waitFor();
     await captureScreenshotVariants(app, page, 'znode-loading');
+  });
+
+  test('notices, explanations and tools that differ between znodes do not move the text, at any width', async () => {
+    await suite.other.create('/empty', '');
+    await suite.other.create('/gzip', gzipSync('compressed text'));
+    await suite.other.create('/ephemeral', '{"port":8080}', { ephemeral: true });
+    const { page } = await suite.open(undefined, {}, LAPTOP);
+    const extras = {
+      '/first': '.view-line',
+      '/empty': '.note-bar',
+      '/secret-a': '.note-bar',
+      '/gzip': '.layer-bar',
+      '/ephemeral': '.status-line .link',
+      '/zookeeper/config': '[role=note]',
+    };
+    const sizes = [LAPTOP, { width: 1100, height: 1200 }, { width: 840, height: 768 }];
+    const layouts = new Map<string, string[]>();
+    for (const [path, extra] of Object.entries(extras)) {
+      await navigateToNode(page, path);
+      const pane = getZnodeDetailPane(page, path);
+      await pane.locator(extra).waitFor();
+      const layout: string[] = [];
+      for (const size of sizes) {
+        await page.setViewportSize(size);
+        for (const part of ['.tabs > .bar', '.monaco-host', '.view-footer', '.inspector'])
+          layout.push(`${size.width} ${part} ${(await pane.locator(part).boundingBox())?.y}`);
+      }
+      layouts.set(path, layout);
+      await page.setViewportSize(LAPTOP);
+    }
+    for (const [path, layout] of layouts) expect(layout, path).toEqual(layouts.get('/first'));
   });
 
   test('the draft, undo stack, cursor and scroll position stay with their znode, also in the other group', async () => {

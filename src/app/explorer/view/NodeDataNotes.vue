@@ -1,6 +1,6 @@
 <script setup lang="ts">
 /**
- * Shows notices above the editor for a value that is null, empty, binary or too large, or that has unusual line
+ * Shows notices below the editor for a value that is null, empty, binary or too large, or that has unusual line
  * endings.
  */
 import { computed } from 'vue';

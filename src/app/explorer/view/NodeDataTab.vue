@@ -123,7 +123,20 @@ useNodeSaveAction({
         </Button>
       </template>
     </NodeTabToolbar>
-    <template v-if="doc.base">
+    <div v-if="!doc.base" class="editor"><LoadingIndicator /></div>
+    <KeepAlive v-for="{ id } in openTabs" :key="id">
+      <NodeDataViewer v-if="id === tab.id && doc.base && showsViewer" class="editor" :model="model" />
+    </KeepAlive>
+    <MonacoEditor
+      ref="editor"
+      class="editor"
+      v-bind="model.editorProps"
+      :wrap="model.wrap"
+      @cursor="model.setCursor"
+      @keyboard="keyboard = $event"
+    />
+    <!-- Notices differ between znodes. They are below the editor, so that they never move its text. -->
+    <div v-if="doc.base" class="notices">
       <ValueLayerBar
         v-if="model.showsLayerBar"
         :path="doc.path"
@@ -162,19 +175,7 @@ useNodeSaveAction({
         :child-count="getServerValue(doc)?.stat.numChildren ?? 0"
         @show-children="tab.selectTab('children')"
       />
-    </template>
-    <div v-else class="editor"><LoadingIndicator /></div>
-    <KeepAlive v-for="{ id } in openTabs" :key="id">
-      <NodeDataViewer v-if="id === tab.id && doc.base && showsViewer" class="editor" :model="model" />
-    </KeepAlive>
-    <MonacoEditor
-      ref="editor"
-      class="editor"
-      v-bind="model.editorProps"
-      :wrap="model.wrap"
-      @cursor="model.setCursor"
-      @keyboard="keyboard = $event"
-    />
+    </div>
     <NodeDataStatusBar
       v-if="doc.base"
       :view="view"
@@ -218,15 +219,32 @@ useNodeSaveAction({
 </template>
 
 <style scoped>
+/* The parts join the pane's column, so that the pane can put its own notes above the status bar. */
 .data-tab {
-  display: flex;
-  flex-direction: column;
-  height: 100%;
-  min-height: 0;
+  display: contents;
 }
 
-.editor {
+.view-footer {
+  order: 1;
+}
+
+/* When the editor shrinks, Monaco keeps its size for one more frame, and must not cover the notices. */
+.notices {
+  position: relative;
+}
+
+.notices > :deep(*) {
+  border-top: 1px solid var(--line);
+  border-bottom: 0;
+}
+
+/* Buttons follow their text, because toasts cover the right corner. */
+.notices :deep(.note-bar > p) {
+  max-width: max-content;
+}
+
+.data-tab > .editor {
   flex: 1;
-  min-height: 0;
+  min-height: 66px;
 }
 </style>

@@ -170,7 +170,8 @@ function onPointerMove(event: PointerEvent): void {
   .inspector {
     width: auto;
     max-width: none;
-    max-height: 42%;
+    /* The height must not depend on the ACL, which arrives later. */
+    height: min(42%, 340px);
     border-top: 1px solid var(--line);
     border-inline-start: 0;
   }

@@ -71,23 +71,17 @@ const summary = computed((): string[] => {
         t('node.create.kinds.persistent')
       }}</span>
       <span v-for="part in summary" :key="part">{{ part }}</span>
+      <template v-if="owner !== 0n && access.capabilities.servers">
+        <span v-for="link in ephemeralOwnerLinkExtensions.items" :key="link.label">
+          <button type="button" class="link" @click="link.open(doc.connectionId, owner)">{{ t(link.label) }}</button>
+        </span>
+      </template>
     </p>
     <p v-else-if="doc.failure?.code === 'NoNode'" class="summary">{{ t('tree.marks.missing') }}</p>
     <p v-else-if="doc.failure?.code === 'NoAuth'" class="summary">{{ t('tree.marks.locked') }}</p>
     <Badge v-if="doc.theirs && doc.theirsSeen && doc.base" variant="warning">{{
       t('node.status.editBase', { version: doc.base.stat.version })
     }}</Badge>
-    <template v-if="owner !== 0n && access.capabilities.servers">
-      <button
-        v-for="link in ephemeralOwnerLinkExtensions.items"
-        :key="link.label"
-        type="button"
-        class="link"
-        @click="link.open(doc.connectionId, owner)"
-      >
-        {{ t(link.label) }}
-      </button>
-    </template>
     <Spinner v-if="isRefreshing" />
   </div>
 </template>

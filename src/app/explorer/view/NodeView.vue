@@ -91,12 +91,6 @@ useCommandHandler(
           @show-tab="tab.showEdits"
         />
       </NodeHeader>
-      <div class="banners">
-        <SlotOutlet
-          :of="znodeViewBannerSlot"
-          :props="{ connectionId: tab.connectionId, path: tab.path, mzxid: tab.doc.base?.stat.mzxid, inDialog: false }"
-        />
-      </div>
       <Tabs
         :model-value="tab.activeTab"
         :label="t('node.tabs.label')"
@@ -136,6 +130,18 @@ useCommandHandler(
             <KeepAlive v-for="{ id } in tabs" :key="id">
               <NodeSubTab v-if="id === tab.id && !showsData" :tab="tab" />
             </KeepAlive>
+            <!-- These arrive late and differ in height, so nothing that they could move is below them. -->
+            <div class="banners">
+              <SlotOutlet
+                :of="znodeViewBannerSlot"
+                :props="{
+                  connectionId: tab.connectionId,
+                  path: tab.path,
+                  mzxid: tab.doc.base?.stat.mzxid,
+                  inDialog: false,
+                }"
+              />
+            </div>
           </div>
           <NodeInspector
             v-if="tab.canInspect && inspector.isShownOn(pane)"
@@ -191,12 +197,17 @@ useCommandHandler(
 }
 
 .banners {
-  display: contents;
+  position: relative;
+  flex: none;
+  max-height: 30%;
+  overflow: auto;
+  border-top: 1px solid var(--line);
+  background: var(--bg-sunken);
+  font-size: var(--text-sm);
 }
 
-.node-view > .banners > :deep(*) {
-  padding-inline: var(--s-6);
-  border-bottom: 0;
+.banners:empty {
+  display: none;
 }
 
 .end {
@@ -205,6 +216,7 @@ useCommandHandler(
 
 .tools {
   min-width: 0;
+  min-height: 34px;
   justify-content: flex-end;
   padding-block: var(--s-1);
 }
@@ -228,9 +240,18 @@ useCommandHandler(
   overflow: auto;
 }
 
-.content > :last-child {
+/* The sub-tab's content, which comes before the banners. */
+.content > :nth-last-child(2) {
   flex: 1;
   min-height: 0;
+}
+
+/* The tools of some znodes would fit next to the tabs here, but the content must start at the same height for all. */
+@container znode (width < 760px) {
+  .end:has(.tools:not(:empty)) {
+    flex-basis: 100%;
+    justify-content: flex-end;
+  }
 }
 
 @container znode (width < 720px) {

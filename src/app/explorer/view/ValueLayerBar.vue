@@ -155,7 +155,7 @@ const storeMenu = computed<MenuItem[]>(() => [
       }}</span>
       <button type="button" class="link" @click="readAs(undefined)">{{ t('value.recognise') }}</button>
     </template>
-    <span class="hstack gap-1 push-end">
+    <span class="hstack gap-1">
       <DropdownMenu :items="readMenu" align="end"
         ><Button size="small" variant="ghost" :title="t('value.readAsTitle')">{{
           t('value.readAs')

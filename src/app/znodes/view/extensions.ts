@@ -38,7 +38,7 @@ export interface ChildrenModeDefinition {
 export const childrenModeExtensions = defineExtensionPoint<ChildrenModeDefinition>();
 
 /**
- * Holds the banners shown above an open znode and in the delete dialog. `mzxid` identifies the version of the znode
+ * Holds the banners shown below an open znode and in the delete dialog. `mzxid` identifies the version of the znode
  * data that is on screen. A banner stays mounted when the pane shows another znode, so it must follow its props.
  */
 export const znodeViewBannerSlot = defineSlot<NodeProps & { mzxid: bigint | undefined; inDialog: boolean }>();

@@ -1,6 +1,6 @@
 <script setup lang="ts">
 /**
- * A line above an open znode that explains its purpose in the product that wrote it, such as Kafka. It renders nothing
+ * A line below an open znode that explains its purpose in the product that wrote it, such as Kafka. It renders nothing
  * if no lens knows the znode.
  */
 import { computed, watch } from 'vue';
@@ -24,7 +24,7 @@ const lenses = useLensesStore();
 const { result, load } = useRequest<{ readonly key: string; readonly explanation: ZnodeExplanation | null }>();
 const key = computed(() => connectionId + path);
 const explanation = computed(() => result.value?.explanation ?? null);
-/** The previous znode's line keeps its space until the reply arrives, so that the editor below does not jump. */
+/** The previous znode's line keeps its space until the reply arrives, so that the notices above it do not jump. */
 const isPending = computed(() => result.value?.key !== key.value);
 const problems = computed(() => lenses.getProblems(connectionId).filter(({ paths }) => paths.includes(path)));
 
@@ -73,10 +73,7 @@ watch(
   flex: none;
   align-items: baseline;
   gap: var(--s-3);
-  max-height: 30%;
   padding: 6px var(--s-3);
-  border-bottom: 1px solid var(--line);
-  overflow: auto;
   color: var(--text-muted);
   overflow-wrap: anywhere;
 }
@@ -86,8 +83,8 @@ watch(
 }
 
 .plain {
-  max-height: none;
   padding-inline: 0;
+  border-bottom: 1px solid var(--line);
   color: var(--text);
 }
 

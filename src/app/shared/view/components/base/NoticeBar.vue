@@ -1,5 +1,5 @@
 <script setup lang="ts">
-/** A one-line notice above a value. The slot holds action buttons. */
+/** A one-line notice about a value. The slot holds action buttons. */
 import { CircleAlert, Info, TriangleAlert } from '@lucide/vue';
 import { computed } from 'vue';
 import type { Severity } from '#core/model/severity.ts';
