@@ -250,6 +250,15 @@ describeWithPrerequisites(['java', 'zookeeper', 'kazoo', 'chromium'], 'the znode
     expect((await readRecording(page)).frames.filter(({ content }) => content.includes('hunter'))).toEqual([]);
   });
 
+  test('Ctrl+K in the editor goes to a path, and does not edit the value', async () => {
+    const { page } = await suite.open(undefined, {}, LAPTOP);
+    await navigateToNode(page, '/first');
+    await getValueEditor(page, '/first').press('ControlOrMeta+k');
+    await page.keyboard.type('/second\n');
+    await waitForEditorText(page, '/second', /^second$/);
+    expect(await getTab(page, '/first').count()).toBe(0);
+  });
+
   test('revealed secrets and an open menu do not carry over to the next znode', async () => {
     const { page } = await suite.open(undefined, {}, LAPTOP);
     await navigateToNode(page, '/secret-b');

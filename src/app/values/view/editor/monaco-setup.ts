@@ -52,6 +52,8 @@ monaco.editor.addKeybindingRule({
   command: null,
   when: '!findWidgetVisible',
 });
+// Ctrl+K goes to a path. Monaco would start a chord instead, and the user would then type the path into the value.
+monaco.editor.addKeybindingRule({ keybinding: monaco.KeyMod.CtrlCmd | monaco.KeyCode.KeyK, command: null });
 
 export { monaco };
 export { translateMonacoContextMenu } from './monaco-menu.ts';
