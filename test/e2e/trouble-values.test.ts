@@ -111,6 +111,7 @@ describeWithPrerequisites(['chromium', 'java', 'zookeeper', 'kazoo'], 'edge case
     expect(await tooLargeAlert.textContent()).toContain('(currently 1048575)');
     expect(await getSaveButton(page, path).isDisabled()).toBe(true);
     await captureScreenshot(page, 'trouble-too-large');
+    expect(await page.locator('.node-view .view-footer').evaluate((bar) => bar.scrollWidth - bar.clientWidth)).toBe(0);
     expect(await readValue(path)).toBe('small');
     // The editor still holds the whole text.
     await getValueEditor(page, path).focus();
