@@ -190,7 +190,7 @@ describeWithPrerequisites(['java', 'zookeeper', 'kazoo', 'chromium'], 'creating 
     await dialog.getByRole('button', { name: 'Cancel' }).click();
     await dialog.waitFor({ state: 'detached' });
     await proxy.heal();
-    await getToast(page, 'Rename draft').waitFor();
+    await getToast(page, 'The znode was not renamed').waitFor();
   });
 
   test('the Delete dialog cannot be closed while it runs, and a new preview clears the typed name', async () => {

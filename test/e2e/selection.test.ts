@@ -134,6 +134,8 @@ describeWithPrerequisites(['java', 'zookeeper', 'kazoo', 'chromium'], 'actions o
     const dialog = page.getByRole('dialog');
     await expandTreeRow(page, '/sides');
     await getTreeRow(page, '/sides/a').click();
+    // The click also expands the row, which moves the rows below it.
+    await getTreeRow(page, '/sides/a/y').waitFor();
     await getTreeRow(page, '/sides/b').click({ modifiers: ['ControlOrMeta'] });
     await getTreeRow(page, '/sides/b').click({ modifiers: ['ControlOrMeta'] });
     await page.keyboard.press('F2');
