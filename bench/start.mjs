@@ -97,12 +97,14 @@ async function prepareRestoredLaunch() {
   await session.close();
   const { page, quit, dataDirectory } = await launchConnectedApp(desktop, port);
   await page.evaluate(waitForContent, RESTORED_TREE);
-  await page.evaluate((row) => {
-    // The double click keeps the tab. A preview tab is not restored.
-    for (const type of ['click', 'dblclick'])
-      document.querySelector(row)?.dispatchEvent(new MouseEvent(type, { bubbles: true }));
-  }, Object.keys(RESTORED_TREE).join());
-  await page.evaluate(waitForContent, RESTORED_EDITOR);
+  // A preview tab is not restored. The double click keeps the tab, once the row is known to be a leaf.
+  for (const type of ['click', 'dblclick']) {
+    await page.evaluate(
+      ([row, name]) => void document.querySelector(row)?.dispatchEvent(new MouseEvent(name, { bubbles: true })),
+      /** @type {const} */ ([Object.keys(RESTORED_TREE).join(), type]),
+    );
+    await page.evaluate(waitForContent, RESTORED_EDITOR);
+  }
   await quit();
   // This launch completes the code caches.
   await measureLaunch('app', dataDirectory, RESTORED_EDITOR);
