@@ -5,6 +5,7 @@ import { join, sep } from 'node:path';
 import vue from '@vitejs/plugin-vue';
 import { defineConfig, type TestProjectInlineConfiguration } from 'vitest/config';
 import { addToolsToPath } from './scripts/testing/tools.mjs';
+import { uncachedGlobalSetup } from './scripts/testing/uncached-setup.mjs';
 import { createElectronPool } from './test/support/electron-pool.ts';
 import { findElectron } from './test/support/electron.ts';
 
@@ -32,7 +33,7 @@ const extendedFiles = [
   'test/sim/quorum/{ensemble,first-start,rolling-restart}.test.ts',
   'test/sim/subscriptions/{random,reports}.test.ts',
   'test/unit/core/transfer/engine-faults.test.ts',
-  'test/tooling/check-*.test.ts',
+  'test/tooling/{check-*,global-setup}.test.ts',
 ];
 
 /** These depend on the cryptography library, so they run a second time in Electron, which has BoringSSL. */
@@ -73,7 +74,7 @@ function defineSuite(name: string, include: string[], options: SuiteOptions): Te
 }
 
 export default defineConfig({
-  plugins: [vue()],
+  plugins: [vue(), uncachedGlobalSetup],
   test: {
     // The suites inherit this setting, and it would then override the command line.
     ...(process.argv.some((argument) => argument.startsWith('--maxWorkers')) ? {} : { maxWorkers: defaultWorkerCount }),
