@@ -1,9 +1,17 @@
-/** `npm run rig [-- --ssh|--proxy]` runs the production rig until Ctrl-C, for the desktop app or the command line. */
+/**
+ * `npm run rig [-- [--ssh|--proxy] [--tight|--unlistable]]` runs the production rig until Ctrl-C, for the desktop app
+ * or the command line.
+ */
 import { parseArgs } from 'node:util';
 import { startInteractiveRig } from './lib/interactive-rig.mjs';
 
 const { values } = parseArgs({
-  options: { ssh: { type: 'boolean', default: false }, proxy: { type: 'boolean', default: false } },
+  options: {
+    ssh: { type: 'boolean', default: false },
+    proxy: { type: 'boolean', default: false },
+    tight: { type: 'boolean', default: false },
+    unlistable: { type: 'boolean', default: false },
+  },
 });
 const rig = await startInteractiveRig(console.log, values);
 for (const signal of ['SIGINT', 'SIGTERM', 'SIGHUP']) {

@@ -11,6 +11,27 @@ function parseNumber(text) {
 /** @param {any} rig @param {string | undefined} name */
 const findServer = (rig, name) => (name === 'leader' ? rig.ensemble.leader() : rig.ensemble.server(parseNumber(name)));
 
+/** @param {any} rig */
+async function describeHeaps(rig) {
+  const lines = rig.ensemble.servers.map(async (/** @type {any} */ { id, running, log }) => {
+    if (!running) return `Server ${id} is not running. Its last line: ${log().trim().split('\n').at(-1)}`;
+    const { liveBytes, totalBytes } = await rig.measureHeap(id);
+    return `Server ${id}: ${(liveBytes / 2 ** 20).toFixed(1)} of ${Math.round(totalBytes / 2 ** 20)} MiB live`;
+  });
+  return (await Promise.all(lines)).join('\n');
+}
+
+/** @type {any} The traffic since the start, or since the last `traffic` command. */
+let recording;
+
+/** @param {any} rig */
+async function describeRecentTraffic(rig) {
+  const finished = recording;
+  finished[Symbol.dispose]();
+  recording = rig.traffic.record();
+  return (await importSource('test/support/traffic-meter.ts')).describeTraffic(finished);
+}
+
 /** @type {Record<string, (rig: any, argument: string | undefined) => unknown>} */
 const COMMANDS = {
   'delay MS': (rig, ms) => rig.link.configure({ roundTripMs: parseNumber(ms) }),
@@ -23,6 +44,9 @@ const COMMANDS = {
   'pause ID|leader': async (rig, name) => (await findServer(rig, name)).pause(),
   resume: (rig) => rig.ensemble.servers.forEach((/** @type {any} */ server) => server.running && server.resume()),
   'expire PATH': (rig, path) => rig.endSessionOf(path),
+  'churn on|off': (rig, state) => rig.setSolrChurn(state !== 'off'),
+  heap: describeHeaps,
+  traffic: describeRecentTraffic,
 };
 const HELP = `Commands: ${Object.keys(COMMANDS).join(', ')}`;
 
@@ -30,14 +54,18 @@ const HELP = `Commands: ${Object.keys(COMMANDS).join(', ')}`;
  * Starts the rig, prints how to reach it, and runs the commands that arrive on standard input.
  *
  * @param {(line: string) => void} log
- * @param {{ ssh?: boolean, proxy?: boolean }} [options]
+ * @param {{ ssh?: boolean, proxy?: boolean, tight?: boolean, unlistable?: boolean }} [options]
  * @returns {Promise<any>} The `ProductionRig` of test/support/production-rig.ts.
  */
 export async function startInteractiveRig(log, options) {
   log('Starting the production rig…');
   await (await importSource('test/support/apache-setup.ts')).setup();
   const { startProductionRig, RIG_USERS } = await importSource('test/support/production-rig.ts');
-  const rig = await startProductionRig(options);
+  const tight = options?.unlistable
+    ? (await importSource('test/support/tight-rig.ts')).UNLISTABLE_LOCKS
+    : options?.tight;
+  const rig = await startProductionRig({ ...options, tight });
+  recording = rig.traffic.record();
   if (rig.ssh !== undefined) log(`Start Zooscope with: ZOOSCOPE_SSH_CONFIG=${rig.ssh.configFile}`);
   log(`Across the link: ${rig.address} ${rig.userArguments.join(' ')}`);
   log(`Directly: ${rig.ensemble.connectString} --auth digest:${RIG_USERS.superuser}`);
@@ -48,8 +76,8 @@ export async function startInteractiveRig(log, options) {
     const run = Object.entries(COMMANDS).find(([usage]) => usage.split(' ')[0] === name)?.[1];
     if (run === undefined) return log(HELP);
     try {
-      await run(rig, argument);
-      log(`Done: ${line}`);
+      const result = await run(rig, argument);
+      log(typeof result === 'string' ? result : `Done: ${line}`);
     } catch (error) {
       log(/** @type {Error} */ (error).message);
     }

@@ -8,11 +8,13 @@
 import { connect, type Socket } from 'node:net';
 import type { ProxyTrafficDirection } from './fault-proxy.ts';
 import type { LinkFlow, NetworkLink } from './network-link.ts';
+import type { TrafficMeter } from './traffic-meter.ts';
 
 export interface ProxiedConnectionSettings {
   latencyMs: { readonly toServer: number; readonly toClient: number };
   chunking: { readonly bytes: number; readonly pauseMs?: number } | undefined;
   readonly link?: NetworkLink | undefined;
+  readonly meter?: TrafficMeter | undefined;
   /** A connection's replies are held back once its client has sent this text. */
   holdsRepliesAfter?: string | undefined;
 }
@@ -47,7 +49,10 @@ export class ProxiedConnection {
       toServer: new OneWayQueue(settings, 'toServer', byteCounts, flow),
       toClient: new OneWayQueue(settings, 'toClient', byteCounts, flow),
     };
+    const tap = settings.meter?.openTap();
+    this.#lanes.toClient.onWritten = (bytes) => tap?.onReceived(bytes);
     client.on('data', (bytes: Buffer) => {
+      tap?.onSent(bytes);
       if (settings.holdsRepliesAfter !== undefined && bytes.includes(settings.holdsRepliesAfter)) this.hold('toClient');
     });
     this.#lanes.toServer.readFrom(client);
@@ -130,6 +135,7 @@ class OneWayQueue {
   #waitingForDrain = false;
   #stopped = false;
   held = false;
+  onWritten: ((bytes: Buffer) => void) | undefined;
 
   constructor(
     settings: ProxiedConnectionSettings,
@@ -147,7 +153,7 @@ class OneWayQueue {
     this.#source = source;
     source.on('data', (bytes: Buffer) => {
       this.#queuedBytes += bytes.length;
-      if (this.#queuedBytes > MAX_QUEUED_BYTES) source.pause();
+      if (this.#isFull()) source.pause();
       const step = Math.min(bytes.length, this.#flow?.getSegmentBytes() ?? Infinity);
       for (let at = 0; at < bytes.length; at += step) this.#enqueue(bytes.subarray(at, at + step));
     });
@@ -236,13 +242,18 @@ class OneWayQueue {
     else this.#queue[0] = { bytes: rest, dueAt: chunk.dueAt };
     this.#byteCounts[this.#direction] += part.length;
     this.#waitingForDrain = !target.write(part);
+    this.onWritten?.(part);
     this.#consumed(part.length);
     if (chunking !== undefined) this.#pumpLater(chunking.pauseMs ?? 1);
   }
 
+  #isFull(): boolean {
+    return this.#queuedBytes > Math.min(MAX_QUEUED_BYTES, this.#flow?.getWindowBytes() ?? Infinity);
+  }
+
   #consumed(bytes: number): void {
     this.#queuedBytes -= bytes;
-    if (this.#queuedBytes <= MAX_QUEUED_BYTES) this.#source?.resume();
+    if (!this.#isFull()) this.#source?.resume();
   }
 
   #pumpLater(ms: number): void {

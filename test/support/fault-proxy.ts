@@ -9,6 +9,7 @@
 import { createServer, type AddressInfo, type Server, type Socket } from 'node:net';
 import { ProxiedConnection, type ProxiedConnectionSettings, type ProxyUpstream } from './fault-proxy-link.ts';
 import type { NetworkLink } from './network-link.ts';
+import type { TrafficMeter } from './traffic-meter.ts';
 
 export type ProxyTrafficDirection = 'toServer' | 'toClient';
 
@@ -81,6 +82,8 @@ export interface FaultProxyOptions {
   readonly listenOn?: { readonly host: string; readonly port: number };
   /** A link that all traffic crosses. Several proxies can share one, and `heal()` does not change it. */
   readonly link?: NetworkLink | undefined;
+  /** Records the traffic, which must be ZooKeeper's client protocol. */
+  readonly meter?: TrafficMeter | undefined;
 }
 
 const LOOPBACK_HOST = '127.0.0.1';
@@ -101,6 +104,7 @@ export async function startFaultProxy(
     latencyMs: { toServer: 0, toClient: 0 },
     chunking: undefined,
     link: options.link,
+    meter: options.meter,
   };
   const byteCounts = { toServer: 0, toClient: 0 };
   const links = new Set<ProxiedConnection>();

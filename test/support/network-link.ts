@@ -19,6 +19,8 @@ export interface LinkConditions {
 export interface LinkFlow {
   /** The most bytes to pass to one `send`. A narrow link would otherwise deliver a large write in one burst. */
   getSegmentBytes(): number;
+  /** The most bytes in transit in one direction, like TCP's window. A narrow link then stops reading the sender. */
+  getWindowBytes(): number;
   /** Puts bytes on the link. Call `onDelivered` when the other side has received them. */
   send(direction: ProxyTrafficDirection, bytes: number): { readonly arrivesAt: number; onDelivered(): void };
 }
@@ -26,6 +28,8 @@ export interface LinkFlow {
 const PACKET_BYTES = 1_460;
 /** The time that a limited link needs for one segment. Timers cannot deliver much finer steps. */
 const SEGMENT_MS = 2;
+/** A limited link queues this much beyond its round trip, so that a late timer does not leave it idle. */
+const QUEUE_MS = 50;
 
 export class NetworkLink {
   #conditions: LinkConditions = { roundTripMs: 0, bitsPerSecond: Infinity };
@@ -72,6 +76,7 @@ export class NetworkLink {
     let received = handshake;
     return {
       getSegmentBytes: () => Math.max(PACKET_BYTES, Math.floor((this.#conditions.bitsPerSecond * SEGMENT_MS) / 8_000)),
+      getWindowBytes: () => (this.#conditions.bitsPerSecond * (this.#conditions.roundTripMs + QUEUE_MS)) / 8_000,
       send: (direction, bytes) => {
         const { roundTripMs, bitsPerSecond } = this.#conditions;
         const now = this.#now();

@@ -6,6 +6,7 @@ import { parseAcl, type Acl } from '#core/model/acl.ts';
 import { listPathsFromRoot } from '#core/model/znode-path.ts';
 import { connect, CreateMode, Op, ZooError, type ZooKeeper } from '#hosts/library/client.ts';
 import { loadProductRecording } from './products/tree-fixture.ts';
+import { getQueueItemPath, TIGHT_PATHS } from './tight-rig-tree.ts';
 
 /** Digest credentials. `operator` is the user of Zooscope, and `app` owns the znodes. */
 export const RIG_USERS = {
@@ -17,13 +18,14 @@ export const RIG_USERS = {
 export interface RigContentOptions {
   /** Whether to create the recorded product trees, which have the only ephemeral znodes. The default is true. */
   readonly products?: boolean;
-  /** The number of leaves below `/data`, three levels deep. The default is 17,000. */
+  /** The number of leaves below `/data`, three levels deep. The default is 17,000, or 500 on the tight rig. */
   readonly dataZnodes?: number;
-  /** Whether a second client keeps writing below `/apps/shop`. The default is true. */
+  /** Whether a second client keeps writing below `/apps/shop`, and to the tight rig's queue. The default is true. */
   readonly writer?: boolean;
 }
 
 export interface RigClients {
+  setSolrChurn(isOn: boolean): void;
   endSessionOf(path: string): Promise<void>;
   close(): Promise<void>;
 }
@@ -52,6 +54,7 @@ const RECORDINGS = [
 const WIDE_CHILDREN = 5_000;
 const CREATES_PER_MULTI = 500;
 const WRITE_INTERVAL_MS = 250;
+const SOLR_CHURN_INTERVAL_MS = 1_000;
 const QUEUE_LENGTH = 5;
 
 /** Returns the ID that an ACL uses for `user:password`. */
@@ -61,7 +64,7 @@ export const hashDigestCredentials = (credentials: string): string =>
 const createAcl = (...others: string[]): Acl[] =>
   [`digest:${hashDigestCredentials(RIG_USERS.app)}:cdrwa`, ...others].map((entry) => parseAcl(entry) as Acl);
 
-const SHARED_ACL = createAcl('world:anyone:cdrw');
+export const SHARED_ACL = createAcl('world:anyone:cdrw');
 const OPERATOR_ACL = createAcl(`digest:${hashDigestCredentials(RIG_USERS.operator)}:cdrw`, 'world:anyone:r');
 const LOCKED_ACL = createAcl('world:anyone:r');
 const PRIVATE_ACL = createAcl();
@@ -133,34 +136,74 @@ async function createAll(client: ZooKeeper, znodes: readonly RigZnode[]): Promis
   for (const batch of batches) await client.multi(batch);
 }
 
-/** Updates a heartbeat and keeps a short queue moving, also through elections. */
-async function keepWriting(client: ZooKeeper, signal: AbortSignal): Promise<void> {
-  const queue: string[] = [];
+/** Repeats a write until the signal aborts, also through elections. */
+async function repeat(intervalMs: number, signal: AbortSignal, write: (count: number) => Promise<void>): Promise<void> {
   for (let count = 1; !signal.aborted; count++) {
     try {
-      const data = Buffer.from(String(count));
-      await client.setData('/apps/shop/heartbeat', data, -1, { signal });
-      const options = { acl: OPERATOR_ACL, mode: CreateMode.PERSISTENT_SEQUENTIAL, signal };
-      queue.push((await client.create('/apps/shop/queue/job-', data, options)).path);
-      if (queue.length > QUEUE_LENGTH) await client.delete(queue.shift() as string, -1, { signal });
+      await write(count);
     } catch (error) {
       // Servers stop, and the user may delete these znodes.
       if (!(error instanceof ZooError)) throw error;
     }
-    await delay(WRITE_INTERVAL_MS, undefined, { signal }).catch(() => undefined);
+    await delay(intervalMs, undefined, { signal }).catch(() => undefined);
   }
 }
 
-/** Fills the tree. Each recorded session of a product becomes a real session, so that its ephemeral znodes stay. */
-export async function startRigClients(connectString: string, options: RigContentOptions): Promise<RigClients> {
-  const { products = true, dataZnodes = 17_000, writer = true } = options;
-  const znodes = addParents([...listApplicationZnodes(dataZnodes), ...(products ? listProductZnodes() : [])]);
+/** Updates a heartbeat and keeps a short queue moving. */
+function keepWriting(client: ZooKeeper, signal: AbortSignal): Promise<void> {
+  const queue: string[] = [];
+  return repeat(WRITE_INTERVAL_MS, signal, async (count) => {
+    const data = Buffer.from(String(count));
+    await client.setData('/apps/shop/heartbeat', data, -1, { signal });
+    const options = { acl: OPERATOR_ACL, mode: CreateMode.PERSISTENT_SEQUENTIAL, signal };
+    queue.push((await client.create('/apps/shop/queue/job-', data, options)).path);
+    if (queue.length > QUEUE_LENGTH) await client.delete(queue.shift() as string, -1, { signal });
+  });
+}
+
+/** Adds items to the long queue of the tight rig, and takes the oldest. */
+function keepQueueBusy(client: ZooKeeper, signal: AbortSignal): Promise<void> {
+  let oldest = 0;
+  return repeat(WRITE_INTERVAL_MS, signal, async (count) => {
+    const options = { acl: SHARED_ACL, mode: CreateMode.PERSISTENT_SEQUENTIAL, signal };
+    await client.create(`${TIGHT_PATHS.queue}/queue-`, Buffer.from(`job ${count}`), options);
+    await client.delete(getQueueItemPath(oldest++), -1, { signal });
+  });
+}
+
+/** Lets an additional Solr node join and leave in turn while `isOn` returns true. */
+function churnSolrNode(client: ZooKeeper, isOn: () => boolean, signal: AbortSignal): Promise<void> {
+  const path = `${TIGHT_PATHS.liveNodes}/127.0.0.1:17367_solr`;
+  let isLive = false;
+  return repeat(SOLR_CHURN_INTERVAL_MS, signal, async () => {
+    if (!isLive && !isOn()) return;
+    isLive = !isLive;
+    if (isLive) await client.create(path, new Uint8Array(), { acl: SHARED_ACL, mode: CreateMode.EPHEMERAL, signal });
+    else await client.delete(path, -1, { signal });
+  });
+}
+
+/**
+ * Fills the tree. Each recorded session of a product becomes a real session, so that its ephemeral znodes stay.
+ *
+ * @param tightPaths The znodes in the snapshot of the tight rig, which already exist.
+ */
+export async function startRigClients(
+  connectString: string,
+  options: RigContentOptions,
+  tightPaths?: Pick<ReadonlySet<string>, 'has'>,
+): Promise<RigClients> {
+  const { products = true, dataZnodes = tightPaths === undefined ? 17_000 : 500, writer = true } = options;
+  const znodes = addParents([...listApplicationZnodes(dataZnodes), ...(products ? listProductZnodes() : [])]).filter(
+    ({ path }) => tightPaths?.has(path) !== true,
+  );
   const sessions = new Map<string | undefined, ZooKeeper>();
   const stopWriting = new AbortController();
-  let writing = Promise.resolve();
+  const writers: Promise<void>[] = [];
+  let isSolrChurning = false;
   const close = async (): Promise<void> => {
     stopWriting.abort();
-    await writing;
+    await Promise.all(writers);
     await Promise.all([...sessions.values()].map((session) => session.close()));
   };
   try {
@@ -176,12 +219,16 @@ export async function startRigClients(connectString: string, options: RigContent
     }
     const application = sessions.get(undefined) as ZooKeeper;
     await application.setACL('/', SHARED_ACL, -1);
-    if (writer) writing = keepWriting(application, stopWriting.signal);
+    const { signal } = stopWriting;
+    if (writer) writers.push(keepWriting(application, signal));
+    if (writer && tightPaths !== undefined) writers.push(keepQueueBusy(application, signal));
+    writers.push(churnSolrNode(application, () => isSolrChurning, signal));
   } catch (error) {
     await close();
     throw error;
   }
   return {
+    setSolrChurn: (isOn) => void (isSolrChurning = isOn),
     async endSessionOf(path) {
       const owner = znodes.find((znode) => znode.path === path)?.owner;
       if (owner === undefined) throw new Error(`${path} is not an ephemeral znode of the rig.`);

@@ -7,14 +7,19 @@
  * itself, on 127.0.1.1N. With an SSH or SOCKS hop, the link is in front of that instead, and these add no delay.
  */
 
+import { join } from 'node:path';
 import { apacheLauncher } from './apache.ts';
 import { startFaultProxy, type FaultProxy } from './fault-proxy.ts';
+import { measureHeap, type HeapUsage } from './java-heap.ts';
 import { NetworkLink, type LinkConditions } from './network-link.ts';
 import { pickFreePorts } from './ports.ts';
+import { createTemporaryDirectory, removeTemporaryDirectory } from './process-guard.ts';
 import { startRigProxyHop } from './production-rig-proxy.ts';
 import { startRigSshHop, type RigSshHop } from './production-rig-ssh.ts';
 import { hashDigestCredentials, RIG_USERS, startRigClients, type RigContentOptions } from './production-rig-tree.ts';
 import { startServers, type ServerGroupHandle } from './server-group.ts';
+import { seedTightServers, type TightRigOptions } from './tight-rig.ts';
+import { TrafficMeter } from './traffic-meter.ts';
 
 export { RIG_USERS };
 
@@ -26,6 +31,8 @@ export interface ProductionRigOptions extends Partial<LinkConditions>, RigConten
   readonly ssh?: boolean;
   /** Whether the user connects through a SOCKS5 proxy instead. `userArguments` then includes `--proxy`. */
   readonly proxy?: boolean;
+  /** Adds a tree with heavy tails, and gives the servers small heaps. They exit on OutOfMemoryError. */
+  readonly tight?: boolean | TightRigOptions;
 }
 
 export interface ProductionRig extends AsyncDisposable {
@@ -38,6 +45,8 @@ export interface ProductionRig extends AsyncDisposable {
   /** The port of each member's AdminServer. Zooscope does not look for it on loopback addresses. */
   readonly adminPort: number;
   readonly link: NetworkLink;
+  /** Records the user's requests to the client ports. With a hop, its times do not include the link's delay. */
+  readonly traffic: TrafficMeter;
   /** The servers themselves. Their addresses bypass the link, so use them for set-up and for an oracle. */
   readonly ensemble: ServerGroupHandle;
   /** Returns the address of a member across the link. It refuses connections while the server is not running. */
@@ -47,6 +56,10 @@ export interface ProductionRig extends AsyncDisposable {
   endOutage(): Promise<void>;
   /** Closes the session that owns this ephemeral znode of a product, as if its process had stopped. */
   endSessionOf(path: string): Promise<void>;
+  /** Starts or stops a Solr node that joins or leaves every second. */
+  setSolrChurn(isOn: boolean): void;
+  /** Returns the live heap of a server. Throws if it is not running. */
+  measureHeap(id: number): Promise<HeapUsage>;
   stop(): Promise<void>;
 }
 
@@ -82,18 +95,20 @@ async function applyOutage(proxy: FaultProxy, outage: Outage): Promise<void> {
 
 /** The proxies in front of the members. A member's proxies forward only while it runs and the link works. */
 class MemberProxies {
+  readonly traffic = new TrafficMeter();
   readonly #proxies = new Map<number, FaultProxy[]>();
   readonly #running = new Set<number>();
   #outage: Outage = null;
   #updates = Promise.resolve();
 
-  async open(ports: readonly number[], link: NetworkLink | undefined): Promise<void> {
+  async open(clientPort: number, adminPort: number, link: NetworkLink | undefined): Promise<void> {
     for (const id of SERVER_IDS) {
       const proxies: FaultProxy[] = [];
       this.#proxies.set(id, proxies);
-      for (const port of ports) {
+      for (const port of [clientPort, adminPort]) {
         const upstream = { host: getPrivateHost(id), port, localAddress: BASTION_HOST };
-        proxies.push(await startFaultProxy(upstream, { listenOn: { host: getPublicHost(id), port }, link }));
+        const meter = port === clientPort ? this.traffic : undefined;
+        proxies.push(await startFaultProxy(upstream, { listenOn: { host: getPublicHost(id), port }, link, meter }));
       }
     }
   }
@@ -136,7 +151,7 @@ function explainMissingAddress(error: unknown): never {
 
 /** Starts the rig and fills its tree. The link has a round-trip time of 100 ms unless the options say otherwise. */
 export async function startProductionRig(options: ProductionRigOptions = {}): Promise<ProductionRig> {
-  const { roundTripMs = 100, bitsPerSecond = Infinity } = options;
+  const { roundTripMs = 100, bitsPerSecond = Infinity, tight = false } = options;
   const [port, adminPort] = (await pickFreePorts(2)) as [number, number];
   const link = new NetworkLink({ roundTripMs, bitsPerSecond });
   const proxies = new MemberProxies();
@@ -149,7 +164,12 @@ export async function startProductionRig(options: ProductionRigOptions = {}): Pr
     const socks = ssh === undefined && options.proxy === true ? await startRigProxyHop(link) : undefined;
     const hop = ssh ?? socks;
     if (hop !== undefined) cleanups.push(() => hop.stop());
-    await proxies.open([port, adminPort], hop === undefined ? link : undefined).catch(explainMissingAddress);
+    await proxies.open(port, adminPort, hop === undefined ? link : undefined).catch(explainMissingAddress);
+    const directory = createTemporaryDirectory();
+    cleanups.push(async () => removeTemporaryDirectory(directory));
+    const getDataDir = (id: number): string => join(directory, `data-${id}`);
+    const seeded =
+      tight === false ? undefined : await seedTightServers(SERVER_IDS.map(getDataDir), tight === true ? {} : tight);
     const superDigest = hashDigestCredentials(RIG_USERS.superuser);
     const ensemble = await startServers({
       name: 'the production rig',
@@ -159,6 +179,8 @@ export async function startProductionRig(options: ProductionRigOptions = {}): Pr
       members: SERVER_IDS.map((id) => ({
         kind: 'apache',
         launcher: apacheLauncher,
+        dataDir: getDataDir(id),
+        jvm: seeded?.jvm ?? [],
         quorumHost: getPublicHost(id),
         clientAddress: { host: getPrivateHost(id), port },
         config: { 'admin.serverAddress': getPrivateHost(id) },
@@ -166,7 +188,7 @@ export async function startProductionRig(options: ProductionRigOptions = {}): Pr
       })),
     });
     cleanups.push(() => ensemble.stopAll());
-    const clients = await startRigClients(ensemble.connectString, options);
+    const clients = await startRigClients(ensemble.connectString, options, seeded?.paths);
     cleanups.push(() => clients.close());
     const getAddress = (id: number): string => `${getPublicHost(id)}:${port}`;
     const setOutage = (outage: Outage): Promise<void> =>
@@ -182,11 +204,14 @@ export async function startProductionRig(options: ProductionRigOptions = {}): Pr
       ssh,
       adminPort,
       link,
+      traffic: proxies.traffic,
       ensemble,
       getAddress,
       startOutage: (kind = 'silent') => setOutage(kind),
       endOutage: () => setOutage(null),
       endSessionOf: (path) => clients.endSessionOf(path),
+      setSolrChurn: (isOn) => clients.setSolrChurn(isOn),
+      measureHeap: (id) => measureHeap(ensemble.server(id)),
       stop,
       [Symbol.asyncDispose]: stop,
     };

@@ -14,6 +14,7 @@ import { findWine, type WineInstallation } from './find-wine.ts';
 
 export type PrerequisiteName =
   | 'java'
+  | 'jcmd'
   | 'maven'
   | 'zookeeper'
   | 'debianZooKeeper'
@@ -73,6 +74,7 @@ export interface SshdPrerequisite {
 
 export interface Prerequisites {
   readonly java: JavaPrerequisite;
+  readonly jcmd: JavaPrerequisite;
   /** Maven, which downloads the ZooKeeper releases. */
   readonly maven: object;
   readonly zookeeper: ZooKeeperPrerequisite;
@@ -121,6 +123,7 @@ export interface Prerequisites {
 
 const INSTALL_HINTS: Readonly<Record<PrerequisiteName, string>> = {
   java: 'Java not found (put java on PATH or set JAVA_HOME; on Debian: apt install default-jre-headless)',
+  jcmd: 'jcmd not found (put a JDK on PATH; on Debian: apt install default-jdk-headless)',
   maven: 'Maven not found (put mvn on PATH; on Debian: apt install maven)',
   zookeeper:
     'Apache ZooKeeper not found (install Maven and run node scripts/install-zookeeper.mjs, or set ZOOKEEPER_HOME)',
@@ -158,6 +161,7 @@ const INSTALL_HINTS: Readonly<Record<PrerequisiteName, string>> = {
 
 const FINDERS: { readonly [Name in PrerequisiteName]: () => Prerequisites[Name] | undefined } = {
   java: findJava,
+  jcmd: () => findOnPath('jcmd').map((command) => ({ command }))[0],
   maven: () => (findOnPath('mvn').length > 0 ? {} : undefined),
   zookeeper: findZooKeeper,
   debianZooKeeper: () => findJars(['zookeeper', 'slf4j-simple', 'servlet-api', 'netty-codec']),
