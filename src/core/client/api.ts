@@ -10,9 +10,12 @@ import type { Acl } from '../model/acl.ts';
 import type { Feature, ServerCapabilities, ProbedServerProperties } from '../model/capabilities.ts';
 import type { CreateMode } from '../model/create-mode.ts';
 import type { ZooError } from '../model/errors.ts';
+import type { ReadPurpose } from '../model/read-cost.ts';
 import type { Stat } from '../model/stat.ts';
 import type { AddWatchMode, EventType, KeeperState, WatcherType } from '../model/watch.ts';
 import type { MultiOp, MultiReadOp, MultiResult } from '../wire/operations/multi.ts';
+import type { LargeReadLoss, ReadAccount, ReadPolicy } from './read-policy.ts';
+import type { ReplySize } from './request-size.ts';
 import type { RequestScheduler } from './request-scheduler.ts';
 import type { SaslLogin } from './sasl.ts';
 import type { ServerAddress, Transport } from './transport.ts';
@@ -43,6 +46,8 @@ export interface ClientOptions {
   readonly maxInFlight?: number;
   /** The scheduler that this session shares with others on the same link. By default, it has its own. */
   readonly scheduler?: RequestScheduler;
+  /** Whether bulk reads are sent exactly as given, without a stat before them or another operation in their place. */
+  readonly isVerbatim?: boolean;
   /** The maximum number of requests that wait to be sent. Further requests are rejected. Defaults to 100,000. */
   readonly queuedMax?: number;
   /** The server's jute.maxbuffer. The client rejects a larger request without sending it. Defaults to 1,048,575. */
@@ -101,6 +106,8 @@ export interface ReplyInfo {
 export interface CompletedRequestRecord {
   readonly xid: number;
   readonly operation: string;
+  /** Absent for the client's own requests, such as those that restore watches. */
+  readonly purpose?: ReadPurpose | undefined;
   readonly path: string | null;
   readonly bytesOut: number;
   readonly bytesIn: number;
@@ -135,10 +142,8 @@ export interface WatchedEvent {
  */
 export type Watcher = (event: WatchedEvent) => void;
 
-export interface CallOptions {
+export interface CallOptions extends ReplySize {
   readonly signal?: CancelSignal | undefined;
-  /** For a bulk read, the expected size of the values or names in the reply. Few reads of unknown size run at once. */
-  readonly replyBytes?: number | undefined;
   /**
    * Called just before the request is sent. If it returns true, the request fails with a CancelledError instead. Unlike
    * `signal`, it never abandons a request that was sent, so the outcome of a write stays known.
@@ -147,6 +152,8 @@ export interface CallOptions {
 }
 export interface ReadOptions extends CallOptions {
   readonly watch?: Watcher | undefined;
+  /** The znode's stat, if it was just read. A bulk or automatic read then needs no other, and a child list returns it. */
+  readonly stat?: Stat | undefined;
 }
 export interface CreateOptions extends CallOptions {
   /** Defaults to PERSISTENT. */
@@ -238,10 +245,20 @@ export interface ZooKeeper {
   readonly load: { readonly inFlight: number; readonly queued: number; readonly watches: number };
   /**
    * The same session, for work with many requests. They wait for the connection's scheduler, and keep their order among
-   * themselves. Other requests overtake them while they wait.
+   * themselves. Other requests overtake them while they wait. In the app, a read of unknown size first reads a stat,
+   * and so loses its place.
    */
   readonly bulk: ZooKeeper;
   readonly scheduler: BulkScheduler;
+  /**
+   * The same session, for the requests of one purpose. A read that the policy withholds rejects with ReadWithheldError.
+   * Work that repeats passes its own account, and waits for `readPolicy.getWaitMs` between its runs.
+   */
+  forPurpose(purpose: ReadPurpose | ReadAccount): ZooKeeper;
+  /** The policy that this session shares with the others of its connection. */
+  readonly readPolicy: ReadPolicy;
+  /** The last time that this session lost its connection during large reads. */
+  readonly largeReadLoss: LargeReadLoss | null;
 
   /**
    * What is known about the features of the current server. The handshake identifies the server product and its basic

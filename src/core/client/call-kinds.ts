@@ -4,8 +4,9 @@ import { invariant } from '../base/invariant.ts';
 import { OPEN_ACL } from '../model/acl.ts';
 import type { Feature } from '../model/capabilities.ts';
 import { ErrorCode } from '../model/error-code.ts';
-import { WireError } from '../model/errors.ts';
+import { KeeperError, WireError } from '../model/errors.ts';
 import type { Stat } from '../model/stat.ts';
+import type { JuteReader } from '../wire/jute/jute-reader.ts';
 import type { WireOperation } from '../wire/operation.ts';
 import { OpCode } from '../wire/op-code.ts';
 import { CREATE_OPERATION } from '../wire/operations/create.ts';
@@ -13,9 +14,9 @@ import { CREATE2_OPERATION, type Create2Response } from '../wire/operations/crea
 import { CREATE_CONTAINER_OPERATION } from '../wire/operations/create-container.ts';
 import { CREATE_TTL_OPERATION } from '../wire/operations/create-ttl.ts';
 import { DELETE_OPERATION } from '../wire/operations/delete.ts';
-import { EXISTS_OPERATION } from '../wire/operations/exists.ts';
+import { EXISTS_OPERATION, type PathWatchRequest } from '../wire/operations/exists.ts';
 import { GET_ACL_OPERATION } from '../wire/operations/get-acl.ts';
-import { GET_CHILDREN2_OPERATION } from '../wire/operations/get-children.ts';
+import { GET_CHILDREN_OPERATION, GET_CHILDREN2_OPERATION } from '../wire/operations/get-children.ts';
 import { GET_DATA_OPERATION } from '../wire/operations/get-data.ts';
 import { MULTI_OPERATION, MULTI_READ_OPERATION } from '../wire/operations/multi.ts';
 import {
@@ -150,7 +151,7 @@ export const GET_CHILDREN_REQUEST_DEFINITION = defineRequest(
 );
 
 /** Validates the lengths of the child names, but does not decode them or allocate strings. */
-export const GET_CHILDREN_RAW_REQUEST_DEFINITION = defineRawRequest(GET_CHILDREN2_OPERATION, (reader, _call, reply) => {
+function readRawNames(reader: JuteReader, _call: ClientCall, reply: ReplyInfo) {
   const start = reader.offset;
   const count = reader.count(4) ?? 0;
   for (let i = 0; i < count; i++) {
@@ -160,8 +161,29 @@ export const GET_CHILDREN_RAW_REQUEST_DEFINITION = defineRawRequest(GET_CHILDREN
   }
   // A null list is encoded with a count of -1. Return it as an empty list.
   const names = count === 0 ? new Uint8Array(4) : reader.copyFrom(start);
-  return { names, count, stat: StatRecord.read(reader), reply };
-});
+  return { names, count, reply };
+}
+
+export const GET_CHILDREN_RAW_REQUEST_DEFINITION = defineRawRequest(GET_CHILDREN2_OPERATION, (reader, call, reply) => ({
+  ...readRawNames(reader, call, reply),
+  stat: StatRecord.read(reader),
+}));
+export const UNCACHED_CHILDREN_RAW_REQUEST_DEFINITION = defineRawRequest(GET_CHILDREN_OPERATION, readRawNames);
+export const UNCACHED_CHILDREN_REQUEST_DEFINITION = defineRequest(
+  GET_CHILDREN_OPERATION,
+  ({ children }, _call, reply) => ({ children, reply }),
+);
+
+/** A getData inside a multiRead. If the server may lack multiRead, `feature-gate.ts` sends the getData itself. */
+export const UNCACHED_DATA_REQUEST_DEFINITION: RequestDefinition<DataResult, PathWatchRequest> = {
+  ...defineRequest(MULTI_READ_OPERATION, ([result], call, reply): DataResult => {
+    if (result?.type === OpCode.getData) return { data: copyBytes(result.data), stat: result.stat, reply };
+    throw new KeeperError(result?.type === OpCode.error ? result.err : ErrorCode.MarshallingError, call.path);
+  }),
+  request: {
+    write: (writer, request) => MULTI_READ_OPERATION.request?.write(writer, [{ type: OpCode.getData, request }]),
+  },
+};
 
 export const SYNC_REQUEST_DEFINITION = defineRequest(SYNC_OPERATION, (_path, _call, reply) => reply);
 

@@ -6,7 +6,8 @@ import type { JuteReader } from '../wire/jute/jute-reader.ts';
 import type { JuteCodec } from '../wire/jute/codec.ts';
 import type { WireOperation } from '../wire/operation.ts';
 import type { ReplyInfo, Watcher } from './api.ts';
-import type { BulkRequest } from './bulk-request.ts';
+import type { PolicyRead } from './read-policy.ts';
+import type { RequestSize } from './request-size.ts';
 import type { WatchKind } from './zk-watch-manager.ts';
 
 /**
@@ -67,19 +68,21 @@ const NO_FEATURES: readonly Feature[] = [];
 
 export class ClientCall {
   kind: RequestDefinition<unknown>;
-  readonly features: readonly Feature[];
+  features: readonly Feature[];
   readonly path: string | null;
   readonly serverPath: string;
   readonly chroot: string;
   readonly watch: PendingWatchRegistration | null;
   readonly partPaths: readonly string[] | null;
   frame: Uint8Array | null;
-  readonly bytesOut: number;
+  bytesOut: number;
   /** The xid of the request, or 0 until the request is sent. */
   xid = 0;
   sentAtMs = 0;
   /** What the request costs, or null if it does not wait for the scheduler. */
-  bulk: BulkRequest | null = null;
+  bulk: RequestSize | null = null;
+  /** Null for the client's own requests, which the read policy does not see. */
+  read: PolicyRead | null = null;
   isWithdrawn: (() => boolean) | undefined;
   /** The waiting caller, or null once the call is settled. */
   waiter: RequestPromiseCallbacks | null;
@@ -104,9 +107,10 @@ export class ClientCall {
     return this.waiter === null;
   }
 
-  /** Changes the operation of an unsent request. Both operations must use the same request record. */
-  replaceKind(kind: RequestDefinition<unknown>): void {
-    const frame = this.frame as Uint8Array;
+  /** Changes the operation of an unsent request. Without a new frame, both must use the same request record. */
+  replaceKind(kind: RequestDefinition<unknown>, frame = this.frame as Uint8Array): void {
+    this.frame = frame;
+    this.bytesOut = frame.length;
     new DataView(frame.buffer, frame.byteOffset).setInt32(OPCODE_OFFSET, kind.code);
     this.kind = kind;
   }

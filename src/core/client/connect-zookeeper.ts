@@ -6,7 +6,7 @@ import type { ClientOptions, ZooKeeper } from './api.ts';
 import { checkAuthArgument } from './argument-checks.ts';
 import { parseConnectString } from './connect-string.ts';
 import { ClientEngine } from './engine.ts';
-import { ZooKeeperClient } from './zookeeper-client.ts';
+import { createSessionViews } from './create-views.ts';
 
 /**
  * Creates a client that starts connecting immediately. Returns without waiting for the connection, and requests may be
@@ -26,7 +26,7 @@ export function connectZooKeeper(options: ClientOptions): ZooKeeper {
   for (const info of options.auth ?? []) checkAuthArgument(info);
   const engine = new ClientEngine(options, target, requestBytesMax);
   engine.start();
-  return new ZooKeeperClient(engine);
+  return createSessionViews(engine, options.isVerbatim === true);
 }
 
 function checkRange(name: string, value: number | undefined, min: number, max: number): void {

@@ -7,7 +7,13 @@
 import { UnsupportedError } from '../model/capabilities.ts';
 import { KeeperError, ZooError } from '../model/errors.ts';
 import type { ClientCall } from './call.ts';
-import { CREATE_REQUEST_DEFINITION, CREATE_WITHOUT_STAT_REQUEST_DEFINITION } from './call-kinds.ts';
+import {
+  CREATE_REQUEST_DEFINITION,
+  CREATE_WITHOUT_STAT_REQUEST_DEFINITION,
+  GET_DATA_REQUEST_DEFINITION,
+  UNCACHED_DATA_REQUEST_DEFINITION,
+} from './call-kinds.ts';
+import { encodeRequestFrame } from './request-frame.ts';
 import type { RequestPipeline } from './request-pipeline.ts';
 import type { ServerCapabilityDetector } from './server-identifier.ts';
 
@@ -48,6 +54,12 @@ export class UnsupportedRequestFilter {
     if (!call.features.every((feature) => this.#identifier.canDecide(feature))) return false;
     if (call.kind === CREATE_REQUEST_DEFINITION && this.#identifier.capabilities.features.create2 !== 'yes') {
       call.replaceKind(CREATE_WITHOUT_STAT_REQUEST_DEFINITION);
+    }
+    if (call.kind === UNCACHED_DATA_REQUEST_DEFINITION && this.#identifier.capabilities.features.multiRead !== 'yes') {
+      const { code, request } = GET_DATA_REQUEST_DEFINITION;
+      const frame = encodeRequestFrame(code, request, { path: call.serverPath, watch: false }, Infinity);
+      call.replaceKind(GET_DATA_REQUEST_DEFINITION, frame);
+      call.features = [];
     }
     return this.#findMissing(call) === undefined;
   };

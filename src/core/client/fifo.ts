@@ -29,9 +29,13 @@ export class FifoQueue<T> {
     return item;
   }
 
+  toArray(): T[] {
+    return this.#items.slice(this.#head) as T[];
+  }
+
   /** Removes all items and returns them in order. */
   drain(): T[] {
-    const items = this.#items.slice(this.#head) as T[];
+    const items = this.toArray();
     this.#items = [];
     this.#head = 0;
     return items;

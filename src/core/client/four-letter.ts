@@ -59,3 +59,10 @@ export function sendFourLetterCommand(
     };
   });
 }
+
+/** Returns whether a server answers `srvr` as a member of a quorum does, or at least refuses it. Never rejects. */
+export const isServing = (transport: Transport, clock: Clock, address: ServerAddress): Promise<boolean> =>
+  sendFourLetterCommand(transport, clock, address, 'srvr').then(
+    (reply) => reply !== '' && !/not currently serving|^Mode: read-only/m.test(reply),
+    () => false,
+  );

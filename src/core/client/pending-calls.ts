@@ -125,6 +125,11 @@ export class PendingCalls {
     this.#cancelledCount = 0;
   }
 
+  /** Returns the calls that are waiting for a reply, and the bulk calls that would follow them. */
+  list(): ClientCall[] {
+    return [...this.#sent.toArray(), ...this.#bulk.toArray().filter((call) => !call.settled)];
+  }
+
   /** Removes and returns all calls that are waiting for a reply. */
   takeSent(): ClientCall[] {
     const calls = this.#sent.drain();

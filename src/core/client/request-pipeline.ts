@@ -13,6 +13,7 @@ import type { Logger } from '../base/logger.ts';
 import { clientMessages } from '../messages/client.ts';
 import { ErrorCode } from '../model/error-code.ts';
 import { AuthFailedError, CancelledError, KeeperError, WireError, ZooError } from '../model/errors.ts';
+import { isWideParent } from '../model/read-cost.ts';
 import { EventType, type KeeperState } from '../model/watch.ts';
 import { JuteReader } from '../wire/jute/jute-reader.ts';
 import { WatcherEvent, ReservedXid } from '../wire/records/headers.ts';
@@ -20,8 +21,10 @@ import type { ReplyInfo, CompletedRequestRecord, WatchedEvent } from './api.ts';
 import { SessionCredentialList, type SessionCredential } from './auth-list.ts';
 import type { ClientCall } from './call.ts';
 import { toClientPathWithoutChroot } from './chroot.ts';
+import { formatServer } from './connect-string.ts';
 import type { EventDispatcher } from './event-dispatcher.ts';
 import { PendingCalls, type PendingCallLimits } from './pending-calls.ts';
+import type { LargeReadLoss } from './read-policy.ts';
 import { toRequestRecord } from './request-record.ts';
 import type { SessionScheduler } from './session-scheduler.ts';
 import type { ServerAddress } from './transport.ts';
@@ -33,6 +36,7 @@ import { OPERATIONS_BY_CODE } from '../wire/operations.ts';
  * each frame.
  */
 const WRITE_BATCH_BYTES = 64 * 1024;
+const LENGTH_PREFIX_BYTES = 4;
 
 export interface RequestPipelineOptions {
   readonly limits: PendingCallLimits;
@@ -60,6 +64,7 @@ export class RequestPipeline {
   #wallMs = 0;
   /** The highest zxid seen in any reply. */
   lastZxid = 0n;
+  largeReadLoss: LargeReadLoss | null = null;
 
   constructor(options: RequestPipelineOptions) {
     this.#options = options;
@@ -182,6 +187,21 @@ export class RequestPipeline {
     this.auth.onConnectionLost();
   }
 
+  /** Tells the read policy if the connection that was just lost had large reads to answer. */
+  reportLargeReads(isServing: (server: ServerAddress) => Promise<boolean>): void {
+    const server = this.#server;
+    const large = this.pending.list().filter(({ read }) => read?.size.isLarge);
+    if (server === null || large.length === 0) return;
+    const wide = large.find(({ xid, read }) => xid !== 0 && isWideParent(read?.size.childCount ?? 0));
+    this.largeReadLoss = {
+      server: formatServer(server),
+      atMs: this.#options.clock.wallMs(),
+      wideParent: wide?.path ?? null,
+      isServerBack: () => isServing(server),
+    };
+    this.#options.scheduler.readPolicy.setLoss(this.largeReadLoss);
+  }
+
   /** Rejects all requests that have been sent and have no reply yet. */
   rejectAllSent(error: () => ZooError): void {
     for (const call of this.pending.takeSent()) this.#rejectCall(call, error);
@@ -225,17 +245,19 @@ export class RequestPipeline {
     const call = this.pending.takeForReply(xid, this.#nowMs, bytes);
     if (zxid > this.lastZxid) this.lastZxid = zxid;
     const cancelled = call.settled;
-    if (!cancelled) this.#settle(call, zxid, err, reader);
-    this.#record(call, bytes, err, cancelled ? 'cancelled' : null, zxid);
+    this.#count(call, LENGTH_PREFIX_BYTES + bytes);
+    const result = cancelled ? err : this.#settle(call, zxid, err, reader);
+    this.#record(call, bytes, result, cancelled ? 'cancelled' : null, zxid);
   }
 
-  #settle(call: ClientCall, zxid: bigint, err: number, reader: JuteReader): void {
+  /** Returns the error code for the request log. */
+  #settle(call: ClientCall, zxid: bigint, err: number, reader: JuteReader): number {
     const reply: ReplyInfo = { zxid, server: this.#server as ServerAddress, atMs: this.#wallMs };
     try {
       const value = err === 0 ? call.kind.finish(reader, call, reply) : call.kind.recover?.(err, call, reply);
       if (err !== 0 && value === undefined) {
         call.reject(new KeeperError(err, call.path));
-        return;
+        return err;
       }
       this.#registerWatch(call, err);
       call.resolve(value);
@@ -245,7 +267,10 @@ export class RequestPipeline {
       // An error such as a failed multi only rejects this call. A malformed reply is rethrown, because later data on
       // this connection cannot be trusted.
       if (error instanceof WireError) throw error;
+      // The multiRead of one znode has its error in the body.
+      if (error instanceof KeeperError && call.path !== null) return error.number;
     }
+    return err;
   }
 
   /** Registers the watch of a successful request. An `exists` request also registers one if the znode is missing. */
@@ -285,7 +310,15 @@ export class RequestPipeline {
     return 'authRefused';
   }
 
+  #count({ read, xid, bytesOut }: ClientCall, bytesIn: number): void {
+    if (read === null) return;
+    const { readPolicy } = this.#options.scheduler;
+    if (xid !== 0) readPolicy.record(read.account, bytesOut, bytesIn);
+    readPolicy.release(read);
+  }
+
   #record(call: ClientCall, bytesIn: number, err: number | null, failure: string | null, zxid: bigint | null): void {
+    if (err === null) this.#count(call, 0);
     if (this.requests.size === 0) return;
     const latencyMs =
       call.xid === 0 ? null : (err === null ? this.#options.clock.monotonicMs() : this.#nowMs) - call.sentAtMs;

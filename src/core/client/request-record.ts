@@ -12,6 +12,7 @@ export function toRequestRecord(call: ClientCall, outcome: RequestOutcome): Comp
   return {
     xid: call.xid,
     operation: call.kind.name,
+    purpose: call.read?.account.purpose,
     path: call.path,
     bytesOut: call.bytesOut,
     ...outcome,

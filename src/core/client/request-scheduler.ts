@@ -4,7 +4,10 @@
  */
 
 import type { CancelTimerFn, Clock } from '../base/clock.ts';
-import { SendWindow, type RequestCost } from './send-window.ts';
+import { isWideParent } from '../model/read-cost.ts';
+import { ReadPolicy } from './read-policy.ts';
+import type { RequestSize } from './request-size.ts';
+import { SendWindow } from './send-window.ts';
 
 export const MAX_BURST_REQUESTS = 128;
 /** Sending is faster than the window requires, to catch up after this process was busy. */
@@ -13,16 +16,16 @@ const PACING_GAIN = 1.5;
 const RESUME_REQUESTS = 16;
 /** A value or a child list of unknown size can have a megabyte, which the server buffers until the link has taken it. */
 export const MAX_UNSIZED_READS = 64;
-
-export interface ScheduledRequest extends RequestCost {
-  /** Whether `bytes` is only a guess. */
-  readonly isUnsized: boolean;
-}
+/** After a server was lost during large reads, each is followed by this pause, in which a server can collect garbage. */
+export const GENTLE_PAUSE_MS = 250;
 
 /** Sends a session's waiting requests, as far as `admit` allows. */
 type FlushSessionFn = () => void;
 
 export class RequestScheduler {
+  readonly readPolicy: ReadPolicy;
+  /** The monotonic time at which any session last received a large reply. */
+  largeReplyAtMs = -Infinity;
   readonly #clock: Clock;
   readonly #window = new SendWindow();
   readonly #waiting = new Set<FlushSessionFn>();
@@ -30,6 +33,10 @@ export class RequestScheduler {
   #requests = 0;
   #bytes = 0;
   #unsized = 0;
+  #names = 0;
+  /** The request in flight that no other may join, and the session that waits to send the next such request. */
+  #exclusive: RequestSize | null = null;
+  #nextExclusive: FlushSessionFn | null = null;
   /** The number of requests that pacing allows now. */
   #tokens = MAX_BURST_REQUESTS;
   #tokensAtMs = 0;
@@ -38,6 +45,7 @@ export class RequestScheduler {
 
   constructor(clock: Clock) {
     this.#clock = clock;
+    this.readPolicy = new ReadPolicy(clock);
   }
 
   /** The number of requests that may be in flight. */
@@ -50,15 +58,15 @@ export class RequestScheduler {
   }
 
   /** Returns whether a session may send a request now. If not, `flush` is called when it should ask again. */
-  admit(flush: FlushSessionFn, request: ScheduledRequest, nowMs: number): boolean {
+  admit(flush: FlushSessionFn, request: RequestSize, nowMs: number): boolean {
     this.#refill(nowMs);
     const isItsTurn = this.#turn === flush || this.#waiting.size === 0;
-    const isAllowed = !request.isUnsized || this.#unsized < MAX_UNSIZED_READS;
+    const isAllowed = this.#mayJoin(flush, request, nowMs);
     if (isItsTurn && isAllowed && this.#hasCapacity(1) && this.#tokens > 0) return true;
     if (isAllowed && this.#bytes < this.#window.bytes) this.#window.markFull();
     this.#waiting.add(flush);
     if (this.#tokens <= 0) this.#resumeAfterPause();
-    // The session whose turn it is may only be waiting for its unsized reads.
+    // The session whose turn it is may only be waiting for the replies to its own large reads.
     else if (!isItsTurn) this.#resumeSoon();
     return false;
   }
@@ -66,31 +74,57 @@ export class RequestScheduler {
   /** Forgets a session that has lost its connection. */
   withdraw(flush: FlushSessionFn): void {
     this.#waiting.delete(flush);
-    if (this.#waiting.size > 0) return;
+    if (this.#nextExclusive === flush) this.#nextExclusive = null;
+    if (this.#waiting.size > 0) return this.#resumeSoon();
     this.#cancelTimer?.();
     this.#cancelTimer = null;
   }
 
-  markSent(request: ScheduledRequest, nowMs: number): void {
+  markSent(request: RequestSize, nowMs: number): void {
     if (this.#requests === 0) this.#window.begin(nowMs);
     this.#requests += request.requests;
     this.#bytes += request.bytes;
     this.#tokens -= request.requests;
     if (request.isUnsized) this.#unsized++;
+    this.#names += request.childCount;
+    if (!this.#isExclusive(request)) return;
+    this.#exclusive = request;
+    this.#nextExclusive = null;
   }
 
   /** @param baseMs The lowest latency of such requests in the session. */
-  markAnswered(request: ScheduledRequest, sentAtMs: number, nowMs: number, baseMs: number): void {
-    this.#window.addReply(request, sentAtMs, nowMs, baseMs);
+  markAnswered(request: RequestSize, sentAtMs: number, nowMs: number, baseMs: number, bytesIn: number): void {
+    // A long list of short names must not make the link look faster than it is.
+    const cost = request.isLarge ? { ...request, bytes: bytesIn } : request;
+    this.#window.addReply(cost, sentAtMs, nowMs, baseMs);
     this.release(request);
   }
 
   /** Frees the share of a request that was answered or lost. */
-  release(request: ScheduledRequest): void {
+  release(request: RequestSize): void {
     this.#requests -= request.requests;
     this.#bytes -= request.bytes;
     if (request.isUnsized) this.#unsized--;
+    this.#names -= request.childCount;
+    if (this.#exclusive === request) this.#exclusive = null;
     this.#resumeSoon();
+  }
+
+  #isExclusive({ childCount, isLarge }: RequestSize): boolean {
+    return isWideParent(childCount) || (isLarge && this.readPolicy.loss !== null);
+  }
+
+  /** Returns whether the server can afford the request's reply beside those in flight, however fast the link is. */
+  #mayJoin(flush: FlushSessionFn, request: RequestSize, nowMs: number): boolean {
+    if (this.#exclusive !== null || (this.#nextExclusive ?? flush) !== flush) return false;
+    this.#nextExclusive = this.#isExclusive(request) ? flush : null;
+    if (this.#nextExclusive === null)
+      return (
+        !isWideParent(this.#names + request.childCount) && (!request.isUnsized || this.#unsized < MAX_UNSIZED_READS)
+      );
+    const pauseMs = this.readPolicy.loss === null ? 0 : this.largeReplyAtMs + GENTLE_PAUSE_MS - nowMs;
+    if (pauseMs > 0) this.#resumeAfterPause(pauseMs);
+    return this.#requests === 0 && pauseMs <= 0;
   }
 
   /** The last request may exceed the window, or one that is larger than the window could never be sent. */
@@ -108,8 +142,8 @@ export class RequestScheduler {
     return (this.#tokens = Math.min(MAX_BURST_REQUESTS, this.#tokens + added));
   }
 
-  #resumeAfterPause(): void {
-    this.#cancelTimer ??= this.#clock.after(Math.ceil((RESUME_REQUESTS - this.#tokens) / this.#tokensPerMs), () => {
+  #resumeAfterPause(ms = (RESUME_REQUESTS - this.#tokens) / this.#tokensPerMs): void {
+    this.#cancelTimer ??= this.#clock.after(Math.ceil(ms), () => {
       this.#cancelTimer = null;
       this.#resume();
     });
@@ -136,6 +170,8 @@ export class RequestScheduler {
       this.#turn = flush;
       flush();
       this.#turn = null;
+      // The request for which the others were held back has been cancelled.
+      if (this.#nextExclusive === flush && !this.#waiting.has(flush)) this.withdraw(flush);
     }
   }
 }

@@ -48,6 +48,11 @@ export class LowestLatency {
   #previousMs = Infinity;
   #sinceMs = -Infinity;
 
+  /** Returns the lowest latency without adding the sample. */
+  peek(latencyMs: number): number {
+    return Math.min(this.#currentMs, this.#previousMs, latencyMs);
+  }
+
   /** Adds a sample, and returns the lowest latency. */
   add(latencyMs: number, nowMs: number): number {
     if (nowMs - this.#sinceMs > LOWEST_LATENCY_PERIOD_MS) {

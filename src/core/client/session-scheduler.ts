@@ -5,11 +5,13 @@
 
 import type { Clock } from '../base/clock.ts';
 import type { CancelSignal } from '../base/signal.ts';
+import { LARGE_REPLY_BYTES } from '../model/read-cost.ts';
 import { throwIfCancelled } from '../tasks/cancel.ts';
 import { OpCode } from '../wire/op-code.ts';
 import { OPERATIONS_BY_CODE } from '../wire/operations.ts';
 import type { BulkScheduler } from './api.ts';
-import type { BulkRequest } from './bulk-request.ts';
+import type { ReadPolicy } from './read-policy.ts';
+import type { RequestSize } from './request-size.ts';
 import { MAX_UNSIZED_READS, RequestScheduler } from './request-scheduler.ts';
 import { LowestLatency } from './send-window.ts';
 
@@ -36,6 +38,10 @@ export class SessionScheduler implements BulkScheduler {
   constructor(shared: RequestScheduler, flush: () => void) {
     this.#shared = shared;
     this.#flush = flush;
+  }
+
+  get readPolicy(): ReadPolicy {
+    return this.#shared.readPolicy;
   }
 
   get window(): number {
@@ -96,27 +102,27 @@ export class SessionScheduler implements BulkScheduler {
     });
   }
 
-  enqueue(request: BulkRequest): void {
+  enqueue(request: RequestSize): void {
     this.#queuedRequests += request.requests;
     if (request.isUnsized) this.#unsizedReads++;
   }
 
   /** Records that a request has left the queue without being sent. */
-  dequeue(request: BulkRequest): void {
+  dequeue(request: RequestSize): void {
     this.#queuedRequests -= request.requests;
     this.#finish(request);
   }
 
-  #finish(request: BulkRequest): void {
+  #finish(request: RequestSize): void {
     if (request.isUnsized) this.#unsizedReads--;
     this.#wakeProducers();
   }
 
-  admit(request: BulkRequest, nowMs: number): boolean {
+  admit(request: RequestSize, nowMs: number): boolean {
     return this.#shared.admit(this.#flush, request, nowMs);
   }
 
-  markSent(request: BulkRequest, nowMs: number): void {
+  markSent(request: RequestSize, nowMs: number): void {
     if (request.isUnsized) request.bytes += Math.ceil(request.operations * this.#unsizedBytes);
     this.inFlight++;
     this.#shared.markSent(request, nowMs);
@@ -125,10 +131,13 @@ export class SessionScheduler implements BulkScheduler {
   }
 
   /** Records any reply, because interactive requests also show the link's delay. */
-  markAnswered(code: number, request: BulkRequest | null, sentAtMs: number, nowMs: number, bytesIn: number): void {
+  markAnswered(code: number, request: RequestSize | null, sentAtMs: number, nowMs: number, bytesIn: number): void {
     const latencyMs = nowMs - sentAtMs;
     const isWrite = code === OpCode.sync || OPERATIONS_BY_CODE.get(code)?.writes === true;
-    const baseMs = this.#lowest[isWrite ? 'write' : 'read'].add(latencyMs, nowMs);
+    if (bytesIn >= LARGE_REPLY_BYTES) this.#shared.largeReplyAtMs = nowMs;
+    const lowest = this.#lowest[isWrite ? 'write' : 'read'];
+    // The time that a large reply takes on a narrow link must not become part of the link's delay.
+    const baseMs = this.#shared.largeReplyAtMs > sentAtMs ? lowest.peek(latencyMs) : lowest.add(latencyMs, nowMs);
     this.latencyMs = mix(this.latencyMs ?? latencyMs, latencyMs);
     if (request === null) return;
     if (request.isUnsized) {
@@ -136,11 +145,11 @@ export class SessionScheduler implements BulkScheduler {
       this.#unsizedBytes = Math.max(bytes / 2, mix(this.#unsizedBytes, bytes));
     }
     this.inFlight--;
-    this.#shared.markAnswered(request, sentAtMs, nowMs, baseMs);
+    this.#shared.markAnswered(request, sentAtMs, nowMs, baseMs, bytesIn);
     this.#finish(request);
   }
 
-  markLost(request: BulkRequest): void {
+  markLost(request: RequestSize): void {
     this.inFlight--;
     this.#shared.release(request);
     this.#finish(request);

@@ -3,36 +3,27 @@
  * it to the engine.
  */
 
-import type { Event } from '../base/emitter.ts';
-import { clientMessages } from '../messages/client.ts';
 import { OPEN_ACL, type Acl } from '../model/acl.ts';
-import { listFeaturesRequiredByAcl, type Feature, type ServerCapabilities } from '../model/capabilities.ts';
+import { listFeaturesRequiredByAcl, type Feature } from '../model/capabilities.ts';
 import { CreateMode, isContainerMode, isTtlMode } from '../model/create-mode.ts';
-import { UsageError, type ZooError } from '../model/errors.ts';
 import type { Stat } from '../model/stat.ts';
 import { AddWatchMode, type WatcherType } from '../model/watch.ts';
 import type { CreateTtlRequest } from '../wire/operations/create-ttl.ts';
 import type { PathWatchRequest } from '../wire/operations/exists.ts';
 import type { PathRecord } from '../wire/operations/get-acl.ts';
 import type {
-  BulkScheduler,
   CallOptions,
-  ClientState,
   CreateOptions,
   MultiOp,
   MultiReadOp,
   MultiResult,
   ReadOptions,
   ReplyInfo,
-  CompletedRequestRecord,
   ReconfigChange,
-  StateChange,
-  WatchedEvent,
   Watcher,
   WithStat,
   ZooKeeper,
 } from './api.ts';
-import { addAuth } from './add-auth.ts';
 import { ClientCall, type ClientCallOptions, type RequestDefinition } from './call.ts';
 import * as kinds from './call-kinds.ts';
 import {
@@ -48,79 +39,16 @@ import {
 } from './argument-checks.ts';
 import { addChrootToOps, toServerPathWithChroot } from './chroot.ts';
 import { getStatAtCreation } from './create-stat.ts';
-import type { ClientEngine } from './engine.ts';
 import { encodeRequestFrame } from './request-frame.ts';
 import { removeWatches } from './remove-watches.ts';
-import { describeBulkRequest } from './bulk-request.ts';
-import type { ServerAddress } from './transport.ts';
+import { NO_OPTIONS, SessionView } from './session-view.ts';
 import type { WatchKind } from './zk-watch-manager.ts';
-
-const NO_OPTIONS: CallOptions = {};
 
 type CreateResult = WithStat & { readonly path: string };
 type DataResult = WithStat & { readonly data: Uint8Array | null };
 type MultiCallResult = { readonly results: readonly MultiResult[]; readonly reply: ReplyInfo };
 
-export class ZooKeeperClient implements ZooKeeper {
-  readonly #engine: ClientEngine;
-  readonly bulk: ZooKeeper;
-  readonly scheduler: BulkScheduler;
-  readonly chroot: string;
-  readonly stateChanges: Event<StateChange>;
-  readonly requests: Event<CompletedRequestRecord>;
-  readonly watchEvents: Event<WatchedEvent>;
-
-  constructor(engine: ClientEngine, isBulk = false) {
-    this.#engine = engine;
-    this.bulk = isBulk ? this : new ZooKeeperClient(engine, true);
-    this.scheduler = engine.scheduler;
-    this.chroot = engine.chroot;
-    this.stateChanges = engine.deliveries.guardListeners(engine.announcer.changes);
-    this.requests = engine.deliveries.guardListeners(engine.exchange.requests);
-    this.watchEvents = engine.deliveries.guardListeners(engine.exchange.watchEvents);
-  }
-
-  get state(): ClientState {
-    return this.#engine.session.state;
-  }
-  get sessionId(): bigint {
-    return this.#engine.session.sessionId;
-  }
-  get sessionPassword(): Uint8Array {
-    return this.#engine.session.password.slice();
-  }
-  get sessionTimeoutMs(): number {
-    return this.#engine.session.timeoutMs;
-  }
-  get server(): ServerAddress | null {
-    return this.#engine.session.server;
-  }
-  get servers(): readonly ServerAddress[] {
-    return this.#engine.session.servers;
-  }
-  get lastZxid(): bigint {
-    return this.#engine.exchange.lastZxid;
-  }
-  get failure(): ZooError | null {
-    return this.#engine.failure;
-  }
-  get load(): { readonly inFlight: number; readonly queued: number; readonly watches: number } {
-    const { pending, watches } = this.#engine.exchange;
-    return { inFlight: pending.inFlight, queued: pending.queued, watches: watches.size };
-  }
-
-  get capabilities(): ServerCapabilities {
-    return this.#engine.identifier.capabilities;
-  }
-
-  identifyServer(expected?: Feature): Promise<ServerCapabilities> {
-    return this.#engine.connected ? this.#engine.identifier.identify(expected) : Promise.resolve(this.capabilities);
-  }
-
-  ready(options: CallOptions = NO_OPTIONS): Promise<void> {
-    return this.#engine.whenReady(options);
-  }
-
+export class ZooKeeperClient extends SessionView implements ZooKeeper {
   create(path: string, data: Uint8Array | null, options: CreateOptions = NO_OPTIONS): Promise<CreateResult> {
     const mode = options.mode ?? CreateMode.PERSISTENT;
     const kind: RequestDefinition<CreateResult, CreateTtlRequest> = isTtlMode(mode)
@@ -138,7 +66,7 @@ export class ZooKeeperClient implements ZooKeeper {
       const { chroot } = this;
       const serverPath = toServerPathWithChroot(chroot, path);
       const request = { path: serverPath, data, acl: [...acl], flags: mode, ttl };
-      const frame = encodeRequestFrame(kind.code, kind.request, request, this.#engine.requestBytesMax);
+      const frame = encodeRequestFrame(kind.code, kind.request, request, this.engine.requestBytesMax);
       const onCreated = (value: unknown): void => {
         const created = value as CreateResult | (Omit<CreateResult, 'stat'> & { readonly stat: null });
         if (created.stat !== null) return resolve(created);
@@ -146,7 +74,7 @@ export class ZooKeeperClient implements ZooKeeper {
         resolve(getStatAtCreation(this, znode, options).then((stat) => ({ ...created, stat })));
       };
       const init = { kind, path, serverPath, chroot, frame, watch: null, features: listFeaturesRequiredByAcl(acl) };
-      this.#submit(new ClientCall(init, { resolve: onCreated, reject }), options);
+      this.submit(new ClientCall(init, { resolve: onCreated, reject }), options);
     });
   }
 
@@ -162,11 +90,11 @@ export class ZooKeeperClient implements ZooKeeper {
     path: string,
     options: ReadOptions = NO_OPTIONS,
   ): Promise<{ readonly stat: Stat | null; readonly reply: ReplyInfo }> {
-    return this.#callWithWatch(kinds.EXISTS_REQUEST_DEFINITION, path, options, 'data');
+    return this.callWithWatch(kinds.EXISTS_REQUEST_DEFINITION, path, options, 'data');
   }
 
   getData(path: string, options: ReadOptions = NO_OPTIONS): Promise<DataResult> {
-    return this.#callWithWatch(kinds.GET_DATA_REQUEST_DEFINITION, path, options, 'data');
+    return this.callWithWatch(kinds.GET_DATA_REQUEST_DEFINITION, path, options, 'data');
   }
 
   setData(
@@ -203,14 +131,14 @@ export class ZooKeeperClient implements ZooKeeper {
     path: string,
     options: ReadOptions = NO_OPTIONS,
   ): Promise<WithStat & { readonly children: readonly string[] }> {
-    return this.#callWithWatch(kinds.GET_CHILDREN_REQUEST_DEFINITION, path, options, 'child');
+    return this.callWithWatch(kinds.GET_CHILDREN_REQUEST_DEFINITION, path, options, 'child');
   }
 
   getChildrenRaw(
     path: string,
     options: ReadOptions = NO_OPTIONS,
   ): Promise<WithStat & { readonly names: Uint8Array; readonly count: number }> {
-    return this.#callWithWatch(kinds.GET_CHILDREN_RAW_REQUEST_DEFINITION, path, options, 'child');
+    return this.callWithWatch(kinds.GET_CHILDREN_RAW_REQUEST_DEFINITION, path, options, 'child');
   }
 
   sync(path: string, options: CallOptions = NO_OPTIONS): Promise<ReplyInfo> {
@@ -264,7 +192,7 @@ export class ZooKeeperClient implements ZooKeeper {
     type: WatcherType,
     options: CallOptions & { readonly local?: boolean } = NO_OPTIONS,
   ): Promise<void> {
-    return removeWatches(this.#engine, path, watch, type, options, (call) => this.#submit(call, options));
+    return removeWatches(this.engine, path, watch, type, options, (call) => this.submit(call, options));
   }
 
   getEphemerals(prefix: string, options: CallOptions = NO_OPTIONS): Promise<readonly string[]> {
@@ -284,14 +212,9 @@ export class ZooKeeperClient implements ZooKeeper {
     return this.#call(kinds.WHO_AM_I_REQUEST_DEFINITION, null, options, () => null);
   }
 
-  updateServerList(servers: readonly ServerAddress[]): void {
-    if (servers.length === 0) throw new UsageError('NoServers', 'the server list must not be empty');
-    this.#engine.updateServers(servers);
-  }
-
   getConfig(options: ReadOptions = NO_OPTIONS): Promise<DataResult> {
     const { configPath } = this.capabilities;
-    return this.#callWithWatch(kinds.GET_DATA_REQUEST_DEFINITION, configPath, options, 'data', configPath);
+    return this.callWithWatch(kinds.GET_DATA_REQUEST_DEFINITION, configPath, options, 'data', configPath);
   }
 
   reconfigure(change: ReconfigChange, options: CallOptions = NO_OPTIONS): Promise<DataResult> {
@@ -304,22 +227,6 @@ export class ZooKeeperClient implements ZooKeeper {
     }));
   }
 
-  addAuth(scheme: string, auth: Uint8Array, options: CallOptions = NO_OPTIONS): Promise<void> {
-    return addAuth(this.#engine, { scheme, auth }, options);
-  }
-
-  close(): Promise<void> {
-    return this.#engine.close();
-  }
-
-  reconnect(): void {
-    if (this.#engine.connected) this.#engine.handleConnectionLoss(clientMessages.droppedByCaller());
-  }
-
-  abandon(): void {
-    this.#engine.abandon();
-  }
-
   #callWithPath<Out>(kind: RequestDefinition<Out, PathRecord>, path: string, options: CallOptions): Promise<Out> {
     return this.#call(kind, path, options, (serverPath) => {
       checkPath(path);
@@ -327,7 +234,7 @@ export class ZooKeeperClient implements ZooKeeper {
     });
   }
 
-  #callWithWatch<Out>(
+  protected callWithWatch<Out>(
     kind: RequestDefinition<Out, PathWatchRequest>,
     path: string,
     options: ReadOptions,
@@ -343,11 +250,11 @@ export class ZooKeeperClient implements ZooKeeper {
         kind.code,
         kind.request,
         { path: serverPath, watch: watcher !== undefined },
-        this.#engine.requestBytesMax,
+        this.engine.requestBytesMax,
       );
       const watch = watcher === undefined ? null : { kind: watchKind, watcher };
       const waiter = { resolve: resolve as (value: unknown) => void, reject };
-      this.#submit(new ClientCall({ kind, path, serverPath, chroot: this.chroot, frame, watch }, waiter), options);
+      this.submit(new ClientCall({ kind, path, serverPath, chroot: this.chroot, frame, watch }, waiter), options);
     });
   }
 
@@ -365,21 +272,14 @@ export class ZooKeeperClient implements ZooKeeper {
     return new Promise((resolve, reject) => {
       checkOptionsArgument(options);
       const serverPath = path === null ? '' : toServerPathWithChroot(this.chroot, path);
-      const frame = encodeRequestFrame(kind.code, kind.request, build(serverPath), this.#engine.requestBytesMax);
+      const frame = encodeRequestFrame(kind.code, kind.request, build(serverPath), this.engine.requestBytesMax);
       const waiter = { resolve: resolve as (value: unknown) => void, reject };
       const call = new ClientCall(
         { kind, path, serverPath, chroot: this.chroot, frame, watch: null, ...describe?.() },
         waiter,
       );
-      this.#submit(call, options);
+      this.submit(call, options);
     });
-  }
-
-  #submit(call: ClientCall, { signal, replyBytes, isWithdrawn }: CallOptions): void {
-    call.isWithdrawn = isWithdrawn;
-    const operations = Math.max(1, call.partPaths?.length ?? 1);
-    if (this.bulk === this) call.bulk = describeBulkRequest(call.kind.code, call.bytesOut, operations, replyBytes);
-    this.#engine.submit(call, signal);
   }
 }
 

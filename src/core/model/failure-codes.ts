@@ -111,6 +111,7 @@ type RequestCode =
   | 'BadWord'
   | 'RequestTooLarge'
   | 'QueueFull'
+  | 'ReadWithheld'
   | 'WatchConflict'
   | 'MaskedAcl'
   | 'PreviewUnknown'

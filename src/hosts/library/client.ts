@@ -121,6 +121,7 @@ export async function connect(
     clock: nodeJsClock,
     random: cryptoRandomGenerator,
     logger: processWarningLogger,
+    isVerbatim: true,
     ...(maxInFlight === undefined ? {} : { maxInFlight }),
     ...options,
   });

@@ -128,6 +128,7 @@ const ADVICE_BY_CODE: Readonly<Record<BuiltInFailureCode, BuiltInAdvice>> = {
   InvalidPath: advice('request', 'hint.checkPath'),
   RequestTooLarge: advice('request', 'hint.tooBig'),
   QueueFull: advice('request', 'hint.later'),
+  ReadWithheld: advice('app', null),
   TooManyCalls: advice('app', 'hint.later'),
   WatchConflict: advice('request', 'hint.olderServer'),
   TooManyWatches: advice('app', null),

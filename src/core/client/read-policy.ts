@@ -1,0 +1,189 @@
+/**
+ * Decides whether a connection sends a read at all; its scheduler then decides when. Every request is counted under a
+ * purpose. An automatic read is withheld if it exceeds the budget, lists a wide parent, or is large after a server was
+ * lost during large reads. `policy-client.ts` finds the size of each read, and keeps it out of the server's caches.
+ */
+
+import type { Clock } from '../base/clock.ts';
+import { Emitter } from '../base/emitter.ts';
+import type { MessageText } from '../base/keyed-message.ts';
+import { formatByteSize, formatCount } from '../base/units.ts';
+import { clientMessages } from '../messages/client.ts';
+import { UsageError } from '../model/errors.ts';
+import { isAutomaticPurpose, isWideParent, type AutomaticPurpose, type ReadPurpose } from '../model/read-cost.ts';
+import { AutomaticBudget } from './automatic-budget.ts';
+import { FifoQueue } from './fifo.ts';
+import type { RequestSize } from './request-size.ts';
+
+/** One consumer of a connection's traffic, such as a subscription or the poller. */
+export interface ReadAccount {
+  readonly purpose: ReadPurpose;
+  /** The bytes of its finished requests and their replies. */
+  bytes: number;
+}
+
+export const createReadAccount = (purpose: ReadPurpose): ReadAccount => ({ purpose, bytes: 0 });
+
+export interface PurposeTraffic {
+  readonly purpose: ReadPurpose;
+  readonly requests: number;
+  readonly bytesOut: number;
+  readonly bytesIn: number;
+}
+
+/** A connection that was lost during large reads. */
+export interface LargeReadLoss {
+  readonly server: string;
+  /** The wall-clock time, in milliseconds. */
+  readonly atMs: number;
+  /** The wide parent that was being listed, if any. No smaller request can replace that one. */
+  readonly wideParent: string | null;
+  /** Asks the server whether it serves requests again. Never rejects. */
+  isServerBack(): Promise<boolean>;
+}
+
+/** The policy did not send a read. Repeating it under a purpose that the user has asked for sends it. */
+export class ReadWithheldError extends UsageError {
+  readonly rule: 'budget' | 'wideParent' | 'lostServer';
+  /** The expected size of the request and its reply. */
+  readonly bytes: number;
+
+  constructor(rule: ReadWithheldError['rule'], bytes: number, message: MessageText) {
+    super('ReadWithheld', message);
+    this.rule = rule;
+    this.bytes = bytes;
+  }
+}
+
+export interface PolicyRead {
+  readonly account: ReadAccount;
+  readonly path: string | null;
+  readonly size: RequestSize;
+}
+
+interface WaitingRead {
+  readonly read: PolicyRead;
+  readonly proceed: (refusal: ReadWithheldError | null) => void;
+}
+
+export class ReadPolicy {
+  /** Emits before a wide parent is listed, so that the user can be told its size first. */
+  readonly wideLists = new Emitter<{ readonly path: string; readonly childCount: number }>();
+  readonly lossChanges = new Emitter<void>();
+  readonly #budget: AutomaticBudget;
+  readonly #traffic = new Map<ReadPurpose, { requests: number; bytesOut: number; bytesIn: number }>();
+  readonly #waiting = new Map<AutomaticPurpose, FifoQueue<WaitingRead>>();
+  /** The automatic reads without a reply yet, and their expected size. */
+  readonly #admitted = new Set<PolicyRead>();
+  #reservedBytes = 0;
+  #isAdmitting = false;
+  #loss: LargeReadLoss | null = null;
+
+  constructor(clock: Clock) {
+    this.#budget = new AutomaticBudget(clock);
+  }
+
+  /** While this is set, large reads are sent only for the user's clicks and jobs, and for jobs one at a time. */
+  get loss(): LargeReadLoss | null {
+    return this.#loss;
+  }
+
+  /** Records a loss, or with null that the user has allowed large reads again. */
+  setLoss(loss: LargeReadLoss | null): void {
+    this.#loss = loss;
+    this.lossChanges.emit();
+  }
+
+  /** The traffic of all the connection's sessions. */
+  listTraffic(): PurposeTraffic[] {
+    return Array.from(this.#traffic, ([purpose, totals]) => ({ purpose, ...totals }));
+  }
+
+  /** Returns how many bytes a purpose may read now. */
+  getAvailableBytes(purpose: ReadPurpose): number {
+    return isAutomaticPurpose(purpose) ? Math.max(0, this.#budget.getAvailableBytes(purpose)) : Infinity;
+  }
+
+  /** Returns how long repeated work should wait before it reads about `bytes`, or Infinity if they never fit. */
+  getWaitMs(account: ReadAccount, bytes = 0): number {
+    if (!isAutomaticPurpose(account.purpose)) return 0;
+    return Math.max(this.#budget.getShareWaitMs(account), this.#budget.getRefillMs(account.purpose, bytes));
+  }
+
+  /** Counts a finished request. Call it directly only for traffic outside a session, such as a four-letter command. */
+  record(account: ReadAccount, bytesOut: number, bytesIn: number): void {
+    const { purpose } = account;
+    let totals = this.#traffic.get(purpose);
+    if (totals === undefined) this.#traffic.set(purpose, (totals = { requests: 0, bytesOut: 0, bytesIn: 0 }));
+    totals.requests++;
+    totals.bytesOut += bytesOut;
+    totals.bytesIn += bytesIn;
+    account.bytes += bytesOut + bytesIn;
+    if (isAutomaticPurpose(purpose)) this.#budget.spend(account, purpose, bytesOut + bytesIn);
+  }
+
+  /**
+   * Decides about a read. If only the reservations of other reads are in its way, the decision waits for their replies,
+   * which are often smaller than assumed. The reads of one purpose keep their order.
+   */
+  admit(read: PolicyRead, proceed: WaitingRead['proceed']): void {
+    const { account, path, size } = read;
+    if (!isAutomaticPurpose(account.purpose)) {
+      const refusal = account.purpose === 'watch' ? this.#checkSize(read) : null;
+      if (refusal === null && path !== null && isWideParent(size.childCount))
+        this.wideLists.emit({ path, childCount: size.childCount });
+      return proceed(refusal);
+    }
+    const queue = this.#waiting.get(account.purpose) ?? new FifoQueue();
+    this.#waiting.set(account.purpose, queue);
+    queue.push({ read, proceed });
+    this.#admitWaiting();
+  }
+
+  /** Ends the reservation of a read that was answered or has failed. */
+  release(read: PolicyRead): void {
+    if (!this.#admitted.delete(read)) return;
+    this.#reservedBytes -= read.size.reservedBytes;
+    this.#admitWaiting();
+  }
+
+  #admitWaiting(): void {
+    // A read that fails as it is submitted releases its reservation at once.
+    if (this.#isAdmitting) return;
+    this.#isAdmitting = true;
+    try {
+      for (const [purpose, queue] of this.#waiting) this.#admitQueue(purpose, queue);
+    } finally {
+      this.#isAdmitting = false;
+    }
+  }
+
+  #admitQueue(purpose: AutomaticPurpose, queue: FifoQueue<WaitingRead>): void {
+    for (let next = queue.peek(); next !== undefined; next = queue.peek()) {
+      const { read, proceed } = next;
+      const bytes = read.size.reservedBytes;
+      const spareBytes = this.#budget.getAvailableBytes(purpose) - bytes;
+      const refusal = this.#checkSize(read) ?? (spareBytes < 0 ? createBudgetError(bytes) : null);
+      if (refusal === null && spareBytes < this.#reservedBytes) return;
+      queue.shift();
+      if (refusal === null) {
+        this.#admitted.add(read);
+        this.#reservedBytes += bytes;
+      }
+      proceed(refusal);
+    }
+  }
+
+  #checkSize({ path, size: { childCount, isLarge, reservedBytes } }: PolicyRead): ReadWithheldError | null {
+    if (isWideParent(childCount)) {
+      const message = clientMessages.wideParentSkipped({ path: path ?? '', count: formatCount(childCount) });
+      return new ReadWithheldError('wideParent', reservedBytes, message);
+    }
+    if (this.#loss === null || !isLarge) return null;
+    const message = clientMessages.largeReadsPaused({ server: this.#loss.server });
+    return new ReadWithheldError('lostServer', reservedBytes, message);
+  }
+}
+
+const createBudgetError = (bytes: number): ReadWithheldError =>
+  new ReadWithheldError('budget', bytes, clientMessages.overBudget({ size: formatByteSize(bytes) }));
