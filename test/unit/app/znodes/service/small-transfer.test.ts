@@ -142,6 +142,13 @@ test('a move writes nothing if its source changes just before the write, or is i
 test.each<[string, (setup: Setup) => unknown]>([
   ['an existing target', ({ h }) => h.ensemble.put('/t/to/a')],
   ['an unreadable descendant', ({ h }) => h.ensemble.put('/t/a/secret', 's', [forApp])],
+  [
+    'an unreadable descendant that has children',
+    ({ h }) => {
+      h.ensemble.put('/t/a/secret/key', 'k');
+      h.ensemble.node('/t/a/secret').acl = [forApp];
+    },
+  ],
   ['a hidden digest', ({ h }) => h.ensemble.put('/t/a/app', 's', [...WITHOUT_ADMIN, forApp])],
   ['a read-only descendant', ({ h }) => h.ensemble.put('/t/a/fixed', 's', forAnyone(Perms.READ))],
   ['a parent without DELETE', ({ h }) => (h.ensemble.node('/t/a').acl = forAnyone(Perms.ALL & ~Perms.DELETE))],
