@@ -1,7 +1,11 @@
 /** Tests `zooscope ensemble --engine apache`, and switching the engine on the same directory. */
 
+import { readFileSync, writeFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
+import { openEnsembleDirectory } from '#features/local-ensemble/node/directory.ts';
+import { readLocalServerConfig } from '#features/local-ensemble/node/read-config.ts';
 import { getApacheHome } from '../../support/apache-home.ts';
+import { pickFreePorts } from '../../support/ports.ts';
 import { createTemporaryDirectory } from '../../support/process-guard.ts';
 import { describeWithPrerequisites } from '../../support/requirements.ts';
 import { listSoakOnlyCases, pickValueForRegularOrSoakRun } from '../../support/soak.ts';
@@ -20,6 +24,29 @@ import { pollUntil } from '../server-ensemble/support.ts';
 
 const start = (dir: string, engine: 'embedded' | 'apache', ...extraArgs: string[]): EnsembleLauncherProcess =>
   launchEnsemble(['--dir', dir, '--engine', engine, '--json', ...extraArgs]);
+
+/**
+ * Creates an ensemble with quorum and election ports that are reserved for this test. They are unbound between the
+ * rounds, so the launcher of a concurrent test could pick the random ones.
+ */
+async function createEnsembleWithReservedPorts(): Promise<string> {
+  const directory = createTemporaryDirectory();
+  const ensemble = await openEnsembleDirectory({
+    directory,
+    servers: 3,
+    observers: 1,
+    clientPort: 0,
+    readConfig: readLocalServerConfig,
+  });
+  await ensemble.write();
+  for (const { peers } of ensemble.layouts) {
+    const random = `${peers!.quorumPort}:${peers!.electionPort}`;
+    const reserved = (await pickFreePorts(2)).join(':');
+    for (const { configFile } of ensemble.layouts)
+      writeFileSync(configFile, readFileSync(configFile, 'utf8').replace(random, reserved));
+  }
+  return directory;
+}
 
 type Round = readonly [engine: 'embedded' | 'apache', prefix: string];
 
@@ -44,7 +71,7 @@ const ROUNDS = pickValueForRegularOrSoakRun<readonly Round[]>({
 
 describeWithPrerequisites(['java', 'zookeeper', 'kazoo'], "zooscope ensemble with Apache's servers", () => {
   test('keeps the same tree on all servers when the engine is switched back and forth', async () => {
-    const dir = createTemporaryDirectory();
+    const dir = await createEnsembleWithReservedPorts();
     let tree: ZnodeContentsByPath | null = null;
     for (const [engine, prefix] of ROUNDS) {
       await using launcher = start(dir, engine, '--client-port', '0', '--observers', '1');

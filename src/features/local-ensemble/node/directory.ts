@@ -190,8 +190,12 @@ async function writeServerFiles(serverLayouts: readonly LocalServerLayout[]): Pr
   }
 }
 
-async function resolveFirstClientPort(requested: number, count: number): Promise<number> {
-  if (requested === 0) return findConsecutiveFreePorts(count);
+async function resolveFirstClientPort(
+  requested: number,
+  count: number,
+  peerPorts: readonly number[] = [],
+): Promise<number> {
+  if (requested === 0) return findConsecutiveFreePorts(count, new Set(peerPorts));
   if (requested + count - 1 > 65_535)
     throw new UsageError(
       'BadOption',
@@ -219,7 +223,11 @@ async function openExistingEnsemble(
   }
   if (clientPort === null)
     return { shape: size, layouts: serverLayouts, fresh: false, write: () => syncMemberClientPorts(serverLayouts) };
-  const first = await resolveFirstClientPort(clientPort, serverLayouts.length);
+  // The servers are stopped, so their quorum and election ports appear to be free.
+  const peerPorts = serverLayouts.flatMap(({ peers }) =>
+    peers === null ? [] : [peers.quorumPort, peers.electionPort],
+  );
+  const first = await resolveFirstClientPort(clientPort, serverLayouts.length, peerPorts);
   const moved = serverLayouts.map((server, index) => ({ ...server, clientPort: first + index }));
   const changed = moved.filter((server, index) => server.clientPort !== serverLayouts[index]?.clientPort);
   for (const { configFile, id } of changed) {

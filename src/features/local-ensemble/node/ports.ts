@@ -28,20 +28,20 @@ export function describePortProblem(port: number): Promise<string | null> {
 }
 
 /**
- * Finds a random range of `count` consecutive free ports and returns the lowest one.
+ * Finds a random range of `count` consecutive free ports that are not in `excluded`, and returns the lowest one.
  *
  * @throws UsageError with code NoFreePort if no such range is found.
  */
-export async function findConsecutiveFreePorts(count: number): Promise<number> {
+export async function findConsecutiveFreePorts(count: number, excluded: ReadonlySet<number>): Promise<number> {
   for (let attempts = 0; attempts < MAX_ATTEMPTS; attempts++) {
     const first = randomInt(MIN_PORT, MAX_PORT + 2 - count);
-    if (await areFree(first, count)) return first;
+    if (await areFree(first, count, excluded)) return first;
   }
   throw new UsageError('NoFreePort', localEnsembleErrors.noFreePortRange({ n: count, min: MIN_PORT, max: MAX_PORT }));
 }
 
-async function areFree(first: number, count: number): Promise<boolean> {
-  for (let i = 0; i < count; i++) if (!(await isPortFree(first + i))) return false;
+async function areFree(first: number, count: number, excluded: ReadonlySet<number>): Promise<boolean> {
+  for (let i = 0; i < count; i++) if (excluded.has(first + i) || !(await isPortFree(first + i))) return false;
   return true;
 }
 

@@ -2,9 +2,10 @@
  * Tests how a local ensemble's directory is created, reopened and validated. The interop tests start servers from it.
  */
 
+import { randomInt } from 'node:crypto';
 import { existsSync, mkdirSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
-import { join, relative } from 'node:path';
-import { beforeEach, expect, test } from 'vitest';
+import { join } from 'node:path';
+import { beforeEach, expect, onTestFinished, test, vi } from 'vitest';
 import { readLocalServerConfig } from '#features/local-ensemble/node/read-config.ts';
 import {
   checkMyidFiles,
@@ -13,6 +14,11 @@ import {
 } from '#features/local-ensemble/node/directory.ts';
 import { replaceMemberClientPort } from '#features/local-ensemble/node/layout.ts';
 import { createTemporaryDirectory } from '#test/support/process-guard.ts';
+
+vi.mock(import('node:crypto'), async (importOriginal) => {
+  const original = await importOriginal();
+  return { ...original, randomInt: vi.fn(original.randomInt) as typeof randomInt };
+});
 
 let directory = '';
 beforeEach(() => {
@@ -68,6 +74,16 @@ test('changing the client ports preserves every other line that the user wrote',
   );
   expect((await open()).layouts.map(({ clientPort }) => clientPort)).toEqual([5000, 5001, 5002]);
 });
+
+test.each(['quorumPort', 'electionPort'] as const)(
+  'random client ports avoid the %s of a stopped server',
+  async (kind) => {
+    await createEnsemble();
+    const port = (await open()).layouts[0]!.peers![kind];
+    vi.mocked(randomInt).mockImplementationOnce(() => port - 1);
+    expect((await open({ clientPort: 0 })).layouts.map(({ clientPort }) => clientPort)).not.toContain(port);
+  },
+);
 
 test('a clientPort that the user has edited is copied to the server lines of all members', async () => {
   await createEnsemble();
@@ -127,10 +143,10 @@ test.each([
 test('a directory is rejected if dataDir is a relative path', async () => {
   await createEnsemble({ servers: 1 });
   const data = join(directory, 'server-1', 'data');
-  writeFileSync(
-    configFileOf(1),
-    `dataDir=${relative(process.cwd(), data).replaceAll('\\', '\\\\').replaceAll('ü', '\\u00fc')}\nclientPort=2181\n`,
-  );
+  // The path must lead to the right folder. On Windows, none does if the working directory is on another drive.
+  const cwd = vi.spyOn(process, 'cwd').mockReturnValue(directory);
+  onTestFinished(() => cwd.mockRestore());
+  writeFileSync(configFileOf(1), 'dataDir=server-1/data\nclientPort=2181\n');
   await expect(open()).rejects.toThrow(`must be ${data}. If the directory was moved or copied, correct dataDir`);
 });
 
