@@ -24,6 +24,7 @@ import {
   type FolderMetadata,
 } from './folder-layout.ts';
 import { GitRules } from './git-rules.ts';
+import { readSortedEntries } from './sorted-entries.ts';
 
 /** Each entry counts as this many bytes beyond its data, which also limits their number. */
 const ENTRY_BYTES = 512;
@@ -121,7 +122,7 @@ class FolderReader {
 
   /** @param rules Null in a stray folder. */
   async #readFolder({ file: folder, path, ancestors }: Entry, rules: GitRules | null): Promise<void> {
-    const entries = await readdir(folder, { withFileTypes: true });
+    const entries = await readSortedEntries(folder);
     const names = entries.map(({ name }) => name);
     const isStray = rules === null;
     if (names.includes(STAGING_FOLDER_NAME)) reject(exportFileMessages.folderUnfinished({ folder }));

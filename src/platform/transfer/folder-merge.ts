@@ -5,7 +5,7 @@
 
 import { createHash } from 'node:crypto';
 import type { Dirent } from 'node:fs';
-import { lstat, readdir, readFile, readlink, realpath } from 'node:fs/promises';
+import { lstat, readFile, readlink, realpath } from 'node:fs/promises';
 import { dirname, join, relative, resolve, sep } from 'node:path';
 import { isDeepStrictEqual } from 'node:util';
 import { getSystemErrorCode } from '../../core/base/error-info.ts';
@@ -22,6 +22,7 @@ import {
   toStoredName,
 } from './folder-layout.ts';
 import { detectLineEndings, GitRules, type LineEndings } from './git-rules.ts';
+import { readSortedEntries } from './sorted-entries.ts';
 
 interface ExportedFile extends LineEndings {
   readonly bytes: number;
@@ -239,7 +240,7 @@ class MergePlanner {
   }
 
   #list(path: string): Promise<Dirent[]> {
-    return readdir(join(this.#root, path), { withFileTypes: true }).catch((error: unknown) => {
+    return readSortedEntries(join(this.#root, path)).catch((error: unknown) => {
       // A dry run does not create the folder.
       if (path === '' && getSystemErrorCode(error) === 'ENOENT') return [];
       throw error;
