@@ -1,7 +1,9 @@
 /** Tests the proxy route against scripted proxies. test/e2e/proxy.test.ts uses real ones. */
 
 import { once } from 'node:events';
+import { readFileSync } from 'node:fs';
 import { connect, createServer, type AddressInfo, type Server, type Socket } from 'node:net';
+import { join } from 'node:path';
 import { PassThrough, type Duplex } from 'node:stream';
 import { buffer } from 'node:stream/consumers';
 import { createServer as createTlsServer } from 'node:tls';
@@ -14,7 +16,6 @@ import { DeferredStream } from '#platform/routes/deferred-stream.ts';
 import type { DialError } from '#platform/routes/dial.ts';
 import { openStreamRoute } from '#platform/routes/node-route.ts';
 import { cryptoRandomGenerator } from '#platform/runtime/node-random.ts';
-import { TestCertificateAuthority } from '#test/support/certificates.ts';
 
 const cleanups: (() => void)[] = [];
 afterEach(() => {
@@ -93,8 +94,9 @@ test.each([
 );
 
 test.each([40_000, 1_000_000])('a slow reader gets all %i bytes over TLS, and the stream closes', async (size) => {
-  const ca = new TestCertificateAuthority();
-  const { key, certificate: cert } = ca.issue({ subject: '/CN=zk.test', names: 'DNS:zk.test' });
+  const trustFile = join(import.meta.dirname, '../../../vectors/tls/zk.test.crt');
+  const cert = readFileSync(trustFile);
+  const key = readFileSync(join(trustFile, '../zk.test.key'));
   const target = createTlsServer({ key, cert }, (socket) =>
     socket.on('error', () => undefined).end(Buffer.alloc(size)),
   );
@@ -108,7 +110,7 @@ test.each([40_000, 1_000_000])('a slow reader gets all %i bytes over TLS, and th
     port: (server.address() as AddressInfo).port,
     user: null,
   } as const;
-  const tls = { trustFile: ca.own.certificateFile, certificateFile: null, keyFile: null, accepted: [] };
+  const tls = { trustFile, certificateFile: null, keyFile: null, accepted: [] };
   const access = { ...createPlainTcpAccessSettings(), proxy, tls };
   const route = openStreamRoute({ name: '', access, secrets: {} }, { random: cryptoRandomGenerator });
   cleanups.push(() => (route.close(), server.close()));
