@@ -3,6 +3,8 @@
  * connection or file.
  */
 
+import type { ReadAccount } from '#core/client/read-policy.ts';
+import type { ReadPurpose } from '#core/model/read-cost.ts';
 import type { TransferSourceOrTarget, TransferJobSpec } from '../../jobs/contract/jobs.ts';
 import type { SubscriptionParam } from '../../subscriptions/contract/subscriptions.ts';
 import type { SessionIdentityLookupDeps } from '../../connections/service/identities.ts';
@@ -14,7 +16,7 @@ import { createSubscribedSource } from './subscribed-source.ts';
 import type { WatcherProvider } from '../../subscriptions/service/subscription-watches.ts';
 import type { SubscriptionPolicy } from '../../subscriptions/service/tracked-read.ts';
 import { countSubtreeNodes } from './count-nodes.ts';
-import { createZnodeSourceForLiveEnsemble } from './live-source.ts';
+import { createZnodeSourceForLiveEnsemble, getSourceClient, type LiveSourceOptions } from './live-source.ts';
 import { OpenFileRegistry } from './opened-files.ts';
 import type { ZnodeTreeSource } from '../../shared/service/znodes/node-source.ts';
 
@@ -34,10 +36,10 @@ export class NodeSourceRegistry {
   }
 
   /** @throws UsageError UnknownConnection if no connection or file with this id is open. */
-  get(connectionId: string): ZnodeTreeSource {
+  get(connectionId: string, options: LiveSourceOptions = { payer: 'interactive' }): ZnodeTreeSource {
     return (
       this.files.find(connectionId)?.source ??
-      createZnodeSourceForLiveEnsemble(this.#deps, this.#deps.connections.get(connectionId))
+      createZnodeSourceForLiveEnsemble(this.#deps, this.#deps.connections.get(connectionId), options)
     );
   }
 
@@ -54,23 +56,23 @@ export class NodeSourceRegistry {
     read: (source: ZnodeTreeSource) => Promise<T>,
   ): Promise<T> {
     const connection = this.#deps.connections.find(connectionId);
+    const payer = policy.purpose ?? (policy.isBulk === true ? 'job' : 'interactive');
     if (connection === undefined || subscription === undefined)
-      return read(policy.isBulk === true ? this.getBulk(connectionId) : this.get(connectionId));
+      return read(this.get(connectionId, { ...policy, payer }));
     const { subscriptions } = connection;
     return subscriptions.runCall(subscription, call, policy, (reads) => {
       const getWatcher: WatcherProvider = (path) =>
         reads.reserveWatch(path) ? subscriptions.watches.getWatcher(path) : undefined;
-      const source = createZnodeSourceForLiveEnsemble(this.#deps, connection, getWatcher, policy);
-      return read(createSubscribedSource({ source, reads, getWatcher, getClient: () => connection.client }));
+      const options = { ...policy, payer, getWatcher };
+      const source = createZnodeSourceForLiveEnsemble(this.#deps, connection, options);
+      const getClient = () => getSourceClient(connection, options);
+      return read(createSubscribedSource({ source, reads, getWatcher, getClient }));
     });
   }
 
   /** Like `get`, but for reading many znodes. The requests wait for the connection's scheduler. */
-  getBulk(connectionId: string): ZnodeTreeSource {
-    const connection = this.#deps.connections.find(connectionId);
-    return connection === undefined
-      ? this.get(connectionId)
-      : createZnodeSourceForLiveEnsemble(this.#deps, connection, undefined, { isBulk: true });
+  getBulk(connectionId: string, payer: ReadPurpose | ReadAccount = 'job'): ZnodeTreeSource {
+    return this.get(connectionId, { payer, isBulk: true });
   }
 
   /** Returns whether a source is read-only, or null if no source with this id is open. */

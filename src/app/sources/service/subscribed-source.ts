@@ -68,14 +68,14 @@ export function createSubscribedSource(deps: SubscribedSourceDeps): ZnodeTreeSou
         observe,
         countBytes: (result) => (result.kind === 'listed' ? result.names.length : 0),
       }),
-    read: (path, signal, newest, replyBytes) =>
+    read: (path, signal, newest, knownStat) =>
       reads.read<NodeReadResult>({
         name: 'data',
         path,
         aspect: 'stat',
         send: async (outdated) =>
           (outdated && (await tryReuseData(deps, outdated))) ??
-          readOrWatchCreation(deps, path, () => source.read(path, signal, newest, replyBytes)),
+          readOrWatchCreation(deps, path, () => source.read(path, signal, newest, knownStat)),
         observe,
         getContent: ({ data, read }) => ({ data, seenAtZxid: read.zxid }),
         countBytes: ({ stat }) => stat.dataLength,

@@ -3,6 +3,7 @@
 import type { CancelSignal } from '#core/base/signal.ts';
 import type { NodeRowSummary } from '../../znodes/contract/nodes.ts';
 import { KeeperError } from '#core/model/errors.ts';
+import type { Stat } from '#core/model/stat.ts';
 import { decodeEscapesIfProperties } from '#core/values/properties-escapes.ts';
 import { maskSecretsInText } from '#core/values/secrets.ts';
 import { formatLayerChain, decodeValueAsText } from '#core/values/value-text.ts';
@@ -30,7 +31,7 @@ export async function readZnodeDataSummaries(
     if (row.locked === true) return { ...row, value: { kind: 'denied' } };
     if (row.stat === null || length === 0) return { ...row, value: { kind: 'none' } };
     if (length > MAX_VALUE_BYTES) return { ...row, value: { kind: 'long' } };
-    return { ...row, ...(await readValueSummary(source, path, length, signal)) };
+    return { ...row, ...(await readValueSummary(source, path, row.stat, signal)) };
   };
   return Promise.all(paths.map(summarize));
 }
@@ -47,11 +48,11 @@ function summarizeText(fullText: string): NodeRowSummary['value'] {
 async function readValueSummary(
   source: ZnodeTreeSource,
   path: string,
-  length: number,
+  stat: Stat,
   signal: CancelSignal,
 ): Promise<Pick<NodeRowSummary, 'value' | 'layers'>> {
   try {
-    const { data } = await source.read(path, signal, false, length);
+    const { data } = await source.read(path, signal, false, stat);
     if (data === null || data.length === 0) return { value: { kind: 'none' } };
     const {
       text,

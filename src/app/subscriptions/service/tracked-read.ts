@@ -1,5 +1,6 @@
 /** Describes the reads that a subscription depends on, and decides whether a read is outdated. */
 
+import type { ReadPurpose } from '#core/model/read-cost.ts';
 import type { Stat } from '#core/model/stat.ts';
 import { hasAspectChanged, type ZnodeAspect } from '#core/model/znode-aspect.ts';
 
@@ -13,6 +14,11 @@ export interface SubscriptionPolicy {
   readonly watchesStats?: boolean;
   /** Whether the call reads many znodes, so that its requests wait for the connection's scheduler. */
   readonly isBulk?: boolean;
+  /**
+   * The purpose of a call that the user has asked for, such as the first one or Refresh. It defaults to `interactive`,
+   * or to `job` with `isBulk`. An automatic purpose applies to repeated calls too.
+   */
+  readonly purpose?: ReadPurpose;
   /** Decides how often the znodes are polled, and which come first if the request budget is too small for all. */
   readonly priority: 'openZnode' | 'visibleRow' | 'background';
 }

@@ -24,7 +24,11 @@ const COUNT_CACHE_TTL_MS = 30_000;
 export async function listChildren(
   connection: Pick<ActiveEnsembleConnection, 'client' | 'notes'>,
   path: string,
-  { wideAbove, replyBytes, getWatcher }: ListChildrenOptions & { readonly getWatcher: WatcherProvider | undefined },
+  {
+    wideAbove,
+    stat: givenStat,
+    getWatcher,
+  }: ListChildrenOptions & { readonly getWatcher: WatcherProvider | undefined },
   nowMs: number,
   signal: CancelSignal,
 ): Promise<ChildListResult> {
@@ -32,15 +36,17 @@ export async function listChildren(
   const cached = notes.counts.get(path);
   const isKnownBelowLimit =
     wideAbove !== null && cached !== undefined && cached.count <= wideAbove && nowMs - cached.atMs < COUNT_CACHE_TTL_MS;
-  if (wideAbove !== null && !isKnownBelowLimit) {
+  let knownStat = givenStat;
+  if (wideAbove !== null && (knownStat === undefined ? !isKnownBelowLimit : knownStat.numChildren > wideAbove)) {
     const { stat, reply } = await client.exists(path, { signal });
     if (stat === null) throw new KeeperError(ErrorCode.NoNode, path);
+    knownStat = stat;
     notes.counts.set(path, { count: stat.numChildren, atMs: nowMs });
     if (stat.numChildren > wideAbove) {
       return { kind: 'wide', count: stat.numChildren, stat, read: getServerZxidAndTimeOfReply(reply) };
     }
   }
-  const options = { ...toReadOptions(getWatcher?.(path), signal), replyBytes };
+  const options = { ...toReadOptions(getWatcher?.(path), signal), stat: knownStat };
   const { names, count, stat, reply } = await client.getChildrenRaw(path, options);
   notes.counts.set(path, { count, atMs: nowMs });
   return { kind: 'listed', count, names: asArrayBufferBytes(names), stat, read: getServerZxidAndTimeOfReply(reply) };

@@ -8,6 +8,7 @@ import { getStatWithAclFallback } from '#core/client/znode-existence.ts';
 import type { CommandParams } from '../../shared/contract/contract.ts';
 import type { NodeReadResult, NodeWriteOutcome } from '../contract/nodes.ts';
 import { isKeeperError } from '#core/model/errors.ts';
+import type { Stat } from '#core/model/stat.ts';
 import type { ActiveEnsembleConnection } from '../../connections/service/open-connection.ts';
 import { getServerZxidAndTimeOfReply } from '../../connections/service/read-info.ts';
 import { asArrayBufferBytesOrNull } from '../../shared/service/util/plain-bytes.ts';
@@ -22,9 +23,9 @@ export async function readNodeValue(
   path: string,
   signal: CancelSignal,
   getWatcher?: WatcherProvider,
-  replyBytes?: number,
+  knownStat?: Stat,
 ): Promise<NodeReadResult> {
-  const options = { ...toReadOptions(getWatcher?.(path), signal), replyBytes };
+  const options = { ...toReadOptions(getWatcher?.(path), signal), stat: knownStat };
   const { data, stat, reply } = await connection.client.getData(path, options);
   return { path, data: asArrayBufferBytesOrNull(data), stat, read: getServerZxidAndTimeOfReply(reply) };
 }

@@ -35,10 +35,11 @@ export const createBulkEditHandlers = ({
       }
       if (bytes > MAX_BULK_EDIT_BYTES) return { kind: 'beyond', path };
       // The size comes first, so that no value is read beyond the limit, and the scheduler can send many reads at once.
-      const size = (await source.stat(path, signal))?.stat.dataLength;
-      if (size === undefined) return { kind: 'gone', path };
+      const known = (await source.stat(path, signal))?.stat;
+      if (known === undefined) return { kind: 'gone', path };
+      const size = known.dataLength;
       if ((bytes += size) > MAX_BULK_EDIT_BYTES) return { kind: 'beyond', path };
-      const { stat, data } = await source.read(path, signal, false, size);
+      const { stat, data } = await source.read(path, signal, false, known);
       const growth = stat.dataLength - size;
       bytes += growth;
       return growth > 0 && bytes > MAX_BULK_EDIT_BYTES ? { kind: 'beyond', path } : { kind: part, path, stat, data };

@@ -42,13 +42,13 @@ export const createNodeSourceReadOperations = (source: ZnodeTreeSource, signal: 
   lacksEphemerals: source.lacksEphemerals === true,
   scheduler: source.scheduler,
   stat: async (path) => (await source.stat(path, signal))?.stat ?? null,
-  async names(path, count) {
-    const listed = await source.children(path, { wideAbove: null, replyBytes: estimateListBytes(count) }, signal);
+  async names(path) {
+    const listed = await source.children(path, { wideAbove: null }, signal);
     return listed.kind === 'listed'
       ? new RawChildNameList(listed.names, listed.count)
       : new RawChildNameList(new Uint8Array(4), 0);
   },
-  read: (path, bytes) => source.read(path, signal, false, bytes),
+  read: (path) => source.read(path, signal),
 });
 
 export const createEndpointReadOperations = (endpoint: TransferEnsembleConnection): NodeReadOperations => ({

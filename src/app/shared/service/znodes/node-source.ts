@@ -10,17 +10,24 @@ import type { ChildListResult, NodeReadResult, TreeRowStat } from '#app/znodes/c
 import type { TransferSourceOrTarget } from '#app/jobs/contract/jobs.ts';
 import type { ServerTraits } from '#core/model/capabilities.ts';
 import type { ReadTaskScheduler } from '#core/client/map-reads.ts';
+import type { ReadPolicy } from '#core/client/read-policy.ts';
+import type { ReadPurpose } from '#core/model/read-cost.ts';
+import type { Stat } from '#core/model/stat.ts';
 
 export interface ListChildrenOptions {
   /** If a znode has more children than this limit, the children are only counted, not listed. Null means no limit. */
   readonly wideAbove: number | null;
-  /** The expected size of the list, for the scheduler of a bulk source. */
-  readonly replyBytes?: number | undefined;
+  /** The znode's stat, if it was just read. A live source then needs no other to know the size of the list. */
+  readonly stat?: Stat | undefined;
 }
 
 export interface ZnodeTreeSource {
   /** The scheduler for which the reads wait. It is set only for a bulk source of a live ensemble. */
   readonly scheduler?: ReadTaskScheduler | undefined;
+  /** The policy of a live ensemble. It can reject any read of an automatic `purpose` with a ReadWithheldError. */
+  readonly readPolicy?: ReadPolicy;
+  /** The purpose under which the reads of a live ensemble are counted. */
+  readonly purpose?: ReadPurpose;
   /** True if the source does not include ephemeral znodes, as in some export files. */
   readonly lacksEphemerals?: boolean;
   /**
@@ -43,9 +50,9 @@ export interface ZnodeTreeSource {
    * Reads the data and stat of a znode.
    *
    * @param newest Whether to sync with the leader first. This has no effect on a file.
-   * @param replyBytes The expected size of the data, for the scheduler of a bulk source.
+   * @param stat The znode's stat, if it was just read. A live source then needs no other to know the size of the data.
    */
-  read(path: string, signal: CancelSignal, newest?: boolean, replyBytes?: number): Promise<NodeReadResult>;
+  read(path: string, signal: CancelSignal, newest?: boolean, stat?: Stat): Promise<NodeReadResult>;
   /** Returns the stat of a znode, or null if it does not exist. */
   stat(path: string, signal: CancelSignal): Promise<Pick<NodeReadResult, 'stat' | 'read'> | null>;
   /**
