@@ -3,6 +3,7 @@
 import { clearRunAsNodeEnv } from '#platform/processes/run-as-node.ts';
 import { monitorStdoutWriteErrors } from '../node/standard-output.ts';
 import { maskPasswordsInStream } from './mask-arguments.ts';
+import { flushOutput } from './output-gate.ts';
 import { detectUnreadableConsole } from './unreadable-console.ts';
 import { protectStdoutFromPowerShell } from './windows-pipes.ts';
 
@@ -23,7 +24,7 @@ export function runCliAndExit(run: (argv: readonly string[]) => Promise<number>)
     if (exitCode !== 0) explainFailure();
     // Flush standard output, and then exit explicitly. Otherwise open handles could keep the process alive after the
     // command has finished.
-    await new Promise((resolve) => process.stdout.write('', resolve));
+    await flushOutput(process.stdout);
     process.exit(await finish(exitCode));
   });
 }

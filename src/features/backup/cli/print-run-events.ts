@@ -2,6 +2,7 @@
 
 import { formatByteSize, formatExactDuration, formatQuantity } from '#core/base/units.ts';
 import { toJsonOutputLine } from '#app/shared/cli/json.ts';
+import { createOutputGate, warnAboutOutputGap } from '#app/shared/cli/output-gate.ts';
 import { rawOutputWriters, stderr, stdout } from '#app/shared/cli/run-context.ts';
 import { toEnglish } from '#core/base/keyed-message.ts';
 import { toSingleLine } from '#core/model/display-escape.ts';
@@ -16,8 +17,16 @@ const PROGRESS_LINE_INTERVAL_MS = 5_000;
 export const formatFileCount = (files: number, bytes: number): string =>
   `${formatQuantity(files, 'file')} (${formatByteSize(bytes)})`;
 
-export const printJsonEvent = (event: BackupEvent): void =>
-  stdout(toJsonOutputLine('message' in event ? { ...event, message: toEnglish(event.message) } : { ...event }));
+export function createJsonEventPrinter(): (event: BackupEvent) => void {
+  const admitEvent = createOutputGate(process.stdout, (gap) => {
+    warnAboutOutputGap(gap, 'event');
+    stdout(toJsonOutputLine({ event: 'outputGap', ...gap }));
+  });
+  return (event) => {
+    if (admitEvent())
+      stdout(toJsonOutputLine('message' in event ? { ...event, message: toEnglish(event.message) } : { ...event }));
+  };
+}
 
 function describeEvent(event: BackupEvent): string | null {
   switch (event.event) {
@@ -53,6 +62,7 @@ function describeEvent(event: BackupEvent): string | null {
 
 export function createTextEventPrinter(): { print(event: BackupEvent): void; clear(): void } {
   const { isTTY, columns } = process.stderr;
+  const admitEvent = createOutputGate(process.stdout, (gap) => warnAboutOutputGap(gap, 'event'));
   let hasStatusLine = false;
   let isUpToDate = false;
   let progressAtMs = performance.now();
@@ -67,8 +77,10 @@ export function createTextEventPrinter(): { print(event: BackupEvent): void; cle
     const isRoutine = event.event === 'progress' || (event.event === 'synced' && isUpToDate);
     if (event.event === 'synced' || event.event === 'error') isUpToDate = event.event === 'synced';
     clear();
-    if (!isRoutine) return (/^(?:error|warning):/.test(line) ? stderr : stdout)(`${line}\n`);
-    if (isTTY) {
+    if (!isRoutine) {
+      if (/^(?:error|warning):/.test(line)) stderr(`${line}\n`);
+      else if (admitEvent()) stdout(`${line}\n`);
+    } else if (isTTY) {
       hasStatusLine = true;
       stderr(line.slice(0, (columns || 80) - 1));
     } else if (!isUpToDate && performance.now() - progressAtMs >= PROGRESS_LINE_INTERVAL_MS) {

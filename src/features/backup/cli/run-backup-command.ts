@@ -15,7 +15,7 @@ import { previewRetention } from '../node/preview-retention.ts';
 import { runBackup } from '../node/run-backup.ts';
 import { describeShortRetention } from './duration.ts';
 import { openSourceFromArguments } from './open-source.ts';
-import { createTextEventPrinter, formatFileCount, printJsonEvent } from './print-run-events.ts';
+import { createJsonEventPrinter, createTextEventPrinter, formatFileCount } from './print-run-events.ts';
 import { EXIT_INCOMPLETE } from './run-archive-work.ts';
 import type { RunTask } from './run-command.ts';
 
@@ -40,6 +40,7 @@ export async function runBackupCommand(task: RunTask, context: CliRunContext): P
   const { options, json } = task;
   const signal = createTerminationSignal();
   const printer = createTextEventPrinter();
+  const printJsonEvent = createJsonEventPrinter();
   const run = { hasStarted: false };
   const onEvent = (event: BackupEvent): void => {
     run.hasStarted = true;

@@ -8,6 +8,8 @@ import type { CancelSignal } from '#core/base/signal.ts';
 import type { ConsoleLine } from '../contract.ts';
 import { escapeControlCharacters } from '#core/model/display-escape.ts';
 import type { ConsoleOutput } from '../service/ports.ts';
+import { toJsonOutputLine } from '#app/shared/cli/json.ts';
+import { createOutputGate, warnAboutOutputGap } from '#app/shared/cli/output-gate.ts';
 import type { Terminal } from '#app/shared/cli/terminal.ts';
 
 const CLEAR_LINE = '\r\u001b[K';
@@ -33,6 +35,14 @@ export class TerminalOutput implements ConsoleOutput {
    */
   #lineOpen = false;
   #showsProgress = false;
+  #hasDroppedJson = false;
+  /** Only watch events are dropped. A command that prints results waits with `drain` instead. */
+  readonly #admitEvent = createOutputGate(process.stdout, (gap) => {
+    warnAboutOutputGap(gap, 'event');
+    this.#endLine();
+    if (this.#hasDroppedJson) process.stdout.write(toJsonOutputLine({ event: 'outputGap', ...gap }));
+    this.#hasDroppedJson = false;
+  });
 
   constructor(terminal: Terminal, reportError?: ConsoleOutput['reportError']) {
     this.reportError = reportError;
@@ -41,6 +51,11 @@ export class TerminalOutput implements ConsoleOutput {
   }
 
   line({ kind, parts }: ConsoleLine): void {
+    if (kind === 'event' && !this.#admitEvent()) {
+      // Each command of a console can have its own `--json`. No event begins with a brace as text.
+      this.#hasDroppedJson ||= parts[0]?.text.startsWith('{') === true;
+      return;
+    }
     const stream = kind === 'data' || kind === 'event' ? process.stdout : process.stderr;
     const styled = (style: Parameters<typeof styleText>[0] | null, text: string): string =>
       style !== null && stream.isTTY && stream.hasColors() ? styleText(style, text) : text;

@@ -24,13 +24,9 @@ import { formatLocalDateTime } from '#platform/runtime/local-time.ts';
 import type { HealthPollResult } from '../service/health-monitor.ts';
 import { toAlertMessage, type AlertMessage } from '../service/alert-outbox.ts';
 import { toJsonOutputLine } from '#app/shared/cli/json.ts';
+import { createOutputGate, warnAboutOutputGap } from '#app/shared/cli/output-gate.ts';
 
 const CLEAR_LINE = '\r\u001b[K';
-/**
- * The limit for unwritten output. Beyond it, new output is dropped, so that a stalled reader cannot block alerts or
- * exhaust memory.
- */
-const MAX_BUFFERED_OUTPUT_BYTES = 1 << 20;
 const STATUS_LINE_METRICS: readonly (readonly [HealthMetricName, string])[] = [
   ['latency', 'latency'],
   ['requests', 'requests/s'],
@@ -126,6 +122,7 @@ export class HealthMonitorOutput {
   readonly #stdout: NodeJS.WriteStream;
   readonly #json: boolean;
   readonly #ensemble: { readonly name: string; readonly requests: number };
+  readonly #admitReading: () => boolean;
   #lineOpen = false;
   #lastPrinted = { summary: '', atMs: 0 };
   #previousStates: AlertRuleInput['states'] = new Map();
@@ -138,6 +135,10 @@ export class HealthMonitorOutput {
     this.#stdout = stdout.on('error', () => (this.isClosed = true));
     this.#json = json;
     this.#ensemble = ensemble;
+    this.#admitReading = createOutputGate(stdout, (gap) => {
+      warnAboutOutputGap(gap, 'reading');
+      if (json) stdout.write(toJsonOutputLine({ type: 'outputGap', ...gap }));
+    });
   }
 
   /**
@@ -146,7 +147,7 @@ export class HealthMonitorOutput {
    * @param printEverySample Whether to print a separate status line for every sample.
    */
   print(outcome: HealthPollResult, alerts: AlertTracker, printEverySample: boolean): void {
-    if (this.#stdout.writableLength > MAX_BUFFERED_OUTPUT_BYTES) return;
+    if (!this.#admitReading()) return;
     const messages = outcome.notifications.map((change) => toAlertMessage(this.#ensemble.name, change));
     this.#stdout.write(
       this.#json

@@ -1,5 +1,6 @@
 /** Shows the recent traffic while a live source is being measured. */
 
+import { createOutputGate, warnAboutOutputGap } from '#app/shared/cli/output-gate.ts';
 import type { TrafficReport } from '../contract/report.ts';
 import type { TopCommand } from './command.ts';
 import { formatTrafficReport, formatTrafficScreen } from './format-report.ts';
@@ -42,13 +43,14 @@ function createScreenOutput(limit: number | undefined, { getReport, footer, stop
 
 function createTextOutput(limit: number | undefined, { stdout, getReport, footer, stop }: LiveOutputDeps): LiveOutput {
   let dueMs = 0;
+  const admitReport = createOutputGate(process.stdout, (gap) => warnAboutOutputGap(gap, 'report'));
   // The program that reads the output may end, as `head` does.
   process.stdout.on('error', stop);
   return {
     update() {
       if (performance.now() < dueMs) return;
       dueMs = performance.now() + TEXT_INTERVAL_MS;
-      stdout(`${formatTrafficReport(getReport(limit), limit ?? DEFAULT_TEXT_ROWS, footer)}\n`);
+      if (admitReport()) stdout(`${formatTrafficReport(getReport(limit), limit ?? DEFAULT_TEXT_ROWS, footer)}\n`);
     },
     close: () => void process.stdout.off('error', stop),
   };

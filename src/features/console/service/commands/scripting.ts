@@ -37,6 +37,7 @@ export async function repeatWithDelay(
         : call.host.tools.yieldToEventLoop());
     throwIfCancelled(call.signal);
     await action();
+    await call.output.drain();
   }
 }
 

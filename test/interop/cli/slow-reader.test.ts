@@ -1,0 +1,39 @@
+/** `zooscope tail` on an Apache server, into a pipe that is not read. */
+
+import { expect, onTestFinished, test } from 'vitest';
+import { MAX_UNREAD_OUTPUT_BYTES } from '#app/shared/cli/output-gate.ts';
+import { connect, Op } from '#hosts/library/client.ts';
+import { spawnCli } from '../../e2e/cli-process.ts';
+import { startApacheStandalone } from '../../support/apache.ts';
+import { createTemporaryDirectory } from '../../support/process-guard.ts';
+import { describeWithPrerequisites } from '../../support/requirements.ts';
+
+const EVENTS = 5_000;
+const EVENTS_PER_MULTI = 100;
+const PATH = '/'.padEnd(4_000, 'a');
+const WAIT = { timeout: 30_000 };
+
+describeWithPrerequisites(['java', 'zookeeper'], 'tail with a stalled reader', () => {
+  // On Windows, Node's writes to a pipe block.
+  test.skipIf(process.platform === 'win32')('keeps reading its socket, and accounts for every event', async () => {
+    await using group = await startApacheStandalone();
+    const writer = await connect(group.connectString);
+    onTestFinished(() => writer.close());
+    await writer.create(PATH, new Uint8Array());
+    const tail = spawnCli(createTemporaryDirectory(), ['tail', group.connectString, '/', '--json', '-n', `${EVENTS}`]);
+    onTestFinished(() => void tail.child.kill('SIGKILL'));
+    tail.child.stdout?.pause();
+    await expect.poll(tail.err, WAIT).toContain('Ctrl');
+    const changes = Array.from({ length: EVENTS_PER_MULTI }, () => Op.setData(PATH, new Uint8Array(), -1));
+    for (let sent = 0; sent < EVENTS; sent += EVENTS_PER_MULTI) await writer.multi(changes);
+    // The command removes its watch when it has received the last event.
+    await expect.poll(() => group.server(1).fourLetterWord('wchs'), WAIT).toContain('Total watches:0');
+
+    tail.child.stdout?.resume();
+    expect(await tail.ended).toBe(0);
+    const lines = tail.out().trimEnd().split('\n');
+    expect(tail.out().length).toBeLessThan(1.25 * MAX_UNREAD_OUTPUT_BYTES);
+    expect(JSON.parse(lines.pop() ?? '')).toMatchObject({ event: 'outputGap', dropped: EVENTS - lines.length });
+    expect(tail.err()).toMatch(/warning: dropped [\d,]+ events/);
+  });
+});
