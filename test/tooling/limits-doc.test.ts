@@ -23,7 +23,7 @@ import { MAX_CONNECT_STRING_LENGTH } from '../../src/core/model/connect-string.t
 import { MAX_DELETION_BURSTS } from '../../src/features/data-dir/core/log/deletion-bursts.ts';
 import { MAX_ZNODES_PER_RESTORE_JOB } from '../../src/features/data-dir/core/undo-session.ts';
 import { MAX_OPEN_CONNECTIONS } from '../../src/app/connections/service/connections-service.ts';
-import { MAX_CHILDREN_FOR_COMPLETION } from '../../src/features/console/service/completer.ts';
+import { WIDE_PARENT_CHILDREN } from '../../src/core/model/read-cost.ts';
 import { MAX_ZNODES_PER_DELETION } from '../../src/features/console/service/writing/subtree-jobs.ts';
 import { MAX_RECIPE_SEARCH_REQUESTS } from '../../src/features/coordination/service/find-below.ts';
 import { MAX_BULK_EDIT_BYTES, MAX_BULK_EDIT_NODES } from '../../src/features/bulk-edit/contract.ts';
@@ -136,7 +136,7 @@ const LIMITS: Readonly<Record<string, string>> = {
   'Locks per scan': formatNumber(MAX_FOUND_RECIPES),
   'Znodes in the key/value table': formatNumber(DEFAULT_CONFIG_ZNODE_READ_LIMIT),
   'Znodes per `deleteall`': formatNumber(MAX_ZNODES_PER_DELETION),
-  'Children for tab completion': formatNumber(MAX_CHILDREN_FOR_COMPLETION),
+  'Children for tab completion': formatNumber(WIDE_PARENT_CHILDREN),
   'Lines in the console panel': formatNumber(MAX_CONSOLE_LINES),
   'Concurrent searches and size analyses': formatNumber(MAX_CONCURRENT_SCANS),
   'Search filter': `${formatNumber(MAX_FILTER_LENGTH)} characters`,

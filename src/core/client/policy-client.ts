@@ -13,6 +13,7 @@ import type { PathWatchRequest } from '../wire/operations/exists.ts';
 import type { CallOptions, MultiReadOp, ReadOptions, ZooKeeper } from './api.ts';
 import type { RequestDefinition } from './call.ts';
 import * as kinds from './call-kinds.ts';
+import { HUGE_LIST_CHILDREN } from './read-policy.ts';
 import { ZooKeeperClient } from './zookeeper-client.ts';
 
 export class PolicyClient extends ZooKeeperClient {
@@ -58,6 +59,8 @@ export class PolicyClient extends ZooKeeperClient {
     withStat: RequestDefinition<Names, PathWatchRequest>,
   ): Promise<Names & { readonly stat: Stat }> {
     const stat = options.stat ?? (await this.#readStat(path, { ...options, watch: undefined }));
+    if (stat.numChildren > HUGE_LIST_CHILDREN && this.purpose === 'job')
+      await this.readPolicy.announceHugeList(path, stat.numChildren, options.signal);
     const sized = { ...options, childCount: stat.numChildren };
     return { stat, ...(await this.callWithWatch(this.#mayCache ? uncached : withStat, path, sized, 'child')) };
   }

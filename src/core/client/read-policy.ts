@@ -6,14 +6,26 @@
 
 import type { Clock } from '../base/clock.ts';
 import { Emitter } from '../base/emitter.ts';
-import type { MessageText } from '../base/keyed-message.ts';
+import type { KeyedMessage, MessageText } from '../base/keyed-message.ts';
+import type { CancelSignal } from '../base/signal.ts';
 import { formatByteSize, formatCount } from '../base/units.ts';
 import { clientMessages } from '../messages/client.ts';
 import { UsageError } from '../model/errors.ts';
-import { isAutomaticPurpose, isWideParent, type AutomaticPurpose, type ReadPurpose } from '../model/read-cost.ts';
+import {
+  isAutomaticPurpose,
+  isWideParent,
+  TYPICAL_NAME_BYTES,
+  type AutomaticPurpose,
+  type ReadPurpose,
+} from '../model/read-cost.ts';
+import { cancellableSleep } from '../tasks/cancel.ts';
 import { AutomaticBudget } from './automatic-budget.ts';
 import { FifoQueue } from './fifo.ts';
 import type { RequestSize } from './request-size.ts';
+
+/** A list of this size makes a reply of several megabytes, and the server needs a multiple of that to build it. */
+export const HUGE_LIST_CHILDREN = 100_000;
+export const HUGE_LIST_NOTICE_MS = 5_000;
 
 /** One consumer of a connection's traffic, such as a subscription or the poller. */
 export interface ReadAccount {
@@ -67,9 +79,10 @@ interface WaitingRead {
 }
 
 export class ReadPolicy {
-  /** Emits before a wide parent is listed, so that the user can be told its size first. */
-  readonly wideLists = new Emitter<{ readonly path: string; readonly childCount: number }>();
+  /** Emits the size of a huge list before a job requests it. Listen only where a user can see it and cancel the job. */
+  readonly hugeLists = new Emitter<KeyedMessage>();
   readonly lossChanges = new Emitter<void>();
+  readonly #clock: Clock;
   readonly #budget: AutomaticBudget;
   readonly #traffic = new Map<ReadPurpose, { requests: number; bytesOut: number; bytesIn: number }>();
   readonly #waiting = new Map<AutomaticPurpose, FifoQueue<WaitingRead>>();
@@ -80,6 +93,7 @@ export class ReadPolicy {
   #loss: LargeReadLoss | null = null;
 
   constructor(clock: Clock) {
+    this.#clock = clock;
     this.#budget = new AutomaticBudget(clock);
   }
 
@@ -122,18 +136,23 @@ export class ReadPolicy {
     if (isAutomaticPurpose(purpose)) this.#budget.spend(account, purpose, bytesOut + bytesIn);
   }
 
+  /** Tells the user the size of a huge list, and leaves time to cancel. A script does not wait. */
+  async announceHugeList(path: string, childCount: number, signal: CancelSignal | undefined): Promise<void> {
+    if (this.hugeLists.size === 0) return;
+    const size = formatByteSize(childCount * TYPICAL_NAME_BYTES);
+    const seconds = HUGE_LIST_NOTICE_MS / 1_000;
+    this.hugeLists.emit(clientMessages.hugeList({ path, count: formatCount(childCount), size, seconds }));
+    await cancellableSleep(this.#clock, HUGE_LIST_NOTICE_MS, signal);
+  }
+
   /**
    * Decides about a read. If only the reservations of other reads are in its way, the decision waits for their replies,
    * which are often smaller than assumed. The reads of one purpose keep their order.
    */
   admit(read: PolicyRead, proceed: WaitingRead['proceed']): void {
-    const { account, path, size } = read;
-    if (!isAutomaticPurpose(account.purpose)) {
-      const refusal = account.purpose === 'watch' ? this.#checkSize(read) : null;
-      if (refusal === null && path !== null && isWideParent(size.childCount))
-        this.wideLists.emit({ path, childCount: size.childCount });
-      return proceed(refusal);
-    }
+    const { account } = read;
+    if (!isAutomaticPurpose(account.purpose))
+      return proceed(account.purpose === 'watch' ? this.#checkSize(read) : null);
     const queue = this.#waiting.get(account.purpose) ?? new FifoQueue();
     this.#waiting.set(account.purpose, queue);
     queue.push({ read, proceed });

@@ -127,6 +127,10 @@ export abstract class SessionView {
     this.#engine.abandon();
   }
 
+  protected get purpose(): ReadPurpose {
+    return this.#options.account.purpose;
+  }
+
   protected get engine(): ClientEngine {
     return this.#engine;
   }

@@ -8,6 +8,7 @@ import { jobMessages } from '../messages/jobs.ts';
 import type { Clock } from '../base/clock.ts';
 import type { CancelSignal } from '../base/signal.ts';
 import type { BulkScheduler, ZooKeeper } from '../client/api.ts';
+import type { LargeReadLoss } from '../client/read-policy.ts';
 import { createIdleScheduler } from '../client/session-scheduler.ts';
 import { znodeExists } from '../client/znode-existence.ts';
 import type { SessionIdentities } from '../model/acl-rights.ts';
@@ -22,6 +23,7 @@ import {
   ZooError,
 } from '../model/errors.ts';
 import { cancellableSleep, throwIfCancelled, withTimeout } from '../tasks/cancel.ts';
+import { waitForLostServer } from './lost-server.ts';
 
 /** Opens and closes the sessions of a job, and describes the ensemble behind them. */
 export interface JobSessionProvider {
@@ -83,6 +85,9 @@ export class TransferEnsembleConnection {
   #client: ZooKeeper | null = null;
   #verified: ZooKeeper | null = null;
   #connecting: Promise<ZooKeeper> | null = null;
+  /** The session's loss that needs no further wait, and the wait for the job's latest loss. */
+  #handledLoss: LargeReadLoss | null = null;
+  #lossWait: { readonly loss: LargeReadLoss; readonly done: Promise<void> } | null = null;
   #capabilities: ServerCapabilities | null = null;
   #identities: Promise<SessionIdentities> | null = null;
   /** Set by `prepare`, so that a server is identified while its session is being verified. */
@@ -113,7 +118,7 @@ export class TransferEnsembleConnection {
 
   /** The session if it is currently connected, and null otherwise. */
   get ready(): ZooKeeper | null {
-    const client = this.#verified === this.#client ? this.#client : null;
+    const client = this.#verified === this.#client && this.#newLoss === null ? this.#client : null;
     return client !== null && (client.state === 'connected' || client.state === 'connectedReadOnly')
       ? client.bulk
       : null;
@@ -254,12 +259,16 @@ export class TransferEnsembleConnection {
   async #connect(): Promise<ZooKeeper> {
     const firstTimeoutMs = this.#verified === null ? this.source.firstConnectTimeoutMs : undefined;
     const timeoutMs = Math.min(firstTimeoutMs ?? Infinity, this.#reconnectTimeoutMs);
-    const deadlineMs = this.clock.monotonicMs() + timeoutMs;
+    let deadlineMs = this.clock.monotonicMs() + timeoutMs;
     let lastFailure: MessageText = jobMessages.noResponse();
     this.#onWaiting(true);
     try {
       for (;;) {
         throwIfCancelled(this.signal);
+        if (this.#newLoss !== null) {
+          await this.#waitAfterLoss(this.#newLoss);
+          deadlineMs = this.clock.monotonicMs() + timeoutMs;
+        }
         const remainingMs = deadlineMs - this.clock.monotonicMs();
         if (remainingMs <= 0) break;
         try {
@@ -295,6 +304,24 @@ export class TransferEnsembleConnection {
     );
   }
 
+  get #newLoss(): LargeReadLoss | null {
+    const loss = this.#client?.largeReadLoss ?? null;
+    return loss === this.#handledLoss ? null : loss;
+  }
+
+  /** Each loss is waited for once, so after a failed wait all further requests fail immediately. */
+  async #waitAfterLoss(loss: LargeReadLoss): Promise<void> {
+    const { clock, signal } = this;
+    const earlier = this.#lossWait?.loss ?? null;
+    if (earlier !== loss)
+      this.#lossWait = {
+        loss,
+        done: waitForLostServer(loss, { clock, signal, earlier, timeoutMs: this.#reconnectTimeoutMs }),
+      };
+    await this.#lossWait?.done;
+    this.#handledLoss = loss;
+  }
+
   async #getOrOpenSession(): Promise<ZooKeeper> {
     const previous = this.#client;
     if (previous !== null && previous.state !== 'expired' && previous.state !== 'closed') return previous;
@@ -305,6 +332,8 @@ export class TransferEnsembleConnection {
     }
     const client = await this.source.open();
     this.#client = client;
+    // A console's session may have lost a server before this work began.
+    this.#handledLoss = client.largeReadLoss;
     this.scheduler = client.scheduler;
     return client;
   }

@@ -1,6 +1,7 @@
 /** Defines the read-only scans of a subtree: searching with a filter, and measuring space usage. */
 
 import * as v from 'valibot';
+import { IncompleteSchema } from '../../app/shared/contract/completeness.ts';
 import { defineCommand } from '../../app/shared/contract/define.ts';
 import type { FailureAdviceByCode } from '../../app/shared/contract/failures.ts';
 import { CountSchema, StatSchema, NodePathSchema } from '../../app/shared/contract/shapes.ts';
@@ -45,6 +46,8 @@ export const SpaceUsageReport = v.object({
   lists: v.array(ZnodeDataOrChildListSize),
   /** Whether the sizes were estimated from a sample of `counts.nodes` znodes. */
   estimated: v.boolean(),
+  /** Names the wide parents that a sample did not list. Their children count as empty. */
+  incomplete: v.optional(IncompleteSchema),
   counts: SubtreeScanCounters,
 });
 export type SpaceUsageReport = v.InferOutput<typeof SpaceUsageReport>;

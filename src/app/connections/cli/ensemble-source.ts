@@ -30,6 +30,8 @@ import { createTransportDiagnostics } from './access/transport-diagnostics.ts';
 import { withTimeout } from '#core/tasks/cancel.ts';
 import { RequestScheduler } from '#core/client/request-scheduler.ts';
 import type { AuthArgument } from '../../shared/cli/arguments.ts';
+import type { Terminal } from '../../shared/cli/terminal.ts';
+import { escapeControlCharacters } from '#core/model/display-escape.ts';
 
 const CHROOT_TIMEOUT_MS = 5_000;
 
@@ -46,6 +48,7 @@ export interface CliSessionProviderOptions {
   readonly settings: RouteSettings;
   /** Whether the settings come from command-line options, not from a saved connection. */
   readonly isFromCommandLine: boolean;
+  readonly terminal?: Terminal;
 }
 
 export interface CliSessionProvider extends JobSessionProvider {
@@ -95,7 +98,7 @@ export async function createCliSessionProvider(
     sessionTimeoutMs,
     ...getAttemptTimeoutOption(servers, options.waitMs, sessionTimeoutMs),
     auth: packets,
-    scheduler: new RequestScheduler(nodeJsClock),
+    scheduler: createScheduler(options.terminal),
     sasl,
     transport,
     clock: nodeJsClock,
@@ -127,6 +130,21 @@ export async function createCliSessionProvider(
     close: (client) => client.close(),
     findMissingChroot: () => findMissingChroot(clientOptions),
   };
+}
+
+/** Creates the scheduler of a command's sessions, and tells the user why its read policy makes the command wait. */
+function createScheduler(terminal: Terminal | undefined): RequestScheduler {
+  const scheduler = new RequestScheduler(nodeJsClock);
+  if (terminal === undefined) return scheduler;
+  const { readPolicy } = scheduler;
+  // On a terminal, the notice replaces the progress line.
+  const print = (text: string): void =>
+    terminal.print(`${terminal.isTty ? '\r\u001b[K' : ''}zooscope: ${escapeControlCharacters(text)}\n`);
+  if (terminal.isTty) readPolicy.hugeLists.on(({ text }) => print(`${text} with Ctrl+C`));
+  readPolicy.lossChanges.on(() =>
+    print(`the connection to ${readPolicy.loss?.server} was lost during large reads, which are now paused`),
+  );
+  return scheduler;
 }
 
 /**

@@ -234,6 +234,7 @@ export async function resolveEnsembleTarget(
     route,
     settings,
     isFromCommandLine: resolvedAccess?.profile == null,
+    terminal: deps.terminal,
   };
   return { connect, profile: resolvedAccess?.profile ?? undefined, options };
 }

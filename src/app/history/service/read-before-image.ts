@@ -98,8 +98,8 @@ export async function readBeforeImageWithKnownAcl(
 }
 
 /**
- * Reads one of many before-images. The ACL comes first, because its stat has the size of the data, and the scheduler
- * sends only a few reads of unknown size at a time. The image for a setACL has no data.
+ * Reads one of many before-images. The ACL comes first, because its stat has the size of the data.
+ * The image for a setACL has no data.
  */
 export async function readBeforeImageInBulk(
   client: ZooKeeper,

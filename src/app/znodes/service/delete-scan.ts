@@ -1,24 +1,20 @@
-/**
- * Scans a subtree breadth first to find what a deletion would remove. It reads no data, and most znodes cost one
- * request. The number of znodes is limited.
- */
+/** Finds what a deletion would remove. Most znodes cost one small request, and their number is limited. */
 
-import { CancelledError, isKeeperError } from '#core/model/errors.ts';
 import type { CancelSignal } from '#core/base/signal.ts';
 import type { ZooKeeper } from '#core/client/api.ts';
-import { getStatWithAclFallback, isNoAuthError } from '#core/client/znode-existence.ts';
-import { equalAcls, hasMaskedDigest, type Acl } from '#core/model/acl.ts';
+import { getStatIfReadable } from '#core/client/znode-existence.ts';
+import { ErrorCode } from '#core/model/error-code.ts';
+import { isKeeperError, KeeperError } from '#core/model/errors.ts';
+import { splitRelativePath } from '#core/model/relative-path.ts';
 import { isEphemeralStat, type Stat } from '#core/model/stat.ts';
-import { joinPath } from '#core/model/znode-path.ts';
+import { isSkippedEntry } from '#core/transfer/source.ts';
+import { LiveSubtreeWalker } from '#core/transfer/walk/live-walk.ts';
+import type { WalkSession } from '#core/transfer/walk/node-reader.ts';
+import type { LiveWalkRecord } from '#core/transfer/walk/slot-record.ts';
 import type { NodeToDelete } from '../../writes/service/change.ts';
-import { createCancelSource } from '#core/tasks/cancel.ts';
 
-/** The estimated size of a child's name in a reply. */
-const ESTIMATED_NAME_BYTES = 40;
 /** The hard limit on scanned znodes, regardless of the limit that the UI requests. */
 const MAX_NODES = 500_000;
-/** The number of distinct ACLs that the scan remembers as readable. */
-const MAX_READABLE_ACLS = 64;
 
 export interface DeleteScanOptions {
   /** If false, only the given znodes are visited, not their descendants. */
@@ -59,105 +55,135 @@ export async function scanForDeletion(
   options: DeleteScanOptions = {},
 ): Promise<DeleteScanResult> {
   const maxNodes = Math.min(limit, MAX_NODES);
-  const planned: NodeToDelete[] = [];
-  const unreadable: string[] = [];
-  const closed: string[] = [];
-  const source = createCancelSource(signal);
-  const inspect = createInspector(connection.client.bulk, options.checkAcls === true, source.signal);
+  const { bulk } = connection.client;
+  const { descend = true, checkAcls = false } = options;
+  const groups = new Map<string, AclGroup>();
+  const levels: ScannedNode[][] = [];
   let found = roots.length;
   let done = 0;
+  const unlisted = new Set<string>();
+  const walker = new LiveSubtreeWalker(toWalkSession(bulk, signal), '/', {
+    ...WALK_OPTIONS,
+    signal,
+    acl: checkAcls,
+    subtrees: roots.map((root) => root.slice(1)),
+    // The stat already shows that a parent exceeds the limit.
+    descends: (relative, { numChildren }) => {
+      if (descend && found + numChildren > maxNodes) unlisted.add(relative);
+      return descend && !unlisted.has(relative);
+    },
+  });
   let truncated = found > maxNodes;
-  const visit = async (path: string): Promise<string[]> => {
-    const inspection = await inspect(path, roots.length === 1 && path === roots[0]);
-    const children = options.descend === false ? [] : (inspection?.children ?? []);
-    // Without an inspection, the znode was deleted after its parent was listed.
-    found += inspection === null ? -1 : children.length;
-    truncated ||= found > maxNodes;
-    if (inspection !== null) {
-      const { stat, readable } = inspection;
-      if (!readable) unreadable.push(path);
-      if (!readable && stat !== null && stat.numChildren > 0) closed.push(path);
-      else planned.push(stat === null ? toUnreadableNode(path) : toNodeToDelete(path, stat, inspection));
+  for await (const batch of truncated ? [] : walker.read(null)) {
+    for (const entry of batch) {
+      const path = `/${entry.path}`;
+      if (isSkippedEntry(entry) && entry.left === 'vanished') {
+        if (roots.length === 1 && path === roots[0]) throw new KeeperError(ErrorCode.NoNode, path);
+        found--;
+        continue;
+      }
+      const level = (levels[splitRelativePath(entry.path).length] ??= []);
+      if (isSkippedEntry(entry)) level.push({ path, stat: entry.head?.stat, group: UNREADABLE });
+      else {
+        const stat = entry.stat as Stat;
+        level.push({ path, stat, group: joinGroup(groups, entry, stat) });
+        found += unlisted.has(entry.path) ? stat.numChildren : (entry.children?.count ?? 0);
+        truncated ||= found > maxNodes || unlisted.has(entry.path);
+      }
     }
-    onProgress(++done, found);
-    // The queued requests could list millions of further names.
-    if (truncated) source.cancel();
-    return truncated ? [] : children.map((name) => joinPath(path, name));
-  };
-  try {
-    // Scanning level by level keeps parents before children without sorting.
-    for (let level = roots; level.length > 0 && !truncated;)
-      level = (await connection.client.scheduler.map(level, source.signal, visit)).flat();
-  } catch (error) {
-    if (!truncated || !(error instanceof CancelledError)) throw error;
-  } finally {
-    source.cancel();
-    source.release();
+    onProgress((done += batch.length), found);
+    if (truncated) break;
   }
-  return { planned, found, unreadable, closed, truncated };
+  const nodes = levels.flat();
+  if (checkAcls && !truncated) await completePermissions(bulk, nodes, [...groups.values()], signal);
+  const unreadable = nodes.filter(({ group }) => !group.isReadable);
+  const closed = new Set(unreadable.filter(({ stat }) => (stat?.numChildren ?? 0) > 0).map(({ path }) => path));
+  const planned = nodes.filter(({ path }) => !closed.has(path)).map(toNodeToDelete);
+  return { planned, found, unreadable: unreadable.map(({ path }) => path), closed: [...closed], truncated };
 }
 
-interface NodeInspection {
-  readonly stat: Stat | null;
-  readonly children: readonly string[];
-  readonly readable: boolean;
-  readonly aclMasked?: boolean;
-  readonly acl?: readonly Acl[] | undefined;
-}
+const WALK_OPTIONS = {
+  data: false,
+  ephemerals: true,
+  system: true,
+  names: true,
+  within: null,
+  kinds: null,
+  since: null,
+};
 
-/** Returns a function that reads a znode's stat and children. A missing znode gives null, but a missing root throws. */
-function createInspector(client: ZooKeeper, checkAcls: boolean, signal: CancelSignal) {
-  const readableAcls: (readonly Acl[])[] = [];
-
-  /**
-   * getACL also succeeds without READ permission, so only getChildren proves that a znode is readable. A leaf needs no
-   * such proof if a readable znode had the same ACL.
-   */
-  async function inspectWithAcl(path: string): Promise<NodeInspection> {
-    const first = await client.getACL(path, { signal });
-    const findKnownAcl = () => readableAcls.find((acl) => equalAcls(acl, first.acl));
-    const known = findKnownAcl();
-    const { stat, children } =
-      known !== undefined && first.stat.numChildren === 0
-        ? { stat: first.stat, children: [] }
-        : await client.getChildren(path, { signal, replyBytes: first.stat.numChildren * ESTIMATED_NAME_BYTES });
-    const isAclCurrent = stat.czxid === first.stat.czxid && stat.aversion === first.stat.aversion;
-    if (isAclCurrent && (known ?? findKnownAcl()) === undefined && readableAcls.length < MAX_READABLE_ACLS)
-      readableAcls.push(first.acl);
-    const aclMasked = hasMaskedDigest(first.acl);
-    const acl = isAclCurrent ? (known ?? first.acl) : undefined;
-    return { stat, children, readable: true, aclMasked, acl };
-  }
-
-  return async (path: string, isRoot: boolean): Promise<NodeInspection | null> => {
-    try {
-      if (checkAcls) return await inspectWithAcl(path);
-      return { ...(await client.getChildren(path, { signal })), readable: true };
-    } catch (error) {
-      if (isKeeperError(error, 'NoNode') && !isRoot) return null;
-      if (!isNoAuthError(error)) throw error;
-    }
-    // An unreadable znode can still be deleted, because deletion needs only a permission on the parent.
-    try {
-      const { stat } = await getStatWithAclFallback(client, path, { signal });
-      return stat === null ? null : { stat, children: [], readable: false };
-    } catch (error) {
-      if (isNoAuthError(error)) return { stat: null, children: [], readable: false };
-      throw error;
-    }
-  };
-}
-
-function toNodeToDelete(path: string, stat: Stat, { readable, aclMasked = false, acl }: NodeInspection): NodeToDelete {
-  const { version, aversion, czxid, dataLength, numChildren } = stat;
-  const ephemeral = isEphemeralStat(stat);
-  return { path, version, aversion, czxid, ephemeral, dataLength, numChildren, mustRecord: readable, aclMasked, acl };
-}
-
-const toUnreadableNode = (path: string): NodeToDelete => ({
-  path,
-  version: -1,
-  czxid: null,
-  ephemeral: false,
-  dataLength: 0,
+/** The user waits for the scan, so it fails with its connection instead of retrying. */
+const toWalkSession = (bulk: ZooKeeper, signal: CancelSignal): WalkSession => ({
+  client: () => Promise.resolve(bulk),
+  read: (request) => request(bulk),
+  scheduler: bulk.scheduler,
+  capabilities: bulk.capabilities,
+  control: null,
+  signal,
+  multiRead: false,
+  requestBytesMax: Infinity,
 });
+
+/** The znodes with one ACL. getACL also succeeds without READ permission, so only a listing proves that they are readable. */
+interface AclGroup extends Pick<NodeToDelete, 'acl' | 'aclMasked'> {
+  isReadable: boolean;
+  /** The znode with which to test the permission, or null if one of the group has been listed. */
+  sample: { readonly path: string; readonly stat: Stat } | null;
+}
+
+interface ScannedNode {
+  readonly path: string;
+  stat: Stat | null | undefined;
+  readonly group: AclGroup;
+}
+
+const UNREADABLE: AclGroup = { aclMasked: false, isReadable: false, sample: null };
+
+function joinGroup(
+  groups: Map<string, AclGroup>,
+  { path, acl, aclMasked, children }: LiveWalkRecord,
+  stat: Stat,
+): AclGroup {
+  const key = JSON.stringify(acl);
+  const group = groups.get(key) ?? {
+    acl: acl ?? undefined,
+    aclMasked,
+    isReadable: true,
+    sample: { path: `/${path}`, stat },
+  };
+  if (children !== undefined) group.sample = null;
+  groups.set(key, group);
+  return group;
+}
+
+/** Tests each ACL that no listing has proved, and reads the stats that older servers give even without a permission. */
+async function completePermissions(
+  bulk: ZooKeeper,
+  nodes: readonly ScannedNode[],
+  groups: readonly AclGroup[],
+  signal: CancelSignal,
+): Promise<void> {
+  const test = async (group: AclGroup): Promise<void> => {
+    if (group.sample === null) return;
+    const { path, stat } = group.sample;
+    // A parent that was not listed may be wide.
+    const read =
+      stat.numChildren === 0 ? bulk.getChildren(path, { signal, stat }) : bulk.getData(path, { signal, stat });
+    await read.catch((error: unknown) => {
+      if (!isKeeperError(error, 'NoAuth', 'NoNode')) throw error;
+      group.isReadable = error.code !== 'NoAuth';
+    });
+  };
+  const readStat = async (node: ScannedNode) => (node.stat = await getStatIfReadable(bulk, node.path, { signal }));
+  const unknown = nodes.filter(({ stat }) => stat === undefined);
+  await Promise.all([bulk.scheduler.map(groups, signal, test), bulk.scheduler.map(unknown, signal, readStat)]);
+}
+
+/** An unreadable znode can still be deleted, because deletion needs only a permission on the parent. */
+function toNodeToDelete({ path, stat, group }: ScannedNode): NodeToDelete {
+  if (stat == null) return { path, version: -1, czxid: null, ephemeral: false, dataLength: 0 };
+  const { version, aversion, czxid, dataLength, numChildren } = stat;
+  const { acl, aclMasked = false, isReadable: mustRecord } = group.isReadable ? group : UNREADABLE;
+  const ephemeral = isEphemeralStat(stat);
+  return { path, version, aversion, czxid, ephemeral, dataLength, numChildren, mustRecord, aclMasked, acl };
+}

@@ -69,7 +69,7 @@ export async function findOldestKeptChild(
   let newest: Rank[] = [];
   let highest: Rank[] = [];
   let areAllNumbered = true;
-  for await (const rank of rankDescendants(deps, parent, (relative) => !relative.includes('/'))) {
+  for await (const rank of rankDescendants(deps, parent, false)) {
     if (rank === null) continue;
     newest.push(rank);
     areAllNumbered &&= isNumbered(rank.path);
@@ -85,7 +85,7 @@ export async function findOldestKeptChild(
 
 /** Whether all descendants of a znode are matches that the job can delete. Reading stops at the first exception. */
 export async function isWholeSubtreeMatched(deps: ChildRankingDeps, parent: RankedParent): Promise<boolean> {
-  for await (const rank of rankDescendants(deps, parent, null)) if (rank === null) return false;
+  for await (const rank of rankDescendants(deps, parent, true)) if (rank === null) return false;
   return true;
 }
 
@@ -93,7 +93,7 @@ export async function isWholeSubtreeMatched(deps: ChildRankingDeps, parent: Rank
 async function* rankDescendants(
   { run, endpoint, matcher, root }: ChildRankingDeps,
   parent: RankedParent,
-  within: ((relative: string) => boolean) | null,
+  isDeep: boolean,
 ): AsyncGenerator<Rank | null> {
   const { nodes, nodesTotal } = run.meter;
   const showsProgress = parent.numChildren >= MIN_CHILDREN_FOR_PROGRESS || !run.control.isUnthrottled;
@@ -101,11 +101,12 @@ async function* rankDescendants(
     acl: matcher.needsAcl,
     data: (path, head) => matcher.mayMatch(path, head),
     ephemerals: run.options.ephemerals,
-    within,
+    within: null,
+    descends: (relative) => isDeep || relative === '',
     kinds: null,
     since: null,
   });
-  if (showsProgress) run.begin('ranking', within === null ? null : parent.numChildren);
+  if (showsProgress) run.begin('ranking', isDeep ? null : parent.numChildren);
   try {
     for await (const batch of walker.read(null)) {
       for (const entry of batch) {

@@ -11,7 +11,7 @@ const OUTDATED_BYTES = 100;
 const PATCH_BYTES = 700;
 /** The limits of the multiRead that reads the contended znodes. */
 const MAX_CONTENDED_PATHS = 1_000;
-const MAX_CONTENDED_DATA_BYTES = 2 * 1024 * 1024;
+const MAX_CONTENDED_DATA_BYTES = 1_900_000;
 const READ_OP_OVERHEAD_BYTES = 24;
 
 export class ChangeTracker {
@@ -69,6 +69,10 @@ export class ChangeTracker {
   markContended(path: string, dataLength: number): void {
     this.#contended.delete(path);
     this.#contended.set(path, dataLength);
+  }
+
+  get contendedBytes(): number {
+    return [...this.#contended.values()].reduce((sum, bytes) => sum + bytes, 0);
   }
 
   /** Returns the most recently contended znodes that fit in one request, and forgets the others. */

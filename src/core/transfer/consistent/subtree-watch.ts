@@ -48,6 +48,7 @@ export class SubtreeWatch {
   readonly #tracker: ChangeTracker;
   readonly #startMs: number;
   #deadlineMs = 0;
+  #rootBytes: number | undefined;
   #stopWatching: (() => void) | null = null;
   /** The number of descendants that the events imply. */
   #descendants = 0;
@@ -92,6 +93,7 @@ export class SubtreeWatch {
   /** Call this for each entry of the walk. */
   observe(entry: ZnodeRecordOrSkippedEntry): void {
     if (this.problem !== null) return;
+    if (entry.path === '' && !isSkippedEntry(entry)) this.#rootBytes = entry.stat?.dataLength;
     if (isSkippedEntry(entry) && entry.left === 'unreadable') this.#giveUp('unreadable');
     // Not every such znode has an event: its ACL may have changed.
     else if (isSkippedEntry(entry) ? entry.left === 'vanished' : entry.changed) this.#markChanged(entry.path);
@@ -181,13 +183,16 @@ export class SubtreeWatch {
       (path) => this.#client.chroot.length + this.#toAbsolute(path).length,
     );
     const paths = contended.length === 0 ? [''] : contended;
+    const replyBytes = contended.length === 0 ? this.#rootBytes : this.#tracker.contendedBytes;
     const ops = paths.map((path): MultiReadOp => ({
       type: GETDATA,
       request: { path: this.#toAbsolute(path), watch: false },
     }));
     // The callback must be attached to the client's own promise. Only then does it run before the next event.
     const { results, reply, outdated } = await this.#send(() =>
-      this.#client.multiRead(ops).then((result) => ({ ...result, outdated: this.#tracker.takeOutdated() })),
+      this.#client
+        .multiRead(ops, { replyBytes })
+        .then((result) => ({ ...result, outdated: this.#tracker.takeOutdated() })),
     );
     paths.forEach((path, index) => {
       if (outdated.has(path) && this.#applyAtomicRead(path, results[index])) outdated.delete(path);
@@ -224,16 +229,14 @@ export class SubtreeWatch {
 
   async #read(path: string): Promise<boolean> {
     const absolute = this.#toAbsolute(path);
-    const [head, body] = await Promise.all([
-      this.#run.options.acl ? this.#reader.readMetadata(absolute) : null,
-      this.#reader.readData(absolute),
-    ]);
-    if (head?.absent === 'unreadable' || body.absent === 'unreadable') this.#giveUp('unreadable');
+    const head = await this.#reader.readMetadata(absolute);
+    const body = head.absent === null ? await this.#reader.readData(absolute, head.stat.dataLength) : head;
+    if (body.absent === 'unreadable') this.#giveUp('unreadable');
     if (this.problem !== null) return false;
     const hasChanged = this.#tracker.isOutdated(path);
     if (body.absent !== null) this.#tracker.setPatch(path, null);
-    else if (head === null) this.#setPatch(path, body, { acl: null, masked: false });
-    else if (head.absent === null && haveSameAcl(head.stat, body.stat)) this.#setPatch(path, body, head);
+    else if (head.absent === null && (head.acl === null || haveSameAcl(head.stat, body.stat)))
+      this.#setPatch(path, body, head);
     else if (!hasChanged) this.#markChanged(path);
     if (hasChanged && body.absent === null) this.#tracker.markContended(path, body.stat.dataLength);
     return !hasChanged && !this.#tracker.isOutdated(path);

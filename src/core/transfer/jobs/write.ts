@@ -151,7 +151,7 @@ async function assertParentExists(run: TransferJobRun, to: LiveSubtreeRef): Prom
 
 async function hasDeletableChild(run: TransferJobRun, to: LiveSubtreeRef): Promise<boolean> {
   const options = { data: false, acl: false, ephemerals: false, kinds: null, since: null };
-  const scope = { within: (path: string) => !path.includes('/'), isExcluded: run.exclusions.has };
+  const scope = { within: null, descends: (path: string) => path === '', isExcluded: run.exclusions.has };
   for await (const batch of new LiveSubtreeWalker(run.endpoint(to), to.path, { ...options, ...scope }).read(null))
     if (batch.some((entry) => entry.path !== '' && !isSkippedEntry(entry))) return true;
   return false;

@@ -1,4 +1,6 @@
+import type { CancelSignal } from '../../base/signal.ts';
 import type { Watcher } from '../../client/api.ts';
+import type { Stat } from '../../model/stat.ts';
 import type { NodeMetadataResult } from './node-reader.ts';
 import type { NodeRecordOptions } from './slot-record.ts';
 
@@ -17,12 +19,14 @@ export interface LiveWalkOptions extends NodeRecordOptions {
   readonly within: ((relative: string) => boolean) | null;
   /** Selects the znodes that are reported as excluded instead of being read. */
   readonly isExcluded?: (relative: string) => boolean;
-  /**
-   * Returns whether a znode's Stat, ACL or data is needed. If not, the walk may only list the znode, which takes far
-   * fewer requests. Its record then has no Stat and the kind `persistent`. If this function is set, the record of each
-   * znode with children has their names.
-   */
-  readonly stat?: ((path: string) => boolean) | undefined;
+  /** Returns whether a znode's children are needed. `within` can decide only after they have been listed. */
+  readonly descends?: ((relative: string, stat: Stat) => boolean) | undefined;
+  /** Whether the record of each listed znode has the names of its children. */
+  readonly names?: boolean;
+  /** The relative paths of the subtrees to walk, instead of the root. */
+  readonly subtrees?: readonly string[];
+  /** Cancels the walk without waiting for its replies. */
+  readonly signal?: CancelSignal;
   /** Whether to include the server's own subtree, such as /zookeeper, although the root is outside it. */
   readonly system?: boolean;
   /** Sets a child watch on every znode, which takes one more request for each. */

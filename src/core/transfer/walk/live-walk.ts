@@ -3,14 +3,14 @@
  * plus the raw child list of each znode that is being traversed.
  */
 
-import { isEphemeralStat } from '../../model/stat.ts';
+import { isWideParent } from '../../model/read-cost.ts';
+import { isEphemeralStat, type Stat } from '../../model/stat.ts';
 import { joinPath } from '../../model/znode-path.ts';
-import type { TransferEnsembleConnection } from '../endpoint.ts';
 import { compareInTraversalOrder, isInRelativeSubtree } from '../../model/relative-path.ts';
 import { isSystemPath } from '../path-guards.ts';
 import type { NodeSkipReason, NodeRecordSource } from '../source.ts';
-import { ChildListEstimator } from './list-estimator.ts';
 import type { LiveWalkOptions } from './live-walk-options.ts';
+import { sortChildNames } from './name-list.ts';
 import {
   getReadAheadNodes,
   isPlanDue,
@@ -22,30 +22,21 @@ import {
   type NodeMetadataResult,
   type ChildNamesResult,
   type NodeReadRequest,
+  type WalkSession,
 } from './node-reader.ts';
 import { resolveNodeKind, toNodeRecord, type LiveWalkEntry } from './slot-record.ts';
 import { findResumeChildIndex, ChildListCursor, PrefetchedZnode, PrefetchList } from './slots.ts';
 
 export type { LiveWalkOptions };
 
-/** The limits for reading data and child lists ahead. The next znode in order is read even if it exceeds them. */
+/** The limit for reading data ahead. The next znode in order is read even if it exceeds it. */
 const READ_AHEAD_DATA_BYTES = 8 * 1024 * 1024;
-const READ_AHEAD_NAMES_BYTES = 8 * 1024 * 1024;
-/** The estimated size of a child's name, used until the names are read. */
-const ESTIMATED_NAME_BYTES = 40;
 /** If the read-ahead exceeds a limit by this factor, the znodes needed last are dropped and read again later. */
 const EVICTION_FACTOR = 2;
 const BATCH_NODES = 256;
 const BATCH_BYTES = 1024 * 1024;
-/** Batches of child lists fill no window, so a walk that needs only names reads a fixed number of znodes ahead. */
-const READ_AHEAD_LISTED_NODES = 8_192;
 const MAX_RETRIES = 2;
 const FLUSH_BELOW_IN_FLIGHT = 16;
-/**
- * Child lists up to this length are batched in a multiRead. Longer lists are requested separately and kept in their
- * wire format.
- */
-const MAX_BATCHED_CHILDREN = 200;
 
 interface PendingRead extends NodeReadRequest {
   readonly slot: PrefetchedZnode;
@@ -54,14 +45,12 @@ interface PendingRead extends NodeReadRequest {
 export class LiveSubtreeWalker implements NodeRecordSource {
   readonly kinds: boolean;
   readonly acls: boolean;
-  readonly #endpoint: TransferEnsembleConnection;
+  readonly #endpoint: WalkSession;
   readonly #root: string;
   readonly #options: LiveWalkOptions;
   readonly #reader: NodeReader;
   readonly #list = new PrefetchList();
   readonly #batch: NodeReadBatcher<PendingRead>;
-  /** Null unless znodes may be listed without their Stat. */
-  readonly #estimator: ChildListEstimator | null;
   #chroot = '';
   #after: string | null = null;
   #dataBytes = 0;
@@ -78,22 +67,22 @@ export class LiveSubtreeWalker implements NodeRecordSource {
    *
    * @param root The absolute path, without the chroot.
    */
-  constructor(endpoint: TransferEnsembleConnection, root: string, options: LiveWalkOptions) {
+  constructor(endpoint: WalkSession, root: string, options: LiveWalkOptions) {
     this.#endpoint = endpoint;
     this.#root = root;
     this.#options = options;
     this.kinds = options.kinds !== null;
     this.acls = options.acl;
-    this.#reader = new NodeReader(endpoint, options.acl);
+    this.#reader = new NodeReader(endpoint, options.acl, { signal: options.signal, isWithdrawn: () => this.#finished });
     this.#batch = new NodeReadBatcher(endpoint, (pending) => this.#sendBatch(pending));
-    const mayOnlyList = options.stat !== undefined && options.watch === undefined && endpoint.multiRead;
-    this.#estimator = mayOnlyList ? new ChildListEstimator(() => endpoint.countSubtree(root)) : null;
   }
 
   async *read(after: string | null): AsyncGenerator<readonly LiveWalkEntry[]> {
     this.#after = after;
     this.#chroot = (await this.#endpoint.client()).chroot;
-    this.#list.insertAfter(this.#createSlot('', this.#root, null, 0), null);
+    const root = this.#createSlot('', this.#root, null, 0);
+    const { subtrees } = this.#options;
+    this.#list.insertAfter(subtrees ? new ChildListCursor(root, sortChildNames(subtrees), 0) : root, null);
     try {
       for (;;) {
         this.#plan();
@@ -130,7 +119,7 @@ export class LiveSubtreeWalker implements NodeRecordSource {
         continue;
       }
       const record = toNodeRecord(entry, this.#options, this.#chroot);
-      out.push(this.#options.stat && entry.cursor ? { ...record, children: entry.cursor.names } : record);
+      out.push(this.#options.names && entry.cursor ? { ...record, children: entry.cursor.names } : record);
       bytes += entry.data?.length ?? 0;
     }
     return out;
@@ -155,13 +144,10 @@ export class LiveSubtreeWalker implements NodeRecordSource {
   /** Requests the unread parts of the queued znodes in order, within the read-ahead limits. */
   #plan(): void {
     if (this.#finished || this.#failure !== null) return;
-    const maxNodes = getReadAheadNodes(
-      this.#endpoint,
-      this.#estimator?.isBounded ? READ_AHEAD_LISTED_NODES : undefined,
-    );
+    const maxNodes = getReadAheadNodes(this.#endpoint);
     let nodes = 0;
     let dataBytes = 0;
-    let nameBytes = 0;
+    let names = 0;
     for (let entry = this.#list.first; entry !== null && nodes < maxNodes; entry = entry.next) {
       if (!entry.isSlot) {
         nodes += this.#expandChildren(entry, maxNodes - nodes);
@@ -169,16 +155,17 @@ export class LiveSubtreeWalker implements NodeRecordSource {
       }
       nodes++;
       if (entry.left !== null) continue;
-      if (entry.headPart === 'none' && this.#endpoint.scheduler.hasRoom) this.#startReading(entry);
+      if (entry.headPart === 'none' && this.#endpoint.scheduler.hasRoom) this.#requestMetadata(entry);
       if (entry.head === null) continue;
-      const { dataLength, numChildren } = entry.head.stat;
+      const { stat } = entry.head;
+      const { dataLength, numChildren } = stat;
       if (entry.dataPart === 'none' && (nodes === 1 || dataBytes + dataLength <= READ_AHEAD_DATA_BYTES))
-        this.#queueDataRead(entry, dataLength);
+        this.#queueDataRead(entry, stat);
       dataBytes += dataLength;
-      const guess = numChildren * ESTIMATED_NAME_BYTES;
-      if (entry.namesPart === 'none' && (nodes === 1 || nameBytes + guess <= READ_AHEAD_NAMES_BYTES))
-        this.#requestChildren(entry, numChildren);
-      nameBytes += guess;
+      // A wide parent is not listed ahead, so its list is never dropped and read again.
+      if (entry.namesPart === 'none' && (nodes === 1 || !isWideParent(names + numChildren)))
+        this.#requestChildren(entry, stat);
+      if (entry.namesPart !== 'have' || entry.cursor !== null) names += numChildren;
     }
     // While many requests are in flight, wait for the batch to fill up instead of sending it.
     if (this.#inFlight < FLUSH_BELOW_IN_FLIGHT) this.#batch.flush();
@@ -204,7 +191,7 @@ export class LiveSubtreeWalker implements NodeRecordSource {
       if (this.#options.within?.(relative) === false) continue;
       const child = this.#createSlot(relative, joinPath(slot.path, name), cursor, index);
       this.#list.insertAfter(child, cursor.prev);
-      if (child.left === null) this.#startReading(child);
+      if (child.left === null) this.#requestMetadata(child);
       created++;
     }
     return created;
@@ -251,14 +238,6 @@ export class LiveSubtreeWalker implements NodeRecordSource {
       });
   }
 
-  #startReading(slot: PrefetchedZnode): void {
-    const children = this.#reader.canBatch ? (this.#estimator?.estimateChildren(slot.depth) ?? null) : null;
-    if (children === null || children > MAX_BATCHED_CHILDREN || this.#options.stat?.(slot.path) !== false)
-      return this.#requestMetadata(slot);
-    slot.headPart = slot.dataPart = 'have';
-    this.#requestChildren(slot, children);
-  }
-
   #requestMetadata(slot: PrefetchedZnode): void {
     slot.headPart = 'requested';
     this.#track(this.#reader.readMetadata(slot.path), (head) => this.#onMetadata(slot, head));
@@ -269,23 +248,25 @@ export class LiveSubtreeWalker implements NodeRecordSource {
     if (head.absent !== null) return this.#skip(slot, head.absent, head.message);
     slot.head = head;
     slot.headPart = 'have';
-    this.#estimator?.addSample(slot.depth, head.stat.numChildren);
     if (isEphemeralStat(head.stat) && !this.#options.ephemerals) {
       this.#skip(slot, 'ephemeral', null);
       return;
     }
-    const { data, watch } = this.#options;
+    const { data, watch, descends } = this.#options;
     if (slot.silent || !(typeof data === 'boolean' ? data : data(slot.path, head))) slot.dataPart = 'have';
     const isOnResumePath = this.#after !== null && isInRelativeSubtree(this.#after, slot.relative);
-    const needsNames = (head.stat.numChildren > 0 || watch !== undefined) && (!slot.silent || isOnResumePath);
-    if (!needsNames && slot.namesPart === 'none') slot.namesPart = 'have';
+    const hasWantedChildren = head.stat.numChildren > 0 && descends?.(slot.relative, head.stat) !== false;
+    const needsNames = (hasWantedChildren || watch !== undefined) && (!slot.silent || isOnResumePath);
+    if (needsNames || slot.namesPart !== 'none') return;
+    slot.namesPart = 'have';
+    slot.listed = head.stat.numChildren;
   }
 
-  #queueDataRead(slot: PrefetchedZnode, dataLength: number): void {
+  #queueDataRead(slot: PrefetchedZnode, stat: Stat): void {
     slot.dataPart = 'requested';
     slot.wantsData = true;
-    this.#dataBytes += dataLength;
-    this.#batch.add({ slot, path: slot.path, part: 'data', replyBytes: dataLength });
+    this.#dataBytes += stat.dataLength;
+    this.#batch.add({ slot, path: slot.path, part: 'data', stat });
   }
 
   #sendBatch(pending: readonly PendingRead[]): void {
@@ -323,32 +304,21 @@ export class LiveSubtreeWalker implements NodeRecordSource {
     this.#requestMetadata(slot);
   }
 
-  #requestChildren(slot: PrefetchedZnode, numChildren: number): void {
+  #requestChildren(slot: PrefetchedZnode, stat: Stat): void {
     slot.namesPart = 'requested';
-    const replyBytes = numChildren * ESTIMATED_NAME_BYTES;
     const { watch } = this.#options;
-    if (this.#reader.canBatch && watch === undefined && numChildren <= MAX_BATCHED_CHILDREN) {
-      this.#batch.add({ slot, path: slot.path, part: 'names', replyBytes });
-      return;
-    }
-    this.#track(this.#reader.readChildren(slot.path, replyBytes, watch), (names) => this.#onChildren(slot, names));
+    if (watch === undefined) this.#batch.add({ slot, path: slot.path, part: 'names', stat });
+    else this.#track(this.#reader.readChildren(slot.path, stat, watch), (names) => this.#onChildren(slot, names));
   }
 
   #onChildren(slot: PrefetchedZnode, result: ChildNamesResult | UnavailableNode): void {
     if (slot.dropped || slot.left !== null) return;
-    // The Stat may be readable, and may show that the znode has no children to miss.
-    if (result.absent === 'unreadable' && slot.head === null && slot.headPart === 'have') {
-      slot.namesPart = 'none';
-      return this.#requestMetadata(slot);
-    }
     if (result.absent !== null) return this.#skip(slot, result.absent, result.message);
     slot.namesPart = 'have';
-    const { names, bytes } = result;
+    const { names } = result;
     slot.listed = names.count;
-    if (slot.head === null) this.#estimator?.addSample(slot.depth, names.count);
     if (names.count === 0) return;
-    this.#estimator?.addNames(names.count);
-    slot.cursor = new ChildListCursor(slot, names, bytes, findResumeChildIndex(this.#after, slot, names));
+    slot.cursor = new ChildListCursor(slot, names, findResumeChildIndex(this.#after, slot, names));
     this.#list.insertAfter(slot.cursor, slot);
   }
 
@@ -382,7 +352,6 @@ export class LiveSubtreeWalker implements NodeRecordSource {
       const last = list.evictLast();
       if (last === null) return;
       if (last.isSlot) this.#dataBytes -= last.dataBytes;
-      else this.#estimator?.addNames(-last.names.count);
     }
   }
 }

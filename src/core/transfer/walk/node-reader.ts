@@ -7,15 +7,22 @@
  */
 
 import { getStatWithAclFallback } from '../../client/znode-existence.ts';
-import type { MultiReadOp, MultiResult, Watcher } from '../../client/api.ts';
+import type { CallOptions, MultiReadOp, MultiResult, Watcher } from '../../client/api.ts';
 import { hasMaskedDigest, type Acl } from '../../model/acl.ts';
 import { ErrorCode, getServerErrorText } from '../../model/error-code.ts';
 import { KeeperError } from '../../model/errors.ts';
+import { estimateListBytes, isWideParent } from '../../model/read-cost.ts';
 import type { Stat } from '../../model/stat.ts';
 import { OpCode } from '../../wire/op-code.ts';
 import { isConnectionFailure, type TransferEnsembleConnection } from '../endpoint.ts';
 import type { SkippedNodeMetadata } from '../source.ts';
 import { RawChildNameList, sortChildNames, type SortedChildNames } from './name-list.ts';
+
+/** What a walk needs of an endpoint. */
+export type WalkSession = Pick<
+  TransferEnsembleConnection,
+  'client' | 'read' | 'scheduler' | 'control' | 'signal' | 'capabilities' | 'multiRead' | 'requestBytesMax'
+>;
 
 /** A znode that was deleted or cannot be read. */
 export interface UnavailableNode {
@@ -40,16 +47,13 @@ export interface ZnodeDataReadResult {
 export interface ChildNamesResult {
   readonly absent: null;
   readonly names: SortedChildNames;
-  /** The memory that the names occupy. */
-  readonly bytes: number;
 }
 
 /** Requests either the data or the child names of one znode from `readMany`. */
 export interface NodeReadRequest {
   readonly path: string;
   readonly part: 'data' | 'names';
-  /** The expected size of the data or names. */
-  readonly replyBytes: number;
+  readonly stat: Stat;
 }
 
 /**
@@ -60,8 +64,6 @@ const MAX_BATCH_OPS = 64;
 const MAX_BATCH_REPLY_BYTES = 64 * 1024;
 /** The maximum size of one multiRead operation, excluding its path. */
 const OP_OVERHEAD_BYTES = 24;
-/** The memory overhead of a string, excluding its characters. */
-const NAME_OVERHEAD_BYTES = 24;
 const MIN_READ_AHEAD_NODES = 1_024;
 const MAX_READ_AHEAD_NODES = 8_192;
 /** For each millisecond of latency. This is four round trips of a server that answers 15,000 requests per second. */
@@ -73,22 +75,23 @@ const GETCHILDREN = 8;
  * A znode needs up to three round trips, for its stat, its data and its parent's list, and each should fill the window.
  * Reading ahead is not rate-limited, so a job with a limit reads only one second's znodes ahead.
  */
-export const getReadAheadNodes = (
-  { scheduler, control }: TransferEnsembleConnection,
-  wanted = Math.ceil(READ_AHEAD_NODES_PER_MS * (scheduler.latencyMs ?? 0)),
-): number =>
-  Math.max(MIN_READ_AHEAD_NODES, Math.min(wanted, MAX_READ_AHEAD_NODES, control?.nodesPerSecondMax ?? Infinity));
+export function getReadAheadNodes({ scheduler, control }: WalkSession): number {
+  const wanted = Math.ceil(READ_AHEAD_NODES_PER_MS * (scheduler.latencyMs ?? 0));
+  return Math.max(MIN_READ_AHEAD_NODES, Math.min(wanted, MAX_READ_AHEAD_NODES, control?.nodesPerSecondMax ?? Infinity));
+}
 
 /** Planning scans everything that was read ahead, so it waits for a share of the outstanding replies. */
 export const isPlanDue = (newReplies: number, inFlight: number): boolean => newReplies >= Math.floor(inFlight / 16);
 
 export class NodeReader {
-  readonly #endpoint: TransferEnsembleConnection;
+  readonly #endpoint: WalkSession;
   readonly #acls: boolean;
+  readonly #options: CallOptions;
   #multiReadFailed = false;
 
   /** @param acls Whether ACLs are read. */
-  constructor(endpoint: TransferEnsembleConnection, acls: boolean) {
+  constructor(endpoint: WalkSession, acls: boolean, options: CallOptions = {}) {
+    this.#options = options;
     this.#endpoint = endpoint;
     this.#acls = acls;
   }
@@ -97,10 +100,10 @@ export class NodeReader {
   async readMetadata(path: string): Promise<NodeMetadataResult | UnavailableNode> {
     try {
       if (this.#acls) {
-        const { stat, acl } = await this.#endpoint.read((client) => client.getACL(path));
+        const { stat, acl } = await this.#endpoint.read((client) => client.getACL(path, this.#options));
         return { absent: null, stat, acl, masked: hasMaskedDigest(acl) };
       }
-      const { stat } = await this.#endpoint.read((client) => getStatWithAclFallback(client, path));
+      const { stat } = await this.#endpoint.read((client) => getStatWithAclFallback(client, path, this.#options));
       return stat === null ? VANISHED : { absent: null, stat, acl: null, masked: false };
     } catch (error) {
       return toUnavailableNode(error);
@@ -108,12 +111,14 @@ export class NodeReader {
   }
 
   /** Reads the names of a znode's children. */
-  async readChildren(path: string, replyBytes?: number, watch?: Watcher): Promise<ChildNamesResult | UnavailableNode> {
+  async readChildren(path: string, stat?: Stat, watch?: Watcher): Promise<ChildNamesResult | UnavailableNode> {
+    // The user can cancel a huge list after seeing its size.
+    const { signal } = isWideParent(stat?.numChildren ?? Infinity) ? this.#endpoint : this.#options;
     try {
       const { names, count } = await this.#endpoint.read((client) =>
-        client.getChildrenRaw(path, { replyBytes, watch }),
+        client.getChildrenRaw(path, { ...this.#options, signal, stat, watch }),
       );
-      return { absent: null, names: new RawChildNameList(names, count), bytes: names.length + count * 4 };
+      return { absent: null, names: new RawChildNameList(names, count) };
     } catch (error) {
       return toUnavailableNode(error);
     }
@@ -122,30 +127,30 @@ export class NodeReader {
   /** Reads a znode's data together with the matching Stat. */
   async readData(path: string, replyBytes?: number): Promise<ZnodeDataReadResult | UnavailableNode> {
     try {
-      const { data, stat } = await this.#endpoint.read((client) => client.getData(path, { replyBytes }));
+      const { data, stat } = await this.#endpoint.read((client) =>
+        client.getData(path, { ...this.#options, replyBytes }),
+      );
       return { absent: null, data, stat };
     } catch (error) {
       return toUnavailableNode(error);
     }
   }
 
-  /** Whether several znodes can be read in one multiRead. */
-  get canBatch(): boolean {
-    return this.#endpoint.multiRead && !this.#multiReadFailed;
-  }
-
   /** Reads the data or child names of several znodes. The results are in request order. */
   async readMany(
     requests: readonly NodeReadRequest[],
   ): Promise<readonly (ZnodeDataReadResult | ChildNamesResult | UnavailableNode)[]> {
-    if (!this.canBatch || requests.length === 1) return this.#readEach(requests);
+    if (!this.#endpoint.multiRead || this.#multiReadFailed || requests.length === 1) return this.#readEach(requests);
     const ops = requests.map(({ path, part }): MultiReadOp => ({
       type: part === 'data' ? GETDATA : GETCHILDREN,
       request: { path, watch: false },
     }));
-    const replyBytes = requests.reduce((sum, request) => sum + request.replyBytes, 0);
+    const options = { ...this.#options, replyBytes: 0, childCount: 0 };
+    for (const { part, stat } of requests)
+      if (part === 'data') options.replyBytes += stat.dataLength;
+      else options.childCount += stat.numChildren;
     try {
-      const { results } = await this.#endpoint.read((client) => client.multiRead(ops, { replyBytes }));
+      const { results } = await this.#endpoint.read((client) => client.multiRead(ops, options));
       return requests.map(({ path }, i) => toReadResult(results[i], path));
     } catch (error) {
       // Fall back to one request per znode. Either the server does not support multiRead, or something in the network
@@ -160,8 +165,8 @@ export class NodeReader {
     requests: readonly NodeReadRequest[],
   ): Promise<(ZnodeDataReadResult | ChildNamesResult | UnavailableNode)[]> {
     return Promise.all(
-      requests.map(({ path, part, replyBytes }) =>
-        part === 'data' ? this.readData(path, replyBytes) : this.readChildren(path, replyBytes),
+      requests.map(({ path, part, stat }) =>
+        part === 'data' ? this.readData(path, stat.dataLength) : this.readChildren(path, stat),
       ),
     );
   }
@@ -172,10 +177,7 @@ function toReadResult(
   path: string,
 ): ZnodeDataReadResult | ChildNamesResult | UnavailableNode {
   if (result?.type === GETDATA) return { absent: null, data: result.data, stat: result.stat };
-  if (result?.type === GETCHILDREN) {
-    const bytes = result.children.reduce((sum, name) => sum + name.length * 2 + NAME_OVERHEAD_BYTES, 0);
-    return { absent: null, names: sortChildNames(result.children), bytes };
-  }
+  if (result?.type === GETCHILDREN) return { absent: null, names: sortChildNames(result.children) };
   const err = result?.type === OpCode.error ? result.err : ErrorCode.MarshallingError;
   return err === ErrorCode.NoNode
     ? VANISHED
@@ -200,14 +202,16 @@ export class NodeReadBatcher<T extends NodeReadRequest> {
   #requestBytes = 0;
 
   /** @param endpoint Determines the size limits of a batch. */
-  constructor(endpoint: TransferEnsembleConnection, send: (items: readonly T[]) => void) {
+  constructor(endpoint: WalkSession, send: (items: readonly T[]) => void) {
     this.#maxRequestBytes = endpoint.requestBytesMax / 2;
     this.#maxOps = endpoint.multiRead ? MAX_BATCH_OPS : 1;
     this.#send = send;
   }
 
   add(item: T): void {
-    const { path, replyBytes } = item;
+    const { path, part, stat } = item;
+    const replyBytes = part === 'data' ? stat.dataLength : estimateListBytes(stat.numChildren);
+    if (replyBytes > MAX_BATCH_REPLY_BYTES) return this.#send([item]);
     const requestBytes = path.length * 3 + OP_OVERHEAD_BYTES;
     const full =
       this.#replyBytes + replyBytes > MAX_BATCH_REPLY_BYTES ||

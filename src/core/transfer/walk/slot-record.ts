@@ -5,6 +5,7 @@ import { NO_ZXID } from '../../model/zxid.ts';
 import type { ZnodeKindAndTtl, NodeRecord } from '../record.ts';
 import type { NodeKindResolver, SkippedNodeEntry } from '../source.ts';
 import type { SortedChildNames } from './name-list.ts';
+import type { NodeMetadataResult } from './node-reader.ts';
 import type { PrefetchedZnode } from './slots.ts';
 
 export interface NodeRecordOptions {
@@ -16,7 +17,8 @@ export interface NodeRecordOptions {
   readonly since: bigint | null;
 }
 
-export type LiveWalkEntry = (NodeRecord & { readonly children?: SortedChildNames }) | SkippedNodeEntry;
+export type LiveWalkRecord = NodeRecord & { readonly children?: SortedChildNames };
+export type LiveWalkEntry = LiveWalkRecord | SkippedNodeEntry;
 
 const PERSISTENT: ZnodeKindAndTtl = { kind: 'persistent', ttlMs: null };
 
@@ -26,18 +28,7 @@ const PERSISTENT: ZnodeKindAndTtl = { kind: 'persistent', ttlMs: null };
  * and is marked as changed.
  */
 export function toNodeRecord(slot: PrefetchedZnode, options: NodeRecordOptions, chroot: string): NodeRecord {
-  if (slot.head === null)
-    return {
-      path: slot.relative,
-      kind: 'persistent',
-      ttlMs: null,
-      data: null,
-      acl: null,
-      aclMasked: false,
-      stat: null,
-      changed: false,
-    };
-  const { stat, acl, masked } = slot.head;
+  const { stat, acl, masked } = slot.head as NodeMetadataResult;
   const { kind, ttlMs } = resolveNodeKind(options, chroot, slot.path, stat);
   return {
     path: slot.relative,

@@ -17,16 +17,13 @@ export class ChildListCursor {
   readonly isSlot = false;
   readonly slot: PrefetchedZnode;
   readonly names: SortedChildNames;
-  /** The memory that the child names occupy, in bytes. */
-  readonly bytes: number;
   nextIndex: number;
   prev: PrefetchListEntry | null = null;
   next: PrefetchListEntry | null = null;
 
-  constructor(slot: PrefetchedZnode, names: SortedChildNames, bytes: number, nextIndex: number) {
+  constructor(slot: PrefetchedZnode, names: SortedChildNames, nextIndex: number) {
     this.slot = slot;
     this.names = names;
-    this.bytes = bytes;
     this.nextIndex = nextIndex;
   }
 }
@@ -42,8 +39,6 @@ export class PrefetchedZnode {
   /** The child list that contains this znode, or null for the root. `index` is the znode's position in that list. */
   readonly from: ChildListCursor | null;
   readonly index: number;
-  /** The number of levels below the root of the walk. */
-  readonly depth: number;
   /**
    * Whether an earlier run already processed this znode. A resumed walk passes through such a znode but does not emit
    * it.
@@ -77,7 +72,6 @@ export class PrefetchedZnode {
     this.path = path;
     this.from = from;
     this.index = index;
-    this.depth = from === null ? 0 : from.slot.depth + 1;
     this.silent = silent;
   }
 
@@ -141,8 +135,6 @@ export class PrefetchList {
     else {
       last.slot.namesPart = 'none';
       last.slot.cursor = null;
-      // A znode that was listed without its Stat starts again from the beginning.
-      if (last.slot.head === null && last.slot.headPart === 'have') last.slot.headPart = 'none';
     }
     this.remove(last);
     return last;

@@ -181,11 +181,11 @@ export class DestinationZnodeLookup {
     this.#queue.forEach((query, index) => {
       if (query.state === 'new') this.#begin(query, scheduler.hasRoom);
       if (query.state !== 'headed') return;
-      const { dataLength } = (query.head as NodeMetadataResult).stat;
-      if (index > 0 && this.#bytes + dataLength > READ_AHEAD_BYTES * 2) return;
+      const { stat } = query.head as NodeMetadataResult;
+      if (index > 0 && this.#bytes + stat.dataLength > READ_AHEAD_BYTES * 2) return;
       query.state = 'wanted';
-      this.#bytes += dataLength;
-      this.#batch.add({ query, path: query.path, part: 'data', replyBytes: dataLength });
+      this.#bytes += stat.dataLength;
+      this.#batch.add({ query, path: query.path, part: 'data', stat });
     });
     if (this.#inFlight < FLUSH_BELOW_IN_FLIGHT) this.#batch.flush();
     if (this.#inFlight === 0 && !scheduler.hasRoom) void scheduler.waitForRoom().then(() => this.#planSoon());

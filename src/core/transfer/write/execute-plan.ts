@@ -186,7 +186,7 @@ export function createNodeRereader(
       changed: false,
     } as const;
     if (!strategy.data || !withData) return record;
-    const data = await reader.readData(path);
+    const data = await reader.readData(path, stat.dataLength);
     if (data.absent !== null) return data.absent === 'vanished' ? null : toUnreadableEntry(data.message, head);
     return { ...record, data: data.data, stat: data.stat };
   };

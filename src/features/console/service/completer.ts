@@ -3,6 +3,7 @@
  * completion.
  */
 
+import { isWideParent } from '#core/model/read-cost.ts';
 import type { CancelSignal } from '#core/base/signal.ts';
 import type { ConsoleCompletions } from '../contract.ts';
 import type { CommandToken } from '#core/model/command-tokenizer.ts';
@@ -18,7 +19,6 @@ import { resolveConsolePath } from './paths.ts';
 import { tokenizeCommandsWithQuotingMode } from './quoting.ts';
 import type { ConsoleShellState } from './shell-state.ts';
 
-export const MAX_CHILDREN_FOR_COMPLETION = 20_000;
 const MAX_COMPLETIONS = 200;
 const LISTING_CACHE_TTL_MS = 5_000;
 const REPLY_TIMEOUT_MS = 2_000;
@@ -112,10 +112,10 @@ export class ConsoleCompleter {
   async #listChildren(path: string, signal: CancelSignal): Promise<readonly string[]> {
     const atMs = this.#state.host.clock.monotonicMs();
     if (this.#listing?.path === path && atMs - this.#listing.atMs < LISTING_CACHE_TTL_MS) return this.#listing.names;
-    const count = await this.#countChildren(path, signal);
     const { client } = await this.#state.session(signal);
-    const names =
-      count === 0 || count > MAX_CHILDREN_FOR_COMPLETION ? [] : (await client.getChildren(path, { signal })).children;
+    const { stat } = await client.exists(path, { signal });
+    const isListed = stat !== null && stat.numChildren > 0 && !isWideParent(stat.numChildren);
+    const names = isListed ? (await client.bulk.getChildren(path, { signal, stat })).children : [];
     this.#listing = { path, atMs, names };
     return names;
   }

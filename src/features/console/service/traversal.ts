@@ -3,6 +3,9 @@
  */
 
 import { onCancel } from '#core/base/signal.ts';
+import type { ZooKeeper } from '#core/client/api.ts';
+import { getStatIfReadable } from '#core/client/znode-existence.ts';
+import { isWideParent } from '#core/model/read-cost.ts';
 import { createEmptyScanCounts, type SubtreeScanCounters } from '#app/sources/contract/scan.ts';
 import { CancelledError, KeeperError } from '#core/model/errors.ts';
 import { ErrorCode } from '#core/model/error-code.ts';
@@ -75,6 +78,24 @@ function throwIfUnreadable({ unreadable, unreadablePaths }: SubtreeScanCounters)
 export const getRelativeDepth = (root: string, path: string): number =>
   splitRelativePath(toRelativePath(root, path)).length;
 
+/** The znodes of the last level are not listed, because one of them may be a wide parent. */
+const limitDepth = (levels: number) =>
+  levels === 0
+    ? { within: null }
+    : {
+        within: (relative: string) => splitRelativePath(relative).length <= levels,
+        descends: (relative: string) => splitRelativePath(relative).length < levels,
+      };
+
+/** Lists one znode. A script gets the same request as from zkCli, but a user first learns the size of a huge list. */
+export async function listOneZnode(call: CommandInvocation, path: string): ReturnType<ZooKeeper['getChildren']> {
+  const { client, signal, readOptions } = call;
+  const stat = call.output.canAsk ? await getStatIfReadable(client, path, { signal }) : null;
+  return stat && isWideParent(stat.numChildren)
+    ? client.bulk.getChildren(path, { ...readOptions, stat })
+    : client.getChildren(path, readOptions);
+}
+
 /**
  * Visits `root` and its descendants with their values or ACLs.
  *
@@ -90,7 +111,7 @@ export async function forEachZnodeWithDataOrAcl(
   const fields = {
     data: part === 'data',
     acl: part === 'acl',
-    within: (relative: string) => levels === 0 || splitRelativePath(relative).length <= levels,
+    ...limitDepth(levels),
   };
   await runConsoleScan(call, (context) =>
     scanSubtree(context, root, fields, (path, entry) =>
@@ -117,7 +138,7 @@ export function* iterateNames(names: SortedChildNames | null): Generator<string>
 
 export interface NodeWithChildNames {
   readonly path: string;
-  /** The child names, or null if they could not be listed. */
+  /** The child names, or null if they could not be listed. They are empty on the last level. */
   readonly children: SortedChildNames | null;
   /**
    * One flag for each level from below the root down to this znode. A flag is true if the znode at that level is the
@@ -141,10 +162,10 @@ export async function forEachNodeWithChildNames(
   const fields = {
     acl: false,
     data: false,
-    stat: () => false,
+    names: true,
     system: true,
     watch: call.readOptions.watch,
-    within: levels === 0 ? null : (relative: string) => splitRelativePath(relative).length <= levels,
+    ...limitDepth(levels),
   };
   /** For each ancestor of the current znode, the number of its children that are still to come. */
   const remaining: number[] = [];

@@ -134,8 +134,7 @@ function restrictToRule(scanSource: ScanSource, { path, deep }: PathAlertRule): 
     entries: (root, needs) =>
       scanSource.entries(root, {
         ...needs,
-        // Batching the child lists would make the server count all its znodes at every poll.
-        stat: undefined,
+        descends: (relative) => deep || toAbsolutePath(root, relative) === path,
         within: (relative) => counts(toAbsolutePath(root, relative)) && needs.within?.(relative) !== false,
       }),
   };

@@ -1,5 +1,6 @@
 /** Formats the output of `zooscope find` and `zooscope du`. */
 
+import { formatIncompleteLines } from '#core/model/completeness.ts';
 import { formatByteSize, formatCount } from '#core/base/units.ts';
 import type { ZnodeDataOrChildListSize, SearchHit, SpaceUsageReport } from '../contract.ts';
 import type { SubtreeScanCounters } from '#app/sources/contract/scan.ts';
@@ -46,13 +47,13 @@ export const formatSearchHit = ({ path, stat, excerpt }: SearchHit, json: boolea
 
 /** Formats the output of `du`: the total, followed by the largest subtrees. */
 export function formatSpaceReport(
-  { total, subtrees, values, lists, estimated }: SpaceUsageReport,
+  { total, subtrees, values, lists, estimated, incomplete }: SpaceUsageReport,
   { by, top }: DiskUsageCommandArguments,
   json: boolean,
 ): string {
   const rows = subtrees.toSorted((a, b) => b[by] - a[by] || (a.path < b.path ? -1 : 1)).slice(0, top);
   if (json)
-    return [{ ...total, largestValues: values.slice(0, top), largestLists: lists.slice(0, top) }, ...rows]
+    return [{ ...total, largestValues: values.slice(0, top), largestLists: lists.slice(0, top), incomplete }, ...rows]
       .map((row) => toJsonOutputLine({ ...row, estimated }))
       .join('');
   return formatTextTable(
@@ -71,7 +72,7 @@ export function formatSpaceReport(
  * the largest child list, and any other value or child list that exceeds half of jute.maxbuffer.
  */
 export function formatSpaceUsageFootnotes(
-  { subtrees, values, lists, estimated, counts }: SpaceUsageReport,
+  { subtrees, values, lists, estimated, counts, incomplete = [] }: SpaceUsageReport,
   { top }: DiskUsageCommandArguments,
   juteMaxBuffer: number,
 ): string {
@@ -93,6 +94,7 @@ export function formatSpaceUsageFootnotes(
           `estimated from a sample of ${formatNodeCount(counts.nodes)}. If a few znodes are much larger than the others, the sizes can be several times too high or too low`,
         ]
       : []),
+    ...formatIncompleteLines(incomplete),
     ...(subtrees.length > top
       ? ['smaller subtrees are included in the total but not listed. Increase --top to list more']
       : []),

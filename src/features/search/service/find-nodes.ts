@@ -1,6 +1,6 @@
 /**
  * Finds the znodes that match a filter, and reports each znode as soon as it is found. The filter is first evaluated on
- * the path, then on the stat and ACL, and last on the data. Each is read only if the znode can still match.
+ * the path, then on the stat and ACL, and last on the data. The data is read only if the znode can still match.
  */
 
 import { sliceText } from '#core/base/slice-text.ts';
@@ -56,7 +56,6 @@ export async function findMatchingNodes(
     root,
     {
       acl,
-      stat: (path) => evaluateFilter(filter, toFilterCandidate(path, undefined), filterContext) !== false,
       data: values && ((path, head) => evaluateFilter(filter, toFilterCandidate(path, head), filterContext) === null),
       within: (relative) => {
         const path = toAbsolutePath(root, relative);

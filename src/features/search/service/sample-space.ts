@@ -7,7 +7,9 @@ import { randomIntBelow, createShuffledCopy, type Random } from '#core/base/rand
 import type { SpaceUsageReport } from '../contract.ts';
 import { ErrorCode } from '#core/model/error-code.ts';
 import { KeeperError } from '#core/model/errors.ts';
-import { isEphemeralStat } from '#core/model/stat.ts';
+import { reportLimit } from '#core/model/completeness.ts';
+import { isWideParent, TYPICAL_NAME_BYTES, WIDE_PARENT_CHILDREN } from '#core/model/read-cost.ts';
+import { isEphemeralStat, type Stat } from '#core/model/stat.ts';
 import { joinPath } from '#core/model/znode-path.ts';
 import type { TransferEnsembleConnection } from '#core/transfer/endpoint.ts';
 import { isSystemPath } from '#core/transfer/path-guards.ts';
@@ -24,15 +26,11 @@ import {
 export const MAX_ZNODES_IN_SPACE_USAGE_SAMPLE = 10_000;
 const MAX_NODES_PER_LEVEL = 1_000;
 /**
- * Parents with a similar number of children form a width class. This is the maximum number of child names to list for
- * one width class on one tree level.
- */
-const MAX_NAMES_PER_WIDTH_CLASS = 20_000;
-/**
  * The maximum number of child names to list for the whole sample. Listing is costly, because the server builds each
  * child list as a single reply.
  */
-const MAX_TOTAL_NAMES = 1_000_000;
+const MAX_TOTAL_NAMES = 10 * WIDE_PARENT_CHILDREN;
+const MAX_NAMED_PARENTS = 5;
 
 /**
  * Returns the number of the group (width class) that a parent belongs to, based on its child count. The child counts in
@@ -77,6 +75,7 @@ class SpaceSampler {
     SubtreeMeasurement,
     { readonly children: SubtreeMeasurement[]; readonly weight: number }
   >();
+  readonly #stats = new Map<string, Stat>();
   #names = 0;
 
   constructor(
@@ -104,17 +103,22 @@ class SpaceSampler {
         builder.add(node);
       }
     }
-    return builder.report(
-      total,
-      this.#context.counts,
-      levels.flat().some((node) => node.children > 0 && this.#samples.get(node)?.weight !== 1),
-    );
+    const parents = levels.flat().filter(({ children }) => children > 0);
+    const isEstimated = parents.some((node) => this.#samples.get(node)?.weight !== 1);
+    const incomplete = parents
+      .sort((a, b) => b.children - a.children)
+      .slice(0, MAX_NAMED_PARENTS)
+      .flatMap(({ path, children }) => reportLimit(isWideParent(children), 'children', WIDE_PARENT_CHILDREN, path));
+    return {
+      ...builder.report(total, this.#context.counts, isEstimated),
+      ...(incomplete.length > 0 && { incomplete }),
+    };
   }
 
   /**
    * Estimates the size of a parent's subtree from its sampled children. If none of its children were sampled, the
    * estimate uses the samples of other parents at the same level with a similar child count. If those parents have no
-   * samples either, the children are assumed to be empty.
+   * samples either, the children are assumed to be empty, with names of a typical length.
    */
   #estimate(parent: SubtreeMeasurement, level: readonly SubtreeMeasurement[]): void {
     const own = this.#samples.get(parent);
@@ -125,11 +129,8 @@ class SpaceSampler {
       );
     for (const child of children) addChildMeasurement(parent, child, own?.weight ?? parent.children / children.length);
     if (own !== undefined || children.length > 0) return;
-    addChildMeasurement(
-      parent,
-      createSubtreeMeasurement(joinPath(parent.path, String(parent.children)), parent.depth + 1, 0, false),
-      parent.children,
-    );
+    parent.nodes += parent.children;
+    parent.namesBytes += parent.children * TYPICAL_NAME_BYTES;
   }
 
   async #read(path: string, depth: number): Promise<SubtreeMeasurement | null> {
@@ -138,6 +139,7 @@ class SpaceSampler {
     const head = await this.#reader.readMetadata(path);
     counts.nodes++;
     await onStep();
+    if (head.absent === null) this.#stats.set(path, head.stat);
     if (head.absent === null)
       return {
         ...createSubtreeMeasurement(path, depth, head.stat.dataLength, isEphemeralStat(head.stat)),
@@ -180,7 +182,7 @@ class SpaceSampler {
       if (
         node.children === 0 ||
         parents.length >= limit ||
-        names >= MAX_NAMES_PER_WIDTH_CLASS ||
+        isWideParent(names + node.children) ||
         this.#names + node.children > MAX_TOTAL_NAMES
       )
         continue;
@@ -194,7 +196,7 @@ class SpaceSampler {
   /** Divides the child list into `share` equal segments, and returns the path of one random child from each. */
   async #sampleChildren(parent: SubtreeMeasurement, share: number): Promise<string[]> {
     await this.#context.control.acquire(1);
-    const listing = await this.#reader.readChildren(parent.path);
+    const listing = await this.#reader.readChildren(parent.path, this.#stats.get(parent.path));
     if (listing.absent === 'unreadable') recordUnreadablePath(this.#context.counts, parent.path);
     const count = listing.absent === null ? listing.names.count : 0;
     const taken = Math.min(share, count);

@@ -125,7 +125,15 @@ export async function openTransferSourceAndTarget(
         requestBytesMax: resolveMaxRequestBytes(settings, side),
       };
       const source = await createCliSessionProvider(
-        { connect, auth, ...limits, route, settings: routeSettings, isFromCommandLine: side?.profile == null },
+        {
+          connect,
+          auth,
+          ...limits,
+          terminal,
+          route,
+          settings: routeSettings,
+          isFromCommandLine: side?.profile == null,
+        },
         logger,
       );
       sources[which] = source;

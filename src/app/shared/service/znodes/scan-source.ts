@@ -16,7 +16,7 @@ import type { LiveWalkEntry } from '#core/transfer/walk/slot-record.ts';
 const MAX_UNREADABLE_PATHS = 20;
 
 /** Selects the znode fields that a scan reads. A file source ignores this and provides all of its fields. */
-type ScanFields = Pick<LiveWalkOptions, 'acl' | 'data' | 'within' | 'stat' | 'system' | 'watch'>;
+type ScanFields = Pick<LiveWalkOptions, 'acl' | 'data' | 'within' | 'descends' | 'names' | 'system' | 'watch'>;
 
 export interface ScanSource {
   /** The connection to the live ensemble, or null for a file. */

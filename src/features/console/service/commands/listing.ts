@@ -49,7 +49,7 @@ export async function printChildSummaries(
 }
 
 async function summary(call: CommandInvocation): Promise<void> {
-  const { children } = await call.client.getChildren(call.path(), call.readOptions);
+  const { children } = await call.client.bulk.getChildren(call.path(), call.readOptions);
   await printChildSummaries(call, call.path(), children.toSorted().slice(0, call.args.integer(0, 'top') || Infinity));
 }
 

@@ -18,7 +18,7 @@ import {
 } from '../formats.ts';
 import type { ConsoleCommandGroup, CommandInvocation } from '../invocation.ts';
 import { decodeStoredValue, formatValueForDisplay } from '../stored-values.ts';
-import { forEachNodeWithChildNames, iterateNames } from '../traversal.ts';
+import { forEachNodeWithChildNames, iterateNames, listOneZnode } from '../traversal.ts';
 import { printChildSummaries } from './listing.ts';
 import { BASIC_COMMAND_USAGES } from './basic-usages.ts';
 
@@ -33,7 +33,7 @@ async function ls(call: CommandInvocation): Promise<void> {
       for (const name of iterateNames(node.children)) print(joinPath(node.path, name));
     });
   }
-  const listed = await call.client.getChildren(path, call.readOptions);
+  const listed = await listOneZnode(call, path);
   const children = listed.children.toSorted();
   if (args.isEnabled('-l')) return printChildSummaries(call, path, children);
   const parts = children.map((name) => toZnodeLinkSegment(joinPath(path, name), name));

@@ -21,6 +21,7 @@ import SkippedNodeNotes from '../SkippedNodeNotes.vue';
 import { formatScanProgress } from '../scan-progress-text.ts';
 import ScanControls from '../ScanControls.vue';
 import FindingRow from '#app/shared/view/components/patterns/FindingRow.vue';
+import IncompleteNote from '#app/shared/view/components/patterns/IncompleteNote.vue';
 import ViewPage from '#app/shared/view/components/patterns/ViewPage.vue';
 import {
   getChildSubtreesBySize,
@@ -113,7 +114,8 @@ watch(
   async ([path]) => {
     if (report.value !== null || walk.isActive || !access.value.connected) return;
     nodeCount.value = await walk.countNodes(path).catch(() => null);
-    if (path === space.path && !access.value.production) measure(isLarge.value);
+    // A scan that failed may have cost a server, so a reconnect does not repeat it.
+    if (path === space.path && !access.value.production && walk.state.phase !== 'failed') measure(isLarge.value);
   },
   { immediate: true },
 );
@@ -156,6 +158,7 @@ watch(
         :title="t('search.space.failed')"
       />
       <template v-if="report && rootSubtree">
+        <IncompleteNote :reasons="report.incomplete ?? []" />
         <SpaceUsageTreemap
           v-if="rootSubtree[metric] > 0 && largestSubtrees.length > 0"
           v-model:selected="selected"
