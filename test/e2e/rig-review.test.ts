@@ -14,7 +14,7 @@ import { describeWithPrerequisites } from '../support/requirements.ts';
 import { getDifferenceRow, getJobTab, getReview, toggleReviewOption, toggleReviewRow } from './support/activity.ts';
 import { startWebApp, type WebAppProcess } from './support/app.ts';
 import { captureScreenshotOnFailure, captureScreenshotVariants, openAppPage, type AppPage } from './support/browser.ts';
-import { clickTreeRowMenuItem, navigateToNode } from './support/workbench.ts';
+import { clickTreeRowMenuItem, getToast, navigateToNode } from './support/workbench.ts';
 
 const APP = `${toDigestId(RIG_USERS.app)}:cdrwa`;
 const OPERATOR = toDigestId(RIG_USERS.operator);
@@ -102,6 +102,33 @@ describeWithPrerequisites(['chromium', 'java', 'zookeeper'], 'reviews on the pro
     } finally {
       removeTemporaryDirectory(home);
     }
+  });
+
+  test('dry runs and the review state the heap that large values need, for the selected rows', async () => {
+    const { page } = opened;
+    const review = getReview(page);
+    const paths = Array.from({ length: 8 }, (_, index) => `/models/m${index}`);
+    const warning = 'These writes can add about 17 MB to the heap of a server';
+    await create({ '/models': OPEN_ACL_TEXT });
+    for (const path of paths) await superuser.create(path, Buffer.alloc(550_000, 'model\n'));
+    const run = (...args: string[]) => runCliCommand({ home: app.home }, ...args);
+    const [copy, cp] = await Promise.all([
+      run('copy', rig.address, '/models', rig.address, '/copy', '--dry-run', '--json'),
+      run('sh', rig.address, '--dry-run', '-c', 'cp -r /models /copy'),
+    ]);
+    for (const result of [copy, cp]) expect(result).toMatchObject({ code: 0, err: expect.stringContaining(warning) });
+    expect(copy.out).toMatch(/"serverHeapBytes":16\d{6}\b/);
+
+    await navigateToNode(page, '/models');
+    await clickTreeRowMenuItem(page, '/models', 'Take snapshot');
+    await getToast(page, '/models').waitFor();
+    for (const path of paths) await superuser.delete(path, -1);
+    await clickTreeRowMenuItem(page, '/models', 'Restore snapshot…');
+    await review.getByText(warning).waitFor();
+    await captureScreenshotVariants(app, page, 'rig-review-heap');
+    await toggleReviewRow(page, 'm0');
+    await review.getByText('to the heap of a server').waitFor({ state: 'detached' });
+    await review.getByRole('button', { name: 'Cancel' }).click();
   });
 
   test('a review separates the unknown from the identical, and writes what it shows', async () => {

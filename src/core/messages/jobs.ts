@@ -30,6 +30,8 @@ export const jobMessages = defineMessages('job', {
     'cannot keep the sequence counters, because ClickHouse Keeper does not report them. To migrate from ZooKeeper, use clickhouse-keeper-converter',
   countersNotKept:
     'the source was not deleted, because {n} sequence {n|counter|counters} could not be advanced in the target. Fix the listed failures and resume the job',
+  serverHeap:
+    'These writes can add about {size} to the heap of a server, including its copy of the last 500 transactions. Check that every server has that much free.',
   invalidFilter: 'invalid filter at character {position}: {problem}',
   emptyFilter: 'the filter is empty, so it would match every znode. Add a condition',
   filterByAddress: 'cannot delete znodes by their owner’s IP address. Use a session ID instead',

@@ -318,6 +318,8 @@ export interface JobResult {
   readonly warnings?: readonly JobWarning[];
   /** The estimated size of the job's record in the undo history. Only a dry run has it. */
   readonly undoBytes?: number;
+  /** The estimated heap that the writes need on a server. Only a dry run has it. */
+  readonly serverHeapBytes?: number;
   /** The number of znodes below the target's root before the job. It is set if the job removed extra znodes. */
   readonly targetNodes?: number | undefined;
   /** The absolute paths of the target's ancestors that the job created. */

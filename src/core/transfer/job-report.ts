@@ -5,6 +5,7 @@
 
 import { JOB_WARNING_KINDS, type JobWarning, type JobWarningKind } from '../model/job-warnings.ts';
 import { JOB_NODE_ACTIONS, type TransferZnodeAction, type JobCounts, type JobNodeResult } from './api.ts';
+import { WriteHeapEstimate } from './write-heap.ts';
 
 const BATCH_SIZE = 200;
 const MAX_WARNING_PATHS = 3;
@@ -33,6 +34,7 @@ export class JobResultCollector {
   changed = 0;
   /** In a dry run, the estimated size of the record that the real job would add to the undo history. */
   undoBytes = 0;
+  readonly serverHeap = new WriteHeapEstimate();
 
   constructor(onItems: (items: readonly JobNodeResult[]) => void) {
     this.#onItems = onItems;

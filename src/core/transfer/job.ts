@@ -76,7 +76,7 @@ class EngineJob extends ControllableJob {
       localFiles: this.#spec.kind === 'export' ? this.#spec.to.getLocalChanges?.() : undefined,
       cautions: run.cautions.finish(),
       warnings: run.report.warnings,
-      ...(run.options.dryRun && { undoBytes: run.report.undoBytes }),
+      ...(run.options.dryRun && { undoBytes: run.report.undoBytes, serverHeapBytes: run.report.serverHeap.peakBytes }),
       ...(run.targetNodes !== undefined && { targetNodes: run.targetNodes }),
       ...(run.createdParents.length > 0 && { createdParents: run.createdParents }),
       counters: run.counters.summary,

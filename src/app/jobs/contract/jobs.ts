@@ -257,10 +257,7 @@ export const TransferJob = v.object({
   latencyMs: v.nullable(v.number()),
   sessionsLost: CountSchema,
   at: v.nullable(v.string()),
-  /**
-   * The number of znodes that changed during the scan. If it is not zero, the export or copy is not a consistent
-   * snapshot.
-   */
+  /** The number of znodes that changed during the scan. Unless it is zero, the result is not a consistent snapshot. */
   changed: CountSchema,
   zxidBefore: v.nullable(Int64Schema),
   zxidAfter: v.nullable(Int64Schema),
@@ -286,6 +283,8 @@ export const TransferJob = v.object({
   warnings: v.optional(v.array(TransferWarningSchema)),
   /** The estimated size of the job's record in the undo history. Only a dry run has it. */
   undoBytes: v.optional(CountSchema),
+  /** The estimated heap that the writes need on a server. Only a dry run has it. */
+  serverHeapBytes: v.optional(CountSchema),
   /** The number of znodes below the target's root before the job. It is set if the job removes extra znodes. */
   targetNodes: v.optional(CountSchema),
   counters: v.optional(CounterSummarySchema),

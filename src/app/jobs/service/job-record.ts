@@ -95,6 +95,7 @@ export function withJobResult(record: TransferJob, end: JobResult, atMs: number)
     ...(end.warnings !== undefined && { warnings: [...end.warnings] }),
     ...(end.targetNodes !== undefined && { targetNodes: end.targetNodes }),
     ...(end.undoBytes !== undefined && { undoBytes: end.undoBytes }),
+    ...(end.serverHeapBytes !== undefined && { serverHeapBytes: end.serverHeapBytes }),
     ...(end.localFiles !== undefined && { localFiles: limitFileLists(end.localFiles, MAX_LISTED_FILES) }),
     counters: end.counters,
     filterPreview: end.filterPreview,

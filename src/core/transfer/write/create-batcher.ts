@@ -18,7 +18,8 @@ import {
 } from './perform-write.ts';
 
 export const MAX_CREATES_PER_MULTI = 32;
-const MAX_BATCH_BYTES = 16 * 1024;
+/** A leader keeps two extra copies of each of its last 500 multis, so batching can add 1,000 times this to its heap. */
+const MAX_BATCH_BYTES = 8 * 1024;
 
 interface BatchedCreate {
   readonly path: string;

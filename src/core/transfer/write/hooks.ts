@@ -30,6 +30,7 @@ export function createWritePipelineHooks(deps: WritePipelineHookDeps): WritePipe
       if (report.action === 'create' && ++creates > MAX_UNDOABLE_CREATES_PER_JOB) {
         run.report.warn('undoLimit', toAbsolutePath(root, step.relative));
       } else run.report.undoBytes += estimateRecordedBytes(report);
+      run.report.serverHeap.add(report);
       reportZnode(run, root, step, report);
     },
     onFinalOutcome(step, outcome, maybeApplied) {

@@ -1,12 +1,13 @@
 /** Formats the warnings that transfer commands print on standard error. */
 
-import { fillTemplate } from '#core/base/keyed-message.ts';
+import { fillTemplate, toEnglish } from '#core/base/keyed-message.ts';
 import { describeFilterPreview } from '#core/filter/describe-preview.ts';
 import { toSingleLine } from '#core/model/display-escape.ts';
 import { formatWarningPaths, type JobWarning, type JobWarningKind } from '#core/model/job-warnings.ts';
 import { isMostOfTarget } from '#core/model/mass-deletion.ts';
 import { getJobWarningMessageParams, ENGLISH_JOB_WARNING_MESSAGES } from '#core/model/warning-message.ts';
 import type { JobResult } from '#core/transfer/api.ts';
+import { describeWriteHeap } from '#core/transfer/write-heap.ts';
 import { formatNodeCount } from '#app/shared/cli/text-format.ts';
 import { getArchiveFile } from './archive.ts';
 import { formatDeletionShare } from './confirm-mass-deletion.ts';
@@ -76,6 +77,8 @@ export function listCautions({ task, settings }: TransferCommand, result: JobRes
     const others = key === 'moreSecrets' ? ' and other znodes' : '';
     return hasArchive ? `the archive is not encrypted, and may contain secrets in ${paths}${others}` : [];
   });
+  const heap = describeWriteHeap(result.serverHeapBytes);
+  if (heap !== null) cautions.push(`warning: ${toEnglish(heap)}`);
   return [...(lacksArchive ? listRestoreWarnings(result) : []), ...cautions];
 }
 

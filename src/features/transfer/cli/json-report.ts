@@ -51,6 +51,7 @@ export function createJsonTransferReport(write: (text: string) => void, nowMs: (
         ...(filterPreview !== undefined && { filterPreview }),
         ...(deleted?.paths.length && { deleted: { count: progress.counts.remove, paths: deleted.paths } }),
         ...(end.targetNodes !== undefined && { targetNodes: end.targetNodes }),
+        ...(Boolean(end.serverHeapBytes) && { serverHeapBytes: end.serverHeapBytes }),
         ...(end.createdParents !== undefined && { createdParents: end.createdParents }),
         ...(archive !== null && { archive }),
       });

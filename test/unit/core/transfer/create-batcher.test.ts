@@ -50,6 +50,17 @@ test('after the first creates, leaves are batched and arrive with their data and
   );
 });
 
+test('a multi carries at most 8 KiB, because the server keeps its last 500 in memory', async () => {
+  const { from, to, copy } = setUp();
+  for (let n = 0; n < 120; n++) from.put(`/a/large-${n}`, 'x'.repeat(2_000));
+  const multi = vi.spyOn(FakeZooKeeperClientForTransfers.prototype, 'multi');
+  onTestFinished(() => multi.mockRestore());
+  await copy();
+  const counts = multi.mock.calls.map(([operations]) => operations.filter(({ path }) => path.includes('large')).length);
+  expect(Math.max(...counts)).toBe(3);
+  expect(to.dump('/a')).toEqual(from.dump('/a'));
+});
+
 test('a znode that another client creates meanwhile is kept, and the rest of its batch is created within the concurrency limit', async () => {
   const { from, to, copy } = setUp();
   let contestedPath = '';

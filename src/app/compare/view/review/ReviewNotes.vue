@@ -3,6 +3,7 @@
 import { computed } from 'vue';
 import { isUncomparedKind, JOB_WARNING_KINDS, type JobWarning } from '#core/model/job-warnings.ts';
 import { toAbsolutePath } from '#core/model/relative-path.ts';
+import { describeWriteHeap, WriteHeapEstimate } from '#core/transfer/write-heap.ts';
 import HistorySpaceWarning from '#app/history/view/HistorySpaceWarning.vue';
 import JobCounterNotes from '#app/jobs/view/JobCounterNotes.vue';
 import JobWarnings from '#app/jobs/view/JobWarnings.vue';
@@ -20,7 +21,7 @@ const MAX_WARNING_PATHS = 3;
 
 const { preview, selectedRows } = defineProps<{ preview: FinishedPreview; selectedRows: readonly ReviewRow[] }>();
 const emit = defineEmits<{ change: [work: ReviewableJobSpec]; refresh: [] }>();
-const { t, count } = useText();
+const { t, count, translateBackend } = useText();
 
 const reasonKey = computed(() => preview.job.failure?.reason?.key);
 const warnings = computed((): readonly JobWarning[] => {
@@ -32,6 +33,9 @@ const warnings = computed((): readonly JobWarning[] => {
     return rows.length === 0 ? [] : { kind, count: rows.length, paths };
   });
 });
+const heapWarning = computed(() =>
+  describeWriteHeap(preview.isCut ? preview.job.serverHeapBytes : new WriteHeapEstimate(selectedRows).peakBytes),
+);
 const isLockedOut = computed(() => preview.work.acl && warnings.value.some(({ kind }) => kind === 'lockout'));
 const hidesModes = computed(() => preview.rows.some(({ review }) => review?.isModeUnknown));
 /** Counters that are only higher than the source's are normal after any write, and need no attention. */
@@ -72,6 +76,7 @@ function acceptEditedFile(): void {
     :severity="preview.work.kind === 'move' ? 'warning' : 'info'"
     :text="t('jobReview.modeUnknown')"
   />
+  <NoticeBar v-if="heapWarning" severity="warning" :text="translateBackend(heapWarning)" />
   <HistorySpaceWarning :bytes="preview.job.undoBytes ?? 0" />
   <JobCounterNotes v-if="showsCounters" :job="preview.job" />
 </template>

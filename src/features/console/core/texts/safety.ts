@@ -83,6 +83,7 @@ export const CONSOLE_SAFETY_TEXTS_EN = {
     'Warning: undo cannot restore {nodes} {nodes|znode|znodes}, starting with {path}, because this session cannot read the full ACL.',
   deleteUnconfirmed: "The server's reply was lost, so {path} may or may not have been deleted.",
   moveLosesMode: 'Container and TTL znodes become persistent, because the server does not reveal their create mode.',
+  jobWarning: 'Warning: {problem}',
   deleteEphemerals: 'Warning: undo cannot restore {ephemerals} {ephemerals|ephemeral znode|ephemeral znodes}.',
   createsNotRecorded:
     'Only the first {count} create commands of a script are recorded for undo. Later create commands cannot be undone after the script ends.',

@@ -19,6 +19,7 @@ import type {
   JobSpec,
   ReviewSelection,
 } from '#core/transfer/api.ts';
+import { describeWriteHeap } from '#core/transfer/write-heap.ts';
 import { toAbsolutePath } from '#core/model/relative-path.ts';
 import { ConsoleError, createCommandError } from '../console-error.ts';
 import { toZnodeLinkSegment } from '../formats.ts';
@@ -94,6 +95,7 @@ export async function runConsoleJob(
     warnings = [],
     counters,
     undoBytes = 0,
+    serverHeapBytes,
     progress: { counts },
   } = await running;
   return {
@@ -104,6 +106,8 @@ export async function runConsoleJob(
       for (const { key, paths } of cautions.map(getJobWarningMessageParams)) call.note(`caution.${key}`, { paths });
       const [behind] = counters?.behind.examples ?? [];
       if (behind !== undefined) call.note('caution.sequence', { paths: escapeForDisplay(behind.path) });
+      const problem = describeWriteHeap(serverHeapBytes);
+      if (problem !== null) call.note('jobWarning', { problem });
     },
     check() {
       throwIfCancelled(call.signal);

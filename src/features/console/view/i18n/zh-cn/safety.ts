@@ -65,6 +65,7 @@ export const safetyTranslations: TemplateTranslations<'consoleOutput', typeof CO
     deleteNotUndoable: '警告：当前会话无法读取 {nodes} 个节点（例如 {path}）的完整 ACL，撤销时无法恢复这些节点。',
     deleteUnconfirmed: '未收到服务器响应，无法确定 {path} 是否已删除。',
     moveLosesMode: '服务器不提供节点类型，因此容器节点和 TTL 节点会变为持久节点。',
+    jobWarning: '警告：{problem}',
     deleteEphemerals: '警告：撤销时无法恢复 {ephemerals} 个临时节点。',
     createsNotRecorded: '脚本中只有前 {count} 次创建操作会被记录，其余创建操作在脚本结束后无法撤销。',
   },

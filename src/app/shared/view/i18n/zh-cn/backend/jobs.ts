@@ -27,6 +27,8 @@ export const job: BackendTranslations<typeof jobMessages> = {
     countersHidden:
       'ClickHouse Keeper 不提供顺序计数器的值，因此无法保留计数器。如需从 ZooKeeper 迁移，请使用 clickhouse-keeper-converter',
     countersNotKept: '目标中有 {n} 个顺序计数器未能推进，因此没有删除源节点。请解决列出的问题后继续任务',
+    serverHeap:
+      '这些写入可能使一台服务器的堆内存增加约 {size}，其中包括它保留的最近 500 个事务。请确认每台服务器都有足够的空闲堆内存。',
     invalidFilter: '筛选条件的第 {position} 个字符处有误：{problem}',
     emptyFilter: '筛选条件为空，会匹配所有节点。请添加条件',
     filterByAddress: '不能按所属客户端的 IP 地址删除节点，请改用会话 ID',
