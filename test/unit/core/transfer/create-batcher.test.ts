@@ -56,7 +56,9 @@ test('a multi carries at most 8 KiB, because the server keeps its last 500 in me
   const multi = vi.spyOn(FakeZooKeeperClientForTransfers.prototype, 'multi');
   onTestFinished(() => multi.mockRestore());
   await copy();
-  const counts = multi.mock.calls.map(([operations]) => operations.filter(({ path }) => path.includes('large')).length);
+  const counts = multi.mock.calls.map(
+    ([operations]) => operations.filter(({ request }) => request.path.includes('large')).length,
+  );
   expect(Math.max(...counts)).toBe(3);
   expect(to.dump('/a')).toEqual(from.dump('/a'));
 });
