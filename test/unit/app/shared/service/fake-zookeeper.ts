@@ -160,6 +160,10 @@ export class FakeZooKeeper implements ZooKeeper {
   readonly watchEvents = new Emitter<WatchedEvent>();
   readonly scheduler = new FakeScheduler();
   readonly bulk: ZooKeeper = this;
+  /** The fake's requests are neither counted nor withheld by its read policy. */
+  readonly forPurpose = (): ZooKeeper => this;
+  readonly readPolicy: ZooKeeper['readPolicy'];
+  readonly largeReadLoss = null;
   servers: ZooKeeper['servers'];
   readonly chroot;
   readonly sessionPassword = new Uint8Array(16);
@@ -184,6 +188,7 @@ export class FakeZooKeeper implements ZooKeeper {
   constructor(ensemble: FakeEnsemble, options: ClientOptions) {
     this.ensemble = ensemble;
     this.options = options;
+    this.readPolicy = (options.scheduler ?? this.scheduler).readPolicy;
     const { servers, chroot } = parseConnectString(options.connectString);
     // The real client shuffles the server list. The fake reverses it, so that callers cannot rely on the order.
     this.servers = [...servers].reverse();
@@ -390,10 +395,10 @@ export class FakeZooKeeper implements ZooKeeper {
     });
   };
   multiRead: ZooKeeper['multiRead'] = (ops, options = {}) => {
-    if (ops.some(({ type }) => type !== 4)) return this.#unsupported();
     return this.#request('multiRead', null, options, () => ({
-      results: ops.map(({ request: { path } }) => {
+      results: ops.map(({ type, request: { path } }) => {
         try {
+          if (type === 8) return { type, children: this.#list(path, undefined).children };
           this.#requirePermission(path, Perms.READ);
           const { data, stat } = this.ensemble.node(path);
           return { type: 4 as const, data, stat };
