@@ -7,7 +7,7 @@ import { getErrorText, joinMessages, type KeyedMessage, type MessageText } from 
 import { formatByteSize, formatCount, formatDuration } from '../base/units.ts';
 import { incompleteMessages as messages } from '../messages/incomplete.ts';
 import { escapeControlCharacters } from './display-escape.ts';
-import { CancelledError, isKeeperError } from './errors.ts';
+import { CancelledError, isKeeperError, UsageError } from './errors.ts';
 
 /** What a limit counts. `children` applies to each znode, and `results` to a list that was read whole but is cut. */
 export const LIMIT_UNITS = ['requests', 'znodes', 'children', 'levels', 'folders', 'results', 'bytes'] as const;
@@ -27,6 +27,8 @@ export type IncompleteReason =
   /** The transaction logs that were searched have gaps, or a corrupt entry at their end. */
   | { readonly kind: 'logGaps'; readonly count: number }
   | { readonly kind: 'cancelled' }
+  /** The read policy did not send an automatic read. */
+  | { readonly kind: 'withheld'; readonly cause: MessageText; readonly path?: string | undefined }
   | { readonly kind: 'failed'; readonly cause: MessageText };
 
 /** The reasons why a result is incomplete. The list is empty if the result is complete. */
@@ -44,6 +46,8 @@ export const reportDenied = ([path, ...others]: readonly string[], count = other
 
 /** Returns the reason for an error that ended a read early. */
 export function toIncompleteReason(error: unknown): IncompleteReason {
+  if (error instanceof UsageError && error.code === 'ReadWithheld')
+    return { kind: 'withheld', cause: getErrorText(error) };
   if (error instanceof CancelledError) return { kind: 'cancelled' };
   if (isKeeperError(error, 'NoAuth') && error.path !== null) return { kind: 'denied', count: 1, path: error.path };
   return { kind: 'failed', cause: getErrorText(error) };
@@ -78,6 +82,10 @@ function describeReason(reason: IncompleteReason): KeyedMessage {
       return messages.logGaps({ count: formatCount(reason.count) });
     case 'cancelled':
       return messages.cancelled();
+    case 'withheld':
+      return reason.path === undefined
+        ? joinMessages('list', [reason.cause])
+        : messages.at({ reason: reason.cause, path: reason.path });
     case 'failed':
       return messages.failed({ cause: reason.cause });
   }

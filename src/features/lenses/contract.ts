@@ -134,6 +134,8 @@ const LensReport = v.object({
   answers: v.array(LensQuestionAndAnswer),
   tables: v.array(LensTable),
   requests: CountSchema,
+  /** The requests that count against the limit. A value and the stat that gives its size count as one. */
+  reads: CountSchema,
   /** The number of znodes that were not read because of a limit. The real number may be higher. */
   unread: CountSchema,
   /** Whether the lens could read everything that it needed. */
@@ -146,11 +148,33 @@ const LensReport = v.object({
 });
 export type LensReport = v.InferOutput<typeof LensReport>;
 
+/** Why a report is not read without the user's consent, and what it would cost. */
+const WithheldReport = v.object({
+  /** Zero if unknown. */
+  bytes: CountSchema,
+  isLowerBound: v.boolean(),
+  /** Set while reports are paused, because this server was lost during large reads. */
+  lostServer: v.nullable(v.string()),
+  /** When to ask again, or null if the report is too large. */
+  retryAfterMs: v.nullable(v.number()),
+});
+export type WithheldReport = v.InferOutput<typeof WithheldReport>;
+
+const LensReadOutcome = v.object({
+  /** Null if the product is not found. For a withheld report, it is absent or covers only the first levels. */
+  report: v.optional(v.nullable(LensReport)),
+  /** After a read with consent, it is set if another read would need consent again. */
+  withheld: v.nullable(WithheldReport),
+});
+export type LensReadOutcome = v.InferOutput<typeof LensReadOutcome>;
+
 const ZnodeExplanation = v.object({
   product: DetectedProduct,
   text: LocalizedText,
   fields: FieldListSchema,
   secret: v.boolean(),
+  /** Why the value was not read for `fields`. */
+  incomplete: v.optional(IncompleteSchema),
 });
 export type ZnodeExplanation = v.InferOutput<typeof ZnodeExplanation>;
 
@@ -183,9 +207,9 @@ export const lensesCommands = {
     ProductDetectionResult,
   ),
   /**
-   * Reads the znodes of one product, such as Kafka, and returns its report. Returns null if the product is not found at
-   * `root`. If `all` is true, the limit on the number of requests is higher. The call emits `lenses.progress` events
-   * and can be cancelled. `sessionsMaxAgeMs` is how old the servers' lists of their clients may be.
+   * Reads the znodes of one product, such as Kafka, and returns its report. `all` is the user's consent to one read
+   * with higher limits, outside the budget for automatic reads. The call emits `lenses.progress` events and can be
+   * cancelled. `sessionsMaxAgeMs` is how old the servers' lists of their clients may be.
    *
    * @throws KeeperError NoAuth if the session may not read the znodes that identify the product.
    */
@@ -196,10 +220,12 @@ export const lensesCommands = {
       lens: v.string(),
       root: NodePathSchema,
       all: v.boolean(),
+      /** Whether no click has caused this read, so that it keeps to its share of the budget. */
+      isPaced: v.optional(v.boolean()),
       sessionsMaxAgeMs: v.optional(v.number()),
       subscription: SubscriptionParam,
     }),
-    v.nullable(LensReport),
+    LensReadOutcome,
   ),
   /** Returns the patterns of the znodes that hold secrets, by lens ID and relative to a product's root. */
   'lenses.listSecretPatterns': defineCommand('read', v.object({}), v.record(v.string(), v.array(v.string()))),
@@ -230,6 +256,8 @@ export const lensesEvents = {
     lens: v.string(),
     root: NodePathSchema,
     requests: CountSchema,
+    /** The size of the values and names that have arrived. */
+    bytes: CountSchema,
     /** The product with its current summary, which is known long before the report of a large one. */
     product: v.nullable(DetectedProduct),
   }),

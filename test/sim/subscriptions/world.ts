@@ -36,6 +36,7 @@ export const toText = (data: Uint8Array | null | undefined): string => new TextD
 
 /** The network between the app and the server. */
 class AppNetwork {
+  receivedBytes = 0;
   #held: (() => void)[] | null = null;
   #isDown = false;
   readonly #cuts = new Set<() => void>();
@@ -49,7 +50,10 @@ class AppNetwork {
             this.#deliver(() => events.onOpen());
           },
           onClose: (reason) => this.#deliver(() => events.onClose(reason)),
-          onData: (bytes) => this.#deliver(() => events.onData(bytes)),
+          onData: (bytes) => {
+            this.receivedBytes += bytes.length;
+            this.#deliver(() => events.onData(bytes));
+          },
         });
         const close = (): void => {
           this.#cuts.delete(cut);

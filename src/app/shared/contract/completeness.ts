@@ -22,6 +22,11 @@ export const IncompleteSchema: v.GenericSchema<IncompleteReasons> = v.array(
     v.object({ kind: v.literal('unreachable'), servers: Names }),
     v.object({ kind: v.literal('logGaps'), count: CountSchema }),
     v.object({ kind: v.literal('cancelled') }),
+    v.object({
+      kind: v.literal('withheld'),
+      cause: v.union([v.string(), KeyedMessageSchema]),
+      path: v.optional(v.string()),
+    }),
     v.object({ kind: v.literal('failed'), cause: v.union([v.string(), KeyedMessageSchema]) }),
   ]),
 );

@@ -5,6 +5,7 @@
 
 import type { CancelSignal } from '#core/base/signal.ts';
 import type { ConfigEntry, ConfigEntriesReport } from '../contract.ts';
+import { getConfigReadLimits, type ConfigReadLimits } from '../core/limits.ts';
 import { reportDenied, reportLimit } from '#core/model/completeness.ts';
 import { ErrorCode } from '#core/model/error-code.ts';
 import { KeeperError } from '#core/model/errors.ts';
@@ -16,10 +17,6 @@ import { asArrayBufferBytesOrNull } from '#app/shared/service/util/plain-bytes.t
 
 /** The maximum size of a value that is read. For a larger value, only the size is reported. */
 export const MAX_SETTING_VALUE_BYTES = 64 * 1024;
-/** The maximum total size of all values that are read. After this limit, only the sizes of values are reported. */
-const MAX_TOTAL_BYTES = 16_000_000;
-/** The children of a wider znode are not listed, because the reply would have several megabytes. */
-const MAX_LISTED_CHILDREN = 100_000;
 const compareNaturally = new Intl.Collator('en', { numeric: true }).compare;
 
 type SettingsScanResult = Pick<ConfigEntriesReport, 'settings' | 'nodes' | 'requests' | 'incomplete'>;
@@ -38,16 +35,25 @@ export async function readConfigEntries(
   systemPath: string,
   signal: CancelSignal,
 ): Promise<SettingsScanResult> {
-  const collector = new SettingsCollector(nodes, systemPath);
+  const limits = getConfigReadLimits(maxNodes);
+  const options = { scheduler: nodes.scheduler, signal };
+  const collector = new SettingsCollector(nodes, systemPath, limits);
   let isCut = false;
   let visitedCount = 0;
   for (let level: string[] = [root]; level.length > 0;) {
     const batch = level.slice(0, maxNodes - visitedCount);
     isCut ||= batch.length < level.length;
     visitedCount += batch.length;
-    const children = await mapReads(batch, { scheduler: nodes.scheduler, signal }, (path) =>
-      collector.visit(path, maxNodes - visitedCount),
-    );
+    const stats = await mapReads(batch, options, async (path) => ({ path, stat: await collector.readStat(path) }));
+    let room = maxNodes - visitedCount;
+    const children = await mapReads(stats, options, async ({ path, stat }) => {
+      if (stat === null) return [];
+      // The children of earlier parents may already fill the table. This list is then not needed.
+      const listing = room < 0 ? [] : collector.listChildren(path, stat, maxNodes - visitedCount);
+      isCut ||= room < 0 && stat.numChildren > 0;
+      if (stat.numChildren <= limits.children) room -= stat.numChildren;
+      return (await Promise.all([listing, collector.readValue(path, stat)]))[0];
+    });
     level = children.flat();
     if (visitedCount === 1 && collector.gone === 1) throw new KeeperError(ErrorCode.NoNode, root);
   }
@@ -57,11 +63,11 @@ export async function readConfigEntries(
     requests: collector.requests,
     incomplete: [
       ...reportLimit(isCut, 'znodes', maxNodes),
-      ...reportLimit(collector.widePath !== undefined, 'children', MAX_LISTED_CHILDREN, collector.widePath),
+      ...reportLimit(collector.widePath !== undefined, 'children', limits.children, collector.widePath),
       ...reportLimit(
         collector.settings.some(({ value }) => value.kind === 'unread'),
         'bytes',
-        MAX_TOTAL_BYTES,
+        limits.bytes,
       ),
       ...reportDenied(collector.settings.flatMap(({ path, value }) => (value.kind === 'denied' ? [path] : []))),
     ],
@@ -71,6 +77,7 @@ export async function readConfigEntries(
 class SettingsCollector {
   readonly #nodes: NodeReadOperations;
   readonly #systemPath: string;
+  readonly #limits: ConfigReadLimits;
   #bytes = 0;
   readonly settings: ConfigEntry[] = [];
   requests = 0;
@@ -79,36 +86,30 @@ class SettingsCollector {
   /** The first znode that has too many children to list. */
   widePath: string | undefined;
 
-  constructor(nodes: NodeReadOperations, systemPath: string) {
+  constructor(nodes: NodeReadOperations, systemPath: string, limits: ConfigReadLimits) {
+    this.#limits = limits;
     this.#systemPath = systemPath;
     this.#nodes = nodes;
   }
 
-  /**
-   * Reads a znode, and records it as a setting if it has a value or has no children.
-   *
-   * @param room The number of znodes that may still be visited.
-   * @returns The paths of the znode's first children. One more than `room` shows the caller that there are more.
-   */
-  async visit(path: string, room: number): Promise<string[]> {
+  /** Returns null for a missing or unreadable znode. */
+  async readStat(path: string): Promise<Stat | null> {
     const stat = await this.#sendRequest(() => this.#nodes.stat(path));
     if (stat === null) this.gone++;
-    if (stat === null || stat === 'denied') {
-      if (stat !== null) this.settings.push({ path, stat: null, value: { kind: 'denied' } });
-      return [];
-    }
-    const [, children] = await Promise.all([this.#readValue(path, stat), this.#listChildren(path, stat, room)]);
-    return children;
+    if (stat !== 'denied') return stat;
+    this.settings.push({ path, stat: null, value: { kind: 'denied' } });
+    return null;
   }
 
-  async #readValue(path: string, stat: Stat): Promise<void> {
+  /** Records a znode as a setting if it has a value or has no children. */
+  async readValue(path: string, stat: Stat): Promise<void> {
     if (stat.dataLength > MAX_SETTING_VALUE_BYTES) this.settings.push({ path, stat, value: { kind: 'long' } });
-    else if (this.#bytes + stat.dataLength > MAX_TOTAL_BYTES)
+    else if (this.#bytes + stat.dataLength > this.#limits.bytes)
       this.settings.push({ path, stat, value: { kind: 'unread' } });
     else {
       // An empty parent is read too, so that a subscription sets a watch for its first value.
       this.#bytes += stat.dataLength;
-      const read = await this.#sendRequest(() => this.#nodes.read(path, stat.dataLength));
+      const read = await this.#sendRequest(() => this.#nodes.read(path, stat));
       if (read === 'denied') this.settings.push({ path, stat, value: { kind: 'denied' } });
       else if (read !== null && (read.stat.dataLength > 0 || read.stat.numChildren === 0))
         this.settings.push({
@@ -119,14 +120,18 @@ class SettingsCollector {
     }
   }
 
-  async #listChildren(path: string, stat: Stat, room: number): Promise<string[]> {
+  /**
+   * @param room The number of znodes that may still be visited.
+   * @returns The paths of the znode's first children. One more than `room` shows the caller that there are more.
+   */
+  async listChildren(path: string, stat: Stat, room: number): Promise<string[]> {
     // An empty leaf is often a new parent, so it is listed to set a child watch.
     if (stat.numChildren === 0 && stat.dataLength > 0) return [];
-    if (stat.numChildren > MAX_LISTED_CHILDREN) {
+    if (stat.numChildren > this.#limits.children) {
       this.widePath ??= path;
       return [];
     }
-    const list = await this.#sendRequest(() => this.#nodes.names(path, stat.numChildren));
+    const list = await this.#sendRequest(() => this.#nodes.names(path, stat));
     if (list === null || list === 'denied') return [];
     const names = Array.from({ length: list.count }, (_, index) => list.at(index));
     // The table sorts numbers by value, so the rows that are left out must be the last in that order.

@@ -4,8 +4,6 @@ import { shallowRef } from 'vue';
 import type { PendingConfigEdits } from './config-edits.ts';
 import { deleteFromMapRef, setInMapRef } from '#app/shared/view/stores/map-ref.ts';
 
-/** The number of znodes that are read at first. The user can raise the limit to `MAX_CONFIG_ZNODE_READ_LIMIT`. */
-export const DEFAULT_CONFIG_ZNODE_READ_LIMIT = 1_000;
 export const MAX_CONFIG_ZNODE_READ_LIMIT = 20_000;
 
 export interface ConfigSubtreeRef {

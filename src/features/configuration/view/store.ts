@@ -2,6 +2,7 @@
 
 import { defineStore } from 'pinia';
 import type { ZnodeOwnerAndWatchers } from '../../sessions/contract.ts';
+import { DEFAULT_CONFIG_ZNODE_READ_LIMIT } from '../core/limits.ts';
 import { getBackend } from '#app/shared/view/stores/backend.ts';
 import { onTabClosed } from '#app/workbench/view/stores/closed-tabs.ts';
 import { onConnectionClosed } from '#app/connections/view/stores/connection-state.ts';
@@ -10,7 +11,6 @@ import {
   createConfigViewStateRegistry,
   getTableConnectionId,
   toConfigTableId,
-  DEFAULT_CONFIG_ZNODE_READ_LIMIT,
   MAX_CONFIG_ZNODE_READ_LIMIT,
 } from './configuration-state.ts';
 import { configRootPathProviders } from './extensions.ts';

@@ -17,6 +17,7 @@ import type { MonitoringCommandSender } from '#app/shared/service/ports.ts';
 import { createServerQueryDeps } from '#app/ensemble/service/queries/server-queries.ts';
 import type { ZnodeTreeSource } from '#app/shared/service/znodes/node-source.ts';
 import { isKeeperError } from '#core/model/errors.ts';
+import { WIDE_PARENT_CHILDREN } from '#core/model/read-cost.ts';
 import { isEphemeralStat } from '#core/model/stat.ts';
 import { SessionQueryCache } from '../../sessions/service/session-query-cache.ts';
 import type { NodeSourceRegistry } from '#app/sources/service/source-registry.ts';
@@ -29,11 +30,7 @@ import {
   type RecipeSearchContext,
   type RecipeSearchHints,
 } from './recipe-finder.ts';
-import {
-  createNodeSourceReadOperations,
-  MAX_LISTED_CHILDREN,
-  type NodeReadOperations,
-} from '#app/shared/service/znodes/budgeted-reader.ts';
+import { createNodeSourceReadOperations, type NodeReadOperations } from '#app/shared/service/znodes/budgeted-reader.ts';
 
 const PROGRESS_INTERVAL_MS = 250;
 const POLICY = { setsWatches: true, isBulk: true, priority: 'background' } as const;
@@ -86,7 +83,7 @@ export function createCoordinationHandlers(deps: CoordinationDeps): CommandHandl
   }
   return {
     'coordination.find': (params, call) =>
-      sources.readSubscribed(params, call, POLICY, async (source) => {
+      sources.readSubscribed(params, call, { ...POLICY, purpose: 'report' }, async (source) => {
         const { path, also = [], subscription } = params;
         const context = await createContext(params, call.signal);
         const nodes = openNodes(source, call.signal);
@@ -99,10 +96,12 @@ export function createCoordinationHandlers(deps: CoordinationDeps): CommandHandl
       sources.readSubscribed(params, call, POLICY, async (source) => {
         const isSubscribed = params.subscription !== undefined;
         const context = await createContext(params, call.signal);
-        const report = await readRecipeAtPath(openNodes(source, call.signal), params.path, isSubscribed, context);
+        // The user has selected this recipe, so a repeated call is either complete or fails.
+        const nodes = { ...openNodes(source, call.signal), isAutomatic: false };
+        const report = await readRecipeAtPath(nodes, params.path, isSubscribed, context);
         // This throws for a missing or unreadable lock, which would otherwise appear to be free.
         if (report === null && isSubscribed)
-          await source.children(params.path, { wideAbove: MAX_LISTED_CHILDREN }, call.signal);
+          await source.children(params.path, { wideAbove: WIDE_PARENT_CHILDREN }, call.signal);
         return report;
       }),
     'coordination.search': (params, call) =>
@@ -127,7 +126,7 @@ const watchEmptyParents = (nodes: NodeReadOperations): NodeReadOperations => ({
   async stat(path) {
     const stat = await nodes.stat(path);
     if (stat?.numChildren === 0 && !isEphemeralStat(stat) && (stat.cversion > 0 || stat.dataLength === 0))
-      await nodes.names(path, 0).catch((error: unknown) => {
+      await nodes.names(path, stat).catch((error: unknown) => {
         if (!isKeeperError(error, 'NoNode', 'NoAuth')) throw error;
       });
     return stat;

@@ -9,6 +9,7 @@
 import type { CancelSignal } from '#core/base/signal.ts';
 import { MIN_TASKS_TOGETHER } from '#core/client/map-reads.ts';
 import { reportLimit, type IncompleteReasons } from '#core/model/completeness.ts';
+import { WIDE_PARENT_CHILDREN } from '#core/model/read-cost.ts';
 import { joinPath } from '#core/model/znode-path.ts';
 import {
   inspectRecipeNode,
@@ -16,7 +17,7 @@ import {
   type RecipeMatch,
   type RecipeInspectOptions,
 } from './inspect-recipe.ts';
-import { MAX_LISTED_CHILDREN, type BudgetedNodeReader } from '#app/shared/service/znodes/budgeted-reader.ts';
+import type { BudgetedNodeReader } from '#app/shared/service/znodes/budgeted-reader.ts';
 import { isEmptyRecipeParent } from './well-known-paths.ts';
 
 /** The maximum number of requests for the automatic recipe search, which runs without the user's confirmation. */
@@ -69,7 +70,7 @@ export async function findRecipesBelow(
   }
   const limits = [
     ...reportLimit(reader.isBudgetSpent, 'requests', MAX_RECIPE_SEARCH_REQUESTS),
-    ...reportLimit(widePath !== undefined, 'children', MAX_LISTED_CHILDREN, widePath),
+    ...reportLimit(widePath !== undefined, 'children', WIDE_PARENT_CHILDREN, widePath),
     ...reportLimit(deepPath !== undefined, 'levels', maxDepth, deepPath),
   ];
   return { found, empty, limits };

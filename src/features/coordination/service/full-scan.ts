@@ -6,6 +6,7 @@
 import { isEphemeralStat } from '#core/model/stat.ts';
 import type { CancelSignal } from '#core/base/signal.ts';
 import { reportLimit } from '#core/model/completeness.ts';
+import { WIDE_PARENT_CHILDREN } from '#core/model/read-cost.ts';
 import { isInSubtree, joinPath } from '#core/model/znode-path.ts';
 import { recognizeIdGeneratorRecipe } from '#core/recipes/recognize-naming.ts';
 import type { JobController } from '#core/transfer/control.ts';
@@ -15,7 +16,7 @@ import { LiveSubtreeWalker } from '#core/transfer/walk/live-walk.ts';
 import { listCandidateRecipePaths } from './candidates.ts';
 import type { RecipeScanResult } from './find-below.ts';
 import { inspectRecipeNode, type RecipeMatch, type RecipeInspectOptions } from './inspect-recipe.ts';
-import { MAX_LISTED_CHILDREN, type BudgetedNodeReader } from '#app/shared/service/znodes/budgeted-reader.ts';
+import type { BudgetedNodeReader } from '#app/shared/service/znodes/budgeted-reader.ts';
 import { isEmptyRecipeParent } from './well-known-paths.ts';
 
 /** The scan stops after finding this many recipes. */
@@ -88,7 +89,7 @@ export async function scanSubtreeForRecipes(
   await inspect();
   const limits = [
     ...reportLimit(found.length >= MAX_FOUND_RECIPES, 'results', MAX_FOUND_RECIPES),
-    ...reportLimit(widePath !== undefined, 'children', MAX_LISTED_CHILDREN, widePath),
+    ...reportLimit(widePath !== undefined, 'children', WIDE_PARENT_CHILDREN, widePath),
   ];
   return { found, empty, limits };
 }

@@ -5,6 +5,7 @@ import { onCancel } from '#core/base/signal.ts';
 import type { RecipeReport } from '../contract.ts';
 import type { Lens } from '../../lenses/core/kit/lens.ts';
 import { reportLimit } from '#core/model/completeness.ts';
+import { WIDE_PARENT_CHILDREN } from '#core/model/read-cost.ts';
 import { isInSubtree, getZnodeName, getParentPath } from '#core/model/znode-path.ts';
 import { parseRecipeNodeName } from '#core/recipes/recipe-node-names.ts';
 import { JobController } from '#core/transfer/control.ts';
@@ -15,7 +16,6 @@ import { inspectRecipeNode, REQUESTS_PER_INSPECTION, type RecipeInspectOptions }
 import {
   BudgetedNodeReader,
   createEndpointReadOperations,
-  MAX_LISTED_CHILDREN,
   type NodeReadOperations,
 } from '#app/shared/service/znodes/budgeted-reader.ts';
 import { findWellKnownRecipePaths } from './well-known-paths.ts';
@@ -128,7 +128,7 @@ async function findElsewhere(
   const widePath = candidates[inspected.findIndex((result) => result?.names === null)];
   const inspectionLimits = [
     ...reportLimit(inspector.isBudgetSpent, 'requests', MAX_RECIPE_SEARCH_REQUESTS),
-    ...reportLimit(widePath !== undefined, 'children', MAX_LISTED_CHILDREN, widePath),
+    ...reportLimit(widePath !== undefined, 'children', WIDE_PARENT_CHILDREN, widePath),
   ];
   const isPartial = inspectionLimits.length > 0 || inspector.unreadableTotal > 0;
   const scope = { kind: 'scope', paths: [...roots, ...found.map(({ coordination }) => coordination.path)] } as const;

@@ -73,8 +73,12 @@ export async function buildRecipeReport(
   // the product detection did not use.
   const dubboRequests =
     Math.min(unspent, owned.filter(isDubboInterface).length * REQUESTS_PER_DUBBO_INTERFACE) +
-    (lensRequests - lensReader.requests);
-  const recipes = await resolveDubboServices(owned, createBudgetedLensReader(reader, deps, dubboRequests));
+    (lensRequests - lensReader.reads);
+  const dubboReader = createBudgetedLensReader(reader, deps, dubboRequests);
+  const recipes = await resolveDubboServices(owned, dubboReader);
+  reader.skipped.push(
+    ...[...lensReader.incomplete, ...dubboReader.incomplete].filter(({ kind }) => kind === 'withheld'),
+  );
   const { at: locations, setting, gap = null } = await locateSessions(recipes, deps);
   const found = recipes
     .map((match): RecipeMatch => ({ ...match, coordination: withSessionLocations(match.coordination, locations) }))
@@ -91,9 +95,9 @@ export async function buildRecipeReport(
     unreadableTotal: reader.unreadableTotal,
     setting,
     gap,
-    coverage,
+    coverage: coverage !== null && reader.skipped.length > 0 ? 'partial' : coverage,
     requests: reader.requests,
-    more: limits.length > 0,
+    more: limits.length + reader.skipped.length > 0,
     incomplete: listIncompleteReasons(limits, deps),
     atMs: nowMs,
   };
@@ -102,7 +106,10 @@ export async function buildRecipeReport(
 function listIncompleteReasons(limits: IncompleteReasons, { reader, elsewhere }: RecipeReportDeps): IncompleteReasons {
   // Both searches can reach the same limit.
   const distinct = new Map(
-    [...(elsewhere?.limits ?? []), ...limits].map((each) => [each.kind === 'limit' ? each.unit : each.kind, each]),
+    [...(elsewhere?.limits ?? []), ...limits, ...reader.skipped].map((each) => [
+      each.kind === 'limit' ? each.unit : each.kind,
+      each,
+    ]),
   );
   const denied = [...new Set([...reader.unreadable, ...(elsewhere?.unreadable ?? [])])];
   return [...distinct.values(), ...reportDenied(denied, Math.max(denied.length, reader.unreadableTotal))];

@@ -8,6 +8,7 @@ import { defineStore } from 'pinia';
 import { effectScope, onScopeDispose, shallowReactive } from 'vue';
 import type { RecipeReport } from '../contract.ts';
 import type { Failure } from '#app/shared/contract/shapes.ts';
+import { estimateListBytes, MAX_AUTOMATIC_RESULT_BYTES } from '#core/model/read-cost.ts';
 import { randomId } from '#app/shared/view/base/random-id.ts';
 import { getBackend } from '#app/shared/view/stores/backend.ts';
 import { usePerConnectionRequest, usePerConnectionState } from '#app/connections/view/stores/connection-state.ts';
@@ -155,7 +156,11 @@ function mergeSearchResult(
   report: RecipeReport,
 ): Partial<RecipeDetectionState> {
   const extraPaths = [...new Set([...before.also, ...report.found.map((recipe) => recipe.path)])];
-  return report.found.length === 0 || extraPaths.length > MAX_EXTRA_PATHS
+  // Following the result would drop a recipe whose list is too long for an automatic read.
+  const hasLongList = report.found.some(
+    ({ holdersTotal, waitingTotal }) => estimateListBytes(holdersTotal + waitingTotal) > MAX_AUTOMATIC_RESULT_BYTES,
+  );
+  return report.found.length === 0 || hasLongList || extraPaths.length > MAX_EXTRA_PATHS
     ? { report, searched: path }
     : { report, searched: null, also: extraPaths };
 }

@@ -33,6 +33,7 @@ export async function explainZnodeWithLenses(
       };
       if (typeof value !== 'function') return explanation;
       const node = await new LensTree(reader, path).read('');
+      if (node === undefined && reader.unread > 0) return { ...explanation, incomplete: reader.incomplete };
       return node == null ? explanation : { ...explanation, fields: value(node) };
     }
   }

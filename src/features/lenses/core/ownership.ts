@@ -38,7 +38,8 @@ export class OwningProductFinder {
   async findOwner(path: string, descendants: readonly string[] = []): Promise<ZnodeLookupResult<DetectedProduct>> {
     for await (const { lens, root, product } of this.#detectAbove(path))
       if ([path, ...descendants].some((each) => describesPath(lens, root, each))) return product;
-    const isUnknown = this.#reader.isBudgetExhausted || listRoots(path).some((root) => this.#reader.denied.has(root));
+    const { isBudgetExhausted, refusal, denied } = this.#reader;
+    const isUnknown = isBudgetExhausted || refusal !== null || listRoots(path).some((root) => denied.has(root));
     return isUnknown ? undefined : null;
   }
 

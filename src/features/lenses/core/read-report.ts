@@ -103,6 +103,7 @@ export async function readLensReport(
       ...reportPaths('malformed', reader.malformed),
     ].sort(compareBySeverity),
     requests: reader.requests,
+    reads: reader.reads,
     unread: reader.unread,
     whole: reader.hasReadEverything,
     incomplete: reader.incomplete,

@@ -4,15 +4,24 @@
  */
 
 import type { CancelSignal } from '#core/base/signal.ts';
-import type { DecisiveZnode, DetectedProduct, lensesCommands } from '../contract.ts';
+import type { DecisiveZnode, DetectedProduct, LensReadOutcome, lensesCommands } from '../contract.ts';
 import { explainZnodeWithLenses } from '../core/explain.ts';
 import { findEnclosingProducts, findProductsBelow, findProductsAtDefaultPaths } from '../core/detect-products.ts';
 import type { Lens } from '../core/kit/lens.ts';
 import { matchesBelowAnyRoot, splitPathSegments } from '../core/kit/patterns.ts';
-import { LENS_READ_BUDGETS, LensReader, toRevision, type LensZnodeSource } from '../core/kit/reader.ts';
+import {
+  LENS_READ_BUDGETS,
+  LensReader,
+  toRevision,
+  type LensReadBudget,
+  type LensZnodeSource,
+} from '../core/kit/reader.ts';
 import { readLensReport } from '../core/read-report.ts';
 import { ErrorCode } from '#core/model/error-code.ts';
 import { isKeeperError, KeeperError } from '#core/model/errors.ts';
+import { estimateListBytes, LARGE_REPLY_BYTES, MAX_AUTOMATIC_RESULT_BYTES } from '#core/model/read-cost.ts';
+import type { Stat } from '#core/model/stat.ts';
+import { createCancelSource } from '#core/tasks/cancel.ts';
 import { isInSubtree } from '#core/model/znode-path.ts';
 import { createThrottle } from '#core/tasks/throttle.ts';
 import type { ConnectionsService } from '#app/connections/service/connections-service.ts';
@@ -27,9 +36,20 @@ import type { NodeSourceRegistry } from '#app/sources/service/source-registry.ts
 import { SessionQueryCache } from '../../sessions/service/session-query-cache.ts';
 import { createLensSourceForLiveEnsemble, createLensSourceForOpenedFile } from './lens-source.ts';
 import { loadLenses, type CustomLensFolder, type LensRegistry } from './lens-registry.ts';
+import { ReportAdmission } from './report-admission.ts';
 
 const PROGRESS_INTERVAL_MS = 250;
-const POLICY = { setsWatches: true, watchesStats: true, isBulk: true, priority: 'background' } as const;
+const POLICY = {
+  setsWatches: true,
+  watchesStats: true,
+  isBulk: true,
+  priority: 'background',
+  purpose: 'report',
+} as const;
+/** With long names, a longer list would not fit into a report's bytes. Skipping it keeps the rest of the report live. */
+const MAX_AUTOMATIC_CHILDREN = 1_000 * Math.floor(MAX_AUTOMATIC_RESULT_BYTES / estimateListBytes(1_000));
+/** A longer list is not read again after each change. Polling its parent's stat finds the change instead. */
+const MAX_WATCHED_CHILDREN = Math.floor(LARGE_REPLY_BYTES / estimateListBytes(1));
 
 export interface LensHandlerDeps {
   readonly ports: Pick<PlatformAdapters, 'clock'>;
@@ -46,7 +66,7 @@ export interface LensHandlerDeps {
  * request log.
  */
 export function createLensHandlers(deps: LensHandlerDeps): CommandHandlersFor<keyof typeof lensesCommands> {
-  const { ports, lensFolder, sources, emit } = deps;
+  const { lensFolder, sources } = deps;
   const openSource = createSourceOpener(deps);
   /**
    * The result of the most recent load of the lens folder. This cache avoids reading the folder each time the user
@@ -54,12 +74,14 @@ export function createLensHandlers(deps: LensHandlerDeps): CommandHandlersFor<ke
    */
   let registry: Promise<LensRegistry> | undefined;
   const reload = (): Promise<LensRegistry> => (registry = loadLenses(lensFolder));
+  const readReport = createReportReader(deps, openSource, reload);
 
   return {
     async 'lenses.find'({ connectionId, below }, { signal }) {
       const { lenses, own } = await reload();
       const budget = below === null ? LENS_READ_BUDGETS.glance : LENS_READ_BUDGETS.search;
-      const reader = new LensReader(await openSource({ connectionId }, signal), budget);
+      const source = sources.getBulk(connectionId, below === null ? 'detection' : 'job');
+      const reader = new LensReader(await openSource({ connectionId }, signal, source), budget);
       const products = await (below === null
         ? findProductsAtDefaultPaths(reader, lenses)
         : findProductsBelow(reader, lenses, below));
@@ -71,28 +93,7 @@ export function createLensHandlers(deps: LensHandlerDeps): CommandHandlersFor<ke
       return Object.fromEntries(lenses.map((lens) => [lens.id, listSecretPatterns(lens)]));
     },
 
-    'lenses.read': (params, call) =>
-      sources.readSubscribed(params, call, POLICY, async (source) => {
-        const { connectionId, lens: id, root, all, subscription } = params;
-        const lens = (await reload()).lenses.find((each) => each.id === id);
-        if (lens === undefined) return null;
-        let product: DetectedProduct | null = null;
-        const progress = createThrottle(ports.clock, PROGRESS_INTERVAL_MS, () =>
-          emit('lenses.progress', { connectionId, lens: id, root, requests: reader.requests, product }),
-        );
-        const reader: LensReader = new LensReader(
-          await openSource(params, call.signal, source),
-          all ? LENS_READ_BUDGETS.all : LENS_READ_BUDGETS.first,
-          subscription === undefined ? () => progress.request() : undefined,
-        );
-        const report = await readLensReport(reader, lens, root, {
-          onDetected: (detected) => (product = detected),
-        }).finally(() => progress.stop());
-        // An unreadable product must not appear to be gone.
-        const [deniedPath] = reader.denied;
-        if (report === null && deniedPath !== undefined) throw new KeeperError(ErrorCode.NoAuth, deniedPath);
-        return report;
-      }),
+    'lenses.read': createReadHandler(deps, readReport),
 
     'lenses.readRevisions': (params, call) =>
       sources.readSubscribed(params, call, POLICY, (source) =>
@@ -101,14 +102,109 @@ export function createLensHandlers(deps: LensHandlerDeps): CommandHandlersFor<ke
 
     async 'lenses.explain'({ connectionId, path, known }, { signal }) {
       const { lenses } = await (registry ?? reload());
-      const reader = new LensReader(await openSource({ connectionId }, signal), LENS_READ_BUDGETS.glance);
-      const explanation = await explainZnodeWithLenses(reader, lenses, known, path);
+      const source = await openSource({ connectionId }, signal, sources.getBulk(connectionId, 'detection'));
+      // The open znode comes first, so a large value is not read a second time after each change.
+      const valueReader = new LensReader(source, { ...LENS_READ_BUDGETS.glance, bytes: LARGE_REPLY_BYTES });
+      const explanation = await explainZnodeWithLenses(valueReader, lenses, known, path);
       if (explanation !== null || known.some(({ root }) => root !== '/' && isInSubtree(path, root))) return explanation;
       const hinted = lenses.filter((lens) => isTypicalPath(lens, path));
-      return explainZnodeWithLenses(reader, lenses, await findEnclosingProducts(reader, hinted, path), path);
+      const reader = new LensReader(source, LENS_READ_BUDGETS.glance);
+      const found = await explainZnodeWithLenses(
+        valueReader,
+        lenses,
+        await findEnclosingProducts(reader, hinted, path),
+        path,
+      );
+      // Null would say that the znode is not a secret.
+      if (found === null && reader.refusal !== null) throw reader.refusal;
+      return found;
     },
   };
 }
+
+function createReadHandler(
+  { connections, sources }: LensHandlerDeps,
+  readReport: ReturnType<typeof createReportReader>,
+): CommandHandlersFor<'lenses.read'>['lenses.read'] {
+  const admissions = new WeakMap<ActiveEnsembleConnection, ReportAdmission>();
+  return async (params, call): Promise<LensReadOutcome> => {
+    const { connectionId, lens, root, all, subscription, isPaced = false } = params;
+    const limits = LENS_READ_BUDGETS[all ? 'all' : 'first'];
+    const connection = connections.find(connectionId);
+    if (connection === undefined) {
+      const { report } = await readReport(params, sources.get(connectionId), limits, call.signal);
+      return { report, withheld: null };
+    }
+    const admission = admissions.get(connection) ?? new ReportAdmission(connection.client.readPolicy);
+    admissions.set(connection, admission);
+    const cost = admission.getCost(lens + root);
+    const read = async (source: ZnodeTreeSource, maxPrice: number): Promise<LensReadOutcome> => {
+      const children = all ? limits.children : MAX_AUTOMATIC_CHILDREN;
+      const { report, reader } = await readReport(params, source, { ...limits, children, maxPrice }, call.signal);
+      // A subscription keeps what it has read, and continues when the budget allows.
+      if (subscription !== undefined && reader.refusal !== null) throw reader.refusal;
+      const withheld = admission.settle(cost, reader.price);
+      const isUseful =
+        !reader.price.isExceeded || (withheld?.retryAfterMs === null && report?.product.certain === true);
+      return isUseful ? { report, withheld } : { withheld };
+    };
+    if (all) return read(sources.getBulk(connectionId), Infinity);
+    const withheld = admission.checkLoss(cost) ?? (subscription ? null : admission.checkBudget(cost, isPaced));
+    if (withheld !== null) return { withheld };
+    if (subscription !== undefined)
+      return sources.readSubscribed(params, call, POLICY, (source) => read(source, MAX_AUTOMATIC_RESULT_BYTES));
+    cost.runningReads++;
+    return read(sources.getBulk(connectionId, cost.account), admission.availableBytes).finally(
+      () => cost.runningReads--,
+    );
+  };
+}
+
+const createReportReader =
+  (
+    { ports, emit }: LensHandlerDeps,
+    openSource: ReturnType<typeof createSourceOpener>,
+    reload: () => Promise<LensRegistry>,
+  ) =>
+  async (
+    params: CommandParams<'lenses.read'>,
+    source: ZnodeTreeSource,
+    budget: LensReadBudget,
+    signal: CancelSignal,
+  ) => {
+    const { connectionId, lens: id, root, subscription } = params;
+    const lens = (await reload()).lenses.find((each) => each.id === id);
+    let product: DetectedProduct | null = null;
+    const progress = createThrottle(ports.clock, PROGRESS_INTERVAL_MS, () =>
+      emit('lenses.progress', {
+        connectionId,
+        lens: id,
+        root,
+        requests: reader.requests,
+        bytes: reader.bytes,
+        product,
+      }),
+    );
+    const pending = createCancelSource(signal);
+    const reader: LensReader = new LensReader(await openSource(params, pending.signal, source), budget);
+    if (subscription === undefined) reader.onReply = () => progress.request();
+    try {
+      const report = lens
+        ? await readLensReport(reader, lens, root, { onDetected: (found) => (product = found) })
+        : null;
+      // An unreadable product must not appear to be gone.
+      const [deniedPath] = reader.denied;
+      if (report === null && deniedPath !== undefined) throw new KeeperError(ErrorCode.NoAuth, deniedPath);
+      return { report, reader };
+    } catch (error) {
+      // After a lost connection, the reads that are still queued would go to the next server.
+      pending.cancel();
+      throw error;
+    } finally {
+      pending.release();
+      progress.stop();
+    }
+  };
 
 const listSecretPatterns = ({ nodes }: Lens): string[] =>
   nodes.filter(([, , value]) => value === 'secret').map(([pattern]) => pattern);
@@ -121,7 +217,7 @@ const isTypicalPath = (lens: Lens, path: string): boolean =>
 /** Lists the children, because only that sets a watch that reports a new or deleted child. */
 async function readRevision(source: ZnodeTreeSource, path: string, signal: CancelSignal): Promise<DecisiveZnode> {
   try {
-    const { stat } = await source.children(path, { wideAbove: LENS_READ_BUDGETS.first.children }, signal);
+    const { stat } = await source.children(path, { wideAbove: MAX_WATCHED_CHILDREN }, signal);
     return { path, revision: toRevision(stat) };
   } catch (error) {
     if (!isKeeperError(error, 'NoNode', 'NoAuth')) throw error;
@@ -136,7 +232,7 @@ function createSourceOpener({ ports, askServer, askAdmin, connections, sources }
   return async (
     { connectionId, subscription, sessionsMaxAgeMs = 0 }: SourceParams,
     signal: CancelSignal,
-    source = sources.getBulk(connectionId),
+    source: ZnodeTreeSource,
   ): Promise<LensZnodeSource> => {
     const connection = connections.find(connectionId);
     const isPartial = sources.files.find(connectionId)?.pointInTime?.isPartial === true;
@@ -145,8 +241,8 @@ function createSourceOpener({ ports, askServer, askAdmin, connections, sources }
     caches.set(connection, cache);
     const queries = createServerQueryDeps(connection, askServer, ports.clock, askAdmin);
     const nodes = createNodeSourceReadOperations(source, signal);
-    const watchChildren = async (path: string): Promise<void> => {
-      await nodes.names(path, 0).catch((error: unknown) => {
+    const watchChildren = async (path: string, stat: Stat): Promise<void> => {
+      await nodes.names(path, stat).catch((error: unknown) => {
         if (!isKeeperError(error, 'NoNode', 'NoAuth')) throw error;
       });
     };

@@ -10,9 +10,9 @@ export const toLensReadOperations = (
 ): Pick<LensZnodeSource, 'stat' | 'listChildren' | 'read' | 'scheduler'> => ({
   scheduler: nodes.scheduler,
   stat: (path) => nodes.stat(path),
-  read: (path, bytes) => nodes.read(path, bytes),
-  async listChildren(path, count) {
-    const list = await nodes.names(path, count);
+  read: (path, stat) => nodes.read(path, stat),
+  async listChildren(path, stat) {
+    const list = await nodes.names(path, stat);
     return Array.from({ length: list.count }, (_, index) => list.at(index));
   },
 });
@@ -33,5 +33,7 @@ export function createBudgetedLensReader(
     hasEphemerals: parent.nodes.lacksEphemerals !== true,
     owners: () => Promise.resolve(new Map()),
   };
-  return new LensReader(source, { ...LENS_READ_BUDGETS.glance, requests: requestsMax }, () => parent.countRequest());
+  return new LensReader(source, { ...LENS_READ_BUDGETS.glance, requests: requestsMax }, (isBudgeted) =>
+    parent.countRequest(isBudgeted),
+  );
 }

@@ -5,6 +5,7 @@
  */
 import { computed, watch } from 'vue';
 import type { ZnodeExplanation } from '../contract.ts';
+import { describeIncomplete } from '#core/model/completeness.ts';
 import { useRequest } from '#app/shared/view/base/use-request.ts';
 import { useText } from '#app/shared/view/i18n/use-text.ts';
 import { useLensesStore } from './store.ts';
@@ -18,7 +19,7 @@ const { connectionId, path, mzxid } = defineProps<{
   /** The mzxid of the displayed value. The decoded fields are reloaded when it changes. */
   mzxid: bigint | undefined;
 }>();
-const { t } = useText();
+const { t, translateBackend } = useText();
 const lenses = useLensesStore();
 
 const { result, load } = useRequest<{ readonly key: string; readonly explanation: ZnodeExplanation | null }>();
@@ -26,6 +27,7 @@ const key = computed(() => connectionId + path);
 const explanation = computed(() => result.value?.explanation ?? null);
 /** The previous znode's line keeps its space until the reply arrives, so that the notices above it do not jump. */
 const isPending = computed(() => result.value?.key !== key.value);
+const notice = computed(() => describeIncomplete(explanation.value?.incomplete ?? []));
 const problems = computed(() => lenses.getProblems(connectionId).filter(({ paths }) => paths.includes(path)));
 
 const loadExplanation = (): Promise<boolean> =>
@@ -37,7 +39,7 @@ watch(
 );
 watch(
   () => mzxid,
-  () => !isPending.value && explanation.value?.fields.length && loadExplanation(),
+  () => !isPending.value && (notice.value ?? explanation.value?.fields.length) && loadExplanation(),
 );
 </script>
 
@@ -62,6 +64,7 @@ watch(
           >{{ localizeLensText(name) }} <span class="value">{{ localizeLensText(value) }}</span></span
         >
       </p>
+      <p v-if="notice">{{ translateBackend(notice) }}</p>
       <p v-for="{ code, severity, title } in problems" :key="code" :class="severity">{{ localizeLensText(title) }}</p>
     </div>
   </div>

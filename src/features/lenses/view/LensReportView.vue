@@ -6,6 +6,7 @@
 import { computed, ref, shallowRef } from 'vue';
 import { formatZnodePath } from '#core/values/readable-names.ts';
 import type { LensRow, LensTable } from '../contract.ts';
+import { joinText } from '#app/shared/view/i18n/join-text.ts';
 import { useFormat } from '#app/shared/view/i18n/use-format.ts';
 import { useText } from '#app/shared/view/i18n/use-text.ts';
 import { useConnectionsStore } from '#app/connections/view/stores/connections.ts';
@@ -27,13 +28,14 @@ import SlotOutlet from '#app/shared/view/components/base/SlotOutlet.vue';
 import { lensReportToolbarSlot } from './extensions.ts';
 import LensFindingDetail from './LensFindingDetail.vue';
 import { formatLensCell, localizeLensText } from './lens-text.ts';
+import { describeWithheldReport } from './report-offer.ts';
 import { findSameRow } from './same-row.ts';
 import LensSourceLinks from './LensSourceLinks.vue';
 import LensReportTable from './LensReportTable.vue';
 
 const { connectionId, subject } = defineProps<{ connectionId: string; subject: string }>();
 const { t, count } = useText();
-const { dateTime } = useFormat();
+const { bytes, dateTime } = useFormat();
 const connections = useConnectionsStore();
 const lenses = useLensesStore();
 const workbench = useWorkbenchStore();
@@ -45,11 +47,21 @@ const follower = computed(() => lenses.findFollower(connectionId, productRef.val
 const subscription = computed(() => follower.value?.subscription.value);
 const isStale = computed(
   () =>
-    !file.value && report.value && !follower.value?.isCurrent.value && subscription.value?.status.value !== 'loading',
+    !file.value &&
+    report.value &&
+    (reportState.value.withheld?.retryAfterMs === null
+      ? reportState.value.hasChanged || !isConnected.value
+      : !follower.value?.isCurrent.value && subscription.value?.status.value !== 'loading'),
 );
 /** Unreadable znodes have their own finding. */
 const limits = computed(() => report.value?.incomplete.filter(({ kind }) => kind === 'limit') ?? []);
 const name = computed(() => localizeLensText(lenses.getProductTitle(connectionId, productRef.value)));
+const offer = computed(() => {
+  const { withheld } = reportState.value;
+  return withheld && describeWithheldReport(name.value, withheld);
+});
+/** Asking whether a withheld report may be read is not shown as a read. */
+const running = computed(() => (offer.value && !reportState.value.isRequested ? null : reportState.value.running));
 const file = computed(() => connections.byId.get(connectionId)?.source);
 const isConnected = computed(() =>
   ['connected', 'connectedReadOnly'].includes(connections.byId.get(connectionId)?.state ?? ''),
@@ -98,11 +110,11 @@ lenses.follow({ connectionId, wanted: 'all', list: () => (onScreen.value ? [prod
 <template>
   <ViewPage
     :label="name"
-    :title="report ? localizeLensText(report.headline) : reportState.running ? t('lenses.reading') : undefined"
-    :waiting="!report && reportState.running !== null"
+    :title="report ? localizeLensText(report.headline) : running ? t('lenses.reading') : undefined"
+    :waiting="!report && running !== null"
     :failure="reportState.failure"
     :failed="t('lenses.failed', { name })"
-    :refresh="read"
+    :refresh="() => read()"
     @keydown.esc="selection = null"
   >
     <template #badge>
@@ -113,7 +125,7 @@ lenses.follow({ connectionId, wanted: 'all', list: () => (onScreen.value ? [prod
     <template #tools>
       <FilterField v-if="report" v-model="filter" :label="t('lenses.filter')" />
       <SlotOutlet :of="lensReportToolbarSlot" :props="{ connectionId, lens: productRef.lens }" />
-      <Button v-if="reportState.running" @click="reportState.running.abort()">{{ t('search.walk.stop') }}</Button>
+      <Button v-if="running" @click="running.abort()">{{ t('search.walk.stop') }}</Button>
       <RefreshControl
         v-else-if="isConnected"
         :busy="subscription?.isRefreshing.value"
@@ -126,15 +138,25 @@ lenses.follow({ connectionId, wanted: 'all', list: () => (onScreen.value ? [prod
       <template v-if="report">
         <span class="mono">{{ formatZnodePath(productRef.root) }}</span>
         <span v-if="report.product.brief">{{ localizeLensText(report.product.brief) }}</span>
-        <span v-if="file || !isConnected">{{ t('lenses.asOf', { time: dateTime(report.atMs) }) }}</span>
+        <span v-if="file || offer || !isConnected">{{ t('lenses.asOf', { time: dateTime(report.atMs) }) }}</span>
         <span v-else-if="follower?.followed.value === 'decisive'" :title="decisivePaths">{{
           count('lenses.followsDecisive', report.decisive.length)
         }}</span>
         <span v-else-if="follower?.isCurrent.value">{{ t('lenses.live') }}</span>
-        <span v-if="reportState.running">{{ count('common.requestCount', reportState.requests) }}</span>
       </template>
       <span v-else-if="!isConnected">{{ t('lenses.unread') }}</span>
+      <span v-if="running">{{ t('lenses.progress', { size: bytes(reportState.bytes) }) }}</span>
     </template>
+
+    <ul v-if="offer && !running">
+      <FindingRow
+        severity="info"
+        :title="offer.title"
+        :text="report?.unread ? joinText(count('lenses.beyond', report.unread), offer.text) : offer.text"
+        :repair="isConnected ? offer.action : undefined"
+        @repair="read(true)"
+      />
+    </ul>
 
     <EmptyState
       v-if="report === null"
@@ -150,8 +172,8 @@ lenses.follow({ connectionId, wanted: 'all', list: () => (onScreen.value ? [prod
     <template v-if="report">
       <IncompleteNote
         :reasons="limits"
-        :text="count(reportState.all ? 'lenses.beyond' : 'lenses.partly', report.unread)"
-        :action="reportState.all || reportState.running ? undefined : t('lenses.readAll')"
+        :text="offer ? undefined : count(reportState.all ? 'lenses.beyond' : 'lenses.partly', report.unread)"
+        :action="reportState.all || running || offer ? undefined : t('lenses.readAll')"
         @action="read(true)"
       />
       <ul :aria-label="t('lenses.findings')">

@@ -9,6 +9,8 @@ import { useText } from '#app/shared/view/i18n/use-text.ts';
 import { useWorkbenchStore } from '#app/workbench/view/stores/workbench.ts';
 import { detectedApplicationProviders, type DetectedApplication } from './extensions.ts';
 import { localizeLensText } from './lens-text.ts';
+import { describeWithheldReport } from './report-offer.ts';
+import type { DetectedProduct } from '../contract.ts';
 import { toProductTabId, useLensesStore } from './store.ts';
 import { useDetectedProductStatus } from './use-detected-product-status.ts';
 
@@ -30,21 +32,34 @@ export function useDetectedApplications(
       .products.filter(({ ordinary }) => includeZooKeeper || !ordinary)
       .map((product): DetectedApplication => {
         const { verdict, summary, problems, isStale } = describeStatus(connectionId, product);
+        const { report, withheld } = lenses.getReportState(connectionId, product);
         return {
           id: `products:${toProductTabId(product)}`,
           name: localizeLensText(lenses.getProductTitle(connectionId, product)),
           icon: Share2,
           summary,
-          status: lenses.getReportState(connectionId, product).report == null ? '' : verdict,
+          status: (report ?? withheld) === null ? '' : verdict,
           confidence: product.certain ? 'confirmed' : 'inferred',
           paths: [product.root],
           tab: `products:${toProductTabId(product)}`,
           badge: { note: verdict, figure: problems, troubled: !isStale },
+          action: getReportAction(connectionId, product),
         };
       });
     const others = detectedApplicationProviders.items.flatMap(({ list }) => list(connectionId));
     return [...others.filter(({ tab }) => tab !== null), ...products, ...others.filter(({ tab }) => tab === null)];
   });
+}
+
+function getReportAction(connectionId: string, product: DetectedProduct): DetectedApplication['action'] {
+  const lenses = useLensesStore();
+  const { withheld, isRequested, running } = lenses.getReportState(connectionId, product);
+  if (isRequested) return { label: useText().t('search.walk.stop'), run: () => running?.abort() };
+  if (withheld === null) return undefined;
+  return {
+    label: describeWithheldReport(product.name, withheld).action,
+    run: () => void lenses.read(connectionId, product, true),
+  };
 }
 
 export function openDetectedApplication(connectionId: string, { tab, paths }: DetectedApplication): void {

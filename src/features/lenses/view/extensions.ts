@@ -21,6 +21,8 @@ export interface DetectedApplication {
   /** The application's view. Without one, the entry opens its first znode and has no row in the Apps menu. */
   readonly tab: ViewTabId | null;
   readonly badge: ViewBadge;
+  /** Starts or stops the read of a report that needs the user's consent. */
+  readonly action?: { readonly label: string; readonly run: () => void } | undefined;
 }
 
 /** Provides the applications that have no lens, such as locks. They must not repeat what a lens has detected. */

@@ -1,10 +1,11 @@
 /**
  * Holds the report of one product, and keeps it current while a view shows it. An open report subscribes to all of its
  * znodes. For a summary or a large report, only the decisive znodes are subscribed, and a change causes another read.
+ * A report that is too large for the budget is read only once for each consent.
  */
 
 import { computed, effectScope, shallowRef, watch } from 'vue';
-import type { DecisiveZnode, DetectedProduct, LensReport } from '../contract.ts';
+import type { DecisiveZnode, DetectedProduct, LensReadOutcome, LensReport, WithheldReport } from '../contract.ts';
 import { findPossibleRestart } from '../core/kit/restarts.ts';
 import { RereadSchedule } from '../core/reread-schedule.ts';
 import { useConnectionsStore } from '#app/connections/view/stores/connections.ts';
@@ -25,7 +26,12 @@ export interface LensReportState {
   readonly all: boolean;
   /** Aborts the running read. It is null if none is running, or if the read belongs to a subscription. */
   readonly running: AbortController | null;
+  /** Whether the user has consented to the running read. */
+  readonly isRequested: boolean;
   readonly requests: number;
+  readonly bytes: number;
+  /** Why the report is not being read again. `report` is then an earlier or a partial one. */
+  readonly withheld: WithheldReport | null;
   /** Whether a decisive znode has changed since the report was read. */
   readonly hasChanged: boolean;
 }
@@ -35,7 +41,10 @@ export const EMPTY_REPORT_STATE: LensReportState = {
   failure: null,
   all: false,
   running: null,
+  isRequested: false,
   requests: 0,
+  bytes: 0,
+  withheld: null,
   hasChanged: false,
 };
 
@@ -47,10 +56,10 @@ const MIN_INTERVAL_MS = 1_000;
 /** Ages, grace periods and the state of sessions change without a change of a znode. */
 const MAX_AGE_MS = 15_000;
 
+const TOO_LARGE: WithheldReport = { bytes: 0, isLowerBound: true, lostServer: null, retryAfterMs: null };
+
 const fitsSubscription = ({ report, failure }: LensReportState): boolean =>
-  report == null
-    ? report === null || failure !== null
-    : report.requests <= MAX_SUBSCRIBED_REQUESTS && report.unread === 0;
+  report == null ? report === null || failure !== null : report.reads <= MAX_SUBSCRIBED_REQUESTS && report.unread === 0;
 
 function hasOtherRevision(report: LensReport | null | undefined, znodes: readonly DecisiveZnode[]): boolean {
   const revisions = new Map(report?.decisive.map(({ path, revision }) => [path, revision]));
@@ -70,14 +79,15 @@ export class ReportFollower {
   readonly followed = computed((): FollowedZnodes | null => {
     const wanted = this.#options.getWanted();
     if (wanted === null || !isWindowVisible.value || this.#isFile) return null;
-    if (wanted === 'all' && fitsSubscription(this.state.value)) return 'all';
+    const { withheld, isRequested } = this.state.value;
+    if (wanted === 'all' && withheld === null && !isRequested && fitsSubscription(this.state.value)) return 'all';
     return this.state.value.report ? 'decisive' : null;
   });
   readonly subscription = computed(() => this.followed.value && this.#subscriptions[this.followed.value]);
   /** Whether the report is followed, and no change is known that it lacks. */
   readonly isCurrent = computed(() => {
-    const { hasChanged, failure } = this.state.value;
-    return this.subscription.value?.status.value === 'live' && !hasChanged && failure === null;
+    const { hasChanged, failure, withheld } = this.state.value;
+    return this.subscription.value?.status.value === 'live' && !hasChanged && failure === null && withheld === null;
   });
 
   readonly #options: ReportFollowerOptions;
@@ -85,12 +95,13 @@ export class ReportFollower {
   readonly #scope = effectScope(true);
   readonly #schedule = new RereadSchedule();
   #subscriptions!: {
-    readonly all: ZnodeSubscription<{ readonly report: LensReport | null }>;
+    readonly all: ZnodeSubscription<LensReadOutcome>;
     readonly decisive: ZnodeSubscription<DecisiveZnode[]>;
   };
   /** After a failed or cancelled read, only a change, a reconnect or showing the report again causes another. */
   #isSuspended = false;
   #isOld = false;
+  #retryAtMs = Infinity;
   /** The revisions that have arrived during the running read. */
   #revisionsDuringRead: readonly DecisiveZnode[] = [];
 
@@ -102,9 +113,15 @@ export class ReportFollower {
     });
   }
 
-  /** Reads the whole report again. The previous one stays visible until the new one arrives. */
-  read(all = this.state.value.all): Promise<void> {
-    return this.followed.value === 'all' ? this.#subscriptions.all.refresh() : this.#readOnce(all, 0);
+  /**
+   * Reads the whole report again. The previous one stays visible until the new one arrives.
+   *
+   * @param all The user's consent to a large read. Only for a file does it last beyond that read.
+   */
+  async read(all = this.#isFile && this.state.value.all): Promise<void> {
+    // Refresh must not discard a large read that is running.
+    if (this.state.value.isRequested && !this.#isFile) return;
+    await (this.followed.value === 'all' && !all ? this.#subscriptions.all.refresh() : this.#readOnce(all, false));
   }
 
   update(patch: Partial<LensReportState>): void {
@@ -136,14 +153,14 @@ export class ReportFollower {
         isShown: () => this.followed.value === 'all',
         minIntervalMs: MIN_INTERVAL_MS,
         getMaxAgeMs: () => MAX_AGE_MS,
-        async read(subscription, signal) {
+        read(subscription, signal) {
           const sessionsMaxAgeMs = subscription?.readsAll === false ? MAX_AGE_MS : 0;
           const params = { connectionId, lens, root, all: false, sessionsMaxAgeMs, subscription };
-          return { report: await getBackend().call('lenses.read', params, { signal }) };
+          return getBackend().call('lenses.read', params, { signal });
         },
-        onValue: ({ report }) => {
+        onValue: (outcome) => {
           this.state.value.running?.abort();
-          this.#accept(report, false, 0);
+          this.#accept(outcome, false, 0);
         },
         onFailure: (failure) => this.update({ failure }),
       }),
@@ -186,7 +203,7 @@ export class ReportFollower {
         if (!active || running !== null || followed === 'all' || this.#isSuspended) return;
         const delayMs = this.#getNextReadAtMs() - performance.now();
         if (delayMs === Infinity) return;
-        const read = (): void => void this.#readOnce(false, MAX_AGE_MS);
+        const read = (): void => void this.#readOnce(false, true);
         if (delayMs <= 0) return read();
         const timer = setTimeout(read, delayMs);
         onCleanup(() => clearTimeout(timer));
@@ -196,46 +213,52 @@ export class ReportFollower {
   }
 
   #getNextReadAtMs(): number {
-    const { report, hasChanged, all } = this.state.value;
+    const { report, hasChanged, all, withheld } = this.state.value;
+    if (withheld !== null) return this.#retryAtMs;
     if (report === undefined) return 0;
     if (hasChanged) return this.#schedule.changeAllowedAtMs;
     if (all || this.#isFile) return Infinity;
     return this.#isOld ? this.#schedule.otherAllowedAtMs : this.#schedule.followUpAtMs;
   }
 
-  async #readOnce(all: boolean, sessionsMaxAgeMs: number): Promise<void> {
+  async #readOnce(all: boolean, isPaced: boolean): Promise<void> {
     const { connectionId, lens, root } = this.#options;
     this.state.value.running?.abort();
     const running = new AbortController();
     this.#revisionsDuringRead = [];
-    this.update({ running, requests: 0 });
+    this.update({ running, isRequested: all, requests: 0, bytes: 0 });
+    const sessionsMaxAgeMs = isPaced ? MAX_AGE_MS : 0;
     const outcome = await getBackend()
-      .call('lenses.read', { connectionId, lens, root, all, sessionsMaxAgeMs }, { signal: running.signal })
-      .then(
-        (report) => ({ report }),
-        (thrown: unknown) => ({ failure: isCallCancelledError(thrown) ? null : toUiFailure(thrown) }),
-      );
+      .call('lenses.read', { connectionId, lens, root, all, isPaced, sessionsMaxAgeMs }, { signal: running.signal })
+      .catch((thrown: unknown) => ({ failure: isCallCancelledError(thrown) ? null : toUiFailure(thrown) }));
     if (this.state.value.running !== running) return;
-    if ('report' in outcome) {
-      this.#accept(outcome.report, all, outcome.report?.requests ?? 0);
+    if ('withheld' in outcome) {
+      this.#accept(outcome, all, outcome.report?.reads ?? 0);
       this.#onRevisions(this.#revisionsDuringRead);
     } else {
       this.#isSuspended = true;
       this.#schedule.onRead(performance.now(), this.state.value.requests, false);
-      this.update({ failure: outcome.failure ?? this.state.value.failure, running: null });
+      this.update({ failure: outcome.failure ?? this.state.value.failure, running: null, isRequested: false });
     }
   }
 
   /** @param requests The requests that count against the schedule. A subscription has its own budget. */
-  #accept(report: LensReport | null, all: boolean, requests: number): void {
-    const before = this.state.value.report;
+  #accept({ report, withheld }: LensReadOutcome, all: boolean, requests: number): void {
+    const { report: before, all: wasAll, withheld: previous } = this.state.value;
+    const idle = { withheld, failure: null, running: null, isRequested: false };
+    this.#isSuspended = false;
+    this.#retryAtMs = performance.now() + (withheld?.retryAfterMs ?? Infinity);
+    if (report === undefined) return this.update(idle);
+    // A partial report does not replace a fuller one.
+    if (!all && before && report && report.unread > 0 && (wasAll || (withheld !== null && before.unread === 0)))
+      return this.update({ ...idle, withheld: withheld ?? (previous?.retryAfterMs === null ? previous : TOO_LARGE) });
     // A change can also precede the first read. Its grace period then needs the same follow-ups.
     const hasChanged = before
       ? hasOtherRevision(before, report?.decisive ?? [])
       : findPossibleRestart(report?.findings ?? []) !== undefined;
     this.#schedule.onRead(performance.now(), requests, hasChanged);
-    this.#isSuspended = this.#isOld = false;
-    this.update({ report, all, failure: null, running: null, hasChanged: false });
+    this.#isOld = false;
+    this.update({ ...idle, report, all, hasChanged: false });
     this.#options.onReport(report);
   }
 }

@@ -53,6 +53,10 @@ const dedupeProducts = (products: readonly DetectedProduct[]): DetectedProduct[]
       ),
   );
 
+const DETECTION_RETRY_MS = 30_000;
+const wasWithheld = (search: ProductDetectionResult | null): boolean =>
+  search?.incomplete.some(({ kind }) => kind === 'withheld') === true;
+
 function createProductRegistry() {
   const secrets = new SecretZnodes();
   const all = shallowReactive(new Map<string, ProductDetectionState>());
@@ -100,6 +104,9 @@ function createProductRegistry() {
         );
       add(connectionId, search.products);
       update(connectionId, { search: { ...search, below, atMs: Date.now() }, failure: null, busy: false });
+      // The budget may only be spent for now. What is withheld a second time needs a scan.
+      if (wasWithheld(search) && !wasWithheld(before))
+        setTimeout(() => all.has(connectionId) && void find(connectionId), DETECTION_RETRY_MS);
     } catch (thrown) {
       update(connectionId, { failure: isCallCancelledError(thrown) ? null : toUiFailure(thrown), busy: false });
     }
@@ -160,10 +167,10 @@ function createReportCache({ add, drop }: Pick<ReturnType<typeof createProductRe
     });
   }
 
-  getBackend().on('lenses.progress', ({ connectionId, requests, product, ...productRef }) => {
+  getBackend().on('lenses.progress', ({ connectionId, requests, bytes, product, ...productRef }) => {
     const follower = findFollower(connectionId, productRef);
     if (follower?.state.value.running == null) return;
-    follower.update({ requests });
+    follower.update({ requests, bytes });
     if (product !== null) add(connectionId, [product]);
   });
   onConnectionClosed((connectionId) => {

@@ -29,7 +29,7 @@ export interface DetectedProductStatus {
 
 export function useDetectedProductStatus(): (connectionId: string, product: DetectedProduct) => DetectedProductStatus {
   const { t, count } = useText();
-  const { shortTime } = useFormat();
+  const { bytes: formatBytes, shortTime } = useFormat();
   const app = useAppStore();
   const connections = useConnectionsStore();
   const lenses = useLensesStore();
@@ -49,7 +49,9 @@ export function useDetectedProductStatus(): (connectionId: string, product: Dete
     const needsTime =
       follower?.subscription.value?.status.value === 'stale' || isOld(seenAtMs, UNDATED_SUMMARY_MAX_AGE_MS);
     const summary = brief !== '' && needsTime ? addTime(brief, seenAtMs) : brief;
-    const { report, hasChanged } = lenses.getReportState(connectionId, product);
+    const { report, hasChanged, isRequested, bytes } = lenses.getReportState(connectionId, product);
+    if (isRequested)
+      return { verdict: t('lenses.progress', { size: formatBytes(bytes) }), summary, problems: 0, isStale: false };
     if (report == null) return { verdict: t('lenses.unchecked'), summary, problems: 0, isStale: false };
 
     const problems = report.findings.filter(({ severity }) => severity !== 'info').length;

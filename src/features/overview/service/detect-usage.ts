@@ -5,91 +5,38 @@
  */
 
 import type { CancelSignal } from '#core/base/signal.ts';
-import type { NodeReadResult } from '#app/znodes/contract/nodes.ts';
 import type { DetectedUsage } from '../contract.ts';
 import { isDubboInstance } from '../core/dubbo-instance.ts';
 import { reportDenied, reportLimit, type IncompleteReasons } from '#core/model/completeness.ts';
-import { KeeperError } from '#core/model/errors.ts';
 import { isEphemeralStat, type Stat } from '#core/model/stat.ts';
 import { joinPath, getZnodeName } from '#core/model/znode-path.ts';
-import { mapReads } from '#core/client/map-reads.ts';
 import { recognizeRecipe } from '#core/recipes/recognize.ts';
 import { extractParticipantIdentity } from '#core/recipes/participant-identity.ts';
 import { parseServiceInstance } from '#core/recipes/service-instance.ts';
-import { RawChildNameList } from '#core/transfer/walk/name-list.ts';
-import type { ZnodeTreeSource } from '#app/shared/service/znodes/node-source.ts';
-import { findPathsInNamespaces, reportSkippedNamespaces } from '#app/shared/core/discovery/namespaces.ts';
+import { BudgetedNodeReader, type NodeReadOperations } from '#app/shared/service/znodes/budgeted-reader.ts';
+import {
+  findPathsInNamespaces,
+  MAX_CHILDREN_OF_APP_NAMESPACE,
+  reportSkippedNamespaces,
+} from '#app/shared/core/discovery/namespaces.ts';
 import { PRODUCT_MARKER_PATHS, WELL_KNOWN_NODE_NAMES } from '#app/shared/core/discovery/well-known.ts';
 
 /**
  * The maximum number of requests for detecting what an ensemble is used for. It is enough to detect every supported
  * use. A typical ensemble needs about a third of this number.
  */
-const MAX_READS = 52;
+const MAX_READS = 104;
 /** The usual number of requests for one path. */
-const READS_PER_USAGE = 6;
-/** If a znode has more children than this, only their number is reported. */
-const MAX_LISTED_CHILDREN = 2_000;
+const READS_PER_USAGE = 12;
 const MAX_INSPECTED_LOCKS = 5;
 const MAX_LOCKS_SHOWN = 3;
 const MAX_SERVICES_SHOWN = 3;
 
-interface ChildListing {
-  readonly count: number;
-  /** The child names, or null if there are too many to list. */
-  readonly names: readonly string[] | null;
-}
-
 /** Returns whether a lock or its holder znode belongs to a known product, such as Kafka. */
 type OwnershipCheck = (path: string, holder: string) => Promise<boolean>;
 
-/** Reads znodes until MAX_READS requests have been sent. */
-class BoundedReader {
-  readonly #source: ZnodeTreeSource;
-  readonly #signal: CancelSignal;
+interface UsageReader extends Pick<BudgetedNodeReader, 'list' | 'read'> {
   readonly isOwnedByProduct: OwnershipCheck;
-  readonly unreadable: string[] = [];
-  #remaining = MAX_READS;
-
-  constructor(source: ZnodeTreeSource, signal: CancelSignal, isOwnedByProduct: OwnershipCheck) {
-    this.isOwnedByProduct = isOwnedByProduct;
-    this.#source = source;
-    this.#signal = signal;
-  }
-
-  get hasSkippedReads(): boolean {
-    return this.#remaining < 0;
-  }
-
-  /** Runs as many tasks concurrently as the remaining requests probably allow. */
-  map<T, R>(items: readonly T[], task: (item: T) => Promise<R>): Promise<R[]> {
-    const countAffordable = (): number => this.#remaining / READS_PER_USAGE;
-    return mapReads(items, { scheduler: this.#source.scheduler, signal: this.#signal, countAffordable }, task);
-  }
-
-  /** Lists a znode's children. Returns null if the znode is unreadable or the request limit has been reached. */
-  async list(path: string): Promise<ChildListing | null> {
-    const children = await this.#try(path, () =>
-      this.#source.children(path, { wideAbove: MAX_LISTED_CHILDREN }, this.#signal),
-    );
-    if (children === null) return null;
-    if (children.kind === 'wide') return { count: children.count, names: null };
-    const list = new RawChildNameList(children.names, children.count);
-    return { count: list.count, names: Array.from({ length: list.count }, (_, index) => list.at(index)) };
-  }
-
-  read = (path: string): Promise<NodeReadResult | null> => this.#try(path, () => this.#source.read(path, this.#signal));
-
-  async #try<T>(path: string, work: () => Promise<T>): Promise<T | null> {
-    if (this.#remaining-- <= 0) return null;
-    try {
-      return await work();
-    } catch (error) {
-      if (!(error instanceof KeeperError)) throw error;
-      if (error.code === 'NoAuth') this.unreadable.push(path);
-      return null;
-    }
-  }
 }
 
 /**
@@ -98,11 +45,16 @@ class BoundedReader {
  * @throws Any error of the source except KeeperError.
  */
 export async function detectEnsembleUseCases(
-  source: ZnodeTreeSource,
+  nodes: NodeReadOperations,
   signal: CancelSignal,
   isOwnedByProduct: OwnershipCheck = () => Promise.resolve(false),
 ): Promise<{ usages: DetectedUsage[]; children: number; unreadable: string[]; incomplete: IncompleteReasons }> {
-  const reader = new BoundedReader(source, signal, isOwnedByProduct);
+  const budget = new BudgetedNodeReader(nodes, MAX_READS);
+  const reader: UsageReader = {
+    list: (path) => budget.list(path, true, MAX_CHILDREN_OF_APP_NAMESPACE),
+    read: (path) => budget.read(path),
+    isOwnedByProduct,
+  };
   const root = await reader.list('/');
   const names = new Set(root?.names);
   const found: (DetectedUsage | null)[] = [];
@@ -121,21 +73,22 @@ export async function detectEnsembleUseCases(
         .map((path) => ({ detect, path })),
     ),
   );
-  found.push(...(await reader.map(detections, ({ detect, path }) => detect(reader, path))));
+  found.push(...(await budget.map(detections, signal, ({ detect, path }) => detect(reader, path), READS_PER_USAGE)));
   return {
     usages: found.filter((one) => one !== null),
-    children: root?.count ?? 0,
-    unreadable: reader.unreadable,
+    children: root?.stat.numChildren ?? 0,
+    unreadable: budget.unreadable,
     incomplete: [
-      ...reportLimit(root?.names === null, 'children', MAX_LISTED_CHILDREN, '/'),
+      ...reportLimit(root?.names === null, 'children', MAX_CHILDREN_OF_APP_NAMESPACE, '/'),
       ...reportSkippedNamespaces([...names]),
-      ...reportLimit(reader.hasSkippedReads, 'requests', MAX_READS),
-      ...reportDenied(reader.unreadable),
+      ...reportLimit(budget.isBudgetSpent, 'requests', MAX_READS),
+      ...budget.skipped.slice(0, 1),
+      ...reportDenied(budget.unreadable),
     ],
   };
 }
 
-type UsageDetector = (reader: BoundedReader, path: string) => Promise<DetectedUsage | null>;
+type UsageDetector = (reader: UsageReader, path: string) => Promise<DetectedUsage | null>;
 
 const DETECTORS: Readonly<Record<keyof typeof WELL_KNOWN_NODE_NAMES, UsageDetector>> = {
   locks: detectLocks,
@@ -143,11 +96,15 @@ const DETECTORS: Readonly<Record<keyof typeof WELL_KNOWN_NODE_NAMES, UsageDetect
   services: detectServices,
   async queue(reader, path) {
     const listed = await reader.list(path);
-    return listed === null || listed.count === 0 ? null : { kind: 'queue', path, waiting: listed.count };
+    return listed === null || listed.stat.numChildren === 0
+      ? null
+      : { kind: 'queue', path, waiting: listed.stat.numChildren };
   },
   async config(reader, path) {
     const listed = await reader.list(path);
-    return listed === null || listed.count === 0 ? null : { kind: 'config', path, entries: listed.count };
+    return listed === null || listed.stat.numChildren === 0
+      ? null
+      : { kind: 'config', path, entries: listed.stat.numChildren };
   },
 };
 
@@ -168,7 +125,7 @@ type Holder = Extract<DetectedUsage, { kind: 'election' }>['leader'];
  * Reads the znode of the first contender, and returns that contender as the holder. The result also says how certain it
  * is that `path` is a lock or an election. Returns null if `path` is neither.
  */
-async function readHolder(reader: BoundedReader, path: string, contenders: readonly string[]): Promise<Holder | null> {
+async function readHolder(reader: UsageReader, path: string, contenders: readonly string[]): Promise<Holder | null> {
   const [name = ''] = contenders;
   const node = await reader.read(joinPath(path, name));
   // If the znode was just deleted or is unreadable, assume that it is ephemeral, as recipes normally create it.
@@ -184,7 +141,7 @@ async function readHolder(reader: BoundedReader, path: string, contenders: reado
   return recipe && { who: extractParticipantIdentity(node?.data) ?? name, ephemeral, confidence: recipe.confidence };
 }
 
-async function detectLocks(reader: BoundedReader, path: string): Promise<DetectedUsage | null> {
+async function detectLocks(reader: UsageReader, path: string): Promise<DetectedUsage | null> {
   const listed = await reader.list(path);
   if (listed === null) return null;
   const names = listed.names ?? [];
@@ -203,7 +160,7 @@ async function detectLocks(reader: BoundedReader, path: string): Promise<Detecte
     if (contenders.length > 0) queues.push({ name, at, line: contenders });
     // This child has no contenders, but may still contain held locks: it could be unreadable, a semaphore, or the
     // parent of further locks. So the number of held locks is unknown.
-    else if (children?.count !== 0) isComplete = false;
+    else if (children?.stat.numChildren !== 0) isComplete = false;
   }
   const shown = queues.toSorted((a, b) => b.line.length - a.line.length).slice(0, MAX_LOCKS_SHOWN);
   const holders = await Promise.all(shown.map(({ at, line }) => readHolder(reader, at, line)));
@@ -219,30 +176,36 @@ async function detectLocks(reader: BoundedReader, path: string): Promise<Detecte
   };
 }
 
-async function detectElection(reader: BoundedReader, path: string): Promise<DetectedUsage | null> {
+async function detectElection(reader: UsageReader, path: string): Promise<DetectedUsage | null> {
   const contenders = listContenders(path, (await reader.list(path))?.names ?? []);
   const leader = contenders.length === 0 ? null : await readHolder(reader, path, contenders);
   return leader && { kind: 'election', path, leader, standby: contenders.length - 1 };
 }
 
-async function detectServices(reader: BoundedReader, path: string): Promise<DetectedUsage | null> {
+async function detectServices(reader: UsageReader, path: string): Promise<DetectedUsage | null> {
   const listed = await reader.list(path);
-  if (listed === null || listed.count === 0) return null;
+  if (listed === null || listed.stat.numChildren === 0) return null;
   const services = [];
   const samples: string[] = [];
   const names = (listed.names ?? []).slice(0, MAX_SERVICES_SHOWN);
   const lists = await Promise.all(names.map((name) => reader.list(joinPath(path, name))));
   for (const [index, name] of names.entries()) {
     const instances = lists[index];
-    services.push({ name, instances: instances?.count ?? null });
+    services.push({ name, instances: instances?.stat.numChildren ?? null });
     if (instances?.names?.[0] !== undefined) samples.push(joinPath(joinPath(path, name), instances.names[0]));
   }
   const isDubbo = await areDubboInstances(reader, samples);
-  return { kind: 'services', path, services, more: listed.count - services.length, ...(isDubbo && { isDubbo }) };
+  return {
+    kind: 'services',
+    path,
+    services,
+    more: listed.stat.numChildren - services.length,
+    ...(isDubbo && { isDubbo }),
+  };
 }
 
 /** Dubbo 3 registers each application in `/services`, with its `host:port` as the name of the instance's znode. */
-async function areDubboInstances(reader: BoundedReader, paths: readonly string[]): Promise<boolean> {
+async function areDubboInstances(reader: UsageReader, paths: readonly string[]): Promise<boolean> {
   if (paths.length === 0 || !paths.every((path) => /:\d+$/.test(path))) return false;
   const nodes = await Promise.all(paths.map(reader.read));
   return paths.every((path, index) => {

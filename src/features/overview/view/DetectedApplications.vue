@@ -33,7 +33,7 @@ const isConnected = computed(() => connections.byId.get(connectionId)?.state ===
 /** While there is no session, the connection's banner gives the cause. */
 const failure = computed(() => (isConnected.value ? (state.value.failure ?? detection.value.failure) : null));
 /** Only limits are listed, because the findings name the unreadable paths. */
-const limitNotice = computed(() => describeIncomplete(reasons.value.filter(({ kind }) => kind === 'limit')));
+const limitNotice = computed(() => describeIncomplete(reasons.value.filter(({ kind }) => kind !== 'denied')));
 const emptyText = computed(() => {
   if (state.value.usages === null || detection.value.search === null)
     return t(isConnected.value ? 'common.loading' : 'lenses.unread');
@@ -69,6 +69,14 @@ const formatPaths = (paths: readonly string[]): string => paths.map(formatZnodeP
           <span class="mono truncate text-note paths" :title="formatPaths(application.paths)">{{
             formatPaths(application.paths)
           }}</span>
+        </button>
+        <button
+          v-if="application.action && isConnected"
+          type="button"
+          class="link text-sm action"
+          @click="application.action.run"
+        >
+          {{ application.action.label }}
         </button>
       </li>
     </ul>
@@ -130,6 +138,11 @@ li + li {
 
 .row:focus-visible {
   outline-offset: -2px;
+}
+
+.action {
+  min-height: var(--control-small);
+  margin: 0 38px var(--s-1);
 }
 
 .text {

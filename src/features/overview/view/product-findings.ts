@@ -7,6 +7,7 @@ import { describeIncomplete } from '#core/model/completeness.ts';
 import type { DetectedProduct } from '../../lenses/contract.ts';
 import { findPossibleRestart } from '../../lenses/core/kit/restarts.ts';
 import { localizeLensText } from '../../lenses/view/lens-text.ts';
+import { describeWithheldReport } from '../../lenses/view/report-offer.ts';
 import { toProductTabId, useLensesStore } from '../../lenses/view/store.ts';
 import type { OverviewFinding } from './finding.ts';
 
@@ -43,7 +44,7 @@ export function listProductFindings(connectionId: string): OverviewFinding[] {
   // Without a connection, every report fails for the same reason, which is not a problem of any product.
   const isConnected = useConnectionsStore().byId.get(connectionId)?.state === 'connected';
   return lenses.of(connectionId).products.flatMap((product) => {
-    const { report, failure, hasChanged } = lenses.getReportState(connectionId, product);
+    const { report, failure, hasChanged, withheld } = lenses.getReportState(connectionId, product);
     const name = localizeLensText(lenses.getProductTitle(connectionId, product));
     const create = (code: string, finding: Omit<OverviewFinding, 'key' | 'actionLabel' | 'run'>): OverviewFinding => ({
       ...finding,
@@ -63,6 +64,9 @@ export function listProductFindings(connectionId: string): OverviewFinding[] {
     if (failure !== null && isConnected) {
       const text = translateBackend(failure.messageKeyed ?? failure.message);
       findings.push(create('failed', { severity: 'warning', title: t('lenses.failed', { name }), text }));
+    } else if (withheld !== null) {
+      const { title, text } = describeWithheldReport(name, withheld);
+      findings.push(create('withheld', { severity: 'info', title, text }));
     } else if (notice !== null) {
       const title = t('overview.checkedInPart', { name });
       findings.push(create('incomplete', { severity: 'info', title, text: translateBackend(notice) }));

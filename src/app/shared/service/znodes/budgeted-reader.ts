@@ -1,9 +1,13 @@
 /**
- * Reads znodes within a request budget, and records the paths that were unreadable. Every request is counted against
- * the budget.
+ * Reads znodes within a request budget, and records the paths that were unreadable. The stat that gives the size of a
+ * value is not counted against the budget.
  */
 
 import type { CancelSignal } from '#core/base/signal.ts';
+import { getErrorText } from '#core/base/keyed-message.ts';
+import { ReadWithheldError } from '#core/client/read-policy.ts';
+import { reportLimit, type IncompleteReason } from '#core/model/completeness.ts';
+import { isAutomaticPurpose, MAX_AUTOMATIC_RESULT_BYTES, WIDE_PARENT_CHILDREN } from '#core/model/read-cost.ts';
 import type { ServerTraits } from '#core/model/capabilities.ts';
 import { KeeperError } from '#core/model/errors.ts';
 import type { Stat } from '#core/model/stat.ts';
@@ -13,12 +17,9 @@ import { RawChildNameList } from '#core/transfer/walk/name-list.ts';
 import type { ZnodeTreeSource } from './node-source.ts';
 import { getStatWithAclFallback } from '#core/client/znode-existence.ts';
 
-/** If a znode has more children than this, only their number is reported. */
-export const MAX_LISTED_CHILDREN = 20_000;
 const MAX_UNREADABLE_PATHS = 100;
-const ESTIMATED_NAME_BYTES = 64;
-
-const estimateListBytes = (count: number | undefined): number | undefined => count && count * ESTIMATED_NAME_BYTES;
+/** An automatic scan looks for names and addresses, which a larger value does not hold. */
+const MAX_SCANNED_VALUE_BYTES = 64_000;
 
 /** The basic reads on a connection or file. Each method sends one request. */
 export interface NodeReadOperations {
@@ -32,23 +33,25 @@ export interface NodeReadOperations {
   /** The scheduler for which the reads wait. It is undefined for a file. */
   readonly scheduler?: ReadTaskScheduler | undefined;
   stat(path: string): Promise<Stat | null>;
-  /** @param count The expected number of children. */
-  names(path: string, count?: number): Promise<RawChildNameList>;
-  /** @param bytes The expected size of the value. More reads of a known size run concurrently. */
-  read(path: string, bytes?: number): Promise<{ readonly stat: Stat; readonly data: Uint8Array | null }>;
+  /** Whether the user did not ask for the reads, so that a scan skips and names what is large. */
+  readonly isAutomatic?: boolean;
+  /** Here and in `read`, `stat` gives the size of the reply. */
+  names(path: string, stat: Stat): Promise<RawChildNameList>;
+  read(path: string, stat: Stat): Promise<{ readonly stat: Stat; readonly data: Uint8Array | null }>;
 }
 
 export const createNodeSourceReadOperations = (source: ZnodeTreeSource, signal: CancelSignal): NodeReadOperations => ({
   lacksEphemerals: source.lacksEphemerals === true,
   scheduler: source.scheduler,
+  isAutomatic: source.purpose !== undefined && isAutomaticPurpose(source.purpose),
   stat: async (path) => (await source.stat(path, signal))?.stat ?? null,
-  async names(path) {
-    const listed = await source.children(path, { wideAbove: null }, signal);
+  async names(path, stat) {
+    const listed = await source.children(path, { wideAbove: null, stat }, signal);
     return listed.kind === 'listed'
       ? new RawChildNameList(listed.names, listed.count)
       : new RawChildNameList(new Uint8Array(4), 0);
   },
-  read: (path) => source.read(path, signal),
+  read: (path, stat) => source.read(path, signal, false, stat),
 });
 
 export const createEndpointReadOperations = (endpoint: TransferEnsembleConnection): NodeReadOperations => ({
@@ -56,12 +59,11 @@ export const createEndpointReadOperations = (endpoint: TransferEnsembleConnectio
   // The endpoint has another scheduler after each new session.
   scheduler: { map: (items, signal, task) => endpoint.scheduler.map(items, signal, task) },
   stat: async (path) => (await endpoint.read((client) => getStatWithAclFallback(client, path))).stat,
-  async names(path, expectedCount) {
-    const replyBytes = estimateListBytes(expectedCount);
-    const { names, count } = await endpoint.read((client) => client.getChildrenRaw(path, { replyBytes }));
+  async names(path, stat) {
+    const { names, count } = await endpoint.read((client) => client.bulk.getChildrenRaw(path, { stat }));
     return new RawChildNameList(names, count);
   },
-  read: (path, replyBytes) => endpoint.read((client) => client.getData(path, { replyBytes })),
+  read: (path, stat) => endpoint.read((client) => client.bulk.getData(path, { stat })),
 });
 
 export interface NodeChildListing {
@@ -73,24 +75,31 @@ export interface NodeChildListing {
 export class BudgetedNodeReader {
   readonly nodes: NodeReadOperations;
   readonly #maxRequests: number;
-  readonly #onRequest: (() => void) | undefined;
+  readonly #parent: BudgetedNodeReader | undefined;
+  #spent = 0;
+  /** The size of the names and values that this reader and its forks have read. */
+  readonly #received: { bytes: number };
   readonly unreadable: string[] = [];
+  /** What an automatic scan has left out because of its size. Forks share this list. */
+  readonly skipped: IncompleteReason[];
   unreadableTotal = 0;
   requests = 0;
 
-  constructor(nodes: NodeReadOperations, maxRequests: number, onRequest?: () => void) {
-    this.#onRequest = onRequest;
+  constructor(nodes: NodeReadOperations, maxRequests: number, parent?: BudgetedNodeReader) {
+    this.#parent = parent;
+    this.#received = parent === undefined ? { bytes: 0 } : parent.#received;
+    this.skipped = parent?.skipped ?? [];
     this.nodes = nodes;
     this.#maxRequests = maxRequests;
   }
 
   /** Whether the request budget is used up. */
   get isBudgetSpent(): boolean {
-    return this.requests >= this.#maxRequests;
+    return this.remaining === 0;
   }
 
   get remaining(): number {
-    return Math.max(0, this.#maxRequests - this.requests);
+    return Math.max(0, this.#maxRequests - this.#spent);
   }
 
   /**
@@ -106,16 +115,17 @@ export class BudgetedNodeReader {
    * reader's budget.
    */
   fork(maxRequests: number): BudgetedNodeReader {
-    return new BudgetedNodeReader(this.nodes, maxRequests, () => this.countRequest());
+    return new BudgetedNodeReader(this.nodes, maxRequests, this);
   }
 
   /**
    * Counts one request against the budget. A caller that bypasses this reader and uses `nodes` directly must call this
    * method for each request.
    */
-  countRequest(): void {
+  countRequest(isBudgeted = true): void {
     this.requests++;
-    this.#onRequest?.();
+    if (isBudgeted) this.#spent++;
+    this.#parent?.countRequest(isBudgeted);
   }
 
   /**
@@ -138,18 +148,31 @@ export class BudgetedNodeReader {
    *
    * @param listsEmpty Whether to list a znode without children too, so that a subscription sets a child watch on it.
    */
-  async list(path: string, listsEmpty = false, maxChildren = MAX_LISTED_CHILDREN): Promise<NodeChildListing | null> {
+  async list(path: string, listsEmpty = false, maxChildren = WIDE_PARENT_CHILDREN): Promise<NodeChildListing | null> {
     const stat = await this.#sendRequest(path, () => this.nodes.stat(path));
     if (stat === null) return null;
     if (stat.numChildren > maxChildren) return { stat, names: null };
     if (stat.numChildren === 0 && !listsEmpty) return { stat, names: [] };
-    const list = await this.#sendRequest(path, () => this.nodes.names(path, stat.numChildren));
-    return list && { stat, names: Array.from({ length: list.count }, (_, index) => list.at(index)) };
+    const list = await this.#sendRequest(path, () => this.nodes.names(path, stat));
+    if (list === null) return null;
+    const names = Array.from({ length: list.count }, (_, index) => list.at(index));
+    for (const name of names) this.#received.bytes += name.length;
+    return { stat, names };
   }
 
   /** Returns a znode's stat and value, or null if it is missing or unreadable, or the budget is spent. */
   read(path: string): Promise<{ readonly stat: Stat; readonly data: Uint8Array | null } | null> {
-    return this.#sendRequest(path, () => this.nodes.read(path));
+    return this.#sendRequest(path, async () => {
+      const stat = await this.nodes.stat(path);
+      if (stat === null) return null;
+      if (this.nodes.isAutomatic === true && stat.dataLength > MAX_SCANNED_VALUE_BYTES) {
+        this.skipped.push(...reportLimit(true, 'bytes', MAX_SCANNED_VALUE_BYTES, path));
+        return { stat, data: null };
+      }
+      this.countRequest(false);
+      this.#received.bytes += stat.dataLength;
+      return this.nodes.read(path, stat);
+    });
   }
 
   async #sendRequest<T>(path: string, work: () => Promise<T>): Promise<T | null> {
@@ -158,6 +181,15 @@ export class BudgetedNodeReader {
     try {
       return await work();
     } catch (error) {
+      // If the budget is only spent for now, the whole call fails, so that the view keeps its earlier result.
+      if (
+        this.nodes.isAutomatic === true &&
+        error instanceof ReadWithheldError &&
+        (error.rule !== 'budget' || this.#received.bytes + error.bytes > MAX_AUTOMATIC_RESULT_BYTES)
+      ) {
+        this.skipped.push({ kind: 'withheld', cause: getErrorText(error), path });
+        return null;
+      }
       if (!(error instanceof KeeperError)) throw error;
       if (error.code === 'NoAuth') this.recordUnreadable(path);
       return null;

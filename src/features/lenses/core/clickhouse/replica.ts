@@ -4,7 +4,7 @@ import { MS_PER_DAY, MS_PER_MINUTE } from '#core/base/units.ts';
 import { getZnodeName } from '#core/model/znode-path.ts';
 import { asInteger } from '../kit/fields.ts';
 import type { ZnodeLookupResult } from '../kit/reader.ts';
-import { SMALL_VALUE_BYTES, type LensZnodeMetadata, type LensTree, type LensZnodeWithData } from '../kit/tree.ts';
+import type { LensZnodeMetadata, LensTree, LensZnodeWithData } from '../kit/tree.ts';
 import { describeReplicationLogEntry } from './entries.ts';
 
 /** A replication log or queue with more entries than this is counted but not listed. */
@@ -72,8 +72,7 @@ export async function readClickHouseReplica(
   tree: LensTree,
   hasMutations: boolean,
 ): Promise<ClickHouseReplicaZnodes | null> {
-  const readText = async (path: string): Promise<string | undefined> =>
-    (await tree.read(path, SMALL_VALUE_BYTES))?.text;
+  const readText = async (path: string): Promise<string | undefined> => (await tree.read(path))?.text;
   const [node, names, host, pointer, active, lost, queued, parts, mutated] = await Promise.all([
     tree.stat(''),
     tree.listChildren(''),

@@ -10,7 +10,7 @@ import {
 } from '../kit/fields.ts';
 import { compareNamesNaturally, type SessionClientConnection, type ZnodeLookupResult } from '../kit/reader.ts';
 import { groupByKeys } from '../kit/report.ts';
-import { SMALL_VALUE_BYTES, type LensZnodeWithJson, type LensZnodeMetadata, type LensTree } from '../kit/tree.ts';
+import type { LensZnodeWithJson, LensZnodeMetadata, LensTree } from '../kit/tree.ts';
 import {
   toKafkaPartition,
   type KafkaPartition,
@@ -188,7 +188,7 @@ function readStates(
     async ({ topic, index }) => ({
       topic,
       index,
-      state: await tree.readJson(`${topic.path}/partitions/${index}/state`, 'leader', SMALL_VALUE_BYTES),
+      state: await tree.readJson(`${topic.path}/partitions/${index}/state`, 'leader'),
     }),
   );
 }
@@ -231,7 +231,7 @@ async function listConfigEntities(tree: LensTree): Promise<string[]> {
 
 function readOverrides(tree: LensTree, paths: readonly string[]): Promise<KafkaConfigOverride[]> {
   return tree.mapConcurrently(paths, async (path) => {
-    const znode = await tree.readJson(path, undefined, SMALL_VALUE_BYTES);
+    const znode = await tree.readJson(path);
     const config = znode === undefined ? undefined : asObjectOrEmpty(znode?.json['config']);
     return { path, entity: path.slice(tree.path('config/').length), config };
   });

@@ -7,6 +7,9 @@
 import type { CancelSignal } from '#core/base/signal.ts';
 import { decodeUtf8 } from '#core/base/utf8.ts';
 import { reportDenied, reportLimit, type IncompleteReasons, type LimitUnit } from '#core/model/completeness.ts';
+import { getErrorText } from '#core/base/keyed-message.ts';
+import { ReadWithheldError } from '#core/client/read-policy.ts';
+import { estimateListBytes, WIDE_PARENT_CHILDREN } from '#core/model/read-cost.ts';
 import { isKeeperError } from '#core/model/errors.ts';
 import type { Stat } from '#core/model/stat.ts';
 import { findPathViolation, isInSubtree } from '#core/model/znode-path.ts';
@@ -15,6 +18,7 @@ import { mapReads, type ReadTaskScheduler } from '#core/client/map-reads.ts';
 import { tryDecodePlainText } from '#core/values/charsets/unicode.ts';
 import { decodeValueLayers } from '#core/values/decode-value.ts';
 import { MAX_DECISIVE_ZNODES } from '../../contract.ts';
+import { PendingAmount, ReportPrice } from './price.ts';
 
 /**
  * The result of reading a znode. It is null if the znode does not exist. It is undefined if the znode could not be
@@ -32,14 +36,13 @@ export interface SessionClientConnection {
 /** The read-only interface through which lenses read znodes, from either a live ensemble or a file. */
 export interface LensZnodeSource {
   stat(path: string): Promise<Stat | null>;
-  /** @param count The expected number of children. */
-  listChildren(path: string, count?: number): Promise<readonly string[]>;
-  /** @param bytes The expected size of the value. More reads of a known size run concurrently. */
-  read(path: string, bytes?: number): Promise<{ readonly stat: Stat; readonly data: Uint8Array | null }>;
+  /** Here and in `read`, `stat` gives the size of the reply. */
+  listChildren(path: string, stat: Stat): Promise<readonly string[]>;
+  read(path: string, stat: Stat): Promise<{ readonly stat: Stat; readonly data: Uint8Array | null }>;
   /** The scheduler for which the reads wait. It is undefined for a file. */
   readonly scheduler?: ReadTaskScheduler | undefined;
   /** Makes a subscription notice the first child of a znode that has none, and is therefore not listed. */
-  readonly watchChildren?: (path: string) => Promise<void>;
+  readonly watchChildren?: (path: string, stat: Stat) => Promise<void>;
   owners(sessions: readonly bigint[]): Promise<ReadonlyMap<bigint, SessionClientConnection>>;
   /**
    * Whether ephemeral znodes can be read from this ensemble or file. If false, a missing ephemeral znode does not prove
@@ -62,11 +65,14 @@ export interface LensZnodeSource {
 }
 
 export interface LensReadBudget {
+  /** The stat that gives the size of a value does not count. */
   readonly requests: number;
   /** The maximum total size of the values and child names that are read. */
   readonly bytes: number;
   /** A znode with more children than this is counted but not listed. */
   readonly children: number;
+  /** If the whole result would cost more bytes than this, reading stops before the level that exceeds it. */
+  readonly maxPrice?: number;
 }
 
 /**
@@ -77,9 +83,9 @@ export interface LensReadBudget {
  * - `all`: building a report that the user asked to read in full.
  */
 export const LENS_READ_BUDGETS = {
-  glance: { requests: 200, bytes: 8e6, children: 20_000 },
-  search: { requests: 2_000, bytes: 32e6, children: 20_000 },
-  first: { requests: 5_000, bytes: 32e6, children: 20_000 },
+  glance: { requests: 200, bytes: 8e6, children: WIDE_PARENT_CHILDREN },
+  search: { requests: 2_000, bytes: 32e6, children: WIDE_PARENT_CHILDREN },
+  first: { requests: 5_000, bytes: 32e6, children: WIDE_PARENT_CHILDREN },
   all: { requests: 250_000, bytes: 512e6, children: 250_000 },
 } as const satisfies Record<string, LensReadBudget>;
 
@@ -89,7 +95,14 @@ export const LENS_READ_BUDGETS = {
  */
 const HANDOVER_POLL_MS = 500;
 const HANDOVER_POLLS = 4;
-const RESERVED_BYTES_PER_NAME = 16;
+/** The bytes of an exchange on the wire, without its path and its contents. */
+const STAT_BYTES = 105;
+const VALUE_BYTES = 145;
+const LIST_BYTES = 41;
+const NAME_PREFIX_BYTES = 4;
+
+/** Starts a whole level together, so that all of it is priced before any value is read. */
+const WHOLE_LEVEL: ReadTaskScheduler = { map: (items, _signal, task) => Promise.all(items.map(task)) };
 
 /** Compares names with numbers in numeric order, so that `b2` sorts before `b10`. */
 export const compareNamesNaturally = (
@@ -105,34 +118,43 @@ export const toRevision = (stat: Stat | null): string =>
 export class LensReader {
   readonly source: LensZnodeSource;
   readonly #budget: LensReadBudget;
-  readonly #onRequest: (() => void) | undefined;
+  readonly #onRequest: ((isBudgeted: boolean) => void) | undefined;
   readonly #stats = new Map<string, Promise<ZnodeLookupResult<Stat>>>();
   readonly #lists = new Map<string, Promise<ZnodeLookupResult<readonly string[]>>>();
   readonly #handovers = new Map<string, Promise<void>>();
-  readonly #limits = new Map<LimitUnit, IncompleteReasons>();
+  readonly #limits = new Map<LimitUnit | 'withheld', IncompleteReasons>();
+  readonly #reservedBytes = new PendingAmount();
+  readonly price: ReportPrice;
+  /** The first read that the connection's read policy did not send. */
+  refusal: ReadWithheldError | null = null;
   /** The revision of each decisive znode when it was first read. */
   readonly decisive = new Map<string, string>();
   readonly denied = new Set<string>();
   /** The paths of the znodes whose data does not have the format that the product, such as Kafka, normally writes. */
   readonly malformed = new Set<string>();
-  #bytes = 0;
+  /** The size of the values and child names that have been read. */
+  bytes = 0;
   requests = 0;
+  /** The requests that count against the budget. */
+  reads = 0;
   unread = 0;
+  onReply: (() => void) | undefined;
   /** Whether a lens needed to read ephemeral znodes, but the opened file does not include them. */
   missedEphemerals = false;
 
-  constructor(source: LensZnodeSource, budget: LensReadBudget, onRequest?: () => void) {
+  constructor(source: LensZnodeSource, budget: LensReadBudget, onRequest?: (isBudgeted: boolean) => void) {
     this.#onRequest = onRequest;
     this.source = source;
     this.#budget = budget;
+    this.price = new ReportPrice(budget.maxPrice ?? Infinity);
   }
 
   get isBudgetExhausted(): boolean {
-    return this.requests >= this.#budget.requests || this.#bytes >= this.#budget.bytes;
+    return this.remainingRequests <= 0 || this.#limits.has('bytes');
   }
 
   get remainingRequests(): number {
-    return this.#budget.requests - this.requests;
+    return this.#budget.requests - this.reads;
   }
 
   /** Whether every read so far has returned a definite, well-formed result. */
@@ -174,13 +196,14 @@ export class LensReader {
    * @param requestsPerItem The number of requests that a task usually sends.
    */
   map<T, R>(items: readonly T[], task: (item: T) => Promise<R>, requestsPerItem = 1): Promise<R[]> {
-    const { scheduler, signal } = this.source;
+    const { signal } = this.source;
+    const scheduler = this.price.maxBytes === Infinity ? this.source.scheduler : WHOLE_LEVEL;
     const countAffordable = (): number => this.remainingRequests / requestsPerItem;
     return mapReads(items, { scheduler, signal, countAffordable }, task);
   }
 
   stat(path: string): Promise<ZnodeLookupResult<Stat>> {
-    return getOrCreate(this.#stats, path, () => this.#request(path, () => this.source.stat(path)));
+    return getOrCreate(this.#stats, path, () => this.#readStat(path));
   }
 
   /** Returns a znode's child names in natural order. */
@@ -189,16 +212,23 @@ export class LensReader {
       const stat = await this.stat(path);
       if (stat == null) return stat;
       if (stat.numChildren === 0) {
-        await this.source.watchChildren?.(path);
+        await this.source.watchChildren?.(path, stat);
         return [];
       }
       if (stat.numChildren > this.#budget.children) {
         this.recordUnread(stat.numChildren, 'children', this.#budget.children, path);
         return undefined;
       }
-      const list = () => this.source.listChildren(path, stat.numChildren);
-      const names = await this.#request(path, list, stat.numChildren * RESERVED_BYTES_PER_NAME);
-      for (const name of names ?? []) this.#bytes += name.length;
+      if (!this.#takeRequest()) return undefined;
+      const reservedBytes = estimateListBytes(stat.numChildren);
+      this.price.add(LIST_BYTES + path.length + stat.numChildren * NAME_PREFIX_BYTES, reservedBytes);
+      const names = await this.#send(path, reservedBytes, true, async () => {
+        const listed = await this.source.listChildren(path, stat);
+        const bytes = listed.reduce((sum, name) => sum + name.length, 0);
+        this.bytes += bytes;
+        this.price.add(bytes);
+        return listed;
+      });
       return names && names.toSorted(compareNamesNaturally);
     });
   }
@@ -206,19 +236,19 @@ export class LensReader {
   /**
    * Reads a znode. In the result, `text` is the data as a string, decompressed if necessary. Solr, for example,
    * compresses a large state.json.
-   *
-   * @param bytes The size of the value that the product writes, if that is predictable.
    */
   async read(
     path: string,
-    bytes?: number,
   ): Promise<ZnodeLookupResult<{ readonly stat: Stat; readonly data: Uint8Array; readonly text: string }>> {
-    const node = await this.#request(path, () => this.source.read(path, bytes), bytes);
-    if (node == null) return node;
-    const data = node.data ?? new Uint8Array();
-    const text = tryDecodePlainText(data) ?? decodeUtf8(decodeValueLayers(data).bytes);
-    this.#bytes += Math.max(data.length, text.length);
-    return { stat: node.stat, data, text };
+    const stat = await this.#readStat(path, true);
+    if (stat == null) return stat;
+    return this.#send(path, stat.dataLength, false, async () => {
+      const node = await this.source.read(path, stat);
+      const data = node.data ?? new Uint8Array();
+      const text = tryDecodePlainText(data) ?? decodeUtf8(decodeValueLayers(data).bytes);
+      this.bytes += Math.max(data.length, text.length);
+      return { stat: node.stat, data, text };
+    });
   }
 
   /**
@@ -229,35 +259,72 @@ export class LensReader {
     return getOrCreate(this.#handovers, path, async () => {
       const { sleep } = this.source;
       for (let poll = 0; sleep !== undefined && poll < HANDOVER_POLLS; poll++) {
-        if ((await this.#request(path, () => this.source.stat(path))) !== null) return;
+        if ((await this.#readStat(path)) !== null) return;
         await sleep(HANDOVER_POLL_MS);
       }
     });
   }
 
-  /** @param reservedBytes Counts against the budget until the reply arrives, because many requests run concurrently. */
-  async #request<T>(path: string, send: () => Promise<T>, reservedBytes = 0): Promise<ZnodeLookupResult<T>> {
-    throwIfCancelled(this.source.signal);
+  /** @param isForValue Whether the znode's value is read next, and so belongs to the price. */
+  async #readStat(path: string, isForValue = false): Promise<ZnodeLookupResult<Stat>> {
     // A lens may build a path from the data of another znode, so the path may be invalid. Treat it as a missing znode.
     if (findPathViolation(path) !== null) return null;
+    if (!this.#takeRequest()) return undefined;
+    this.price.add(STAT_BYTES + path.length + (isForValue ? VALUE_BYTES + path.length : 0));
+    return this.#send(path, 0, true, () =>
+      this.price.pendingStats.holdDuring(1, async () => {
+        const stat = await this.source.stat(path);
+        if (isForValue) this.price.add(stat?.dataLength ?? 0);
+        return stat;
+      }),
+    );
+  }
+
+  #takeRequest(): boolean {
+    throwIfCancelled(this.source.signal);
     if (this.isBudgetExhausted) {
-      const unit = this.requests >= this.#budget.requests ? 'requests' : 'bytes';
+      const unit = this.remainingRequests <= 0 ? 'requests' : 'bytes';
       this.recordUnread(1, unit, this.#budget[unit]);
-      return undefined;
+      return false;
+    }
+    this.reads++;
+    return true;
+  }
+
+  /** @param bytes Counts against the budget until the reply arrives, because many requests run concurrently. */
+  async #send<T>(
+    path: string,
+    bytes: number,
+    isBudgeted: boolean,
+    send: () => Promise<T>,
+  ): Promise<ZnodeLookupResult<T>> {
+    if (!(await this.price.admit())) return void this.unread++;
+    const reserved = this.#reservedBytes;
+    while (this.bytes + reserved.value + bytes > this.#budget.bytes) {
+      if (reserved.value === 0) return void this.recordUnread(1, 'bytes', this.#budget.bytes);
+      // Most lists are shorter than their reservation.
+      await reserved.waitForZero();
     }
     this.requests++;
-    this.#onRequest?.();
-    this.#bytes += reservedBytes;
+    this.#onRequest?.(isBudgeted);
     try {
-      return await send();
+      const result = await reserved.holdDuring(bytes, send);
+      this.onReply?.();
+      return result;
     } catch (error) {
       if (isKeeperError(error, 'NoNode')) return null;
-      if (!isKeeperError(error, 'NoAuth')) throw error;
-      this.denied.add(path);
+      if (isKeeperError(error, 'NoAuth')) this.denied.add(path);
+      else if (error instanceof ReadWithheldError) this.#recordRefusal(path, error);
+      else throw error;
       return undefined;
-    } finally {
-      this.#bytes -= reservedBytes;
     }
+  }
+
+  #recordRefusal(path: string, error: ReadWithheldError): void {
+    this.unread++;
+    this.refusal ??= error;
+    this.price.isExceeded = true;
+    getOrCreate(this.#limits, 'withheld', () => [{ kind: 'withheld', cause: getErrorText(error), path } as const]);
   }
 }
 

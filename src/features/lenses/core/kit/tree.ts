@@ -8,9 +8,6 @@ import { joinPath, getZnodeName } from '#core/model/znode-path.ts';
 import { tryParseJsonObject, type UntypedJsonObject } from './fields.ts';
 import type { LensReader, ZnodeLookupResult } from './reader.ts';
 
-/** The expected size of a value that holds a number, an address or a few JSON fields. */
-export const SMALL_VALUE_BYTES = 256;
-
 export interface LensZnodeMetadata {
   readonly path: string;
   readonly name: string;
@@ -93,8 +90,8 @@ export class LensTree {
     return stat && this.#createNodeInfo(path, stat);
   }
 
-  async read(path: string, bytes?: number): Promise<ZnodeLookupResult<LensZnodeWithData>> {
-    const node = await this.reader.read(this.path(path), bytes);
+  async read(path: string): Promise<ZnodeLookupResult<LensZnodeWithData>> {
+    const node = await this.reader.read(this.path(path));
     if (this.#isDecisive) this.reader.recordDecisive(this.path(path), node && node.stat);
     return node && { ...this.#createNodeInfo(path, node.stat), data: node.data, text: node.text };
   }
@@ -117,8 +114,8 @@ export class LensTree {
    * Reads a znode as a JSON object, treating an empty value as `{}`. If the value is not an object or lacks
    * `requiredField`, it is recorded as malformed and the result is undefined.
    */
-  async readJson(path: string, requiredField?: string, bytes?: number): Promise<ZnodeLookupResult<LensZnodeWithJson>> {
-    const node = await this.read(path, bytes);
+  async readJson(path: string, requiredField?: string): Promise<ZnodeLookupResult<LensZnodeWithJson>> {
+    const node = await this.read(path);
     if (node == null) return node;
     const json = node.text.trim() === '' ? {} : tryParseJsonObject(node.text);
     if (json !== null && (requiredField === undefined || json[requiredField] != null))

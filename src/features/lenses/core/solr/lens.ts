@@ -38,10 +38,11 @@ export const solrLens: Lens = {
       tree.live?.listChildren('live_nodes'),
       tree.listChildren('collections'),
     ]);
-    const first = collections?.[0];
+    const hasSolrNode = nodes?.some((name) => /:\d+_/.test(name)) === true;
+    // A state.json can be large, so it is read only if nothing else identifies Solr.
+    const first = hasSolrNode ? undefined : collections?.[0];
     const state = first === undefined ? undefined : await tree.readJson(`collections/${first}/state.json`);
-    const certain =
-      nodes?.some((name) => /:\d+_/.test(name)) === true || 'shards' in asObjectOrEmpty(state?.json[first ?? '']);
+    const certain = hasSolrNode || 'shards' in asObjectOrEmpty(state?.json[first ?? '']);
     if (
       !certain &&
       (state != null || (nodes?.length ?? 0) > 0 || countExpectedNamesFound(names, ['overseer', 'overseer_elect']) < 2)

@@ -89,9 +89,21 @@ test('stops at the znode limit and reports that there are more', async () => {
 test('small values beyond the total size limit are reported as unread, and not as too large', async () => {
   const { h, connectionId } = await setUpSettings();
   for (let i = 0; i < 251; i++) h.ensemble.put(`/big/n${i}`, 'x'.repeat(64_000));
-  const { settings, incomplete } = await read(h, connectionId, '/big', 1_000);
+  const { settings, incomplete } = await read(h, connectionId, '/big', 20_000);
   expect(settings.map(({ value }) => value.kind).filter((kind) => kind !== 'read')).toEqual(['unread']);
   expect(incomplete).toEqual([{ kind: 'limit', unit: 'bytes', max: 16_000_000 }]);
+  const first = await read(h, connectionId, '/big', 1_000);
+  expect(first.settings.filter(({ value }) => value.kind === 'read')).toHaveLength(23);
+});
+
+test('a parent is not listed if the children of earlier ones fill the table', async () => {
+  const { h, connectionId } = await setUpSettings();
+  for (let i = 0; i < 25; i++) h.ensemble.put(`/deep/p${i % 5}/n${i}`, 'value');
+  // Each znode takes a stat and a value. Only the root and the first parent are listed.
+  expect(await read(h, connectionId, '/deep', 8)).toMatchObject({
+    requests: 2 * 8 + 2,
+    incomplete: [{ unit: 'znodes' }],
+  });
 });
 
 test('writes several values in one transaction, which History records as one operation', async () => {

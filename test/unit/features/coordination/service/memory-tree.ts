@@ -24,6 +24,8 @@ export class MemoryTree implements NodeReadOperations {
   readonly #nodes = new Map<string, MemoryTreeNode>();
   readonly #children = new Map<string, string[]>();
   readonly requestedPaths: string[] = [];
+  /** The stat before each of these does not count against a request limit. */
+  valueReads = 0;
 
   constructor(nodes: Readonly<Record<string, MemoryTreeNode | bigint | string>>) {
     for (const [path, node] of Object.entries(nodes))
@@ -83,6 +85,7 @@ export class MemoryTree implements NodeReadOperations {
   }
 
   async read(path: string) {
+    this.valueReads++;
     const node = this.#get(path);
     return {
       stat: this.#stat(path, node),

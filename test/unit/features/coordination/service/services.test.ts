@@ -141,11 +141,12 @@ describe('Dubbo', () => {
       scene[buildDubboUrlPath(`S${index}`, 'providers', 'p:1', 'version=1')] = createEphemeralZnodeFixture();
       scene[buildDubboUrlPath(`S${index}`, 'consumers', 'c', 'version=1')] = createEphemeralZnodeFixture();
     }
-    const report = await search(scene);
+    const tree = createMemoryTreeFromFixture(scene);
+    const report = await findRecipesInTree(tree);
     expect(formatFindingLines(report).filter((line) => !line.includes('unknown'))).toEqual([
       'noProvider error confirmed open',
     ]);
-    expect(report.requests).toBeLessThanOrEqual(MAX_RECIPE_SEARCH_REQUESTS);
+    expect(report.requests - tree.valueReads).toBeLessThanOrEqual(MAX_RECIPE_SEARCH_REQUESTS);
   });
 
   test('an export without ephemeral znodes does not make a service look unavailable', async () => {

@@ -53,11 +53,11 @@ test('a large product has a limited number of decisive znodes', async () => {
 test.each([
   [{}, []],
   [{ requests: 25 }, [{ kind: 'limit', unit: 'requests', max: 25 }]],
-  [{ bytes: 500 }, [{ kind: 'limit', unit: 'bytes', max: 500 }]],
+  [{ bytes: 5_000 }, [{ kind: 'limit', unit: 'bytes', max: 5_000 }]],
 ])('a report with the budget %o names the limit that it has reached', async (budget, incomplete) => {
   const report = await readFixtureReport(
     'kafka',
-    HEALTHY_PRODUCT_TREES.kafka,
+    { ...HEALTHY_PRODUCT_TREES.kafka, '/kafka/config/topics/orders': { data: new Uint8Array(5_000).fill(32) } },
     {},
     { ...LENS_READ_BUDGETS.first, ...budget },
   );

@@ -16,6 +16,7 @@ import {
 } from '#features/lenses/core/detect-products.ts';
 import { translateBackendMessage } from '#test/support/messages.ts';
 import { renderCommandTemplate } from '#features/lenses/core/kit/phrases.ts';
+import { readLensReport } from '#features/lenses/core/read-report.ts';
 import { LENS_READ_BUDGETS, LensReader } from '#features/lenses/core/kit/reader.ts';
 import { listPathsFromRoot } from '#core/model/znode-path.ts';
 import { SECRET_MASK, maskSecretsInPath } from '#core/values/secrets.ts';
@@ -70,7 +71,7 @@ describe.each(IDS)('the %s lens', (id) => {
         ),
         deniedPath,
       ).toEqual([]);
-    const needed = (await readFixtureReport(id, HEALTHY_PRODUCT_TREES[id]))!.requests;
+    const needed = (await readFixtureReport(id, HEALTHY_PRODUCT_TREES[id]))!.reads;
     for (let requests = 0; requests < needed; requests++) {
       const report = await readFixtureReport(
         id,
@@ -78,7 +79,7 @@ describe.each(IDS)('the %s lens', (id) => {
         {},
         { ...LENS_READ_BUDGETS.first, requests },
       );
-      expect([listProblemCodes(report), report?.whole ?? false, report?.requests ?? requests]).toEqual([
+      expect([listProblemCodes(report), report?.whole ?? false, report?.reads ?? requests]).toEqual([
         [],
         false,
         requests,
@@ -86,6 +87,19 @@ describe.each(IDS)('the %s lens', (id) => {
     }
     const fileReport = await readFixtureReport(id, HEALTHY_PRODUCT_TREES[id], { hasEphemerals: false });
     expect([fileReport?.product.lens, listProblemCodes(fileReport)]).toEqual([id, []]);
+  });
+
+  test('reports no false problem and no all-clear if it stops at any price', async () => {
+    for (let maxPrice = 0, isWhole = false; !isWhole; maxPrice += 200) {
+      const reader = new LensReader(createFixtureLensSource(HEALTHY_PRODUCT_TREES[id]), {
+        ...LENS_READ_BUDGETS.first,
+        maxPrice,
+      });
+      const lens = BUILT_IN_LENSES.find((each) => each.id === id)!;
+      const report = await readLensReport(reader, lens, ROOT_PATH_BY_PRODUCT[id]);
+      isWhole = !reader.price.isExceeded;
+      expect([listProblemCodes(report), report?.whole ?? false]).toEqual([[], isWhole]);
+    }
   });
 
   test('links only to existing znodes, and shows no secret', async () => {
@@ -139,7 +153,7 @@ describe.each(IDS)('the %s lens', (id) => {
         };
       }
       const report = await readFixtureReport(id, tree);
-      expect(v.safeParse(lensesCommands['lenses.read'].result, report).issues).toBeUndefined();
+      expect(v.safeParse(lensesCommands['lenses.read'].result, { report, withheld: null }).issues).toBeUndefined();
       expect(toJsonOutputLine({ report })).not.toMatch(/\{\w+[:|}]|undefined|NaN|\[object| \| /);
       const texts = report?.findings.flatMap(({ title, text, steps }) => [
         title,
@@ -235,7 +249,7 @@ test('a search finds products at unusual paths, even next to a queue that exceed
     { lens: 'kafka', root: '/prod/eu/bus' },
     { lens: 'clickhouse', root: '/ch' },
   ]);
-  expect([reader.requests, reader.unread > 0]).toEqual([LENS_READ_BUDGETS.search.requests, true]);
+  expect([reader.reads, reader.unread > 0]).toEqual([LENS_READ_BUDGETS.search.requests, true]);
 });
 
 test('with more partitions than its budget, the Kafka lens reads those on missing brokers first', async () => {

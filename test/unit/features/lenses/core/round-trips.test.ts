@@ -31,8 +31,8 @@ async function countRoundTrips(tree: TreeFixture, read: (reader: LensReader) => 
     ...source,
     scheduler: UNLIMITED_SCHEDULER,
     stat: link.delay((path: string) => source.stat(path)),
-    listChildren: link.delay((path: string) => source.listChildren(path)),
-    read: link.delay((path: string) => source.read(path)),
+    listChildren: link.delay(source.listChildren.bind(source)),
+    read: link.delay(source.read.bind(source)),
   };
   expect(await read(new LensReader(distant, LENS_READ_BUDGETS.first))).not.toBeNull();
   return link.count;
@@ -49,16 +49,16 @@ const countReportRoundTrips = (id: LensId, tree: TreeFixture): Promise<number> =
 const ALL_PRODUCTS = Object.assign({}, ...Object.values(HEALTHY_PRODUCT_TREES)) as TreeFixture;
 
 test.each<[LensId, healthy: number, broken: number]>([
-  ['kafka', 7, 10],
-  ['clickhouse', 16, 18],
-  ['dubbo', 12, 11],
-  ['solr', 10, 14],
-  ['hdfs', 6, 12],
-  ['yarn', 11, 15],
-  ['hbase', 8, 12],
-  ['patroni', 7, 7],
-  ['helix', 10, 12],
-  ['zookeeper', 8, 8],
+  ['kafka', 11, 13],
+  ['clickhouse', 17, 20],
+  ['dubbo', 15, 14],
+  ['solr', 11, 15],
+  ['hdfs', 10, 14],
+  ['yarn', 13, 16],
+  ['hbase', 11, 15],
+  ['patroni', 10, 10],
+  ['helix', 14, 16],
+  ['zookeeper', 10, 10],
 ])('the %s report takes at most %i round trips, or %i with problems', async (id, healthy, broken) => {
   expect(await countReportRoundTrips(id, HEALTHY_PRODUCT_TREES[id])).toBeLessThanOrEqual(healthy);
   expect(await countReportRoundTrips(id, BROKEN_PRODUCT_TREES[id])).toBeLessThanOrEqual(broken);
@@ -69,13 +69,13 @@ test.each([72, 2_000])('the Kafka report takes no more round trips with %i parti
     'wide',
     Array.from({ length }, () => [[1], 1, [1]]),
   );
-  expect(await countReportRoundTrips('kafka', { ...HEALTHY_PRODUCT_TREES.kafka, ...topic })).toBeLessThanOrEqual(7);
+  expect(await countReportRoundTrips('kafka', { ...HEALTHY_PRODUCT_TREES.kafka, ...topic })).toBeLessThanOrEqual(11);
 });
 
 test('detection examines all products concurrently', async () => {
   expect(
     await countRoundTrips(ALL_PRODUCTS, (reader) => findProductsAtDefaultPaths(reader, BUILT_IN_LENSES)),
-  ).toBeLessThanOrEqual(11);
+  ).toBeLessThanOrEqual(12);
 });
 
 test('finding the product above a deep path examines all ancestors concurrently', async () => {
@@ -85,18 +85,28 @@ test('finding the product above a deep path examines all ancestors concurrently'
   ).toBeLessThanOrEqual(7);
 });
 
-test('the command finds Kafka at its path in three round trips, and reads its report in five more', async () => {
+test('the command finds Kafka at its path in four round trips, and reads its report in eight more', async () => {
   const find = (reader: LensReader) => findProductByMarkers(reader, BUILT_IN_LENSES, '/kafka');
   const read = (reader: LensReader) => readLensReport(reader, kafkaLens, '/kafka', { isExpected: true });
-  expect([await countRoundTrips(ALL_PRODUCTS, find), await countRoundTrips(ALL_PRODUCTS, read)]).toEqual([3, 5]);
+  expect([await countRoundTrips(ALL_PRODUCTS, find), await countRoundTrips(ALL_PRODUCTS, read)]).toEqual([4, 8]);
 });
 
 test('concurrent child lists do not overshoot the byte budget', async () => {
   const parents = Array.from({ length: 50 }, (_, at) => `/p${at}`);
   const tree = Object.assign({}, ...parents.map((path) => createSequentialZnodeFixtures(`${path}/entry-`, 100)));
   const source = { ...createFixtureLensSource(tree), scheduler: UNLIMITED_SCHEDULER };
-  const reader = new LensReader(source, { ...LENS_READ_BUDGETS.first, bytes: 16_000 });
+  const reader = new LensReader(source, { ...LENS_READ_BUDGETS.first, bytes: 40_000 });
   const lists = await reader.map(parents, (path) => reader.listChildren(path));
+  // Each list has 1,600 bytes, but is sent only while 100 long names would fit.
   expect(lists.filter((names) => names !== undefined)).toHaveLength(10);
   expect(reader.incomplete).toMatchObject([{ kind: 'limit', unit: 'bytes' }]);
+});
+
+test('values that would exceed the byte budget are not requested', async () => {
+  const paths = Array.from({ length: 50 }, (_, at) => `/v${at}`);
+  const tree = Object.fromEntries(paths.map((path) => [path, { data: new Uint8Array(1_000) }]));
+  const source = { ...createFixtureLensSource(tree), scheduler: UNLIMITED_SCHEDULER };
+  const reader = new LensReader(source, { ...LENS_READ_BUDGETS.first, bytes: 10_500 });
+  await reader.map(paths, (path) => reader.read(path));
+  expect([reader.bytes, reader.requests, reader.unread]).toEqual([10_000, 50 + 10, 40]);
 });

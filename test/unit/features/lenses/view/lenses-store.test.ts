@@ -48,10 +48,10 @@ test.each([
   provideBackend(api);
   setActivePinia(createPinia());
   const product = { ...KAFKA, brief: '1 broker' };
-  api.stub(
-    'lenses.read',
-    () => ({ product, atMs, whole: true, decisive: [], requests: 1, findings }) as unknown as LensReport,
-  );
+  api.stub('lenses.read', () => ({
+    withheld: null,
+    report: { product, atMs, whole: true, decisive: [], reads: 1, findings } as unknown as LensReport,
+  }));
   const lenses = useLensesStore();
   const describeStatus = useDetectedProductStatus();
   await lenses.read('c', product);

@@ -4,62 +4,17 @@
  */
 
 import { expect, test } from 'vitest';
-import { encodeUtf8 } from '#core/base/utf8.ts';
-import type { NodeReadResult } from '#app/znodes/contract/nodes.ts';
-import { ErrorCode } from '#core/model/error-code.ts';
-import { KeeperError } from '#core/model/errors.ts';
 import { detectEnsembleUseCases } from '#features/overview/service/detect-usage.ts';
-import type { ZnodeTreeSource } from '#app/shared/service/znodes/node-source.ts';
+import { MemoryTree } from '../../coordination/service/memory-tree.ts';
 
 const signal = { aborted: false, addEventListener: () => undefined, removeEventListener: () => undefined } as never;
 
 /** Creates a source from a map of paths to values. Also returns the list of requested paths. */
-function createSource(
-  nodes: Readonly<Record<string, string>>,
-  ephemerals: readonly string[] = [],
-): { source: ZnodeTreeSource; requestedPaths: string[] } {
-  const requestedPaths: string[] = [];
-  const paths = Object.keys(nodes);
-  const stat = { ephemeralOwner: 0n } as NodeReadResult['stat'];
-  const childrenOf = (path: string): string[] => {
-    const start = path === '/' ? '/' : `${path}/`;
-    return [
-      ...new Set(
-        paths
-          .filter((candidate) => candidate.startsWith(start))
-          .map((candidate) => candidate.slice(start.length).split('/')[0] as string),
-      ),
-    ];
-  };
-  const source = {
-    children(path: string, { wideAbove }: { wideAbove: number | null }) {
-      requestedPaths.push(path);
-      const names = childrenOf(path);
-      if (names.length === 0 && nodes[path] === undefined)
-        return Promise.reject(new KeeperError(ErrorCode.NoNode, path));
-      if (wideAbove !== null && names.length > wideAbove) return Promise.resolve({ kind: 'wide', count: names.length });
-      const encodedNames = names.map((name) => encodeUtf8(name));
-      const bytes = [
-        new Uint8Array(4),
-        ...encodedNames.flatMap((chunk) => [Uint8Array.of(0, 0, chunk.length >> 8, chunk.length & 255), chunk]),
-      ];
-      return Promise.resolve({
-        kind: 'listed',
-        count: names.length,
-        names: Uint8Array.from(bytes.flatMap((chunk) => [...chunk])),
-      });
-    },
-    read(path: string) {
-      requestedPaths.push(path);
-      const text = nodes[path];
-      if (text === undefined) return Promise.reject(new KeeperError(ErrorCode.NoAuth, path));
-      return Promise.resolve({
-        data: encodeUtf8(text),
-        stat: { ...stat, ephemeralOwner: ephemerals.includes(path) ? 5n : 0n },
-      });
-    },
-  };
-  return { source: source as unknown as ZnodeTreeSource, requestedPaths };
+function createSource(nodes: Readonly<Record<string, string>>, ephemerals: readonly string[] = []) {
+  const source = new MemoryTree({});
+  for (const [path, value] of Object.entries(nodes))
+    source.add(path, { value, session: ephemerals.includes(path) ? 5n : 0n });
+  return { source, requestedPaths: source.requestedPaths };
 }
 
 test('the lowest sequence number holds a lock, whatever the name prefix is', async () => {
@@ -146,7 +101,7 @@ test("usage below an application's own znode is found, within a limit of twelve 
     '/shop/locks',
     '/shop/config',
   ]);
-  expect(requestedPaths).toHaveLength(17);
+  expect(requestedPaths).toHaveLength(2 * 17);
 });
 
 test('a large ensemble takes no more requests than a small one, and unrelated znodes are only listed', async () => {
@@ -155,7 +110,7 @@ test('a large ensemble takes no more requests than a small one, and unrelated zn
   );
   const { source, requestedPaths } = createSource({ ...manyLocks, '/secret/below': 'x', '/config/a': '' });
   const { usages } = await detectEnsembleUseCases(source, signal);
-  expect(requestedPaths).toStrictEqual(['/', '/secret', '/locks', '/config']);
+  expect(requestedPaths).toStrictEqual(['/', '/', '/secret', '/secret', '/locks', '/config', '/config']);
   expect(usages).toStrictEqual([
     { kind: 'locks', path: '/locks', locks: [], held: null },
     { kind: 'config', path: '/config', entries: 1 },
@@ -179,7 +134,7 @@ test.each([
   ['a small tree', { '/config/a': '' }, []],
   ['a wide root', createNodes(2_001, (at) => `/n${at}`), [{ unit: 'children', max: 2_000, path: '/' }]],
   ['many namespaces', createNodes(13, (at) => `/n${at}`), [{ unit: 'children', max: 12, path: '/' }]],
-  ['many locks', createNodes(72, (at) => `/n${at % 12}/locks/l${at}`), [{ unit: 'requests', max: 52 }]],
+  ['many locks', createNodes(72, (at) => `/n${at % 12}/locks/l${at}`), [{ unit: 'requests', max: 104 }]],
 ])('the result for %s names the limits that have cut it short', async (_tree, nodes, incomplete) => {
   expect((await detectEnsembleUseCases(createSource(nodes).source, signal)).incomplete).toMatchObject(incomplete);
 });

@@ -13,7 +13,7 @@ export const configurationMessages = {
   failed: '{path} could not be read',
   nothing: 'No znode below {path} has data',
   more: 'There are more znodes below {path}.',
-  further: 'Load up to {n} znodes',
+  further: 'Load up to {n} znodes (at most 16 MB)',
   filter: 'Filter by name or value',
   column: { path: 'Path', value: 'Value', size: 'Size', changed: 'Modified' },
   line: {

@@ -16,7 +16,7 @@ export const configurationMessages: TranslationOf<typeof en> = {
   failed: '无法读取 {path}',
   nothing: '{path} 下的节点均无数据',
   more: '{path} 下还有更多节点。',
-  further: '读取更多节点（最多 {n} 个）',
+  further: '读取更多节点（最多 {n} 个、16 MB）',
   filter: '按名称或值筛选',
   column: { path: '路径', value: '值', size: '大小', changed: '修改时间' },
   line: { none: '空', binary: '二进制', long: '过大', unread: '未读取', denied: '不可读', hidden: '已隐藏' },

@@ -11,9 +11,23 @@ export const lensesMessages = {
   followsDecisive: 'Large report: read again when one of {n} key {n|znode|znodes} changes, or on Refresh',
   changedSince: 'Changed since the check at {time}',
   partly:
-    'At least {n} {n|znode has|znodes have} not been read, and the findings and counts do not cover {n|it|them}. Reading the rest takes one request per znode. You can cancel at any time.',
+    'At least {n} {n|znode has|znodes have} not been read, and the findings and counts do not cover {n|it|them}. Reading the rest takes two requests per znode. You can cancel at any time.',
   beyond: 'At least {n} {n|znode has|znodes have} not been read, and the findings and counts do not cover {n|it|them}.',
   readAll: 'Read all znodes',
+  readReport: 'Read report',
+  readSized: 'Read report ({size})',
+  readAtLeast: 'Read report (at least {size})',
+  progress: '{size} read',
+  withheld: {
+    large: 'The {name} report is too large to read automatically',
+    largeText: 'Zooscope reads it once each time you ask, because a large read loads the server.',
+    delayed: 'The {name} report is delayed',
+    delayedText:
+      'The budget for automatic reads is spent for now. Zooscope will read the report when the budget allows.',
+    paused: 'The {name} report is paused',
+    pausedText:
+      'The connection to {server} was lost during a large read. Check that server before you read the report.',
+  },
   filter: 'Filter tables',
   findings: 'Findings',
   troubles: '{n} {n|finding|findings}',
@@ -35,7 +49,7 @@ export const lensesMessages = {
   fine: 'No problems',
   inPart: 'Partially scanned',
   findMore: 'Scan for applications…',
-  scanCost: 'Sends up to 2,000 small requests to detect applications, and up to 5,000 more to check each application',
+  scanCost: 'Reads up to 2,000 znodes to detect applications, and up to 5,000 more to check each application',
   cancelScan: 'Cancel scan',
   scan: 'Scan for applications',
   product: 'Application',
@@ -49,7 +63,7 @@ export const lensesMessages = {
   notEverywhereText: 'If an application is missing, scan a path that is closer to its root znode.',
   missing: 'Scan another path',
   missingText:
-    'A scan detects Kafka, ClickHouse, Dubbo, Solr, HDFS, YARN, HBase, Patroni and Helix under any path. Each scan sends at most 2,000 small requests.',
+    'A scan detects Kafka, ClickHouse, Dubbo, Solr, HDFS, YARN, HBase, Patroni and Helix under any path. Each scan reads at most 2,000 znodes.',
   below: 'Path to scan',
   search: 'Scan path',
   own: 'Custom lenses',

@@ -1,0 +1,148 @@
+/** Tests that detection and reports keep to the budget for automatic reads, and that only a click exceeds it. */
+
+import { expect, test } from 'vitest';
+import { getBackend } from '#app/shared/view/stores/backend.ts';
+import { listPathsFromRoot } from '#core/model/znode-path.ts';
+import { useDetectedApplications } from '#features/lenses/view/detected-applications.ts';
+import { useLensesStore } from '#features/lenses/view/store.ts';
+import {
+  listFollowedProducts,
+  listProductFindings,
+  listUncheckedProducts,
+} from '#features/overview/view/product-findings.ts';
+import { prefixPaths, type TreeFixture } from '../../support/products/tree-fixture.ts';
+import { createSolrCollectionTree, HEALTHY_PRODUCT_TREES } from '../../support/products/trees.ts';
+import { CreateMode } from '#core/model/create-mode.ts';
+import { mount } from '../../unit/app/shared/view/connected-stores.ts';
+import '../../unit/app/shared/view/load-features.ts';
+import { SubscriptionWorld } from './world.ts';
+
+const SOLR = { lens: 'solr', root: '/solr' };
+const NEW_NODE = '/solr/live_nodes/solr-9:8983_solr';
+
+function createSolr(collections: number, bytes: number): TreeFixture {
+  const tree: Record<string, TreeFixture[string]> = {
+    ...HEALTHY_PRODUCT_TREES.solr,
+    '/solr/configs/products': { data: new Uint8Array() },
+  };
+  for (let at = 0; at < collections; at++)
+    for (const [path, { data }] of Object.entries(createSolrCollectionTree(`c${at}`, 'products', [[1, 'active']]))) {
+      const padded = new Uint8Array(bytes).fill(32);
+      padded.set(data);
+      tree[path] = { data: padded };
+    }
+  return tree;
+}
+
+async function showOverview(tree: TreeFixture) {
+  const world = await SubscriptionWorld.start([]);
+  const paths = [...new Set(Object.keys(tree).flatMap(listPathsFromRoot))].filter((path) => path !== '/');
+  const create = (path: string) =>
+    world.other.create(path, tree[path]?.data ?? null, tree[path]?.session ? { mode: CreateMode.EPHEMERAL } : {});
+  for (let at = 0; at < paths.length; at += 500) await world.run(Promise.all(paths.slice(at, at + 500).map(create)));
+  const { connectionId, network } = world;
+  const lenses = useLensesStore();
+  const { applications } = mount(() => {
+    lenses.follow({ connectionId, wanted: 'decisive', list: () => listFollowedProducts(connectionId) });
+    return { applications: useDetectedApplications(() => connectionId) };
+  });
+  await world.run(lenses.find(connectionId));
+  await world.advance(2_000);
+  return {
+    world,
+    network,
+    connectionId,
+    refresh: () => world.run(lenses.read(connectionId, SOLR)),
+    getState: () => lenses.getReportState(connectionId, SOLR),
+    getAction: () => applications.value.find(({ name }) => name === 'Solr')?.action,
+    listTitles: () => listProductFindings(connectionId).map(({ title }) => title),
+  };
+}
+
+test.each([
+  [20, 550_000, '11 MB'],
+  [600, 4_000, '2.6 MB'],
+])('%i collections of %i bytes cost only their stats, and Kafka beside them is checked', async (count, bytes, size) => {
+  const { network, connectionId, getAction, listTitles } = await showOverview({
+    ...createSolr(count, bytes),
+    ...HEALTHY_PRODUCT_TREES.kafka,
+  });
+  expect(network.receivedBytes).toBeLessThan(150_000);
+  expect(getAction()?.label).toBe(`Read report (at least ${size})`);
+  expect(listTitles()).toEqual(['The Solr report is too large to read automatically']);
+  expect(listUncheckedProducts(connectionId)).toEqual(['Solr']);
+});
+
+test('a click reads a large report once, and Refresh, a change and a reconnect keep that result', async () => {
+  const { world, network, refresh, getState, getAction } = await showOverview(createSolr(20, 550_000));
+  getAction()?.run();
+  expect(getAction()?.label).toBe('Stop');
+  await world.advance(3_000);
+  const { report } = getState();
+  expect(report?.whole).toBe(true);
+  network.receivedBytes = 0;
+  await refresh();
+  await world.create(NEW_NODE);
+  network.setDown(true);
+  network.setDown(false);
+  await world.advance(30_000);
+  expect(network.receivedBytes).toBeLessThan(100_000);
+  expect(getState().report).toBe(report);
+  expect([getState().hasChanged, getAction()?.label]).toEqual([true, 'Read report (11 MB)']);
+});
+
+test('a read that loses its server is not continued, and reports are paused', async () => {
+  const { world, network, refresh, getState, getAction, listTitles } = await showOverview(createSolr(40, 550_000));
+  let release = network.holdReplies();
+  getAction()?.run();
+  while (network.receivedBytes < 550_000) {
+    release();
+    release = network.holdReplies();
+    await world.advance(10);
+  }
+  network.setDown(true);
+  release();
+  network.setDown(false);
+  network.receivedBytes = 0;
+  await world.advance(30_000);
+  expect(getState().failure?.code).toBe('ConnectionLoss');
+  await refresh();
+  expect(network.receivedBytes).toBeLessThan(100_000);
+  expect(listTitles()).toEqual(['The Solr report is paused']);
+});
+
+test('two reports that do not fit together are both read without a click', async () => {
+  const solr = createSolr(12, 100_000);
+  const { world, connectionId, listTitles } = await showOverview({ ...solr, ...prefixPaths('/solr2', solr) });
+  expect(listTitles().join()).toContain('is delayed');
+  await world.advance(90_000);
+  expect([listTitles(), listUncheckedProducts(connectionId)]).toEqual([[], []]);
+});
+
+test('while Solr nodes come and go, its report keeps to a share of the budget and Kafka stays live', async () => {
+  const { world, network, listTitles } = await showOverview({
+    ...createSolr(10, 100_000),
+    ...HEALTHY_PRODUCT_TREES.kafka,
+  });
+  network.receivedBytes = 0;
+  for (let second = 0; second < 120; second++) {
+    await (second % 2 === 0 ? world.create(NEW_NODE) : world.delete(NEW_NODE));
+    await world.advance(1_000);
+  }
+  expect(network.receivedBytes).toBeGreaterThan(2_000_000);
+  expect(network.receivedBytes).toBeLessThan(5_000_000);
+  await world.delete('/kafka/brokers/ids/1');
+  await world.advance(1_250);
+  expect(listTitles().join()).toContain('Broker 1');
+});
+
+test('the automatic search for locks skips and names a long list and a large value', async () => {
+  const empty = { data: new Uint8Array() };
+  const { world, network, connectionId } = await showOverview({
+    ...Object.fromEntries(Array.from({ length: 7_000 }, (_, at) => [`/locks/leaked/n${at}`, empty])),
+    '/queue/qn-0000000001': { data: new Uint8Array(500_000) },
+  });
+  const { incomplete } = await world.run(getBackend().call('coordination.find', { connectionId, path: null }));
+  expect(incomplete).toMatchObject([{ path: '/queue/qn-0000000001' }, { kind: 'withheld', path: '/locks/leaked' }]);
+  expect(network.receivedBytes).toBeLessThan(20_000);
+});
