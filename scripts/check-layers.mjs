@@ -6,9 +6,11 @@ import { existsSync } from 'node:fs';
 import { isBuiltin } from 'node:module';
 import { join, posix } from 'node:path';
 import {
+  DIRECT_READERS,
   findSourceLayerOfFile,
   FOLDER_ORDER,
   ORDER_EXCEPTIONS,
+  SIZED_READS,
   UNORDERED_FILES,
   WINDOW_SUBJECT,
   WRITE_MODULE,
@@ -68,7 +70,7 @@ function checkFile(root, file, problems) {
   /** @type {Set<string>} */
   const targets = new Set();
   if (file.endsWith('.vue') && /<script[^>]*\ssrc=/.test(text)) problems.push(`${file}: <script src> hides an import`);
-  problems.push(...findWritesOutsideModule(file, text));
+  problems.push(...findWritesOutsideModule(file, text), ...findReadsOutsidePolicy(file, text));
   for (const script of parseScriptBlocks(file, text)) {
     const { imports, untraceable } = collectImports(script);
     for (const { line, what } of untraceable)
@@ -102,6 +104,23 @@ function findWritesOutsideModule(file, text) {
       `${file}:${text.slice(0, index).split('\n').length}: only ${WRITE_MODULE} may use ${name}; call ChangeWriter`,
     ];
   });
+}
+
+const POLICY_RECEIVER = String.raw`(?:\bbulk|\bforPurpose\([^()]*\))\s*`;
+const POLICY_BYPASS = new RegExp(
+  String.raw`\.(?<!${POLICY_RECEIVER}\.)(?:${SIZED_READS.join('|')})\(|\bisVerbatim\b`,
+  'g',
+);
+
+/** @param {string} file @param {string} text */
+function findReadsOutsidePolicy(file, text) {
+  const hasSession = /^src\/(app|features)\/[^/]+\/(?!view\/)/.test(file);
+  if (!hasSession || DIRECT_READERS.some((reader) => file.startsWith(reader))) return [];
+  return Array.from(
+    text.matchAll(POLICY_BYPASS),
+    ({ index }) =>
+      `${file}:${text.slice(0, index).split('\n').length}: this bypasses the read policy; use client.bulk or client.forPurpose()`,
+  );
 }
 
 /**

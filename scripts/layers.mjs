@@ -7,6 +7,7 @@
  * 4. There are no cycles, between files or between features.
  * 5. The folders of src/core, src/server and src/app follow FOLDER_ORDER.
  * 6. Only the write module records changes in the undo journal and the event feed.
+ * 7. The app and the features read values and child lists under the connection's read policy.
  */
 
 const PURE = ['core', 'server', 'contract', 'logic', 'service'];
@@ -86,6 +87,32 @@ export const WRITE_MODULE_NAMES = {
     'src/app/connections/service/connections-service.ts',
   ],
 };
+
+/** The requests whose replies can be large. Their receiver must be `bulk` or the result of `forPurpose`. */
+export const SIZED_READS = ['getData', 'getChildren', 'getChildrenRaw', 'multiRead'];
+
+/** The files and folders that may send those requests on any client. */
+export const DIRECT_READERS = [
+  // These read one znode with the client that their caller has chosen.
+  'src/app/history/service/read-before-image.ts',
+  'src/app/shared/service/znodes/create-once.ts',
+  'src/app/shared/service/znodes/full-node.ts',
+  'src/app/tree/service/children.ts',
+  'src/app/writes/service/inspect-operation.ts',
+  'src/app/znodes/service/read-write.ts',
+  // A console command for one znode sends the same request as zkCli.
+  'src/features/console/service/commands/json.ts',
+  'src/features/console/service/commands/quotas.ts',
+  'src/features/console/service/commands/reading.ts',
+  'src/features/console/service/commands/subtrees.ts',
+  'src/features/console/service/commands/writing.ts',
+  'src/features/console/service/traversal.ts',
+  // These act as an application would, on znodes of their own.
+  'src/features/health/service/delivery-probe.ts',
+  'src/features/lab/service/',
+  'src/features/local-ensemble/service/demo/',
+  'src/features/playground/service/',
+];
 
 /**
  * @typedef {object} Layer

@@ -215,3 +215,26 @@ describe('the write module', () => {
     ]);
   });
 });
+
+describe('the read policy', () => {
+  const FILE = 'src/app/znodes/service/a.ts';
+
+  test.each([
+    'client.getData(path);',
+    'notbulk.getChildren(path);',
+    'client.multiRead(ops);',
+    'open({ isVerbatim: true });',
+  ])('may not be bypassed with %s', (code) => {
+    const text = `${empty}${code}\n`;
+    expect(findProblems({ [FILE]: text, 'src/app/znodes/service/read-write.ts': text })).toEqual([
+      `${FILE}:2: this bypasses the read policy; use client.bulk or client.forPurpose()`,
+    ]);
+  });
+
+  test.each(['client.bulk.getData(path);', "client.forPurpose('poll')\n  .getChildrenRaw(path);"])(
+    'covers %s',
+    (code) => {
+      expect(findProblems({ [FILE]: `${empty}${code}\n` })).toEqual([]);
+    },
+  );
+});

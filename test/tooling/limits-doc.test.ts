@@ -73,7 +73,6 @@ import {
 import { MAX_USER_WATCHES } from '../../src/app/watches/service/watches-service.ts';
 import { MAX_INDEXED_NODES } from '../../src/core/transfer/format/index-file.ts';
 import { MAX_IN_MEMORY_EXPORT_BYTES } from '../../src/core/transfer/third-party/bytes.ts';
-import { MAX_UNSIZED_READS } from '../../src/core/client/request-scheduler.ts';
 import { MAX_WINDOW_BYTES, MAX_WINDOW_REQUESTS } from '../../src/core/client/send-window.ts';
 import {
   MAX_VALUE_LAYERS,
@@ -177,7 +176,7 @@ const LIMITS: Readonly<Record<string, string>> = {
   'Queued requests': formatNumber(DEFAULT_MAX_QUEUED_REQUESTS),
   'Bulk requests in flight per connection': formatNumber(MAX_WINDOW_REQUESTS),
   'Bulk data in flight per connection': formatMebibytes(MAX_WINDOW_BYTES),
-  'Bulk reads of unknown size in flight per connection': formatNumber(MAX_UNSIZED_READS),
+  'Child names in flight per connection': formatNumber(WIDE_PARENT_CHILDREN),
 };
 
 test('every documented limit matches its constant in the code', () => {

@@ -48,9 +48,9 @@ export class LowestLatency {
   #previousMs = Infinity;
   #sinceMs = -Infinity;
 
-  /** Returns the lowest latency without adding the sample. */
+  /** Returns the lowest latency without adding the sample. While none is known, all of it counts as waiting. */
   peek(latencyMs: number): number {
-    return Math.min(this.#currentMs, this.#previousMs, latencyMs);
+    return this.#currentMs === Infinity ? 0 : Math.min(this.#currentMs, this.#previousMs, latencyMs);
   }
 
   /** Adds a sample, and returns the lowest latency. */

@@ -7,7 +7,7 @@ const ASSUMED_NAME_BYTES = 256;
 /** The name of a Curator lock with its length. It serves for pacing, and to tell the user what to expect. */
 export const TYPICAL_NAME_BYTES = 64;
 /** A reply of this size may have contributed to the loss of a server. */
-export const LARGE_REPLY_BYTES = 256 * 1024;
+export const LARGE_REPLY_BYTES = 128 * 1024;
 
 /** Automatic reads may take this much at once, as on connecting, and the second amount in any minute. */
 export const AUTOMATIC_BURST_BYTES = 2_000_000;

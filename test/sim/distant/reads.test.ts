@@ -76,14 +76,30 @@ test('a deletion scan that reaches its limit drops its queued requests', async (
   client.requests.on(({ xid }) => (unsent += xid === 0 ? 1 : 0));
   const scan = scanForDeletion({ client }, ['/t'], 310, new AbortController().signal, () => undefined);
   expect(await server.run(scan)).toMatchObject({ truncated: true });
+  await server.run(server.sleep(1_000));
   expect(unsent).toBeGreaterThan(0);
+});
+
+test.each([true, false])('a deletion scan of 2,000 siblings takes few round trips (ACLs: %s)', async (checkAcls) => {
+  const server = await DistantServer.start({ roundTripMs: 100 });
+  const paths = listTreePaths('/t', [2_000]);
+  await server.populate(paths);
+  const client = server.connect();
+  await server.run(client.ready());
+  for (const roots of [['/t'], paths.slice(1)]) {
+    const scan = scanForDeletion({ client }, roots, 5_000, new AbortController().signal, () => undefined, {
+      checkAcls,
+    });
+    expect((await server.measureMs(scan)) / 100).toBeLessThanOrEqual(10);
+    expect((await scan).planned).toHaveLength(roots.length === 1 ? 2_001 : 2_000);
+  }
 });
 
 test('the console lists all parents of a level together', async () => {
   await pause();
   const { roundTrips } = await runConsole('child_count /t');
   expect(output).toEqual(Array.from({ length: 10 }, (_, index) => `/t/n${index}: 520`));
-  expect(roundTrips).toBeLessThanOrEqual(18);
+  expect(roundTrips).toBeLessThanOrEqual(19);
 });
 
 test('a scan inspects its locks together', async () => {

@@ -11,9 +11,13 @@ import { DistantServer } from './server.ts';
 
 const NARROW = { roundTripMs: 100, bitsPerSecond: 10_000_000 };
 
-async function start(conditions: Partial<LinkConditions>, requestsPerMs = Infinity) {
+async function start(
+  conditions: Partial<LinkConditions>,
+  requestsPerMs = Infinity,
+  options: { isVerbatim?: true } = {},
+) {
   const server = await DistantServer.start(conditions);
-  const client = server.connect();
+  const client = server.connect(options);
   await server.run(client.exists('/'));
   server.requestsPerMs = requestsPerMs;
   server.queueLengths = [];
@@ -115,7 +119,7 @@ describe('large values', () => {
     async ({ valueBytes, count, isSized }) => {
       const server = await DistantServer.start(NARROW);
       await server.populate(['/value'], valueBytes);
-      const job = server.connect();
+      const job = server.connect({ isVerbatim: !isSized });
       const window = server.connect();
       await server.run(Promise.all([job.exists('/'), window.exists('/')]));
       const state = { isDone: false };
@@ -138,8 +142,8 @@ describe('large values', () => {
     expect(server.maxReplyBytes).toBeLessThanOrEqual(MAX_WINDOW_BYTES + 510_000);
   });
 
-  test('few reads of unknown size are in flight, however small the earlier replies were', async () => {
-    const { server, client } = await start({ roundTripMs: 100 });
+  test('in the library, few reads of unknown size are in flight, however small the earlier replies were', async () => {
+    const { server, client } = await start({ roundTripMs: 100 }, Infinity, { isVerbatim: true });
     let maxInFlight = 0;
     client.requests.on(() => (maxInFlight = Math.max(maxInFlight, client.scheduler.inFlight + 1)));
     await server.run(readStats(client, 1_000));
@@ -148,8 +152,8 @@ describe('large values', () => {
     expect(maxInFlight).toBe(MAX_UNSIZED_READS);
   });
 
-  test('few reads of unknown size are queued, so other bulk requests do not wait behind them', async () => {
-    const { server, client } = await start({ roundTripMs: 100 });
+  test('in the library, few reads of unknown size are queued, so other bulk requests do not wait behind them', async () => {
+    const { server, client } = await start({ roundTripMs: 100 }, Infinity, { isVerbatim: true });
     await server.run(readStats(client, 5_000));
     const work = repeat(client, 1_000, () => client.bulk.getData('/'));
     expect(await server.measureMs(client.bulk.exists('/'))).toBeLessThan(250);

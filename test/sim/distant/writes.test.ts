@@ -213,7 +213,7 @@ describe('after the user interrupts it, only the writes on the wire are applied 
   });
 });
 
-test('a small copy takes one round trip to read a leaf, one more per level, and one to write', async () => {
+test('a small copy takes one round trip to read a leaf, a stat and a list per level, and one to write', async () => {
   const app = await DistantApp.start([...listTreePaths('/t', [3, 3]), '/to']);
   const { connectionId } = app;
   const copy = async (...pairs: [string, string][]) => {
@@ -231,5 +231,5 @@ test('a small copy takes one round trip to read a leaf, one more per level, and 
     await copy(...leaves.slice(0, 6).map((path, at): [string, string] => [path, `/to/${at}`])),
     await copy([branch, '/to/branch']),
     await copy(['/t', '/to/t']),
-  ]).toEqual(['done 2', 'done 2', 'done 4', 'done 5']);
+  ]).toEqual(['done 2', 'done 2', 'done 5', 'done 7']);
 });

@@ -1,4 +1,4 @@
-/** Tests the walk that needs only names: it batches child lists, but only where the subtree's count bounds the reply. */
+/** Tests which child lists a walk requests. */
 
 import { expect, test } from 'vitest';
 import { nodeJsClock } from '#platform/runtime/node-clock.ts';
@@ -7,27 +7,24 @@ import { compareInTraversalOrder } from '#core/model/relative-path.ts';
 import { createCancelSource } from '#core/tasks/cancel.ts';
 import { TransferEnsembleConnection } from '#core/transfer/endpoint.ts';
 import { isSkippedEntry } from '#core/transfer/source.ts';
-import { MAX_UNSEEN_NAMES } from '#core/transfer/walk/list-estimator.ts';
-import { LiveSubtreeWalker } from '#core/transfer/walk/live-walk.ts';
+import { LiveSubtreeWalker, type LiveWalkOptions } from '#core/transfer/walk/live-walk.ts';
 import type { LiveWalkEntry } from '#core/transfer/walk/slot-record.ts';
 import { createFakeEnsembleWithRandomTree, createSeededRandom, FakeTransferEnsemble } from './engine-helpers.ts';
 
-interface WalkOptions {
-  readonly stat?: (path: string) => boolean;
-  /** Replaces the server's count of the subtree. */
-  readonly count?: number | null;
-  readonly singleReads?: boolean;
-}
-
-async function walk(
-  ensemble: FakeTransferEnsemble,
-  { stat = () => false, count, singleReads = false }: WalkOptions = {},
-): Promise<LiveWalkEntry[]> {
-  const source = ensemble.source({ singleReads });
+async function walk(ensemble: FakeTransferEnsemble, scope: Partial<LiveWalkOptions> = {}): Promise<LiveWalkEntry[]> {
+  const source = ensemble.source();
   const endpoint = new TransferEnsembleConnection(source, nodeJsClock, createCancelSource().signal);
   await endpoint.prepare();
-  if (count !== undefined) endpoint.countSubtree = () => Promise.resolve(count);
-  const options = { ephemerals: true, acl: false, data: false, within: null, kinds: null, since: null, stat };
+  const options = {
+    ephemerals: true,
+    acl: false,
+    data: false,
+    within: null,
+    kinds: null,
+    since: null,
+    names: true,
+    ...scope,
+  };
   const entries: LiveWalkEntry[] = [];
   for await (const batch of new LiveSubtreeWalker(endpoint, '/src', options).read(null)) entries.push(...batch);
   return entries;
@@ -53,31 +50,18 @@ test.each([1, 2])('visits every znode in order, with the names of its children (
   expect(entries.map((entry) => (isSkippedEntry(entry) ? null : (entry.children?.count ?? 0)))).toEqual(
     entries.map(({ path }) => ensemble.node(path === '' ? '/src' : `/src/${path}`).children.size),
   );
-  expect(ensemble.requests.get('exists')).toBeLessThan(entries.length);
 });
 
-test('lists most znodes in batches, and reads the stats that the caller needs', async () => {
-  const ensemble = createLevels(1, 5_000);
-  const entries = await walk(ensemble, { stat: (path) => path === '/src/999' });
-  expect(entries.at(-1)).toMatchObject({ path: '999', stat: { numChildren: 0 } });
-  expect([...ensemble.requests.values()].reduce((sum, count) => sum + count)).toBeLessThan(400);
-  expect(ensemble.requests.get('getAllChildrenNumber')).toBe(1);
-});
-
-test.each<[string, WalkOptions]>([
-  ['the server cannot count the subtree', { count: null }],
-  ['too many names are still unseen', { count: 2_002 + MAX_UNSEEN_NAMES }],
-  ['the server has no multiRead', { singleReads: true }],
-])('reads the stat before each child list if %s', async (_title, options) => {
+test('reads one stat for each znode, and neither lists a leaf nor makes the server count', async () => {
   const ensemble = createLevels(1, 2_000);
-  expect(await walk(ensemble, options)).toHaveLength(2_001);
-  expect([ensemble.requests.get('exists'), ensemble.requests.get('multiRead')]).toEqual([2_001, undefined]);
+  expect(await walk(ensemble)).toHaveLength(2_001);
+  expect(ensemble.requests.get('exists')).toBe(2_001);
+  expect([...ensemble.requests.values()].reduce((sum, count) => sum + count)).toBe(2_002);
 });
 
-test('does not make the server count a small subtree', async () => {
-  const ensemble = createLevels(2, 400);
-  await walk(ensemble);
-  expect(ensemble.requests.get('getAllChildrenNumber')).toBeUndefined();
+test('visits only the given subtrees, and a parent that it does not list is not marked as changed', async () => {
+  const entries = await walk(createLevels(4, 2), { subtrees: ['1', '0/0'], descends: (path) => path !== '0/0/0' });
+  expect(entries).toMatchObject(['0/0', '0/0/0', '0/0/1', '1'].map((path) => ({ path, changed: false })));
 });
 
 test('reports an unreadable parent, but not an unreadable leaf whose stat is readable', async () => {

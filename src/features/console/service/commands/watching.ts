@@ -4,6 +4,7 @@ import { onCancel } from '#core/base/signal.ts';
 import type { WatchedEvent, Watcher } from '#core/client/api.ts';
 import { ErrorCode } from '#core/model/error-code.ts';
 import { KeeperError, ZooError } from '#core/model/errors.ts';
+import { isWideParent } from '#core/model/read-cost.ts';
 import { AddWatchMode, EventType, getWatchEventName, WatcherType } from '#core/model/watch.ts';
 import { joinPath } from '#core/model/znode-path.ts';
 import { createCancelSource, cancellableSleep, throwIfCancelled } from '#core/tasks/cancel.ts';
@@ -19,6 +20,9 @@ import { BASIC_COMMAND_USAGES } from './basic-usages.ts';
 const MAX_COUNTED_PATHS = 10_000;
 /** The delay before `child_watch` lists the children again. It limits the request rate when they change constantly. */
 const RELIST_DELAY_MS = 200;
+/** A long list is requested less often, at about a megabyte of typical names per second. */
+const RELISTED_NAMES_PER_MS = 16;
+const WIDE_PARENT_POLL_MS = 1_000;
 const WATCHER_TYPE_FLAGS = [
   ['-c', WatcherType.Children],
   ['-d', WatcherType.Data],
@@ -162,29 +166,41 @@ async function childWatch(call: CommandInvocation): Promise<void> {
   const verbose = call.args.isEnabled('verbose');
   const key = `children of ${path}`;
   if (activeWatches.delete(key)) return call.note('watchEnded', { path });
-  const list = async (): Promise<void> => {
-    if (activeWatches.get(key)?.watcher !== watcher) return;
-    const children = (await call.client.getChildren(path, { watch: watcher })).children.toSorted();
-    const names = verbose
-      ? [' ', ...formatSegmentList(children.map((name) => toZnodeLinkSegment(joinPath(path, name), name)))]
-      : [];
+  let count = 0;
+  let polledVersion: number | null = null;
+  const print = (children: readonly string[]): void => {
+    const links = (verbose ? children : []).map((name) => toZnodeLinkSegment(joinPath(path, name), name));
     call.printResult(
-      [toZnodeLinkSegment(path), `: ${children.length}`, ...names],
-      { path, count: children.length, ...(verbose ? { children } : {}) },
+      [toZnodeLinkSegment(path), `: ${count}`, ...(verbose ? [' ', ...formatSegmentList(links)] : [])],
+      { path, count, ...(verbose ? { children } : {}) },
       'event',
     );
+  };
+  const list = async (): Promise<void> => {
+    if (activeWatches.get(key)?.watcher !== watcher) return;
+    const { stat } = await call.client.exists(path);
+    if (stat === null) throw new KeeperError(ErrorCode.NoNode, path);
+    // Only a listing sets a child watch, so the count of a wide parent is polled.
+    if (!verbose && isWideParent(stat.numChildren)) {
+      count = stat.numChildren;
+      if (polledVersion !== stat.cversion) print([]);
+      polledVersion = stat.cversion;
+      return listAfter(WIDE_PARENT_POLL_MS);
+    }
+    const { children } = await call.client.bulk.getChildren(path, { watch: watcher, stat });
+    count = children.length;
+    print(children.toSorted());
   };
   const listOrStop = (): Promise<void> =>
     list().catch((error: unknown) => {
       activeWatches.delete(key);
       throw error;
     });
-  const watcher = createChangeWatcher(
-    () =>
-      void cancellableSleep(call.host.clock, RELIST_DELAY_MS)
-        .then(listOrStop)
-        .catch(() => call.note('watchEnded', { path })),
-  );
+  const listAfter = (delayMs: number): void =>
+    void cancellableSleep(call.host.clock, delayMs)
+      .then(listOrStop)
+      .catch(() => call.note('watchEnded', { path }));
+  const watcher = createChangeWatcher(() => listAfter(Math.max(RELIST_DELAY_MS, count / RELISTED_NAMES_PER_MS)));
   activeWatches.set(key, { watcher, counts: new LruMap(0) });
   await listOrStop();
 }

@@ -62,7 +62,7 @@ function createShell(children: readonly string[] = []): ConsoleShell {
   const client = {
     state: 'connected',
     exists: () => Promise.resolve({ stat: { numChildren: children.length } }),
-    getChildren: () => Promise.resolve({ children }),
+    bulk: { getChildren: () => Promise.resolve({ children }) },
   };
   const open = () => Promise.resolve({ client, source: { requestBytesMax: 1_000_000 } });
   const host = { clock: nodeJsClock, tools: nodeJsTransferPlatformUtils, open } as unknown as ConsolePlatformDeps;

@@ -1,0 +1,305 @@
+/** Tests the read policy with the real client and scheduler on a simulated link. */
+
+import { beforeAll, describe, expect, test } from 'vitest';
+import { createSeededRandom, randomIntBelow } from '#core/base/random.ts';
+import type { ClientOptions, CompletedRequestRecord, ZooKeeper } from '#core/client/api.ts';
+import { HUGE_LIST_CHILDREN, HUGE_LIST_NOTICE_MS } from '#core/client/read-policy.ts';
+import { GENTLE_PAUSE_MS, RequestScheduler } from '#core/client/request-scheduler.ts';
+import type { Transport } from '#core/client/transport.ts';
+import { WIDE_PARENT_CHILDREN } from '#core/model/read-cost.ts';
+import type { Stat } from '#core/model/stat.ts';
+import { scanForDeletion } from '#app/znodes/service/delete-scan.ts';
+import {
+  createLiveEnsembleSubtreeRef,
+  MemoryExportFile,
+  MemoryAppendLog,
+  runTransferJob,
+} from '../../unit/core/transfer/engine-helpers.ts';
+import { DistantServer, listTreePaths } from './server.ts';
+
+const LARGE_BYTES = 400_000;
+const LARGE = listTreePaths('/large', [12]).slice(1);
+const SMALL = listTreePaths('/small', [300]);
+let server: DistantServer;
+
+beforeAll(async () => {
+  server = await DistantServer.start({ roundTripMs: 20 });
+  await server.populate(['/large', ...SMALL, '/p', '/p/a', ...listTreePaths('/p/wide', [WIDE_PARENT_CHILDREN + 1])]);
+  await server.populate(LARGE, LARGE_BYTES);
+}, 120_000);
+
+/** Opens a connection with a policy of its own, and records the requests that its sessions send. */
+async function connect(options: Partial<ClientOptions> = {}) {
+  const scheduler = new RequestScheduler(server.clock);
+  const sent: CompletedRequestRecord[] = [];
+  const open = (): ZooKeeper => {
+    const session = server.connect({ scheduler, ...options });
+    session.requests.on((record) => record.xid > 0 && sent.push(record));
+    return session;
+  };
+  const client = open();
+  await server.run(client.ready());
+  return { client, open, sent, listOperations: () => sent.splice(0).map(({ operation }) => operation) };
+}
+
+const getSendTime = ({ atMs, latencyMs }: CompletedRequestRecord): number => atMs - (latencyMs ?? 0);
+const withChildren = (numChildren: number): Stat => ({ ...(server.getStat('/small') as Stat), numChildren });
+
+describe('a bulk read', () => {
+  test.each<[string, Partial<ClientOptions>, string[]]>([
+    ['avoids the response caches', {}, ['exists', 'multiRead', 'exists', 'getChildren']],
+    [
+      'is plain on 3.5',
+      { knownServer: { product: 'zookeeper', version: '3.5.10' } },
+      ['exists', 'getData', 'exists', 'getChildren2'],
+    ],
+    [
+      'never tries multiRead on an unknown version',
+      { knownServer: { product: 'zookeeper', version: null } },
+      ['exists', 'getData', 'exists', 'getChildren'],
+    ],
+    ['of the library is sent as given', { isVerbatim: true }, ['getData', 'getChildren2']],
+  ])('%s', async (_title, options, operations) => {
+    const { client, listOperations } = await connect({ connectString: 'zk:2181/large', ...options });
+    expect((await server.run(client.bulk.getData('/n0'))).data).toHaveLength(LARGE_BYTES);
+    expect(await server.run(client.bulk.getChildren('/'))).toMatchObject({
+      children: { length: 12 },
+      stat: { numChildren: 12 },
+    });
+    expect(listOperations()).toEqual(operations);
+  });
+
+  test('reports and logs a missing znode', async () => {
+    const { client, sent } = await connect();
+    const read = client.bulk.getData('/missing', { replyBytes: 0 });
+    await expect(server.run(read)).rejects.toMatchObject({ code: 'NoNode', path: '/missing' });
+    expect(sent).toMatchObject([{ operation: 'multiRead', path: '/missing', err: -101, purpose: 'job' }]);
+  });
+
+  test.each([undefined, 20])('sets its watch (size %s)', async (replyBytes) => {
+    const { client } = await connect();
+    const paths: unknown[] = [];
+    await server.run(client.bulk.getData('/p/a', { replyBytes, watch: ({ path }) => paths.push(path) }));
+    await server.run(client.setData('/p/a', new Uint8Array(20), -1).then(() => server.sleep(1)));
+    expect(paths).toEqual(['/p/a']);
+  });
+});
+
+describe('automatic reads', () => {
+  test('stop at the budget, and leave room for the open znode', async () => {
+    const { client } = await connect();
+    const results = await server.run(
+      Promise.allSettled(LARGE.map((path) => client.forPurpose('report').getData(path))),
+    );
+    expect(results.slice(3, 5)).toMatchObject([{ status: 'fulfilled' }, { reason: { rule: 'budget' } }]);
+    expect(client.readPolicy.getAvailableBytes('openZnode')).toBeGreaterThan(300_000);
+    expect(client.readPolicy.listTraffic()).toMatchObject([{ purpose: 'report', requests: 16 }]);
+  });
+
+  test('wait for lists that are shorter than assumed, instead of being withheld', async () => {
+    const { client } = await connect();
+    const lists = Array.from({ length: 50 }, () => client.forPurpose('report').getChildren('/small'));
+    expect(await server.run(Promise.all(lists))).toHaveLength(50);
+  });
+
+  test.each([1, 2])('stay within the budget and all settle, in a random sequence (seed %i)', async (seed) => {
+    const random = createSeededRandom(seed);
+    const pick = <T>(items: readonly T[]): T => items[randomIntBelow(random, items.length)] as T;
+    const { client, sent } = await connect();
+    const startMs = server.clock.nowMs;
+    const reads: Promise<unknown>[] = [];
+    for (let step = 0; step < 300; step++) {
+      const view = client.forPurpose(pick(['openZnode', 'poll', 'report', 'readAhead'] as const));
+      const abort = new AbortController();
+      const read = pick([true, false])
+        ? view.getData(pick(pick([LARGE, SMALL])), { signal: abort.signal })
+        : view.getChildren('/small', { signal: abort.signal });
+      reads.push(read.catch(() => undefined));
+      await server.run(server.sleep(pick([0, 5, 25, 100])));
+      if (step % 5 === 0) abort.abort();
+      if (step % 70 === 69) server.disconnect();
+      client.readPolicy.setLoss(null);
+      const bytes = sent.reduce((sum, { bytesIn, bytesOut }) => sum + bytesIn + bytesOut, 0);
+      expect(bytes).toBeLessThanOrEqual(2e6 + 50 * (server.clock.nowMs - startMs));
+    }
+    await server.run(Promise.all(reads));
+    // A leaked reservation would hold this read back for ever.
+    const replyBytes = client.readPolicy.getAvailableBytes('openZnode') - 200;
+    await server.run(client.forPurpose('openZnode').getData('/p', { replyBytes }));
+  });
+});
+
+describe('a wide parent', () => {
+  test.each(['reread', 'detection', 'watch'] as const)('is not listed for the purpose %s', async (purpose) => {
+    const { client, listOperations } = await connect();
+    const list = client.forPurpose(purpose).getChildren('/p/wide', { replyBytes: 1 });
+    await expect(server.run(list)).rejects.toMatchObject({ rule: 'wideParent' });
+    expect(listOperations()).toEqual(['exists']);
+  });
+
+  test('is listed with no other bulk request in flight, although another session is busy', async () => {
+    const { client, open, sent } = await connect();
+    const other = open();
+    const busy = other.scheduler.map([...SMALL, ...SMALL, ...SMALL, ...SMALL], undefined, (path) =>
+      other.bulk.exists(path),
+    );
+    await server.run(Promise.all([busy, server.sleep(30).then(() => client.bulk.getChildrenRaw('/p/wide'))]));
+    const list = sent.find(({ operation }) => operation === 'getChildren') as CompletedRequestRecord;
+    expect(sent.filter((each) => each.atMs > getSendTime(list) && getSendTime(each) < list.atMs)).toEqual([list]);
+    expect(sent.at(-1)).not.toBe(list);
+  });
+
+  test('holds no other session back after its listing was cancelled', async () => {
+    const { client, open } = await connect();
+    const other = open();
+    const busy = other.scheduler.map(SMALL, undefined, (path) => other.bulk.exists(path));
+    await server.runUntil(() => other.scheduler.inFlight > 0);
+    const abort = new AbortController();
+    const list = client.bulk.getChildren('/small', { stat: withChildren(30_000), signal: abort.signal });
+    server.clock.after(25, () => abort.abort());
+    await expect(server.run(list)).rejects.toMatchObject({ code: 'Cancelled' });
+    expect(await server.run(busy)).toHaveLength(SMALL.length);
+  });
+
+  test('is not listed by a deletion scan whose limit it exceeds', async () => {
+    const { client, sent } = await connect();
+    const scan = scanForDeletion({ client }, ['/p'], 500, new AbortController().signal, () => undefined);
+    expect(await server.run(scan)).toMatchObject({ truncated: true, found: WIDE_PARENT_CHILDREN + 4 });
+    expect(sent.filter(({ path }) => path === '/p/wide')).toMatchObject([{ operation: 'exists' }]);
+  });
+
+  test('that is huge is announced to a user, who can cancel, but a script does not wait', async () => {
+    const { client, listOperations } = await connect();
+    const abort = new AbortController();
+    const list = () =>
+      client.bulk.getChildren('/small', { stat: withChildren(HUGE_LIST_CHILDREN + 1), signal: abort.signal });
+    expect(await server.measureMs(list())).toBeLessThan(100);
+    const notices: string[] = [];
+    client.readPolicy.hugeLists.on(({ text }) => notices.push(text));
+    server.clock.after(HUGE_LIST_NOTICE_MS - 1, () => abort.abort());
+    await expect(server.run(list())).rejects.toMatchObject({ code: 'Cancelled' });
+    expect(notices).toEqual([expect.stringMatching(/^\/small has 100,001 children.* 6\.\d Mi?B/)]);
+    expect(listOperations()).toEqual(['getChildren']);
+  });
+});
+
+describe('after a connection loss', () => {
+  /** Exports from two servers, of which the first is down from the first time that `shouldDrop` is true until `downMs` later. */
+  async function exportWithLoss(path: string, downMs: number, shouldDrop: (record: CompletedRequestRecord) => boolean) {
+    let upAtMs = 0;
+    const transport: Transport = {
+      connect(address, events) {
+        if (address.host !== 'first' || server.clock.nowMs >= upAtMs) return server.transport.connect(address, events);
+        return { write: () => undefined, close: server.clock.after(1, () => events.onClose('connection refused')) };
+      },
+    };
+    const { client, open, sent } = await connect({
+      transport,
+      connectString: 'first:2181,second:2181',
+      keepServerOrder: true,
+    });
+    let sentBefore = 0;
+    const drop = (): void => {
+      upAtMs ||= server.clock.nowMs + downMs;
+      server.disconnect();
+      sentBefore ||= sent.length;
+    };
+    const session = open();
+    session.requests.on((record) => record.err === 0 && shouldDrop(record) && server.clock.after(10, drop));
+    const source = {
+      name: 'zk',
+      open: () => Promise.resolve(session),
+      close: () => session.close(),
+      requestBytesMax: 1_048_575,
+      identities: [],
+    };
+    const spec = {
+      kind: 'export',
+      from: createLiveEnsembleSubtreeRef(source, path),
+      to: new MemoryExportFile(),
+      consistency: 'off',
+    } as const;
+    const { end } = await server.run(
+      runTransferJob(spec, {}, { clock: server.clock, patienceMs: 5_000, log: new MemoryAppendLog() }),
+    );
+    const later = sent.slice(sentBefore);
+    return {
+      end,
+      client,
+      lostAtMs: sent[sentBefore - 1]?.atMs ?? NaN,
+      large: later.filter(({ bytesIn }) => bytesIn > 100_000),
+    };
+  }
+  const afterValues =
+    (...paths: string[]) =>
+    ({ operation, path }: CompletedRequestRecord) =>
+      operation === 'multiRead' && paths.includes(path ?? '');
+
+  test('a job does not repeat its large reads on the next server, and can be resumed', async () => {
+    const { end, large } = await exportWithLoss('/large', Infinity, afterValues('/large/n0'));
+    expect(end).toMatchObject({ state: 'stopped', resumable: true });
+    expect(end.failure?.message).toMatch(/first:2181 was lost during large reads, and that server has not answered/);
+    expect(large).toEqual([]);
+  });
+
+  test('a job continues once that server is back, with one large read at a time', async () => {
+    const { end, large, lostAtMs } = await exportWithLoss('/large', 3_000, afterValues('/large/n0'));
+    expect(end).toMatchObject({ state: 'done', progress: { nodes: 13 } });
+    expect(large).toHaveLength(11);
+    large.forEach((each, index) =>
+      expect(getSendTime(each)).toBeGreaterThanOrEqual(
+        index === 0 ? lostAtMs + 3_000 : (large[index - 1]?.atMs ?? NaN) + GENTLE_PAUSE_MS,
+      ),
+    );
+  });
+
+  test('a job stops at the second loss', async () => {
+    const { end } = await exportWithLoss('/large', 0, afterValues('/large/n0', '/large/n3'));
+    expect(end.failure?.message).toMatch(/already slowed down/);
+  });
+
+  test('a job never repeats the listing of a wide parent', async () => {
+    const { end, large } = await exportWithLoss('/p/wide', 0, ({ operation }) => operation === 'getACL');
+    expect(end.failure?.message).toMatch(/lost while it listed \/p\/wide/);
+    expect(large).toEqual([]);
+  });
+
+  test('a job with small replies fails over', async () => {
+    const { end, client } = await exportWithLoss('/small', Infinity, ({ path }) => path === '/small/n0');
+    expect(end).toMatchObject({ state: 'done', progress: { nodes: SMALL.length } });
+    expect(client.readPolicy.loss).toBeNull();
+  });
+
+  test('large automatic reads pause until the user allows them, and small ones continue', async () => {
+    const { client } = await exportWithLoss('/large', 0, afterValues('/large/n0'));
+    const read = (path: string) => server.run(client.forPurpose('openZnode').getData(path));
+    await expect(read('/large/n0')).rejects.toMatchObject({ rule: 'lostServer' });
+    expect((await read('/small')).data).toHaveLength(20);
+    client.readPolicy.setLoss(null);
+    expect((await read('/large/n0')).data).toHaveLength(LARGE_BYTES);
+  });
+});
+
+test.each([
+  { bitsPerSecond: 10e6, startsWithStat: true, least: 1, most: 1 },
+  { bitsPerSecond: 10e6, startsWithStat: false, least: 1, most: 1 },
+  { bitsPerSecond: 200e6, startsWithStat: true, least: 4, most: 16 },
+])(
+  'the large replies in flight follow the bandwidth: %j',
+  async ({ bitsPerSecond, startsWithStat, least, most }) => {
+    const far = await DistantServer.start({ roundTripMs: 100, bitsPerSecond });
+    await far.populate(['/value'], LARGE_BYTES);
+    const { bulk, scheduler } = far.connect();
+    if (startsWithStat) await far.run(bulk.exists('/value'));
+    // This takes longer than the lowest latency is remembered.
+    await far.run(
+      scheduler.map(Array.from({ length: 80 }), undefined, () =>
+        bulk.getData('/value', { replyBytes: LARGE_BYTES }).then(() => null),
+      ),
+    );
+    const replies = Math.ceil(far.maxReplyBytes / LARGE_BYTES - 0.01);
+    expect(replies).toBeGreaterThanOrEqual(least);
+    expect(replies).toBeLessThanOrEqual(most);
+  },
+  120_000,
+);
