@@ -31,7 +31,7 @@ const extendedFiles = [
   'test/sim/{recipes,week,undo,review-model,consistent-export}.test.ts',
   'test/sim/distant/{writes,jobs,scheduler}.test.ts',
   'test/sim/quorum/{ensemble,first-start,rolling-restart}.test.ts',
-  'test/sim/subscriptions/{random,reports}.test.ts',
+  'test/sim/subscriptions/{random,reports,read-policy}.test.ts',
   'test/unit/core/transfer/engine-faults.test.ts',
   'test/tooling/{check-*,global-setup}.test.ts',
 ];

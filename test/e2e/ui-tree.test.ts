@@ -166,7 +166,7 @@ describeWithPrerequisites(['chromium'], 'the tree', () => {
     await page.keyboard.press('F5');
     await getTreeRow(page, '/wide').getByText('3,000').waitFor();
     await getChildrenPlaceholderRow(page, '/wide').getByText('3,000 children').waitFor();
-    await getChildrenPlaceholderRow(page, '/wide').getByRole('button', { name: 'List children' }).click();
+    await getChildrenPlaceholderRow(page, '/wide').getByRole('button', { name: 'List (~' }).click();
     await getTreeRow(page, '/wide/item-00000').waitFor();
     expect(await page.getByRole('treeitem').count()).toBeLessThan(120);
     await page.keyboard.press('Control+Shift+E');

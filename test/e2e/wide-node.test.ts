@@ -75,10 +75,10 @@ describeWithPrerequisites(['chromium', 'java', 'zookeeper', 'kazoo'], 'a znode w
     const before = (await listOperationsOn(api, WIDE_PATH)).length;
     const countServerPackets = async (): Promise<number> =>
       Number(/Received: (\d+)/.exec(await suite.server.fourLetterWord('srvr'))?.[1]);
-    await note.getByRole('button', { name: 'List children' }).click();
+    await note.getByRole('button', { name: 'List (~' }).click();
     await getTreeRow(page, childPath(0)).waitFor();
     const sent = (await listOperationsOn(api, WIDE_PATH)).slice(before);
-    expect(sent.filter((operation) => /children/i.test(operation))).toEqual(['getChildren2']);
+    expect(sent.filter((operation) => /children/i.test(operation))).toEqual(['getChildren']);
     expect(sent.filter((operation) => !/children/i.test(operation) && operation !== 'exists')).toEqual([]);
     expect(sent.length).toBeLessThanOrEqual(2);
     // Only the visible rows are read, so there are far fewer requests than children.
@@ -123,7 +123,7 @@ describeWithPrerequisites(['chromium', 'java', 'zookeeper', 'kazoo'], 'a znode w
       const { page } = await suite.openShared();
       await getTreeRow(page, WIDE_PATH).click();
       await getTreeWidget(page).press('ArrowRight');
-      await getChildrenPlaceholderRow(page, WIDE_PATH).getByRole('button', { name: 'List children' }).click();
+      await getChildrenPlaceholderRow(page, WIDE_PATH).getByRole('button', { name: 'List (~' }).click();
       await getTreeRow(page, childPath(0)).waitFor();
       await page.getByRole('textbox', { name: 'Filter loaded znodes by name' }).fill('0004242');
       await getTreeRow(page, childPath(42_420)).waitFor();
@@ -148,7 +148,7 @@ describeWithPrerequisites(['chromium', 'java', 'zookeeper', 'kazoo'], 'a znode w
     const { page } = await suite.openShared();
     await getTreeRow(page, WIDE_PATH).click();
     await getTreeWidget(page).press('ArrowRight');
-    await getChildrenPlaceholderRow(page, WIDE_PATH).getByRole('button', { name: 'List children' }).click();
+    await getChildrenPlaceholderRow(page, WIDE_PATH).getByRole('button', { name: 'List (~' }).click();
     await getTreeRow(page, childPath(0)).waitFor();
     for (const first of [CHILD_COUNT - 1, 0]) {
       await page.getByRole('button', { name: 'Tree options' }).click();
@@ -177,7 +177,7 @@ describeWithPrerequisites(['chromium', 'java', 'zookeeper', 'kazoo'], 'a znode w
     const { page } = await suite.openShared();
     await getTreeRow(page, WIDE_PATH).click();
     await getTreeWidget(page).press('ArrowRight');
-    await getChildrenPlaceholderRow(page, WIDE_PATH).getByRole('button', { name: 'List children' }).click();
+    await getChildrenPlaceholderRow(page, WIDE_PATH).getByRole('button', { name: 'List (~' }).click();
     await getTreeRow(page, childPath(0)).click();
     await waitForEditorText(page, childPath(0), '');
     await page.keyboard.press('Control+a');
@@ -191,14 +191,14 @@ describeWithPrerequisites(['chromium', 'java', 'zookeeper', 'kazoo'], 'a znode w
     const api = await app.api();
     await getTreeRow(page, WIDE_PATH).click();
     await getTreeWidget(page).press('ArrowRight');
-    await getChildrenPlaceholderRow(page, WIDE_PATH).getByRole('button', { name: 'List children' }).click();
+    await getChildrenPlaceholderRow(page, WIDE_PATH).getByRole('button', { name: 'List (~' }).click();
     await getTreeRow(page, childPath(0)).waitFor();
     await suite.other.create(`${WIDE_PATH}/a-newcomer`, '');
     const note = getChildrenPlaceholderRow(page, WIDE_PATH).getByText('List has changed');
     await note.waitFor();
     await captureScreenshot(page, 'wide-changed');
     expect((await listOperationsOn(api, WIDE_PATH)).filter((operation) => /children/i.test(operation))).toHaveLength(1);
-    await getChildrenPlaceholderRow(page, WIDE_PATH).getByRole('button', { name: 'Refresh' }).click();
+    await getChildrenPlaceholderRow(page, WIDE_PATH).getByRole('button', { name: 'List (~' }).click();
     await getTreeRow(page, `${WIDE_PATH}/a-newcomer`).waitFor();
     await note.waitFor({ state: 'detached' });
   });

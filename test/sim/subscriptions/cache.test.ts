@@ -168,7 +168,7 @@ describe('reading ahead', () => {
     await expand();
     for (const path of [...listChildren('/a', 5), '/a/1']) tree.readAhead.readRow(path);
     await world.advance(100);
-    expect(world.requests.filter((each) => each.startsWith('getData /a/'))).toEqual(['getData /a/1']);
+    expect(world.requests.filter((each) => each.startsWith('multiRead /a/'))).toEqual(['multiRead /a/1']);
     expect(getCached(world, '/a/1')).toHaveLength(2_000);
   });
 
@@ -178,7 +178,10 @@ describe('reading ahead', () => {
     await expand();
     tree.readAhead.readFrom(tree.rowOf('/a/49'), 1);
     await world.advance(100);
-    expect(world.requests.filter((each) => each.startsWith('getData /a/'))).toEqual(['getData /a/50', 'getData /a/52']);
+    expect(world.requests.filter((each) => each.startsWith('multiRead /a/'))).toEqual([
+      'multiRead /a/50',
+      'multiRead /a/52',
+    ]);
   });
 
   test('leaves the changes of other clients to polling, which updates or drops the values', async () => {
@@ -191,7 +194,7 @@ describe('reading ahead', () => {
     await world.setAcl('/a/5', OWNER_ACL);
     await world.advance(8_000);
     expect(['new', 0, 4, 5].map((name) => getCached(world, `/a/${name}`))).toEqual(['one', 'two', null, null]);
-    expect(world.requests.filter((each) => each.startsWith('getData /a/'))).toEqual([]);
+    expect(world.requests.filter((each) => /^(getData|multiRead) \/a\//.test(each))).toEqual([]);
   });
 
   test('emits nothing while no value changes', async () => {

@@ -56,7 +56,7 @@ describe('an open znode', () => {
       aclStatus,
       null,
     ]);
-    expect(await world.recordRequests(() => world.advance(10_000))).not.toContain('getData /a');
+    expect((await world.recordRequests(() => world.advance(10_000))).join()).not.toMatch(/(getData|multiRead) \/a/);
     await world.set('/a', 'two');
     await world.setAcl('/a', OPEN_ACL);
     await world.advance(2_250);
@@ -199,7 +199,7 @@ describe('the load on the server', () => {
     expect(await world.recordRequests(() => world.advance(20_000))).toEqual(Array(10).fill('multiRead'));
     await world.set('/b/n-7', 'two');
     const requests = await world.recordRequests(() => world.advance(2_000));
-    expect(requests).toEqual(['multiRead', 'exists /b/n-7', 'getData /b/n-7']);
+    expect(requests).toEqual(['multiRead', 'exists /b/n-7', 'multiRead /b/n-7']);
     expect(table.summaryOf('n-7')?.value).toEqual({ kind: 'text', text: 'two' });
   });
 

@@ -120,7 +120,7 @@ describe('an open znode', () => {
         await world.advance(100);
       }
     });
-    expect(requests.filter((request) => request === 'getData /a').length).toBe(0);
+    expect(requests.filter((request) => /^(getData|multiRead) \/a$/.test(request)).length).toBe(0);
   });
 
   test('gets a watch although a key/value table has used up the limit', async () => {

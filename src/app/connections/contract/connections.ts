@@ -1,6 +1,7 @@
 /** Defines the calls for saved connections (profiles) and open connections. */
 
 import * as v from 'valibot';
+import { READ_PURPOSES } from '#core/model/read-cost.ts';
 import { tryParseConnectString } from '#core/model/connect-string.ts';
 import { isLoopback } from '#core/model/server-address.ts';
 import {
@@ -198,6 +199,19 @@ export const ConnectionState = v.object({
   lostEphemerals: v.optional(EphemeralSampleSchema),
   load: v.object({ inFlight: CountSchema, queued: CountSchema, watches: CountSchema }),
   totals: v.object({ requests: CountSchema, bytesOut: CountSchema, bytesIn: CountSchema }),
+  /** Unlike `totals`, this includes the sessions of jobs. */
+  traffic: v.optional(
+    v.array(
+      v.object({
+        purpose: v.picklist(READ_PURPOSES),
+        requests: CountSchema,
+        bytesOut: CountSchema,
+        bytesIn: CountSchema,
+      }),
+    ),
+  ),
+  /** Set while large automatic reads are paused, because the connection to this server was lost during a large read. */
+  largeReadLoss: v.optional(v.object({ server: v.string(), atMs: v.number() })),
 });
 export type ConnectionState = v.InferOutput<typeof ConnectionState>;
 
@@ -344,6 +358,8 @@ export const connectionCommands = {
     v.object({ ...ConnectionRefSchema.entries, allowed: v.boolean() }),
     ConnectionState,
   ),
+  /** Ends the pause that `largeReadLoss` reports. */
+  'connections.resumeLargeReads': defineCommand('read', ConnectionRefSchema, ConnectionState),
   /** Reports what would be lost if the session were closed. */
   'connections.closeImpact': defineCommand('read', ConnectionRefSchema, SessionCloseImpact),
   'connections.list': defineCommand('read', v.object({}), v.array(ConnectionState)),

@@ -60,6 +60,8 @@ export class ConnectionCache {
   readonly acls = new LruMap<string, CachedAcl>(MAX_PATHS);
   /** The child count from each tree row's latest stat, keyed by path. */
   readonly counts = new LruMap<string, CachedChildCount>(MAX_PATHS);
+  /** The size of each znode's latest child list. A stat does not give the length of the names. */
+  readonly listSizes = new LruMap<string, { readonly count: number; readonly bytes: number }>(MAX_PATHS);
   identities: Promise<CachedSessionIdentities> | null = null;
   /** The ephemeral znodes that this app created. Used with servers that cannot list a session's ephemeral znodes. */
   readonly ephemerals = new LruMap<string, true>(MAX_EPHEMERALS);
@@ -83,6 +85,7 @@ export class ConnectionCache {
     this.identities = null;
   }
 
+  /** Keeps `listSizes`, so that the next session can list the same children within the budget. */
   clear(): void {
     this.invalidatePermissions();
     this.invalidateServerInfo();

@@ -13,8 +13,15 @@ export function createConnectionHandlers(
   | 'connections.closeImpact'
   | 'connections.addAuth'
   | 'connections.allowWrites'
+  | 'connections.resumeLargeReads'
 > {
   return {
+    'connections.resumeLargeReads': ({ connectionId }) => {
+      const connection = connections.get(connectionId);
+      connection.scheduler.readPolicy.setLoss(null);
+      connection.subscriptions.onSessionChanged();
+      return connection.state();
+    },
     'connections.allowWrites': ({ connectionId, allowed }) => {
       const connection = connections.get(connectionId);
       connection.writePermit.set(allowed);

@@ -198,6 +198,7 @@ export class ActiveEnsembleConnection {
 
   state(): ConnectionState {
     const { client, profile } = this;
+    const { loss } = this.scheduler.readPolicy;
     return {
       connectionId: this.id,
       profileId: profile.id,
@@ -228,6 +229,8 @@ export class ActiveEnsembleConnection {
       ...(this.#lostEphemerals.length === 0 ? {} : { lostEphemerals: summarizeEphemeralPaths(this.#lostEphemerals) }),
       load: { ...client.load },
       totals: { ...this.requests.totals },
+      traffic: this.scheduler.readPolicy.listTraffic(),
+      ...(loss === null ? {} : { largeReadLoss: { server: loss.server, atMs: loss.atMs } }),
     };
   }
 
@@ -328,6 +331,7 @@ export class ActiveEnsembleConnection {
     const client = this.#deps.openSession(this);
     this.#unsubscribes = [
       client.stateChanges.on((change) => this.#onStateChange(change)),
+      this.scheduler.readPolicy.lossChanges.on(() => this.#stateThrottle.request()),
       client.watchEvents.on((event) => this.#onWatchEvent(event)),
       client.requests.on((record) => {
         if (client.chroot !== '') this.#chrootMissing = indicatesMissingChroot(record) ?? this.#chrootMissing;

@@ -37,6 +37,7 @@ export class RequestLog {
       seq,
       atMs: record.atMs,
       operation: record.operation,
+      purpose: record.purpose,
       path: record.path,
       bytesOut: record.bytesOut,
       bytesIn: record.bytesIn,

@@ -7,6 +7,7 @@
 import type { CancelTimerFn } from '#core/base/clock.ts';
 import type { CancelSignal } from '#core/base/signal.ts';
 import { formatServer } from '#core/client/connect-string.ts';
+import { createReadAccount, type ReadAccount } from '#core/client/read-policy.ts';
 import { serviceMessages } from '#core/messages/service.ts';
 import { UsageError } from '#core/model/errors.ts';
 import type { ClusterStatus, ServerReports } from '../contract/cluster.ts';
@@ -65,6 +66,7 @@ export interface ClusterMetricsConsumer {
 }
 
 interface PolledConnection extends ClusterPollState {
+  readonly account: ReadAccount;
   reader: ClusterMetricsConsumer | null;
   tracked: readonly TrackedServer[];
   /** The monotonic time at which the last poll with metrics ended. */
@@ -228,6 +230,7 @@ class ClusterPoller implements ClusterService {
       ...createClusterPollState(createCancelSource()),
       waitsForAdminServer: false,
       callers: new Map(),
+      account: createReadAccount('status'),
       reader: null,
       tracked: [],
       lastMetricsAtMs: -Infinity,
@@ -245,14 +248,18 @@ class ClusterPoller implements ClusterService {
    * Returns the result of the running poll, or starts a new poll. If the caller needs metrics and the running poll does
    * not read them, a new poll starts when the running one has ended.
    */
-  #joinOrStartPoll(connection: ActiveEnsembleConnection, withMetrics: boolean): Promise<ClusterStatus> {
+  #joinOrStartPoll(
+    connection: ActiveEnsembleConnection,
+    withMetrics: boolean,
+    account?: ReadAccount,
+  ): Promise<ClusterStatus> {
     const entry = this.#getOrCreateEntry(connection.id);
     const running = entry.runningPoll;
     if (running !== null && (running.figures || !withMetrics)) return running.answer;
     const runPoll = async (): Promise<ClusterStatus> => {
       const { ports, askServer, askAdmin } = this.#deps;
       const { clock } = ports;
-      const queries = createServerQueryDeps(connection, askServer, clock, askAdmin);
+      const queries = createServerQueryDeps(connection, askServer, clock, askAdmin, account);
       const status = await pollAllServers(queries, connection, entry, withMetrics);
       entry.hasChanged = updateAvailabilitySummary(entry, status);
       if (withMetrics) entry.lastMetricsAtMs = clock.monotonicMs();
@@ -284,8 +291,11 @@ class ClusterPoller implements ClusterService {
       (entry.needsRepoll || getConsumerDelayMs(entry, ports.clock.monotonicMs()) <= FOLLOW_UP_POLL_MS);
     entry.needsRepoll = false;
     const isShown = (getPollRate(entry) ?? 'slow') !== 'slow';
+    // Alert rules keep their intervals, so a poll that they need beyond the budget counts as requested.
+    const account =
+      needsMetrics && this.#getBudgetWaitMs(connectionId, entry) > 0 ? createReadAccount('watch') : entry.account;
     try {
-      emit('cluster.changed', await this.#joinOrStartPoll(connection, needsMetrics || isShown));
+      emit('cluster.changed', await this.#joinOrStartPoll(connection, needsMetrics || isShown, account));
     } catch (error) {
       ports.logger.log('debug', 'polling the server status was interrupted', {
         connectionId,
@@ -301,11 +311,17 @@ class ClusterPoller implements ClusterService {
     const entry = this.#watched.get(connectionId);
     if (entry === undefined || !hasSubscribers(entry)) return;
     entry.timer?.();
+    const delayMs = getPollDelayMs(entry, clusterPollMs);
+    const pacedMs = delayMs === 0 ? 0 : Math.max(delayMs, this.#getBudgetWaitMs(connectionId, entry));
     // The delay starts at the end of a poll, so slow servers are polled less often and polls never overlap.
     const waitMs = entry.needsRepoll
       ? REPOLL_DELAY_MS
-      : Math.min(getPollDelayMs(entry, clusterPollMs), getConsumerDelayMs(entry, ports.clock.monotonicMs()));
+      : Math.min(pacedMs, getConsumerDelayMs(entry, ports.clock.monotonicMs()));
     entry.timer = waitMs === 0 ? null : ports.clock.after(waitMs, () => void this.#poll(connectionId));
+  }
+
+  #getBudgetWaitMs(connectionId: string, { account }: PolledConnection): number {
+    return this.#deps.connections.find(connectionId)?.client.readPolicy.getWaitMs(account) ?? 0;
   }
 
   #unwatch(connectionId: string, caller: CallingRenderer): void {

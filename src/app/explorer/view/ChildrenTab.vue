@@ -92,6 +92,7 @@ const selectionCommands = computed(() =>
     access.value.readOnly,
   ),
 );
+const listLabel = computed(() => t('node.children.listAll', { size: bytes(table.listBytes.value) }));
 const sortable = computed(() => table.count.value <= MAX_CHILDREN_FOR_SORT_BY_STAT);
 
 function sort(by: ChildrenSortKey): void {
@@ -155,16 +156,16 @@ useCommandHandler('focusNode', () => list.value?.focus());
       <FilterField v-model="filter" :label="t('node.children.filter')" />
       <span v-if="filter" class="text-note numeric">{{ count('node.children.found', names.length) }}</span>
       <template v-if="isStale">
-        <StaleBadge />
-        <Button size="small" @click="table.list(isOutdated)">{{ t('common.refresh') }}</Button>
+        <StaleBadge :read-at-ms="table.staleResultAtMs.value" />
+        <Button size="small" @click="table.list(isOutdated)">{{ isOutdated ? listLabel : t('common.refresh') }}</Button>
       </template>
       <StaleBadge v-else-if="isDelayed" delayed />
     </div>
     <ErrorNote v-if="failure" compact :failure="failure" :title="t('node.children.failed')"
       ><Button size="small" @click="table.list()">{{ t('common.retry') }}</Button></ErrorNote
     >
-    <EmptyState v-if="isWide" :title="count('node.children.wide', table.count.value)">
-      <Button @click="table.list(true)">{{ t('node.children.listAll') }}</Button>
+    <EmptyState v-if="isWide" :title="count('node.children.wide', table.count.value)" :text="t('tree.listedOnRequest')">
+      <Button @click="table.list(true)">{{ listLabel }}</Button>
     </EmptyState>
     <template v-else-if="table.names.value">
       <div class="head table-head row">

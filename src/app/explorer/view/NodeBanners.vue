@@ -14,6 +14,7 @@ import {
   type NodeEditorState,
 } from '../../znodes/view/stores/node.ts';
 import Button from '../../shared/view/components/base/Button.vue';
+import { describeFailure } from '../../shared/view/components/base/failure-text.ts';
 import ErrorNote from '../../shared/view/components/base/ErrorNote.vue';
 import { useSaslOffer } from '../../acl/view/use-sasl-offer.ts';
 import AddCredentialsButton from '../../acl/view/AddCredentialsButton.vue';
@@ -76,7 +77,14 @@ const saslOffer = useSaslOffer(() =>
     severity="warning"
     :text="t('node.banner.perhapsTooLarge', { size: bytes(getCurrentNodeData(doc)?.length ?? 0) })"
   />
-  <div v-if="failure && doc.base" class="failure">
+  <NoticeBar
+    v-if="doc.base && failure?.code === 'ReadWithheld'"
+    severity="warning"
+    :text="describeFailure(failure, t('error.ReadWithheld')).join(t('common.sentences'))"
+  >
+    <Button size="small" @click="emit('refresh')">{{ t('node.readNow') }}</Button>
+  </NoticeBar>
+  <div v-else-if="failure && doc.base" class="failure">
     <ErrorNote :failure="saslOffer ? { ...failure, hint: 'hint.useSasl' } : failure" :title="t(failureTitle)">
       <Button v-if="saslOffer" size="small" @click="saslOffer.accept">{{ t('login.offerSasl') }}</Button>
       <AddCredentialsButton v-if="failure.code === 'NoAuth'" small :connection-id="doc.connectionId" :path="doc.path" />

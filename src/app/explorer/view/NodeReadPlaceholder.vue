@@ -8,6 +8,7 @@ import { useConnectionsStore } from '../../connections/view/stores/connections.t
 import { useDialogsStore } from '../../shared/view/stores/dialogs.ts';
 import Button from '../../shared/view/components/base/Button.vue';
 import EmptyState from '../../shared/view/components/base/EmptyState.vue';
+import { describeFailure } from '../../shared/view/components/base/failure-text.ts';
 import ErrorNote from '../../shared/view/components/base/ErrorNote.vue';
 import OpenNearestAncestorButton from '../../tree/view/OpenNearestAncestorButton.vue';
 import AddCredentialsButton from '../../acl/view/AddCredentialsButton.vue';
@@ -66,6 +67,13 @@ const saslOffer = useSaslOffer(() =>
     <AddCredentialsButton :primary="!saslOffer" :connection-id="connectionId" :path="path" />
     <Button v-if="tab.isAclReadable" @click="tab.selectTab('acl')">{{ t('node.denied.showAcl') }}</Button>
     <Button @click="tab.refresh">{{ t('common.retry') }}</Button>
+  </EmptyState>
+  <EmptyState
+    v-else-if="failure?.code === 'ReadWithheld'"
+    :title="t('error.ReadWithheld')"
+    :text="describeFailure(failure, t('error.ReadWithheld')).at(-1)"
+  >
+    <Button @click="tab.refresh">{{ t('node.readNow') }}</Button>
   </EmptyState>
   <div v-else-if="failure" class="failure">
     <ErrorNote :failure="failure" :title="t('node.failedTitle')">

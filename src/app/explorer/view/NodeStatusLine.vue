@@ -54,7 +54,7 @@ const summary = computed((): string[] => {
 <template>
   <div class="status-line">
     <ConnectionBadge v-if="showsConnection" :connection-id="doc.connectionId" />
-    <StaleBadge v-if="isStale" />
+    <StaleBadge v-if="isStale" :read-at-ms="getServerValue(doc)?.read.atMs" />
     <ProvisionalBadge v-else-if="doc.isProvisional && access.capabilities.watch" :key="doc.path" />
     <strong v-if="editedTabs.length > 0" class="edited">{{ t('node.status.unsaved') }}</strong>
     <template v-for="tab in editedTabs" :key="tab">

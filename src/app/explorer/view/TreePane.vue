@@ -90,7 +90,7 @@ function onNote(path: string): void {
   const position = tree.model.locate(path);
   const note = position === null ? null : tree.model.listingOf(position)?.note;
   if (note?.kind === 'denied') commands.run('goToPath');
-  else if (note?.kind === 'wide' || tree.getChildList(path)?.isOutdated === true) void tree.listAnyway(path);
+  else if (note != null && 'bytes' in note) void tree.listAnyway(path);
   else void tree.refresh(path);
 }
 

@@ -1,9 +1,10 @@
 import type { CancelSignal } from '#core/base/signal.ts';
-import { isKeeperError } from '#core/model/errors.ts';
+import { ErrorCode } from '#core/model/error-code.ts';
+import { isKeeperError, KeeperError } from '#core/model/errors.ts';
 import type { ConnectionsService } from '../../connections/service/connections-service.ts';
 import type { OpenFileRegistry } from './opened-files.ts';
 
-/** Counts the nodes at and below a path with one request. Returns null if the source cannot count them. */
+/** Counts the nodes at and below a path. Returns null if the source cannot count them. */
 export async function countSubtreeNodes(
   files: OpenFileRegistry,
   connections: ConnectionsService,
@@ -17,6 +18,12 @@ export async function countSubtreeNodes(
   const connection = connections.get(connectionId);
   if ((await connection.client.identifyServer()).features.getAllChildrenNumber !== 'yes') return null;
   try {
+    // For any path but the root, the server scans all of its znodes.
+    if (path !== '/') {
+      const { stat } = await connection.client.exists(path, { signal });
+      if (stat === null) throw new KeeperError(ErrorCode.NoNode, path);
+      if (stat.numChildren === 0) return 1;
+    }
     return (await connection.client.getAllChildrenNumber(path, { signal })) + 1;
   } catch (error) {
     if (isKeeperError(error, 'NoAuth')) return null;

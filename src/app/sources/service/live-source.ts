@@ -38,17 +38,21 @@ export function createZnodeSourceForLiveEnsemble(
   const { payer, getWatcher, isBulk = false, watchesStats = false } = sourceOptions;
   const nowMs = (): number => deps.ports.clock.monotonicMs();
   const getReader = () => ({ client: getSourceClient(connection, sourceOptions), notes: connection.notes });
+  const purpose = typeof payer === 'string' ? payer : payer.purpose;
+  // The user is waiting for the rows, and the screen bounds their number, so they need not wait for the scheduler.
+  const getRowReader = () => ({ client: connection.client.forPurpose(payer), notes: connection.notes });
   return {
     scheduler: isBulk ? connection.client.scheduler : undefined,
     readPolicy: connection.client.readPolicy,
-    purpose: typeof payer === 'string' ? payer : payer.purpose,
+    purpose,
     getTraits: () => connection.client.capabilities,
-    children: (path, options, signal) => listChildren(getReader(), path, { ...options, getWatcher }, nowMs(), signal),
+    children: (path, options, signal) =>
+      listChildren(getReader(), path, { ...options, purpose, getWatcher }, nowMs(), signal),
     readRowStats: (paths, signal) =>
-      readZnodeStatsForTreeRows(connection, () => getSessionIdentities(deps, connection), paths, nowMs(), signal),
+      readZnodeStatsForTreeRows(getRowReader(), () => getSessionIdentities(deps, connection), paths, nowMs(), signal),
     read: (path, signal, newest, stat) =>
       newest === true
-        ? readNodeValueAfterSync(connection, path, signal, getWatcher)
+        ? readNodeValueAfterSync(connection, path, signal, getWatcher, stat)
         : readNodeValue(getReader(), path, signal, getWatcher, stat),
     stat: (path, signal) => readNodeStat(getReader(), path, signal, watchesStats ? getWatcher : undefined),
     acl: (path, signal) => readAclWithRights(deps, connection, path, signal, getReader().client),

@@ -3,8 +3,10 @@
  * connection or file.
  */
 
-import type { ReadAccount } from '#core/client/read-policy.ts';
-import type { ReadPurpose } from '#core/model/read-cost.ts';
+import { createReadAccount, type ReadAccount, type ReadWithheldError } from '#core/client/read-policy.ts';
+import { estimateListBytes, LARGE_REPLY_BYTES, WIDE_PARENT_CHILDREN, type ReadPurpose } from '#core/model/read-cost.ts';
+import type { CommandParams } from '../../shared/contract/contract.ts';
+import type { ChildListResult } from '../../znodes/contract/nodes.ts';
 import type { TransferSourceOrTarget, TransferJobSpec } from '../../jobs/contract/jobs.ts';
 import type { SubscriptionParam } from '../../subscriptions/contract/subscriptions.ts';
 import type { SessionIdentityLookupDeps } from '../../connections/service/identities.ts';
@@ -63,7 +65,7 @@ export class NodeSourceRegistry {
     return subscriptions.runCall(subscription, call, policy, (reads) => {
       const getWatcher: WatcherProvider = (path) =>
         reads.reserveWatch(path) ? subscriptions.watches.getWatcher(path) : undefined;
-      const options = { ...policy, payer, getWatcher };
+      const options = { ...policy, payer: subscription.isAutomatic === true ? reads.account : payer, getWatcher };
       const source = createZnodeSourceForLiveEnsemble(this.#deps, connection, options);
       const getClient = () => getSourceClient(connection, options);
       return read(createSubscribedSource({ source, reads, getWatcher, getClient }));
@@ -115,21 +117,44 @@ const CHILD_LIST: SubscriptionPolicy = { setsWatches: true, priority: 'backgroun
 /** Watches for rows would have to be set and removed with every scroll. */
 const VISIBLE_ROWS: SubscriptionPolicy = { setsWatches: false, priority: 'visibleRow' };
 
+function listChildrenForView(
+  sources: NodeSourceRegistry,
+  params: CommandParams<'tree.children'>,
+  call: RendererCallContext,
+): Promise<ChildListResult> {
+  const { connectionId, path, optionalFor } = params;
+  const policy: SubscriptionPolicy = optionalFor === 'view' ? { ...CHILD_LIST, purpose: 'reread' } : CHILD_LIST;
+  return sources.readSubscribed(params, call, policy, async (source) => {
+    const { readPolicy } = source;
+    if (readPolicy === undefined || params.wideAbove === null) return source.children(path, params, call.signal);
+    const wideAbove = Math.min(params.wideAbove, WIDE_PARENT_CHILDREN);
+    const countsInstead = ({ rule, bytes }: ReadWithheldError): boolean =>
+      optionalFor !== undefined ||
+      rule !== 'budget' ||
+      readPolicy.getWaitMs(createReadAccount('reread'), bytes) === Infinity;
+    if (optionalFor !== 'completion') return source.children(path, { wideAbove, countsInstead }, call.signal);
+    // Typing a path is a request for a small list, but no consent to a large one.
+    const small = await source.children(path, { wideAbove: LARGE_REPLY_BYTES / estimateListBytes(1) }, call.signal);
+    if (small.kind === 'listed' || small.count > wideAbove) return small;
+    const options = { wideAbove, countsInstead, stat: small.stat };
+    return sources.getBulk(connectionId, 'readAhead').children(path, options, call.signal);
+  });
+}
+
 export function createSourceHandlers(
   sources: NodeSourceRegistry,
   connections: ConnectionsService,
 ): CommandHandlersFor<SourceCommandName> {
   const { files } = sources;
   return {
-    'tree.children': (params, call) =>
-      sources.readSubscribed(params, call, CHILD_LIST, (source) => source.children(params.path, params, call.signal)),
+    'tree.children': (params, call) => listChildrenForView(sources, params, call),
     'tree.stats': (params, call) =>
       sources.readSubscribed(params, call, VISIBLE_ROWS, (source) => source.readRowStats(params.paths, call.signal)),
     'tree.countNodes': async ({ connectionId, path }, { signal }) => ({
       nodes: await countSubtreeNodes(files, connections, connectionId, path, signal),
     }),
     'node.summaries': (params, call) =>
-      sources.readSubscribed(params, call, { ...VISIBLE_ROWS, isBulk: true }, (source) =>
+      sources.readSubscribed(params, call, { ...VISIBLE_ROWS, isBulk: true, purpose: 'interactive' }, (source) =>
         readZnodeDataSummaries(source, params.paths, call.signal),
       ),
     'node.read': (params, call) =>

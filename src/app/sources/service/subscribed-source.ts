@@ -42,16 +42,17 @@ async function readOrWatchCreation<T>(
   }
 }
 
-/** Returns large data that was read earlier with its current stat, if only the znode's children have changed. */
-async function tryReuseData(
+/** Reads data again. Large data is reused with its current stat if only the znode's children have changed. */
+async function rereadData(
   { getClient, getWatcher }: SubscribedSourceDeps,
   outdated: Promise<NodeReadResult>,
-): Promise<NodeReadResult | null> {
+  read: (stat?: Stat) => Promise<NodeReadResult>,
+): Promise<NodeReadResult> {
   const earlier = await outdated.catch(() => null);
-  if (earlier === null || earlier.stat.dataLength < MIN_REUSED_DATA_BYTES) return null;
+  if (earlier === null || earlier.stat.dataLength < MIN_REUSED_DATA_BYTES) return read();
   const { path, data } = earlier;
   const { stat, reply } = await getClient().exists(path, { watch: getWatcher(path) });
-  if (stat?.mzxid !== earlier.stat.mzxid || hasAspectChanged('acl', earlier.stat, stat)) return null;
+  if (stat?.mzxid !== earlier.stat.mzxid || hasAspectChanged('acl', earlier.stat, stat)) return read(stat ?? undefined);
   return { path, data, stat, read: getServerZxidAndTimeOfReply(reply) };
 }
 
@@ -73,9 +74,12 @@ export function createSubscribedSource(deps: SubscribedSourceDeps): ZnodeTreeSou
         name: 'data',
         path,
         aspect: 'stat',
-        send: async (outdated) =>
-          (outdated && (await tryReuseData(deps, outdated))) ??
-          readOrWatchCreation(deps, path, () => source.read(path, signal, newest, knownStat)),
+        send(outdated, lastStat) {
+          // A click waits for no stat. An older one still tells the policy whether the read is large.
+          const read = (stat = knownStat ?? (source.purpose === 'interactive' ? lastStat : undefined)) =>
+            readOrWatchCreation(deps, path, () => source.read(path, signal, newest, stat));
+          return outdated === undefined ? read() : rereadData(deps, outdated, read);
+        },
         observe,
         getContent: ({ data, read }) => ({ data, seenAtZxid: read.zxid }),
         countBytes: ({ stat }) => stat.dataLength,

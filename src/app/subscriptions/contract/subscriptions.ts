@@ -14,6 +14,8 @@ export const SubscriptionParam = v.optional(
     id: v.string(),
     /** Whether to read every znode again. Otherwise a repeated call reads only the znodes that have changed. */
     readsAll: v.boolean(),
+    /** Whether the user did not ask for these reads. The call then waits for the budget, or fails with ReadWithheld. */
+    isAutomatic: v.optional(v.boolean()),
     /** The znodes that the view has just written. They are read again, because no watch may have reported the write. */
     writtenPaths: v.optional(v.array(v.string())),
   }),

@@ -10,6 +10,8 @@ import type { SubscriptionPolicy, TrackedZnode, ZnodeObservation } from './track
 export const POLL_ROUND_MS = 2_000;
 /** This leaves one of a connection's five requests per second for the status of the servers. */
 export const MAX_REQUESTS_PER_ROUND = 8;
+/** A round starts no further batch beyond this size, so that the visible rows do not wait long for the next one. */
+export const MAX_ROUND_BYTES = 128 * 1_024;
 /** The longest time between two observations. A znode is due if the next round would come too late. */
 const POLL_INTERVALS_MS: Readonly<Record<SubscriptionPolicy['priority'], number>> = {
   openZnode: POLL_ROUND_MS,
@@ -36,6 +38,8 @@ const needsAclFallback = ({ reads }: TrackedZnode): boolean =>
 const needsOwnRequest = (znode: TrackedZnode): boolean =>
   znode.batchProblem === 'failed' || (znode.batchProblem === 'denied' && needsAclFallback(znode));
 
+const getDataBytes = ({ lastStat }: TrackedZnode): number => lastStat?.dataLength ?? 0;
+
 export interface PollRoundOptions {
   /** The current monotonic time, or Infinity to make every znode due. */
   readonly nowMs: number;
@@ -49,7 +53,7 @@ export function planPollRound(znodes: Iterable<TrackedZnode>, options: PollRound
     .filter(({ intervalMs }) => intervalMs !== Infinity)
     .sort((a, b) => a.intervalMs - b.intervalMs || a.znode.observedAtMs - b.znode.observedAtMs);
   const fitsBatch = (znode: TrackedZnode): boolean =>
-    options.hasMultiRead && !needsOwnRequest(znode) && (znode.lastStat?.dataLength ?? 0) <= MAX_BATCHED_DATA_BYTES;
+    options.hasMultiRead && !needsOwnRequest(znode) && getDataBytes(znode) <= MAX_BATCHED_DATA_BYTES;
   const rows = candidates.filter(({ intervalMs }) => intervalMs === POLL_INTERVALS_MS.visibleRow);
   // Rows that need several rounds must start early, or the last of them would be late.
   const rowsStartEarly = rows.filter(({ znode }) => !fitsBatch(znode)).length > options.maxRequests;
@@ -61,6 +65,8 @@ export function planPollRound(znodes: Iterable<TrackedZnode>, options: PollRound
   const requests: TrackedZnode[][] = [];
   let batch: { readonly znodes: TrackedZnode[]; pathLength: number } | null = null;
   let spent = 0;
+  let bytes = 0;
+  let hasBackgroundRequest = false;
   for (const candidate of candidates) {
     const { znode } = candidate;
     const isBackground = candidate.intervalMs === POLL_INTERVALS_MS.background;
@@ -70,10 +76,13 @@ export function planPollRound(znodes: Iterable<TrackedZnode>, options: PollRound
     if (isBatchable && batch && batch.znodes.length < MAX_BATCH_ZNODES && batch.pathLength < MAX_BATCH_PATH_LENGTH) {
       batch.znodes.push(znode);
       batch.pathLength += znode.path.length;
+      bytes += znode.path.length + getDataBytes(znode);
       continue;
     }
     const cost = needsOwnRequest(znode) && needsAclFallback(znode) ? 2 : 1;
     if (!isDue(candidate) || spent + cost > options.maxRequests - (isBackground ? 0 : reserved)) continue;
+    if (isBatchable && bytes >= MAX_ROUND_BYTES && (!isBackground || hasBackgroundRequest)) continue;
+    hasBackgroundRequest ||= isBackground;
     spent += cost;
     const request = [znode];
     requests.push(request);
@@ -104,6 +113,7 @@ export async function sendPollRequest(
     const results = await multiReadData(
       client,
       znodes.map(({ path }) => path),
+      { replyBytes: znodes.reduce((sum, znode) => sum + getDataBytes(znode), 0) },
     );
     return znodes.map((znode, index) => {
       const result = results[index];

@@ -2,26 +2,42 @@
 
 import type { Clock } from '#core/base/clock.ts';
 import type { CancelSignal } from '#core/base/signal.ts';
+import type { ZooKeeper } from '#core/client/api.ts';
+import { createReadAccount, ReadWithheldError, type ReadAccount } from '#core/client/read-policy.ts';
 import { isKeeperError } from '#core/model/errors.ts';
+import type { Stat } from '#core/model/stat.ts';
 import type { ZnodeAspect } from '#core/model/znode-aspect.ts';
 import { cancellableSleep } from '#core/tasks/cancel.ts';
 import type { SubscriptionParam } from '../contract/subscriptions.ts';
 import type { ObservedState, ObservedVersions } from './observed-versions.ts';
-import { ReadBudget } from './read-budget.ts';
-import type { SubscriptionPolicy, TrackedRead, TrackedZnode, ZnodeObservation } from './tracked-read.ts';
+import {
+  getAutomaticPurpose,
+  type SubscriptionPolicy,
+  type TrackedRead,
+  type TrackedZnode,
+  type ZnodeObservation,
+} from './tracked-read.ts';
 
 /** A larger result is not kept, so a repeated call reads it again. */
 const MAX_KEPT_BYTES = 2 * 1_024 * 1_024;
 /** A subscription's further znodes are only polled. */
 const MAX_WATCHED_ZNODES = 2_000;
+/** The budget in bytes alone would allow hundreds of tiny reads per second, so each automatic one also takes this long. */
+const MS_PER_READ = 50;
+const BURST_MS = 250 * MS_PER_READ;
+const MAX_RATE_WAIT_MS = 10_000;
+const MIN_REFILL_WAIT_MS = 500;
 
 export interface ReadRequest<T> {
   /** Tells this request from the other requests for the same znode. */
   readonly name: string;
   readonly path: string;
   readonly aspect: ZnodeAspect;
-  /** @param outdated The earlier result of this request, if it was kept. */
-  readonly send: (outdated?: Promise<T>) => Promise<T>;
+  /**
+   * @param outdated The earlier result of this request, if it was kept.
+   * @param lastStat The znode's latest stat that any subscription has seen.
+   */
+  readonly send: (outdated?: Promise<T>, lastStat?: Stat) => Promise<T>;
   readonly observe: (result: T) => ZnodeObservation;
   /** Returns the data or the ACL in a result, for the znode's timeline. */
   readonly getContent?: (result: T) => Omit<ObservedState, 'stat'>;
@@ -32,7 +48,7 @@ export interface SubscriptionReadsDeps {
   readonly clock: Clock;
   readonly policy: SubscriptionPolicy;
   readonly observed: ObservedVersions;
-  readonly getLastZxid: () => bigint;
+  readonly getClient: () => ZooKeeper;
   readonly getZnode: (path: string) => TrackedZnode;
   readonly onObserved: (znode: TrackedZnode, observation: ZnodeObservation) => void;
   readonly onDropped: (read: TrackedRead) => void;
@@ -43,47 +59,96 @@ interface KeptRead extends TrackedRead {
   result: Promise<unknown> | null;
   /** The number of the latest call that used this read. */
   call: number;
+  bytes: number;
 }
 
 export class SubscriptionReads {
+  /** Pays for the automatic calls. */
+  readonly account: ReadAccount;
   readonly #deps: SubscriptionReadsDeps;
   readonly #reads = new Map<string, KeptRead>();
   readonly #watchedPaths = new Set<string>();
-  /** Null until a call has finished, because reading everything once is not limited. */
-  #budget: ReadBudget | null = null;
+  /** The monotonic time from which the request rate allows the next automatic call. */
+  #nextCallAtMs = -Infinity;
+  #sentReads = 0;
   #call = 0;
   #phase: 'calling' | 'current' | 'notified' | 'ended' = 'current';
 
   constructor(deps: SubscriptionReadsDeps) {
     this.#deps = deps;
+    this.account = createReadAccount(getAutomaticPurpose(deps.policy));
   }
 
-  /** Runs one call of the subscription, which afterwards depends on exactly the reads of that call. */
+  /**
+   * Runs one call of the subscription, which afterwards depends on exactly the reads of that call. An automatic call
+   * waits for the budget, and the UI marks its result as stale meanwhile.
+   *
+   * @throws ReadWithheldError if waiting cannot help.
+   */
   async runCall<T>(
-    { readsAll, writtenPaths }: NonNullable<SubscriptionParam>,
+    { readsAll, writtenPaths, isAutomatic = false }: NonNullable<SubscriptionParam>,
     signal: CancelSignal,
     call: () => Promise<T>,
   ): Promise<T> {
-    const { clock } = this.#deps;
     const written = new Set(writtenPaths);
-    if (readsAll || written.size > 0) this.#budget = null;
-    // The UI marks its result as stale if the call waits for long.
-    const waitMs = this.#budget?.getWaitMs(clock.monotonicMs()) ?? 0;
-    if (waitMs > 0) await cancellableSleep(clock, waitMs, signal);
-    if (this.#phase === 'ended') return call();
-    this.#call++;
-    this.#phase = 'calling';
-    // A read without a reply belongs to a call that has failed or was cancelled.
-    for (const read of this.#reads.values())
-      if (readsAll || written.has(read.znode.path) || read.observed === null) read.result = null;
+    const waitMs = isAutomatic && !readsAll ? this.#getWaitMs() : 0;
+    if (waitMs > 0) await cancellableSleep(this.#deps.clock, waitMs, signal);
+    for (const read of this.#reads.values()) if (readsAll || written.has(read.znode.path)) read.result = null;
+    // Reading everything once, as after a reconnect, must not delay the next change.
+    const limitsRate = isAutomatic && [...this.#reads.values()].some(({ result }) => result !== null);
+    const bytesBefore = this.account.bytes;
+    let attempt = this.#call;
     try {
-      return await call();
+      for (;;) {
+        if (this.#phase === 'ended') return await call();
+        attempt = this.#startAttempt();
+        try {
+          return await call();
+        } catch (error) {
+          if (!isAutomatic) throw error;
+          await this.#waitForRefill(error, this.account.bytes - bytesBefore, signal);
+        }
+      }
     } finally {
-      this.#budget ??= new ReadBudget();
-      this.#dropWhere((read) => read.call !== this.#call);
-      if (this.#phase === 'calling') this.#phase = 'current';
-      if (this.hasOutdatedRead()) this.#onOutdated();
+      // A cancelled call can outlast the start of the next one.
+      if (attempt === this.#call) this.#finishCall(limitsRate);
     }
+  }
+
+  #getWaitMs(): number {
+    const { readPolicy } = this.#deps.getClient();
+    let bytes = 0;
+    for (const read of this.#reads.values()) if (read.isOutdated) bytes += read.bytes;
+    const budgetMs = readPolicy.getWaitMs(this.account, bytes);
+    // The znodes may have shrunk, so only the call itself can show that they never fit.
+    const waitMs = budgetMs === Infinity ? readPolicy.getWaitMs(this.account) : budgetMs;
+    return Math.max(waitMs, this.#nextCallAtMs - this.#deps.clock.monotonicMs());
+  }
+
+  /** Rethrows the error, unless it is a lack of budget and all attempts of the call together fit into a full budget. */
+  async #waitForRefill(error: unknown, spentBytes: number, signal: CancelSignal): Promise<void> {
+    const { readPolicy } = this.#deps.getClient();
+    if (!(error instanceof ReadWithheldError) || error.rule !== 'budget') throw error;
+    if (readPolicy.getWaitMs(this.account, spentBytes + error.bytes) === Infinity) throw error;
+    const waitMs = Math.max(MIN_REFILL_WAIT_MS, readPolicy.getWaitMs(this.account, error.bytes));
+    await cancellableSleep(this.#deps.clock, waitMs, signal);
+  }
+
+  #startAttempt(): number {
+    this.#phase = 'calling';
+    // A read without a reply belongs to an attempt that has failed or was cancelled.
+    for (const read of this.#reads.values()) if (read.observed === null) read.result = null;
+    return ++this.#call;
+  }
+
+  #finishCall(limitsRate: boolean): void {
+    const nowMs = this.#deps.clock.monotonicMs();
+    const nextMs = Math.max(this.#nextCallAtMs, nowMs - BURST_MS) + this.#sentReads * MS_PER_READ;
+    if (limitsRate) this.#nextCallAtMs = Math.min(nextMs, nowMs + MAX_RATE_WAIT_MS);
+    this.#sentReads = 0;
+    this.#dropWhere((read) => read.call !== this.#call);
+    if (this.#phase === 'calling') this.#phase = 'current';
+    if (this.hasOutdatedRead()) this.#onOutdated();
   }
 
   /** Returns the earlier result of a request if it is still current, and otherwise sends the request. */
@@ -108,13 +173,17 @@ export class SubscriptionReads {
       isOutdated: earlier?.call === this.#call && earlier.isOutdated,
       result: null,
       call: this.#call,
+      bytes: 0,
     };
     if (earlier !== undefined) znode.reads.delete(earlier);
     znode.reads.add(read);
     this.#reads.set(key, read);
-    this.#budget?.spendOne(this.#deps.clock.monotonicMs());
+    this.#sentReads++;
     const outdated = (earlier?.result ?? undefined) as Promise<T> | undefined;
-    return (read.result = this.#send(read, { ...request, send: () => request.send(outdated) }));
+    return (read.result = this.#send(read, {
+      ...request,
+      send: () => request.send(outdated, znode.lastStat ?? undefined),
+    }));
   }
 
   /** Returns whether a read of the path may set a watch. */
@@ -125,14 +194,18 @@ export class SubscriptionReads {
 
   /** Makes the next call read everything again. */
   discardResults(): void {
-    this.#budget = null;
+    this.#nextCallAtMs = -Infinity;
     for (const read of this.#reads.values()) Object.assign(read, { isOutdated: true, result: null });
   }
 
   /** Returns whether a read that counts as current was last confirmed at or before a monotonic time. */
-  hasUnconfirmedRead(sinceMs: number): boolean {
+  hasUnconfirmedRead(sinceMs: number, trustsWatches: boolean): boolean {
     return [...this.#reads.values()].some(
-      ({ isOutdated, observed, znode }) => !isOutdated && observed !== null && znode.observedAtMs <= sinceMs,
+      ({ isOutdated, observed, znode }) =>
+        !isOutdated &&
+        observed !== null &&
+        znode.observedAtMs <= sinceMs &&
+        !(trustsWatches && this.#watchedPaths.has(znode.path)),
     );
   }
 
@@ -146,13 +219,14 @@ export class SubscriptionReads {
   }
 
   async #send<T>(read: KeptRead, { send, observe, getContent, countBytes }: ReadRequest<T>): Promise<T> {
-    const zxidBefore = this.#deps.getLastZxid();
+    const zxidBefore = this.#deps.getClient().lastZxid;
     let content: Omit<ObservedState, 'stat'> | undefined;
     try {
       const result = await send();
       read.observed = observe(result);
       content = getContent?.(result);
-      if ((countBytes?.(result) ?? 0) > MAX_KEPT_BYTES) read.result = null;
+      read.bytes = countBytes?.(result) ?? 0;
+      if (read.bytes > MAX_KEPT_BYTES) read.result = null;
       return result;
     } catch (error) {
       if (isKeeperError(error, 'NoNode', 'NoAuth')) read.observed = error.code === 'NoNode' ? 'missing' : 'denied';

@@ -1,6 +1,6 @@
 /** Describes the reads that a subscription depends on, and decides whether a read is outdated. */
 
-import type { ReadPurpose } from '#core/model/read-cost.ts';
+import { isAutomaticPurpose, type AutomaticPurpose, type ReadPurpose } from '#core/model/read-cost.ts';
 import type { Stat } from '#core/model/stat.ts';
 import { hasAspectChanged, type ZnodeAspect } from '#core/model/znode-aspect.ts';
 
@@ -21,6 +21,11 @@ export interface SubscriptionPolicy {
   readonly purpose?: ReadPurpose;
   /** Decides how often the znodes are polled, and which come first if the request budget is too small for all. */
   readonly priority: 'openZnode' | 'visibleRow' | 'background';
+}
+
+export function getAutomaticPurpose({ purpose, priority }: SubscriptionPolicy): AutomaticPurpose {
+  if (purpose !== undefined && isAutomaticPurpose(purpose)) return purpose;
+  return priority === 'openZnode' ? 'openZnode' : 'reread';
 }
 
 export interface TrackedRead {

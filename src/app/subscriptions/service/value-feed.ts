@@ -57,7 +57,8 @@ export class ValueFeed {
 
   /** Reads the small values among the znodes, without watches. Failures are ignored, because nothing waits for them. */
   async readAhead(paths: readonly string[], isLikely: boolean): Promise<void> {
-    const { bulk, state, capabilities } = this.#deps.getClient();
+    const bulk = this.#deps.getClient().forPurpose('readAhead');
+    const { state, capabilities } = bulk;
     if (state !== 'connected' && state !== 'connectedReadOnly') return;
     const getSize = (path: string): number | undefined => this.#deps.znodes.get(path)?.lastStat?.dataLength;
     const readOne = async (path: string): Promise<void> => {

@@ -3,13 +3,24 @@
 import type { CancelTimerFn, Clock } from '#core/base/clock.ts';
 import type { ZooKeeper } from '#core/client/api.ts';
 import type { DataAndStat } from '#core/client/batch-read.ts';
+import { createReadAccount } from '#core/client/read-policy.ts';
 import { ZooError } from '#core/model/errors.ts';
 import { parseQuotaStatsPath } from '#core/model/quota-nodes.ts';
-import { MAX_REQUESTS_PER_ROUND, POLL_ROUND_MS, planPollRound, sendPollRequest } from './poll-requests.ts';
+import {
+  MAX_REQUESTS_PER_ROUND,
+  MAX_ROUND_BYTES,
+  POLL_ROUND_MS,
+  planPollRound,
+  sendPollRequest,
+} from './poll-requests.ts';
 import { applyObservation, markOutdated, type TrackedZnode } from './tracked-read.ts';
 
 /** The client itself notices a silent server only after two thirds of the session timeout. */
 const STALLED_AFTER_MS = 2_500;
+/** After a skipped round, the polls need about this long to reach every znode again. */
+const CATCH_UP_MS = 30_000;
+
+const isOpen = ({ reads }: TrackedZnode): boolean => [...reads].some(({ policy }) => policy.priority === 'openZnode');
 
 export interface ZnodePollerDeps {
   readonly clock: Clock;
@@ -27,11 +38,18 @@ export function ignoreZooError(error: unknown): void {
 
 export class ZnodePoller {
   readonly #deps: ZnodePollerDeps;
+  readonly #account = createReadAccount('poll');
+  #slowedAtMs = -Infinity;
   #cancelRound: CancelTimerFn | null = null;
   #isServerIdentified = false;
 
   constructor(deps: ZnodePollerDeps) {
     this.#deps = deps;
+  }
+
+  /** Whether a recent round was skipped for lack of budget. */
+  get wasSlowed(): boolean {
+    return this.#deps.clock.monotonicMs() - this.#slowedAtMs < CATCH_UP_MS;
   }
 
   /** Polls until no znode is left. Does nothing if polling has already started. */
@@ -47,15 +65,19 @@ export class ZnodePoller {
     this.#isServerIdentified = false;
   }
 
-  /** Polls those of the znodes that are due at `nowMs`. */
+  /** Polls those of the znodes that are due at `nowMs`. Beyond the budget, a regular round polls only open znodes. */
   async poll(znodes: Iterable<TrackedZnode>, nowMs: number): Promise<void> {
     const client = this.#deps.getClient();
     if (client.state !== 'connected' && client.state !== 'connectedReadOnly') return;
     if (!this.#isServerIdentified) client.identifyServer().catch(ignoreZooError);
     this.#isServerIdentified = true;
     const hasMultiRead = client.capabilities.features.multiRead === 'yes';
-    const requests = planPollRound(znodes, { nowMs, maxRequests: MAX_REQUESTS_PER_ROUND, hasMultiRead });
-    await Promise.all(requests.map((request) => this.#observe(client, request).catch(ignoreZooError)));
+    const isSlowed = nowMs !== Infinity && client.readPolicy.getWaitMs(this.#account, MAX_ROUND_BYTES) > 0;
+    if (isSlowed) this.#slowedAtMs = nowMs;
+    const reader = client.forPurpose(isSlowed ? 'openZnode' : this.#account);
+    const polled = isSlowed ? [...znodes].filter(isOpen) : znodes;
+    const requests = planPollRound(polled, { nowMs, maxRequests: MAX_REQUESTS_PER_ROUND, hasMultiRead });
+    await Promise.all(requests.map((request) => this.#observe(reader, request).catch(ignoreZooError)));
   }
 
   async #observe(client: ZooKeeper, znodes: readonly TrackedZnode[]): Promise<void> {

@@ -157,7 +157,7 @@ export class ZnodeSubscriptions {
       clock: this.#clock,
       policy,
       observed: this.observed,
-      getLastZxid: () => this.#getClient().lastZxid,
+      getClient: this.#getClient,
       onOutdated: () => this.#emit('subscriptions.outdated', { id, cause: 'change' }),
       getZnode: (path) => this.#znodes.get(path) ?? this.#addZnode(path),
       onObserved: (znode, observation) => applyObservation(znode, observation, this.#clock.monotonicMs()),
@@ -185,7 +185,9 @@ export class ZnodeSubscriptions {
   #reportPolling(isStalled: boolean): void {
     const sinceMs = this.#clock.monotonicMs() - DELAYED_AFTER_MS;
     for (const [id, subscription] of this.#subscriptions) {
-      const state = isStalled ? 'stalled' : subscription.reads.hasUnconfirmedRead(sinceMs) ? 'delayed' : 'timely';
+      // Another view may have used up the budget for polls, which does not delay what a watch reports.
+      const isDelayed = subscription.reads.hasUnconfirmedRead(sinceMs, this.#poller.wasSlowed);
+      const state = isStalled ? 'stalled' : isDelayed ? 'delayed' : 'timely';
       if (state !== subscription.polling) this.#emit('subscriptions.polling', { id, state });
       subscription.polling = state;
     }

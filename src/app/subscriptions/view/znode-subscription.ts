@@ -20,8 +20,10 @@ export interface SubscriptionOptions<T> {
   readonly connectionId: string;
   /** A subscription that is not shown has no watches and is not polled. It reads again when it is shown. */
   readonly isShown: () => boolean;
-  /** Makes one backend call, and passes both arguments to it. */
-  readonly read: (subscription: SubscriptionParam, signal: AbortSignal) => Promise<T>;
+  /** Makes one backend call, and passes the first two arguments to it. */
+  readonly read: (subscription: SubscriptionParam, signal: AbortSignal, isAutomatic: boolean) => Promise<T>;
+  /** Returns whether the view has appeared without the user's request, as a restored tab does. */
+  readonly isShownAutomatically?: () => boolean;
   /** Called when the subscription is shown, before the read that checks its earlier result. */
   readonly onShown?: () => void;
   readonly onValue?: (value: T) => void;
@@ -34,16 +36,38 @@ export interface SubscriptionOptions<T> {
   readonly getMaxAgeMs?: () => number;
 }
 
+interface ReadKind {
+  readonly readsAll?: boolean;
+  /** Whether a caller waits for the read. */
+  readonly isRequested?: boolean;
+  /** Whether the read is subject to the connection's budget for automatic reads. */
+  readonly isAutomatic?: boolean;
+}
+
 /** An outdated result that is replaced sooner is never marked, so that the mark does not flicker. */
 const STALE_AFTER_MS = 1_000;
 /** An expensive call can take longer than `STALE_AFTER_MS` on a healthy connection. */
 const EXPENSIVE_STALE_AFTER_MS = 5_000;
 const STATUS_BY_CODE: Readonly<Partial<Record<string, SubscriptionStatus>>> = { NoNode: 'missing', NoAuth: 'denied' };
 
+/** Returns when the oldest of the stale results was read. */
+export function getStaleResultAtMs(
+  subscriptions: readonly Pick<ZnodeSubscription<unknown>, 'status' | 'resultAtMs'>[],
+): number | undefined {
+  const times = subscriptions.flatMap(({ status, resultAtMs }) =>
+    status.value === 'stale' ? (resultAtMs.value ?? []) : [],
+  );
+  return times.length === 0 ? undefined : Math.min(...times);
+}
+
 export class ZnodeSubscription<T> {
   /** The latest value. It is null before the first read, and while the znode is missing or denied. */
   readonly value = shallowRef<T | null>(null);
   readonly failure = shallowRef<Failure | null>(null);
+  /** The wall-clock time at which the latest result arrived. */
+  readonly resultAtMs = shallowRef<number | undefined>();
+  /** The monotonic time at which the latest result arrived, if that read was automatic. */
+  automaticResultAtMs = -Infinity;
   /** Whether the server has changed, and Auto-refresh is off. */
   readonly awaitsRefresh = shallowRef(false);
   /** Whether a read that `refresh` or `update` has requested is running. */
@@ -82,7 +106,8 @@ export class ZnodeSubscription<T> {
   readonly #running = new Set<Promise<unknown>>();
   readonly #writtenPaths: string[] = [];
   #abort: AbortController | null = null;
-  #queued: { readonly done: Promise<void>; readsAll: boolean; isRequested: boolean } | null = null;
+  #isAutomaticRead = false;
+  #queued: { readonly done: Promise<void>; readonly kinds: ReadKind[] } | null = null;
 
   /** The subscription ends with the current effect scope, if there is one, or when `stop` is called. */
   constructor(options: SubscriptionOptions<T>) {
@@ -90,8 +115,11 @@ export class ZnodeSubscription<T> {
     if (getCurrentScope() !== undefined) onScopeDispose(() => this.stop());
     this.#scope.run(() => {
       watch(
-        () => options.isShown() && isWindowVisible.value,
-        (isActive, _before, onCleanup) => isActive && onCleanup(this.#activate()),
+        [() => options.isShown(), isWindowVisible],
+        ([isShown, isVisible], [, wasVisible], onCleanup) => {
+          if (!isShown || !isVisible) return;
+          onCleanup(this.#activate(wasVisible === false || options.isShownAutomatically?.() === true));
+        },
         { immediate: true, flush: 'sync' },
       );
       // A new link starts the subscription again in the backend.
@@ -108,15 +136,15 @@ export class ZnodeSubscription<T> {
   }
 
   /** Reads everything again, even if the subscription is not shown. Never rejects. */
-  refresh(): Promise<void> {
-    // An automatic read may be waiting in the backend for its request budget.
-    if (!this.isRefreshing.value) this.#abort?.abort();
-    return this.#enqueue(true, true);
+  refresh({ isAutomatic = false } = {}): Promise<void> {
+    this.#abortUnneededRead();
+    return this.#enqueue({ readsAll: true, isRequested: true, isAutomatic });
   }
 
   /** Repeats the call, for example with new parameters. Znodes that have not changed are not read again. */
-  update(): Promise<void> {
-    return this.#enqueue(false, true);
+  update({ isAutomatic = false } = {}): Promise<void> {
+    if (!isAutomatic && this.#isAutomaticRead) this.#abortUnneededRead();
+    return this.#enqueue({ isRequested: true, isAutomatic });
   }
 
   /**
@@ -130,7 +158,7 @@ export class ZnodeSubscription<T> {
     } finally {
       this.#writtenPaths.push(...paths);
       this.#onOutdated('ownWrite');
-      if (this.#id !== null) void this.#enqueue(false, false);
+      if (this.#id !== null) void this.#enqueue({});
     }
   }
 
@@ -143,8 +171,13 @@ export class ZnodeSubscription<T> {
     return this.value.value !== null || this.failure.value !== null;
   }
 
+  /** An automatic read may be waiting in the backend for the budget. A caller that awaits a first result still gets it. */
+  #abortUnneededRead(): void {
+    if (!this.isRefreshing.value || (this.#isAutomaticRead && this.#hasResult)) this.#abort?.abort();
+  }
+
   /** Starts following the server, and returns a function that ends it. */
-  #activate(): () => void {
+  #activate(isAutomatic: boolean): () => void {
     const backend = getBackend();
     const id = randomId();
     this.#id = id;
@@ -156,7 +189,7 @@ export class ZnodeSubscription<T> {
     });
     this.#options.onShown?.();
     this.#markOutdated();
-    void this.#enqueue(false, false);
+    void this.#enqueue({ isAutomatic });
     return () => {
       this.#id = null;
       stopListening();
@@ -165,7 +198,7 @@ export class ZnodeSubscription<T> {
       this.#pacer.stop();
       this.#cancelRepeat();
       this.#clearOverdue();
-      if (!this.isRefreshing.value) this.#abort?.abort();
+      this.#abortUnneededRead();
       // This fails only if the link is lost, which has ended the subscription too.
       backend.call('subscriptions.end', { connectionId: this.#options.connectionId, id }).catch(() => undefined);
     };
@@ -213,7 +246,8 @@ export class ZnodeSubscription<T> {
 
   #readIfOutdated(): void {
     if (!this.#isOutdated || this.#id === null || this.#source.value === null) return;
-    if (this.#running.size === 0 && this.#queued === null && this.#pacer.tryStart()) void this.#enqueue(false, false);
+    if (this.#running.size === 0 && this.#queued === null && this.#pacer.tryStart())
+      void this.#enqueue({ isAutomatic: true });
   }
 
   #track<R>(work: Promise<R>): Promise<R> {
@@ -223,44 +257,51 @@ export class ZnodeSubscription<T> {
   }
 
   /** Resolves after a read that starts later than this call. Calls that wait together share one read. */
-  #enqueue(readsAll: boolean, isRequested: boolean): Promise<void> {
-    const queued = (this.#queued ??= { done: this.#runQueued(), readsAll, isRequested });
-    queued.readsAll ||= readsAll;
-    queued.isRequested ||= isRequested;
+  #enqueue(kind: ReadKind): Promise<void> {
+    const queued = (this.#queued ??= { done: this.#runQueued(), kinds: [] });
+    queued.kinds.push(kind);
     return queued.done;
   }
 
   async #runQueued(): Promise<void> {
     do await Promise.allSettled(this.#running);
     while (this.#running.size > 0);
-    const { readsAll = false, isRequested = false } = this.#queued ?? {};
+    const kinds = this.#queued?.kinds ?? [];
+    const readsAll = kinds.some((kind) => kind.readsAll);
+    const isRequested = kinds.some((kind) => kind.isRequested);
+    const isAutomatic = kinds.every((kind) => kind.isAutomatic);
     this.#queued = null;
     if (!this.#scope.active || (this.#id === null && !isRequested)) return;
-    await this.#track(this.#read(readsAll, isRequested));
+    await this.#track(this.#read({ readsAll, isRequested, isAutomatic }));
     const { getMaxAgeMs } = this.#options;
     if (getMaxAgeMs && this.#id !== null && this.#repeatTimer === undefined) this.#repeatAfter(getMaxAgeMs());
     this.#readIfOutdated();
   }
 
-  async #read(readsAll: boolean, isRequested: boolean): Promise<void> {
+  async #read({ readsAll, isRequested, isAutomatic }: Required<ReadKind>): Promise<void> {
     const { signal } = (this.#abort = new AbortController());
-    const startMs = (this.#readAtMs = performance.now());
+    this.#readAtMs = performance.now();
+    this.#isAutomaticRead = isAutomatic;
     this.#cancelRepeat();
     this.#isOutdated = false;
     this.awaitsRefresh.value = false;
     this.isRefreshing.value = isRequested;
     const writtenPaths = this.#writtenPaths.splice(0);
-    const param = this.#id === null ? undefined : { id: this.#id, readsAll, writtenPaths };
-    const result = await this.#options.read(param, signal).then(
+    const param = this.#id === null ? undefined : { id: this.#id, readsAll, writtenPaths, isAutomatic };
+    const result = await this.#options.read(param, signal, isAutomatic).then(
       (value) => ({ value }),
       (error: unknown) => ({ failure: toUiFailure(error) }),
     );
     this.isRefreshing.value = false;
     if (signal.aborted) return;
     const hasFailed = 'failure' in result && STATUS_BY_CODE[result.failure.code] === undefined;
-    if (!hasFailed) this.#clearOverdue();
+    if (!hasFailed) {
+      this.#clearOverdue();
+      this.resultAtMs.value = Date.now();
+      this.automaticResultAtMs = isAutomatic ? performance.now() : -Infinity;
+    }
     if (this.#id !== null) {
-      this.#pacer.onReadEnded(performance.now() - startMs, hasFailed);
+      this.#pacer.onReadEnded(hasFailed && result.failure.code !== 'ReadWithheld');
       if (this.#isOutdated || (hasFailed && result.failure.kind !== 'usage'))
         this.#markOutdated(this.#options.minIntervalMs === undefined ? STALE_AFTER_MS : EXPENSIVE_STALE_AFTER_MS);
     }

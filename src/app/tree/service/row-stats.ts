@@ -18,6 +18,7 @@ import type { CachedSessionIdentities } from '../../connections/service/connecti
 import type { ActiveEnsembleConnection } from '../../connections/service/open-connection.ts';
 import { cacheNodeAcl } from '../../znodes/service/remember-acl.ts';
 
+type RowReader = Pick<ActiveEnsembleConnection, 'client' | 'notes'>;
 type RowResult = InferOutput<typeof TreeRowStat>;
 
 /**
@@ -27,7 +28,7 @@ type RowResult = InferOutput<typeof TreeRowStat>;
  * @throws CancelledError, or a transient error such as ConnectionLostError, because those affect every row.
  */
 export async function readZnodeStatsForTreeRows(
-  connection: ActiveEnsembleConnection,
+  connection: RowReader,
   identities: () => Promise<CachedSessionIdentities>,
   paths: readonly string[],
   nowMs: number,
@@ -48,16 +49,11 @@ export async function readZnodeStatsForTreeRows(
     connection.notes.locks.set(path, { czxid: stat.czxid, aversion: stat.aversion, locked });
     return { stat, locked, error: null };
   };
-  // These are no bulk requests, because the user is waiting for the rows, and the screen bounds their number.
   return Promise.all(paths.map(readRow));
 }
 
 /** Returns the stat of a znode, or the name of the server error, such as `NoNode`. */
-async function readStat(
-  connection: ActiveEnsembleConnection,
-  path: string,
-  signal: CancelSignal,
-): Promise<Stat | string> {
+async function readStat(connection: RowReader, path: string, signal: CancelSignal): Promise<Stat | string> {
   try {
     const { stat } = await connection.client.exists(path, { signal });
     return stat ?? 'NoNode';
@@ -68,7 +64,7 @@ async function readStat(
 }
 
 async function readIsLocked(
-  connection: ActiveEnsembleConnection,
+  connection: RowReader,
   identities: () => Promise<CachedSessionIdentities>,
   path: string,
   signal: CancelSignal,

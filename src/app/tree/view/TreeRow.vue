@@ -26,7 +26,7 @@ const { view, chroot } = defineProps<{
 const emit = defineEmits<{ toggle: []; note: [] }>();
 
 const { t, tryTranslate } = useText();
-const { number } = useFormat();
+const { number, bytes } = useFormat();
 
 const title = computed(() =>
   [maskZnodeNames(view.path), view.readable?.decoded ?? null]
@@ -44,9 +44,11 @@ const noteText = computed(() => {
   if (note.kind === 'gone' && view.ofRoot) return t('tree.missing');
   return t(note.kind === 'denied' && view.path === '/' ? 'tree.rootLocked' : `tree.${note.kind}`);
 });
+/** The size of a list that is read only on request. */
+const listBytes = computed(() => (view.note !== null && 'bytes' in view.note ? view.note.bytes : undefined));
 const action = computed(() => {
   const kind = view.note?.kind;
-  if (kind === 'wide') return t('tree.menu.listChildren');
+  if (listBytes.value !== undefined) return t('tree.listSized', { size: bytes(listBytes.value) });
   if (kind === 'stale') return t('common.refresh');
   if (kind === 'failed') return t('common.retry');
   return kind === 'denied' && view.path === '/' ? t('tree.openPath') : null;
@@ -112,7 +114,15 @@ const action = computed(() => {
         <CircleAlert v-else-if="view.note.kind === 'failed'" class="text-danger" :size="12" />
       </span>
       <span class="name truncate" :title="noteText">{{ noteText }}</span>
-      <button v-if="action" type="button" class="action link" tabindex="-1" @click.stop="emit('note')" @dblclick.stop>
+      <button
+        v-if="action"
+        type="button"
+        class="action link"
+        tabindex="-1"
+        :title="listBytes === undefined ? undefined : t('tree.listedOnRequest')"
+        @click.stop="emit('note')"
+        @dblclick.stop
+      >
         {{ action }}
       </button>
     </template>

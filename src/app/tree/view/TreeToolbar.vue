@@ -31,7 +31,7 @@ const transferCommands = computed(() =>
 
 <template>
   <div class="tree-toolbar">
-    <StaleBadge v-if="tree.isStale.value" />
+    <StaleBadge v-if="tree.isStale.value" :read-at-ms="tree.staleResultAtMs.value" />
     <StaleBadge v-else-if="tree.isDelayed.value" delayed />
     <AllowWritesButton v-slot="{ ask }" :connection-id="connection.connectionId">
       <IconButton size="small" :icon="Plus" :label="t('tree.create')" @click="ask" />

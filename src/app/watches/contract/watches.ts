@@ -1,6 +1,7 @@
 /** Defines the calls for the user's watches, and for a connection's live event feed and request log. */
 
 import * as v from 'valibot';
+import { READ_PURPOSES } from '#core/model/read-cost.ts';
 import { defineCommand } from '../../shared/contract/define.ts';
 import {
   ConnectionRefSchema,
@@ -129,6 +130,8 @@ export const RequestLogEntry = v.object({
   seq: CountSchema,
   atMs: v.number(),
   operation: v.string(),
+  /** Absent for a request of the session itself, such as authentication. */
+  purpose: v.optional(v.picklist(READ_PURPOSES)),
   path: v.nullable(v.string()),
   bytesOut: CountSchema,
   bytesIn: CountSchema,

@@ -34,6 +34,7 @@ const ms = computed(() => String(entry.atMs % 1000).padStart(3, '0'));
       <NodeName :path="entry.path" />
     </button>
     <span v-else />
+    <span class="muted truncate">{{ entry.purpose && t(`panels.requestsPanel.purposes.${entry.purpose}`) }}</span>
     <span class="result truncate" :title="tryTranslate(`error.${entry.result}`)">{{ entry.result }}</span>
     <span class="latency numeric" :class="{ slow: (entry.latencyMs ?? 0) >= SLOW_MS }">
       {{ entry.latencyMs === null ? t('panels.requestsPanel.unanswered') : duration(entry.latencyMs) }}

@@ -2,6 +2,7 @@
 /** Lists the requests sent on one connection, newest first, with the time, size and result of each. */
 import { ScrollText } from '@lucide/vue';
 import { computed, ref } from 'vue';
+import { READ_PURPOSES } from '#core/model/read-cost.ts';
 import { formatZnodePath } from '#core/values/readable-names.ts';
 import { useFormat } from '../../shared/view/i18n/use-format.ts';
 import { useText } from '../../shared/view/i18n/use-text.ts';
@@ -27,7 +28,7 @@ const workbench = useWorkbenchStore();
 const toasts = useToastsStore();
 
 const ROW_HEIGHT_PX = 22;
-const COLUMNS = ['time', 'operation', 'path', 'result', 'latency', 'out', 'in', 'server'] as const;
+const COLUMNS = ['time', 'operation', 'path', 'purpose', 'result', 'latency', 'out', 'in', 'server'] as const;
 
 const filter = ref<string>('');
 const failedOnly = ref<boolean>(false);
@@ -38,14 +39,17 @@ const rows = computed(() => {
   return allRows.value.filter((row) => matchesFilters(row, query)).toReversed();
 });
 const totals = computed(() => computeRequestTotals(rows.value));
+const traffic = computed(() =>
+  (state.value?.traffic ?? []).toSorted((a, b) => READ_PURPOSES.indexOf(a.purpose) - READ_PURPOSES.indexOf(b.purpose)),
+);
 
 function matchesFilters(row: RequestLogRow, query: string): boolean {
   if (isSequencedLogGap(row)) return query === '' && !failedOnly.value;
   if (failedOnly.value && row.result === 'Ok') return false;
+  if (query === '') return true;
   const path = row.path ?? '';
-  return (
-    query === '' || `${row.operation}\n${path}\n${formatZnodePath(path)}\n${row.result}`.toLowerCase().includes(query)
-  );
+  const purpose = row.purpose && t(`panels.requestsPanel.purposes.${row.purpose}`);
+  return [row.operation, path, formatZnodePath(path), purpose, row.result].join('\n').toLowerCase().includes(query);
 }
 
 const idOf = (row: RequestLogRow): number => (isSequencedLogGap(row) ? row.toSeq : row.seq);
@@ -72,6 +76,20 @@ requests
         {{ t('panels.requestsPanel.bytes', { out: bytes(state.totals.bytesOut), in: bytes(state.totals.bytesIn) }) }}
       </span>
     </template>
+    <div
+      v-if="traffic.length > 0"
+      class="traffic hstack wrap numeric"
+      role="group"
+      :aria-label="t('panels.requestsPanel.traffic')"
+    >
+      <span
+        v-for="{ purpose, bytesOut, bytesIn } in traffic"
+        :key="purpose"
+        :title="t('panels.requestsPanel.bytes', { out: bytes(bytesOut), in: bytes(bytesIn) })"
+      >
+        <span class="muted">{{ t(`panels.requestsPanel.purposes.${purpose}`) }}</span> {{ bytes(bytesOut + bytesIn) }}
+      </span>
+    </div>
     <div class="heads table-head request-grid" aria-hidden="true">
       <span v-for="column in COLUMNS" :key="column" :class="column">{{
         t(`panels.requestsPanel.columns.${column}`)
@@ -130,6 +148,15 @@ requests
   text-overflow: ellipsis;
 }
 
+.traffic {
+  flex: none;
+  gap: 0 var(--s-4);
+  padding: 0 var(--s-3);
+  border-bottom: 1px solid var(--line);
+  font-size: var(--text-xs);
+  line-height: 22px;
+}
+
 .heads {
   flex: none;
   height: 22px;
@@ -145,7 +172,7 @@ requests
 <style>
 .request-grid {
   display: grid;
-  grid-template-columns: 92px 112px minmax(120px, 480px) 96px 72px 62px 62px minmax(120px, 180px);
+  grid-template-columns: 92px 112px minmax(120px, 480px) minmax(64px, 116px) 96px 72px 62px 62px minmax(120px, 180px);
   gap: 0 var(--s-3);
   padding: 0 var(--s-3);
 }

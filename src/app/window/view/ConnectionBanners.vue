@@ -8,6 +8,7 @@ import OpenedFileBanner from '../../sources/view/OpenedFileBanner.vue';
 import { useUnresolvedHostsToast } from '../../ensemble/view/use-membership-changes.ts';
 import { EDITOR_GROUP_KEY } from '../../shared/view/base/editor-group-context.ts';
 import { connectionBannerSlot, offlineSourceBarSlot } from '../../workbench/view/extensions.ts';
+import LargeReadsPausedBanner from './LargeReadsPausedBanner.vue';
 import ProductionAliasBanner from './ProductionAliasBanner.vue';
 import SessionBanner from './SessionBanner.vue';
 
@@ -32,6 +33,11 @@ useUnresolvedHostsToast(() => connection.connectionId);
     :source="connection.source"
   />
   <SessionBanner v-else-if="!connection.source && !isUnreachable" :connection="connection" @edit="emit('edit')" />
+  <LargeReadsPausedBanner
+    v-if="connection.largeReadLoss"
+    :connection-id="connection.connectionId"
+    v-bind="connection.largeReadLoss"
+  />
   <ProductionAliasBanner
     v-if="connection.productionAlias && !connection.readOnly"
     :saved-as="connection.productionAlias"

@@ -33,7 +33,7 @@ export const ChildListResult = v.variant('kind', [
     stat: StatSchema,
     read: ReadServerZxidAndTime,
   }),
-  /** The znode has more children than `wideAbove`, so they were not listed. */
+  /** The znode has more children than `wideAbove`, or the read policy has withheld the list. */
   v.object({ kind: v.literal('wide'), count: CountSchema, stat: StatSchema, read: ReadServerZxidAndTime }),
 ]);
 export type ChildListResult = v.InferOutput<typeof ChildListResult>;
@@ -194,12 +194,18 @@ const RowsParams = v.object({
 
 export const nodeCommands = {
   /**
-   * Lists a znode's children with one getChildren2 request. If the znode has more than `wideAbove` children, only an
-   * exists request is sent.
+   * Lists a znode's children, or only counts them if there are more than `wideAbove`. A wide parent of an ensemble is
+   * listed only if `wideAbove` is null.
    */
   'tree.children': defineCommand(
     'read',
-    v.object({ ...nodeRefFields, wideAbove: v.nullable(CountSchema), subscription: SubscriptionParam }),
+    v.object({
+      ...nodeRefFields,
+      wideAbove: v.nullable(CountSchema),
+      /** Set for a list that the user did not ask for, and that should be counted instead of waiting for the budget. */
+      optionalFor: v.optional(v.picklist(['view', 'completion'])),
+      subscription: SubscriptionParam,
+    }),
     ChildListResult,
   ),
   /**

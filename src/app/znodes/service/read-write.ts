@@ -25,7 +25,7 @@ export async function readNodeValue(
   getWatcher?: WatcherProvider,
   knownStat?: Stat,
 ): Promise<NodeReadResult> {
-  const options = { ...toReadOptions(getWatcher?.(path), signal), stat: knownStat };
+  const options = { ...toReadOptions(getWatcher?.(path), signal), replyBytes: knownStat?.dataLength };
   const { data, stat, reply } = await connection.client.getData(path, options);
   return { path, data: asArrayBufferBytesOrNull(data), stat, read: getServerZxidAndTimeOfReply(reply) };
 }
@@ -42,9 +42,10 @@ export async function readNodeValueAfterSync(
   path: string,
   signal: CancelSignal,
   getWatcher?: WatcherProvider,
+  knownStat?: Stat,
 ): Promise<NodeReadResult> {
   await connection.client.sync(path, { signal });
-  return { ...(await readNodeValue(connection, path, signal, getWatcher)), newest: true };
+  return { ...(await readNodeValue(connection, path, signal, getWatcher, knownStat)), newest: true };
 }
 
 /** Reads only the stat of a znode. Returns null if the znode does not exist. */

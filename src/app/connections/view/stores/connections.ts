@@ -237,6 +237,8 @@ export const useConnectionsStore = defineStore('connections', () => {
     reopen,
     createChroot,
     allowWrites,
+    resumeLargeReads: (connectionId: string) =>
+      getBackend().call('connections.resumeLargeReads', { connectionId }).then(upsert),
     getCloseImpact,
     onClosed,
   };

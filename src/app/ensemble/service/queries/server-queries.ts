@@ -4,6 +4,7 @@
  */
 
 import type { Clock } from '#core/base/clock.ts';
+import { createReadAccount } from '#core/client/read-policy.ts';
 import type { CancelSignal } from '#core/base/signal.ts';
 import { formatServer } from '#core/client/connect-string.ts';
 import type { ServerAddress } from '#core/client/transport.ts';
@@ -68,17 +69,18 @@ export function createServerQueryDeps(
   askServer: MonitoringCommandSender,
   clock: Clock,
   sendAdminCommand = rejectAdminQuery,
+  account = createReadAccount('interactive'),
 ): ServerQueryDeps {
   return {
     clock,
     refused: getRefusals(connection, clock.monotonicMs()),
     servers: connection.servers,
     model: connection.ensembleModel,
-    ask: withRequestLogging(askServer, connection, clock),
+    ask: withRequestLogging(askServer, connection, clock, account),
     askAdmin:
       sendAdminCommand === rejectAdminQuery
         ? rejectAdminQuery
-        : withRequestLogging(sendAdminCommand, connection, clock),
+        : withRequestLogging(sendAdminCommand, connection, clock, account),
     config: () => connection.config(),
   };
 }

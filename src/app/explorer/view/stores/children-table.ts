@@ -12,6 +12,8 @@ import { LatestOnlyTaskRunner, type TimeSlicedTask } from '#app/shared/view/base
 import { NameMatchCache } from '#app/shared/view/names/name-filter.ts';
 import { findNameIndex, NATURAL_NAME_ORDER } from '#app/shared/view/names/name-order.ts';
 import { createChildNamesView, type ChildNames } from '#app/shared/view/names/child-names.ts';
+import { getStaleResultAtMs } from '#app/subscriptions/view/znode-subscription.ts';
+import { useWorkbenchStore } from '#app/workbench/view/stores/workbench.ts';
 import { subscribeToChildList } from '#app/tree/view/stores/child-list.ts';
 import { subscribeToVisibleRows } from '#app/tree/view/stores/visible-rows.ts';
 import { trackChangedRows } from '#app/tree/view/stores/changed-rows.ts';
@@ -41,6 +43,9 @@ export interface ChildrenTable {
   /** Whether there are too many children to list automatically, and the user has not asked for them. */
   readonly isWide: ComputedRef<boolean>;
   readonly isStale: ComputedRef<boolean>;
+  readonly staleResultAtMs: ComputedRef<number | undefined>;
+  /** The approximate size of the list. */
+  readonly listBytes: ComputedRef<number>;
   readonly isDelayed: ComputedRef<boolean>;
   /** Whether the list has changed, and has too many children to be listed again automatically. */
   readonly isOutdated: ComputedRef<boolean>;
@@ -152,10 +157,12 @@ export function useChildrenTable(connectionId: string, path: string, isShown: ()
   const order = shallowRef<ChildrenSortOrder>({ by: 'name', descending: false });
   const filter = shallowRef('');
   const visibleRange = shallowRef<readonly [number, number]>([0, -1]);
+  const workbench = useWorkbenchStore();
   const { subscription, refresh } = subscribeToChildList({
     connectionId,
     path,
     isShown,
+    isShownAutomatically: () => workbench.isRestoredTab(connectionId, path),
     getOrder: () => NATURAL_NAME_ORDER,
     onValue({ count }) {
       if (count > MAX_CHILDREN_FOR_SORT_BY_STAT && order.value.by !== 'name')
@@ -169,12 +176,13 @@ export function useChildrenTable(connectionId: string, path: string, isShown: ()
   );
   const summaryOf: ChildrenTable['summaryOf'] = (name) => rows.value.value?.get(joinPath(path, name));
   const names = computed(() => (filtered.value === null ? null : sortChildren(filtered.value, order.value, summaryOf)));
-  const rows = subscribeToVisibleRows('node.summaries', connectionId, isShown, (): string[] => {
+  const listRowPaths = (): string[] => {
     // Sorting by size or time needs the details of every child.
     const needed =
       order.value.by === 'name' ? getNamesInRange(names.value ?? [], ...visibleRange.value) : (filtered.value ?? []);
     return Array.from(needed, (name) => joinPath(path, name));
-  });
+  };
+  const rows = subscribeToVisibleRows('node.summaries', connectionId, isShown, listRowPaths, () => [subscription]);
 
   return {
     names,
@@ -184,6 +192,10 @@ export function useChildrenTable(connectionId: string, path: string, isShown: ()
     summaryOf,
     hasJustChanged: trackChangedRows(rows.value, () => children.value),
     ...useRowAnchors({ names, order, filter, visibleRange }),
+    listBytes: computed(() => children.value?.bytes ?? 0),
+    staleResultAtMs: computed(() =>
+      children.value?.isOutdated === true ? children.value.listed?.atMs : getStaleResultAtMs([subscription, rows]),
+    ),
     isDelayed: rows.isDelayed,
     isOutdated: computed(() => children.value?.isOutdated === true),
     count: computed(() => children.value?.count ?? 0),

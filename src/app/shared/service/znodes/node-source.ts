@@ -10,7 +10,7 @@ import type { ChildListResult, NodeReadResult, TreeRowStat } from '#app/znodes/c
 import type { TransferSourceOrTarget } from '#app/jobs/contract/jobs.ts';
 import type { ServerTraits } from '#core/model/capabilities.ts';
 import type { ReadTaskScheduler } from '#core/client/map-reads.ts';
-import type { ReadPolicy } from '#core/client/read-policy.ts';
+import type { ReadPolicy, ReadWithheldError } from '#core/client/read-policy.ts';
 import type { ReadPurpose } from '#core/model/read-cost.ts';
 import type { Stat } from '#core/model/stat.ts';
 
@@ -19,6 +19,8 @@ export interface ListChildrenOptions {
   readonly wideAbove: number | null;
   /** The znode's stat, if it was just read. A live source then needs no other to know the size of the list. */
   readonly stat?: Stat | undefined;
+  /** Returns whether the children are counted, instead of failing, after the read policy has withheld the list. */
+  readonly countsInstead?: (error: ReadWithheldError) => boolean;
 }
 
 export interface ZnodeTreeSource {

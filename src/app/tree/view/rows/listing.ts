@@ -13,9 +13,9 @@ export type ChildListingStatusRow =
   | { readonly kind: 'gone' }
   | { readonly kind: 'failed'; readonly why: string }
   /** The node has too many children to list automatically. */
-  | { readonly kind: 'wide'; readonly count: number }
-  /** The children have changed since they were listed, and are not reloaded automatically. */
-  | { readonly kind: 'stale' };
+  | { readonly kind: 'wide'; readonly count: number; readonly bytes: number }
+  /** The children have changed since they were listed, and are not reloaded automatically. A large list has `bytes`. */
+  | { readonly kind: 'stale'; readonly bytes?: number };
 
 export interface ChildListing {
   readonly id: number;

@@ -1,5 +1,6 @@
 /** Subscribes to the sorted names of a znode's children. A very wide znode is listed only on request. */
 
+import { isWideParent, TYPICAL_NAME_BYTES } from '#core/model/read-cost.ts';
 import type { Stat } from '#core/model/stat.ts';
 import { hasAspectChanged } from '#core/model/znode-aspect.ts';
 import { runTimeSlicedTask } from '#app/shared/view/base/time-slicing.ts';
@@ -15,8 +16,10 @@ export const ROW_HIGHLIGHT_MS = 1_500;
 export interface ChildList {
   /** The current number of children. */
   readonly count: number;
+  /** The approximate size of the current list. */
+  readonly bytes: number;
   /** The latest listing, or null if there are too many children and they were never listed. */
-  readonly listed: { readonly names: ChildNames; readonly stat: Stat } | null;
+  readonly listed: { readonly names: ChildNames; readonly stat: Stat; readonly atMs: number } | null;
   /** Whether the children have changed since `listed`, and are too many to list automatically. */
   readonly isOutdated: boolean;
   /** Children with a higher czxid are recent additions, as of `atMs`. The first listing has none. */
@@ -30,7 +33,10 @@ interface ChildListOptions extends Omit<SubscriptionOptions<ChildList>, 'read'> 
 
 export interface ChildListSubscription {
   readonly subscription: ZnodeSubscription<ChildList>;
-  /** Lists the children again. Too many children are listed only if `all` is true now or has been before. */
+  /**
+   * Lists the children again. Pass `all` only after showing the list's size. It lifts the user's own limit from then on,
+   * but lists a wide parent only once.
+   */
   readonly refresh: (all?: boolean) => Promise<void>;
 }
 
@@ -45,27 +51,36 @@ function findAdditions(before: ChildList | null): ChildList['added'] {
 export function subscribeToChildList({ path, getOrder, ...options }: ChildListOptions): ChildListSubscription {
   const app = useAppStore();
   let isConfirmed = false;
-  let listsAllNext = false;
+  let nextLimit: number | null | undefined;
+  let nameBytes = TYPICAL_NAME_BYTES;
   const subscription: ZnodeSubscription<ChildList> = new ZnodeSubscription<ChildList>({
     ...options,
-    async read(param, signal) {
-      const wideAbove = listsAllNext ? null : app.settings.wideNodeChildren;
-      listsAllNext = false;
-      const params = { connectionId: options.connectionId, path, wideAbove, subscription: param };
+    async read(param, signal, isAutomatic) {
+      const wideAbove = nextLimit === undefined ? app.settings.wideNodeChildren : nextLimit;
+      nextLimit = undefined;
+      const isOptional = isAutomatic && subscription.value.value?.listed == null;
+      const optionalFor = isOptional ? ('view' as const) : undefined;
+      const params = { connectionId: options.connectionId, path, wideAbove, optionalFor, subscription: param };
       const reply = await getBackend().call('tree.children', params, { signal });
       const { count, stat } = reply;
       if (reply.kind === 'listed') {
+        const bytes = reply.names.length;
+        if (count > 0) nameBytes = bytes / count;
         const names = await runTimeSlicedTask(sortJuteNameVector(reply.names, getOrder()));
-        return { count, listed: { names, stat }, isOutdated: false, added: findAdditions(subscription.value.value) };
+        const listed = { names, stat, atMs: Date.now() };
+        return { count, bytes, listed, isOutdated: false, added: findAdditions(subscription.value.value) };
       }
       const listed = subscription.value.value?.listed ?? null;
-      return { count, listed, isOutdated: listed !== null && hasAspectChanged('children', listed.stat, stat) };
+      const isOutdated = listed !== null && hasAspectChanged('children', listed.stat, stat);
+      return { count, bytes: Math.round(count * nameBytes), listed, isOutdated };
     },
   });
   return {
     subscription,
     refresh(all = false) {
-      listsAllNext = isConfirmed ||= all;
+      isConfirmed ||= all;
+      if (all && isWideParent(subscription.value.value?.count ?? 0)) nextLimit = null;
+      else if (isConfirmed && nextLimit === undefined) nextLimit = Number.MAX_SAFE_INTEGER;
       return subscription.refresh();
     },
   };

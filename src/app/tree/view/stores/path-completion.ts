@@ -5,6 +5,7 @@
 
 import { defineStore } from 'pinia';
 import type { Failure } from '#app/shared/contract/shapes.ts';
+import { WIDE_PARENT_CHILDREN } from '#core/model/read-cost.ts';
 import { joinPath } from '#core/model/znode-path.ts';
 import { defineExtensionPoint } from '#app/shared/view/base/extension-point.ts';
 import { runTimeSlicedTask } from '#app/shared/view/base/time-slicing.ts';
@@ -23,8 +24,6 @@ const MAX_CACHE_ENTRIES = 50;
  * between two keystrokes.
  */
 const MAX_KNOWN_PATHS = 120_000;
-/** A znode with more children than this gets no suggestions, because they would not be useful. */
-const MAX_COMPLETION_CHILDREN = 20_000;
 
 export type ChildNamesResult =
   | { readonly kind: 'names'; readonly names: ChildNames }
@@ -45,7 +44,7 @@ export const usePathCompletionStore = defineStore('paths', () => {
     try {
       const reply = await getBackend().call(
         'tree.children',
-        { connectionId, path, wideAbove: MAX_COMPLETION_CHILDREN },
+        { connectionId, path, wideAbove: WIDE_PARENT_CHILDREN, optionalFor: 'completion' },
         { signal },
       );
       if (reply.kind === 'wide') return { kind: 'wide', count: reply.count };

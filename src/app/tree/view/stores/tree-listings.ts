@@ -25,13 +25,13 @@ interface SubscribedListing extends ChildListSubscription {
 
 /** Chooses the status row that is shown above, or instead of, a znode's children. */
 function getStatusRow({ value, failure, awaitsRefresh }: ZnodeSubscription<ChildList>): ChildListingStatusRow | null {
+  const { count = 0, bytes = 0, listed, isOutdated } = value.value ?? {};
   if (awaitsRefresh.value) return { kind: 'stale' };
   const code = failure.value?.code;
   if (code === 'NoAuth') return { kind: 'denied' };
   if (code !== undefined) return code === 'NoNode' ? { kind: 'gone' } : { kind: 'failed', why: code };
-  const { count = 0, listed, isOutdated } = value.value ?? {};
-  if (listed === null) return { kind: 'wide', count };
-  if (isOutdated === true) return { kind: 'stale' };
+  if (listed === null) return { kind: 'wide', count, bytes };
+  if (isOutdated === true) return { kind: 'stale', bytes };
   return count === 0 ? { kind: 'empty' } : null;
 }
 
@@ -55,11 +55,11 @@ export class TreeListings {
    * Adds znodes to `opening` and lists their children. With `all`, it does so however many there are. A znode needs no
    * row yet, so the levels of a path can be listed concurrently.
    */
-  async open(paths: readonly string[], all = false): Promise<void> {
+  async open(paths: readonly string[], { all = false, isAutomatic = false } = {}): Promise<void> {
     for (const path of paths) this.opening.add(path);
     this.reconcile();
     const lists = paths.flatMap((path) => this.find(path) ?? []);
-    await Promise.all(lists.map((list) => (all ? list.refresh(true) : list.subscription.update())));
+    await Promise.all(lists.map((list) => (all ? list.refresh(true) : list.subscription.update({ isAutomatic }))));
   }
 
   /** Gives a znode the children that were listed before it had a row. */
@@ -118,6 +118,8 @@ export class TreeListings {
         connectionId,
         path,
         isShown: () => isShown() && isNeeded.value,
+        // Many lists can appear at once. `open` requests the one that the user has asked for.
+        isShownAutomatically: () => true,
         getOrder: () => model.order,
         onValue: apply,
         onFailure: apply,

@@ -11,7 +11,7 @@ import type { NameMatchCache } from '#app/shared/view/names/name-filter.ts';
 import type { NameSortOrder } from '#app/shared/view/names/name-order.ts';
 import type { ChildList } from './child-list.ts';
 import { subscribeToVisibleRows, type RowsByPath } from './visible-rows.ts';
-import type { ZnodeSubscription } from '#app/subscriptions/view/znode-subscription.ts';
+import { getStaleResultAtMs, type ZnodeSubscription } from '#app/subscriptions/view/znode-subscription.ts';
 import { applyChangeAndMeasureRowShift } from './scroll-anchor.ts';
 import { checkWhichZnodesMayExist } from './existence.ts';
 import { expandAncestors } from './expand-ancestors.ts';
@@ -38,6 +38,7 @@ interface TreeNodeInfo {
 
 interface OpenOptions {
   readonly all?: boolean;
+  readonly isAutomatic?: boolean;
   readonly skipsLeaf?: boolean;
   /** Tells the rows apart if the znode also has one below an extra root. */
   readonly depth?: number;
@@ -57,11 +58,8 @@ export class ZnodeTreeController {
   readonly scrollTarget = shallowRef<string | null>(null);
   /** The number of views that have the tree on screen. Without one, the tree does not follow the server. */
   readonly shownViews = shallowRef(0);
-  readonly isStale = computed(() =>
-    [this.#rows, ...this.#listings.listNeeded().map(({ subscription }) => subscription)].some(
-      ({ status }) => status.value === 'stale',
-    ),
-  );
+  readonly isStale = computed(() => [this.#rows, ...this.#lists].some(({ status }) => status.value === 'stale'));
+  readonly staleResultAtMs = computed(() => getStaleResultAtMs([this.#rows, ...this.#lists]));
   readonly isDelayed = computed(() => this.#rows.isDelayed.value);
   readonly visibleRange = shallowRef({ first: 0, last: -1 });
   /** A counter that increases when the tree drops its filter to reveal a znode. */
@@ -83,7 +81,9 @@ export class ZnodeTreeController {
   constructor(options: ConnectionTreeOptions) {
     this.#options = options;
     this.model = new FlatTree(options.order);
-    this.#restorer = new TreeExpansionRestorer(this.model, (path, after) => this.#open(path, { after }));
+    this.#restorer = new TreeExpansionRestorer(this.model, (path, after) =>
+      this.#open(path, { after, isAutomatic: true }),
+    );
     const { connectionId } = options;
     const isShown = (): boolean => this.shownViews.value > 0;
     this.#listings = new TreeListings({
@@ -94,7 +94,13 @@ export class ZnodeTreeController {
       onListed: () => void this.#restorer.resume(),
     });
     onScopeDispose(() => this.#listings.stop());
-    this.#rows = subscribeToVisibleRows('tree.stats', connectionId, isShown, () => this.listVisiblePaths());
+    this.#rows = subscribeToVisibleRows(
+      'tree.stats',
+      connectionId,
+      isShown,
+      () => this.listVisiblePaths(),
+      () => this.#lists,
+    );
     this.hasJustChanged = trackChangedRows(this.#rows.value, (path) =>
       this.getChildList(listPathsFromRoot(path).at(-2) ?? ''),
     );
@@ -102,6 +108,10 @@ export class ZnodeTreeController {
     this.readAhead = new TreeReadAhead({ connectionId, model: this.model, rows: this.#rows.value, getChildList });
     this.matches = new TreeMatchExpander(this.model, (paths) => this.#openAll(paths));
     this.model.setRoots(['/']);
+  }
+
+  get #lists(): ZnodeSubscription<ChildList>[] {
+    return this.#listings.listNeeded().map(({ subscription }) => subscription);
   }
 
   /** Restores the saved roots and expanded paths, from the top down, and shows the cursor. Later calls do nothing. */
@@ -207,8 +217,8 @@ export class ZnodeTreeController {
     this.#saveState();
   }
 
-  async #open(path: string, { all = false, skipsLeaf = false, depth, after }: OpenOptions = {}): Promise<void> {
-    await Promise.all([this.#listings.open([path], all), after]);
+  async #open(path: string, { skipsLeaf = false, depth, after, ...kind }: OpenOptions = {}): Promise<void> {
+    await Promise.all([this.#listings.open([path], kind), after]);
     // The user may have collapsed the znode meanwhile.
     if (!this.#listings.opening.has(path)) return;
     this.#listings.attach(path);
@@ -219,7 +229,7 @@ export class ZnodeTreeController {
   }
 
   async #openAll(paths: readonly string[]): Promise<void> {
-    await this.#listings.open(paths);
+    await this.#listings.open(paths, { isAutomatic: true });
     const nodes = paths
       .filter((path) => this.#listings.opening.delete(path))
       .flatMap((path) => this.model.locate(path) ?? []);
@@ -268,12 +278,12 @@ export class ZnodeTreeController {
     await Promise.all([this.#listings.find(path)?.refresh(), this.#rows.refresh()]);
   }
 
-  /** Reads everything again, and removes the extra roots that no longer exist. */
+  /** Reads everything again, the lists within the budget, and removes the extra roots that no longer exist. */
   async refreshAll(): Promise<void> {
     const roots = this.#extraRoots;
     const exists = await checkWhichZnodesMayExist(this.#options.connectionId, roots);
     for (const root of roots.filter((_root, i) => exists[i] === false)) this.removeRoot(root);
-    await Promise.all([...this.#listings.listNeeded(), this.#rows].map((each) => each.refresh()));
+    await Promise.all([...this.#lists.map((list) => list.refresh({ isAutomatic: true })), this.#rows.refresh()]);
   }
 
   /** Changes the sort order. The rows stay unchanged until all listings have been sorted. */

@@ -9,6 +9,8 @@ import { ZnodeSubscription } from '#app/subscriptions/view/znode-subscription.ts
 
 /** This is shorter than the pause between automatic listings, so rows that keep changing are still read. */
 const SCROLL_DEBOUNCE_MS = 80;
+/** Rows that change this soon after an automatic listing have moved because of it, and not because the user scrolled. */
+const RELISTED_MS = 250;
 
 type RowsCall = 'tree.stats' | 'node.summaries';
 export type RowsByPath<N extends RowsCall> = ReadonlyMap<string, CommandResult<N>[number]>;
@@ -19,12 +21,15 @@ export function subscribeToVisibleRows<N extends RowsCall>(
   connectionId: string,
   isShown: () => boolean,
   getPaths: () => readonly string[],
+  getLists: () => readonly { readonly automaticResultAtMs: number }[],
 ): ZnodeSubscription<RowsByPath<N>> {
   const visiblePaths = createStableComputed(() => (isShown() ? getPaths().slice(0, MAX_ROWS_PER_CALL) : []));
   const subscribedPaths = shallowRef(visiblePaths.value);
+  let isAutomatic = false;
   const rows = new ZnodeSubscription<RowsByPath<N>>({
     connectionId,
     isShown: () => subscribedPaths.value.length > 0,
+    isShownAutomatically: () => isAutomatic,
     ignoresAutoRefresh: true,
     async read(subscription, signal) {
       const paths = subscribedPaths.value;
@@ -35,11 +40,12 @@ export function subscribeToVisibleRows<N extends RowsCall>(
   let timer: ReturnType<typeof setTimeout> | undefined;
   function subscribeNow(): void {
     subscribedPaths.value = visiblePaths.value;
-    if (subscribedPaths.value.length > 0) void rows.update();
+    if (subscribedPaths.value.length > 0) void rows.update({ isAutomatic });
     else rows.failure.value = null;
   }
   watch(visiblePaths, (paths, before) => {
     clearTimeout(timer);
+    isAutomatic = getLists().some(({ automaticResultAtMs }) => performance.now() - automaticResultAtMs < RELISTED_MS);
     if (paths.length === 0 || before.length === 0) subscribeNow();
     else timer = setTimeout(subscribeNow, SCROLL_DEBOUNCE_MS);
   });

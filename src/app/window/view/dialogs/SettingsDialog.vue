@@ -1,6 +1,8 @@
 <script setup lang="ts">
 /** Edits the app settings, which apply to all connections. */
 import { computed, reactive } from 'vue';
+import { WIDE_PARENT_CHILDREN } from '#core/model/read-cost.ts';
+import { useFormat } from '#app/shared/view/i18n/use-format.ts';
 import { EDITOR_FONT_SIZE_LIMITS, type AppSettings } from '#app/shared/contract/app.ts';
 import { languages } from '#app/shared/view/i18n/i18n.ts';
 import { useText } from '#app/shared/view/i18n/use-text.ts';
@@ -12,6 +14,7 @@ import TextField from '#app/shared/view/components/base/TextField.vue';
 
 const emit = defineEmits<{ close: [] }>();
 const { t } = useText();
+const { number } = useFormat();
 const app = useAppStore();
 const initial = app.settings;
 const form = reactive({
@@ -82,7 +85,7 @@ async function save(): Promise<void> {
       v-model="form.wideNodeChildren"
       mono
       :label="t('settings.wideNodeChildren')"
-      :hint="t('settings.wideNodeChildrenHint')"
+      :hint="t('settings.wideNodeChildrenHint', { max: number(WIDE_PARENT_CHILDREN) })"
       :problem="wideProblem"
     />
     <TextField

@@ -42,6 +42,10 @@ const MAX_RECENT_PATHS = 30;
 function createWorkspaces(groups: Ref<EditorGroups>) {
   const workspaces = reactive(new Map<string, ConnectionWorkspace>());
   const autosaveStoppers = new Map<string, () => void>();
+  /** For each connection, the tabs that were in front on connecting, and that the user has not opened since. */
+  const restoredPaths = new Map<string, Set<string | null>>();
+  const isRestoredTab = (connectionId: string, path: string): boolean =>
+    restoredPaths.get(connectionId)?.has(path) === true;
   const getWorkspace = (connectionId: string): ConnectionWorkspace | undefined => workspaces.get(connectionId);
 
   function ensureWorkspace(state: ConnectionState): void {
@@ -51,6 +55,7 @@ function createWorkspaces(groups: Ref<EditorGroups>) {
     const hasHome = listConnectionViews(state).some(({ name }) => name === HOME_VIEW);
     const leftTabs = tabs.length === 0 && hasHome && !rightTabs.includes(HOME_VIEW) ? [HOME_VIEW] : tabs;
     const saved = { tabs: leftTabs, active, rightTabs, rightActive, previewTabs };
+    restoredPaths.set(connectionId, new Set([active, rightActive]));
     groups.value = addConnection(groups.value, connectionId, saved);
     const workspace = reactive({ ...layout, connectionId, profileId });
     workspaces.set(connectionId, workspace);
@@ -65,12 +70,14 @@ function createWorkspaces(groups: Ref<EditorGroups>) {
     autosaveStoppers.get(connectionId)?.();
     autosaveStoppers.delete(connectionId);
     workspaces.delete(connectionId);
+    restoredPaths.delete(connectionId);
   }
 
   const update = (connectionId: string, fields: Partial<MutableLayout>): void =>
     void Object.assign(getWorkspace(connectionId) ?? {}, fields);
 
   function recordRecentPath({ connectionId, path }: TabRef): void {
+    restoredPaths.get(connectionId)?.delete(path);
     const others = getWorkspace(connectionId)?.recent.filter((other) => other !== path) ?? [];
     update(connectionId, { recent: [path, ...others].slice(0, MAX_RECENT_PATHS) });
   }
@@ -89,7 +96,7 @@ function createWorkspaces(groups: Ref<EditorGroups>) {
     { flush: 'sync' },
   );
 
-  return { getWorkspace, ensureWorkspace, dropWorkspace, update, recordRecentPath };
+  return { getWorkspace, ensureWorkspace, dropWorkspace, update, recordRecentPath, isRestoredTab };
 }
 
 /** Creates the actions that select the connection of a group. */
@@ -141,7 +148,8 @@ function createConnectionActions(groups: Ref<EditorGroups>, ensureWorkspace: (st
 export const useWorkbenchStore = defineStore('workbench', () => {
   const connections = useConnectionsStore();
   const groups = shallowRef(NO_EDITOR_GROUPS);
-  const { getWorkspace, ensureWorkspace, dropWorkspace, update, recordRecentPath } = createWorkspaces(groups);
+  const { getWorkspace, ensureWorkspace, dropWorkspace, update, recordRecentPath, isRestoredTab } =
+    createWorkspaces(groups);
   const tabActions = createTabActions(groups, recordRecentPath);
   const groupActions = createGroupActions(groups);
 
@@ -184,6 +192,7 @@ export const useWorkbenchStore = defineStore('workbench', () => {
     ),
     getWorkspace,
     ensureWorkspace,
+    isRestoredTab,
     showOnRight,
     /** Shows a view in the bottom panel. */
     showPanel: (connectionId: string, panel: ViewName) => update(connectionId, { panelOpen: true, panel }),

@@ -107,6 +107,7 @@ export class EditorStates<State, Value> {
     const subscription = new ZnodeSubscription<Value>({
       connectionId,
       isShown: () => [...views].some(({ isShown }) => isShown()),
+      isShownAutomatically: () => this.#workbench.isRestoredTab(connectionId, path),
       read: (param, signal) => read({ connectionId, path, subscription: param }, signal),
       onShown: () => applyShown && this.change(connectionId, path, applyShown),
       onValue: (value) => apply((state) => applyValue(state, value)),

@@ -8,7 +8,7 @@ import { createServiceHarness } from '../../shared/service/service-harness.ts';
 const onlyBob: Acl[] = [{ perms: Perms.ALL, id: { scheme: 'digest', id: 'bob:WGAwC+XYxdw8bJ5K6KcPh8oL58U=' } }];
 
 describe('tree.children', () => {
-  test('takes one request, and returns the names in their wire encoding', async () => {
+  test('takes a stat and one listing, and returns the names in their wire encoding', async () => {
     const h = createServiceHarness();
     const connectionId = await h.open();
     for (let i = 0; i < 3; i++) h.ensemble.put(`/a/n${i}`);
@@ -19,7 +19,10 @@ describe('tree.children', () => {
       names: encodeJuteStringVector(['n0', 'n1', 'n2']),
       read: { server: 'zk1:2181' },
     });
-    expect([...h.client.counts]).toEqual([['getChildren2', 1]]);
+    expect([...h.client.counts]).toEqual([
+      ['exists', 1],
+      ['getChildren2', 1],
+    ]);
   });
 
   test('checks an unknown child count first, and does not list a znode with too many children', async () => {

@@ -280,7 +280,7 @@ describe('after a watch event', () => {
       return listChildren(fixture.nodes, path, wideAbove);
     });
     await fixture.tree.listAnyway('/b').finally(() => vi.restoreAllMocks());
-    await vi.waitFor(() => expect(fixture.tree.model.listingOf(locate('/b'))?.note).toEqual({ kind: 'stale' }));
+    await vi.waitFor(() => expect(fixture.tree.model.listingOf(locate('/b'))?.note).toMatchObject({ kind: 'stale' }));
   });
 
   test('a deleted and recreated znode is shown again', async () => {

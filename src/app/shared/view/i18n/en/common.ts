@@ -15,7 +15,9 @@ export const commonMessages = {
   delayed: 'Delayed',
   delayedHint: 'Zooscope limits its requests, so some changes to this many znodes take more than 10 seconds to appear.',
   stale: 'Stale',
-  staleHint: 'This view shows the last state that was read. The server may have changed since then.',
+  staleAge: 'Stale · {age}',
+  staleHint:
+    'This view shows the last state that was read. The server may have changed since then. Large views update less often, to protect the servers.',
   more: 'More actions',
   unknown: 'unknown',
   notifications: 'Notifications',

@@ -21,6 +21,8 @@ export const treeMessages = {
   gone: 'This znode no longer exists',
   missing: 'This znode does not exist',
   wide: '{count} children',
+  listSized: 'List (~{size})',
+  listedOnRequest: 'A large list adds load to the server, so it is read only on request.',
   changed: 'List has changed',
   rootLocked: 'Cannot list the children of the root',
   openPath: 'Go to path',
@@ -100,6 +102,5 @@ export const treeMessages = {
     setAclBelow: 'Set ACL recursively…',
     subtreeHistory: 'Show subtree history',
     removeRoot: 'Remove from tree',
-    listChildren: 'List children',
   },
 };

@@ -24,6 +24,8 @@ export const treeMessages: TranslationOf<typeof en> = {
   gone: '此节点已不存在',
   missing: '节点不存在',
   wide: '{count} 个子节点',
+  listSized: '列出（约 {size}）',
+  listedOnRequest: '较大的列表会增加服务器负载，因此仅在您请求时读取。',
   changed: '上次刷新后有变更',
   rootLocked: '无法列出根节点的子节点',
   openPath: '转到路径',
@@ -100,6 +102,5 @@ export const treeMessages: TranslationOf<typeof en> = {
     setAclBelow: '递归设置 ACL…',
     subtreeHistory: '查看子树历史',
     removeRoot: '从树中移除',
-    listChildren: '列出子节点',
   },
 };

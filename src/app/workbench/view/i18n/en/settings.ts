@@ -12,7 +12,7 @@ export const settingsMessages = {
   checkingForUpdates: 'Checking for updates…',
   wideNodeChildren: 'Maximum children to list without confirmation',
   wideNodeChildrenHint:
-    'If a znode has more children than this limit, Zooscope asks before listing them, because the response can be large.',
+    'If a znode has more children than this limit, Zooscope asks before listing them, because the response can be large. On an ensemble, it always asks above {max}.',
   clusterPollMs: 'Server polling interval (ms)',
   clusterPollHint:
     'This interval applies while the Overview or Cluster view is visible. At other times, and while the Overview is left idle, servers are polled a few times a minute. Enter 0 to turn off automatic polling.',

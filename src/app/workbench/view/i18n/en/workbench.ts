@@ -5,6 +5,13 @@ export const workbenchMessages = {
   home: 'Start page',
   closeConnection: 'Close {name}',
   productionBand: 'Production: {name}',
+  largeReads: {
+    paused: 'Large automatic reads are paused',
+    reason:
+      'The connection to {server} was lost during a large read at {time}. Check the memory of that server before you resume.',
+    resume: 'Resume large reads',
+    resumeFailed: 'Cannot resume large reads',
+  },
   productionAliasTitle: 'These servers are marked as production in the connection “{name}”',
   productionAliasText:
     'This connection can write to the production servers. To prevent changes, edit the connection and turn on Read-only.',

@@ -13,7 +13,8 @@ export const settingsMessages: TranslationOf<typeof en> = {
   checkForUpdatesHint: '环境变量 ZOOSCOPE_UPDATE_CHECK=no 优先于此设置。',
   checkingForUpdates: '正在检查更新…',
   wideNodeChildren: '无需确认即可列出的子节点数上限',
-  wideNodeChildrenHint: '子节点数超过此值时，响应可能很大，因此 Zooscope 会先请您确认再列出。',
+  wideNodeChildrenHint:
+    '子节点数超过此值时，响应可能很大，因此 Zooscope 会先请您确认再列出。连接集群时，超过 {max} 个始终需要确认。',
   clusterPollMs: '服务器轮询间隔（毫秒）',
   clusterPollHint:
     '此间隔在显示“概览”或“集群”视图时生效，其余时间（包括“概览”无人操作时）每分钟轮询数次。设为 0 可关闭自动轮询。',

@@ -8,6 +8,12 @@ export const workbenchMessages: TranslationOf<typeof en> = {
   home: '起始页',
   closeConnection: '关闭 {name}',
   productionBand: '生产环境：{name}',
+  largeReads: {
+    paused: '已暂停自动读取大量数据',
+    reason: '{time} 读取大量数据时，与 {server} 的连接中断。恢复前请先检查该服务器的内存。',
+    resume: '恢复读取',
+    resumeFailed: '无法恢复读取',
+  },
   productionAliasTitle: '这些服务器已在连接“{name}”中标记为生产环境',
   productionAliasText: '当前连接可以修改生产环境的数据。如需防止误修改，请编辑此连接并启用“只读”。',
   closeConnectionTitle: '关闭“{name}”？',

@@ -59,7 +59,7 @@ export const nodeMessages = {
     found: '{n} found',
     failed: 'The children could not be listed',
     wide: '{n} {n|child|children}',
-    listAll: 'List children',
+    listAll: 'List children (about {size})',
     byNumber: 'Sequential znodes are sorted by their sequence numbers.',
     notSortable:
       'You can sort by this column only if there are at most {most} children, because sorting requires reading every child.',
@@ -75,6 +75,7 @@ export const nodeMessages = {
     done: '{server} is in sync with the leader. {path} is at version {version}.',
     noLeader: 'The server has no quorum, so it cannot sync with a leader. The data on this server may be outdated.',
   },
+  readNow: 'Read now',
   failedTitle: 'The znode could not be read',
   gone: {
     title: 'This znode does not exist',

@@ -60,7 +60,7 @@ export const nodeMessages: TranslationOf<typeof en> = {
     found: '找到 {n} 个',
     failed: '无法列出子节点',
     wide: '{n} 个子节点',
-    listAll: '列出子节点',
+    listAll: '列出子节点（约 {size}）',
     byNumber: '顺序节点按序号排列。',
     notSortable: '按此列排序需要逐个读取子节点，因此仅在子节点不超过 {most} 个时可用。',
     long: '过大，无法预览',
@@ -75,6 +75,7 @@ export const nodeMessages: TranslationOf<typeof en> = {
     done: '{server} 已与 Leader 同步，{path} 的版本为 {version}。',
     noLeader: '该服务器未加入 Quorum，无法与 Leader 同步，数据可能不是最新的。',
   },
+  readNow: '立即读取',
   failedTitle: '无法读取该节点',
   gone: {
     title: '节点不存在',

@@ -1,0 +1,31 @@
+<script setup lang="ts">
+/** Says that large automatic reads are paused after a lost connection, and lets the user resume them. */
+import { CirclePause } from '@lucide/vue';
+import { useConnectionsStore } from '../../connections/view/stores/connections.ts';
+import Banner from '../../shared/view/components/base/Banner.vue';
+import Button from '../../shared/view/components/base/Button.vue';
+import { useFormat } from '../../shared/view/i18n/use-format.ts';
+import { useText } from '../../shared/view/i18n/use-text.ts';
+import { useToastsStore } from '../../shared/view/stores/toasts.ts';
+
+const { connectionId } = defineProps<{ connectionId: string; server: string; atMs: number }>();
+const { t } = useText();
+const { time } = useFormat();
+const connections = useConnectionsStore();
+const toasts = useToastsStore();
+
+const resume = () =>
+  connections
+    .resumeLargeReads(connectionId)
+    .catch((thrown: unknown) => toasts.showError(t('workbench.largeReads.resumeFailed'), thrown, connectionId));
+</script>
+
+<template>
+  <Banner :icon="CirclePause" severity="warning">
+    <strong>{{ t('workbench.largeReads.paused') }}{{ t('common.sentences') }}</strong>
+    {{ t('workbench.largeReads.reason', { server, time: time(atMs) }) }}
+    <template #actions>
+      <Button size="small" @click="resume">{{ t('workbench.largeReads.resume') }}</Button>
+    </template>
+  </Banner>
+</template>
