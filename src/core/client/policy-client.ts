@@ -51,18 +51,29 @@ export class PolicyClient extends ZooKeeperClient {
     return product === 'zookeeper' && features.multiRead !== 'no';
   }
 
-  /** The result of the uncached request has the earlier stat, so a change in between is noticed and never missed. */
-  async #list<Names extends object>(
+  /**
+   * The result of the uncached request has the earlier stat, so a change in between is noticed and never missed. A
+   * caller that passes the stat gets the call's own promise, and so resumes before the events that follow the reply.
+   */
+  #list<Names extends object>(
     path: string,
     options: ReadOptions,
-    uncached: RequestDefinition<Names, PathWatchRequest>,
-    withStat: RequestDefinition<Names, PathWatchRequest>,
+    uncached: Omit<RequestDefinition<Names, PathWatchRequest>, 'recover'>,
+    withStat: Omit<RequestDefinition<Names, PathWatchRequest>, 'recover'>,
   ): Promise<Names & { readonly stat: Stat }> {
-    const stat = options.stat ?? (await this.#readStat(path, { ...options, watch: undefined }));
-    if (stat.numChildren > HUGE_LIST_CHILDREN && this.purpose === 'job')
-      await this.readPolicy.announceHugeList(path, stat.numChildren, options.signal);
-    const sized = { ...options, childCount: stat.numChildren };
-    return { stat, ...(await this.callWithWatch(this.#mayCache ? uncached : withStat, path, sized, 'child')) };
+    const { stat } = options;
+    if (stat === undefined)
+      return this.#readStat(path, { ...options, watch: undefined }).then((read) =>
+        this.#list(path, { ...options, stat: read }, uncached, withStat),
+      );
+    const send = () => {
+      const kind = this.#mayCache ? uncached : withStat;
+      const finish = (...reply: Parameters<typeof kind.finish>) => ({ stat, ...kind.finish(...reply) });
+      return this.callWithWatch({ ...kind, finish }, path, { ...options, childCount: stat.numChildren }, 'child');
+    };
+    return stat.numChildren > HUGE_LIST_CHILDREN && this.purpose === 'job'
+      ? this.readPolicy.announceHugeList(path, stat.numChildren, options.signal).then(send)
+      : send();
   }
 
   async #readStat(path: string, { signal, isWithdrawn, watch }: ReadOptions): Promise<Stat> {
