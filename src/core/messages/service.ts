@@ -15,6 +15,8 @@ export const serviceMessages = defineMessages('service', {
   tooManyAclScans: '{max} ACL scans are already running. Cancel a scan first',
   watchConflict:
     'cannot add a {added} watch to {path}, which already has a {existing} watch. Servers before ZooKeeper 3.9 keep only one of the two watches',
+  wideChildWatch:
+    '{path} has {count} children, and a children watch would make the server list them all. Add a persistent watch instead, which needs no list on ZooKeeper 3.6 or later',
   watchNotFound: 'watch {id} not found',
   maskedDigests: 'the ACL contains masked digest IDs (user:x). Saving this ACL would lock those users out',
   rootExists: 'the root znode always exists',

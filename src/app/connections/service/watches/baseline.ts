@@ -1,46 +1,17 @@
 /** Reads the values below a new recursive watch, so that the first change of each znode has an old value. */
 
 import type { ZooKeeper } from '#core/client/api.ts';
-import { MAX_UNSIZED_READS } from '#core/client/request-scheduler.ts';
 import { isKeeperError, ZooError } from '#core/model/errors.ts';
+import { isWideParent } from '#core/model/read-cost.ts';
 import type { Stat } from '#core/model/stat.ts';
 import { joinPath } from '#core/model/znode-path.ts';
 import { MAX_BASELINE_ZNODES, type WatchBaseline } from '#app/watches/contract/watches.ts';
 import type { WatchEventValues } from './event-values.ts';
+import { listWatchedChildren } from './watch-reads.ts';
 
 export const MAX_BASELINE_BYTES = 4 * 1024 * 1024;
-/** The children of a wider znode are not listed, because the reply could be many megabytes. */
-export const MAX_LISTED_CHILDREN = 10_000;
-const FIRST_BATCH_ZNODES = 8;
-
-/** Counts the bytes of a scan. Its batches grow while the values are small, so that it exceeds its limit only a little. */
-export class ScanByteBudget {
-  #remainingBytes: number;
-  #batchZnodes = FIRST_BATCH_ZNODES / 2;
-  #largestInBatch = 0;
-
-  constructor(maxBytes: number) {
-    this.#remainingBytes = maxBytes;
-  }
-
-  get isSpent(): boolean {
-    return this.#remainingBytes <= 0;
-  }
-
-  spend(bytes: number): void {
-    this.#remainingBytes -= bytes;
-    this.#largestInBatch = Math.max(this.#largestInBatch, bytes);
-  }
-
-  /** Removes the next batch from the queue. */
-  takeBatch(queue: string[]): string[] {
-    const fitting = Math.ceil(this.#remainingBytes / this.#largestInBatch);
-    this.#largestInBatch = 0;
-    const batch = queue.splice(0, Math.min(fitting, 2 * this.#batchZnodes, MAX_UNSIZED_READS));
-    this.#batchZnodes = Math.max(this.#batchZnodes, batch.length);
-    return batch;
-  }
-}
+/** A scan queues this many reads at a time, so that it can stop, and does not delay an emulated watch for long. */
+export const SCAN_BATCH_ZNODES = 128;
 
 export interface BaselineScan {
   readonly client: ZooKeeper;
@@ -53,9 +24,8 @@ export interface BaselineScan {
 export async function readSubtreeBaseline(scan: BaselineScan, root: string, rootStat: Stat): Promise<void> {
   const { client, values } = scan;
   const queue: string[] = [];
-  const totals = { found: 1, znodes: 1, isComplete: true };
-  const budget = new ScanByteBudget(MAX_BASELINE_BYTES);
-  budget.spend(rootStat.dataLength);
+  const totals = { found: 1, znodes: 1, bytes: rootStat.dataLength, isComplete: true };
+  const takeBytes = (bytes: number): boolean => (totals.bytes += bytes) <= MAX_BASELINE_BYTES;
 
   async function read<T>(request: () => Promise<T>): Promise<T | null> {
     try {
@@ -67,37 +37,40 @@ export async function readSubtreeBaseline(scan: BaselineScan, root: string, root
     }
   }
 
-  async function queueChildren(path: string, { numChildren }: Stat): Promise<void> {
-    if (numChildren === 0) return;
-    if (numChildren > MAX_LISTED_CHILDREN || totals.found >= MAX_BASELINE_ZNODES) {
+  async function queueChildren(path: string, stat: Stat): Promise<void> {
+    if (stat.numChildren === 0) return;
+    if (isWideParent(stat.numChildren) || totals.found >= MAX_BASELINE_ZNODES) {
       totals.isComplete = false;
       return;
     }
-    await read(async () => {
-      const { children, stat } = await client.bulk.getChildren(path);
-      const accepted = children.slice(0, MAX_BASELINE_ZNODES - totals.found).map((name) => joinPath(path, name));
+    // The children count before they are listed, or every znode of a batch could request a long list.
+    const reserved = Math.min(stat.numChildren, MAX_BASELINE_ZNODES - totals.found);
+    totals.found += reserved;
+    const onListed = (children: readonly string[]): void => {
+      const room = MAX_BASELINE_ZNODES - totals.found + reserved;
+      const accepted = children.slice(0, room).map((name) => joinPath(path, name));
       if (accepted.length < children.length) totals.isComplete = false;
-      totals.found += accepted.length;
-      values.known.onChildren(path, accepted, stat);
+      totals.found += accepted.length - reserved;
+      values.known.onChildren(path, accepted, children.length);
       queue.push(...accepted);
-    });
+    };
+    await read(() => listWatchedChildren(client, values.reads, path, { stat }, onListed));
   }
 
   async function visit(path: string): Promise<void> {
-    const stat = await read(() => values.readBaseline(client, path));
+    const stat = await read(() => values.readBaseline(client, path, takeBytes));
     if (stat === null) return;
     totals.znodes++;
-    budget.spend(stat.dataLength);
     await queueChildren(path, stat);
   }
 
   await queueChildren(root, rootStat);
-  while (queue.length > 0 && !budget.isSpent && scan.isActive()) {
-    await Promise.all(budget.takeBatch(queue).map(visit));
+  while (queue.length > 0 && scan.isActive()) {
+    await Promise.all(queue.splice(0, SCAN_BATCH_ZNODES).map(visit));
     scan.onProgress({ znodes: totals.znodes, state: 'reading' });
   }
   scan.onProgress({
     znodes: totals.znodes,
-    state: totals.isComplete && queue.length === 0 ? 'complete' : 'incomplete',
+    state: totals.isComplete && totals.bytes <= MAX_BASELINE_BYTES && queue.length === 0 ? 'complete' : 'incomplete',
   });
 }

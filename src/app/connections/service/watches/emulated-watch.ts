@@ -6,13 +6,15 @@
 
 import type { WatchedEvent, Watcher, ZooKeeper } from '#core/client/api.ts';
 import { ConnectionLostError, isKeeperError, ZooError } from '#core/model/errors.ts';
+import { isWideParent } from '#core/model/read-cost.ts';
 import type { Stat } from '#core/model/stat.ts';
 import { EventType, WatcherType } from '#core/model/watch.ts';
 import { joinPath } from '#core/model/znode-path.ts';
 import { MAX_BASELINE_ZNODES, type WatchBaseline } from '#app/watches/contract/watches.ts';
-import { MAX_BASELINE_BYTES, MAX_LISTED_CHILDREN } from './baseline.ts';
+import { MAX_BASELINE_BYTES } from './baseline.ts';
 import type { WatchEventValues } from './event-values.ts';
-import { toWatchedValue } from './value-cache.ts';
+import type { WatchedValue } from './value-cache.ts';
+import { listWatchedChildren, readWatchedStat, readWatchedValue } from './watch-reads.ts';
 
 const MAX_ATTEMPTS = 3;
 
@@ -35,6 +37,7 @@ export class EmulatedPersistentWatch {
   readonly #truncatedParents = new Set<string>();
   #initialReads = 0;
   #initialBytes = 0;
+  #initialNames = 0;
   #isComplete = true;
   #stopped = false;
 
@@ -80,6 +83,8 @@ export class EmulatedPersistentWatch {
       this.#schedule(false, () => this.#readData(path, false));
   };
 
+  readonly #readOptions = { watch: this.#watcher, isWithdrawn: () => this.#stopped };
+
   /** A failed read sets no watch, so it is retried after a connection loss, and otherwise leaves a znode unwatched. */
   #schedule(isInitial: boolean, read: () => Promise<void>, attempt = 1): void {
     if (isInitial) this.#initialReads++;
@@ -99,54 +104,75 @@ export class EmulatedPersistentWatch {
 
   async #readData(path: string, isInitial: boolean): Promise<void> {
     const { client, values } = this.#deps;
-    let reply;
+    const size = isInitial
+      ? { takeBytes: (bytes: number) => (this.#initialBytes += bytes) <= MAX_BASELINE_BYTES }
+      : { lastBytes: values.known.getDataLength(path) };
     try {
-      reply = await client.bulk.getData(path, { watch: this.#watcher });
+      await readWatchedValue(client, values.reads, path, {
+        ...this.#readOptions,
+        ...size,
+        onValue: (value) => this.#onValue(path, value, isInitial),
+        onError: (error) => isKeeperError(error, 'NoNode') && this.#onDeleted(path, 'read'),
+      });
     } catch (error) {
       if (!isKeeperError(error, 'NoNode')) throw error;
-      return this.#onMissing(path);
+      if (path !== this.#deps.root) return;
+      const { stat } = await client.forPurpose('watch').exists(path, { watch: this.#watcher });
+      if (stat !== null) this.#schedule(false, () => this.#readData(path, false));
     }
-    if (this.#stopped) return;
-    const { stat } = reply;
-    values.reads.countBytes(stat.dataLength);
-    if (isInitial) this.#initialBytes += stat.dataLength;
-    const isNew = this.#stats.get(path)?.czxid !== stat.czxid;
-    this.#stats.set(path, stat);
-    values.store(path, toWatchedValue(reply));
-    if (!isNew) return;
-    this.#truncatedParents.delete(path);
-    if (stat.numChildren > MAX_LISTED_CHILDREN) this.#isComplete = false;
-    else this.#schedule(isInitial, () => this.#readChildren(path, isInitial));
   }
 
-  async #onMissing(path: string): Promise<void> {
-    this.#onDeleted(path, 'read');
-    if (path !== this.#deps.root) return;
-    const { stat } = await this.#deps.client.exists(path, { watch: this.#watcher });
-    if (stat !== null) this.#schedule(false, () => this.#readData(path, false));
+  #onValue(path: string, value: WatchedValue, isInitial: boolean): void {
+    if (this.#stopped) return;
+    const { stat } = value;
+    if (this.#initialBytes > MAX_BASELINE_BYTES) this.#isComplete = false;
+    const isNew = this.#stats.get(path)?.czxid !== stat.czxid;
+    this.#stats.set(path, stat);
+    this.#deps.values.store(path, value);
+    if (!isNew) return;
+    this.#truncatedParents.delete(path);
+    this.#schedule(isInitial, () => this.#readChildren(path, isInitial));
   }
 
   async #readChildren(path: string, isInitial: boolean): Promise<void> {
-    const { client, values, recursive } = this.#deps;
+    const { client, values } = this.#deps;
     // An unknown child of a truncated znode may have been left out earlier, so it must not be reported as created.
     // Listing such a znode again would be useless, and the list can grow without limit.
     if (this.#truncatedParents.has(path)) return;
-    const { children, stat } = await client.bulk.getChildren(path, { watch: this.#watcher });
-    values.reads.countBytes(children.reduce((sum, name) => sum + name.length, 0));
+    // During a disconnection, the znode may have gained any number of children.
+    const earlier = (values.known.gap === null ? this.#stats.get(path) : null) ?? (await readWatchedStat(client, path));
+    const isFull = this.#stats.size >= MAX_BASELINE_ZNODES || (isInitial && this.#initialNames >= MAX_BASELINE_ZNODES);
+    if (isWideParent(earlier.numChildren) || (isFull && earlier.numChildren > MAX_BASELINE_ZNODES))
+      return this.#truncate(path);
+    if (isInitial) this.#initialNames += earlier.numChildren;
+    const options = { ...this.#readOptions, stat: earlier };
+    await listWatchedChildren(client, values.reads, path, options, (children, stat) =>
+      this.#onListed(path, children, stat, isInitial),
+    );
+  }
+
+  /** The servers that need this emulation have no response cache, so the stat is that of the list itself. */
+  #onListed(path: string, children: readonly string[], stat: Stat, isInitial: boolean): void {
+    const { values, recursive } = this.#deps;
+    if (this.#stats.get(path)?.czxid === stat.czxid) this.#stats.set(path, { ...stat, numChildren: children.length });
     if (this.#truncatedParents.has(path)) return;
     const paths = recursive ? children.map((name) => joinPath(path, name)) : [];
     for (const child of paths) {
       if (this.#stats.has(child)) continue;
       if (this.#stats.size >= MAX_BASELINE_ZNODES || (isInitial && this.#initialBytes >= MAX_BASELINE_BYTES)) {
-        this.#isComplete = false;
-        this.#truncatedParents.add(path);
+        this.#truncate(path);
         break;
       }
       this.#stats.set(child, null);
       this.#schedule(isInitial, () => this.#readData(child, isInitial));
     }
     const watched = paths.filter((child) => this.#stats.has(child));
-    values.known.onChildren(path, watched, stat);
+    values.known.onChildren(path, watched, children.length, stat.cversion);
+  }
+
+  #truncate(path: string): void {
+    this.#isComplete = false;
+    this.#truncatedParents.add(path);
   }
 
   #markChanged(path: string): void {

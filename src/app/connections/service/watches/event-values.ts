@@ -12,13 +12,8 @@ import type { EventFeedEntry } from '#app/watches/contract/watches.ts';
 import type { ConnectionEventFeed, EventFeedEntryInput } from './activity-feed.ts';
 import { KnownZnodes, type KnownZnodesDeps } from './known-znodes.ts';
 import { WatchReadScheduler } from './read-scheduler.ts';
-import {
-  buildEntryValueFields,
-  toWatchedValue,
-  WatchedValueCache,
-  type CachedWatchedValue,
-  type WatchedValue,
-} from './value-cache.ts';
+import { buildEntryValueFields, WatchedValueCache, type CachedWatchedValue, type WatchedValue } from './value-cache.ts';
+import { readWatchedValue, type WatchedValueOptions } from './watch-reads.ts';
 
 /** Events that arrive while this many reads are queued get no new value. */
 export const MAX_QUEUED_EVENT_READS = 250;
@@ -85,20 +80,20 @@ export class WatchEventValues {
   }
 
   /** Reads a znode that is already watched, and caches its value. @throws ZooError if the read fails. */
-  async readBaseline(client: ZooKeeper, path: string): Promise<Stat> {
+  async readBaseline(client: ZooKeeper, path: string, takeBytes?: WatchedValueOptions['takeBytes']): Promise<Stat> {
     const read = { path, isOvertaken: false };
     this.#baselineReads.add(read);
     try {
-      const reply = await client.bulk.getData(path);
-      this.reads.countBytes(reply.stat.dataLength);
-      const value = toWatchedValue(reply);
-      if (read.isOvertaken) this.known.onValue(path, value);
-      else this.store(path, value);
-      return reply.stat;
-    } catch (error) {
-      if (isKeeperError(error, 'NoNode')) this.known.onMissing(path);
-      if (isNoAuthError(error)) this.known.onDenied(path);
-      throw error;
+      const { stat } = await readWatchedValue(client, this.reads, path, {
+        cached: this.cache.get(path),
+        takeBytes,
+        onValue: (value) => (read.isOvertaken ? this.known.onValue(path, value) : this.store(path, value)),
+        onError: (error) => {
+          if (isKeeperError(error, 'NoNode')) this.known.onMissing(path);
+          if (isNoAuthError(error)) this.known.onDenied(path);
+        },
+      });
+      return stat;
     } finally {
       this.#baselineReads.delete(read);
     }
@@ -131,11 +126,10 @@ export class WatchEventValues {
 
   async #readValue(client: ZooKeeper, path: string): Promise<WatchedValue | MissingValueReason> {
     try {
-      const reply = await client.bulk.getData(path);
-      this.reads.countBytes(reply.stat.dataLength);
-      const value = toWatchedValue(reply);
-      this.known.onValue(path, value);
-      return value;
+      return await readWatchedValue(client, this.reads, path, {
+        lastBytes: this.known.getDataLength(path),
+        onValue: (value) => this.known.onValue(path, value),
+      });
     } catch (error) {
       if (isKeeperError(error, 'NoNode')) return 'replaced';
       return isNoAuthError(error) ? 'denied' : 'failed';

@@ -2,12 +2,14 @@
 
 import type { ZooKeeper } from '#core/client/api.ts';
 import { ConnectionLostError, isKeeperError, ZooError } from '#core/model/errors.ts';
+import { estimateListBytes, isWideParent } from '#core/model/read-cost.ts';
 import { joinPath } from '#core/model/znode-path.ts';
 import { MAX_BASELINE_ZNODES, type GapComparisonSummary } from '#app/watches/contract/watches.ts';
 import type { ConnectionEventFeed } from './activity-feed.ts';
-import { MAX_LISTED_CHILDREN, ScanByteBudget } from './baseline.ts';
+import { SCAN_BATCH_ZNODES } from './baseline.ts';
 import type { WatchEventValues } from './event-values.ts';
 import { MAX_KNOWN_ZNODES, type WatchGap } from './known-znodes.ts';
+import { listWatchedChildren } from './watch-reads.ts';
 
 export const MAX_COMPARISON_BYTES = 16 * 1024 * 1024;
 const MAX_ATTEMPTS = 3;
@@ -101,39 +103,38 @@ export class GapComparison {
     const found = new Set(queue);
     const maxZnodes = Math.min(MAX_KNOWN_ZNODES, found.size + MAX_BASELINE_ZNODES);
     const skipped = queue.splice(maxZnodes);
-    const budget = new ScanByteBudget(MAX_COMPARISON_BYTES);
+    let totalBytes = 0;
+    const takeBytes = (bytes: number): boolean => (totalBytes += bytes) <= MAX_COMPARISON_BYTES;
 
-    const queueChildren = async (path: string): Promise<void> => {
-      const { children, stat } = await client.bulk.getChildren(path);
-      const size = children.reduce((sum, name) => sum + name.length, 0);
-      reads.countBytes(size);
-      budget.spend(size);
+    const queueChildren = (path: string, children: readonly string[]): void => {
       const added = children.map((name) => joinPath(path, name)).filter((child) => !found.has(child));
       const accepted = added.slice(0, Math.max(0, maxZnodes - found.size));
       if (accepted.length < added.length) skipped.push(path);
-      known.onChildren(path, accepted, stat);
+      known.onChildren(path, accepted, children.length);
       for (const child of accepted) found.add(child);
       queue.push(...accepted);
     };
     const visit = async (path: string): Promise<void> => {
       if (!known.isWatched(path)) return;
       try {
-        const { numChildren, dataLength } = await reads.run('scan', () => values.readBaseline(client, path));
-        budget.spend(dataLength);
+        const stat = await reads.run('scan', () => values.readBaseline(client, path, takeBytes));
+        const { numChildren } = stat;
         for (const { emulation } of known.findWatches(path)) emulation?.include(path);
         if (numChildren === 0 || !known.canDetectNewChildren(path) || gap !== this.#gap) return;
-        if (numChildren > MAX_LISTED_CHILDREN) skipped.push(path);
-        else await reads.run('scan', () => queueChildren(path));
+        if (isWideParent(numChildren) || !takeBytes(estimateListBytes(numChildren))) skipped.push(path);
+        else
+          await reads.run('scan', () =>
+            listWatchedChildren(client, reads, path, { stat }, (names) => queueChildren(path, names)),
+          );
       } catch (error) {
         if (!(error instanceof ZooError)) throw error;
         if (!isKeeperError(error, 'NoNode')) skipped.push(path);
       }
     };
-    const canContinue = (): boolean => queue.length > 0 && !budget.isSpent && gap === this.#gap;
 
-    while (canContinue()) await Promise.all(budget.takeBatch(queue).map(visit));
+    while (queue.length > 0 && gap === this.#gap) await Promise.all(queue.splice(0, SCAN_BATCH_ZNODES).map(visit));
     if (gap !== this.#gap) return;
-    for (const path of [...skipped, ...queue]) gap.unknown.add(path);
+    for (const path of skipped) gap.unknown.add(path);
     this.#finish(gap);
   }
 

@@ -6,7 +6,6 @@
 
 import type { ZooKeeper } from '#core/client/api.ts';
 import { formatServer } from '#core/client/connect-string.ts';
-import type { Stat } from '#core/model/stat.ts';
 import { getParentPath, isInSubtree, listPathsFromRoot } from '#core/model/znode-path.ts';
 import type { ObservedVersions } from '#app/subscriptions/service/observed-versions.ts';
 import type { ConnectionEventFeed, EventFeedEntryInput } from './activity-feed.ts';
@@ -22,6 +21,7 @@ interface KnownZnode {
   czxid?: bigint | undefined;
   mzxid?: bigint | undefined;
   cversion?: number | undefined;
+  dataLength?: number;
   /** Whether every child was tracked, so that any other child must be new. */
   hasAllChildren?: boolean;
   /** Set if the parent has listed this new znode, but the znode has not been read yet. */
@@ -116,6 +116,11 @@ export class KnownZnodes {
     }
   }
 
+  /** Returns the size of a znode's value at its last read, unless a disconnection has followed. */
+  getDataLength(path: string): number | undefined {
+    return this.gap?.unchecked.has(path) ? undefined : this.#nodes.get(path)?.dataLength;
+  }
+
   listPaths(): string[] {
     return [...this.#nodes.keys()];
   }
@@ -155,8 +160,8 @@ export class KnownZnodes {
     const oldCversion = isNew ? 0 : (old.cversion ?? stat.cversion);
     if (this.gap?.unchecked.has(path) && stat.cversion > oldCversion) report('NodeChildrenChanged', stat.pzxid);
     const hasAllChildren = isNew || stat.numChildren === 0 || old.hasAllChildren === true;
-    const { czxid, mzxid, cversion } = stat;
-    this.#nodes.set(path, { exists: true, czxid, mzxid, cversion, hasAllChildren });
+    const { czxid, mzxid, cversion, dataLength } = stat;
+    this.#nodes.set(path, { exists: true, czxid, mzxid, cversion, dataLength, hasAllChildren });
     this.gap?.unchecked.delete(path);
   }
 
@@ -179,16 +184,20 @@ export class KnownZnodes {
     if (this.#nodes.has(path) && !(isEmulated && this.#get(path).exists)) this.#nodes.set(path, {});
   }
 
-  /** Records the paths of the children that the caller is going to read, which may not be all of them. */
-  onChildren(path: string, children: readonly string[], stat: Stat): void {
+  /**
+   * Records the paths of the children that the caller is going to read, out of the `count` that were listed.
+   *
+   * @param cversion Must not be from a stat that preceded the list, because events may have been counted since.
+   */
+  onChildren(path: string, children: readonly string[], count: number, cversion?: number): void {
     const node = this.#nodes.get(path);
     if (node === undefined || this.gap?.phase === 'offline') return;
-    if (!this.gap?.unchecked.has(path)) node.cversion = stat.cversion;
+    if (cversion !== undefined && !this.gap?.unchecked.has(path)) node.cversion = cversion;
     const areNew = this.canDetectNewChildren(path);
     if (areNew && !this.acceptsRead(path)) return;
     for (const child of children)
       if (!this.#nodes.has(child)) this.#nodes.set(child, areNew ? { exists: false, isListed: true } : {});
-    if (children.length === stat.numChildren) node.hasAllChildren = true;
+    if (children.length === count) node.hasAllChildren = true;
   }
 
   /**

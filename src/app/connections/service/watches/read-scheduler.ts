@@ -2,12 +2,13 @@
 
 import type { CancelTimerFn, Clock } from '#core/base/clock.ts';
 import type { ZooKeeper } from '#core/client/api.ts';
+import { cancellableSleep } from '#core/tasks/cancel.ts';
 
 export const MAX_WATCH_READS_PER_SECOND = 500;
 export const MAX_WATCH_BYTES_PER_SECOND = 5 * 1024 * 1024;
 const WINDOW_MS = 200;
 const MAX_READS_PER_WINDOW = (MAX_WATCH_READS_PER_SECOND * WINDOW_MS) / 1_000;
-/** No further read starts in a window after its replies have reached this size. An excess counts for the next ones. */
+/** No further read starts in a window after its reads have reached this size. An excess counts for the next ones. */
 const MAX_BYTES_PER_WINDOW = (MAX_WATCH_BYTES_PER_SECOND * WINDOW_MS) / 1_000;
 
 /** Event reads and subtree scans take turns, so that neither can starve the other. */
@@ -42,7 +43,17 @@ export class WatchReadScheduler {
     });
   }
 
-  /** Counts the size of a reply towards the byte limit. */
+  /** Books a reply in the first window that has room. Returns the wait for that window, or null if it has begun. */
+  reserveBytes(bytes: number): Promise<void> | null {
+    const nowMs = this.#advanceWindow();
+    const fullWindows = Math.floor(this.#window.bytes / MAX_BYTES_PER_WINDOW);
+    this.countBytes(bytes);
+    if (fullWindows === 0) return null;
+    const delayMs = Math.ceil(this.#window.startMs + fullWindows * WINDOW_MS - nowMs);
+    return cancellableSleep(this.#clock, delayMs, undefined);
+  }
+
+  /** Counts the bytes by which a reply exceeded its expected size. */
   countBytes(bytes: number): void {
     this.#window.bytes += bytes;
   }
@@ -52,6 +63,17 @@ export class WatchReadScheduler {
     this.#cancelTimer?.();
     this.#queues.event = [];
     this.#queues.scan = [];
+  }
+
+  /** Returns the current time. */
+  #advanceWindow(): number {
+    const nowMs = this.#clock.monotonicMs();
+    const windows = Math.floor((nowMs - this.#window.startMs) / WINDOW_MS);
+    if (windows > 0) {
+      const bytes = Math.max(0, this.#window.bytes - windows * MAX_BYTES_PER_WINDOW);
+      this.#window = { startMs: nowMs, reads: 0, bytes };
+    }
+    return nowMs;
   }
 
   #startReads(): void {
@@ -66,12 +88,7 @@ export class WatchReadScheduler {
         });
         return;
       }
-      const nowMs = this.#clock.monotonicMs();
-      const windows = Math.floor((nowMs - this.#window.startMs) / WINDOW_MS);
-      if (windows > 0) {
-        const bytes = Math.max(0, this.#window.bytes - windows * MAX_BYTES_PER_WINDOW);
-        this.#window = { startMs: nowMs, reads: 0, bytes };
-      }
+      const nowMs = this.#advanceWindow();
       if (this.#window.reads >= MAX_READS_PER_WINDOW || this.#window.bytes >= MAX_BYTES_PER_WINDOW) {
         this.#cancelTimer = this.#clock.after(Math.ceil(this.#window.startMs + WINDOW_MS - nowMs), () => {
           this.#cancelTimer = null;

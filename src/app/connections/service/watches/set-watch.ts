@@ -1,9 +1,12 @@
 /** Sets one of the user's watches on the server, and reads its baseline. */
 
 import type { CancelSignal } from '#core/base/signal.ts';
+import { formatCount } from '#core/base/units.ts';
 import { formatServer } from '#core/client/connect-string.ts';
 import { isNoAuthError } from '#core/client/znode-existence.ts';
-import { isKeeperError, ZooError } from '#core/model/errors.ts';
+import { serviceMessages } from '#core/messages/service.ts';
+import { isKeeperError, UsageError, ZooError } from '#core/model/errors.ts';
+import { isWideParent } from '#core/model/read-cost.ts';
 import { AddWatchMode } from '#core/model/watch.ts';
 import type { ZooKeeper } from '#core/client/api.ts';
 import type { ZnodeSubscriptions } from '#app/subscriptions/service/znode-subscriptions.ts';
@@ -13,7 +16,7 @@ import type { GapComparison } from './gap-comparison.ts';
 import { readSubtreeBaseline } from './baseline.ts';
 import { EmulatedPersistentWatch } from './emulated-watch.ts';
 import { isWatchActive, type UserWatch, type UserWatchRegistry } from './user-watches.ts';
-import { toWatchedValue } from './value-cache.ts';
+import { readWatchedStat } from './watch-reads.ts';
 
 /** The parts of an open connection that its watches use. */
 export interface WatchedConnection {
@@ -32,18 +35,13 @@ export async function setWatchOnServer(
   watch: UserWatch,
   signal: CancelSignal,
 ): Promise<void> {
-  const { client } = connection;
+  const { client, watchValues: values } = connection;
   const { path, kind, watcher } = watch;
   if (kind === 'data') {
-    connection.watchValues.store(path, toWatchedValue(await client.getData(path, { watch: watcher, signal })));
+    await Promise.all([readWatchedStat(client, path, { watch: watcher, signal }), values.readBaseline(client, path)]);
     watch.baseline = { znodes: 1, state: 'complete' };
   } else if (kind === 'children') {
-    // The names are not needed, so use the raw call, which does not decode them.
-    const { stat } = await client.getChildrenRaw(path, { watch: watcher, signal });
-    const { known } = connection.watchValues;
-    // If another watch reports the znode's data, its read provides the Stat together with the value.
-    if (known.isWatched(path, 'NodeDataChanged')) known.onChildren(path, [], stat);
-    else known.onValue(path, { stat, data: undefined });
+    await setChildWatch(connection, watch, signal);
   } else if (kind === 'exists') {
     await client.exists(path, { watch: watcher, signal });
     await readWatchBaseline(connection, watch);
@@ -61,6 +59,31 @@ export async function setWatchOnServer(
     }
     await readWatchBaseline(connection, watch);
   }
+}
+
+/** Only a child list sets this watch, and it is set again in each new session. A wide parent is therefore refused. */
+async function setChildWatch(
+  { client, watchValues: { known } }: WatchedConnection,
+  { path, watcher }: UserWatch,
+  signal: CancelSignal,
+): Promise<void> {
+  const earlier = await readWatchedStat(client, path, { signal });
+  if (isWideParent(earlier.numChildren))
+    throw new UsageError(
+      'TooManyNodes',
+      serviceMessages.wideChildWatch({ path, count: formatCount(earlier.numChildren) }),
+    );
+  const bulk = client.forPurpose('watch');
+  // The names are not needed, so they are not decoded. Only a later stat has every change that precedes the watch.
+  await Promise.all([
+    bulk.getChildrenRaw(path, { watch: watcher, signal, stat: earlier }),
+    bulk.exists(path, { signal }).then(({ stat }) => {
+      if (stat === null) return;
+      // If another watch reports the znode's data, its read provides the Stat together with the value.
+      if (known.isWatched(path, 'NodeDataChanged')) known.onChildren(path, [], stat.numChildren, stat.cversion);
+      else known.onValue(path, { stat, data: undefined });
+    }),
+  ]);
 }
 
 /** If the session may not read the znode, the watch is marked `unread`, because the server may send no events for it. */

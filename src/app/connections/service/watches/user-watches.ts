@@ -221,6 +221,8 @@ export class UserWatchRegistry {
     if (event.type === EventType.PersistentWatchRemoved) return this.#onRemoved(watch);
     // Ignore session events and the client's own events about removed watches.
     if (event.type < EventType.NodeCreated || event.type > EventType.NodeChildrenChanged) return;
+    // Setting a one-time watch takes several requests, so it can be on the server although the call failed.
+    if (watch.oneShot && watch.ended === 'expired') return;
     this.setEventOwner(event, watch);
     if (event.path === watch.path) watch.unread = false;
     if (watch.oneShot) {

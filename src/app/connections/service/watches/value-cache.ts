@@ -7,7 +7,7 @@ export const MAX_CACHED_WATCH_VALUES = 10_000;
 
 export interface WatchedValue {
   readonly stat: Stat;
-  /** Undefined if the data is too large to retain. */
+  /** Undefined if the data is too large to retain, or beyond the limit of a scan. */
   readonly data: Uint8Array<ArrayBuffer> | null | undefined;
 }
 

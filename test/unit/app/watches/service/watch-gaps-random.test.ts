@@ -35,7 +35,7 @@ test.each(SEEDS)('the feed accounts for every change exactly once, seed %i', asy
   for (let round = 0; round < 12; round++) {
     const oldNodes = new Map(ensemble.nodes);
     const step = pick(['live', 'gap', 'gap', 'racing writes', 'second gap']);
-    beforeNext(pick(['getData', 'getChildren2']), pick(PATHS.slice(0, 3)), () => {
+    beforeNext(pick(['exists', 'getData', 'getChildren2']), pick(PATHS.slice(0, 3)), () => {
       if (step === 'racing writes') write();
       if (step === 'second gap') interrupt(pick(OUTAGES), write);
     });

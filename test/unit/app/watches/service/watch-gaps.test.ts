@@ -1,6 +1,6 @@
 import { describe, expect, test } from 'vitest';
 import { MAX_BASELINE_ZNODES } from '#app/watches/contract/watches.ts';
-import { MAX_LISTED_CHILDREN } from '#app/connections/service/watches/baseline.ts';
+import { WIDE_PARENT_CHILDREN } from '#core/model/read-cost.ts';
 import { MAX_COMPARISON_BYTES } from '#app/connections/service/watches/gap-comparison.ts';
 import { MAX_KNOWN_ZNODES } from '#app/connections/service/watches/known-znodes.ts';
 import { Perms } from '#core/model/acl.ts';
@@ -119,7 +119,7 @@ describe.each(CASES)('on %s, after %s, the feed', (release, outage) => {
 describe('the comparison', () => {
   test('lists what an overtaking event proves, and reports what it hides as unknown', async () => {
     const { ensemble, interrupt, beforeNext, read } = await openWatchedTree();
-    beforeNext('getData', '/a', () => ['/a/b', '/a/c', '/a/e'].forEach((path) => ensemble.put(path, 'new')));
+    beforeNext('exists', '/a', () => ['/a/b', '/a/c', '/a/e'].forEach((path) => ensemble.put(path, 'new')));
     interrupt('reconnect', () => {
       for (const path of ['/a/b', '/a/e']) ensemble.put(path, 'hidden');
       ensemble.remove('/a/c');
@@ -211,8 +211,7 @@ describe('nothing is compared', () => {
 describe('the limits', () => {
   test.each([
     ['new znodes', MAX_BASELINE_ZNODES + 5, 1, MAX_BASELINE_ZNODES],
-    ['children', MAX_LISTED_CHILDREN, 1, 0],
-    ['bytes', 30, MAX_COMPARISON_BYTES / 16, 16],
+    ['children', WIDE_PARENT_CHILDREN, 1, 0],
   ])('on %s bound the requests, and the rest is unknown', async (_, count, size, changes) => {
     const { h, ensemble, interrupt, read } = await openWatchedTree();
     h.client.counts.clear();
@@ -220,10 +219,20 @@ describe('the limits', () => {
       for (let index = 0; index < count; index++) ensemble.put(`/a/n${index}`, new Uint8Array(size));
     });
     const [summary] = (await read()).summaries;
-    // The other reads are those of the four old znodes and of the ensemble configuration.
-    expect([summary?.changes, h.client.count('getData')]).toEqual([changes, changes + 5]);
+    // The other read is that of the ensemble configuration. The unchanged values are not read again.
+    expect([summary?.changes, h.client.count('getData')]).toEqual([changes, changes + 1]);
     expect(summary?.unknown).toBeGreaterThan(0);
     expect(h.client.maxInFlight).toBeLessThanOrEqual(MAX_FAKE_BULK_REQUESTS);
+  });
+
+  test('on bytes hold before the values are requested, and the other changes are listed without theirs', async () => {
+    const { h, ensemble, interrupt, read } = await openWatchedTree();
+    h.client.counts.clear();
+    interrupt('reconnect', () => {
+      for (let index = 0; index < 400; index++) ensemble.put(`/a/n${index}`, new Uint8Array(60_000));
+    });
+    expect((await read()).summaries).toMatchObject([{ changes: 400, unknown: 0 }]);
+    expect(h.client.count('getData') - 1).toBeLessThanOrEqual(MAX_COMPARISON_BYTES / 60_000);
   });
 
   test('on tracked znodes do not cause a creation to be listed again', async () => {

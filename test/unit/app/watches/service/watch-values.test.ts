@@ -28,10 +28,11 @@ async function openServer(release: '3.5' | '3.8' | '3.9') {
   if (release === '3.5') client.addWatch = () => Promise.reject(new KeeperError(ErrorCode.Unimplemented));
   const readFeed = () => h.call('feed.history', { connectionId, afterSeq: 0 });
   const text = (data?: Uint8Array | null) => (data ? new TextDecoder().decode(data) : '?');
+  const countReads = () => client.count('exists') + client.count('getData') + client.count('getChildren2');
   /** Lets the reads finish, including those that wait for the rate limit. */
   async function settle(): Promise<void> {
-    for (let reads = -1; reads !== client.count('getData') + client.count('getChildren2');) {
-      reads = client.count('getData') + client.count('getChildren2');
+    for (let reads = -1; reads !== countReads();) {
+      reads = countReads();
       await h.clock.advance(200);
       do await flushAsyncWork();
       while (client.busy > 0);
@@ -105,6 +106,41 @@ describe.each(['3.5', '3.8', '3.9'] as const)('a recursive watch on %s', (releas
     expect(client.maxInFlight).toBeLessThanOrEqual(MAX_FAKE_BULK_REQUESTS);
   });
 
+  test('reads only the stat of a large value, and no stat before a value of known size', async () => {
+    const { client, ensemble, watch, settle, readFeed } = await openServer(release);
+    ensemble.put('/a/small', 'one');
+    ensemble.put('/a/large', new Uint8Array(900_000));
+    await watch('/a');
+    ensemble.put('/a/large', new Uint8Array(800_000));
+    await settle();
+    expect([(await readFeed()).at(-1)?.afterStat?.dataLength, client.count('getData')]).toEqual([800_000, 2]);
+    client.counts.clear();
+    ensemble.put('/a/small', 'two');
+    await settle();
+    expect([...client.counts]).toEqual([['getData', 1]]);
+  });
+
+  test('requests no value beyond the bytes of the baseline, nor beyond the rate', async () => {
+    const { h, client, ensemble, watch } = await openServer(release);
+    for (let index = 0; index < 100; index++) ensemble.put(`/a/n${index}`, new Uint8Array(MAX_WATCH_VALUE_BYTES));
+    const times: number[] = [];
+    ensemble.before = (operation) => void (operation === 'getData' && times.push(h.clock.monotonicMs()));
+    expect((await watch('/a')).baseline?.state).toBe('incomplete');
+    expect(client.count('getData')).toBe(1 + 64);
+    expect(times.at(-1)! - times[1]!).toBeGreaterThanOrEqual(400);
+  });
+
+  test('lists no wide parent, and only one of several long lists', async () => {
+    const { ensemble, watch } = await openServer(release);
+    for (const [name, numChildren] of Object.entries({ b: 450_000, c: 15_000, d: 15_000 })) {
+      ensemble.put(`/a/${name}`);
+      Object.assign(ensemble.node(`/a/${name}`).stat, { numChildren });
+    }
+    const listed: unknown[] = [];
+    ensemble.before = (operation, path) => void (operation === 'getChildren2' && listed.push(path));
+    expect([(await watch('/a')).baseline?.state, listed]).toEqual(['incomplete', ['/a', '/a/c']]);
+  });
+
   test('reports an incomplete baseline if a znode is unreadable', async () => {
     const { ensemble, watch } = await openServer(release);
     ensemble.put('/a/locked', 'x', LOCKED);
@@ -155,9 +191,9 @@ describe.each(['3.8', '3.9'] as const)('on %s, a value', (release) => {
     ensemble.remove('/a/d');
     expect(await listChanges()).toEqual([
       'gap',
+      'NodeDeleted /a/d one* > ?',
       'NodeDataChanged /a/b one* > two',
       'NodeDataChanged /a/c one > two',
-      'NodeDeleted /a/d one* > ?',
     ]);
   });
 });
@@ -200,6 +236,26 @@ test('an emulated watch stops listing a znode that has more children than it can
   ensemble.put('/a/extra', 'x');
   await settle();
   expect(client.count('getChildren2')).toBe(listings);
+});
+
+test('a parent that has become wide is not listed after each event, and gets no children watch', async () => {
+  const { h, connectionId, client, ensemble, watch, settle } = await openServer('3.5');
+  ensemble.put('/a');
+  await watch('/a', 'persistent');
+  client.counts.clear();
+  for (let index = 0; index < 20_004; index++) {
+    ensemble.put(`/a/n${index}`);
+    if (index > 20_000) await settle();
+  }
+  expect((await h.fail('watches.add', { connectionId, path: '/a', kind: 'children' })).code).toBe('TooManyNodes');
+  expect(client.count('getChildren2')).toBe(1);
+});
+
+test('a data watch that was refused reports no later event', async () => {
+  const { h, connectionId, ensemble, listChanges } = await openServer('3.9');
+  expect((await h.fail('watches.add', { connectionId, path: '/a', kind: 'data' })).code).toBe('NoNode');
+  ensemble.put('/a');
+  expect(await listChanges()).toEqual([]);
 });
 
 test('events that arrive together all get their values, although the first read is not sent yet', async () => {

@@ -16,6 +16,8 @@ export const service: BackendTranslations<typeof serviceMessages> = {
     tooManyAclScans: '已有 {max} 个 ACL 扫描正在运行。请先取消一个扫描',
     watchConflict:
       '{path} 上已有 {existing} 监听，无法再添加 {added} 监听。版本低于 3.9 的 ZooKeeper 服务器只会保留这两个监听中的一个',
+    wideChildWatch:
+      '{path} 有 {count} 个子节点，子节点监听会让服务器将它们全部列出。请改用持久监听，它在 ZooKeeper 3.6 及以上版本中无需列出子节点',
     watchNotFound: '监听 {id} 不存在',
     maskedDigests:
       'ACL 中的某些 digest 授权对象不含真实的哈希值（已隐藏，显示为 user:x）。如果保存此 ACL，这些用户将失去访问权限',
