@@ -79,10 +79,11 @@ describeWithPrerequisites(['chromium', 'java', 'zookeeper'], 'on the production 
       expect(roundTrips).toBeLessThan(2_000);
     });
 
-    test('Sessions scans with progress, says that it was cancelled, and then finds the three owners', async () => {
+    test('Sessions scans on request, says that it was cancelled, and then finds the three owners', async () => {
       rig.link.configure({ roundTripMs: 100 });
       await runPaletteCommand(page, 'Show sessions');
       const view = page.getByRole('region', { name: 'Sessions', exact: true });
+      await view.getByRole('button', { name: 'Find all owners' }).click();
       await view.getByText(/Scanning for ephemeral znodes: [1-9][\d,]* of about 22,\d+ znodes read/).waitFor();
       await view.getByRole('button', { name: 'Cancel' }).click();
       await view.getByText('Incomplete result: the operation was cancelled.').waitFor();
@@ -99,11 +100,11 @@ describeWithPrerequisites(['chromium', 'java', 'zookeeper'], 'on the production 
       const refusal = page.getByText(/the command wchc is not allowed on 127\.0\.0\.11/);
       await refusal.waitFor();
       await captureScreenshotVariants(app, page, 'rig-sessions');
-      await page
+      const refresh = page
         .getByRole('region', { name: 'Sessions', exact: true })
-        .getByRole('button', { name: 'Refresh' })
-        .click();
-      await page.getByText('Scanning for ephemeral znodes').waitFor();
+        .getByRole('button', { name: 'Refresh' });
+      await refresh.click();
+      await expect.poll(() => refresh.isEnabled(), WAIT).toBe(true);
       expect(await refusal.isVisible()).toBe(true);
     });
 

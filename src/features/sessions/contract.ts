@@ -165,6 +165,7 @@ export const sessionsCommands = {
    *
    * If no server reports the owners of ephemeral znodes, the call finds the owners by reading up to a few hundred
    * znodes below well-known paths. The result of that scan is cached, and the scan is repeated only if `rescan` is true.
+   * Without `rescan`, the call is a poll, which returns the previous report while it exceeds the budget.
    *
    * @property applicationPaths Further paths to scan. The scan is repeated when they change.
    */

@@ -40,7 +40,7 @@ export type LiveCaptureRequest = v.InferOutput<typeof LiveCaptureRequest>;
 
 export const trafficCommands = {
   'traffic.describeSources': defineCommand('read', ConnectionRefSchema, TrafficSourceInfo),
-  /** Queries the counters of every server once. Rates need two calls, so `hasRates` is false after the first. */
+  /** Queries the counters of every server, if the budget allows. `hasRates` is false after the first call. */
   'traffic.sampleCounters': defineCommand(
     'read',
     ConnectionRefSchema,

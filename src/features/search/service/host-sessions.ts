@@ -29,7 +29,7 @@ export async function findSessionIdsForFilteredHosts(
   const hosts = listFilterConditions(filter).flatMap((each) => (each.on === 'machine' ? [each.address] : []));
   if (hosts.length === 0) return { sessionsOf: new Map() };
   if (queryContext === null) throw new UsageError('ClientsUnknown', searchErrors.noAddressesInFile());
-  const snapshot = await queryEnsembleClients(queryContext, false, signal);
+  const snapshot = await queryEnsembleClients(queryContext, 'requested', signal);
   const unlistedServers = snapshot.servers.filter(({ listSource }) => listSource === null);
   if (
     unlistedServers.length === snapshot.servers.length ||

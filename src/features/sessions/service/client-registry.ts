@@ -6,6 +6,7 @@
 
 import type { CancelSignal } from '#core/base/signal.ts';
 import type { ZooKeeper } from '#core/client/api.ts';
+import type { ReadAccount } from '#core/client/read-policy.ts';
 import { formatServer } from '#core/client/connect-string.ts';
 import type { ClientSession, SessionLastSeen, ZnodeOwnerAndWatchers, SessionsReport } from '../contract.ts';
 import type { IncompleteReasons } from '#core/model/completeness.ts';
@@ -16,12 +17,13 @@ import {
   MAX_AUTOMATIC_SCAN_NODES,
   queryEnsembleClients,
   fetchSessionDump,
+  type DumpRequest,
   type EnsembleClientsSnapshot,
 } from './query-clients.ts';
 import { queryWatchersOfPath, queryWatchesBySession } from './query-watches.ts';
 import type { ServerQueryDeps } from '#app/ensemble/service/queries/server-queries.ts';
 import { indexConnectionsBySession } from './find-sessions.ts';
-import { EphemeralOwners, scanAllEphemeralOwners, scanWellKnownEphemeralOwners } from './scan-owners.ts';
+import { EphemeralOwners, mayNameClient, scanAllEphemeralOwners, scanWellKnownEphemeralOwners } from './scan-owners.ts';
 import type { SessionHistory } from './session-history.ts';
 import {
   findWatchedPaths,
@@ -38,16 +40,15 @@ import type { SessionDump } from './parse-dump.ts';
 const MAX_NAME_READS = 50;
 /** The maximum number of ephemeral znodes that are listed for one session. The same limit applies to its watches. */
 const MAX_PATHS_PER_SESSION = 1_000;
-
-export type SessionCollectorZooKeeperClient = Pick<
-  ZooKeeper,
-  'getData' | 'bulk' | 'scheduler' | 'chroot' | 'sessionId' | 'state'
->;
+/** The request and the reply of a stat, and the znode's name in its parent's list. */
+const SCAN_BYTES_PER_ZNODE = 200;
 
 export interface ClientRegistryDeps {
   /** Returns a query context for the ensemble's current servers. */
-  readonly serverQueries: () => ServerQueryDeps;
-  readonly client: () => SessionCollectorZooKeeperClient;
+  readonly serverQueries: (account?: ReadAccount) => ServerQueryDeps;
+  readonly client: () => ZooKeeper;
+  /** Pays for the reads of `list` if a view calls it by itself. A command has no budget. */
+  readonly account?: ReadAccount;
   /** The stored history of sessions from recent days. */
   readonly memory: Pick<SessionHistory, 'recordConnected' | 'find'>;
 }
@@ -84,12 +85,17 @@ export class EnsembleSessionCollector {
     { rescan, forceDump, applicationPaths = [] }: SessionListOptions,
     signal?: CancelSignal,
   ): Promise<Omit<SessionsReport, 'connectionId'>> {
-    const context = this.#deps.serverQueries();
+    const { account } = this.#deps;
+    const context = this.#deps.serverQueries(account);
     if (rescan === true) context.refused.clear();
     // On a refresh, look up the missing client names again. The user may have added credentials that make those
     // sessions' znodes readable.
     if (rescan === true) for (const [session, { name }] of this.#hints) if (name === null) this.#hints.delete(session);
-    const snapshot = await queryEnsembleClients(context, forceDump === true, signal);
+    const snapshot = await queryEnsembleClients(
+      context,
+      forceDump ? 'forced' : account ? 'automatic' : 'requested',
+      signal,
+    );
     const hasNewPaths = applicationPaths.some((path) => !this.#applicationPaths.includes(path));
     this.#applicationPaths = applicationPaths;
     const owned = await this.#findOwners(snapshot, rescan === true || hasNewPaths, signal);
@@ -103,12 +109,13 @@ export class EnsembleSessionCollector {
       ),
       listServerNames(context),
     );
+    const availableBytes = account ? this.#deps.client().readPolicy.getAvailableBytes(account.purpose) : Infinity;
     const isScanDue =
       report.nodesBy === 'reading' &&
       this.#runningScans === 0 &&
       (rescan === true || !coversWholeTree(owned)) &&
       report.manyEphemerals === null &&
-      (report.nodeCount ?? 0) <= MAX_AUTOMATIC_SCAN_NODES;
+      (report.nodeCount ?? 0) <= Math.min(MAX_AUTOMATIC_SCAN_NODES, availableBytes / SCAN_BYTES_PER_ZNODE);
     return { ...report, isScanDue, sessions: await this.#addLastSeen(report.sessions) };
   }
 
@@ -133,7 +140,7 @@ export class EnsembleSessionCollector {
     this.#runningScans++;
     try {
       const canForceDump = isConfirmed && this.#snapshot?.skippedDump != null;
-      const dump = canForceDump ? await fetchSessionDump(this.#deps.serverQueries(), true, signal) : null;
+      const dump = canForceDump ? await fetchSessionDump(this.#deps.serverQueries(), 'forced', signal) : null;
       if (dump !== null) {
         this.#scannedOwners = {
           ...whole,
@@ -198,10 +205,10 @@ export class EnsembleSessionCollector {
    */
   async getOwnerAndWatchers(path: string, watchers: boolean, signal?: CancelSignal): Promise<ZnodeOwnerAndWatchers> {
     const client = this.#deps.client();
-    const { stat, data } = await client.getData(path, { signal });
+    const { stat, data } = await client.forPurpose('interactive').getData(path, { signal });
     const context = this.#deps.serverQueries();
     const owner = getOwnerSession(stat) ?? 0n;
-    const snapshot = await queryEnsembleClients(context, false, signal);
+    const snapshot = await queryEnsembleClients(context, 'requested', signal);
     const asked = watchers ? await queryWatchersOfPath(context, prependChroot(path, client.chroot), signal) : null;
     const ids = asked?.servers.size === 0 ? null : asked;
     const known = getOwnersFromDump(snapshot, client.chroot);
@@ -228,6 +235,10 @@ export class EnsembleSessionCollector {
       gap: ownerSession?.connected === null ? snapshot.gap : null,
       setting: suggestFourLetterWhitelistLine(snapshot, watchers && ids === null),
     };
+  }
+
+  #getBulk(): ZooKeeper {
+    return this.#deps.client().forPurpose(this.#deps.account ?? 'job');
   }
 
   #addLastSeen(sessions: readonly ClientSession[]): Promise<ClientSession[]> {
@@ -266,7 +277,7 @@ export class EnsembleSessionCollector {
     if ((this.#scannedOwners !== null && !rescan) || coversWholeTree(this.#scannedOwners) || !isConnected(client))
       return this.#scannedOwners;
     const owners = new EphemeralOwners();
-    const scan = await scanWellKnownEphemeralOwners(client, owners, this.#applicationPaths, signal);
+    const scan = await scanWellKnownEphemeralOwners(this.#getBulk(), owners, this.#applicationPaths, signal);
     // A full scan may have ended meanwhile.
     if (coversWholeTree(this.#scannedOwners)) return this.#scannedOwners;
     for (const [session, hint] of owners.hints) this.#hints.set(session, hint);
@@ -276,17 +287,19 @@ export class EnsembleSessionCollector {
 
   /** Reads the data of each new session's first ephemeral znode, which may contain the client's name or host. */
   async #readClientNames(owned: EphemeralOwnership | null, signal: CancelSignal | undefined): Promise<void> {
-    const client = this.#deps.client();
-    if (!isConnected(client)) return;
+    const bulk = this.#getBulk();
+    if (!isConnected(bulk)) return;
     const unknown = [...(owned?.ephemerals ?? [])].flatMap(([session, [path]]) =>
       path === undefined || this.#hints.has(session) ? [] : [{ session, path }],
     );
-    await client.scheduler.map(unknown.slice(0, MAX_NAME_READS), signal, async ({ session, path }) => {
+    await bulk.scheduler.map(unknown.slice(0, MAX_NAME_READS), signal, async ({ session, path }) => {
       try {
-        this.#hints.set(session, parseClientIdentityHint((await client.bulk.getData(path, { signal })).data));
+        const { stat } = await bulk.exists(path, { signal });
+        const node = stat !== null && mayNameClient(stat) ? await bulk.getData(path, { signal, stat }) : null;
+        this.#hints.set(session, parseClientIdentityHint(node?.data ?? null));
       } catch (error) {
         // Ignore ZooKeeper errors. The znode may be deleted or unreadable, and a lost connection is reported
-        // elsewhere.
+        // elsewhere. A withheld read is repeated in a later poll.
         if (!(error instanceof ZooError)) throw error;
         if (error instanceof KeeperError) this.#hints.set(session, { name: null, machine: null });
       }
@@ -296,8 +309,7 @@ export class EnsembleSessionCollector {
 
 const coversWholeTree = (owned: EphemeralOwnership | null): boolean => owned?.scannedPaths?.includes('/') === true;
 const listServerNames = ({ servers }: ServerQueryDeps): string[] => servers.map(formatServer);
-const isConnected = ({ state }: SessionCollectorZooKeeperClient): boolean =>
-  state === 'connected' || state === 'connectedReadOnly';
+const isConnected = ({ state }: ZooKeeper): boolean => state === 'connected' || state === 'connectedReadOnly';
 
 /** Converts a client path to the full path that servers report, because they know nothing of a chroot. */
 export const prependChroot = (path: string, chroot: string): string =>
@@ -321,8 +333,9 @@ export async function listEphemeralPaths(
   context: ServerQueryDeps,
   chroot: string,
   signal?: CancelSignal,
+  request: DumpRequest = 'requested',
 ): Promise<string[] | null> {
-  const dump = await fetchSessionDump(context, false, signal);
+  const dump = await fetchSessionDump(context, request, signal);
   return dump && toClientPaths([...dump.ephemerals.values()].flat(), chroot);
 }
 

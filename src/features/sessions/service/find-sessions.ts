@@ -55,7 +55,7 @@ export async function lookUpSessions(
   signal?: CancelSignal,
 ): Promise<SessionLookupResult> {
   if (sessions.length === 0) return { at: new Map(), setting: null };
-  return findSessionsInSnapshot(await queryEnsembleClients(context, false, signal), sessions);
+  return findSessionsInSnapshot(await queryEnsembleClients(context, 'requested', signal), sessions);
 }
 
 /**

@@ -30,8 +30,13 @@ import { parseWatchSummary } from './parse-watches.ts';
 export const MAX_CONCURRENT_SERVER_QUERIES = 16;
 /** With more ephemeral znodes and sessions than this, `dump` puts a noticeable load on a busy leader. */
 const MAX_DUMP_LINES = 20_000;
+/** A `dump` that a view repeats must fit in the budget for automatic reads, with lines of about 150 bytes. */
+const MAX_AUTOMATIC_DUMP_LINES = 10_000;
 /** In a larger tree, the owners of ephemeral znodes are found only at the user's request, unless few are known to exist. */
 export const MAX_AUTOMATIC_SCAN_NODES = 50_000;
+
+/** Who wants `dump`: a view by itself, a command, or a user who has accepted a reply of any size. */
+export type DumpRequest = 'automatic' | 'requested' | 'forced';
 
 export type ServerClientList = ServerConnectionSummary & ClientConnectionList;
 
@@ -67,12 +72,11 @@ type ServerReply = ServerClientList & ServerState;
 /**
  * Collects the connections, sessions and ephemeral znodes of an ensemble.
  *
- * @param forceDump Whether to request `dump` even if its reply is large.
  * @throws CancelledError if `signal` aborts.
  */
 export async function queryEnsembleClients(
   listed: ServerQueryDeps,
-  forceDump: boolean,
+  request: DumpRequest,
   signal?: CancelSignal,
 ): Promise<EnsembleClientsSnapshot> {
   const located = await locateServers(listed, signal);
@@ -83,7 +87,7 @@ export async function queryEnsembleClients(
   const lists = await mapServers(({ address, status }) => queryServerClients(context, address, status, signal));
   // `dump` must follow the lists. A session that ends between them would otherwise appear to be disconnected.
   const [{ dump, skippedDump }, watchCounts] = await Promise.all([
-    queryDump(context, lists.find(isLeader), forceDump, signal),
+    queryDump(context, lists.find(isLeader), request, signal),
     mapServers(async ({ address, status }) => {
       const wchs = isSilent(status) ? null : await queryFourLetterCommand(context, address, 'wchs', signal);
       return wchs === null ? null : parseWatchSummary(wchs)?.watches;
@@ -112,17 +116,16 @@ export async function queryEnsembleClients(
 /**
  * Requests only the leader's `dump`. Returns null if it is unavailable or would be large.
  *
- * @param forceDump Whether to request it even if its reply is large.
  * @throws CancelledError if `signal` aborts.
  */
 export async function fetchSessionDump(
   listed: ServerQueryDeps,
-  forceDump: boolean,
+  request: DumpRequest,
   signal?: CancelSignal,
 ): Promise<SessionDump | null> {
   const { servers } = await locateServers(listed, signal);
   const leader = servers.map(({ address, status }) => ({ address, report: toSrvrReport(status) })).find(isLeader);
-  return (await queryDump(withLocatedServers(listed), leader, forceDump, signal)).dump;
+  return (await queryDump(withLocatedServers(listed), leader, request, signal)).dump;
 }
 
 const toSrvrReport = (status: ServerStatus): SrvrReport | null =>
@@ -206,12 +209,12 @@ async function queryServerClients(
 async function queryDump(
   context: ServerQueryDeps,
   leader: ServerState | undefined,
-  forceDump: boolean,
+  request: DumpRequest,
   signal: CancelSignal | undefined,
 ): Promise<Pick<EnsembleClientsSnapshot, 'dump' | 'skippedDump'>> {
   if (leader?.report == null) return { dump: null, skippedDump: null };
   const { address, report } = leader;
-  const skippedDump = forceDump ? null : await checkDumpSize(context, address, report, signal);
+  const skippedDump = request === 'forced' ? null : await checkDumpSize(context, address, report, request, signal);
   if (skippedDump !== null) return { dump: null, skippedDump };
   const text = await queryFourLetterCommand(context, address, 'dump', signal);
   if (text !== null) return { dump: parseSessionDump(text, context.clock.wallMs()), skippedDump: null };
@@ -234,11 +237,13 @@ async function checkDumpSize(
   context: ServerQueryDeps,
   server: ServerAddress,
   { nodeCount }: SrvrReport,
+  request: DumpRequest,
   signal: CancelSignal | undefined,
 ): Promise<EnsembleClientsSnapshot['skippedDump']> {
-  if (nodeCount !== null && nodeCount <= MAX_DUMP_LINES) return null;
+  const maxLines = request === 'automatic' ? MAX_AUTOMATIC_DUMP_LINES : MAX_DUMP_LINES;
+  if (nodeCount !== null && nodeCount <= maxLines) return null;
   const mntr = parseMntr((await queryFourLetterCommand(context, server, 'mntr', signal)) ?? '');
   const [ephemerals, sessions] = ['ephemerals_count', 'global_sessions'].map((key) => parseReportNumber(mntr.get(key)));
-  if (ephemerals != null) return ephemerals + (sessions ?? 0) > MAX_DUMP_LINES ? { ephemerals } : null;
-  return nodeCount !== null && nodeCount <= MAX_AUTOMATIC_SCAN_NODES ? null : { ephemerals: null };
+  if (ephemerals != null) return ephemerals + (sessions ?? 0) > maxLines ? { ephemerals } : null;
+  return request === 'requested' && (nodeCount ?? Infinity) <= MAX_AUTOMATIC_SCAN_NODES ? null : { ephemerals: null };
 }

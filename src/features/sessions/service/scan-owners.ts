@@ -5,8 +5,10 @@
 
 import type { CancelSignal } from '#core/base/signal.ts';
 import type { ZooKeeper } from '#core/client/api.ts';
+import { ReadWithheldError } from '#core/client/read-policy.ts';
 import { reportDenied, reportLimit, toIncompleteReason, type IncompleteReasons } from '#core/model/completeness.ts';
 import { KeeperError, ZooError } from '#core/model/errors.ts';
+import { isWideParent, WIDE_PARENT_CHILDREN } from '#core/model/read-cost.ts';
 import { toAbsolutePath } from '#core/model/relative-path.ts';
 import { getOwnerSession, type Stat } from '#core/model/stat.ts';
 import { isInSubtree, joinPath } from '#core/model/znode-path.ts';
@@ -31,7 +33,8 @@ const MAX_SAMPLED_CHILDREN = 100;
 /** These top-level znodes are not expected to have ephemeral descendants. */
 const SKIPPED_ROOTS = ['zookeeper', ...WELL_KNOWN_NODE_NAMES.config];
 
-export type EphemeralOwnerScanClient = Pick<ZooKeeper, 'bulk' | 'scheduler'>;
+export const mayNameClient = (stat: Stat): boolean =>
+  getOwnerSession(stat) !== null && stat.dataLength > 0 && stat.dataLength <= MAX_PARSED_BYTES;
 
 /** Collects the result of a scan, so that a scan that ends early still has one. */
 export class EphemeralOwners {
@@ -39,6 +42,8 @@ export class EphemeralOwners {
   readonly hints = new Map<bigint, ClientIdentityHint>();
   #firstDenied: string | null = null;
   #deniedCount = 0;
+  #firstWide: string | undefined;
+  #withheld: ReadWithheldError | undefined;
 
   /** Records a znode if it is ephemeral. */
   add(path: string, stat: Stat | null, data: Uint8Array | null): void {
@@ -55,14 +60,38 @@ export class EphemeralOwners {
     this.#deniedCount++;
   }
 
-  get denied(): IncompleteReasons {
-    return reportDenied(this.#firstDenied === null ? [] : [this.#firstDenied], this.#deniedCount);
+  /** Returns whether a scan that the user has not confirmed may list a znode. If not, the result names it. */
+  admitList(path: string, { numChildren }: Stat): boolean {
+    if (isWideParent(numChildren)) this.#firstWide ??= path;
+    return !isWideParent(numChildren);
+  }
+
+  /** Returns null if the server or the read policy refuses the read, and records why. A denial counts only with a path. */
+  async tryRead<T>(path: string | null, reply: Promise<T>): Promise<T | null> {
+    try {
+      return await reply;
+    } catch (error) {
+      if (error instanceof ReadWithheldError) this.#withheld ??= error;
+      else if (!(error instanceof KeeperError)) throw error;
+      else if (error.code === 'NoAuth' && path !== null) this.addDenied(path);
+      return null;
+    }
+  }
+
+  /** The reasons why znodes were left out. */
+  get skipped(): IncompleteReasons {
+    return [
+      ...reportLimit(this.#firstWide !== undefined, 'children', WIDE_PARENT_CHILDREN, this.#firstWide),
+      ...(this.#withheld === undefined ? [] : [toIncompleteReason(this.#withheld)]),
+      ...reportDenied(this.#firstDenied === null ? [] : [this.#firstDenied], this.#deniedCount),
+    ];
   }
 }
 
 /**
  * Scans every znode, and returns the reasons why `owners` is incomplete. A failure or a cancellation is such a reason.
  *
+ * @param maxNodes Infinity if the user has confirmed the scan. Only then are wide parents listed.
  * @param onProgress Receives the number of znodes that have been read.
  */
 export async function scanAllEphemeralOwners(
@@ -74,18 +103,20 @@ export async function scanAllEphemeralOwners(
   const valuesRead = new Map<bigint, number>();
   const needsData = (_path: string, { stat }: { readonly stat: Stat }): boolean => {
     const owner = getOwnerSession(stat);
-    if (owner === null || stat.dataLength === 0 || stat.dataLength > MAX_PARSED_BYTES) return false;
+    if (owner === null || !mayNameClient(stat)) return false;
     const count = valuesRead.get(owner) ?? 0;
     valuesRead.set(owner, count + 1);
     return count < MAX_VALUES_PER_SESSION;
   };
+  const descends = (relative: string, stat: Stat): boolean =>
+    maxNodes === Infinity || owners.admitList(toAbsolutePath('/', relative), stat);
   let nodes = 0;
   try {
     const source = await openLiveScanSource(endpoint);
-    for await (const batch of source.entries('/', { acl: false, data: needsData, within: null })) {
+    for await (const batch of source.entries('/', { acl: false, data: needsData, within: null, descends })) {
       throwIfCancelled(endpoint.signal);
       for (const entry of batch) {
-        if (nodes++ === maxNodes) return [...reportLimit(true, 'znodes', maxNodes), ...owners.denied];
+        if (nodes++ === maxNodes) return [...reportLimit(true, 'znodes', maxNodes), ...owners.skipped];
         const path = toAbsolutePath('/', entry.path);
         if (!isSkippedEntry(entry)) owners.add(path, entry.stat, entry.data);
         else if (entry.left !== 'unreadable') continue;
@@ -95,10 +126,10 @@ export async function scanAllEphemeralOwners(
       }
       onProgress(nodes);
     }
-    return owners.denied;
+    return owners.skipped;
   } catch (error) {
     if (!(error instanceof ZooError)) throw error;
-    return [toIncompleteReason(error), ...owners.denied];
+    return [toIncompleteReason(error), ...owners.skipped];
   }
 }
 
@@ -107,55 +138,60 @@ export async function scanAllEphemeralOwners(
  * incomplete.
  *
  * @param applicationPaths The roots of detected applications, which are scanned too.
- * @throws Any error of the client except KeeperError.
+ * @throws Any error of the client except KeeperError and ReadWithheldError.
  */
 export async function scanWellKnownEphemeralOwners(
-  client: EphemeralOwnerScanClient,
+  { bulk, scheduler }: ZooKeeper,
   owners: EphemeralOwners,
   applicationPaths: readonly string[],
   signal: CancelSignal | undefined,
 ): Promise<{ readonly scannedPaths: readonly string[]; readonly incomplete: IncompleteReasons }> {
-  const denyRoot = (): void => owners.addDenied('/');
-  const top = (await readOrNull(() => client.bulk.getChildren('/', { signal }), denyRoot))?.children ?? null;
+  const readStat = async (path: string, isInScope = true): Promise<Stat | null> =>
+    (await owners.tryRead(isInScope ? path : null, bulk.exists(path, { signal })))?.stat ?? null;
+  const list = async (path: string, stat: Stat | null, isInScope = true): Promise<readonly string[] | null> => {
+    if (stat === null || stat.numChildren === 0 || !owners.admitList(path, stat)) return null;
+    return (await owners.tryRead(isInScope ? path : null, bulk.getChildren(path, { signal, stat })))?.children ?? null;
+  };
+  const listNamespace = async (path: string): Promise<readonly string[] | null> => {
+    const stat = await readStat(path, false);
+    return (stat?.numChildren ?? 0) > MAX_CHILDREN_OF_APP_NAMESPACE ? null : list(path, stat, false);
+  };
+  const top = await list('/', await readStat('/'));
   const names = (top ?? []).filter((name) => !SKIPPED_ROOTS.includes(name));
   const roots = [
     ...names.filter((name) => WELL_KNOWN_ROOTS.has(name)).map((name) => `/${name}`),
     ...(await findPathsInNamespaces(
       names.filter((name) => !WELL_KNOWN_ROOTS.has(name)),
       APPLICATION_NAMES,
-      (path) => listChildrenIfFew(client, path, signal),
+      listNamespace,
     )),
   ];
   // An application at the root, such as Solr, would include every znode. Its usual paths are among the well-known ones.
   for (const path of applicationPaths.toSorted())
     if (path !== '/' && !roots.some((root) => isInSubtree(path, root) || isInSubtree(root, path))) roots.push(path);
   let remaining = MAX_READS;
-  let widePath: string | undefined;
+  let sampledPath: string | undefined;
   for (let level: readonly string[] = roots; level.length > 0 && remaining >= 0;) {
     const batch = level.slice(0, remaining);
     remaining -= level.length;
-    const below = await client.scheduler.map(batch, signal, async (path) => {
-      const node = await readOrNull(
-        () => client.bulk.getData(path, { signal }),
-        () => owners.addDenied(path),
-      );
-      if (node === null) return [];
-      owners.add(path, node.stat, node.data);
-      if (node.stat.numChildren === 0) return [];
-      if (node.stat.numChildren > MAX_SAMPLED_CHILDREN) widePath ??= path;
-      return (await listChildren(client, path, signal))
-        .slice(0, MAX_SAMPLED_CHILDREN)
-        .map((name) => joinPath(path, name));
+    const below = await scheduler.map(batch, signal, async (path) => {
+      const stat = await readStat(path);
+      if (stat === null) return [];
+      const node = mayNameClient(stat) ? await owners.tryRead(path, bulk.getData(path, { signal, stat })) : null;
+      owners.add(path, node?.stat ?? stat, node?.data ?? null);
+      const children = (await list(path, stat)) ?? [];
+      if (children.length > MAX_SAMPLED_CHILDREN) sampledPath ??= path;
+      return children.slice(0, MAX_SAMPLED_CHILDREN).map((name) => joinPath(path, name));
     });
     level = below.flat();
   }
   const incomplete: IncompleteReasons = [
-    ...(top === null && roots.length === 0 && owners.denied.length > 0
+    ...(top === null && roots.length === 0 && owners.skipped.length > 0
       ? []
       : [{ kind: 'scope', paths: roots } as const]),
     ...reportLimit(remaining < 0, 'znodes', MAX_READS),
-    ...reportLimit(remaining >= 0 && widePath !== undefined, 'children', MAX_SAMPLED_CHILDREN, widePath),
-    ...owners.denied,
+    ...reportLimit(remaining >= 0 && sampledPath !== undefined, 'children', MAX_SAMPLED_CHILDREN, sampledPath),
+    ...owners.skipped,
   ];
   return { scannedPaths: roots, incomplete };
 }
@@ -177,28 +213,3 @@ const WELL_KNOWN_ROOTS: ReadonlySet<string> = new Set([
 
 const withoutNulls = (hint: ClientIdentityHint | undefined): Partial<ClientIdentityHint> =>
   Object.fromEntries(Object.entries(hint ?? {}).filter(([, value]) => value !== null));
-
-const listChildren = async (
-  client: EphemeralOwnerScanClient,
-  path: string,
-  signal: CancelSignal | undefined,
-): Promise<readonly string[]> => (await readOrNull(() => client.bulk.getChildren(path, { signal })))?.children ?? [];
-
-async function listChildrenIfFew(
-  client: EphemeralOwnerScanClient,
-  path: string,
-  signal: CancelSignal | undefined,
-): Promise<readonly string[]> {
-  const count = (await readOrNull(() => client.bulk.getData(path, { signal })))?.stat.numChildren ?? 0;
-  return count === 0 || count > MAX_CHILDREN_OF_APP_NAMESPACE ? [] : listChildren(client, path, signal);
-}
-
-async function readOrNull<T>(read: () => Promise<T>, onDenied?: () => void): Promise<T | null> {
-  try {
-    return await read();
-  } catch (error) {
-    if (!(error instanceof KeeperError)) throw error;
-    if (error.code === 'NoAuth') onDenied?.();
-    return null;
-  }
-}

@@ -3,15 +3,19 @@
  * has its own registry of those clients. The registry is discarded when the connection closes.
  */
 
+import { createReadAccount, type ReadAccount } from '#core/client/read-policy.ts';
+import type { CancelSignal } from '#core/base/signal.ts';
 import { createThrottle } from '#core/tasks/throttle.ts';
-import { TransferEnsembleConnection } from '#core/transfer/endpoint.ts';
+import { TransferEnsembleConnection, type JobSessionProvider } from '#core/transfer/endpoint.ts';
 import { createJobSessionProvider, type JobSessionDeps } from '#app/connections/service/job-sessions.ts';
 import type { TaskManager } from '#app/shared/service/shell/tasks.ts';
+import type { ActiveEnsembleConnection } from '#app/connections/service/open-connection.ts';
 import type { ConnectionsService } from '#app/connections/service/connections-service.ts';
 import type { CommandHandlersFor, ServiceEventEmitFn } from '#app/shared/service/context.ts';
 import type { MonitoringCommandSender } from '#app/shared/service/ports.ts';
 import { createServerQueryDeps } from '#app/ensemble/service/queries/server-queries.ts';
-import { EnsembleSessionCollector } from './client-registry.ts';
+import type { SessionsReport } from '../contract.ts';
+import { EnsembleSessionCollector, type SessionListOptions } from './client-registry.ts';
 import type { SessionHistory } from './session-history.ts';
 
 const PROGRESS_INTERVAL_MS = 250;
@@ -23,6 +27,38 @@ export interface SessionsDeps extends JobSessionDeps {
   readonly tasks: TaskManager;
   readonly emit: ServiceEventEmitFn;
 }
+
+interface ConnectionSessions {
+  readonly connection: ActiveEnsembleConnection;
+  readonly collector: EnsembleSessionCollector;
+  readonly account: ReadAccount;
+  latest?: { readonly report: SessionsReport; readonly bytes: number };
+}
+
+/** A poll that the budget cannot pay for gets the previous report, whose time the view shows. */
+async function listWithinBudget(
+  state: ConnectionSessions,
+  options: SessionListOptions,
+  signal: CancelSignal,
+): Promise<SessionsReport> {
+  const { connection, collector, account, latest } = state;
+  const isPoll = options.rescan === undefined;
+  if (isPoll && latest !== undefined && connection.client.readPolicy.getWaitMs(account, latest.bytes) > 0)
+    return { ...latest.report, isScanDue: false };
+  const bytesBefore = account.bytes;
+  const report = { connectionId: connection.id, ...(await collector.list(options, signal)) };
+  state.latest = { report, bytes: account.bytes - bytesBefore };
+  return report;
+}
+
+/** A scan that the view starts by itself is small, and runs in the connection's own session. */
+const toAutomaticSessions = (connection: ActiveEnsembleConnection): JobSessionProvider => ({
+  name: connection.profile.name,
+  requestBytesMax: connection.profile.juteMaxBuffer,
+  identities: [],
+  open: () => Promise.resolve(connection.client.forPurpose(createReadAccount('report'))),
+  close: () => Promise.resolve(),
+});
 
 /** Creates the handlers of the `sessions.*` calls. */
 export function createSessionHandlers(
@@ -37,28 +73,33 @@ export function createSessionHandlers(
     askAdmin,
     connections,
   } = deps;
-  const registries = new Map<string, EnsembleSessionCollector>();
-  connections.onClosed((connectionId) => void registries.delete(connectionId));
-  const getRegistry = (connectionId: string): EnsembleSessionCollector => {
+  const states = new Map<string, ConnectionSessions>();
+  connections.onClosed((connectionId) => void states.delete(connectionId));
+  const getState = (connectionId: string): ConnectionSessions => {
     const connection = connections.get(connectionId);
-    const registry =
-      registries.get(connectionId) ??
-      new EnsembleSessionCollector({
-        serverQueries: () => createServerQueryDeps(connection, askServer, clock, askAdmin),
-        client: () => connection.client,
-        memory: sessionHistory,
-      });
-    registries.set(connectionId, registry);
-    return registry;
+    const known = states.get(connectionId);
+    if (known !== undefined) return known;
+    const account = createReadAccount('report');
+    const collector = new EnsembleSessionCollector({
+      serverQueries: (payer) => createServerQueryDeps(connection, askServer, clock, askAdmin, payer),
+      client: () => connection.client,
+      account,
+      memory: sessionHistory,
+    });
+    const state = { connection, collector, account };
+    states.set(connectionId, state);
+    return state;
   };
+  const getRegistry = (connectionId: string): EnsembleSessionCollector => getState(connectionId).collector;
   return {
-    'sessions.list': async ({ connectionId, ...options }, { signal }) => ({
-      connectionId,
-      ...(await getRegistry(connectionId).list(options, signal)),
-    }),
+    'sessions.list': ({ connectionId, ...options }, { signal }) =>
+      listWithinBudget(getState(connectionId), options, signal),
     'sessions.scan': ({ connectionId, isConfirmed }, call) =>
       deps.tasks.run({ title: null, connectionId, signal: call.signal }, async ({ signal }) => {
-        const sessions = await createJobSessionProvider(deps, connections.get(connectionId));
+        const connection = connections.get(connectionId);
+        const sessions = isConfirmed
+          ? await createJobSessionProvider(deps, connection)
+          : toAutomaticSessions(connection);
         const endpoint = new TransferEnsembleConnection(sessions, clock, signal);
         const progress = { connectionId, nodes: 0 };
         const throttle = createThrottle(clock, PROGRESS_INTERVAL_MS, () =>

@@ -7,6 +7,7 @@ import type { SharedBackendServices } from '#app/backend/service/service-graph.t
 import type { Task, TaskGroup } from '#app/shared/service/shell/tasks.ts';
 import { KeyedError } from '#core/base/keyed-message.ts';
 import type { CancelSignal } from '#core/base/signal.ts';
+import { createReadAccount, type ReadAccount } from '#core/client/read-policy.ts';
 import { UsageError, ZooError } from '#core/model/errors.ts';
 import { throwIfCancelled } from '#core/tasks/cancel.ts';
 import { BACKUP_SERVICE_KEY } from '../../backup/service/backup-service-key.ts';
@@ -25,6 +26,8 @@ import type { TrafficPlatform } from './ports.ts';
 
 interface CounterState {
   readonly source: CounterSource;
+  readonly account: ReadAccount;
+  samples: number;
   requestedAtMs: number;
   /** Two windows can sample one connection, and their samples must not overlap. */
   queue: Promise<unknown>;
@@ -55,11 +58,20 @@ export class TrafficService {
     let state = this.#counters.get(connectionId);
     // After a long pause, the next difference would be an average of the whole pause.
     if (state === undefined || nowMs - state.requestedAtMs > LIVE_WINDOW_MS) {
-      state = { source: this.#createCounterSource(connection), requestedAtMs: nowMs, queue: Promise.resolve() };
+      const account = createReadAccount('report');
+      state = {
+        source: this.#createCounterSource(connection, account),
+        account,
+        samples: 0,
+        requestedAtMs: nowMs,
+        queue: Promise.resolve(),
+      };
       this.#counters.set(connectionId, state);
     }
     const { source } = state;
-    const sampled = state.queue.then(() => source.sample(signal));
+    // Rates need two samples. `cons` grows with the number of clients, so further ones wait for the budget.
+    const isDue = state.samples++ < 2 || connection.client.readPolicy.getWaitMs(state.account) === 0;
+    const sampled = state.queue.then(() => (isDue ? source.sample(signal) : undefined));
     state.requestedAtMs = nowMs;
     state.queue = sampled.catch(() => undefined);
     await sampled;
@@ -140,7 +152,7 @@ export class TrafficService {
         platform: this.#platform,
         route: connection.routeSettings,
         isSshHostServer,
-        counters: this.#createCounterSource(connection),
+        counters: this.#createCounterSource(connection, createReadAccount('job')),
         onReport: (report: TrafficReport) => this.#app.emit('traffic.progress', { runId, report }),
       };
       return runLiveCapture(deps, request, task.signal).catch(rethrowCaptureError);
@@ -157,10 +169,10 @@ export class TrafficService {
     return this.#hostPlatform;
   }
 
-  #createCounterSource(connection: ActiveEnsembleConnection): CounterSource {
+  #createCounterSource(connection: ActiveEnsembleConnection, account: ReadAccount): CounterSource {
     const { askServer, askAdmin, ports } = this.#app;
     return new CounterSource({
-      queries: () => createServerQueryDeps(connection, askServer, ports.clock, askAdmin),
+      queries: () => createServerQueryDeps(connection, askServer, ports.clock, askAdmin, account),
       windowMs: LIVE_WINDOW_MS,
     });
   }

@@ -26,6 +26,9 @@ const POINTER_HOLD_MS = 5_000;
 
 type Column = TableColumn<TrafficRow>;
 
+/** Samples are further apart if they exceed the budget for automatic reads. An older report shows its time. */
+const MAX_LIVE_AGE_MS = 10_000;
+
 const { connectionId, report, isLive } = defineProps<{
   connectionId: string;
   report: TrafficReport;
@@ -55,9 +58,10 @@ watch(selected, () => void nextTick(() => detail.value?.scrollIntoView({ block: 
 const period = computed(() => {
   if (report.startMs === null) return '';
   const span = format.span(report.durationMs);
-  return isLive
+  const endMs = report.startMs + report.durationMs;
+  return isLive && Date.now() - endMs < MAX_LIVE_AGE_MS
     ? t('traffic.average', { span })
-    : t('traffic.averageUntil', { span, time: format.dateTime(report.startMs + report.durationMs) });
+    : t('traffic.averageUntil', { span, time: format.dateTime(endMs) });
 });
 const summary = computed(() => {
   const { requestsPerSecond, latency } = report.totals;

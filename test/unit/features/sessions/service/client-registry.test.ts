@@ -232,8 +232,8 @@ async function setUpOwners(nodes: number, allowed: readonly string[] = []) {
   };
 }
 
-test('a tree of 22,000 znodes is due for a scan, whose owners stay listed until a refresh repeats it', async () => {
-  const { list, scan } = await setUpOwners(22_000);
+test('a tree of 5,000 znodes is due for a scan, whose owners stay listed until a refresh repeats it', async () => {
+  const { list, scan } = await setUpOwners(5_000);
   expect(await list()).toMatchObject({
     isScanDue: true,
     manyEphemerals: null,
@@ -246,9 +246,38 @@ test('a tree of 22,000 znodes is due for a scan, whose owners stay listed until 
   expect(await list(true)).toMatchObject({ isScanDue: true, sessions });
 });
 
-test('dump is used on a tree of 22,000 znodes, even if mntr cannot count the ephemeral ones', async () => {
-  const { list } = await setUpOwners(22_000, ['dump']);
-  expect(await list()).toMatchObject({ nodesBy: 'servers', incomplete: [] });
+test('if mntr cannot count the ephemeral znodes among 22,000, the view neither sends dump nor scans unasked', async () => {
+  const { h, list, scan } = await setUpOwners(22_000, ['dump']);
+  expect(await list()).toMatchObject({ nodesBy: 'reading', isScanDue: false });
+  expect(h.sentCommands).not.toContain('zk2:2181 dump');
+  await scan(true);
+  expect(h.sentCommands).toContain('zk2:2181 dump');
+});
+
+test('a parent of 450,000 locks is named and listed only on request, and only small ephemeral values are read', async () => {
+  const { h, list, scan } = await setUpOwners(12);
+  h.ensemble.put('/locks/leak', 'persistent');
+  h.ensemble.add('/locks/large', new Uint8Array(500_000), OPEN_ACL, 9n);
+  Object.assign(h.ensemble.node('/locks/leak').stat, { numChildren: 450_000 });
+  const reads: string[] = [];
+  h.ensemble.before = (operation, path) => {
+    if (operation !== 'exists' && path?.startsWith('/locks/')) reads.push(`${operation} ${path}`);
+  };
+  const reason = { kind: 'limit', unit: 'children', max: 20_000, path: '/locks/leak' };
+  expect((await list()).incomplete).toContainEqual(reason);
+  await scan(false);
+  expect([(await list()).incomplete, reads]).toEqual([[reason], []]);
+  await scan(true);
+  expect(reads).toEqual(['getChildren2 /locks/leak']);
+});
+
+test('polls do not repeat connection lists that exceed the budget, but Refresh does', async () => {
+  const { h, connectionId, list } = await setUpOwners(12, ['cons', 'dump']);
+  h.commandReplies.set('zk1:2181 cons', readRecordedReply('apache-3.9.5', 'member-1', 'cons').repeat(10_000));
+  const { atMs } = await h.call('sessions.list', { connectionId });
+  await h.clock.advance(120_000);
+  expect((await h.call('sessions.list', { connectionId })).atMs).toBe(atMs);
+  expect((await list(true)).atMs).toBeGreaterThan(atMs);
 });
 
 test('a really large tree is scanned only on request, and its size is given as the reason', async () => {

@@ -19,7 +19,7 @@ test('a frozen server causes only one timeout per poll, and its clients count as
       config: () => Promise.resolve(''),
       refused: new Map(),
     },
-    false,
+    'requested',
   );
   expect(result).toMatchObject({ atMs: 3_000, gap: 'noList', servers: [{ listSource: null }] });
 });

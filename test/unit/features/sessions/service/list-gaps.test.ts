@@ -59,7 +59,7 @@ async function findSecondSession(replies: Replies, config?: string): Promise<unk
 
 test('a client on the other port is noted even if no session owns an ephemeral znode', async () => {
   const context = createQueryContext({ srvr: srvr(3), cons: CONS, conf: TWO_PORTS });
-  expect(await queryEnsembleClients(context, false)).toMatchObject({ dump: null, gap: 'otherPort' });
+  expect(await queryEnsembleClients(context, 'requested')).toMatchObject({ dump: null, gap: 'otherPort' });
 });
 
 describe('a session that cons does not list', () => {
@@ -123,7 +123,7 @@ describe('ClickHouse Keeper', () => {
           'Sessions dump (2):\n0x0000000000000001\n0x0000000000000002\n' +
           'Sessions with Ephemerals (1):\n0x0000000000000001\n\t/clickhouse/is_active\n',
       }),
-      false,
+      'requested',
     );
     expect(result.servers[0]?.clients).toMatchObject([
       { address: '10.0.0.1:4000', session: 1n, lastOperation: 'List', received: 7, timeoutMs: 30_000 },
