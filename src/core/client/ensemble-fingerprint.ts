@@ -24,7 +24,7 @@ export interface EnsembleFingerprint {
 export type EnsembleMatch = 'same' | 'plausible' | 'doubtful' | 'other';
 
 const MAX_SAMPLED_ZNODES = 4;
-/** A wider root is not listed, because the reply could be large. */
+/** Four names are not worth a longer list. Writes wait for the fingerprint, so its reads are never automatic ones. */
 const MAX_LISTED_CHILDREN = 1_000;
 
 /** Both a create and a delete increase cversion. The result is offset by the system znodes. */
@@ -84,7 +84,7 @@ export async function readEnsembleFingerprint(
   let znodes = known?.pzxid === pzxid ? known.znodes : undefined;
   if (znodes === undefined) {
     const isListed = root && client.chroot === '' && root.numChildren <= MAX_LISTED_CHILDREN;
-    const listing = isListed ? await client.getChildren('/').catch(ignoreServerError) : undefined;
+    const listing = isListed ? await client.getChildren('/', { stat: root }).catch(ignoreServerError) : undefined;
     const paths = (listing?.children ?? []).filter((name) => name !== 'zookeeper').map((name) => `/${name}`);
     znodes = [...toRecordedZnode('/', root), ...(await sampleZnodes(client, paths))];
   }

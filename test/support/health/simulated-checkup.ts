@@ -100,7 +100,7 @@ export async function simulateHealthCheck(servers: SimulatedHealthEnsemble, scen
   const target = {
     ...base,
     serverQueries: queryContext,
-    client: Object.assign(client, { bulk: client }),
+    client: Object.assign(client, { bulk: client, forPurpose: () => client }),
     ...(scenario.backup && { backup: scenario.backup }),
   };
   const cancel = createCancelSource();

@@ -22,7 +22,8 @@ export interface ComparableArchive {
   readonly findTransactions?: (zxids: readonly bigint[]) => Promise<RecoveryPoint[]>;
 }
 
-const MAX_LISTED_CHILDREN = 1_000;
+/** The comparison reads the stat of each top-level znode. */
+const MAX_COMPARED_ZNODES = 1_000;
 /** The allowed difference between the clocks of two leaders. */
 const CLOCK_TOLERANCE_MS = 600_000;
 /** Stands for a deleted znode, whose name the archive does not have. */
@@ -35,8 +36,8 @@ async function readTopZnodes(client: ZooKeeper, signal: CancelSignal) {
     if (!(error instanceof KeeperError)) throw error;
   };
   const listing =
-    root && root.numChildren <= MAX_LISTED_CHILDREN
-      ? await client.getChildren('/', { signal }).catch(ignoreServerError)
+    root && root.numChildren <= MAX_COMPARED_ZNODES
+      ? await client.bulk.getChildren('/', { signal, stat: root }).catch(ignoreServerError)
       : undefined;
   const paths = listing?.children.map((name) => `/${name}`) ?? [];
   const stats = [

@@ -49,7 +49,7 @@ async function removeLock({ client }: ActiveEnsembleConnection, clock: Clock, pa
     REPLY_TIMEOUT_MS,
     undefined,
     async (signal) => {
-      for (const name of (await client.getChildren(path, { signal })).children)
+      for (const name of (await client.bulk.getChildren(path, { signal })).children)
         await client.delete(joinPath(path, name), -1, { signal });
       await client.delete(path, -1, { signal });
     },

@@ -29,6 +29,8 @@ const CHECK_INTERVAL_MS = {
 };
 /** A path rule is checked every 20 seconds, or less often if that would read more than 1,000 znodes per minute. */
 const PATH_RULE_PACING = { leastMs: 20 * MS_PER_SECOND, perNodeMs: MS_PER_MINUTE / 1_000 };
+/** A line of `cons` has about 250 bytes, and the search lists each client twice. It thus reads 1 MB per minute. */
+const BUSIEST_MS_PER_CLIENT = 30;
 const CLIENT_RATE_WINDOW_MS = 2 * MS_PER_SECOND;
 
 /** Runs the background checks, and holds their latest results for the next sample. */
@@ -71,8 +73,14 @@ export class BackgroundHealthChecks {
     const busy = status.servers.filter(
       ({ server }) => on && getMetricValueFromSample(sample, server, 'requests') > limit,
     );
+    const clients = busy.reduce((sum, { connections }) => sum + (connections ?? 0), 0);
     if (busy.length === 0) this.busiest = null;
-    else this.#runIfDue('busiest', (signal) => this.#findBusiest({ ...status, servers: busy }, signal));
+    else
+      this.#runIfDue(
+        'busiest',
+        (signal) => this.#findBusiest({ ...status, servers: busy }, signal),
+        clients * BUSIEST_MS_PER_CLIENT,
+      );
   }
 
   /** Cancels the running checks and closes the probe's sessions. The next `startDueChecks` starts from scratch. */
@@ -84,7 +92,11 @@ export class BackgroundHealthChecks {
     await this.#probe.closeAllExcept([]);
   }
 
-  #runIfDue(name: keyof typeof CHECK_INTERVAL_MS, work: (signal: CancelSignal) => Promise<void>): void {
+  #runIfDue(
+    name: keyof typeof CHECK_INTERVAL_MS,
+    work: (signal: CancelSignal) => Promise<void>,
+    minIntervalMs = 0,
+  ): void {
     const nowMs = this.#target().serverQueries.clock.monotonicMs();
     const { signal } = this.#cancel;
     if (nowMs < (this.#dueMs.get(name) ?? -Infinity)) return;
@@ -94,7 +106,7 @@ export class BackgroundHealthChecks {
         if (!(error instanceof CancelledError))
           this.#logger.log('error', `background health check failed: ${name}`, { error });
       })
-      .then(() => signal.aborted || this.#dueMs.set(name, nowMs + CHECK_INTERVAL_MS[name]));
+      .then(() => signal.aborted || this.#dueMs.set(name, nowMs + Math.max(minIntervalMs, CHECK_INTERVAL_MS[name])));
   }
 
   async #runProbe({ probe }: AlertRulesConfig, status: ClusterStatus, signal: CancelSignal): Promise<void> {

@@ -112,7 +112,7 @@ export class BackupArchiveReader {
       comparison.atMs = atMs;
       const timeout = { kind: 'timeout', ms: READ_TIMEOUT_SECONDS * MS_PER_SECOND } as const;
       const compare = (limit: CancelSignal) =>
-        compareArchiveWithEnsemble(documents, client, limit).catch(toIncompleteReason);
+        compareArchiveWithEnsemble(documents, client.forPurpose('watch'), limit).catch(toIncompleteReason);
       const result = await withTimeout(clock, timeout.ms, signal, compare, timeout);
       if (typeof result === 'string') comparison.identity = result;
       else comparison.failure = result;

@@ -12,7 +12,7 @@ export const GROWTH_RECORD_INTERVAL_MS = 30 * MS_PER_MINUTE;
 /**
  * Measures the zxid counter, and the znodes of the previous record that still exist.
  *
- * @throws ZooError if the connection is lost.
+ * @throws ZooError if the connection is lost, or the budget for automatic reads is spent.
  */
 export async function repeatGrowthMeasurements(
   client: ZooKeeper,
@@ -23,7 +23,7 @@ export async function repeatGrowthMeasurements(
   const measurements = zxid === null ? [] : [zxid];
   for (const { kind, path } of previous?.measurements ?? []) {
     if (kind === 'zxid') continue;
-    const stat = await getStatIfReadable(client, path);
+    const stat = await getStatIfReadable(client.forPurpose('status'), path);
     if (stat != null) measurements.push(measureZnode(kind, path, stat));
   }
   return { atMs: status.atMs, measurements };

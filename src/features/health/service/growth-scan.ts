@@ -15,6 +15,7 @@ import {
   type LimitUnit,
 } from '#core/model/completeness.ts';
 import { isKeeperError } from '#core/model/errors.ts';
+import { estimateListBytes } from '#core/model/read-cost.ts';
 import { joinPath } from '#core/model/znode-path.ts';
 import { cancellableSleep } from '#core/tasks/cancel.ts';
 import { RawChildNameList } from '#core/transfer/walk/name-list.ts';
@@ -34,10 +35,9 @@ const MAX_FORECAST_ZNODES = 2_000;
 const MAX_LISTED_NAMES = 50_000;
 /**
  * A server sends a child list whole, and reports its largest response until it restarts. So a list is read only if it
- * is short, and if it would fit in jute.maxbuffer even with entries of `LONG_ENTRY_BYTES`.
+ * is short, and if it would fit in jute.maxbuffer even with long names.
  */
 const MAX_LISTED_CHILDREN = 4_000;
-const LONG_ENTRY_BYTES = 256;
 const MAX_WALK_MS = 5_000;
 /** The walk decides after each step which znodes are worth reading next. Steps grow with the scheduler's window. */
 const MIN_ZNODES_PER_STEP = 128;
@@ -160,7 +160,7 @@ class GrowthScan {
     const unlisted = { ...read, path, bytesPerChild: null, sampledNames: [] };
     const { numChildren } = read.stat;
     if (numChildren === 0) return unlisted;
-    const maxChildren = Math.min(MAX_LISTED_CHILDREN, Math.floor(juteMaxBuffer / LONG_ENTRY_BYTES));
+    const maxChildren = Math.min(MAX_LISTED_CHILDREN, Math.floor(juteMaxBuffer / estimateListBytes(1)));
     if (numChildren > maxChildren || this.#listedNames + numChildren > MAX_LISTED_NAMES) {
       if (numChildren > maxChildren) this.#reachLimit('children', maxChildren, path);
       else this.#reachLimit('znodes', MAX_FORECAST_ZNODES);
@@ -170,7 +170,7 @@ class GrowthScan {
     try {
       const { names: bytes, count } = await client.bulk.getChildrenRaw(path, {
         signal: this.#signal,
-        replyBytes: numChildren * ASSUMED_BYTES_PER_CHILD,
+        stat: read.stat,
       });
       if (count === 0) return unlisted;
       const names = new RawChildNameList(bytes, count);

@@ -5,6 +5,8 @@ import { healthErrors } from '../core/messages/errors.ts';
 import type { Event } from '#core/base/emitter.ts';
 import type { ClientOptions, ZooKeeper } from '#core/client/api.ts';
 import { formatConnectString } from '#core/client/connect-string.ts';
+import { createReadAccount } from '#core/client/read-policy.ts';
+import type { ReadPurpose } from '#core/model/read-cost.ts';
 import type { healthCommands } from '../contract.ts';
 import { getTransferJobKind, type TransferJob } from '#app/jobs/contract/jobs.ts';
 import { UsageError } from '#core/model/errors.ts';
@@ -91,7 +93,7 @@ export class HealthService {
       forgetRefusedCommands(connection.refusedCommands);
       return runHealthCheck(
         {
-          target: this.#createTarget(connection),
+          target: this.#createTarget(connection, 'job'),
           rules: monitor.rules,
           history: stored,
           round: () => cluster.status(connectionId),
@@ -191,7 +193,7 @@ export class HealthService {
       ?.stored.addEvent({ kind: 'job', atMs: this.#deps.ports.clock.wallMs(), job: getTransferJobKind(work) });
   }
 
-  #createTarget(connection: ActiveEnsembleConnection): HealthMonitorTarget {
+  #createTarget(connection: ActiveEnsembleConnection, purpose: ReadPurpose = 'status'): HealthMonitorTarget {
     const { ports, askServer, askAdmin, openClient, monitoring, getArchivePath } = this.#deps;
     const readDocuments = monitoring?.readBackup;
     const { client, profile } = connection;
@@ -200,7 +202,7 @@ export class HealthService {
       client,
       readOnly: connection.needsWritePermit,
       packetBytesMax: profile.juteMaxBuffer,
-      serverQueries: createServerQueryDeps(connection, askServer, ports.clock, askAdmin),
+      serverQueries: createServerQueryDeps(connection, askServer, ports.clock, askAdmin, createReadAccount(purpose)),
       backup: readDocuments && { findArchive: () => getArchivePath(profile.id), readDocuments },
       openSession(server) {
         const connectString = formatConnectString({ servers: [server], chroot: client.chroot });

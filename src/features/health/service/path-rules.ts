@@ -9,6 +9,9 @@ import { onCancel, type CancelSignal } from '#core/base/signal.ts';
 import { createEmptyScanCounts } from '#app/sources/contract/scan.ts';
 import { listFilterConditions, type NodeFilter } from '#core/filter/filter.ts';
 import { CancelledError, isKeeperError, UsageError, ZooError } from '#core/model/errors.ts';
+import { clientMessages } from '#core/messages/client.ts';
+import { formatCount } from '#core/base/units.ts';
+import { isWideParent } from '#core/model/read-cost.ts';
 import { getZnodeName } from '#core/model/znode-path.ts';
 import type { PathRuleResult } from '../core/rules/violations.ts';
 import type { PathAlertRule } from '../core/rules/rules.ts';
@@ -46,7 +49,7 @@ export async function checkPathAlertRule(
   if (!isClientConnected(target.client)) return null;
   const result = { found: 0, paths: [] as string[], unchecked: null as MessageText | null, nodes: 1 };
   try {
-    const { stat } = await target.client.exists(rule.path, { signal });
+    const { stat } = await target.client.forPurpose('watch').exists(rule.path, { signal });
     // Report a missing znode as a problem. Otherwise a rule with a mistyped path would always pass.
     if (stat === null) return { ...result, missing: true };
     // If the rule counts all direct children, `numChildren` gives the result without a scan. The root and the write
@@ -78,7 +81,7 @@ async function scanForRule(
     name,
     requestBytesMax: packetBytesMax,
     identities: [],
-    open: () => Promise.resolve(client),
+    open: () => Promise.resolve(client.forPurpose('watch')),
     close: () => Promise.resolve(),
     singleReads: true,
   };
@@ -99,7 +102,9 @@ async function scanForRule(
     patienceMs: RECONNECT_TIMEOUT_MS,
   });
   try {
-    const scanSource = restrictToRule(await openLiveScanSource(endpoint), rule);
+    const scanSource = restrictToRule(await openLiveScanSource(endpoint), rule, (path, count) => {
+      result.unchecked ??= clientMessages.wideParentSkipped({ path, count: formatCount(count) });
+    });
     const filterContext = {
       nowMs: serverQueries.clock.wallMs(),
       zoneMinutes: 0,
@@ -124,9 +129,13 @@ async function scanForRule(
 
 /**
  * Restricts a scan to the znodes that the alert rule covers: only direct children, unless the rule is `deep`. The test
- * znodes of the write probe are always skipped.
+ * znodes of the write probe are always skipped, and so are the children of a wide parent.
  */
-function restrictToRule(scanSource: ScanSource, { path, deep }: PathAlertRule): ScanSource {
+function restrictToRule(
+  scanSource: ScanSource,
+  { path, deep }: PathAlertRule,
+  onWideParent: (path: string, childCount: number) => void,
+): ScanSource {
   const counts = (node: string): boolean =>
     (deep || !node.includes('/', path.length + 1)) && !getZnodeName(node).startsWith(PROBE_NODE_PREFIX);
   return {
@@ -134,7 +143,12 @@ function restrictToRule(scanSource: ScanSource, { path, deep }: PathAlertRule): 
     entries: (root, needs) =>
       scanSource.entries(root, {
         ...needs,
-        descends: (relative) => deep || toAbsolutePath(root, relative) === path,
+        descends(relative, stat) {
+          const node = toAbsolutePath(root, relative);
+          if ((!deep && node !== path) || needs.descends?.(relative, stat) === false) return false;
+          if (isWideParent(stat.numChildren)) onWideParent(node, stat.numChildren);
+          return !isWideParent(stat.numChildren);
+        },
         within: (relative) => counts(toAbsolutePath(root, relative)) && needs.within?.(relative) !== false,
       }),
   };

@@ -10,6 +10,7 @@ import type { HealthCheckReport } from '../contract.ts';
 import { OPEN_ACL, type Acl } from '#core/model/acl.ts';
 import { reportDenied, reportLimit, toIncompleteReason, type IncompleteReasons } from '#core/model/completeness.ts';
 import { isKeeperError } from '#core/model/errors.ts';
+import { isWideParent } from '#core/model/read-cost.ts';
 import { splitAddress } from '#core/model/server-address.ts';
 import { evaluateHealthChecks } from '../core/checkup/health-check.ts';
 import { FORECAST_CHECK_NAMES } from '../core/checkup/forecast-checks.ts';
@@ -36,8 +37,6 @@ import { queryServingServers, type ServerDetailsReader } from './server-details.
 import { isClientConnected, type HealthMonitorTarget } from './monitor-target.ts';
 
 export const MAX_CHECKED_ACLS = 100;
-/** The health check lists the children of the root znode only if there are at most this many. */
-const MAX_ROOT_CHILDREN = 10_000;
 const POLL_GAP_MS = 1_000;
 const READ_TIMEOUT_MS = 15_000;
 
@@ -261,8 +260,8 @@ async function readQuotas(client: ZooKeeper, signal: CancelSignal) {
 
 async function readTopAcls(client: ZooKeeper, isKeeper: boolean, signal: CancelSignal) {
   const root = await client.getACL('/', { signal });
-  const isListed = root.stat.numChildren <= MAX_ROOT_CHILDREN;
-  const names = (isListed ? (await client.getChildren('/', { signal })).children : [])
+  const isListed = !isWideParent(root.stat.numChildren);
+  const names = (isListed ? (await client.bulk.getChildren('/', { signal, stat: root.stat })).children : [])
     .filter((name) => name !== (isKeeper ? 'keeper' : 'zookeeper') && !name.startsWith(PROBE_NODE_PREFIX))
     .sort();
   const paths = names.slice(0, MAX_CHECKED_ACLS).map((name) => `/${name}`);

@@ -23,6 +23,7 @@ import {
   encodeQuotaStats,
   getQuotaStatsPath,
 } from '#core/model/quota-nodes.ts';
+import { isWideParent } from '#core/model/read-cost.ts';
 import { joinPath, listPathsFromRoot } from '#core/model/znode-path.ts';
 import type { ConnectionsService } from '#app/connections/service/connections-service.ts';
 import type { ActiveEnsembleConnection } from '#app/connections/service/open-connection.ts';
@@ -33,8 +34,6 @@ import { toWriteSession } from '#app/writes/service/session.ts';
 
 /** The maximum number of znodes below /zookeeper/quota that one call lists. */
 export const MAX_LISTED_QUOTA_NODES = 500;
-/** The expected size of a quota's value, or of a child list below /zookeeper/quota. */
-const REPLY_BYTES = 256;
 
 export function createQuotaHandlers(
   connections: ConnectionsService,
@@ -62,7 +61,7 @@ function ignoreNoNode(error: unknown): null {
 async function readQuota(client: ZooKeeper, path: string, signal: CancelSignal): Promise<Quota | null> {
   const [node, stats] = await Promise.all(
     [getQuotaLimitsPath(path), getQuotaStatsPath(path)].map((each) =>
-      client.bulk.getData(each, { signal, replyBytes: REPLY_BYTES }).catch(ignoreNoNode),
+      client.bulk.getData(each, { signal }).catch(ignoreNoNode),
     ),
   );
   if (node == null) return null;
@@ -94,9 +93,16 @@ export async function listQuotas(
   const limited = listPathsFromRoot(path).slice(1, -1);
   let level = [path === '/' ? QUOTA_ROOT : QUOTA_ROOT + path];
   let remaining = MAX_LISTED_QUOTA_NODES;
+  let hasWideFolder = false;
   while (level.length > 0 && remaining >= 0) {
     const lists = await client.scheduler.map(level.slice(0, remaining), signal, async (folder) => {
-      const listed = await client.bulk.getChildren(folder, { signal, replyBytes: REPLY_BYTES }).catch(ignoreNoNode);
+      const { stat } = await client.bulk.exists(folder, { signal });
+      if (stat === null || stat.numChildren === 0) return [];
+      if (isWideParent(stat.numChildren)) {
+        hasWideFolder = true;
+        return [];
+      }
+      const listed = await client.bulk.getChildren(folder, { signal, stat }).catch(ignoreNoNode);
       return listed?.children.map((name) => joinPath(folder, name)) ?? [];
     });
     remaining -= level.length;
@@ -104,7 +110,7 @@ export async function listQuotas(
     level = lists.flat().filter((node) => !/\/zookeeper_(?:limits|stats)$/.test(node));
   }
   const quotas = await client.scheduler.map(limited.sort(), signal, (each) => readQuota(client, each, signal));
-  return { quotas: quotas.filter((quota) => quota !== null), more: remaining < 0 };
+  return { quotas: quotas.filter((quota) => quota !== null), more: remaining < 0 || hasWideFolder };
 }
 
 async function writeQuota(
@@ -116,7 +122,7 @@ async function writeQuota(
   if (!mayHaveQuota(path)) throw new UsageError('SystemPath', quotaErrorMessages.systemPath({ path }));
   const { client } = connection;
   const node = getQuotaLimitsPath(path);
-  const existing = await client.getData(node, { signal }).catch(ignoreNoNode);
+  const existing = await client.forPurpose('interactive').getData(node, { signal }).catch(ignoreNoNode);
   if ((existing?.stat.mzxid ?? null) !== shown) throw new KeeperError(ErrorCode.BadVersion, node);
   const fields = new Map(
     Object.entries(limits).flatMap(([key, limit]) => (limit === null ? [] : [[key, limit] as const])),

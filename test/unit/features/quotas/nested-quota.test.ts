@@ -12,3 +12,12 @@ test('a quota is refused if the search for nested quotas reaches its limit befor
   const failure = await h.fail('quotas.write', { connectionId, path: '/tenants', limits, shown: null });
   expect(failure.message).toContain('to rule out a nested quota');
 });
+
+test('a wide parent among the quotas is not listed, and makes the list incomplete', async () => {
+  const h = createServiceHarness();
+  const connectionId = await h.open();
+  h.ensemble.put('/zookeeper/quota');
+  Object.assign(h.ensemble.node('/zookeeper/quota').stat, { numChildren: 450_000 });
+  expect(await h.call('quotas.list', { connectionId, path: '/' })).toEqual({ quotas: [], more: true });
+  expect(h.client.count('getChildren2')).toBe(0);
+});

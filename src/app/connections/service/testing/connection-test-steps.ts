@@ -10,6 +10,7 @@ import type { ZooKeeper } from '#core/client/api.ts';
 import { formatServer } from '#core/client/connect-string.ts';
 import type { ServerAddress } from '#core/client/transport.ts';
 import { CancelledError, KeeperError, ZooError } from '#core/model/errors.ts';
+import { LARGE_REPLY_BYTES } from '#core/model/read-cost.ts';
 import type { FailureCode } from '#core/model/failure-codes.ts';
 import { findSaslAclEvidence } from '#core/model/sasl-acl.ts';
 import { formatHexId } from '#core/model/zxid.ts';
@@ -129,6 +130,13 @@ export async function checkCredentialsAccepted(
   return { outcome: 'ok', said: { key: isDigest ? 'digest' : 'accepted', values: { names } } };
 }
 
+/** Before ZooKeeper 3.8.4, only a read proves the permission. A large value must not stay in the server's cache. */
+async function readRoot(client: ZooKeeper, signal: CancelSignal): ReturnType<ZooKeeper['getData']> {
+  const stat = (await client.exists('/', { signal })).stat ?? undefined;
+  const isLarge = (stat?.dataLength ?? 0) >= LARGE_REPLY_BYTES;
+  return client.forPurpose(isLarge ? 'job' : 'interactive').getData('/', { signal, stat });
+}
+
 /**
  * Checks that the root znode can be read. Missing permission is only a warning, because other paths may still be
  * readable.
@@ -144,7 +152,7 @@ export async function checkRootReadable(
       clock,
       timeoutMs,
       signal,
-      (timeoutSignal) => client.getData('/', { signal: timeoutSignal }),
+      (timeoutSignal) => readRoot(client, timeoutSignal),
       TIMED_OUT,
     );
     if (found === TIMED_OUT) return failed('OperationTimeout', connectionTestMessages.rootTimedOut({ ms: timeoutMs }));

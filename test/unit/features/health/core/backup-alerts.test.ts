@@ -214,7 +214,7 @@ test('a comparison with the ensemble that takes too long is reported as a timeou
   const clock = createFakeClock();
   const { signal } = new AbortController();
   const hang = () => new Promise(() => undefined);
-  const client = { state: 'connected', chroot: '', exists: hang, getChildren: hang } as unknown as ZooKeeper;
+  const client = { state: 'connected', chroot: '', forPurpose: () => ({ exists: hang }) } as unknown as ZooKeeper;
   const reader = new BackupArchiveReader();
   const reading = await reader.read(createCronBackup('serving', 1), clock, signal);
   const identified = reader.identify(reading, client, clock, signal);

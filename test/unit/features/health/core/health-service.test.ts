@@ -197,3 +197,23 @@ test('a job that waits for its session or is paused starts once, and starts agai
   const states = ['running', 'waiting', 'running', 'paused', 'running', 'cancelled', 'running', 'done'] as const;
   expect(states.flatMap((state, at) => (isStart({ jobId: 'export', state }) ? [at] : []))).toEqual([0, 6]);
 });
+
+test.each([
+  ['in /locks/leak at most 100', /450,000/],
+  ['in /locks never children > 100', /children > 100/],
+  ['below /locks never size > 1 kB', /leak has 450,000 children/],
+])('the rule "%s" reports a wide parent without listing it', async (rules, text) => {
+  const { h, connectionId } = await openMonitoredConnection();
+  h.ensemble.put('/locks/leak');
+  Object.assign(h.ensemble.node('/locks/leak').stat, { numChildren: 450_000 });
+  const listed: unknown[] = [];
+  h.ensemble.before = (operation, path) => void (operation === 'getChildren2' && listed.push(path));
+  await h.call('health.saveRules', { connectionId, rules });
+  let isDone = false;
+  const report = h.call('health.check', { connectionId }).finally(() => (isDone = true));
+  while (!isDone) await h.clock.advance(100);
+  const findings = (await report).points.flatMap((point) => (point.point === 'path' ? point.findings : []));
+  expect(JSON.stringify(findings.map((each) => formatHealthFinding(each)))).toMatch(text);
+  expect(findings.map(({ code }) => code === 'unchecked')).toEqual([rules.startsWith('below')]);
+  expect(listed).not.toContain('/locks/leak');
+});
