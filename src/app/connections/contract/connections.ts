@@ -359,7 +359,7 @@ export const connectionCommands = {
     ConnectionState,
   ),
   /** Ends the pause that `largeReadLoss` reports. */
-  'connections.resumeLargeReads': defineCommand('read', ConnectionRefSchema, ConnectionState),
+  'connections.resumeLargeReads': defineCommand('read', ConnectionRefSchema, v.null()),
   /** Reports what would be lost if the session were closed. */
   'connections.closeImpact': defineCommand('read', ConnectionRefSchema, SessionCloseImpact),
   'connections.list': defineCommand('read', v.object({}), v.array(ConnectionState)),

@@ -20,7 +20,7 @@ export function createConnectionHandlers(
       const connection = connections.get(connectionId);
       connection.scheduler.readPolicy.setLoss(null);
       connection.subscriptions.onSessionChanged();
-      return connection.state();
+      return null;
     },
     'connections.allowWrites': ({ connectionId, allowed }) => {
       const connection = connections.get(connectionId);

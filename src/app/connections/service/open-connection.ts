@@ -118,7 +118,7 @@ export class ActiveEnsembleConnection {
     this.feed = new ConnectionEventFeed(id, clock, () => this.#feedSender.scheduleSend());
     this.#sessionFeed = new SessionStateFeedRecorder(this.feed);
     this.watchValues = new WatchEventValues(clock, this);
-    this.requests = new RequestLog(id);
+    this.requests = new RequestLog(id, this.scheduler.readPolicy);
     this.watches = new UserWatchRegistry(
       id,
       clock,
@@ -198,7 +198,6 @@ export class ActiveEnsembleConnection {
 
   state(): ConnectionState {
     const { client, profile } = this;
-    const { loss } = this.scheduler.readPolicy;
     return {
       connectionId: this.id,
       profileId: profile.id,
@@ -224,13 +223,10 @@ export class ActiveEnsembleConnection {
       juteMaxBuffer: profile.juteMaxBuffer,
       outdated: this.#outdated || this.binding.isRetargeted,
       ...this.binding.state,
-      ...this.requests.loginState,
       needsUserAction: this.#needsUserAction && client.state === 'connecting',
       ...(this.#lostEphemerals.length === 0 ? {} : { lostEphemerals: summarizeEphemeralPaths(this.#lostEphemerals) }),
       load: { ...client.load },
-      totals: { ...this.requests.totals },
-      traffic: this.scheduler.readPolicy.listTraffic(),
-      ...(loss === null ? {} : { largeReadLoss: { server: loss.server, atMs: loss.atMs } }),
+      ...this.requests.state,
     };
   }
 

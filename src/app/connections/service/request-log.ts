@@ -1,6 +1,8 @@
 /** Records the finished requests of one connection, and their total count and size. */
 
 import type { CompletedRequestRecord } from '#core/client/api.ts';
+import type { ReadPolicy } from '#core/client/read-policy.ts';
+import type { ConnectionState } from '../contract/connections.ts';
 import { MAX_REQUEST_LOG_ENTRIES, type RequestLogEntry } from '../../watches/contract/watches.ts';
 import { ErrorCode, getErrorCodeName } from '#core/model/error-code.ts';
 import { SequencedRingBuffer } from '../../shared/service/util/ring-buffer.ts';
@@ -14,12 +16,14 @@ export interface RequestAndByteTotals {
 
 export class RequestLog {
   readonly #connectionId: string;
+  readonly #readPolicy: ReadPolicy;
   readonly #ring = new SequencedRingBuffer<RequestLogEntry>(MAX_REQUEST_LOG_ENTRIES);
   #totals: RequestAndByteTotals = { requests: 0, bytesOut: 0, bytesIn: 0 };
   /** Set while the servers refuse requests because the session lacks a login that they enforce. */
   loginState: { readonly lacksLogin?: true } = {};
 
-  constructor(connectionId: string) {
+  constructor(connectionId: string, readPolicy: ReadPolicy) {
+    this.#readPolicy = readPolicy;
     this.#connectionId = connectionId;
   }
 
@@ -56,7 +60,13 @@ export class RequestLog {
     return this.#ring.lastSeq;
   }
 
-  get totals(): RequestAndByteTotals {
-    return this.#totals;
+  get state(): Pick<ConnectionState, 'lacksLogin' | 'totals' | 'traffic' | 'largeReadLoss'> {
+    const { loss } = this.#readPolicy;
+    return {
+      ...this.loginState,
+      totals: this.#totals,
+      traffic: this.#readPolicy.listTraffic(),
+      ...(loss === null ? {} : { largeReadLoss: { server: loss.server, atMs: loss.atMs } }),
+    };
   }
 }

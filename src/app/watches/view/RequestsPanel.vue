@@ -172,7 +172,7 @@ requests
 <style>
 .request-grid {
   display: grid;
-  grid-template-columns: 92px 112px minmax(120px, 480px) minmax(64px, 116px) 96px 72px 62px 62px minmax(120px, 180px);
+  grid-template-columns: 92px 112px minmax(120px, 3fr) 88px 80px 72px 62px 62px minmax(0, 2fr);
   gap: 0 var(--s-3);
   padding: 0 var(--s-3);
 }

@@ -97,7 +97,7 @@ export class HealthService {
           rules: monitor.rules,
           history: stored,
           round: () => cluster.status(connectionId),
-          requests: () => connection.requests.totals.requests,
+          requests: () => connection.requests.state.totals.requests,
         },
         signal,
       );

@@ -172,6 +172,9 @@ function createConnectionRegistry() {
   return { byId, upsert, drop, start, onClosed };
 }
 
+/** Ends the pause of large automatic reads. An event delivers the new state. */
+const resumeLargeReads = (connectionId: string) => getBackend().call('connections.resumeLargeReads', { connectionId });
+
 export const useConnectionsStore = defineStore('connections', () => {
   const { byId, upsert, drop, start, onClosed } = createConnectionRegistry();
   const list = computed(() => [...byId.value.values()]);
@@ -237,8 +240,7 @@ export const useConnectionsStore = defineStore('connections', () => {
     reopen,
     createChroot,
     allowWrites,
-    resumeLargeReads: (connectionId: string) =>
-      getBackend().call('connections.resumeLargeReads', { connectionId }).then(upsert),
+    resumeLargeReads,
     getCloseImpact,
     onClosed,
   };

@@ -7,7 +7,7 @@ export const panelsMessages = {
   historyFailed: 'Earlier entries could not be loaded',
   requestsPanel: {
     label: 'Requests to {name}',
-    filter: 'Filter by operation, path, purpose or result',
+    filter: 'Filter requests',
     failedOnly: 'Failed only',
     columns: {
       time: 'Time',

@@ -10,7 +10,7 @@ export const panelsMessages: TranslationOf<typeof en> = {
   historyFailed: '无法加载更早的记录',
   requestsPanel: {
     label: '发往 {name} 的请求',
-    filter: '按操作、路径、用途或结果筛选',
+    filter: '筛选请求',
     failedOnly: '仅显示失败请求',
     columns: {
       time: '时间',

@@ -1,0 +1,56 @@
+/** Tests what the window shows when the read policy withholds a read. */
+
+import { expect, test } from 'vitest';
+import { startFaultProxy } from '../support/fault-proxy.ts';
+import { describeWithPrerequisites } from '../support/requirements.ts';
+import { captureScreenshotVariants } from './support/browser.ts';
+import { setUpBrowserSuite } from './support/suite.ts';
+import { getChildrenPlaceholderRow, getTreeRow, openBottomPanel, selectNodeTab } from './support/workbench.ts';
+
+const SEED_SCRIPT = `
+zk.create("/large", b"line of text\\n" * 30000)
+zk.create("/large/child")
+zk.create("/queue")
+for start in range(0, 21000, 1000):
+    batch = zk.transaction()
+    for n in range(start, start + 1000):
+        batch.create("/queue/item-%08d" % n)
+    batch.commit()
+`;
+
+describeWithPrerequisites(['chromium', 'java', 'zookeeper', 'kazoo'], 'large reads in the window', () => {
+  const suite = setUpBrowserSuite();
+
+  test('are paused after a lost connection, also for a restored tab, and state the size of a wide list', async () => {
+    await suite.other.run(SEED_SCRIPT, {});
+    await using proxy = await startFaultProxy({ port: suite.server.clientPort });
+    const { page, app } = await suite.open(proxy.connectString, {}, { width: 1366, height: 768 });
+    const panel = await openBottomPanel(page, 'Requests');
+    await panel.getByRole('group', { name: 'Traffic by purpose' }).getByText('Polling').waitFor();
+
+    proxy.blackhole('toClient');
+    await getTreeRow(page, '/large').click();
+    await page.locator('[data-stale]').first().waitFor();
+    proxy.cut();
+    const readNow = page.getByRole('button', { name: 'Read now' });
+    await readNow.waitFor();
+    await page.reload();
+    await readNow.waitFor();
+    await captureScreenshotVariants(app, page, 'large-reads-paused');
+    await readNow.click();
+    await page.getByText('version 0').first().waitFor();
+    await suite.other.run('zk.set("/large", b"other text\\n" * 30000)', {});
+    await readNow.waitFor();
+    await captureScreenshotVariants(app, page, 'large-reads-stale');
+    await page.getByRole('button', { name: 'Resume large reads' }).click();
+    await readNow.waitFor({ state: 'detached' });
+    expect(await page.getByText('Large automatic reads are paused').count()).toBe(0);
+
+    await getTreeRow(page, '/queue').click();
+    await page.keyboard.press('ArrowRight');
+    await selectNodeTab(page, 'Children');
+    await getChildrenPlaceholderRow(page, '/queue').getByRole('button', { name: 'List (~1.3' }).waitFor();
+    await page.getByRole('button', { name: 'List children (about 1.3' }).waitFor();
+    await captureScreenshotVariants(app, page, 'large-reads-wide');
+  });
+});
