@@ -7,13 +7,13 @@
 
 import { ErrorCode } from '../model/error-code.ts';
 import { KeeperError } from '../model/errors.ts';
+import { HUGE_LIST_CHILDREN } from '../model/read-cost.ts';
 import type { Stat } from '../model/stat.ts';
 import { DEFAULT_JUTE_MAX_BUFFER } from '../wire/framing.ts';
 import type { PathWatchRequest } from '../wire/operations/exists.ts';
 import type { CallOptions, MultiReadOp, ReadOptions, ZooKeeper } from './api.ts';
 import type { RequestDefinition } from './call.ts';
 import * as kinds from './call-kinds.ts';
-import { HUGE_LIST_CHILDREN } from './read-policy.ts';
 import { ZooKeeperClient } from './zookeeper-client.ts';
 
 export class PolicyClient extends ZooKeeperClient {

@@ -12,20 +12,18 @@ import { formatByteSize, formatCount } from '../base/units.ts';
 import { clientMessages } from '../messages/client.ts';
 import { UsageError } from '../model/errors.ts';
 import {
+  estimateListBytes,
   isAutomaticPurpose,
+  HUGE_LIST_NOTICE_MS,
   isWideParent,
   TYPICAL_NAME_BYTES,
   type AutomaticPurpose,
   type ReadPurpose,
 } from '../model/read-cost.ts';
-import { cancellableSleep } from '../tasks/cancel.ts';
+import { cancellableSleep, createCancelSource } from '../tasks/cancel.ts';
 import { AutomaticBudget } from './automatic-budget.ts';
 import { FifoQueue } from './fifo.ts';
 import type { RequestSize } from './request-size.ts';
-
-/** A list of this size makes a reply of several megabytes, and the server needs a multiple of that to build it. */
-export const HUGE_LIST_CHILDREN = 100_000;
-export const HUGE_LIST_NOTICE_MS = 5_000;
 
 /** One consumer of a connection's traffic, such as a subscription or the poller. */
 export interface ReadAccount {
@@ -89,6 +87,7 @@ export class ReadPolicy {
   /** The automatic reads without a reply yet, and their expected size. */
   readonly #admitted = new Set<PolicyRead>();
   #reservedBytes = 0;
+  readonly #announced = new Set<{ cancel(): void }>();
   #isAdmitting = false;
   #loss: LargeReadLoss | null = null;
 
@@ -142,7 +141,22 @@ export class ReadPolicy {
     const size = formatByteSize(childCount * TYPICAL_NAME_BYTES);
     const seconds = HUGE_LIST_NOTICE_MS / 1_000;
     this.hugeLists.emit(clientMessages.hugeList({ path, count: formatCount(childCount), size, seconds }));
-    await cancellableSleep(this.#clock, HUGE_LIST_NOTICE_MS, signal);
+    const wait = createCancelSource(signal);
+    this.#announced.add(wait);
+    try {
+      await cancellableSleep(this.#clock, HUGE_LIST_NOTICE_MS, wait.signal);
+    } catch (error) {
+      // A scan must fail, or it would look complete.
+      throw signal?.aborted === true ? error : createWideParentError(path, childCount);
+    } finally {
+      this.#announced.delete(wait);
+      wait.release();
+    }
+  }
+
+  /** Fails the work whose huge lists have been announced, but not yet requested. */
+  declineHugeLists(): void {
+    for (const wait of this.#announced) wait.cancel();
   }
 
   /**
@@ -194,15 +208,19 @@ export class ReadPolicy {
   }
 
   #checkSize({ path, size: { childCount, isLarge, reservedBytes } }: PolicyRead): ReadWithheldError | null {
-    if (isWideParent(childCount)) {
-      const message = clientMessages.wideParentSkipped({ path: path ?? '', count: formatCount(childCount) });
-      return new ReadWithheldError('wideParent', reservedBytes, message);
-    }
+    if (isWideParent(childCount)) return createWideParentError(path ?? '', childCount);
     if (this.#loss === null || !isLarge) return null;
     const message = clientMessages.largeReadsPaused({ server: this.#loss.server });
     return new ReadWithheldError('lostServer', reservedBytes, message);
   }
 }
+
+const createWideParentError = (path: string, childCount: number): ReadWithheldError =>
+  new ReadWithheldError(
+    'wideParent',
+    estimateListBytes(childCount),
+    clientMessages.wideParentSkipped({ path, count: formatCount(childCount) }),
+  );
 
 const createBudgetError = (bytes: number): ReadWithheldError =>
   new ReadWithheldError('budget', bytes, clientMessages.overBudget({ size: formatByteSize(bytes) }));

@@ -2,6 +2,9 @@
 
 /** A parent with more children is listed only on request, and with no other bulk request in flight. */
 export const WIDE_PARENT_CHILDREN = 20_000;
+/** A server needs tens of megabytes to build a longer list, so a user gets this time to stop the job that asks for it. */
+export const HUGE_LIST_CHILDREN = 100_000;
+export const HUGE_LIST_NOTICE_MS = 8_000;
 /** A stat does not give the length of child names. Few are longer than this, apart from Dubbo's URLs. */
 const ASSUMED_NAME_BYTES = 256;
 /** The name of a Curator lock with its length. It serves for pacing, and to tell the user what to expect. */

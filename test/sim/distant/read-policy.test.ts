@@ -3,10 +3,9 @@
 import { beforeAll, describe, expect, test } from 'vitest';
 import { createSeededRandom, randomIntBelow } from '#core/base/random.ts';
 import type { ClientOptions, CompletedRequestRecord, ZooKeeper } from '#core/client/api.ts';
-import { HUGE_LIST_CHILDREN, HUGE_LIST_NOTICE_MS } from '#core/client/read-policy.ts';
 import { GENTLE_PAUSE_MS, RequestScheduler } from '#core/client/request-scheduler.ts';
 import type { Transport } from '#core/client/transport.ts';
-import { WIDE_PARENT_CHILDREN } from '#core/model/read-cost.ts';
+import { HUGE_LIST_CHILDREN, HUGE_LIST_NOTICE_MS, WIDE_PARENT_CHILDREN } from '#core/model/read-cost.ts';
 import type { Stat } from '#core/model/stat.ts';
 import { scanForDeletion } from '#app/znodes/service/delete-scan.ts';
 import {
@@ -176,6 +175,9 @@ describe('a wide parent', () => {
     expect(await server.measureMs(list())).toBeLessThan(100);
     const notices: string[] = [];
     client.readPolicy.hugeLists.on(({ text }) => notices.push(text));
+    server.clock.after(100, () => client.readPolicy.declineHugeLists());
+    await expect(server.run(list())).rejects.toMatchObject({ rule: 'wideParent' });
+    notices.pop();
     server.clock.after(HUGE_LIST_NOTICE_MS - 1, () => abort.abort());
     await expect(server.run(list())).rejects.toMatchObject({ code: 'Cancelled' });
     expect(notices).toEqual([expect.stringMatching(/^\/small has 100,001 children.* 6\.\d Mi?B/)]);

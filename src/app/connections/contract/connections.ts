@@ -360,6 +360,7 @@ export const connectionCommands = {
   ),
   /** Ends the pause that `largeReadLoss` reports. */
   'connections.resumeLargeReads': defineCommand('read', ConnectionRefSchema, v.null()),
+  'connections.declineHugeLists': defineCommand('read', ConnectionRefSchema, v.null()),
   /** Reports what would be lost if the session were closed. */
   'connections.closeImpact': defineCommand('read', ConnectionRefSchema, SessionCloseImpact),
   'connections.list': defineCommand('read', v.object({}), v.array(ConnectionState)),
@@ -388,6 +389,8 @@ export const connectionEvents = {
   'profiles.testStep': v.object({ testId: v.string(), index: v.number(), step: ConnectionTestStep }),
   'connections.changed': ConnectionState,
   'connections.closed': ConnectionRefSchema,
+  /** States the size of a child list that a job or a scan is about to request. */
+  'connections.hugeList': v.object({ ...ConnectionRefSchema.entries, notice: KeyedMessageSchema }),
   /** Reports how many znodes have been read from a file that is being opened. */
   'connections.openingFile': v.object({ file: v.string(), nodes: CountSchema }),
 };

@@ -14,12 +14,17 @@ export function createConnectionHandlers(
   | 'connections.addAuth'
   | 'connections.allowWrites'
   | 'connections.resumeLargeReads'
+  | 'connections.declineHugeLists'
 > {
   return {
     'connections.resumeLargeReads': ({ connectionId }) => {
       const connection = connections.get(connectionId);
       connection.scheduler.readPolicy.setLoss(null);
       connection.subscriptions.onSessionChanged();
+      return null;
+    },
+    'connections.declineHugeLists': ({ connectionId }) => {
+      connections.find(connectionId)?.scheduler.readPolicy.declineHugeLists();
       return null;
     },
     'connections.allowWrites': ({ connectionId, allowed }) => {

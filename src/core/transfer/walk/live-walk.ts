@@ -162,8 +162,8 @@ export class LiveSubtreeWalker implements NodeRecordSource {
       if (entry.dataPart === 'none' && (nodes === 1 || dataBytes + dataLength <= READ_AHEAD_DATA_BYTES))
         this.#queueDataRead(entry, stat);
       dataBytes += dataLength;
-      // A wide parent is not listed ahead, so its list is never dropped and read again.
-      if (entry.namesPart === 'none' && (nodes === 1 || !isWideParent(names + numChildren)))
+      // A list that is read too far ahead would be dropped and read again. A wide parent waits until it is next.
+      if (entry.namesPart === 'none' && (nodes === 1 || (names < maxNodes && !isWideParent(numChildren))))
         this.#requestChildren(entry, stat);
       if (entry.namesPart !== 'have' || entry.cursor !== null) names += numChildren;
     }

@@ -12,6 +12,7 @@ import { activeLanguage } from '#app/shared/view/i18n/i18n.ts';
 import { getBackend, onHostReconnect } from '#app/shared/view/stores/backend.ts';
 import type { NameToConfirm } from '#app/shared/view/components/base/use-typed-confirmation.ts';
 import { useDialogsStore } from '#app/shared/view/stores/dialogs.ts';
+import { showHugeListNotice } from './huge-list-notice.ts';
 import { deleteFromMapRef, setInMapRef } from '#app/shared/view/stores/map-ref.ts';
 
 export { TEMPORARY_WRITE_ACCESS_MINUTES } from '../../contract/connections.ts';
@@ -152,6 +153,7 @@ function createConnectionRegistry() {
     const api = getBackend();
     api.on('connections.changed', upsert);
     api.on('connections.closed', ({ connectionId }) => drop(connectionId));
+    api.on('connections.hugeList', showHugeListNotice);
     onHostReconnect(() => void reload().catch(() => undefined));
     await reload();
   }
