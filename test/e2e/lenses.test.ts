@@ -21,6 +21,7 @@ import {
   CANAL_TREE,
   PRODUCT_LOOKALIKE_TREE,
   createKafkaTopicTree,
+  createSolrCollectionTree,
   HEALTHY_PRODUCT_TREES,
 } from '../support/products/trees.ts';
 import { describeWithPrerequisites } from '../support/requirements.ts';
@@ -295,6 +296,25 @@ describeWithPrerequisites(['java', 'zookeeper', 'kazoo', 'chromium'], 'lenses', 
     });
   });
 
+  test('the Overview offers a large report with its size, and reads it after a click', async () => {
+    const collections = Array.from({ length: 8 }, (_, at) =>
+      createSolrCollectionTree(`c${at}`, 'lost', [[1, 'active']]),
+    )
+      .flatMap((tree) => Object.entries(tree))
+      .map(([path, { data }]) => [path, { data: Buffer.concat([data, Buffer.alloc(550_000, ' ')]) }] as const);
+    const tree = { ...HEALTHY_PRODUCT_TREES.kafka, ...HEALTHY_PRODUCT_TREES.solr, ...Object.fromEntries(collections) };
+    await createTreeOnServer(suite.other, prefixPaths('/heavy', tree));
+    const { page, app } = await suite.openShared(`${server()}/heavy`, {}, { width: 1366, height: 768 });
+    await page.getByText('The Solr report is too large to read automatically').waitFor();
+    await captureScreenshotVariants(app, page, 'overview-offer');
+    expect(await findAxeViolations(page)).toEqual([]);
+    await button(page, 'Read report (at least 4.4 MB)').click();
+    await page.getByText(/^The configsets of collections/).waitFor();
+    await openApplication(page, 'Solr');
+    await view(page, 'Solr').getByRole('button', { name: 'Read report (4.4 MB)' }).waitFor();
+    await captureScreenshotVariants(app, page, 'lens-offer');
+  });
+
   test('ignores look-alike trees, detects a large product at an unusual path from its znode, and reads it fully on request', async () => {
     const large = {
       ...HEALTHY_PRODUCT_TREES.kafka,
@@ -316,11 +336,11 @@ describeWithPrerequisites(['java', 'zookeeper', 'kazoo', 'chromium'], 'lenses', 
     await captureScreenshotVariants(app, page, 'lens-none');
     await navigateToNode(page, '/eu/kafka/controller_epoch');
     await openApplication(page, 'Kafka');
-    await button(page, 'Read all znodes').waitFor();
-    await page.getByText('Zooscope stopped at its limit of 5,000 requests').waitFor();
-    await page.getByText(/^Large report: read again when/).waitFor();
+    await view(page, 'Kafka').getByText('The Kafka report is too large to read automatically').waitFor();
     await captureScreenshotVariants(app, page, 'lens-partly');
-    await button(page, 'Read all znodes').click();
+    await view(page, 'Kafka')
+      .getByRole('button', { name: /^Read report \(at least/ })
+      .click();
     await getViewSummary(page, 'All 5,104 partitions have a leader').waitFor();
     await page.getByRole('searchbox', { name: 'Filter tables' }).fill('RETENTION');
     await retryUntilPasses(async () =>
@@ -331,6 +351,9 @@ describeWithPrerequisites(['java', 'zookeeper', 'kazoo', 'chromium'], 'lenses', 
     );
     for (const name of ['cluster', 'controller_epoch', 'isr_change_notification'])
       await suite.other.delete(`/odd/eu/kafka/${name}`, { recursive: true });
+    await view(page, 'Kafka')
+      .getByRole('button', { name: /^Refresh/ })
+      .click();
     await page.getByText('was not detected at /eu/kafka').waitFor();
     await captureScreenshotVariants(app, page, 'lens-gone');
   });

@@ -4,6 +4,7 @@
  */
 
 import type { CancelSignal } from '#core/base/signal.ts';
+import { createReadAccount } from '#core/client/read-policy.ts';
 import type { RecipeReport } from '../contract.ts';
 import type { CommandParams } from '#app/shared/contract/contract.ts';
 import { createThrottle } from '#core/tasks/throttle.ts';
@@ -74,7 +75,10 @@ export function createCoordinationHandlers(deps: CoordinationDeps): CommandHandl
     const pauseMs = PAUSE_PER_COMMAND_MS[hasMultiRead ? 'withMultiRead' : 'withoutMultiRead'];
     const getMaxAgeMs = (commands: number): number =>
       subscription?.readsAll === false ? Math.max(sessionsMaxAgeMs, commands * pauseMs) : 0;
-    const queries = { ...createServerQueryDeps(connection, askServer, clock, askAdmin), getMaxAgeMs };
+    const queries = {
+      ...createServerQueryDeps(connection, askServer, clock, askAdmin, createReadAccount('report')),
+      getMaxAgeMs,
+    };
     return {
       ...context,
       findSessionLocations: (sessions) => cache.lookUpSessions(queries, sessions),

@@ -30,7 +30,9 @@ export function subscribeToRecipes(
     ignoresAutoRefresh: true,
     minIntervalMs: TABLE_INTERVAL_MS,
     ...repeatForSessions(connectionId, getAgeMs),
-    read(subscription, signal) {
+    read(param, signal) {
+      // Opening the view and Refresh also wait for the budget, instead of failing.
+      const subscription = param && { ...param, isAutomatic: true };
       const params = { connectionId, path: null, also: getExtraPaths(), sessionsMaxAgeMs: getAgeMs(), subscription };
       return getBackend().call('coordination.find', params, { signal });
     },

@@ -4,6 +4,7 @@
  */
 
 import type { CancelSignal } from '#core/base/signal.ts';
+import { createReadAccount } from '#core/client/read-policy.ts';
 import type { DecisiveZnode, DetectedProduct, LensReadOutcome, lensesCommands } from '../contract.ts';
 import { explainZnodeWithLenses } from '../core/explain.ts';
 import { findEnclosingProducts, findProductsBelow, findProductsAtDefaultPaths } from '../core/detect-products.ts';
@@ -239,7 +240,7 @@ function createSourceOpener({ ports, askServer, askAdmin, connections, sources }
     if (connection === undefined) return { ...(await createLensSourceForOpenedFile(source, signal)), isPartial };
     const cache = caches.get(connection) ?? new SessionQueryCache();
     caches.set(connection, cache);
-    const queries = createServerQueryDeps(connection, askServer, ports.clock, askAdmin);
+    const queries = createServerQueryDeps(connection, askServer, ports.clock, askAdmin, createReadAccount('report'));
     const nodes = createNodeSourceReadOperations(source, signal);
     const watchChildren = async (path: string, stat: Stat): Promise<void> => {
       await nodes.names(path, stat).catch((error: unknown) => {

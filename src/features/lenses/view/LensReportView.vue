@@ -119,7 +119,7 @@ lenses.follow({ connectionId, wanted: 'all', list: () => (onScreen.value ? [prod
   >
     <template #badge>
       <ConfidenceBadge v-if="report && !report.product.certain" confidence="inferred" />
-      <StaleBadge v-if="isStale" />
+      <StaleBadge v-if="isStale" :read-at-ms="report?.atMs" />
       <StaleBadge v-else-if="subscription?.isDelayed.value" delayed />
     </template>
     <template #tools>

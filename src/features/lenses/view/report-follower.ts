@@ -12,6 +12,7 @@ import { useConnectionsStore } from '#app/connections/view/stores/connections.ts
 import type { Failure } from '#app/shared/contract/shapes.ts';
 import { isWindowVisible } from '#app/shared/view/base/window-visibility.ts';
 import { getBackend, isCallCancelledError, toUiFailure } from '#app/shared/view/stores/backend.ts';
+import type { SubscriptionParam } from '#app/subscriptions/contract/subscriptions.ts';
 import { ZnodeSubscription } from '#app/subscriptions/view/znode-subscription.ts';
 
 export type ProductRef = Pick<DetectedProduct, 'lens' | 'root'>;
@@ -57,6 +58,9 @@ const MIN_INTERVAL_MS = 1_000;
 const MAX_AGE_MS = 15_000;
 
 const TOO_LARGE: WithheldReport = { bytes: 0, isLowerBound: true, lostServer: null, retryAfterMs: null };
+
+/** Opening a report and Refresh also wait for the budget, instead of failing. */
+const toAutomatic = (param: SubscriptionParam): SubscriptionParam => param && { ...param, isAutomatic: true };
 
 const fitsSubscription = ({ report, failure }: LensReportState): boolean =>
   report == null ? report === null || failure !== null : report.reads <= MAX_SUBSCRIBED_REQUESTS && report.unread === 0;
@@ -155,7 +159,14 @@ export class ReportFollower {
         getMaxAgeMs: () => MAX_AGE_MS,
         read(subscription, signal) {
           const sessionsMaxAgeMs = subscription?.readsAll === false ? MAX_AGE_MS : 0;
-          const params = { connectionId, lens, root, all: false, sessionsMaxAgeMs, subscription };
+          const params = {
+            connectionId,
+            lens,
+            root,
+            all: false,
+            sessionsMaxAgeMs,
+            subscription: toAutomatic(subscription),
+          };
           return getBackend().call('lenses.read', params, { signal });
         },
         onValue: (outcome) => {
@@ -168,7 +179,11 @@ export class ReportFollower {
         ...common,
         isShown: () => this.followed.value === 'decisive',
         read: (subscription, signal) =>
-          getBackend().call('lenses.readRevisions', { connectionId, paths: listPaths(), subscription }, { signal }),
+          getBackend().call(
+            'lenses.readRevisions',
+            { connectionId, paths: listPaths(), subscription: toAutomatic(subscription) },
+            { signal },
+          ),
         onValue: (znodes) => this.#onRevisions(znodes),
       }),
     };

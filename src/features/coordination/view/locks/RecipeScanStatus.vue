@@ -22,7 +22,7 @@ const isFrozen = computed(() => state.value.searched !== null && !connections.by
 </script>
 
 <template>
-  <StaleBadge v-if="state.report && (isStale || isFrozen)" />
+  <StaleBadge v-if="state.report && (isStale || isFrozen)" :read-at-ms="state.report.atMs" />
   <StaleBadge v-else-if="isDelayed" delayed />
   <template v-if="state.search">
     <span>{{ t('coordination.locks.below', { path: state.search.path }) }}</span>
