@@ -297,21 +297,23 @@ describeWithPrerequisites(['java', 'zookeeper', 'kazoo', 'chromium'], 'lenses', 
   });
 
   test('the Overview offers a large report with its size, and reads it after a click', async () => {
-    const collections = Array.from({ length: 8 }, (_, at) =>
-      createSolrCollectionTree(`c${at}`, 'lost', [[1, 'active']]),
-    )
-      .flatMap((tree) => Object.entries(tree))
-      .map(([path, { data }]) => [path, { data: Buffer.concat([data, Buffer.alloc(550_000, ' ')]) }] as const);
-    const tree = { ...HEALTHY_PRODUCT_TREES.kafka, ...HEALTHY_PRODUCT_TREES.solr, ...Object.fromEntries(collections) };
+    const states = Array.from({ length: 8 }, (_, at) =>
+      Object.entries(createSolrCollectionTree(`c${at}`, 'lost', [[1, 'active']])),
+    ).flat();
+    const tree = { ...HEALTHY_PRODUCT_TREES.kafka, ...HEALTHY_PRODUCT_TREES.solr, ...Object.fromEntries(states) };
     await createTreeOnServer(suite.other, prefixPaths('/heavy', tree));
+    for (const [path, { data }] of states)
+      await suite.other.set(`/heavy${path}`, Buffer.from(data).toString().padEnd(549_000));
     const { page, app } = await suite.openShared(`${server()}/heavy`, {}, { width: 1366, height: 768 });
     await page.getByText('The Solr report is too large to read automatically').waitFor();
     await captureScreenshotVariants(app, page, 'overview-offer');
     expect(await findAxeViolations(page)).toEqual([]);
-    await button(page, 'Read report (at least 4.4 MB)').click();
+    await page.getByRole('button', { name: /^Read report \(at least 4\.4/ }).click();
     await page.getByText(/^The configsets of collections/).waitFor();
     await openApplication(page, 'Solr');
-    await view(page, 'Solr').getByRole('button', { name: 'Read report (4.4 MB)' }).waitFor();
+    await view(page, 'Solr')
+      .getByRole('button', { name: /^Read report \(4\.4/ })
+      .waitFor();
     await captureScreenshotVariants(app, page, 'lens-offer');
   });
 

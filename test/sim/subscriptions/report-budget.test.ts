@@ -146,3 +146,12 @@ test('the automatic search for locks skips and names a long list and a large val
   expect(incomplete).toMatchObject([{ path: '/queue/qn-0000000001' }, { kind: 'withheld', path: '/locks/leaked' }]);
   expect(network.receivedBytes).toBeLessThan(20_000);
 });
+
+test('a possible secret stays masked if the reads that would identify its product are withheld', async () => {
+  const empty = { data: new Uint8Array() };
+  const path = '/odd/config/users/ann';
+  const siblings = Array.from({ length: 7_500 }, (_, at) => [`/odd/n${at}`, empty] as const);
+  const { world, connectionId } = await showOverview({ ...Object.fromEntries(siblings), [path]: empty });
+  await world.run(useLensesStore().explain(connectionId, path));
+  expect(useLensesStore().isSecret(connectionId, path)).toBe(true);
+});

@@ -63,7 +63,7 @@ export const kafkaLens: Lens = {
       headline: buildHeadline(cluster, tree),
       findings: findKafkaProblems(cluster, tree),
       answers: buildAnswers(cluster),
-      tables: buildTables(cluster),
+      tables: buildTables(cluster, tree.reader.price.isExceeded),
     };
   },
 };
@@ -150,7 +150,7 @@ function getReplicaSyncState(
   return isr.includes(broker) ? 'inSync' : 'behind';
 }
 
-function buildTables(cluster: KafkaClusterState): LensTable[] {
+function buildTables(cluster: KafkaClusterState, isWithheld: boolean): LensTable[] {
   const partitionsByTopic = groupByKeys(cluster.partitions, ({ topic }) => topic);
   const deleted = new Set(cluster.deletions.map(({ name }) => name));
   const settings = cluster.overrides.flatMap(({ entity, path, config }) =>
@@ -169,8 +169,8 @@ function buildTables(cluster: KafkaClusterState): LensTable[] {
           address: addresses.join(', '),
           client: owner?.address,
           ageMs: node?.ageMs,
-          leads: holds.filter(({ leader }) => leader === name).length,
-          holds: holds.length,
+          leads: isWithheld ? null : holds.filter(({ leader }) => leader === name).length,
+          holds: isWithheld && holds.length === 0 ? null : holds.length,
         },
       };
     }),

@@ -282,6 +282,11 @@ export class LensReader {
 
   #takeRequest(): boolean {
     throwIfCancelled(this.source.signal);
+    // The requests of a withheld level were never sent, so they have not reached a limit.
+    if (this.isBudgetExhausted && this.price.neededBytes > this.price.maxBytes) {
+      this.unread++;
+      return false;
+    }
     if (this.isBudgetExhausted) {
       const unit = this.remainingRequests <= 0 ? 'requests' : 'bytes';
       this.recordUnread(1, unit, this.#budget[unit]);

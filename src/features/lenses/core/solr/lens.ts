@@ -71,7 +71,7 @@ export const solrLens: Lens = {
               total: shards.length,
             }),
       findings: findSolrProblems(cloud, shards, tree),
-      tables: buildTables(cloud, shards),
+      tables: buildTables(cloud, shards, tree.reader.price.isExceeded),
       answers: [
         createLensQuestionAndAnswer(
           SOLR_SUMMARY_QUESTION_TEXTS.overseer,
@@ -106,7 +106,7 @@ function getReplicaSyncState(replica: SolrReplica, { live }: SolrCloudState): Re
   return replica.leads ? 'leader' : 'inSync';
 }
 
-function buildNodesTable(cloud: SolrCloudState, allReplicas: readonly SolrReplica[]): LensTable {
+function buildNodesTable(cloud: SolrCloudState, allReplicas: readonly SolrReplica[], isWithheld: boolean): LensTable {
   const { live } = cloud;
   const replicasByNode = groupByKeys(allReplicas, ({ node }) => node);
   return buildLensTable(
@@ -128,20 +128,20 @@ function buildNodesTable(cloud: SolrCloudState, allReplicas: readonly SolrReplic
           name,
           state,
           ageMs: node?.ageMs,
-          leads: nodeReplicas.filter((each) => each.leads && !isSolrReplicaDown(each)).length,
-          holds: nodeReplicas.length,
+          leads: isWithheld ? null : nodeReplicas.filter((each) => each.leads && !isSolrReplicaDown(each)).length,
+          holds: isWithheld ? null : nodeReplicas.length,
         },
       };
     },
   );
 }
 
-function buildTables(cloud: SolrCloudState, shards: readonly SolrShard[]): LensTable[] {
+function buildTables(cloud: SolrCloudState, shards: readonly SolrShard[], isWithheld: boolean): LensTable[] {
   const { aliases, collections = [] } = cloud;
   const allReplicas = shards.flatMap((shard) => shard.replicas);
   const aliasesByCollection = groupByKeys([...aliases.keys()], (alias) => aliases.get(alias) ?? []);
   return [
-    buildNodesTable(cloud, allReplicas),
+    buildNodesTable(cloud, allReplicas, isWithheld),
     buildLensTable(SOLR_TABLE_TEXTS.shards, shards, ({ path, collection, shard, replicas, leader }) => ({
       path,
       is: { leaderless: leader === null, degraded: replicas.some(isSolrReplicaDown) },

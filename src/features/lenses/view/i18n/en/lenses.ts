@@ -20,7 +20,7 @@ export const lensesMessages = {
   progress: '{size} read',
   withheld: {
     large: 'The {name} report is too large to read automatically',
-    largeText: 'Zooscope reads it once each time you ask, because a large read loads the server.',
+    largeText: 'To protect the server, Zooscope reads this report only when you ask for it.',
     delayed: 'The {name} report is delayed',
     delayedText:
       'The budget for automatic reads is spent for now. Zooscope will read the report when the budget allows.',
