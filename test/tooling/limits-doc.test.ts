@@ -23,7 +23,7 @@ import { MAX_CONNECT_STRING_LENGTH } from '../../src/core/model/connect-string.t
 import { MAX_DELETION_BURSTS } from '../../src/features/data-dir/core/log/deletion-bursts.ts';
 import { MAX_ZNODES_PER_RESTORE_JOB } from '../../src/features/data-dir/core/undo-session.ts';
 import { MAX_OPEN_CONNECTIONS } from '../../src/app/connections/service/connections-service.ts';
-import { WIDE_PARENT_CHILDREN } from '../../src/core/model/read-cost.ts';
+import { MAX_AUTOMATIC_RESULT_BYTES, WIDE_PARENT_CHILDREN } from '../../src/core/model/read-cost.ts';
 import { MAX_ZNODES_PER_DELETION } from '../../src/features/console/service/writing/subtree-jobs.ts';
 import { MAX_RECIPE_SEARCH_REQUESTS } from '../../src/features/coordination/service/find-below.ts';
 import { MAX_BULK_EDIT_BYTES, MAX_BULK_EDIT_NODES } from '../../src/features/bulk-edit/contract.ts';
@@ -84,7 +84,8 @@ import { MAX_DECODE_DEPTH } from '../../src/core/values/readers/reader.ts';
 import { MAX_PREVIEW_DECODED_BYTES } from '../../src/features/bulk-edit/view/preview-rows.ts';
 import { MAX_JSON_TABLE_TEXT_LENGTH } from '../../src/app/values/view/json-tables.ts';
 import { MAX_DELETE_PREVIEW_NODES } from '../../src/app/jobs/view/stores/node-jobs.ts';
-import { DEFAULT_CONFIG_ZNODE_READ_LIMIT } from '../../src/features/configuration/view/configuration-state.ts';
+import { DEFAULT_CONFIG_ZNODE_READ_LIMIT } from '../../src/features/configuration/core/limits.ts';
+import { MAX_AUTOMATIC_CHILDREN } from '../../src/features/lenses/service/lens-handlers.ts';
 import { DEFAULT_JUTE_MAX_BUFFER } from '../../src/core/wire/framing.ts';
 import { MAX_ACL_SCAN_GROUPS, MAX_ACL_SCAN_NODES } from '../../src/app/acl/contract/acl-editor.ts';
 import { MAX_CONCURRENT_ACL_SCANS } from '../../src/app/acl/service/acl-editor-handlers.ts';
@@ -127,13 +128,18 @@ const LIMITS: Readonly<Record<string, string>> = {
   'User-created watches per connection': formatNumber(MAX_USER_WATCHES),
   'Znodes deleted without a job': formatNumber(MAX_DELETE_PREVIEW_NODES),
   'Znodes renamed in one transaction': formatNumber(MAX_RENAME_NODES),
-  'Requests to find locks at well-known paths': formatNumber(MAX_RECIPE_SEARCH_REQUESTS),
+  'Requests to find locks at well-known paths': `${formatNumber(MAX_RECIPE_SEARCH_REQUESTS)}, and a stat for each value`,
   'Requests to detect applications': `${formatNumber(LENS_READ_BUDGETS.glance.requests)} for automatic detection, ${formatNumber(LENS_READ_BUDGETS.search.requests)} for a scan`,
-  'First read of an application': formatLensLimits(LENS_READ_BUDGETS.first),
+  'Automatic read of an application': formatLensLimits({
+    ...LENS_READ_BUDGETS.first,
+    bytes: MAX_AUTOMATIC_RESULT_BYTES,
+    children: MAX_AUTOMATIC_CHILDREN,
+  }),
+  'First read of an application by `zooscope lens`, or in a file': formatLensLimits(LENS_READ_BUDGETS.first),
   'Full read of an application': formatLensLimits(LENS_READ_BUDGETS.all),
   'Custom lenses': `${MAX_LENS_FILES} files of ${MAX_LENS_FILE_BYTES / 1_000} kB`,
   'Locks per scan': formatNumber(MAX_FOUND_RECIPES),
-  'Znodes in the key/value table': formatNumber(DEFAULT_CONFIG_ZNODE_READ_LIMIT),
+  'Key/value table': `${formatNumber(DEFAULT_CONFIG_ZNODE_READ_LIMIT)} znodes, ${MAX_AUTOMATIC_RESULT_BYTES / 1e6} MB of values, ${formatNumber(WIDE_PARENT_CHILDREN)} children per znode`,
   'Znodes per `deleteall`': formatNumber(MAX_ZNODES_PER_DELETION),
   'Children for tab completion': formatNumber(WIDE_PARENT_CHILDREN),
   'Lines in the console panel': formatNumber(MAX_CONSOLE_LINES),

@@ -256,7 +256,7 @@ export const lensesEvents = {
     lens: v.string(),
     root: NodePathSchema,
     requests: CountSchema,
-    /** The size of the values and names that have arrived. */
+    /** What has been read. With consent, it includes the protocol's overhead, as the offered size does. */
     bytes: CountSchema,
     /** The product with its current summary, which is known long before the report of a large one. */
     product: v.nullable(DetectedProduct),

@@ -4,7 +4,7 @@
  */
 
 import type { CancelSignal } from '#core/base/signal.ts';
-import { createReadAccount } from '#core/client/read-policy.ts';
+import { createReadAccount, type ReadAccount } from '#core/client/read-policy.ts';
 import type { DecisiveZnode, DetectedProduct, LensReadOutcome, lensesCommands } from '../contract.ts';
 import { explainZnodeWithLenses } from '../core/explain.ts';
 import { findEnclosingProducts, findProductsBelow, findProductsAtDefaultPaths } from '../core/detect-products.ts';
@@ -48,7 +48,7 @@ const POLICY = {
   purpose: 'report',
 } as const;
 /** With long names, a longer list would not fit into a report's bytes. Skipping it keeps the rest of the report live. */
-const MAX_AUTOMATIC_CHILDREN = 1_000 * Math.floor(MAX_AUTOMATIC_RESULT_BYTES / estimateListBytes(1_000));
+export const MAX_AUTOMATIC_CHILDREN = 1_000 * Math.floor(MAX_AUTOMATIC_RESULT_BYTES / estimateListBytes(1_000));
 /** A longer list is not read again after each change. Polling its parent's stat finds the change instead. */
 const MAX_WATCHED_CHILDREN = Math.floor(LARGE_REPLY_BYTES / estimateListBytes(1));
 
@@ -139,9 +139,9 @@ function createReadHandler(
     const admission = admissions.get(connection) ?? new ReportAdmission(connection.client.readPolicy);
     admissions.set(connection, admission);
     const cost = admission.getCost(lens + root);
-    const read = async (source: ZnodeTreeSource, maxPrice: number): Promise<LensReadOutcome> => {
+    const read = async (source: ZnodeTreeSource, maxPrice: number, job?: ReadAccount): Promise<LensReadOutcome> => {
       const children = all ? limits.children : MAX_AUTOMATIC_CHILDREN;
-      const { report, reader } = await readReport(params, source, { ...limits, children, maxPrice }, call.signal);
+      const { report, reader } = await readReport(params, source, { ...limits, children, maxPrice }, call.signal, job);
       // A subscription keeps what it has read, and continues when the budget allows.
       if (subscription !== undefined && reader.refusal !== null) throw reader.refusal;
       const withheld = admission.settle(cost, reader.price);
@@ -149,7 +149,10 @@ function createReadHandler(
         !reader.price.isExceeded || (withheld?.retryAfterMs === null && report?.product.certain === true);
       return isUseful ? { report, withheld } : { withheld };
     };
-    if (all) return read(sources.getBulk(connectionId), Infinity);
+    if (all) {
+      const job = createReadAccount('job');
+      return read(sources.getBulk(connectionId, job), Infinity, job);
+    }
     const withheld = admission.checkLoss(cost) ?? (subscription ? null : admission.checkBudget(cost, isPaced));
     if (withheld !== null) return { withheld };
     if (subscription !== undefined)
@@ -172,6 +175,7 @@ const createReportReader =
     source: ZnodeTreeSource,
     budget: LensReadBudget,
     signal: CancelSignal,
+    job?: ReadAccount,
   ) => {
     const { connectionId, lens: id, root, subscription } = params;
     const lens = (await reload()).lenses.find((each) => each.id === id);
@@ -182,7 +186,7 @@ const createReportReader =
         lens: id,
         root,
         requests: reader.requests,
-        bytes: reader.bytes,
+        bytes: job?.bytes ?? reader.bytes,
         product,
       }),
     );

@@ -28,8 +28,8 @@ export async function findTransientLensFindings(
     const source: LensZnodeSource = {
       ...sources[0],
       stat: (path) => next().stat(path),
-      listChildren: (path) => next().listChildren(path),
-      read: (path) => next().read(path),
+      listChildren: (path, stat) => next().listChildren(path, stat),
+      read: (path, stat) => next().read(path, stat),
     };
     for (const code of listLensProblemCodes(
       await readLensReport(new LensReader(source, LENS_READ_BUDGETS.first), lens, ROOT_PATH_BY_PRODUCT[id]),

@@ -27,8 +27,8 @@ describe.each([
     const source: LensZnodeSource = {
       ...healthy,
       stat: (path) => current().stat(path),
-      listChildren: (path) => current().listChildren(path),
-      read: (path) => current().read(path),
+      listChildren: (path, stat) => current().listChildren(path, stat),
+      read: (path, stat) => current().read(path, stat),
       sleep: (ms) => Promise.resolve(void (waitedMs += ms)),
     };
     const lens = BUILT_IN_LENSES.find((each) => each.id === id)!;

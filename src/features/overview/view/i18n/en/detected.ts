@@ -18,6 +18,7 @@ export const detectedMessages = {
   showAll: 'Show all',
   sessions: '{n} connected {n|session|sessions}',
   none: 'No applications detected at the usual paths.',
-  followsDecisive: 'An application is checked again when one of its key znodes changes, or on Refresh.',
+  followsDecisive:
+    'An application is checked again when one of its key znodes changes, or on Refresh, unless its report is too large.',
   noneReadable: 'No applications detected in the znodes that this session can read.',
 };

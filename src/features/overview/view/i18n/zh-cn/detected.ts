@@ -21,6 +21,6 @@ export const detectedMessages: TranslationOf<typeof en> = {
   showAll: '查看全部',
   sessions: '{n} 个已连接的会话',
   none: '在常见路径下未识别到应用。',
-  followsDecisive: '应用的关键节点发生变化或手动刷新时，会重新检查该应用。',
+  followsDecisive: '应用的关键节点发生变化或手动刷新时，会重新检查该应用（报告过大的除外）。',
   noneReadable: '在当前会话可读的节点中未识别到应用。',
 };
