@@ -151,6 +151,7 @@ const LIMITS: Readonly<Record<string, string>> = {
   'Znodes under `/zookeeper/quota` listed per scan': formatNumber(MAX_LISTED_QUOTA_NODES),
   'Third-party export, or edited export that needs sorting': formatMebibytes(MAX_IN_MEMORY_EXPORT_BYTES),
   'Znodes read by a path rule': formatNumber(MAX_NODES_PER_PATH_RULE),
+  'Children of a znode that a watch or a path rule lists': formatNumber(WIDE_PARENT_CHILDREN),
   'Alert rules': `${formatNumber(MAX_RULES_FILE_BYTES)} bytes, ${MAX_PATH_ALERT_RULES} path rules, ${MAX_ALERT_RECEIVERS} webhooks, ${MAX_ALERT_RECEIVERS} commands`,
   'Health events per connection': formatNumber(MAX_HEALTH_EVENTS),
   'Imported connections file': `${formatMebibytes(MAX_CONNECTION_FILE_BYTES)}, ${formatNumber(MAX_CONNECTIONS_PER_FILE)} connections`,

@@ -113,7 +113,7 @@ export function formatSessionTableNotes({
     ...(unlistedServers.length === 0 ? explainIncompleteConnectionList(gap) : []),
     ...(scannedPaths.length > 0 ? ['the owners of ephemeral znodes were found by reading the tree'] : []),
     ...formatIncompleteLines(incomplete),
-    ...(incomplete.some(({ kind }) => kind === 'scope' || kind === 'limit')
+    ...(incomplete.some(({ kind }) => kind === 'scope' || kind === 'limit' || kind === 'withheld')
       ? [suggestFullScan(nodeCount, manyEphemerals)]
       : []),
     ...(more > 0 ? [`${formatCount(more)} more ${more === 1 ? 'session is' : 'sessions are'} not shown`] : []),

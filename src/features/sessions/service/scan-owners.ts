@@ -4,11 +4,13 @@
  */
 
 import type { CancelSignal } from '#core/base/signal.ts';
+import { formatCount } from '#core/base/units.ts';
 import type { ZooKeeper } from '#core/client/api.ts';
 import { ReadWithheldError } from '#core/client/read-policy.ts';
+import { clientMessages } from '#core/messages/client.ts';
 import { reportDenied, reportLimit, toIncompleteReason, type IncompleteReasons } from '#core/model/completeness.ts';
 import { KeeperError, ZooError } from '#core/model/errors.ts';
-import { isWideParent, WIDE_PARENT_CHILDREN } from '#core/model/read-cost.ts';
+import { isWideParent } from '#core/model/read-cost.ts';
 import { toAbsolutePath } from '#core/model/relative-path.ts';
 import { getOwnerSession, type Stat } from '#core/model/stat.ts';
 import { isInSubtree, joinPath } from '#core/model/znode-path.ts';
@@ -42,7 +44,7 @@ export class EphemeralOwners {
   readonly hints = new Map<bigint, ClientIdentityHint>();
   #firstDenied: string | null = null;
   #deniedCount = 0;
-  #firstWide: string | undefined;
+  #firstWide: { readonly path: string; readonly count: string } | undefined;
   #withheld: ReadWithheldError | undefined;
 
   /** Records a znode if it is ephemeral. */
@@ -62,7 +64,7 @@ export class EphemeralOwners {
 
   /** Returns whether a scan that the user has not confirmed may list a znode. If not, the result names it. */
   admitList(path: string, { numChildren }: Stat): boolean {
-    if (isWideParent(numChildren)) this.#firstWide ??= path;
+    if (isWideParent(numChildren)) this.#firstWide ??= { path, count: formatCount(numChildren) };
     return !isWideParent(numChildren);
   }
 
@@ -81,7 +83,9 @@ export class EphemeralOwners {
   /** The reasons why znodes were left out. */
   get skipped(): IncompleteReasons {
     return [
-      ...reportLimit(this.#firstWide !== undefined, 'children', WIDE_PARENT_CHILDREN, this.#firstWide),
+      ...(this.#firstWide
+        ? [{ kind: 'withheld', cause: clientMessages.wideParentSkipped(this.#firstWide) } as const]
+        : []),
       ...(this.#withheld === undefined ? [] : [toIncompleteReason(this.#withheld)]),
       ...reportDenied(this.#firstDenied === null ? [] : [this.#firstDenied], this.#deniedCount),
     ];

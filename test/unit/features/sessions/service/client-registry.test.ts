@@ -263,10 +263,11 @@ test('a parent of 450,000 locks is named and listed only on request, and only sm
   h.ensemble.before = (operation, path) => {
     if (operation !== 'exists' && path?.startsWith('/locks/')) reads.push(`${operation} ${path}`);
   };
-  const reason = { kind: 'limit', unit: 'children', max: 20_000, path: '/locks/leak' };
-  expect((await list()).incomplete).toContainEqual(reason);
+  const note = /\/locks\/leak has 450,000 children.*--deep/s;
+  expect(formatSessionTableNotes(await list())).toMatch(note);
   await scan(false);
-  expect([(await list()).incomplete, reads]).toEqual([[reason], []]);
+  expect(formatSessionTableNotes(await list())).toMatch(note);
+  expect(reads).toEqual([]);
   await scan(true);
   expect(reads).toEqual(['getChildren2 /locks/leak']);
 });
