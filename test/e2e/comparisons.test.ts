@@ -1,6 +1,6 @@
 /**
  * Browser test of the page that compares consensus protocols. The page that compares locks is tested in
- * lock-comparison.soak.test.ts.
+ * lock-comparison.test.ts.
  */
 
 import { expect, test } from 'vitest';

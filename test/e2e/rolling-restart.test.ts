@@ -5,7 +5,6 @@ import { expect, onTestFinished, test } from 'vitest';
 import { startEmbeddedEnsemble } from '../support/embedded.ts';
 import { createTemporaryDirectory, removeTemporaryDirectory } from '../support/process-guard.ts';
 import { describeWithPrerequisites } from '../support/requirements.ts';
-import { isSoakTestRun } from '../support/soak.ts';
 import { spawnCli } from './cli-process.ts';
 import { findAxeViolations } from './support/accessibility.ts';
 import { startWebApp } from './support/app.ts';
@@ -65,7 +64,6 @@ describeWithPrerequisites(['chromium'], 'a rolling restart in the window', () =>
     expect(await readDisplayedSessionId(page)).toBe(sessionId);
     await captureScreenshotVariants(app, page, 'restart-done');
     expect(complaints).toEqual([]);
-    if (!isSoakTestRun) return;
 
     await view.getByRole('button', { name: 'Plan another restart' }).click();
     await page.getByRole('radio', { name: 'Manual' }).click();

@@ -172,40 +172,38 @@ describeWithPrerequisites(['java', 'maven', 'sshd', 'kubectl', 'openssl'], 'remo
     expect(unit.text + refused.text).not.toContain('hunter2');
   }, 120_000);
 
-  if (isSoakTestRun)
-    test('an AdminServer that requires client certificates authorises by their subject', async () => {
-      const port = await pickFreePort();
-      const { pemFile } = ca.issue({ subject: '/CN=backup', names: 'IP:127.0.0.1' });
-      const stores = ['ssl', 'ssl.quorum'].flatMap((prefix) => [
-        `-Dzookeeper.${prefix}.keyStore.location=${pemFile}`,
-        `-Dzookeeper.${prefix}.trustStore.location=${ca.own.pemFile}`,
-      ]);
-      const config = {
-        'admin.enableServer': 'true',
-        'admin.serverAddress': '127.0.0.1',
-        'admin.serverPort': `${port}`,
-        'admin.forceHttps': 'true',
-        'admin.needClientAuth': 'true',
-        'authProvider.x509': 'org.apache.zookeeper.server.auth.X509AuthenticationProvider',
-      };
-      await using servers = await startApacheRelease('3.9.7', { config, jvm: stores });
-      const owner = connect(servers);
-      await owner.setACL('/', [{ perms: 31, id: { scheme: 'x509', id: 'CN=backup' } }], -1);
-      await owner.close();
-      const tls = ['--ca', ca.own.certificateFile, '--cert', pemFile];
-      const result = await run(['backup', 'run', `https://127.0.0.1:${port}`, '--to', join(home, 'x509'), ...tls]);
-      expect(result.code, result.text).toBe(0);
-    }, 120_000);
+  test('an AdminServer that requires client certificates authorises by their subject', async () => {
+    const port = await pickFreePort();
+    const { pemFile } = ca.issue({ subject: '/CN=backup', names: 'IP:127.0.0.1' });
+    const stores = ['ssl', 'ssl.quorum'].flatMap((prefix) => [
+      `-Dzookeeper.${prefix}.keyStore.location=${pemFile}`,
+      `-Dzookeeper.${prefix}.trustStore.location=${ca.own.pemFile}`,
+    ]);
+    const config = {
+      'admin.enableServer': 'true',
+      'admin.serverAddress': '127.0.0.1',
+      'admin.serverPort': `${port}`,
+      'admin.forceHttps': 'true',
+      'admin.needClientAuth': 'true',
+      'authProvider.x509': 'org.apache.zookeeper.server.auth.X509AuthenticationProvider',
+    };
+    await using servers = await startApacheRelease('3.9.7', { config, jvm: stores });
+    const owner = connect(servers);
+    await owner.setACL('/', [{ perms: 31, id: { scheme: 'x509', id: 'CN=backup' } }], -1);
+    await owner.close();
+    const tls = ['--ca', ca.own.certificateFile, '--cert', pemFile];
+    const result = await run(['backup', 'run', `https://127.0.0.1:${port}`, '--to', join(home, 'x509'), ...tls]);
+    expect(result.code, result.text).toBe(0);
+  }, 120_000);
 
-  if (isSoakTestRun)
-    test('files in a pod, with a separate dataLogDir, are restored', async () => {
-      const kube = await startFakeKubeApi([1]);
-      const archive = join(home, 'kubectl');
-      await client.setData('/app', Buffer.from('fourth'), -1);
-      const args = [`kubectl://orders/zk-0:${group.server(1).dataDir}`, '--log-dir', join(home, 'the logs')];
-      const result = await run(['backup', 'run', ...args, '--container', 'zk', '--to', archive], kube.env);
-      kube.stop();
-      expect(result).toMatchObject({ code: 0 });
-      expect(await readRestored(archive, '/app')).toBe('fourth');
-    }, 120_000);
+  test('files in a pod, with a separate dataLogDir, are restored', async () => {
+    const kube = await startFakeKubeApi([1]);
+    const archive = join(home, 'kubectl');
+    await client.setData('/app', Buffer.from('fourth'), -1);
+    const args = [`kubectl://orders/zk-0:${group.server(1).dataDir}`, '--log-dir', join(home, 'the logs')];
+    const result = await run(['backup', 'run', ...args, '--container', 'zk', '--to', archive], kube.env);
+    kube.stop();
+    expect(result).toMatchObject({ code: 0 });
+    expect(await readRestored(archive, '/app')).toBe('fourth');
+  }, 120_000);
 });

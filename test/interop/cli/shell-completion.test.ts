@@ -9,7 +9,6 @@ import { afterAll, beforeAll, expect, test } from 'vitest';
 import { PROFILE_DEFAULTS } from '#app/connections/contract/connections.ts';
 import { createTemporaryDirectory, killChildOnExit, removeTemporaryDirectory } from '../../support/process-guard.ts';
 import { describeWithPrerequisites } from '../../support/requirements.ts';
-import { isSoakTestRun } from '../../support/soak.ts';
 
 const CLI = join(import.meta.dirname, '../../../out/main/cli.js');
 const AWKWARD_NAME = `west "1" it's $(touch ran)!`;
@@ -90,20 +89,19 @@ describeWithPrerequisites(['interactiveShells'], 'completion', () => {
   });
 });
 
-if (isSoakTestRun)
-  describeWithPrerequisites(['powershell'], 'completion', () => {
-    test('works in PowerShell', async () => {
-      writeFileSync(join(home, 'calls'), '');
-      const script = `zooscope completion powershell | Out-String | Invoke-Expression
+describeWithPrerequisites(['powershell'], 'completion', () => {
+  test('works in PowerShell', async () => {
+    writeFileSync(join(home, 'calls'), '');
+    const script = `zooscope completion powershell | Out-String | Invoke-Expression
         foreach ($line in $env:CASES -split "\`n") {
           $found = TabExpansion2 $line $line.Length
           Invoke-Expression ($line.Substring(0, $found.ReplacementIndex) + $found.CompletionMatches[0].CompletionText)
         }`;
-      const lines = CASES.map(([typed]) => `zooscope ${typed}`).join('\n');
-      await promisify(execFile)('pwsh', ['-NoProfile', '-Command', script], {
-        cwd: home,
-        env: { ...env, CASES: lines, POWERSHELL_TELEMETRY_OPTOUT: '1', POWERSHELL_UPDATECHECK: 'Off' },
-      });
-      expect(readCalls()).toEqual(CASES.map(([, completed]) => completed.replace(/^some/, './some')));
+    const lines = CASES.map(([typed]) => `zooscope ${typed}`).join('\n');
+    await promisify(execFile)('pwsh', ['-NoProfile', '-Command', script], {
+      cwd: home,
+      env: { ...env, CASES: lines, POWERSHELL_TELEMETRY_OPTOUT: '1', POWERSHELL_UPDATECHECK: 'Off' },
     });
+    expect(readCalls()).toEqual(CASES.map(([, completed]) => completed.replace(/^some/, './some')));
   });
+});

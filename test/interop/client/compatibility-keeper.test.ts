@@ -12,7 +12,6 @@ import { startEmbeddedStandalone } from '../../support/embedded.ts';
 import { startFakeKeeper } from '../../support/keeper.ts';
 import { KEEPER_RELEASES } from '../../support/keeper/releases.ts';
 import { createTemporaryDirectory } from '../../support/process-guard.ts';
-import { isSoakTestRun } from '../../support/soak.ts';
 import { defineCompatibilityTests } from './compatibility-suite.ts';
 import { openTestConsole } from '../console/support.ts';
 import { startInteropApp, pollUntilValueAvailable } from '../services/app.ts';
@@ -125,17 +124,16 @@ describe('ClickHouse Keeper', () => {
     expect(reader.events).toEqual([expect.stringMatching(/NodeDeleted +\/app or a descendant$/)]);
   });
 
-  if (isSoakTestRun)
-    test('a client that only reads from a follower keeps its session', async () => {
-      await using keeper = await startFakeKeeper('new', { servers: 3 });
-      await using app = startInteropApp();
-      const connectionId = await app.open(keeper.members[1]!.connectString, { sessionTimeoutMs: 10_000 });
-      const readSessionId = async () => (await app.call('connections.list', {}))[0]!.sessionId;
-      const sessionId = await readSessionId();
-      for (const endMs = Date.now() + 11_000; Date.now() < endMs; await delay(200))
-        await app.call('node.read', { connectionId, path: '/' });
-      expect(await readSessionId()).toBe(sessionId);
-    });
+  test('a client that only reads from a follower keeps its session', async () => {
+    await using keeper = await startFakeKeeper('new', { servers: 3 });
+    await using app = startInteropApp();
+    const connectionId = await app.open(keeper.members[1]!.connectString, { sessionTimeoutMs: 10_000 });
+    const readSessionId = async () => (await app.call('connections.list', {}))[0]!.sessionId;
+    const sessionId = await readSessionId();
+    for (const endMs = Date.now() + 11_000; Date.now() < endMs; await delay(200))
+      await app.call('node.read', { connectionId, path: '/' });
+    expect(await readSessionId()).toBe(sessionId);
+  });
 
   test('the console treats the commands that change the cluster as writes', async () => {
     await using keeper = await startFakeKeeper('new');

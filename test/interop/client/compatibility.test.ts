@@ -37,8 +37,7 @@ const findUnknownOperations = (servers: ServerGroupHandle): string[] =>
     .match(/packet at server of (unknown )?type.*/g) ?? [];
 
 for (const version of pickValueForRegularOrSoakRun({
-  // All other interop tests run on 3.9.7.
-  regular: ['3.4.14'],
+  regular: ['3.4.14', '3.9.7'],
   soak: Object.keys(MISSING_FEATURES),
 })) {
   describeWithPrerequisites(['java', 'maven'], `Apache ZooKeeper ${version}`, () => {

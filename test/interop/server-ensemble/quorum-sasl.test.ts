@@ -89,23 +89,21 @@ describeWithPrerequisites(['java', 'zookeeper', 'openssl'], 'SASL between member
     await expectEqualTrees(servers);
   });
 
-  // The regular run covers optional SASL below, and a migration by rolling restarts in quorum-tls.test.ts.
-  if (isSoakTestRun)
-    test('can be enabled by rolling restarts while the ensemble keeps serving', async () => {
-      await using servers = await startQuorumMembers(
-        (['embedded', 'apache', 'embedded'] as const).map((kind) => member(kind, {})),
-      );
-      await createZnodesOnServer(await servers.leader(), '/before', 20);
-      for (const [number, step] of [SASL_OPTIONAL, SASL_REQUIRED_BY_LEARNER, SASL_REQUIRED].entries()) {
-        for (const server of servers.servers) {
-          updateZooCfg(server, step);
-          await server.stop();
-          await createZnodesOnServer(await servers.leader(), `/step-${number}/without-${server.id}`, 20);
-          await server.start();
-        }
+  test('can be enabled by rolling restarts while the ensemble keeps serving', async () => {
+    await using servers = await startQuorumMembers(
+      (['embedded', 'apache', 'embedded'] as const).map((kind) => member(kind, {})),
+    );
+    await createZnodesOnServer(await servers.leader(), '/before', 20);
+    for (const [number, step] of [SASL_OPTIONAL, SASL_REQUIRED_BY_LEARNER, SASL_REQUIRED].entries()) {
+      for (const server of servers.servers) {
+        updateZooCfg(server, step);
+        await server.stop();
+        await createZnodesOnServer(await servers.leader(), `/step-${number}/without-${server.id}`, 20);
+        await server.start();
       }
-      await expectEqualTrees(servers);
-    });
+    }
+    await expectEqualTrees(servers);
+  });
 
   test.each<[string, ServerImplementation]>([
     ['ours', 'embedded'],

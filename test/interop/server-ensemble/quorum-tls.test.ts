@@ -7,7 +7,7 @@ import { copyFileSync } from 'node:fs';
 import { beforeAll, expect, test, vi } from 'vitest';
 import { TestCertificateAuthority } from '../../support/certificates.ts';
 import { describeWithPrerequisites } from '../../support/requirements.ts';
-import { isSoakTestRun, runsCryptoIndependentTests } from '../../support/soak.ts';
+import { isSoakTestRun } from '../../support/soak.ts';
 import { expectEqualTrees, pollUntil, createZnodesOnServer } from './support.ts';
 import {
   createQuorumTlsConfig,
@@ -50,41 +50,40 @@ describeWithPrerequisites(['java', 'zookeeper', 'openssl'], 'TLS between members
     expect((await servers.leader()).id).toBe(leader.id);
   });
 
-  const upgraded: [string, readonly ServerImplementation[]][] = [['of ours', ['embedded', 'embedded', 'embedded']]];
-  if (isSoakTestRun) upgraded.push(['of both', ['embedded', 'apache', 'embedded']]);
-  if (runsCryptoIndependentTests)
-    test.each(upgraded)(
-      'an ensemble %s migrates from plaintext to TLS by rolling restarts, and keeps serving',
-      async (_name, kinds) => {
-        await using servers = await startQuorumMembers(kinds.map((kind) => ({ kind })));
-        await createZnodesOnServer(await servers.leader(), '/before', 50);
-        const steps = [
-          { sslQuorum: 'false', portUnification: 'true' },
-          { sslQuorum: 'true', portUnification: 'true' },
-          { sslQuorum: 'true', portUnification: 'false' },
-        ];
-        const stores = servers.servers.map(() => createQuorumTlsConfig(ca));
-        for (const [number, step] of steps.entries()) {
-          for (const [index, server] of servers.servers.entries()) {
-            updateZooCfg(server, { ...stores[index], ...step });
-            await server.stop();
-            // The other two servers keep the quorum while this one is down.
-            await createZnodesOnServer(await servers.leader(), `/step-${number}/without-${server.id}`, 20);
-            await server.start();
-          }
+  const upgraded: [string, readonly ServerImplementation[]][] = [['of both', ['embedded', 'apache', 'embedded']]];
+  if (isSoakTestRun) upgraded.push(['of ours', ['embedded', 'embedded', 'embedded']]);
+  test.each(upgraded)(
+    'an ensemble %s migrates from plaintext to TLS by rolling restarts, and keeps serving',
+    async (_name, kinds) => {
+      await using servers = await startQuorumMembers(kinds.map((kind) => ({ kind })));
+      await createZnodesOnServer(await servers.leader(), '/before', 50);
+      const steps = [
+        { sslQuorum: 'false', portUnification: 'true' },
+        { sslQuorum: 'true', portUnification: 'true' },
+        { sslQuorum: 'true', portUnification: 'false' },
+      ];
+      const stores = servers.servers.map(() => createQuorumTlsConfig(ca));
+      for (const [number, step] of steps.entries()) {
+        for (const [index, server] of servers.servers.entries()) {
+          updateZooCfg(server, { ...stores[index], ...step });
+          await server.stop();
+          // The other two servers keep the quorum while this one is down.
+          await createZnodesOnServer(await servers.leader(), `/step-${number}/without-${server.id}`, 20);
+          await server.start();
         }
-        await expectEqualTrees(servers);
-        // All members now require TLS. Switch one member back to plaintext, and check that it cannot join the quorum.
-        const [first] = servers.servers;
-        updateZooCfg(first!, { sslQuorum: 'false', portUnification: 'false' });
-        await first!.restart({ waitServing: false });
-        await pollUntil('it says what is wrong', () =>
-          servers.servers.some(({ log }) => /connected in plaintext/.test(log())),
-        );
-        expect(await first!.mode()).toBeUndefined();
-        await createZnodesOnServer(await servers.leader(), '/after', 20);
-      },
-    );
+      }
+      await expectEqualTrees(servers);
+      // All members now require TLS. Switch one member back to plaintext, and check that it cannot join the quorum.
+      const [first] = servers.servers;
+      updateZooCfg(first!, { sslQuorum: 'false', portUnification: 'false' });
+      await first!.restart({ waitServing: false });
+      await pollUntil('it says what is wrong', () =>
+        servers.servers.some(({ log }) => /connected in plaintext/.test(log())),
+      );
+      expect(await first!.mode()).toBeUndefined();
+      await createZnodesOnServer(await servers.leader(), '/after', 20);
+    },
+  );
 
   test('a plaintext member among TLS members is logged on both sides, without flooding the logs', async () => {
     const config = { ...QUORUM_TLS_ON, ...createQuorumTlsConfig(ca) };
