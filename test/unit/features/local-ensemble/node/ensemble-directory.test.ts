@@ -15,9 +15,9 @@ import {
 import { replaceMemberClientPort } from '#features/local-ensemble/node/layout.ts';
 import { createTemporaryDirectory } from '#test/support/process-guard.ts';
 
-vi.mock(import('node:crypto'), async (importOriginal) => {
-  const original = await importOriginal();
-  return { ...original, randomInt: vi.fn(original.randomInt) as typeof randomInt };
+vi.mock('node:crypto', async (importOriginal) => {
+  const original = await importOriginal<typeof import('node:crypto')>();
+  return { ...original, randomInt: vi.fn(original.randomInt) };
 });
 
 let directory = '';
