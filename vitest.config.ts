@@ -25,7 +25,7 @@ const isolatedUnitFiles = UNIT_FOLDERS.flatMap((folder) =>
     .filter((file) => NEEDS_OWN_PROCESS.test(readFileSync(join(import.meta.dirname, file), 'utf8'))),
 );
 
-/** These need only Node, but take too long for `npm test`: long simulations, and the tests of the static checks. */
+/** These need only Node, but take too long for `npm test`: long simulations, and the tests of the project's scripts. */
 const extendedFiles = [
   'test/sim/**/planted*.test.ts',
   'test/sim/{recipes,week,undo,review-model,consistent-export}.test.ts',
@@ -33,7 +33,9 @@ const extendedFiles = [
   'test/sim/quorum/{ensemble,first-start,rolling-restart}.test.ts',
   'test/sim/subscriptions/{random,reports,read-policy}.test.ts',
   'test/unit/core/transfer/engine-faults.test.ts',
-  'test/tooling/{check-*,global-setup}.test.ts',
+  'test/unit/features/backup/{archive-store,node/archive-damage}.test.ts',
+  'test/unit/server/server/mutation.test.ts',
+  'test/tooling/{check-*,global-setup,pass-cache,release-run}.test.ts',
 ];
 
 /** These depend on the cryptography library, so they run a second time in Electron, which has BoringSSL. */
@@ -102,6 +104,12 @@ export default defineConfig({
         { ...unitOptions, ...sharedProcess, exclude: [...isolatedUnitFiles, ...extendedFiles] },
       ),
       defineSuite('unit-isolated', isolatedUnitFiles, { ...unitOptions, exclude: extendedFiles }),
+      defineSuite('component', ['test/component/**/*.test.ts'], {
+        ...unitOptions,
+        ...sharedProcess,
+        environment: 'happy-dom',
+        setupFiles: 'test/component/support/setup.ts',
+      }),
       defineSuite('extended', extendedFiles, { ...simOptions, execArgv: garbageCollectorFlags }),
       defineSuite('smoke', ['test/smoke/*.test.ts'], { testTimeout: seconds(120), hookTimeout: seconds(150) }),
       defineSuite('interop', ['test/interop/**/*.test.ts'], {

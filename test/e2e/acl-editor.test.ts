@@ -1,8 +1,7 @@
-/** Tests ACL editing in the UI against Apache ZooKeeper, for a subtree, a single znode and a selection. */
+/** Tests ACL editing in the UI against Apache ZooKeeper, for a subtree and a selection. */
 
 import type { Locator, Page } from 'playwright-core';
 import { expect, test } from 'vitest';
-import type { ProfileDraft } from '../../src/app/connections/contract/connections.ts';
 import { describeWithPrerequisites } from '../support/requirements.ts';
 import { findAxeViolations } from './support/accessibility.ts';
 import { captureScreenshotVariants } from './support/browser.ts';
@@ -37,9 +36,9 @@ zk.create(args + '/unreadable', acl=[stranger])
 describeWithPrerequisites(['java', 'zookeeper', 'chromium', 'kazoo'], 'the ACL editor', () => {
   const suite = setUpBrowserSuite();
 
-  async function openTree(root: string, profile: Partial<ProfileDraft> = {}) {
+  async function openTree(root: string) {
     await suite.other.run(CREATE_TREE_SCRIPT, root);
-    const opened = await suite.openShared(undefined, profile);
+    const opened = await suite.openShared();
     await waitUntilConnected(opened.page);
     await navigateToNode(opened.page, root);
     await opened.page.getByRole('button', { name: 'Add credentials…' }).first().click();
@@ -156,34 +155,6 @@ describeWithPrerequisites(['java', 'zookeeper', 'chromium', 'kazoo'], 'the ACL e
     await lock('/vault/unreadable').waitFor();
   });
 
-  test('on production, a change that removes ADMIN needs an acknowledgement and the typed name', async () => {
-    const { page, app } = await openTree('/live', { environment: 'production', readOnly: false });
-    await selectNodeTab(page, 'ACL');
-    await checkbox(page, 'Apply to descendants').click();
-    await page.getByRole('radio', { name: 'Remove' }).click();
-    await page.getByText('This change would remove every ACL entry').waitFor();
-    await clickButton(page, 'Remove entry 2');
-    for (const name of ['Read', 'Write', 'Create', 'Delete'])
-      await checkbox(page, `${name} permission for entry 1`).click();
-    await page.getByText('You lose ADMIN on 5 znodes.').waitFor();
-    await captureScreenshotVariants(app, page, 'acl-lockout');
-
-    await clickButton(page, 'Apply to 5 znodes…');
-    const dialog = page.getByRole('dialog');
-    const apply = dialog.getByRole('button', { name: 'Apply to 5 znodes' });
-    await dialog.getByRole('textbox').fill('live');
-    expect(await apply.isDisabled()).toBe(true);
-    await checkbox(dialog, 'I understand').click();
-    await dialog.getByRole('textbox').fill('wrong');
-    expect(await apply.isDisabled()).toBe(true);
-    await captureScreenshotVariants(app, page, 'acl-confirm');
-    await dialog.getByRole('textbox').fill('live');
-    await apply.click();
-    await getToast(page, 'Changed the ACLs of 5 znodes').waitFor();
-    expect(await readPerms('/live/payments')).toEqual([15]);
-    await page.getByText('Editing is disabled, because saving would overwrite the real hashes').waitFor();
-  });
-
   test('a preview cannot be applied while read-only or outdated, and a later change by others is kept', async () => {
     await suite.other.run("for name in ['a', 'b']: zk.create('/plain/' + name, makepath=True)");
     const { page, app } = await suite.openShared(undefined, { readOnly: true });
@@ -222,27 +193,8 @@ describeWithPrerequisites(['java', 'zookeeper', 'chromium', 'kazoo'], 'the ACL e
     await captureScreenshotVariants(app, page, 'acl-scan-failed');
   });
 
-  test('warns of wider access and lockout when saving one znode or a selection, and starts from safe values', async () => {
+  test('warns of a lockout when saving a selection, and starts from safe values', async () => {
     const { page, app } = await openTree('/apps');
-    await selectNodeTab(page, 'ACL');
-    const save = getZnodeDetailPane(page, '/apps').getByRole('button', { name: 'Save', exact: true });
-    await clickButton(page, 'Add entry');
-    expect(await save.isDisabled()).toBe(true);
-    await selectDropdownOption(page, 'Scheme of entry 3', 'world');
-    await page.getByText('Everyone gains READ.').waitFor();
-    await checkbox(page, 'Admin permission for entry 1').click();
-    const permissions = page.locator('dl', { hasText: 'Permissions after saving' });
-    await permissions.locator('.right.no', { hasText: 'Admin' }).waitFor();
-    await captureScreenshotVariants(app, page, 'acl-single');
-    await save.click();
-    await page.getByRole('alertdialog').getByText('You lose ADMIN on 1 znode.').waitFor();
-    await captureScreenshotVariants(app, page, 'acl-single-lockout');
-    await clickButton(page.getByRole('alertdialog'), 'Cancel');
-    await checkbox(page, 'Admin permission for entry 1').click();
-    await save.click();
-    await getToast(page, 'Saved the ACL of /apps').waitFor();
-    expect(await readPerms('/apps')).toEqual([31, 7, 1]);
-
     await expandTreeRow(page, '/apps');
     await getTreeRow(page, '/apps/billing').click();
     for (const name of ['masked', 'public'])

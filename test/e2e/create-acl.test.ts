@@ -52,44 +52,6 @@ describeWithPrerequisites(['java', 'zookeeper', 'kazoo', 'chromium'], 'creating 
     return page.getByRole('dialog', { name: 'New znode' });
   }
 
-  test('the ACL follows the typed path, warns of wider access, and must be selected when the parent ACL is masked', async () => {
-    const { page, app, keeper, create, readAcl } = await openAuthenticated();
-    await create('/vault', `${keeper}:cdrwa`);
-    await create('/shared', `${keeper}:cdrw`, `digest:alice:${'A'.repeat(27)}=:cdrwa`);
-    const dialog = await openCreateDialog(page);
-    const path = dialog.getByRole('textbox', { name: 'Path' });
-    await dialog.getByText('world:anyone:cdrwa').waitFor();
-    await captureScreenshotVariants(app, page, 'create-empty');
-    await dialog.getByRole('checkbox', { name: 'Create missing parents' }).click();
-
-    await path.fill('/shared/a/b');
-    await dialog.getByText('The ACL of /shared cannot be copied').waitFor();
-    expect(await submit(dialog).isDisabled()).toBe(true);
-    await captureScreenshotVariants(app, page, 'create-masked');
-    await selectDropdownOption(dialog, 'ACL', 'Open (world:anyone:cdrwa)');
-    await dialog.getByText('This ACL grants permissions that the ACL of /shared does not grant').waitFor();
-    expect(await submit(dialog).isDisabled()).toBe(true);
-    await dialog.getByRole('checkbox', { name: 'Accept the ACL shown for the missing parents' }).click();
-    expect(await submit(dialog).isEnabled()).toBe(true);
-    await captureScreenshotVariants(app, page, 'create-widens');
-    await selectDropdownOption(dialog, 'ACL', 'Creator only (auth::cdrwa)');
-    await dialog.getByText('will not have the same access to the new parent znodes: digest:alice').waitFor();
-    await dialog.getByText('No client will have ADMIN permission on the new parent znodes').waitFor();
-    await captureScreenshotVariants(app, page, 'create-drops-admin');
-
-    await path.fill('/vault/a/b');
-    await selectDropdownOption(dialog, 'ACL', 'Read-only (world:anyone:r)');
-    await dialog.getByText('will not be able to change the ACL').waitFor();
-    await selectDropdownOption(dialog, 'ACL', 'Custom…');
-    await captureScreenshotVariants(app, page, 'create-own');
-    await selectDropdownOption(dialog, 'ACL', 'Same as the parent');
-    await dialog.getByText('This ACL is copied from /vault').waitFor();
-    await captureScreenshotVariants(app, page, 'create-inherited');
-    await submit(dialog).click();
-    await getToast(page, 'Created /vault/a/b').waitFor();
-    for (const created of ['/vault/a', '/vault/a/b']) expect(await readAcl(created)).toEqual([`${keeper}:cdrwa`]);
-  });
-
   test('a deleted znode and its parent are recreated with the last known ACL', async () => {
     const { page, app, keeper, create, readAcl } = await openAuthenticated();
     await create('/gone', `${keeper}:cdrwa`);
@@ -196,27 +158,6 @@ describeWithPrerequisites(['java', 'zookeeper', 'kazoo', 'chromium'], 'creating 
     await dialog.waitFor({ state: 'detached' });
     await proxy.heal();
     await getToast(page, 'The znode was not renamed').waitFor();
-  });
-
-  test('the Delete dialog cannot be closed while it runs, and a new preview clears the typed name', async () => {
-    await suite.other.create('/retired', '');
-    const { page } = await suite.openShared(undefined, { environment: 'production', readOnly: false });
-    await clickTreeRowMenuItem(page, '/retired', 'Delete');
-    const dialog = page.getByRole('dialog');
-    const confirmation = dialog.getByLabel(/^Type “retired” to confirm/);
-    await confirmation.fill('retired');
-    await suite.other.create('/retired/late', '');
-    const deletion = await interceptCalls(page, 'node.delete', { holds: true });
-    await confirmation.press('Enter');
-    await dialog.getByRole('progressbar').waitFor();
-    await page.keyboard.press('Escape');
-    await dialog.getByRole('button', { name: 'Close' }).click();
-    expect(await dialog.getByRole('progressbar').count()).toBe(1);
-    await deletion.release();
-
-    await dialog.getByRole('button', { name: 'Refresh' }).click();
-    expect(await confirmation.inputValue()).toBe('');
-    expect(await dialog.getByRole('button', { name: 'Delete 2 znodes' }).isDisabled()).toBe(true);
   });
 
   test('a bulk edit reports that it is incomplete after its dialog has been closed', async () => {

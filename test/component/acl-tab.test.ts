@@ -1,0 +1,82 @@
+/** Tests the warnings and confirmations of the ACL tab. test/e2e/acl-editor.test.ts tests it on Apache's server. */
+
+import { expect, test } from 'vitest';
+import { defineComponent, h } from 'vue';
+import AclTab from '#app/acl/view/AclTab.vue';
+import { useAclStore } from '#app/acl/view/stores/acl.ts';
+import type { ProfileDraft } from '#app/connections/contract/connections.ts';
+import { provideNodeSaveAction } from '#app/znodes/view/node-save-action.ts';
+import { useZnodeEditRestrictions } from '#app/znodes/view/use-znode-edit-restrictions.ts';
+import { click, fill, isDisabled, selectOption, waitForText } from './support/controls.ts';
+import { openWindow } from './support/window.ts';
+
+const DEPLOY = `digest:deploy:${'A'.repeat(27)}=`;
+
+async function openAclTab(profile: Partial<ProfileDraft> = {}) {
+  const { connectionId, logIn, create, show, readAcl } = await openWindow(profile);
+  const keeper = await logIn('keeper');
+  const path = '/live';
+  create(path, `${keeper}:cdrwa`, `${DEPLOY}:crw`);
+  for (const child of ['payments', 'payments/card', 'payments/bank']) create(`/live/${child}`, `${keeper}:cdrwa`);
+  create('/live/billing', `${keeper}:cdrwa`, `${DEPLOY}:cdrwa`);
+  create('/live/public', 'world:anyone:cdrwa');
+  create('/live/masked', `${DEPLOY}:cdrwa`, 'world:anyone:r');
+  create('/live/unreadable', `${DEPLOY}:cdrwa`);
+  const tab = defineComponent(() => {
+    useAclStore().use(connectionId, path, () => true);
+    const access = useZnodeEditRestrictions(
+      () => connectionId,
+      () => path,
+    );
+    // In the app, the header of the znode has this button.
+    const action = provideNodeSaveAction();
+    return () => [
+      h('button', { disabled: action.value?.canSave() !== true, onClick: () => action.value?.save() }, 'Save'),
+      h(AclTab, { connectionId, path, access: access.value, gone: false }),
+    ];
+  });
+  await show(() => h(tab));
+  return { keeper, readAcl };
+}
+
+test('saving the ACL of one znode warns of wider access and of a lockout, and a new entry grants only READ', async () => {
+  const { keeper, readAcl } = await openAclTab();
+  await click('Add entry');
+  expect(await isDisabled('Save')).toBe(true);
+  await selectOption('Scheme of entry 3', 'world');
+  await waitForText('Everyone gains READ.');
+  await click('Admin permission for entry 1');
+  const preview = [...document.querySelectorAll('dl')].find((list) =>
+    list.textContent.includes('Permissions after saving'),
+  );
+  expect(preview?.querySelector('.right.no')?.textContent).toContain('Admin');
+  await click('Save');
+  expect(document.querySelector('[role=alertdialog]')?.textContent).toContain('You lose ADMIN on 1 znode.');
+  await click('Cancel');
+  await click('Admin permission for entry 1');
+  await click('Save');
+  await waitForText('Saved the ACL of /live');
+  expect(readAcl('/live')).toEqual([`${keeper}:cdrwa`, `${DEPLOY}:crw`, 'world:anyone:r']);
+});
+
+test('on production, a change that removes ADMIN needs an acknowledgement and the typed name', async () => {
+  const { keeper, readAcl } = await openAclTab({ environment: 'production', readOnly: false });
+  await click('Apply to descendants');
+  await click('Remove');
+  await waitForText('This change would remove every ACL entry');
+  await click('Remove entry 2');
+  for (const name of ['Read', 'Write', 'Create', 'Delete']) await click(`${name} permission for entry 1`);
+  await waitForText('You lose ADMIN on 5 znodes.');
+
+  await click('Apply to 5 znodes…');
+  await fill(/^Type “live”/, 'live');
+  expect(await isDisabled('Apply to 5 znodes')).toBe(true);
+  await click(/^I understand/);
+  await fill(/^Type “live”/, 'wrong');
+  expect(await isDisabled('Apply to 5 znodes')).toBe(true);
+  await fill(/^Type “live”/, 'live');
+  await click('Apply to 5 znodes');
+  await waitForText('Changed the ACLs of 5 znodes');
+  expect(readAcl('/live/payments')).toEqual([`${keeper}:cdrw`]);
+  await waitForText('Editing is disabled, because saving would overwrite the real hashes');
+});

@@ -1,0 +1,14 @@
+/** Prepares happy-dom for each file of the component suite. */
+
+import { transferableAbortController } from 'node:util';
+import { vi } from 'vitest';
+
+// The backend runs in the same process, and Node's functions reject the signals of happy-dom.
+const native = transferableAbortController();
+Object.assign(globalThis, { AbortController: native.constructor, AbortSignal: native.signal.constructor });
+
+// Monaco needs a real layout, so only the browser tests cover the editor.
+vi.mock('#app/values/view/editor/MonacoEditor.vue', () => ({
+  __esModule: true,
+  default: { inheritAttrs: false, render: () => null, methods: { flush: () => undefined } },
+}));

@@ -1,0 +1,67 @@
+/** Tests the rules of the dialogs that create and delete znodes. test/e2e/create-acl.test.ts tests their keyboard use. */
+
+import { expect, test } from 'vitest';
+import { click, fill, findControl, isDisabled, press, selectOption, waitFor, waitForText } from './support/controls.ts';
+import { openWindow } from './support/window.ts';
+
+async function openCreateDialog() {
+  const { connectionId, logIn, create, showDialog, readAcl } = await openWindow();
+  const keeper = await logIn('keeper');
+  create('/vault', `${keeper}:cdrwa`);
+  create('/shared', `${keeper}:cdrw`, `digest:alice:${'A'.repeat(27)}=:cdrwa`);
+  await showDialog({ kind: 'createNode', connectionId, parent: '/' });
+  await waitForText('world:anyone:cdrwa');
+  await click('Create missing parents');
+  return { keeper, readAcl };
+}
+
+test('below a masked ACL, a new znode needs a selected ACL, and wider access must be accepted', async () => {
+  await openCreateDialog();
+  await fill('Path', '/shared/a/b');
+  await waitForText('The ACL of /shared cannot be copied');
+  expect(await isDisabled('Create')).toBe(true);
+  await selectOption('ACL', 'Open (world:anyone:cdrwa)');
+  await waitForText('This ACL grants permissions that the ACL of /shared does not grant');
+  expect(await isDisabled('Create')).toBe(true);
+  await click(/^Accept the ACL shown for the missing parents/);
+  expect(await isDisabled('Create')).toBe(false);
+  await selectOption('ACL', 'Creator only (auth::cdrwa)');
+  await waitForText('will not have the same access to the new parent znodes: digest:alice');
+  await waitForText('No client will have ADMIN permission on the new parent znodes');
+});
+
+test('the ACL of a new znode and of its missing parents follows the typed path', async () => {
+  const { keeper, readAcl } = await openCreateDialog();
+  await fill('Path', '/vault/a/b');
+  await selectOption('ACL', 'Read-only (world:anyone:r)');
+  await waitForText('will not be able to change the ACL');
+  await selectOption('ACL', 'Custom…');
+  await selectOption('ACL', 'Same as the parent');
+  await waitForText('This ACL is copied from /vault');
+  await click('Create');
+  await waitForText('Created /vault/a/b');
+  for (const created of ['/vault/a', '/vault/a/b']) expect(readAcl(created)).toEqual([`${keeper}:cdrwa`]);
+});
+
+test('the Delete dialog cannot be closed while it runs, and a new preview clears the typed name', async () => {
+  const { harness, connectionId, showDialog, holdCalls } = await openWindow({
+    environment: 'production',
+    readOnly: false,
+  });
+  const confirmation = /^Type “retired” to confirm/;
+  harness.ensemble.put('/retired');
+  await showDialog({ kind: 'deleteNode', connectionId, path: '/retired' });
+  await fill(confirmation, 'retired');
+  harness.ensemble.put('/retired/late');
+  const deletion = holdCalls('node.delete');
+  await click(/^Delete/);
+  await waitFor(() => expect(deletion.count()).toBe(1));
+  await press('Close', 'Escape');
+  await click('Close');
+  expect(document.querySelectorAll('[role=dialog] :is(progress, [role=progressbar])')).toHaveLength(1);
+  deletion.release();
+
+  await click(/^Refresh/);
+  expect((await findControl(confirmation)).element.value).toBe('');
+  expect(await isDisabled('Delete 2 znodes')).toBe(true);
+});
