@@ -55,7 +55,7 @@ export interface WineProcess {
 }
 
 export interface WineEnvironment {
-  /** Converts a path on drive C: to the corresponding path on this machine. */
+  /** Converts a path on drive C:, or one below Z:/, to the corresponding path on this machine. */
   hostPath(windowsPath: string): string;
   /** Starts a Windows program. */
   start(command: readonly string[], options?: WineRunOptions): WineProcess;
@@ -71,7 +71,8 @@ export async function startWine(): Promise<WineEnvironment> {
   const { nodeDirectory, templateDirectory } = requirePrerequisites('wine').wine;
   if (!fs.existsSync(templateDirectory)) await createTemplate(templateDirectory);
   const prefix = createTemporaryDirectory('zooscope-wine-');
-  const hostPath = (path: string): string => join(prefix, 'drive_c', ...path.split('\\').slice(1));
+  const hostPath = (path: string): string =>
+    path.startsWith('Z:/') ? path.slice(2) : join(prefix, 'drive_c', ...path.split('\\').slice(1));
   copyTemplate(templateDirectory, prefix);
   fs.symlinkSync(nodeDirectory, dirname(hostPath(WINDOWS_NODE_PATH)));
   fs.mkdirSync(hostPath(WINDOWS_WORK_DIR));

@@ -14,7 +14,7 @@ import { createNodeExportFiles } from '#platform/transfer/export-files.ts';
 import { createFileExportInput } from '#platform/transfer/export-input.ts';
 import { createFolderExportOutput } from '#platform/transfer/folder-output.ts';
 import { nodeJsTransferPlatformUtils } from '#platform/transfer/tools.ts';
-import { posixTest } from '#test/support/platform.ts';
+import { IS_WINDOWS, posixTest } from '#test/support/platform.ts';
 import {
   createExportFileSubtreeRef,
   createSeededRandom,
@@ -215,7 +215,10 @@ test('a draft has no name on disk, and passes on only the lines of the last atte
     await output.begin(0);
     await output.write(encodeUtf8(line));
   }
-  expect([readdirSync(home), file.bytes.length]).toEqual([[], 0]);
+  expect(file.bytes.length).toBe(0);
+  // Windows may list a deleted file until it is closed.
+  if (!IS_WINDOWS) expect(readdirSync(home)).toEqual([]);
   await output.finish();
+  expect(readdirSync(home)).toEqual([]);
   expect(file).toMatchObject({ finished: true, bytes: encodeUtf8('second\n') });
 });
