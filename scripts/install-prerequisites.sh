@@ -1,6 +1,7 @@
 #!/usr/bin/env bash
-# Installs what `npm run test:all` and `npm run test:soak` need on Debian or Ubuntu, then runs `npm ci`.
+# Installs what `npm run test:all` and `npm run test:release` need on Debian or Ubuntu, then runs `npm ci`.
 # It uses sudo if it is not run as root. `npm test` needs none of this.
+# With --products, it also installs the databases that the product tests start.
 set -euo pipefail
 cd "$(dirname "${BASH_SOURCE[0]}")/.."
 
@@ -35,9 +36,9 @@ packages+=(p7zip-full binutils)
 packages+=(openssl openssh-client openssh-server krb5-kdc krb5-admin-server krb5-user libfaketime libkrb5-dev g++ make)
 # A SOCKS and an HTTP proxy, neither of which installs a service, and ip for their network namespace.
 packages+=(microsocks tinyproxy-bin iproute2)
-# The manual's examples, promtool, and the locks that the soak run compares with ours.
+# The manual's examples, promtool, and the locks that the tests compare with ours.
 packages+=(git jq curl prometheus sqlite3 redis-server)
-# The soak run captures the traffic of its own server, with and without sudo.
+# The tests capture the traffic of their own servers, with and without sudo.
 packages+=(tcpdump)
 has sudo || packages+=(sudo)
 # The shell of many container images, and the checker for the systemd units that backups generate.
@@ -49,6 +50,7 @@ packages+=(zsh fish)
 packages+=(nginx libnginx-mod-stream)
 # Wine runs the smoke tests on Node for Windows.
 [ "$(uname -m)" = x86_64 ] && packages+=(wine wine64)
+[ "${1:-}" = --products ] && packages+=(postgresql clickhouse-server python3-venv)
 
 missing=()
 for package in "${packages[@]}"; do
@@ -78,7 +80,7 @@ if [ "${#missing[@]}" -gt 0 ]; then
     for package in "${missing[@]}"; do
       case $package in
         openssh-server) as_root systemctl disable ssh.service ssh.socket || true ;;
-        krb5-kdc | krb5-admin-server | nginx | prometheus | redis-server) as_root systemctl disable "$package" || true ;;
+        krb5-kdc | krb5-admin-server | nginx | prometheus | redis-server | postgresql | clickhouse-server) as_root systemctl disable "$package" || true ;;
       esac
     done
   fi
@@ -96,13 +98,13 @@ elif ! has kubectl && ! install_packages kubernetes-client; then
   echo "$0: kubectl is not packaged for this system. Install it yourself, or the Kubernetes tests are skipped." >&2
 fi
 
-# The soak run tests completion in PowerShell, which neither distribution packages.
+# Completion is also tested in PowerShell, which neither distribution packages.
 if ! has pwsh && [ ! -x "$tools/bin/pwsh" ]; then
   if has micromamba && micromamba create -q -y -p "$tools/powershell" -c conda-forge powershell; then
     mkdir -p "$tools/bin"
     ln -sf "$tools/powershell/powershell/pwsh" "$tools/bin/"
   else
-    echo "$0: PowerShell was not installed. Install it yourself, or its test in the soak run is skipped." >&2
+    echo "$0: PowerShell was not installed. Install it yourself, or its test is skipped." >&2
   fi
 fi
 

@@ -3,10 +3,11 @@
  * The last line is always `tests: N passed, N failed, N skipped`, and the exit code is 0 only if nothing failed.
  */
 import { spawnSync } from 'node:child_process';
-import { existsSync, readdirSync, readFileSync } from 'node:fs';
-import { join, sep } from 'node:path';
+import { existsSync } from 'node:fs';
+import { join } from 'node:path';
 import { repositoryRoot, runCommand, runVitest } from './testing/processes.mjs';
 import { mergeRetryResults, RETRIABLE_SUITES, selectFilesToRetry, summarizeTestRun } from './testing/summary.mjs';
+import { findSoakFiles, listSuiteFiles } from './testing/test-files.mjs';
 import { addToolsToPath } from './testing/tools.mjs';
 
 /** @type {Parameters<typeof summarizeTestRun>[0] & { stageMs: Map<string, number>, failedStages: string[] }} */
@@ -33,7 +34,34 @@ async function runSuites(name, suites, { flags = [], files = [] } = {}) {
   const run = await timeStage(name, () => runVitest(name, [...projects, ...flags, ...files]));
   results.run.files.push(...run.files);
   results.run.errors.push(...run.errors);
+  return run;
 }
+
+/** @typedef {(name: string, suite: string, flags: string[]) => Promise<void>} SuiteRunner */
+
+/**
+ * Builds the app, and determines which files of the suites have already passed with their current inputs.
+ * @param {string[]} suites
+ * @param {string[]} [filters] Substrings of file paths.
+ * @returns {Promise<SuiteRunner | null>} A function that runs the other files of a suite, or null if the build failed.
+ */
+async function prepareSuites(suites, filters = []) {
+  // This module needs the dependencies, whose absence must not prevent the summary.
+  const { openPassCache } = await import('./testing/pass-cache.mjs');
+  const selected = listSuiteFiles().filter(({ suite, path }) => suites.includes(suite) && matchesAny(path, filters));
+  const cache = openPassCache(repositoryRoot, selected);
+  if (cache.disabledBy !== undefined) console.log(`${cache.disabledBy} is set, so no test file is left out.`);
+  results.leftOut = cache.unchanged;
+  const remaining = selected.filter((file) => !cache.unchanged.includes(file));
+  if (remaining.length > 0 && !(await build())) return null;
+  return async (name, suite, flags) => {
+    const files = remaining.filter((file) => file.suite === suite).map(({ path }) => path);
+    if (files.length > 0) cache.record(await runSuites(name, [suite], { flags, files }));
+  };
+}
+
+/** @param {string} path @param {string[]} filters An empty list matches every path. */
+const matchesAny = (path, filters) => filters.length === 0 || filters.some((part) => path.includes(part));
 
 /**
  * Runs the failed test files once more. This stage comes last, so that it does not compete with other stages for the
@@ -50,7 +78,7 @@ async function retryFailedFiles() {
 
 const build = () => runStage('build', 'npm run --silent build');
 
-const UNIT_SUITES = ['unit', 'unit-isolated'];
+const UNIT_SUITES = ['unit', 'unit-isolated', 'component'];
 
 const runQuickTests = () => runSuites('unit and smoke', [...UNIT_SUITES, 'smoke']);
 
@@ -71,11 +99,12 @@ async function runStaticChecks() {
   else console.log('\n--- actionlint is not installed, so the GitHub workflows were not checked.');
 }
 
-async function runServerTests() {
+/** @param {SuiteRunner} runSuite */
+async function runServerTests(runSuite) {
   // The first half runs beside the browser tests, which keep two cores busy. More workers would not finish sooner, and
   // would slow each page until its tests time out.
-  await runSuites('interop 1 of 2', ['interop'], { flags: ['--shard=1/2', '--maxWorkers=2'] });
-  await runSuites('interop 2 of 2', ['interop'], { flags: ['--shard=2/2', '--maxWorkers=3'] });
+  await runSuite('interop 1 of 2', 'interop', ['--shard=1/2', '--maxWorkers=2']);
+  await runSuite('interop 2 of 2', 'interop', ['--shard=2/2', '--maxWorkers=3']);
 }
 
 async function runUiTests() {
@@ -84,29 +113,27 @@ async function runUiTests() {
 }
 
 async function runSystemTests() {
-  if (!(await build())) return;
+  const runSuite = await prepareSuites(['interop', 'electron-runtime', 'extended']);
+  if (runSuite === null) return;
   // Either sequence may finish first, depending on the machine. It then takes the suites that are still waiting.
   const waitingSuites = ['electron-runtime', 'extended'];
   const runWaitingSuites = async () => {
     for (let suite = waitingSuites.shift(); suite !== undefined; suite = waitingSuites.shift())
-      await runSuites(suite, [suite], { flags: ['--maxWorkers=2'] });
+      await runSuite(suite, suite, ['--maxWorkers=2']);
   };
   // Server tests mostly wait for ticks and timeouts, which leaves CPU time to run the browser tests concurrently.
-  await Promise.all([runServerTests().then(runWaitingSuites), runUiTests().then(runWaitingSuites)]);
+  await Promise.all([runServerTests(runSuite).then(runWaitingSuites), runUiTests().then(runWaitingSuites)]);
 }
 
-function findSoakFiles() {
-  return readdirSync(join(repositoryRoot, 'test'), { recursive: true, encoding: 'utf8' })
-    .map((file) => `test/${file.replaceAll(sep, '/')}`)
-    .filter((file) => file.endsWith('.test.ts'))
-    .filter(
-      (file) => file.endsWith('.soak.test.ts') || /\/soak\.ts';/.test(readFileSync(join(repositoryRoot, file), 'utf8')),
-    );
+/** @param {string[]} args The name of a suite, and optionally substrings of file paths. */
+async function runOneSuite([suite = '', ...filters]) {
+  const runSuite = await prepareSuites([suite], filters);
+  await runSuite?.(suite, suite, ['--maxWorkers=2']);
 }
 
 /** @param {string[]} filters Substrings of file paths. If the list is empty, every soak test runs. */
 async function runSoakTests(filters) {
-  const files = findSoakFiles().filter((file) => filters.length === 0 || filters.some((part) => file.includes(part)));
+  const files = findSoakFiles().filter((file) => matchesAny(file, filters));
   if (files.length === 0) {
     console.error(`No soak test has a path that contains: ${filters.join(', ')}`);
     process.exit(2);
@@ -126,13 +153,15 @@ const modes = {
   quick: runQuickTests,
   verify: verifyChange,
   all: () => Promise.all([runStaticChecks(), runSystemTests()]),
+  checks: runStaticChecks,
+  suite: runOneSuite,
   soak: runSoakTests,
   products: runProductTests,
   coverage: () => runSuites('coverage', UNIT_SUITES, { flags: ['--coverage'] }),
 };
 
 const [mode = 'quick', ...args] = process.argv.slice(2);
-const takesFilters = mode === 'soak' || mode === 'products';
+const takesFilters = ['suite', 'soak', 'products'].includes(mode);
 const runMode = Object.hasOwn(modes, mode) && (takesFilters || args.length === 0) ? modes[mode] : undefined;
 if (runMode === undefined) {
   console.error('This command takes no arguments. To run some of the tests, use: npx vitest run FILE -t TITLE');

@@ -31,8 +31,12 @@ jobs:
     needs: check
     uses: ./.github/workflows/test.yml
 
+  release-check:
+    needs: check
+    uses: ./.github/workflows/release-check.yml
+
   package:
-    needs: test
+    needs: [test, release-check]
     uses: ./.github/workflows/package.yml
     with:
       sign: true

@@ -50,7 +50,14 @@ jobs:
           node-version: '20.19'
           cache: npm
       - uses: ./.github/actions/prepare-linux
+      - uses: actions/cache@v4
+        with:
+          path: ~/.cache/zooscope-tools/passed-tests
+          key: passed-tests-${{ github.run_id }}
+          restore-keys: passed-tests-
       - run: bash .ci/run
+      - name: Run the live capture tests, which are skipped without root
+        run: sudo env "PATH=$PATH" "XDG_CACHE_HOME=$HOME/.cache" CI=true npx vitest run test/e2e/traffic-capture
       - if: failure()
         uses: actions/upload-artifact@v6
         with:

@@ -4,6 +4,7 @@ import { closeSync, existsSync, mkdirSync, openSync, readFileSync, rmSync } from
 import { join } from 'node:path';
 
 export const repositoryRoot = join(import.meta.dirname, '..', '..');
+export const vitestScript = join(repositoryRoot, 'node_modules', 'vitest', 'vitest.mjs');
 const outputFolder = join(repositoryRoot, 'out', 'test-results');
 /** Compiling the test files creates many short-lived objects, so this saves garbage collections. */
 const LARGER_YOUNG_GENERATION = '--max-semi-space-size=64';
@@ -65,10 +66,9 @@ export async function runCommand(name, command, { lowPriority = false } = {}) {
 export async function runVitest(name, args) {
   console.log(`\n--- ${name}`);
   const reportFile = prepareOutputFile(`${name}.json`);
-  const vitest = join(repositoryRoot, 'node_modules', 'vitest', 'vitest.mjs');
   const reporters = ['--reporter=default', '--reporter=./scripts/testing/reporter.mjs'];
   const child = start(
-    [process.execPath, LARGER_YOUNG_GENERATION, '--single-threaded-gc', vitest, 'run', ...reporters, ...args],
+    [process.execPath, LARGER_YOUNG_GENERATION, '--single-threaded-gc', vitestScript, 'run', ...reporters, ...args],
     {
       stdio: ['ignore', 'inherit', 'inherit'],
       env: { ...process.env, ZOOSCOPE_TEST_REPORT: reportFile },

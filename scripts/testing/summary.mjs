@@ -1,5 +1,6 @@
 /** Decides which test files may be retried, counts the results and formats the summary of scripts/test.mjs. */
 
+/** @typedef {{ suite: string, path: string }} SuiteFile */
 /** @typedef {{ name: string, state: string, errors: string[] }} TestResult */
 /**
  * @typedef {object} FileResult
@@ -120,12 +121,14 @@ function formatFailedFile(file) {
  * @param {ReturnType<typeof listFailures>} results.flaky
  * @param {ReadonlyMap<string, number>} results.stageMs
  * @param {readonly string[]} results.failedStages The checks and builds that failed. Each counts as one failure.
+ * @param {readonly SuiteFile[]} [results.leftOut] The files that have passed before. They are in none of the counts.
  * @returns {{ text: string, passed: boolean }}
  */
-export function summarizeTestRun({ run, flaky, stageMs, failedStages }) {
+export function summarizeTestRun({ run, flaky, stageMs, failedStages, leftOut = [] }) {
   const count = countTests(run.files);
   const errors = [...run.errors];
-  if (count.passed + count.failed + errors.length + failedStages.length === 0) errors.push('No test was run.');
+  if (count.passed + count.failed + errors.length + failedStages.length + leftOut.length === 0)
+    errors.push('No test was run.');
   const failures = [
     ...failedStages.map((name) => ({ name, errors: [`The output is above, under "--- ${name}".`] })),
     ...errors.map((error) => ({ name: 'the test run', errors: [error] })),
@@ -133,6 +136,7 @@ export function summarizeTestRun({ run, flaky, stageMs, failedStages }) {
   ];
   const unlisted = failures.length - MAX_LISTED_FAILURES;
   const lines = [
+    ...leftOut.map(({ suite, path }) => `unchanged, not run: ${path} (${suite})`),
     ...formatTimings(run.files, stageMs),
     ...formatDetails('first attempt failed', flaky),
     ...formatDetails('failed', failures),
@@ -140,6 +144,7 @@ export function summarizeTestRun({ run, flaky, stageMs, failedStages }) {
     '',
     ...run.files.flatMap(formatFailedFile),
     ...flaky.map(({ name }) => `flaky (passed on retry): ${name}`),
+    ...(leftOut.length > 0 ? [`files left out, because they have passed with the same inputs: ${leftOut.length}`] : []),
     `tests: ${formatCount({ ...count, failed: failures.length })}`,
   ];
   return { text: lines.join('\n'), passed: failures.length === 0 };

@@ -3,8 +3,10 @@ import { existsSync } from 'node:fs';
 import { homedir } from 'node:os';
 import { delimiter, join } from 'node:path';
 
+export const TOOLS_FOLDER = join(process.env['XDG_CACHE_HOME'] || join(homedir(), '.cache'), 'zooscope-tools');
+
 /** Prepends the tools folder, if it exists, to the PATH of this process and its children. */
 export function addToolsToPath() {
-  const folder = join(process.env['XDG_CACHE_HOME'] || join(homedir(), '.cache'), 'zooscope-tools', 'bin');
+  const folder = join(TOOLS_FOLDER, 'bin');
   if (existsSync(folder)) process.env['PATH'] = `${folder}${delimiter}${process.env['PATH'] ?? ''}`;
 }

@@ -11,7 +11,7 @@ interface Merged {
 interface Summary {
   selectFilesToRetry(run: Run): string[];
   mergeRetryResults(first: Run, retry: Run): Merged;
-  summarizeTestRun(results: Merged & { stageMs: Map<string, number>; failedStages: string[] }): {
+  summarizeTestRun(results: Merged & { stageMs: Map<string, number>; failedStages: string[]; leftOut?: object[] }): {
     text: string;
     passed: boolean;
   };
@@ -33,6 +33,14 @@ function summarizeRun({ run, flaky = [] }: { run: Run; flaky?: object[] }, faile
   const lines = text.split('\n').map((line) => line.trim());
   return { lines, passed, flaky: lines.filter((line) => line.startsWith('flaky')), last: lines.at(-1) };
 }
+
+test('a file that was left out is listed, and is in none of the counts', () => {
+  const run = createRun(createFileResult('ran', { one: 'passed' }));
+  const leftOut = [{ suite: 'interop', path: 'cached' }];
+  expect(summarizeTestRun({ run, flaky: [], stageMs: new Map(), failedStages: [], leftOut }).text).toMatch(
+    /^unchanged, not run: cached \(interop\)\n.*same inputs: 1\ntests: 1 passed, 0 failed, 0 skipped$/s,
+  );
+});
 
 describe('retries', () => {
   test('only failed server and browser files are retried', () => {

@@ -1,0 +1,38 @@
+/**
+ * `npm run test:release [-- PART…]` runs every test for the current commit. RELEASING.md describes it.
+ * The exit code is 0 if all selected parts have passed, 1 if not, and 2 for a usage error or a changed checkout.
+ */
+import { repositoryRoot } from './testing/processes.mjs';
+import { listReleaseParts } from './testing/release-parts.mjs';
+import { ReleaseRun } from './testing/release-run.mjs';
+
+/** @param {string} message @returns {never} */
+function fail(message) {
+  console.error(`npm run test:release: ${message}`);
+  process.exit(2);
+}
+
+/** @param {{ name: string }} part @param {string} group */
+const isInGroup = ({ name }, group) => `${name}/`.startsWith(`${group}/`);
+
+const args = process.argv.slice(2);
+const groups = args.filter((argument) => argument !== '--list' && argument !== '--report');
+const parts = listReleaseParts();
+const unknown = groups.find((group) => !parts.some((part) => isInGroup(part, group)));
+if (unknown !== undefined) fail(`'${unknown}' is not a part. The option --list prints them.`);
+const selected = parts.filter((part) => groups.length === 0 || groups.some((group) => isInGroup(part, group)));
+
+if (args.includes('--list')) {
+  console.log(selected.map(({ name }) => name).join('\n'));
+} else {
+  const run = new ReleaseRun(repositoryRoot);
+  for (const part of args.includes('--report') ? [] : selected) {
+    console.log(`--- ${part.name}: ${run.getFile(part, 'log')}`);
+    const result = run.runPart(part);
+    if (result === null) fail(`the checkout differs from ${run.commit}. Commit or discard the changes, and run again.`);
+    console.log(result.summary);
+    run.writeReport(parts);
+  }
+  console.log(`\n${run.writeReport(parts)}`);
+  process.exitCode = selected.every((part) => run.readResult(part)?.passed) ? 0 : 1;
+}

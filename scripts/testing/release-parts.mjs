@@ -1,0 +1,48 @@
+/** The parts of `npm run test:release`. Together they run every test of the project. */
+import { posix } from 'node:path';
+import { AREAS } from '../mutation/areas.mjs';
+import { findSoakFiles, findTestFiles } from './test-files.mjs';
+
+/** @typedef {import('./release-run.mjs').ReleasePart} ReleasePart */
+
+/** The whole interop suite also runs on this release. Older ones lack features that many of its tests use. */
+const PREVIOUS_ZOOKEEPER = '3.8.6';
+/** In a soak run, these start one release of every minor line, or the oldest and the newest. */
+const RELEASE_FILES = /\/(compatibility|compatibility-upgrade\.soak|releases\.soak)\.test\.ts$/;
+
+/** @param {string} name @param {string[]} args @returns {ReleasePart} */
+const definePart = (name, ...args) => ({ name, args: ['scripts/test.mjs', ...args] });
+
+/** @param {string} file */
+const toSoakPartName = (file) =>
+  RELEASE_FILES.test(file) ? 'zookeeper/releases' : `soak/${/^test\/((?:interop\/)?[^/]+)/.exec(file)?.[1]}`;
+
+/** @returns {ReleasePart[]} */
+export function listReleaseParts() {
+  const soakFiles = findSoakFiles();
+  const productFiles = findTestFiles().filter((file) => file.startsWith('test/products/'));
+  return [
+    definePart('ci/quick', 'quick'),
+    definePart('ci/checks', 'checks'),
+    ...['extended', 'interop', 'electron-runtime', 'e2e', 'desktop'].map((suite) =>
+      definePart(`ci/${suite}`, 'suite', suite),
+    ),
+    definePart('sheet', 'suite', 'sheet'),
+    ...[...new Set(soakFiles.map(toSoakPartName))]
+      .sort()
+      .map((name) => definePart(name, 'soak', ...soakFiles.filter((file) => toSoakPartName(file) === name))),
+    {
+      ...definePart(`zookeeper/${PREVIOUS_ZOOKEEPER}`, 'suite', 'interop'),
+      env: { ZOOKEEPER_VERSION: PREVIOUS_ZOOKEEPER },
+    },
+    ...productFiles.map((file) => ({
+      ...definePart(`products/${posix.basename(file, '.test.ts')}`, 'products', file),
+      rewrites: 'test/vectors',
+    })),
+    ...Object.keys(AREAS).map((area) => ({
+      name: `mutation/${area}`,
+      args: ['scripts/mutation.mjs', area],
+      discards: `out/mutation/${area}.json`,
+    })),
+  ];
+}

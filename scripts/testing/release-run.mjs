@@ -1,0 +1,105 @@
+/**
+ * Runs the parts of the release check for the current commit, and writes its report. Each part has its own result file,
+ * so a run can be resumed, and the folders of several machines can be copied into one.
+ */
+import { execFileSync, spawnSync } from 'node:child_process';
+import { closeSync, existsSync, mkdirSync, openSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
+import { join } from 'node:path';
+
+/**
+ * @typedef {object} ReleasePart
+ * @property {string} name
+ * @property {string[]} args The arguments for Node.
+ * @property {Record<string, string>} [env]
+ * @property {string} [rewrites] A folder of recordings that the part rewrites. The changes are moved into a patch.
+ * @property {string} [discards] A file with the results of other commits, which the part must not reuse.
+ */
+/** @typedef {{ passed: boolean, attempts: number, seconds: number, summary: string, flaky: string[] }} PartResult */
+
+export class ReleaseRun {
+  #root;
+
+  /** @param {string} root The git checkout. */
+  constructor(root) {
+    this.#root = root;
+    this.commit = this.#git('rev-parse', 'HEAD');
+    this.folder = join(root, 'out', 'release', this.commit);
+    mkdirSync(this.folder, { recursive: true });
+  }
+
+  /** @param {string[]} args */
+  #git(...args) {
+    return execFileSync('git', args, { cwd: this.#root, encoding: 'utf8' }).trim();
+  }
+
+  /** @param {ReleasePart} part @param {string} extension */
+  getFile({ name }, extension) {
+    return join(this.folder, `${name.replaceAll('/', '-')}.${extension}`);
+  }
+
+  /** @param {ReleasePart} part @returns {PartResult | undefined} */
+  readResult(part) {
+    const file = this.getFile(part, 'json');
+    return existsSync(file) ? JSON.parse(readFileSync(file, 'utf8')) : undefined;
+  }
+
+  #isUnchanged() {
+    return this.#git('rev-parse', 'HEAD') === this.commit && this.#git('status', '--porcelain') === '';
+  }
+
+  /**
+   * Runs a part, unless it has already passed.
+   * @param {ReleasePart} part
+   * @returns {PartResult | null} Null if the checkout differs from the commit, before or afterwards.
+   */
+  runPart(part) {
+    if (!this.#isUnchanged()) return null;
+    const previous = this.readResult(part);
+    if (previous?.passed) return previous;
+    if (part.discards !== undefined) rmSync(join(this.#root, part.discards), { force: true });
+    const startMs = performance.now();
+    const log = openSync(this.getFile(part, 'log'), 'w');
+    // With CI=true, a missing prerequisite is a failure.
+    const env = { ...process.env, CI: 'true', NO_COLOR: '1', ZOOSCOPE_NO_TEST_CACHE: '1', ...part.env };
+    const { status } = spawnSync(process.execPath, part.args, { cwd: this.#root, env, stdio: ['ignore', log, log] });
+    closeSync(log);
+    if (part.rewrites !== undefined) {
+      this.#git('add', '--all', part.rewrites);
+      this.#git('diff', '--cached', '--binary', `--output=${this.getFile(part, 'patch')}`, '--', part.rewrites);
+      this.#git('restore', '--staged', '--worktree', part.rewrites);
+    }
+    if (!this.#isUnchanged()) return null;
+    const lines = readFileSync(this.getFile(part, 'log'), 'utf8').trim().split(/\r?\n/);
+    const result = {
+      passed: status === 0,
+      attempts: (previous?.attempts ?? 0) + 1,
+      seconds: Math.round((performance.now() - startMs) / 1000),
+      summary: lines.at(-1) ?? '',
+      flaky: lines.filter((line) => line.startsWith('flaky ')),
+    };
+    writeFileSync(this.getFile(part, 'json'), JSON.stringify(result));
+    return result;
+  }
+
+  /** Writes report.md, and returns its text. @param {readonly ReleasePart[]} parts */
+  writeReport(parts) {
+    const results = parts.map((part) => ({ name: part.name, ...this.readResult(part) }));
+    const states = results.map(({ passed }) => (passed === undefined ? 'not run' : passed ? 'passed' : 'failed'));
+    const counts = ['passed', 'failed', 'not run'].map(
+      (state) => `${states.filter((one) => one === state).length} ${state}`,
+    );
+    const text = [
+      `# Release check of ${this.commit}\n`,
+      '| part | result | attempts | seconds | last line |',
+      '| --- | --- | --- | --- | --- |',
+      ...results.map(
+        ({ name, attempts = '', seconds = '', summary = '' }, index) =>
+          `| ${[name, states[index], attempts, seconds, summary.replaceAll('|', '\\|')].join(' | ')} |`,
+      ),
+      ...results.flatMap(({ name, flaky = [] }) => flaky.map((line) => `\n${name}: ${line}`)),
+      `\nparts: ${counts.join(', ')}`,
+    ].join('\n');
+    writeFileSync(join(this.folder, 'report.md'), `${text}\n`);
+    return text;
+  }
+}

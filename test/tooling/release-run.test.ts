@@ -1,0 +1,77 @@
+/** Tests that the release check covers every suite, resumes, and reports only on an unchanged commit. */
+
+import { execFileSync } from 'node:child_process';
+import { readFileSync, writeFileSync } from 'node:fs';
+import { createRequire } from 'node:module';
+import { join } from 'node:path';
+import { expect, test } from 'vitest';
+import { describeWithPrerequisites } from '../support/requirements.ts';
+import { createTempWorkspace } from './workspace.ts';
+
+interface Part {
+  name: string;
+  args: string[];
+}
+interface Run {
+  runPart(part: Part): object | null;
+  getFile(part: Part, extension: string): string;
+  writeReport(parts: Part[]): string;
+}
+
+const load = createRequire(import.meta.url);
+const { ReleaseRun } = load('../../scripts/testing/release-run.mjs') as { ReleaseRun: new (root: string) => Run };
+const { listReleaseParts } = load('../../scripts/testing/release-parts.mjs') as { listReleaseParts(): Part[] };
+
+const definePart = (name: string, script: string): Part => ({ name, args: ['-e', script] });
+const GOOD = definePart('a/good', 'console.log("tests: 3 passed")');
+const BAD = definePart('bad', 'process.exit(1)');
+
+function createRepository() {
+  const root = createTempWorkspace({ '.gitignore': 'out', 'vectors/tree': 'old' });
+  const settings = ['-c', 'user.name=Test', '-c', 'user.email=test@example.org', '-c', 'commit.gpgsign=false'];
+  const git = (...args: string[]) => execFileSync('git', [...settings, ...args], { cwd: root, stdio: 'ignore' });
+  const commit = () => git('commit', '--allow-empty', '--message=Test');
+  git('init');
+  git('add', '.');
+  commit();
+  return { root, commit };
+}
+
+test('every suite outside npm test has a part', () => {
+  const config = readFileSync(join(import.meta.dirname, '../../vitest.config.ts'), 'utf8');
+  const suites = [...config.matchAll(/defineSuite\(\s*'([^']+)'/g)].map(([, name = '']) => name);
+  const args = listReleaseParts().flatMap((part) => part.args);
+  expect(suites.filter((suite) => !args.includes(suite))).toEqual(['unit', 'unit-isolated', 'component', 'smoke']);
+});
+
+describeWithPrerequisites(['git'], 'the release check', () => {
+  test('repeats only the parts that have not passed, and starts over for another commit', () => {
+    const { root, commit } = createRepository();
+    for (const part of [GOOD, BAD, GOOD, BAD]) new ReleaseRun(root).runPart(part);
+    const parts = [GOOD, BAD, definePart('later', '')];
+    expect(new ReleaseRun(root).writeReport(parts)).toMatch(
+      /a\/good \| passed \| 1 \| \d+ \| tests: 3 passed.*bad \| failed \| 2 .*parts: 1 passed, 1 failed, 1 not run$/s,
+    );
+    commit();
+    expect(new ReleaseRun(root).writeReport(parts)).toContain('parts: 0 passed, 0 failed, 3 not run');
+  });
+
+  test('records nothing if the checkout changes during or before a part', () => {
+    const run = new ReleaseRun(createRepository().root);
+    const editing = definePart('edit', 'fs.writeFileSync("new", "")');
+    expect([run.runPart(editing), run.runPart(GOOD)]).toEqual([null, null]);
+    expect(run.writeReport([editing, GOOD])).toContain('2 not run');
+  });
+
+  test("moves a part's new recordings into a patch, but keeps an earlier edit", () => {
+    const { root } = createRepository();
+    const run = new ReleaseRun(root);
+    const script = 'for (const name of ["tree", "more"]) fs.writeFileSync("vectors/" + name, "new")';
+    const part = { ...definePart('product', script), rewrites: 'vectors' };
+    expect(run.runPart(part)).toMatchObject({ passed: true });
+    expect(readFileSync(run.getFile(part, 'patch'), 'utf8').match(/^\+new/gm)).toHaveLength(2);
+    writeFileSync(join(root, 'vectors/tree'), 'mine');
+    expect(run.runPart({ ...part, name: 'other' })).toBeNull();
+    expect(readFileSync(join(root, 'vectors/tree'), 'utf8')).toBe('mine');
+  });
+});
