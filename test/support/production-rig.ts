@@ -7,18 +7,16 @@
  * itself, on 127.0.1.1N. With an SSH or SOCKS hop, the link is in front of that instead, and these add no delay.
  */
 
-import { join } from 'node:path';
 import { apacheLauncher } from './apache.ts';
 import { startFaultProxy, type FaultProxy } from './fault-proxy.ts';
 import { measureHeap, type HeapUsage } from './java-heap.ts';
 import { NetworkLink, type LinkConditions } from './network-link.ts';
 import { pickFreePorts } from './ports.ts';
-import { createTemporaryDirectory, removeTemporaryDirectory } from './process-guard.ts';
 import { startRigProxyHop } from './production-rig-proxy.ts';
 import { startRigSshHop, type RigSshHop } from './production-rig-ssh.ts';
 import { hashDigestCredentials, RIG_USERS, startRigClients, type RigContentOptions } from './production-rig-tree.ts';
 import { startServers, type ServerGroupHandle } from './server-group.ts';
-import { seedTightServers, type TightRigOptions } from './tight-rig.ts';
+import { planTightServers, type TightRigOptions } from './tight-rig.ts';
 import { TrafficMeter } from './traffic-meter.ts';
 
 export { RIG_USERS };
@@ -165,21 +163,17 @@ export async function startProductionRig(options: ProductionRigOptions = {}): Pr
     const hop = ssh ?? socks;
     if (hop !== undefined) cleanups.push(() => hop.stop());
     await proxies.open(port, adminPort, hop === undefined ? link : undefined).catch(explainMissingAddress);
-    const directory = createTemporaryDirectory();
-    cleanups.push(async () => removeTemporaryDirectory(directory));
-    const getDataDir = (id: number): string => join(directory, `data-${id}`);
-    const seeded =
-      tight === false ? undefined : await seedTightServers(SERVER_IDS.map(getDataDir), tight === true ? {} : tight);
+    const seeded = tight === false ? undefined : planTightServers(tight === true ? {} : tight);
     const superDigest = hashDigestCredentials(RIG_USERS.superuser);
     const ensemble = await startServers({
       name: 'the production rig',
       quorum: true,
+      prepare: seeded?.prepare,
       config: { ...SAMPLE_CONFIG, 'admin.serverPort': String(adminPort), ...options.config },
       jvm: [`-Dzookeeper.DigestAuthenticationProvider.superDigest=${superDigest}`, ...(options.jvm ?? [])],
       members: SERVER_IDS.map((id) => ({
         kind: 'apache',
         launcher: apacheLauncher,
-        dataDir: getDataDir(id),
         jvm: seeded?.jvm ?? [],
         quorumHost: getPublicHost(id),
         clientAddress: { host: getPrivateHost(id), port },

@@ -64,6 +64,8 @@ export interface ServerGroupSpec {
    * them. By default, members connect directly.
    */
   readonly between?: (from: number, to: number, port: number) => Promise<number>;
+  /** Called when the configuration files and data directories exist, before the first start. */
+  readonly prepare?: ((servers: readonly ServerHandle[]) => Promise<void>) | undefined;
 }
 
 const host = '127.0.0.1';
@@ -100,6 +102,7 @@ export async function startServers(spec: ServerGroupSpec): Promise<ServerGroupHa
         ),
       ),
     );
+    await spec.prepare?.(servers);
     const group = createGroupHandle(spec.name, servers, directory);
     try {
       await Promise.all(servers.map((server) => server.start({ waitServing: spec.waitServing ?? true })));

@@ -3,12 +3,13 @@
  * Creating the znodes through a client would be slow, and would leave the last transactions in the servers' memory.
  */
 
-import { copyFileSync, mkdirSync, writeFileSync } from 'node:fs';
+import { copyFileSync, mkdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { serializeSnapshotFile } from '../../src/server/log/snapshot-writer.ts';
 import type { SnapshotNode } from '../../src/server/txn/snapshot-content.ts';
 import { SHARED_ACL } from './production-rig-tree.ts';
+import type { ServerHandle } from './server-process.ts';
 import { EMPTY_TIGHT_TREE, listTightZnodes, type TightTree } from './tight-rig-tree.ts';
 
 export interface TightRigOptions extends Partial<TightTree> {
@@ -81,12 +82,11 @@ function estimateLiveBytes(znodes: Znodes): number {
   return bytes;
 }
 
-/** Writes the same snapshot into each data directory. Returns the servers' JVM options, and the paths that exist. */
-export async function seedTightServers(
-  dataDirs: readonly string[],
-  options: TightRigOptions,
-): Promise<{ jvm: string[]; paths: Pick<ReadonlySet<string>, 'has'> }> {
-  const znodes = buildTree(options);
+async function writeSnapshots(znodes: Znodes, servers: readonly ServerHandle[]): Promise<void> {
+  // A leader serves the member list of its snapshot, and not that of its zoo.cfg.
+  const members = readFileSync(servers[0]!.configFile, 'utf8').match(/^server\..*/gm) ?? [];
+  const config = [...members.map((line) => `${line}:participant`), 'version=0'].join('\n');
+  znodes.set('/zookeeper/config', { data: Buffer.from(config), children: 0 });
   const zxid = FIRST_ZXID + BigInt(znodes.size);
   const chunks = serializeSnapshotFile({
     zxid,
@@ -98,7 +98,7 @@ export async function seedTightServers(
     release: () => undefined,
   });
   let firstFile: string | undefined;
-  for (const directory of dataDirs.map((dataDir) => join(dataDir, 'version-2'))) {
+  for (const directory of servers.map(({ dataDir }) => join(dataDir, 'version-2'))) {
     mkdirSync(directory, { recursive: true });
     for (const name of ['currentEpoch', 'acceptedEpoch']) writeFileSync(join(directory, name), '1');
     const file = join(directory, `snapshot.${zxid.toString(16)}`);
@@ -106,8 +106,14 @@ export async function seedTightServers(
     else copyFileSync(firstFile, file);
     firstFile ??= file;
   }
+}
+
+/** Returns the servers' JVM options, the paths of the tree, and a function that writes it into the data directories. */
+export function planTightServers(options: TightRigOptions) {
+  const znodes = buildTree(options);
   const { heapMegabytes = Math.ceil(estimateLiveBytes(znodes) / HEAP_FILL / MEGABYTE) } = options;
   const heap = [`-Xms${heapMegabytes}m`, `-Xmx${heapMegabytes}m`, '-XX:+ExitOnOutOfMemoryError'];
   // Without the last option, a full collection leaves some garbage, which would count as live heap.
-  return { jvm: [...heap, '-XX:-UseSerialGC', '-XX:+UseG1GC', '-XX:MarkSweepDeadRatio=0'], paths: znodes };
+  const jvm = [...heap, '-XX:-UseSerialGC', '-XX:+UseG1GC', '-XX:MarkSweepDeadRatio=0'];
+  return { jvm, paths: znodes, prepare: (servers: readonly ServerHandle[]) => writeSnapshots(znodes, servers) };
 }
