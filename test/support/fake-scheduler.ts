@@ -2,7 +2,15 @@ import { RequestScheduler } from '#core/client/request-scheduler.ts';
 import { BACKLOG_REQUESTS, SessionScheduler } from '#core/client/session-scheduler.ts';
 
 const STOPPED_CLOCK = { monotonicMs: () => 0, wallMs: () => 0, after: () => () => undefined };
-const ONE_REQUEST = { requests: 1, bytes: 0, operations: 1, isUnsized: false };
+const ONE_REQUEST = {
+  requests: 1,
+  bytes: 0,
+  reservedBytes: 0,
+  childCount: 0,
+  operations: 1,
+  isLarge: false,
+  isUnsized: false,
+};
 
 /** The scheduler of a fake session. Its window never changes, and a request takes up room until it is answered. */
 export class FakeScheduler extends SessionScheduler {

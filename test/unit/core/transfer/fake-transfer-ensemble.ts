@@ -250,6 +250,9 @@ export class FakeZooKeeperClientForTransfers implements ZooKeeper {
   readonly watchEvents = new Emitter<WatchedEvent>();
   readonly scheduler = new FakeScheduler();
   readonly bulk: ZooKeeper = this;
+  readonly forPurpose = (): ZooKeeper => this;
+  readonly readPolicy = this.scheduler.readPolicy;
+  readonly largeReadLoss = null;
   capabilities = deriveCapabilities(CURRENT_SERVER);
   identifyServer = () => Promise.resolve(this.capabilities);
   state: ClientState = 'connected';
