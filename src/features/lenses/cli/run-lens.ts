@@ -54,8 +54,8 @@ import { describeMissingZnode, type ErrorReporter } from '#app/shared/cli/report
 
 const EXIT_INCOMPLETE = 1;
 const EXIT_FINDINGS = 3;
-/** Limits the memory for the values that reports hold. With `--all`, one report may use all of it. */
-const MAX_CONCURRENT_REPORTS = LENS_READ_BUDGETS.all.bytes / LENS_READ_BUDGETS.first.bytes;
+/** Limits the memory for the values that reports hold. With `--all`, they are read one at a time. */
+const MAX_CONCURRENT_REPORTS = 16;
 const REQUESTS_PER_PROGRESS_LINE = 25_000;
 
 export interface LensCommandRunOptions extends OpenEnsembleDeps {

@@ -33,7 +33,6 @@ export function createBudgetedLensReader(
     hasEphemerals: parent.nodes.lacksEphemerals !== true,
     owners: () => Promise.resolve(new Map()),
   };
-  return new LensReader(source, { ...LENS_READ_BUDGETS.glance, requests: requestsMax }, (isBudgeted) =>
-    parent.countRequest(isBudgeted),
-  );
+  const budget = LENS_READ_BUDGETS[parent.nodes.isAutomatic === true ? 'glance' : 'first'];
+  return new LensReader(source, { ...budget, requests: requestsMax }, (isBudgeted) => parent.countRequest(isBudgeted));
 }

@@ -85,8 +85,8 @@ export interface LensReadBudget {
 export const LENS_READ_BUDGETS = {
   glance: { requests: 200, bytes: 8e6, children: WIDE_PARENT_CHILDREN },
   search: { requests: 2_000, bytes: 32e6, children: WIDE_PARENT_CHILDREN },
-  first: { requests: 5_000, bytes: 32e6, children: WIDE_PARENT_CHILDREN },
-  all: { requests: 250_000, bytes: 512e6, children: 250_000 },
+  first: { requests: 5_000, bytes: 140e6, children: WIDE_PARENT_CHILDREN },
+  all: { requests: 250_000, bytes: 680e6, children: 250_000 },
 } as const satisfies Record<string, LensReadBudget>;
 
 /**

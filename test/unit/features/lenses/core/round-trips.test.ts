@@ -1,6 +1,7 @@
 /** Counts the sequential round trips of the lenses, which decide how long a report takes on a distant ensemble. */
 
 import { expect, test } from 'vitest';
+import { BudgetedNodeReader } from '#app/shared/service/znodes/budgeted-reader.ts';
 import { BUILT_IN_LENSES } from '#features/lenses/core/built-in.ts';
 import {
   findEnclosingProducts,
@@ -10,6 +11,7 @@ import {
 import { kafkaLens } from '#features/lenses/core/kafka/lens.ts';
 import { LENS_READ_BUDGETS, LensReader } from '#features/lenses/core/kit/reader.ts';
 import { readLensReport } from '#features/lenses/core/read-report.ts';
+import { createBudgetedLensReader } from '#features/lenses/service/lens-reads.ts';
 import {
   createFixtureLensSource,
   createSequentialZnodeFixtures,
@@ -109,4 +111,17 @@ test('values that would exceed the byte budget are not requested', async () => {
   const reader = new LensReader(source, { ...LENS_READ_BUDGETS.first, bytes: 10_500 });
   await reader.map(paths, (path) => reader.read(path));
   expect([reader.bytes, reader.requests, reader.unread]).toEqual([10_000, 50 + 10, 40]);
+});
+
+test.each(['lens', 'services'])('`%s` reads 128 values of the largest size, as released', async (command) => {
+  const data = new Uint8Array(1_048_000).fill(97);
+  const source = createFixtureLensSource({ '/v': { data } });
+  const parent = new BudgetedNodeReader({ ...source, names: () => Promise.reject(new Error('not listed')) }, 200);
+  const reader =
+    command === 'lens'
+      ? new LensReader(source, LENS_READ_BUDGETS.first)
+      : createBudgetedLensReader(parent, { nowMs: 0, signal: source.signal }, 200);
+  reader.bytes = 127 * data.length;
+  await reader.read('/v');
+  expect(reader.hasReadEverything).toBe(true);
 });
