@@ -7,6 +7,7 @@ import { CancelledError, ConnectionLostError, UsageError } from '#core/model/err
 import type { JobSessionProvider } from '#core/transfer/endpoint.ts';
 import { createTransferJob } from '#core/transfer/job.ts';
 import { describeInconsistency } from '#core/transfer/jobs/export.ts';
+import { RepeatedJobGuard } from '#core/transfer/lost-server.ts';
 import type { ExportOutput } from '#core/transfer/ports.ts';
 import { nodeJsClock } from '#platform/runtime/node-clock.ts';
 import { wrapOutputWithDraft } from '#platform/transfer/draft-output.ts';
@@ -36,6 +37,7 @@ const MAX_LISTED_PATHS = 5;
 
 export function createExportSource(settings: ExportSourceSettings): CaptureSource {
   let isFirst = true;
+  const guard = new RepeatedJobGuard(nodeJsClock);
   return {
     kind: 'export',
     label: settings.connect,
@@ -44,7 +46,11 @@ export function createExportSource(settings: ExportSourceSettings): CaptureSourc
     async capture(target, signal) {
       if (isFirst) settings.onWarning(errors.exportNotPointInTime({ source: settings.connect }));
       isFirst = false;
-      await target.addExport('jsonl', (write) => runExport(settings, target, write, signal));
+      const verify = (client: ZooKeeper): Promise<void> => {
+        guard.attach(client.readPolicy);
+        return target.checkEnsemble(client);
+      };
+      await guard.run(() => target.addExport('jsonl', (write) => runExport(settings, verify, write, signal)));
     },
     close: () => Promise.resolve(settings.closeRoute()),
   };
@@ -52,11 +58,11 @@ export function createExportSource(settings: ExportSourceSettings): CaptureSourc
 
 async function runExport(
   { connect, archive, createSessions, timeoutMs, onWarning }: ExportSourceSettings,
-  target: CaptureTarget,
+  verify: CaptureTarget['checkEnsemble'],
   write: ExportOutput['write'],
   signal: CancelSignal,
 ): Promise<ExportSummary> {
-  const source = Object.assign(await createSessions(), { verify: (client: ZooKeeper) => target.checkEnsemble(client) });
+  const source = Object.assign(await createSessions(), { verify });
   const unreadablePaths: string[] = [];
   let maskedAcls = 0;
   const to = wrapOutputWithDraft(createStreamOutput(write), archive);
