@@ -119,6 +119,7 @@ export class ClientEngine {
       clock: this.#clock,
       logger,
       deliveries: this.deliveries,
+      isVerbatim: options.isVerbatim,
       checkWrite: options.checkWrite,
     });
     this.#renewal = { exchange: this.exchange, requestBytesMax, logger };

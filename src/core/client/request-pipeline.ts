@@ -45,6 +45,8 @@ export interface RequestPipelineOptions {
   readonly clock: Clock;
   readonly logger: Logger;
   readonly deliveries: EventDispatcher;
+  /** The library has no user who could end the caution that follows a loss. */
+  readonly isVerbatim?: boolean | undefined;
   readonly checkWrite?: (() => ZooError | null) | undefined;
 }
 
@@ -191,13 +193,16 @@ export class RequestPipeline {
   reportLargeReads(isServing: (server: ServerAddress) => Promise<boolean>): void {
     const server = this.#server;
     const large = this.pending.list().filter(({ read }) => read?.size.isLarge);
-    if (server === null || large.length === 0) return;
+    if (server === null || large.length === 0 || this.#options.isVerbatim === true) return;
     const wide = large.find(({ xid, read }) => xid !== 0 && isWideParent(read?.size.childCount ?? 0));
+    const name = formatServer(server);
+    // A proxy may pass sessions, but no four-letter commands.
+    const hasSession = (): boolean => this.#send !== null && formatServer(this.#server ?? server) === name;
     this.largeReadLoss = {
-      server: formatServer(server),
+      server: name,
       atMs: this.#options.clock.wallMs(),
       wideParent: wide?.path ?? null,
-      isServerBack: () => isServing(server),
+      isServerBack: async () => hasSession() || isServing(server),
     };
     this.#options.scheduler.readPolicy.setLoss(this.largeReadLoss);
   }

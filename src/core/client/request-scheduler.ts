@@ -26,7 +26,7 @@ export class RequestScheduler {
   readonly readPolicy: ReadPolicy;
   /** The monotonic time at which any session last received a large reply. */
   largeReplyAtMs = -Infinity;
-  readonly #clock: Clock;
+  readonly clock: Clock;
   readonly #window = new SendWindow();
   readonly #waiting = new Set<FlushSessionFn>();
   #turn: FlushSessionFn | null = null;
@@ -44,7 +44,7 @@ export class RequestScheduler {
   #isResumeScheduled = false;
 
   constructor(clock: Clock) {
-    this.#clock = clock;
+    this.clock = clock;
     this.readPolicy = new ReadPolicy(clock);
   }
 
@@ -62,7 +62,11 @@ export class RequestScheduler {
     this.#refill(nowMs);
     const isItsTurn = this.#turn === flush || this.#waiting.size === 0;
     const isAllowed = this.#mayJoin(flush, request, nowMs);
-    if (isItsTurn && isAllowed && this.#hasCapacity(1) && this.#tokens > 0) return true;
+    if (isItsTurn && isAllowed && this.#hasCapacity(1) && this.#tokens > 0) {
+      // The session may still withdraw the request, and would then never ask again.
+      this.#nextExclusive = null;
+      return true;
+    }
     if (isAllowed && this.#bytes < this.#window.bytes) this.#window.markFull();
     this.#waiting.add(flush);
     if (this.#tokens <= 0) this.#resumeAfterPause();
@@ -87,9 +91,7 @@ export class RequestScheduler {
     this.#tokens -= request.requests;
     if (request.isUnsized) this.#unsized++;
     this.#names += request.childCount;
-    if (!this.#isExclusive(request)) return;
-    this.#exclusive = request;
-    this.#nextExclusive = null;
+    if (this.#isExclusive(request)) this.#exclusive = request;
   }
 
   /** @param baseMs The lowest latency of such requests in the session. */
@@ -143,7 +145,7 @@ export class RequestScheduler {
   }
 
   #resumeAfterPause(ms = (RESUME_REQUESTS - this.#tokens) / this.#tokensPerMs): void {
-    this.#cancelTimer ??= this.#clock.after(Math.ceil(ms), () => {
+    this.#cancelTimer ??= this.clock.after(Math.ceil(ms), () => {
       this.#cancelTimer = null;
       this.#resume();
     });
@@ -165,13 +167,14 @@ export class RequestScheduler {
         if (this.#bytes < this.#window.bytes) this.#window.markFull();
         return;
       }
-      if (this.#refill(this.#clock.monotonicMs()) <= 0) return this.#resumeAfterPause();
+      if (this.#refill(this.clock.monotonicMs()) <= 0) return this.#resumeAfterPause();
       this.#waiting.delete(flush);
+      const heldOthersBack = this.#nextExclusive === flush;
       this.#turn = flush;
       flush();
       this.#turn = null;
-      // The request for which the others were held back has been cancelled.
-      if (this.#nextExclusive === flush && !this.#waiting.has(flush)) this.withdraw(flush);
+      // The request for which the others were held back may have been cancelled.
+      if (heldOthersBack && !this.#waiting.has(flush)) this.withdraw(flush);
     }
   }
 }

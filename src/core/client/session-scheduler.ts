@@ -31,6 +31,7 @@ export class SessionScheduler implements BulkScheduler {
   /** The recent size of one value or child list that no caller predicted. */
   #unsizedBytes = INITIAL_UNSIZED_BYTES;
   #producers: (() => void)[] = [];
+  #holdsProducers = false;
   inFlight = 0;
   latencyMs: number | null = null;
 
@@ -159,10 +160,17 @@ export class SessionScheduler implements BulkScheduler {
   markDisconnected(): void {
     this.#lowest = { read: new LowestLatency(), write: new LowestLatency() };
     this.#shared.withdraw(this.#flush);
+    if (this.#producers.length === 0) return;
+    // Producers must see their requests fail before they get the room, or they would fill it for the next server.
+    this.#holdsProducers = true;
+    this.#shared.clock.after(0, () => {
+      this.#holdsProducers = false;
+      this.#wakeProducers();
+    });
   }
 
   #wakeProducers(): void {
-    if (this.#producers.length === 0 || !this.hasRoom) return;
+    if (this.#producers.length === 0 || this.#holdsProducers || !this.hasRoom) return;
     // The first producer usually takes all the room, so the first place rotates.
     const [first, ...others] = this.#producers;
     this.#producers = [];

@@ -62,7 +62,8 @@ export async function scanForDeletion(
   let found = roots.length;
   let done = 0;
   const unlisted = new Set<string>();
-  const walker = new LiveSubtreeWalker(toWalkSession(bulk, signal), '/', {
+  const refusals: KeeperError[] = [];
+  const walker = new LiveSubtreeWalker(toWalkSession(bulk, signal, refusals), '/', {
     ...WALK_OPTIONS,
     signal,
     acl: checkAcls,
@@ -75,6 +76,7 @@ export async function scanForDeletion(
   });
   let truncated = found > maxNodes;
   for await (const batch of truncated ? [] : walker.read(null)) {
+    if (refusals[0] !== undefined) throw refusals[0];
     for (const entry of batch) {
       const path = `/${entry.path}`;
       if (isSkippedEntry(entry) && entry.left === 'vanished') {
@@ -94,8 +96,10 @@ export async function scanForDeletion(
     onProgress((done += batch.length), found);
     if (truncated) break;
   }
-  const nodes = levels.flat();
-  if (checkAcls && !truncated) await completePermissions(bulk, nodes, [...groups.values()], signal);
+  const scanned = levels.flat();
+  if (checkAcls && !truncated) await completePermissions(bulk, scanned, [...groups.values()], signal);
+  const nodes = scanned.filter(({ stat }) => stat !== null);
+  found -= scanned.length - nodes.length;
   const unreadable = nodes.filter(({ group }) => !group.isReadable);
   const closed = new Set(unreadable.filter(({ stat }) => (stat?.numChildren ?? 0) > 0).map(({ path }) => path));
   const planned = nodes.filter(({ path }) => !closed.has(path)).map(toNodeToDelete);
@@ -112,10 +116,19 @@ const WALK_OPTIONS = {
   since: null,
 };
 
-/** The user waits for the scan, so it fails with its connection instead of retrying. */
-const toWalkSession = (bulk: ZooKeeper, signal: CancelSignal): WalkSession => ({
+/**
+ * The user waits for the scan, so it fails with its connection instead of retrying.
+ *
+ * @param refusals Receives errors such as throttling. The walk reports their znodes as unreadable, and those would be
+ *   deleted without a record.
+ */
+const toWalkSession = (bulk: ZooKeeper, signal: CancelSignal, refusals: KeeperError[]): WalkSession => ({
   client: () => Promise.resolve(bulk),
-  read: (request) => request(bulk),
+  read: (request) =>
+    request(bulk).catch((error: unknown) => {
+      if (error instanceof KeeperError && error.code !== 'NoAuth' && error.code !== 'NoNode') refusals.push(error);
+      throw error;
+    }),
   scheduler: bulk.scheduler,
   capabilities: bulk.capabilities,
   control: null,
