@@ -331,13 +331,13 @@ describeWithPrerequisites(['java', 'zookeeper', 'kazoo'], 'services on Apache st
     const listed = await app.call('tree.children', {
       connectionId,
       path: '/wide',
-      wideAbove: 200_000,
+      wideAbove: null,
       subscription: { id: 'children', readsAll: false },
     });
     expect(listed).toMatchObject({ kind: 'listed', count: wide.count });
     // This reply exceeds the server's own jute.maxbuffer, so Apache's clients would reject it.
     expect((listed as { names: Uint8Array }).names.length).toBeGreaterThan(1_048_575);
-    expect((await app.listOperations(connectionId)).length).toBe(2);
+    expect(await app.listOperations(connectionId)).toEqual(['exists', 'exists', 'getChildren']);
 
     const { token, nodes } = await app.call('node.deletePreview', {
       connectionId,

@@ -198,7 +198,7 @@ const NOTES: readonly (ChildListingStatusRow | null)[] = [
   null,
   null,
   { kind: 'stale' },
-  { kind: 'wide', count: 9 },
+  { kind: 'wide', count: 9, bytes: 1_000 },
   { kind: 'denied' },
 ];
 
