@@ -48,6 +48,16 @@ function describePrograms() {
   return JSON.stringify([system, process.version, nodeOptions, findElectron()?.version, versions]);
 }
 
+/** Lists the installed packages that differ from the lock file, as they do until `npm ci` runs. @param {string} root */
+function listOutdatedPackages(root) {
+  /** @param {string} file @returns {Record<string, { version?: string }>} */
+  const readPackages = (file) => (existsSync(file) ? JSON.parse(readFileSync(file, 'utf8')).packages : {});
+  const locked = readPackages(join(root, 'package-lock.json'));
+  return Object.entries(readPackages(join(root, 'node_modules', '.package-lock.json')))
+    .filter(([path, { version }]) => path in locked && version !== locked[path]?.version)
+    .map(([path, { version }]) => `${path}@${version}`);
+}
+
 /** @param {string | Buffer} content */
 const hash = (content) => createHash('sha256').update(content).digest('hex');
 
@@ -62,6 +72,7 @@ const idOf = ({ suite, path }) => `${suite} ${path}`;
  * @param {string} programs @param {readonly SuiteFile[]} files
  */
 function computeKeys(root, tracer, programs, files) {
+  const installed = [programs, ...listOutdatedPackages(root)];
   const shared = tracer.listImports(SHARED_INPUTS).filter((path) => existsSync(join(root, path)));
   /** @type {Map<string, string>} */
   const contents = new Map();
@@ -75,7 +86,7 @@ function computeKeys(root, tracer, programs, files) {
   for (const file of files) {
     const inputs = CACHED_FILES.test(file.path) ? tracer.listInputs(file.path) : null;
     if (inputs === null) continue;
-    keys.set(idOf(file), hash(JSON.stringify([idOf(file), programs, [...shared, ...inputs].map(describeInput)])));
+    keys.set(idOf(file), hash(JSON.stringify([idOf(file), installed, [...shared, ...inputs].map(describeInput)])));
   }
   return keys;
 }

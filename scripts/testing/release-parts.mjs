@@ -10,6 +10,13 @@ const PREVIOUS_ZOOKEEPER = '3.8.6';
 /** In a soak run, these start one release of every minor line, or the oldest and the newest. */
 const RELEASE_FILES = /\/(compatibility|compatibility-upgrade\.soak|releases\.soak)\.test\.ts$/;
 
+/** These files have cases that only their own variable turns on. */
+const OPTIONAL_CASES = [
+  { suite: 'e2e', file: 'test/e2e/values.test.ts', env: { ZOOSCOPE_ALL_LAYERS: '1' } },
+  { suite: 'interop', file: 'test/interop/data-dir/data-dir.test.ts', env: { ZOOSCOPE_DAMAGES: 'all' } },
+  { suite: 'interop', file: 'test/interop/data-dir/point-in-time.test.ts', env: { ZOOSCOPE_MOMENTS: '100' } },
+];
+
 /** @param {string} name @param {string[]} args @returns {ReleasePart} */
 const definePart = (name, ...args) => ({ name, args: ['scripts/test.mjs', ...args] });
 
@@ -31,6 +38,10 @@ export function listReleaseParts() {
     ...[...new Set(soakFiles.map(toSoakPartName))]
       .sort()
       .map((name) => definePart(name, 'soak', ...soakFiles.filter((file) => toSoakPartName(file) === name))),
+    ...OPTIONAL_CASES.map(({ suite, file, env }) => ({
+      ...definePart(`cases/${posix.basename(file, '.test.ts')}`, 'suite', suite, file),
+      env,
+    })),
     {
       ...definePart(`zookeeper/${PREVIOUS_ZOOKEEPER}`, 'suite', 'interop'),
       env: { ZOOKEEPER_VERSION: PREVIOUS_ZOOKEEPER },

@@ -16,6 +16,9 @@ import { join } from 'node:path';
  */
 /** @typedef {{ passed: boolean, attempts: number, seconds: number, summary: string, flaky: string[] }} PartResult */
 
+/** A variable that is left from a replay would narrow the tests, or point them at another build or release. */
+const TEST_SETTING = /^(ZOOSCOPE_(?!KUBECTL$|WINDOWS_NODE$)|ZOOKEEPER_|SIM_)/;
+
 export class ReleaseRun {
   #root;
 
@@ -59,8 +62,9 @@ export class ReleaseRun {
     if (part.discards !== undefined) rmSync(join(this.#root, part.discards), { force: true });
     const startMs = performance.now();
     const log = openSync(this.getFile(part, 'log'), 'w');
+    const inherited = Object.fromEntries(Object.entries(process.env).filter(([name]) => !TEST_SETTING.test(name)));
     // With CI=true, a missing prerequisite is a failure.
-    const env = { ...process.env, CI: 'true', NO_COLOR: '1', ZOOSCOPE_NO_TEST_CACHE: '1', ...part.env };
+    const env = { ...inherited, CI: 'true', NO_COLOR: '1', ZOOSCOPE_NO_TEST_CACHE: '1', ...part.env };
     const { status } = spawnSync(process.execPath, part.args, { cwd: this.#root, env, stdio: ['ignore', log, log] });
     closeSync(log);
     if (part.rewrites !== undefined) {

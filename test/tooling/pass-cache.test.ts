@@ -16,6 +16,7 @@ const { createInputTracer } = load('../../scripts/testing/inputs.mjs') as {
 
 const FILE = { suite: 'interop', path: 'test/interop/server/a.test.ts' };
 const PASSED = { ...FILE, tests: [{ state: 'passed' }], errors: [] };
+const formatLockFile = (version: string) => JSON.stringify({ packages: { 'node_modules/vite': { version } } });
 const INPUTS = {
   [FILE.path]: `import '#test/support/start.ts'; import type { View } from '#app/view.ts';`,
   'test/support/start.ts': `
@@ -29,7 +30,7 @@ const INPUTS = {
   'src/hosts/server/main.ts': `await import('../../server/tree.ts');`,
   'src/server/tree.ts': `export * from '#core/wire.ts';`,
   'src/core/wire.ts': '',
-  'package-lock.json': '',
+  'package-lock.json': formatLockFile('2.0.0'),
   'vitest.config.ts': `import './scripts/plugin.mjs';`,
   'scripts/plugin.mjs': '',
 };
@@ -55,6 +56,13 @@ test.each([...Object.keys(INPUTS), 'test/vectors/new.json'])('a change of %s bri
   pass();
   edit(path);
   expect(open().unchanged).toEqual([]);
+});
+
+test('a pass with outdated packages does not count after npm ci', () => {
+  const install = (version: string) => ({ ...INPUTS, 'node_modules/.package-lock.json': formatLockFile(version) });
+  const { open, pass } = setUp(install('1.0.0'));
+  pass();
+  expect([open().unchanged, open({}, createTempWorkspace(install('2.0.0'))).unchanged]).toEqual([[FILE], []]);
 });
 
 test('a pass does not count for other programs, another suite or other seeds', () => {

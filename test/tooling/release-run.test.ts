@@ -4,13 +4,14 @@ import { execFileSync } from 'node:child_process';
 import { readFileSync, writeFileSync } from 'node:fs';
 import { createRequire } from 'node:module';
 import { join } from 'node:path';
-import { expect, test } from 'vitest';
+import { expect, onTestFinished, test, vi } from 'vitest';
 import { describeWithPrerequisites } from '../support/requirements.ts';
 import { createTempWorkspace } from './workspace.ts';
 
 interface Part {
   name: string;
   args: string[];
+  env?: Record<string, string>;
 }
 interface Run {
   runPart(part: Part): object | null;
@@ -44,7 +45,25 @@ test('every suite outside npm test has a part', () => {
   expect(suites.filter((suite) => !args.includes(suite))).toEqual(['unit', 'unit-isolated', 'component', 'smoke']);
 });
 
+test.each([
+  ['ZOOSCOPE_ALL_LAYERS', 'test/e2e/values.test.ts'],
+  ['ZOOSCOPE_DAMAGES', 'test/interop/data-dir/data-dir.test.ts'],
+  ['ZOOSCOPE_MOMENTS', 'test/interop/data-dir/point-in-time.test.ts'],
+])('a part runs the cases that only %s turns on', (variable, file) => {
+  expect(readFileSync(join(import.meta.dirname, '../..', file), 'utf8')).toContain(variable);
+  expect(listReleaseParts().find(({ env }) => env?.[variable] !== undefined)?.args).toContain(file);
+});
+
 describeWithPrerequisites(['git'], 'the release check', () => {
+  test("ignores the shell's choice of seeds and servers, but keeps the locations of tools", () => {
+    onTestFinished(() => void vi.unstubAllEnvs());
+    const names = ['ZOOSCOPE_SEED', 'SIM_SEED', 'ZOOSCOPE_SERVER', 'ZOOKEEPER_VERSION', 'ZOOSCOPE_KUBECTL'];
+    for (const name of names) vi.stubEnv(name, 'shell');
+    const part = definePart('env', `console.log(${JSON.stringify(names)}.map((name) => process.env[name]).join())`);
+    const result = new ReleaseRun(createRepository().root).runPart({ ...part, env: { ZOOKEEPER_VERSION: 'part' } });
+    expect(result).toMatchObject({ summary: ',,,part,shell' });
+  });
+
   test('repeats only the parts that have not passed, and starts over for another commit', () => {
     const { root, commit } = createRepository();
     for (const part of [GOOD, BAD, GOOD, BAD]) new ReleaseRun(root).runPart(part);
