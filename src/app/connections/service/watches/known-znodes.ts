@@ -147,6 +147,8 @@ export class KnownZnodes {
     if (!this.acceptsRead(path)) return;
     const { stat } = value;
     const old = this.#get(path);
+    // An event can overtake the reply to an earlier read, whose value has then already been listed.
+    if (stat.mzxid < (old.mzxid ?? 0n) && !this.gap?.unchecked.has(path)) return;
     const isRecreated = old.czxid !== undefined && old.czxid !== stat.czxid;
     const isNew = isRecreated || old.exists === false;
     const report = (type: string, zxid: bigint, fields: Partial<EventFeedEntryInput> = {}): void =>
