@@ -8,6 +8,9 @@ import type { Page } from 'playwright-core';
 import { afterAll, beforeAll, expect, test } from 'vitest';
 import { connect, Op } from '#hosts/library/client.ts';
 import { PROFILE_DEFAULTS } from '#app/connections/contract/connections.ts';
+import { MAX_CACHED_PATHS } from '#app/connections/service/connection-cache.ts';
+import { MAX_ROWS_PER_CALL } from '#app/znodes/contract/nodes.ts';
+import { MAX_CACHED_VALUES } from '#app/subscriptions/view/value-cache.ts';
 import {
   getConnectionTab,
   getTreeRow,
@@ -28,6 +31,8 @@ import { openSavedConnection } from './support/window.ts';
 
 const ROUNDS = 10;
 const CYCLES_PER_ROUND = Number(process.env['ZOOSCOPE_SOAK_CYCLES'] ?? 20);
+/** Even a short run needs these to fill the logs and the caches of the watch. */
+const MIN_WARM_UP_CYCLES = 10;
 const SNAPSHOT_FOLDER = process.env['ZOOSCOPE_HEAP_SNAPSHOTS'];
 const MAX_HEAP_GROWTH = 1.1;
 const CLICKS_PER_CYCLE = 100;
@@ -38,6 +43,26 @@ const WRITES_PER_MULTI = 100;
 const WATCHED_ZNODES = 500;
 const WAIT_MS = 60_000;
 
+/**
+ * In one cycle, these keep as much as a full run would if it leaked about 10 kB per socket and 400 bytes per click.
+ */
+const PLANTED_LEAKS: Readonly<Record<string, string>> = {
+  main: `{
+    const leaked = [];
+    const { prototype } = process.getBuiltinModule('node:net').Socket;
+    const { connect } = prototype;
+    prototype.connect = function (...args) {
+      leaked.push(Buffer.alloc(1_800_000));
+      return connect.apply(this, args);
+    };
+  }`,
+  renderer: `{
+    const leaked = [];
+    addEventListener('click', () => leaked.push(new Array(9_000).fill(0.5)), true);
+  }`,
+};
+
+const toMb = (bytes: number): string => (bytes / 1e6).toFixed(2);
 const toValue = (path: string): Buffer => Buffer.from(JSON.stringify({ owner: path, timeoutMs: 3_000 }, null, 2));
 
 /** Clicks rows from inside the page, which costs far less than the mouse. Each click waits for its value. */
@@ -68,7 +93,9 @@ describeWithPrerequisites(['electron', 'desktop', 'zookeeper'], 'weeks of use', 
   let app: DesktopApp;
   let heaps: readonly Heap[];
   let connectionId: string;
+  let idleWatches: number;
   let writtenEvents = 0;
+  let createdBatches = 0;
 
   beforeAll(async () => {
     servers = await startApacheStandalone({ config: { forceSync: 'no', maxSessionTimeout: '60000' } });
@@ -88,6 +115,8 @@ describeWithPrerequisites(['electron', 'desktop', 'zookeeper'], 'weeks of use', 
     ({ connectionId } = (await callBackend(app.page, 'connections.list', {}))[0]!);
     await callBackend(app.page, 'watches.add', { connectionId, path: '/watched', kind: 'recursive' });
     await runPaletteCommand(app.page, 'Show watch events in panel');
+    await clickRows(app.page, ['/home']);
+    idleWatches = await countWatches();
   });
   afterAll(async () => {
     for (const heap of heaps ?? []) heap.close();
@@ -138,9 +167,15 @@ describeWithPrerequisites(['electron', 'desktop', 'zookeeper'], 'weeks of use', 
     await app.page.locator('.events [aria-posinset="1"]', { hasText: marker }).waitFor();
   }
 
-  async function runCycle(cycle: number, idleWatches: number): Promise<void> {
-    const paths = Array.from({ length: ZNODES_PER_CYCLE }, (_, n) => `/job-${cycle}-${n}`);
+  async function createZnodes(): Promise<string[]> {
+    const batch = ++createdBatches;
+    const paths = Array.from({ length: ZNODES_PER_CYCLE }, (_, n) => `/job-${batch}-${n}`);
     await writer.multi(paths.map((path) => Op.create(path, toValue(path))));
+    return paths;
+  }
+
+  async function runCycle(): Promise<void> {
+    const paths = await createZnodes();
     const clicks = Array.from({ length: CLICKS_PER_CYCLE - 2 }, (_, n) => paths[n % paths.length]!);
     await clickRows(app.page, [...clicks, '/home']);
     await openAndCloseConnection(paths.slice(0, 1));
@@ -152,26 +187,63 @@ describeWithPrerequisites(['electron', 'desktop', 'zookeeper'], 'weeks of use', 
     await disconnect();
   }
 
-  test("the heaps stop growing after the first round, and the server's watches return to their baseline", async () => {
-    await clickRows(app.page, ['/home']);
-    const idleWatches = await countWatches();
-    const sizes: number[][] = [];
-    for (let round = 1; round <= ROUNDS; round++) {
-      const startMs = Date.now();
-      for (let cycle = 0; cycle < CYCLES_PER_ROUND; cycle++)
-        await runCycle(round * CYCLES_PER_ROUND + cycle, idleWatches);
-      if (SNAPSHOT_FOLDER !== undefined && (round === ROUNDS / 2 || round === ROUNDS))
-        for (const heap of heaps) await heap.saveSnapshot(join(SNAPSHOT_FOLDER, `${heap.name}-${round}.heapsnapshot`));
-      const bytes = await Promise.all(heaps.map((heap) => heap.measure()));
-      sizes.push(bytes);
-      const figures = heaps.map(({ name }, at) => `${name} ${(bytes[at]! / 1e6).toFixed(2)} MB`);
-      process.stdout.write(`round ${round}: ${figures.join(', ')}, ${Math.round((Date.now() - startMs) / 1_000)} s\n`);
+  /** The first round fills the logs and the caches of the watch, but it clicks too few znodes for this cache. */
+  async function fillValueCache(): Promise<void> {
+    for (let clicked = 0; clicked < MAX_CACHED_VALUES; clicked += ZNODES_PER_CYCLE) {
+      const paths = await createZnodes();
+      await clickRows(app.page, [...paths, '/home']);
+      await writer.multi(paths.map((path) => Op.delete(path, -1)));
     }
+  }
 
-    for (const [at, { name }] of heaps.entries())
-      expect.soft(sizes.at(-1)![at]! / sizes[0]![at]!, `the growth of the ${name} heap`).toBeLessThan(MAX_HEAP_GROWTH);
+  /** The backend remembers the ACL and the child count of each row that the tree has read. */
+  async function fillPathCaches(): Promise<void> {
+    for (let read = 0; read < MAX_CACHED_PATHS; read += MAX_ROWS_PER_CALL) {
+      const paths = Array.from({ length: MAX_ROWS_PER_CALL }, (_, n) => `/home/${read + n}`);
+      await writer.multi(paths.map((path) => Op.create(path, null)));
+      await callBackend(app.page, 'tree.stats', { connectionId, paths });
+      await writer.multi(paths.map((path) => Op.delete(path, -1)));
+    }
+  }
+
+  /** Returns the bytes of data in each heap. */
+  async function measureData(label: string): Promise<number[]> {
+    const sizes = [];
+    for (const heap of heaps) {
+      const file = SNAPSHOT_FOLDER && join(SNAPSHOT_FOLDER, `${heap.name}-${label}.heapsnapshot`);
+      const { data, code } = await heap.measure(file);
+      process.stdout.write(`${label}, ${heap.name}: ${toMb(data)} MB of data, ${toMb(code)} MB of code\n`);
+      sizes.push(data);
+    }
+    return sizes;
+  }
+
+  const findLeakingHeaps = (before: number[], after: number[]): string[] =>
+    heaps.filter((_heap, at) => after[at]! / before[at]! >= MAX_HEAP_GROWTH).map(({ name }) => name);
+
+  async function runCycles(count: number): Promise<void> {
+    for (let cycle = 0; cycle < count; cycle++) await runCycle();
     await expectWatchCount(idleWatches);
+  }
+
+  test('the data in the heaps stops growing once the caches are full', async () => {
+    await fillPathCaches();
+    await fillValueCache();
+    await runCycles(Math.max(CYCLES_PER_ROUND, MIN_WARM_UP_CYCLES));
+    const before = await measureData('first-round');
+    await runCycles((ROUNDS - 1) * CYCLES_PER_ROUND);
+    expect(findLeakingHeaps(before, await measureData('last-round'))).toEqual([]);
+  }, 7_200_000);
+
+  test('the same check finds a planted leak in each process', async () => {
+    const before = await measureData('before-leak');
+    for (const heap of heaps) await heap.evaluate(PLANTED_LEAKS[heap.name]!);
+    await runCycles(1);
+    expect(findLeakingHeaps(before, await measureData('after-leak'))).toEqual(['main', 'renderer']);
+  }, 900_000);
+
+  test('closing the connection removes its last watches from the server', async () => {
     await callBackend(app.page, 'connections.close', { connectionId });
     await expectWatchCount(0);
-  }, 7_200_000);
+  });
 });

@@ -4,13 +4,14 @@ import { EventEmitter, once } from 'node:events';
 import { mkdirSync, writeFileSync } from 'node:fs';
 import { dirname } from 'node:path';
 import WebSocket from 'ws';
+import { measureHeapSnapshot, type HeapSizes } from './heap-snapshot.ts';
 
 export interface Heap {
   readonly name: string;
-  /** Collects the garbage, and returns the bytes in use. They include array buffers and the objects of the DOM. */
-  measure(): Promise<number>;
-  /** Writes a file for the Memory tab of Chrome's DevTools. */
-  saveSnapshot(file: string): Promise<void>;
+  /** Collects the garbage and measures what remains. `file` receives the snapshot, for Chrome's DevTools. */
+  measure(file?: string): Promise<HeapSizes>;
+  /** Runs a script in the process. */
+  evaluate(expression: string): Promise<void>;
   close(): void;
 }
 
@@ -37,8 +38,8 @@ export async function attachToHeap(name: string, port: number): Promise<Heap> {
     else replies.emit(String(message.id), message);
   });
 
-  async function call(method: string): Promise<unknown> {
-    socket.send(JSON.stringify({ id: ++lastId, method }));
+  async function call(method: string, params: object = {}): Promise<unknown> {
+    socket.send(JSON.stringify({ id: ++lastId, method, params }));
     const [{ result, error }] = (await once(replies, String(lastId))) as [DevToolsMessage];
     if (error !== undefined) throw new Error(`${method} failed: ${error.message}`);
     return result;
@@ -46,18 +47,19 @@ export async function attachToHeap(name: string, port: number): Promise<Heap> {
 
   return {
     name,
-    async measure() {
+    async measure(file) {
       await call('HeapProfiler.collectGarbage');
-      const usage = (await call('Runtime.getHeapUsage')) as Record<
-        'usedSize' | 'embedderHeapUsedSize' | 'backingStorageSize',
-        number
-      >;
-      return usage.usedSize + usage.embedderHeapUsedSize + usage.backingStorageSize;
-    },
-    async saveSnapshot(file) {
       await call('HeapProfiler.takeHeapSnapshot');
-      mkdirSync(dirname(file), { recursive: true });
-      writeFileSync(file, snapshotChunks.splice(0).join(''));
+      const snapshot = snapshotChunks.splice(0).join('');
+      if (file !== undefined) {
+        mkdirSync(dirname(file), { recursive: true });
+        writeFileSync(file, snapshot);
+      }
+      return measureHeapSnapshot(snapshot);
+    },
+    async evaluate(expression) {
+      const { exceptionDetails } = (await call('Runtime.evaluate', { expression })) as { exceptionDetails?: object };
+      if (exceptionDetails !== undefined) throw new Error(`The script failed: ${JSON.stringify(exceptionDetails)}`);
     },
     close: () => socket.terminate(),
   };

@@ -38,7 +38,7 @@ export interface CachedChildCount {
   readonly atMs: number;
 }
 
-const MAX_PATHS = 20_000;
+export const MAX_CACHED_PATHS = 20_000;
 const MAX_EPHEMERALS = 1_000;
 const MAX_LISTED_EPHEMERALS = 50;
 
@@ -52,16 +52,16 @@ export class ConnectionCache {
    * For each path, whether the znode's ACL denies access to this session. The tree shows a lock icon for a znode that
    * the session cannot access.
    */
-  readonly locks = new LruMap<string, CachedAccessDeniedCheck>(MAX_PATHS);
+  readonly locks = new LruMap<string, CachedAccessDeniedCheck>(MAX_CACHED_PATHS);
   /**
    * The last ACL read for each path. An entry stays after its znode is deleted, so that the znode can be recreated with
    * the same ACL.
    */
-  readonly acls = new LruMap<string, CachedAcl>(MAX_PATHS);
+  readonly acls = new LruMap<string, CachedAcl>(MAX_CACHED_PATHS);
   /** The child count from each tree row's latest stat, keyed by path. */
-  readonly counts = new LruMap<string, CachedChildCount>(MAX_PATHS);
+  readonly counts = new LruMap<string, CachedChildCount>(MAX_CACHED_PATHS);
   /** The size of each znode's latest child list. A stat does not give the length of the names. */
-  readonly listSizes = new LruMap<string, { readonly count: number; readonly bytes: number }>(MAX_PATHS);
+  readonly listSizes = new LruMap<string, { readonly count: number; readonly bytes: number }>(MAX_CACHED_PATHS);
   identities: Promise<CachedSessionIdentities> | null = null;
   /** The ephemeral znodes that this app created. Used with servers that cannot list a session's ephemeral znodes. */
   readonly ephemerals = new LruMap<string, true>(MAX_EPHEMERALS);
