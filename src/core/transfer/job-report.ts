@@ -5,7 +5,7 @@
 
 import { JOB_WARNING_KINDS, type JobWarning, type JobWarningKind } from '../model/job-warnings.ts';
 import { JOB_NODE_ACTIONS, type TransferZnodeAction, type JobCounts, type JobNodeResult } from './api.ts';
-import { WriteHeapEstimate } from './write-heap.ts';
+import { WriteHeapEstimate } from '../model/write-heap.ts';
 
 const BATCH_SIZE = 200;
 const MAX_WARNING_PATHS = 3;

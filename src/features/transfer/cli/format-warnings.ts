@@ -7,7 +7,7 @@ import { formatWarningPaths, type JobWarning, type JobWarningKind } from '#core/
 import { isMostOfTarget } from '#core/model/mass-deletion.ts';
 import { getJobWarningMessageParams, ENGLISH_JOB_WARNING_MESSAGES } from '#core/model/warning-message.ts';
 import type { JobResult } from '#core/transfer/api.ts';
-import { describeWriteHeap } from '#core/transfer/write-heap.ts';
+import { describeWriteHeap } from '#core/model/write-heap.ts';
 import { formatNodeCount } from '#app/shared/cli/text-format.ts';
 import { getArchiveFile } from './archive.ts';
 import { formatDeletionShare } from './confirm-mass-deletion.ts';

@@ -3,7 +3,7 @@
 import { computed } from 'vue';
 import { isUncomparedKind, JOB_WARNING_KINDS, type JobWarning } from '#core/model/job-warnings.ts';
 import { toAbsolutePath } from '#core/model/relative-path.ts';
-import { describeWriteHeap, WriteHeapEstimate } from '#core/transfer/write-heap.ts';
+import { describeWriteHeap, WriteHeapEstimate } from '#core/model/write-heap.ts';
 import HistorySpaceWarning from '#app/history/view/HistorySpaceWarning.vue';
 import JobCounterNotes from '#app/jobs/view/JobCounterNotes.vue';
 import JobWarnings from '#app/jobs/view/JobWarnings.vue';

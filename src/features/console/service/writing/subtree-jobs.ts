@@ -19,7 +19,7 @@ import type {
   JobSpec,
   ReviewSelection,
 } from '#core/transfer/api.ts';
-import { describeWriteHeap } from '#core/transfer/write-heap.ts';
+import { describeWriteHeap } from '#core/model/write-heap.ts';
 import { toAbsolutePath } from '#core/model/relative-path.ts';
 import { ConsoleError, createCommandError } from '../console-error.ts';
 import { toZnodeLinkSegment } from '../formats.ts';

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import type { JobNodeResult } from '#core/transfer/api.ts';
-import { WriteHeapEstimate } from '#core/transfer/write-heap.ts';
+import { WriteHeapEstimate } from '#core/model/write-heap.ts';
 
 const plan = (
   count: number,

@@ -7,7 +7,6 @@
 import type { MessageText } from '../base/keyed-message.ts';
 import { formatByteSize } from '../base/units.ts';
 import { jobMessages } from '../messages/jobs.ts';
-import type { JobNodeResult } from './api.ts';
 
 const RETAINED_TRANSACTIONS = 500;
 const ZNODE_OVERHEAD_BYTES = 300;
@@ -15,7 +14,11 @@ const ZNODE_OVERHEAD_BYTES = 300;
 const G1_REGION_BYTES = 1024 * 1024;
 const MIN_WARNING_BYTES = 16_000_000;
 
-type PlannedWrite = Pick<JobNodeResult, 'action' | 'differences' | 'dataLength'>;
+interface PlannedWrite {
+  readonly action: 'create' | 'change' | 'remove' | 'same' | 'leave' | 'fail';
+  readonly differences: readonly string[];
+  readonly dataLength: number;
+}
 
 const roundToHeapBytes = (bytes: number): number =>
   bytes > G1_REGION_BYTES / 2 ? Math.ceil(bytes / G1_REGION_BYTES) * G1_REGION_BYTES : bytes;
