@@ -31,7 +31,6 @@ import { withTimeout } from '#core/tasks/cancel.ts';
 import { RequestScheduler } from '#core/client/request-scheduler.ts';
 import type { AuthArgument } from '../../shared/cli/arguments.ts';
 import type { Terminal } from '../../shared/cli/terminal.ts';
-import { escapeControlCharacters } from '#core/model/display-escape.ts';
 
 const CHROOT_TIMEOUT_MS = 5_000;
 
@@ -137,9 +136,8 @@ function createScheduler(terminal: Terminal | undefined): RequestScheduler {
   const scheduler = new RequestScheduler(nodeJsClock);
   if (terminal === undefined) return scheduler;
   const { readPolicy } = scheduler;
-  // On a terminal, the notice replaces the progress line.
-  const print = (text: string): void =>
-    terminal.print(`${terminal.isTty ? '\r\u001b[K' : ''}zooscope: ${escapeControlCharacters(text)}\n`);
+  // On a terminal, the cursor may be at the end of a progress line.
+  const print = (text: string): void => terminal.print(`${terminal.isTty ? '\n' : ''}zooscope: ${text}\n`);
   if (terminal.isTty) readPolicy.hugeLists.on(({ text }) => print(`${text} with Ctrl+C`));
   readPolicy.lossChanges.on(() =>
     print(`the connection to ${readPolicy.loss?.server} was lost during large reads, which are now paused`),
