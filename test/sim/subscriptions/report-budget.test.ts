@@ -74,7 +74,7 @@ test.each([
 });
 
 test('a click reads a large report once, and Refresh, a change and a reconnect keep that result', async () => {
-  const { world, network, refresh, getState, getAction } = await showOverview(createSolr(20, 550_000));
+  const { world, network, refresh, getState, getAction, listTitles } = await showOverview(createSolr(20, 550_000));
   getAction()?.run();
   expect(getAction()?.label).toBe('Stop');
   await world.advance(3_000);
@@ -89,6 +89,7 @@ test('a click reads a large report once, and Refresh, a change and a reconnect k
   expect(network.receivedBytes).toBeLessThan(100_000);
   expect(getState().report).toBe(report);
   expect([getState().hasChanged, getAction()?.label]).toEqual([true, 'Read report (11 MB)']);
+  expect(listTitles()).toContain('The Solr report was read, but is too large to keep up to date');
 });
 
 test('a read that loses its server is not continued, and reports are paused', async () => {
@@ -145,6 +146,18 @@ test('the automatic search for locks skips and names a long list and a large val
   const { incomplete } = await world.run(getBackend().call('coordination.find', { connectionId, path: null }));
   expect(incomplete).toMatchObject([{ path: '/queue/qn-0000000001' }, { kind: 'withheld', path: '/locks/leaked' }]);
   expect(network.receivedBytes).toBeLessThan(20_000);
+});
+
+test('the automatic search for locks gives a partial result if its own lists spend the budget', async () => {
+  const paths = Array.from({ length: 8_000 }, (_, at) => `/locks/p${at % 8}/${`${at}`.padEnd(600, 'x')}`);
+  const world = await SubscriptionWorld.start([]);
+  const all = [...new Set(paths.flatMap(listPathsFromRoot))].slice(1);
+  for (let at = 0; at < all.length; at += 500)
+    await world.run(Promise.all(all.slice(at, at + 500).map((path) => world.other.create(path, null))));
+  const report = await world.run(
+    getBackend().call('coordination.find', { connectionId: world.connectionId, path: null }),
+  );
+  expect(report.incomplete).toContainEqual(expect.objectContaining({ kind: 'withheld' }));
 });
 
 test('a possible secret stays masked if the reads that would identify its product are withheld', async () => {

@@ -58,7 +58,7 @@ const limits = computed(() => report.value?.incomplete.filter(({ kind }) => kind
 const name = computed(() => localizeLensText(lenses.getProductTitle(connectionId, productRef.value)));
 const offer = computed(() => {
   const { withheld } = reportState.value;
-  return withheld && describeWithheldReport(name.value, withheld);
+  return withheld && describeWithheldReport(name.value, withheld, report.value?.unread === 0);
 });
 /** Asking whether a withheld report may be read is not shown as a read. */
 const running = computed(() => (offer.value && !reportState.value.isRequested ? null : reportState.value.running));

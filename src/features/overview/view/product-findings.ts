@@ -65,7 +65,7 @@ export function listProductFindings(connectionId: string): OverviewFinding[] {
       const text = translateBackend(failure.messageKeyed ?? failure.message);
       findings.push(create('failed', { severity: 'warning', title: t('lenses.failed', { name }), text }));
     } else if (withheld !== null) {
-      const { title, text } = describeWithheldReport(name, withheld);
+      const { title, text } = describeWithheldReport(name, withheld, report?.unread === 0);
       findings.push(create('withheld', { severity: 'info', title, text }));
     } else if (notice !== null) {
       const title = t('overview.checkedInPart', { name });

@@ -77,8 +77,8 @@ export class BudgetedNodeReader {
   readonly #maxRequests: number;
   readonly #parent: BudgetedNodeReader | undefined;
   #spent = 0;
-  /** The size of the names and values that this reader and its forks have read. */
-  readonly #received: { bytes: number };
+  /** The size of the names and values that this reader and its forks have read, and the lists not yet counted. */
+  readonly #received: { bytes: number; readonly pendingLists: Set<Promise<unknown>> };
   readonly unreadable: string[] = [];
   /** What an automatic scan has left out because of its size. Forks share this list. */
   readonly skipped: IncompleteReason[];
@@ -87,7 +87,7 @@ export class BudgetedNodeReader {
 
   constructor(nodes: NodeReadOperations, maxRequests: number, parent?: BudgetedNodeReader) {
     this.#parent = parent;
-    this.#received = parent === undefined ? { bytes: 0 } : parent.#received;
+    this.#received = parent === undefined ? { bytes: 0, pendingLists: new Set() } : parent.#received;
     this.skipped = parent?.skipped ?? [];
     this.nodes = nodes;
     this.#maxRequests = maxRequests;
@@ -153,11 +153,19 @@ export class BudgetedNodeReader {
     if (stat === null) return null;
     if (stat.numChildren > maxChildren) return { stat, names: null };
     if (stat.numChildren === 0 && !listsEmpty) return { stat, names: [] };
-    const list = await this.#sendRequest(path, () => this.nodes.names(path, stat));
-    if (list === null) return null;
+    const names = await this.#sendRequest(path, () => {
+      const pending = this.#readNames(path, stat);
+      this.#received.pendingLists.add(pending);
+      return pending.finally(() => this.#received.pendingLists.delete(pending));
+    });
+    return names && { stat, names };
+  }
+
+  async #readNames(path: string, stat: Stat): Promise<string[]> {
+    const list = await this.nodes.names(path, stat);
     const names = Array.from({ length: list.count }, (_, index) => list.at(index));
     for (const name of names) this.#received.bytes += name.length;
-    return { stat, names };
+    return names;
   }
 
   /** Returns a znode's stat and value, or null if it is missing or unreadable, or the budget is spent. */
@@ -181,6 +189,8 @@ export class BudgetedNodeReader {
     try {
       return await work();
     } catch (error) {
+      // The scan's own lists may have spent the budget. A refusal can arrive before their replies do.
+      if (error instanceof ReadWithheldError) await Promise.allSettled(this.#received.pendingLists);
       // If the budget is only spent for now, the whole call fails, so that the view keeps its earlier result.
       if (
         this.nodes.isAutomatic === true &&

@@ -21,6 +21,8 @@ export const lensesMessages = {
   withheld: {
     large: 'The {name} report is too large to read automatically',
     largeText: 'To protect the server, Zooscope reads this report only when you ask for it.',
+    notUpdated: 'The {name} report was read, but is too large to keep up to date',
+    notUpdatedText: 'To protect the server, Refresh does not read it again. Click Read report for a newer result.',
     delayed: 'The {name} report is delayed',
     delayedText:
       'The budget for automatic reads is spent for now. Zooscope will read the report when the budget allows.',

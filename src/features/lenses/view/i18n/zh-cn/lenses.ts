@@ -24,6 +24,8 @@ export const lensesMessages: TranslationOf<typeof en.lensesMessages> = {
   withheld: {
     large: '{name} 报告过大，不会自动读取',
     largeText: '大量读取会增加服务器负载，因此 Zooscope 仅在您每次要求时读取一次。',
+    notUpdated: '{name} 报告已读取，但因过大不会自动更新',
+    notUpdatedText: '为保护服务器，“刷新”不会重新读取该报告。如需最新结果，请点击“读取报告”。',
     delayed: '{name} 报告已推迟',
     delayedText: '自动读取的额度暂时用完。额度恢复后，Zooscope 会读取该报告。',
     paused: '{name} 报告已暂停',
