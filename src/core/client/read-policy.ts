@@ -147,7 +147,7 @@ export class ReadPolicy {
       await cancellableSleep(this.#clock, HUGE_LIST_NOTICE_MS, wait.signal);
     } catch (error) {
       // A scan must fail, or it would look complete.
-      throw signal?.aborted === true ? error : createWideParentError(path, childCount);
+      throw signal?.aborted === true ? error : createWideParentError(path, childCount, clientMessages.hugeListDeclined);
     } finally {
       this.#announced.delete(wait);
       wait.release();
@@ -215,11 +215,15 @@ export class ReadPolicy {
   }
 }
 
-const createWideParentError = (path: string, childCount: number): ReadWithheldError =>
+const createWideParentError = (
+  path: string,
+  childCount: number,
+  describe = clientMessages.wideParentSkipped,
+): ReadWithheldError =>
   new ReadWithheldError(
     'wideParent',
     estimateListBytes(childCount),
-    clientMessages.wideParentSkipped({ path, count: formatCount(childCount) }),
+    describe({ path, count: formatCount(childCount) }),
   );
 
 const createBudgetError = (bytes: number): ReadWithheldError =>

@@ -40,8 +40,10 @@ export const clientMessages = defineMessages('client', {
   queueFull: 'the request queue is full ({n} {n|request|requests}). Retry later',
   overBudget: 'reading up to {size} would exceed the budget for automatic reads',
   wideParentSkipped: '{path} has {count} children, and is listed only on request',
+  // The status bar shows only the first 55 characters or so.
   hugeList:
-    '{path} has {count} children. The server must build their list in memory, which takes about {size}. It is requested in {seconds} s unless you cancel',
+    'Listing {count} children (about {size}) in {seconds} s: {path}. The server will build the whole list in memory unless you cancel',
+  hugeListDeclined: 'you cancelled the request for the {count} children of {path}',
   largeReadsPaused: 'large reads are paused, because the connection to {server} was lost during one',
   requestTooLarge: 'the request size of {bytes} bytes exceeds the limit of {max} bytes (jute.maxbuffer)',
   ttlOutOfRange: 'the TTL must be between 1 and {max} ms',

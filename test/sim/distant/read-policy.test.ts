@@ -176,11 +176,14 @@ describe('a wide parent', () => {
     const notices: string[] = [];
     client.readPolicy.hugeLists.on(({ text }) => notices.push(text));
     server.clock.after(100, () => client.readPolicy.declineHugeLists());
-    await expect(server.run(list())).rejects.toMatchObject({ rule: 'wideParent' });
+    await expect(server.run(list())).rejects.toMatchObject({
+      rule: 'wideParent',
+      message: 'you cancelled the request for the 100,001 children of /small',
+    });
     notices.pop();
     server.clock.after(HUGE_LIST_NOTICE_MS - 1, () => abort.abort());
     await expect(server.run(list())).rejects.toMatchObject({ code: 'Cancelled' });
-    expect(notices).toEqual([expect.stringMatching(/^\/small has 100,001 children.* 6\.\d Mi?B/)]);
+    expect(notices).toEqual([expect.stringMatching(/^Listing 100,001 children \(about 6\.\d MB\) in 8 s: \/small/)]);
     expect(listOperations()).toEqual(['getChildren']);
   });
 });

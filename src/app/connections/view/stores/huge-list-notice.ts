@@ -13,6 +13,6 @@ export function showHugeListNotice({ connectionId, notice }: EventPayload<'conne
       .call('connections.declineHugeLists', { connectionId })
       .catch(() => undefined);
   // A toast with a connection would be hidden while the user looks at another one.
-  const id = toasts.showSticky(translateBackend(notice), { label: t('common.cancel'), run });
+  const id = toasts.showSticky(translateBackend(notice), { label: t('common.cancel'), run }, undefined, 'warning');
   setTimeout(() => toasts.dismiss(id), HUGE_LIST_NOTICE_MS);
 }

@@ -80,8 +80,13 @@ export const useToastsStore = defineStore('toasts', () => {
   }
 
   /** Shows a toast that stays until it is dismissed. Returns the ID to pass to `dismiss`. */
-  function showSticky(text: string, action?: Toast['action'], connectionId?: string): number {
-    return add({ severity: 'info', isSticky: true, text, action, connectionId });
+  function showSticky(
+    text: string,
+    action?: Toast['action'],
+    connectionId?: string,
+    severity: Severity = 'info',
+  ): number {
+    return add({ severity, isSticky: true, text, action, connectionId });
   }
 
   /**

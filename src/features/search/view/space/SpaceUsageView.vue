@@ -5,6 +5,7 @@
  */
 import { RefreshCw } from '@lucide/vue';
 import { computed, ref, watch } from 'vue';
+import { isWideParent } from '#core/model/read-cost.ts';
 import { isInSubtree, getZnodeName, listPathsFromRoot } from '#core/model/znode-path.ts';
 import { useFormat } from '#app/shared/view/i18n/use-format.ts';
 import { useText } from '#app/shared/view/i18n/use-text.ts';
@@ -102,8 +103,11 @@ const fullScanLabel = computed(() => {
 
 const measure = (sample: boolean): void => void store.measure(connectionId, sample);
 const open = (path: string): void => void tree.goTo(connectionId, path);
+/** A sample does not list a wide parent, so the size of that list rests on a typical name length. */
+const isAssumed = (what: string, children: number): boolean =>
+  what === 'lists' && report.value?.estimated === true && isWideParent(children);
 const formatFinding = ({ what, path, bytes: size, children }: NodeNearSizeLimit): string =>
-  count(`search.space.near.${what}`, children, {
+  count(`search.space.near.${isAssumed(what, children) ? 'unlisted' : what}`, children, {
     path,
     size: bytes(size),
     percent: Math.round((100 * size) / access.value.juteMaxBuffer),

@@ -23,3 +23,12 @@ test("an error states its problem once, without Zooscope's own code", () => {
   const named = createFailure('usage', 'InvalidParams', serviceMessages.notOwnServer({ server: 'zk' }));
   expect(describeFailure(named, 'Failed')).toEqual(['Failed', 'zk is not a server of this connection']);
 });
+
+test('a job that stops after a lost server does not call the ensemble unreachable', () => {
+  const params = { server: 'zk1:2181', path: '/locks' };
+  for (const describe of [jobMessages.lostServerSilent, jobMessages.lostAgain, jobMessages.lostDuringList])
+    expect(describeFailure(createFailure('usage', 'Unreachable', describe(params)))).toEqual([
+      'Stopped to protect the servers',
+      expect.stringMatching(/^The connection to zk1:2181 was lost/),
+    ]);
+});

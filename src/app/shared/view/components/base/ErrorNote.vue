@@ -4,7 +4,7 @@ import { Check, CircleX, Copy } from '@lucide/vue';
 import { computed, ref } from 'vue';
 import { formatPathsInText, formatZnodePath } from '#core/values/readable-names.ts';
 import type { Failure } from '#app/shared/contract/shapes.ts';
-import { describeFailure, formatFailureForClipboard } from './failure-text.ts';
+import { describeFailure, formatFailureForClipboard, isLostServerStop } from './failure-text.ts';
 import { useText } from '../../i18n/use-text.ts';
 import IconButton from './IconButton.vue';
 import { useCopyToClipboard } from './use-copy-to-clipboard.ts';
@@ -28,7 +28,9 @@ const namesPath = computed(() =>
   lines.value.some((line) => line.split(/[.,:]?(?:\s|$)|[，。：（]/).includes(formatZnodePath(failure.path ?? ''))),
 );
 const cause = computed(() => formatPathsInText(String(failure.reason?.params['cause'] ?? '')));
-const hint = computed(() => (failure.hint === null ? undefined : tryTranslate(failure.hint)));
+const hint = computed(() =>
+  failure.hint === null || isLostServerStop(failure) ? undefined : tryTranslate(failure.hint),
+);
 const copied = ref<boolean>(false);
 
 async function copy(): Promise<void> {

@@ -6,6 +6,11 @@ import { formatPathsInText } from '#core/values/readable-names.ts';
 import type { Failure } from '#app/shared/contract/shapes.ts';
 import { useText } from '../../i18n/use-text.ts';
 
+const LOST_SERVER_KEYS = new Set(['job.lostServerSilent', 'job.lostAgain', 'job.lostDuringList']);
+
+/** These errors have the code Unreachable, whose heading and hint would mislead: the other servers may be healthy. */
+export const isLostServerStop = ({ messageKeyed }: Failure): boolean => LOST_SERVER_KEYS.has(messageKeyed?.key ?? '');
+
 /**
  * Returns the heading and the optional second line of an error. Together they state the problem once, with ZooKeeper's
  * error code if there is one. Zooscope's own codes are only copied to the clipboard.
@@ -15,6 +20,7 @@ import { useText } from '../../i18n/use-text.ts';
 export function describeFailure(failure: Failure, operation?: string): string[] {
   const { t } = useText();
   const { code } = failure;
+  if (operation === undefined && isLostServerStop(failure)) return describeFailure(failure, t('common.lostServerStop'));
   const parts = describeProblem(failure, operation !== undefined);
   // Ignore case, because ZooKeeper's spelling can differ from the code's name, as in InvalidACL.
   if (code in ErrorCode && ![operation, ...parts].join().toLowerCase().includes(code.toLowerCase()))

@@ -9,6 +9,7 @@ export const commonMessages = {
   refresh: 'Refresh',
   copy: 'Copy',
   copied: 'Copied',
+  lostServerStop: 'Stopped to protect the servers',
   copyError: 'Copy error details',
   dismiss: 'Dismiss',
   loading: 'Loading…',

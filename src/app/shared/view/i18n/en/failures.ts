@@ -54,7 +54,7 @@ export const errorMessages = {
   BadPath: 'Invalid path',
   RequestTooLarge: 'The request exceeds the size limit (jute.maxbuffer)',
   QueueFull: 'The request queue is full',
-  ReadWithheld: 'Not read automatically, to protect the servers',
+  ReadWithheld: 'Not read, to protect the servers',
   TooManyCalls: 'Too many operations are in progress',
   ReadOnlyConnection: 'This connection is read-only',
   MaskedAcl: 'The ACL contains masked password hashes',

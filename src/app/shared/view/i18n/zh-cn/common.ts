@@ -12,6 +12,7 @@ export const commonMessages: TranslationOf<typeof en> = {
   refresh: '刷新',
   copy: '复制',
   copied: '已复制',
+  lostServerStop: '为保护服务器，已停止',
   copyError: '复制错误信息',
   dismiss: '关闭通知',
   loading: '正在加载…',

@@ -42,6 +42,6 @@ export const panelsMessages = {
     slowest: 'slowest {time}',
     unanswered: 'no reply',
     open: 'Open {path}',
-    all: 'On this connection: {n} {n|request|requests}',
+    all: 'Total without jobs: {n} {n|request|requests}',
   },
 };

@@ -45,6 +45,6 @@ export const panelsMessages: TranslationOf<typeof en> = {
     slowest: '最慢 {time}',
     unanswered: '无响应',
     open: '打开 {path}',
-    all: '该连接共 {n} 个请求',
+    all: '不含任务共 {n} 个请求',
   },
 };

@@ -35,6 +35,8 @@ export const spaceUsageTexts = {
     values: 'The data of {path} is {size}, which is {percent}% of jute.maxbuffer',
     valuesText: 'The server disconnects a client that writes data larger than jute.maxbuffer.',
     lists: 'The child list of {path} ({n} {n|child|children}) is {percent}% of jute.maxbuffer',
+    unlisted:
+      'The child list of {path} ({n} {n|child|children}) was not read. With typical names, it is {percent}% of jute.maxbuffer',
     listsText: 'Java clients cannot read a child list that exceeds jute.maxbuffer. Zooscope can still read it.',
   },
   listBytes: 'Child list size',

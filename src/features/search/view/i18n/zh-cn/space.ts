@@ -37,6 +37,7 @@ export const spaceUsageTexts: TranslationOf<typeof en.spaceUsageTexts> = {
     values: '{path} 的数据大小为 {size}，占 jute.maxbuffer 的 {percent}%',
     valuesText: '客户端写入的数据超过 jute.maxbuffer 时，服务器会断开连接。',
     lists: '{path} 有 {n} 个子节点，子节点列表占 jute.maxbuffer 的 {percent}%',
+    unlisted: '{path} 有 {n} 个子节点，列表未读取。按常见名称长度估算，约占 jute.maxbuffer 的 {percent}%',
     listsText: '子节点列表超过 jute.maxbuffer 后，Java 客户端将无法读取该列表，但 Zooscope 仍可读取。',
   },
   listBytes: '子节点列表大小',

@@ -41,8 +41,8 @@ export const client: BackendTranslations<typeof clientMessages> = {
     queueFull: '请求队列已满（{n} 个请求）。请稍后重试',
     overBudget: '读取最多 {size} 会超出自动读取的流量预算',
     wideParentSkipped: '{path} 有 {count} 个子节点，仅在明确请求时列出',
-    hugeList:
-      '{path} 有 {count} 个子节点。服务器需要在内存中生成整个列表，约 {size}。如不取消，将在 {seconds} 秒后发出请求',
+    hugeList: '{seconds} 秒后列出 {count} 个子节点（约 {size}）：{path}。如不取消，服务器将在内存中生成整个列表',
+    hugeListDeclined: '您已取消列出 {path} 的 {count} 个子节点',
     largeReadsPaused: '大数据量读取已暂停，因为读取期间与 {server} 的连接中断',
     requestTooLarge: '请求大小为 {bytes} 字节，超过了 {max} 字节的上限（jute.maxbuffer）',
     ttlOutOfRange: 'TTL 必须在 1 到 {max} 毫秒之间',
