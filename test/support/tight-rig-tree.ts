@@ -15,7 +15,7 @@ const DEFAULT_TREE = {
   lockNameLength: 42,
   /** The children of `/jobs/queue`. */
   queueLength: 18_000,
-  /** Children of `/names` with 1,000 names of 600 characters each, after 25 times as many with two short names. */
+  /** Children of `/names` with 1,000 names of 1,100 characters each, after 600 with two short names. */
   longNameParents: 8,
   /** Znodes below `/mixed`, whose value sizes, child counts and name lengths have Pareto distributions. */
   mixedZnodes: 3_000,
@@ -51,6 +51,7 @@ const SOLR_PORTS = [17_364, 17_365, 17_366];
 const LARGE_STATE_SHARDS = 600;
 const LARGE_STATE_BYTES = 550_000;
 const LARGE_VALUE_BYTES = 900_000;
+const SHORT_NAME_PARENTS = 600;
 
 const pad = (index: number, digits = 4): string => String(index).padStart(digits, '0');
 export const getQueueItemPath = (sequence: number): string => `${TIGHT_PATHS.queue}/queue-${pad(sequence, 10)}`;
@@ -90,11 +91,11 @@ function* listCollections({ smallCollections, largeCollections }: TightTree): It
 }
 
 function* listLongNames({ longNameParents }: TightTree, random: Random): Iterable<SeededZnode> {
-  for (let parent = 0; parent < 25 * longNameParents; parent++)
+  for (let parent = 0; parent < (longNameParents > 0 ? SHORT_NAME_PARENTS : 0); parent++)
     for (const name of ['a', 'b']) yield [`${TIGHT_PATHS.longNames}/group-${pad(parent)}/${name}`];
   for (let parent = 0; parent < longNameParents; parent++)
     for (let child = 0; child < 1_000; child++)
-      yield [`${TIGHT_PATHS.longNames}/urls-${pad(parent)}/${createHex(random, 20).padEnd(600, '%26key%3Dvalue')}`];
+      yield [`${TIGHT_PATHS.longNames}/urls-${pad(parent)}/${createHex(random, 20).padEnd(1_100, '%26key%3Dvalue')}`];
 }
 
 function* listMixed({ mixedZnodes }: TightTree, random: Random, text: Buffer): Iterable<SeededZnode> {
