@@ -23,6 +23,7 @@ import {
   ZooError,
 } from '../model/errors.ts';
 import { cancellableSleep, throwIfCancelled, withTimeout } from '../tasks/cancel.ts';
+import type { JobController } from './control.ts';
 import { waitForLostServer } from './lost-server.ts';
 
 /** Opens and closes the sessions of a job, and describes the ensemble behind them. */
@@ -77,7 +78,7 @@ export class TransferEnsembleConnection {
   /** The scheduler of the current or most recent session. Every request of the endpoint is a bulk request. */
   scheduler: BulkScheduler;
   /** The controller of the work that uses the endpoint. Its rate limit also limits how far walks read ahead. */
-  control: { readonly nodesPerSecondMax: number | null } | null = null;
+  control: JobController | null = null;
   readonly clock: Clock;
   readonly signal: CancelSignal;
   readonly #reconnectTimeoutMs: number;

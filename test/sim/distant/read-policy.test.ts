@@ -7,6 +7,8 @@ import { GENTLE_PAUSE_MS, RequestScheduler } from '#core/client/request-schedule
 import type { Transport } from '#core/client/transport.ts';
 import { HUGE_LIST_CHILDREN, HUGE_LIST_NOTICE_MS, WIDE_PARENT_CHILDREN } from '#core/model/read-cost.ts';
 import type { Stat } from '#core/model/stat.ts';
+import { JobController } from '#core/transfer/control.ts';
+import { NodeReader, type WalkSession } from '#core/transfer/walk/node-reader.ts';
 import { scanForDeletion } from '#app/znodes/service/delete-scan.ts';
 import {
   createLiveEnsembleSubtreeRef,
@@ -165,6 +167,27 @@ describe('a wide parent', () => {
     const scan = scanForDeletion({ client }, ['/p'], 500, new AbortController().signal, () => undefined);
     expect(await server.run(scan)).toMatchObject({ truncated: true, found: WIDE_PARENT_CHILDREN + 4 });
     expect(sent.filter(({ path }) => path === '/p/wide')).toMatchObject([{ operation: 'exists' }]);
+  });
+
+  test.each([
+    ['resume', 'fulfilled', ['getChildren']],
+    ['cancel', 'rejected', []],
+  ] as const)('is held back by a pause during its announcement, until %s', async (action, status, operations) => {
+    const { client, listOperations } = await connect();
+    const control = new JobController(server.clock, null, () => undefined);
+    const endpoint = { control, signal: control.signal, read: (request) => request(client.bulk) } as WalkSession;
+    let notices = 0;
+    client.readPolicy.hugeLists.on(() => void notices++);
+    let whilePaused: string[] | undefined;
+    server.clock.after(100, () => control.pause());
+    server.clock.after(3 * HUGE_LIST_NOTICE_MS, () => {
+      whilePaused = listOperations();
+      control[action]();
+    });
+    const list = new NodeReader(endpoint, false).readChildren('/small', withChildren(HUGE_LIST_CHILDREN + 1));
+    expect(await server.run(Promise.allSettled([list]))).toMatchObject([{ status }]);
+    expect([whilePaused, listOperations()]).toEqual([[], operations]);
+    expect(notices).toBe(1 + operations.length);
   });
 
   test('that is huge is announced to a user, who can cancel, but a script does not wait', async () => {

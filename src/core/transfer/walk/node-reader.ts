@@ -10,7 +10,7 @@ import { getStatWithAclFallback } from '../../client/znode-existence.ts';
 import type { CallOptions, MultiReadOp, MultiResult, Watcher } from '../../client/api.ts';
 import { hasMaskedDigest, type Acl } from '../../model/acl.ts';
 import { ErrorCode, getServerErrorText } from '../../model/error-code.ts';
-import { KeeperError } from '../../model/errors.ts';
+import { CancelledError, KeeperError } from '../../model/errors.ts';
 import { estimateListBytes, isWideParent } from '../../model/read-cost.ts';
 import type { Stat } from '../../model/stat.ts';
 import { OpCode } from '../../wire/op-code.ts';
@@ -112,15 +112,22 @@ export class NodeReader {
 
   /** Reads the names of a znode's children. */
   async readChildren(path: string, stat?: Stat, watch?: Watcher): Promise<ChildNamesResult | UnavailableNode> {
-    // The user can cancel a huge list after seeing its size.
-    const { signal } = isWideParent(stat?.numChildren ?? Infinity) ? this.#endpoint : this.#options;
+    // The user can cancel or pause the job after seeing the size of a huge list.
+    const isWide = isWideParent(stat?.numChildren ?? Infinity);
+    const { signal } = isWide ? this.#endpoint : this.#options;
+    const control = isWide ? this.#endpoint.control : null;
+    let wasPaused = false;
+    const isWithdrawn = (): boolean => this.#options.isWithdrawn?.() === true || (wasPaused = control?.paused === true);
     try {
       const { names, count } = await this.#endpoint.read((client) =>
-        client.getChildrenRaw(path, { ...this.#options, signal, stat, watch }),
+        client.getChildrenRaw(path, { ...this.#options, signal, isWithdrawn, stat, watch }),
       );
       return { absent: null, names: new RawChildNameList(names, count) };
     } catch (error) {
-      return toUnavailableNode(error);
+      if (!(error instanceof CancelledError && wasPaused)) return toUnavailableNode(error);
+      await control?.waitWhilePaused();
+      if (signal?.aborted === true) throw error;
+      return this.readChildren(path, stat, watch);
     }
   }
 

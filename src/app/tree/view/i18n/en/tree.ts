@@ -22,7 +22,8 @@ export const treeMessages = {
   missing: 'This znode does not exist',
   wide: '{count} children',
   listSized: 'List (~{size})',
-  listedOnRequest: 'A large list adds load to the server, so it is read only on request.',
+  listedOnRequest:
+    'A large list can exhaust the server’s memory, so it is read only on request. With long names, it is several times the estimated size.',
   changed: 'List has changed',
   rootLocked: 'Cannot list the children of the root',
   openPath: 'Go to path',

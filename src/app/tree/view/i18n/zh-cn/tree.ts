@@ -25,7 +25,7 @@ export const treeMessages: TranslationOf<typeof en> = {
   missing: '节点不存在',
   wide: '{count} 个子节点',
   listSized: '列出（约 {size}）',
-  listedOnRequest: '较大的列表会增加服务器负载，因此仅在您请求时读取。',
+  listedOnRequest: '较大的列表可能耗尽服务器内存，因此仅在您请求时读取。名称较长时，实际大小可达估算值的数倍。',
   changed: '上次刷新后有变更',
   rootLocked: '无法列出根节点的子节点',
   openPath: '转到路径',
