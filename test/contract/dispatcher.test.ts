@@ -278,6 +278,7 @@ describe('events', () => {
       'backup.setupChanged',
       'backup.tasksChanged',
       'comparisons.race',
+      'connections.hugeList',
       'console.output',
       'coordination.progress',
       'dataDir.progress',

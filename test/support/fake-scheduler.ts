@@ -7,6 +7,7 @@ const ONE_REQUEST = {
   bytes: 0,
   reservedBytes: 0,
   childCount: 0,
+  unknownNames: 0,
   operations: 1,
   isLarge: false,
   isUnsized: false,

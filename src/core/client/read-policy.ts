@@ -16,6 +16,7 @@ import {
   isAutomaticPurpose,
   HUGE_LIST_NOTICE_MS,
   isWideParent,
+  LARGE_REPLY_BYTES,
   TYPICAL_NAME_BYTES,
   type AutomaticPurpose,
   type ReadPurpose,
@@ -24,6 +25,9 @@ import { cancellableSleep, createCancelSource } from '../tasks/cancel.ts';
 import { AutomaticBudget } from './automatic-budget.ts';
 import { FifoQueue } from './fifo.ts';
 import type { RequestSize } from './request-size.ts';
+
+/** Lists are sent together only if they would fit with names this long, so at most one reply can exceed the budget. */
+const VERY_LONG_NAME_BYTES = 1_024;
 
 /** One consumer of a connection's traffic, such as a subscription or the poller. */
 export interface ReadAccount {
@@ -87,7 +91,10 @@ export class ReadPolicy {
   /** The automatic reads without a reply yet, and their expected size. */
   readonly #admitted = new Set<PolicyRead>();
   #reservedBytes = 0;
+  #unknownNames = 0;
   readonly #announced = new Set<{ cancel(): void }>();
+  /** The server that was lost while it listed each of these wide parents. */
+  readonly #lostLists = new Map<string, string>();
   #isAdmitting = false;
   #loss: LargeReadLoss | null = null;
 
@@ -104,6 +111,8 @@ export class ReadPolicy {
   /** Records a loss, or with null that the user has allowed large reads again. */
   setLoss(loss: LargeReadLoss | null): void {
     this.#loss = loss;
+    if (loss === null) this.#lostLists.clear();
+    else if (loss.wideParent !== null) this.#lostLists.set(loss.wideParent, loss.server);
     this.lossChanges.emit();
   }
 
@@ -137,7 +146,7 @@ export class ReadPolicy {
 
   /** Tells the user the size of a huge list, and leaves time to cancel. A script does not wait. */
   async announceHugeList(path: string, childCount: number, signal: CancelSignal | undefined): Promise<void> {
-    if (this.hugeLists.size === 0) return;
+    if (this.hugeLists.size === 0 || this.#checkLostList(path, childCount) !== null) return;
     const size = formatByteSize(childCount * TYPICAL_NAME_BYTES);
     const seconds = HUGE_LIST_NOTICE_MS / 1_000;
     this.hugeLists.emit(clientMessages.hugeList({ path, count: formatCount(childCount), size, seconds }));
@@ -166,7 +175,9 @@ export class ReadPolicy {
   admit(read: PolicyRead, proceed: WaitingRead['proceed']): void {
     const { account } = read;
     if (!isAutomaticPurpose(account.purpose))
-      return proceed(account.purpose === 'watch' ? this.#checkSize(read) : null);
+      return proceed(
+        account.purpose === 'watch' ? this.#checkSize(read) : this.#checkLostList(read.path, read.size.childCount),
+      );
     const queue = this.#waiting.get(account.purpose) ?? new FifoQueue();
     this.#waiting.set(account.purpose, queue);
     queue.push({ read, proceed });
@@ -177,6 +188,7 @@ export class ReadPolicy {
   release(read: PolicyRead): void {
     if (!this.#admitted.delete(read)) return;
     this.#reservedBytes -= read.size.reservedBytes;
+    this.#unknownNames -= read.size.unknownNames;
     this.#admitWaiting();
   }
 
@@ -194,22 +206,32 @@ export class ReadPolicy {
   #admitQueue(purpose: AutomaticPurpose, queue: FifoQueue<WaitingRead>): void {
     for (let next = queue.peek(); next !== undefined; next = queue.peek()) {
       const { read, proceed } = next;
-      const bytes = read.size.reservedBytes;
+      const { reservedBytes: bytes, unknownNames } = read.size;
       const spareBytes = this.#budget.getAvailableBytes(purpose) - bytes;
       const refusal = this.#checkSize(read) ?? (spareBytes < 0 ? createBudgetError(bytes) : null);
-      if (refusal === null && spareBytes < this.#reservedBytes) return;
+      const names = unknownNames > 0 && this.#unknownNames > 0 ? unknownNames + this.#unknownNames : 0;
+      if (refusal === null && spareBytes < Math.max(this.#reservedBytes, names * VERY_LONG_NAME_BYTES)) return;
       queue.shift();
       if (refusal === null) {
         this.#admitted.add(read);
         this.#reservedBytes += bytes;
+        this.#unknownNames += unknownNames;
       }
       proceed(refusal);
     }
   }
 
-  #checkSize({ path, size: { childCount, isLarge, reservedBytes } }: PolicyRead): ReadWithheldError | null {
+  /** Not even a click repeats the list during which a server was lost, until the user has allowed large reads again. */
+  #checkLostList(path: string | null, childCount: number): ReadWithheldError | null {
+    const server = path !== null && isWideParent(childCount) ? this.#lostLists.get(path) : undefined;
+    if (server === undefined) return null;
+    const message = clientMessages.lostList({ server, path: path ?? '' });
+    return new ReadWithheldError('lostServer', estimateListBytes(childCount), message);
+  }
+
+  #checkSize({ path, size: { childCount, reservedBytes } }: PolicyRead): ReadWithheldError | null {
     if (isWideParent(childCount)) return createWideParentError(path ?? '', childCount);
-    if (this.#loss === null || !isLarge) return null;
+    if (this.#loss === null || reservedBytes < LARGE_REPLY_BYTES) return null;
     const message = clientMessages.largeReadsPaused({ server: this.#loss.server });
     return new ReadWithheldError('lostServer', reservedBytes, message);
   }

@@ -30,6 +30,7 @@ export interface RequestSize extends RequestCost {
   /** Like `bytes`, but names of unknown length count as long ones. */
   readonly reservedBytes: number;
   readonly childCount: number;
+  readonly unknownNames: number;
   readonly isLarge: boolean;
   /** Whether `bytes` is only a guess. Only `zooscope/client` sends such bulk reads. */
   readonly isUnsized: boolean;
@@ -51,6 +52,7 @@ export function estimateRequestSize(
     bytes: fixedBytes + contentBytes,
     reservedBytes: fixedBytes + knownBytes + estimateListBytes(unknownNames),
     childCount: childCount ?? 0,
+    unknownNames,
     isLarge: contentBytes >= LARGE_REPLY_BYTES,
     isUnsized: replyBytes === undefined && childCount === undefined && UNSIZED_OPCODES.has(code),
     operations,

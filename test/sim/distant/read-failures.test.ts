@@ -46,7 +46,8 @@ function failAclRead({ bulk }: ZooKeeper, failing: string, code: ErrorCode): voi
 
 test('a wide list that is withdrawn on an idle connection holds no other session back', async () => {
   const scheduler = new RequestScheduler(server.clock);
-  const [client, other] = [await connect({ scheduler }), await connect({ scheduler })];
+  const client = await connect({ scheduler });
+  const other = await connect({ scheduler });
   const list = client.bulk.getChildren('/p', { stat: withChildren(WIDE_PARENT_CHILDREN + 1), isWithdrawn: () => true });
   await expect(server.run(list)).rejects.toMatchObject({ code: 'Cancelled' });
   expect(await server.measureMs(Promise.race([other.bulk.exists('/p'), server.sleep(500)]))).toBeLessThan(100);
@@ -105,7 +106,8 @@ test('a deletion scan leaves out an unreadable znode that has vanished', async (
 
 test.each(['first', 'second'])('a wide list that is withdrawn as the %s to wait holds nobody back', async (place) => {
   const scheduler = new RequestScheduler(server.clock);
-  const [client, other] = [await connect({ scheduler }), await connect({ scheduler })];
+  const client = await connect({ scheduler });
+  const other = await connect({ scheduler });
   const listHalf = () => other.bulk.getChildren('/p', { stat: withChildren(WIDE_PARENT_CHILDREN / 2 + 1) });
   const busy = Promise.all([listHalf(), server.sleep(place === 'first' ? 6 : 2).then(listHalf)]);
   await server.run(server.sleep(4));

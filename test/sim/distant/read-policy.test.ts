@@ -103,6 +103,18 @@ describe('automatic reads', () => {
     expect(await server.run(Promise.all(lists))).toHaveLength(50);
   });
 
+  test('stay within the budget if names are longer than assumed', async () => {
+    await server.populate(
+      ['/urls', ...Array.from({ length: 1_000 }, (_, at) => `/urls/${`${at}`.padEnd(600, 'x')}`)],
+      600,
+    );
+    const { client, sent } = await connect();
+    await server.run(
+      Promise.allSettled(Array.from({ length: 6 }, () => client.forPurpose('report').getChildren('/urls'))),
+    );
+    expect(sent.filter(({ bytesIn }) => bytesIn > 600_000)).toHaveLength(3);
+  });
+
   test.each([1, 2])('stay within the budget and all settle, in a random sequence (seed %i)', async (seed) => {
     const random = createSeededRandom(seed);
     const pick = <T>(items: readonly T[]): T => items[randomIntBelow(random, items.length)] as T;
@@ -287,9 +299,13 @@ describe('after a connection loss', () => {
   });
 
   test('a job never repeats the listing of a wide parent', async () => {
-    const { end, large } = await exportWithLoss('/p/wide', 0, ({ operation }) => operation === 'getACL');
+    const { end, large, client } = await exportWithLoss('/p/wide', 0, ({ operation }) => operation === 'getACL');
     expect(end.failure?.message).toMatch(/lost while it listed \/p\/wide/);
     expect(large).toEqual([]);
+    const click = () => server.run(client.bulk.forPurpose('interactive').getChildrenRaw('/p/wide'));
+    await expect(click()).rejects.toMatchObject({ rule: 'lostServer' });
+    client.readPolicy.setLoss(null);
+    expect((await click()).count).toBe(WIDE_PARENT_CHILDREN + 1);
   });
 
   test('a job with small replies fails over', async () => {

@@ -117,6 +117,9 @@ test('a wide parent is listed once for each request, despite a higher setting, R
   void table.list();
   await world.advance(60_000);
   expect([countLists(world), table.isWide.value]).toEqual([1, true]);
+  await useConnectionsStore().resumeLargeReads(world.connectionId);
+  await world.advance(5_000);
+  expect(countLists(world)).toBe(1);
   void table.list(true);
   await world.advance(5_000);
   expect([countLists(world), table.isWide.value]).toEqual([2, false]);

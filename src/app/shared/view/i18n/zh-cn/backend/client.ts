@@ -43,6 +43,8 @@ export const client: BackendTranslations<typeof clientMessages> = {
     wideParentSkipped: '{path} 有 {count} 个子节点，仅在明确请求时列出',
     hugeList: '{seconds} 秒后列出 {count} 个子节点（约 {size}）：{path}。如不取消，服务器将在内存中生成整个列表',
     hugeListDeclined: '您已取消列出 {path} 的 {count} 个子节点',
+    lostList:
+      '未列出 {path}，因为上次列出时与 {server} 的连接中断。请先检查各服务器的堆内存，再点击“恢复读取”，或重新启动命令',
     largeReadsPaused: '大数据量读取已暂停，因为读取期间与 {server} 的连接中断',
     requestTooLarge: '请求大小为 {bytes} 字节，超过了 {max} 字节的上限（jute.maxbuffer）',
     ttlOutOfRange: 'TTL 必须在 1 到 {max} 毫秒之间',
