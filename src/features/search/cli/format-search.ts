@@ -1,6 +1,7 @@
 /** Formats the output of `zooscope find` and `zooscope du`. */
 
 import { formatIncompleteLines } from '#core/model/completeness.ts';
+import { isWideParent } from '#core/model/read-cost.ts';
 import { formatByteSize, formatCount } from '#core/base/units.ts';
 import type { ZnodeDataOrChildListSize, SearchHit, SpaceUsageReport } from '../contract.ts';
 import type { SubtreeScanCounters } from '#app/sources/contract/scan.ts';
@@ -99,7 +100,12 @@ export function formatSpaceUsageFootnotes(
       ? ['smaller subtrees are included in the total but not listed. Increase --top to list more']
       : []),
     ...describeLargest(values, 'znode', () => ''),
-    ...describeLargest(lists, 'child list', ({ children }) => `${formatNodeCount(children)}, `),
+    ...describeLargest(
+      lists,
+      'child list',
+      ({ children }) =>
+        `${formatNodeCount(children)}, ${estimated && isWideParent(children) ? 'with typical names about ' : ''}`,
+    ),
   ]
     .map((line) => `${line}\n`)
     .join('');
