@@ -15,11 +15,18 @@ function fail(message) {
 /** @param {{ name: string }} part @param {string} group */
 const isInGroup = ({ name }, group) => `${name}/`.startsWith(`${group}/`);
 
+const OPTIONS = ['--list', '--report'];
+const USAGE = 'Usage: npm run test:release -- [--list | --report] [PART...]';
+
+// Without `--`, npm turns an option into a variable, and the whole check would start.
+const misplaced = OPTIONS.find((option) => process.env[`npm_config_${option.slice(2)}`] !== undefined);
+if (misplaced !== undefined) fail(`put -- before ${misplaced}.\n${USAGE}`);
+
 const args = process.argv.slice(2);
-const groups = args.filter((argument) => argument !== '--list' && argument !== '--report');
+const groups = args.filter((argument) => !OPTIONS.includes(argument));
 const parts = listReleaseParts();
 const unknown = groups.find((group) => !parts.some((part) => isInGroup(part, group)));
-if (unknown !== undefined) fail(`'${unknown}' is not a part. The option --list prints them.`);
+if (unknown !== undefined) fail(`'${unknown}' is not a part. The option --list prints them.\n${USAGE}`);
 const selected = parts.filter((part) => groups.length === 0 || groups.some((group) => isInGroup(part, group)));
 
 if (args.includes('--list')) {
@@ -28,9 +35,11 @@ if (args.includes('--list')) {
   const run = new ReleaseRun(repositoryRoot);
   for (const part of args.includes('--report') ? [] : selected) {
     console.log(`--- ${part.name}: ${run.getFile(part, 'log')}`);
+    const hasPassedBefore = run.readResult(part)?.passed;
     const result = run.runPart(part);
-    if (result === null) fail(`the checkout differs from ${run.commit}. Commit or discard the changes, and run again.`);
-    console.log(result.summary);
+    if (result === null)
+      fail(`the checkout differs from ${run.commit}. Commit or discard what git status lists, and run again.`);
+    console.log(hasPassedBefore ? 'Not run again, because it has already passed for this commit.' : result.summary);
     run.writeReport(parts);
   }
   console.log(`\n${run.writeReport(parts)}`);
