@@ -157,6 +157,12 @@ describeWithPrerequisites(['java', 'zookeeper', 'openssl', 'sshd', 'kazoo'], 'CL
     });
   });
 
+  test('top reads the traffic counters without the login that the server requires', async () => {
+    const { code, out, err } = await run(['top', group.connectString, '--duration', '1s', '--json']);
+    expect(code, err).toBe(0);
+    expect(JSON.parse(out)).toMatchObject({ sourceKind: 'counters', source: 'mntr and cons on 1 server' });
+  });
+
   test('reports a missing or wrong SASL login as a login failure, not as an empty result or a network error', async () => {
     const { connectString } = group;
     expect(await run(['check', connectString])).toMatchObject({

@@ -1,17 +1,23 @@
-/** Tests that a power failure during or after a backup cannot damage its archive. */
+/** Tests that a power failure or a disk error during or after a backup cannot damage its archive. */
 
 import { existsSync, readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, test, vi } from 'vitest';
 import { createSeededRandom } from '#core/base/random.ts';
 import { listArchivedFiles } from '#features/backup/core/manifest.ts';
-import { readManifest } from '#features/backup/node/archive-documents.ts';
+import { computeRecoveryOverview } from '#features/backup/core/recovery-windows.ts';
+import { readManifest, readRunStatus } from '#features/backup/node/archive-documents.ts';
 import { createFileWriter } from '#features/backup/node/file-writer.ts';
-import { runBackup } from '#features/backup/node/run-backup.ts';
+import { runBackup, type BackupRun } from '#features/backup/node/run-backup.ts';
+import { updateVerificationRecord } from '#features/backup/node/verification-file.ts';
 import { SimulatedServer } from '#test/support/backup/simulated-server.ts';
 import { createSystemFault, recordFsyncs } from '#test/support/fsync-recorder.ts';
 
-function backUp(archive: string, server = new SimulatedServer(createSeededRandom(1))) {
+function backUp(
+  archive: string,
+  server = new SimulatedServer(createSeededRandom(1)),
+  options: Partial<BackupRun> = {},
+) {
   server.write(3);
   return runBackup({
     archive,
@@ -24,6 +30,7 @@ function backUp(archive: string, server = new SimulatedServer(createSeededRandom
     cliEntry: '',
     signal: new AbortController().signal,
     onEvent: () => undefined,
+    ...options,
   });
 }
 
@@ -90,3 +97,43 @@ test('a file that the manifest could not list is removed', async () => {
   await expect(backUp(root)).rejects.toThrow('EIO');
   expect(readdirSync(join(root, 'data'))).toEqual([]);
 });
+
+test('a running follower reports a full disk, and catches up when there is space again', async () => {
+  const { root, beforeSync } = await recordFsyncs();
+  const server = new SimulatedServer(createSeededRandom(1));
+  await backUp(root, server);
+  // A recent verification keeps the follower from starting a child process.
+  await updateVerificationRecord(root, (record) => ({ ...record, automaticStartedMs: Date.now() }));
+  const waitOptions = { timeout: 15_000 };
+  const readError = async () => (await readRunStatus(root))?.error;
+  const readOverview = async () => computeRecoveryOverview(await readManifest(root));
+  const events: string[] = [];
+  const abort = new AbortController();
+  const run = backUp(root, server, {
+    follow: true,
+    signal: abort.signal,
+    onEvent: ({ event }) => void events.push(event),
+  });
+  try {
+    await expect.poll(() => events, waitOptions).toContain('synced');
+    // Deleting the reserve file frees enough space for the status, but not for the data.
+    let isReserveFreed = false;
+    beforeSync.mockImplementation((path) => {
+      isReserveFreed ||= !existsSync(join(root, 'reserve'));
+      if (!isReserveFreed || path.includes('partial-')) createSystemFault('ENOSPC')();
+    });
+    server.write(3);
+    await expect.poll(async () => (await readError())?.message, waitOptions).toContain('ENOSPC');
+    expect(events).toContain('error');
+
+    beforeSync.mockReset();
+    await expect.poll(readError, waitOptions).toBeNull();
+    await expect
+      .poll(readOverview, waitOptions)
+      .toMatchObject({ gaps: [], windows: [{ last: { zxid: server.lastZxid } }] });
+  } finally {
+    abort.abort();
+    await run;
+  }
+  expect((await run).state).toBe('stopped');
+}, 60_000);

@@ -394,3 +394,10 @@ test.each([
   const { files } = await planSupportBundle(sources, { inputs: [name], hideHosts: true }, options);
   expect(files[0]?.name).toBe(`logs/zookeeper-zk-admin-server-${hidden}`);
 });
+
+test.each(['a.', 'password="', '://a:'])('a line with a megabyte of %j has its secret redacted', (unit) => {
+  const line = `x token=hunter2 ${unit.repeat(1_000_000 / unit.length)}`;
+  const hosts = new HostAliases();
+  hosts.learn(line, null);
+  expect(hosts.replaceInLine(redactLogText(line), null).slice(0, 18)).toBe('x token=[REDACTED]');
+});

@@ -1,17 +1,25 @@
 /** Tests the verdicts for states that the simulator does not produce. See also test/sim/quorum/stop-gate.test.ts. */
 
-import { expect, test } from 'vitest';
+import { writeFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { describe, expect, test, vi } from 'vitest';
 import type { ZooKeeper } from '#core/client/api.ts';
 import { ConnectionLostError, ResponseTimeoutError } from '#core/model/errors.ts';
+import { runMemberCommand } from '#features/maintenance/cli/members/run-command.ts';
+import { runCanStop } from '#features/maintenance/cli/run-can-stop.ts';
+import { readMembersFile, type ClusterCommandContext } from '#features/maintenance/cli/run-cluster.ts';
 import { explainMissingMembers, explainRefusal } from '#features/maintenance/cli/run-status.ts';
 import { getEnsembleIdentity } from '#features/maintenance/core/restart-plan.ts';
 import { decideStopVerdict, describeFailedChecks } from '#features/maintenance/core/stop-verdict.ts';
+import type { EnsembleProbe } from '#features/maintenance/service/ensemble-probe.ts';
 import { observeEnsemble } from '#features/maintenance/service/observe-ensemble.ts';
 import { nodeJsClock } from '#platform/runtime/node-clock.ts';
+import { createTemporaryDirectory } from '#test/support/process-guard.ts';
 
 interface FakeServer {
   readonly id: bigint;
   readonly mode: string;
+  readonly version?: string;
   readonly zxid?: string;
   readonly readMntr?: () => string;
   /** Receives, for each session, whether it is anonymous. */
@@ -31,8 +39,12 @@ const createServers = (ids = [1, 2, 3]): Record<string, FakeServer> =>
     ]),
   );
 
-function observe(servers: Record<string, FakeServer>, hosts = Object.keys(servers), sessionConfig = '') {
-  return observeEnsemble({
+function createProbe(
+  servers: Record<string, FakeServer>,
+  hosts = Object.keys(servers),
+  sessionConfig = '',
+): EnsembleProbe {
+  return {
     config: () => Promise.resolve(sessionConfig),
     clock: nodeJsClock,
     servers: hosts.map((host) => ({ host, port: 2181 })),
@@ -41,9 +53,9 @@ function observe(servers: Record<string, FakeServer>, hosts = Object.keys(server
       const server = servers[host];
       if (server === undefined) return Promise.reject(new ConnectionLostError('connection refused', false));
       if (server.mode === 'frozen') return Promise.reject(new ResponseTimeoutError(host, 3_000));
-      const { mode, zxid = '0x100000005' } = server;
+      const { mode, version = '3.8.0', zxid = '0x100000005' } = server;
       if (command === 'mntr') return Promise.resolve(server.readMntr?.() ?? '');
-      return Promise.resolve(command === 'srvr' ? `Zookeeper version: 3.8.0\nZxid: ${zxid}\nMode: ${mode}\n` : '');
+      return Promise.resolve(command === 'srvr' ? `Zookeeper version: ${version}\nZxid: ${zxid}\nMode: ${mode}\n` : '');
     },
     openSession({ host }, isAnonymous) {
       servers[host]?.sessions?.push(isAnonymous);
@@ -59,7 +71,18 @@ function observe(servers: Record<string, FakeServer>, hosts = Object.keys(server
         abandon: () => undefined,
       } as unknown as ZooKeeper);
     },
-  });
+  };
+}
+
+const observe = (...args: Parameters<typeof createProbe>) => observeEnsemble(createProbe(...args));
+
+function createCommandFixture(probe: EnsembleProbe) {
+  const stdout = vi.fn<(text: string) => void>();
+  const printMessage = vi.fn<(text: string) => void>();
+  const ensemble = { isSessionEstablished: true, client: { state: 'connected', close: () => Promise.resolve() } };
+  const { signal } = new AbortController();
+  const context = { ensemble, probe, json: false, signal, stdout, printMessage } as unknown as ClusterCommandContext;
+  return { context, printMessage, readOutput: () => stdout.mock.calls.join('') };
 }
 
 async function describeVerdict(servers: Record<string, FakeServer>, id: bigint, hosts?: string[]): Promise<string> {
@@ -194,4 +217,55 @@ test('an ensemble has the same identity from every connection string, although e
   for (const [host, { configs }] of Object.entries(servers)) configs[0] = configs[0]!.replace(host, '0.0.0.0');
   for (const hosts of [['zk1'], ['zk3', 'zk2']])
     expect(getEnsembleIdentity(await observe(servers, hosts))).toBe('1=zk1:2888,2=zk2:2888,3=zk3:2888');
+});
+
+test('can-stop --wait reports why it waits, and succeeds when the missing voter returns', async () => {
+  const servers = createServers();
+  const { context, printMessage, readOutput } = createCommandFixture(createProbe(servers));
+  delete servers['zk3'];
+  printMessage.mockImplementation(() => void Object.assign(servers, createServers()));
+  expect(await runCanStop({ server: 2n, wait: 60_000 }, context)).toBe(0);
+  expect(printMessage).toHaveBeenCalledExactlyOnceWith(expect.stringMatching(/^waiting: .*not a quorum/));
+  expect(readOutput()).toContain('Server 2 is safe to stop.');
+});
+
+describe('on ZooKeeper 3.4, which does not report its members', () => {
+  const addition = { kind: 'add', line: 'server.4=zk4:2888:3888;2181' } as const;
+
+  function createFixture(fallbackConfig?: string) {
+    const servers = createServers();
+    for (const server of Object.values(servers)) Object.assign(server, { version: '3.4.14', configs: [''] });
+    return createCommandFixture({ ...createProbe(servers), fallbackConfig });
+  }
+
+  test('the stop verdict is unknown, and suggests --zoo-cfg', async () => {
+    const { context, readOutput } = createFixture();
+    expect(await runCanStop({ server: 2n }, context)).toBe(4);
+    expect(readOutput()).toMatch(/^It is unknown whether server 2.*use --zoo-cfg/s);
+  });
+
+  test.each(['utf8', 'utf16le'] as const)('a zoo.cfg in %s supplies the members for a verdict', async (encoding) => {
+    const file = join(createTemporaryDirectory(), 'zoo.cfg');
+    const members = listMembers([1, 2, 3]);
+    const text = `\ufeff${members}\nssl.keyStore.password=secret\n`;
+    writeFileSync(file, text.replaceAll('=', ' = ').replaceAll('\n', '\r\n'), encoding);
+    const config = await readMembersFile(file);
+    expect(config).toBe(members);
+    expect(await runCanStop({ server: 2n }, createFixture(config).context)).toBe(0);
+  });
+
+  test.each([
+    ['without', undefined],
+    ['with', listMembers([1, 2, 3])],
+  ])('a membership change %s --zoo-cfg is refused as unverifiable', async (_name, config) => {
+    const { context, printMessage } = createFixture(config);
+    expect(await runMemberCommand(addition, { reconfig: true, yes: true }, context)).toBe(3);
+    expect(printMessage).toHaveBeenCalledWith(expect.stringContaining('no step can be verified'));
+  });
+
+  test('a dry run of a membership change prints the steps for a zoo.cfg', async () => {
+    const { context, readOutput } = createFixture(listMembers([1, 2, 3]));
+    expect(await runMemberCommand(addition, { reconfig: true, dryRun: true }, context)).toBe(0);
+    expect(readOutput()).toMatch(/^4\. Restart server .*no step can be verified/ms);
+  });
 });

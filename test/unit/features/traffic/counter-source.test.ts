@@ -15,6 +15,7 @@ let nextPort = 1;
 class FakeServer {
   version = '3.8.0';
   isUp = true;
+  hasMetricsProvider = true;
   usesPrometheus = false;
   refused: string[] = [];
   members = 3;
@@ -61,7 +62,7 @@ class FakeServer {
 
   #listMetrics(): string[] {
     const metrics: [string, number][] = [['packets_received', this.packets]];
-    if (!this.version.startsWith('3.4')) {
+    if (this.hasMetricsProvider && !this.version.startsWith('3.4')) {
       metrics.push(['uptime', this.uptimeMs], ['connection_request_count', this.connects]);
       if (this.role === 'leader') metrics.push(['learners', this.members - 1]);
       for (const [key, count] of this.counts) {
@@ -254,6 +255,7 @@ test.each<[string, Partial<FakeServer>, string, RegExp]>([
   ['mntr disabled', { refused: ['mntr'] }, 'cons on 1 server', /Add mntr to 4lw[^]*--admin-port 8080[^]*include pings/],
   ['both disabled', { refused: ['mntr', 'cons'] }, 'no counters by path or client', /Add mntr, cons to 4lw/],
   ['an old release', { version: '3.4.14', refused: ['mntr'] }, 'cons on 1 server', /^ZooKeeper 3\.4\.14 has no/],
+  ['NullMetricsProvider', { hasMetricsProvider: false }, 'cons on 1 server', /Remove metricsProvider\.className/],
   ['only the leader', { role: 'leader' }, 'mntr and cons on 1 server', /lists 1 of the 3 servers/],
   ['only a follower', { role: 'follower' }, 'mntr and cons on 1 server', /may have servers that/],
 ])('with %s, the report names its source and what it lacks', async (_name, settings, description, note) => {
