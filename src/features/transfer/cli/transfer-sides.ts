@@ -124,18 +124,8 @@ export async function openTransferSourceAndTarget(
         waitMs: settings.connectTimeoutMs ?? (terminal.isTty ? DEFAULT_CONNECT_TIMEOUT_MS : undefined),
         requestBytesMax: resolveMaxRequestBytes(settings, side),
       };
-      const source = await createCliSessionProvider(
-        {
-          connect,
-          auth,
-          ...limits,
-          terminal,
-          route,
-          settings: routeSettings,
-          isFromCommandLine: side?.profile == null,
-        },
-        logger,
-      );
+      const target = { connect, auth, route, settings: routeSettings, isFromCommandLine: side?.profile == null };
+      const source = await createCliSessionProvider({ ...target, ...limits, terminal }, logger);
       sources[which] = source;
       return source;
     },
