@@ -173,6 +173,6 @@ if (!existsSync(join(repositoryRoot, 'node_modules', 'vitest'))) {
   addToolsToPath();
   await timeStage('total', () => runMode(args).then(retryFailedFiles));
 }
-const { text, passed } = summarizeTestRun(results);
+const { text, passed } = summarizeTestRun({ ...results, expectsTests: mode !== 'checks' });
 console.log(`\n${text}`);
 process.exitCode = passed ? 0 : 1;

@@ -122,12 +122,13 @@ function formatFailedFile(file) {
  * @param {ReadonlyMap<string, number>} results.stageMs
  * @param {readonly string[]} results.failedStages The checks and builds that failed. Each counts as one failure.
  * @param {readonly SuiteFile[]} [results.leftOut] The files that have passed before. They are in none of the counts.
+ * @param {boolean} [results.expectsTests] False for a run of only the static checks.
  * @returns {{ text: string, passed: boolean }}
  */
-export function summarizeTestRun({ run, flaky, stageMs, failedStages, leftOut = [] }) {
+export function summarizeTestRun({ run, flaky, stageMs, failedStages, leftOut = [], expectsTests = true }) {
   const count = countTests(run.files);
   const errors = [...run.errors];
-  if (count.passed + count.failed + errors.length + failedStages.length + leftOut.length === 0)
+  if (expectsTests && count.passed + count.failed + errors.length + failedStages.length + leftOut.length === 0)
     errors.push('No test was run.');
   const failures = [
     ...failedStages.map((name) => ({ name, errors: [`The output is above, under "--- ${name}".`] })),

@@ -129,3 +129,10 @@ describe('the summary', () => {
     expect([slowest.length, slowest[0], slowest.at(-1)]).toEqual([10, '11 s  f11', '2 s  f2']);
   });
 });
+
+test('a run without tests passes only if it has just the static checks', () => {
+  const results = { run: { files: [], errors: [] }, flaky: [], stageMs: new Map<string, number>(), failedStages: [] };
+  expect(summarizeTestRun(results).passed).toBe(false);
+  expect(summarizeTestRun({ ...results, expectsTests: false }).passed).toBe(true);
+  expect(summarizeTestRun({ ...results, expectsTests: false, failedStages: ['lint'] }).passed).toBe(false);
+});
