@@ -11,7 +11,14 @@ interface Merged {
 interface Summary {
   selectFilesToRetry(run: Run): string[];
   mergeRetryResults(first: Run, retry: Run): Merged;
-  summarizeTestRun(results: Merged & { stageMs: Map<string, number>; failedStages: string[]; leftOut?: object[] }): {
+  summarizeTestRun(
+    results: Merged & {
+      stageMs: Map<string, number>;
+      failedStages: string[];
+      leftOut?: object[];
+      expectsTests?: boolean;
+    },
+  ): {
     text: string;
     passed: boolean;
   };
