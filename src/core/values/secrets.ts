@@ -4,6 +4,10 @@
  */
 
 export const SECRET_MASK = '••••••';
+
+/** Counts the masks in a text, including those that JSON or a properties file has escaped. */
+export const countSecretMasks = (text: string): number => text.match(/(?:•|\\u2022){6}/g)?.length ?? 0;
+
 /** Matches words that indicate a secret, also as the suffix of a longer word such as `dbpassword` or `keystorepass`. */
 const SECRET_NAME_PATTERN =
   /(passwords?|passwd|pwd|passphrase|secrets?|tokens?|credentials?|(api|private|access|secret)key|^(db|key|\w{0,8}store|require)?pass|^pw|密码|密钥)\d{0,3}$/;

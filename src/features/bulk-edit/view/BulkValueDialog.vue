@@ -8,6 +8,7 @@ import {
   createSetJsonFieldEdit,
   createSetPropertyEdit,
 } from '#app/values/view/value-edits.ts';
+import { confirmIntroducedMask } from '#app/values/view/confirm-introduced-mask.ts';
 import { useText } from '#app/shared/view/i18n/use-text.ts';
 import type { ZnodesSelectedFromSearch } from '#app/shared/view/stores/dialogs.ts';
 import { useBulkEdit } from './store.ts';
@@ -17,7 +18,7 @@ import TextField from '#app/shared/view/components/base/TextField.vue';
 import { useZnodeEditRestrictions } from '#app/znodes/view/use-znode-edit-restrictions.ts';
 import BulkEditDialog from './BulkEditDialog.vue';
 import NoticeBar from '#app/shared/view/components/base/NoticeBar.vue';
-import { createCachingValueDecoder, previewValueEdit } from './preview-rows.ts';
+import { createCachingValueDecoder, previewValueEdit, type ValueChangePreview } from './preview-rows.ts';
 
 const EDIT_MODES = ['replace', 'property', 'field'] as const;
 
@@ -85,6 +86,12 @@ const nodes = computed(() =>
 const uneditableNodes = computed(() =>
   nodes.value.filter((node) => 'stays' in node && ['binary', 'packed', 'unwritable'].includes(node.stays ?? '')),
 );
+
+async function write(previews: readonly ValueChangePreview[]): ReturnType<typeof writeValues> {
+  const stored = new Map(state.nodes.map((node) => [node.path, node.kind === 'value' ? node.data : null]));
+  const changes = previews.map(({ path, data }) => ({ path, before: stored.get(path) ?? null, after: data }));
+  return (await confirmIntroducedMask(changes)) ? writeValues(previews) : null;
+}
 </script>
 
 <template>
@@ -95,7 +102,7 @@ const uneditableNodes = computed(() =>
     :selected-count="paths.length"
     :state="state"
     :nodes="nodes"
-    :write="writeValues"
+    :write="write"
     @close="emit('close')"
   >
     <div class="operation">

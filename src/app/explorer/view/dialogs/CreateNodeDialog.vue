@@ -3,6 +3,8 @@
 import { computed, defineAsyncComponent, onMounted, ref, useTemplateRef, watch } from 'vue';
 import { MS_PER_UNIT, type DurationUnit } from '#core/base/units.ts';
 import type { Stat } from '#core/model/stat.ts';
+import { countSecretMasks } from '#core/values/secrets.ts';
+import { confirmSavingMask } from '#app/values/view/mask-questions.ts';
 import { useSyntaxCheck } from '#app/values/view/use-syntax-check.ts';
 import { toMonacoLanguage } from '#app/values/view/view-mode.ts';
 import type { TextValueKind } from '#core/values/text-kind.ts';
@@ -178,6 +180,7 @@ async function create(closed: AbortSignal): Promise<boolean> {
   isConfirmingProblem.value = (await syntax.checkNow()) !== null && text.value !== acceptedText;
   if (!canCreate.value || isConfirmingProblem.value || closed.aborted) return false;
   const sentPath = requestedPath.value;
+  if (hasText.value && countSecretMasks(text.value) > 0 && !(await confirmSavingMask([sentPath]))) return false;
   try {
     const created = await jobs.create({
       connectionId,

@@ -65,6 +65,7 @@ export interface Dialogs {
     readonly renew: boolean;
     readonly ephemerals: SessionCloseImpact['ephemerals'];
   };
+  maskQuestion: Readonly<Record<'title' | 'text' | 'confirm' | 'cancel', string>> & { readonly accept: () => void };
   removeProfile: { readonly profileId: string };
   /** Starts a job on a subtree. */
   transfer: {

@@ -57,6 +57,17 @@ export const valueMessages = {
     unknownLayer: 'Unknown compression or encoding: {form}.',
   },
   table: { label: 'Objects in {path}', which: 'List', filter: 'Filter rows', rows: '{n} {n|row|rows}' },
+  saveMask: {
+    title: 'Save •••••• as text?',
+    one: 'The new value of {path} contains ••••••, which Zooscope shows in place of a secret. Applications would read these dots, not the secret.',
+    many: 'The new values of {n} znodes, including {path}, contain ••••••, which Zooscope shows in place of a secret. Applications would read these dots, not the secret.',
+  },
+  copySecrets: {
+    title: 'Include hidden secrets?',
+    text: 'Include them to paste into a znode. For a ticket or a chat, copy without them: each secret becomes ••••••.',
+    include: 'Copy with secrets',
+    omit: 'Copy without secrets',
+  },
   secrets: {
     hidden: 'Possible secrets are hidden.',
     hiddenLocked: 'Possible secrets are hidden, so the editor is read-only.',

@@ -53,6 +53,17 @@ export const valueMessages: TranslationOf<typeof en> = {
     unknownLayer: '未知的压缩方式或编码：{form}。',
   },
   table: { label: '{path} 中的对象', which: '列表', filter: '筛选行', rows: '{n} 行' },
+  saveMask: {
+    title: '将 •••••• 作为文本保存？',
+    one: '{path} 的新值包含 ••••••，这是 Zooscope 用来遮盖敏感信息的掩码。应用程序将读到这些圆点，而不是真实内容。',
+    many: '{path} 等 {n} 个节点的新值包含 ••••••，这是 Zooscope 用来遮盖敏感信息的掩码。应用程序将读到这些圆点，而不是真实内容。',
+  },
+  copySecrets: {
+    title: '是否包含已隐藏的敏感信息？',
+    text: '如果要粘贴到节点，请包含敏感信息。如果要粘贴到工单或聊天中，请不要包含，每项敏感信息将替换为 ••••••。',
+    include: '复制（含敏感信息）',
+    omit: '复制（不含敏感信息）',
+  },
   secrets: {
     hidden: '疑似敏感信息已隐藏。',
     hiddenLocked: '疑似敏感信息已隐藏，因此编辑器为只读。',

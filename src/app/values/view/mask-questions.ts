@@ -1,0 +1,43 @@
+/** The questions before hidden secrets are copied, and before a mask is saved in place of a secret. */
+
+import { watch } from 'vue';
+import { useText } from '../../shared/view/i18n/use-text.ts';
+import { useDialogsStore, type Dialogs } from '../../shared/view/stores/dialogs.ts';
+
+/** Shows a question above any open dialog. Resolves to false if it closes without a confirmation. */
+function ask(texts: Omit<Dialogs['maskQuestion'], 'accept'>): Promise<boolean> {
+  const dialogs = useDialogsStore();
+  return new Promise((resolve) => {
+    let isAccepted = false;
+    const request = { kind: 'maskQuestion', ...texts, accept: () => void (isAccepted = true) } as const;
+    dialogs.keepOpenDuring(() => dialogs.open(request));
+    watch(
+      () => dialogs.requests.includes(request),
+      () => resolve(isAccepted),
+      { once: true },
+    );
+  });
+}
+
+/** Asks whether to save the values of these znodes, which would gain a mask. An empty list needs no question. */
+export async function confirmSavingMask(paths: readonly string[]): Promise<boolean> {
+  const { t } = useText();
+  const [path] = paths;
+  if (path === undefined) return true;
+  return ask({
+    title: t('value.saveMask.title'),
+    text: t(paths.length === 1 ? 'value.saveMask.one' : 'value.saveMask.many', { path, n: paths.length }),
+    confirm: t('review.saveAnyway'),
+    cancel: t('review.back'),
+  });
+}
+
+export function confirmCopyingSecrets(): Promise<boolean> {
+  const { t } = useText();
+  return ask({
+    title: t('value.copySecrets.title'),
+    text: t('value.copySecrets.text'),
+    confirm: t('value.copySecrets.include'),
+    cancel: t('value.copySecrets.omit'),
+  });
+}
