@@ -48,6 +48,8 @@ has systemd-analyze || packages+=(systemd)
 packages+=(zsh fish)
 # The reverse proxy that `zooscope serve --public-url` is tested behind.
 packages+=(nginx libnginx-mod-stream)
+# The load balancer of the production rig.
+packages+=(haproxy)
 # Wine runs the smoke tests on Node for Windows.
 [ "$(uname -m)" = x86_64 ] && packages+=(wine wine64)
 [ "${1:-}" = --products ] && packages+=(postgresql clickhouse-server python3-venv)
@@ -80,7 +82,7 @@ if [ "${#missing[@]}" -gt 0 ]; then
     for package in "${missing[@]}"; do
       case $package in
         openssh-server) as_root systemctl disable ssh.service ssh.socket || true ;;
-        krb5-kdc | krb5-admin-server | nginx | prometheus | redis-server | postgresql | clickhouse-server) as_root systemctl disable "$package" || true ;;
+        krb5-kdc | krb5-admin-server | nginx | haproxy | prometheus | redis-server | postgresql | clickhouse-server) as_root systemctl disable "$package" || true ;;
       esac
     done
   fi

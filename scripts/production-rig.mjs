@@ -1,6 +1,6 @@
 /**
- * `npm run rig [-- [--ssh|--proxy] [--tight|--unlistable]]` runs the production rig until Ctrl-C, for the desktop app
- * or the command line.
+ * `npm run rig [-- [--ssh|--proxy] [--balancer] [--tight|--unlistable]]` runs the production rig until Ctrl-C, for the
+ * desktop app or the command line.
  */
 import { parseArgs } from 'node:util';
 import { startInteractiveRig } from './lib/interactive-rig.mjs';
@@ -9,6 +9,7 @@ const { values } = parseArgs({
   options: {
     ssh: { type: 'boolean', default: false },
     proxy: { type: 'boolean', default: false },
+    balancer: { type: 'boolean', default: false },
     tight: { type: 'boolean', default: false },
     unlistable: { type: 'boolean', default: false },
   },

@@ -43,6 +43,10 @@ const COMMANDS = {
   'start ID': async (rig, name) => (await findServer(rig, name)).start({ waitServing: false }),
   'pause ID|leader': async (rig, name) => (await findServer(rig, name)).pause(),
   resume: (rig) => rig.ensemble.servers.forEach((/** @type {any} */ server) => server.running && server.resume()),
+  'stall ID': (rig, id) => rig.faults.stallSync(parseNumber(id)),
+  'survivor ID': (rig, id) => rig.faults.loseQuorum(parseNumber(id)),
+  'read-only ID': (rig, id) => rig.faults.enterReadOnlyMode(parseNumber(id)),
+  heal: (rig) => rig.faults.heal(),
   'expire PATH': (rig, path) => rig.endSessionOf(path),
   'churn on|off': (rig, state) => rig.setSolrChurn(state !== 'off'),
   heap: describeHeaps,
@@ -54,7 +58,7 @@ const HELP = `Commands: ${Object.keys(COMMANDS).join(', ')}`;
  * Starts the rig, prints how to reach it, and runs the commands that arrive on standard input.
  *
  * @param {(line: string) => void} log
- * @param {{ ssh?: boolean, proxy?: boolean, tight?: boolean, unlistable?: boolean }} [options]
+ * @param {{ ssh?: boolean, proxy?: boolean, balancer?: boolean, tight?: boolean, unlistable?: boolean }} [options]
  * @returns {Promise<any>} The `ProductionRig` of test/support/production-rig.ts.
  */
 export async function startInteractiveRig(log, options) {
@@ -68,6 +72,7 @@ export async function startInteractiveRig(log, options) {
   recording = rig.traffic.record();
   if (rig.ssh !== undefined) log(`Start Zooscope with: ZOOSCOPE_SSH_CONFIG=${rig.ssh.configFile}`);
   log(`Across the link: ${rig.address} ${rig.userArguments.join(' ')}`);
+  if (rig.balancerAddress !== undefined) log(`Through HAProxy: ${rig.balancerAddress}`);
   log(`Directly: ${rig.ensemble.connectString} --auth digest:${RIG_USERS.superuser}`);
   log(`Logs: ${rig.ensemble.server(1).configFile.replace(/server-1.zoo\.cfg$/, 'server-*/server.log')}`);
   log(HELP);

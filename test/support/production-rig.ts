@@ -12,6 +12,8 @@ import { startFaultProxy, type FaultProxy } from './fault-proxy.ts';
 import { measureHeap, type HeapUsage } from './java-heap.ts';
 import { NetworkLink, type LinkConditions } from './network-link.ts';
 import { pickFreePorts } from './ports.ts';
+import { startRigBalancer } from './production-rig-balancer.ts';
+import { RigFaults } from './production-rig-faults.ts';
 import { startRigProxyHop } from './production-rig-proxy.ts';
 import { startRigSshHop, type RigSshHop } from './production-rig-ssh.ts';
 import { hashDigestCredentials, RIG_USERS, startRigClients, type RigContentOptions } from './production-rig-tree.ts';
@@ -29,6 +31,8 @@ export interface ProductionRigOptions extends Partial<LinkConditions>, RigConten
   readonly ssh?: boolean;
   /** Whether the user connects through a SOCKS5 proxy instead. `userArguments` then includes `--proxy`. */
   readonly proxy?: boolean;
+  /** Adds HAProxy. It has another port than the members, so Zooscope cannot find them from its address. */
+  readonly balancer?: boolean;
   /** Adds a tree with heavy tails, and gives the servers small heaps. They exit on OutOfMemoryError. */
   readonly tight?: boolean | TightRigOptions;
 }
@@ -36,6 +40,8 @@ export interface ProductionRigOptions extends Partial<LinkConditions>, RigConten
 export interface ProductionRig extends AsyncDisposable {
   /** The only address that the user knows: that of server 1, across the link. */
   readonly address: string;
+  /** The address of the load balancer across the link, if the options ask for one. */
+  readonly balancerAddress: string | undefined;
   /** The command-line options that log in as the user, who can write but has no ADMIN permission. */
   readonly userArguments: readonly string[];
   /** The SSH hop, if the options ask for one. `userArguments` then includes `--ssh`. */
@@ -47,6 +53,7 @@ export interface ProductionRig extends AsyncDisposable {
   readonly traffic: TrafficMeter;
   /** The servers themselves. Their addresses bypass the link, so use them for set-up and for an oracle. */
   readonly ensemble: ServerGroupHandle;
+  readonly faults: RigFaults;
   /** Returns the address of a member across the link. It refuses connections while the server is not running. */
   getAddress(id: number): string;
   /** Breaks the link. A `silent` outage drops everything, like a lost VPN. A `refused` one is like a closed tunnel. */
@@ -147,6 +154,31 @@ function explainMissingAddress(error: unknown): never {
   throw new Error(`The production rig needs more loopback addresses. On macOS, run: ${command}`, { cause: error });
 }
 
+function startRigServers(
+  options: ProductionRigOptions,
+  { port, adminPort }: { readonly port: number; readonly adminPort: number },
+  proxies: MemberProxies,
+  seeded: ReturnType<typeof planTightServers> | undefined,
+): Promise<ServerGroupHandle> {
+  const superDigest = hashDigestCredentials(RIG_USERS.superuser);
+  return startServers({
+    name: 'the production rig',
+    quorum: true,
+    prepare: seeded?.prepare,
+    config: { ...SAMPLE_CONFIG, 'admin.serverPort': String(adminPort), ...options.config },
+    jvm: [`-Dzookeeper.DigestAuthenticationProvider.superDigest=${superDigest}`, ...(options.jvm ?? [])],
+    members: SERVER_IDS.map((id) => ({
+      kind: 'apache',
+      launcher: apacheLauncher,
+      jvm: seeded?.jvm ?? [],
+      quorumHost: getPublicHost(id),
+      clientAddress: { host: getPrivateHost(id), port },
+      config: { 'admin.serverAddress': getPrivateHost(id) },
+      onRunningChange: (running) => proxies.setRunning(id, running),
+    })),
+  });
+}
+
 /** Starts the rig and fills its tree. The link has a round-trip time of 100 ms unless the options say otherwise. */
 export async function startProductionRig(options: ProductionRigOptions = {}): Promise<ProductionRig> {
   const { roundTripMs = 100, bitsPerSecond = Infinity, tight = false } = options;
@@ -164,31 +196,22 @@ export async function startProductionRig(options: ProductionRigOptions = {}): Pr
     if (hop !== undefined) cleanups.push(() => hop.stop());
     await proxies.open(port, adminPort, hop === undefined ? link : undefined).catch(explainMissingAddress);
     const seeded = tight === false ? undefined : planTightServers(tight === true ? {} : tight);
-    const superDigest = hashDigestCredentials(RIG_USERS.superuser);
-    const ensemble = await startServers({
-      name: 'the production rig',
-      quorum: true,
-      prepare: seeded?.prepare,
-      config: { ...SAMPLE_CONFIG, 'admin.serverPort': String(adminPort), ...options.config },
-      jvm: [`-Dzookeeper.DigestAuthenticationProvider.superDigest=${superDigest}`, ...(options.jvm ?? [])],
-      members: SERVER_IDS.map((id) => ({
-        kind: 'apache',
-        launcher: apacheLauncher,
-        jvm: seeded?.jvm ?? [],
-        quorumHost: getPublicHost(id),
-        clientAddress: { host: getPrivateHost(id), port },
-        config: { 'admin.serverAddress': getPrivateHost(id) },
-        onRunningChange: (running) => proxies.setRunning(id, running),
-      })),
-    });
-    cleanups.push(() => ensemble.stopAll());
+    const ensemble = await startRigServers(options, { port, adminPort }, proxies, seeded);
+    const faults = new RigFaults(ensemble);
+    cleanups.push(() => ensemble.stopAll().then(() => faults.close()));
+    const front = { link: hop === undefined ? link : undefined, meter: proxies.traffic };
+    const balancer = options.balancer ? await startRigBalancer(ensemble.connectString.split(','), front) : undefined;
+    if (balancer !== undefined) cleanups.push(() => balancer.stop());
     const clients = await startRigClients(ensemble.connectString, options, seeded?.paths);
     cleanups.push(() => clients.close());
     const getAddress = (id: number): string => `${getPublicHost(id)}:${port}`;
-    const setOutage = (outage: Outage): Promise<void> =>
-      hop === undefined ? proxies.setOutage(outage) : applyOutage(hop.proxy, outage);
+    const setOutage = async (outage: Outage): Promise<void> => {
+      if (hop !== undefined) return applyOutage(hop.proxy, outage);
+      await Promise.all([proxies.setOutage(outage), balancer && applyOutage(balancer.proxy, outage)]);
+    };
     return {
       address: getAddress(1),
+      balancerAddress: balancer?.proxy.connectString,
       userArguments: [
         '--auth',
         `digest:${RIG_USERS.operator}`,
@@ -200,6 +223,7 @@ export async function startProductionRig(options: ProductionRigOptions = {}): Pr
       link,
       traffic: proxies.traffic,
       ensemble,
+      faults,
       getAddress,
       startOutage: (kind = 'silent') => setOutage(kind),
       endOutage: () => setOutage(null),

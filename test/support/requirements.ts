@@ -37,6 +37,7 @@ export type PrerequisiteName =
   | 'powershell'
   | 'busybox'
   | 'nginx'
+  | 'haproxy'
   | 'systemd'
   | 'sshd'
   | 'proxies'
@@ -103,6 +104,7 @@ export interface Prerequisites {
   readonly interactiveShells: object;
   readonly powershell: object;
   readonly busybox: { readonly command: string };
+  readonly haproxy: { readonly command: string };
   readonly nginx: { readonly command: string };
   /** systemd-analyze, which checks generated units. */
   readonly systemd: object;
@@ -144,6 +146,7 @@ const INSTALL_HINTS: Readonly<Record<PrerequisiteName, string>> = {
   interactiveShells: 'bash, zsh, fish or the script of Linux not found (on Debian: apt install zsh fish bsdutils)',
   powershell: 'pwsh not found (run scripts/install-prerequisites.sh with micromamba installed)',
   busybox: 'BusyBox not found (on Debian: apt install busybox)',
+  haproxy: 'HAProxy not found (on Debian: apt install haproxy)',
   nginx: 'nginx not found (on Debian: apt install nginx)',
   systemd: 'systemd-analyze not found (on Debian: apt install systemd)',
   promtool: 'promtool not found (on Debian: apt install prometheus)',
@@ -189,6 +192,7 @@ const FINDERS: { readonly [Name in PrerequisiteName]: () => Prerequisites[Name] 
       : undefined,
   powershell: () => (findOnPath('pwsh').length > 0 ? {} : undefined),
   busybox: () => findOnPath('busybox').map((command) => ({ command }))[0],
+  haproxy: () => [...findOnPath('haproxy'), '/usr/sbin/haproxy'].filter(existsSync).map((command) => ({ command }))[0],
   nginx: () => [...findOnPath('nginx'), '/usr/sbin/nginx'].filter(existsSync).map((command) => ({ command }))[0],
   systemd: () => (findOnPath('systemd-analyze').length > 0 ? {} : undefined),
   openssl: findOpenssl,

@@ -31,6 +31,7 @@ registerView('cluster', {
   order: 20,
   icon: Network,
   location: 'tab',
+  worksDisconnected: true,
   isAvailable: hasLiveServers,
   component: defineAsyncComponent(() => import('./ClusterView.vue')),
 });

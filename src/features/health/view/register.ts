@@ -56,6 +56,7 @@ registerView('health', {
   order: 50,
   icon: ChartLine,
   location: 'tab',
+  worksDisconnected: true,
   isAvailable: hasLiveServers,
   component: defineAsyncComponent(() => import('./HealthView.vue')),
 });

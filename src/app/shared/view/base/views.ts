@@ -59,7 +59,7 @@ export interface ViewDefinition {
    * but can still be opened.
    */
   readonly hasContent?: (connectionId: string) => boolean;
-  /** Whether the view reads only local files, so that it is also shown while no server can be reached. */
+  /** Whether the view needs no session, so that it is also shown before the connection has had one. */
   readonly worksDisconnected?: boolean;
   /**
    * Set this if the view needs no connection at all. It then also opens without one, and the start page and a failing
