@@ -86,6 +86,8 @@ export const exportFileMessages = defineMessages('exportFile', {
     'nothing was written, because {file} may belong to a znode that was not readable or not selected. Export the whole subtree, or choose another folder',
   folderUnrelated:
     'nothing was written, because {folder} has no name in common with the export, and all of its files would be deleted. Choose another folder, or empty it first',
+  folderNameTaken:
+    'nothing was written, because this disk ignores case, and a znode needs the name of {file}, which is ignored or has excluded files. Move or rename it first',
   folderGitFile:
     'nothing was written, because the export would delete the folder of {file}. Move or delete that folder first',
   folderIsServerData:

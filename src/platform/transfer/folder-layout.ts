@@ -68,7 +68,7 @@ const SHORT_ALIAS_PATTERN = /^[^.]{1,6}~\d+(\.[^.]{0,3})?$/;
 const UNSAFE_CHARACTER_PATTERN = /[\\<>:"|?*\p{Cf}\p{Cn}]/u;
 
 /** Names that give the same key refer to the same file on Windows or macOS. */
-const toCollisionKey = (name: string): string => name.toLowerCase().toUpperCase().normalize('NFD');
+export const toCollisionKey = (name: string): string => name.toLowerCase().toUpperCase().normalize('NFD');
 
 const RESERVED_KEYS = [DATA_FILE_NAME, METADATA_FILE_NAME, STAGING_FOLDER_NAME, ...IGNORED_NAMES].map(toCollisionKey);
 

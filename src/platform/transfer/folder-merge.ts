@@ -19,6 +19,7 @@ import {
   METADATA_FILE_NAME,
   PLACEHOLDER_NAME,
   readFolderMetadata,
+  toCollisionKey,
   toStoredName,
 } from './folder-layout.ts';
 import { detectLineEndings, GitRules, type LineEndings } from './git-rules.ts';
@@ -47,6 +48,10 @@ export interface MergePlan {
   readonly extra: string[];
   /** Git's files in the folders that would be removed. */
   readonly gitFiles: string[];
+  /** The entries whose names change only in case, parents first. All other paths use the new names. */
+  readonly renames: { readonly from: string; readonly to: string }[];
+  /** The stray or excluded entries that occupy an exported name on a disk that ignores case. */
+  readonly obstacles: string[];
   /** The files to remove, and then the folders. A folder follows its subfolders. */
   readonly removedFiles: string[];
   readonly removedFolders: string[];
@@ -80,6 +85,8 @@ class MergePlanner {
     total: 0,
     extra: [],
     gitFiles: [],
+    renames: [],
+    obstacles: [],
     removedFiles: [],
     removedFolders: [],
     moves: [],
@@ -100,6 +107,7 @@ class MergePlanner {
   /** @param isLeaf Whether the export has a file at `path`, which becomes this folder's data file. */
   async mergeFolder(wanted: ExportedFolder, path: string, rules: GitRules, isLeaf = false): Promise<void> {
     const entries = await this.#list(path);
+    await this.#matchCase(entries, wanted, path, rules);
     const missing = new Map(wanted);
     for (const entry of entries.filter(({ name }) => isContentName(name))) {
       const name = toStoredName(entry.name);
@@ -122,6 +130,30 @@ class MergePlanner {
       this.plan.placeholders.push(joinPath(path, PLACEHOLDER_NAME));
   }
 
+  /** On a disk that ignores case, gives the entries the names that they have in the export. */
+  async #matchCase(entries: Dirent[], wanted: ExportedFolder, path: string, rules: GitRules): Promise<void> {
+    const listed = new Set(entries.map(({ name }) => toStoredName(name)));
+    const unlisted = new Map(
+      [...wanted.keys()].filter((name) => !listed.has(name)).map((name) => [toCollisionKey(name), name]),
+    );
+    for (const entry of entries) {
+      const name = unlisted.get(toCollisionKey(entry.name));
+      if (name === undefined || (await lstat(join(this.#root, path, name)).catch(() => null)) === null) continue;
+      const from = joinPath(path, entry.name);
+      if (isStray(entry, rules) || (await this.#containsExcluded(entry, from))) this.plan.obstacles.push(from);
+      this.plan.renames.push({ from, to: joinPath(path, name) });
+      entry.name = name;
+    }
+  }
+
+  async #containsExcluded(entry: Dirent, path: string): Promise<boolean> {
+    if (await this.#isExcluded(path)) return true;
+    if (this.#matchesExclusion === null || !entry.isDirectory()) return false;
+    for (const child of await this.#list(path))
+      if (await this.#containsExcluded(child, `${path}/${child.name}`)) return true;
+    return false;
+  }
+
   async #mergeIntoFile(wanted: ExportedEntry, path: string, from: string): Promise<void> {
     const file = join(this.#root, path);
     const stats = await lstat(file);
@@ -132,7 +164,8 @@ class MergePlanner {
       if (data !== null && hashData(data) === wanted.hash) return;
     }
     this.plan.lists.overwritten.push(path);
-    this.plan.removedFiles.push(path);
+    // A file replaces another one in a single step.
+    if (wanted instanceof Map || !stats.isFile() || (stats.mode & 0o200) === 0) this.plan.removedFiles.push(path);
     // Git records this permission.
     this.plan.moves.push({ from, to: path, isExecutable: stats.isFile() && (stats.mode & 0o100) !== 0 });
   }

@@ -2,7 +2,7 @@
 
 import { randomBytes } from 'node:crypto';
 import { chmod, lstat, mkdir, readdir, rm, rmdir, writeFile } from 'node:fs/promises';
-import { dirname, join, relative, resolve } from 'node:path';
+import { basename, dirname, join, posix, relative, resolve } from 'node:path';
 import { EMPTY_BYTES } from '../../core/base/bytes.ts';
 import type { CancelSignal } from '../../core/base/signal.ts';
 import { encodeUtf8 } from '../../core/base/utf8.ts';
@@ -155,7 +155,7 @@ class FolderExportOutput implements ExportOutput {
       await this.#validateRemovals(plan, changes);
       if (this.#isDryRun) return;
       if (plan.extra.length > 0) await confirm?.(changes);
-      // A destination may have been created since the plan, or may differ from a stray file only in case.
+      // A destination may have been created since the plan.
       const saved = new Set([...plan.removedFiles, ...plan.moves.map(({ to }) => to)]);
       this.#changes = { ...changes, trash: await this.#options.trash.save(this.#folder, saved) };
       // If this step is interrupted, the staging folder remains and marks the folder as unfinished.
@@ -175,8 +175,13 @@ class FolderExportOutput implements ExportOutput {
   }
 
   /** Refuses whatever suggests a mistake, and otherwise publishes the planned changes. */
-  async #validateRemovals({ extra, gitFiles: [gitFile] }: MergePlan, changes: LocalFileChanges): Promise<void> {
+  async #validateRemovals(
+    { extra, gitFiles: [gitFile], obstacles: [obstacle] }: MergePlan,
+    changes: LocalFileChanges,
+  ): Promise<void> {
     const locate = (path: string): string => join(this.name, path);
+    if (obstacle !== undefined)
+      throw new UsageError('BadOptions', exportFileMessages.folderNameTaken({ file: locate(obstacle) }));
     if (extra[0] !== undefined) {
       const file = locate(extra[0]);
       if (this.#options.removeExtra !== true) {
@@ -248,14 +253,27 @@ class FolderExportOutput implements ExportOutput {
   }
 }
 
+/** Deletes last, so that a failure leaves every file either as it was or as exported. */
 async function applyMerge(plan: MergePlan, staging: string, folder: string): Promise<void> {
-  for (const path of plan.removedFiles) await rm(join(folder, path), { force: true });
-  for (const path of plan.removedFolders) await rmdir(join(folder, path));
+  for (const { from, to } of plan.renames) {
+    // Some file systems ignore a rename that changes only the case.
+    const interim = join(folder, dirname(to), `renamed-${basename(staging)}`);
+    await renameWithRetry(join(folder, from), interim);
+    await renameWithRetry(interim, join(folder, to));
+  }
+  const blockers = new Map(plan.moves.map(({ to }) => [to, [] as (() => Promise<void>)[]]));
+  const remaining: (() => Promise<void>)[] = [];
+  const findQueue = (path: string): typeof remaining =>
+    path === '.' ? remaining : (blockers.get(path) ?? findQueue(posix.dirname(path)));
+  for (const path of plan.removedFiles) findQueue(path).push(() => rm(join(folder, path), { force: true }));
+  for (const path of plan.removedFolders) findQueue(path).push(() => rmdir(join(folder, path)));
   for (const { from, to, isExecutable } of plan.moves) {
+    for (const remove of findQueue(to)) await remove();
     if (isExecutable === true) await chmod(join(staging, from), FOLDER_MODE);
     await renameWithRetry(join(staging, from), join(folder, to));
   }
   for (const path of plan.placeholders) await writeFile(join(folder, path), '', { ...FILE_OPTIONS, flag: 'a' });
+  for (const remove of remaining) await remove();
 }
 
 const listContent = async (folder: string): Promise<string[]> =>

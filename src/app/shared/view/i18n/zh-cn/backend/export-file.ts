@@ -77,6 +77,8 @@ export const exportFile: BackendTranslations<typeof exportFileMessages> = {
     folderPartialExport: '{file} 可能对应不可读或未选中的节点，因此未写入任何内容。请导出整个子树，或选择其他文件夹',
     folderUnrelated:
       '{folder} 与导出内容没有任何同名项，其中的文件将全部被删除，因此未写入任何内容。请选择其他文件夹，或先将其清空',
+    folderNameTaken:
+      '此磁盘不区分大小写，有节点需要使用 {file} 的名称，而它已被忽略或含有被排除的文件，因此未写入任何内容。请先移走或重命名它',
     folderGitFile: '导出会删除 {file} 所在的文件夹，因此未写入任何内容。请先移走或删除该文件夹',
     folderIsServerData: '{file} 属于数据目录或备份归档，不是普通文件夹。请将其作为数据目录打开，或使用 `zooscope copy`',
     folderUnfinished: '到 {folder} 的导出没有完成。请重新导出',

@@ -1,0 +1,33 @@
+/** Tests the order in which an export changes a folder. The run under Wine provides a disk that ignores case. */
+
+import { existsSync } from 'node:fs';
+import { join } from 'node:path';
+import { expect, test } from 'vitest';
+import { exportFolder, folder, putZnodes, readFiles, setUpFolderTests, writeFiles } from './folder-fixture.ts';
+
+setUpFolderTests();
+const REPLACE = { overwrite: true, removeExtra: true };
+
+test('a folder with a stray file follows its znode from Conf to conf', async () => {
+  writeFiles({ 'Conf/a': 'old', 'Conf/a~': 'stray', top: 'old' });
+  const strayFolder = existsSync(join(folder, 'CONF')) ? 'conf' : 'Conf';
+  putZnodes({ '/src': null, '/src/conf': null, '/src/conf/a': 'new', '/src/top': 'new' });
+  expect((await exportFolder(REPLACE)).failure).toBeNull();
+  expect(readFiles()).toMatchObject({ 'conf/a': 'new', [`${strayFolder}/a~`]: 'stray', top: 'new' });
+});
+
+test('a stray file is not overwritten by a znode whose name differs only in case', async () => {
+  writeFiles({ 'A~': 'stray', top: 'old' });
+  const ignoresCase = existsSync(join(folder, 'TOP'));
+  putZnodes({ '/src': null, '/src/a~': 'new', '/src/top': 'new' });
+  expect((await exportFolder(REPLACE)).state).toBe(ignoresCase ? 'stopped' : 'done');
+  expect(readFiles()).toMatchObject({ 'A~': 'stray', top: ignoresCase ? 'old' : 'new' });
+});
+
+test('no file is removed if a new one cannot be moved into place', async () => {
+  writeFiles({ 'a/kept': 'same', extra: 'old', z: 'old' });
+  putZnodes({ '/src': null, '/src/a': null, '/src/a/kept': 'same', '/src/a/new': 'new', '/src/z': 'new' });
+  const confirmLocalDeletion = (): Promise<void> => Promise.resolve(writeFiles({ 'a/new/obstacle': '' }));
+  expect((await exportFolder(REPLACE, {}, { confirmLocalDeletion })).state).toBe('stopped');
+  expect(readFiles()).toMatchObject({ extra: 'old', z: 'old' });
+});
