@@ -284,18 +284,15 @@ test('on a console that cannot be read, commands fail instead of skipping their 
     expect([code === 0, err.match(/npm package/g)?.length], err).toEqual([false, 1]);
   }
   expect(await run('get', connect, '/none')).toEqual([1, expect.not.stringContaining('npm')]);
-  // Like a console, the null device is neither a file nor a pipe.
+  // Like a scheduled task's console, the null device is neither a file nor a pipe.
   const copy = ['copy', connect, '/empty', connect, '/full', '--policy', 'overwrite', '--remove-extra'];
   const env = { ...process.env, ZOOSCOPE_HOME: home, ZOOSCOPE_NO_CONSOLE_INPUT: '1' };
-  const attended = spawnSync(process.execPath, [CLI_LAUNCHER_PATH, ...copy, '--json'], {
+  const scheduled = spawnSync(process.execPath, [CLI_LAUNCHER_PATH, ...copy, '--json'], {
     env,
     stdio: ['ignore', 'pipe', 'ignore'],
     encoding: 'utf8',
   });
-  expect([attended.status, attended.stdout]).toEqual([2, expect.stringContaining('npm package')]);
-  expect(await run('get', connect, '/full/29')).toEqual([0, expect.any(String)]);
-  // A script that captures standard error is not asked, as on other systems.
-  expect(await run(...copy)).toEqual([0, expect.not.stringContaining('npm')]);
+  expect([scheduled.status, scheduled.stdout]).toEqual([0, expect.stringContaining('trash')]);
   expect(await run('get', connect, '/full/29')).toEqual([1, expect.any(String)]);
   ensemble.child.kill('SIGTERM');
   await ensemble.ended;

@@ -134,6 +134,26 @@ describeWithPrerequisites(['java', 'zookeeper', 'kazoo'], 'deletions by import a
     expect([await read('/dash/a'), stderr]).toEqual(['-', expect.stringContaining('warning: a bare - stores a dash')]);
   });
 
+  test.each([
+    ['closed', 'true | zooscope set $ZK /closed -'],
+    ['open', 'sleep 5 | zooscope set $ZK /open -'],
+  ])('set stores a bare dash if its pipe is empty and %s', async (name, script) => {
+    await create(`/${name}`);
+    await runShell(script);
+    expect(await read(`/${name}`)).toBe('-');
+  });
+
+  test('an export runs without a writable data folder', async () => {
+    await create('/homeless');
+    const { stdout, stderr } = await runShell(`file=$(mktemp -u)
+      ZOOSCOPE_HOME="$CLI/home" zooscope export $ZK /homeless "$file" >/dev/null
+      cat "$file" && rm "$file"`);
+    expect([stdout, stderr]).toEqual([
+      expect.stringContaining('/homeless'),
+      expect.stringContaining('cannot be resumed'),
+    ]);
+  });
+
   test('a scripted set warns about a lost format, and its dry run masks secrets', async () => {
     await fixture.client.multi([Op.create('/zipped', gzipSync('old')), Op.create('/password', toUtf8Bytes('hunter2'))]);
     expect((await runShell('zooscope set $ZK /zipped new')).stderr).toContain('is encoded as gzip');

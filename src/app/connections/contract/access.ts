@@ -112,10 +112,14 @@ export const usesTunnelOrProxy = ({ ssh, kubernetes, proxy }: AccessSettings): b
 export const getSshHost = ({ destination }: SshTunnelSettings): string =>
   destination.replace(/^(?:.*@|ssh:\/\/)/, '').toLowerCase();
 
-/** Returns a key that identifies the proxy, or the Kubernetes cluster and namespace. Otherwise returns undefined. */
-export const getNetworkKey = ({ proxy, kubernetes }: AccessSettings): string | undefined =>
-  (proxy && JSON.stringify([proxy.host, proxy.port])) ??
-  (kubernetes && JSON.stringify([kubernetes.kubeconfig, kubernetes.context, kubernetes.namespace]));
+/** Identifies everything that decides which server a host name leads to. It is undefined for a direct connection. */
+export function getNetworkKey({ proxy, kubernetes, ssh, addresses }: AccessSettings): string | undefined {
+  const hop =
+    (proxy && [proxy.host, proxy.port]) ??
+    (kubernetes && [kubernetes.kubeconfig, kubernetes.context, kubernetes.namespace]) ??
+    (ssh === null ? [] : ['ssh', getSshHost(ssh), ssh.port]);
+  return hop.length + addresses.length === 0 ? undefined : JSON.stringify([...hop, ...addresses]);
+}
 
 /** The server's certificate chain and its validation result, as seen in a TLS handshake. */
 export const CertificateReportSchema = v.object({

@@ -5,11 +5,7 @@ import { Writable } from 'node:stream';
 import { isatty } from 'node:tty';
 import { onCancel, type CancelSignal } from '#core/base/signal.ts';
 import { escapeControlCharacters } from '#core/model/display-escape.ts';
-import {
-  createUnreadableConsoleError,
-  isConsoleUnreadable,
-  isUnreadableConsoleAttended,
-} from './unreadable-console.ts';
+import { createUnreadableConsoleError, isConsoleUnreadable } from './unreadable-console.ts';
 
 export interface Terminal {
   /** Whether the terminal is interactive, so that the user can be prompted. */
@@ -24,12 +20,6 @@ export interface Terminal {
   askHidden(question: string, signal?: CancelSignal): Promise<string | null>;
   print(text: string): void;
 }
-
-/**
- * Whether to ask a question that a script would skip. On a console that cannot be read, the prompt then fails, so that
- * the user does not lose the confirmation silently.
- */
-export const isAttended = (terminal: Terminal): boolean => terminal.isTty || isUnreadableConsoleAttended();
 
 /**
  * Returns a print function that escapes control characters, because the text can contain untrusted znode names and

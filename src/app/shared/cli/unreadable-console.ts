@@ -18,12 +18,6 @@ let isUnreadable = false;
 /** Whether standard input is a console that this process cannot read. */
 export const isConsoleUnreadable = (): boolean => isUnreadable;
 
-/**
- * Whether a user may be watching the unreadable console. As on other systems, a redirected standard error means a script.
- * Without a redirection, the hidden console of a scheduled task looks like a user's, so it must count as attended.
- */
-export const isUnreadableConsoleAttended = (): boolean => isUnreadable && !isRedirected(2);
-
 /** @param alternative How to run the command without the keyboard. */
 export const createUnreadableConsoleError = (alternative: string): UsageError =>
   new UsageError('InvalidParams', `${EXPLANATION}. ${alternative}`);

@@ -3,8 +3,6 @@
  * from the console's usage strings and help, and the console runs them.
  */
 
-import { fstatSync, ReadStream } from 'node:fs';
-import { Socket } from 'node:net';
 import { InvalidArgumentError, Option, type Command } from 'commander';
 import { hasConnectionOption } from '#app/connections/cli/access/access-options.ts';
 import type { EnvironmentVariables } from '#app/shared/cli/run-context.ts';
@@ -124,18 +122,6 @@ export function separateBasicCommandOptions([name = '', ...args]: readonly strin
   return [name, ...options, '--', ...positionals];
 }
 
-/**
- * Checks data that is a bare dash, which many programs take for standard input. A file gets only a warning, because
- * every command in a loop such as `while read ... done <list` inherits it.
- */
-function checkBareDash(): string | undefined {
-  const { stdin } = process;
-  const advice = 'Use @- to read the data from standard input, or "-- -" to store a dash.';
-  // Node represents every kind of pipe as a socket, whereas `isFIFO` is always false on Windows.
-  if (stdin instanceof Socket && !stdin.isTTY) throw new InvalidArgumentError(`A bare - would store a dash. ${advice}`);
-  return stdin instanceof ReadStream && fstatSync(0).isFile() ? `a bare - stores a dash. ${advice}` : undefined;
-}
-
 /** @param argv The command-line arguments. If they name a saved connection, no connect string is expected. */
 export function addBasicCommands(
   program: Command,
@@ -165,7 +151,6 @@ export function addBasicCommands(
         throw new InvalidArgumentError('Specify either a connection string, or --connection or --app-config.');
       // The system shell has passed this operator on, so the user quoted it as data.
       if (access === 'write' && isShellOperator(args[1] ?? '') && !args.includes('--')) args.unshift('--');
-      const warning = access === 'write' && args[1] === '-' && args[0] !== '--' ? checkBareDash() : undefined;
       const flags = consoleOptions.flatMap((option) => {
         const value = command.getOptionValue(option.attributeName()) as string | true | undefined;
         return value === undefined ? [] : [option.long ?? option.short ?? '', ...(value === true ? [] : [value])];
@@ -177,7 +162,7 @@ export function addBasicCommands(
         words: [name, ...flags, ...args],
         yes,
         dryRun,
-        warning,
+        hasBareDash: access === 'write' && args[1] === '-' && args[0] !== '--',
         ...{ texts: [], file: null, readOnly: false, keepGoing: false, zkcli: false },
       });
     });

@@ -28,8 +28,8 @@ export interface ParsedConsoleCommand<Kind = 'sh' | 'basic'> {
   readonly dryRun: boolean;
   readonly keepGoing: boolean;
   readonly zkcli: boolean;
-  /** A warning about the arguments, for standard error. */
-  readonly warning?: string | undefined;
+  /** Whether the data is `-`, which the user may have meant as standard input. */
+  readonly hasBareDash?: boolean;
 }
 
 /** The same default connect string as zkCli. */

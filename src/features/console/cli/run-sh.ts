@@ -27,6 +27,7 @@ import { EXIT_USAGE, getExitCodeForSignal } from '#app/shared/node/exit-codes.ts
 import type { OpenEnsembleDeps } from '#app/ensemble/cli/ensemble-connection.ts';
 import { checkPipedInput } from '#app/shared/cli/windows-pipes.ts';
 import { checkArgumentEncoding, hasReplacementCharacter, REPLACEMENT_CHARACTER_WARNING } from './argument-encoding.ts';
+import { checkBareDash } from './bare-dash.ts';
 import type { ParsedConsoleCommand } from './command.ts';
 import { createExternalEditor } from './editor.ts';
 import { createUnreadableConsoleError, isConsoleUnreadable } from '#app/shared/cli/unreadable-console.ts';
@@ -250,8 +251,8 @@ export async function runShCommand(options: RunShOptions): Promise<number> {
   const shell = new ConsoleShell(createConsoleHost(options, output, signal), output);
   shell.state.flags = { json: command.at.json, yes: command.yes, dryRun: command.dryRun };
   if (command.zkcli) shell.state.quoting = 'zkcli';
-  if (command.warning !== undefined) stderr(`zooscope: warning: ${command.warning}\n`);
   try {
+    if (command.hasBareDash === true) await checkBareDash(stderr);
     if (readsCommandsFromStdin(command) && isConsoleUnreadable())
       throw createUnreadableConsoleError('To run commands here, pass them with -c or -f, or through a pipe');
     await checkArgumentEncoding([...command.texts, ...command.words], stderr);

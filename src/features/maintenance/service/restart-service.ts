@@ -39,7 +39,7 @@ export function openEnsembleFolder(
   access: AccessSettings | undefined,
 ): MaintenanceFolder {
   // Several proxies can lead to one ensemble, and must share its lock.
-  const network = access?.kubernetes === undefined ? undefined : getNetworkKey(access);
+  const network = access?.kubernetes === undefined ? undefined : getNetworkKey({ ...access, addresses: [] });
   return ports.openFolder(`${network ?? ''} ${getEnsembleIdentity(observation)}`);
 }
 

@@ -4,7 +4,7 @@ import { formatCount, formatQuantity } from '#core/base/units.ts';
 import { escapeForDisplay, toSingleLine } from '#core/model/display-escape.ts';
 import { UsageError } from '#core/model/errors.ts';
 import { isMostOfTarget, type DeletionShare } from '#core/model/mass-deletion.ts';
-import { isAttended, type Terminal } from '#app/shared/cli/terminal.ts';
+import type { Terminal } from '#app/shared/cli/terminal.ts';
 
 const MAX_EXAMPLES = 10;
 
@@ -26,7 +26,7 @@ export const formatDeletionShare = ({ deleted, total, unit, target }: Omit<Plann
  * @throws UsageError NotConfirmed
  */
 export async function confirmMassDeletion(terminal: Terminal, yes: boolean, deletion: PlannedDeletion): Promise<void> {
-  if (yes || !isAttended(terminal) || !isMostOfTarget(deletion)) return;
+  if (yes || !terminal.isTty || !isMostOfTarget(deletion)) return;
   const examples = deletion.paths.slice(0, MAX_EXAMPLES).map((path) => `  ${escapeForDisplay(path)}\n`);
   const more = deletion.deleted - examples.length;
   if (more > 0) examples.push(`  and ${formatCount(more)} more (--dry-run lists all)\n`);

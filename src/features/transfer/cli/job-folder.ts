@@ -5,19 +5,25 @@
  */
 
 import { createHash } from 'node:crypto';
-import { rm, stat } from 'node:fs/promises';
+import { rm, stat, writeFile } from 'node:fs/promises';
 import { join, resolve } from 'node:path';
 import { UsageError } from '#core/model/errors.ts';
+import { toFileError } from '#platform/files/file-error.ts';
 import { acquireInstanceLock } from '#platform/files/instance-lock.ts';
 import { createAppendOnlyLogFile } from '#platform/transfer/append-log.ts';
 import type { AppendOnlyLog } from '#core/transfer/ports.ts';
 import type { SubtreeOrExportFileArgument, TransferCommand, TransferOperationAndOperands } from './parsed-command.ts';
+
+/** An empty file in each folder whose name covers the job's whole route. */
+const ROUTED_MARK = 'routed';
 
 export interface TransferJobFolder {
   readonly folder: string;
   readonly log: AppendOnlyLog;
   /** Whether the log has entries from an earlier run. */
   readonly interrupted: boolean;
+  /** Whether an older release left the folder, which may therefore belong to another route. */
+  readonly isRouteUnknown: boolean;
   /** Returns whether the job has recorded any progress. The first line of the log only describes the job. */
   hasProgress(): Promise<boolean>;
   /**
@@ -28,6 +34,27 @@ export interface TransferJobFolder {
   release(keep: boolean): Promise<void>;
 }
 
+/** Like `openTransferJobFolder`, but returns null if an export must run without a folder. */
+export async function openJobFolderOrWarn(
+  home: string,
+  command: TransferCommand,
+  warn: (text: string) => void,
+): Promise<TransferJobFolder | null> {
+  try {
+    const folder = await openTransferJobFolder(home, command);
+    if (folder.isRouteUnknown && command.settings.resume === 'resume')
+      warn(
+        'an older release started this job, and did not record its route. If it used another SSH host or address, run the command again afterwards',
+      );
+    return folder;
+  } catch (error) {
+    const failure = toFileError(home, error, 'Set ZOOSCOPE_HOME to a writable folder');
+    if (command.task.verb !== 'export' || failure.code === 'AlreadyRunning') throw failure;
+    warn(`this export cannot be resumed if it is interrupted: ${failure.message}`);
+    return null;
+  }
+}
+
 /**
  * Opens and locks the job folder of a command.
  *
@@ -36,17 +63,25 @@ export interface TransferJobFolder {
  * @throws The file system's error if the folder cannot be created.
  */
 export async function openTransferJobFolder(home: string, command: TransferCommand): Promise<TransferJobFolder> {
-  const folder = await findJobFolder(home, command);
+  const current = await getJobFolder(home, command);
+  const folder = (await hasLog(current)) ? current : ((await findLegacyFolder(home, command)) ?? current);
   const lock = await acquireInstanceLock(folder);
   if (lock === null)
     throw new UsageError(
       'AlreadyRunning',
       'the same command is already running in another process. Wait for that process to finish',
     );
+  const isRouteUnknown = folder !== current;
+  if (!isRouteUnknown)
+    await writeFile(join(folder, ROUTED_MARK), '', { mode: 0o600 }).catch(async (error: unknown) => {
+      await lock.release();
+      throw error;
+    });
   const log = createAppendOnlyLogFile(join(folder, 'job.log'));
   return {
     folder,
     log,
+    isRouteUnknown,
     interrupted: (await log.size()) > 0,
     hasProgress: () => hasLines(log, 2),
     async release(keep) {
@@ -58,12 +93,17 @@ export async function openTransferJobFolder(home: string, command: TransferComma
   };
 }
 
-/** Older releases named the folder after `savedNetworks`. A job that they left unfinished stays there. */
-async function findJobFolder(home: string, command: TransferCommand): Promise<string> {
-  const folder = join(home, 'transfers', await computeJobKey(command));
-  if (command.savedNetworks === undefined || (await hasLog(folder))) return folder;
-  const legacy = join(home, 'transfers', await computeJobKey({ ...command, networks: command.savedNetworks }));
-  return (await hasLog(legacy)) ? legacy : folder;
+const getJobFolder = async (home: string, command: TransferCommand): Promise<string> =>
+  join(home, 'transfers', await computeJobKey(command));
+
+/** Finds a job that an older release left unfinished. */
+async function findLegacyFolder(home: string, command: TransferCommand): Promise<string | null> {
+  for (const networks of command.legacyNetworks ?? []) {
+    const folder = await getJobFolder(home, { ...command, networks });
+    const isRouted = (await stat(join(folder, ROUTED_MARK)).catch(() => null)) !== null;
+    if (!isRouted && (await hasLog(folder))) return folder;
+  }
+  return null;
 }
 
 const hasLog = (folder: string): Promise<boolean> =>

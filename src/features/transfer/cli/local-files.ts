@@ -7,7 +7,7 @@ import { UsageError } from '#core/model/errors.ts';
 import { formatWarningPaths } from '#core/model/job-warnings.ts';
 import type { FileList, LocalFileChanges } from '#core/model/local-file-changes.ts';
 import type { TransferJobDeps } from '#core/transfer/api.ts';
-import { isAttended, type Terminal } from '#app/shared/cli/terminal.ts';
+import type { Terminal } from '#app/shared/cli/terminal.ts';
 import { confirmMassDeletion } from './confirm-mass-deletion.ts';
 import type { TransferCommand } from './parsed-command.ts';
 
@@ -60,7 +60,7 @@ export function createFolderPrompts(
   terminal: Terminal,
   withoutProgress: <T>(ask: () => Promise<T>) => Promise<T>,
 ): Pick<TransferJobDeps, 'confirmLocalDeletion' | 'confirmStrayFiles'> {
-  if (!isAttended(terminal) || settings.dryRun || ('yes' in task && task.yes)) return {};
+  if (!terminal.isTty || settings.dryRun || ('yes' in task && task.yes)) return {};
   if (task.verb === 'import')
     return { confirmStrayFiles: (paths) => withoutProgress(() => askToUpload(terminal, paths)) };
   if (task.verb !== 'export') return {};

@@ -152,6 +152,6 @@ export interface TransferCommand {
    * (`JobSessionProvider.network`). This field is set after both have been opened.
    */
   readonly networks?: readonly (string | undefined)[];
-  /** Like `networks`, but without resolving the Kubernetes context and namespace of a saved connection. */
-  readonly savedNetworks?: readonly (string | undefined)[];
+  /** The values that older releases used for `networks`. */
+  readonly legacyNetworks?: readonly (readonly (string | undefined)[])[];
 }

@@ -5,10 +5,8 @@
  */
 
 import type { Logger } from '#core/base/logger.ts';
-import { isAttended } from '#app/shared/cli/terminal.ts';
 import { toSingleLine } from '#core/model/display-escape.ts';
 import { UsageError } from '#core/model/errors.ts';
-import { toFileError } from '#platform/files/file-error.ts';
 import { nodeJsClock } from '#platform/runtime/node-clock.ts';
 import { STANDARD_STREAM_ARGUMENT } from '#platform/transfer/standard-streams.ts';
 import { nodeJsTransferPlatformUtils } from '#platform/transfer/tools.ts';
@@ -28,7 +26,7 @@ import { listCounterWarnings } from './format-counters.ts';
 import type { TransferCommand, TransferOperationAndOperands } from './parsed-command.ts';
 import { chooseExitCode, countIncompleteNodes, type IncompleteNodeCounts } from './exit-code.ts';
 import { listenForTerminationSignals } from './interruption.ts';
-import { openTransferJobFolder, type TransferJobFolder } from './job-folder.ts';
+import { openJobFolderOrWarn, type TransferJobFolder } from './job-folder.ts';
 import { createJsonTransferReport } from './json-report.ts';
 import { createFolderPrompts, listGitWarnings } from './local-files.ts';
 import { createTransferProgressLine } from './progress.ts';
@@ -149,12 +147,11 @@ function warnAboutFormatLimits({ command: { task, settings }, stderr }: Transfer
 async function openFolderIfResumable({
   command,
   dataDirectory,
-}: TransferCliRunOptions): Promise<TransferJobFolder | null> {
+  stderr,
+}: RunOptions): Promise<TransferJobFolder | null> {
   const { task, settings } = command;
   if (settings.dryRun || task.verb === 'diff' || exportsToStdout(task)) return null;
-  return openTransferJobFolder(dataDirectory, command).catch((error: unknown) => {
-    throw toFileError(dataDirectory, error, 'Set ZOOSCOPE_HOME to a writable folder');
-  });
+  return openJobFolderOrWarn(dataDirectory, command, (text) => stderr(`zooscope: warning: ${text}\n`));
 }
 
 /** Checks that the command does not replace an archive. An interrupted run continues its own archive. */
@@ -273,7 +270,7 @@ async function confirmExtraDeletions(
   const { command, terminal } = options;
   const { task, settings } = command;
   if (jobSpec.kind !== 'write' || (task.verb !== 'import' && task.verb !== 'copy')) return null;
-  if (!task.removeExtra || task.yes || settings.dryRun || !isAttended(terminal)) return null;
+  if (!task.removeExtra || task.yes || settings.dryRun || !terminal.isTty) return null;
   const previewOptions = { ...options, command: toDryRun(command), listsItems: false, isSilent: true };
   const preview = await executeJob(sides, previewOptions, { ...jobSpec, screensDeletions: true }, null);
   const { result, deletedPaths: paths = [] } = preview;

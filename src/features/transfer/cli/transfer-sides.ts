@@ -7,7 +7,7 @@
 import { join } from 'node:path';
 import type { Logger } from '#core/base/logger.ts';
 import { onCancel } from '#core/base/signal.ts';
-import { createPlainTcpAccessSettings, getNetworkKey } from '#app/connections/contract/access.ts';
+import { createPlainTcpAccessSettings, getNetworkKey, type AccessSettings } from '#app/connections/contract/access.ts';
 import { UsageError } from '#core/model/errors.ts';
 import { cryptoRandomGenerator } from '#platform/runtime/node-random.ts';
 import { createJsonFileStore } from '#platform/files/json-file-store.ts';
@@ -94,17 +94,11 @@ export async function openTransferSourceAndTarget(
   });
   const promptAbort = new AbortController();
   const promptSettings = toCancellablePrompt(createTerminalRoutePrompter(terminal), promptAbort.signal);
-  const networks = [access.FROM, access.TO].map((side) =>
-    getNetworkKey(side?.route.access ?? createPlainTcpAccessSettings()),
-  );
-  const savedNetworks = [access.FROM, access.TO].map((side, index) =>
-    side?.profile ? getNetworkKey(side.profile.access) : networks[index],
-  );
   const resolvedTask = withSavedConnectStrings(task, access.FROM, access.TO);
   const routes: ConnectionRoute[] = [];
   const sources: Partial<Record<TransferSourceOrTargetLabel, CliSessionProvider>> = {};
   return {
-    command: { kind: 'transfer', settings, networks, savedNetworks, task: resolvedTask },
+    command: { kind: 'transfer', settings, ...identifyNetworks([access.FROM, access.TO]), task: resolvedTask },
     async createSource({ connect }, which) {
       const side = access[which];
       const routeSettings: RouteSettings = {
@@ -138,6 +132,21 @@ export async function openTransferSourceAndTarget(
     findMissingChroot: () => findFirstMissingChroot([sources.FROM, sources.TO]),
     cancelPrompts: () => promptAbort.abort(),
     close: () => routes.forEach((route) => route.close()),
+  };
+}
+
+/** Older releases ignored SSH and address overrides, and the oldest did not resolve a saved Kubernetes context. */
+function identifyNetworks(
+  sides: readonly (ResolvedEnsembleAccess | null)[],
+): Pick<TransferCommand, 'networks' | 'legacyNetworks'> {
+  const getLegacyKey = (access: AccessSettings | undefined): string | undefined =>
+    access && getNetworkKey({ ...access, ssh: null, addresses: [] });
+  return {
+    networks: sides.map((side) => (side === null ? undefined : getNetworkKey(side.route.access))),
+    legacyNetworks: [
+      sides.map((side) => getLegacyKey(side?.route.access)),
+      sides.map((side) => getLegacyKey((side?.profile ?? side?.route)?.access)),
+    ],
   };
 }
 

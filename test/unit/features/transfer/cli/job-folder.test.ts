@@ -1,5 +1,7 @@
+import { rmSync } from 'node:fs';
+import { join } from 'node:path';
 import { expect, onTestFinished, test, vi } from 'vitest';
-import { createPlainTcpAccessSettings } from '#app/connections/contract/access.ts';
+import { createPlainTcpAccessSettings, type AccessSettings } from '#app/connections/contract/access.ts';
 import { resolveEnsembleAccess, type ResolvedEnsembleAccess } from '#app/connections/cli/access/resolve-access.ts';
 import type { Terminal } from '#app/shared/cli/terminal.ts';
 import { silentLogger } from '#core/base/logger.ts';
@@ -10,31 +12,52 @@ import { createTemporaryDirectory, removeTemporaryDirectory } from '#test/suppor
 
 vi.mock('#app/connections/cli/access/resolve-access.ts', { spy: true });
 
-const createAccess = (context: string | null) => ({
-  ...createPlainTcpAccessSettings(),
+const direct = createPlainTcpAccessSettings();
+const viaKubectl = (context: string | null) => ({
+  ...direct,
   kubernetes: { kubeconfig: null, context, namespace: 'zk' },
 });
+const viaSsh = (destination: string, port: number | null = null) => ({ ...direct, ssh: { destination, port } });
 
-test('a job that an older release stored for the current Kubernetes context is found, and new jobs are pinned', async () => {
+/** Returns a function that runs a command, and reports whether it found an interrupted job. */
+function setUp(saved?: AccessSettings) {
   const home = createTemporaryDirectory();
   onTestFinished(() => removeTemporaryDirectory(home));
   const command = parseCliArguments(['delete', '--connection', 'pods', '/a', '-r', '-y'], '1', {});
   if (command.kind !== 'transfer') throw new Error(JSON.stringify(command));
-  /** Returns whether an interrupted job was found. An older release left the context null. */
-  const run = async (context: string | null, isInterrupted: boolean): Promise<boolean> => {
+  return async (access: AccessSettings, end: 'done' | 'interrupted' | 'interruptedInOlderRelease') => {
     vi.mocked(resolveEnsembleAccess).mockResolvedValue({
-      profile: { name: 'pods', connectString: 'zk-0:2181', access: createAccess(null) },
-      route: { access: createAccess(context) },
+      profile: { name: 'pods', connectString: 'zk-0:2181', access: saved ?? access },
+      route: { access },
     } as unknown as ResolvedEnsembleAccess);
     const options = { command, dataDirectory: home, env: {}, terminal: { isTty: false } as Terminal };
     const sides = await openTransferSourceAndTarget({ ...options, logger: silentLogger });
     const folder = await openTransferJobFolder(home, sides.command);
     await folder.log.append(['progress']);
-    await folder.release(isInterrupted);
+    if (end === 'interruptedInOlderRelease') rmSync(join(folder.folder, 'routed'));
+    await folder.release(end !== 'done');
     return folder.interrupted;
   };
-  await run(null, true);
-  expect(await run('staging', false)).toBe(true);
-  expect(await run('staging', true)).toBe(false);
-  expect(await run('production', false)).toBe(false);
+}
+
+test('a job that an older release stored for the current Kubernetes context is found, and new jobs are pinned', async () => {
+  const run = setUp(viaKubectl(null));
+  await run(viaKubectl(null), 'interruptedInOlderRelease');
+  expect(await run(viaKubectl('staging'), 'done')).toBe(true);
+  expect(await run(viaKubectl('staging'), 'interrupted')).toBe(false);
+  expect(await run(viaKubectl('production'), 'done')).toBe(false);
+});
+
+test('a job resumes only over its own route', async () => {
+  const run = setUp();
+  const routes = [direct, viaSsh('staging'), viaSsh('prod'), viaSsh('prod', 2222)];
+  for (const route of routes) expect(await run(route, 'interrupted')).toBe(false);
+  expect(await run(viaSsh('other-user@prod'), 'interrupted')).toBe(true);
+  for (const route of routes) expect(await run(route, 'done')).toBe(true);
+});
+
+test('a job that an older release stored without its SSH host is found', async () => {
+  const run = setUp();
+  await run(direct, 'interruptedInOlderRelease');
+  expect(await run(viaSsh('staging'), 'done')).toBe(true);
 });
