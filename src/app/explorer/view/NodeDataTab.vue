@@ -3,7 +3,7 @@
  * Shows and edits a znode's data. One instance serves all znodes of an editor group, so the state of a znode belongs in
  * its `DataTabModel`, and a child component with state of its own needs the tab's key.
  */
-import { FileCog, Search, WrapText } from '@lucide/vue';
+import { FileCog, FileDiff, Search, Undo2, WrapText } from '@lucide/vue';
 import { computed, ref, useTemplateRef } from 'vue';
 import MonacoEditor from '../../values/view/editor/MonacoEditor.vue';
 import type { EditorKeyboardState } from '../../values/view/editor/tab-focus-escape.ts';
@@ -12,7 +12,6 @@ import { isTextEncodingLayer, getLayerNames } from '../../values/view/layered-va
 import { useFormat } from '../../shared/view/i18n/use-format.ts';
 import { useText } from '../../shared/view/i18n/use-text.ts';
 import { escapeForDisplay } from '#core/model/display-escape.ts';
-import { useDialogsStore } from '../../shared/view/stores/dialogs.ts';
 import { hasUnsavedData, useNodeStore, getServerValue } from '../../znodes/view/stores/node.ts';
 import { useInspectorPreferencesStore } from './stores/inspector-preferences.ts';
 import Button from '../../shared/view/components/base/Button.vue';
@@ -40,7 +39,6 @@ const { tab } = defineProps<{ tab: ZnodeTab; openTabs: readonly ZnodeTab[] }>();
 const { t } = useText();
 const { bytes } = useFormat();
 const nodes = useNodeStore();
-const dialogs = useDialogsStore();
 const inspector = useInspectorPreferencesStore();
 const editor = useTemplateRef<InstanceType<typeof MonacoEditor>>('editor');
 
@@ -121,11 +119,20 @@ useNodeSaveAction({
       <DropdownMenu :items="getMenu">
         <IconButton :icon="FileCog" :label="t('node.data.more')" :disabled="!doc.base" />
       </DropdownMenu>
-      <template v-if="dirty">
-        <Button size="small" :disabled="!model.canSave" @click="model.review">{{ t('node.data.showDiff') }}</Button>
-        <Button size="small" :disabled="doc.busy === 'saving'" @click="nodes.revert(doc.connectionId, doc.path)">
-          {{ t('node.data.revert') }}
-        </Button>
+      <!-- These are there before the first edit, because a toolbar that grows can wrap and move the text. -->
+      <template v-if="dirty || !access.readOnly">
+        <IconButton
+          :icon="FileDiff"
+          :label="t('node.data.showDiff')"
+          :disabled="!model.canSave"
+          @click="model.review"
+        />
+        <IconButton
+          :icon="Undo2"
+          :label="t('node.data.revert')"
+          :disabled="!dirty || doc.busy === 'saving'"
+          @click="nodes.revert(doc.connectionId, doc.path)"
+        />
       </template>
     </NodeTabToolbar>
     <div v-if="!doc.base" class="editor"><LoadingIndicator /></div>
@@ -137,6 +144,7 @@ useNodeSaveAction({
       class="editor"
       v-bind="model.editorProps"
       :wrap="model.wrap"
+      :hidden-secrets="model.secrets.forEditor.value"
       @cursor="model.setCursor"
       @keyboard="keyboard = $event"
     />
@@ -160,17 +168,7 @@ useNodeSaveAction({
       <NoticeBar v-if="model.binaryFormatNote" :text="model.binaryFormatNote">
         <Button size="small" variant="ghost" @click="model.setMode('hex')">{{ t('value.showBytes') }}</Button>
       </NoticeBar>
-      <HiddenSecretsNotice :key="tab.id" :secrets="model.secrets" :editable="!access.readOnly && !model.binaryAsJson">
-        <Button
-          size="small"
-          :disabled="dirty || !access.canWrite"
-          @click="
-            dialogs.open({ kind: 'changeValues', connectionId: doc.connectionId, paths: [doc.path], found: undefined })
-          "
-        >
-          {{ t('value.secrets.change') }}
-        </Button>
-      </HiddenSecretsNotice>
+      <HiddenSecretsNotice :key="tab.id" :secrets="model.secrets" />
       <NodeDataNotes
         :view="view"
         :data="model.data"
@@ -213,6 +211,7 @@ useNodeSaveAction({
       :before="doc.base?.data ?? null"
       :after="model.data"
       :layers="layerNames"
+      :secrets="model.secrets"
       :before-label="
         t('review.now', { version: doc.base?.stat.version ?? '', size: bytes(doc.base?.data?.length ?? 0) })
       "

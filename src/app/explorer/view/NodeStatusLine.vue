@@ -62,6 +62,9 @@ const summary = computed((): string[] => {
         {{ t('node.status.showEdits', { tab: t(`node.tabs.${tab}`) }) }}
       </button>
     </template>
+    <Badge v-if="doc.theirs && doc.theirsSeen && doc.base" variant="warning">{{
+      t('node.status.editBase', { version: doc.base.stat.version })
+    }}</Badge>
     <p v-if="doc.gone" class="summary">{{ t('tree.marks.gone') }}</p>
     <p v-else-if="doc.base" class="summary numeric">
       <span v-if="owner !== 0n"
@@ -79,9 +82,6 @@ const summary = computed((): string[] => {
     </p>
     <p v-else-if="doc.failure?.code === 'NoNode'" class="summary">{{ t('tree.marks.missing') }}</p>
     <p v-else-if="doc.failure?.code === 'NoAuth'" class="summary">{{ t('tree.marks.locked') }}</p>
-    <Badge v-if="doc.theirs && doc.theirsSeen && doc.base" variant="warning">{{
-      t('node.status.editBase', { version: doc.base.stat.version })
-    }}</Badge>
     <Spinner v-if="isRefreshing" />
   </div>
 </template>
@@ -92,9 +92,11 @@ const summary = computed((): string[] => {
   flex-wrap: wrap;
   align-items: center;
   gap: 0 var(--s-3);
-  /* Two lines fit, so that the editor does not move when the first edit adds a label. */
-  align-content: center;
-  min-height: 38px;
+  /* The first edit adds a label, which must not move the editor. The inspector has what does not fit in two lines. */
+  align-content: safe center;
+  height: 38px;
+  overflow-y: clip;
+  line-height: 19px;
   font-size: var(--text-sm);
 }
 

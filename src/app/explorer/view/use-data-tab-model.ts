@@ -1,13 +1,12 @@
 /** The state of one znode's Data tab: how its value is decoded, shown, edited and saved. */
 
 import { computed, proxyRefs, ref, watch, type Ref } from 'vue';
-import type { ValueLayerName } from '#core/values/layers.ts';
 import { BINARY_FORMAT_READERS } from '#core/values/readers.ts';
 import { flushPendingEdits } from '../../shared/view/base/pending-edits.ts';
 import { useText } from '../../shared/view/i18n/use-text.ts';
 import type { EditorDocument } from '../../values/view/editor/editor-models.ts';
-import { decodeWithPreferredLayers, getLayerNames } from '../../values/view/layered-value.ts';
-import { toTextForSyntaxCheck, useSyntaxCheck, type DisplayedSyntaxError } from '../../values/view/use-syntax-check.ts';
+import { getLayerNames } from '../../values/view/layered-value.ts';
+import { useSyntaxCheck, type DisplayedSyntaxError } from '../../values/view/use-syntax-check.ts';
 import { useValueViewSettings } from '../../values/view/use-value-view-settings.ts';
 import { toMonacoLanguage, type ValueViewMode } from '../../values/view/view-mode.ts';
 import { getDraftEncodingError } from '../../znodes/view/stores/node-doc.ts';
@@ -57,18 +56,10 @@ function useDisplayedValue(doc: ReadonlyRef<NodeEditorState>, isShown: ReadonlyR
 /** Checks the text in the editor against the format of the stored value. */
 function useValueSyntaxCheck(
   doc: ReadonlyRef<NodeEditorState>,
-  { view, layers }: ReturnType<typeof useDisplayedValue>,
+  { view, storedText }: ReturnType<typeof useDisplayedValue>,
 ) {
   const { path } = doc.value;
-  const storedData = computed(() => doc.value.base?.data ?? null);
   const isEdited = computed(() => doc.value.draft !== null);
-  const layerNames = computed<readonly ValueLayerName[]>((before) => {
-    const names = getLayerNames(layers.opened.value);
-    return before?.join() === names.join() ? before : names;
-  });
-  const storedText = computed(() =>
-    toTextForSyntaxCheck(storedData.value && decodeWithPreferredLayers(storedData.value, layerNames.value).bytes),
-  );
   return useSyntaxCheck(() => {
     const shown = view.shown.value.mode;
     if (shown === 'hex') return null;
@@ -93,7 +84,7 @@ function useEditorProps(
   // A znode that becomes unreadable loses its undo stack, because other clients can change it unnoticed.
   const isOpen = (): boolean =>
     nodes.subscriptionOf(connectionId, path) === owner && nodes.doc(connectionId, path)?.base !== null;
-  // Each layout has its own document, so that formatting and masking never enter the undo stack of the stored text.
+  // Each layout has its own document, so that formatting never enters the undo stack of the stored text.
   const getDocument = (name: string, onEdit: EditorDocument['onEdit']): EditorDocument | null =>
     doc.value.base === null || isHex.value || layout.value === 'table'
       ? null

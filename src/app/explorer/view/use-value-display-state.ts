@@ -1,10 +1,14 @@
 /**
  * Decides whether another display replaces the value editor. That can be a binary value decoded to JSON, a table, or
- * read-only text with its secrets masked.
+ * masked text instead of the hex editor, which cannot hide secrets.
  */
 
 import { computed, shallowRef, watch, type ComputedRef, type Ref } from 'vue';
 import { decodeBinaryValueAsJson, type BinaryValueAsJson } from '#core/values/readers.ts';
+import { SECRET_MASK } from '#core/values/secrets.ts';
+import { decodeWithPreferredLayers, getLayerNames } from '../../values/view/layered-value.ts';
+import { toTextForSyntaxCheck } from '../../values/view/use-syntax-check.ts';
+import type { ValueLayerName } from '#core/values/layers.ts';
 import { flushPendingEdits } from '../../shared/view/base/pending-edits.ts';
 import { hasJsonTable } from '../../values/view/json-tables.ts';
 import { hasUnsavedData, type NodeEditorState } from '../../znodes/view/stores/node.ts';
@@ -17,6 +21,8 @@ import type { ValueViewSettings } from '../../values/view/use-value-view-setting
 
 export interface ValueDisplayState {
   readonly binaryAsJson: Readonly<Ref<BinaryValueAsJson | null>>;
+  /** The decoded text on which an edit is based. */
+  readonly storedText: ComputedRef<ReturnType<typeof toTextForSyntaxCheck>>;
   readonly secrets: SecretMasking;
   /** The layouts that are available for this value. */
   readonly layouts: ComputedRef<readonly ValueLayout[]>;
@@ -43,19 +49,17 @@ export function useValueDisplayState(
       binaryAsJson.value?.text ??
       (view.detected.value.kind === 'binary' ? null : (view.detected.value.form?.text ?? '')),
   );
+  const currentText = computed(
+    () => binaryAsJson.value?.text ?? (detectedText.value === null ? null : view.text.value),
+  );
+  const storedText = useStoredText(doc, layers);
+  const isEdited = computed(() => hasUnsavedData(doc()));
   const isWhollySecret = computed(() => isSecretZnode(doc().connectionId, doc().path));
   const secrets = useSecretMasking(
     () => doc().path,
-    () => [detectedText.value],
+    () => (isEdited.value ? [storedText.value, currentText.value] : [currentText.value]),
     () => isWhollySecret.value,
     isShown,
-  );
-  watch(
-    () => hasUnsavedData(doc()),
-    (dirty) => {
-      secrets.revealed.value ||= dirty;
-    },
-    { immediate: true },
   );
 
   const hasTable = computed(
@@ -80,12 +84,22 @@ export function useValueDisplayState(
       if (next !== 'table') view.layout.value = next;
     },
   });
-  const readOnlyText = computed(() =>
-    binaryAsJson.value === null && !secrets.hidden.value
-      ? null
-      : secrets.mask(binaryAsJson.value?.text ?? view.formatted.value ?? view.text.value),
+  const hidesBytes = computed(() => secrets.hidden.value && view.shown.value.mode === 'hex');
+  const readOnlyText = computed(
+    () => binaryAsJson.value?.text ?? (hidesBytes.value ? (currentText.value ?? SECRET_MASK) : null),
   );
-  return { binaryAsJson, secrets, layouts, layout, readOnlyText };
+  return { binaryAsJson, storedText, secrets, layouts, layout, readOnlyText };
+}
+
+function useStoredText(doc: () => NodeEditorState, layers: ValueLayersModel) {
+  const storedData = computed(() => doc().base?.data ?? null);
+  const layerNames = computed<readonly ValueLayerName[]>((before) => {
+    const names = getLayerNames(layers.opened.value);
+    return before?.join() === names.join() ? before : names;
+  });
+  return computed(() =>
+    toTextForSyntaxCheck(storedData.value && decodeWithPreferredLayers(storedData.value, layerNames.value).bytes),
+  );
 }
 
 /**

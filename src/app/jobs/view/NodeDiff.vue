@@ -54,7 +54,6 @@ const secrets = useSecretMasking(
   () => path,
   () => texts.value,
 );
-const maskSecrets = (text = ''): string => (text === '' ? '' : secrets.mask(text));
 
 function formatSideLabel(label: string, node: TransferZnodeDetails | null, chain: string): string {
   if (node === null) return `${label}${t('common.colon')}${t('jobs.compare.absent')}`;
@@ -82,8 +81,8 @@ const acls = computed(() => ({ a: formatNodeAcl(a), b: formatNodeAcl(b) }));
 const omittedAcl = computed(() =>
   sourceAcl && b?.acl && matchAcls(sourceAcl, b.acl) === 'different' ? sourceAcl.map(formatAcl).join(', ') : null,
 );
-const original = computed(() => maskSecrets(texts.value[0]));
-const modified = computed({ get: () => maskSecrets(texts.value[1]), set: () => undefined });
+const original = computed(() => texts.value[0] ?? '');
+const modified = computed({ get: () => texts.value[1] ?? '', set: () => undefined });
 </script>
 
 <template>
@@ -99,6 +98,7 @@ const modified = computed({ get: () => maskSecrets(texts.value[1]), set: () => u
         v-model:modified="modified"
         class="diff"
         read-only
+        :hidden-secrets="secrets.forEditor.value"
         :original="original"
         :language="language"
         :original-label="labels.a"

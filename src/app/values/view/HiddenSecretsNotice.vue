@@ -5,17 +5,13 @@ import Button from '../../shared/view/components/base/Button.vue';
 import NoticeBar from '../../shared/view/components/base/NoticeBar.vue';
 import type { SecretMasking } from './use-secret-masking.ts';
 
-const { secrets } = defineProps<{ secrets: SecretMasking; editable?: boolean }>();
+const { secrets } = defineProps<{ secrets: SecretMasking }>();
 const { present, hidden, revealed } = secrets;
 const { t } = useText();
 </script>
 
 <template>
-  <NoticeBar
-    v-if="present"
-    :text="t(!hidden ? 'value.secrets.shown' : editable ? 'value.secrets.hiddenLocked' : 'value.secrets.hidden')"
-  >
-    <slot v-if="hidden && editable" />
+  <NoticeBar v-if="present" :text="t(hidden ? 'value.secrets.hidden' : 'value.secrets.shown')">
     <Button size="small" @click="revealed = hidden">{{
       t(hidden ? 'value.secrets.show' : 'value.secrets.hide')
     }}</Button>

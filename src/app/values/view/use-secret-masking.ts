@@ -1,15 +1,18 @@
 /** Masks the secrets in a displayed value until the user reveals them. */
 
 import { computed, ref, watch, type ComputedRef, type Ref } from 'vue';
-import { SECRET_MASK, isSecretName, findSecretSpans, maskSecretsInText } from '#core/values/secrets.ts';
+import { SECRET_MASK, isSecretName } from '#core/values/secrets.ts';
 import { useIsOnScreen } from '../../shared/view/components/base/use-is-on-screen.ts';
 import { useAppStore } from '../../shared/view/stores/app.ts';
+import { findRealSecrets, maskHiddenSecrets, type HiddenSecrets } from './secret-placeholders.ts';
 
 export interface SecretMasking {
   readonly revealed: Ref<boolean>;
   /** True if the value contains secrets and the setting that hides them is on. */
   readonly present: ComputedRef<boolean>;
   readonly hidden: ComputedRef<boolean>;
+  /** The `hiddenSecrets` of an editor. It is also set without `present`, because the user may paste a secret. */
+  readonly forEditor: ComputedRef<HiddenSecrets | null>;
   /** Returns the text with its secrets masked, or unchanged if they are revealed. */
   readonly mask: (text: string) => string;
 }
@@ -17,7 +20,8 @@ export interface SecretMasking {
 /**
  * Tracks whether a znode's data contains secrets, and whether they are currently masked.
  *
- * @param texts Returns the displayed texts, with null for a binary value.
+ * @param texts Returns the displayed texts, with null for a binary value. If there are several, the secrets of the
+ *   first are also hidden where another text has them under an ordinary name.
  * @param isWholeValueSecret Returns whether the entire value is a secret.
  * @param isShown The secrets are masked again when this becomes false.
  */
@@ -32,9 +36,16 @@ export function useSecretMasking(
   const present = computed(
     () =>
       app.settings.hideSecrets &&
-      texts().some((text) => text !== '' && (isWholeValueSecret() || findSecretSpans(text ?? '').length > 0)),
+      texts().some((text) =>
+        text === null ? isWholeValueSecret() : findRealSecrets(text, isWholeValueSecret()).length > 0,
+      ),
   );
   const hidden = computed(() => !revealed.value && present.value);
+  const forEditor = computed(() => {
+    if (revealed.value || !app.settings.hideSecrets) return null;
+    const [first, ...others] = texts();
+    return { isWholeValue: isWholeValueSecret(), stored: others.length > 0 ? (first ?? undefined) : undefined };
+  });
   function hide(): void {
     revealed.value = false;
   }
@@ -44,6 +55,8 @@ export function useSecretMasking(
     revealed,
     present,
     hidden,
-    mask: (text) => (!hidden.value ? text : isWholeValueSecret() ? SECRET_MASK : maskSecretsInText(text)),
+    forEditor,
+    mask: (text) =>
+      !hidden.value ? text : isWholeValueSecret() ? SECRET_MASK : maskHiddenSecrets(text, forEditor.value),
   };
 }

@@ -11,6 +11,8 @@ import { measureLineCountAndMaxLength } from '#app/values/view/utf8-text.ts';
 import { computeValueDifference, type InvisibleTextChange } from '#app/values/view/value-difference.ts';
 import type { DisplayedSyntaxError } from '#app/values/view/use-syntax-check.ts';
 import { toMonacoLanguage } from '#app/values/view/view-mode.ts';
+import HiddenSecretsNotice from '#app/values/view/HiddenSecretsNotice.vue';
+import type { SecretMasking } from '#app/values/view/use-secret-masking.ts';
 import { useFormat } from '#app/shared/view/i18n/use-format.ts';
 import { useText } from '#app/shared/view/i18n/use-text.ts';
 import { isSameNodeData, type ZnodeValueBytes } from './stores/node.ts';
@@ -26,6 +28,7 @@ const {
   after,
   layers = undefined,
   problem = null,
+  secrets = undefined,
 } = defineProps<{
   title: string;
   connectionName: string;
@@ -33,6 +36,7 @@ const {
   after: Uint8Array | null;
   /** The encodings and compressions, such as base64 and gzip, that were decoded to edit the value. */
   layers?: readonly ValueLayerName[] | undefined;
+  secrets?: SecretMasking | undefined;
   beforeLabel: string;
   afterLabel: string;
   /** The syntax error in the new value, if there is one. It does not prevent saving. */
@@ -116,6 +120,7 @@ const notes = computed<readonly string[]>(() => {
       <MonacoDiff
         class="diff"
         read-only
+        :hidden-secrets="secrets?.forEditor.value"
         :original="difference.before"
         :modified="difference.after"
         :language="toMonacoLanguage(difference.language)"
@@ -126,11 +131,12 @@ const notes = computed<readonly string[]>(() => {
     <dl v-else>
       <template v-for="side in ['before', 'after'] as const" :key="side">
         <dt class="text-note">{{ side === 'before' ? beforeLabel : afterLabel }}</dt>
-        <dd v-if="difference.kind === 'firstDifference'">
+        <dd v-if="difference.kind === 'firstDifference' && !secrets?.hidden.value">
           <pre class="mono selectable">{{ difference[side] || t('review.ends') }}</pre>
         </dd>
       </template>
     </dl>
+    <HiddenSecretsNotice v-if="secrets" class="note" :secrets="secrets" />
     <p v-if="problem" class="problem" role="alert">
       {{ problem.key === 'unchecked' ? problem.text : t('review.problem', { problem: problem.text }) }}
     </p>

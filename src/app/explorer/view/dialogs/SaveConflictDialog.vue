@@ -11,6 +11,9 @@ import { isEditableLineEnding, encodeUtf8Text, decodeUtf8Text } from '#app/value
 import { toTextForSyntaxCheck, useSyntaxCheck } from '#app/values/view/use-syntax-check.ts';
 import { detectValueKind } from '#app/values/view/value-kind.ts';
 import { toMonacoLanguage, resolveViewMode } from '#app/values/view/view-mode.ts';
+import HiddenSecretsNotice from '#app/values/view/HiddenSecretsNotice.vue';
+import { useSecretMasking } from '#app/values/view/use-secret-masking.ts';
+import { isSecretZnode } from '#app/znodes/view/extensions.ts';
 import { joinText } from '#app/shared/view/i18n/join-text.ts';
 import { useFormat } from '#app/shared/view/i18n/use-format.ts';
 import { useText } from '#app/shared/view/i18n/use-text.ts';
@@ -101,6 +104,11 @@ function toDisplayText(data: Uint8Array | null): string {
   return decodeUtf8Text(data)?.text ?? '';
 }
 
+const secrets = useSecretMasking(
+  () => doc.path,
+  () => [base.value, mine.value, theirs.value].map(toDisplayText),
+  () => isSecretZnode(doc.connectionId, doc.path),
+);
 const original = computed(() => toDisplayText(pair.value === 'theirsMine' ? theirs.value : base.value));
 /** The text in the right pane. Typing in that pane updates the user's edit. */
 const modified = computed({
@@ -188,6 +196,7 @@ watch(theirsVersion, (version) => {
         :key="`${pair} ${theirsVersion}`"
         v-model:modified="modified"
         class="diff"
+        :hidden-secrets="secrets.forEditor.value"
         :original="original"
         :language="language"
         :read-only="!editable"
@@ -195,6 +204,7 @@ watch(theirsVersion, (version) => {
         :modified-label="modifiedLabel"
       />
     </div>
+    <HiddenSecretsNotice :secrets="secrets" />
     <NoticeBar
       v-if="tooLarge"
       severity="error"

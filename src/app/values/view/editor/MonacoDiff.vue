@@ -6,6 +6,7 @@
  * The diff is computed in a worker. If that exceeds the time limit, as it can for very large texts, the texts are shown
  * without diff highlighting.
  */
+import { useEventListener } from '@vueuse/core';
 import { computed, onBeforeUnmount, shallowRef, useTemplateRef, watch } from 'vue';
 import type { editor } from 'monaco-editor/editor';
 import { getAllowedEditorFeatures } from '../view-mode.ts';
@@ -14,18 +15,24 @@ import { useEditorFont } from './editor-font.ts';
 import { getSharedEditorOptions } from './editor-options.ts';
 import { useMonaco } from './load-monaco.ts';
 import { preserveLeadingByteOrderMark, restoreLineEndings } from './monaco-text.ts';
+import { SecretPlaceholders, maskHiddenSecrets, type HiddenSecrets } from '../secret-placeholders.ts';
+import { setLineEnding } from './model-text.ts';
+import { copyHiddenText, drawMasks } from './secret-masks.ts';
 
 const {
   original,
   language = 'plaintext',
   readOnly = false,
   inline = false,
+  hiddenSecrets = null,
 } = defineProps<{
   original: string;
   language?: string | undefined;
   readOnly?: boolean | undefined;
   /** Shows the diff in one column instead of two. */
   inline?: boolean | undefined;
+  /** What to draw as masks. Both texts are always the real ones. */
+  hiddenSecrets?: HiddenSecrets | null | undefined;
   originalLabel: string;
   modifiedLabel: string;
 }>();
@@ -46,8 +53,12 @@ let lastEmitted = '';
  * user edit.
  */
 let isReplacing = false;
+let secrets = new SecretPlaceholders();
+const toModelText = (text: string): string => preserveLeadingByteOrderMark(secrets.hide(text, hiddenSecrets));
+const restoreSecrets = (shown: string): string => secrets.restore(shown, models?.modified.getEOL() ?? '\n');
+const maskedText = computed(() => maskHiddenSecrets(modified.value, hiddenSecrets));
 const plainText = computed({
-  get: () => modified.value.replaceAll('\r\n', '\n'),
+  get: () => maskedText.value.replaceAll('\r\n', '\n'),
   set: (typed) => (modified.value = restoreLineEndings(typed, modified.value)),
 });
 /**
@@ -70,7 +81,8 @@ function replace(model: editor.ITextModel | undefined, text: string): void {
   shouldRevealChange = true;
   instance.value?.updateOptions({ diffWordWrap: getWrapMode() });
   isReplacing = true;
-  model?.setValue(preserveLeadingByteOrderMark(text));
+  model?.setValue(toModelText(text));
+  if (model && monaco.value) setLineEnding(monaco.value, model, text);
   isReplacing = false;
 }
 
@@ -81,10 +93,11 @@ function create(): void {
   const mode = isSmallEnough ? language : 'plaintext';
   const { editor: api } = monaco.value;
   models = {
-    original: api.createModel(preserveLeadingByteOrderMark(original), mode),
-    modified: api.createModel(preserveLeadingByteOrderMark(modified.value), mode),
+    original: api.createModel(toModelText(original), mode),
+    modified: api.createModel(toModelText(modified.value), mode),
   };
-  if (!modified.value.includes('\r\n')) models.modified.setEOL(api.EndOfLineSequence.LF);
+  setLineEnding(monaco.value, models.modified, modified.value);
+  for (const model of [models.original, models.modified]) drawMasks(model, () => secrets.size > 0);
   const diffEditor = api.createDiffEditor(host.value, {
     ...getSharedEditorOptions(),
     ...font.value,
@@ -94,7 +107,8 @@ function create(): void {
     readOnly,
     originalEditable: false,
     renderSideBySide: !inline,
-    useInlineViewWhenSpaceIsLimited: true,
+    // One column draws removed lines without their decorations, and so without masks.
+    useInlineViewWhenSpaceIsLimited: secrets.size === 0,
     renderSideBySideInlineBreakpoint: MAX_INLINE_WIDTH_PX,
     maxComputationTime: DIFF_TIMEOUT_MS,
     renderMarginRevertIcon: !readOnly,
@@ -123,7 +137,7 @@ function create(): void {
   diffEditor.setModel(comparison);
   models.modified.onDidChangeContent(() => {
     if (models === null || readOnly || isReplacing) return;
-    lastEmitted = models.modified.getValue();
+    lastEmitted = restoreSecrets(models.modified.getValue());
     modified.value = lastEmitted;
   });
   instance.value = diffEditor;
@@ -142,6 +156,15 @@ watch(
   () => ({ readOnly, ...font.value }),
   (options) => instance.value?.updateOptions(options),
 );
+watch(
+  () => hiddenSecrets?.isWholeValue,
+  () => {
+    secrets = new SecretPlaceholders();
+    replace(models?.original, original);
+    replace(models?.modified, modified.value);
+  },
+);
+useEventListener(host, ['copy', 'cut'], (event: ClipboardEvent) => void copyHiddenText(event, restoreSecrets));
 
 onBeforeUnmount(() => {
   instance.value?.setModel(null);
@@ -161,13 +184,13 @@ onBeforeUnmount(() => {
       <span class="truncate">{{ modifiedLabel }}</span>
     </div>
     <div v-if="failed" class="plain">
-      <pre class="mono" :style="fontStyle">{{ original }}</pre>
+      <pre class="mono" :style="fontStyle">{{ maskHiddenSecrets(original, hiddenSecrets) }}</pre>
       <textarea
         v-model="plainText"
         class="mono"
         :style="fontStyle"
         :aria-label="modifiedLabel"
-        :readonly="readOnly"
+        :readonly="readOnly || maskedText !== modified"
         spellcheck="false"
       />
     </div>

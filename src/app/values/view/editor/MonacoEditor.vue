@@ -19,7 +19,16 @@ import { getAllowedEditorFeatures } from '../view-mode.ts';
 import { useEditorFont } from './editor-font.ts';
 import { getSharedEditorOptions } from './editor-options.ts';
 import { useMonaco } from './load-monaco.ts';
-import { preserveLeadingByteOrderMark, restoreLineEndings } from './monaco-text.ts';
+import { maskHiddenSecrets, type HiddenSecrets } from '../secret-placeholders.ts';
+import {
+  LARGE_TEXT_LENGTH,
+  captureSelections,
+  createDocumentModel,
+  replaceModelText,
+  toShownPosition,
+} from './model-text.ts';
+import { restoreLineEndings } from './monaco-text.ts';
+import { copyHiddenText, hideExposedSecrets } from './secret-masks.ts';
 import { enableTabFocusEscape, type EditorKeyboardState } from './tab-focus-escape.ts';
 import {
   borrowModel,
@@ -41,6 +50,7 @@ const {
   problem = null,
   revision = 0,
   document = undefined,
+  hiddenSecrets = null,
 } = defineProps<{
   language?: string | undefined;
   readOnly?: boolean | undefined;
@@ -56,6 +66,8 @@ const {
   revision?: number | undefined;
   /** The document that the text belongs to. Null hides the editor. */
   document?: EditorDocument | null | undefined;
+  /** What to draw as masks. `v-model` always holds the real text. */
+  hiddenSecrets?: HiddenSecrets | null | undefined;
 }>();
 const text = defineModel<string>({ required: true });
 const emit = defineEmits<{
@@ -63,7 +75,6 @@ const emit = defineEmits<{
   keyboard: [state: EditorKeyboardState];
 }>();
 
-const LARGE_TEXT_LENGTH = 200_000;
 const EMIT_THROTTLE_MS = 200;
 /** The number of characters that are shown as plain text while Monaco loads. */
 const MAX_PREVIEW_LENGTH = 8_000;
@@ -84,14 +95,19 @@ const ownDocument: EditorDocument = {
   onEdit: (edited) => (text.value = edited),
 };
 const shownDocument = computed(() => (!onScreen.value ? null : document === undefined ? ownDocument : document));
+const maskedText = computed(() => maskHiddenSecrets(text.value, hiddenSecrets));
+const masking = computed(() => (hiddenSecrets === null ? 'none' : hiddenSecrets.isWholeValue ? 'whole' : 'parts'));
 const plainText = computed({
-  get: () => text.value.replaceAll('\r\n', '\n'),
+  get: () => maskedText.value.replaceAll('\r\n', '\n'),
   set: (typed) => shownDocument.value?.onEdit(restoreLineEndings(typed, text.value)),
 });
 /** The document that Monaco shows. It lags behind the props until `update` has run. */
 let attached: { readonly document: EditorDocument; readonly state: DocumentModel } | null = null;
 /** The features that are fast enough for the text. They are determined when it is replaced, not on every keystroke. */
 let allowedFeatures = getAllowedEditorFeatures('');
+let attachedMasking = masking.value;
+/** Whether the user has edited the text since its secrets were last hidden. */
+let mayExposeSecrets = false;
 let timer: ReturnType<typeof setTimeout> | undefined;
 let isReplacing = false;
 let wasHidden = false;
@@ -103,10 +119,13 @@ function cancelEmit(): void {
   timer = undefined;
 }
 
+const restoreSecrets = (shown: string): string =>
+  attached?.state.secrets.restore(shown, attached.state.model.getEOL()) ?? shown;
+
 function emitText(): void {
   cancelEmit();
   if (attached === null) return;
-  attached.state.text = attached.state.model.getValue();
+  attached.state.text = restoreSecrets(attached.state.model.getValue());
   attached.document.onEdit(attached.state.text);
 }
 
@@ -116,39 +135,28 @@ function flush(): void {
 
 function onContentChange(): void {
   if (readOnly || isReplacing) return;
+  mayExposeSecrets = true;
   if ((attached?.state.model.getValueLength() ?? 0) <= LARGE_TEXT_LENGTH) emitText();
   else timer ??= setTimeout(emitText, EMIT_THROTTLE_MS);
 }
 
-const getLineEnding = ({ editor: { EndOfLineSequence } }: Monaco): editor.EndOfLineSequence =>
-  text.value.includes('\r\n') ? EndOfLineSequence.CRLF : EndOfLineSequence.LF;
-
-function createModel(api: Monaco): DocumentModel {
-  const model = api.editor.createModel(preserveLeadingByteOrderMark(text.value), getLanguage());
-  // On Windows, Monaco would otherwise use \r\n for new lines in a text that has no line breaks yet.
-  if (!text.value.includes('\r\n')) model.setEOL(getLineEnding(api));
-  model.updateOptions({ tabSize: 2 });
-  return { model, text: text.value, revision, viewState: null };
+/** A typed secret stays readable until the user leaves the editor. A pasted one is hidden before it is painted. */
+function hideNewSecrets(): void {
+  if (attached === null || attachedMasking === 'none' || !mayExposeSecrets) return;
+  mayExposeSecrets = false;
+  isReplacing = true;
+  hideExposedSecrets(attached.state.model, attached.state.secrets, attachedMasking === 'whole');
+  isReplacing = false;
 }
 
+const getContent = () => ({ text: text.value, revision, hidden: hiddenSecrets });
+
 function replaceText(api: Monaco, codeEditor: editor.ICodeEditor, state: DocumentModel): void {
-  const { model } = state;
   // Do not emit the replacement as a user edit. Null data is shown as empty text, so emitting that text would change
   // the data from null to empty.
   isReplacing = true;
-  if (state.revision !== revision || text.value.length > LARGE_TEXT_LENGTH) {
-    const viewState = codeEditor.saveViewState();
-    model.setValue(preserveLeadingByteOrderMark(text.value));
-    model.setEOL(getLineEnding(api));
-    codeEditor.restoreViewState(viewState);
-  } else {
-    model.setEOL(getLineEnding(api));
-    model.pushStackElement();
-    model.pushEditOperations([], [{ range: model.getFullModelRange(), text: text.value }], () => null);
-    model.pushStackElement();
-  }
+  replaceModelText(api, codeEditor, state, getContent());
   isReplacing = false;
-  Object.assign(state, { text: text.value, revision });
   cancelEmit();
 }
 
@@ -168,6 +176,7 @@ const getOptions = (): editor.IEditorOptions => ({
 function detach(): void {
   if (attached === null) return;
   flush();
+  hideNewSecrets();
   const { state } = attached;
   attached = null;
   state.viewState = instance.value?.saveViewState() ?? null;
@@ -176,7 +185,11 @@ function detach(): void {
 }
 
 function attach(api: Monaco, codeEditor: editor.ICodeEditor, next: EditorDocument): DocumentModel {
-  const state = borrowModel(next, () => createModel(api), detach);
+  // The revealed text has its own model, so that Undo cannot bring a secret into the masked one.
+  const slot = `${next.slot} ${masking.value}`;
+  const state = borrowModel({ ...next, slot }, () => createDocumentModel(api, getContent(), getLanguage()), detach);
+  attachedMasking = masking.value;
+  mayExposeSecrets = false;
   attached = { document: next, state };
   // Monaco's own resize observer would report the size one frame too late.
   if (wasHidden) codeEditor.layout();
@@ -189,9 +202,11 @@ function attach(api: Monaco, codeEditor: editor.ICodeEditor, next: EditorDocumen
   return state;
 }
 
-function markProblem(api: Monaco, model: editor.ITextModel): void {
+function markProblem(api: Monaco, state: DocumentModel): void {
+  const { model } = state;
   if (problem === null && api.editor.getModelMarkers({ resource: model.uri }).length === 0) return;
-  const { line = 1, column = 1, text: message = '' } = problem ?? {};
+  const { lineNumber: line, column } = toShownPosition(state, problem?.line ?? 1, problem?.column ?? 1);
+  const message = problem?.text ?? '';
   const range = { startLineNumber: line, startColumn: column, endLineNumber: line, endColumn: column + 1 };
   const severity = api.MarkerSeverity.Warning;
   api.editor.setModelMarkers(model, 'value', problem === null ? [] : [{ ...range, message, severity }]);
@@ -215,6 +230,9 @@ function update(): void {
   const next = shownDocument.value;
   if (api === null || codeEditor === null) return;
   if (attached !== null && !isSameDocument(attached.document, next)) detach();
+  const restoreSelections = attached && attachedMasking !== masking.value ? captureSelections(api, codeEditor) : null;
+  const hadFocus = restoreSelections !== null && codeEditor.hasTextFocus();
+  if (restoreSelections !== null) detach();
   if (next !== null) {
     if (attached?.state.text !== text.value) allowedFeatures = getAllowedEditorFeatures(text.value);
     codeEditor.updateOptions(getOptions());
@@ -222,7 +240,9 @@ function update(): void {
     attached = { document: next, state };
     if (state.text !== text.value || state.revision !== revision) replaceText(api, codeEditor, state);
     api.editor.setModelLanguage(state.model, getLanguage());
-    markProblem(api, state.model);
+    markProblem(api, state);
+    restoreSelections?.();
+    if (hadFocus) codeEditor.focus();
   }
   wasHidden = next === null;
   openRequestedFind();
@@ -239,6 +259,8 @@ function create(): void {
   codeEditor.onDidChangeModelContent(onContentChange);
   // The click that takes the focus may replace a preview tab, unless an edit has already pinned that tab.
   codeEditor.onDidBlurEditorText(flush);
+  codeEditor.onDidBlurEditorWidget(hideNewSecrets);
+  codeEditor.onDidPaste(hideNewSecrets);
   codeEditor.onDidChangeCursorPosition(({ position }) =>
     emit('cursor', { line: position.lineNumber, column: position.column }),
   );
@@ -252,12 +274,14 @@ function create(): void {
 
 // Creating an editor takes longer than a frame, so the plain text is painted first.
 watch([monaco, host], () => requestAnimationFrame(() => setTimeout(create)));
-watch(() => [shownDocument.value, text.value, revision, problem, language, wrap, getOptions()], update, {
+watch(() => [shownDocument.value, text.value, masking.value, revision, problem, language, wrap, getOptions()], update, {
   flush: 'post',
 });
 
 // Once the user has moved on, a late text must not take the focus.
 useEventListener(['pointerdown', 'keydown'], () => (isFindRequested = false), { capture: true });
+
+useEventListener(host, ['copy', 'cut'], (event: ClipboardEvent) => void copyHiddenText(event, restoreSecrets));
 
 const unregisterFlush = onFlushPendingEdits(flush);
 onBeforeUnmount(() => {
@@ -281,8 +305,10 @@ defineExpose({
   /** Emits a pending edit immediately. */
   flush,
   goTo: (line: number, column: number) => {
-    instance.value?.setPosition({ lineNumber: line, column });
-    instance.value?.revealLineInCenterIfOutsideViewport(line);
+    if (attached === null) return;
+    const position = toShownPosition(attached.state, line, column);
+    instance.value?.setPosition(position);
+    instance.value?.revealLineInCenterIfOutsideViewport(position.lineNumber);
     instance.value?.focus();
   },
 });
@@ -297,14 +323,14 @@ defineExpose({
       class="plain mono"
       :style="fontStyle"
       :aria-label="label"
-      :readonly="readOnly"
+      :readonly="readOnly || maskedText !== text"
       :placeholder="placeholder"
       spellcheck="false"
     />
     <template v-else>
       <div ref="host" class="surface" :aria-busy="instance === null" />
       <pre v-if="instance === null" class="early mono" :style="fontStyle" aria-hidden="true">{{
-        text.slice(0, MAX_PREVIEW_LENGTH)
+        maskedText.slice(0, MAX_PREVIEW_LENGTH)
       }}</pre>
       <p :id="tabHintId" hidden>{{ readOnly ? '' : t('node.data.exitHint') }}</p>
       <p class="sr-only" role="status">{{ tabMovesFocus && !readOnly ? t('node.data.leaving') : '' }}</p>

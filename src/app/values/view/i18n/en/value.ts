@@ -70,9 +70,8 @@ export const valueMessages = {
   },
   secrets: {
     hidden: 'Possible secrets are hidden.',
-    hiddenLocked: 'Possible secrets are hidden, so the editor is read-only.',
+    hiddenLocked: 'To edit the bytes, click “Show secrets”.',
     shown: 'Secrets are shown.',
-    change: 'Edit with secrets hidden…',
     show: 'Show secrets',
     hide: 'Hide secrets',
     brief: 'hidden (possible secret)',

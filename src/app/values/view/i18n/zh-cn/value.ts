@@ -66,9 +66,8 @@ export const valueMessages: TranslationOf<typeof en> = {
   },
   secrets: {
     hidden: '疑似敏感信息已隐藏。',
-    hiddenLocked: '疑似敏感信息已隐藏，因此编辑器为只读。',
+    hiddenLocked: '要编辑字节，请点击“显示敏感信息”。',
     shown: '敏感信息已显示。',
-    change: '修改（不显示敏感信息）…',
     show: '显示敏感信息',
     hide: '隐藏敏感信息',
     brief: '已隐藏（疑似敏感信息）',
