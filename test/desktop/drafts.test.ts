@@ -102,13 +102,13 @@ describeWithPrerequisites(['electron', 'desktop', 'kazoo'], 'drafts', () => {
     expect(await page.getByRole('textbox', { name: 'ID' }).inputValue()).toBe('ann:');
   });
 
-  test('survive a kill, except the one that was saved', async () => {
-    await append('/browsed', 'old', ' unsaved');
-    await retryUntilPasses(() => expect(readDraftsFile()).toContain(btoa('old unsaved')));
+  test('survive a kill, except the one that was saved, and come back with their secrets hidden', async () => {
+    await append('/browsed', 'old', ' pwd=hunter2 unsaved');
+    await retryUntilPasses(() => expect(readDraftsFile()).toContain(btoa('old pwd=hunter2 unsaved')));
     await app.stop();
     app = await launchApp(session, { dataDirectory });
     await expectDirtyTabs('changed', 'locked', 'browsed');
     await getTab('browsed').click();
-    await waitForEditorText(app.page, '/browsed', 'old unsaved');
+    await waitForEditorText(app.page, '/browsed', 'old pwd=•••••• unsaved');
   });
 });

@@ -167,11 +167,12 @@ describeWithPrerequisites(['chromium', 'kazoo'], 'the key/value table on the emb
       .getByRole('row', { name: /password=•+ size=1/ })
       .getByRole('button')
       .click();
-    await page.getByText('The value is hidden because it may contain a secret.').waitFor();
-    await page.getByRole('button', { name: 'Show value' }).click();
+    await page.locator('.secret-mask').waitFor();
     await page.getByRole('textbox', { name: 'Value of /pools', exact: true }).focus();
     await page.keyboard.press('ControlOrMeta+Home');
     await page.keyboard.type('db.');
+    expect(await page.content()).not.toContain('hunter2');
+    await captureScreenshotVariants(app, page, 'configuration-secret');
     await table.getByRole('button', { name: 'Review 1 change…' }).click();
     const dialog = page.getByRole('dialog');
     await dialog.getByText(/db\.password=•+/).waitFor();

@@ -292,9 +292,6 @@ describeWithPrerequisites(
       await openAndExpectText(page, '/shop/db', 'password=•');
       expect(await page.content()).not.toContain('hunter2');
       await captureScreenshotVariants(app, page, 'value-secret');
-      await button(page, 'Edit with secrets hidden…').click();
-      await page.getByRole('dialog').getByText('Values stored as base64, gzip').waitFor();
-      await button(page, 'Cancel').click();
       await button(page, 'Show secrets').click();
       await getValueEditor(page, '/shop/db').waitFor({ state: 'attached' });
       await waitForEditorText(page, '/shop/db', 'hunter2 too');

@@ -174,7 +174,12 @@ export async function readEditorText(page: Page, path: string): Promise<string> 
     // Skip the hidden editor that holds the same value in another layout.
     all
       .filter((line) => (line as HTMLElement).offsetParent !== null)
-      .map((line) => ({ top: parseFloat((line as HTMLElement).style.top), text: line.textContent ?? '' })),
+      .map((line) => ({
+        top: parseFloat((line as HTMLElement).style.top),
+        text: Array.from(line.querySelectorAll(':scope > span > span'), (part) =>
+          part.matches('.secret-mask') ? '••••••' : part.textContent,
+        ).join(''),
+      })),
   );
   return positionedLines
     .sort((a, b) => a.top - b.top)

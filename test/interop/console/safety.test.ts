@@ -57,6 +57,14 @@ describeWithPrerequisites(['java', 'zookeeper'], 'safe writes in the console', (
     expect(await main.ok('get /timed')).toEqual(['old']);
   });
 
+  test('set, create and txn ask before they store a secret mask', async () => {
+    await main.ok('create /pasted pw=real');
+    for (const line of ['set /pasted pw=••••••', 'create /pasted/a pw=••••••', "txn 'set /pasted pw=••••••'"])
+      expect((await main.type(line, 'n')).notes).toContain('the mask for a secret');
+    expect(await main.ok('get /pasted')).toEqual(['pw=real']);
+    expect(await main.ok('stat /pasted')).toContain('numChildren = 0');
+  });
+
   test('cp -f warns before it replaces a stricter ACL', async () => {
     await main.ok('create /open x; create /strict y ip:127.0.0.0/8:cdrwa');
     expect((await main.type('cp -f /open /strict --dry-run')).notes).toContain('more permissive on /strict');

@@ -6,6 +6,8 @@
 import { computed, defineAsyncComponent, ref, watch } from 'vue';
 import { escapeForDisplay } from '#core/model/display-escape.ts';
 import { getZnodeName } from '#core/model/znode-path.ts';
+import HiddenSecretsNotice from '#app/values/view/HiddenSecretsNotice.vue';
+import { useSecretMasking } from '#app/values/view/use-secret-masking.ts';
 import { useSyntaxCheck } from '#app/values/view/use-syntax-check.ts';
 import { isEditableLineEnding, encodeUtf8Text, decodeUtf8Text } from '#app/values/view/utf8-text.ts';
 import { detectValueKind } from '#app/values/view/value-kind.ts';
@@ -31,7 +33,7 @@ const { connectionId, root, row, hidden, besideName } = defineProps<{
   connectionId: string;
   root: string;
   row: ConfigTableRow;
-  /** Whether the value is a secret that the user has not revealed. */
+  /** Whether the whole value is a secret that the user has not revealed. */
   hidden: boolean;
   besideName: string;
 }>();
@@ -86,6 +88,20 @@ const text = computed({
 const { problem } = useSyntaxCheck(() => (edit.value === undefined ? null : toSyntaxInput(edit.value)));
 
 const comparedData = computed(() => (row.there?.value.kind === 'read' ? row.there.value.data : null));
+const secrets = useSecretMasking(
+  () => path.value,
+  () => [
+    before.value.form?.text ?? '',
+    text.value,
+    (comparedData.value && decodeUtf8Text(comparedData.value))?.text ?? '',
+  ],
+  () => false,
+);
+// After "Show value", the user need not ask a second time.
+watch(
+  () => hidden,
+  () => (secrets.revealed.value = !hidden),
+);
 const comparedText = computed(() => {
   if (row.there === null) return t(row.isUnread.there ? 'configuration.line.unread' : 'configuration.detail.missing');
   if (row.there.value.kind !== 'read') return t(`configuration.line.${row.there.value.kind}`);
@@ -94,7 +110,7 @@ const comparedText = computed(() => {
     ? t('configuration.line.binary')
     : form === null
       ? t('configuration.line.none')
-      : escapeForDisplay(form.text);
+      : escapeForDisplay(secrets.mask(form.text));
 });
 const canUseComparedValue = computed(
   () =>
@@ -160,6 +176,7 @@ const metadata = computed(() => {
         v-model="text"
         class="editor"
         wrap
+        :hidden-secrets="secrets.forEditor.value"
         :revision="revision"
         :language="language"
         :problem="edit && problem"
@@ -167,6 +184,7 @@ const metadata = computed(() => {
         :read-only-reason="access.readOnlyReason"
         :label="t('configuration.detail.label', { path })"
       />
+      <HiddenSecretsNotice v-if="!hidden" :secrets="secrets" />
       <p v-if="edit?.theirs !== undefined" class="text-warning" role="status">
         {{ t(edit.theirs ? 'configuration.detail.conflict' : 'configuration.change.gone') }}
       </p>

@@ -36,7 +36,6 @@ import {
   summarizeConfigValue,
   filterConfigRows,
   buildConfigRows,
-  containsInlineSecret,
   resolveConfigRowPath,
   summarizeConfigEntry,
   type ConfigValueSummary,
@@ -126,14 +125,6 @@ const rows = computed(() =>
   ),
 );
 const selectedRow = computed(() => allRows.value.find(({ name }) => name === selected.value));
-/** The editor cannot mask a part of its text, so it is hidden until the user reveals the value. */
-const isDetailHidden = computed(() => {
-  const row = selectedRow.value;
-  if (row === undefined || revealed.value.has(row.name)) return false;
-  // The editor shows the draft, so the draft's base decides, whatever another client has written since.
-  const before = edits.value.get(resolveConfigRowPath(root, row.name))?.before;
-  return isMaskedSecret(row) || (app.settings.hideSecrets && containsInlineSecret(row, before));
-});
 
 const title = computed(() => {
   const isComplete = [report.value, comparedSubtree.value].every((side) => (side?.incomplete.length ?? 0) === 0);
@@ -291,7 +282,7 @@ useNodeSaveAction({ canSave: hasEdits, isSaving: () => false, isWaiting: () => r
       :connection-id="connectionId"
       :root="root"
       :row="selectedRow"
-      :hidden="isDetailHidden"
+      :hidden="isMaskedSecret(selectedRow)"
       :beside-name="comparedName"
       @reveal="reveal(selectedRow.name)"
       @close="selected = null"

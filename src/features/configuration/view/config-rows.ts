@@ -3,16 +3,14 @@
 import { sliceText } from '#core/base/slice-text.ts';
 import { getParentPath, joinPath } from '#core/model/znode-path.ts';
 import { decodeEscapesIfProperties } from '#core/values/properties-escapes.ts';
-import { findSecretSpans, maskSecretsInText } from '#core/values/secrets.ts';
+import { maskSecretsInText } from '#core/values/secrets.ts';
 import { formatLayerChain, decodeValueAsText } from '#core/values/value-text.ts';
 import { compareNames, NATURAL_NAME_ORDER } from '#app/shared/view/names/name-order.ts';
-import { decodeUtf8Text } from '#app/values/view/utf8-text.ts';
 import type { ConfigEntriesReport, ConfigEntry } from './store.ts';
 import {
   hasUnvisitedZnodes,
   isSameConfigData,
   type ConfigZnodeBytes,
-  type ConfigZnodeDataAndStat,
   type PendingConfigEdits,
 } from './config-edits.ts';
 
@@ -138,13 +136,6 @@ export function summarizeConfigEntry(
     ? summarizeConfigValue(setting.value.data, isHidden)
     : { kind: setting.value.kind };
 }
-
-/** Whether the stored text on either side of a row contains a secret, such as a `password=` line. */
-export const containsInlineSecret = ({ here, there }: ConfigTableRow, editBase?: ConfigZnodeDataAndStat): boolean =>
-  [editBase ?? here?.value, there?.value].some((value) => {
-    const data = value !== undefined && 'data' in value ? value.data : null;
-    return data !== null && findSecretSpans(decodeUtf8Text(data)?.text ?? '').length > 0;
-  });
 
 /** Returns the rows whose name or visible value contains the filter text. Hidden values are not searched. */
 export function filterConfigRows(

@@ -54,7 +54,9 @@ export function createPositionMapper(before: readonly string[], after: readonly 
     const isOnlyChange = to - from === 1 && !changed.before.has(lineNumber - 2) && !changed.before.has(lineNumber);
     const sameKey = [...changed.after].filter((at) => at >= from && at < to && getKey(after[at]) === getKey(line));
     const moved = isUnique(before) && isUnique(after) ? after.indexOf(line) : undefined;
-    const target = moved ?? (isOnlyChange ? from : sameKey.length === 1 ? sameKey[0] : undefined);
+    // A line that has lost its key is another setting, and typing must not change that one.
+    const isRewritten = isOnlyChange && (getKey(line) === line.trim() || before.length + after.length === 2);
+    const target = moved ?? (sameKey.length === 1 ? sameKey[0] : isRewritten ? from : undefined);
     if (target === undefined) return { lineNumber: from + 1, column: 1 };
     return { lineNumber: target + 1, column: mapOffsetInLine(line, after[target] ?? '', column - 1, edge) + 1 };
   };

@@ -118,6 +118,7 @@ export const CONSOLE_OUTPUT_TEXTS_EN = {
     'Nothing was written, because {path} changed from version {seen} to {now} after it was read. Read the znode again, or add "-v -1" to overwrite it.',
   losesLayers:
     'The data of {path} is encoded as {layers}, but the new data is not. Use "set --encode" to apply the same encoding.',
+  addsMask: 'The new value of {path} contains ••••••, the mask for a secret. Applications would read these dots.',
   losesFormat:
     'The data of {path} is encoded as {layers}, but the new data is not. Its clients may fail to read it. Use "set -b" or @file to write encoded bytes.',
   written: 'Saved as version {version}. Run "undo" to revert the change.',

@@ -21,6 +21,7 @@ import type { ConsoleCommandGroup, CommandInvocation } from '../invocation.ts';
 import type { ConsoleShellState } from '../shell-state.ts';
 import { openValueForEditing, unquoteJavaString } from '../stored-values.ts';
 import { confirmWrite, throwIfSessionReadOnly } from '../writing/confirm-write.ts';
+import { warnIfMaskIsAdded } from '../writing/recorded-writes.ts';
 import { deleteSingleNode, setNodeValue } from '../writing/single-node.ts';
 import { toConsoleWriteSession, pushUndoEntry } from '../writing/undo-stack.ts';
 import { parseAclArgument } from './acls.ts';
@@ -215,7 +216,8 @@ export async function createSingleNode(
   const ancestor = lacksParent ? { ...found, stat: null, missing: [] } : found;
   if (!lacksParent) warnIfMoreOpen(call, node, ancestor);
   const acls = await chooseAcls(call, node, ancestor);
-  await confirmWrite(call, { riskLevel: 'harmless', what: call.text('willCreate', { path }) });
+  const riskLevel = warnIfMaskIsAdded(call, node) ? 'risky' : 'harmless';
+  await confirmWrite(call, { riskLevel, what: call.text('willCreate', { path }) });
   const znode = { path, data, mode, ...(ttlMs === undefined ? {} : { ttlMs }) };
   try {
     const created = await call.host.writer.create(

@@ -11,6 +11,8 @@ import type { CommandInvocation } from '../invocation.ts';
 import { confirmWrite, type WriteRiskLevel } from './confirm-write.ts';
 import { toConsoleWriteSession, pushUndoEntry } from './undo-stack.ts';
 import { estimateUndoBytes } from '#core/model/undo-size.ts';
+import { decodeValueAsText } from '#core/values/value-text.ts';
+import { countSecretMasks } from '#core/values/secrets.ts';
 import { findLostFormat } from '../stored-values.ts';
 import type { SessionIdentities } from '#core/model/acl-rights.ts';
 import { listFirstOverwrites, readBeforeImages, type BeforeImages } from '#app/writes/service/before-images.ts';
@@ -134,6 +136,7 @@ export async function confirmAndApplyChange(
   for (const operation of operations) {
     const image = images.get(operation.path);
     if (operation.action === 'setData' && image && warnIfFormatIsLost(call, image, operation.data)) riskLevel = 'risky';
+    if ('data' in operation && warnIfMaskIsAdded(call, operation, image?.data)) riskLevel = 'risky';
   }
   const dataBytes = shown.reduce((sum, { stat }) => sum + stat.dataLength, 0);
   const wasConfirmed = await confirmWrite(call, {
@@ -142,6 +145,20 @@ export async function confirmAndApplyChange(
     record: { bytes: estimateUndoBytes(operations.length, dataBytes) },
   });
   return applyConsoleChange(call, change, shown, wasConfirmed);
+}
+
+/** Warns if the new data has more secret masks than the stored data, and returns whether it did. */
+export function warnIfMaskIsAdded(
+  call: CommandInvocation,
+  { path, data }: { readonly path: string; readonly data: Uint8Array | null },
+  stored: Uint8Array | null = null,
+): boolean {
+  const count = (value: Uint8Array | null): number =>
+    value ? countSecretMasks(decodeValueAsText(value).text ?? '') : 0;
+  const masks = count(data);
+  const isAdded = masks > 0 && masks > count(stored);
+  if (isAdded) call.warn('addsMask', { path });
+  return isAdded;
 }
 
 /** Warns if the new data lacks the stored data's format, and returns whether it did. */

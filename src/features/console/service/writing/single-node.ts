@@ -20,6 +20,7 @@ import {
   expectTypedVersion,
   readBeforeImageOrThrow,
   warnIfFormatIsLost,
+  warnIfMaskIsAdded,
   warnIfNotUndoable,
 } from './recorded-writes.ts';
 import { estimateUndoBytes } from '#core/model/undo-size.ts';
@@ -68,6 +69,7 @@ async function confirmAndOverwrite(
   const { path, action, data } = write;
   const image = await readBeforeImageOrThrow(call, { ...write, expected: { version: null } });
   const losesFormat = action === 'setData' && warnIfFormatIsLost(call, image, data);
+  const addsMask = warnIfMaskIsAdded(call, write, image.data);
   const currentStat = isPlaceholderBeforeImage(image) ? undefined : image.stat;
   if (currentStat !== undefined && version !== undefined && version !== -1 && version !== currentStat.version)
     throw new KeeperError(ErrorCode.BadVersion, path);
@@ -79,7 +81,7 @@ async function confirmAndOverwrite(
     call.note('changedMeanwhile', values);
   }
   const wasConfirmed = await confirmWrite(call, {
-    riskLevel: warnIfNotUndoable(call, [image], changed || losesFormat ? 'risky' : weight),
+    riskLevel: warnIfNotUndoable(call, [image], changed || losesFormat || addsMask ? 'risky' : weight),
     record: { bytes: estimateUndoBytes(1, image.stat.dataLength) },
     what: call.text(action === 'setData' ? 'willSet' : 'willDelete', {
       path,

@@ -102,6 +102,7 @@ export const outputTranslations: TemplateTranslations<'consoleOutput', typeof CO
     changedSinceRead:
       '{path} 在读取后已被修改（版本从 {seen} 变为 {now}），未写入任何内容。请重新读取，或加上“-v -1”强制覆盖。',
     losesLayers: '{path} 现有数据的编码为 {layers}，而新数据未采用该编码。使用“set --encode”可按相同方式编码。',
+    addsMask: '{path} 的新值包含敏感信息的掩码 ••••••。应用程序将读到这些圆点。',
     losesFormat:
       '{path} 现有数据的编码为 {layers}，而新数据未采用该编码，客户端可能无法读取。可使用“set -b”或 @file 写入已编码的字节。',
     written: '已保存为版本 {version}。执行“undo”可撤销。',

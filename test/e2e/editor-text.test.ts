@@ -1,0 +1,184 @@
+/** Tests that the editor saves what the user means: with hidden secrets, after another client's write, and in a split. */
+
+import type { Page } from 'playwright-core';
+import { expect, onTestFinished, test } from 'vitest';
+import { startFaultProxy } from '../support/fault-proxy.ts';
+import { describeWithPrerequisites } from '../support/requirements.ts';
+import { captureScreenshotVariants } from './support/browser.ts';
+import { setUpBrowserSuite } from './support/suite.ts';
+import {
+  getEditedBadge,
+  getTreeRow,
+  getValueEditor,
+  getZnodeDetailPane,
+  navigateToNode,
+  retryUntilPasses,
+  runPaletteCommand,
+  waitForEditorText,
+} from './support/workbench.ts';
+
+const LAPTOP = { width: 1366, height: 768 };
+const DATABASE = 'host=db\npassword=hunter2 too\nmax=20';
+
+const click = (page: Page, name: string) => page.getByRole('button', { name, exact: true }).click();
+const expectClipboard = (page: Page, text: string) =>
+  retryUntilPasses(async () => expect(await page.evaluate(() => navigator.clipboard.readText())).toBe(text));
+
+async function press(page: Page, keys: string): Promise<void> {
+  for (const key of keys.split(' ')) await page.keyboard.press(key.replace('Mod', 'ControlOrMeta'));
+}
+
+async function edit(page: Page, path: string): Promise<void> {
+  await navigateToNode(page, path);
+  await getValueEditor(page, path).focus();
+}
+
+/** Returns a function that says whether a secret has been in the DOM since this call, however briefly. */
+async function watchForSecret(page: Page): Promise<() => Promise<boolean>> {
+  const state = await page.evaluateHandle(() => {
+    const seen = { secret: false };
+    new MutationObserver(() => (seen.secret ||= document.body.textContent.includes('hunter'))).observe(document.body, {
+      subtree: true,
+      childList: true,
+      characterData: true,
+    });
+    return seen;
+  });
+  return () => state.evaluate(({ secret }) => secret);
+}
+
+describeWithPrerequisites(['java', 'zookeeper', 'kazoo', 'chromium'], 'the text in the editor', () => {
+  const suite = setUpBrowserSuite();
+  const expectStored = (path: string, text: string) =>
+    retryUntilPasses(async () => expect(String((await suite.other.get(path)).data)).toBe(text));
+
+  test('a secret stays hidden and intact through edits, undo, the review and a conflict', async () => {
+    await suite.other.create('/db', DATABASE);
+    const { app, page } = await suite.openShared(undefined, {}, LAPTOP);
+    const wasShown = await watchForSecret(page);
+    await edit(page, '/db');
+    await press(page, 'Mod+End 0 ArrowUp End Backspace');
+    await waitForEditorText(page, '/db', 'password=\nmax=200');
+    await press(page, 'Mod+z Alt+ArrowUp Home Delete');
+    await waitForEditorText(page, '/db', /^assword=••••••\nhost/);
+    await click(page, 'Show diff');
+    await page.getByRole('dialog').locator('.secret-mask').nth(1).waitFor();
+    await captureScreenshotVariants(app, page, 'mask-review');
+    await press(page, 'Escape');
+    await getValueEditor(page, '/db').focus();
+    await press(page, 'p Mod+s');
+    await expectStored('/db', 'password=hunter2 too\nhost=db\nmax=200');
+    await getEditedBadge(page, '/db').waitFor({ state: 'detached' });
+
+    await press(page, 'Mod+End 1');
+    await suite.other.set('/db', 'password=hunter2 too\nhost=db\nmax=5');
+    await press(page, 'Mod+s');
+    await page.getByRole('dialog').locator('.secret-mask').nth(1).waitFor();
+    await page.getByRole('dialog').locator('.editor.modified').getByRole('textbox').focus();
+    await press(page, 'Mod+End 2');
+    await captureScreenshotVariants(app, page, 'mask-conflict');
+    await page.getByRole('button', { name: /^Overwrite/ }).click();
+    await expectStored('/db', 'password=hunter2 too\nhost=db\nmax=20012');
+    expect(await wasShown()).toBe(false);
+  });
+
+  test('a copy asks whether to include the secrets, and a pasted mask is saved only after a question', async () => {
+    await suite.other.create('/from', DATABASE);
+    await suite.other.create('/to', 'old');
+    const masked = DATABASE.replace('hunter2 too', '••••••');
+    const { app, page } = await suite.openShared(undefined, {}, LAPTOP);
+    const wasShown = await watchForSecret(page);
+    await edit(page, '/from');
+    await press(page, 'Shift+End Mod+c');
+    await expectClipboard(page, 'host=db');
+    await press(page, 'Mod+a Mod+c');
+    await captureScreenshotVariants(app, page, 'mask-copy');
+    await click(page, 'Copy without secrets');
+    await expectClipboard(page, masked);
+    await edit(page, '/to');
+    await press(page, 'Mod+a Mod+v Mod+s');
+    await page.getByRole('alertdialog', { name: 'Save •••••• as text?' }).waitFor();
+    await captureScreenshotVariants(app, page, 'mask-save');
+    await press(page, 'Enter');
+    await page.getByRole('alertdialog').waitFor({ state: 'detached' });
+    await expectStored('/to', 'old');
+    await press(page, 'Mod+s');
+    await click(page, 'Save anyway');
+    await expectStored('/to', masked);
+
+    await edit(page, '/from');
+    await press(page, 'Mod+a Mod+x');
+    await click(page, 'Copy with secrets');
+    await expectClipboard(page, DATABASE);
+    await press(page, 'Mod+z');
+    await getEditedBadge(page, '/from').waitFor({ state: 'detached' });
+    await edit(page, '/to');
+    await press(page, 'Mod+a Mod+v Mod+z Mod+Shift+z Mod+s');
+    await expectStored('/to', DATABASE);
+    expect(await wasShown()).toBe(false);
+  });
+
+  test('typing over a mask replaces the secret, and Undo does not reveal one after it was shown', async () => {
+    await suite.other.create('/api-token', 'hunter2');
+    const { page } = await suite.openShared(undefined, {}, LAPTOP);
+    await edit(page, '/api-token');
+    await press(page, 'Mod+a n e w Mod+s');
+    await expectStored('/api-token', 'new');
+    await click(page, 'Show secrets');
+    await waitForEditorText(page, '/api-token', /^new$/);
+    await click(page, 'Hide secrets');
+    await waitForEditorText(page, '/api-token', /^••••••$/);
+    const wasShown = await watchForSecret(page);
+    await getValueEditor(page, '/api-token').focus();
+    await press(page, 'Mod+z Mod+z Mod+s');
+    await expectStored('/api-token', 'hunter2');
+    expect(await wasShown()).toBe(false);
+  });
+
+  test('a selection moves with its text when a live or a cached value is replaced', async () => {
+    for (const path of ['/live', '/cached']) await suite.other.create(path, 'min=10\nmax=20');
+    const proxy = await startFaultProxy({ port: suite.server.clientPort });
+    onTestFinished(() => proxy.close());
+    const { page } = await suite.openShared(`127.0.0.1:${proxy.port}`, {}, LAPTOP);
+    proxy.setLatency(50);
+    await edit(page, '/cached');
+    for (const path of ['/live', '/cached']) {
+      if (path === '/cached') proxy.blackhole();
+      await getTreeRow(page, path).click();
+      await getValueEditor(page, path).focus();
+      await waitForEditorText(page, path, /^min=10/);
+      await press(page, 'Mod+End Shift+ArrowLeft Shift+ArrowLeft');
+      await suite.other.set(path, 'ttl=30\nmin=10\nmax=20');
+      if (path === '/cached') await proxy.heal();
+      await waitForEditorText(page, path, 'ttl=30');
+      await press(page, '9 9 Mod+s');
+      await expectStored(path, 'ttl=30\nmin=10\nmax=99');
+      await getEditedBadge(page, path).waitFor({ state: 'detached' });
+    }
+  });
+
+  test('the first edit in a split does not move the text', async () => {
+    await suite.other.create('/left', 'left');
+    await suite.other.create('/right', '[{"a":1},{"a":2}]');
+    const { app, page } = await suite.openShared(undefined, {}, LAPTOP);
+    await edit(page, '/left');
+    await page.getByRole('tab', { name: /left/ }).dblclick();
+    await edit(page, '/right');
+    await runPaletteCommand(page, 'Split');
+    const host = getZnodeDetailPane(page, '/right').locator('.monaco-host');
+    async function measureTops(): Promise<(number | undefined)[]> {
+      const tops = [];
+      for (const width of [1024, 1150, 1280, 1500, 1920, 2100, 1366]) {
+        await page.setViewportSize({ ...LAPTOP, width });
+        await page.evaluate(() => new Promise((done) => requestAnimationFrame(() => requestAnimationFrame(done))));
+        tops.push((await host.boundingBox())?.y);
+      }
+      return tops;
+    }
+    const before = await measureTops();
+    await getValueEditor(page, '/right').press('Space');
+    await getEditedBadge(page, '/right').waitFor();
+    expect(await measureTops()).toEqual(before);
+    await captureScreenshotVariants(app, page, 'mask-split');
+  });
+});
