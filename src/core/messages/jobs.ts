@@ -53,6 +53,8 @@ export const jobMessages = defineMessages('job', {
   consistencyZkui: 'an export in the zkui format cannot be consistent. Use another format',
   importUnrelatedFolder:
     'cannot delete extra znodes, because the folder is empty or has no name in common with {target}. Check both paths, or first import it without deleting extra znodes',
+  exclusionInvalid:
+    'the exclusion {pattern} is invalid. Use a name, a path or a glob, such as locks, /config/secrets or *.tmp',
   importPartial:
     'cannot delete extra znodes, because the export omitted znodes that were not selected or not readable. Import the file without deleting extra znodes',
   archiveElsewhere:

@@ -14,6 +14,7 @@ import type { FilterPreview } from '../filter/preview.ts';
 import type { UndoBeforeImageStore } from './before-image-store.ts';
 import type { MatchDeletionOptions } from './cleanup/deletion-spec.ts';
 import type { JobSessionProvider } from './endpoint.ts';
+import type { CopyOptions, ExclusionOptions, WriteOptions } from './options.ts';
 import type {
   AppendOnlyLog,
   ExportInput,
@@ -24,6 +25,7 @@ import type {
 import type { NodeDifference, NodeKind } from './record.ts';
 import type { NodeKindResolver } from './source.ts';
 
+export { CONFLICT_POLICIES, type ConflictPolicy } from './options.ts';
 export type { UndoBeforeImageStore, ZnodeBeforeImage } from './before-image-store.ts';
 
 /** A subtree of a live ensemble. */
@@ -48,17 +50,6 @@ export interface ExportFileSubtreeRef {
 }
 
 export type SubtreeRef = LiveSubtreeRef | ExportFileSubtreeRef;
-
-/**
- * What to do with a target znode that already exists and differs.
- * - skip: leave it unchanged.
- * - unchanged: overwrite it only if it has not changed since the export (same czxid, mzxid and aversion). Otherwise
- *   skip and report it.
- * - overwrite: overwrite it, conditional on the version that was read.
- * - stop: end the job.
- */
-export const CONFLICT_POLICIES = ['skip', 'unchanged', 'overwrite', 'stop'] as const;
-export type ConflictPolicy = (typeof CONFLICT_POLICIES)[number];
 
 /** A selected znode. `path` is relative to the job's root. If `below` is true, all descendants are selected too. */
 export interface SelectedTransferZnode {
@@ -129,30 +120,23 @@ export type JobSpec =
    * Writes a source subtree to a target subtree. This job kind is used to import, to copy, to restore part of a tree,
    * and to apply selected differences.
    */
-  | {
+  | (WriteOptions & {
       readonly kind: 'write';
       readonly from: SubtreeRef;
       readonly to: LiveSubtreeRef;
-      readonly policy: ConflictPolicy;
-      /** Whether to delete znodes that exist only in the target. Ignored for the policies `skip` and `stop`. */
-      readonly removeExtra: boolean;
       /** The znodes to write. Null means all. */
       readonly only: readonly SelectedTransferZnode[] | null;
       /** Copies only these subtrees, each to its own target. It replaces `only`. */
       readonly mappings?: readonly SubtreeMapping[] | undefined;
-      /** Whether to advance the target's sequence counters to those of the source. */
-      readonly keepCounters?: boolean | undefined;
-      /** Whether to create the missing ancestors of the target. */
-      readonly parents?: boolean | undefined;
       /** Lets a dry run end without results, as soon as it has proved that it would not delete most of the target. */
       readonly screensDeletions?: boolean | undefined;
       /** `list` prepares a review in a dry run. A selection limits the job to the reviewed writes. */
       readonly review?: 'list' | ReviewSelection | undefined;
       /** Receives the previous state of each written znode, instead of `TransferJobDeps.before`. */
       readonly archive?: ExportOutput | undefined;
-    }
+    })
   /** Copies the subtree, verifies the copy, and then deletes the source znodes that have not changed since. */
-  | {
+  | (CopyOptions & {
       readonly kind: 'move';
       /** Moves only the children with these names. `from` stays, and `to` is their new parent. */
       readonly children?: readonly string[] | undefined;
@@ -160,11 +144,9 @@ export type JobSpec =
       readonly mappings?: readonly SubtreeMapping[] | undefined;
       readonly from: LiveSubtreeRef;
       readonly to: LiveSubtreeRef;
-      readonly policy: ConflictPolicy;
-      readonly keepCounters?: boolean | undefined;
       readonly review?: 'list' | ReviewSelection | undefined;
       readonly archive?: ExportOutput | undefined;
-    }
+    })
   | { readonly kind: 'delete'; readonly at: LiveSubtreeRef; readonly archive?: ExportOutput | undefined }
   | MatchDeletionSpec
   | {
@@ -188,7 +170,7 @@ export type JobSpec =
       readonly counters?: boolean | undefined;
     };
 
-export interface JobOptions {
+export interface JobOptions extends ExclusionOptions {
   /** If true, nothing is written to any ensemble or file. The reported items show what would happen. */
   readonly dryRun: boolean;
   /**
@@ -200,10 +182,6 @@ export interface JobOptions {
   readonly acl: boolean;
   /** Whether new znodes get `world:anyone:cdrwa` instead of their parent's ACL. It applies only if `acl` is false. */
   readonly openAcl?: boolean;
-  /** The subtrees that an export, a write or a comparison skips. See `createExclusionMatcher` for the syntax. */
-  readonly exclude?: readonly string[] | undefined;
-  /** Whether to skip a folder's stray files, and the znodes that the folder lacks because git ignores them. */
-  readonly skipIgnored?: boolean | undefined;
   /** The rate limit in znodes per second, or null for no limit. It can be changed while the job runs. */
   readonly nodesPerSecondMax: number | null;
 }

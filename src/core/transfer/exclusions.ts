@@ -21,6 +21,17 @@ function compilePattern(pattern: string): TextPattern | null {
 export const isValidExcludePattern = (pattern: string): boolean =>
   /[^/]/.test(pattern) && compilePattern(pattern) !== null;
 
+/**
+ * Adds the relative form of each pattern that starts with one of the job's roots. Users also type a znode's full path,
+ * and a job would otherwise delete the znode that they meant to protect.
+ */
+export function addRelativePatterns(patterns: readonly string[], roots: readonly string[]): string[] {
+  const relative = patterns.flatMap((pattern) =>
+    roots.filter((root) => pattern.startsWith(`${root}/`)).map((root) => pattern.slice(root.length)),
+  );
+  return [...new Set([...patterns, ...relative.filter(isValidExcludePattern)])];
+}
+
 /** Validates stored patterns. Without valid ones, an export is merely partial, which is the safe assumption. */
 export const isExcludePatternList = (value: unknown): value is string[] =>
   Array.isArray(value) && value.every((each) => typeof each === 'string' && isValidExcludePattern(each));

@@ -9,17 +9,17 @@ import { UsageError } from '../model/errors.ts';
 import { MOVE_ARCHIVE_SUBTREES } from './format/layout.ts';
 import { isInRelativeSubtree, splitRelativePath, toAbsolutePath } from '../model/relative-path.ts';
 import { findIncompleteParents } from './omitted-znodes.ts';
+import type { WriteOptions } from './options.ts';
 import { isSkippedEntry, type ExportFileMetadata, type ValidatedExportFile } from './source.ts';
 import { formatZkuiLine } from './third-party/zkui-line.ts';
 import { skipZnode, type NodeWriteStrategy } from './write/strategy.ts';
 
-export interface ImportPlacement {
+export interface ImportPlacement extends WriteOptions {
   /** The imported subtree, relative to the file's root. */
   readonly below: string;
   readonly chroot: string;
   /** The absolute path of the target, without the chroot. */
   readonly target: string;
-  readonly removeExtra: boolean;
   readonly isReviewed: boolean;
   /** Returns the names of the target's children, without the server's own subtree. */
   listTargetChildren(): Promise<readonly string[]>;

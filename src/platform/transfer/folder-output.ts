@@ -12,6 +12,7 @@ import type { LocalFileChanges } from '../../core/model/local-file-changes.ts';
 import { createExclusionMatcher, type ExclusionMatcher } from '../../core/transfer/exclusions.ts';
 import { ExportReader } from '../../core/transfer/format/read.ts';
 import { toExportFileInfo } from '../../core/transfer/format/open.ts';
+import type { RemovalOptions } from '../../core/transfer/options.ts';
 import type { ExportOutput, LocalDeletionConfirmer } from '../../core/transfer/ports.ts';
 import type { NodeRecord } from '../../core/transfer/record.ts';
 import { isInRelativeSubtree } from '../../core/model/relative-path.ts';
@@ -34,12 +35,11 @@ import {
 import { describeExportedFile, planMerge, type ExportedFolder, type MergePlan } from './folder-merge.ts';
 import { nodeJsTransferPlatformUtils } from './tools.ts';
 
-export interface FolderExportOutputOptions {
+/** Without `removeExtra`, files that are not part of the export make it fail. */
+export interface FolderExportOutputOptions extends Partial<RemovalOptions> {
   readonly file: string;
   /** Whether the folder may already contain files. */
   readonly overwrite: boolean;
-  /** Whether to delete the files that are not part of the export. Otherwise they make the export fail. */
-  readonly removeExtra?: boolean | undefined;
   readonly trash: Trash;
   /** False writes each file as its znode is read, which rules out a consistent export. The default is true. */
   readonly isRewritable?: boolean;

@@ -8,6 +8,7 @@ import { CONSISTENCY_MODES, INCONSISTENCY_REASONS } from '#core/model/export-con
 import { JOB_WARNING_KINDS } from '#core/model/job-warnings.ts';
 import { defineCommand } from '../../shared/contract/define.ts';
 import { MappingsSchema } from './mappings.ts';
+import { transferOptionFields } from './options.ts';
 import { CounterSummarySchema } from './counters.ts';
 import { LocalFileChangesSchema } from './local-files.ts';
 import { PreviewedWriteSchema, ReviewSelection } from './review.ts';
@@ -52,8 +53,8 @@ const FileSideSchema = v.object({
 export const TransferSourceOrTarget = v.variant('kind', [LiveSideSchema, FileSideSchema]);
 export type TransferSourceOrTarget = v.InferOutput<typeof TransferSourceOrTarget>;
 
-export const TransferConflictPolicy = v.picklist(['skip', 'unchanged', 'overwrite', 'stop']);
-export type TransferConflictPolicy = v.InferOutput<typeof TransferConflictPolicy>;
+const { policy, keepCounters, removeExtra, exclude } = transferOptionFields;
+export type TransferConflictPolicy = v.InferOutput<typeof policy>;
 
 const SelectedPathSchema = v.object({ path: v.string(), below: v.boolean(), ifMissing: v.optional(v.boolean()) });
 
@@ -69,7 +70,8 @@ export const ExportJobSpecSchema = v.object({
   compression: v.picklist(['none', 'gzip', 'zstd']),
   overwriteFile: v.boolean(),
   /** Whether an export to a folder deletes the files that have no znode. Otherwise they make it fail. */
-  removeExtra: v.optional(v.boolean()),
+  removeExtra: v.optional(removeExtra),
+  exclude,
   /** The number of files that the user agreed to delete. Without it, the export does not delete most of a folder. */
   confirmedDeletions: v.optional(CountSchema),
   /** Set by the backend if `connectionId` refers to an opened data directory, which is then the source. */
@@ -87,6 +89,7 @@ export const CompareJobSpecSchema = v.object({
   b: TransferSourceOrTarget,
   /** Whether differing sequence counters count as differences. */
   counters: v.optional(v.boolean()),
+  exclude,
   ...includeFields,
 });
 /**
@@ -98,9 +101,7 @@ export const WriteJobSpecSchema = v.object({
   from: TransferSourceOrTarget,
   ...targetFields,
   ...includeFields,
-  policy: TransferConflictPolicy,
-  keepCounters: v.optional(v.boolean()),
-  removeExtra: v.boolean(),
+  ...transferOptionFields,
   /** If true, a dry run prepares a review, and the real job makes only the writes that were selected in it. */
   reviewed: v.optional(v.boolean()),
   only: v.nullable(v.pipe(v.array(SelectedPathSchema), v.maxLength(100_000))),
@@ -114,8 +115,8 @@ export const MoveJobSpecSchema = v.object({
   mappings: MappingsSchema,
   ...targetFields,
   ...includeFields,
-  policy: TransferConflictPolicy,
-  keepCounters: v.optional(v.boolean()),
+  policy,
+  keepCounters,
   reviewed: v.optional(v.boolean()),
 });
 export const DeleteJobSpecSchema = v.object({ kind: v.literal('delete'), ...targetFields, ...includeFields });

@@ -6,6 +6,8 @@ import { exportFileMessages } from '#core/messages/export-file.ts';
 import { jobMessages } from '#core/messages/jobs.ts';
 import { UsageError } from '#core/model/errors.ts';
 import { isMostOfTarget } from '#core/model/mass-deletion.ts';
+import { addRelativePatterns, isValidExcludePattern } from '#core/transfer/exclusions.ts';
+import { pickWriteOptions } from '#core/transfer/options.ts';
 import type { LocalDeletionConfirmer } from '#core/transfer/ports.ts';
 import { resolveEnteredPath } from '../../shared/service/entered-path.ts';
 import type { ActiveEnsembleConnection } from '../../connections/service/open-connection.ts';
@@ -82,7 +84,11 @@ export function replaceConnectionIds<W extends AnyTransferJobSpec>(
 
 /** Returns the engine options that apply to every kind of job. */
 export function toJobOptions(work: TransferJobSpec, dryRun: boolean, nodesPerSecondMax: number | null): JobOptions {
-  return { dryRun, ephemerals: work.ephemerals, acl: work.kind === 'setAcl' || work.acl, nodesPerSecondMax };
+  const options = { dryRun, ephemerals: work.ephemerals, acl: work.kind === 'setAcl' || work.acl, nodesPerSecondMax };
+  if (!('exclude' in work) || work.exclude === undefined) return options;
+  const sides = work.kind === 'compare' ? [work.a, work.b] : [work, work.from ?? work];
+  const roots = sides.flatMap((side) => ('path' in side ? [side.path] : []));
+  return { ...options, exclude: addRelativePatterns(work.exclude, roots) };
 }
 
 /** Stops an export that would delete most of its folder. The job's tab then lists the files, and asks the user. */
@@ -117,6 +123,8 @@ export async function toTransferEngineJobSpec(
   { fromName, toName, dryRun }: Pick<TransferJob, 'fromName' | 'toName' | 'dryRun'>,
   selection?: ReviewSelection,
 ): Promise<JobSpec> {
+  const pattern = 'exclude' in work ? work.exclude?.find((each) => !isValidExcludePattern(each)) : undefined;
+  if (pattern !== undefined) throw new UsageError('BadOptions', jobMessages.exclusionInvalid({ pattern }));
   // The resume log identifies a job by these names, so they must not change when a connection is renamed.
   const nameOf = (id: string): string => (id === getJobConnectionIds(work).to ? toName : fromName) ?? '';
   const live = async (connectionId: string, path: string): Promise<LiveSubtreeRef> => ({
@@ -147,9 +155,9 @@ export async function toTransferEngineJobSpec(
     case 'compare':
       return { kind: 'compare', a: await side(work.a), b: await side(work.b), counters: work.counters };
     case 'write': {
-      const { policy, removeExtra, only, mappings, keepCounters } = work;
+      const { only, mappings } = work;
       const sides = { from: await side(work.from), to: await live(work.connectionId, work.path) };
-      return { kind: 'write', ...sides, policy, removeExtra, only, mappings, keepCounters, review };
+      return { kind: 'write', ...sides, ...pickWriteOptions(work), only, mappings, review };
     }
     case 'move': {
       const { policy, keepCounters, children, mappings } = work;
@@ -176,7 +184,7 @@ function toExportJobSpec(
   from: LiveSubtreeRef,
   isResume: boolean,
 ): JobSpec {
-  const { compression, format, removeExtra, only, consistency = 'try' } = work;
+  const { compression, format, removeExtra = false, only, consistency = 'try' } = work;
   const file = resolveEnteredPath(files, work.file);
   const output = files.output({ file, compression, format, removeExtra, overwrite: work.overwriteFile });
   const to = isResume ? output : wrapOutputToIgnorePartialExport(output);

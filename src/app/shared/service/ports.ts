@@ -17,6 +17,7 @@ import type { AccessSettings, ConnectionPasswordName } from '../../connections/c
 import type { ConnectionRoutePrompt } from '../../connections/contract/route-prompts.ts';
 import type { SecretStorageState, SecretStorageRequest } from '../../secrets/contract/secrets.ts';
 import type { ExportFormat } from '#core/transfer/api.ts';
+import type { RemovalOptions } from '#core/transfer/options.ts';
 import type {
   AppendOnlyLog,
   ExportCompression,
@@ -120,14 +121,14 @@ export interface ExportFileSystem {
   readonly folder: string;
   input(file: string): ExportInput;
   /** Returns a writer for an export file. An existing file is replaced only if `overwrite` is true. */
-  output(options: {
-    readonly file: string;
-    readonly compression: ExportCompression;
-    readonly overwrite: boolean;
-    readonly format?: ExportFormat | undefined;
-    /** Whether to delete the files in a folder that have no znode. */
-    readonly removeExtra?: boolean | undefined;
-  }): ExportOutput;
+  output(
+    options: Partial<RemovalOptions> & {
+      readonly file: string;
+      readonly compression: ExportCompression;
+      readonly overwrite: boolean;
+      readonly format?: ExportFormat | undefined;
+    },
+  ): ExportOutput;
   /** Lists the exports in the default folder, which need not exist. @throws UsageError FileFailed. */
   list(): Promise<readonly { readonly file: string; readonly bytes: number; readonly atMs: number }[]>;
   /** Returns the size of a file. @throws UsageError FileFailed if the file does not exist. */

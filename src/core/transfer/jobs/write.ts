@@ -14,7 +14,6 @@ import type {
   ReviewSelection,
   SelectedTransferZnode,
   LiveSubtreeRef,
-  ConflictPolicy,
   SubtreeMapping,
   SubtreeRef,
   JobSpec,
@@ -26,6 +25,7 @@ import { SequenceCounterCopier } from '../counters/counter-copier.ts';
 import type { JobCheckpoint } from '../job-log.ts';
 import { selectMappedTargets } from '../mapped-subtrees.ts';
 import { markOmittedZnodes } from '../omitted-znodes.ts';
+import { pickWriteOptions, policyAllowsRemoval, type WriteOptions } from '../options.ts';
 import { isInRelativeSubtree, toAbsolutePath } from '../../model/relative-path.ts';
 import {
   createSelectionWalkFilter,
@@ -62,12 +62,6 @@ export async function runWriteJob(
   await copySubtree(run, { ...spec, removeExtra }, from);
   if (spec.from.kind === 'live') run.zxidAfter = await run.endpoint(spec.from).getSyncedZxid(spec.from.path);
 }
-
-/**
- * Returns whether the conflict policy lets the job delete znodes in the target. `skip` and `stop` do not, because they
- * promise not to change existing znodes.
- */
-const policyAllowsRemoval = (policy: ConflictPolicy): boolean => policy === 'overwrite' || policy === 'unchanged';
 
 /**
  * Checks that the job may write to the target. Also throws the errors of `TransferEnsembleConnection.prepare`.
@@ -189,7 +183,7 @@ export async function copySubtree(
       below: from.below,
       chroot,
       target: to.path,
-      removeExtra: spec.removeExtra,
+      ...pickWriteOptions(spec),
       isReviewed: spec.review !== undefined,
       listTargetChildren: () => listChildNames(run, to),
       hasDeletableChild: () => hasDeletableChild(run, to),
@@ -227,10 +221,8 @@ function countComparedZnodes({ report: { counts, leftOut } }: TransferJobRun): n
   return counts.same + counts.change + counts.remove + counts.leave - skippedByRule;
 }
 
-interface WriteSubtreeOptions {
+interface WriteSubtreeOptions extends WriteOptions {
   readonly to: LiveSubtreeRef;
-  readonly policy: ConflictPolicy;
-  readonly removeExtra: boolean;
   readonly only: readonly SelectedTransferZnode[] | null;
   readonly from: JobCheckpoint | null;
   readonly counters: SequenceCounterCopier;

@@ -6,7 +6,8 @@
 import { maskDigestHashes } from '../../model/acl-comparison.ts';
 import { UsageError } from '../../model/errors.ts';
 import type { JobWarningKind } from '../../model/job-warnings.ts';
-import type { TransferZnodeAction, TransferZnodeActionReason, ConflictPolicy, PreviewedWrite } from '../api.ts';
+import type { TransferZnodeAction, TransferZnodeActionReason, PreviewedWrite } from '../api.ts';
+import type { WriteOptions } from '../options.ts';
 import type { NodeDifference, NodeRecord } from '../record.ts';
 import { compareNodeRecords, isEphemeralKind } from '../record.ts';
 import { isSkippedEntry, type ZnodeRecordOrSkippedEntry } from '../source.ts';
@@ -25,10 +26,8 @@ export interface NodeWriteDecision {
   readonly review?: PreviewedWrite;
 }
 
-export interface WriteDecisionRules {
-  readonly policy: ConflictPolicy;
+export interface WriteDecisionRules extends WriteOptions {
   readonly acl: boolean;
-  readonly removeExtra: boolean;
   /** Whether both the source and the target can distinguish container and TTL znodes from persistent znodes. */
   readonly kinds: boolean;
   /** Whether the job itself had begun to change this znode before it was interrupted. */

@@ -3,7 +3,7 @@
  */
 
 import { InvalidArgumentError, Option, type Command } from 'commander';
-import { CONFLICT_POLICIES, type ConflictPolicy } from '#core/transfer/api.ts';
+import { CONFLICT_POLICIES, policyAllowsRemoval, type WriteOptions } from '#core/transfer/options.ts';
 import {
   createIdentityOption,
   createPointInTimeOption,
@@ -273,11 +273,8 @@ const createEditedOption = (): Option =>
 const createPartOption = (what: string): Option =>
   new Option('--subpath <path>', what).argParser(parseExportSubtreePath);
 
-function parseConflictOptions({ policy = 'stop', removeExtra }: RawTransferOptions): {
-  policy: ConflictPolicy;
-  removeExtra: boolean;
-} {
-  if (removeExtra === true && (policy === 'skip' || policy === 'stop')) {
+function parseConflictOptions({ policy = 'stop', removeExtra }: RawTransferOptions): WriteOptions {
+  if (removeExtra === true && !policyAllowsRemoval(policy)) {
     throw new InvalidArgumentError('--remove-extra requires --policy overwrite or --policy unchanged');
   }
   return { policy, removeExtra: removeExtra === true };

@@ -1,7 +1,7 @@
 /** Defines the syntax of `--exclude` and `--skip-ignored`. */
 
 import { InvalidArgumentError, Option } from 'commander';
-import { isValidExcludePattern } from '#core/transfer/exclusions.ts';
+import { addRelativePatterns, isValidExcludePattern } from '#core/transfer/exclusions.ts';
 import type { SubtreeOrExportFileArgument } from './parsed-command.ts';
 import type { RawTransferOptions } from './raw-options.ts';
 
@@ -21,18 +21,11 @@ export const createSkipIgnoredOption = (): Option =>
     "skip a folder's files that git ignores, and those of editors and systems, unless their znodes exist. A znode whose file would be ignored is never deleted",
   );
 
-/**
- * Returns the patterns, relative to the root of the subtrees. Users also type a znode's full path. That must work too,
- * because --remove-extra would otherwise delete the znode that they meant to protect.
- */
 export function parseExcludeOption(
   { exclude }: RawTransferOptions,
   ...sides: readonly SubtreeOrExportFileArgument[]
 ): { exclude?: readonly string[] } {
   if (exclude === undefined) return {};
   const roots = sides.flatMap((side) => (side.kind === 'live' ? [side.path] : []));
-  const relative = exclude.flatMap((pattern) =>
-    roots.filter((root) => pattern.startsWith(`${root}/`)).map((root) => pattern.slice(root.length)),
-  );
-  return { exclude: [...new Set([...exclude, ...relative.filter(isValidExcludePattern)])] };
+  return { exclude: addRelativePatterns(exclude, roots) };
 }

@@ -15,6 +15,7 @@ import {
   STANDARD_STREAM_ARGUMENT,
   createStreamExportOutput,
 } from '#platform/transfer/standard-streams.ts';
+import { pickWriteOptions } from '#core/transfer/options.ts';
 import { wrapOutputToIgnorePartialExport } from '#core/transfer/restart-export.ts';
 import type { ExportFileSubtreeRef, JobOptions, LiveSubtreeRef, SubtreeRef, JobSpec } from '#core/transfer/api.ts';
 import type { OpenDataDirDeps } from '../../data-dir/cli/open-data-dir.ts';
@@ -76,26 +77,15 @@ export async function prepareTransferJobSpec(
       };
     }
     case 'import':
-      return {
-        kind: 'write',
-        from: await openFileSide(task.from),
-        to: await openTarget(task.to),
-        policy: task.policy,
-        removeExtra: task.removeExtra,
-        only: null,
-        parents: task.parents,
-        ...toWriteOptions(task),
-      };
     case 'copy': {
-      const { side, only } = (await readDataDirSide(task.from)) ?? { side: await openSource(task.from), only: null };
+      const past = task.verb === 'copy' ? await readDataDirSide(task.from) : null;
       return {
         kind: 'write',
-        from: side,
+        from: past?.side ?? (await openSide(task.from, openSource)),
         to: await openTarget(task.to),
-        policy: task.policy,
-        removeExtra: task.removeExtra,
-        only,
-        ...toWriteOptions(task),
+        only: past?.only ?? null,
+        ...pickWriteOptions(task),
+        archive: toArchiveOutput(task.archive),
       };
     }
     case 'move':
@@ -104,7 +94,8 @@ export async function prepareTransferJobSpec(
         from: await openSource(task.from),
         to: await openTarget(task.to),
         policy: task.policy,
-        ...toWriteOptions(task),
+        keepCounters: task.keepCounters,
+        archive: toArchiveOutput(task.archive),
       };
     case 'delete':
       return task.where === undefined
@@ -123,17 +114,12 @@ export async function prepareTransferJobSpec(
 const toArchiveOutput = (file: string | undefined): ExportOutput | undefined =>
   file === undefined ? undefined : createArchiveOutput(file);
 
-const toWriteOptions = ({ keepCounters, archive }: { readonly keepCounters?: true; readonly archive?: string }) => ({
-  keepCounters,
-  archive: toArchiveOutput(archive),
-});
-
 async function createExportOutput(
   task: Extract<TransferOperationAndOperands, { verb: 'export' }>,
   dryRun: boolean,
   trash: Trash,
 ): Promise<ExportOutput> {
-  const { file, compression, overwriteFile, removeExtra } = task;
+  const { file, compression, overwriteFile, removeExtra = false } = task;
   if (file === STANDARD_STREAM_ARGUMENT) {
     const prefersAscii = detectWindowsPipeShell(process.stdout) !== null;
     const output = { ...createStreamExportOutput(process.stdout, compression), prefersAscii };

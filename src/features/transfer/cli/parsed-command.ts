@@ -1,6 +1,7 @@
 /** The types of a parsed transfer command line. At this stage, no connection or file has been opened. */
 
-import type { ExportFormat, ConflictPolicy } from '#core/transfer/api.ts';
+import type { ExportFormat } from '#core/transfer/api.ts';
+import type { CopyOptions, ExclusionOptions, RemovalOptions, TransferOptions } from '#core/transfer/options.ts';
 import type { ExportCompression } from '#core/transfer/ports.ts';
 import type { ConnectionAccessArguments } from '#app/connections/cli/access/access-options.ts';
 import type { PointInTimeArgument } from '#app/shared/cli/server-files/data-dir-arguments.ts';
@@ -37,53 +38,30 @@ export interface DeletionFilterArguments {
   readonly archive: string | null;
 }
 
+interface WriteOperands<Verb, Source> {
+  readonly verb: Verb;
+  readonly from: Source;
+  readonly to: EnsembleSubtreeArgument;
+  readonly archive?: string;
+  readonly yes?: true;
+}
+
 /** The operation of a transfer command and its operands. `from` is read and `to` is written. */
 export type TransferOperationAndOperands =
-  | {
-      readonly verb: 'export';
-      readonly from: EnsembleSubtreeArgument;
-      readonly file: string;
-      readonly compression: ExportCompression;
-      readonly overwriteFile: boolean;
-      readonly format?: ExportFormat;
-      readonly consistent?: true;
-      /** Whether to delete the files in the output folder that have no znode. */
-      readonly removeExtra?: true;
-      readonly exclude?: readonly string[];
-      readonly yes?: true;
-    }
-  | {
-      readonly verb: 'import';
-      readonly parents?: true;
-      readonly skipIgnored?: true;
-      readonly exclude?: readonly string[];
-      readonly yes?: true;
-      readonly from: ExportFileArgument;
-      readonly to: EnsembleSubtreeArgument;
-      readonly policy: ConflictPolicy;
-      readonly keepCounters?: true;
-      readonly archive?: string;
-      readonly removeExtra: boolean;
-    }
-  | {
-      readonly verb: 'copy';
-      readonly exclude?: readonly string[];
-      readonly yes?: true;
-      readonly from: EnsembleSubtreeArgument;
-      readonly to: EnsembleSubtreeArgument;
-      readonly policy: ConflictPolicy;
-      readonly keepCounters?: true;
-      readonly archive?: string;
-      readonly removeExtra: boolean;
-    }
-  | {
-      readonly verb: 'move';
-      readonly from: EnsembleSubtreeArgument;
-      readonly to: EnsembleSubtreeArgument;
-      readonly policy: ConflictPolicy;
-      readonly keepCounters?: true;
-      readonly archive?: string;
-    }
+  | (ExclusionOptions &
+      Partial<RemovalOptions> & {
+        readonly verb: 'export';
+        readonly from: EnsembleSubtreeArgument;
+        readonly file: string;
+        readonly compression: ExportCompression;
+        readonly overwriteFile: boolean;
+        readonly format?: ExportFormat;
+        readonly consistent?: true;
+        readonly yes?: true;
+      })
+  | (TransferOptions & WriteOperands<'import', ExportFileArgument>)
+  | (TransferOptions & WriteOperands<'copy', EnsembleSubtreeArgument>)
+  | (CopyOptions & WriteOperands<'move', EnsembleSubtreeArgument>)
   | {
       readonly verb: 'delete';
       readonly at: EnsembleSubtreeArgument;
@@ -92,16 +70,14 @@ export type TransferOperationAndOperands =
       readonly archive?: string;
       readonly where?: DeletionFilterArguments;
     }
-  | {
+  | (ExclusionOptions & {
       readonly verb: 'diff';
-      readonly skipIgnored?: true;
       readonly a: SubtreeOrExportFileArgument;
       readonly b: SubtreeOrExportFileArgument;
       readonly counters?: true;
-      readonly exclude?: readonly string[];
       /** Whether a znode that is not proven identical causes exit code 1. */
       readonly strict?: true;
-    };
+    });
 
 export interface TransferCommandSettings {
   readonly dryRun: boolean;

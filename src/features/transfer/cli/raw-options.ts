@@ -1,20 +1,16 @@
 import type { RawConnectionCliOptions } from '#app/connections/cli/access/access-options.ts';
-import type { ConflictPolicy, ExportFormat } from '#core/transfer/api.ts';
+import type { ExportFormat } from '#core/transfer/api.ts';
+import type { TransferOptions } from '#core/transfer/options.ts';
 import type { PointInTimeOptions } from './data-dir-sides.ts';
 
 /** The option values that commander collects. The property names are derived from the flags. */
-export interface RawTransferOptions extends RawConnectionCliOptions, PointInTimeOptions {
+export interface RawTransferOptions extends RawConnectionCliOptions, PointInTimeOptions, Partial<TransferOptions> {
   readonly output?: string;
   readonly gzip?: true;
   readonly zstd?: true;
   readonly overwriteFile?: true;
   readonly format?: ExportFormat;
   readonly consistent?: true;
-  readonly policy?: ConflictPolicy;
-  readonly removeExtra?: true;
-  readonly exclude?: readonly string[];
-  readonly parents?: true;
-  readonly skipIgnored?: true;
   readonly subpath?: string;
   readonly allowEdited?: true;
   readonly recursive?: true;
@@ -22,7 +18,6 @@ export interface RawTransferOptions extends RawConnectionCliOptions, PointInTime
   readonly keepNewest?: number;
   readonly archive?: string;
   readonly includeInUse?: true;
-  readonly keepCounters?: true;
   readonly counters?: true;
   readonly strict?: true;
   readonly yes?: true;

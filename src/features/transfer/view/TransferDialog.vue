@@ -57,6 +57,7 @@ const form = ref<TransferForm>({
   }),
   file: initial.file ?? '',
   rate: initial.rate ?? '',
+  exclude: initial.exclude ?? '',
 });
 watch(
   () => form.value.otherId,
@@ -80,8 +81,8 @@ const title = computed(() => {
 });
 
 function review(work: ReviewableJobSpec): void {
-  const { file, rate } = form.value;
-  const values = { to: work, file, rate, withDescendants: withDescendants.value };
+  const { file, rate, exclude } = form.value;
+  const values = { to: work, file, rate, exclude, withDescendants: withDescendants.value };
   const request = { kind: 'transfer', what: kind, connectionId, path, only, exact, initial: values } as const;
   reviews.open({
     work: withAllDifferences(work),

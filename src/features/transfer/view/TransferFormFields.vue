@@ -50,9 +50,9 @@ const { bytes, dateTime } = useFormat();
 const transfers = useJobsStore();
 const connections = useConnectionsStore();
 
-/** A rate limit must not be hidden when the user returns from the preview. */
-const hasInitialRate = ref(false);
-onBeforeMount(() => (hasInitialRate.value = form.value.rate !== ''));
+/** A rate limit or an exclusion must not be hidden when the user returns from the preview. */
+const hasAdvancedValues = ref(false);
+onBeforeMount(() => (hasAdvancedValues.value = form.value.rate !== '' || form.value.exclude !== ''));
 const app = useAppStore();
 const compressions = computed(() => EXPORT_COMPRESSIONS.filter((value) => value !== 'zstd' || app.info?.zstd === true));
 watch(
@@ -206,8 +206,17 @@ watch(fileToRead, () => {
         :label="t('transfer.form.removeExtraFiles')"
       />
     </div>
-    <details :open="hasInitialRate">
+    <details :open="hasAdvancedValues">
       <summary>{{ t('transfer.form.advanced') }}</summary>
+      <TextField
+        v-if="kind !== 'move' && kind !== 'deleteMatches' && !many"
+        v-model="form.exclude"
+        class="exclude"
+        mono
+        :rows="2"
+        :label="t('transfer.form.exclude')"
+        :hint="t('transfer.form.excludeHint')"
+      />
       <TextField
         v-model="form.rate"
         class="rate"
@@ -240,6 +249,7 @@ summary {
   cursor: pointer;
 }
 
+.exclude,
 .rate {
   margin-top: var(--s-2);
 }

@@ -27,6 +27,8 @@ export interface TransferForm {
   keepNewest: string;
   includeInUse: boolean;
   rate: string;
+  /** One pattern per line. */
+  exclude: string;
 }
 
 /** The information from which the default target path is derived. */
@@ -139,6 +141,7 @@ export function createTransferForm(other: Pick<TransferForm, 'otherId' | 'otherP
     keepNewest: '',
     includeInUse: false,
     rate: '',
+    exclude: '',
   };
 }
 
@@ -188,7 +191,9 @@ export function buildTransferJobSpec(
   form: TransferForm,
   choices: TransferSelectionEntry[] | null = null,
 ): TransferJobSpec | null {
-  const { acl, ephemerals } = form;
+  const exclude = form.exclude.split('\n').flatMap((line) => line.trim() || []);
+  const exclusions = exclude.length > 0 && { exclude };
+  const scope = { acl: form.acl, ephemerals: form.ephemerals, ...exclusions };
   const here = { connectionId, path };
   const other = { connectionId: form.otherId, path: form.otherPath };
   const live = { kind: 'live', ...here } as const;
@@ -210,24 +215,27 @@ export function buildTransferJobSpec(
             overwriteFile: form.overwriteFile,
             ...(form.format === 'dir' && { removeExtra: form.overwriteFile && form.removeExtra }),
             ...(choices === null ? {} : { only: choices }),
-            acl,
-            ephemerals,
+            ...scope,
           };
     }
     case 'import': {
       const from = { kind: 'file', file, below: '' } as const;
-      return file === '' || !isOtherValid ? null : { kind: 'write', from, ...write, removeExtra: false, only: null };
+      return file === '' || !isOtherValid
+        ? null
+        : { kind: 'write', from, ...write, ...exclusions, removeExtra: false, only: null };
     }
     case 'copy':
-      return isOtherValid ? { kind: 'write', from: live, ...write, removeExtra: false, only: choices } : null;
+      return isOtherValid
+        ? { kind: 'write', from: live, ...write, ...exclusions, removeExtra: false, only: choices }
+        : null;
     case 'move': {
       const selection = choices === null ? {} : { children: choices.map((choice) => choice.path) };
       return isOtherValid ? { kind: 'move', from: live, ...write, ...selection } : null;
     }
     case 'compare': {
       if (form.against === 'file')
-        return file === '' ? null : { kind: 'compare', a: live, b: { kind: 'file', file, below: '' }, acl, ephemerals };
-      return isOtherValid ? { kind: 'compare', a: live, b: { kind: 'live', ...other }, acl, ephemerals } : null;
+        return file === '' ? null : { kind: 'compare', a: live, b: { kind: 'file', file, below: '' }, ...scope };
+      return isOtherValid ? { kind: 'compare', a: live, b: { kind: 'live', ...other }, ...scope } : null;
     }
   }
 }

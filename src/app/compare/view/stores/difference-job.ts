@@ -24,6 +24,7 @@ export function buildJobToResolveDifferences(
     policy: 'overwrite',
     removeExtra: true,
     only,
+    ...(comparison.exclude && { exclude: comparison.exclude }),
     ...(comparison.counters === true && { keepCounters: true }),
     acl: comparison.acl,
     ephemerals: false,

@@ -34,6 +34,7 @@ export interface TransferFormValues {
   readonly to?: { readonly connectionId: string; readonly path: string };
   readonly file?: string;
   readonly rate?: string;
+  readonly exclude?: string;
   readonly withDescendants?: boolean;
 }
 

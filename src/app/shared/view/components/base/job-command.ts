@@ -9,6 +9,7 @@ import { consoleCommandFormatters } from '#core/model/console-equivalent.ts';
  */
 export function jobToConsoleCommand(spec: AnyTransferJobSpec): string | null {
   if (spec.kind === 'undo' || ('only' in spec && spec.only != null)) return null;
+  if ('exclude' in spec && spec.exclude !== undefined) return null;
   if ('mappings' in spec && spec.mappings !== undefined) return null;
   if (spec.kind === 'deleteMatches' || (spec.kind === 'move' && spec.children !== undefined)) return null;
   if (('keepCounters' in spec && spec.keepCounters === true) || ('counters' in spec && spec.counters === true))

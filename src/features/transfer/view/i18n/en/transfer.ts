@@ -42,6 +42,9 @@ export const transferMessages = {
     withDescendants: 'Include unselected descendants',
     parentsIncluded:
       'If the parent of a selected znode is missing from the target, the parent is included automatically.',
+    exclude: 'Exclude',
+    excludeHint:
+      'One pattern per line, such as /secrets or *.tmp. Matches and their descendants are skipped, and never deleted.',
     advanced: 'Advanced',
   },
   matches: {

@@ -43,6 +43,8 @@ export const transferMessages: TranslationOf<typeof en.transferMessages> = {
     badFile: '无法导入此文件',
     withDescendants: '包含未选中的后代节点',
     parentsIncluded: '如果目标中缺少所选节点的父节点，会自动包含该父节点。',
+    exclude: '排除',
+    excludeHint: '每行一条规则，例如 /secrets 或 *.tmp。匹配的节点及其后代节点会被跳过，且不会被删除。',
     advanced: '高级',
   },
   matches: {

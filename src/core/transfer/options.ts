@@ -1,0 +1,51 @@
+/** Declares the options of a transfer. The types of the engine, the window and the command line derive from these. */
+
+/**
+ * What to do with a target znode that already exists and differs.
+ * - skip: leave it unchanged.
+ * - unchanged: overwrite it only if it has not changed since the export (same czxid, mzxid and aversion). Otherwise
+ *   skip and report it.
+ * - overwrite: overwrite it, conditional on the version that was read.
+ * - stop: end the job.
+ */
+export const CONFLICT_POLICIES = ['skip', 'unchanged', 'overwrite', 'stop'] as const;
+export type ConflictPolicy = (typeof CONFLICT_POLICIES)[number];
+
+/** `skip` and `stop` promise not to change existing znodes, so they do not delete any either. */
+export const policyAllowsRemoval = (policy: ConflictPolicy): boolean =>
+  policy === 'overwrite' || policy === 'unchanged';
+
+/** Selects what an export, an import, a copy or a comparison leaves out. */
+export interface ExclusionOptions {
+  /** The subtrees to skip. See `createExclusionMatcher` for the syntax. */
+  readonly exclude?: readonly string[] | undefined;
+  /** Whether to skip a folder's stray files, and the znodes that the folder lacks because git ignores them. */
+  readonly skipIgnored?: boolean | undefined;
+}
+
+export interface RemovalOptions {
+  /** Whether to delete the znodes or files that exist only in the target. */
+  readonly removeExtra: boolean;
+}
+
+/** The options of every job that copies znodes, including a move. */
+export interface CopyOptions {
+  readonly policy: ConflictPolicy;
+  /** Whether to advance the target's sequence counters to those of the source. */
+  readonly keepCounters?: boolean | undefined;
+}
+
+/** The options of an import or a copy. */
+export interface WriteOptions extends CopyOptions, RemovalOptions {
+  /** Whether to create the missing ancestors of the target. */
+  readonly parents?: boolean | undefined;
+}
+
+export type TransferOptions = WriteOptions & ExclusionOptions;
+
+export const pickWriteOptions = ({ policy, keepCounters, removeExtra, parents }: WriteOptions): WriteOptions => ({
+  policy,
+  keepCounters,
+  removeExtra,
+  parents,
+});
