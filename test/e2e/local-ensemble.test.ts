@@ -208,7 +208,7 @@ describeWithPrerequisites(['chromium'], 'a local ensemble', () => {
     await retryUntilPasses(async () => expect(await findLeaderPorts()).toEqual([]));
     const last = ports.find((port) => port !== oldLeaderPort && port !== newLeaderPort) ?? 0;
     await getClusterServerRow(page, `127.0.0.1:${last}`)
-      .getByText('The server has no leader and is not serving requests')
+      .getByText('The server is running but has not joined the quorum')
       .waitFor();
     await getClusterServerRow(page, `127.0.0.1:${newLeaderPort}`).getByText('You killed this server.').waitFor();
     await area.getByText('No quorum').waitFor();

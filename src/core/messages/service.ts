@@ -35,7 +35,7 @@ export const serviceMessages = defineMessages('service', {
   aclNotInExport: 'the file does not contain the ACL of {path}',
   notOwnServer: '{server} is not a server of this connection',
   srvrNotAllowed: 'the server does not allow the four-letter command srvr',
-  notServing: 'the server is not serving requests because it has no leader',
+  notServing: 'the server is running but has not joined the quorum',
   emptyResponse: 'the server sent an empty response',
   unexpectedResponse: 'unexpected response from the server: {response}',
   downloadOutsideFolder: 'cannot download {file}. Only export files in {folder} can be downloaded',

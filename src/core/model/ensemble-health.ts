@@ -5,8 +5,15 @@
  */
 
 import type { Confidence } from './confidence.ts';
-import type { EnsemblePollResult, ServerProbeOutcome, ServerProbeResult } from './ensemble-poll.ts';
+import type { EnsemblePollResult, MemberState, ServerProbeResult } from './ensemble-poll.ts';
 import { createHierarchicalVerifier, createMajorityVerifier, type QuorumVerifier } from './quorum.ts';
+import {
+  buildFailureNotes,
+  buildOutsideNotes,
+  buildUnidentifiedNotes,
+  toNotes,
+  type ServerHealthRemark,
+} from './server-remarks.ts';
 
 /**
  * The overall state of an ensemble.
@@ -23,8 +30,8 @@ import { createHierarchicalVerifier, createMajorityVerifier, type QuorumVerifier
  * - mute: some servers reply without reporting their state.
  * - member: the only polled server belongs to an otherwise unknown ensemble.
  * - single: one standalone server is serving.
- * - singleDown, singleHangs, singleMute, singleLeaderless: the only known server is down, hangs, does not report its
- *   state, or is in no quorum.
+ * - singleDown, singleHangs, singleMute, singleLeaderless, singleReadOnly: the only known server is down, hangs, does
+ *   not report its state, is in no quorum, or is in read-only mode.
  * - apart: several servers are each running in standalone mode.
  * - none: no server is reachable from here.
  * - unknown: no server has been polled yet.
@@ -47,23 +54,10 @@ export type EnsembleHealthVerdict =
   | 'singleHangs'
   | 'singleMute'
   | 'singleLeaderless'
+  | 'singleReadOnly'
   | 'apart'
   | 'none'
   | 'unknown';
-
-/** An additional remark about specific servers, shown next to the verdict. */
-export interface ServerHealthRemark {
-  /**
-   * What applies to the listed servers.
-   * - unseen: they are unreachable from here, but the leader counts them as in sync.
-   * - observers: they are down, but have no vote.
-   * - outside: they reply, but are in no quorum.
-   * - hangs, closes: see `ServerProbeOutcome`.
-   * - unreachable: the connection is refused or times out.
-   */
-  readonly kind: 'unseen' | 'observers' | 'outside' | 'hangs' | 'closes' | 'unreachable';
-  readonly servers: readonly string[];
-}
 
 export interface EnsembleHealth {
   readonly verdict: EnsembleHealthVerdict;
@@ -113,17 +107,19 @@ export function assessEnsembleHealth(poll: EnsemblePollResult): EnsembleHealth {
 }
 
 function assessQuorum(poll: EnsemblePollResult, groups: ServerGroups): Assessment {
-  const { servers } = poll;
+  const { servers, unidentified = [] } = poll;
   // Behind a load balancer, the members can be known although none of them is polled.
-  const isBehindBalancer = servers.length === 0 && poll.members !== null;
-  if (!isBehindBalancer && servers.every(({ answer }) => answer === 'unknown')) return UNKNOWN;
+  const isBehindBalancer = servers.length === 0 && (poll.members !== null || unidentified.length > 0);
+  if (!isBehindBalancer && servers.every(({ state }) => state === 'pending')) return UNKNOWN;
   const configuredVoters = poll.members?.filter(({ votes }) => votes).length ?? 0;
   if (!groups.isEnsemble && (groups.alone.length > 0 || servers.length === 1) && configuredVoters <= 1)
     return assessStandalone(poll, groups);
   // A session notices only after two thirds of its timeout that its server hangs.
-  const isAnyResponding = servers.length === 0 || groups.gone.length < servers.length;
+  const isBalancerResponding = unidentified.length === 0 || unidentified.some(({ state }) => state === 'unknown');
+  const isAnyResponding = servers.length === 0 ? isBalancerResponding : groups.gone.length < servers.length;
   const isSessionProof = poll.takesWrites && groups.alone.length === 0 && isAnyResponding;
-  const serves = groups.quorum.length > 0 || groups.observers.length > 0 || isSessionProof;
+  const isBalancerProof = unidentified.some(({ state }) => state === 'up');
+  const serves = groups.quorum.length > 0 || groups.observers.length > 0 || isSessionProof || isBalancerProof;
   return serves ? assessServing(poll, groups) : assessLeaderless(poll, groups);
 }
 
@@ -139,7 +135,7 @@ function rateConfidence(
   if (counted !== null) return counted > up ? 'inferred' : 'confirmed';
   // Without the leader's follower count, only a refused connection proves that a voter is down. A voter that times out
   // may be up, but unreachable from this machine.
-  return unresponsive.every(({ answer, isObserver }) => answer === 'refuses' || isObserver) ? 'confirmed' : 'inferred';
+  return unresponsive.every(({ state, isObserver }) => state === 'down' || isObserver) ? 'confirmed' : 'inferred';
 }
 
 interface ServerGroups {
@@ -168,16 +164,16 @@ interface ServerGroups {
 
 function groupServersByState({ servers, members }: EnsemblePollResult): ServerGroups {
   const serving = (...roles: readonly ServerProbeResult['role'][]): ServerProbeResult[] =>
-    servers.filter(({ answer, role }) => answer === 'serves' && roles.includes(role));
-  const withOutcome = (...answers: readonly ServerProbeOutcome[]): ServerProbeResult[] =>
-    servers.filter(({ answer }) => answers.includes(answer));
+    servers.filter(({ state, role }) => state === 'up' && roles.includes(role));
+  const inState = (...states: readonly MemberState[]): ServerProbeResult[] =>
+    servers.filter(({ state }) => states.includes(state));
   const quorum = serving('leader', 'follower');
   const observers = serving('observer');
   const standalone = serving('standalone');
-  const readOnly = serving('read-only');
-  const outside = [...withOutcome('leaderless'), ...readOnly];
+  const readOnly = inState('readOnly');
+  const outside = [...inState('noQuorum'), ...readOnly];
   const mayVote = servers.filter(({ isObserver, role }) => !isObserver && role !== 'observer').length;
-  const unresponsive = withOutcome('hangs', 'closes', 'refuses', 'unreachable', 'unknown');
+  const unresponsive = inState('unresponsive', 'closing', 'down', 'unreachable', 'pending');
   const counts = quorum.flatMap(({ inSync }) => inSync ?? []);
   const counted = counts.length === 0 ? null : Math.max(...counts);
   // Estimate the number of voters, in case the member list is unknown. If all polled servers are followers or
@@ -192,10 +188,10 @@ function groupServersByState({ servers, members }: EnsemblePollResult): ServerGr
     leaderless: outside.filter(({ isObserver }) => !isObserver),
     outside: [...outside, ...standalone],
     // A server with an unrecognized role is treated like one that did not report its state.
-    mute: [...withOutcome('mute'), ...serving(null)],
+    mute: [...inState('unknown'), ...serving(null)],
     gone: unresponsive,
     counted,
-    isEnsemble: quorum.length + observers.length + readOnly.length > 0,
+    isEnsemble: quorum.length + observers.length > 0 || (readOnly.length > 0 && servers.length > 1),
     all,
     unasked: Math.max(0, all - mayVote),
   };
@@ -215,13 +211,15 @@ function assessStandalone(
   });
   if (standalone.length > 1) return withVerdict('apart', 'error');
   if (standalone.length === 1) return withVerdict('single', servers.length === 1 ? 'ok' : 'warning');
-  switch (servers[0]?.answer) {
-    case 'leaderless':
+  switch (servers[0]?.state) {
+    case 'noQuorum':
       return withVerdict('singleLeaderless', 'error');
-    case 'hangs':
+    case 'readOnly':
+      return { ...withVerdict('singleReadOnly', 'error'), notes: toNotes('readOnly', servers) };
+    case 'unresponsive':
       return { ...withVerdict('singleHangs', 'error'), notes: [] };
-    case 'closes':
-    case 'refuses':
+    case 'closing':
+    case 'down':
     case 'unreachable':
       return { ...withVerdict('singleDown', 'error'), notes: [] };
     default:
@@ -234,6 +232,8 @@ function assessLeaderless(
   poll: EnsemblePollResult,
   { leaderless, mute, gone: unresponsive, all, unasked, alone: standalone }: ServerGroups,
 ): Assessment {
+  const hidden = buildUnidentifiedNotes(poll).filter(({ kind }) => kind !== 'hangs');
+  const readOnly = poll.servers.filter(({ state }) => state === 'readOnly');
   const up = leaderless.length + mute.length;
   const withVerdict = (verdict: EnsembleHealthVerdict, severity: EnsembleHealth['severity']): Assessment => ({
     ...UNKNOWN,
@@ -242,8 +242,9 @@ function assessLeaderless(
     up,
     all,
     weighed: poll.grouping !== null,
-    notes: [...buildFailureNotes(unresponsive), ...toNotes('outside', standalone)],
+    notes: [...buildFailureNotes(unresponsive), ...buildOutsideNotes([...standalone, ...readOnly]), ...hidden],
   });
+  if (up === 0 && hidden.length > 0) return { ...withVerdict('adrift', 'error'), up: 1 };
   if (up === 0) return withVerdict(standalone.length > 0 ? 'stopped' : 'none', 'error');
   if (mute.length > 0) return withVerdict('mute', up < all ? 'warning' : 'unknown');
   const verifier = createVerifier(poll, all);
@@ -258,13 +259,15 @@ function assessServing(poll: EnsemblePollResult, groups: ServerGroups): Assessme
   const { quorum, mute, leaderless, outside, gone: unresponsive, counted, all, unasked } = groups;
   // The leader's count of synced followers can be too high. It includes a follower that is not serving yet. It also
   // includes a hung follower until syncLimit has passed.
-  const hung = unresponsive.filter(({ answer, isObserver }) => answer === 'hangs' && !isObserver);
+  const hung = unresponsive.filter(({ state, isObserver }) => state === 'unresponsive' && !isObserver);
   const up = Math.min(all, Math.max(quorum.length, Math.min(counted ?? 0, all - leaderless.length - hung.length)));
-  const notes = [...buildMissingServerNotes(poll, groups, up), ...toNotes('outside', outside)];
+  // If all voters are up, a faulty server at a guessed address is not one of them.
+  const hidden = buildUnidentifiedNotes(poll).filter(({ via }) => via === 'balancer' || up < all);
+  const notes = [...buildMissingServerNotes(poll, groups, up), ...buildOutsideNotes(outside), ...hidden];
   const base = { up, all, more: 0, weighed: poll.grouping !== null, notes };
   const hasNoNotes = notes.length === 0;
-  if (poll.members === null && poll.servers.length === 1)
-    return { ...base, up: 1, all: 1, verdict: 'member', severity: 'unknown' };
+  if (poll.members === null && poll.servers.length <= 1)
+    return { ...base, up: 1, all: 1, verdict: 'member', severity: hasNoNotes ? 'unknown' : 'warning' };
   // The leader's count of synced followers is missing. It is the only information about voters that were not polled or
   // did not report their state, so the state of those voters is unknown.
   if (counted === null && up < all && mute.length + unasked > 0) {
@@ -308,20 +311,6 @@ function buildMissingServerNotes(
   const observers = unresponsive.filter(({ isObserver }) => allVotersSeen || isObserver);
   const voters = unresponsive.filter((probe) => !observers.includes(probe));
   return [...toNotes('observers', observers), ...(up === all ? toNotes('unseen', voters) : buildFailureNotes(voters))];
-}
-
-function buildFailureNotes(unresponsive: readonly ServerProbeResult[]): ServerHealthRemark[] {
-  const withOutcome = (...answers: readonly ServerProbeOutcome[]): ServerProbeResult[] =>
-    unresponsive.filter(({ answer }) => answers.includes(answer));
-  return [
-    ...toNotes('hangs', withOutcome('hangs')),
-    ...toNotes('closes', withOutcome('closes')),
-    ...toNotes('unreachable', withOutcome('refuses', 'unreachable')),
-  ];
-}
-
-function toNotes(kind: ServerHealthRemark['kind'], poll: readonly ServerProbeResult[]): ServerHealthRemark[] {
-  return poll.length === 0 ? [] : [{ kind, servers: poll.map(({ server }) => server) }];
 }
 
 /**

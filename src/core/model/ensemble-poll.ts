@@ -3,23 +3,31 @@
 import type { QuorumGroupConfig } from './quorum.ts';
 
 /**
- * The outcome of asking a server for its state.
- * - serves: the server is serving and reported its role.
- * - leaderless: the server is running but has no leader.
- * - mute: the server is running, but refuses `srvr` or sends a reply that cannot be parsed.
- * - hangs: the server accepts connections but never replies.
- * - closes: the server accepts connections and closes them without a reply.
- * - refuses: the connection is refused, so nothing listens on the port.
- * - unreachable: the server cannot be reached from this machine.
- * - unknown: the server has not been polled yet.
+ * The state of a member.
+ * - up: it serves in a role.
+ * - readOnly: it has no leader, and serves possibly outdated data to clients that allow that.
+ * - noQuorum: it is running, but has not joined the quorum. The other members may still have one.
+ * - unresponsive: it accepts connections but never replies.
+ * - closing: it accepts connections and closes them without a reply.
+ * - down: it refuses connections, so nothing listens on the port.
+ * - unreachable: it cannot be reached from this machine.
+ * - unknown: it is running, but refuses `srvr` or sends a reply that cannot be parsed.
+ * - pending: it has not been polled.
  */
-export type ServerProbeOutcome =
-  'serves' | 'leaderless' | 'mute' | 'hangs' | 'closes' | 'refuses' | 'unreachable' | 'unknown';
+export type MemberState =
+  'up' | 'readOnly' | 'noQuorum' | 'unresponsive' | 'closing' | 'down' | 'unreachable' | 'unknown' | 'pending';
+
+/** A server that cannot be matched to a member, because it is behind a load balancer or at a guessed address. */
+export interface UnidentifiedServer {
+  readonly server: string;
+  readonly state: MemberState;
+  readonly via: 'balancer' | 'guess';
+}
 
 export interface ServerProbeResult {
   /** The address, as `host:port`. */
   readonly server: string;
-  readonly answer: ServerProbeOutcome;
+  readonly state: MemberState;
   readonly role: 'leader' | 'follower' | 'observer' | 'standalone' | 'read-only' | null;
   /** Whether the server is an observer, according to its own reply or to the configuration. */
   readonly isObserver: boolean;
@@ -40,6 +48,7 @@ export interface ConfiguredEnsembleMember {
 
 export interface EnsemblePollResult {
   readonly servers: readonly ServerProbeResult[];
+  readonly unidentified?: readonly UnidentifiedServer[];
   /**
    * The members in the ensemble's configuration, or null if the configuration is unknown. In that case, `servers` is
    * assumed to include all voters.

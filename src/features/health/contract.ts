@@ -62,7 +62,11 @@ export type LeaderElection = v.InferOutput<typeof LeaderElection>;
 
 /** An event that is shown on the same time axis as the metrics. */
 export const HealthEvent = v.variant('kind', [
-  v.object({ kind: v.picklist(['down', 'back', 'rejoined']), atMs: v.number(), server: v.string() }),
+  v.object({
+    kind: v.picklist(['down', 'outside', 'readOnly', 'back', 'rejoined']),
+    atMs: v.number(),
+    server: v.string(),
+  }),
   /** The start and the end of a period in which no server was reachable from here. */
   v.object({ kind: v.picklist(['unreachable', 'reachable']), atMs: v.number() }),
   LeaderElection,

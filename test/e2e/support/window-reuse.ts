@@ -43,3 +43,9 @@ export async function clearWindow(page: Page, api: BackendApiClient): Promise<bo
 export async function openProfileInWindow(page: Page, profileId: string): Promise<void> {
   await page.evaluate(`${STORES}.get('workbench').openProfile(${JSON.stringify(profileId)}, true)`);
 }
+
+/** Shows a view, given its name, or a znode, given its path. This is faster than the command palette. */
+export async function openTabInWindow(page: Page, connectionId: string, tab: string): Promise<void> {
+  const action = tab.startsWith('/') ? 'openNode' : 'openView';
+  await page.evaluate(`${STORES}.get('workbench').${action}(...${JSON.stringify([connectionId, tab])})`);
+}

@@ -237,7 +237,7 @@ describeWithPrerequisites(['java', 'zookeeper', 'kazoo', 'promtool'], 'health ch
       40_000,
     );
     await leader.start();
-    await pollUntilValueAvailable('its return', () => run.out().includes('is responding again'));
+    await pollUntilValueAvailable('its return', () => run.out().includes(' recovered'));
     run.child.kill('SIGTERM');
     expect(await run.ended).toBe(0);
     expect(readFileSync(join(home, 'executed'), 'utf8')).toMatch(

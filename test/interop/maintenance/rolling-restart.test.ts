@@ -46,7 +46,7 @@ describeWithPrerequisites(['java', 'zookeeper'], 'zooscope cluster', () => {
     const approved = cluster('can-stop', '--server', String(down!.id));
     expect(await Promise.all([status.ended, refused.ended, approved.ended])).toEqual([0, 3, 0]);
     expect(JSON.parse(refused.out())).toMatchObject({ id: other!.id, verdict: 'unsafe' });
-    expect(status.out()).toMatch(new RegExp(`^${down!.id} +${down!.connectString} +- +offline .* yes$`, 'm'));
+    expect(status.out()).toMatch(new RegExp(`^${down!.id} +${down!.connectString} +- +down .* yes$`, 'm'));
     expect(status.out()).toMatch(new RegExp(`^${other!.id} +${other!.connectString} +follower +synced .* no$`, 'm'));
   });
 });

@@ -123,7 +123,7 @@ describeWithPrerequisites(['java', 'zookeeper'], 'services on three Apache serve
       },
       40_000,
     );
-    expect(status.failure?.message).toContain('not serving requests because it has no leader');
+    expect(status.failure?.message).toContain('running but has not joined the quorum');
     await pollUntilValueAvailable(
       'connecting',
       async () => (await app.call('connections.list', {}))[0]?.state === 'connecting',

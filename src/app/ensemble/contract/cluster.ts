@@ -121,6 +121,10 @@ export const ClusterStatus = v.object({
   unreached: v.optional(v.array(v.object({ id: Int64Schema, host: v.string(), attempt: v.nullable(ServerStatus) }))),
   /** The addresses in the connect string that lead to more than one server. They are not among `servers`. */
   balancers: v.optional(v.array(v.string())),
+  /** Recent replies through the balancers, if some members are reachable in no other way. */
+  balancerReplies: v.optional(v.array(ServerStatus)),
+  /** Set while no quorum is seen: the time of the first such poll, and of the poll before it, if there was one. */
+  outage: v.optional(v.object({ sinceMs: v.number(), lastServingAtMs: v.nullable(v.number()) })),
   /** Whether the session was connected to a server that accepts writes. */
   takesWrites: v.boolean(),
   /**

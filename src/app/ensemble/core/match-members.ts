@@ -225,6 +225,10 @@ export function isCandidateAccepted({ id, isGuess }: MemberCandidate, server: Qu
   return !isGuess;
 }
 
+/** Whether a member was found at a guessed address, so that the guesses for the others are probably right too. */
+export const hasGuessWorked = (servers: readonly ServerStatus[]): boolean =>
+  servers.some((status) => status.isGuess === true && isServingInEnsemble(status));
+
 /**
  * Returns the members that are probably down: they refuse connections at a guessed address, although the same guess has
  * worked for another member. If no server that was found is the leader, one such member must be, so none is returned.
@@ -233,9 +237,8 @@ export function listRefusingMembers({ servers, unreached = [] }: ClusterStatus):
   const refusing = unreached.flatMap(({ id, attempt }) =>
     attempt !== null && isRefused(attempt) ? [{ id, address: attempt.server }] : [],
   );
-  const hasGuessWorked = servers.some((status) => status.isGuess === true && isServingInEnsemble(status));
   const mayHideLeader = refusing.length === unreached.length && servers.every(({ role }) => role !== 'leader');
-  return hasGuessWorked && !mayHideLeader ? refusing : [];
+  return hasGuessWorked(servers) && !mayHideLeader ? refusing : [];
 }
 
 /** Returns each member's quorum address as `ID=HOST:PORT`, except that of a server which lists itself as 0.0.0.0. */

@@ -3,15 +3,15 @@
  * status or the process states of a local ensemble.
  */
 
-import type { ClusterStatus, ServerStatus } from '../contract/cluster.ts';
+import type { ClusterStatus } from '../contract/cluster.ts';
 import type {
-  ServerProbeOutcome,
+  MemberState,
   ConfiguredEnsembleMember,
   EnsemblePollResult,
   ServerProbeResult,
 } from '#core/model/ensemble-poll.ts';
 import type { QuorumGroupConfig } from '#core/model/quorum.ts';
-import { isRefused } from './match-members.ts';
+import { deriveMemberState, listUnidentifiedServers } from './member-state.ts';
 
 /** A server that this app runs. The app knows the state of its process without querying it. */
 export interface ManagedServerStatus {
@@ -45,35 +45,34 @@ export const isOutageDeliberate = (servers: readonly Pick<ManagedServerStatus, '
  *   they show a server's exit sooner.
  */
 export function toEnsemblePollResult(
-  { servers, members, takesWrites }: ClusterStatus,
+  poll: Omit<ClusterStatus, 'connectionId'>,
   localEnsemble: ManagedEnsembleStatus | undefined,
 ): EnsemblePollResult {
-  const getLocalOutcome = (address: string): ServerProbeOutcome | null => {
+  const { servers, members, takesWrites } = poll;
+  const getLocalState = (address: string): MemberState | null => {
     const server = localEnsemble?.servers.find((each) => getLocalAddress(each) === address);
     return server === undefined || server.state === 'running' ? null : classifyLocalServer(server);
   };
-  // Some servers reject `srvr` by closing the connection. Use the server that holds our session to detect this. That
-  // server is known to be up, so a closed `srvr` connection from it can only be a rejection.
-  const rejectsByClosing = servers.some(({ current, silence }) => current && silence === 'closed');
   return {
     servers: servers.map((status): ServerProbeResult => {
-      const localOutcome = getLocalOutcome(status.server);
+      const localState = getLocalState(status.server);
       const isObserver =
         status.observes || (members?.some((member) => !member.votes && member.server === status.server) ?? false);
-      if (localOutcome !== null)
-        return { server: status.server, answer: localOutcome, role: null, isObserver, inSync: null };
+      if (localState !== null)
+        return { server: status.server, state: localState, role: null, isObserver, inSync: null };
       const { syncedFollowers, role } = status;
       // For a local ensemble, ignore the leader's count of synced followers. The user can pause a local follower, and
       // the leader keeps counting that follower for a while.
       const hasReliableCount = role === 'leader' && syncedFollowers !== null && localEnsemble === undefined;
       return {
         server: status.server,
-        answer: classifyServerStatus(status, rejectsByClosing),
+        state: deriveMemberState(status, servers),
         role,
         isObserver,
         inSync: hasReliableCount ? syncedFollowers + 1 : null,
       };
     }),
+    unidentified: listUnidentifiedServers(poll),
     members: members?.map(({ id, votes, server }) => ({ id, votes, server })) ?? null,
     grouping: getQuorumGroups(members),
     takesWrites,
@@ -90,7 +89,7 @@ export function toLocalEnsemblePollResult({ servers }: ManagedEnsembleStatus): E
   return {
     servers: servers.map((server): ServerProbeResult => ({
       server: getLocalAddress(server),
-      answer: classifyLocalServer(server),
+      state: classifyLocalServer(server),
       role: server.role,
       isObserver: server.observer,
       inSync: null,
@@ -111,28 +110,10 @@ export function toLocalEnsemblePollResult({ servers }: ManagedEnsembleStatus): E
 
 const getLocalAddress = ({ clientPort }: ManagedServerStatus): string => `127.0.0.1:${clientPort}`;
 
-function classifyLocalServer({ state, role }: ManagedServerStatus): ServerProbeOutcome {
-  if (state === 'paused') return 'hangs';
-  if (state !== 'running') return 'refuses';
-  return role === null ? 'leaderless' : 'serves';
-}
-
-function classifyServerStatus(status: ServerStatus, rejectsByClosing: boolean): ServerProbeOutcome {
-  const { reach, failure, refused, silence } = status;
-  switch (reach) {
-    case 'up':
-      return 'serves';
-    case 'down':
-      // Only a refused connection proves that no server is listening. A timeout can also mean that the server is paused
-      // and its listen backlog is full.
-      return isRefused(status) ? 'refuses' : 'unreachable';
-    case 'silent':
-      if (failure?.code === 'NotServing') return 'leaderless';
-      if (silence === 'timeout') return 'hangs';
-      return silence === 'closed' && !rejectsByClosing && !refused.includes('srvr') ? 'closes' : 'mute';
-    default:
-      return 'unknown';
-  }
+function classifyLocalServer({ state, role }: ManagedServerStatus): MemberState {
+  if (state === 'paused') return 'unresponsive';
+  if (state !== 'running') return 'down';
+  return role === null ? 'noQuorum' : role === 'read-only' ? 'readOnly' : 'up';
 }
 
 /**

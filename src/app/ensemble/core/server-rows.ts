@@ -3,7 +3,8 @@
 import type { ClusterStatus, ServerStatus } from '../contract/cluster.ts';
 import { splitAddress } from '#core/model/server-address.ts';
 import { createEmptyStatus } from './empty-status.ts';
-import type { ServerAvailability } from './ensemble-status.ts';
+import type { MemberState } from '#core/model/ensemble-poll.ts';
+import { isReadable, listUnidentifiedServers } from './member-state.ts';
 import { getShortServerName } from './server-names.ts';
 
 export interface ServerRow {
@@ -12,7 +13,7 @@ export interface ServerRow {
   readonly name: string;
   /** Null if the server could not be matched to a member of the configuration. */
   readonly myid: bigint | null;
-  readonly state: ServerAvailability;
+  readonly state: MemberState;
   /** The result of the latest poll, which may be a failure. */
   readonly latest: ServerStatus;
   /** The newest values that the server reported, or null if it has never reported any. */
@@ -26,7 +27,7 @@ export interface ServerRow {
   readonly newEpochSync: 'synced' | 'unconfirmed' | null;
   readonly latenciesMs: readonly number[];
   readonly requestsPerSecond: number | null;
-  /** Set for a member that is not reachable from here. Its state is unknown, not offline. */
+  /** Set for a member that was not found. Its state is `pending`, unless a faulty server is at its guessed address. */
   readonly unreached?: NonNullable<ClusterStatus['unreached']>[number];
 }
 
@@ -34,9 +35,9 @@ export interface ServerRow {
 export const getMemberPlaceholder = (id: bigint): string => `server.${id}`;
 
 /** @param states The state of each server, from the ensemble's status. */
-export function buildServerRows(status: ClusterStatus, states: ReadonlyMap<string, ServerAvailability>): ServerRow[] {
+export function buildServerRows(status: ClusterStatus, states: ReadonlyMap<string, MemberState>): ServerRow[] {
   const addresses = status.servers.map(({ server }) => server);
-  const live = status.servers.filter(({ server, reach }) => reach === 'up' && states.get(server) === 'up');
+  const live = status.servers.filter(({ server, reach }) => reach === 'up' && isReadable(states.get(server)));
   const rows = status.servers.map((latest): ServerRow => {
     const address = latest.server;
     const history = status.history?.find(({ server }) => server === address);
@@ -58,7 +59,9 @@ export function buildServerRows(status: ClusterStatus, states: ReadonlyMap<strin
   return rows.some(({ myid }) => myid === null) ? rows : rows.sort((a, b) => Number((a.myid ?? 0n) - (b.myid ?? 0n)));
 }
 
-function buildUnreachedRows({ servers, unreached = [], atMs }: ClusterStatus): ServerRow[] {
+function buildUnreachedRows(status: ClusterStatus): ServerRow[] {
+  const { servers, unreached = [], atMs } = status;
+  const guessed = listUnidentifiedServers(status).filter(({ via }) => via === 'guess');
   return unreached.map((member) => {
     const address = getMemberPlaceholder(member.id);
     const { host } = member;
@@ -71,7 +74,7 @@ function buildUnreachedRows({ servers, unreached = [], atMs }: ClusterStatus): S
       address,
       name: host === '' || isHostShared ? address : getShortServerName(host, others),
       myid: member.id,
-      state: 'pending',
+      state: guessed.find(({ server }) => server === member.attempt?.server)?.state ?? 'pending',
       latest: createEmptyStatus(address, false, atMs),
       values: null,
       isLive: false,

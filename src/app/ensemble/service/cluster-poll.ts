@@ -7,6 +7,7 @@ import type { ClusterStatus, ServerStatus } from '../contract/cluster.ts';
 import { withTimeout, type CancelSource } from '#core/tasks/cancel.ts';
 import { mapServers } from '#core/tasks/pool.ts';
 import { getServerId } from '../core/match-members.ts';
+import { deriveMemberState, listUnidentifiedServers } from '../core/member-state.ts';
 import { queryAdminServerMetrics, type ServerQueryDeps } from './queries/server-queries.ts';
 import { EnsembleModel, listDistinctServers, type LocatedEnsemble, type ServerReply } from './ensemble-model.ts';
 import { queryServerStatus, addMetrics, addSyncedFollowerCount, type StatusQueryDeps } from './server-status.ts';
@@ -129,7 +130,7 @@ export async function pollAllServers(
     atMs: clock.wallMs(),
     servers: compared.map((status) => ({ ...status, observes: pollState.observers.has(status.server) })),
     ...describeMembers(located),
-    takesWrites,
+    takesWrites: takesWrites && client.state === 'connected',
     ...(pollState.isKeeper && { isKeeper: true }),
   };
 }
@@ -176,7 +177,8 @@ function describeMembers({
   members,
   attempts,
   balancers,
-}: LocatedEnsemble<ServerReply>): Pick<ClusterStatus, 'members' | 'unreached' | 'balancers'> {
+  balancerReplies,
+}: LocatedEnsemble<ServerReply>): Pick<ClusterStatus, 'members' | 'unreached' | 'balancers' | 'balancerReplies'> {
   const unreached = (members ?? [])
     .filter(({ server, isPresumedOffline }) => server === null && !isPresumedOffline)
     .map(({ id, host }) => ({ id, host, attempt: attempts.get(id) ?? null }));
@@ -187,6 +189,7 @@ function describeMembers({
       }) ?? null,
     ...(unreached.length > 0 && { unreached }),
     ...(balancers.length > 0 && { balancers: [...balancers] }),
+    ...(balancerReplies.length > 0 && { balancerReplies: [...balancerReplies] }),
   };
 }
 
@@ -203,13 +206,14 @@ const mayHaveUnseenMembers = ({ servers, members }: LocatedEnsemble<ServerReply>
  *
  * @returns true if they differ from the previous poll.
  */
-export function updateAvailabilitySummary(
-  pollState: ClusterPollState,
-  { servers, takesWrites }: ClusterStatus,
-): boolean {
-  const summary = [takesWrites, ...servers.map(({ reach, role, failure }) => `${reach} ${role} ${failure?.code}`)].join(
-    ', ',
-  );
+export function updateAvailabilitySummary(pollState: ClusterPollState, status: ClusterStatus): boolean {
+  const summary = [
+    status.takesWrites,
+    ...status.servers.map((server) => `${deriveMemberState(server)} ${server.role}`),
+    ...listUnidentifiedServers(status)
+      .map(({ state }) => state)
+      .sort(),
+  ].join(', ');
   const hasChanged = pollState.availabilitySummary !== '' && pollState.availabilitySummary !== summary;
   pollState.availabilitySummary = summary;
   return hasChanged;

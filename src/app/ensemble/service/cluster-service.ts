@@ -25,6 +25,7 @@ import {
   createClusterPollState,
   type ClusterPollState,
 } from './cluster-poll.ts';
+import { dateOutage } from '../core/ensemble-status.ts';
 import { forgetRefusedCommands } from './refused-commands.ts';
 import { createServerQueryDeps } from './queries/server-queries.ts';
 import { findMemberAddresses } from './member-addresses.ts';
@@ -69,6 +70,7 @@ interface PolledConnection extends ClusterPollState {
   readonly account: ReadAccount;
   reader: ClusterMetricsConsumer | null;
   tracked: readonly TrackedServer[];
+  lastStatus: ClusterStatus | null;
   /** The monotonic time at which the last poll with metrics ended. */
   lastMetricsAtMs: number;
   readonly callers: Map<CallingRenderer, Subscription>;
@@ -233,6 +235,7 @@ class ClusterPoller implements ClusterService {
       account: createReadAccount('status'),
       reader: null,
       tracked: [],
+      lastStatus: null,
       lastMetricsAtMs: -Infinity,
       runningPoll: null,
       timer: null,
@@ -271,7 +274,8 @@ class ClusterPoller implements ClusterService {
           .then(() => (entry.runningPoll === null ? this.#schedule(connection.id) : undefined));
       entry.tracked = trackServers(entry.tracked, status.servers);
       const history = entry.tracked.map((server) => server.history);
-      return { ...status, config: entry.config.slice(0, MAX_CONFIG_LENGTH), history };
+      entry.lastStatus = { ...status, ...dateOutage(status, entry.lastStatus) };
+      return { ...entry.lastStatus, config: entry.config.slice(0, MAX_CONFIG_LENGTH), history };
     };
     const result = (running === null ? runPoll() : running.answer.then(runPoll, runPoll)).finally(() => {
       if (entry.runningPoll?.answer === result) entry.runningPoll = null;

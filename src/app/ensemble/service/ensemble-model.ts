@@ -17,7 +17,6 @@ import {
   haveNoCommonMember,
   isCandidateAccepted,
   isConfiguredAddress,
-  isRefused,
   isServingInEnsemble,
   listMemberCandidates,
   matchMembers,
@@ -26,7 +25,9 @@ import {
   type QueriedServer,
 } from '../core/match-members.ts';
 import { createEmptyStatus } from '../core/empty-status.ts';
+import { deriveMemberState } from '../core/member-state.ts';
 import { parseMemberList } from '../core/parse-config.ts';
+import { BalancerSampler } from './balancer-sampler.ts';
 import { CandidateProbes, type RespondingServer } from './candidate-probes.ts';
 import { mayHaveRestarted } from './compare-polls.ts';
 import { identifyServer, shareTransactions, type IdentifyServerDeps, type ServerIdentity } from './identify-server.ts';
@@ -83,6 +84,8 @@ export interface LocatedEnsemble<Reply> {
   readonly members: readonly MatchedMember<LocatedServer<Reply>>[] | null;
   /** The addresses that lead to more than one server. */
   readonly balancers: readonly string[];
+  /** Recent replies through the balancers. Empty if every member has been found. */
+  readonly balancerReplies: readonly ServerStatus[];
   /** For each member that is not reachable from here, the result of looking for it, if there was an address to try. */
   readonly attempts: ReadonlyMap<bigint, ServerStatus>;
 }
@@ -111,6 +114,7 @@ export class EnsembleModel {
   #discovered: readonly MemberCandidate[] = [];
   /** The addresses of the connection string that are balancers, or second names of a member. */
   readonly #redundant = new Set<string>();
+  readonly #sampler = new BalancerSampler();
   readonly #guesses = new Set<string>();
   /** The latest reply from each address, which shows when a server restarts. */
   readonly #latest = new Map<string, ServerStatus>();
@@ -175,7 +179,10 @@ export class EnsembleModel {
       this.#identify(request, config, each, isSelfEvident && index < addresses.length),
     );
     const listed = known.slice(0, addresses.length);
-    const isBalancer = ({ status }: QueriedServer): boolean => this.#records.get(status.server)?.isBalancer === true;
+    const isBalancer = ({ status }: QueriedServer): boolean =>
+      this.#records.get(status.server)?.isBalancer === true || this.#sampler.isProven(status.server);
+    const only = listed.length === 1 ? listed[0] : undefined;
+    if (only !== undefined && !isBalancer(only)) await this.#sampler.test(request, only, config);
     const direct = listed.filter((server) => !isBalancer(server));
     // A balancer that always picks the same server looks like another name for it. It is usually the only address, so
     // such an address stands in for a member only while that member's own address does not work.
@@ -196,7 +203,9 @@ export class EnsembleModel {
     const members = matchMembers(config, servers);
     if (members !== null) this.#remember(members, found);
     const balancers = listed.filter(isBalancer).map(({ status }) => status.server);
-    const located = { servers, members, balancers, attempts };
+    const hiding = members?.every(({ server }) => server !== null) ? [] : listed.filter(isBalancer);
+    const rounds = await mapServers(hiding, request.signal, (each) => this.#sampler.listReplies(request, each, config));
+    const located = { servers, members, balancers, balancerReplies: rounds.flat(), attempts };
     const distinct = listDistinctServers(located);
     for (const server of listed) this.#redundant[distinct.includes(server) ? 'delete' : 'add'](server.status.server);
     this.#detectRestarts(request, distinct);
@@ -370,7 +379,8 @@ const haveSameId = (a: QueriedServer, b: QueriedServer): boolean =>
   getServerId(a) !== null && getServerId(a) === getServerId(b);
 
 /** Whether an attempt has failed without a wait or a session, and may soon succeed, as while a member is starting. */
-const isQuickFailure = (status: ServerStatus): boolean => isRefused(status) || status.failure?.code === 'NotServing';
+const isQuickFailure = (status: ServerStatus): boolean =>
+  ['down', 'noQuorum', 'readOnly'].includes(deriveMemberState(status));
 
 const isRetryDue = ({ clock, retry }: Pick<LocateRequest<never>, 'clock' | 'retry'>, failedAtMs: number): boolean =>
   retry || clock.monotonicMs() - failedAtMs >= RETRY_INTERVAL_MS;

@@ -30,7 +30,7 @@ const syncedText = computed(() => {
 <template>
   <span
     class="role"
-    :class="{ leader: isLeader, degraded: server.isLive && role === 'read-only' }"
+    :class="{ leader: isLeader, degraded: server.state === 'readOnly' }"
     :title="explained ? undefined : syncedText"
   >
     <Crown v-if="isLeader" :size="12" aria-hidden="true" />

@@ -45,7 +45,7 @@ viewListBadgeProviders.add((connection) =>
     const note = useHealthTextFormatter().formatSentence(summary);
     return {
       cluster: {
-        text: `${summary.health.verdict === 'none' ? '?' : up}/${all}`,
+        text: `${['none', 'adrift'].includes(summary.health.verdict) ? '?' : up}/${all}`,
         note,
         warning: severity === 'warning',
         troubled: severity === 'error',

@@ -19,16 +19,16 @@ export interface DisplayedServer extends ServerRow {
   /** `neutral` is for a server that the user stopped, killed or paused, or whose state has not been queried. */
   readonly variant: 'success' | 'warning' | 'danger' | 'neutral';
   readonly stateLabel: string;
-  /** Why the server's values are not current, or null if they are or no cause is known. */
+  /** What is wrong with the server, or null if it is online or no cause is known. */
   readonly reason: string | null;
   /** A text with the time of the values if they are not current, and otherwise null. */
   readonly lastKnownText: string | null;
   readonly outliers: ReadonlySet<ServerOutlierKind>;
 }
 
-function getVariant({ state, latest }: ServerRow, controls: ServerControls | null): DisplayedServer['variant'] {
+function getVariant({ state }: ServerRow, controls: ServerControls | null): DisplayedServer['variant'] {
   if ((controls !== null && isHaltedByUser(controls)) || state === 'pending') return 'neutral';
-  if (state === 'up') return latest.role === 'read-only' ? 'warning' : 'success';
+  if (state === 'up') return 'success';
   return (state === 'down' && controls?.state !== 'starting') || state === 'unreachable' ? 'danger' : 'warning';
 }
 
@@ -44,11 +44,11 @@ export function useDisplayedServers(connectionId: () => string): ComputedRef<Dis
   const profileId = computed(() => connections.byId.get(connectionId())?.profileId ?? '');
   const formatTime = (atMs: number): string => (date(atMs) === date(app.nowMs) ? time(atMs) : dateTime(atMs));
 
-  function explainAttempt(attempt: ServerStatus | null): string {
+  function explainAttempt(attempt: ServerStatus | null, state: ServerRow['state']): string {
     if (attempt === null) return t('cluster.unreached.noAddress');
     const address = attempt.server;
-    if (attempt.reach === 'up') return t('cluster.unreached.otherServer', { address });
-    return t('cluster.unreached.failed', { address, reason: explainFailure('unreachable', attempt) ?? '' });
+    if (attempt.reach === 'up' && state === 'pending') return t('cluster.unreached.otherServer', { address });
+    return t('cluster.unreached.failed', { address, reason: explainFailure(state, attempt) ?? '' });
   }
 
   return computed(() => {
@@ -58,12 +58,14 @@ export function useDisplayedServers(connectionId: () => string): ComputedRef<Dis
       const controls = controlFinders.flatMap((find) => find(profileId.value, row.address) ?? [])[0] ?? null;
       const processState = controls?.state ?? 'running';
       const { unreached } = row;
-      const reason = row.isLive
-        ? null
-        : unreached
-          ? explainAttempt(unreached.attempt)
-          : (controls?.downReason ?? explainFailure(row.state, row.latest));
-      const stateKey = unreached ? 'cluster.unreached.state' : (`status.state.${row.state}` as const);
+      const reason =
+        row.isLive && row.state === 'up'
+          ? null
+          : unreached
+            ? explainAttempt(unreached.attempt, row.state)
+            : (controls?.downReason ?? explainFailure(row.state, row.latest));
+      const stateKey =
+        unreached && row.state === 'pending' ? 'cluster.unreached.state' : (`status.state.${row.state}` as const);
       return {
         ...row,
         myid: controls === null ? row.myid : BigInt(controls.id),

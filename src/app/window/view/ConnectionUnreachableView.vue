@@ -4,13 +4,13 @@
  * user can do.
  */
 import { Pencil, Plug, RotateCw, Square } from '@lucide/vue';
-import { computed, onBeforeUnmount, onMounted, ref } from 'vue';
+import { computed, defineAsyncComponent, onBeforeUnmount, onMounted, ref } from 'vue';
 import type { ConnectionState } from '../../connections/contract/connections.ts';
 import { listStandaloneViews } from '../../shared/view/base/views.ts';
 import { useFormat } from '../../shared/view/i18n/use-format.ts';
 import { useText } from '../../shared/view/i18n/use-text.ts';
 import { useClusterStore } from '../../ensemble/view/stores/cluster.ts';
-import { useEnsembleStatusStore } from '../../ensemble/view/stores/status-store.ts';
+import { hasQuorumOutage, useEnsembleStatusStore } from '../../ensemble/view/stores/status-store.ts';
 import { editProfile, toProfileDraft, useProfilesStore } from '../../connections/view/stores/profiles.ts';
 import { useToastsStore } from '../../shared/view/stores/toasts.ts';
 import { useWorkbenchStore } from '../../workbench/view/stores/workbench.ts';
@@ -21,6 +21,8 @@ import { useRegionLabel } from '../../shared/view/base/editor-group-context.ts';
 import { isConnectionSafeToAutoTest } from '../../connections/view/auto-test-rules.ts';
 import ConnectionTestSteps from '../../connections/view/ConnectionTestSteps.vue';
 import { useConnectionTest } from '../../connections/view/use-connection-test.ts';
+
+const QuorumOutageSummary = defineAsyncComponent(() => import('../../ensemble/view/QuorumOutageSummary.vue'));
 
 const { connection } = defineProps<{ connection: ConnectionState }>();
 const emit = defineEmits<{ edit: [] }>();
@@ -37,13 +39,16 @@ const test = useConnectionTest();
 const busy = ref<boolean>(false);
 
 const profile = computed(() => profiles.byId(connection.profileId));
+const hasOutage = computed(() => !connection.needsUserAction && hasQuorumOutage(connection.connectionId));
 /**
  * The heading. It describes the ensemble's health problem if there is one, unless the connection is waiting for input
  * from the user.
  */
 const title = computed(() => {
   const view = connection.needsUserAction ? null : healthStore.of(connection.connectionId);
-  return view?.health.severity === 'error' ? formatHealthLine(view) : t('workbench.waitingTitle');
+  return view !== null && (view.health.severity === 'error' || hasOutage.value)
+    ? formatHealthLine(view)
+    : t('workbench.waitingTitle');
 });
 const reason = computed(() =>
   connection.reason === null
@@ -60,7 +65,7 @@ async function runTest(): Promise<void> {
  * already retrying the same steps. The test only adds a report that shows which step fails.
  */
 function runTestIfSafe(): void {
-  if (profile.value !== undefined && isConnectionSafeToAutoTest(profile.value)) void runTest();
+  if (!hasOutage.value && profile.value !== undefined && isConnectionSafeToAutoTest(profile.value)) void runTest();
 }
 
 /** Reopens the connection without a confirmation, because there is no session to lose yet. */
@@ -100,9 +105,12 @@ onBeforeUnmount(() => cluster.unsubscribe(connection.connectionId));
       <StateIllustration state="lost" />
       <div role="alert">
         <h2>{{ title }}</h2>
-        <p class="selectable">{{ t('workbench.waitingSince', { reason, time: time(connection.sinceMs) }) }}</p>
+        <p v-if="!hasOutage" class="selectable">
+          {{ t('workbench.waitingSince', { reason, time: time(connection.sinceMs) }) }}
+        </p>
       </div>
-      <div class="actions hstack wrap">
+      <QuorumOutageSummary v-if="hasOutage" class="actions" :connection-id="connection.connectionId" />
+      <div v-else class="actions hstack wrap">
         <Button variant="primary" :icon="RotateCw" :busy="busy" @click="reconnectNow">{{
           t('workbench.reconnectNow')
         }}</Button>
@@ -120,7 +128,7 @@ onBeforeUnmount(() => cluster.unsubscribe(connection.connectionId));
         >
       </div>
       <ConnectionTestSteps
-        v-if="test.ran.value"
+        v-if="test.ran.value && !hasOutage"
         class="steps"
         :steps="test.steps.value"
         :running="test.running.value"

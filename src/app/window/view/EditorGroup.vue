@@ -15,6 +15,7 @@ import Button from '../../shared/view/components/base/Button.vue';
 import EmptyState from '../../shared/view/components/base/EmptyState.vue';
 import ConnectionUnreachableView from './ConnectionUnreachableView.vue';
 import { useIsConnectionUnreachable } from '../../ensemble/view/use-is-connection-unreachable.ts';
+import { hasQuorumOutage } from '../../ensemble/view/stores/status-store.ts';
 import { loadNodeView } from '../../explorer/view/load-node-view.ts';
 import ConnectionBanners from './ConnectionBanners.vue';
 import { EDITOR_GROUP_KEY } from '../../shared/view/base/editor-group-context.ts';
@@ -39,9 +40,12 @@ const active = computed(() => getActiveTab(workbench.groups, side, connectionId.
 const hasHome = computed(() => listConnectionViews(connection).some(({ name }) => name === HOME_VIEW));
 
 const isUnreachable = useIsConnectionUnreachable(() => connection);
-const showsFailure = computed(
-  () => isUnreachable.value && findView(parseViewTabId(active.value?.path ?? '').name)?.worksDisconnected !== true,
-);
+const showsFailure = computed(() => {
+  const { name } = parseViewTabId(active.value?.path ?? '');
+  // If servers reply without a leader, the connection's settings are not the problem.
+  const explainsOutage = name === HOME_VIEW && !connection.needsUserAction && hasQuorumOutage(connectionId.value);
+  return isUnreachable.value && findView(name)?.worksDisconnected !== true && !explainsOutage;
+});
 
 const content = computed(() => {
   if (active.value === null || showsFailure.value) return null;

@@ -18,8 +18,18 @@ import {
 import type { AlertTracker } from '../core/rules/alert-tracker.ts';
 import type { AlertRuleInput } from '../core/rules/violations.ts';
 import { formatMetricValue } from '../core/units.ts';
-import { isEnsembleUnreachable, isServerUnavailable } from '#app/ensemble/core/ensemble-status.ts';
-import { SERVER_STATE_LABELS } from '#app/ensemble/core/server-states.ts';
+import {
+  deriveEnsembleStatus,
+  isEnsembleLeaderless,
+  isEnsembleUnreachable,
+} from '#app/ensemble/core/ensemble-status.ts';
+import {
+  describeUnidentifiedFaults,
+  isServerUnavailable,
+  listUnidentifiedServers,
+  MEMBER_STATE_LABELS,
+} from '#app/ensemble/core/member-state.ts';
+import { toEnsemblePollResult } from '#app/ensemble/core/poll-result.ts';
 import { formatLocalDateTime } from '#platform/runtime/local-time.ts';
 import type { HealthPollResult } from '../service/health-monitor.ts';
 import { toAlertMessage, type AlertMessage } from '../service/alert-outbox.ts';
@@ -41,8 +51,12 @@ function formatEvent(event: HealthEvent): string | null {
   switch (event.kind) {
     case 'down':
       return `${event.server} stopped responding`;
+    case 'outside':
+      return `${event.server} is ${MEMBER_STATE_LABELS.noQuorum}`;
+    case 'readOnly':
+      return `${event.server} is ${MEMBER_STATE_LABELS.readOnly}`;
     case 'back':
-      return `${event.server} is responding again`;
+      return `${event.server} recovered`;
     case 'rejoined':
       return `${event.server} restarted or rejoined the ensemble`;
     case 'unreachable':
@@ -73,6 +87,13 @@ function formatUpCount({ verdict, confidence, up, all }: EnsembleHealth): string
       return `${up} of ${all} responding, state unknown`;
     case 'singleMute':
       return '1 of 1 responding, state unknown';
+    case 'adrift':
+    case 'singleLeaderless':
+    case 'singleReadOnly':
+      return 'state of the quorum unknown';
+    case 'electing':
+    case 'stopped':
+      return `${up} of ${all} running${formatConfidenceLabel(confidence)}`;
     case 'member':
       return 'server online, state of other members unknown';
     default:
@@ -80,7 +101,10 @@ function formatUpCount({ verdict, confidence, up, all }: EnsembleHealth): string
   }
 }
 
-function formatEnsembleState({ health, states, sample }: AlertRuleInput, { firing, pending }: AlertTracker): string {
+function formatEnsembleState(
+  { health, states, sample, status }: AlertRuleInput,
+  { firing, pending }: AlertTracker,
+): string {
   const formatRuleList = (label: string, list: typeof firing): string[] =>
     list.length === 0 ? [] : [`${label}: ${[...new Set(list.map(({ rule }) => rule))].join(' ')}`];
   const leader =
@@ -96,7 +120,10 @@ function formatEnsembleState({ health, states, sample }: AlertRuleInput, { firin
     formatUpCount(health),
     ...(firing.length === 0 ? ['no alerts'] : formatRuleList('alerts', firing)),
     ...formatRuleList('pending', pending),
-    ...unhealthy.map(([server, state]) => `${server} ${SERVER_STATE_LABELS[state]}`),
+    ...unhealthy.map(([server, state]) => `${server} ${MEMBER_STATE_LABELS[state]}`),
+    ...describeUnidentifiedFaults(health.verdict === 'none' ? [] : listUnidentifiedServers(status)).map((text) =>
+      text.replace(/^A /, 'a '),
+    ),
     ...leader,
   ].join(', ');
 }
@@ -215,7 +242,9 @@ export class HealthMonitorOutput {
     const servers = status.servers.map(({ server, reach, role, zxid }) => ({
       server,
       reach,
-      state: states.get(server),
+      // In the released `state`, only the role shows read-only mode.
+      state: states.get(server) === 'readOnly' ? 'up' : states.get(server),
+      memberState: states.get(server),
       role,
       zxid,
       ...Object.fromEntries(
@@ -229,12 +258,14 @@ export class HealthMonitorOutput {
       up: health.up,
       voters: health.all,
       confidence: health.confidence,
-      leader: sample.leader,
+      quorum: deriveEnsembleStatus(toEnsemblePollResult(status, undefined)).quorum,
+      leader: isEnsembleLeaderless(health) ? null : sample.leader,
       epoch: sample.epoch,
       alarms: firing.map(({ key }) => key),
       pending: pending.map(({ key }) => key),
       requestsSent: this.#ensemble.requests,
       servers,
+      unidentified: listUnidentifiedServers(status),
     };
     const eventRecords = [
       ...this.#listServerChanges(evidence),

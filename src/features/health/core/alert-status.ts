@@ -11,14 +11,19 @@ import { AVAILABILITY_RULE_NAMES, isBackupRule } from './rules/rules.ts';
  * Returns whether the ensemble has recovered from the outage that an availability alert reports. The status shows a
  * recovery immediately, whereas the alert resolves only after a delay.
  */
-export function hasAlertRecovered({ rule, code, servers }: HealthAlert, { health, states }: EnsembleStatus): boolean {
-  const anyUp = [...states.values()].includes('up');
-  if (rule === 'unreachable') return anyUp;
-  if (code === 'noLeader') return anyUp && !isEnsembleLeaderless(health);
-  if (code === 'missing') return anyUp && health.up === health.all;
+export function hasAlertRecovered(
+  { rule, code, servers, facts }: HealthAlert,
+  { health, states, quorum }: EnsembleStatus,
+): boolean {
+  const isServing = quorum === 'present';
+  if (rule === 'unreachable') return isServing || isEnsembleLeaderless(health);
+  if (code === 'noLeader') return isServing;
+  if (code === 'missing') return isServing && health.up === health.all;
   if (rule !== 'down') return false;
   const noted = health.notes.flatMap((note) => note.servers);
-  return servers.every((server) => states.get(server) === 'up' && !noted.includes(server));
+  // A balancer's address has no state of its own.
+  const isUp = (server: string): boolean => (facts['via'] === 'balancer' ? isServing : states.get(server) === 'up');
+  return servers.every((server) => isUp(server) && !noted.includes(server));
 }
 
 /** Returns whether an alert turns the status indicator of its ensemble red. */

@@ -8,11 +8,13 @@ import type { ClusterStatus, ServerStatus } from '#app/ensemble/contract/cluster
 import type { HealthEvent } from '../contract.ts';
 import type { EnsembleHealth } from '#core/model/ensemble-health.ts';
 import {
-  isServerUnavailable,
+  isQuorumLost,
   isEnsembleLeaderless,
   isEnsembleUnreachable,
   type EnsembleStatus,
 } from '#app/ensemble/core/ensemble-status.ts';
+import { isServerUnavailable } from '#app/ensemble/core/member-state.ts';
+import type { MemberState } from '#core/model/ensemble-poll.ts';
 import { HEALTH_METRIC_NAMES, roundMetricValue, type HealthMetricName, type HealthSample } from './metrics.ts';
 import {
   MNTR_ERROR_METRIC_NAMES,
@@ -99,12 +101,23 @@ export function computeMetricsSinceServerStart(status: ServerStatus, packetBytes
   };
 }
 
+/** A server's state, as the kind of the event that announces it. */
+type ServerCondition = 'down' | 'outside' | 'readOnly' | 'back';
+
+function toCondition(state: MemberState, before: ServerCondition | undefined, health: EnsembleHealth): ServerCondition {
+  if (isServerUnavailable(state)) return 'down';
+  if (state === 'readOnly') return 'readOnly';
+  // Every server leaves the quorum in an election, which has its own event.
+  const isInElection = isQuorumLost(health) && (before ?? 'back') === 'back';
+  return state === 'noQuorum' && !isInElection ? 'outside' : 'back';
+}
+
 /** Produces the samples of one ensemble, and keeps the previous poll for comparison. */
 export class HealthSampler {
   #previousStatus: ClusterStatus | null = null;
   /** The status of each server when it was last serving. */
   #lastServingStatus = new Map<string, ServerStatus | undefined>();
-  #states: HealthSamplerInput['states'] = new Map();
+  #conditions: ReadonlyMap<string, ServerCondition> = new Map();
   #epoch: number | null = null;
   #keeperLeader: string | null = null;
   #lacksMajority = false;
@@ -134,10 +147,12 @@ export class HealthSampler {
     }
     const isUnreachable = isEnsembleUnreachable(health);
     if (isUnreachable) this.#leaderlessSinceMs = null;
-    const newestFirst = servers.filter(({ zxid }) => zxid !== null).sort((a, b) => (b.epoch ?? 0) - (a.epoch ?? 0));
+    const newestFirst = servers
+      .filter(({ server, zxid }) => zxid !== null && states.get(server) !== 'readOnly')
+      .sort((a, b) => (b.epoch ?? 0) - (a.epoch ?? 0));
     const leader = newestFirst.find(({ role }) => role === 'leader' || role === 'standalone');
     const referenceServer = leader ?? newestFirst[0];
-    const election = this.#detectElection(atMs, referenceServer, isEnsembleLeaderless(health));
+    const election = this.#detectElection(atMs, referenceServer, isQuorumLost(health));
     const values = servers.flatMap((now) => {
       const before = this.#previousStatus?.servers.find(({ server, reach }) => server === now.server && reach === 'up');
       const elected = election !== null && now === referenceServer;
@@ -154,17 +169,20 @@ export class HealthSampler {
         Number.isFinite(serverValues[name]) ? roundMetricValue(serverValues[name] ?? NaN) : NaN,
       );
     });
+    const conditions = new Map(
+      [...states].map(([server, state]) => [server, toCondition(state, this.#conditions.get(server), health)]),
+    );
     // While no server is reachable, nothing is known about any of them, so their states stay as they were.
     const events = [
       ...this.#detectReachabilityChange(atMs, isUnreachable),
       ...(isUnreachable
         ? []
-        : servers.flatMap((now) => this.#detectServerChange(atMs, now, states, election !== null))),
+        : servers.flatMap((now) => this.#detectServerChange(atMs, now, conditions, election !== null))),
       ...(isUnreachable ? [] : this.#detectMajorityLoss(atMs, health)),
       ...(election === null ? [] : [election]),
     ];
-    if (!joined) this.#states = new Map();
-    if (!isUnreachable) this.#states = states;
+    if (!joined) this.#conditions = new Map();
+    if (!isUnreachable) this.#conditions = conditions;
     this.#previousStatus = status;
     this.#lastServingStatus = new Map(
       servers.map((now) => [now.server, now.reach === 'up' ? now : this.#lastServingStatus.get(now.server)]),
@@ -174,7 +192,7 @@ export class HealthSampler {
       sample: {
         atMs,
         joined,
-        leader: isEnsembleLeaderless(health) ? null : (leader?.server ?? ''),
+        leader: isQuorumLost(health) ? null : (leader?.server ?? ''),
         epoch: this.#epoch,
         servers: names,
         values,
@@ -255,14 +273,14 @@ export class HealthSampler {
   #detectServerChange(
     atMs: number,
     now: ServerStatus,
-    states: HealthSamplerInput['states'],
+    conditions: ReadonlyMap<string, ServerCondition>,
     elected: boolean,
   ): HealthEvent[] {
     const { server } = now;
     const before = this.#previousStatus?.servers.find((each) => each.server === server);
-    if (before === undefined || !this.#states.has(server)) return [];
-    const gone = isServerUnavailable(states.get(server));
-    if (isServerUnavailable(this.#states.get(server)) !== gone) return [{ kind: gone ? 'down' : 'back', atMs, server }];
+    if (before === undefined || !this.#conditions.has(server)) return [];
+    const kind = conditions.get(server) ?? 'down';
+    if (kind !== this.#conditions.get(server)) return [{ kind, atMs, server }];
     // A lower uptime normally means that the server has rejoined. But Apache's server also resets its uptime whenever
     // its role changes, so ignore a lower uptime after an election.
     return !elected && getMntrMetric(now, 'uptime') < getMntrMetric(before, 'uptime')

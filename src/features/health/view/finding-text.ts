@@ -5,7 +5,11 @@ import { formatMetricValue, type MetricUnit } from '../core/units.ts';
 import type { Confidence } from '#core/model/confidence.ts';
 import { getShortServerName } from '#app/ensemble/core/server-names.ts';
 import type { AlertRuleParseProblem } from '../core/rules/rules-file.ts';
-import { getFindingTemplateParams, type HealthFindingText } from '../core/messages/format-findings.ts';
+import {
+  getFindingTemplateParams,
+  getFindingTextKey,
+  type HealthFindingText,
+} from '../core/messages/format-findings.ts';
 import { formatForecast, type ForecastText } from '../core/messages/format-forecasts.ts';
 import type { Forecast } from '../contract.ts';
 import { useText } from '#app/shared/view/i18n/use-text.ts';
@@ -27,15 +31,17 @@ export function localizeHealthFinding(
 ): HealthFindingText {
   const params = getFindingTemplateParams(
     finding,
-    (server) => getShortServerName(server, servers),
+    (server) =>
+      finding.facts['via'] === 'balancer'
+        ? t('status.behindBalancer', { server })
+        : getShortServerName(server, servers),
     localizeMetricValue,
   );
   if (finding.reasonKeyed !== undefined) params['reason'] = translateBackend(finding.reasonKeyed);
+  const key = getFindingTextKey(finding);
   const translateField = (name: keyof HealthFindingText): string =>
-    (params['product'] === 'keeper'
-      ? tryTranslate(`health.keeperFindings.${finding.code}.${name}`, params)
-      : undefined) ??
-    tryTranslate(`health.findings.${finding.code}.${name}`, params) ??
+    (params['product'] === 'keeper' ? tryTranslate(`health.keeperFindings.${key}.${name}`, params) : undefined) ??
+    tryTranslate(`health.findings.${key}.${name}`, params) ??
     finding.code;
   return { title: translateField('title'), why: translateField('why'), next: translateField('next') };
 }

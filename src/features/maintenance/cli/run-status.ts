@@ -3,6 +3,10 @@
 import { formatTimeSpan } from '#core/base/units.ts';
 import { toJsonOutputLine } from '#app/shared/cli/json.ts';
 import { EXIT_QUERY_FAILED } from '#app/ensemble/cli/run-query.ts';
+import { deriveEnsembleStatus, isEnsembleLeaderless, type EnsembleStatus } from '#app/ensemble/core/ensemble-status.ts';
+import { describeUnidentifiedFaults, MEMBER_STATE_LABELS } from '#app/ensemble/core/member-state.ts';
+import { toEnsemblePollResult } from '#app/ensemble/core/poll-result.ts';
+import type { EnsemblePollResult, MemberState } from '#core/model/ensemble-poll.ts';
 import { formatTextTable } from '#app/shared/cli/table.ts';
 import { parseMntr, parseReportNumber } from '#app/ensemble/service/parse-srvr.ts';
 import { queryFourLetterCommand } from '#app/ensemble/service/queries/server-queries.ts';
@@ -27,9 +31,19 @@ export async function runStatus(context: ClusterCommandContext): Promise<number>
   const others = observation.servers.filter((each) =>
     members.every(({ id, server }) => server !== each && id !== each.id),
   );
+  const poll = toPollResult(observation);
+  const { unidentified = [] } = poll;
+  const ensembleStatus = deriveEnsembleStatus(poll);
+  const toRow = (member: ObservedMember | null, server: ObservedServer | null) => {
+    const tried = member && observation.attempts?.get(member.id)?.server;
+    const state = server
+      ? ensembleStatus.states.get(server.status.server)
+      : unidentified.find((each) => each.server === tried)?.state;
+    return createRow(context, observation, member, server, state ?? 'unknown');
+  };
   const rows = await Promise.all([
-    ...members.map((member) => createRow(context, observation, member, member.server)),
-    ...others.map((server) => createRow(context, observation, null, server)),
+    ...members.map((member) => toRow(member, member.server)),
+    ...others.map((server) => toRow(null, server)),
   ]);
   if (json) stdout(rows.map(toJsonOutputLine).join(''));
   else {
@@ -41,7 +55,8 @@ export async function runStatus(context: ClusterCommandContext): Promise<number>
     stdout(
       [
         '',
-        summarize(observation),
+        describeOutage(ensembleStatus) ?? summarize(observation),
+        ...describeUnidentifiedFaults(unidentified).map((text) => `${text}.`),
         ...explainMissingMembers(observation),
         ...explainRefusal(observation),
         ...balancers,
@@ -56,11 +71,38 @@ export async function runStatus(context: ClusterCommandContext): Promise<number>
   return EXIT_QUERY_FAILED;
 }
 
+function toPollResult({
+  atMs,
+  servers,
+  members,
+  attempts,
+  balancerReplies = [],
+}: EnsembleObservation): EnsemblePollResult {
+  const unreached = (members ?? []).filter(({ server }) => server === null);
+  const status = {
+    atMs,
+    servers: servers.map((server) => server.status),
+    members: members?.map((member) => ({ ...member, server: member.server?.status.server ?? null })) ?? null,
+    unreached: unreached.map(({ id, host }) => ({ id, host, attempt: attempts?.get(id) ?? null })),
+    balancerReplies: [...balancerReplies],
+    takesWrites: false,
+  };
+  return toEnsemblePollResult(status, undefined);
+}
+
+function describeOutage({ health, quorum }: EnsembleStatus): string | null {
+  if (quorum === 'lost') return `${health.up} of ${health.all} servers are running. The ensemble has no leader.`;
+  return isEnsembleLeaderless(health)
+    ? 'It is unknown whether the other members have a quorum. List all servers in the connection string.'
+    : null;
+}
+
 async function createRow(
   { probe, signal }: ClusterCommandContext,
   observation: EnsembleObservation,
   member: ObservedMember | null,
   server: ObservedServer | null,
+  memberState: MemberState,
 ) {
   const status = server?.status;
   const mntr =
@@ -75,6 +117,7 @@ async function createRow(
     votes: member?.votes ?? null,
     role: status?.role ?? null,
     state: status?.role === 'standalone' ? 'synced' : (member?.state ?? server?.state ?? 'unknown'),
+    memberState,
     zxid: status?.zxid ?? null,
     epoch: status?.epoch ?? null,
     lag: status?.lag ?? null,
@@ -88,11 +131,13 @@ async function createRow(
 }
 
 function formatRow(row: Awaited<ReturnType<typeof createRow>>): string[] {
+  // The stop checks also know whether a serving member is synced.
+  const state = ['up', 'unknown'].includes(row.memberState) ? row.state : MEMBER_STATE_LABELS[row.memberState];
   return [
     row.id,
     row.server,
     row.role,
-    row.isMember === false && row.id !== null ? 'not a member' : row.state,
+    row.isMember === false && row.id !== null ? 'not a member' : state,
     row.zxid === null ? null : formatHexId(row.zxid),
     row.epoch,
     row.lag,

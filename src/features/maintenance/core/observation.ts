@@ -47,6 +47,7 @@ export interface EnsembleObservation {
   readonly servers: readonly ObservedServer[];
   /** The addresses in the connection string that lead to more than one server. They are not among `servers`. */
   readonly balancers?: readonly string[];
+  readonly balancerReplies?: readonly ServerStatus[];
   /** For each member that was not found, the result of looking for it, if there was an address to try. */
   readonly attempts?: ReadonlyMap<bigint, ServerStatus>;
   /** The configuration from which `members` was parsed. It is the leader's if the leader reported one. */

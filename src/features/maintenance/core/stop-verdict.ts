@@ -1,5 +1,6 @@
 /** Decides from an observation whether a server can be stopped without losing the quorum. */
 
+import { deriveMemberState, isOutsideQuorum } from '#app/ensemble/core/member-state.ts';
 import { isServingInEnsemble } from '#app/ensemble/core/match-members.ts';
 import { parseEnsembleConfig } from '#app/ensemble/core/parse-config.ts';
 import { joinMessages, type KeyedMessage, type MessageText } from '#core/base/keyed-message.ts';
@@ -114,7 +115,7 @@ function checkWithoutMembers({ servers }: EnsembleObservation): Partial<Record<M
   if (roles.length > 0 && roles.every((role) => role === 'standalone'))
     return { quorumHolds: ['failed', checkMessages.standalone()] };
   if (roles.some((role) => role !== 'read-only')) return { membersAgree: ['unknown', checkMessages.membersUnknown()] };
-  if (roles.length > 0 || servers.some(({ status }) => status.failure?.code === 'NotServing'))
+  if (servers.some(({ status }) => isOutsideQuorum(deriveMemberState(status))))
     return { oneLeader: ['failed', checkMessages.noLeader()] };
   return { oneLeader: ['unknown', checkMessages.noServer({ reason: describeFailure(servers[0]) })] };
 }

@@ -38,7 +38,7 @@ export async function observeEnsemble(probe: EnsembleProbe, signal?: CancelSigna
     new EnsembleModel({ usesTls: probe.usesTls, openAnonymousSession: (server) => probe.openSession(server, true) });
   const sessionConfig = readSessionConfig(probe, signal);
   try {
-    const { servers, balancers, attempts } = await model.locate({
+    const { servers, balancers, balancerReplies, attempts } = await model.locate({
       ...toQueryDeps(probe),
       joiner: probe.joiner,
       retry: true,
@@ -53,9 +53,12 @@ export async function observeEnsemble(probe: EnsembleProbe, signal?: CancelSigna
       selectConfig: (replies) =>
         selectConfig(replies, probe) ?? findConfigBehindBalancer(probe, replies, sessionConfig, signal),
     });
-    const relevant = servers.map(({ reply, knownId = null }) => Object.assign(reply, { knownId }));
-    const config = selectConfig(relevant, probe) ?? selectConfig(opened, probe);
-    return { ...(await compareWithLeader(probe, relevant, config, signal)), balancers, attempts };
+    const relevant = servers.map(({ reply, knownId = null, isGuess }) => Object.assign(reply, { knownId, isGuess }));
+    const config =
+      selectConfig(relevant, probe) ??
+      selectConfig(opened, probe) ??
+      (balancers.length > 0 ? toMemberConfig(await sessionConfig) : null);
+    return { ...(await compareWithLeader(probe, relevant, config, signal)), balancers, balancerReplies, attempts };
   } finally {
     await Promise.all(opened.map((server) => server.close()));
   }
@@ -126,7 +129,7 @@ async function compareWithLeader(
   );
   const compared = servers.map((server, index) => ({
     address: server.address,
-    status: statuses[index] ?? server.status,
+    status: { ...(statuses[index] ?? server.status), ...(server.isGuess && { isGuess: true }) },
     state: classifyServer(server.status, synced.includes(server)),
     id: server.id,
     knownId: server.knownId,

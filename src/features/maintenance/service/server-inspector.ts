@@ -34,6 +34,7 @@ export class ServerInspector {
   id: bigint | null = null;
   knownId: bigint | null = null;
   config: string | null = null;
+  isGuess = false;
   mayHaveOldConfig = false;
   sessionId: bigint | null = null;
   readonly #probe: EnsembleProbe;

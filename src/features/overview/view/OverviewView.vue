@@ -14,6 +14,8 @@ import ViewSection from '#app/shared/view/components/patterns/ViewSection.vue';
 import EnsembleStatusLine from '#app/ensemble/view/status/EnsembleStatusLine.vue';
 import { useText } from '#app/shared/view/i18n/use-text.ts';
 import { useClusterStore } from '#app/ensemble/view/stores/cluster.ts';
+import { hasQuorumOutage } from '#app/ensemble/view/stores/status-store.ts';
+import QuorumOutageSummary from '#app/ensemble/view/QuorumOutageSummary.vue';
 import { useCommandsStore } from '#app/shared/view/stores/commands.ts';
 import { useConnectionsStore } from '#app/connections/view/stores/connections.ts';
 import { useProfilesStore } from '#app/connections/view/stores/profiles.ts';
@@ -117,6 +119,7 @@ watch(isConnected, (connected) => {
     </template>
 
     <div class="stack gap-4">
+      <QuorumOutageSummary v-if="hasQuorumOutage(connectionId)" :connection-id="connectionId" />
       <ul v-if="servers.length > 0" class="cards" :aria-label="t('overview.servers')">
         <OverviewServerCard
           v-for="server in servers"
@@ -126,7 +129,7 @@ watch(isConnected, (connected) => {
           @open="openInCluster(server.address)"
         />
       </ul>
-      <div v-else-if="!clusterState.failure" class="cards" aria-hidden="true">
+      <div v-else-if="!clusterState.failure && !clusterState.status" class="cards" aria-hidden="true">
         <div v-for="server in connection.servers" :key="server" class="skeleton" />
       </div>
       <OverviewTotals :servers="servers" />

@@ -77,10 +77,14 @@ function listServerFindings(connectionId: string, servers: readonly DisplayedSer
   const { notes, severity } = summary.health;
   const titles = useHealthTextFormatter().formatNotes(summary);
   // A failure that affects the only server, or all servers, has no note. The status itself is then the finding.
-  const groups = notes.length === 0 && severity === 'error' ? [servers.slice(0, 1).map(({ address }) => address)] : [];
+  const groups =
+    notes.length === 0 && (severity === 'error' || summary.health.verdict === 'adrift')
+      ? [servers.slice(0, 1).map(({ address }) => address)]
+      : [];
   return [...notes.map((note) => note.servers), ...groups].map(([address], index) => ({
     key: `server ${index}`,
     severity: severity === 'error' ? 'error' : 'warning',
+    confidence: notes[index]?.via === 'guess' ? 'inferred' : 'confirmed',
     title: titles[index] ?? useHealthTextFormatter().formatLine(summary),
     text: servers.find((server) => server.address === address)?.reason ?? '',
     ...createClusterAction(connectionId, address),

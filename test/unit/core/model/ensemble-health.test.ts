@@ -1,6 +1,6 @@
 import { describe, expect, test } from 'vitest';
 import type {
-  ServerProbeOutcome,
+  MemberState,
   ConfiguredEnsembleMember,
   EnsemblePollResult,
   ServerProbeResult,
@@ -8,19 +8,20 @@ import type {
 import { assessEnsembleHealth } from '#core/model/ensemble-health.ts';
 
 const ROLES = { L: 'leader', F: 'follower', O: 'observer', S: 'standalone', R: 'read-only' } as const;
-const PROBE_OUTCOMES: Readonly<Record<string, ServerProbeOutcome>> = {
-  '-': 'leaderless',
-  m: 'mute',
-  h: 'hangs',
-  c: 'closes',
-  r: 'refuses',
+const STATES: Readonly<Record<string, MemberState>> = {
+  R: 'readOnly',
+  '-': 'noQuorum',
+  m: 'unknown',
+  h: 'unresponsive',
+  c: 'closing',
+  r: 'down',
   x: 'unreachable',
-  '?': 'unknown',
+  '?': 'pending',
 };
 
 /**
  * Builds probe results from a text such as `L3 F xo`, with one token per server. A token's first character is a key of
- * ROLES or PROBE_OUTCOMES. An optional second character is either a digit or `o`. A digit is the number of servers that
+ * ROLES or STATES. An optional second character is either a digit or `o`. A digit is the number of servers that
  * the leader reports as in sync. An `o` marks an observer.
  */
 function buildProbeResults(text: string): ServerProbeResult[] {
@@ -30,7 +31,7 @@ function buildProbeResults(text: string): ServerProbeResult[] {
     const role = ROLES[letter as keyof typeof ROLES] ?? null;
     return {
       server: `zk${index + 1}`,
-      answer: role === null ? (PROBE_OUTCOMES[letter] as ServerProbeOutcome) : 'serves',
+      state: STATES[letter] ?? 'up',
       role,
       isObserver: more === 'o',
       inSync: count === undefined ? null : Number(count),
@@ -68,7 +69,7 @@ describe('ensemble health', () => {
     ['L F h', 'last 2/3 warning; hangs zk3'],
     ['- x x', 'stopped 1/3 error; unreachable zk2,zk3'],
     ['- - x', 'electing 2/3 error; unreachable zk3'],
-    ['R x x', 'stopped 1/3 error; unreachable zk2,zk3'],
+    ['R x x', 'stopped 1/3 error; unreachable zk2,zk3; readOnly zk1'],
     ['x x x', 'none 0/3 error; unreachable zk1,zk2,zk3'],
     ['? ? ?', 'unknown 0/0 unknown'],
     ['L F F F x', 'stands 4/5 warning; unreachable zk5'],
@@ -168,7 +169,7 @@ describe('ensemble health', () => {
 
   test('reports a server that responds but is outside the quorum', () => {
     expect(assess('L F -')).toBe('last 2/3 warning; outside zk3');
-    expect(assess('L F R')).toBe('last 2/3 warning; outside zk3');
+    expect(assess('L F R')).toBe('last 2/3 warning; readOnly zk3');
     expect(assess('L F S', { members: members(3) })).toBe('last 2/3 warning; outside zk3');
     // The leader counts a follower as in sync shortly before the follower starts serving clients. Until it serves, the
     // follower must still be reported as outside the quorum.

@@ -1,17 +1,13 @@
 /** Formats an ensemble's status for tabs, view headers, the status bar and tooltips. */
 
 import { removeMessagePrefix } from '#core/base/keyed-message.ts';
+import type { MemberState } from '#core/model/ensemble-poll.ts';
 import type { ServerStatus } from '../../contract/cluster.ts';
 import { getShortServerName } from '../../core/server-names.ts';
 import type { MessageParams } from '#app/shared/view/i18n/use-text.ts';
 import { useFormat } from '#app/shared/view/i18n/use-format.ts';
 import { useText } from '#app/shared/view/i18n/use-text.ts';
-import type {
-  EnsembleHealth,
-  EnsembleHealthSummary,
-  ServerAvailability,
-  EnsembleHealthVerdict,
-} from '../stores/status-store.ts';
+import type { EnsembleHealth, EnsembleHealthSummary, EnsembleHealthVerdict } from '../stores/status-store.ts';
 
 export interface HealthTextFormatter {
   /** Returns a very short status, such as `2/3`. */
@@ -30,10 +26,10 @@ export interface HealthTextFormatter {
   /** Returns the full status, including the names of the unavailable servers. */
   readonly formatFull: (view: EnsembleHealthSummary) => string;
   /** Explains why a server reported no state, for every view that lists servers. Returns null if no cause is known. */
-  readonly explainFailure: (state: ServerAvailability, server: ServerStatus) => string | null;
+  readonly explainFailure: (state: MemberState, server: ServerStatus) => string | null;
 }
 
-type BriefKey = 'count' | 'stopped' | 'electing' | 'none' | 'mute' | 'single';
+type BriefKey = 'count' | 'stopped' | 'electing' | 'none' | 'outside' | 'readOnly' | 'mute' | 'single';
 
 const BRIEF_KEY_BY_VERDICT: Readonly<Record<EnsembleHealthVerdict, BriefKey | null>> = {
   all: 'count',
@@ -44,8 +40,9 @@ const BRIEF_KEY_BY_VERDICT: Readonly<Record<EnsembleHealthVerdict, BriefKey | nu
   atLeast: 'single',
   uneven: 'count',
   electing: 'electing',
-  adrift: 'electing',
-  singleLeaderless: 'electing',
+  adrift: 'outside',
+  singleLeaderless: 'outside',
+  singleReadOnly: 'readOnly',
   stopped: 'stopped',
   none: 'none',
   mute: 'mute',
@@ -70,6 +67,23 @@ function formatLag({ states, laggingVoters = [] }: EnsembleHealthSummary): strin
   return [count('status.tolerance.lagging', names.length, { servers: names.join(t('common.list')) })];
 }
 
+function formatNotes({ health, states }: EnsembleHealthSummary): string[] {
+  const { t, count } = useText();
+  return health.notes.map(({ kind, servers, via }) => {
+    const isDown = kind === 'unreachable' && servers.every((server) => states.get(server) === 'down');
+    const names = servers.map((server) =>
+      via === 'balancer' ? t('status.behindBalancer', { server }) : getShortServerName(server, [...states.keys()]),
+    );
+    return count(`status.note.${isDown ? 'down' : kind}`, names.length, { servers: names.join(t('common.list')) });
+  });
+}
+
+/** These verdicts call the other servers unreachable, which a note about an unidentified server would contradict. */
+const getPartialVerdict = ({ verdict, notes }: EnsembleHealth) =>
+  (verdict === 'atLeast' || verdict === 'adrift' || verdict === 'member') && notes.some(({ via }) => via !== undefined)
+    ? verdict
+    : null;
+
 /** Returns formatters that react to a change of language, like those of `useText`. */
 export function useHealthTextFormatter(): HealthTextFormatter {
   const { t, count } = useText();
@@ -89,24 +103,21 @@ export function useHealthTextFormatter(): HealthTextFormatter {
 
   /** If the missing server is the leader, the number of tolerated failures would suggest that writes still succeed. */
   const formatOutlook = (view: EnsembleHealthSummary): string[] =>
-    view.lacksLeader === true && ['stands', 'last'].includes(view.health.verdict)
+    view.leader === null && ['stands', 'last'].includes(view.health.verdict)
       ? [t('status.tolerance.noLeader')]
       : formatTolerance(view);
-
-  const formatNotes = ({ health, states }: EnsembleHealthSummary): string[] =>
-    health.notes.map(({ kind, servers }) => {
-      const isDown = kind === 'unreachable' && servers.every((server) => states.get(server) === 'down');
-      const names = servers.map((server) => getShortServerName(server, [...states.keys()]));
-      return count(`status.note.${isDown ? 'down' : kind}`, names.length, { servers: names.join(t('common.list')) });
-    });
 
   /** Joins the verdict, the given remarks and the number of alerts. */
   function compose(view: EnsembleHealthSummary, remarks: readonly string[]): string {
     if (view.isStopped) return t('status.stopped');
     // The count is omitted if the verdict covers every alert. Otherwise it includes all of them, as the bell does.
     const alertCount = view.alarms.every(({ isInVerdict }) => isInVerdict) ? 0 : view.alarms.length;
+    const partial = getPartialVerdict(view.health);
     const text = [
-      t(`status.verdict.${view.health.verdict}`, paramsOf(view.health)),
+      t(
+        partial === null ? `status.verdict.${view.health.verdict}` : `status.partialVerdict.${partial}`,
+        paramsOf(view.health),
+      ),
       ...remarks,
       ...(alertCount === 0 ? [] : [count('status.alarmCount', alertCount)]),
     ].join(t('common.sentences'));
@@ -114,7 +125,9 @@ export function useHealthTextFormatter(): HealthTextFormatter {
   }
 
   const formatFirstNote = (view: EnsembleHealthSummary): string[] =>
-    COUNTING_VERDICTS.has(view.health.verdict) ? formatNotes(view).slice(0, 1) : [];
+    COUNTING_VERDICTS.has(view.health.verdict) || getPartialVerdict(view.health) !== null
+      ? formatNotes(view).slice(0, 1)
+      : [];
 
   /** A list has no room for details, so its line must name the lagging servers that make it a warning. */
   const formatListRemarks = (view: EnsembleHealthSummary): string[] =>
@@ -145,7 +158,7 @@ function useFailureExplainer(): HealthTextFormatter['explainFailure'] {
   const { t, tryTranslate, translateBackend } = useText();
   return (state, { server, refused, failure }) => {
     if (state === 'unknown') return t(refused.includes('srvr') ? 'status.silence.refused' : 'status.silence.unparsed');
-    if (state === 'unresponsive' || state === 'closing') return t(`status.silence.${state}`);
+    if (state === 'unresponsive' || state === 'closing' || state === 'readOnly') return t(`status.silence.${state}`);
     if (failure === null) return null;
     const text = failure.messageKeyed ?? failure.message;
     // For ConnectionLoss, show the low-level error message. The UI's usual text and hint for this error describe a

@@ -3,7 +3,7 @@
 import { defineStore } from 'pinia';
 import type { EnsembleHealth } from '#core/model/ensemble-health.ts';
 import type { ServerStatus } from '../../contract/cluster.ts';
-import { deriveEnsembleStatus, type EnsembleStatus } from '../../core/ensemble-status.ts';
+import { deriveEnsembleStatus, isEnsembleLeaderless, type EnsembleStatus } from '../../core/ensemble-status.ts';
 import {
   isOutageDeliberate,
   toLocalEnsemblePollResult,
@@ -19,8 +19,6 @@ import { useConnectionsStore } from '#app/connections/view/stores/connections.ts
 import { listLocalEnsembles } from './local-servers.ts';
 
 export type { EnsembleHealth, EnsembleHealthVerdict } from '#core/model/ensemble-health.ts';
-
-export type { ServerAvailability } from '../../core/ensemble-status.ts';
 
 /** A firing alert, reduced to the fields that affect the ensemble's displayed status. */
 export interface FiringHealthAlert {
@@ -55,8 +53,6 @@ export interface EnsembleHealthSummary extends EnsembleStatus {
   readonly isStopped: boolean;
   /** Whether the missing servers are local servers that the user has stopped, killed or paused. */
   readonly isDeliberate?: boolean;
-  /** Whether no polled server reports that it is the leader. Followers keep their role while the leader hangs. */
-  readonly lacksLeader?: boolean;
   /** The voters that are far behind. They count as online, but may be unable to form a quorum. */
   readonly laggingVoters?: readonly string[];
 }
@@ -85,6 +81,12 @@ const listLaggingVoters = (servers: readonly ServerStatus[]): string[] =>
 function summarizeStopped(ensemble: EnsembleStatus): EnsembleHealthSummary {
   const health: EnsembleHealth = { ...ensemble.health, severity: 'unknown', confidence: 'confirmed', notes: [] };
   return { ...ensemble, health, alarms: [], severity: 'unknown', oldSinceMs: null, isStopped: true };
+}
+
+/** Whether servers reply, but none has a leader, and the user has not caused that. */
+export function hasQuorumOutage(connectionId: string): boolean {
+  const summary = useEnsembleStatusStore().of(connectionId);
+  return summary !== null && !summary.isStopped && !summary.isDeliberate && isEnsembleLeaderless(summary.health);
 }
 
 export const useEnsembleStatusStore = defineStore('health', () => {
@@ -116,7 +118,6 @@ export const useEnsembleStatusStore = defineStore('health', () => {
         severity: getStatusSeverity(ensemble.health, alerts, laggingVoters, isDeliberate),
         isDeliberate,
         oldSinceMs: app.nowMs - receivedAtMs > STALE_AFTER_MS ? status.atMs : null,
-        lacksLeader: !status.servers.some(({ role }) => role === 'leader'),
         laggingVoters,
         isStopped: false,
       });

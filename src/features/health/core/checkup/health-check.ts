@@ -5,6 +5,8 @@
 
 import { SEVERITIES } from '#core/model/severity.ts';
 import { formatHexId } from '#core/model/zxid.ts';
+import { isEnsembleLeaderless } from '#app/ensemble/core/ensemble-status.ts';
+import { isServingInEnsemble } from '#app/ensemble/core/match-members.ts';
 import { getSourceState } from '#features/backup/core/run-status.ts';
 import type { HealthCheckResult, HealthFinding } from '../../contract.ts';
 import { CONFIDENCE_LEVELS, getLowestConfidence, type Confidence } from '#core/model/confidence.ts';
@@ -209,9 +211,12 @@ function checkRuleInput(
   const isComplete = measured.length > 0 && measured.length === details.length;
   switch (check) {
     case 'leader':
-      return hasRole('leader', 'follower', 'observer', 'standalone') ? [] : null;
+      return hasRole('leader', 'follower', 'observer', 'standalone') ||
+        status.balancerReplies?.some(isServingInEnsemble)
+        ? []
+        : null;
     case 'down':
-      if ([...states.values()].some((state) => state !== 'up')) return null;
+      if (isEnsembleLeaderless(health) || [...states.values()].some((state) => state !== 'up')) return null;
       return health.verdict === 'atLeast' || health.verdict === 'member' ? 'tolerance' : [];
     case 'packet':
       // Every write passes through the leader, so data from the leader alone is enough for the packet size check.

@@ -6,6 +6,8 @@
 import { TONE_BY_SEVERITY } from '#core/model/severity.ts';
 import { MS_PER_SECOND } from '#core/base/units.ts';
 import { computeRecoveryOverview } from '#features/backup/core/recovery-windows.ts';
+import { isEnsembleLeaderless } from '#app/ensemble/core/ensemble-status.ts';
+import { isReadable } from '#app/ensemble/core/member-state.ts';
 import type { HealthAlert } from '../../contract.ts';
 import { getMetricValueFromSample, type HealthMetricName } from '../metrics.ts';
 import { getFindingForPathAlertRule, type AlertRuleInput } from '../rules/violations.ts';
@@ -62,20 +64,20 @@ function formatBackupGauges({ settings }: AlertRulesConfig, backup: BackupReadin
 /** Formats the latest sample for a Prometheus scrape. Unknown values are omitted. */
 export function formatHealthMetricsPage(
   rules: AlertRulesConfig,
-  { sample, status, states, probes, paths, busiest, backup }: AlertRuleInput,
+  { sample, status, health, states, probes, paths, busiest, backup }: AlertRuleInput,
   alerts: readonly HealthAlert[],
 ): string {
   const perServer = (metric: HealthMetricName, divisor = 1): GaugeSample[] =>
     sample.servers.map((server) => [{ server }, getMetricValueFromSample(sample, server, metric) / divisor]);
   const current = new Map([...paths].filter(([, { stale }]) => stale !== true));
   const checked = rules.paths.filter(({ text }) => current.has(text));
-  const serves = status.servers.some(({ reach }) => reach === 'up');
+  const serves = [...states.values()].includes('up');
   return [
     formatGauge('reading_timestamp_seconds', 'Unix time of the last poll.', [[{}, sample.atMs / MS_PER_SECOND]]),
     formatGauge(
       'up',
       'Whether the server is serving clients.',
-      [...states].map(([server, state]) => [{ server }, state === 'unknown' ? NaN : Number(state === 'up')]),
+      [...states].map(([server, state]) => [{ server }, state === 'unknown' ? NaN : Number(isReadable(state))]),
     ),
     formatGauge(
       'role',
@@ -83,7 +85,7 @@ export function formatHealthMetricsPage(
       status.servers.flatMap(({ server, role }): GaugeSample[] => (role === null ? [] : [[{ server, role }, 1]])),
     ),
     formatGauge('has_leader', 'Whether the ensemble has a leader and accepts writes.', [
-      [{}, sample.leader === null ? 0 : serves ? 1 : NaN],
+      [{}, isEnsembleLeaderless(health) ? 0 : serves ? 1 : NaN],
     ]),
     formatGauge('epoch', 'Current leader epoch.', [[{}, sample.epoch ?? NaN]]),
     formatGauge(

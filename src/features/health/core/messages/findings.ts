@@ -29,6 +29,16 @@ export const HEALTH_FINDING_TEXTS = {
     why: 'Servers running: {up} of {all}. The ensemble cannot accept writes until a quorum elects a leader.',
     next: 'Start the servers that are down. If a majority is already running, check that the servers can reach each other on their quorum and election ports.',
   },
+  leaderUnknown: {
+    title: '{server} is running but has not joined the quorum',
+    why: 'No server that replies accepts writes. It is unknown whether the other members have a quorum.',
+    next: 'Add each member’s own address to the connection string, to see its state. Read the logs before you restart any server.',
+  },
+  readOnly: {
+    title: '{server} is in read-only mode',
+    why: 'This server has no contact with a quorum. It rejects writes, and its data may be outdated.',
+    next: 'Check that the other members are running, and that this server can reach them. It then rejoins by itself.',
+  },
   twoLeaders: {
     title: 'Multiple servers report being the leader: {servers}',
     why: 'These servers do not replicate to each other, so their clients see different data.',

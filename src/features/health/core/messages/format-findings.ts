@@ -8,6 +8,7 @@ import { fillTemplate } from '#core/base/keyed-message.ts';
 import type { Forecast, HealthCheckReport, HealthCheckResult, HealthFinding } from '../../contract.ts';
 import { formatConfidenceLabel, type Confidence } from '#core/model/confidence.ts';
 import { toSingleLine, escapeControlCharacters, escapeForDisplay } from '#core/model/display-escape.ts';
+import { formatServerBehindBalancer } from '#app/ensemble/core/member-state.ts';
 import { formatMetricValue, formatRate, type MetricUnit } from '../units.ts';
 import { BACKUP_FINDING_TEXTS } from './backup-findings.ts';
 import { HEALTH_FINDING_TEXTS } from './findings.ts';
@@ -38,7 +39,8 @@ const formatList = (names: readonly string[]): string =>
  */
 export function getFindingTemplateParams(
   { facts, servers, paths }: HealthFinding,
-  formatServerName = (server: string): string => server,
+  formatServerName = (server: string): string =>
+    facts['via'] === 'balancer' ? formatServerBehindBalancer(server) : server,
   formatValue = formatMetricValue,
 ): Record<string, string> {
   const unit = (facts['unit'] ?? 'count') as MetricUnit;
@@ -80,9 +82,15 @@ export function renderFindingTemplate(
   return { title: fill(title), why: fill(why), next: fill(next) };
 }
 
+/** Returns the key of a finding's text. Scripts know the released codes, so facts distinguish two special cases. */
+export function getFindingTextKey({ code, facts }: HealthFinding): HealthFindingCode {
+  if (code === 'noLeader' && facts['quorum'] === 'unknown') return 'leaderUnknown';
+  return code === 'outside' && facts['mode'] === 'read-only' ? 'readOnly' : (code as HealthFindingCode);
+}
+
 /** Returns a finding's English title, explanation and next step. */
 export const formatHealthFinding = (finding: HealthFinding): HealthFindingText =>
-  renderFindingTemplate(finding.code as HealthFindingCode, getFindingTemplateParams(finding));
+  renderFindingTemplate(getFindingTextKey(finding), getFindingTemplateParams(finding));
 
 const FINDING_CODES_BY_VIEW = {
   cluster: [

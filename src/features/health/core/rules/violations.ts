@@ -4,7 +4,8 @@ import type { MessageText } from '#core/base/keyed-message.ts';
 import type { ClusterStatus, ServerStatus } from '#app/ensemble/contract/cluster.ts';
 import type { HealthFinding } from '../../contract.ts';
 import { formatHexId } from '#core/model/zxid.ts';
-import { isEnsembleLeaderless, isEnsembleUnreachable } from '#app/ensemble/core/ensemble-status.ts';
+import { isEnsembleLeaderless, isEnsembleUnreachable, isQuorumLost } from '#app/ensemble/core/ensemble-status.ts';
+import { isOutsideQuorum } from '#app/ensemble/core/member-state.ts';
 import { listRefusingMembers } from '#app/ensemble/core/match-members.ts';
 import { HEALTH_METRICS, getMetricValueFromSample, type HealthSample } from '../metrics.ts';
 import type { HealthSamplerInput } from '../sampler.ts';
@@ -190,17 +191,18 @@ function evaluateRule(rule: AlertRuleName, { limit }: AlertRuleSetting, input: A
   }
 }
 
-function checkLeader({ health, status }: AlertRuleInput): HealthFinding[] {
-  // `health.up` counts only servers that are serving. The verdict `singleLeaderless` means that one server is running
-  // but is not serving, so count that server here.
-  const running = health.verdict === 'singleLeaderless' ? 1 : health.up;
-  if (isEnsembleLeaderless(health))
-    return [
-      {
-        ...createHealthFinding('noLeader', 'error', [], { up: running, all: health.all }),
-        confidence: health.confidence,
-      },
-    ];
+function reportMissingLeader({ health, states }: AlertRuleInput): HealthFinding {
+  const { confidence, up, all, notes } = health;
+  if (isQuorumLost(health)) return { ...createHealthFinding('noLeader', 'error', [], { up, all }), confidence };
+  const outside = [...states].flatMap(([server, state]) => (isOutsideQuorum(state) ? server : []));
+  const hidden = outside.length > 0 ? undefined : notes.find(({ via }) => via !== undefined);
+  const facts = { up: Math.max(1, up), all, quorum: 'unknown', ...(hidden?.via && { via: hidden.via }) };
+  return { ...createHealthFinding('noLeader', 'error', hidden?.servers ?? outside, facts), confidence };
+}
+
+function checkLeader(input: AlertRuleInput): HealthFinding[] {
+  const { health, status } = input;
+  if (isEnsembleLeaderless(health)) return [reportMissingLeader(input)];
   const leaders = status.servers.filter(({ role }) => role === 'leader' || role === 'standalone');
   if (leaders.length < 2) return [];
   // A deposed leader keeps reporting its role until it notices that it has lost its quorum.
@@ -247,15 +249,18 @@ function checkDownServers({ health, states, status }: AlertRuleInput): HealthFin
   const getUnavailableCode = (server: string): HealthFindingCode =>
     states.get(server) === 'down' ? 'down' : 'noAnswer';
   const facts = { up: health.up, all: health.all };
-  const serverFindings = health.notes.flatMap(({ kind, servers }) =>
-    servers.map((server) =>
-      createHealthFinding(
-        kind === 'unreachable' ? getUnavailableCode(server) : kind,
+  // Without a leader, the `leader` rule reports the unidentified servers that wait for one.
+  const notes = health.notes.filter(({ kind, via }) => !(via && kind === 'outside' && isEnsembleLeaderless(health)));
+  const serverFindings = notes.flatMap(({ kind, servers, via }) =>
+    servers.map((server): HealthFinding => ({
+      ...createHealthFinding(
+        kind === 'unreachable' ? getUnavailableCode(server) : kind === 'readOnly' ? 'outside' : kind,
         kind === 'unseen' || kind === 'observers' ? 'warning' : 'error',
         [server],
-        facts,
+        { ...facts, ...(via && { via }), ...(kind === 'readOnly' && { mode: 'read-only' }) },
       ),
-    ),
+      ...(via === 'guess' && { confidence: 'inferred' }),
+    })),
   );
   if (serverFindings.length === 0 && (health.verdict === 'stands' || health.verdict === 'last'))
     return [{ ...createHealthFinding('missing', 'error', [], facts), confidence: health.confidence }];

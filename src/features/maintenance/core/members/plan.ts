@@ -1,5 +1,6 @@
 /** Derives the next step of a membership change from one observation of the ensemble. */
 
+import { deriveMemberState, isOutsideQuorum } from '#app/ensemble/core/member-state.ts';
 import type { KeyedMessage } from '#core/base/keyed-message.ts';
 import { formatAddress, isSameServer, WILDCARD_HOSTS, type HostPort } from '#core/model/server-address.ts';
 import type { MemberChange, MemberChangePreview, MemberStep } from '../../contract/members.ts';
@@ -145,9 +146,7 @@ function toMembershipState(
   if (leaderId === undefined || leader === undefined)
     return waitStep(memberMessages.membersUnknown({ server: observation.leaders[0]?.status.server ?? '' }));
   const leaderless = new Set(
-    [...observed]
-      .filter(([, { status }]) => status.failure?.code === 'NotServing' || status.role === 'read-only')
-      .map(([id]) => id),
+    [...observed].filter(([, { status }]) => isOutsideQuorum(deriveMemberState(status))).map(([id]) => id),
   );
   return {
     servers,

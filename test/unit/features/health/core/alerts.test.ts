@@ -143,12 +143,12 @@ test('a lost quorum fires within seconds, without an alert for the remaining ser
   ]);
 });
 
-test('the alert for a single leaderless server says that it is running', async () => {
+test('the alert for a single leaderless server does not blame the ensemble', async () => {
   const { read, set } = await createMonitoredEnsemble(1);
   set(1, { state: 'looking' });
   await read(5_000);
   expect((await read(20_000)).notifications.map(({ alarm }) => formatHealthFinding(alarm).why)).toEqual([
-    expect.stringMatching(/^Servers running: 1 of 1\./),
+    expect.stringMatching(/unknown whether the other members have a quorum/),
   ]);
 });
 

@@ -47,7 +47,11 @@ test('the status sentence names a missing server, and the details give the fault
     '3 of 3 servers online. Observer o is offline.',
   );
   const notes = [{ kind: 'hangs', servers: ['zk-2.internal:2181'] }] as const;
-  const degraded = { ...view, health: { ...health, verdict: 'stands', up: 4, all: 5, notes } } as const;
+  const degraded = {
+    ...view,
+    leader: 'zk-1.internal:2181',
+    health: { ...health, verdict: 'stands', up: 4, all: 5, notes },
+  } as const;
   expect([formatSentence(degraded), ...formatDetails(degraded)]).toEqual([
     '4 of 5 servers online. zk-2 is not responding.',
     'Tolerates 1 more failure',

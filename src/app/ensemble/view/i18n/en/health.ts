@@ -23,10 +23,37 @@ export const statusMessages = {
     singleDown: 'The server is not reachable from here',
     singleHangs: 'The server is not responding',
     singleMute: 'The server responds, but its state is unknown',
-    singleLeaderless: 'The server is not in a quorum, so writes fail',
+    singleLeaderless: 'The server is running but has not joined the quorum',
+    singleReadOnly: 'The server is in read-only mode',
     apart: '{up} servers run in standalone mode and share no data',
     none: 'No server is reachable from here',
     unknown: 'Querying the servers',
+  },
+  partialVerdict: {
+    atLeast: 'At least {up} of {all} servers online',
+    adrift: 'No server that replies accepts writes',
+    member: 'The ensemble is serving requests',
+  },
+  behindBalancer: 'A server behind {server}',
+  outage: {
+    known: 'What is known',
+    effect: {
+      stopped: 'Too few servers reply to form a quorum',
+      electing: 'Enough servers are running, but they have not elected a leader',
+      unknown: 'It is unknown whether the other members have a quorum',
+    },
+    since: 'Since',
+    firstSeen: '{time} or earlier. Zooscope has seen no quorum since this connection was opened.',
+    between: 'Between {from}, when a quorum was last seen, and {time}.',
+    next: 'Safest next step',
+    advice: {
+      stopped:
+        'Bring the missing servers back with their existing data. Leave the running servers alone, and do not start a server with an empty data directory.',
+      electing:
+        'An election normally takes seconds. If it lasts, check that the servers can reach each other, and read their logs before you restart any.',
+      unknown:
+        'Add each member’s own address to the connection string, to see its state. Read the logs before you restart any server.',
+    },
   },
   backendLost: 'Status unknown: not connected to the Zooscope backend',
   stopped: 'Stopped',
@@ -47,6 +74,8 @@ export const statusMessages = {
     count: '{up}/{all}',
     stopped: 'No quorum',
     electing: 'No leader',
+    outside: 'Not in the quorum',
+    readOnly: 'Read-only mode',
     none: 'Unreachable',
     mute: '{up}/{all} responding',
     single: 'Online',
@@ -54,7 +83,8 @@ export const statusMessages = {
   note: {
     unseen: '{servers} {n|is|are} unreachable, but the leader lists {n|it|them} as synced',
     observers: '{n|Observer {servers} is|Observers {servers} are} offline',
-    outside: '{servers} {n|is|are} not in a quorum',
+    outside: '{servers} {n|is running but has|are running but have} not joined the quorum',
+    readOnly: '{servers} {n|is|are} in read-only mode',
     hangs: '{servers} {n|is|are} not responding',
     closes: '{servers} {n|closes|close} connections without a reply',
     unreachable: '{servers} {n|is|are} unreachable',
@@ -62,7 +92,8 @@ export const statusMessages = {
   },
   state: {
     up: 'Online',
-    noQuorum: 'Not in a quorum',
+    readOnly: 'Read-only mode',
+    noQuorum: 'Not in the quorum',
     unknown: 'State unknown',
     unresponsive: 'Not responding',
     closing: 'Drops connections',
@@ -71,6 +102,7 @@ export const statusMessages = {
     pending: 'Not queried',
   },
   silence: {
+    readOnly: 'The server has no contact with a quorum. It rejects writes, and its data may be outdated.',
     unresponsive: 'The server accepts connections but does not reply. Check for a paused process or a stalled disk.',
     closing:
       'The server closes connections without a reply. Check whether it is running, has reached its connection limit, or requires TLS on this port.',

@@ -48,7 +48,7 @@ export const errorMessages = {
   SocketFailed: 'Cannot connect to this address',
   SocketTimeout: 'The connection timed out',
   NoSession: 'Cannot establish a session',
-  NotServing: 'The server has no leader and is not serving requests',
+  NotServing: 'The server is running but has not joined the quorum',
   ServerSilent: 'The server accepts connections but does not respond',
   BadConnectString: 'Invalid connection string',
   BadPath: 'Invalid path',
@@ -222,7 +222,7 @@ export const hintMessages = {
   keepOtherwise:
     'To use a different password storage method, click “Change…” below the credentials or on the start page.',
   localServer: 'To see the cause, select “Show log and configuration” in the server’s menu.',
-  notServing: 'A leader election is in progress, or too few servers are running to form a quorum.',
+  notServing: 'It serves no requests until it has synced with a leader. Its log shows the cause.',
   appLost: 'Zooscope reconnects automatically. If the problem persists, restart Zooscope.',
   report: 'This is a bug in Zooscope. Please copy this error and report it.',
   chooseAcl:

@@ -72,6 +72,8 @@ export const healthMessages = {
   },
   events: {
     down: '{server} down',
+    outside: '{server} is running but has not joined the quorum',
+    readOnly: '{server} is in read-only mode',
     back: '{server} recovered',
     rejoined: '{server} restarted',
     unreachable: 'no server reachable from here',

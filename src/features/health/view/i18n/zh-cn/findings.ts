@@ -29,6 +29,16 @@ export const healthFindingTexts: TranslationOf<typeof HEALTH_FINDING_TEXTS> = {
     why: '{all} 台服务器中有 {up} 台在运行。过半成员选出 Leader 之前，集群无法写入。',
     next: '请启动已停止的服务器。如果已有过半服务器在运行，请检查服务器之间的 Quorum 端口和选举端口是否互通。',
   },
+  leaderUnknown: {
+    title: '{server} 正在运行，但未加入 Quorum',
+    why: '有响应的服务器均不接受写入。无法确定其他成员是否已形成 Quorum。',
+    next: '请将各成员自己的地址加入连接字符串，以查看其状态。重启任何服务器之前，请先查看日志。',
+  },
+  readOnly: {
+    title: '{server} 处于只读模式',
+    why: '该服务器与 Quorum 失去联系。它拒绝写入，数据可能已过时。',
+    next: '请确认其他成员正在运行，且该服务器能够访问它们。之后它会自动重新加入。',
+  },
   twoLeaders: {
     title: '存在多个 Leader：{servers}',
     why: '这些服务器之间不同步数据，客户端会读到不一致的内容。',
@@ -55,7 +65,7 @@ export const healthFindingTexts: TranslationOf<typeof HEALTH_FINDING_TEXTS> = {
     next: '请检查服务器是否在运行、端口是否要求 TLS，以及本机连接数是否已达到 maxClientCnxns。',
   },
   outside: {
-    title: '{server} 正在运行，但未加入集群',
+    title: '{server} 正在运行，但未加入 Quorum',
     why: '该服务器不接受写入，也不计入 Quorum。{all} 个投票成员中有 {up} 个在线。',
     next: '请查看该服务器的日志。常见原因是 Quorum 端口不通，或 initLimit 过小导致数据来不及加载。',
   },

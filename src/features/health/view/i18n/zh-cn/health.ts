@@ -155,6 +155,8 @@ export const healthMessages: TranslationOf<typeof en> = {
   },
   events: {
     down: '{server} 宕机',
+    outside: '{server} 正在运行，但未加入 Quorum',
+    readOnly: '{server} 处于只读模式',
     back: '{server} 已恢复',
     rejoined: '{server} 已重启',
     unreachable: '本机无法访问任何服务器',

@@ -36,7 +36,7 @@ export const service: BackendTranslations<typeof serviceMessages> = {
     aclNotInExport: '文件中没有 {path} 的 ACL',
     notOwnServer: '{server} 不是此连接的服务器',
     srvrNotAllowed: '服务器不允许执行四字命令 srvr',
-    notServing: '服务器未连接到 Leader，当前不提供服务',
+    notServing: '服务器正在运行，但未加入 Quorum',
     emptyResponse: '服务器返回了空响应',
     unexpectedResponse: '服务器返回了意外的响应：{response}',
     downloadOutsideFolder: '无法下载 {file}。只能下载 {folder} 中的导出文件',

@@ -1,0 +1,66 @@
+/**
+ * Sends `srvr` several times to an address that leads, or may lead, to several servers. One reply shows only one of
+ * them, and a server outside the quorum grants no session that would reveal its myid.
+ */
+
+import type { ServerAddress } from '#core/client/transport.ts';
+import type { ServerStatus } from '../contract/cluster.ts';
+import { isConfiguredAddress, isServingInEnsemble, type QueriedServer } from '../core/match-members.ts';
+import { deriveMemberState, isListeningButFaulty, isOutsideQuorum } from '../core/member-state.ts';
+import { parseMemberList } from '../core/parse-config.ts';
+import { queryServerStatus, type StatusQueryDeps } from './server-status.ts';
+
+/** Other clients share the balancer, so even a round robin can skip a server. */
+const SAMPLES_PER_MEMBER = 2;
+const MIN_SAMPLES = 6;
+const MAX_SAMPLES = 10;
+
+type SamplerDeps = Omit<StatusQueryDeps, 'current' | 'figures'>;
+
+function sample(deps: SamplerDeps, address: ServerAddress, config: string): Promise<ServerStatus[]> {
+  const length = Math.min(MAX_SAMPLES, Math.max(MIN_SAMPLES, SAMPLES_PER_MEMBER * parseMemberList(config).length));
+  return Promise.all(
+    Array.from({ length }, () => queryServerStatus(address, { ...deps, current: false, figures: false })),
+  );
+}
+
+const isFaulty = (reply: ServerStatus): boolean => isListeningButFaulty(deriveMemberState(reply));
+
+/** Whether the replies show more than one role. Being outside the quorum counts as a role, but a lost reply does not. */
+function haveSeveralRoles(replies: readonly ServerStatus[]): boolean {
+  const answered = replies.filter((each) => isServingInEnsemble(each) || isOutsideQuorum(deriveMemberState(each)));
+  return new Set(answered.map(({ role }) => role)).size > 1;
+}
+
+export class BalancerSampler {
+  readonly #proven = new Set<string>();
+  readonly #lastRounds = new Map<string, readonly ServerStatus[]>();
+
+  isProven(server: string): boolean {
+    return this.#proven.has(server);
+  }
+
+  /** Tests whether an address is a balancer, if its reply is a new fault or shows another role than before. */
+  async test(deps: SamplerDeps, { address, status }: QueriedServer, config: string): Promise<void> {
+    const [before] = this.#lastRounds.get(status.server) ?? [];
+    this.#lastRounds.set(status.server, [status]);
+    if (isConfiguredAddress(config, address)) return;
+    const state = deriveMemberState(status);
+    // Without a member list, a server that hangs may be standalone, and more queries would only delay that news.
+    const isSuspect = config === '' ? isOutsideQuorum(state) : isFaulty(status);
+    const isNewFault = isSuspect && (before === undefined || deriveMemberState(before) !== state);
+    if (!isNewFault && !haveSeveralRoles([before ?? status, status])) return;
+    // One server can change its role between simultaneous replies, but not in two rounds in a row.
+    for (let round = 0; round < 2; round++) if (!haveSeveralRoles(await sample(deps, address, config))) return;
+    this.#proven.add(status.server);
+  }
+
+  /** Returns replies of the servers behind a balancer. A fault stays for one more round, which may have missed it. */
+  async listReplies(deps: SamplerDeps, { address, status }: QueriedServer, config: string): Promise<ServerStatus[]> {
+    const round = [status, ...(status.reach === 'down' ? [] : await sample(deps, address, config))];
+    const before = this.#lastRounds.get(status.server) ?? [];
+    this.#lastRounds.set(status.server, round);
+    const isStillServing = round.some(isServingInEnsemble) && before.some(isServingInEnsemble);
+    return [...round, ...(isStillServing ? before.filter(isFaulty) : [])];
+  }
+}
