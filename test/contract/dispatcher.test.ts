@@ -271,7 +271,7 @@ describe('events', () => {
     const missing = (Object.keys(EVENTS) as EventName[]).filter((name) => !names.has(name));
     // This test cannot trigger the events listed below. They occur only with damaged files, health monitoring, scans,
     // backups, snapshots, captures, rolling restarts, the console, the playground, SSH prompts, polls or a desktop
-    // window.
+    // window, or when a real client sends a save.
     expect(missing.toSorted()).toEqual([
       'app.notice',
       'backup.restoreProgress',
@@ -288,6 +288,7 @@ describe('events', () => {
       'lenses.progress',
       'logAnalysis.progress',
       'maintenance.restartChanged',
+      'node.saveSent',
       'playground.changed',
       'questions.changed',
       'search.progress',

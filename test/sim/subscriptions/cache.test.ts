@@ -8,6 +8,8 @@ import { useValueCacheStore } from '#app/subscriptions/view/value-cache.ts';
 import { buildTreeRowViewModel } from '#app/tree/view/tree-row-view.ts';
 import { toUtf8Bytes } from '../../unit/app/shared/view/fake-api.ts';
 import { OWNER, OWNER_ACL, SubscriptionWorld, toText } from './world.ts';
+import { useSavesStore } from '#app/znodes/view/stores/saves.ts';
+import { toEditRef } from '#app/znodes/core/save-state.ts';
 
 const listChildren = (parent: string, length: number): string[] => Array.from({ length }, (_, n) => `${parent}/${n}`);
 const listValueReads = (requests: string[]): string[] => requests.filter((each) => /^(getData|multiRead)/.test(each));
@@ -57,7 +59,8 @@ describe('a cached value', () => {
     const release = world.network.holdReplies();
     const saved = editor.save();
     await world.advance(100);
-    expect(editor.getDoc()).toMatchObject({ busy: 'saving', isProvisional: true });
+    expect(editor.getDoc()).toMatchObject({ isProvisional: true });
+    expect(useSavesStore().getStatus(toEditRef('data', world.connectionId, '/a'))).toBe('waiting');
     release();
     expect(await world.run(saved)).toBe(true);
     expect(toText((await world.run(world.other.getData('/a'))).data)).toBe('mine');

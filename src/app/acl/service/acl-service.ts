@@ -9,12 +9,12 @@ import type { ReplyInfo } from '#core/client/api.ts';
 import type { ConnectionsService } from '../../connections/service/connections-service.ts';
 import type { ActiveEnsembleConnection } from '../../connections/service/open-connection.ts';
 import { getServerZxidAndTimeOfReply } from '../../connections/service/read-info.ts';
-import type { CommandHandlersFor } from '../../shared/service/context.ts';
-import { catchConflict } from '../../znodes/service/read-write.ts';
+import type { CommandHandlersFor, ServiceEventEmitFn } from '../../shared/service/context.ts';
+import { catchConflict, toSaveOptions } from '../../znodes/service/read-write.ts';
 import { computeDigestId } from '../../shared/service/znodes/digest.ts';
 import { getSessionIdentities, type SessionIdentityLookupDeps } from '../../connections/service/identities.ts';
 import { cacheNodeAcl } from '../../znodes/service/remember-acl.ts';
-import type { ChangeWriter } from '../../writes/service/change-writer.ts';
+import type { ChangeWriter, WriteOptions } from '../../writes/service/change-writer.ts';
 import { getWrittenState } from '../../writes/service/change.ts';
 import { toWriteSession } from '../../writes/service/session.ts';
 
@@ -69,17 +69,17 @@ async function writeAcl(
   connection: ActiveEnsembleConnection,
   writer: ChangeWriter,
   { path, acl, aversion, shown }: CommandParams<'acl.write'>,
-  signal: CancelSignal,
+  options: WriteOptions,
 ): Promise<CommandResult<'acl.write'>> {
   const operations = [{ action: 'setAcl', path, acl, expected: { ...shown, version: aversion } }] as const;
   const identities = await getSessionIdentities(deps, connection);
   const write = async () => {
-    const applied = await writer.apply(toWriteSession(connection), { operations }, { signal, identities });
+    const applied = await writer.apply(toWriteSession(connection), { operations }, { ...options, identities });
     // The server expands `auth` entries and removes duplicates, but the new ACL may deny this session access.
     const stored = await connection.client.getACL(path).catch(() => ({ acl, ...getWrittenState(applied) }));
     return { kind: 'written', value: await toAclValue(deps, connection, path, stored) } as const;
   };
-  return catchConflict(write(), () => readAclWithRights(deps, connection, path, signal));
+  return catchConflict(write(), () => readAclWithRights(deps, connection, path, options.signal));
 }
 
 /** Creates the handlers for `acl.write` and `acl.digest`. The sources service handles `acl.read`. */
@@ -87,9 +87,11 @@ export function createAclHandlers(
   connections: ConnectionsService,
   deps: SessionIdentityLookupDeps,
   writer: ChangeWriter,
+  emit: ServiceEventEmitFn,
 ): CommandHandlersFor<'acl.write' | 'acl.digest'> {
   return {
-    'acl.write': (params, { signal }) => writeAcl(deps, connections.get(params.connectionId), writer, params, signal),
+    'acl.write': (params, { signal }) =>
+      writeAcl(deps, connections.get(params.connectionId), writer, params, toSaveOptions(emit, params, signal)),
     'acl.digest': async ({ user, password }) => ({ id: await computeDigestId(deps.hash, user, password) }),
   };
 }

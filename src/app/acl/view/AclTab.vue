@@ -36,6 +36,9 @@ import NoticeBar from '../../shared/view/components/base/NoticeBar.vue';
 import NodeTabToolbar from '../../znodes/view/NodeTabToolbar.vue';
 import SaveReviewDialog from '../../znodes/view/SaveReviewDialog.vue';
 import type { ZnodeEditRestrictions } from '../../znodes/view/use-znode-edit-restrictions.ts';
+import { useSavesStore } from '#app/znodes/view/stores/saves.ts';
+import { toEditRef } from '#app/znodes/core/save-state.ts';
+import { runWhileOnScreen } from '../../shared/view/components/base/use-is-on-screen.ts';
 
 const { connectionId, path, access, gone } = defineProps<{
   connectionId: string;
@@ -48,6 +51,15 @@ const { t } = useText();
 const acls = useAclStore();
 const toasts = useToastsStore();
 const undoAction = useUndoToastAction();
+const saves = useSavesStore();
+let isShown = false;
+runWhileOnScreen(
+  () => (isShown = true),
+  () => (isShown = false),
+);
+const edit = toEditRef('acl', connectionId, path);
+const isSaving = computed(() => saves.isSaving(edit));
+const saveFailure = computed(() => saves.getFailure(edit));
 
 const doc = computed(() => acls.doc(connectionId, path));
 const base = computed(() => doc.value?.base ?? null);
@@ -82,7 +94,9 @@ const changes = computed(() => {
 });
 const canSave = computed(() => {
   const isWritable = !readOnly.value && access.canWrite && !gone && doc.value?.gone === false;
-  return isWritable && subtreeMode.value === null && changes.value.length > 0 && doc.value?.busy !== 'saving';
+  // A review must show the ACL that it replaces, which a running save is about to change.
+  if (access.production && isSaving.value) return false;
+  return isWritable && subtreeMode.value === null && changes.value.length > 0;
 });
 const step = ref<'editing' | 'reviewing' | 'confirmingLockout'>('editing');
 let overwriting = false;
@@ -123,7 +137,7 @@ function cancelSubtree(): void {
 async function write(): Promise<void> {
   step.value = 'editing';
   const offersUndo = !changes.value.some(({ assessment }) => assessment.adminLoss === 'certain');
-  if (!(await acls.save(connectionId, path, overwriting))) return;
+  if (!(await acls.save(connectionId, path, overwriting, () => isShown))) return;
   const undo = offersUndo ? undoAction(connectionId, path) : undefined;
   toasts.show(t('node.acl.saved', { path }), 'success', undo, connectionId);
 }
@@ -143,7 +157,7 @@ function checkLockout(): void {
 useCommandHandler('save', () => save(false));
 useNodeSaveAction({
   canSave: () => canSave.value,
-  isSaving: () => doc.value?.busy === 'saving',
+  isSaving: () => isSaving.value,
   isWaiting: () => step.value !== 'editing' || (access.canWrite && current.value !== null && session.value === null),
   save: () => save(false),
 });
@@ -176,31 +190,22 @@ useNodeSaveAction({
       <div v-else class="body">
         <ErrorNote v-if="doc.failure" class="failure" :failure="doc.failure" :title="t('node.acl.failedTitle')" />
         <ErrorNote
-          v-if="doc.saveFailure"
+          v-if="saveFailure"
           class="failure"
-          :failure="doc.saveFailure"
-          :title="t(doc.saveFailure.retrySafe ? 'node.acl.saveFailed' : 'aclEditor.saveUnconfirmed')"
+          :failure="saveFailure"
+          :title="t(saveFailure.retrySafe ? 'node.acl.saveFailed' : 'aclEditor.saveUnconfirmed')"
         >
-          <AddCredentialsButton
-            v-if="doc.saveFailure.code === 'NoAuth'"
-            small
-            :connection-id="connectionId"
-            :path="path"
-          />
+          <AddCredentialsButton v-if="saveFailure.code === 'NoAuth'" small :connection-id="connectionId" :path="path" />
         </ErrorNote>
         <section v-if="doc.theirs && dirty" class="conflict">
           <NoticeBar severity="error" class="lead" :text="t('node.acl.conflict')" />
           <h3 class="part-title">{{ t('node.acl.theirs') }}</h3>
           <AclTable read-only :label="t('node.acl.theirs')" :model-value="doc.theirs.acl" />
           <div class="actions">
-            <Button size="small" @click="acls.revert(connectionId, path)">{{ t('node.conflict.takeTheirs') }}</Button>
-            <Button
-              size="small"
-              variant="danger"
-              :disabled="!canSave"
-              :busy="doc.busy === 'saving'"
-              @click="save(true)"
-            >
+            <Button size="small" @click="acls.takeTheirs(connectionId, path)">{{
+              t('node.conflict.takeTheirs')
+            }}</Button>
+            <Button size="small" variant="danger" :disabled="!canSave" :busy="isSaving" @click="save(true)">
               {{ t('node.acl.overwrite') }}
             </Button>
           </div>

@@ -90,7 +90,7 @@ export function createAllHandlers(deps: BackendHandlerDeps): CommandHandlersFor<
     // The handlers that change znodes.
     ...createNodeWriteHandlers(connections, createDeletionService(ports, connections, writer, emit), deps),
     ...createNodeHandlers(deps),
-    ...createAclHandlers(connections, deps.identityDeps, writer),
+    ...createAclHandlers(connections, deps.identityDeps, writer, emit),
     ...createAclEditorHandlers(deps),
     ...createJobHandlers(deps.transfers, connections, sources, ports),
     ...createHistoryHandlers(deps),

@@ -20,6 +20,8 @@ import { useSaslOffer } from '../../acl/view/use-sasl-offer.ts';
 import AddCredentialsButton from '../../acl/view/AddCredentialsButton.vue';
 import NoticeBar from '../../shared/view/components/base/NoticeBar.vue';
 import { DEFAULT_JUTE_MAX_BUFFER } from '../../znodes/view/use-znode-edit-restrictions.ts';
+import { useSavesStore } from '#app/znodes/view/stores/saves.ts';
+import { toEditRef } from '#app/znodes/core/save-state.ts';
 
 const { doc } = defineProps<{
   doc: NodeEditorState;
@@ -30,6 +32,9 @@ const emit = defineEmits<{ refresh: [] }>();
 const { t } = useText();
 const { bytes, time } = useFormat();
 const nodes = useNodeStore();
+const saves = useSavesStore();
+const edit = toEditRef('data', doc.connectionId, doc.path);
+const saveFailure = computed(() => saves.getFailure(edit));
 
 const FLASH_MS = 2_400;
 
@@ -39,13 +44,13 @@ const remoteChange = computed(() => (dirty.value && !doc.theirsSeen ? doc.theirs
 const mayBeTooLarge = computed(
   () =>
     dirty.value &&
-    doc.saveFailure?.code === 'ConnectionLoss' &&
+    saveFailure.value?.code === 'ConnectionLoss' &&
     (getCurrentNodeData(doc)?.length ?? 0) >= DEFAULT_JUTE_MAX_BUFFER,
 );
-const failure = computed(() => doc.saveFailure ?? doc.failure);
+const failure = computed(() => saveFailure.value ?? doc.failure);
 const failureTitle = computed(() => {
-  if (doc.saveFailure === null) return 'node.banner.readFailed';
-  return doc.saveFailure.retrySafe ? 'node.banner.saveFailed' : 'node.banner.saveUnconfirmed';
+  if (saveFailure.value === null) return 'node.banner.readFailed';
+  return saveFailure.value.retrySafe ? 'node.banner.saveFailed' : 'node.banner.saveUnconfirmed';
 });
 const flash = refAutoReset(false, FLASH_MS);
 watch(
@@ -66,7 +71,9 @@ const saslOffer = useSaslOffer(() =>
     "
   >
     <Button size="small" @click="nodes.compare(doc.connectionId, doc.path)">{{ t('node.banner.compare') }}</Button>
-    <Button size="small" @click="nodes.revert(doc.connectionId, doc.path)">{{ t('node.conflict.takeTheirs') }}</Button>
+    <Button size="small" @click="nodes.takeTheirs(doc.connectionId, doc.path)">{{
+      t('node.conflict.takeTheirs')
+    }}</Button>
     <Button size="small" @click="nodes.keepEditing(doc.connectionId, doc.path)">{{ t('node.banner.keepMine') }}</Button>
   </NoticeBar>
   <NoticeBar v-else-if="awaitsRefresh" severity="warning" :text="t('node.banner.stale')">
@@ -88,9 +95,7 @@ const saslOffer = useSaslOffer(() =>
     <ErrorNote :failure="saslOffer ? { ...failure, hint: 'hint.useSasl' } : failure" :title="t(failureTitle)">
       <Button v-if="saslOffer" size="small" @click="saslOffer.accept">{{ t('login.offerSasl') }}</Button>
       <AddCredentialsButton v-if="failure.code === 'NoAuth'" small :connection-id="doc.connectionId" :path="doc.path" />
-      <Button v-if="doc.saveFailure" size="small" @click="nodes.dismissFailure(doc.connectionId, doc.path)">{{
-        t('common.dismiss')
-      }}</Button>
+      <Button v-if="saveFailure" size="small" @click="saves.dismiss(edit)">{{ t('common.dismiss') }}</Button>
     </ErrorNote>
   </div>
   <div v-if="flash && doc.base && !dirty" class="flash" role="status">

@@ -83,7 +83,7 @@ useCommandHandler(
 );
 useNodeSaveAction({
   canSave: () => model.value.canSave,
-  isSaving: () => doc.value.busy === 'saving' || model.value.isChecking,
+  isSaving: () => model.value.isBusy,
   isWaiting: () => model.value.reviewing || Boolean(doc.value.conflict),
   save,
 });
@@ -130,7 +130,7 @@ useNodeSaveAction({
         <IconButton
           :icon="Undo2"
           :label="t('node.data.revert')"
-          :disabled="!dirty || doc.busy === 'saving'"
+          :disabled="!dirty"
           @click="nodes.revert(doc.connectionId, doc.path)"
         />
       </template>

@@ -27,13 +27,7 @@ const text = computed(() =>
 
 <template>
   <NoticeBar v-if="doc.gone" severity="error" :text="text">
-    <Button
-      v-if="!access.readOnly"
-      size="small"
-      :disabled="!access.canWrite"
-      :busy="doc.busy === 'saving'"
-      @click="recreating = true"
-    >
+    <Button v-if="!access.readOnly" size="small" :disabled="!access.canWrite" @click="recreating = true">
       {{ t('node.banner.createAgain') }}
     </Button>
   </NoticeBar>

@@ -155,7 +155,7 @@ export function useDataTabModel(
 
   return proxyRefs({
     ...displayed,
-    ...useSaveNodeValue({ doc, access: () => access.value, view, tooLarge, syntax }),
+    ...useSaveNodeValue({ doc, access: () => access.value, view, tooLarge, syntax, isShown }),
     doc,
     access,
     isShown,

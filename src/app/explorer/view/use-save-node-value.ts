@@ -1,6 +1,7 @@
 /** Saves the edited value of a znode, after a review where one is required. */
 
-import { computed, ref, type Ref } from 'vue';
+import { until } from '@vueuse/core';
+import { computed, ref, watch, type Ref } from 'vue';
 import { flushPendingEdits } from '../../shared/view/base/pending-edits.ts';
 import { useText } from '../../shared/view/i18n/use-text.ts';
 import { hasUnsavedData, useNodeStore, type NodeEditorState } from '../../znodes/view/stores/node.ts';
@@ -10,6 +11,10 @@ import { useUndoToastAction } from '../../jobs/view/use-undo-toast-action.ts';
 import type { ZnodeEditRestrictions } from '../../znodes/view/use-znode-edit-restrictions.ts';
 import type { SyntaxCheck } from '../../values/view/use-syntax-check.ts';
 import type { ValueEditorModel } from './use-value-editor-model.ts';
+import { useSavesStore } from '#app/znodes/view/stores/saves.ts';
+import { toEditRef } from '#app/znodes/core/save-state.ts';
+import { confirmIntroducedMask } from '../../values/view/confirm-introduced-mask.ts';
+import { getLayerNames } from '../../values/view/layered-value.ts';
 
 interface SaveValueOptions {
   /**
@@ -21,13 +26,24 @@ interface SaveValueOptions {
   readonly view: ValueEditorModel;
   readonly tooLarge: Readonly<Ref<boolean>>;
   readonly syntax: SyntaxCheck;
+  readonly isShown: Readonly<Ref<boolean>>;
 }
 
-export function useSaveNodeValue({ doc, access, view, tooLarge, syntax }: SaveValueOptions) {
+/** Resolves with whether a draft may be saved, after a question if it contains a pasted mask. */
+export const confirmMask = (
+  { path, base }: NodeEditorState,
+  { data, within }: NonNullable<NodeEditorState['draft']>,
+): Promise<boolean> =>
+  confirmIntroducedMask([{ path, before: base?.data ?? null, after: data, layers: within && getLayerNames(within) }]);
+
+export function useSaveNodeValue({ doc, access, view, tooLarge, syntax, isShown }: SaveValueOptions) {
   const { t } = useText();
   const nodes = useNodeStore();
   const toasts = useToastsStore();
   const undoAction = useUndoToastAction();
+  const saves = useSavesStore();
+  const { connectionId, path } = doc.value;
+  const isSaving = computed(() => saves.isSaving(toEditRef('data', connectionId, path)));
 
   const canSave = computed(
     () =>
@@ -35,51 +51,52 @@ export function useSaveNodeValue({ doc, access, view, tooLarge, syntax }: SaveVa
       !tooLarge.value &&
       getDraftEncodingError(doc.value) === null &&
       access().canWrite &&
-      doc.value.busy !== 'saving' &&
       !doc.value.gone,
   );
 
-  /** True if the user saved again while a save was in flight. The newer edits are saved after it finishes. */
-  let isSaveQueued = false;
+  /** Counts the requests to save, and the discarded edits. Either makes a request that is being checked obsolete. */
+  let requestCount = 0;
+  watch(
+    () => doc.value.draft === null,
+    () => requestCount++,
+    { flush: 'sync' },
+  );
 
   /** Whether the review dialog is open and waiting for confirmation. */
   const reviewing = ref<boolean>(false);
 
-  /** Whether a save waits for the syntax check, which can take seconds for a large value. */
-  const isChecking = ref<boolean>(false);
+  /** The number of saves in progress, including their syntax check, which can take seconds for a large value. */
+  const busyCount = ref<number>(0);
 
   /**
-   * Saves the value. A review dialog opens first if the connection is marked as production, or if the edit causes a
+   * Saves the value as it is now. A review dialog opens first on a production connection, or if the edit causes a
    * syntax error. If another client has changed the znode, the review is skipped, because the save will fail anyway and
    * show the conflict.
    */
   async function save(): Promise<void> {
     flushPendingEdits();
-    if (reviewing.value || isChecking.value) return;
-    isChecking.value = true;
-    await syntax.checkNow();
-    // The user may have typed on meanwhile.
-    flushPendingEdits();
-    const newProblem = await syntax.checkNow();
-    isChecking.value = false;
-    if ((access().production || newProblem !== null) && canSave.value && doc.value.theirs === null)
-      reviewing.value = true;
-    else await write();
+    const { draft, theirs } = doc.value;
+    if (reviewing.value || draft === null) return;
+    const request = ++requestCount;
+    busyCount.value++;
+    const needsReview = theirs === null && (access().production || (await syntax.isBrokenNow()));
+    if (request === requestCount) await (needsReview ? review() : write(draft));
+    busyCount.value--;
   }
 
   /** Shows the edit as a diff. The user can save from that dialog. */
   async function review(): Promise<void> {
+    // The diff must show the value that it replaces, which a running save is about to change.
+    await until(isSaving).toBe(false);
     flushPendingEdits();
     await syntax.checkNow();
-    reviewing.value = canSave.value;
+    reviewing.value = canSave.value && doc.value.conflict === null;
   }
 
-  async function write(): Promise<void> {
+  async function write(draft = doc.value.draft): Promise<void> {
+    const isConfirmed = draft !== null && canSave.value && (await confirmMask(doc.value, draft));
     reviewing.value = false;
-    isSaveQueued = doc.value.busy === 'saving';
-    if (!canSave.value) return;
-    const { connectionId, path } = doc.value;
-    if (await nodes.save(connectionId, path)) {
+    if (isConfirmed && (await nodes.save(connectionId, path, { draft, isShown: () => isShown.value }))) {
       // After saving, detect the value's format again. Skip this if the editor shows JSON that it has formatted, or if
       // the text has a syntax error. Switching the editor then would stop a corrected text from being saved as minified
       // JSON.
@@ -87,8 +104,8 @@ export function useSaveNodeValue({ doc, access, view, tooLarge, syntax }: SaveVa
       const version = nodes.doc(connectionId, path)?.base?.stat.version ?? '';
       toasts.show(t('node.data.saved', { path, version }), 'success', undoAction(connectionId, path), connectionId);
     }
-    if (isSaveQueued) await save();
   }
 
-  return { canSave, isChecking, reviewing, review, save, write };
+  const isBusy = computed(() => isSaving.value || busyCount.value > 0);
+  return { canSave, isBusy, reviewing, review, save, write };
 }

@@ -17,6 +17,8 @@ export interface SyntaxCheck {
   readonly problem: ComputedRef<DisplayedSyntaxError | null>;
   /** Resolves when `problem` describes the current input, with the error if the edit has caused one. Never rejects. */
   readonly checkNow: () => Promise<DisplayedSyntaxError | null>;
+  /** Resolves with whether the input at the time of the call has a new error, whatever the user types meanwhile. */
+  readonly isBrokenNow: () => Promise<boolean>;
 }
 
 const CHECK_DELAY_MS = 300;
@@ -30,7 +32,7 @@ export function useSyntaxCheck(getInput: () => ValueSyntaxInput | null): SyntaxC
   const input = computed(getInput);
   const found = shallowRef<ValueSyntaxProblem | null>(null);
   let checked: ValueSyntaxInput | null = null;
-  let running: Promise<void> | null = null;
+  let running: Promise<ValueSyntaxProblem | null> | null = null;
 
   const problem = computed(() => {
     if (found.value === null) return null;
@@ -39,10 +41,11 @@ export function useSyntaxCheck(getInput: () => ValueSyntaxInput | null): SyntaxC
     return { ...found.value, text: key === 'unchecked' ? what : t('node.data.problemAt', { line, column, what }) };
   });
 
-  async function check(current: ValueSyntaxInput | null): Promise<void> {
+  async function check(current: ValueSyntaxInput | null): Promise<ValueSyntaxProblem | null> {
     const result = await (current && findValueSyntaxProblem(current, checkYamlInWorker));
     if (current === input.value) [checked, found.value] = [current, result];
     running = null;
+    return result;
   }
 
   async function checkNow(): Promise<DisplayedSyntaxError | null> {
@@ -50,7 +53,13 @@ export function useSyntaxCheck(getInput: () => ValueSyntaxInput | null): SyntaxC
     return problem.value?.isNew === true ? problem.value : null;
   }
 
+  async function isBrokenNow(): Promise<boolean> {
+    const current = input.value;
+    while (running !== null) await running;
+    return (current === checked ? found.value : await (running = check(current)))?.isNew === true;
+  }
+
   const { start } = useTimeoutFn(() => void checkNow(), CHECK_DELAY_MS);
   watch(input, () => start());
-  return { problem, checkNow };
+  return { problem, checkNow, isBrokenNow };
 }

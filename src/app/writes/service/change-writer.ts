@@ -67,6 +67,8 @@ export interface WriteOptions {
   readonly signal: CancelSignal;
   /** The session's identities, by which a written ACL is recognized. */
   readonly identities?: SessionIdentities;
+  /** Called when a request that replaces data or an ACL leaves the client, and can no longer be withdrawn. */
+  readonly onSend?: () => void;
   /** Called at the end, also after an error, unless the change has certainly written nothing. */
   readonly onWritten?: (record: ChangeRecord) => void;
 }
@@ -284,11 +286,11 @@ export class ChangeWriter {
   async #run<T>(
     session: WriteSession,
     record: JournalOperationWriter | null,
-    { signal, identities = NO_IDENTITIES, onWritten }: WriteOptions,
+    { signal, identities = NO_IDENTITIES, onSend, onWritten }: WriteOptions,
     work: (run: ChangeRun) => Promise<T>,
     isNamedAfterCreate = false,
   ): Promise<T> {
-    const run = new ChangeRun({ ...this.#deps, session, client: session.client, identities, signal }, record);
+    const run = new ChangeRun({ ...this.#deps, session, client: session.client, identities, signal, onSend }, record);
     try {
       return await work(run);
     } finally {

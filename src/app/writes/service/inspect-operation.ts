@@ -18,6 +18,7 @@ import { isSequentialCreate, type ChangeOperation, type ExpectedState } from './
 
 export interface SendContext extends Omit<ZnodeCreationDeps, 'identities'> {
   readonly identities: SessionIdentities;
+  readonly onSend?: (() => void) | undefined;
 }
 
 export interface OperationEvidence {

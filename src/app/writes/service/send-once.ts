@@ -60,12 +60,18 @@ export async function sendAtMostOnce(
 }
 
 async function send(
-  { client, signal }: SendContext,
+  { client, signal, onSend }: SendContext,
   operations: readonly ChangeOperation[],
   only: Exclude<ChangeOperation, { action: 'create' }> | undefined,
 ): Promise<Omit<AppliedTransaction, 'recovered'>> {
+  // The client asks this at the last moment, which can be long after the call if it is disconnected.
+  const isWithdrawn = (): boolean => {
+    if (!signal.aborted) onSend?.();
+    return signal.aborted;
+  };
+  const options = { signal, isWithdrawn };
   if (only === undefined || only.action === 'check') {
-    const { results, reply } = await client.multi(operations.map(toMultiOp), { signal });
+    const { results, reply } = await client.multi(operations.map(toMultiOp), options);
     const paths = operations.map(({ path }, index) => {
       const result = results[index];
       return result !== undefined && 'path' in result ? result.path : path;
@@ -74,10 +80,9 @@ async function send(
   }
   const { path } = only;
   const version = only.expected.version ?? ANY_VERSION;
-  if (only.action === 'setData')
-    return { ...(await client.setData(path, only.data, version, { signal })), paths: [path] };
-  if (only.action === 'setAcl') return { ...(await client.setACL(path, only.acl, version, { signal })), paths: [path] };
-  await client.delete(path, version, { signal });
+  if (only.action === 'setData') return { ...(await client.setData(path, only.data, version, options)), paths: [path] };
+  if (only.action === 'setAcl') return { ...(await client.setACL(path, only.acl, version, options)), paths: [path] };
+  await client.delete(path, version, options);
   return { paths: [path], stat: null, reply: null };
 }
 

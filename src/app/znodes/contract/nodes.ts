@@ -185,6 +185,9 @@ export type NodeCreatePlan = v.InferOutput<typeof NodeCreatePlan>;
  */
 const NodeIdentitySchema = v.optional(v.object({ czxid: Int64Schema, ctime: Int64Schema }));
 
+/** With this ID, a write call emits `node.saveSent`. Cancelling the call before that event withdraws the write. */
+export const SaveIdSchema = v.optional(v.pipe(v.string(), v.maxLength(100)));
+
 export const MAX_ROWS_PER_CALL = 500;
 const RowsParams = v.object({
   connectionId: v.string(),
@@ -249,6 +252,7 @@ export const nodeCommands = {
       data: NodeDataSchema,
       version: v.pipe(NodeVersionSchema, v.minValue(0)),
       shown: NodeIdentitySchema,
+      saveId: SaveIdSchema,
     }),
     NodeWriteOutcome,
   ),
@@ -335,6 +339,7 @@ export const nodeCommands = {
       acl: v.pipe(v.array(AclSchema), v.minLength(1)),
       aversion: NodeVersionSchema,
       shown: NodeIdentitySchema,
+      saveId: SaveIdSchema,
     }),
     AclWriteResult,
   ),
@@ -347,5 +352,6 @@ export const nodeCommands = {
 };
 
 export const nodeEvents = {
+  'node.saveSent': v.object({ saveId: v.string() }),
   'node.progress': v.object({ jobId: v.string(), done: CountSchema, total: v.nullable(CountSchema) }),
 };

@@ -13,9 +13,10 @@ import type { ActiveEnsembleConnection } from '../../connections/service/open-co
 import { getServerZxidAndTimeOfReply } from '../../connections/service/read-info.ts';
 import { asArrayBufferBytesOrNull } from '../../shared/service/util/plain-bytes.ts';
 import { toReadOptions, type WatcherProvider } from '../../subscriptions/service/subscription-watches.ts';
-import type { ChangeWriter } from '../../writes/service/change-writer.ts';
+import type { ChangeWriter, WriteOptions } from '../../writes/service/change-writer.ts';
 import { getWrittenState } from '../../writes/service/change.ts';
 import { toWriteSession } from '../../writes/service/session.ts';
+import type { ServiceEventEmitFn } from '../../shared/service/context.ts';
 
 /** Reads the data and stat of a znode. */
 export async function readNodeValue(
@@ -71,15 +72,22 @@ export function writeNodeValue(
   connection: ActiveEnsembleConnection,
   writer: ChangeWriter,
   { path, data, version, shown }: CommandParams<'node.write'>,
-  signal: CancelSignal,
+  options: WriteOptions,
 ): Promise<NodeWriteOutcome> {
   const operations = [{ action: 'setData', path, data, expected: { ...shown, version } }] as const;
   const write = async (): Promise<NodeWriteOutcome> => {
-    const { stat, reply } = getWrittenState(await writer.apply(toWriteSession(connection), { operations }, { signal }));
+    const { stat, reply } = getWrittenState(await writer.apply(toWriteSession(connection), { operations }, options));
     return { kind: 'written', stat, read: getServerZxidAndTimeOfReply(reply) };
   };
-  return catchConflict(write(), () => readNodeValue(connection, path, signal));
+  return catchConflict(write(), () => readNodeValue(connection, path, options.signal));
 }
+
+/** Returns the options of a write that tells the window when it is sent. */
+export const toSaveOptions = (
+  emit: ServiceEventEmitFn,
+  { saveId }: { readonly saveId?: string | undefined },
+  signal: CancelSignal,
+): WriteOptions => ({ signal, ...(saveId !== undefined && { onSend: () => emit('node.saveSent', { saveId }) }) });
 
 /** Converts the failure of a save to its result, if the znode was changed or deleted after the user saw it. */
 export async function catchConflict<Written, Current>(

@@ -21,10 +21,6 @@ export interface AclEditorState {
   readonly gone: boolean;
   /** The error of the last read, or null if it succeeded. */
   readonly failure: Failure | null;
-  /**
-   * The error of the last save. While the edit is unsaved, reading the ACL in the background does not clear this error.
-   */
-  readonly saveFailure: Failure | null;
   /** How the edited entries are applied to the subtree, or null if they are saved to this znode only. */
   readonly subtreeMode: AclChangeMode | null;
   /**
@@ -34,7 +30,6 @@ export interface AclEditorState {
   readonly excludePaths: readonly string[];
   /** Set while `base` still describes the znode before it was moved. */
   readonly isMoved?: boolean;
-  readonly busy: 'idle' | 'saving';
 }
 
 export const INITIAL_ACL_EDITOR_STATE: AclEditorState = {
@@ -43,10 +38,8 @@ export const INITIAL_ACL_EDITOR_STATE: AclEditorState = {
   theirs: null,
   gone: false,
   failure: null,
-  saveFailure: null,
   subtreeMode: null,
   excludePaths: [],
-  busy: 'idle',
 };
 
 /** Returns the entries that the editor shows: the draft if there is one, otherwise the ACL as it was read. */
@@ -62,7 +55,7 @@ export function applyAclReadResult(doc: AclEditorState, value: AclReadResult): A
   // The entries that are about to be applied to a subtree are kept like a draft, even if they were not edited.
   const isUntouched = doc.draft === null && doc.subtreeMode === null;
   if (doc.base === null || isUntouched || equalAcls(getCurrentAclEntries(doc), value.acl)) {
-    return { ...next, base: value, draft: null, theirs: null, saveFailure: null };
+    return { ...next, base: value, draft: null, theirs: null };
   }
   const same = doc.base.stat.aversion === value.stat.aversion && doc.base.stat.czxid === value.stat.czxid;
   return same ? { ...next, base: value, theirs: null } : { ...next, theirs: value };
@@ -81,9 +74,9 @@ export function applyAclMove(doc: AclEditorState, from: TabRef, to: TabRef): Acl
   return { ...INITIAL_ACL_EDITOR_STATE, base, draft, subtreeMode, excludePaths, isMoved: true };
 }
 
-export function applyAclEdit(doc: AclEditorState, acl: readonly Acl[]): AclEditorState {
+export function applyAclEdit(doc: AclEditorState, acl: readonly Acl[], keepsDraft = false): AclEditorState {
   if (doc.base === null) return doc;
-  if (!equalAcls(acl, doc.base.acl)) return { ...doc, draft: acl };
+  if (keepsDraft || !equalAcls(acl, doc.base.acl)) return { ...doc, draft: acl };
   return doc.subtreeMode === null ? revertAclEdit(doc) : { ...doc, draft: null };
 }
 
@@ -91,19 +84,21 @@ export function applyAclWriteOutcome(
   doc: AclEditorState,
   sent: readonly Acl[],
   outcome: AclWriteOutcome,
+  keepsDraft = false,
 ): AclEditorState {
-  const next: AclEditorState = { ...doc, busy: 'idle', failure: null, saveFailure: null };
+  const next: AclEditorState = { ...doc, failure: null };
   switch (outcome.kind) {
     case 'gone':
       return { ...next, gone: true };
     case 'conflict':
       // An earlier save may have succeeded although its reply was lost. If the server's ACL already equals the edit,
       // this is not a real conflict.
-      if (equalAcls(getCurrentAclEntries(doc), outcome.current.acl)) return applyAclReadResult(next, outcome.current);
+      if (doc.draft === null || equalAcls(getCurrentAclEntries(doc), outcome.current.acl))
+        return applyAclReadResult(next, outcome.current);
       return { ...next, theirs: outcome.current };
     case 'written': {
       // Show the ACL that the server stored, because the server replaces `auth` entries with concrete IDs.
-      const newerDraft = doc.draft !== null && !equalAcls(doc.draft, sent) ? doc.draft : null;
+      const newerDraft = doc.draft !== null && (keepsDraft || !equalAcls(doc.draft, sent)) ? doc.draft : null;
       return { ...next, base: outcome.value, draft: newerDraft, theirs: null, gone: false };
     }
   }
@@ -112,7 +107,7 @@ export function applyAclWriteOutcome(
 /** Discards the edit and shows the latest known ACL from the server. */
 export function revertAclEdit(doc: AclEditorState): AclEditorState {
   const base = doc.failure?.code === 'NoAuth' ? null : (doc.theirs ?? doc.base);
-  return { ...doc, base, draft: null, theirs: null, saveFailure: null };
+  return { ...doc, base, draft: null, theirs: null };
 }
 
 /**

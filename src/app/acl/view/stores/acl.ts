@@ -6,7 +6,7 @@
 import { defineStore } from 'pinia';
 import { shallowRef } from 'vue';
 import type { AclChangeMode } from '#core/model/acl-change.ts';
-import type { Acl } from '#core/model/acl.ts';
+import { equalAcls, type Acl } from '#core/model/acl.ts';
 import type { AclReadResult } from '#app/znodes/contract/nodes.ts';
 import {
   applyAclReadResult,
@@ -15,12 +15,13 @@ import {
   applyAclEdit,
   applyAclMove,
   revertAclEdit,
-  getCurrentAclEntries,
   INITIAL_ACL_EDITOR_STATE,
   setAclSubtreeMode,
   type AclEditorState,
 } from './acl-doc.ts';
-import { getBackend, toUiFailure } from '#app/shared/view/stores/backend.ts';
+import { getBackend } from '#app/shared/view/stores/backend.ts';
+import { toEditRef, type EditRef, type SaveResult } from '#app/znodes/core/save-state.ts';
+import { offerToRestoreEdit, useSavesStore, type SaveContext } from '#app/znodes/view/stores/saves.ts';
 import { EditorStates } from '#app/znodes/view/stores/editor-states.ts';
 
 export { getCurrentAclEntries, type AclEditorState } from './acl-doc.ts';
@@ -36,30 +37,35 @@ export {
  * Saves the edited ACL. Normally the write expects the ACL version from which the edit started. After a conflict,
  * `overwrite` makes the write expect the other client's version, so that it replaces that client's change.
  */
-async function saveAcl(
-  { doc, change, subscriptionOf }: EditorStates<AclEditorState, AclReadResult>,
-  connectionId: string,
-  path: string,
+function saveAcl(
+  docs: EditorStates<AclEditorState, AclReadResult>,
+  edit: EditRef,
   overwrite: boolean,
+  isShown?: () => boolean,
 ): Promise<boolean> {
-  const found = doc(connectionId, path);
-  const expected = overwrite ? found?.theirs : found?.base;
-  const subscription = subscriptionOf(connectionId, path);
-  if (!subscription || !found || !expected || found.busy === 'saving' || found.subtreeMode !== null) return false;
-  const sent = getCurrentAclEntries(found);
-  change(connectionId, path, (before) => ({ ...before, busy: 'saving', saveFailure: null }));
-  return subscription.write([path], async () => {
-    try {
-      const { aversion, czxid, ctime } = expected.stat;
-      const params = { connectionId, path, acl: [...sent], aversion, shown: { czxid, ctime } };
-      const outcome = await getBackend().call('acl.write', params);
-      change(connectionId, path, (before) => applyAclWriteOutcome(before, sent, outcome));
-      return outcome.kind === 'written';
-    } catch (error) {
-      change(connectionId, path, (before) => ({ ...before, busy: 'idle', saveFailure: toUiFailure(error) }));
-      return false;
-    }
-  });
+  const { connectionId, path } = edit;
+  const found = docs.doc(connectionId, path);
+  if (!found?.draft || found.subtreeMode !== null) return Promise.resolve(false);
+  const { draft, theirs } = found;
+  const saves = useSavesStore();
+  const { state, subscription } = docs.ensure(connectionId, path);
+
+  async function write({ saveId, signal }: SaveContext): Promise<SaveResult> {
+    const expected = overwrite ? theirs : state.value.base;
+    if (expected === null || (equalAcls(draft, expected.acl) && !saves.isUnknown(edit))) return { status: 'withdrawn' };
+    const { aversion, czxid, ctime } = expected.stat;
+    const params = { connectionId, path, acl: [...draft], aversion, shown: { czxid, ctime }, saveId };
+    return subscription.write([path], async () => {
+      const outcome = await getBackend().call('acl.write', params, { signal });
+      state.value = applyAclWriteOutcome(state.value, draft, outcome, saves.hasNextSave(edit));
+      return { status: outcome.kind === 'written' ? 'saved' : 'conflict' };
+    });
+  }
+
+  const isEdited = (): boolean => docs.doc(connectionId, path)?.draft != null;
+  const settle = (): void =>
+    docs.change(connectionId, path, (doc) => (doc.draft ? applyAclEdit(doc, doc.draft, saves.keepsDraft(edit)) : doc));
+  return saves.run({ connectionId, edits: [edit], draft, write, settle, isEdited, isShown });
 }
 
 /**
@@ -91,6 +97,7 @@ export const useAclStore = defineStore('acl', () => {
     applyMove: applyAclMove,
   });
   const { doc, use, refresh, change, moveDraft, restore } = aclDocs;
+  const saves = useSavesStore();
   /**
    * A request to show the ACL tab of this znode. The znode's view switches to that tab, and then resets this value to
    * null.
@@ -100,16 +107,26 @@ export const useAclStore = defineStore('acl', () => {
   const isAclDirty = (connectionId: string, path: string): boolean => doc(connectionId, path)?.draft != null;
 
   function edit(connectionId: string, path: string, acl: readonly Acl[]): void {
-    change(connectionId, path, (before) => applyAclEdit(before, acl));
+    const keepsDraft = saves.keepsDraft(toEditRef('acl', connectionId, path));
+    change(connectionId, path, (before) => applyAclEdit(before, acl, keepsDraft));
   }
 
   function revert(connectionId: string, path: string): void {
+    saves.withdraw(toEditRef('acl', connectionId, path));
     change(connectionId, path, revertAclEdit);
   }
 
+  function takeTheirs(connectionId: string, path: string): void {
+    const before = doc(connectionId, path);
+    const ref = toEditRef('acl', connectionId, path);
+    const isEdited = (): boolean => isAclDirty(connectionId, path);
+    revert(connectionId, path);
+    if (before !== null) offerToRestoreEdit(ref, isEdited, () => restore(ref, before));
+  }
+
   /** Saves the edit, and returns whether the ACL was written. */
-  const save = (connectionId: string, path: string, overwrite = false): Promise<boolean> =>
-    saveAcl(aclDocs, connectionId, path, overwrite);
+  const save = (connectionId: string, path: string, overwrite = false, isShown?: () => boolean): Promise<boolean> =>
+    saveAcl(aclDocs, toEditRef('acl', connectionId, path), overwrite, isShown);
 
   function setSubtreeMode(connectionId: string, path: string, mode: AclChangeMode | null): void {
     change(connectionId, path, (before) => setAclSubtreeMode(before, mode));
@@ -135,6 +152,7 @@ export const useAclStore = defineStore('acl', () => {
     restore,
     edit,
     revert,
+    takeTheirs,
     save,
     setSubtreeMode,
     setExcludePaths,

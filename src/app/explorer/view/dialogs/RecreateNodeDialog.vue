@@ -3,8 +3,7 @@
  * A dialog that recreates a deleted znode. The user must first confirm the ACL, because the last known ACL may be
  * outdated. ZooKeeper sends no watch event when an ACL changes.
  */
-import { computed, shallowRef } from 'vue';
-import type { Failure } from '#app/shared/contract/shapes.ts';
+import { computed } from 'vue';
 import { getParentPath } from '#core/model/znode-path.ts';
 import { useText } from '#app/shared/view/i18n/use-text.ts';
 import { useAclStore } from '#app/acl/view/stores/acl.ts';
@@ -31,16 +30,13 @@ const aclForm = useNewNodeAcl({
   createsParents: () => true,
   deleted: base === null ? undefined : { path, stat: base.stat, shown: shownAcl },
 });
-const failure = shallowRef<Failure | null>(null);
 const canCreate = computed(() => aclForm.ready.value && access.canWrite);
 
 async function create(): Promise<true | 'incomplete'> {
-  const created = await nodes.recreate(connectionId, path, aclForm.request.value);
-  if (created === null) {
-    failure.value = nodes.doc(connectionId, path)?.saveFailure ?? null;
-    nodes.dismissFailure(connectionId, path);
+  const created = await nodes.recreate(connectionId, path, aclForm.request.value).catch((error: unknown) => {
     void aclForm.refresh();
-  }
+    throw error;
+  });
   return created !== null || 'incomplete';
 }
 </script>
@@ -53,8 +49,6 @@ async function create(): Promise<true | 'incomplete'> {
     :submit="t('node.create.submit')"
     :action="create"
     :disabled="!canCreate"
-    :busy="doc.busy === 'saving'"
-    :failure="failure"
     :failure-title="({ retrySafe }) => t(retrySafe ? 'node.create.failed' : 'node.create.unconfirmed')"
     @close="emit('close')"
   >

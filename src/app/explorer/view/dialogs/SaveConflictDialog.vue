@@ -32,6 +32,10 @@ import Select from '#app/shared/view/components/base/Select.vue';
 import { useValueErrorFormatter } from '#app/values/view/use-value-error-formatter.ts';
 import NoticeBar from '#app/shared/view/components/base/NoticeBar.vue';
 import type { ZnodeEditRestrictions } from '#app/znodes/view/use-znode-edit-restrictions.ts';
+import { useSavesStore } from '#app/znodes/view/stores/saves.ts';
+import { toEditRef } from '#app/znodes/core/save-state.ts';
+import { flushPendingEdits } from '#app/shared/view/base/pending-edits.ts';
+import { confirmMask } from '../use-save-node-value.ts';
 
 const MonacoDiff = defineAsyncComponent(() => import('#app/values/view/editor/MonacoDiff.vue'));
 
@@ -39,6 +43,8 @@ const { doc, access } = defineProps<{ doc: NodeEditorState; access: ZnodeEditRes
 const { t } = useText();
 const { dateTime, bytes } = useFormat();
 const nodes = useNodeStore();
+const saves = useSavesStore();
+const editRef = toEditRef('data', doc.connectionId, doc.path);
 const toasts = useToastsStore();
 const formatFault = useValueErrorFormatter();
 
@@ -140,8 +146,11 @@ function cancel(): void {
 }
 
 /** The store closes the dialog when the conflict is resolved. */
-async function overwrite(): Promise<false> {
-  if (await nodes.overwrite(doc.connectionId, doc.path)) {
+async function overwrite(closed: AbortSignal): Promise<false> {
+  flushPendingEdits();
+  const draft = nodes.doc(doc.connectionId, doc.path)?.draft;
+  if (!draft || !(await confirmMask(doc, draft))) return false;
+  if (await nodes.overwrite(doc.connectionId, doc.path, { isShown: () => !closed.aborted })) {
     const version = nodes.doc(doc.connectionId, doc.path)?.base?.stat.version ?? '';
     toasts.show(t('node.data.saved', { path: doc.path, version }), 'success', undefined, doc.connectionId);
   }
@@ -164,8 +173,8 @@ watch(theirsVersion, (version) => {
     :cancel="t('node.conflict.cancel')"
     :action="overwrite"
     :disabled="!access.canWrite || tooLarge || encodingError !== null"
-    :busy="doc.busy === 'saving'"
-    :failure="doc.saveFailure"
+    :busy="saves.isSaving(editRef)"
+    :failure="saves.getFailure(editRef)"
     :failure-title="({ retrySafe }) => t(retrySafe ? 'node.banner.saveFailed' : 'node.banner.saveUnconfirmed')"
     @close="cancel"
   >
@@ -224,7 +233,7 @@ watch(theirsVersion, (version) => {
     />
     <NoticeBar v-if="problem?.isNew" severity="warning" :text="t('review.problem', { problem: problem.text })" />
     <template #buttons>
-      <Button @click="nodes.revert(doc.connectionId, doc.path)">{{ t('node.conflict.takeTheirs') }}</Button>
+      <Button @click="nodes.takeTheirs(doc.connectionId, doc.path)">{{ t('node.conflict.takeTheirs') }}</Button>
     </template>
   </FormDialog>
 </template>

@@ -13,6 +13,8 @@ import { useNodeStore } from '#app/znodes/view/stores/node.ts';
 import { useWorkbenchStore } from '#app/workbench/view/stores/workbench.ts';
 import type { TabRef } from '#app/workbench/view/editor-groups.ts';
 import type { ZnodeDraft } from '#app/znodes/contract/drafts.ts';
+import { useSavesStore } from '#app/znodes/view/stores/saves.ts';
+import { toEditRef, type EditRef, type EditStatus } from '#app/znodes/core/save-state.ts';
 
 /**
  * Features that edit a subtree inside a znode's tab register a function here. It returns the paths of the znodes with
@@ -46,8 +48,13 @@ export const draftKindProviders = defineExtensionPoint<DraftKind>();
 export const listUnsavedDescendants = (connectionId: string, path: string): string[] =>
   unsavedDescendantProviders.items.flatMap((listPaths) => listPaths(connectionId, path));
 
+export interface UnsavedEdit extends EditRef {
+  readonly status: EditStatus;
+}
+
 export const useUnsavedEditsStore = defineStore('unsaved', () => {
   const nodes = useNodeStore();
+  const saves = useSavesStore();
   const acls = useAclStore();
   const workbench = useWorkbenchStore();
   const connections = useConnectionsStore();
@@ -81,5 +88,25 @@ export const useUnsavedEditsStore = defineStore('unsaved', () => {
         .length,
   );
 
-  return { isUnsaved, of, hasAny, count };
+  /** All edits of all connections. The list keeps its identity while the user browses or types. */
+  const all = computed<readonly UnsavedEdit[]>((previous = []) => {
+    const current = connections.list
+      .flatMap(({ connectionId }) => workbench.tabsOf(connectionId))
+      .flatMap(({ connectionId, path: tabPath }): EditRef[] => [
+        ...(nodes.isNodeDirty(connectionId, tabPath) ? [toEditRef('data', connectionId, tabPath)] : []),
+        ...listUnsavedDescendants(connectionId, tabPath).map((path) => ({
+          kind: 'children' as const,
+          connectionId,
+          tabPath,
+          path,
+        })),
+        ...(acls.isAclDirty(connectionId, tabPath) ? [toEditRef('acl', connectionId, tabPath)] : []),
+      ])
+      .map((edit) => ({ ...edit, status: saves.getStatus(edit) }));
+    return JSON.stringify(current) === JSON.stringify(previous) ? previous : current;
+  });
+
+  const list = (connectionId: string): UnsavedEdit[] => all.value.filter((edit) => edit.connectionId === connectionId);
+
+  return { list, isUnsaved, of, hasAny, count };
 });

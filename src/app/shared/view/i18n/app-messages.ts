@@ -10,6 +10,7 @@ import { commandMessages } from '#app/workbench/view/i18n/en/commands.ts';
 import { commonMessages } from './en/common.ts';
 import { connectionMessages } from '#app/connections/view/i18n/en/connection.ts';
 import { desktopMessages } from '#app/workbench/view/i18n/en/desktop.ts';
+import { editsMessages } from '#app/znodes/view/i18n/en/edits.ts';
 import { errorMessages, hintMessages, reasonMessages } from './en/failures.ts';
 import { fileMessages } from '#app/sources/view/i18n/en/files.ts';
 import { filterMessages } from './en/filter.ts';
@@ -47,6 +48,7 @@ export const englishAppMessages = {
   connection: connectionMessages,
   desktop: desktopMessages,
   editorMenu: editorMenuMessages,
+  edits: editsMessages,
   error: errorMessages,
   file: fileMessages,
   filter: filterMessages,

@@ -85,8 +85,9 @@ export const useToastsStore = defineStore('toasts', () => {
     action?: Toast['action'],
     connectionId?: string,
     severity: Severity = 'info',
+    failure?: Failure,
   ): number {
-    return add({ severity, isSticky: true, text, action, connectionId });
+    return add({ severity, isSticky: true, text, action, connectionId, failure });
   }
 
   /**

@@ -1,5 +1,7 @@
 <script setup lang="ts">
 /** Asks whether to save or discard the unsaved edits of a tab that is being closed. */
+import { computed, watch } from 'vue';
+import { useUnsavedEditsStore } from '#app/explorer/view/stores/unsaved.ts';
 import { saveAndCloseRequest } from '#app/explorer/view/node-tabs.ts';
 import { getView } from '#app/shared/view/base/views.ts';
 import Button from '#app/shared/view/components/base/Button.vue';
@@ -13,11 +15,23 @@ const { connectionId, path } = defineProps<{ connectionId: string; path: string 
 const emit = defineEmits<{ close: [] }>();
 const { t } = useText();
 const workbench = useWorkbenchStore();
+const unsaved = useUnsavedEditsStore();
+
+const edits = computed(() => unsaved.list(connectionId).filter(({ tabPath }) => tabPath === path));
+const saveStatus = computed(() =>
+  (['sent', 'waiting', 'unknown'] as const).find((status) => edits.value.some((edit) => edit.status === status)),
+);
 
 function discard(): void {
   workbench.closeTab(connectionId, path);
   emit('close');
 }
+
+// Once the running save has ended, "Discard changes" would promise what it cannot do.
+watch(
+  () => edits.value.length === 0,
+  (isSaved) => isSaved && discard(),
+);
 
 function save(): void {
   emit('close');
@@ -31,7 +45,7 @@ function save(): void {
     open
     :title="t('workbench.closeTabTitle')"
     :text="
-      t('workbench.closeTabText', {
+      t(saveStatus ? `edits.closing.${saveStatus}` : 'workbench.closeTabText', {
         path: isNonZnodeTabPath(path) ? t(getView(parseViewTabId(path).name).title) : path,
       })
     "

@@ -35,11 +35,8 @@ export interface NodeEditorState {
   readonly gone: boolean;
   /** The error of the last read, or null if it succeeded. */
   readonly failure: Failure | null;
-  /** The error of the last save. Reads do not clear it while the edit is unsaved. */
-  readonly saveFailure: Failure | null;
-  /** Set while `base` still describes the znode before it was moved. */
+  /** Set while the stat in `base` is from before a move, or from before a multi, which returns no stats. */
   readonly isMoved?: boolean;
-  readonly busy: 'idle' | 'saving';
   /** The number of times that a read has replaced the displayed data. Views watch this to highlight the update. */
   readonly refreshes: number;
 }
@@ -61,8 +58,6 @@ export function createNodeEditorState(
     conflict: null,
     gone: false,
     failure: null,
-    saveFailure: null,
-    busy: 'idle',
     refreshes: 0,
   };
 }
@@ -135,11 +130,29 @@ export function markNodeDeleted(doc: NodeEditorState): NodeEditorState {
   return { ...doc, gone: true, theirs: null, conflict: null, failure: null };
 }
 
-/** Applies the user's edit. If the data equals the base value again, the draft is dropped. */
-export function applyNodeEdit(doc: NodeEditorState, data: ZnodeValueBytes, within?: LayeredValueEdit): NodeEditorState {
+/** Applies the user's edit. If the data equals the base value again, the draft is dropped, unless `keepsDraft` is set. */
+export function applyNodeEdit(
+  doc: NodeEditorState,
+  data: ZnodeValueBytes,
+  within?: LayeredValueEdit,
+  keepsDraft = false,
+): NodeEditorState {
   if (doc.base === null) return doc;
-  if (!isSameNodeData(data, doc.base.data)) return { ...doc, draft: { data, within } };
-  return revertNodeEdit(doc);
+  const edited = { ...doc, draft: { data, within } };
+  return keepsDraft ? edited : dropUnchangedDraft(edited);
+}
+
+export const dropUnchangedDraft = (doc: NodeEditorState): NodeEditorState =>
+  doc.base && doc.draft && isSameNodeData(doc.draft.data, doc.base.data) ? revertNodeEdit(doc) : doc;
+
+/** Bases a draft on the other client's value. This starts a new undo stack, because older text lacks their change. */
+export function rebaseNodeEdit(
+  doc: NodeEditorState,
+  theirs: NodeReadResult,
+  draft: NodeEditorState['draft'],
+): NodeEditorState {
+  const rebased = { ...resetToValue(doc, theirs), ...CONFIRMED, draft, refreshes: doc.refreshes + 1 };
+  return dropUnchangedDraft(applyZnodeReadResult(rebased, doc.theirs ?? theirs));
 }
 
 /** Applies the outcome of a save. Changes typed during the save remain as a draft on top of the saved value. */
@@ -147,18 +160,19 @@ export function applyNodeWriteOutcome(
   doc: NodeEditorState,
   sent: ZnodeValueBytes,
   outcome: NodeWriteOutcome,
+  keepsDraft = false,
 ): NodeEditorState {
-  const next: NodeEditorState = { ...doc, busy: 'idle', saveFailure: null };
   switch (outcome.kind) {
     case 'gone':
-      return markNodeDeleted(next);
+      return markNodeDeleted(doc);
     case 'conflict':
-      return { ...next, theirs: outcome.current, theirsSeen: true, conflict: outcome.current };
+      if (doc.draft === null) return applyZnodeReadResult(doc, outcome.current);
+      return { ...doc, theirs: outcome.current, theirsSeen: true, conflict: outcome.current };
     case 'written': {
       const base: NodeReadResult = { path: doc.path, data: sent, stat: outcome.stat, read: outcome.read };
-      const newerDraft = doc.draft !== null && !isSameNodeData(doc.draft.data, sent) ? doc.draft : null;
+      const newerDraft = doc.draft !== null && (keepsDraft || !isSameNodeData(doc.draft.data, sent)) ? doc.draft : null;
       return {
-        ...next,
+        ...doc,
         ...CONFIRMED,
         base,
         draft: newerDraft,
@@ -184,5 +198,5 @@ export function revertNodeEdit(doc: NodeEditorState): NodeEditorState {
 }
 
 function resetToValue(doc: NodeEditorState, value: NodeReadResult): NodeEditorState {
-  return { ...doc, base: value, draft: null, theirs: null, theirsSeen: false, conflict: null, saveFailure: null };
+  return { ...doc, base: value, draft: null, theirs: null, theirsSeen: false, conflict: null };
 }

@@ -1,16 +1,17 @@
 /** Applies, saves, compares and discards the edits of open znodes. */
 
-import type { Stat } from '#core/model/stat.ts';
 import type { NodeReadResult } from '../../contract/nodes.ts';
 import { flushPendingEdits } from '#app/shared/view/base/pending-edits.ts';
 import type { LayeredValueEdit } from '#app/values/view/layered-value.ts';
-import { getBackend, toUiFailure } from '#app/shared/view/stores/backend.ts';
+import { getBackend } from '#app/shared/view/stores/backend.ts';
 import type { ZnodeCreateAclParams } from './create-plan.ts';
 import {
   applyNodeWriteOutcome,
   getCurrentNodeData,
   applyNodeEdit,
-  hasUnsavedData,
+  dropUnchangedDraft,
+  isSameNodeData,
+  rebaseNodeEdit,
   revertNodeEdit,
   getDraftEncodingError,
   type ZnodeValueBytes,
@@ -18,23 +19,36 @@ import {
 } from './node-doc.ts';
 import type { EditorStates } from './editor-states.ts';
 import type { CreateZnodeCallResult } from '#app/jobs/view/stores/node-jobs.ts';
+import { toEditRef, type SaveResult } from '../../core/save-state.ts';
+import { offerToRestoreEdit, useSavesStore, type SaveContext, type SaveRequest } from './saves.ts';
 
 type OpenZnodeRegistry = EditorStates<NodeEditorState, NodeReadResult>;
+
+type Draft = NonNullable<NodeEditorState['draft']>;
+
+interface SaveOptions extends Pick<SaveRequest, 'isShown'> {
+  /** The draft at the time of the user's request. The default is the current one. */
+  readonly draft?: Draft | undefined;
+}
 
 export interface NodeEditorWriteActions {
   readonly edit: (connectionId: string, path: string, data: ZnodeValueBytes, within?: LayeredValueEdit) => void;
   /** Saves the edit, conditional on the version that it started from. Returns whether the data was written. */
-  readonly save: (connectionId: string, path: string) => Promise<boolean>;
+  readonly save: (connectionId: string, path: string, options?: SaveOptions) => Promise<boolean>;
   /**
    * Saves the edit after a conflict, and replaces the server value that the user has reviewed. If the znode has changed
    * again since, nothing is written. Returns whether the data was written.
    */
-  readonly overwrite: (connectionId: string, path: string) => Promise<boolean>;
+  readonly overwrite: (connectionId: string, path: string, options?: SaveOptions) => Promise<boolean>;
   /**
    * Discards the edit. If the server has a newer value, the editor shows that value. Otherwise it shows the value that
    * was originally read.
    */
   readonly revert: (connectionId: string, path: string) => void;
+  /** Discards the edit, and offers to undo that. */
+  readonly takeTheirs: (connectionId: string, path: string) => void;
+  /** Resolves a conflict with a draft that will replace the other client's value. It writes nothing. */
+  readonly rebase: (connectionId: string, path: string, draft: Draft) => void;
   /** Records that the user has seen the server's newer value and wants to keep editing. */
   readonly keepEditing: (connectionId: string, path: string) => void;
   /** Opens the dialog that compares the edit with the server's value. */
@@ -42,14 +56,14 @@ export interface NodeEditorWriteActions {
   /**
    * Recreates a deleted znode as a persistent one, with the data in the editor and the ACL that the user confirmed.
    *
-   * @returns Null on failure, in which case the editor state holds the error.
+   * @returns Null if the editor has no data that can be written.
+   * @throws ApiError
    */
   readonly recreate: (
     connectionId: string,
     path: string,
     acls: ZnodeCreateAclParams,
   ) => Promise<CreateZnodeCallResult | null>;
-  readonly dismissFailure: (connectionId: string, path: string) => void;
 }
 
 export function createNodeEditorWriteActions(nodes: OpenZnodeRegistry): NodeEditorWriteActions {
@@ -58,23 +72,41 @@ export function createNodeEditorWriteActions(nodes: OpenZnodeRegistry): NodeEdit
     flushPendingEdits();
     return nodes.doc(connectionId, path);
   };
+  const saves = useSavesStore();
+  function revert(connectionId: string, path: string): void {
+    // Apply any pending editor changes first. Otherwise a delayed change event would bring back the discarded edit.
+    flushPendingEdits();
+    saves.withdraw(toEditRef('data', connectionId, path));
+    nodes.change(connectionId, path, revertNodeEdit);
+  }
   return {
-    edit: (connectionId, path, data, within) =>
-      nodes.change(connectionId, path, (before) => applyNodeEdit(before, data, within)),
-    save(connectionId, path) {
-      const doc = getFlushedState(connectionId, path);
-      if (!doc?.base || !hasUnsavedData(doc)) return Promise.resolve(false);
-      return doc.isCached ? confirmAndWrite(nodes, doc) : write(nodes, doc, doc.base.stat);
+    edit(connectionId, path, data, within) {
+      const keepsDraft = saves.keepsDraft(toEditRef('data', connectionId, path));
+      nodes.change(connectionId, path, (before) => applyNodeEdit(before, data, within, keepsDraft));
     },
-    overwrite(connectionId, path) {
+    save: (connectionId, path, options) => save(nodes, getFlushedState(connectionId, path), null, options),
+    overwrite(connectionId, path, options) {
       const doc = getFlushedState(connectionId, path);
       const serverValue = doc?.conflict ?? doc?.theirs ?? null;
-      return doc !== null && serverValue !== null ? write(nodes, doc, serverValue.stat) : Promise.resolve(false);
+      return serverValue === null ? Promise.resolve(false) : save(nodes, doc, serverValue, options);
     },
-    revert(connectionId, path) {
-      // Apply any pending editor changes first. Otherwise a delayed change event would bring back the discarded edit.
-      flushPendingEdits();
-      nodes.change(connectionId, path, revertNodeEdit);
+    revert,
+    takeTheirs(connectionId, path) {
+      const doc = getFlushedState(connectionId, path);
+      revert(connectionId, path);
+      if (!doc?.draft) return;
+      offerToRestoreEdit(
+        toEditRef('data', connectionId, path),
+        () => getFlushedState(connectionId, path)?.draft != null,
+        () => nodes.restore(doc, { ...doc, conflict: null, theirsSeen: false }),
+      );
+    },
+    rebase(connectionId, path, draft) {
+      saves.dismiss(toEditRef('data', connectionId, path));
+      nodes.change(connectionId, path, (doc) => {
+        const theirs = doc.conflict ?? doc.theirs;
+        return theirs === null ? doc : rebaseNodeEdit(doc, theirs, draft);
+      });
     },
     keepEditing: (connectionId, path) =>
       nodes.change(connectionId, path, (before) => ({ ...before, theirsSeen: true, conflict: null })),
@@ -82,75 +114,61 @@ export function createNodeEditorWriteActions(nodes: OpenZnodeRegistry): NodeEdit
       nodes.change(connectionId, path, (before) => ({ ...before, conflict: before.theirs })),
     async recreate(connectionId, path, acls) {
       const doc = getFlushedState(connectionId, path);
-      if (doc === null || doc.busy === 'saving') return null;
-      const outcome: { created?: CreateZnodeCallResult } = {};
-      await runWrite(nodes, doc, async (data) => {
+      const subscription = nodes.subscriptionOf(connectionId, path);
+      if (doc === null || subscription === undefined || getDraftEncodingError(doc) !== null) return null;
+      const data = getCurrentNodeData(doc);
+      return subscription.write([path], async () => {
         const params = { connectionId, path, kind: 'persistent', data, ttlMs: null, parents: true, ...acls } as const;
-        outcome.created = await getBackend().call('node.create', params);
-        return { kind: 'written', stat: outcome.created.stat, read: outcome.created.read };
+        const created = await getBackend().call('node.create', params);
+        flushPendingEdits();
+        nodes.change(connectionId, path, (now) => applyNodeWriteOutcome(now, data, { ...created, kind: 'written' }));
+        return created;
       });
-      return outcome.created ?? null;
     },
-    dismissFailure: (connectionId, path) =>
-      nodes.change(connectionId, path, (before) => ({ ...before, saveFailure: null })),
   };
 }
 
-/** Saves an edit of a cached value, if a read shows that the value is current. Otherwise it reports the conflict. */
-async function confirmAndWrite(
+/** @param replaced The other client's value that the user has agreed to overwrite. */
+function save(
   nodes: OpenZnodeRegistry,
-  { connectionId, path, busy, draft }: NodeEditorState,
+  requested: NodeEditorState | null,
+  replaced: NodeReadResult | null,
+  { draft = requested?.draft ?? undefined, isShown }: SaveOptions = {},
 ): Promise<boolean> {
-  if (busy === 'saving') return false;
-  nodes.change(connectionId, path, (before) => ({ ...before, busy: 'saving', saveFailure: null }));
-  await nodes.subscriptionOf(connectionId, path)?.update();
-  nodes.change(connectionId, path, (before) => ({ ...before, busy: 'idle' }));
-  const doc = nodes.doc(connectionId, path);
-  if (!doc?.base || !hasUnsavedData(doc)) return false;
-  // Text that was typed during the read has not been saved or reviewed by the user, so it stays a draft.
-  if (!doc.isCached) return write(nodes, { ...doc, draft }, doc.base.stat);
-  nodes.change(connectionId, path, (before) =>
-    before.theirs === null
-      ? { ...before, saveFailure: before.failure }
-      : { ...before, theirsSeen: true, conflict: before.theirs },
-  );
-  return false;
-}
+  if (!requested?.draft || draft === undefined || draft.within?.unwritable) return Promise.resolve(false);
+  const { connectionId, path } = requested;
+  const { data } = draft;
+  const saves = useSavesStore();
+  const edit = toEditRef('data', connectionId, path);
+  // If the tab is closed and opened again, it has another state, which this save must not change.
+  const { state, subscription } = nodes.ensure(connectionId, path);
 
-async function write(
-  nodes: OpenZnodeRegistry,
-  doc: NodeEditorState,
-  { version, czxid, ctime }: Stat,
-): Promise<boolean> {
-  if (doc.busy === 'saving') return false;
-  const { connectionId, path } = doc;
-  return runWrite(nodes, doc, (data) =>
-    getBackend().call('node.write', { connectionId, path, data, version, shown: { czxid, ctime } }),
-  );
-}
-
-type Outcome = Parameters<typeof applyNodeWriteOutcome>[2];
-
-/** Writes the editor's current data with `send`, and returns whether it was written. */
-async function runWrite(
-  nodes: OpenZnodeRegistry,
-  doc: NodeEditorState,
-  send: (data: ZnodeValueBytes) => Promise<Outcome>,
-): Promise<boolean> {
-  const { connectionId, path } = doc;
-  const subscription = nodes.subscriptionOf(connectionId, path);
-  if (subscription === undefined || getDraftEncodingError(doc) !== null) return false;
-  const sent = getCurrentNodeData(doc);
-  nodes.change(connectionId, path, (before) => ({ ...before, busy: 'saving', saveFailure: null }));
-  return subscription.write([path], async () => {
-    try {
-      const outcome = await send(sent);
-      flushPendingEdits();
-      nodes.change(connectionId, path, (before) => applyNodeWriteOutcome(before, sent, outcome));
-      return outcome.kind === 'written';
-    } catch (error) {
-      nodes.change(connectionId, path, (before) => ({ ...before, busy: 'idle', saveFailure: toUiFailure(error) }));
-      return false;
+  async function write({ saveId, signal }: SaveContext): Promise<SaveResult> {
+    // A cached value must first be compared with the server.
+    if (state.value.isCached && replaced === null) await subscription.update();
+    const doc = state.value;
+    if (signal.aborted || doc.base === null || doc.draft === null) return { status: 'withdrawn' };
+    if (replaced === null && (doc.isCached || doc.conflict !== null)) {
+      if (doc.theirs === null) return { status: 'failed', ...(doc.failure && { failure: doc.failure }) };
+      state.value = { ...doc, theirsSeen: true, conflict: doc.theirs };
+      return { status: 'conflict' };
     }
-  });
+    if (replaced === null && isSameNodeData(data, doc.base.data) && !saves.isUnknown(edit))
+      return { status: 'withdrawn' };
+    const { version, czxid, ctime } = (replaced ?? doc.base).stat;
+    const params = { connectionId, path, data, version, shown: { czxid, ctime }, saveId };
+    return subscription.write([path], async () => {
+      const outcome = await getBackend().call('node.write', params, { signal });
+      flushPendingEdits();
+      state.value = applyNodeWriteOutcome(state.value, data, outcome, saves.hasNextSave(edit));
+      return { status: outcome.kind === 'written' ? 'saved' : 'conflict' };
+    });
+  }
+
+  const isEdited = (): boolean => nodes.doc(connectionId, path)?.draft != null;
+  function settle(): void {
+    flushPendingEdits();
+    if (!saves.keepsDraft(edit)) nodes.change(connectionId, path, dropUnchangedDraft);
+  }
+  return saves.run({ connectionId, edits: [edit], draft, write, settle, isEdited, isShown });
 }

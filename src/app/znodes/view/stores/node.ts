@@ -47,7 +47,7 @@ export const useNodeStore = defineStore('node', () => {
     applyMove: ({ base, draft, isCached }, _from, to) =>
       draft && { ...createNodeEditorState(to.connectionId, to.path), base, draft, isCached, isMoved: true },
   });
-  const { doc, use, subscriptionOf, refresh, moveDraft, restore } = nodes;
+  const { doc, change, use, subscriptionOf, refresh, moveDraft, restore } = nodes;
 
   const isNodeDirty = (connectionId: string, path: string): boolean => doc(connectionId, path)?.draft != null;
 
@@ -62,6 +62,7 @@ export const useNodeStore = defineStore('node', () => {
 
   return {
     doc,
+    change,
     use,
     subscriptionOf,
     refresh,

@@ -30,12 +30,6 @@ test('a refresh that is denied removes the outdated ACL, but keeps an edit', () 
   expect(applyAclReadFailure(edited, denied)).toMatchObject({ base: loaded.base, draft: READ_ACL });
 });
 
-test('a refresh keeps the failure of a save until the server has the edit', () => {
-  const failed = { ...edited, saveFailure: { code: 'ConnectionLoss' } as Failure };
-  expect(applyAclReadResult(failed, createAclValue(OPEN_ACL, 0)).saveFailure).not.toBeNull();
-  expect(applyAclReadResult(failed, createAclValue(READ_ACL, 1))).toMatchObject({ saveFailure: null, draft: null });
-});
-
 test('a repeated save does not conflict with its own earlier write', () => {
   const doc = applyAclWriteOutcome(edited, READ_ACL, { kind: 'conflict', current: createAclValue(READ_ACL, 1) });
   expect(doc).toMatchObject({ draft: null, theirs: null, base: { stat: { aversion: 1 } } });

@@ -83,10 +83,7 @@ describe('an open znode', () => {
   });
 
   it('keeps text that was typed during a save, on top of the saved value', () => {
-    const typing = applyNodeEdit(
-      { ...applyNodeEdit(openDoc('one', 0), toUtf8Bytes('sent')), busy: 'saving' },
-      toUtf8Bytes('sent and more'),
-    );
+    const typing = applyNodeEdit(applyNodeEdit(openDoc('one', 0), toUtf8Bytes('sent')), toUtf8Bytes('sent and more'));
     const doc = applyNodeWriteOutcome(typing, toUtf8Bytes('sent'), {
       kind: 'written',
       stat: createNodeReadResult('', 1).stat,

@@ -12,6 +12,8 @@ import {
   createNodeReadResult,
   type FakeApi,
 } from '../../shared/view/fake-api.ts';
+import { useSavesStore } from '#app/znodes/view/stores/saves.ts';
+import { toEditRef } from '#app/znodes/core/save-state.ts';
 
 let api: FakeApi;
 let store: ReturnType<typeof useNodeStore>;
@@ -66,6 +68,7 @@ describe('the node store', () => {
         data: toUtf8Bytes('two'),
         version: 7,
         shown: { czxid: 100n, ctime: 0n },
+        saveId: expect.any(String),
       },
     });
     expect(store.isNodeDirty('c', '/a')).toBe(false);
@@ -136,7 +139,7 @@ describe('the node store', () => {
     store.edit('c', '/a', toUtf8Bytes('mine'));
     await store.save('c', '/a');
     await store.refresh('c', '/a');
-    expect(store.doc('c', '/a')?.saveFailure?.code).toBe('ConnectionLoss');
+    expect(useSavesStore().getFailure(toEditRef('data', 'c', '/a'))?.code).toBe('ConnectionLoss');
     close();
     expect(displayedText()).toBe('mine');
     useWorkbenchStore().closeTab('c', '/a');
