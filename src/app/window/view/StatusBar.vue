@@ -89,6 +89,9 @@ async function revokeWrites(): Promise<void> {
     .allowWrites(connection.connectionId, false)
     .catch((thrown: unknown) => useToastsStore().showError(t('connection.permit.failed'), thrown));
 }
+
+/** A fault behind a load balancer belongs to no member, so only the sentence can report it. */
+const hasHiddenFault = computed(() => ensemble.value?.health.notes.some(({ via }) => via === 'balancer'));
 </script>
 
 <template>
@@ -119,7 +122,12 @@ async function revokeWrites(): Promise<void> {
     </span>
     <span v-if="identities" class="identity mono truncate" :title="t('workbench.identity')">{{ identities }}</span>
     <!-- The sentence would repeat the servers' roles, but it gives their time once they are outdated. -->
-    <button v-if="ensemble?.oldSinceMs" type="button" class="ensemble" @click="commands.run('showCluster')">
+    <button
+      v-if="ensemble?.oldSinceMs || hasHiddenFault"
+      type="button"
+      class="ensemble"
+      @click="commands.run('showCluster')"
+    >
       <EnsembleStatusLine :connection-id="connection.connectionId" compact />
     </button>
     <AllowWritesButton v-slot="{ ask }" :connection-id="connection.connectionId">
@@ -149,7 +157,7 @@ async function revokeWrites(): Promise<void> {
       <component :is="icon" :size="13" aria-hidden="true" />{{ label }}
     </button>
     <div class="middle">
-      <StatusBarServers v-if="ensemble" :connection-id="connection.connectionId" />
+      <StatusBarServers v-if="ensemble && !hasHiddenFault" :connection-id="connection.connectionId" />
       <RunningJobsIndicator />
       <span v-if="connection.load.queued > 0">{{ t('workbench.queued', { n: number(connection.load.queued) }) }}</span>
       <span v-if="connection.load.inFlight > 0">{{

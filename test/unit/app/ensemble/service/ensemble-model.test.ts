@@ -1,7 +1,7 @@
 /** Tests how members are located. interop/server-ensemble/addresses.test.ts runs the same set-ups on Apache. */
 
 import { expect, test, vi } from 'vitest';
-import { deriveEnsembleStatus } from '#app/ensemble/core/ensemble-status.ts';
+import { dateOutage, deriveEnsembleStatus } from '#app/ensemble/core/ensemble-status.ts';
 import { listRefusingMembers } from '#app/ensemble/core/match-members.ts';
 import { toEnsemblePollResult } from '#app/ensemble/core/poll-result.ts';
 import { buildServerRows } from '#app/ensemble/core/server-rows.ts';
@@ -162,6 +162,59 @@ test('behind a balancer that hides the members, each one has a row and none is c
   const { rows, health, status } = await createWorld('lb:2181', { 'lb:2181': [1, 2, 3] }).poll();
   expect(rows).toEqual([1, 2, 3].map((id) => `${id} server.${id} unreached`));
   expect([status.balancers, health.verdict, health.up]).toEqual([['lb:2181'], 'atLeast', 2]);
+});
+
+test.each([
+  ['leaderless', 'outside', listMembers()],
+  ['leaderless', 'outside', ''],
+  ['frozen', 'hangs', listMembers()],
+] as const)('a %s server behind a balancer is reported as "%s", but as no member (%#)', async (fault, kind, config) => {
+  const world = createWorld('lb:2181', { 'lb:2181': [1, 2, 3] }, () => config);
+  world[fault].add(1);
+  const notes = [{ kind, servers: ['lb:2181'], via: 'balancer' }];
+  expect(await world.poll()).toMatchObject({ status: { servers: [] }, health: { severity: 'warning', notes } });
+  world[fault].clear();
+  // One round can miss a server.
+  expect((await world.poll()).health.notes).toEqual(notes);
+  expect((await world.poll()).health.notes).toEqual([]);
+});
+
+test('an old reply through a balancer is no evidence of a fault', async () => {
+  const world = createWorld('lb:2181', { 'lb:2181': [1, 2, 3] });
+  world.leaderless.add(1);
+  await world.poll();
+  world.leaderless.clear();
+  await world.clock.advance(60_000);
+  expect((await world.poll()).health.notes).toEqual([]);
+});
+
+test('a forwarded server that leaves and rejoins the quorum is not taken for a balancer', async () => {
+  const world = createWorld('tunnel:1', { 'tunnel:1': [1] });
+  await world.poll();
+  world.leaderless.add(1);
+  expect((await world.poll()).rows[0]).toBe('1 tunnel:1 noQuorum');
+  world.leaderless.clear();
+  expect((await world.poll()).rows[0]).toBe('1 tunnel:1 up');
+});
+
+test.each(['zk1:2181', 'lb:2181'])(
+  'from %s, a leaderless server at a guessed address is reported once',
+  async (entry) => {
+    const world = createWorld(entry, { ...DIRECT, 'lb:2181': [1, 2, 3] });
+    world.leaderless.add(2);
+    expect((await world.poll()).health.notes).toEqual([{ kind: 'outside', servers: ['zk2:2181'], via: 'guess' }]);
+  },
+);
+
+test('an outage keeps the times of the polls around its start, until a quorum is seen', async () => {
+  const world = createWorld('zk1:2181', DIRECT);
+  const serving = { ...(await world.poll()).status, atMs: 1 };
+  world.leaderless = new Set([1, 2, 3]);
+  const lost = { ...(await world.poll()).status, takesWrites: false, atMs: 2 };
+  const dated = { ...lost, ...dateOutage(lost, serving) };
+  expect(dateOutage({ ...lost, atMs: 3 }, dated)).toEqual({ outage: { sinceMs: 2, lastServingAtMs: 1 } });
+  expect(dateOutage(lost, null).outage?.lastServingAtMs).toBeNull();
+  expect(dateOutage(serving, dated)).toEqual({});
 });
 
 test("Strimzi's shared client address identifies no member, and a server's own 0.0.0.0 is resolved by the others", async () => {

@@ -45,6 +45,17 @@ test('a killed leader gives an election event immediately, and an alert after a 
   expect(await reported(60)).toEqual(['20 resolved: zk-3:2181 is down']);
 });
 
+test('a server that comes back has recovered only when it has joined the quorum', async () => {
+  const { servers, read, set } = await createMonitoredEnsemble();
+  const kinds = async (): Promise<string[]> => (await read(2_000)).events.map(({ kind }) => kind);
+  set(1, { state: 'down' });
+  expect(await kinds()).toEqual(['down']);
+  set(1, { state: 'looking' });
+  expect([await kinds(), await kinds()]).toEqual([['outside'], []]);
+  servers.at(1).restart();
+  expect(await kinds()).toEqual(['back']);
+});
+
 test('each loss of the quorum is one event', async () => {
   const { servers, read, set } = await createMonitoredEnsemble();
   const kinds = async (): Promise<string[]> => (await read(2_000)).events.map(({ kind }) => kind);

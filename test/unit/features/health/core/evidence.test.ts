@@ -190,6 +190,15 @@ test('no advice says to restart one server, resynchronise it or purge its files'
   expect(risky).toEqual([]);
 });
 
+test('stored events about servers outside the quorum are loaded', async () => {
+  const folder = createInMemoryLogFolder();
+  const lines = ['{"kind":"outside","atMs":5,"server":"a:1"}', '{"kind":"readOnly","atMs":6,"server":"a:1"}'];
+  await folder.log('k.events.0.v1.jsonl').append(lines);
+  const stored = new StoredHealthTimeline(folder, 'k');
+  await stored.load();
+  expect(stored.timeline.getTimeSeries(0, 10, 10).events.map((event) => JSON.stringify(event))).toEqual(lines);
+});
+
 test('an alert stored by an older release is loaded as inferred', async () => {
   const folder = createInMemoryLogFolder();
   const finding = { code: 'down', facts: {}, paths: [], servers: ['a:1'] };

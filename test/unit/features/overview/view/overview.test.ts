@@ -34,6 +34,7 @@ test('the status sentence names a missing server, and the details give the fault
   const view = {
     health,
     states: new Map(),
+    quorum: 'present',
     leader: null,
     observers: 0,
     alarms: [],
