@@ -6,34 +6,7 @@ import type { ZooKeeper } from '../../src/core/client/api.ts';
 import { CreateMode } from '../../src/core/model/create-mode.ts';
 import { toUtf8Bytes } from '../unit/app/shared/service/service-harness.ts';
 import { ALICE_DIGEST_ID, BOB_DIGEST_ID, OPEN_ACL_TEXT, parseAclList } from './undo/choices.ts';
-import { UndoSimulation } from './undo/world.ts';
-
-type Conflicts = 'leave' | 'overwrite';
-
-async function setUp(znodes: Readonly<Record<string, string>>) {
-  const simulation = await UndoSimulation.start();
-  const { other, connectionId } = simulation;
-  const create = (path: string, acl = OPEN_ACL_TEXT, mode: CreateMode = CreateMode.PERSISTENT, data = `old ${path}`) =>
-    simulation.run(other.create(path, encodeUtf8(data), { acl: parseAclList(acl), mode }));
-  for (const [path, acl] of Object.entries(znodes)) await create(path, acl);
-  const newest = async (): Promise<string> => {
-    const query = { profileId: null, path: null, below: true, from: 0, count: 1 };
-    return (await simulation.call('history.list', query)).operations[0]?.operationId ?? '';
-  };
-  const undo = async (operationId: string, indexes: number[] | null = null, conflicts: Conflicts = 'leave') => {
-    const job = await simulation.call('history.undo', { connectionId, operationId, indexes, conflicts });
-    const { jobId } = await simulation.awaitJob(job);
-    const { items } = await simulation.call('jobs.items', { jobId, actions: ['leave', 'fail'], from: 0, count: 100 });
-    return items.map(({ path, reason }) => `${path} ${reason}`.trim());
-  };
-  return {
-    world: simulation,
-    create,
-    newest,
-    undo,
-    paths: () => [...simulation.tree.keys()].filter((path) => path.startsWith('/t')),
-  };
-}
+import { setUp } from './undo/set-up.ts';
 
 test('the console warns before deleting an ephemeral znode, and its undo fails and names the znode', async () => {
   const { world: simulation, create } = await setUp({ '/t': OPEN_ACL_TEXT });

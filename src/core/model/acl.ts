@@ -84,6 +84,9 @@ export function parseAcl(text: string): Acl | null {
   return { perms, id: { scheme: text.slice(0, first), id: text.slice(first + 1, last) } };
 }
 
+/** The server ignores the ID of an `auth` entry, where zkCli's users often type `user:password`. */
+export const dropAuthId = (entry: Acl): Acl => (entry.id.scheme === 'auth' ? { ...entry, id: AUTH_ID } : entry);
+
 export function equalIds(a: Id, b: Id): boolean {
   return a.scheme === b.scheme && a.id === b.id;
 }

@@ -81,8 +81,18 @@ export class UndoInvariantChecker {
    */
   checkUndo(operation: ObservedOperation, undo: ObservedUndo, history: readonly ZnodeChange[]): void {
     const effects = summarize(operation.changes);
-    const own = undo.changes.filter(({ author }) => author === 'app');
-    for (const change of own) this.#checkUndoWrite(change, effects.get(change.path) ?? {}, operation, history);
+    const own = undo.changes.filter(({ author }) => author === 'app').flatMap(splitReplacement);
+    const isEmptyParent = ({ path, before, after }: ZnodeChange): boolean =>
+      before === undefined &&
+      after?.data === null &&
+      effects.get(path)?.deleted === undefined &&
+      history.some(
+        (each) => each.path !== path && isInSubtree(each.path, path) && (operation.hadFaults || effects.has(each.path)),
+      );
+    if ([...undo.reported.values()].includes('allOrNothing'))
+      check(own.every(isEmptyParent), 'a refused undo has written');
+    for (const change of own.filter((each) => !isEmptyParent(each)))
+      this.#checkUndoWrite(change, effects.get(change.path) ?? {}, operation, history);
     const unrestored = [...effects].filter(([path, effect]) => !this.#wasRestored(path, effect, undo));
     for (const [path] of unrestored) {
       const isReported = undo.reported.has(path) || undo.reported.has(path.replace(/\d{10}$/, '#'.repeat(10)));
@@ -158,6 +168,16 @@ export class UndoInvariantChecker {
   }
 }
 
+/** A transaction that deletes and creates a path is observed as one change. */
+function splitReplacement(change: ZnodeChange): ZnodeChange[] {
+  const { before, after } = change;
+  if (before === undefined || after === undefined || before.czxid === after.czxid) return [change];
+  return [
+    { ...change, after: undefined },
+    { ...change, before: undefined },
+  ];
+}
+
 function summarize(changes: readonly ZnodeChange[]): Map<string, Effect> {
   const effects = new Map<string, Effect>();
   for (const { author, path, before, after } of changes) {
@@ -188,7 +208,8 @@ interface Evidence {
 function isSkipJustified(path: string, reason: string, { operation, undo, history }: Evidence): boolean {
   if (reason === 'unconfirmed') return operation.hadFaults;
   const others = [...undo.reported].filter(([other]) => other !== path);
-  if (reason === 'sourceNotRestored') return others.some(([, why]) => why !== reason && why !== 'ephemeral');
+  if (reason === 'sourceNotRestored' || reason === 'allOrNothing')
+    return others.some(([, why]) => why !== reason && why !== 'ephemeral');
   const related = (other: string): boolean => isInSubtree(other, path) || isInSubtree(path, other);
   if (reason === 'hasChildren') {
     const hasChild = [...undo.tree.keys()].some((other) => getParentPath(other) === path);

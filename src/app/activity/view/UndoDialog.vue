@@ -6,6 +6,7 @@ import { formatPathsInText } from '#core/values/readable-names.ts';
 import type { Failure } from '../../shared/contract/shapes.ts';
 import { useText } from '../../shared/view/i18n/use-text.ts';
 import { getProductionConfirmation, useConnectionsStore } from '../../connections/view/stores/connections.ts';
+import { hasSkippedEntries, type UndoRequest } from '../../history/contract/history.ts';
 import { useHistoryStore, type HistoryOperation, type UndoPreview } from '../../history/view/stores/history.ts';
 import { useJobsStore } from '../../jobs/view/stores/jobs.ts';
 import { useWorkbenchStore } from '../../workbench/view/stores/workbench.ts';
@@ -77,15 +78,17 @@ const submitLabel = computed(() => {
 const describeChoice = (choice: 'leave' | 'overwrite'): string =>
   t(`history.conflictChoices.${choice === 'overwrite' && operation.kind === 'create' ? 'delete' : choice}`);
 
+const toRequest = (): UndoRequest => ({
+  connectionId,
+  operationId: operation.operationId,
+  indexes: indexes && [...indexes],
+  conflicts: conflicts.value,
+  confirmTarget: confirmTarget.value,
+});
+
 async function loadPreview(): Promise<void> {
   clear();
-  const request = {
-    connectionId,
-    operationId: operation.operationId,
-    conflicts: conflicts.value,
-    confirmTarget: confirmTarget.value,
-  };
-  await load((signal) => history.previewUndo({ ...request, indexes: indexes && [...indexes] }, signal));
+  await load((signal) => history.previewUndo(toRequest(), signal));
   const failure = previewFailure.value;
   if (failure?.code !== 'TargetUnconfirmed' && failure?.code !== 'OtherEnsemble') return;
   targetMismatch.value = failure;
@@ -96,8 +99,8 @@ watch([conflicts, confirmTarget, () => connections.liveSessions.get(connectionId
 });
 
 async function undo(): Promise<void> {
-  const job = await history.undo(connectionId, operation.operationId, indexes, conflicts.value, confirmTarget.value);
-  await reportJobOutcome(job);
+  const allowsPartial = preview.value !== null && hasSkippedEntries(preview.value);
+  await reportJobOutcome(await history.undo({ ...toRequest(), allowsPartial }));
 }
 </script>
 

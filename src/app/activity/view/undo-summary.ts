@@ -1,5 +1,7 @@
 /** Says what an undo will do, from its preview. */
 
+import { formatPathsInText } from '#core/values/readable-names.ts';
+import { hasSkippedEntries, isAtomicOperation } from '../../history/contract/history.ts';
 import { useText } from '../../shared/view/i18n/use-text.ts';
 import { formatUndoSummary } from '../../history/view/operation-text.ts';
 import type { HistoryOperation, UndoPreview } from '../../history/view/stores/history.ts';
@@ -27,6 +29,9 @@ export function describeUndo(operation: HistoryOperation, preview: UndoPreview):
         .filter((action) => countItems(action) > 0)
         .map((action) => count(`history.outcome.${action}`, countItems(action)))
     : [formatUndoSummary(operation, countUndoChanges(preview))];
+  if (isAtomicOperation(operation) && hasSkippedEntries(preview)) effects.unshift(t('history.outcome.partial'));
+  if (preview.parents !== undefined)
+    effects.push(t('history.outcome.parents', { paths: formatPathsInText(preview.parents.join(t('common.list'))) }));
   const mayHaveDeleted = ['delete', 'transfer', 'undo'].includes(operation.kind) && operation.job !== 'setAcl';
   // Servers do not report containers and TTLs, so the caveat applies to every recreated znode.
   const mayRecreate = countItems('create') > 0 || (!isComplete(preview) && mayHaveDeleted);

@@ -28,6 +28,8 @@ export const HistoryOperation = v.object({
   renamedTo: v.optional(NodePathSchema),
   /** The paths of a move that has no job record. */
   moved: v.optional(v.array(v.object({ from: NodePathSchema, to: NodePathSchema }))),
+  /** Set if the operation changed several znodes in one transaction. */
+  atomic: v.optional(v.literal(true)),
   /** The `TransferJobKind` of a transfer. Operations recorded by older releases lack it. */
   job: v.optional(v.string()),
   /** The job that wrote this operation. A resumed job, or a move between ensembles, has several operations. */
@@ -44,6 +46,10 @@ export const HistoryOperation = v.object({
   state: v.picklist(['kept', 'done', 'undone', 'partly']),
 });
 export type HistoryOperation = v.InferOutput<typeof HistoryOperation>;
+
+/** Older releases did not set `atomic`, but their renames and moves without a job were transactions too. */
+export const isAtomicOperation = ({ atomic, renamedTo, moved }: HistoryOperation): boolean =>
+  (atomic ?? renamedTo ?? moved) !== undefined;
 
 export type OperationOrigin = Pick<HistoryOperation, 'ensemble' | 'profileId' | 'target'>;
 
@@ -68,10 +74,14 @@ export const UndoPreview = v.object({
   ),
   /** The number of entries that are not undone yet, including those that are not in `items`. */
   total: CountSchema,
+  /** The parents that no longer exist, and that the undo creates without data. */
+  parents: v.optional(v.array(NodePathSchema)),
   /** The estimated size of the undo's own record. */
   undoBytes: CountSchema,
 });
 export type UndoPreview = v.InferOutput<typeof UndoPreview>;
+
+export const hasSkippedEntries = ({ items }: UndoPreview): boolean => items.some(({ reason }) => reason !== null);
 
 const UndoRequestSchema = v.object({
   connectionId: v.string(),
@@ -80,6 +90,8 @@ const UndoRequestSchema = v.object({
   conflicts: v.picklist(['leave', 'overwrite']),
   /** Whether the user has confirmed the connection's target, although it is not the recorded one. */
   confirmTarget: v.optional(v.boolean()),
+  /** Whether the user accepts that only a part of an atomic operation is undone. */
+  allowsPartial: v.optional(v.boolean()),
 });
 export type UndoRequest = v.InferOutput<typeof UndoRequestSchema>;
 
@@ -118,7 +130,7 @@ export const historyCommands = {
    * `overwrite`, the job overwrites them.
    */
   'history.undo': defineCommand('write', UndoRequestSchema, TransferJob),
-  /** Predicts what `history.undo` would do, without writing. It reads at most 100 znodes. */
+  /** Predicts what `history.undo` would do, without writing. It reads 100 znodes, or all of one transaction. */
   'history.previewUndo': defineCommand('read', UndoRequestSchema, UndoPreview),
   /**
    * Returns warnings if an operation that records `bytes` will not fit in the journal or will evict other operations.

@@ -7,9 +7,11 @@ import * as v from 'valibot';
 import { jobMessages } from '#core/messages/jobs.ts';
 import { computeCrc32OfText } from '#core/base/checksum.ts';
 import { AclSchema } from '../../shared/contract/shapes.ts';
+import { dropAuthId } from '#core/model/acl.ts';
 import { UsageError } from '#core/model/errors.ts';
 import type { ZnodeBeforeImage } from '#core/transfer/api.ts';
-import type { Base64Codec } from '#core/transfer/ports.ts';
+import type { AppendOnlyLog, Base64Codec } from '#core/transfer/ports.ts';
+import { dropListedAuthIds } from './written-acl.ts';
 
 const Int64Schema = v.pipe(
   v.string(),
@@ -75,6 +77,8 @@ export function formatJournalEntry(image: JournalEntry, base64: Base64Codec): st
   };
   const fields = JSON.stringify({
     ...rest,
+    acl: rest.acl?.map(dropAuthId) ?? null,
+    after: dropListedAuthIds(rest.after),
     data: data === null ? null : base64.encode(data),
     ttlMs: ttlMs === null ? null : ttlMs.toString(),
     stat: plain,
@@ -104,4 +108,23 @@ export function parseJournalEntry(text: string, base64: Base64Codec): JournalEnt
   const bytes = data === null ? null : base64.decode(data);
   if (data !== null && bytes === null) throw damaged();
   return { ...rest, data: bytes };
+}
+
+/** Matches an `auth` entry that has an ID, in `acl` or in the quoted list of `after`. */
+const AUTH_ID_PATTERN = /"scheme":"auth","id":"(?!")|\\"auth\\",\\"(?!\\"\])/;
+
+/** Rewrites an operation's file if an older release has stored a password in it. Damaged lines stay as they are. */
+export async function removeStoredPasswords(log: AppendOnlyLog, base64: Base64Codec): Promise<void> {
+  let isAffected = false;
+  for await (const line of log.read()) isAffected ||= AUTH_ID_PATTERN.test(line);
+  if (!isAffected) return;
+  const lines: string[] = [];
+  for await (const line of log.read()) {
+    try {
+      lines.push(formatJournalEntry(parseJournalEntry(line, base64), base64));
+    } catch {
+      lines.push(line);
+    }
+  }
+  await log.replace(lines);
 }

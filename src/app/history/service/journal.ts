@@ -4,18 +4,18 @@
  * operation does not affect the others. `retention.ts` decides which operations leave a full journal.
  */
 
-import * as v from 'valibot';
 import { jobMessages } from '#core/messages/jobs.ts';
 import type { Clock } from '#core/base/clock.ts';
 import type { KeyedMessage } from '#core/base/keyed-message.ts';
 import type { Logger } from '#core/base/logger.ts';
 import type { Random } from '#core/base/random.ts';
-import { HistoryOperation } from '../contract/history.ts';
+import type { HistoryOperation } from '../contract/history.ts';
 import { UsageError, ZooError } from '#core/model/errors.ts';
 import type { LogFolder } from '../../shared/service/ports.ts';
 import type { AppendOnlyLog, Base64Codec } from '#core/transfer/ports.ts';
 import { createRandomId } from '../../shared/service/util/ids.ts';
-import { parseJournalEntry, type JournalEntry } from './journal-entry.ts';
+import { parseJournalEntry, removeStoredPasswords, type JournalEntry } from './journal-entry.ts';
+import { fromStored, parseIndexLine, toLogFileName, toStored, type IndexLine } from './journal-index.ts';
 import { JournalOperationWriter } from './operation-writer.ts';
 import {
   forecastEvictions,
@@ -35,18 +35,7 @@ const MIN_LINES_FOR_COMPACTION = 1_000;
 type Operation = HistoryOperation;
 
 /** The metadata that is needed to begin an operation in the journal. */
-export type NewHistoryOperationFields = Pick<
-  Operation,
-  'ensemble' | 'profileId' | 'target' | 'kind' | 'path' | 'below' | 'renamedTo' | 'moved' | 'job' | 'jobId' | 'undoes'
->;
-
-const IndexLine = v.union([
-  v.object({ op: HistoryOperation }),
-  v.object({ end: v.object({ operationId: v.string(), nodes: v.number(), bytes: v.number(), fileBytes: v.number() }) }),
-  v.object({ undone: v.object({ operationId: v.string(), indexes: v.array(v.number()), whole: v.boolean() }) }),
-  v.object({ forget: v.array(v.string()) }),
-]);
-type IndexLine = v.InferOutput<typeof IndexLine>;
+export type NewHistoryOperationFields = Omit<Operation, 'operationId' | 'atMs' | 'nodes' | 'bytes' | 'state'>;
 
 interface IndexedOperation {
   operation: Operation;
@@ -71,6 +60,7 @@ export class UndoJournal {
   readonly #deps: UndoJournalDeps;
   readonly #operations = new Map<string, IndexedOperation>();
   readonly #openOperationIds = new Set<string>();
+  readonly #uncleanedIds = new Set<string>();
   readonly #pinnedIds: string[] = [];
   readonly #index: AppendOnlyLog;
   #indexLines = 0;
@@ -195,7 +185,7 @@ export class UndoJournal {
   /** Adds an operation to the index and returns its log file. Only JournalOperationWriter calls this. */
   async start(operation: Operation): Promise<AppendOnlyLog> {
     this.#openOperationIds.add(operation.operationId);
-    await this.#write({ op: toStored(operation) }).catch((error: unknown) => {
+    await this.#write({ op: toStored(operation), clean: true }).catch((error: unknown) => {
       this.#openOperationIds.delete(operation.operationId);
       throw error;
     });
@@ -214,7 +204,7 @@ export class UndoJournal {
     this.#deps.onChanged(operation);
     try {
       await log.close();
-      if (pathChanged) await this.#write({ op: toStored(operation) });
+      if (pathChanged) await this.#write({ op: toStored(operation), clean: true });
       await this.#write({ end: { operationId, nodes, bytes, fileBytes } });
       await (nodes === 0 ? this.forget([operationId]) : this.#evictAfter(operationId));
     } catch (error) {
@@ -254,14 +244,25 @@ export class UndoJournal {
       if (line === null) this.#deps.logger.log('warn', 'skipping an unreadable line in the undo history index');
       else this.#applyIndexLine(line);
     }
-    for (const [operationId, indexed] of this.#operations)
-      if (indexed.operation.state === 'kept') await this.#tryRecount(operationId, indexed);
+    const cleaned: string[] = [];
+    for (const [operationId, indexed] of this.#operations) {
+      if (this.#uncleanedIds.has(operationId))
+        await this.#logFailure(operationId, async () => {
+          const log = this.#log(operationId);
+          await removeStoredPasswords(log, this.base64).finally(() => log.close());
+          cleaned.push(operationId);
+        });
+      if (indexed.operation.state === 'kept')
+        await this.#logFailure(operationId, () => this.#recount(operationId, indexed));
+    }
+    // If this fails, the next start checks the operations again.
+    if (cleaned.length > 0) await this.#write({ cleaned }).catch(() => undefined);
   }
 
-  /** Recounts the entries of an operation. Errors are only logged, so that the rest of the journal stays usable. */
-  async #tryRecount(operationId: string, indexed: IndexedOperation): Promise<void> {
+  /** The errors of one operation are only logged, so that the rest of the journal stays usable. */
+  async #logFailure(operationId: string, work: () => Promise<void>): Promise<void> {
     try {
-      await this.#recount(operationId, indexed);
+      await work();
     } catch (error) {
       if (!(error instanceof ZooError)) throw error;
       this.#deps.logger.log('warn', 'cannot read an operation in the undo history', {
@@ -303,7 +304,10 @@ export class UndoJournal {
   }
 
   #applyIndexLine(line: IndexLine): void {
-    if ('op' in line) {
+    if ('cleaned' in line) {
+      for (const id of line.cleaned) this.#uncleanedIds.delete(id);
+    } else if ('op' in line) {
+      if (line.clean !== true && line.op.kind !== 'delete') this.#uncleanedIds.add(line.op.operationId);
       this.#operations.set(line.op.operationId, { operation: fromStored(line.op), fileBytes: 0, undone: new Set() });
     } else if ('end' in line) {
       const indexed = this.#operations.get(line.end.operationId);
@@ -344,7 +348,7 @@ export class UndoJournal {
   async #compact(): Promise<void> {
     const lines: IndexLine[] = [];
     for (const [operationId, { operation, fileBytes, undone }] of this.#operations) {
-      lines.push({ op: toStored(operation) });
+      lines.push({ op: toStored(operation), clean: !this.#uncleanedIds.has(operationId) });
       const { nodes, bytes, state } = operation;
       if (state !== 'kept') lines.push({ end: { operationId, nodes, bytes, fileBytes } });
       if (undone.size > 0) lines.push({ undone: { operationId, indexes: [...undone], whole: state === 'undone' } });
@@ -372,25 +376,5 @@ export class UndoJournal {
     if (evictions.some(({ needsNotice }) => needsNotice))
       this.#deps.onEvicted?.(jobMessages.historyEvicted(summarizeEvictions(evictions)));
     await this.forget(evictions.map(({ operation }) => operation.operationId));
-  }
-}
-
-/** Converts an operation for the index. A create is stored as a transfer job, so that older releases can undo it. */
-const toStored = (operation: Operation): Operation =>
-  operation.kind === 'create' ? { ...operation, kind: 'transfer', job: 'create' } : operation;
-
-function fromStored(stored: Operation): Operation {
-  const { job, ...operation } = stored;
-  return job === 'create' ? { ...operation, kind: 'create' } : stored;
-}
-
-const toLogFileName = (operationId: string): string => `${operationId}.log`;
-
-function parseIndexLine(text: string): IndexLine | null {
-  try {
-    const parsed = v.safeParse(IndexLine, JSON.parse(text));
-    return parsed.success ? parsed.output : null;
-  } catch {
-    return null;
   }
 }

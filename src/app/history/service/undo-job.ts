@@ -4,9 +4,10 @@
  */
 
 import type { Clock } from '#core/base/clock.ts';
-import type { HistoryOperation } from '../contract/history.ts';
+import { isAtomicOperation, type HistoryOperation } from '../contract/history.ts';
 import { CancelledError, ZooError } from '#core/model/errors.ts';
-import { findCommonAncestor, isInSubtree } from '#core/model/znode-path.ts';
+import type { ParentAcl } from '#core/model/inherited-acl.ts';
+import { findCommonAncestor, getParentPath, isInSubtree } from '#core/model/znode-path.ts';
 import type { JobHandle, JobResult, JobNodeResult, JobProgress } from '#core/transfer/api.ts';
 import type { TransferEnsembleConnection, JobSessionProvider } from '#core/transfer/endpoint.ts';
 import { toRelativePath } from '#core/model/relative-path.ts';
@@ -15,8 +16,9 @@ import { CreateBatcher } from '#core/transfer/write/create-batcher.ts';
 import { CreatedZnodeJournalWriter } from '#core/transfer/write/created-journal.ts';
 import type { JournalEntry } from './journal-entry.ts';
 import type { UndoJournal, InProgressJournalOperation } from './journal.ts';
+import { MissingParentFinder } from './missing-parents.ts';
 import { createRestoredByUndoPredicate } from './restored-znodes.ts';
-import { undoJournalEntry, type UndoContext } from './undo-node.ts';
+import { createMissingParent, undoJournalEntry, type UndoContext } from './undo-node.ts';
 import { loadBeforeImagesForUndo, planUndo, type PlannedUndoEntry, type UndoPlan } from './undo-plan.ts';
 import {
   didUndoRestoreZnode,
@@ -24,6 +26,7 @@ import {
   createUndoSuccessOutcome,
   type UndoOutcome,
 } from './undo-rules.ts';
+import { undoInTransaction } from './undo-transaction.ts';
 import { ControllableJob, TransferJobRun } from '#core/transfer/run.ts';
 
 export interface UndoJobRequest {
@@ -34,6 +37,8 @@ export interface UndoJobRequest {
   /** The indexes of the entries to undo, or null for all entries. */
   readonly indexes: ReadonlySet<number> | null;
   readonly conflicts: 'leave' | 'overwrite';
+  /** Whether the user accepts that only a part of an atomic operation is undone. */
+  readonly allowsPartial: boolean;
   /** The undo is itself recorded in the journal. This journal operation stores the values that the undo overwrites. */
   readonly own: InProgressJournalOperation;
   readonly source: JobSessionProvider;
@@ -77,6 +82,8 @@ export function findCommonRootOfOperation({ path, renamedTo }: HistoryOperation)
   return renamedTo === undefined ? path : findCommonAncestor([path, renamedTo]);
 }
 
+export const isMove = ({ renamedTo, job }: HistoryOperation): boolean => renamedTo !== undefined || job === 'move';
+
 /** Creates an undo job. It does nothing until `run` is called. */
 export function createUndoJob(request: UndoJobRequest, deps: UndoJobDeps): JobHandle {
   return new UndoJob(request, deps);
@@ -90,11 +97,8 @@ class UndoJob extends ControllableJob {
   readonly #recorder: CreatedZnodeJournalWriter;
   #plan: UndoPlan | null = null;
   #undoneEarlier: ReadonlySet<number> = new Set();
-  /**
-   * Whether the operation was a rename or move. If so, the znodes at the new path are deleted only after all znodes at
-   * the old path are restored.
-   */
-  #protectsCopies = false;
+  /** For each parent that was missing, whether it may exist now. */
+  readonly #parents = new Map<string | null, Promise<boolean>>();
   readonly #missingOriginals = new Set<number>();
   /**
    * The undo first restores data and children, and then reverts these ACL changes. Finally, it retries the failed
@@ -152,7 +156,6 @@ class UndoJob extends ControllableJob {
     this.#plan = plan;
     this.#observer?.onPlan(plan);
     this.#undoneEarlier = new Set(undone);
-    this.#protectsCopies = indexes === null && (operation.renamedTo !== undefined || operation.job === 'move');
     if (indexes === null && plan.damaged > 0) this.#reportDamage(plan.damaged);
     this.jobRun.begin('running', plan.entries.length);
     await this.#endpoint.prepare();
@@ -166,14 +169,54 @@ class UndoJob extends ControllableJob {
       recorder: this.#recorder,
       own,
       wasRestored: createRestoredByUndoPredicate(journal, operationId, path),
+      parents: new MissingParentFinder(journal, operationId, source.identities),
+      protectsCopies: indexes === null && isMove(operation),
       startZxid: await this.#endpoint.getSyncedZxid(path),
     };
+    const isAtomic = indexes === null && plan.damaged === 0 && isAtomicOperation(operation);
+    if (isAtomic && (await this.#undoAtomically(context, plan))) return;
     const contentPending = plan.entries.some(({ stage }) => stage !== 'restoreAcl');
     await this.#undoEntries({ ...context, contentPending }, plan.entries);
     for (const postponed of [this.#deferredAcls, this.#retries]) {
       const entries = plan.entries.filter(({ index }) => postponed.has(index));
       await this.#undoEntries(context, entries);
     }
+  }
+
+  /** Returns false if the entries must be undone separately. */
+  async #undoAtomically(context: UndoContext, { entries }: UndoPlan): Promise<boolean> {
+    if (entries.some(({ image }) => image === null)) return false;
+    const steps = await undoInTransaction(context, {
+      entries: entries.filter(({ index }) => !this.#undoneEarlier.has(index)),
+      allowsPartial: this.#request.allowsPartial,
+      createParents: (parents) => this.#createParents(context, parents),
+    });
+    if (steps === null) return false;
+    for (const entry of entries) if (this.#undoneEarlier.has(entry.index)) await this.#undoEntry(context, entry);
+    for (const { planned, entry, outcome } of steps) this.#reportEntry(planned, entry, outcome);
+    return true;
+  }
+
+  async #createParents(context: UndoContext, parents: readonly ParentAcl[]): Promise<void> {
+    const outcome = { action: 'create', reason: 'emptyParent', message: null } as const;
+    for (const parent of parents) {
+      if (!(await createMissingParent(context, parent))) continue;
+      const path = this.#toReportedPath(parent.path);
+      this.jobRun.report.add({ path, differences: [], kind: 'persistent', dataLength: 0, ...outcome });
+    }
+  }
+
+  async #undoWithParents(context: UndoContext, entry: JournalEntry): Promise<UndoOutcome | 'defer'> {
+    const outcome = await undoJournalEntry(context, entry);
+    if (outcome === 'defer' || outcome.reason !== 'parentMissing') return outcome;
+    const createAll = async (): Promise<boolean> => {
+      const missing = await this.#endpoint.read((client) => context.parents.find(client, entry, this.#endpoint.signal));
+      await this.#createParents(context, missing ?? []);
+      return missing !== null;
+    };
+    const parent = getParentPath(entry.path);
+    if (!this.#parents.has(parent)) this.#parents.set(parent, createAll());
+    return (await this.#parents.get(parent)) === true ? undoJournalEntry(context, entry) : outcome;
   }
 
   /**
@@ -234,8 +277,10 @@ class UndoJob extends ControllableJob {
     }
     if (this.#undoneEarlier.has(entry.index)) return this.#reportEntry(entry, image, createUndoSuccessOutcome('same'));
     const isOriginalMissing = this.#missingOriginals.size > 0 || (this.#plan?.damaged ?? 0) > 0;
-    const isLastCopy = entry.stage === 'removeCreated' && this.#protectsCopies && isOriginalMissing;
-    const outcome = isLastCopy ? createUndoSkippedOutcome('sourceNotRestored') : await undoJournalEntry(context, image);
+    const isLastCopy = entry.stage === 'removeCreated' && context.protectsCopies && isOriginalMissing;
+    const outcome = isLastCopy
+      ? createUndoSkippedOutcome('sourceNotRestored')
+      : await this.#undoWithParents(context, image);
     if (outcome === 'defer') return void this.#deferredAcls.add(entry.index);
     if (image.action === 'delete' && image.kind !== 'ephemeral') {
       if (didUndoRestoreZnode(outcome)) this.#missingOriginals.delete(entry.index);
@@ -253,13 +298,17 @@ class UndoJob extends ControllableJob {
   }
 
   #reportEntry({ index }: PlannedUndoEntry, { path, action, kind, data }: JournalEntry, outcome: UndoOutcome): void {
-    const { path: top } = this.#request;
-    const relative = isInSubtree(path, top) ? toRelativePath(top, path) : path;
+    const relative = this.#toReportedPath(path);
     const dataLength = data?.length ?? 0;
     this.jobRun.report.add({ path: relative, differences: [], kind, dataLength, ...outcome });
     if (action === 'create') this.#observer?.onCreatedZnode(outcome);
     if (didUndoRestoreZnode(outcome) && !this.#undoneEarlier.has(index)) this.#undone.push(index);
     this.jobRun.count(relative, dataLength);
+  }
+
+  #toReportedPath(path: string): string {
+    const { path: top } = this.#request;
+    return isInSubtree(path, top) ? toRelativePath(top, path) : path;
   }
 
   async #finishJournal(): Promise<void> {

@@ -6,6 +6,7 @@
 
 import type { CallOptions, ZooKeeper } from '#core/client/api.ts';
 import { isKeeperError, KeeperError, UsageError } from '#core/model/errors.ts';
+import type { ParentAcl } from '#core/model/inherited-acl.ts';
 import type { Stat } from '#core/model/stat.ts';
 import type { ZnodeBeforeImage } from '#core/transfer/api.ts';
 import { isRetryableError, type TransferEnsembleConnection } from '#core/transfer/endpoint.ts';
@@ -15,10 +16,16 @@ import type { CreateBatcher } from '#core/transfer/write/create-batcher.ts';
 import type { CreatedZnodeJournalWriter } from '#core/transfer/write/created-journal.ts';
 import { cancellableSleep } from '#core/tasks/cancel.ts';
 import type { JournalEntry } from './journal-entry.ts';
-import { findUndoObstacle, readBeforeImageInBulk } from './read-before-image.ts';
+import {
+  createPlaceholderBeforeImage,
+  findUndoObstacle,
+  readBeforeImageInBulk,
+  UNKNOWN_STAT,
+} from './read-before-image.ts';
 import { isFailedWriteOutcomeUnknown } from '#core/model/write-outcome.ts';
 import { createNewZnodeJournalEntry } from '#core/transfer/write/before-images.ts';
-import { identifyCurrentZnode, type RestoredByUndoPredicate } from './restored-znodes.ts';
+import type { UndoPredictionInput } from './predict-undo.ts';
+import { identifyCurrentZnode } from './restored-znodes.ts';
 import type { InProgressJournalOperation } from './journal.ts';
 import {
   decideUndo,
@@ -28,22 +35,20 @@ import {
   createUndoSuccessOutcome,
   type CurrentZnodeAtUndoPath,
   type UndoOutcome,
-  type UndoDecisionInput,
 } from './undo-rules.ts';
 
-export interface UndoContext extends UndoDecisionInput {
+export interface UndoContext extends UndoPredictionInput {
   readonly endpoint: TransferEnsembleConnection;
   readonly creates: CreateBatcher;
   /** The undo's own operation, and the writer that saves its entries together, with a single fsync. */
   readonly own: Pick<InProgressJournalOperation, 'discard'>;
   readonly recorder: CreatedZnodeJournalWriter;
-  readonly wasRestored: RestoredByUndoPredicate;
   /** The zxid of the last transaction before the undo began. */
   readonly startZxid: bigint;
 }
 
-const MAX_ATTEMPTS = 8;
-const BACKOFF_MS = 200;
+export const MAX_ATTEMPTS = 8;
+export const BACKOFF_MS = 200;
 
 /**
  * Reverts the change that one journal entry records.
@@ -143,7 +148,7 @@ class NodeUndo {
     const outcome = await this.#context.creates.perform({ path, act, czxid: null, free: true });
     if (outcome.kind === 'ends') throw outcome.error;
     if (outcome.kind === 'done' && outcome.created !== undefined) {
-      this.#recordRecreation(outcome.created);
+      recordRecreation(this.#context, this.#entry, outcome.created);
       return createUndoSuccessOutcome('create');
     }
     if (outcome.kind === 'refused' && outcome.reason === 'NoNode') return createUndoSkippedOutcome('parentMissing');
@@ -187,7 +192,7 @@ class NodeUndo {
       // Undo sends its first create without checking whether the znode exists. If the znode's czxid is from before this
       // undo started, that create did not succeed.
       if (current.image.stat.czxid <= this.#context.startZxid) return createUndoSuccessOutcome('same');
-      this.#recordRecreation(current.image.stat);
+      recordRecreation(this.#context, this.#entry, current.image.stat);
     }
     return createUndoSuccessOutcome(INVERSE_UNDO_ACTIONS[this.#entry.action]);
   }
@@ -195,16 +200,9 @@ class NodeUndo {
   async #record(current: ZnodeBeforeImage | undefined): Promise<void> {
     if (current === undefined) return;
     const entry = this.#entry;
-    const { tools, recorder } = this.#context;
+    const { recorder } = this.#context;
     if (this.#recorded !== null && getStateKey(entry, this.#recorded.stat) === getStateKey(entry, current.stat)) return;
-    let after = current.after ?? null;
-    if (entry.action === 'setData') after = hashNodeData(tools, entry.data);
-    if (entry.action === 'setAcl') after = hashAcl(tools, entry.acl ?? []);
-    // The server does not report whether a znode is a container or has a TTL. If the czxid shows that the znode has not
-    // been recreated, take the kind and TTL from the journal entry.
-    const { kind, ttlMs } = current.stat.czxid === entry.stat.czxid ? entry : current;
-    const data = entry.action === 'setAcl' ? null : current.data;
-    recorder.add({ ...current, data, kind, ttlMs, after, ...(this.#recorded !== null && { again: true }) });
+    recordReplacedState(this.#context, entry, current, this.#recorded !== null);
     this.#recorded = { path: current.path, action: current.action, stat: current.stat };
     await recorder.flush();
   }
@@ -217,19 +215,12 @@ class NodeUndo {
       const { path, data, kind, acl, ttlMs } = entry;
       const options = { mode: toCreateMode(kind), acl: acl ?? [], isWithdrawn, ...(ttlMs !== null && { ttlMs }) };
       const { stat } = await endpoint.sendOnce((client) => client.create(path, data, options));
-      this.#recordRecreation(stat);
+      recordRecreation(this.#context, this.#entry, stat);
     } else {
       await endpoint.sendOnce((client) => sendInverse(client, entry, current, { isWithdrawn }));
     }
     this.#written = true;
     return createUndoSuccessOutcome(INVERSE_UNDO_ACTIONS[entry.action]);
-  }
-
-  #recordRecreation(stat: Stat): void {
-    const { tools, recorder } = this.#context;
-    const entry = this.#entry;
-    const image = { ...createNewZnodeJournalEntry(tools, entry.path, entry, stat), restores: String(entry.stat.czxid) };
-    recorder.add(image);
   }
 
   /**
@@ -249,6 +240,35 @@ class NodeUndo {
   }
 }
 
+/** Queues the state that undoing `entry` replaces. The caller must flush the recorder before it writes. */
+export function recordReplacedState(
+  { tools, recorder }: UndoContext,
+  entry: JournalEntry,
+  current: ZnodeBeforeImage,
+  again: boolean,
+): void {
+  let after = current.after ?? null;
+  if (entry.action === 'setData') after = hashNodeData(tools, entry.data);
+  if (entry.action === 'setAcl') after = hashAcl(tools, entry.acl ?? []);
+  // The server does not report whether a znode is a container or has a TTL. If the czxid shows that the znode has not
+  // been recreated, take the kind and TTL from the journal entry.
+  const { kind, ttlMs } = current.stat.czxid === entry.stat.czxid ? entry : current;
+  const data = entry.action === 'setAcl' ? null : current.data;
+  recorder.add({ ...current, data, kind, ttlMs, after, ...(again && { again }) });
+}
+
+export function recordRecreation({ tools, recorder }: UndoContext, entry: JournalEntry, stat: Stat | null): void {
+  const image = { ...createNewZnodeJournalEntry(tools, entry.path, entry, stat), restores: String(entry.stat.czxid) };
+  recorder.add(image);
+}
+
+/** Creates a missing parent as a persistent znode without data. Returns false unless this undo has created it. */
+export async function createMissingParent(context: UndoContext, { path, acl }: ParentAcl): Promise<boolean> {
+  const entry = { ...createPlaceholderBeforeImage(path, 'delete', UNKNOWN_STAT), acl, aclMasked: false, after: null };
+  const outcome = await undoJournalEntry({ ...context, conflicts: 'leave' }, entry);
+  return outcome !== 'defer' && outcome.action === 'create';
+}
+
 function sendInverse(
   client: ZooKeeper,
   { action, path, data, acl }: JournalEntry,
@@ -264,7 +284,7 @@ function sendInverse(
  * Returns a string that changes if the znode is recreated or modified. It contains the czxid, and either the ACL
  * version (for a setAcl entry) or the data version.
  */
-function getStateKey(entry: JournalEntry, current: Stat | undefined): string {
+export function getStateKey(entry: JournalEntry, current: Stat | undefined): string {
   if (current === undefined) return 'absent';
   const { czxid, version, aversion } = current;
   return `${czxid} ${entry.action === 'setAcl' ? aversion : version}`;

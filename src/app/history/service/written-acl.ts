@@ -5,7 +5,7 @@
 
 import * as v from 'valibot';
 import { matchesRequestedAcl } from '#core/model/acl-comparison.ts';
-import type { Acl, Id } from '#core/model/acl.ts';
+import { dropAuthId, type Acl, type Id } from '#core/model/acl.ts';
 import type { TransferPlatformUtils } from '#core/transfer/ports.ts';
 import { hashAcl } from '#core/transfer/hashes.ts';
 
@@ -28,8 +28,18 @@ export function matchesAclHash(
   identities: readonly Id[],
 ): boolean {
   if (!hash.startsWith(AUTH_PREFIX)) return hash === hashAcl(tools, actual);
+  const requested = parseListedAcl(hash);
+  return requested !== null && matchesRequestedAcl(requested, actual, identities);
+}
+
+function parseListedAcl(hash: string): Acl[] | null {
   const listed = v.safeParse(v.pipe(v.string(), v.parseJson(), ListedEntriesSchema), hash.slice(AUTH_PREFIX.length));
-  if (!listed.success) return false;
-  const requested = listed.output.map(([perms, scheme, id]) => ({ perms, id: { scheme, id } }));
-  return matchesRequestedAcl(requested, actual, identities);
+  return listed.success ? listed.output.map(([perms, scheme, id]) => ({ perms, id: { scheme, id } })) : null;
+}
+
+/** Applies `dropAuthId` to the journal's record of a written ACL. Any other hash is returned unchanged. */
+export function dropListedAuthIds(hash: string | null): string | null {
+  const acl = hash?.startsWith(AUTH_PREFIX) === true ? parseListedAcl(hash) : null;
+  if (acl === null) return hash;
+  return AUTH_PREFIX + JSON.stringify(acl.map(dropAuthId).map(({ perms, id }) => [perms, id.scheme, id.id]));
 }

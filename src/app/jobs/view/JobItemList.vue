@@ -38,7 +38,7 @@ const {
   chooseFirst?: boolean | undefined;
 }>();
 const selectedPath = defineModel<string | null>('selectedPath', { required: true });
-const emit = defineEmits<{ open: [item: TransferZnodeResult] }>();
+const emit = defineEmits<{ open: [item: TransferZnodeResult]; select: [item: TransferZnodeResult] }>();
 const { t } = useText();
 const { number } = useFormat();
 const jobs = useJobsStore();
@@ -103,7 +103,9 @@ function loadVisiblePages(first: number, last: number): void {
 function select(at: number): void {
   active.value = at;
   const item = itemAt(at);
-  if (item !== undefined) selectedPath.value = item.path;
+  if (item === undefined) return;
+  selectedPath.value = item.path;
+  emit('select', item);
 }
 
 function onEnter(): void {

@@ -6,6 +6,7 @@
 import { useText } from '../../shared/view/i18n/use-text.ts';
 import { useConnectionsStore } from '../../connections/view/stores/connections.ts';
 import { useDialogsStore } from '../../shared/view/stores/dialogs.ts';
+import { hasSkippedEntries } from '../../history/contract/history.ts';
 import { useHistoryStore } from '../../history/view/stores/history.ts';
 import { useToastsStore, type Toast } from '../../shared/view/stores/toasts.ts';
 import { useJobOutcomeReporter } from './use-job-outcome-reporter.ts';
@@ -13,7 +14,7 @@ import { useJobOutcomeReporter } from './use-job-outcome-reporter.ts';
 /**
  * Returns a function that builds the toast's Undo action for the latest operation on a znode. That function returns
  * undefined if the history has no such operation. `isSmall` marks a copy, move or rename in one transaction, which is
- * undone immediately like a single znode.
+ * undone immediately unless its preview finds a conflict.
  */
 export function useUndoToastAction(): (connectionId: string, path: string, isSmall?: boolean) => Toast['action'] {
   const { t } = useText();
@@ -32,14 +33,15 @@ export function useUndoToastAction(): (connectionId: string, path: string, isSma
       operation.profileId !== connections.byId.get(connectionId)?.profileId
     )
       return undefined;
-    if ((operation.nodes > 1 && !isSmall) || connections.byId.get(connectionId)?.environment === 'production') {
-      return {
-        label: t('history.undoAsks'),
-        run: () => dialogs.open({ kind: 'undo', connectionId, operation, indexes: null }),
-      };
-    }
-    const undo = (): Promise<void> =>
-      history.undo(connectionId, operation.operationId, null, 'leave').then(reportJobOutcome);
+    const openPreview = (): void => dialogs.open({ kind: 'undo', connectionId, operation, indexes: null });
+    if ((operation.nodes > 1 && !isSmall) || connections.byId.get(connectionId)?.environment === 'production')
+      return { label: t('history.undoAsks'), run: openPreview };
+    const undo = async (): Promise<void> => {
+      const request = { connectionId, operationId: operation.operationId, indexes: null, conflicts: 'leave' } as const;
+      const preview = operation.nodes > 1 || operation.kind === 'delete' ? await history.previewUndo(request) : null;
+      if (preview !== null && (hasSkippedEntries(preview) || preview.parents !== undefined)) openPreview();
+      else await reportJobOutcome(await history.undo(request));
+    };
     return {
       label: t('history.undo'),
       run: () => void undo().catch((thrown: unknown) => toasts.showError(t('history.undoFailed'), thrown)),

@@ -1,6 +1,7 @@
 /** Defines the schemas of the values that many commands and events share. */
 
 import * as v from 'valibot';
+import { dropAuthId } from '#core/model/acl.ts';
 import type { KeyedMessage } from '#core/base/keyed-message.ts';
 import { describeInvalidCreatePath, describeInvalidPath } from '#core/model/znode-path.ts';
 
@@ -49,10 +50,13 @@ export const StatSchema = v.object({
   pzxid: Int64Schema,
 });
 
-export const AclSchema = v.object({
-  perms: v.pipe(v.number(), v.integer(), v.minValue(0), v.maxValue(31)),
-  id: v.object({ scheme: v.string(), id: v.string() }),
-});
+export const AclSchema = v.pipe(
+  v.object({
+    perms: v.pipe(v.number(), v.integer(), v.minValue(0), v.maxValue(31)),
+    id: v.object({ scheme: v.string(), id: v.string() }),
+  }),
+  v.transform(dropAuthId),
+);
 
 /** The server, zxid and time at which a value was read. */
 export const ReadServerZxidAndTime = v.object({

@@ -17,7 +17,7 @@ import { CancelledError, KeeperError, UsageError, ZooError } from '#core/model/e
 import type { JobHandle, JobResult } from '#core/transfer/api.ts';
 import type { TransferPlatformUtils } from '#core/transfer/ports.ts';
 import { formatZnodePath } from '#core/values/readable-names.ts';
-import type { HistoryOperation, OperationOrigin } from '../../history/contract/history.ts';
+import { isAtomicOperation, type HistoryOperation, type OperationOrigin } from '../../history/contract/history.ts';
 import type {
   InProgressJournalOperation,
   NewHistoryOperationFields,
@@ -113,7 +113,7 @@ export class ChangeWriter {
     const [problem] = findUnexpectedZnodes(operations, images, options.allowsUnrecorded === true).values();
     if (problem !== undefined) throw problem;
     const hasNothingToRecord = operations.length === 1 && [...images.values()].some(isPlaceholderBeforeImage);
-    const record = hasNothingToRecord ? null : await this.#open(session, toChangeLabel(change));
+    const record = hasNothingToRecord ? null : await this.#open(session, toChangeLabel(change), [operations]);
     return this.#run(session, record, options, async (run) => {
       await run.saveImages(operations, images);
       return run.send(options.ignoresLaterWrites ? operations : pinExpectedStates(operations, images), feedEntry);
@@ -145,7 +145,7 @@ export class ChangeWriter {
       const maxBytes = Math.min(MAX_TRANSACTION_BYTES, (session.connection?.profile.juteMaxBuffer ?? Infinity) / 2);
       const transactions = splitIntoTransactions(pinExpectedStates(operations, images), maxBytes);
       const bulk = { ...session, client: session.client.bulk };
-      await this.#run(bulk, await this.#open(session, label), { ...options, signal }, async (run) => {
+      await this.#run(bulk, await this.#open(session, label, transactions), { ...options, signal }, async (run) => {
         await run.saveImages(operations, images);
         let isStopped = false;
         // A ZooError is not thrown, so that the journal's operation ends only after every request has finished.
@@ -249,13 +249,20 @@ export class ChangeWriter {
   async prepareUndo(
     origin: OperationOrigin & { readonly jobId?: string },
     operation: HistoryOperation,
-    request: Pick<UndoJobRequest, 'indexes' | 'conflicts' | 'source'>,
+    request: Pick<UndoJobRequest, 'indexes' | 'conflicts' | 'allowsPartial' | 'source'>,
     listeners: Omit<UndoJobDeps, 'clock' | 'tools'>,
   ): Promise<JournaledJob> {
     const { journal, clock, tools } = this.#deps;
     const { operationId } = operation;
     const path = findCommonRootOfOperation(operation);
-    const own = await journal.beginOperation({ ...origin, kind: 'undo', path, undoes: operationId });
+    const atomic = isAtomicOperation(operation);
+    const own = await journal.beginOperation({
+      ...origin,
+      kind: 'undo',
+      path,
+      undoes: operationId,
+      ...(atomic && { atomic }),
+    });
     return toJournaledJob(
       createUndoJob({ ...request, journal, operationId, path, own }, { ...listeners, clock, tools }),
       own,
@@ -277,8 +284,14 @@ export class ChangeWriter {
   }
 
   /** Opens an operation's file before the first write, so that a failing disk prevents the write. */
-  async #open({ origin }: WriteSession, label: ChangeLabel): Promise<JournalOperationWriter> {
-    const record = await this.#deps.journal.beginOperation({ ...origin, ...label });
+  async #open(
+    { origin }: WriteSession,
+    label: ChangeLabel,
+    transactions: readonly (readonly ChangeOperation[])[] = [],
+  ): Promise<JournalOperationWriter> {
+    const atomic =
+      transactions.length === 1 && transactions.flat().filter(({ action }) => action !== 'check').length > 1;
+    const record = await this.#deps.journal.beginOperation({ ...origin, ...label, ...(atomic && { atomic }) });
     await record.open();
     return record;
   }

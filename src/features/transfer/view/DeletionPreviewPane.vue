@@ -19,6 +19,7 @@ const { job } = defineProps<{ job: TransferJob }>();
 const { t, count } = useText();
 const filter = ref<TransferAction | null>(null);
 const selectedPath = ref<string | null>(null);
+const isSelectedKept = ref<boolean>(false);
 const isBuilding = computed(() => isJobActive(job));
 const changeCount = computed(() => job.counts.remove);
 const DEFAULT_ACTIONS: readonly TransferAction[] = ['remove', 'leave', 'fail'];
@@ -65,12 +66,14 @@ const hasUndoWarning = computed(
             :job-id="job.jobId"
             :actions="actions"
             words="actions"
+            @select="isSelectedKept = $event.action !== 'remove'"
           />
           <JobItemDiff
             v-if="selectedPath !== null"
             class="difference"
             :job-id="job.jobId"
             :path="selectedPath"
+            :predict="isSelectedKept ? (_source, target) => target : undefined"
             :label-a="t('transfer.preview.now')"
             :label-b="t('transfer.preview.after')"
           />

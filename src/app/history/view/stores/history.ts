@@ -50,28 +50,15 @@ const readRecordedNode = (operationId: string, index: number): Promise<TransferZ
  *
  * @throws ApiError if the job cannot be started.
  */
-const undo = (
-  connectionId: string,
-  operationId: string,
-  indexes: readonly number[] | null,
-  conflicts: 'leave' | 'overwrite',
-  confirmTarget = false,
-): Promise<TransferJob> =>
-  getBackend().call('history.undo', {
-    connectionId,
-    operationId,
-    indexes: indexes === null ? null : [...indexes],
-    conflicts,
-    ...(confirmTarget && { confirmTarget }),
-  });
+const undo = (request: UndoRequest): Promise<TransferJob> => getBackend().call('history.undo', request);
 
 /**
  * Predicts the result of an undo.
  *
  * @throws ApiError if the call fails.
  */
-const previewUndo = (request: UndoRequest, signal: AbortSignal): Promise<UndoPreview> =>
-  getBackend().call('history.previewUndo', request, { signal });
+const previewUndo = (request: UndoRequest, signal?: AbortSignal): Promise<UndoPreview> =>
+  getBackend().call('history.previewUndo', request, signal && { signal });
 
 /**
  * Returns warnings if an operation that records `bytes` will not fit in the history or will push out other operations.

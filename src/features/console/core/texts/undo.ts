@@ -2,6 +2,10 @@
 
 export const CONSOLE_UNDO_TEXTS_EN = {
   notRestored: 'Not undone: {path} ({reason})',
+  willNotRestore: 'Cannot be undone: {path} ({reason})',
+  undoCreatedParent: 'Created the missing parent {path} without data.',
+  undoAllOrNothing:
+    'Nothing was undone, because the change was one transaction. Run "undo --partial {id}" to undo the other znodes, or "undo --overwrite {id}" to discard the later changes.',
   undoInterrupted: 'The undo stopped before it was complete. Run "undo {id}" to continue.',
   undoUnconfirmed:
     'A reply from the server was lost, so it is unknown whether this command created the {nodes} {nodes|znode|znodes} listed above. Check the listed paths, then run "undo --overwrite {id}" to delete them.',
@@ -15,6 +19,7 @@ export const CONSOLE_UNDO_TEXTS_EN = {
   changesTooFast:
     '{path} is changing too quickly to record its latest state. Undo will restore a slightly older state.',
   'undoReason.changed': 'the znode was modified after the operation',
+  'undoReason.allOrNothing': 'another znode of the same transaction cannot be restored',
   'undoReason.exists': 'a different znode now exists at this path',
   'undoReason.vanished': 'the znode was deleted after the operation',
   'undoReason.hasChildren': 'the znode has children',

@@ -1,7 +1,7 @@
 /** The console commands for ACLs and authentication. */
 
 import { encodeUtf8 } from '#core/base/utf8.ts';
-import { formatAcl, formatPerms, hasMaskedDigest, parseAcl, type Acl, type Id } from '#core/model/acl.ts';
+import { dropAuthId, formatAcl, formatPerms, hasMaskedDigest, parseAcl, type Acl, type Id } from '#core/model/acl.ts';
 import { looksLikeTwoAclEntries, splitAclEntries } from '#core/model/acl-argument.ts';
 import { escapeForDisplay } from '#core/model/display-escape.ts';
 import { computeDigestId } from '#app/shared/service/znodes/digest.ts';
@@ -36,7 +36,7 @@ export async function parseAclArgument(call: CommandInvocation, text: string): P
   }
   if (hasMaskedDigest(acl)) throw createUsageError('maskedAcl');
   if (acl.some(({ id }) => id.scheme === 'digest' && !/:[A-Za-z\d+/]{27,}=*$/.test(id.id))) call.note('digestIsNoHash');
-  return acl;
+  return acl.map(dropAuthId);
 }
 
 async function getAcl(call: CommandInvocation): Promise<void> {

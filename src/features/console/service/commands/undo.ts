@@ -3,13 +3,14 @@
  * console.
  */
 
-import type { HistoryOperation } from '#app/history/contract/history.ts';
+import type { HistoryOperation, UndoPreview } from '#app/history/contract/history.ts';
 import { escapeForDisplay } from '#core/model/display-escape.ts';
 import { findCommonAncestor } from '#core/model/znode-path.ts';
 import { throwIfCancelled } from '#core/tasks/cancel.ts';
 import type { JobNodeResult } from '#core/transfer/api.ts';
 import { toAbsolutePath } from '#core/model/relative-path.ts';
-import { operationAffectsPath } from '#app/history/contract/history.ts';
+import { previewUndo } from '#app/history/service/undo-preview.ts';
+import { isAtomicOperation, operationAffectsPath } from '#app/history/contract/history.ts';
 import { UNKNOWN_SEQUENCE_SUFFIX } from '#app/history/service/read-before-image.ts';
 import { findCommonRootOfOperation } from '#app/history/service/undo-job.ts';
 import { didUndoRestoreZnode } from '#app/history/service/undo-rules.ts';
@@ -72,6 +73,27 @@ async function selectWriteToUndo(call: CommandInvocation): Promise<ConsoleUndoRe
   );
 }
 
+const getConflictChoice = (call: CommandInvocation): 'leave' | 'overwrite' =>
+  call.args.isEnabled('--overwrite') ? 'overwrite' : 'leave';
+
+/** Returns the znodes of an atomic operation that cannot be undone, if the user will see them before the undo. */
+async function previewSkippedZnodes(
+  call: CommandInvocation,
+  operation: HistoryOperation | null,
+): Promise<UndoPreview['items']> {
+  const { yes, dryRun } = call.scope.flags;
+  if (operation === null || !isAtomicOperation(operation) || !(dryRun || (call.output.canAsk && !yes))) return [];
+  const { journal, tools } = call.host;
+  const { identities } = toLiveSubtreeRef(call, operation.path).source;
+  const request = { operationId: operation.operationId, indexes: null, conflicts: getConflictChoice(call) };
+  const { items } = await previewUndo(
+    { journal, tools, identities, client: call.session.client },
+    request,
+    call.signal,
+  );
+  return items.filter(({ reason }) => reason !== null);
+}
+
 /**
  * Undoes an operation and prints every znode that could not be restored.
  *
@@ -82,18 +104,19 @@ async function restoreOperation(
   call: CommandInvocation,
   operation: HistoryOperation,
   isOwnWrite: boolean,
+  allowsPartial: boolean,
 ): Promise<void> {
   const { writer } = call.host;
   const session = toConsoleWriteSession(call.session);
   const { operationId } = operation;
   const path = findCommonRootOfOperation(operation);
-  const conflicts = call.args.isEnabled('--overwrite') ? 'overwrite' : 'leave';
   const { source } = toLiveSubtreeRef(call, path);
   const notRestored: UnrestoredNode[] = [];
   const onItems = (items: readonly JobNodeResult[]): void => {
     for (const item of items) {
       const itemPath = item.path.startsWith('/') ? item.path : toAbsolutePath(path, item.path);
       call.state.seen.delete(itemPath);
+      if (item.reason === 'emptyParent') call.note('undoCreatedParent', { path: itemPath });
       if (didUndoRestoreZnode(item)) continue;
       notRestored.push({ path: itemPath, reason: item.reason });
       call.note('notRestored', { path: itemPath, reason: explainReason(call, item) });
@@ -103,7 +126,7 @@ async function restoreOperation(
   const job = await writer.prepareUndo(
     session.origin,
     operation,
-    { indexes: null, conflicts, source },
+    { indexes: null, conflicts: getConflictChoice(call), allowsPartial, source },
     { onItems, onProgress: ({ nodes }) => call.reportProgress(nodes), ...(isOwnWrite && { observer: results }) },
   );
   const {
@@ -123,6 +146,8 @@ async function restoreOperation(
 }
 
 function explainIncompleteUndo(notRestored: readonly UnrestoredNode[], id: string): ConsoleError {
+  if (notRestored.some(({ reason }) => reason === 'allOrNothing'))
+    return createCommandError('undoAllOrNothing', { id });
   const conflicting = notRestored.filter(({ reason }) => CONFLICT_REASONS.includes(reason ?? '')).length;
   if (conflicting > 0) return createCommandError('undoConflict', { nodes: conflicting, id });
   const unconfirmed = notRestored.filter(({ reason }) => reason === 'unconfirmed');
@@ -133,7 +158,10 @@ function explainIncompleteUndo(notRestored: readonly UnrestoredNode[], id: strin
   return createCommandError(hasUnnamed ? 'undoUnnamed' : 'undoUnconfirmed', { nodes: unconfirmed.length, id });
 }
 
-function explainReason(call: CommandInvocation, { reason, message }: JobNodeResult): string {
+function explainReason(
+  call: CommandInvocation,
+  { reason, message }: Pick<JobNodeResult, 'reason' | 'message'>,
+): string {
   const key = `undoReason.${reason ?? ''}`;
   return isConsoleTextKey(key) ? call.text(key) : (message ?? reason ?? '');
 }
@@ -153,7 +181,12 @@ async function undo(call: CommandInvocation): Promise<void> {
     else if (mismatch !== null) throw createCommandError('undoOtherTarget', { reason: mismatch.text });
   }
   const nodes = (operation?.nodes ?? 0) + created.length;
+  const skipped = await previewSkippedZnodes(call, operation);
   await confirmWrite(call, {
+    preview() {
+      for (const { path, reason } of skipped)
+        call.note('willNotRestore', { path, reason: explainReason(call, { reason, message: null }) });
+    },
     riskLevel: nodes > 1 ? 'risky' : 'one',
     what: call.text('willUndo', { command, nodes }),
     record: {
@@ -166,7 +199,8 @@ async function undo(call: CommandInvocation): Promise<void> {
   if (isOwnWrite) writes.splice(writes.indexOf(write), 1);
   if (nodes === 0) throw createCommandError('notUndoable', { command });
   call.note('undoing', { command });
-  if (operation !== null) return restoreOperation(call, operation, isOwnWrite);
+  if (operation !== null)
+    return restoreOperation(call, operation, isOwnWrite, skipped.length > 0 || call.args.isEnabled('--partial'));
   // History has no operation for this write, which only created znodes. Delete each of them, but only if its czxid and
   // version are unchanged.
   const label = { kind: 'undo', path: findCommonAncestor(created.map(({ path }) => path)) } as const;
@@ -174,5 +208,5 @@ async function undo(call: CommandInvocation): Promise<void> {
 }
 
 export const undoConsoleCommands: ConsoleCommandGroup = {
-  undo: { usage: '[--list] [--overwrite] [--confirm-target] [id|path]', run: undo },
+  undo: { usage: '[--list] [--overwrite] [--partial] [--confirm-target] [id|path]', run: undo },
 };

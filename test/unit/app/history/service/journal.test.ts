@@ -298,3 +298,25 @@ test('an undo reports a failed background write of its record at the next flush 
   await expect(recorder.flush()).rejects.toThrow('the disk is full');
   await expect(recorder.flush()).rejects.toThrow('the disk is full');
 });
+
+test('passwords that an older release stored in auth entries are removed once', async () => {
+  const folder = createInMemoryLogFolder();
+  const { crc: _crc, ...image } = JSON.parse(formatJournalEntry(createImage('/a'), base64)) as Record<string, unknown>;
+  const stored = {
+    create: { ...image, acl: [{ perms: 31, id: { scheme: 'auth', id: 'bob:hunter2' } }] },
+    setAcl: { ...image, after: 'auth:[[31,"auth","bob:hunter2"]]' },
+  };
+  for (const [kind, entry] of Object.entries(stored)) {
+    const op = { ...operationInfo, kind, operationId: kind, atMs: 1, nodes: 1, bytes: 3, state: 'done' };
+    await folder.log('index.log').append([JSON.stringify({ op })]);
+    await folder.log(`${kind}.log`).append([JSON.stringify(entry), 'damaged']);
+  }
+  const { journal } = openJournal(folder);
+  const lines = [];
+  for (const id of Object.keys(stored)) for await (const line of journal.lines(id)) lines.push(line);
+  expect(lines.join()).not.toContain('hunter2');
+  expect(lines.map((line) => journal.parse(line, '')?.path)).toEqual(['/a', undefined, '/a', undefined]);
+  const { appends } = folder;
+  await openJournal(folder).journal.operations();
+  expect(folder.appends).toBe(appends);
+});

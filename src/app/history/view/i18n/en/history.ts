@@ -48,6 +48,8 @@ export const historyMessages = {
     change: 'Restores {n} {n|znode to its|znodes to their} previous state.',
     same: '{n} {n|znode needs|znodes need} no change.',
     nothing: 'This change cannot be undone as it is.',
+    partial: 'This change was one transaction, but only a part of it can be undone now.',
+    parents: 'Missing parents are created without data, and with the ACL of their child or ancestor: {paths}',
     recreated: 'A recreated znode gets new versions and timestamps, and may lose its container or TTL mode.',
   },
   skip: 'Skip to earlier write',

@@ -48,6 +48,8 @@ export const historyMessages: TranslationOf<typeof enHistory> = {
     change: '将 {n} 个节点恢复到之前的状态。',
     same: '{n} 个节点无需变更。',
     nothing: '此变更目前无法直接撤销。',
+    partial: '此变更是一个事务，但现在只能撤销其中一部分。',
+    parents: '缺失的父节点将以空数据创建，并使用其子节点或祖先节点的 ACL：{paths}',
     recreated: '重建的节点会有新的版本号和时间戳，并可能失去容器或 TTL 模式。',
   },
   skip: '跳到更早的写入',

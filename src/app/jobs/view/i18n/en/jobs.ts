@@ -188,6 +188,8 @@ export const jobsMessages = {
       'The data was not written, because more clients could read it in the target than in the source. The target’s ACL cannot be changed.',
     unconfirmed:
       'The reply to the create request was lost. It is unknown whether this job or another client created the znode.',
+    allOrNothing: 'Not undone, because another znode of the same transaction cannot be.',
+    emptyParent: 'This parent was missing, and was created without data.',
     parentMissing: 'The parent does not exist. Restore the parent first.',
     sourceNotRestored: 'The undo kept this copy, because the original znode could not be restored.',
     notRecorded: 'No backup was recorded, because the znode was not readable.',

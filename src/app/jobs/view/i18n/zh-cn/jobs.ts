@@ -153,6 +153,8 @@ export const jobsMessages: TranslationOf<typeof enTransfer> = {
       '该节点是所选节点的祖先节点，但无法自动创建，因为其源端 ACL 与目标端父节点的 ACL 没有共同的权限。如需复制该节点，请将其一并选中',
     wouldExpose: '与源节点相比，目标节点允许更多用户读取，且其 ACL 无法修改。为避免泄露，未写入数据',
     unconfirmed: '创建请求的响应丢失，无法确定该节点由本任务还是其他客户端创建',
+    allOrNothing: '同一事务中的其他节点无法撤销，因此未撤销',
+    emptyParent: '此父节点已不存在，已以空数据创建',
     parentMissing: '父节点不存在，请先恢复父节点',
     sourceNotRestored: '原节点未能恢复，因此撤销时保留了此副本',
     notRecorded: '执行变更时无法读取该节点，因此没有备份',

@@ -1,0 +1,116 @@
+/** Predicts the result of undoing some entries, with the rules that the undo itself uses. Nothing is written. */
+
+import type { CancelSignal } from '#core/base/signal.ts';
+import type { ZooKeeper } from '#core/client/api.ts';
+import type { ParentAcl } from '#core/model/inherited-acl.ts';
+import { getParentPath } from '#core/model/znode-path.ts';
+import type { ZnodeBeforeImage } from '#core/transfer/api.ts';
+import type { JournalEntry } from './journal-entry.ts';
+import type { MissingParentFinder } from './missing-parents.ts';
+import { readBeforeImageInBulk } from './read-before-image.ts';
+import { identifyCurrentZnode, type RestoredByUndoPredicate } from './restored-znodes.ts';
+import type { PlannedUndoEntry } from './undo-plan.ts';
+import {
+  createUndoSkippedOutcome,
+  createUndoSuccessOutcome,
+  decideUndo,
+  didUndoRestoreZnode,
+  INVERSE_UNDO_ACTIONS,
+  type CurrentZnodeAtUndoPath,
+  type UndoDecisionInput,
+  type UndoOutcome,
+} from './undo-rules.ts';
+
+export interface UndoPredictionInput extends UndoDecisionInput {
+  readonly wasRestored: RestoredByUndoPredicate;
+  readonly parents: MissingParentFinder;
+  /** Whether the copies of a rename or move stay unless all originals are restored. */
+  readonly protectsCopies: boolean;
+}
+
+export interface UndoStep {
+  readonly planned: PlannedUndoEntry;
+  readonly entry: JournalEntry;
+  /** The znode as it is after the earlier steps. */
+  readonly current: ZnodeBeforeImage | null;
+  readonly outcome: UndoOutcome;
+}
+
+export interface UndoPrediction {
+  readonly steps: readonly UndoStep[];
+  /** The missing parents to create first, topmost first. */
+  readonly parents: readonly ParentAcl[];
+}
+
+export const isUndoWrite = ({ outcome }: UndoStep): boolean =>
+  didUndoRestoreZnode(outcome) && outcome.action !== 'same';
+
+/** Nothing can restore an ephemeral znode, so it does not hold back the rest. */
+export const isUndoObstacle = ({ outcome }: UndoStep): boolean =>
+  !didUndoRestoreZnode(outcome) && outcome.reason !== 'ephemeral';
+
+/** @param bulk The session's `bulk` client. */
+export async function predictUndo(
+  input: UndoPredictionInput,
+  bulk: ZooKeeper,
+  loaded: readonly PlannedUndoEntry[],
+  signal: CancelSignal,
+): Promise<UndoPrediction> {
+  const entries = loaded.flatMap((planned) => (planned.image === null ? [] : [{ planned, entry: planned.image }]));
+  const deleted = entries.map(({ entry }) => entry).filter(({ action }) => action === 'delete');
+  const childByParent = new Map(deleted.map((entry) => [getParentPath(entry.path), entry]));
+  for (const { path } of deleted) childByParent.delete(path);
+  const [found, outerParents] = await Promise.all([
+    bulk.scheduler.map(entries, signal, ({ entry }) => readCurrent(bulk, entry, input.wasRestored, signal)),
+    bulk.scheduler.map(
+      [...childByParent],
+      signal,
+      async ([path, child]) => [path, await input.parents.find(bulk, child, signal)] as const,
+    ),
+  ]);
+  /** What each parent lacks. Null means that it stays missing. */
+  const lacking = new Map(outerParents);
+  const parents = new Map<string, ParentAcl>();
+  const deletedPaths = new Set<string>();
+  let isOriginalMissing = false;
+  const steps = entries.map(({ planned, entry }, at): UndoStep => {
+    const current = applyDeletions(found[at] ?? null, deletedPaths);
+    const decision = decideUndo(input, entry, current);
+    const action = decision === 'replace' ? 'change' : INVERSE_UNDO_ACTIONS[entry.action];
+    let outcome = typeof decision === 'string' ? createUndoSuccessOutcome(action) : decision;
+    const missing = outcome.action === 'create' ? lacking.get(getParentPath(entry.path)) : [];
+    if (missing === null) outcome = createUndoSkippedOutcome('parentMissing');
+    for (const parent of missing ?? []) parents.set(parent.path, parent);
+    if (planned.stage === 'removeCreated' && input.protectsCopies && isOriginalMissing)
+      outcome = createUndoSkippedOutcome('sourceNotRestored');
+    if (outcome.action === 'remove') deletedPaths.add(entry.path);
+    const step = { planned, entry, current: current?.image ?? null, outcome };
+    if (entry.action === 'delete' && isUndoObstacle(step)) {
+      isOriginalMissing = true;
+      if (current === null) lacking.set(entry.path, null);
+    }
+    return step;
+  });
+  return { steps, parents: [...parents.values()] };
+}
+
+async function readCurrent(
+  client: ZooKeeper,
+  { path, action, stat }: JournalEntry,
+  wasRestored: RestoredByUndoPredicate,
+  signal: CancelSignal,
+): Promise<CurrentZnodeAtUndoPath | null> {
+  const image = await readBeforeImageInBulk(client, path, action === 'create' ? 'delete' : action, signal);
+  return image === null ? null : identifyCurrentZnode(image, stat.czxid, wasRestored);
+}
+
+/** Returns a znode as it will be after the earlier steps of the undo have deleted `deletedPaths`. */
+function applyDeletions(
+  current: CurrentZnodeAtUndoPath | null,
+  deletedPaths: ReadonlySet<string>,
+): CurrentZnodeAtUndoPath | null {
+  if (current === null || deletedPaths.has(current.image.path)) return null;
+  const { path, stat } = current.image;
+  const numChildren = stat.numChildren - [...deletedPaths].filter((each) => getParentPath(each) === path).length;
+  return { ...current, image: { ...current.image, stat: { ...stat, numChildren } } };
+}

@@ -1,0 +1,128 @@
+/** Undoes an atomic operation in one multi, so that no client sees half of it, and a conflict changes nothing. */
+
+import type { MultiOp } from '#core/client/api.ts';
+import { Op } from '#core/client/op.ts';
+import { isKeeperError, KeeperError, UsageError } from '#core/model/errors.ts';
+import type { ParentAcl } from '#core/model/inherited-acl.ts';
+import { isFailedWriteOutcomeUnknown } from '#core/model/write-outcome.ts';
+import { cancellableSleep } from '#core/tasks/cancel.ts';
+import { isRetryableError } from '#core/transfer/endpoint.ts';
+import { buildNewZnodeStat } from '#core/transfer/write/perform-write.ts';
+import { isUndoObstacle, isUndoWrite, predictUndo, type UndoStep } from './predict-undo.ts';
+import {
+  BACKOFF_MS,
+  getStateKey,
+  MAX_ATTEMPTS,
+  recordRecreation,
+  recordReplacedState,
+  type UndoContext,
+} from './undo-node.ts';
+import type { PlannedUndoEntry } from './undo-plan.ts';
+import { createUndoSkippedOutcome, type UndoOutcome } from './undo-rules.ts';
+
+export interface UndoTransactionRequest {
+  /** The entries, with their images. */
+  readonly entries: readonly PlannedUndoEntry[];
+  readonly allowsPartial: boolean;
+  createParents(parents: readonly ParentAcl[]): Promise<void>;
+}
+
+/**
+ * @returns The outcomes, or null if the caller must undo each entry separately. That is the case if the user accepts a
+ *   partial result, or if there is no conflict but a multi cannot hold the writes.
+ * @throws ZooError if the ensemble stays unreachable or the journal cannot be written.
+ */
+export async function undoInTransaction(
+  context: UndoContext,
+  request: UndoTransactionRequest,
+): Promise<readonly UndoStep[] | null> {
+  const { endpoint } = context;
+  const sender = new TransactionSender(context);
+  const giveUp = (steps: readonly UndoStep[], outcome: UndoOutcome): UndoStep[] | null => {
+    if (request.allowsPartial) return null;
+    sender.discardImages();
+    return steps.map((step) => (isUndoWrite(step) ? { ...step, outcome } : step));
+  };
+  for (let attempt = 1; ; attempt++) {
+    const { steps, parents } = await endpoint.read((client) =>
+      predictUndo(context, client, request.entries, endpoint.signal),
+    );
+    const applied = sender.resolveLostReply(steps);
+    if (applied !== null) return applied;
+    if (steps.some(isUndoObstacle)) return giveUp(steps, createUndoSkippedOutcome('allOrNothing'));
+    const operations = steps.filter(isUndoWrite).map(toMultiOp);
+    if (!operations.every((each) => each !== null)) return null;
+    await request.createParents(parents);
+    try {
+      if (operations.length > 0) await sender.send(steps, operations);
+      return steps;
+    } catch (error) {
+      if (error instanceof UsageError && error.code === 'RequestTooLarge') return null;
+      const isTransient = isRetryableError(error);
+      const isConflict = isKeeperError(error, 'BadVersion', 'NoNode', 'NodeExists', 'NotEmpty');
+      if (attempt < MAX_ATTEMPTS && (isTransient || isConflict)) {
+        if (attempt > 1) await cancellableSleep(endpoint.clock, BACKOFF_MS * attempt, endpoint.signal);
+      } else if (error instanceof KeeperError && !isTransient) {
+        return giveUp(steps, { action: 'fail', reason: error.code, message: error.message });
+      } else throw error;
+    }
+  }
+}
+
+/** Returns null for a write that needs setACL, a container or a TTL. */
+function toMultiOp({ entry: { action, path, data, acl, kind }, current }: UndoStep): MultiOp | null {
+  if (current === null) return kind === 'persistent' ? Op.create(path, data, { acl: acl ?? [] }) : null;
+  if (action === 'create') return Op.delete(path, current.stat.version);
+  return action === 'setData' ? Op.setData(path, data, current.stat.version) : null;
+}
+
+/** Sends the multi, and keeps the undo's own record equal to what it may have written. */
+class TransactionSender {
+  readonly #context: UndoContext;
+  readonly #recorded = new Map<number, UndoStep>();
+  /** The steps of the multi whose reply was lost. */
+  #lost: readonly UndoStep[] | null = null;
+
+  constructor(context: UndoContext) {
+    this.#context = context;
+  }
+
+  async send(steps: readonly UndoStep[], operations: MultiOp[]): Promise<void> {
+    const { endpoint, recorder } = this.#context;
+    for (const [at, step] of steps.entries()) {
+      const earlier = this.#recorded.get(at);
+      if (!isUndoWrite(step) || step.current === null || isSameState(step, earlier)) continue;
+      recordReplacedState(this.#context, step.entry, step.current, earlier !== undefined);
+      this.#recorded.set(at, step);
+    }
+    await recorder.flush();
+    const { reply } = await endpoint
+      .sendOnce((client) => client.multi(operations, { isWithdrawn: () => endpoint.signal.aborted }))
+      .catch((error: unknown) => {
+        if (isFailedWriteOutcomeUnknown(error)) this.#lost = steps;
+        throw error;
+      });
+    // The zxid of a multi is the czxid of every znode that it creates.
+    for (const { entry, outcome } of steps)
+      if (outcome.action === 'create') recordRecreation(this.#context, entry, buildNewZnodeStat(reply.zxid));
+  }
+
+  /** Returns the steps of an unanswered multi if it was applied. One existing znode that is unchanged disproves that. */
+  resolveLostReply(now: readonly UndoStep[]): readonly UndoStep[] | null {
+    const writes = [...(this.#lost ?? []).entries()].filter(([, step]) => isUndoWrite(step));
+    if (writes.some(([at, step]) => step.current !== null && isSameState(step, now[at]))) this.#lost = null;
+    if (this.#lost === null || !writes.some(([at]) => now[at]?.outcome.action === 'same')) return null;
+    for (const [at, { entry, outcome }] of writes)
+      if (outcome.action === 'create') recordRecreation(this.#context, entry, now[at]?.current?.stat ?? null);
+    return this.#lost;
+  }
+
+  discardImages(): void {
+    if (this.#lost !== null) return;
+    for (const { current } of this.#recorded.values())
+      if (current) this.#context.own.discard(current.path, current.action);
+  }
+}
+
+const isSameState = ({ entry, current }: UndoStep, other: UndoStep | undefined): boolean =>
+  other !== undefined && getStateKey(entry, current?.stat) === getStateKey(entry, other.current?.stat);

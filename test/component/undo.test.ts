@@ -1,0 +1,42 @@
+import { expect, test, vi } from 'vitest';
+import { h } from 'vue';
+import { useHistoryStore } from '#app/history/view/stores/history.ts';
+import { useJobsStore } from '#app/jobs/view/stores/jobs.ts';
+import { useUndoToastAction } from '#app/jobs/view/use-undo-toast-action.ts';
+import DeletionPreviewPane from '#features/transfer/view/DeletionPreviewPane.vue';
+import { click, waitFor, waitForText } from './support/controls.ts';
+import { openWindow } from './support/window.ts';
+
+vi.mock('#app/jobs/view/NodeDiff.vue', () => ({
+  __esModule: true,
+  default: (props: { b: unknown }) => h('p', props.b === null ? 'deleted afterwards' : 'exists afterwards'),
+}));
+
+test("a toast's Undo of a rename shows the preview if a child has changed since", async () => {
+  const { harness, connectionId, create, show } = await openWindow();
+  for (const path of ['/old', '/old/a']) create(path, 'world:anyone:cdrwa');
+  const history = useHistoryStore();
+  await show();
+  await harness.call('node.rename', { connectionId, path: '/old', to: '/new' });
+  await waitFor(() => expect(history.newest).not.toBeNull());
+  create('/new/a/theirs', 'world:anyone:cdrwa');
+  useUndoToastAction()(connectionId, '/old', true)?.run();
+  await waitForText('only a part of it can be undone');
+  expect(() => harness.ensemble.node('/old')).toThrow();
+  await click(/^Undo 2/);
+  await waitFor(() => harness.ensemble.node('/old/a'));
+});
+
+test.each([
+  ['parent', 'exists afterwards'],
+  ['leaf', 'deleted afterwards'],
+])('the preview of Delete matches shows that the %s %s', async (name, text) => {
+  const { harness, connectionId, create, show } = await openWindow();
+  for (const path of ['/t', '/t/parent', '/t/parent/leaf']) create(path, 'world:anyone:cdrwa');
+  const options = { ephemerals: false, acl: true, keepNewest: 0, includeInUse: false, zoneMinutes: 0, baseline: null };
+  const work = { kind: 'deleteMatches', connectionId, path: '/t', filter: `name = ${name}`, ...options } as const;
+  const { jobId } = await harness.call('jobs.read', { work, dryRun: true });
+  const job = await useJobsStore().waitForEnd(jobId);
+  await show(() => h(DeletionPreviewPane, { job }));
+  await waitForText(text);
+});
