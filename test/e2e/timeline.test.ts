@@ -29,6 +29,9 @@ describeWithPrerequisites(['chromium', 'java', 'zookeeper', 'kazoo'], 'the Histo
     await waitForEditorText(page, '/config', '13');
     await selectNodeTab(page, 'History');
     await getRow(page, 'Versions 1 to 2 were not seen').waitFor();
+    await page.getByText('Forgotten when you close the connection or quit').waitFor();
+    expect(await page.locator('.timeline').innerText()).not.toMatch(/unknown|Changed by|Known from|Watch znode/i);
+    await getRow(page, 'Versions 1 to 2 were not seen').click();
     await page.getByRole('button', { name: 'Watch znode' }).waitFor();
     await page.getByRole('button', { name: 'Back up ensemble' }).waitFor();
     await other.set('/config', toConfig(14));
@@ -57,7 +60,7 @@ describeWithPrerequisites(['chromium', 'java', 'zookeeper', 'kazoo'], 'the Histo
       .click();
     expect(await getRow(page, 'not seen').count()).toBe(0);
     await getRow(page, 'ACL 1')
-      .filter({ hasText: /world:anyone cdrwa.*world:anyone crwa/ })
+      .filter({ hasText: /world:anyone\s*cdrwa\s*crwa/ })
       .waitFor();
     await page.getByRole('button', { name: 'Select for comparison' }).click();
     await getRow(page, 'Version 4').click();
@@ -87,6 +90,20 @@ describeWithPrerequisites(['chromium', 'java', 'zookeeper', 'kazoo'], 'the Histo
     await getRow(page, 'Created').getByText('current').waitFor();
     expect(await read('/config')).toBe(toConfig(12));
     expect((await other.getAcl('/config')).acl).toMatchObject([{ perms: 23 }]);
+  });
+
+  test('compares a version after a gap with the last one that was seen', async () => {
+    await suite.other.create('/gap', 'max=1');
+    const { page, app } = await suite.open();
+    await navigateToNode(page, '/gap');
+    await waitForEditorText(page, '/gap', 'max=1');
+    await selectNodeTab(page, 'History');
+    await suite.other.run("t = zk.transaction()\nfor i in (2, 3, 4): t.set_data('/gap', b'max=%d' % i)\nt.commit()");
+    await getRow(page, 'Version 3')
+      .filter({ hasText: /1.*4.*since version 0/ })
+      .waitFor();
+    await page.getByText('Last seen before: Created').waitFor();
+    await captureScreenshotVariants(app, page, 'timeline-last-seen');
   });
 
   test('searches an open data directory and an unlocked backup, and keeps a long history usable', async () => {
@@ -134,6 +151,10 @@ describeWithPrerequisites(['chromium', 'java', 'zookeeper', 'kazoo'], 'the Histo
     await dialog.getByLabel('Private key file').fill(`${identityFile}.typo`);
     await dialog.getByRole('button', { name: 'Unlock' }).click();
     await dialog.getByRole('alert').getByText('key.txt.typo').first().waitFor();
+    await api.call('backup.generateKey', { archive, identityFile: `${identityFile}.other` });
+    await dialog.getByLabel('Private key file').fill(`${identityFile}.other`);
+    await dialog.getByRole('button', { name: 'Unlock' }).click();
+    await dialog.getByRole('alert').getByText('private key cannot decrypt').first().waitFor();
     await dialog.getByLabel('Private key file').fill(identityFile);
     await dialog.getByRole('button', { name: 'Unlock' }).click();
     await getRow(page, 'Version 248').getByText('Backup').waitFor();

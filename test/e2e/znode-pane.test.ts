@@ -244,7 +244,7 @@ describeWithPrerequisites(['java', 'zookeeper', 'kazoo', 'chromium'], 'the znode
     await getEditedBadge(page, '/lines').waitFor({ state: 'detached' });
   });
 
-  test('an edit that is still pending, and keys typed after a switch, never reach the next znode', async () => {
+  test('an edit that is still pending stays with its znode, and keys typed after a click on a tab go to that tab', async () => {
     const { page } = await suite.openShared(undefined, {}, LAPTOP);
     await navigateToNode(page, '/second');
     await getTab(page, '/second').dblclick();
@@ -261,8 +261,7 @@ describeWithPrerequisites(['java', 'zookeeper', 'kazoo', 'chromium'], 'the znode
     });
     await waitForEditorText(page, '/second', /^second$/);
     await page.keyboard.type('typed');
-    expect(await readEditorText(page, '/second')).toBe('second');
-    expect(await getEditedBadge(page, '/second').count()).toBe(0);
+    await waitForEditorText(page, '/second', /^typedsecond$/);
 
     await getTab(page, '/large').click();
     await saveNodeValue(page, '/large');

@@ -39,7 +39,6 @@ import { useBulkNodeCommands } from './use-bulk-node-commands.ts';
 import { useZnodeEditRestrictions } from '../../znodes/view/use-znode-edit-restrictions.ts';
 import { useNodeCommands } from './use-node-commands.ts';
 import StaleBadge from '../../shared/view/components/patterns/StaleBadge.vue';
-import { useCommandHandler } from '../../shared/view/components/base/use-command-handler.ts';
 
 const ROW_PX = 30;
 /**
@@ -66,9 +65,7 @@ const workbench = useWorkbenchStore();
 const onScreen = useIsOnScreen();
 const table = useChildrenTable(connectionId, path, () => onScreen.value);
 const { order, filter, failure, isWide, isStale, isDelayed, isOutdated, active, visibleRange } = table;
-const list = useTemplateRef<{ focus: () => void; scrollTo: (offset: number) => void; shift: (by: number) => void }>(
-  'list',
-);
+const list = useTemplateRef<{ scrollTo: (offset: number) => void; shift: (by: number) => void }>('list');
 watch(table.shift, ({ rows }) => list.value?.shift(rows * ROW_PX), { flush: 'sync' });
 
 const names = computed(() => table.names.value ?? []);
@@ -147,7 +144,6 @@ watch(
   () => refreshed,
   () => void table.list(),
 );
-useCommandHandler('focusNode', () => list.value?.focus());
 </script>
 
 <template>

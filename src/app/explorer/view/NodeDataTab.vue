@@ -72,11 +72,6 @@ const save = (): void => void model.value.save();
 useCommandHandler('save', save);
 // This stays enabled while a znode loads, because each change of a command's state rebuilds the native menus.
 useCommandHandler(
-  'focusNode',
-  () => editor.value?.focus(),
-  () => !showsViewer.value,
-);
-useCommandHandler(
   'find',
   () => editor.value?.find(),
   () => !showsViewer.value,

@@ -1,7 +1,6 @@
 <script setup lang="ts">
 /** Shows a znode's data as a table or in the hex editor. Each znode has its own instance. */
-import { defineAsyncComponent, useTemplateRef } from 'vue';
-import { useCommandHandler } from '../../shared/view/components/base/use-command-handler.ts';
+import { defineAsyncComponent } from 'vue';
 import { useText } from '../../shared/view/i18n/use-text.ts';
 import { useToastsStore } from '../../shared/view/stores/toasts.ts';
 import HexEditor from '../../values/view/editor/HexEditor.vue';
@@ -13,13 +12,6 @@ const NO_BYTES = new Uint8Array(0);
 const { model } = defineProps<{ model: DataTabModel }>();
 const { t } = useText();
 const toasts = useToastsStore();
-const hexEditor = useTemplateRef<InstanceType<typeof HexEditor>>('hexEditor');
-
-useCommandHandler(
-  'focusNode',
-  () => hexEditor.value?.focus(),
-  () => model.isHex,
-);
 </script>
 
 <template>
@@ -30,7 +22,6 @@ useCommandHandler(
   />
   <HexEditor
     v-else-if="model.isHex"
-    ref="hexEditor"
     :key="model.layerChainKey"
     :model-value="model.layers.content.value ?? NO_BYTES"
     :read-only="model.access.readOnly"

@@ -26,6 +26,15 @@ import NodeSubTab from './NodeSubTab.vue';
 import SaveConflictDialog from './dialogs/SaveConflictDialog.vue';
 import { useNodeCommands } from './use-node-commands.ts';
 import { useZnodeTabs } from './znode-tab.ts';
+import { focusEditor } from '#app/workbench/view/editor-focus.ts';
+
+const SUB_TAB_COMMANDS = [
+  ['showDataTab', 'data'],
+  ['showChildrenTab', 'children'],
+  ['showAclTab', 'acl'],
+  ['showWatchersTab', 'watch'],
+  ['showHistoryTab', 'history'],
+] as const;
 
 const { connectionId, path, listKeptKeys } = defineProps<{
   connectionId: string;
@@ -63,6 +72,15 @@ watch(tab, () => {
   root.value?.querySelector<HTMLElement>(':focus')?.blur();
 });
 
+for (const [command, subTab] of SUB_TAB_COMMANDS)
+  useCommandHandler(
+    command,
+    () => {
+      tab.value?.selectTab(subTab);
+      focusEditor();
+    },
+    () => tab.value?.tabs.some(({ value }) => value === subTab) === true,
+  );
 useCommandHandler('refresh', () => tab.value?.refresh());
 useCommandHandler(
   'readNewest',
@@ -72,7 +90,12 @@ useCommandHandler(
 </script>
 
 <template>
-  <section ref="root" class="node-view" :aria-label="toRegionLabel(t('node.label', { path }))">
+  <section
+    ref="root"
+    class="node-view"
+    :data-loading="tab?.isLoading || undefined"
+    :aria-label="toRegionLabel(t('node.label', { path }))"
+  >
     <template v-if="tab">
       <NodeHeader
         :key="`${menuKey} ${tab.connectionId}`"

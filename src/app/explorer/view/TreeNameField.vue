@@ -78,6 +78,20 @@ function close(returnsFocus: boolean): void {
   isClosed = true;
 }
 
+const cancellation = new AbortController();
+function cancel(): void {
+  cancellation.abort();
+  close(true);
+}
+
+function reportFailure(error: unknown): void {
+  const toasts = useToastsStore();
+  const failed = toUiFailure(error);
+  if (failed.kind !== 'cancelled') toasts.showError(describeTransferFailure(kind, failed), error, connectionId);
+  else if (failed.retrySafe) toasts.show(t('tree.name.cancelled'), 'info', undefined, connectionId);
+  else toasts.showSticky(t('tree.name.tooLate', { path: target.value.path }), undefined, connectionId, 'warning');
+}
+
 async function submit(event: KeyboardEvent): Promise<void> {
   // An Enter key that is still held from a menu must not accept the suggested name.
   if (event.repeat || busy.value || problem.value !== null) return;
@@ -88,12 +102,13 @@ async function submit(event: KeyboardEvent): Promise<void> {
     try {
       // A dialog or review returns the focus to the element that had it, so the tree must get it first.
       takenPath.value = await startTransfer(transfer, {
+        signal: cancellation.signal,
         onAccepted: () => close(document.activeElement === field.value),
       });
       if (isClosed && takenPath.value !== undefined)
         useToastsStore().show(t('tree.paste.nameTaken', { path: takenPath.value }), 'info');
     } catch (error) {
-      if (isClosed) useToastsStore().showError(describeTransferFailure(kind, toUiFailure(error)), error, connectionId);
+      if (isClosed) reportFailure(error);
       throw error;
     }
   });
@@ -131,7 +146,7 @@ onBeforeUnmount(() => (isClosed = true));
       :aria-invalid="problem !== null"
       :aria-describedby="noteId"
       @keydown.enter.prevent="submit"
-      @keydown.escape.stop.prevent="close(true)"
+      @keydown.escape.stop.prevent="cancel"
       @blur="onBlur"
     />
     <Spinner v-if="busy" class="busy" :size="12" />

@@ -1,7 +1,7 @@
 <script setup lang="ts">
 /** The znode tree with its toolbar, filter, sort options and context menu. */
 import { Columns2, Ellipsis, ListFilter, RefreshCw, SearchX, SquarePlus, X } from '@lucide/vue';
-import { computed, ref, shallowRef, useTemplateRef, watch } from 'vue';
+import { computed, nextTick, ref, shallowRef, useTemplateRef, watch } from 'vue';
 import type { ConnectionState } from '../../connections/contract/connections.ts';
 import { EMPTY_ROW_SELECTION, pruneRowSelection, type RowSelection } from '../../shared/view/base/row-selection.ts';
 import { useText } from '../../shared/view/i18n/use-text.ts';
@@ -16,7 +16,7 @@ import IconButton from '../../shared/view/components/base/IconButton.vue';
 import DropdownMenu from '../../shared/view/components/base/DropdownMenu.vue';
 import { joinMenuGroups, type MenuItem } from '../../shared/view/components/base/menu-item.ts';
 import { useCommandHandler } from '../../shared/view/components/base/use-command-handler.ts';
-import { runWhileOnScreen } from '../../shared/view/components/base/use-is-on-screen.ts';
+import { useIsOnScreen } from '../../shared/view/components/base/use-is-on-screen.ts';
 import { useBulkNodeCommands } from './use-bulk-node-commands.ts';
 import { useNodeMenu } from './use-node-menu.ts';
 import SelectionActionBar from '../../shared/view/components/patterns/SelectionActionBar.vue';
@@ -64,9 +64,15 @@ watch(selected, (path) => {
   tree.moveCursor(path);
   tree.selectIfListed(path);
 });
-runWhileOnScreen(
-  () => tree.shownViews.value++,
-  () => tree.shownViews.value--,
+const isOnScreen = useIsOnScreen();
+watch(
+  () => isOnScreen.value && !workbench.isTreeHidden,
+  (isShown, _before, onCleanup) => {
+    if (!isShown) return;
+    tree.shownViews.value++;
+    onCleanup(() => void tree.shownViews.value--);
+  },
+  { immediate: true },
 );
 
 function open(path: string, keep: boolean): void {
@@ -214,12 +220,24 @@ function onBodyKey(event: KeyboardEvent): void {
   }
 }
 
-useCommandHandler('focusTree', () => list.value?.focus());
-useCommandHandler('filterTree', () => filterInput.value?.select());
+function showAndFocus(focus: () => void): void {
+  if (!workbench.isTreeHidden) return focus();
+  workbench.isTreeHidden = false;
+  void nextTick(focus);
+}
+
+const pane = useTemplateRef<HTMLElement>('pane');
+watch(
+  () => workbench.isTreeHidden,
+  (isHidden) => isHidden && pane.value?.contains(document.activeElement) && commands.run('focusNode'),
+  { flush: 'sync' },
+);
+useCommandHandler('focusTree', () => showAndFocus(() => (list.value ?? filterInput.value)?.focus()));
+useCommandHandler('filterTree', () => showAndFocus(() => filterInput.value?.select()));
 </script>
 
 <template>
-  <section class="pane" :aria-label="t('tree.title')">
+  <section ref="pane" class="pane" :aria-label="t('tree.title')">
     <header class="hstack wrap gap-1">
       <div class="filter">
         <ListFilter :size="13" aria-hidden="true" />

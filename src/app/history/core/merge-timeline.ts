@@ -24,8 +24,10 @@ export interface SeriesSummary {
 export interface ChangeRow extends Readonly<ZnodeChange> {
   readonly key: string;
   readonly series: SeriesSummary;
-  /** The version of the data or the ACL that this change replaced, if that is known. */
+  /** The last version before this one whose data, or ACL, was seen. */
   readonly previous: ChangeRow | null;
+  /** Whether other versions lie, or may lie, between `previous` and this one. */
+  readonly skipsVersions: boolean;
 }
 
 export type GapRow = { readonly kind: 'gap'; readonly key: string } & MissedChanges;
@@ -179,6 +181,15 @@ function findMissedChanges(
     : { of: 'unknown' };
 }
 
+function findLastSeen(
+  last: ChangeRow | null,
+  of: 'data' | 'acl',
+  isAdjacent: boolean,
+): Pick<ChangeRow, 'previous' | 'skipsVersions'> {
+  const previous = last?.[of] === undefined ? (last?.previous ?? null) : last;
+  return { previous, skipsVersions: previous !== null && (previous !== last || !isAdjacent) };
+}
+
 /** Turns the changes of one counter into rows, with a gap before each change that does not follow the previous one. */
 function linkVersions(
   changes: readonly PlacedRow<ZnodeChange>[],
@@ -194,7 +205,7 @@ function linkVersions(
     const key = `${context.key} ${of} ${version} ${of === 'data' ? change.zxid : ''}`;
     const missed: MissedChanges | null = last && findMissedChanges(last, change, of, coverage);
     if (missed !== null) rows.push({ row: { kind: 'gap', key: `${key} gap`, ...missed }, at });
-    last = { ...change, key, series, previous: missed === null ? last : null };
+    last = { ...change, key, series, ...findLastSeen(last, of, missed === null) };
     rows.push({ row: last, at });
   }
   return rows;
@@ -216,9 +227,9 @@ function listVersionRows(series: ZnodeSeries, key: string, coverage: readonly Lo
   const at: Position = deletion.zxid === null ? [series.lastZxid, AFTER_TXN] : [deletion.zxid, deletion.part];
   // The user's delete names the version that it expects, so no data change came between.
   const isLastVersionKnown = deletion.zxid !== null || deletion.isOwn;
-  const previous = isLastVersionKnown ? ((dataRows.at(-1)?.row as ChangeRow | undefined) ?? null) : null;
+  const lastSeen = findLastSeen((dataRows.at(-1)?.row as ChangeRow | undefined) ?? null, 'data', isLastVersionKnown);
   if (!isLastVersionKnown) rows.push({ row: { kind: 'gap', key: `${key} end`, of: 'unknown' }, at });
-  return [...rows, { row: { ...deletion, key: `${key} delete`, series: summary, previous }, at }];
+  return [...rows, { row: { ...deletion, key: `${key} delete`, series: summary, ...lastSeen }, at }];
 }
 
 function insertUnconfirmed(rows: PlacedRow[], write: JournalWriteRecord): void {

@@ -4,7 +4,7 @@ import { ArrowRight } from '@lucide/vue';
 import { useText } from '../../shared/view/i18n/use-text.ts';
 import type { ChangeDescription } from './event-text.ts';
 
-defineProps<{ change: ChangeDescription; isOutdated?: boolean | undefined }>();
+defineProps<{ change: ChangeDescription; isOutdated?: boolean | undefined; hidesBefore?: boolean | undefined }>();
 const { t, count } = useText();
 </script>
 
@@ -14,8 +14,10 @@ const { t, count } = useText();
     <span v-if="isOutdated" class="outdated" :title="t('watches.value.outdatedHint')">{{
       t('watches.value.outdated')
     }}</span>
-    <span class="truncate" :class="change.before.isValue ? 'old mono' : 'note'">{{ change.before.text }}</span>
-    <ArrowRight :size="12" role="img" :aria-label="t('watches.events.changedTo')" />
+    <template v-if="!hidesBefore">
+      <span class="truncate" :class="change.before.isValue ? 'old mono' : 'note'">{{ change.before.text }}</span>
+      <ArrowRight :size="12" role="img" :aria-label="t('watches.events.changedTo')" />
+    </template>
     <span class="truncate" :class="change.after.isValue ? 'new mono' : 'note'">{{ change.after.text }}</span>
     <span v-if="change.otherKeys > 0" class="more">{{ count('watches.events.otherKeys', change.otherKeys) }}</span>
   </span>

@@ -38,6 +38,8 @@ import { createEmptyProfileDraft } from '../../connections/view/stores/profiles.
 import { useToastsStore } from '../../shared/view/stores/toasts.ts';
 import { useStandaloneViewStore } from '../../workbench/view/stores/standalone-view.ts';
 import { useWorkbenchStore } from '../../workbench/view/stores/workbench.ts';
+import { keepEditorFocus } from '#app/workbench/view/editor-focus.ts';
+import { forgetCopiedZnodes } from '../../shared/view/base/znode-clipboard.ts';
 
 const { t } = useText();
 const app = useAppStore();
@@ -84,11 +86,17 @@ function onKey(event: KeyboardEvent): void {
   event.preventDefault();
 }
 
+function stepConnection(step: -1 | 1): void {
+  workbench.stepConnection(step);
+  keepEditorFocus();
+}
+
 function changeSettings(changes: Partial<AppSettings>): void {
   app.updateSettings(changes).catch((error: unknown) => useToastsStore().showError(t('settings.failed'), error));
 }
 
 useEventListener('keydown', onKey);
+useEventListener(['copy', 'cut'], forgetCopiedZnodes, { capture: true });
 
 useCommandHandler('showPalette', () => dialogs.open({ kind: 'palette' }));
 useCommandHandler('newConnection', () =>
@@ -108,12 +116,12 @@ useCommandHandler('startPage', () => workbench.show(null));
 useCommandHandler('showActivity', () => activity.show());
 useCommandHandler(
   'nextConnection',
-  () => workbench.stepConnection(1),
+  () => stepConnection(1),
   () => hasMultipleConnections.value,
 );
 useCommandHandler(
   'previousConnection',
-  () => workbench.stepConnection(-1),
+  () => stepConnection(-1),
   () => hasMultipleConnections.value,
 );
 useCommandHandler('themeSystem', () => changeSettings({ theme: 'system' }));

@@ -1,6 +1,6 @@
 <script setup lang="ts">
 /** The one or two editor groups. It keeps the focused group and the keyboard focus together. */
-import { computed, nextTick, useTemplateRef, watch } from 'vue';
+import { computed, useTemplateRef, watch } from 'vue';
 import { getOtherSide, listGroupTabs, type EditorSide } from '../../workbench/view/editor-groups.ts';
 import { useText } from '../../shared/view/i18n/use-text.ts';
 import { useConnectionsStore } from '../../connections/view/stores/connections.ts';
@@ -10,6 +10,11 @@ import { useCommandHandler } from '../../shared/view/components/base/use-command
 import EditorGroup from './EditorGroup.vue';
 import { draggedTab } from '../../workbench/view/tab-drag.ts';
 import { useCachedConnectionIds } from './use-cached-connection-ids.ts';
+import { focusEditor } from '#app/workbench/view/editor-focus.ts';
+import { useCopyToClipboard } from '../../shared/view/components/base/use-copy-to-clipboard.ts';
+import { useToastsStore } from '../../shared/view/stores/toasts.ts';
+import TypeAheadField from './TypeAheadField.vue';
+import { useEditorFocus } from './use-editor-focus.ts';
 
 const rightShare = defineModel<number>('rightShare', { required: true });
 const { t } = useText();
@@ -43,8 +48,24 @@ function onDrop(): void {
   draggedTab.value = null;
 }
 
+const copyText = useCopyToClipboard();
+const getGroup = () => area.value?.querySelector<HTMLElement>(`[data-side="${workbench.groups.focus}"]`) ?? null;
+const editorFocus = useEditorFocus({
+  area,
+  getGroup,
+  onUndelivered(text) {
+    const action = { label: t('workbench.typeAhead.copy'), run: () => void copyText(text) };
+    useToastsStore().showSticky(t('workbench.typeAhead.undelivered'), action, undefined, 'warning');
+  },
+});
+
+function stopWaiting(): void {
+  if (editorFocus.state.value === 'waiting') editorFocus.cancel();
+}
+
+/** Focuses the tab itself, because the user has not asked to type into it. */
 function moveKeyboardFocus(): void {
-  const group = area.value?.querySelector<HTMLElement>(`[data-side="${workbench.groups.focus}"]`);
+  const group = editorFocus.state.value === 'idle' ? getGroup() : null;
   if (group && !group.contains(document.activeElement))
     (group.querySelector<HTMLElement>('[role="tab"][aria-selected="true"]') ?? group).focus({ preventScroll: true });
 }
@@ -67,11 +88,12 @@ watch(
   { flush: 'post' },
 );
 
+useCommandHandler('focusNode', () => focusEditor());
 useCommandHandler(
   'focusOtherGroup',
   () => {
     workbench.focusGroup(getOtherSide(workbench.groups.focus));
-    void nextTick(moveKeyboardFocus);
+    focusEditor();
   },
   () => right.value !== undefined,
 );
@@ -101,6 +123,13 @@ useCommandHandler(
         </div>
       </template>
     </Splitter>
+    <TypeAheadField
+      v-if="editorFocus.state.value === 'waiting'"
+      :has-input="editorFocus.held.length > 0"
+      @hold="editorFocus.held.push($event)"
+      @leave="stopWaiting"
+      @escape="getGroup()?.focus()"
+    />
     <div v-if="draggedTab" class="drop" :style="dropStyle" @dragover.prevent @drop.prevent="onDrop" />
   </div>
 </template>

@@ -27,6 +27,7 @@ import NodeName from '../../shared/view/components/base/NodeName.vue';
 import { draggedTab } from '../../workbench/view/tab-drag.ts';
 import { useTabClosing } from './use-tab-closing.ts';
 import { useTabMenu } from './use-tab-menu.ts';
+import { focusEditor } from '#app/workbench/view/editor-focus.ts';
 
 const { side, tabs, active } = defineProps<{ side: EditorSide; tabs: readonly GroupTab[]; active: TabRef | null }>();
 const { t } = useText();
@@ -70,6 +71,7 @@ const findActiveElement = () => strip.value?.querySelector<HTMLElement>('[aria-s
 function show({ connectionId, path }: TabRef): void {
   if (isNonZnodeTabPath(path)) workbench.openView(connectionId, path as ViewTabId);
   else workbench.openNode(connectionId, path);
+  focusEditor();
 }
 
 function onKey(event: KeyboardEvent): void {

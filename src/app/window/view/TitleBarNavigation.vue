@@ -26,17 +26,26 @@ const field = useTemplateRef<{ focus: (text: string) => Promise<void> }>('field'
 const recent = computed(() => workbench.getWorkspace(workbench.shownId ?? '')?.recent.slice(0, MAX_RECENT_PATHS) ?? []);
 const label = computed(() => t(workbench.shownId === null ? 'workbench.commandField' : 'workbench.pathField'));
 
-/** The element that had the focus before the command moved it to the field. It is null after a click. */
+/** The element that had the focus before the field. */
 let previousFocus: Element | null = null;
 
+function rememberFocus(): void {
+  if (!document.activeElement?.closest('.navigation')) previousFocus = document.activeElement;
+}
+
+function navigate(step: -1 | 1): void {
+  workbench.go(step);
+  commands.run('focusNode');
+}
+
 function focusField(): void {
-  previousFocus = document.activeElement;
+  rememberFocus();
   void field.value?.focus(workbench.activePath(workbench.shownId ?? '') ?? '');
 }
 
 function go(path: string): void {
   if (workbench.shownId !== null) void tree.goTo(workbench.shownId, path);
-  if (previousFocus !== null) commands.run('focusTree');
+  commands.run(workbench.isTreeHidden ? 'focusNode' : 'focusTree');
   previousFocus = null;
 }
 
@@ -49,7 +58,7 @@ useCommandHandler('goToPath', focusField);
 </script>
 
 <template>
-  <nav class="navigation" :aria-label="t('workbench.pathBar')" @pointerdown="previousFocus = null">
+  <nav class="navigation" :aria-label="t('workbench.pathBar')" @pointerdown="rememberFocus">
     <IconButton
       v-for="{ command, step, icon } in STEPS"
       :key="command"
@@ -57,7 +66,7 @@ useCommandHandler('goToPath', focusField);
       :label="t(`command.${command}`)"
       :keys="commands.getShortcutLabel(command)"
       :disabled="!workbench.canGo(step)"
-      @click="workbench.go(step)"
+      @click="navigate(step)"
     />
     <NodePathField
       ref="field"

@@ -19,6 +19,20 @@ import { useCopyToClipboard } from '../../shared/view/components/base/use-copy-t
 import { useCopyLink } from '../../workbench/view/use-copy-link.ts';
 import { useEndSession } from './use-end-session.ts';
 import { useTabClosing } from './use-tab-closing.ts';
+import { focusEditor, keepEditorFocus } from '#app/workbench/view/editor-focus.ts';
+
+const FOCUSING_COMMANDS: readonly CommandId[] = ['nextTab', 'previousTab'];
+/** These replace the editor, but leave a user who works in the tree or the panel there. */
+const FOCUS_KEEPING_COMMANDS: readonly CommandId[] = [
+  'back',
+  'forward',
+  'goToParent',
+  'closeTab',
+  'reopenTab',
+  'splitEditor',
+  'joinGroups',
+  'closeGroup',
+];
 
 /** Registers a command that is enabled while `getTarget` returns something to act on. */
 function handle<Target>(
@@ -29,7 +43,10 @@ function handle<Target>(
 ): void {
   const runOnTarget = (): void => {
     const target = getTarget();
-    if (target) run(target);
+    if (!target) return;
+    run(target);
+    if (FOCUSING_COMMANDS.includes(id)) focusEditor();
+    else if (FOCUS_KEEPING_COMMANDS.includes(id)) keepEditorFocus();
   };
   useCommandHandler(id, runOnTarget, () => Boolean(getTarget()), keys);
 }
@@ -53,6 +70,7 @@ function useConnectionCommands(): void {
     (profile) => editProfile(profile),
   );
   handle('togglePanel', getLiveWorkspace, (workspace) => (workspace.panelOpen = !workspace.panelOpen));
+  handle('toggleTree', getId, () => (workbench.isTreeHidden = !workbench.isTreeHidden));
   handle('refresh', getId, (id) => tree.of(id).refreshAll());
   for (const { name, command, location, isAvailable, keys, standaloneLabel } of listConnectionViews(undefined)) {
     const show = location === 'panel' ? workbench.showPanel : workbench.openView;

@@ -33,6 +33,7 @@ export interface TransferInspection {
 export interface TransferCircumstances {
   /** A rename is a move within the parent, to a name that the user has typed. */
   readonly kind: 'copy' | 'move' | 'rename';
+  /** Also set for a paste whose clipboard cannot be checked, which is as likely to be an accident. */
   readonly isDragged: boolean;
   readonly isProduction: boolean;
   readonly isOtherConnection: boolean;

@@ -37,6 +37,7 @@ import {
   type TransferWarning,
 } from '../core/transfer-confirmation.ts';
 import { scanForDeletion, type DeleteScanResult } from './delete-scan.ts';
+import { throwIfCancelled } from '#core/tasks/cancel.ts';
 
 export interface SmallTransferDeps {
   readonly writer: ChangeWriter;
@@ -194,7 +195,10 @@ export async function transferIfSmall(
   const circumstances = { kind, isDragged, isProduction, isOtherConnection: sourceConnectionId !== connection.id };
   if (chooseTransferConfirmation(circumstances) === 'review') return { kind: 'review' };
   const identities = getSessionIdentities(identityDeps, connection);
-  const { images, ...inspection } = await inspectTransfer(connection, mappings, identities, signal);
+  // The error of a cancelled read says that it was sent, which would be mistaken for the write.
+  const { images, ...inspection } = await inspectTransfer(connection, mappings, identities, signal).finally(() =>
+    throwIfCancelled(signal),
+  );
   const { nodes } = inspection;
   const warnings = [...inspection.warnings];
   // The question before a move and the hint for a rename always say that these modes are lost.

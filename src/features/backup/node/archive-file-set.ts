@@ -130,6 +130,12 @@ async function checkKey(reader: ArchiveReader, hasIdentity: boolean): Promise<vo
   throw errors[0];
 }
 
+/** @throws UsageError as `openArchiveFileSet` does. */
+export async function checkIdentityFile(path: string, identityFile: string): Promise<void> {
+  const reader = await openArchive(path, await readIdentityFile(identityFile));
+  await checkKey(reader, true).finally(() => reader.close());
+}
+
 /**
  * Opens an archive for reading at any recovery point. An encrypted archive is decrypted only in memory.
  *

@@ -9,7 +9,7 @@ import { describeArchive } from '../core/archive-overview.ts';
 import type { BackupPlatform } from '../service/ports.ts';
 import { createBackupFeature } from '../service/register.ts';
 import { readArchiveState } from './archive-documents.ts';
-import { createArchiveEncryption, readIdentityFile } from './encryption.ts';
+import { createArchiveEncryption } from './encryption.ts';
 import { generateKeyFile } from './generate-key.ts';
 import { setArchiveIdentityFile } from './register-archive-format.ts';
 import { isRunActive } from './run-liveness.ts';
@@ -48,7 +48,7 @@ const createBackupPlatform = ({
     return describeArchive(state, isRunActive(state.status, nowMs), nowMs);
   },
   async unlock(archive, identityFile) {
-    await readIdentityFile(identityFile);
+    await (await import('./archive-file-set.ts')).checkIdentityFile(archive, identityFile);
     setArchiveIdentityFile(archive, identityFile);
   },
   runWorker: createWorkerRunner(files.cliEntry, serverEnv),

@@ -18,6 +18,7 @@ import { tabMoveWaiters } from '#app/tree/view/stores/select-results.ts';
 import { useUnsavedEditsStore, listUnsavedDescendants } from './unsaved.ts';
 import { useWorkbenchStore } from '#app/workbench/view/stores/workbench.ts';
 import { flushPendingEdits } from '#app/shared/view/base/pending-edits.ts';
+import { focusEditor } from '#app/workbench/view/editor-focus.ts';
 
 export interface ZnodeMove {
   readonly from: TabRef;
@@ -91,7 +92,9 @@ async function followTab({ from, to }: ZnodeMove): Promise<void> {
   workbench.ensureWorkspace(target);
   for (const moveDraft of [useNodeStore().moveDraft, useAclStore().moveDraft, ...draftMovers.items])
     moveDraft(from, to, { from, to });
+  const isActive = workbench.shownId === from.connectionId && workbench.activePath(from.connectionId) === from.path;
   workbench.retargetTab(from, to);
+  if (isActive && from.connectionId === to.connectionId) focusEditor({ isOnlyKept: true, isRenamed: true });
 }
 
 /** By the time the row is listed, the user or the move itself may have opened another znode. */

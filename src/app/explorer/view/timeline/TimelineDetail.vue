@@ -16,7 +16,9 @@ import {
   describeTime,
   formatAclEntries,
   formatVersion,
+  hasAuthor,
   isChangeRow,
+  isOnlyObserved,
 } from './row-text.ts';
 
 const { row, rows } = defineProps<{
@@ -53,13 +55,15 @@ const canBeBase = computed(() => hasContent(row) && rows.some((each) => each.key
 
 function toColumn(each: ChangeRow | undefined): ValueDiffColumn {
   if (each === undefined) {
-    const note = t(row.kind === 'create' ? 'watches.value.absent' : 'timeline.unknown');
+    const note = t(row.kind === 'create' ? 'watches.value.absent' : 'timeline.noPrevious');
     return { title: t('timeline.previous'), data: undefined, stat: undefined, note };
   }
   const data = isAcl.value ? each.acl && encodeUtf8(formatAclEntries(each.acl).join('\n')) : each.data;
   const missing = isAcl.value ? 'timeline.aclUnknown' : 'timeline.valueUnknown';
   const note = data === undefined ? t(each.kind === 'delete' ? 'watches.value.absent' : missing) : null;
-  return { title: formatTitle(each), data, stat: undefined, note };
+  const isLastSeen = change.value?.skipsVersions === true && each.key === change.value.previous?.key;
+  const title = formatTitle(each);
+  return { title: isLastSeen ? t('timeline.lastSeen', { title }) : title, data, stat: undefined, note };
 }
 
 const columns = computed(() => {
@@ -69,9 +73,12 @@ const columns = computed(() => {
 });
 const about = computed(() => {
   if (change.value === null) return '';
-  const { zxid, isOwn, session } = change.value;
-  const author = (isOwn || session !== null) && describeAuthor(change.value, true);
-  return [author, zxid && `zxid ${formatHexId(zxid)}`, describeOrigins(change.value, true)].filter(Boolean).join(' · ');
+  const { zxid } = change.value;
+  const author = hasAuthor(change.value) && describeAuthor(change.value, true);
+  const lifetime = isOnlyObserved(change.value) && t('timeline.onlyObserved');
+  return [author, zxid && `zxid ${formatHexId(zxid)}`, describeOrigins(change.value, true), lifetime]
+    .filter(Boolean)
+    .join(' · ');
 });
 </script>
 

@@ -1,6 +1,5 @@
 <script setup lang="ts">
 /** One row of a znode's timeline. `ZnodeTimeline` defines the columns. */
-import { TriangleAlert } from '@lucide/vue';
 import { computed } from 'vue';
 import type { TimelineRow } from '#app/history/core/merge-timeline.ts';
 import Badge from '#app/shared/view/components/base/Badge.vue';
@@ -16,12 +15,19 @@ import {
   describeTime,
   formatTime,
   formatVersion,
+  hasAuthor,
   isChangeRow,
 } from './row-text.ts';
 
 const EVENT_TYPES = { create: 'NodeCreated', setData: 'NodeDataChanged', delete: 'NodeDeleted' } as const;
 
-const { row, mode } = defineProps<{ row: TimelineRow; mode: MaskingMode; isCurrent: boolean; isBase: boolean }>();
+const { row, mode } = defineProps<{
+  row: TimelineRow;
+  columns: readonly string[];
+  mode: MaskingMode;
+  isCurrent: boolean;
+  isBase: boolean;
+}>();
 const emit = defineEmits<{ restore: [] }>();
 const { t } = useText();
 
@@ -34,11 +40,7 @@ const change = computed(() => {
 </script>
 
 <template>
-  <p v-if="row.kind === 'gap' && row.of === 'earlier'" class="item hstack muted">
-    <span class="truncate">{{ describeGap(row) }}</span>
-  </p>
-  <p v-else-if="row.kind === 'gap'" class="item gap">
-    <TriangleAlert :size="14" aria-hidden="true" />
+  <p v-if="row.kind === 'gap'" class="item gap hstack muted">
     <span class="truncate">{{ describeGap(row) }}</span>
   </p>
   <div v-else-if="row.kind === 'unconfirmed'" class="item cells muted">
@@ -54,17 +56,25 @@ const change = computed(() => {
       <Badge v-if="isBase">{{ t('timeline.base') }}</Badge>
       <Badge v-else-if="isCurrent">{{ t('timeline.current') }}</Badge>
     </span>
-    <ValueChange v-if="change" class="clipped" :change="change" />
+    <span v-if="change" class="hstack clipped">
+      <ValueChange class="clipped" :change="change" :hides-before="row.previous === null" />
+      <span v-if="row.previous && row.skipsVersions" class="since muted truncate">{{
+        t(row.kind === 'setAcl' ? 'timeline.sinceAcl' : 'timeline.since', { n: String(row.previous.version) })
+      }}</span>
+    </span>
     <span v-else class="muted truncate">{{
       t(row.kind === 'setAcl' ? 'timeline.aclUnknown' : 'timeline.valueUnknown')
     }}</span>
     <span
+      v-if="columns.includes('author')"
       class="author truncate"
-      :class="{ muted: !row.isOwn && row.session === null }"
+      :class="{ muted: !hasAuthor(row) }"
       :title="describeAuthor(row, true)"
-      >{{ describeAuthor(row) }}</span
+      >{{ hasAuthor(row) ? describeAuthor(row) : t('timeline.noAuthor') }}</span
     >
-    <span class="source muted truncate" :title="describeOrigins(row, true)">{{ describeOrigins(row) }}</span>
+    <span v-if="columns.includes('source')" class="source muted truncate" :title="describeOrigins(row, true)">{{
+      describeOrigins(row)
+    }}</span>
     <button
       v-if="row.data !== undefined && !isCurrent"
       type="button"
@@ -101,14 +111,20 @@ const change = computed(() => {
   grid-column: 2 / -1;
 }
 
-.gap {
-  display: flex;
-  gap: var(--s-2);
-  background: var(--warning-soft);
+.since {
+  flex: none;
+  max-width: 45%;
 }
 
-.gap svg {
-  color: var(--warning);
+.gap {
+  font-size: var(--text-xs);
+}
+
+.gap::before,
+.gap::after {
+  flex: 1;
+  border-top: 1px dashed var(--line-strong);
+  content: '';
 }
 
 .link {

@@ -19,12 +19,11 @@ import { getMaskingMode } from '#app/watches/view/use-watch-events.ts';
 import { backupViewOpeners, unlockBackupSlot, znodeHistorySlot } from '#app/znodes/view/extensions.ts';
 import { isInSubtree } from '#core/model/znode-path.ts';
 import type { ZnodeTab } from '../znode-tab.ts';
-import { describeNote, isChangeRow } from './row-text.ts';
+import { describeNote, isChangeRow, listColumns } from './row-text.ts';
 import TimelineDetail from './TimelineDetail.vue';
 import TimelineRowItem from './TimelineRowItem.vue';
 import { useTimeline } from './use-timeline.ts';
 
-const COLUMNS = ['time', 'version', 'change', 'author', 'source'] as const;
 const ROW_PX = 28;
 const MIN_VISIBLE_ROWS = 3;
 const SEARCH_NOTICE_DELAY_MS = 300;
@@ -44,6 +43,7 @@ const selectedAt = computed(() => {
   return at >= 0 ? at : rows.value.findIndex(({ kind }) => kind !== 'gap');
 });
 const selected = computed(() => rows.value[selectedAt.value]);
+const columns = computed(() => listColumns(rows.value));
 const rowAt = (at: number): TimelineRow => rows.value[at] as TimelineRow;
 const mode = computed(() => getMaskingMode(connectionId, path));
 const restoring = shallowRef<RestorableValue | null>(null);
@@ -55,10 +55,11 @@ const isWatched = computed(() =>
     .some((watch) => watch.path === path || (watch.kind === 'recursive' && isInSubtree(path, watch.path))),
 );
 const isMissingSomething = (row: TimelineRow): boolean =>
-  (row.kind === 'gap' && row.of !== 'earlier') ||
-  (isChangeRow(row) && row.kind !== 'delete' && (row.data ?? row.acl) === undefined);
+  row.kind === 'gap' || (isChangeRow(row) && row.kind !== 'delete' && row.data === undefined && row.acl === undefined);
 const hasBackup = computed(() => state.hasBackup.value || notes.value.some(({ kind }) => kind === 'locked'));
-const showsAdvice = computed(() => state.isLoaded.value && !hasBackup.value && rows.value.some(isMissingSomething));
+const showsAdvice = computed(
+  () => state.isLoaded.value && !hasBackup.value && selected.value !== undefined && isMissingSomething(selected.value),
+);
 /** A backup that has been read is searched again after each change, which needs no notice. */
 const isFirstSearch = computed(() => state.isSearching.value && !state.hasBackup.value && !state.isLoadingOlder.value);
 const isSlowSearch = refDebounced(isFirstSearch, SEARCH_NOTICE_DELAY_MS);
@@ -99,7 +100,7 @@ function restore(row: TimelineRow | undefined): void {
 </script>
 
 <template>
-  <div class="timeline">
+  <div class="timeline" :class="columns.map((column) => `has-${column}`)">
     <SlotOutlet :of="znodeHistorySlot" :props="{ connectionId, path }" />
     <ErrorNote v-if="failure" class="failure" :failure="failure" :title="t('history.failed')" />
     <NoticeBar v-for="(note, at) in notes" :key="at" severity="warning" :text="describeNote(note)">
@@ -112,7 +113,7 @@ function restore(row: TimelineRow | undefined): void {
     </NoticeBar>
     <template v-if="rows.length > 0">
       <div class="head table-head" aria-hidden="true">
-        <span v-for="column in COLUMNS" :key="column" :class="column">{{ t(`timeline.columns.${column}`) }}</span>
+        <span v-for="column in columns" :key="column" :class="column">{{ t(`timeline.columns.${column}`) }}</span>
       </div>
       <VirtualList
         v-slot="{ item }"
@@ -133,6 +134,7 @@ function restore(row: TimelineRow | undefined): void {
       >
         <TimelineRowItem
           :row="item"
+          :columns="columns"
           :mode="mode"
           :is-current="isCurrent(item)"
           :is-base="item.key === baseKey"
@@ -192,7 +194,15 @@ function restore(row: TimelineRow | undefined): void {
 
 .head,
 .list {
-  --timeline-columns: minmax(64px, 1.1fr) 152px minmax(0, 3fr) minmax(132px, 1.6fr) minmax(0, 1.2fr) 64px;
+  --timeline-columns: minmax(64px, 1.1fr) 152px minmax(0, 3fr) var(--author-column,) var(--source-column,) 64px;
+}
+
+.has-author {
+  --author-column: minmax(132px, 1.2fr);
+}
+
+.has-source {
+  --source-column: minmax(0, 1.2fr);
 }
 
 .head {
@@ -230,7 +240,7 @@ function restore(row: TimelineRow | undefined): void {
 @container timeline (max-width: 760px) {
   .head,
   .list {
-    --timeline-columns: minmax(0, 100px) minmax(0, 140px) minmax(60px, 2fr) minmax(0, 1fr) 64px;
+    --timeline-columns: minmax(0, 100px) minmax(0, 140px) minmax(60px, 2fr) var(--author-column,) 64px;
   }
 
   .source {

@@ -12,6 +12,20 @@ import { formatHexId } from '#core/model/zxid.ts';
 
 export const isChangeRow = (row: TimelineRow): row is ChangeRow => row.kind !== 'gap' && row.kind !== 'unconfirmed';
 
+export const hasAuthor = ({ isOwn, session }: ChangeRow): boolean => isOwn || session !== null;
+
+/** Whether the row's value is only in memory. */
+export const isOnlyObserved = ({ origins, data, acl }: ChangeRow): boolean =>
+  (data !== undefined || acl !== undefined) && origins.every(({ kind }) => kind === 'window' || kind === 'watch');
+
+/** Lists the columns that have something to say. The sources do only once a file is among them. */
+export function listColumns(rows: readonly TimelineRow[]) {
+  const changes = rows.filter(isChangeRow);
+  const hasFile = changes.some(({ origins }) => origins.some(({ name }) => name !== undefined));
+  const isShown = { time: true, version: true, change: true, author: changes.some(hasAuthor), source: hasFile };
+  return (['time', 'version', 'change', 'author', 'source'] as const).filter((column) => isShown[column]);
+}
+
 export const formatVersion = ({ kind, version }: ChangeRow): string =>
   useText().t(`timeline.versions.${kind}`, { n: String(version) });
 
@@ -69,15 +83,18 @@ export function describeAclRow(acl: readonly Acl[], previous: readonly Acl[] | u
   const after = formatAclEntries(acl);
   const removed = before?.filter((entry) => !after.includes(entry)) ?? [];
   const added = after.filter((entry) => before?.includes(entry) !== true);
-  const isReplacement = removed.length > 0 && added.length > 0;
-  const toSide = (entries: string[] | undefined) => ({
-    text: entries?.join(', ') ?? t('timeline.unknown'),
-    isValue: entries !== undefined,
+  const isDifferent = removed.length + added.length > 0;
+  // Naming the identity only once leaves room for its permissions.
+  const [from, to] = [removed, added].map((entries) => entries.length === 1 && entries[0]?.replace(/ \S*$/, ''));
+  const key = from && from === to ? from : null;
+  const toSide = (entries: string[]) => ({
+    text: entries.join(', ').slice(key === null ? 0 : key.length + 1) || t('timeline.noEntry'),
+    isValue: entries.length > 0,
   });
   return {
-    key: null,
-    before: toSide(isReplacement ? removed : before),
-    after: toSide(isReplacement ? added : after),
+    key,
+    before: toSide(isDifferent ? removed : after),
+    after: toSide(isDifferent ? added : after),
     otherKeys: 0,
   };
 }

@@ -31,6 +31,7 @@ const MAC_REPLACEMENTS: Readonly<Record<string, string | readonly string[]>> = {
   'Alt+ArrowLeft': ['Mod+[', 'Mod+ArrowLeft'],
   'Alt+ArrowRight': ['Mod+]', 'Mod+ArrowRight'],
   'Alt+ArrowUp': 'Mod+ArrowUp',
+  ...Object.fromEntries([1, 2, 3, 4, 5].map((digit) => [`Alt+${digit}`, `Ctrl+${digit}`])),
   'Alt+W': 'Ctrl+W',
   'Alt+T': 'Ctrl+Shift+T',
   // macOS uses these shortcuts to switch applications, close all windows and create a sticky note.

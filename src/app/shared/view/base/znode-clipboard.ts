@@ -1,4 +1,7 @@
-/** The znodes that the user has copied or cut. It holds only their paths, so a paste reads their current state. */
+/**
+ * The znodes that the user has copied or cut. It holds only their paths, so a paste reads their current state. The
+ * newest copy wins: the paths also go to the system's clipboard, and count only while they are still there.
+ */
 
 import { shallowRef } from 'vue';
 
@@ -10,6 +13,35 @@ export interface PasteSource {
 }
 
 export const znodeClipboard = shallowRef<PasteSource | null>(null);
+
+/** The text that the last copy of znodes put on the system's clipboard, or null if the browser refused. */
+let writtenText: Promise<string | null> = Promise.resolve(null);
+
+export const forgetCopiedZnodes = (): void => void (znodeClipboard.value = null);
+
+async function writeText(text: string): Promise<string> {
+  await navigator.clipboard.writeText(text);
+  return text;
+}
+
+export function copyZnodes(source: PasteSource): void {
+  znodeClipboard.value = source;
+  writtenText = writeText([...source.paths].join('\n')).catch(() => null);
+}
+
+/** Forgets the znodes if any application has copied something since. A browser may refuse to say. */
+export async function checkZnodeClipboard(): Promise<'current' | 'replaced' | 'unknown'> {
+  const source = znodeClipboard.value;
+  const expected = await writtenText;
+  if (expected === null) return 'unknown';
+  try {
+    if ((await navigator.clipboard.readText()).replaceAll('\r\n', '\n') === expected) return 'current';
+  } catch {
+    return 'unknown';
+  }
+  if (znodeClipboard.value === source) forgetCopiedZnodes();
+  return 'replaced';
+}
 
 /** Cancels a cut. Returns false if nothing was cut. */
 export function cancelCut(): boolean {

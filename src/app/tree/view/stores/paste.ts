@@ -17,7 +17,12 @@ import {
   toReviewedJob,
   type TreeTransfer,
 } from '../paste-plan.ts';
-import { type PasteSource, znodeClipboard } from '#app/shared/view/base/znode-clipboard.ts';
+import {
+  checkZnodeClipboard,
+  copyZnodes,
+  type PasteSource,
+  znodeClipboard,
+} from '#app/shared/view/base/znode-clipboard.ts';
 import { useText } from '#app/shared/view/i18n/use-text.ts';
 import { onConnectionClosed } from '#app/connections/view/stores/connection-state.ts';
 import { useConnectionsStore } from '#app/connections/view/stores/connections.ts';
@@ -33,6 +38,9 @@ import { MAX_ROWS_PER_CALL } from '#app/znodes/contract/nodes.ts';
 import { useTreeStore } from './tree.ts';
 import { checkWhichZnodesMayExist } from './existence.ts';
 import { prepareToSelectResults } from './select-results.ts';
+import { beginNavigation } from '#app/workbench/view/editor-focus.ts';
+import { useWorkbenchStore } from '#app/workbench/view/stores/workbench.ts';
+import { useCommandsStore } from '#app/shared/view/stores/commands.ts';
 
 /** A znode whose new name, or whose copy's name, the user is typing in the tree. */
 export interface NameRequest extends ZnodeCommandTarget {
@@ -78,6 +86,7 @@ export function prepareToReportTransfer(transfer: TreeTransfer): (nodes: number,
   const { t, count } = useText();
   const { kind, connectionId, mappings } = transfer;
   const selectResults = prepareToSelectResults(transfer);
+  const tabBefore = useWorkbenchStore().activeTab(connectionId);
   const [from = '', to = ''] = [mappings[0]?.from, mappings[0]?.to].map((path = '') =>
     formatZnodeLabel(getZnodeName(path)),
   );
@@ -85,7 +94,9 @@ export function prepareToReportTransfer(transfer: TreeTransfer): (nodes: number,
     const text = kind === 'rename' ? t('rename.done', { from, to }) : count(`jobs.job.ended.${kind}`, nodes);
     useToastsStore().show(text, 'success', useUndoToastAction()(connectionId, historyPath, true), connectionId);
     removeFromClipboard(transfer);
-    void selectResults(mappings.map((mapping) => mapping.to));
+    // A user who has opened something else in the meantime must not wait for the result.
+    const endNavigation = useWorkbenchStore().activeTab(connectionId) === tabBefore ? beginNavigation() : null;
+    void selectResults(mappings.map((mapping) => mapping.to)).finally(endNavigation);
   };
 }
 
@@ -129,29 +140,39 @@ async function findTakenName({
   return paths.find((_path, at) => stats[at]?.error !== 'NoNode');
 }
 
+interface TransferOptions {
+  readonly confirmedNodes?: number;
+  /** Called before the outcome is shown, unless a name is taken. */
+  readonly onAccepted?: () => void;
+  readonly signal?: AbortSignal;
+}
+
 /**
  * Makes a transfer, or opens the dialog or review that it needs.
  *
- * @param options.onAccepted Called before the outcome is shown, unless a name is taken.
  * @returns The path of a new name that is taken, in which case nothing has happened.
  * @throws ApiError if the transfer fails.
  */
-export async function startTransfer(
+export function startTransfer(transfer: TreeTransfer, options: TransferOptions = {}): Promise<string | undefined> {
+  return runTransfer(transfer, options).finally(beginNavigation());
+}
+
+async function runTransfer(
   transfer: TreeTransfer,
-  { confirmedNodes, onAccepted }: { readonly confirmedNodes?: number; readonly onAccepted?: () => void } = {},
+  { confirmedNodes, onAccepted, signal }: TransferOptions,
 ): Promise<string | undefined> {
   const { kind, connectionId, mappings } = transfer;
   const dialogs = useDialogsStore();
   const dialogBefore = dialogs.current;
   const report = prepareToReportTransfer(transfer);
   const params = { ...transfer, ...(confirmedNodes !== undefined && { confirmedNodes }) };
-  const outcome = await getBackend().call('node.transfer', params);
+  const outcome = await getBackend().call('node.transfer', params, { signal });
   const taken = outcome.kind === 'review' ? await findTakenName(transfer) : undefined;
   if (taken !== undefined) return taken;
   onAccepted?.();
   if (outcome.kind === 'done') return void report(outcome.nodes, outcome.historyPath);
   // Nothing has been written, and the user has cancelled the question or opened another dialog in the meantime.
-  if (dialogs.current !== dialogBefore) return undefined;
+  if (dialogs.current !== dialogBefore || signal?.aborted) return undefined;
   const [first] = mappings;
   if (outcome.kind === 'question')
     dialogs.open({ kind: 'confirmTransfer', connectionId, transfer, nodes: outcome.nodes });
@@ -165,7 +186,29 @@ const isListed = (connectionId: string) => (path: string) =>
   useTreeStore().of(connectionId).model.locate(path) !== null;
 
 function setClipboard(kind: PasteSource['kind'], connectionId: string, paths: readonly string[]): void {
-  znodeClipboard.value = { kind, connectionId, paths: findSubtreeRoots(paths) };
+  copyZnodes({ kind, connectionId, paths: findSubtreeRoots(paths) });
+}
+
+/** Pastes into `parent`. Pasting a copy onto its original duplicates it. */
+async function paste(parent: ZnodeCommandTarget): Promise<void> {
+  const store = usePasteStore();
+  const source = znodeClipboard.value;
+  if (source === null) return;
+  const { kind, connectionId, paths } = source;
+  const isDuplicate = kind === 'copy' && connectionId === parent.connectionId && paths.has(parent.path);
+  // The name field writes nothing by itself, and must be there for the next key.
+  const tree = useTreeStore().of(connectionId);
+  const asksName = isDuplicate && paths.size === 1 && tree.shownViews.value > 0 && tree.rowOf(parent.path) >= 0;
+  if (asksName) void store.duplicate(connectionId, paths);
+  const endNavigation = beginNavigation();
+  const state = await checkZnodeClipboard();
+  if (state === 'replaced') {
+    useToastsStore().show(useText().t('tree.paste.replaced'), 'info');
+    // This closes the name field.
+    if (asksName) useCommandsStore().run('focusTree');
+  } else if (!isDuplicate) await store.drop(source, parent, state === 'unknown');
+  else if (!asksName) await store.duplicate(connectionId, paths, state === 'unknown');
+  endNavigation();
 }
 
 export const usePasteStore = defineStore('paste', () => {
@@ -198,7 +241,7 @@ export const usePasteStore = defineStore('paste', () => {
   }
 
   /** Asks for the name of one copy in the tree. Several copies get unused names. */
-  async function duplicate(connectionId: string, selected: Iterable<string>): Promise<void> {
+  async function duplicate(connectionId: string, selected: Iterable<string>, asks = false): Promise<void> {
     const paths = [...findSubtreeRoots(selected)];
     const [path] = paths;
     const tree = trees.of(connectionId);
@@ -207,7 +250,7 @@ export const usePasteStore = defineStore('paste', () => {
       if (tree.rowOf(path) >= 0) return void (nameRequest.value = { kind: 'copy', connectionId, path });
     }
     const mappings = paths.map((from) => ({ from, to: findFreeCopyPath(from, isListed(connectionId)) }));
-    await start({ kind: 'copy', connectionId, sourceConnectionId: connectionId, mappings, isDragged: false });
+    await start({ kind: 'copy', connectionId, sourceConnectionId: connectionId, mappings, isDragged: asks });
   }
 
   /** Production needs the dialog anyway, and so does a znode without a row. */
@@ -219,19 +262,10 @@ export const usePasteStore = defineStore('paste', () => {
     else nameRequest.value = { kind: 'rename', connectionId, path };
   }
 
-  async function drop(source: PasteSource, parent: ZnodeCommandTarget, isDragged = true): Promise<void> {
+  async function drop(source: PasteSource, parent: ZnodeCommandTarget, asks = true): Promise<void> {
     const problem = describePasteProblem(source, parent);
-    if (problem === null) await start({ ...planPaste(source, parent, isListed(parent.connectionId)), isDragged });
+    if (problem === null) await start({ ...planPaste(source, parent, isListed(parent.connectionId)), isDragged: asks });
     else toasts.show(problem, 'info');
-  }
-
-  /** Pastes into `parent`. Pasting a copy onto its original duplicates it. */
-  async function paste(parent: ZnodeCommandTarget): Promise<void> {
-    const source = znodeClipboard.value;
-    if (source === null) return;
-    const isOriginal = source.connectionId === parent.connectionId && source.paths.has(parent.path);
-    if (isOriginal && source.kind === 'copy') await duplicate(source.connectionId, source.paths);
-    else await drop(source, parent, false);
   }
 
   return { nameRequest, setClipboard, duplicate, rename, drop, paste };

@@ -7,6 +7,7 @@ import { defineExtensionPoint } from '#app/shared/view/base/extension-point.ts';
 import { useWorkbenchStore } from '#app/workbench/view/stores/workbench.ts';
 import type { TreeTransfer } from '../paste-plan.ts';
 import { useTreeStore } from './tree.ts';
+import { isEditingValue } from '#app/workbench/view/editor-focus.ts';
 
 /** Each function resolves when the open tabs have followed their moved znodes. */
 export const tabMoveWaiters = defineExtensionPoint<() => Promise<void>>();
@@ -22,10 +23,13 @@ export function prepareToSelectResults({ kind, connectionId, mappings }: TreeTra
   const workbench = useWorkbenchStore();
   const tree = useTreeStore().of(connectionId);
   const before = workbench.activeTab(connectionId);
+  const wasEditing = isEditingValue();
   const hasMovedOn = (): boolean => {
     if (!useConnectionsStore().byId.has(connectionId) || workbench.shownId !== connectionId) return true;
     const active = workbench.activeTab(connectionId);
-    return active !== before && !mappings.some(({ to }) => isInSubtree(active ?? '', to));
+    // The user has clicked into the value, and may be in the middle of a word.
+    if (active === before) return kind === 'copy' && !wasEditing && isEditingValue();
+    return !mappings.some(({ to }) => isInSubtree(active ?? '', to));
   };
 
   return async (paths: readonly string[], keepsTab = false): Promise<void> => {

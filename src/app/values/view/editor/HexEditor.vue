@@ -182,8 +182,6 @@ watch(cursor.at, (at) => {
   emit('cursor', at);
   void nextTick(reveal);
 });
-
-defineExpose({ focus: () => scroller.value?.focus() });
 </script>
 
 <template>

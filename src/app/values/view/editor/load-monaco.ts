@@ -10,6 +10,11 @@ import { getDesignTokenValue } from '#app/shared/view/theme/theme.ts';
 import { syncMonacoTheme } from './monaco-theme.ts';
 
 let loading: Promise<Monaco> | null = null;
+let loadedMonaco: Monaco | null = null;
+
+/** Returns the editor inside an element, without loading Monaco. */
+export const findMonacoEditor = (container: Element | null) =>
+  loadedMonaco?.editor.getEditors().find((each) => container?.contains(each.getDomNode()));
 
 /**
  * Loads Monaco, or returns the instance that is already loaded.
@@ -32,6 +37,7 @@ async function load(): Promise<Monaco> {
   await font;
   syncMonacoTheme(monaco);
   translateMonacoContextMenu();
+  loadedMonaco = monaco;
   return monaco;
 }
 

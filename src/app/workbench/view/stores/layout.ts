@@ -73,7 +73,6 @@ const LEGACY_DEFAULT_TREE_SHARE = 26;
 const LAYOUT_VERSION = 2;
 /** The views of version 1 that are now part of another view. */
 const MERGED_VIEWS = new Map<unknown, string>([['comparisons', 'lab']]);
-const MAX_TABS = 20;
 const MAX_PATHS = 100;
 
 /** Loads the layout of a profile. Missing or invalid fields get their default values. */
@@ -97,7 +96,7 @@ function upgradeLayout(stored: Record<string, unknown>): Record<string, unknown>
   const renamed = { ...stored, tabs, active: rename(stored['active']) };
   const view = findView(stored['panel']);
   if (view?.location !== 'tab' || stored['panelOpen'] !== true) return renamed;
-  return { ...renamed, tabs: [...tabs.slice(0, MAX_TABS - 1), view.name], panelOpen: false };
+  return { ...renamed, tabs: [...tabs, view.name], panelOpen: false };
 }
 
 /** Returns whether a tab can be reopened after a restart. */
@@ -115,8 +114,7 @@ function parseLayout(stored: Record<string, unknown>): WorkbenchLayout {
     strings(value, fallback)
       .filter((path) => path.startsWith('/'))
       .slice(0, max);
-  const tabList = (value: unknown): readonly string[] =>
-    [...new Set(strings(value, []))].filter(isRestorableTab).slice(0, MAX_TABS);
+  const tabList = (value: unknown): readonly string[] => [...new Set(strings(value, []))].filter(isRestorableTab);
   const share = (value: unknown, fallback: number): number =>
     typeof value === 'number' && value >= 5 && value <= 95 ? value : fallback;
   const tabs = tabList(stored['tabs']);
@@ -164,8 +162,6 @@ function parseNameOrder(stored: unknown): NameSortOrder {
 export function saveWorkbenchLayout(profileId: string, layout: WorkbenchLayout, storage: Storage = localStorage): void {
   const limited: WorkbenchLayout = {
     ...layout,
-    tabs: layout.tabs.slice(0, MAX_TABS),
-    rightTabs: layout.rightTabs.slice(0, MAX_TABS),
     expanded: layout.expanded.slice(0, MAX_PATHS),
     roots: layout.roots.slice(0, MAX_PATHS),
     recent: layout.recent.slice(0, 30),

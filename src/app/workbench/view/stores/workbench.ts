@@ -179,6 +179,7 @@ export const useWorkbenchStore = defineStore('workbench', () => {
 
   return {
     groups: computed(() => groups.value),
+    isTreeHidden: shallowRef<boolean>(false),
     shownId,
     shown: computed(() => connections.byId.get(shownId.value ?? '')),
     leftId,

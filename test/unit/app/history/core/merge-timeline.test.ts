@@ -45,6 +45,16 @@ function formatRow(row: TimelineRow): string {
 }
 
 describe('mergeTimeline', () => {
+  test.for<[string, TimelineRecord[], number | undefined, boolean]>([
+    ['the version before it', [state(1, 4, 3, value('b'))], 2, false],
+    ['the version before a gap', [state(1, 9, 7, value('b'))], 2, true],
+    ['the version before one without data', [state(1, 4, 3), state(1, 5, 4, value('b'))], 2, true],
+    ['no version of an earlier znode', [state(6, 9, 3, value('b'))], undefined, false],
+  ])('compares the newest version with %s', ([, records, version, skipsVersions]) => {
+    const newest = mergeTimeline([state(1, 3, 2, value('a')), ...records])[0];
+    expect(newest).toMatchObject({ previous: version === undefined ? null : { version }, skipsVersions });
+  });
+
   test.for<[string, TimelineRecord[], string]>([
     [
       'marks the versions between two reads',

@@ -409,7 +409,7 @@ describe('the stored layout', () => {
     );
   });
 
-  test('limits the length of its lists', () => {
+  test('keeps every tab, and limits the length of its other lists', () => {
     const storage = createStorage(null);
     const paths = Array.from({ length: 5_000 }, (_, i) => `/n-${i}`);
     saveWorkbenchLayout(
@@ -418,6 +418,6 @@ describe('the stored layout', () => {
       storage,
     );
     const { tabs, expanded, roots, recent } = loadWorkbenchLayout('p1', storage);
-    expect([tabs.length, expanded.length, roots.length, recent.length]).toEqual([20, 100, 100, 30]);
+    expect([tabs.length, expanded.length, roots.length, recent.length]).toEqual([5_000, 100, 100, 30]);
   });
 });

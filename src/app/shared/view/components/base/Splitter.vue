@@ -29,6 +29,8 @@ const {
   min?: number | undefined;
   max?: number | undefined;
   single?: boolean | undefined;
+  /** Hides the first pane, which stays mounted and keeps its scroll position. */
+  hidesFirst?: boolean | undefined;
 }>();
 const size = defineModel<number>({ required: true });
 const id = useId();
@@ -76,11 +78,23 @@ useResizeObserver(frame, ([entry]) => {
 <template>
   <div ref="frame" class="splitter">
     <SplitterGroup :id="id" :direction="direction" :keyboard-resize-by="keyStep" @layout="onLayout">
-      <SplitterPanel :id="`${id}-first`" ref="first" class="pane" :order="1" v-bind="getPaneProps('first')">
+      <SplitterPanel
+        :id="`${id}-first`"
+        ref="first"
+        class="pane"
+        :class="{ hidden: hidesFirst }"
+        :order="1"
+        v-bind="getPaneProps('first')"
+      >
         <slot name="first" />
       </SplitterPanel>
       <template v-if="!single">
-        <SplitterResizeHandle :id="`${id}-handle`" class="handle" :class="direction" :aria-label="label" />
+        <SplitterResizeHandle
+          :id="`${id}-handle`"
+          class="handle"
+          :class="[direction, { hidden: hidesFirst }]"
+          :aria-label="label"
+        />
         <SplitterPanel :id="`${id}-second`" ref="second" class="pane" :order="2" v-bind="getPaneProps('second')">
           <slot name="second" />
         </SplitterPanel>
@@ -106,6 +120,14 @@ useResizeObserver(frame, ([entry]) => {
   z-index: var(--layer-sticky);
   flex: none;
   background: var(--line);
+}
+
+.hidden {
+  position: absolute;
+  right: 200vw;
+  width: 25%;
+  height: 100%;
+  visibility: hidden;
 }
 
 .handle.horizontal {

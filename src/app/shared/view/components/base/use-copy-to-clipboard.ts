@@ -2,6 +2,7 @@
 
 import { useText } from '../../i18n/use-text.ts';
 import { useToastsStore } from '../../stores/toasts.ts';
+import { forgetCopiedZnodes } from '../../base/znode-clipboard.ts';
 
 /**
  * Returns a function that copies a text to the clipboard and resolves to true on success. Pass null as `successMessage`
@@ -11,6 +12,7 @@ export function useCopyToClipboard(): (text: string, successMessage?: string | n
   const { t } = useText();
   const toasts = useToastsStore();
   return async (text, successMessage = t('common.copied')) => {
+    forgetCopiedZnodes();
     try {
       await navigator.clipboard.writeText(text);
     } catch {

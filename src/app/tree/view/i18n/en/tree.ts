@@ -45,6 +45,7 @@ export const treeMessages = {
     equalNames: 'Some of the selected znodes have the same name, so they cannot have the same parent.',
     ephemeral: 'An ephemeral znode cannot have children.',
     tooMany: 'At most {max} znodes can get new names or come from different parents. Select fewer znodes.',
+    replaced: 'Nothing was pasted, because the clipboard no longer holds znodes.',
     nameTaken: 'Nothing was written, because {path} already exists.',
   },
   question: {
@@ -65,7 +66,9 @@ export const treeMessages = {
       copy: 'Enter creates the copy. Copies of container and TTL znodes are persistent.',
       rename: 'Enter renames. Clients see the old path as deleted, and container and TTL znodes become persistent.',
     },
-    busy: 'Waiting for the server…',
+    busy: 'Waiting for the server… Escape cancels.',
+    cancelled: 'Cancelled. Nothing was written.',
+    tooLate: 'Too late to cancel: the request was already sent. Check whether {path} exists.',
     empty: 'Enter a name.',
     slash: 'A name cannot contain a slash.',
     taken: 'A znode with this name already exists.',

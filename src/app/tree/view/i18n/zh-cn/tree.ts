@@ -47,6 +47,7 @@ export const treeMessages: TranslationOf<typeof en> = {
     equalNames: '所选节点中有同名节点，不能放到同一个父节点下。',
     ephemeral: '临时节点不能有子节点。',
     tooMany: '需要改名或来自不同父节点的节点最多 {max} 个。请减少所选节点。',
+    replaced: '剪贴板中已不是节点，未粘贴任何内容。',
     nameTaken: '{path} 已存在，未写入任何内容。',
   },
   question: {
@@ -65,7 +66,9 @@ export const treeMessages: TranslationOf<typeof en> = {
       rename: '按 Enter 重命名。客户端会认为原路径已删除，容器节点和 TTL 节点会变为持久节点。',
     },
     empty: '请输入名称。',
-    busy: '正在等待服务器…',
+    busy: '正在等待服务器… 按 Esc 取消。',
+    cancelled: '已取消，未写入任何内容。',
+    tooLate: '请求已发出，无法取消。请检查 {path} 是否存在。',
     slash: '名称不能包含斜杠。',
     taken: '已存在同名节点。',
   },

@@ -89,6 +89,12 @@ export const workbenchMessages = {
     keep: 'Keep open',
     reveal: 'Reveal in tree',
   },
+  typeAhead: {
+    label: 'Waiting for the editor',
+    waiting: 'What you type is entered when the znode has opened. Escape cancels.',
+    undelivered: 'What you typed was not entered, because its editor did not open.',
+    copy: 'Copy typed text',
+  },
   noNodeTitle: 'No open tabs',
   noNodeText: 'Select a znode in the tree, or a view on the left.',
   status: 'Connection status',

@@ -87,6 +87,12 @@ export const workbenchMessages: TranslationOf<typeof en> = {
     keep: '保持打开',
     reveal: '在树中显示',
   },
+  typeAhead: {
+    label: '正在等待编辑器',
+    waiting: '您键入的内容将在节点打开后输入。按 Esc 取消。',
+    undelivered: '编辑器未打开，您键入的内容未能输入。',
+    copy: '复制键入的文本',
+  },
   noNodeTitle: '没有打开的标签页',
   noNodeText: '请在节点树中选择节点，或在左侧选择视图。',
   status: '连接状态',

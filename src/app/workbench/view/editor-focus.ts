@@ -1,0 +1,35 @@
+/**
+ * Asks for the keyboard focus in the active tab. `window/view/use-editor-focus.ts` owns it and answers these requests.
+ * Only the user's commands may ask, because a tab that appears by itself must not receive what the user is typing.
+ */
+
+import { shallowRef } from 'vue';
+
+export interface EditorFocusRequest {
+  /** Whether to ignore the request if the user works elsewhere, such as in the tree. */
+  readonly isOnlyKept?: boolean;
+  /** Whether the tab shows the same text under another path, and so keeps its cursor. */
+  readonly isRenamed?: boolean;
+}
+
+export const editorFocusRequest = shallowRef<EditorFocusRequest>({});
+
+/** Call this directly after the change of tabs, before it is rendered. */
+export const focusEditor = (request: EditorFocusRequest = {}): void => void (editorFocusRequest.value = { ...request });
+
+export const keepEditorFocus = (): void => focusEditor({ isOnlyKept: true });
+
+/** Set while a command is about to open another znode. The owner resets it when the active tab changes. */
+export const pendingNavigation = shallowRef<object | null>(null);
+
+/** Makes focus requests wait for the znode that a command will open. Call the result when the command has ended. */
+export function beginNavigation(): () => void {
+  const navigation = (pendingNavigation.value = {});
+  return () => {
+    if (pendingNavigation.value === navigation) pendingNavigation.value = null;
+  };
+}
+
+/** Whether a value editor has the keyboard focus. */
+export const isEditingValue = (): boolean =>
+  globalThis.document?.activeElement?.matches('.node-view [role=textbox]') === true;

@@ -1,0 +1,148 @@
+/** Tests the keyboard focus and the clipboard for a user who never waits, at a round trip of 150 ms. */
+
+import type { Page } from 'playwright-core';
+import { expect, onTestFinished, test } from 'vitest';
+import { startFaultProxy } from '../support/fault-proxy.ts';
+import { describeWithPrerequisites } from '../support/requirements.ts';
+import { captureScreenshotVariants } from './support/browser.ts';
+import { setUpBrowserSuite } from './support/suite.ts';
+import {
+  getPathField,
+  getToast,
+  getTreeRow,
+  getValueEditor,
+  retryUntilPasses,
+  waitForEditorText,
+} from './support/workbench.ts';
+
+/** Types a text, and presses the keys in braces. */
+async function type(page: Page, input: string): Promise<void> {
+  for (const [at, part] of input.split(/[{}]/).entries()) {
+    if (at % 2 === 0) await page.keyboard.type(part, { delay: 30 });
+    else await page.keyboard.press(part.replace('Mod', 'ControlOrMeta'));
+  }
+}
+
+describeWithPrerequisites(['java', 'zookeeper', 'kazoo', 'chromium'], 'the focus and the clipboard', () => {
+  const suite = setUpBrowserSuite();
+
+  async function open(root: string) {
+    await suite.other.run("for name in 'ab': zk.create(args + '/' + name, name.encode(), makepath=True)", root);
+    const link = await startFaultProxy({ port: suite.server.clientPort });
+    onTestFinished(() => link.close());
+    const { page, app } = await suite.openShared(link.connectString + root, { environment: 'development' });
+    await getTreeRow(page, '/a').dblclick();
+    await waitForEditorText(page, '/a', 'a');
+    link.setLatency(75);
+    const script = "result = {name: zk.get(args + '/' + name)[0].decode() for name in zk.get_children(args)}";
+    const expectValues = (values: Record<string, string>, parent = '') =>
+      retryUntilPasses(async () => expect(await suite.other.run(script, root + parent)).toEqual(values));
+    return { page, app, link, expectValues };
+  }
+
+  test('keys after a rename or a duplicate go to the new znode, and the cursor survives a rename', async () => {
+    const { page, link, expectValues } = await open('/rename');
+    await type(page, '{F2}c\n{Mod+1}{End}0123456789abcdef{Mod+s}');
+    await expectValues({ b: 'b', c: 'a0123456789abcdef' });
+
+    await getTreeRow(page, '/b').click();
+    link.blackhole();
+    await type(page, '{Mod+d}d\n{Mod+1}{Mod+a}Onex{Backspace}\n');
+    await page.keyboard.insertText('订单');
+    await type(page, '{Mod+s}');
+    await link.heal();
+    await expectValues({ b: 'b', c: 'a0123456789abcdef', d: 'One\n订单' });
+
+    await getTreeRow(page, '/b').click();
+    await waitForEditorText(page, '/b', 'b');
+    link.setLatency(75);
+    await type(page, '{F2}e\n');
+    await page.locator('.node-view .monaco-editor').click();
+    await type(page, '0123456789'.repeat(3));
+    await waitForEditorText(page, '/e', `b${'0123456789'.repeat(3)}`);
+  });
+
+  test('the focus follows the commands that switch tabs, and leaves a hidden tree', async () => {
+    const { page, app, expectValues } = await open('/switch');
+    await getPathField(page).click();
+    await type(page, '/b\n');
+    await page.locator('[role=tree]:focus').waitFor();
+    await type(page, '{Mod+b}1{Mod+PageUp}2{Alt+ArrowLeft}3{Alt+3}');
+    await page.getByRole('tabpanel', { name: 'ACL' }).and(page.locator(':focus')).waitFor();
+    expect(await page.getByRole('tree').count()).toBe(0);
+    await captureScreenshotVariants(app, page, 'focus-hidden-tree');
+    await type(page, '{Alt+1}4{Shift+F6}5{Mod+s}{F6}6{Mod+s}');
+    await expectValues({ a: '26a', b: '1345b' });
+    await type(page, '{Mod+k}/\n');
+    await page.locator('.node-view [role=listbox]:focus').waitFor();
+    await type(page, '{Mod+Shift+e}');
+    await page.locator('[role=tree]:focus').waitFor();
+  });
+
+  test('keys for a copy that fails are returned, and do not reach the original', async () => {
+    const { page, app, link, expectValues } = await open('/failed');
+    await suite.other.setAcl('/failed', [{ perms: 1, scheme: 'world', id: 'anyone' }]);
+    link.blackhole();
+    await type(page, '{Mod+d}c\n{Mod+1}mine{Mod+s}');
+    await page.getByText('is entered when the znode has opened').waitFor();
+    await captureScreenshotVariants(app, page, 'focus-waiting');
+    await link.heal();
+    await getToast(page, 'Nothing was copied').waitFor();
+    await type(page, 'more{F9}');
+    await page.getByRole('dialog').getByRole('button', { name: 'Copy typed text' }).click();
+    expect(await page.evaluate(() => navigator.clipboard.readText())).toBe('mine');
+    await type(page, '{Escape}');
+    await waitForEditorText(page, '/a', /^a$/);
+    await expectValues({ a: 'a', b: 'b' });
+  });
+
+  test('Escape withdraws a rename on a stalled link, or says that it is too late', async () => {
+    const { page, link, expectValues } = await open('/escape');
+    link.blackhole();
+    await type(page, '{F2}c\n{Escape}');
+    await getToast(page, 'Nothing was written').waitFor();
+    await link.heal();
+    await type(page, '{Mod+d}\n');
+    await expectValues({ a: 'a', 'a-copy': 'a', b: 'b' });
+
+    await waitForEditorText(page, '/a-copy', 'a');
+    await suite.other.set('/escape/b', 'only in the write');
+    await getTreeRow(page, '/b').click();
+    link.blackholeRepliesAfter('only in the write');
+    await type(page, '{F2}c\n');
+    await expectValues({ a: 'a', 'a-copy': 'a', c: 'only in the write' });
+    await type(page, '{Escape}');
+    await getToast(page, 'Too late to cancel').waitFor();
+    await link.heal();
+  });
+
+  test('a newer copy replaces copied znodes, and a clipboard that cannot be read asks', async () => {
+    const { page, expectValues } = await open('/clipboard');
+    const pressOn = async (path: string, keys: string): Promise<void> => {
+      await getTreeRow(page, path).click();
+      await type(page, keys);
+    };
+    await type(page, '{Mod+x}');
+    await page.locator('[data-cut]').waitFor();
+    await getValueEditor(page, '/a').press('ControlOrMeta+c');
+    await page.locator('[data-cut]').waitFor({ state: 'detached' });
+
+    await pressOn('/a', '{Mod+c}');
+    await page.evaluate(() => navigator.clipboard.writeText('from another application'));
+    await pressOn('/b', '{Mod+v}');
+    await getToast(page, 'no longer holds znodes').waitFor();
+
+    await pressOn('/a', '{Mod+c}');
+    await page.evaluate(() => {
+      navigator.clipboard.readText = () => {
+        Reflect.deleteProperty(navigator.clipboard, 'readText');
+        return Promise.reject(new Error('denied'));
+      };
+    });
+    await pressOn('/b', '{Mod+v}');
+    await page.getByRole('dialog').getByRole('button', { name: 'Cancel' }).click();
+    await expectValues({}, '/b');
+    await pressOn('/b', '{Mod+v}{Mod+1}new {Mod+s}');
+    await expectValues({ a: 'new a' }, '/b');
+  });
+});
