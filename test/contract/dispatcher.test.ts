@@ -49,7 +49,7 @@ const createWriteParams = (connectionId: string): Partial<Record<CommandName, un
     limits: { count: 1, bytes: null, countHardLimit: null, byteHardLimit: null },
     shown: null,
   },
-  'bulkEdit.writeValues': {
+  'node.writeValues': {
     connectionId,
     changes: [{ path: '/a', data: null, version: 0, shown: { czxid: 1n, ctime: 1n } }],
   },

@@ -168,7 +168,7 @@ describeWithPrerequisites(['java', 'zookeeper', 'kazoo', 'chromium'], 'creating 
     await clickTreeRowMenuItem(page, '/two', 'Change values…');
     const dialog = page.getByRole('dialog');
     await dialog.getByLabel('Find').fill('old');
-    const write = await interceptCalls(page, 'bulkEdit.writeValues', { holds: true });
+    const write = await interceptCalls(page, 'node.writeValues', { holds: true });
     const button = dialog.getByRole('button', { name: 'Change 2 znodes' });
     await button.waitFor();
     await dialog.getByLabel('Find').press('Enter');

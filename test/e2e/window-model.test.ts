@@ -1,14 +1,15 @@
 /**
  * A seeded, model-based test of the window. It mixes user actions, another client's writes and faults, and compares the
  * window with the server after each step. A second scenario edits connections to two ensembles, and checks where each
- * write arrives. test/README.md describes the variables.
+ * write arrives. A third saves without waiting. test/README.md describes the variables.
  */
 
 import { expect, onTestFinished, test } from 'vitest';
 import { describeWithPrerequisites } from '../support/requirements.ts';
 import { pickValueForRegularOrSoakRun } from '../support/soak.ts';
 import type { ModelDriver, ModelScenario } from './model/action.ts';
-import { setUpModelWindows, setUpTargetWindows } from './model/fixture.ts';
+import { setUpImpatientWindows, setUpModelWindows, setUpTargetWindows } from './model/fixture.ts';
+import { IMPATIENT_SCENARIO } from './model/impatient-scenario.ts';
 import { LIVE_SCENARIO } from './model/live-scenario.ts';
 import { formatFailure, generateSteps, parseSteps, runSteps, shrinkFailure, type RunResult } from './model/runner.ts';
 import { TARGET_SCENARIO } from './model/target-scenario.ts';
@@ -87,5 +88,14 @@ describeWithPrerequisites(['chromium', 'kazoo'], 'the window model with two ense
     'a read-only or unselected ensemble receives no write, and permitted writes arrive',
     { timeout: plan.timeout },
     () => runScenario(TARGET_SCENARIO, drivers, plan),
+  );
+});
+
+describeWithPrerequisites(['chromium'], 'the window model with an impatient user', () => {
+  const plan = planRuns({ seeds: '1-2', steps: 100 }, 2);
+  const drivers = setUpImpatientWindows('embedded-standalone', plan.windowCount);
+
+  test('each save is applied once, superseded, withdrawn or visibly unsaved', { timeout: plan.timeout }, () =>
+    runScenario(IMPATIENT_SCENARIO, drivers, plan),
   );
 });

@@ -170,7 +170,7 @@ test('a bulk edit sends no further transaction after one has failed', async () =
   const world = await startWithSubtrees(['x']);
   const changes = (await readChildren(world, ROOT)).map((each) => ({ ...each, data: new Uint8Array(300_000) }));
   failNextWrite(world, 'none', () => world.other.setData(`${ROOT}/a`, encodeUtf8('theirs'), -1));
-  const outcome = await world.call('bulkEdit.writeValues', { connectionId: world.connectionId, changes });
+  const outcome = await world.call('node.writeValues', { connectionId: world.connectionId, changes });
   expect(outcome).toMatchObject({ written: 0, changed: [{ path: `${ROOT}/a` }] });
   expect(world.tree.get(`${ROOT}/b`)?.data).toBe('old');
 });

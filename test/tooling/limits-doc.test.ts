@@ -26,7 +26,8 @@ import { MAX_OPEN_CONNECTIONS } from '../../src/app/connections/service/connecti
 import { MAX_AUTOMATIC_RESULT_BYTES, WIDE_PARENT_CHILDREN } from '../../src/core/model/read-cost.ts';
 import { MAX_ZNODES_PER_DELETION } from '../../src/features/console/service/writing/subtree-jobs.ts';
 import { MAX_RECIPE_SEARCH_REQUESTS } from '../../src/features/coordination/service/find-below.ts';
-import { MAX_BULK_EDIT_BYTES, MAX_BULK_EDIT_NODES } from '../../src/features/bulk-edit/contract.ts';
+import { MAX_BULK_EDIT_NODES } from '../../src/app/znodes/contract/value-writes.ts';
+import { MAX_BULK_EDIT_BYTES } from '../../src/features/bulk-edit/contract.ts';
 import { MAX_SEARCH_HITS } from '../../src/features/search/contract.ts';
 import { MAX_FILTER_LENGTH } from '../../src/core/filter/parse-filter.ts';
 import { MAX_HEALTH_EVENTS } from '../../src/features/health/core/history/timeline.ts';

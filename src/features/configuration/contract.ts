@@ -1,6 +1,6 @@
 /**
- * Defines the call that reads application configuration: all znode values below a path. Changes are written with the
- * bulk edit calls.
+ * Defines the call that reads application configuration: all znode values below a path. Changes are written with
+ * `node.writeValues`.
  */
 
 import * as v from 'valibot';

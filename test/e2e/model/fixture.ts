@@ -2,17 +2,22 @@
 
 import { afterAll, beforeAll } from 'vitest';
 import { WindowDriver } from './driver.ts';
+import { ImpatientDriver } from './impatient-driver.ts';
 import { startModelServers, type ModelServers } from './servers.ts';
 import { TargetDriver } from './target-driver.ts';
 
 /** Call this inside a `describe`. The returned list is filled before the first test. */
-export function setUpModelWindows(defaultServer: string, count: number): readonly WindowDriver[] {
-  const drivers: WindowDriver[] = [];
+function setUpWindows<Driver extends Pick<WindowDriver, 'start' | 'stop'>>(
+  defaultServer: string,
+  count: number,
+  create: (servers: ModelServers, index: number) => Driver,
+): readonly Driver[] {
+  const drivers: Driver[] = [];
   let servers: ModelServers | undefined;
   beforeAll(async () => {
     servers = await startModelServers(defaultServer);
     for (let index = 0; index < count; index++) {
-      const driver = new WindowDriver(servers, index, count);
+      const driver = create(servers, index);
       drivers.push(driver);
       await driver.start();
     }
@@ -23,6 +28,12 @@ export function setUpModelWindows(defaultServer: string, count: number): readonl
   });
   return drivers;
 }
+
+export const setUpModelWindows = (defaultServer: string, count: number): readonly WindowDriver[] =>
+  setUpWindows(defaultServer, count, (servers, index) => new WindowDriver(servers, index, count));
+
+export const setUpImpatientWindows = (defaultServer: string, count: number): readonly ImpatientDriver[] =>
+  setUpWindows(defaultServer, count, (servers, index) => new ImpatientDriver(servers, index));
 
 /** Like `setUpModelWindows`, but each window has two ensembles of its own. */
 export function setUpTargetWindows(defaultServer: string, count: number): readonly TargetDriver[] {

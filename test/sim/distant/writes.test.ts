@@ -115,7 +115,7 @@ describe('the round trips for 4,045 znodes', () => {
       data: null,
       shown: { czxid, ctime },
     }));
-    const values = await app.measure(() => app.call('bulkEdit.writeValues', { connectionId, changes }));
+    const values = await app.measure(() => app.call('node.writeValues', { connectionId, changes }));
     expect([acls.written, values.written]).toEqual([PATHS.length, PATHS.length]);
     expect(acls.roundTrips).toBeLessThanOrEqual(14);
     expect(values.roundTrips).toBeLessThanOrEqual(27);

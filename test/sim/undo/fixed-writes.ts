@@ -77,7 +77,7 @@ export const FIXED_WRITES = {
   },
   async bulkValues(world, root) {
     const changes = (await readChildren(world, root)).map((each) => ({ ...each, data: toUtf8Bytes('new') }));
-    return (await world.call('bulkEdit.writeValues', { connectionId: world.connectionId, changes })).written === 2;
+    return (await world.call('node.writeValues', { connectionId: world.connectionId, changes })).written === 2;
   },
   async bulkAcl(world, root) {
     const params = { connectionId: world.connectionId, acl: parseAclList(ACL), nodes: await readChildren(world, root) };

@@ -159,7 +159,7 @@ const UI_OPERATIONS: Record<string, OperationFactory> = {
         const { version, shown } = await readStat(simulation, path);
         changes.push({ path, data: toUtf8Bytes(data), version, shown });
       }
-      const { written } = await simulation.call('bulkEdit.writeValues', {
+      const { written } = await simulation.call('node.writeValues', {
         connectionId: simulation.connectionId,
         changes,
       });

@@ -30,6 +30,7 @@ import TreeToolbar from '../../tree/view/TreeToolbar.vue';
 import { useTreeCommands } from './use-tree-commands.ts';
 import SlotOutlet from '../../shared/view/components/base/SlotOutlet.vue';
 import { useTreeFilter } from '../../tree/view/use-tree-filter.ts';
+import { useUnsavedEditsStore } from './stores/unsaved.ts';
 
 const { connection } = defineProps<{ connection: ConnectionState }>();
 const { t } = useText();
@@ -42,7 +43,10 @@ const tree = useTreeStore().of(connection.connectionId);
 const list = useTemplateRef<InstanceType<typeof TreeList>>('list');
 const filterInput = useTemplateRef<HTMLInputElement>('filterInput');
 const selected = computed(() => workbench.activePath(id.value));
-const decorations = useTreeDecorations(connection);
+const unsaved = useUnsavedEditsStore();
+const decorations = useTreeDecorations(connection, {
+  editStatusOf: (path) => unsaved.getZnodeStatus(id.value, path),
+});
 const watched = computed(() => new Set(watches.getActive(id.value).map(({ path }) => path)));
 const rowCount = computed(() => {
   void tree.version.value;

@@ -10,6 +10,7 @@ import type { InferCommandParams, InferCommandResult } from './define.ts';
 import { historyCommands, historyEvents } from '../../history/contract/history.ts';
 import { timelineCommands, timelineEvents } from '../../history/contract/timeline.ts';
 import { nodeCommands, nodeEvents } from '../../znodes/contract/nodes.ts';
+import { valueWriteCommands } from '../../znodes/contract/value-writes.ts';
 import { draftCommands } from '../../znodes/contract/drafts.ts';
 import { routePromptCommands, routePromptEvents } from '../../connections/contract/route-prompts.ts';
 import { secretCommands, secretEvents } from '../../secrets/contract/secrets.ts';
@@ -30,6 +31,7 @@ export const APP_COMMANDS = {
   ...kerberosAndKubeLookupCommands,
   ...secretCommands,
   ...nodeCommands,
+  ...valueWriteCommands,
   ...draftCommands,
   ...subscriptionCommands,
   ...aclEditorCommands,

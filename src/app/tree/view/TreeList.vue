@@ -212,6 +212,7 @@ defineExpose({
       <TreeRow
         :view="view"
         :badge="decorations.badgeOf(view.path)"
+        :edit-status="decorations.editStatusOf(view.path)"
         :chroot="chroot"
         :query="query"
         :watched="watched.has(view.path)"

@@ -14,6 +14,7 @@ import { useText } from '../../shared/view/i18n/use-text.ts';
 import type { TreeBadge } from './decorations.ts';
 import type { TreeRowViewModel } from './tree-row-view.ts';
 import { maskZnodeNames } from '#core/values/readable-names.ts';
+import { isProblemStatus, type EditStatus } from '../../znodes/core/save-state.ts';
 
 const { view, chroot } = defineProps<{
   view: TreeRowViewModel;
@@ -21,6 +22,7 @@ const { view, chroot } = defineProps<{
   trouble?: string | undefined;
   chroot: string;
   query: string;
+  editStatus?: EditStatus | undefined;
   badge?: TreeBadge | undefined;
 }>();
 const emit = defineEmits<{ toggle: []; note: [] }>();
@@ -86,6 +88,13 @@ const action = computed(() => {
         <span v-if="view.readable" class="decoded truncate">{{ ` ${escapeForDisplay(view.readable.detail)}` }}</span>
       </span>
       <span class="marks push-end">
+        <span
+          v-if="editStatus"
+          role="img"
+          class="edit-dot"
+          :class="{ problem: isProblemStatus(editStatus) }"
+          :title="t(`edits.status.${editStatus}`)"
+        />
         <RefreshCw v-if="view.stale" class="stale text-warning" :size="12" :aria-label="t('tree.marks.stale')" />
         <span v-if="trouble" role="img" :title="trouble" :aria-label="trouble"
           ><CircleAlert class="text-warning" :size="12"
@@ -232,5 +241,15 @@ const action = computed(() => {
 .action {
   flex: none;
   margin-inline-start: var(--s-2);
+}
+
+.edit-dot {
+  border: 4px solid var(--accent);
+  border-radius: 50%;
+}
+
+.edit-dot.problem {
+  border-color: var(--danger);
+  border-radius: 0;
 }
 </style>

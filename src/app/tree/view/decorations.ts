@@ -3,6 +3,7 @@
 import type { ConnectionState } from '../../connections/contract/connections.ts';
 import { defineExtensionPoint } from '../../shared/view/base/extension-point.ts';
 import { defineSlot } from '../../shared/view/base/slot.ts';
+import type { EditStatus } from '../../znodes/core/save-state.ts';
 
 export interface TreeBadge {
   readonly text: string;
@@ -18,6 +19,7 @@ export interface TreeDecorations {
   /** Returns the tooltip of a znode's problem icon, or undefined to show no icon. */
   readonly problemOf?: (path: string) => string | undefined;
   readonly badgeOf?: (path: string) => TreeBadge | undefined;
+  readonly editStatusOf?: (path: string) => EditStatus | undefined;
 }
 
 /**
@@ -30,10 +32,11 @@ export const treeDecorators = defineExtensionPoint<(connection: ConnectionState)
 export const treeFilterSlot = defineSlot<{ connectionId: string; query: string; isRequested: boolean }>();
 
 /** Combines the decorations of all features. If several features decorate the same row, the first one wins. */
-export function useTreeDecorations(connection: ConnectionState): Required<TreeDecorations> {
-  const all = treeDecorators.items.map((useDecorations) => useDecorations(connection));
+export function useTreeDecorations(connection: ConnectionState, own: TreeDecorations): Required<TreeDecorations> {
+  const all = [own, ...treeDecorators.items.map((useDecorations) => useDecorations(connection))];
   return {
     problemOf: (path) => all.map(({ problemOf }) => problemOf?.(path)).find((problem) => problem !== undefined),
+    editStatusOf: (path) => all.map(({ editStatusOf }) => editStatusOf?.(path)).find((status) => status !== undefined),
     badgeOf: (path) => all.map(({ badgeOf }) => badgeOf?.(path)).find((badge) => badge !== undefined),
   };
 }

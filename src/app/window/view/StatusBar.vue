@@ -24,6 +24,7 @@ import EnsembleStatusLine from '../../ensemble/view/status/EnsembleStatusLine.vu
 import { statusBarWarningProviders } from '../../workbench/view/extensions.ts';
 import RunningJobsIndicator from './RunningJobsIndicator.vue';
 import StatusBarServers from './StatusBarServers.vue';
+import UnsavedEditsIndicator from './UnsavedEditsIndicator.vue';
 
 const { connection } = defineProps<{ connection: ConnectionState }>();
 const { t, translateBackend, count } = useText();
@@ -156,6 +157,7 @@ const hasHiddenFault = computed(() => ensemble.value?.health.notes.some(({ via }
     >
       <component :is="icon" :size="13" aria-hidden="true" />{{ label }}
     </button>
+    <UnsavedEditsIndicator :connection-id="connection.connectionId" />
     <div class="middle">
       <StatusBarServers v-if="ensemble && !hasHiddenFault" :connection-id="connection.connectionId" />
       <RunningJobsIndicator />

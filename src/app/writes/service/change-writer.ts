@@ -40,8 +40,6 @@ import { ChangeRun, type ChangeRecord } from './change-run.ts';
 import {
   CREATE_MODES,
   getWrittenState,
-  MAX_TRANSACTION_BYTES,
-  splitIntoTransactions,
   toChangeLabel,
   type AppliedTransaction,
   type Change,
@@ -52,6 +50,7 @@ import {
 import { DeleteRun, describeDeletion } from './delete-run.ts';
 import { combineUndoRecordsOfMove, toJournaledJob, type JournaledJob } from './journaled-job.ts';
 import { addFeedEntry, type WriteSession } from './session.ts';
+import { splitIntoTransactions } from '../core/transactions.ts';
 
 const NO_IDENTITIES: SessionIdentities = { own: [], reported: null };
 const KINDS = Object.keys(CREATE_MODES) as (keyof typeof CREATE_MODES)[];
@@ -142,8 +141,10 @@ export class ChangeWriter {
         failures: [] as { paths: string[]; error: ZooError }[],
       };
       if (unexpected.length > 0) return result;
-      const maxBytes = Math.min(MAX_TRANSACTION_BYTES, (session.connection?.profile.juteMaxBuffer ?? Infinity) / 2);
-      const transactions = splitIntoTransactions(pinExpectedStates(operations, images), maxBytes);
+      const transactions = splitIntoTransactions(
+        pinExpectedStates(operations, images),
+        session.connection?.profile.juteMaxBuffer,
+      );
       const bulk = { ...session, client: session.client.bulk };
       await this.#run(bulk, await this.#open(session, label, transactions), { ...options, signal }, async (run) => {
         await run.saveImages(operations, images);

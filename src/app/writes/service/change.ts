@@ -112,10 +112,6 @@ export interface Deletion {
   readonly preferAtomic?: boolean;
 }
 
-/** A transaction travels to every server as a single packet, which must fit in jute.maxbuffer (1 MB by default). */
-export const MAX_TRANSACTION_BYTES = 400_000;
-export const MAX_TRANSACTION_NODES = 500;
-
 export const CREATE_MODES = {
   persistent: CreateMode.PERSISTENT,
   ephemeral: CreateMode.EPHEMERAL,
@@ -151,22 +147,4 @@ export function toChangeLabel({ operations, label }: Change): ChangeLabel {
     ...(kind !== 'transfer' && kind !== 'create' && !paths.includes(path) && { below: true }),
     ...label,
   };
-}
-
-/** Splits operations into as few transactions as possible. A multi cannot contain setACL, so each of those is alone. */
-export function splitIntoTransactions<T extends ChangeOperation>(operations: readonly T[], maxBytes: number): T[][] {
-  const transactions: T[][] = [];
-  let room = 0;
-  for (const operation of operations) {
-    const bytes = ('data' in operation ? (operation.data?.length ?? 0) : 0) + operation.path.length + 20;
-    const last = transactions.at(-1);
-    if (last !== undefined && operation.action !== 'setAcl' && bytes <= room && last.length < MAX_TRANSACTION_NODES) {
-      last.push(operation);
-    } else {
-      transactions.push([operation]);
-      room = operation.action === 'setAcl' ? 0 : maxBytes;
-    }
-    room -= bytes;
-  }
-  return transactions;
 }

@@ -19,6 +19,8 @@ export interface EditRef {
 export interface SaveProblem {
   readonly status: 'failed' | 'conflict' | 'unknown';
   readonly failure?: Failure;
+  /** The edits that have this problem. By default, all edits of the save have it. */
+  readonly keys?: readonly string[];
 }
 
 /** `withdrawn` includes a save that had nothing left to write. */
@@ -107,7 +109,8 @@ export function reduceSaveState({ saves, problems: before }: SaveState, event: S
       for (const key of saves.find(({ id }) => id === event.id)?.keys ?? []) {
         const staysUnknown = result.status === 'failed' && problems.get(key)?.status === 'unknown';
         if (result.status === 'saved') problems.delete(key);
-        else if (isSaveProblem(result) && !staysUnknown) problems.set(key, result);
+        else if (isSaveProblem(result) && !staysUnknown && result.keys?.includes(key) !== false)
+          problems.set(key, result);
       }
       return { saves: saves.filter(({ id }) => id !== event.id), problems };
     }

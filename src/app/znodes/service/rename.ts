@@ -16,7 +16,7 @@ import { scanForDeletion } from './delete-scan.ts';
 import { isUndeletableSystemPath } from './system-paths.ts';
 import { fitsInOneTransaction, readSmallSubtrees, toTransferChange } from './small-transfer.ts';
 import type { ChangeWriter } from '../../writes/service/change-writer.ts';
-import { MAX_TRANSACTION_NODES } from '../../writes/service/change.ts';
+import { MAX_TRANSACTION_NODES } from '../../writes/core/transactions.ts';
 import { toWriteSession } from '../../writes/service/session.ts';
 
 /** The whole rename must fit into one transaction. */

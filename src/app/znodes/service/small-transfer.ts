@@ -26,7 +26,8 @@ import { isPlaceholderBeforeImage, readAclBeforeImage } from '../../history/serv
 import type { CommandParams, CommandResult } from '../../shared/contract/contract.ts';
 import { MAX_INTERACTIVE_READS, readBeforeImages, type BeforeImages } from '../../writes/service/before-images.ts';
 import type { ChangeWriter } from '../../writes/service/change-writer.ts';
-import { MAX_TRANSACTION_BYTES, toChangeLabel, toCreateOperation, type Change } from '../../writes/service/change.ts';
+import { MAX_TRANSACTION_BYTES } from '../../writes/core/transactions.ts';
+import { toChangeLabel, toCreateOperation, type Change } from '../../writes/service/change.ts';
 import { toWriteSession } from '../../writes/service/session.ts';
 import type { PathMapping } from '../contract/nodes.ts';
 import {

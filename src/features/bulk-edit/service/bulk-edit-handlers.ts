@@ -1,4 +1,4 @@
-/** The handlers of `bulkEdit.*`, which read the selected znodes and write their new values or ACL. */
+/** The handlers of `bulkEdit.*`, which read the selected znodes and write their new ACL. */
 
 import { MAX_BULK_EDIT_BYTES, type BulkEditNode } from '../contract.ts';
 import { isKeeperError } from '#core/model/errors.ts';
@@ -8,7 +8,7 @@ import type { ConnectionsService } from '#app/connections/service/connections-se
 import type { CommandHandlersFor } from '#app/shared/service/context.ts';
 import type { NodeSourceRegistry } from '#app/sources/service/source-registry.ts';
 import type { ChangeWriter } from '#app/writes/service/change-writer.ts';
-import { writeAcls, writeValues } from './bulk-writes.ts';
+import { writeAcls } from './bulk-writes.ts';
 
 export interface BulkEditDeps {
   readonly connections: ConnectionsService;
@@ -22,7 +22,7 @@ export const createBulkEditHandlers = ({
   sources,
   writer,
   identityDeps,
-}: BulkEditDeps): CommandHandlersFor<'bulkEdit.read' | 'bulkEdit.writeValues' | 'bulkEdit.writeAcl'> => ({
+}: BulkEditDeps): CommandHandlersFor<'bulkEdit.read' | 'bulkEdit.writeAcl'> => ({
   async 'bulkEdit.read'({ connectionId, paths, part }, { signal }) {
     const source = sources.getBulk(connectionId);
     let bytes = 0;
@@ -52,8 +52,6 @@ export const createBulkEditHandlers = ({
     );
     return { nodes, identities };
   },
-  'bulkEdit.writeValues': ({ connectionId, changes }, { signal }) =>
-    writeValues(writer, connections.get(connectionId), changes, signal),
   async 'bulkEdit.writeAcl'(params, { signal }) {
     const connection = connections.get(params.connectionId);
     const identities = await getSessionIdentities(identityDeps, connection);

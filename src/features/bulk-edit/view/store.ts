@@ -4,7 +4,8 @@
  */
 
 import { onScopeDispose, shallowReactive } from 'vue';
-import { MAX_BULK_EDIT_NODES, type BulkEditNode, type BulkValueChange, type BulkWriteOutcome } from '../contract.ts';
+import { MAX_BULK_EDIT_NODES, type BulkValueChange, type BulkWriteOutcome } from '#app/znodes/contract/value-writes.ts';
+import type { BulkEditNode } from '../contract.ts';
 import type { Failure } from '#app/shared/contract/shapes.ts';
 import type { Acl } from '#core/model/acl.ts';
 import type { Stat } from '#core/model/stat.ts';
@@ -103,7 +104,7 @@ async function sendValues(
   changes: BulkValueChange[],
 ): Promise<BulkWriteOutcome> {
   try {
-    return await getBackend().call('bulkEdit.writeValues', { connectionId, changes }, { signal });
+    return await getBackend().call('node.writeValues', { connectionId, changes }, { signal });
   } catch (thrown) {
     const stopped = toUiFailure(thrown);
     if (stopped.retrySafe) throw thrown;

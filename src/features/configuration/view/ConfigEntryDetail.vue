@@ -186,10 +186,10 @@ const metadata = computed(() => {
       />
       <HiddenSecretsNotice v-if="!hidden" :secrets="secrets" />
       <p v-if="edit?.theirs !== undefined" class="text-warning" role="status">
-        {{ t(edit.theirs ? 'configuration.detail.conflict' : 'configuration.change.gone') }}
+        {{ t(edit.theirs ? 'configuration.detail.conflict' : 'edits.all.gone') }}
       </p>
       <p v-if="edit && problem" class="text-warning" role="status">{{ problem.text }}</p>
-      <Button v-if="edit" size="small" @click="store.discardEdits(tableId, [path])">{{ t('node.data.revert') }}</Button>
+      <Button v-if="edit" size="small" @click="store.discardEdit(tableId, path)">{{ t('node.data.revert') }}</Button>
     </DetailSection>
     <DetailSection v-if="besideName" :title="t('configuration.detail.there', { name: besideName })">
       <pre v-if="!hidden && row.there" class="mono selectable there" tabindex="0">{{ comparedText }}</pre>

@@ -30,7 +30,7 @@ import type { TableColumn } from '#app/shared/view/components/patterns/table-row
 import ConfigCompareBar from './ConfigCompareBar.vue';
 import ConfigIncompleteNote from './ConfigIncompleteNote.vue';
 import ConfigLoadStatus from './ConfigLoadStatus.vue';
-import ConfigReviewDialog from './ConfigReviewDialog.vue';
+import SaveAllDialog from '#app/explorer/view/dialogs/SaveAllDialog.vue';
 import ConfigEntryDetail from './ConfigEntryDetail.vue';
 import {
   summarizeConfigValue,
@@ -74,6 +74,15 @@ const local = useConfigSubscription(() => state.value.here, {
     if (code === 'NoNode') store.markConflicts(tableId, { settings: [], incomplete: [] });
   },
 });
+watch(
+  () => (onScreen.value ? local.value : null),
+  (subscription, _before, onCleanup) => {
+    if (!subscription) return;
+    store.update(tableId, { subscription });
+    onCleanup(() => store.of(tableId).subscription === subscription && store.update(tableId, { subscription: null }));
+  },
+  { immediate: true },
+);
 const compared = useConfigSubscription(() => state.value.beside, { isShown });
 const report = computed(() => local.value?.value.value ?? null);
 const failure = computed(() => local.value?.failure.value ?? null);
@@ -287,13 +296,7 @@ useNodeSaveAction({ canSave: hasEdits, isSaving: () => false, isWaiting: () => r
       @reveal="reveal(selectedRow.name)"
       @close="selected = null"
     />
-    <ConfigReviewDialog
-      v-if="reviewing && local"
-      :subscription="local"
-      :connection-id="connectionId"
-      :root="root"
-      @close="reviewing = false"
-    />
+    <SaveAllDialog v-if="reviewing" :connection-id="connectionId" :root="root" @close="reviewing = false" />
   </div>
 </template>
 

@@ -59,11 +59,12 @@ export function addConfigEdit(
   path: string,
   current: ConfigZnodeDataAndStat,
   data: ConfigZnodeBytes,
+  keepsDraft = false,
 ): PendingConfigEdits {
   const next = new Map(edits);
   const existing = edits.get(path);
   const before = existing?.before ?? current;
-  if (isSameConfigData(before.data, data) && existing?.theirs === undefined) next.delete(path);
+  if (!keepsDraft && isSameConfigData(before.data, data) && existing?.theirs === undefined) next.delete(path);
   else next.set(path, { path, before, data, theirs: existing?.theirs });
   return next;
 }

@@ -1,19 +1,20 @@
-/** Records edits of settings, checks them for conflicts, and writes them together. */
+/** Records edits of settings, and checks them for conflicts. */
 
 import type { ConfigEntriesReport } from '../contract.ts';
-import type { ConfigSubscription } from './config-subtree.ts';
-import type { BulkWriteOutcome } from '../../bulk-edit/contract.ts';
 import { flushPendingEdits } from '#app/shared/view/base/pending-edits.ts';
 import { getBackend, toUiFailure } from '#app/shared/view/stores/backend.ts';
-import { getTableConnectionId, toConfigTableId, type ConfigViewStateRegistry } from './configuration-state.ts';
+import {
+  getTableConnectionId,
+  toConfigEditRef,
+  toConfigTableId,
+  type ConfigViewStateRegistry,
+} from './configuration-state.ts';
 import {
   markConfigConflicts,
   reconcileConfigEdits,
   addConfigEdit,
-  resolveConflictByKeepingUserEdit,
   removeConfigEdits,
   type ConfigZnodeBytes,
-  type PendingConfigEdit,
   type ConfigZnodeDataAndStat,
 } from './config-edits.ts';
 import { rebasePath, isInSubtree } from '#core/model/znode-path.ts';
@@ -21,6 +22,7 @@ import { mapWithConcurrency } from '#core/tasks/pool.ts';
 import type { TabRef } from '#app/workbench/view/editor-groups.ts';
 import type { ZnodeMove } from '#app/explorer/view/stores/moved-tabs.ts';
 import { isSameNodeData } from '#app/znodes/view/stores/node-doc.ts';
+import { useSavesStore } from '#app/znodes/view/stores/saves.ts';
 
 /** Each read is a call of the backend, which rejects a window that has more than 1,000 pending. */
 const MAX_PENDING_CALLS = 250;
@@ -31,28 +33,13 @@ export interface ConfigWriter {
   /** Records an edit. A new edit is based on `shown`, the znode state that the user saw. */
   readonly edit: (tableId: string, path: string, shown: ConfigZnodeDataAndStat, data: ConfigZnodeBytes) => void;
   readonly markConflicts: (tableId: string, report: Pick<ConfigEntriesReport, 'settings' | 'incomplete'>) => void;
-  readonly discardEdits: (tableId: string, paths: Iterable<string>) => void;
-  /**
-   * Resolves a conflict in favour of the user's edit. The edit will overwrite the version that caused the conflict. If
-   * the znode changes again before the write, there is a new conflict.
-   */
-  readonly keepMine: (tableId: string, path: string) => void;
+  readonly discardEdit: (tableId: string, path: string) => void;
   /**
    * Reads the edited znodes again, so that the user reviews the values that will really be overwritten.
    *
    * @throws ApiError
    */
   readonly checkConflicts: (tableId: string) => Promise<void>;
-  /**
-   * Writes all pending edits together.
-   *
-   * @returns Which edits were written, and which conflicted or were rejected.
-   * @throws ApiError if the call fails. Some edits may have been written even then.
-   */
-  readonly write: (
-    tableId: string,
-    subscription: Pick<ConfigSubscription, 'write' | 'update'>,
-  ) => Promise<BulkWriteOutcome>;
 }
 
 export function createConfigWriter(state: ConfigViewStateRegistry): ConfigWriter {
@@ -75,28 +62,18 @@ export function createConfigWriter(state: ConfigViewStateRegistry): ConfigWriter
   return {
     checkConflicts,
     moveEdits: (from, to, move) => moveEdits(state, from, to, move),
-    discardEdits: (tableId, paths) => update(tableId, { edits: removeConfigEdits(of(tableId).edits, paths) }),
-    keepMine: (tableId, path) => update(tableId, { edits: resolveConflictByKeepingUserEdit(of(tableId).edits, path) }),
-    edit: (tableId, path, shown, data) =>
-      update(tableId, { edits: addConfigEdit(of(tableId).edits, path, shown, data) }),
+    discardEdit(tableId, path) {
+      useSavesStore().withdraw(toConfigEditRef(tableId, path));
+      update(tableId, { edits: removeConfigEdits(of(tableId).edits, [path]) });
+    },
+    edit(tableId, path, shown, data) {
+      const keepsDraft = useSavesStore().keepsDraft(toConfigEditRef(tableId, path));
+      update(tableId, { edits: addConfigEdit(of(tableId).edits, path, shown, data, keepsDraft) });
+    },
     markConflicts(tableId, report) {
       flushPendingEdits();
       const { edits } = of(tableId);
       if (edits.size > 0) update(tableId, { edits: markConfigConflicts(edits, report) });
-    },
-    async write(tableId, subscription) {
-      const edits = [...of(tableId).edits.values()];
-      const outcome = await subscription
-        .write(
-          edits.map(({ path }) => path),
-          () => send(tableId, edits),
-        )
-        .finally(async () => {
-          // The edits are removed only after the table has the new values, so that the old ones do not reappear.
-          await subscription.update();
-          await checkConflicts(tableId).catch(() => undefined);
-        });
-      return removeWrittenEdits(state, tableId, edits, outcome);
     },
   };
 }
@@ -128,39 +105,6 @@ async function moveEdits(
     if (current !== null && edit !== undefined && isSameNodeData(edit.before.data, current.data))
       update(tableId, { edits: addConfigEdit(removeConfigEdits(edits, [path]), path, current, edit.data) });
   }
-}
-
-function send(tableId: string, edits: readonly PendingConfigEdit[]): Promise<BulkWriteOutcome> {
-  const changes = edits.map(
-    ({
-      path,
-      data,
-      before: {
-        stat: { version, czxid, ctime },
-      },
-    }) => ({ path, data, version, shown: { czxid, ctime } }),
-  );
-  return getBackend().call('bulkEdit.writeValues', { connectionId: getTableConnectionId(tableId), changes });
-}
-
-/**
- * Removes the written edits from the pending edits, and returns the outcome with corrected counts. An edit also counts
- * as written if the server already had the new value, which happens when the user retries after a lost reply.
- */
-function removeWrittenEdits(
-  { of, update }: ConfigViewStateRegistry,
-  tableId: string,
-  sent: readonly PendingConfigEdit[],
-  outcome: BulkWriteOutcome,
-): BulkWriteOutcome {
-  const edits = removeConfigEdits(
-    of(tableId).edits,
-    sent.slice(0, outcome.written).map(({ path }) => path),
-  );
-  update(tableId, { edits });
-  const written = sent.filter(({ path }) => !edits.has(path)).length;
-  if (written === sent.length) return { written, path: outcome.path, changed: [] };
-  return { ...outcome, written, changed: outcome.changed.filter(({ path }) => edits.has(path)) };
 }
 
 /** Reads a znode. Returns null if it no longer exists. */

@@ -13,6 +13,8 @@ import { KEY_VALUE_MODE, useConfigurationStore } from './store.ts';
 import { KEY_VALUE_DRAFTS } from './config-drafts.ts';
 import { registerMessages } from '#app/shared/view/i18n/messages.ts';
 import { configurationMessages } from './i18n/en/configuration.ts';
+import { createConfigEditor } from './config-editor.ts';
+import { descendantEditorProviders } from '#app/explorer/view/stores/value-edits.ts';
 
 declare module '#app/shared/view/i18n/messages.ts' {
   interface FeatureMessages {
@@ -41,6 +43,7 @@ const listEditedPaths = (connectionId: string, root: string): string[] => [
 ];
 unsavedDescendantProviders.add(listEditedPaths);
 draftKindProviders.add(KEY_VALUE_DRAFTS);
+descendantEditorProviders.add(createConfigEditor);
 draftMovers.add((from, to, move) => void useConfigurationStore().moveEdits(from, to, move));
 
 childrenModeExtensions.add({

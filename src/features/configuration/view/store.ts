@@ -79,6 +79,7 @@ export const useConfigurationStore = defineStore('configuration', () => {
 
   return {
     of,
+    update,
     getConfigRoots,
     getInitialRoot,
     fetchWatchers,

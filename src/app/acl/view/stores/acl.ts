@@ -64,7 +64,7 @@ function saveAcl(
 
   const isEdited = (): boolean => docs.doc(connectionId, path)?.draft != null;
   const settle = (): void =>
-    docs.change(connectionId, path, (doc) => (doc.draft ? applyAclEdit(doc, doc.draft, saves.keepsDraft(edit)) : doc));
+    docs.change(connectionId, path, (doc) => (doc.draft ? applyAclEdit(doc, doc.draft, !saves.isSettled(edit)) : doc));
   return saves.run({ connectionId, edits: [edit], draft, write, settle, isEdited, isShown });
 }
 

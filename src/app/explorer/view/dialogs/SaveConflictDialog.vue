@@ -37,6 +37,7 @@ import { toEditRef } from '#app/znodes/core/save-state.ts';
 import { flushPendingEdits } from '#app/shared/view/base/pending-edits.ts';
 import { confirmMask } from '../use-save-node-value.ts';
 
+const MergeOffer = defineAsyncComponent(() => import('./MergeOffer.vue'));
 const MonacoDiff = defineAsyncComponent(() => import('#app/values/view/editor/MonacoDiff.vue'));
 
 const { doc, access } = defineProps<{ doc: NodeEditorState; access: ZnodeEditRestrictions }>();
@@ -189,6 +190,12 @@ watch(theirsVersion, (version) => {
             })
       }}
     </p>
+    <MergeOffer
+      v-if="doc.base && doc.conflict && !saves.isSaving(editRef)"
+      :sides="[doc.base.data, getCurrentNodeData(doc), doc.conflict.data]"
+      :within="draftLayers"
+      @merge="nodes.rebase(doc.connectionId, doc.path, $event)"
+    />
     <div class="hstack gap-3">
       <Select
         v-model="pair"

@@ -14,7 +14,7 @@ import { useWorkbenchStore } from '#app/workbench/view/stores/workbench.ts';
 import type { TabRef } from '#app/workbench/view/editor-groups.ts';
 import type { ZnodeDraft } from '#app/znodes/contract/drafts.ts';
 import { useSavesStore } from '#app/znodes/view/stores/saves.ts';
-import { toEditRef, type EditRef, type EditStatus } from '#app/znodes/core/save-state.ts';
+import { isProblemStatus, toEditRef, type EditRef, type EditStatus } from '#app/znodes/core/save-state.ts';
 
 /**
  * Features that edit a subtree inside a znode's tab register a function here. It returns the paths of the znodes with
@@ -108,5 +108,11 @@ export const useUnsavedEditsStore = defineStore('unsaved', () => {
 
   const list = (connectionId: string): UnsavedEdit[] => all.value.filter((edit) => edit.connectionId === connectionId);
 
-  return { list, isUnsaved, of, hasAny, count };
+  /** If a znode has several edits, a problem takes precedence. */
+  function getZnodeStatus(connectionId: string, path: string): EditStatus | undefined {
+    const statuses = list(connectionId).flatMap((edit) => (edit.path === path ? edit.status : []));
+    return statuses.find(isProblemStatus) ?? statuses[0];
+  }
+
+  return { list, getZnodeStatus, isUnsaved, of, hasAny, count };
 });

@@ -124,6 +124,7 @@ export const BUILT_IN_COMMANDS = defineCommandTable({
     ],
   },
   save: { keys: ['Mod+S'], menu: 'file:save' },
+  saveAll: { keys: ['Mod+Shift+S'], menu: 'file:save', keywords: ['commit', '提交'] },
   editConnection: {
     menu: 'file:connection',
     keywords: [

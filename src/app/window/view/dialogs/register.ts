@@ -19,6 +19,7 @@ import SettingsDialog from './SettingsDialog.vue';
 
 const AboutDialog = defineAsyncComponent(() => import('#app/help/view/AboutDialog.vue'));
 const ManualDialog = defineAsyncComponent(() => import('#app/help/view/ManualDialog.vue'));
+const SaveAllDialog = defineAsyncComponent(() => import('#app/explorer/view/dialogs/SaveAllDialog.vue'));
 const ShortcutsDialog = defineAsyncComponent(() => import('#app/help/view/ShortcutsDialog.vue'));
 
 dialogTitleSlot.add(DialogConnectionBadge);
@@ -36,6 +37,7 @@ registerDialog('openFile', OpenFileDialog);
 registerDialog('palette', CommandPalette);
 registerDialog('removeProfile', RemoveConnectionDialog);
 registerDialog('renameNode', RenameNodeDialog);
+registerDialog('saveAll', SaveAllDialog);
 registerDialog('settings', SettingsDialog);
 registerDialog('shortcuts', ShortcutsDialog);
 registerDialog('undo', UndoDialog);

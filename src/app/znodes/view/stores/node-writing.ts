@@ -168,7 +168,7 @@ function save(
   const isEdited = (): boolean => nodes.doc(connectionId, path)?.draft != null;
   function settle(): void {
     flushPendingEdits();
-    if (!saves.keepsDraft(edit)) nodes.change(connectionId, path, dropUnchangedDraft);
+    if (saves.isSettled(edit)) nodes.change(connectionId, path, dropUnchangedDraft);
   }
   return saves.run({ connectionId, edits: [edit], draft, write, settle, isEdited, isShown });
 }

@@ -100,6 +100,9 @@ class SaveRunner {
   /** Whether a draft that equals its base is still an edit, because a save may replace that base. */
   readonly keepsDraft = (edit: EditRef): boolean => this.isSaving(edit) || this.isUnknown(edit);
 
+  /** Whether `settle` may drop such a draft. After a conflict, it differs from what the server has. */
+  readonly isSettled = (edit: EditRef): boolean => !this.keepsDraft(edit) && this.getStatus(edit) !== 'conflict';
+
   readonly dismiss = (edit: EditRef): void =>
     this.#dispatch(edit.connectionId, { type: 'dismissed', keys: [toEditKey(edit)] });
 
@@ -134,20 +137,22 @@ class SaveRunner {
       ? { status: 'withdrawn' }
       : await request.write(context).catch((error: unknown) => toFailedResult(getSave(), toUiFailure(error)));
     stopListening();
-    const isDiscarded = getSave().unwanted === 'discarded';
+    // A problem still matters if the user has cancelled the save, but kept some of its edits.
+    const isDiscarded =
+      getSave().unwanted === 'discarded' && !(isSaveProblem(result) && request.edits.some(request.isEdited));
+    useToastsStore().dismiss(this.#lateToasts.get(id) ?? 0);
+    this.#lateToasts.delete(id);
     this.#running.delete(id);
     this.#dispatch(connectionId, { type: 'ended', id, result });
     request.settle();
-    if (isDiscarded) this.#reportDiscarded(id, request, result);
+    if (isDiscarded) this.#reportDiscarded(request, result);
     if (isSaveProblem(result)) this.#followProblem(request, result, !isDiscarded && request.isShown?.() === false);
     return result.status === 'saved' && !isDiscarded;
   }
 
-  #reportDiscarded(id: string, request: SaveRequest, result: SaveResult): void {
+  #reportDiscarded(request: SaveRequest, result: SaveResult): void {
     const { connectionId, edits } = request;
     const toasts = useToastsStore();
-    toasts.dismiss(this.#lateToasts.get(id) ?? 0);
-    this.#lateToasts.delete(id);
     if (result.status === 'unknown') notifyOfProblem(request, result);
     else if (result.status === 'saved')
       toasts.showSticky(describe('savedAnyway', edits), undefined, connectionId, 'warning');
@@ -207,9 +212,9 @@ class SaveRunner {
 }
 
 export const useSavesStore = defineStore('saves', () => {
-  const { run, withdraw, dismiss, getStatus, getFailure, isSaving, isUnknown, hasNextSave, keepsDraft } =
+  const { run, withdraw, dismiss, getStatus, getFailure, isSaving, isUnknown, hasNextSave, keepsDraft, isSettled } =
     new SaveRunner();
-  return { run, withdraw, dismiss, getStatus, getFailure, isSaving, isUnknown, hasNextSave, keepsDraft };
+  return { run, withdraw, dismiss, getStatus, getFailure, isSaving, isUnknown, hasNextSave, keepsDraft, isSettled };
 });
 
 /** Says that an edit was discarded, and offers to restore it, unless that would replace a newer one. */

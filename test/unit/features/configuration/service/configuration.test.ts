@@ -35,7 +35,7 @@ async function buildWriteParams(
   h: ServiceHarness,
   connectionId: string,
   values: Readonly<Record<string, string>>,
-): Promise<CommandParams<'bulkEdit.writeValues'>> {
+): Promise<CommandParams<'node.writeValues'>> {
   const { settings } = await read(h, connectionId);
   const changes = Object.entries(values).map(([path, value]) => {
     const stat = settings.find((setting) => setting.path === path)?.stat;
@@ -109,7 +109,7 @@ test('a parent is not listed if the children of earlier ones fill the table', as
 test('writes several values in one transaction, which History records as one operation', async () => {
   const { h, connectionId } = await setUpSettings();
   const params = await buildWriteParams(h, connectionId, { '/config/db/url': 'jdbc:b', '/config/db/pool': '20' });
-  expect(await h.call('bulkEdit.writeValues', params)).toEqual({ written: 2, path: '/config/db', changed: [] });
+  expect(await h.call('node.writeValues', params)).toEqual({ written: 2, path: '/config/db', changed: [] });
   expect([readText(h, '/config/db/url'), readText(h, '/config/db/pool')]).toEqual(['jdbc:b', '20']);
   expect([h.client.count('multi'), h.client.count('setData')]).toEqual([1, 0]);
   expect(await listOperations(h)).toMatchObject([
@@ -128,7 +128,7 @@ test('writes nothing if another client changed, replaced or deleted a znode, and
   h.ensemble.remove('/config/db/pool');
   h.ensemble.remove('/config/app.json');
   h.ensemble.put('/config/app.json', 'another node');
-  const { written, changed } = await h.call('bulkEdit.writeValues', params);
+  const { written, changed } = await h.call('node.writeValues', params);
   expect(written).toBe(0);
   expect(changed.map(({ path, current }) => [path, current && decodeUtf8(current.data ?? new Uint8Array(0))])).toEqual([
     ['/config/db/url', 'theirs'],
@@ -144,7 +144,7 @@ test('the server rejects a change that races with the write, and History records
   h.ensemble.before = (operation) => {
     if (operation === 'multi') h.ensemble.put('/config/db/pool', 'late');
   };
-  expect(await h.call('bulkEdit.writeValues', params)).toMatchObject({
+  expect(await h.call('node.writeValues', params)).toMatchObject({
     written: 0,
     changed: [{ path: '/config/db/pool' }],
   });
@@ -157,7 +157,7 @@ test('values that are too large for one transaction are split into several', asy
   const long = 'y'.repeat(250_000);
   expect(
     await h.call(
-      'bulkEdit.writeValues',
+      'node.writeValues',
       await buildWriteParams(h, connectionId, { '/config/db/url': long, '/config/db/pool': long }),
     ),
   ).toMatchObject({ written: 2 });

@@ -1,7 +1,4 @@
-/**
- * Tests how the UI stores for bulk replace and for the Configuration view behave when ZooKeeper's replies are lost. The
- * stores use the real backend services.
- */
+/** Tests how the store of bulk replace behaves when ZooKeeper's replies are lost. It uses the real backend services. */
 
 import { describe, expect, test } from 'vitest';
 import { effectScope } from 'vue';
@@ -10,11 +7,9 @@ import { ApiError, type BackendApiClient } from '#app/shared/view/api/api-client
 import { isPreviewOfChangedZnode, previewValueEdit } from '#features/bulk-edit/view/preview-rows.ts';
 import { createTextReplaceEdit } from '#app/values/view/value-edits.ts';
 import { provideBackend } from '#app/shared/view/stores/backend.ts';
-import { createConfigViewStateRegistry, toConfigTableId } from '#features/configuration/view/configuration-state.ts';
 import { useBulkEdit } from '#features/bulk-edit/view/store.ts';
-import { createConfigWriter } from '#features/configuration/view/config-writer.ts';
 import { flushAsyncWork } from '#test/unit/app/shared/service/fake-clock.ts';
-import { createServiceHarness, toUtf8Bytes } from '#test/unit/app/shared/service/service-harness.ts';
+import { createServiceHarness } from '#test/unit/app/shared/service/service-harness.ts';
 
 const PATHS = ['/app/a', '/app/b'];
 const lost = () => new ConnectionLostError('the connection was lost', true);
@@ -28,7 +23,7 @@ async function setUp() {
   const call = async (name: string, params: unknown): Promise<unknown> => {
     const outcome = await h.dispatcher.call(`view-${++calls}`, name, params);
     if (!outcome.ok) throw new ApiError(outcome.failure);
-    if (name === 'bulkEdit.writeValues' && faults.dropBackendReply) {
+    if (name === 'node.writeValues' && faults.dropBackendReply) {
       faults.dropBackendReply = false;
       throw new Error('the link to the backend broke');
     }
@@ -129,23 +124,7 @@ test('History omits the znodes of a second transaction that was rejected', async
   h.ensemble.before = (operation) => {
     if (operation === 'setData' && ++transactions === 2) h.ensemble.put('/app/b', 'theirs');
   };
-  const outcome = await h.call('bulkEdit.writeValues', { connectionId, changes });
+  const outcome = await h.call('node.writeValues', { connectionId, changes });
   expect(outcome).toMatchObject({ written: 1, changed: [{ path: '/app/b' }] });
   expect(await history()).toEqual([1]);
-});
-
-test('Configuration, saved again after a lost reply, reports success and no conflict', async () => {
-  const { h, connectionId, faults, loseNextMulti, history } = await setUp();
-  const state = createConfigViewStateRegistry();
-  const tableId = toConfigTableId(connectionId, '/app');
-  const subscription = { write: <R>(_paths: unknown, send: () => Promise<R>) => send(), update: async () => undefined };
-  const { edit, write } = createConfigWriter(state);
-  for (const path of PATHS) edit(tableId, path, await h.call('node.read', { connectionId, path }), toUtf8Bytes('db-2'));
-  loseNextMulti({ offline: true });
-  expect(await write(tableId, subscription)).toMatchObject({ written: 0, unconfirmed: PATHS });
-  faults.offline = false;
-  expect(await write(tableId, subscription)).toEqual({ written: 2, path: '/app', changed: [] });
-  expect(state.of(tableId).edits.size).toBe(0);
-  expect(h.ensemble.node('/app/a').stat.version).toBe(1);
-  expect(await history()).toEqual([2]);
 });

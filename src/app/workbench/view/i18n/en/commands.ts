@@ -53,6 +53,7 @@ export const commandMessages = {
   nextTab: 'Next tab',
   previousTab: 'Previous tab',
   save: 'Save',
+  saveAll: 'Save all…',
   togglePanel: 'Toggle panel',
   setAclBelow: 'Set ACL recursively…',
   toggleFavourite: 'Toggle favourite',

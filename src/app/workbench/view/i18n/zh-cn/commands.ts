@@ -54,6 +54,7 @@ export const commandMessages: TranslationOf<typeof en> = {
   nextTab: '下一个标签页',
   previousTab: '上一个标签页',
   save: '保存',
+  saveAll: '全部保存…',
   togglePanel: '显示或隐藏面板',
   setAclBelow: '递归设置 ACL…',
   toggleFavourite: '收藏或取消收藏',

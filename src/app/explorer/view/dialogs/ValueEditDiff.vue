@@ -4,7 +4,7 @@
  * value is shown too.
  */
 import { X } from '@lucide/vue';
-import { computed } from 'vue';
+import { computed, watch } from 'vue';
 import NodeName from '#app/shared/view/components/base/NodeName.vue';
 import { escapeForDisplay } from '#core/model/display-escape.ts';
 import { isInSubtree } from '#core/model/znode-path.ts';
@@ -12,41 +12,79 @@ import { detectValueKind } from '#app/values/view/value-kind.ts';
 import { useFormat } from '#app/shared/view/i18n/use-format.ts';
 import { useText } from '#app/shared/view/i18n/use-text.ts';
 import { formatZnodePath } from '#core/values/readable-names.ts';
-import { useSyntaxCheck } from '#app/values/view/use-syntax-check.ts';
-import { toSyntaxInput, type ConfigZnodeBytes, type PendingConfigEdit } from './config-edits.ts';
+import { toTextForSyntaxCheck, useSyntaxCheck } from '#app/values/view/use-syntax-check.ts';
+import { buildValueDiffSides, getLayerNames } from '#app/values/view/layered-value.ts';
+import { isProblemStatus, type EditStatus } from '#app/znodes/core/save-state.ts';
+import type { ValueEdit } from '../stores/value-edits.ts';
+import MergeOffer from './MergeOffer.vue';
 import Button from '#app/shared/view/components/base/Button.vue';
 import IconButton from '#app/shared/view/components/base/IconButton.vue';
 import { findChangedLines } from '#core/model/line-diff.ts';
 import { isSecretZnode } from '#app/znodes/view/extensions.ts';
 import { useSecretMasking } from '#app/values/view/use-secret-masking.ts';
+import type { MergeSides } from '#app/values/view/merge-values.ts';
 
 /** The maximum number of lines shown on each side of the diff. */
 const MAX_LINES_SHOWN = 12;
 
-const { connectionId, edit, root } = defineProps<{ connectionId: string; edit: PendingConfigEdit; root: string }>();
-const emit = defineEmits<{ giveUp: []; keepMine: []; checked: [isBroken: boolean] }>();
+const { edit, root } = defineProps<{
+  edit: ValueEdit;
+  root: string | undefined;
+  status: EditStatus;
+  /** Why this edit cannot be written. */
+  obstacle: string | undefined;
+}>();
+const emit = defineEmits<{
+  discard: [];
+  rebase: [draft: Pick<ValueEdit, 'data' | 'within'>];
+  /** The result is undefined while the check runs. */
+  checked: [isBroken: boolean | undefined];
+}>();
 const { t, count } = useText();
 const { bytes, time } = useFormat();
+/** Keeps its identity, so that a change to another edit does not decode and compare this one again. */
+const stored = computed<MergeSides>((previous) => {
+  const values = [edit.before.data, edit.data, edit.theirs?.data ?? null] as const;
+  return previous?.every((data, at) => data === values[at]) ? previous : values;
+});
+const within = computed(() => edit.within);
+const decoded = computed(() => {
+  const [before, after, theirs] = buildValueDiffSides(stored.value, within.value && getLayerNames(within.value));
+  return { before: before.data, after: after.data, theirs: theirs.data };
+});
 const {
   revealed,
   hidden: isMasked,
   mask,
 } = useSecretMasking(
   () => edit.path,
-  () => [edit.before.data, edit.data, edit.theirs?.data ?? null].map((data) => detectValueKind(data).form?.text ?? ''),
+  () => Object.values(decoded.value).map((data) => detectValueKind(data).form?.text ?? ''),
 );
 
-const { problem, checkNow } = useSyntaxCheck(() => toSyntaxInput(edit));
-void checkNow().then((newProblem) => emit('checked', newProblem !== null));
+const { problem, checkNow } = useSyntaxCheck(() => ({
+  path: edit.path,
+  text: toTextForSyntaxCheck(decoded.value.after),
+  previous: toTextForSyntaxCheck(decoded.value.before),
+}));
+watch(
+  () => edit.data,
+  async () => {
+    emit('checked', undefined);
+    emit('checked', (await checkNow()) !== null);
+  },
+  { immediate: true },
+);
 
 const name = computed(() =>
-  isInSubtree(edit.path, root) && edit.path !== root ? edit.path.slice(root === '/' ? 1 : root.length + 1) : edit.path,
+  root !== undefined && isInSubtree(edit.path, root) && edit.path !== root
+    ? edit.path.slice(root === '/' ? 1 : root.length + 1)
+    : edit.path,
 );
-const hidden = computed(() => isSecretZnode(connectionId, edit.path) && !revealed.value);
+const hidden = computed(() => isSecretZnode(edit.connectionId, edit.path) && !revealed.value);
 
-function toDisplayLines(data: ConfigZnodeBytes): readonly string[] {
+function toDisplayLines(data: Uint8Array | null): readonly string[] {
   const { kind, form } = detectValueKind(data);
-  if (kind === 'binary') return [t('configuration.change.binary', { size: bytes(data?.length ?? 0) })];
+  if (kind === 'binary') return [t('edits.all.binary', { size: bytes(data?.length ?? 0) })];
   return form === null
     ? []
     : mask(form.text)
@@ -54,8 +92,8 @@ function toDisplayLines(data: ConfigZnodeBytes): readonly string[] {
         .map((line) => escapeForDisplay(line));
 }
 const sides = computed(() => {
-  const before = toDisplayLines(edit.before.data);
-  const after = toDisplayLines(edit.data);
+  const before = toDisplayLines(decoded.value.before);
+  const after = toDisplayLines(decoded.value.after);
   const changed = findChangedLines(before, after);
   return [
     { side: 'before' as const, sign: '-', lines: before.filter((_, at) => changed.before.has(at)) },
@@ -68,16 +106,22 @@ const sides = computed(() => {
   <li :aria-label="formatZnodePath(edit.path)">
     <header>
       <NodeName :path="name" :title="formatZnodePath(edit.path)" />
+      <span
+        v-if="status !== 'edited'"
+        class="push-end text-sm"
+        :class="isProblemStatus(status) ? 'text-danger' : 'muted'"
+        >{{ t(`edits.status.${status}`) }}</span
+      >
       <IconButton
         size="small"
         :icon="X"
-        :label="t('configuration.change.leaveOut', { path: edit.path })"
-        @click="emit('giveUp')"
+        :label="t('edits.all.leaveOut', { path: edit.path })"
+        @click="emit('discard')"
       />
     </header>
     <p v-if="hidden" class="muted">
-      {{ t('configuration.change.hidden') }}
-      <button type="button" class="link" @click="revealed = true">{{ t('configuration.detail.show') }}</button>
+      {{ t('edits.all.hidden') }}
+      <button type="button" class="link" @click="revealed = true">{{ t('edits.all.reveal') }}</button>
     </p>
     <template v-else>
       <p v-if="isMasked" class="muted">
@@ -90,31 +134,34 @@ const sides = computed(() => {
         class="mono selectable lines"
         :class="side"
         role="group"
-        :aria-label="t(`configuration.change.${side}`)"
+        :aria-label="t(`edits.all.${side}`)"
       >
         <div v-for="(line, at) in lines.slice(0, MAX_LINES_SHOWN)" :key="at">
           <span aria-hidden="true">{{ `${sign} ` }}</span>{{ line }}
         </div>
         <div v-if="lines.length > MAX_LINES_SHOWN" class="muted">
-          {{ count('configuration.change.lines', lines.length - MAX_LINES_SHOWN) }}
+          {{ count('edits.all.lines', lines.length - MAX_LINES_SHOWN) }}
         </div>
       </div>
+      <p v-if="sides.length === 0 && status === 'edited'" class="muted">{{ t('edits.all.sameLines') }}</p>
     </template>
+    <p v-if="obstacle" class="text-danger" role="alert">{{ obstacle }}</p>
     <p v-if="problem" class="text-warning" role="alert">{{ problem.text }}</p>
     <div v-if="edit.theirs !== undefined" class="theirs" role="group" :aria-label="t('node.conflict.takeTheirs')">
       <p>
         {{
           edit.theirs === null
-            ? t('configuration.change.gone')
-            : t('configuration.change.theirs', { time: time(Number(edit.theirs.stat.mtime)) })
+            ? t('edits.all.gone')
+            : t('edits.all.theirs', { time: time(Number(edit.theirs.stat.mtime)) })
         }}
       </p>
       <div v-if="edit.theirs && !hidden" class="mono selectable lines">
-        <div v-for="(line, at) in toDisplayLines(edit.theirs.data).slice(0, MAX_LINES_SHOWN)" :key="at">{{ line }}</div>
+        <div v-for="(line, at) in toDisplayLines(decoded.theirs).slice(0, MAX_LINES_SHOWN)" :key="at">{{ line }}</div>
       </div>
+      <MergeOffer class="choices" :sides="stored" :within="within" @merge="emit('rebase', $event)" />
       <p class="choices hstack">
-        <Button size="small" @click="emit('giveUp')">{{ t('node.conflict.takeTheirs') }}</Button>
-        <Button v-if="edit.theirs" size="small" @click="emit('keepMine')">{{ t('node.banner.keepMine') }}</Button>
+        <Button size="small" @click="emit('discard')">{{ t('node.conflict.takeTheirs') }}</Button>
+        <Button v-if="edit.theirs" size="small" @click="emit('rebase', edit)">{{ t('node.banner.keepMine') }}</Button>
       </p>
     </div>
   </li>

@@ -1,0 +1,185 @@
+<script setup lang="ts">
+/**
+ * Shows the edited values of a connection, or of one key/value table, as diffs, and then writes them together. Only the
+ * edits shown here are written. The user must first resolve the conflicts, and on production also type a name.
+ */
+import { until } from '@vueuse/core';
+import { computed, reactive, ref, watch } from 'vue';
+import { getZnodeName } from '#core/model/znode-path.ts';
+import { estimateUndoBytes } from '#core/model/undo-size.ts';
+import { getProductionConfirmation } from '#app/connections/view/stores/connections.ts';
+import HistorySpaceWarning from '#app/history/view/HistorySpaceWarning.vue';
+import { useUndoToastAction } from '#app/jobs/view/use-undo-toast-action.ts';
+import { flushPendingEdits } from '#app/shared/view/base/pending-edits.ts';
+import { useRequest } from '#app/shared/view/base/use-request.ts';
+import Button from '#app/shared/view/components/base/Button.vue';
+import FormDialog from '#app/shared/view/components/base/FormDialog.vue';
+import NoticeBar from '#app/shared/view/components/base/NoticeBar.vue';
+import { useText } from '#app/shared/view/i18n/use-text.ts';
+import { useToastsStore } from '#app/shared/view/stores/toasts.ts';
+import { confirmIntroducedMask } from '#app/values/view/confirm-introduced-mask.ts';
+import { getLayerNames } from '#app/values/view/layered-value.ts';
+import { getMaxSetDataBytes } from '#app/values/view/value-size.ts';
+import { useWorkbenchStore } from '#app/workbench/view/stores/workbench.ts';
+import { splitIntoTransactions } from '#app/writes/core/transactions.ts';
+import { toEditKey } from '#app/znodes/core/save-state.ts';
+import { useSavesStore } from '#app/znodes/view/stores/saves.ts';
+import { useZnodeEditRestrictions } from '#app/znodes/view/use-znode-edit-restrictions.ts';
+import { nodeTabRequest } from '../node-tabs.ts';
+import { listValueEditors, saveValues } from '../stores/save-all.ts';
+import { useUnsavedEditsStore } from '../stores/unsaved.ts';
+import type { ValueEdit } from '../stores/value-edits.ts';
+import ValueEditDiff from './ValueEditDiff.vue';
+
+const { connectionId, root = undefined } = defineProps<{
+  connectionId: string;
+  /** The root of the key/value table whose edits are saved. By default, all edited values are. */
+  root?: string | undefined;
+}>();
+const emit = defineEmits<{ close: [] }>();
+const { t, count } = useText();
+const saves = useSavesStore();
+const unsaved = useUnsavedEditsStore();
+const toasts = useToastsStore();
+const undoAction = useUndoToastAction();
+const access = useZnodeEditRestrictions(
+  () => connectionId,
+  () => '/',
+);
+
+flushPendingEdits();
+const editors = computed(() => listValueEditors(connectionId, root));
+const rows = computed(() =>
+  editors.value.flatMap((editor) => editor.list().map((edit) => ({ editor, edit, key: toEditKey(edit) }))),
+);
+const edits = computed(() => rows.value.map(({ edit }) => edit));
+const aclEdits = computed(() => (root ? [] : unsaved.list(connectionId).filter(({ kind }) => kind === 'acl')));
+const hasConflicts = computed(() => edits.value.some(({ theirs }) => theirs !== undefined));
+/** Whether an edit causes a syntax error. Its key is missing until it has been checked. */
+const brokenByKey = reactive(new Map<string, boolean | undefined>());
+const isChecking = computed(() => rows.value.some(({ key }) => brokenByKey.get(key) === undefined));
+const isBroken = computed(() => rows.value.some(({ key }) => brokenByKey.get(key)));
+const isSaving = computed(() => edits.value.some(saves.isSaving));
+const saveFailure = computed(() => edits.value.map(saves.getFailure).find((each) => each !== null));
+const transactionCount = computed(() => {
+  const operations = edits.value.map(({ path, data }) => ({ action: 'setData', path, data }));
+  return splitIntoTransactions(operations, access.value.juteMaxBuffer).length;
+});
+const { busy, failure, load } = useRequest();
+const hadConcurrentChange = ref<boolean>(false);
+let isApplying = false;
+
+/** Returns why an edit prevents the save. */
+function findObstacle(edit: ValueEdit): string | undefined {
+  const { sentPath, juteMaxBuffer } = access.value;
+  const maxBytes = getMaxSetDataBytes(sentPath.replace(/\/$/, '') + edit.path, juteMaxBuffer);
+  if (edit.within?.unwritable) return t('edits.all.unwritable');
+  if ((edit.data?.length ?? 0) > maxBytes) return t('edits.all.tooLarge');
+  return edits.value.some((other) => other !== edit && other.path === edit.path) ? t('edits.all.twice') : undefined;
+}
+
+async function apply(closed: AbortSignal): Promise<boolean> {
+  const reviewed = rows.value;
+  const changes = edits.value.map(({ path, before, data, within }) => ({
+    path,
+    before: before.data,
+    after: data,
+    layers: within && getLayerNames(within),
+  }));
+  if (!(await confirmIntroducedMask(changes))) return false;
+  failure.value = null;
+  isApplying = true;
+  const { written, path } = await saveValues(connectionId, reviewed, () => !closed.aborted);
+  isApplying = false;
+  const isComplete = written === reviewed.length;
+  if (written > 0) {
+    const text = count(isComplete ? 'edits.all.done' : 'edits.all.partlyDone', written, { all: reviewed.length });
+    toasts.show(text, isComplete ? 'success' : 'warning', undoAction(connectionId, path), connectionId);
+  }
+  hadConcurrentChange.value = edits.value.some((edit) => saves.getStatus(edit) === 'conflict');
+  return isComplete || edits.value.length === 0;
+}
+
+/** Cancel withdraws this dialog's save, or says that it is too late. */
+function close(): void {
+  const [first] = edits.value;
+  if (isApplying && first) saves.withdraw(first);
+  emit('close');
+}
+
+function showAcl(path: string): void {
+  emit('close');
+  useWorkbenchStore().openNode(connectionId, path);
+  nodeTabRequest.value = { connectionId, path, tab: 'acl' };
+}
+
+watch(
+  () => edits.value.length + aclEdits.value.length === 0,
+  (isEmpty) => isEmpty && emit('close'),
+  { immediate: true },
+);
+void load(async () => {
+  await until(isSaving).toBe(false);
+  await Promise.all(editors.value.map(({ check }) => check()));
+});
+</script>
+
+<template>
+  <FormDialog
+    :width="760"
+    :title="
+      edits.length > 0
+        ? count('edits.all.title', edits.length, { name: access.connectionName })
+        : t('node.status.unsaved')
+    "
+    :description="transactionCount === 1 ? t('edits.all.text') : undefined"
+    :submit="edits.length > 0 ? count('edits.all.apply', edits.length) : undefined"
+    :action="apply"
+    :disabled="!access.canWrite || hasConflicts || edits.some(findObstacle)"
+    :busy="busy || isChecking || isSaving"
+    :has-warning="isBroken || transactionCount > 1"
+    :cancel="isBroken ? t('review.back') : undefined"
+    :confirmation="
+      hasConflicts || edits.length === 0
+        ? undefined
+        : getProductionConfirmation(connectionId, root && (getZnodeName(root) || '/'))
+    "
+    :failure="saveFailure ?? failure"
+    :failure-title="({ retrySafe }) => t(retrySafe ? 'edits.all.failed' : 'edits.all.unconfirmed')"
+    @close="close"
+  >
+    <NoticeBar
+      v-if="!access.canWrite"
+      severity="warning"
+      :text="access.readOnlyReason || t('node.data.notConnected')"
+    />
+    <NoticeBar v-if="transactionCount > 1" severity="warning" :text="count('edits.all.notAtomic', transactionCount)" />
+    <NoticeBar v-for="{ path } in aclEdits" :key="path" severity="warning" :text="t('edits.all.acl', { path })">
+      <Button size="small" @click="showAcl(path)">{{ t('edits.show') }}</Button>
+    </NoticeBar>
+    <p v-if="hadConcurrentChange" class="text-warning" role="alert">{{ t('edits.all.late') }}</p>
+    <ul v-if="rows.length > 0" class="changes">
+      <ValueEditDiff
+        v-for="{ key, edit, editor } in rows"
+        :key="key"
+        :edit="edit"
+        :root="root"
+        :status="saves.getStatus(edit)"
+        :obstacle="findObstacle(edit)"
+        @checked="brokenByKey.set(key, $event)"
+        @discard="editor.discard(edit.path)"
+        @rebase="editor.rebase(edit.path, $event)"
+      />
+    </ul>
+    <HistorySpaceWarning
+      :bytes="edits.reduce((sum, { before }) => sum + estimateUndoBytes(1, before.stat.dataLength), 0)"
+    />
+    <p v-if="hasConflicts" class="text-warning">{{ t('edits.all.open') }}</p>
+  </FormDialog>
+</template>
+
+<style scoped>
+.changes {
+  border-top: 1px solid var(--line);
+}
+</style>
