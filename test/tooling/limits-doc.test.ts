@@ -26,6 +26,7 @@ import { MAX_OPEN_CONNECTIONS } from '../../src/app/connections/service/connecti
 import { MAX_AUTOMATIC_RESULT_BYTES, WIDE_PARENT_CHILDREN } from '../../src/core/model/read-cost.ts';
 import { MAX_ZNODES_PER_DELETION } from '../../src/features/console/service/writing/subtree-jobs.ts';
 import { MAX_RECIPE_SEARCH_REQUESTS } from '../../src/features/coordination/service/find-below.ts';
+import { MAX_MERGE_LINES } from '../../src/app/values/core/merge-text.ts';
 import { MAX_BULK_EDIT_NODES } from '../../src/app/znodes/contract/value-writes.ts';
 import { MAX_BULK_EDIT_BYTES } from '../../src/features/bulk-edit/contract.ts';
 import { MAX_SEARCH_HITS } from '../../src/features/search/contract.ts';
@@ -140,6 +141,7 @@ const LIMITS: Readonly<Record<string, string>> = {
   'Full read of an application': formatLensLimits(LENS_READ_BUDGETS.all),
   'Custom lenses': `${MAX_LENS_FILES} files of ${MAX_LENS_FILE_BYTES / 1_000} kB`,
   'Locks per scan': formatNumber(MAX_FOUND_RECIPES),
+  'Lines in a merge': formatNumber(MAX_MERGE_LINES),
   'Key/value table': `${formatNumber(DEFAULT_CONFIG_ZNODE_READ_LIMIT)} znodes, ${MAX_AUTOMATIC_RESULT_BYTES / 1e6} MB of values, ${formatNumber(WIDE_PARENT_CHILDREN)} children per znode`,
   'Znodes per `deleteall`': formatNumber(MAX_ZNODES_PER_DELETION),
   'Children for tab completion': formatNumber(WIDE_PARENT_CHILDREN),

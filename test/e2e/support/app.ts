@@ -54,7 +54,12 @@ export async function startWebApp(
 ): Promise<WebAppProcess> {
   const home = existingHome ?? createTemporaryDirectory();
   const port = await pickPort();
-  const run = spawnCli(home, ['serve', '--port', String(port), ...(connect === null ? [] : ['--connect', connect])]);
+  const run = spawnCli(
+    home,
+    ['serve', '--port', String(port), ...(connect === null ? [] : ['--connect', connect])],
+    {},
+    process.env['ZOOSCOPE_WEB_LAUNCHER'],
+  );
   void run.ended.then(() => releasedPorts.push(port));
   const apis: BackendApiClient[] = [];
   const end = async (): Promise<number | string> => {

@@ -166,7 +166,9 @@ export function applyNodeWriteOutcome(
     case 'gone':
       return markNodeDeleted(doc);
     case 'conflict':
-      if (doc.draft === null) return applyZnodeReadResult(doc, outcome.current);
+      // An earlier save of this draft may have succeeded although its reply was lost.
+      if (doc.draft === null || isSameNodeData(doc.draft.data, outcome.current.data))
+        return applyZnodeReadResult(doc, outcome.current);
       return { ...doc, theirs: outcome.current, theirsSeen: true, conflict: outcome.current };
     case 'written': {
       const base: NodeReadResult = { path: doc.path, data: sent, stat: outcome.stat, read: outcome.read };

@@ -1,0 +1,63 @@
+/** Tests what Save all says and refuses before it writes. test/e2e/save-all.test.ts tests it on Apache's server. */
+
+import { expect, test } from 'vitest';
+import { useAclStore } from '#app/acl/view/stores/acl.ts';
+import { useWorkbenchStore } from '#app/workbench/view/stores/workbench.ts';
+import { useNodeStore } from '#app/znodes/view/stores/node.ts';
+import { READ_ACL } from '#core/model/acl.ts';
+import { toConfigTableId } from '#features/configuration/view/configuration-state.ts';
+import { useConfigurationStore } from '#features/configuration/view/store.ts';
+import { mount } from '../unit/app/shared/view/connected-stores.ts';
+import { toUtf8Bytes } from '../unit/app/shared/view/fake-api.ts';
+import { click, isDisabled, waitForText } from './support/controls.ts';
+import { openWindow } from './support/window.ts';
+
+/** Edits the data and the ACL of /a, and one value in its key/value table. */
+async function review(text: string, tablePath = '/a/b') {
+  const { harness, connectionId, showDialog } = await openWindow();
+  for (const path of ['/a', '/a/b']) harness.ensemble.put(path, 'old');
+  useWorkbenchStore().openNode(connectionId, '/a', true);
+  for (const store of [useNodeStore(), useAclStore()]) {
+    mount(() => store.use(connectionId, '/a', () => false));
+    await store.refresh(connectionId, '/a');
+  }
+  useNodeStore().edit(connectionId, '/a', toUtf8Bytes(text));
+  useAclStore().edit(connectionId, '/a', READ_ACL);
+  const shown = await harness.call('node.read', { connectionId, path: tablePath });
+  useConfigurationStore().edit(toConfigTableId(connectionId, '/a'), tablePath, shown, toUtf8Bytes('new'));
+  await showDialog({ kind: 'saveAll', connectionId });
+  const query = { profileId: null, path: null, below: true, from: 0, count: 10 };
+  return async () => (await harness.call('history.list', query)).operations.map(({ nodes }) => nodes);
+}
+
+test('Data and Key/value edits are one undo entry, and the ACL is named as left out', async () => {
+  const listHistory = await review('new');
+  await waitForText('The ACL of /a is not included');
+  await click('Change 2 values');
+  await waitForText('Changed 2 values');
+  expect(await listHistory()).toEqual([2]);
+});
+
+test('values that need two transactions are not promised to change together', async () => {
+  await review('a b '.repeat(100_000));
+  await waitForText('so they are written in 2');
+  expect(document.body.textContent).not.toContain('together or not at all');
+});
+
+test.each([
+  ['edited in two places', 1, '/a'],
+  ['exceeds jute.maxbuffer', 270_000, '/a/b'],
+])('a value that is marked "%s" prevents the save', async (message, repeats, tablePath) => {
+  const listHistory = await review('a b '.repeat(repeats), tablePath);
+  await waitForText(message);
+  expect([await isDisabled('Change 2 values'), await listHistory()]).toEqual([true, []]);
+});
+
+test('a pasted mask is written only after a question', async () => {
+  const listHistory = await review('password=••••••');
+  await click('Change 2 values');
+  await waitForText('Save anyway');
+  expect(await listHistory()).toEqual([]);
+  await click('Save anyway');
+  await waitForText('Changed 2 values');
+});

@@ -1,0 +1,30 @@
+import { gunzipSync, gzipSync } from 'node:zlib';
+import { expect, test } from 'vitest';
+import { MAX_MERGE_LINES, mergeText } from '#app/values/core/merge-text.ts';
+import { mergeValues } from '#app/values/view/merge-values.ts';
+
+test.each([
+  ['distant lines', 'A\nb\nc', 'a\nb\nC', 'A\nb\nC'],
+  ['adjacent lines', 'A\nb\nc', 'a\nB\nc', 'A\nB\nc'],
+  ['an insertion and a deletion', 'new\na\nb\nc', 'a\nb', 'new\na\nb'],
+  ['the same change', 'A\nb\nC', 'A\nb\nc', 'A\nb\nC'],
+  ['the same line', 'a\nmine\nc', 'a\ntheirs\nc', null],
+  ['a change and a deletion of one line', 'a\nB\nc', 'a\nc', null],
+  ['two insertions in one place', 'a\nb\nc\nd', 'a\nb\nc\ne', null],
+])('a merge of %s keeps both changes or is refused', (_case, mine, theirs, merged) => {
+  expect(mergeText('a\nb\nc', mine, theirs)).toBe(merged);
+});
+
+test('repetitive text is merged up to the limit', () => {
+  const body = '\n{\n}'.repeat(MAX_MERGE_LINES / 2 - 1);
+  expect(mergeText(`a${body}\nz`, `A${body}\nz`, `a${body}\nZ`)).toBe(`A${body}\nZ`);
+  expect(mergeText(`a${body}\nz`, `A${body}\nz`, `a${body}\nz\n`)).toBeNull();
+});
+
+test('a merge keeps the compression and the line endings, and refuses another encoding, null and binary data', () => {
+  const [base, mine] = [gzipSync('a=1\r\nb=1\r\n'), gzipSync('a=2\r\nb=1\r\n')];
+  expect(String(gunzipSync(mergeValues([base, mine, gzipSync('a=1\r\nb=2\r\n')])!.data))).toBe('a=2\r\nb=2\r\n');
+  expect(mergeValues([base, mine, Buffer.from('a=1\r\nb=2\r\n')])).toBeNull();
+  expect(mergeValues([base, mine, null])).toBeNull();
+  expect(mergeValues([Uint8Array.of(0, 10, 0), Uint8Array.of(1, 10, 0), Uint8Array.of(0, 10, 1)])).toBeNull();
+});
