@@ -49,9 +49,9 @@ describeWithPrerequisites(['java', 'zookeeper', 'kazoo', 'chromium'], 'the focus
     link.blackhole();
     await type(page, '{Mod+d}d\n{Mod+1}{Mod+a}Onex{Backspace}\n');
     await page.keyboard.insertText('订单');
-    await type(page, '{Mod+s}');
+    await type(page, '{Mod+s}{Mod+PageUp}!{Mod+s}');
     await link.heal();
-    await expectValues({ b: 'b', c: 'a0123456789abcdef', d: 'One\n订单' });
+    await expectValues({ b: 'b', c: 'a0123456789abcdef!', d: 'One\n订单' });
 
     await getTreeRow(page, '/b').click();
     await waitForEditorText(page, '/b', 'b');
