@@ -6,6 +6,8 @@ import type { Locator, Page } from 'playwright-core';
 import { afterAll, beforeAll, expect, test } from 'vitest';
 import {
   getPathField,
+  getToast,
+  getTreeRow,
   getValueEditor,
   readEditorText,
   retryUntilPasses,
@@ -168,6 +170,18 @@ describeWithPrerequisites(['electron', 'desktop'], 'menus and shortcuts in Elect
     await retryUntilPasses(async () => expect(await readZoom()).toBe(1));
     await session.pressKeys('ctrl+shift+e');
     await expectFocus(page.getByRole('tree'));
+  });
+
+  test('a copy in another application replaces copied znodes, and Alt+1 focuses the value', async () => {
+    await getTreeRow(page, PATH).click();
+    await session.pressKeys('ctrl+c');
+    await retryUntilPasses(async () => expect(await readClipboard(session)).toBe(PATH));
+    await setClipboard(session, 'newer');
+    await session.pressKeys('ctrl+v');
+    await getToast(page, 'no longer holds znodes').waitFor();
+    await page.locator('.name-field').waitFor({ state: 'detached' });
+    await session.pressKeys('alt+1');
+    await expectFocus(getValueEditor(page, PATH));
   });
 
   // The numbers are X keycodes: 25 is W on a US keyboard, 58 is M, 59 is the comma, 28 is T, 45 is K, and 52 is Z.
