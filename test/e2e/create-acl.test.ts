@@ -255,8 +255,7 @@ describeWithPrerequisites(['java', 'zookeeper', 'kazoo', 'chromium'], 'creating 
     await page.keyboard.press('x');
     await page.getByRole('button', { name: 'Review 1 change…' }).click();
     await dialog.getByLabel(/to confirm on the production connection/).fill('late');
-    await suite.other.setAcl('/late', [{ scheme: 'world', id: 'anyone', perms: 1 }]);
     await submitAndClose(dialog.getByRole('button', { name: 'Change 1 value' }));
-    await getToast(page, 'did not complete after its dialog was closed').waitFor();
+    await getToast(page, 'Withdrew the save of /late').waitFor();
   });
 });

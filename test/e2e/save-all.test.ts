@@ -101,7 +101,7 @@ describeWithPrerequisites(['chromium', 'java', 'zookeeper'], 'edits on the produ
     await appendZero('/merged');
     await changeHost('/merged');
     await click('Take theirs');
-    await getToast(page, 'Discarded your changes').getByRole('button', { name: 'Undo' }).click();
+    await page.getByRole('listitem').filter({ hasText: 'Discarded your changes' }).getByText('Undo').click();
     await click('Compare');
     await page.getByText('The other client changed other lines').waitFor();
     await captureScreenshotVariants(app, page, 'merge');

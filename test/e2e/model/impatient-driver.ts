@@ -22,7 +22,10 @@ function createProbe() {
     [...document.querySelectorAll<HTMLElement>(selector)].filter((element) => element.checkVisibility());
   const readTexts = (selector: string): string[] => findAll(selector).map(({ textContent }) => textContent.trim());
   const dialog = ':is([role=dialog], [role=alertdialog])';
+  let connectionChanges = 0;
+  new MutationObserver(() => connectionChanges++).observe(findAll('.status-bar')[0]!, { attributeFilter: ['class'] });
   const read = () => ({
+    connectionChanges,
     path: findAll('.node-view')[0]?.ariaLabel?.split(' ')[1] ?? '',
     text: readTexts('.data-tab .view-line').join(''),
     dirtyPaths: findAll('.tab-bar [role=tab].dirty').map(({ title }) => title.split('\n')[0]!),
@@ -68,6 +71,7 @@ export class ImpatientDriver {
   readonly #index: number;
   #root = '';
   #runCount = 0;
+  #connectionChanges = 0;
   #problems: string[] = [];
   #recording: Promise<unknown> = Promise.resolve();
   #other!: ZooKeeper;
@@ -115,12 +119,11 @@ export class ImpatientDriver {
       await this.#follow(path);
     }
     this.#app = await startWebApp(this.proxy.connectString + this.#root);
-    this.#appPage = await openAppPage(new URL('/idle', this.#app.url).href, { width: 1024, height: 640 });
-    await this.page.addInitScript(`window.probe = (${String(createProbe)})()`);
-    await this.page.goto(this.#app.url, { timeout: CONNECT_TIMEOUT_MS });
+    this.#appPage = await openAppPage(this.#app.url, { width: 1024, height: 640 });
     this.#devTools = await this.page.context().newCDPSession(this.page);
     await this.page.evaluate(() => (document.body.style.opacity = '0'));
     await getTreeRow(this.page, '/limits').click({ timeout: CONNECT_TIMEOUT_MS });
+    await this.#devTools.send('Runtime.evaluate', { expression: `window.probe = (${String(createProbe)})()` });
     await this.page.locator('.data-tab .view-line').waitFor({ timeout: CONNECT_TIMEOUT_MS });
     await this.settle();
   }
@@ -177,10 +180,13 @@ export class ImpatientDriver {
 
   async settle(): Promise<void> {
     this.shown = await this.callProbe('read');
+    // A long stall also ends the connection.
+    if (this.shown.connectionChanges > this.#connectionChanges)
+      for (const each of this.intents.values()) each.mayFail = true;
+    this.#connectionChanges = this.shown.connectionChanges;
     const intent = this.intents.get(this.shown.path);
     if (intent !== undefined && this.shown.text !== '') intent.shownText = this.shown.text;
-    // The browser has reported that the idle page does not exist.
-    const complaints = this.#appPage!.complaints.filter((text) => !text.includes('404'));
+    const { complaints } = this.#appPage!;
     const [problem] = [...this.#problems, ...complaints.map((text) => `console: ${text}`)];
     if (problem !== undefined) throw new Error(problem);
   }

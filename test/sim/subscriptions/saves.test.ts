@@ -129,8 +129,11 @@ describe.each(KINDS)('a save in %s', (kind) => {
     edit(text);
     world.network.setDown(false);
     await world.advance(20_000);
-    save();
-    await world.advance(500);
+    for (let attempt = 0; attempt < 2; attempt++) {
+      useNodeStore().keepEditing(world.connectionId, '/a');
+      if (getStatus() !== undefined) save();
+      await world.advance(500);
+    }
     expect(await readServer()).toMatchObject({ writes: 1 });
     expect(getStatus()).toBe(text === 'one' ? 'conflict' : undefined);
   });

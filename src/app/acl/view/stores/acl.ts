@@ -52,7 +52,8 @@ function saveAcl(
 
   async function write({ saveId, signal }: SaveContext): Promise<SaveResult> {
     const expected = overwrite ? theirs : state.value.base;
-    if (expected === null || (equalAcls(draft, expected.acl) && !saves.isUnknown(edit))) return { status: 'withdrawn' };
+    const isBaseCurrent = state.value.theirs === null && !saves.isUnknown(edit);
+    if (expected === null || (isBaseCurrent && equalAcls(draft, expected.acl))) return { status: 'withdrawn' };
     const { aversion, czxid, ctime } = expected.stat;
     const params = { connectionId, path, acl: [...draft], aversion, shown: { czxid, ctime }, saveId };
     return subscription.write([path], async () => {

@@ -153,7 +153,7 @@ function save(
       state.value = { ...doc, theirsSeen: true, conflict: doc.theirs };
       return { status: 'conflict' };
     }
-    if (replaced === null && isSameNodeData(data, doc.base.data) && !saves.isUnknown(edit))
+    if (doc.theirs === null && isSameNodeData(data, doc.base.data) && !saves.isUnknown(edit))
       return { status: 'withdrawn' };
     const { version, czxid, ctime } = (replaced ?? doc.base).stat;
     const params = { connectionId, path, data, version, shown: { czxid, ctime }, saveId };
