@@ -261,7 +261,7 @@ async function resolveAccessOptions(
 
 const withLikelyCause = (failure: string | null): string | null =>
   failure !== null && isConnectionDropped(failure)
-    ? `${failure} (the ensemble may have no leader, or this machine may have reached the maxClientCnxns limit)`
+    ? `${failure} (the server may not have joined a quorum, or this machine may have reached the maxClientCnxns limit)`
     : failure;
 
 /**

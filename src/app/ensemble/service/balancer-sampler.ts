@@ -34,22 +34,29 @@ function haveSeveralRoles(replies: readonly ServerStatus[]): boolean {
 
 export class BalancerSampler {
   readonly #proven = new Set<string>();
+  /** The addresses that have been tested while a server there was serving. */
+  readonly #tested = new Set<string>();
   readonly #lastRounds = new Map<string, readonly ServerStatus[]>();
 
   isProven(server: string): boolean {
     return this.#proven.has(server);
   }
 
-  /** Tests whether an address is a balancer, if its reply is a new fault or shows another role than before. */
+  /** Tests whether an address is a balancer, once, and again after a new fault or a change of its role. */
   async test(deps: SamplerDeps, { address, status }: QueriedServer, config: string): Promise<void> {
     const [before] = this.#lastRounds.get(status.server) ?? [];
     this.#lastRounds.set(status.server, [status]);
     if (isConfiguredAddress(config, address)) return;
     const state = deriveMemberState(status);
     // Without a member list, a server that hangs may be standalone, and more queries would only delay that news.
-    const isSuspect = config === '' ? isOutsideQuorum(state) : isFaulty(status);
+    const isSuspect =
+      config === '' && !isServingInEnsemble(before ?? status) ? isOutsideQuorum(state) : isFaulty(status);
     const isNewFault = isSuspect && (before === undefined || deriveMemberState(before) !== state);
-    if (!isNewFault && !haveSeveralRoles([before ?? status, status])) return;
+    // The member list, which usually makes the test unnecessary, may arrive only after the first poll.
+    const isFirstTest =
+      isServingInEnsemble(status) && !this.#tested.has(status.server) && (config !== '' || before !== undefined);
+    if (!isFirstTest && !isNewFault && !haveSeveralRoles([before ?? status, status])) return;
+    if (isFirstTest) this.#tested.add(status.server);
     // One server can change its role between simultaneous replies, but not in two rounds in a row.
     for (let round = 0; round < 2; round++) if (!haveSeveralRoles(await sample(deps, address, config))) return;
     this.#proven.add(status.server);

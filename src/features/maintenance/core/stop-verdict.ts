@@ -116,7 +116,7 @@ function checkWithoutMembers({ servers }: EnsembleObservation): Partial<Record<M
     return { quorumHolds: ['failed', checkMessages.standalone()] };
   if (roles.some((role) => role !== 'read-only')) return { membersAgree: ['unknown', checkMessages.membersUnknown()] };
   if (servers.some(({ status }) => isOutsideQuorum(deriveMemberState(status))))
-    return { oneLeader: ['failed', checkMessages.noLeader()] };
+    return { oneLeader: ['failed', servers.length > 1 ? checkMessages.noLeader() : checkMessages.leaderNotFound()] };
   return { oneLeader: ['unknown', checkMessages.noServer({ reason: describeFailure(servers[0]) })] };
 }
 

@@ -81,12 +81,17 @@ function listServerFindings(connectionId: string, servers: readonly DisplayedSer
     notes.length === 0 && (severity === 'error' || summary.health.verdict === 'adrift')
       ? [servers.slice(0, 1).map(({ address }) => address)]
       : [];
+  // The reason of a server that waits for a leader would repeat the title.
+  const isWaiting = (index: number): boolean =>
+    notes[index]?.kind === 'outside' && summary.states.get(notes[index].servers[0] ?? '') !== 'up';
   return [...notes.map((note) => note.servers), ...groups].map(([address], index) => ({
     key: `server ${index}`,
     severity: severity === 'error' ? 'error' : 'warning',
     confidence: notes[index]?.via === 'guess' ? 'inferred' : 'confirmed',
     title: titles[index] ?? useHealthTextFormatter().formatLine(summary),
-    text: servers.find((server) => server.address === address)?.reason ?? '',
+    text: isWaiting(index)
+      ? t('hint.notServing')
+      : (servers.find((server) => server.address === address)?.reason ?? ''),
     ...createClusterAction(connectionId, address),
   }));
 }

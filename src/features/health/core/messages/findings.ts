@@ -46,7 +46,7 @@ export const HEALTH_FINDING_TEXTS = {
   },
   down: {
     title: '{server} is down',
-    why: 'Voting members online: {up} of {all}. The ensemble stops serving if it loses its quorum.',
+    why: 'Voting members online: {up} of {all}. The ensemble serves only while it has a quorum.',
     next: 'Check the end of the server’s log, then start the server. Do not restart the other servers in the meantime.',
   },
   noAnswer: {

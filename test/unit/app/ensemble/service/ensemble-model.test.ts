@@ -179,6 +179,13 @@ test.each([
   expect((await world.poll()).health.notes).toEqual([]);
 });
 
+test('a balancer whose first reply is healthy is recognised although no myid is known', async () => {
+  const world = createWorld('lb:2181', { 'lb:2181': [1, 2, 3] });
+  world.grantsSessions = false;
+  world.leaderless.add(2);
+  expect((await world.poll()).health.notes).toEqual([{ kind: 'outside', servers: ['lb:2181'], via: 'balancer' }]);
+});
+
 test('an old reply through a balancer is no evidence of a fault', async () => {
   const world = createWorld('lb:2181', { 'lb:2181': [1, 2, 3] });
   world.leaderless.add(1);

@@ -123,7 +123,7 @@ export const clusterMessages = {
     open: 'Open znode',
     standalone: 'A standalone server has no dynamic configuration.',
     unavailable:
-      'Could not read the configuration znode. Reading it requires READ permission and ZooKeeper 3.5 or later.',
+      'Could not read the configuration znode. Reading it requires a session, READ permission and ZooKeeper 3.5 or later.',
   },
   membership: {
     differs: 'The ensemble’s members differ from the servers in the saved connection.',

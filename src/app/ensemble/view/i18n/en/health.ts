@@ -44,7 +44,7 @@ export const statusMessages = {
     },
     since: 'Since',
     firstSeen: '{time} or earlier. Zooscope has seen no quorum since this connection was opened.',
-    between: 'Between {from}, when a quorum was last seen, and {time}.',
+    between: 'No quorum has been seen since {time}. The last one was seen at {from}.',
     next: 'Safest next step',
     advice: {
       stopped:

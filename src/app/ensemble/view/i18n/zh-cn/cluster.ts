@@ -117,7 +117,7 @@ export const clusterMessages: TranslationOf<typeof en> = {
     title: '动态配置',
     open: '打开节点',
     standalone: '单机服务器没有动态配置。',
-    unavailable: '无法读取配置节点。读取该节点需要 ZooKeeper 3.5 或更高版本，并且需要 READ 权限。',
+    unavailable: '无法读取配置节点。读取该节点需要 ZooKeeper 3.5 或更高版本，并且需要会话和 READ 权限。',
   },
   membership: {
     differs: '集群的实际成员与此连接保存的服务器列表不一致。',

@@ -44,7 +44,7 @@ export const statusMessages: TranslationOf<typeof en> = {
     },
     since: '开始时间',
     firstSeen: '{time} 或更早。打开此连接以来，Zooscope 未观察到 Quorum。',
-    between: '在 {from}（最后一次观察到 Quorum）与 {time} 之间。',
+    between: '自 {time} 起未观察到 Quorum，上一次观察到是在 {from}。',
     next: '最稳妥的下一步',
     advice: {
       stopped: '请使用原有数据恢复缺失的服务器。请勿改动运行中的服务器，也不要用空的数据目录启动服务器。',
