@@ -50,7 +50,7 @@ describeWithPrerequisites(['chromium', 'java', 'zookeeper', 'kazoo'], 'safe tran
 
     const rerun = await runCliCommand(options, ...copy, '--policy', 'skip', '--json');
     expect(rerun.code).toBe(0);
-    expect(rerun.err).toContain('cannot be undone');
+    expect(rerun.err).toContain('saving each znode to');
     expect(parseFinalJsonReport(rerun)['warnings']).toEqual([
       { kind: 'lockout', count: 1, paths: ['/killed/frozen'] },
       expect.objectContaining({ kind: 'widerThanParent' }),
@@ -151,6 +151,36 @@ describeWithPrerequisites(['chromium', 'java', 'zookeeper', 'kazoo'], 'safe tran
     await question.getByText('Undo cannot restore 1 of them.').waitFor();
     await question.getByRole('button', { name: /delete/i }).click();
     await getToast(page, 'Imported 1 znode. Deleted 2 znodes').waitFor();
+  });
+
+  test('an import has exclusions, and does not select an exposed value or erased data', async () => {
+    for (const path of ['/git', '/git/shop', '/git/shop/a.xml', '/git/secrets']) await suite.other.create(path, 'old');
+    await suite.other.create('/git/db', 'hunter2', { acl: [LOOPBACK] });
+    const folder = join(options.home, 'git');
+    mkdirSync(join(folder, 'shop'), { recursive: true });
+    for (const name of ['shop/a.xml', 'secrets']) writeFileSync(join(folder, name), 'new');
+    writeFileSync(join(folder, 'database'), 'hunter2');
+    const { app, page } = await suite.openShared();
+    await getTreeRow(page, '/git').waitFor();
+    await clickTreeRowMenuItem(page, '/git', 'Import here…');
+    const dialog = page.getByRole('dialog');
+    await dialog.getByLabel('File on this machine').fill(folder);
+    await dialog.getByText('Its files and subfolders become znodes').waitFor();
+    await dialog.getByText('Advanced').click();
+    await dialog.getByLabel('Exclude').fill('git/secrets');
+    await captureScreenshotVariants(app, page, 'import-exclusions');
+    await dialog.getByRole('button', { name: 'Preview' }).click();
+    await getReview(page).getByText('nearly matches /secrets').waitFor();
+    await captureScreenshotVariants(app, page, 'import-near-miss');
+    await getReview(page).getByRole('button', { name: 'Back' }).click();
+    await dialog.getByLabel('Exclude').fill('/git/secrets\n*.tmp');
+    await dialog.getByRole('button', { name: 'Preview' }).click();
+    await getReview(page).getByText('1 exclusion matches no znode: *.tmp').waitFor();
+    await getDifferenceRow(page, 'database').getByText('exposes a private value').waitFor();
+    await getDifferenceRow(page, 'shop').getByText('erases the data').waitFor();
+    await captureScreenshotVariants(app, page, 'import-hazards');
+    await getReview(page).locator('.apply').click();
+    await getToast(page, 'Imported 1 znode').filter({ hasNotText: 'Deleted' }).waitFor();
   });
 
   test('a preview warns about ACLs, and undo deletes what the copy created', async () => {

@@ -55,6 +55,10 @@ export const jobMessages = defineMessages('job', {
     'cannot delete extra znodes, because the folder is empty or has no name in common with {target}. Check both paths, or first import it without deleting extra znodes',
   exclusionInvalid:
     'the exclusion {pattern} is invalid. Use a name, a path or a glob, such as locks, /config/secrets or *.tmp',
+  exclusionNearMiss:
+    'the exclusion {pattern} matches no znode, but nearly matches {path}. Patterns are case-sensitive and relative to the root of the subtree. To exclude that znode, use {path}',
+  importWithoutVersions:
+    'this source has no znode versions, so it cannot show which znodes have changed since the export. Preview the differences, and then overwrite or skip the existing znodes',
   importPartial:
     'cannot delete extra znodes, because the export omitted znodes that were not selected or not readable. Import the file without deleting extra znodes',
   archiveElsewhere:

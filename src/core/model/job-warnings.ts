@@ -21,6 +21,9 @@ export type UncomparedKind = (typeof UNCOMPARED_KINDS)[number];
  * - aclNotSaved: an export lacks the digest hashes of the znode's ACL.
  * - strayFile: a new znode comes from a file that git ignores, or that an editor or the system created.
  * - lineEndings: a file in a folder differs from its znode only in its line endings.
+ * - exposesValue: a new znode has the value of a private znode, but inherits an ACL with more readers.
+ * - erasesData: the znode loses its data only because its folder has no data file.
+ * - unmatchedExclusion: an exclusion matches no znode. The warning has patterns instead of paths.
  */
 export const ADDED_WARNING_KINDS = [
   'widerThanParent',
@@ -28,6 +31,9 @@ export const ADDED_WARNING_KINDS = [
   'aclNotSaved',
   'strayFile',
   'lineEndings',
+  'exposesValue',
+  'erasesData',
+  'unmatchedExclusion',
   ...UNCOMPARED_KINDS,
 ] as const;
 
@@ -93,11 +99,11 @@ export const countUncompared = (warnings: readonly JobWarning[] = []): number =>
 
 /** Whether a write may expose a znode or lock out its users, so that the user must select it in a review. */
 export const hasAclRisk = (warnings: readonly JobWarningKind[] = []): boolean =>
-  warnings.some((kind) => kind === 'widensAccess' || kind === 'widerThanParent' || kind === 'aclNotCopied');
+  warnings.some((kind) => ['widensAccess', 'widerThanParent', 'aclNotCopied', 'exposesValue'].includes(kind));
 
 /** Whether a review makes a write only if the user selects it. */
 export const needsExplicitSelection = (warnings: readonly JobWarningKind[] = []): boolean =>
-  hasAclRisk(warnings) || warnings.includes('strayFile');
+  hasAclRisk(warnings) || warnings.includes('strayFile') || warnings.includes('erasesData');
 
 /** Lists the paths of a warning for display. */
 export function formatWarningPaths({ count, paths }: Omit<JobWarning, 'kind'>): string {

@@ -22,6 +22,7 @@ import type {
   LocalDeletionConfirmer,
   TransferPlatformUtils,
 } from './ports.ts';
+import type { WritePlanCheck } from './plan-check.ts';
 import type { NodeDifference, NodeKind } from './record.ts';
 import type { NodeKindResolver } from './source.ts';
 
@@ -128,8 +129,6 @@ export type JobSpec =
       readonly only: readonly SelectedTransferZnode[] | null;
       /** Copies only these subtrees, each to its own target. It replaces `only`. */
       readonly mappings?: readonly SubtreeMapping[] | undefined;
-      /** Lets a dry run end without results, as soon as it has proved that it would not delete most of the target. */
-      readonly screensDeletions?: boolean | undefined;
       /** `list` prepares a review in a dry run. A selection limits the job to the reviewed writes. */
       readonly review?: 'list' | ReviewSelection | undefined;
       /** Receives the previous state of each written znode, instead of `TransferJobDeps.before`. */
@@ -198,6 +197,8 @@ export type TransferZnodeAction = (typeof JOB_NODE_ACTIONS)[number];
  * - changed: the znode changed since the export or the preview.
  * - aclMasked: the ACL could not be read completely, so it was not written.
  * - aclNotSet: the znode exists, but the server rejected its ACL.
+ * - aclNotStated: the job would have to choose an ACL that exposes the znode or locks out its users.
+ * - writesFailed: an extra znode stays, because another znode was not written.
  * - kindDiffers: a znode's kind cannot be changed.
  * - hasChildren: the znode gained children.
  * - tooBig: the znode exceeds the target's jute.maxbuffer.
@@ -234,9 +235,9 @@ export type JobCounts = Readonly<Record<TransferZnodeAction, number>>;
 export type JobState = 'running' | 'paused' | 'waiting' | 'done' | 'stopped' | 'cancelled';
 
 /**
- * The phase of a job: validating a file (`checking`), processing znodes (`running`), finding the newest children of a
+ * The phase of a job: checking a file or plan (`checking`), processing znodes (`running`), finding the newest children of a
  * large parent (`ranking`), comparing and advancing sequence counters (`counters`), verifying the copy of a move or
- * the consistency of an export (`verifying`), or deleting the source of a move (`removing`).
+ * the consistency of an export (`verifying`), or deleting extra znodes or the source of a move (`removing`).
  */
 export type JobPhase = 'checking' | 'running' | 'ranking' | 'counters' | 'verifying' | 'removing' | 'finished';
 
@@ -322,6 +323,7 @@ export interface TransferJobDeps {
   readonly onItems: (items: readonly JobNodeResult[]) => void;
   /** Called by a filtered deletion before it deletes a batch, with all warnings up to and including that batch. */
   readonly onWarnings?: ((warnings: readonly JobWarning[]) => void) | undefined;
+  readonly planCheck?: WritePlanCheck | undefined;
   readonly confirmLocalDeletion?: LocalDeletionConfirmer | undefined;
   /** Asks whether to create znodes from stray files. It receives their absolute paths, and may throw to end the job. */
   readonly confirmStrayFiles?: ((paths: readonly string[]) => Promise<boolean>) | undefined;

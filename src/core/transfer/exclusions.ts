@@ -11,11 +11,11 @@ import type { ZnodeRecordOrSkippedEntry } from './source.ts';
 /** Tests a path that is relative to the job's root. It must also accept the descendants of each accepted path. */
 export type ExclusionMatcher = (relative: string) => boolean;
 
-function compilePattern(pattern: string): TextPattern | null {
+function compilePattern(pattern: string, ignoreCase = false): TextPattern | null {
   // The descendants of a match are excluded anyway, and a final `**` would also match its parent's trailing slash.
   const glob = decodeUnicodeEscapesInGlob(pattern).replace(/\/+$/, '').replace(/\*\*$/, '*');
   // Paths are matched with a trailing slash, so this one glob covers a znode and its descendants.
-  return createGlobPattern(`${glob}/**`, false, true);
+  return createGlobPattern(`${glob}/**`, ignoreCase, true);
 }
 
 export const isValidExcludePattern = (pattern: string): boolean =>
@@ -40,9 +40,9 @@ export const isExcludePatternList = (value: unknown): value is string[] =>
  * Compiles the path globs of the filter language. A leading slash anchors a pattern at the root of the subtree, and
  * other patterns match at any depth. The root itself is never excluded.
  */
-export function createExclusionMatcher(patterns: readonly string[]): ExclusionMatcher {
+export function createExclusionMatcher(patterns: readonly string[], ignoreCase = false): ExclusionMatcher {
   const globs = patterns.map((pattern) => {
-    const glob = compilePattern(pattern);
+    const glob = compilePattern(pattern, ignoreCase);
     invariant(glob !== null, 'an exclude pattern was not validated');
     return glob;
   });
@@ -52,6 +52,8 @@ export function createExclusionMatcher(patterns: readonly string[]): ExclusionMa
 /** The exclusions of a job. They apply to all its subtrees, so add them before the job reads any of those. */
 export class JobExclusions {
   readonly #matchers: ExclusionMatcher[] = [];
+  /** The user's patterns that have not matched a znode yet. `checkExclusions` adds them. */
+  readonly unmatched = new Map<string, ExclusionMatcher>();
 
   constructor(patterns: readonly string[] = []) {
     if (patterns.length > 0) this.add(createExclusionMatcher(patterns));
@@ -61,7 +63,11 @@ export class JobExclusions {
     this.#matchers.push(matcher);
   }
 
-  readonly has: ExclusionMatcher = (relative) => relative !== '' && this.#matchers.some((matches) => matches(relative));
+  readonly has: ExclusionMatcher = (relative) => {
+    if (relative === '' || !this.#matchers.some((matches) => matches(relative))) return false;
+    for (const [pattern, matches] of this.unmatched) if (matches(relative)) this.unmatched.delete(pattern);
+    return true;
+  };
 
   /** Replaces each excluded subtree of a file with one skipped entry. A live walk does that itself, without reading. */
   async *mark(

@@ -10,8 +10,9 @@ import { MOVE_ARCHIVE_SUBTREES } from './format/layout.ts';
 import { isInRelativeSubtree, splitRelativePath, toAbsolutePath } from '../model/relative-path.ts';
 import { findIncompleteParents } from './omitted-znodes.ts';
 import type { WriteOptions } from './options.ts';
-import { isSkippedEntry, type ExportFileMetadata, type ValidatedExportFile } from './source.ts';
+import { asNodeRecord, isSkippedEntry, type ExportFileMetadata, type ValidatedExportFile } from './source.ts';
 import { formatZkuiLine } from './third-party/zkui-line.ts';
+import { createDecision } from './write/decide.ts';
 import { skipZnode, type NodeWriteStrategy } from './write/strategy.ts';
 
 export interface ImportPlacement extends WriteOptions {
@@ -98,6 +99,22 @@ const removeCrBeforeLf = (data: Uint8Array): Uint8Array =>
 /** Such a change is usually the work of git on another machine, and not of the user. */
 const isSameWithoutCr = (a: Uint8Array | null | undefined, b: Uint8Array | null): boolean =>
   a != null && b !== null && areBytesEqual(removeCrBeforeLf(a), removeCrBeforeLf(b));
+
+/** Keeps the data of a znode whose folder has no data file. A review lets the user choose to erase it. */
+export function guardUnstatedData(strategy: NodeWriteStrategy, isReviewed: boolean): NodeWriteStrategy {
+  return {
+    ...strategy,
+    choose(path, a, b, isOwnChange) {
+      const choice = strategy.choose(path, a, b, isOwnChange);
+      if (choice === null || choice.decision.blocks || !asNodeRecord(a)?.lacksData || !asNodeRecord(b)?.data?.length)
+        return choice;
+      if (!isReviewed) return { ...choice, decision: { ...createDecision('same'), warnings: ['dataNotCompared'] } };
+      return choice.decision.action === 'change'
+        ? { ...choice, decision: { ...choice.decision, warnings: ['erasesData'] } }
+        : choice;
+    },
+  };
+}
 
 /** Makes a strategy ignore the differences that only result from what the file's format cannot store. */
 export function ignoreFormatLosses(

@@ -283,6 +283,29 @@ export class JobResumeLog {
   }
 }
 
+export interface RestartedLog {
+  /** The log with which the job starts from the beginning, but appends to its archive. */
+  readonly lines: readonly string[];
+  readonly archiveBytes: number;
+  /** Whether the log has recorded any other progress. */
+  readonly dropsProgress: boolean;
+}
+
+/** Returns null if the job has no unfinished archive. */
+export async function planLogRestart(log: AppendOnlyLog): Promise<RestartedLog | null> {
+  let header = '';
+  let archive: ArchiveProgress | null = null;
+  let dropsProgress = false;
+  for await (const text of log.read()) {
+    const line = parseLine(text);
+    if ('job' in line) header = text;
+    else if ('archive' in line) archive = line.archive;
+    else dropsProgress = true;
+  }
+  if (archive === null || archive.isComplete) return null;
+  return { lines: [header, JSON.stringify({ archive } satisfies LogLine)], archiveBytes: archive.bytes, dropsProgress };
+}
+
 function parseLine(text: string): LogLine {
   try {
     const value: unknown = JSON.parse(text);

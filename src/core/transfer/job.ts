@@ -3,6 +3,7 @@
 import { ZooError } from '../model/errors.ts';
 import type { JobFactory, JobOptions, JobResult, SubtreeRef, JobSpec } from './api.ts';
 import { ChangeArchive } from './archive/change-archive.ts';
+import { checkExclusions } from './exclusion-check.ts';
 import { ControllableJob, TransferJobRun } from './run.ts';
 import { runCompareJob } from './jobs/compare.ts';
 import { runDeleteJob, runSetAclJob } from './jobs/delete.ts';
@@ -75,7 +76,7 @@ class EngineJob extends ControllableJob {
       ...(run.consistency !== null && { consistency: run.consistency }),
       localFiles: this.#spec.kind === 'export' ? this.#spec.to.getLocalChanges?.() : undefined,
       cautions: run.cautions.finish(),
-      warnings: run.report.warnings,
+      warnings: state === 'done' ? run.warnings : run.report.warnings,
       ...(run.options.dryRun && { undoBytes: run.report.undoBytes, serverHeapBytes: run.report.serverHeap.peakBytes }),
       ...(run.targetNodes !== undefined && { targetNodes: run.targetNodes }),
       ...(run.createdParents.length > 0 && { createdParents: run.createdParents }),
@@ -102,9 +103,10 @@ const NON_RESUMABLE_CODES = new Set([
   'NotConfirmed',
 ]);
 
-function runJobSpec(run: TransferJobRun, spec: JobSpec, from: JobCheckpoint | null): Promise<void> {
+async function runJobSpec(run: TransferJobRun, spec: JobSpec, from: JobCheckpoint | null): Promise<void> {
   switch (spec.kind) {
     case 'export':
+      if (from === null && spec.only == null) await checkExclusions(run, [{ side: spec.from }]);
       return spec.format === 'zkui' ? runZkuiExportJob(run, spec) : runExportJob(run, spec, from);
     case 'write':
       return runWriteJob(run, spec, from);

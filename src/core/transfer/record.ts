@@ -44,6 +44,8 @@ export interface NodeRecord extends ZnodeKindAndTtl {
   readonly defaultAcl?: true;
   /** Set if the export may lack children of this znode, because it could not read them. */
   readonly lacksChildren?: true;
+  /** Set for a folder without a data file. Its data is empty, but the folder does not say so. */
+  readonly lacksData?: true;
   /** Set for a file in a folder if git ignores it, or if an editor or the system created it. */
   readonly isStray?: true;
   /** Set in a change archive. The rest of the record is the znode's state before this write. */

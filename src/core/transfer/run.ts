@@ -7,6 +7,7 @@ import type { Feature } from '../model/capabilities.ts';
 import { CancelledError, KeeperError } from '../model/errors.ts';
 import { ErrorCode } from '../model/error-code.ts';
 import type { ExportConsistency } from '../model/export-consistency.ts';
+import type { JobWarning } from '../model/job-warnings.ts';
 import { formatHexId } from '../model/zxid.ts';
 import type { FilterPreviewCollector } from '../filter/preview.ts';
 import type {
@@ -42,6 +43,9 @@ export class TransferJobRun {
   readonly log: JobResumeLog;
   readonly exclusions: JobExclusions;
   readonly #endpoints = new Map<JobSessionProvider, TransferEnsembleConnection>();
+  /** The real job, if this run is its plan. */
+  readonly #parent: TransferJobRun | undefined;
+  #isRateLimited = true;
   readonly #throttle: Throttle;
   #tick: CancelTimerFn = () => undefined;
   #waiting = 0;
@@ -59,15 +63,37 @@ export class TransferJobRun {
   targetNodes: number | undefined;
   readonly createdParents: string[] = [];
 
-  constructor(fingerprint: string, options: JobOptions, deps: TransferJobDeps, usesLog: boolean) {
+  constructor(
+    fingerprint: string,
+    options: JobOptions,
+    deps: TransferJobDeps,
+    usesLog: boolean,
+    parent?: TransferJobRun,
+  ) {
+    this.#parent = parent;
     this.options = options;
     this.deps = deps;
-    this.exclusions = new JobExclusions(options.exclude);
-    this.control = new JobController(deps.clock, options.nodesPerSecondMax, () => this.#emitProgress());
+    this.exclusions = parent?.exclusions ?? new JobExclusions(options.exclude);
+    this.control =
+      parent?.control ?? new JobController(deps.clock, options.nodesPerSecondMax, () => this.#emitProgress());
     this.report = new JobResultCollector(deps.onItems);
     this.meter = new JobProgressMeter(deps.clock);
     this.log = new JobResumeLog(usesLog ? deps.log : null, fingerprint);
     this.#throttle = createThrottle(deps.clock, PROGRESS_INTERVAL_MS, () => this.#emitProgress());
+  }
+
+  /** Returns a dry run on this job's sessions. It has its own results, and needs no closing. */
+  createDryRun(onItems: TransferJobDeps['onItems'], isRateLimited: boolean): TransferJobRun {
+    const run = new TransferJobRun('', { ...this.options, dryRun: true }, { ...this.deps, onItems }, false, this);
+    run.#isRateLimited = isRateLimited;
+    return run;
+  }
+
+  /** The warnings of a run that has seen all znodes. */
+  get warnings(): JobWarning[] {
+    const paths = [...this.exclusions.unmatched.keys()];
+    const { warnings } = this.report;
+    return paths.length === 0 ? warnings : [...warnings, { kind: 'unmatchedExclusion', count: paths.length, paths }];
   }
 
   get state(): JobState {
@@ -105,7 +131,7 @@ export class TransferJobRun {
 
   /** Returns the endpoint of a subtree. Subtrees with the same session provider share one endpoint. */
   endpoint(subtree: LiveSubtreeRef): TransferEnsembleConnection {
-    const known = this.#endpoints.get(subtree.source);
+    const known = this.#parent?.endpoint(subtree) ?? this.#endpoints.get(subtree.source);
     if (known !== undefined) return known;
     const endpoint = new TransferEnsembleConnection(subtree.source, this.deps.clock, this.control.signal, {
       patienceMs: this.deps.patienceMs,
@@ -138,6 +164,7 @@ export class TransferJobRun {
 
   /** Counts one processed znode. */
   count(path: string, bytes: number): void {
+    if (this.#parent !== undefined) return this.#parent.count(path, 0);
     this.meter.count(path, bytes);
     this.scheduleProgress();
   }
@@ -153,7 +180,7 @@ export class TransferJobRun {
    */
   canStepImmediately(): boolean {
     this.log.throwFailure();
-    return this.control.isUnthrottled;
+    return this.#isRateLimited ? this.control.isUnthrottled : !this.control.cancelled;
   }
 
   /**

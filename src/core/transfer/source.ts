@@ -73,8 +73,8 @@ export interface NodeRecordSource {
   /** Whether the source provides ACLs. */
   readonly acls: boolean;
   /**
-   * Streams the entries that follow the path `after`. If `after` is null, it streams all entries. Call this method only
-   * once.
+   * Streams the entries that follow the path `after`. If `after` is null, it streams all entries. Each call reads the
+   * source again.
    *
    * @throws UsageError BadExport, FileFailed or Unreachable; AuthFailedError; or CancelledError.
    */

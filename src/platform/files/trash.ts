@@ -1,6 +1,6 @@
 /**
  * Keeps what a command destroys: the files that an export deletes or overwrites, and the archive of the znodes that
- * `--remove-extra` deletes. Each command adds one entry, which is a subfolder or an archive.
+ * an import or a copy changes. Each command adds one entry, which is a subfolder or an archive.
  */
 
 import { randomBytes } from 'node:crypto';
@@ -36,11 +36,15 @@ const RECENT_MS = MS_PER_HOUR;
 const BLOCK_BYTES = 4096;
 const OWNER_ONLY = 0o700;
 /** A subfolder's name has its UTC time and its size, so pruning does not have to read any content. */
-const ENTRY_PATTERN = /^(\d{4}-\d\d-\d\dT\d\d)(\d\d)(\d\d)Z-[\da-f]{6}(?:-(\d+)k|\.jsonl\.gz(\.part)?)$/;
+const ENTRY_PATTERN = /^(\d{4}-\d\d-\d\dT\d\d)(\d\d)(\d\d)Z-[\da-f]{6}(?:-(\d+)k|(\.writes)?\.jsonl\.gz(\.part)?)$/;
 
 const toBlockBytes = (size: number): number => (Math.floor(size / BLOCK_BYTES) + 1) * BLOCK_BYTES;
 const createEntryName = (suffix: string): string =>
   `${new Date().toISOString().replace(/:|\.\d+/g, '')}-${randomBytes(3).toString('hex')}${suffix}`;
+
+/** Returns the name for an archive without deleted znodes. Such archives only get the room that other entries leave. */
+export const toWritesArchivePath = (file: string): string =>
+  file.replace(/(\.writes)?\.jsonl\.gz$/, '.writes.jsonl.gz');
 
 export class Trash {
   readonly #folder: string;
@@ -87,7 +91,7 @@ export class Trash {
       await access(folder, constants.W_OK);
       return join(folder, createEntryName('.jsonl.gz'));
     }).catch((error: unknown) => {
-      throw toFileError(this.#folder, error, 'Use --archive to choose another file');
+      throw toFileError(this.#folder, error, 'Use --archive to choose another file, or --no-archive');
     });
   }
 
@@ -115,16 +119,18 @@ export async function pruneTrash(folder: string, inUse: readonly string[]): Prom
   const entries = [];
   for (const name of await readdir(folder).catch(() => [])) {
     const path = join(folder, name);
-    const [match, hour, minute, second, kibibytes, unfinished] = ENTRY_PATTERN.exec(name) ?? [];
+    const [match, hour, minute, second, kibibytes, writes, unfinished] = ENTRY_PATTERN.exec(name) ?? [];
     if (match === undefined || inUse.some((each) => resolve(each) === path || isInsideFolder(path, each))) continue;
     const size = kibibytes === undefined ? ((await lstat(path).catch(() => null))?.size ?? 0) : null;
     const ageMs = Math.max(1, Date.now() - Date.parse(`${hour}:${minute}:${second}Z`));
     // A running or interrupted job needs its unfinished archive.
     const group = ageMs < RECENT_MS || unfinished !== undefined ? 'recent' : 'older';
-    entries.push({ path, ageMs, group, bytes: size === null ? Number(kibibytes) * 1024 : toBlockBytes(size) } as const);
+    const bytes = size === null ? Number(kibibytes) * 1024 : toBlockBytes(size);
+    entries.push({ path, ageMs, group, bytes, rank: writes === undefined ? 0 : 1 } as const);
   }
   const room = { ...MAX_TRASH_BYTES };
-  for (const { path, ageMs, group, bytes } of entries.sort((a, b) => a.ageMs * a.bytes - b.ageMs * b.bytes)) {
+  entries.sort((a, b) => a.rank - b.rank || a.ageMs * a.bytes - b.ageMs * b.bytes);
+  for (const { path, ageMs, group, bytes } of entries) {
     if (ageMs <= MAX_TRASH_AGE_MS && bytes <= room[group]) room[group] -= bytes;
     else await rm(path, { recursive: true, force: true }).catch(() => undefined);
   }

@@ -176,7 +176,7 @@ class MergePlanner {
     // A znode without children is normally a file. Its folder stays if it is just another way to store the same znode.
     const names = (await this.#list(path)).map((entry) => entry.name).filter(isContentName);
     if ((wanted.bytes > 0 && names.join() === DATA_FILE_NAME) || (await this.#hasFilesToKeep(path, rules)))
-      return this.mergeFolder(new Map(wanted.bytes > 0 ? [[DATA_FILE_NAME, wanted]] : []), path, rules, true);
+      return this.mergeFolder(new Map([[DATA_FILE_NAME, wanted]]), path, rules, true);
     this.#checkGitLosses(wanted, path, name, parent);
     await this.#removeFolder(path, rules);
     this.plan.moves.push({ from: path, to: path });

@@ -225,7 +225,7 @@ class FolderExportOutput implements ExportOutput {
     return Object.entries(names).filter(([, znode]) => this.#isExcluded?.(path === '' ? znode : `${path}/${znode}`));
   }
 
-  async #writeNode({ path, data }: NodeRecord, hasChildren: boolean): Promise<void> {
+  async #writeNode({ path, data, stat }: NodeRecord, hasChildren: boolean): Promise<void> {
     const parent = this.#open.at(-1);
     let opened: OpenFolder = { path, folder: this.#staging, entries: this.#exported, namer: new FolderNamer() };
     if (parent !== undefined) {
@@ -235,7 +235,9 @@ class FolderExportOutput implements ExportOutput {
       parent.entries.set(name, opened.entries);
       if (!this.#isDryRun) await mkdir(opened.folder, FOLDER_MODE);
     }
-    if (data !== null && data.length > 0) await this.#writeFile(opened, DATA_FILE_NAME, data);
+    // An import keeps the data of a folder without this file. That suits only a root that has never had any.
+    if (parent !== undefined || (data?.length ?? 0) > 0 || (stat?.version ?? 0) > 0)
+      await this.#writeFile(opened, DATA_FILE_NAME, data ?? EMPTY_BYTES);
     this.#open.push(opened);
   }
 

@@ -10,6 +10,7 @@ import type { ServerGroupHandle } from '../../support/server-group.ts';
 import { createProfileDraft, pollUntilValueAvailable, startInteropApp } from './app.ts';
 import { runCliAndKillAfterZnodeCount, runCliCommand } from '../transfer/support.ts';
 import { createTemporaryDirectory, removeTemporaryDirectory } from '../../support/process-guard.ts';
+import { createFolder, runCommand } from '../../sim/review/command-line.ts';
 import { startForward } from '../../support/port-forward.ts';
 
 const CHILDREN = 200;
@@ -156,6 +157,18 @@ t.commit()`;
     forward.switchTo(production);
     await runCliCommand(options, ...command, '--resume');
     expect(await count()).toEqual([0, CHILDREN]);
+  });
+
+  test('an import that starts over on another ensemble does not continue the archive of the first', async () => {
+    const { path, count } = await setUp();
+    const forward = await startForward(production);
+    const home = createTemporaryDirectory('zooscope-targets-');
+    onTestFinished(() => removeTemporaryDirectory(home));
+    const command = ['import', createFolder(home, { a: '', b: '', c: '', d: '' }), forward.connectString, path];
+    expect((await runCommand(home, [...command, '--rate', '10'], { interruptAt: 1 })).code).toBe(130);
+    forward.switchTo(development);
+    const { undo } = await runCommand(home, [...command, '--restart']);
+    expect([(await runCommand(home, undo)).code, (await count())[1]]).toEqual([0, CHILDREN]);
   });
 
   test('commands warn and continue if their address leads to a younger chroot, which proves nothing', async () => {

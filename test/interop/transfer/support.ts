@@ -130,8 +130,8 @@ export async function runCliAndKillAfterZnodeCount(
   let killed = false;
   const lines = createInterface({ input: running.child.stdout as NodeJS.ReadableStream });
   lines.on('line', (line) => {
-    const report = JSON.parse(line) as { readonly type: string; readonly nodes?: number };
-    if (killed || report.type !== 'progress' || (report.nodes ?? 0) < nodes) return;
+    const report = JSON.parse(line) as { readonly type: string; readonly phase?: string; readonly nodes?: number };
+    if (killed || report.type !== 'progress' || report.phase === 'checking' || (report.nodes ?? 0) < nodes) return;
     killed = running.child.kill('SIGKILL');
   });
   const { code, err } = await running.ended;

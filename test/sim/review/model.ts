@@ -31,7 +31,7 @@ export const MODEL_USERS = ['operator:one', 'operator:one', 'operator:one', 'app
 const [OPERATOR, APP, APP_WITH_NEW_PASSWORD] = ['operator:one', 'app:one', 'app:two'].map(toDigestId);
 const OPEN = 'world:anyone:cdrwa';
 const SHARED = `${APP}:cdrwa,${OPERATOR}:cdrw`;
-const ACLS = [
+export const ACLS = [
   ...[OPEN, OPEN, OPEN, SHARED, SHARED, `${APP}:cdrwa,world:anyone:cdrw`],
   `${APP_WITH_NEW_PASSWORD}:cdrwa,${OPERATOR}:cdrw`,
   `${APP}:cdrwa,world:anyone:r`,
@@ -40,10 +40,10 @@ const ACLS = [
   'world:anyone:cdrw',
 ];
 /** With these ACLs, most writes succeed. */
-const OWNED_ACLS = [OPEN, `${OPERATOR}:cdrwa,${APP}:cdrwa`, `${OPERATOR}:cdrwa,world:anyone:r`];
-const PATHS = ['', 'a', 'a/a', 'a/a/a', 'a/b', 'b', 'b/a', 'c', 'd'];
+export const OWNED_ACLS = [OPEN, `${OPERATOR}:cdrwa,${APP}:cdrwa`, `${OPERATOR}:cdrwa,world:anyone:r`];
+export const PATHS = ['', 'a', 'a/a', 'a/a/a', 'a/b', 'b', 'b/a', 'c', 'd'];
 /** The reasons for which a server's ACLs can prevent a selected write. */
-const REFUSALS = ['NoAuth', 'wouldExpose', 'aclNotSet', 'hasChildren', 'unreadable'];
+const REFUSALS = ['NoAuth', 'wouldExpose', 'aclNotSet', 'hasChildren', 'unreadable', 'writesFailed'];
 
 export interface ReviewWorld {
   readonly superuser: ZooKeeper;
@@ -58,7 +58,7 @@ interface Znode {
   readonly data: string | null;
   readonly acl: string;
 }
-type Tree = ReadonlyMap<string, Znode>;
+export type Tree = ReadonlyMap<string, Znode>;
 
 const toZnode = ({ data, acl }: { data: Uint8Array | null; acl: readonly Acl[] | null }): Znode => ({
   data: data && decodeUtf8(data),
@@ -68,6 +68,30 @@ const hideHashes = (acl: string): string => acl.replaceAll(/(digest:\w+):[^:]+/g
 const isSame = (a: Znode | undefined, b: Znode | undefined, acl = true): boolean =>
   a?.data === b?.data && (!acl || a?.acl === b?.acl);
 const isPublic = (znode: Znode | undefined): boolean => /world:anyone:\w*r/.test(znode?.acl ?? '');
+
+/** A missing root gives an empty tree. */
+export async function readTree(superuser: ZooKeeper, root: string): Promise<Tree> {
+  const tree = new Map<string, Znode>();
+  const visit = async (relative: string): Promise<void> => {
+    const path = toAbsolutePath(root, relative);
+    const [{ data }, { acl }, { children }] = await Promise.all([
+      superuser.getData(path),
+      superuser.getACL(path),
+      superuser.getChildren(path),
+    ]);
+    tree.set(relative, toZnode({ data, acl }));
+    for (const name of children.toSorted()) await visit(relative === '' ? name : `${relative}/${name}`);
+  };
+  await superuser
+    .sync(root)
+    .then(() => visit(''))
+    .catch(ignoreKeeperError);
+  return tree;
+}
+
+export function ignoreKeeperError(error: unknown): void {
+  if (!(error instanceof KeeperError)) throw error;
+}
 
 class Scenario {
   readonly #world: ReviewWorld;
@@ -118,9 +142,7 @@ class Scenario {
   }
 
   async #edit(request: Promise<unknown>): Promise<void> {
-    await this.#world.run(request).catch((error: unknown) => {
-      if (!(error instanceof KeeperError)) throw error;
-    });
+    await this.#world.run(request).catch(ignoreKeeperError);
   }
 
   async #disturb(root: string, times: number): Promise<void> {
@@ -151,21 +173,8 @@ class Scenario {
     }
   }
 
-  async #read(root: string): Promise<Tree> {
-    const { superuser } = this.#world;
-    const tree = new Map<string, Znode>();
-    const visit = async (relative: string): Promise<void> => {
-      const path = toAbsolutePath(root, relative);
-      const [{ data }, { acl }, { children }] = await Promise.all([
-        superuser.getData(path),
-        superuser.getACL(path),
-        superuser.getChildren(path),
-      ]);
-      tree.set(relative, toZnode({ data, acl }));
-      for (const name of children.toSorted()) await visit(relative === '' ? name : `${relative}/${name}`);
-    };
-    await this.#edit(superuser.sync(root).then(() => visit('')));
-    return tree;
+  #read(root: string): Promise<Tree> {
+    return this.#world.run(readTree(this.#world.superuser, root));
   }
 
   async #finish(started: Promise<TransferJob>): Promise<{ job: TransferJob; rows: ReviewRow[] }> {

@@ -1,12 +1,14 @@
 /**
- * Turns the lines of a change archive into one record per znode, in traversal order. A job appends its lines in that
- * order, except after a conflict or a resume. Only those late lines are held in memory.
+ * Turns the lines of a change archive into one record per znode, in traversal order. A job appends its writes in that
+ * order, and then its deletions. Only the late lines, which follow a conflict or a resume, are held in memory.
  */
 
 import { hashNodeData } from '../hashes.ts';
 import type { TransferPlatformUtils } from '../ports.ts';
 import type { CreationRange, NodeRecord } from '../record.ts';
 import { compareInTraversalOrder } from '../../model/relative-path.ts';
+import { asNodeRecord } from '../source.ts';
+import { pairZnodeEntriesByPath } from '../walk/pairs.ts';
 import { createImpliedParentRecord, findMissingAncestors } from '../third-party/node-sorter.ts';
 
 type RecordBatches = AsyncIterable<readonly NodeRecord[]>;
@@ -14,13 +16,35 @@ type RecordBatches = AsyncIterable<readonly NodeRecord[]>;
 const isLate = (path: string, last: string | null): boolean =>
   last !== null && compareInTraversalOrder(path, last) <= 0;
 
+type Sequence = 'first' | 'deletions' | 'late' | 'summary';
+
+/** Assigns each line to a sequence. The first two are sorted, and the lines of one znode keep their order across all. */
+function createLineClassifier(): (record: NodeRecord) => Sequence {
+  const last: Record<'first' | 'deletions', string | null> = { first: null, deletions: null };
+  const latePaths = new Set<string>();
+  return ({ path, write }) => {
+    if (write?.action === 'summary') return 'summary';
+    const isDeletion = write?.action === 'delete' && !isLate(path, last.deletions) && !latePaths.has(path);
+    const sequence = !isLate(path, last.first) ? 'first' : isDeletion ? 'deletions' : 'late';
+    if (sequence === 'late') latePaths.add(path);
+    else last[sequence] = path;
+    return sequence;
+  };
+}
+
+async function* selectSequence(batches: RecordBatches | readonly [], sequence: Sequence): RecordBatches {
+  const classify = createLineClassifier();
+  for await (const batch of batches) yield batch.filter((record) => classify(record) === sequence);
+}
+
 export class ChangeArchiveSorter {
   readonly #tools: TransferPlatformUtils;
   readonly #late: NodeRecord[] = [];
   /** The content of the summaries. The keys of `#unwritten` are `run/path`. */
   readonly #unwritten = new Set<string>();
   readonly #created = new Map<number | undefined, CreationRange>();
-  #last: string | null = null;
+  readonly #classify = createLineClassifier();
+  #hasDeletions = false;
 
   constructor(tools: TransferPlatformUtils) {
     this.#tools = tools;
@@ -33,8 +57,10 @@ export class ChangeArchiveSorter {
       if (write?.action === 'summary') {
         for (const path of write.unwritten ?? []) this.#unwritten.add(`${write.run}/${path}`);
         if (write.created !== undefined) this.#created.set(write.run, write.created);
-      } else if (isLate(record.path, this.#last)) this.#late.push(record);
-      else this.#last = record.path;
+      }
+      const sequence = this.#classify(record);
+      if (sequence === 'late') this.#late.push(record);
+      this.#hasDeletions ||= sequence === 'deletions';
     }
   }
 
@@ -43,9 +69,9 @@ export class ChangeArchiveSorter {
    *
    * @param includesCreated Whether to include the znodes that did not exist before the job.
    */
-  async *sort(batches: RecordBatches, includesCreated: boolean): AsyncGenerator<readonly NodeRecord[]> {
+  async *sort(readLines: () => RecordBatches, includesCreated: boolean): AsyncGenerator<readonly NodeRecord[]> {
     let last: string | null = null;
-    for await (const batch of this.#merge(batches)) {
+    for await (const batch of this.#merge(readLines)) {
       const out: NodeRecord[] = [];
       for (const record of batch) {
         if (record.write?.action === 'create' && !includesCreated) continue;
@@ -57,17 +83,13 @@ export class ChangeArchiveSorter {
     if (last === null && !includesCreated) yield [createImpliedParentRecord('')];
   }
 
-  async *#merge(batches: RecordBatches): AsyncGenerator<readonly NodeRecord[]> {
+  async *#merge(readLines: () => RecordBatches): AsyncGenerator<readonly NodeRecord[]> {
     const byPath = (a: NodeRecord, b: NodeRecord): number => compareInTraversalOrder(a.path, b.path);
     const late = [...this.#late].sort(byPath).reverse();
-    let last: string | null = null;
-    for await (const batch of batches) {
-      const due: NodeRecord[] = [];
-      for (const record of batch) {
-        if (record.write?.action === 'summary' || isLate(record.path, last)) continue;
-        due.push(record);
-        last = record.path;
-      }
+    const deletions = selectSequence(this.#hasDeletions ? readLines() : [], 'deletions');
+    for await (const pairs of pairZnodeEntriesByPath(selectSequence(readLines(), 'first'), deletions)) {
+      const due = pairs.flatMap(({ a, b }) => [a, b].flatMap((line) => asNodeRecord(line) ?? []));
+      const last = pairs.at(-1)?.path ?? null;
       while (late.length > 0 && isLate((late.at(-1) as NodeRecord).path, last)) due.push(late.pop() as NodeRecord);
       const merged = new Map<string, NodeRecord>();
       // The sort is stable, so the lines of one znode keep the order of the file.

@@ -30,7 +30,10 @@ export async function readExportFolder(
       path === '' && data === null
         ? createImpliedParentRecord(path)
         : createThirdPartyZnodeRecord(path, data ?? EMPTY_BYTES);
-    sorter.add({ record: isStray ? { ...record, isStray } : record, line: 0 });
+    sorter.add({
+      record: { ...record, ...(isStray && { isStray }), ...(data === null && { lacksData: true }) },
+      line: 0,
+    });
   }
   const metadata = {
     format: 'dir',

@@ -179,8 +179,8 @@ async function validateZooscopeExport(
     nodes,
     bytes: trailer.bytes,
     records(includesCreated = false) {
-      const lines = readZooscopeRecords(input, tools);
-      return sorter?.sort(lines, includesCreated) ?? lines;
+      const readLines = () => readZooscopeRecords(input, tools);
+      return sorter?.sort(readLines, includesCreated) ?? readLines();
     },
   };
 }

@@ -6,6 +6,7 @@ import { getSequenceCounter } from '../../model/sequence-counters.ts';
 import { waitForBoth } from '../../tasks/pool.ts';
 import type { JobNodeResult, SubtreeRef, JobSpec } from '../api.ts';
 import { revealsCounters } from '../counters/counter-copier.ts';
+import { checkExclusions } from '../exclusion-check.ts';
 import { isInRelativeSubtree, toAbsolutePath } from '../../model/relative-path.ts';
 import { markOmittedZnodes } from '../omitted-znodes.ts';
 import { openSubtreeForReading, type OpenedSubtree } from '../read-subtree.ts';
@@ -15,7 +16,7 @@ import { asNodeRecord, isSkippedEntry, replaceNullData, type ZnodeRecordOrSkippe
 import { excludeStrayFiles } from '../stray-files.ts';
 import { pairZnodeEntriesByPath, type ZnodeEntryPair } from '../walk/pairs.ts';
 import { toSkippedNodeResult } from './report-skipped.ts';
-import { adaptEntriesToTargetStorage } from './write.ts';
+import { adaptEntriesToTargetStorage } from './write-subtree.ts';
 
 export async function runCompareJob(
   run: TransferJobRun,
@@ -30,6 +31,10 @@ export async function runCompareJob(
   // Validating a file reports its own progress, so only two ensembles are opened concurrently.
   const [left, right] =
     a.kind === 'live' && b.kind === 'live' ? await waitForBoth(open(a), open(b)) : [await open(a), await open(b)];
+  await checkExclusions(run, [
+    { side: a, opened: left },
+    { side: b, opened: right },
+  ]);
   await excludeStrayFiles(run, left, [a, b]);
   await excludeStrayFiles(run, right, [b, a]);
   const total =

@@ -19,7 +19,8 @@ import { executeWritePlan } from '../write/execute-plan.ts';
 import type { UncopiedNodeSummary } from '../write/planner.ts';
 import { createDeleteStrategy, skipZnode, type NodeWriteStrategy } from '../write/strategy.ts';
 import { ZnodePairComparator } from './compare.ts';
-import { adaptEntriesToTargetStorage, copySubtree, validateWriteTarget } from './write.ts';
+import { adaptEntriesToTargetStorage } from './write-subtree.ts';
+import { copySubtree, validateWriteTarget } from './write.ts';
 import { estimateUndoBytes } from '../../model/undo-size.ts';
 
 type MoveSpec = Extract<JobSpec, { kind: 'move' }>;

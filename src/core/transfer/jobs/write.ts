@@ -5,28 +5,19 @@
 
 import { znodeExists } from '../../client/znode-existence.ts';
 import { jobMessages } from '../../messages/jobs.ts';
-import { hasMaskedDigest } from '../../model/acl.ts';
 import { UsageError } from '../../model/errors.ts';
 import { haveCommonServer } from '../../model/server-address.ts';
 import { getParentPath } from '../../model/znode-path.ts';
 import { waitForBoth } from '../../tasks/pool.ts';
-import type {
-  ReviewSelection,
-  SelectedTransferZnode,
-  LiveSubtreeRef,
-  SubtreeMapping,
-  SubtreeRef,
-  JobSpec,
-} from '../api.ts';
+import type { SelectedTransferZnode, LiveSubtreeRef, SubtreeMapping, SubtreeRef, JobSpec } from '../api.ts';
 import { assertArchiveTarget } from '../archive/archive-target.ts';
-import { createRestoreStrategy } from '../archive/strategies.ts';
-import { ignoreFormatLosses, validateImport } from '../import-guards.ts';
+import { validateImport } from '../import-guards.ts';
 import { SequenceCounterCopier } from '../counters/counter-copier.ts';
+import { checkExclusions } from '../exclusion-check.ts';
 import type { JobCheckpoint } from '../job-log.ts';
 import { selectMappedTargets } from '../mapped-subtrees.ts';
-import { markOmittedZnodes } from '../omitted-znodes.ts';
-import { pickWriteOptions, policyAllowsRemoval, type WriteOptions } from '../options.ts';
-import { isInRelativeSubtree, toAbsolutePath } from '../../model/relative-path.ts';
+import { pickWriteOptions, policyAllowsRemoval } from '../options.ts';
+import { toAbsolutePath } from '../../model/relative-path.ts';
 import {
   createSelectionWalkFilter,
   filterSelectedEntries,
@@ -36,19 +27,21 @@ import {
 import { describeSubtreeOverlap, isSystemPath, throwIfSystemPath } from '../path-guards.ts';
 import type { TransferJobRun } from '../run.ts';
 import { mayBeSameEnsemble } from '../same-ensemble.ts';
-import { isSkippedEntry, replaceNullData, type ZnodeRecordOrSkippedEntry } from '../source.ts';
+import { isSkippedEntry } from '../source.ts';
 import { excludeStrayFiles } from '../stray-files.ts';
 import { LiveSubtreeWalker } from '../walk/live-walk.ts';
 import { NodeReader } from '../walk/node-reader.ts';
-import { DestinationZnodeLookup } from '../walk/target-lookup.ts';
-import { pairZnodeEntriesByPath, type ZnodeEntryPair } from '../walk/pairs.ts';
 import { createMissingParents } from '../write/create-parents.ts';
-import { createNodeRereader, executeWritePlan } from '../write/execute-plan.ts';
-import { findOwnExportZxid, keepLaterChanges } from '../write/later-changes.ts';
+import { findOwnExportZxid } from '../write/later-changes.ts';
 import type { UncopiedNodeSummary } from '../write/planner.ts';
-import { describeWritesForReview, limitToReviewedWrites } from '../write/review.ts';
-import { mayDeleteMostOfTarget } from '../write/screen-deletions.ts';
-import { createCopyStrategy, type NodeWriteStrategy } from '../write/strategy.ts';
+import { PrivateValueIndex } from '../write/private-values.ts';
+import { writeSubtree, type WriteSubtreeOptions } from './write-subtree.ts';
+
+/** Planning a file of this size for an empty target takes no noticeable time. */
+const SMALL_FILE_ZNODES = 10_000;
+
+type PlanFn = (dryRun: TransferJobRun, acceptsAcls: boolean) => Promise<void>;
+type CopySpec = Omit<Extract<JobSpec, { kind: 'write' }>, 'kind'> & Pick<WriteSubtreeOptions, 'adaptStrategy'>;
 
 export async function runWriteJob(
   run: TransferJobRun,
@@ -57,8 +50,6 @@ export async function runWriteJob(
 ): Promise<void> {
   const removeExtra = spec.removeExtra && policyAllowsRemoval(spec.policy);
   await validateWriteTarget(run, spec.from, spec.to, removeExtra, spec);
-  const isScreened = spec.screensDeletions === true && run.options.dryRun && spec.only === null;
-  if (isScreened && !(await mayDeleteMostOfTarget(run, spec.from, spec.to))) return;
   await copySubtree(run, { ...spec, removeExtra }, from);
   if (spec.from.kind === 'live') run.zxidAfter = await run.endpoint(spec.from).getSyncedZxid(spec.from.path);
 }
@@ -166,7 +157,7 @@ async function listChildNames(run: TransferJobRun, to: LiveSubtreeRef): Promise<
  */
 export async function copySubtree(
   run: TransferJobRun,
-  spec: Omit<Extract<JobSpec, { kind: 'write' }>, 'kind'> & Pick<WriteSubtreeOptions, 'adaptStrategy'>,
+  spec: CopySpec,
   checkpoint: JobCheckpoint | null,
 ): Promise<{ readonly missing: UncopiedNodeSummary; readonly counterFailures: number }> {
   const { from, to, mappings } = spec;
@@ -175,181 +166,129 @@ export async function copySubtree(
   const { acl, ephemerals } = run.options;
   const parts = { data: true, acl, ephemerals, includesCreated: true };
   const opened = await openSubtreeForReading(run, from, { ...parts, ...scope, needsRoot: true });
-  await excludeStrayFiles(run, opened, [from, to], spec.review !== undefined);
-  // With a selection, the user has chosen each znode to write or delete.
-  if (from.kind === 'file' && opened.file !== undefined && only === null) {
-    const { chroot } = await run.prepare(to);
-    await validateImport(opened.file, {
-      below: from.below,
-      chroot,
-      target: to.path,
-      ...pickWriteOptions(spec),
-      isReviewed: spec.review !== undefined,
-      listTargetChildren: () => listChildNames(run, to),
-      hasDeletableChild: () => hasDeletableChild(run, to),
-    });
-  }
-  const targets = opened.file?.metadata.targets;
-  // The other policies never change an existing znode, so they may recreate archived znodes anywhere.
-  if (from.kind === 'file' && targets !== undefined && policyAllowsRemoval(spec.policy))
-    await assertArchiveTarget(run, targets, from.below, to);
+  await validateSource(run, opened, { ...spec, only }, checkpoint !== null);
   const exportZxid =
     from.kind === 'file' && spec.policy === 'unchanged' ? await findOwnExportZxid(run, opened, from.below, to) : null;
   const counters = new SequenceCounterCopier(run, from, to, spec.keepCounters === true);
-  if (spec.parents === true) await createMissingParents(run, to);
   // A selection and a change archive cover only a part of the target, so the job's counts do not reveal its size.
   const seesPart = only !== null || opened.file?.metadata.changes !== undefined;
   const targetNodes = spec.removeExtra && seesPart ? await run.countSubtree(to) : null;
+  // Without `acl`, the user has chosen the ACL of new znodes. A review has already checked those that it listed.
+  const checksValues = acl && (typeof spec.review !== 'object' || spec.review.createsAfter !== null);
+  const privateValues = checksValues
+    ? new PrivateValueIndex(run, opened.source, to, spec.removeExtra && !seesPart)
+    : null;
+  const options = { ...spec, only, from: checkpoint, exportZxid, privateValues };
+  const measureTarget = (pass: TransferJobRun): void => {
+    if (spec.removeExtra && pass.report.counts.remove > 0)
+      pass.targetNodes = (targetNodes ?? countComparedZnodes(pass)) - 1;
+  };
+  const plan: PlanFn = async (dryRun, accepts) => {
+    const predicted = new SequenceCounterCopier(dryRun, from, to, counters.keeps);
+    await writeSubtree(dryRun, opened, { ...options, counters: predicted, acceptsAcls: accepts });
+    measureTarget(dryRun);
+  };
+  const lacksVersions = opened.file !== undefined && opened.file.metadata.format !== 'zooscope';
+  if (spec.policy === 'unchanged' && lacksVersions && !run.resumed && typeof spec.review !== 'object')
+    await rejectDifferences(run, to, plan);
+  const acceptsAcls = await checkPlan(run, opened, to, plan);
+  if (spec.parents === true) await createMissingParents(run, to);
   run.begin('running', only === null ? opened.nodesTotal : null, checkpoint?.nodes ?? 0);
   const missing =
     checkpoint?.phase === 'counters'
       ? { nodes: 0, first: null }
-      : await writeSubtree(run, opened, { ...spec, only, from: checkpoint, counters, exportZxid });
-  if (spec.removeExtra && run.report.counts.remove > 0) run.targetNodes = (targetNodes ?? countComparedZnodes(run)) - 1;
+      : await writeSubtree(run, opened, { ...options, counters, acceptsAcls });
+  measureTarget(run);
   if (counters.needsSecondPass) {
-    const options = { data: false, acl: false, ephemerals: false, needsRoot: false };
-    // A file can be streamed again without a second validation, but a live source can be read only once.
-    const { source } = from.kind === 'file' ? opened : await openSubtreeForReading(run, from, { ...options, ...scope });
+    const names = { data: false, acl: false, ephemerals: false, needsRoot: false };
+    // A file can be streamed again without a second validation, and a live source is opened again without its data.
+    const { source } = from.kind === 'file' ? opened : await openSubtreeForReading(run, from, { ...names, ...scope });
     await counters.synchronize(filterSelectedEntries(source.read(null), only));
   }
   return { missing, counterFailures: counters.failures };
+}
+
+async function validateSource(
+  run: TransferJobRun,
+  opened: OpenedSubtree,
+  spec: CopySpec,
+  isResumed: boolean,
+): Promise<void> {
+  const { from, to, only, review } = spec;
+  if (only === null && !isResumed && typeof review !== 'object')
+    await checkExclusions(
+      run,
+      [
+        { side: from, opened },
+        { side: to, isListed: spec.removeExtra },
+      ],
+      true,
+    );
+  await excludeStrayFiles(run, opened, [from, to], review !== undefined);
+  if (from.kind !== 'file' || opened.file === undefined) return;
+  const { targets } = opened.file.metadata;
+  // With a selection, the user has chosen each znode to write or delete.
+  if (only === null)
+    await validateImport(opened.file, {
+      below: from.below,
+      chroot: (await run.prepare(to)).chroot,
+      target: to.path,
+      ...pickWriteOptions(spec),
+      isReviewed: review !== undefined,
+      listTargetChildren: () => listChildNames(run, to),
+      hasDeletableChild: () => hasDeletableChild(run, to),
+    });
+  // The other policies never change an existing znode, so they may recreate archived znodes anywhere.
+  if (targets !== undefined && policyAllowsRemoval(spec.policy))
+    await assertArchiveTarget(run, targets, from.below, to);
+}
+
+async function isTargetEmpty(run: TransferJobRun, to: LiveSubtreeRef): Promise<boolean> {
+  const head = await new NodeReader(run.endpoint(to), false).readMetadata(to.path);
+  if (head.absent !== null) return head.absent === 'vanished';
+  const { numChildren } = head.stat;
+  // The root of an empty ensemble has /zookeeper.
+  return numChildren === 0 || (to.path === '/' && numChildren === 1 && (await listChildNames(run, to)).length === 0);
+}
+
+/** Without versions, a difference may be the user's edit or another client's, so `unchanged` cannot decide it. */
+async function rejectDifferences(run: TransferJobRun, to: LiveSubtreeRef, plan: PlanFn): Promise<void> {
+  if (await isTargetEmpty(run, to)) return;
+  let differs = false;
+  const dryRun = run.createDryRun((items) => {
+    differs ||= items.some(({ action, reason }) => (action === 'leave' ? reason === 'changed' : action !== 'same'));
+  }, true);
+  await plan(dryRun, true);
+  dryRun.report.flush();
+  if (differs) throw new UsageError('BadOptions', jobMessages.importWithoutVersions());
+}
+
+/** Plans the whole job for `deps.planCheck`, and returns whether the job may write ACLs that nobody has stated. */
+async function checkPlan(
+  run: TransferJobRun,
+  { file, nodesTotal }: OpenedSubtree,
+  to: LiveSubtreeRef,
+  plan: PlanFn,
+): Promise<boolean> {
+  const check = run.deps.planCheck;
+  if (check?.confirm === undefined || run.options.dryRun) return check?.acceptsAcls ?? true;
+  const isEmpty = await isTargetEmpty(run, to);
+  const isQuick = file === undefined ? nodesTotal === 1 : file.nodes <= SMALL_FILE_ZNODES;
+  if (isEmpty && !check.asks && !isQuick) return check.acceptsAcls;
+  run.begin('checking', nodesTotal);
+  const readsEnsemble = !isEmpty || file === undefined;
+  const dryRun = run.createDryRun((items) => check.onItems(items), readsEnsemble);
+  await plan(dryRun, check.acceptsAcls || check.asks).catch((error: unknown) => {
+    // The conflict is one of the plan's failures, and the real job stops at the same znode.
+    if (!(error instanceof UsageError) || error.code !== 'Exists') throw error;
+  });
+  const { report, warnings, targetNodes } = dryRun;
+  report.flush();
+  return (await check.confirm({ counts: report.counts, warnings, targetNodes })) || check.acceptsAcls;
 }
 
 /** Counts the target's znodes, without those that no job deletes, such as ephemeral and excluded ones. */
 function countComparedZnodes({ report: { counts, leftOut } }: TransferJobRun): number {
   const skippedByRule = Object.values(leftOut).reduce((sum, nodes) => sum + nodes, 0) - (leftOut['hasChildren'] ?? 0);
   return counts.same + counts.change + counts.remove + counts.leave - skippedByRule;
-}
-
-interface WriteSubtreeOptions extends WriteOptions {
-  readonly to: LiveSubtreeRef;
-  readonly only: readonly SelectedTransferZnode[] | null;
-  readonly from: JobCheckpoint | null;
-  readonly counters: SequenceCounterCopier;
-  /** The zxid after which other clients' deletions and creations are kept. */
-  readonly exportZxid: bigint | null;
-  readonly review?: 'list' | ReviewSelection | undefined;
-  readonly adaptStrategy?: (strategy: NodeWriteStrategy) => NodeWriteStrategy;
-}
-
-/**
- * Writes the source subtree to the target.
- *
- * @returns For a dry run, a summary of the znodes that a real run would not copy to the target.
- */
-async function writeSubtree(
-  run: TransferJobRun,
-  { source, file, incompleteParents }: OpenedSubtree,
-  options: WriteSubtreeOptions,
-): Promise<UncopiedNodeSummary> {
-  const { to, policy, removeExtra, only, from, counters, review } = options;
-  const acl = run.options.acl && source.acls;
-  const rules = { policy, acl, removeExtra, kinds: false, isOwnChange: run.log.isOwnChange.bind(run.log) };
-  const entries = filterSelectedEntries(
-    countChanged(run, adaptEntriesToTargetStorage(run, to, source.read(from?.at ?? null))),
-    only,
-  );
-  // A change archive names the znodes to delete, so the rest of the target is never read.
-  const isRestore = file?.metadata.changes !== undefined;
-  // Undo needs the ACL of each deleted znode, and a preview must say if it is hidden, even if ACLs are not copied.
-  const readsAcl = acl || (removeExtra && (run.deps.before !== null || run.options.dryRun));
-  const pairs =
-    removeExtra && !isRestore
-      ? pairWithWholeTarget(run, entries, options, readsAcl)
-      : new DestinationZnodeLookup(run.endpoint(to), to.path, { acl: readsAcl, data: true }).pairs(entries);
-  let strategy = isRestore
-    ? createRestoreStrategy(rules, run.deps.tools)
-    : ignoreFormatLosses(createCopyStrategy(rules), only === null ? file?.metadata.format : undefined);
-  if (options.exportZxid !== null) strategy = keepLaterChanges(strategy, options.exportZxid);
-  strategy = options.adaptStrategy?.(strategy) ?? strategy;
-  const selection = review === 'list' ? undefined : review;
-  const tokenRules = { tools: run.deps.tools, knowsKinds: source.kinds };
-  if (review === 'list')
-    strategy = describeWritesForReview(strategy, tokenRules, (await run.prepare(to)).chroot + to.path);
-  if (selection !== undefined) strategy = limitToReviewedWrites(strategy, tokenRules, selection, rules.isOwnChange);
-  const marked = markOmittedZnodes(counters.observe(pairs), 'a', incompleteParents);
-  return executeWritePlan(run, marked, { target: to, strategy, acls: acl, from, counters, selection });
-}
-
-/**
- * Replaces null data with empty data if the target cannot store null. For a live target, call `run.prepare(target)`
- * first.
- */
-export function adaptEntriesToTargetStorage(
-  run: TransferJobRun,
-  target: SubtreeRef,
-  batches: AsyncIterable<readonly ZnodeRecordOrSkippedEntry[]>,
-): AsyncIterable<readonly ZnodeRecordOrSkippedEntry[]> {
-  const storesNull = target.kind !== 'live' || run.endpoint(target).capabilities.storesNullData;
-  return storesNull ? batches : replaceNullData(batches);
-}
-
-const isUnreadable = ({ b }: ZnodeEntryPair): boolean => b !== null && isSkippedEntry(b) && b.left === 'unreadable';
-
-/**
- * Pairs the source entries with all znodes of the target subtree. This also finds the znodes that exist only in the
- * target and must be deleted.
- */
-async function* pairWithWholeTarget(
-  run: TransferJobRun,
-  entries: AsyncIterable<readonly ZnodeRecordOrSkippedEntry[]>,
-  { to, only, from }: WriteSubtreeOptions,
-  acl: boolean,
-): AsyncGenerator<readonly ZnodeEntryPair[]> {
-  const options = {
-    acl,
-    data: true,
-    ephemerals: false,
-    within: createSelectionWalkFilter(only),
-    isExcluded: run.exclusions.has,
-    kinds: null,
-    since: null,
-  };
-  const walk = new LiveSubtreeWalker(run.endpoint(to), to.path, options);
-  const existing = filterSelectedEntries(dropVanished(walk.read(from?.at ?? null)), only);
-  const readZnode = createNodeRereader(run, to, options);
-  let unreadable: string | null = null;
-  // The walk cannot list the descendants of an unreadable znode, but they may exist and be readable.
-  const completePair = async (pair: ZnodeEntryPair): Promise<ZnodeEntryPair> => {
-    const { path, b } = pair;
-    if (b !== null) unreadable = isUnreadable(pair) ? path : null;
-    if (b !== null || unreadable === null || !isInRelativeSubtree(path, unreadable)) return pair;
-    return { ...pair, b: await readZnode(toAbsolutePath(to.path, path), path, true) };
-  };
-  for await (const batch of pairZnodeEntriesByPath(entries, existing)) {
-    const isComplete = unreadable === null && !batch.some(isUnreadable);
-    yield isComplete ? batch : await run.endpoint(to).scheduler.map(batch, undefined, completePair);
-  }
-}
-
-/**
- * Removes the entries of target znodes that turned out not to exist, including a missing root. Without an entry, the
- * job treats such a znode as missing and creates it.
- */
-async function* dropVanished(
-  batches: AsyncIterable<readonly ZnodeRecordOrSkippedEntry[]>,
-): AsyncGenerator<readonly ZnodeRecordOrSkippedEntry[]> {
-  for await (const batch of batches) {
-    const entries = batch.filter((entry) => !isSkippedEntry(entry) || entry.left !== 'vanished');
-    if (entries.length > 0) yield entries;
-  }
-}
-
-async function* countChanged(
-  run: TransferJobRun,
-  batches: AsyncIterable<readonly ZnodeRecordOrSkippedEntry[]>,
-): AsyncGenerator<readonly ZnodeRecordOrSkippedEntry[]> {
-  for await (const batch of batches) {
-    for (const entry of batch) if ('changed' in entry && entry.changed) run.report.changed++;
-    yield batch.map(markMasked);
-  }
-}
-
-/**
- * Sets `aclMasked` if the ACL has a masked digest (`user:x`). Exports from other programs can contain masked digests,
- * but never have this flag.
- */
-function markMasked(entry: ZnodeRecordOrSkippedEntry): ZnodeRecordOrSkippedEntry {
-  if (isSkippedEntry(entry) || entry.acl === null || entry.aclMasked || !hasMaskedDigest(entry.acl)) return entry;
-  return { ...entry, aclMasked: true };
 }

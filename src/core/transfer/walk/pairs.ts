@@ -1,5 +1,6 @@
 /** Merges two znode streams into pairs with equal paths, in traversal order. */
 
+import type { Acl } from '../../model/acl.ts';
 import { compareInTraversalOrder } from '../../model/relative-path.ts';
 import { isSkippedEntry, type ZnodeRecordOrSkippedEntry } from '../source.ts';
 
@@ -10,8 +11,11 @@ export interface ZnodeEntryPair {
   readonly path: string;
   readonly a: ZnodeRecordOrSkippedEntry | null;
   readonly b: ZnodeRecordOrSkippedEntry | null;
+  /** Replaces both entries if a later pass writes the znode. Its new children already inherit this ACL. */
+  readonly plannedAcl?: readonly Acl[];
 }
 
+export type ZnodePairStream = AsyncIterable<readonly ZnodeEntryPair[]>;
 export type ZnodeEntryStream = AsyncIterable<readonly ZnodeRecordOrSkippedEntry[]>;
 
 /** Reads a stream of batches one entry at a time. Only loading the next batch is asynchronous. */

@@ -11,6 +11,7 @@ import {
   compareAcls,
   dedupeAclEntries,
   getGrantedPerms,
+  maskDigestHashes,
   matchesRequestedAcl,
 } from '../../model/acl-comparison.ts';
 import {
@@ -19,9 +20,10 @@ import {
   type EffectivePermissions,
   type SessionIdentities,
 } from '../../model/acl-rights.ts';
-import { WORLD_ANYONE_ID, equalIds, Perms, type Acl, type Id } from '../../model/acl.ts';
+import { WORLD_ANYONE_ID, equalIds, hasMaskedDigest, Perms, type Acl, type Id } from '../../model/acl.ts';
 import { getSequenceCounter } from '../../model/sequence-counters.ts';
 import type { NodeRecord } from '../record.ts';
+import { asNodeRecord, type ZnodeRecordOrSkippedEntry } from '../source.ts';
 
 /**
  * The permissions of a temporary ACL entry. They let the session create the children of a znode and then set its final
@@ -140,6 +142,19 @@ export function findTemporaryPerms({ acl }: NodeRecord): number | null {
 /** Whether `current` lets a client read data that `wanted` hides from it. */
 export function aclExposesData(current: readonly Acl[], wanted: readonly Acl[]): boolean {
   return compareAcls(current, wanted).lost.some(({ perms }) => (perms & Perms.READ) !== 0);
+}
+
+/** Whether `after` lets another client read. If `before` is masked, digest users are compared by name. */
+export const addsReader = (before: readonly Acl[], after: readonly Acl[]): boolean =>
+  hasMaskedDigest(before)
+    ? aclExposesData(maskDigestHashes(after), maskDigestHashes(before))
+    : aclExposesData(after, before);
+
+/** Returns the ACL that a source's entry gives to an existing znode, if any. */
+export function getStatedAcl(entry: ZnodeRecordOrSkippedEntry | null): readonly Acl[] | null {
+  const record = asNodeRecord(entry);
+  if (record === null || record.aclMasked || record.implied || record.defaultAcl) return null;
+  return record.write?.action === 'create' ? null : record.acl;
 }
 
 /**

@@ -66,7 +66,7 @@ export class AncestorAclTracker {
   /** Advances the walk to a znode. */
   visit(pair: ZnodeEntryPair): void {
     while (!isInRelativeSubtree(pair.path, this.#stack.at(-1)?.path ?? pair.path)) this.#stack.pop();
-    if (revealsAcl(pair)) this.set(pair.path, asNodeRecord(pair.b)?.acl ?? null);
+    if (revealsAcl(pair)) this.set(pair.path, pair.plannedAcl ?? asNodeRecord(pair.b)?.acl ?? null);
   }
 
   /** Records the ACL that the job sets on the current znode. The write may not have reached the server yet. */

@@ -90,6 +90,7 @@ export async function executeWritePlan(
     if (selection?.atomic === true) await writeAtomically({ run, endpoint, hooks, root: target.path }, plan, selection);
     else
       for await (const steps of prefetchBatches(plan)) {
+        if (run.control.cancelled) await run.step();
         await pushAll(run, pipeline, steps, counters);
         created?.throwFailure();
       }

@@ -15,6 +15,17 @@ export interface NodeUpdatePlan {
   readonly postponed: VersionedAclWrite | null;
 }
 
+/** Whether the wanted ACL must wait until the job has created and deleted the znode's children. */
+export function blocksWritesToChildren(
+  current: readonly Acl[] | null,
+  wanted: readonly Acl[],
+  session: SessionIdentities,
+): boolean {
+  const after = getSessionPermissions(wanted, session);
+  if (after.create !== true) return true;
+  return after.delete !== true && current !== null && getSessionPermissions(current, session).create === true;
+}
+
 /**
  * Plans the order of the data and ACL writes for an existing znode.
  *

@@ -13,7 +13,7 @@ import { toAbsolutePath, isInRelativeSubtree } from '../../model/relative-path.t
 import { isEphemeralKind, type NodeRecord } from '../record.ts';
 import { asNodeRecord, isSkippedEntry, type ZnodeRecordOrSkippedEntry } from '../source.ts';
 import type { ZnodeEntryPair } from '../walk/pairs.ts';
-import { chooseInitialAcl, findCounterBlockedByAcl, hasTemporaryAcl, getSessionPermissions } from './acl-rules.ts';
+import { chooseInitialAcl, findCounterBlockedByAcl, hasTemporaryAcl } from './acl-rules.ts';
 import { findAclWarnings } from './acl-warnings.ts';
 import {
   createBeforeImages,
@@ -33,7 +33,8 @@ import {
   addReportWarnings,
   excludeFromMulti,
 } from './node-reports.ts';
-import { planNodeUpdate, predictRecordAfterUpdate, type NodeUpdateOperation } from './plan-change.ts';
+import { blocksWritesToChildren, planNodeUpdate, predictRecordAfterUpdate } from './plan-change.ts';
+import type { NodeUpdateOperation } from './plan-change.ts';
 import type { ZnodeRereadResult, NodeWriteReport, WritePlanStep, WriteStep } from './plan.ts';
 import type { WritePlannerOptions } from './planner-options.ts';
 import { DeferredWriteStack, type DeferredWrite } from './deferred-actions.ts';
@@ -144,7 +145,7 @@ export class TransferWritePlanner {
       this.#stack.blockAll();
     } else {
       this.#skipBelow = null;
-      const hasChildren = next !== null && next.a !== null && isInRelativeSubtree(next.path, path);
+      const hasChildren = next !== null && isInRelativeSubtree(next.path, path);
       this.#decide(out, { path, a, b: this.#assumeOwn(pair) }, hasChildren);
     }
     if (this.#options.dryRun) this.#countUncopied(pair, out.steps.slice(before));
@@ -270,7 +271,7 @@ export class TransferWritePlanner {
     )
       warnings.push('widerThanParent');
     const report = addReportWarnings(grant.masked ? { ...planned, ...SUBSTITUTE_ACL_REPORT } : planned, warnings);
-    const note = strategy.reviewCreate?.(relative, report, want, acl) ?? report;
+    const note = strategy.reviewCreate?.(relative, report, want, acl, source) ?? report;
     if (note.action !== 'create') return this.#fail(out, relative, note);
     if (this.#isTooBig(out, relative, note, act)) return;
     ancestors.set(relative, acl);
@@ -316,7 +317,7 @@ export class TransferWritePlanner {
       out.steps.push(createReportOnlyStep(relative, { ...note, previousDataLength }, false, false));
       return;
     }
-    const blocksChildren = carriesAcl && hasChildren && getSessionPermissions(acl, session).create !== true;
+    const blocksChildren = carriesAcl && hasChildren && blocksWritesToChildren(now.acl, acl, session);
     const counter = findCounterBlockedByAcl(this.#options, want, acl, hasChildren);
     const postponesAcl = strategy.childrenFirst || blocksChildren || counter !== undefined;
     const { first, postponed } = planNodeUpdate(whole, now.acl, postponesAcl, session);
@@ -353,7 +354,7 @@ export class TransferWritePlanner {
   #fail(out: Batch, relative: string, note: NodeWriteReport): void {
     this.#stack.blockAll();
     if (!note.exists) this.#skipBelow = relative;
-    out.steps.push(createReportOnlyStep(relative, note, false, false));
+    out.steps.push(createReportOnlyStep(relative, note, note.reason === 'aclNotStated', false));
   }
 
   /** Plans the deferred actions of znodes whose subtrees are finished. `path` is null when the traversal ends. */

@@ -32,7 +32,13 @@ export interface NodeWriteStrategy {
     isOwnChange: boolean,
   ): WriteStrategyResult | null;
   /** Lets a review describe or veto a create, once the planner has chosen the znode's final ACL. */
-  reviewCreate?(path: string, report: NodeWriteReport, want: NodeRecord, acl: readonly Acl[]): NodeWriteReport;
+  reviewCreate?(
+    path: string,
+    report: NodeWriteReport,
+    want: NodeRecord,
+    acl: readonly Acl[],
+    source: NodeRecord,
+  ): NodeWriteReport;
   /** Whether a znode is changed only after all its descendants are complete. */
   readonly childrenFirst: boolean;
   /** Whether the job reads the data of the target znodes. */

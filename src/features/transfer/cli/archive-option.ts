@@ -14,5 +14,5 @@ export const createArchiveOption = (): Option =>
 export function parseArchiveOption({ archive }: RawTransferOptions): { archive?: string } {
   if (archive === '' || archive === '-')
     throw new InvalidArgumentError('--archive requires a file, because each znode must be on disk before it changes');
-  return archive === undefined ? {} : { archive: resolve(archive) };
+  return archive === undefined || archive === false ? {} : { archive: resolve(archive) };
 }

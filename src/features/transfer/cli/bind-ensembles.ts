@@ -10,6 +10,9 @@ import { jobMessages } from '#core/messages/jobs.ts';
 import { UsageError } from '#core/model/errors.ts';
 import { toFileError } from '#platform/files/file-error.ts';
 import { replaceFileAtomically } from '#platform/files/json-file-store.ts';
+import { TransferEnsembleConnection } from '#core/transfer/endpoint.ts';
+import { nodeJsClock } from '#platform/runtime/node-clock.ts';
+import type { EnsembleSubtreeArgument } from './parsed-command.ts';
 import type { TransferSourceAndTarget } from './transfer-sides.ts';
 
 /** Returns undefined if there is none, as in the job folder of an older release. */
@@ -52,4 +55,23 @@ export function bindEnsembles(
       };
     },
   };
+}
+
+/** Returns whether the target is provably another ensemble than that of the interrupted run. */
+export async function isTargetReplaced(
+  sides: TransferSourceAndTarget,
+  to: EnsembleSubtreeArgument,
+  folder: string,
+): Promise<boolean> {
+  const source = await bindEnsembles(sides, folder, true, () => undefined).createSource(to, 'TO');
+  const connection = new TransferEnsembleConnection(source, nodeJsClock, new AbortController().signal, {});
+  try {
+    await connection.prepare();
+    return false;
+  } catch (error) {
+    // The job reports any other error itself.
+    return error instanceof UsageError && error.code === 'OtherEnsemble';
+  } finally {
+    await connection.close();
+  }
 }

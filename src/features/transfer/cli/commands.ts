@@ -146,9 +146,14 @@ function addMirrorCommands(add: AddTransferCommand): void {
   const mirrorOptions = [
     createPolicyOption(),
     createRemoveExtraOption(),
-    createYesOption('do not ask before --remove-extra deletes most of the target'),
+    createYesOption('do not ask about hazards, such as wider access or the deletion of most of the target'),
+    new Option(
+      '--accept-acl',
+      'create a znode even if an inherited or substitute ACL exposes its value or locks out its users',
+    ),
     createExcludeOption(),
     ...createWriteOptions(),
+    new Option('--no-archive', 'do not save the previous values, which can include secrets, in the data folder'),
   ];
   add(
     {
@@ -255,7 +260,7 @@ const createPolicyOption = (): Option =>
 const createRemoveExtraOption = (): Option =>
   new Option(
     '--remove-extra',
-    'delete znodes that exist only in the target (requires --policy overwrite or unchanged). Without --archive, they are saved to an archive in the data folder',
+    'delete znodes that exist only in the target (requires --policy overwrite or unchanged), after all other writes have succeeded',
   );
 const createDataDirOption = (): Option =>
   new Option('--data-dir <folder>', "read a source server's data directory to identify container and TTL znodes");
@@ -336,6 +341,8 @@ function toTransferSettings(
     dryRun: options.dryRun === true,
     acl: options.acl && options.inheritAcl !== true,
     ...(options.inheritAcl === true ? { inheritAcl: true } : {}),
+    ...(options.acceptAcl && { acceptAcl: true }),
+    ...(options.archive === false && { noArchive: true }),
     ephemerals: options.ephemerals === true,
     rate: options.rate ?? null,
     resume: options.resume === true ? 'resume' : options.restart === true ? 'restart' : 'none',

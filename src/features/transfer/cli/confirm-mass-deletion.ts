@@ -14,7 +14,6 @@ export interface PlannedDeletion extends DeletionShare {
   readonly target: string;
   /** Some or all of the deleted paths. */
   readonly paths: readonly string[];
-  readonly warnings?: readonly string[];
 }
 
 export const formatDeletionShare = ({ deleted, total, unit, target }: Omit<PlannedDeletion, 'paths'>): string =>
@@ -31,7 +30,6 @@ export async function confirmMassDeletion(terminal: Terminal, yes: boolean, dele
   const more = deletion.deleted - examples.length;
   if (more > 0) examples.push(`  and ${formatCount(more)} more (--dry-run lists all)\n`);
   terminal.print(`--remove-extra deletes ${formatDeletionShare(deletion)}:\n${examples.join('')}`);
-  for (const warning of deletion.warnings ?? []) terminal.print(`${warning}\n`);
   if (/^\s*y(?:es)?\s*$/i.test((await terminal.prompt('Delete them? [y/N] ')) ?? '')) return;
   throw new UsageError('NotConfirmed', 'the deletion was not confirmed, so nothing was changed');
 }

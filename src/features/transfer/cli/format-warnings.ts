@@ -28,6 +28,9 @@ const WARNING_FORMATTERS: Partial<Record<JobWarningKind, (nodes: string, paths: 
     `the source's ACLs of ${nodes} may be more permissive than the ACL of the parent in the target: ${paths}. Use --inherit-acl to give new znodes their parent's ACL.`,
   aclNotCopied: (nodes, paths) =>
     `the source's ACLs of ${nodes} cannot be written, because digest hashes are hidden without ADMIN permission: ${paths}. Digest users may be locked out, because a new znode grants all permissions to this session's user instead of them. Use setAcl to add them again.`,
+  exposesValue: (nodes, paths) =>
+    `a private value gets more readers in ${nodes}, through the ACL of the parent: ${paths}. To keep an ACL, rename the znode with "zooscope move" first.`,
+  unmatchedExclusion: (_nodes, patterns) => `--exclude matches no znode: ${patterns}`,
   aclNotSaved: (nodes, paths) =>
     `the export cannot restore the ACLs of ${nodes}, because digest hashes are hidden without ADMIN permission: ${paths}.`,
   strayFile: (nodes, paths) =>
@@ -56,12 +59,12 @@ export function listPrintableJobWarnings({ warnings = [] }: JobResult): JobWarni
   return warnings.filter(({ kind }) => kind in WARNING_FORMATTERS);
 }
 
-function formatCliJobWarning(warning: JobWarning): string {
+export function formatCliJobWarning(warning: JobWarning): string {
   return `warning: ${WARNING_FORMATTERS[warning.kind]?.(formatNodeCount(warning.count), formatWarningPaths(warning))}`;
 }
 
 /** Returns the warning about the previewed deletions that an archive could not fully restore. */
-export const listRestoreWarnings = ({ warnings = [] }: JobResult): string[] =>
+const listRestoreWarnings = ({ warnings = [] }: JobResult): string[] =>
   warnings
     .filter(({ kind }) => kind === 'notUndoable')
     .map((warning) => formatCliJobWarning({ ...warning, kind: 'notRestorable' }));
@@ -70,7 +73,10 @@ export const listRestoreWarnings = ({ warnings = [] }: JobResult): string[] =>
 export function listCautions({ task, settings }: TransferCommand, result: JobResult, hasArchive: boolean): string[] {
   // A dry run lacks the automatic archive, so its job has not warned about that.
   const lacksArchive =
-    settings.dryRun && (task.verb === 'import' || task.verb === 'copy') && task.archive === undefined;
+    settings.dryRun &&
+    (task.verb === 'import' || task.verb === 'copy') &&
+    task.archive === undefined &&
+    !settings.noArchive;
   const cautions = (result.cautions ?? []).map(getJobWarningMessageParams).flatMap(({ key, paths }) => {
     if (key === 'sequence' || task.verb === 'export')
       return fillTemplate(ENGLISH_JOB_WARNING_MESSAGES[`caution.${key}`], { paths });
@@ -121,6 +127,14 @@ export function listMassDeletionWarnings({ task, settings }: TransferCommand, re
   ];
 }
 
+export function listSkippedAclHints({ progress: { leftOut } }: JobResult): string[] {
+  const count = leftOut['aclNotStated'];
+  if (count === undefined) return [];
+  return [
+    `skipped ${formatNodeCount(count)} for which the source has no complete ACL. Create such a znode with the right ACL first, or use --accept-acl to accept an inherited or substitute ACL`,
+  ];
+}
+
 /** Returns the notices that the user must see before a command starts to write. */
 export function listWarningsBeforeTransferWrites({ task, settings, hasAutomaticArchive }: TransferCommand): string[] {
   if (task.verb === 'export' || task.verb === 'diff') return [];
@@ -129,7 +143,7 @@ export function listWarningsBeforeTransferWrites({ task, settings, hasAutomaticA
     notices.push(`this ${task.verb} is not recorded in the app's Activity view and cannot be undone`);
   if (hasAutomaticArchive)
     notices.push(
-      `saving each znode to ${getArchiveFile(task)} before changing it. The archive is kept only if znodes are deleted`,
+      `saving each znode to ${getArchiveFile(task)} before changing it. The archive can hold secrets. To write none, use --no-archive`,
     );
   if (task.verb === 'move' && settings.dataDir === null)
     notices.push('container and TTL znodes become persistent. To keep their create mode, use --data-dir');

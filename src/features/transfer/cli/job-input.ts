@@ -30,6 +30,7 @@ import type {
 } from './parsed-command.ts';
 import type { ExportInput, ExportOutput } from '#core/transfer/ports.ts';
 import { createArchiveOutput } from './archive.ts';
+import { createWriteArchiveOutput } from './automatic-archive.ts';
 import { createMatchDeletionSpec } from './filtered-delete.ts';
 import { readNodeKindsFromDataDir } from './node-kinds-from-data-dir.ts';
 import type { TransferSourceAndTarget } from './transfer-sides.ts';
@@ -85,7 +86,7 @@ export async function prepareTransferJobSpec(
         to: await openTarget(task.to),
         only: past?.only ?? null,
         ...pickWriteOptions(task),
-        archive: toArchiveOutput(task.archive),
+        archive: createWriteArchiveOutput(sides.command, deps.stderr),
       };
     }
     case 'move':

@@ -87,6 +87,9 @@ export interface TransferCommandSettings {
    * only if `acl` is false.
    */
   readonly inheritAcl?: true;
+  /** See `WritePlanCheck.acceptsAcls`. */
+  readonly acceptAcl?: true;
+  readonly noArchive?: true;
   readonly ephemerals: boolean;
   /** The maximum number of znodes per second, or null for no limit. */
   readonly rate: number | null;

@@ -107,7 +107,7 @@ const PHASE_LABELS: Readonly<Record<JobProgress['phase'], string>> = {
   ranking: 'finding the newest matches',
   counters: 'processing sequence counters',
   verifying: 'verifying',
-  removing: 'deleting the source',
+  removing: 'deleting',
   finished: '',
 };
 

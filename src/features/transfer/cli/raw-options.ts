@@ -16,7 +16,9 @@ export interface RawTransferOptions extends RawConnectionCliOptions, PointInTime
   readonly recursive?: true;
   readonly where?: string;
   readonly keepNewest?: number;
-  readonly archive?: string;
+  /** False if `--no-archive` is given. */
+  readonly archive?: string | false;
+  readonly acceptAcl?: true;
   readonly includeInUse?: true;
   readonly counters?: true;
   readonly strict?: true;

@@ -16,9 +16,9 @@ import { EXIT_USAGE } from '#app/shared/node/exit-codes.ts';
 import { createControlCharEscapingPrinter, type Terminal } from '#app/shared/cli/terminal.ts';
 import { getUtcOffsetMinutes } from '#platform/runtime/local-time.ts';
 import { assertArchiveIsNew, getArchiveFile, summarizeArchive } from './archive.ts';
-import { addAutomaticArchive, settleAutomaticArchive } from './automatic-archive.ts';
+import { addAutomaticArchive, planArchiveRestart, settleAutomaticArchive } from './automatic-archive.ts';
 import { confirmIfDeleting } from './confirm-delete.ts';
-import { confirmMassDeletion } from './confirm-mass-deletion.ts';
+import { createPlanCheck } from './confirm-plan.ts';
 import { DeletedZnodeList } from './deleted-znodes.ts';
 import { addFailureHints } from './failure-hints.ts';
 import { confirmFilteredDeletion } from './filtered-delete.ts';
@@ -38,7 +38,7 @@ import {
   listCautions,
   listFilterWarnings,
   listMassDeletionWarnings,
-  listRestoreWarnings,
+  listSkippedAclHints,
   listWarningsBeforeTransferWrites,
   type JobWarningPrinter,
 } from './format-warnings.ts';
@@ -76,8 +76,6 @@ interface RunOptions extends TransferCliRunOptions {
   readonly writeRawStderr: (text: string) => void;
   /** False for the preview before a confirmation, which prints only its summary and warnings. */
   readonly listsItems?: boolean;
-  /** True for the preview before a possible mass deletion, which prints nothing unless it fails. */
-  readonly isSilent?: boolean;
 }
 
 const nowMs = (): number => nodeJsClock.monotonicMs();
@@ -120,7 +118,7 @@ async function runWithSides(sides: TransferSourceAndTarget, options: RunOptions)
   let keep = true;
   try {
     await checkArchive(options.command, folder.interrupted);
-    await applyResumeOption(options, folder);
+    await applyResumeOption(sides, options, folder);
     const outcome = await runJob(sides, options, folder);
     keep = outcome.keep;
     return outcome.exitCode;
@@ -161,19 +159,22 @@ async function checkArchive({ task, settings }: TransferCommand, isInterrupted: 
 }
 
 async function applyResumeOption(
+  sides: TransferSourceAndTarget,
   { command: { settings }, stderr }: TransferCliRunOptions,
   folder: TransferJobFolder,
 ): Promise<void> {
   if (settings.resume === 'resume' && !folder.interrupted)
     stderr('zooscope: no interrupted run of this command was found. Starting from the beginning\n');
   if (!folder.interrupted || settings.resume === 'resume') return;
-  if (settings.resume === 'none') {
+  const restart = await planArchiveRestart(sides, folder);
+  // An automatic archive alone must not make a script need --resume.
+  if (settings.resume === 'none' && restart?.dropsProgress !== false) {
     throw new UsageError(
       'Interrupted',
       'an earlier run of this command was interrupted. Use --resume to continue, or --restart to start over',
     );
   }
-  await folder.log.replace([]);
+  await folder.log.replace(restart?.lines ?? []);
 }
 
 /** Returns whether the export is written to standard output, which is then not available for the report. */
@@ -200,6 +201,7 @@ function printWarningsAndFailure(
     ])
       stderr(`zooscope: warning: ${text}\n`);
   if (!settings.quiet) for (const text of listCautions(command, jobResult, hasArchive)) stderr(`zooscope: ${text}\n`);
+  for (const text of listSkippedAclHints(jobResult)) stderr(`zooscope: ${text}\n`);
   if (failure !== null && state === 'stopped') stderr(`zooscope: ${toSingleLine(failure.message)}\n`);
 }
 
@@ -209,7 +211,6 @@ interface JobRunResult {
   readonly keep: boolean;
   /** Null if the process exits without waiting for the job. */
   readonly result: JobResult | null;
-  readonly deletedPaths?: readonly string[];
 }
 
 const isResumedRun = ({ settings }: TransferCommand, folder: TransferJobFolder | null): boolean =>
@@ -220,13 +221,10 @@ async function runJob(
   requested: RunOptions,
   folder: TransferJobFolder | null,
 ): Promise<JobRunResult> {
-  const { stderr, terminal, dataDirectory } = requested;
+  const { stderr, terminal } = requested;
   const { task, settings } = requested.command;
   const isResuming = isResumedRun(requested.command, folder);
-  const command =
-    folder === null
-      ? requested.command
-      : await addAutomaticArchive(requested.command, { dataDirectory, jobFolder: folder.folder }, isResuming);
+  const command = folder === null ? requested.command : await addAutomaticArchive(requested, folder);
   const options = { ...requested, command };
   const bound = folder === null ? sides : bindEnsembles(sides, folder.folder, isResuming, stderr);
   // This step reads the input files and has no request in flight. A signal can therefore end the process directly, so
@@ -235,8 +233,6 @@ async function runJob(
     ...options,
     signal: new AbortController().signal,
   });
-  const failedPreview = isResuming ? null : await confirmExtraDeletions(sides, options, jobSpec);
-  if (failedPreview !== null) return failedPreview;
   if (!settings.quiet) for (const notice of listWarningsBeforeTransferWrites(command)) stderr(`zooscope: ${notice}\n`);
   if (jobSpec.kind !== 'deleteMatches' || task.verb !== 'delete' || task.yes || settings.dryRun)
     return executeJob(sides, options, jobSpec, folder);
@@ -256,35 +252,6 @@ const toDryRun = (command: TransferCommand): TransferCommand => ({
   ...command,
   settings: { ...command.settings, dryRun: true },
 });
-
-/**
- * Asks at a terminal before an import or a copy deletes most of its target. Returns the preview if it has failed.
- *
- * @throws UsageError NotConfirmed
- */
-async function confirmExtraDeletions(
-  sides: TransferSourceAndTarget,
-  options: RunOptions,
-  jobSpec: JobSpec,
-): Promise<JobRunResult | null> {
-  const { command, terminal } = options;
-  const { task, settings } = command;
-  if (jobSpec.kind !== 'write' || (task.verb !== 'import' && task.verb !== 'copy')) return null;
-  if (!task.removeExtra || task.yes || settings.dryRun || !terminal.isTty) return null;
-  const previewOptions = { ...options, command: toDryRun(command), listsItems: false, isSilent: true };
-  const preview = await executeJob(sides, previewOptions, { ...jobSpec, screensDeletions: true }, null);
-  const { result, deletedPaths: paths = [] } = preview;
-  if (result?.state !== 'done') return preview;
-  const share = { deleted: result.progress.counts.remove, total: result.targetNodes ?? 0 };
-  await confirmMassDeletion(terminal, false, {
-    ...share,
-    paths,
-    warnings: listRestoreWarnings(result),
-    unit: 'znode',
-    target: `${task.to.connect} ${task.to.path}`,
-  });
-  return null;
-}
 
 async function executeJob(
   sides: TransferSourceAndTarget,
@@ -309,6 +276,7 @@ async function executeJob(
     log: folder?.log ?? null,
     before: null,
     ...createFolderPrompts(command, options.terminal, progressDisplay.hideDuring),
+    planCheck: createPlanCheck(options, warnings, progressDisplay.hideDuring, isResumedRun(command, folder)),
     onItems(items: readonly JobNodeResult[]) {
       countIncompleteNodes(count, task, items);
       deleted.addResults(task, items);
@@ -321,7 +289,7 @@ async function executeJob(
     },
     onProgress(progress) {
       idleTimer.update(progress);
-      if (!options.isSilent) jsonOutput?.progress(progress);
+      jsonOutput?.progress(progress);
       if (!settings.quiet) progressDisplay.show(progress, sides.describeFailure(), idleTimer.getIdleMs());
     },
   });
@@ -373,13 +341,10 @@ async function reportJobEnd(
   // resume, and the user can simply run the command again.
   const keep = jobResult.state !== 'done' && jobResult.resumable && folder !== null && (await folder.hasProgress());
   const exitCode = chooseExitCode(command, jobResult, interrupted, count);
-  if (options.isSilent && jobResult.state === 'done')
-    return { exitCode, keep, result: jobResult, deletedPaths: deleted.paths };
   // If a usage error prevented the job from starting, print only the error and no summary.
   const hasStarted = Object.values(jobResult.progress.counts).some((nodes) => nodes > 0);
-  const archive = (await settleAutomaticArchive(command, jobResult, isResumedRun(command, folder)))
-    ? null
-    : await summarizeArchive(command, jobResult);
+  const archived = await settleAutomaticArchive(command, jobResult, folder?.interrupted === true);
+  const archive = archived && (await summarizeArchive(archived, jobResult));
   if (settings.json || exitCode !== EXIT_USAGE || hasStarted)
     report.end(jobResult, keep, archive, settings.dryRun && !settings.json ? undefined : deleted);
   printWarningsAndFailure(jobResult, warnings, options, archive !== null);

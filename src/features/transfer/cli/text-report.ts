@@ -43,6 +43,7 @@ const SKIP_REASON_LABELS: Readonly<Record<string, string>> = {
   hasChildren: 'with remaining descendants',
   newest: 'kept as newest',
   inUse: 'in use',
+  aclNotStated: 'without a safe ACL',
   notExported: 'possibly unreadable during the export',
 };
 const UNCOMPARED_REASONS: Partial<Record<JobWarningKind, string>> = {
@@ -59,6 +60,7 @@ const ITEM_WARNINGS: Partial<Record<JobWarningKind, string>> = {
   possibleLockout: 'may lock this session out',
   widensAccess: 'more permissive ACL',
   widerThanParent: 'more permissive than its parent',
+  exposesValue: 'exposes a private value',
   strayFile: 'stray file',
   lineEndings: 'only line endings',
   counterReset: 'resets a sequence counter',
@@ -73,7 +75,7 @@ export function createTextTransferReport({ task, dryRun, write }: TextTransferRe
   return {
     items(items) {
       for (const item of items) {
-        const line = formatItem(item, task, dryRun);
+        const line = formatTransferItem(item, task, dryRun);
         if (line !== null) write(`${line}\n`);
       }
     },
@@ -112,7 +114,11 @@ function formatArchive(archive: ArchiveSummary | null): string[] {
   ];
 }
 
-function formatItem(item: JobNodeResult, task: TransferOperationAndOperands, dryRun: boolean): string | null {
+export function formatTransferItem(
+  item: JobNodeResult,
+  task: TransferOperationAndOperands,
+  dryRun: boolean,
+): string | null {
   const { action, path, differences, reason, message, dataLength, kind } = item;
   const name = escapeForDisplay(toAbsolutePath(getReportRoot(task), path));
   if (action === 'fail') return `failed   ${name}  ${formatReason(reason, message)}`;
@@ -190,7 +196,9 @@ function formatSummary(
     );
   for (const warning of end.warnings ?? []) {
     const reason = UNCOMPARED_REASONS[warning.kind];
-    if (reason !== undefined) lines.push(`  could not be compared, because ${reason}: ${formatWarningPaths(warning)}`);
+    const outcome =
+      task.verb === 'import' && warning.kind === 'dataNotCompared' ? 'the data is kept' : 'could not be compared';
+    if (reason !== undefined) lines.push(`  ${outcome}, because ${reason}: ${formatWarningPaths(warning)}`);
   }
   if (task.verb === 'export') lines = lines.concat(formatLocalFileChanges(end.localFiles, task.file));
   lines.push(...formatCounterSummary(task, end.counters, dryRun).map((line) => `  ${line}`));

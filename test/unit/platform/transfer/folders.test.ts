@@ -50,7 +50,13 @@ describe('an export to a folder', () => {
   test("has Solr's layout, and then equals its subtree although null data became empty", async () => {
     putZnodes({ '/src': 'root', '/src/lang': null, '/src/lang/en.txt': 'the\r\n', '/src/null': null });
     expect(await exportFolder()).toMatchObject({ state: 'done', failure: null });
-    expect(readFiles()).toEqual({ 'zknode.data': 'root', lang: null, 'lang/en.txt': 'the\r\n', null: '' });
+    expect(readFiles()).toEqual({
+      'zknode.data': 'root',
+      lang: null,
+      'lang/zknode.data': '',
+      'lang/en.txt': 'the\r\n',
+      null: '',
+    });
     const { end } = await runTransferJob({ kind: 'compare', a: folderSide(), b: live('/src') });
     expect([end.progress.counts.same, (await importFolder('/src')).progress.counts.same]).toEqual([4, 4]);
     const storage = { files: createNodeExportFiles(home, trash), tools: nodeJsTransferPlatformUtils };
@@ -86,7 +92,7 @@ describe('an export to a folder', () => {
     expect((await exportFolder({ overwrite: true })).failure?.code).toBe('FolderHasExtraFiles');
     expect(readFiles()).toEqual(before);
     await exportFolder({ overwrite: true, removeExtra: true });
-    expect(readFiles()).toEqual({ ...git, '.git': null, a: 'new', b: null, 'b/c': 'new' });
+    expect(readFiles()).toEqual({ ...git, '.git': null, a: 'new', b: null, 'b/zknode.data': '', 'b/c': 'new' });
   });
 
   test.each([

@@ -56,6 +56,13 @@ test('the trash receives the file that an export overwrites', async () => {
   expect(readFiles(end.localFiles!.trash!)).toEqual({ 'app.jsonl': 'old' });
 });
 
+test('an archive without deletions never displaces an older and larger one with deletions', async () => {
+  expect(await saveAndCheck(addEntry(48, 900, '.jsonl.gz'), addEntry(2, 200, '.writes.jsonl.gz'))).toEqual([
+    true,
+    false,
+  ]);
+});
+
 test('a saved file does not change with the original, or with its other hard link', async () => {
   writeFiles({ a: 'a', b: 'b' });
   linkSync(join(folder, 'b'), join(folder, 'link'));

@@ -102,7 +102,7 @@ describe('an export to a working folder', () => {
       old: '',
       used: null,
       'used/.env': '',
-      'used/.gitkeep': '',
+      'used/zknode.data': '',
     });
   });
 
@@ -174,7 +174,7 @@ describe('an export to a working folder', () => {
     await runTransferJob({ kind: 'delete', at: live('/src/gone') });
     expect((await exportFolder(UPDATE, { exclude: ['x:*'] })).localFiles).toMatchObject({
       isApplied: true,
-      trash: null,
+      deleted: { paths: ['gone/zknode.data'] },
     });
   });
 
@@ -218,7 +218,7 @@ describe('an export to a working folder', () => {
     const warned = { gitIgnored: list('a.log', 'tmp/'), lineEndings: list('dos') };
     expect((await exportFolder()).localFiles).toMatchObject(warned);
     writeFiles({ '.gitattributes': '* -text', '.gitignore': '!a.log' });
-    expect((await exportFolder(UPDATE)).localFiles).toEqual({ isApplied: true, total: 4, trash: null });
+    expect((await exportFolder(UPDATE)).localFiles).toEqual({ isApplied: true, total: 5, trash: null });
   });
 
   test('still deletes extra files if the repository ignores the whole folder', async () => {

@@ -1,7 +1,7 @@
 <script setup lang="ts">
 /** The status line of a review: the source's consistency, the counts, and whether the job is atomic and undoable. */
 import { computed, watch } from 'vue';
-import { countUncompared, hasAclRisk } from '#core/model/job-warnings.ts';
+import { countUncompared, needsExplicitSelection } from '#core/model/job-warnings.ts';
 import { formatHexId } from '#core/model/zxid.ts';
 import type { ExportFileSummary } from '#app/jobs/contract/export-files.ts';
 import { countWrittenNodes, useJobsStore } from '#app/jobs/view/stores/jobs.ts';
@@ -50,7 +50,7 @@ const omitsExtra = computed(() => preview.work.kind === 'write' && !preview.work
 const isUndoable = computed(
   () =>
     preview.job.warnings?.some(({ kind }) => kind === 'undoLimit') !== true &&
-    selectedRows.every(({ warnings = [] }) => warnings.every((kind) => hasAclRisk([kind]))),
+    selectedRows.every(({ warnings = [] }) => warnings.every((kind) => needsExplicitSelection([kind]))),
 );
 </script>
 

@@ -62,6 +62,10 @@ export const CONSOLE_SAFETY_TEXTS_EN = {
     'The ACLs of {paths} ({nodes} in total) may be more permissive than those of their parents.',
   'warning.strayFile':
     'The znodes {paths} ({nodes} in total) come from files that git ignores, or that an editor or the system created.',
+  'warning.exposesValue':
+    '{paths} ({nodes} in total) would have the value of a private znode under a more permissive ACL.',
+  'warning.erasesData': 'The data of {paths} ({nodes} in total) is erased.',
+  'warning.unmatchedExclusion': 'No znode matches {paths} ({nodes} in total).',
   'warning.lineEndings': 'Only the line endings of {paths} ({nodes} in total) change.',
   'warning.aclNotCopied':
     'The source ACLs of {paths} ({nodes} in total) cannot be written, because digest hashes are hidden without ADMIN permission.',

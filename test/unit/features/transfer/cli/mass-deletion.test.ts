@@ -9,7 +9,7 @@ import { parseAcl, type Acl } from '#core/model/acl.ts';
 import { isMostOfTarget } from '#core/model/mass-deletion.ts';
 import type { JobResult, JobSpec } from '#core/transfer/api.ts';
 import { createTransferJob } from '#core/transfer/job.ts';
-import { addAutomaticArchive, settleAutomaticArchive } from '#features/transfer/cli/automatic-archive.ts';
+import { settleAutomaticArchive } from '#features/transfer/cli/automatic-archive.ts';
 import { runTransfer } from '#features/transfer/cli/run-transfer.ts';
 import { parseCliArguments } from '#test/support/command-line.ts';
 import { posixTest } from '#test/support/platform.ts';
@@ -127,13 +127,13 @@ test('without ADMIN, the dry run and the question warn that the archive cannot r
   const command = mirrorFolder('config');
   const warning = 'warning: the archive cannot fully restore 2 znodes: /t/a, /t/b.';
   expect((await run([...command, '--dry-run'])).err).toContain(warning);
-  expect((await run(command, 'n')).asked).toContain(warning);
+  expect(await run(command, 'n')).toMatchObject({ code: 2, err: expect.stringContaining(warning) });
   expect((await run(command)).err.split(warning)).toHaveLength(2);
 });
 
-test('the notice about secrets names the archive, and is omitted if the archive is not kept', async () => {
+test('the notice about secrets names the archive, and is omitted with --no-archive', async () => {
   put('/t/password');
-  expect((await run(mirrorFolder('config', 'password'))).err).not.toContain('secrets');
+  expect((await run([...mirrorFolder('config', 'password'), '--no-archive'])).err).not.toContain('secrets');
   expect((await run(mirrorFolder('config'))).err).toContain('the archive is not encrypted, and may contain secrets in');
 });
 
@@ -152,7 +152,8 @@ test('the restore of an archive is measured against the whole target', async () 
   expect(ensemble.nodes.has('/t/a')).toBe(false);
 });
 
-test.each([[[]], [['--resume']]])('a job without deletions leaves the trash as it was (%j)', async (flags) => {
+test.each([[[]], [['--resume']]])('a job without writes leaves the trash as it was (%j)', async (flags) => {
+  await run([...COPY, '--no-archive']);
   mkdirSync(join(home, 'trash', EXPIRED), { recursive: true });
   expect((await run([...COPY, ...flags])).out).not.toContain('archive');
   expect(listArchives()).toEqual([EXPIRED]);
@@ -190,7 +191,7 @@ test('the summary of a large deletion lists the largest subtrees and counts the 
   expect(out).toContain('    and 11 more\n    (to list each znode, add --dry-run to the command below)\n');
 });
 
-test('at a terminal, an ordinary import needs one more listing per parent and no second read', async () => {
+test('at a terminal, an ordinary import reads no more than in a script', async () => {
   for (const parent of range(10, '/t/p')) put(parent, ...range(50, `${parent}/`));
   const file = join(home, 't.jsonl');
   await run(['export', 'a:1', '/t', '-o', file]);
@@ -231,15 +232,42 @@ test.each([
   expect([code, ensemble.nodes.has('/t/.env'), err.includes('/t/.env')]).toEqual([0, isUploaded, isUploaded]);
 });
 
-test('the archive of a run that has stopped or was resumed stays, although that run counted no deletion', async () => {
-  const command = parseCliArguments(COPY, '1', {});
+test('the archive of a run that has stopped or was resumed stays, although that run counted no write', async () => {
+  const file = join(home, 'a.jsonl.gz');
+  const command = parseCliArguments([...COPY, '--archive', file], '1', {});
   if (command.kind !== 'transfer') throw new Error(JSON.stringify(command));
-  const archived = await addAutomaticArchive(command, { dataDirectory: home, jobFolder: home }, false);
-  const settle = (state: JobResult['state'], isResumed: boolean) =>
-    settleAutomaticArchive(archived, { state, progress: { counts: { remove: 0 } } } as JobResult, isResumed);
-  expect([await settle('stopped', false), await settle('done', true), await settle('done', false)]).toEqual([
-    false,
-    false,
+  writeFileSync(file, '');
+  const progress = { counts: { create: 0, change: 0, remove: 0, fail: 0 } };
+  const stays = async (state: JobResult['state'], isResumed: boolean) =>
+    (await settleAutomaticArchive(
+      { ...command, hasAutomaticArchive: true },
+      { state, progress } as JobResult,
+      isResumed,
+    )) !== null;
+  expect([await stays('stopped', false), await stays('done', true), await stays('done', false)]).toEqual([
     true,
+    true,
+    false,
   ]);
+});
+
+posixTest('a job that deletes nothing warns and continues if its archive cannot be created', async () => {
+  vi.stubEnv('TMPDIR', home);
+  for (const name of ['trash', `zooscope-${process.getuid?.()}`]) writeFileSync(join(home, name), 'not a folder');
+  expect(await run(COPY)).toMatchObject({ code: 2, err: expect.stringContaining('--no-archive') });
+  expect(await run(COPY.slice(0, -1))).toMatchObject({ code: 0, err: expect.stringContaining('without an archive') });
+  expect(ensemble.dump('/t')).toEqual(ensemble.dump('/s'));
+});
+
+posixTest('a job that deletes nothing warns and continues if its archive fails during the run', async () => {
+  ensemble.after = (operation) =>
+    void (operation === 'setData' && rmSync(join(home, 'trash'), { recursive: true, force: true }));
+  const { code, out, err } = await run(COPY.slice(0, -1));
+  expect([code, out.includes('archive'), err.includes('without an archive')]).toEqual([0, false, true]);
+});
+
+test('a script reads the source only once for an empty target', async () => {
+  put(...range(100, '/s/n'));
+  expect((await run(['copy', 'a:1', '/s', 'a:1', '/new'])).code).toBe(0);
+  expect(ensemble.requests.get('getACL')).toBeLessThan(110);
 });

@@ -449,11 +449,11 @@ test('progress overwrites one line on a terminal, is sparse elsewhere, and is of
   };
   const onTerminal = await run(COPY, runJob, { columns: 60 });
   expect(
-    onTerminal.err.includes('cannot be undone\n\r1,234 znodes of 5,000 (24%), 800/s, 1.5 MB, 1:01 remaining\u001b[K'),
+    onTerminal.err.includes('--no-archive\n\r1,234 znodes of 5,000 (24%), 800/s, 1.5 MB, 1:01 remaining\u001b[K'),
   ).toBe(true);
   expect(onTerminal.err).toContain('verifying');
   expect(onTerminal.err.endsWith('\r\u001b[K')).toBe(true);
-  expect((await run(COPY, runJob)).err).toBe(
+  expect((await run([...COPY, '--no-archive'], runJob)).err).toBe(
     "zooscope: this copy is not recorded in the app's Activity view and cannot be undone\n" +
       'zooscope: verifying, 1,234 znodes of 5,000 (24%), 800/s, 1.5 MB, 1:01 remaining, waiting for the ensemble\n',
   );

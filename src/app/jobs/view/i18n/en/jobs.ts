@@ -135,6 +135,11 @@ export const jobsMessages = {
       'The data of {n} {n|znode|znodes} was not compared, because the file or folder does not store it: {paths}.',
     strayFile:
       '{n} new {n|znode comes from a file|znodes come from files} that git ignores, or that an editor or the system created: {paths}.',
+    exposesValue:
+      '{n} new {n|znode has|znodes have} the value of a private znode, but {n|inherits|inherit} a more permissive ACL: {paths}.',
+    erasesData:
+      'The data of {n} {n|znode is erased, because its folder has|znodes is erased, because their folders have} no zknode.data: {paths}.',
+    unmatchedExclusion: '{n} {n|exclusion matches|exclusions match} no znode: {paths}.',
     lineEndings: 'Only the line endings of {n} {n|znode|znodes} change: {paths}. Git may have converted them.',
     temporaryAcl:
       '{n} {n|znode|znodes} may still have the temporary ACL that the job set in order to create children: {paths}. Resume the job to set the final {n|ACL|ACLs}.',
@@ -166,6 +171,9 @@ export const jobsMessages = {
     childrenNotCompared: 'the export may lack some children',
     dataNotCompared: 'the file or folder does not store the data',
     strayFile: 'uploads a git-ignored or temporary file',
+    exposesValue: 'exposes a private value',
+    erasesData: 'erases the data',
+    unmatchedExclusion: 'matches no znode',
     lineEndings: 'only line endings',
     temporaryAcl: 'temporary ACL',
     notUndoable: 'cannot be undone',
@@ -198,6 +206,7 @@ export const jobsMessages = {
     unreadable: 'no READ permission',
     notExported: 'it may have been unreadable during the export',
     excluded: 'excluded',
+    writesFailed: 'not deleted, because another write failed',
     notListed: 'not listed in the review, and it needs confirmation',
     vanished: 'deleted by another client',
     exists: 'already exists',
@@ -246,7 +255,7 @@ export const jobsMessages = {
       ranking: 'Finding the newest matches',
       counters: 'Processing sequence counters',
       verifying: 'Verifying',
-      removing: 'Deleting source',
+      removing: 'Deleting',
       finished: 'Finished',
     },
     progress: '{done} of {total} znodes',

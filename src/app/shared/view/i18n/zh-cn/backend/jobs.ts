@@ -47,6 +47,10 @@ export const job: BackendTranslations<typeof jobMessages> = {
     importUnrelatedFolder:
       '文件夹为空或与 {target} 没有任何同名项，无法删除多余节点。请检查两个路径，或先在保留多余节点的情况下导入',
     exclusionInvalid: '排除规则 {pattern} 无效。请使用名称、路径或通配符，例如 locks、/config/secrets 或 *.tmp',
+    exclusionNearMiss:
+      '排除规则 {pattern} 未匹配任何节点，但与 {path} 相近。规则区分大小写，且相对于子树的根节点。如需排除该节点，请使用 {path}',
+    importWithoutVersions:
+      '该来源不含节点版本，无法判断哪些节点在导出后发生了变化。请先预览差异，再选择覆盖或跳过现有节点',
     importPartial: '导出时略过了未选中或不可读的节点，无法删除多余节点。请在导入时保留多余节点',
     archiveElsewhere:
       '该归档用于还原 {hosts} 上 {path} 的更改。请导入到该位置，或使用“跳过”冲突策略在其他位置查看归档的节点',

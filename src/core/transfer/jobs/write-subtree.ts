@@ -1,0 +1,224 @@
+/** Pairs a source with its target, and plans and makes the writes. Dry runs, reviews and real jobs all use it. */
+
+import type { SessionIdentities } from '../../model/acl-rights.ts';
+import { hasMaskedDigest, type Acl } from '../../model/acl.ts';
+import { isInRelativeSubtree, toAbsolutePath } from '../../model/relative-path.ts';
+import { getParentPath } from '../../model/znode-path.ts';
+import type { LiveSubtreeRef, ReviewSelection, SelectedTransferZnode, SubtreeRef } from '../api.ts';
+import { createRestoreStrategy } from '../archive/strategies.ts';
+import type { SequenceCounterCopier } from '../counters/counter-copier.ts';
+import { guardUnstatedData, ignoreFormatLosses } from '../import-guards.ts';
+import type { JobCheckpoint } from '../job-log.ts';
+import { markOmittedZnodes } from '../omitted-znodes.ts';
+import { policyAllowsRemoval, type WriteOptions } from '../options.ts';
+import { createSelectionWalkFilter, filterSelectedEntries, type OpenedSubtree } from '../read-subtree.ts';
+import type { TransferJobRun } from '../run.ts';
+import { isSkippedEntry, replaceNullData, type ZnodeRecordOrSkippedEntry } from '../source.ts';
+import { LiveSubtreeWalker } from '../walk/live-walk.ts';
+import { NodeReader } from '../walk/node-reader.ts';
+import { pairZnodeEntriesByPath, type ZnodeEntryPair, type ZnodePairStream } from '../walk/pairs.ts';
+import { DestinationZnodeLookup } from '../walk/target-lookup.ts';
+import { DeniedWritePredictor } from '../write/denied-writes.ts';
+import { createNodeRereader, executeWritePlan } from '../write/execute-plan.ts';
+import { ExtraZnodeQueue, keepExtraZnodes } from '../write/extra-znodes.ts';
+import { keepLaterChanges } from '../write/later-changes.ts';
+import type { UncopiedNodeSummary } from '../write/planner.ts';
+import type { PrivateValueIndex } from '../write/private-values.ts';
+import { describeWritesForReview, limitToReviewedWrites } from '../write/review.ts';
+import { createCopyStrategy, type NodeWriteStrategy } from '../write/strategy.ts';
+import { guardUnstatedAcls } from '../write/unstated-acls.ts';
+
+export interface WriteSubtreeOptions extends WriteOptions {
+  readonly to: LiveSubtreeRef;
+  readonly only: readonly SelectedTransferZnode[] | null;
+  readonly from: JobCheckpoint | null;
+  readonly counters: SequenceCounterCopier;
+  /** The zxid after which other clients' deletions and creations are kept. */
+  readonly exportZxid: bigint | null;
+  readonly privateValues: PrivateValueIndex | null;
+  /** See `WritePlanCheck.acceptsAcls`. */
+  readonly acceptsAcls: boolean;
+  readonly review?: 'list' | ReviewSelection | undefined;
+  readonly adaptStrategy?: (strategy: NodeWriteStrategy) => NodeWriteStrategy;
+}
+
+/** @returns For a dry run, a summary of the znodes that a real run would not copy to the target. */
+export async function writeSubtree(
+  run: TransferJobRun,
+  opened: OpenedSubtree,
+  options: WriteSubtreeOptions,
+): Promise<UncopiedNodeSummary> {
+  const { to, from, counters, review, privateValues } = options;
+  const acls = run.options.acl && opened.source.acls;
+  const session = await run.endpoint(to).readIdentities();
+  const predictor = predictsDenials(run)
+    ? new DeniedWritePredictor(session, acls && policyAllowsRemoval(options.policy))
+    : null;
+  const unpredicted = await createStrategy(run, opened, options, session);
+  const strategy = predictor?.adapt(unpredicted) ?? unpredicted;
+  const selection = review === 'list' ? undefined : review;
+  const plan = { target: to, strategy, acls, from, counters, selection };
+  const read = (after: JobCheckpoint | null, isFirstPass: boolean): ZnodePairStream => {
+    const pairs = readPairs(run, opened, { ...options, from: after }, isFirstPass);
+    const checked = (isFirstPass && privateValues?.loadOnDemand(pairs)) || pairs;
+    return predictor?.observe(checked, () => readParentAcl(run, to)) ?? checked;
+  };
+  // A review lists every deletion for the user to select, and a multi makes all of its writes or none.
+  if (!options.removeExtra || review === 'list' || selection?.atomic === true)
+    return executeWritePlan(run, read(from, true), plan);
+
+  const extras = new ExtraZnodeQueue(session, acls, from !== null);
+  const removal = from?.phase === 'removing' ? from : null;
+  // The checkpoint of an older release can include deletions. The second pass finds them again.
+  const writing = from && { ...from, postponed: from.postponed.filter(({ act }) => act !== 'remove') };
+  const missing =
+    removal === null
+      ? await executeWritePlan(run, extras.holdBack(read(from, true)), { ...plan, from: writing })
+      : { nodes: 0, first: null };
+  if (extras.isEmpty) return missing;
+  const hasFailed = removal === null && run.report.counts.fail + (run.report.leftOut['aclNotStated'] ?? 0) > 0;
+  if (!hasFailed) run.phase = 'removing';
+  if (!hasFailed && removal === null) run.checkpoint(null, [], null);
+  const pairs = extras.release(() => read(removal, false), removal);
+  await executeWritePlan(run, pairs, {
+    ...plan,
+    from: removal,
+    ...(hasFailed && { strategy: keepExtraZnodes(strategy) }),
+  });
+  return missing;
+}
+
+/** A review does not, because a server with skipACL accepts these writes, and the user could not select them. */
+const predictsDenials = ({ options, deps }: TransferJobRun): boolean => options.dryRun && deps.planCheck !== undefined;
+
+async function readParentAcl(run: TransferJobRun, to: LiveSubtreeRef): Promise<readonly Acl[] | null> {
+  const head = await new NodeReader(run.endpoint(to), true).readMetadata(getParentPath(to.path) ?? '/');
+  return head.absent === null ? head.acl : null;
+}
+
+async function createStrategy(
+  run: TransferJobRun,
+  { source, file }: OpenedSubtree,
+  options: WriteSubtreeOptions,
+  session: SessionIdentities,
+): Promise<NodeWriteStrategy> {
+  const { to, policy, removeExtra, only, review } = options;
+  const acl = run.options.acl && source.acls;
+  const rules = { policy, acl, removeExtra, kinds: false, isOwnChange: run.log.isOwnChange.bind(run.log) };
+  let strategy =
+    file?.metadata.changes === undefined
+      ? ignoreFormatLosses(createCopyStrategy(rules), only === null ? file?.metadata.format : undefined)
+      : createRestoreStrategy(rules, run.deps.tools);
+  if (file?.metadata.format === 'dir' && (review !== undefined || !removeExtra))
+    strategy = guardUnstatedData(strategy, review !== undefined);
+  if (options.exportZxid !== null) strategy = keepLaterChanges(strategy, options.exportZxid);
+  strategy = options.adaptStrategy?.(strategy) ?? strategy;
+  const tokenRules = { tools: run.deps.tools, knowsKinds: source.kinds };
+  if (review === 'list')
+    strategy = describeWritesForReview(strategy, tokenRules, (await run.prepare(to)).chroot + to.path);
+  else if (review !== undefined) strategy = limitToReviewedWrites(strategy, tokenRules, review, rules.isOwnChange);
+  return guardUnstatedAcls(strategy, options.privateValues, session, !options.acceptsAcls);
+}
+
+function readPairs(
+  run: TransferJobRun,
+  { source, file, incompleteParents }: OpenedSubtree,
+  options: WriteSubtreeOptions,
+  isFirstPass: boolean,
+): ZnodePairStream {
+  const { to, removeExtra, only, from, counters } = options;
+  const stored = adaptEntriesToTargetStorage(run, to, source.read(from?.at ?? null));
+  const entries = filterSelectedEntries(countChanged(isFirstPass ? run : null, stored), only);
+  // Undo needs the ACL of each deleted znode, and a preview must say if it is hidden, even if ACLs are not copied.
+  const savesAcl = removeExtra && (run.deps.before !== null || run.options.dryRun);
+  const acl = (run.options.acl && source.acls) || savesAcl || predictsDenials(run);
+  // A change archive names the znodes to delete, so the rest of the target is never read.
+  const pairs =
+    removeExtra && file?.metadata.changes === undefined
+      ? pairWithWholeTarget(run, entries, options, acl)
+      : new DestinationZnodeLookup(run.endpoint(to), to.path, { acl, data: true }).pairs(entries);
+  return markOmittedZnodes(isFirstPass ? counters.observe(pairs) : pairs, 'a', incompleteParents);
+}
+
+/**
+ * Replaces null data with empty data if the target cannot store null. For a live target, call `run.prepare(target)`
+ * first.
+ */
+export function adaptEntriesToTargetStorage(
+  run: TransferJobRun,
+  target: SubtreeRef,
+  batches: AsyncIterable<readonly ZnodeRecordOrSkippedEntry[]>,
+): AsyncIterable<readonly ZnodeRecordOrSkippedEntry[]> {
+  const storesNull = target.kind !== 'live' || run.endpoint(target).capabilities.storesNullData;
+  return storesNull ? batches : replaceNullData(batches);
+}
+
+const isUnreadable = ({ b }: ZnodeEntryPair): boolean => b !== null && isSkippedEntry(b) && b.left === 'unreadable';
+
+/**
+ * Pairs the source entries with all znodes of the target subtree. This also finds the znodes that exist only in the
+ * target and must be deleted.
+ */
+async function* pairWithWholeTarget(
+  run: TransferJobRun,
+  entries: AsyncIterable<readonly ZnodeRecordOrSkippedEntry[]>,
+  { to, only, from }: WriteSubtreeOptions,
+  acl: boolean,
+): AsyncGenerator<readonly ZnodeEntryPair[]> {
+  const options = {
+    acl,
+    data: true,
+    ephemerals: false,
+    within: createSelectionWalkFilter(only),
+    isExcluded: run.exclusions.has,
+    kinds: null,
+    since: null,
+  };
+  const walk = new LiveSubtreeWalker(run.endpoint(to), to.path, options);
+  const existing = filterSelectedEntries(dropVanished(walk.read(from?.at ?? null)), only);
+  const readZnode = createNodeRereader(run, to, options);
+  let unreadable: string | null = null;
+  // The walk cannot list the descendants of an unreadable znode, but they may exist and be readable.
+  const completePair = async (pair: ZnodeEntryPair): Promise<ZnodeEntryPair> => {
+    const { path, b } = pair;
+    if (b !== null) unreadable = isUnreadable(pair) ? path : null;
+    if (b !== null || unreadable === null || !isInRelativeSubtree(path, unreadable)) return pair;
+    return { ...pair, b: await readZnode(toAbsolutePath(to.path, path), path, true) };
+  };
+  for await (const batch of pairZnodeEntriesByPath(entries, existing)) {
+    const isComplete = unreadable === null && !batch.some(isUnreadable);
+    yield isComplete ? batch : await run.endpoint(to).scheduler.map(batch, undefined, completePair);
+  }
+}
+
+/**
+ * Removes the entries of target znodes that turned out not to exist, including a missing root. Without an entry, the
+ * job treats such a znode as missing and creates it.
+ */
+async function* dropVanished(
+  batches: AsyncIterable<readonly ZnodeRecordOrSkippedEntry[]>,
+): AsyncGenerator<readonly ZnodeRecordOrSkippedEntry[]> {
+  for await (const batch of batches) {
+    const entries = batch.filter((entry) => !isSkippedEntry(entry) || entry.left !== 'vanished');
+    if (entries.length > 0) yield entries;
+  }
+}
+
+async function* countChanged(
+  run: TransferJobRun | null,
+  batches: AsyncIterable<readonly ZnodeRecordOrSkippedEntry[]>,
+): AsyncGenerator<readonly ZnodeRecordOrSkippedEntry[]> {
+  for await (const batch of batches) {
+    for (const entry of batch) if (run !== null && 'changed' in entry && entry.changed) run.report.changed++;
+    yield batch.map(markMasked);
+  }
+}
+
+/**
+ * Sets `aclMasked` if the ACL has a masked digest (`user:x`). Exports from other programs can contain masked digests,
+ * but never have this flag.
+ */
+function markMasked(entry: ZnodeRecordOrSkippedEntry): ZnodeRecordOrSkippedEntry {
+  if (isSkippedEntry(entry) || entry.acl === null || entry.aclMasked || !hasMaskedDigest(entry.acl)) return entry;
+  return { ...entry, aclMasked: true };
+}

@@ -1,0 +1,86 @@
+/** Lets a dry run report the writes that the target's ACLs forbid. A real job sends them, and the server decides. */
+
+import type { SessionIdentities } from '../../model/acl-rights.ts';
+import { hasMaskedDigest, type Acl } from '../../model/acl.ts';
+import { getRelativeParent, isInRelativeSubtree } from '../../model/relative-path.ts';
+import { asNodeRecord, type ZnodeRecordOrSkippedEntry } from '../source.ts';
+import type { ZnodeEntryPair, ZnodePairStream } from '../walk/pairs.ts';
+import { aclExposesData, getSessionPermissions, getStatedAcl } from './acl-rules.ts';
+import type { NodeWriteStrategy, WriteStrategyResult } from './strategy.ts';
+
+type Permission = 'create' | 'delete' | 'write' | 'admin';
+/** Null if it is unknown. */
+type KnownAcl = readonly Acl[] | null;
+
+export class DeniedWritePredictor {
+  readonly #session: SessionIdentities;
+  readonly #overwritesAcls: boolean;
+  /** The ACLs that the parent of a missing or existing znode has during the job. */
+  readonly #parentAcls = new WeakMap<ZnodeRecordOrSkippedEntry, readonly KnownAcl[]>();
+
+  constructor(session: SessionIdentities, overwritesAcls: boolean) {
+    this.#session = session;
+    this.#overwritesAcls = overwritesAcls;
+  }
+
+  async *observe(pairs: ZnodePairStream, readRootParentAcl: () => Promise<KnownAcl>): ZnodePairStream {
+    const ancestors: ZnodeEntryPair[] = [];
+    for await (const batch of pairs) {
+      for (const pair of batch) {
+        while (!isInRelativeSubtree(pair.path, ancestors.at(-1)?.path ?? pair.path)) ancestors.pop();
+        const parent = ancestors.at(-1);
+        const entry = pair.b ?? pair.a;
+        ancestors.push(pair);
+        if (entry === null) continue;
+        if (pair.path === '' && pair.b === null) this.#parentAcls.set(entry, [await readRootParentAcl()]);
+        else if (parent?.path === getRelativeParent(pair.path) && parent.b !== null)
+          this.#parentAcls.set(entry, this.#listAcls(parent));
+      }
+      yield batch;
+    }
+  }
+
+  adapt(strategy: NodeWriteStrategy): NodeWriteStrategy {
+    return {
+      ...strategy,
+      choose: (path, a, b, isOwnChange) => {
+        const choice = strategy.choose(path, a, b, isOwnChange);
+        const entry = b ?? a;
+        const missing = choice && entry && this.#findMissingPermission(choice, entry);
+        if (choice === null || missing === null) return choice;
+        const object = choice.decision.action === 'change' ? 'the znode' : 'its parent';
+        const message = `this session has no ${missing.toUpperCase()} permission on ${object}`;
+        const failure = { action: 'fail', reason: 'NoAuth', message, blocks: missing === 'create' } as const;
+        return { ...choice, decision: { ...choice.decision, ...failure } };
+      },
+    };
+  }
+
+  #listAcls({ a, b }: ZnodeEntryPair): KnownAcl[] {
+    const current = asNodeRecord(b)?.acl ?? null;
+    const wanted = this.#overwritesAcls ? getStatedAcl(a) : null;
+    return wanted === null || this.#denies(current, 'admin') ? [current] : [current, wanted];
+  }
+
+  #findMissingPermission({ decision, want }: WriteStrategyResult, entry: ZnodeRecordOrSkippedEntry): Permission | null {
+    const { action, differences } = decision;
+    if (action === 'create' || action === 'remove') {
+      const needed = action === 'create' ? 'create' : 'delete';
+      return this.#parentAcls.get(entry)?.every((acl) => this.#denies(acl, needed)) === true ? needed : null;
+    }
+    const current = asNodeRecord(entry)?.acl ?? null;
+    if (action !== 'change' || current === null) return null;
+    const wanted = differences.includes('acl') ? (want?.acl ?? null) : null;
+    const setsAclFirst = wanted !== null && (!differences.includes('data') || aclExposesData(current, wanted));
+    const needed = setsAclFirst ? 'admin' : 'write';
+    return this.#denies(current, needed) ? needed : null;
+  }
+
+  #denies(acl: KnownAcl, permission: Permission): boolean {
+    // A server before 3.7 does not say whether the session is a superuser.
+    if (acl === null || this.#session.reported === null) return false;
+    // Only a session without ADMIN gets masked hashes.
+    if (permission === 'admin' && hasMaskedDigest(acl)) return true;
+    return getSessionPermissions(acl, this.#session)[permission] === false;
+  }
+}

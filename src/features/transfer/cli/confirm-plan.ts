@@ -1,0 +1,73 @@
+/** Names the hazards of an import or a copy before its first write. A terminal also asks about them. */
+
+import type { Terminal } from '#app/shared/cli/terminal.ts';
+import { formatNodeCount } from '#app/shared/cli/text-format.ts';
+import { UsageError } from '#core/model/errors.ts';
+import { hasAclRisk } from '#core/model/job-warnings.ts';
+import type { WritePlanCheck, WritePlanSummary } from '#core/transfer/plan-check.ts';
+import { confirmMassDeletion } from './confirm-mass-deletion.ts';
+import { DeletedZnodeList } from './deleted-znodes.ts';
+import { formatCliJobWarning, type JobWarningPrinter } from './format-warnings.ts';
+import type { TransferCommand } from './parsed-command.ts';
+import { formatTransferItem } from './text-report.ts';
+
+const MAX_EXAMPLES = 10;
+
+interface PlanCheckOptions {
+  readonly command: TransferCommand;
+  readonly terminal: Terminal;
+  readonly stderr: (text: string) => void;
+}
+
+/** @param withoutProgress Hides the progress line while a question is open. */
+export function createPlanCheck(
+  { command: { task, settings }, terminal, stderr }: PlanCheckOptions,
+  printer: JobWarningPrinter,
+  withoutProgress: <T>(ask: () => Promise<T>) => Promise<T>,
+  isResuming: boolean,
+): WritePlanCheck | undefined {
+  if (task.verb !== 'import' && task.verb !== 'copy') return undefined;
+  const asks = terminal.isTty && !task.yes;
+  const acceptsAcls = settings.acceptAcl === true;
+  const deleted = new DeletedZnodeList();
+  const unwritten = { count: 0, lines: '' };
+
+  const confirm = async ({ counts, warnings, targetNodes = 0 }: WritePlanSummary): Promise<boolean> => {
+    const unstated = warnings.filter(({ kind }) => kind === 'aclNotCopied' || kind === 'exposesValue');
+    const hazards = warnings
+      .filter(({ kind }) => hasAclRisk([kind]) || kind === 'lockout' || kind === 'notRestorable')
+      .filter((warning) => !acceptsAcls || !unstated.includes(warning));
+    printer.printNew(warnings);
+    // A question needs its reasons, even with --quiet.
+    if (asks && settings.quiet) for (const each of hazards) stderr(`zooscope: ${formatCliJobWarning(each)}\n`);
+    if (unwritten.count > 0 && (asks || !settings.quiet))
+      stderr(
+        `zooscope: warning: the plan shows that ${formatNodeCount(unwritten.count)} cannot be written:\n${unwritten.lines}`,
+      );
+    if (!asks) return false;
+    const writes = counts.create + counts.change + counts.remove;
+    if (writes > 0 && hazards.length + unwritten.count > 0) {
+      const answer = await terminal.prompt(`Nothing has been written yet. Continue the ${task.verb}? [y/N] `);
+      if (!/^\s*y(?:es)?\s*$/i.test(answer ?? ''))
+        throw new UsageError('NotConfirmed', `the ${task.verb} was not confirmed, so nothing was changed`);
+    }
+    const share = { deleted: counts.remove, total: targetNodes, paths: deleted.paths };
+    await confirmMassDeletion(terminal, false, {
+      ...share,
+      unit: 'znode',
+      target: `${task.to.connect} ${task.to.path}`,
+    });
+    return unstated.length > 0;
+  };
+
+  return {
+    asks,
+    acceptsAcls,
+    onItems(items) {
+      deleted.addResults(task, items);
+      for (const item of items.filter(({ action, reason }) => action === 'fail' || reason === 'aclNotStated'))
+        if (++unwritten.count <= MAX_EXAMPLES) unwritten.lines += `  ${formatTransferItem(item, task, true)}\n`;
+    },
+    confirm: isResuming ? undefined : (plan) => withoutProgress(() => confirm(plan)),
+  };
+}

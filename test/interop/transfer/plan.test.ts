@@ -1,0 +1,201 @@
+/** Tests on Apache's server that an import or a copy is checked before it writes, deletes last, and can be undone. */
+
+import { existsSync } from 'node:fs';
+import { join } from 'node:path';
+import { afterAll, beforeAll, beforeEach, expect, test } from 'vitest';
+import { connect, type ZooKeeper } from '#hosts/library/client.ts';
+import { runCommandLineScenario } from '../../sim/review/command-line-model.ts';
+import { createFolder, runCommand, type CommandOptions } from '../../sim/review/command-line.ts';
+import { readTree, toDigestId } from '../../sim/review/model.ts';
+import { OPEN_ACL_TEXT, parseAclList } from '../../sim/undo/choices.ts';
+import { startApacheStandalone } from '../../support/apache.ts';
+import { createTemporaryDirectory, removeTemporaryDirectory } from '../../support/process-guard.ts';
+import { describeWithPrerequisites } from '../../support/requirements.ts';
+import type { ServerGroupHandle } from '../../support/server-group.ts';
+import { pickValueForRegularOrSoakRun } from '../../support/soak.ts';
+
+const SEEDS = Number(process.env['ZOOSCOPE_SEEDS'] ?? pickValueForRegularOrSoakRun({ regular: 50, soak: 1_000 }));
+const OVERWRITE = ['--policy', 'overwrite'];
+const MIRROR = [...OVERWRITE, '--remove-extra'];
+const PRIVATE = `${toDigestId('operator:one')}:cdrwa`;
+const HIDDEN = `${toDigestId('app:one')}:cdrwa,world:anyone:r`;
+
+let server: ServerGroupHandle;
+let superuser: ZooKeeper;
+let home: string;
+let root: string;
+let roots = 0;
+
+const run = (argv: readonly string[], options?: CommandOptions) => runCommand(home, argv, options);
+const at = (path = ''): string[] => [server.connectString, root + path];
+const importFiles = (files: Record<string, string>): string[] => ['import', createFolder(home, files), ...at()];
+const read = (path = '') => readTree(superuser, root + path);
+const readValues = async () => Object.fromEntries([...(await read())].slice(1).map(([path, { data }]) => [path, data]));
+async function create(values: Record<string, string>, acl = OPEN_ACL_TEXT): Promise<void> {
+  for (const [path, data] of Object.entries(values))
+    await superuser.create(`${root}/${path}`, Buffer.from(data), { acl: parseAclList(acl) });
+}
+
+describeWithPrerequisites(['java', 'zookeeper'], 'the plan of a command', () => {
+  beforeAll(async () => {
+    const digest = toDigestId('super:one').slice('digest:'.length);
+    server = await startApacheStandalone({
+      config: { forceSync: 'no' },
+      jvm: [`-Dzookeeper.DigestAuthenticationProvider.superDigest=${digest}`],
+    });
+    superuser = await connect(server.connectString);
+    await superuser.addAuth('digest', Buffer.from('super:one'));
+    home = createTemporaryDirectory('plan');
+  });
+  beforeEach(async () => {
+    root = `/app${++roots}`;
+    await superuser.create(root, null);
+    await create({ a: 'old' });
+  });
+  afterAll(async () => {
+    await superuser?.close();
+    await server?.stopAll();
+    removeTemporaryDirectory(home);
+  });
+
+  test('the dry run equals the result, no value gains a reader, and the printed command restores the tree', async () => {
+    const seen: string[] = [];
+    for (let seed = 1; seed <= SEEDS; seed++)
+      seen.push(...(await runCommandLineScenario({ superuser, address: server.connectString, home }, seed)));
+    const reasons = ['excluded', 'NoAuth', 'tooBig', 'aclNotStated', 'writesFailed'];
+    const expected = ['create', 'change', 'remove', '--resume', '--restart', 'restored', ...reasons];
+    expect(expected.filter((each) => !seen.includes(each))).toEqual([]);
+  }, 1_200_000);
+
+  test.each([[MIRROR], [OVERWRITE]])('an import that only overwrites can be undone (%j)', async (flags) => {
+    const { undo } = await run([...importFiles({ a: 'staging', b: 'new' }), ...flags]);
+    expect(undo[1]).toMatch(/\.writes\.jsonl\.gz$/);
+    expect([(await run(undo)).code, await readValues()]).toEqual([0, { a: 'old' }]);
+  });
+
+  test.each(['--resume', '--restart'])('after %s, the undo covers the interrupted run', async (flag) => {
+    await create({ b: 'old', c: 'old', d: 'old' });
+    const before = await read();
+    const command = [...importFiles({ a: 'new', b: 'new', c: 'new' }), ...MIRROR];
+    expect((await run([...command, '--rate', '20'], { interruptAt: 1 })).code).toBe(130);
+    await run((await run([...command, flag])).undo);
+    expect(await read()).toEqual(before);
+  });
+
+  test('an import that stopped at a conflict can be repeated without --resume', async () => {
+    const command = importFiles({ 0: 'new', a: 'new' });
+    expect(await run(command)).toMatchObject({
+      code: 3,
+      errBeforeWrites: expect.stringContaining(`${root}/a  exists`),
+    });
+    await superuser.delete(`${root}/a`, -1);
+    await run((await run(command)).undo);
+    expect(await readValues()).toEqual({});
+  });
+
+  test('a folder without zknode.data erases data only with --remove-extra, and an export states empty data', async () => {
+    await create({ shop: 'settings', 'shop/a.xml': 'old' });
+    const command = importFiles({ a: 'old', 'shop/a.xml': 'new' });
+    expect((await run([...command, ...OVERWRITE])).out).toMatch(/the data is kept, .*\/shop\n/);
+    expect(await readValues()).toMatchObject({ shop: 'settings', 'shop/a.xml': 'new' });
+    await run([...command, ...MIRROR]);
+    await superuser.setData(root, Buffer.from(''), -1);
+    const emptied = await read();
+    const folder = createFolder(home, {});
+    await run(['export', ...at(), '--format', 'dir', '-o', folder]);
+    for (const path of [root, `${root}/shop`]) await superuser.setData(path, Buffer.from('again'), -1);
+    await run(['import', folder, ...at(), ...OVERWRITE]);
+    expect([emptied.get('shop')?.data, await read()]).toEqual(['', emptied]);
+  });
+
+  test.each([
+    ['renamed', '', MIRROR, '--accept-acl'],
+    ['renamed and edited', 'pool=5\n', MIRROR, '--inherit-acl'],
+    ['uploaded under a second name', '', OVERWRITE, '--accept-acl'],
+  ])('a private znode that is %s is not exposed without consent', async (_title, edit, flags, consent) => {
+    await create({ db: 'password=hunter2\n' }, PRIVATE);
+    const command = [...importFiles({ a: 'new', database: `password=hunter2\n${edit}`, other: 'public' }), ...flags];
+    expect(await run(command, { answer: 'n' })).toMatchObject({ code: 2, writes: 0 });
+    const { code, err, errBeforeWrites } = await run(command);
+    expect([code, err, errBeforeWrites]).toEqual([
+      1,
+      expect.stringContaining('--accept-acl'),
+      expect.stringContaining(`${root}/database`),
+    ]);
+    expect(Object.keys(await readValues())).toEqual(['a', 'db', 'other']);
+    const accepted = await run([...command, consent]);
+    expect([accepted.code, (await read()).has('database')]).toEqual([0, true]);
+    await run(accepted.undo);
+    expect((await read()).get('db')?.acl).toBe(PRIVATE);
+  });
+
+  test('a misspelled exclusion stops a job before it writes, and one without any match only warns', async () => {
+    await create({ secrets: 'key' });
+    const file = join(home, 'excluded.jsonl');
+    for (const command of [
+      ['export', ...at(), '-o', file],
+      [...importFiles({ a: 'new' }), ...MIRROR],
+    ]) {
+      for (const pattern of [`${root.slice(1)}/secrets`, './secrets', 'Secrets'])
+        expect(await run([...command, '--exclude', pattern])).toMatchObject({
+          code: 2,
+          writes: 0,
+          err: expect.stringContaining('use /secrets'),
+        });
+      expect(existsSync(file)).toBe(command[0] !== 'export');
+      const { code, err } = await run([...command, '--exclude', `${root}/secrets`, '--exclude', '*.tmp']);
+      expect([code, err.match(/matches no znode.*/g)]).toEqual([0, ['matches no znode: *.tmp']]);
+    }
+    expect(await readValues()).toEqual({ a: 'new', secrets: 'key' });
+  });
+
+  test('the old znode stays if its renamed file cannot be created', async () => {
+    await create({ locked: '' }, 'world:anyone:r');
+    const { code, errBeforeWrites } = await run([...importFiles({ 'locked/a': 'old' }), ...MIRROR]);
+    expect(errBeforeWrites).toContain(`${root}/locked/a  NoAuth`);
+    expect([code, await readValues()]).toEqual([1, { a: 'old', locked: '' }]);
+  });
+
+  test('extra znodes are deleted before their parent gets an ACL that forbids it', async () => {
+    await create({ source: 'new', 'source/b': '' }, 'world:anyone:r');
+    await create({ 'a/extra': '' });
+    expect((await run(['copy', ...at('/source'), ...at('/a'), ...MIRROR])).code).toBe(0);
+    expect(await read('/a')).toEqual(await read('/source'));
+  });
+
+  test.each(['copy', 'restore'])('a %s does not lock an application out without consent', async (kind) => {
+    await create({ config: 'value' }, HIDDEN);
+    const command =
+      kind === 'copy'
+        ? ['copy', ...at('/config'), ...at('/copy')]
+        : (await run([...importFiles({ a: 'old' }), ...MIRROR])).undo;
+    expect(await run(command)).toMatchObject({
+      code: 1,
+      writes: 0,
+      out: expect.stringContaining('lock out digest:app'),
+    });
+    expect(await run(command, { answer: '' })).toMatchObject({ code: 2, writes: 0 });
+    expect(await run(command, { answer: 'y' })).toMatchObject({
+      writes: 1,
+      errBeforeWrites: expect.stringContaining('may be locked out'),
+    });
+  });
+
+  test('a wider ACL that the source states is named first, and a script writes it', async () => {
+    await create({ b: 'old' }, PRIVATE);
+    const command = ['copy', ...at('/a'), ...at('/b'), ...OVERWRITE];
+    expect(await run(command, { answer: 'n' })).toMatchObject({ code: 2, writes: 0 });
+    expect(await run(command)).toMatchObject({ code: 0, errBeforeWrites: expect.stringContaining('more permissive') });
+  });
+
+  test('--policy unchanged refuses a folder that differs, because it has no versions', async () => {
+    const flags = ['--policy', 'unchanged', '--remove-extra'];
+    expect((await run([...importFiles({ a: 'old' }), ...flags])).code).toBe(0);
+    await create({ colleague: 'new' });
+    expect(await run([...importFiles({ a: 'edit' }), ...flags])).toMatchObject({
+      code: 2,
+      writes: 0,
+      err: expect.stringContaining('no znode versions'),
+    });
+  });
+});

@@ -1,0 +1,159 @@
+/**
+ * The review's model for the command line. A scenario edits and renames a random tree, and imports it from a folder or
+ * copies it, with exclusions, failing writes and interruptions. A superuser checks the result.
+ */
+
+import { expect } from 'vitest';
+import { encodeUtf8 } from '#core/base/utf8.ts';
+import type { ZooKeeper } from '#core/client/api.ts';
+import { isInRelativeSubtree, toAbsolutePath } from '#core/model/relative-path.ts';
+import type { JobNodeResult } from '#core/transfer/api.ts';
+import { parseAclList, RandomScenarioGenerator } from '../undo/choices.ts';
+import { createFolder, runCommand } from './command-line.ts';
+import { ACLS, ignoreKeeperError, OWNED_ACLS, PATHS, readTree, toDigestId, type Tree } from './model.ts';
+
+export interface CommandLineWorld {
+  readonly superuser: ZooKeeper;
+  readonly address: string;
+  readonly home: string;
+}
+
+const OPERATOR = toDigestId('operator:one');
+const MAX_REQUEST_BYTES = 8_192;
+const WRITES = ['create', 'change', 'remove'];
+
+const listGrantees = (acl: string, permission: string): string[] =>
+  acl
+    .split(',')
+    .filter((entry) => entry.split(':').at(-1)?.includes(permission))
+    .map((entry) => entry.replace(/:\w*$/, ''));
+const grants = (acl: string, permission: string, id = OPERATOR): boolean =>
+  listGrantees(acl, permission).some((each) => each === id || each === 'world:anyone');
+
+const parseItems = (out: string): JobNodeResult[] =>
+  out
+    .trim()
+    .split('\n')
+    .map((line) => JSON.parse(line) as JobNodeResult & { type: string })
+    .filter(({ type }) => type === 'item');
+const listActions = (items: readonly JobNodeResult[], actions: readonly string[]): string[] =>
+  items
+    .filter(({ action }) => actions.includes(action))
+    .map(({ action, path }) => `${action} ${path}`)
+    .sort();
+
+function listChanges(before: Tree, after: Tree): string[] {
+  return [...new Set([...before.keys(), ...after.keys()])]
+    .filter((path) => JSON.stringify(before.get(path)) !== JSON.stringify(after.get(path)))
+    .map((path) => `${!before.has(path) ? 'create' : after.has(path) ? 'change' : 'remove'} ${path}`)
+    .sort();
+}
+
+async function createTree({ superuser }: CommandLineWorld, root: string, tree: Tree): Promise<Tree> {
+  for (const [path, { data, acl }] of tree)
+    await superuser
+      .create(toAbsolutePath(root, path), encodeUtf8(data ?? ''), { acl: parseAclList(acl) })
+      .catch(ignoreKeeperError);
+  return readTree(superuser, root);
+}
+
+function editTree(choices: RandomScenarioGenerator, tree: Tree, acls: readonly string[]): Tree {
+  const [renamed = '', deleted = ''] = [0, 1].map(() => choices.pick(PATHS.slice(1)));
+  const edited = new Map([
+    ['', tree.get('')!],
+    ['kept', tree.get('kept')!],
+  ]);
+  for (const [path, { data, acl }] of tree) {
+    if (edited.has(path) || isInRelativeSubtree(path, deleted)) continue;
+    edited.set(isInRelativeSubtree(path, renamed) ? path.replace(renamed, `${renamed}2`) : path, {
+      data: choices.chance(25) ? `edited ${path}` : data,
+      acl: choices.chance(15) ? choices.pick(acls) : acl,
+    });
+  }
+  return edited.set('new', { data: choices.chance(15) ? 'x'.repeat(MAX_REQUEST_BYTES) : 'new', acl: OWNED_ACLS[0]! });
+}
+
+/** An operator's folder has no files for the subtrees that the operator cannot read. */
+function toFiles(tree: Tree, original: Tree): Record<string, string> {
+  const hidden = [...original].filter(([, { acl }]) => !grants(acl, 'r')).map(([path]) => path);
+  const visible = [...tree].filter(
+    ([path]) => !hidden.some((root) => isInRelativeSubtree(path.replace('2', ''), root)),
+  );
+  const isParent = (path: string): boolean =>
+    visible.some(([each]) => each !== path && isInRelativeSubtree(each, path));
+  return Object.fromEntries(
+    visible.map(([path, { data }]) => [isParent(path) ? `${path}/zknode.data` : path, data ?? '']),
+  );
+}
+
+/** @param stated The source, if it has ACLs. */
+function checkReaders(before: Tree, after: Tree, stated: Tree | null): void {
+  for (const [path, { data, acl }] of after) {
+    if (before.has(path) || stated?.get(path)?.acl === acl) continue;
+    const original = stated?.get(path) ?? [...before.values()].find((each) => each.data === data);
+    const gained = listGrantees(acl, 'r').filter((id) => !grants(original?.acl ?? acl, 'r', id));
+    expect(gained, `the new readers of ${path}`).toEqual([]);
+  }
+}
+
+async function runScenario(world: CommandLineWorld, seed: number): Promise<string[]> {
+  const { superuser, address, home } = world;
+  const choices = new RandomScenarioGenerator(seed);
+  const acls = seed % 2 === 0 ? [...OWNED_ACLS, `${OPERATOR}:cdrwa`] : ACLS;
+  const [source, target] = [`/source-${seed}`, `/target-${seed}`];
+  const paths = [...PATHS.filter((path) => path === '' || choices.chance(90)), 'kept'];
+  const pickAcl = (path: string): string => (path === '' || path === 'kept' ? OWNED_ACLS[0]! : choices.pick(acls));
+  const before = await createTree(
+    world,
+    target,
+    new Map(paths.map((path) => [path, { data: `value of /${path}`, acl: pickAcl(path) }])),
+  );
+  const edited = editTree(choices, before, acls);
+  const stated = choices.chance(40) ? await createTree(world, source, edited) : null;
+  const excluded = choices.chance(35) ? choices.pick(PATHS.slice(1)) : null;
+  const command = [
+    ...(stated === null ? ['import', createFolder(home, toFiles(edited, before))] : ['copy', address, source]),
+    ...[address, target, '--policy', 'overwrite', '--json', '--jute-maxbuffer', `${MAX_REQUEST_BYTES}`],
+    ...(choices.chance(80) ? ['--remove-extra'] : []),
+    ...(excluded === null ? [] : ['--exclude', `/${excluded}`]),
+  ];
+  const preview = await runCommand(home, [...command, '--dry-run']);
+  const planned = parseItems(preview.out);
+  const seen = planned.flatMap(({ action, reason }) => [action, `${reason}`]);
+  let result = await runCommand(home, [...command, '--rate', '200'], { interruptAt: choices.pick([0, 0, 1, 2, 4]) });
+  if (result.code === 130) {
+    const flag = choices.pick(['--resume', '--restart']);
+    checkReaders(before, await readTree(superuser, target), stated);
+    result = await runCommand(home, [...command, flag]);
+    seen.push(flag);
+  } else {
+    expect(listActions(parseItems(result.out), ['fail']), 'the failures').toEqual(listActions(planned, ['fail']));
+    expect([preview.writes, result.code], result.err).toEqual([0, preview.code]);
+  }
+  const after = await readTree(superuser, target);
+  const changes = listChanges(before, after);
+  expect(changes, 'the result of the dry run').toEqual(listActions(planned, WRITES));
+  checkReaders(before, after, stated);
+  const changed = changes.map((each) => each.slice(each.indexOf(' ') + 1));
+  if (excluded !== null) expect(changed.filter((path) => isInRelativeSubtree(path, excluded))).toEqual([]);
+  if (planned.some(({ action, path }) => action === 'fail' && edited.has(path) && stated !== null))
+    expect(listActions(planned, ['remove']), 'the deletions after a failure').toEqual([]);
+  if (changes.length === 0) return seen;
+  const undo = await runCommand(home, result.undo);
+  const restored = await readTree(superuser, target);
+  checkReaders(after, restored, before);
+  // Without ADMIN, the operator can neither read the hashes of a deleted znode nor set an ACL back.
+  const lacksAdmin = changed.some((path) => {
+    const [old, now] = [before.get(path)?.acl, after.get(path)?.acl];
+    return old !== undefined && old !== now && !grants(now ?? old, 'a');
+  });
+  if (lacksAdmin && undo.code === 1) return seen;
+  expect(restored, undo.out).toEqual(before);
+  return [...seen, 'restored'];
+}
+
+/** Runs one scenario, and returns the situations that it has covered. */
+export const runCommandLineScenario = (world: CommandLineWorld, seed: number): Promise<string[]> =>
+  runScenario(world, seed).catch((error: unknown) => {
+    throw new Error(`seed ${seed} failed: ${String(error)}`, { cause: error });
+  });
