@@ -2,7 +2,8 @@
 
 import { describe, expect, test } from 'vitest';
 import type { ClusterStatus, ServerStatus } from '#app/ensemble/contract/cluster.ts';
-import { deriveEnsembleStatus, type ServerAvailability } from '#app/ensemble/core/ensemble-status.ts';
+import { deriveEnsembleStatus } from '#app/ensemble/core/ensemble-status.ts';
+import type { MemberState } from '#core/model/ensemble-poll.ts';
 import { toEnsemblePollResult } from '#app/ensemble/core/poll-result.ts';
 import { buildServerRows } from '#app/ensemble/core/server-rows.ts';
 import { findLatestLeader, keepUnobservedElections, listElectionRows } from '#features/health/core/elections.ts';
@@ -37,7 +38,7 @@ test('a sum is only a lower bound while a member is not reachable from here', ()
 
 test('a sum is only a lower bound while a server hangs, or while only one server of an ensemble is known', () => {
   const rows = buildRows({});
-  const isPartialIf = (state: ServerAvailability): boolean =>
+  const isPartialIf = (state: MemberState): boolean =>
     isTotalPartial(
       'sessions',
       rows.map((row) => (row.isLive ? row : { ...row, state })),
