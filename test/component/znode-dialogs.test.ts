@@ -65,3 +65,18 @@ test('the Delete dialog cannot be closed while it runs, and a new preview clears
   expect((await findControl(confirmation)).element.value).toBe('');
   expect(await isDisabled('Delete 2 znodes')).toBe(true);
 });
+
+test('a bulk edit asks before it stores a secret mask', async () => {
+  const { connectionId, harness, showDialog } = await openWindow();
+  harness.ensemble.put('/db', 'password=real');
+  const read = (): string => Buffer.from(harness.ensemble.node('/db').data ?? []).toString();
+  await showDialog({ kind: 'changeValues', connectionId, paths: ['/db'] });
+  await fill('Find', 'real');
+  await fill('Replace with', '••••••');
+  await click('Change 1 znode');
+  await click('Keep editing');
+  expect(read()).toBe('password=real');
+  await click('Change 1 znode');
+  await click('Save anyway');
+  await waitFor(() => expect(read()).toBe('password=••••••'));
+});

@@ -7,6 +7,7 @@ import { describeWithPrerequisites } from '../support/requirements.ts';
 import { captureScreenshotVariants } from './support/browser.ts';
 import { setUpBrowserSuite } from './support/suite.ts';
 import {
+  clickTreeRowMenuItem,
   getEditedBadge,
   getTreeRow,
   getValueEditor,
@@ -118,6 +119,55 @@ describeWithPrerequisites(['java', 'zookeeper', 'kazoo', 'chromium'], 'the text 
     expect(await wasShown()).toBe(false);
   });
 
+  test('Save all, a conflict, a recreated znode and a new znode ask about a mask too', async () => {
+    await suite.other.create('/asks', 'password=hunter2');
+    const { app, page } = await suite.openShared(undefined, {}, LAPTOP);
+    const dialog = page.getByRole('dialog');
+    async function submit(answer: string): Promise<void> {
+      await dialog.locator('[type=submit]').click();
+      await page.getByRole('alertdialog', { name: 'Save ••••••' }).getByRole('button', { name: answer }).click();
+      if (answer === 'Keep editing') await dialog.locator('[data-cancel]').click();
+      await page.locator('[role=dialog]').waitFor({ state: 'detached' });
+    }
+    await edit(page, '/asks');
+    await press(page, 'End Backspace');
+    await page.keyboard.insertText('••••••');
+    await runPaletteCommand(page, 'Save all');
+    // The review lists the changed secret, although both lines look the same.
+    await dialog.getByText('password=••••••').nth(1).waitFor();
+    await captureScreenshotVariants(app, page, 'mask-save-all');
+    await submit('Keep editing');
+    await expectStored('/asks', 'password=hunter2');
+    await suite.other.set('/asks', 'theirs');
+    await click(page, 'Save');
+    await click(page, 'Save anyway');
+    await submit('Keep editing');
+    await expectStored('/asks', 'theirs');
+    await suite.other.delete('/asks');
+    await page.getByRole('button', { name: /^(Recreate|Create again)/ }).click();
+    await submit('Save anyway');
+    await clickTreeRowMenuItem(page, '/asks', 'New child');
+    await dialog.getByLabel('Path').fill('/asks/new');
+    await dialog.getByRole('textbox', { name: 'Data' }).focus();
+    await page.keyboard.insertText('••••••');
+    await submit('Save anyway');
+    await expectStored('/asks/new', '••••••');
+  });
+
+  test('formatted JSON keeps one hidden secret while another is replaced', async () => {
+    await suite.other.create('/json', '{"host":"db.internal","password":"hunter2","token":"hunter3"}');
+    const { app, page } = await suite.openShared(undefined, {}, LAPTOP);
+    await navigateToNode(page, '/json');
+    await waitForEditorText(page, '/json', '"token": ••••••\n');
+    await page.getByRole('textbox', { name: 'Data of /json' }).focus();
+    await press(page, 'Mod+End ArrowLeft ArrowLeft Shift+ArrowLeft " x "');
+    await click(page, 'Show diff');
+    await page.getByRole('dialog').locator('.secret-mask').nth(3).waitFor();
+    await captureScreenshotVariants(app, page, 'mask-json');
+    await page.getByRole('dialog').getByRole('button', { name: 'Save' }).click();
+    await expectStored('/json', '{"host":"db.internal","password":"hunter2","token":"x"}');
+  });
+
   test('typing over a mask replaces the secret, and Undo does not reveal one after it was shown', async () => {
     await suite.other.create('/api-token', 'hunter2');
     const { page } = await suite.openShared(undefined, {}, LAPTOP);
@@ -180,5 +230,8 @@ describeWithPrerequisites(['java', 'zookeeper', 'kazoo', 'chromium'], 'the text 
     await getEditedBadge(page, '/right').waitFor();
     expect(await measureTops()).toEqual(before);
     await captureScreenshotVariants(app, page, 'mask-split');
+    await getZnodeDetailPane(page, '/right').locator('.tools [aria-haspopup=menu]').click();
+    await page.getByRole('menuitem', { name: 'Revert' }).click();
+    await getEditedBadge(page, '/right').waitFor({ state: 'detached' });
   });
 });

@@ -17,6 +17,7 @@ import { useInspectorPreferencesStore } from './stores/inspector-preferences.ts'
 import Button from '../../shared/view/components/base/Button.vue';
 import IconButton from '../../shared/view/components/base/IconButton.vue';
 import DropdownMenu from '../../shared/view/components/base/DropdownMenu.vue';
+import { joinMenuGroups } from '../../shared/view/components/base/menu-item.ts';
 import LoadingIndicator from '../../shared/view/components/base/LoadingIndicator.vue';
 import { useCommandHandler } from '../../shared/view/components/base/use-command-handler.ts';
 import ValueLayerBar from './ValueLayerBar.vue';
@@ -67,7 +68,16 @@ const exitHint = computed(() =>
     : t(keyboard.value === 'leaving' ? 'node.data.leaving' : 'node.data.exitHint'),
 );
 
-const getMenu = () => model.value.menu;
+const editActions = computed(() => {
+  if (!dirty.value && access.value.readOnly) return [];
+  const review = (): void => void model.value.review();
+  const revert = (): void => void nodes.revert(doc.value.connectionId, doc.value.path);
+  return [
+    { id: 'diff', icon: FileDiff, label: t('node.data.showDiff'), disabled: !model.value.canSave, run: review },
+    { id: 'revert', icon: Undo2, label: t('node.data.revert'), disabled: !dirty.value, run: revert },
+  ];
+});
+const getMenu = () => joinMenuGroups([dirty.value ? editActions.value : [], model.value.menu]);
 const save = (): void => void model.value.save();
 useCommandHandler('save', save);
 // This stays enabled while a znode loads, because each change of a command's state rebuilds the native menus.
@@ -115,20 +125,16 @@ useNodeSaveAction({
         <IconButton :icon="FileCog" :label="t('node.data.more')" :disabled="!doc.base" />
       </DropdownMenu>
       <!-- These are there before the first edit, because a toolbar that grows can wrap and move the text. -->
-      <template v-if="dirty || !access.readOnly">
+      <div v-if="editActions.length > 0" class="edit-actions hstack gap-1">
         <IconButton
-          :icon="FileDiff"
-          :label="t('node.data.showDiff')"
-          :disabled="!model.canSave"
-          @click="model.review"
+          v-for="{ id, icon, label, disabled, run } in editActions"
+          :key="id"
+          :icon="icon"
+          :label="label"
+          :disabled="disabled"
+          @click="run"
         />
-        <IconButton
-          :icon="Undo2"
-          :label="t('node.data.revert')"
-          :disabled="!dirty"
-          @click="nodes.revert(doc.connectionId, doc.path)"
-        />
-      </template>
+      </div>
     </NodeTabToolbar>
     <div v-if="!doc.base" class="editor"><LoadingIndicator /></div>
     <KeepAlive v-for="{ id } in openTabs" :key="id">
@@ -245,5 +251,12 @@ useNodeSaveAction({
 .data-tab > .editor {
   flex: 1;
   min-height: 66px;
+}
+
+/* The data menu has these actions too. */
+@container znode (width < 560px) {
+  .edit-actions {
+    display: none;
+  }
 }
 </style>

@@ -277,7 +277,7 @@ useCommandHandler(
 }
 
 /* The tools of some znodes would fit next to the tabs here, but the content must start at the same height for all. */
-@container znode (width < 760px) {
+@container znode (width < 816px) {
   .end:has(.tools:not(:empty)) {
     flex-basis: 100%;
     justify-content: flex-end;

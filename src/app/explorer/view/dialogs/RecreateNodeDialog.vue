@@ -13,6 +13,7 @@ import CreateNodeNotes from '#app/acl/view/CreateNodeNotes.vue';
 import NewNodeAclFields from '#app/acl/view/NewNodeAclFields.vue';
 import { useNewNodeAcl } from '#app/acl/view/use-new-node-acl.ts';
 import type { ZnodeEditRestrictions } from '#app/znodes/view/use-znode-edit-restrictions.ts';
+import { confirmMask } from '../use-save-node-value.ts';
 
 const { doc, access } = defineProps<{ doc: NodeEditorState; access: ZnodeEditRestrictions }>();
 const emit = defineEmits<{ close: [] }>();
@@ -32,7 +33,8 @@ const aclForm = useNewNodeAcl({
 });
 const canCreate = computed(() => aclForm.ready.value && access.canWrite);
 
-async function create(): Promise<true | 'incomplete'> {
+async function create(): Promise<boolean | 'incomplete'> {
+  if (doc.draft !== null && !(await confirmMask(doc, doc.draft))) return false;
   const created = await nodes.recreate(connectionId, path, aclForm.request.value).catch((error: unknown) => {
     void aclForm.refresh();
     throw error;

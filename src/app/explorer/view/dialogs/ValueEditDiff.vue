@@ -21,6 +21,7 @@ import Button from '#app/shared/view/components/base/Button.vue';
 import IconButton from '#app/shared/view/components/base/IconButton.vue';
 import { findChangedLines } from '#core/model/line-diff.ts';
 import { isSecretZnode } from '#app/znodes/view/extensions.ts';
+import { SecretPlaceholders, replacePlaceholdersWithMasks } from '#app/values/view/secret-placeholders.ts';
 import { useSecretMasking } from '#app/values/view/use-secret-masking.ts';
 import type { MergeSides } from '#app/values/view/merge-values.ts';
 
@@ -55,7 +56,7 @@ const decoded = computed(() => {
 const {
   revealed,
   hidden: isMasked,
-  mask,
+  forEditor,
 } = useSecretMasking(
   () => edit.path,
   () => Object.values(decoded.value).map((data) => detectValueKind(data).form?.text ?? ''),
@@ -82,14 +83,15 @@ const name = computed(() =>
 );
 const hidden = computed(() => isSecretZnode(edit.connectionId, edit.path) && !revealed.value);
 
+/** The lines are compared with placeholders, so that a changed secret appears as a change. */
+const secrets = new SecretPlaceholders();
+const formatLine = (line: string): string =>
+  escapeForDisplay(isMasked.value ? replacePlaceholdersWithMasks(line) : line);
+
 function toDisplayLines(data: Uint8Array | null): readonly string[] {
   const { kind, form } = detectValueKind(data);
   if (kind === 'binary') return [t('edits.all.binary', { size: bytes(data?.length ?? 0) })];
-  return form === null
-    ? []
-    : mask(form.text)
-        .split(/\r\n?|\n/)
-        .map((line) => escapeForDisplay(line));
+  return form === null ? [] : secrets.hide(form.text, forEditor.value).split(/\r\n?|\n/);
 }
 const sides = computed(() => {
   const before = toDisplayLines(decoded.value.before);
@@ -137,7 +139,7 @@ const sides = computed(() => {
         :aria-label="t(`edits.all.${side}`)"
       >
         <div v-for="(line, at) in lines.slice(0, MAX_LINES_SHOWN)" :key="at">
-          <span aria-hidden="true">{{ `${sign} ` }}</span>{{ line }}
+          <span aria-hidden="true">{{ `${sign} ` }}</span>{{ formatLine(line) }}
         </div>
         <div v-if="lines.length > MAX_LINES_SHOWN" class="muted">
           {{ count('edits.all.lines', lines.length - MAX_LINES_SHOWN) }}
@@ -156,7 +158,9 @@ const sides = computed(() => {
         }}
       </p>
       <div v-if="edit.theirs && !hidden" class="mono selectable lines">
-        <div v-for="(line, at) in toDisplayLines(decoded.theirs).slice(0, MAX_LINES_SHOWN)" :key="at">{{ line }}</div>
+        <div v-for="(line, at) in toDisplayLines(decoded.theirs).slice(0, MAX_LINES_SHOWN)" :key="at">
+          {{ formatLine(line) }}
+        </div>
       </div>
       <MergeOffer class="choices" :sides="stored" :within="within" @merge="emit('rebase', $event)" />
       <p class="choices hstack">
