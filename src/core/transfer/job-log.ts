@@ -306,6 +306,10 @@ export async function planLogRestart(log: AppendOnlyLog): Promise<RestartedLog |
   return { lines: [header, JSON.stringify({ archive } satisfies LogLine)], archiveBytes: archive.bytes, dropsProgress };
 }
 
+/** Makes a resumed job start a new archive. */
+export const resetLoggedArchive = (log: AppendOnlyLog): Promise<void> =>
+  log.append([JSON.stringify({ archive: { bytes: 0, isComplete: false } } satisfies LogLine)]);
+
 function parseLine(text: string): LogLine {
   try {
     const value: unknown = JSON.parse(text);

@@ -8,7 +8,7 @@ import { dirname, join } from 'node:path';
 import { toSingleLine } from '#core/model/display-escape.ts';
 import { UsageError } from '#core/model/errors.ts';
 import type { JobResult } from '#core/transfer/api.ts';
-import { planLogRestart, type RestartedLog } from '#core/transfer/job-log.ts';
+import { planLogRestart, resetLoggedArchive, type RestartedLog } from '#core/transfer/job-log.ts';
 import type { ExportOutput } from '#core/transfer/ports.ts';
 import { toFileError } from '#platform/files/file-error.ts';
 import { replaceFileAtomically } from '#platform/files/json-file-store.ts';
@@ -53,7 +53,17 @@ export async function addAutomaticArchive(
     warnAboutArchive(stderr, toFileError(pathFile, error));
   }
   const archive = await readStoredPath(folder);
-  return archive === null ? command : { ...command, task: { ...task, archive }, hasAutomaticArchive: true };
+  if (archive === null) return command;
+  if (!task.removeExtra) await replaceLostArchive(folder, archive, stderr);
+  return { ...command, task: { ...task, archive }, hasAutomaticArchive: true };
+}
+
+/** The interrupted run may have given up its archive on a full disk, which must not prevent resuming. */
+async function replaceLostArchive({ log }: TransferJobFolder, archive: string, stderr: Print): Promise<void> {
+  if ((await lstat(getPartialExportPath(archive)).catch(() => null)) !== null) return;
+  if (!(await planLogRestart(log).catch(() => null))?.archiveBytes) return;
+  await resetLoggedArchive(log);
+  stderr('zooscope: warning: the interrupted run has left no archive, so only the remaining writes can be undone\n');
 }
 
 /**
