@@ -36,6 +36,9 @@ export const confirmMask = (
 ): Promise<boolean> =>
   confirmIntroducedMask([{ path, before: base?.data ?? null, after: data, layers: within && getLayerNames(within) }]);
 
+const hasWritableDraft = (doc: NodeEditorState): boolean =>
+  hasUnsavedData(doc) && getDraftEncodingError(doc) === null && !doc.gone;
+
 export function useSaveNodeValue({ doc, access, view, tooLarge, syntax, isShown }: SaveValueOptions) {
   const { t } = useText();
   const nodes = useNodeStore();
@@ -45,14 +48,7 @@ export function useSaveNodeValue({ doc, access, view, tooLarge, syntax, isShown 
   const { connectionId, path } = doc.value;
   const isSaving = computed(() => saves.isSaving(toEditRef('data', connectionId, path)));
 
-  const canSave = computed(
-    () =>
-      hasUnsavedData(doc.value) &&
-      !tooLarge.value &&
-      getDraftEncodingError(doc.value) === null &&
-      access().canWrite &&
-      !doc.value.gone,
-  );
+  const canSave = computed(() => hasWritableDraft(doc.value) && !tooLarge.value && access().canWrite);
 
   /** Counts the requests to save, and the discarded edits. Either makes a request that is being checked obsolete. */
   let requestCount = 0;

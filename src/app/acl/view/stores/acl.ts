@@ -99,10 +99,7 @@ export const useAclStore = defineStore('acl', () => {
   });
   const { doc, use, refresh, change, moveDraft, restore } = aclDocs;
   const saves = useSavesStore();
-  /**
-   * A request to show the ACL tab of this znode. The znode's view switches to that tab, and then resets this value to
-   * null.
-   */
+  /** A request to show the ACL tab of this znode. The znode's view handles it, and then resets it to null. */
   const tabRequest = shallowRef<{ readonly connectionId: string; readonly path: string } | null>(null);
 
   const isAclDirty = (connectionId: string, path: string): boolean => doc(connectionId, path)?.draft != null;

@@ -26,7 +26,7 @@ type OpenZnodeRegistry = EditorStates<NodeEditorState, NodeReadResult>;
 
 type Draft = NonNullable<NodeEditorState['draft']>;
 
-interface SaveOptions extends Pick<SaveRequest, 'isShown'> {
+export interface SaveOptions extends Pick<SaveRequest, 'isShown'> {
   /** The draft at the time of the user's request. The default is the current one. */
   readonly draft?: Draft | undefined;
 }

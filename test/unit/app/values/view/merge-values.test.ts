@@ -22,7 +22,8 @@ test('repetitive text is merged up to the limit', () => {
 });
 
 test('a merge keeps the compression and the line endings, and refuses another encoding, null and binary data', () => {
-  const [base, mine] = [gzipSync('a=1\r\nb=1\r\n'), gzipSync('a=2\r\nb=1\r\n')];
+  const base = gzipSync('a=1\r\nb=1\r\n');
+  const mine = gzipSync('a=2\r\nb=1\r\n');
   expect(String(gunzipSync(mergeValues([base, mine, gzipSync('a=1\r\nb=2\r\n')])!.data))).toBe('a=2\r\nb=2\r\n');
   expect(mergeValues([base, mine, Buffer.from('a=1\r\nb=2\r\n')])).toBeNull();
   expect(mergeValues([base, mine, null])).toBeNull();
