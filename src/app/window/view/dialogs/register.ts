@@ -1,7 +1,6 @@
 /** Registers the shell's dialogs. Those that people type into at once are not loaded lazily. */
 
 import { defineAsyncComponent } from 'vue';
-import UndoDialog from '#app/activity/view/UndoDialog.vue';
 import RemoveConnectionDialog from '#app/connections/view/RemoveConnectionDialog.vue';
 import ConfirmTransferDialog from '#app/explorer/view/dialogs/ConfirmTransferDialog.vue';
 import CreateNodeDialog from '#app/explorer/view/dialogs/CreateNodeDialog.vue';
@@ -21,6 +20,7 @@ const AboutDialog = defineAsyncComponent(() => import('#app/help/view/AboutDialo
 const ManualDialog = defineAsyncComponent(() => import('#app/help/view/ManualDialog.vue'));
 const SaveAllDialog = defineAsyncComponent(() => import('#app/explorer/view/dialogs/SaveAllDialog.vue'));
 const ShortcutsDialog = defineAsyncComponent(() => import('#app/help/view/ShortcutsDialog.vue'));
+const UndoDialog = defineAsyncComponent(() => import('#app/activity/view/UndoDialog.vue'));
 
 dialogTitleSlot.add(DialogConnectionBadge);
 
