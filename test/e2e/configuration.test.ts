@@ -171,6 +171,9 @@ describeWithPrerequisites(['chromium', 'kazoo'], 'the key/value table on the emb
     await page.getByRole('textbox', { name: 'Value of /pools', exact: true }).focus();
     await page.keyboard.press('ControlOrMeta+Home');
     await page.keyboard.type('db.');
+    await page.keyboard.press('Delete');
+    await table.getByRole('row', { name: /db\.assword=•+ size/ }).waitFor();
+    await page.keyboard.type('p');
     expect(await page.content()).not.toContain('hunter2');
     await captureScreenshotVariants(app, page, 'configuration-secret');
     await table.getByRole('button', { name: 'Review 1 change…' }).click();

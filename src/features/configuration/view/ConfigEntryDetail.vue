@@ -209,7 +209,8 @@ const metadata = computed(() => {
   flex: none;
 }
 
-p {
+p,
+.note-bar {
   margin-bottom: var(--s-2);
 }
 

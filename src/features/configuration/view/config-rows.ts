@@ -3,7 +3,7 @@
 import { sliceText } from '#core/base/slice-text.ts';
 import { getParentPath, joinPath } from '#core/model/znode-path.ts';
 import { decodeEscapesIfProperties } from '#core/values/properties-escapes.ts';
-import { maskSecretsInText } from '#core/values/secrets.ts';
+import { maskHiddenSecrets } from '#app/values/view/secret-placeholders.ts';
 import { formatLayerChain, decodeValueAsText } from '#core/values/value-text.ts';
 import { compareNames, NATURAL_NAME_ORDER } from '#app/shared/view/names/name-order.ts';
 import type { ConfigEntriesReport, ConfigEntry } from './store.ts';
@@ -112,15 +112,27 @@ function differs(one: ConfigEntry | null, other: ConfigEntry | null): boolean | 
  * Summarizes a value in one line.
  *
  * @param isHidden Whether the znode is named like a secret and the user has not revealed it.
+ * @param before The value before an edit. Its secrets stay masked while the user changes their names.
  */
-export function summarizeConfigValue(data: ConfigZnodeBytes, isHidden: boolean): ConfigValueSummary {
+export function summarizeConfigValue(
+  data: ConfigZnodeBytes,
+  isHidden: boolean,
+  before: ConfigZnodeBytes = null,
+): ConfigValueSummary {
   if (data === null || data.length === 0) return { kind: 'none' };
   if (isHidden) return { kind: 'hidden' };
   const { text, labels } = decodeValueAsText(data, { bytesMax: MAX_DECODED_BYTES });
   if (text === null) return { kind: 'binary' };
-  const start = decodeEscapesIfProperties(text.slice(0, MAX_INSPECTED_LENGTH)).slice(0, 4 * MAX_SUMMARY_LENGTH);
+  const inspect = (whole: string): string => decodeEscapesIfProperties(whole.slice(0, MAX_INSPECTED_LENGTH));
+  const stored = before ? inspect(decodeValueAsText(before, { bytesMax: MAX_DECODED_BYTES }).text ?? '') : undefined;
+  // A stored secret is recognized only in its full length.
+  const start = before ? inspect(text) : inspect(text).slice(0, 4 * MAX_SUMMARY_LENGTH);
   // Mask secrets before joining the lines, because a secret ends at the end of its line.
-  const line = sliceText(maskSecretsInText(start).replace(/\s+/g, ' ').trim(), 0, MAX_SUMMARY_LENGTH);
+  const line = sliceText(
+    maskHiddenSecrets(start, { isWholeValue: false, stored }).replace(/\s+/g, ' ').trim(),
+    0,
+    MAX_SUMMARY_LENGTH,
+  );
   return { kind: 'text', text: formatLayerChain([...labels, line]) };
 }
 
@@ -131,7 +143,7 @@ export function summarizeConfigEntry(
 ): ConfigValueSummary {
   if (setting === null) return { kind: 'none' };
   const edit = edits.get(setting.path);
-  if (edit !== undefined) return summarizeConfigValue(edit.data, isHidden);
+  if (edit !== undefined) return summarizeConfigValue(edit.data, isHidden, edit.before.data);
   return setting.value.kind === 'read'
     ? summarizeConfigValue(setting.value.data, isHidden)
     : { kind: setting.value.kind };

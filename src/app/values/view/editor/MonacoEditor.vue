@@ -105,7 +105,7 @@ const plainText = computed({
 let attached: { readonly document: EditorDocument; readonly state: DocumentModel } | null = null;
 /** The features that are fast enough for the text. They are determined when it is replaced, not on every keystroke. */
 let allowedFeatures = getAllowedEditorFeatures('');
-let attachedMasking = masking.value;
+let attachedMasking: (typeof masking)['value'] = 'none';
 /** Whether the user has edited the text since its secrets were last hidden. */
 let mayExposeSecrets = false;
 let timer: ReturnType<typeof setTimeout> | undefined;

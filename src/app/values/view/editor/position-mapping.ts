@@ -29,7 +29,8 @@ const getKey = (line = ''): string => line.split(/[=:>]/, 1).join('').trim();
 
 function mapOffsetInLine(before: string, after: string, offset: number, edge: Edge): number {
   if (before === after || offset === 0) return offset;
-  const [old, next] = [splitWords(before), splitWords(after)];
+  const old = splitWords(before);
+  const next = splitWords(after);
   const getOffset = (index: number): number => next.slice(0, index).join('').length;
   let rest = offset;
   for (const [index, { length }] of old.entries()) {
