@@ -107,7 +107,7 @@ export function useEditorFocus(deps: EditorFocusDeps): EditorFocus {
   }
 
   /** A command that opened nothing has failed. The rest of the user's typing must not go to the previous znode either. */
-  function onNavigationChange(navigation: object | null): void {
+  function onNavigationChange(navigation: symbol | null): void {
     if (navigation !== null) return void (keyBeforeNavigation = activeKey.value);
     if (focus.state.value === 'idle' || focus.state.value === 'onPanel') return;
     if (activeKey.value !== keyBeforeNavigation) return;

@@ -20,11 +20,11 @@ export const focusEditor = (request: EditorFocusRequest = {}): void => void (edi
 export const keepEditorFocus = (): void => focusEditor({ isOnlyKept: true });
 
 /** Set while a command is about to open another znode. The owner resets it when the active tab changes. */
-export const pendingNavigation = shallowRef<object | null>(null);
+export const pendingNavigation = shallowRef<symbol | null>(null);
 
 /** Makes focus requests wait for the znode that a command will open. Call the result when the command has ended. */
 export function beginNavigation(): () => void {
-  const navigation = (pendingNavigation.value = {});
+  const navigation = (pendingNavigation.value = Symbol('navigation'));
   return () => {
     if (pendingNavigation.value === navigation) pendingNavigation.value = null;
   };
