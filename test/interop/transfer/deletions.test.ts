@@ -146,7 +146,7 @@ describeWithPrerequisites(['java', 'zookeeper', 'kazoo'], 'deletions by import a
   test('an export runs without a writable data folder', async () => {
     await create('/homeless');
     const { stdout, stderr } = await runShell(`file=$(mktemp -u)
-      ZOOSCOPE_HOME="$CLI/home" zooscope export $ZK /homeless "$file" >/dev/null
+      ZOOSCOPE_HOME="$CLI/home" zooscope export $ZK /homeless -o "$file" >/dev/null
       cat "$file" && rm "$file"`);
     expect([stdout, stderr]).toEqual([
       expect.stringContaining('/homeless'),
