@@ -111,6 +111,7 @@ describeWithPrerequisites(['java', 'zookeeper'], 'the plan of a command', () => 
   test.each([
     ['renamed', '', MIRROR, '--accept-acl'],
     ['renamed and edited', 'pool=5\n', MIRROR, '--inherit-acl'],
+    ['renamed out of its exclusion', '', [...MIRROR, '--exclude', '/db'], '--accept-acl'],
     ['uploaded under a second name', '', OVERWRITE, '--accept-acl'],
   ])('a private znode that is %s is not exposed without consent', async (_title, edit, flags, consent) => {
     await create({ db: 'password=hunter2\n' }, PRIVATE);

@@ -17,6 +17,8 @@ import { addsReader } from './acl-rules.ts';
 
 /** A job that deletes nothing may have a small source and a huge target, of which it reads this many other znodes. */
 const MAX_UNRELATED_ZNODES = 10_000;
+/** A renamed file can escape its exclusion. But users also exclude a subtree because it is too large to list. */
+const MAX_EXCLUDED_DESCENDANTS = 1_000;
 /** Further private values are not told apart, so each new value counts as one of them. */
 const MAX_KEYS = 200_000;
 const MAX_UNINDEXED_ACLS = 100;
@@ -71,21 +73,29 @@ export class PrivateValueIndex {
   async #load(): Promise<void> {
     this.#isLoaded = true;
     const run = this.#run;
+    const excluded = { room: MAX_EXCLUDED_DESCENDANTS, parents: new Set<string>() };
     const walker = new LiveSubtreeWalker(run.endpoint(this.#to), this.#to.path, {
       acl: true,
       data: (_path, { acl }) => isPrivate(acl),
       ephemerals: false,
       within: null,
-      isExcluded: run.exclusions.has,
+      descends(path, { numChildren }) {
+        if (numChildren === 0 || !run.exclusions.has(path) || excluded.parents.has(path)) return true;
+        if (numChildren > excluded.room) return false;
+        excluded.room -= numChildren;
+        excluded.parents.add(path);
+        return true;
+      },
       kinds: null,
       since: null,
     });
     let unrelated = 0;
     for await (const batch of pairZnodeEntriesByPath(this.#source.read(null), walker.read(null))) {
-      for (const { a, b } of batch) {
+      for (const { path, a, b } of batch) {
         if (b !== null && !run.canStepImmediately()) await run.step();
         const { data = null, acl = null } = asNodeRecord(b) ?? {};
-        if (data?.length && isPrivate(acl)) this.#add(data, acl, a === null && this.#deletesExtra);
+        if (data?.length && isPrivate(acl))
+          this.#add(data, acl, a === null && this.#deletesExtra && !run.exclusions.has(path));
         if (a === null && !this.#deletesExtra && ++unrelated > MAX_UNRELATED_ZNODES) return;
       }
     }
