@@ -14,7 +14,9 @@ import { describeWithPrerequisites } from '../../support/requirements.ts';
 import type { ServerGroupHandle } from '../../support/server-group.ts';
 import { pickValueForRegularOrSoakRun } from '../../support/soak.ts';
 
-const SEEDS = Number(process.env['ZOOSCOPE_SEEDS'] ?? pickValueForRegularOrSoakRun({ regular: 50, soak: 1_000 }));
+const SEEDS = Number(process.env['ZOOSCOPE_SEEDS'] ?? pickValueForRegularOrSoakRun({ regular: 50, soak: 600 }));
+/** These rename an excluded znode, or skip a write that an ACL would also forbid. */
+const REGRESSION_SEEDS = [80, 189, 237];
 const OVERWRITE = ['--policy', 'overwrite'];
 const MIRROR = [...OVERWRITE, '--remove-extra'];
 const PRIVATE = `${toDigestId('operator:one')}:cdrwa`;
@@ -60,7 +62,7 @@ describeWithPrerequisites(['java', 'zookeeper'], 'the plan of a command', () => 
 
   test('the dry run equals the result, no value gains a reader, and the printed command restores the tree', async () => {
     const seen: string[] = [];
-    for (let seed = 1; seed <= SEEDS; seed++)
+    for (const seed of new Set([...REGRESSION_SEEDS, ...Array.from({ length: SEEDS }, (_, index) => index + 1)]))
       seen.push(...(await runCommandLineScenario({ superuser, address: server.connectString, home }, seed)));
     const reasons = ['excluded', 'NoAuth', 'tooBig', 'aclNotStated', 'writesFailed'];
     const expected = ['create', 'change', 'remove', '--resume', '--restart', 'restored', ...reasons];

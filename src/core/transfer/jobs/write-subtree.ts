@@ -83,7 +83,7 @@ export async function writeSubtree(
   await executeWritePlan(run, pairs, {
     ...plan,
     from: removal,
-    ...(hasFailed && { strategy: keepExtraZnodes(strategy) }),
+    ...(hasFailed && { strategy: keepExtraZnodes(unpredicted) }),
   });
   return missing;
 }

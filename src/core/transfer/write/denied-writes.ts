@@ -12,6 +12,12 @@ type Permission = 'create' | 'delete' | 'write' | 'admin';
 /** Null if it is unknown. */
 type KnownAcl = readonly Acl[] | null;
 
+function describeDenial(missing: Permission) {
+  const object = missing === 'create' || missing === 'delete' ? 'its parent' : 'the znode';
+  const message = `this session has no ${missing.toUpperCase()} permission on ${object}`;
+  return { action: 'fail', reason: 'NoAuth', message } as const;
+}
+
 export class DeniedWritePredictor {
   readonly #session: SessionIdentities;
   readonly #overwritesAcls: boolean;
@@ -45,15 +51,23 @@ export class DeniedWritePredictor {
       ...strategy,
       choose: (path, a, b, isOwnChange) => {
         const choice = strategy.choose(path, a, b, isOwnChange);
-        const entry = b ?? a;
-        const missing = choice && entry && this.#findMissingPermission(choice, entry);
-        if (choice === null || missing === null) return choice;
-        const object = choice.decision.action === 'change' ? 'the znode' : 'its parent';
-        const message = `this session has no ${missing.toUpperCase()} permission on ${object}`;
-        const failure = { action: 'fail', reason: 'NoAuth', message, blocks: missing === 'create' } as const;
-        return { ...choice, decision: { ...choice.decision, ...failure } };
+        const missing = choice && b && this.#findMissingPermission(choice, b);
+        return choice === null || missing === null
+          ? choice
+          : { ...choice, decision: { ...choice.decision, ...describeDenial(missing) } };
+      },
+      // The real job never sends a create that the strategy skips.
+      reviewCreate: (path, planned, want, acl, source) => {
+        const report = strategy.reviewCreate?.(path, planned, want, acl, source) ?? planned;
+        return report.action === 'create' && this.#isDeniedByParent(source, 'create')
+          ? { ...report, ...describeDenial('create') }
+          : report;
       },
     };
+  }
+
+  #isDeniedByParent(entry: ZnodeRecordOrSkippedEntry, permission: Permission): boolean {
+    return this.#parentAcls.get(entry)?.every((acl) => this.#denies(acl, permission)) === true;
   }
 
   #listAcls({ a, b }: ZnodeEntryPair): KnownAcl[] {
@@ -64,10 +78,7 @@ export class DeniedWritePredictor {
 
   #findMissingPermission({ decision, want }: WriteStrategyResult, entry: ZnodeRecordOrSkippedEntry): Permission | null {
     const { action, differences } = decision;
-    if (action === 'create' || action === 'remove') {
-      const needed = action === 'create' ? 'create' : 'delete';
-      return this.#parentAcls.get(entry)?.every((acl) => this.#denies(acl, needed)) === true ? needed : null;
-    }
+    if (action === 'remove') return this.#isDeniedByParent(entry, 'delete') ? 'delete' : null;
     const current = asNodeRecord(entry)?.acl ?? null;
     if (action !== 'change' || current === null) return null;
     const wanted = differences.includes('acl') ? (want?.acl ?? null) : null;
