@@ -17,9 +17,17 @@ const DEFAULT_TIMEOUT_MS = 3_000;
  */
 export const DEFAULT_MAX_COMMAND_RESPONSE_BYTES = 8 * 1024 * 1024;
 
+const PART_BYTES = 64 * 1024;
+const LINE_FEED = 10;
+
 export interface FourLetterOptions extends Partial<OneShotRequestOptions> {
   /** The maximum size of the response. A longer response is rejected. */
   readonly bytesMax?: number | undefined;
+  /**
+   * Receives a long response in parts of whole lines, which are not retained and do not count towards `bytesMax`. The
+   * call then returns only the remainder.
+   */
+  readonly onPart?: ((lines: string) => void) | undefined;
 }
 
 /**
@@ -41,15 +49,20 @@ export function sendFourLetterCommand(
   if (!/^[a-z]{4}$/.test(command))
     return Promise.reject(new UsageError('BadWord', clientMessages.notFourLetters({ command })));
   const bytesMax = options.bytesMax ?? DEFAULT_MAX_COMMAND_RESPONSE_BYTES;
-  const limits = { timeoutMs: options.timeoutMs ?? DEFAULT_TIMEOUT_MS, signal: options.signal };
+  const limits = { ...options, timeoutMs: options.timeoutMs ?? DEFAULT_TIMEOUT_MS };
   return runOneShotRequest<string>(transport, clock, address, limits, ({ write, succeed, fail }) => {
     const chunks: Uint8Array[] = [];
     let length = 0;
     return {
       opened: () => write(encodeUtf8(command)),
       data(chunk) {
-        chunks.push(chunk.slice());
-        length += chunk.length;
+        const partEnd = options.onPart && length + chunk.length > PART_BYTES ? chunk.lastIndexOf(LINE_FEED) + 1 : 0;
+        if (partEnd > 0) {
+          options.onPart?.(decodeUtf8(concatBytes([...chunks.splice(0), chunk.subarray(0, partEnd)])));
+          length = 0;
+        }
+        chunks.push(chunk.slice(partEnd));
+        length += chunk.length - partEnd;
         if (length > bytesMax) fail(new WireError(clientMessages.responseTooLarge({ command, max: bytesMax })));
       },
       ended(reason) {

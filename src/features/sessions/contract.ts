@@ -79,7 +79,7 @@ export const ClientSession = v.object({
   countsAllEphemerals: v.boolean(),
   /** The sorted paths of some of the session's ephemeral znodes. */
   nodes: v.array(v.string()),
-  /** The number of the session's data watches when watches were last listed. Null if they have not been listed. */
+  /** The number of the session's data watches when watches were last listed. Null if that list does not cover it. */
   watches: v.nullable(CountSchema),
   /** Where this app last saw the session. Null if it is connected or was never seen. */
   last: v.nullable(SessionLastSeen),
@@ -159,6 +159,18 @@ export const ZnodeOwnerAndWatchers = v.object({
 });
 export type ZnodeOwnerAndWatchers = v.InferOutput<typeof ZnodeOwnerAndWatchers>;
 
+/** The number of a session's watches below a znode, at any depth. */
+const WatchedSubtreeSchema = v.object({ path: v.string(), watches: CountSchema });
+export type WatchedSubtree = v.InferOutput<typeof WatchedSubtreeSchema>;
+
+const SessionPathsSchema = v.object({
+  nodes: v.array(v.string()),
+  watched: v.nullable(v.array(v.string())),
+  /** The subtrees with most of the session's watches, largest first. Absent if `watched` is null. */
+  watchedSubtrees: v.optional(v.array(WatchedSubtreeSchema)),
+});
+export type SessionPaths = v.InferOutput<typeof SessionPathsSchema>;
+
 export const sessionsCommands = {
   /**
    * Lists the sessions by querying every server once.
@@ -195,10 +207,7 @@ export const sessionsCommands = {
   'sessions.paths': defineCommand(
     'read',
     v.object({ connectionId: v.string(), session: Int64Schema }),
-    v.object({
-      nodes: v.array(v.string()),
-      watched: v.nullable(v.array(v.string())),
-    }),
+    SessionPathsSchema,
   ),
   /** Returns where an ended session was last seen, or null if it was not seen in the past week. */
   'sessions.remembered': defineCommand(

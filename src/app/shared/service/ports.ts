@@ -6,6 +6,7 @@
 
 import type { MessageText } from '#core/base/keyed-message.ts';
 import type { ClientOptions, ZooKeeper } from '#core/client/api.ts';
+import type { FourLetterOptions } from '#core/client/four-letter.ts';
 import type { ServerAddress, Transport } from '#core/client/transport.ts';
 import type { Clock } from '#core/base/clock.ts';
 import type { Event } from '#core/base/emitter.ts';
@@ -172,7 +173,7 @@ export interface AppRuntimeInfo {
 
 export type { NativeWindowFunctions };
 
-export interface MonitoringCommandOptions {
+export interface MonitoringCommandOptions extends Pick<FourLetterOptions, 'onPart' | 'responseTimeoutMs'> {
   readonly timeoutMs: number;
   readonly signal?: CancelSignal | undefined;
   /** The transport with which to reach the server. Defaults to plain TCP. */

@@ -13,6 +13,10 @@ import { formatConfidenceLabel } from '#core/model/confidence.ts';
 import { escapeForDisplay } from '#core/model/display-escape.ts';
 import { formatHexId } from '#core/model/zxid.ts';
 import { formatTextTable } from '#app/shared/cli/table.ts';
+import type { SessionWatches } from '../service/watch-tally.ts';
+
+const MAX_TOP_WATCHERS = 3;
+const MIN_NOTABLE_WATCHES = 1_000;
 
 const SESSION_TABLE_HEADERS = [
   'SESSION',
@@ -120,6 +124,33 @@ export function formatSessionTableNotes({
     ...(setting === null ? [] : [`to see the missing information, add this line to each server's zoo.cfg: ${setting}`]),
   ]
     .map((line) => `${line}\n`)
+    .join('');
+}
+
+/** Says how many watches the servers are about to send, according to `wchs`. */
+export function formatWatchListCost({ servers }: Pick<SessionsReport, 'servers'>): string {
+  const counts = servers.map(
+    ({ server, watches }) => `${watches === null ? 'an unknown number' : formatCount(watches)} on ${server}`,
+  );
+  return `listing the data watches: ${counts.join(', ')}. A server delays its clients while it sends its list\n`;
+}
+
+/** Names the sessions with very many watches, and the subtrees in which they have most of them. */
+export function formatTopWatchers(
+  sessions: readonly ClientSession[],
+  getWatches: (session: ClientSession) => SessionWatches | null,
+): string {
+  return sessions
+    .flatMap((client) => {
+      const watches = getWatches(client);
+      return watches && (watches.isPartial || watches.count >= MIN_NOTABLE_WATCHES) ? [{ client, ...watches }] : [];
+    })
+    .sort((a, b) => b.count - a.count)
+    .slice(0, MAX_TOP_WATCHERS)
+    .flatMap(({ client: { session, address }, count, isPartial, subtrees }) => [
+      `session ${formatHexId(session)}${address === null ? '' : ` (${address})`} has ${isPartial ? 'at least ' : ''}${formatCount(count)} data watches\n`,
+      ...subtrees.map(({ path, watches }) => `  ${formatCount(watches)} below ${escapeForDisplay(path)}\n`),
+    ])
     .join('');
 }
 

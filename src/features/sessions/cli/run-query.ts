@@ -29,6 +29,8 @@ import {
   formatSessionTableNotes,
   formatSessionsTable,
   formatSessionDetails,
+  formatTopWatchers,
+  formatWatchListCost,
 } from './format-sessions.ts';
 import type { ErrorReporter } from '#app/shared/cli/report-error.ts';
 
@@ -97,15 +99,28 @@ interface SessionListRequest {
   readonly address?: string;
 }
 
-/** Lists the sessions. If the servers do not list the ephemeral znodes, a tree that is not too large is scanned. */
+/** Lists the sessions, and then their watches if the request asks for them. */
 export async function listSessions(
   registry: EnsembleSessionCollector,
   ensemble: CliEnsembleConnection,
-  { watches, forceDump = false, deepScan = false, address }: SessionListRequest,
+  request: SessionListRequest,
+  options: RunSessionsCommandOptions,
+): Promise<Report> {
+  const report = await listSessionsWithOwners(registry, ensemble, request, options);
+  if (!request.watches || isUnreachable(ensemble, report)) return report;
+  options.stderr(formatWatchListCost(report));
+  const { incomplete } = await registry.listWatches(options.signal);
+  if (incomplete.length > 0) options.stderr(`watches are missing: ${describeIncompleteReasons(incomplete).text}\n`);
+  return { ...report, sessions: await registry.getSessionsWithWatches() };
+}
+
+/** If the servers do not list the ephemeral znodes, a tree that is not too large is scanned. */
+async function listSessionsWithOwners(
+  registry: EnsembleSessionCollector,
+  ensemble: CliEnsembleConnection,
+  { forceDump = false, deepScan = false, address }: SessionListRequest,
   { stderr, signal }: RunSessionsCommandOptions,
 ): Promise<Report> {
-  const missing = watches ? (await registry.listWatches(signal)).incomplete : [];
-  if (missing.length > 0) stderr(`watches are missing: ${describeIncompleteReasons(missing).text}\n`);
   const report = await registry.list({ forceDump }, signal);
   // A scan reveals no addresses, so it cannot find a client that no server lists.
   if (address !== undefined && listSessionsAt(address, report).length === 0)
@@ -139,8 +154,11 @@ async function printSessions(
     printMessage(
       `cannot read znodes, because no session could be established: ${ensemble.describeFailure() ?? 'the connection timed out'}`,
     );
-  if (command.at.json) for (const session of report.sessions) stdout(toJsonOutputLine({ ...session }));
+  if (command.at.json)
+    for (const session of report.sessions)
+      stdout(toJsonOutputLine({ ...session, watchedSubtrees: registry.getWatches(session)?.subtrees }));
   else if (report.sessions.length > 0) stdout(formatSessionsTable(report));
+  stderr(formatTopWatchers(report.sessions, (session) => registry.getWatches(session)));
   stderr(formatSessionTableNotes(report));
   return EXIT_OK;
 }
@@ -241,11 +259,12 @@ async function printSession(
     stderr(formatSessionTableNotes(report));
     return EXIT_QUERY_FAILED;
   }
-  const { nodes, watched } = registry.getSessionPaths(session);
+  const { nodes, watched, watchedSubtrees } = registry.getSessionPaths(session);
   stdout(
     command.at.json
-      ? toJsonOutputLine({ ...found, nodes, watched })
+      ? toJsonOutputLine({ ...found, nodes, watched, watchedSubtrees })
       : formatSessionDetails(found, nodes, watched, report.atMs),
   );
+  stderr(formatTopWatchers([found], (each) => registry.getWatches(each)));
   return EXIT_OK;
 }

@@ -8,7 +8,13 @@ import type { CancelSignal } from '#core/base/signal.ts';
 import type { ZooKeeper } from '#core/client/api.ts';
 import type { ReadAccount } from '#core/client/read-policy.ts';
 import { formatServer } from '#core/client/connect-string.ts';
-import type { ClientSession, SessionLastSeen, ZnodeOwnerAndWatchers, SessionsReport } from '../contract.ts';
+import type {
+  ClientSession,
+  SessionLastSeen,
+  SessionPaths,
+  ZnodeOwnerAndWatchers,
+  SessionsReport,
+} from '../contract.ts';
 import type { IncompleteReasons } from '#core/model/completeness.ts';
 import { KeeperError, ZooError } from '#core/model/errors.ts';
 import { getOwnerSession } from '#core/model/stat.ts';
@@ -26,7 +32,7 @@ import { indexConnectionsBySession } from './find-sessions.ts';
 import { EphemeralOwners, mayNameClient, scanAllEphemeralOwners, scanWellKnownEphemeralOwners } from './scan-owners.ts';
 import type { SessionHistory } from './session-history.ts';
 import {
-  findWatchedPaths,
+  findSessionWatches,
   buildSessionsReport,
   buildClientSessionSummary,
   type EphemeralOwnership,
@@ -34,11 +40,12 @@ import {
 } from './report.ts';
 import { suggestFourLetterWhitelistLine } from './whitelist-setting.ts';
 import { parseClientIdentityHint, type ClientIdentityHint } from './client-name.ts';
+import type { SessionWatches } from './watch-tally.ts';
 import type { SessionDump } from './parse-dump.ts';
 
 /** The maximum number of znodes that are read per refresh to find the names of clients. */
 const MAX_NAME_READS = 50;
-/** The maximum number of ephemeral znodes that are listed for one session. The same limit applies to its watches. */
+/** The maximum number of ephemeral znodes that are listed for one session. */
 const MAX_PATHS_PER_SESSION = 1_000;
 /** The request and the reply of a stat, and the znode's name in its parent's list. */
 const SCAN_BYTES_PER_ZNODE = 200;
@@ -69,6 +76,7 @@ export class EnsembleSessionCollector {
   #snapshot: EnsembleClientsSnapshot | null = null;
   #applicationPaths: readonly string[] = [];
   #scannedOwners: EphemeralOwnership | null = null;
+  #lastInputs: SessionReportInputs | null = null;
   #runningScans = 0;
   #watches: SessionReportInputs['watches'] = null;
 
@@ -102,6 +110,7 @@ export class EnsembleSessionCollector {
     await this.#readClientNames(owned, signal);
     const inputs = this.#buildInputs(snapshot, owned);
     this.#snapshot = snapshot;
+    this.#lastInputs = inputs;
     const report = buildSessionsReport(inputs);
     void this.#deps.memory.recordConnected(
       report.sessions.flatMap(({ session, address, server, who }) =>
@@ -177,24 +186,39 @@ export class EnsembleSessionCollector {
    */
   async listWatches(signal?: CancelSignal): Promise<{ watches: number; incomplete: IncompleteReasons }> {
     const context = this.#deps.serverQueries();
-    const list = await queryWatchesBySession(context, signal);
-    if (list.servers.size > 0) this.#watches = { ...list, atMs: context.clock.wallMs() };
-    const watches = [...list.found.values()].reduce((sum, paths) => sum + paths.length, 0);
-    return { watches, incomplete: list.incomplete };
+    const earlier = this.#snapshot === null ? [] : [...indexConnectionsBySession(this.#snapshot)];
+    const { found, servers, incomplete } = await queryWatchesBySession(context, this.#deps.client().chroot, signal);
+    const covered = new Map(
+      earlier.filter(([, { server }]) => servers.has(server)).map(([session, { address }]) => [session, address]),
+    );
+    if (servers.size + found.size > 0) this.#watches = { found, covered, atMs: context.clock.wallMs() };
+    return { watches: [...found.values()].reduce((sum, { count }) => sum + count, 0), incomplete };
+  }
+
+  /** Returns the sessions of the last call of `list` with the watches that were listed since, and sends nothing. */
+  getSessionsWithWatches(): Promise<ClientSession[]> {
+    const inputs = this.#lastInputs;
+    return this.#addLastSeen(inputs ? buildSessionsReport({ ...inputs, watches: this.#watches }).sessions : []);
+  }
+
+  /** Returns a session's watches from the last list, or null if they are unknown. */
+  getWatches({ session, address }: ClientSession): SessionWatches | null {
+    return findSessionWatches(session, address, this.#watches);
   }
 
   /** Returns a session's ephemeral znodes and watched paths, from the cached results. */
-  getSessionPaths(session: bigint): { nodes: string[]; watched: string[] | null } {
+  getSessionPaths(session: bigint): SessionPaths {
     const { chroot } = this.#deps.client();
     const own = this.#snapshot?.dump?.ephemerals.get(session);
     const connection = this.#snapshot === null ? undefined : indexConnectionsBySession(this.#snapshot).get(session);
-    const watched = findWatchedPaths(session, connection, this.#watches);
+    const watches = findSessionWatches(session, connection?.address, this.#watches);
     return {
       nodes: (own === undefined
         ? [...(this.#scannedOwners?.ephemerals.get(session) ?? [])]
         : toClientPaths(own, chroot)
       ).slice(0, MAX_PATHS_PER_SESSION),
-      watched: watched && toClientPaths(watched, chroot).slice(0, MAX_PATHS_PER_SESSION),
+      watched: watches?.paths ?? null,
+      ...(watches && { watchedSubtrees: watches.subtrees }),
     };
   }
 

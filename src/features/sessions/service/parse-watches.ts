@@ -6,39 +6,28 @@
 import { splitIntoIndependentLines } from '#core/base/utf8.ts';
 import { parseHexId } from '#core/model/zxid.ts';
 
-/** Parses the reply to `wchc` into the paths that each session watches. */
-export function parseWatchesBySession(text: string): Map<bigint, string[]> {
-  const found = new Map<bigint, string[]>();
-  let paths: string[] | null = null;
-  for (const line of splitIntoIndependentLines(text)) {
-    if (line.startsWith('\t')) paths?.push(line.slice(1));
-    else {
-      const session = line.startsWith('0x') ? parseHexId(line) : null;
-      paths = session === null ? null : [];
-      if (session !== null && paths !== null) found.set(session, paths);
-    }
-  }
-  return found;
-}
-
-/** Parses the reply to `wchp` into the sessions that watch each path. */
-export function parseWatchesByPath(text: string): Map<string, bigint[]> {
-  const found = new Map<string, bigint[]>();
-  let sessions: bigint[] | null = null;
-  for (const line of splitIntoIndependentLines(text)) {
-    const session = line.startsWith('\t') ? parseHexId(line) : null;
-    if (session !== null) sessions?.push(session);
-    else if (line.startsWith('/')) found.set(line, (sessions = []));
-  }
-  return found;
-}
-
 /**
- * Returns whether the text looks like a reply to `wchc` or `wchp`. Each line must be a path, a session id or blank. A
- * server without watches sends only blank lines.
+ * Returns a parser for the consecutive parts of a reply to `wchc` or `wchp`. It returns false from the first line that
+ * is unfinished, or is not a path, a session ID or blank. A server without watches sends only blank lines.
  */
-export const isWatchListReply = (text: string): boolean =>
-  text.split('\n').every((line) => /^\s*(?:$|\/|0x[0-9a-f]+\s*$)/.test(line));
+export function createWatchListParser(onWatch: (session: bigint, path: string) => void): (part: string) => boolean {
+  let session: bigint | null = null;
+  let path: string | null = null;
+  let isValid = true;
+  const parseLine = (line: string): boolean => {
+    const text = line.replace(/^\t|\r$/g, '');
+    if (text.startsWith('/')) path = text;
+    else if (/^0x[0-9a-f]+\s*$/.test(text)) session = parseHexId(text);
+    else return text.trim() === '';
+    if (line.startsWith('\t') && session !== null && path !== null) onWatch(session, path);
+    return true;
+  };
+  return (part) => {
+    const lines = splitIntoIndependentLines(part);
+    const unfinished = lines.pop();
+    return (isValid &&= lines.every(parseLine) && unfinished === '');
+  };
+}
 
 export interface WatchSummary {
   readonly connections: number;

@@ -15,9 +15,15 @@ import {
 } from '#app/ensemble/service/queries/server-queries.ts';
 import { getRefusedCommands } from '#app/ensemble/service/refused-commands.ts';
 import { parseAdminWatchesByPath, parseAdminWatchesBySession } from '#app/ensemble/service/queries/parse-admin.ts';
-import { isWatchListReply, parseWatchesByPath, parseWatchesBySession } from './parse-watches.ts';
+import { createWatchListParser } from './parse-watches.ts';
+import { WatchTally, type SessionWatches } from './watch-tally.ts';
 
 const MAX_QUOTED_LENGTH = 80;
+/**
+ * A server holds the lock on its watches while it sends them (WatchManager.dumpWatches), and applies no write
+ * meanwhile. A longer reply is cut off, before the server's clients lose their sessions.
+ */
+const WATCH_LIST_TIMEOUT_MS = 10_000;
 
 export interface WatchQueryResult<T> {
   readonly found: T;
@@ -28,21 +34,24 @@ export interface WatchQueryResult<T> {
 }
 
 /**
- * Returns the paths that each session watches.
+ * Returns the watches of each session, with paths that are relative to `chroot`.
  *
  * @throws CancelledError if `signal` aborts.
  */
 export async function queryWatchesBySession(
   context: ServerQueryDeps,
+  chroot: string,
   signal?: CancelSignal,
-): Promise<WatchQueryResult<ReadonlyMap<bigint, readonly string[]>>> {
-  const lists = await queryEachServer(
-    context,
-    ['wchc', parseWatchesBySession],
-    ['watches', parseAdminWatchesBySession],
-    signal,
-  );
-  return { ...lists, found: new Map(lists.found.flatMap((list) => [...list])) };
+): Promise<WatchQueryResult<ReadonlyMap<bigint, SessionWatches>>> {
+  const tally = new WatchTally(chroot);
+  const readAdmin = (fields: Fields): void => {
+    for (const [session, paths] of parseAdminWatchesBySession(fields))
+      for (const path of paths) tally.add(session, path);
+  };
+  return {
+    ...(await queryEachServer(context, ['wchc', tally], ['watches', readAdmin], signal)),
+    found: tally.sessions,
+  };
 }
 
 /**
@@ -56,33 +65,36 @@ export async function queryWatchersOfPath(
   path: string,
   signal?: CancelSignal,
 ): Promise<WatchQueryResult<readonly bigint[]>> {
-  const lists = await queryEachServer(
-    context,
-    ['wchp', parseWatchesByPath],
-    ['watches_by_path', parseAdminWatchesByPath],
-    signal,
-  );
-  return { ...lists, found: [...new Set(lists.found.flatMap((list) => list.get(path) ?? []))] };
+  const sessions = new Set<bigint>();
+  const add = (session: bigint, watched: string): void => void (watched === path && sessions.add(session));
+  const readAdmin = (fields: Fields): void => {
+    for (const session of parseAdminWatchesByPath(fields).get(path) ?? []) sessions.add(session);
+  };
+  const coverage = await queryEachServer(context, ['wchp', { add }], ['watches_by_path', readAdmin], signal);
+  return { ...coverage, found: [...sessions] };
 }
 
 type Fields = Parameters<typeof parseAdminWatchesByPath>[0];
+type WatchReceiver = Pick<WatchTally, 'add'> & Partial<Pick<WatchTally, 'end'>>;
 
-async function queryEachServer<T>(
+async function queryEachServer(
   listed: ServerQueryDeps,
-  [fourLetterCommand, parse]: readonly [string, (text: string) => T],
-  [command, read]: readonly [string, (fields: Fields) => T],
+  [fourLetterCommand, receiver]: readonly [string, WatchReceiver],
+  [command, read]: readonly [string, (fields: Fields) => void],
   signal: CancelSignal | undefined,
-): Promise<WatchQueryResult<T[]>> {
+): Promise<Omit<WatchQueryResult<never>, 'found'>> {
   const context = withLocatedServers(listed);
-  const lists = new Map<string, T>();
+  const servers = new Set<string>();
   const refusing: string[] = [];
   const failures: IncompleteReason[] = [];
   for (const server of context.servers) {
     const name = formatServer(server);
     // `queryFourLetterCommand` turns every failure into null, so the cause is recorded here.
     let failure: IncompleteReason = { kind: 'unreachable', servers: [name] };
-    const ask: ServerQueryDeps['ask'] = async (...args) => {
-      const reply = await context.ask(...args).catch((error: unknown) => {
+    const parse = createWatchListParser((session, path) => receiver.add(session, path));
+    const streaming = { onPart: parse, responseTimeoutMs: WATCH_LIST_TIMEOUT_MS };
+    const ask: ServerQueryDeps['ask'] = async (address, word, options) => {
+      const reply = await context.ask(address, word, { ...options, ...streaming }).catch((error: unknown) => {
         failure = toIncompleteReason(error);
         throw error;
       });
@@ -90,12 +102,16 @@ async function queryEachServer<T>(
       return reply;
     };
     const text = await queryFourLetterCommand({ ...context, ask }, server, fourLetterCommand, signal);
-    const fields = text === null ? await queryAdminServer(context, server, command, signal) : null;
-    if (text !== null && isWatchListReply(text)) lists.set(name, parse(text));
-    else if (fields !== null) lists.set(name, read(fields));
-    else if (getRefusedCommands(context, server).has(fourLetterCommand)) refusing.push(name);
+    const isRefused = getRefusedCommands(context, server).has(fourLetterCommand);
+    // After a failure, the server is not made to produce the same list again.
+    const fields = isRefused ? await queryAdminServer(context, server, command, signal) : null;
+    if (fields !== null) read(fields);
+    const isComplete = text === null ? fields !== null : parse(text);
+    receiver.end?.(isComplete);
+    if (isComplete) servers.add(name);
+    else if (isRefused) refusing.push(name);
     else failures.push(failure);
   }
   if (refusing.length > 0) failures.push({ kind: 'refused', command: fourLetterCommand, servers: refusing });
-  return { found: [...lists.values()], servers: new Set(lists.keys()), incomplete: failures };
+  return { servers, incomplete: failures };
 }

@@ -4,7 +4,7 @@ import type { IncompleteReasons } from '#core/model/completeness.ts';
 import { ErrorCode, getServerErrorText } from '#core/model/error-code.ts';
 import type { ClientSession, SessionsReport } from '../contract.ts';
 import type { EnsembleClientsSnapshot } from './query-clients.ts';
-import type { WatchQueryResult } from './query-watches.ts';
+import type { SessionWatches } from './watch-tally.ts';
 import {
   indexConnectionsBySession,
   toSessionConnectionStatus,
@@ -27,11 +27,18 @@ export interface EphemeralOwnership {
   readonly incomplete: IncompleteReasons;
 }
 
+interface WatchList {
+  readonly atMs: number;
+  readonly found: ReadonlyMap<bigint, SessionWatches>;
+  /** The client address of each session that was connected to a server before that server listed its watches. */
+  readonly covered: ReadonlyMap<bigint, string>;
+}
+
 export interface SessionReportInputs {
   readonly round: EnsembleClientsSnapshot;
   readonly before: EnsembleClientsSnapshot | null;
   readonly owned: EphemeralOwnership | null;
-  readonly watches: (WatchQueryResult<ReadonlyMap<bigint, readonly string[]>> & { readonly atMs: number }) | null;
+  readonly watches: WatchList | null;
   readonly hints: ReadonlyMap<bigint, ClientIdentityHint>;
   /** The id of the app's own session. */
   readonly own: bigint;
@@ -42,6 +49,8 @@ export function buildSessionsReport(inputs: SessionReportInputs): Omit<SessionsR
   const { round, owned, watches } = inputs;
   const connected = indexConnectionsBySession(round);
   const ids = new Set([...connected.keys(), ...(round.dump?.sessions ?? []), ...(owned?.ephemerals.keys() ?? [])]);
+  // Without a list of connections, a client may be known only from its watches.
+  if (round.dump?.sessions == null && round.gap === 'noList') for (const id of watches?.found.keys() ?? []) ids.add(id);
   const before = inputs.before === null ? null : indexConnectionsBySession(inputs.before);
   const sessions = [...ids]
     .map((session) => buildClientSessionSummary(session, inputs, connected, before))
@@ -108,24 +117,27 @@ export function buildClientSessionSummary(
     ephemerals: owned === null || (owned.scannedPaths !== null && nodes.length === 0) ? null : nodes.length,
     countsAllEphemerals: owned?.incomplete.length === 0 && (owned.scannedPaths === null || nodes.length > 0),
     nodes: nodes.slice(0, MAX_NODES_SHOWN),
-    watches: findWatchedPaths(session, connection, watches)?.length ?? null,
+    watches: countWatches(findSessionWatches(session, connection?.address, watches)),
     last: null,
     own: session === own,
   };
 }
 
 /**
- * Returns the paths that a session watches. Returns null if no watch list is available from the server that the session
- * is connected to.
+ * Returns a session's watches at the time of the list, or null if they are unknown. A list omits the sessions without
+ * watches, which proves something only for a connection that is older than the list.
  */
-export function findWatchedPaths(
+export function findSessionWatches(
   session: bigint,
-  connection: ClientConnectionWithServer | undefined,
-  watches: SessionReportInputs['watches'],
-): readonly string[] | null {
-  const isListed = connection !== undefined && watches?.servers.has(connection.server) === true;
-  return watches?.found.get(session) ?? (isListed ? [] : null);
+  address: string | null | undefined,
+  list: WatchList | null,
+): SessionWatches | null {
+  const isCovered = address != null && list?.covered.get(session) === address;
+  return list?.found.get(session) ?? (isCovered ? { count: 0, isPartial: false, paths: [], subtrees: [] } : null);
 }
+
+const countWatches = (watches: SessionWatches | null): number | null =>
+  watches === null || watches.isPartial ? null : watches.count;
 
 /**
  * Returns the requests per second between two polls. Returns null if the client has reconnected, because the server's

@@ -4,19 +4,16 @@
  * link.
  */
 import { computed } from 'vue';
-import NodeName from '#app/shared/view/components/base/NodeName.vue';
 import { formatPathsInText } from '#core/values/readable-names.ts';
 import type { ClientSession } from '../contract.ts';
 import { formatHexId } from '#core/model/zxid.ts';
 import { useFormat } from '#app/shared/view/i18n/use-format.ts';
 import { useText } from '#app/shared/view/i18n/use-text.ts';
 import { useSessionsStore } from './store.ts';
-import { useWorkbenchStore } from '#app/workbench/view/stores/workbench.ts';
-import Button from '#app/shared/view/components/base/Button.vue';
 import DetailSection from '#app/shared/view/components/patterns/DetailSection.vue';
 import DetailPane from '#app/shared/view/components/patterns/DetailPane.vue';
-import ErrorNote from '#app/shared/view/components/base/ErrorNote.vue';
-import IncompleteNote from '#app/shared/view/components/patterns/IncompleteNote.vue';
+import SessionPathList from './SessionPathList.vue';
+import SessionWatches from './SessionWatches.vue';
 
 const { connectionId, session, client } = defineProps<{
   connectionId: string;
@@ -27,7 +24,6 @@ const { connectionId, session, client } = defineProps<{
 const { t, count } = useText();
 const { number, duration, dateTime } = useFormat();
 const sessions = useSessionsStore();
-const workbench = useWorkbenchStore();
 
 const state = computed(() => sessions.of(connectionId));
 const lastSeen = computed(() => client?.last ?? state.value.last);
@@ -71,8 +67,6 @@ function formatConnection(clientSession: ClientSession | null): string | null {
     ? clientSession.server
     : t('sessions.detail.since', { server: clientSession.server, time: dateTime(clientSession.sinceMs) });
 }
-
-const open = (path: string): void => workbench.openNode(connectionId, path);
 </script>
 
 <template>
@@ -89,13 +83,11 @@ const open = (path: string): void => workbench.openNode(connectionId, path);
         :title="t('sessions.detail.nodes')"
         :note="client.ephemerals === null ? undefined : number(client.ephemerals)"
       >
-        <ul v-if="state.paths && state.paths.nodes.length > 0" class="paths">
-          <li v-for="path in state.paths.nodes" :key="path">
-            <button type="button" class="truncate" @click="open(path)">
-              <NodeName :path="path" />
-            </button>
-          </li>
-        </ul>
+        <SessionPathList
+          v-if="state.paths?.nodes.length"
+          :connection-id="connectionId"
+          :rows="state.paths.nodes.map((path) => ({ path }))"
+        />
         <p v-else class="text-note">
           {{ t(client.ephemerals === null ? 'sessions.detail.nodesUnknown' : 'sessions.detail.noNodes') }}
         </p>
@@ -106,62 +98,8 @@ const open = (path: string): void => workbench.openNode(connectionId, path);
           {{ t('sessions.detail.nodesPartial') }}
         </p>
       </DetailSection>
-      <DetailSection
-        :title="t('sessions.detail.watches')"
-        :note="client.watches === null ? undefined : number(client.watches)"
-      >
-        <ul v-if="state.paths?.watched && state.paths.watched.length > 0" class="paths">
-          <li v-for="path in state.paths.watched" :key="path">
-            <button type="button" class="truncate" @click="open(path)">
-              <NodeName :path="path" />
-            </button>
-          </li>
-        </ul>
-        <p v-else-if="state.paths?.watched" class="text-note">{{ t('sessions.detail.noWatches') }}</p>
-        <template v-else>
-          <p class="text-note">{{ t('sessions.detail.warning') }}</p>
-          <Button
-            size="small"
-            class="list"
-            :busy="state.busy === 'watches'"
-            @click="sessions.listWatches(connectionId)"
-            >{{ t('sessions.detail.list') }}</Button
-          >
-          <IncompleteNote :reasons="state.watchesIncomplete" />
-        </template>
-        <p v-if="state.paths?.watched && (client.watches ?? 0) > state.paths.watched.length" class="text-note">
-          {{ count('common.andMore', (client.watches ?? 0) - state.paths.watched.length) }}
-        </p>
-        <ErrorNote
-          v-if="state.watchesFailure"
-          compact
-          :failure="state.watchesFailure"
-          :title="t('sessions.detail.listFailed')"
-        />
-      </DetailSection>
+      <SessionWatches :connection-id="connectionId" :client="client" />
       <p v-if="!client.own" class="text-note">{{ t('sessions.detail.cannotEnd') }}</p>
     </template>
   </DetailPane>
 </template>
-
-<style scoped>
-.paths li {
-  display: flex;
-  align-items: center;
-  height: 26px;
-  border-bottom: 1px solid var(--line);
-}
-
-.paths button {
-  max-width: 100%;
-}
-
-.paths button:hover {
-  color: var(--accent);
-  text-decoration: underline;
-}
-
-.list {
-  margin-top: var(--s-2);
-}
-</style>

@@ -39,6 +39,23 @@ const createEphemeralsColumn = (): SessionColumn => ({
   compare: compareDescending((row) => row.ephemerals),
 });
 
+/** The label has the time of the list, which a poll does not repeat. */
+function createWatchColumns({ watchesAtMs }: SessionsReport): SessionColumn[] {
+  if (watchesAtMs === null) return [];
+  const { t } = useText();
+  const { time, number } = useFormat();
+  return [
+    {
+      key: 'watches',
+      label: t('sessions.column.watches', { time: time(watchesAtMs) }),
+      width: '150px',
+      numeric: true,
+      text: ({ watches }) => (watches === null ? t('common.unknown') : number(watches)),
+      compare: compareDescending((row) => row.watches),
+    },
+  ];
+}
+
 /** Creates the columns for an ensemble in which at least one server lists its clients. */
 function createFullColumns(sessionsReport: SessionsReport): SessionColumn[] {
   const { t } = useText();
@@ -76,19 +93,7 @@ function createFullColumns(sessionsReport: SessionsReport): SessionColumn[] {
       compare: compareDescending(getSessionRequestLoad),
     },
     createEphemeralsColumn(),
-    ...(sessionsReport.watchesAtMs === null
-      ? []
-      : [
-          {
-            key: 'watches',
-            label: t('sessions.column.watches'),
-            width: '64px',
-            numeric: true,
-            spare: true,
-            text: ({ watches }: ClientSession) => formatCount(watches),
-            compare: compareDescending((row) => row.watches),
-          },
-        ]),
+    ...createWatchColumns(sessionsReport),
   ];
 }
 

@@ -28,22 +28,32 @@ export function withRequestLogging(
       atMs: clock.wallMs(),
     };
     const startedMs = clock.monotonicMs();
+    let bytesIn = 0;
+    const onPart = (lines: string): void => {
+      bytesIn += lines.length;
+      options.onPart?.(lines);
+    };
     try {
-      const text = await sendCommand(server, command, { ...options, transport: connection.transport });
-      connection.client.readPolicy.record(account, base.bytesOut, text.length);
+      const text = await sendCommand(server, command, {
+        ...options,
+        ...(options.onPart && { onPart }),
+        transport: connection.transport,
+      });
+      bytesIn += text.length;
+      connection.client.readPolicy.record(account, base.bytesOut, bytesIn);
       connection.logRequest({
         ...base,
-        bytesIn: text.length,
+        bytesIn,
         latencyMs: clock.monotonicMs() - startedMs,
         err: 0,
         failure: null,
       });
       return text;
     } catch (error) {
-      connection.client.readPolicy.record(account, base.bytesOut, 0);
+      connection.client.readPolicy.record(account, base.bytesOut, bytesIn);
       connection.logRequest({
         ...base,
-        bytesIn: 0,
+        bytesIn,
         latencyMs: null,
         err: null,
         failure: error instanceof ZooError ? error.code : 'Lost',

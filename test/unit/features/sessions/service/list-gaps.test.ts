@@ -140,7 +140,7 @@ describe('ClickHouse Keeper', () => {
   });
 });
 
-test('the watches of a session are unknown if its server did not list them', async () => {
+test('the watches of a session are unknown if its server did not list them, or if it is newer than the list', async () => {
   const h = createServiceHarness();
   for (const [session, server] of ['zk1:2181', 'zk2:2181'].entries()) {
     h.commandReplies.set(`${server} srvr`, srvr(2, 'follower'));
@@ -149,12 +149,18 @@ test('the watches of a session are unknown if its server did not list them', asy
       h.commandReplies.set(`${server} ${command}`, session === 0 ? '\n' : 'Bad Request\n');
   }
   const connectionId = await h.open();
+  await h.call('sessions.list', { connectionId });
   await h.call('sessions.watches', { connectionId });
+  const listedAtMs = h.clock.wallMs();
+  await h.clock.advance(60_000);
+  h.commandReplies.set('zk1:2181 cons', consLine(1) + consLine(3));
   const report = await h.call('sessions.list', { connectionId });
   expect(report.sessions).toMatchObject([
     { session: 1n, watches: 0, ephemerals: null },
     { session: 2n, watches: null, ephemerals: null },
+    { session: 3n, watches: null },
   ]);
+  expect(report.watchesAtMs).toBe(listedAtMs);
   expect(report.listsAllSessions).toBe(false);
   expect(await h.call('sessions.who', { connectionId, path: '/', watchers: true })).toMatchObject({
     watchers: [],

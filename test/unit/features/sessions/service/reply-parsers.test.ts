@@ -10,11 +10,7 @@ import {
 } from '#app/ensemble/service/queries/parse-admin.ts';
 import { parseCons } from '#app/ensemble/service/queries/parse-cons.ts';
 import { parseSessionDump } from '#features/sessions/service/parse-dump.ts';
-import {
-  parseWatchesByPath,
-  parseWatchesBySession,
-  parseWatchSummary,
-} from '#features/sessions/service/parse-watches.ts';
+import { createWatchListParser, parseWatchSummary } from '#features/sessions/service/parse-watches.ts';
 import { readRecordedReply, RECORDED_SERVER_RELEASES } from './recorded-replies.ts';
 
 const PATHS = [['/locks/stock/lock-0000000000', '/services/a bü:x'], ['/brokers/ids/2']];
@@ -67,14 +63,18 @@ describe.each(RECORDED_SERVER_RELEASES)('parsing the replies of %s', (engine) =>
   });
 
   test('watches are listed by session and by path, and counted', () => {
-    const bySession = parseWatchesBySession(readRecordedReply(engine, 'alone', 'wchc'));
+    const bySession = new Map<bigint, string[]>();
+    const parseWchc = createWatchListParser((id, path) => bySession.set(id, [...(bySession.get(id) ?? []), path]));
+    expect(parseWchc(readRecordedReply(engine, 'alone', 'wchc'))).toBe(true);
     expect(valuesBySessionId(bySession).map((paths) => paths.toSorted())).toEqual(WATCHED);
     expect(
       valuesBySessionId(parseAdminWatchesBySession(readAdminReply(engine, 'alone', 'watches.http'))).map((paths) =>
         paths.toSorted(),
       ),
     ).toEqual(WATCHED);
-    const byPath = parseWatchesByPath(readRecordedReply(engine, 'alone', 'wchp'));
+    const byPath = new Map<string, bigint[]>();
+    const parseWchp = createWatchListParser((id, path) => byPath.set(path, [...(byPath.get(path) ?? []), id]));
+    expect(parseWchp(readRecordedReply(engine, 'alone', 'wchp'))).toBe(true);
     expect(byPath.get('/brokers/ids/2')?.toSorted()).toEqual([...bySession.keys()].toSorted());
     expect(parseAdminWatchesByPath(readAdminReply(engine, 'alone', 'watches_by_path.http')).get('/nothing')).toEqual(
       byPath.get('/nothing'),
