@@ -37,11 +37,10 @@ export interface ClientOptions {
    * least 1,000 ms.
    */
   readonly connectTimeoutMs?: number;
-  /**
-   * Whether the client may connect to a read-only server, which is a server that has lost its quorum. Defaults to
-   * false.
-   */
+  /** Whether the client may connect to a read-only server, which has lost its quorum. Defaults to false. */
   readonly canBeReadOnly?: boolean;
+  /** Whether a read-only server is used only after every other server has been tried. Defaults to false. */
+  readonly prefersWritable?: boolean;
   /** The maximum number of outstanding requests, apart from those of `bulk`. Defaults to 128. */
   readonly maxInFlight?: number;
   /** The scheduler that this session shares with others on the same link. By default, it has its own. */

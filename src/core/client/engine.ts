@@ -104,6 +104,7 @@ export class ClientEngine {
         sessionTimeoutMs: options.sessionTimeoutMs ?? DEFAULT_SESSION_TIMEOUT_MS,
         connectTimeoutMs: options.connectTimeoutMs ?? null,
         canBeReadOnly: options.canBeReadOnly ?? false,
+        prefersWritable: options.prefersWritable ?? false,
         logsIn: this.#sasl !== null,
         loginExtraMs: options.sasl?.extraMs ?? 0,
         resume: options.session ?? null,
@@ -296,10 +297,8 @@ export class ClientEngine {
     } else if (this.session.phase === 'loggingIn') {
       this.#sasl?.receive(payload);
     } else if (this.exchange.receive(payload) === 'authRefused') {
-      this.#step({
-        kind: 'authRefused',
-        reason: clientMessages.credentialsRejected({ server: formatServer(connection.server) }),
-      });
+      const reason = clientMessages.credentialsRejected({ server: formatServer(connection.server) });
+      this.#step({ kind: 'authRefused', reason });
     }
   }
 

@@ -73,9 +73,12 @@ export function sendFourLetterCommand(
   });
 }
 
+/** Whether a reply to `srvr` comes from a server in read-only mode. */
+export const isReadOnlyReply = (reply: string): boolean => /^Mode: read-only/m.test(reply);
+
 /** Returns whether a server answers `srvr` as a member of a quorum does, or at least refuses it. Never rejects. */
 export const isServing = (transport: Transport, clock: Clock, address: ServerAddress): Promise<boolean> =>
   sendFourLetterCommand(transport, clock, address, 'srvr').then(
-    (reply) => reply !== '' && !/not currently serving|^Mode: read-only/m.test(reply),
+    (reply) => reply !== '' && !reply.includes('not currently serving') && !isReadOnlyReply(reply),
     () => false,
   );

@@ -29,6 +29,8 @@ export class HostProvider {
   /** The number of attempts since the last stable connection or the last backoff. */
   #tried = 0;
   #failedRounds = 0;
+  #attemptsSinceConnected = 0;
+  #postponed: ServerAddress | null = null;
 
   /** @param keepOrder Whether to keep the order of the connect string instead of shuffling the servers. */
   constructor(servers: readonly ServerAddress[], random: Random, keepOrder: boolean) {
@@ -43,6 +45,12 @@ export class HostProvider {
 
   /** Returns the next server in the rotation and the delay before connecting to it. */
   next(): NextConnectAttempt {
+    if (++this.#attemptsSinceConnected > this.#servers.length && this.#postponed !== null) {
+      const address = this.#postponed;
+      this.#postponed = null;
+      this.skipTo(address);
+      return { address, delayMs: 0 };
+    }
     this.#index = (this.#index + 1) % this.#servers.length;
     let delayMs = 0;
     if (this.#tried === this.#servers.length) {
@@ -51,6 +59,18 @@ export class HostProvider {
     }
     this.#tried++;
     return { address: this.#servers[this.#index] as ServerAddress, delayMs };
+  }
+
+  /** Makes `next` come back to the current server after all others. Returns false if they have already been tried. */
+  postponeCurrent(): boolean {
+    if (this.#attemptsSinceConnected >= this.#servers.length) return false;
+    this.#postponed ??= this.#servers[this.#index] ?? null;
+    return true;
+  }
+
+  markConnected(): void {
+    this.#attemptsSinceConnected = 0;
+    this.#postponed = null;
   }
 
   /**
@@ -78,6 +98,7 @@ export class HostProvider {
   update(servers: readonly ServerAddress[], current: ServerAddress): boolean {
     this.#servers = this.#ordered(servers);
     this.#tried = 0;
+    this.#postponed = null;
     this.#index = this.#servers.findIndex((server) => isSameServer(server, current));
     return this.#index < 0;
   }

@@ -8,7 +8,6 @@
 
 import { invariant } from '../base/invariant.ts';
 import type { MessageText } from '../base/keyed-message.ts';
-import type { Random } from '../base/random.ts';
 import { clientMessages } from '../messages/client.ts';
 import { networkMessages } from '../messages/network.ts';
 import { SERVER_TRAITS, type ServerProduct } from '../model/capabilities.ts';
@@ -22,6 +21,7 @@ import {
   toClientState,
   type SessionPhase,
 } from './session-phase.ts';
+import type { SessionSettings } from './session-settings.ts';
 import {
   getConnectTimeoutMs,
   getCloseTimeoutMs,
@@ -32,22 +32,6 @@ import {
   getReadTimeoutMs,
 } from './session-timing.ts';
 import type { ServerAddress } from './transport.ts';
-
-export interface SessionSettings {
-  readonly servers: readonly ServerAddress[];
-  readonly keepServerOrder: boolean;
-  readonly sessionTimeoutMs: number;
-  /** The connect timeout, or null to derive it from the session timeout. */
-  readonly connectTimeoutMs: number | null;
-  readonly canBeReadOnly: boolean;
-  /** Whether every connection starts with a SASL login. */
-  readonly logsIn: boolean;
-  /** The time that a login may take in addition to the connect timeout. */
-  readonly loginExtraMs?: number;
-  /** The existing session to resume, or null to create a new one. */
-  readonly resume: { readonly id: bigint; readonly password: Uint8Array } | null;
-  readonly random: Random;
-}
 
 export type SessionStateMachineInput =
   /** The tunnel began or ended a wait that has its own timeout, such as a password prompt. */
@@ -276,6 +260,8 @@ export class SessionStateMachine {
       return this.#onLoss(clientMessages.serverMayBeBehind(), nowMs, true);
     }
     this.#readOnly = response.readOnly === true;
+    if (this.#readOnly && this.#settings.prefersWritable === true && this.#hosts.postponeCurrent())
+      return this.#onLoss(clientMessages.readOnlyPostponed(), nowMs, true);
     this.#sessionId = response.sessionId;
     this.#password = (response.password ?? new Uint8Array(SESSION_PASSWORD_BYTES)).slice();
     this.#timeoutMs = response.timeoutMs;
@@ -288,6 +274,7 @@ export class SessionStateMachine {
   #enterConnectedPhase(nowMs: number): SessionStateMachineActions {
     // The session counts as established only now, because the server may close it if the SASL login fails.
     this.#confirmed ||= !this.#readOnly;
+    this.#hosts.markConnected();
     this.#connectedAtMs = nowMs;
     this.#receivedAtMs = nowMs;
     this.#sentAtMs = nowMs;

@@ -13,6 +13,7 @@ export const clientMessages = defineMessages('client', {
   closeUnconfirmed: 'the client was closed without confirmation from the server',
   droppedByCaller: 'the connection was closed by a call to reconnect()',
   serversChanged: 'the server list has changed',
+  readOnlyPostponed: 'the server is in read-only mode, so the other servers are tried first',
   writableServerFound: 'switching to a server that accepts writes',
   readTimedOut: 'no data received from the server for {ms} ms',
   noServerReachable: 'could not reach any server for {ms} ms',

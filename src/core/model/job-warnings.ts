@@ -19,6 +19,7 @@ export type UncomparedKind = (typeof UNCOMPARED_KINDS)[number];
  * - widerThanParent: the ACL of a new znode may grant access that its parent's ACL does not.
  * - aclNotCopied: the source's ACL cannot be written. A new znode gets a substitute, and an existing one keeps its ACL.
  * - aclNotSaved: an export lacks the digest hashes of the znode's ACL.
+ * - readOnlyServer: the subtree was read from a server without a quorum, so its data may be outdated.
  * - strayFile: a new znode comes from a file that git ignores, or that an editor or the system created.
  * - lineEndings: a file in a folder differs from its znode only in its line endings.
  * - exposesValue: a new znode has the value of a private znode, but inherits an ACL with more readers.
@@ -29,6 +30,7 @@ export const ADDED_WARNING_KINDS = [
   'widerThanParent',
   'aclNotCopied',
   'aclNotSaved',
+  'readOnlyServer',
   'strayFile',
   'lineEndings',
   'exposesValue',

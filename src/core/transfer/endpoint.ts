@@ -41,6 +41,8 @@ export interface JobSessionProvider {
   verify?(client: ZooKeeper): Promise<void>;
   /** Reports a doubt about the ensemble to a script, which cannot be asked. */
   warn?(text: MessageText): void;
+  /** Returns why a server that responds grants no session, if that is known. */
+  describeRefusal?(): MessageText | null;
   /** Closes a session that `open` returned. It does nothing if the session is shared with other code. */
   close(client: ZooKeeper): Promise<void>;
   /** How long to wait for the first session, if that should be shorter than the wait after a lost connection. */
@@ -71,6 +73,8 @@ export interface TransferEnsembleConnectionOptions {
   readonly patienceMs?: number | undefined;
   /** Called when the endpoint starts or stops waiting for a connection. */
   readonly onWaiting?: ((waiting: boolean) => void) | undefined;
+  /** Called before the first request to a server in read-only mode. */
+  readonly onReadOnlyServer?: () => void;
 }
 
 export class TransferEnsembleConnection {
@@ -83,6 +87,7 @@ export class TransferEnsembleConnection {
   readonly signal: CancelSignal;
   readonly #reconnectTimeoutMs: number;
   readonly #onWaiting: (waiting: boolean) => void;
+  #onReadOnlyServer: (() => void) | undefined;
   #client: ZooKeeper | null = null;
   #verified: ZooKeeper | null = null;
   #connecting: Promise<ZooKeeper> | null = null;
@@ -110,6 +115,7 @@ export class TransferEnsembleConnection {
     this.signal = signal;
     this.#reconnectTimeoutMs = options.patienceMs ?? DEFAULT_RECONNECT_TIMEOUT_MS;
     this.#onWaiting = options.onWaiting ?? (() => undefined);
+    this.#onReadOnlyServer = options.onReadOnlyServer;
   }
 
   /** The size limit for one request, in bytes. Every server of the ensemble accepts a request of this size. */
@@ -198,6 +204,10 @@ export class TransferEnsembleConnection {
 
   async #send<T>(client: ZooKeeper, request: (client: ZooKeeper) => Promise<T>): Promise<T> {
     this.requests++;
+    if (client.state === 'connectedReadOnly') {
+      this.#onReadOnlyServer?.();
+      this.#onReadOnlyServer = undefined;
+    }
     return request(client);
   }
 
@@ -300,7 +310,7 @@ export class TransferEnsembleConnection {
       jobMessages.unreachable({
         name: this.source.name,
         seconds: Math.ceil(timeoutMs / 1000),
-        cause: lastFailure,
+        cause: this.source.describeRefusal?.() ?? lastFailure,
       }),
     );
   }

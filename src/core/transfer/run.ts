@@ -135,6 +135,7 @@ export class TransferJobRun {
     if (known !== undefined) return known;
     const endpoint = new TransferEnsembleConnection(subtree.source, this.deps.clock, this.control.signal, {
       patienceMs: this.deps.patienceMs,
+      onReadOnlyServer: () => this.report.warn('readOnlyServer', subtree.path),
       onWaiting: (waiting) => {
         this.#waiting += waiting ? 1 : -1;
         this.#throttle.request();

@@ -26,7 +26,8 @@ import type { JobSessionProvider } from '#core/transfer/endpoint.ts';
 import { locateAppFiles } from '../../shared/node/app-files.ts';
 import { computeAttemptTimeoutMs } from './access/attempt-timeout.ts';
 import { isInContainer } from '#platform/runtime/container.ts';
-import { createTransportDiagnostics } from './access/transport-diagnostics.ts';
+import { createTransportDiagnostics, type TransportDiagnostics } from './access/transport-diagnostics.ts';
+import { createReadOnlyServerNotices } from './access/read-only-servers.ts';
 import { withTimeout } from '#core/tasks/cancel.ts';
 import { RequestScheduler } from '#core/client/request-scheduler.ts';
 import type { AuthArgument } from '../../shared/cli/arguments.ts';
@@ -47,6 +48,8 @@ export interface CliSessionProviderOptions {
   readonly settings: RouteSettings;
   /** Whether the settings come from command-line options, not from a saved connection. */
   readonly isFromCommandLine: boolean;
+  /** Whether the user has passed `--allow-read-only`. */
+  readonly canBeReadOnly?: boolean | undefined;
   readonly terminal?: Terminal;
 }
 
@@ -70,17 +73,11 @@ export async function createCliSessionProvider(
   options: CliSessionProviderOptions,
   logger: Logger,
 ): Promise<CliSessionProvider> {
-  const { connect, auth, sessionTimeoutMs, requestBytesMax, route, settings, isFromCommandLine } = options;
+  const { connect, auth, sessionTimeoutMs, requestBytesMax, route, settings } = options;
   const { servers } = parseConnectString(connect);
-  const mayNeedProxy =
-    isFromCommandLine && !usesTunnelOrProxy(settings.access) && !servers.every(({ host }) => isLoopback(host));
-  const diagnostics = createTransportDiagnostics(
-    route.transport,
-    new Set(servers.map(formatServer)).size,
-    isFromCommandLine,
-    mayNeedProxy ? findEnvironmentProxy(process.env) : undefined,
-    !usesTunnelOrProxy(settings.access) && isInContainer(),
-  );
+  const { canBeReadOnly = false } = options;
+  const diagnostics = createDiagnostics(options);
+  const readOnlyServers = createReadOnlyServerNotices(route.transport, canBeReadOnly, options.terminal);
   const { transport } = diagnostics;
   let permanentFailure: string | null = null;
   const sasl = createSaslLogin(
@@ -96,6 +93,8 @@ export async function createCliSessionProvider(
     connectString: connect,
     sessionTimeoutMs,
     ...getAttemptTimeoutOption(servers, options.waitMs, sessionTimeoutMs),
+    canBeReadOnly,
+    prefersWritable: true,
     auth: packets,
     scheduler: createScheduler(options.terminal),
     sasl,
@@ -111,11 +110,14 @@ export async function createCliSessionProvider(
     requestBytesMax,
     identities: await computeDigestIdentities(auth),
     // After a permanent failure, return null here. That failure is reported by `open`, which throws it.
-    describeFailure: () => (permanentFailure === null ? diagnostics.describeFailure() : null),
+    describeFailure: () =>
+      permanentFailure === null ? (readOnlyServers.describeRefusal() ?? diagnostics.describeFailure()) : null,
+    describeRefusal: () => readOnlyServers.describeRefusal(),
     getPermanentFailure: () => permanentFailure,
     async open() {
       if (permanentFailure !== null) throw new UsageError('Unreachable', permanentFailure);
       const client = connectZooKeeper({ ...clientOptions, requestBytesMax });
+      readOnlyServers.observe(client);
       // Retrying only helps with transient errors. After a permanent failure, close the client so that the next `open`
       // throws.
       void diagnostics.permanentFailure.then(async (failure) => {
@@ -129,6 +131,24 @@ export async function createCliSessionProvider(
     close: (client) => client.close(),
     findMissingChroot: () => findMissingChroot(clientOptions),
   };
+}
+
+function createDiagnostics({
+  connect,
+  route,
+  settings,
+  isFromCommandLine,
+}: CliSessionProviderOptions): TransportDiagnostics {
+  const { servers } = parseConnectString(connect);
+  const isDirect = !usesTunnelOrProxy(settings.access);
+  const mayNeedProxy = isFromCommandLine && isDirect && !servers.every(({ host }) => isLoopback(host));
+  return createTransportDiagnostics(
+    route.transport,
+    new Set(servers.map(formatServer)).size,
+    isFromCommandLine,
+    mayNeedProxy ? findEnvironmentProxy(process.env) : undefined,
+    isDirect && isInContainer(),
+  );
 }
 
 /** Creates the scheduler of a command's sessions, and tells the user why its read policy makes the command wait. */

@@ -39,6 +39,7 @@ export interface EnsembleConnectionArguments {
   /** The connection timeout. */
   readonly timeoutMs: number;
   readonly json: boolean;
+  readonly canBeReadOnly?: true;
 }
 
 export interface RawEnsembleConnectionOptions extends RawConnectionCliOptions {
@@ -47,10 +48,15 @@ export interface RawEnsembleConnectionOptions extends RawConnectionCliOptions {
   readonly at?: PointInTimeArgument;
   readonly identity?: string;
   readonly json?: true;
+  readonly allowReadOnly?: true;
 }
 
 /** How long a command waits for its first session. */
 export const DEFAULT_CONNECT_TIMEOUT_MS = 10_000;
+
+/** For commands that read znodes. A saved connection does not imply it, so that no script gets old data unasked. */
+export const createAllowReadOnlyOption = (): Option =>
+  new Option('--allow-read-only', 'if no server has a quorum, read possibly outdated data from one in read-only mode');
 
 export const createEnsembleConnectionOptions = (): Option[] => [
   // Do not validate the --auth value here. Commander would print an invalid value in its error message, and the value
@@ -87,6 +93,7 @@ export function parseEnsembleConnectionArguments(
     auth: options.auth === undefined ? readAuthFromEnv(env, 'ZOOSCOPE_AUTH') : parseAuthArguments(options.auth),
     timeoutMs: options.timeout ?? DEFAULT_CONNECT_TIMEOUT_MS,
     json: options.json === true,
+    ...(options.allowReadOnly && { canBeReadOnly: true }),
   };
 }
 

@@ -7,6 +7,7 @@ import { SAVED_CONNECTION_PLACEHOLDER } from '../../shared/cli/arguments.ts';
 import { addHelpExamples, type HelpExample } from '../../shared/cli/help-examples.ts';
 import {
   parseEnsembleConnectionArguments,
+  createAllowReadOnlyOption,
   createEnsembleConnectionOptions,
   type EnsembleConnectionArguments,
   type RawEnsembleConnectionOptions,
@@ -56,7 +57,7 @@ export function addReadOnlySubcommand<Options extends RawEnsembleConnectionOptio
     .allowExcessArguments(false)
     .addHelpText('after', `${HELP_FOOTER}${query.page}\n`);
   addHelpExamples(command, query.examples ?? []);
-  for (const option of [...query.options, ...createEnsembleConnectionOptions()])
+  for (const option of [...query.options, ...createEnsembleConnectionOptions(), createAllowReadOnlyOption()])
     if (acceptsFiles || option.long !== '--at') command.addOption(option);
   if (acceptsFiles) command.addOption(createIdentityOption());
   command.action(() => {

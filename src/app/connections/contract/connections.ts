@@ -193,6 +193,8 @@ export const ConnectionState = v.object({
    * prompt.
    */
   needsUserAction: v.boolean(),
+  /** Whether a new session may use a server in read-only mode. */
+  acceptsReadOnlyServer: v.optional(v.boolean()),
   /** Whether the servers refuse every request, because they enforce a login that the session lacks. */
   lacksLogin: v.optional(v.boolean()),
   /** The ephemeral znodes that were created through this connection and deleted when its session expired. */
@@ -347,6 +349,8 @@ export const connectionCommands = {
    * connection is `retargeted`, it is closed, and the result has a new `connectionId`.
    */
   'connections.reopen': defineCommand('admin', ConnectionRefSchema, ConnectionState),
+  /** Opens a new session that may use a server in read-only mode, until a server accepts writes again. */
+  'connections.allowReadOnlyServer': defineCommand('admin', ConnectionRefSchema, ConnectionState),
   /** Creates the chroot znode and its missing ancestors, then opens a new session. */
   'connections.createChroot': defineCommand('write', ConnectionRefSchema, ConnectionState),
   /**

@@ -9,6 +9,7 @@ export function createConnectionHandlers(
 ): CommandHandlersFor<
   | 'connections.open'
   | 'connections.reopen'
+  | 'connections.allowReadOnlyServer'
   | 'connections.createChroot'
   | 'connections.closeImpact'
   | 'connections.addAuth'
@@ -34,6 +35,7 @@ export function createConnectionHandlers(
     },
     'connections.open': ({ profileId, isIndirect }) => connections.open(profileId, isIndirect),
     'connections.reopen': ({ connectionId }) => connections.reopen(connectionId),
+    'connections.allowReadOnlyServer': ({ connectionId }) => connections.allowReadOnlyServer(connectionId),
     'connections.createChroot': ({ connectionId }, { signal }) => connections.createChroot(connectionId, signal),
     'connections.closeImpact': ({ connectionId }, { signal }) => connections.previewSessionEnd(connectionId, signal),
     'connections.addAuth': async ({ connectionId, scheme, user, secret }, { signal }) => {

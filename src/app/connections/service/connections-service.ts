@@ -1,11 +1,9 @@
 /** Manages the open connections: opens a session for a profile, and emits its state until it is closed. */
 
-import { toTextFields } from '#core/base/keyed-message.ts';
 import type { CancelSignal } from '#core/base/signal.ts';
 import type { ClientOptions, ZooKeeper } from '#core/client/api.ts';
 import { formatConnectString } from '#core/client/connect-string.ts';
 import type { ConnectAttemptFailure } from '#core/client/transport.ts';
-import { feedMessages } from '#core/messages/feed.ts';
 import { serviceMessages } from '#core/messages/service.ts';
 import type { ConnectionState, ConnectionProfile, SessionCloseImpact } from '../contract/connections.ts';
 import { UsageError } from '#core/model/errors.ts';
@@ -21,6 +19,7 @@ import { haveSessionSettingsChanged } from './outdated.ts';
 import { observeTransport, openProfileRoute } from './route.ts';
 import { jobMessages } from '#core/messages/jobs.ts';
 import { createEnsembleModel, openConnectionSession, openMainSession } from './sessions.ts';
+import { reportSkippedCredentials } from './skipped-credentials.ts';
 import { prepareSession, type PreparedSession, type SessionSettingsDeps } from './session-settings.ts';
 
 export const MAX_OPEN_CONNECTIONS = 64;
@@ -40,6 +39,8 @@ export interface ConnectionsService {
   close(connectionId: string): Promise<void>;
   /** Opens a session with the saved settings. If they lead to another target, a new connection replaces this one. */
   reopen(connectionId: string): Promise<ConnectionState>;
+  /** Opens a new session, because a server in read-only mode cannot resume one that the quorum has granted. */
+  allowReadOnlyServer(connectionId: string): Promise<ConnectionState>;
   /** Creates the chroot and opens a new session. @throws KeeperError, ConnectionLostError or CancelledError. */
   createChroot(connectionId: string, signal: CancelSignal): Promise<ConnectionState>;
   /**
@@ -164,6 +165,13 @@ class Connections implements ConnectionsService {
       await this.#remove(this.get(connectionId));
       return this.#add(prepared, connection.isHeldReadOnly);
     });
+  }
+
+  async allowReadOnlyServer(connectionId: string): Promise<ConnectionState> {
+    const connection = this.get(connectionId);
+    if (connection.client.state === 'connected') return connection.state();
+    connection.binding.isReadOnlyServerAllowed = true;
+    return this.#openOnce(connection.profile.id, () => this.#renew(connection));
   }
 
   async createChroot(connectionId: string, signal: CancelSignal): Promise<ConnectionState> {
@@ -385,14 +393,4 @@ class Connections implements ConnectionsService {
 function missingAsNull(error: unknown): null {
   if (error instanceof UsageError && error.code === 'SecretsMissing') return null;
   throw error;
-}
-
-function reportSkippedCredentials(connection: ActiveEnsembleConnection, skippedCredentials: readonly string[]): void {
-  for (const entry of skippedCredentials) {
-    connection.feed.add({
-      kind: 'session',
-      type: 'secretMissing',
-      ...toTextFields('detail', feedMessages.secretMissing({ entry })),
-    });
-  }
 }

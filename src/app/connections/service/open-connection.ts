@@ -130,11 +130,8 @@ export class ActiveEnsembleConnection {
     this.#requestSender = new LogEntryBatchSender(clock, this.requests, (entries) => emit('requests.entries', entries));
     this.#stateThrottle = createThrottle(clock, STATE_INTERVAL_MS, () => emit('connections.changed', this.state()));
     this.writePermit = new TemporaryWritePermit(clock, () => this.#stateThrottle.request());
-    this.#renewal = new SessionRenewer({
-      ...ports,
-      renew: () => deps.renew(id),
-      ended: () => this.#stateThrottle.request(),
-    });
+    const ended = (): void => this.#stateThrottle.request();
+    this.#renewal = new SessionRenewer({ ...ports, renew: () => deps.renew(id), ended });
     this.ensembleModel = deps.createEnsembleModel(this);
     this.#client = this.#openSession();
     this.#ensemble = this.#createConfigWatcher();
@@ -174,7 +171,7 @@ export class ActiveEnsembleConnection {
 
   /** The profile in use. It is marked as production if another saved connection to the same servers is. */
   get profile(): ConnectionProfile {
-    return this.productionAlias.apply(this.binding.settings.profile);
+    return this.productionAlias.apply(this.binding.profile);
   }
 
   /** The credentials of the profile, plus those that were added at runtime. */
@@ -364,6 +361,8 @@ export class ActiveEnsembleConnection {
       this.binding.onConnected(this.#client);
     } else {
       this.gapComparison.onDisconnected();
+      // No other server knows a read-only server's session, so the client silently starts a new one.
+      if (change.previous === 'connectedReadOnly') this.binding.expectSession(false);
       if (change.previous === 'connected') forgetRefusedCommands(this.refusedCommands);
     }
     this.#sessionFeed.record(change);

@@ -29,6 +29,7 @@ export function toClientOptions(
     sessionTimeoutMs: profile.sessionTimeoutMs,
     connectTimeoutMs: profile.connectTimeoutMs,
     canBeReadOnly: profile.canBeReadOnly,
+    prefersWritable: true,
     requestBytesMax: profile.juteMaxBuffer,
     auth: credentials.map(toAuthInfo),
     transport: ports.transport,

@@ -46,6 +46,8 @@ export class TargetBinding {
   isRetargeted = false;
   /** Whether a session that the user did not ask for has reached other data at the same address. */
   isReplaced = false;
+  /** Whether the user accepts a server in read-only mode for the current outage, whatever the saved settings say. */
+  isReadOnlyServerAllowed = false;
   readonly #deps: TargetBindingDeps;
   #fingerprint: EnsembleFingerprint | undefined;
   /** The last session that has connected. */
@@ -81,9 +83,15 @@ export class TargetBinding {
     return pendingCheck && withTimeout(this.#deps.clock, CHECK_WAIT_MS, signal, () => pendingCheck, undefined);
   }
 
-  get state(): Pick<ConnectionState, 'target' | 'retargeted' | 'replaced'> {
+  /** The profile with which further sessions are opened. */
+  get profile(): ConnectionProfile {
+    return this.isReadOnlyServerAllowed ? { ...this.settings.profile, canBeReadOnly: true } : this.settings.profile;
+  }
+
+  get state(): Pick<ConnectionState, 'target' | 'acceptsReadOnlyServer' | 'retargeted' | 'replaced'> {
     return {
       target: this.#createTarget(this.settings.route.access),
+      ...(this.profile.canBeReadOnly && { acceptsReadOnlyServer: true }),
       ...(this.isRetargeted && { retargeted: true }),
       ...(this.isReplaced && { replaced: true }),
     };
@@ -128,7 +136,9 @@ export class TargetBinding {
    */
   expectSession(isRequested: boolean): void {
     const acceptsOther = isRequested || this.#check?.acceptsOther === true;
+    const replaced = this.#check;
     if (this.#session !== null) this.#check = { ...createDeferred<void>(), acceptsOther };
+    void this.#check?.promise.then(() => replaced?.settle());
     if (isRequested) this.isReplaced = false;
   }
 
@@ -139,6 +149,7 @@ export class TargetBinding {
   /** A check that a disconnection has interrupted starts again here. */
   onConnected(client: ZooKeeper): void {
     this.#session = client;
+    this.isReadOnlyServerAllowed = client.state === 'connectedReadOnly';
     if (this.#check !== null || this.#fingerprint === undefined) void this.refresh();
   }
 

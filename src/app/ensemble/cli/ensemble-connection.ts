@@ -125,7 +125,7 @@ export async function connectEnsembleWithoutLoginCheck(
   const { logger, stderr, signal } = deps;
   const { connect, profile, options } = await resolveEnsembleTarget(target, deps);
   const { route, settings, requestBytesMax } = options;
-  const source = await createCliSessionProvider({ ...options, connect }, logger);
+  const source = await createCliSessionProvider({ ...options, connect, canBeReadOnly: target.canBeReadOnly }, logger);
   const openSession = createSessionOpener(options, logger);
   const model = createEnsembleModel(settings.access, openSession);
   const client = await source.open();

@@ -46,7 +46,11 @@ export function useJobOutcomeReporter(): (job: TransferJob, hasWaited?: boolean)
     const expectedSkips = job.work.kind === 'export' ? (job.leftOut['ephemeral'] ?? 0) : 0;
     if (job.state !== 'done' || job.work.kind === 'compare' || job.counts.leave + job.counts.fail > expectedSkips)
       return showJob();
-    if (job.warnings?.some(({ kind }) => ['temporaryAcl', 'aclNotSaved', 'unmatchedExclusion'].includes(kind)) === true)
+    if (
+      job.warnings?.some(({ kind }) =>
+        ['temporaryAcl', 'aclNotSaved', 'unmatchedExclusion', 'readOnlyServer'].includes(kind),
+      ) === true
+    )
       return showJob();
     const { deleted, gitIgnored, lineEndings, trash = null } = job.localFiles ?? {};
     if ((deleted ?? gitIgnored ?? lineEndings) !== undefined) return showJob();

@@ -10,6 +10,7 @@ import { EDITOR_GROUP_KEY } from '../../shared/view/base/editor-group-context.ts
 import { connectionBannerSlot, offlineSourceBarSlot } from '../../workbench/view/extensions.ts';
 import LargeReadsPausedBanner from './LargeReadsPausedBanner.vue';
 import ProductionAliasBanner from './ProductionAliasBanner.vue';
+import ReadOnlyServerOffer from './ReadOnlyServerOffer.vue';
 import SessionBanner from './SessionBanner.vue';
 
 const { connection } = defineProps<{ connection: ConnectionState; isUnreachable: boolean }>();
@@ -33,6 +34,7 @@ useUnresolvedHostsToast(() => connection.connectionId);
     :source="connection.source"
   />
   <SessionBanner v-else-if="!connection.source && !isUnreachable" :connection="connection" @edit="emit('edit')" />
+  <ReadOnlyServerOffer v-if="connection.state === 'connecting'" :connection="connection" />
   <LargeReadsPausedBanner
     v-if="connection.largeReadLoss"
     :connection-id="connection.connectionId"

@@ -17,6 +17,8 @@ export interface EndSessionActions {
    * @param refused Whether the servers refuse to resume the current session, or have been replaced.
    */
   readonly renew: (connectionId: string, refused?: boolean) => Promise<void>;
+  /** Replaces the session with one that may use a server in read-only mode. */
+  readonly allowReadOnlyServer: (connectionId: string) => Promise<void>;
 }
 
 export function useEndSession(): EndSessionActions {
@@ -39,6 +41,15 @@ export function useEndSession(): EndSessionActions {
         else await connections.close(connectionId);
       } catch (thrown) {
         toasts.showError(t('workbench.closeFailed'), thrown, connectionId);
+      }
+    },
+    async allowReadOnlyServer(connectionId) {
+      try {
+        const { ephemerals } = await connections.getCloseImpact(connectionId);
+        if (ephemerals.count === 0) await connections.allowReadOnlyServer(connectionId);
+        else dialogs.open({ kind: 'endSession', connectionId, renew: true, allowsReadOnlyServer: true, ephemerals });
+      } catch (thrown) {
+        toasts.showError(t('workbench.reopenFailed'), thrown, connectionId);
       }
     },
     async renew(connectionId, refused = false) {

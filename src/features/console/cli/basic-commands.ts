@@ -9,6 +9,7 @@ import type { EnvironmentVariables } from '#app/shared/cli/run-context.ts';
 import { SAVED_CONNECTION_PLACEHOLDER } from '#app/shared/cli/arguments.ts';
 import { addHelpExamples, type HelpExample } from '#app/shared/cli/help-examples.ts';
 import {
+  createAllowReadOnlyOption,
   createEnsembleConnectionOptions,
   parseEnsembleConnectionArguments,
 } from '#app/connections/cli/one-ensemble-options.ts';
@@ -94,7 +95,7 @@ function createConsoleOptions(name: BasicCommandName): Option[] {
 function createCommonOptions(name: BasicCommandName): Option[] {
   const { access } = COMMANDS[name];
   const connection = createEnsembleConnectionOptions();
-  if (access === 'read') return [...connection, createIdentityOption()];
+  if (access === 'read') return [...connection, createAllowReadOnlyOption(), createIdentityOption()];
   const dryRun = new Option('--dry-run', 'preview the write without changing anything');
   return [
     ...(access === 'write' ? [createYesOption(), dryRun] : []),

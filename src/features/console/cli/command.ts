@@ -7,6 +7,7 @@ import { SAVED_CONNECTION_PLACEHOLDER } from '#app/shared/cli/arguments.ts';
 import { addHelpExamples, type HelpExample } from '#app/shared/cli/help-examples.ts';
 import {
   parseEnsembleConnectionArguments,
+  createAllowReadOnlyOption,
   createEnsembleConnectionOptions,
   type EnsembleConnectionArguments,
 } from '#app/connections/cli/one-ensemble-options.ts';
@@ -74,6 +75,7 @@ const createOptions = (): Option[] => [
   new Option('-k, --keep-going', 'continue with the next line when a command fails'),
   new Option('--zkcli', 'split each line into arguments exactly as zkCli does'),
   ...createEnsembleConnectionOptions(),
+  createAllowReadOnlyOption(),
   createIdentityOption(),
 ];
 

@@ -7,6 +7,7 @@ import { parsePathArgument, SAVED_CONNECTION_PLACEHOLDER } from '#app/shared/cli
 import type { EnvironmentVariables } from '#app/shared/cli/run-context.ts';
 import {
   parseEnsembleConnectionArguments,
+  createAllowReadOnlyOption,
   createEnsembleConnectionOptions,
   type EnsembleConnectionArguments,
 } from '#app/connections/cli/one-ensemble-options.ts';
@@ -79,7 +80,8 @@ export function addLensCommand(
     ['Show the full Kafka report, with tables and suggested fixes', 'zooscope lens zk-1:2181 /kafka'],
     ['Explain the purpose of a znode', 'zooscope lens zk-1:2181 /kafka/controller --explain'],
   ]);
-  for (const option of [...createEnsembleConnectionOptions(), createIdentityOption()]) command.addOption(option);
+  for (const option of [...createEnsembleConnectionOptions(), createAllowReadOnlyOption(), createIdentityOption()])
+    command.addOption(option);
   command.action(() => {
     const [connect = '', path = '/'] = hasNamedSource ? [SAVED_CONNECTION_PLACEHOLDER, ...command.args] : command.args;
     onParsed({

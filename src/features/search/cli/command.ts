@@ -9,6 +9,7 @@ import { parsePathArgument, parseRateArgument, SAVED_CONNECTION_PLACEHOLDER } fr
 import type { EnvironmentVariables } from '#app/shared/cli/run-context.ts';
 import {
   parseEnsembleConnectionArguments,
+  createAllowReadOnlyOption,
   createEnsembleConnectionOptions,
   type EnsembleConnectionArguments,
 } from '#app/connections/cli/one-ensemble-options.ts';
@@ -73,7 +74,8 @@ export function addSearchCommands(
       .option('--allow-edited', 'accept an export file that was edited by hand')
       .option('--rate <count>', 'maximum number of znodes to read per second', parseRateArgument)
       .option('-q, --quiet', 'do not print notices or progress');
-    for (const option of [...createEnsembleConnectionOptions(), createIdentityOption()]) command.addOption(option);
+    for (const option of [...createEnsembleConnectionOptions(), createAllowReadOnlyOption(), createIdentityOption()])
+      command.addOption(option);
     command.action(() => {
       const {
         file,

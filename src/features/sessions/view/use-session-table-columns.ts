@@ -130,6 +130,7 @@ function createLimitedColumns(sessionsReport: SessionsReport): SessionColumn[] {
       text: ({ session }) => formatHexId(session),
     },
     createEphemeralsColumn(),
+    ...createWatchColumns(sessionsReport),
     {
       key: 'among',
       label: t('sessions.column.among'),

@@ -51,7 +51,8 @@ async function take(connectionId: string, path: string): Promise<void> {
   const quick = started && (await waitForQuickJob(started));
   if (quick === undefined) return;
   const isIncomplete = quick.counts.fail + (quick.leftOut['unreadable'] ?? 0) > 0;
-  if (quick.state !== 'done' || isIncomplete) useActivityStore().showJob(id);
+  const mayBeOutdated = quick.warnings?.some(({ kind }) => kind === 'readOnlyServer') === true;
+  if (quick.state !== 'done' || isIncomplete || mayBeOutdated) useActivityStore().showJob(id);
   const job = isJobActive(quick) ? await jobs.waitForEnd(id) : quick;
   if (job?.state !== 'done') return;
   const masked = job.warnings?.find(({ kind }) => kind === 'aclNotSaved')?.count ?? 0;

@@ -17,7 +17,7 @@ import {
   parseTimeoutArgument,
   type AuthArgument,
 } from '#app/shared/cli/arguments.ts';
-import { readAuthFromEnv } from '#app/connections/cli/one-ensemble-options.ts';
+import { createAllowReadOnlyOption, readAuthFromEnv } from '#app/connections/cli/one-ensemble-options.ts';
 import {
   createConnectionCliOptions,
   hasConnectionOption,
@@ -76,6 +76,7 @@ export function addTransferCommands(
       .command(named ? `${verb} [words...]` : spec.usage)
       .description(spec.description)
       .allowExcessArguments(false);
+    if (['export', 'copy', 'diff'].includes(command.name())) command.addOption(createAllowReadOnlyOption());
     addTransferHelp(command, spec.hasTwoEnsembles);
     for (const option of [...spec.options, ...createSharedOptions(spec)]) command.addOption(option);
     command.action((...values: unknown[]) => {
@@ -356,6 +357,7 @@ function toTransferSettings(
     dataDir: options.dataDir ?? null,
     json: options.json === true,
     quiet: options.quiet === true,
+    ...(options.allowReadOnly && { canBeReadOnly: true }),
   };
 }
 

@@ -11,6 +11,7 @@ import type { TransferSourceAndTarget } from './transfer-sides.ts';
  */
 function addConnectionFailure(jobResult: JobResult, connectionFailure: string | null): JobResult {
   if (connectionFailure === null || jobResult.failure?.code !== 'Unreachable') return jobResult;
+  if (jobResult.failure.message.includes(connectionFailure)) return jobResult;
   return {
     ...jobResult,
     failure: new UsageError('Unreachable', `${jobResult.failure.message}. Last error: ${connectionFailure}`),

@@ -31,6 +31,8 @@ const WARNING_FORMATTERS: Partial<Record<JobWarningKind, (nodes: string, paths: 
   exposesValue: (nodes, paths) =>
     `a private value gets more readers in ${nodes}, through the ACL of the parent: ${paths}. To keep an ACL, rename the znode with "zooscope move" first.`,
   unmatchedExclusion: (_nodes, patterns) => `--exclude matches no znode: ${patterns}`,
+  readOnlyServer: (_nodes, paths) =>
+    `the data of ${paths} may be outdated, because it was read from a server without a quorum.`,
   aclNotSaved: (nodes, paths) =>
     `the export cannot restore the ACLs of ${nodes}, because digest hashes are hidden without ADMIN permission: ${paths}.`,
   strayFile: (nodes, paths) =>

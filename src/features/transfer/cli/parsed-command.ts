@@ -105,6 +105,8 @@ export interface TransferCommandSettings {
    */
   readonly accessFrom?: ConnectionAccessArguments;
   readonly accessTo?: ConnectionAccessArguments;
+  /** Whether an ensemble that is only read may be a server in read-only mode. */
+  readonly canBeReadOnly?: true;
   /** The session timeout to request from the server. */
   readonly sessionTimeoutMs: number;
   /** How long to wait for the first connection. It is set only by `--timeout`. */

@@ -6,6 +6,7 @@ import type { PointInTimeOptions } from './data-dir-sides.ts';
 /** The option values that commander collects. The property names are derived from the flags. */
 export interface RawTransferOptions extends RawConnectionCliOptions, PointInTimeOptions, Partial<TransferOptions> {
   readonly output?: string;
+  readonly allowReadOnly?: true;
   readonly gzip?: true;
   readonly zstd?: true;
   readonly overwriteFile?: true;

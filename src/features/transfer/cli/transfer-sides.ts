@@ -119,9 +119,9 @@ export async function openTransferSourceAndTarget(
         requestBytesMax: resolveMaxRequestBytes(settings, side),
       };
       const target = { connect, auth, route, settings: routeSettings, isFromCommandLine: side?.profile == null };
-      const source = await createCliSessionProvider({ ...target, ...limits, terminal }, logger);
-      sources[which] = source;
-      return source;
+      const canBeReadOnly = settings.canBeReadOnly && (which === 'FROM' || task.verb === 'diff');
+      sources[which] = await createCliSessionProvider({ ...target, ...limits, canBeReadOnly, terminal }, logger);
+      return sources[which];
     },
     describeFailure: () =>
       joinFailureTextsOfTwoEnsembles(

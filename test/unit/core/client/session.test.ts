@@ -642,6 +642,21 @@ describe('session termination', () => {
 });
 
 describe('read-only servers', () => {
+  test.each([
+    ['serves', 'b', 'connected'],
+    ['is down', 'a', 'connectedReadOnly'],
+  ])('with prefersWritable, if the other server %s, the client uses %s', async (_, host, state) => {
+    const options = { connectString: 'a,b', keepServerOrder: true, canBeReadOnly: true, prefersWritable: true };
+    const { clock, zk, net, accept } = createClientFixture(options);
+    await accept({ readOnly: true });
+    await clock.advance(0);
+    expect([zk.state, net.last.address.host]).toEqual(['connecting', 'b']);
+    if (host === 'a') net.last.drop();
+    await clock.advance(0);
+    await accept({ readOnly: host === 'a' });
+    expect([zk.state, zk.server?.host]).toEqual([state, host]);
+  });
+
   test('the client searches for a read-write server, and does not reuse the read-only session id there', async () => {
     const { clock, zk, net, accept } = createClientFixture({ canBeReadOnly: true });
     await accept({ readOnly: true, sessionId: 0x99n });

@@ -177,6 +177,10 @@ function createConnectionRegistry() {
 /** Ends the pause of large automatic reads. An event delivers the new state. */
 const resumeLargeReads = (connectionId: string) => getBackend().call('connections.resumeLargeReads', { connectionId });
 
+/** Opens a new session that may use a server in read-only mode. An event delivers the new state. */
+const allowReadOnlyServer = (connectionId: string) =>
+  getBackend().call('connections.allowReadOnlyServer', { connectionId });
+
 export const useConnectionsStore = defineStore('connections', () => {
   const { byId, upsert, drop, start, onClosed } = createConnectionRegistry();
   const list = computed(() => [...byId.value.values()]);
@@ -195,11 +199,7 @@ export const useConnectionsStore = defineStore('connections', () => {
 
   const openFile = async (...args: Parameters<typeof readFile>): Promise<ConnectionState> =>
     upsert(await readFile(...args));
-  /**
-   * Closes a connection and removes it from the store.
-   *
-   * @throws ApiError if the connection cannot be closed.
-   */
+  /** Closes a connection and removes it from the store. @throws ApiError if it cannot be closed. */
   async function close(connectionId: string): Promise<void> {
     await getBackend().call('connections.close', { connectionId });
     drop(connectionId);
@@ -243,6 +243,7 @@ export const useConnectionsStore = defineStore('connections', () => {
     createChroot,
     allowWrites,
     resumeLargeReads,
+    allowReadOnlyServer,
     getCloseImpact,
     onClosed,
   };

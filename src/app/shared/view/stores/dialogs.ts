@@ -65,6 +65,7 @@ export interface Dialogs {
   endSession: {
     readonly connectionId: string;
     readonly renew: boolean;
+    readonly allowsReadOnlyServer?: boolean;
     readonly ephemerals: SessionCloseImpact['ephemerals'];
   };
   maskQuestion: Readonly<Record<'title' | 'text' | 'confirm' | 'cancel', string>> & { readonly accept: () => void };

@@ -11,10 +11,11 @@ import { useWorkbenchStore } from '#app/workbench/view/stores/workbench.ts';
 import ConfirmDialog from '#app/shared/view/components/base/ConfirmDialog.vue';
 import AffectedItemsList from './AffectedItemsList.vue';
 
-const { connectionId, renew, ephemerals } = defineProps<{
+const { connectionId, renew, allowsReadOnlyServer, ephemerals } = defineProps<{
   connectionId: string;
   /** Whether a new session replaces the current one. */
   renew: boolean;
+  allowsReadOnlyServer?: boolean;
   ephemerals: SessionCloseImpact['ephemerals'];
 }>();
 const emit = defineEmits<{ close: [] }>();
@@ -64,7 +65,8 @@ const text = computed(() => {
 async function endSession(): Promise<void> {
   busy.value = true;
   try {
-    await (renew ? workbench.reopen(connectionId) : connections.close(connectionId));
+    if (allowsReadOnlyServer) await connections.allowReadOnlyServer(connectionId);
+    else await (renew ? workbench.reopen(connectionId) : connections.close(connectionId));
   } catch (thrown) {
     toasts.showError(t(renew ? 'workbench.reopenFailed' : 'workbench.closeFailed'), thrown, connectionId);
   } finally {

@@ -24,6 +24,7 @@ import { getMntrMetric } from '../sampler.ts';
 import { HEALTH_CHECK_NAMES, type HealthCheckName } from '../messages/health-checks.ts';
 import type { HealthCheckOutcome, HealthCheckInput, InconclusiveHealthCheckReason } from './check-input.ts';
 import { isForecastCheck, runForecastCheck } from './forecast-checks.ts';
+import { markPastPacketPeak } from './packet-peak.ts';
 import { toComparableVersion } from './security-advisories.ts';
 import { ENSEMBLE_CONFIG_HEALTH_CHECKS } from './setup-checks.ts';
 
@@ -185,6 +186,7 @@ function checkRule(
     .filter(({ code }) => code !== 'diverged');
   if (check === 'path') return findings.length === 0 && input.paths.size < rules.paths.length ? null : findings;
   if (findings.length === 0) return checkRuleInput(check, input);
+  if (check === 'packet') return findings.map((finding) => markPastPacketPeak(finding, input));
   // This rule checks a fluctuating metric. One sample does not prove that the problem persists, so report only a
   // warning with lower confidence.
   if (BUILT_IN_ALERT_RULES[check].lullMs === undefined) return findings;

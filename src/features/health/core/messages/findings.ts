@@ -149,6 +149,11 @@ export const HEALTH_FINDING_TEXTS = {
     why: 'If a request or response exceeds jute.maxbuffer, the operation fails and the client is disconnected.',
     next: 'Check that this connection’s jute.maxbuffer setting matches the servers’. Then use Size analysis or zooscope du to find the largest znodes and child lists.',
   },
+  packetPeak: {
+    title: 'An earlier write or response reached {value} of jute.maxbuffer',
+    why: '{server} reports this peak until it restarts, without its time. No such packet was observed during this check.',
+    next: 'If you have since removed the large znode or child list, no action is needed. Otherwise, find it with Size analysis or zooscope du.',
+  },
   expired: {
     title: 'Frequent session expiry: {value} in 15 minutes',
     why: 'An expired session loses its locks and ephemeral znodes.',

@@ -126,7 +126,7 @@ const FINDING_CODES_BY_VIEW = {
     'reconnecting',
   ],
   backups: Object.keys(BACKUP_FINDING_TEXTS) as HealthFindingCode[],
-  space: ['packet', 'nodes', 'data', 'memory', 'quota'],
+  space: ['packet', 'packetPeak', 'nodes', 'data', 'memory', 'quota'],
   node: [
     'forbidden',
     'tooFew',

@@ -26,6 +26,15 @@ test('a healthy ensemble that allows every command passes every check', async ()
   );
 });
 
+test.each([
+  [16, /^info/],
+  [900_000, /^warning/],
+])('a peak above jute.maxbuffer is a warning only if it is current: last response of %d bytes', async (last, state) => {
+  const figures = { max_client_response_size: 2_300_000, last_client_response_size: last };
+  const { results } = await simulateHealthCheck(createServers((each) => (each.at(3).figures = figures)));
+  expect(results['packet']).toMatch(state);
+});
+
 describe('servers with different znode counts', () => {
   const diverged = (): SimulatedHealthEnsemble =>
     createServers((servers) => {

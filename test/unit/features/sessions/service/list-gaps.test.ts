@@ -156,9 +156,9 @@ test('the watches of a session are unknown if its server did not list them, or i
   h.commandReplies.set('zk1:2181 cons', consLine(1) + consLine(3));
   const report = await h.call('sessions.list', { connectionId });
   expect(report.sessions).toMatchObject([
+    { session: 3n, watches: null },
     { session: 1n, watches: 0, ephemerals: null },
     { session: 2n, watches: null, ephemerals: null },
-    { session: 3n, watches: null },
   ]);
   expect(report.watchesAtMs).toBe(listedAtMs);
   expect(report.listsAllSessions).toBe(false);

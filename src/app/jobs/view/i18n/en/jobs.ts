@@ -125,6 +125,7 @@ export const jobsMessages = {
       '{n} new {n|znode|znodes} may be accessible to clients that have no such access to {n|its parent|their parents}: {paths}.',
     aclNotCopied:
       'The source {n|ACL of {n} znode|ACLs of {n} znodes} cannot be written, because digest hashes are hidden without ADMIN permission: {paths}. Digest users may be locked out.',
+    readOnlyServer: 'The data of {paths} may be outdated, because it was read from a server without a quorum.',
     aclNotSaved:
       'The {n|ACL of {n} znode|ACLs of {n} znodes} cannot be restored from this file, because digest hashes are hidden without ADMIN permission: {paths}.',
     aclNotCompared:
@@ -166,6 +167,7 @@ export const jobsMessages = {
     widensAccess: 'more permissive ACL',
     widerThanParent: 'more permissive than its parent',
     aclNotCopied: 'without its source ACL',
+    readOnlyServer: 'possibly outdated',
     aclNotSaved: 'ACL cannot be restored',
     aclNotCompared: 'the ACL’s digest hashes are hidden',
     childrenNotCompared: 'the export may lack some children',

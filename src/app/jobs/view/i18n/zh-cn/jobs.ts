@@ -104,6 +104,7 @@ export const jobsMessages: TranslationOf<typeof enTransfer> = {
     widerThanParent: '{n} 个新节点的访问权限可能比其父节点更宽松：{paths}。',
     aclNotCopied:
       '没有 ADMIN 权限时 digest 哈希会被隐藏，因此无法写入 {n} 个节点的源 ACL：{paths}。digest 用户可能失去访问权限。',
+    readOnlyServer: '{paths} 的数据读取自未加入 Quorum 的服务器，可能不是最新的。',
     aclNotSaved: '没有 ADMIN 权限时 digest 哈希会被隐藏，因此无法从此文件恢复 {n} 个节点的 ACL：{paths}。',
     aclNotCompared: '没有 ADMIN 权限时 digest 哈希会被隐藏，因此无法完整比较 {n} 个节点的 ACL：{paths}。',
     childrenNotCompared: '导出时有节点无法读取，因此无法完整比较 {n} 个节点的子节点：{paths}。',
@@ -131,6 +132,7 @@ export const jobsMessages: TranslationOf<typeof enTransfer> = {
     widensAccess: '权限放宽',
     widerThanParent: '权限比父节点宽松',
     aclNotCopied: '不含源 ACL',
+    readOnlyServer: '可能不是最新数据',
     aclNotSaved: 'ACL 无法恢复',
     aclNotCompared: 'ACL 中的 digest 哈希已隐藏',
     childrenNotCompared: '导出文件可能缺少部分子节点',

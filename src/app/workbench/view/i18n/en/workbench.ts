@@ -137,6 +137,10 @@ export const workbenchMessages = {
   reopen: 'Reopen',
   reopenFailed: 'The connection could not be reopened',
   closeFailed: 'The connection could not be closed',
+  readOnlyServerOffer: '{server} is in read-only mode. You can browse and export its data, which may be outdated.',
+  readOnlyServerBrowse: 'Browse read-only',
+  readOnlyServerRefused:
+    '{server} is in read-only mode, but has not granted a session. Apache ZooKeeper needs localSessionsEnabled=true for that. You can still back up and browse its files in Backups.',
   readOnlyServerTitle: 'This server has lost its quorum',
   readOnlyServerText:
     'Only reads work, and the data may be stale. Zooscope reconnects automatically as soon as any server accepts writes again.',

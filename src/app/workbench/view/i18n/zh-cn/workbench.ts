@@ -133,6 +133,10 @@ export const workbenchMessages: TranslationOf<typeof en> = {
   reopen: '重新打开',
   reopenFailed: '无法重新打开连接',
   closeFailed: '无法关闭连接',
+  readOnlyServerOffer: '{server} 处于只读模式。可以浏览和导出其数据，但数据可能不是最新的。',
+  readOnlyServerBrowse: '只读浏览',
+  readOnlyServerRefused:
+    '{server} 处于只读模式，但尚未建立会话。Apache ZooKeeper 需要设置 localSessionsEnabled=true。仍可在“备份”中备份并浏览其文件。',
   readOnlyServerTitle: '此服务器已脱离 Quorum',
   readOnlyServerText: '目前只能读取，且数据可能不是最新的。一旦有服务器恢复可写，Zooscope 会自动重连。',
   writesAgain: '{name}：集群已恢复可写。',

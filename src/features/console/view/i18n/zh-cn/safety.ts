@@ -57,6 +57,7 @@ export const safetyTranslations: TemplateTranslations<'consoleOutput', typeof CO
     'warning.unmatchedExclusion': '{paths} 未匹配任何节点（共 {nodes} 条）。',
     'warning.lineEndings': '{paths} 仅换行符发生变化（共 {nodes} 个节点）。',
     'warning.aclNotCopied': '没有 ADMIN 权限时 digest 哈希会被隐藏，无法写入 {paths} 的源 ACL（共 {nodes} 个节点）。',
+    'warning.readOnlyServer': '{paths} 的数据读取自未加入 Quorum 的服务器，可能不是最新的。',
     'warning.aclNotSaved':
       '没有 ADMIN 权限时 digest 哈希会被隐藏，该文件无法恢复 {paths} 的 ACL（共 {nodes} 个节点）。',
     'warning.aclNotCompared': '没有 ADMIN 权限时 digest 哈希会被隐藏，无法比较 {paths} 的 ACL（共 {nodes} 个节点）。',

@@ -149,6 +149,11 @@ export const healthFindingTexts: TranslationOf<typeof HEALTH_FINDING_TEXTS> = {
     why: '节点数据或子节点列表超过 jute.maxbuffer 后将无法读写，客户端连接也会断开。',
     next: '请先确认当前连接的 jute.maxbuffer 与服务器一致，再通过“空间分析”或 zooscope du 找出最大的节点和子节点列表。',
   },
+  packetPeak: {
+    title: '此前的写请求或响应曾达到 jute.maxbuffer 的 {value}',
+    why: '{server} 在重启前会一直报告该峰值，且不提供发生时间。本次检查期间未观察到这样大的数据包。',
+    next: '如果过大的节点或子节点列表已被清理，则无需处理；否则请通过“空间分析”或 zooscope du 查找。',
+  },
   expired: {
     title: '15 分钟内有 {value} 个会话过期',
     why: '会话过期后，持有的锁和临时节点都会丢失。',

@@ -14,6 +14,7 @@ export const client: BackendTranslations<typeof clientMessages> = {
     closeUnconfirmed: '客户端已关闭，但未收到服务器的确认',
     droppedByCaller: '连接因调用 reconnect() 而断开',
     serversChanged: '服务器列表已变更',
+    readOnlyPostponed: '该服务器处于只读模式，先尝试其他服务器',
     writableServerFound: '正在切换到可写入的服务器',
     readTimedOut: '已有 {ms} 毫秒未收到服务器的数据',
     noServerReachable: '连续 {ms} 毫秒未能连接到任何服务器',
