@@ -3,7 +3,7 @@
 import { cp, rename, rm } from 'node:fs/promises';
 import { join } from 'node:path';
 import type { Page } from 'playwright-core';
-import { afterAll, beforeAll, expect, test, vi } from 'vitest';
+import { afterAll, beforeAll, expect, onTestFinished, test, vi } from 'vitest';
 import { connect, CreateMode, type ZooKeeper } from '#hosts/library/client.ts';
 import { runCliCommand } from '../interop/transfer/support.ts';
 import { createTemporaryDirectory } from '../support/process-guard.ts';
@@ -48,6 +48,17 @@ async function loseMajority(): Promise<void> {
   await vi.waitFor(() => application.setData('/kept', Buffer.from('lost'), -1), WAIT);
   await rig.faults.enterReadOnlyMode(1);
   for (const id of [2, 3]) await rm(join(rig.ensemble.server(id).dataDir, 'version-2'), { recursive: true });
+}
+
+async function browseInNewWindow(): Promise<void> {
+  const late = await startWebApp([1, 2, 3].map((id) => rig.getAddress(id)).join());
+  const opened = await openAppPage(late.url, { width: 1366, height: 768 });
+  onTestFinished(() => opened.close().then(() => late.stop()));
+  const browse = opened.page.getByRole('button', { name: 'Browse read-only' });
+  await browse.waitFor(WAIT);
+  await captureScreenshotVariants(late, opened.page, 'survivor-late');
+  await browse.click();
+  await getTreeRow(opened.page, '/kept').waitFor(WAIT);
 }
 
 async function restoreInWindow(restored: string): Promise<void> {
@@ -97,6 +108,10 @@ describeWithPrerequisites(['chromium', 'java', 'zookeeper'], 'one survivor of th
   test('the window offers to browse it, and marks an export as outdated', { timeout: TIMEOUT_MS }, async () => {
     await page.getByText('You can browse and export its data').waitFor();
     await captureScreenshotVariants(app, page, 'survivor-offer');
+    await page.getByRole('button', { name: 'If a majority is lost for good…' }).first().click();
+    await page.getByRole('heading', { name: '2. Keep the lost servers away' }).waitFor();
+    await captureScreenshotVariants(app, page, 'survivor-manual');
+    await page.keyboard.press('Escape');
     await click('Browse read-only');
     await page.getByText('This server has lost its quorum').waitFor();
     await clickTreeRowMenuItem(page, '/kept', 'Export…');
@@ -105,6 +120,8 @@ describeWithPrerequisites(['chromium', 'java', 'zookeeper'], 'one survivor of th
     await page.getByText('The data of /kept may be outdated').waitFor();
     await captureScreenshotVariants(app, page, 'survivor-export');
   });
+
+  test('a window that connects during the outage gets the same offer', { timeout: TIMEOUT_MS }, browseInNewWindow);
 
   test('its backup restores all servers, and the window returns by itself', { timeout: TIMEOUT_MS }, async () => {
     await restoreInWindow(join(home, 'restored'));
@@ -125,6 +142,7 @@ describeWithPrerequisites(['chromium', 'java', 'zookeeper'], 'one survivor of th
     }
     await getTreeRow(page, '/after-3').waitFor();
     expect(await getTreeRow(page, '/lock').count()).toBe(0);
+    await expect.poll(() => page.getByText('Not reachable from here').count(), WAIT).toBe(0);
     await captureScreenshotVariants(app, page, 'survivor-recovered');
   });
 });

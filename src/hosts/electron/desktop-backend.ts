@@ -192,7 +192,6 @@ function compose(
     logFile,
     version: files.version,
     language: app.getLocale(),
-    manualDirectory: join(files.root, 'docs'),
     dialogs,
     checkForUpdates,
   });

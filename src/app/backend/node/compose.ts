@@ -5,12 +5,14 @@
  */
 
 import { setMaxListeners } from 'node:events';
+import { readFile } from 'node:fs/promises';
 import { homedir } from 'node:os';
 import { join, resolve } from 'node:path';
 import type { Logger } from '#core/base/logger.ts';
 import type { AccessSettings } from '../../connections/contract/access.ts';
 import type { ProfileEnvironment } from '../../connections/contract/connections.ts';
 import { CancelledError, UsageError } from '#core/model/errors.ts';
+import { toFileError } from '#platform/files/file-error.ts';
 import { localHomeDirectoryAccess } from '#platform/files/home-folder.ts';
 import { acquireInstanceLock } from '#platform/files/instance-lock.ts';
 import { createNodeJsKerberosAdapter } from '#platform/kerberos/node-kerberos.ts';
@@ -225,6 +227,12 @@ function createPorts({
       files: createNodeExportFiles(getExportFolder(), new Trash(dataDirectory), chooseFile),
       jobs: createLogFolderOnDisk(join(dataDirectory, 'jobs')),
       history: createLogFolderOnDisk(join(dataDirectory, 'history')),
+    },
+    readManualPage(page) {
+      const file = join(files.root, 'docs', `${page}.md`);
+      return readFile(file, 'utf8').catch((error: unknown) => {
+        throw toFileError(file, error);
+      });
     },
     ...(window === undefined ? {} : { window }),
   };

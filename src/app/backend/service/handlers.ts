@@ -76,6 +76,7 @@ export function createAllHandlers(deps: BackendHandlerDeps): CommandHandlersFor<
     // The handlers for the app itself, for connection profiles and for open connections.
     ...createAppHandlers(ports.app, deps.start, deps.settings, deps.notices),
     ...deps.window.handlers,
+    'window.manualPage': async ({ page }) => ({ markdown: (await ports.readManualPage?.(page)) ?? null }),
     ...createSecretsHandlers(ports.secrets, emit),
     ...createProfileHandlers(profiles, needs),
     ...createKerberosAndKubeLookupHandlers(ports),

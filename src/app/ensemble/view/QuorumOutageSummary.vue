@@ -8,6 +8,7 @@ import { listStandaloneViews } from '#app/shared/view/base/views.ts';
 import { useFormat } from '#app/shared/view/i18n/use-format.ts';
 import { useText } from '#app/shared/view/i18n/use-text.ts';
 import { useAppStore } from '#app/shared/view/stores/app.ts';
+import LostQuorumLink from './LostQuorumLink.vue';
 import { useHealthTextFormatter } from './status/use-health-text-formatter.ts';
 import { useClusterStore } from './stores/cluster.ts';
 import { useEnsembleStatusStore } from './stores/status-store.ts';
@@ -39,6 +40,7 @@ const content = computed(() => {
         : lastServingAtMs === null
           ? t('status.outage.firstSeen', { time: formatTime(sinceMs) })
           : t('status.outage.between', { from: formatTime(lastServingAtMs), time: formatTime(sinceMs) }),
+    lacksServers: cause !== 'electing',
     next: t(`status.outage.advice.${cause}`),
   };
 });
@@ -71,6 +73,7 @@ function editConnection(): void {
         >
           {{ t(label) }}
         </button>
+        <LostQuorumLink v-if="content.lacksServers" />
       </div>
     </dd>
   </dl>

@@ -1,5 +1,5 @@
 <script setup lang="ts">
-/** Shows the manual that is installed with the desktop app. It needs no network. */
+/** Shows the manual that is installed with the app. It needs no network. */
 import { computed, nextTick, useTemplateRef, type VNodeChild } from 'vue';
 import { useText } from '../../shared/view/i18n/use-text.ts';
 import { useAppStore } from '../../shared/view/stores/app.ts';
@@ -15,6 +15,7 @@ type Trail = readonly ManualPageLocation[];
 
 const CONTENTS: ManualPageLocation = { page: 'README', anchor: '' };
 
+const { startPage = 'README' } = defineProps<{ startPage?: string }>();
 const emit = defineEmits<{ close: [] }>();
 const { t } = useText();
 const app = useAppStore();
@@ -38,7 +39,7 @@ function navigate(location: ManualPageLocation): void {
 const ManualPage = (): VNodeChild =>
   renderMarkdown(result.value?.markdown ?? '', { page: (trail.value.at(-1) ?? CONTENTS).page, navigate });
 
-void show([CONTENTS]);
+void show([{ page: startPage, anchor: '' }]);
 </script>
 
 <template>

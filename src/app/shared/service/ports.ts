@@ -249,6 +249,7 @@ export interface PlatformAdapters extends ConnectionPlatformAdapters {
   readonly random: Random;
   readonly logger: Logger;
   readonly transfer: TransferStorageAdapters;
+  readonly readManualPage?: (page: string) => Promise<string>;
   readonly window?: NativeWindowFunctions;
   /** Opens a ZooKeeper session. Tests set this field to a fake. If it is omitted, `connectZooKeeper` is used. */
   readonly openClient?: (options: ClientOptions) => ZooKeeper;

@@ -17,5 +17,4 @@ export interface NativeWindowFunctions {
   choosePath(request: FilePickerRequest): Promise<string | null>;
   /** Shows the system's save dialog and writes the file. Returns the file's name, or null if the user cancels. */
   saveFile(name: string, bytes: Uint8Array): Promise<string | null>;
-  readManualPage(page: string): Promise<string>;
 }

@@ -20,12 +20,12 @@ const cluster = useClusterStore();
 const endSession = useEndSession();
 const { busy, attempt } = useRequest();
 
-const server = computed(
-  () =>
-    cluster
-      .of(connection.connectionId)
-      .status?.servers.find(({ server, role }) => role === 'read-only' && connection.servers.includes(server))?.server,
-);
+const server = computed(() => {
+  const { servers = [], balancerReplies = [], balancers = [] } = cluster.of(connection.connectionId).status ?? {};
+  // A session reaches only the addresses of the connection, and the members behind them.
+  const isUsable = (address: string): boolean => balancers.length > 0 || connection.servers.includes(address);
+  return [...servers, ...balancerReplies].find((each) => each.role === 'read-only' && isUsable(each.server))?.server;
+});
 const isTrying = computed(() => connection.acceptsReadOnlyServer === true && connection.sessionId === 0n);
 const isRefused = useHasLasted(() => isTrying.value && server.value !== undefined, REFUSED_AFTER_MS);
 const browse = (): Promise<boolean> => attempt(() => endSession.allowReadOnlyServer(connection.connectionId));

@@ -3,6 +3,7 @@
 import { computed } from 'vue';
 import type { HealthFinding } from '../contract.ts';
 import { getFindingDocsUrl, chooseViewToInvestigateFinding } from '../core/messages/format-findings.ts';
+import LostQuorumLink from '#app/ensemble/view/LostQuorumLink.vue';
 import { useText } from '#app/shared/view/i18n/use-text.ts';
 import { useWorkbenchStore } from '#app/workbench/view/stores/workbench.ts';
 
@@ -29,6 +30,7 @@ function show(): void {
     <button v-if="view !== 'health'" type="button" class="link" @click="show">
       {{ t(`health.open.${view}`) }}
     </button>
+    <LostQuorumLink v-if="['noLeader', 'leaderUnknown'].includes(finding.code)" />
     <a v-if="sourceUrl" class="link" :href="sourceUrl" target="_blank" rel="noreferrer">{{
       t('health.open.source')
     }}</a>

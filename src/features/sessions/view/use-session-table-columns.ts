@@ -59,6 +59,7 @@ function createWatchColumns({ watchesAtMs }: SessionsReport): SessionColumn[] {
 /** Creates the columns for an ensemble in which at least one server lists its clients. */
 function createFullColumns(sessionsReport: SessionsReport): SessionColumn[] {
   const { t } = useText();
+  const hasWatches = sessionsReport.watchesAtMs !== null;
   const hasRates = sessionsReport.sessions.some(({ perSecond }) => perSecond !== null);
   return [
     createClientColumn(),
@@ -82,6 +83,7 @@ function createFullColumns(sessionsReport: SessionsReport): SessionColumn[] {
       key: 'since',
       label: t('sessions.column.since'),
       width: '100px',
+      spare: hasWatches,
       numeric: true,
       compare: (one, other) => (one.sinceMs ?? 0) - (other.sinceMs ?? 0),
     },
@@ -89,6 +91,7 @@ function createFullColumns(sessionsReport: SessionsReport): SessionColumn[] {
       key: 'load',
       label: t(hasRates ? 'sessions.column.load' : 'sessions.column.total'),
       width: '116px',
+      spare: hasWatches,
       numeric: true,
       compare: compareDescending(getSessionRequestLoad),
     },

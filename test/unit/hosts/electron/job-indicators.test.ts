@@ -133,7 +133,6 @@ describe('diagnostics', () => {
       logFile: '/home/ann/zooscope.log',
       version: '1.2.3',
       language: 'en-US',
-      manualDirectory: '/home/ann/docs',
       dialogs: { choosePath: vi.fn(), saveFile: vi.fn() },
       checkForUpdates: vi.fn(),
     }).details();

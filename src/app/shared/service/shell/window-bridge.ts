@@ -53,12 +53,7 @@ const MAX_QUEUED_OPEN_REQUESTS = 100;
 const NO_EDITS = { edits: 0, unstored: 0 };
 
 type HostCall =
-  | 'window.showLogs'
-  | 'window.checkForUpdates'
-  | 'window.details'
-  | 'window.choosePath'
-  | 'window.saveFile'
-  | 'window.manualPage';
+  'window.showLogs' | 'window.checkForUpdates' | 'window.details' | 'window.choosePath' | 'window.saveFile';
 type WindowHandlers = CommandHandlersFor<
   | 'window.activate'
   | 'window.takeOpenRequests'
@@ -160,6 +155,5 @@ function createHostHandlers(host: NativeWindowFunctions | undefined): CommandHan
     'window.details': () => ({ text: host?.details() ?? null }),
     'window.choosePath': async (request) => ({ path: (await host?.choosePath(request)) ?? null }),
     'window.saveFile': async ({ name, bytes }) => ({ savedAs: (await host?.saveFile(name, bytes)) ?? null }),
-    'window.manualPage': async ({ page }) => ({ markdown: (await host?.readManualPage(page)) ?? null }),
   };
 }

@@ -55,7 +55,7 @@ export interface Dialogs {
   };
   openFile: { readonly file: string | null };
   settings: object;
-  manual: object;
+  manual: { readonly startPage?: string };
   shortcuts: object;
   about: object;
   palette: object;

@@ -27,12 +27,12 @@ export const HEALTH_FINDING_TEXTS = {
   noLeader: {
     title: 'The ensemble has no leader',
     why: 'Servers running: {up} of {all}. The ensemble cannot accept writes until a quorum elects a leader.',
-    next: 'Start the servers that are down. If a majority is already running, check that the servers can reach each other on their quorum and election ports.',
+    next: 'Start the servers that are down. If a majority is already running, check that the servers can reach each other on their quorum and election ports. If the data of a majority is lost for good, follow docs/lost-quorum.md.',
   },
   leaderUnknown: {
     title: '{server} is running but has not joined the quorum',
     why: 'No server that replies accepts writes. It is unknown whether the other members have a quorum.',
-    next: 'Add each member’s own address to the connection string, to see its state. Read the logs before you restart any server.',
+    next: 'Add each member’s own address to the connection string, to see its state. Read the logs before you restart any server. If the data of a majority is lost for good, follow docs/lost-quorum.md.',
   },
   readOnly: {
     title: '{server} is in read-only mode',

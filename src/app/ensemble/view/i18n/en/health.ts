@@ -36,6 +36,7 @@ export const statusMessages = {
   },
   behindBalancer: 'A server behind {server}',
   outage: {
+    lostForGood: 'If a majority is lost for good…',
     known: 'What is known',
     effect: {
       stopped: 'Too few servers reply to form a quorum',

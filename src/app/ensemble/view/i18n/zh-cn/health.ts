@@ -36,6 +36,7 @@ export const statusMessages: TranslationOf<typeof en> = {
   },
   behindBalancer: '某台后端服务器（经 {server}）',
   outage: {
+    lostForGood: '如果过半服务器已永久丢失…',
     known: '已知情况',
     effect: {
       stopped: '有响应的服务器未过半',

@@ -1,0 +1,14 @@
+<script setup lang="ts">
+/** Opens the manual's procedure for a majority that is lost for good. */
+import { useText } from '#app/shared/view/i18n/use-text.ts';
+import { useDialogsStore } from '#app/shared/view/stores/dialogs.ts';
+
+const { t } = useText();
+const dialogs = useDialogsStore();
+</script>
+
+<template>
+  <button type="button" class="link" @click="dialogs.open({ kind: 'manual', startPage: 'lost-quorum' })">
+    {{ t('status.outage.lostForGood') }}
+  </button>
+</template>
