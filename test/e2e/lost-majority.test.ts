@@ -56,6 +56,7 @@ async function browseInNewWindow(): Promise<void> {
   onTestFinished(() => opened.close().then(() => late.stop()));
   const browse = opened.page.getByRole('button', { name: 'Browse read-only' });
   await browse.waitFor(WAIT);
+  expect(await opened.page.getByText(/TLS/).count()).toBe(0);
   await captureScreenshotVariants(late, opened.page, 'survivor-late');
   await browse.click();
   await getTreeRow(opened.page, '/kept').waitFor(WAIT);

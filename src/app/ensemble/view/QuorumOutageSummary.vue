@@ -40,7 +40,7 @@ const content = computed(() => {
         : lastServingAtMs === null
           ? t('status.outage.firstSeen', { time: formatTime(sinceMs) })
           : t('status.outage.between', { from: formatTime(lastServingAtMs), time: formatTime(sinceMs) }),
-    lacksServers: cause !== 'electing',
+    mayNeedRestore: cause !== 'electing' && cluster.of(connectionId).status?.isKeeper !== true,
     next: t(`status.outage.advice.${cause}`),
   };
 });
@@ -73,7 +73,7 @@ function editConnection(): void {
         >
           {{ t(label) }}
         </button>
-        <LostQuorumLink v-if="content.lacksServers" />
+        <LostQuorumLink v-if="content.mayNeedRestore" />
       </div>
     </dd>
   </dl>

@@ -30,7 +30,7 @@ function show(): void {
     <button v-if="view !== 'health'" type="button" class="link" @click="show">
       {{ t(`health.open.${view}`) }}
     </button>
-    <LostQuorumLink v-if="['noLeader', 'leaderUnknown'].includes(finding.code)" />
+    <LostQuorumLink v-if="finding.code === 'noLeader' && finding.facts['product'] !== 'keeper'" />
     <a v-if="sourceUrl" class="link" :href="sourceUrl" target="_blank" rel="noreferrer">{{
       t('health.open.source')
     }}</a>

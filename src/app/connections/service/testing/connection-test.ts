@@ -112,7 +112,9 @@ async function runTestSteps(
   const permanentFailure = new Promise<PermanentConnectFailure>((resolve) => {
     void refusals.then((all) => all?.slice(-1).forEach(resolve));
   });
-  const client = openClient({ ...toClientOptions({ ...ports, transport }, { ...draft, connectString }, []), sasl });
+  // A server in read-only mode would otherwise close the connection without a reason, as a TLS port does.
+  const settings = { ...draft, connectString, canBeReadOnly: true };
+  const client = openClient({ ...toClientOptions({ ...ports, transport }, settings, []), sasl });
   try {
     const sessionMs = Math.min(
       MAX_SESSION_WAIT_MS,

@@ -32,7 +32,7 @@ export const HEALTH_FINDING_TEXTS = {
   leaderUnknown: {
     title: '{server} is running but has not joined the quorum',
     why: 'No server that replies accepts writes. It is unknown whether the other members have a quorum.',
-    next: 'Add each member’s own address to the connection string, to see its state. Read the logs before you restart any server. If the data of a majority is lost for good, follow docs/lost-quorum.md.',
+    next: 'Add each member’s own address to the connection string, to see its state. Read the logs before you restart any server. If a majority of Apache servers has lost its data, follow docs/lost-quorum.md.',
   },
   readOnly: {
     title: '{server} is in read-only mode',

@@ -30,7 +30,8 @@ test('the consent to a read-only server is not saved, and ends when the quorum r
 test('the session that follows a read-only one is checked for another ensemble', async () => {
   const { h, enter } = await browseReadOnly();
   await enter('connecting');
-  h.ensemble.remove('/app');
+  h.ensemble.nodes.clear();
+  h.ensemble.put('/other');
   h.client.sessionId = 0x7000_0000_0001n;
   expect(await enter('connected')).toMatchObject({ replaced: true });
 });

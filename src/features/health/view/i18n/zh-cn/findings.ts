@@ -27,12 +27,12 @@ export const healthFindingTexts: TranslationOf<typeof HEALTH_FINDING_TEXTS> = {
   noLeader: {
     title: '集群没有 Leader',
     why: '{all} 台服务器中有 {up} 台在运行。过半成员选出 Leader 之前，集群无法写入。',
-    next: '请启动已停止的服务器。如果已有过半服务器在运行，请检查服务器之间的 Quorum 端口和选举端口是否互通。如果过半服务器的数据已永久丢失，请按 docs/lost-quorum.md 操作。',
+    next: '请启动已停止的服务器。如果已有过半服务器在运行，请检查服务器之间的 Quorum 端口和选举端口是否互通。如果过半 Apache 服务器的数据已永久丢失，请按 docs/lost-quorum.md 操作。',
   },
   leaderUnknown: {
     title: '{server} 正在运行，但未加入 Quorum',
     why: '有响应的服务器均不接受写入。无法确定其他成员是否已形成 Quorum。',
-    next: '请将各成员自己的地址加入连接字符串，以查看其状态。重启任何服务器之前，请先查看日志。如果过半服务器的数据已永久丢失，请按 docs/lost-quorum.md 操作。',
+    next: '请将各成员自己的地址加入连接字符串，以查看其状态。重启任何服务器之前，请先查看日志。如果过半 Apache 服务器的数据已永久丢失，请按 docs/lost-quorum.md 操作。',
   },
   readOnly: {
     title: '{server} 处于只读模式',
