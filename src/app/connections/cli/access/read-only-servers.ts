@@ -40,7 +40,8 @@ export function createReadOnlyServerNotices(
       client.stateChanges.on(({ state, previous, server, reason }) => {
         if (server === null) return;
         if (state === 'connecting') {
-          if (previous === 'connecting' && isConnectionDropped(`: ${reason}`)) void probe(server, outage.signal);
+          const isRefused = isConnectionDropped(`: ${reason}`) || reason?.includes('read-only mode because') === true;
+          if (previous === 'connecting' && isRefused) void probe(server, outage.signal);
           else refusing.delete(formatServer(server));
           return;
         }
