@@ -37,6 +37,6 @@ test.each([
   const work = { kind: 'deleteMatches', connectionId, path: '/t', filter: `name = ${name}`, ...options } as const;
   const { jobId } = await harness.call('jobs.read', { work, dryRun: true });
   const job = await useJobsStore().waitForEnd(jobId);
-  await show(() => h(DeletionPreviewPane, { job }));
+  await show(() => h(DeletionPreviewPane, { job: job ?? expect.unreachable() }));
   await waitForText(text);
 });
