@@ -67,7 +67,16 @@ async function deleteRecorded(paths: readonly string[], bytesMax = Infinity) {
     logs.appends = 0;
     const own = await journal.beginOperation({ ensemble: 'e', profileId: 'p', kind: 'undo', path: '/a' });
     const job: JobHandle = createUndoJob(
-      { journal, operationId, path: '/a', indexes: null, conflicts: 'leave', own, source: ensemble.source() },
+      {
+        journal,
+        operationId,
+        path: '/a',
+        indexes: null,
+        conflicts: 'leave',
+        allowsPartial: false,
+        own,
+        source: ensemble.source(),
+      },
       {
         clock: nodeJsClock,
         tools,

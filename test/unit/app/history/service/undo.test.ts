@@ -65,7 +65,16 @@ function setUp() {
   const undo = async (operationId: string, conflicts: 'leave' | 'overwrite' = 'leave') => {
     const items: JobNodeResult[] = [];
     const own = await begin('undo');
-    const undoOptions = { journal, operationId, path: '/a', indexes: null, conflicts, own, source: keeper.source() };
+    const undoOptions = {
+      journal,
+      operationId,
+      path: '/a',
+      indexes: null,
+      conflicts,
+      allowsPartial: false,
+      own,
+      source: keeper.source(),
+    };
     const end = await createUndoJob(undoOptions, {
       clock: nodeJsClock,
       tools,
