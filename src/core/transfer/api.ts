@@ -22,7 +22,6 @@ import type {
   LocalDeletionConfirmer,
   TransferPlatformUtils,
 } from './ports.ts';
-import type { WritePlanCheck } from './plan-check.ts';
 import type { NodeDifference, NodeKind } from './record.ts';
 import type { NodeKindResolver } from './source.ts';
 
@@ -350,3 +349,25 @@ export interface JobHandle {
 
 /** Creates a job. If `deps.log` belongs to an interrupted job, the new job resumes it. */
 export type JobFactory = (spec: JobSpec, options: JobOptions, deps: TransferJobDeps) => JobHandle;
+
+export interface WritePlanSummary {
+  readonly counts: JobCounts;
+  readonly warnings: readonly JobWarning[];
+  /** See `JobResult.targetNodes`. */
+  readonly targetNodes: number | undefined;
+}
+
+/** The job is planned like a dry run, and skips each znode that would be harmed by an ACL that nobody has stated. */
+export interface WritePlanCheck {
+  /** Whether the user has accepted such ACLs in advance. */
+  readonly acceptsAcls: boolean;
+  /** Whether `confirm` asks the user. The plan then includes those znodes, with warnings. */
+  readonly asks: boolean;
+  /** Receives the planned results. */
+  onItems(items: readonly JobNodeResult[]): void;
+  /**
+   * Returns whether the user has accepted those ACLs, or throws to end the job. It is absent if the job continues an
+   * interrupted run.
+   */
+  readonly confirm?: ((plan: WritePlanSummary) => Promise<boolean>) | undefined;
+}

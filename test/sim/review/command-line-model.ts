@@ -100,7 +100,8 @@ async function runScenario(world: CommandLineWorld, seed: number): Promise<strin
   const { superuser, address, home } = world;
   const choices = new RandomScenarioGenerator(seed);
   const acls = seed % 2 === 0 ? [...OWNED_ACLS, `${OPERATOR}:cdrwa`] : ACLS;
-  const [source, target] = [`/source-${seed}`, `/target-${seed}`];
+  const source = `/source-${seed}`;
+  const target = `/target-${seed}`;
   const paths = [...PATHS.filter((path) => path === '' || choices.chance(90)), 'kept'];
   const pickAcl = (path: string): string => (path === '' || path === 'kept' ? OWNED_ACLS[0]! : choices.pick(acls));
   const before = await createTree(
@@ -144,7 +145,8 @@ async function runScenario(world: CommandLineWorld, seed: number): Promise<strin
   checkReaders(after, restored, before);
   // Without ADMIN, the operator can neither read the hashes of a deleted znode nor set an ACL back.
   const lacksAdmin = changed.some((path) => {
-    const [old, now] = [before.get(path)?.acl, after.get(path)?.acl];
+    const old = before.get(path)?.acl;
+    const now = after.get(path)?.acl;
     return old !== undefined && old !== now && !grants(now ?? old, 'a');
   });
   if (lacksAdmin && undo.code === 1) return seen;

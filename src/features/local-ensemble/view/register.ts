@@ -1,5 +1,6 @@
 /** Adds the local-ensemble feature to the UI. */
 
+import { defineAsyncComponent } from 'vue';
 import { registerCommand } from '#app/shared/view/base/commands.ts';
 import { appStartHooks } from '#app/shared/view/base/start-hooks.ts';
 import { serverControlProviders } from '#app/ensemble/view/extensions.ts';
@@ -8,7 +9,6 @@ import { connectionBannerSlot, managedServerProviders } from '#app/workbench/vie
 import { registerDialog } from '#app/shared/view/stores/dialogs.ts';
 import { localEnsembleProviders } from '#app/ensemble/view/stores/local-servers.ts';
 import { findLocalServersForConnection } from './managed-servers.ts';
-import LocalServerFilesDialog from './LocalServerFilesDialog.vue';
 import SampleEnsembleBanner from './SampleEnsembleBanner.vue';
 import { useLocalEnsemblesStore } from './store.ts';
 import { useLocalServerControls } from './use-local-server-controls.ts';
@@ -51,7 +51,10 @@ registerCommand('startLocalServer', {
   keywords: ['standalone', 'embedded', 'demo', '单机', '内置'],
   menu: 'file:new',
 });
-registerDialog('serverFiles', LocalServerFilesDialog);
+registerDialog(
+  'serverFiles',
+  defineAsyncComponent(() => import('./LocalServerFilesDialog.vue')),
+);
 
 appStartHooks.add(() => useLocalEnsemblesStore().start());
 startPageSections.add(useStartPageSectionForLocalEnsembles);

@@ -4,7 +4,7 @@ import type { Terminal } from '#app/shared/cli/terminal.ts';
 import { formatNodeCount } from '#app/shared/cli/text-format.ts';
 import { UsageError } from '#core/model/errors.ts';
 import { hasAclRisk } from '#core/model/job-warnings.ts';
-import type { WritePlanCheck, WritePlanSummary } from '#core/transfer/plan-check.ts';
+import type { WritePlanCheck, WritePlanSummary } from '#core/transfer/api.ts';
 import { confirmMassDeletion } from './confirm-mass-deletion.ts';
 import { DeletedZnodeList } from './deleted-znodes.ts';
 import { formatCliJobWarning, type JobWarningPrinter } from './format-warnings.ts';

@@ -51,7 +51,8 @@ test('extra znodes that do not fit in memory are deleted after the last write', 
 test('a job that is cancelled while it deletes resumes there, and its archive restores both runs', async () => {
   const { ensemble, spec, restore } = createMirror();
   const before = ensemble.dump('/t');
-  const [archive, log] = [new MemoryExportFile(), new MemoryAppendLog()];
+  const archive = new MemoryExportFile();
+  const log = new MemoryAppendLog();
   const { job } = startTransferJob({ ...spec, archive }, { nodesPerSecondMax: 2_000 }, { log });
   ensemble.after = () => void (ensemble.nodes.size < 650 && job.cancel());
   expect((await job.run()).state).toBe('cancelled');
