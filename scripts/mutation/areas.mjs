@@ -180,7 +180,7 @@ export const AREAS = {
   },
   overwrite: {
     guards: {
-      'features/bulk-edit/service/bulk-writes.ts': ['writeValues', 'readChanged'],
+      'app/znodes/service/write-values.ts': ['writeValues', 'readChanged'],
       'features/local-ensemble/node/local-servers.ts': ['remove'],
       'platform/files/save-file.ts': ['saveFileSafely', 'overwriteInPlace'],
     },

@@ -88,6 +88,7 @@ test.each(LEVELS)('the metrics page labels an alert with the tone %s', (tone, se
   const input = {
     sample: { servers: [] },
     status: { servers: [] },
+    health: { verdict: 'unknown' },
     states: new Map(),
     probes: new Map(),
     paths: new Map(),
