@@ -185,7 +185,7 @@ describeWithPrerequisites(['chromium', 'java', 'zookeeper'], 'on the production 
       expect(monitor.out()).not.toContain('0 of 3');
     }, 240_000);
 
-    test('check with one address warns about a dead follower, but only doubts a silent one', async () => {
+    test('check with one address reports a silent follower as inferred, and warns about a dead one', async () => {
       const check = async (): Promise<[number | string, string]> => {
         const cli = spawnCli(createTemporaryDirectory(), [
           'check',
@@ -206,8 +206,8 @@ describeWithPrerequisites(['chromium', 'java', 'zookeeper'], 'on the production 
       const follower = (await rig.ensemble.followers()).find(({ id }) => id !== 1)!;
       await follower.pause();
       const [silentCode, silent] = await check();
-      expect(silent).toContain('Fault tolerance is not confirmed.');
-      expect(silentCode, silent).toBe(0);
+      expect(silent).toContain(`${rig.getAddress(follower.id)} accepts connections but does not respond [inferred]`);
+      expect(silentCode, silent).toBe(3);
 
       await follower.kill();
       const [deadCode, dead] = await check();

@@ -21,9 +21,10 @@ afterEach(() => removeTemporaryDirectory(folder));
 
 /** A script that listens on the given port. Like the embedded server, it exits on SIGTERM and when its stdin ends. */
 const LISTENER_SCRIPT = `
-  require('node:net').createServer().listen(Number(process.argv[2]), '127.0.0.1', () => console.log('listening'));
   process.stdin.on('end', () => process.exit(3)).resume();
   process.on('SIGTERM', () => process.exit(0));
+  console.log('listening');
+  require('node:net').createServer().listen(Number(process.argv[2]), '127.0.0.1');
 `;
 
 const buildCommand = (script: string, port: number): Parameters<typeof startServerAndWaitForPort>[0] => {
