@@ -185,7 +185,7 @@ describeWithPrerequisites(['chromium', 'java', 'zookeeper'], 'on the production 
       expect(monitor.out()).not.toContain('0 of 3');
     }, 240_000);
 
-    test('check with one address reports a silent follower as inferred, and warns about a dead one', async () => {
+    test('check with one address warns about a silent or dead follower at a guessed address', async () => {
       const check = async (): Promise<[number | string, string]> => {
         const cli = spawnCli(createTemporaryDirectory(), [
           'check',
@@ -207,7 +207,7 @@ describeWithPrerequisites(['chromium', 'java', 'zookeeper'], 'on the production 
       await follower.pause();
       const [silentCode, silent] = await check();
       expect(silent).toContain(`${rig.getAddress(follower.id)} accepts connections but does not respond [inferred]`);
-      expect(silentCode, silent).toBe(3);
+      expect(silentCode, silent).toBe(1);
 
       await follower.kill();
       const [deadCode, dead] = await check();

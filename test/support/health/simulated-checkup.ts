@@ -26,6 +26,8 @@ export interface HealthCheckScenario {
   readonly acls?: Readonly<Record<string, readonly Acl[] | null>>;
   /** The ids of the servers in the connect string. The default is all of them. */
   readonly listed?: readonly number[];
+  /** Whether the servers outside the connect string can be reached too. */
+  readonly reachesUnlisted?: true;
   /** The zxid that created every znode, at time 0. */
   readonly czxid?: bigint;
   readonly backup?: MonitoredBackup;
@@ -91,7 +93,7 @@ export async function simulateHealthCheck(servers: SimulatedHealthEnsemble, scen
     config: async () => scenario.config ?? THREE_VOTERS,
     async ask({ host }, command) {
       sent.add(command);
-      if (scenario.listed?.includes(Number(host.slice(3))) === false)
+      if (!scenario.reachesUnlisted && scenario.listed?.includes(Number(host.slice(3))) === false)
         throw new ConnectionLostError('no route to host', false);
       return servers.answer(Number(host.slice(3)), command, nowMs);
     },

@@ -1,5 +1,6 @@
 /** Derives the state of a member from what it replied. Everything that shows a state only words this one. */
 
+import { formatConfidenceLabel } from '#core/model/confidence.ts';
 import type { MemberState, UnidentifiedServer } from '#core/model/ensemble-poll.ts';
 import type { ClusterStatus, ServerStatus } from '../contract/cluster.ts';
 import { hasGuessWorked, isRefused } from './match-members.ts';
@@ -83,7 +84,8 @@ export const formatServerBehindBalancer = (address: string): string => `A server
 export const describeUnidentifiedFaults = (servers: readonly UnidentifiedServer[]): string[] =>
   servers
     .filter(({ state }) => isListeningButFaulty(state))
-    .map(
-      ({ server, state, via }) =>
-        `${via === 'balancer' ? formatServerBehindBalancer(server) : server} is ${MEMBER_STATE_LABELS[state]}`,
+    .map(({ server, state, via }) =>
+      via === 'balancer'
+        ? `${formatServerBehindBalancer(server)} is ${MEMBER_STATE_LABELS[state]}`
+        : `${server} is ${MEMBER_STATE_LABELS[state]}${formatConfidenceLabel('inferred')}`,
     );

@@ -14,6 +14,8 @@ import { queryServerStatus, type StatusQueryDeps } from './server-status.ts';
 const SAMPLES_PER_MEMBER = 2;
 const MIN_SAMPLES = 6;
 const MAX_SAMPLES = 10;
+/** The time between two rounds while every reply is healthy. */
+const HEALTHY_ROUND_INTERVAL_MS = 20_000;
 
 type SamplerDeps = Omit<StatusQueryDeps, 'current' | 'figures'>;
 
@@ -37,6 +39,8 @@ export class BalancerSampler {
   /** The addresses that have been tested while a server there was serving. */
   readonly #tested = new Set<string>();
   readonly #lastRounds = new Map<string, readonly ServerStatus[]>();
+  /** The monotonic time of each address's last round, if all its replies were healthy. */
+  readonly #healthyAtMs = new Map<string, number>();
 
   isProven(server: string): boolean {
     return this.#proven.has(server);
@@ -63,11 +67,20 @@ export class BalancerSampler {
   }
 
   /** Returns replies of the servers behind a balancer. A fault stays for one more round, which may have missed it. */
-  async listReplies(deps: SamplerDeps, { address, status }: QueriedServer, config: string): Promise<ServerStatus[]> {
+  async listReplies(
+    deps: SamplerDeps & { readonly retry: boolean },
+    { address, status }: QueriedServer,
+    config: string,
+  ): Promise<ServerStatus[]> {
+    const nowMs = deps.clock.monotonicMs();
+    const isRecent = nowMs - (this.#healthyAtMs.get(status.server) ?? -Infinity) < HEALTHY_ROUND_INTERVAL_MS;
+    if (isRecent && !deps.retry && isServingInEnsemble(status)) return [status];
     const round = [status, ...(status.reach === 'down' ? [] : await sample(deps, address, config))];
     const before = this.#lastRounds.get(status.server) ?? [];
     this.#lastRounds.set(status.server, round);
     const isStillServing = round.some(isServingInEnsemble) && before.some(isServingInEnsemble);
-    return [...round, ...(isStillServing ? before.filter(isFaulty) : [])];
+    const replies = [...round, ...(isStillServing ? before.filter(isFaulty) : [])];
+    this.#healthyAtMs.set(status.server, replies.every(isServingInEnsemble) ? nowMs : -Infinity);
+    return replies;
   }
 }

@@ -4,7 +4,12 @@ import { formatTimeSpan } from '#core/base/units.ts';
 import { toJsonOutputLine } from '#app/shared/cli/json.ts';
 import { EXIT_QUERY_FAILED } from '#app/ensemble/cli/run-query.ts';
 import { deriveEnsembleStatus, isEnsembleLeaderless, type EnsembleStatus } from '#app/ensemble/core/ensemble-status.ts';
-import { describeUnidentifiedFaults, MEMBER_STATE_LABELS } from '#app/ensemble/core/member-state.ts';
+import {
+  deriveMemberState,
+  describeUnidentifiedFaults,
+  isListeningButFaulty,
+  MEMBER_STATE_LABELS,
+} from '#app/ensemble/core/member-state.ts';
 import { toEnsemblePollResult } from '#app/ensemble/core/poll-result.ts';
 import type { EnsemblePollResult, MemberState } from '#core/model/ensemble-poll.ts';
 import { formatTextTable } from '#app/shared/cli/table.ts';
@@ -163,7 +168,10 @@ export function explainMissingMembers({ members, attempts }: EnsembleObservation
     const attempt = server === null ? attempts?.get(id) : undefined;
     if (attempt?.failure == null) return [];
     const reason = attempt.failure.message.replace(`${attempt.server}: `, '');
-    return `Member ${id} was not found at ${attempt.server} (${reason}). It may be down, or have another client address.`;
+    const doubt = isListeningButFaulty(deriveMemberState(attempt))
+      ? 'That server cannot confirm its myid'
+      : 'It may be down, or have another client address';
+    return `Member ${id} was not found at ${attempt.server} (${reason}). ${doubt}.`;
   });
 }
 

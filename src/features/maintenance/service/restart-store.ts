@@ -1,5 +1,6 @@
 /** Finds, reads and locks the stored rolling restart of an ensemble. */
 
+import { deriveMemberState } from '#app/ensemble/core/member-state.ts';
 import * as v from 'valibot';
 import type { CancelSignal } from '#core/base/signal.ts';
 import { UsageError } from '#core/model/errors.ts';
@@ -30,7 +31,7 @@ export async function observeMembers(probe: EnsembleProbe, signal?: CancelSignal
     ELECTION_TIMEOUT_MS,
     signal,
     ({ isStable, leaders, servers }) =>
-      isStable && (leaders.length > 0 || servers.every(({ status }) => status.failure?.code !== 'NotServing')),
+      isStable && (leaders.length > 0 || servers.every(({ status }) => deriveMemberState(status) !== 'noQuorum')),
   );
   const { members } = observation;
   if (members !== null) return { ...observation, members };

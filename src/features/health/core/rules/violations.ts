@@ -255,15 +255,19 @@ function checkDownServers({ health, states, status }: AlertRuleInput): HealthFin
     servers.map((server): HealthFinding => ({
       ...createHealthFinding(
         kind === 'unreachable' ? getUnavailableCode(server) : kind === 'readOnly' ? 'outside' : kind,
-        kind === 'unseen' || kind === 'observers' ? 'warning' : 'error',
+        kind === 'unseen' || kind === 'observers' || via === 'guess' ? 'warning' : 'error',
         [server],
         { ...facts, ...(via && { via }), ...(kind === 'readOnly' && { mode: 'read-only' }) },
       ),
       ...(via === 'guess' && { confidence: 'inferred' }),
     })),
   );
-  if (serverFindings.length === 0 && (health.verdict === 'stands' || health.verdict === 'last'))
-    return [{ ...createHealthFinding('missing', 'error', [], facts), confidence: health.confidence }];
+  // A fault at a guessed address is only a warning, so it cannot replace the proof that a voter is missing.
+  if (notes.every(({ via }) => via === 'guess') && (health.verdict === 'stands' || health.verdict === 'last'))
+    return [
+      { ...createHealthFinding('missing', 'error', [], facts), confidence: health.confidence },
+      ...serverFindings,
+    ];
   // If the leader counts all voters, a member that refuses connections only has another address.
   const refusing = health.up < health.all ? listRefusingMembers(status) : [];
   return [

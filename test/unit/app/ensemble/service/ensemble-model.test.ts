@@ -36,6 +36,7 @@ function createWorld(connect: string, routes: Record<string, number[]>, getConfi
     admin: new Map<string, object>(),
     isAdminFirewalled: false,
     adminQueries: 0,
+    srvrQueries: 0,
     clock: createFakeClock(),
   };
   let turn = 0;
@@ -80,6 +81,7 @@ function createWorld(connect: string, routes: Record<string, number[]>, getConfi
     },
     async ask(address, command) {
       if (command !== 'srvr') return `${command} is not executed because it is not in the whitelist.\n`;
+      world.srvrQueries += Number(address.host === 'lb');
       const id = route(address);
       if (world.leaderless.has(id)) return 'This ZooKeeper instance is not currently serving requests\n';
       const zxid = 0x100000005 + (world.logsSessions ? world.sessions : 0);
@@ -184,6 +186,21 @@ test('a balancer whose first reply is healthy is recognised although no myid is 
   world.grantsSessions = false;
   world.leaderless.add(2);
   expect((await world.poll()).health.notes).toEqual([{ kind: 'outside', servers: ['lb:2181'], via: 'balancer' }]);
+});
+
+test('a healthy balancer is sampled every 20 seconds, and immediately after a faulty reply', async () => {
+  const ids = [1, 2, 3];
+  const world = createWorld('lb:2181', { 'lb:2181': ids });
+  const countQueries = async (afterMs: number): Promise<number> => {
+    await world.clock.advance(afterMs);
+    world.srvrQueries = 0;
+    expect((await world.poll()).health.verdict).not.toBe('unknown');
+    return world.srvrQueries;
+  };
+  await world.poll();
+  expect([await countQueries(2_000), await countQueries(17_000), await countQueries(1_000)]).toEqual([1, 1, 7]);
+  world.leaderless = new Set(ids);
+  expect(await countQueries(2_000)).toBe(7);
 });
 
 test('an old reply through a balancer is no evidence of a fault', async () => {

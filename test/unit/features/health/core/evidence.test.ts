@@ -35,6 +35,26 @@ test.each([
   expect(results['packet']).toMatch(state);
 });
 
+describe.each(['down', 'hangs', 'looking'] as const)('a server at a guessed address in the state "%s"', (state) => {
+  const config = [1, 2, 3].map((id) => `server.${id}=zk-${id}:2888:3888:participant`).join('\n');
+  const check = (figures: Record<string, number>) => {
+    const servers = createServers();
+    for (const id of [1, 2, 3]) servers.at(id).answers['conf'] = `serverId=${id}\nmembership: \n${config}`;
+    servers.at(2).state = state;
+    servers.at(3).figures = figures;
+    return simulateHealthCheck(servers, { config, listed: [1], reachesUnlisted: true });
+  };
+
+  test('is only an inferred warning', async () => {
+    const { results, text } = await check({});
+    expect([results['down'], text]).toEqual(['warning inferred', expect.stringContaining('zk-2:2181')]);
+  });
+
+  test('is an error if the leader reports a missing follower', async () => {
+    expect((await check({ synced_followers: 1 })).results['down']).toMatch(/^error/);
+  });
+});
+
 describe('servers with different znode counts', () => {
   const diverged = (): SimulatedHealthEnsemble =>
     createServers((servers) => {
