@@ -77,7 +77,7 @@ export async function createCliSessionProvider(
   const { servers } = parseConnectString(connect);
   const { canBeReadOnly = false } = options;
   const diagnostics = createDiagnostics(options);
-  const readOnlyServers = createReadOnlyServerNotices(route.transport, canBeReadOnly, options.terminal);
+  const readOnlyServers = createReadOnlyServerNotices(route.transport, nodeJsClock, canBeReadOnly, options.terminal);
   const { transport } = diagnostics;
   let permanentFailure: string | null = null;
   const sasl = createSaslLogin(

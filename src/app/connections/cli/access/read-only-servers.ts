@@ -1,11 +1,15 @@
 /** Tells a command's user about servers in read-only mode, which the command uses only with `--allow-read-only`. */
 
-import type { ZooKeeper } from '#core/client/api.ts';
+import type { Clock } from '#core/base/clock.ts';
+import type { MessageParam } from '#core/base/keyed-message.ts';
+import type { CancelSignal } from '#core/base/signal.ts';
+import type { StateChange, ZooKeeper } from '#core/client/api.ts';
 import { formatServer } from '#core/client/connect-string.ts';
 import { isReadOnlyReply, sendFourLetterCommand } from '#core/client/four-letter.ts';
 import type { ServerAddress, Transport } from '#core/client/transport.ts';
 import { isConnectionDropped } from '#core/messages/network.ts';
-import { nodeJsClock } from '#platform/runtime/node-clock.ts';
+import { serverErrorMessages } from '#core/messages/server-errors.ts';
+import { cancellableSleep } from '#core/tasks/cancel.ts';
 import type { Terminal } from '#app/shared/cli/terminal.ts';
 
 const PROBE_INTERVAL_MS = 5_000;
@@ -17,34 +21,46 @@ interface ReadOnlyServerNotices {
   describeRefusal(): string | null;
 }
 
-/** Such a server closes a connection without a reason, so each server that does so is asked for its mode. */
+const containsKey = (message: MessageParam | undefined, key: string): boolean =>
+  typeof message === 'object' &&
+  (message.key === key || Object.values(message.params).some((param) => containsKey(param, key)));
+
+/** Such a server closes the connection without a reason, or replies with NotReadOnly if it has no local sessions. */
+const isRefusal = ({ reason, reasonKeyed }: StateChange): boolean =>
+  isConnectionDropped(`: ${reason}`) || containsKey(reasonKeyed, serverErrorMessages.NotReadOnly().key);
+
+/** Asks each server that refuses a session for its mode. */
 export function createReadOnlyServerNotices(
   transport: Transport,
+  clock: Clock,
   isAllowed: boolean,
-  terminal: Terminal | undefined,
+  terminal: Pick<Terminal, 'print' | 'isTty'> | undefined,
 ): ReadOnlyServerNotices {
   const refusing = new Set<string>();
-  const probedAtMs = new Map<string, number>();
 
-  async function probe(server: ServerAddress, signal: AbortSignal): Promise<void> {
-    const name = formatServer(server);
-    if (nodeJsClock.monotonicMs() - (probedAtMs.get(name) ?? -Infinity) < PROBE_INTERVAL_MS) return;
-    probedAtMs.set(name, nodeJsClock.monotonicMs());
-    const reply = await sendFourLetterCommand(transport, nodeJsClock, server, 'srvr', { signal }).catch(() => '');
-    if (!signal.aborted) refusing[isReadOnlyReply(reply) ? 'add' : 'delete'](name);
+  /** A client reports each failure once per outage, but a server enters read-only mode only after some seconds. */
+  async function probeRepeatedly(server: ServerAddress, signal: CancelSignal): Promise<void> {
+    while (!signal.aborted) {
+      const reply = await sendFourLetterCommand(transport, clock, server, 'srvr', { signal }).catch(() => '');
+      if (!signal.aborted) refusing[isReadOnlyReply(reply) ? 'add' : 'delete'](formatServer(server));
+      await cancellableSleep(clock, PROBE_INTERVAL_MS, signal).catch(() => undefined);
+    }
   }
 
   return {
     observe(client) {
       let outage = new AbortController();
-      client.stateChanges.on(({ state, previous, server, reason }) => {
+      const probed = new Set<string>();
+      client.stateChanges.on((change) => {
+        const { state, previous, server } = change;
         if (server === null) return;
         if (state === 'connecting') {
-          const isRefused = isConnectionDropped(`: ${reason}`) || reason?.includes('read-only mode because') === true;
-          if (previous === 'connecting' && isRefused) void probe(server, outage.signal);
-          else refusing.delete(formatServer(server));
+          if (previous !== 'connecting' || !isRefusal(change) || probed.has(formatServer(server))) return;
+          probed.add(formatServer(server));
+          void probeRepeatedly(server, outage.signal);
           return;
         }
+        probed.clear();
         outage.abort();
         outage = new AbortController();
         if (state !== 'closed') refusing.clear();
