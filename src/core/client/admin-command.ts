@@ -10,12 +10,18 @@ import { decodeUtf8, encodeUtf8 } from '../base/utf8.ts';
 import { clientMessages } from '../messages/client.ts';
 import { ConnectionLostError, UsageError, WireError } from '../model/errors.ts';
 import { formatServer } from './connect-string.ts';
-import { DEFAULT_MAX_COMMAND_RESPONSE_BYTES } from './four-letter.ts';
+import { DEFAULT_MAX_COMMAND_RESPONSE_BYTES, PART_BYTES } from './four-letter.ts';
 import { runOneShotRequest, type OneShotRequestOptions } from './one-shot.ts';
 import type { ServerAddress, Transport } from './transport.ts';
 
 /** The first request makes Apache load the classes of Jetty and Jackson, which takes seconds on a busy host. */
 const RESPONSE_TIMEOUT_MS = 10_000;
+const COMMA = 44;
+
+interface AdminCommandOptions extends OneShotRequestOptions {
+  /** Receives a long body in parts that end with a comma, and are not retained. The call returns only the remainder. */
+  readonly onPart?: ((text: string) => void) | undefined;
+}
 
 /**
  * Runs a read-only AdminServer command.
@@ -32,7 +38,7 @@ export function sendAdminServerCommand(
   clock: Clock,
   address: ServerAddress,
   command: string,
-  options: OneShotRequestOptions,
+  options: AdminCommandOptions,
 ): Promise<string> {
   if (!/^[a-z_]+$/.test(command))
     return Promise.reject(new UsageError('BadWord', `'${command}' is not a valid AdminServer command`));
@@ -41,22 +47,33 @@ export function sendAdminServerCommand(
   return runOneShotRequest<string>(transport, clock, address, limits, ({ write, succeed, fail }) => {
     const chunks: Uint8Array[] = [];
     let length = 0;
+    let isInBody = false;
+    const takeBody = (use: (text: string) => void): void => {
+      const text = decodeUtf8(concatBytes(chunks.splice(0)));
+      length = 0;
+      if (isInBody) return use(text);
+      const body = text.indexOf('\r\n\r\n');
+      isInBody = /^HTTP\/1\.\d 200 /.test(text) && body >= 0;
+      if (isInBody) use(text.slice(body + 4));
+      else fail(new WireError(clientMessages.noAdminServer({ server, command })));
+    };
     return {
       opened: () =>
         write(encodeUtf8(`GET /commands/${command} HTTP/1.0\r\nHost: ${server}\r\nAccept: application/json\r\n\r\n`)),
       data(chunk) {
-        chunks.push(chunk.slice());
-        length += chunk.length;
+        const partEnd = options.onPart && length + chunk.length > PART_BYTES ? chunk.lastIndexOf(COMMA) + 1 : 0;
+        if (partEnd > 0) {
+          chunks.push(chunk.subarray(0, partEnd));
+          takeBody((text) => options.onPart?.(text));
+        }
+        chunks.push(chunk.slice(partEnd));
+        length += chunk.length - partEnd;
         if (length > DEFAULT_MAX_COMMAND_RESPONSE_BYTES)
           fail(new WireError(clientMessages.responseTooLarge({ command, max: DEFAULT_MAX_COMMAND_RESPONSE_BYTES })));
       },
       ended(reason) {
-        const text = reason === null ? decodeUtf8(concatBytes(chunks)) : '';
-        const body = text.indexOf('\r\n\r\n');
-        if (reason !== null) fail(new ConnectionLostError(prefixMessage(server, reason), true));
-        else if (!/^HTTP\/1\.\d 200 /.test(text) || body < 0)
-          fail(new WireError(clientMessages.noAdminServer({ server, command })));
-        else succeed(text.slice(body + 4));
+        if (reason === null) takeBody(succeed);
+        else fail(new ConnectionLostError(prefixMessage(server, reason), true));
       },
     };
   });

@@ -17,7 +17,7 @@ const DEFAULT_TIMEOUT_MS = 3_000;
  */
 export const DEFAULT_MAX_COMMAND_RESPONSE_BYTES = 8 * 1024 * 1024;
 
-const PART_BYTES = 64 * 1024;
+export const PART_BYTES = 64 * 1024;
 const LINE_FEED = 10;
 
 export interface FourLetterOptions extends Partial<OneShotRequestOptions> {

@@ -5,6 +5,7 @@
 
 import type { CancelSignal } from '#core/base/signal.ts';
 import { formatServer } from '#core/client/connect-string.ts';
+import type { ServerAddress } from '#core/client/transport.ts';
 import { prefixMessage } from '#core/base/keyed-message.ts';
 import { toIncompleteReason, type IncompleteReason, type IncompleteReasons } from '#core/model/completeness.ts';
 import {
@@ -14,7 +15,7 @@ import {
   type ServerQueryDeps,
 } from '#app/ensemble/service/queries/server-queries.ts';
 import { getRefusedCommands } from '#app/ensemble/service/refused-commands.ts';
-import { parseAdminWatchesByPath, parseAdminWatchesBySession } from '#app/ensemble/service/queries/parse-admin.ts';
+import { createAdminWatchListParser } from '#app/ensemble/service/queries/parse-admin.ts';
 import { createWatchListParser } from './parse-watches.ts';
 import { WatchTally, type SessionWatches } from './watch-tally.ts';
 
@@ -44,14 +45,7 @@ export async function queryWatchesBySession(
   signal?: CancelSignal,
 ): Promise<WatchQueryResult<ReadonlyMap<bigint, SessionWatches>>> {
   const tally = new WatchTally(chroot);
-  const readAdmin = (fields: Fields): void => {
-    for (const [session, paths] of parseAdminWatchesBySession(fields))
-      for (const path of paths) tally.add(session, path);
-  };
-  return {
-    ...(await queryEachServer(context, ['wchc', tally], ['watches', readAdmin], signal)),
-    found: tally.sessions,
-  };
+  return { ...(await queryEachServer(context, ['wchc', 'watches'], tally, signal)), found: tally.sessions };
 }
 
 /**
@@ -67,20 +61,16 @@ export async function queryWatchersOfPath(
 ): Promise<WatchQueryResult<readonly bigint[]>> {
   const sessions = new Set<bigint>();
   const add = (session: bigint, watched: string): void => void (watched === path && sessions.add(session));
-  const readAdmin = (fields: Fields): void => {
-    for (const session of parseAdminWatchesByPath(fields).get(path) ?? []) sessions.add(session);
-  };
-  const coverage = await queryEachServer(context, ['wchp', { add }], ['watches_by_path', readAdmin], signal);
+  const coverage = await queryEachServer(context, ['wchp', 'watches_by_path'], { add }, signal);
   return { ...coverage, found: [...sessions] };
 }
 
-type Fields = Parameters<typeof parseAdminWatchesByPath>[0];
 type WatchReceiver = Pick<WatchTally, 'add'> & Partial<Pick<WatchTally, 'end'>>;
 
 async function queryEachServer(
   listed: ServerQueryDeps,
-  [fourLetterCommand, receiver]: readonly [string, WatchReceiver],
-  [command, read]: readonly [string, (fields: Fields) => void],
+  [fourLetterCommand, command]: readonly [string, string],
+  receiver: WatchReceiver,
   signal: CancelSignal | undefined,
 ): Promise<Omit<WatchQueryResult<never>, 'found'>> {
   const context = withLocatedServers(listed);
@@ -104,14 +94,39 @@ async function queryEachServer(
     const text = await queryFourLetterCommand({ ...context, ask }, server, fourLetterCommand, signal);
     const isRefused = getRefusedCommands(context, server).has(fourLetterCommand);
     // After a failure, the server is not made to produce the same list again.
-    const fields = isRefused ? await queryAdminServer(context, server, command, signal) : null;
-    if (fields !== null) read(fields);
-    const isComplete = text === null ? fields !== null : parse(text);
+    const admin = isRefused ? await streamAdminList(context, server, command, receiver, signal) : null;
+    const isComplete = text === null ? admin === 'complete' : parse(text);
     receiver.end?.(isComplete);
     if (isComplete) servers.add(name);
+    else if (admin !== null && admin !== 'complete') failures.push(admin);
     else if (isRefused) refusing.push(name);
     else failures.push(failure);
   }
   if (refusing.length > 0) failures.push({ kind: 'refused', command: fourLetterCommand, servers: refusing });
   return { servers, incomplete: failures };
+}
+
+/** Returns why the AdminServer's list has ended early, or null if it has sent none. */
+async function streamAdminList(
+  context: ServerQueryDeps,
+  server: ServerAddress,
+  command: string,
+  receiver: WatchReceiver,
+  signal: CancelSignal | undefined,
+): Promise<'complete' | IncompleteReason | null> {
+  const progress: { hasStarted: boolean; failure?: IncompleteReason } = { hasStarted: false };
+  const parse = createAdminWatchListParser((session, path) => {
+    progress.hasStarted = true;
+    receiver.add(session, path);
+  });
+  const send: ServerQueryDeps['askAdmin'] = (address, name, options) =>
+    context.askAdmin(address, name, { ...options, onPart: parse }).then(parse, (error: unknown) => {
+      progress.failure = toIncompleteReason(error);
+      throw error;
+    });
+  if ((await queryAdminServer(context, server, command, signal, send)) !== null) return 'complete';
+  if (!progress.hasStarted) return null;
+  // This AdminServer works, and must remain available for the metrics.
+  getRefusedCommands(context, server).delete('admin');
+  return progress.failure ?? { kind: 'unreachable', servers: [formatServer(server)] };
 }

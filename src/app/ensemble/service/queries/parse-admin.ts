@@ -69,19 +69,51 @@ function parseConnection(entry: Fields): ParsedConsConnection[] {
 export const parseAdminDumpEphemerals = (fields: Fields): Map<bigint, string[]> =>
   parsePathsBySession(fields['session_id_to_ephemeral_paths']);
 
-/** Parses the reply to `watches`. */
-export const parseAdminWatchesBySession = (fields: Fields): Map<bigint, string[]> =>
-  parsePathsBySession(fields['session_id_to_watched_paths']);
+const JSON_TOKEN = /\s*("[^"\\]*(?:\\.[^"\\]*)*"|[{}[\]:,]|[^\s"{}[\]:,]+)/y;
+/** No path is this long, and neither are the other fields of a list of watches. */
+const MAX_RETAINED_LENGTH = 8_000_000;
 
-/** Parses the reply to `watches_by_path`. */
-export function parseAdminWatchesByPath(fields: Fields): Map<string, bigint[]> {
-  const all = fields['path_to_session_ids'];
-  return new Map(
-    Object.entries(isFields(all) ? all : {}).map(([path, ids]) => [
-      path,
-      (Array.isArray(ids) ? ids : []).flatMap((id) => parseDecimalSessionId(id) ?? []),
-    ]),
-  );
+/**
+ * Returns a parser for the consecutive parts of a reply to `watches` or `watches_by_path`. No part may end within a
+ * number. The parser returns the reply so far without its lists, or an empty string if the reply is invalid.
+ */
+export function createAdminWatchListParser(onWatch: (session: bigint, path: string) => void): (part: string) => string {
+  let unparsed = '';
+  let outline = '';
+  let depth = 0;
+  let key = '';
+  const parseToken = (token: string): void => {
+    if (token === '}' || token === ']') depth--;
+    if (depth <= 1) outline += token;
+    if (token === '{' || token === '[') depth++;
+    if (depth <= 1 || '{}[]:,'.includes(token)) return;
+    const value = token.startsWith('"') ? (JSON.parse(token) as string) : token;
+    if (depth === 2) key = value;
+    else {
+      const [id, path] = key.startsWith('/') ? [value, key] : [key, value];
+      const session = parseDecimalSessionId(id);
+      if (session !== null && path.startsWith('/')) onWatch(session, path);
+    }
+  };
+  let isValid = true;
+  return (part) => {
+    if (!isValid) return '';
+    const text = unparsed + part;
+    let end = 0;
+    try {
+      for (JSON_TOKEN.lastIndex = 0; ; end = JSON_TOKEN.lastIndex) {
+        const token = JSON_TOKEN.exec(text)?.[1];
+        if (token === undefined) break;
+        parseToken(token);
+      }
+    } catch (error) {
+      if (!(error instanceof SyntaxError)) throw error;
+      isValid = false;
+    }
+    unparsed = text.slice(end);
+    isValid &&= unparsed.length + outline.length <= MAX_RETAINED_LENGTH;
+    return isValid ? outline : '';
+  };
 }
 
 function parsePathsBySession(value: unknown): Map<bigint, string[]> {

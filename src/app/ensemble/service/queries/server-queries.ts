@@ -110,6 +110,7 @@ export async function queryFourLetterCommand(
 /**
  * Sends an AdminServer command.
  *
+ * @param send Replaces `askAdmin`, for a caller that streams the reply.
  * @returns The fields of the reply, or null if the AdminServer is unavailable.
  * @throws CancelledError if `signal` aborts.
  */
@@ -118,13 +119,14 @@ export async function queryAdminServer(
   server: ServerAddress,
   command: string,
   signal: CancelSignal | undefined,
+  send = context.askAdmin,
 ): Promise<ReturnType<typeof parseAdminServerReply>> {
   const refused = getRefusedCommands(context, server);
   const port = findAdminPort(context, server);
   if (context.askAdmin === rejectAdminQuery || refused.has('admin') || port === undefined) return null;
-  const text = await context
-    .askAdmin({ host: server.host, port }, command, { timeoutMs: SERVER_QUERY_TIMEOUT_MS, signal })
-    .catch(ignoreZooErrorUnlessCancelled);
+  const text = await send({ host: server.host, port }, command, { timeoutMs: SERVER_QUERY_TIMEOUT_MS, signal }).catch(
+    ignoreZooErrorUnlessCancelled,
+  );
   const fields = text === null ? null : parseAdminServerReply(text);
   if (fields === null) refused.add('admin');
   return fields;

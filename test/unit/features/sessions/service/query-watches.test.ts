@@ -6,22 +6,23 @@ import { queryWatchersOfPath, queryWatchesBySession } from '#features/sessions/s
 import { WatchTally } from '#features/sessions/service/watch-tally.ts';
 
 const CHUNK_BYTES = 10_007;
+const REFUSAL = 'wchc is not executed because it is not in the whitelist.\n';
 const leakedPath = (index: number): string => `/app/任务/${String(index).padStart(48, '0')}/status`;
 const repeat = (count: number, format: (index: number) => string): string =>
   Array.from({ length: count }, (_, index) => format(index)).join('');
 const listLeak = (count: number): string => `0x1\n\t/other\n0x2\n${repeat(count, (at) => `\t${leakedPath(at)}\n`)}`;
 
 /** A server whose chunks end within lines and characters. */
-function serve(reply: string, closeReason: string | null = null) {
+function serve(reply: string, closeReason: string | null = null, replyingPort = 2181) {
   const ports: number[] = [];
   const transport: Transport = {
     connect({ port }, events) {
       ports.push(port);
       queueMicrotask(() => {
-        const bytes = encodeUtf8(reply);
+        const bytes = encodeUtf8(port === replyingPort ? reply : REFUSAL);
         events.onOpen();
         for (let at = 0; at < bytes.length; at += CHUNK_BYTES) events.onData(bytes.subarray(at, at + CHUNK_BYTES));
-        events.onClose(closeReason);
+        events.onClose(port === replyingPort ? closeReason : null);
       });
       return { write: () => undefined, close: () => undefined };
     },
@@ -58,4 +59,41 @@ test('the retained paths of all sessions are limited, and later sessions are sti
   for (let index = 0; index < 1_000; index++) tally.add(BigInt(index) / 100n, path);
   tally.end(true);
   expect(tally.sessions.get(9n)).toMatchObject({ count: 100, paths: [], subtrees: [{ path: '/a', watches: 100 }] });
+});
+
+const formatAdminReply = (lists: object): string =>
+  `HTTP/1.1 200 OK\r\nDate: Thu, 1 Jan 2026\r\n\r\n${JSON.stringify({ ...lists, command: 'watches', error: null }, null, 2)}`;
+const QUOTED_PATH = '/app/"a, b"]\\';
+const listAdminLeak = (length: number): string =>
+  formatAdminReply({
+    session_id_to_watched_paths: {
+      '-1': Array.from({ length: 10_000 }, () => QUOTED_PATH),
+      '72057594037927937': Array.from({ length }, (_, at) => leakedPath(at)),
+    },
+  });
+
+test("the AdminServer's list of 10 MB is counted exactly", async () => {
+  const { found, incomplete } = await queryWatchesBySession(serve(listAdminLeak(150_000), null, 8080), '');
+  expect(incomplete).toEqual([]);
+  expect([found.get(-1n)?.count, new Set(found.get(-1n)?.paths)]).toEqual([10_000, new Set([QUOTED_PATH])]);
+  expect(found.get(72057594037927937n)).toMatchObject({ count: 150_000, subtrees: [{ path: '/app/任务' }] });
+});
+
+test.each(['connection reset', null])(
+  "the AdminServer's list is partial if it ends early (%s), and that server stays in use",
+  async (reason) => {
+    const server = serve(listAdminLeak(5_000).slice(0, -100), reason, 8080);
+    const { found, incomplete } = await queryWatchesBySession(server, '');
+    expect([...found.values()].map(({ isPartial }) => isPartial)).toEqual([false, true]);
+    expect(incomplete).toMatchObject([{ kind: reason === null ? 'unreachable' : 'failed' }]);
+    expect(server.refused.get('zk1:2181')).toEqual(new Set(['wchc']));
+  },
+);
+
+test.each([
+  ['an error page', `HTTP/1.1 404 Not Found\r\n\r\n${'{"a":{"1":["/a"]}},'.repeat(10_000)}`],
+  ['an invalid string', 'HTTP/1.1 200 OK\r\n\r\n{"a":{"1":["\\x"]},"command":"watches"}'],
+])('%s on the port of the AdminServer is no list of watches', async (_title, reply) => {
+  const { found, incomplete } = await queryWatchesBySession(serve(reply, null, 8080), '');
+  expect([found.size, incomplete]).toMatchObject([0, [{ kind: 'refused' }]]);
 });

@@ -2,11 +2,10 @@ import { queryObjects } from 'node:v8';
 import { describe, expect, test } from 'vitest';
 import {
   parseAdminClientPort,
+  createAdminWatchListParser,
   parseAdminConnectionsReply,
   parseAdminDumpEphemerals,
   parseAdminServerReply,
-  parseAdminWatchesByPath,
-  parseAdminWatchesBySession,
 } from '#app/ensemble/service/queries/parse-admin.ts';
 import { parseCons } from '#app/ensemble/service/queries/parse-cons.ts';
 import { parseSessionDump } from '#features/sessions/service/parse-dump.ts';
@@ -67,18 +66,17 @@ describe.each(RECORDED_SERVER_RELEASES)('parsing the replies of %s', (engine) =>
     const parseWchc = createWatchListParser((id, path) => bySession.set(id, [...(bySession.get(id) ?? []), path]));
     expect(parseWchc(readRecordedReply(engine, 'alone', 'wchc'))).toBe(true);
     expect(valuesBySessionId(bySession).map((paths) => paths.toSorted())).toEqual(WATCHED);
-    expect(
-      valuesBySessionId(parseAdminWatchesBySession(readAdminReply(engine, 'alone', 'watches.http'))).map((paths) =>
-        paths.toSorted(),
-      ),
-    ).toEqual(WATCHED);
+    const watches = [...bySession].flatMap(([id, paths]) => paths.map((path) => `${id} ${path}`));
+    for (const file of ['watches.http', 'watches_by_path.http']) {
+      const listed: string[] = [];
+      const parse = createAdminWatchListParser((id, path) => listed.push(`${id} ${path}`));
+      expect(parseAdminServerReply(parse(readRecordedReply(engine, 'alone', file)))).not.toBeNull();
+      expect(listed.toSorted()).toEqual(watches.toSorted());
+    }
     const byPath = new Map<string, bigint[]>();
     const parseWchp = createWatchListParser((id, path) => byPath.set(path, [...(byPath.get(path) ?? []), id]));
     expect(parseWchp(readRecordedReply(engine, 'alone', 'wchp'))).toBe(true);
     expect(byPath.get('/brokers/ids/2')?.toSorted()).toEqual([...bySession.keys()].toSorted());
-    expect(parseAdminWatchesByPath(readAdminReply(engine, 'alone', 'watches_by_path.http')).get('/nothing')).toEqual(
-      byPath.get('/nothing'),
-    );
     expect(parseWatchSummary(readRecordedReply(engine, 'alone', 'wchs'))).toEqual({
       connections: 2,
       paths: 3,
