@@ -34,6 +34,11 @@ export const HEALTH_FINDING_TEXTS = {
     why: 'No server that replies accepts writes. It is unknown whether the other members have a quorum.',
     next: 'Add each member’s own address to the connection string, to see its state. Read the logs before you restart any server. If a majority of Apache servers has lost its data, follow docs/lost-quorum.md.',
   },
+  noWrites: {
+    title: 'No server that replies accepts writes',
+    why: 'It is unknown whether the other members have a quorum.',
+    next: 'Add each member’s own address to the connection string, to see its state. Read the logs before you restart any server. If a majority of Apache servers has lost its data, follow docs/lost-quorum.md.',
+  },
   readOnly: {
     title: '{server} is in read-only mode',
     why: 'This server has no contact with a quorum. It rejects writes, and its data may be outdated.',

@@ -82,10 +82,11 @@ export function renderFindingTemplate(
   return { title: fill(title), why: fill(why), next: fill(next) };
 }
 
-/** Returns the key of a finding's text. Scripts know the released codes, so facts distinguish two special cases. */
+/** Returns the key of a finding's text. Scripts know the released codes, so facts distinguish the special cases. */
 export function getFindingTextKey({ code, facts }: HealthFinding): HealthFindingCode {
-  if (code === 'noLeader' && facts['quorum'] === 'unknown') return 'leaderUnknown';
-  return code === 'outside' && facts['mode'] === 'read-only' ? 'readOnly' : (code as HealthFindingCode);
+  const isReadOnly = facts['mode'] === 'read-only';
+  if (code === 'noLeader' && facts['quorum'] === 'unknown') return isReadOnly ? 'noWrites' : 'leaderUnknown';
+  return code === 'outside' && isReadOnly ? 'readOnly' : (code as HealthFindingCode);
 }
 
 /** Returns a finding's English title, explanation and next step. */

@@ -5,7 +5,6 @@ import type { ClusterStatus, ServerStatus } from '#app/ensemble/contract/cluster
 import type { HealthFinding } from '../../contract.ts';
 import { formatHexId } from '#core/model/zxid.ts';
 import { isEnsembleLeaderless, isEnsembleUnreachable, isQuorumLost } from '#app/ensemble/core/ensemble-status.ts';
-import { isOutsideQuorum } from '#app/ensemble/core/member-state.ts';
 import { listRefusingMembers } from '#app/ensemble/core/match-members.ts';
 import { HEALTH_METRICS, getMetricValueFromSample, type HealthSample } from '../metrics.ts';
 import type { HealthSamplerInput } from '../sampler.ts';
@@ -194,9 +193,16 @@ function evaluateRule(rule: AlertRuleName, { limit }: AlertRuleSetting, input: A
 function reportMissingLeader({ health, states }: AlertRuleInput): HealthFinding {
   const { confidence, up, all, notes } = health;
   if (isQuorumLost(health)) return { ...createHealthFinding('noLeader', 'error', [], { up, all }), confidence };
-  const outside = [...states].flatMap(([server, state]) => (isOutsideQuorum(state) ? server : []));
-  const hidden = outside.length > 0 ? undefined : notes.find(({ via }) => via !== undefined);
-  const facts = { up: Math.max(1, up), all, quorum: 'unknown', ...(hidden?.via && { via: hidden.via }) };
+  const outside = [...states].flatMap(([server, state]) => (state === 'noQuorum' ? server : []));
+  const hidden = outside.length > 0 ? undefined : notes.find(({ kind, via }) => kind === 'outside' && via);
+  const facts = {
+    up: Math.max(1, up),
+    all,
+    quorum: 'unknown',
+    ...(hidden?.via && { via: hidden.via }),
+    // The `down` rule names the servers in read-only mode.
+    ...(outside.length === 0 && hidden === undefined && { mode: 'read-only' }),
+  };
   return { ...createHealthFinding('noLeader', 'error', hidden?.servers ?? outside, facts), confidence };
 }
 

@@ -55,6 +55,15 @@ describe.each(['down', 'hangs', 'looking'] as const)('a server at a guessed addr
   });
 });
 
+test('the only known server is not also called "not joined" while it is in read-only mode', async () => {
+  const servers = createServers((each) => (each.at(1).answers['srvr'] = 'Zookeeper version: 3.9.7-x\nMode: read-only'));
+  const client = { state: 'connectedReadOnly' } as const;
+  const { results, text } = await simulateHealthCheck(servers, { listed: [1], config: '', client });
+  expect([results['leader'], results['down']]).toEqual(['error inferred', 'error']);
+  expect(text).toMatch(/No server that replies accepts writes.*zk-1:2181 is in read-only mode/s);
+  expect(text).not.toContain('has not joined');
+});
+
 describe('servers with different znode counts', () => {
   const diverged = (): SimulatedHealthEnsemble =>
     createServers((servers) => {

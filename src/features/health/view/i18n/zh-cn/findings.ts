@@ -34,6 +34,11 @@ export const healthFindingTexts: TranslationOf<typeof HEALTH_FINDING_TEXTS> = {
     why: '有响应的服务器均不接受写入。无法确定其他成员是否已形成 Quorum。',
     next: '请将各成员自己的地址加入连接字符串，以查看其状态。重启任何服务器之前，请先查看日志。如果过半 Apache 服务器的数据已永久丢失，请按 docs/lost-quorum.md 操作。',
   },
+  noWrites: {
+    title: '有响应的服务器均不接受写入',
+    why: '无法确定其他成员是否已形成 Quorum。',
+    next: '请将各成员自己的地址加入连接字符串，以查看其状态。重启任何服务器之前，请先查看日志。如果过半 Apache 服务器的数据已永久丢失，请按 docs/lost-quorum.md 操作。',
+  },
   readOnly: {
     title: '{server} 处于只读模式',
     why: '该服务器与 Quorum 失去联系。它拒绝写入，数据可能已过时。',
