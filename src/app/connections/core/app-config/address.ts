@@ -66,6 +66,20 @@ export function parseEnsembleAddress(text: string): EnsembleAddress | null {
   };
 }
 
+/**
+ * Converts the `HOSTS[:PORT[:ROOT[:PRINCIPAL:KEYTAB]]]` of a Phoenix URL to a connect string. A host's own port follows
+ * `\:`, or a plain colon if another host follows. The root is HBase's znode, not a chroot.
+ */
+export function convertPhoenixQuorum(text: string): string {
+  const hosts = text.replace(/\\+:/g, ':').replace(/:+(?![\d:]).*/s, '');
+  const [, list = hosts, port] = /^(.*?)(?::(\d+))?$/s.exec(hosts) ?? [];
+  if (port === undefined || text.endsWith(`\\:${port}`) || text.includes(`\\:${port}:`)) return hosts;
+  return list
+    .split(',')
+    .map((host) => (host.includes(':') ? host : `${host}:${port}`))
+    .join(',');
+}
+
 /** Splits a list of Dubbo's registries at each `|` and `;` that is not part of a password. */
 export function splitDubboAddresses(text: string): string[] {
   const addresses: string[] = [];

@@ -7,11 +7,15 @@
  * unless they start with a slash.
  */
 
+import { convertPhoenixQuorum } from './address.ts';
+
 export interface EnsembleKeys {
   /** The key of the connect string, or of one host if the product has a key for each. */
   readonly address: RegExp;
   /** If set, the address must match this pattern, and its first group is used. */
   readonly value?: RegExp;
+  /** Converts that group to a connect string, if the product has its own syntax. */
+  readonly convert?: (value: string) => string;
   /** If set, the key says too little, so the value must be recognizable as an address by itself. */
   readonly needsEvidentValue?: true;
   /** If set, `|` and `;` separate ensembles, and a path is no chroot (Dubbo's UrlUtils and Curator5ZookeeperClient). */
@@ -112,6 +116,10 @@ export const CANDIDATE_KEYS: readonly EnsembleKeys[] = [
   ...ENSEMBLE_KEYS,
   // In a Hive URL, the path is a database. In a Spring import, it is a list of contexts.
   { address: ANY_KEY, value: /jdbc:\w+:\/\/([^/;\s]+)[/;]\S{0,500}serviceDiscoveryMode=zookeeper/i },
+  // Phoenix's other URLs name a query server, HBase's masters, or two clusters in brackets.
+  { address: ANY_KEY, value: /jdbc:phoenix(?:\+zk)?:(?!thin:|\[)([^;\s"']+)/i, convert: convertPhoenixQuorum },
+  // In a Drill URL, the path names the cluster.
+  { address: ANY_KEY, value: /jdbc:drill:(?:[^\s;]{1,200};){0,20}zk=(?!local\b(?![.-]))([^/;\s"']+)/i },
   { address: /^(.*\.)config\.import$/, value: /(?:^|[,:])zookeeper:([^/;,]+(?:,[\w.-]+:\d+)*)/ },
   // A command line in a value, or in a list of arguments.
   { address: ANY_KEY, value: /(?:^|[\s,])--?(?:zookeeper|zk-?host)[\s=,]+["']?([^\s"',]+(?:,\w[^\s"',]*)*)/i },

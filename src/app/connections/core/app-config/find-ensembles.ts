@@ -89,7 +89,8 @@ export function readEnsembles({ keys, prefix, settings }: EnsembleKeyMatch, read
   const tls = hosts.some(({ isSecure }) => isSecure) || null;
   const urls = text.split(/[|;]+(?=\s*\w+:\/\/)/);
   return (keys.hasDubboSyntax ? urls.flatMap(splitDubboAddresses) : urls).flatMap((part): FoundEnsemble[] => {
-    const value = keys.value?.exec(part.trim())?.[1] ?? (keys.value && !part.includes(UNKNOWN) ? '' : part);
+    const matched = keys.value?.exec(part.trim())?.[1] ?? (keys.value && !part.includes(UNKNOWN) ? '' : part);
+    const value = keys.convert?.(matched) ?? matched;
     if (value.includes('://') ? OTHER_SCHEME.test(value) : isOtherStore) return [];
     const parse = keys.needsEvidentValue ? recognizeEnsembleAddress : parseEnsembleAddress;
     const address = /^(?:true|false|null|none|\d+)$/i.test(value) ? null : parse(value);

@@ -243,7 +243,8 @@ function createSettingReader(
     const variable = [name, normalized.toUpperCase().replaceAll('.', '_')].find((each) => Object.hasOwn(env, each));
     usage.referenced.add(normalized);
     const setting = use(normalized);
-    return (variable === undefined ? undefined : env[variable]) ?? setting?.value;
+    const value = variable === undefined ? undefined : env[variable];
+    return value === undefined ? setting : { value };
   });
   const read: SettingReader['read'] = (name) => {
     const setting = use(name);

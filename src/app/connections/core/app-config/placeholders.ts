@@ -4,13 +4,14 @@
  */
 
 import { MAX_CONNECT_STRING_LENGTH } from '#core/model/connect-string.ts';
+import { readPasswordProvider } from './password-provider.ts';
 import type { Setting } from './setting-lines.ts';
 
 /** Replaces the unresolved parts of a value. No host name or znode path can contain this character. */
 export const UNKNOWN = '\ue000';
 
 /** Matches a placeholder whose default may contain one more placeholder. */
-const PLACEHOLDER = /\$\{(?:env[.:](?=[A-Z_]))?([^{}:$]{1,200})(?::([-?]?)((?:[^{}]|\{[^{}]*\}){0,2000}))?\}/g;
+const PLACEHOLDER = /\$\{(?:\?|env[.:](?=[A-Z_]))?([^{}:$]{1,200})(?::([-?]?)((?:[^{}]|\{[^{}]*\}){0,2000}))?\}/g;
 /** Matches the inside of Kafka's `${provider:path:key}` and the like, which would otherwise be a name and a default. */
 const PROVIDER_REFERENCE = /^(?:file|vault):|^(?:dir|directory|secrets?):.*:|^[a-z][\w-]*:(?:\/\/|[^:/]*\/[^:]*:\D)/;
 /**
@@ -25,6 +26,8 @@ const CREDENTIALS_NAME = /pass|pwd|user|digest|identity|auth/i;
 /** Limits the work for placeholders that refer to each other many times. */
 const MAX_EXPANSIONS = 1_000;
 
+type SettingValue = Pick<Setting, 'value' | 'overrides'>;
+
 export class PlaceholderExpander {
   /** The placeholders that have no value, and the names of the settings that are encrypted or templates. */
   readonly unresolved: string[] = [];
@@ -32,16 +35,20 @@ export class PlaceholderExpander {
   readonly defaulted: string[] = [];
   /** The names of the settings whose credentials look like a variable, but are used as they are written. */
   readonly verbatim: string[] = [];
-  readonly #lookUp: (name: string) => string | undefined;
+  readonly #findSetting: (name: string) => SettingValue | undefined;
   #expansions = 0;
 
-  constructor(lookUp: (name: string) => string | undefined) {
-    this.#lookUp = lookUp;
+  constructor(findSetting: (name: string) => SettingValue | undefined) {
+    this.#findSetting = findSetting;
   }
 
   /** Returns the expanded value of a setting, with `UNKNOWN` for each part that cannot be resolved. */
   expand(setting: Setting): string {
-    return this.markOpaqueParts({ ...setting, value: this.#expand(setting.value, []) });
+    const value = this.#expand(this.#applyOverrides(setting), []);
+    const provider = CREDENTIALS_NAME.test(setting.name) ? readPasswordProvider(value) : null;
+    if (provider === null) return this.markOpaqueParts({ ...setting, value });
+    if (provider.variable === undefined) return provider.password ?? this.markUnresolved(setting.name);
+    return this.#lookUp(provider.variable) ?? this.markUnresolved(`\${${provider.variable}}`);
   }
 
   /** Most products use a password such as `%PW%` literally, so it is kept unless a shell replaces it. */
@@ -79,6 +86,17 @@ export class PlaceholderExpander {
       if (known === undefined) this.defaulted.push(name);
       return this.#expand(replacement, [...enclosing, name]);
     });
+  }
+
+  #lookUp(name: string): string | undefined {
+    const setting = this.#findSetting(name);
+    return setting && this.#applyOverrides(setting);
+  }
+
+  #applyOverrides({ value, overrides = [] }: SettingValue): string {
+    const override = overrides.map((name) => this.#findSetting(name)).findLast((found) => found !== undefined);
+    if (override === undefined) this.defaulted.push(...overrides);
+    return override?.value ?? value;
   }
 
   #isProvider(name: string): boolean {

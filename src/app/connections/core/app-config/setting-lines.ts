@@ -1,6 +1,6 @@
 /**
- * Extracts name-value pairs from line-based text: Java properties, environment variables, shell scripts and `-D`
- * options. Quotes are removed, but the settings are not interpreted here.
+ * Extracts name-value pairs from line-based text: Java properties, HOCON, environment variables, shell scripts and
+ * `-D` options. Quotes are removed, but the settings are not interpreted here.
  */
 
 import { ConfigError } from '#server/config/config-error.ts';
@@ -15,6 +15,8 @@ export interface Setting {
   readonly line: number;
   /** True if the value has a variable that the shell replaces before the product reads it. */
   readonly hasShellVariable?: boolean;
+  /** The variables of HOCON's later `name = ${?VARIABLE}` lines. The last one that is set replaces the value. */
+  readonly overrides?: readonly string[];
 }
 
 export interface SettingLines {
@@ -31,24 +33,55 @@ const LINE = /^["']?([A-Za-z][\w.[\]-]*)["']?\s*(?:=|:(?!\/\/)(?=\s|["']|$))\s*(
 /** Java also separates a name from its value with a bare colon. Other names could be those of servers. */
 const COLON_ADDRESS_LINE = /^([\w.-]+\.(?:connect|connect-string|address|quorum)):(\S+:\S+)$/;
 
+/** Matches the line that opens an object in HOCON, such as `zookeeper {`. */
+const OBJECT_START = /^"?([A-Za-z][\w.-]*)"?\s*[=:]?\s*\{$/;
+const OPTIONAL_VARIABLE = /^\$\{\?([\w.-]+)\},?$/;
+/** Deeper objects keep the name of their ancestor at this depth, which bounds the length of names. */
+const MAX_OBJECT_DEPTH = 20;
+const MAX_OVERRIDES = 10;
+
 export const countLineBreaks = (text: string): number => text.split('\n').length - 1;
 
 export function parseSettingLines(lines: readonly LocatedText[]): SettingLines {
   const settings: Setting[] = [];
   const others: Setting[] = [];
+  /** The names of the open braces. Those of a shell function and the like are empty. */
+  const objects: string[] = [];
   for (const { text, line } of lines) {
+    const object = OBJECT_START.exec(text)?.[1];
+    if (text.startsWith('}')) objects.pop();
+    if (text.endsWith('{')) objects.push(object === undefined ? '' : `${object.slice(0, 100)}.`);
+    if (object !== undefined) continue;
     const options = parseJavaSystemProperties({ text, line });
     // The quotes of `set "NAME=value"` enclose the whole assignment.
     const bare = text.replace(PREFIX, '').replace(/^(["'])([\w.-]+=.*)\1,?$/, '$2');
     const found =
       LINE.exec(bare) ?? LINE.exec(text) ?? COLON_ADDRESS_LINE.exec(text) ?? SPACE_SEPARATED_SETTING.exec(text);
     const [name, value = ''] = found?.slice(-2) ?? [];
-    const inLine = options.length > 0 || name === undefined ? options : [{ name, value: parseValue(value), line }];
+    const inLine =
+      options.length > 0 || name === undefined
+        ? options
+        : [{ name: objects.slice(0, MAX_OBJECT_DEPTH).join('') + name, value: parseValue(value), line }];
     const isShell = options.length > 0 || /^(?:export|set)\s/i.test(text);
     for (const each of inLine) settings.push(isShell ? { ...each, hasShellVariable: hasVariable(text, each) } : each);
     if (inLine.length === 0) others.push({ name: `line-${line}`, value: text, line });
   }
-  return { settings, others };
+  return { settings: foldOptionalOverrides(settings), others };
+}
+
+/** In HOCON, `name = ${?VARIABLE}` keeps the earlier value unless the variable is set. */
+function foldOptionalOverrides(settings: readonly Setting[]): Setting[] {
+  const folded: Setting[] = [];
+  const positions = new Map<string, number>();
+  for (const setting of settings) {
+    const variable = OPTIONAL_VARIABLE.exec(setting.value)?.[1];
+    const position = positions.get(setting.name) ?? folded.length;
+    const earlier = folded[position];
+    if (variable !== undefined && earlier !== undefined)
+      folded[position] = { ...earlier, overrides: [...(earlier.overrides ?? []), variable].slice(-MAX_OVERRIDES) };
+    else positions.set(setting.name, folded.push(setting) - 1);
+  }
+  return folded;
 }
 
 /** Whether a setting in a line of a script has a variable. An apostrophe or a backslash may make `$` literal. */
