@@ -8,7 +8,7 @@ import { createProcessTerminal } from '#app/shared/cli/terminal.ts';
 import type { ConnectionAccessArguments } from '#app/connections/cli/access/access-options.ts';
 import type { EnvironmentVariables } from '#app/shared/cli/run-context.ts';
 
-interface TargetOptions extends Pick<StartupTarget, 'connect' | 'environment'> {
+interface TargetOptions extends Pick<StartupTarget, 'connect' | 'environment' | 'logins'> {
   readonly access?: ConnectionAccessArguments;
   readonly env?: EnvironmentVariables;
   readonly stderr: (line: string) => void;
@@ -17,6 +17,11 @@ interface TargetOptions extends Pick<StartupTarget, 'connect' | 'environment'> {
 /** Reads the files of `--app-config` and `--client-config`, and the passwords in the environment. */
 export async function resolveStartupTarget(options: TargetOptions): Promise<StartupTarget> {
   const { connect, environment, access, env = {}, stderr } = options;
+  const hasUnusedAuth = options.logins === undefined && Boolean(env['ZOOSCOPE_AUTH'] || env['ZOOSCOPE_AUTH_FILE']);
+  if (hasUnusedAuth && (connect !== null || access !== undefined))
+    stderr(
+      'zooscope: warning: ZOOSCOPE_AUTH is not used here. In the app, edit the connection and add a digest login\n',
+    );
   const environmentField = environment === undefined ? {} : { environment };
   if (access === undefined) return { connect, ...environmentField };
   if (access.connection !== null) return { connect, connection: access.connection, secrets: readPasswordsFromEnv(env) };
