@@ -158,6 +158,16 @@ describe('the basic commands', () => {
     expect(await run('zooscope stat $ZK /basic/a --json')).toEqual([0, expect.stringContaining('"version":2,')]);
   });
 
+  test('advise options where the console advises its commands, and SASL after digest credentials', async () => {
+    await run('zooscope sh $ZK --yes -c "create /private x sasl:ann:cdrwa"');
+    const [code, anonymous] = await run('zooscope get $ZK /private');
+    expect([code, anonymous]).toEqual([1, expect.stringContaining('use --auth digest:USER:PASSWORD')]);
+    expect(anonymous).not.toMatch(/addauth|SASL/);
+    const [, withDigest] = await run('zooscope get $ZK /private --auth digest:ann:x');
+    expect(withDigest).toMatch(/digest credentials of ann .* --sasl USER or --kerberos/);
+    expect((await run('zooscope sh $ZK get /private'))[1]).toContain('run "addauth digest');
+  });
+
   test('watch follows the changes of a path', async () => {
     const write = 'read -r _ && zooscope create $ZK /basic/b && cat';
     expect(await run(`zooscope watch $ZK /basic -n 1 2>&1 | { ${write}; }`)).toEqual([

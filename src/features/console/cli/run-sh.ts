@@ -6,7 +6,6 @@ import { setMaxListeners } from 'node:events';
 import { createReadStream } from 'node:fs';
 import { join } from 'node:path';
 import { addAbortSignal } from 'node:stream';
-import { NO_TRANSLATION } from '#core/base/keyed-message.ts';
 import { encodeUtf8 } from '#core/base/utf8.ts';
 import { UsageError } from '#core/model/errors.ts';
 import { escapeControlCharacters, escapeForDisplay } from '#core/model/display-escape.ts';
@@ -26,6 +25,7 @@ import { HISTORY_INDEX_FILE, UndoJournal } from '#app/history/service/journal.ts
 import { EXIT_USAGE, getExitCodeForSignal } from '#app/shared/node/exit-codes.ts';
 import type { OpenEnsembleDeps } from '#app/ensemble/cli/ensemble-connection.ts';
 import { checkPipedInput } from '#app/shared/cli/windows-pipes.ts';
+import { SH_ADVICE, SINGLE_COMMAND_ADVICE } from './advice.ts';
 import { checkArgumentEncoding, hasReplacementCharacter, REPLACEMENT_CHARACTER_WARNING } from './argument-encoding.ts';
 import { checkBareDash } from './bare-dash.ts';
 import type { ParsedConsoleCommand } from './command.ts';
@@ -250,6 +250,7 @@ export async function runShCommand(options: RunShOptions): Promise<number> {
   const output = new TerminalOutput(terminal, command.kind === 'basic' ? reportError : undefined);
   const shell = new ConsoleShell(createConsoleHost(options, output, signal), output);
   shell.state.flags = { json: command.at.json, yes: command.yes, dryRun: command.dryRun };
+  shell.state.translation = command.kind === 'basic' ? SINGLE_COMMAND_ADVICE : SH_ADVICE;
   if (command.zkcli) shell.state.quoting = 'zkcli';
   try {
     if (command.hasBareDash === true) await checkBareDash(stderr);
@@ -264,7 +265,7 @@ export async function runShCommand(options: RunShOptions): Promise<number> {
     return signal.aborted ? interrupts.exitCode : EXIT_CODES[outcome];
   } catch (error) {
     if (signal.aborted) return interrupts.exitCode;
-    const { outcome, code, message } = describeCommandError(error, NO_TRANSLATION);
+    const { outcome, code, message } = describeCommandError(error, shell.state.translation);
     reportError({ ...(error as object), code, message });
     return EXIT_CODES[outcome];
   } finally {

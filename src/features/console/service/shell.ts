@@ -6,6 +6,7 @@
 import type { CancelSignal } from '#core/base/signal.ts';
 import type { ConsoleCompletions } from '../contract.ts';
 import type { CommandToken } from '#core/model/command-tokenizer.ts';
+import { escapeForDisplay } from '#core/model/display-escape.ts';
 import { formatJsonLine } from '#core/model/report-json.ts';
 import { isNoAuthError } from '#core/client/znode-existence.ts';
 import { findSaslAclEvidence } from '#core/model/sasl-acl.ts';
@@ -172,7 +173,7 @@ export class ConsoleShell implements CommandInterpreter {
       output.line({ kind: 'note', parts: [{ text: formatConsoleText(translation, help) }] });
   }
 
-  /** After NoAuth, tells a digest user if an ACL expects a SASL login instead. */
+  /** After NoAuth, tells a digest user that the znode may expect a SASL login instead. Its ACL is often unreadable. */
   async #suggestSasl(deniedPath: string, signal: CancelSignal): Promise<void> {
     const { output, translation, identities } = this.state;
     const { client, source, usesSasl } = await this.state.session(signal);
@@ -183,6 +184,7 @@ export class ConsoleShell implements CommandInterpreter {
     const evidence = await findSaslAclEvidence((path) => client.getACL(path, { signal }), deniedPath, users);
     if (evidence !== null)
       output.line({ kind: 'note', parts: formatConsoleSegments(translation, 'saslAcl', { ...evidence }) });
+    else if (users.length > 0) this.#warn('digestDenied', { users: escapeForDisplay([...new Set(users)].join(', ')) });
   }
 
   async #runAndReportErrors(signal: CancelSignal, work: () => Promise<void>): Promise<CommandOutcome> {

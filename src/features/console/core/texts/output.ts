@@ -21,12 +21,14 @@ export const CONSOLE_OUTPUT_TEXTS_EN = {
   NoWatcher: 'No such watcher for {path}',
   ReconfigDisabled: 'Reconfig is disabled. Set reconfigEnabled=true in the zoo.cfg of every server.',
   saslAcl:
-    'The ACL of {path} names the SASL user {saslUser}. Digest credentials do not count as a SASL login. Connect with --sasl USER or --kerberos.',
+    'The ACL of {path} names the SASL user {saslUser}. Digest credentials do not count as a SASL login. Edit the connection, and choose the SASL or Kerberos login.',
+  digestDenied:
+    'The digest credentials of {users} do not grant this permission. Check the password, because servers accept any. If the application logs in with SASL, edit the connection and choose that login.',
   parentDecides: 'Permission to create or delete a znode comes from the ACL of its parent.',
   noWildcards:
     'The * character is not a wildcard in paths. To delete children by pattern, use "deleteall --name PATTERN PARENT".',
   SessionClosedRequireSaslAuth:
-    'The server requires authentication (SessionClosedRequireAuth). Connect with --sasl or --kerberos, or run "addauth" as the first command. Digest credentials do not count as a SASL login.',
+    'The server requires authentication (SessionClosedRequireAuth). Edit the connection and choose the SASL or Kerberos login, or run "addauth" as the first command. Digest credentials do not count as a SASL login.',
   noParent:
     'Node does not exist: {path} (NoNode). The parent znode is missing. Use "create -p" to create missing parents.',
   noTtl: 'TTL znodes are disabled on these servers. Set extendedTypesEnabled=true in zoo.cfg.',

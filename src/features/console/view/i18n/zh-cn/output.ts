@@ -19,11 +19,13 @@ export const outputTranslations: TemplateTranslations<'consoleOutput', typeof CO
     NoWatcher: '{path} 上没有对应的监听',
     ReconfigDisabled: '动态配置未启用。请在每台服务器的 zoo.cfg 中设置 reconfigEnabled=true。',
     saslAcl:
-      '{path} 的 ACL 授权给 SASL 用户 {saslUser}。digest 凭据不能代替 SASL 登录，请使用 --sasl 用户名 或 --kerberos 连接。',
+      '{path} 的 ACL 授权给 SASL 用户 {saslUser}。digest 凭据不能代替 SASL 登录，请编辑连接，并选择 SASL 或 Kerberos 登录。',
+    digestDenied:
+      '{users} 的 digest 凭据没有此权限。服务器接受任何密码，因此请检查密码。如果应用程序使用 SASL 登录，请编辑连接并选择该登录方式。',
     parentDecides: '创建和删除节点的权限由父节点的 ACL 决定。',
     noWildcards: '路径中的 * 不是通配符。如需按名称模式删除子节点，请使用“deleteall --name 模式 父节点”。',
     SessionClosedRequireSaslAuth:
-      '服务器要求先认证（SessionClosedRequireAuth）。请使用 --sasl 或 --kerberos 连接，或在连接后首先执行“addauth”。',
+      '服务器要求先认证（SessionClosedRequireAuth）。请编辑连接并选择 SASL 或 Kerberos 登录，或在连接后首先执行“addauth”。',
     noParent: '节点不存在：{path}（NoNode）。父节点不存在，可使用“create -p”自动创建。',
     noTtl: '服务器未启用 TTL 节点。请在 zoo.cfg 中设置 extendedTypesEnabled=true。',
 
