@@ -1,7 +1,7 @@
 #!/usr/bin/env bash
 # Installs what `npm run test:all` and `npm run test:release` need on Debian or Ubuntu, then runs `npm ci`.
 # It uses sudo if it is not run as root. `npm test` needs none of this.
-# With --products, it also installs the databases that the product tests start.
+# With --products, it also installs the databases that the product tests start, and buildah for the container image.
 set -euo pipefail
 cd "$(dirname "${BASH_SOURCE[0]}")/.."
 
@@ -52,7 +52,7 @@ packages+=(nginx libnginx-mod-stream)
 packages+=(haproxy)
 # Wine runs the smoke tests on Node for Windows.
 [ "$(uname -m)" = x86_64 ] && packages+=(wine wine64)
-[ "${1:-}" = --products ] && packages+=(postgresql clickhouse-server python3-venv)
+[ "${1:-}" = --products ] && packages+=(postgresql clickhouse-server python3-venv buildah)
 
 missing=()
 for package in "${packages[@]}"; do

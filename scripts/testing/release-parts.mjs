@@ -10,6 +10,9 @@ const PREVIOUS_ZOOKEEPER = '3.8.6';
 /** In a soak run, these start one release of every minor line, or the oldest and the newest. */
 const RELEASE_FILES = /\/(compatibility|compatibility-upgrade\.soak|releases\.soak)\.test\.ts$/;
 
+/** These depend most on Node itself: its streams, signals, sockets and TLS. */
+const NEWEST_NODE_FILES = ['interop/cli/', 'interop/connections/tls-', 'interop/connections/route-tls'];
+
 /** These files have cases that only their own variable turns on. */
 const OPTIONAL_CASES = [
   { suite: 'e2e', file: 'test/e2e/values.test.ts', env: { ZOOSCOPE_ALL_LAYERS: '1' } },
@@ -34,6 +37,8 @@ export function listReleaseParts() {
     ...['extended', 'interop', 'electron-runtime', 'e2e', 'desktop'].map((suite) =>
       definePart(`ci/${suite}`, 'suite', suite),
     ),
+    { name: 'node/newest', args: ['scripts/testing/newest-node.mjs', 'quick'] },
+    { name: 'node/newest-cli', args: ['scripts/testing/newest-node.mjs', 'suite', 'interop', ...NEWEST_NODE_FILES] },
     definePart('sheet', 'suite', 'sheet'),
     ...[...new Set(soakFiles.map(toSoakPartName))]
       .sort()

@@ -2,16 +2,18 @@
  * Runs `npm pack`, installs the tarball into an empty directory, and uses the installed Zooscope.
  *
  * The longer soak run also installs from a git URL, which builds the app. It then repeats both installs with npm 12,
- * which needs a newer Node and runs no install scripts by default.
+ * which needs a newer Node and runs no install scripts by default. It also builds the container image.
  */
 
 import { execFileSync, spawnSync } from 'node:child_process';
+import { once } from 'node:events';
 import { cpSync, existsSync, mkdirSync, readdirSync, readFileSync, symlinkSync, writeFileSync } from 'node:fs';
 import { delimiter, dirname, join } from 'node:path';
 import { fileURLToPath } from 'node:url';
-import { afterAll, beforeAll, expect, test } from 'vitest';
+import { afterAll, beforeAll, expect, onTestFinished, test } from 'vitest';
 import { locateAppFiles } from '#app/shared/node/app-files.ts';
 import { parsePrintedUrl, spawnCli } from '../../e2e/cli-process.ts';
+import { buildContainerImage, startContainer } from '../../support/container-image.ts';
 import { removeTemporaryDirectory, createTemporaryDirectory } from '../../support/process-guard.ts';
 import { logInToWebHost } from '../../support/web-page.ts';
 import { restoreExtraCaCertificates } from '../../support/registry.ts';
@@ -118,6 +120,26 @@ describeWithPrerequisites(['registry'], 'installation with npm', () => {
     expect(names.filter((name) => /^(src|test|scripts|bench)\/|\.map$|(?<!\.d)\.ts$/.test(name))).toEqual([]);
     expect(run('git', ['status', '--porcelain', 'package.json'], checkout)).toBe('');
   });
+
+  if (isSoakTestRun)
+    test.skipIf(process.getuid?.() !== 0)(
+      'the container image serves the app as its own user, is healthy, and stops on SIGTERM',
+      async () => {
+        const image = buildContainerImage(createEmptyDir('container'), tarball);
+        const { child, getOutput, execute } = startContainer(image);
+        onTestFinished(() => void child.kill('SIGKILL'));
+        await expect.poll(getOutput, { timeout: 120_000 }).toMatch(/^Zooscope: http:\S+:7181\/\?token=/m);
+        expect(getOutput()).toContain('this is a container');
+        expect(execute('stat -c %U "$ZOOSCOPE_HOME"').stdout).toBe('node\n');
+        const [, healthCheck] = image.config.Healthcheck.Test;
+        expect(execute(healthCheck).status).toBe(0);
+        expect(execute(`ZOOSCOPE_HOME=/tmp; ${healthCheck}`).status).toBe(1);
+        const exited = once(child, 'exit');
+        execute('kill 1');
+        expect(await exited).toEqual([0, null]);
+      },
+      GIT_INSTALL_TIMEOUT_MS,
+    );
 
   test("the client's declarations resolve without the sources", () => {
     const project = createEmptyDir('typed');
