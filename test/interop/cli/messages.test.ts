@@ -159,7 +159,7 @@ describe('the basic commands', () => {
   });
 
   test('advise options where the console advises its commands, and SASL after digest credentials', async () => {
-    await run('zooscope sh $ZK --yes -c "create /private x sasl:ann:cdrwa"');
+    await run('zooscope sh $ZK --yes -c "create /private x ip:192.0.2.1:cdrwa"');
     const [code, anonymous] = await run('zooscope get $ZK /private');
     expect([code, anonymous]).toEqual([1, expect.stringContaining('use --auth digest:USER:PASSWORD')]);
     expect(anonymous).not.toMatch(/addauth|SASL/);
