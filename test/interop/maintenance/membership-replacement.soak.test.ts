@@ -5,7 +5,7 @@ import { startApacheReleaseEnsemble } from '../../support/apache-maven.ts';
 import { startLockLoad } from '../../support/lock-load.ts';
 import { pickFreePorts } from '../../support/ports.ts';
 import { describeWithPrerequisites } from '../../support/requirements.ts';
-import { runWithKills, startMembershipFixture } from './membership-support.ts';
+import { runUnattended, runWithKills, startMembershipFixture } from './membership-support.ts';
 import { runCliCommand } from '../transfer/support.ts';
 
 describeWithPrerequisites(['java', 'zookeeper', 'kazoo', 'curator'], 'replacing all three servers', () => {
@@ -39,31 +39,12 @@ describeWithPrerequisites(['java', 'zookeeper', 'kazoo', 'curator'], 'replacing 
 });
 
 describeWithPrerequisites(['java', 'zookeeper', 'kazoo'], 'other membership changes', () => {
-  const run = async (...[fixture, verb, ...args]: Parameters<typeof runWithKills>): Promise<string> => {
-    const { code, out, err } = await fixture.spawn(verb, ...args, ...fixture.unattended).ended;
-    expect(code, out + err).toBe(0);
-    return out;
-  };
-
-  test('with restarts, an observer is added and promoted, and the leader is removed', async () => {
-    await using fixture = await startMembershipFixture({ members: 3, spares: 1, isDynamic: false });
-    await run(fixture, 'add', '--member', fixture.formatLine(4, 'observer'));
-    expect(await fixture.readMembers(1)).toBe('1,2,3,4o');
-    await run(fixture, 'promote', '--server', '4');
-    const modes = await Promise.all([1, 2, 3, 4].map((id) => fixture.server(id).mode()));
-    expect(modes).not.toContain('observer');
-    const leader = modes.indexOf('leader') + 1;
-    expect(await run(fixture, 'remove', '--server', String(leader))).toContain('another server becomes the leader');
-    const remaining = [1, 2, 3, 4].filter((id) => id !== leader);
-    for (const id of remaining) expect(await fixture.readMembers(id)).toBe(remaining.join());
-  }, 600_000);
-
   test('with reconfig, the observer of a single voter is promoted in two steps', async () => {
     const config = { standaloneEnabled: 'false' };
     await using fixture = await startMembershipFixture({ members: 1, spares: 1, isDynamic: true, config });
-    await run(fixture, 'add', '--member', fixture.formatLine(2, 'observer'));
+    await runUnattended(fixture, 'add', '--member', fixture.formatLine(2, 'observer'));
     expect(await fixture.server(2).mode()).toBe('observer');
-    expect(await run(fixture, 'promote', '--server', '2')).toContain('Remove observer 2');
+    expect(await runUnattended(fixture, 'promote', '--server', '2')).toContain('Remove observer 2');
     expect(await fixture.readMembers(1)).toBe('1,2');
     expect(await fixture.server(2).mode()).toMatch(/follower|leader/);
   }, 300_000);
@@ -72,7 +53,9 @@ describeWithPrerequisites(['java', 'zookeeper', 'kazoo'], 'other membership chan
     const config = { 'group.1': '1:2:3', 'weight.1': '1', 'weight.2': '2', 'weight.3': '2' };
     await using fixture = await startMembershipFixture({ members: 3, spares: 1, isDynamic: true, config });
     await fixture.server(2).kill();
-    expect(await run(fixture, 'replace', '--server', '2', '--member', fixture.formatLine(4))).toContain('weight.4=2');
+    expect(await runUnattended(fixture, 'replace', '--server', '2', '--member', fixture.formatLine(4))).toContain(
+      'weight.4=2',
+    );
     expect(await fixture.readMembers(4)).toBe('1,3,4');
   }, 300_000);
 });

@@ -118,3 +118,10 @@ export async function runWithKills(fixture: MembershipFixture, verb: string, ...
     kills++;
   }
 }
+
+/** Runs a membership change that must succeed, and returns its output. */
+export const runUnattended = async (...[fixture, verb, ...args]: Parameters<typeof runWithKills>): Promise<string> => {
+  const { code, out, err } = await fixture.spawn(verb, ...args, ...fixture.unattended).ended;
+  expect(code, out + err).toBe(0);
+  return out;
+};

@@ -15,7 +15,7 @@ import { embeddedServerLauncher } from '../../support/embedded.ts';
 import { startKazoo } from '../../support/kazoo.ts';
 import { describeWithPrerequisites } from '../../support/requirements.ts';
 import { isSoakTestRun } from '../../support/soak.ts';
-import { runWithKills, startMembershipFixture, type MembershipFixture } from './membership-support.ts';
+import { runUnattended, runWithKills, startMembershipFixture, type MembershipFixture } from './membership-support.ts';
 import { runCliCommand } from '../transfer/support.ts';
 
 const parseLines = (out: string): unknown[] =>
@@ -112,4 +112,21 @@ describeWithPrerequisites(['java', 'zookeeper', 'kazoo'], 'membership changes wi
     expect(restarted.slice(2).sort()).toEqual([1, 2, 3]);
     expect(await fixture.readMembers(1)).toBe('1,2,3,4');
   }, 300_000);
+});
+
+describeWithPrerequisites(['java', 'zookeeper', 'kazoo'], 'a static configuration', () => {
+  test('with restarts, an observer is added and promoted, and the leader is removed', async () => {
+    await using fixture = await startMembershipFixture({ members: 3, spares: 1, isDynamic: false });
+    await runUnattended(fixture, 'add', '--member', fixture.formatLine(4, 'observer'));
+    expect(await fixture.readMembers(1)).toBe('1,2,3,4o');
+    await runUnattended(fixture, 'promote', '--server', '4');
+    const modes = await Promise.all([1, 2, 3, 4].map((id) => fixture.server(id).mode()));
+    expect(modes).not.toContain('observer');
+    const leader = modes.indexOf('leader') + 1;
+    expect(await runUnattended(fixture, 'remove', '--server', String(leader))).toContain(
+      'another server becomes the leader',
+    );
+    const remaining = [1, 2, 3, 4].filter((id) => id !== leader);
+    for (const id of remaining) expect(await fixture.readMembers(id)).toBe(remaining.join());
+  }, 600_000);
 });

@@ -2,28 +2,22 @@
 
 import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { afterAll, expect, onTestFinished, test, vi } from 'vitest';
+import { afterAll, expect, onTestFinished, test } from 'vitest';
 import { spawnCli, type CliProcess } from '../../e2e/cli-process.ts';
 import { startApacheReleaseEnsemble } from '../../support/apache-maven.ts';
-import { startApacheEnsemble, startApacheStandalone } from '../../support/apache.ts';
+import { startApacheEnsemble } from '../../support/apache.ts';
 import { startBastion } from '../../support/bastion.ts';
 import { startFakeKubeApi } from '../../support/kube-api.ts';
 import { startLockLoad } from '../../support/lock-load.ts';
 import { createTemporaryDirectory, removeTemporaryDirectory } from '../../support/process-guard.ts';
 import { describeWithPrerequisites } from '../../support/requirements.ts';
 import { startRestartControl } from '../../support/restart-control.ts';
+import { expectExit, ONLY_SRVR, waitFor } from './restart-support.ts';
 
-const ONLY_SRVR = { '4lw.commands.whitelist': 'srvr', maxSessionTimeout: '30000' };
 const home = createTemporaryDirectory();
 afterAll(() => removeTemporaryDirectory(home));
 
 const cluster = (...args: string[]): CliProcess => spawnCli(home, ['cluster', ...args]);
-const waitFor = (check: () => void): Promise<void> => vi.waitFor(check, { timeout: 120_000, interval: 5 });
-
-async function expectExit(run: CliProcess, code: number, says?: RegExp): Promise<void> {
-  expect(await run.ended, run.out() + run.err()).toBe(code);
-  if (says !== undefined) expect(run.out() + run.err()).toMatch(says);
-}
 
 describeWithPrerequisites(['java', 'zookeeper', 'kazoo', 'curator'], 'five Apache servers under load', () => {
   test('are restarted without a lost write or session, although Zooscope is killed in every phase of every step', async () => {
@@ -95,42 +89,6 @@ describeWithPrerequisites(['java', 'zookeeper', 'sshd', 'kubectl'], 'zooscope cl
 
     await ensemble.server(4).kill();
     await expectExit(canStop(connectString), 0);
-  });
-
-  test('stops at a command that fails or does nothing, and then waits for restarts by hand', async () => {
-    await using ensemble = await startApacheEnsemble({ servers: 3, config: ONLY_SRVR });
-    const restart = (...args: string[]) => cluster('restart', ensemble.connectString, '--settle', '0', ...args);
-    await expectExit(
-      restart('--exec', 'echo {host} {port}', '--dry-run'),
-      0,
-      /leader +echo 127\.0\.0\.1 \d+\n\nDry run/,
-    );
-    await expectExit(restart('--resume'), 2, /no unfinished/);
-    await expectExit(restart('--exec', 'echo no access && exit 7'), 1, /\| no access.*exit code 7/s);
-    await expectExit(restart('--exec', 'true', '--step-timeout', '2s'), 1, /has not restarted/);
-
-    const manual = restart();
-    for (let step = 0; step < 3; step++) {
-      const findRequest = () => [...manual.out().matchAll(/Restart this server \(myid (\d)\)/g)][step]?.[1];
-      await waitFor(() => expect(findRequest(), manual.out() + manual.err()).toBeDefined());
-      await ensemble.server(Number(findRequest())).restart();
-    }
-    await expectExit(manual, 0, /All 3 servers/);
-  });
-
-  test('refuses to stop a standalone server', async () => {
-    await using standalone = await startApacheStandalone();
-    await expectExit(cluster('can-stop', standalone.connectString, '--server', '1'), 3, /standalone/);
-    await expectExit(cluster('restart', standalone.connectString, '--exec', 'true'), 3, /standalone/);
-    await expectExit(cluster('status', standalone.connectString), 0, /standalone/);
-  });
-
-  test('restarts a local ensemble without a command', async () => {
-    const local = spawnCli(home, ['ensemble', '--client-port', '0', '--dir', join(home, 'local')]);
-    onTestFinished(async () => void (local.child.kill('SIGTERM'), await local.ended));
-    await waitFor(() => expect(local.out()).toContain('\n'));
-    await expectExit(cluster('restart', local.out().trim(), '--settle', '0'), 0, /by Zooscope.*All 3 servers/s);
-    expect(local.err()).not.toContain('exited');
   });
 });
 

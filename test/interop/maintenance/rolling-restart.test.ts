@@ -3,12 +3,13 @@
  * ports, and only `srvr`. rolling-restart.soak.test.ts has the acceptance test under load.
  */
 
-import { expect, onTestFinished, test, vi } from 'vitest';
+import { expect, onTestFinished, test } from 'vitest';
 import { spawnCli } from '../../e2e/cli-process.ts';
 import { startApacheEnsemble } from '../../support/apache.ts';
 import { createTemporaryDirectory, removeTemporaryDirectory } from '../../support/process-guard.ts';
 import { describeWithPrerequisites } from '../../support/requirements.ts';
 import { startRestartControl } from '../../support/restart-control.ts';
+import { waitFor } from './restart-support.ts';
 
 describeWithPrerequisites(['java', 'zookeeper'], 'zooscope cluster', () => {
   test('resumes a restart that was killed while its command ran, and refuses a stop while a follower is down', async () => {
@@ -19,7 +20,6 @@ describeWithPrerequisites(['java', 'zookeeper'], 'zooscope cluster', () => {
     const cluster = (command: string, ...args: string[]) =>
       spawnCli(home, ['cluster', command, ensemble.connectString, ...args]);
     const restart = () => cluster('restart', '--exec', control.command, '--settle', '0');
-    const waitFor = (check: () => void): Promise<void> => vi.waitFor(check, { timeout: 120_000, interval: 20 });
 
     const first = restart();
     control.beforeStop = async () => {

@@ -13,7 +13,7 @@ import { CaptureReader } from '#features/traffic/core/capture/capture-reader.ts'
 import { readPath } from '#features/traffic/core/capture/read-path.ts';
 import { reportMessages } from '#features/traffic/core/report-messages.ts';
 import { readCapture } from '#features/traffic/node/read-capture.ts';
-import { isSoakTestRun, pickValueForRegularOrSoakRun } from '#test/support/soak.ts';
+import { pickValueForRegularOrSoakRun } from '#test/support/soak.ts';
 import {
   ACK,
   FIN,
@@ -311,31 +311,29 @@ describe('connections', () => {
     expect(decoded.join()).toBe(paths.join());
   });
 
-  if (isSoakTestRun) {
-    test('when more clients take turns than the table holds, many stay and every request is matched', () => {
-      const connections = Array.from({ length: 20_000 }, (_, index) => {
-        const connection = new TestConnection(1, [[10, 1, index >> 8, index & 255], 5]);
-        for (let turn = 0; turn < 4; turn++) {
-          connection.timeMs = START_MS + turn * 20_000 + index;
-          addReads(connection, 1, '/app/config', 100 + turn);
-        }
-        return connection.segments;
-      });
-      const turns = [0, 2, 4, 6].flatMap((at) => connections.flatMap((segments) => segments.slice(at, at + 2)));
-      const { lines, reader } = decode(turns);
-      expect([lines.length, new Set(lines)]).toEqual([80_000, new Set([READ])]);
-      expect(reader.statistics.connections).toBeLessThan(65_000);
-    }, 120_000);
+  test('when more clients take turns than the table holds, many stay and every request is matched', () => {
+    const connections = Array.from({ length: 20_000 }, (_, index) => {
+      const connection = new TestConnection(1, [[10, 1, index >> 8, index & 255], 5]);
+      for (let turn = 0; turn < 4; turn++) {
+        connection.timeMs = START_MS + turn * 20_000 + index;
+        addReads(connection, 1, '/app/config', 100 + turn);
+      }
+      return connection.segments;
+    });
+    const turns = [0, 2, 4, 6].flatMap((at) => connections.flatMap((segments) => segments.slice(at, at + 2)));
+    const { lines, reader } = decode(turns);
+    expect([lines.length, new Set(lines)]).toEqual([80_000, new Set([READ])]);
+    expect(reader.statistics.connections).toBeLessThan(65_000);
+  }, 120_000);
 
-    test('a flood of connections and of segments after gaps stays within the memory limit', () => {
-      const flood = Array.from({ length: 20_000 }, (_, index) => {
-        const connection = addReads(new TestConnection(1, [[10, 1, index >> 8, index & 255], 5]), 3);
-        return connection.segments.filter((__, position) => position !== 2);
-      });
-      const { lines, notes } = decode(flood.flat());
-      expect([lines.length, notes.includes('forgotten')]).toEqual([40_000, true]);
-    }, 120_000);
-  }
+  test('a flood of connections and of segments after gaps stays within the memory limit', () => {
+    const flood = Array.from({ length: 20_000 }, (_, index) => {
+      const connection = addReads(new TestConnection(1, [[10, 1, index >> 8, index & 255], 5]), 3);
+      return connection.segments.filter((__, position) => position !== 2);
+    });
+    const { lines, notes } = decode(flood.flat());
+    expect([lines.length, notes.includes('forgotten')]).toEqual([40_000, true]);
+  }, 120_000);
 });
 
 describe('properties', { timeout: 600_000 }, () => {
