@@ -7,14 +7,14 @@ import type { BrowserWindow } from 'electron';
  * shown, because the window has no content before that.
  */
 export function createWindowFocusCallback(window: BrowserWindow): () => void {
-  // Track whether the window has ever been shown. isVisible() cannot tell, because it is also false for a minimized or
-  // hidden window.
+  // Track whether the window has ever been shown, because isVisible() is also false for a hidden window. The event
+  // alone is not enough, because a slow start shows the window before this listener exists.
   let wasShown = false;
   window.once('show', () => {
     wasShown = true;
   });
   return () => {
-    if (!wasShown || window.isDestroyed()) return;
+    if (window.isDestroyed() || !(wasShown || window.isVisible() || window.isMinimized())) return;
     if (window.isMinimized()) window.restore();
     window.show();
     window.focus();

@@ -25,42 +25,54 @@ interface SaveTarget {
   readonly replace: boolean;
 }
 
+/**
+ * Each dialog gets a folder to start in. Without one, Electron 43 and later open Downloads instead of the folder that
+ * was used last.
+ */
 export function createFileDialogs(texts: () => MainProcessTexts): FileDialogs {
-  let lastDirectory: string | null = null;
+  // Settings have their own folder, so that an export is not offered the folder of a private key.
+  const lastFolders: { files?: string; settings?: string } = {};
+  const getFilesFolder = (): string => lastFolders.files ?? app.getPath('downloads');
+  const remember = (kind: keyof typeof lastFolders, path: string | null): string | null => {
+    if (path !== null) lastFolders[kind] = dirname(path);
+    return path;
+  };
   const createFilters = (name: string, extensions: string[]): FileFilter[] => [
     { name, extensions },
     { name: texts().allFiles, extensions: ['*'] },
   ];
   return {
     async chooseExportFile(mode, suggested) {
-      const start = toDefaultPath(suggested ?? '');
+      const defaultPath = toAbsolutePath(suggested ?? '') ?? getFilesFolder();
       // A save dialog appends the extension of its filter to a name that has another one.
       const isZip = extname(suggested ?? '') === '.zip';
       if (mode === 'save') {
         const filters = isZip ? createFilters('ZIP', ['zip']) : createFilters(texts().exportFiles, EXPORT_EXTENSIONS);
-        return { supported: true, file: null, ...(await chooseSaveTarget(start, filters, texts())) };
+        const target = await chooseSaveTarget(defaultPath, filters, texts());
+        return { supported: true, ...target, file: remember('files', target?.file ?? null) };
       }
       // There is no filter, because formats are detected from the content, and a snapshot has no fixed extension.
       const options: OpenDialogOptions =
         mode === 'folder'
           ? { title: texts().openFolder, properties: ['openDirectory'] }
           : { title: texts().openFile, properties: ['openFile'] };
-      return { supported: true, file: await showOpenDialog({ ...options, ...start }) };
+      return { supported: true, file: remember('files', await showOpenDialog({ ...options, defaultPath })) };
     },
     // Keys and kubeconfig files have no fixed extension, and are often in hidden directories.
-    choosePath: ({ kind, title, current }) =>
-      showOpenDialog({
+    async choosePath({ kind, title, current }) {
+      const path = await showOpenDialog({
         title,
-        ...toDefaultPath(current),
+        defaultPath: toAbsolutePath(current) ?? lastFolders.settings ?? homedir(),
         properties: kind === 'folder' ? ['openDirectory', 'createDirectory'] : ['openFile', 'showHiddenFiles'],
-      }),
+      });
+      return remember('settings', path);
+    },
     async saveFile(name, bytes) {
       const extension = extname(name).slice(1);
       const filters = /^[a-z]\w*$/i.test(extension) ? createFilters(extension.toUpperCase(), [extension]) : [];
-      const defaultPath = join(lastDirectory ?? app.getPath('downloads'), basename(name));
-      const target = await chooseSaveTarget({ defaultPath }, filters, texts());
+      const target = await chooseSaveTarget(join(getFilesFolder(), basename(name)), filters, texts());
       if (target === null) return null;
-      lastDirectory = dirname(target.file);
+      remember('files', target.file);
       await writeFile(target.file, bytes, { flag: target.replace ? 'w' : 'wx' }).catch((error: unknown) => {
         throw toFileError(target.file, error);
       });
@@ -69,14 +81,11 @@ export function createFileDialogs(texts: () => MainProcessTexts): FileDialogs {
   };
 }
 
-/**
- * Returns the `defaultPath` option for a file dialog. A relative path is ignored, because dialogs accept only absolute
- * paths.
- */
-function toDefaultPath(input: string): { defaultPath?: string } {
+/** Expands `~`. Returns null for a relative path, which dialogs do not accept. */
+function toAbsolutePath(input: string): string | null {
   const trimmed = input.trim();
   const path = /^~[\\/]/.test(trimmed) ? join(homedir(), trimmed.slice(2)) : trimmed;
-  return isAbsolute(path) ? { defaultPath: path } : {};
+  return isAbsolute(path) ? path : null;
 }
 
 async function showOpenDialog(options: OpenDialogOptions): Promise<string | null> {
@@ -88,14 +97,14 @@ async function showOpenDialog(options: OpenDialogOptions): Promise<string | null
 
 /** Shows the save dialog, and shows it again if the user declines to replace the selected file. */
 async function chooseSaveTarget(
-  start: { defaultPath?: string },
+  defaultPath: string,
   filters: FileFilter[],
   texts: MainProcessTexts,
 ): Promise<SaveTarget | null> {
   const [window] = BrowserWindow.getAllWindows();
   if (window === undefined) return null;
   const { canceled, filePath: file } = await dialog.showSaveDialog(window, {
-    ...start,
+    defaultPath,
     title: texts.saveFile,
     filters,
     properties: ['createDirectory'],
@@ -103,7 +112,7 @@ async function chooseSaveTarget(
   if (canceled || file === '') return null;
   if (!existsSync(file)) return { file, replace: false };
   if (await confirmReplace(window, file, texts)) return { file, replace: true };
-  return chooseSaveTarget({ defaultPath: file }, filters, texts);
+  return chooseSaveTarget(file, filters, texts);
 }
 
 async function confirmReplace(window: BrowserWindow, file: string, texts: MainProcessTexts): Promise<boolean> {

@@ -16,9 +16,12 @@ export interface MainWindowOptions {
 
 export interface HiddenWindow {
   readonly window: BrowserWindow;
-  /** Shows the window as soon as its page has painted. Call this after the theme and the menu bar are set. */
+  /** Shows the window as soon as its page has painted or loaded. Call this after the theme and the menu bar are set. */
   readonly showWhenReady: () => void;
 }
+
+/** The window appears after this time even if its page or the backend is not ready, so that the user can close it. */
+const MAX_HIDDEN_MS = 10_000;
 
 /** The theme's background. It is visible wherever the page has not painted yet. */
 const getBackgroundColour = (): string => (nativeTheme.shouldUseDarkColors ? '#16181d' : '#ffffff');
@@ -53,20 +56,27 @@ export async function createMainWindow({ preload, icon, store, logger }: MainWin
       v8CacheOptions: 'bypassHeatCheck',
     },
   });
-  const painted = new Promise<void>((resolve) => window.once('ready-to-show', () => resolve()));
+  const ready = new Promise<void>((resolve) => {
+    window.once('ready-to-show', () => resolve());
+    // On Wayland, a hidden window may never paint.
+    window.webContents.once('did-finish-load', () => resolve());
+  });
+  let wasShown = false;
   const show = (): void => {
-    if (window.isDestroyed()) return;
+    if (wasShown || window.isDestroyed()) return;
+    wasShown = true;
     window.setBackgroundColor(getBackgroundColour());
     // Call maximize() only now, because it also shows the window.
     if (placement.maximized) window.maximize();
     window.show();
   };
+  setTimeout(show, MAX_HIDDEN_MS);
   window.on('close', () => {
     void saveWindowPlacement(store, window.getNormalBounds(), window.isMaximized()).catch((error: unknown) => {
       logger.log('warn', `failed to save the window position: ${String(error)}`);
     });
   });
-  return { window, showWhenReady: () => void painted.then(show) };
+  return { window, showWhenReady: () => void ready.then(show) };
 }
 
 /** Loads the renderer. Failures are reported through the window's events, so the promise never rejects. */
