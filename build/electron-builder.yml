@@ -31,7 +31,8 @@ electronFuses:
   onlyLoadAppFromAsar: true
   loadBrowserProcessSpecificV8Snapshot: false
   grantFileProtocolExtraPrivileges: false
-# The older toolsets start an AppImage without Chromium's sandbox.
+# The older toolsets always start an AppImage without Chromium's sandbox. This one does so only where user namespaces
+# are unavailable, and the app then shows a warning.
 toolsets:
   appimage: 1.0.3
 protocols:
@@ -92,6 +93,8 @@ deb:
     - build/linux/mime.xml=/usr/share/mime/packages/zooscope.xml
 rpm:
   fpm:
+    # Otherwise the links in /usr/lib/.build-id conflict with those of any other app with the same Electron.
+    - --rpm-rpmbuild-define=_build_id_links none
     # electron-builder's default dependencies lack these two libraries.
     - --depends=libasound.so.2()(64bit)
     - --depends=libgbm.so.1()(64bit)

@@ -5,7 +5,9 @@
 
 import { join } from 'node:path';
 import { app, ipcMain, Menu, nativeTheme, powerMonitor, safeStorage, shell, type BrowserWindow } from 'electron';
+import { defineMessages } from '../../core/base/keyed-message.ts';
 import type { Logger } from '../../core/base/logger.ts';
+import { DESKTOP_TEXTS } from '../../app/shared/contract/desktop-texts.ts';
 import type { WindowActivationRequest, NativeMenuDefinition } from '../../app/shared/contract/window.ts';
 import { createJsonFileStore } from '../../platform/files/json-file-store.ts';
 import { nodeJsClock } from '../../platform/runtime/node-clock.ts';
@@ -83,6 +85,9 @@ export async function startDesktopBackend(
     // any pending save.
     await windowStore.load();
   });
+  // Electron's own copy of the command line has lost this option, although the sandbox stays off.
+  if (process.argv.includes('--no-sandbox'))
+    composed.notices.add('warning', 'NoSandbox', defineMessages('desktop', DESKTOP_TEXTS).noSandbox());
   const dispatcher = composed.createDispatcher();
   const texts: () => MainProcessTexts = await syncNativeUiWithSettings(dispatcher, composed.window);
   // The window is destroyed if the app was told to quit during startup.

@@ -43,6 +43,7 @@ import type {
   SecretStore,
 } from '../../shared/service/ports.ts';
 import type { StartupConnectionOrFile } from '../../shared/service/shell/app-service.ts';
+import type { UserNotificationService } from '../../shared/service/shell/notices.ts';
 import type { RendererWindowBridge } from '../../shared/service/shell/window-bridge.ts';
 import { createServices, type AppServices } from '../service/services.ts';
 import type { AppFilePaths } from '../../shared/node/app-files.ts';
@@ -95,6 +96,7 @@ export interface StartupTarget extends Omit<StartupOptions, 'onFirstRun'> {
 export interface ComposedApp {
   readonly createDispatcher: RendererDispatcherFactory;
   readonly window: RendererWindowBridge;
+  readonly notices: UserNotificationService;
   /** The default folder for exports. */
   readonly exportFolder: string;
   /**
@@ -167,6 +169,7 @@ export async function composeApp(options: ComposeAppOptions): Promise<ComposedAp
   return {
     createDispatcher: () => createCallDispatcher(services),
     window: services.window,
+    notices: services.notices,
     exportFolder: getExportFolder(),
     selectStartupTarget: (connect, startup = {}) => selectStartupTarget(services, connect, startup, logger),
     acceptEnsembleRequests,

@@ -20,6 +20,7 @@ import {
 } from '../../connections/contract/connections.ts';
 import type { Commands, Events } from '../../shared/contract/contract.ts';
 import type { StartupConnectionOrFile } from '../../shared/service/shell/app-service.ts';
+import type { UserNotificationService } from '../../shared/service/shell/notices.ts';
 import type { RendererWindowBridge } from '../../shared/service/shell/window-bridge.ts';
 import type { CommandHandlers, ServiceEvent } from '../../shared/service/context.ts';
 import { ActiveFeatures, type DeferredFeature } from './active-features.ts';
@@ -50,6 +51,7 @@ export interface AppServices {
   readonly logger: Logger;
   /** The bridge to the native window. Only hosts that have a window use it. */
   readonly window: RendererWindowBridge;
+  readonly notices: UserNotificationService;
   /** Returns whether a connection is read-only, as `{ readOnly }`. Returns null if the connection is not open. */
   guard(connectionId: string): ConnectionWritePolicy | null;
   /**
@@ -112,6 +114,7 @@ export function createServices(
     events,
     logger,
     window,
+    notices: graph.notices,
     guard: (connectionId) => sources.guard(connectionId),
     async createFirstRunEnsemble(onStarting) {
       if (hooks.createFirstRunEnsemble === null || (await profiles.list()).length > 0) return null;

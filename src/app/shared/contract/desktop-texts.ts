@@ -34,6 +34,8 @@ export const DESKTOP_TEXTS = {
   losesEdits: '{edits} unsaved {edits|edit|edits} may be lost.',
   losesJobs: '{jobs} {jobs|job|jobs} will be stopped.',
   losesBoth: '{first} {second}',
+  noSandbox:
+    'Zooscope is running without Chromium’s sandbox, which isolates the window from your files. Start it without --no-sandbox. An AppImage adds that option where user namespaces are restricted; install the deb or rpm package instead.',
   jobDone: 'Job completed',
   jobStopped: 'Job stopped early',
   file: 'File',
