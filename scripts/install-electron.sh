@@ -9,7 +9,8 @@ as_root() { if [ "$(id -u)" -eq 0 ]; then "$@"; else sudo "$@"; fi; }
 
 directory=node_modules/electron/dist
 echo 'Downloading Electron, unless it is installed. To use a mirror, set ELECTRON_MIRROR.'
-if ! timeout 300 node node_modules/electron/install.js; then
+# The installer ignores HTTPS_PROXY without this variable.
+if ! ELECTRON_GET_USE_PROXY=1 timeout 300 node node_modules/electron/install.js; then
   if [ "${GITHUB_ACTIONS:-}" = true ]; then
     echo "$0: Electron could not be downloaded. On GitHub, the tests must use the release that is shipped. Run the job again." >&2
     exit 1

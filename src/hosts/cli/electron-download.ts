@@ -34,7 +34,10 @@ const HINT =
 export async function downloadElectron(options: ElectronDownloadOptions): Promise<void> {
   const { machine, installer, print, signal, limits = DEFAULT_LIMITS } = options;
   const mirror = machine.env['ELECTRON_MIRROR'] ?? '';
-  print(`downloading Electron (about 120 MB, first run only)${mirror === '' ? '' : ' from ELECTRON_MIRROR'}`);
+  const proxyVariable = findProxyVariable(machine.env, mirror);
+  const source = mirror === '' ? '' : ' from ELECTRON_MIRROR';
+  const route = proxyVariable === undefined ? '' : `, using ${proxyVariable}`;
+  print(`downloading Electron (about 120 MB, first run only)${source}${route}`);
   if (mirror === '') print(HINT);
   // The installer does not report progress. Give it a new temporary directory, and measure the size of that directory
   // instead.
@@ -50,6 +53,8 @@ export async function downloadElectron(options: ElectronDownloadOptions): Promis
         ...getRunAsNodeEnv(),
         TMPDIR: directory,
         TEMP: directory,
+        // Without this, the installer ignores HTTPS_PROXY, HTTP_PROXY and NO_PROXY.
+        ...(proxyVariable === undefined ? {} : { ELECTRON_GET_USE_PROXY: '1' }),
         // The mirror URL needs a trailing slash, because the installer appends the version directly.
         ...(mirror === '' ? {} : { ELECTRON_MIRROR: mirror.replace(/\/?$/, '/') }),
       },
@@ -57,11 +62,18 @@ export async function downloadElectron(options: ElectronDownloadOptions): Promis
     if (code === 0 || signal.aborted) return;
     const reason = progress.abandoned.aborted ? String(progress.abandoned.reason) : describeFailure(stderr);
     print(`cannot download Electron: ${reason}`);
+    if (proxyVariable !== undefined) print(`check ${proxyVariable}, or add the host to NO_PROXY to bypass the proxy`);
     print(mirror === '' ? HINT : 'check ELECTRON_MIRROR (see docs/install.md)');
   } finally {
     progress.stop();
     rmSync(directory, { recursive: true, force: true, maxRetries: 5 });
   }
+}
+
+/** Returns the name of the variable that undici, the installer's HTTP client, takes its proxy from. */
+function findProxyVariable(env: OperatingSystemAdapter['env'], mirror: string): string | undefined {
+  const names = [...(mirror.startsWith('http:') ? [] : ['https_proxy', 'HTTPS_PROXY']), 'http_proxy', 'HTTP_PROXY'];
+  return names.find((name) => (env[name] ?? '') !== '');
 }
 
 function watchProgress(

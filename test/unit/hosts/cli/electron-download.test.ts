@@ -9,7 +9,7 @@ import { copyFileSync, readFileSync, symlinkSync, writeFileSync } from 'node:fs'
 import { createServer, type RequestListener, type Server } from 'node:http';
 import type { AddressInfo } from 'node:net';
 import { join } from 'node:path';
-import { afterEach, beforeEach, expect, test, vi } from 'vitest';
+import { afterEach, beforeEach, expect, onTestFinished, test, vi } from 'vitest';
 import { downloadElectron, type ElectronDownloadLimits } from '#hosts/cli/electron-download.ts';
 import { createOperatingSystemAdapter } from '#app/shared/cli/host-system.ts';
 import { removeTemporaryDirectory, createTemporaryDirectory } from '#test/support/process-guard.ts';
@@ -47,11 +47,12 @@ async function download(
   serve: RequestListener,
   limits: Partial<ElectronDownloadLimits> = {},
   onLine: (line: string) => void = () => undefined,
+  scheme = 'http',
 ): Promise<void> {
   mirror = createServer(serve).listen(0, '127.0.0.1');
   await once(mirror, 'listening');
   // The mirror URL deliberately has no trailing slash. Electron's installer needs one, so downloadElectron must add it.
-  vi.stubEnv('ELECTRON_MIRROR', `http://127.0.0.1:${(mirror.address() as AddressInfo).port}/electron`);
+  vi.stubEnv('ELECTRON_MIRROR', `${scheme}://127.0.0.1:${(mirror.address() as AddressInfo).port}/electron`);
   await downloadElectron({
     machine: createOperatingSystemAdapter(),
     installer: join(directory, 'install.js'),
@@ -97,4 +98,19 @@ test.each<[string, RequestListener, Partial<ElectronDownloadLimits>, RegExp]>([
 ])('gives the reason and the next step if the mirror %s', async (_what, serve, limits, reason) => {
   await download(serve, limits);
   expect(lines.slice(-2)).toEqual([expect.stringMatching(reason), 'check ELECTRON_MIRROR (see docs/install.md)']);
+});
+
+test('downloads through the proxy in the environment, and names the variable if that fails', async () => {
+  const tunnels: string[] = [];
+  const proxy = createServer().on('connect', ({ url = '' }, socket) => {
+    tunnels.push(url);
+    socket.end('HTTP/1.1 403 Forbidden\r\n\r\n');
+  });
+  await once(proxy.listen(0, '127.0.0.1'), 'listening');
+  onTestFinished(() => void proxy.close());
+  vi.stubEnv('HTTPS_PROXY', `http://127.0.0.1:${(proxy.address() as AddressInfo).port}`);
+  await download(() => undefined, {}, undefined, 'https');
+  expect(tunnels).toEqual([`127.0.0.1:${(mirror.address() as AddressInfo).port}`]);
+  expect(lines[0]).toMatch(/, using HTTPS_PROXY$/i);
+  expect(lines.at(-2)).toMatch(/^check HTTPS_PROXY/i);
 });
