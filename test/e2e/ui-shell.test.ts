@@ -70,7 +70,7 @@ describeWithPrerequisites(['chromium'], 'the shell', () => {
     await retryUntilPasses(async () => expect(await focused()).toBe(before));
     await page.keyboard.press('F10');
     await page.getByRole('menuitem', { name: 'View', exact: true }).press('ArrowRight');
-    await page.getByRole('menuitem', { name: 'Command palette Ctrl+Shift+P' }).waitFor();
+    await page.getByRole('menuitem', { name: 'Command palette F1' }).waitFor();
     await page.getByRole('menuitem', { name: 'Theme', exact: true }).press('ArrowRight');
     await captureScreenshot(page, 'shell-submenu');
     await page.getByRole('menuitemcheckbox', { name: 'Theme: dark', checked: true }).waitFor();

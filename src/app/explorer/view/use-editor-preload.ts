@@ -11,6 +11,13 @@ import { listLocalEnsembles } from '../../ensemble/view/stores/local-servers.ts'
  */
 const PRELOAD_DELAY_MS = 1_000;
 
+function preloadWhenIdle(): void {
+  const preload = (): void => void loadMonaco().catch(() => undefined);
+  // WebKit has no idle callbacks.
+  if (typeof requestIdleCallback === 'function') requestIdleCallback(preload);
+  else preload();
+}
+
 /** Loads the editor once the app and its local ensembles have started. */
 export function useEditorPreload(): void {
   const app = useAppStore();
@@ -18,10 +25,7 @@ export function useEditorPreload(): void {
     () => app.isStartingUp || listLocalEnsembles().some(({ state }) => state === 'starting'),
     (starting, _before, onCleanup) => {
       if (starting) return;
-      const timer = setTimeout(
-        () => requestIdleCallback(() => void loadMonaco().catch(() => undefined)),
-        PRELOAD_DELAY_MS,
-      );
+      const timer = setTimeout(preloadWhenIdle, PRELOAD_DELAY_MS);
       onCleanup(() => clearTimeout(timer));
     },
   );

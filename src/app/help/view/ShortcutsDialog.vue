@@ -1,10 +1,10 @@
 <script setup lang="ts">
-/** Lists every keyboard shortcut of this platform, from the tables of commands and views. */
+/** Lists every keyboard shortcut that works here, from the tables of commands and views. */
 import { computed } from 'vue';
-import { adaptShortcutsToPlatform, listKeyBindings, formatShortcut } from '../../shared/view/base/key-bindings.ts';
+import { listKeyBindings, listUsableShortcuts, formatShortcut } from '../../shared/view/base/key-bindings.ts';
 import { getCommandLabelKey, type CommandId } from '../../shared/view/i18n/command-name.ts';
 import { useText } from '../../shared/view/i18n/use-text.ts';
-import { isMac } from '../../shared/view/stores/commands.ts';
+import { isInBrowser, isMac } from '../../shared/view/stores/commands.ts';
 import FormDialog from '../../shared/view/components/base/FormDialog.vue';
 import { listConnectionViews } from '../../shared/view/base/views.ts';
 
@@ -24,7 +24,7 @@ const sections = computed(() =>
       .filter((binding) => binding.scope === scope)
       .map(({ command, keys }) => ({
         name: t(getCommandLabelKey(command as CommandId)),
-        keys: adaptShortcutsToPlatform(keys, isMac).map((key) => formatShortcut(key, isMac)),
+        keys: listUsableShortcuts(keys, isMac, isInBrowser()).map((key) => formatShortcut(key, isMac)),
       })),
   })),
 );

@@ -81,8 +81,10 @@ useTruncationTooltips();
 function onKey(event: KeyboardEvent): void {
   const inTextField = isTextField(event.target);
   if (event.defaultPrevented || (inTextField && isCaretMovementKey(event, isMac))) return;
-  if (!inTextField && getPressedShortcut(event) === 'Mod+A') selectClickedTextBlock();
-  else if (dialogs.isAnyOpen || !commands.handleKeyPress(event, ['global'])) return;
+  const shortcut = getPressedShortcut(event);
+  if (!inTextField && shortcut === 'Mod+A') selectClickedTextBlock();
+  // If there is nothing to save, a browser would offer to save the page.
+  else if ((dialogs.isAnyOpen || !commands.handleKeyPress(event, ['global'])) && shortcut !== 'Mod+S') return;
   event.preventDefault();
 }
 

@@ -7,11 +7,13 @@ import { useText } from '../../shared/view/i18n/use-text.ts';
 import { useAppStore } from '../../shared/view/stores/app.ts';
 import { useToastsStore } from '../../shared/view/stores/toasts.ts';
 import { useCommandHandler } from '../../shared/view/components/base/use-command-handler.ts';
+import { useCopyToClipboard } from '../../shared/view/components/base/use-copy-to-clipboard.ts';
 
 export function useDiagnosticsCommands(): void {
   const { t } = useText();
   const app = useAppStore();
   const toasts = useToastsStore();
+  const copy = useCopyToClipboard();
   const isDesktop = (): boolean => app.info?.host === 'electron';
 
   useCommandHandler(
@@ -22,8 +24,8 @@ export function useDiagnosticsCommands(): void {
   useCommandHandler(
     'copyDetails',
     () =>
-      void app.copyDetails().then(
-        () => toasts.show(t('common.copied')),
+      void app.readDetails().then(
+        (text) => text !== null && copy(text),
         (thrown: unknown) => toasts.showError(t('command.copyDetails'), thrown),
       ),
     isDesktop,

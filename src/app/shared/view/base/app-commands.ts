@@ -44,8 +44,8 @@ export interface UiCommandOptions {
    * The global shortcuts of the command, such as `Mod+Shift+P`. Menus show the first one. `Mod` is Control, or Command
    * on a Mac. Shortcuts that a Mac cannot use are replaced there (see `adaptShortcutsToPlatform`).
    *
-   * Mod+0, Mod+- and Mod+= are reserved for zoom. Browsers reserve Ctrl+W, Ctrl+T, Ctrl+N and Ctrl+Tab, also with
-   * Shift. Some layouts lack a key for a backslash or a bracket, and on Windows they type characters with Ctrl+Alt and a
+   * Mod+0, Mod+- and Mod+= are reserved for zoom. Browsers reserve others (see `listUsableShortcuts`).
+   * Some layouts lack a key for a backslash or a bracket, and on Windows they type characters with Ctrl+Alt and a
    * letter. A command that uses one of these needs a second shortcut.
    */
   readonly keys?: readonly string[];
@@ -288,8 +288,8 @@ export const BUILT_IN_COMMANDS = defineCommandTable({
   showAclTab: { keys: ['Alt+3'], menu: 'go:focus' },
   showWatchersTab: { keys: ['Alt+4'], menu: 'go:focus' },
   showHistoryTab: { keys: ['Alt+5'], menu: 'go:focus' },
-  nextTab: { keys: ['Mod+PageDown', 'Mod+Tab'], menu: 'go:tab' },
-  previousTab: { keys: ['Mod+PageUp', 'Mod+Shift+Tab'], menu: 'go:tab' },
+  nextTab: { keys: ['Mod+PageDown', 'Mod+Tab', 'Alt+PageDown'], menu: 'go:tab' },
+  previousTab: { keys: ['Mod+PageUp', 'Mod+Shift+Tab', 'Alt+PageUp'], menu: 'go:tab' },
   startPage: { keys: ['Alt+Home'], menu: 'go:connection', keywords: ['home', 'connections', '首页', '主页'] },
   nextConnection: { keys: ['Mod+Alt+PageDown'], menu: 'go:connection' },
   previousConnection: { keys: ['Mod+Alt+PageUp'], menu: 'go:connection' },

@@ -34,6 +34,8 @@ const MAC_REPLACEMENTS: Readonly<Record<string, string | readonly string[]>> = {
   ...Object.fromEntries([1, 2, 3, 4, 5].map((digit) => [`Alt+${digit}`, `Ctrl+${digit}`])),
   'Alt+W': 'Ctrl+W',
   'Alt+T': 'Ctrl+Shift+T',
+  'Alt+PageDown': [],
+  'Alt+PageUp': [],
   // macOS uses these shortcuts to switch applications, close all windows and create a sticky note.
   'Mod+Tab': 'Ctrl+Tab',
   'Mod+Shift+Tab': 'Ctrl+Shift+Tab',
@@ -56,6 +58,16 @@ export function adaptShortcutsToPlatform(keys: readonly string[], mac: boolean):
   return keys
     .flatMap((key) => MAC_REPLACEMENTS[key] ?? key)
     .toSorted((a, b) => Number(needsFn(a)) - Number(needsFn(b)));
+}
+
+/** Firefox or Chromium acts on these shortcuts itself, whatever the page does. */
+const BROWSER_SHORTCUTS = /^(Mod\+(Shift\+)?[NTW]|Mod\+Shift\+P|(Mod|Ctrl)\+(Shift\+)?Tab)$/;
+const BROWSER_TAB_SHORTCUTS = /^Mod\+Page(Up|Down)$/;
+
+/** Returns the shortcuts to show to the user, which are those that work on this platform and in this host. */
+export function listUsableShortcuts(keys: readonly string[], mac: boolean, inBrowser: boolean): readonly string[] {
+  const isReserved = (key: string): boolean => BROWSER_SHORTCUTS.test(key) || (!mac && BROWSER_TAB_SHORTCUTS.test(key));
+  return adaptShortcutsToPlatform(keys, mac).filter((key) => !inBrowser || !isReserved(key));
 }
 
 export interface KeyPress {
@@ -177,7 +189,7 @@ export function formatShortcut(keys: string, mac: boolean): string {
 }
 
 /** Returns the shortcut that menus show for a command, or undefined if the command has none. */
-export function getPrimaryShortcut(command: string, mac: boolean): string | undefined {
+export function getPrimaryShortcut(command: string, mac: boolean, inBrowser = false): string | undefined {
   const { keys = [], treeKeys = [] } = getCommandDefinition(command) ?? {};
-  return adaptShortcutsToPlatform(keys.length > 0 ? keys : treeKeys, mac)[0];
+  return listUsableShortcuts(keys.length > 0 ? keys : treeKeys, mac, inBrowser)[0];
 }

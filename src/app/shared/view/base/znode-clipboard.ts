@@ -4,6 +4,7 @@
  */
 
 import { shallowRef } from 'vue';
+import { readClipboardText, writeClipboardText } from './system-clipboard.ts';
 
 export interface PasteSource {
   readonly kind: 'copy' | 'move';
@@ -19,14 +20,14 @@ let writtenText: Promise<string | null> = Promise.resolve(null);
 
 export const forgetCopiedZnodes = (): void => void (znodeClipboard.value = null);
 
-async function writeText(text: string): Promise<string> {
-  await navigator.clipboard.writeText(text);
-  return text;
-}
-
 export function copyZnodes(source: PasteSource): void {
+  const text = [...source.paths].join('\n');
+  // Write first, because that can cause a copy event, on which the window forgets the znodes.
+  writtenText = writeClipboardText(text).then(
+    () => text,
+    () => null,
+  );
   znodeClipboard.value = source;
-  writtenText = writeText([...source.paths].join('\n')).catch(() => null);
 }
 
 /** Forgets the znodes if any application has copied something since. A browser may refuse to say. */
@@ -34,11 +35,9 @@ export async function checkZnodeClipboard(): Promise<'current' | 'replaced' | 'u
   const source = znodeClipboard.value;
   const expected = await writtenText;
   if (expected === null) return 'unknown';
-  try {
-    if ((await navigator.clipboard.readText()).replaceAll('\r\n', '\n') === expected) return 'current';
-  } catch {
-    return 'unknown';
-  }
+  const text = await readClipboardText();
+  if (text === null) return 'unknown';
+  if (text.replaceAll('\r\n', '\n') === expected) return 'current';
   if (znodeClipboard.value === source) forgetCopiedZnodes();
   return 'replaced';
 }

@@ -60,20 +60,10 @@ const saveFile = async (name: string, bytes: Uint8Array<ArrayBuffer>): Promise<s
   (await getBackend().call('window.saveFile', { name, bytes })).savedAs;
 
 /**
- * Copies the version details to the clipboard.
- *
- * @throws ApiError if the call fails, or the browser's error if the clipboard is unavailable.
- */
-async function copyDetails(): Promise<void> {
-  const text = await readDetails();
-  if (text !== null) await navigator.clipboard.writeText(text);
-}
-
-/**
  * The actions that the host performs for this window. They are defined outside the store, because they do not use its
  * state.
  */
-const windowActions = { showLogs, checkForUpdates, readDetails, copyDetails, readManualPage, choosePath, saveFile };
+const windowActions = { showLogs, checkForUpdates, readDetails, readManualPage, choosePath, saveFile };
 
 function showNotice({ message, messageKeyed, level }: AppNotice): void {
   if (level !== 'info') useToastsStore().showSticky(useText().translateBackend(messageKeyed ?? message));

@@ -16,6 +16,7 @@ import {
   type KeyBindingScope,
 } from '../base/key-bindings.ts';
 import type { CommandId } from '../i18n/command-name.ts';
+import { useAppStore } from './app.ts';
 import { setInMapRef } from './map-ref.ts';
 
 export type { CommandId } from '../i18n/command-name.ts';
@@ -32,6 +33,8 @@ export interface UiCommandHandler {
 }
 
 export const isMac = typeof navigator === 'object' && /mac/i.test(navigator.platform);
+
+export const isInBrowser = (): boolean => useAppStore().info?.host === 'web';
 
 /** Returns the shortcut of a key press, such as `Mod+A`. Unlike `event.key`, it works with every keyboard layout. */
 export const getPressedShortcut = (event: KeyPress): string | null => keyPressToShortcut(event, isMac);
@@ -77,7 +80,7 @@ export const useCommandsStore = defineStore('commands', () => {
 
   /** Returns the shortcut that menus show for a command, in platform-neutral notation such as `Mod+P`. */
   const getShortcut = (id: CommandId): string | undefined =>
-    getPrimaryShortcut(id, isMac) ?? getHandlerShortcuts(id)[0];
+    getPrimaryShortcut(id, isMac, isInBrowser()) ?? getHandlerShortcuts(id)[0];
 
   /** Returns a command's shortcut formatted for display, or undefined if it has none. */
   function getShortcutLabel(id: CommandId): string | undefined {

@@ -6,7 +6,7 @@
  * Insert or Ctrl+I toggles insert mode. Delete, Backspace and Ctrl+A, C, X, V, Z and Y work as usual, with hex text on
  * the clipboard. Tab moves the focus out.
  */
-import { useResizeObserver } from '@vueuse/core';
+import { useEventListener, useResizeObserver } from '@vueuse/core';
 import { computed, nextTick, onActivated, ref, shallowRef, useTemplateRef, watch } from 'vue';
 import { useText } from '#app/shared/view/i18n/use-text.ts';
 import { getPressedShortcut } from '#app/shared/view/stores/commands.ts';
@@ -173,6 +173,12 @@ function onScroll(): void {
 // The browser resets the scroll position of an element that KeepAlive has removed from the page.
 onActivated(() => scroller.value?.scrollTo({ top: top.value }));
 useResizeObserver(scroller, onScroll);
+// Only Chromium sends these events to a focused element that is no text field. Other browsers send them to the body.
+useEventListener(document, ['copy', 'cut', 'paste'], (event: ClipboardEvent) => {
+  if (document.activeElement !== scroller.value) return;
+  if (event.type !== 'paste') onCopy(event, event.type === 'cut' && !readOnly);
+  else if (!readOnly) onPaste(event);
+});
 watch(bytes, (next) => {
   if (next === state.value.bytes) return;
   state.value = createHexEditorState(next);
@@ -195,9 +201,6 @@ watch(cursor.at, (at) => {
     :aria-label="label"
     :aria-readonly="readOnly"
     @keydown="onKey"
-    @copy="onCopy($event, false)"
-    @cut="onCopy($event, !readOnly)"
-    @paste="readOnly || onPaste($event)"
     :style="fontStyle"
     @scroll.passive="onScroll"
     @pointerdown="onPointer"

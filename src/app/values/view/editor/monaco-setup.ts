@@ -52,6 +52,9 @@ monaco.editor.addKeybindingRule({
   command: null,
   when: '!findWidgetVisible',
 });
+// Alt with Page Up or Page Down switches tabs. Monaco would scroll without moving the cursor.
+for (const key of [monaco.KeyCode.PageUp, monaco.KeyCode.PageDown])
+  monaco.editor.addKeybindingRule({ keybinding: monaco.KeyMod.Alt | key, command: null });
 // Ctrl+K goes to a path. Monaco would start a chord instead, and the user would then type the path into the value.
 monaco.editor.addKeybindingRule({ keybinding: monaco.KeyMod.CtrlCmd | monaco.KeyCode.KeyK, command: null });
 

@@ -36,7 +36,8 @@ describe('UI text', () => {
 describe('shared UI code', () => {
   // Prettier may insert a line break into the code that these patterns match, so the patterns allow whitespace.
   test.each([
-    ['clipboard writes', /clipboard\s*\.write/, ['app.ts', 'use-copy-to-clipboard.ts', 'znode-clipboard.ts']],
+    ['the Clipboard API, which plain HTTP lacks', /navigator\s*\.clipboard/, ['system-clipboard.ts']],
+    ['requestIdleCallback, which WebKit lacks', /requestIdleCallback/, ['use-editor-preload.ts']],
     ['random number generation', /Math\.random|crypto\s*\.(randomUUID|getRandomValues)/, ['random-id.ts']],
     ['filter inputs', /\stype="search"/, ['FilterField.vue']],
     ['sort direction arrows', /\?\s+Arrow(Up|Down)\s+:/, ['SortButton.vue']],

@@ -4,6 +4,7 @@ import { describe, expect, test } from 'vitest';
 import {
   findCommandForKeyPress,
   listKeyBindings,
+  listUsableShortcuts,
   getPrimaryShortcut,
   adaptShortcutsToPlatform,
   keyPressToShortcut,
@@ -29,6 +30,11 @@ describe.each([true, false])('with mac = %s', (mac) => {
       adaptShortcutsToPlatform(keys, mac).map((key) => `${scope} ${key}`),
     );
     expect(all).toEqual([...new Set(all)]);
+  });
+
+  test('every command keeps a shortcut in a browser', () => {
+    const lost = BINDINGS.filter(({ keys }) => keys.length > 0 && listUsableShortcuts(keys, mac, true).length === 0);
+    expect(lost).toEqual([]);
   });
 
   test('only the tree, which has no text, takes editing shortcuts, and no command takes a zoom shortcut', () => {
@@ -72,6 +78,13 @@ describe('macOS', () => {
 });
 
 describe('Windows and Linux', () => {
+  test.each([
+    ['showPalette', 'Mod+Shift+P', 'F1'],
+    ['nextTab', 'Mod+PageDown', 'Alt+PageDown'],
+  ])('menus show %s with %s in the desktop app, and with %s in a browser', (id, ...shown) => {
+    expect([false, true].map((inBrowser) => getPrimaryShortcut(id, false, inBrowser))).toEqual(shown);
+  });
+
   test('no shortcut takes a key of the system or a mnemonic of the menu bar', () => {
     const reserved = /^(Alt\+([EFGHNV ]|Tab|F4|Escape)|Mod\+Alt\+(Arrow\w+|Delete|[LT]|F\d+)|Mod\+(Shift\+)?Escape)$/;
     expect(listKeys(false).filter((keys) => reserved.test(keys))).toEqual([]);

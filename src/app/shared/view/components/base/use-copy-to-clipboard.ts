@@ -2,6 +2,7 @@
 
 import { useText } from '../../i18n/use-text.ts';
 import { useToastsStore } from '../../stores/toasts.ts';
+import { writeClipboardText } from '../../base/system-clipboard.ts';
 import { forgetCopiedZnodes } from '../../base/znode-clipboard.ts';
 
 /**
@@ -11,15 +12,17 @@ import { forgetCopiedZnodes } from '../../base/znode-clipboard.ts';
 export function useCopyToClipboard(): (text: string, successMessage?: string | null) => Promise<boolean> {
   const { t } = useText();
   const toasts = useToastsStore();
-  return async (text, successMessage = t('common.copied')) => {
+  const copy = async (text: string, successMessage: string | null = t('common.copied')): Promise<boolean> => {
     forgetCopiedZnodes();
     try {
-      await navigator.clipboard.writeText(text);
+      await writeClipboardText(text);
     } catch {
-      toasts.show(t('common.notCopied'), 'info');
+      // A text that had to be read first can arrive too long after the user's click. The button provides a new click.
+      toasts.show(t('common.notCopied'), 'info', { label: t('common.copy'), run: () => void copy(text) });
       return false;
     }
     if (successMessage !== null) toasts.show(successMessage);
     return true;
   };
+  return copy;
 }
