@@ -98,7 +98,7 @@ function createWorld(connect: string, routes: Record<string, number[]>, getConfi
     );
     return { status, health, rows };
   }
-  return Object.assign(world, { poll, queries });
+  return Object.assign(world, { poll, queries, client });
 }
 
 const ALL_UP = ['1 zk1:2181 up', '2 zk2:2181 up', '3 zk3:2181 up'];
@@ -229,6 +229,37 @@ test.each(['zk1:2181', 'lb:2181'])(
     expect((await world.poll()).health.notes).toEqual([{ kind: 'outside', servers: ['zk2:2181'], via: 'guess' }]);
   },
 );
+
+test('a faulty server at a guessed address is ignored if no guess has worked, or if all voters are up', async () => {
+  const unproven = createWorld('zk1:2181', DIRECT);
+  unproven.leaderless = new Set([2, 3]);
+  expect((await unproven.poll()).health.notes).toEqual([]);
+  const counted = createWorld('zk1:2181', DIRECT);
+  counted.leaderless.add(2);
+  counted.admin.set('zk3', { synced_followers: 2 });
+  expect((await counted.poll()).health).toMatchObject({ up: 3, notes: [] });
+});
+
+test('a forwarded server that changes its role between simultaneous replies is not taken for a balancer', async () => {
+  const world = createWorld('tunnel:1', { 'tunnel:1': [1] });
+  const { ask } = world.queries;
+  let replies = 0;
+  const askAndFlap: typeof ask = (address, command, options) => {
+    if (command === 'srvr' && address.host === 'tunnel') world.leaderless = new Set(++replies === 3 ? [1] : []);
+    return ask(address, command, options);
+  };
+  Object.assign(world.queries, { ask: askAndFlap });
+  expect((await world.poll()).status.balancers).toBeUndefined();
+  expect(replies).toBeGreaterThan(3);
+});
+
+test('a session that is lost during a poll is no proof of a quorum', async () => {
+  const world = createWorld('zk1:2181,zk2:2181,zk3:2181', DIRECT);
+  world.leaderless = new Set([1, 2, 3]);
+  const polled = world.poll();
+  Object.assign(world.client, { state: 'connecting' });
+  expect((await polled).health.verdict).toBe('electing');
+});
 
 test('an outage keeps the times of the polls around its start, until a quorum is seen', async () => {
   const world = createWorld('zk1:2181', DIRECT);

@@ -1,9 +1,11 @@
 import { expect, test } from 'vitest';
 import { encodeUtf8 } from '#core/base/utf8.ts';
+import { sendFourLetterCommand } from '#core/client/four-letter.ts';
 import type { Transport } from '#core/client/transport.ts';
 import { createServerQueryContext } from '#app/ensemble/cli/ensemble-connection.ts';
 import { queryWatchersOfPath, queryWatchesBySession } from '#features/sessions/service/query-watches.ts';
 import { WatchTally } from '#features/sessions/service/watch-tally.ts';
+import { createFakeClock } from '#test/unit/app/shared/service/fake-clock.ts';
 
 const CHUNK_BYTES = 10_007;
 const REFUSAL = 'wchc is not executed because it is not in the whitelist.\n';
@@ -51,6 +53,27 @@ test.each(['connection reset', null])('a list that ends early (%s) is partial, a
   const { found, servers, incomplete } = await queryWatchesBySession(server, '');
   expect([...found.values()].map(({ isPartial }) => isPartial)).toEqual([false, true]);
   expect([servers.size, incomplete.length, server.ports]).toEqual([0, 1, [2181]]);
+});
+
+test('a list that blocks its server is cut off after 10 seconds', async () => {
+  const clock = createFakeClock();
+  let isClosed = false;
+  const transport: Transport = {
+    connect(_address, events) {
+      queueMicrotask(() => {
+        events.onOpen();
+        events.onData(encodeUtf8(listLeak(5_000)));
+      });
+      return { write: () => undefined, close: () => void (isClosed = true) };
+    },
+  };
+  const server = serve('');
+  const ask: typeof server.ask = (...args) => sendFourLetterCommand(transport, clock, ...args);
+  const result = queryWatchesBySession({ ...server, ask }, '');
+  await clock.advance(9_999);
+  expect(isClosed).toBe(false);
+  await clock.advance(1);
+  expect([isClosed, (await result).found.get(2n)]).toMatchObject([true, { count: 5_000, isPartial: true }]);
 });
 
 test('the retained paths of all sessions are limited, and later sessions are still counted', () => {
