@@ -24,6 +24,10 @@ has chromium || has chromium-browser || has google-chrome || packages+=(chromium
 packages+=(xvfb fonts-noto-cjk)
 # The headless shell runs the browser tests faster. Ubuntu does not package it.
 grep -qx 'ID=debian' /etc/os-release && packages+=(chromium-headless-shell)
+# The other two browser engines, and a Wayland compositor. Ubuntu has Firefox only as a snap, so install it yourself there.
+if ! has firefox && grep -qx 'ID=debian' /etc/os-release; then packages+=(firefox-esr); fi
+has WebKitWebDriver || packages+=(webkit2gtk-driver)
+packages+=(weston)
 # Electron's libraries, and a desktop to test it in: a window manager, input, a keychain and notifications.
 packages+=(libgtk-3-0 libnss3 libasound2 libgbm1 libnotify4 libsecret-1-0)
 packages+=(openbox xdotool wmctrl x11-utils xclip imagemagick dbus gnome-keyring dunst)
@@ -107,6 +111,16 @@ if ! has pwsh && [ ! -x "$tools/bin/pwsh" ]; then
     ln -sf "$tools/powershell/powershell/pwsh" "$tools/bin/"
   else
     echo "$0: PowerShell was not installed. Install it yourself, or its test is skipped." >&2
+  fi
+fi
+
+# Neither distribution packages Firefox's WebDriver server.
+if ! has geckodriver && [ ! -x "$tools/bin/geckodriver" ]; then
+  if has micromamba && micromamba create -q -y -p "$tools/geckodriver" -c conda-forge geckodriver; then
+    mkdir -p "$tools/bin"
+    ln -sf "$tools/geckodriver/bin/geckodriver" "$tools/bin/"
+  else
+    echo "$0: geckodriver was not installed. Install it yourself, or the Firefox test is skipped." >&2
   fi
 fi
 

@@ -1,4 +1,4 @@
-/** Tests how the app exits in real Electron when it cannot start. */
+/** Tests how the app exits in real Electron when it cannot start, and its warning if it starts without the sandbox. */
 
 import { execFileSync } from 'node:child_process';
 import { once } from 'node:events';
@@ -6,10 +6,12 @@ import { rmSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { afterAll, beforeAll, expect, test } from 'vitest';
 import { EXIT_DESKTOP_FAILED } from '../../src/app/shared/node/exit-codes.ts';
+import { getToast } from '../e2e/support/workbench.ts';
 import { startEmbeddedStandalone, type ServerGroupHandle } from '../support/embedded.ts';
 import { describeWithPrerequisites } from '../support/requirements.ts';
 import {
   createDataDirectoryWithProfile,
+  launchApp,
   spawnApp,
   prepareElectronCommand,
   type DesktopLaunchOptions,
@@ -61,5 +63,13 @@ describeWithPrerequisites(['electron', 'desktop'], 'a start that fails', () => {
       code: EXIT_DESKTOP_FAILED,
       stderr: expect.stringContaining('cannot open the window'),
     });
+  });
+
+  test('warns if the sandbox is off, as an AppImage’s launcher can arrange', async () => {
+    const dataDirectory = createDataDirectoryWithProfile(session, servers.connectString);
+    const app = await launchApp(session, { dataDirectory, args: ['--no-sandbox'] });
+    await expect(getToast(app.page, 'without Chromium’s sandbox').waitFor()).resolves.toBeUndefined();
+    await session.screenshot('no-sandbox');
+    await app.stop();
   });
 });

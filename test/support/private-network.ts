@@ -1,6 +1,6 @@
 /**
  * A Linux network namespace with nothing but a loopback interface and its own /etc/hosts. It needs no root, and does not
- * change this machine's network. The only way in is `publish`, which relays one port through a Unix socket.
+ * change this machine's network. `publish` relays one port into it through a Unix socket, and `admit` one out of it.
  */
 
 import { spawn, type ChildProcess } from 'node:child_process';
@@ -21,17 +21,20 @@ export interface PrivateNetwork {
   /** Starts a program in the namespace, which runs until `stop`. */
   spawn(command: string, ...args: string[]): ChildProcess;
   /** Makes a port of the namespace's 127.0.0.1 reachable, and returns the port on this machine's 127.0.0.1. */
-  publish(port: number): Promise<number>;
+  publish(port: number, outerPort?: number): Promise<number>;
+  /** Makes a port of this machine's 127.0.0.1 reachable in the namespace, under the same number. */
+  admit(port: number): Promise<void>;
   stop(): Promise<void>;
 }
 
 const RELAY_SCRIPT = `
 const net = require('node:net');
+const [from, to] = process.argv.slice(1).map((end) => (Number(end) ? { host: '127.0.0.1', port: Number(end) } : { path: end }));
 net.createServer({ allowHalfOpen: true }, (outer) => {
-  const inner = net.connect({ host: '127.0.0.1', port: Number(process.argv[2]), allowHalfOpen: true, noDelay: true });
+  const inner = net.connect({ ...to, allowHalfOpen: true, noDelay: true });
   outer.on('error', () => inner.destroy()).pipe(inner);
   inner.on('error', () => outer.destroy()).pipe(outer);
-}).listen(process.argv[1], () => console.log('ready'));`;
+}).listen(from, () => console.log('ready'));`;
 
 /** @param hosts The address in 127.0.0.0/8 of each name. */
 export async function startPrivateNetwork(hosts: Readonly<Record<string, string>>): Promise<PrivateNetwork> {
@@ -56,8 +59,9 @@ export async function startPrivateNetwork(hosts: Readonly<Record<string, string>
       .map(([name, address]) => `${address} ${name}\n`)
       .join(''),
   );
-  const setUp =
-    'PATH=$PATH:/usr/sbin; ip link set lo up && mount --bind "$0" /etc/hosts && echo ready && exec sleep 3600';
+  // While 127.0.0.1 is the only address, getaddrinfo with AI_ADDRCONFIG resolves no name. WebKit uses that flag.
+  const setUp = `PATH=$PATH:/usr/sbin; ip link set lo up && ip address add 127.0.0.2/8 dev lo &&
+    mount --bind "$0" /etc/hosts && echo ready && exec sleep 3600`;
   const namespaces = [`--map-user=${PRIVATE_NETWORK_USER}`, '--map-group=65534', '--keep-caps', '--net', '--mount'];
   const holder = start('unshare', [...namespaces, 'sh', '-c', setUp, hostsFile]);
   await waitUntilReady(holder);
@@ -67,7 +71,7 @@ export async function startPrivateNetwork(hosts: Readonly<Record<string, string>
     folder,
     nsenterArgs,
     spawn: spawnInside,
-    async publish(port) {
+    async publish(port, outerPort = 0) {
       const path = join(folder, `${port}.sock`);
       await waitUntilReady(spawnInside(process.execPath, '-e', RELAY_SCRIPT, path, String(port)));
       const relay = createServer({ allowHalfOpen: true, noDelay: true }, (outer) => {
@@ -76,8 +80,13 @@ export async function startPrivateNetwork(hosts: Readonly<Record<string, string>
         inner.on('error', () => outer.destroy()).pipe(outer);
       });
       relays.push(relay);
-      await once(relay.listen(0, '127.0.0.1'), 'listening');
+      await once(relay.listen(outerPort, '127.0.0.1'), 'listening');
       return (relay.address() as AddressInfo).port;
+    },
+    async admit(port) {
+      const path = join(folder, `${port}-out.sock`);
+      await waitUntilReady(start(process.execPath, ['-e', RELAY_SCRIPT, path, String(port)]));
+      await waitUntilReady(spawnInside(process.execPath, '-e', RELAY_SCRIPT, String(port), path));
     },
     async stop() {
       for (const relay of relays) relay.close();

@@ -19,6 +19,9 @@ export type PrerequisiteName =
   | 'zookeeper'
   | 'debianZooKeeper'
   | 'chromium'
+  | 'firefox'
+  | 'webkit'
+  | 'weston'
   | 'electron'
   | 'desktop'
   | 'wine'
@@ -82,6 +85,10 @@ export interface Prerequisites {
   /** Debian's package, whose layout and log format differ from those of an Apache release. */
   readonly debianZooKeeper: { readonly classpath: string };
   readonly chromium: ChromiumPrerequisite;
+  /** The browser's WebDriver server, and the permission to create a network namespace. */
+  readonly firefox: { readonly command: string };
+  readonly webkit: { readonly command: string };
+  readonly weston: { readonly command: string };
   /** An unpacked Electron release for Linux. */
   readonly electron: ElectronRelease;
   /** An X server, a window manager and the tools that drive them. */
@@ -134,6 +141,11 @@ const INSTALL_HINTS: Readonly<Record<PrerequisiteName, string>> = {
   codecs:
     'Java’s codecs not found (on Debian: apt install libzstd-jni-java liblz4-java libsnappy-java libmsgpack-java libprotobuf-java)',
   chromium: 'Chromium not found (set CHROMIUM_PATH or put chromium or google-chrome on PATH)',
+  firefox:
+    'Firefox or geckodriver not found, or unshare may not create user namespaces (run scripts/install-prerequisites.sh with micromamba installed)',
+  webkit:
+    'WebKitWebDriver not found, or unshare may not create user namespaces (on Debian: apt install webkit2gtk-driver)',
+  weston: 'Weston not found (on Debian: apt install weston)',
   electron: 'Electron for Linux not found (run scripts/install-electron.sh, or set ELECTRON_OVERRIDE_DIST_PATH)',
   desktop: 'Xvfb, openbox, xdotool, dunst or another desktop program not found (run scripts/install-prerequisites.sh)',
   wine: 'Wine or Node for Windows not found (run scripts/install-prerequisites.sh with micromamba installed, or set ZOOSCOPE_WINDOWS_NODE to the folder of node.exe)',
@@ -169,6 +181,9 @@ const FINDERS: { readonly [Name in PrerequisiteName]: () => Prerequisites[Name] 
   zookeeper: findZooKeeper,
   debianZooKeeper: () => findJars(['zookeeper', 'slf4j-simple', 'servlet-api', 'netty-codec']),
   chromium: findChromium,
+  firefox: () => (['firefox', 'firefox-esr'].flatMap(findOnPath).length > 0 ? findWebDriver('geckodriver') : undefined),
+  webkit: () => findWebDriver('WebKitWebDriver'),
+  weston: () => findOnPath('weston').map((command) => ({ command }))[0],
   electron: findElectron,
   desktop: () =>
     'Xvfb openbox xdotool wmctrl xprop xclip dbus-daemon gdbus dunst gnome-keyring-daemon'
@@ -199,10 +214,7 @@ const FINDERS: { readonly [Name in PrerequisiteName]: () => Prerequisites[Name] 
   promtool: () => findOnPath('promtool').map((command) => ({ command }))[0],
   sshd: findSshd,
   proxies: () =>
-    ['microsocks', 'tinyproxy'].every((name) => findOnPath(name).length > 0) &&
-    spawnSync('unshare', ['-rn', 'true']).status === 0
-      ? {}
-      : undefined,
+    ['microsocks', 'tinyproxy'].every((name) => findOnPath(name).length > 0) && canCreateNetwork() ? {} : undefined,
   kerberos: findKerberos,
   kubectl: findKubectl,
   registry: () =>
@@ -310,6 +322,11 @@ function findChromium(): ChromiumPrerequisite | undefined {
   const executable = candidates.find(isExecutable);
   return executable === undefined ? undefined : { executable };
 }
+
+const canCreateNetwork = (): boolean => spawnSync('unshare', ['-rn', 'true']).status === 0;
+
+const findWebDriver = (name: string): { command: string } | undefined =>
+  canCreateNetwork() ? findOnPath(name).map((command) => ({ command }))[0] : undefined;
 
 function findKazoo(): KazooPrerequisite | undefined {
   const configured = process.env['KAZOO_PYTHON'];
