@@ -3,11 +3,13 @@
  * function throws only on cancellation or because of a bug.
  */
 
-import { joinMessages, toTextFields, type MessageText } from '#core/base/keyed-message.ts';
+import { joinMessages, prefixMessage, toTextFields, type MessageText } from '#core/base/keyed-message.ts';
 import { connectionTestMessages } from '#core/messages/connection-test.ts';
+import { serviceMessages } from '#core/messages/service.ts';
 import type { CancelSignal } from '#core/base/signal.ts';
 import type { ZooKeeper } from '#core/client/api.ts';
 import { formatServer } from '#core/client/connect-string.ts';
+import { isReadOnlyReply, sendFourLetterCommand } from '#core/client/four-letter.ts';
 import type { ServerAddress } from '#core/client/transport.ts';
 import { CancelledError, KeeperError, ZooError } from '#core/model/errors.ts';
 import { LARGE_REPLY_BYTES } from '#core/model/read-cost.ts';
@@ -22,6 +24,7 @@ import { withTimeout } from '#core/tasks/cancel.ts';
 import type { ConnectionTestStepResult } from './connection-test-report.ts';
 
 const TIMED_OUT = Symbol('late');
+const MODE_QUERY_TIMEOUT_MS = 3_000;
 
 function failed(code: FailureCode, message: MessageText): ConnectionTestStepResult {
   return { outcome: 'failed', detail: message, failure: createFailure('transient', code, message) };
@@ -50,16 +53,45 @@ export interface PermanentConnectFailure {
 }
 
 /**
+ * Asks the servers why they granted no session. One without a quorum closes the connection silently, as a TLS port does.
+ *
+ * @returns Null if a server is serving, or if none reports that it is outside the quorum.
+ */
+async function findQuorumFailure(
+  { transport, clock }: PlatformAdapters,
+  servers: readonly ServerAddress[],
+  signal: CancelSignal,
+): Promise<ConnectionTestStepResult | null> {
+  const options = { signal, timeoutMs: MODE_QUERY_TIMEOUT_MS };
+  const replies = await Promise.all(
+    servers.map(async (address) => ({
+      server: formatServer(address),
+      text: await sendFourLetterCommand(transport, clock, address, 'srvr', options).catch(() => ''),
+    })),
+  );
+  if (replies.some(({ text }) => /^Mode: /m.test(text) && !isReadOnlyReply(text))) return null;
+  const readOnly = replies.find(({ text }) => isReadOnlyReply(text));
+  if (readOnly) return failed('NotReadOnly', connectionTestMessages.readOnlyRefused({ server: readOnly.server }));
+  const waiting = replies.find(({ text }) => text.includes('not currently serving'));
+  return waiting ? failed('NotServing', prefixMessage(waiting.server, serviceMessages.notServing())) : null;
+}
+
+/**
  * Checks that the ensemble grants a session. The wait ends early if every server fails with an error that retrying
  * cannot fix.
  */
 export async function checkSessionEstablished(
   client: ZooKeeper,
-  { clock }: PlatformAdapters,
+  ports: PlatformAdapters,
   {
     timeoutMs,
     misfit: permanentFailure,
-  }: { readonly timeoutMs: number; readonly misfit: Promise<PermanentConnectFailure> },
+    servers,
+  }: {
+    readonly timeoutMs: number;
+    readonly misfit: Promise<PermanentConnectFailure>;
+    readonly servers: readonly ServerAddress[];
+  },
   signal: CancelSignal,
 ): Promise<ConnectionTestStepResult> {
   const reasons: MessageText[] = [];
@@ -69,12 +101,15 @@ export async function checkSessionEstablished(
   try {
     const ready = (timeoutSignal: CancelSignal): Promise<PermanentConnectFailure | null> =>
       Promise.race([client.ready({ signal: timeoutSignal }).then(() => null), permanentFailure]);
-    const end = await withTimeout(clock, timeoutMs, signal, ready, TIMED_OUT);
+    const end = await withTimeout(ports.clock, timeoutMs, signal, ready, TIMED_OUT);
     if (end !== null && end !== TIMED_OUT) return failed(end.code, end.reason);
     if (end === TIMED_OUT)
-      return failed(
-        'NoSession',
-        joinMessages('colon', [connectionTestMessages.sessionTimedOut({ ms: timeoutMs }), ...reasons.slice(-1)]),
+      return (
+        (await findQuorumFailure(ports, servers, signal)) ??
+        failed(
+          'NoSession',
+          joinMessages('colon', [connectionTestMessages.sessionTimedOut({ ms: timeoutMs }), ...reasons.slice(-1)]),
+        )
       );
   } catch (error) {
     return toFailedResult(error);
@@ -88,7 +123,7 @@ export async function checkSessionEstablished(
     seconds: sessionTimeoutMs / 1_000,
   };
   if (state !== 'connectedReadOnly') return { outcome: 'ok', said: { key: 'session', values } };
-  const problem = connectionTestMessages.readOnlyServer();
+  const problem = connectionTestMessages.readOnlyServer({ server: values.server });
   return { outcome: 'warning', detail: problem, failure: createFailure('transient', 'NotReadOnly', problem) };
 }
 

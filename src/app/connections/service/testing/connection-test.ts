@@ -5,6 +5,7 @@
  * The progress of each step is reported as it runs. No session is left open afterwards.
  */
 
+import type { ServerAddress } from '#core/client/transport.ts';
 import type { CancelSignal } from '#core/base/signal.ts';
 import type { ClientOptions, ZooKeeper } from '#core/client/api.ts';
 import { formatConnectString, parseConnectString } from '#core/client/connect-string.ts';
@@ -121,7 +122,7 @@ async function runTestSteps(
       draft.connectTimeoutMs * (reached.length + 1) + (sasl?.extraMs ?? 0),
     );
     await runSessionSteps(
-      { ports, report, client, misfit: permanentFailure },
+      { ports, report, client, misfit: permanentFailure, servers: reached },
       { ...credentials, sasl },
       sessionMs,
       signal,
@@ -139,10 +140,11 @@ interface SessionTestDeps {
   readonly report: ConnectionTestReport;
   readonly client: ZooKeeper;
   readonly misfit: Promise<PermanentConnectFailure>;
+  readonly servers: readonly ServerAddress[];
 }
 
 async function runSessionSteps(
-  { ports, report, client, misfit: permanentFailure }: SessionTestDeps,
+  { ports, report, client, misfit: permanentFailure, servers }: SessionTestDeps,
   credentials: KnownCredentials,
   sessionMs: number,
   signal: CancelSignal,
@@ -150,7 +152,7 @@ async function runSessionSteps(
   const { found, unknown, sasl } = credentials;
   const isKerberos = sasl?.mechanism === 'GSSAPI';
   const session = await report.run('session', null, () =>
-    checkSessionEstablished(client, ports, { timeoutMs: sessionMs, misfit: permanentFailure }, signal),
+    checkSessionEstablished(client, ports, { timeoutMs: sessionMs, misfit: permanentFailure, servers }, signal),
   );
   if (session.outcome === 'failed' && session.failure?.code === 'AuthFailed') {
     // The SASL login happens before the session is ready, so report this failure under the auth step.

@@ -139,6 +139,25 @@ describe('the connection test', () => {
     expectNoLeaks(h);
   });
 
+  const NOT_SERVING = 'This ZooKeeper instance is not currently serving requests\n';
+  test.each([
+    [[NOT_SERVING, ''], 'NotServing', 'zk1:2181: the server is running but has not joined the quorum'],
+    [[NOT_SERVING, 'Mode: read-only\n'], 'NotReadOnly', 'zk2:2181 granted no session'],
+    [[NOT_SERVING, 'Mode: leader\n'], 'NoSession', 'no session was established'],
+  ])('without a session, explains the srvr replies %j as %s', async (replies, code, detail) => {
+    const h = createServiceHarness({ autoConnect: false });
+    const connect = h.transport.connect.bind(h.transport);
+    h.transport.connect = (address, events) => ({
+      ...connect(address, events),
+      write() {
+        events.onData(Buffer.from(replies[address.host === 'zk1' ? 0 : 1]!));
+        events.onClose(null);
+      },
+    });
+    const session = (await runTestWithTimeouts(h)).find(({ step }) => step === 'session');
+    expect(session).toMatchObject({ outcome: 'failed', failure: { code }, detail: expect.stringContaining(detail) });
+  });
+
   test('fails at the auth step when the credentials are rejected', async () => {
     const h = createServiceHarness();
     h.ensemble.refusedSchemes.add('kerberos');

@@ -206,7 +206,8 @@ export const hintMessages = {
   tooBig: 'Reduce the data size, or increase jute.maxbuffer on every server and in the connection settings.',
   quota: 'Increase the subtree’s quota, or delete data from the subtree.',
   olderServer: 'The server’s version does not support this feature, or the feature is disabled.',
-  noQuorum: 'Start the servers that are down. Writes are possible again when a majority of the servers is running.',
+  noQuorum:
+    'Start the servers that are down, with their existing data. Writes are possible again when a majority of the servers is running.',
   readOnlyConnection: 'To allow writes, click Read-only in the status bar.',
   chroot: 'Correct the chroot in the connection string, or connect anyway and let Zooscope create the chroot.',
   openPath: 'You can still open any znode that you have permission to read. Type its path in the path bar.',

@@ -203,7 +203,7 @@ export const hintMessages: TranslationOf<typeof enHint> = {
   tooBig: '请减小数据量，或调大 jute.maxbuffer（每台服务器的配置和此连接的设置都需修改）。',
   quota: '请提高该子树的配额，或删除子树中的部分数据。',
   olderServer: '服务器版本不支持此功能，或此功能已被禁用。',
-  noQuorum: '请启动已停止的服务器。过半服务器运行后即可恢复写入。',
+  noQuorum: '请使用原有数据启动已停止的服务器。过半服务器运行后即可恢复写入。',
   readOnlyConnection: '如需写入，请点击状态栏中的“只读”。',
   chroot: '请修正连接字符串中的 chroot，或先连接，再按提示创建 chroot。',
   openPath: '您仍可打开有读取权限的节点，在路径栏中输入路径即可。',
