@@ -24,7 +24,10 @@ const server = computed(() => {
   const { servers = [], balancerReplies = [], balancers = [] } = cluster.of(connection.connectionId).status ?? {};
   // A session reaches only the addresses of the connection, and the members behind them.
   const isUsable = (address: string): boolean => balancers.length > 0 || connection.servers.includes(address);
-  return [...servers, ...balancerReplies].find((each) => each.role === 'read-only' && isUsable(each.server))?.server;
+  const found = [...servers, ...balancerReplies].find((each) => each.role === 'read-only' && isUsable(each.server));
+  return found && balancers.includes(found.server)
+    ? t('status.behindBalancer', { server: found.server })
+    : found?.server;
 });
 const isTrying = computed(() => connection.acceptsReadOnlyServer === true && connection.sessionId === 0n);
 const isRefused = useHasLasted(() => isTrying.value && server.value !== undefined, REFUSED_AFTER_MS);

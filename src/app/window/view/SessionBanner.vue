@@ -205,10 +205,20 @@ const ensembleHealthText = computed(() => {
   // Servers that are behind may belong to another ensemble, to which the known member list does not apply.
   return view?.health.severity === 'error' && !areServersBehind.value ? formatHealthLine(view) : null;
 });
+/** The members that are serving, if every server in the connection string is known not to be. */
+const unlistedServingMembers = computed(() => {
+  const states = healthStore.of(connection.connectionId)?.states;
+  if (states === undefined || connection.state !== 'connecting' || connection.needsUserAction) return [];
+  const mayServe = (server: string): boolean => ['up', 'unknown', 'pending'].includes(states.get(server) ?? 'unknown');
+  if (managed.value !== undefined || connection.servers.some(mayServe)) return [];
+  return [...states].flatMap(([server, state]) => (state === 'up' ? server : []));
+});
 const ended = computed(() => banner.value?.severity === 'error');
 const outdated = computed(() => connection.state === 'connected' && connection.outdated);
 
 const chrootMissing = computed(() => connection.state === 'connected' && connection.chrootMissing === true);
+/** A read-only session begins when the user asks for it, which says nothing about when the quorum was lost. */
+const showsSince = computed(() => !outdated.value && !chrootMissing.value && connection.state !== 'connectedReadOnly');
 
 async function createChroot(): Promise<void> {
   const { connectionId, chroot } = connection;
@@ -231,9 +241,9 @@ useCommandHandler(
 
 <template>
   <Banner v-if="banner" :icon="banner.icon" :severity="banner.severity">
-    <strong>{{ banner.title }}{{ outdated || chrootMissing ? t('common.sentences') : '' }}</strong
+    <strong>{{ banner.title }}{{ showsSince ? '' : t('common.sentences') }}</strong
     >{{ t('common.sentences').endsWith(' ') ? ' ' : ''
-    }}<span v-if="!outdated && !chrootMissing" class="aside">{{
+    }}<span v-if="showsSince" class="aside">{{
       t('workbench.since', { time: time(connection.sinceMs) }) + t('common.sentences')
     }}</span>
     <!-- This text is hidden from screen readers, because another component already announces the ensemble's health. --><strong
@@ -241,12 +251,21 @@ useCommandHandler(
       aria-hidden="true"
       >{{ ensembleHealthText }}{{ t('common.sentences') }}</strong
     >{{ banner.text }}
+    <template v-if="unlistedServingMembers.length > 0">{{
+      t('workbench.addServingMembers', { servers: unlistedServingMembers.join(',') })
+    }}</template>
     <template #actions>
       <Button v-if="switchToSasl" size="small" variant="primary" @click="switchToSasl">{{
         t('login.offerSasl')
       }}</Button>
       <Button
-        v-if="connection.state === 'authFailed' || lacksLogin || connection.needsUserAction || chrootMissing"
+        v-if="
+          connection.state === 'authFailed' ||
+          lacksLogin ||
+          connection.needsUserAction ||
+          chrootMissing ||
+          unlistedServingMembers.length > 0
+        "
         size="small"
         @click="emit('edit')"
         >{{ t('command.editConnection') }}</Button

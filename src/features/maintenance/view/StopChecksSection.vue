@@ -25,12 +25,12 @@ const isOnScreen = useIsOnScreen();
 const polled = computed(() => cluster.of(connectionId));
 const state = computed(() => store.of(connectionId));
 const servers = computed(() => polled.value.status?.servers ?? []);
-const address = computed(
-  () =>
-    polled.value.selectedServer ??
-    (servers.value.find(({ role }) => role === 'leader') ?? servers.value[0])?.server ??
-    '',
-);
+const address = computed(() => {
+  const { selectedServer, status } = polled.value;
+  // An address can be selected before it turns out to be a load balancer.
+  if (selectedServer != null && status?.balancers?.includes(selectedServer) !== true) return selectedServer;
+  return (servers.value.find(({ role }) => role === 'leader') ?? servers.value[0])?.server ?? '';
+});
 const name = computed(() =>
   getShortServerName(
     address.value,
@@ -70,7 +70,12 @@ onBeforeUnmount(() => store.clear(connectionId));
 </script>
 
 <template>
-  <ViewSection :title="t('maintenance.stop.title', { name })" :note="note" :empty-text="emptyText">
+  <ViewSection
+    v-if="address !== ''"
+    :title="t('maintenance.stop.title', { name })"
+    :note="note"
+    :empty-text="emptyText"
+  >
     <template v-if="verdict && state.checks?.fallback === null" #actions>
       <button type="button" class="link" @click="copyCommand(verdict.serverId)">{{ t('common.copyAsCommand') }}</button>
     </template>

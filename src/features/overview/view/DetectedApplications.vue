@@ -29,7 +29,7 @@ const applications = useDetectedApplications(() => connectionId);
 const state = computed(() => overview.of(connectionId));
 const detection = computed(() => lenses.of(connectionId));
 const reasons = computed(() => [...(detection.value.search?.incomplete ?? []), ...(state.value.incomplete ?? [])]);
-const isConnected = computed(() => connections.byId.get(connectionId)?.state === 'connected');
+const isConnected = computed(() => connections.liveSessions.has(connectionId));
 /** While there is no session, the connection's banner gives the cause. */
 const failure = computed(() => (isConnected.value ? (state.value.failure ?? detection.value.failure) : null));
 /** Only limits are listed, because the findings name the unreadable paths. */

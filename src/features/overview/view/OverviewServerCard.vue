@@ -120,12 +120,14 @@ const shortcut = computed(() => {
 
 .heading {
   display: flex;
+  flex-wrap: wrap;
   align-items: center;
-  gap: 6px;
+  gap: 0 6px;
 }
 
+/* A long state moves to the next line, so that it does not hide the name. */
 .name {
-  flex: 1;
+  flex: 1 1 10ch;
   color: var(--text);
   font-size: var(--text-md);
   font-weight: var(--weight-strong);

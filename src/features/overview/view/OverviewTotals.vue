@@ -1,6 +1,7 @@
 <script setup lang="ts">
 /** The row of ensemble-wide totals. A total that needs a disabled command is omitted. */
 import { computed } from 'vue';
+import type { ServerStatus } from '#app/ensemble/contract/cluster.ts';
 import type { ServerRow } from '#app/ensemble/core/server-rows.ts';
 import GlossaryTerm from '#app/shared/view/components/base/GlossaryTerm.vue';
 import { NO_VALUE } from '#app/ensemble/view/server-fields.ts';
@@ -10,12 +11,15 @@ import { computeEnsembleTotals, isTotalPartial, TOTAL_NAMES } from './ensemble-t
 
 const GLOSSARY_TERMS: Partial<Record<string, 'znode' | 'session'>> = { znodes: 'znode', sessions: 'session' };
 
-const { servers } = defineProps<{ servers: readonly ServerRow[] }>();
+const { servers, balancerReplies } = defineProps<{
+  servers: readonly ServerRow[];
+  balancerReplies: readonly ServerStatus[];
+}>();
 const { t, language } = useText();
 const { number, bytes } = useFormat();
 
 const items = computed(() => {
-  const totals = computeEnsembleTotals(servers);
+  const totals = computeEnsembleTotals(servers, balancerReplies);
   const isMntrDisabled = servers.some(({ isLive, latest }) => isLive && latest.refused.includes('mntr'));
   return TOTAL_NAMES.flatMap((name) => {
     const value = totals[name];

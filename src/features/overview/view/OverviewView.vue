@@ -2,7 +2,6 @@
 /** The first page of a connection: its servers, totals, findings, detected applications and recent activity. */
 import { Copy } from '@lucide/vue';
 import { computed, watch } from 'vue';
-import { findReferenceServer } from '#app/ensemble/core/server-rows.ts';
 import RecentActivity from '#app/activity/view/RecentActivity.vue';
 import Button from '#app/shared/view/components/base/Button.vue';
 import { useCopyToClipboard } from '#app/shared/view/components/base/use-copy-to-clipboard.ts';
@@ -23,6 +22,7 @@ import { useWorkbenchStore } from '#app/workbench/view/stores/workbench.ts';
 import { findWritableLocalEnsemble } from '../../lab/view/find-lab-ensemble.ts';
 import { useLensesStore } from '../../lenses/view/store.ts';
 import DetectedApplications from './DetectedApplications.vue';
+import { findReferenceReply } from './ensemble-totals.ts';
 import OverviewFindings from './OverviewFindings.vue';
 import OverviewServerCard from './OverviewServerCard.vue';
 import OverviewTotals from './OverviewTotals.vue';
@@ -44,10 +44,11 @@ const servers = useDisplayedServers(() => connectionId);
 const connection = computed(() => connections.byId.get(connectionId));
 const profile = computed(() => profiles.ofConnection(connection.value));
 const hasLab = computed(() => (findWritableLocalEnsemble(connection.value)?.servers.length ?? 0) > 1);
-const isConnected = computed(() => connection.value?.state === 'connected');
+const isConnected = computed(() => connections.liveSessions.has(connectionId));
 const clusterState = computed(() => cluster.of(connectionId));
+const balancerReplies = computed(() => clusterState.value.status?.balancerReplies ?? []);
 const versionText = computed(() => {
-  const status = findReferenceServer(servers.value)?.latest;
+  const status = findReferenceReply(servers.value, balancerReplies.value);
   if (status?.version == null) return null;
   return `${status.product === 'keeper' ? 'ClickHouse Keeper' : 'ZooKeeper'} ${status.version}`;
 });
@@ -132,7 +133,7 @@ watch(isConnected, (connected) => {
       <div v-else-if="!clusterState.failure && !clusterState.status" class="cards" aria-hidden="true">
         <div v-for="server in connection.servers" :key="server" class="skeleton" />
       </div>
-      <OverviewTotals :servers="servers" />
+      <OverviewTotals :servers="servers" :balancer-replies="balancerReplies" />
       <div class="columns">
         <OverviewFindings
           :connection-id="connectionId"

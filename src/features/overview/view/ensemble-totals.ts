@@ -1,5 +1,6 @@
 /** Computes the Overview's totals. Servers that are not online are excluded. */
 
+import type { ServerStatus } from '#app/ensemble/contract/cluster.ts';
 import { isServingInEnsemble } from '#app/ensemble/core/match-members.ts';
 import { findReferenceServer, type ServerRow } from '#app/ensemble/core/server-rows.ts';
 import { countConnectedSessions } from './store.ts';
@@ -14,15 +15,27 @@ export function isTotalPartial(name: keyof EnsembleTotals, rows: readonly Server
   return hasUnknownPeers || rows.some(({ isLive, state }) => !isLive && state !== 'down' && state !== 'noQuorum');
 }
 
+/** Returns a reply for the values that all members share. Any reply through a balancer has them too. */
+export const findReferenceReply = (
+  rows: readonly ServerRow[],
+  balancerReplies: readonly ServerStatus[],
+): ServerStatus | undefined =>
+  findReferenceServer(rows)?.latest ??
+  balancerReplies.find(({ role }) => role === 'leader') ??
+  balancerReplies.find(({ reach }) => reach === 'up');
+
 /** A sum is null unless every online server reports its part, because a partial sum would look like the total. */
-export function computeEnsembleTotals(rows: readonly ServerRow[]): EnsembleTotals {
+export function computeEnsembleTotals(
+  rows: readonly ServerRow[],
+  balancerReplies: readonly ServerStatus[] = [],
+): EnsembleTotals {
   const live = rows.filter(({ isLive }) => isLive);
   const sum = (read: (row: ServerRow) => number | null): number | null => {
     const values = live.flatMap((row) => read(row) ?? []);
     return values.length === 0 || values.length < live.length ? null : values.reduce((total, value) => total + value);
   };
   // Every server holds the whole tree, so its size comes from one server.
-  const reference = findReferenceServer(rows)?.latest;
+  const reference = findReferenceReply(rows, balancerReplies);
   return {
     znodes: reference?.nodeCount ?? null,
     dataBytes: reference?.dataBytes ?? live.flatMap(({ latest }) => latest.dataBytes ?? [])[0] ?? null,

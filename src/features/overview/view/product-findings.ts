@@ -42,7 +42,7 @@ export function listProductFindings(connectionId: string): OverviewFinding[] {
   const { time } = useFormat();
   const lenses = useLensesStore();
   // Without a connection, every report fails for the same reason, which is not a problem of any product.
-  const isConnected = useConnectionsStore().byId.get(connectionId)?.state === 'connected';
+  const isConnected = useConnectionsStore().liveSessions.has(connectionId);
   return lenses.of(connectionId).products.flatMap((product) => {
     const { report, failure, hasChanged, withheld } = lenses.getReportState(connectionId, product);
     const name = localizeLensText(lenses.getProductTitle(connectionId, product));

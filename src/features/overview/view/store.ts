@@ -62,7 +62,7 @@ export const useOverviewStore = defineStore('overview', () => {
   }
 
   async function refresh(connectionId: string): Promise<void> {
-    if (connections.byId.get(connectionId)?.state !== 'connected') return;
+    if (!connections.liveSessions.has(connectionId)) return;
     try {
       const { usages, unreadable, incomplete } = await getBackend().call('overview.detectUsages', { connectionId });
       update(connectionId, { usages, unreadable, incomplete, atMs: Date.now(), failure: null });

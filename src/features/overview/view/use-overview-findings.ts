@@ -83,7 +83,9 @@ function listServerFindings(connectionId: string, servers: readonly DisplayedSer
       : [];
   // The reason of a server that waits for a leader would repeat the title.
   const isWaiting = (index: number): boolean =>
-    notes[index]?.kind === 'outside' && summary.states.get(notes[index].servers[0] ?? '') !== 'up';
+    notes[index] === undefined
+      ? summary.health.verdict === 'singleLeaderless'
+      : notes[index].kind === 'outside' && summary.states.get(notes[index].servers[0] ?? '') !== 'up';
   return [...notes.map((note) => note.servers), ...groups].map(([address], index) => ({
     key: `server ${index}`,
     severity: severity === 'error' ? 'error' : 'warning',

@@ -138,7 +138,8 @@ export function useHealthTextFormatter(): HealthTextFormatter {
   return {
     formatBrief({ health, isStopped }) {
       if (isStopped) return t('status.stopped');
-      const key = BRIEF_KEY_BY_VERDICT[health.verdict];
+      const isReadOnly = health.verdict === 'adrift' && health.notes.some(({ kind }) => kind === 'readOnly');
+      const key = isReadOnly ? 'readOnly' : BRIEF_KEY_BY_VERDICT[health.verdict];
       return key === null ? '' : t(`status.brief.${key}`, paramsOf(health));
     },
     formatSentence: (view) =>

@@ -112,6 +112,7 @@ export const workbenchMessages = {
   behindText:
     'The servers reject this session because their latest zxid is older than the last zxid that the session saw. The address may now lead to another ensemble, or the servers may have lost data. Reopen the connection to see their current state. Your edits are kept.',
   waitingTitle: 'Not connected yet',
+  addServingMembers: 'Other members are serving. To use them, add {servers} to the connection string.',
   waitingText: '{reason}. Zooscope keeps retrying.',
   waitingSince: '{reason}. Zooscope has been retrying since {time}.',
   noAnswerYet: 'No response yet',

@@ -110,6 +110,7 @@ export const workbenchMessages: TranslationOf<typeof en> = {
   behindText:
     '服务器拒绝了此会话，因为服务器的最新 zxid 小于客户端已收到的 zxid。该地址可能已指向另一个集群，或者服务器丢失了数据。请重新打开连接以查看当前数据，未保存的修改会保留。',
   waitingTitle: '尚未连接',
+  addServingMembers: '其他成员仍在提供服务。如需使用，请将 {servers} 添加到连接字符串。',
   waitingText: '{reason}。Zooscope 将持续重试。',
   waitingSince: '{reason}。Zooscope 自 {time} 起一直在重试。',
   noAnswerYet: '尚无响应',
