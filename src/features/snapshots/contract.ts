@@ -30,6 +30,8 @@ const sharedFields = {
       /** The zxid at which the snapshot is consistent, in hexadecimal. It is null if that was not proven. */
       zxid: v.nullable(v.string()),
       inconsistency: v.optional(v.picklist(INCONSISTENCY_REASONS)),
+      /** Whether it was read from a server without a quorum. Its data may then be older than `atMs`. */
+      mayBeOutdated: v.optional(v.boolean()),
     }),
   ),
 };

@@ -39,13 +39,17 @@ export const SNAPSHOTS_DOCUMENT: StoredDocumentSpec<{ snapshots: StoredSnapshot[
   empty: { snapshots: [] },
 };
 
-function describeContent({ counts, leftOut, consistency }: TransferJob, bytes: number): StoredSnapshot['content'] {
+function describeContent(
+  { counts, leftOut, consistency, warnings }: TransferJob,
+  bytes: number,
+): StoredSnapshot['content'] {
   return {
     bytes,
     nodes: counts.create + counts.change,
     unreadable: (leftOut['unreadable'] ?? 0) + counts.fail,
     zxid: consistency?.consistent === true ? formatHexId(consistency.zxid) : null,
     ...(consistency?.consistent === false && { inconsistency: consistency.reason }),
+    ...(warnings?.some(({ kind }) => kind === 'readOnlyServer') && { mayBeOutdated: true }),
   };
 }
 

@@ -1,5 +1,5 @@
 <script setup lang="ts">
-/** Warns in a review if the snapshot is of another ensemble, or lacks znodes that could not be read. */
+/** Warns in a review if the snapshot is of another ensemble, may be outdated, or lacks unreadable znodes. */
 import { computed, onWatcherCleanup, ref, watchEffect } from 'vue';
 import { formatTarget } from '#app/connections/contract/target.ts';
 import { heldReviews } from '#app/compare/view/review/extensions.ts';
@@ -47,6 +47,7 @@ watchEffect(() => {
         @update:model-value="confirmedId = $event ? snapshot.id : null"
       />
     </NoticeBar>
+    <NoticeBar v-if="snapshot.content?.mayBeOutdated" severity="warning" :text="t('snapshots.mayBeOutdated')" />
     <NoticeBar
       v-if="snapshot.content?.unreadable"
       severity="warning"

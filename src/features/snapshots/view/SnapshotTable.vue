@@ -70,7 +70,11 @@ function describeState(snapshot: SubtreeSnapshot): string {
     if (job.nodesTotal === null) return count('jobs.job.progressUnknown', job.nodes);
     return t('jobs.job.progress', { done: number(job.nodes), total: number(job.nodesTotal) });
   }
-  if (content.unreadable > 0) return count('snapshots.unreadable', content.unreadable);
+  const gaps = [
+    ...(content.mayBeOutdated ? [t('snapshots.mayBeOutdated')] : []),
+    ...(content.unreadable > 0 ? [count('snapshots.unreadable', content.unreadable)] : []),
+  ];
+  if (gaps.length > 0) return gaps.join(t('common.sentences'));
   if (content.zxid !== null) return t('jobs.consistency.at', { zxid: content.zxid });
   const reason = content.inconsistency;
   return reason ? describeConsistency({ consistent: false, reason }) : t('jobs.consistency.unproven');

@@ -38,6 +38,24 @@ test('a snapshot outlives its job, and records its size and why it is not consis
   await expect(simulation.call('snapshots.save', { id, file, overwrite: false })).rejects.toThrow(file);
 });
 
+test('a snapshot from a server in read-only mode is marked as possibly outdated', async () => {
+  const h = createServiceHarness({ autoConnect: false });
+  h.ensemble.put('/t');
+  const connectionId = await h.open();
+  async function grantReadOnlySession(): Promise<void> {
+    h.client.connect();
+    h.client.change('connectedReadOnly', null);
+    await h.clock.advance(300);
+  }
+  await grantReadOnlySession();
+  await h.call('snapshots.take', { connectionId, path: '/t' });
+  await h.clock.advance(300);
+  // The job has its own session.
+  await grantReadOnlySession();
+  await h.clock.advance(5_000);
+  expect(await h.call('snapshots.list', {})).toMatchObject([{ content: { nodes: 1, mayBeOutdated: true } }]);
+});
+
 test('a snapshot of a missing znode is not listed', async () => {
   const { list, take } = await setUp();
   await take('/missing');

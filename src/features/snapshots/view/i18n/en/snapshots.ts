@@ -25,6 +25,7 @@ export const snapshotsMessages = {
   },
   size: '{size}, {n} {n|znode|znodes}',
   unfinished: 'Incomplete',
+  mayBeOutdated: 'May be outdated: read from a server without a quorum',
   unreadable: '{n} unreadable {n|znode is|znodes are} missing',
   otherEnsemble: 'This snapshot was taken of another ensemble or chroot: {name} ({target}).',
   confirmTarget: 'Restore it here anyway',

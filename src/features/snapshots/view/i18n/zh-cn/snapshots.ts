@@ -29,6 +29,7 @@ export const snapshotsMessages: TranslationOf<typeof en.snapshotsMessages> = {
   },
   size: '{size}，{n} 个节点',
   unfinished: '未完成',
+  mayBeOutdated: '可能不是最新数据：读取自未加入 Quorum 的服务器',
   unreadable: '缺少 {n} 个无法读取的节点',
   otherEnsemble: '此快照来自另一个集群或 chroot：{name}（{target}）。',
   confirmTarget: '仍恢复到此集群',
