@@ -10,6 +10,7 @@ export const secretMessages = defineMessages('secret', {
   locked: 'cannot save the password because the saved passwords are locked. Unlock them with your passphrase',
   keychainUnavailable: 'the system keychain is unavailable: {cause}',
   noKeychain: 'no keychain was found',
+  waitCancelled: 'the wait for the system keychain was cancelled. Unlock the keychain, and try again',
   keyringMissing: 'the optional package @napi-rs/keyring is not installed',
   desktopOnly:
     'only the desktop app can read the saved passwords, because other programs cannot access their encryption key',

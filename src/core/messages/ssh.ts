@@ -29,6 +29,8 @@ export const sshMessages = defineMessages('ssh', {
   connectTimedOut: 'the connection to {host} port {port} timed out',
   connectionRefused: '{host} refused the connection. Check that an SSH server is listening on port {port}',
   unreachable: 'cannot connect to {host} port {port} ({cause})',
+  timedOut: 'the login did not finish within {seconds} seconds. Check that ssh can log in from a terminal',
+  agentTimedOut: 'the SSH agent did not respond within {seconds} seconds. Unlock the agent, or check SSH_AUTH_SOCK',
   noResponse: 'the host accepted the connection but did not respond',
   tooManyKeys:
     'the host disconnected after too many keys were tried. In ~/.ssh/config, set IdentityFile to the correct key and add IdentitiesOnly yes',

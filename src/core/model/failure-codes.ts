@@ -76,7 +76,14 @@ export type SshTunnelErrorCode =
 
 /** The error codes of connections through kubectl. */
 export type KubernetesErrorCode =
-  'NoKubectl' | 'KubeConfig' | 'KubeDenied' | 'KubeNotFound' | 'KubeUnreachable' | 'PodUnreachable' | 'KubectlFailed';
+  | 'NoKubectl'
+  | 'KubeConfig'
+  | 'KubeDenied'
+  | 'KubeLogin'
+  | 'KubeNotFound'
+  | 'KubeUnreachable'
+  | 'PodUnreachable'
+  | 'KubectlFailed';
 
 /** The error codes of connections through a SOCKS5 or HTTP proxy. */
 export type ProxyErrorCode =

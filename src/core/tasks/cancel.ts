@@ -83,6 +83,18 @@ export async function withTimeout<T, L>(
 }
 
 /**
+ * Returns the result of work that cannot be cancelled itself.
+ *
+ * @throws CancelledError as soon as the signal is aborted.
+ */
+export function abandonOnCancel<T>(work: Promise<T>, signal: CancelSignal): Promise<T> {
+  return new Promise((resolve, reject) => {
+    const stopListening = onCancel(signal, () => reject(new CancelledError()));
+    void work.then(resolve, reject).finally(stopListening);
+  });
+}
+
+/**
  * Resolves after the delay.
  *
  * @throws CancelledError if the signal is aborted first.

@@ -5,7 +5,7 @@ import { join } from 'node:path';
 import { app, protocol } from 'electron';
 import type { Logger } from '../../core/base/logger.ts';
 import { resolveAppDataDirectory } from '../../platform/files/data-directory.ts';
-import { startImportingLoginShellPath } from '../../platform/processes/login-path.ts';
+import { startImportingLoginEnvironment } from '../../platform/processes/login-environment.ts';
 import { locateAppFiles } from '../../app/shared/node/app-files.ts';
 import { parseLogLevel, createStreamLogger } from '../../app/shared/node/stream-logger.ts';
 import { STARTUP_TARGET_VARIABLE } from '#app/shared/node/startup-variable.ts';
@@ -53,7 +53,7 @@ if (app.requestSingleInstanceLock()) {
       toTerminal.log(...report);
     },
   };
-  startImportingLoginShellPath({ platform, env, logger });
+  startImportingLoginEnvironment({ platform, env, logger });
   const files = locateAppFiles(import.meta.dirname);
   const openRequests = collectOpenRequests(app, parseLinksAndFilesToOpen(process.argv.slice(1), process.cwd()));
   // Not awaited: the app becomes ready only after this module has been evaluated (electron/electron#40719).

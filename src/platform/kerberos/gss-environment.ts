@@ -13,6 +13,7 @@ import { explainFileConversion } from '../../core/values/file-conversion.ts';
 import type { KerberosLoginSettings } from '../../app/shared/service/access-ports.ts';
 import { localHomeDirectoryAccess } from '../files/home-folder.ts';
 import { listKeytabPrincipals } from './keytab.ts';
+import { waitForLoginEnvironment } from '../processes/login-environment.ts';
 
 const MAX_FILE_BYTES = 1024 * 1024;
 const MAX_PRINCIPALS_IN_MESSAGE = 5;
@@ -42,6 +43,7 @@ export async function prepareKerberosEnvironment({
   if (process.platform === 'win32' && (principal ?? keytab ?? configFile) !== null) {
     throw createKerberosError(kerberosMessages.windowsSettings());
   }
+  await waitForLoginEnvironment();
   const env: NodeJS.ProcessEnv = { ...process.env, LC_ALL: 'C' };
   if (configFile !== null) {
     await readKerberosFile(configFile, (cause) => kerberosMessages.unreadableConfig({ file: configFile, cause }));

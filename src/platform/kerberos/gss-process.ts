@@ -24,6 +24,7 @@ export type GssReply =
 
 /** How long to wait for the KDC. The MIT library would keep trying for half a minute. */
 export const KDC_TIMEOUT_MS = 7_000;
+const START_TIMEOUT_MS = 30_000;
 
 /** A running GSSAPI helper process. The caller must close it. */
 export class GssHelperProcess {
@@ -45,7 +46,8 @@ export class GssHelperProcess {
         resolve({ kind: 'failed', message: `the Kerberos helper process exited unexpectedly (${signal ?? code})` }),
       );
     });
-    this.started = this.#nextReply();
+    const message = `the Kerberos helper process did not start within ${START_TIMEOUT_MS / 1_000} seconds`;
+    this.started = this.#nextReply(START_TIMEOUT_MS, { kind: 'failed', message });
   }
 
   /** Sends a request and waits for the reply. Only one request may be in flight at a time. */
@@ -53,16 +55,19 @@ export class GssHelperProcess {
     const start = await this.started;
     if (start.kind !== 'ready') return start;
     this.#child.send(request);
-    let timer: NodeJS.Timeout | undefined;
-    const timeout = new Promise<GssReply>((resolve) => (timer = setTimeout(resolve, KDC_TIMEOUT_MS, { kind: 'late' })));
-    return Promise.race([this.#nextReply(), timeout]).finally(() => clearTimeout(timer));
+    return this.#nextReply(KDC_TIMEOUT_MS, { kind: 'late' });
   }
 
   close(): void {
     this.#child.kill('SIGKILL');
   }
 
-  #nextReply(): Promise<GssReply> {
-    return Promise.race([new Promise<GssReply>((resolve) => this.#child.once('message', resolve)), this.#exited]);
+  #nextReply(timeoutMs: number, fallback: GssReply): Promise<GssReply> {
+    let timer: NodeJS.Timeout | undefined;
+    const reply = new Promise<GssReply>((resolve) => {
+      this.#child.once('message', resolve);
+      timer = setTimeout(resolve, timeoutMs, fallback);
+    });
+    return Promise.race([reply, this.#exited]).finally(() => clearTimeout(timer));
   }
 }

@@ -50,6 +50,11 @@ export class ProcessTree {
     return this.#isChildAlive || (this.#platform !== 'win32' && this.#listMembers().length > 0);
   }
 
+  /** The number of running processes, including the child. It is unknown on Windows. */
+  get size(): number | null {
+    return this.#platform === 'win32' ? null : this.#listMembers().length;
+  }
+
   /** Windows has no signals, so any signal ends the processes there. */
   kill(...signals: readonly NodeJS.Signals[]): void {
     const { pid } = this.#child;

@@ -4,7 +4,7 @@ import { spawn, type StdioOptions } from 'node:child_process';
 import type { Readable } from 'node:stream';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { onCancel, type CancelSignal } from '../../core/base/signal.ts';
-import { waitForLoginShellPath } from './login-path.ts';
+import { waitForLoginEnvironment } from './login-environment.ts';
 import { ProcessTree } from './process-tree.ts';
 import { prepareSpawnArguments } from './windows-command.ts';
 
@@ -135,7 +135,7 @@ export async function runUserCommand(
   options: UserCommandOptions & { readonly timeoutMs?: number; readonly signal?: CancelSignal },
 ): Promise<UserCommandOutcome | { readonly kind: 'stopped' }> {
   const { timeoutMs, signal } = options;
-  await waitForLoginShellPath();
+  await waitForLoginEnvironment();
   if (signal?.aborted === true) return { kind: 'stopped' };
   const { tree, ended } = startUserCommand(command, options);
   let stop = (): void => undefined;

@@ -74,7 +74,7 @@ function createBaseRoute(settings: RouteSettings, { random, openTunnel }: NodeJs
   const dialTcp = createTcpDialer({ random });
   if (proxy !== undefined)
     return { dial: createProxyDialer(proxy, settings.secrets.proxy, dialTcp), close: () => undefined };
-  if (kubernetes !== undefined) return createKubectlRoute(kubernetes);
+  if (kubernetes !== undefined) return createKubectlRoute(kubernetes, settings);
   if (ssh === null) return { dial: dialTcp, close: () => undefined };
   return openTunnel === undefined ? { dial: rejectingDialer, close: () => undefined } : openTunnel(settings);
 }

@@ -11,6 +11,8 @@ export interface RemoteProcess {
    * itself, the value is the end of its standard error.
    */
   readonly ended: Promise<DialError | string>;
+  /** Whether the login is in progress. It has its own deadline, which is suspended while it waits for the user. */
+  isLoggingIn?(): boolean;
   stop(): void;
 }
 

@@ -12,6 +12,7 @@ import { secretMessages } from '../../core/messages/secrets.ts';
 import type { Logger } from '../../core/base/logger.ts';
 import { UsageError } from '../../core/model/errors.ts';
 import type { Keychain } from './keychain.ts';
+import type { KeychainWaits } from './keychain-waits.ts';
 import {
   encryptKeyWithPassphrase,
   generateMasterKey,
@@ -26,6 +27,7 @@ export interface MasterKeyProviderOptions {
   readonly keychains: readonly Keychain[];
   /** Returns the passphrase from the environment or a file, or null if none is configured. */
   readonly readPassphrase: () => Promise<string | null>;
+  readonly waits: KeychainWaits;
   readonly cost: ScryptCost;
   readonly logger: Logger;
   /** Returns whether a user can be prompted. */
@@ -104,7 +106,9 @@ export class MasterKeyProvider {
     const { keychain } = await this.findUsableKeychain();
     if (keychain === null) return null;
     const key = generateMasterKey();
-    const held = await withKeychainErrors(keychain, () => keychain.storeKey(key.toString('base64')));
+    const held = await this.#options.waits.run((signal) =>
+      withKeychainErrors(keychain, () => keychain.storeKey(key.toString('base64'), signal)),
+    );
     return { location: { by: keychain.by, held }, key };
   }
 
@@ -122,11 +126,13 @@ export class MasterKeyProvider {
   /**
    * Returns the first usable keychain, or null if there is none. `problem` says why the first unusable keychain could
    * not be used.
+   *
+   * @throws UsageError with code KeychainFailed if the user cancels the wait. No other storage is tried then.
    */
   async findUsableKeychain(): Promise<{ readonly keychain: Keychain | null; readonly problem: MessageText | null }> {
     let problem: MessageText | null = null;
     for (const keychain of this.#options.keychains) {
-      const keychainProblem = await keychain.findProblem();
+      const keychainProblem = await this.#options.waits.run((signal) => keychain.findProblem(signal));
       if (keychainProblem === null) return { keychain, problem };
       problem ??= keychainProblem;
     }
@@ -141,8 +147,8 @@ export class MasterKeyProvider {
   async deleteFromKeychain(location: MasterKeyLocation): Promise<void> {
     const keychain = this.#options.keychains.find(({ by }) => by === location.by);
     if (keychain === undefined || !('held' in location)) return;
-    await keychain
-      .deleteKey(location.held)
+    await this.#options.waits
+      .run((signal) => keychain.deleteKey(location.held, signal))
       .catch((error: unknown) =>
         this.#options.logger.log('warn', `failed to delete an unused key from the keychain: ${String(error)}`),
       );
@@ -151,7 +157,9 @@ export class MasterKeyProvider {
   async #loadFromKeychain(by: Keychain['by'], held: string): Promise<Buffer | null> {
     const keychain = this.#options.keychains.find((each) => each.by === by);
     if (keychain === undefined) throw new UsageError('KeychainFailed', secretMessages.desktopOnly());
-    const text = await withKeychainErrors(keychain, () => keychain.loadKey(held));
+    const text = await this.#options.waits.run((signal) =>
+      withKeychainErrors(keychain, () => keychain.loadKey(held, signal)),
+    );
     return text === null ? null : Buffer.from(text, 'base64');
   }
 

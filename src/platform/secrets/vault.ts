@@ -16,6 +16,7 @@ import type {
   SecretStorageRequest,
 } from '../../app/shared/service/ports.ts';
 import type { Keychain } from './keychain.ts';
+import { KeychainWaits } from './keychain-waits.ts';
 import { getMasterKeyId, MasterKeyProvider } from './master-key-provider.ts';
 import { DEFAULT_SCRYPT_COST, encryptSecret, decryptSecret, type ScryptCost } from './encryption.ts';
 import { openSecretsFile, type MasterKeyLocation, type SecretsDocument, type SecretsFile } from './secrets-file.ts';
@@ -42,7 +43,11 @@ export interface SecretVaultOptions {
   readonly cost?: ScryptCost | undefined;
 }
 
-export type SecretVault = SecretStore & { readonly storage: SecretStorageControl };
+export type SecretVault = SecretStore & {
+  readonly storage: SecretStorageControl;
+  /** Unlike a listener of `storage.changed`, one of this event need not answer the passphrase prompt. */
+  readonly keychainWaitStarted: Emitter<void>;
+};
 
 /** Creates the vault. No file or keychain is accessed until the first call. */
 export function openSecretVault(options: SecretVaultOptions): SecretVault {
@@ -57,9 +62,18 @@ interface CreatedMasterKey {
 class EncryptedVault implements SecretVault, SecretStorageControl {
   readonly storage = this;
   readonly changed = new Emitter<SecretStorageState>();
+  readonly keychainWaitStarted = new Emitter<void>();
   readonly #options: SecretVaultOptions;
   readonly #file: SecretsFile;
   readonly #keys: MasterKeyProvider;
+  readonly #waits: KeychainWaits = new KeychainWaits(() => {
+    if (this.#waits.isWaiting) this.keychainWaitStarted.emit();
+    void this.#emitState();
+  });
+  /** The keychain that the state reports. It is assumed to be the preferred one until a probe has ended. */
+  #probed: Awaited<ReturnType<MasterKeyProvider['findUsableKeychain']>>;
+  /** After the user has cancelled a wait, only an operation that needs the keychain waits for it again. */
+  #hasCancelledWait = false;
   #memory = new Map<string, string>();
   #legacy: LegacySecretStore | null;
   /**
@@ -73,9 +87,11 @@ class EncryptedVault implements SecretVault, SecretStorageControl {
     this.#options = options;
     this.#file = openSecretsFile(folder);
     this.#legacy = legacy ?? null;
+    this.#probed = { keychain: keychains[0] ?? null, problem: null };
     this.#keys = new MasterKeyProvider({
       keychains,
       readPassphrase,
+      waits: this.#waits,
       cost,
       logger,
       canPrompt: () => this.changed.size > 0,
@@ -117,7 +133,10 @@ class EncryptedVault implements SecretVault, SecretStorageControl {
 
   async state(): Promise<SecretStorageState> {
     const document = await this.#file.load();
-    const { keychain, problem } = await this.#keys.findUsableKeychain();
+    if (!this.#waits.isWaiting && !this.#hasCancelledWait)
+      this.#probed =
+        (await this.#keys.findUsableKeychain().catch((error: unknown) => this.#warn(error))) ?? this.#probed;
+    const { keychain, problem } = this.#probed;
     const by = document?.key.by ?? (await this.#getDefaultLocation(keychain));
     const location =
       by === 'passphrase'
@@ -133,11 +152,17 @@ class EncryptedVault implements SecretVault, SecretStorageControl {
       isConfigured: document !== null || by !== 'memory',
       locked: document?.key.by === 'passphrase' && !this.#keys.isCached(document.key),
       isPromptOpen: this.#keys.isPromptOpen,
+      ...(this.#waits.isWaiting && { isWaitingForKeychain: true }),
       ...toTextFields('keychainProblem', keychain === null ? problem : null),
     };
   }
 
   async unlock(passphrase: string | null): Promise<SecretStorageState> {
+    if (passphrase === null && this.#waits.isWaiting && !this.#keys.isPromptOpen) {
+      this.#hasCancelledWait = true;
+      this.#waits.cancelAll();
+      return this.state();
+    }
     await this.#keys.unlock(passphrase === null ? null : ((await this.#file.load())?.key ?? null), passphrase);
     await this.#emitState();
     return this.state();

@@ -1,6 +1,6 @@
 /** Runs the real kubectl between Zooscope and Apache's server, against a fake Kubernetes API. */
 
-import { readFileSync, writeFileSync } from 'node:fs';
+import { existsSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { afterAll, afterEach, beforeAll, expect, test, vi } from 'vitest';
 import { toEnglish } from '#core/base/keyed-message.ts';
@@ -143,6 +143,30 @@ describeWithPrerequisites(['java', 'zookeeper', 'kubectl'], 'connections through
     expect(await run.ended).not.toBe(0);
     expect(run.err()).toContain('was not found. Install kubectl');
   });
+
+  test.each([
+    ['SIGINT', ['ls', 'zk-cs', '/'], 130],
+    ['SIGTERM', ['export', 'zk-cs', '/', '-o', '-'], 143],
+    ['SIGHUP', ['backup', 'run', 'zk-cs:2181', '--to', 'ARCHIVE'], 130],
+  ] as const)(
+    '%s ends the command %j while it shows a device code, and leaves no plugin',
+    async (signal, args, code) => {
+      const [program, ended] = [join(home, 'waiting-kubectl'), join(home, `plugin-ended-${signal}`)];
+      const plugin = `(trap ": > '${ended}'; exit" TERM; echo 'Enter ABCD-1234' >&2; sleep 600 & wait) & wait`;
+      const script = `#!/bin/sh\n[ "$1" = config ] && exec '${kube.env.ZOOSCOPE_KUBECTL}' "$@"\n${plugin}\n`;
+      writeFileSync(program, script, { mode: 0o755 });
+      const run = spawnCli(
+        home,
+        [...args.map((arg) => arg.replace('ARCHIVE', join(home, 'archive'))), '--kubernetes'],
+        { ZOOSCOPE_KUBECTL: program },
+      );
+      await expect.poll(run.err, LONG_WAIT).toContain('login plugin of kubectl, in context shop\n  Enter ABCD-1234\n');
+      run.child.kill(signal);
+      expect(await run.ended).toBe(code);
+      expect(run.err()).not.toContain('not responding');
+      await expect.poll(() => existsSync(ended), LONG_WAIT).toBe(true);
+    },
+  );
 
   test('kubectl exits when the app is killed', async () => {
     const app = await startWebApp(

@@ -79,7 +79,7 @@ export function createAllHandlers(deps: BackendHandlerDeps): CommandHandlersFor<
     'window.manualPage': async ({ page }) => ({ markdown: (await ports.readManualPage?.(page)) ?? null }),
     ...createSecretsHandlers(ports.secrets, emit),
     ...createProfileHandlers(profiles, needs),
-    ...createKerberosAndKubeLookupHandlers(ports),
+    ...createKerberosAndKubeLookupHandlers(ports, questions),
     ...createConnectionTestHandlers({ ports, openClient, needs, helpers: { profiles, questions }, logins }, emit),
     ...createConnectionHandlers(connections),
     ...createRoutePromptHandlers(questions),

@@ -1,4 +1,4 @@
-/** Shows the prompts of an SSH route (host key, password and so on) on the terminal. */
+/** Shows the prompts and notices of a route (host key, password, device code and so on) on the terminal. */
 
 import { onCancel, type CancelSignal } from '#core/base/signal.ts';
 import type { RoutePrompter, RoutePromptAnswer, RoutePromptRequest } from '../../shared/service/ports.ts';
@@ -40,12 +40,34 @@ async function promptOnTerminal(
 }
 
 /**
- * Shows a notice that needs no input, such as a request to touch a security key. The promise resolves when ssh
- * continues.
+ * Shows a notice that needs no input, such as a request to touch a security key. The promise resolves when the
+ * login continues.
  */
-function showNotice(terminal: Terminal, { through, text }: RoutePromptRequest, signal: CancelSignal): Promise<null> {
-  terminal.print(`SSH message from ${through}: ${text}\n`);
+function showNotice(terminal: Terminal, notice: RoutePromptRequest, signal: CancelSignal): Promise<null> {
+  if (notice.waitsFor === undefined) terminal.print(`SSH message from ${notice.through}: ${notice.text}\n`);
+  else printLoginWait(terminal, notice);
   return new Promise((resolve) => {
     onCancel(signal, () => resolve(null));
   });
+}
+
+const LOGIN_WAIT_SUBJECTS = {
+  kubectlPlugin: 'the login plugin of kubectl, in context',
+  cluster: 'kubectl to reach the cluster of context',
+  sshAgent: 'the SSH agent, which may need your approval, to log in to',
+  sshHost: 'the login to be accepted by',
+} as const;
+
+/** A notice is sent again when its text grows, and by the process of each server. */
+const lastLoginWaits = new WeakMap<Terminal, string>();
+
+/** Prints what a login waits for, and what its program has printed. This needs no interactive terminal. */
+export function printLoginWait(terminal: Terminal, { waitsFor = 'sshHost', through, text }: RoutePromptRequest): void {
+  const lines = text === '' ? [] : text.split('\n').map((line) => `  ${line}\n`);
+  const whole = `zooscope: waiting for ${LOGIN_WAIT_SUBJECTS[waitsFor]} ${through}\n${lines.join('')}`;
+  const last = lastLoginWaits.get(terminal) ?? '';
+  lastLoginWaits.set(terminal, whole);
+  // On a terminal, the cursor may be at the end of a progress line.
+  if (whole !== last)
+    terminal.print(`${terminal.isTty ? '\n' : ''}${whole.slice(whole.startsWith(last) ? last.length : 0)}`);
 }

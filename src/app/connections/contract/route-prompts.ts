@@ -20,7 +20,9 @@ export const ConnectionRoutePrompt = v.object({
   /** The name of the connection that is being opened. */
   connection: v.string(),
   kind: v.picklist(ROUTE_PROMPT_KINDS),
-  /** The tunnel's destination, as the user entered it. */
+  /** For a notice about a slow login, what it waits for. */
+  waitsFor: v.optional(v.picklist(['kubectlPlugin', 'cluster', 'sshAgent', 'sshHost'])),
+  /** The tunnel's destination, as the user entered it, or the Kubernetes context. */
   through: v.string(),
   /** The subject of the prompt: `user@host`, a key file, or the host whose key must be confirmed. */
   about: v.nullable(v.string()),

@@ -51,14 +51,16 @@ function cancel(): void {
 
 <template>
   <FormDialog
-    :title="t(`question.title.${question.kind}`)"
+    :title="t(question.waitsFor === 'kubectlPlugin' ? 'question.title.kubernetes' : `question.title.${question.kind}`)"
     :submit="submitLabel"
     :cancel="t('common.cancel')"
     :action="() => respond(needsTextInput ? text : 'yes')"
     :failure-title="t('question.answerFailed')"
     @close="cancel"
   >
-    <p class="muted">{{ t('question.forWhom', { connection: question.connection, through: question.through }) }}</p>
+    <p v-if="question.connection" class="muted">
+      {{ t('question.forWhom', { connection: question.connection, through: question.through }) }}
+    </p>
 
     <template v-if="question.kind === 'hostKey' && question.fingerprint">
       <p>
@@ -83,6 +85,13 @@ function cancel(): void {
       />
       <Checkbox v-if="question.kind === 'code'" v-model="isRevealed" :label="t('question.show')" />
       <Checkbox v-if="question.canKeep" v-model="remember" :label="t('question.keep')" :hint="t('question.keepHint')" />
+    </template>
+
+    <template v-else-if="question.waitsFor && question.waitsFor !== 'cluster'">
+      <p>{{ t(`question.waitsFor.${question.waitsFor}`) }}</p>
+      <output v-if="question.text" class="fingerprint words mono selectable">{{
+        escapeControlCharacters(question.text)
+      }}</output>
     </template>
 
     <template v-else>

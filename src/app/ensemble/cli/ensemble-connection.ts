@@ -25,16 +25,17 @@ import { createNodeJsRouteFactory } from '#platform/routes/node-route.ts';
 import { EnsembleModel } from '../service/ensemble-model.ts';
 import { explainLoginFailure } from '../../connections/service/testing/clock-skew.ts';
 import type { ServerQueryDeps } from '../service/queries/server-queries.ts';
-import { withTimeout } from '#core/tasks/cancel.ts';
+import { abandonOnCancel, withTimeout } from '#core/tasks/cancel.ts';
 import { DEFAULT_JUTE_MAX_BUFFER } from '#core/wire/framing.ts';
 import type { ResolveEnsembleAccessDeps } from '../../connections/cli/access/resolve-access.ts';
 import { createPasswordProviders } from '../../connections/cli/access/passwords.ts';
 import type { EnvironmentVariables } from '../../shared/cli/run-context.ts';
 import { withPassphrasePrompt } from '../../connections/cli/access/passphrase-prompt.ts';
 import { startPrintingWaitStatus } from '../../connections/cli/access/wait-reporter.ts';
+import type { RouteSettings } from '../../shared/service/ports.ts';
 import type { Terminal } from '../../shared/cli/terminal.ts';
 import { createCliSessionProvider, type CliSessionProviderOptions } from '../../connections/cli/ensemble-source.ts';
-import { createTerminalRoutePrompter } from '../../connections/cli/route-prompts.ts';
+import { createTerminalRoutePrompter, printLoginWait } from '../../connections/cli/route-prompts.ts';
 import type { EnsembleConnectionArguments } from '../../connections/cli/one-ensemble-options.ts';
 
 const SESSION_TIMEOUT_MS = 30_000;
@@ -128,13 +129,10 @@ export async function connectEnsembleWithoutLoginCheck(
   const source = await createCliSessionProvider({ ...options, connect, canBeReadOnly: target.canBeReadOnly }, logger);
   const openSession = createSessionOpener(options, logger);
   const model = createEnsembleModel(settings.access, openSession);
-  const client = await source.open();
-  const stopReporting = startPrintingWaitStatus(
-    client,
-    () => source.describeFailure(),
-    nodeJsClock,
-    (line) => stderr(`zooscope: ${toSingleLine(line)}\n`),
-  );
+  // `open` waits for the login of a tunnel, which ends when the route is closed.
+  const client = await source.open().finally(onCancel(signal, () => route.close()));
+  const printStatus = (line: string): void => stderr(`zooscope: ${toSingleLine(line)}\n`);
+  const stopReporting = startPrintingWaitStatus(client, () => source.describeFailure(), nodeJsClock, printStatus);
   // Close the session when the command is cancelled. That rejects all outstanding requests, so the command ends even if
   // the server never replies.
   const removeCancelListener = onCancel(signal, () => void client.close());
@@ -211,12 +209,13 @@ export async function resolveEnsembleTarget(
   deps: OpenEnsembleDeps,
   { isRouteOnly = false }: Pick<ResolveEnsembleAccessDeps, 'isRouteOnly'> = {},
 ): Promise<ResolvedTarget> {
-  const resolvedAccess = await resolveAccessOptions(target, deps, isRouteOnly);
+  const resolvedAccess = await abandonOnCancel(resolveAccessOptions(target, deps, isRouteOnly), deps.signal);
   const connect = resolvedAccess?.connectString ?? target.connect;
   const ask = createTerminalRoutePrompter(deps.terminal);
-  const settings = {
+  const settings: RouteSettings = {
     ...(resolvedAccess?.route ?? { name: connect, access: createPlainTcpAccessSettings(), secrets: {} }),
     ...(ask === undefined ? {} : { ask }),
+    logNotice: (notice) => printLoginWait(deps.terminal, notice),
   };
   const ssh = settings.access.ssh === null ? null : await import('#platform/routes/ssh/ssh-route.ts');
   const route = createNodeJsRouteFactory({

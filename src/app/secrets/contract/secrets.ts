@@ -37,6 +37,8 @@ export const SecretStorageState = v.object({
   locked: v.boolean(),
   /** Whether an operation is waiting for the passphrase. */
   isPromptOpen: v.boolean(),
+  /** Whether an operation is waiting for the system keychain, which may be asking the user to unlock it. */
+  isWaitingForKeychain: v.optional(v.boolean()),
   /** Why the system keychain is unavailable, or null if it is available. */
   keychainProblem: v.nullable(v.string()),
   keychainProblemKeyed: v.optional(KeyedMessageSchema),
@@ -64,7 +66,7 @@ export const secretCommands = {
   'secrets.state': defineCommand('read', v.object({}), SecretStorageState),
   /**
    * Unlocks the stored passwords. If the passphrase is null, the passwords stay locked, and the operations that were
-   * waiting for them continue without passwords.
+   * waiting for them continue without passwords. That also cancels a wait for the keychain.
    */
   'secrets.unlock': defineCommand('admin', v.object({ passphrase: v.nullable(PassphraseSchema) }), SecretStorageState),
   'secrets.changeStorage': defineCommand('admin', SecretStorageRequest, SecretStorageState),

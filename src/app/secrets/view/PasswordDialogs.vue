@@ -1,9 +1,11 @@
 <script setup lang="ts">
 /** Renders the dialogs that unlock and configure password storage, on top of any other dialog. */
+import { defineAsyncComponent } from 'vue';
 import { usePasswordStorageStore } from './stores/password-storage.ts';
 import PasswordStorageDialog from './PasswordStorageDialog.vue';
 import UnlockPasswordsDialog from './UnlockPasswordsDialog.vue';
 
+const KeychainWaitDialog = defineAsyncComponent(() => import('./KeychainWaitDialog.vue'));
 const passwordStorage = usePasswordStorageStore();
 </script>
 
@@ -14,4 +16,5 @@ const passwordStorage = usePasswordStorageStore();
     :state="passwordStorage.state"
     @close="passwordStorage.isChoosingStorage = false"
   />
+  <KeychainWaitDialog v-if="passwordStorage.state?.isWaitingForKeychain" />
 </template>

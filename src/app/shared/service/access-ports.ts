@@ -9,8 +9,29 @@ import type {
   KubectlTunnelSettings,
   ProxySettings,
 } from '../../connections/contract/access.ts';
+import type { ConnectionRoutePrompt } from '../../connections/contract/route-prompts.ts';
 
 export type { KerberosLoginSettings, KerberosIdentity, KubeContext, KubectlTunnelSettings, KubeServerGroup };
+
+/**
+ * A question for the user while a route opens, such as an SSH password prompt. The prompt service adds the id and the
+ * connection name.
+ */
+export type RoutePromptRequest = Omit<ConnectionRoutePrompt, 'id' | 'connection'>;
+
+export interface RoutePromptAnswer {
+  readonly text: string;
+  /** Whether to save the user's answer, such as a password, after the login has succeeded with it. */
+  readonly keep: boolean;
+}
+
+/**
+ * Shows a prompt to the user. The promise never rejects.
+ *
+ * @param signal Cancels the prompt.
+ * @returns null if the user dismisses the prompt or it is cancelled.
+ */
+export type RoutePrompter = (question: RoutePromptRequest, signal: CancelSignal) => Promise<RoutePromptAnswer | null>;
 
 export interface KerberosLoginProvider {
   /**
@@ -31,7 +52,7 @@ export interface KubernetesDiscovery {
   /** Returns the settings with an explicit context and namespace, if they use Kubernetes. */
   pinContext(access: AccessSettings): Promise<AccessSettings>;
   contexts(access: KubectlTunnelSettings, signal: CancelSignal): Promise<KubeContext[]>;
-  servers(access: KubectlTunnelSettings, signal: CancelSignal): Promise<KubeServerGroup[]>;
+  servers(access: KubectlTunnelSettings, signal: CancelSignal, ask: RoutePrompter): Promise<KubeServerGroup[]>;
 }
 
 export interface HomeFolderFiles {

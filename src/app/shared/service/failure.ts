@@ -94,6 +94,7 @@ const ADVICE_BY_CODE: Readonly<Record<BuiltInFailureCode, BuiltInAdvice>> = {
   NoKubectl: advice('kubernetes', null),
   KubeConfig: advice('kubernetes', null),
   KubeDenied: advice('kubernetes', null),
+  KubeLogin: advice('kubernetes', null),
   KubeNotFound: advice('kubernetes', null),
   KubeUnreachable: advice('kubernetes', null),
   PodUnreachable: advice('kubernetes', null),

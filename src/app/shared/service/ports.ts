@@ -15,7 +15,6 @@ import type { HashFunctionProvider } from '#core/base/message-digests.ts';
 import type { Random } from '#core/base/random.ts';
 import type { CancelSignal } from '#core/base/signal.ts';
 import type { AccessSettings, ConnectionPasswordName } from '../../connections/contract/access.ts';
-import type { ConnectionRoutePrompt } from '../../connections/contract/route-prompts.ts';
 import type { SecretStorageState, SecretStorageRequest } from '../../secrets/contract/secrets.ts';
 import type { ExportFormat } from '#core/transfer/api.ts';
 import type { RemovalOptions } from '#core/transfer/options.ts';
@@ -27,7 +26,7 @@ import type {
   TransferPlatformUtils,
 } from '#core/transfer/ports.ts';
 import type { NativeWindowFunctions } from './window-ports.ts';
-import type { ConnectionPlatformAdapters } from './access-ports.ts';
+import type { ConnectionPlatformAdapters, RoutePrompter, RoutePromptRequest } from './access-ports.ts';
 
 export type { SecretStorageState, SecretStorageRequest };
 
@@ -189,25 +188,7 @@ export type MonitoringCommandSender = (
 
 export type ConnectionAccessSecrets = Readonly<Partial<Record<ConnectionPasswordName, string>>>;
 
-/**
- * A question for the user while a route opens, such as an SSH password prompt. The prompt service adds the id and the
- * connection name.
- */
-export type RoutePromptRequest = Omit<ConnectionRoutePrompt, 'id' | 'connection'>;
-
-export interface RoutePromptAnswer {
-  readonly text: string;
-  /** Whether to save the user's answer, such as a password, after the login has succeeded with it. */
-  readonly keep: boolean;
-}
-
-/**
- * Shows a prompt to the user. The promise never rejects.
- *
- * @param signal Cancels the prompt.
- * @returns null if the user dismisses the prompt or it is cancelled.
- */
-export type RoutePrompter = (question: RoutePromptRequest, signal: CancelSignal) => Promise<RoutePromptAnswer | null>;
+export type { RoutePrompter, RoutePromptAnswer, RoutePromptRequest } from './access-ports.ts';
 
 /** The settings and secrets that are needed to open the route to a connection's servers. */
 export interface RouteSettings {
@@ -216,7 +197,9 @@ export interface RouteSettings {
   readonly access: AccessSettings;
   readonly secrets: ConnectionAccessSecrets;
   /** Shows a prompt to the user. It is omitted if the program runs without user interaction. */
-  readonly ask?: RoutePrompter;
+  readonly ask?: RoutePrompter | undefined;
+  /** Prints what a login waits for, if the notice needs no user or there is none. */
+  readonly logNotice?: ((notice: RoutePromptRequest) => void) | undefined;
   /** Saves a password. It is called after a successful login, if the user chose to save the password. */
   readonly keepSecret?: (name: ConnectionPasswordName, secret: string) => void;
 }

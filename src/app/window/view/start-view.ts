@@ -60,8 +60,11 @@ export async function startUi(link: BackendConnection, element: Element): Promis
     ...appStartHooks.items.map(async (hook) => hook()),
     useJobsStore().start(),
     useRoutePromptsStore().start(),
-    usePasswordStorageStore().start(),
   ];
+  // The first page does not wait for the keychain, which may be slow.
+  usePasswordStorageStore()
+    .start()
+    .catch((thrown: unknown) => toasts.showError(useText().t('start.loadFailed'), thrown));
   useHistoryStore();
   for (const result of await Promise.allSettled(started)) {
     if (result.status === 'rejected') toasts.showError(useText().t('start.loadFailed'), result.reason);

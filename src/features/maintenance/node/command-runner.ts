@@ -10,7 +10,7 @@ import { join } from 'node:path';
 import { getSystemErrorCode } from '#core/base/error-info.ts';
 import { InvariantError } from '#core/base/invariant.ts';
 import { makeDirectoryRecursive } from '#platform/files/make-directory.ts';
-import { waitForLoginShellPath } from '#platform/processes/login-path.ts';
+import { waitForLoginEnvironment } from '#platform/processes/login-environment.ts';
 import { processExists, queryProcessInfo } from '#platform/processes/process-info.ts';
 import { getRunAsNodeEnv } from '#platform/processes/run-as-node.ts';
 import { readLogTail } from '#platform/processes/server-process.ts';
@@ -83,7 +83,7 @@ export function createRestartCommandRunner(directory: string): RestartCommandRun
   return {
     readStatus,
     async start(token, command, scope) {
-      await Promise.all([makeDirectoryRecursive(directory, 0o700), waitForLoginShellPath()]);
+      await Promise.all([makeDirectoryRecursive(directory, 0o700), waitForLoginEnvironment()]);
       const env = scope && { KUBECONFIG: await writeScopedKubeconfig(join(directory, `${token}.kubeconfig`), scope) };
       await startSupervisor(JSON.stringify({ ...getFiles(token), command }), env);
     },

@@ -26,7 +26,7 @@ import { joinFailureTextsOfTwoEnsembles } from '#app/connections/cli/access/conn
 import type { ConnectionAccessArguments } from '#app/connections/cli/access/access-options.ts';
 import { isDataDirConnectArgument } from '#app/shared/cli/server-files/data-dir-arguments.ts';
 import type { Terminal } from '#app/shared/cli/terminal.ts';
-import { createTerminalRoutePrompter } from '#app/connections/cli/route-prompts.ts';
+import { createTerminalRoutePrompter, printLoginWait } from '#app/connections/cli/route-prompts.ts';
 import type {
   EnsembleSubtreeArgument,
   SubtreeOrExportFileArgument,
@@ -104,6 +104,7 @@ export async function openTransferSourceAndTarget(
       const routeSettings: RouteSettings = {
         ...(side?.route ?? { name: connect, access: createPlainTcpAccessSettings(), secrets: {} }),
         ...promptSettings,
+        logNotice: (notice) => printLoginWait(terminal, notice),
       };
       const route = openRoute(routeSettings);
       routes.push(route);
@@ -120,8 +121,8 @@ export async function openTransferSourceAndTarget(
       };
       const target = { connect, auth, route, settings: routeSettings, isFromCommandLine: side?.profile == null };
       const canBeReadOnly = settings.canBeReadOnly && (which === 'FROM' || task.verb === 'diff');
-      sources[which] = await createCliSessionProvider({ ...target, ...limits, canBeReadOnly, terminal }, logger);
-      return sources[which];
+      const source = await createCliSessionProvider({ ...target, ...limits, canBeReadOnly, terminal }, logger);
+      return (sources[which] = withCancellableLogin(source, route, promptAbort.signal));
     },
     describeFailure: () =>
       joinFailureTextsOfTwoEnsembles(
@@ -133,6 +134,17 @@ export async function openTransferSourceAndTarget(
     cancelPrompts: () => promptAbort.abort(),
     close: () => routes.forEach((route) => route.close()),
   };
+}
+
+/** The first `open` waits for the login of a tunnel. No request is outstanding then, so the route can be closed. */
+function withCancellableLogin(
+  source: CliSessionProvider,
+  route: ConnectionRoute,
+  signal: AbortSignal,
+): CliSessionProvider {
+  let hasOpened = false;
+  onCancel(signal, () => void (hasOpened || route.close()));
+  return { ...source, open: (...args) => source.open(...args).finally(() => (hasOpened = true)) };
 }
 
 /** Older releases ignored SSH and address overrides, and the oldest did not resolve a saved Kubernetes context. */

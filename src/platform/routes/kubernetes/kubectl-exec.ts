@@ -3,10 +3,13 @@
 import { spawn } from 'node:child_process';
 import { kubernetesMessages } from '#core/messages/kubernetes.ts';
 import type { KubectlTunnelSettings } from '#app/shared/service/access-ports.ts';
-import { killChildProcess, prepareSpawnArguments } from '../../processes/windows-command.ts';
+import { ProcessTree } from '../../processes/process-tree.ts';
+import { prepareSpawnArguments } from '../../processes/windows-command.ts';
 import type { DialError } from '../dial.ts';
+import type { LoginNoticeChannels } from '../login-wait.ts';
 import type { RemoteProcess, RemoteProcessStarter } from '../remote-process.ts';
 import { createKubernetesError, parseKubectlError } from './kubectl-failures.ts';
+import { superviseKubectlLogin } from './kubectl-login.ts';
 import { buildKubectlAccessArgs, getKubectlProgram } from './kubectl.ts';
 import { resolveKubernetesContext, type KubernetesAccessWithExplicitContext } from './lookups.ts';
 
@@ -24,6 +27,7 @@ export function createKubectlProcessStarter(
   access: KubectlTunnelSettings,
   pod: string,
   container: string | null,
+  channels: LoginNoticeChannels,
 ): RemoteProcessStarter {
   const closed = new AbortController();
   let pinned: KubernetesAccessWithExplicitContext | null = null;
@@ -31,19 +35,35 @@ export function createKubectlProcessStarter(
     async start(command) {
       pinned ??= await resolveKubernetesContext(access, closed.signal);
       const target = [`pod/${pod}`, ...(container === null ? [] : [`--container=${container}`])];
-      return spawnKubectl(['exec', '--stdin', ...buildKubectlAccessArgs(pinned), ...target, '--', ...command]);
+      const args = ['exec', '--stdin', ...buildKubectlAccessArgs(pinned), ...target, '--', ...command];
+      return spawnKubectl(args, pinned.context, channels);
     },
     close: () => closed.abort(),
   };
 }
 
-function spawnKubectl(args: readonly string[]): RemoteProcess {
+function spawnKubectl(args: readonly string[], context: string, channels: LoginNoticeChannels): RemoteProcess {
   const program = getKubectlProgram();
   const { platform, env } = process;
   const plan = prepareSpawnArguments(program, args, { platform, cwd: process.cwd(), env });
   const child = spawn(plan.command, plan.args, { ...plan.options, detached: platform !== 'win32', windowsHide: true });
   let stderr = '';
   child.stderr.setEncoding('utf8').on('data', (text: string) => (stderr = (stderr + text).slice(-MAX_STDERR_LENGTH)));
+  const tree = new ProcessTree(child);
+  let stopReason: DialError | undefined;
+  let hasClosed = false;
+  const stop = (reason?: DialError): void => {
+    stopReason ??= reason;
+    if (!hasClosed) tree.kill('SIGTERM');
+  };
+  const waiting = { getStderrTail: () => stderr, isRunningPlugin: () => (tree.size ?? 0) > 1, stop };
+  const endSupervision = superviseKubectlLogin(waiting, context, channels);
+  child.once('error', endSupervision).once('close', endSupervision);
+  let isLoggingIn = true;
+  child.stdout.once('data', () => {
+    isLoggingIn = false;
+    endSupervision();
+  });
   return {
     stdin: child.stdin.on('error', () => undefined),
     stdout: child.stdout,
@@ -52,11 +72,14 @@ function spawnKubectl(args: readonly string[]): RemoteProcess {
         resolve(createKubernetesError('NoKubectl', kubernetesMessages.kubectlNotFound({ program }))),
       );
       child.once('close', (code) => {
+        hasClosed = true;
+        if (stopReason !== undefined) return resolve(stopReason);
         const messages = stderr.replace(/^Defaulted container .*\n/m, '');
         const hasCommandEnded = code === 0 || REMOTE_EXIT_LINE.test(messages);
         resolve(hasCommandEnded ? messages.replace(/\s+/g, ' ').trim() : parseKubectlError(messages));
       });
     }),
-    stop: () => (plan.command === program ? void child.kill() : killChildProcess(child, 'SIGTERM')),
+    isLoggingIn: () => isLoggingIn,
+    stop: () => stop(),
   };
 }

@@ -3,6 +3,7 @@
  * adds detail.
  */
 
+import { stripVTControlCharacters } from 'node:util';
 import type { MessageText } from '#core/base/keyed-message.ts';
 import { kubernetesMessages } from '#core/messages/kubernetes.ts';
 import type { KubernetesErrorCode } from '#core/model/failure-codes.ts';
@@ -34,6 +35,19 @@ export function detectConnectionRefusedByPod(stderr: string): DialError | null {
   return port === undefined ? null : createKubernetesError('PodUnreachable', kubernetesMessages.portClosed({ port }));
 }
 
+/** Matches the lines that kubectl prints itself, except for its final error. */
+const KUBECTL_LINE = /^(?:[IWEF]\d{4} \d\d:|Warning: |Defaulted container |Unable to connect to the server: )/;
+const MAX_PLUGIN_OUTPUT_LENGTH = 2_000;
+
+/** Returns what a credential plugin has printed. kubectl runs a failing plugin several times, so repeats are removed. */
+export function extractPluginOutput(stderr: string): string {
+  const lines = stripVTControlCharacters(stderr)
+    .split(/[\r\n]+/)
+    .map((line) => line.trim())
+    .filter((line) => line !== '' && !KUBECTL_LINE.test(line));
+  return [...new Set(lines)].join('\n').slice(-MAX_PLUGIN_OUTPUT_LENGTH);
+}
+
 /** Converts the standard error of an exited kubectl process to a DialError. */
 export function parseKubectlError(stderr: string): DialError {
   const lines = stderr
@@ -42,6 +56,14 @@ export function parseKubectlError(stderr: string): DialError {
     .filter((line) => line !== '');
   const line = lines.findLast((each) => /^(error|unable|the connection)/i.test(each)) ?? lines.at(-1) ?? '';
   const detail = line.replace(/^error: /, '').slice(0, MAX_DETAIL_LENGTH);
+  const pluginOutput = detail.includes('getting credentials') ? extractPluginOutput(stderr.replace(line, '')) : '';
+  if (pluginOutput !== '') {
+    const output = pluginOutput.replace(/\s+/g, ' ').slice(-MAX_DETAIL_LENGTH);
+    return createKubernetesError('KubeDenied', kubernetesMessages.pluginFailed({ detail: output }));
+  }
+  // kubectl watches pods only if a service has none, and many users have no permission for that.
+  if (/cannot watch resource "pods"|^timed out waiting for the condition/.test(detail))
+    return createKubernetesError('PodUnreachable', kubernetesMessages.noPods());
   if (/forbidden/i.test(detail)) return createKubernetesError('KubeDenied', kubernetesMessages.forbidden({ detail }));
   if (/Unauthorized|must be logged in|provide credentials|getting credentials/.test(detail)) {
     return createKubernetesError('KubeDenied', kubernetesMessages.unauthorized({ detail }));

@@ -12,7 +12,9 @@ import type { ServerAddress, ConnectProgressStep } from '#core/client/transport.
 import type { KubectlTunnelSettings } from '#app/shared/service/access-ports.ts';
 import { DialError, type ClosableDialer } from '../dial.ts';
 import { DeferredStream } from '../deferred-stream.ts';
+import type { LoginNoticeChannels } from '../login-wait.ts';
 import { createKubernetesError } from './kubectl-failures.ts';
+import { KubectlLoginQueue } from './kubectl-login.ts';
 import { resolveKubernetesContext, type KubernetesAccessWithExplicitContext } from './lookups.ts';
 import { KubectlPortForward } from './port-forward.ts';
 
@@ -36,7 +38,8 @@ interface ServerForwardState {
 }
 
 /** Creates a route through `kubectl port-forward`. No process is started until the first stream is opened. */
-export function createKubectlRoute(access: KubectlTunnelSettings): ClosableDialer {
+export function createKubectlRoute(access: KubectlTunnelSettings, channels: LoginNoticeChannels): ClosableDialer {
+  const logins = new KubectlLoginQueue(channels);
   const destinations = new Map<string, ServerForwardState>();
   const closed = new AbortController();
   let pinned: Promise<KubernetesAccessWithExplicitContext> | null = null;
@@ -51,7 +54,7 @@ export function createKubectlRoute(access: KubectlTunnelSettings): ClosableDiale
     const forward =
       running.find(({ isFree }) => isFree) ??
       running[FORWARDS_PER_SERVER - 1] ??
-      new KubectlPortForward(getPinnedAccess(), server);
+      new KubectlPortForward(getPinnedAccess(), server, logins);
     destination.forwards = [...new Set([...running, forward])];
     return forward;
   }

@@ -10,13 +10,14 @@ import { onCancel, type CancelSignal } from '#core/base/signal.ts';
 import { CancelledError } from '#core/model/errors.ts';
 import type { KubectlTunnelSettings } from '#app/shared/service/access-ports.ts';
 import { localHomeDirectoryAccess } from '../../files/home-folder.ts';
-import { waitForLoginShellPath } from '../../processes/login-path.ts';
+import { waitForLoginEnvironment } from '../../processes/login-environment.ts';
+import { ProcessTree } from '../../processes/process-tree.ts';
 import { killChildProcess, prepareSpawnArguments } from '../../processes/windows-command.ts';
 import type { DialError } from '../dial.ts';
+import type { LoginNoticeChannels } from '../login-wait.ts';
 import { createKubernetesError, parseKubectlError } from './kubectl-failures.ts';
+import { superviseKubectlLogin, type WaitingKubectl } from './kubectl-login.ts';
 
-/** The timeout for a kubectl command. It is long because a credential plugin may wait for a login in the browser. */
-export const KUBECTL_TIMEOUT_MS = 60_000;
 const MAX_STDOUT_LENGTH = 64 * 1024 * 1024;
 const MAX_STDERR_LENGTH = 8_192;
 /** The exit codes with which a shell reports that it cannot execute or find a program. */
@@ -27,14 +28,15 @@ const CANNOT_EXECUTE_EXIT_CODES: readonly (number | null)[] = [126, 127];
  */
 const EXIT_WITH_PARENT_SCRIPT = 'exec 3<&0; (read -r line <&3; kill 0) >/dev/null 2>&1 & exec "$@" </dev/null 3<&-';
 
-export interface KubectlProcess {
+/** kubectl and the wrapper's subshell. */
+const OWN_PROCESS_COUNT = 2;
+
+export interface KubectlProcess extends WaitingKubectl {
   readonly stdout: Readable;
   /** Resolves when the process exits, with the error, or with null on success. */
   readonly ended: Promise<DialError | null>;
-  /** Returns the most recent output on standard error. */
-  getStderrTail(): string;
   /**
-   * Stops the process.
+   * Stops the process and its credential plugin.
    *
    * @param reason The error with which `ended` resolves.
    */
@@ -88,19 +90,19 @@ export function startKubectl(access: KubectlTunnelSettings, commandArgs: readonl
       });
     }),
     getStderrTail: () => stderrTail,
+    isRunningPlugin: () => (new ProcessTree(child).size ?? 0) > OWN_PROCESS_COUNT,
     stop(reason) {
-      stopReason = reason;
+      stopReason ??= reason;
       // If kubectl was started directly, killing it is enough. If it was started through a batch file, kill the whole
       // process tree.
       if (plan.command === program) child.kill();
       else killChildProcess(child, 'SIGTERM');
+      // A plugin that survives the signal must not delay `ended`.
+      child.stdout.destroy();
+      child.stderr.destroy();
     },
   };
 }
-
-/** Creates the error that is reported when kubectl times out. */
-export const createKubectlTimeoutError = (): DialError =>
-  createKubernetesError('KubeUnreachable', kubernetesMessages.timedOut({ seconds: KUBECTL_TIMEOUT_MS / 1_000 }));
 
 /**
  * Runs kubectl with `--output=json` and returns the parsed output.
@@ -112,18 +114,19 @@ export async function runKubectlJson(
   access: KubectlTunnelSettings,
   commandArgs: readonly string[],
   signal: CancelSignal,
+  channels: LoginNoticeChannels = {},
 ): Promise<unknown> {
-  await waitForLoginShellPath();
+  await waitForLoginEnvironment();
   const kubectl = startKubectl(access, [...commandArgs, '--output=json']);
   let output = '';
   kubectl.stdout.on('data', (text: string) => {
     if (output.length < MAX_STDOUT_LENGTH) output += text;
     else kubectl.stop(createKubernetesError('KubectlFailed', kubernetesMessages.tooManyObjects()));
   });
-  const timer = setTimeout(() => kubectl.stop(createKubectlTimeoutError()), KUBECTL_TIMEOUT_MS);
+  const endSupervision = superviseKubectlLogin(kubectl, access.context ?? 'kubectl', channels);
   const removeCancelListener = onCancel(signal, () => kubectl.stop());
   const failure = await kubectl.ended;
-  clearTimeout(timer);
+  endSupervision();
   removeCancelListener();
   if (signal.aborted) throw new CancelledError();
   if (failure !== null) throw failure;

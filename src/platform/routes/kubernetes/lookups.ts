@@ -15,6 +15,7 @@ import type {
 } from '#app/shared/service/access-ports.ts';
 import { localHomeDirectoryAccess } from '../../files/home-folder.ts';
 import { DialError } from '../dial.ts';
+import type { LoginNoticeChannels } from '../login-wait.ts';
 import { createKubernetesError } from './kubectl-failures.ts';
 import { runKubectlJson } from './kubectl.ts';
 
@@ -102,11 +103,16 @@ export async function resolveKubernetesContext(
   );
 }
 
-async function discoverServers(access: KubectlTunnelSettings, signal: CancelSignal): Promise<KubeServerGroup[]> {
+async function discoverServers(
+  access: KubectlTunnelSettings,
+  signal: CancelSignal,
+  channels: LoginNoticeChannels,
+): Promise<KubeServerGroup[]> {
   const { items } = (await runKubectlJson(
     await resolveKubernetesContext(access, signal),
     ['get', 'pods,services'],
     signal,
+    channels,
   )) as {
     readonly items: readonly PodOrService[];
   };
@@ -155,5 +161,5 @@ export const pinKubernetesContext: KubernetesDiscovery['pinContext'] = async (ac
 export const kubectlContextAndServerLister: KubernetesDiscovery = {
   pinContext: pinKubernetesContext,
   contexts: (access, signal) => listContexts(access, signal).catch(rethrowDialErrorAsUsageError),
-  servers: (access, signal) => discoverServers(access, signal).catch(rethrowDialErrorAsUsageError),
+  servers: (access, signal, ask) => discoverServers(access, signal, { ask }).catch(rethrowDialErrorAsUsageError),
 };

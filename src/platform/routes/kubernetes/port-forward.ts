@@ -9,10 +9,13 @@ import type { ServerAddress } from '#core/client/transport.ts';
 import { guessKubernetesTargets } from '#core/model/kubernetes-names.ts';
 import { DialError } from '../dial.ts';
 import { createKubernetesError, parseKubectlError, detectConnectionRefusedByPod } from './kubectl-failures.ts';
-import { KUBECTL_TIMEOUT_MS, startKubectl, createKubectlTimeoutError, type KubectlProcess } from './kubectl.ts';
+import { superviseKubectlLogin, type KubectlLoginQueue } from './kubectl-login.ts';
+import { startKubectl, type KubectlProcess } from './kubectl.ts';
 import type { KubernetesAccessWithExplicitContext } from './lookups.ts';
 
 const IDLE_TIMEOUT_MS = 60_000;
+/** Ends a kubectl that must start again after another one has logged in. */
+const SUPERSEDED = parseKubectlError('');
 
 export interface PortForwardEndpoint {
   readonly port: number;
@@ -26,12 +29,14 @@ export interface PortForwardEndpoint {
 export class KubectlPortForward {
   /** Resolves when the local port is listening. Rejects with a DialError. */
   readonly listening: Promise<PortForwardEndpoint>;
+  readonly #logins: KubectlLoginQueue;
   #kubectl: KubectlProcess | null = null;
   #idleTimer: NodeJS.Timeout | undefined;
   #streamCount = 0;
   #ended = false;
 
-  constructor(access: Promise<KubernetesAccessWithExplicitContext>, server: ServerAddress) {
+  constructor(access: Promise<KubernetesAccessWithExplicitContext>, server: ServerAddress, logins: KubectlLoginQueue) {
+    this.#logins = logins;
     this.listening = access.then((pinned) => this.#open(pinned, server));
     this.listening
       .then(() => this.#kubectl?.ended)
@@ -103,7 +108,8 @@ export class KubectlPortForward {
     resource: string,
     port: number,
   ): Promise<number | DialError> {
-    if (this.#ended) return parseKubectlError('');
+    const loginFailure = await this.#logins.waitForTurn();
+    if (loginFailure !== null || this.#ended) return loginFailure ?? parseKubectlError('');
     const kubectl = startKubectl(access, [
       'port-forward',
       resource,
@@ -112,7 +118,6 @@ export class KubectlPortForward {
       '--pod-running-timeout=5s',
     ]);
     this.#kubectl = kubectl;
-    const timer = setTimeout(() => kubectl.stop(createKubectlTimeoutError()), KUBECTL_TIMEOUT_MS);
     const portPromise = new Promise<number>((resolve) => {
       createInterface(kubectl.stdout).on('line', (line) => {
         const local = /^Forwarding from 127\.0\.0\.1:(\d+)/.exec(line)?.[1];
@@ -120,6 +125,16 @@ export class KubectlPortForward {
       });
     });
     const exitPromise = kubectl.ended.then((failure) => failure ?? parseKubectlError(kubectl.getStderrTail()));
-    return Promise.race([portPromise, exitPromise]).finally(() => clearTimeout(timer));
+    const result = Promise.race([portPromise, exitPromise]);
+    const claim = this.#logins.enter(result.then((value) => (value instanceof DialError ? value : null)));
+    const claimLogin = (): boolean => {
+      if (claim()) return true;
+      kubectl.stop(SUPERSEDED);
+      return false;
+    };
+    const value = await result.finally(
+      superviseKubectlLogin(kubectl, access.context, { ...this.#logins.channels, claimLogin }),
+    );
+    return value === SUPERSEDED ? this.#start(access, resource, port) : value;
   }
 }

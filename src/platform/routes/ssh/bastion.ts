@@ -7,7 +7,7 @@
 import { sshMessages } from '#core/messages/ssh.ts';
 import type { ServerAddress, ConnectProgressStep } from '#core/client/transport.ts';
 import { UsageError } from '#core/model/errors.ts';
-import { waitForLoginShellPath } from '../../processes/login-path.ts';
+import { waitForLoginEnvironment } from '../../processes/login-environment.ts';
 import type { DialError } from '../dial.ts';
 import { SshPromptResponder, type SshTunnelConsumer } from './prompt-responder.ts';
 import { ASKPASS_FILES } from './askpass-listener.ts';
@@ -69,7 +69,7 @@ export class SshBastion {
     onStep: (step: ConnectProgressStep) => void,
     stopSsh: () => void,
   ): Promise<SshStreamProcessSpec> {
-    await waitForLoginShellPath();
+    await waitForLoginEnvironment();
     if (this.#consumerCount === 0)
       throw createSshTunnelError(this.#destination.destination, 'TunnelClosed', sshMessages.connectionClosed());
     const refusal = this.#getRefusal();

@@ -7,6 +7,7 @@ import type { SshLoginResponder } from './prompt-responder.ts';
 import { detectSshVariant } from './askpass-command.ts';
 import { isSshKeyPassphrase } from './key-passphrase.ts';
 import type { DialError } from '../dial.ts';
+import { LOGIN_NOTICE_DELAY_MS, LOGIN_TIMEOUT_MS, LoginWait } from '../login-wait.ts';
 import { readEffectiveSshConfig, type EffectiveSshConfig } from './effective-config.ts';
 import { SSH_FOREGROUND_ARGS, getSshInstallAdvice, ENGLISH_LOCALE_ENV } from './ssh-command.ts';
 import { parseSshPrompt, type SshPrompt } from './ssh-prompts.ts';
@@ -21,6 +22,9 @@ export class SshLogin {
   readonly answers: SshLoginResponder;
   readonly #destination: string;
   readonly #config: EffectiveSshConfig | null;
+  readonly #wait: LoginWait;
+  readonly #silence: NodeJS.Timeout;
+  #isLoggingIn = true;
   #askpassListener: AskpassListener | null = null;
   /** The reason why Zooscope stopped ssh, or null if ssh was not stopped. */
   #abandonReason: DialError | null = null;
@@ -28,10 +32,23 @@ export class SshLogin {
   private constructor({ to, answers }: SshLoginDeps, config: EffectiveSshConfig | null, stopSsh: () => void) {
     this.#destination = to.destination;
     this.#config = config;
-    this.answers = answers.createLoginResponder((error) => {
+    const abandon = (error: DialError): void => {
       this.#abandonReason ??= error;
       stopSsh();
+    };
+    this.answers = answers.createLoginResponder(abandon);
+    const seconds = LOGIN_TIMEOUT_MS / 1_000;
+    this.#wait = new LoginWait({
+      ...answers.noticeChannels,
+      through: to.destination,
+      onCancelled: () => abandon(createSshTunnelError(to.destination, 'LoginCancelled', sshMessages.loginCancelled())),
+      onTimeout: () => {
+        const describe =
+          this.report.pending?.waitsFor === 'sshAgent' ? sshMessages.agentTimedOut : sshMessages.timedOut;
+        abandon(createSshTunnelError(to.destination, 'BastionSilent', describe({ seconds })));
+      },
     });
+    this.#silence = setTimeout(() => this.#showWait(), LOGIN_NOTICE_DELAY_MS).unref();
   }
 
   /**
@@ -52,10 +69,35 @@ export class SshLogin {
         const origin = { pid, hop: login.report.hop, isDestination: login.#isFromDestination(prompt) };
         if (prompt.kind === 'password' && origin.isDestination)
           await answers.findPassphrases((secret) => isSshKeyPassphrase(deps, variant, config?.keyFiles ?? [], secret));
-        return login.answers.answer(prompt, origin, signal);
+        login.#wait.hide();
+        const answer = await login.#wait.waitForUser(login.answers.answer(prompt, origin, signal));
+        login.#silence.refresh();
+        return answer;
       },
     );
     return login;
+  }
+
+  /** Parses a chunk of ssh's standard error, and returns the lines that are now complete. */
+  read(text: string): string[] {
+    const lines = this.report.add(text);
+    if (!this.#isLoggingIn) return lines;
+    this.#wait.hide();
+    this.#silence.refresh();
+    if (this.isAuthenticated) this.endWait();
+    return lines;
+  }
+
+  /** Ends the deadline and the notices of the login. */
+  endWait(): void {
+    this.#isLoggingIn = false;
+    clearTimeout(this.#silence);
+    this.#wait.end();
+  }
+
+  #showWait(): void {
+    const { pending } = this.report;
+    if (pending !== null && !this.#wait.isPrompting) this.#wait.show(pending.waitsFor, pending.text);
   }
 
   /** The ssh arguments that override the user's ssh configuration. They must come first on the command line. */
@@ -100,7 +142,7 @@ export class SshLogin {
    *   automatically, because a retry would only prompt again.
    */
   recordFailure({ failure }: DialError): boolean {
-    if (this.#abandonReason !== null) return true;
+    if (this.#abandonReason !== null && failure.code !== 'BastionSilent') return true;
     if (SSH_LOGIN_REFUSED_CODES.includes(failure.code)) return this.answers.hasUserAnswered;
     this.answers.markUnconfirmed();
     return false;
@@ -118,6 +160,7 @@ export class SshLogin {
 
   /** Closes the listener for prompts. */
   close(): void {
+    this.endWait();
     this.#askpassListener?.close();
   }
 }

@@ -60,7 +60,7 @@ export class PerStreamLoginTunnel implements SshTunnel {
       onStderr: (text) =>
         text
           .split(/(?<=\n)/)
-          .flatMap((part) => login.report.add(part).map(handleLine))
+          .flatMap((part) => login.read(part).map(handleLine))
           .includes(true),
       onSpawnError: (error) => {
         finish();

@@ -9,9 +9,12 @@
  */
 
 import type { MessageText } from '#core/base/keyed-message.ts';
+import { onCancel, type CancelSignal } from '#core/base/signal.ts';
+import { createCancelSource } from '#core/tasks/cancel.ts';
 import { sshMessages } from '#core/messages/ssh.ts';
 import type { RoutePrompter, RoutePromptAnswer, RoutePromptRequest, RouteSettings } from '#app/shared/service/ports.ts';
 import type { DialError } from '../dial.ts';
+import type { LoginNoticeChannels } from '../login-wait.ts';
 import { formatSavedSshSecret, parseSavedSshSecret, type SavedSshSecret } from './saved-secret.ts';
 import type { SshPrompt } from './ssh-prompts.ts';
 import { createSshTunnelError } from './ssh-output-parser.ts';
@@ -22,6 +25,7 @@ import { createSshTunnelError } from './ssh-output-parser.ts';
  */
 export interface SshTunnelConsumer {
   readonly promptUser: RoutePrompter | undefined;
+  readonly logNotice?: RouteSettings['logNotice'];
   readonly keepSecret: RouteSettings['keepSecret'];
   readonly secret: string | undefined;
 }
@@ -186,6 +190,16 @@ export class SshPromptResponder {
     if (allowsSavedSecret(prompt)) saveFor?.keepSecret?.('ssh', formatSavedSshSecret(text, kind));
   }
 
+  /** The consumers' functions that show what a login waits for. */
+  get noticeChannels(): Required<LoginNoticeChannels> {
+    const consumers = [...this.#consumers.keys()];
+    const canPrompt = consumers.some(({ promptUser }) => promptUser !== undefined);
+    return {
+      ask: canPrompt ? (notice, signal) => this.promptUser(notice, signal).then(() => null) : undefined,
+      logNotice: consumers.find(({ logNotice }) => logNotice !== undefined)?.logNotice,
+    };
+  }
+
   /**
    * Shows a prompt through the first consumer that can prompt.
    *
@@ -193,14 +207,18 @@ export class SshPromptResponder {
    */
   async promptUser(
     question: RoutePromptRequest,
-    signal: AbortSignal,
+    signal: CancelSignal,
   ): Promise<(RoutePromptAnswer & { readonly user: SshTunnelConsumer }) | 'noConsumer' | null> {
     for (;;) {
       const found = [...this.#consumers].find(([{ promptUser }]) => promptUser !== undefined);
       if (found === undefined) return 'noConsumer';
       const [consumer, removal] = found;
       const canKeep = question.canKeep && consumer.keepSecret !== undefined;
-      const answer = await consumer.promptUser?.({ ...question, canKeep }, AbortSignal.any([signal, removal.signal]));
+      const prompt = createCancelSource(signal);
+      const removeListener = onCancel(removal.signal, () => prompt.cancel());
+      const answer = await consumer.promptUser?.({ ...question, canKeep }, prompt.signal);
+      removeListener();
+      prompt.release();
       if (answer !== null && answer !== undefined) return { ...answer, user: consumer };
       if (signal.aborted || !removal.signal.aborted) return null;
     }

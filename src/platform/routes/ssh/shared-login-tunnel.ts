@@ -13,6 +13,7 @@ import { join } from 'node:path';
 import { setTimeout as delay } from 'node:timers/promises';
 import { sshMessages } from '#core/messages/ssh.ts';
 import type { ServerAddress, ConnectProgressStep } from '#core/client/transport.ts';
+import { ProcessTree } from '../../processes/process-tree.ts';
 import { SshLogin, createSshStartError, spawnDetachedSsh } from './login.ts';
 import { buildSshControlMasterArgs, ENGLISH_LOCALE_ENV, buildSshMultiplexedStreamArgs } from './ssh-command.ts';
 import { createSshForwardError, SshOutputParser, createSshTunnelError } from './ssh-output-parser.ts';
@@ -71,7 +72,13 @@ export class MultiplexedSshTunnel implements SshTunnel {
 
   close(): void {
     this.#closed = true;
-    this.#child?.kill();
+    this.#stopMaster();
+  }
+
+  /** During the login, the ssh of a jump host may be waiting too, and would not notice that its parent has exited. */
+  #stopMaster(): void {
+    if (this.#child === null || this.#isConnected) this.#child?.kill();
+    else new ProcessTree(this.#child).kill('SIGTERM');
   }
 
   async #logIn(): Promise<ControlMaster> {
@@ -79,7 +86,7 @@ export class MultiplexedSshTunnel implements SshTunnel {
     const controlPath = join(folder.path, `c${++this.#loginCount}`);
     const refusals = new ForwardFailureTracker();
     try {
-      const login = await SshLogin.open(this.#deps, () => this.#child?.kill());
+      const login = await SshLogin.open(this.#deps, () => this.#stopMaster());
       if (this.#closed) {
         login.close();
         throw createSshTunnelError(to.destination, 'TunnelClosed', sshMessages.connectionClosed());
@@ -113,9 +120,10 @@ export class MultiplexedSshTunnel implements SshTunnel {
             .once('close', () => handleExit(null));
         });
         child.stderr?.setEncoding('utf8').on('data', (text: string) => {
-          for (const line of login.report.add(text)) refusals.read(line);
+          for (const line of login.read(text)) refusals.read(line);
           if (this.#isConnected || login.report.method === null || !existsSync(controlPath)) return;
           this.#isConnected = true;
+          login.endWait();
           login.answers.markAccepted();
           resolve({ controlPath, detail: login.detail, gone, refusals });
         });

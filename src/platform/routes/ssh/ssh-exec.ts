@@ -2,7 +2,7 @@
 
 import { spawn } from 'node:child_process';
 import { sshMessages } from '#core/messages/ssh.ts';
-import { waitForLoginShellPath } from '../../processes/login-path.ts';
+import { waitForLoginEnvironment } from '../../processes/login-environment.ts';
 import type { DialError } from '../dial.ts';
 import type { RemoteProcess, RemoteProcessStarter } from '../remote-process.ts';
 import { ASKPASS_FILES } from './askpass-listener.ts';
@@ -41,6 +41,7 @@ export class SshProcessStarter implements RemoteProcessStarter {
   }
 
   async start(command: readonly string[]): Promise<RemoteProcess> {
+    await waitForLoginEnvironment();
     const { ssh, node, folders } = this.#host;
     const to = this.#to;
     const problem =
@@ -48,7 +49,6 @@ export class SshProcessStarter implements RemoteProcessStarter {
     if (problem !== null)
       throw createSshTunnelError(to.destination, 'BadDestination', sshMessages.invalidDestination({ problem }));
     const folder = (this.#folder ??= createSshTemporaryFolder(ASKPASS_FILES, folders));
-    await waitForLoginShellPath();
     const stop = (): void => void child.kill();
     const login = await SshLogin.open({ ssh, node, to, folder, answers: this.#answers }, stop);
     // ssh gets its own process group, so that Ctrl+C in a terminal reaches only this process, which then stops ssh.
@@ -63,7 +63,7 @@ export class SshProcessStarter implements RemoteProcessStarter {
     // Each line can change the login state, which decides whether the next line comes from the remote command.
     child.stderr.setEncoding('utf8').on('data', (text: string) => {
       for (const part of text.split(/(?<=\n)/)) {
-        const [line] = login.report.add(part);
+        const [line] = login.read(part);
         if (isLoggedIn && line !== undefined && !SSH_LOG_LINE.test(line)) remoteLines.push(line);
         if (remoteLines.length > MAX_STDERR_LINES) remoteLines.shift();
         if (!isLoggedIn && login.isAuthenticated) login.answers.markAccepted();
@@ -87,7 +87,13 @@ export class SshProcessStarter implements RemoteProcessStarter {
         resolve(failure);
       });
     });
-    return { stdin: child.stdin.on('error', () => undefined), stdout: child.stdout, ended, stop };
+    return {
+      stdin: child.stdin.on('error', () => undefined),
+      stdout: child.stdout,
+      ended,
+      isLoggingIn: () => !isLoggedIn,
+      stop,
+    };
   }
 
   close(): void {

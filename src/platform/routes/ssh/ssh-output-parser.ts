@@ -105,6 +105,11 @@ export class SshOutputParser {
   user: string | null = null;
   host: string | null = null;
   method: string | null = null;
+  /**
+   * What ssh is waiting for if it is silent now, or null outside the authentication. `text` is what the host has
+   * printed for the user, such as a URL to visit.
+   */
+  pending: { readonly waitsFor: 'sshAgent' | 'sshHost'; readonly text: string } | null = null;
 
   /** Parses a chunk of ssh's standard error. Returns the lines that are now complete. */
   add(text: string): string[] {
@@ -148,6 +153,19 @@ export class SshOutputParser {
     );
   }
 
+  #updatePending(message: string, isForUser: boolean): void {
+    const text = this.pending?.text;
+    if (/^Authenticat(?:ed to |ion succeeded)/.test(message)) this.pending = null;
+    else if (message === 'SSH2_MSG_SERVICE_ACCEPT received') this.pending = { waitsFor: 'sshHost', text: text ?? '' };
+    else if (message === 'SSH2_MSG_NEWKEYS received' && this.method === null)
+      this.pending = { waitsFor: 'sshAgent', text: '' };
+    if (text === undefined || this.pending === null) return;
+    if (isForUser) this.pending = { waitsFor: 'sshHost', text: `${text}\n${message}`.trim().slice(-MAX_LINE_LENGTH) };
+    else if (/^Server accepts key: .* agent$/.test(message)) this.pending = { waitsFor: 'sshAgent', text };
+    else if (/^(?:Next authentication method|Authentications that can continue)/.test(message))
+      this.pending = { waitsFor: 'sshHost', text };
+  }
+
   #read(line: string): void {
     const debug = /^debug\d: (.*)$/.exec(line)?.[1];
     if (debug === undefined) {
@@ -155,6 +173,7 @@ export class SshOutputParser {
       if (this.#lines.length > MAX_LINES) this.#lines.shift();
     }
     const message = debug ?? line;
+    this.#updatePending(message, debug === undefined);
     if (/^Executing proxy (?:dialer )?command/.test(message)) this.usesProxy = true;
     const to = /^Authenticating to (\S+) as '(.*)'$/.exec(message);
     if (to !== null) {

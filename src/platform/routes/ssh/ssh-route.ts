@@ -37,7 +37,10 @@ export function createLocalSshEnvironment(
 ): LocalSshEnvironment {
   const { env, execPath, platform } = process;
   return {
-    ssh: resolveSshProgram(env),
+    // The login shell's variables may arrive after this call.
+    get ssh() {
+      return resolveSshProgram(env);
+    },
     node: { command: execPath, env: nodeEnv },
     folders: [folder],
     shares: platform !== 'win32',
@@ -47,14 +50,14 @@ export function createLocalSshEnvironment(
 /** Returns a function that opens SSH tunnels. Tunnels through the same bastion share one login. */
 export function createSshTunnelOpener(sshEnvironment: LocalSshEnvironment): SshTunnelOpener {
   const bastions = new Map<string, SshBastion>();
-  return ({ access: { ssh }, secrets, ask: promptUser, keepSecret }) => {
+  return ({ access: { ssh }, secrets, ask: promptUser, logNotice, keepSecret }) => {
     invariant(ssh !== null, 'the route has no SSH settings');
     const problem = validateSshDestination(ssh.destination);
     if (problem !== null) return createRejectingRoute(ssh, problem);
     const key = `${ssh.port ?? ''} ${ssh.destination}`;
     const bastion = bastions.get(key) ?? new SshBastion(sshEnvironment, ssh);
     bastions.set(key, bastion);
-    return createRoute(bastion, { promptUser, keepSecret, secret: secrets.ssh }, () => {
+    return createRoute(bastion, { promptUser, logNotice, keepSecret, secret: secrets.ssh }, () => {
       if (bastions.get(key) === bastion) bastions.delete(key);
     });
   };

@@ -6,8 +6,11 @@ import type { Terminal } from '#app/shared/cli/terminal.ts';
 
 const MAX_ATTEMPTS = 3;
 
-/** Makes the vault prompt for its passphrase when the passphrase is first needed. Has no effect without a terminal. */
+/** Reports a wait for the keychain. On a terminal, also prompts for the passphrase when it is first needed. */
 export function withPassphrasePrompt(terminal: Terminal, vault: SecretVault): SecretVault {
+  vault.keychainWaitStarted.on(() =>
+    terminal.print('zooscope: waiting for the system keychain, which may be asking you to unlock it\n'),
+  );
   if (!terminal.isTty) return vault;
   let isPrompting = false;
   vault.storage.changed.on(({ isPromptOpen }) => {

@@ -18,7 +18,7 @@ import type { ConnectionTestStep } from '../../contract/connections.ts';
 import { observeTransport } from '../route.ts';
 import { createFailure } from '#app/shared/service/failure.ts';
 import type { PlatformAdapters } from '#app/shared/service/ports.ts';
-import { createCancelSource, throwIfCancelled, withTimeout } from '#core/tasks/cancel.ts';
+import { abandonOnCancel, createCancelSource, throwIfCancelled, withTimeout } from '#core/tasks/cancel.ts';
 import { mapServers } from '#core/tasks/pool.ts';
 import {
   ConnectionAttemptTrace,
@@ -28,11 +28,6 @@ import {
 import type { ConnectionTestStepResult, ConnectionTestReport } from './connection-test-report.ts';
 import { checkNameResolution } from './connection-test-steps.ts';
 
-/**
- * The time allowed for opening a tunnel. It is long because the user may need to enter a passphrase or touch a security
- * key.
- */
-const TUNNEL_TIMEOUT_MS = 120_000;
 const TIMED_OUT = Symbol('late');
 
 export interface ReachabilityDeps {
@@ -94,11 +89,13 @@ async function testServer(
   const trace = new ConnectionAttemptTrace(ports.transport, server);
   try {
     for (const [at, layer] of layers.entries()) {
-      const limitMs = layer === 'tunnel' ? TUNNEL_TIMEOUT_MS : timeoutMs;
       const step = layer === 'tunnel' ? getTunnelStep(access) : layer;
       const result = await run(step, async () => {
-        const end = await withTimeout(ports.clock, limitMs, signal, () => trace.waitForLayer(layer), TIMED_OUT);
-        if (end === TIMED_OUT) return toTimeoutResult(layer, address, limitMs);
+        // A tunnel has its own deadline, which is suspended while it waits for the user.
+        const end = await (layer === 'tunnel'
+          ? abandonOnCancel(trace.waitForLayer(layer), signal)
+          : withTimeout(ports.clock, timeoutMs, signal, () => trace.waitForLayer(layer), TIMED_OUT));
+        if (end === TIMED_OUT) return toTimeoutResult(layer, address, timeoutMs);
         if (end.ok && layer === 'socket' && access.kubernetes !== undefined && access.tls === null) {
           trace.close();
           return toStepResult(layer, (await detectPodRefusal(ports, server, timeoutMs, signal)) ?? end);

@@ -15,14 +15,21 @@ export const usePasswordStorageStore = defineStore('passwordStorage', () => {
   /** Whether the user has chosen to unlock the saved passwords, after dismissing the passphrase prompt earlier. */
   const isUnlockRequested = ref<boolean>(false);
 
+  let loaded = Promise.resolve();
+
   function setState(next: SecretStorageState): void {
     state.value = next;
   }
 
   async function start(): Promise<void> {
     getBackend().on('secrets.changed', setState);
-    setState(await getBackend().call('secrets.state', {}));
+    const loading = getBackend().call('secrets.state', {}).then(setState);
+    loaded = loading.catch(() => undefined);
+    await loading;
   }
+
+  /** Resolves with whether the passphrase is needed, once the state has loaded. */
+  const isLocked = (): Promise<boolean> => loaded.then(() => state.value?.locked === true);
 
   /**
    * Unlocks the saved passwords.
@@ -44,5 +51,5 @@ export const usePasswordStorageStore = defineStore('passwordStorage', () => {
     setState(await getBackend().call('secrets.changeStorage', request));
   }
 
-  return { state, isChoosingStorage, isUnlockRequested, start, unlock, changeStorage };
+  return { state, isChoosingStorage, isUnlockRequested, start, isLocked, unlock, changeStorage };
 });

@@ -75,7 +75,7 @@ async function mayPrompt({ id, access, auth, keptSecrets }: ConnectionProfile): 
   // ssh and kubectl can ask for a second factor or open a login page, and that cannot be known beforehand.
   if (access.ssh !== null || access.kubernetes !== undefined) return true;
   if (auth.length === 0 && keptSecrets.length === 0 && access.sasl === null && access.proxy?.user == null) return false;
-  if (usePasswordStorageStore().state?.locked === true) return true;
+  if (await usePasswordStorageStore().isLocked()) return true;
   return (await useSecretsStore().getRequiredSecrets(id)).some(({ answered }) => !answered);
 }
 

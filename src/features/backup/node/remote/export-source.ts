@@ -46,11 +46,16 @@ export function createExportSource(settings: ExportSourceSettings): CaptureSourc
     async capture(target, signal) {
       if (isFirst) settings.onWarning(errors.exportNotPointInTime({ source: settings.connect }));
       isFirst = false;
+      // A job cannot cancel the login of a tunnel, but closing the route does.
+      const keepRoute = onCancel(signal, settings.closeRoute);
       const verify = (client: ZooKeeper): Promise<void> => {
+        keepRoute();
         guard.attach(client.readPolicy);
         return target.checkEnsemble(client);
       };
-      await guard.run(() => target.addExport('jsonl', (write) => runExport(settings, verify, write, signal)));
+      await guard
+        .run(() => target.addExport('jsonl', (write) => runExport(settings, verify, write, signal)))
+        .finally(keepRoute);
     },
     close: () => Promise.resolve(settings.closeRoute()),
   };

@@ -3,7 +3,7 @@
 import type { RouteSettings } from '#app/shared/service/ports.ts';
 import { UsageError } from '#core/model/errors.ts';
 import { createKubectlProcessStarter } from '#platform/routes/kubernetes/kubectl-exec.ts';
-import { KUBECTL_TIMEOUT_MS } from '#platform/routes/kubernetes/kubectl.ts';
+import { LOGIN_TIMEOUT_MS } from '#platform/routes/login-wait.ts';
 import type { RemoteProcessStarter } from '#platform/routes/remote-process.ts';
 import { formatSavedSshSecret, parseSavedSshSecret } from '#platform/routes/ssh/saved-secret.ts';
 import { SshProcessStarter } from '#platform/routes/ssh/ssh-exec.ts';
@@ -25,8 +25,6 @@ export interface RemoteShellSettings {
 }
 
 const SILENCE_TIMEOUT_MS = 20_000;
-/** A user may need this long to answer the prompts of ssh. */
-const INTERACTIVE_LOGIN_TIMEOUT_MS = 300_000;
 /** The name reaches the remote login shell without quotes. */
 const USER_NAME_PATTERN = /^\w[\w.@-]*$/;
 
@@ -39,14 +37,14 @@ export const describeRemoteHost = (address: RemoteFilesAddress): string =>
  * @throws UsageError with code BadOptions if the sudo user is invalid, or if ssh would bypass the route's proxy.
  */
 export function createRemoteShell(address: RemoteFilesAddress, settings: RemoteShellSettings): RemoteShell {
-  const { route, sudoUser } = settings;
+  const { sudoUser } = settings;
   if (sudoUser !== null && !USER_NAME_PATTERN.test(sudoUser))
     throw new UsageError('BadOptions', errors.sudoUser({ user: sudoUser }));
   return new RemoteShell({
     starter: address.kind === 'ssh' ? createSshStarter(address, settings) : createKubectlStarter(address, settings),
     host: describeRemoteHost(address),
     sudoUser,
-    loginTimeoutMs: route.ask === undefined ? KUBECTL_TIMEOUT_MS : INTERACTIVE_LOGIN_TIMEOUT_MS,
+    loginTimeoutMs: LOGIN_TIMEOUT_MS,
     silenceTimeoutMs: SILENCE_TIMEOUT_MS,
     monotonicMs: () => performance.now(),
   });
@@ -59,7 +57,12 @@ function createSshStarter(
   if (route.access.proxy !== undefined) throw new UsageError('BadOptions', backupSourceSyntaxErrors.sshThroughProxy());
   const environment = createLocalSshEnvironment(dataDirectory);
   const tunnel = route.access.ssh;
-  const consumer = { promptUser: route.ask, keepSecret: undefined, secret: route.secrets.ssh };
+  const consumer = {
+    promptUser: route.ask,
+    logNotice: route.logNotice,
+    keepSecret: undefined,
+    secret: route.secrets.ssh,
+  };
   if (tunnel === null) return new SshProcessStarter(environment, { destination, port }, null, consumer);
   const namesTunnelHost = [tunnel.destination, tunnel.destination.replace(/^.*@/, '')].includes(destination);
   if (namesTunnelHost && (port === null || port === tunnel.port))
@@ -76,5 +79,5 @@ function createKubectlStarter(
   { route, container }: RemoteShellSettings,
 ): RemoteProcessStarter {
   const access = route.access.kubernetes ?? { context: null, namespace: null, kubeconfig: null };
-  return createKubectlProcessStarter({ ...access, namespace: namespace ?? access.namespace }, pod, container);
+  return createKubectlProcessStarter({ ...access, namespace: namespace ?? access.namespace }, pod, container, route);
 }

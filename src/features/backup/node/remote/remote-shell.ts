@@ -18,7 +18,7 @@ export interface RemoteShellOptions {
   readonly host: string;
   /** The account to switch to with `sudo -n`, or null. */
   readonly sudoUser: string | null;
-  /** How long the login may take, including any prompts. */
+  /** How long the shell may take to start after the login. */
   readonly loginTimeoutMs: number;
   /** After this long without a byte of a reply, the connection counts as dead. */
   readonly silenceTimeoutMs: number;
@@ -36,7 +36,7 @@ const BACKOFF_MS = [1_000, 15_000] as const;
 /** Refused logins are repeated less often, because many hosts ban a client after a few of them. */
 const REFUSED_BACKOFF_MS = [30_000, 300_000] as const;
 /** The failures that a user has to fix. Any other failure to connect is transient. */
-const REFUSED_CODE_PATTERN = /^(?:Login|HostKey|TooManyKeys|NobodyToAsk|KubeDenied|KubeConfig|Bad|No[A-Z])/;
+const REFUSED_CODE_PATTERN = /^(?:Login|HostKey|TooManyKeys|NobodyToAsk|KubeDenied|KubeLogin|KubeConfig|Bad|No[A-Z])/;
 const MAX_BANNER_BYTES = 1024 * 1024;
 const MAX_ERROR_BYTES = 1024 * 1024;
 const MAX_DETAIL_LENGTH = 300;
@@ -151,10 +151,10 @@ class ShellConnection {
     if (this.#failure !== null) return Promise.reject(this.#failure);
     const host = this.#host;
     const reply = new ReplyReader();
-    const timer = setTimeout(
-      () => this.abort(new ConnectionLostError(errors.noResponse({ host, seconds: timeoutMs / 1_000 }), false)),
-      timeoutMs,
-    );
+    const timer: NodeJS.Timeout = setTimeout(() => {
+      if (this.#process.isLoggingIn?.() === true) timer.refresh();
+      else this.abort(new ConnectionLostError(errors.noResponse({ host, seconds: timeoutMs / 1_000 }), false));
+    }, timeoutMs);
     return new Promise<CommandResult>((resolve, reject) => {
       this.#pending = {
         reject,

@@ -1,4 +1,4 @@
-/** Messages for SSH prompts, such as passwords and host key confirmations. */
+/** Messages for the prompts of ssh and kubectl, such as passwords and device codes. */
 
 export const questionMessages = {
   title: {
@@ -9,6 +9,14 @@ export const questionMessages = {
     hostKey: 'Trust this SSH host?',
     confirm: 'SSH confirmation',
     notice: 'SSH action required',
+    kubernetes: 'Kubernetes login',
+  },
+  waitsFor: {
+    kubectlPlugin:
+      'kubectl is waiting for its login plugin, which may have opened a browser. This dialog closes when the login is complete.',
+    sshAgent: 'ssh is waiting for the SSH agent. Unlock the agent, or approve the use of your key.',
+    sshHost:
+      'ssh is waiting for the host to accept the login. You may have to approve it in a browser or on your phone.',
   },
   forWhom: '{connection} connects through {through}.',
   password: 'Password for {about}',

@@ -1,4 +1,4 @@
-/** Messages for SSH prompts, such as passwords and host key confirmations. */
+/** Messages for the prompts of ssh and kubectl, such as passwords and device codes. */
 
 export const questionMessages = {
   title: {
@@ -9,6 +9,12 @@ export const questionMessages = {
     hostKey: '是否信任此 SSH 主机？',
     confirm: 'SSH 确认',
     notice: 'SSH 正在等待您操作',
+    kubernetes: 'Kubernetes 登录',
+  },
+  waitsFor: {
+    kubectlPlugin: 'kubectl 正在等待登录插件，该插件可能已打开浏览器。登录完成后，此对话框会自动关闭。',
+    sshAgent: 'ssh 正在等待 SSH 代理。请解锁 SSH 代理，或批准使用您的密钥。',
+    sshHost: 'ssh 正在等待主机接受登录。您可能需要在浏览器或手机上批准。',
   },
   forWhom: '连接“{connection}”需要经由 {through} 建立。',
   password: '{about} 的密码',

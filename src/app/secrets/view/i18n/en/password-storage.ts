@@ -32,6 +32,9 @@ export const passwordsMessages = {
   startOver: 'I forgot my passphrase',
   startOverHint: 'If you reset the passphrase, all saved passwords will be lost. Your connections are kept.',
   keepFailed: 'Failed to change the password storage',
+  keychainWaitTitle: 'Waiting for the system keychain',
+  keychainWaitText:
+    'If the keychain asks you to unlock it, do so now. Its window may be behind this one. If you cancel, no password is read or saved.',
   unlockTitle: 'Unlock saved passwords',
   unlockText: 'Enter your passphrase to decrypt the saved passwords. They stay unlocked until Zooscope exits.',
   unlock: 'Unlock',

@@ -34,6 +34,8 @@ export const passwordsMessages: TranslationOf<typeof en> = {
   startOver: '我忘记了口令',
   startOverHint: '重置口令后，已保存的密码将全部丢失，连接不受影响。',
   keepFailed: '修改密码存储方式失败',
+  keychainWaitTitle: '正在等待系统钥匙串',
+  keychainWaitText: '如果钥匙串要求解锁，请立即解锁，其窗口可能被本窗口遮挡。取消后不会读取或保存任何密码。',
   unlockTitle: '解锁已保存的密码',
   unlockText: '请输入口令以解锁已保存的密码。退出 Zooscope 前无需再次输入。',
   unlock: '解锁',

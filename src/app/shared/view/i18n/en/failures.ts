@@ -121,6 +121,7 @@ export const errorMessages = {
   ProxyServerUnreachable: 'The proxy cannot reach the server',
   KubeConfig: 'kubectl is not configured for this Kubernetes cluster',
   KubeDenied: 'The Kubernetes cluster denied access',
+  KubeLogin: 'The Kubernetes login did not finish',
   KubeNotFound: 'Kubernetes service or pod not found',
   KubeUnreachable: 'Cannot connect to the Kubernetes cluster',
   PodUnreachable: 'Cannot connect to the pod',

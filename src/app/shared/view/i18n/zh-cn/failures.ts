@@ -124,6 +124,7 @@ export const errorMessages: TranslationOf<typeof enError> = {
   ProxyServerUnreachable: '代理无法连接服务器',
   KubeConfig: 'kubectl 尚未配置该 Kubernetes 集群',
   KubeDenied: 'Kubernetes 集群拒绝访问',
+  KubeLogin: 'Kubernetes 登录未完成',
   KubeNotFound: '未找到该 Service 或 Pod',
   KubeUnreachable: '无法连接 Kubernetes 集群',
   PodUnreachable: '无法连接 Pod',

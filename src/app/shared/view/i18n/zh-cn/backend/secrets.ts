@@ -10,6 +10,7 @@ export const secret: BackendTranslations<typeof secretMessages> = {
     locked: '密码存储处于锁定状态，无法保存密码。请先输入口令解锁',
     keychainUnavailable: '系统钥匙串不可用：{cause}',
     noKeychain: '未找到钥匙串',
+    waitCancelled: '已取消等待系统钥匙串。请解锁钥匙串后重试',
     keyringMissing: '未安装可选依赖 @napi-rs/keyring',
     desktopOnly: '已保存的密码只能由桌面应用读取，其他程序无法获取加密密钥',
     systemKeychainFailed: '无法访问系统钥匙串：{cause}',

@@ -30,6 +30,8 @@ export const ssh: BackendTranslations<typeof sshMessages> = {
     connectTimedOut: '连接 {host} 的 {port} 端口超时',
     connectionRefused: '{host} 拒绝了连接。请确认 SSH 服务正在监听 {port} 端口',
     unreachable: '无法连接 {host} 的 {port} 端口（{cause}）',
+    timedOut: '登录在 {seconds} 秒内未完成。请确认在终端中可以用 ssh 登录',
+    agentTimedOut: 'SSH 代理在 {seconds} 秒内未响应。请解锁 SSH 代理，或检查 SSH_AUTH_SOCK',
     noResponse: '主机接受了连接，但没有响应',
     tooManyKeys:
       '尝试的密钥过多，主机已断开连接。请在 ~/.ssh/config 中用 IdentityFile 指定正确的密钥，并添加 IdentitiesOnly yes',

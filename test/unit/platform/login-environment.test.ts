@@ -1,13 +1,13 @@
-/** Tests the PATH of an app that is started from Finder. macOS is emulated, but the login shell is a real bash. */
+/** Tests the environment of an app that is started from Finder or a launcher. macOS is emulated, but the login shell is a real bash. */
 
 import { existsSync, mkdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { afterEach, beforeEach, describe, expect, test, vi } from 'vitest';
 import {
-  startImportingLoginShellPath,
-  waitForLoginShellPath,
-  type LoginShellPathOptions,
-} from '#platform/processes/login-path.ts';
+  startImportingLoginEnvironment,
+  waitForLoginEnvironment,
+  type LoginEnvironmentOptions,
+} from '#platform/processes/login-environment.ts';
 import { runKubectlJson } from '#platform/routes/kubernetes/kubectl.ts';
 import { createLocalSshEnvironment, createSshTunnelOpener } from '#platform/routes/ssh/ssh-route.ts';
 import type { RouteSettings } from '#app/shared/service/ports.ts';
@@ -16,9 +16,9 @@ import { removeTemporaryDirectory, createTemporaryDirectory } from '../../suppor
 const FINDER_PATH = '/usr/bin:/bin:/usr/sbin:/sbin';
 const FALLBACK_PATH = `${FINDER_PATH}:/opt/homebrew/bin:/usr/local/bin`;
 
-describe.skipIf(process.platform === 'win32')('the PATH of the login shell', () => {
+describe.skipIf(process.platform === 'win32')('the environment of the login shell', () => {
   let home: string;
-  let env: LoginShellPathOptions['env'];
+  let env: LoginEnvironmentOptions['env'];
   let warnings: string[];
 
   beforeEach(() => {
@@ -28,11 +28,11 @@ describe.skipIf(process.platform === 'win32')('the PATH of the login shell', () 
   });
   afterEach(() => removeTemporaryDirectory(home));
 
-  function start(profile: string, options: Partial<LoginShellPathOptions> = {}): Promise<void> {
+  function start(profile: string, options: Partial<LoginEnvironmentOptions> = {}): Promise<void> {
     writeFileSync(join(home, '.bash_profile'), profile);
     const logger = { log: (_level: string, message: string) => void warnings.push(message) };
-    startImportingLoginShellPath({ platform: 'darwin', env, logger, timeoutMs: 15_000, ...options });
-    return waitForLoginShellPath();
+    startImportingLoginEnvironment({ platform: 'darwin', env, logger, timeoutMs: 15_000, ...options });
+    return waitForLoginEnvironment();
   }
 
   /** Installs a program that is only on the login shell's PATH, then imports that PATH as the app does at startup. */
@@ -53,13 +53,32 @@ describe.skipIf(process.platform === 'win32')('the PATH of the login shell', () 
   });
 
   test.each([
-    ['on Linux', 'linux', undefined],
+    ['in a terminal on Linux', 'linux', 'xterm'],
     ['on Windows', 'win32', undefined],
     ['in a terminal on macOS', 'darwin', 'xterm'],
   ])('is not read %s', async (_where, platform, terminal) => {
     env['TERM'] = terminal;
     await start('PATH=/opt/brew', { platform });
     expect(env['PATH']).toBe(FINDER_PATH);
+  });
+
+  test.each(['darwin', 'linux'])(
+    'gives kubectl, ssh and Kerberos their variables on %s, and no others',
+    async (platform) => {
+      const wanted = { KUBECONFIG: '/a b:/c', AWS_PROFILE: 'a=b', SSH_AUTH_SOCK: '/agent', KRB5CCNAME: 'KCM:' };
+      const all = { ...wanted, NODE_OPTIONS: '--inspect', ZOOSCOPE_HOME: '/elsewhere' };
+      env['SSH_AUTH_SOCK'] = '/session-agent';
+      const profile = Object.entries(all).map(([name, value]) => `export ${name}='${value}'`);
+      await start([...profile, 'PATH=/opt/tools:/bin'].join('\n'), { platform });
+      const path = platform === 'linux' ? `/opt/tools:${FINDER_PATH}` : '/opt/tools:/bin:/usr/bin:/usr/sbin:/sbin';
+      expect(env).toEqual({ ...wanted, HOME: home, SHELL: '/bin/bash', PATH: path });
+    },
+  );
+
+  test('keeps the SSH agent of the session if the profile starts an empty one', async () => {
+    env['SSH_AUTH_SOCK'] = '/session-agent';
+    await start('sleep 0.1; export SSH_AUTH_SOCK=$HOME/agent; : > $SSH_AUTH_SOCK');
+    expect(env['SSH_AUTH_SOCK']).toBe('/session-agent');
   });
 
   test('falls back to the directories of Homebrew if a startup file hangs', async () => {

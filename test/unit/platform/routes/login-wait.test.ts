@@ -1,0 +1,180 @@
+/** Tests what the user sees while kubectl or ssh logs in, and when the wait ends. */
+
+import { once } from 'node:events';
+import { writeFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { afterEach, beforeEach, describe, expect, test, vi } from 'vitest';
+import { onCancel } from '#core/base/signal.ts';
+import type { RoutePrompter, RoutePromptRequest } from '#app/shared/service/ports.ts';
+import type { DialError } from '#platform/routes/dial.ts';
+import { parseKubectlError } from '#platform/routes/kubernetes/kubectl-failures.ts';
+import { superviseKubectlLogin } from '#platform/routes/kubernetes/kubectl-login.ts';
+import { createKubectlRoute } from '#platform/routes/kubernetes/kubectl-route.ts';
+import { SshLogin } from '#platform/routes/ssh/login.ts';
+import { createSshTemporaryFolder } from '#platform/routes/ssh/private-folder.ts';
+import { SshPromptResponder } from '#platform/routes/ssh/prompt-responder.ts';
+import { createTemporaryDirectory, removeTemporaryDirectory } from '../../../support/process-guard.ts';
+
+const DEVICE_CODE = 'Open https://login.example/device and enter ABCD-1234';
+const HOUR_MS = 3_600_000;
+const POSIX = { skip: process.platform === 'win32' };
+
+let notices: { readonly notice: RoutePromptRequest; readonly cancel: () => void; isOpen: boolean }[];
+const ask: RoutePrompter = (notice, signal) =>
+  new Promise((resolve) => {
+    const entry = { notice, cancel: () => resolve(null), isOpen: true };
+    notices.push(entry);
+    onCancel(signal, () => {
+      entry.isOpen = false;
+      resolve(null);
+    });
+  });
+const listOpen = (): string[] =>
+  notices.filter(({ isOpen }) => isOpen).map(({ notice }) => `${notice.waitsFor}: ${notice.text}`);
+
+beforeEach(() => void (notices = []));
+afterEach(() => void vi.useRealTimers());
+
+describe('a kubectl without a result', () => {
+  function supervise(stderr: string, isRunningPlugin: boolean, canAsk: boolean) {
+    vi.useFakeTimers();
+    const [stop, logNotice] = [vi.fn<(error: DialError) => void>(), vi.fn<(notice: RoutePromptRequest) => void>()];
+    const kubectl = { getStderrTail: () => stderr, isRunningPlugin: () => isRunningPlugin, stop };
+    const end = superviseKubectlLogin(kubectl, 'shop', { ask: canAsk ? ask : undefined, logNotice });
+    const listErrors = (): string[] => stop.mock.calls.map(([{ failure, message }]) => `${failure.code}: ${message}`);
+    return { end, listErrors, logNotice };
+  }
+
+  test.each([
+    ['prints a device code', `W1230 21:22:01.790752 1 gcp.go:120] deprecated\n\u001b[1m${DEVICE_CODE}\n`, DEVICE_CODE],
+    ['prints nothing', '', ''],
+  ])('waits for the user without a deadline if its plugin %s', async (_what, stderr, text) => {
+    const { end, listErrors } = supervise(stderr, true, true);
+    await vi.advanceTimersByTimeAsync(HOUR_MS / 6);
+    expect([listOpen(), notices.length]).toEqual([[`kubectlPlugin: ${text}`], 1]);
+    end();
+    await vi.advanceTimersByTimeAsync(HOUR_MS);
+    expect([listOpen(), listErrors()]).toEqual([[], []]);
+  });
+
+  test('times out with the message of its plugin if nobody can be prompted', async () => {
+    const { listErrors, logNotice } = supervise('session expired\n', true, false);
+    await vi.advanceTimersByTimeAsync(60_000);
+    expect(logNotice.mock.calls.map(([{ text }]) => text)).toEqual(['session expired']);
+    expect(listErrors()).toEqual([expect.stringMatching(/^KubeLogin: .*\(session expired\)/)]);
+  });
+
+  test('times out without a dialog if it waits for the cluster', async () => {
+    const { listErrors, logNotice } = supervise('', false, true);
+    await vi.advanceTimersByTimeAsync(60_000);
+    expect([notices, logNotice.mock.calls.map(([{ waitsFor }]) => waitsFor)]).toEqual([[], ['cluster']]);
+    expect(listErrors()).toEqual([expect.stringMatching(/^KubeUnreachable: .*60 seconds/)]);
+  });
+});
+
+test.each([
+  [
+    'ERROR: session expired\nE1230 21:22:01.790752 1 memcache.go:265] "Unhandled Error"\nERROR: session expired\nUnable to connect to the server: getting credentials: exec: executable corp failed with exit code 1\n',
+    'KubeDenied: the login plugin of kubectl failed (ERROR: session expired).',
+  ],
+  [
+    'Error from server (Forbidden): pods is forbidden: User "anna" cannot watch resource "pods" in API group "" in the namespace "orders"\n',
+    'PodUnreachable: the service has no pods.',
+  ],
+  ['error: timed out waiting for the condition\n', 'PodUnreachable: the service has no pods.'],
+])('the output %j of kubectl is explained', (stderr, expected) => {
+  const { failure, message } = parseKubectlError(stderr);
+  expect(`${failure.code}: ${message}`).toContain(expected);
+});
+
+describe('a route to three pods whose plugin needs a login', POSIX, () => {
+  function dialAll(onFinished: (fn: () => void) => void) {
+    const folder = createTemporaryDirectory();
+    const token = join(folder, 'token');
+    const script = `#!/bin/sh
+[ "$1" = config ] && exec echo '{"current-context":"shop","contexts":[{"name":"shop"}]}'
+[ -e '${token}' ] || echo "code $$" >&2
+until [ -e '${token}' ]; do sleep 0.1; done
+echo 'error: unable to forward port because pod is not running' >&2; exit 1`;
+    writeFileSync(join(folder, 'kubectl'), script, { mode: 0o755 });
+    vi.stubEnv('ZOOSCOPE_KUBECTL', join(folder, 'kubectl'));
+    const route = createKubectlRoute({ context: null, namespace: null, kubeconfig: null }, { ask });
+    onFinished(() => {
+      route.close();
+      removeTemporaryDirectory(folder);
+    });
+    const dial = async (host: string): Promise<string> => {
+      const [error] = await once(route.dial({ host, port: 2181 }, vi.fn()), 'error');
+      return (error as DialError).failure.code;
+    };
+    return { token, dial, results: Promise.all(['zk-0', 'zk-1', 'zk-2'].map(dial)) };
+  }
+  const waitForNotice = () => vi.waitFor(() => expect(notices).not.toEqual([]), { timeout: 20_000 });
+
+  test('shows one code, and reaches every pod after the login', { timeout: 30_000 }, async ({ onTestFinished }) => {
+    const { token, results } = dialAll(onTestFinished);
+    await waitForNotice();
+    writeFileSync(token, '');
+    expect(await results).toEqual(Array(3).fill('PodUnreachable'));
+    expect([notices.length, listOpen()]).toEqual([1, []]);
+  });
+
+  test('starts no other login after the user has cancelled', { timeout: 30_000 }, async ({ onTestFinished }) => {
+    const { dial, results } = dialAll(onTestFinished);
+    await waitForNotice();
+    notices[0]?.cancel();
+    expect([...(await results), await dial('zk-3')]).toEqual(Array(4).fill('KubeLogin'));
+    expect(notices).toHaveLength(1);
+  });
+});
+
+describe('a silent ssh', POSIX, () => {
+  const KEYS_EXCHANGED = 'debug1: SSH2_MSG_NEWKEYS received\n';
+  const STARTED = `${KEYS_EXCHANGED}debug1: SSH2_MSG_SERVICE_ACCEPT received\n`;
+  const SIGNING = `${STARTED}debug1: Server accepts key: anna ED25519 SHA256:abc agent\n`;
+
+  async function startLogin(output: string, canAsk: boolean, onFinished: (fn: () => void) => void) {
+    const answers = new SshPromptResponder('bastion');
+    answers.add({ promptUser: canAsk ? ask : undefined, keepSecret: undefined, secret: undefined });
+    const folder = createSshTemporaryFolder([], []);
+    const deps = { ssh: { program: 'false', configFile: null }, node: { command: process.execPath }, folder, answers };
+    const stop = vi.fn<() => void>();
+    vi.useFakeTimers({ toFake: ['setTimeout', 'clearTimeout'] });
+    const login = await SshLogin.open({ ...deps, to: { destination: 'bastion', port: null } }, stop);
+    onFinished(() => {
+      login.close();
+      folder.close();
+    });
+    login.read(output);
+    await vi.advanceTimersByTimeAsync(HOUR_MS);
+    return { login, stop };
+  }
+
+  test.for([
+    ['the keys of the agent', KEYS_EXCHANGED, 'sshAgent: '],
+    ['a signature of the agent', SIGNING, 'sshAgent: '],
+    ['an approval in a browser', `${STARTED}${DEVICE_CODE}\n`, `sshHost: ${DEVICE_CODE}`],
+  ] as const)('shows that it waits for %s, without a deadline', async ([, output, expected], { onTestFinished }) => {
+    const { login, stop } = await startLogin(output, true, onTestFinished);
+    expect(listOpen()).toEqual([expected]);
+    login.read('Authenticated to bastion ([127.0.0.1]:22) using "publickey".\n');
+    await vi.advanceTimersByTimeAsync(HOUR_MS);
+    expect([listOpen(), stop.mock.calls]).toEqual([[], []]);
+  });
+
+  test('is stopped if the user cancels the notice', async ({ onTestFinished }) => {
+    const { login, stop } = await startLogin(SIGNING, true, onTestFinished);
+    notices[0]?.cancel();
+    await vi.advanceTimersByTimeAsync(0);
+    expect([stop.mock.calls.length, login.getFailure(null).failure.code]).toEqual([1, 'LoginCancelled']);
+  });
+
+  test.for([
+    ['nobody can be prompted', SIGNING, false, 'the SSH agent did not respond within 60 seconds'],
+    ['the authentication has not started', '', true, 'the login did not finish within 60 seconds'],
+  ] as const)('times out if %s', async ([, output, canAsk, expected], { onTestFinished }) => {
+    const { login, stop } = await startLogin(output, canAsk, onTestFinished);
+    expect(stop).toHaveBeenCalledOnce();
+    expect(login.getFailure(null).message).toContain(expected);
+  });
+});
