@@ -7,8 +7,8 @@ import { placeSnapshot } from '#features/snapshots/view/snapshot-jobs.ts';
 import { UndoSimulation } from '#test/sim/undo/world.ts';
 import { createMemoryDocumentStore, createServiceHarness } from '../../app/shared/service/service-harness.ts';
 
-const readSample = (name: string): string =>
-  readFileSync(new URL(`../../../vectors/stored/e92f4f9e/${name}`, import.meta.url), 'utf8');
+const readSample = (name: string, commit = 'e92f4f9e'): string =>
+  readFileSync(new URL(`../../../vectors/stored/${commit}/${name}`, import.meta.url), 'utf8');
 
 async function setUp() {
   const simulation = await UndoSimulation.start();
@@ -87,14 +87,17 @@ test('a snapshot keeps its place on the servers if the chroot allows it', async 
   expect(places.map(({ below, path }) => `${below}:${path}`)).toEqual([':/t', ':/eu/t', ':/', ':/t', 'a:/']);
 });
 
-test('the stored samples of the list and of a reviewed job open', async () => {
+test.each(['e92f4f9e', '6bccec18'])('the list that commit %s stored opens', async (commit) => {
   const snapshots = createMemoryDocumentStore();
-  const value = JSON.parse(readSample('snapshots.json')) as { snapshots: [{ fileName: string }] };
+  const value = JSON.parse(readSample('snapshots.json', commit)) as { snapshots: [{ fileName: string }] };
   snapshots.stored = { kind: 'document', value };
   const [{ fileName, ...fields }] = value.snapshots;
   expect(await createServiceHarness({ stores: { snapshots } }).call('snapshots.list', {})).toEqual([
     { ...fields, file: `/snapshots/${fileName}` },
   ]);
+});
+
+test('the stored sample of a reviewed job opens', () => {
   expect(parseStoredJob(readSample('reviewed.job'))?.record.work).toMatchObject({ kind: 'write', reviewed: true });
   expect(parseStoredSelection(readSample('reviewed.selection'))?.rows).toHaveLength(1);
 });
